@@ -14,6 +14,8 @@ type Entry struct {
 	// Instance is the holder's gateway.
 	Instance string
 	Epoch    uint64
+	// Active says that a session has begun under the lease ([Registry.Activate]).
+	Active bool
 }
 
 // Directory is this gateway's own copy of who holds what. It answers from

@@ -117,6 +117,12 @@ type Registry interface {
 	// come between (delivery rules L4, L5). With a wrong Resume it returns
 	// [ErrHeld], like Acquire.
 	Claim(ctx context.Context, claim Claim) (Grant, error)
+	// Activate says that the store knows from where the lease's session reads:
+	// from now on others may publish to its names without a note of absence
+	// (delivery rule C3). A lease that is taken over is not active until its new
+	// session says so. What cannot be told before ctx ends is told later; a lease
+	// that is not current any more is left alone.
+	Activate(ctx context.Context, lease Lease)
 	// Confirm says that the first frame of a resumed session has come: from
 	// now on its predecessors' ids are worth nothing (delivery rule L5). It
 	// never blocks, and costs nothing for a session that did not resume.

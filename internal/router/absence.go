@@ -2,7 +2,7 @@ package router
 
 import (
 	"bytes"
-	"strings"
+	"iter"
 	"time"
 
 	"github.com/aether-gateway/gateway/internal/address"
@@ -41,6 +41,7 @@ type absences struct {
 	full   gate               // of those who wait for room in it
 	own    map[string]ownNote // may be raised; at most maxAbsent
 	raises []store.Raise      // at most maxRaises
+	owing  bool               // a note may be owed and not asked for
 }
 
 // absence is one address that nobody holds, as far as is known.
@@ -51,10 +52,10 @@ type absence struct {
 	// that counts says [noteValidFor].
 	noted time.Time
 	since time.Time // when it was asked for
-	// The note is to be at from at the latest: it was relied upon in a log that
-	// is another one from there on.
-	rewound bool
-	from    uint64
+	// A note is owed, at from at the latest, for mail that may lie there already:
+	// it was stored late, or the log is another one from there on.
+	owed bool
+	from uint64
 }
 
 // ownNote is a note that is where this gateway has put it, and whose first
@@ -83,7 +84,7 @@ func isMailbox(text string) bool {
 // before anything is published to it, nil for all others. The partition's lock
 // is held.
 func (p *partition) absenceGate(topic, workspace string) *gate {
-	if p.findString(topic) != nil || !isMailbox(topic) {
+	if p.readHere(topic) || !isMailbox(topic) {
 		return nil
 	}
 	a := p.absent.known[topic]
@@ -123,9 +124,16 @@ func (p *partition) askNote(a *absence, topic, workspace string) *absence {
 	return a
 }
 
-// heldElsewhere reports whether another gateway surely holds an address. A
-// lease of our own does not count: its session may not have said yet from where
-// it reads.
+// readHere reports whether a session of this gateway reads an address. One that
+// has not begun does not count: it may fail before the store knows from where it
+// reads, and its successor would know nothing of what came meanwhile.
+func (p *partition) readHere(topic string) bool {
+	t := p.findString(topic)
+	return t != nil && (t.inbox == nil || t.inbox.begun)
+}
+
+// heldElsewhere reports whether a session of another gateway surely reads an
+// address. A lease alone does not count, for the same reason.
 func (r *Router) heldElsewhere(name string) bool {
 	if r.presence == nil {
 		return false
@@ -134,7 +142,7 @@ func (r *Router) heldElsewhere(name string) bool {
 		return false // delivery rule C7
 	}
 	e, ok := r.presence.Lookup(name)
-	return ok && e.Instance != r.presence.Self().ID
+	return ok && e.Active && e.Instance != r.presence.Self().ID
 }
 
 // noteValidFor is how long a note that was stored spares the next one. Others
@@ -184,15 +192,25 @@ func (p *partition) unask(a *absence) {
 
 // heldHere is called when a session reads an address here.
 func (p *partition) heldHere(topic string) {
-	if topic != anyEvent {
-		if a := p.absent.known[topic]; a != nil {
-			p.forgetAbsence(a)
-		}
-		return
+	for a := range p.absencesOf(topic) {
+		p.forgetAbsence(a)
 	}
-	for address, a := range p.absent.known {
-		if strings.HasPrefix(address, eventPrefix) {
-			p.forgetAbsence(a)
+}
+
+// absencesOf returns what is known of the addresses that an inbox's topic stands
+// for.
+func (p *partition) absencesOf(topic string) iter.Seq[*absence] {
+	return func(yield func(*absence) bool) {
+		if topic != anyEvent {
+			if a := p.absent.known[topic]; a != nil {
+				yield(a)
+			}
+			return
+		}
+		for address, a := range p.absent.known {
+			if isEvent(address) && !yield(a) {
+				return
+			}
 		}
 	}
 }
@@ -203,11 +221,11 @@ func (p *partition) noteStored(a *absence, position uint64, now time.Time) {
 	switch {
 	case p.absent.known[a.address] != a:
 		return // held meanwhile
-	case a.rewound && position > a.from:
+	case a.owed && position > a.from:
 		p.askNote(a, a.address, a.workspace)
 		return
 	}
-	a.noted, a.rewound = now, false
+	a.noted, a.owed = now, false
 	p.unask(a)
 	p.open(&a.gate)
 }
@@ -219,16 +237,15 @@ func (p *partition) renote(from uint64) {
 	clear(p.absent.own)
 	p.absent.raises = nil
 	for _, a := range p.absent.known {
-		a.noted, a.rewound, a.from = time.Time{}, true, from
-		if !p.absent.asked[a] && len(p.absent.asked) < maxAsked {
-			p.askNote(a, a.address, a.workspace)
-		}
+		a.noted, a.owed, a.from = time.Time{}, true, from
+		p.askOwed(a)
 	}
 }
 
 // noteFailed is called when it could not be stored.
 func (p *partition) noteFailed(a *absence) {
 	delete(p.absent.asked, a)
+	p.absent.owing = p.absent.owing || a.owed
 	p.refuse(&a.gate, errNote())
 	p.refuse(&p.absent.full, errNote())
 }
@@ -267,6 +284,7 @@ func (p *partition) sweepAbsences(now time.Time) {
 			p.refuse(&p.absent.full, errNote())
 		}
 	}
+	p.retryOwed()
 	if len(p.absent.raises) > 0 {
 		p.r.notes.signal()
 	}
@@ -284,7 +302,7 @@ func (p *partition) tidyAbsences(now time.Time) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	for address, a := range p.absent.known {
-		if !p.absent.asked[a] && now.Sub(a.noted) > p.r.noteValid {
+		if !p.absent.asked[a] && !a.owed && now.Sub(a.noted) > p.r.noteValid {
 			delete(p.absent.known, address)
 		}
 	}

@@ -316,7 +316,7 @@ func (c *crowd) Lookup(name string) (presence.Entry, bool) {
 	if c.own[name] {
 		return presence.Entry{Instance: "self"}, true
 	}
-	return presence.Entry{Instance: "other"}, c.others[name]
+	return presence.Entry{Instance: "other", Active: true}, c.others[name]
 }
 
 func (c *crowd) Self() presence.Instance { return presence.Instance{ID: "self"} }

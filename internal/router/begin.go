@@ -12,22 +12,6 @@ import (
 	"github.com/aether-gateway/gateway/internal/streams"
 )
 
-// Ends are the log's ends as this gateway knew them at some moment.
-type Ends []int64
-
-// Ends returns how far each partition has been read by now. Who opens a session
-// asks before it takes the lease: from the lease on, others publish to the
-// address without a note of absence, so everything later is to be read.
-func (r *Router) Ends() Ends {
-	ends := make(Ends, len(r.parts))
-	for i, p := range r.parts {
-		p.mu.Lock()
-		ends[i] = p.tailAt
-		p.mu.Unlock()
-	}
-	return ends
-}
-
 // cleanWindow is for how long after a clean end something may have been
 // published by who took the address for held: as long as its lease may outlive
 // its session, and the directory be stale (delivery rules C5, C7); as long as
@@ -44,7 +28,7 @@ type origin struct {
 	position uint64 // committed
 	known    bool   // there is one
 	mark     store.Mark
-	end      int64 // of the log before the lease was taken
+	end      int64 // of the log before the note was asked for
 	own      bool  // the position is stored under this key
 }
 
@@ -68,12 +52,14 @@ func (s *Subscription) begin(ctx context.Context, key string, p *partition) (ori
 	if err != nil {
 		return origin{}, fmt.Errorf("position of %s: %w", key, err)
 	}
-	return origin{position: position, known: known, own: known, mark: mark, end: s.ends[p.id]}, nil
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	return origin{position: position, known: known, own: known, mark: mark, end: p.tailAt}, nil
 }
 
-// locate decides where an inbox begins. It is known to senders of this gateway
-// by now, so that what they publish without a note comes later than the end
-// that it may begin at; the note is asked for after that end was taken.
+// locate decides where an inbox begins. Until that is in the store all senders
+// note what they publish to it; the note is asked for after the end was taken
+// that it may begin at.
 //
 //	no position, no note   the end (delivery rule C4)
 //	no position, a note    the note
@@ -82,6 +68,7 @@ func (s *Subscription) begin(ctx context.Context, key string, p *partition) (ori
 //	                       note or the end on (C5)
 func (s *Subscription) locate(ctx context.Context, in *inbox) error {
 	o := &in.origin
+	owed := in.p.beforeOwed(in) // first: what is not owed any more is in the store
 	note, noted, err := s.r.positions.Note(ctx, in.Address)
 	if err != nil {
 		return fmt.Errorf("note of %s: %w", in.Address, err)
@@ -99,9 +86,9 @@ func (s *Subscription) locate(ctx context.Context, in *inbox) error {
 	case !o.own && in.topic == anyEvent && noted && before < int64(o.position):
 		in.Jump(before) // the others' positions say nothing of this mail
 	case o.mark.Clean:
-		to := o.end
+		to := min(o.end, owed)
 		if noted {
-			to = before
+			to = min(to, before)
 		}
 		if to > int64(o.position) {
 			in.leap = leap{after: o.mark.At.Add(s.r.cleanWindow).UnixMilli(), to: to}

@@ -63,7 +63,7 @@ func (w *notesWriter) collect() (asked []askedNote, notes []store.Note) {
 				continue // held meanwhile
 			}
 			position := uint64(p.tailAt + 1)
-			if a.rewound {
+			if a.owed {
 				position = min(position, a.from)
 			}
 			add(a, a.address, position, a.workspace)

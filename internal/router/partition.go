@@ -31,6 +31,7 @@ type partition struct {
 	seen   uint64 // the last own origin_seq that the tail has shown
 	stored uint64 // the last own origin_seq that is confirmed
 	tailAt int64  // what the tail has handed on
+	newest int64  // the highest time stamp that it has shown, in ms
 	recent past
 	// handover says that live delivery is possible (delivery rule M3); fence
 	// is the last origin_seq given when it became so.
@@ -203,6 +204,7 @@ func (p *partition) show(v *envelope.View, position int64) {
 		// goes first, so that its own copy is recognised below.
 		p.unfence(v.Seq-1, position-1)
 	}
+	p.newest = max(p.newest, v.TimestampMS)
 	switch v.Kind {
 	case envelope.Marker:
 		if !own {
@@ -227,6 +229,7 @@ func (p *partition) show(v *envelope.View, position int64) {
 			if t != nil {
 				p.hand(t, v, position, own, found)
 			}
+			p.noteLate(v, position)
 			if v.Tracking != 0 && !found.again {
 				p.canvass(v, t, uint64(position))
 			}

@@ -53,9 +53,6 @@ type Reads struct {
 	// it is in none, and may get what is addressed to it from all.
 	Workspace string
 	Anywhere  bool
-	// Ends are the log's ends before its lease was taken ([Router.Ends]); nil
-	// is now.
-	Ends Ends
 	// Echo asks for its own broadcasts.
 	Echo bool
 	// Filters are what it takes of all that; [Subscription.Filter] changes them.
@@ -77,7 +74,6 @@ type Subscription struct {
 	r       *Router
 	box     *delivery.Mailbox
 	reads   Reads
-	ends    Ends
 	began   time.Time
 	left    watermark // by the predecessor
 	inboxes []*inbox
@@ -99,10 +95,7 @@ type listening struct {
 // Subscribe makes all subscriptions or none. Deliveries go to box from now
 // on. The caller must call [Subscription.Leave].
 func (r *Router) Subscribe(ctx context.Context, box *delivery.Mailbox, reads Reads) (*Subscription, error) {
-	s := &Subscription{r: r, box: box, reads: reads, ends: reads.Ends, began: r.now(), again: newBacklog(r, nil)}
-	if s.ends == nil {
-		s.ends = r.Ends()
-	}
+	s := &Subscription{r: r, box: box, reads: reads, began: r.now(), again: newBacklog(r, nil)}
 	s.inherit()
 	for _, address := range reads.Exclusive {
 		if err := s.open(ctx, address); err != nil {
@@ -145,7 +138,11 @@ func (r *Router) Subscribe(ctx context.Context, box *delivery.Mailbox, reads Rea
 	for _, in := range s.inboxes {
 		in.p.mu.Lock()
 		in.p.startReading(in)
+		in.p.heldHere(in.topic)
 		in.p.mu.Unlock()
+	}
+	if r.presence != nil && fenced(reads.Lease) {
+		r.presence.Activate(ctx, reads.Lease)
 	}
 	return s, nil
 }
@@ -281,7 +278,6 @@ func (p *partition) attach(in *inbox) error {
 	if in.At() > p.tailAt {
 		p.suspectEnd(in)
 	}
-	p.heldHere(in.topic)
 	return nil
 }
 

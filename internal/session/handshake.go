@@ -215,7 +215,6 @@ func (m *Manager) open(st Stream, init *aetherv1.InitConnection) (*Session, erro
 	era, _ := m.o.Router.Spaces().Check(principal.Workspace)
 	s.place.Store(&place{principal.Workspace, era})
 	s.life.held.Store(hold(credential, m.o.Now()))
-	ends := m.o.Router.Ends() // before the lease: what comes later is not noted
 	grant, err := m.claim(ctx, s, resume)
 	if err != nil {
 		return nil, err
@@ -241,7 +240,7 @@ func (m *Manager) open(st Stream, init *aetherv1.InitConnection) (*Session, erro
 	s.events = reads.Events
 	reads.Identity, reads.Lease, reads.Echo, reads.Gap = s.identity, s.lease, init.GetDelivery().GetEcho(), s.gap
 	reads.Filters, reads.Observer = taken, s.principal
-	reads.Workspace, reads.Ends = principal.Workspace, ends
+	reads.Workspace = principal.Workspace
 	reads.Anywhere = !s.kind.WorkspaceScoped()
 	reads.Watermark, reads.Exact = grant.Watermark, grant.Exact
 	if s.sub, err = m.subscribe(ctx, s, reads); err != nil {

@@ -147,6 +147,15 @@ func (l *Leases) take(c presence.Claim, old *record) presence.Grant {
 	return presence.Grant{Lease: rec.lease, Resumed: true, Watermark: old.watermark, Exact: old.exact}
 }
 
+// Activate implements [presence.Registry].
+func (l *Leases) Activate(_ context.Context, lease presence.Lease) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	if rec := l.current(lease); rec != nil {
+		rec.active = true
+	}
+}
+
 // Confirm implements [presence.Registry].
 func (l *Leases) Confirm(lease presence.Lease) {
 	l.mu.Lock()

@@ -37,6 +37,7 @@ type record struct {
 	preds     []string // predecessors' ids that still count
 	watermark []byte
 	exact     bool
+	active    bool
 	yielding  int  // how many sessions wait to take over
 	released  bool // to be dropped when nobody does
 }
@@ -122,7 +123,7 @@ func (l *Leases) Lookup(name string) (presence.Entry, bool) {
 	if rec == nil {
 		return presence.Entry{}, false
 	}
-	return presence.Entry{SessionID: rec.lease.SessionID, Instance: l.self.ID, Epoch: rec.lease.Epoch}, true
+	return presence.Entry{SessionID: rec.lease.SessionID, Instance: l.self.ID, Epoch: rec.lease.Epoch, Active: rec.active}, true
 }
 
 // Self implements [presence.Directory].

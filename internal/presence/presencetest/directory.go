@@ -32,14 +32,24 @@ func directory(t *testing.T, w World, a, b *Member) {
 		sees(g, "event::ws", "one")
 		sees(g, "event::*", "one")
 		sees(g, "agent::y", "")
-		if e, _ := g.Lookup("agent::x"); e.Instance != a.Self().ID || e.Epoch != one.Epoch {
+		if e, _ := g.Lookup("agent::x"); e.Instance != a.Self().ID || e.Epoch != one.Epoch || e.Active {
 			t.Errorf("got %+v, want %s, %d", e, a.Self().ID, one.Epoch)
 		}
 	}
+	a.Activate(t.Context(), one)
+	for _, g := range []*Member{a, b} {
+		for _, name := range []string{"agent::x", "event::ws"} {
+			Eventually(t, name+" is active", func() bool { e, _ := g.Lookup(name); return e.Active })
+		}
+	}
 	two := Take(t, b, resuming("one", "two", "agent::x")).Lease
+	a.Activate(t.Context(), one)
 	for _, g := range []*Member{a, b} {
 		sees(g, "agent::x", "two")
 		sees(g, "event::ws", "")
+		if e, _ := g.Lookup("agent::x"); e.Active {
+			t.Error("a lease is active because its predecessor was")
+		}
 	}
 	release(t, b, two)
 	for _, g := range []*Member{a, b} {

@@ -229,7 +229,7 @@ func (p *Presence) register(ctx context.Context, incarnation string, known bool)
 		}
 		p.mu.Lock()
 		for _, h := range part {
-			h.in = incarnation
+			h.in, h.activeIn = incarnation, ""
 		}
 		p.mu.Unlock()
 		for _, id := range lost {
@@ -282,8 +282,8 @@ func (p *Presence) place(name string) (map[string]*held, string) {
 	return p.names, name
 }
 
-// flush writes what waits: watermarks, confirmations, leases to give back.
-// What fails waits for the next time.
+// flush writes what waits: watermarks, confirmations, leases to give back,
+// activations. What fails waits for the next time.
 func (p *Presence) flush(ctx context.Context) {
 	now := p.o.now()
 	p.mu.Lock()
@@ -300,6 +300,7 @@ func (p *Presence) flush(ctx context.Context) {
 	}
 	p.flushConfirms(ctx, incarnation)
 	p.flushDrops(ctx, incarnation)
+	p.flushActive(ctx, incarnation)
 }
 
 func (p *Presence) flushMarks(ctx context.Context, incarnation string) bool {

@@ -326,13 +326,15 @@ func (p *Presence) Held(name string) (held, certain bool) {
 // Lookup implements [presence.Directory].
 func (p *Presence) Lookup(name string) (presence.Entry, bool) {
 	if h := p.mine(name); h != nil {
-		return presence.Entry{SessionID: h.lease.SessionID, Instance: p.self.ID, Epoch: h.lease.Epoch}, true
+		p.mu.RLock()
+		defer p.mu.RUnlock()
+		return presence.Entry{SessionID: h.lease.SessionID, Instance: p.self.ID, Epoch: h.lease.Epoch, Active: h.active}, true
 	}
 	e, held, _ := p.dir.lookup(name)
 	if !held || e.boot == p.self.ID {
 		return presence.Entry{}, false
 	}
-	return presence.Entry{SessionID: e.session, Instance: e.boot, Epoch: e.epoch}, true
+	return presence.Entry{SessionID: e.session, Instance: e.boot, Epoch: e.epoch, Active: e.active}, true
 }
 
 // mine returns this gateway's lease that covers name.

@@ -58,7 +58,11 @@ func fields(b string, n int) ([]string, error) {
 type change struct {
 	name, session, boot string
 	epoch               uint64
+	active              bool
 }
+
+// rowFields is how many fields a change takes.
+const rowFields = 5
 
 // parseChanges parses what a script publishes about the directory.
 func parseChanges(message string) (incarnation string, version uint64, changes []change, err error) {
@@ -66,7 +70,7 @@ func parseChanges(message string) (incarnation string, version uint64, changes [
 	if err != nil {
 		return "", 0, nil, err
 	}
-	if len(list) < 6 || len(list)%4 != 2 {
+	if len(list) < 2+rowFields {
 		return "", 0, nil, errNetstring
 	}
 	if version, err = strconv.ParseUint(list[1], 10, 64); err != nil {
@@ -78,18 +82,18 @@ func parseChanges(message string) (incarnation string, version uint64, changes [
 	return list[0], version, changes, nil
 }
 
-// parseRows parses rows of name, session, instance, epoch.
+// parseRows parses rows of name, session, instance, epoch, active.
 func parseRows(list []string) ([]change, error) {
-	if len(list)%4 != 0 {
+	if len(list)%rowFields != 0 {
 		return nil, errNetstring
 	}
-	changes := make([]change, 0, len(list)/4)
-	for ; len(list) > 0; list = list[4:] {
+	changes := make([]change, 0, len(list)/rowFields)
+	for ; len(list) > 0; list = list[rowFields:] {
 		epoch, err := strconv.ParseUint(list[3], 10, 64)
 		if err != nil || list[0] == "" {
 			return nil, errNetstring
 		}
-		changes = append(changes, change{name: list[0], session: list[1], boot: list[2], epoch: epoch})
+		changes = append(changes, change{name: list[0], session: list[1], boot: list[2], epoch: epoch, active: list[4] == "1"})
 	}
 	return changes, nil
 }

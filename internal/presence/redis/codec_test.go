@@ -43,9 +43,9 @@ func FuzzChanges(f *testing.F) {
 		return string(b)
 	}
 	for _, s := range []string{
-		"", row("inc", "7", "agent::x", "s", "b", "1800000000000"), row("inc", "7", "agent::x", "", "b", "0", "y", "s", "b", "1"),
-		row("inc", "7"), row("inc", "x", "n", "s", "b", "1"), row("inc", "7", "n", "s", "b", "-1"), row("inc", "7", "n", "s", "b"),
-		row("inc", "7", "", "s", "b", "1"), row("inc", "18446744073709551616", "n", "s", "b", "1"),
+		"", row("inc", "7", "agent::x", "s", "b", "1800000000000", "1"), row("inc", "7", "agent::x", "", "b", "0", "0", "y", "s", "b", "1", "0"),
+		row("inc", "7"), row("inc", "x", "n", "s", "b", "1", "0"), row("inc", "7", "n", "s", "b", "-1", "0"), row("inc", "7", "n", "s", "b"),
+		row("inc", "7", "", "s", "b", "1", "0"), row("inc", "18446744073709551616", "n", "s", "b", "1", "0"),
 	} {
 		f.Add(s)
 	}

@@ -45,6 +45,7 @@ type entry struct {
 	epoch         uint64
 	version       uint64
 	generation    uint32
+	active        bool
 }
 
 type beatMark struct {
@@ -237,7 +238,7 @@ func (d *directory) put(c change, version uint64, scanned bool) {
 	if known, ok := d.alive[boot]; ok {
 		boot = known.ID // one copy for all entries
 	}
-	set[key] = entry{session: c.session, boot: boot, epoch: c.epoch, version: version, generation: old.generation}
+	set[key] = entry{session: c.session, boot: boot, epoch: c.epoch, version: version, generation: old.generation, active: c.active}
 }
 
 func (d *directory) remove(name string, version uint64) {

@@ -100,6 +100,8 @@ type held struct {
 	watermark []byte
 	dirty     bool   // the watermark is newer than the record's
 	in        string // the incarnation that knows the lease
+	active    bool   // its session has begun
+	activeIn  string // the incarnation that knows that
 	// A session that was asked to yield keeps its names until they are taken
 	// or this time has passed.
 	yieldUntil time.Time

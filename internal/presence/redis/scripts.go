@@ -31,6 +31,8 @@ var (
 	markSource string
 	//go:embed lua/confirm.lua
 	confirmSource string
+	//go:embed lua/activate.lua
+	activateSource string
 	//go:embed lua/find.lua
 	findSource string
 	//go:embed lua/leave.lua
@@ -54,6 +56,7 @@ var (
 	yieldScript    = goredis.NewScript(prelude + yieldSource)
 	markScript     = goredis.NewScript(prelude + markSource)
 	confirmScript  = goredis.NewScript(prelude + confirmSource)
+	activateScript = goredis.NewScript(prelude + activateSource)
 	findScript     = goredis.NewScript(prelude + findSource)
 	leaveScript    = goredis.NewScript(prelude + leaveSource)
 	scanScript     = goredis.NewScript(prelude + scanSource)

@@ -72,7 +72,8 @@ local function save(session, rec)
   call('HSET', P .. 's', session, cmsgpack.pack(rec))
 end
 
--- Changes of the directory, told by publish: name, session, instance, epoch.
+-- Changes of the directory, told by publish: name, session, instance, epoch,
+-- and whether the lease is active.
 local changes = {}
 
 local function net(s)
@@ -80,8 +81,9 @@ local function net(s)
   return #s .. ':' .. s
 end
 
-local function change(name, session, instance, epoch)
-  changes[#changes + 1] = net(name) .. net(session) .. net(instance) .. net(string.format('%.0f', epoch))
+local function change(name, session, rec)
+  changes[#changes + 1] = net(name) .. net(session) .. net(rec.boot) .. net(string.format('%.0f', rec.epoch))
+    .. net(rec.active and 1 or 0)
 end
 
 local function publish()
@@ -106,7 +108,7 @@ local function add(session, rec)
   for _, name in ipairs(rec.names) do
     call('HSET', P .. 'l', name, session)
     call('ZADD', P .. 'names', 0, name)
-    change(name, session, rec.boot, rec.epoch)
+    change(name, session, rec)
   end
   for _, id in ipairs(rec.preds) do
     call('HSET', P .. 'alias', id, session)
@@ -122,7 +124,7 @@ local function drop(session)
     if call('HGET', P .. 'l', name) == session then
       call('HDEL', P .. 'l', name)
       call('ZREM', P .. 'names', name)
-      change(name, '', rec.boot, rec.epoch)
+      change(name, '', rec)
     end
   end
   forget_aliases(session, rec)

@@ -17,6 +17,7 @@ for _, name in ipairs(list) do
     out[#out + 1] = session
     out[#out + 1] = rec.boot
     out[#out + 1] = string.format('%.0f', rec.epoch)
+    out[#out + 1] = rec.active and '1' or '0'
   end
 end
 return { 'OK', tonumber(call('GET', P .. 'ver') or '0'), #list == tonumber(ARGV[6]) and list[#list] or '', out }

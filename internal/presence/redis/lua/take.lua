@@ -50,7 +50,7 @@ for _, name in ipairs(rec.names) do
   call('HDEL', P .. 'l', name)
   if not contains(names, name) then
     call('ZREM', P .. 'names', name)
-    change(name, '', rec.boot, rec.epoch)
+    change(name, '', rec)
   end
 end
 forget_aliases(old, rec)
