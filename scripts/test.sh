@@ -7,9 +7,9 @@ cd "$(dirname "$0")/.."
 scripts/deps.sh
 scripts/npm.sh
 
-# A developer's gateway settings are not the tests'.
+# A developer's gateway settings are not the tests'; those of the tests themselves stay.
 for name in $(env | sed -n 's/^\(AETHER_[A-Za-z0-9_]*\)=.*/\1/p'); do
-	unset "$name"
+	case "$name" in AETHER_TEST_LONG | AETHER_VECTORS) ;; *) unset "$name" ;; esac
 done
 
 # The database engine of the embedded mode, C that was translated to Go, runs three times as
