@@ -19,6 +19,9 @@ type Clock interface {
 type Timer interface {
 	C() <-chan time.Time
 	Reset(d time.Duration)
+	// ResetAt is Reset for a time that was reckoned from an earlier reading of the
+	// clock, which may have moved on since.
+	ResetAt(due time.Time)
 	Stop()
 }
 
@@ -35,6 +38,7 @@ type realTimer struct{ t *time.Timer }
 
 func (t realTimer) C() <-chan time.Time   { return t.t.C }
 func (t realTimer) Reset(d time.Duration) { t.t.Reset(d) }
+func (t realTimer) ResetAt(due time.Time) { t.t.Reset(time.Until(due)) }
 func (t realTimer) Stop()                 { t.t.Stop() }
 
 // newBackoff returns the waits between attempts to connect. The first ones

@@ -164,7 +164,7 @@ func (w *Writer[T]) send(s *session, p Producer) {
 				return
 			}
 		case wait > 0:
-			timer.Reset(wait)
+			timer.ResetAt(last.Add(w.o.Pace))
 			select {
 			case <-timer.C():
 			case <-s.stop:

@@ -180,7 +180,7 @@ func (w *Writer[T]) arm(now time.Time) {
 			b.sealed = true
 		}
 	}
-	w.janitor.Reset(max(next, time.Millisecond))
+	w.janitor.ResetAt(now.Add(max(next, time.Millisecond)))
 }
 
 // fail ends the writer for good: nothing can be stored under its name.

@@ -76,6 +76,7 @@ func (c *Clock) AwaitTimer(t testing.TB, d time.Duration) {
 
 // AdvanceUntil moves the clock on, again and again, to the next timer that is
 // due within d, until cond holds. It fails the test if that does not happen.
+// In a bubble of testing/synctest it takes a step only when all others wait.
 func (c *Clock) AdvanceUntil(t testing.TB, d time.Duration, what string, cond func() bool) {
 	t.Helper()
 	// A moment for those who work without a clock, before time goes on.
@@ -122,11 +123,13 @@ type timer struct {
 
 func (t *timer) C() <-chan time.Time { return t.c }
 
-func (t *timer) Reset(d time.Duration) {
+func (t *timer) Reset(d time.Duration) { t.ResetAt(t.clock.Now().Add(d)) }
+
+func (t *timer) ResetAt(due time.Time) {
 	t.clock.mu.Lock()
 	defer t.clock.mu.Unlock()
 	t.drain()
-	t.due = t.clock.now.Add(d)
+	t.due = due
 	t.clock.timers[t] = struct{}{}
 	close(t.clock.set)
 	t.clock.set = make(chan struct{})
