@@ -193,8 +193,6 @@ func (d *devMode) welcome(g *running, addr string, withGo bool) error {
 	_, err = fmt.Fprintf(d.p.stderr, `
 ── Serving; Ctrl-C ends it
 
-  console   %s
-            opens once, within five minutes; another link: %s console%s%s
   gRPC      %s
   HTTP      %s://%s  (/healthz, /readyz, /metrics)
   data      %s
@@ -211,9 +209,19 @@ func (d *devMode) welcome(g *running, addr string, withGo bool) error {
             %s connect%s --as ag::demo::echo::1
             %s send%s --as us::alice::cli --to ag::demo::echo::1 --text hello
 
-`, link, name, dir, chat, addr, scheme, dialable(g.httpAddr), d.cfg.DataDir, agent, user, d.operator, create, name, dir, name, dir)
+`, addr, scheme, dialable(g.httpAddr), d.cfg.DataDir, agent, user, d.operator, create, name, dir, name, dir)
 	if err == nil && withGo {
 		err = demo.HowTo(d.p.stderr, addr, create, fmt.Sprintf("%s send%s --as us::alice::cli --to ag::demo::echo::1 --text hello --wait", name, dir))
 	}
+	if err != nil {
+		return err
+	}
+	// Last, so that it stays on a small screen.
+	_, err = fmt.Fprintf(d.p.stderr, `── In a browser
+
+  console   %s
+            opens once, within five minutes; another link: %s console%s%s
+
+`, link, name, dir, chat)
 	return err
 }

@@ -134,7 +134,9 @@ func TestDefaultOpsPortGivesWay(t *testing.T) {
 
 func TestSecondSignalExitsAtOnce(t *testing.T) {
 	t.Parallel()
-	cfg, err := config.Load(config.Options{Mode: config.Dev})
+	cfg, err := config.Load(config.Options{Mode: config.Dev, Environ: []string{
+		"AETHER_GRPC_ADDR=127.0.0.1:0", "AETHER_HTTP_ADDR=127.0.0.1:0", "AETHER_OPS_ADDR=off",
+	}})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -150,7 +152,11 @@ func TestSecondSignalExitsAtOnce(t *testing.T) {
 			return nil, nil, errors.New("released")
 		}})
 	}()
-	<-opening
+	select {
+	case <-opening:
+	case err := <-result:
+		t.Fatalf("it has ended before any signal: %v", err)
+	}
 	for n := 1; ; n++ {
 		select {
 		case signals <- syscall.SIGTERM:
