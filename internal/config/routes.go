@@ -3,6 +3,7 @@ package config
 import (
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/aether-gateway/gateway/internal/address"
@@ -99,6 +100,11 @@ func parseFilter(f *fields) *subject.Pattern {
 	var broken *subject.Error
 	if errors.As(err, &broken) {
 		f.fault("filter", wiring.UnknownValue, "is %s: by the grammar %s %v; accepted is a pattern such as order.*.created", shown(s), name, err)
+		return nil
+	}
+	// It would be compared as text, and the route would forward nothing, in silence.
+	if slices.Contains(p.Segments(), subject.Segment{Text: "#"}) {
+		f.fault("filter", wiring.UnknownValue, "is %s: by the grammar %s # is no wildcard; accepted is a final # with grammar: segmented", shown(s), name)
 		return nil
 	}
 	return p

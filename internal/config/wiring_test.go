@@ -36,7 +36,8 @@ type scenario struct {
 	}
 }
 
-func scenarios(t *testing.T, group string) (list []scenario) {
+// vectors reads the file of vectors into a value.
+func vectors(t *testing.T, into any) {
 	t.Helper()
 	file := os.Getenv("AETHER_VECTORS")
 	if file == "" {
@@ -46,10 +47,38 @@ func scenarios(t *testing.T, group string) (list []scenario) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	var all struct{ Scenarios []json.RawMessage }
-	if err := json.Unmarshal(raw, &all); err != nil {
+	if err := json.Unmarshal(raw, into); err != nil {
 		t.Fatal(err)
 	}
+}
+
+// Topics are named by addresses, which have vectors of their own; these say which
+// names count as none at all.
+func TestTopicNameVectors(t *testing.T) {
+	t.Parallel()
+	var all struct {
+		Matchers []struct {
+			ID, System, Pattern string
+			Expect              any
+		}
+	}
+	vectors(t, &all)
+	for _, v := range all.Matchers {
+		if v.System != "topic-name" {
+			continue
+		}
+		found := entries([]any{map[string]any{"address": v.Pattern}}, topicExample, func(f *fields) { parseScope(f, new(wiring.Topic)) })
+		empty := slices.ContainsFunc(found, func(f wiring.Fault) bool { return f.Code == wiring.NameEmpty })
+		if empty != (v.Expect == "empty") {
+			t.Errorf("%s: %q has the faults %v, want %v", v.ID, v.Pattern, found, v.Expect)
+		}
+	}
+}
+
+func scenarios(t *testing.T, group string) (list []scenario) {
+	t.Helper()
+	var all struct{ Scenarios []json.RawMessage }
+	vectors(t, &all)
 	for _, raw := range all.Scenarios {
 		var s scenario
 		if err := json.Unmarshal(raw, &struct{ Group *string }{&s.Group}); err != nil || s.Group != group {
@@ -243,6 +272,8 @@ func TestTopicsAndRoutes(t *testing.T) {
 		{"routes: [{name: a, from: 'ga::w', to: 'ga::v', principal: 'sv::a::b'}, {name: a, from: 'ga::w', to: 'ga::x', principal: 'sv::a::b'}]", []string{`routes[1].name "a" is the name of routes[0] already`}},
 		// What is right.
 		{"topics: [{prefix: tb, observers: true, capacity: {queue: 7, ring: 9}}, {prefix: ga, workspace: w, on_lag: disconnect, ack: {mode: all, tracking: auto}}]", nil},
+		{"routes: [{from: 'ga::w', to: 'tb::w::i', principal: 'sv::a::b', filter: 'a.#'}]", []string{"routes[0].filter grammar: segmented"}},
+		{"routes: [{from: 'ga::w', to: 'tb::w::i', principal: 'sv::a::b', filter: 'a.#', grammar: segmented}]", nil},
 		{"routes: [{from: 'ag::w', to: 'tb::v::i', principal: 'sv::a::b', filter: 'a.*', grammar: subtree, workspaces: '*'}, {from: 'metric::*', to: 'sv::a::c', principal: 'sv::a::b'}]", nil},
 	} {
 		_, err := Load(Options{Mode: Serve, Environ: required, File: writeFile(t, test.yaml)})
