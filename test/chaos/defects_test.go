@@ -7,8 +7,6 @@ import (
 	"testing"
 	"time"
 
-	"github.com/aether-gateway/gateway/internal/faultproxy"
-	"github.com/aether-gateway/gateway/internal/testservices"
 	"github.com/aether-gateway/gateway/test/chaos/check"
 )
 
@@ -65,13 +63,8 @@ type spoiling struct {
 func spoiled(t *testing.T, defect spoiling, pace time.Duration, rule check.Rule) *check.Result {
 	t.Helper()
 	rec := newRecorder()
-	n := &node{
-		tb: t, rec: rec, program: check1[string](t)(defective()), dir: t.TempDir(),
-		grpc: testservices.FreePort(t), http: testservices.FreePort(t),
-	}
-	n.clients = faultproxy.New(t, local(n.grpc))
-	n.args = []string{"dev", "--data-dir", t.TempDir(), "--grpc-addr", local(n.grpc), "--http-addr", local(n.http)}
-	n.env = append([]string{"AETHER_JWT_KEY_FILE=" + keyFile(), fmt.Sprintf("AETHER_CHAOS_DEFECT=%s:%d", defect.kind, defect.every)}, settings...)
+	n := embeddedNode(t, rec, check1[string](t)(defective()), t.TempDir())
+	n.env = append(n.env, fmt.Sprintf("AETHER_CHAOS_DEFECT=%s:%d", defect.kind, defect.every))
 	t.Cleanup(n.finish)
 	n.start()
 	n.awaitReady(patience)

@@ -39,11 +39,19 @@ var settings = []string{
 	"AETHER_LOG_LEVEL=debug", // says from where sessions read and where they stopped
 }
 
-// deploy starts services and gateways.
+// deploy starts services and gateways; without brokers, one gateway in the
+// embedded mode.
 func deploy(tb testing.TB, rec *recorder, dir string, gateways, brokers int) *deployment {
 	tb.Helper()
 	d := &deployment{tb: tb, rec: rec, dir: dir}
 	program := check1[string](tb)(plain())
+	if brokers == 0 {
+		n := embeddedNode(tb, rec, program, dir)
+		d.nodes = []*node{n}
+		n.start()
+		n.awaitReady(patience)
+		return d
+	}
 	urls := d.startBrokers(brokers)
 	d.database = testservices.NewPostgres(tb)
 	d.redis = testservices.Redis(tb)
@@ -105,6 +113,16 @@ func (d *deployment) newNode(program string, index int, urls string) *node {
 		"AETHER_POSTGRES_URL=" + strings.Replace(d.database.URL(), local(d.database.Port()), n.links["postgres"].Addr(), 1),
 		"AETHER_REDIS_URL=" + strings.Replace(d.redis.URL(), d.redis.Addr(), n.links["redis"].Addr(), 1),
 	}, settings...)
+	return n
+}
+
+// embeddedNode is a gateway that keeps everything in a directory of its own.
+func embeddedNode(tb testing.TB, rec *recorder, program, dir string) *node {
+	tb.Helper()
+	n := &node{tb: tb, rec: rec, program: program, dir: dir, grpc: testservices.FreePort(tb), http: testservices.FreePort(tb)}
+	n.clients = faultproxy.New(tb, local(n.grpc))
+	n.args = []string{"dev", "--data-dir", tb.TempDir(), "--grpc-addr", local(n.grpc), "--http-addr", local(n.http)}
+	n.env = append([]string{"AETHER_JWT_KEY_FILE=" + keyFile()}, settings...)
 	return n
 }
 

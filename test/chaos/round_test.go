@@ -42,7 +42,7 @@ func TestRound(t *testing.T) {
 	must(t, save(h, filepath.Join(dir, "history.txt"), filepath.Join(dir, "history.json")))
 	result := check.Judge(h)
 	t.Logf("seed %d, %d gateways, %d RabbitMQ nodes, %v of faults\n%s",
-		*seedFlag, *gatewaysFlag, *nodesFlag, *lengthFlag, result.Table())
+		*seedFlag, len(d.nodes), *nodesFlag, *lengthFlag, result.Table())
 	report(t, h, result)
 }
 

@@ -57,6 +57,11 @@ func possible(gateways, brokers int) []fault {
 			list = append(list, fault{kind: k, target: target})
 		}
 	}
+	if brokers == 0 {
+		add("g0", kill, stop, drain)
+		add("g0-clients", cut, refuse, slow, swallow)
+		return list
+	}
 	for g := range gateways {
 		name := fmt.Sprintf("g%d", g)
 		add(name, kill, stop, drain)
