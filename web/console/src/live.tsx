@@ -105,8 +105,8 @@ const kinds: readonly (readonly [kind: string, label: string, tone: string])[] =
   ["unique_task", "named tasks", "violet"],
   ["non_unique_task", "tasks", "pink"],
   ["service", "services", "amber"],
-  ["bridge", "bridges", "brown"],
-  ["orchestrator", "orchestrators", "green"],
+  ["bridge", "bridges", "green"],
+  ["orchestrator", "orchestrators", "brown"],
   ["workflow_engine", "workflow engines", "red"],
   ["metrics_bridge", "metrics bridges", "grey"],
 ];
@@ -127,7 +127,10 @@ function byKind(o: OverviewResponse): Map<string, Map<string, number>> {
 function kindsNote(o: OverviewResponse): string {
   const sums = new Map<string, number>();
   for (const space of byKind(o).values()) for (const [kind, n] of space) sums.set(kind, (sums.get(kind) ?? 0) + n);
-  const said = kinds.filter(([k]) => sums.has(k)).slice(0, 3).map(([k, label]) => `${count(sums.get(k) ?? 0)} ${sums.get(k) === 1 ? label.replace(/s$/, "") : label}`);
+  const present = kinds.filter(([k]) => sums.has(k));
+  const others = present.slice(3).reduce((n, [k]) => n + (sums.get(k) ?? 0), 0);
+  const said = present.slice(0, 3).map(([k, label]) => `${count(sums.get(k) ?? 0)} ${sums.get(k) === 1 ? label.replace(/s$/, "") : label}`);
+  if (others > 0) said.push(`${count(others)} more`);
   return said.length > 0 ? said.join(" · ") : "nobody is connected";
 }
 

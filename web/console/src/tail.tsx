@@ -216,7 +216,7 @@ class Row extends Component<RowProps> {
 /** A message in one line. */
 export function preview(m: StoredMessage): string {
   if (m.progress) {
-    return line(`${Math.round(m.progress.completion * 100)} % ${m.progress.state} ${m.progress.summary}`);
+    return line([`${Math.round(m.progress.completion * 100)} %`, m.progress.state, m.progress.summary].filter(Boolean).join(" · "));
   }
   const p = payload(m.payload.subarray(0, 1024));
   return p.binary ? `${count(m.payload.length)} bytes` : line(p.text);
