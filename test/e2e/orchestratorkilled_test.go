@@ -126,13 +126,10 @@ func (k *killing) running(attempt int32) {
 
 // The example's orchestrator is killed, as a process, at each step of a start: the
 // agent is there in the end, by one start, and no attempt is lost that nobody has
-// begun. It takes a minute, so that it is only done with AETHER_TEST_LONG=1; the
-// same steps are those of a test of package orchestrator.
+// begun. All steps take a minute: without AETHER_TEST_LONG=1 only the last is
+// taken. The same steps are those of a test of package orchestrator.
 func TestRow20OrchestratorProcessKilled(t *testing.T) {
-	if os.Getenv(longVariable) == "" {
-		t.Log(longVariable + " is not set: not done")
-		return
-	}
+	t.Parallel()
 	bin := t.TempDir()
 	out, err := exec.Command("go", "build", "-o", bin+"/", "github.com/aether-gateway/gateway/examples/process-orchestrator", "github.com/aether-gateway/gateway/examples/lazy").CombinedOutput()
 	if err != nil {
@@ -152,40 +149,42 @@ func TestRow20OrchestratorProcessKilled(t *testing.T) {
 	}
 	write := func(k *killing) { user.stored(k.address(), "hello") }
 
-	t.Run("before it claims", func(t *testing.T) {
-		k := begin(t, "a")
-		k.kill(k.orchestrator("live"))
-		write(k)
-		k.release()
-		k.orchestrator("live")
-		k.running(1)
-	})
-	t.Run("after the claim, before the process starts", func(t *testing.T) {
-		k := begin(t, "b")
-		first := k.orchestrator("live")
-		check(t, first.Process.Signal(syscall.SIGSTOP))
-		write(k)
-		k.until("assigned", k.assigned)
-		k.kill(first)
-		k.release()
-		k.orchestrator("live")
-		k.until("started", func() bool { return k.started() > 0 })
-		k.running(2)
-		if n := k.started(); n != 1 {
-			t.Errorf("%d processes", n)
-		}
-	})
-	t.Run("after the process has started, before that connects", func(t *testing.T) {
-		k := begin(t, "c")
-		first := k.orchestrator("live")
-		write(k)
-		k.until("started", func() bool { return k.started() == 1 })
-		k.kill(first)
-		k.orchestrator("live")
-		k.until("started again", func() bool { return k.started() == 2 })
-		k.release() // both come; the first one's token is worth nothing
-		k.running(2)
-	})
+	if os.Getenv(longVariable) != "" {
+		t.Run("before it claims", func(t *testing.T) {
+			k := begin(t, "a")
+			k.kill(k.orchestrator("live"))
+			write(k)
+			k.release()
+			k.orchestrator("live")
+			k.running(1)
+		})
+		t.Run("after the claim, before the process starts", func(t *testing.T) {
+			k := begin(t, "b")
+			first := k.orchestrator("live")
+			check(t, first.Process.Signal(syscall.SIGSTOP))
+			write(k)
+			k.until("assigned", k.assigned)
+			k.kill(first)
+			k.release()
+			k.orchestrator("live")
+			k.until("started", func() bool { return k.started() > 0 })
+			k.running(2)
+			if n := k.started(); n != 1 {
+				t.Errorf("%d processes", n)
+			}
+		})
+		t.Run("after the process has started, before that connects", func(t *testing.T) {
+			k := begin(t, "c")
+			first := k.orchestrator("live")
+			write(k)
+			k.until("started", func() bool { return k.started() == 1 })
+			k.kill(first)
+			k.orchestrator("live")
+			k.until("started again", func() bool { return k.started() == 2 })
+			k.release() // both come; the first one's token is worth nothing
+			k.running(2)
+		})
+	}
 	t.Run("after the worker has come", func(t *testing.T) {
 		k := begin(t, "d")
 		first := k.orchestrator("live")

@@ -64,7 +64,7 @@ func TestDev(t *testing.T) {
 	play(t, startDev(t))
 }
 
-// gateway.md 11: what users do they may do in browsers. These are the same
+// What users do they may do in browsers. These are the same
 // scenarios, but that users who acknowledge by themselves come as browsers do.
 func TestDevBrowsers(t *testing.T) {
 	t.Parallel()

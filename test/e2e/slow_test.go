@@ -18,9 +18,9 @@ func TestRow8OneSlowReader(t *testing.T) {
 	const (
 		ws      = "row8"
 		readers = 50
-		count   = 2000
 		pace    = 2 * time.Millisecond // 500 in a second
 	)
+	count := long(2000, 30_000)
 	g := startServe(t, testservices.RabbitMQ(t).URL(), testservices.Postgres(t).URL())
 	sender := connect(t, g, user(ws, "w", ws))
 	// So much that what a stopped reader does not take fills all buffers.
@@ -73,7 +73,7 @@ func TestRow8OneSlowReader(t *testing.T) {
 		return late[len(late)*99/100]
 	}
 	without := run("without", all)
-	// The first reads no more from here on; 4 MB wait for it.
+	// The first reads no more from here on; 4 MB or more wait for it.
 	with := run("with", all[1:])
 	t.Logf("99 of 100 came within %v, beside a reader that stopped within %v", without, with)
 	// Other tests run beside this one: what is looked for is a reader that
@@ -95,16 +95,15 @@ func TestRow8OneSlowReader(t *testing.T) {
 func TestRow9UnreadSessions(t *testing.T) {
 	t.Parallel()
 	const (
-		ws       = "row9"
-		sessions = 200
-		each     = 2 << 20 // bytes that wait for each
-		size     = 60_000
+		ws   = "row9"
+		size = 60_000
 		// What a session that does not read may hold: its queue of data, as
 		// much again in gRPC, with a buffer for each frame, its goroutines, and
 		// what the collector leaves. It was 3 MB: each frame had a whole one.
 		queue  = 64 << 10
 		budget = 512 << 10
 	)
+	sessions, each := long(200, 500), long(2<<20, 10<<20) // bytes that wait for each
 	f := newFaults(t, testservices.Postgres(t).URL(), fmt.Sprintf("AETHER_SESSION_QUEUE_BYTES=%d", queue), "AETHER_MAX_PAYLOAD=61000", "AETHER_STREAMS_RECENT_BYTES=1MiB", "AETHER_SESSION_WRITE_TIMEOUT=1h", "GOGC=20")
 	heap := func() float64 {
 		return f.metric(t, "go_memstats_heap_inuse_bytes") + f.metric(t, "go_memstats_stack_inuse_bytes")
@@ -134,11 +133,11 @@ func TestRow9UnreadSessions(t *testing.T) {
 	}
 	// What the collector has left over comes down in a while.
 	var after float64
-	if !eventually(patience, func() bool { after = heap(); return after-before < sessions*budget }) {
+	if !eventually(patience, func() bool { after = heap(); return after-before < float64(sessions*budget) }) {
 		t.Errorf("%d sessions that do not read, with %d MB for each, take %.0f KB each, want less than %d KB",
-			sessions, each>>20, (after-before)/sessions/1024, budget>>10)
+			sessions, each>>20, (after-before)/float64(sessions)/1024, budget>>10)
 	}
-	t.Logf("%d sessions that do not read take %.0f KB each", sessions, (after-before)/sessions/1024)
+	t.Logf("%d sessions that do not read take %.0f KB each", sessions, (after-before)/float64(sessions)/1024)
 	// They lose nothing for it.
 	for _, a := range agents[:3] {
 		for round := range each / size {
