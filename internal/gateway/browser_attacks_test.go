@@ -33,7 +33,7 @@ func refusalOf(t *testing.T, reply *aetherv1.BrowserReply, err error) string {
 	return reply.GetReplies()[0].GetError().GetCode()
 }
 
-// gateway.md 11: what a frame is answered is in its reply; what must not come by
+// What a frame is answered is in its reply; what must not come by
 // such a call is refused there, and the session goes on.
 func Test11RepliesOfFrames(t *testing.T) {
 	t.Parallel()
@@ -117,7 +117,7 @@ func switchUp(workspace string) *aetherv1.UpstreamMessage {
 	return &aetherv1.UpstreamMessage{Payload: &aetherv1.UpstreamMessage_SwitchWorkspace{SwitchWorkspace: &aetherv1.SwitchWorkspace{NewWorkspaceId: workspace}}}
 }
 
-// Row 14, gateway.md 11: a session id is worth nothing without its user's
+// Row 14: a session id is worth nothing without its user's
 // credential, nor is that of a session that came otherwise; frames cannot be
 // played again.
 func TestRow14SessionsOfOthers(t *testing.T) {
@@ -221,7 +221,7 @@ func TestRow13BrowserResumes(t *testing.T) {
 	}
 }
 
-// gateway.md 20.4: operators' calls come from browsers as well, by an operator's
+// Operators' calls come from browsers as well, by an operator's
 // credential only.
 func Test20OperatorsInBrowsers(t *testing.T) {
 	t.Parallel()

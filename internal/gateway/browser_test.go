@@ -20,7 +20,7 @@ import (
 	"github.com/aether-gateway/gateway/test/grpcweb"
 )
 
-// gateway.md 11: a browser does what others do.
+// A browser does what others do.
 func Test11BrowserTalks(t *testing.T) {
 	t.Parallel()
 	g := gatewaytest.Start(t)
@@ -55,7 +55,7 @@ func Test11BrowserTalks(t *testing.T) {
 	}
 }
 
-// gateway.md 11: what a browser sends reaches its session, at whatever gateway it
+// What a browser sends reaches its session, at whatever gateway it
 // arrives, of whatever size; a session id is worth nothing to others, anywhere.
 func Test11SendAtAnotherGateway(t *testing.T) {
 	t.Parallel()

@@ -24,7 +24,7 @@ func engine(t *testing.T, g *gatewaytest.Gateway, instance string, workspaces ..
 	})
 }
 
-// gateway.md 6: an engine gets the events of workspaces that appear while it is
+// An engine gets the events of workspaces that appear while it is
 // connected, whether its credential covers all or names them; each event address
 // has one engine, whatever that is called, and the next one goes on where it was.
 func Test6EventsOfLaterWorkspaces(t *testing.T) {

@@ -93,7 +93,7 @@ func userOf(t *testing.T, g *gatewaytest.Gateway, user string) *grantor {
 }
 
 // A user lets an agent act for it: who gets the agent's message sees for whom it
-// was sent, and never more than both may is done (gateway.md 17).
+// was sent, and never more than both may is done.
 func Test17ActingOnBehalf(t *testing.T) {
 	t.Parallel()
 	g := gatewaytest.Start(t)

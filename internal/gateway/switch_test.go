@@ -92,7 +92,7 @@ func hears(t *testing.T, peer *gatewaytest.Peer, workspace, text string) {
 	}
 }
 
-// gateway.md 16, on two gateways.
+// A change of workspace, on two gateways.
 func Test16Switch(t *testing.T) {
 	t.Parallel()
 	r := newRealm(t, "w", "v", "x")

@@ -202,7 +202,7 @@ func Test134GraceIsOver(t *testing.T) {
 }
 
 // A task that is cancelled ends its worker's session within two seconds, on
-// whatever gateway (gateway.md 3.4).
+// whatever gateway.
 func Test34CancelledEndsItsWorker(t *testing.T) {
 	t.Parallel()
 	w, s, orc := alone(t, nil)

@@ -11,8 +11,8 @@ import (
 	"github.com/aether-gateway/gateway/internal/wireerr"
 )
 
-// Authorities decides on messages that are sent in another's name (gateway.md
-// 17). It is safe for concurrent use.
+// Authorities decides on messages that are sent in another's name.
+// It is safe for concurrent use.
 type Authorities interface {
 	// Authorize decides on a message that its sender, in a session, may send
 	// itself, from memory and at once. workspace is what it is stamped with.

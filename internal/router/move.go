@@ -5,8 +5,8 @@ import (
 	"slices"
 )
 
-// Move takes a session from its workspace into another, as one step (gateway.md
-// 16): it leaves all shared addresses, what waits of them is dropped, frame is
+// Move takes a session from its workspace into another, as one step:
+// it leaves all shared addresses, what waits of them is dropped, frame is
 // queued, and it joins others from that moment on. Nothing of what it has left
 // comes after frame, and nothing of what it has joined before; with a nil frame
 // there is none. Its exclusive addresses stay as they are. It cannot fail.

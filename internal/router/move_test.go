@@ -13,7 +13,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/streams"
 )
 
-// gateway.md 16: what waits of the old workspace is dropped with what is told
+// What waits of the old workspace is dropped with what is told
 // of it, nothing of it comes after the move, and everything of the new one does;
 // the window itself is not touched.
 func Test16Move(t *testing.T) {

@@ -18,7 +18,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/wireerr"
 )
 
-// Progress (gateway.md 14) is stored for pg::{workspace} as an encoded
+// Progress is stored for pg::{workspace} as an encoded
 // ProgressUpdate in an envelope of a kind of its own. What is addressed to one
 // recipient is given to that one alone, on whatever gateway it is, also to one
 // that does not listen to the workspace's progress.

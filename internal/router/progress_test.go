@@ -56,7 +56,7 @@ func (s *session) report(r *aetherv1.ProgressReport) {
 	}
 }
 
-// gateway.md 14: a report reaches who listens, but its reporter; with a
+// A report reaches who listens, but its reporter; with a
 // recipient only that one, or all windows of a user.
 func Test14Progress(t *testing.T) {
 	t.Parallel()

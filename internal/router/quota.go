@@ -14,7 +14,7 @@ import (
 // notes and marks.
 const namesEvery = 30 * time.Second
 
-// quotas are what a workspace may keep (gateway.md 18): bytes in the log, and
+// quotas are what a workspace may keep: bytes in the log, and
 // addresses in the store, which anybody can make up.
 type quotas struct {
 	usage *usage.Usage // nil: bytes are not limited

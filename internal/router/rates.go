@@ -12,7 +12,7 @@ import (
 // first Send; without it there are no limits. The account stays the caller's.
 func (s *Sender) Limit(a *limits.Account) { s.account = a }
 
-// checkRates takes a send from the rates under which it comes (gateway.md 18),
+// checkRates takes a send from the rates under which it comes,
 // or refuses it. The sizes have been checked: what can never pass is not told to
 // come again.
 func (s *Sender) checkRates(e *envelope.Envelope) *wireerr.Error {

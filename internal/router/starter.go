@@ -8,7 +8,7 @@ import (
 )
 
 // Starter is told of messages that are stored for somebody who is not there, so
-// that they can be started (gateway.md 13.2). It is safe for concurrent use, and
+// that they can be started. It is safe for concurrent use, and
 // does not block.
 type Starter interface {
 	// Armed reports whether anybody can be started at all. It is asked for every

@@ -17,7 +17,7 @@ func (s *session) sendFor(to, text string, ttl time.Duration) {
 	}
 }
 
-// gateway.md 5.7: a message that is older than its time to live is not
+// A message that is older than its time to live is not
 // delivered on any way, and counts as done.
 func TestTTL(t *testing.T) {
 	t.Parallel()

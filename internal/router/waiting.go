@@ -13,7 +13,7 @@ import (
 // partition to come back to this gateway (delivery rule M2), say. It waits in
 // the line of its sender and address, and what that sender sends to that
 // address meanwhile stands behind it, whether it has to wait for something
-// itself or not: so order holds (gateway.md 5.2). Nobody else waits, neither
+// itself or not: so order holds. Nobody else waits, neither
 // the sender's receive loop nor its sends to other addresses.
 //
 // [partition.gate] says what a send waits for, when it comes and each time it

@@ -29,7 +29,7 @@ func (m *Manager) login(ctx context.Context, st Stream, init *aetherv1.InitConne
 }
 
 // loginIn is login that lets a user begin in a workspace into which an operator
-// has put them, whatever their credential says of it (gateway.md 4.2).
+// has put them, whatever their credential says of it.
 func (m *Manager) loginIn(ctx context.Context, st Stream, init *aetherv1.InitConnection, id auth.Identity) (acl.Principal, *auth.Credential, error) {
 	first := id.Workspace
 	if id.Kind != acl.User || !m.o.Router.Members().PutIn(id.UserID, first) {

@@ -37,7 +37,7 @@ type reports struct {
 // ownedFor is how long it is not asked again whose a task is.
 const ownedFor = time.Second
 
-// progress takes a report of progress (gateway.md 14).
+// progress takes a report of progress.
 func (s *exchange) progress(p *aetherv1.ProgressReport) {
 	if err := router.CheckReport(p); err != nil {
 		s.refuseReport(p, err)

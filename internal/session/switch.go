@@ -55,8 +55,8 @@ func (p *pace) allow(now time.Time, burst int, refill time.Duration) bool {
 	return true
 }
 
-// switchWorkspace takes a user into another workspace, or leaves all as it is
-// (gateway.md 16). It is called by the receive loop: what the client sent before
+// switchWorkspace takes a user into another workspace, or leaves all as it is.
+// It is called by the receive loop: what the client sent before
 // goes with the old workspace, and what it sends after that waits until it is
 // known whether it goes with the new one. Whether the user may change is found
 // out without the lock, so that the session can end meanwhile; the change itself

@@ -19,7 +19,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/wireerr"
 )
 
-// wire.md, Browser service: however calls overtake each other and are repeated,
+// However calls overtake each other and are repeated,
 // each frame is acted on once, in its order, and each call has the frame's reply.
 func TestUploadsInOrder(t *testing.T) {
 	t.Parallel()

@@ -1,4 +1,4 @@
-// Package task is the life of tasks (gateway.md 13): what they are made of, the
+// Package task is the life of tasks: what they are made of, the
 // table of their transitions, who may see and move them, how they are handed to
 // workers on whatever gateway, and what is told of them.
 //

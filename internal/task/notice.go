@@ -10,7 +10,7 @@ import (
 )
 
 // worthTelling reports whether a task's creator is told of a change: that it
-// runs, has ended, or is queued again (gateway.md 13.6).
+// runs, has ended, or is queued again.
 func worthTelling(before, after *store.Task) bool {
 	return (before.State != after.State || before.Attempt != after.Attempt) && tellable(after)
 }

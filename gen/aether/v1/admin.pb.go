@@ -138,7 +138,8 @@ func (SessionOperation_OpType) EnumDescriptor() ([]byte, []int) {
 	return file_aether_v1_admin_proto_rawDescGZIP(), []int{5, 0}
 }
 
-// TokenOperation manages tokens.
+// TokenOperation manages tokens. It is answered with ERR_NOT_IMPLEMENTED: see
+// aether.admin.v1.Admin.
 type TokenOperation struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Op            TokenOperation_OpType  `protobuf:"varint,1,opt,name=op,proto3,enum=aether.v1.TokenOperation_OpType" json:"op,omitempty"`
@@ -604,7 +605,8 @@ func (x *TokenResponse) GetRequestId() string {
 	return ""
 }
 
-// SessionOperation lists, shows or ends sessions.
+// SessionOperation lists, shows or ends sessions. It is answered with
+// ERR_NOT_IMPLEMENTED: see aether.admin.v1.Admin.
 type SessionOperation struct {
 	state         protoimpl.MessageState  `protogen:"open.v1"`
 	Op            SessionOperation_OpType `protobuf:"varint,1,opt,name=op,proto3,enum=aether.v1.SessionOperation_OpType" json:"op,omitempty"`
