@@ -105,7 +105,7 @@ func newContest(g *group, c *claimer) *contest {
 }
 
 // join is called for the first worker. The partition's and the group's locks
-// are held, here and in leave.
+// are held, here, in leave and in departed.
 func (c *contest) join(tailAt int64) {
 	c.joining, c.placed, c.open = true, false, false
 	c.stint = &stint{c.g}
@@ -119,13 +119,19 @@ func (c *contest) join(tailAt int64) {
 
 // leave is called when the last worker has left. What is undecided is left to
 // others, or to the next worker.
-func (c *contest) leave(tailAt int64) {
+func (c *contest) leave() {
 	c.backlog, c.read = true, c.g.feeder == delivery.FedByTail
 	c.joining, c.placed, c.open, c.told = false, false, false, false
 	c.stint = nil
-	c.tail, c.left, c.back = tailAt, tailAt, none
+	c.left, c.back = none, none
 	c.g.work.Drop(c.g.work.Len())
 	c.g.feeder = delivery.FedByNobody
+	c.schedule(time.Now())
+}
+
+// departed is called when it is known where in the log the last worker has left.
+func (c *contest) departed(at int64) {
+	c.tail, c.left, c.back = at, at, none
 	c.schedule(time.Now())
 }
 
@@ -230,7 +236,7 @@ func (c *contest) ask(now time.Time) *claims.Round {
 	c.g.mu.Lock()
 	defer c.g.mu.Unlock()
 	r := &claims.Round{
-		Topic: c.g.topic, Incarnation: c.in, Listening: c.g.present() > 0, Tail: c.tail,
+		Topic: c.g.topic, Incarnation: c.in, Listening: c.g.listening(), Tail: c.tail,
 		Cursor: none, Left: none, Back: none,
 		Done: c.someAcks(), Free: c.freeing[:min(len(c.freeing), maxAcksAtOnce)],
 	}

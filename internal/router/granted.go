@@ -48,7 +48,7 @@ func (c *contest) answer(r *claims.Round, now time.Time) {
 	if len(r.Free) > 0 && c.others > 0 {
 		c.freeAt = now.Add(freeDelay)
 	}
-	listening := g.present() > 0
+	listening := g.listening()
 	c.enter(r, listening)
 	c.measure(a.Floor, end, upright, now)
 	granted := c.grants(r)
@@ -92,7 +92,7 @@ func (c *contest) taken(r *claims.Round) bool {
 // group that had none is the floor, from which others have gone on.
 func (c *contest) enter(r *claims.Round, listening bool) {
 	a := &r.Answer
-	c.open = a.Wait == 0 && r.Listening && listening && (!c.joining || r.Enter != claims.Stay)
+	c.open = a.Wait == 0 && r.Listening && c.g.present() > 0 && (!c.joining || r.Enter != claims.Stay)
 	if c.settled = a.Wait == 0; !c.settled {
 		return
 	}

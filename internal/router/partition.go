@@ -64,6 +64,9 @@ type partition struct {
 	// returning is what senders wait for that are new here (M2).
 	returning returning
 	absent    absences
+	// departing are the groups whose last worker has left, with the last origin_seq
+	// given before; among the targets.
+	departing map[*group]uint64
 	// suspects have positions beyond what the tail has shown (delivery rule C2);
 	// at most the inboxes of this partition.
 	suspects  []suspect
@@ -246,6 +249,9 @@ func (p *partition) show(v *envelope.View, position int64) {
 	}
 	if own {
 		p.seen = max(p.seen, v.Seq)
+		if len(p.departing) > 0 {
+			p.departed(v.Seq, position)
+		}
 		if len(p.suspects) > 0 {
 			p.judge(v.Seq, position)
 		}
@@ -273,7 +279,9 @@ func (p *partition) hand(t *target, v *envelope.View, position int64, own bool, 
 	case t.topic != nil:
 		t.topic.deliver(v, uint64(position), p.r)
 	case t.workers != nil:
-		if t.workers.fed() == delivery.FedByTail && !t.workers.take(v, uint64(position), own) {
+		if t.workers.fed() != delivery.FedByTail {
+			t.workers.passBy(position)
+		} else if !t.workers.take(v, uint64(position), own) {
 			t.workers.starve(position - 1)
 		}
 	}
@@ -430,7 +438,7 @@ func (p *partition) wasUnknown(seq uint64) bool {
 func (p *partition) tick(now time.Time) {
 	p.mu.Lock()
 	reset := false
-	wanted := !p.handover && !p.upSince.IsZero() || p.returning.upTo != 0
+	wanted := !p.handover && !p.upSince.IsZero() || p.returning.upTo != 0 || len(p.departing) > 0
 	if wanted && now.Sub(p.markedAt) > markInterval || p.ready && now.Sub(p.markedAt) > markEvery {
 		if !p.mark() {
 			p.refuse(&p.returning.gate, errHeld())

@@ -50,6 +50,9 @@ type group struct {
 	// is not kept.
 	leftAt, backAt int64
 	leftOn         time.Time
+	// departing says that it is not known yet where that begins; it is changed
+	// under the partition's lock, too.
+	departing bool
 }
 
 // work is a message for workers. Without a view it is to be read first.
@@ -122,7 +125,7 @@ func (g *group) takeIt(v *envelope.View, position uint64) bool {
 	case at > g.leftAt && at <= g.backAt:
 		return true
 	case g.present() == 0:
-		return g.feeder == delivery.FedByTail
+		return g.feeder == delivery.FedByTail && !g.departing
 	}
 	taken := false
 	if g.contest != nil {
@@ -317,6 +320,9 @@ func (p *partition) work(name string, m *member) {
 	m.group = g
 	g.mu.Lock()
 	defer g.mu.Unlock()
+	if p.cancelDeparture(g) {
+		g.leftOn = time.Time{} // nothing is passed over
+	}
 	if c := g.contest; c != nil {
 		if m.Done = c.acked; g.present() == 0 {
 			c.join(p.tailAt)
@@ -345,13 +351,13 @@ func (p *partition) unwork(m *member) {
 	g.work.Leave(m)
 	g.leaving++
 	switch {
-	case g.contest != nil:
-		if g.present() == 0 {
-			g.leftOn = p.r.now()
-			g.contest.leave(p.tailAt)
-		}
 	case g.present() == 0:
-		g.leftAt, g.backAt, g.leftOn = p.tailAt, none, p.r.now()
+		g.leftOn = p.r.now()
+		p.depart(g)
+		if g.contest != nil {
+			g.contest.leave()
+		}
+	case g.contest != nil:
 	case g.feeder == delivery.FedByNobody || g.work.Len() > 0:
 		// The one that left may have been the one that was to feed the group.
 		g.hunger(0)
@@ -379,7 +385,7 @@ func (g *group) tidyNow() {
 
 // tidy forgets a group that nothing waits for. Both locks are held.
 func (g *group) tidy(now time.Time) {
-	if g.present() > 0 || g.leaving > 0 || g.givingOut {
+	if g.listening() || g.leaving > 0 || g.givingOut {
 		return
 	}
 	if g.contest != nil {

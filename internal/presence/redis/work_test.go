@@ -335,3 +335,17 @@ func TestRoundsOfManyAddresses(t *testing.T) {
 		}
 	}
 }
+
+// A gateway whose tail lags says late that its workers have left, and names an
+// early place: what came while another still had workers is kept all the same.
+func TestT1LastToTellLeftFirst(t *testing.T) {
+	t.Parallel()
+	_, list := rivals(t, 2)
+	a, b := list[0], list[1]
+	a.begin(100)
+	b.begin(100)
+	b.leave(300)
+	a.leave(200)
+	b.begin(400)
+	granted(t, b.wants(9, 250, 350, 401), 401, 250, 401)
+}

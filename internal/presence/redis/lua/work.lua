@@ -9,7 +9,8 @@
 -- Keys:  tb       zset   address -> when a gateway with workers last came
 --        tb:g:A   hash   floor, left and back (nobody listened between them),
 --                        begun (the floor is a newcomer's tail), resets, doubt
---                        (up to there those vouched for may have handed out)
+--                        (up to there those vouched for may have handed out),
+--                        heard (the furthest that a gateway had workers)
 --        tb:o:A   hash   position -> attempts:owner, of open claims
 --        tb:f:A   zset   positions of those without owner
 --        tb:m:A   hash   instance -> serial:listening
@@ -48,7 +49,7 @@ if serial <= last then
   return { 'LATE' }
 end
 
-local state = call('HMGET', G, 'floor', 'left', 'back', 'begun', 'resets', 'doubt')
+local state = call('HMGET', G, 'floor', 'left', 'back', 'begun', 'resets', 'doubt', 'heard')
 local floor, left, back, begun = tonumber(state[1] or ''), tonumber(state[2] or ''), tonumber(state[3] or ''), tonumber(state[4] or '')
 if not floor and (enter == 'stay' or enter == 'reset') then
   return { 'NEW' }
@@ -95,6 +96,7 @@ local function within(from, to)
 end
 
 local resets, doubt = tonumber(state[5] or '') or 0, tonumber(state[6] or '')
+local heard = tonumber(state[7] or '')
 local wait = grace()
 if enter == 'begin' then
   if not floor then
@@ -133,10 +135,14 @@ if enter == 'vouch' then
   doubt = math.max(doubt or tail, tail)
 elseif enter == 'reset' and resets == tonumber(ARGV[11]) then
   resets = resets + 1
-  floor, left, back, doubt = math.min(floor, tonumber(ARGV[10])), nil, nil, nil
+  floor, left, back, doubt, heard = math.min(floor, tonumber(ARGV[10])), nil, nil, nil, nil
 end
-if listened and not listening and others == 0 then
-  left, back = tail, forever -- the last has left
+if listened and not listening then
+  -- The last to say so need not be the last whose workers left.
+  heard = math.max(heard or tail, tail)
+  if others == 0 then
+    left, back = heard, forever
+  end
 end
 
 -- Finished and given back (rule T3), then what the gateways remember.
@@ -233,7 +239,7 @@ if doubt and floor >= doubt then
   doubt = nil
 end
 call('HSET', G, 'floor', text(floor), 'resets', text(resets))
-for name, value in pairs({ left = left or false, back = back or false, begun = begun or false, doubt = doubt or false }) do
+for name, value in pairs({ left = left or false, back = back or false, begun = begun or false, doubt = doubt or false, heard = heard or false }) do
   if value then
     call('HSET', G, name, text(value))
   else
