@@ -70,6 +70,7 @@ const (
 type Driver struct {
 	opts      Options
 	endpoints []endpoint
+	suspects  suspects
 	tls       *tls.Config // nil without TLS
 	log       *slog.Logger
 	parts     []*partition

@@ -79,9 +79,12 @@ func anywhere[T any](ctx context.Context, d *Driver, f func(*environment) (T, er
 	leave := sync.OnceFunc(func() { <-d.logins })
 	defer leave()
 	defer context.AfterFunc(ctx, leave)()
-	begin := int(d.first.Load())
-	for i := range d.endpoints {
-		n := (begin + i) % len(d.endpoints)
+	order, sound := d.suspects.order(int(d.first.Load()), len(d.endpoints))
+	answered := false
+	for i, n := range order {
+		if i >= sound && answered {
+			break
+		}
 		// An endpoint that swallows connections, as of a machine that is off,
 		// takes all of the caller's time: the next attempt begins elsewhere.
 		elsewhere := context.AfterFunc(ctx, func() {
@@ -89,7 +92,9 @@ func anywhere[T any](ctx context.Context, d *Driver, f func(*environment) (T, er
 		})
 		env, err := d.connect(d.endpoints[n])
 		elsewhere()
+		d.suspects.note(n, err)
 		if err == nil {
+			answered = true
 			d.first.Store(uint32(n))
 			var value T
 			if value, err = f(env); err == nil {

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"net"
+	"slices"
 	"sync"
 	"syscall"
 	"testing"
@@ -166,5 +167,34 @@ func TestNodeThatIsOff(t *testing.T) {
 		if !errors.Is(err, ErrUnreachable) || time.Now().After(end) {
 			t.Fatal(err)
 		}
+	}
+}
+
+// While the living nodes elected a leader every attempt went on to the dead one,
+// and held a place for logins there until its time was over.
+func TestDeadEndpointIsSpared(t *testing.T) {
+	t.Parallel()
+	broker := fmt.Sprintf("127.0.0.1:%d", testservices.RabbitMQ(t).StreamPort())
+	living, dead := faultproxy.New(t, broker), faultproxy.New(t, broker)
+	d := openDriver(t, Options{
+		URLs:    []string{"rabbitmq-stream://guest:guest@" + living.Addr() + "/", "rabbitmq-stream://guest:guest@" + dead.Addr() + "/"},
+		Streams: newStreams(1),
+	})
+	asked := func() (list []string) {
+		_, _ = anywhere(testContext(t), d, func(env *environment) (struct{}, error) {
+			list = append(list, env.endpoint.address())
+			return struct{}{}, errors.New("no leader yet")
+		})
+		return list
+	}
+	dead.Refuse(true)
+	asked()
+	dead.Refuse(false)
+	if got := asked(); !slices.Equal(got, []string{living.Addr()}) {
+		t.Errorf("beside a living node %v were asked", got)
+	}
+	living.Refuse(true)
+	if got := asked(); !slices.Equal(got, []string{dead.Addr()}) {
+		t.Errorf("without another one %v were asked", got)
 	}
 }
