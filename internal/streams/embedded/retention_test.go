@@ -40,6 +40,7 @@ type handTimer struct{ c chan time.Time }
 
 func (t handTimer) C() <-chan time.Time { return t.c }
 func (handTimer) Reset(time.Duration)   {}
+func (handTimer) ResetAt(time.Time)     {}
 func (handTimer) Stop()                 {}
 
 func trim(t *testing.T, b *bench) {
