@@ -93,7 +93,7 @@ model: ## Test rings, routes, groups and tracked sends against their models: 5 s
 	@AETHER_TEST_LONG=1 scripts/test.sh -count=1 -run '^TestModel$$' ./internal/delivery/...
 
 .PHONY: bench
-bench: ## Measure the gateway against its baselines and write bench/report.md: 12 minutes, or QUICK=1: 3
+bench: ## Measure the gateway against its baselines and write bench/report.md: 20 minutes, or QUICK=1: 3
 	go run ./bench -report bench/report.md $(if $(QUICK),-quick)
 
 .PHONY: deps

@@ -39,7 +39,7 @@ func (o *options) wants(chosen []string, name string) bool {
 func parseFlags(args []string) (options, error) {
 	var o options
 	set := flag.NewFlagSet("bench", flag.ContinueOnError)
-	set.BoolVar(&o.full, "full", false, "measure everything, long enough for a p99: about 12 minutes")
+	set.BoolVar(&o.full, "full", false, "measure everything, long enough for a p99: about 20 minutes")
 	set.BoolVar(&o.quick, "quick", false, "measure everything, for a look: about 3 minutes")
 	set.StringVar(&o.report, "report", "", "measure everything, and write the report to this file, with its curves beside it")
 	set.IntVar(&o.rounds, "rounds", 0, "how often each system takes its turn (default 2, with -full 3, with -quick 1)")
@@ -53,8 +53,8 @@ func parseFlags(args []string) (options, error) {
 	set.IntVar(&o.waiting, "waiting", 0, "messages that wait for an agent that comes back (default 100000, with -quick 20000)")
 	set.IntVar(&o.foreign, "foreign", 0, "messages of others that lie in the log when new identities come (default 200000, with -full 3600000)")
 	set.IntVar(&o.strangers, "strangers", 200, "new identities that come at once")
-	set.IntVar(&o.mute, "mute", 0, "sessions that do not read (default 100, with -quick 20)")
-	set.IntVar(&o.churn, "churn", 0, "identities that come and go (default 5000, with -quick 500)")
+	set.IntVar(&o.mute, "mute", 0, "sessions that do not read (default 100, with -full 500, with -quick 20)")
+	set.IntVar(&o.churn, "churn", 0, "identities that come and go (default 5000, with -full 100000, with -quick 500)")
 	cells := set.String("cells", "", "only these, of "+strings.Join(every, ",")+" (default "+strings.Join(usual, ",")+", with -full all)")
 	set.StringVar(&o.binary, "gateway", "", "a gateway binary to measure, instead of building one")
 	set.StringVar(&o.profile, "cpuprofile-gateway", "", "run the gateways in children of this program and write their CPU and allocation profiles to this directory")
@@ -95,7 +95,7 @@ var (
 	usualSizes = options{rounds: 2, throughput: 2 * time.Second, latency: 4 * time.Second, waiting: 100_000, foreign: 200_000, mute: 100, churn: 5000}
 	// A round of fullSizes at 200 messages per second is 1,700 samples: three
 	// are enough for a p99.
-	fullSizes  = options{rounds: 3, throughput: 2 * time.Second, latency: 8500 * time.Millisecond, waiting: 100_000, foreign: 3_600_000, mute: 100, churn: 5000}
+	fullSizes  = options{rounds: 3, throughput: 2 * time.Second, latency: 8500 * time.Millisecond, waiting: 100_000, foreign: 3_600_000, mute: 500, churn: 100_000}
 	quickSizes = options{rounds: 1, throughput: time.Second, latency: 2 * time.Second, waiting: 20_000, foreign: 200_000, mute: 20, churn: 500}
 )
 
