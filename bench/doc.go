@@ -2,7 +2,7 @@
 //
 //	go run ./bench           about a minute and a half: the most important figures
 //	go run ./bench -quick    about three minutes: every cell, with few samples
-//	go run ./bench -full     about twelve minutes: every cell, enough samples for a p99
+//	go run ./bench -full     about twenty minutes: every cell, enough samples for a p99
 //	go run ./bench -report bench/report.md    the same, written down, with curves
 //
 // The baselines are a bare gRPC relay, which moves the same messages and does
