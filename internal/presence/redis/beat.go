@@ -140,6 +140,7 @@ func (p *Presence) renew(ctx context.Context) error {
 	}
 	if is != incarnation {
 		p.changeIncarnation(is)
+		seen = 0 // that list went with the old incarnation
 		p.warnOfEviction(ctx)
 	}
 	p.checkFence() // before anything is renewed that is lost already

@@ -215,3 +215,17 @@ func TestL1OlderHolderLoses(t *testing.T) {
 		})
 	}
 }
+
+// A heartbeat that acknowledged a lost lease and found Redis emptied cut what it had
+// told off a list that was cleared by then, and the gateway panicked.
+func TestL1EmptiedWhileALossIsAcknowledged(t *testing.T) {
+	t.Parallel()
+	w := setup(t)
+	a := w.start("a")
+	lostStates()["flush"](w)
+	a.p.mu.Lock()
+	a.p.lostSeen = []string{"taken over"}
+	a.p.mu.Unlock()
+	w.Advance(presence.TTL + 2*presence.Beat)
+	presencetest.Take(t, a, claim("one", "agent::x"))
+}
