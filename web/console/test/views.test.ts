@@ -24,7 +24,7 @@ test("what is shown of a flood is bounded, the newest first", () => {
 test("a message is one line", () => {
   assert.equal(preview(create(StoredMessageSchema, { payload: new TextEncoder().encode("a\nb") })), "a b");
   assert.equal(preview(create(StoredMessageSchema, { payload: new Uint8Array([255, 0]) })), "2 bytes");
-  assert.equal(preview(create(StoredMessageSchema, { progress: { completion: 0.5, state: "counting", summary: "half" } })), "50 % counting half");
+  assert.equal(preview(create(StoredMessageSchema, { progress: { completion: 0.5, state: "counting", summary: "half" } })), "50 % · counting · half");
 });
 
 test("how far a task is", () => {
