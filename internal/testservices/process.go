@@ -90,7 +90,7 @@ func (p *process) signal(s syscall.Signal) error {
 	if err := syscall.Kill(p.pid, s); err != nil || s != syscall.SIGSTOP {
 		return err
 	}
-	return p.awaitStopped()
+	return p.await(10*time.Second, func() error { return frozen(p.pid) })
 }
 
 // signalTree sends s to the child and its children. PostgreSQL gives each of
@@ -121,23 +121,6 @@ func children(pid int) []int {
 		}
 	}
 	return found
-}
-
-// awaitStopped waits until the kernel has stopped all threads of a process that
-// was sent SIGSTOP.
-func (p *process) awaitStopped() error {
-	return p.await(10*time.Second, func() error {
-		files, err := filepath.Glob(fmt.Sprintf("/proc/%d/task/*/stat", p.pid))
-		if err != nil {
-			return err
-		}
-		for _, file := range files {
-			if s := stateOf(file); s != 0 && s != 'T' {
-				return fmt.Errorf("%s: still in state %c", file, s)
-			}
-		}
-		return nil
-	})
 }
 
 // kill ends the child and its process group with SIGKILL and waits for it.

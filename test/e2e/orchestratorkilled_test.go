@@ -7,11 +7,11 @@ import (
 	"os/exec"
 	"path/filepath"
 	"strings"
-	"syscall"
 	"testing"
 	"time"
 
 	adminv1 "github.com/aether-gateway/gateway/gen/aether/admin/v1"
+	"github.com/aether-gateway/gateway/internal/testservices"
 )
 
 // workerScript is a command that says that it was started, and becomes the agent when
@@ -161,7 +161,7 @@ func TestRow20OrchestratorProcessKilled(t *testing.T) {
 		t.Run("after the claim, before the process starts", func(t *testing.T) {
 			k := begin(t, "b")
 			first := k.orchestrator("live")
-			check(t, first.Process.Signal(syscall.SIGSTOP))
+			testservices.Freeze(t, first.Process.Pid)
 			write(k)
 			k.until("assigned", k.assigned)
 			k.kill(first)

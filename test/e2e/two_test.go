@@ -138,7 +138,7 @@ func testStoppedGateway(t *testing.T, d *two) {
 	for range 20 {
 		stale.read()
 	}
-	check(t, syscall.Kill(d.a.pid, syscall.SIGSTOP))
+	testservices.Freeze(t, d.a.pid)
 	// It gets these when it goes on, and then it is nobody any more.
 	check(t, stale.send(chat(target.name, "from the past")))
 	check(t, stale.acknowledge(20))
