@@ -33,7 +33,7 @@ func (p *Pattern) Match(s string) bool {
 			more = false
 			continue
 		}
-		if !strings.HasPrefix(rest[end:], p.separator) {
+		if !p.separates(rest[end:]) {
 			return false // the literal is the beginning of a longer segment
 		}
 		rest = rest[end+len(p.separator):]
@@ -55,10 +55,19 @@ func (p *Pattern) MatchBytes(s []byte) bool {
 	return p.Match(unsafe.String(unsafe.SliceData(s), len(s)))
 }
 
+// separates reports whether s begins with the separator. Compared with constants,
+// that takes no call.
+func (p *Pattern) separates(s string) bool {
+	if len(p.separator) == len(dot) {
+		return strings.HasPrefix(s, dot)
+	}
+	return strings.HasPrefix(s, colons)
+}
+
 // next returns where the first segment of s ends.
 func (p *Pattern) next(s string) int {
 	var end int
-	if p.separator == dot {
+	if len(p.separator) == len(dot) {
 		end = strings.IndexByte(s, '.')
 	} else {
 		end = strings.Index(s, p.separator)
