@@ -115,6 +115,9 @@ services:
     # The node's data belong to its name.
     hostname: rabbitmq
     expose: ["5552"]
+    environment:
+      # After a restart or an election a stream is away until its last segment has been read, chunk by chunk.
+      RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS: -osiris max_segment_size_chunks 8192
     ulimits:
       nofile: 65536
     volumes:

@@ -228,7 +228,7 @@ start_rabbitmq() (
 		RABBITMQ_ADVANCED_CONFIG_FILE="$home/advanced.config" RABBITMQ_GENERATED_CONFIG_DIR="$home/config" \
 		RABBITMQ_ENABLED_PLUGINS_FILE="$home/enabled_plugins" RABBITMQ_ALLOW_INPUT=1 \
 		RABBITMQ_SERVER_START_ARGS='-noinput +B i' \
-		RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS='-kernel inet_dist_use_interface {127,0,0,1}'
+		RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS='-kernel inet_dist_use_interface {127,0,0,1} -osiris max_segment_size_chunks 8192'
 	begin epmd "$@" epmd -port "$names" -address 127.0.0.1
 	begin rabbitmq "$@" "$server"
 )

@@ -337,8 +337,9 @@ func (b *Broker) env() []string {
 		// is then the VM itself, and not a shell whose children outlive it.
 		"RABBITMQ_ALLOW_INPUT=1",
 		"RABBITMQ_SERVER_START_ARGS=-noinput +B i",
-		// Distribution must not be open to other machines.
-		"RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS=-kernel inet_dist_use_interface {127,0,0,1}",
+		// Distribution must not be open to other machines. Segments are as short as
+		// docker-compose.yml has them.
+		"RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS=-kernel inet_dist_use_interface {127,0,0,1} -osiris max_segment_size_chunks 8192",
 	}
 }
 

@@ -41,10 +41,10 @@ func arguments(age time.Duration, total, segment int64) *stream.StreamOptions {
 func TestRetentionIsDeclared(t *testing.T) {
 	t.Parallel()
 	d := shared(t)
-	if !declaredAs(t, d, arguments(7*24*time.Hour, 20_000_000_000, 500_000_000)) {
+	if !declaredAs(t, d, arguments(7*24*time.Hour, 20_000_000_000, 16<<20)) {
 		t.Error("the defaults are not what is documented")
 	}
-	if declaredAs(t, d, arguments(time.Hour, 20_000_000_000, 500_000_000)) {
+	if declaredAs(t, d, arguments(time.Hour, 20_000_000_000, 16<<20)) {
 		t.Error("this does not show anything: another retention is accepted too")
 	}
 	o := Options{

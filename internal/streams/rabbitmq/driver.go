@@ -45,7 +45,8 @@ type Options struct {
 
 	// Retention, applied when a stream is declared: whole segments are removed
 	// that are older than MaxAge (7 days by default) or in excess of MaxBytes
-	// (20 GB by default). SegmentBytes is 500 MB by default.
+	// (20 GB by default). SegmentBytes is 16 MiB by default: a new leader reads
+	// the last segment through before it serves.
 	MaxAge       time.Duration
 	MaxBytes     int64
 	SegmentBytes int64
@@ -63,7 +64,7 @@ type Options struct {
 const (
 	defaultMaxAge       = 7 * 24 * time.Hour
 	defaultMaxBytes     = 20_000_000_000
-	defaultSegmentBytes = 500_000_000
+	defaultSegmentBytes = 16 << 20
 )
 
 // Driver is a [streams.Driver] on RabbitMQ Streams.
