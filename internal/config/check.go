@@ -79,6 +79,7 @@ func (c *Config) checkWiring(found Problems) (ps Problems) {
 		}
 	}
 	add("topics", wiring.JudgeTopics(c.Topics, int64(c.Runtime.MaxBytes)))
+	add("topics", wiring.JudgeRetention(c.Topics, c.Streams.Retention.MaxAge))
 	add("routes", wiring.JudgeRoutes(c.Routes))
 	return ps
 }

@@ -270,8 +270,8 @@ var table = []Key{
 		field: func(c *Config) any { return &c.Streams.Retention.MaxBytes },
 	},
 	{
-		Name: "streams.segment_bytes", Type: TypeSize, Default: "128MiB", Min: 1 * kib, Max: 3 * gib, Only: Serve,
-		Doc:   "The size of a segment, the unit in which retention removes. `dev` removes message by message.",
+		Name: "streams.segment_bytes", Type: TypeSize, Default: "16MiB", Min: 1 * kib, Max: 3 * gib, Only: Serve,
+		Doc:   "The size of a segment, the unit in which retention removes. A broker reads the last one through before a stream has a leader again: large ones make outages long. `dev` removes message by message.",
 		field: func(c *Config) any { return &c.Streams.SegmentBytes },
 	},
 
@@ -379,7 +379,8 @@ var table = []Key{
 	{
 		Name: "topics", Type: TypeTopics,
 		Doc: "What is declared of topics: a list of `{address: …}`, or of `{prefix: …}`, `{workspace: …}` or both, each with `capacity` (messages; 128), `max_bytes` (4MiB), " +
-			"`on_lag` (`drop_oldest` or `disconnect`), `queue_on_full` (`block` or `drop_newest`), `observers` (of workers' addresses; with `false` no rule lets anybody observe them) and " +
+			"`on_lag` (`drop_oldest` or `disconnect`), `queue_on_full` (`block` or `drop_newest`), `observers` (of workers' addresses; with `false` no rule lets anybody observe them), " +
+			"`retention: {max_age: …}` (what is older is not delivered; as long as the streams keep it) and " +
 			"`ack: {mode: …, tracking: …, max_in_flight: …, timeout: …}` (`first` or `all`; `disabled` or `auto`; 1024; 30s). The most particular declaration counts.",
 		field: func(c *Config) any { return &c.Topics },
 	},

@@ -33,9 +33,13 @@ func parseTopic(f *fields) wiring.Topic {
 	oneOf(f, "on_lag", &t.OnLag, wiring.DropOldest, wiring.Disconnect)
 	oneOf(f, "queue_on_full", &t.OnFull, wiring.Block, wiring.DropNewest)
 	f.flag("observers", &t.Observers)
-	if v, ok := f.values["retention"]; ok {
-		delete(f.values, "retention")
-		f.fault("retention", wiring.NotCapable, "is set to %s, but addresses share streams, which keep or remove messages as a whole; accepted is streams.retention for all, or ttl_ms of a message", shown(v))
+	if r := f.section("retention", "max_age"); r != nil {
+		r.duration("max_age", &t.MaxAge)
+		if v, ok := r.values["max_bytes"]; ok {
+			delete(r.values, "max_bytes")
+			r.fault("max_bytes", wiring.NotCapable, "is set to %s, but addresses share streams; accepted are max_age here, limits.stored_bytes_per_workspace and streams.retention.max_bytes", shown(v))
+		}
+		r.end()
 	}
 	if a := f.section("ack", "mode, tracking, max_in_flight, timeout"); a != nil {
 		oneOf(a, "mode", &t.Ack.Mode, wiring.First, wiring.All)
@@ -144,6 +148,7 @@ func topicsText(topics []wiring.Topic) string {
 		add("on_lag", "on_lag: %s", t.OnLag)
 		add("queue_on_full", "queue_on_full: %s", t.OnFull)
 		add("observers", "observers: %t", t.Observers)
+		add("retention.max_age", "retention: {max_age: %s}", FormatDuration(t.MaxAge))
 		if t.Given["ack"] {
 			add("", "ack: {mode: %s, tracking: %s, max_in_flight: %d, timeout: %s}", t.Ack.Mode, t.Ack.Tracking, t.Ack.MaxInFlight, FormatDuration(t.Ack.Timeout))
 		}

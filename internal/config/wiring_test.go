@@ -248,7 +248,10 @@ func TestTopicsAndRoutes(t *testing.T) {
 		{"topics: {ga: {capacity: 1}}", []string{"topics has keys below it; accepted is a list"}},
 		{"topics: [3, {}]", []string{"topics[0] is 3; accepted", "topics[1] names no topic"}},
 		{"topics: [{prefix: ga, capacity: many, on_lag: 3, max_bytes: 1}]", []string{`topics[0].capacity is "many"`, "topics[0].max_bytes 1 is out of range", "topics[0].on_lag is 3; accepted is drop_oldest, disconnect"}},
-		{"topics: [{prefix: ga, retention: {max_age: 1h}}]", []string{"topics[0].retention addresses share streams"}},
+		{"topics: [{prefix: ga, retention: {max_age: 1h}}]", []string{"topics[0].retention.max_age which keep nothing"}},
+		{"topics: [{prefix: ag, retention: {max_age: 8d, max_bytes: 1GiB}}]", []string{"topics[0].retention.max_age longer than streams keep", "topics[0].retention.max_bytes addresses share streams"}},
+		{"topics: [{prefix: ag, retention: {max_age: 0s}}, {prefix: tb, retention: 1h}]", []string{"topics[0].retention.max_age 0s is too short", "topics[1].retention accepted are options below it: max_age"}},
+		{"topics: [{prefix: ag, retention: {max_age: soon}}]", []string{"topics[0].retention.max_age accepted is a duration"}},
 		{"topics: [{prefix: ga, capacity: -1}]", []string{"topics[0].capacity -1 is out of range; accepted is 1 to"}},
 		{"topics: [{prefix: ga, capcity: 3, ack: auto}]", []string{`topics[0].ack is "auto"; accepted are options`, "topics[0].capcity did you mean capacity?"}},
 		{"topics: [{prefix: xx}, {address: nowhere}, {workspace: receiver0}, {prefix: ga, address: 'ga::w'}]", []string{
@@ -299,7 +302,7 @@ func TestTopicsAndRoutesArePrinted(t *testing.T) {
 	t.Parallel()
 	first, err := Load(Options{Mode: Dev, File: writeFile(t, `
 topics:
-  - {prefix: tb, observers: true, capacity: {queue: 7}, queue_on_full: drop_newest}
+  - {prefix: tb, observers: true, capacity: {queue: 7}, queue_on_full: drop_newest, retention: {max_age: 2d}}
   - {address: "ga::w", capacity: 3, max_bytes: 1MiB, on_lag: disconnect, ack: {mode: all, tracking: auto, timeout: 1m}}
 routes:
   - {from: "metric::*", to: "tb::v::i", principal: "sv::a::b", filter: "a.*", workspaces: [v, "w"]}

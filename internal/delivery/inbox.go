@@ -39,6 +39,9 @@ type Inbox struct {
 	// Expired, if set, is called for each message that came too late, with the
 	// mailbox's lock held.
 	Expired func(v *envelope.View)
+	// Aged, if set, reports whether such a message ended by the retention of its
+	// address, which the reader is told as a [Gap]. The mailbox's lock is held.
+	Aged func(v *envelope.View) bool
 	// Void, if set, reports messages that are nothing for the reader any more.
 	// They count as done. The mailbox's lock is held.
 	Void func(*envelope.View) bool
@@ -77,6 +80,7 @@ type Inbox struct {
 	announced map[uint64]struct{}
 	held      []heldMessage // S2
 	heldSize  int
+	inGap     bool  // a gap of retention was told, and nothing has come in time since
 	hungry    bool  // is in the mailbox's list
 	need      int   // the size for which there was no room
 	moved     bool  // something became done since the last commit
@@ -293,17 +297,7 @@ func (in *Inbox) NeverStored(id, seen uint64) bool {
 // over reports whether a message is not to be delivered any more: it counts as
 // done.
 func (in *Inbox) over(v *envelope.View) bool {
-	return in.expired(v) || in.Void != nil && in.Void(v)
-}
-
-func (in *Inbox) expired(v *envelope.View) bool {
-	if v.ExpiresAtMS == 0 || in.Now == nil || !v.Expired(in.Now()) {
-		return false
-	}
-	if in.Expired != nil {
-		in.Expired(v)
-	}
-	return true
+	return in.Void != nil && in.Void(v) || in.expired(v)
 }
 
 // Live hands over a message before it is stored (S3), or keeps it until the

@@ -84,15 +84,18 @@ type Mailbox struct {
 	highest uint64   // the last record of the ledger that was taken
 	upTo    uint64   // the last cumulative acknowledgement, as on the wire
 	upToRec uint64   // the last record of the ledger that it covers
+	aged    []Gap    // yet to be told; at most one for each inbox
 	hungry  []*Inbox // inboxes that nobody feeds, until there is room
 
 	written uint64 // bytes given to the stream, for Auto mode
 }
 
-// Gap is what a slow reader lost of a shared topic.
+// Gap is what a slow reader lost of a shared topic, or a late one of its own.
 type Gap struct {
 	Topic          string
 	Dropped, Bytes uint64
+	// Aged says that the retention of the address ended it; that is not counted.
+	Aged bool
 }
 
 // NewMailbox returns an empty mailbox.

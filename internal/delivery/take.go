@@ -4,6 +4,9 @@ package delivery
 // reused; its frames are valid until the next Take with it.
 type Batch struct {
 	Frames [][]byte
+	// Shared is how many of the last frames are the very bytes that other sessions
+	// get. These never change, and stay valid.
+	Shared int
 	// Gaps are losses to tell before the frames.
 	Gaps []Gap
 	// Feed are inboxes that have room again and are not fed by a tail.
@@ -33,7 +36,7 @@ func (b *Batch) reset() {
 	}
 	clear(b.Frames)
 	b.Frames, b.Gaps, b.Feed = b.Frames[:0], b.Gaps[:0], b.Feed[:0]
-	b.retired, b.taken, b.bytes = b.retired[:0], b.taken[:0], 0
+	b.retired, b.taken, b.bytes, b.Shared = b.retired[:0], b.taken[:0], 0, 0
 	clear(b.votes)
 	b.votes = b.votes[:0]
 }
@@ -71,6 +74,7 @@ func (m *Mailbox) takeOwn(b *Batch) {
 	if m.tracked.frames > 0 || m.ready.len() > 0 {
 		share = 2
 	}
+	b.Gaps, m.aged = append(b.Gaps, m.aged...), nil
 	b.takeAll(&m.urgent, 1)
 	b.takeAll(&m.replies, share)
 	if share = 1; m.ready.len() > 0 {
@@ -114,7 +118,9 @@ func (m *Mailbox) takeShared(b *Batch, c *Cursor) {
 		s := &b.shared[i]
 		b.Frames = append(b.Frames, s.Frame)
 		b.bytes += len(s.Frame)
+		b.Shared++
 		if ballot := s.Ballots[c]; ballot.Box != nil {
+			b.Shared = 0 // it may get an id of this session's
 			m.mu.Lock()
 			m.takeVoted(b, ballot)
 			m.mu.Unlock()

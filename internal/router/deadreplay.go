@@ -109,6 +109,9 @@ func (r *Router) resend(ctx context.Context, m *aetherv1.MessageEnvelope, id str
 		Workspace: m.GetWorkspace(), Subject: m.GetSubject(), Topic: m.GetTopic(), Origin: r.origin, TimestampMS: r.nowMS(),
 		Era: m.GetWorkspaceEra(),
 	}
+	if to, err := address.Parse(e.Topic); err == nil {
+		r.limitAge(to, &e)
+	}
 	if m.GetOnBehalfSubject() != nil {
 		if e.OnBehalf, err = proto.Marshal(m.GetOnBehalfSubject()); err != nil {
 			return false, err

@@ -157,6 +157,7 @@ func (r *Router) forwarded(route *wiring.Route, owner *acl.Principal, v *envelop
 		return nil, false, wireerr.New(wireerr.NotFound, "%s", NoWorkspace(name))
 	}
 	e.Era = era
+	r.limitAge(route.To, e)
 	return e, false, nil
 }
 

@@ -168,6 +168,13 @@ func (s *session) pump() bool {
 	if !s.box.Take(&s.batch) {
 		return false
 	}
+	for _, g := range s.batch.Gaps {
+		if g.Aged {
+			s.mu.Lock()
+			s.gaps = append(s.gaps, Gap{Topic: g.Topic, Reason: GapRetention})
+			s.mu.Unlock()
+		}
+	}
 	for _, f := range s.batch.Frames {
 		var m aetherv1.DownstreamMessage
 		if err := proto.Unmarshal(f, &m); err != nil {

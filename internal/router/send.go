@@ -314,6 +314,7 @@ func (s *Sender) check(msg *aetherv1.SendMessage, to address.Address, e *envelop
 	} else if ttl > 0 {
 		e.ExpiresAtMS = e.TimestampMS + min(ttl, maxTTLMillis)
 	}
+	s.r.limitAge(to, e)
 	return s.checkKind(to, e)
 }
 

@@ -9,14 +9,14 @@ const (
 )
 
 // deliverAll writes frames one by one, or several at once to clients that take
-// them so.
-func (s *Session) deliverAll(frames [][]byte, flushing bool) error {
+// them so. The last shared of them are those of other sessions, too.
+func (s *Session) deliverAll(frames [][]byte, shared int, flushing bool) error {
 	for len(frames) > 0 {
 		n := 1
 		if s.batches != nil {
 			n = fitting(frames)
 		}
-		if err := s.deliver(frames[:n], flushing); err != nil {
+		if err := s.deliver(frames[:n], len(frames) <= shared, flushing); err != nil {
 			return err
 		}
 		for _, frame := range frames[:n] {
@@ -44,21 +44,21 @@ var errPutOut = errors.New("session: it is put out")
 // deliver is write that looks at the credential first: a client that has kept
 // the one before waiting gets nothing after the expiry. What is flushed are
 // answers only.
-func (s *Session) deliver(frames [][]byte, flushing bool) error {
+func (s *Session) deliver(frames [][]byte, shared, flushing bool) error {
 	now := s.m.o.Now()
 	if !flushing && s.expired(now) {
 		return errPutOut
 	}
-	return s.writeAt(frames, now.UnixMilli())
+	return s.writeAt(frames, shared, now.UnixMilli())
 }
 
 func (s *Session) write(frame []byte) error {
-	return s.writeAt([][]byte{frame}, s.m.o.Now().UnixMilli())
+	return s.writeAt([][]byte{frame}, false, s.m.o.Now().UnixMilli())
 }
 
-func (s *Session) writeAt(frames [][]byte, now int64) error {
+func (s *Session) writeAt(frames [][]byte, shared bool, now int64) error {
 	s.blockedAt.Store(now)
-	if err := s.sendOut(frames); err != nil {
+	if err := s.sendOut(frames, shared); err != nil {
 		return err // stays marked as blocked: nothing of it counts as taken
 	}
 	s.blockedAt.Store(0)
@@ -67,7 +67,10 @@ func (s *Session) writeAt(frames [][]byte, now int64) error {
 }
 
 // sendOut sends frames in one message.
-func (s *Session) sendOut(frames [][]byte) error {
+func (s *Session) sendOut(frames [][]byte, shared bool) error {
+	if st, ok := s.st.(Sharing); ok && shared {
+		return st.SendShared(frames)
+	}
 	if len(frames) == 1 {
 		return s.st.Send(frames[0])
 	}

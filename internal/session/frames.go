@@ -54,7 +54,10 @@ func gapFrame(g *aetherv1.HistoryGap) []byte {
 	return frame(&aetherv1.DownstreamMessage{Payload: &aetherv1.DownstreamMessage_Gap{Gap: g}})
 }
 
-func laggedFrame(g delivery.Gap) []byte {
+func lossFrame(g delivery.Gap) []byte {
+	if g.Aged {
+		return gapFrame(&aetherv1.HistoryGap{Topic: g.Topic, Reason: aetherv1.HistoryGap_REASON_RETENTION})
+	}
 	return gapFrame(&aetherv1.HistoryGap{
 		Topic: g.Topic, Reason: aetherv1.HistoryGap_REASON_LAGGED, Dropped: g.Dropped, DroppedBytes: g.Bytes,
 	})

@@ -52,6 +52,14 @@ type Batching interface {
 	SendBatch(frames [][]byte) error
 }
 
+// Sharing is a [Stream] that encodes once what many sessions send alike.
+type Sharing interface {
+	Stream
+	// SendShared is Send for one frame and SendBatch for several. The frames may be
+	// kept and must never change; the list of them may be reused.
+	SendShared(frames [][]byte) error
+}
+
 // Options configure a [Manager]. Router, Presence and Verifier are required.
 type Options struct {
 	Router   *router.Router

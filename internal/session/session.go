@@ -471,12 +471,12 @@ func (s *Session) pump() {
 func (s *Session) send(b *delivery.Batch, flushing bool) error {
 	for _, g := range b.Gaps {
 		if s.extended {
-			if err := s.deliver([][]byte{laggedFrame(g)}, flushing); err != nil {
+			if err := s.deliver([][]byte{lossFrame(g)}, false, flushing); err != nil {
 				return err
 			}
 		}
 	}
-	if err := s.deliverAll(b.Frames, flushing); err != nil {
+	if err := s.deliverAll(b.Frames, b.Shared, flushing); err != nil {
 		return err
 	}
 	s.work.wrote()

@@ -60,6 +60,8 @@ type Settings struct {
 	OnLag       OnLag
 	OnFull      OnFull
 	Ack         Ack
+	// MaxAge is how long a message can be delivered; 0 is as long as the log has it.
+	MaxAge time.Duration
 }
 
 // The defaults of a declared topic, and the bounds of what may be declared.

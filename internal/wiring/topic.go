@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/aether-gateway/gateway/internal/address"
 )
@@ -144,7 +145,24 @@ func (t *Topic) judge(path string) (faults []Fault, bytes int64) {
 	capable("capacity", ring || queue, logged, rings+" or tb")
 	capable("max_bytes", ring || queue, logged, rings+" or tb")
 	capable("observers", queue || !t.Observers, noReader, queues)
+	capable("retention.max_age", queue || modes[Exclusive], "which keep nothing for who comes later", "addresses with prefix ag, tu, ta, tb, us, sv, br or event")
 	return faults, bytes
+}
+
+// JudgeRetention reports the topics whose retention is too short, or longer than
+// that of the log, which is 0 if it has no end.
+func JudgeRetention(topics []Topic, log time.Duration) []Fault {
+	var faults []Fault
+	for i := range topics {
+		path := at(i) + ".retention.max_age"
+		switch t := &topics[i]; {
+		case t.Given["retention.max_age"] && t.MaxAge < time.Second:
+			faults = append(faults, faultf(path, OutOfRange, "%s is too short; accepted is 1s or more", t.MaxAge))
+		case log > 0 && t.MaxAge > log:
+			faults = append(faults, faultf(path, OutOfRange, "%s is longer than streams keep anything; accepted is at most the %s of streams.retention.max_age", t.MaxAge, log))
+		}
+	}
+	return faults
 }
 
 // Table answers what is declared of an address. It is immutable and safe for
@@ -200,7 +218,7 @@ func (t *Table) Observable(a address.Address) bool {
 }
 
 func (t *Table) find(a address.Address) *Topic {
-	if t == nil || t.addresses == nil {
+	if t == nil || len(t.addresses)+len(t.prefixed)+len(t.prefixes)+len(t.workspaces) == 0 {
 		return nil
 	}
 	d := t.addresses[a.String()]

@@ -1,0 +1,73 @@
+package router
+
+import (
+	"testing"
+	"time"
+
+	"github.com/aether-gateway/gateway/internal/address"
+	"github.com/aether-gateway/gateway/internal/wiring"
+)
+
+// keepingAnHour is a world in which addresses of a prefix have that retention.
+func keepingAnHour(t *testing.T, name string) (*world, *clock) {
+	t.Helper()
+	a, err := address.Parse(name)
+	if err != nil {
+		t.Fatal(err)
+	}
+	d, c := wiring.Topic{Prefix: a.Prefix(), Settings: wiring.Defaults()}, newClock()
+	d.MaxAge = time.Hour
+	return setup(t, func(o *Options) { o.Now, o.Topics = c.now, wiring.NewTable([]wiring.Topic{d}) }), c
+}
+
+func TestRuntime7RetentionOfATopic(t *testing.T) {
+	t.Parallel()
+	w, c := keepingAnHour(t, absent)
+	a := w.agent("a", client(0))
+	a.sendFor(absent, "too old", 0)
+	a.sendFor(absent, "asks for more", 24*time.Hour)
+	a.receipts(2)
+	c.add(40 * time.Minute)
+	a.sendFor(absent, "kept", 0)
+	a.receipts(1)
+	c.add(40 * time.Minute)
+	b := w.agent("absent", client(0))
+	b.wants("kept")
+	b.toldOnce(GapRetention, absent)
+}
+
+func TestRuntime7RetentionIsToldOnce(t *testing.T) {
+	t.Parallel()
+	w, c := keepingAnHour(t, absent)
+	a := w.agent("a", client(0))
+	a.sendFor(absent, "too old", 0)
+	a.receipts(1)
+	c.add(2 * time.Hour)
+	b := w.agent("absent", client(0))
+	w.eventually(func() bool { b.pump(); return len(b.told()) > 0 })
+	b.leave()
+	a.sendFor(absent, "ends by its sender's will", time.Minute)
+	a.sendFor(absent, "kept", 0)
+	a.receipts(2)
+	c.add(2 * time.Minute)
+	b = w.agent("absent", client(0))
+	b.wants("kept")
+	if told := b.told(); len(told) != 0 {
+		t.Errorf("a false alarm: %v", told)
+	}
+}
+
+func TestRuntime7RetentionOfWork(t *testing.T) {
+	t.Parallel()
+	w, c := keepingAnHour(t, workersTopic)
+	a, one := w.agent("a", client(0)), w.worker("1", client(1))
+	a.sendFor(workersTopic, "first", 0)
+	one.wants("first")
+	a.sendFor(workersTopic, "waits too long", 0)
+	a.receipts(2)
+	w.settled()
+	c.add(2 * time.Hour)
+	a.sendFor(workersTopic, "new", 0)
+	one.ack(1)
+	one.wants("new")
+}
