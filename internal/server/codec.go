@@ -64,6 +64,9 @@ func newCodec() codec {
 func (c codec) Name() string { return proto.Name }
 
 func (c codec) Marshal(v any) (mem.BufferSlice, error) {
+	if s, ok := v.(*segment); ok {
+		return s.encoded, nil
+	}
 	f, ok := v.(*frame)
 	if !ok {
 		return c.proto.Marshal(v)

@@ -77,8 +77,9 @@ type Server struct {
 	grpc   *grpc.Server
 	health *health.Server
 
-	calls   calls
-	streams streams
+	calls    calls
+	streams  streams
+	segments segments
 }
 
 // New returns a server that serves nothing yet.
@@ -162,5 +163,5 @@ func (s *Server) Stop(ctx context.Context) {
 
 // Connect implements the AetherGateway service.
 func (s *Server) Connect(st grpc.BidiStreamingServer[aetherv1.UpstreamMessage, aetherv1.DownstreamMessage]) error {
-	return s.o.Sessions.Serve(newStream(st))
+	return s.o.Sessions.Serve(newStream(st, &s.segments))
 }

@@ -17,16 +17,20 @@ import (
 
 // stream is a Connect stream as the session package sees it.
 type stream struct {
-	st      grpc.BidiStreamingServer[aetherv1.UpstreamMessage, aetherv1.DownstreamMessage]
-	in      inbound // of who receives
-	out     frame   // of the pump
-	batches atomic.Bool
+	st       grpc.BidiStreamingServer[aetherv1.UpstreamMessage, aetherv1.DownstreamMessage]
+	in       inbound // of who receives
+	out      frame   // of the pump
+	batches  atomic.Bool
+	segments *segments // of all streams
 }
 
-var _ session.Batching = (*stream)(nil)
+var (
+	_ session.Batching = (*stream)(nil)
+	_ session.Sharing  = (*stream)(nil)
+)
 
-func newStream(st grpc.BidiStreamingServer[aetherv1.UpstreamMessage, aetherv1.DownstreamMessage]) *stream {
-	return &stream{st: st}
+func newStream(st grpc.BidiStreamingServer[aetherv1.UpstreamMessage, aetherv1.DownstreamMessage], cache *segments) *stream {
+	return &stream{st: st, segments: cache}
 }
 
 func (s *stream) Context() context.Context { return s.st.Context() }
@@ -56,6 +60,13 @@ func (s *stream) SendBatch(frames [][]byte) error {
 	err := s.st.SendMsg(&s.out)
 	s.out.batch = nil
 	return err
+}
+
+func (s *stream) SendShared(frames [][]byte) error {
+	if segment := s.segments.of(frames); segment != nil {
+		return s.st.SendMsg(segment)
+	}
+	return s.SendBatch(frames)
 }
 
 func (s *stream) Lost() bool {
