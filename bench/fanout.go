@@ -19,6 +19,10 @@ func fanoutCell(l load) cell {
 	}
 }
 
+// fanoutWindow is how many broadcasts may be on their way: several whole batches, or
+// the window would be measured, and well below what a ring keeps.
+const fanoutWindow = 4 * behindWindow
+
 type fanout struct{ crowd stopped }
 
 func (f *fanout) close() error { return nil }
@@ -32,7 +36,7 @@ func (f *fanout) run(ctx context.Context, system string, _ int) (o outcome, err 
 		return o, err
 	}
 	defer c.cut()
-	sender, err := server.feeder(ctx, "announcer", 4*behindWindow)
+	sender, err := server.feeder(ctx, "announcer", 2*fanoutWindow)
 	if err != nil {
 		return o, err
 	}
@@ -44,12 +48,12 @@ func (f *fanout) run(ctx context.Context, system string, _ int) (o outcome, err 
 		}
 		send := func(d time.Duration) error {
 			for end := time.Now().Add(d); time.Now().Before(end); {
-				if err := errors.Join(sender.send(ctx, message, sent+1), c.await(ctx, sent+1, behindWindow)); err != nil {
+				if err := errors.Join(sender.send(ctx, message, sent+1), c.await(ctx, sent+1, fanoutWindow)); err != nil {
 					return err
 				}
 				sent++
 			}
-			return nil
+			return c.await(ctx, sent, 0) // so that nothing is on its way when copies are counted
 		}
 		if err := send(f.crowd.load.Warmup); err != nil {
 			return o, err
@@ -62,7 +66,7 @@ func (f *fanout) run(ctx context.Context, system string, _ int) (o outcome, err 
 		err = send(f.crowd.load.Duration)
 		o.Elapsed, o.Messages = time.Since(begin), (c.done.Load()-before)*(crowdSize-1)
 		o.CPU = usage.since(server.cpu)
-		return o, errors.Join(err, end(), c.await(ctx, sent, 0))
+		return o, errors.Join(err, end())
 	}()
 	sends, leaveErr := sender.leave(ctx)
 	o.Faults.add(sends)

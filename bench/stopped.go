@@ -45,7 +45,7 @@ type audience struct {
 	run       uint64
 	listeners []*listener
 	measure   atomic.Bool
-	arrived   [4 * behindWindow]atomic.Int32 // by number of a message: who has it
+	arrived   [4 * fanoutWindow]atomic.Int32 // by number of a message: who has it
 	done      atomic.Uint64                  // messages that all have
 	changed   chan struct{}                  // buffered
 	all       sync.WaitGroup
