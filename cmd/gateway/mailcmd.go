@@ -170,7 +170,7 @@ func (c *mailReplayCmd) Run(p *program) error {
 		if c.Output == "json" {
 			return table(p, c.Output, []*adminv1.ReplayMailResponse{done}, nil, nil)
 		}
-		fmt.Fprintf(p.stdout, "what %s was sent from position %d on comes again when it connects\n", c.Identity, done.GetPosition())
+		fmt.Fprintf(p.stdout, "what %s was sent from position %d on comes again when it connects, unless it has expired\n", c.Identity, done.GetPosition())
 		return nil
 	})
 }

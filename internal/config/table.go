@@ -381,7 +381,8 @@ var table = []Key{
 		Doc: "What is declared of topics: a list of `{address: …}`, or of `{prefix: …}`, `{workspace: …}` or both, each with `capacity` (messages; 128), `max_bytes` (4MiB), " +
 			"`on_lag` (`drop_oldest` or `disconnect`), `queue_on_full` (`block` or `drop_newest`), `observers` (of workers' addresses; with `false` no rule lets anybody observe them), " +
 			"`retention: {max_age: …}` (what is older is not delivered; as long as the streams keep it) and " +
-			"`ack: {mode: …, tracking: …, max_in_flight: …, timeout: …}` (`first` or `all`; `disabled` or `auto`; 1024; 30s). The most particular declaration counts.",
+			"`ack: {mode: …, tracking: …, max_in_flight: …, timeout: …}` (`first` or `all`; `disabled` or `auto`; 1024; 30s). " +
+			"One declaration counts: that of the address, else of prefix and workspace, else of the prefix, else of the workspace. Only a retention is taken from the next, if it has none.",
 		field: func(c *Config) any { return &c.Topics },
 	},
 	{

@@ -240,6 +240,9 @@ func (m *Mailbox) Settle(window uint64, before int64, blocked bool) {
 	}
 	for id := m.ledger.first; id <= m.highest; id++ {
 		r := m.ledger.at(id)
+		if r.flags&recordDone != 0 {
+			continue
+		}
 		if r.sentEnd == 0 {
 			break
 		}

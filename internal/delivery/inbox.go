@@ -37,11 +37,8 @@ type Inbox struct {
 	// Now returns Unix milliseconds.
 	Now func() int64
 	// Expired, if set, is called for each message that came too late, with the
-	// mailbox's lock held.
+	// mailbox's lock held. Of one that was queued only Origin and Seq are known.
 	Expired func(v *envelope.View)
-	// Aged, if set, reports whether such a message ended by the retention of its
-	// address, which the reader is told as a [Gap]. The mailbox's lock is held.
-	Aged func(v *envelope.View) bool
 	// Void, if set, reports messages that are nothing for the reader any more.
 	// They count as done. The mailbox's lock is held.
 	Void func(*envelope.View) bool

@@ -78,14 +78,15 @@ type Mailbox struct {
 	// their turn; each stands in it once at most.
 	ready queue[*Cursor]
 
-	ledger  ledger
-	votes   votes
-	unacked int      // sent and not done
-	highest uint64   // the last record of the ledger that was taken
-	upTo    uint64   // the last cumulative acknowledgement, as on the wire
-	upToRec uint64   // the last record of the ledger that it covers
-	aged    []Gap    // yet to be told; at most one for each inbox
-	hungry  []*Inbox // inboxes that nobody feeds, until there is room
+	ledger    ledger
+	votes     votes
+	unacked   int             // sent and not done
+	highest   uint64          // the last record of the ledger that was taken
+	upTo      uint64          // the last cumulative acknowledgement, as on the wire
+	upToRec   uint64          // the last record of the ledger that it covers
+	aged      []Gap           // yet to be told; at most one for each inbox
+	deadlines queue[deadline] // of what is in the tracked lane, in its order
+	hungry    []*Inbox        // inboxes that nobody feeds, until there is room
 
 	written uint64 // bytes given to the stream, for Auto mode
 }
@@ -206,6 +207,7 @@ func (m *Mailbox) queue(in *Inbox, v *envelope.View, position int64, attempts ui
 	}
 	id = m.ledger.add(entry)
 	m.register(in, v, id)
+	m.watchAge(in, v, id)
 	m.tracked.push(size, func(dst []byte) []byte { return v.AppendFrame(dst, d) })
 	m.signal()
 	return id, true

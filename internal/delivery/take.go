@@ -74,13 +74,13 @@ func (m *Mailbox) takeOwn(b *Batch) {
 	if m.tracked.frames > 0 || m.ready.len() > 0 {
 		share = 2
 	}
-	b.Gaps, m.aged = append(b.Gaps, m.aged...), nil
 	b.takeAll(&m.urgent, 1)
 	b.takeAll(&m.replies, share)
 	if share = 1; m.ready.len() > 0 {
 		share = 2
 	}
 	m.takeTracked(b, share)
+	b.Gaps, m.aged = append(b.Gaps, m.aged...), nil
 	m.takeHungry(b)
 	for m.ready.len() > 0 && len(b.cursors) < batchFrames {
 		c := *m.ready.at(0)
@@ -151,14 +151,15 @@ func (b *Batch) pop(l *lane) int {
 // takeTracked lets tracked deliveries out as far as the window reaches.
 func (m *Mailbox) takeTracked(b *Batch, share int) {
 	for frames, bytes := b.room(share); m.tracked.frames > 0 && frames > 0 && bytes > 0; frames-- {
-		if m.opts.Mode == Client && m.unacked >= m.opts.MaxUnacked {
+		m.dropExpired(b)
+		if m.tracked.frames == 0 || m.opts.Mode == Client && m.unacked >= m.opts.MaxUnacked {
 			return
 		}
 		m.highest++
 		r := m.ledger.at(m.highest)
 		r.flags |= recordSent
 		if r.inbox != nil {
-			r.inbox.sent = max(r.inbox.sent, r.position)
+			r.inbox.sent, r.inbox.inGap = max(r.inbox.sent, r.position), false
 		}
 		m.unacked++
 		b.taken = append(b.taken, takenDelivery{id: m.highest, index: len(b.Frames)})

@@ -44,6 +44,7 @@ const (
 	maxVoted = 4096
 
 	reasonNacked   = "nacked"
+	reasonExpired  = "expired"
 	reasonLagged   = "lagged"
 	reasonUnvoting = "too_many_unacknowledged"
 )
@@ -59,6 +60,7 @@ type votes struct {
 	byRecord map[uint64]Ballot // of the ledger's records that have recordVotes; as many as those
 	shared   queue[sharedVote] // by rising id; at most maxVoted
 	passed   uint64            // how many have left shared
+	skipped  skips             // by which ids on the wire fall behind
 }
 
 type sharedVote struct {
@@ -67,8 +69,9 @@ type sharedVote struct {
 	done   bool
 }
 
-// ahead is by how much the next id on the wire is ahead of the ledger's.
-func (s *votes) ahead() uint64 { return s.passed + uint64(s.shared.len()) }
+// ahead is by how much the next id on the wire is ahead of the ledger's. It wraps
+// around if that is behind.
+func (s *votes) ahead() uint64 { return s.passed + uint64(s.shared.len()) - s.skipped.count() }
 
 // from returns the index of the first shared vote with at least an id.
 func (s *votes) from(id uint64) int {
@@ -82,20 +85,21 @@ func (s *votes) split(id uint64) (record uint64, vote *sharedVote) {
 	if i < s.shared.len() && s.shared.at(i).id == id {
 		return 0, s.shared.at(i)
 	}
-	return behind(id, s.passed+uint64(i)), nil
+	return s.behind(id, s.passed+uint64(i)), nil
 }
 
 // upTo returns the last record of the ledger that went out with an id of at most
 // this one, or before the first that is open.
 func (s *votes) upTo(id uint64) (record uint64) {
-	return behind(id, s.passed+uint64(s.from(id+1)))
+	return s.behind(id, s.passed+uint64(s.from(id+1)))
 }
 
-func behind(id, ahead uint64) uint64 {
-	if id <= ahead {
+// behind returns the record of an id before which so many were shared.
+func (s *votes) behind(id, shared uint64) uint64 {
+	if id <= shared {
 		return 0
 	}
-	return id - ahead
+	return s.skipped.record(id - shared)
 }
 
 // takeVoted completes the last frame of a batch, a shared one with a vote.
@@ -117,7 +121,7 @@ func (m *Mailbox) takeVoted(b *Batch, ballot Ballot) {
 // renumber gives the last frame of a batch, of the record that was sent last, the
 // id that it has on the wire, if another was expected when it was queued.
 func (m *Mailbox) renumber(b *Batch, r *record) {
-	if ahead := m.votes.ahead(); uint64(r.ahead) != ahead {
+	if ahead := m.votes.ahead(); r.ahead != uint32(ahead) {
 		last := len(b.Frames) - 1
 		b.Frames[last] = envelope.Renumber(nil, b.Frames[last], m.highest+ahead)
 	}
@@ -165,9 +169,10 @@ func (m *Mailbox) ackShared(upTo uint64) {
 func (m *Mailbox) trim() {
 	m.ledger.trim()
 	s := &m.votes
+	s.skipped.trim(m.ledger.first)
 	for s.shared.len() > 0 {
 		front := s.shared.at(0)
-		if !front.done || m.ledger.first+s.passed < front.id {
+		if !front.done || m.ledger.first <= s.behind(front.id-1, s.passed) {
 			return
 		}
 		s.shared.drop(1)

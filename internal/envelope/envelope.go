@@ -47,6 +47,7 @@ const (
 	fieldEra       = 108
 	fieldTracking  = 109
 	fieldUntil     = 110
+	fieldRetention = 111
 )
 
 // ReplayOf is the key of the metadata by which an operator's replay of a message
@@ -84,6 +85,8 @@ type Envelope struct {
 	// Drawn says that the message id is the gateway's own, which nobody
 	// repeats.
 	Drawn bool
+	// ByRetention says that ExpiresAtMS is the retention of the address.
+	ByRetention bool
 	// Tracking is whose votes the sender waits for, aether.v1.TrackingMode; 0: for
 	// none. UntilMS is for how long.
 	Tracking uint8
@@ -120,6 +123,9 @@ func (e *Envelope) Append(dst []byte) []byte {
 	dst = appendVarint(dst, fieldEra, uint64(e.Era))
 	dst = appendVarint(dst, fieldTracking, uint64(e.Tracking))
 	dst = appendVarint(dst, fieldUntil, uint64(e.UntilMS))
+	if e.ByRetention {
+		dst = appendVarint(dst, fieldRetention, 1)
+	}
 	return dst
 }
 
@@ -135,6 +141,7 @@ type View struct {
 	ExpiresAtMS int64
 	Kind        Kind
 	Drawn       bool
+	ByRetention bool
 	// Replayed says that an operator had it sent again: it was delivered before.
 	Replayed bool
 	Tracking uint8
@@ -240,6 +247,8 @@ func (v *View) setVarint(field uint32, val uint64) {
 		v.Era = uint32(val)
 	case fieldTracking:
 		v.Tracking = uint8(min(val, math.MaxUint8))
+	case fieldRetention:
+		v.ByRetention = val != 0
 	case fieldUntil:
 		v.UntilMS = int64(val)
 	}

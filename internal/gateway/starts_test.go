@@ -188,3 +188,20 @@ func TestStartWhenRegistered(t *testing.T) {
 		t.Errorf("assigned %v", a)
 	}
 }
+
+func TestStartIsToldToTheSender(t *testing.T) {
+	t.Parallel()
+	c := newCluster(t)
+	register(t, c.a, "echo", "process")
+	starter := orchestrator(t, c.b, "1", "process")
+	user, err := gatewaytest.Dial(t, c.a.Addr, c.a.UserToken("u", "w"), gatewaytest.UserInit("u", "1"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	user.Send(send(echo, "wake up", "r"))
+	a := assignment(starter)
+	if _, err := worker(t, c.b, a); err != nil {
+		t.Fatal(err)
+	}
+	(&hand{Peer: user}).told(a.GetTaskId(), "running")
+}

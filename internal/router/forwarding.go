@@ -147,7 +147,8 @@ func (r *Router) forwarded(route *wiring.Route, owner *acl.Principal, v *envelop
 	metadata[metaSource], metadata[metaHops], metadata[metaRoute] = source, strconv.Itoa(hops+1), route.Name
 	e = &envelope.Envelope{
 		Source: owner.Name(), Payload: v.Payload, Type: v.Type, TimestampMS: r.nowMS(), Metadata: metadata, Workspace: route.To.Workspace(),
-		MessageID: forwardID(route.Name, v), Subject: string(v.Subject), Topic: route.To.String(), Origin: r.origin, ExpiresAtMS: v.ExpiresAtMS,
+		MessageID: forwardID(route.Name, v), Subject: string(v.Subject), Topic: route.To.String(), Origin: r.origin,
+		ExpiresAtMS: v.ExpiresAtMS, ByRetention: v.ByRetention,
 	}
 	if err := r.checkQuota(e.Workspace); err != nil {
 		return nil, false, err

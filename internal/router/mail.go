@@ -92,7 +92,7 @@ func (r *Router) unread(ctx context.Context, a address.Address, m Mail, show vis
 	p.awaitOwn(ctx)
 	from, leaped, ended := m.from, false, false
 	wanted := func(v *envelope.View, position int64) bool {
-		if !bytes.Equal(v.Topic, key) || p.copies.of(position).again {
+		if !bytes.Equal(v.Topic, key) || p.copies.of(position).again || v.Expired(r.nowMS()) {
 			return true
 		}
 		ended = !show(v, position)

@@ -166,7 +166,7 @@ func (s *Subscription) open(ctx context.Context, address string) error {
 func (s *Subscription) add(p *partition, topic, key string, o origin) *inbox {
 	in := &inbox{Inbox: s.box.NewInbox(key, key, o.position, o.known), p: p, sub: s, topic: topic, hash: maphash.String(hashSeed, topic), origin: o, marked: none}
 	in.Owner = in
-	in.Now, in.Expired, in.Aged = s.r.nowMS, p.expired, s.r.aged
+	in.Now, in.Expired = s.r.nowMS, p.expired
 	in.Void = s.r.voidAt(topic)
 	in.Ballot = p.ballot
 	in.Narrow(p.unwanted(s.reads.Filters.of(topic)))

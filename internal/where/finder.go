@@ -148,7 +148,7 @@ func (f *Finder) status(ctx context.Context, m router.Found) Status {
 		switch {
 		case s.Fate != router.FateUnknown:
 		case s.State == router.StateStored && over:
-			s.State, s.Reason = router.StateExpired, "its time was over before it was delivered"
+			s.State, s.Reason = router.StateExpired, "its time was over before it was delivered, or delivered again"
 		case s.State == router.StateAcked && f.passed(ctx, &s):
 		case s.State == router.StateAcked && over:
 			s.Reason = "it is done: acknowledged, or expired, which is not remembered for long"
@@ -231,7 +231,7 @@ func (f *Finder) fate(ctx context.Context, s *Status) {
 	}
 	switch s.Fate {
 	case router.FateLate:
-		s.State, s.Reason = router.StateExpired, "its time was over before it was delivered"
+		s.State, s.Reason = router.StateExpired, "its time was over before it was delivered, or delivered again"
 	case router.FateUnwanted:
 		s.State, s.Reason = router.StateStored, "a filter of its receiver left it out: it was not delivered"
 	case router.FateGivenUp:

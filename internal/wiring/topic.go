@@ -1,6 +1,7 @@
 package wiring
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -134,6 +135,7 @@ func (t *Topic) judge(path string) (faults []Fault, bytes int64) {
 	const (
 		logged   = "which are read from the log: nothing of them is ever dropped"
 		rings    = "addresses with prefix ga, gu, uw, pg or metric, and tb with observers"
+		buffers  = "addresses with prefix ga, gu, uw, pg, metric or tb"
 		queues   = "addresses with prefix tb"
 		noReader = "whose only readers are those whom they are for"
 	)
@@ -142,8 +144,8 @@ func (t *Topic) judge(path string) (faults []Fault, bytes int64) {
 	capable("capacity.ring", ring, logged, rings)
 	capable("queue_on_full", queue, "which have no queue of workers", queues)
 	capable("capacity.queue", queue, "which have no queue of workers", queues)
-	capable("capacity", ring || queue, logged, rings+" or tb")
-	capable("max_bytes", ring || queue, logged, rings+" or tb")
+	capable("capacity", ring || queue, logged, buffers)
+	capable("max_bytes", ring || queue, logged, buffers)
 	capable("observers", queue || !t.Observers, noReader, queues)
 	capable("retention.max_age", queue || modes[Exclusive], "which keep nothing for who comes later", "addresses with prefix ag, tu, ta, tb, us, sv, br or event")
 	return faults, bytes
@@ -217,19 +219,31 @@ func (t *Table) Observable(a address.Address) bool {
 	return d == nil || d.Observers || !d.Given["observers"]
 }
 
+// MaxAge is the retention of an address, by the first declaration that has one in
+// the order of [Table.Of]; 0 if none has.
+func (t *Table) MaxAge(a address.Address) time.Duration {
+	for _, d := range t.matching(a) {
+		if d != nil && d.MaxAge > 0 {
+			return d.MaxAge
+		}
+	}
+	return 0
+}
+
 func (t *Table) find(a address.Address) *Topic {
+	all := t.matching(a)
+	return cmp.Or(all[:]...)
+}
+
+// matching returns the declarations of an address, the most particular first; nil
+// stands for one that was not made.
+func (t *Table) matching(a address.Address) (all [4]*Topic) {
 	if t == nil || len(t.addresses)+len(t.prefixed)+len(t.prefixes)+len(t.workspaces) == 0 {
-		return nil
+		return all
 	}
-	d := t.addresses[a.String()]
-	if ws := a.Workspace(); d == nil && ws != "" && hasWorkspace(a.Prefix()) {
-		d = t.prefixed[place{a.Prefix(), ws}]
+	all[0], all[2] = t.addresses[a.String()], t.prefixes[a.Prefix()]
+	if ws := a.Workspace(); ws != "" && hasWorkspace(a.Prefix()) {
+		all[1], all[3] = t.prefixed[place{a.Prefix(), ws}], t.workspaces[ws]
 	}
-	if d == nil {
-		d = t.prefixes[a.Prefix()]
-	}
-	if d == nil && hasWorkspace(a.Prefix()) {
-		d = t.workspaces[a.Workspace()]
-	}
-	return d
+	return all
 }

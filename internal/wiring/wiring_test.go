@@ -3,6 +3,7 @@ package wiring
 import (
 	"slices"
 	"testing"
+	"time"
 
 	"github.com/aether-gateway/gateway/internal/address"
 	"github.com/aether-gateway/gateway/internal/subject"
@@ -116,4 +117,21 @@ func FuzzParseSource(f *testing.F) {
 			t.Errorf("%q does not take itself", text)
 		}
 	})
+}
+
+// A declaration of something else must not switch retention off.
+func TestMaxAgeIsInherited(t *testing.T) {
+	t.Parallel()
+	a, err := address.Parse("ag::w::i::s")
+	if err != nil {
+		t.Fatal(err)
+	}
+	topics := []Topic{{Address: a}, {Prefix: a.Prefix()}, {Workspace: "w", Settings: Settings{MaxAge: time.Hour}}}
+	if got := NewTable(topics).MaxAge(a); got != time.Hour {
+		t.Errorf("of the workspace: %s", got)
+	}
+	topics[1].MaxAge = 2 * time.Hour
+	if got := NewTable(topics).MaxAge(a); got != 2*time.Hour {
+		t.Errorf("of the prefix: %s", got)
+	}
 }

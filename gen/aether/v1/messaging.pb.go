@@ -852,8 +852,10 @@ type MessageEnvelope struct {
 	Tracking TrackingMode `protobuf:"varint,109,opt,name=tracking,proto3,enum=aether.v1.TrackingMode" json:"tracking,omitempty"`
 	// Unix milliseconds; votes that come later are not told any more.
 	TrackedUntilMs int64 `protobuf:"varint,110,opt,name=tracked_until_ms,json=trackedUntilMs,proto3" json:"tracked_until_ms,omitempty"`
-	unknownFields  protoimpl.UnknownFields
-	sizeCache      protoimpl.SizeCache
+	// expires_at_ms is the retention of the address, not the sender's will: who misses it is told.
+	ExpiresByRetention bool `protobuf:"varint,111,opt,name=expires_by_retention,json=expiresByRetention,proto3" json:"expires_by_retention,omitempty"`
+	unknownFields      protoimpl.UnknownFields
+	sizeCache          protoimpl.SizeCache
 }
 
 func (x *MessageEnvelope) Reset() {
@@ -1010,6 +1012,13 @@ func (x *MessageEnvelope) GetTrackedUntilMs() int64 {
 		return x.TrackedUntilMs
 	}
 	return 0
+}
+
+func (x *MessageEnvelope) GetExpiresByRetention() bool {
+	if x != nil {
+		return x.ExpiresByRetention
+	}
+	return false
 }
 
 // Metric is the payload of a METRIC message.
@@ -1564,7 +1573,7 @@ const file_aether_v1_messaging_proto_rawDesc = "" +
 	"\rMetadataEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
 	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01B\v\n" +
-	"\t_position\"\xe8\x06\n" +
+	"\t_position\"\x9a\a\n" +
 	"\x0fMessageEnvelope\x12\x16\n" +
 	"\x06source\x18\x01 \x01(\tR\x06source\x12\x18\n" +
 	"\apayload\x18\x02 \x01(\fR\apayload\x129\n" +
@@ -1585,7 +1594,8 @@ const file_aether_v1_messaging_proto_rawDesc = "" +
 	"\x10message_id_drawn\x18k \x01(\bR\x0emessageIdDrawn\x12#\n" +
 	"\rworkspace_era\x18l \x01(\rR\fworkspaceEra\x123\n" +
 	"\btracking\x18m \x01(\x0e2\x17.aether.v1.TrackingModeR\btracking\x12(\n" +
-	"\x10tracked_until_ms\x18n \x01(\x03R\x0etrackedUntilMs\x1a;\n" +
+	"\x10tracked_until_ms\x18n \x01(\x03R\x0etrackedUntilMs\x120\n" +
+	"\x14expires_by_retention\x18o \x01(\bR\x12expiresByRetention\x1a;\n" +
 	"\rMetadataEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
 	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\"R\n" +
