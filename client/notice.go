@@ -24,7 +24,8 @@ type (
 		Final bool
 	}
 
-	// Gap: messages to Topic were lost before the next one that arrives.
+	// Gap: messages to Topic were lost. Notices and messages are handed over side by
+	// side: the handler may have the next message before this is told.
 	Gap struct {
 		Topic   string // "" if it concerns several
 		Reason  string // "retention", "lagged", "recreated", "damaged"; "local" if this client was too slow
