@@ -3,7 +3,6 @@ package main
 import (
 	"bufio"
 	"context"
-	"errors"
 	"fmt"
 	"io"
 	"os"
@@ -19,8 +18,7 @@ import (
 type child struct {
 	addr  string
 	pid   int
-	in    io.WriteCloser
-	lines chan string // what it says after that
+	lines chan string // what it says
 	done  chan struct{}
 	err   error // valid after done
 	log   string
@@ -42,15 +40,11 @@ func startChild(ctx context.Context, log string, environ []string, path string, 
 	cmd.Env = environ
 	cmd.Stderr = out
 	cmd.SysProcAttr = &syscall.SysProcAttr{Pdeathsig: syscall.SIGKILL}
-	stdin, err := cmd.StdinPipe()
-	if err != nil {
-		return nil, err
-	}
 	stdout, err := cmd.StdoutPipe()
 	if err != nil {
 		return nil, err
 	}
-	c := &child{in: stdin, lines: make(chan string, 16), done: make(chan struct{}), log: log}
+	c := &child{lines: make(chan string, 16), done: make(chan struct{}), log: log}
 	begun := make(chan error, 1)
 	go c.run(cmd, stdout, begun)
 	if err := <-begun; err != nil {
@@ -121,26 +115,8 @@ func orEnd(err error) error {
 	return err
 }
 
-// ask has a child of this program do something, and returns what it says to
-// it. Other programs are not to be asked.
-func (c *child) ask(command string) (string, error) {
-	if _, err := fmt.Fprintln(c.in, command); err != nil {
-		return "", err
-	}
-	line, err := c.say(context.Background(), childEnd)
-	if err != nil {
-		return "", err
-	}
-	answer, ok := strings.CutPrefix(line, "ok ")
-	if !ok {
-		return "", errors.New(line)
-	}
-	return answer, nil
-}
-
 // close ends the child.
 func (c *child) close() {
-	c.in.Close()
 	if !c.exited() {
 		_ = syscall.Kill(c.pid, syscall.SIGTERM)
 	}

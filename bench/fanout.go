@@ -58,7 +58,7 @@ func (f *fanout) run(ctx context.Context, system string, _ int) (o outcome, err 
 		if err := send(f.crowd.load.Warmup); err != nil {
 			return o, err
 		}
-		end, err := f.crowd.site.beginProfile(system, cellFanout)
+		end, err := f.crowd.site.beginProfile(ctx, system, cellFanout)
 		if err != nil {
 			return o, err
 		}

@@ -57,7 +57,7 @@ func parseFlags(args []string) (options, error) {
 	set.IntVar(&o.churn, "churn", 0, "identities that come and go (default 5000, with -full 100000, with -quick 500)")
 	cells := set.String("cells", "", "only these, of "+strings.Join(every, ",")+" (default "+strings.Join(usual, ",")+", with -full all)")
 	set.StringVar(&o.binary, "gateway", "", "a gateway binary to measure, instead of building one")
-	set.StringVar(&o.profile, "cpuprofile-gateway", "", "run the gateways in children of this program and write their CPU and allocation profiles to this directory")
+	set.StringVar(&o.profile, "cpuprofile-gateway", "", "write CPU and heap profiles of the gateways to this directory")
 	set.StringVar(&o.json, "json", "", "also write the report to this file, as JSON")
 	set.StringVar(&o.role, "role", "", "for the program's own children")
 	if err := set.Parse(args); err != nil {

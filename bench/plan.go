@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"path/filepath"
 	"slices"
 	"strings"
 	"time"
@@ -164,7 +163,7 @@ func duration(cells []cell, rounds int) time.Duration {
 func (s *site) measure(ctx context.Context, c cell, rounds int, log io.Writer) (r result, err error) {
 	r = result{Cell: c, Rounds: map[string][]outcome{}}
 	rounds = c.turns(rounds)
-	once := func(name string, round int) (outcome, error) { return s.once(ctx, c, name, round == rounds-1) }
+	once := func(name string, _ int) (outcome, error) { return s.once(ctx, c, name) }
 	if c.open != nil {
 		st, err := c.open(ctx, s, c, rounds)
 		if err != nil {
@@ -175,7 +174,7 @@ func (s *site) measure(ctx context.Context, c cell, rounds int, log io.Writer) (
 	}
 	for round := range rounds {
 		for _, name := range c.Systems {
-			o, err := once(name, round)
+			o, err := s.profiling(ctx, name, c.Name, func() (outcome, error) { return once(name, round) })
 			if err != nil {
 				return r, fmt.Errorf("%s: %w", c.Title, err)
 			}
@@ -240,37 +239,19 @@ func gatewayOf(system string) string {
 	return system
 }
 
-// once runs a load once, and counts the gateway's allocations. The last run of
-// a gateway that can be profiled is.
-func (s *site) once(ctx context.Context, c cell, name string, last bool) (outcome, error) {
+// once runs a load once, and counts the gateway's allocations.
+func (s *site) once(ctx context.Context, c cell, name string) (outcome, error) {
 	system := s.systems[name]
 	if s.gateways[gatewayOf(name)] == nil {
 		return system.run(ctx, c.Load)
 	}
-	profiled := s.profiles[gatewayOf(name)]
-	file, err := filepath.Abs(filepath.Join(s.options.profile, name+"-"+c.Name))
-	if err != nil {
-		return outcome{}, err
-	}
 	var counts [2]uint64
 	gateway := *system.(*server)
-	gateway.measured = func(begin bool) error {
-		if profiled != nil && last && !begin {
-			if _, err := profiled.ask("end " + file); err != nil {
-				return err
-			}
-		}
-		n, err := s.mallocs(ctx, name)
-		if err != nil {
-			return err
-		}
-		if !begin {
-			counts[1] = n
-			return nil
-		}
-		counts[0] = n
-		if profiled != nil && last {
-			_, err = profiled.ask("profile " + file)
+	gateway.measured = func(begin bool) (err error) {
+		if begin {
+			counts[0], err = s.mallocs(ctx, name)
+		} else {
+			counts[1], err = s.mallocs(ctx, name)
 		}
 		return err
 	}

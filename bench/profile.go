@@ -6,8 +6,8 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"os/exec"
-	"path/filepath"
 	"slices"
 	"strconv"
 	"strings"
@@ -31,12 +31,7 @@ type share struct {
 	Time time.Duration
 }
 
-// mostProfiles bounds the time that they take.
-const mostProfiles = 8
-
-// explain measures the cells of missed figures once more, with a gateway in a
-// child of this program, which can be profiled. What the child does is what the
-// gateway does, but its wiring leaves out the parts that messages do not meet.
+// explain measures the cells of missed figures once more, under a profile.
 func (s *site) explain(ctx context.Context, o options, r *report) (err error) {
 	if o.report == "" || o.profile != "" {
 		return nil
@@ -45,11 +40,8 @@ func (s *site) explain(ctx context.Context, o options, r *report) (err error) {
 	if len(wanted) == 0 {
 		return nil
 	}
-	how := s.commands[nameRabbitMQ]
-	how.command = []string{s.self, "-role", roleServe}
-	binary := s.commands[nameRabbitMQ]
-	s.commands[nameRabbitMQ] = how
-	defer func() { s.commands[nameRabbitMQ] = binary }()
+	s.options.profile = s.dir
+	defer func() { s.options.profile = "" }()
 	if err := s.restart(ctx, nameRabbitMQ); err != nil {
 		return err
 	}
@@ -68,14 +60,11 @@ func (s *site) explain(ctx context.Context, o options, r *report) (err error) {
 func wantedProfiles(rows []row) []profile {
 	var wanted []profile
 	for _, w := range rows {
-		if w.verdict() != missed || w.Cell == "" || gatewayOf(w.System) != nameRabbitMQ {
+		if w.verdict() != missed || w.Cell == "" {
 			continue
 		}
 		i := slices.IndexFunc(wanted, func(p profile) bool { return p.Cell == w.Cell && p.System == w.System })
 		if i < 0 {
-			if len(wanted) == mostProfiles {
-				continue
-			}
 			i = len(wanted)
 			wanted = append(wanted, profile{Cell: w.Cell, System: w.System})
 		}
@@ -85,7 +74,7 @@ func wantedProfiles(rows []row) []profile {
 }
 
 // profiled runs a cell once, and reads the profile.
-func (s *site) profiled(ctx context.Context, r *report, p *profile) (err error) {
+func (s *site) profiled(ctx context.Context, r *report, p *profile) error {
 	i := slices.IndexFunc(r.Results, func(result result) bool { return result.Cell.Name == p.Cell })
 	if i < 0 {
 		return errors.New("it was not measured")
@@ -96,27 +85,13 @@ func (s *site) profiled(ctx context.Context, r *report, p *profile) (err error) 
 		o.foreign = min(o.foreign, usualSizes.foreign)
 		c = strangersCell(o, c.Load)
 	}
-	once := func() (outcome, error) { return s.systems[p.System].run(ctx, c.Load) }
-	if c.open != nil {
-		st, err := c.open(ctx, s, c, 1)
-		if err != nil {
-			return err
-		}
-		defer func() { err = errors.Join(err, st.close()) }()
-		once = func() (outcome, error) { return st.run(ctx, p.System, 0) }
-	}
-	child := s.gateways[nameRabbitMQ]
-	file := filepath.Join(s.dir, p.Cell+"-"+p.System)
-	if _, err := child.ask("profile " + file); err != nil {
+	c.Systems = []string{p.System}
+	again, err := s.measure(ctx, c, 1, io.Discard)
+	if err != nil {
 		return err
 	}
-	o, err := once()
-	_, endErr := child.ask("end " + file)
-	if err = errors.Join(err, endErr); err != nil {
-		return err
-	}
-	p.Messages = o.Messages
-	out, err := exec.CommandContext(ctx, "go", "tool", "pprof", "-top", "-nodecount=2000", "-nodefraction=0", "-unit=us", file+".cpu").Output()
+	p.Messages = again.Rounds[p.System][0].Messages
+	out, err := exec.CommandContext(ctx, "go", "tool", "pprof", "-top", "-nodecount=2000", "-nodefraction=0", "-unit=us", s.profileFile(p.System, p.Cell)+".cpu").Output()
 	if err != nil {
 		return err
 	}

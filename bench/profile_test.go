@@ -46,7 +46,7 @@ func TestWantedProfiles(t *testing.T) {
 		slow("", "", "none to run"), slow(cellOne, nameEmbedded, "another gateway"),
 		{Cell: cellMany, System: nameRabbitMQ, Base: 1, Ratio: 2, Target: atLeast(1)},
 	})
-	if len(got) != 2 || !slices.Equal(got[0].Rows, []string{"a", "c"}) || got[1].System != nameBatches {
+	if len(got) != 3 || !slices.Equal(got[0].Rows, []string{"a", "c"}) || got[1].System != nameBatches || got[2].System != nameEmbedded {
 		t.Errorf("%+v", got)
 	}
 }

@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"path/filepath"
 	"slices"
 	"time"
 
@@ -44,24 +43,6 @@ func (r *reconnect) run(ctx context.Context, system string, _ int) (outcome, err
 	return o, err
 }
 
-// beginProfile begins a CPU profile of what a gateway does in a cell, if one is
-// wanted, and returns what ends it.
-func (s *site) beginProfile(system, cell string) (end func() error, err error) {
-	child := s.profiles[gatewayOf(system)]
-	if child == nil {
-		return func() error { return nil }, nil
-	}
-	file, err := filepath.Abs(filepath.Join(s.options.profile, system+"-"+cell))
-	if err != nil {
-		return nil, err
-	}
-	_, err = child.ask("profile " + file)
-	return func() error {
-		_, err := child.ask("end " + file)
-		return err
-	}, err
-}
-
 // readLimit is how long reading may take, at a tenth of what is slow.
 func readLimit(messages uint64) time.Duration {
 	return patience + time.Duration(messages/2000)*time.Second
@@ -91,7 +72,7 @@ func (r *reconnect) comeBack(ctx context.Context, system string) (outcome, error
 		if err := r.store(ctx, 0, r.n, f, tmpl); err != nil {
 			return o, err
 		}
-		end, err := r.site.beginProfile(system, cellReconnect)
+		end, err := r.site.beginProfile(ctx, system, cellReconnect)
 		if err != nil {
 			return o, err
 		}

@@ -15,8 +15,7 @@ import (
 )
 
 // passes returns how often a gateway has opened the log for who was behind. It
-// reports false if the gateway cannot be asked: a baseline, or one in a child
-// of this program, which has no operators' port.
+// reports false if the gateway cannot be asked: a baseline.
 func (s *site) passes(ctx context.Context, system string) (uint64, bool) {
 	text, ok := s.scrape(ctx, system)
 	if !ok {
@@ -29,13 +28,6 @@ func (s *site) passes(ctx context.Context, system string) (uint64, bool) {
 // mallocs returns how many allocations the gateway of a system has made.
 func (s *site) mallocs(ctx context.Context, system string) (uint64, error) {
 	name := gatewayOf(system)
-	if c := s.profiles[name]; c != nil {
-		text, err := c.ask("mallocs")
-		if err != nil {
-			return 0, err
-		}
-		return strconv.ParseUint(text, 10, 64)
-	}
 	text, ok := s.scrape(ctx, name)
 	if !ok {
 		return 0, fmt.Errorf("%s does not tell its metrics", name)
@@ -46,21 +38,31 @@ func (s *site) mallocs(ctx context.Context, system string) (uint64, error) {
 
 // scrape returns a gateway's metrics, if it can be asked.
 func (s *site) scrape(ctx context.Context, system string) ([]byte, bool) {
+	return s.get(ctx, system, "/metrics")
+}
+
+// opsOf is the operators' port of a system's gateway; "" if there is none.
+func (s *site) opsOf(system string) string {
 	c := s.gateways[gatewayOf(system)]
 	if c == nil {
-		return nil, false
+		return ""
 	}
 	log, err := os.ReadFile(c.log)
 	if err != nil {
-		return nil, false
+		return ""
 	}
-	addr := opsAddr(log)
+	return opsAddr(log)
+}
+
+// get returns a page of a gateway's operators' port, if it can be asked.
+func (s *site) get(ctx context.Context, system, path string) ([]byte, bool) {
+	addr := s.opsOf(system)
 	if addr == "" {
 		return nil, false
 	}
 	ctx, cancel := context.WithTimeout(ctx, patience)
 	defer cancel()
-	request, err := http.NewRequestWithContext(ctx, http.MethodGet, "http://"+addr+"/metrics", http.NoBody)
+	request, err := http.NewRequestWithContext(ctx, http.MethodGet, "http://"+addr+path, http.NoBody)
 	if err != nil {
 		return nil, false
 	}
@@ -70,8 +72,8 @@ func (s *site) scrape(ctx context.Context, system string) ([]byte, bool) {
 		return nil, false
 	}
 	defer response.Body.Close()
-	body, err := io.ReadAll(io.LimitReader(response.Body, 1<<20))
-	return body, err == nil
+	body, err := io.ReadAll(io.LimitReader(response.Body, 16<<20))
+	return body, err == nil && response.StatusCode == http.StatusOK
 }
 
 // counting runs f, and then tells the outcome how often the gateway has opened

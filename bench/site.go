@@ -38,7 +38,6 @@ type site struct {
 	children []*child
 	systems  map[string]system
 	gateways map[string]*child // by system
-	profiles map[string]*child // those of them that can be profiled
 	commands map[string]launch
 }
 
@@ -55,7 +54,7 @@ func openSite(ctx context.Context, o options) (_ *site, err error) {
 	if err != nil {
 		return nil, err
 	}
-	s := &site{dir: dir, options: o, systems: map[string]system{}, gateways: map[string]*child{}, profiles: map[string]*child{}}
+	s := &site{dir: dir, options: o, systems: map[string]system{}, gateways: map[string]*child{}}
 	defer func() {
 		if err != nil {
 			err = errors.Join(err, s.close())
@@ -94,14 +93,11 @@ func (s *site) open(ctx context.Context) (err error) {
 	}
 
 	s.systems[namePrepared] = &server{title: namePrepared, target: s.systems[nameRelay].(*server).target, cpu: s.systems[nameRelay].(*server).cpu}
-	serve, dev := []string{s.self, "-role", roleServe}, []string{s.self, "-role", roleDev}
-	if s.options.profile == "" {
-		binary, err := s.build(ctx)
-		if err != nil {
-			return err
-		}
-		serve, dev = []string{binary, "serve"}, []string{binary, "dev"}
+	binary, err := s.build(ctx)
+	if err != nil {
+		return err
 	}
+	serve, dev := []string{binary, "serve"}, []string{binary, "dev"}
 	common := []string{
 		"AETHER_GRPC_ADDR=127.0.0.1:0", "AETHER_HTTP_ADDR=127.0.0.1:0", "AETHER_OPS_ADDR=127.0.0.1:0", "AETHER_JWT_KEY_FILE=" + s.key,
 		fmt.Sprintf("AETHER_STREAMS_RETENTION_MAX_BYTES=%d", retention(s.options)), "AETHER_LOG_FORMAT=json",
@@ -143,9 +139,6 @@ func (s *site) gateway(ctx context.Context, name string, environ ...string) erro
 		return err
 	}
 	s.gateways[name] = c
-	if s.options.profile != "" {
-		s.profiles[name] = c
-	}
 	with := &server{
 		title: name, target: target{addr: c.addr, token: s.token, codec: newCodec()},
 		cpu: append([]process{{"server", func() int { return c.pid }}, clients}, how.cpu...),

@@ -70,6 +70,8 @@ func Operators(h *Health, metrics http.Handler) http.Handler {
 	mux.Handle("GET /readyz", h.Readyz(true))
 	mux.Handle("GET /metrics", metrics)
 	mux.HandleFunc("GET /debug/goroutines", goroutines)
+	mux.HandleFunc("GET /debug/cpu", cpuProfile)
+	mux.HandleFunc("GET /debug/heap", heapProfile)
 	return mux
 }
 

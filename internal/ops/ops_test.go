@@ -45,8 +45,15 @@ func TestPublicPortGivesNoReasons(t *testing.T) {
 	if w = get(operators, "GET", "/metrics"); w.Code != 200 {
 		t.Errorf("operators /metrics: %d", w.Code)
 	}
-	if w = get(public, "GET", "/debug/goroutines"); w.Code != 404 {
-		t.Errorf("public /debug/goroutines: %d", w.Code)
+	for _, path := range []string{"/debug/goroutines", "/debug/cpu", "/debug/heap"} {
+		if w = get(public, "GET", path); w.Code != 404 {
+			t.Errorf("public %s: %d", path, w.Code)
+		}
+	}
+	for _, seconds := range []string{"0", "-1", "301", "1.5", "x"} {
+		if w = get(operators, "GET", "/debug/cpu?seconds="+seconds); w.Code != 400 {
+			t.Errorf("a CPU profile of %s seconds: %d", seconds, w.Code)
+		}
 	}
 	if w = get(operators, "GET", "/debug/goroutines"); w.Code != 200 || !strings.Contains(w.Body.String(), "TestPublicPortGivesNoReasons") {
 		t.Errorf("operators /debug/goroutines: %d %q", w.Code, w.Body)

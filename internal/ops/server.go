@@ -12,6 +12,9 @@ import (
 	"time"
 )
 
+// writeTimeout is how long an answer may take.
+const writeTimeout = 30 * time.Second
+
 // Server serves a handler on a listener. Make it with [Serve].
 type Server struct {
 	http *http.Server
@@ -26,7 +29,7 @@ func Serve(lis net.Listener, h http.Handler) *Server {
 			Handler:           h,
 			ReadHeaderTimeout: 5 * time.Second,
 			ReadTimeout:       10 * time.Second,
-			WriteTimeout:      30 * time.Second,
+			WriteTimeout:      writeTimeout,
 			IdleTimeout:       2 * time.Minute,
 			MaxHeaderBytes:    32 << 10,
 			// A client that is gone without a word is found within 15 s; a browser
