@@ -167,6 +167,7 @@ func (w *Writer[T]) send(s *session, p Producer) {
 			timer.ResetAt(last.Add(w.o.Pace))
 			select {
 			case <-timer.C():
+			case <-s.wake: // the entry may be full
 			case <-s.stop:
 				return
 			}

@@ -232,7 +232,8 @@ func (w *Writer[T]) Append(envelope []byte, item T) error {
 		w.janitor.Reset(w.tick)
 	}
 	s := w.session
-	wake := w.wantItem && s != nil
+	filled := len(w.pending) == 2 && len(b.items) == 1 // the one before need not wait for the pace
+	wake := (w.wantItem || filled) && s != nil
 	w.wantItem = w.wantItem && !wake
 	w.mu.Unlock()
 

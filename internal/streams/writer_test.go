@@ -56,6 +56,28 @@ func TestWriterForms(t *testing.T) {
 	})
 }
 
+// TestFullEntryDoesNotWait: an entry that becomes full while it waits for the
+// pace goes at once; the one behind it waits.
+func TestFullEntryDoesNotWait(t *testing.T) {
+	t.Parallel()
+	synctest.Test(t, func(t *testing.T) {
+		f := setup(t, nil).connected()
+		f.append("a1")
+		f.awaitSends(1)
+		f.append("a2")
+		synctest.Wait()
+		for range streams.MaxEnvelopes {
+			f.append("s")
+		}
+		synctest.Wait()
+		if n := len(f.recorder.all()); n != 2 {
+			t.Errorf("%d entries went while the clock stood, want 2", n)
+		}
+		f.clock.Advance(2 * time.Millisecond)
+		f.flush()
+	})
+}
+
 // TestWriterLingers: the first envelope after a pause waits a moment, and what
 // comes meanwhile goes with it. The moment is real time, and only its lower
 // bound is looked at.
