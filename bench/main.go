@@ -193,7 +193,7 @@ func bench(ctx context.Context, o options) (err error) {
 		r.Results = append(r.Results, result)
 	}
 	if o.everything() && len(o.cells) == 0 || o.report != "" {
-		if r.Structures, err = structures(ctx, benchFor(o)); err != nil {
+		if r.Structures, err = structures(ctx, benchFor(o), o.rounds); err != nil {
 			return err
 		}
 	}

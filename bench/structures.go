@@ -31,24 +31,40 @@ var suites = []suite{
 	{"delivery/tracker", "^BenchmarkLeave$", "10x"},
 }
 
-// structures runs the benchmarks.
-func structures(ctx context.Context, time string) ([]row, error) {
-	found := map[string]benchmark{}
+// structures runs the benchmarks, each suite some rounds, so that a benchmark and
+// its baseline take turns.
+func structures(ctx context.Context, time string, rounds int) ([]row, error) {
+	runs := map[string][]benchmark{}
 	for _, s := range suites {
-		d := s.time
-		if d == "" {
-			d = time
-		}
-		cmd := exec.CommandContext(ctx, "go", "test", "-run", "^$", "-bench", s.pattern, "-benchmem", "-benchtime", d, module+"/internal/"+s.pkg)
-		out, err := cmd.CombinedOutput()
-		if err != nil {
-			return nil, fmt.Errorf("benchmarks of %s: %w\n%s", s.pkg, err, out)
-		}
-		for name, b := range parseBenchmarks(out) {
-			found[s.pkg+"."+name] = b
+		for range rounds {
+			cmd := exec.CommandContext(ctx, "go", "test", "-run", "^$", "-bench", s.pattern, "-benchmem", "-benchtime", cmp.Or(s.time, time), module+"/internal/"+s.pkg)
+			out, err := cmd.CombinedOutput()
+			if err != nil {
+				return nil, fmt.Errorf("benchmarks of %s: %w\n%s", s.pkg, err, out)
+			}
+			for name, b := range parseBenchmarks(out) {
+				runs[s.pkg+"."+name] = append(runs[s.pkg+"."+name], b)
+			}
 		}
 	}
+	found := map[string]benchmark{}
+	for name, list := range runs {
+		found[name] = medians(list)
+	}
 	return inside(found), nil
+}
+
+// medians has for each unit the median of the rounds, of which there is at least one.
+func medians(rounds []benchmark) benchmark {
+	b := benchmark{}
+	for unit := range rounds[0] {
+		var values []float64
+		for _, round := range rounds {
+			values = append(values, round[unit])
+		}
+		b[unit] = median(values)
+	}
+	return b
 }
 
 // parseBenchmarks reads what `go test -bench` prints. The number of processors at
