@@ -68,7 +68,7 @@ func sampleCPU(ctx context.Context, addr string) (stop func() ([]byte, error), e
 	if _, err := io.WriteString(conn, "GET /debug/cpu?seconds=300 HTTP/1.1\r\nHost: "+addr+"\r\n\r\n"); err != nil {
 		return nil, errors.Join(err, conn.Close())
 	}
-	response, err := http.ReadResponse(bufio.NewReader(conn), nil)
+	response, err := http.ReadResponse(bufio.NewReader(conn), nil) //nolint:bodyclose // stop closes it
 	if err == nil && response.StatusCode != http.StatusOK {
 		err = errors.New(response.Status)
 	}
