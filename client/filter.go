@@ -26,7 +26,9 @@ type Filter struct {
 	// everything.
 	Subjects []string
 	// Fair asks for turns between senders, so that one that floods does not keep
-	// the others back. A gateway that has none refuses it.
+	// the others back: by bytes at the gateway, and message by message among what
+	// waits here for the handler. Metrics always have them; for event and tb it is
+	// refused.
 	Fair bool
 }
 
@@ -135,6 +137,14 @@ func (f *filterList) proto() []*aetherv1.TopicFilter {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	return protoFilters(f.list)
+}
+
+// fair reports whether senders take turns at an address.
+func (f *filterList) fair(topic string) bool {
+	kind, _, _ := strings.Cut(topic, "::")
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	return kind == "metric" || slices.ContainsFunc(f.list, func(x Filter) bool { return x.Fair && x.Kind == kind })
 }
 
 func (f *filterList) set(list []Filter) {

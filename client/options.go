@@ -111,7 +111,8 @@ type Options struct {
 	MaxUnacked int
 	// SharedBuffer is how many broadcasts and other shared messages, which are not
 	// acknowledged, wait for the handler; 0 means DefaultSharedBuffer. When it is
-	// full the oldest are dropped and a Gap is reported.
+	// full the oldest are dropped, with [Filter.Fair] those of who floods, and a Gap
+	// is reported.
 	SharedBuffer int
 	// Filters say which broadcasts, events and metrics are wanted; without any, all
 	// are. [Client.SetFilters] changes them.

@@ -24,7 +24,8 @@ type receiver struct {
 	arrived sync.Cond // a message may be ready, or the end
 	room    sync.Cond // the queue may have room, or the end
 	queue   messageList
-	shared  int    // messages in queue that came to many
+	turns   turns
+	shared  int    // messages in queue and turns that came to many
 	lost    uint64 // of those, dropped since one was taken
 	busy    map[string]struct{}
 	own     window // messages that come again
@@ -113,6 +114,9 @@ func (r *receiver) put(l *link, in *aetherv1.IncomingMessage) error {
 			r.waitForRoom(l)
 		}
 		r.shared++
+		if r.turns.hold(m, r.client.filters.fair(m.Topic)) {
+			return nil
+		}
 	}
 	r.queue.push(m)
 	r.arrived.Signal()
@@ -179,19 +183,32 @@ func (r *receiver) claimed(m *Message, id uint64) bool {
 	return true
 }
 
-// dropOldest makes room for a shared message.
+// dropOldest makes room for a shared message. If most of them wait for their
+// turn, it is at the cost of the sender who has the most.
 func (r *receiver) dropOldest() {
 	if r.shared < r.client.opts.SharedBuffer {
 		return
 	}
-	for m := r.queue.head; m != nil; m = m.next {
-		if m.shared() {
-			r.queue.remove(m)
-			r.shared--
-			r.lost++
-			r.endAll(m, dropped, "the receiver is behind")
-			return
+	m := r.queue.head
+	if 2*r.turns.held >= r.shared {
+		m = r.turns.shed()
+	} else {
+		for !m.shared() {
+			m = m.next
 		}
+		r.remove(m)
+	}
+	r.shared--
+	r.lost++
+	r.endAll(m, dropped, "the receiver is behind")
+}
+
+// remove takes a message out of the queue, and lets its sender's next one in.
+func (r *receiver) remove(m *Message) {
+	r.queue.remove(m)
+	if next := r.turns.after(m); next != nil {
+		r.queue.push(next)
+		r.arrived.Signal()
 	}
 }
 
@@ -215,7 +232,7 @@ func (r *receiver) take(ctx context.Context) (*Message, error) {
 			return nil, gaveUp("no message", err)
 		}
 		if m := r.ready(); m != nil {
-			r.queue.remove(m)
+			r.remove(m)
 			if m.shared() {
 				r.shared--
 				r.room.Signal()

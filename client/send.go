@@ -97,7 +97,7 @@ func WithMetadata(metadata map[string]string) SendOption {
 // from when the gateway accepts it, to the millisecond.
 func WithTTL(d time.Duration) SendOption {
 	return func(s *aetherv1.SendMessage) {
-		s.TtlMs = int64((d + time.Millisecond - 1) / time.Millisecond)
+		s.TtlMs = (d - 1).Milliseconds() + 1 // rounded up
 		if d <= 0 {
 			s.TtlMs = -1 // refused below: 0 would mean no limit
 		}
@@ -122,6 +122,13 @@ func WithFirst(timeout time.Duration) SendOption {
 // for WithFirst.
 func WithAll(timeout time.Duration) SendOption {
 	return withTracking(aetherv1.TrackingMode_TRACKING_MODE_ALL, timeout)
+}
+
+// WithTracking asks for the outcome in the way that operators have declared for the
+// address (ack: {tracking: auto}): as WithFirst or as WithAll. Where they have not,
+// it is OutcomeStored. The timeout is as for WithFirst.
+func WithTracking(timeout time.Duration) SendOption {
+	return withTracking(aetherv1.TrackingMode_TRACKING_MODE_UNSPECIFIED, timeout)
 }
 
 func withTracking(mode aetherv1.TrackingMode, timeout time.Duration) SendOption {

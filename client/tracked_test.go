@@ -64,6 +64,7 @@ func TestTrackedSends(t *testing.T) {
 	wants(p, "acked 1/1 ")
 	wants(send("ag::w::echo::away", "nobody", client.WithFirst(10*time.Millisecond)), "timed_out 0/1 ")
 	wants(send("tb::w::echo", "no worker", client.WithFirst(time.Minute)), "nacked 0/0 "+client.NoEligible)
+	wants(send("ag::w::echo::away", "nothing is declared", client.WithTracking(0)), "stored 0/0 ")
 	wants(send("ag::w::echo::1", "stored"), "stored 0/0 ")
 	receive(t, one).Ack()
 

@@ -5,6 +5,7 @@ import type { Link } from "./link.js";
 import type { MessageHome } from "./message.js";
 import { correlationId, Message, replyTo } from "./message.js";
 import { messageOf } from "./errors.js";
+import { Turns } from "./turns.js";
 
 /** Processes a message. What it throws brings the message back, a few times. */
 export type Handler = (m: Message) => void | Promise<void>;
@@ -22,12 +23,17 @@ interface Entry {
   settled: boolean;
 }
 
+/** Order is kept for each sender and address. */
+const lineOf = ({ message }: Entry) => `${message.topic} ${message.source}`;
+
 /** What an inbox is made of. */
 export interface InboxParts {
   home: Pick<MessageHome, "send">;
   maxUnacked: number;
   sharedBuffer: number;
   manual: boolean;
+  /** Whether senders take turns at an address. */
+  fair(topic: string): boolean;
   /** Takes a message that answers a request. */
   answered(correlation: string, m: Message): boolean;
   /** This principal's address. */
@@ -45,6 +51,7 @@ export interface InboxParts {
 export class Inbox {
   #queue: Entry[] = [];
   #shared = 0;
+  readonly #turns = new Turns<Entry>();
   readonly #open = new Map<string, Entry>(); // to be acknowledged, and not settled
   readonly #entries = new WeakMap<Message, Entry>();
   readonly #done: Remembered;
@@ -106,6 +113,7 @@ export class Inbox {
       if (this.#shared >= this.parts.sharedBuffer) this.dropOldest();
       this.#shared++;
     }
+    if (this.#turns.hold(lineOf(entry), entry, this.parts.fair(m.topic))) return;
     this.#queue.push(entry);
     void this.run();
   }
@@ -131,12 +139,25 @@ export class Inbox {
     if (link.acks.settle(id, verdict, reason)) link.ackSoon();
   }
 
+  /** If most wait for their turn, it is at the cost of the sender who has the most. */
   private dropOldest(): void {
-    const at = this.#queue.findIndex((e) => e.deliveries.length === 0);
-    if (at < 0) return;
-    const [oldest] = this.#queue.splice(at, 1);
+    const droppable = (e: Entry) => e.deliveries.length === 0;
+    const flooded = 2 * this.#turns.held >= this.#shared;
+    const oldest =
+      (flooded ? this.#turns.shed(droppable) : undefined) ??
+      this.remove(this.#queue.findIndex(droppable)) ??
+      this.#turns.shed(droppable);
+    if (!oldest) return;
     this.#shared--;
-    if (oldest) this.parts.dropped(oldest.message.topic, 1);
+    this.parts.dropped(oldest.message.topic, 1);
+  }
+
+  /** Takes an entry out of the queue, and lets its sender's next one in. */
+  private remove(at: number): Entry | undefined {
+    const [entry] = at < 0 ? [] : this.#queue.splice(at, 1);
+    const next = entry && this.#turns.after(lineOf(entry), entry);
+    if (next) this.#queue.push(next);
+    return entry;
   }
 
   private async run(): Promise<void> {
@@ -145,7 +166,7 @@ export class Inbox {
     // Not within the loop that reads the stream.
     await Promise.resolve();
     while (!this.#closed && this.#handlers.size > 0) {
-      const entry = this.#queue.shift();
+      const entry = this.remove(0);
       if (!entry) break;
       if (entry.deliveries.length === 0) this.#shared--;
       try {

@@ -118,6 +118,8 @@ export class Session {
       home: this,
       maxUnacked: s.maxUnacked,
       sharedBuffer: s.sharedBuffer,
+      fair: (topic) =>
+        topic.startsWith("metric::") || this.#connection.filters.some((f) => f.fair && topic.startsWith(`${f.prefix}::`)),
       manual: s.manual,
       answered: (correlation, m) => this.#requests.answered(correlation, m),
       self: () => this.address,

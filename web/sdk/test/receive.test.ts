@@ -136,6 +136,23 @@ test("broadcasts are not acknowledged; those that come too fast are dropped, wit
   await s.close();
 });
 
+test("with fair, senders take turns at the handler, and a flood loses its own", async () => {
+  const b = bench();
+  const s = await b.connect({ sharedBuffer: 6, filters: [{ prefix: "gu", fair: true }] });
+  const gaps: Gap[] = [];
+  s.on("gap", (g) => gaps.push(g));
+  for (const id of "b1 b2 a1 a2 a3 a4 a5 a6 a7".split(" ")) {
+    b.gateway.stream.push({ case: "msg", value: { ...from(id), sourceTopic: id.charAt(0), topic: "gu::demo" } });
+  }
+  await settled();
+  const seen: string[] = [];
+  s.on("message", (m) => void seen.push(m.id));
+  await b.clock.advance(100);
+  assert.equal(seen.join(" "), "b1 a1 b2 a5 a6 a7");
+  assert.equal(gaps.length, 3);
+  await s.close();
+});
+
 test("progress, gaps and signals are told", async () => {
   const b = bench();
   const s = await b.connect();

@@ -1,0 +1,71 @@
+package client
+
+// turns lets senders take turns at the handler. The gateway's turns alone would
+// not reach it: the receive loop reads on while the handler is busy, so a flood
+// piles up here.
+//
+// A sender has one message in the receiver's queue; its others are held back, and
+// the next joins the end of the queue when that one leaves it. What is held counts
+// towards SharedBuffer. The zero value is ready; receiver.mu guards it.
+type turns struct {
+	lines map[string]*line // by sender
+	held  int
+}
+
+// line is what a sender has behind first, which is in the queue.
+type line struct {
+	first *Message
+	rest  messageList
+	n     int
+}
+
+// hold reports whether a shared message is held back. One that is not fair is, too,
+// if its sender has a line: a change of filters must not let it overtake.
+func (t *turns) hold(m *Message, fair bool) bool {
+	l := t.lines[m.Source]
+	switch {
+	case l != nil:
+		l.rest.push(m)
+		l.n++
+		t.held++
+	case fair:
+		if t.lines == nil {
+			t.lines = map[string]*line{}
+		}
+		t.lines[m.Source] = &line{first: m}
+	}
+	return l != nil
+}
+
+// after returns what joins the queue now that m has left it; nil: nothing.
+func (t *turns) after(m *Message) *Message {
+	l := t.lines[m.Source]
+	if l == nil || l.first != m {
+		return nil
+	}
+	if l.n == 0 {
+		delete(t.lines, m.Source)
+		return nil
+	}
+	l.first = t.pop(l)
+	return l.first
+}
+
+// shed takes the oldest out of the longest line. Something must be held.
+func (t *turns) shed() *Message {
+	var longest *line
+	for _, l := range t.lines {
+		if longest == nil || l.n > longest.n {
+			longest = l
+		}
+	}
+	return t.pop(longest)
+}
+
+func (t *turns) pop(l *line) *Message {
+	m := l.rest.head
+	l.rest.remove(m)
+	l.n--
+	t.held--
+	return m
+}
