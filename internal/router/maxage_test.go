@@ -40,6 +40,22 @@ func TestRuntime7RetentionOfATopic(t *testing.T) {
 	b.toldOnce(GapRetention, absent)
 }
 
+// Nobody is started for mail that would not be delivered.
+func TestExpiredMailIsNotUnread(t *testing.T) {
+	t.Parallel()
+	w, c := keepingAnHour(t, absent)
+	a := w.agent("a", client(0))
+	a.sendFor(absent, "soon over", time.Minute)
+	a.receipts(1)
+	w.settled()
+	for _, want := range []bool{true, false} {
+		if unread, unknown, err := w.r.Unread(t.Context(), []string{absent}); err != nil || unread[absent] != want || len(unknown) > 0 {
+			t.Errorf("unread %v, want %v; unknown %v, %v", unread, want, unknown, err)
+		}
+		c.add(2 * time.Minute)
+	}
+}
+
 func TestRuntime7RetentionIsToldOnce(t *testing.T) {
 	t.Parallel()
 	w, c := keepingAnHour(t, absent)

@@ -132,10 +132,11 @@ func (p *partition) countRecent(froms map[string]int64, found map[string]Backlog
 	p.mu.Lock()
 	recent := append([]streams.Entry(nil), p.recent.entries...)
 	p.mu.Unlock()
+	now := p.r.nowMS()
 	for _, e := range recent {
 		scanEntry(e, 0, func(v *envelope.View, position int64) bool {
 			from, ok := froms[string(v.Topic)]
-			if !ok || position < from || p.copies.of(position).again {
+			if !ok || position < from || p.copies.of(position).again || v.Expired(now) {
 				return true
 			}
 			b := found[string(v.Topic)]
