@@ -147,6 +147,9 @@ type Round struct {
 	// most.
 	Candidates   []uint64
 	Max, MaxFree int
+	// Dropped, if not 0, says that the gateway has dropped all that is undecided up to
+	// there. Unless another gateway has workers, who may want it, that decides it.
+	Dropped uint64
 	// Copy asks for the open claims of all; Recall for those of this gateway,
 	// however many.
 	Copy, Recall bool

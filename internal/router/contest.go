@@ -64,6 +64,7 @@ type contest struct {
 	backlog, read   bool  // something undecided may have been left behind; all of it was seen
 
 	claimAt time.Time // not before
+	dropped uint64    // the last message that the queue had no room for; 0: none
 
 	owned   map[uint64]uint8 // attempts of the open claims of this gateway; at most claims.MaxOpen
 	mine    []claims.Claim   // owned, waiting to be read and handed out; among owned
@@ -122,7 +123,7 @@ func (c *contest) join(tailAt int64) {
 func (c *contest) leave() {
 	c.backlog, c.read = true, c.g.feeder == delivery.FedByTail
 	c.joining, c.placed, c.open, c.told = false, false, false, false
-	c.stint = nil
+	c.stint, c.dropped = nil, 0
 	c.left, c.back = none, none
 	c.g.work.Drop(c.g.work.Len())
 	c.g.feeder = delivery.FedByNobody
@@ -151,6 +152,7 @@ func (c *contest) offer(v *envelope.View, position uint64) bool {
 	case c.g.drops:
 		// A gateway that has room may still claim it; so nobody votes.
 		c.g.p.r.stats.QueueDropped.Add(1)
+		c.dropped = position
 	default:
 		return false
 	}
@@ -160,7 +162,7 @@ func (c *contest) offer(v *envelope.View, position uint64) bool {
 // rewind is called when the tail begins anew behind a position, since the log
 // is another one. The group's lock is held.
 func (c *contest) rewind(at int64) {
-	c.rewound, c.end = true, at
+	c.rewound, c.end, c.dropped = true, at, 0
 	c.g.work.Drop(c.g.work.Len())
 	c.schedule(time.Now())
 }
@@ -273,6 +275,9 @@ func (c *contest) ask(now time.Time) *claims.Round {
 	if r.Enter != claims.Stay || !c.open {
 		return r
 	}
+	if c.onlyDropped() {
+		r.Dropped = c.dropped
+	}
 	credit := c.credit()
 	if credit.Frames <= 0 {
 		c.park()
@@ -286,6 +291,13 @@ func (c *contest) ask(now time.Time) *claims.Round {
 	}
 	r.Max = min(r.Max+r.MaxFree, credit.Frames)
 	return r
+}
+
+// onlyDropped reports whether nothing is undecided but what was dropped here. No
+// claim moves the floor over that, and the first worker of another gateway would
+// get it, however late.
+func (c *contest) onlyDropped() bool {
+	return c.open && c.dropped != 0 && int64(c.dropped) > c.cursor && c.g.work.Len() == 0
 }
 
 // candidate adds the candidates to a round. While other gateways have workers

@@ -105,7 +105,7 @@ func (c *contest) enter(r *claims.Round, listening bool) {
 	if a.Resets != c.resets { // the log was made anew
 		c.resets = a.Resets
 		c.g.work.Drop(c.g.work.Len())
-		c.last = none
+		c.last, c.dropped = none, 0
 		if c.placed {
 			c.stint, c.g.feeder, c.g.position = &stint{c.g}, delivery.FedByNobody, a.Floor
 		}
@@ -226,6 +226,8 @@ func (c *contest) plan(r *claims.Round, now time.Time, moreAcks, listening bool)
 	a := &r.Answer
 	switch {
 	case moreAcks || len(c.freeing) > 0 || listening != r.Listening || c.tellOf && c.settled || c.reset || c.rewound && c.settled:
+		c.schedule(now)
+	case r.Dropped == 0 && c.others == 0 && c.onlyDropped():
 		c.schedule(now)
 	case a.Wait > 0:
 		c.schedule(now.Add(min(a.Wait+time.Millisecond, claimTouch/4)))

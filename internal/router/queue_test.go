@@ -82,7 +82,7 @@ func TestRuntime7QueueDropsNewest(t *testing.T) {
 // gateway might have had room.
 func TestRuntime7QueueDropsNewestAmongGateways(t *testing.T) {
 	t.Parallel()
-	ps := together(t, 1, declareWorkers(t, func(d *wiring.Topic) { d.Queue, d.OnFull = 2, wiring.DropNewest }))
+	ps := together(t, 2, declareWorkers(t, func(d *wiring.Topic) { d.Queue, d.OnFull = 2, wiring.DropNewest }))
 	w := ps.list[0]
 	a, one := w.agent("a", client(0)), w.worker("1", client(1))
 	w.entered()
@@ -105,6 +105,19 @@ func TestRuntime7QueueDropsNewestAmongGateways(t *testing.T) {
 		t.Errorf("%d arrived", got)
 	}
 	one.quiet()
+
+	// It does not come back for a worker who comes later, elsewhere.
+	w.eventually(func() bool {
+		g := w.queueOf()
+		g.mu.Lock()
+		defer g.mu.Unlock()
+		return !g.contest.onlyDropped() && len(g.contest.owned) == 0
+	})
+	two := ps.list[1].worker("2", client(0))
+	ps.list[1].entered()
+	one.leave()
+	a.send(workersTopic, "new", "")
+	two.wants("new")
 }
 
 // Runtime rule 5.3: what a worker leaves behind goes before what waits.

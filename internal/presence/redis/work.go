@@ -81,7 +81,7 @@ func workArgs(r *claims.Round) []any {
 	if r.Enter == claims.Reset {
 		left = int64(r.Resets)
 	}
-	args := make([]any, 0, 18+len(r.Done)+2*len(r.Free)+2*len(r.Own)+3*len(r.Orphans)+len(r.Candidates))
+	args := make([]any, 0, 19+len(r.Done)+2*len(r.Free)+2*len(r.Own)+3*len(r.Orphans)+len(r.Candidates))
 	args = append(args, r.Topic, decimal(r.Serial), enterNames[r.Enter], digit(r.Listening), r.Tail, r.Cursor, left, r.Back,
 		r.Max, r.MaxFree, copying(r), claims.MaxOpen, claims.MaxCopy,
 		len(r.Done), len(r.Free), len(r.Own), len(r.Orphans), len(r.Candidates))
@@ -99,7 +99,7 @@ func workArgs(r *claims.Round) []any {
 	for _, position := range r.Candidates {
 		args = append(args, decimal(position))
 	}
-	return args
+	return append(args, decimal(r.Dropped))
 }
 
 func copying(r *claims.Round) int {

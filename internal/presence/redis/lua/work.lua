@@ -4,7 +4,7 @@
 -- 9 tail, 10 cursor, 11 left (reset: how many resets the caller knows of), 12 back, 13 how many are wanted, 14 how many free
 -- ones of these, 15 copy (0, 1, 2: the own ones at least), 16 most open, 17 most copied, 18 to 22 how many of
 -- each follow: done, free (position, attempts), own (position, attempts),
--- orphans (position, attempts, owners), candidates.
+-- orphans (position, attempts, owners), candidates; last, up to where the caller has dropped.
 --
 -- Keys:  tb       zset   address -> when a gateway with workers last came
 --        tb:g:A   hash   floor, left and back (nobody listened between them),
@@ -229,6 +229,10 @@ if wait == 0 and listening then
         break
       end
     end
+  end
+  local dropped = tonumber(ARGV[#ARGV])
+  if dropped > 0 and others == 0 then
+    floor = math.max(floor, dropped)
   end
 end
 
