@@ -107,6 +107,10 @@ func parseFilter(f *fields) *subject.Pattern {
 		f.fault("filter", wiring.UnknownValue, "is %s: by the grammar %s # is no wildcard; accepted is a final # with grammar: segmented", shown(s), name)
 		return nil
 	}
+	if slices.ContainsFunc(p.Segments(), func(s subject.Segment) bool { return strings.ContainsAny(s.Text, "*#") }) {
+		f.fault("filter", wiring.UnknownValue, "is %s: a part of a segment is no wildcard; accepted is a * between dots, such as order.*.created", shown(s))
+		return nil
+	}
 	return p
 }
 

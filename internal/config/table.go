@@ -378,10 +378,10 @@ var table = []Key{
 	},
 	{
 		Name: "topics", Type: TypeTopics,
-		Doc: "What is declared of topics: a list of `{address: …}`, or of `{prefix: …}`, `{workspace: …}` or both, each with `capacity` (messages; 128), `max_bytes` (4MiB), " +
+		Doc: "What is declared of topics: a list of `{address: …}`, or of `{prefix: …}`, `{workspace: …}` or both, each with `capacity` (messages; 128, less than the ring of an undeclared topic), `max_bytes` (4MiB), " +
 			"`on_lag` (`drop_oldest` or `disconnect`), `queue_on_full` (`block` or `drop_newest`), `observers` (of workers' addresses; with `false` no rule lets anybody observe them), " +
 			"`retention: {max_age: …}` (what is older is not delivered; as long as the streams keep it) and " +
-			"`ack: {mode: …, tracking: …, max_in_flight: …, timeout: …}` (`first` or `all`; `disabled` or `auto`; 1024; 30s). " +
+			"`ack: {mode: …, tracking: …, max_in_flight: …, timeout: …}` (`first` or `all`; `disabled`, or `auto`: a send that asks for tracking without a mode gets this one; 1024; 30s). " +
 			"One declaration counts: that of the address, else of prefix and workspace, else of the prefix, else of the workspace. Only a retention is taken from the next, if it has none.",
 		field: func(c *Config) any { return &c.Topics },
 	},

@@ -273,6 +273,8 @@ func TestTopicsAndRoutes(t *testing.T) {
 		{"routes: [{from: 'ga::w', to: 'ga::v', principal: 'sv::a::b', workspaces: [w]}]", []string{"routes[0].workspaces [w] leaves out v"}},
 		{"routes: [{from: 'ga::w', to: 'ga::w', principal: 'sv::a::b'}]", []string{"routes[0] ga::w → ga::w > ga::w → ga::w is a cycle"}},
 		{"routes: [{name: a, from: 'ga::w', to: 'ga::v', principal: 'sv::a::b'}, {name: a, from: 'ga::w', to: 'ga::x', principal: 'sv::a::b'}]", []string{`routes[1].name "a" is the name of routes[0] already`}},
+		{"routes: [{from: 'ga::w', to: 'tb::w::i', principal: 'sv::a::b', filter: 'ord*'}]", []string{"routes[0].filter is no wildcard"}},
+		{"topics: [{prefix: ag, ack: {mode: all}}]", []string{"topics[0].ack.mode this one is exclusive"}},
 		// What is right.
 		{"topics: [{prefix: tb, observers: true, capacity: {queue: 7, ring: 9}}, {prefix: ga, workspace: w, on_lag: disconnect, ack: {mode: all, tracking: auto}}]", nil},
 		{"routes: [{from: 'ga::w', to: 'tb::w::i', principal: 'sv::a::b', filter: 'a.#'}]", []string{"routes[0].filter grammar: segmented"}},

@@ -42,6 +42,8 @@ type Cursor struct {
 	mu     sync.Mutex
 	reader *ring.Reader[Shared]
 	route  *route.Route[Shared]
+	// disconnect says that the route's first loss ends the session.
+	disconnect bool
 	// What was waiting when the cursor changed; lost came before it. It is
 	// bounded as a ring is.
 	kept     queue[Shared]
@@ -85,10 +87,14 @@ func (c *Cursor) Follow(r *Ring, j ring.Join) {
 	})
 }
 
-// Queue gives the cursor a route of its own, behind what waits for it.
-func (c *Cursor) Queue(o route.Options) {
+// Queue gives the cursor a route of its own, behind what waits for it. With
+// disconnect its first loss is told to [Options.Lagged], and it takes no more.
+func (c *Cursor) Queue(o route.Options, disconnect bool) {
 	o.Wake = c.wake
-	c.change(func() { c.route = route.New(o, func(s Shared) { s.gone(c) }) })
+	c.change(func() {
+		c.route = route.New(o, func(s Shared) { s.gone(c) })
+		c.disconnect = disconnect && c.box.opts.Lagged != nil
+	})
 }
 
 // change keeps what waits, and takes up another place.
@@ -144,8 +150,13 @@ func (c *Cursor) Push(principal []byte, subject int, s Shared) {
 	if c.route == nil {
 		return
 	}
-	if res := c.route.Push(principal, route.Cost(len(s.Frame), subject), s); res.Reject != route.Taken {
+	res := c.route.Push(principal, route.Cost(len(s.Frame), subject), s)
+	if res.Reject != route.Taken {
 		s.gone(c)
+	}
+	if c.disconnect && res.Evicted > 0 {
+		c.route.Shut()
+		c.box.opts.Lagged(c.name)
 	}
 }
 

@@ -30,7 +30,7 @@ type Options struct {
 	// client counts as one that does not read; default 8 MiB.
 	ControlBytes int
 	// Lagged, if set, is told of a topic whose slow readers are to be ended, once
-	// the session is one. It is called with a ring's lock held, and must not wait.
+	// the session is one. It is called with locks held, and must not wait.
 	Lagged func(topic string)
 }
 

@@ -2,6 +2,7 @@ package router
 
 import (
 	"errors"
+	"fmt"
 	"maps"
 	"slices"
 	"strconv"
@@ -117,7 +118,7 @@ func (d *filterDraft) add(entry *aetherv1.TopicFilter) *wireerr.Error {
 			continue
 		}
 		if _, err := subject.Compile(subject.Segmented, text); err != nil {
-			return invalidPattern(err).With("subject", strconv.Itoa(i))
+			return invalidPattern(fmt.Errorf("%.64q: %w", text, err)).With("subject", strconv.Itoa(i))
 		}
 		k.texts[text] = struct{}{}
 		if d.all++; d.all > maxAllFilters {

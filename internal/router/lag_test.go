@@ -15,13 +15,21 @@ import (
 // it: the one that does not read, and nobody else.
 func TestDeclaredTopicEndsSlowReaders(t *testing.T) {
 	t.Parallel()
+	t.Run("in order", func(t *testing.T) { endsSlowReaders(t, nil) })
+	t.Run("in turns", func(t *testing.T) { endsSlowReaders(t, takes(t, fair("ga"))) })
+}
+
+func endsSlowReaders(t *testing.T, filters *Filters) {
+	t.Helper()
 	s := wiring.Defaults()
 	s.Ring, s.OnLag = 4, wiring.Disconnect
 	to, err := address.AllAgents("w")
 	if err != nil {
 		t.Fatal(err)
 	}
-	w := setup(t, func(o *Options) { o.Topics = wiring.NewTable([]wiring.Topic{{Address: to, Settings: s}}) })
+	w := setup(t, func(o *Options) {
+		o.Topics = wiring.NewTable([]wiring.Topic{{Address: to, Settings: s, Given: map[string]bool{"capacity": true}}})
+	})
 	var mu sync.Mutex
 	var ended []string
 	join := func(spec string) *session {
@@ -31,7 +39,7 @@ func TestDeclaredTopicEndsSlowReaders(t *testing.T) {
 			mu.Lock()
 			defer mu.Unlock()
 			ended = append(ended, spec+" "+topic)
-		}}, Reads{Shared: []string{"ga::w"}})
+		}}, Reads{Shared: []string{"ga::w"}, Filters: filters})
 	}
 	from := w.agent("from", client(0))
 	_, quick := join("slow"), join("quick")

@@ -109,7 +109,7 @@ func (a *addressee) push(v *envelope.View, frame []byte, r *Router) {
 	}
 	if a.cursor == nil {
 		a.cursor = a.box.NewCursor(progressOf(a.workspace))
-		a.cursor.Queue(r.routeOptions())
+		a.cursor.Queue(r.routeOptions(""), false)
 	}
 	a.cursor.Push(v.Source, 0, delivery.Shared{Frame: frame})
 }

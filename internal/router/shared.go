@@ -176,10 +176,16 @@ func (p *partition) joinTopic(name string, l *listener) {
 // maxFrame is more than a frame has beside its payload.
 const maxFrame = 64 << 10
 
-// routeOptions bounds a route. The largest message has room in it.
-func (r *Router) routeOptions() route.Options {
+// routeOptions bounds a route: as is declared of its address, if it has one, else
+// as the runtime has it. The largest message has room in it.
+func (r *Router) routeOptions(name string) route.Options {
+	var messages, bytes int
+	if a, err := address.Parse(name); err == nil {
+		messages, bytes = r.topics.FairBounds(a)
+	}
 	return route.Options{
-		Budget: max(cmp.Or(r.shared.RouteBytes, route.DefaultBudget), r.maxPayload+maxFrame), PerPrincipal: r.shared.RouteMessages, Principals: r.shared.RoutePrincipals, Counters: &r.routes,
+		Budget:       max(cmp.Or(bytes, r.shared.RouteBytes, route.DefaultBudget), r.maxPayload+maxFrame),
+		PerPrincipal: cmp.Or(messages, r.shared.RouteMessages), Principals: r.shared.RoutePrincipals, Counters: &r.routes,
 	}
 }
 
@@ -208,7 +214,7 @@ func (r *Router) newTopic(name string) *topic {
 func (t *topic) seat(l *listener, r *Router) {
 	t.audience.join(l)
 	if l.fair {
-		l.cursor.Queue(r.routeOptions())
+		l.cursor.Queue(r.routeOptions(t.name), t.disconnect)
 		return
 	}
 	l.cursor.Follow(t.ring, ring.Join{Class: l.class, Match: l.filter.Match, Disconnect: t.disconnect})

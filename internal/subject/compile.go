@@ -62,7 +62,7 @@ func compile(g Grammar, text, separator string, maxBytes int) (*Pattern, error) 
 		return nil, &Error{Code: UnknownGrammar}
 	}
 	if len(text) > maxBytes {
-		return nil, &Error{Code: TooLong}
+		return nil, &Error{Code: TooLong, Limit: maxBytes}
 	}
 	if text == "" {
 		if p.whole {

@@ -39,9 +39,14 @@ type Error struct {
 	// Segment is the number of the offending segment, counted from 1; 0 if it
 	// is the pattern as a whole.
 	Segment int
+	// Limit is how many bytes a pattern may have, for TooLong.
+	Limit int
 }
 
 func (e *Error) Error() string {
+	if e.Limit > 0 {
+		return fmt.Sprintf("the pattern %s (more than %d bytes)", codeTexts[e.Code], e.Limit)
+	}
 	if e.Segment > 0 {
 		return fmt.Sprintf("the pattern %s (segment %d)", codeTexts[e.Code], e.Segment)
 	}

@@ -119,6 +119,9 @@ func (t *Topic) judge(path string) (faults []Fault, bytes int64) {
 		worst = Exclusive // of several, the one that can least
 	}
 	faults = t.Judge(path, worst)
+	if worst != Broadcast { // what else all would need is no remedy here
+		faults = slices.DeleteFunc(faults, func(f Fault) bool { return f.Code == AllRequiresDisconnect || f.Code == AllRequiresTracking })
+	}
 	if t.Given["capacity"] { // one number for both
 		faults = slices.DeleteFunc(faults, func(f Fault) bool { return f.Path == path+".capacity.ring" })
 		for i := range faults {
@@ -217,6 +220,22 @@ func (t *Table) Of(a address.Address) *Settings {
 func (t *Table) Observable(a address.Address) bool {
 	d := t.find(a)
 	return d == nil || d.Observers || !d.Given["observers"]
+}
+
+// FairBounds are how many messages of each sender, and how many bytes in all, wait
+// for a reader of an address who takes senders in turn; 0 where it was not set.
+func (t *Table) FairBounds(a address.Address) (messages, bytes int) {
+	d := t.find(a)
+	if d == nil {
+		return 0, 0
+	}
+	if d.Given["capacity"] || d.Given["capacity.ring"] {
+		messages = d.Ring
+	}
+	if d.Given["max_bytes"] {
+		bytes = int(d.Bytes)
+	}
+	return messages, bytes
 }
 
 // MaxAge is the retention of an address, by the first declaration that has one in
