@@ -89,6 +89,9 @@ func TestRepeatsOfFailedSendsAreFlagged(t *testing.T) {
 	}
 	driver.on.Store(true)
 	_ = (*driver.producer.Load()).Close()
+	// A writer that has not noticed yet makes an entry of the send and stores it
+	// when the log is back: then there is rightly no repeat.
+	w.eventually(func() bool { return w.r.parts[0].writer.Trouble() != nil })
 	if e := once("id").GetError(); !e.GetRetryable() {
 		t.Fatalf("got %v", e)
 	}
