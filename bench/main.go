@@ -197,7 +197,7 @@ func bench(ctx context.Context, o options) (err error) {
 			return err
 		}
 	}
-	if err := s.explain(ctx, o, &r); err != nil {
+	if err := explain(ctx, o, &r); err != nil {
 		return err
 	}
 	r.Facts.LoadAfter = loadAverage()

@@ -32,7 +32,9 @@ type share struct {
 }
 
 // explain measures the cells of missed figures once more, under a profile.
-func (s *site) explain(ctx context.Context, o options, r *report) (err error) {
+// It does so on servers of its own: the keys and the long log that other cells
+// have left would be most of what a profile shows.
+func explain(ctx context.Context, o options, r *report) (err error) {
 	if o.report == "" || o.profile != "" {
 		return nil
 	}
@@ -40,11 +42,12 @@ func (s *site) explain(ctx context.Context, o options, r *report) (err error) {
 	if len(wanted) == 0 {
 		return nil
 	}
-	s.options.profile = s.dir
-	defer func() { s.options.profile = "" }()
-	if err := s.restart(ctx, nameRabbitMQ); err != nil {
+	s, err := openSite(ctx, o)
+	if err != nil {
 		return err
 	}
+	defer func() { err = errors.Join(err, s.close()) }()
+	s.options.profile = s.dir
 	for i := range wanted {
 		p := &wanted[i]
 		if err := s.profiled(ctx, r, p); err != nil {

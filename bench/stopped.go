@@ -15,7 +15,7 @@ import (
 func stoppedCell(l load) cell {
 	l.Rate, l.Duration = stoppedRate, min(max(l.Duration, 2*time.Second), 3*time.Second)
 	return cell{
-		Name: cellStopped, Title: fmt.Sprintf("one of %d subscribers has stopped", crowdSize), Load: l, rounds: 1,
+		Name: cellStopped, Title: fmt.Sprintf("one of %d subscribers has stopped", crowdSize), Load: l,
 		Systems: []string{nameRabbitMQ, nameBatches}, takes: 12*time.Second + 2*l.Duration,
 		open: func(_ context.Context, s *site, c cell, _ int) (stage, error) { return &stopped{s, c.Load}, nil },
 	}
