@@ -60,7 +60,11 @@ func (g *group) giveOut() time.Duration {
 		return after
 	}
 	g.mu.Lock()
-	feed, _ := g.drain(time.Time{})
+	now := time.Now()
+	if g.logAway {
+		now = time.Time{} // nothing is due by then: the queue goes on
+	}
+	feed, _ := g.drain(now)
 	g.mu.Unlock()
 	if feed {
 		g.p.feed(g)
@@ -97,14 +101,25 @@ func (g *group) handBack() time.Duration {
 		case err != nil:
 			failures++
 			g.keep(back)
+			g.read(true)
 			return backoffAfter(failures)
 		case !g.giveAgain(&v, x, attempts):
 			g.keep(back)
+			g.read(false)
 			return redeliverRetry
 		default:
 			g.p.r.stats.Redelivered.Add(1)
 		}
+		g.read(false)
 	}
+}
+
+// read ends the reading of a message that nextReturned gave.
+func (g *group) read(logAway bool) {
+	g.mu.Lock()
+	defer g.mu.Unlock()
+	g.reading--
+	g.logAway = logAway
 }
 
 // giveUpLate gives up what no worker has come for in time.
@@ -137,6 +152,7 @@ func (g *group) nextReturned(now time.Time) (back groups.Returned[work], after t
 	if !g.work.Willing() {
 		return back, redeliverRetry, false
 	}
+	g.reading++
 	return g.work.Pop(), 0, true
 }
 

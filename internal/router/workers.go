@@ -46,6 +46,10 @@ type group struct {
 	leaving   int   // workers that are not members any more and not settled yet
 	givingOut bool  // returned has its task
 	returned  *backlog
+	// reading counts returned messages that are in no list while they are read. The
+	// queue waits for them, unless the last reading found the log away.
+	reading int
+	logAway bool
 	// What came after leftAt and up to backAt came while nobody listened; it
 	// is not kept.
 	leftAt, backAt int64
@@ -209,6 +213,9 @@ func (g *group) refill() {
 // back and is due by now. It says whether the group is to be fed, and whether
 // there is something of the latter. The lock is held.
 func (g *group) drain(now time.Time) (feed, back bool) {
+	if g.reading > 0 && !g.logAway {
+		return false, false // who reads drains afterwards
+	}
 	for g.work.Next(now) {
 	}
 	if g.work.Len() > 0 {
