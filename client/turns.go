@@ -4,13 +4,16 @@ package client
 // not reach it: the receive loop reads on while the handler is busy, so a flood
 // piles up here.
 //
-// A sender has one message in the receiver's queue; its others are held back, and
+// Each flow has one message in the receiver's queue; its others are held back, and
 // the next joins the end of the queue when that one leaves it. What is held counts
 // towards SharedBuffer. The zero value is ready; receiver.mu guards it.
 type turns struct {
-	lines map[string]*line // by sender
+	lines map[flow]*line
 	held  int
 }
+
+// flow is a sender at an address: turns at one must not reorder another.
+type flow struct{ source, topic string }
 
 // line is what a sender has behind first, which is in the queue.
 type line struct {
@@ -20,9 +23,9 @@ type line struct {
 }
 
 // hold reports whether a shared message is held back. One that is not fair is, too,
-// if its sender has a line: a change of filters must not let it overtake.
+// if its flow has a line: a change of filters must not let it overtake.
 func (t *turns) hold(m *Message, fair bool) bool {
-	l := t.lines[m.Source]
+	l := t.lines[flow{m.Source, m.Topic}]
 	switch {
 	case l != nil:
 		l.rest.push(m)
@@ -30,21 +33,21 @@ func (t *turns) hold(m *Message, fair bool) bool {
 		t.held++
 	case fair:
 		if t.lines == nil {
-			t.lines = map[string]*line{}
+			t.lines = map[flow]*line{}
 		}
-		t.lines[m.Source] = &line{first: m}
+		t.lines[flow{m.Source, m.Topic}] = &line{first: m}
 	}
 	return l != nil
 }
 
 // after returns what joins the queue now that m has left it; nil: nothing.
 func (t *turns) after(m *Message) *Message {
-	l := t.lines[m.Source]
+	l := t.lines[flow{m.Source, m.Topic}]
 	if l == nil || l.first != m {
 		return nil
 	}
 	if l.n == 0 {
-		delete(t.lines, m.Source)
+		delete(t.lines, flow{m.Source, m.Topic})
 		return nil
 	}
 	l.first = t.pop(l)

@@ -66,3 +66,20 @@ func TestTheLongestTTLIsPositive(t *testing.T) {
 		t.Errorf("ttl_ms is %d", m.GetTtlMs())
 	}
 }
+
+func TestTurnsLeaveOtherAddressesInOrder(t *testing.T) {
+	t.Parallel()
+	var all turns
+	all.hold(&Message{Source: "a", Topic: "gu::w"}, true)
+	if all.hold(&Message{Source: "a", Topic: "uw::u::w"}, false) {
+		t.Error("it is held back for the turns of another address")
+	}
+}
+
+func TestWithTrackingAsksWithoutAMode(t *testing.T) {
+	t.Parallel()
+	var m aetherv1.SendMessage
+	if WithTracking(0)(&m); m.GetTracking() == nil || m.GetTracking().GetMode() != aetherv1.TrackingMode_TRACKING_MODE_UNSPECIFIED {
+		t.Errorf("tracking is %v", m.GetTracking())
+	}
+}
