@@ -85,6 +85,10 @@ func TestRuntime7RouteForwards(t *testing.T) {
 	w.settled()
 	out.quiet()
 	w.count(func(s *Stats) uint64 { return s.Forwarded.Load() }, 2)
+	// An answer is for the first source; the principal takes none.
+	_ = out.refused(m.GetSourceTopic(), "answer", "ERR_PERMISSION_DENIED")
+	out.send(m.GetMetadata()["aether-source"], "answer", "")
+	a.wants("answer")
 	// What a client says of itself does not stand there.
 	err := a.sender.Send(&aetherv1.SendMessage{TargetTopic: "ag::w::i::in", Metadata: map[string]string{"aether-hops": "0"}})
 	if err == nil || err.Code != "ERR_INVALID_ARGUMENT" {

@@ -2,6 +2,7 @@ package router
 
 import (
 	"fmt"
+	"strings"
 	"sync"
 	"testing"
 
@@ -15,20 +16,29 @@ import (
 // it: the one that does not read, and nobody else.
 func TestDeclaredTopicEndsSlowReaders(t *testing.T) {
 	t.Parallel()
-	t.Run("in order", func(t *testing.T) { endsSlowReaders(t, nil) })
-	t.Run("in turns", func(t *testing.T) { endsSlowReaders(t, takes(t, fair("ga"))) })
+	t.Run("in order", func(t *testing.T) { endsSlowReaders(t, nil, "capacity") })
+	t.Run("in turns", func(t *testing.T) { endsSlowReaders(t, takes(t, fair("ga")), "capacity") })
+	t.Run("in turns, by bytes", func(t *testing.T) { endsSlowReaders(t, takes(t, fair("ga")), "max_bytes") })
 }
 
-func endsSlowReaders(t *testing.T, filters *Filters) {
+// endsSlowReaders declares one bound, which has room for four messages of ten.
+func endsSlowReaders(t *testing.T, filters *Filters, bound string) {
 	t.Helper()
+	const size = 30 << 10
 	s := wiring.Defaults()
-	s.Ring, s.OnLag = 4, wiring.Disconnect
+	s.OnLag = wiring.Disconnect
+	if bound == "capacity" {
+		s.Ring = 4
+	} else {
+		s.Bytes = 4*size + size/2
+	}
 	to, err := address.AllAgents("w")
 	if err != nil {
 		t.Fatal(err)
 	}
 	w := setup(t, func(o *Options) {
-		o.Topics = wiring.NewTable([]wiring.Topic{{Address: to, Settings: s, Given: map[string]bool{"capacity": true}}})
+		o.MaxPayload = size // the largest message always has room
+		o.Topics = wiring.NewTable([]wiring.Topic{{Address: to, Settings: s, Given: map[string]bool{bound: true}}})
 	})
 	var mu sync.Mutex
 	var ended []string
@@ -44,8 +54,9 @@ func endsSlowReaders(t *testing.T, filters *Filters) {
 	from := w.agent("from", client(0))
 	_, quick := join("slow"), join("quick")
 	for i := range 10 {
-		from.send("ga::w", fmt.Sprint(i), "")
-		quick.wants(fmt.Sprint(i))
+		text := strings.Repeat(fmt.Sprint(i), size)
+		from.send("ga::w", text, "")
+		quick.wants(text)
 	}
 	w.settled()
 	mu.Lock()

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	groups "github.com/aether-gateway/gateway/internal/delivery/group"
+	"github.com/aether-gateway/gateway/internal/envelope"
 	"github.com/aether-gateway/gateway/internal/streams"
 )
 
@@ -60,11 +61,7 @@ func (g *group) giveOut() time.Duration {
 		return after
 	}
 	g.mu.Lock()
-	now := time.Now()
-	if g.logAway {
-		now = time.Time{} // nothing is due by then: the queue goes on
-	}
-	feed, _ := g.drain(now)
+	feed, _ := g.drain()
 	g.mu.Unlock()
 	if feed {
 		g.p.feed(g)
@@ -78,48 +75,61 @@ func (g *group) hurry() time.Duration {
 	after := g.giveOut()
 	g.mu.Lock()
 	defer g.mu.Unlock()
-	if g.work.Due(time.Now()) {
+	if g.work.Due(g.dueBy()) {
 		return after
 	}
 	return 0
 }
 
-// handBack hands out what came back and is due.
+// dueBy is the time by which what came back goes before the queue: now, or none
+// while it cannot be read, so that workers are not kept idle. The lock is held.
+func (g *group) dueBy() time.Time {
+	if g.logAway {
+		return time.Time{}
+	}
+	return time.Now()
+}
+
+// handBack hands out what came back and is due. A message keeps its place while it
+// is read, so that nothing passes it.
 func (g *group) handBack() time.Duration {
-	failures := 0
 	g.giveUpLate(time.Now())
 	for {
 		back, after, ok := g.nextReturned(time.Now())
 		if !ok {
 			return after
 		}
-		x, attempts := back.Item.position, uint8(back.Attempts)
-		v, err := g.p.r.fetch(g.p, streams.Position(x))
-		switch {
-		case errors.Is(err, errGone):
-			g.giveUp(x, attempts, DeadUnclaimed)
-		case err != nil:
-			failures++
-			g.keep(back)
-			g.read(true)
-			return backoffAfter(failures)
-		case !g.giveAgain(&v, x, attempts):
-			g.keep(back)
-			g.read(false)
-			return redeliverRetry
-		default:
-			g.p.r.stats.Redelivered.Add(1)
+		v, err := g.p.r.fetch(g.p, streams.Position(back.Item.position))
+		gone, after := g.giveRead(back, &v, err)
+		if gone {
+			g.giveUp(back.Item.position, uint8(back.Attempts), DeadUnclaimed)
 		}
-		g.read(false)
+		if after > 0 {
+			return after
+		}
 	}
 }
 
-// read ends the reading of a message that nextReturned gave.
-func (g *group) read(logAway bool) {
+// giveRead gives a returned message to a worker, as far as its reading allows. It
+// says whether the message is to be given up, and after how long to go on.
+func (g *group) giveRead(back groups.Returned[work], v *envelope.View, err error) (gone bool, after time.Duration) {
 	g.mu.Lock()
 	defer g.mu.Unlock()
-	g.reading--
-	g.logAway = logAway
+	gone = errors.Is(err, errGone)
+	g.logAway = err != nil && !gone
+	switch list := g.work.Back(); {
+	case g.logAway:
+		return false, backoffAfter(1)
+	case len(list) == 0 || list[0] != back:
+		return false, 0 // it was freed for other gateways, or another is first by now
+	case gone:
+	case g.give(v, back.Item.position, uint8(back.Attempts)):
+		g.p.r.stats.Redelivered.Add(1)
+	default:
+		return false, redeliverRetry
+	}
+	g.work.Pop()
+	return gone, 0
 }
 
 // giveUpLate gives up what no worker has come for in time.
@@ -132,7 +142,7 @@ func (g *group) giveUpLate(now time.Time) {
 	}
 }
 
-// nextReturned takes the next message for which there is a worker, or says
+// nextReturned names the next message for which there is a worker, or says
 // after how long to look again.
 func (g *group) nextReturned(now time.Time) (back groups.Returned[work], after time.Duration, ok bool) {
 	g.mu.Lock()
@@ -146,14 +156,14 @@ func (g *group) nextReturned(now time.Time) (back groups.Returned[work], after t
 		g.work.Pop()
 	}
 	if len(g.work.Back()) == 0 {
-		g.givingOut = false
+		g.givingOut, g.logAway = false, false
 		return back, 0, false
 	}
-	if !g.work.Willing() {
+	// While the log is away the queue takes all credit: only reading tells that it is back.
+	if !g.work.Willing() && !g.logAway {
 		return back, redeliverRetry, false
 	}
-	g.reading++
-	return g.work.Pop(), 0, true
+	return g.work.Back()[0], 0, true
 }
 
 // giveUp puts a message into the dead-letter log; it is done when it is there
@@ -164,11 +174,4 @@ func (g *group) giveUp(position uint64, attempts uint8, reason string) {
 			g.contest.acked(position)
 		}
 	})
-}
-
-// keep puts a message back that could not be given.
-func (g *group) keep(back groups.Returned[work]) {
-	g.mu.Lock()
-	defer g.mu.Unlock()
-	g.work.Keep(back)
 }

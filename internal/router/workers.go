@@ -46,10 +46,7 @@ type group struct {
 	leaving   int   // workers that are not members any more and not settled yet
 	givingOut bool  // returned has its task
 	returned  *backlog
-	// reading counts returned messages that are in no list while they are read. The
-	// queue waits for them, unless the last reading found the log away.
-	reading int
-	logAway bool
+	logAway   bool // the last reading of a returned message failed
 	// What came after leftAt and up to backAt came while nobody listened; it
 	// is not kept.
 	leftAt, backAt int64
@@ -148,7 +145,7 @@ func (g *group) takeIt(v *envelope.View, position uint64) bool {
 // then. The lock is held.
 func (g *group) offer(v *envelope.View, position uint64) bool {
 	size := delivery.FrameBound(v)
-	if g.work.Len() == 0 && !g.work.Due(time.Now()) && g.work.Give(work{position, v}, size, 0) {
+	if g.work.Len() == 0 && !g.work.Due(g.dueBy()) && g.work.Give(work{position, v}, size, 0) {
 		return true
 	}
 	switch {
@@ -199,7 +196,7 @@ func (g *group) refill() {
 		return
 	}
 	g.mu.Lock()
-	feed, back := g.drain(time.Now())
+	feed, back := g.drain()
 	g.mu.Unlock()
 	if back {
 		g.returned.add(0, g.hurry)
@@ -210,12 +207,10 @@ func (g *group) refill() {
 }
 
 // drain hands out what waits as far as workers have credit, but after what came
-// back and is due by now. It says whether the group is to be fed, and whether
+// back and is due. It says whether the group is to be fed, and whether
 // there is something of the latter. The lock is held.
-func (g *group) drain(now time.Time) (feed, back bool) {
-	if g.reading > 0 && !g.logAway {
-		return false, false // who reads drains afterwards
-	}
+func (g *group) drain() (feed, back bool) {
+	now := g.dueBy()
 	for g.work.Next(now) {
 	}
 	if g.work.Len() > 0 {

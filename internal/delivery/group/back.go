@@ -19,10 +19,6 @@ func (g *Group[T]) Return(m Returned[T]) Fate {
 	return Waits
 }
 
-// Keep puts a message back that [Group.Pop] gave out and nobody took: it has had
-// its place.
-func (g *Group[T]) Keep(m Returned[T]) { g.back = slices.Insert(g.back, 0, m) }
-
 func (g *Group[T]) keep(m Returned[T]) {
 	i, _ := slices.BinarySearchFunc(g.back, m.Due, func(a Returned[T], due time.Time) int {
 		if a.Due.After(due) {
@@ -54,7 +50,7 @@ func (g *Group[T]) Pop() Returned[T] {
 }
 
 // Late takes what nobody has come for in time. The longest waiting need not be
-// the first: what was kept goes to the front, in whatever order.
+// the first: they are in the order in which they are due.
 func (g *Group[T]) Late(now time.Time) (late []Returned[T]) {
 	g.back = slices.DeleteFunc(g.back, func(m Returned[T]) bool {
 		over := now.After(m.Until)

@@ -173,17 +173,16 @@ func run(seed uint64, steps int, corrupt func(step int, g *Group[int])) error {
 			if !isDue {
 				break
 			}
-			x, back := m.back[0], g.Pop()
-			m.back = slices.Clone(m.back[1:])
+			x, back := m.back[0], g.Back()[0]
 			if back.Item != x.id || back.Attempts != x.attempts {
 				return wrong("%+v came back, not %+v", back, x)
 			}
 			ok := g.Give(back.Item, x.size, back.Attempts)
 			if err := m.hand(x, ok); err != nil {
 				return wrong("%w", err)
-			} else if !ok {
-				g.Keep(back)
-				m.back = slices.Insert(m.back, 0, x)
+			} else if ok {
+				g.Pop()
+				m.back = slices.Clone(m.back[1:])
 			}
 		case k < 72:
 			var want []modelWork
