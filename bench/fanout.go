@@ -14,7 +14,7 @@ func fanoutCell(l load) cell {
 		Name: cellFanout, Title: fmt.Sprintf("1 → %d", crowdSize), Load: l, rounds: 2,
 		Systems: []string{namePrepared, nameRabbitMQ, nameBatches}, takes: 4*time.Second + l.Warmup + l.Duration,
 		open: func(_ context.Context, s *site, c cell, _ int) (stage, error) {
-			return &fanout{stopped{s, c.Load}}, nil
+			return &fanout{s, c.Load}, nil
 		},
 	}
 }
@@ -23,15 +23,18 @@ func fanoutCell(l load) cell {
 // the window would be measured, and well below what a ring keeps.
 const fanoutWindow = 4 * behindWindow
 
-type fanout struct{ crowd stopped }
+type fanout struct {
+	site *site
+	load load
+}
 
 func (f *fanout) close() error { return nil }
 
 // run broadcasts as fast as all the listeners but one take it: that one is read,
 // and not waited for. Messages are the copies that came to the others.
 func (f *fanout) run(ctx context.Context, system string, _ int) (o outcome, err error) {
-	server := f.crowd.site.systems[system].(*server)
-	c, err := f.crowd.gather(ctx, server.target)
+	server := f.site.systems[system].(*server)
+	c, err := assemble(ctx, server.target)
 	if err != nil {
 		return o, err
 	}
@@ -42,7 +45,7 @@ func (f *fanout) run(ctx context.Context, system string, _ int) (o outcome, err 
 	}
 	sent := uint64(0)
 	o, err = func() (o outcome, err error) {
-		message, err := newTemplate("ga::"+workspace, f.crowd.load.Payload, c.run, false)
+		message, err := newTemplate("ga::"+workspace, f.load.Payload, c.run, false)
 		if err != nil {
 			return o, err
 		}
@@ -55,15 +58,15 @@ func (f *fanout) run(ctx context.Context, system string, _ int) (o outcome, err 
 			}
 			return c.await(ctx, sent, 0) // so that nothing is on its way when copies are counted
 		}
-		if err := send(f.crowd.load.Warmup); err != nil {
+		if err := send(f.load.Warmup); err != nil {
 			return o, err
 		}
-		end, err := f.crowd.site.beginProfile(ctx, system, cellFanout)
+		end, err := f.site.beginProfile(ctx, system, cellFanout)
 		if err != nil {
 			return o, err
 		}
 		usage, before, begin := usageOf(server.cpu), c.done.Load(), time.Now()
-		err = send(f.crowd.load.Duration)
+		err = send(f.load.Duration)
 		o.Elapsed, o.Messages = time.Since(begin), (c.done.Load()-before)*(crowdSize-1)
 		o.CPU = usage.since(server.cpu)
 		return o, errors.Join(err, end())

@@ -11,19 +11,25 @@ import (
 
 // stoppedCell measures how long broadcasts take to those who read when one of a
 // thousand has stopped to, and is so far behind that it loses messages, against
-// the same when all read. Those who read must get everything.
+// the same when all read. Those who read must get everything. Every other one is
+// on a second gateway.
 func stoppedCell(l load) cell {
-	l.Rate, l.Duration = stoppedRate, min(max(l.Duration, 2*time.Second), 3*time.Second)
+	l.Rate, l.Duration = stoppedRate, min(max(l.Duration, 2*time.Second), 5*time.Second)
 	return cell{
-		Name: cellStopped, Title: fmt.Sprintf("one of %d subscribers has stopped", crowdSize), Load: l,
-		Systems: []string{nameRabbitMQ, nameBatches}, takes: 12*time.Second + 2*l.Duration,
-		open: func(_ context.Context, s *site, c cell, _ int) (stage, error) { return &stopped{s, c.Load}, nil },
+		Name: cellStopped, Title: fmt.Sprintf("one of %d on two gateways has stopped", crowdSize), Load: l,
+		Systems: []string{nameRabbitMQ, nameBatches}, setup: secondStart, takes: 16*time.Second + 4*l.Duration,
+		open: func(ctx context.Context, s *site, c cell, _ int) (stage, error) {
+			t, err := openTwo(ctx, s, c.Load, true)
+			return &stopped{t}, err
+		},
 	}
 }
 
 const (
-	crowdSize   = 1000
-	stoppedRate = 20 // messages per second, each to all
+	crowdSize = 1000
+	// stoppedRate is messages per second, each to all. Twice as many keep two cores
+	// nearly busy, and any hiccup of the machine becomes the p99.
+	stoppedRate = 10
 	// behind is how many messages one must not have read to have lost some:
 	// more than a ring keeps, and than its transport takes.
 	behind        = 1600
@@ -32,12 +38,7 @@ const (
 	behindWindow = 64
 )
 
-type stopped struct {
-	site *site
-	load load
-}
-
-func (st *stopped) close() error { return nil }
+type stopped struct{ *two }
 
 // audience is the thousand who listen. The first of them may stop, and is not
 // waited for.
@@ -61,8 +62,8 @@ type listener struct {
 	proceed  func()        // which this does
 }
 
-// gather connects the listeners.
-func (st *stopped) gather(ctx context.Context, t target) (*audience, error) {
+// assemble connects the listeners, to each of the targets in turn.
+func assemble(ctx context.Context, targets ...target) (*audience, error) {
 	c := &audience{run: runs.Add(1), listeners: make([]*listener, crowdSize), changed: make(chan struct{}, 1)}
 	const atOnce = 8
 	errs := make([]error, atOnce)
@@ -70,7 +71,7 @@ func (st *stopped) gather(ctx context.Context, t target) (*audience, error) {
 	for first := range atOnce {
 		wg.Go(func() {
 			for i := first; i < crowdSize; i += atOnce {
-				p, err := t.dial(ctx, fmt.Sprintf("listener-%d-%d", c.run, i), 256)
+				p, err := targets[i%len(targets)].dial(ctx, fmt.Sprintf("listener-%d-%d", c.run, i), 256)
 				if err != nil {
 					errs[first] = err
 					return
@@ -154,7 +155,9 @@ func (c *audience) cut() {
 
 func (st *stopped) run(ctx context.Context, system string, _ int) (o outcome, err error) {
 	t := st.site.systems[system].(*server).target
-	c, err := st.gather(ctx, t)
+	other := t
+	other.addr = st.second.addr
+	c, err := assemble(ctx, t, other)
 	if err != nil {
 		return o, err
 	}
@@ -164,27 +167,20 @@ func (st *stopped) run(ctx context.Context, system string, _ int) (o outcome, er
 		return o, err
 	}
 	sent := uint64(0)
-	o, err = func() (o outcome, err error) {
-		if o.Beside, err = st.announce(ctx, c, f, &sent); err != nil {
-			return o, err
+	measure := func(into *[]time.Duration) {
+		if err == nil {
+			var delays []time.Duration
+			delays, err = st.announce(ctx, c, f, &sent)
+			*into = append(*into, delays...)
 		}
-		c.listeners[0].stops.Store(true)
-		flood, err := newTemplate("ga::"+workspace, behindPayload, c.run, false)
-		if err != nil {
-			return o, err
-		}
-		for range behind {
-			if err := errors.Join(f.send(ctx, flood, sent+1), c.await(ctx, sent+1, behindWindow)); err != nil {
-				return o, err
-			}
-			sent++
-		}
-		if err := c.await(ctx, sent, 0); err != nil {
-			return o, err
-		}
-		o.OneWay, err = st.announce(ctx, c, f, &sent)
-		return o, err
-	}()
+	}
+	// The baseline is taken before and after, so that what drifts hits both alike.
+	measure(&o.Beside)
+	c.listeners[0].stops.Store(true)
+	measure(&o.OneWay)
+	measure(&o.OneWay)
+	c.listeners[0].proceed()
+	measure(&o.Beside)
 	sends, leaveErr := f.leave(ctx)
 	o.Faults.add(sends)
 	for _, l := range c.listeners[1:] {
@@ -194,11 +190,31 @@ func (st *stopped) run(ctx context.Context, system string, _ int) (o outcome, er
 	return o, errors.Join(err, leaveErr)
 }
 
-// announce sends at the rate for a while, and returns how long the messages took
-// to each listener.
+// flood sends more than is kept for who does not read, and waits until the others
+// have it.
+func (c *audience) flood(ctx context.Context, f *feeder, sent *uint64) error {
+	message, err := newTemplate("ga::"+workspace, behindPayload, c.run, false)
+	if err != nil {
+		return err
+	}
+	for range behind {
+		if err := errors.Join(f.send(ctx, message, *sent+1), c.await(ctx, *sent+1, behindWindow)); err != nil {
+			return err
+		}
+		*sent++
+	}
+	return c.await(ctx, *sent, 0)
+}
+
+// announce floods, then sends at the rate for a while, and returns how long these
+// messages took to each listener. The baseline has its flood, too: measured on
+// sessions that have just begun it would be slower, and flatter the ratio.
 func (st *stopped) announce(ctx context.Context, c *audience, f *feeder, sent *uint64) ([]time.Duration, error) {
 	message, err := newTemplate("ga::"+workspace, st.load.Payload, c.run, false)
 	if err != nil {
+		return nil, err
+	}
+	if err := c.flood(ctx, f, sent); err != nil {
 		return nil, err
 	}
 	c.measure.Store(true)
@@ -238,7 +254,7 @@ func (r *report) fanouts() []row {
 		for i, system := range gateways {
 			values, n := r.pooled(cellStopped, system, oneWays, p.p)
 			base, _ := r.pooled(cellStopped, system, func(o *outcome) []time.Duration { return o.Beside }, p.p)
-			w := compare(fmt.Sprintf("one of %d has stopped, one way to the others at %d/s, %s", crowdSize, stoppedRate, p.name), "µs", values, "all read", base)
+			w := compare(fmt.Sprintf("one of %d on two gateways has stopped, one way to the others at %d/s, %s", crowdSize, stoppedRate, p.name), "µs", values, "all read", base)
 			w.Batches, w.Target, w.Samples, w.Cell, w.System = i == 1, p.target, n, cellStopped, system
 			rows = append(rows, w)
 		}

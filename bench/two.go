@@ -42,7 +42,7 @@ type two struct {
 	across bool // receivers connect to the second
 }
 
-func openTwo(ctx context.Context, s *site, l load, across bool) (stage, error) {
+func openTwo(ctx context.Context, s *site, l load, across bool) (*two, error) {
 	how := s.commands[nameRabbitMQ]
 	c, err := s.child(ctx, "second", append(slices.Clone(how.environ), instance("b")), how.command[0], how.command[1:]...)
 	if err != nil {
