@@ -17,8 +17,11 @@ export interface SendOptions {
   messageId?: string;
   /** It is not delivered any more when it is older than this. */
   ttlMs?: number;
-  /** What the receipt waits for: that it is stored, that the first receiver has voted, that all have acknowledged. */
-  wait?: "stored" | "first" | "all";
+  /**
+   * What the receipt waits for: that it is stored, that the first receiver has voted, that all have acknowledged,
+   * or what operators have declared for the address (`ack: {tracking: auto}`; where they have not, that it is stored).
+   */
+  wait?: "stored" | "first" | "all" | "declared";
   /** How long the gateway waits for receivers; 30 s. */
   waitMs?: number;
   /**
@@ -48,6 +51,11 @@ export interface Receipt {
 
 const defaultTimeoutMs = 60_000;
 const defaultWaitMs = 30_000;
+const trackingModes = new Map([
+  ["first", TrackingMode.FIRST],
+  ["all", TrackingMode.ALL],
+  ["declared", TrackingMode.UNSPECIFIED],
+]);
 
 /** A send as the gateway reads it, and how long it lives. */
 export interface Outgoing {
@@ -84,9 +92,10 @@ export function outgoing(topic: string, payload: Uint8Array | string, o: SendOpt
   const wait = o.wait ?? "stored";
   let timeoutMs = o.timeoutMs ?? defaultTimeoutMs;
   if (wait !== "stored") {
-    if (wait !== "first" && wait !== "all") throw invalid(`wait ${String(wait)} is unknown`);
+    const mode = trackingModes.get(wait);
+    if (mode === undefined) throw invalid(`wait ${String(wait)} is unknown`);
     const ms = Math.round(o.waitMs ?? defaultWaitMs);
-    frame.tracking = { mode: wait === "first" ? TrackingMode.FIRST : TrackingMode.ALL, timeoutMs: BigInt(ms) };
+    frame.tracking = { mode, timeoutMs: BigInt(ms) };
     timeoutMs = o.timeoutMs ?? ms + defaultWaitMs;
   }
   if (o.grantId !== undefined) frame.authorization = { authorityMode: "on_behalf_of", grantId: o.grantId };

@@ -14,7 +14,7 @@ import { Condition, Gateway, Network } from "./server.js";
 let gateway: Gateway;
 
 before(async () => {
-  gateway = await Gateway.start();
+  gateway = await Gateway.start({ AETHER_TOPICS: "[{address: 'ag::demo::declared::1', ack: {mode: first, tracking: auto}}]" });
 });
 after(() => gateway.close());
 
@@ -63,6 +63,16 @@ describe("one gateway", { concurrency: 16, timeout: 60_000 }, () => {
     assert.equal(r.status, "acked");
     await alice.close();
     await echo.close();
+  });
+
+  test("a send may wait as is declared of its address", async () => {
+    const receiver = await agent("declared");
+    collect(receiver);
+    const s = await user("undecided");
+    assert.equal((await s.send(receiver.address, "x", { wait: "declared" })).status, "acked");
+    assert.equal((await s.send("ag::demo::undeclared::1", "x", { wait: "declared" })).status, "stored");
+    await s.close();
+    await receiver.close();
   });
 
   test("a refused send says why, and the session goes on", async () => {

@@ -33,12 +33,13 @@ export class Gateway {
   private constructor(
     private readonly binary: string,
     readonly dir: string,
+    private readonly settings: Record<string, string>,
   ) {}
   #process: ChildProcess | undefined;
   #http = "127.0.0.1:0";
 
-  static async start(): Promise<Gateway> {
-    const g = new Gateway(await program(), mkdtempSync(join(tmpdir(), "aether-sdk-")));
+  static async start(settings: Record<string, string> = {}): Promise<Gateway> {
+    const g = new Gateway(await program(), mkdtempSync(join(tmpdir(), "aether-sdk-")), settings);
     await g.start();
     return g;
   }
@@ -55,7 +56,7 @@ export class Gateway {
   async start(): Promise<void> {
     const env = Object.fromEntries(Object.entries(process.env).filter(([name]) => !name.startsWith("AETHER_")));
     const args = ["dev", "--data-dir", this.dir, "--grpc-addr", "127.0.0.1:0", "--http-addr", this.#http];
-    const child = spawn(this.binary, args, { env, stdio: ["ignore", "pipe", "pipe"] });
+    const child = spawn(this.binary, args, { env: { ...env, ...this.settings }, stdio: ["ignore", "pipe", "pipe"] });
     this.#process = child;
     let said = "";
     child.stderr.on("data", (b: Buffer) => (said = (said + b.toString()).slice(-8192)));
