@@ -143,8 +143,8 @@ func TestWorkWaitsForTheReader(t *testing.T) {
 	s, _ := worker(t)
 	var done atomic.Int32
 	answer := func(context.Context) {
+		done.Add(1) // first: nothing wakes the reader after the last reply
 		s.box.Reply(make([]byte, maxUnread/2+1))
-		done.Add(1)
 	}
 	for range 20 { // 10 MiB, more than a mailbox may hold
 		must(t, s.later(0, answer))
