@@ -22,7 +22,7 @@ export interface SendOptions {
    * or what operators have declared for the address (`ack: {tracking: auto}`; where they have not, that it is stored).
    */
   wait?: "stored" | "first" | "all" | "declared";
-  /** How long the gateway waits for receivers; 30 s. */
+  /** How long the gateway waits for receivers; 30 s, with "declared" as is declared, which may be an hour. */
   waitMs?: number;
   /**
    * How long the send lives, also while there is no connection; 60 s. With `wait`, half a
@@ -51,6 +51,7 @@ export interface Receipt {
 
 const defaultTimeoutMs = 60_000;
 const defaultWaitMs = 30_000;
+const longestWaitMs = 3_600_000;
 const trackingModes = new Map([
   ["first", TrackingMode.FIRST],
   ["all", TrackingMode.ALL],
@@ -94,9 +95,9 @@ export function outgoing(topic: string, payload: Uint8Array | string, o: SendOpt
   if (wait !== "stored") {
     const mode = trackingModes.get(wait);
     if (mode === undefined) throw invalid(`wait ${String(wait)} is unknown`);
-    const ms = Math.round(o.waitMs ?? defaultWaitMs);
+    const ms = Math.round(o.waitMs ?? (wait === "declared" ? 0 : defaultWaitMs)); // 0 leaves it to the gateway
     frame.tracking = { mode, timeoutMs: BigInt(ms) };
-    timeoutMs = o.timeoutMs ?? ms + defaultWaitMs;
+    timeoutMs = o.timeoutMs ?? (ms || longestWaitMs) + defaultWaitMs;
   }
   if (o.grantId !== undefined) frame.authorization = { authorityMode: "on_behalf_of", grantId: o.grantId };
   const { message, size } = encodable(SendMessageSchema, frame);

@@ -14,7 +14,9 @@ import { Condition, Gateway, Network } from "./server.js";
 let gateway: Gateway;
 
 before(async () => {
-  gateway = await Gateway.start({ AETHER_TOPICS: "[{address: 'ag::demo::declared::1', ack: {mode: first, tracking: auto}}]" });
+  gateway = await Gateway.start({
+    AETHER_TOPICS: "[{address: 'ag::demo::declared::1', ack: {tracking: auto}}, {address: 'ag::demo::absent::1', ack: {tracking: auto, timeout: 100ms}}]",
+  });
 });
 after(() => gateway.close());
 
@@ -70,6 +72,7 @@ describe("one gateway", { concurrency: 16, timeout: 60_000 }, () => {
     collect(receiver);
     const s = await user("undecided");
     assert.equal((await s.send(receiver.address, "x", { wait: "declared" })).status, "acked");
+    assert.equal((await s.send("ag::demo::absent::1", "x", { wait: "declared", timeoutMs: 25_000 })).status, "timedOut");
     assert.equal((await s.send("ag::demo::undeclared::1", "x", { wait: "declared" })).status, "stored");
     await s.close();
     await receiver.close();
