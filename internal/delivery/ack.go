@@ -167,6 +167,7 @@ func (m *Mailbox) done(id uint64) {
 		return
 	}
 	r.inbox.moved = true
+	r.inbox.worked = r.inbox.worked || r.flags&recordSent != 0
 	if r.inbox.Done != nil && r.flags&recordNacked == 0 && r.position != none {
 		r.inbox.Done(uint64(r.position))
 	}

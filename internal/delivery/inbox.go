@@ -58,11 +58,13 @@ type Inbox struct {
 	// not nacked before. The mailbox's lock is held.
 	Done func(position uint64)
 	// Worker says that the inbox competes with others for its messages, so
-	// that nothing may wait in it beyond the window.
+	// that nothing new may wait in it beyond the window.
 	Worker bool
 
 	box    *Mailbox
 	feeder Feeder
+	// worked says that the client has finished a delivery; for excused see [Inbox.Excuse].
+	worked, excused bool
 	// unwanted, if set, reports messages that the reader has not asked for:
 	// nothing of them is delivered, and they count as done.
 	unwanted func(*envelope.View) bool
@@ -411,6 +413,11 @@ func (in *Inbox) Return(v *envelope.View, position uint64, attempts uint8) bool 
 			in.Done(position)
 		}
 		return true
+	}
+	if attempts > 0 && m.opts.Mode == Client && m.ledger.len()-m.tracked.frames < openRecords*m.opts.MaxUnacked {
+		// What waits beyond a small window is bounded by the lane: it is behind no hole yet (S6).
+		_, ok := m.queue(in, v, int64(position), attempts)
+		return ok
 	}
 	_, ok := m.offer(in, v, int64(position), attempts)
 	return ok

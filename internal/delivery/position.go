@@ -143,6 +143,14 @@ func (in *Inbox) Unfinished() []Unfinished { return in.unfinished(false) }
 // not heard.
 func (in *Inbox) Abandon() []Unfinished { return in.unfinished(true) }
 
+// Excuse says that the client has left in order. If it has finished something, what
+// it leaves was only fetched ahead, and uses up no attempt but the first.
+func (in *Inbox) Excuse() {
+	in.box.mu.Lock()
+	defer in.box.mu.Unlock()
+	in.excused = in.worked
+}
+
 func (in *Inbox) unfinished(abandon bool) []Unfinished {
 	m := in.box
 	m.mu.Lock()
@@ -169,10 +177,10 @@ type Unfinished struct {
 	Attempts uint8
 }
 
-// unfinished counts a delivery that went out as one more attempt.
+// unfinished counts a delivery that went out as one more attempt, unless it is excused.
 func (r *record) unfinished() Unfinished {
 	u := Unfinished{uint64(r.position), r.attempts}
-	if r.flags&recordSent != 0 {
+	if r.flags&recordSent != 0 && (r.attempts == 0 || r.flags&recordNacked != 0 || !r.inbox.excused) {
 		u.Attempts++
 	}
 	return u

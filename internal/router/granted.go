@@ -303,7 +303,7 @@ func (c *contest) nextMine() (next claims.Claim, ok bool, wait time.Duration) {
 		_, owned := c.owned[next.Position]
 		switch {
 		case !owned:
-		case !g.work.Dead(int(next.Attempts)) && c.elsewhere(g.work.Willing()):
+		case !g.work.Dead(int(next.Attempts)) && c.elsewhere(g.work.Willing() && !c.spared(next)):
 			c.giveFree(next)
 		case !g.work.Dead(int(next.Attempts)) && !g.work.Willing():
 			return next, false, redeliverRetry

@@ -33,6 +33,9 @@ func (r *Router) Nacked(n delivery.Nacked) {
 	case *member:
 		// Its session may be ending, and give back all that is open.
 		if u, ok := n.Inbox.Mailbox().TakeBack(n.ID); ok {
+			owner.group.mu.Lock()
+			owner.nacks.add(u.Position, r.now())
+			owner.group.mu.Unlock()
 			owner.group.giveBack(u.Position, u.Attempts, redeliverAfter(u.Attempts))
 		}
 	case *inbox:

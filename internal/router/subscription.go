@@ -322,6 +322,8 @@ const (
 
 // Leaving is how a session leaves.
 type Leaving struct {
+	// Orderly says that the client has half-closed its stream.
+	Orderly bool
 	// Settle is called when the mailbox takes nothing more and before positions
 	// are read; it may be nil.
 	Settle func()
@@ -358,7 +360,7 @@ func (s *Subscription) Leave(ctx context.Context, how Leaving) {
 		how.Settle()
 	}
 	if s.worker != nil {
-		s.worker.group.settled(s.worker)
+		s.worker.group.settled(s.worker, how.Orderly)
 	}
 	again := make([]handed, len(s.inboxes))
 	for i, in := range s.inboxes {

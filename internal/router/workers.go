@@ -66,6 +66,7 @@ type work struct {
 type member struct {
 	*delivery.Inbox
 	group *group
+	nacks nacks // under the group's lock
 }
 
 var (
@@ -225,6 +226,11 @@ func (g *group) drain() (feed, back bool) {
 // give hands a message to a worker. The lock is held.
 func (g *group) give(v *envelope.View, position uint64, attempts uint8) bool {
 	size := delivery.FrameBound(v)
+	if attempts > 0 {
+		if m := g.another(position, size, attempts); m != nil && m.Return(v, position, attempts) {
+			return true
+		}
+	}
 	if g.work.Give(work{position, v}, size, int(attempts)) {
 		return true
 	}
@@ -367,7 +373,10 @@ func (p *partition) unwork(m *member) {
 }
 
 // settled hands what a worker that has left did not finish to another.
-func (g *group) settled(m *member) {
+func (g *group) settled(m *member, orderly bool) {
+	if orderly {
+		m.Excuse()
+	}
 	for _, u := range m.Abandon() {
 		g.giveBack(u.Position, u.Attempts, g.p.r.leftAfter(u.Attempts))
 	}

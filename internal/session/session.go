@@ -215,7 +215,7 @@ func (s *Session) leave(why cause) {
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(s.st.Context()), releaseTimeout)
 	defer cancel()
 	s.sub.Leave(ctx, router.Leaving{
-		Settle: func() { s.settle(why) }, Hurry: why.hurry,
+		Settle: func() { s.settle(why) }, Hurry: why.hurry, Orderly: why.closed,
 		Left: func(watermark []byte) { s.handOver.Store(&watermark) },
 	})
 	if !why.hurry {

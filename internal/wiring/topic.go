@@ -136,8 +136,8 @@ func (t *Topic) judge(path string) (faults []Fault, bytes int64) {
 		}
 	}
 	const (
-		logged   = "which are read from the log: nothing of them is ever dropped"
-		rings    = "addresses with prefix ga, gu, uw, pg or metric, and tb with observers"
+		logged   = "which are read from the log: a slow reader loses nothing of them"
+		rings    = "addresses with prefix ga, gu, uw, pg or metric, and tb with observers: true"
 		buffers  = "addresses with prefix ga, gu, uw, pg, metric or tb"
 		queues   = "addresses with prefix tb"
 		noReader = "whose only readers are those whom they are for"
