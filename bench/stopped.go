@@ -60,6 +60,8 @@ type listener struct {
 	stops    atomic.Bool   // it reads no more
 	stopped  chan struct{} // until this is closed
 	proceed  func()        // which this does
+	got      uint64        // messages, of the one that may stop
+	lost     atomic.Bool   // they are not all
 }
 
 // assemble connects the listeners, to each of the targets in turn.
@@ -101,6 +103,9 @@ func (c *audience) take(l *listener, n *notice, counts bool) error {
 	if !counts {
 		if l.stops.Load() {
 			<-l.stopped
+		}
+		if l.got++; l.got < n.load.number {
+			l.lost.Store(true)
 		}
 		return nil
 	}
@@ -181,6 +186,9 @@ func (st *stopped) run(ctx context.Context, system string, _ int) (o outcome, er
 	measure(&o.OneWay)
 	c.listeners[0].proceed()
 	measure(&o.Beside)
+	if err == nil && !c.listeners[0].lost.Load() {
+		err = errors.New("the reader that stopped has lost nothing: the gateway never saw it fall behind")
+	}
 	sends, leaveErr := f.leave(ctx)
 	o.Faults.add(sends)
 	for _, l := range c.listeners[1:] {
@@ -207,8 +215,8 @@ func (c *audience) flood(ctx context.Context, f *feeder, sent *uint64) error {
 }
 
 // announce floods, then sends at the rate for a while, and returns how long these
-// messages took to each listener. The baseline has its flood, too: measured on
-// sessions that have just begun it would be slower, and flatter the ratio.
+// messages took to each listener. The baseline has its flood, too, so that
+// both begin alike.
 func (st *stopped) announce(ctx context.Context, c *audience, f *feeder, sent *uint64) ([]time.Duration, error) {
 	message, err := newTemplate("ga::"+workspace, st.load.Payload, c.run, false)
 	if err != nil {
