@@ -388,3 +388,32 @@ func TestEveryKindOfPrincipalConnects(t *testing.T) {
 		}
 	}
 }
+
+// Close tells the gateway that what was fetched ahead has not failed.
+func TestWorkOutlastsRollingRestarts(t *testing.T) {
+	t.Parallel()
+	g := gatewaytest.Start(t)
+	token := g.Token(auth.Claims{Kind: auth.KindTask, Workspaces: []string{"w"}, Impl: "i", Spec: "*"})
+	hire := func() *client.Client {
+		return connect(t, client.Options{Addr: g.Addr, Token: token, Identity: client.Task("w", "i")})
+	}
+	worker := hire()
+	from := connect(t, client.Options{Addr: g.Addr, Token: g.AgentToken("w", "from"), Identity: client.Agent("w", "from", "1")})
+	const n = 5
+	for range n {
+		if _, err := from.Send(t.Context(), "tb::w::i", nil); err != nil {
+			t.Fatal(err)
+		}
+	}
+	for left := n; left > 0; left-- {
+		receive(t, worker).Ack()
+		for range left - 1 {
+			receive(t, worker)
+		}
+		old := worker
+		worker = hire()
+		if err := old.Close(t.Context()); err != nil {
+			t.Fatal(err)
+		}
+	}
+}

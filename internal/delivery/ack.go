@@ -196,7 +196,7 @@ func (m *Mailbox) TakeBack(id uint64) (u Unfinished, ok bool) {
 	if r.flags&recordDone != 0 || r.position == none {
 		return u, false
 	}
-	u = r.unfinished()
+	u = r.unfinished(false)
 	m.over(r)
 	m.ledger.trim()
 	m.signal()

@@ -63,8 +63,8 @@ type Inbox struct {
 
 	box    *Mailbox
 	feeder Feeder
-	// worked says that the client has finished a delivery; for excused see [Inbox.Excuse].
-	worked, excused bool
+	// worked says that the client has finished a delivery.
+	worked bool
 	// unwanted, if set, reports messages that the reader has not asked for:
 	// nothing of them is delivered, and they count as done.
 	unwanted func(*envelope.View) bool

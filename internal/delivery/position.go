@@ -135,23 +135,16 @@ func (in *Inbox) Behind() bool {
 
 // Unfinished returns the deliveries of an inbox that are not done, oldest
 // first: position and how often each was delivered.
-func (in *Inbox) Unfinished() []Unfinished { return in.unfinished(false) }
+func (in *Inbox) Unfinished() []Unfinished { return in.unfinished(false, false) }
 
 // Abandon is Unfinished for an inbox whose session has ended: they count as
 // over here, so that each goes to another worker once, whoever takes it back
 // first (see [Mailbox.TakeBack]), and what the client still says of them is
-// not heard.
-func (in *Inbox) Abandon() []Unfinished { return in.unfinished(true) }
+// not heard. If the client left in order and had finished something, what it
+// leaves was only fetched ahead, and uses up no attempt but the first.
+func (in *Inbox) Abandon(orderly bool) []Unfinished { return in.unfinished(true, orderly) }
 
-// Excuse says that the client has left in order. If it has finished something, what
-// it leaves was only fetched ahead, and uses up no attempt but the first.
-func (in *Inbox) Excuse() {
-	in.box.mu.Lock()
-	defer in.box.mu.Unlock()
-	in.excused = in.worked
-}
-
-func (in *Inbox) unfinished(abandon bool) []Unfinished {
+func (in *Inbox) unfinished(abandon, orderly bool) []Unfinished {
 	m := in.box
 	m.mu.Lock()
 	defer m.mu.Unlock()
@@ -159,7 +152,7 @@ func (in *Inbox) unfinished(abandon bool) []Unfinished {
 	for id := m.ledger.first; id < m.ledger.next; id++ {
 		r := m.ledger.at(id)
 		if r.inbox == in && r.flags&recordDone == 0 && r.position != none {
-			list = append(list, r.unfinished())
+			list = append(list, r.unfinished(orderly && in.worked))
 			if abandon {
 				m.over(r)
 			}
@@ -178,9 +171,9 @@ type Unfinished struct {
 }
 
 // unfinished counts a delivery that went out as one more attempt, unless it is excused.
-func (r *record) unfinished() Unfinished {
+func (r *record) unfinished(excused bool) Unfinished {
 	u := Unfinished{uint64(r.position), r.attempts}
-	if r.flags&recordSent != 0 && (r.attempts == 0 || r.flags&recordNacked != 0 || !r.inbox.excused) {
+	if r.flags&recordSent != 0 && (r.attempts == 0 || r.flags&recordNacked != 0 || !excused) {
 		u.Attempts++
 	}
 	return u

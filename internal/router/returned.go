@@ -84,7 +84,7 @@ func (g *group) hurry() time.Duration {
 // dueBy is the time by which what came back goes before the queue: now, or none
 // while it cannot be read, so that workers are not kept idle. The lock is held.
 func (g *group) dueBy() time.Time {
-	if g.logAway {
+	if g.logAway || len(g.work.Back()) == 0 { // the usual case reads no clock
 		return time.Time{}
 	}
 	return time.Now()

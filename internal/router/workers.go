@@ -374,10 +374,7 @@ func (p *partition) unwork(m *member) {
 
 // settled hands what a worker that has left did not finish to another.
 func (g *group) settled(m *member, orderly bool) {
-	if orderly {
-		m.Excuse()
-	}
-	for _, u := range m.Abandon() {
+	for _, u := range m.Abandon(orderly) {
 		g.giveBack(u.Position, u.Attempts, g.p.r.leftAfter(u.Attempts))
 	}
 	g.mu.Lock()
