@@ -7,6 +7,8 @@ import (
 	"sync"
 	"sync/atomic"
 
+	"github.com/google/uuid"
+
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 )
 
@@ -14,6 +16,7 @@ import (
 // [Client.Close]. All methods may be called by many goroutines at once.
 type Client struct {
 	opts     Options
+	instance string          // identifies this client across its sessions
 	ctx      context.Context // ends when nothing is to go on: handlers, streams
 	cancel   context.CancelFunc
 	sends    *sendQueue
@@ -77,6 +80,7 @@ func newClient(opts Options) (*Client, error) {
 	}
 	c := &Client{
 		opts:       opts,
+		instance:   uuid.NewString(),
 		workspace:  opts.Workspace,
 		notices:    newNotices(opts.OnNotice),
 		filters:    newFilterList(opts.Filters),

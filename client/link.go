@@ -26,13 +26,14 @@ const (
 // link is one stream, from InitConnection to its end. Only its writer goroutine
 // sends on the stream, only run receives.
 type link struct {
-	c       *Client
-	conn    *grpc.ClientConn
-	stream  grpc.BidiStreamingClient[aetherv1.UpstreamMessage, aetherv1.DownstreamMessage]
-	ctx     context.Context
-	cancel  context.CancelCauseFunc
-	session Session
-	began   time.Time
+	c        *Client
+	conn     *grpc.ClientConn
+	stream   grpc.BidiStreamingClient[aetherv1.UpstreamMessage, aetherv1.DownstreamMessage]
+	ctx      context.Context
+	cancel   context.CancelCauseFunc
+	session  Session
+	accepted *aetherv1.ConnectionAck
+	began    time.Time
 
 	wakeup chan struct{} // capacity 1: there may be something to write
 	raw    chan *rawFrame
@@ -102,7 +103,7 @@ func (l *link) handshake(ctx context.Context, init *aetherv1.InitConnection) err
 				<-l.ctx.Done()
 				return l.failure(l.ctx.Err())
 			}
-			l.session = newSession(l.c.opts.Identity, f.ConnectionAck)
+			l.session, l.accepted = newSession(l.c.opts.Identity, f.ConnectionAck), f.ConnectionAck
 			if !l.session.Extended && len(init.GetDelivery().GetFilters()) > 0 {
 				return noFilters() // it would deliver what is not wanted
 			}

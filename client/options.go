@@ -19,6 +19,7 @@ import (
 // The defaults of Options.
 const (
 	DefaultMaxUnacked     = 256
+	DefaultMaxTasks       = 16
 	DefaultSharedBuffer   = 1024
 	DefaultDedupeWindow   = 65_536
 	DefaultMaxPending     = 1024
@@ -109,6 +110,10 @@ type Options struct {
 	// client unacknowledged; 0 means DefaultMaxUnacked. It bounds the memory for
 	// messages to this principal.
 	MaxUnacked int
+	// MaxTasks is the number of tasks that the gateway assigns to this worker at
+	// once, at most 1024; 0 means DefaultMaxTasks. Further tasks stay queued for the
+	// first worker that has room.
+	MaxTasks int
 	// SharedBuffer is how many broadcasts and other shared messages, which are not
 	// acknowledged, wait for the handler; 0 means DefaultSharedBuffer. When it is
 	// full the oldest are dropped, with [Filter.Fair] those of who floods, and a Gap
@@ -218,6 +223,7 @@ func (o *Options) fill() error {
 	}
 	number("Concurrency", &o.Concurrency, 1, maxConcurrent)
 	number("MaxUnacked", &o.MaxUnacked, DefaultMaxUnacked, maxMaxUnacked)
+	number("MaxTasks", &o.MaxTasks, DefaultMaxTasks, maxConcurrent)
 	number("SharedBuffer", &o.SharedBuffer, DefaultSharedBuffer, 1<<20)
 	number("MaxPending", &o.MaxPending, DefaultMaxPending, maxMaxPending)
 	number("PendingBytes", &o.PendingBytes, DefaultPendingBytes, 1<<31-1)

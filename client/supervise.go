@@ -4,10 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"runtime/debug"
 	"time"
-
-	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 )
 
 // maxUnauthenticated is how many tokens of a TokenSource may be refused in a row.
@@ -215,20 +212,6 @@ func (p *policy) again(e *Error) bool {
 	return true
 }
 
-// init is the first frame of a stream.
-func (c *Client) init(credential map[string]string, resume string) *aetherv1.InitConnection {
-	init := &aetherv1.InitConnection{
-		Credentials: credential, ResumeSessionId: resume, Workspace: c.startIn(),
-		ClientSdk: "aether-go", ClientVersion: c.opts.Name, ClientBuildInfo: buildInfo(),
-		Delivery: &aetherv1.DeliveryOptions{
-			AckMode: aetherv1.AckMode_ACK_MODE_CLIENT, MaxUnacked: uint32(c.opts.MaxUnacked), Echo: c.opts.Echo, Batch: true,
-			Filters: c.filters.proto(),
-		},
-	}
-	c.opts.Identity.claim(init)
-	return init
-}
-
 // credential returns the credentials of an init or reauthenticate frame.
 func (c *Client) credential(ctx context.Context) (map[string]string, error) {
 	o := &c.opts
@@ -270,44 +253,6 @@ func (c *Client) renewed(expiresMs int64) {
 	if expiresMs > 0 {
 		c.session.CredentialExpires = time.UnixMilli(expiresMs)
 	}
-}
-
-// serve is one handler goroutine.
-func (c *Client) serve() {
-	for {
-		m, err := c.recv.take(context.Background()) // finish ends it
-		if err != nil {
-			return
-		}
-		err = c.handle(m)
-		switch {
-		case err == nil && !c.opts.ExplicitAcks:
-			m.Ack()
-		case err == nil:
-		case isDrop(err):
-			m.Drop(err.Error())
-		default:
-			m.Nack(err.Error())
-		}
-		if err != nil {
-			c.opts.Logger.Warn("handler failed", "source", m.Source, "message_id", m.ID, "error", err)
-			c.notices.put(HandlerFailed{Message: m, Err: err})
-		}
-		c.recv.done(m)
-	}
-}
-
-// handle calls the handler and turns a panic into an error. What was thrown may
-// hold anything, so it is logged here and not sent to the gateway.
-func (c *Client) handle(m *Message) (err error) {
-	defer func() {
-		if x := recover(); x != nil {
-			err = errHandlerPanic
-			c.opts.Logger.Error("handler panicked", "source", m.Source, "message_id", m.ID,
-				"panic", fmt.Sprint(x), "stack", string(debug.Stack()))
-		}
-	}()
-	return c.opts.Handler(c.ctx, m)
 }
 
 func asError(err error) *Error {

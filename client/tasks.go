@@ -263,3 +263,8 @@ func (c *Client) moveTask(ctx context.Context, op aetherv1.TaskOperation_OpType,
 	}
 	return newTask(answer.GetTask()), nil
 }
+
+// announceTasks adds the worker's task settings to the first frame of a stream.
+func (c *Client) announceTasks(init *aetherv1.InitConnection) {
+	init.MaxTasks = uint32(c.opts.MaxTasks)
+}

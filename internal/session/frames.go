@@ -80,7 +80,7 @@ func (s *Session) gap(g router.Gap) {
 func (s *Session) greet() error {
 	ack := &aetherv1.ConnectionAck{
 		SessionId: s.id, Resumed: s.resumed, AssignedId: s.assigned, ServerVersion: s.m.o.Version,
-		NegotiatedExtensions: s.extensions, InitialConnectionUnixMs: s.since.UnixMilli(),
+		NegotiatedExtensions: s.extensions, ServerSupportedExtensions: supportedExtensions, InitialConnectionUnixMs: s.since.UnixMilli(),
 		MaxPayloadBytes: uint64(s.m.o.Router.MaxPayload()), HeartbeatIntervalMs: s.m.o.HeartbeatInterval.Milliseconds(),
 		CredentialExpiresAtMs: s.life.held.Load().expiresAtMs(), Epoch: s.lease.Epoch, Batch: s.batches != nil,
 	}

@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"log/slog"
-	"slices"
 	"time"
 
 	"github.com/google/uuid"
@@ -13,10 +12,8 @@ import (
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/acl"
-	"github.com/aether-gateway/gateway/internal/address"
 	"github.com/aether-gateway/gateway/internal/auth"
 	"github.com/aether-gateway/gateway/internal/delivery"
-	"github.com/aether-gateway/gateway/internal/router"
 	"github.com/aether-gateway/gateway/internal/wireerr"
 )
 
@@ -161,6 +158,9 @@ func (m *Manager) open(st Stream, init *aetherv1.InitConnection) (*Session, erro
 	if err != nil {
 		return nil, err
 	}
+	if err := checkInstance(init); err != nil {
+		return nil, err
+	}
 	mailbox, err := m.mailboxOptions(init.GetDelivery())
 	if err == nil {
 		err = checkProfiles(init)
@@ -192,7 +192,7 @@ func (m *Manager) open(st Stream, init *aetherv1.InitConnection) (*Session, erro
 	}
 	s := &Session{
 		m: m, st: st, id: uuid.NewString(), principal: principal,
-		extended: init.GetDelivery() != nil, since: m.o.Now(), extensions: extensions,
+		extended: init.GetDelivery() != nil, since: m.o.Now(), extensions: extensions, instance: init.GetClientInstance(),
 		ended: make(chan struct{}), flush: make(chan struct{}), pumped: make(chan struct{}), rests: make(chan struct{}), lull: make(chan struct{}, 1), left: make(chan struct{}),
 	}
 	if isDownlink {
@@ -232,21 +232,9 @@ func (m *Manager) open(st Stream, init *aetherv1.InitConnection) (*Session, erro
 		m.release(s)
 		return nil, err
 	}
-	reads := subscriptions(&s.principal, id)
-	s.hears = slices.Concat(reads.Exclusive, reads.Shared)
-	if reads.Workers != "" {
-		s.hears = append(s.hears, reads.Workers)
-	}
-	s.events = reads.Events
-	reads.Identity, reads.Lease, reads.Echo, reads.Gap = s.identity, s.lease, init.GetDelivery().GetEcho(), s.gap
-	reads.Filters, reads.Observer = taken, s.principal
-	reads.Workspace = principal.Workspace
-	reads.Anywhere = !s.kind.WorkspaceScoped()
-	reads.Watermark, reads.Exact = grant.Watermark, grant.Exact
-	if s.sub, err = m.subscribe(ctx, s, reads); err != nil {
+	if err := m.startReading(ctx, s, init, taken, grant); err != nil {
 		m.release(s)
-		m.o.Logger.Error("a session could not be subscribed", "identity", s.identity, "error", err)
-		return nil, unavailable(time.Second, "the subscriptions could not be made; connect again")
+		return nil, err
 	}
 	if err := m.enlist(ctx, s, init, credential); err != nil {
 		s.leave(cause{})
@@ -313,27 +301,6 @@ func (m *Manager) learn(ctx context.Context, p *acl.Principal, id auth.Identity,
 	return err
 }
 
-// negotiate answers the extensions that a client declares. There are none
-// that the gateway supports.
-func negotiate(declared []*aetherv1.ExtensionDeclaration) ([]*aetherv1.NegotiatedExtension, error) {
-	// The answer repeats them, and must fit into what a client takes at once.
-	const maxExtensions, maxExtensionText = 64, 512
-	if len(declared) > maxExtensions {
-		return nil, status.Errorf(codes.InvalidArgument, "%d extensions are declared, %d are allowed", len(declared), maxExtensions)
-	}
-	var list []*aetherv1.NegotiatedExtension
-	for _, d := range declared {
-		if n := len(d.GetUri()) + len(d.GetVersion()); n > maxExtensionText {
-			return nil, status.Errorf(codes.InvalidArgument, "an extension's URI and version have %d bytes, %d are allowed", n, maxExtensionText)
-		}
-		if d.GetRequired() {
-			return nil, status.Errorf(codes.FailedPrecondition, "extension %.128q is required by the client and not supported", d.GetUri())
-		}
-		list = append(list, &aetherv1.NegotiatedExtension{Uri: d.GetUri(), Version: d.GetVersion(), RejectionReason: "not supported"})
-	}
-	return list, nil
-}
-
 func (m *Manager) mailboxOptions(d *aetherv1.DeliveryOptions) (delivery.Options, error) {
 	o := delivery.Options{MaxUnacked: m.o.MaxUnacked, QueueBytes: m.o.QueueBytes}
 	switch d.GetAckMode() {
@@ -347,37 +314,4 @@ func (m *Manager) mailboxOptions(d *aetherv1.DeliveryOptions) (delivery.Options,
 		o.MaxUnacked = int(min(n, uint32(m.o.MaxWindow)))
 	}
 	return o, nil
-}
-
-// subscriptions returns what a principal reads.
-func subscriptions(p *acl.Principal, id auth.Identity) router.Reads {
-	var reads router.Reads
-	if !p.Address.IsZero() {
-		reads.Exclusive = []string{p.Address.String()}
-	}
-	share := func(a address.Address, err error) {
-		if err == nil {
-			reads.Shared = append(reads.Shared, a.String())
-		}
-	}
-	switch p.Kind {
-	case acl.Agent:
-		share(address.AllAgents(p.Workspace))
-		share(address.Progress(p.Workspace))
-	case acl.Task:
-		if a, err := address.TaskBroadcast(p.Workspace, id.Implementation); err == nil {
-			reads.Workers = a.String()
-		}
-	case acl.User:
-		if p.Workspace != "" {
-			share(address.AllUsers(p.Workspace))
-			share(address.UserWorkspace(id.UserID, p.Workspace))
-			share(address.Progress(p.Workspace))
-		}
-	case acl.WorkflowEngine:
-		reads.Events = p.Workspaces
-	case acl.MetricsBridge:
-		reads.Shared = []string{address.MetricReceiver().String()}
-	}
-	return reads
 }

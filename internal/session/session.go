@@ -50,6 +50,7 @@ type Session struct {
 	downlink  Downlink // the stream, if there are uploads
 
 	extensions []*aetherv1.NegotiatedExtension
+	instance   string // InitConnection.client_instance; may be empty
 
 	// hears are the addresses that it reads, events the workspaces whose event
 	// addresses. A change of workspace replaces hears, under handling.

@@ -130,7 +130,7 @@ func (x Signal_SignalType) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use Signal_SignalType.Descriptor instead.
 func (Signal_SignalType) EnumDescriptor() ([]byte, []int) {
-	return file_aether_v1_connection_proto_rawDescGZIP(), []int{16, 0}
+	return file_aether_v1_connection_proto_rawDescGZIP(), []int{17, 0}
 }
 
 // InitConnection is the first frame of a stream and claims an identity.
@@ -164,7 +164,16 @@ type InitConnection struct {
 	Delivery *DeliveryOptions `protobuf:"bytes,100,opt,name=delivery,proto3" json:"delivery,omitempty"`
 	// A user's first workspace. Without it a user starts in the only workspace of the
 	// credential if there is exactly one, else in none.
-	Workspace     string `protobuf:"bytes,101,opt,name=workspace,proto3" json:"workspace,omitempty"`
+	Workspace string `protobuf:"bytes,101,opt,name=workspace,proto3" json:"workspace,omitempty"`
+	// A random id of at most 64 bytes that the client draws once and repeats at every
+	// reconnect. The gateway uses it to distinguish a reconnect from a new process.
+	ClientInstance string `protobuf:"bytes,102,opt,name=client_instance,json=clientInstance,proto3" json:"client_instance,omitempty"`
+	// Extension urn:aether:tasks. The resume_secret of the client's last ConnectionAck.
+	// Never logged.
+	ResumeSecret string `protobuf:"bytes,103,opt,name=resume_secret,json=resumeSecret,proto3" json:"resume_secret,omitempty"`
+	// Extension urn:aether:tasks. The number of tasks that the worker takes at once;
+	// 0 means the default.
+	MaxTasks      uint32 `protobuf:"varint,104,opt,name=max_tasks,json=maxTasks,proto3" json:"max_tasks,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -332,6 +341,27 @@ func (x *InitConnection) GetWorkspace() string {
 		return x.Workspace
 	}
 	return ""
+}
+
+func (x *InitConnection) GetClientInstance() string {
+	if x != nil {
+		return x.ClientInstance
+	}
+	return ""
+}
+
+func (x *InitConnection) GetResumeSecret() string {
+	if x != nil {
+		return x.ResumeSecret
+	}
+	return ""
+}
+
+func (x *InitConnection) GetMaxTasks() uint32 {
+	if x != nil {
+		return x.MaxTasks
+	}
+	return 0
 }
 
 type isInitConnection_Identity interface {
@@ -897,7 +927,12 @@ func (x *BuildInfo) GetOs() string {
 	return ""
 }
 
-// ExtensionDeclaration offers a named extension.
+// ExtensionDeclaration offers a named extension. The gateway supports:
+//
+//	urn:aether:jobs   adaptive prefetch, released jobs, jobs held for a reconnect,
+//	                  isolation of poison messages, dead-letter notices
+//	urn:aether:flow   replies outside the acknowledgement window, ordered throttling
+//	urn:aether:tasks  stable worker addresses, idempotent task operations
 type ExtensionDeclaration struct {
 	state   protoimpl.MessageState `protogen:"open.v1"`
 	Uri     string                 `protobuf:"bytes,1,opt,name=uri,proto3" json:"uri,omitempty"`
@@ -1048,7 +1083,12 @@ type DeliveryOptions struct {
 	// Also deliver the session's own broadcasts.
 	Echo bool `protobuf:"varint,4,opt,name=echo,proto3" json:"echo,omitempty"`
 	// The client understands DownstreamMessage.batch.
-	Batch         bool `protobuf:"varint,5,opt,name=batch,proto3" json:"batch,omitempty"`
+	Batch bool `protobuf:"varint,5,opt,name=batch,proto3" json:"batch,omitempty"`
+	// Extension urn:aether:jobs. The worker's first prefetch; absent means max_unacked.
+	Prefetch *Prefetch `protobuf:"bytes,6,opt,name=prefetch,proto3" json:"prefetch,omitempty"`
+	// Makes the worker's pool durable: the pool keeps jobs while it has no worker.
+	// Only for non-unique tasks.
+	Durable       bool `protobuf:"varint,7,opt,name=durable,proto3" json:"durable,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1118,6 +1158,79 @@ func (x *DeliveryOptions) GetBatch() bool {
 	return false
 }
 
+func (x *DeliveryOptions) GetPrefetch() *Prefetch {
+	if x != nil {
+		return x.Prefetch
+	}
+	return nil
+}
+
+func (x *DeliveryOptions) GetDurable() bool {
+	if x != nil {
+		return x.Durable
+	}
+	return false
+}
+
+// Prefetch limits the pool jobs that the gateway assigns to a worker. max_unacked
+// stays an upper bound. A job that the gateway held for this client_instance during a
+// reconnect is delivered again regardless of the prefetch.
+type Prefetch struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// The gateway assigns a job only while the worker holds fewer unacknowledged jobs
+	// than this, running ones included. 0 stops the assignment.
+	Jobs uint32 `protobuf:"varint,1,opt,name=jobs,proto3" json:"jobs,omitempty"`
+	// The gateway assigns no job of a sender while the worker holds another job of that
+	// sender. A worker with slow handlers that keeps per-sender order sets it.
+	OnePerSender  bool `protobuf:"varint,2,opt,name=one_per_sender,json=onePerSender,proto3" json:"one_per_sender,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Prefetch) Reset() {
+	*x = Prefetch{}
+	mi := &file_aether_v1_connection_proto_msgTypes[13]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Prefetch) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Prefetch) ProtoMessage() {}
+
+func (x *Prefetch) ProtoReflect() protoreflect.Message {
+	mi := &file_aether_v1_connection_proto_msgTypes[13]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Prefetch.ProtoReflect.Descriptor instead.
+func (*Prefetch) Descriptor() ([]byte, []int) {
+	return file_aether_v1_connection_proto_rawDescGZIP(), []int{13}
+}
+
+func (x *Prefetch) GetJobs() uint32 {
+	if x != nil {
+		return x.Jobs
+	}
+	return 0
+}
+
+func (x *Prefetch) GetOnePerSender() bool {
+	if x != nil {
+		return x.OnePerSender
+	}
+	return false
+}
+
 // TopicFilter narrows one of the session's shared subscriptions.
 type TopicFilter struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
@@ -1133,7 +1246,7 @@ type TopicFilter struct {
 
 func (x *TopicFilter) Reset() {
 	*x = TopicFilter{}
-	mi := &file_aether_v1_connection_proto_msgTypes[13]
+	mi := &file_aether_v1_connection_proto_msgTypes[14]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1145,7 +1258,7 @@ func (x *TopicFilter) String() string {
 func (*TopicFilter) ProtoMessage() {}
 
 func (x *TopicFilter) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_connection_proto_msgTypes[13]
+	mi := &file_aether_v1_connection_proto_msgTypes[14]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1158,7 +1271,7 @@ func (x *TopicFilter) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TopicFilter.ProtoReflect.Descriptor instead.
 func (*TopicFilter) Descriptor() ([]byte, []int) {
-	return file_aether_v1_connection_proto_rawDescGZIP(), []int{13}
+	return file_aether_v1_connection_proto_rawDescGZIP(), []int{14}
 }
 
 func (x *TopicFilter) GetTopicPrefix() string {
@@ -1205,14 +1318,17 @@ type ConnectionAck struct {
 	// The fencing number of the lease; rises with each session of the identity.
 	Epoch uint64 `protobuf:"varint,103,opt,name=epoch,proto3" json:"epoch,omitempty"`
 	// The gateway understands UpstreamMessage.batch.
-	Batch         bool `protobuf:"varint,105,opt,name=batch,proto3" json:"batch,omitempty"`
+	Batch bool `protobuf:"varint,105,opt,name=batch,proto3" json:"batch,omitempty"`
+	// Extension urn:aether:tasks. Proves a non-unique task's address at a reconnect.
+	// Never logged.
+	ResumeSecret  string `protobuf:"bytes,106,opt,name=resume_secret,json=resumeSecret,proto3" json:"resume_secret,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *ConnectionAck) Reset() {
 	*x = ConnectionAck{}
-	mi := &file_aether_v1_connection_proto_msgTypes[14]
+	mi := &file_aether_v1_connection_proto_msgTypes[15]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1224,7 +1340,7 @@ func (x *ConnectionAck) String() string {
 func (*ConnectionAck) ProtoMessage() {}
 
 func (x *ConnectionAck) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_connection_proto_msgTypes[14]
+	mi := &file_aether_v1_connection_proto_msgTypes[15]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1237,7 +1353,7 @@ func (x *ConnectionAck) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConnectionAck.ProtoReflect.Descriptor instead.
 func (*ConnectionAck) Descriptor() ([]byte, []int) {
-	return file_aether_v1_connection_proto_rawDescGZIP(), []int{14}
+	return file_aether_v1_connection_proto_rawDescGZIP(), []int{15}
 }
 
 func (x *ConnectionAck) GetSessionId() string {
@@ -1338,6 +1454,13 @@ func (x *ConnectionAck) GetBatch() bool {
 	return false
 }
 
+func (x *ConnectionAck) GetResumeSecret() string {
+	if x != nil {
+		return x.ResumeSecret
+	}
+	return ""
+}
+
 // ConfigSnapshot is the second frame for agents and tasks. Fields 1 and 4 hold the
 // same workspace keys, 2 and 5 the same global ones: clients read either pair.
 type ConfigSnapshot struct {
@@ -1359,7 +1482,7 @@ type ConfigSnapshot struct {
 
 func (x *ConfigSnapshot) Reset() {
 	*x = ConfigSnapshot{}
-	mi := &file_aether_v1_connection_proto_msgTypes[15]
+	mi := &file_aether_v1_connection_proto_msgTypes[16]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1371,7 +1494,7 @@ func (x *ConfigSnapshot) String() string {
 func (*ConfigSnapshot) ProtoMessage() {}
 
 func (x *ConfigSnapshot) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_connection_proto_msgTypes[15]
+	mi := &file_aether_v1_connection_proto_msgTypes[16]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1384,7 +1507,7 @@ func (x *ConfigSnapshot) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConfigSnapshot.ProtoReflect.Descriptor instead.
 func (*ConfigSnapshot) Descriptor() ([]byte, []int) {
-	return file_aether_v1_connection_proto_rawDescGZIP(), []int{15}
+	return file_aether_v1_connection_proto_rawDescGZIP(), []int{16}
 }
 
 // Deprecated: Marked as deprecated in aether/v1/connection.proto.
@@ -1446,7 +1569,7 @@ type Signal struct {
 
 func (x *Signal) Reset() {
 	*x = Signal{}
-	mi := &file_aether_v1_connection_proto_msgTypes[16]
+	mi := &file_aether_v1_connection_proto_msgTypes[17]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1458,7 +1581,7 @@ func (x *Signal) String() string {
 func (*Signal) ProtoMessage() {}
 
 func (x *Signal) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_connection_proto_msgTypes[16]
+	mi := &file_aether_v1_connection_proto_msgTypes[17]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1471,7 +1594,7 @@ func (x *Signal) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Signal.ProtoReflect.Descriptor instead.
 func (*Signal) Descriptor() ([]byte, []int) {
-	return file_aether_v1_connection_proto_rawDescGZIP(), []int{16}
+	return file_aether_v1_connection_proto_rawDescGZIP(), []int{17}
 }
 
 func (x *Signal) GetType() Signal_SignalType {
@@ -1520,7 +1643,7 @@ type ErrorResponse struct {
 
 func (x *ErrorResponse) Reset() {
 	*x = ErrorResponse{}
-	mi := &file_aether_v1_connection_proto_msgTypes[17]
+	mi := &file_aether_v1_connection_proto_msgTypes[18]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1532,7 +1655,7 @@ func (x *ErrorResponse) String() string {
 func (*ErrorResponse) ProtoMessage() {}
 
 func (x *ErrorResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_connection_proto_msgTypes[17]
+	mi := &file_aether_v1_connection_proto_msgTypes[18]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1545,7 +1668,7 @@ func (x *ErrorResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ErrorResponse.ProtoReflect.Descriptor instead.
 func (*ErrorResponse) Descriptor() ([]byte, []int) {
-	return file_aether_v1_connection_proto_rawDescGZIP(), []int{17}
+	return file_aether_v1_connection_proto_rawDescGZIP(), []int{18}
 }
 
 func (x *ErrorResponse) GetCode() string {
@@ -1600,7 +1723,7 @@ type SwitchWorkspace struct {
 
 func (x *SwitchWorkspace) Reset() {
 	*x = SwitchWorkspace{}
-	mi := &file_aether_v1_connection_proto_msgTypes[18]
+	mi := &file_aether_v1_connection_proto_msgTypes[19]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1612,7 +1735,7 @@ func (x *SwitchWorkspace) String() string {
 func (*SwitchWorkspace) ProtoMessage() {}
 
 func (x *SwitchWorkspace) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_connection_proto_msgTypes[18]
+	mi := &file_aether_v1_connection_proto_msgTypes[19]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1625,7 +1748,7 @@ func (x *SwitchWorkspace) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SwitchWorkspace.ProtoReflect.Descriptor instead.
 func (*SwitchWorkspace) Descriptor() ([]byte, []int) {
-	return file_aether_v1_connection_proto_rawDescGZIP(), []int{18}
+	return file_aether_v1_connection_proto_rawDescGZIP(), []int{19}
 }
 
 func (x *SwitchWorkspace) GetNewWorkspaceId() string {
@@ -1645,7 +1768,7 @@ type WorkspaceSwitched struct {
 
 func (x *WorkspaceSwitched) Reset() {
 	*x = WorkspaceSwitched{}
-	mi := &file_aether_v1_connection_proto_msgTypes[19]
+	mi := &file_aether_v1_connection_proto_msgTypes[20]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1657,7 +1780,7 @@ func (x *WorkspaceSwitched) String() string {
 func (*WorkspaceSwitched) ProtoMessage() {}
 
 func (x *WorkspaceSwitched) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_connection_proto_msgTypes[19]
+	mi := &file_aether_v1_connection_proto_msgTypes[20]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1670,7 +1793,7 @@ func (x *WorkspaceSwitched) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WorkspaceSwitched.ProtoReflect.Descriptor instead.
 func (*WorkspaceSwitched) Descriptor() ([]byte, []int) {
-	return file_aether_v1_connection_proto_rawDescGZIP(), []int{19}
+	return file_aether_v1_connection_proto_rawDescGZIP(), []int{20}
 }
 
 func (x *WorkspaceSwitched) GetWorkspace() string {
@@ -1691,7 +1814,7 @@ type Heartbeat struct {
 
 func (x *Heartbeat) Reset() {
 	*x = Heartbeat{}
-	mi := &file_aether_v1_connection_proto_msgTypes[20]
+	mi := &file_aether_v1_connection_proto_msgTypes[21]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1703,7 +1826,7 @@ func (x *Heartbeat) String() string {
 func (*Heartbeat) ProtoMessage() {}
 
 func (x *Heartbeat) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_connection_proto_msgTypes[20]
+	mi := &file_aether_v1_connection_proto_msgTypes[21]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1716,7 +1839,7 @@ func (x *Heartbeat) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Heartbeat.ProtoReflect.Descriptor instead.
 func (*Heartbeat) Descriptor() ([]byte, []int) {
-	return file_aether_v1_connection_proto_rawDescGZIP(), []int{20}
+	return file_aether_v1_connection_proto_rawDescGZIP(), []int{21}
 }
 
 func (x *Heartbeat) GetSentAtMs() int64 {
@@ -1737,7 +1860,7 @@ type Reauthenticate struct {
 
 func (x *Reauthenticate) Reset() {
 	*x = Reauthenticate{}
-	mi := &file_aether_v1_connection_proto_msgTypes[21]
+	mi := &file_aether_v1_connection_proto_msgTypes[22]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1749,7 +1872,7 @@ func (x *Reauthenticate) String() string {
 func (*Reauthenticate) ProtoMessage() {}
 
 func (x *Reauthenticate) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_connection_proto_msgTypes[21]
+	mi := &file_aether_v1_connection_proto_msgTypes[22]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1762,7 +1885,7 @@ func (x *Reauthenticate) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Reauthenticate.ProtoReflect.Descriptor instead.
 func (*Reauthenticate) Descriptor() ([]byte, []int) {
-	return file_aether_v1_connection_proto_rawDescGZIP(), []int{21}
+	return file_aether_v1_connection_proto_rawDescGZIP(), []int{22}
 }
 
 func (x *Reauthenticate) GetCredentials() map[string]string {
@@ -1783,7 +1906,7 @@ type Reauthenticated struct {
 
 func (x *Reauthenticated) Reset() {
 	*x = Reauthenticated{}
-	mi := &file_aether_v1_connection_proto_msgTypes[22]
+	mi := &file_aether_v1_connection_proto_msgTypes[23]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1795,7 +1918,7 @@ func (x *Reauthenticated) String() string {
 func (*Reauthenticated) ProtoMessage() {}
 
 func (x *Reauthenticated) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_connection_proto_msgTypes[22]
+	mi := &file_aether_v1_connection_proto_msgTypes[23]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1808,7 +1931,7 @@ func (x *Reauthenticated) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Reauthenticated.ProtoReflect.Descriptor instead.
 func (*Reauthenticated) Descriptor() ([]byte, []int) {
-	return file_aether_v1_connection_proto_rawDescGZIP(), []int{22}
+	return file_aether_v1_connection_proto_rawDescGZIP(), []int{23}
 }
 
 func (x *Reauthenticated) GetExpiresAtMs() int64 {
@@ -1828,7 +1951,7 @@ type CredentialExpiring struct {
 
 func (x *CredentialExpiring) Reset() {
 	*x = CredentialExpiring{}
-	mi := &file_aether_v1_connection_proto_msgTypes[23]
+	mi := &file_aether_v1_connection_proto_msgTypes[24]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1840,7 +1963,7 @@ func (x *CredentialExpiring) String() string {
 func (*CredentialExpiring) ProtoMessage() {}
 
 func (x *CredentialExpiring) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_connection_proto_msgTypes[23]
+	mi := &file_aether_v1_connection_proto_msgTypes[24]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1853,7 +1976,7 @@ func (x *CredentialExpiring) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CredentialExpiring.ProtoReflect.Descriptor instead.
 func (*CredentialExpiring) Descriptor() ([]byte, []int) {
-	return file_aether_v1_connection_proto_rawDescGZIP(), []int{23}
+	return file_aether_v1_connection_proto_rawDescGZIP(), []int{24}
 }
 
 func (x *CredentialExpiring) GetExpiresAtMs() int64 {
@@ -1874,7 +1997,7 @@ type ConnectionStatusRequest struct {
 
 func (x *ConnectionStatusRequest) Reset() {
 	*x = ConnectionStatusRequest{}
-	mi := &file_aether_v1_connection_proto_msgTypes[24]
+	mi := &file_aether_v1_connection_proto_msgTypes[25]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1886,7 +2009,7 @@ func (x *ConnectionStatusRequest) String() string {
 func (*ConnectionStatusRequest) ProtoMessage() {}
 
 func (x *ConnectionStatusRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_connection_proto_msgTypes[24]
+	mi := &file_aether_v1_connection_proto_msgTypes[25]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1899,7 +2022,7 @@ func (x *ConnectionStatusRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConnectionStatusRequest.ProtoReflect.Descriptor instead.
 func (*ConnectionStatusRequest) Descriptor() ([]byte, []int) {
-	return file_aether_v1_connection_proto_rawDescGZIP(), []int{24}
+	return file_aether_v1_connection_proto_rawDescGZIP(), []int{25}
 }
 
 func (x *ConnectionStatusRequest) GetRequestId() string {
@@ -1931,7 +2054,7 @@ type ConnectionStatusResponse struct {
 
 func (x *ConnectionStatusResponse) Reset() {
 	*x = ConnectionStatusResponse{}
-	mi := &file_aether_v1_connection_proto_msgTypes[25]
+	mi := &file_aether_v1_connection_proto_msgTypes[26]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1943,7 +2066,7 @@ func (x *ConnectionStatusResponse) String() string {
 func (*ConnectionStatusResponse) ProtoMessage() {}
 
 func (x *ConnectionStatusResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_connection_proto_msgTypes[25]
+	mi := &file_aether_v1_connection_proto_msgTypes[26]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1956,7 +2079,7 @@ func (x *ConnectionStatusResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConnectionStatusResponse.ProtoReflect.Descriptor instead.
 func (*ConnectionStatusResponse) Descriptor() ([]byte, []int) {
-	return file_aether_v1_connection_proto_rawDescGZIP(), []int{25}
+	return file_aether_v1_connection_proto_rawDescGZIP(), []int{26}
 }
 
 func (x *ConnectionStatusResponse) GetRequestId() string {
@@ -1998,7 +2121,7 @@ var File_aether_v1_connection_proto protoreflect.FileDescriptor
 
 const file_aether_v1_connection_proto_rawDesc = "" +
 	"\n" +
-	"\x1aaether/v1/connection.proto\x12\taether.v1\x1a\x19aether/v1/authority.proto\"\xd2\a\n" +
+	"\x1aaether/v1/connection.proto\x12\taether.v1\x1a\x19aether/v1/authority.proto\"\xbd\b\n" +
 	"\x0eInitConnection\x120\n" +
 	"\x05agent\x18\x01 \x01(\v2\x18.aether.v1.AgentIdentityH\x00R\x05agent\x12-\n" +
 	"\x04task\x18\x02 \x01(\v2\x17.aether.v1.TaskIdentityH\x00R\x04task\x12-\n" +
@@ -2019,7 +2142,10 @@ const file_aether_v1_connection_proto_rawDesc = "" +
 	"client_sdk\x183 \x01(\tR\tclientSdk\x12@\n" +
 	"\x11client_build_info\x184 \x01(\v2\x14.aether.v1.BuildInfoR\x0fclientBuildInfo\x126\n" +
 	"\bdelivery\x18d \x01(\v2\x1a.aether.v1.DeliveryOptionsR\bdelivery\x12\x1c\n" +
-	"\tworkspace\x18e \x01(\tR\tworkspace\x1a>\n" +
+	"\tworkspace\x18e \x01(\tR\tworkspace\x12'\n" +
+	"\x0fclient_instance\x18f \x01(\tR\x0eclientInstance\x12#\n" +
+	"\rresume_secret\x18g \x01(\tR\fresumeSecret\x12\x1b\n" +
+	"\tmax_tasks\x18h \x01(\rR\bmaxTasks\x1a>\n" +
 	"\x10CredentialsEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
 	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01B\n" +
@@ -2068,18 +2194,23 @@ const file_aether_v1_connection_proto_rawDesc = "" +
 	"\x03uri\x18\x01 \x01(\tR\x03uri\x12\x18\n" +
 	"\aversion\x18\x02 \x01(\tR\aversion\x12\x1c\n" +
 	"\tsupported\x18\x03 \x01(\bR\tsupported\x12)\n" +
-	"\x10rejection_reason\x18\x04 \x01(\tR\x0frejectionReason\"\xbd\x01\n" +
+	"\x10rejection_reason\x18\x04 \x01(\tR\x0frejectionReason\"\x88\x02\n" +
 	"\x0fDeliveryOptions\x12-\n" +
 	"\back_mode\x18\x01 \x01(\x0e2\x12.aether.v1.AckModeR\aackMode\x12\x1f\n" +
 	"\vmax_unacked\x18\x02 \x01(\rR\n" +
 	"maxUnacked\x120\n" +
 	"\afilters\x18\x03 \x03(\v2\x16.aether.v1.TopicFilterR\afilters\x12\x12\n" +
 	"\x04echo\x18\x04 \x01(\bR\x04echo\x12\x14\n" +
-	"\x05batch\x18\x05 \x01(\bR\x05batch\"`\n" +
+	"\x05batch\x18\x05 \x01(\bR\x05batch\x12/\n" +
+	"\bprefetch\x18\x06 \x01(\v2\x13.aether.v1.PrefetchR\bprefetch\x12\x18\n" +
+	"\adurable\x18\a \x01(\bR\adurable\"D\n" +
+	"\bPrefetch\x12\x12\n" +
+	"\x04jobs\x18\x01 \x01(\rR\x04jobs\x12$\n" +
+	"\x0eone_per_sender\x18\x02 \x01(\bR\fonePerSender\"`\n" +
 	"\vTopicFilter\x12!\n" +
 	"\ftopic_prefix\x18\x01 \x01(\tR\vtopicPrefix\x12\x1a\n" +
 	"\bsubjects\x18\x02 \x03(\tR\bsubjects\x12\x12\n" +
-	"\x04fair\x18\x03 \x01(\bR\x04fair\"\x9e\x05\n" +
+	"\x04fair\x18\x03 \x01(\bR\x04fair\"\xc3\x05\n" +
 	"\rConnectionAck\x12\x1d\n" +
 	"\n" +
 	"session_id\x18\x01 \x01(\tR\tsessionId\x12\x18\n" +
@@ -2096,7 +2227,8 @@ const file_aether_v1_connection_proto_rawDesc = "" +
 	"\x15heartbeat_interval_ms\x18e \x01(\x03R\x13heartbeatIntervalMs\x127\n" +
 	"\x18credential_expires_at_ms\x18f \x01(\x03R\x15credentialExpiresAtMs\x12\x14\n" +
 	"\x05epoch\x18g \x01(\x04R\x05epoch\x12\x14\n" +
-	"\x05batch\x18i \x01(\bR\x05batchJ\x04\bh\x10i\"\x8e\x06\n" +
+	"\x05batch\x18i \x01(\bR\x05batch\x12#\n" +
+	"\rresume_secret\x18j \x01(\tR\fresumeSecretJ\x04\bh\x10i\"\x8e\x06\n" +
 	"\x0eConfigSnapshot\x125\n" +
 	"\x02kv\x18\x01 \x03(\v2!.aether.v1.ConfigSnapshot.KvEntryB\x02\x18\x01R\x02kv\x12H\n" +
 	"\tglobal_kv\x18\x02 \x03(\v2'.aether.v1.ConfigSnapshot.GlobalKvEntryB\x02\x18\x01R\bglobalKv\x12M\n" +
@@ -2185,7 +2317,7 @@ func file_aether_v1_connection_proto_rawDescGZIP() []byte {
 }
 
 var file_aether_v1_connection_proto_enumTypes = make([]protoimpl.EnumInfo, 2)
-var file_aether_v1_connection_proto_msgTypes = make([]protoimpl.MessageInfo, 34)
+var file_aether_v1_connection_proto_msgTypes = make([]protoimpl.MessageInfo, 35)
 var file_aether_v1_connection_proto_goTypes = []any{
 	(AckMode)(0),                     // 0: aether.v1.AckMode
 	(Signal_SignalType)(0),           // 1: aether.v1.Signal.SignalType
@@ -2202,28 +2334,29 @@ var file_aether_v1_connection_proto_goTypes = []any{
 	(*ExtensionDeclaration)(nil),     // 12: aether.v1.ExtensionDeclaration
 	(*NegotiatedExtension)(nil),      // 13: aether.v1.NegotiatedExtension
 	(*DeliveryOptions)(nil),          // 14: aether.v1.DeliveryOptions
-	(*TopicFilter)(nil),              // 15: aether.v1.TopicFilter
-	(*ConnectionAck)(nil),            // 16: aether.v1.ConnectionAck
-	(*ConfigSnapshot)(nil),           // 17: aether.v1.ConfigSnapshot
-	(*Signal)(nil),                   // 18: aether.v1.Signal
-	(*ErrorResponse)(nil),            // 19: aether.v1.ErrorResponse
-	(*SwitchWorkspace)(nil),          // 20: aether.v1.SwitchWorkspace
-	(*WorkspaceSwitched)(nil),        // 21: aether.v1.WorkspaceSwitched
-	(*Heartbeat)(nil),                // 22: aether.v1.Heartbeat
-	(*Reauthenticate)(nil),           // 23: aether.v1.Reauthenticate
-	(*Reauthenticated)(nil),          // 24: aether.v1.Reauthenticated
-	(*CredentialExpiring)(nil),       // 25: aether.v1.CredentialExpiring
-	(*ConnectionStatusRequest)(nil),  // 26: aether.v1.ConnectionStatusRequest
-	(*ConnectionStatusResponse)(nil), // 27: aether.v1.ConnectionStatusResponse
-	nil,                              // 28: aether.v1.InitConnection.CredentialsEntry
-	nil,                              // 29: aether.v1.ConfigSnapshot.KvEntry
-	nil,                              // 30: aether.v1.ConfigSnapshot.GlobalKvEntry
-	nil,                              // 31: aether.v1.ConfigSnapshot.TaskContextEntry
-	nil,                              // 32: aether.v1.ConfigSnapshot.WorkspaceExclusiveKvEntry
-	nil,                              // 33: aether.v1.ConfigSnapshot.GlobalExclusiveKvEntry
-	nil,                              // 34: aether.v1.ErrorResponse.DetailsEntry
-	nil,                              // 35: aether.v1.Reauthenticate.CredentialsEntry
-	(*PrincipalRef)(nil),             // 36: aether.v1.PrincipalRef
+	(*Prefetch)(nil),                 // 15: aether.v1.Prefetch
+	(*TopicFilter)(nil),              // 16: aether.v1.TopicFilter
+	(*ConnectionAck)(nil),            // 17: aether.v1.ConnectionAck
+	(*ConfigSnapshot)(nil),           // 18: aether.v1.ConfigSnapshot
+	(*Signal)(nil),                   // 19: aether.v1.Signal
+	(*ErrorResponse)(nil),            // 20: aether.v1.ErrorResponse
+	(*SwitchWorkspace)(nil),          // 21: aether.v1.SwitchWorkspace
+	(*WorkspaceSwitched)(nil),        // 22: aether.v1.WorkspaceSwitched
+	(*Heartbeat)(nil),                // 23: aether.v1.Heartbeat
+	(*Reauthenticate)(nil),           // 24: aether.v1.Reauthenticate
+	(*Reauthenticated)(nil),          // 25: aether.v1.Reauthenticated
+	(*CredentialExpiring)(nil),       // 26: aether.v1.CredentialExpiring
+	(*ConnectionStatusRequest)(nil),  // 27: aether.v1.ConnectionStatusRequest
+	(*ConnectionStatusResponse)(nil), // 28: aether.v1.ConnectionStatusResponse
+	nil,                              // 29: aether.v1.InitConnection.CredentialsEntry
+	nil,                              // 30: aether.v1.ConfigSnapshot.KvEntry
+	nil,                              // 31: aether.v1.ConfigSnapshot.GlobalKvEntry
+	nil,                              // 32: aether.v1.ConfigSnapshot.TaskContextEntry
+	nil,                              // 33: aether.v1.ConfigSnapshot.WorkspaceExclusiveKvEntry
+	nil,                              // 34: aether.v1.ConfigSnapshot.GlobalExclusiveKvEntry
+	nil,                              // 35: aether.v1.ErrorResponse.DetailsEntry
+	nil,                              // 36: aether.v1.Reauthenticate.CredentialsEntry
+	(*PrincipalRef)(nil),             // 37: aether.v1.PrincipalRef
 }
 var file_aether_v1_connection_proto_depIdxs = []int32{
 	3,  // 0: aether.v1.InitConnection.agent:type_name -> aether.v1.AgentIdentity
@@ -2234,28 +2367,29 @@ var file_aether_v1_connection_proto_depIdxs = []int32{
 	8,  // 5: aether.v1.InitConnection.metrics_bridge:type_name -> aether.v1.MetricsBridgeIdentity
 	9,  // 6: aether.v1.InitConnection.bridge:type_name -> aether.v1.BridgeIdentity
 	10, // 7: aether.v1.InitConnection.service:type_name -> aether.v1.ServiceIdentity
-	28, // 8: aether.v1.InitConnection.credentials:type_name -> aether.v1.InitConnection.CredentialsEntry
+	29, // 8: aether.v1.InitConnection.credentials:type_name -> aether.v1.InitConnection.CredentialsEntry
 	12, // 9: aether.v1.InitConnection.extensions:type_name -> aether.v1.ExtensionDeclaration
 	11, // 10: aether.v1.InitConnection.client_build_info:type_name -> aether.v1.BuildInfo
 	14, // 11: aether.v1.InitConnection.delivery:type_name -> aether.v1.DeliveryOptions
 	0,  // 12: aether.v1.DeliveryOptions.ack_mode:type_name -> aether.v1.AckMode
-	15, // 13: aether.v1.DeliveryOptions.filters:type_name -> aether.v1.TopicFilter
-	13, // 14: aether.v1.ConnectionAck.negotiated_extensions:type_name -> aether.v1.NegotiatedExtension
-	11, // 15: aether.v1.ConnectionAck.server_build_info:type_name -> aether.v1.BuildInfo
-	29, // 16: aether.v1.ConfigSnapshot.kv:type_name -> aether.v1.ConfigSnapshot.KvEntry
-	30, // 17: aether.v1.ConfigSnapshot.global_kv:type_name -> aether.v1.ConfigSnapshot.GlobalKvEntry
-	31, // 18: aether.v1.ConfigSnapshot.task_context:type_name -> aether.v1.ConfigSnapshot.TaskContextEntry
-	32, // 19: aether.v1.ConfigSnapshot.workspace_exclusive_kv:type_name -> aether.v1.ConfigSnapshot.WorkspaceExclusiveKvEntry
-	33, // 20: aether.v1.ConfigSnapshot.global_exclusive_kv:type_name -> aether.v1.ConfigSnapshot.GlobalExclusiveKvEntry
-	1,  // 21: aether.v1.Signal.type:type_name -> aether.v1.Signal.SignalType
-	34, // 22: aether.v1.ErrorResponse.details:type_name -> aether.v1.ErrorResponse.DetailsEntry
-	35, // 23: aether.v1.Reauthenticate.credentials:type_name -> aether.v1.Reauthenticate.CredentialsEntry
-	36, // 24: aether.v1.ConnectionStatusRequest.principal:type_name -> aether.v1.PrincipalRef
-	25, // [25:25] is the sub-list for method output_type
-	25, // [25:25] is the sub-list for method input_type
-	25, // [25:25] is the sub-list for extension type_name
-	25, // [25:25] is the sub-list for extension extendee
-	0,  // [0:25] is the sub-list for field type_name
+	16, // 13: aether.v1.DeliveryOptions.filters:type_name -> aether.v1.TopicFilter
+	15, // 14: aether.v1.DeliveryOptions.prefetch:type_name -> aether.v1.Prefetch
+	13, // 15: aether.v1.ConnectionAck.negotiated_extensions:type_name -> aether.v1.NegotiatedExtension
+	11, // 16: aether.v1.ConnectionAck.server_build_info:type_name -> aether.v1.BuildInfo
+	30, // 17: aether.v1.ConfigSnapshot.kv:type_name -> aether.v1.ConfigSnapshot.KvEntry
+	31, // 18: aether.v1.ConfigSnapshot.global_kv:type_name -> aether.v1.ConfigSnapshot.GlobalKvEntry
+	32, // 19: aether.v1.ConfigSnapshot.task_context:type_name -> aether.v1.ConfigSnapshot.TaskContextEntry
+	33, // 20: aether.v1.ConfigSnapshot.workspace_exclusive_kv:type_name -> aether.v1.ConfigSnapshot.WorkspaceExclusiveKvEntry
+	34, // 21: aether.v1.ConfigSnapshot.global_exclusive_kv:type_name -> aether.v1.ConfigSnapshot.GlobalExclusiveKvEntry
+	1,  // 22: aether.v1.Signal.type:type_name -> aether.v1.Signal.SignalType
+	35, // 23: aether.v1.ErrorResponse.details:type_name -> aether.v1.ErrorResponse.DetailsEntry
+	36, // 24: aether.v1.Reauthenticate.credentials:type_name -> aether.v1.Reauthenticate.CredentialsEntry
+	37, // 25: aether.v1.ConnectionStatusRequest.principal:type_name -> aether.v1.PrincipalRef
+	26, // [26:26] is the sub-list for method output_type
+	26, // [26:26] is the sub-list for method input_type
+	26, // [26:26] is the sub-list for extension type_name
+	26, // [26:26] is the sub-list for extension extendee
+	0,  // [0:26] is the sub-list for field type_name
 }
 
 func init() { file_aether_v1_connection_proto_init() }
@@ -2280,7 +2414,7 @@ func file_aether_v1_connection_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_aether_v1_connection_proto_rawDesc), len(file_aether_v1_connection_proto_rawDesc)),
 			NumEnums:      2,
-			NumMessages:   34,
+			NumMessages:   35,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

@@ -726,6 +726,7 @@ type DownstreamMessage struct {
 	//	*DownstreamMessage_WorkspaceSwitched
 	//	*DownstreamMessage_MessageStatus
 	//	*DownstreamMessage_Reauthenticated
+	//	*DownstreamMessage_DeadLetter
 	Payload          isDownstreamMessage_Payload `protobuf_oneof:"payload"`
 	ActiveExtensions []string                    `protobuf:"bytes,38,rep,name=active_extensions,json=activeExtensions,proto3" json:"active_extensions,omitempty"`
 	// As UpstreamMessage.batch; only to sessions with DeliveryOptions.batch.
@@ -1167,6 +1168,15 @@ func (x *DownstreamMessage) GetReauthenticated() *Reauthenticated {
 	return nil
 }
 
+func (x *DownstreamMessage) GetDeadLetter() *DeadLetterNotice {
+	if x != nil {
+		if x, ok := x.Payload.(*DownstreamMessage_DeadLetter); ok {
+			return x.DeadLetter
+		}
+	}
+	return nil
+}
+
 func (x *DownstreamMessage) GetActiveExtensions() []string {
 	if x != nil {
 		return x.ActiveExtensions
@@ -1362,6 +1372,10 @@ type DownstreamMessage_Reauthenticated struct {
 	Reauthenticated *Reauthenticated `protobuf:"bytes,106,opt,name=reauthenticated,proto3,oneof"`
 }
 
+type DownstreamMessage_DeadLetter struct {
+	DeadLetter *DeadLetterNotice `protobuf:"bytes,107,opt,name=dead_letter,json=deadLetter,proto3,oneof"`
+}
+
 func (*DownstreamMessage_Msg) isDownstreamMessage_Payload() {}
 
 func (*DownstreamMessage_Config) isDownstreamMessage_Payload() {}
@@ -1449,6 +1463,8 @@ func (*DownstreamMessage_WorkspaceSwitched) isDownstreamMessage_Payload() {}
 func (*DownstreamMessage_MessageStatus) isDownstreamMessage_Payload() {}
 
 func (*DownstreamMessage_Reauthenticated) isDownstreamMessage_Payload() {}
+
+func (*DownstreamMessage_DeadLetter) isDownstreamMessage_Payload() {}
 
 // ProxyHttpRequest travels both ways; upstream it is refused with ERR_NOT_IMPLEMENTED.
 // Its fields are not settled; those that a peer sends are kept as unknown fields.
@@ -1770,7 +1786,7 @@ const file_aether_v1_gateway_proto_rawDesc = "" +
 	"\bwhere_is\x18h \x01(\v2\x1f.aether.v1.MessageStatusRequestH\x00R\awhereIs\x12+\n" +
 	"\x11active_extensions\x18  \x03(\tR\x10activeExtensions\x120\n" +
 	"\x05batch\x18n \x03(\v2\x1a.aether.v1.UpstreamMessageR\x05batchB\t\n" +
-	"\apayload\"\xd9\x18\n" +
+	"\apayload\"\x99\x19\n" +
 	"\x11DownstreamMessage\x12.\n" +
 	"\x03msg\x18\x01 \x01(\v2\x1a.aether.v1.IncomingMessageH\x00R\x03msg\x123\n" +
 	"\x06config\x18\x02 \x01(\v2\x19.aether.v1.ConfigSnapshotH\x00R\x06config\x12+\n" +
@@ -1824,7 +1840,9 @@ const file_aether_v1_gateway_proto_rawDesc = "" +
 	"\x13credential_expiring\x18g \x01(\v2\x1d.aether.v1.CredentialExpiringH\x00R\x12credentialExpiring\x12M\n" +
 	"\x12workspace_switched\x18h \x01(\v2\x1c.aether.v1.WorkspaceSwitchedH\x00R\x11workspaceSwitched\x12A\n" +
 	"\x0emessage_status\x18i \x01(\v2\x18.aether.v1.MessageStatusH\x00R\rmessageStatus\x12F\n" +
-	"\x0freauthenticated\x18j \x01(\v2\x1a.aether.v1.ReauthenticatedH\x00R\x0freauthenticated\x12+\n" +
+	"\x0freauthenticated\x18j \x01(\v2\x1a.aether.v1.ReauthenticatedH\x00R\x0freauthenticated\x12>\n" +
+	"\vdead_letter\x18k \x01(\v2\x1b.aether.v1.DeadLetterNoticeH\x00R\n" +
+	"deadLetter\x12+\n" +
 	"\x11active_extensions\x18& \x03(\tR\x10activeExtensions\x122\n" +
 	"\x05batch\x18n \x03(\v2\x1c.aether.v1.DownstreamMessageR\x05batchB\t\n" +
 	"\apayload\"\x12\n" +
@@ -1927,6 +1945,7 @@ var file_aether_v1_gateway_proto_goTypes = []any{
 	(*WorkspaceSwitched)(nil),                 // 70: aether.v1.WorkspaceSwitched
 	(*MessageStatus)(nil),                     // 71: aether.v1.MessageStatus
 	(*Reauthenticated)(nil),                   // 72: aether.v1.Reauthenticated
+	(*DeadLetterNotice)(nil),                  // 73: aether.v1.DeadLetterNotice
 }
 var file_aether_v1_gateway_proto_depIdxs = []int32{
 	9,  // 0: aether.v1.UpstreamMessage.init:type_name -> aether.v1.InitConnection
@@ -2010,14 +2029,15 @@ var file_aether_v1_gateway_proto_depIdxs = []int32{
 	70, // 78: aether.v1.DownstreamMessage.workspace_switched:type_name -> aether.v1.WorkspaceSwitched
 	71, // 79: aether.v1.DownstreamMessage.message_status:type_name -> aether.v1.MessageStatus
 	72, // 80: aether.v1.DownstreamMessage.reauthenticated:type_name -> aether.v1.Reauthenticated
-	1,  // 81: aether.v1.DownstreamMessage.batch:type_name -> aether.v1.DownstreamMessage
-	0,  // 82: aether.v1.AetherGateway.Connect:input_type -> aether.v1.UpstreamMessage
-	1,  // 83: aether.v1.AetherGateway.Connect:output_type -> aether.v1.DownstreamMessage
-	83, // [83:84] is the sub-list for method output_type
-	82, // [82:83] is the sub-list for method input_type
-	82, // [82:82] is the sub-list for extension type_name
-	82, // [82:82] is the sub-list for extension extendee
-	0,  // [0:82] is the sub-list for field type_name
+	73, // 81: aether.v1.DownstreamMessage.dead_letter:type_name -> aether.v1.DeadLetterNotice
+	1,  // 82: aether.v1.DownstreamMessage.batch:type_name -> aether.v1.DownstreamMessage
+	0,  // 83: aether.v1.AetherGateway.Connect:input_type -> aether.v1.UpstreamMessage
+	1,  // 84: aether.v1.AetherGateway.Connect:output_type -> aether.v1.DownstreamMessage
+	84, // [84:85] is the sub-list for method output_type
+	83, // [83:84] is the sub-list for method input_type
+	83, // [83:83] is the sub-list for extension type_name
+	83, // [83:83] is the sub-list for extension extendee
+	0,  // [0:83] is the sub-list for field type_name
 }
 
 func init() { file_aether_v1_gateway_proto_init() }
@@ -2115,6 +2135,7 @@ func file_aether_v1_gateway_proto_init() {
 		(*DownstreamMessage_WorkspaceSwitched)(nil),
 		(*DownstreamMessage_MessageStatus)(nil),
 		(*DownstreamMessage_Reauthenticated)(nil),
+		(*DownstreamMessage_DeadLetter)(nil),
 	}
 	type x struct{}
 	out := protoimpl.TypeBuilder{

@@ -320,7 +320,7 @@ func (x HistoryGap_Reason) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use HistoryGap_Reason.Descriptor instead.
 func (HistoryGap_Reason) EnumDescriptor() ([]byte, []int) {
-	return file_aether_v1_messaging_proto_rawDescGZIP(), []int{9, 0}
+	return file_aether_v1_messaging_proto_rawDescGZIP(), []int{10, 0}
 }
 
 // State is how far the message came.
@@ -382,7 +382,7 @@ func (x MessageStatus_State) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use MessageStatus_State.Descriptor instead.
 func (MessageStatus_State) EnumDescriptor() ([]byte, []int) {
-	return file_aether_v1_messaging_proto_rawDescGZIP(), []int{11, 0}
+	return file_aether_v1_messaging_proto_rawDescGZIP(), []int{12, 0}
 }
 
 // SendMessage asks the gateway to store and deliver a payload.
@@ -586,8 +586,11 @@ type SendReceipt struct {
 	// The message_id was seen before; the outcome is that of the first send.
 	Duplicate bool `protobuf:"varint,5,opt,name=duplicate,proto3" json:"duplicate,omitempty"`
 	// Receivers that acknowledged, of those that were eligible.
-	Acked         uint32 `protobuf:"varint,6,opt,name=acked,proto3" json:"acked,omitempty"`
-	Eligible      uint32 `protobuf:"varint,7,opt,name=eligible,proto3" json:"eligible,omitempty"`
+	Acked    uint32 `protobuf:"varint,6,opt,name=acked,proto3" json:"acked,omitempty"`
+	Eligible uint32 `protobuf:"varint,7,opt,name=eligible,proto3" json:"eligible,omitempty"`
+	// The address is a pool that has no worker and is not durable. No worker will
+	// receive the message.
+	NoConsumers   bool `protobuf:"varint,8,opt,name=no_consumers,json=noConsumers,proto3" json:"no_consumers,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -671,6 +674,13 @@ func (x *SendReceipt) GetEligible() uint32 {
 	return 0
 }
 
+func (x *SendReceipt) GetNoConsumers() bool {
+	if x != nil {
+		return x.NoConsumers
+	}
+	return false
+}
+
 // IncomingMessage is one delivery to a principal.
 type IncomingMessage struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
@@ -694,9 +704,11 @@ type IncomingMessage struct {
 	Subject     string            `protobuf:"bytes,105,opt,name=subject,proto3" json:"subject,omitempty"`
 	Metadata    map[string]string `protobuf:"bytes,106,rep,name=metadata,proto3" json:"metadata,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"bytes,2,opt,name=value"`
 	// Entry offset x 1024 + index in the entry; absent where not known, and 0 is a position.
-	Position      *uint64 `protobuf:"varint,107,opt,name=position,proto3,oneof" json:"position,omitempty"`
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	Position *uint64 `protobuf:"varint,107,opt,name=position,proto3,oneof" json:"position,omitempty"`
+	// The number of earlier attempts that failed by a nack or a crash.
+	FailedAttempts uint32 `protobuf:"varint,108,opt,name=failed_attempts,json=failedAttempts,proto3" json:"failed_attempts,omitempty"`
+	unknownFields  protoimpl.UnknownFields
+	sizeCache      protoimpl.SizeCache
 }
 
 func (x *IncomingMessage) Reset() {
@@ -820,6 +832,13 @@ func (x *IncomingMessage) GetPosition() uint64 {
 	return 0
 }
 
+func (x *IncomingMessage) GetFailedAttempts() uint32 {
+	if x != nil {
+		return x.FailedAttempts
+	}
+	return 0
+}
+
 // MessageEnvelope is a message as it is stored in the log. Everything but the payload
 // and what SendMessage gives is written by the gateway.
 type MessageEnvelope struct {
@@ -854,8 +873,10 @@ type MessageEnvelope struct {
 	TrackedUntilMs int64 `protobuf:"varint,110,opt,name=tracked_until_ms,json=trackedUntilMs,proto3" json:"tracked_until_ms,omitempty"`
 	// expires_at_ms is the retention of the address, not the sender's will: who misses it is told.
 	ExpiresByRetention bool `protobuf:"varint,111,opt,name=expires_by_retention,json=expiresByRetention,proto3" json:"expires_by_retention,omitempty"`
-	unknownFields      protoimpl.UnknownFields
-	sizeCache          protoimpl.SizeCache
+	// The pool had no consumers when the gateway accepted the message; workers skip it.
+	NoConsumers   bool `protobuf:"varint,112,opt,name=no_consumers,json=noConsumers,proto3" json:"no_consumers,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
 }
 
 func (x *MessageEnvelope) Reset() {
@@ -1021,6 +1042,13 @@ func (x *MessageEnvelope) GetExpiresByRetention() bool {
 	return false
 }
 
+func (x *MessageEnvelope) GetNoConsumers() bool {
+	if x != nil {
+		return x.NoConsumers
+	}
+	return false
+}
+
 // Metric is the payload of a METRIC message.
 type Metric struct {
 	state   protoimpl.MessageState `protogen:"open.v1"`
@@ -1160,8 +1188,14 @@ type DeliveryAck struct {
 	// Acknowledges every delivery_id up to and with this one; 0 acknowledges nothing.
 	UpTo uint64 `protobuf:"varint,1,opt,name=up_to,json=upTo,proto3" json:"up_to,omitempty"`
 	// Acknowledges single ones.
-	Ids           []uint64 `protobuf:"varint,2,rep,packed,name=ids,proto3" json:"ids,omitempty"`
-	Nack          []*Nack  `protobuf:"bytes,3,rep,name=nack,proto3" json:"nack,omitempty"`
+	Ids  []uint64 `protobuf:"varint,2,rep,packed,name=ids,proto3" json:"ids,omitempty"`
+	Nack []*Nack  `protobuf:"bytes,3,rep,name=nack,proto3" json:"nack,omitempty"`
+	// Extension urn:aether:jobs. Pool jobs that no handler has started. They return to
+	// the pool and cost no attempt. The gateway applies prefetch first, then nack,
+	// released, up_to and ids.
+	Released []uint64 `protobuf:"varint,4,rep,packed,name=released,proto3" json:"released,omitempty"`
+	// Extension urn:aether:jobs. Replaces the worker's prefetch.
+	Prefetch      *Prefetch `protobuf:"bytes,5,opt,name=prefetch,proto3" json:"prefetch,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1217,13 +1251,31 @@ func (x *DeliveryAck) GetNack() []*Nack {
 	return nil
 }
 
+func (x *DeliveryAck) GetReleased() []uint64 {
+	if x != nil {
+		return x.Released
+	}
+	return nil
+}
+
+func (x *DeliveryAck) GetPrefetch() *Prefetch {
+	if x != nil {
+		return x.Prefetch
+	}
+	return nil
+}
+
 // Nack says that a delivery was not processed.
 type Nack struct {
 	state      protoimpl.MessageState `protogen:"open.v1"`
 	DeliveryId uint64                 `protobuf:"varint,1,opt,name=delivery_id,json=deliveryId,proto3" json:"delivery_id,omitempty"`
-	Reason     string                 `protobuf:"bytes,2,opt,name=reason,proto3" json:"reason,omitempty"`
+	// The gateway truncates it to 16 KiB.
+	Reason string `protobuf:"bytes,2,opt,name=reason,proto3" json:"reason,omitempty"`
 	// True: deliver it again, later. False: it is done with.
-	Requeue       bool `protobuf:"varint,3,opt,name=requeue,proto3" json:"requeue,omitempty"`
+	Requeue bool `protobuf:"varint,3,opt,name=requeue,proto3" json:"requeue,omitempty"`
+	// The delay before the next attempt, at most one hour; 0 means the backoff of the
+	// retry policy.
+	RetryAfterMs  int64 `protobuf:"varint,4,opt,name=retry_after_ms,json=retryAfterMs,proto3" json:"retry_after_ms,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1279,6 +1331,103 @@ func (x *Nack) GetRequeue() bool {
 	return false
 }
 
+func (x *Nack) GetRetryAfterMs() int64 {
+	if x != nil {
+		return x.RetryAfterMs
+	}
+	return 0
+}
+
+// DeadLetterNotice reports to a sender that the gateway dead-lettered its message. The
+// gateway sends it to connected sessions that negotiated urn:aether:jobs.
+type DeadLetterNotice struct {
+	state     protoimpl.MessageState `protogen:"open.v1"`
+	MessageId string                 `protobuf:"bytes,1,opt,name=message_id,json=messageId,proto3" json:"message_id,omitempty"`
+	// The address that the message was sent to.
+	Topic string `protobuf:"bytes,2,opt,name=topic,proto3" json:"topic,omitempty"`
+	// rejected, unfinished or crashed.
+	Reason   string `protobuf:"bytes,3,opt,name=reason,proto3" json:"reason,omitempty"`
+	Attempts uint32 `protobuf:"varint,4,opt,name=attempts,proto3" json:"attempts,omitempty"`
+	// The reason of the last nack.
+	Error string `protobuf:"bytes,5,opt,name=error,proto3" json:"error,omitempty"`
+	// The identity of the consumer that failed last.
+	FailedBy      string `protobuf:"bytes,6,opt,name=failed_by,json=failedBy,proto3" json:"failed_by,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *DeadLetterNotice) Reset() {
+	*x = DeadLetterNotice{}
+	mi := &file_aether_v1_messaging_proto_msgTypes[9]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *DeadLetterNotice) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*DeadLetterNotice) ProtoMessage() {}
+
+func (x *DeadLetterNotice) ProtoReflect() protoreflect.Message {
+	mi := &file_aether_v1_messaging_proto_msgTypes[9]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use DeadLetterNotice.ProtoReflect.Descriptor instead.
+func (*DeadLetterNotice) Descriptor() ([]byte, []int) {
+	return file_aether_v1_messaging_proto_rawDescGZIP(), []int{9}
+}
+
+func (x *DeadLetterNotice) GetMessageId() string {
+	if x != nil {
+		return x.MessageId
+	}
+	return ""
+}
+
+func (x *DeadLetterNotice) GetTopic() string {
+	if x != nil {
+		return x.Topic
+	}
+	return ""
+}
+
+func (x *DeadLetterNotice) GetReason() string {
+	if x != nil {
+		return x.Reason
+	}
+	return ""
+}
+
+func (x *DeadLetterNotice) GetAttempts() uint32 {
+	if x != nil {
+		return x.Attempts
+	}
+	return 0
+}
+
+func (x *DeadLetterNotice) GetError() string {
+	if x != nil {
+		return x.Error
+	}
+	return ""
+}
+
+func (x *DeadLetterNotice) GetFailedBy() string {
+	if x != nil {
+		return x.FailedBy
+	}
+	return ""
+}
+
 // HistoryGap tells a receiver, before the next message of the address, that some were lost.
 type HistoryGap struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
@@ -1296,7 +1445,7 @@ type HistoryGap struct {
 
 func (x *HistoryGap) Reset() {
 	*x = HistoryGap{}
-	mi := &file_aether_v1_messaging_proto_msgTypes[9]
+	mi := &file_aether_v1_messaging_proto_msgTypes[10]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1308,7 +1457,7 @@ func (x *HistoryGap) String() string {
 func (*HistoryGap) ProtoMessage() {}
 
 func (x *HistoryGap) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_messaging_proto_msgTypes[9]
+	mi := &file_aether_v1_messaging_proto_msgTypes[10]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1321,7 +1470,7 @@ func (x *HistoryGap) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HistoryGap.ProtoReflect.Descriptor instead.
 func (*HistoryGap) Descriptor() ([]byte, []int) {
-	return file_aether_v1_messaging_proto_rawDescGZIP(), []int{9}
+	return file_aether_v1_messaging_proto_rawDescGZIP(), []int{10}
 }
 
 func (x *HistoryGap) GetTopic() string {
@@ -1377,7 +1526,7 @@ type MessageStatusRequest struct {
 
 func (x *MessageStatusRequest) Reset() {
 	*x = MessageStatusRequest{}
-	mi := &file_aether_v1_messaging_proto_msgTypes[10]
+	mi := &file_aether_v1_messaging_proto_msgTypes[11]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1389,7 +1538,7 @@ func (x *MessageStatusRequest) String() string {
 func (*MessageStatusRequest) ProtoMessage() {}
 
 func (x *MessageStatusRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_messaging_proto_msgTypes[10]
+	mi := &file_aether_v1_messaging_proto_msgTypes[11]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1402,7 +1551,7 @@ func (x *MessageStatusRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MessageStatusRequest.ProtoReflect.Descriptor instead.
 func (*MessageStatusRequest) Descriptor() ([]byte, []int) {
-	return file_aether_v1_messaging_proto_rawDescGZIP(), []int{10}
+	return file_aether_v1_messaging_proto_rawDescGZIP(), []int{11}
 }
 
 func (x *MessageStatusRequest) GetRequestId() string {
@@ -1435,7 +1584,7 @@ type MessageStatus struct {
 
 func (x *MessageStatus) Reset() {
 	*x = MessageStatus{}
-	mi := &file_aether_v1_messaging_proto_msgTypes[11]
+	mi := &file_aether_v1_messaging_proto_msgTypes[12]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1447,7 +1596,7 @@ func (x *MessageStatus) String() string {
 func (*MessageStatus) ProtoMessage() {}
 
 func (x *MessageStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_messaging_proto_msgTypes[11]
+	mi := &file_aether_v1_messaging_proto_msgTypes[12]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1460,7 +1609,7 @@ func (x *MessageStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MessageStatus.ProtoReflect.Descriptor instead.
 func (*MessageStatus) Descriptor() ([]byte, []int) {
-	return file_aether_v1_messaging_proto_rawDescGZIP(), []int{11}
+	return file_aether_v1_messaging_proto_rawDescGZIP(), []int{12}
 }
 
 func (x *MessageStatus) GetRequestId() string {
@@ -1516,7 +1665,7 @@ var File_aether_v1_messaging_proto protoreflect.FileDescriptor
 
 const file_aether_v1_messaging_proto_rawDesc = "" +
 	"\n" +
-	"\x19aether/v1/messaging.proto\x12\taether.v1\x1a\x19aether/v1/authority.proto\"\x90\x04\n" +
+	"\x19aether/v1/messaging.proto\x12\taether.v1\x1a\x19aether/v1/authority.proto\x1a\x1aaether/v1/connection.proto\"\x90\x04\n" +
 	"\vSendMessage\x12!\n" +
 	"\ftarget_topic\x18\x01 \x01(\tR\vtargetTopic\x12\x18\n" +
 	"\apayload\x18\x02 \x01(\fR\apayload\x129\n" +
@@ -1537,7 +1686,7 @@ const file_aether_v1_messaging_proto_rawDesc = "" +
 	"\bTracking\x12+\n" +
 	"\x04mode\x18\x01 \x01(\x0e2\x17.aether.v1.TrackingModeR\x04mode\x12\x1d\n" +
 	"\n" +
-	"timeout_ms\x18\x02 \x01(\x03R\ttimeoutMs\"\xda\x02\n" +
+	"timeout_ms\x18\x02 \x01(\x03R\ttimeoutMs\"\xfd\x02\n" +
 	"\vSendReceipt\x12\x1d\n" +
 	"\n" +
 	"request_id\x18\x01 \x01(\tR\trequestId\x12\x1d\n" +
@@ -1547,13 +1696,14 @@ const file_aether_v1_messaging_proto_rawDesc = "" +
 	"\x06reason\x18\x04 \x01(\tR\x06reason\x12\x1c\n" +
 	"\tduplicate\x18\x05 \x01(\bR\tduplicate\x12\x14\n" +
 	"\x05acked\x18\x06 \x01(\rR\x05acked\x12\x1a\n" +
-	"\beligible\x18\a \x01(\rR\beligible\"n\n" +
+	"\beligible\x18\a \x01(\rR\beligible\x12!\n" +
+	"\fno_consumers\x18\b \x01(\bR\vnoConsumers\"n\n" +
 	"\x06Status\x12\x16\n" +
 	"\x12STATUS_UNSPECIFIED\x10\x00\x12\x11\n" +
 	"\rSTATUS_STORED\x10\x01\x12\x10\n" +
 	"\fSTATUS_ACKED\x10\x02\x12\x11\n" +
 	"\rSTATUS_NACKED\x10\x03\x12\x14\n" +
-	"\x10STATUS_TIMED_OUT\x10\x04\"\xd2\x04\n" +
+	"\x10STATUS_TIMED_OUT\x10\x04\"\xfb\x04\n" +
 	"\x0fIncomingMessage\x12!\n" +
 	"\fsource_topic\x18\x01 \x01(\tR\vsourceTopic\x12\x18\n" +
 	"\apayload\x18\x02 \x01(\fR\apayload\x129\n" +
@@ -1569,11 +1719,12 @@ const file_aether_v1_messaging_proto_rawDesc = "" +
 	"\vredelivered\x18h \x01(\bR\vredelivered\x12\x18\n" +
 	"\asubject\x18i \x01(\tR\asubject\x12D\n" +
 	"\bmetadata\x18j \x03(\v2(.aether.v1.IncomingMessage.MetadataEntryR\bmetadata\x12\x1f\n" +
-	"\bposition\x18k \x01(\x04H\x00R\bposition\x88\x01\x01\x1a;\n" +
+	"\bposition\x18k \x01(\x04H\x00R\bposition\x88\x01\x01\x12'\n" +
+	"\x0ffailed_attempts\x18l \x01(\rR\x0efailedAttempts\x1a;\n" +
 	"\rMetadataEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
 	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01B\v\n" +
-	"\t_position\"\x9a\a\n" +
+	"\t_position\"\xbd\a\n" +
 	"\x0fMessageEnvelope\x12\x16\n" +
 	"\x06source\x18\x01 \x01(\tR\x06source\x12\x18\n" +
 	"\apayload\x18\x02 \x01(\fR\apayload\x129\n" +
@@ -1595,7 +1746,8 @@ const file_aether_v1_messaging_proto_rawDesc = "" +
 	"\rworkspace_era\x18l \x01(\rR\fworkspaceEra\x123\n" +
 	"\btracking\x18m \x01(\x0e2\x17.aether.v1.TrackingModeR\btracking\x12(\n" +
 	"\x10tracked_until_ms\x18n \x01(\x03R\x0etrackedUntilMs\x120\n" +
-	"\x14expires_by_retention\x18o \x01(\bR\x12expiresByRetention\x1a;\n" +
+	"\x14expires_by_retention\x18o \x01(\bR\x12expiresByRetention\x12!\n" +
+	"\fno_consumers\x18p \x01(\bR\vnoConsumers\x1a;\n" +
 	"\rMetadataEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
 	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\"R\n" +
@@ -1615,16 +1767,27 @@ const file_aether_v1_messaging_proto_rawDesc = "" +
 	"\vMetricEntry\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12\x12\n" +
 	"\x04kind\x18\x02 \x01(\tR\x04kind\x12\x10\n" +
-	"\x03qty\x18\x03 \x01(\x01R\x03qty\"Y\n" +
+	"\x03qty\x18\x03 \x01(\x01R\x03qty\"\xa6\x01\n" +
 	"\vDeliveryAck\x12\x13\n" +
 	"\x05up_to\x18\x01 \x01(\x04R\x04upTo\x12\x10\n" +
 	"\x03ids\x18\x02 \x03(\x04R\x03ids\x12#\n" +
-	"\x04nack\x18\x03 \x03(\v2\x0f.aether.v1.NackR\x04nack\"Y\n" +
+	"\x04nack\x18\x03 \x03(\v2\x0f.aether.v1.NackR\x04nack\x12\x1a\n" +
+	"\breleased\x18\x04 \x03(\x04R\breleased\x12/\n" +
+	"\bprefetch\x18\x05 \x01(\v2\x13.aether.v1.PrefetchR\bprefetch\"\x7f\n" +
 	"\x04Nack\x12\x1f\n" +
 	"\vdelivery_id\x18\x01 \x01(\x04R\n" +
 	"deliveryId\x12\x16\n" +
 	"\x06reason\x18\x02 \x01(\tR\x06reason\x12\x18\n" +
-	"\arequeue\x18\x03 \x01(\bR\arequeue\"\x8a\x03\n" +
+	"\arequeue\x18\x03 \x01(\bR\arequeue\x12$\n" +
+	"\x0eretry_after_ms\x18\x04 \x01(\x03R\fretryAfterMs\"\xae\x01\n" +
+	"\x10DeadLetterNotice\x12\x1d\n" +
+	"\n" +
+	"message_id\x18\x01 \x01(\tR\tmessageId\x12\x14\n" +
+	"\x05topic\x18\x02 \x01(\tR\x05topic\x12\x16\n" +
+	"\x06reason\x18\x03 \x01(\tR\x06reason\x12\x1a\n" +
+	"\battempts\x18\x04 \x01(\rR\battempts\x12\x14\n" +
+	"\x05error\x18\x05 \x01(\tR\x05error\x12\x1b\n" +
+	"\tfailed_by\x18\x06 \x01(\tR\bfailedBy\"\x8a\x03\n" +
 	"\n" +
 	"HistoryGap\x12\x14\n" +
 	"\x05topic\x18\x01 \x01(\tR\x05topic\x12(\n" +
@@ -1693,7 +1856,7 @@ func file_aether_v1_messaging_proto_rawDescGZIP() []byte {
 }
 
 var file_aether_v1_messaging_proto_enumTypes = make([]protoimpl.EnumInfo, 6)
-var file_aether_v1_messaging_proto_msgTypes = make([]protoimpl.MessageInfo, 16)
+var file_aether_v1_messaging_proto_msgTypes = make([]protoimpl.MessageInfo, 17)
 var file_aether_v1_messaging_proto_goTypes = []any{
 	(MessageType)(0),             // 0: aether.v1.MessageType
 	(TrackingMode)(0),            // 1: aether.v1.TrackingMode
@@ -1710,41 +1873,44 @@ var file_aether_v1_messaging_proto_goTypes = []any{
 	(*MetricEntry)(nil),          // 12: aether.v1.MetricEntry
 	(*DeliveryAck)(nil),          // 13: aether.v1.DeliveryAck
 	(*Nack)(nil),                 // 14: aether.v1.Nack
-	(*HistoryGap)(nil),           // 15: aether.v1.HistoryGap
-	(*MessageStatusRequest)(nil), // 16: aether.v1.MessageStatusRequest
-	(*MessageStatus)(nil),        // 17: aether.v1.MessageStatus
-	nil,                          // 18: aether.v1.SendMessage.MetadataEntry
-	nil,                          // 19: aether.v1.IncomingMessage.MetadataEntry
-	nil,                          // 20: aether.v1.MessageEnvelope.MetadataEntry
-	nil,                          // 21: aether.v1.Metric.MetadataEntry
-	(*AuthorizationContext)(nil), // 22: aether.v1.AuthorizationContext
-	(*PrincipalRef)(nil),         // 23: aether.v1.PrincipalRef
+	(*DeadLetterNotice)(nil),     // 15: aether.v1.DeadLetterNotice
+	(*HistoryGap)(nil),           // 16: aether.v1.HistoryGap
+	(*MessageStatusRequest)(nil), // 17: aether.v1.MessageStatusRequest
+	(*MessageStatus)(nil),        // 18: aether.v1.MessageStatus
+	nil,                          // 19: aether.v1.SendMessage.MetadataEntry
+	nil,                          // 20: aether.v1.IncomingMessage.MetadataEntry
+	nil,                          // 21: aether.v1.MessageEnvelope.MetadataEntry
+	nil,                          // 22: aether.v1.Metric.MetadataEntry
+	(*AuthorizationContext)(nil), // 23: aether.v1.AuthorizationContext
+	(*PrincipalRef)(nil),         // 24: aether.v1.PrincipalRef
+	(*Prefetch)(nil),             // 25: aether.v1.Prefetch
 }
 var file_aether_v1_messaging_proto_depIdxs = []int32{
 	0,  // 0: aether.v1.SendMessage.message_type:type_name -> aether.v1.MessageType
-	22, // 1: aether.v1.SendMessage.authorization:type_name -> aether.v1.AuthorizationContext
+	23, // 1: aether.v1.SendMessage.authorization:type_name -> aether.v1.AuthorizationContext
 	7,  // 2: aether.v1.SendMessage.tracking:type_name -> aether.v1.Tracking
-	18, // 3: aether.v1.SendMessage.metadata:type_name -> aether.v1.SendMessage.MetadataEntry
+	19, // 3: aether.v1.SendMessage.metadata:type_name -> aether.v1.SendMessage.MetadataEntry
 	1,  // 4: aether.v1.Tracking.mode:type_name -> aether.v1.TrackingMode
 	2,  // 5: aether.v1.SendReceipt.status:type_name -> aether.v1.SendReceipt.Status
 	0,  // 6: aether.v1.IncomingMessage.message_type:type_name -> aether.v1.MessageType
-	23, // 7: aether.v1.IncomingMessage.on_behalf_subject:type_name -> aether.v1.PrincipalRef
-	19, // 8: aether.v1.IncomingMessage.metadata:type_name -> aether.v1.IncomingMessage.MetadataEntry
+	24, // 7: aether.v1.IncomingMessage.on_behalf_subject:type_name -> aether.v1.PrincipalRef
+	20, // 8: aether.v1.IncomingMessage.metadata:type_name -> aether.v1.IncomingMessage.MetadataEntry
 	0,  // 9: aether.v1.MessageEnvelope.message_type:type_name -> aether.v1.MessageType
-	20, // 10: aether.v1.MessageEnvelope.metadata:type_name -> aether.v1.MessageEnvelope.MetadataEntry
-	23, // 11: aether.v1.MessageEnvelope.on_behalf_subject:type_name -> aether.v1.PrincipalRef
+	21, // 10: aether.v1.MessageEnvelope.metadata:type_name -> aether.v1.MessageEnvelope.MetadataEntry
+	24, // 11: aether.v1.MessageEnvelope.on_behalf_subject:type_name -> aether.v1.PrincipalRef
 	3,  // 12: aether.v1.MessageEnvelope.kind:type_name -> aether.v1.MessageEnvelope.Kind
 	1,  // 13: aether.v1.MessageEnvelope.tracking:type_name -> aether.v1.TrackingMode
 	12, // 14: aether.v1.Metric.entries:type_name -> aether.v1.MetricEntry
-	21, // 15: aether.v1.Metric.metadata:type_name -> aether.v1.Metric.MetadataEntry
+	22, // 15: aether.v1.Metric.metadata:type_name -> aether.v1.Metric.MetadataEntry
 	14, // 16: aether.v1.DeliveryAck.nack:type_name -> aether.v1.Nack
-	4,  // 17: aether.v1.HistoryGap.reason:type_name -> aether.v1.HistoryGap.Reason
-	5,  // 18: aether.v1.MessageStatus.state:type_name -> aether.v1.MessageStatus.State
-	19, // [19:19] is the sub-list for method output_type
-	19, // [19:19] is the sub-list for method input_type
-	19, // [19:19] is the sub-list for extension type_name
-	19, // [19:19] is the sub-list for extension extendee
-	0,  // [0:19] is the sub-list for field type_name
+	25, // 17: aether.v1.DeliveryAck.prefetch:type_name -> aether.v1.Prefetch
+	4,  // 18: aether.v1.HistoryGap.reason:type_name -> aether.v1.HistoryGap.Reason
+	5,  // 19: aether.v1.MessageStatus.state:type_name -> aether.v1.MessageStatus.State
+	20, // [20:20] is the sub-list for method output_type
+	20, // [20:20] is the sub-list for method input_type
+	20, // [20:20] is the sub-list for extension type_name
+	20, // [20:20] is the sub-list for extension extendee
+	0,  // [0:20] is the sub-list for field type_name
 }
 
 func init() { file_aether_v1_messaging_proto_init() }
@@ -1753,15 +1919,16 @@ func file_aether_v1_messaging_proto_init() {
 		return
 	}
 	file_aether_v1_authority_proto_init()
+	file_aether_v1_connection_proto_init()
 	file_aether_v1_messaging_proto_msgTypes[3].OneofWrappers = []any{}
-	file_aether_v1_messaging_proto_msgTypes[9].OneofWrappers = []any{}
+	file_aether_v1_messaging_proto_msgTypes[10].OneofWrappers = []any{}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_aether_v1_messaging_proto_rawDesc), len(file_aether_v1_messaging_proto_rawDesc)),
 			NumEnums:      6,
-			NumMessages:   16,
+			NumMessages:   17,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

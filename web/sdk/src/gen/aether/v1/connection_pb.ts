@@ -18,7 +18,7 @@ import type { Message } from "@bufbuild/protobuf";
  * Describes the file aether/v1/connection.proto.
  */
 export const file_aether_v1_connection: GenFile = /*@__PURE__*/
-  fileDesc("ChphZXRoZXIvdjEvY29ubmVjdGlvbi5wcm90bxIJYWV0aGVyLnYxIosGCg5Jbml0Q29ubmVjdGlvbhIpCgVhZ2VudBgBIAEoCzIYLmFldGhlci52MS5BZ2VudElkZW50aXR5SAASJwoEdGFzaxgCIAEoCzIXLmFldGhlci52MS5UYXNrSWRlbnRpdHlIABInCgR1c2VyGAMgASgLMhcuYWV0aGVyLnYxLlVzZXJJZGVudGl0eUgAEjcKDG9yY2hlc3RyYXRvchgEIAEoCzIfLmFldGhlci52MS5PcmNoZXN0cmF0b3JJZGVudGl0eUgAEjwKD3dvcmtmbG93X2VuZ2luZRgFIAEoCzIhLmFldGhlci52MS5Xb3JrZmxvd0VuZ2luZUlkZW50aXR5SAASOgoObWV0cmljc19icmlkZ2UYBiABKAsyIC5hZXRoZXIudjEuTWV0cmljc0JyaWRnZUlkZW50aXR5SAASKwoGYnJpZGdlGAcgASgLMhkuYWV0aGVyLnYxLkJyaWRnZUlkZW50aXR5SAASLQoHc2VydmljZRgIIAEoCzIaLmFldGhlci52MS5TZXJ2aWNlSWRlbnRpdHlIABI/CgtjcmVkZW50aWFscxgKIAMoCzIqLmFldGhlci52MS5Jbml0Q29ubmVjdGlvbi5DcmVkZW50aWFsc0VudHJ5EhkKEXJlc3VtZV9zZXNzaW9uX2lkGAsgASgJEjMKCmV4dGVuc2lvbnMYDCADKAsyHy5hZXRoZXIudjEuRXh0ZW5zaW9uRGVjbGFyYXRpb24SFgoOY2xpZW50X3ZlcnNpb24YMiABKAkSEgoKY2xpZW50X3NkaxgzIAEoCRIvChFjbGllbnRfYnVpbGRfaW5mbxg0IAEoCzIULmFldGhlci52MS5CdWlsZEluZm8SLAoIZGVsaXZlcnkYZCABKAsyGi5hZXRoZXIudjEuRGVsaXZlcnlPcHRpb25zEhEKCXdvcmtzcGFjZRhlIAEoCRoyChBDcmVkZW50aWFsc0VudHJ5EgsKA2tleRgBIAEoCRINCgV2YWx1ZRgCIAEoCToCOAFCCgoIaWRlbnRpdHkiTQoNQWdlbnRJZGVudGl0eRIRCgl3b3Jrc3BhY2UYASABKAkSFgoOaW1wbGVtZW50YXRpb24YAiABKAkSEQoJc3BlY2lmaWVyGAMgASgJIlMKDFRhc2tJZGVudGl0eRIRCgl3b3Jrc3BhY2UYASABKAkSFgoOaW1wbGVtZW50YXRpb24YAiABKAkSGAoQdW5pcXVlX3NwZWNpZmllchgDIAEoCSIyCgxVc2VySWRlbnRpdHkSDwoHdXNlcl9pZBgBIAEoCRIRCgl3aW5kb3dfaWQYAiABKAkiXQoUT3JjaGVzdHJhdG9ySWRlbnRpdHkSFgoOaW1wbGVtZW50YXRpb24YASABKAkSEQoJc3BlY2lmaWVyGAIgASgJEhoKEnN1cHBvcnRlZF9wcm9maWxlcxgDIAMoCSItChZXb3JrZmxvd0VuZ2luZUlkZW50aXR5EhMKC2luc3RhbmNlX2lkGAEgASgJIiwKFU1ldHJpY3NCcmlkZ2VJZGVudGl0eRITCgtpbnN0YW5jZV9pZBgBIAEoCSI7Cg5CcmlkZ2VJZGVudGl0eRIWCg5pbXBsZW1lbnRhdGlvbhgBIAEoCRIRCglzcGVjaWZpZXIYAiABKAkiVgoPU2VydmljZUlkZW50aXR5EhYKDmltcGxlbWVudGF0aW9uGAEgASgJEhEKCXNwZWNpZmllchgCIAEoCRIYChBub19wb29sX2NvbnN1bWVyGAMgASgIIkoKCUJ1aWxkSW5mbxIOCgZjb21taXQYASABKAkSEAoIYnVpbHRfYXQYAiABKAkSDwoHcnVudGltZRgDIAEoCRIKCgJvcxgEIAEoCSJbChRFeHRlbnNpb25EZWNsYXJhdGlvbhILCgN1cmkYASABKAkSDwoHdmVyc2lvbhgCIAEoCRIQCghyZXF1aXJlZBgDIAEoCBITCgtqc29uX3NjaGVtYRgEIAEoCSJgChNOZWdvdGlhdGVkRXh0ZW5zaW9uEgsKA3VyaRgBIAEoCRIPCgd2ZXJzaW9uGAIgASgJEhEKCXN1cHBvcnRlZBgDIAEoCBIYChByZWplY3Rpb25fcmVhc29uGAQgASgJIpIBCg9EZWxpdmVyeU9wdGlvbnMSJAoIYWNrX21vZGUYASABKA4yEi5hZXRoZXIudjEuQWNrTW9kZRITCgttYXhfdW5hY2tlZBgCIAEoDRInCgdmaWx0ZXJzGAMgAygLMhYuYWV0aGVyLnYxLlRvcGljRmlsdGVyEgwKBGVjaG8YBCABKAgSDQoFYmF0Y2gYBSABKAgiQwoLVG9waWNGaWx0ZXISFAoMdG9waWNfcHJlZml4GAEgASgJEhAKCHN1YmplY3RzGAIgAygJEgwKBGZhaXIYAyABKAgitgMKDUNvbm5lY3Rpb25BY2sSEgoKc2Vzc2lvbl9pZBgBIAEoCRIPCgdyZXN1bWVkGAIgASgIEhMKC2Fzc2lnbmVkX2lkGAMgASgJEj0KFW5lZ290aWF0ZWRfZXh0ZW5zaW9ucxgEIAMoCzIeLmFldGhlci52MS5OZWdvdGlhdGVkRXh0ZW5zaW9uEiMKG3NlcnZlcl9zdXBwb3J0ZWRfZXh0ZW5zaW9ucxgFIAMoCRIWCg5zZXJ2ZXJfdmVyc2lvbhgyIAEoCRIvChFzZXJ2ZXJfYnVpbGRfaW5mbxgzIAEoCzIULmFldGhlci52MS5CdWlsZEluZm8SIgoaaW5pdGlhbF9jb25uZWN0aW9uX3VuaXhfbXMYPCABKAMSGgoScmVjb25uZWN0aW9uX2NvdW50GD0gASgFEhkKEW1heF9wYXlsb2FkX2J5dGVzGGQgASgEEh0KFWhlYXJ0YmVhdF9pbnRlcnZhbF9tcxhlIAEoAxIgChhjcmVkZW50aWFsX2V4cGlyZXNfYXRfbXMYZiABKAMSDQoFZXBvY2gYZyABKAQSDQoFYmF0Y2gYaSABKAhKBAhoEGkigwUKDkNvbmZpZ1NuYXBzaG90EjEKAmt2GAEgAygLMiEuYWV0aGVyLnYxLkNvbmZpZ1NuYXBzaG90Lkt2RW50cnlCAhgBEj4KCWdsb2JhbF9rdhgCIAMoCzInLmFldGhlci52MS5Db25maWdTbmFwc2hvdC5HbG9iYWxLdkVudHJ5QgIYARJACgx0YXNrX2NvbnRleHQYAyADKAsyKi5hZXRoZXIudjEuQ29uZmlnU25hcHNob3QuVGFza0NvbnRleHRFbnRyeRJTChZ3b3Jrc3BhY2VfZXhjbHVzaXZlX2t2GAQgAygLMjMuYWV0aGVyLnYxLkNvbmZpZ1NuYXBzaG90LldvcmtzcGFjZUV4Y2x1c2l2ZUt2RW50cnkSTQoTZ2xvYmFsX2V4Y2x1c2l2ZV9rdhgFIAMoCzIwLmFldGhlci52MS5Db25maWdTbmFwc2hvdC5HbG9iYWxFeGNsdXNpdmVLdkVudHJ5EhEKCXRydW5jYXRlZBhkIAEoCBopCgdLdkVudHJ5EgsKA2tleRgBIAEoCRINCgV2YWx1ZRgCIAEoDDoCOAEaLwoNR2xvYmFsS3ZFbnRyeRILCgNrZXkYASABKAkSDQoFdmFsdWUYAiABKAw6AjgBGjIKEFRhc2tDb250ZXh0RW50cnkSCwoDa2V5GAEgASgJEg0KBXZhbHVlGAIgASgJOgI4ARo7ChlXb3Jrc3BhY2VFeGNsdXNpdmVLdkVudHJ5EgsKA2tleRgBIAEoCRINCgV2YWx1ZRgCIAEoDDoCOAEaOAoWR2xvYmFsRXhjbHVzaXZlS3ZFbnRyeRILCgNrZXkYASABKAkSDQoFdmFsdWUYAiABKAw6AjgBIsMBCgZTaWduYWwSKgoEdHlwZRgBIAEoDjIcLmFldGhlci52MS5TaWduYWwuU2lnbmFsVHlwZRIOCgZyZWFzb24YAiABKAkSGgoScmVjb25uZWN0X2FmdGVyX21zGGQgASgDEgwKBGNvZGUYZSABKAkiUwoKU2lnbmFsVHlwZRIgChxTSUdOQUxfVFlQRV9GT1JDRV9ESVNDT05ORUNUEAASIwofU0lHTkFMX1RZUEVfR1JBQ0VGVUxfRElTQ09OTkVDVBABItUBCg1FcnJvclJlc3BvbnNlEgwKBGNvZGUYASABKAkSDwoHbWVzc2FnZRgCIAEoCRIRCglyZXRyeWFibGUYAyABKAgSFgoOcmV0cnlfYWZ0ZXJfbXMYBCABKAMSEgoKcmVxdWVzdF9pZBgFIAEoCRI2CgdkZXRhaWxzGGQgAygLMiUuYWV0aGVyLnYxLkVycm9yUmVzcG9uc2UuRGV0YWlsc0VudHJ5Gi4KDERldGFpbHNFbnRyeRILCgNrZXkYASABKAkSDQoFdmFsdWUYAiABKAk6AjgBIisKD1N3aXRjaFdvcmtzcGFjZRIYChBuZXdfd29ya3NwYWNlX2lkGAEgASgJIiYKEVdvcmtzcGFjZVN3aXRjaGVkEhEKCXdvcmtzcGFjZRgBIAEoCSIfCglIZWFydGJlYXQSEgoKc2VudF9hdF9tcxgBIAEoAyKFAQoOUmVhdXRoZW50aWNhdGUSPwoLY3JlZGVudGlhbHMYASADKAsyKi5hZXRoZXIudjEuUmVhdXRoZW50aWNhdGUuQ3JlZGVudGlhbHNFbnRyeRoyChBDcmVkZW50aWFsc0VudHJ5EgsKA2tleRgBIAEoCRINCgV2YWx1ZRgCIAEoCToCOAEiKAoPUmVhdXRoZW50aWNhdGVkEhUKDWV4cGlyZXNfYXRfbXMYASABKAMiKwoSQ3JlZGVudGlhbEV4cGlyaW5nEhUKDWV4cGlyZXNfYXRfbXMYASABKAMiWQoXQ29ubmVjdGlvblN0YXR1c1JlcXVlc3QSEgoKcmVxdWVzdF9pZBgBIAEoCRIqCglwcmluY2lwYWwYAiABKAsyFy5hZXRoZXIudjEuUHJpbmNpcGFsUmVmInIKGENvbm5lY3Rpb25TdGF0dXNSZXNwb25zZRISCgpyZXF1ZXN0X2lkGAEgASgJEgoKAm9rGAIgASgIEg0KBWVycm9yGAMgASgJEhEKCWNvbm5lY3RlZBgEIAEoCBIUCgxsYXN0X3NlZW5fYXQYBSABKAMqSwoHQWNrTW9kZRIYChRBQ0tfTU9ERV9VTlNQRUNJRklFRBAAEhEKDUFDS19NT0RFX0FVVE8QARITCg9BQ0tfTU9ERV9DTElFTlQQAkI6WjhnaXRodWIuY29tL2FldGhlci1nYXRld2F5L2dhdGV3YXkvZ2VuL2FldGhlci92MTthZXRoZXJ2MWIGcHJvdG8z", [file_aether_v1_authority]);
+  fileDesc("ChphZXRoZXIvdjEvY29ubmVjdGlvbi5wcm90bxIJYWV0aGVyLnYxIs4GCg5Jbml0Q29ubmVjdGlvbhIpCgVhZ2VudBgBIAEoCzIYLmFldGhlci52MS5BZ2VudElkZW50aXR5SAASJwoEdGFzaxgCIAEoCzIXLmFldGhlci52MS5UYXNrSWRlbnRpdHlIABInCgR1c2VyGAMgASgLMhcuYWV0aGVyLnYxLlVzZXJJZGVudGl0eUgAEjcKDG9yY2hlc3RyYXRvchgEIAEoCzIfLmFldGhlci52MS5PcmNoZXN0cmF0b3JJZGVudGl0eUgAEjwKD3dvcmtmbG93X2VuZ2luZRgFIAEoCzIhLmFldGhlci52MS5Xb3JrZmxvd0VuZ2luZUlkZW50aXR5SAASOgoObWV0cmljc19icmlkZ2UYBiABKAsyIC5hZXRoZXIudjEuTWV0cmljc0JyaWRnZUlkZW50aXR5SAASKwoGYnJpZGdlGAcgASgLMhkuYWV0aGVyLnYxLkJyaWRnZUlkZW50aXR5SAASLQoHc2VydmljZRgIIAEoCzIaLmFldGhlci52MS5TZXJ2aWNlSWRlbnRpdHlIABI/CgtjcmVkZW50aWFscxgKIAMoCzIqLmFldGhlci52MS5Jbml0Q29ubmVjdGlvbi5DcmVkZW50aWFsc0VudHJ5EhkKEXJlc3VtZV9zZXNzaW9uX2lkGAsgASgJEjMKCmV4dGVuc2lvbnMYDCADKAsyHy5hZXRoZXIudjEuRXh0ZW5zaW9uRGVjbGFyYXRpb24SFgoOY2xpZW50X3ZlcnNpb24YMiABKAkSEgoKY2xpZW50X3NkaxgzIAEoCRIvChFjbGllbnRfYnVpbGRfaW5mbxg0IAEoCzIULmFldGhlci52MS5CdWlsZEluZm8SLAoIZGVsaXZlcnkYZCABKAsyGi5hZXRoZXIudjEuRGVsaXZlcnlPcHRpb25zEhEKCXdvcmtzcGFjZRhlIAEoCRIXCg9jbGllbnRfaW5zdGFuY2UYZiABKAkSFQoNcmVzdW1lX3NlY3JldBhnIAEoCRIRCgltYXhfdGFza3MYaCABKA0aMgoQQ3JlZGVudGlhbHNFbnRyeRILCgNrZXkYASABKAkSDQoFdmFsdWUYAiABKAk6AjgBQgoKCGlkZW50aXR5Ik0KDUFnZW50SWRlbnRpdHkSEQoJd29ya3NwYWNlGAEgASgJEhYKDmltcGxlbWVudGF0aW9uGAIgASgJEhEKCXNwZWNpZmllchgDIAEoCSJTCgxUYXNrSWRlbnRpdHkSEQoJd29ya3NwYWNlGAEgASgJEhYKDmltcGxlbWVudGF0aW9uGAIgASgJEhgKEHVuaXF1ZV9zcGVjaWZpZXIYAyABKAkiMgoMVXNlcklkZW50aXR5Eg8KB3VzZXJfaWQYASABKAkSEQoJd2luZG93X2lkGAIgASgJIl0KFE9yY2hlc3RyYXRvcklkZW50aXR5EhYKDmltcGxlbWVudGF0aW9uGAEgASgJEhEKCXNwZWNpZmllchgCIAEoCRIaChJzdXBwb3J0ZWRfcHJvZmlsZXMYAyADKAkiLQoWV29ya2Zsb3dFbmdpbmVJZGVudGl0eRITCgtpbnN0YW5jZV9pZBgBIAEoCSIsChVNZXRyaWNzQnJpZGdlSWRlbnRpdHkSEwoLaW5zdGFuY2VfaWQYASABKAkiOwoOQnJpZGdlSWRlbnRpdHkSFgoOaW1wbGVtZW50YXRpb24YASABKAkSEQoJc3BlY2lmaWVyGAIgASgJIlYKD1NlcnZpY2VJZGVudGl0eRIWCg5pbXBsZW1lbnRhdGlvbhgBIAEoCRIRCglzcGVjaWZpZXIYAiABKAkSGAoQbm9fcG9vbF9jb25zdW1lchgDIAEoCCJKCglCdWlsZEluZm8SDgoGY29tbWl0GAEgASgJEhAKCGJ1aWx0X2F0GAIgASgJEg8KB3J1bnRpbWUYAyABKAkSCgoCb3MYBCABKAkiWwoURXh0ZW5zaW9uRGVjbGFyYXRpb24SCwoDdXJpGAEgASgJEg8KB3ZlcnNpb24YAiABKAkSEAoIcmVxdWlyZWQYAyABKAgSEwoLanNvbl9zY2hlbWEYBCABKAkiYAoTTmVnb3RpYXRlZEV4dGVuc2lvbhILCgN1cmkYASABKAkSDwoHdmVyc2lvbhgCIAEoCRIRCglzdXBwb3J0ZWQYAyABKAgSGAoQcmVqZWN0aW9uX3JlYXNvbhgEIAEoCSLKAQoPRGVsaXZlcnlPcHRpb25zEiQKCGFja19tb2RlGAEgASgOMhIuYWV0aGVyLnYxLkFja01vZGUSEwoLbWF4X3VuYWNrZWQYAiABKA0SJwoHZmlsdGVycxgDIAMoCzIWLmFldGhlci52MS5Ub3BpY0ZpbHRlchIMCgRlY2hvGAQgASgIEg0KBWJhdGNoGAUgASgIEiUKCHByZWZldGNoGAYgASgLMhMuYWV0aGVyLnYxLlByZWZldGNoEg8KB2R1cmFibGUYByABKAgiMAoIUHJlZmV0Y2gSDAoEam9icxgBIAEoDRIWCg5vbmVfcGVyX3NlbmRlchgCIAEoCCJDCgtUb3BpY0ZpbHRlchIUCgx0b3BpY19wcmVmaXgYASABKAkSEAoIc3ViamVjdHMYAiADKAkSDAoEZmFpchgDIAEoCCLNAwoNQ29ubmVjdGlvbkFjaxISCgpzZXNzaW9uX2lkGAEgASgJEg8KB3Jlc3VtZWQYAiABKAgSEwoLYXNzaWduZWRfaWQYAyABKAkSPQoVbmVnb3RpYXRlZF9leHRlbnNpb25zGAQgAygLMh4uYWV0aGVyLnYxLk5lZ290aWF0ZWRFeHRlbnNpb24SIwobc2VydmVyX3N1cHBvcnRlZF9leHRlbnNpb25zGAUgAygJEhYKDnNlcnZlcl92ZXJzaW9uGDIgASgJEi8KEXNlcnZlcl9idWlsZF9pbmZvGDMgASgLMhQuYWV0aGVyLnYxLkJ1aWxkSW5mbxIiChppbml0aWFsX2Nvbm5lY3Rpb25fdW5peF9tcxg8IAEoAxIaChJyZWNvbm5lY3Rpb25fY291bnQYPSABKAUSGQoRbWF4X3BheWxvYWRfYnl0ZXMYZCABKAQSHQoVaGVhcnRiZWF0X2ludGVydmFsX21zGGUgASgDEiAKGGNyZWRlbnRpYWxfZXhwaXJlc19hdF9tcxhmIAEoAxINCgVlcG9jaBhnIAEoBBINCgViYXRjaBhpIAEoCBIVCg1yZXN1bWVfc2VjcmV0GGogASgJSgQIaBBpIoMFCg5Db25maWdTbmFwc2hvdBIxCgJrdhgBIAMoCzIhLmFldGhlci52MS5Db25maWdTbmFwc2hvdC5LdkVudHJ5QgIYARI+CglnbG9iYWxfa3YYAiADKAsyJy5hZXRoZXIudjEuQ29uZmlnU25hcHNob3QuR2xvYmFsS3ZFbnRyeUICGAESQAoMdGFza19jb250ZXh0GAMgAygLMiouYWV0aGVyLnYxLkNvbmZpZ1NuYXBzaG90LlRhc2tDb250ZXh0RW50cnkSUwoWd29ya3NwYWNlX2V4Y2x1c2l2ZV9rdhgEIAMoCzIzLmFldGhlci52MS5Db25maWdTbmFwc2hvdC5Xb3Jrc3BhY2VFeGNsdXNpdmVLdkVudHJ5Ek0KE2dsb2JhbF9leGNsdXNpdmVfa3YYBSADKAsyMC5hZXRoZXIudjEuQ29uZmlnU25hcHNob3QuR2xvYmFsRXhjbHVzaXZlS3ZFbnRyeRIRCgl0cnVuY2F0ZWQYZCABKAgaKQoHS3ZFbnRyeRILCgNrZXkYASABKAkSDQoFdmFsdWUYAiABKAw6AjgBGi8KDUdsb2JhbEt2RW50cnkSCwoDa2V5GAEgASgJEg0KBXZhbHVlGAIgASgMOgI4ARoyChBUYXNrQ29udGV4dEVudHJ5EgsKA2tleRgBIAEoCRINCgV2YWx1ZRgCIAEoCToCOAEaOwoZV29ya3NwYWNlRXhjbHVzaXZlS3ZFbnRyeRILCgNrZXkYASABKAkSDQoFdmFsdWUYAiABKAw6AjgBGjgKFkdsb2JhbEV4Y2x1c2l2ZUt2RW50cnkSCwoDa2V5GAEgASgJEg0KBXZhbHVlGAIgASgMOgI4ASLDAQoGU2lnbmFsEioKBHR5cGUYASABKA4yHC5hZXRoZXIudjEuU2lnbmFsLlNpZ25hbFR5cGUSDgoGcmVhc29uGAIgASgJEhoKEnJlY29ubmVjdF9hZnRlcl9tcxhkIAEoAxIMCgRjb2RlGGUgASgJIlMKClNpZ25hbFR5cGUSIAocU0lHTkFMX1RZUEVfRk9SQ0VfRElTQ09OTkVDVBAAEiMKH1NJR05BTF9UWVBFX0dSQUNFRlVMX0RJU0NPTk5FQ1QQASLVAQoNRXJyb3JSZXNwb25zZRIMCgRjb2RlGAEgASgJEg8KB21lc3NhZ2UYAiABKAkSEQoJcmV0cnlhYmxlGAMgASgIEhYKDnJldHJ5X2FmdGVyX21zGAQgASgDEhIKCnJlcXVlc3RfaWQYBSABKAkSNgoHZGV0YWlscxhkIAMoCzIlLmFldGhlci52MS5FcnJvclJlc3BvbnNlLkRldGFpbHNFbnRyeRouCgxEZXRhaWxzRW50cnkSCwoDa2V5GAEgASgJEg0KBXZhbHVlGAIgASgJOgI4ASIrCg9Td2l0Y2hXb3Jrc3BhY2USGAoQbmV3X3dvcmtzcGFjZV9pZBgBIAEoCSImChFXb3Jrc3BhY2VTd2l0Y2hlZBIRCgl3b3Jrc3BhY2UYASABKAkiHwoJSGVhcnRiZWF0EhIKCnNlbnRfYXRfbXMYASABKAMihQEKDlJlYXV0aGVudGljYXRlEj8KC2NyZWRlbnRpYWxzGAEgAygLMiouYWV0aGVyLnYxLlJlYXV0aGVudGljYXRlLkNyZWRlbnRpYWxzRW50cnkaMgoQQ3JlZGVudGlhbHNFbnRyeRILCgNrZXkYASABKAkSDQoFdmFsdWUYAiABKAk6AjgBIigKD1JlYXV0aGVudGljYXRlZBIVCg1leHBpcmVzX2F0X21zGAEgASgDIisKEkNyZWRlbnRpYWxFeHBpcmluZxIVCg1leHBpcmVzX2F0X21zGAEgASgDIlkKF0Nvbm5lY3Rpb25TdGF0dXNSZXF1ZXN0EhIKCnJlcXVlc3RfaWQYASABKAkSKgoJcHJpbmNpcGFsGAIgASgLMhcuYWV0aGVyLnYxLlByaW5jaXBhbFJlZiJyChhDb25uZWN0aW9uU3RhdHVzUmVzcG9uc2USEgoKcmVxdWVzdF9pZBgBIAEoCRIKCgJvaxgCIAEoCBINCgVlcnJvchgDIAEoCRIRCgljb25uZWN0ZWQYBCABKAgSFAoMbGFzdF9zZWVuX2F0GAUgASgDKksKB0Fja01vZGUSGAoUQUNLX01PREVfVU5TUEVDSUZJRUQQABIRCg1BQ0tfTU9ERV9BVVRPEAESEwoPQUNLX01PREVfQ0xJRU5UEAJCOlo4Z2l0aHViLmNvbS9hZXRoZXItZ2F0ZXdheS9nYXRld2F5L2dlbi9hZXRoZXIvdjE7YWV0aGVydjFiBnByb3RvMw", [file_aether_v1_authority]);
 
 /**
  * InitConnection is the first frame of a stream and claims an identity.
@@ -132,6 +132,30 @@ export type InitConnection = Message<"aether.v1.InitConnection"> & {
    * @generated from field: string workspace = 101;
    */
   workspace: string;
+
+  /**
+   * A random id of at most 64 bytes that the client draws once and repeats at every
+   * reconnect. The gateway uses it to distinguish a reconnect from a new process.
+   *
+   * @generated from field: string client_instance = 102;
+   */
+  clientInstance: string;
+
+  /**
+   * Extension urn:aether:tasks. The resume_secret of the client's last ConnectionAck.
+   * Never logged.
+   *
+   * @generated from field: string resume_secret = 103;
+   */
+  resumeSecret: string;
+
+  /**
+   * Extension urn:aether:tasks. The number of tasks that the worker takes at once;
+   * 0 means the default.
+   *
+   * @generated from field: uint32 max_tasks = 104;
+   */
+  maxTasks: number;
 };
 
 /**
@@ -382,7 +406,12 @@ export const BuildInfoSchema: GenMessage<BuildInfo> = /*@__PURE__*/
   messageDesc(file_aether_v1_connection, 9);
 
 /**
- * ExtensionDeclaration offers a named extension.
+ * ExtensionDeclaration offers a named extension. The gateway supports:
+ *
+ *   urn:aether:jobs   adaptive prefetch, released jobs, jobs held for a reconnect,
+ *                     isolation of poison messages, dead-letter notices
+ *   urn:aether:flow   replies outside the acknowledgement window, ordered throttling
+ *   urn:aether:tasks  stable worker addresses, idempotent task operations
  *
  * @generated from message aether.v1.ExtensionDeclaration
  */
@@ -490,6 +519,21 @@ export type DeliveryOptions = Message<"aether.v1.DeliveryOptions"> & {
    * @generated from field: bool batch = 5;
    */
   batch: boolean;
+
+  /**
+   * Extension urn:aether:jobs. The worker's first prefetch; absent means max_unacked.
+   *
+   * @generated from field: aether.v1.Prefetch prefetch = 6;
+   */
+  prefetch?: Prefetch | undefined;
+
+  /**
+   * Makes the worker's pool durable: the pool keeps jobs while it has no worker.
+   * Only for non-unique tasks.
+   *
+   * @generated from field: bool durable = 7;
+   */
+  durable: boolean;
 };
 
 /**
@@ -498,6 +542,38 @@ export type DeliveryOptions = Message<"aether.v1.DeliveryOptions"> & {
  */
 export const DeliveryOptionsSchema: GenMessage<DeliveryOptions> = /*@__PURE__*/
   messageDesc(file_aether_v1_connection, 12);
+
+/**
+ * Prefetch limits the pool jobs that the gateway assigns to a worker. max_unacked
+ * stays an upper bound. A job that the gateway held for this client_instance during a
+ * reconnect is delivered again regardless of the prefetch.
+ *
+ * @generated from message aether.v1.Prefetch
+ */
+export type Prefetch = Message<"aether.v1.Prefetch"> & {
+  /**
+   * The gateway assigns a job only while the worker holds fewer unacknowledged jobs
+   * than this, running ones included. 0 stops the assignment.
+   *
+   * @generated from field: uint32 jobs = 1;
+   */
+  jobs: number;
+
+  /**
+   * The gateway assigns no job of a sender while the worker holds another job of that
+   * sender. A worker with slow handlers that keeps per-sender order sets it.
+   *
+   * @generated from field: bool one_per_sender = 2;
+   */
+  onePerSender: boolean;
+};
+
+/**
+ * Describes the message aether.v1.Prefetch.
+ * Use `create(PrefetchSchema)` to create a new message.
+ */
+export const PrefetchSchema: GenMessage<Prefetch> = /*@__PURE__*/
+  messageDesc(file_aether_v1_connection, 13);
 
 /**
  * TopicFilter narrows one of the session's shared subscriptions.
@@ -532,7 +608,7 @@ export type TopicFilter = Message<"aether.v1.TopicFilter"> & {
  * Use `create(TopicFilterSchema)` to create a new message.
  */
 export const TopicFilterSchema: GenMessage<TopicFilter> = /*@__PURE__*/
-  messageDesc(file_aether_v1_connection, 13);
+  messageDesc(file_aether_v1_connection, 14);
 
 /**
  * ConnectionAck is the first frame that the gateway sends.
@@ -623,6 +699,14 @@ export type ConnectionAck = Message<"aether.v1.ConnectionAck"> & {
    * @generated from field: bool batch = 105;
    */
   batch: boolean;
+
+  /**
+   * Extension urn:aether:tasks. Proves a non-unique task's address at a reconnect.
+   * Never logged.
+   *
+   * @generated from field: string resume_secret = 106;
+   */
+  resumeSecret: string;
 };
 
 /**
@@ -630,7 +714,7 @@ export type ConnectionAck = Message<"aether.v1.ConnectionAck"> & {
  * Use `create(ConnectionAckSchema)` to create a new message.
  */
 export const ConnectionAckSchema: GenMessage<ConnectionAck> = /*@__PURE__*/
-  messageDesc(file_aether_v1_connection, 14);
+  messageDesc(file_aether_v1_connection, 15);
 
 /**
  * ConfigSnapshot is the second frame for agents and tasks. Fields 1 and 4 hold the
@@ -682,7 +766,7 @@ export type ConfigSnapshot = Message<"aether.v1.ConfigSnapshot"> & {
  * Use `create(ConfigSnapshotSchema)` to create a new message.
  */
 export const ConfigSnapshotSchema: GenMessage<ConfigSnapshot> = /*@__PURE__*/
-  messageDesc(file_aether_v1_connection, 15);
+  messageDesc(file_aether_v1_connection, 16);
 
 /**
  * Signal tells a client what to do with its connection.
@@ -720,7 +804,7 @@ export type Signal = Message<"aether.v1.Signal"> & {
  * Use `create(SignalSchema)` to create a new message.
  */
 export const SignalSchema: GenMessage<Signal> = /*@__PURE__*/
-  messageDesc(file_aether_v1_connection, 16);
+  messageDesc(file_aether_v1_connection, 17);
 
 /**
  * SignalType is the demand.
@@ -750,7 +834,7 @@ export enum Signal_SignalType {
  * Describes the enum aether.v1.Signal.SignalType.
  */
 export const Signal_SignalTypeSchema: GenEnum<Signal_SignalType> = /*@__PURE__*/
-  enumDesc(file_aether_v1_connection, 16, 0);
+  enumDesc(file_aether_v1_connection, 17, 0);
 
 /**
  * ErrorResponse refuses one frame. The stream stays open.
@@ -800,7 +884,7 @@ export type ErrorResponse = Message<"aether.v1.ErrorResponse"> & {
  * Use `create(ErrorResponseSchema)` to create a new message.
  */
 export const ErrorResponseSchema: GenMessage<ErrorResponse> = /*@__PURE__*/
-  messageDesc(file_aether_v1_connection, 17);
+  messageDesc(file_aether_v1_connection, 18);
 
 /**
  * SwitchWorkspace moves a user to another workspace.
@@ -819,7 +903,7 @@ export type SwitchWorkspace = Message<"aether.v1.SwitchWorkspace"> & {
  * Use `create(SwitchWorkspaceSchema)` to create a new message.
  */
 export const SwitchWorkspaceSchema: GenMessage<SwitchWorkspace> = /*@__PURE__*/
-  messageDesc(file_aether_v1_connection, 18);
+  messageDesc(file_aether_v1_connection, 19);
 
 /**
  * WorkspaceSwitched confirms a SwitchWorkspace.
@@ -838,7 +922,7 @@ export type WorkspaceSwitched = Message<"aether.v1.WorkspaceSwitched"> & {
  * Use `create(WorkspaceSwitchedSchema)` to create a new message.
  */
 export const WorkspaceSwitchedSchema: GenMessage<WorkspaceSwitched> = /*@__PURE__*/
-  messageDesc(file_aether_v1_connection, 19);
+  messageDesc(file_aether_v1_connection, 20);
 
 /**
  * Heartbeat shows that the sender is there; either side may send one, and the gateway
@@ -858,7 +942,7 @@ export type Heartbeat = Message<"aether.v1.Heartbeat"> & {
  * Use `create(HeartbeatSchema)` to create a new message.
  */
 export const HeartbeatSchema: GenMessage<Heartbeat> = /*@__PURE__*/
-  messageDesc(file_aether_v1_connection, 20);
+  messageDesc(file_aether_v1_connection, 21);
 
 /**
  * Reauthenticate brings a new credential for the same identity.
@@ -879,7 +963,7 @@ export type Reauthenticate = Message<"aether.v1.Reauthenticate"> & {
  * Use `create(ReauthenticateSchema)` to create a new message.
  */
 export const ReauthenticateSchema: GenMessage<Reauthenticate> = /*@__PURE__*/
-  messageDesc(file_aether_v1_connection, 21);
+  messageDesc(file_aether_v1_connection, 22);
 
 /**
  * Reauthenticated confirms a Reauthenticate.
@@ -900,7 +984,7 @@ export type Reauthenticated = Message<"aether.v1.Reauthenticated"> & {
  * Use `create(ReauthenticatedSchema)` to create a new message.
  */
 export const ReauthenticatedSchema: GenMessage<Reauthenticated> = /*@__PURE__*/
-  messageDesc(file_aether_v1_connection, 22);
+  messageDesc(file_aether_v1_connection, 23);
 
 /**
  * CredentialExpiring warns that the session ends with its credential.
@@ -919,7 +1003,7 @@ export type CredentialExpiring = Message<"aether.v1.CredentialExpiring"> & {
  * Use `create(CredentialExpiringSchema)` to create a new message.
  */
 export const CredentialExpiringSchema: GenMessage<CredentialExpiring> = /*@__PURE__*/
-  messageDesc(file_aether_v1_connection, 23);
+  messageDesc(file_aether_v1_connection, 24);
 
 /**
  * ConnectionStatusRequest asks whether a principal is connected.
@@ -943,7 +1027,7 @@ export type ConnectionStatusRequest = Message<"aether.v1.ConnectionStatusRequest
  * Use `create(ConnectionStatusRequestSchema)` to create a new message.
  */
 export const ConnectionStatusRequestSchema: GenMessage<ConnectionStatusRequest> = /*@__PURE__*/
-  messageDesc(file_aether_v1_connection, 24);
+  messageDesc(file_aether_v1_connection, 25);
 
 /**
  * ConnectionStatusResponse answers a ConnectionStatusRequest.
@@ -984,7 +1068,7 @@ export type ConnectionStatusResponse = Message<"aether.v1.ConnectionStatusRespon
  * Use `create(ConnectionStatusResponseSchema)` to create a new message.
  */
 export const ConnectionStatusResponseSchema: GenMessage<ConnectionStatusResponse> = /*@__PURE__*/
-  messageDesc(file_aether_v1_connection, 25);
+  messageDesc(file_aether_v1_connection, 26);
 
 /**
  * AckMode says how deliveries become done.

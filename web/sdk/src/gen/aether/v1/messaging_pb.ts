@@ -12,13 +12,15 @@ import type { GenEnum, GenFile, GenMessage } from "@bufbuild/protobuf/codegenv2"
 import { enumDesc, fileDesc, messageDesc } from "@bufbuild/protobuf/codegenv2";
 import type { AuthorizationContext, PrincipalRef } from "./authority_pb.js";
 import { file_aether_v1_authority } from "./authority_pb.js";
+import type { Prefetch } from "./connection_pb.js";
+import { file_aether_v1_connection } from "./connection_pb.js";
 import type { Message } from "@bufbuild/protobuf";
 
 /**
  * Describes the file aether/v1/messaging.proto.
  */
 export const file_aether_v1_messaging: GenFile = /*@__PURE__*/
-  fileDesc("ChlhZXRoZXIvdjEvbWVzc2FnaW5nLnByb3RvEglhZXRoZXIudjEiigMKC1NlbmRNZXNzYWdlEhQKDHRhcmdldF90b3BpYxgBIAEoCRIPCgdwYXlsb2FkGAIgASgMEiwKDG1lc3NhZ2VfdHlwZRgDIAEoDjIWLmFldGhlci52MS5NZXNzYWdlVHlwZRI2Cg1hdXRob3JpemF0aW9uGAQgASgLMh8uYWV0aGVyLnYxLkF1dGhvcml6YXRpb25Db250ZXh0EhUKDWFwcF93b3Jrc3BhY2UYBSABKAkSEgoKbWVzc2FnZV9pZBhkIAEoCRISCgpyZXF1ZXN0X2lkGGUgASgJEiUKCHRyYWNraW5nGGYgASgLMhMuYWV0aGVyLnYxLlRyYWNraW5nEg8KB3N1YmplY3QYZyABKAkSNgoIbWV0YWRhdGEYaCADKAsyJC5hZXRoZXIudjEuU2VuZE1lc3NhZ2UuTWV0YWRhdGFFbnRyeRIOCgZ0dGxfbXMYaSABKAMaLwoNTWV0YWRhdGFFbnRyeRILCgNrZXkYASABKAkSDQoFdmFsdWUYAiABKAk6AjgBIkUKCFRyYWNraW5nEiUKBG1vZGUYASABKA4yFy5hZXRoZXIudjEuVHJhY2tpbmdNb2RlEhIKCnRpbWVvdXRfbXMYAiABKAMimAIKC1NlbmRSZWNlaXB0EhIKCnJlcXVlc3RfaWQYASABKAkSEgoKbWVzc2FnZV9pZBgCIAEoCRItCgZzdGF0dXMYAyABKA4yHS5hZXRoZXIudjEuU2VuZFJlY2VpcHQuU3RhdHVzEg4KBnJlYXNvbhgEIAEoCRIRCglkdXBsaWNhdGUYBSABKAgSDQoFYWNrZWQYBiABKA0SEAoIZWxpZ2libGUYByABKA0ibgoGU3RhdHVzEhYKElNUQVRVU19VTlNQRUNJRklFRBAAEhEKDVNUQVRVU19TVE9SRUQQARIQCgxTVEFUVVNfQUNLRUQQAhIRCg1TVEFUVVNfTkFDS0VEEAMSFAoQU1RBVFVTX1RJTUVEX09VVBAEIrIDCg9JbmNvbWluZ01lc3NhZ2USFAoMc291cmNlX3RvcGljGAEgASgJEg8KB3BheWxvYWQYAiABKAwSLAoMbWVzc2FnZV90eXBlGAMgASgOMhYuYWV0aGVyLnYxLk1lc3NhZ2VUeXBlEhEKCXdvcmtzcGFjZRgEIAEoCRIyChFvbl9iZWhhbGZfc3ViamVjdBgFIAEoCzIXLmFldGhlci52MS5QcmluY2lwYWxSZWYSEgoKbWVzc2FnZV9pZBhkIAEoCRIUCgx0aW1lc3RhbXBfbXMYZSABKAMSDQoFdG9waWMYZiABKAkSEwoLZGVsaXZlcnlfaWQYZyABKAQSEwoLcmVkZWxpdmVyZWQYaCABKAgSDwoHc3ViamVjdBhpIAEoCRI6CghtZXRhZGF0YRhqIAMoCzIoLmFldGhlci52MS5JbmNvbWluZ01lc3NhZ2UuTWV0YWRhdGFFbnRyeRIVCghwb3NpdGlvbhhrIAEoBEgAiAEBGi8KDU1ldGFkYXRhRW50cnkSCwoDa2V5GAEgASgJEg0KBXZhbHVlGAIgASgJOgI4AUILCglfcG9zaXRpb24isAUKD01lc3NhZ2VFbnZlbG9wZRIOCgZzb3VyY2UYASABKAkSDwoHcGF5bG9hZBgCIAEoDBIsCgxtZXNzYWdlX3R5cGUYAyABKA4yFi5hZXRoZXIudjEuTWVzc2FnZVR5cGUSFAoMdGltZXN0YW1wX21zGAQgASgDEjoKCG1ldGFkYXRhGAUgAygLMiguYWV0aGVyLnYxLk1lc3NhZ2VFbnZlbG9wZS5NZXRhZGF0YUVudHJ5EhEKCXdvcmtzcGFjZRgGIAEoCRIyChFvbl9iZWhhbGZfc3ViamVjdBgHIAEoCzIXLmFldGhlci52MS5QcmluY2lwYWxSZWYSEgoKbWVzc2FnZV9pZBhkIAEoCRIPCgdzdWJqZWN0GGUgASgJEg0KBXRvcGljGGYgASgJEg4KBm9yaWdpbhhnIAEoBhISCgpvcmlnaW5fc2VxGGggASgEEhUKDWV4cGlyZXNfYXRfbXMYaSABKAMSLQoEa2luZBhqIAEoDjIfLmFldGhlci52MS5NZXNzYWdlRW52ZWxvcGUuS2luZBIYChBtZXNzYWdlX2lkX2RyYXduGGsgASgIEhUKDXdvcmtzcGFjZV9lcmEYbCABKA0SKQoIdHJhY2tpbmcYbSABKA4yFy5hZXRoZXIudjEuVHJhY2tpbmdNb2RlEhgKEHRyYWNrZWRfdW50aWxfbXMYbiABKAMSHAoUZXhwaXJlc19ieV9yZXRlbnRpb24YbyABKAgaLwoNTWV0YWRhdGFFbnRyeRILCgNrZXkYASABKAkSDQoFdmFsdWUYAiABKAk6AjgBIlIKBEtpbmQSEAoMS0lORF9NRVNTQUdFEAASEQoNS0lORF9QUk9HUkVTUxABEg8KC0tJTkRfTUFSS0VSEAISFAoQS0lORF9ERUFEX0xFVFRFUhADIsQBCgZNZXRyaWMSEAoIdHJhY2VfaWQYASABKAkSJwoHZW50cmllcxgCIAMoCzIWLmFldGhlci52MS5NZXRyaWNFbnRyeRIxCghtZXRhZGF0YRgDIAMoCzIfLmFldGhlci52MS5NZXRyaWMuTWV0YWRhdGFFbnRyeRIbChNjbGllbnRfdGltZXN0YW1wX21zGAQgASgDGi8KDU1ldGFkYXRhRW50cnkSCwoDa2V5GAEgASgJEg0KBXZhbHVlGAIgASgJOgI4ASI2CgtNZXRyaWNFbnRyeRIMCgRuYW1lGAEgASgJEgwKBGtpbmQYAiABKAkSCwoDcXR5GAMgASgBIkgKC0RlbGl2ZXJ5QWNrEg0KBXVwX3RvGAEgASgEEgsKA2lkcxgCIAMoBBIdCgRuYWNrGAMgAygLMg8uYWV0aGVyLnYxLk5hY2siPAoETmFjaxITCgtkZWxpdmVyeV9pZBgBIAEoBBIOCgZyZWFzb24YAiABKAkSDwoHcmVxdWV1ZRgDIAEoCCLGAgoKSGlzdG9yeUdhcBINCgV0b3BpYxgBIAEoCRIaCg1maXJzdF9taXNzaW5nGAIgASgESACIAQESHAoPZmlyc3RfYXZhaWxhYmxlGAMgASgESAGIAQESLAoGcmVhc29uGAQgASgOMhwuYWV0aGVyLnYxLkhpc3RvcnlHYXAuUmVhc29uEg8KB2Ryb3BwZWQYBSABKAQSFQoNZHJvcHBlZF9ieXRlcxgGIAEoBCJzCgZSZWFzb24SFgoSUkVBU09OX1VOU1BFQ0lGSUVEEAASFAoQUkVBU09OX1JFVEVOVElPThABEhEKDVJFQVNPTl9MQUdHRUQQAhIUChBSRUFTT05fUkVDUkVBVEVEEAMSEgoOUkVBU09OX0RBTUFHRUQQBEIQCg5fZmlyc3RfbWlzc2luZ0ISChBfZmlyc3RfYXZhaWxhYmxlIj4KFE1lc3NhZ2VTdGF0dXNSZXF1ZXN0EhIKCnJlcXVlc3RfaWQYASABKAkSEgoKbWVzc2FnZV9pZBgCIAEoCSKpAgoNTWVzc2FnZVN0YXR1cxISCgpyZXF1ZXN0X2lkGAEgASgJEhIKCm1lc3NhZ2VfaWQYAiABKAkSLQoFc3RhdGUYAyABKA4yHi5hZXRoZXIudjEuTWVzc2FnZVN0YXR1cy5TdGF0ZRISCgpkZWxpdmVyaWVzGAQgASgNEg4KBnJlYXNvbhgFIAEoCRINCgV0b3BpYxgGIAEoCRIUCgxzdG9yZWRfYXRfbXMYByABKAMieAoFU3RhdGUSEQoNU1RBVEVfVU5LTk9XThAAEhAKDFNUQVRFX1NUT1JFRBABEhMKD1NUQVRFX0RFTElWRVJFRBACEg8KC1NUQVRFX0FDS0VEEAMSEQoNU1RBVEVfRVhQSVJFRBAEEhEKDVNUQVRFX1JFRlVTRUQQBSrCAQoLTWVzc2FnZVR5cGUSHAoYTUVTU0FHRV9UWVBFX1VOU1BFQ0lGSUVEEAASFQoRTUVTU0FHRV9UWVBFX0NIQVQQARIYChRNRVNTQUdFX1RZUEVfQ09OVFJPTBACEhoKFk1FU1NBR0VfVFlQRV9UT09MX0NBTEwQAxIWChJNRVNTQUdFX1RZUEVfRVZFTlQQBBIXChNNRVNTQUdFX1RZUEVfTUVUUklDEAUSFwoTTUVTU0FHRV9UWVBFX09QQVFVRRAGKncKDFRyYWNraW5nTW9kZRIdChlUUkFDS0lOR19NT0RFX1VOU1BFQ0lGSUVEEAASGAoUVFJBQ0tJTkdfTU9ERV9TVE9SRUQQARIXChNUUkFDS0lOR19NT0RFX0ZJUlNUEAISFQoRVFJBQ0tJTkdfTU9ERV9BTEwQA0I6WjhnaXRodWIuY29tL2FldGhlci1nYXRld2F5L2dhdGV3YXkvZ2VuL2FldGhlci92MTthZXRoZXJ2MWIGcHJvdG8z", [file_aether_v1_authority]);
+  fileDesc("ChlhZXRoZXIvdjEvbWVzc2FnaW5nLnByb3RvEglhZXRoZXIudjEiigMKC1NlbmRNZXNzYWdlEhQKDHRhcmdldF90b3BpYxgBIAEoCRIPCgdwYXlsb2FkGAIgASgMEiwKDG1lc3NhZ2VfdHlwZRgDIAEoDjIWLmFldGhlci52MS5NZXNzYWdlVHlwZRI2Cg1hdXRob3JpemF0aW9uGAQgASgLMh8uYWV0aGVyLnYxLkF1dGhvcml6YXRpb25Db250ZXh0EhUKDWFwcF93b3Jrc3BhY2UYBSABKAkSEgoKbWVzc2FnZV9pZBhkIAEoCRISCgpyZXF1ZXN0X2lkGGUgASgJEiUKCHRyYWNraW5nGGYgASgLMhMuYWV0aGVyLnYxLlRyYWNraW5nEg8KB3N1YmplY3QYZyABKAkSNgoIbWV0YWRhdGEYaCADKAsyJC5hZXRoZXIudjEuU2VuZE1lc3NhZ2UuTWV0YWRhdGFFbnRyeRIOCgZ0dGxfbXMYaSABKAMaLwoNTWV0YWRhdGFFbnRyeRILCgNrZXkYASABKAkSDQoFdmFsdWUYAiABKAk6AjgBIkUKCFRyYWNraW5nEiUKBG1vZGUYASABKA4yFy5hZXRoZXIudjEuVHJhY2tpbmdNb2RlEhIKCnRpbWVvdXRfbXMYAiABKAMirgIKC1NlbmRSZWNlaXB0EhIKCnJlcXVlc3RfaWQYASABKAkSEgoKbWVzc2FnZV9pZBgCIAEoCRItCgZzdGF0dXMYAyABKA4yHS5hZXRoZXIudjEuU2VuZFJlY2VpcHQuU3RhdHVzEg4KBnJlYXNvbhgEIAEoCRIRCglkdXBsaWNhdGUYBSABKAgSDQoFYWNrZWQYBiABKA0SEAoIZWxpZ2libGUYByABKA0SFAoMbm9fY29uc3VtZXJzGAggASgIIm4KBlN0YXR1cxIWChJTVEFUVVNfVU5TUEVDSUZJRUQQABIRCg1TVEFUVVNfU1RPUkVEEAESEAoMU1RBVFVTX0FDS0VEEAISEQoNU1RBVFVTX05BQ0tFRBADEhQKEFNUQVRVU19USU1FRF9PVVQQBCLLAwoPSW5jb21pbmdNZXNzYWdlEhQKDHNvdXJjZV90b3BpYxgBIAEoCRIPCgdwYXlsb2FkGAIgASgMEiwKDG1lc3NhZ2VfdHlwZRgDIAEoDjIWLmFldGhlci52MS5NZXNzYWdlVHlwZRIRCgl3b3Jrc3BhY2UYBCABKAkSMgoRb25fYmVoYWxmX3N1YmplY3QYBSABKAsyFy5hZXRoZXIudjEuUHJpbmNpcGFsUmVmEhIKCm1lc3NhZ2VfaWQYZCABKAkSFAoMdGltZXN0YW1wX21zGGUgASgDEg0KBXRvcGljGGYgASgJEhMKC2RlbGl2ZXJ5X2lkGGcgASgEEhMKC3JlZGVsaXZlcmVkGGggASgIEg8KB3N1YmplY3QYaSABKAkSOgoIbWV0YWRhdGEYaiADKAsyKC5hZXRoZXIudjEuSW5jb21pbmdNZXNzYWdlLk1ldGFkYXRhRW50cnkSFQoIcG9zaXRpb24YayABKARIAIgBARIXCg9mYWlsZWRfYXR0ZW1wdHMYbCABKA0aLwoNTWV0YWRhdGFFbnRyeRILCgNrZXkYASABKAkSDQoFdmFsdWUYAiABKAk6AjgBQgsKCV9wb3NpdGlvbiLGBQoPTWVzc2FnZUVudmVsb3BlEg4KBnNvdXJjZRgBIAEoCRIPCgdwYXlsb2FkGAIgASgMEiwKDG1lc3NhZ2VfdHlwZRgDIAEoDjIWLmFldGhlci52MS5NZXNzYWdlVHlwZRIUCgx0aW1lc3RhbXBfbXMYBCABKAMSOgoIbWV0YWRhdGEYBSADKAsyKC5hZXRoZXIudjEuTWVzc2FnZUVudmVsb3BlLk1ldGFkYXRhRW50cnkSEQoJd29ya3NwYWNlGAYgASgJEjIKEW9uX2JlaGFsZl9zdWJqZWN0GAcgASgLMhcuYWV0aGVyLnYxLlByaW5jaXBhbFJlZhISCgptZXNzYWdlX2lkGGQgASgJEg8KB3N1YmplY3QYZSABKAkSDQoFdG9waWMYZiABKAkSDgoGb3JpZ2luGGcgASgGEhIKCm9yaWdpbl9zZXEYaCABKAQSFQoNZXhwaXJlc19hdF9tcxhpIAEoAxItCgRraW5kGGogASgOMh8uYWV0aGVyLnYxLk1lc3NhZ2VFbnZlbG9wZS5LaW5kEhgKEG1lc3NhZ2VfaWRfZHJhd24YayABKAgSFQoNd29ya3NwYWNlX2VyYRhsIAEoDRIpCgh0cmFja2luZxhtIAEoDjIXLmFldGhlci52MS5UcmFja2luZ01vZGUSGAoQdHJhY2tlZF91bnRpbF9tcxhuIAEoAxIcChRleHBpcmVzX2J5X3JldGVudGlvbhhvIAEoCBIUCgxub19jb25zdW1lcnMYcCABKAgaLwoNTWV0YWRhdGFFbnRyeRILCgNrZXkYASABKAkSDQoFdmFsdWUYAiABKAk6AjgBIlIKBEtpbmQSEAoMS0lORF9NRVNTQUdFEAASEQoNS0lORF9QUk9HUkVTUxABEg8KC0tJTkRfTUFSS0VSEAISFAoQS0lORF9ERUFEX0xFVFRFUhADIsQBCgZNZXRyaWMSEAoIdHJhY2VfaWQYASABKAkSJwoHZW50cmllcxgCIAMoCzIWLmFldGhlci52MS5NZXRyaWNFbnRyeRIxCghtZXRhZGF0YRgDIAMoCzIfLmFldGhlci52MS5NZXRyaWMuTWV0YWRhdGFFbnRyeRIbChNjbGllbnRfdGltZXN0YW1wX21zGAQgASgDGi8KDU1ldGFkYXRhRW50cnkSCwoDa2V5GAEgASgJEg0KBXZhbHVlGAIgASgJOgI4ASI2CgtNZXRyaWNFbnRyeRIMCgRuYW1lGAEgASgJEgwKBGtpbmQYAiABKAkSCwoDcXR5GAMgASgBIoEBCgtEZWxpdmVyeUFjaxINCgV1cF90bxgBIAEoBBILCgNpZHMYAiADKAQSHQoEbmFjaxgDIAMoCzIPLmFldGhlci52MS5OYWNrEhAKCHJlbGVhc2VkGAQgAygEEiUKCHByZWZldGNoGAUgASgLMhMuYWV0aGVyLnYxLlByZWZldGNoIlQKBE5hY2sSEwoLZGVsaXZlcnlfaWQYASABKAQSDgoGcmVhc29uGAIgASgJEg8KB3JlcXVldWUYAyABKAgSFgoOcmV0cnlfYWZ0ZXJfbXMYBCABKAMieQoQRGVhZExldHRlck5vdGljZRISCgptZXNzYWdlX2lkGAEgASgJEg0KBXRvcGljGAIgASgJEg4KBnJlYXNvbhgDIAEoCRIQCghhdHRlbXB0cxgEIAEoDRINCgVlcnJvchgFIAEoCRIRCglmYWlsZWRfYnkYBiABKAkixgIKCkhpc3RvcnlHYXASDQoFdG9waWMYASABKAkSGgoNZmlyc3RfbWlzc2luZxgCIAEoBEgAiAEBEhwKD2ZpcnN0X2F2YWlsYWJsZRgDIAEoBEgBiAEBEiwKBnJlYXNvbhgEIAEoDjIcLmFldGhlci52MS5IaXN0b3J5R2FwLlJlYXNvbhIPCgdkcm9wcGVkGAUgASgEEhUKDWRyb3BwZWRfYnl0ZXMYBiABKAQicwoGUmVhc29uEhYKElJFQVNPTl9VTlNQRUNJRklFRBAAEhQKEFJFQVNPTl9SRVRFTlRJT04QARIRCg1SRUFTT05fTEFHR0VEEAISFAoQUkVBU09OX1JFQ1JFQVRFRBADEhIKDlJFQVNPTl9EQU1BR0VEEARCEAoOX2ZpcnN0X21pc3NpbmdCEgoQX2ZpcnN0X2F2YWlsYWJsZSI+ChRNZXNzYWdlU3RhdHVzUmVxdWVzdBISCgpyZXF1ZXN0X2lkGAEgASgJEhIKCm1lc3NhZ2VfaWQYAiABKAkiqQIKDU1lc3NhZ2VTdGF0dXMSEgoKcmVxdWVzdF9pZBgBIAEoCRISCgptZXNzYWdlX2lkGAIgASgJEi0KBXN0YXRlGAMgASgOMh4uYWV0aGVyLnYxLk1lc3NhZ2VTdGF0dXMuU3RhdGUSEgoKZGVsaXZlcmllcxgEIAEoDRIOCgZyZWFzb24YBSABKAkSDQoFdG9waWMYBiABKAkSFAoMc3RvcmVkX2F0X21zGAcgASgDIngKBVN0YXRlEhEKDVNUQVRFX1VOS05PV04QABIQCgxTVEFURV9TVE9SRUQQARITCg9TVEFURV9ERUxJVkVSRUQQAhIPCgtTVEFURV9BQ0tFRBADEhEKDVNUQVRFX0VYUElSRUQQBBIRCg1TVEFURV9SRUZVU0VEEAUqwgEKC01lc3NhZ2VUeXBlEhwKGE1FU1NBR0VfVFlQRV9VTlNQRUNJRklFRBAAEhUKEU1FU1NBR0VfVFlQRV9DSEFUEAESGAoUTUVTU0FHRV9UWVBFX0NPTlRST0wQAhIaChZNRVNTQUdFX1RZUEVfVE9PTF9DQUxMEAMSFgoSTUVTU0FHRV9UWVBFX0VWRU5UEAQSFwoTTUVTU0FHRV9UWVBFX01FVFJJQxAFEhcKE01FU1NBR0VfVFlQRV9PUEFRVUUQBip3CgxUcmFja2luZ01vZGUSHQoZVFJBQ0tJTkdfTU9ERV9VTlNQRUNJRklFRBAAEhgKFFRSQUNLSU5HX01PREVfU1RPUkVEEAESFwoTVFJBQ0tJTkdfTU9ERV9GSVJTVBACEhUKEVRSQUNLSU5HX01PREVfQUxMEANCOlo4Z2l0aHViLmNvbS9hZXRoZXItZ2F0ZXdheS9nYXRld2F5L2dlbi9hZXRoZXIvdjE7YWV0aGVydjFiBnByb3RvMw", [file_aether_v1_authority, file_aether_v1_connection]);
 
 /**
  * SendMessage asks the gateway to store and deliver a payload.
@@ -181,6 +183,14 @@ export type SendReceipt = Message<"aether.v1.SendReceipt"> & {
    * @generated from field: uint32 eligible = 7;
    */
   eligible: number;
+
+  /**
+   * The address is a pool that has no worker and is not durable. No worker will
+   * receive the message.
+   *
+   * @generated from field: bool no_consumers = 8;
+   */
+  noConsumers: boolean;
 };
 
 /**
@@ -315,6 +325,13 @@ export type IncomingMessage = Message<"aether.v1.IncomingMessage"> & {
    * @generated from field: optional uint64 position = 107;
    */
   position?: bigint | undefined;
+
+  /**
+   * The number of earlier attempts that failed by a nack or a crash.
+   *
+   * @generated from field: uint32 failed_attempts = 108;
+   */
+  failedAttempts: number;
 };
 
 /**
@@ -445,6 +462,13 @@ export type MessageEnvelope = Message<"aether.v1.MessageEnvelope"> & {
    * @generated from field: bool expires_by_retention = 111;
    */
   expiresByRetention: boolean;
+
+  /**
+   * The pool had no consumers when the gateway accepted the message; workers skip it.
+   *
+   * @generated from field: bool no_consumers = 112;
+   */
+  noConsumers: boolean;
 };
 
 /**
@@ -589,6 +613,22 @@ export type DeliveryAck = Message<"aether.v1.DeliveryAck"> & {
    * @generated from field: repeated aether.v1.Nack nack = 3;
    */
   nack: Nack[];
+
+  /**
+   * Extension urn:aether:jobs. Pool jobs that no handler has started. They return to
+   * the pool and cost no attempt. The gateway applies prefetch first, then nack,
+   * released, up_to and ids.
+   *
+   * @generated from field: repeated uint64 released = 4;
+   */
+  released: bigint[];
+
+  /**
+   * Extension urn:aether:jobs. Replaces the worker's prefetch.
+   *
+   * @generated from field: aether.v1.Prefetch prefetch = 5;
+   */
+  prefetch?: Prefetch | undefined;
 };
 
 /**
@@ -610,6 +650,8 @@ export type Nack = Message<"aether.v1.Nack"> & {
   deliveryId: bigint;
 
   /**
+   * The gateway truncates it to 16 KiB.
+   *
    * @generated from field: string reason = 2;
    */
   reason: string;
@@ -620,6 +662,14 @@ export type Nack = Message<"aether.v1.Nack"> & {
    * @generated from field: bool requeue = 3;
    */
   requeue: boolean;
+
+  /**
+   * The delay before the next attempt, at most one hour; 0 means the backoff of the
+   * retry policy.
+   *
+   * @generated from field: int64 retry_after_ms = 4;
+   */
+  retryAfterMs: bigint;
 };
 
 /**
@@ -628,6 +678,59 @@ export type Nack = Message<"aether.v1.Nack"> & {
  */
 export const NackSchema: GenMessage<Nack> = /*@__PURE__*/
   messageDesc(file_aether_v1_messaging, 8);
+
+/**
+ * DeadLetterNotice reports to a sender that the gateway dead-lettered its message. The
+ * gateway sends it to connected sessions that negotiated urn:aether:jobs.
+ *
+ * @generated from message aether.v1.DeadLetterNotice
+ */
+export type DeadLetterNotice = Message<"aether.v1.DeadLetterNotice"> & {
+  /**
+   * @generated from field: string message_id = 1;
+   */
+  messageId: string;
+
+  /**
+   * The address that the message was sent to.
+   *
+   * @generated from field: string topic = 2;
+   */
+  topic: string;
+
+  /**
+   * rejected, unfinished or crashed.
+   *
+   * @generated from field: string reason = 3;
+   */
+  reason: string;
+
+  /**
+   * @generated from field: uint32 attempts = 4;
+   */
+  attempts: number;
+
+  /**
+   * The reason of the last nack.
+   *
+   * @generated from field: string error = 5;
+   */
+  error: string;
+
+  /**
+   * The identity of the consumer that failed last.
+   *
+   * @generated from field: string failed_by = 6;
+   */
+  failedBy: string;
+};
+
+/**
+ * Describes the message aether.v1.DeadLetterNotice.
+ * Use `create(DeadLetterNoticeSchema)` to create a new message.
+ */
+export const DeadLetterNoticeSchema: GenMessage<DeadLetterNotice> = /*@__PURE__*/
+  messageDesc(file_aether_v1_messaging, 9);
 
 /**
  * HistoryGap tells a receiver, before the next message of the address, that some were lost.
@@ -675,7 +778,7 @@ export type HistoryGap = Message<"aether.v1.HistoryGap"> & {
  * Use `create(HistoryGapSchema)` to create a new message.
  */
 export const HistoryGapSchema: GenMessage<HistoryGap> = /*@__PURE__*/
-  messageDesc(file_aether_v1_messaging, 9);
+  messageDesc(file_aether_v1_messaging, 10);
 
 /**
  * Reason is the cause of the gap.
@@ -721,7 +824,7 @@ export enum HistoryGap_Reason {
  * Describes the enum aether.v1.HistoryGap.Reason.
  */
 export const HistoryGap_ReasonSchema: GenEnum<HistoryGap_Reason> = /*@__PURE__*/
-  enumDesc(file_aether_v1_messaging, 9, 0);
+  enumDesc(file_aether_v1_messaging, 10, 0);
 
 /**
  * MessageStatusRequest asks where a message is: for its sender, its receiver, operators.
@@ -745,7 +848,7 @@ export type MessageStatusRequest = Message<"aether.v1.MessageStatusRequest"> & {
  * Use `create(MessageStatusRequestSchema)` to create a new message.
  */
 export const MessageStatusRequestSchema: GenMessage<MessageStatusRequest> = /*@__PURE__*/
-  messageDesc(file_aether_v1_messaging, 10);
+  messageDesc(file_aether_v1_messaging, 11);
 
 /**
  * MessageStatus answers a MessageStatusRequest.
@@ -794,7 +897,7 @@ export type MessageStatus = Message<"aether.v1.MessageStatus"> & {
  * Use `create(MessageStatusSchema)` to create a new message.
  */
 export const MessageStatusSchema: GenMessage<MessageStatus> = /*@__PURE__*/
-  messageDesc(file_aether_v1_messaging, 11);
+  messageDesc(file_aether_v1_messaging, 12);
 
 /**
  * State is how far the message came.
@@ -840,7 +943,7 @@ export enum MessageStatus_State {
  * Describes the enum aether.v1.MessageStatus.State.
  */
 export const MessageStatus_StateSchema: GenEnum<MessageStatus_State> = /*@__PURE__*/
-  enumDesc(file_aether_v1_messaging, 11, 0);
+  enumDesc(file_aether_v1_messaging, 12, 0);
 
 /**
  * MessageType classifies a payload. Zero is accepted and means OPAQUE.

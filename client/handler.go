@@ -1,0 +1,45 @@
+package client
+
+import (
+	"context"
+	"fmt"
+	"runtime/debug"
+)
+
+// serve is one handler goroutine.
+func (c *Client) serve() {
+	for {
+		m, err := c.recv.take(context.Background()) // finish ends it
+		if err != nil {
+			return
+		}
+		err = c.handle(m)
+		switch {
+		case err == nil && !c.opts.ExplicitAcks:
+			m.Ack()
+		case err == nil:
+		case isDrop(err):
+			m.Drop(err.Error())
+		default:
+			m.Nack(err.Error())
+		}
+		if err != nil {
+			c.opts.Logger.Warn("handler failed", "source", m.Source, "message_id", m.ID, "error", err)
+			c.notices.put(HandlerFailed{Message: m, Err: err})
+		}
+		c.recv.done(m)
+	}
+}
+
+// handle calls the handler and turns a panic into an error. What was thrown may
+// hold anything, so it is logged here and not sent to the gateway.
+func (c *Client) handle(m *Message) (err error) {
+	defer func() {
+		if x := recover(); x != nil {
+			err = errHandlerPanic
+			c.opts.Logger.Error("handler panicked", "source", m.Source, "message_id", m.ID,
+				"panic", fmt.Sprint(x), "stack", string(debug.Stack()))
+		}
+	}()
+	return c.opts.Handler(c.ctx, m)
+}

@@ -1,0 +1,39 @@
+package client
+
+import (
+	"slices"
+
+	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+)
+
+// The wire extensions that the client declares; aether.v1.ExtensionDeclaration
+// describes them.
+const (
+	extensionJobs  = "urn:aether:jobs"
+	extensionFlow  = "urn:aether:flow"
+	extensionTasks = "urn:aether:tasks"
+)
+
+// init is the first frame of a stream.
+func (c *Client) init(credential map[string]string, resume string) *aetherv1.InitConnection {
+	init := &aetherv1.InitConnection{
+		Credentials: credential, ResumeSessionId: resume, Workspace: c.startIn(),
+		ClientSdk: "aether-go", ClientVersion: c.opts.Name, ClientBuildInfo: buildInfo(),
+		ClientInstance: c.instance,
+		Extensions:     []*aetherv1.ExtensionDeclaration{{Uri: extensionJobs}, {Uri: extensionFlow}, {Uri: extensionTasks}},
+		Delivery: &aetherv1.DeliveryOptions{
+			AckMode: aetherv1.AckMode_ACK_MODE_CLIENT, MaxUnacked: uint32(c.opts.MaxUnacked), Echo: c.opts.Echo, Batch: true,
+			Filters: c.filters.proto(),
+		},
+	}
+	c.opts.Identity.claim(init)
+	c.announceTasks(init)
+	return init
+}
+
+// supports reports whether the gateway accepted an extension for this session.
+func (l *link) supports(uri string) bool {
+	return slices.ContainsFunc(l.accepted.GetNegotiatedExtensions(), func(e *aetherv1.NegotiatedExtension) bool {
+		return e.GetSupported() && e.GetUri() == uri
+	})
+}

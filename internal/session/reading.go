@@ -1,0 +1,69 @@
+package session
+
+import (
+	"context"
+	"slices"
+	"time"
+
+	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/acl"
+	"github.com/aether-gateway/gateway/internal/address"
+	"github.com/aether-gateway/gateway/internal/auth"
+	"github.com/aether-gateway/gateway/internal/presence"
+	"github.com/aether-gateway/gateway/internal/router"
+)
+
+// startReading subscribes a new session to its addresses. The error is the status
+// of the stream.
+func (m *Manager) startReading(ctx context.Context, s *Session, init *aetherv1.InitConnection, filters *router.Filters, grant presence.Grant) error {
+	reads := subscriptions(&s.principal, s.claim)
+	s.hears = slices.Concat(reads.Exclusive, reads.Shared)
+	if reads.Workers != "" {
+		s.hears = append(s.hears, reads.Workers)
+	}
+	s.events = reads.Events
+	reads.Identity, reads.Lease, reads.Echo, reads.Gap = s.identity, s.lease, init.GetDelivery().GetEcho(), s.gap
+	reads.Filters, reads.Observer = filters, s.principal
+	reads.Workspace = s.principal.Workspace
+	reads.Anywhere = !s.kind.WorkspaceScoped()
+	reads.Watermark, reads.Exact = grant.Watermark, grant.Exact
+	var err error
+	if s.sub, err = m.subscribe(ctx, s, reads); err != nil {
+		m.o.Logger.Error("a session could not be subscribed", "identity", s.identity, "error", err)
+		return unavailable(time.Second, "the subscriptions could not be made; connect again")
+	}
+	return nil
+}
+
+// subscriptions returns what a principal reads.
+func subscriptions(p *acl.Principal, id auth.Identity) router.Reads {
+	var reads router.Reads
+	if !p.Address.IsZero() {
+		reads.Exclusive = []string{p.Address.String()}
+	}
+	share := func(a address.Address, err error) {
+		if err == nil {
+			reads.Shared = append(reads.Shared, a.String())
+		}
+	}
+	switch p.Kind {
+	case acl.Agent:
+		share(address.AllAgents(p.Workspace))
+		share(address.Progress(p.Workspace))
+	case acl.Task:
+		if a, err := address.TaskBroadcast(p.Workspace, id.Implementation); err == nil {
+			reads.Workers = a.String()
+		}
+	case acl.User:
+		if p.Workspace != "" {
+			share(address.AllUsers(p.Workspace))
+			share(address.UserWorkspace(id.UserID, p.Workspace))
+			share(address.Progress(p.Workspace))
+		}
+	case acl.WorkflowEngine:
+		reads.Events = p.Workspaces
+	case acl.MetricsBridge:
+		reads.Shared = []string{address.MetricReceiver().String()}
+	}
+	return reads
+}
