@@ -51,6 +51,9 @@ type Receipt struct {
 	// Acked of Eligible receivers acknowledged, as far as it was known then; both 0
 	// without WithFirst or WithAll.
 	Acked, Eligible int
+	// NoConsumers reports that the address is a worker pool that has no worker and
+	// is not durable. No worker will receive the message.
+	NoConsumers bool
 }
 
 // A SendOption changes one send.

@@ -70,6 +70,7 @@ type UpstreamMessage struct {
 	//	*UpstreamMessage_UpdateFilters
 	//	*UpstreamMessage_Heartbeat
 	//	*UpstreamMessage_WhereIs
+	//	*UpstreamMessage_AwaitReplies
 	Payload          isUpstreamMessage_Payload `protobuf_oneof:"payload"`
 	ActiveExtensions []string                  `protobuf:"bytes,32,rep,name=active_extensions,json=activeExtensions,proto3" json:"active_extensions,omitempty"`
 	// Up to 64 frames, or 32 KB (a larger frame goes alone), handled in order as if sent
@@ -440,6 +441,15 @@ func (x *UpstreamMessage) GetWhereIs() *MessageStatusRequest {
 	return nil
 }
 
+func (x *UpstreamMessage) GetAwaitReplies() *AwaitReplies {
+	if x != nil {
+		if x, ok := x.Payload.(*UpstreamMessage_AwaitReplies); ok {
+			return x.AwaitReplies
+		}
+	}
+	return nil
+}
+
 func (x *UpstreamMessage) GetActiveExtensions() []string {
 	if x != nil {
 		return x.ActiveExtensions
@@ -603,6 +613,10 @@ type UpstreamMessage_WhereIs struct {
 	WhereIs *MessageStatusRequest `protobuf:"bytes,104,opt,name=where_is,json=whereIs,proto3,oneof"`
 }
 
+type UpstreamMessage_AwaitReplies struct {
+	AwaitReplies *AwaitReplies `protobuf:"bytes,105,opt,name=await_replies,json=awaitReplies,proto3,oneof"`
+}
+
 func (*UpstreamMessage_Init) isUpstreamMessage_Payload() {}
 
 func (*UpstreamMessage_Send) isUpstreamMessage_Payload() {}
@@ -675,6 +689,8 @@ func (*UpstreamMessage_Heartbeat) isUpstreamMessage_Payload() {}
 
 func (*UpstreamMessage_WhereIs) isUpstreamMessage_Payload() {}
 
+func (*UpstreamMessage_AwaitReplies) isUpstreamMessage_Payload() {}
+
 // DownstreamMessage is a frame from the gateway.
 type DownstreamMessage struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
@@ -727,6 +743,7 @@ type DownstreamMessage struct {
 	//	*DownstreamMessage_MessageStatus
 	//	*DownstreamMessage_Reauthenticated
 	//	*DownstreamMessage_DeadLetter
+	//	*DownstreamMessage_Reply
 	Payload          isDownstreamMessage_Payload `protobuf_oneof:"payload"`
 	ActiveExtensions []string                    `protobuf:"bytes,38,rep,name=active_extensions,json=activeExtensions,proto3" json:"active_extensions,omitempty"`
 	// As UpstreamMessage.batch; only to sessions with DeliveryOptions.batch.
@@ -1177,6 +1194,15 @@ func (x *DownstreamMessage) GetDeadLetter() *DeadLetterNotice {
 	return nil
 }
 
+func (x *DownstreamMessage) GetReply() *IncomingMessage {
+	if x != nil {
+		if x, ok := x.Payload.(*DownstreamMessage_Reply); ok {
+			return x.Reply
+		}
+	}
+	return nil
+}
+
 func (x *DownstreamMessage) GetActiveExtensions() []string {
 	if x != nil {
 		return x.ActiveExtensions
@@ -1376,6 +1402,12 @@ type DownstreamMessage_DeadLetter struct {
 	DeadLetter *DeadLetterNotice `protobuf:"bytes,107,opt,name=dead_letter,json=deadLetter,proto3,oneof"`
 }
 
+type DownstreamMessage_Reply struct {
+	// Extension urn:aether:flow. A copy of an awaited reply; see SendMessage.await_reply.
+	// It has no delivery_id. The original is delivered in its turn and must be acknowledged.
+	Reply *IncomingMessage `protobuf:"bytes,108,opt,name=reply,proto3,oneof"`
+}
+
 func (*DownstreamMessage_Msg) isDownstreamMessage_Payload() {}
 
 func (*DownstreamMessage_Config) isDownstreamMessage_Payload() {}
@@ -1465,6 +1497,8 @@ func (*DownstreamMessage_MessageStatus) isDownstreamMessage_Payload() {}
 func (*DownstreamMessage_Reauthenticated) isDownstreamMessage_Payload() {}
 
 func (*DownstreamMessage_DeadLetter) isDownstreamMessage_Payload() {}
+
+func (*DownstreamMessage_Reply) isDownstreamMessage_Payload() {}
 
 // ProxyHttpRequest travels both ways; upstream it is refused with ERR_NOT_IMPLEMENTED.
 // Its fields are not settled; those that a peer sends are kept as unknown fields.
@@ -1736,7 +1770,7 @@ var File_aether_v1_gateway_proto protoreflect.FileDescriptor
 
 const file_aether_v1_gateway_proto_rawDesc = "" +
 	"\n" +
-	"\x17aether/v1/gateway.proto\x12\taether.v1\x1a\x15aether/v1/admin.proto\x1a\x19aether/v1/authority.proto\x1a\x1aaether/v1/connection.proto\x1a\x12aether/v1/kv.proto\x1a\x19aether/v1/messaging.proto\x1a\x18aether/v1/progress.proto\x1a\x14aether/v1/task.proto\"\xc7\x13\n" +
+	"\x17aether/v1/gateway.proto\x12\taether.v1\x1a\x15aether/v1/admin.proto\x1a\x19aether/v1/authority.proto\x1a\x1aaether/v1/connection.proto\x1a\x12aether/v1/kv.proto\x1a\x19aether/v1/messaging.proto\x1a\x18aether/v1/progress.proto\x1a\x14aether/v1/task.proto\"\x87\x14\n" +
 	"\x0fUpstreamMessage\x12/\n" +
 	"\x04init\x18\x01 \x01(\v2\x19.aether.v1.InitConnectionH\x00R\x04init\x12,\n" +
 	"\x04send\x18\x02 \x01(\v2\x16.aether.v1.SendMessageH\x00R\x04send\x12G\n" +
@@ -1783,10 +1817,11 @@ const file_aether_v1_gateway_proto_rawDesc = "" +
 	"\x0ereauthenticate\x18e \x01(\v2\x19.aether.v1.ReauthenticateH\x00R\x0ereauthenticate\x12C\n" +
 	"\x0eupdate_filters\x18f \x01(\v2\x1a.aether.v1.DeliveryOptionsH\x00R\rupdateFilters\x124\n" +
 	"\theartbeat\x18g \x01(\v2\x14.aether.v1.HeartbeatH\x00R\theartbeat\x12<\n" +
-	"\bwhere_is\x18h \x01(\v2\x1f.aether.v1.MessageStatusRequestH\x00R\awhereIs\x12+\n" +
+	"\bwhere_is\x18h \x01(\v2\x1f.aether.v1.MessageStatusRequestH\x00R\awhereIs\x12>\n" +
+	"\rawait_replies\x18i \x01(\v2\x17.aether.v1.AwaitRepliesH\x00R\fawaitReplies\x12+\n" +
 	"\x11active_extensions\x18  \x03(\tR\x10activeExtensions\x120\n" +
 	"\x05batch\x18n \x03(\v2\x1a.aether.v1.UpstreamMessageR\x05batchB\t\n" +
-	"\apayload\"\x99\x19\n" +
+	"\apayload\"\xcd\x19\n" +
 	"\x11DownstreamMessage\x12.\n" +
 	"\x03msg\x18\x01 \x01(\v2\x1a.aether.v1.IncomingMessageH\x00R\x03msg\x123\n" +
 	"\x06config\x18\x02 \x01(\v2\x19.aether.v1.ConfigSnapshotH\x00R\x06config\x12+\n" +
@@ -1842,7 +1877,8 @@ const file_aether_v1_gateway_proto_rawDesc = "" +
 	"\x0emessage_status\x18i \x01(\v2\x18.aether.v1.MessageStatusH\x00R\rmessageStatus\x12F\n" +
 	"\x0freauthenticated\x18j \x01(\v2\x1a.aether.v1.ReauthenticatedH\x00R\x0freauthenticated\x12>\n" +
 	"\vdead_letter\x18k \x01(\v2\x1b.aether.v1.DeadLetterNoticeH\x00R\n" +
-	"deadLetter\x12+\n" +
+	"deadLetter\x122\n" +
+	"\x05reply\x18l \x01(\v2\x1a.aether.v1.IncomingMessageH\x00R\x05reply\x12+\n" +
 	"\x11active_extensions\x18& \x03(\tR\x10activeExtensions\x122\n" +
 	"\x05batch\x18n \x03(\v2\x1c.aether.v1.DownstreamMessageR\x05batchB\t\n" +
 	"\apayload\"\x12\n" +
@@ -1910,42 +1946,43 @@ var file_aether_v1_gateway_proto_goTypes = []any{
 	(*DeliveryOptions)(nil),                   // 35: aether.v1.DeliveryOptions
 	(*Heartbeat)(nil),                         // 36: aether.v1.Heartbeat
 	(*MessageStatusRequest)(nil),              // 37: aether.v1.MessageStatusRequest
-	(*IncomingMessage)(nil),                   // 38: aether.v1.IncomingMessage
-	(*ConfigSnapshot)(nil),                    // 39: aether.v1.ConfigSnapshot
-	(*Signal)(nil),                            // 40: aether.v1.Signal
-	(*ErrorResponse)(nil),                     // 41: aether.v1.ErrorResponse
-	(*KVResponse)(nil),                        // 42: aether.v1.KVResponse
-	(*TaskAssignment)(nil),                    // 43: aether.v1.TaskAssignment
-	(*ConnectionAck)(nil),                     // 44: aether.v1.ConnectionAck
-	(*CheckpointResponse)(nil),                // 45: aether.v1.CheckpointResponse
-	(*AdminResponse)(nil),                     // 46: aether.v1.AdminResponse
-	(*SessionOperationResponse)(nil),          // 47: aether.v1.SessionOperationResponse
-	(*TaskQueryResponse)(nil),                 // 48: aether.v1.TaskQueryResponse
-	(*TaskOperationResponse)(nil),             // 49: aether.v1.TaskOperationResponse
-	(*WorkspaceResponse)(nil),                 // 50: aether.v1.WorkspaceResponse
-	(*AgentResponse)(nil),                     // 51: aether.v1.AgentResponse
-	(*ACLResponse)(nil),                       // 52: aether.v1.ACLResponse
-	(*ProgressUpdate)(nil),                    // 53: aether.v1.ProgressUpdate
-	(*TokenResponse)(nil),                     // 54: aether.v1.TokenResponse
-	(*AuditQueryResponse)(nil),                // 55: aether.v1.AuditQueryResponse
-	(*AuthorityGrantResponse)(nil),            // 56: aether.v1.AuthorityGrantResponse
-	(*CreateTaskResponse)(nil),                // 57: aether.v1.CreateTaskResponse
-	(*ResolveAuthorityResponse)(nil),          // 58: aether.v1.ResolveAuthorityResponse
-	(*ConnectionStatusResponse)(nil),          // 59: aether.v1.ConnectionStatusResponse
-	(*AuthorityGrantRevocation)(nil),          // 60: aether.v1.AuthorityGrantRevocation
-	(*SubmitAuditEventResponse)(nil),          // 61: aether.v1.SubmitAuditEventResponse
-	(*AuthorityRequestOperationResponse)(nil), // 62: aether.v1.AuthorityRequestOperationResponse
-	(*AuthorityRequestEvent)(nil),             // 63: aether.v1.AuthorityRequestEvent
-	(*TaskHibernated)(nil),                    // 64: aether.v1.TaskHibernated
-	(*TaskSubscriptionOperationResponse)(nil), // 65: aether.v1.TaskSubscriptionOperationResponse
-	(*TaskEvent)(nil),                         // 66: aether.v1.TaskEvent
-	(*SendReceipt)(nil),                       // 67: aether.v1.SendReceipt
-	(*HistoryGap)(nil),                        // 68: aether.v1.HistoryGap
-	(*CredentialExpiring)(nil),                // 69: aether.v1.CredentialExpiring
-	(*WorkspaceSwitched)(nil),                 // 70: aether.v1.WorkspaceSwitched
-	(*MessageStatus)(nil),                     // 71: aether.v1.MessageStatus
-	(*Reauthenticated)(nil),                   // 72: aether.v1.Reauthenticated
-	(*DeadLetterNotice)(nil),                  // 73: aether.v1.DeadLetterNotice
+	(*AwaitReplies)(nil),                      // 38: aether.v1.AwaitReplies
+	(*IncomingMessage)(nil),                   // 39: aether.v1.IncomingMessage
+	(*ConfigSnapshot)(nil),                    // 40: aether.v1.ConfigSnapshot
+	(*Signal)(nil),                            // 41: aether.v1.Signal
+	(*ErrorResponse)(nil),                     // 42: aether.v1.ErrorResponse
+	(*KVResponse)(nil),                        // 43: aether.v1.KVResponse
+	(*TaskAssignment)(nil),                    // 44: aether.v1.TaskAssignment
+	(*ConnectionAck)(nil),                     // 45: aether.v1.ConnectionAck
+	(*CheckpointResponse)(nil),                // 46: aether.v1.CheckpointResponse
+	(*AdminResponse)(nil),                     // 47: aether.v1.AdminResponse
+	(*SessionOperationResponse)(nil),          // 48: aether.v1.SessionOperationResponse
+	(*TaskQueryResponse)(nil),                 // 49: aether.v1.TaskQueryResponse
+	(*TaskOperationResponse)(nil),             // 50: aether.v1.TaskOperationResponse
+	(*WorkspaceResponse)(nil),                 // 51: aether.v1.WorkspaceResponse
+	(*AgentResponse)(nil),                     // 52: aether.v1.AgentResponse
+	(*ACLResponse)(nil),                       // 53: aether.v1.ACLResponse
+	(*ProgressUpdate)(nil),                    // 54: aether.v1.ProgressUpdate
+	(*TokenResponse)(nil),                     // 55: aether.v1.TokenResponse
+	(*AuditQueryResponse)(nil),                // 56: aether.v1.AuditQueryResponse
+	(*AuthorityGrantResponse)(nil),            // 57: aether.v1.AuthorityGrantResponse
+	(*CreateTaskResponse)(nil),                // 58: aether.v1.CreateTaskResponse
+	(*ResolveAuthorityResponse)(nil),          // 59: aether.v1.ResolveAuthorityResponse
+	(*ConnectionStatusResponse)(nil),          // 60: aether.v1.ConnectionStatusResponse
+	(*AuthorityGrantRevocation)(nil),          // 61: aether.v1.AuthorityGrantRevocation
+	(*SubmitAuditEventResponse)(nil),          // 62: aether.v1.SubmitAuditEventResponse
+	(*AuthorityRequestOperationResponse)(nil), // 63: aether.v1.AuthorityRequestOperationResponse
+	(*AuthorityRequestEvent)(nil),             // 64: aether.v1.AuthorityRequestEvent
+	(*TaskHibernated)(nil),                    // 65: aether.v1.TaskHibernated
+	(*TaskSubscriptionOperationResponse)(nil), // 66: aether.v1.TaskSubscriptionOperationResponse
+	(*TaskEvent)(nil),                         // 67: aether.v1.TaskEvent
+	(*SendReceipt)(nil),                       // 68: aether.v1.SendReceipt
+	(*HistoryGap)(nil),                        // 69: aether.v1.HistoryGap
+	(*CredentialExpiring)(nil),                // 70: aether.v1.CredentialExpiring
+	(*WorkspaceSwitched)(nil),                 // 71: aether.v1.WorkspaceSwitched
+	(*MessageStatus)(nil),                     // 72: aether.v1.MessageStatus
+	(*Reauthenticated)(nil),                   // 73: aether.v1.Reauthenticated
+	(*DeadLetterNotice)(nil),                  // 74: aether.v1.DeadLetterNotice
 }
 var file_aether_v1_gateway_proto_depIdxs = []int32{
 	9,  // 0: aether.v1.UpstreamMessage.init:type_name -> aether.v1.InitConnection
@@ -1984,60 +2021,62 @@ var file_aether_v1_gateway_proto_depIdxs = []int32{
 	35, // 33: aether.v1.UpstreamMessage.update_filters:type_name -> aether.v1.DeliveryOptions
 	36, // 34: aether.v1.UpstreamMessage.heartbeat:type_name -> aether.v1.Heartbeat
 	37, // 35: aether.v1.UpstreamMessage.where_is:type_name -> aether.v1.MessageStatusRequest
-	0,  // 36: aether.v1.UpstreamMessage.batch:type_name -> aether.v1.UpstreamMessage
-	38, // 37: aether.v1.DownstreamMessage.msg:type_name -> aether.v1.IncomingMessage
-	39, // 38: aether.v1.DownstreamMessage.config:type_name -> aether.v1.ConfigSnapshot
-	40, // 39: aether.v1.DownstreamMessage.signal:type_name -> aether.v1.Signal
-	41, // 40: aether.v1.DownstreamMessage.error:type_name -> aether.v1.ErrorResponse
-	42, // 41: aether.v1.DownstreamMessage.kv:type_name -> aether.v1.KVResponse
-	43, // 42: aether.v1.DownstreamMessage.task_assignment:type_name -> aether.v1.TaskAssignment
-	44, // 43: aether.v1.DownstreamMessage.connection_ack:type_name -> aether.v1.ConnectionAck
-	45, // 44: aether.v1.DownstreamMessage.checkpoint:type_name -> aether.v1.CheckpointResponse
-	46, // 45: aether.v1.DownstreamMessage.admin:type_name -> aether.v1.AdminResponse
-	47, // 46: aether.v1.DownstreamMessage.session_response:type_name -> aether.v1.SessionOperationResponse
-	48, // 47: aether.v1.DownstreamMessage.task_query:type_name -> aether.v1.TaskQueryResponse
-	49, // 48: aether.v1.DownstreamMessage.task_op:type_name -> aether.v1.TaskOperationResponse
-	50, // 49: aether.v1.DownstreamMessage.workspace:type_name -> aether.v1.WorkspaceResponse
-	51, // 50: aether.v1.DownstreamMessage.agent:type_name -> aether.v1.AgentResponse
-	52, // 51: aether.v1.DownstreamMessage.acl:type_name -> aether.v1.ACLResponse
-	53, // 52: aether.v1.DownstreamMessage.progress_update:type_name -> aether.v1.ProgressUpdate
-	24, // 53: aether.v1.DownstreamMessage.workflow_response:type_name -> aether.v1.WorkflowResponse
-	23, // 54: aether.v1.DownstreamMessage.workflow_op:type_name -> aether.v1.WorkflowOperation
-	54, // 55: aether.v1.DownstreamMessage.token:type_name -> aether.v1.TokenResponse
-	55, // 56: aether.v1.DownstreamMessage.audit_response:type_name -> aether.v1.AuditQueryResponse
-	56, // 57: aether.v1.DownstreamMessage.authority_grant:type_name -> aether.v1.AuthorityGrantResponse
-	57, // 58: aether.v1.DownstreamMessage.create_task:type_name -> aether.v1.CreateTaskResponse
-	4,  // 59: aether.v1.DownstreamMessage.proxy_http_response:type_name -> aether.v1.ProxyHttpResponse
-	3,  // 60: aether.v1.DownstreamMessage.proxy_http_body_chunk:type_name -> aether.v1.ProxyHttpBodyChunk
-	8,  // 61: aether.v1.DownstreamMessage.tunnel_ack:type_name -> aether.v1.TunnelAck
-	7,  // 62: aether.v1.DownstreamMessage.tunnel_close:type_name -> aether.v1.TunnelClose
-	6,  // 63: aether.v1.DownstreamMessage.tunnel_data:type_name -> aether.v1.TunnelData
-	2,  // 64: aether.v1.DownstreamMessage.proxy_http_request:type_name -> aether.v1.ProxyHttpRequest
-	58, // 65: aether.v1.DownstreamMessage.resolve_authority_response:type_name -> aether.v1.ResolveAuthorityResponse
-	59, // 66: aether.v1.DownstreamMessage.connection_status_response:type_name -> aether.v1.ConnectionStatusResponse
-	60, // 67: aether.v1.DownstreamMessage.authority_grant_revocation:type_name -> aether.v1.AuthorityGrantRevocation
-	61, // 68: aether.v1.DownstreamMessage.submit_audit_event_response:type_name -> aether.v1.SubmitAuditEventResponse
-	62, // 69: aether.v1.DownstreamMessage.authority_request_response:type_name -> aether.v1.AuthorityRequestOperationResponse
-	63, // 70: aether.v1.DownstreamMessage.authority_request_event:type_name -> aether.v1.AuthorityRequestEvent
-	64, // 71: aether.v1.DownstreamMessage.task_hibernated:type_name -> aether.v1.TaskHibernated
-	65, // 72: aether.v1.DownstreamMessage.task_subscription_response:type_name -> aether.v1.TaskSubscriptionOperationResponse
-	66, // 73: aether.v1.DownstreamMessage.task_event:type_name -> aether.v1.TaskEvent
-	67, // 74: aether.v1.DownstreamMessage.receipt:type_name -> aether.v1.SendReceipt
-	68, // 75: aether.v1.DownstreamMessage.gap:type_name -> aether.v1.HistoryGap
-	36, // 76: aether.v1.DownstreamMessage.heartbeat:type_name -> aether.v1.Heartbeat
-	69, // 77: aether.v1.DownstreamMessage.credential_expiring:type_name -> aether.v1.CredentialExpiring
-	70, // 78: aether.v1.DownstreamMessage.workspace_switched:type_name -> aether.v1.WorkspaceSwitched
-	71, // 79: aether.v1.DownstreamMessage.message_status:type_name -> aether.v1.MessageStatus
-	72, // 80: aether.v1.DownstreamMessage.reauthenticated:type_name -> aether.v1.Reauthenticated
-	73, // 81: aether.v1.DownstreamMessage.dead_letter:type_name -> aether.v1.DeadLetterNotice
-	1,  // 82: aether.v1.DownstreamMessage.batch:type_name -> aether.v1.DownstreamMessage
-	0,  // 83: aether.v1.AetherGateway.Connect:input_type -> aether.v1.UpstreamMessage
-	1,  // 84: aether.v1.AetherGateway.Connect:output_type -> aether.v1.DownstreamMessage
-	84, // [84:85] is the sub-list for method output_type
-	83, // [83:84] is the sub-list for method input_type
-	83, // [83:83] is the sub-list for extension type_name
-	83, // [83:83] is the sub-list for extension extendee
-	0,  // [0:83] is the sub-list for field type_name
+	38, // 36: aether.v1.UpstreamMessage.await_replies:type_name -> aether.v1.AwaitReplies
+	0,  // 37: aether.v1.UpstreamMessage.batch:type_name -> aether.v1.UpstreamMessage
+	39, // 38: aether.v1.DownstreamMessage.msg:type_name -> aether.v1.IncomingMessage
+	40, // 39: aether.v1.DownstreamMessage.config:type_name -> aether.v1.ConfigSnapshot
+	41, // 40: aether.v1.DownstreamMessage.signal:type_name -> aether.v1.Signal
+	42, // 41: aether.v1.DownstreamMessage.error:type_name -> aether.v1.ErrorResponse
+	43, // 42: aether.v1.DownstreamMessage.kv:type_name -> aether.v1.KVResponse
+	44, // 43: aether.v1.DownstreamMessage.task_assignment:type_name -> aether.v1.TaskAssignment
+	45, // 44: aether.v1.DownstreamMessage.connection_ack:type_name -> aether.v1.ConnectionAck
+	46, // 45: aether.v1.DownstreamMessage.checkpoint:type_name -> aether.v1.CheckpointResponse
+	47, // 46: aether.v1.DownstreamMessage.admin:type_name -> aether.v1.AdminResponse
+	48, // 47: aether.v1.DownstreamMessage.session_response:type_name -> aether.v1.SessionOperationResponse
+	49, // 48: aether.v1.DownstreamMessage.task_query:type_name -> aether.v1.TaskQueryResponse
+	50, // 49: aether.v1.DownstreamMessage.task_op:type_name -> aether.v1.TaskOperationResponse
+	51, // 50: aether.v1.DownstreamMessage.workspace:type_name -> aether.v1.WorkspaceResponse
+	52, // 51: aether.v1.DownstreamMessage.agent:type_name -> aether.v1.AgentResponse
+	53, // 52: aether.v1.DownstreamMessage.acl:type_name -> aether.v1.ACLResponse
+	54, // 53: aether.v1.DownstreamMessage.progress_update:type_name -> aether.v1.ProgressUpdate
+	24, // 54: aether.v1.DownstreamMessage.workflow_response:type_name -> aether.v1.WorkflowResponse
+	23, // 55: aether.v1.DownstreamMessage.workflow_op:type_name -> aether.v1.WorkflowOperation
+	55, // 56: aether.v1.DownstreamMessage.token:type_name -> aether.v1.TokenResponse
+	56, // 57: aether.v1.DownstreamMessage.audit_response:type_name -> aether.v1.AuditQueryResponse
+	57, // 58: aether.v1.DownstreamMessage.authority_grant:type_name -> aether.v1.AuthorityGrantResponse
+	58, // 59: aether.v1.DownstreamMessage.create_task:type_name -> aether.v1.CreateTaskResponse
+	4,  // 60: aether.v1.DownstreamMessage.proxy_http_response:type_name -> aether.v1.ProxyHttpResponse
+	3,  // 61: aether.v1.DownstreamMessage.proxy_http_body_chunk:type_name -> aether.v1.ProxyHttpBodyChunk
+	8,  // 62: aether.v1.DownstreamMessage.tunnel_ack:type_name -> aether.v1.TunnelAck
+	7,  // 63: aether.v1.DownstreamMessage.tunnel_close:type_name -> aether.v1.TunnelClose
+	6,  // 64: aether.v1.DownstreamMessage.tunnel_data:type_name -> aether.v1.TunnelData
+	2,  // 65: aether.v1.DownstreamMessage.proxy_http_request:type_name -> aether.v1.ProxyHttpRequest
+	59, // 66: aether.v1.DownstreamMessage.resolve_authority_response:type_name -> aether.v1.ResolveAuthorityResponse
+	60, // 67: aether.v1.DownstreamMessage.connection_status_response:type_name -> aether.v1.ConnectionStatusResponse
+	61, // 68: aether.v1.DownstreamMessage.authority_grant_revocation:type_name -> aether.v1.AuthorityGrantRevocation
+	62, // 69: aether.v1.DownstreamMessage.submit_audit_event_response:type_name -> aether.v1.SubmitAuditEventResponse
+	63, // 70: aether.v1.DownstreamMessage.authority_request_response:type_name -> aether.v1.AuthorityRequestOperationResponse
+	64, // 71: aether.v1.DownstreamMessage.authority_request_event:type_name -> aether.v1.AuthorityRequestEvent
+	65, // 72: aether.v1.DownstreamMessage.task_hibernated:type_name -> aether.v1.TaskHibernated
+	66, // 73: aether.v1.DownstreamMessage.task_subscription_response:type_name -> aether.v1.TaskSubscriptionOperationResponse
+	67, // 74: aether.v1.DownstreamMessage.task_event:type_name -> aether.v1.TaskEvent
+	68, // 75: aether.v1.DownstreamMessage.receipt:type_name -> aether.v1.SendReceipt
+	69, // 76: aether.v1.DownstreamMessage.gap:type_name -> aether.v1.HistoryGap
+	36, // 77: aether.v1.DownstreamMessage.heartbeat:type_name -> aether.v1.Heartbeat
+	70, // 78: aether.v1.DownstreamMessage.credential_expiring:type_name -> aether.v1.CredentialExpiring
+	71, // 79: aether.v1.DownstreamMessage.workspace_switched:type_name -> aether.v1.WorkspaceSwitched
+	72, // 80: aether.v1.DownstreamMessage.message_status:type_name -> aether.v1.MessageStatus
+	73, // 81: aether.v1.DownstreamMessage.reauthenticated:type_name -> aether.v1.Reauthenticated
+	74, // 82: aether.v1.DownstreamMessage.dead_letter:type_name -> aether.v1.DeadLetterNotice
+	39, // 83: aether.v1.DownstreamMessage.reply:type_name -> aether.v1.IncomingMessage
+	1,  // 84: aether.v1.DownstreamMessage.batch:type_name -> aether.v1.DownstreamMessage
+	0,  // 85: aether.v1.AetherGateway.Connect:input_type -> aether.v1.UpstreamMessage
+	1,  // 86: aether.v1.AetherGateway.Connect:output_type -> aether.v1.DownstreamMessage
+	86, // [86:87] is the sub-list for method output_type
+	85, // [85:86] is the sub-list for method input_type
+	85, // [85:85] is the sub-list for extension type_name
+	85, // [85:85] is the sub-list for extension extendee
+	0,  // [0:85] is the sub-list for field type_name
 }
 
 func init() { file_aether_v1_gateway_proto_init() }
@@ -2089,6 +2128,7 @@ func file_aether_v1_gateway_proto_init() {
 		(*UpstreamMessage_UpdateFilters)(nil),
 		(*UpstreamMessage_Heartbeat)(nil),
 		(*UpstreamMessage_WhereIs)(nil),
+		(*UpstreamMessage_AwaitReplies)(nil),
 	}
 	file_aether_v1_gateway_proto_msgTypes[1].OneofWrappers = []any{
 		(*DownstreamMessage_Msg)(nil),
@@ -2136,6 +2176,7 @@ func file_aether_v1_gateway_proto_init() {
 		(*DownstreamMessage_MessageStatus)(nil),
 		(*DownstreamMessage_Reauthenticated)(nil),
 		(*DownstreamMessage_DeadLetter)(nil),
+		(*DownstreamMessage_Reply)(nil),
 	}
 	type x struct{}
 	out := protoimpl.TypeBuilder{

@@ -201,7 +201,7 @@ func (x SendReceipt_Status) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use SendReceipt_Status.Descriptor instead.
 func (SendReceipt_Status) EnumDescriptor() ([]byte, []int) {
-	return file_aether_v1_messaging_proto_rawDescGZIP(), []int{2, 0}
+	return file_aether_v1_messaging_proto_rawDescGZIP(), []int{3, 0}
 }
 
 // Kind says what the payload is.
@@ -260,7 +260,7 @@ func (x MessageEnvelope_Kind) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use MessageEnvelope_Kind.Descriptor instead.
 func (MessageEnvelope_Kind) EnumDescriptor() ([]byte, []int) {
-	return file_aether_v1_messaging_proto_rawDescGZIP(), []int{4, 0}
+	return file_aether_v1_messaging_proto_rawDescGZIP(), []int{5, 0}
 }
 
 // Reason is the cause of the gap.
@@ -320,7 +320,7 @@ func (x HistoryGap_Reason) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use HistoryGap_Reason.Descriptor instead.
 func (HistoryGap_Reason) EnumDescriptor() ([]byte, []int) {
-	return file_aether_v1_messaging_proto_rawDescGZIP(), []int{10, 0}
+	return file_aether_v1_messaging_proto_rawDescGZIP(), []int{11, 0}
 }
 
 // State is how far the message came.
@@ -382,7 +382,7 @@ func (x MessageStatus_State) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use MessageStatus_State.Descriptor instead.
 func (MessageStatus_State) EnumDescriptor() ([]byte, []int) {
-	return file_aether_v1_messaging_proto_rawDescGZIP(), []int{12, 0}
+	return file_aether_v1_messaging_proto_rawDescGZIP(), []int{13, 0}
 }
 
 // SendMessage asks the gateway to store and deliver a payload.
@@ -408,7 +408,24 @@ type SendMessage struct {
 	// Conventions: correlation-id, reply-to, traceparent.
 	Metadata map[string]string `protobuf:"bytes,104,rep,name=metadata,proto3" json:"metadata,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"bytes,2,opt,name=value"`
 	// The message is not delivered when it is older than this; 0 means no limit.
-	TtlMs         int64 `protobuf:"varint,105,opt,name=ttl_ms,json=ttlMs,proto3" json:"ttl_ms,omitempty"`
+	TtlMs int64 `protobuf:"varint,105,opt,name=ttl_ms,json=ttlMs,proto3" json:"ttl_ms,omitempty"`
+	// Extension urn:aether:flow. Registers the metadata's correlation-id (1-64 bytes).
+	// The gateway copies the first message to the session's own address that has this
+	// correlation-id to DownstreamMessage.reply, outside the acknowledgement window.
+	// The registration ends with that copy, with AwaitReplies.cancel or with the session.
+	// A session has at most 16,384; the gateway throttles further requests.
+	AwaitReply bool `protobuf:"varint,106,opt,name=await_reply,json=awaitReply,proto3" json:"await_reply,omitempty"`
+	// Extension urn:aether:flow. A number that rises with each new send of the client and
+	// stays the same on a retry. It asks for ordered throttling; 0 does not.
+	//
+	// When the gateway throttles such a send, it also rejects the numbered sends to the
+	// same target_topic that follow. Each of these errors has the detail "throttled_from",
+	// the sequence of the earliest throttled send. The client waits for the errors and for
+	// retry_after_ms, then repeats the sends in order.
+	Sequence uint64 `protobuf:"varint,107,opt,name=sequence,proto3" json:"sequence,omitempty"`
+	// Extension urn:aether:flow. The "throttled_from" that this send resumes. The client
+	// sets it on the first send after a pause, so that it can abandon the throttled one.
+	ResumesFrom   uint64 `protobuf:"varint,108,opt,name=resumes_from,json=resumesFrom,proto3" json:"resumes_from,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -520,6 +537,94 @@ func (x *SendMessage) GetTtlMs() int64 {
 	return 0
 }
 
+func (x *SendMessage) GetAwaitReply() bool {
+	if x != nil {
+		return x.AwaitReply
+	}
+	return false
+}
+
+func (x *SendMessage) GetSequence() uint64 {
+	if x != nil {
+		return x.Sequence
+	}
+	return 0
+}
+
+func (x *SendMessage) GetResumesFrom() uint64 {
+	if x != nil {
+		return x.ResumesFrom
+	}
+	return 0
+}
+
+// AwaitReplies changes the correlation ids that a session has registered; see
+// SendMessage.await_reply. It belongs to the extension urn:aether:flow. The gateway
+// answers it only with an error.
+type AwaitReplies struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// Ids of pending requests from an earlier session. The gateway registers them and also
+	// searches the session's backlog for their replies.
+	Resume []string `protobuf:"bytes,1,rep,name=resume,proto3" json:"resume,omitempty"`
+	// The age of the oldest request in resume. It limits the search.
+	AgeMs int64 `protobuf:"varint,2,opt,name=age_ms,json=ageMs,proto3" json:"age_ms,omitempty"`
+	// Ids of requests that have ended. The gateway applies cancel first.
+	Cancel        []string `protobuf:"bytes,3,rep,name=cancel,proto3" json:"cancel,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *AwaitReplies) Reset() {
+	*x = AwaitReplies{}
+	mi := &file_aether_v1_messaging_proto_msgTypes[1]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *AwaitReplies) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*AwaitReplies) ProtoMessage() {}
+
+func (x *AwaitReplies) ProtoReflect() protoreflect.Message {
+	mi := &file_aether_v1_messaging_proto_msgTypes[1]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use AwaitReplies.ProtoReflect.Descriptor instead.
+func (*AwaitReplies) Descriptor() ([]byte, []int) {
+	return file_aether_v1_messaging_proto_rawDescGZIP(), []int{1}
+}
+
+func (x *AwaitReplies) GetResume() []string {
+	if x != nil {
+		return x.Resume
+	}
+	return nil
+}
+
+func (x *AwaitReplies) GetAgeMs() int64 {
+	if x != nil {
+		return x.AgeMs
+	}
+	return 0
+}
+
+func (x *AwaitReplies) GetCancel() []string {
+	if x != nil {
+		return x.Cancel
+	}
+	return nil
+}
+
 // Tracking asks for the outcome of one send. FIRST and ALL need a request_id.
 type Tracking struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
@@ -532,7 +637,7 @@ type Tracking struct {
 
 func (x *Tracking) Reset() {
 	*x = Tracking{}
-	mi := &file_aether_v1_messaging_proto_msgTypes[1]
+	mi := &file_aether_v1_messaging_proto_msgTypes[2]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -544,7 +649,7 @@ func (x *Tracking) String() string {
 func (*Tracking) ProtoMessage() {}
 
 func (x *Tracking) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_messaging_proto_msgTypes[1]
+	mi := &file_aether_v1_messaging_proto_msgTypes[2]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -557,7 +662,7 @@ func (x *Tracking) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Tracking.ProtoReflect.Descriptor instead.
 func (*Tracking) Descriptor() ([]byte, []int) {
-	return file_aether_v1_messaging_proto_rawDescGZIP(), []int{1}
+	return file_aether_v1_messaging_proto_rawDescGZIP(), []int{2}
 }
 
 func (x *Tracking) GetMode() TrackingMode {
@@ -597,7 +702,7 @@ type SendReceipt struct {
 
 func (x *SendReceipt) Reset() {
 	*x = SendReceipt{}
-	mi := &file_aether_v1_messaging_proto_msgTypes[2]
+	mi := &file_aether_v1_messaging_proto_msgTypes[3]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -609,7 +714,7 @@ func (x *SendReceipt) String() string {
 func (*SendReceipt) ProtoMessage() {}
 
 func (x *SendReceipt) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_messaging_proto_msgTypes[2]
+	mi := &file_aether_v1_messaging_proto_msgTypes[3]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -622,7 +727,7 @@ func (x *SendReceipt) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SendReceipt.ProtoReflect.Descriptor instead.
 func (*SendReceipt) Descriptor() ([]byte, []int) {
-	return file_aether_v1_messaging_proto_rawDescGZIP(), []int{2}
+	return file_aether_v1_messaging_proto_rawDescGZIP(), []int{3}
 }
 
 func (x *SendReceipt) GetRequestId() string {
@@ -713,7 +818,7 @@ type IncomingMessage struct {
 
 func (x *IncomingMessage) Reset() {
 	*x = IncomingMessage{}
-	mi := &file_aether_v1_messaging_proto_msgTypes[3]
+	mi := &file_aether_v1_messaging_proto_msgTypes[4]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -725,7 +830,7 @@ func (x *IncomingMessage) String() string {
 func (*IncomingMessage) ProtoMessage() {}
 
 func (x *IncomingMessage) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_messaging_proto_msgTypes[3]
+	mi := &file_aether_v1_messaging_proto_msgTypes[4]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -738,7 +843,7 @@ func (x *IncomingMessage) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use IncomingMessage.ProtoReflect.Descriptor instead.
 func (*IncomingMessage) Descriptor() ([]byte, []int) {
-	return file_aether_v1_messaging_proto_rawDescGZIP(), []int{3}
+	return file_aether_v1_messaging_proto_rawDescGZIP(), []int{4}
 }
 
 func (x *IncomingMessage) GetSourceTopic() string {
@@ -881,7 +986,7 @@ type MessageEnvelope struct {
 
 func (x *MessageEnvelope) Reset() {
 	*x = MessageEnvelope{}
-	mi := &file_aether_v1_messaging_proto_msgTypes[4]
+	mi := &file_aether_v1_messaging_proto_msgTypes[5]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -893,7 +998,7 @@ func (x *MessageEnvelope) String() string {
 func (*MessageEnvelope) ProtoMessage() {}
 
 func (x *MessageEnvelope) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_messaging_proto_msgTypes[4]
+	mi := &file_aether_v1_messaging_proto_msgTypes[5]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -906,7 +1011,7 @@ func (x *MessageEnvelope) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MessageEnvelope.ProtoReflect.Descriptor instead.
 func (*MessageEnvelope) Descriptor() ([]byte, []int) {
-	return file_aether_v1_messaging_proto_rawDescGZIP(), []int{4}
+	return file_aether_v1_messaging_proto_rawDescGZIP(), []int{5}
 }
 
 func (x *MessageEnvelope) GetSource() string {
@@ -1064,7 +1169,7 @@ type Metric struct {
 
 func (x *Metric) Reset() {
 	*x = Metric{}
-	mi := &file_aether_v1_messaging_proto_msgTypes[5]
+	mi := &file_aether_v1_messaging_proto_msgTypes[6]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1076,7 +1181,7 @@ func (x *Metric) String() string {
 func (*Metric) ProtoMessage() {}
 
 func (x *Metric) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_messaging_proto_msgTypes[5]
+	mi := &file_aether_v1_messaging_proto_msgTypes[6]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1089,7 +1194,7 @@ func (x *Metric) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Metric.ProtoReflect.Descriptor instead.
 func (*Metric) Descriptor() ([]byte, []int) {
-	return file_aether_v1_messaging_proto_rawDescGZIP(), []int{5}
+	return file_aether_v1_messaging_proto_rawDescGZIP(), []int{6}
 }
 
 func (x *Metric) GetTraceId() string {
@@ -1133,7 +1238,7 @@ type MetricEntry struct {
 
 func (x *MetricEntry) Reset() {
 	*x = MetricEntry{}
-	mi := &file_aether_v1_messaging_proto_msgTypes[6]
+	mi := &file_aether_v1_messaging_proto_msgTypes[7]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1145,7 +1250,7 @@ func (x *MetricEntry) String() string {
 func (*MetricEntry) ProtoMessage() {}
 
 func (x *MetricEntry) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_messaging_proto_msgTypes[6]
+	mi := &file_aether_v1_messaging_proto_msgTypes[7]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1158,7 +1263,7 @@ func (x *MetricEntry) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MetricEntry.ProtoReflect.Descriptor instead.
 func (*MetricEntry) Descriptor() ([]byte, []int) {
-	return file_aether_v1_messaging_proto_rawDescGZIP(), []int{6}
+	return file_aether_v1_messaging_proto_rawDescGZIP(), []int{7}
 }
 
 func (x *MetricEntry) GetName() string {
@@ -1202,7 +1307,7 @@ type DeliveryAck struct {
 
 func (x *DeliveryAck) Reset() {
 	*x = DeliveryAck{}
-	mi := &file_aether_v1_messaging_proto_msgTypes[7]
+	mi := &file_aether_v1_messaging_proto_msgTypes[8]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1214,7 +1319,7 @@ func (x *DeliveryAck) String() string {
 func (*DeliveryAck) ProtoMessage() {}
 
 func (x *DeliveryAck) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_messaging_proto_msgTypes[7]
+	mi := &file_aether_v1_messaging_proto_msgTypes[8]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1227,7 +1332,7 @@ func (x *DeliveryAck) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DeliveryAck.ProtoReflect.Descriptor instead.
 func (*DeliveryAck) Descriptor() ([]byte, []int) {
-	return file_aether_v1_messaging_proto_rawDescGZIP(), []int{7}
+	return file_aether_v1_messaging_proto_rawDescGZIP(), []int{8}
 }
 
 func (x *DeliveryAck) GetUpTo() uint64 {
@@ -1282,7 +1387,7 @@ type Nack struct {
 
 func (x *Nack) Reset() {
 	*x = Nack{}
-	mi := &file_aether_v1_messaging_proto_msgTypes[8]
+	mi := &file_aether_v1_messaging_proto_msgTypes[9]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1294,7 +1399,7 @@ func (x *Nack) String() string {
 func (*Nack) ProtoMessage() {}
 
 func (x *Nack) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_messaging_proto_msgTypes[8]
+	mi := &file_aether_v1_messaging_proto_msgTypes[9]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1307,7 +1412,7 @@ func (x *Nack) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Nack.ProtoReflect.Descriptor instead.
 func (*Nack) Descriptor() ([]byte, []int) {
-	return file_aether_v1_messaging_proto_rawDescGZIP(), []int{8}
+	return file_aether_v1_messaging_proto_rawDescGZIP(), []int{9}
 }
 
 func (x *Nack) GetDeliveryId() uint64 {
@@ -1358,7 +1463,7 @@ type DeadLetterNotice struct {
 
 func (x *DeadLetterNotice) Reset() {
 	*x = DeadLetterNotice{}
-	mi := &file_aether_v1_messaging_proto_msgTypes[9]
+	mi := &file_aether_v1_messaging_proto_msgTypes[10]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1370,7 +1475,7 @@ func (x *DeadLetterNotice) String() string {
 func (*DeadLetterNotice) ProtoMessage() {}
 
 func (x *DeadLetterNotice) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_messaging_proto_msgTypes[9]
+	mi := &file_aether_v1_messaging_proto_msgTypes[10]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1383,7 +1488,7 @@ func (x *DeadLetterNotice) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DeadLetterNotice.ProtoReflect.Descriptor instead.
 func (*DeadLetterNotice) Descriptor() ([]byte, []int) {
-	return file_aether_v1_messaging_proto_rawDescGZIP(), []int{9}
+	return file_aether_v1_messaging_proto_rawDescGZIP(), []int{10}
 }
 
 func (x *DeadLetterNotice) GetMessageId() string {
@@ -1445,7 +1550,7 @@ type HistoryGap struct {
 
 func (x *HistoryGap) Reset() {
 	*x = HistoryGap{}
-	mi := &file_aether_v1_messaging_proto_msgTypes[10]
+	mi := &file_aether_v1_messaging_proto_msgTypes[11]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1457,7 +1562,7 @@ func (x *HistoryGap) String() string {
 func (*HistoryGap) ProtoMessage() {}
 
 func (x *HistoryGap) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_messaging_proto_msgTypes[10]
+	mi := &file_aether_v1_messaging_proto_msgTypes[11]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1470,7 +1575,7 @@ func (x *HistoryGap) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HistoryGap.ProtoReflect.Descriptor instead.
 func (*HistoryGap) Descriptor() ([]byte, []int) {
-	return file_aether_v1_messaging_proto_rawDescGZIP(), []int{10}
+	return file_aether_v1_messaging_proto_rawDescGZIP(), []int{11}
 }
 
 func (x *HistoryGap) GetTopic() string {
@@ -1526,7 +1631,7 @@ type MessageStatusRequest struct {
 
 func (x *MessageStatusRequest) Reset() {
 	*x = MessageStatusRequest{}
-	mi := &file_aether_v1_messaging_proto_msgTypes[11]
+	mi := &file_aether_v1_messaging_proto_msgTypes[12]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1538,7 +1643,7 @@ func (x *MessageStatusRequest) String() string {
 func (*MessageStatusRequest) ProtoMessage() {}
 
 func (x *MessageStatusRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_messaging_proto_msgTypes[11]
+	mi := &file_aether_v1_messaging_proto_msgTypes[12]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1551,7 +1656,7 @@ func (x *MessageStatusRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MessageStatusRequest.ProtoReflect.Descriptor instead.
 func (*MessageStatusRequest) Descriptor() ([]byte, []int) {
-	return file_aether_v1_messaging_proto_rawDescGZIP(), []int{11}
+	return file_aether_v1_messaging_proto_rawDescGZIP(), []int{12}
 }
 
 func (x *MessageStatusRequest) GetRequestId() string {
@@ -1584,7 +1689,7 @@ type MessageStatus struct {
 
 func (x *MessageStatus) Reset() {
 	*x = MessageStatus{}
-	mi := &file_aether_v1_messaging_proto_msgTypes[12]
+	mi := &file_aether_v1_messaging_proto_msgTypes[13]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1596,7 +1701,7 @@ func (x *MessageStatus) String() string {
 func (*MessageStatus) ProtoMessage() {}
 
 func (x *MessageStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_messaging_proto_msgTypes[12]
+	mi := &file_aether_v1_messaging_proto_msgTypes[13]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1609,7 +1714,7 @@ func (x *MessageStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MessageStatus.ProtoReflect.Descriptor instead.
 func (*MessageStatus) Descriptor() ([]byte, []int) {
-	return file_aether_v1_messaging_proto_rawDescGZIP(), []int{12}
+	return file_aether_v1_messaging_proto_rawDescGZIP(), []int{13}
 }
 
 func (x *MessageStatus) GetRequestId() string {
@@ -1665,7 +1770,7 @@ var File_aether_v1_messaging_proto protoreflect.FileDescriptor
 
 const file_aether_v1_messaging_proto_rawDesc = "" +
 	"\n" +
-	"\x19aether/v1/messaging.proto\x12\taether.v1\x1a\x19aether/v1/authority.proto\x1a\x1aaether/v1/connection.proto\"\x90\x04\n" +
+	"\x19aether/v1/messaging.proto\x12\taether.v1\x1a\x19aether/v1/authority.proto\x1a\x1aaether/v1/connection.proto\"\xf0\x04\n" +
 	"\vSendMessage\x12!\n" +
 	"\ftarget_topic\x18\x01 \x01(\tR\vtargetTopic\x12\x18\n" +
 	"\apayload\x18\x02 \x01(\fR\apayload\x129\n" +
@@ -1679,10 +1784,18 @@ const file_aether_v1_messaging_proto_rawDesc = "" +
 	"\btracking\x18f \x01(\v2\x13.aether.v1.TrackingR\btracking\x12\x18\n" +
 	"\asubject\x18g \x01(\tR\asubject\x12@\n" +
 	"\bmetadata\x18h \x03(\v2$.aether.v1.SendMessage.MetadataEntryR\bmetadata\x12\x15\n" +
-	"\x06ttl_ms\x18i \x01(\x03R\x05ttlMs\x1a;\n" +
+	"\x06ttl_ms\x18i \x01(\x03R\x05ttlMs\x12\x1f\n" +
+	"\vawait_reply\x18j \x01(\bR\n" +
+	"awaitReply\x12\x1a\n" +
+	"\bsequence\x18k \x01(\x04R\bsequence\x12!\n" +
+	"\fresumes_from\x18l \x01(\x04R\vresumesFrom\x1a;\n" +
 	"\rMetadataEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
-	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\"V\n" +
+	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\"U\n" +
+	"\fAwaitReplies\x12\x16\n" +
+	"\x06resume\x18\x01 \x03(\tR\x06resume\x12\x15\n" +
+	"\x06age_ms\x18\x02 \x01(\x03R\x05ageMs\x12\x16\n" +
+	"\x06cancel\x18\x03 \x03(\tR\x06cancel\"V\n" +
 	"\bTracking\x12+\n" +
 	"\x04mode\x18\x01 \x01(\x0e2\x17.aether.v1.TrackingModeR\x04mode\x12\x1d\n" +
 	"\n" +
@@ -1856,7 +1969,7 @@ func file_aether_v1_messaging_proto_rawDescGZIP() []byte {
 }
 
 var file_aether_v1_messaging_proto_enumTypes = make([]protoimpl.EnumInfo, 6)
-var file_aether_v1_messaging_proto_msgTypes = make([]protoimpl.MessageInfo, 17)
+var file_aether_v1_messaging_proto_msgTypes = make([]protoimpl.MessageInfo, 18)
 var file_aether_v1_messaging_proto_goTypes = []any{
 	(MessageType)(0),             // 0: aether.v1.MessageType
 	(TrackingMode)(0),            // 1: aether.v1.TrackingMode
@@ -1865,45 +1978,46 @@ var file_aether_v1_messaging_proto_goTypes = []any{
 	(HistoryGap_Reason)(0),       // 4: aether.v1.HistoryGap.Reason
 	(MessageStatus_State)(0),     // 5: aether.v1.MessageStatus.State
 	(*SendMessage)(nil),          // 6: aether.v1.SendMessage
-	(*Tracking)(nil),             // 7: aether.v1.Tracking
-	(*SendReceipt)(nil),          // 8: aether.v1.SendReceipt
-	(*IncomingMessage)(nil),      // 9: aether.v1.IncomingMessage
-	(*MessageEnvelope)(nil),      // 10: aether.v1.MessageEnvelope
-	(*Metric)(nil),               // 11: aether.v1.Metric
-	(*MetricEntry)(nil),          // 12: aether.v1.MetricEntry
-	(*DeliveryAck)(nil),          // 13: aether.v1.DeliveryAck
-	(*Nack)(nil),                 // 14: aether.v1.Nack
-	(*DeadLetterNotice)(nil),     // 15: aether.v1.DeadLetterNotice
-	(*HistoryGap)(nil),           // 16: aether.v1.HistoryGap
-	(*MessageStatusRequest)(nil), // 17: aether.v1.MessageStatusRequest
-	(*MessageStatus)(nil),        // 18: aether.v1.MessageStatus
-	nil,                          // 19: aether.v1.SendMessage.MetadataEntry
-	nil,                          // 20: aether.v1.IncomingMessage.MetadataEntry
-	nil,                          // 21: aether.v1.MessageEnvelope.MetadataEntry
-	nil,                          // 22: aether.v1.Metric.MetadataEntry
-	(*AuthorizationContext)(nil), // 23: aether.v1.AuthorizationContext
-	(*PrincipalRef)(nil),         // 24: aether.v1.PrincipalRef
-	(*Prefetch)(nil),             // 25: aether.v1.Prefetch
+	(*AwaitReplies)(nil),         // 7: aether.v1.AwaitReplies
+	(*Tracking)(nil),             // 8: aether.v1.Tracking
+	(*SendReceipt)(nil),          // 9: aether.v1.SendReceipt
+	(*IncomingMessage)(nil),      // 10: aether.v1.IncomingMessage
+	(*MessageEnvelope)(nil),      // 11: aether.v1.MessageEnvelope
+	(*Metric)(nil),               // 12: aether.v1.Metric
+	(*MetricEntry)(nil),          // 13: aether.v1.MetricEntry
+	(*DeliveryAck)(nil),          // 14: aether.v1.DeliveryAck
+	(*Nack)(nil),                 // 15: aether.v1.Nack
+	(*DeadLetterNotice)(nil),     // 16: aether.v1.DeadLetterNotice
+	(*HistoryGap)(nil),           // 17: aether.v1.HistoryGap
+	(*MessageStatusRequest)(nil), // 18: aether.v1.MessageStatusRequest
+	(*MessageStatus)(nil),        // 19: aether.v1.MessageStatus
+	nil,                          // 20: aether.v1.SendMessage.MetadataEntry
+	nil,                          // 21: aether.v1.IncomingMessage.MetadataEntry
+	nil,                          // 22: aether.v1.MessageEnvelope.MetadataEntry
+	nil,                          // 23: aether.v1.Metric.MetadataEntry
+	(*AuthorizationContext)(nil), // 24: aether.v1.AuthorizationContext
+	(*PrincipalRef)(nil),         // 25: aether.v1.PrincipalRef
+	(*Prefetch)(nil),             // 26: aether.v1.Prefetch
 }
 var file_aether_v1_messaging_proto_depIdxs = []int32{
 	0,  // 0: aether.v1.SendMessage.message_type:type_name -> aether.v1.MessageType
-	23, // 1: aether.v1.SendMessage.authorization:type_name -> aether.v1.AuthorizationContext
-	7,  // 2: aether.v1.SendMessage.tracking:type_name -> aether.v1.Tracking
-	19, // 3: aether.v1.SendMessage.metadata:type_name -> aether.v1.SendMessage.MetadataEntry
+	24, // 1: aether.v1.SendMessage.authorization:type_name -> aether.v1.AuthorizationContext
+	8,  // 2: aether.v1.SendMessage.tracking:type_name -> aether.v1.Tracking
+	20, // 3: aether.v1.SendMessage.metadata:type_name -> aether.v1.SendMessage.MetadataEntry
 	1,  // 4: aether.v1.Tracking.mode:type_name -> aether.v1.TrackingMode
 	2,  // 5: aether.v1.SendReceipt.status:type_name -> aether.v1.SendReceipt.Status
 	0,  // 6: aether.v1.IncomingMessage.message_type:type_name -> aether.v1.MessageType
-	24, // 7: aether.v1.IncomingMessage.on_behalf_subject:type_name -> aether.v1.PrincipalRef
-	20, // 8: aether.v1.IncomingMessage.metadata:type_name -> aether.v1.IncomingMessage.MetadataEntry
+	25, // 7: aether.v1.IncomingMessage.on_behalf_subject:type_name -> aether.v1.PrincipalRef
+	21, // 8: aether.v1.IncomingMessage.metadata:type_name -> aether.v1.IncomingMessage.MetadataEntry
 	0,  // 9: aether.v1.MessageEnvelope.message_type:type_name -> aether.v1.MessageType
-	21, // 10: aether.v1.MessageEnvelope.metadata:type_name -> aether.v1.MessageEnvelope.MetadataEntry
-	24, // 11: aether.v1.MessageEnvelope.on_behalf_subject:type_name -> aether.v1.PrincipalRef
+	22, // 10: aether.v1.MessageEnvelope.metadata:type_name -> aether.v1.MessageEnvelope.MetadataEntry
+	25, // 11: aether.v1.MessageEnvelope.on_behalf_subject:type_name -> aether.v1.PrincipalRef
 	3,  // 12: aether.v1.MessageEnvelope.kind:type_name -> aether.v1.MessageEnvelope.Kind
 	1,  // 13: aether.v1.MessageEnvelope.tracking:type_name -> aether.v1.TrackingMode
-	12, // 14: aether.v1.Metric.entries:type_name -> aether.v1.MetricEntry
-	22, // 15: aether.v1.Metric.metadata:type_name -> aether.v1.Metric.MetadataEntry
-	14, // 16: aether.v1.DeliveryAck.nack:type_name -> aether.v1.Nack
-	25, // 17: aether.v1.DeliveryAck.prefetch:type_name -> aether.v1.Prefetch
+	13, // 14: aether.v1.Metric.entries:type_name -> aether.v1.MetricEntry
+	23, // 15: aether.v1.Metric.metadata:type_name -> aether.v1.Metric.MetadataEntry
+	15, // 16: aether.v1.DeliveryAck.nack:type_name -> aether.v1.Nack
+	26, // 17: aether.v1.DeliveryAck.prefetch:type_name -> aether.v1.Prefetch
 	4,  // 18: aether.v1.HistoryGap.reason:type_name -> aether.v1.HistoryGap.Reason
 	5,  // 19: aether.v1.MessageStatus.state:type_name -> aether.v1.MessageStatus.State
 	20, // [20:20] is the sub-list for method output_type
@@ -1920,15 +2034,15 @@ func file_aether_v1_messaging_proto_init() {
 	}
 	file_aether_v1_authority_proto_init()
 	file_aether_v1_connection_proto_init()
-	file_aether_v1_messaging_proto_msgTypes[3].OneofWrappers = []any{}
-	file_aether_v1_messaging_proto_msgTypes[10].OneofWrappers = []any{}
+	file_aether_v1_messaging_proto_msgTypes[4].OneofWrappers = []any{}
+	file_aether_v1_messaging_proto_msgTypes[11].OneofWrappers = []any{}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_aether_v1_messaging_proto_rawDesc), len(file_aether_v1_messaging_proto_rawDesc)),
 			NumEnums:      6,
-			NumMessages:   17,
+			NumMessages:   18,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

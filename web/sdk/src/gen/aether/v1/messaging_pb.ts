@@ -20,7 +20,7 @@ import type { Message } from "@bufbuild/protobuf";
  * Describes the file aether/v1/messaging.proto.
  */
 export const file_aether_v1_messaging: GenFile = /*@__PURE__*/
-  fileDesc("ChlhZXRoZXIvdjEvbWVzc2FnaW5nLnByb3RvEglhZXRoZXIudjEiigMKC1NlbmRNZXNzYWdlEhQKDHRhcmdldF90b3BpYxgBIAEoCRIPCgdwYXlsb2FkGAIgASgMEiwKDG1lc3NhZ2VfdHlwZRgDIAEoDjIWLmFldGhlci52MS5NZXNzYWdlVHlwZRI2Cg1hdXRob3JpemF0aW9uGAQgASgLMh8uYWV0aGVyLnYxLkF1dGhvcml6YXRpb25Db250ZXh0EhUKDWFwcF93b3Jrc3BhY2UYBSABKAkSEgoKbWVzc2FnZV9pZBhkIAEoCRISCgpyZXF1ZXN0X2lkGGUgASgJEiUKCHRyYWNraW5nGGYgASgLMhMuYWV0aGVyLnYxLlRyYWNraW5nEg8KB3N1YmplY3QYZyABKAkSNgoIbWV0YWRhdGEYaCADKAsyJC5hZXRoZXIudjEuU2VuZE1lc3NhZ2UuTWV0YWRhdGFFbnRyeRIOCgZ0dGxfbXMYaSABKAMaLwoNTWV0YWRhdGFFbnRyeRILCgNrZXkYASABKAkSDQoFdmFsdWUYAiABKAk6AjgBIkUKCFRyYWNraW5nEiUKBG1vZGUYASABKA4yFy5hZXRoZXIudjEuVHJhY2tpbmdNb2RlEhIKCnRpbWVvdXRfbXMYAiABKAMirgIKC1NlbmRSZWNlaXB0EhIKCnJlcXVlc3RfaWQYASABKAkSEgoKbWVzc2FnZV9pZBgCIAEoCRItCgZzdGF0dXMYAyABKA4yHS5hZXRoZXIudjEuU2VuZFJlY2VpcHQuU3RhdHVzEg4KBnJlYXNvbhgEIAEoCRIRCglkdXBsaWNhdGUYBSABKAgSDQoFYWNrZWQYBiABKA0SEAoIZWxpZ2libGUYByABKA0SFAoMbm9fY29uc3VtZXJzGAggASgIIm4KBlN0YXR1cxIWChJTVEFUVVNfVU5TUEVDSUZJRUQQABIRCg1TVEFUVVNfU1RPUkVEEAESEAoMU1RBVFVTX0FDS0VEEAISEQoNU1RBVFVTX05BQ0tFRBADEhQKEFNUQVRVU19USU1FRF9PVVQQBCLLAwoPSW5jb21pbmdNZXNzYWdlEhQKDHNvdXJjZV90b3BpYxgBIAEoCRIPCgdwYXlsb2FkGAIgASgMEiwKDG1lc3NhZ2VfdHlwZRgDIAEoDjIWLmFldGhlci52MS5NZXNzYWdlVHlwZRIRCgl3b3Jrc3BhY2UYBCABKAkSMgoRb25fYmVoYWxmX3N1YmplY3QYBSABKAsyFy5hZXRoZXIudjEuUHJpbmNpcGFsUmVmEhIKCm1lc3NhZ2VfaWQYZCABKAkSFAoMdGltZXN0YW1wX21zGGUgASgDEg0KBXRvcGljGGYgASgJEhMKC2RlbGl2ZXJ5X2lkGGcgASgEEhMKC3JlZGVsaXZlcmVkGGggASgIEg8KB3N1YmplY3QYaSABKAkSOgoIbWV0YWRhdGEYaiADKAsyKC5hZXRoZXIudjEuSW5jb21pbmdNZXNzYWdlLk1ldGFkYXRhRW50cnkSFQoIcG9zaXRpb24YayABKARIAIgBARIXCg9mYWlsZWRfYXR0ZW1wdHMYbCABKA0aLwoNTWV0YWRhdGFFbnRyeRILCgNrZXkYASABKAkSDQoFdmFsdWUYAiABKAk6AjgBQgsKCV9wb3NpdGlvbiLGBQoPTWVzc2FnZUVudmVsb3BlEg4KBnNvdXJjZRgBIAEoCRIPCgdwYXlsb2FkGAIgASgMEiwKDG1lc3NhZ2VfdHlwZRgDIAEoDjIWLmFldGhlci52MS5NZXNzYWdlVHlwZRIUCgx0aW1lc3RhbXBfbXMYBCABKAMSOgoIbWV0YWRhdGEYBSADKAsyKC5hZXRoZXIudjEuTWVzc2FnZUVudmVsb3BlLk1ldGFkYXRhRW50cnkSEQoJd29ya3NwYWNlGAYgASgJEjIKEW9uX2JlaGFsZl9zdWJqZWN0GAcgASgLMhcuYWV0aGVyLnYxLlByaW5jaXBhbFJlZhISCgptZXNzYWdlX2lkGGQgASgJEg8KB3N1YmplY3QYZSABKAkSDQoFdG9waWMYZiABKAkSDgoGb3JpZ2luGGcgASgGEhIKCm9yaWdpbl9zZXEYaCABKAQSFQoNZXhwaXJlc19hdF9tcxhpIAEoAxItCgRraW5kGGogASgOMh8uYWV0aGVyLnYxLk1lc3NhZ2VFbnZlbG9wZS5LaW5kEhgKEG1lc3NhZ2VfaWRfZHJhd24YayABKAgSFQoNd29ya3NwYWNlX2VyYRhsIAEoDRIpCgh0cmFja2luZxhtIAEoDjIXLmFldGhlci52MS5UcmFja2luZ01vZGUSGAoQdHJhY2tlZF91bnRpbF9tcxhuIAEoAxIcChRleHBpcmVzX2J5X3JldGVudGlvbhhvIAEoCBIUCgxub19jb25zdW1lcnMYcCABKAgaLwoNTWV0YWRhdGFFbnRyeRILCgNrZXkYASABKAkSDQoFdmFsdWUYAiABKAk6AjgBIlIKBEtpbmQSEAoMS0lORF9NRVNTQUdFEAASEQoNS0lORF9QUk9HUkVTUxABEg8KC0tJTkRfTUFSS0VSEAISFAoQS0lORF9ERUFEX0xFVFRFUhADIsQBCgZNZXRyaWMSEAoIdHJhY2VfaWQYASABKAkSJwoHZW50cmllcxgCIAMoCzIWLmFldGhlci52MS5NZXRyaWNFbnRyeRIxCghtZXRhZGF0YRgDIAMoCzIfLmFldGhlci52MS5NZXRyaWMuTWV0YWRhdGFFbnRyeRIbChNjbGllbnRfdGltZXN0YW1wX21zGAQgASgDGi8KDU1ldGFkYXRhRW50cnkSCwoDa2V5GAEgASgJEg0KBXZhbHVlGAIgASgJOgI4ASI2CgtNZXRyaWNFbnRyeRIMCgRuYW1lGAEgASgJEgwKBGtpbmQYAiABKAkSCwoDcXR5GAMgASgBIoEBCgtEZWxpdmVyeUFjaxINCgV1cF90bxgBIAEoBBILCgNpZHMYAiADKAQSHQoEbmFjaxgDIAMoCzIPLmFldGhlci52MS5OYWNrEhAKCHJlbGVhc2VkGAQgAygEEiUKCHByZWZldGNoGAUgASgLMhMuYWV0aGVyLnYxLlByZWZldGNoIlQKBE5hY2sSEwoLZGVsaXZlcnlfaWQYASABKAQSDgoGcmVhc29uGAIgASgJEg8KB3JlcXVldWUYAyABKAgSFgoOcmV0cnlfYWZ0ZXJfbXMYBCABKAMieQoQRGVhZExldHRlck5vdGljZRISCgptZXNzYWdlX2lkGAEgASgJEg0KBXRvcGljGAIgASgJEg4KBnJlYXNvbhgDIAEoCRIQCghhdHRlbXB0cxgEIAEoDRINCgVlcnJvchgFIAEoCRIRCglmYWlsZWRfYnkYBiABKAkixgIKCkhpc3RvcnlHYXASDQoFdG9waWMYASABKAkSGgoNZmlyc3RfbWlzc2luZxgCIAEoBEgAiAEBEhwKD2ZpcnN0X2F2YWlsYWJsZRgDIAEoBEgBiAEBEiwKBnJlYXNvbhgEIAEoDjIcLmFldGhlci52MS5IaXN0b3J5R2FwLlJlYXNvbhIPCgdkcm9wcGVkGAUgASgEEhUKDWRyb3BwZWRfYnl0ZXMYBiABKAQicwoGUmVhc29uEhYKElJFQVNPTl9VTlNQRUNJRklFRBAAEhQKEFJFQVNPTl9SRVRFTlRJT04QARIRCg1SRUFTT05fTEFHR0VEEAISFAoQUkVBU09OX1JFQ1JFQVRFRBADEhIKDlJFQVNPTl9EQU1BR0VEEARCEAoOX2ZpcnN0X21pc3NpbmdCEgoQX2ZpcnN0X2F2YWlsYWJsZSI+ChRNZXNzYWdlU3RhdHVzUmVxdWVzdBISCgpyZXF1ZXN0X2lkGAEgASgJEhIKCm1lc3NhZ2VfaWQYAiABKAkiqQIKDU1lc3NhZ2VTdGF0dXMSEgoKcmVxdWVzdF9pZBgBIAEoCRISCgptZXNzYWdlX2lkGAIgASgJEi0KBXN0YXRlGAMgASgOMh4uYWV0aGVyLnYxLk1lc3NhZ2VTdGF0dXMuU3RhdGUSEgoKZGVsaXZlcmllcxgEIAEoDRIOCgZyZWFzb24YBSABKAkSDQoFdG9waWMYBiABKAkSFAoMc3RvcmVkX2F0X21zGAcgASgDIngKBVN0YXRlEhEKDVNUQVRFX1VOS05PV04QABIQCgxTVEFURV9TVE9SRUQQARITCg9TVEFURV9ERUxJVkVSRUQQAhIPCgtTVEFURV9BQ0tFRBADEhEKDVNUQVRFX0VYUElSRUQQBBIRCg1TVEFURV9SRUZVU0VEEAUqwgEKC01lc3NhZ2VUeXBlEhwKGE1FU1NBR0VfVFlQRV9VTlNQRUNJRklFRBAAEhUKEU1FU1NBR0VfVFlQRV9DSEFUEAESGAoUTUVTU0FHRV9UWVBFX0NPTlRST0wQAhIaChZNRVNTQUdFX1RZUEVfVE9PTF9DQUxMEAMSFgoSTUVTU0FHRV9UWVBFX0VWRU5UEAQSFwoTTUVTU0FHRV9UWVBFX01FVFJJQxAFEhcKE01FU1NBR0VfVFlQRV9PUEFRVUUQBip3CgxUcmFja2luZ01vZGUSHQoZVFJBQ0tJTkdfTU9ERV9VTlNQRUNJRklFRBAAEhgKFFRSQUNLSU5HX01PREVfU1RPUkVEEAESFwoTVFJBQ0tJTkdfTU9ERV9GSVJTVBACEhUKEVRSQUNLSU5HX01PREVfQUxMEANCOlo4Z2l0aHViLmNvbS9hZXRoZXItZ2F0ZXdheS9nYXRld2F5L2dlbi9hZXRoZXIvdjE7YWV0aGVydjFiBnByb3RvMw", [file_aether_v1_authority, file_aether_v1_connection]);
+  fileDesc("ChlhZXRoZXIvdjEvbWVzc2FnaW5nLnByb3RvEglhZXRoZXIudjEixwMKC1NlbmRNZXNzYWdlEhQKDHRhcmdldF90b3BpYxgBIAEoCRIPCgdwYXlsb2FkGAIgASgMEiwKDG1lc3NhZ2VfdHlwZRgDIAEoDjIWLmFldGhlci52MS5NZXNzYWdlVHlwZRI2Cg1hdXRob3JpemF0aW9uGAQgASgLMh8uYWV0aGVyLnYxLkF1dGhvcml6YXRpb25Db250ZXh0EhUKDWFwcF93b3Jrc3BhY2UYBSABKAkSEgoKbWVzc2FnZV9pZBhkIAEoCRISCgpyZXF1ZXN0X2lkGGUgASgJEiUKCHRyYWNraW5nGGYgASgLMhMuYWV0aGVyLnYxLlRyYWNraW5nEg8KB3N1YmplY3QYZyABKAkSNgoIbWV0YWRhdGEYaCADKAsyJC5hZXRoZXIudjEuU2VuZE1lc3NhZ2UuTWV0YWRhdGFFbnRyeRIOCgZ0dGxfbXMYaSABKAMSEwoLYXdhaXRfcmVwbHkYaiABKAgSEAoIc2VxdWVuY2UYayABKAQSFAoMcmVzdW1lc19mcm9tGGwgASgEGi8KDU1ldGFkYXRhRW50cnkSCwoDa2V5GAEgASgJEg0KBXZhbHVlGAIgASgJOgI4ASI+CgxBd2FpdFJlcGxpZXMSDgoGcmVzdW1lGAEgAygJEg4KBmFnZV9tcxgCIAEoAxIOCgZjYW5jZWwYAyADKAkiRQoIVHJhY2tpbmcSJQoEbW9kZRgBIAEoDjIXLmFldGhlci52MS5UcmFja2luZ01vZGUSEgoKdGltZW91dF9tcxgCIAEoAyKuAgoLU2VuZFJlY2VpcHQSEgoKcmVxdWVzdF9pZBgBIAEoCRISCgptZXNzYWdlX2lkGAIgASgJEi0KBnN0YXR1cxgDIAEoDjIdLmFldGhlci52MS5TZW5kUmVjZWlwdC5TdGF0dXMSDgoGcmVhc29uGAQgASgJEhEKCWR1cGxpY2F0ZRgFIAEoCBINCgVhY2tlZBgGIAEoDRIQCghlbGlnaWJsZRgHIAEoDRIUCgxub19jb25zdW1lcnMYCCABKAgibgoGU3RhdHVzEhYKElNUQVRVU19VTlNQRUNJRklFRBAAEhEKDVNUQVRVU19TVE9SRUQQARIQCgxTVEFUVVNfQUNLRUQQAhIRCg1TVEFUVVNfTkFDS0VEEAMSFAoQU1RBVFVTX1RJTUVEX09VVBAEIssDCg9JbmNvbWluZ01lc3NhZ2USFAoMc291cmNlX3RvcGljGAEgASgJEg8KB3BheWxvYWQYAiABKAwSLAoMbWVzc2FnZV90eXBlGAMgASgOMhYuYWV0aGVyLnYxLk1lc3NhZ2VUeXBlEhEKCXdvcmtzcGFjZRgEIAEoCRIyChFvbl9iZWhhbGZfc3ViamVjdBgFIAEoCzIXLmFldGhlci52MS5QcmluY2lwYWxSZWYSEgoKbWVzc2FnZV9pZBhkIAEoCRIUCgx0aW1lc3RhbXBfbXMYZSABKAMSDQoFdG9waWMYZiABKAkSEwoLZGVsaXZlcnlfaWQYZyABKAQSEwoLcmVkZWxpdmVyZWQYaCABKAgSDwoHc3ViamVjdBhpIAEoCRI6CghtZXRhZGF0YRhqIAMoCzIoLmFldGhlci52MS5JbmNvbWluZ01lc3NhZ2UuTWV0YWRhdGFFbnRyeRIVCghwb3NpdGlvbhhrIAEoBEgAiAEBEhcKD2ZhaWxlZF9hdHRlbXB0cxhsIAEoDRovCg1NZXRhZGF0YUVudHJ5EgsKA2tleRgBIAEoCRINCgV2YWx1ZRgCIAEoCToCOAFCCwoJX3Bvc2l0aW9uIsYFCg9NZXNzYWdlRW52ZWxvcGUSDgoGc291cmNlGAEgASgJEg8KB3BheWxvYWQYAiABKAwSLAoMbWVzc2FnZV90eXBlGAMgASgOMhYuYWV0aGVyLnYxLk1lc3NhZ2VUeXBlEhQKDHRpbWVzdGFtcF9tcxgEIAEoAxI6CghtZXRhZGF0YRgFIAMoCzIoLmFldGhlci52MS5NZXNzYWdlRW52ZWxvcGUuTWV0YWRhdGFFbnRyeRIRCgl3b3Jrc3BhY2UYBiABKAkSMgoRb25fYmVoYWxmX3N1YmplY3QYByABKAsyFy5hZXRoZXIudjEuUHJpbmNpcGFsUmVmEhIKCm1lc3NhZ2VfaWQYZCABKAkSDwoHc3ViamVjdBhlIAEoCRINCgV0b3BpYxhmIAEoCRIOCgZvcmlnaW4YZyABKAYSEgoKb3JpZ2luX3NlcRhoIAEoBBIVCg1leHBpcmVzX2F0X21zGGkgASgDEi0KBGtpbmQYaiABKA4yHy5hZXRoZXIudjEuTWVzc2FnZUVudmVsb3BlLktpbmQSGAoQbWVzc2FnZV9pZF9kcmF3bhhrIAEoCBIVCg13b3Jrc3BhY2VfZXJhGGwgASgNEikKCHRyYWNraW5nGG0gASgOMhcuYWV0aGVyLnYxLlRyYWNraW5nTW9kZRIYChB0cmFja2VkX3VudGlsX21zGG4gASgDEhwKFGV4cGlyZXNfYnlfcmV0ZW50aW9uGG8gASgIEhQKDG5vX2NvbnN1bWVycxhwIAEoCBovCg1NZXRhZGF0YUVudHJ5EgsKA2tleRgBIAEoCRINCgV2YWx1ZRgCIAEoCToCOAEiUgoES2luZBIQCgxLSU5EX01FU1NBR0UQABIRCg1LSU5EX1BST0dSRVNTEAESDwoLS0lORF9NQVJLRVIQAhIUChBLSU5EX0RFQURfTEVUVEVSEAMixAEKBk1ldHJpYxIQCgh0cmFjZV9pZBgBIAEoCRInCgdlbnRyaWVzGAIgAygLMhYuYWV0aGVyLnYxLk1ldHJpY0VudHJ5EjEKCG1ldGFkYXRhGAMgAygLMh8uYWV0aGVyLnYxLk1ldHJpYy5NZXRhZGF0YUVudHJ5EhsKE2NsaWVudF90aW1lc3RhbXBfbXMYBCABKAMaLwoNTWV0YWRhdGFFbnRyeRILCgNrZXkYASABKAkSDQoFdmFsdWUYAiABKAk6AjgBIjYKC01ldHJpY0VudHJ5EgwKBG5hbWUYASABKAkSDAoEa2luZBgCIAEoCRILCgNxdHkYAyABKAEigQEKC0RlbGl2ZXJ5QWNrEg0KBXVwX3RvGAEgASgEEgsKA2lkcxgCIAMoBBIdCgRuYWNrGAMgAygLMg8uYWV0aGVyLnYxLk5hY2sSEAoIcmVsZWFzZWQYBCADKAQSJQoIcHJlZmV0Y2gYBSABKAsyEy5hZXRoZXIudjEuUHJlZmV0Y2giVAoETmFjaxITCgtkZWxpdmVyeV9pZBgBIAEoBBIOCgZyZWFzb24YAiABKAkSDwoHcmVxdWV1ZRgDIAEoCBIWCg5yZXRyeV9hZnRlcl9tcxgEIAEoAyJ5ChBEZWFkTGV0dGVyTm90aWNlEhIKCm1lc3NhZ2VfaWQYASABKAkSDQoFdG9waWMYAiABKAkSDgoGcmVhc29uGAMgASgJEhAKCGF0dGVtcHRzGAQgASgNEg0KBWVycm9yGAUgASgJEhEKCWZhaWxlZF9ieRgGIAEoCSLGAgoKSGlzdG9yeUdhcBINCgV0b3BpYxgBIAEoCRIaCg1maXJzdF9taXNzaW5nGAIgASgESACIAQESHAoPZmlyc3RfYXZhaWxhYmxlGAMgASgESAGIAQESLAoGcmVhc29uGAQgASgOMhwuYWV0aGVyLnYxLkhpc3RvcnlHYXAuUmVhc29uEg8KB2Ryb3BwZWQYBSABKAQSFQoNZHJvcHBlZF9ieXRlcxgGIAEoBCJzCgZSZWFzb24SFgoSUkVBU09OX1VOU1BFQ0lGSUVEEAASFAoQUkVBU09OX1JFVEVOVElPThABEhEKDVJFQVNPTl9MQUdHRUQQAhIUChBSRUFTT05fUkVDUkVBVEVEEAMSEgoOUkVBU09OX0RBTUFHRUQQBEIQCg5fZmlyc3RfbWlzc2luZ0ISChBfZmlyc3RfYXZhaWxhYmxlIj4KFE1lc3NhZ2VTdGF0dXNSZXF1ZXN0EhIKCnJlcXVlc3RfaWQYASABKAkSEgoKbWVzc2FnZV9pZBgCIAEoCSKpAgoNTWVzc2FnZVN0YXR1cxISCgpyZXF1ZXN0X2lkGAEgASgJEhIKCm1lc3NhZ2VfaWQYAiABKAkSLQoFc3RhdGUYAyABKA4yHi5hZXRoZXIudjEuTWVzc2FnZVN0YXR1cy5TdGF0ZRISCgpkZWxpdmVyaWVzGAQgASgNEg4KBnJlYXNvbhgFIAEoCRINCgV0b3BpYxgGIAEoCRIUCgxzdG9yZWRfYXRfbXMYByABKAMieAoFU3RhdGUSEQoNU1RBVEVfVU5LTk9XThAAEhAKDFNUQVRFX1NUT1JFRBABEhMKD1NUQVRFX0RFTElWRVJFRBACEg8KC1NUQVRFX0FDS0VEEAMSEQoNU1RBVEVfRVhQSVJFRBAEEhEKDVNUQVRFX1JFRlVTRUQQBSrCAQoLTWVzc2FnZVR5cGUSHAoYTUVTU0FHRV9UWVBFX1VOU1BFQ0lGSUVEEAASFQoRTUVTU0FHRV9UWVBFX0NIQVQQARIYChRNRVNTQUdFX1RZUEVfQ09OVFJPTBACEhoKFk1FU1NBR0VfVFlQRV9UT09MX0NBTEwQAxIWChJNRVNTQUdFX1RZUEVfRVZFTlQQBBIXChNNRVNTQUdFX1RZUEVfTUVUUklDEAUSFwoTTUVTU0FHRV9UWVBFX09QQVFVRRAGKncKDFRyYWNraW5nTW9kZRIdChlUUkFDS0lOR19NT0RFX1VOU1BFQ0lGSUVEEAASGAoUVFJBQ0tJTkdfTU9ERV9TVE9SRUQQARIXChNUUkFDS0lOR19NT0RFX0ZJUlNUEAISFQoRVFJBQ0tJTkdfTU9ERV9BTEwQA0I6WjhnaXRodWIuY29tL2FldGhlci1nYXRld2F5L2dhdGV3YXkvZ2VuL2FldGhlci92MTthZXRoZXJ2MWIGcHJvdG8z", [file_aether_v1_authority, file_aether_v1_connection]);
 
 /**
  * SendMessage asks the gateway to store and deliver a payload.
@@ -101,6 +101,38 @@ export type SendMessage = Message<"aether.v1.SendMessage"> & {
    * @generated from field: int64 ttl_ms = 105;
    */
   ttlMs: bigint;
+
+  /**
+   * Extension urn:aether:flow. Registers the metadata's correlation-id (1-64 bytes).
+   * The gateway copies the first message to the session's own address that has this
+   * correlation-id to DownstreamMessage.reply, outside the acknowledgement window.
+   * The registration ends with that copy, with AwaitReplies.cancel or with the session.
+   * A session has at most 16,384; the gateway throttles further requests.
+   *
+   * @generated from field: bool await_reply = 106;
+   */
+  awaitReply: boolean;
+
+  /**
+   * Extension urn:aether:flow. A number that rises with each new send of the client and
+   * stays the same on a retry. It asks for ordered throttling; 0 does not.
+   *
+   * When the gateway throttles such a send, it also rejects the numbered sends to the
+   * same target_topic that follow. Each of these errors has the detail "throttled_from",
+   * the sequence of the earliest throttled send. The client waits for the errors and for
+   * retry_after_ms, then repeats the sends in order.
+   *
+   * @generated from field: uint64 sequence = 107;
+   */
+  sequence: bigint;
+
+  /**
+   * Extension urn:aether:flow. The "throttled_from" that this send resumes. The client
+   * sets it on the first send after a pause, so that it can abandon the throttled one.
+   *
+   * @generated from field: uint64 resumes_from = 108;
+   */
+  resumesFrom: bigint;
 };
 
 /**
@@ -109,6 +141,44 @@ export type SendMessage = Message<"aether.v1.SendMessage"> & {
  */
 export const SendMessageSchema: GenMessage<SendMessage> = /*@__PURE__*/
   messageDesc(file_aether_v1_messaging, 0);
+
+/**
+ * AwaitReplies changes the correlation ids that a session has registered; see
+ * SendMessage.await_reply. It belongs to the extension urn:aether:flow. The gateway
+ * answers it only with an error.
+ *
+ * @generated from message aether.v1.AwaitReplies
+ */
+export type AwaitReplies = Message<"aether.v1.AwaitReplies"> & {
+  /**
+   * Ids of pending requests from an earlier session. The gateway registers them and also
+   * searches the session's backlog for their replies.
+   *
+   * @generated from field: repeated string resume = 1;
+   */
+  resume: string[];
+
+  /**
+   * The age of the oldest request in resume. It limits the search.
+   *
+   * @generated from field: int64 age_ms = 2;
+   */
+  ageMs: bigint;
+
+  /**
+   * Ids of requests that have ended. The gateway applies cancel first.
+   *
+   * @generated from field: repeated string cancel = 3;
+   */
+  cancel: string[];
+};
+
+/**
+ * Describes the message aether.v1.AwaitReplies.
+ * Use `create(AwaitRepliesSchema)` to create a new message.
+ */
+export const AwaitRepliesSchema: GenMessage<AwaitReplies> = /*@__PURE__*/
+  messageDesc(file_aether_v1_messaging, 1);
 
 /**
  * Tracking asks for the outcome of one send. FIRST and ALL need a request_id.
@@ -134,7 +204,7 @@ export type Tracking = Message<"aether.v1.Tracking"> & {
  * Use `create(TrackingSchema)` to create a new message.
  */
 export const TrackingSchema: GenMessage<Tracking> = /*@__PURE__*/
-  messageDesc(file_aether_v1_messaging, 1);
+  messageDesc(file_aether_v1_messaging, 2);
 
 /**
  * SendReceipt tells a sender what became of a send that carried a request_id:
@@ -198,7 +268,7 @@ export type SendReceipt = Message<"aether.v1.SendReceipt"> & {
  * Use `create(SendReceiptSchema)` to create a new message.
  */
 export const SendReceiptSchema: GenMessage<SendReceipt> = /*@__PURE__*/
-  messageDesc(file_aether_v1_messaging, 2);
+  messageDesc(file_aether_v1_messaging, 3);
 
 /**
  * Status is the outcome.
@@ -238,7 +308,7 @@ export enum SendReceipt_Status {
  * Describes the enum aether.v1.SendReceipt.Status.
  */
 export const SendReceipt_StatusSchema: GenEnum<SendReceipt_Status> = /*@__PURE__*/
-  enumDesc(file_aether_v1_messaging, 2, 0);
+  enumDesc(file_aether_v1_messaging, 3, 0);
 
 /**
  * IncomingMessage is one delivery to a principal.
@@ -339,7 +409,7 @@ export type IncomingMessage = Message<"aether.v1.IncomingMessage"> & {
  * Use `create(IncomingMessageSchema)` to create a new message.
  */
 export const IncomingMessageSchema: GenMessage<IncomingMessage> = /*@__PURE__*/
-  messageDesc(file_aether_v1_messaging, 3);
+  messageDesc(file_aether_v1_messaging, 4);
 
 /**
  * MessageEnvelope is a message as it is stored in the log. Everything but the payload
@@ -476,7 +546,7 @@ export type MessageEnvelope = Message<"aether.v1.MessageEnvelope"> & {
  * Use `create(MessageEnvelopeSchema)` to create a new message.
  */
 export const MessageEnvelopeSchema: GenMessage<MessageEnvelope> = /*@__PURE__*/
-  messageDesc(file_aether_v1_messaging, 4);
+  messageDesc(file_aether_v1_messaging, 5);
 
 /**
  * Kind says what the payload is.
@@ -518,7 +588,7 @@ export enum MessageEnvelope_Kind {
  * Describes the enum aether.v1.MessageEnvelope.Kind.
  */
 export const MessageEnvelope_KindSchema: GenEnum<MessageEnvelope_Kind> = /*@__PURE__*/
-  enumDesc(file_aether_v1_messaging, 4, 0);
+  enumDesc(file_aether_v1_messaging, 5, 0);
 
 /**
  * Metric is the payload of a METRIC message.
@@ -556,7 +626,7 @@ export type Metric = Message<"aether.v1.Metric"> & {
  * Use `create(MetricSchema)` to create a new message.
  */
 export const MetricSchema: GenMessage<Metric> = /*@__PURE__*/
-  messageDesc(file_aether_v1_messaging, 5);
+  messageDesc(file_aether_v1_messaging, 6);
 
 /**
  * MetricEntry is one measured quantity.
@@ -587,7 +657,7 @@ export type MetricEntry = Message<"aether.v1.MetricEntry"> & {
  * Use `create(MetricEntrySchema)` to create a new message.
  */
 export const MetricEntrySchema: GenMessage<MetricEntry> = /*@__PURE__*/
-  messageDesc(file_aether_v1_messaging, 6);
+  messageDesc(file_aether_v1_messaging, 7);
 
 /**
  * DeliveryAck acknowledges deliveries; only sessions in CLIENT mode send it.
@@ -636,7 +706,7 @@ export type DeliveryAck = Message<"aether.v1.DeliveryAck"> & {
  * Use `create(DeliveryAckSchema)` to create a new message.
  */
 export const DeliveryAckSchema: GenMessage<DeliveryAck> = /*@__PURE__*/
-  messageDesc(file_aether_v1_messaging, 7);
+  messageDesc(file_aether_v1_messaging, 8);
 
 /**
  * Nack says that a delivery was not processed.
@@ -677,7 +747,7 @@ export type Nack = Message<"aether.v1.Nack"> & {
  * Use `create(NackSchema)` to create a new message.
  */
 export const NackSchema: GenMessage<Nack> = /*@__PURE__*/
-  messageDesc(file_aether_v1_messaging, 8);
+  messageDesc(file_aether_v1_messaging, 9);
 
 /**
  * DeadLetterNotice reports to a sender that the gateway dead-lettered its message. The
@@ -730,7 +800,7 @@ export type DeadLetterNotice = Message<"aether.v1.DeadLetterNotice"> & {
  * Use `create(DeadLetterNoticeSchema)` to create a new message.
  */
 export const DeadLetterNoticeSchema: GenMessage<DeadLetterNotice> = /*@__PURE__*/
-  messageDesc(file_aether_v1_messaging, 9);
+  messageDesc(file_aether_v1_messaging, 10);
 
 /**
  * HistoryGap tells a receiver, before the next message of the address, that some were lost.
@@ -778,7 +848,7 @@ export type HistoryGap = Message<"aether.v1.HistoryGap"> & {
  * Use `create(HistoryGapSchema)` to create a new message.
  */
 export const HistoryGapSchema: GenMessage<HistoryGap> = /*@__PURE__*/
-  messageDesc(file_aether_v1_messaging, 10);
+  messageDesc(file_aether_v1_messaging, 11);
 
 /**
  * Reason is the cause of the gap.
@@ -824,7 +894,7 @@ export enum HistoryGap_Reason {
  * Describes the enum aether.v1.HistoryGap.Reason.
  */
 export const HistoryGap_ReasonSchema: GenEnum<HistoryGap_Reason> = /*@__PURE__*/
-  enumDesc(file_aether_v1_messaging, 10, 0);
+  enumDesc(file_aether_v1_messaging, 11, 0);
 
 /**
  * MessageStatusRequest asks where a message is: for its sender, its receiver, operators.
@@ -848,7 +918,7 @@ export type MessageStatusRequest = Message<"aether.v1.MessageStatusRequest"> & {
  * Use `create(MessageStatusRequestSchema)` to create a new message.
  */
 export const MessageStatusRequestSchema: GenMessage<MessageStatusRequest> = /*@__PURE__*/
-  messageDesc(file_aether_v1_messaging, 11);
+  messageDesc(file_aether_v1_messaging, 12);
 
 /**
  * MessageStatus answers a MessageStatusRequest.
@@ -897,7 +967,7 @@ export type MessageStatus = Message<"aether.v1.MessageStatus"> & {
  * Use `create(MessageStatusSchema)` to create a new message.
  */
 export const MessageStatusSchema: GenMessage<MessageStatus> = /*@__PURE__*/
-  messageDesc(file_aether_v1_messaging, 12);
+  messageDesc(file_aether_v1_messaging, 13);
 
 /**
  * State is how far the message came.
@@ -943,7 +1013,7 @@ export enum MessageStatus_State {
  * Describes the enum aether.v1.MessageStatus.State.
  */
 export const MessageStatus_StateSchema: GenEnum<MessageStatus_State> = /*@__PURE__*/
-  enumDesc(file_aether_v1_messaging, 12, 0);
+  enumDesc(file_aether_v1_messaging, 13, 0);
 
 /**
  * MessageType classifies a payload. Zero is accepted and means OPAQUE.
