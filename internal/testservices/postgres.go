@@ -302,7 +302,7 @@ func (c *cluster) boot() error {
 			"-c", "unix_socket_directories=", // a temporary path may be too long for a socket
 			"-c", "fsync=off", // servers are killed here, machines are not
 			"-c", "dynamic_shared_memory_type=mmap", // leaves nothing outside the directory
-			"-c", "max_connections=100",
+			"-c", "max_connections=250",
 			"-c", "shared_buffers=16MB",
 			"-c", "autovacuum_naptime=10min",
 		},

@@ -1,0 +1,222 @@
+package work
+
+import (
+	"fmt"
+	"os"
+	"slices"
+	"sync"
+	"sync/atomic"
+	"syscall"
+	"testing"
+
+	"github.com/aether-gateway/gateway/internal/testservices"
+)
+
+// The kinds of deployment, which name the subtests.
+const (
+	dev     = "dev"     // one `gateway dev`
+	cluster = "cluster" // two `gateway serve` with RabbitMQ, PostgreSQL and Redis
+)
+
+// deployment is one test's view of running gateways. Call its methods from the
+// test's goroutine.
+type deployment struct {
+	*servers
+	t         *testing.T
+	ws        string // a workspace that no other test uses
+	exclusive bool   // no other test uses the servers
+	connects  atomic.Int32
+}
+
+// servers are the processes of a deployment.
+type servers struct {
+	kind     string
+	gateways []*gateway
+	redis    *testservices.RedisServer // nil in dev
+	database *testservices.Database    // nil in dev; the server is shared
+}
+
+// onShared runs body as parallel subtests on both kinds of deployment. Other
+// tests use the same gateways, so body must not stop them. It calls t.Parallel.
+func onShared(t *testing.T, body func(*testing.T, *deployment)) {
+	for _, s := range shared {
+		s.retain(t)
+	}
+	t.Parallel()
+	for _, s := range shared {
+		subtest(t, s.kind, func(t *testing.T) { body(t, newDeployment(t, s.get(t), false)) })
+	}
+}
+
+// onOwn is onShared with gateways and a Redis that body may stop. env holds
+// further settings, such as "AETHER_TASKS_GRACE_WINDOW=5s".
+func onOwn(t *testing.T, body func(*testing.T, *deployment), env ...string) {
+	t.Parallel()
+	own(t, dev, body, env)
+	own(t, cluster, body, env)
+}
+
+// onOwnCluster is onOwn for a test that has no meaning in dev.
+func onOwnCluster(t *testing.T, body func(*testing.T, *deployment), env ...string) {
+	t.Parallel()
+	own(t, cluster, body, env)
+}
+
+// clusterSlots bounds the private clusters, and so the connections to the shared
+// PostgreSQL server.
+var clusterSlots = make(chan struct{}, 5)
+
+func own(t *testing.T, kind string, body func(*testing.T, *deployment), env []string) {
+	subtest(t, kind, func(t *testing.T) {
+		if kind == cluster {
+			clusterSlots <- struct{}{}
+			t.Cleanup(func() { <-clusterSlots })
+		}
+		body(t, newDeployment(t, startServers(t, kind, env), true))
+	})
+}
+
+func subtest(t *testing.T, kind string, body func(*testing.T)) {
+	t.Run(kind, func(t *testing.T) {
+		if kind == cluster && testing.Short() {
+			t.Skip("needs RabbitMQ, PostgreSQL and Redis")
+		}
+		t.Parallel()
+		body(t)
+	})
+}
+
+var workspaces atomic.Int32
+
+func newDeployment(t *testing.T, s *servers, exclusive bool) *deployment {
+	t.Cleanup(func() {
+		for i, g := range s.gateways {
+			if t.Failed() {
+				t.Logf("end of the log of gateway %d:\n%s", i, g.logTail())
+			}
+		}
+	})
+	return &deployment{servers: s, t: t, ws: fmt.Sprintf("w%d", workspaces.Add(1)), exclusive: exclusive}
+}
+
+func startServers(tb testing.TB, kind string, settings []string) *servers {
+	tb.Helper()
+	s := &servers{kind: kind}
+	env := append([]string{"AETHER_JWT_KEY_FILE=" + keyFile(), "AETHER_OPS_ADDR=off", "AETHER_WORKSPACES_AUTO_CREATE=true"}, settings...)
+	if kind == dev {
+		s.gateways = []*gateway{newGateway(tb, env, "dev", "--data-dir", tb.TempDir())}
+	} else {
+		broker := testservices.RabbitMQ(tb)
+		s.database, s.redis = testservices.Postgres(tb), testservices.Redis(tb)
+		env = append(env, "AETHER_STREAMS_PARTITIONS=2", "AETHER_RABBITMQ_STREAM_URL="+broker.URL(),
+			"AETHER_POSTGRES_URL="+s.database.URL(), "AETHER_REDIS_URL="+s.redis.URL())
+		if out, err := command(tb, tb.TempDir(), env, "migrate", "up").CombinedOutput(); err != nil {
+			tb.Fatalf("gateway migrate up: %v\n%s", err, out)
+		}
+		for _, name := range []string{"a", "b"} {
+			s.gateways = append(s.gateways, newGateway(tb, append(slices.Clone(env), "AETHER_INSTANCE_ID="+name), "serve"))
+		}
+	}
+	s.startAll(tb)
+	return s
+}
+
+func (s *servers) startAll(tb testing.TB) {
+	tb.Helper()
+	for _, g := range s.gateways {
+		if !g.running() {
+			g.start(tb)
+		}
+	}
+	for _, g := range s.gateways {
+		g.awaitReady(tb)
+	}
+}
+
+// stop sends SIGTERM or SIGKILL to all gateways at once and waits until they
+// have ended.
+func (d *deployment) stop(s syscall.Signal) {
+	d.t.Helper()
+	if !d.exclusive {
+		d.t.Fatal("a test that stops gateways needs onOwn")
+	}
+	for _, g := range d.gateways {
+		g.signal(s)
+	}
+	for i, g := range d.gateways {
+		g.awaitExit(d.t)
+		if s == syscall.SIGTERM && !g.state.Success() {
+			d.t.Errorf("gateway %d after SIGTERM: %v", i, g.state)
+		}
+	}
+}
+
+// start starts the stopped gateways on their ports and data, and waits until
+// they are ready.
+func (d *deployment) start() {
+	d.t.Helper()
+	d.startAll(d.t)
+}
+
+// restart is stop followed by start.
+func (d *deployment) restart(s syscall.Signal) {
+	d.t.Helper()
+	d.stop(s)
+	d.start()
+}
+
+var shared = []*sharedServers{{kind: dev}, {kind: cluster}}
+
+// sharedServers start on first use and end with the last test that retained them.
+type sharedServers struct {
+	kind string
+
+	mu      sync.Mutex
+	users   int
+	owner   sharedOwner
+	servers *servers
+}
+
+func (s *sharedServers) retain(t *testing.T) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.users++
+	t.Cleanup(func() {
+		s.mu.Lock()
+		defer s.mu.Unlock()
+		if s.users--; s.users > 0 {
+			return
+		}
+		cleanups := s.owner.cleanups
+		s.owner, s.servers = sharedOwner{TB: t}, nil
+		for _, cleanup := range slices.Backward(cleanups) {
+			cleanup()
+		}
+	})
+}
+
+func (s *sharedServers) get(t *testing.T) *servers {
+	t.Helper()
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if s.servers == nil {
+		s.owner.TB = t
+		s.servers = startServers(&s.owner, s.kind, nil)
+	}
+	return s.servers
+}
+
+// sharedOwner is the testing.TB of shared servers. It reports to the test that
+// starts or ends them, and defers their cleanups beyond the end of that test.
+type sharedOwner struct {
+	testing.TB
+	cleanups []func()
+}
+
+func (o *sharedOwner) Cleanup(f func()) { o.cleanups = append(o.cleanups, f) }
+
+func (o *sharedOwner) TempDir() string {
+	dir, err := os.MkdirTemp(buildDir, "shared-")
+	must(o, err)
+	return dir
+}
