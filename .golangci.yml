@@ -66,10 +66,12 @@ linters:
         # Who may import whom. The most specific prefix decides; test files are free.
         tests-only:
           list-mode: lax
-          files: ["$all", "!$test", "!**/internal/testservices/**", "!**/internal/faultproxy/**", "!**/*test/*.go", "!**/test/**", "!**/bench/**"]
+          files: ["$all", "!$test", "!**/internal/testservices/**", "!**/internal/testtier/**", "!**/internal/faultproxy/**", "!**/*test/*.go", "!**/test/**", "!**/bench/**"]
           deny:
             - pkg: github.com/aether-gateway/gateway/internal/testservices
               desc: servers for tests, not for the product
+            - pkg: github.com/aether-gateway/gateway/internal/testtier
+              desc: for tests
             - pkg: github.com/aether-gateway/gateway/internal/faultproxy
               desc: faults for tests, not for the product
             - pkg: testing

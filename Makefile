@@ -6,7 +6,7 @@ MODULE  := github.com/aether-gateway/gateway
 VERSION  = $(shell git describe --tags --always --dirty 2>/dev/null || echo devel)
 COMMIT   = $(shell git rev-parse --short=12 HEAD 2>/dev/null)
 LDFLAGS  = -s -w -X $(MODULE)/internal/version.version=$(VERSION) -X $(MODULE)/internal/version.commit=$(COMMIT)
-LINT     = go tool -modfile=tools/lint.mod golangci-lint
+LINT     = scripts/go.sh tool -modfile=tools/lint.mod golangci-lint
 FUZZTIME = 10s
 
 .PHONY: help
@@ -22,14 +22,16 @@ build: ## Build bin/gateway: static, with its version stamped
 	CGO_ENABLED=0 go build -trimpath -ldflags '$(LDFLAGS)' -o bin/gateway ./cmd/gateway
 
 .PHONY: test
-test: ## Run all tests with the race detector on real servers (installs what they need)
+test: ## Run all tests on real servers (installs what they need)
 	@scripts/test.sh
 
 .PHONY: test-short
-test-short: ## Run the quick tests: no race detector, no long ones
-	@scripts/deps.sh
-	@scripts/npm.sh
-	@env $$(env | sed -n 's/^\(AETHER_[A-Za-z0-9_]*\)=.*/-u \1/p') go test -short -p 2 ./...
+test-short: ## Run the quick tests: no broker, no race detector
+	@scripts/test.sh short
+
+.PHONY: test-long
+test-long: ## Run all tests at full size with the race detector: more than an hour
+	@scripts/test.sh long
 
 .PHONY: chaos
 chaos: ## Break a deployment under load: MINUTES=1.25 SEED=1 GATEWAYS=2 NODES=1 (3; 0: embedded) ONLY=regexp
@@ -57,7 +59,7 @@ format-check:
 
 .PHONY: vet
 vet:
-	go vet ./...
+	scripts/go.sh vet ./...
 
 .PHONY: lint
 lint: ## Run the linter (its first build takes some minutes)
@@ -93,8 +95,13 @@ model: ## Test rings, routes, groups and tracked sends against their models: 5 s
 	@AETHER_TEST_LONG=1 scripts/test.sh -count=1 -run '^TestModel$$' ./internal/delivery/...
 
 .PHONY: bench
-bench: ## Measure the gateway against its baselines and write bench/report.md: 20 minutes, or QUICK=1: 3
+bench: ## Write bench/report.md (20 minutes), then run bench-bounds; QUICK=1: only a 3-minute report
 	go run ./bench -report bench/report.md $(if $(QUICK),-quick)
+	$(if $(QUICK),,@scripts/test.sh bounds)
+
+.PHONY: bench-bounds
+bench-bounds: ## Check the promised time limits, such as recovery after a fault (needs an idle machine)
+	@scripts/test.sh bounds
 
 .PHONY: deps
 deps: ## Install what the tests need: C compiler, RabbitMQ, PostgreSQL, Redis, HAProxy, Python with gRPC, Chromium

@@ -15,6 +15,9 @@ import (
 	"syscall"
 	"testing"
 	"time"
+
+	"github.com/aether-gateway/gateway/internal/testservices"
+	"github.com/aether-gateway/gateway/internal/testtier"
 )
 
 // stack is a local stack in a directory of its own.
@@ -172,28 +175,16 @@ func (s *stack) pid(part string) int {
 
 // TestLocalStack brings the whole deployment up from nothing, sends through its
 // balancer and past it, loses a gateway, and takes it down. With
-// AETHER_TEST_LONG=1 it does so ten times, and the first message has 5 s.
+// AETHER_TEST_LONG=1 it does so ten times.
 func TestLocalStack(t *testing.T) {
 	t.Parallel()
-	program := filepath.Join(t.TempDir(), "gateway")
-	// As other tests do, so that it is there already; the long form is the real thing.
-	rounds, limit := 1, 30*time.Second
-	build := exec.Command("go", "build", "-race", "-o", program, "../cmd/gateway")
-	build.Env = append(os.Environ(), "CGO_ENABLED=1")
-	if os.Getenv("AETHER_TEST_LONG") != "" {
-		rounds, limit = 10, 5*time.Second
-		build = exec.Command("go", "build", "-o", program, "../cmd/gateway")
-		build.Env = append(os.Environ(), "CGO_ENABLED=0")
-	}
-	if out, err := build.CombinedOutput(); err != nil {
-		t.Fatalf("%v\n%s", err, out)
-	}
-	for round := range rounds {
-		t.Run(strconv.Itoa(round+1), func(t *testing.T) { newStack(t, program).round(limit) })
+	program := testservices.Gateway(t)
+	for round := range testtier.Size(1, 10) {
+		t.Run(strconv.Itoa(round+1), func(t *testing.T) { newStack(t, program).round() })
 	}
 }
 
-func (s *stack) round(limit time.Duration) {
+func (s *stack) round() {
 	t := s.t
 	began := time.Now()
 	out, err := s.run("up")
@@ -212,7 +203,7 @@ func (s *stack) round(limit time.Duration) {
 	}
 	took := time.Since(ready)
 	t.Logf("ready after %s, the first message %s later", ready.Sub(began).Round(time.Millisecond), took.Round(time.Millisecond))
-	if took > limit {
+	if took > testtier.Limit(5*time.Second) {
 		t.Errorf("the first message took %s", took)
 	}
 

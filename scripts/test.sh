@@ -1,51 +1,84 @@
 #!/bin/sh
-# Runs the tests as `make test` does, with the race detector, on real servers. Arguments go
-# to `go test`; without any, all packages are tested:
+# Runs one tier of the tests on real servers; CONTRIBUTING.md describes the tiers.
+#
+#   scripts/test.sh [short|long|bounds]
+#
+# Other arguments go to `go test -race`:
+#
 #   scripts/test.sh -run Resume ./internal/router
 set -eu
 cd "$(dirname "$0")/.."
 scripts/deps.sh
 scripts/npm.sh
 
-# A developer's gateway settings are not the tests'; those of the tests themselves stay.
+# A developer's gateway settings must not reach the tests.
 for name in $(env | sed -n 's/^\(AETHER_[A-Za-z0-9_]*\)=.*/\1/p'); do
-	case "$name" in AETHER_TEST_LONG | AETHER_VECTORS) ;; *) unset "$name" ;; esac
+	case "$name" in AETHER_TEST_LONG | AETHER_TEST_BOUNDS | AETHER_VECTORS) ;; *) unset "$name" ;; esac
 done
 
-# The database engine of the embedded mode, C that was translated to Go, runs three times as
-# long when the detector watches its every access; that it races would show in what calls it.
-# Also for the gateway that tests build. Only this one package may be left out: it makes no
-# generic code of the standard library, which the linker would share with packages that are
-# watched; the detector then no longer sees what orders their accesses.
-export GOFLAGS="${GOFLAGS:+$GOFLAGS }-gcflags=modernc.org/sqlite/lib=-race=false"
+# The slow suites, longest first. Only the long tier runs them with the race detector.
+slow="./test/e2e ./internal/streams/rabbitmq ./internal/gateway ./cmd/gateway ./test/... ./scripts
+	./client ./internal/router ./internal/presence/redis ./internal/store/postgres ./internal/testservices ./bench"
 
-# Two packages at a time: several of them start a broker.
-run() {
-	CGO_ENABLED=1 go test -p 2 -timeout 20m "$@"
+# Prints all other packages.
+quick() {
+	# shellcheck disable=SC2086 # a list
+	scripts/go.sh list ./... | grep -vxF "$(scripts/go.sh list $slow)"
 }
 
-if [ "$#" != 0 ]; then
-	run -race "$@"
-	exit
-fi
-scripts/web.sh
-# test/e2e runs beside all others: half of its time it waits for faults to be noticed and for
-# brokers to start, and what it allows for a recovery is several times what one takes. The
-# gateway that it builds has the race detector, its clients need none. A round of faults has a
-# command of its own, scripts/chaos.sh. Of the others those that take longest come first, so
-# that none of them is left over when all others are done.
+# Most tests wait most of the time, so more of them run at once than there are cores. Linking
+# takes half as long without debug information. scripts/chaos.sh runs TestRound; the linter vets.
+go_test() {
+	scripts/go.sh test -vet=off -ldflags=-w -parallel 8 -timeout 20m -skip '^TestRound$' "$@"
+}
+
+# Builds the gateway once for all suites that start it. Arguments go to `go build`.
+build_gateway() {
+	temp=$(mktemp -d)
+	trap 'rm -rf "$temp"' EXIT
+	trap 'exit 1' HUP INT TERM
+	export AETHER_TEST_GATEWAY="$temp/gateway"
+	scripts/go.sh build -ldflags=-w -o "$AETHER_TEST_GATEWAY" "$@" ./cmd/gateway
+}
+
+# The slow suites run with -count=1, because the cache of results does not know which programs
+# and pages they depend on.
 failed=0
-said=$(mktemp)
-# Never from the cache of results: that does not know of the gateway that it builds.
-run -count=1 ./test/e2e >"$said" 2>&1 &
-e2e=$!
-trap 'kill "$e2e" 2>/dev/null || true; rm -f "$said"' EXIT
-trap 'exit 1' HUP INT TERM
-# shellcheck disable=SC2046
-run -race -skip '^TestRound$' $(go list ./internal/gateway ./internal/streams/rabbitmq ./cmd/gateway ./internal/router) \
-	$(go list ./... | grep -v -e /test/e2e -e /test/browser) || failed=1
-# What pages are made of is nothing that the cache knows either.
-run -count=1 ./test/browser || failed=1
-wait "$e2e" || failed=1
-cat "$said"
+# shellcheck disable=SC2046,SC2086 # lists
+case "${1:-all}" in
+short)
+	go_test -short -p 4 $slow ./... || failed=1
+	;;
+all)
+	build_gateway
+	# The slow suites leave the processors idle while they wait for faults and servers.
+	{
+		status=0
+		go_test -race -p 2 $(quick) || status=1
+		scripts/web.sh || status=1
+		exit "$status"
+	} >"$temp/output" 2>&1 &
+	beside=$!
+	go_test -count=1 -p 3 $slow || failed=1
+	wait "$beside" || failed=1
+	cat "$temp/output"
+	;;
+long)
+	export AETHER_TEST_LONG=1
+	build_gateway -race
+	scripts/web.sh || failed=1
+	go_test -race -count=1 -p 1 -parallel 4 -timeout 2h $(scripts/go.sh list ./... | grep -v /test/e2e) || failed=1
+	# The gateway has the race detector; the clients of these tests need none.
+	go_test -count=1 -parallel 4 -timeout 2h ./test/e2e || failed=1
+	;;
+bounds)
+	export AETHER_TEST_BOUNDS=1
+	build_gateway
+	go_test -count=1 -p 1 -parallel 2 -timeout 1h \
+		$(git grep -lE 'testtier\.(Bounds|Limit|Within)\(' -- '*_test.go' | sed 's|^|./|; s|/[^/]*$||' | sort -u) || failed=1
+	;;
+*)
+	scripts/go.sh test -race -p 2 -timeout 20m "$@" || failed=1
+	;;
+esac
 exit "$failed"

@@ -7,6 +7,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"github.com/aether-gateway/gateway/internal/testtier"
 )
 
 // rowsOf runs an operator's command with --output json and returns its rows.
@@ -26,7 +28,7 @@ func recorded(t *testing.T, dir, kind string, want int) {
 	t.Helper()
 	tick := time.NewTicker(100 * time.Millisecond)
 	defer tick.Stop()
-	for deadline := time.Now().Add(30 * time.Second); ; <-tick.C {
+	for deadline := time.Now().Add(testtier.HangGuard); ; <-tick.C {
 		rows := rowsOf(t, dir, "audit", "list", "--kind", kind, "--limit", strconv.Itoa(want), "--since", "1h")
 		if len(rows) == want {
 			return
@@ -318,5 +320,5 @@ func TestOperatorCommandsSayWhatToDo(t *testing.T) {
 	succeed(t, []string{"AETHER_TOKEN=" + operator, "AETHER_ADDR=" + g.grpc}, "sessions", "list")
 	succeed(t, nil, "sessions", "list", "--token", operator, "--addr", "127.0.0.1:1,"+g.grpc) // the first one is not there
 	g.stop(t)
-	failing(t, 1, "is a gateway running at "+g.grpc, "sessions", "list", "--token", operator, "--addr", g.grpc, "--timeout", "1s")
+	expires(t, nil, time.Second, "is a gateway running at "+g.grpc, "sessions", "list", "--token", operator, "--addr", g.grpc)
 }

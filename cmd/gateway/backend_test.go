@@ -10,7 +10,7 @@ import (
 // The log says how it was written, whatever the database knows.
 func TestServeWithAnotherPlacement(t *testing.T) {
 	t.Parallel()
-	key, db, mq := keyFile(t, "k.hs256"), testservices.Postgres(t), testservices.NewBroker(t)
+	key, db, mq := keyFile(t, "k.hs256"), testservices.Postgres(t), testservices.NewVirtualHost(t)
 	environ := []string{
 		"AETHER_GRPC_ADDR=127.0.0.1:0", "AETHER_HTTP_ADDR=127.0.0.1:0", "AETHER_OPS_ADDR=off", "AETHER_POSTGRES_URL=" + db.URL(),
 		"AETHER_RABBITMQ_STREAM_URL=" + mq.URL(), "AETHER_JWT_KEY_FILE=" + key, "AETHER_WORKSPACES_AUTO_CREATE=true",

@@ -50,7 +50,11 @@ func TestWhoToBe(t *testing.T) {
 	for _, tt := range tests {
 		t.Run(strings.Join(tt.args, " "), func(t *testing.T) {
 			t.Parallel()
-			args := append([]string{"send", "--key-file", key, "--addr", "127.0.0.1:1", "--timeout", "300ms", "--to", "ag::w::i::t", "--text", "x"}, tt.args...)
+			args := append([]string{"send", "--key-file", key, "--addr", "127.0.0.1:1", "--to", "ag::w::i::t", "--text", "x"}, tt.args...)
+			if tt.says == nobody {
+				expires(t, nil, 300*time.Millisecond, tt.says, args...)
+				return
+			}
 			code, stdout, stderr := command(nil, "", args...)
 			if code != tt.code || !strings.Contains(stderr, tt.says) || stdout != "" {
 				t.Errorf("exit %d, want %d and %q:\n%s%s", code, tt.code, tt.says, stdout, stderr)
@@ -63,10 +67,8 @@ func TestWhoToBe(t *testing.T) {
 func TestWhereToConnect(t *testing.T) {
 	t.Parallel()
 	key := keyFile(t, "k.hs256")
-	send := func(environ []string, args ...string) (int, string) {
-		args = append([]string{"send", "--as", "us::a::b", "--key-file", key, "--to", "ag::w::i::s", "--text", "x", "--timeout", "300ms"}, args...)
-		code, _, stderr := command(environ, "", args...)
-		return code, stderr
+	send := func(args ...string) []string {
+		return append([]string{"send", "--as", "us::a::b", "--key-file", key, "--to", "ag::w::i::s", "--text", "x"}, args...)
 	}
 	tests := []struct {
 		environ []string
@@ -81,13 +83,15 @@ func TestWhereToConnect(t *testing.T) {
 		{[]string{"AETHER_ADDR=127.0.0.1:1", "AETHER_GRPC_ADDR=:2"}, nil, 1, "is a gateway running at 127.0.0.1:1 (AETHER_ADDR)?"},
 	}
 	for _, tt := range tests {
-		if code, stderr := send(tt.environ, tt.args...); code != tt.code || !strings.Contains(stderr, tt.says) {
+		if tt.code == 1 {
+			expires(t, tt.environ, 300*time.Millisecond, tt.says, send(tt.args...)...)
+		} else if code, _, stderr := command(tt.environ, "", send(tt.args...)...); code != tt.code || !strings.Contains(stderr, tt.says) {
 			t.Errorf("%v %v: exit %d, want %d and %q:\n%s", tt.environ, tt.args, code, tt.code, tt.says, stderr)
 		}
 	}
-	code, stderr := send(nil, "--addr", "127.0.0.1:1", "--timeout", "1500ms")
-	if code != 1 || !strings.HasPrefix(stderr, "waiting for the gateway at 127.0.0.1:1 (--addr)\n") {
-		t.Errorf("exit %d\n%s", code, stderr)
+	const waiting = "waiting for the gateway at 127.0.0.1:1 (--addr)\n"
+	if stderr := expires(t, nil, 1500*time.Millisecond, waiting, send("--addr", "127.0.0.1:1")...); !strings.HasPrefix(stderr, waiting) {
+		t.Errorf("the output does not begin with %q:\n%s", waiting, stderr)
 	}
 }
 
@@ -196,9 +200,9 @@ func TestSendAndWait(t *testing.T) {
 	if err := echo.Close(t.Context()); err != nil {
 		t.Error(err)
 	}
-	code, stdout, stderr := command(nil, "", at("send", "--as", "us::alice::cli", "--to", "ag::w::i::s", "--text", "x", "--wait", "--timeout", "2s")...)
-	if code != 1 || stdout != "" || !strings.Contains(stderr, "CLIENT_NO_REPLY") || !strings.Contains(stderr, "the answer then waits for us::alice::cli") {
-		t.Errorf("exit %d\n%s%s", code, stdout, stderr)
+	stderr := expires(t, nil, 2*time.Second, "CLIENT_NO_REPLY", at("send", "--as", "us::alice::cli", "--to", "ag::w::i::s", "--text", "x", "--wait")...)
+	if !strings.Contains(stderr, "the answer then waits for us::alice::cli") {
+		t.Errorf("no advice:\n%s", stderr)
 	}
 	if out := succeed(t, nil, at("connect", "--as", "us::alice::cli", "--workspace", "w", "--count", "1")...); !strings.HasSuffix(out, "  other mail\n") {
 		t.Errorf("got %q", out)

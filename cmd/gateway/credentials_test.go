@@ -20,6 +20,7 @@ import (
 	"time"
 
 	"github.com/aether-gateway/gateway/internal/config"
+	"github.com/aether-gateway/gateway/internal/testtier"
 	"github.com/aether-gateway/gateway/internal/tlsfile/tlstest"
 )
 
@@ -95,7 +96,7 @@ func TestKeysAreExchanged(t *testing.T) {
 	}
 	removed := time.Now()
 	g.stderr.wait(t, `EdDSA key \"second\"`)
-	if took := time.Since(removed); took > 10*time.Second {
+	if took := time.Since(removed); took > testtier.Limit(10*time.Second) {
 		t.Errorf("the keys were exchanged after %s", took)
 	}
 	select {
@@ -162,9 +163,7 @@ func TestPortsWithTLS(t *testing.T) {
 	if code, stderr := sendAs(g, token, "AETHER_CA="+ca); code != 0 {
 		t.Errorf("with TLS: exit %d: %s", code, stderr)
 	}
-	if code, _, stderr := command([]string{"AETHER_ADDR=" + g.grpc, "AETHER_TOKEN=" + token}, "", "send", "--as", "us::u::cli", "--to", "gu::w", "--text", "x", "--timeout", "2s"); code != 1 || !strings.Contains(stderr, "--ca") {
-		t.Errorf("without TLS: exit %d: %s", code, stderr)
-	}
+	expires(t, []string{"AETHER_ADDR=" + g.grpc, "AETHER_TOKEN=" + token}, time.Second, "--ca", "send", "--as", "us::u::cli", "--to", "gu::w", "--text", "x")
 	own, ownKey := clients.Issue("u", x509.ExtKeyUsageClientAuth)
 	by := []string{"AETHER_CA=" + ca, "AETHER_CERT=" + file("u.pem", own), "AETHER_KEY=" + file("u.key", ownKey)}
 	if code, stderr := sendAs(g, "", by...); code != 0 {
@@ -187,9 +186,7 @@ func TestPortsWithTLS(t *testing.T) {
 	if code, _, stderr := command(by, "", "sessions", "list", "--addr", g.grpc); code != 1 || !strings.Contains(stderr, "not accepted as a credential") {
 		t.Errorf("no operator: exit %d: %s", code, stderr)
 	}
-	if code, _, stderr := command(nil, "", "sessions", "list", "--addr", g.grpc, "--data-dir", data, "--timeout", "2s"); code != 1 || !strings.Contains(stderr, "--ca") {
-		t.Errorf("an operator without TLS: exit %d: %s", code, stderr)
-	}
+	expires(t, nil, time.Second, "--ca", "sessions", "list", "--addr", g.grpc, "--data-dir", data)
 	web := &http.Client{Transport: &http.Transport{DisableKeepAlives: true, ForceAttemptHTTP2: true, TLSClientConfig: &tls.Config{RootCAs: servers.Pool()}}}
 	answer, err := web.Get("https://" + g.http + "/healthz")
 	if err != nil {

@@ -16,6 +16,7 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/auth"
 	"github.com/aether-gateway/gateway/internal/demo"
+	"github.com/aether-gateway/gateway/internal/testtier"
 )
 
 // playDemo plays the demo against a gateway. tamper, if not nil, stands between
@@ -32,7 +33,7 @@ func playDemo(t *testing.T, g *process, dir string, tamper *tamperer) ([]demo.Ev
 		return auth.Mint(keys.First(), c)
 	}
 	o := demo.Options{
-		Addr: g.grpc, Out: io.Discard, Patience: 5 * time.Second,
+		Addr: g.grpc, Out: io.Discard, Patience: testtier.HangGuard,
 		AgentToken: func(w, i, s string) (string, error) {
 			return mint(auth.Claims{Kind: auth.KindAgent, Workspaces: []string{w}, Impl: i, Spec: s})
 		},
@@ -41,6 +42,9 @@ func playDemo(t *testing.T, g *process, dir string, tamper *tamperer) ([]demo.Ev
 		},
 	}
 	if tamper != nil {
+		if tamper.keep != nil { // the demo may have to wait in vain
+			o.Patience = 5 * time.Second
+		}
 		o.DialOptions = []grpc.DialOption{grpc.WithStreamInterceptor(tamper.intercept)}
 	}
 	return demo.Run(t.Context(), o)

@@ -11,6 +11,8 @@ import (
 	"syscall"
 	"testing"
 	"time"
+
+	"github.com/aether-gateway/gateway/internal/testtier"
 )
 
 // process is a gateway that runs in this one, as main would run it.
@@ -86,7 +88,7 @@ func (g *process) stop(t *testing.T) {
 		if code != 0 {
 			t.Errorf("exit %d\n%s", code, g.stderr)
 		}
-	case <-time.After(30 * time.Second):
+	case <-time.After(testtier.HangGuard):
 		t.Fatalf("it does not end\n%s", g.stderr)
 	}
 	g.exit = nil
@@ -121,7 +123,7 @@ func (b *buffer) String() string {
 // wait waits until the text has been written.
 func (b *buffer) wait(t *testing.T, text string) {
 	t.Helper()
-	timeout := time.After(30 * time.Second)
+	timeout := time.After(testtier.HangGuard)
 	for {
 		b.mu.Lock()
 		found := strings.Contains(b.b.String(), text)

@@ -8,7 +8,9 @@ import (
 
 	goredis "github.com/redis/go-redis/v9"
 
+	"github.com/aether-gateway/gateway/internal/faultproxy"
 	"github.com/aether-gateway/gateway/internal/testservices"
+	"github.com/aether-gateway/gateway/internal/testtier"
 )
 
 // A gateway that is started before all that it needs waits for one after the
@@ -71,19 +73,20 @@ func TestServeWaitsForAllDependencies(t *testing.T) {
 // The same if they take connections and say nothing.
 func TestServeWaitsForHangingDependencies(t *testing.T) {
 	t.Parallel()
-	key, db, mq, mem := keyFile(t, "k.hs256"), testservices.NewPostgres(t), testservices.NewBroker(t), testservices.Redis(t)
+	key, host, db, mem := keyFile(t, "k.hs256"), testservices.NewVirtualHost(t), testservices.NewPostgres(t), testservices.Redis(t)
+	mq := faultproxy.New(t, host.Addr())
 	environ := []string{
 		"AETHER_GRPC_ADDR=127.0.0.1:0", "AETHER_HTTP_ADDR=127.0.0.1:0", "AETHER_OPS_ADDR=off", "AETHER_POSTGRES_URL=" + db.URL(),
-		"AETHER_RABBITMQ_STREAM_URL=" + mq.URL(), "AETHER_REDIS_URL=" + mem.URL(), "AETHER_JWT_KEY_FILE=" + key,
+		"AETHER_RABBITMQ_STREAM_URL=" + host.URLAt(mq.Addr()), "AETHER_REDIS_URL=" + mem.URL(), "AETHER_JWT_KEY_FILE=" + key,
 	}
 	db.Stop()
-	mq.Stop()
+	mq.Blackhole(true)
 	mem.Stop()
 	g := begin(t, environ, "serve", "--migrate")
 	g.stderr.wait(t, `"msg":"waiting for PostgreSQL`)
 	db.Cont()
 	g.stderr.wait(t, `"msg":"waiting for RabbitMQ`)
-	mq.Cont()
+	mq.Blackhole(false)
 	g.stderr.wait(t, `"msg":"waiting for Redis`)
 	mem.Cont()
 	g.await(t)
@@ -118,7 +121,7 @@ func TestServeIsRefusedByADependency(t *testing.T) {
 		if code != 1 || stdout != "" || !strings.Contains(stderr, tt.says) || strings.Contains(stderr, "hidden") {
 			t.Errorf("%s: exit %d, want %q\n%s%s", name, code, tt.says, stdout, stderr)
 		}
-		if took := time.Since(began); took > 20*time.Second {
+		if took := time.Since(began); took > testtier.Limit(20*time.Second) {
 			t.Errorf("%s: it took %s", name, took)
 		}
 	}

@@ -13,13 +13,15 @@ import (
 	"time"
 
 	"go.uber.org/goleak"
+
+	"github.com/aether-gateway/gateway/internal/testtier"
 )
 
 func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
 
 // patience ends a test that would hang; short is how long nothing must happen.
 const (
-	patience = 10 * time.Second
+	patience = testtier.HangGuard
 	short    = 50 * time.Millisecond
 )
 
@@ -318,7 +320,8 @@ func TestDelay(t *testing.T) {
 			if err != nil || !bytes.Equal(got, sent) {
 				t.Fatalf("received other bytes than were sent (%v)", err)
 			}
-			if took := time.Since(began); took > 5*time.Second {
+			testtier.Within(t, 5*time.Second, began, "passing 16 MiB")
+			if took := time.Since(began); took > 50*time.Second {
 				t.Errorf("16 MiB took %v: the delay costs throughput", took)
 			}
 

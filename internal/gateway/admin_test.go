@@ -15,6 +15,7 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/auth"
 	"github.com/aether-gateway/gateway/internal/gateway/gatewaytest"
+	"github.com/aether-gateway/gateway/internal/testtier"
 )
 
 // within is a context for what must not hang.
@@ -135,7 +136,7 @@ func TestKickElsewhere(t *testing.T) {
 		if err := agent.End(); status.Code(err) != codes.Aborted || !strings.Contains(err.Error(), "an operator has ended the session: lunch") {
 			t.Errorf("ended by %v", err)
 		}
-		if took := time.Since(began); took > 2*time.Second {
+		if took := time.Since(began); took > testtier.Limit(2*time.Second) {
 			t.Errorf("it took %s", took)
 		}
 	}

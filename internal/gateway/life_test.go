@@ -15,6 +15,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/gateway"
 	"github.com/aether-gateway/gateway/internal/gateway/gatewaytest"
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/testtier"
 )
 
 // mortal is a gateway with a clock of its own.
@@ -95,7 +96,7 @@ func TestRow10WarningAndExpiry(t *testing.T) {
 	if status.Code(err) != codes.Unauthenticated {
 		t.Errorf("ended with %v", err)
 	}
-	if took := time.Since(over); took > 5*time.Second {
+	if took := time.Since(over); took > testtier.Limit(5*time.Second) {
 		t.Errorf("the stream ended %s after the expiry", took)
 	}
 	// The message waits for who comes with a good token; what was sent too late

@@ -18,6 +18,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/gateway"
 	"github.com/aether-gateway/gateway/internal/gateway/gatewaytest"
 	"github.com/aether-gateway/gateway/internal/presence/redis/redistest"
+	"github.com/aether-gateway/gateway/internal/testtier"
 )
 
 // TestOperatorsStory is a new operator's first hour, on two gateways: a
@@ -85,7 +86,7 @@ func TestOperatorsStory(t *testing.T) {
 	if err := agent.End(); status.Code(err) != codes.Unauthenticated {
 		t.Errorf("the key's session ended with %v", err)
 	}
-	if took := time.Since(began); took > 2*time.Second {
+	if took := time.Since(began); took > testtier.Limit(2*time.Second) {
 		t.Errorf("the key's session lived on for %s", took)
 	}
 	if _, err := gatewaytest.Dial(t, b.Addr, made.GetApiKey(), gatewaytest.AgentInit("team", "billing", "1")); status.Code(err) != codes.Unauthenticated {

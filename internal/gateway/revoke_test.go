@@ -11,6 +11,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/auth"
 	"github.com/aether-gateway/gateway/internal/gateway/gatewaytest"
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/testtier"
 	"github.com/aether-gateway/gateway/internal/trust"
 )
 
@@ -29,7 +30,7 @@ func revokedSession(t *testing.T, p *gatewaytest.Peer, since time.Time, within t
 			t.Errorf("delivered to a revoked session: %v", f)
 		}
 	})
-	if took := time.Since(since); took > within {
+	if took := time.Since(since); took > testtier.Limit(within) {
 		t.Errorf("the session ended %s after the revocation", took)
 	}
 	if status.Code(err) != codes.Unauthenticated {

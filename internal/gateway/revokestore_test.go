@@ -16,6 +16,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/store/postgres"
 	"github.com/aether-gateway/gateway/internal/testservices"
+	"github.com/aether-gateway/gateway/internal/testtier"
 	"github.com/aether-gateway/gateway/internal/trust"
 )
 
@@ -92,7 +93,7 @@ func TestRevocationThroughPostgres(t *testing.T) {
 	for { // the first call after a restart may meet dead connections
 		if _, _, err := a.Trust.RevokeKey(ctx, second[len(auth.APIKeyPrefix):][:16], "op"); err == nil {
 			break
-		} else if time.Since(begun) > 20*time.Second {
+		} else if time.Since(begun) > testtier.Limit(20*time.Second) {
 			t.Fatal(err)
 		}
 	}

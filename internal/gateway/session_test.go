@@ -14,6 +14,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/auth"
 	"github.com/aether-gateway/gateway/internal/gateway"
 	"github.com/aether-gateway/gateway/internal/gateway/gatewaytest"
+	"github.com/aether-gateway/gateway/internal/testtier"
 )
 
 type pair struct {
@@ -134,7 +135,7 @@ func TestAutoCancel(t *testing.T) {
 }
 
 // patience is longer than a gateway may need to notice that time went on.
-const patience = 40 * time.Second
+const patience = testtier.HangGuard
 
 // hold keeps a stream open: heartbeats are answered meanwhile.
 func hold(peer *gatewaytest.Peer, lasts time.Duration) {
@@ -186,9 +187,11 @@ func TestResume(t *testing.T) {
 
 func TestCredentialExpires(t *testing.T) {
 	t.Parallel()
-	p := newPair(t)
-	p.token = p.g.Token(auth.Claims{Kind: auth.KindAgent, Workspaces: []string{"w"}, Impl: "echo", Spec: "1", ExpiresAt: time.Now().Add(2 * time.Second)})
+	clock := &gatewaytest.Clock{}
+	p := newPair(t, gatewaytest.WithClock(clock))
+	p.token = p.g.Token(auth.Claims{Kind: auth.KindAgent, Workspaces: []string{"w"}, Impl: "echo", Spec: "1", ExpiresAt: time.Now().Add(time.Minute)})
 	agent := p.agent(t)
+	clock.Forward(time.Minute)
 	if err := agent.Ended(nil); status.Code(err) != codes.Unauthenticated {
 		t.Fatalf("ended with %v", err)
 	}
@@ -196,8 +199,8 @@ func TestCredentialExpires(t *testing.T) {
 
 func TestNoInit(t *testing.T) {
 	t.Parallel()
-	p := newPair(t, func(o *gateway.Options) { o.InitTimeout = 50 * time.Millisecond })
-	st := gatewaytest.Open(t, p.g.Addr)
+	g := gatewaytest.Start(t, func(o *gateway.Options) { o.InitTimeout = 50 * time.Millisecond })
+	st := gatewaytest.Open(t, g.Addr)
 	if _, err := st.Recv(); status.Code(err) != codes.DeadlineExceeded {
 		t.Fatalf("got %v", err)
 	}

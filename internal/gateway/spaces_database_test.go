@@ -16,6 +16,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/store/migrate"
 	"github.com/aether-gateway/gateway/internal/store/postgres"
 	"github.com/aether-gateway/gateway/internal/testservices"
+	"github.com/aether-gateway/gateway/internal/testtier"
 )
 
 func migrateUp(url string) error {
@@ -90,7 +91,7 @@ func Test42DatabaseAway(t *testing.T) {
 	if _, err := r.user(t, g, "1", "v"); status.Code(err) != codes.Unavailable {
 		t.Errorf("a user connects: %v", err)
 	}
-	if took := time.Since(began); took > 30*time.Second {
+	if took := time.Since(began); took > testtier.Limit(30*time.Second) {
 		t.Errorf("it took %v", took)
 	}
 	talks("still")

@@ -18,6 +18,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/gateway/gatewaytest"
 	"github.com/aether-gateway/gateway/internal/presence/redis/redistest"
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/testtier"
 )
 
 // realm is two gateways in which an operator creates workspaces.
@@ -194,7 +195,7 @@ func removeMember(t *testing.T, r *realm) {
 	check(t, r.a.Router.RuleMember(ctx, "w", "u", store.RuledOut))
 	ended(t, here, "MEMBERSHIP_REVOKED")
 	ended(t, there, "MEMBERSHIP_REVOKED")
-	if took := time.Since(began); took > 2*time.Second {
+	if took := time.Since(began); took > testtier.Limit(2*time.Second) {
 		t.Errorf("the sessions ended after %v", took)
 	}
 	eventually(t, "the agent may not write to the user", func() bool {
@@ -270,7 +271,7 @@ func deleteWorkspace(t *testing.T, r *realm) {
 	for _, peer := range []*gatewaytest.Peer{here, there, user} {
 		ended(t, peer, "WORKSPACE_DELETED")
 	}
-	if took := time.Since(began); took > 2*time.Second {
+	if took := time.Since(began); took > testtier.Limit(2*time.Second) {
 		t.Errorf("the sessions ended after %v", took)
 	}
 	if code := answers(service, send("ag::w::echo::1", "late", "late")); code != "ERR_NOT_FOUND" {

@@ -17,6 +17,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/auth"
 	"github.com/aether-gateway/gateway/internal/gateway"
 	"github.com/aether-gateway/gateway/internal/gateway/gatewaytest"
+	"github.com/aether-gateway/gateway/internal/testtier"
 )
 
 // stall connects an agent that reads nothing and has more waiting for it than
@@ -50,7 +51,7 @@ func TestResumeOfStalled(t *testing.T) {
 	init.ResumeSessionId = stuck.Ack.GetSessionId()
 	began := time.Now()
 	agent := gatewaytest.MustDial(t, p.g.Addr, p.token, init)
-	if took := time.Since(began); took > 1500*time.Millisecond {
+	if took := time.Since(began); took > testtier.Limit(1500*time.Millisecond) {
 		t.Errorf("it took %v", took)
 	}
 	if got := number(agent.Message()); got != "0" {
@@ -105,7 +106,7 @@ func TestStopBesideStalled(t *testing.T) {
 	p.stall(t, gatewaytest.AgentInit("w", "echo", "1"))
 	began := time.Now()
 	p.g.Stop()
-	if took := time.Since(began); took > 9*time.Second {
+	if took := time.Since(began); took > testtier.Limit(9*time.Second) {
 		t.Errorf("it took %v", took)
 	}
 }
@@ -172,7 +173,7 @@ func TestEndBeforeGreeting(t *testing.T) {
 	served := make(chan error, 1)
 	go func() { served <- g.Sessions.Serve(s) }()
 	<-sending
-	ctx, cancel := context.WithTimeout(context.Background(), 10*time.Second)
+	ctx, cancel := context.WithTimeout(context.Background(), patience)
 	defer cancel()
 	if err := g.Sessions.Drain(ctx); err != nil {
 		t.Fatal(err)
@@ -234,8 +235,9 @@ func TestEndWhileBusy(t *testing.T) {
 	if err := <-served; err != nil {
 		t.Fatal(err)
 	}
-	if took := time.Since(began); took > 1500*time.Millisecond {
-		t.Fatalf("it took %v", took)
+	testtier.Within(t, 1500*time.Millisecond, began, "the end of a busy session")
+	if most := 1500 / 2; sent > most { // what fits into that time on any machine
+		t.Errorf("the session sent %d more frames, want at most %d", sent, most)
 	}
 }
 
@@ -283,15 +285,16 @@ func TestAutoCancelWhileSending(t *testing.T) {
 // looked.
 func TestNothingAfterExpiry(t *testing.T) {
 	t.Parallel()
-	g := gatewaytest.Start(t)
+	clock := &gatewaytest.Clock{}
+	g := gatewaytest.Start(t, gatewaytest.WithClock(clock))
 	s := script(t, g)
-	expires := time.Now().Add(1200 * time.Millisecond).Truncate(time.Second).Add(time.Second)
+	expires := time.Now().Add(time.Hour)
 	s.token = g.Token(auth.Claims{Kind: auth.KindAgent, Workspaces: []string{"w"}, Impl: "echo", Spec: "1", ExpiresAt: expires})
 	s.recv = func(n int) (*aetherv1.UpstreamMessage, error) {
 		if n > 2 {
 			return s.block(n)
 		}
-		<-time.After(time.Until(expires) + 10*time.Millisecond)
+		clock.Forward(time.Until(expires) + 10*time.Millisecond)
 		return &aetherv1.UpstreamMessage{Payload: &aetherv1.UpstreamMessage_Send{Send: send("ag::w::echo::1", "late", "r")}}, nil
 	}
 	before := g.Router.Stats().Sends.Load()

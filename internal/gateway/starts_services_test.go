@@ -25,6 +25,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/streams"
 	"github.com/aether-gateway/gateway/internal/streams/rabbitmq"
 	"github.com/aether-gateway/gateway/internal/testservices"
+	"github.com/aether-gateway/gateway/internal/testtier"
 )
 
 // site is two gateways, each with connections of its own to real services. Those
@@ -62,7 +63,7 @@ func (x slowTasks) CreateTask(ctx context.Context, t store.Task) (store.Task, bo
 
 func newSite(t *testing.T) *site {
 	t.Helper()
-	ctx := within(t, time.Minute)
+	testtier.SkipShort(t)
 	s := &site{cluster: &cluster{redis: redistest.Aged(t)}, starting: make(chan struct{}), may: make(chan struct{})}
 	var starting sync.WaitGroup
 	starting.Go(func() { s.database = testservices.NewPostgres(t) })
@@ -71,7 +72,7 @@ func newSite(t *testing.T) *site {
 	if t.Failed() {
 		t.FailNow()
 	}
-	check(t, postgres.WithDB(ctx, s.database.URL(), func(ctx context.Context, db *sql.DB) error { return migrate.Up(ctx, migrate.Postgres, db) }))
+	check(t, postgres.WithDB(within(t, time.Minute), s.database.URL(), func(ctx context.Context, db *sql.DB) error { return migrate.Up(ctx, migrate.Postgres, db) }))
 	s.rows = s.open(t, s.database.URL())
 	a := s.gateway(t, func(address string) string { return address })
 	b := s.gateway(t, func(address string) string {

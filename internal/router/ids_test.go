@@ -17,17 +17,24 @@ func TestP6FullMemoryIsCheap(t *testing.T) {
 	t.Parallel()
 	const limit, n = 20_000, 5000
 	d := ids{limit: limit}
+	// add returns the cost of one id in the fastest batch: other work on the
+	// machine slows down some batches, but a scan would slow down all.
 	add := func(from, to int) time.Duration {
-		began := time.Now()
-		for i := from; i < to; i++ {
-			d.add(keyOf("a", fmt.Sprint(i), "id"), 1, 0)
+		const batch = 50
+		best := time.Hour
+		for ; from < to; from += batch {
+			began := time.Now()
+			for i := from; i < from+batch; i++ {
+				d.add(keyOf("a", fmt.Sprint(i), "id"), 1, 0)
+			}
+			best = min(best, time.Since(began)/batch)
 		}
-		return time.Since(began)
+		return best
 	}
 	filling := add(0, limit)
 	full := add(limit, limit+n)
-	if full/n > 20*filling/limit+10*time.Microsecond {
-		t.Fatalf("%d more took %v, all before them %v", n, full, filling)
+	if full > 20*filling+10*time.Microsecond {
+		t.Fatalf("an id costs %v when the memory is full, and %v before", full, filling)
 	}
 	if len(d.index) != limit || len(d.pairs) != limit {
 		t.Fatalf("%d ids of %d pairs are kept", len(d.index), len(d.pairs))

@@ -19,6 +19,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/streams"
 	"github.com/aether-gateway/gateway/internal/streams/streamstest"
+	"github.com/aether-gateway/gateway/internal/testtier"
 )
 
 // A pool that could not reach Redis tries once a second, and notices then that
@@ -28,7 +29,7 @@ func TestMain(m *testing.M) {
 }
 
 // patience is how long a test waits for what must come.
-const patience = 20 * time.Second
+const patience = testtier.HangGuard
 
 // world is a router on a log in memory, with a store that remembers.
 type world struct {

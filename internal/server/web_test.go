@@ -27,13 +27,14 @@ import (
 	"github.com/aether-gateway/gateway/internal/auth"
 	"github.com/aether-gateway/gateway/internal/ops"
 	"github.com/aether-gateway/gateway/internal/session"
+	"github.com/aether-gateway/gateway/internal/testtier"
 	"github.com/aether-gateway/gateway/internal/tlsfile/tlstest"
 	"github.com/aether-gateway/gateway/test/grpcweb"
 )
 
 func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
 
-const patience = 20 * time.Second
+const patience = testtier.HangGuard
 
 // fakeSessions does what a test says.
 type fakeSessions struct {

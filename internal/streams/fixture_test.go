@@ -12,9 +12,10 @@ import (
 
 	"github.com/aether-gateway/gateway/internal/streams"
 	"github.com/aether-gateway/gateway/internal/streams/streamstest"
+	"github.com/aether-gateway/gateway/internal/testtier"
 )
 
-const patience = 30 * time.Second
+const patience = testtier.HangGuard
 
 // send is a text whose first letter is its sender.
 type send string

@@ -15,11 +15,15 @@
 //
 // Shared services (RabbitMQ, Postgres) are started on first use and live as
 // long as the test binary: tests on them must pick stream names of their own,
-// and must not kill them. NewBroker and NewPostgres give a test a server that
-// it may kill, stop and start again; it ends with the test. NewRabbitCluster gives
-// it three nodes, to lose one of them.
+// or use NewVirtualHost, and must not kill them. NewBroker and NewPostgres give a
+// test a server that it may kill, stop and start again; it ends with the test.
+// NewRabbitCluster gives it three nodes, to lose one of them. Each start of a
+// RabbitMQ node costs several seconds of processor time.
 //
-// A missing program fails the test. It is never a reason to skip.
+// Gateway and Program return programs of this module for a test to start.
 //
-// Only tests import this package; it knows nothing of the gateway.
+// A missing server fails the test. It is never a reason to skip. Under -short,
+// a test that asks for RabbitMQ or for a program is skipped.
+//
+// Only tests import this package; it imports nothing of the gateway.
 package testservices

@@ -18,7 +18,7 @@ import (
 	"github.com/jackc/pgx/v5"
 )
 
-const postgresStartLimit = 60 * time.Second
+const postgresStartLimit = 3 * time.Minute
 
 // Database is one database of a private PostgreSQL server. Its methods fail the
 // test that made it when something goes wrong, so they are for the test's own

@@ -14,6 +14,8 @@ import (
 	"time"
 
 	"go.uber.org/goleak"
+
+	"github.com/aether-gateway/gateway/internal/testtier"
 )
 
 // IgnoreServices makes goleak overlook the goroutines that hold running
@@ -90,7 +92,7 @@ func (p *process) signal(s syscall.Signal) error {
 	if err := syscall.Kill(p.pid, s); err != nil || s != syscall.SIGSTOP {
 		return err
 	}
-	return p.await(10*time.Second, func() error { return frozen(p.pid) })
+	return p.await(testtier.HangGuard, func() error { return frozen(p.pid) })
 }
 
 // signalTree sends s to the child and its children. PostgreSQL gives each of
@@ -146,7 +148,7 @@ func (p *process) killTree() error {
 	for _, pid := range orphans {
 		_ = syscall.Kill(pid, syscall.SIGKILL) // gone already is fine
 	}
-	return poll(10*time.Second, nil, func() error {
+	return poll(testtier.HangGuard, nil, func() error {
 		for _, pid := range orphans {
 			if s := stateOf(fmt.Sprintf("/proc/%d/stat", pid)); s != 0 && s != 'Z' && s != 'X' {
 				return fmt.Errorf("process %d is still in state %c", pid, s)

@@ -10,6 +10,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"github.com/aether-gateway/gateway/internal/testtier"
 )
 
 // state returns the letter by which the kernel describes a process.
@@ -20,6 +22,7 @@ func state(pid int) byte { return stateOf(fmt.Sprintf("/proc/%d/stat", pid)) }
 // epmd that made itself a daemon, would.
 func TestCrash(t *testing.T) {
 	t.Parallel()
+	testtier.SkipShort(t)
 	const role = "TESTSERVICES_CRASH"
 	if os.Getenv(role) != "" {
 		NewBroker(t)
@@ -62,7 +65,7 @@ func TestCrash(t *testing.T) {
 
 	tick := time.NewTicker(20 * time.Millisecond)
 	defer tick.Stop()
-	deadline := time.After(10 * time.Second)
+	deadline := time.After(testtier.HangGuard)
 	for len(mentioning(t, dir)) > 0 {
 		select {
 		case <-tick.C:

@@ -8,6 +8,8 @@ import (
 	"strings"
 	"sync"
 	"testing"
+
+	"github.com/aether-gateway/gateway/internal/testtier"
 )
 
 // clusterNodes is the size of a cluster: one node may be lost.
@@ -34,6 +36,7 @@ type RabbitCluster struct {
 // that of a proxy say.
 func NewRabbitCluster(tb testing.TB, advertise func(port int) int) *RabbitCluster {
 	tb.Helper()
+	testtier.SkipShort(tb)
 	c, err := newRabbitCluster(tb, advertise)
 	if err != nil {
 		tb.Fatalf("testservices: RabbitMQ cluster: %v", err)
@@ -169,7 +172,7 @@ func (c *RabbitCluster) URLs() string {
 }
 
 // Leader returns the number of the node that leads a stream, as the first
-// running node tells that knows one. It waits up to three minutes for an election.
+// running node tells that knows one. It waits for an election.
 func (c *RabbitCluster) Leader(stream string) int {
 	c.tb.Helper()
 	leader := -1

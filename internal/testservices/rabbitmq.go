@@ -13,11 +13,13 @@ import (
 	"syscall"
 	"testing"
 	"time"
+
+	"github.com/aether-gateway/gateway/internal/testtier"
 )
 
 // brokerStartLimit is generous: a start takes about 5 s on an idle machine, and
-// more than a minute on one with ten times as much to do as it can.
-const brokerStartLimit = 3 * time.Minute
+// several minutes on one that has ten times more work than processors.
+const brokerStartLimit = 10 * time.Minute
 
 // Broker is a private RabbitMQ node with the stream plugin. Its methods fail
 // the test that made it when something goes wrong, so they are for the test's
@@ -28,6 +30,7 @@ type Broker struct {
 	node   string
 	script string
 	epmd   string
+	cookie string
 
 	streamPort, amqpPort, distPort, epmdPort int
 	advertisedPort                           int // 0: streamPort
@@ -50,6 +53,7 @@ var sharedBroker struct {
 // starts it. Tests keep apart by stream names of their own.
 func RabbitMQ(tb testing.TB) *Broker {
 	tb.Helper()
+	testtier.SkipShort(tb)
 	needMain(tb)
 	sharedBroker.once.Do(func() {
 		sharedBroker.broker, sharedBroker.err = newBroker()
@@ -67,6 +71,7 @@ func RabbitMQ(tb testing.TB) *Broker {
 // it. It ends with the test.
 func NewBroker(tb testing.TB) *Broker {
 	tb.Helper()
+	testtier.SkipShort(tb)
 	b, err := newBroker()
 	if err != nil {
 		tb.Fatalf("testservices: RabbitMQ: %v", err)
@@ -261,7 +266,7 @@ func (b *Broker) startNames() error {
 	if err != nil {
 		return err
 	}
-	err = b.names.await(10*time.Second, func() error { return dial(b.epmdPort) })
+	err = b.names.await(testtier.HangGuard, func() error { return dial(b.epmdPort) })
 	if err != nil {
 		return fmt.Errorf("epmd: %w\n%s", err, logTail(b.path("epmd.log")))
 	}
@@ -273,6 +278,7 @@ func (b *Broker) path(name string) string { return filepath.Join(b.dir, name) }
 // configure writes the node's files. Nodes of one cluster share a cookie; more
 // are further lines of the configuration.
 func (b *Broker) configure(cookie string, more ...string) error {
+	b.cookie = cookie
 	if b.advertisedPort == 0 {
 		b.advertisedPort = b.streamPort
 	}

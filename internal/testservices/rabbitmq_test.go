@@ -8,6 +8,8 @@ import (
 
 	"github.com/rabbitmq/rabbitmq-stream-go-client/pkg/amqp"
 	"github.com/rabbitmq/rabbitmq-stream-go-client/pkg/stream"
+
+	"github.com/aether-gateway/gateway/internal/testtier"
 )
 
 // publish stores one message and waits for its confirm. A node that was just
@@ -15,13 +17,13 @@ import (
 // for a while.
 func publish(t *testing.T, b *Broker, name string) {
 	t.Helper()
-	if err := poll(20*time.Second, nil, func() error { return tryPublish(b, name) }); err != nil {
+	if err := poll(testtier.HangGuard, nil, func() error { return tryPublish(b.URL(), name) }); err != nil {
 		t.Fatal(err)
 	}
 }
 
-func tryPublish(b *Broker, name string) error {
-	env, err := stream.NewEnvironment(stream.NewEnvironmentOptions().SetUri(b.URL()))
+func tryPublish(url, name string) error {
+	env, err := stream.NewEnvironment(stream.NewEnvironmentOptions().SetUri(url))
 	if err != nil {
 		return fmt.Errorf("connect: %w", err)
 	}
@@ -50,7 +52,7 @@ func tryPublish(b *Broker, name string) error {
 			return errors.New("not confirmed")
 		}
 		return nil
-	case <-time.After(10 * time.Second):
+	case <-time.After(testtier.HangGuard):
 		return errors.New("no confirm")
 	}
 }
@@ -64,6 +66,22 @@ func TestRabbitMQ(t *testing.T) {
 		t.Error("a second call started a second node")
 	}
 	publish(t, b, t.Name())
+}
+
+func TestVirtualHostsAreSeparate(t *testing.T) {
+	t.Parallel()
+	one, other := NewVirtualHost(t), NewVirtualHost(t)
+	one.CreateStream("s")
+	for v, want := range map[*VirtualHost]bool{one: true, other: false} {
+		env, err := stream.NewEnvironment(stream.NewEnvironmentOptions().SetUri(v.URL()))
+		if err != nil {
+			t.Fatal(err)
+		}
+		if exists, err := env.StreamExists("s"); err != nil || exists != want {
+			t.Errorf("%s: the stream exists: %v, %v; want %v", v.name, exists, err, want)
+		}
+		env.Close()
+	}
 }
 
 func TestBrokerFaults(t *testing.T) {
@@ -83,7 +101,7 @@ func TestBrokerFaults(t *testing.T) {
 		t.Error("the same process id after Start")
 	}
 	b.AwaitStreams("kept")
-	if err := tryPublish(b, "kept"); err != nil {
+	if err := tryPublish(b.URL(), "kept"); err != nil {
 		t.Errorf("a stream that is served takes nothing: %v", err)
 	}
 

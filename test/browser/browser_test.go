@@ -15,6 +15,7 @@ import (
 	"syscall"
 	"testing"
 
+	"github.com/aether-gateway/gateway/internal/testservices"
 	"github.com/aether-gateway/gateway/internal/tlsfile/tlstest"
 )
 
@@ -36,6 +37,7 @@ type outcome struct {
 
 // TestScenarios runs all scenarios in one browser, one after the other.
 func TestScenarios(t *testing.T) {
+	program = testservices.Gateway(t)
 	authority := tlstest.New(t, "browser")
 	c := &control{ca: &tls.Config{RootCAs: authority.Pool()}, gateways: map[string]*gateway{}, wanted: make(chan struct{})}
 	serve := func(h http.Handler) string {

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/testtier"
 )
 
 // Confirms, and what the broker sends back, are held 300 ms while sessions
@@ -167,7 +168,7 @@ func testBrokerKilled(t *testing.T, f *faults) {
 	if !eventually(patience, func() bool { return arrives(back) }) {
 		t.Fatalf("nothing that was sent after the broker's return arrives; the stream: %v", receiver.ended())
 	}
-	within(t, recovery, back, "the first delivery after the broker's return")
+	testtier.Within(t, recovery, back, "the first delivery after the broker's return")
 	f.awaitReady(t, true, recovery)
 	crier.stored("ga::"+ws, "back again")
 	wantTexts(t, listener.until("back again"), nil)
@@ -182,7 +183,7 @@ func testBrokerKilled(t *testing.T, f *faults) {
 	}
 	got := slices.DeleteFunc(receiver.all(), func(text string) bool { return text == "last" })
 	l.verify(t, got)
-	if l.slowest > 6*time.Second {
+	if l.slowest > testtier.Limit(6*time.Second) {
 		t.Errorf("the slowest answer took %v, want less than 6 s", l.slowest)
 	}
 	for code := range l.errors {
@@ -222,7 +223,7 @@ func testBrokerCut(t *testing.T, f *faults) {
 				break
 			}
 		}
-		within(t, atOnce, cut, "delivery after a cut")
+		testtier.Within(t, atOnce, cut, "delivery after a cut")
 	}
 	take(100)
 	check(t, l.end())
@@ -230,7 +231,7 @@ func testBrokerCut(t *testing.T, f *faults) {
 	last.stored(to.name, "last")
 	got = append(got, texts(receiver.until("last"))...)
 	l.verify(t, got)
-	if l.slowest > 6*time.Second {
+	if l.slowest > testtier.Limit(6*time.Second) {
 		t.Errorf("the slowest answer took %v, want less than 6 s", l.slowest)
 	}
 	t.Logf("%d stored, %v failed, the slowest answer after %v", l.storedCount(), l.errors, l.slowest)

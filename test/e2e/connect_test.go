@@ -9,6 +9,7 @@ import (
 	"google.golang.org/grpc/status"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/testtier"
 )
 
 // One identity has one session; the second claimant is told, and the first
@@ -66,7 +67,7 @@ func testResume(t *testing.T, g *gateway) {
 	old.synced()
 	begun := time.Now()
 	next := connect(t, g, to, func(i *aetherv1.InitConnection) { i.ResumeSessionId = old.ack.GetSessionId() })
-	within(t, atOnce, begun, "taking over a session")
+	testtier.Within(t, atOnce, begun, "taking over a session")
 	if !next.ack.GetResumed() || next.ack.GetSessionId() == old.ack.GetSessionId() {
 		t.Errorf("the acknowledgement is %v", next.ack)
 	}
@@ -187,7 +188,7 @@ func testBadBeginnings(t *testing.T, g *gateway) {
 	if s := <-silent; s.Code() != codes.DeadlineExceeded {
 		t.Errorf("without init the stream ended with %v, want DEADLINE_EXCEEDED", s)
 	}
-	if took := time.Since(begun); took < 8*time.Second || took > 10*time.Second+atOnce {
+	if took := time.Since(begun); took < 8*time.Second || took > testtier.Limit(10*time.Second+atOnce) {
 		t.Errorf("without init the stream ended after %v, want about 10 s", took)
 	}
 }
@@ -329,5 +330,5 @@ func testExpiry(t *testing.T, g *gateway) {
 	if early := time.Until(time.Unix(end.Unix(), 0)); early > 0 {
 		t.Errorf("the session ended %v before its credential", early)
 	}
-	within(t, 5*time.Second+atOnce, end, "the end of an expired session")
+	testtier.Within(t, 5*time.Second+atOnce, end, "the end of an expired session")
 }

@@ -7,6 +7,7 @@ import (
 	"google.golang.org/grpc/codes"
 
 	"github.com/aether-gateway/gateway/internal/testservices"
+	"github.com/aether-gateway/gateway/internal/testtier"
 )
 
 // While the database is away sessions go on, new ones are refused, for nobody
@@ -15,7 +16,7 @@ import (
 func TestDatabaseKilled(t *testing.T) {
 	t.Parallel()
 	database := testservices.NewPostgres(t)
-	g := startServe(t, testservices.RabbitMQ(t).URL(), database.URL())
+	g := startServe(t, testservices.NewVirtualHost(t).URL(), database.URL())
 	const ws = "database-killed"
 	to := agent(ws, "i", "s")
 	sender := connect(t, g, user(ws, "w", ws))
@@ -38,7 +39,7 @@ func TestDatabaseKilled(t *testing.T) {
 	if _, err := dial(t, g, agent(ws, "i", "new")); statusOf(err).Code() != codes.Unavailable {
 		t.Errorf("a new session without a database: %v, want UNAVAILABLE", err)
 	}
-	within(t, atOnce, begun, "the refusal of a new session")
+	testtier.Within(t, atOnce, begun, "the refusal of a new session")
 	receiver.synced()
 
 	database.Start()

@@ -11,6 +11,7 @@ import (
 
 	"github.com/aether-gateway/gateway/internal/faultproxy"
 	"github.com/aether-gateway/gateway/internal/testservices"
+	"github.com/aether-gateway/gateway/internal/testtier"
 )
 
 // A database that is killed, hangs, or is cut off without a word: sessions and
@@ -24,7 +25,7 @@ func TestDatabaseOutages(t *testing.T) {
 	through, err := url.Parse(database.URL())
 	check(t, err)
 	through.Host = proxy.Addr()
-	f := &faults{proxy: proxy, gateway: startServe(t, testservices.RabbitMQ(t).URL(), through.String(), withOps)}
+	f := &faults{proxy: proxy, gateway: startServe(t, testservices.NewVirtualHost(t).URL(), through.String(), withOps)}
 	for _, o := range []struct {
 		name    string
 		on, off func()
@@ -99,7 +100,7 @@ func databaseOutage(t *testing.T, f *faults, on, off func(), reason string) {
 		})
 	}
 	knocking.Wait()
-	within(t, atOnce, begun, "the refusal of new sessions")
+	testtier.Within(t, atOnce, begun, "the refusal of new sessions")
 
 	heal()
 	f.awaitReady(t, true, recovery)

@@ -5,6 +5,8 @@ import (
 	"sync"
 	"testing"
 	"time"
+
+	"github.com/aether-gateway/gateway/internal/testtier"
 )
 
 // gateway is a deployment: a gateway and what it keeps its data in. Its
@@ -80,7 +82,7 @@ func (g *gateway) restart() {
 
 // ready asks /readyz.
 func (g *gateway) ready() bool {
-	client := http.Client{Timeout: 5 * time.Second, Transport: &http.Transport{DisableKeepAlives: true}}
+	client := http.Client{Timeout: patience, Transport: &http.Transport{DisableKeepAlives: true}}
 	r, err := client.Get("http://" + g.http + "/readyz")
 	if err != nil {
 		return false
@@ -90,8 +92,9 @@ func (g *gateway) ready() bool {
 }
 
 // awaitReady waits until /readyz says so, or not.
-func (g *gateway) awaitReady(tb testing.TB, ready bool, within time.Duration) {
+func (g *gateway) awaitReady(tb testing.TB, ready bool, promised time.Duration) {
 	tb.Helper()
+	within := testtier.Limit(promised)
 	if !eventually(within, func() bool { return g.ready() == ready }) {
 		tb.Fatalf("readiness is still %v after %v", !ready, within)
 	}

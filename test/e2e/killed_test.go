@@ -10,6 +10,7 @@ import (
 	"google.golang.org/grpc/codes"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/testtier"
 )
 
 // An engine for all workspaces reads also those that appear later, shares the
@@ -115,7 +116,7 @@ func testRow7HundredSends(t *testing.T, f *faults) {
 	ids := send(50, 52)
 	await(ids...)
 	if f.proxy != nil {
-		within(t, 6*time.Second, begun, "the answer to sends that the broker does not confirm")
+		testtier.Within(t, 6*time.Second, begun, "the answer to sends that the broker does not confirm")
 		f.proxy.Blackhole(false)
 		for _, id := range ids {
 			e := answers[id][0].GetError()
@@ -246,7 +247,7 @@ func testGatewayTerminated(t *testing.T, f *faults) {
 	if s := signal.GetSignal(); s.GetType() != aetherv1.Signal_SIGNAL_TYPE_GRACEFUL_DISCONNECT || s.GetReason() == "" || s.GetReconnectAfterMs() < 0 {
 		t.Errorf("got the signal %v", s)
 	}
-	within(t, 5*time.Second, begun, "the notice of a shutdown")
+	testtier.Within(t, 5*time.Second, begun, "the notice of a shutdown")
 	wantStatus(t, "a client of a gateway that ends", receiver.end(), codes.Unavailable)
 	if err := l.end(); err == nil {
 		t.Error("a sender did not notice that the gateway has ended")

@@ -6,9 +6,10 @@ import (
 	"time"
 
 	"github.com/aether-gateway/gateway/internal/testservices"
+	"github.com/aether-gateway/gateway/internal/testtier"
 )
 
-// Of three brokers the one that leads a partition is killed under load, twice:
+// Of three brokers the one that leads a partition is killed under load:
 // the others take over, all subscriptions are back soon after, nothing with a
 // receipt is lost and nothing comes twice.
 func TestLeaderKilled(t *testing.T) {
@@ -23,7 +24,7 @@ func TestLeaderKilled(t *testing.T) {
 	sentinel := connect(t, g, user(ws, "sentinel", ws))
 	l := newLoad(t, g, to.name, 10*time.Millisecond, crowd(ws))
 	was := g.goroutines(t)
-	for round := range 2 {
+	for round := range testtier.Size(1, 2) {
 		more := receiver.count() + 50
 		if !eventually(patience, func() bool { return receiver.count() > more }) {
 			t.Fatalf("round %d: nothing arrives", round)

@@ -15,7 +15,7 @@ import (
 func TestServeLimits(t *testing.T) {
 	t.Parallel()
 	const rate = 50
-	broker, database, redis := testservices.RabbitMQ(t), testservices.Postgres(t), testservices.Redis(t)
+	broker, database, redis := testservices.NewVirtualHost(t), testservices.Postgres(t), testservices.Redis(t)
 	start := func(name string) *gateway {
 		g := startServe(t, broker.URL(), database.URL(), "AETHER_REDIS_URL="+redis.URL(), "AETHER_INSTANCE_ID="+name,
 			fmt.Sprint("AETHER_RATE_MESSAGES=", rate), "AETHER_RATE_BYTES=16MiB", "AETHER_LIMITS_STORED_BYTES_PER_WORKSPACE=300KB")

@@ -9,6 +9,7 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/testtier"
 )
 
 // load is senders that send numbered texts at a pace, each on a connection of
@@ -162,7 +163,7 @@ func (l *load) settle(t *testing.T, sentinel *peer, to string, receiver *taker) 
 	}
 	got := receiver.all()
 	l.verify(t, got[:len(got)-1])
-	if l.slowest > 6*time.Second {
+	if l.slowest > testtier.Limit(6*time.Second) {
 		t.Errorf("the slowest answer took %v, want less than 6 s", l.slowest)
 	}
 }

@@ -1,11 +1,9 @@
 package e2e
 
 import (
-	"bytes"
 	"flag"
 	"fmt"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"runtime"
 	"strconv"
@@ -13,12 +11,13 @@ import (
 	"time"
 
 	"github.com/aether-gateway/gateway/internal/testservices"
+	"github.com/aether-gateway/gateway/internal/testtier"
 )
 
 const (
 	// patience is how long a test waits for what must come. It is far more than
 	// a gateway needs: the race detector and all other tests share the machine.
-	patience = 40 * time.Second
+	patience = testtier.HangGuard
 	// atOnce is the bound where the contract gives none but "at once".
 	atOnce = 15 * time.Second
 )
@@ -35,6 +34,10 @@ func TestMain(m *testing.M) {
 }
 
 func run(m *testing.M) int {
+	if testing.Short() {
+		fmt.Println("e2e: skipped, too slow for -short")
+		return 0
+	}
 	dir, err := os.MkdirTemp("", "aether-e2e-")
 	if err != nil {
 		fmt.Fprintln(os.Stderr, "e2e:", err)
@@ -47,21 +50,23 @@ func run(m *testing.M) int {
 	}
 	// Most of these tests wait most of the time.
 	if n := flag.Lookup("test.parallel"); n.Value.String() == strconv.Itoa(runtime.GOMAXPROCS(0)) {
-		_ = n.Value.Set("6")
+		_ = n.Value.Set("8")
 	}
 	return testservices.Main(m)
 }
 
-// alone is what tests call instead of Parallel that measure how soon everything
-// works again after a fault: it is promised of machines that have time for it.
-func alone(testing.TB) {}
+// alone replaces Parallel in tests that measure recovery after a fault. They run
+// one at a time when time limits are enforced, which holds only for an idle machine.
+func alone(t *testing.T) {
+	if !testtier.Bounds() {
+		t.Parallel()
+	}
+}
 
-// build builds the gateway with the race detector and makes its signing key.
-func build(dir string) error {
-	program = filepath.Join(dir, "gateway")
-	cmd := exec.Command("go", "build", "-race", "-o", program, "github.com/aether-gateway/gateway/cmd/gateway")
-	if out, err := cmd.CombinedOutput(); err != nil {
-		return fmt.Errorf("building the gateway: %w\n%s", err, bytes.TrimSpace(out))
+// build finds or builds the gateway and writes its signing key.
+func build(dir string) (err error) {
+	if program, err = testservices.BuildGateway(); err != nil {
+		return err
 	}
 	keyFile = filepath.Join(dir, "key.hs256")
 	return os.WriteFile(keyFile, []byte(secret+"\n"), 0o600)

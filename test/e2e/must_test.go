@@ -5,7 +5,6 @@ import (
 	"slices"
 	"strings"
 	"testing"
-	"time"
 
 	"google.golang.org/grpc/codes"
 
@@ -244,12 +243,4 @@ func wantFresh(tb testing.TB, got []*aetherv1.IncomingMessage) {
 func workspace(tb testing.TB) string {
 	_, name, _ := strings.Cut(tb.Name(), "/")
 	return strings.NewReplacer("/", "-", " ", "-").Replace(name)
-}
-
-// within fails the test if something took longer than it may.
-func within(tb testing.TB, limit time.Duration, since time.Time, what string) {
-	tb.Helper()
-	if took := time.Since(since); took > limit {
-		tb.Errorf("%s took %v, want at most %v", what, took.Round(time.Millisecond), limit)
-	}
 }

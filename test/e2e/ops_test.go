@@ -13,6 +13,7 @@ import (
 
 	"github.com/aether-gateway/gateway/internal/faultproxy"
 	"github.com/aether-gateway/gateway/internal/testservices"
+	"github.com/aether-gateway/gateway/internal/testtier"
 )
 
 // withOps opens the operators' port.
@@ -29,7 +30,7 @@ func (g *gateway) opsGet(tb testing.TB, path string) string {
 	if addr == nil {
 		tb.Fatal("the log does not name the operators' port")
 	}
-	client := http.Client{Timeout: 10 * time.Second, Transport: &http.Transport{DisableKeepAlives: true}}
+	client := http.Client{Timeout: patience, Transport: &http.Transport{DisableKeepAlives: true}}
 	r, err := client.Get("http://" + string(addr[1]) + path)
 	check(tb, err)
 	defer r.Body.Close()
@@ -46,8 +47,9 @@ func (g *gateway) reasons(tb testing.TB) string {
 
 // awaitReason waits until /readyz tells operators a line that begins and goes
 // on like this.
-func (g *gateway) awaitReason(tb testing.TB, begins, text string, within time.Duration) {
+func (g *gateway) awaitReason(tb testing.TB, begins, text string, promised time.Duration) {
 	tb.Helper()
+	within := testtier.Limit(promised)
 	var said string
 	if !eventually(within, func() bool {
 		said = g.reasons(tb)
@@ -110,4 +112,14 @@ func newFaults(t *testing.T, database string, env ...string) *faults {
 	url := fmt.Sprintf("rabbitmq-stream://guest:guest@%s/%%2f", f.proxy.Addr())
 	f.gateway = startServe(t, url, database, append([]string{withOps}, env...)...)
 	return f
+}
+
+// newHosted starts a gateway on a virtual host of the shared broker, behind a
+// proxy. Its test cannot kill or stop the broker.
+func newHosted(t *testing.T, env ...string) (*faults, *testservices.VirtualHost) {
+	t.Helper()
+	host := testservices.NewVirtualHost(t)
+	f := &faults{proxy: faultproxy.New(t, host.Addr())}
+	f.gateway = startServe(t, host.URLAt(f.proxy.Addr()), testservices.Postgres(t).URL(), append([]string{withOps}, env...)...)
+	return f, host
 }

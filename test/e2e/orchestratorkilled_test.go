@@ -12,6 +12,7 @@ import (
 
 	adminv1 "github.com/aether-gateway/gateway/gen/aether/admin/v1"
 	"github.com/aether-gateway/gateway/internal/testservices"
+	"github.com/aether-gateway/gateway/internal/testtier"
 )
 
 // workerScript is a command that says that it was started, and becomes the agent when
@@ -131,16 +132,15 @@ func (k *killing) running(attempt int32) {
 func TestRow20OrchestratorProcessKilled(t *testing.T) {
 	t.Parallel()
 	bin := t.TempDir()
-	out, err := exec.Command("go", "build", "-o", bin+"/", "github.com/aether-gateway/gateway/examples/process-orchestrator", "github.com/aether-gateway/gateway/examples/lazy").CombinedOutput()
-	if err != nil {
-		t.Fatalf("%v\n%s", err, out)
+	for _, example := range []string{"process-orchestrator", "lazy"} {
+		check(t, os.Symlink(testservices.Program(t, "examples/"+example), filepath.Join(bin, example)))
 	}
 	check(t, os.WriteFile(filepath.Join(bin, "worker"), []byte(workerScript), 0o600))
 	g := startDev(t)
 	admin := newRuler(t, g)
 	client, ctx, cancel := admin.call()
 	defer cancel()
-	_, err = client.RegisterImplementation(ctx, &adminv1.RegisterImplementationRequest{Implementation: &adminv1.Implementation{Implementation: "lazy", Profile: "process"}})
+	_, err := client.RegisterImplementation(ctx, &adminv1.RegisterImplementationRequest{Implementation: &adminv1.Implementation{Implementation: "lazy", Profile: "process"}})
 	check(t, err)
 	user := connect(t, g, user("u", "w", "killed"))
 	begin := func(t *testing.T, name string) *killing {
@@ -149,7 +149,7 @@ func TestRow20OrchestratorProcessKilled(t *testing.T) {
 	}
 	write := func(k *killing) { user.stored(k.address(), "hello") }
 
-	if os.Getenv(longVariable) != "" {
+	if testtier.Long() {
 		t.Run("before it claims", func(t *testing.T) {
 			k := begin(t, "a")
 			k.kill(k.orchestrator("live"))

@@ -8,6 +8,7 @@ import (
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/testservices"
+	"github.com/aether-gateway/gateway/internal/testtier"
 )
 
 // outage is a fault of the broker that passes.
@@ -111,7 +112,7 @@ func (o outage) play(t *testing.T, f *faults) {
 // the others go on, and when it is allowed again it works by itself.
 func TestBrokerRefusesOnePartition(t *testing.T) {
 	t.Parallel()
-	f := newFaults(t, testservices.Postgres(t).URL())
+	f, host := newHosted(t)
 	const ws = "refused"
 	var readers []*peer
 	for i := range 16 {
@@ -119,7 +120,7 @@ func TestBrokerRefusesOnePartition(t *testing.T) {
 	}
 	sender := connect(t, f.gateway, user(ws, "w", ws))
 	was := f.footprint(t)
-	f.broker.Permit(`^(?!aether\.p0002$).*`)
+	host.Permit(`^(?!aether\.p0002$).*`)
 	f.proxy.Cut()
 	f.awaitReason(t, "log partition 2: ", "cannot be written: ", patience)
 	f.awaitReason(t, "log partition 2: ", "refuses access", patience)
@@ -144,7 +145,7 @@ func TestBrokerRefusesOnePartition(t *testing.T) {
 	if refused == 0 || refused == len(readers) {
 		t.Errorf("%d of %d sends were refused", refused, len(readers))
 	}
-	if took > 6*time.Second {
+	if took > testtier.Limit(6*time.Second) {
 		t.Errorf("an answer took %v", took)
 	}
 	said := f.reasons(t)
@@ -158,7 +159,7 @@ func TestBrokerRefusesOnePartition(t *testing.T) {
 		t.Error("the gateway calls itself ready")
 	}
 
-	f.broker.Permit(".*")
+	host.Permit(".*")
 	f.awaitReady(t, true, recovery)
 	for i, r := range readers {
 		sender.stored(r.name(), fmt.Sprint("again ", i))
@@ -175,7 +176,7 @@ func TestBrokerRefusesOnePartition(t *testing.T) {
 func TestC2StreamRecreated(t *testing.T) {
 	t.Parallel()
 	const ws, stream = "recreated", "aether.p0000"
-	f := newFaults(t, testservices.Postgres(t).URL(), "AETHER_STREAMS_PARTITIONS=1")
+	f, host := newHosted(t, "AETHER_STREAMS_PARTITIONS=1")
 	to, absent := agent(ws, "i", "r"), agent(ws, "i", "absent")
 	receiver := take(connect(t, f.gateway, to, client(1000)))
 	sender := connect(t, f.gateway, user(ws, "w", ws))
@@ -188,11 +189,11 @@ func TestC2StreamRecreated(t *testing.T) {
 	}
 	was := f.footprint(t)
 
-	f.broker.DeleteStream(stream)
+	host.DeleteStream(stream)
 	f.awaitReason(t, "log partition 0: ", "cannot be written: ", patience)
 	f.awaitReason(t, "log partition 0: ", "is not available", patience)
 	f.awaitReady(t, false, patience)
-	f.broker.CreateStream(stream)
+	host.CreateStream(stream)
 	sender.insist(chat(to.name, "first"))
 	f.awaitReady(t, true, patience)
 	sender.stored(to.name, "second")

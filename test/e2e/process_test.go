@@ -15,6 +15,8 @@ import (
 	"syscall"
 	"testing"
 	"time"
+
+	"github.com/aether-gateway/gateway/internal/testtier"
 )
 
 // logsVariable names a directory in which the logs of all gateways are left.
@@ -142,8 +144,9 @@ func (p *process) terminate() {
 }
 
 // awaitExit waits for the end of a terminated process, which must be clean.
-func (p *process) awaitExit(within time.Duration) {
+func (p *process) awaitExit(promised time.Duration) {
 	p.tb.Helper()
+	within := testtier.Limit(promised)
 	select {
 	case <-p.done:
 		if code := p.state.ExitCode(); code != 0 {

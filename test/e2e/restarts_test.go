@@ -2,24 +2,13 @@ package e2e
 
 import (
 	"fmt"
-	"os"
 	"testing"
 	"time"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/testservices"
+	"github.com/aether-gateway/gateway/internal/testtier"
 )
-
-// longVariable asks for the long form of tests that have one.
-const longVariable = "AETHER_TEST_LONG"
-
-// long chooses between the short and the long form of a test.
-func long(short, long int) int {
-	if os.Getenv(longVariable) != "" {
-		return long
-	}
-	return short
-}
 
 // recovery is how soon after the end of a fault everything works again: what
 // docs/guarantees.md promises. A broker's start ends when it serves its streams.
@@ -70,7 +59,7 @@ func (s *subscribers) probe(name string, since time.Time, limit time.Duration) (
 		taker.mu.Lock()
 		took := taker.at[name+" to "+to].Sub(since)
 		taker.mu.Unlock()
-		if took > limit {
+		if took > testtier.Limit(limit) {
 			s.tb.Errorf("%s: %s was reached after %v, want at most %v", name, to, took, limit)
 		}
 		longest = max(longest, took)
@@ -91,7 +80,7 @@ func (s *subscribers) once() {
 // 20 times.
 func TestRow16BrokerRestarts(t *testing.T) {
 	alone(t)
-	rounds := long(3, 20)
+	rounds := testtier.Size(1, 20)
 	const ws = "restarts"
 	f := newFaults(t, testservices.Postgres(t).URL())
 	subs := subscribe(t, f.gateway, ws)

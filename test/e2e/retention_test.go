@@ -27,7 +27,7 @@ func TestRow2DevRetention(t *testing.T) {
 
 func TestRow2ServeRetention(t *testing.T) {
 	t.Parallel()
-	testRetention(t, startServe(t, testservices.NewBroker(t).URL(), testservices.Postgres(t).URL(), small...))
+	testRetention(t, startServe(t, testservices.NewVirtualHost(t).URL(), testservices.Postgres(t).URL(), small...))
 }
 
 // Row 2: mail that retention removed before it was delivered is told by one

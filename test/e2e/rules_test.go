@@ -19,6 +19,7 @@ import (
 	adminv1 "github.com/aether-gateway/gateway/gen/aether/admin/v1"
 	"github.com/aether-gateway/gateway/internal/policy/policytest"
 	"github.com/aether-gateway/gateway/internal/testservices"
+	"github.com/aether-gateway/gateway/internal/testtier"
 )
 
 // ruler rules as an operator does, on one gateway after the other.
@@ -111,7 +112,7 @@ func (p *peer) askAll(to []string, app string) ([]string, error) {
 // change of rules on either reaches both in time.
 func TestServeRow18Rules(t *testing.T) {
 	t.Parallel()
-	broker, database := testservices.RabbitMQ(t).URL(), testservices.Postgres(t).URL()
+	broker, database := testservices.NewVirtualHost(t).URL(), testservices.Postgres(t).URL()
 	redis := "AETHER_REDIS_URL=" + testservices.Redis(t).URL()
 	gateways := []*gateway{startServe(t, broker, database, redis, "AETHER_INSTANCE_ID=a"), startServe(t, broker, database, redis, "AETHER_INSTANCE_ID=b")}
 	rules := newRuler(t, gateways...)
@@ -186,7 +187,7 @@ func TestServeRow18Rules(t *testing.T) {
 			}
 		}
 		t.Logf("round %d: %d rules were everywhere after %v", round, len(made), time.Since(begun))
-		within(t, atOnce, begun, "a change of rules")
+		testtier.Within(t, atOnce, begun, "a change of rules")
 
 		to := good
 		if round == 0 {
@@ -222,7 +223,7 @@ func TestServeRow18Rules(t *testing.T) {
 func TestServeRulesWithoutDatabase(t *testing.T) {
 	t.Parallel()
 	database := testservices.NewPostgres(t)
-	g := startServe(t, testservices.RabbitMQ(t).URL(), database.URL())
+	g := startServe(t, testservices.NewVirtualHost(t).URL(), database.URL())
 	rules := newRuler(t, g)
 	sender := connect(t, g, agent("wd", "i", "1"))
 	outcome := func(to string) string {
@@ -249,7 +250,7 @@ func TestServeRulesWithoutDatabase(t *testing.T) {
 	if _, err := rules.tryAdd(deny("gu::wd")); statusOf(err).Code() != codes.Unavailable {
 		t.Errorf("a rule without a database: %v, want UNAVAILABLE", err)
 	}
-	within(t, atOnce, begun, "the refusal of a rule")
+	testtier.Within(t, atOnce, begun, "the refusal of a rule")
 	for range 3 {
 		sender.beats(1)
 		for to, want := range map[string]string{"ga::wd": policytest.Denied, "br::x::1": "", "gu::wd": "", "sv::x::1": policytest.Denied} {

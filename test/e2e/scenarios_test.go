@@ -99,7 +99,7 @@ var withoutBrowsers = map[string]bool{
 
 func TestServe(t *testing.T) {
 	t.Parallel()
-	play(t, startServe(t, testservices.RabbitMQ(t).URL(), testservices.Postgres(t).URL()))
+	play(t, startServe(t, testservices.NewVirtualHost(t).URL(), testservices.Postgres(t).URL()))
 }
 
 func play(t *testing.T, g *gateway) {

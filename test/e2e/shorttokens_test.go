@@ -9,6 +9,7 @@ import (
 	"google.golang.org/grpc/codes"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/testtier"
 )
 
 // Tokens of a few seconds, each replaced in place after its warning while a user
@@ -87,7 +88,7 @@ func testShortTokens(t *testing.T, d *two) {
 	if early := time.Until(ends); early > 0 {
 		t.Errorf("the session ended %v before its token", early)
 	}
-	within(t, 5*time.Second+atOnce, ends, "the end of a session without a new token")
+	testtier.Within(t, 5*time.Second+atOnce, ends, "the end of a session without a new token")
 }
 
 // An operator makes a key at one gateway, which lets an agent in at the other at
@@ -111,7 +112,7 @@ func testKeyRevoked(t *testing.T, d *two) {
 	revoked := time.Now()
 	signal, err := p.await(func(m *down) bool { return m.GetSignal() != nil })
 	check(t, err)
-	within(t, 2*time.Second+atOnce, revoked, "the end of a revoked session")
+	testtier.Within(t, 2*time.Second+atOnce, revoked, "the end of a revoked session")
 	if s := signal.GetSignal(); s.GetType() != aetherv1.Signal_SIGNAL_TYPE_FORCE_DISCONNECT || s.GetCode() != "REVOKED" {
 		t.Errorf("told %v", s)
 	}

@@ -12,6 +12,7 @@ import (
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/testservices"
+	"github.com/aether-gateway/gateway/internal/testtier"
 )
 
 // stubborn sends numbered texts, one after the other, each under a message id of
@@ -107,7 +108,7 @@ func (s *stubborn) dial(ctx context.Context) (*wire, error) {
 // several times.
 func TestRow17RandomKills(t *testing.T) {
 	t.Parallel()
-	rounds := long(4, 20)
+	rounds := testtier.Size(2, 20)
 	seed := uint64(time.Now().UnixNano())
 	t.Logf("the seed is %d", seed)
 	dice := rand.New(rand.NewPCG(seed, 0))
@@ -134,7 +135,12 @@ func TestRow17RandomKills(t *testing.T) {
 		for i := range 50 + dice.IntN(100) {
 			probe.stored("ga::"+ws, fmt.Sprint(i))
 		}
+		// 0 kills the gateway, 1 the broker, 2 both. The first two rounds are
+		// fixed, so that every run has the kinds that other tests lack.
 		kind := dice.IntN(3)
+		if round < 2 {
+			kind = 2 * round
+		}
 		if kind != 0 {
 			f.broker.Kill()
 		}

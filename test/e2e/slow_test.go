@@ -9,19 +9,22 @@ import (
 	"time"
 
 	"github.com/aether-gateway/gateway/internal/testservices"
+	"github.com/aether-gateway/gateway/internal/testtier"
 )
 
-// Row 8: of 50 readers of a broadcast one stops. What the others get is
+// Row 8: of many readers of a broadcast one stops. What the others get is
 // complete, in order, and about as soon as without it.
 func TestRow8OneSlowReader(t *testing.T) {
 	t.Parallel()
 	const (
-		ws      = "row8"
-		readers = 50
-		pace    = 2 * time.Millisecond // 500 in a second
+		ws   = "row8"
+		pace = 2 * time.Millisecond // 500 in a second
 	)
-	count := long(2000, 30_000)
-	g := startServe(t, testservices.RabbitMQ(t).URL(), testservices.Postgres(t).URL())
+	readers, count := 5, testtier.Size(2000, 30_000)
+	if testtier.Long() || testtier.Bounds() {
+		readers = 50
+	}
+	g := startServe(t, testservices.NewVirtualHost(t).URL(), testservices.Postgres(t).URL())
 	sender := connect(t, g, user(ws, "w", ws))
 	// So much that what a stopped reader does not take fills all buffers.
 	fill := strings.Repeat("x", 2000)
@@ -78,7 +81,7 @@ func TestRow8OneSlowReader(t *testing.T) {
 	t.Logf("99 of 100 came within %v, beside a reader that stopped within %v", without, with)
 	// Other tests run beside this one: what is looked for is a reader that
 	// waits for another, for seconds.
-	if with > 10*without+time.Second {
+	if with > testtier.Limit(10*without+time.Second) {
 		t.Errorf("99 of 100 came within %v, beside a reader that stopped within %v", without, with)
 	}
 	for _, p := range all[1:] {
@@ -103,8 +106,8 @@ func TestRow9UnreadSessions(t *testing.T) {
 		queue  = 64 << 10
 		budget = 512 << 10
 	)
-	sessions, each := long(200, 500), long(2<<20, 10<<20) // bytes that wait for each
-	f := newFaults(t, testservices.Postgres(t).URL(), fmt.Sprintf("AETHER_SESSION_QUEUE_BYTES=%d", queue), "AETHER_MAX_PAYLOAD=61000", "AETHER_STREAMS_RECENT_BYTES=1MiB", "AETHER_SESSION_WRITE_TIMEOUT=1h", "GOGC=20")
+	sessions, each := testtier.Size(50, 500), testtier.Size(2<<20, 10<<20) // bytes that wait for each
+	f, _ := newHosted(t, fmt.Sprintf("AETHER_SESSION_QUEUE_BYTES=%d", queue), "AETHER_MAX_PAYLOAD=61000", "AETHER_STREAMS_RECENT_BYTES=1MiB", "AETHER_SESSION_WRITE_TIMEOUT=1h", "GOGC=20")
 	heap := func() float64 {
 		return f.metric(t, "go_memstats_heap_inuse_bytes") + f.metric(t, "go_memstats_stack_inuse_bytes")
 	}

@@ -19,6 +19,7 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/faultproxy"
 	"github.com/aether-gateway/gateway/internal/testservices"
+	"github.com/aether-gateway/gateway/internal/testtier"
 )
 
 // two are two gateways of one deployment.
@@ -26,7 +27,7 @@ type two struct{ a, b *gateway }
 
 func startTwo(tb testing.TB) *two {
 	tb.Helper()
-	broker, database := testservices.RabbitMQ(tb).URL(), testservices.Postgres(tb).URL()
+	broker, database := testservices.NewVirtualHost(tb).URL(), testservices.Postgres(tb).URL()
 	redis := "AETHER_REDIS_URL=" + testservices.Redis(tb).URL()
 	t := &two{a: startServe(tb, broker, database, redis, "AETHER_INSTANCE_ID=a")}
 	t.b = startServe(tb, broker, database, redis, "AETHER_INSTANCE_ID=b")
@@ -81,7 +82,7 @@ func testResumeElsewhere(t *testing.T, d *two) {
 	next := connect(t, d.b, to, client(10_000), resumes(old))
 	first := next.read()
 	t.Logf("the first message came after %v", time.Since(begun))
-	within(t, atOnce, begun, "the first message on the other gateway")
+	testtier.Within(t, atOnce, begun, "the first message on the other gateway")
 	if string(first.GetPayload()) != numbered("m", 501, 501)[0] || !first.GetRedelivered() || !next.ack.GetResumed() {
 		t.Errorf("it goes on with %v", first)
 	}
@@ -95,7 +96,7 @@ func testResumeElsewhere(t *testing.T, d *two) {
 // Of twenty clients that race for an identity over two gateways one wins.
 func testRace(t *testing.T, d *two) {
 	ws := workspace(t)
-	for round := range long(10, 50) {
+	for round := range testtier.Size(10, 50) {
 		id := agent(ws, "i", fmt.Sprint(round))
 		init, err := id.frame()
 		check(t, err)
@@ -189,7 +190,7 @@ func testHolderKilled(t *testing.T, d *two) {
 	sender.stored(to.name, numbered("m", 101, 200)...)
 	next := reconnect(t, d.b, to, client(1000))
 	t.Logf("the identity was free after %v", time.Since(begun))
-	within(t, atOnce, begun, "the identity of a killed gateway")
+	testtier.Within(t, atOnce, begun, "the identity of a killed gateway")
 	sender.stored(to.name, "last")
 	wantTexts(t, next.until("last"), numbered("m", 61, 200))
 	next.acks(141)
@@ -205,7 +206,7 @@ func testHolderKilled(t *testing.T, d *two) {
 // other gateway.
 func testManyTerminated(t *testing.T, d *two) {
 	ws := workspace(t)
-	streams := long(300, 1000)
+	streams := testtier.Size(100, 1000)
 	peers := make([]*peer, streams)
 	for i := range peers {
 		peers[i] = connect(t, d.a, agent(ws, "i", fmt.Sprint(i)), client(1000))
@@ -228,7 +229,7 @@ func testManyTerminated(t *testing.T, d *two) {
 		hints[s.GetReconnectAfterMs()] = true
 	}
 	t.Logf("all were told after %v, %d different times to come back", time.Since(begun), len(hints))
-	within(t, atOnce, begun, "the notice to all")
+	testtier.Within(t, atOnce, begun, "the notice to all")
 	if len(hints) < streams/4 {
 		t.Errorf("%d clients were given %d different times to come back", streams, len(hints))
 	}
@@ -363,6 +364,6 @@ func TestRow12SilentPeer(t *testing.T) {
 	begun := time.Now()
 	next := reconnect(t, g, id)
 	t.Logf("it was found after %v", time.Since(begun))
-	within(t, 30*time.Second+atOnce, begun, "the discovery of a silent peer")
+	testtier.Within(t, 30*time.Second+atOnce, begun, "the discovery of a silent peer")
 	next.leaves()
 }

@@ -14,7 +14,7 @@ import (
 // T3).
 func TestServeWorkersOfTwoGateways(t *testing.T) {
 	t.Parallel()
-	broker, database, redis := testservices.RabbitMQ(t), testservices.Postgres(t), testservices.Redis(t)
+	broker, database, redis := testservices.NewVirtualHost(t), testservices.Postgres(t), testservices.Redis(t)
 	start := func(name string) *gateway {
 		g := startServe(t, broker.URL(), database.URL(), "AETHER_REDIS_URL="+redis.URL(), "AETHER_INSTANCE_ID="+name, withOps, withRoutes)
 		g.awaitReady(t, true, patience)

@@ -8,6 +8,7 @@ import (
 	"google.golang.org/grpc/codes"
 
 	"github.com/aether-gateway/gateway/internal/testservices"
+	"github.com/aether-gateway/gateway/internal/testtier"
 )
 
 // TestServeWorkspaces: an operator lets people and agents in and out of
@@ -15,7 +16,7 @@ import (
 // database and Redis: on either gateway it counts on both within 2 s.
 func TestServeWorkspaces(t *testing.T) {
 	t.Parallel()
-	broker, database := testservices.RabbitMQ(t).URL(), testservices.Postgres(t).URL()
+	broker, database := testservices.NewVirtualHost(t).URL(), testservices.Postgres(t).URL()
 	redis := "AETHER_REDIS_URL=" + testservices.Redis(t).URL()
 	start := func(name string) *gateway {
 		return startServe(t, broker, database, redis, "AETHER_INSTANCE_ID="+name, "AETHER_WORKSPACES_AUTO_CREATE=false")
@@ -51,7 +52,7 @@ func TestServeWorkspaces(t *testing.T) {
 	}) {
 		t.Fatal("the workspace is not known on the other gateway")
 	}
-	within(t, 2*time.Second, begun, "the news of a workspace")
+	testtier.Within(t, 2*time.Second, begun, "the news of a workspace")
 	agents := []*peer{reconnect(t, b, clerk), connect(t, a, agent(ws, "clerk", "2"))}
 
 	// A user who never connected is written to once an operator has put them in.
@@ -87,7 +88,7 @@ func TestServeWorkspaces(t *testing.T) {
 			}
 		}
 	}
-	within(t, 2*time.Second, begun, "the end of a removed member's sessions")
+	testtier.Within(t, 2*time.Second, begun, "the end of a removed member's sessions")
 	for _, p := range agents {
 		p.accepted(chat("gu::"+ws, "canary"))
 		p.refused("ERR_PERMISSION_DENIED", chat("us::alice::1", "canary"))
@@ -109,7 +110,7 @@ func TestServeWorkspaces(t *testing.T) {
 			t.Errorf("a session in a deleted workspace ended with %v", s)
 		}
 	}
-	within(t, 2*time.Second, begun, "the end of a deleted workspace's sessions")
+	testtier.Within(t, 2*time.Second, begun, "the end of a deleted workspace's sessions")
 	for _, g := range []*gateway{a, b} {
 		if _, err := dial(t, g, clerk); statusOf(err).Code() != codes.FailedPrecondition {
 			t.Errorf("an agent in a deleted workspace: %v", err)

@@ -7,7 +7,6 @@ import (
 	"net"
 	"slices"
 	"testing"
-	"time"
 
 	"go.uber.org/goleak"
 	"google.golang.org/grpc"
@@ -21,13 +20,14 @@ import (
 	"google.golang.org/protobuf/types/dynamicpb"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/testtier"
 	"github.com/aether-gateway/gateway/test/legacy"
 )
 
 func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
 
 // patience is how long a test waits for what comes at once when all is well.
-const patience = 10 * time.Second
+const patience = testtier.HangGuard
 
 // server is a gateway whose behaviour the test writes.
 type server struct {

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/aether-gateway/gateway/internal/delivery/tracker"
+	"github.com/aether-gateway/gateway/internal/testtier"
 )
 
 // The timeouts of a wheel are exact, from the first millisecond to an hour and
@@ -102,7 +103,7 @@ func pending(n int) (tr *tracker.Tracker[int], debtor tracker.Member, scan func(
 func TestLeaveIsIndexed(t *testing.T) {
 	best, scanned := time.Hour, time.Hour
 	all, rounds := benchPending, 3
-	if raced {
+	if !testtier.Bounds() {
 		all, rounds = benchPending/10, 1
 	}
 	for range rounds {
@@ -120,7 +121,7 @@ func TestLeaveIsIndexed(t *testing.T) {
 		}
 	}
 	t.Logf("leaving %v, looking at all %v: 1/%.0f", best, scanned, float64(scanned)/float64(best))
-	if best*20 > scanned && !raced {
+	if best*20 > scanned && testtier.Bounds() {
 		t.Errorf("leaving took %v, looking at all %v", best, scanned)
 	}
 }

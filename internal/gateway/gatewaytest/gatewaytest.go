@@ -19,6 +19,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/store/sqlite/sqlitetest"
 	"github.com/aether-gateway/gateway/internal/streams"
 	"github.com/aether-gateway/gateway/internal/streams/embedded"
+	"github.com/aether-gateway/gateway/internal/testtier"
 )
 
 // Gateway is a gateway of a test. It is stopped when the test ends.
@@ -136,7 +137,7 @@ func StartIn(tb testing.TB, dir string, options ...Option) *Gateway {
 	g.Addr = l.Addr().String()
 	served := make(chan error, 1)
 	go func() { served <- g.Serve(l) }()
-	ctx, cancel := context.WithTimeout(context.Background(), 30*time.Second)
+	ctx, cancel := context.WithTimeout(context.Background(), testtier.HangGuard)
 	defer cancel()
 	check(tb, g.Join(ctx))
 	check(tb, g.Ready(ctx))

@@ -12,6 +12,7 @@ import (
 	"google.golang.org/grpc/credentials/insecure"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/testtier"
 	"github.com/aether-gateway/gateway/test/grpcweb"
 )
 
@@ -26,7 +27,7 @@ type Peer struct {
 }
 
 // patience is how long a test waits for what must come.
-const patience = 20 * time.Second
+const patience = testtier.HangGuard
 
 // Dial opens a stream and sends init with a token. The peer is closed when the
 // test ends.

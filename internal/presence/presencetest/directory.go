@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/aether-gateway/gateway/internal/presence"
+	"github.com/aether-gateway/gateway/internal/testtier"
 )
 
 func directory(t *testing.T, w World, a, b *Member) {
@@ -99,7 +100,7 @@ func notices(t *testing.T, _ World, a, b *Member) {
 			default:
 				i++
 			}
-		case <-time.After(20 * time.Second):
+		case <-time.After(testtier.HangGuard):
 			t.Fatalf("notice %d is missing", i)
 		}
 	}

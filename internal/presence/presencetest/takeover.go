@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"github.com/aether-gateway/gateway/internal/presence"
+	"github.com/aether-gateway/gateway/internal/testtier"
 )
 
 // handOver: the old session stops and hands over its exact watermark.
@@ -65,7 +66,7 @@ func recordedWatermark(t *testing.T, w World, a, b *Member) {
 		return []byte("too late"), false
 	})
 	g := Take(t, b, resuming("one", "two", "agent::x"))
-	if took := time.Since(began); took > 5*time.Second {
+	if took := time.Since(began); took > testtier.Limit(5*time.Second) {
 		t.Errorf("the takeover took %v", took)
 	}
 	if !g.Resumed || g.Exact || string(g.Watermark) != "mark 2" {

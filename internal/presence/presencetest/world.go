@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/aether-gateway/gateway/internal/presence"
+	"github.com/aether-gateway/gateway/internal/testtier"
 )
 
 // World is what the suite runs in: gateways that share their leases, and the
@@ -94,7 +95,7 @@ func Eventually(t *testing.T, what string, cond func() bool) {
 	t.Helper()
 	tick := time.NewTicker(2 * time.Millisecond)
 	defer tick.Stop()
-	limit := time.NewTimer(20 * time.Second)
+	limit := time.NewTimer(testtier.HangGuard)
 	defer limit.Stop()
 	for !cond() {
 		select {

@@ -13,6 +13,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/faultproxy"
 	"github.com/aether-gateway/gateway/internal/presence"
 	"github.com/aether-gateway/gateway/internal/presence/presencetest"
+	"github.com/aether-gateway/gateway/internal/testtier"
 )
 
 // through lets a gateway reach Redis through a proxy.
@@ -45,14 +46,14 @@ func TestOutage(t *testing.T) {
 			fault.begin(w, proxy)
 			began := time.Now()
 			unavailable(t, a, "two", "agent::y")
-			if took := time.Since(began); took > 3*time.Second {
+			if took := time.Since(began); took > testtier.Limit(3*time.Second) {
 				t.Errorf("refused after %v", took)
 			}
 			began = time.Now()
 			for i := range 1000 {
 				unavailable(t, a, fmt.Sprint("more", i), "agent::y")
 			}
-			if took := time.Since(began); took > time.Second {
+			if took := time.Since(began); took > testtier.Limit(time.Second) {
 				t.Errorf("1000 refusals took %v", took)
 			}
 			if _, err := a.Find(t.Context(), "one"); !errors.Is(err, presence.ErrUnavailable) {

@@ -17,6 +17,7 @@ import (
 
 	"github.com/aether-gateway/gateway/internal/presence"
 	"github.com/aether-gateway/gateway/internal/presence/presencetest"
+	"github.com/aether-gateway/gateway/internal/testtier"
 )
 
 // childEnv makes the test binary a gateway of its own that holds one lease.
@@ -136,7 +137,7 @@ func TestL2ProcessStopped(t *testing.T) {
 		}
 		return err == nil
 	})
-	if took := time.Since(stopped); took < 3900*time.Millisecond || took > 7*time.Second {
+	if took := time.Since(stopped); testtier.Bounds() && (took < 3900*time.Millisecond || took > 7*time.Second) {
 		t.Errorf("the lease was free after %v", took)
 	}
 	io.WriteString(in, "b\nc\n") // waits for it
@@ -182,7 +183,7 @@ func TestRealTime(t *testing.T) {
 	g := presencetest.Take(t, b, presence.Claim{SessionID: "two", Names: []string{"agent::x"}, Resume: "one"})
 	took := time.Since(began)
 	t.Logf("handed over after %v", took)
-	if !g.Exact || took > time.Second {
+	if !g.Exact || took > testtier.Limit(time.Second) {
 		t.Errorf("handed over after %v: %+v", took, g)
 	}
 	presencetest.Take(t, b, claim("other", "agent::y"))
@@ -207,14 +208,14 @@ func TestRealTime(t *testing.T) {
 	g = presencetest.Take(t, a, presence.Claim{SessionID: "three", Names: []string{"agent::x"}, Resume: "two"})
 	took = time.Since(killed)
 	t.Logf("taken over from a dead gateway after %v", took)
-	if took > time.Second || g.Exact || string(g.Watermark) != "renewed" {
+	if took > testtier.Limit(time.Second) || g.Exact || string(g.Watermark) != "renewed" {
 		t.Errorf("taken over after %v: %+v, %q", took, g, g.Watermark)
 	}
 	presencetest.Eventually(t, "the other name is free", func() bool {
 		_, err := a.Acquire(t.Context(), newID(), "agent::y")
 		return err == nil
 	})
-	if took = time.Since(killed); took < 3900*time.Millisecond || took > 7*time.Second {
+	if took = time.Since(killed); testtier.Bounds() && (took < 3900*time.Millisecond || took > 7*time.Second) {
 		t.Errorf("free after %v", took)
 	}
 	if err := hb.LostSession("two"); err != nil {

@@ -12,10 +12,11 @@ import (
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/store/postgres"
 	"github.com/aether-gateway/gateway/internal/testservices"
+	"github.com/aether-gateway/gateway/internal/testtier"
 )
 
 // patience is how long a test waits for what must come.
-const patience = 30 * time.Second
+const patience = testtier.HangGuard
 
 // sees waits until a follower of here has read that a user is ruled out there.
 func sees(t *testing.T, here, there *postgres.Store, changed <-chan struct{}, user string) (after time.Duration) {

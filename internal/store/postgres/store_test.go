@@ -17,6 +17,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/store/postgres"
 	"github.com/aether-gateway/gateway/internal/store/storetest"
 	"github.com/aether-gateway/gateway/internal/testservices"
+	"github.com/aether-gateway/gateway/internal/testtier"
 )
 
 func TestMain(m *testing.M) { os.Exit(testservices.Main(m)) }
@@ -312,7 +313,7 @@ func TestHangingDatabase(t *testing.T) {
 	}
 	start := time.Now()
 	_, err := postgres.Open(context.Background(), db.URL(), postgres.Options{Timeout: 300 * time.Millisecond})
-	if err == nil || time.Since(start) > 10*time.Second {
+	if err == nil || time.Since(start) > testtier.Limit(10*time.Second) {
 		t.Errorf("Open: %v after %v", err, time.Since(start))
 	}
 	db.Cont()

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/testtier"
 )
 
 var feedTests = []test{
@@ -18,7 +19,7 @@ var feedTests = []test{
 }
 
 // patience is how long a test waits for what must come.
-const patience = 30 * time.Second
+const patience = testtier.HangGuard
 
 // await waits for a value of a feed.
 func await(t *testing.T, changed <-chan struct{}) {

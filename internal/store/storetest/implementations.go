@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/testtier"
 	"github.com/google/go-cmp/cmp"
 	"github.com/google/go-cmp/cmp/cmpopts"
 )
@@ -114,7 +115,7 @@ func implementationsAreTold(t *testing.T, b *bench) {
 	b.put(store.Implementation{Name: "echo", Profile: "p"})
 	select {
 	case <-changed:
-	case <-time.After(10 * time.Second):
+	case <-time.After(testtier.HangGuard):
 		t.Error("nobody was told")
 	}
 }

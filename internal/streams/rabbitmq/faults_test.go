@@ -11,6 +11,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/faultproxy"
 	"github.com/aether-gateway/gateway/internal/streams"
 	"github.com/aether-gateway/gateway/internal/testservices"
+	"github.com/aether-gateway/gateway/internal/testtier"
 )
 
 // noticed is how long a driver may take to see that a broker hangs.
@@ -158,7 +159,7 @@ func hanging(t *testing.T, d *Driver, p streams.Producer, c streams.Consumer) {
 	if _, err := d.OpenConsumer(ctx, 0, streams.From(1), nil); !errors.Is(err, context.DeadlineExceeded) {
 		t.Errorf("open consumer: %v", err)
 	}
-	if d := time.Since(began); d > time.Second {
+	if d := time.Since(began); d > testtier.Limit(time.Second) {
 		t.Errorf("calls with 500 ms took %v", d)
 	}
 }
@@ -276,7 +277,7 @@ func TestFullConnection(t *testing.T) {
 	}
 	began := time.Now()
 	closing.Close()
-	if d := time.Since(began); d > time.Second {
+	if d := time.Since(began); d > testtier.Limit(time.Second) {
 		t.Errorf("close took %v", d)
 	}
 	waitClosed(t, p.Done(), stallLimit+2*time.Second, "done")
@@ -285,7 +286,7 @@ func TestFullConnection(t *testing.T) {
 	}
 	began = time.Now()
 	d.Close()
-	if d := time.Since(began); d > driverCloseLimit+2*time.Second {
+	if d := time.Since(began); d > testtier.Limit(driverCloseLimit+2*time.Second) {
 		t.Errorf("driver's close took %v", d)
 	}
 	if _, err := d.OpenProducer(testContext(t), 0, "c", nil); !errors.Is(err, streams.ErrClosed) {

@@ -18,6 +18,7 @@ import (
 
 	"github.com/aether-gateway/gateway/internal/streams"
 	"github.com/aether-gateway/gateway/internal/testservices"
+	"github.com/aether-gateway/gateway/internal/testtier"
 )
 
 // The library's login waits for ever, without a connection, when that ends
@@ -37,7 +38,7 @@ func TestMain(m *testing.M) {
 }
 
 // limit is how long a test waits for something that must come.
-const limit = 30 * time.Second
+const limit = testtier.HangGuard
 
 var streamNames atomic.Int64
 
@@ -162,8 +163,9 @@ func (r *record[T]) wait(t testing.TB, n int) []T {
 	}
 }
 
-func waitClosed(t testing.TB, c <-chan struct{}, within time.Duration, what string) {
+func waitClosed(t testing.TB, c <-chan struct{}, promised time.Duration, what string) {
 	t.Helper()
+	within := testtier.Limit(promised)
 	select {
 	case <-c:
 	case <-time.After(within):

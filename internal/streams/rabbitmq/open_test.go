@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"github.com/aether-gateway/gateway/internal/testservices"
+	"github.com/aether-gateway/gateway/internal/testtier"
 )
 
 // silent listens and never answers.
@@ -115,7 +116,7 @@ func TestOpenErrors(t *testing.T) {
 			if strings.Contains(log.String(), "s3cret") {
 				t.Errorf("the password is in the log: %s", log)
 			}
-			if took := time.Since(began); took > patience+3*time.Second {
+			if took := time.Since(began); took > testtier.Limit(patience+3*time.Second) {
 				t.Errorf("took %v", took)
 			}
 		})

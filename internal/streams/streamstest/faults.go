@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/aether-gateway/gateway/internal/streams"
+	"github.com/aether-gateway/gateway/internal/testtier"
 )
 
 // runFaults runs the cases that hit the broker, as far as the driver has such
@@ -70,7 +71,7 @@ func runFaults(t *testing.T, h Harness) {
 		t.Run("Broker"+fault.name+"Briefly", func(t *testing.T) {
 			log := h.New(t, 2)
 			f := startFlow(t, log, flowOptions{partitions: 2, senders: 10, size: 200})
-			for range 2 {
+			for range testtier.Size(1, 2) {
 				during(t, log, func() {})
 				f.awaitRecovery(h.Recovery)
 			}
@@ -114,7 +115,7 @@ func callsEnd(t *testing.T, d streams.Driver, p streams.Producer, r streams.Cons
 			call(ctx)
 		}()
 		await(t, done, what)
-		if took := time.Since(begin); took > 5*time.Second {
+		if took := time.Since(begin); took > testtier.Limit(5*time.Second) {
 			t.Errorf("%s took %v with a context of 1s", what, took)
 		}
 	}

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/aether-gateway/gateway/internal/streams"
+	"github.com/aether-gateway/gateway/internal/testtier"
 )
 
 // item is one send of a flow: the n-th of a sender, from 1.
@@ -298,8 +299,9 @@ func (f *flow) awaitTrouble() {
 
 // awaitRecovery waits until every sender has had a send stored, and read, that
 // it made after the call.
-func (f *flow) awaitRecovery(limit time.Duration) {
+func (f *flow) awaitRecovery(promised time.Duration) {
 	f.t.Helper()
+	limit := testtier.Limit(promised)
 	f.mu.Lock()
 	before := append([]int(nil), f.sent...)
 	f.mu.Unlock()

@@ -1,0 +1,58 @@
+package testtier
+
+import (
+	"os"
+	"testing"
+	"time"
+)
+
+const (
+	longVariable   = "AETHER_TEST_LONG"
+	boundsVariable = "AETHER_TEST_BOUNDS"
+)
+
+// HangGuard is how long a test waits for an event that must happen. Only a
+// failing test waits that long.
+const HangGuard = time.Minute
+
+// SkipShort skips a test under go test -short. Call it in tests that take more
+// than a few seconds.
+func SkipShort(tb testing.TB) {
+	tb.Helper()
+	// The benchmark program uses test helpers too, and has no test flags.
+	if testing.Testing() && testing.Short() {
+		tb.Skip("too slow for -short")
+	}
+}
+
+// Long reports whether tests run at full size (AETHER_TEST_LONG=1).
+func Long() bool { return os.Getenv(longVariable) != "" }
+
+// Size returns long if tests run at full size, and normal otherwise.
+func Size[T any](normal, long T) T {
+	if Long() {
+		return long
+	}
+	return normal
+}
+
+// Bounds reports whether tests enforce promised time limits
+// (AETHER_TEST_BOUNDS=1). That needs an otherwise idle machine.
+func Bounds() bool { return os.Getenv(boundsVariable) != "" }
+
+// Limit returns how long an operation with a promised time limit may take: the
+// promise itself if [Bounds] is set, and [HangGuard] more otherwise.
+func Limit(promised time.Duration) time.Duration {
+	if Bounds() {
+		return promised
+	}
+	return promised + HangGuard
+}
+
+// Within fails the test if more than Limit(promised) has passed since start.
+func Within(tb testing.TB, promised time.Duration, start time.Time, what string) {
+	tb.Helper()
+	if took, limit := time.Since(start), Limit(promised); took > limit {
+		tb.Errorf("%s took %v, want at most %v", what, took.Round(time.Millisecond), limit)
+	}
+}

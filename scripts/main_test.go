@@ -1,0 +1,10 @@
+package scripts
+
+import (
+	"os"
+	"testing"
+
+	"github.com/aether-gateway/gateway/internal/testservices"
+)
+
+func TestMain(m *testing.M) { os.Exit(testservices.Main(m)) }
