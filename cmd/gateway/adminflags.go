@@ -173,7 +173,7 @@ func (o *operator) explain(err error) error {
 			answer, _, _ = strings.Cut(answer, ";")
 			text = "the balancer at " + o.to.place() + " has no gateway that can serve now: " + answer
 			todo = "/readyz of a gateway's operators' port, and its log, say why; --addr with the address of a gateway goes around the balancer"
-		} else if strings.Contains(st.Message(), "server preface") {
+		} else if closedInHandshake(st.Message()) {
 			todo = "if the gateway at " + o.to.place() + " serves TLS, name the authority of its certificate with --ca or AETHER_CA"
 		} else if strings.Contains(st.Message(), "connection error:") || strings.Contains(st.Message(), "name resolver error") {
 			todo = "is a gateway running at " + o.to.place() + "? " + o.to.howToStart() + ", or name another with --addr or AETHER_ADDR"

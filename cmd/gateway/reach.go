@@ -160,7 +160,7 @@ func (t *target) explain(err error) error {
 		todo = t.credentialRefused(err.Error())
 	case client.IsDuplicateIdentity(err):
 		todo = "end the other session, or connect under another name (for a user, another window); if its gateway has just died, try again in 5 s"
-	case strings.Contains(err.Error(), "server preface"):
+	case closedInHandshake(err.Error()):
 		todo = "if the gateway at " + t.place() + " serves TLS, name the authority of its certificate with --ca or AETHER_CA"
 	case unreachable(err, code):
 		todo = "is a gateway running at " + t.place() + "? " + t.howToStart() + ", or name another with --addr or AETHER_ADDR"
@@ -234,6 +234,14 @@ func (t *target) unset() string {
 		return ""
 	}
 	return ", or `unset AETHER_TOKEN` to have one made with " + t.keyFrom
+}
+
+// closedInHandshake reports whether a gRPC error says that the server closed a
+// new connection, as a TLS server does to a plaintext client. The client notices
+// that when it reads the server's preface or, if it is slow, while it still writes.
+func closedInHandshake(text string) bool {
+	return strings.Contains(text, "server preface") ||
+		strings.Contains(text, "write: broken pipe") || strings.Contains(text, "write: connection reset")
 }
 
 // unreachable reports whether nothing answered, as opposed to a gateway that

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"errors"
 	"net"
 	"strings"
 	"testing"
@@ -19,6 +20,23 @@ func TestSendPassesAHangingGateway(t *testing.T) {
 	succeed(t, nil, "send", "--data-dir", dir, "--timeout", "20s", "--addr", hangs.Addr().String()+","+g.grpc,
 		"--as", "us::alice::cli", "--to", "ag::w::i::s", "--text", "x")
 	g.stop(t)
+}
+
+// A plaintext client on a busy machine was still writing when the TLS server
+// closed the connection, and got no advice about TLS.
+func TestTLSAdviceWhereverTheHandshakeBreaks(t *testing.T) {
+	t.Parallel()
+	for text, want := range map[string]bool{
+		`connection error: desc = "error reading server preface: EOF"`:                           true,
+		"write tcp 127.0.0.1:2->127.0.0.1:1: write: broken pipe":                                 true,
+		"write tcp 127.0.0.1:2->127.0.0.1:1: write: connection reset by peer":                    true,
+		`connection error: desc = "transport: Error while dialing: connect: connection refused"`: false,
+	} {
+		advice := (&target{addr: "127.0.0.1:1"}).explain(errors.New(text)).Error()
+		if got := strings.Contains(advice, "--ca"); got != want {
+			t.Errorf("advice about TLS is %v, want %v: %s", got, want, advice)
+		}
+	}
 }
 
 func TestAddressAdvice(t *testing.T) {
