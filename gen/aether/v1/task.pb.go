@@ -7,6 +7,15 @@
 // Tasks: creation, assignment to workers, life cycle, queries and subscriptions.
 //
 // Times in this file are Unix seconds unless the name ends in _ms.
+//
+// Field numbers from 100 on belong to the extension urn:aether:tasks. A client that
+// negotiates it has these duties:
+//
+//   - It repeats the last ConnectionAck.resume_secret in InitConnection.resume_secret.
+//   - It retries an unanswered TaskOperation with the same operation_id and attempt, and
+//     an unanswered CreateTaskRequest with the same idempotency_key.
+//   - After a reconnect it lists its open tasks with TaskFilter.task_ids, because the
+//     gateway does not store notices for an offline client.
 
 package aetherv1
 
@@ -576,8 +585,13 @@ type CreateTaskRequest struct {
 	CorrelationId   string               `protobuf:"bytes,17,opt,name=correlation_id,json=correlationId,proto3" json:"correlation_id,omitempty"`
 	RootTaskId      string               `protobuf:"bytes,18,opt,name=root_task_id,json=rootTaskId,proto3" json:"root_task_id,omitempty"`
 	CompletionEvent *TaskCompletionEvent `protobuf:"bytes,19,opt,name=completion_event,json=completionEvent,proto3" json:"completion_event,omitempty"`
-	unknownFields   protoimpl.UnknownFields
-	sizeCache       protoimpl.SizeCache
+	// For a TARGETED task whose target is offline: the gateway launches the target with a
+	// task of its own, of type "start". The end of this task then leaves the target's
+	// session open, and a clean close of that session does not complete this task.
+	// If false, this task is the launch. It cannot be combined with target_identity.
+	SeparateLaunch bool `protobuf:"varint,100,opt,name=separate_launch,json=separateLaunch,proto3" json:"separate_launch,omitempty"`
+	unknownFields  protoimpl.UnknownFields
+	sizeCache      protoimpl.SizeCache
 }
 
 func (x *CreateTaskRequest) Reset() {
@@ -741,6 +755,13 @@ func (x *CreateTaskRequest) GetCompletionEvent() *TaskCompletionEvent {
 		return x.CompletionEvent
 	}
 	return nil
+}
+
+func (x *CreateTaskRequest) GetSeparateLaunch() bool {
+	if x != nil {
+		return x.SeparateLaunch
+	}
+	return false
 }
 
 // CreateTaskResponse answers a CreateTaskRequest.
@@ -1037,8 +1058,18 @@ type TaskAssignment struct {
 	TaskClass            TaskClass         `protobuf:"varint,12,opt,name=task_class,json=taskClass,proto3,enum=aether.v1.TaskClass" json:"task_class,omitempty"`
 	CheckpointKey        string            `protobuf:"bytes,13,opt,name=checkpoint_key,json=checkpointKey,proto3" json:"checkpoint_key,omitempty"`
 	ResumeSessionId      string            `protobuf:"bytes,14,opt,name=resume_session_id,json=resumeSessionId,proto3" json:"resume_session_id,omitempty"`
-	unknownFields        protoimpl.UnknownFields
-	sizeCache            protoimpl.SizeCache
+	// The attempt that is assigned, from 1. The worker repeats it in TaskOperation.attempt.
+	Attempt int32 `protobuf:"varint,100,opt,name=attempt,proto3" json:"attempt,omitempty"`
+	// An earlier process of this identity began the task, and the identity still holds it.
+	// The gateway repeats such an assignment in every session until this process claims or
+	// ends the task. Set only for a client that negotiated the extension.
+	Inherited bool `protobuf:"varint,101,opt,name=inherited,proto3" json:"inherited,omitempty"`
+	// QUEUED for a new assignment. RUNNING for the task that launched the worker. Any
+	// status that is not final for an inherited task. A client drops an assignment that is
+	// inherited or not QUEUED if it already holds that attempt.
+	Status        TaskStatus `protobuf:"varint,102,opt,name=status,proto3,enum=aether.v1.TaskStatus" json:"status,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
 }
 
 func (x *TaskAssignment) Reset() {
@@ -1169,6 +1200,27 @@ func (x *TaskAssignment) GetResumeSessionId() string {
 	return ""
 }
 
+func (x *TaskAssignment) GetAttempt() int32 {
+	if x != nil {
+		return x.Attempt
+	}
+	return 0
+}
+
+func (x *TaskAssignment) GetInherited() bool {
+	if x != nil {
+		return x.Inherited
+	}
+	return false
+}
+
+func (x *TaskAssignment) GetStatus() TaskStatus {
+	if x != nil {
+		return x.Status
+	}
+	return TaskStatus_TASK_STATUS_UNSPECIFIED
+}
+
 // TaskQuery reads one task or lists some.
 type TaskQuery struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -1267,8 +1319,11 @@ type TaskFilter struct {
 	MinPriority        TaskPriority `protobuf:"varint,22,opt,name=min_priority,json=minPriority,proto3,enum=aether.v1.TaskPriority" json:"min_priority,omitempty"`
 	CorrelationId      string       `protobuf:"bytes,23,opt,name=correlation_id,json=correlationId,proto3" json:"correlation_id,omitempty"`
 	RootTaskId         string       `protobuf:"bytes,24,opt,name=root_task_id,json=rootTaskId,proto3" json:"root_task_id,omitempty"`
-	unknownFields      protoimpl.UnknownFields
-	sizeCache          protoimpl.SizeCache
+	// Only these tasks; at most 500. The answer omits a task that the caller may not see,
+	// for example one that is now assigned to another worker.
+	TaskIds       []string `protobuf:"bytes,100,rep,name=task_ids,json=taskIds,proto3" json:"task_ids,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
 }
 
 func (x *TaskFilter) Reset() {
@@ -1469,6 +1524,13 @@ func (x *TaskFilter) GetRootTaskId() string {
 	return ""
 }
 
+func (x *TaskFilter) GetTaskIds() []string {
+	if x != nil {
+		return x.TaskIds
+	}
+	return nil
+}
+
 // TaskQueryResponse answers a TaskQuery.
 type TaskQueryResponse struct {
 	state   protoimpl.MessageState `protogen:"open.v1"`
@@ -1565,13 +1627,21 @@ func (x *TaskQueryResponse) GetNextPageToken() string {
 
 // TaskOperation moves a task through its life cycle.
 type TaskOperation struct {
-	state     protoimpl.MessageState `protogen:"open.v1"`
-	Op        TaskOperation_OpType   `protobuf:"varint,1,opt,name=op,proto3,enum=aether.v1.TaskOperation_OpType" json:"op,omitempty"`
-	TaskId    string                 `protobuf:"bytes,2,opt,name=task_id,json=taskId,proto3" json:"task_id,omitempty"`
-	Reason    string                 `protobuf:"bytes,3,opt,name=reason,proto3" json:"reason,omitempty"`
-	RequestId string                 `protobuf:"bytes,4,opt,name=request_id,json=requestId,proto3" json:"request_id,omitempty"`
+	state  protoimpl.MessageState `protogen:"open.v1"`
+	Op     TaskOperation_OpType   `protobuf:"varint,1,opt,name=op,proto3,enum=aether.v1.TaskOperation_OpType" json:"op,omitempty"`
+	TaskId string                 `protobuf:"bytes,2,opt,name=task_id,json=taskId,proto3" json:"task_id,omitempty"`
+	// The gateway replaces NUL characters and truncates the text to 16 KiB with a mark.
+	Reason    string `protobuf:"bytes,3,opt,name=reason,proto3" json:"reason,omitempty"`
+	RequestId string `protobuf:"bytes,4,opt,name=request_id,json=requestId,proto3" json:"request_id,omitempty"`
 	// What WAIT_FOR waits for.
-	WaitSpec      *WaitSpec `protobuf:"bytes,5,opt,name=wait_spec,json=waitSpec,proto3" json:"wait_spec,omitempty"`
+	WaitSpec *WaitSpec `protobuf:"bytes,5,opt,name=wait_spec,json=waitSpec,proto3" json:"wait_spec,omitempty"`
+	// A random id of at most 128 bytes that the client repeats when it retries this
+	// operation. If the gateway has applied the operation, it changes nothing and answers
+	// with success and the task's current state. A task remembers its last 32 operations.
+	OperationId string `protobuf:"bytes,100,opt,name=operation_id,json=operationId,proto3" json:"operation_id,omitempty"`
+	// The attempt that the operation is for; 0 means the current one. The gateway rejects
+	// an operation for another attempt with ERR_INVALID_ARGUMENT.
+	Attempt       int32 `protobuf:"varint,101,opt,name=attempt,proto3" json:"attempt,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1639,6 +1709,20 @@ func (x *TaskOperation) GetWaitSpec() *WaitSpec {
 		return x.WaitSpec
 	}
 	return nil
+}
+
+func (x *TaskOperation) GetOperationId() string {
+	if x != nil {
+		return x.OperationId
+	}
+	return ""
+}
+
+func (x *TaskOperation) GetAttempt() int32 {
+	if x != nil {
+		return x.Attempt
+	}
+	return 0
 }
 
 // TaskOperationResponse answers a TaskOperation.
@@ -2898,7 +2982,7 @@ var File_aether_v1_task_proto protoreflect.FileDescriptor
 
 const file_aether_v1_task_proto_rawDesc = "" +
 	"\n" +
-	"\x14aether/v1/task.proto\x12\taether.v1\x1a\x19aether/v1/authority.proto\"\xd9\b\n" +
+	"\x14aether/v1/task.proto\x12\taether.v1\x1a\x19aether/v1/authority.proto\"\x82\t\n" +
 	"\x11CreateTaskRequest\x12\x1b\n" +
 	"\ttask_type\x18\x01 \x01(\tR\btaskType\x12\x1c\n" +
 	"\tworkspace\x18\x02 \x01(\tR\tworkspace\x12F\n" +
@@ -2923,7 +3007,8 @@ const file_aether_v1_task_proto_rawDesc = "" +
 	"\x0ecorrelation_id\x18\x11 \x01(\tR\rcorrelationId\x12 \n" +
 	"\froot_task_id\x18\x12 \x01(\tR\n" +
 	"rootTaskId\x12I\n" +
-	"\x10completion_event\x18\x13 \x01(\v2\x1e.aether.v1.TaskCompletionEventR\x0fcompletionEvent\x1aG\n" +
+	"\x10completion_event\x18\x13 \x01(\v2\x1e.aether.v1.TaskCompletionEventR\x0fcompletionEvent\x12'\n" +
+	"\x0fseparate_launch\x18d \x01(\bR\x0eseparateLaunch\x1aG\n" +
 	"\x19LaunchParamOverridesEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
 	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\x1a;\n" +
@@ -2960,7 +3045,7 @@ const file_aether_v1_task_proto_rawDesc = "" +
 	"\n" +
 	"event_name\x18\x02 \x01(\tR\teventName\x126\n" +
 	"\von_statuses\x18\x03 \x03(\x0e2\x15.aether.v1.TaskStatusR\n" +
-	"onStatuses\"\xca\x05\n" +
+	"onStatuses\"\xb1\x06\n" +
 	"\x0eTaskAssignment\x12\x17\n" +
 	"\atask_id\x18\x01 \x01(\tR\x06taskId\x12\x1b\n" +
 	"\ttask_type\x18\x02 \x01(\tR\btaskType\x12\x1f\n" +
@@ -2979,7 +3064,10 @@ const file_aether_v1_task_proto_rawDesc = "" +
 	"\n" +
 	"task_class\x18\f \x01(\x0e2\x14.aether.v1.TaskClassR\ttaskClass\x12%\n" +
 	"\x0echeckpoint_key\x18\r \x01(\tR\rcheckpointKey\x12*\n" +
-	"\x11resume_session_id\x18\x0e \x01(\tR\x0fresumeSessionId\x1a;\n" +
+	"\x11resume_session_id\x18\x0e \x01(\tR\x0fresumeSessionId\x12\x18\n" +
+	"\aattempt\x18d \x01(\x05R\aattempt\x12\x1c\n" +
+	"\tinherited\x18e \x01(\bR\tinherited\x12-\n" +
+	"\x06status\x18f \x01(\x0e2\x15.aether.v1.TaskStatusR\x06status\x1a;\n" +
 	"\rMetadataEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
 	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\x1a?\n" +
@@ -2994,7 +3082,7 @@ const file_aether_v1_task_proto_rawDesc = "" +
 	"request_id\x18\x04 \x01(\tR\trequestId\"+\n" +
 	"\x06OpType\x12\x10\n" +
 	"\fOP_TYPE_LIST\x10\x00\x12\x0f\n" +
-	"\vOP_TYPE_GET\x10\x01\"\xb5\b\n" +
+	"\vOP_TYPE_GET\x10\x01\"\xd0\b\n" +
 	"\n" +
 	"TaskFilter\x12-\n" +
 	"\x06status\x18\x01 \x01(\x0e2\x15.aether.v1.TaskStatusR\x06status\x12\x1c\n" +
@@ -3026,7 +3114,8 @@ const file_aether_v1_task_proto_rawDesc = "" +
 	"\fmin_priority\x18\x16 \x01(\x0e2\x17.aether.v1.TaskPriorityR\vminPriority\x12%\n" +
 	"\x0ecorrelation_id\x18\x17 \x01(\tR\rcorrelationId\x12 \n" +
 	"\froot_task_id\x18\x18 \x01(\tR\n" +
-	"rootTaskId\"\xff\x01\n" +
+	"rootTaskId\x12\x19\n" +
+	"\btask_ids\x18d \x03(\tR\ataskIds\"\xff\x01\n" +
 	"\x11TaskQueryResponse\x12\x18\n" +
 	"\asuccess\x18\x01 \x01(\bR\asuccess\x12\x14\n" +
 	"\x05error\x18\x02 \x01(\tR\x05error\x12'\n" +
@@ -3036,14 +3125,16 @@ const file_aether_v1_task_proto_rawDesc = "" +
 	"totalCount\x12\x1d\n" +
 	"\n" +
 	"request_id\x18\x06 \x01(\tR\trequestId\x12&\n" +
-	"\x0fnext_page_token\x18\a \x01(\tR\rnextPageToken\"\x80\x03\n" +
+	"\x0fnext_page_token\x18\a \x01(\tR\rnextPageToken\"\xbd\x03\n" +
 	"\rTaskOperation\x12/\n" +
 	"\x02op\x18\x01 \x01(\x0e2\x1f.aether.v1.TaskOperation.OpTypeR\x02op\x12\x17\n" +
 	"\atask_id\x18\x02 \x01(\tR\x06taskId\x12\x16\n" +
 	"\x06reason\x18\x03 \x01(\tR\x06reason\x12\x1d\n" +
 	"\n" +
 	"request_id\x18\x04 \x01(\tR\trequestId\x120\n" +
-	"\twait_spec\x18\x05 \x01(\v2\x13.aether.v1.WaitSpecR\bwaitSpec\"\xbb\x01\n" +
+	"\twait_spec\x18\x05 \x01(\v2\x13.aether.v1.WaitSpecR\bwaitSpec\x12!\n" +
+	"\foperation_id\x18d \x01(\tR\voperationId\x12\x18\n" +
+	"\aattempt\x18e \x01(\x05R\aattempt\"\xbb\x01\n" +
 	"\x06OpType\x12\x11\n" +
 	"\rOP_TYPE_RETRY\x10\x00\x12\x12\n" +
 	"\x0eOP_TYPE_CANCEL\x10\x01\x12\x14\n" +
@@ -3300,46 +3391,47 @@ var file_aether_v1_task_proto_depIdxs = []int32{
 	34, // 10: aether.v1.TaskAssignment.metadata:type_name -> aether.v1.TaskAssignment.MetadataEntry
 	35, // 11: aether.v1.TaskAssignment.launch_params:type_name -> aether.v1.TaskAssignment.LaunchParamsEntry
 	1,  // 12: aether.v1.TaskAssignment.task_class:type_name -> aether.v1.TaskClass
-	6,  // 13: aether.v1.TaskQuery.op:type_name -> aether.v1.TaskQuery.OpType
-	15, // 14: aether.v1.TaskQuery.filter:type_name -> aether.v1.TaskFilter
-	3,  // 15: aether.v1.TaskFilter.status:type_name -> aether.v1.TaskStatus
-	3,  // 16: aether.v1.TaskFilter.statuses:type_name -> aether.v1.TaskStatus
-	1,  // 17: aether.v1.TaskFilter.task_class:type_name -> aether.v1.TaskClass
-	1,  // 18: aether.v1.TaskFilter.exclude_task_classes:type_name -> aether.v1.TaskClass
-	3,  // 19: aether.v1.TaskFilter.exclude_statuses:type_name -> aether.v1.TaskStatus
-	40, // 20: aether.v1.TaskFilter.creator_actor:type_name -> aether.v1.PrincipalRef
-	2,  // 21: aether.v1.TaskFilter.priority:type_name -> aether.v1.TaskPriority
-	2,  // 22: aether.v1.TaskFilter.min_priority:type_name -> aether.v1.TaskPriority
-	19, // 23: aether.v1.TaskQueryResponse.task:type_name -> aether.v1.TaskInfo
-	19, // 24: aether.v1.TaskQueryResponse.tasks:type_name -> aether.v1.TaskInfo
-	7,  // 25: aether.v1.TaskOperation.op:type_name -> aether.v1.TaskOperation.OpType
-	20, // 26: aether.v1.TaskOperation.wait_spec:type_name -> aether.v1.WaitSpec
-	19, // 27: aether.v1.TaskOperationResponse.task:type_name -> aether.v1.TaskInfo
-	3,  // 28: aether.v1.TaskInfo.status:type_name -> aether.v1.TaskStatus
-	36, // 29: aether.v1.TaskInfo.metadata:type_name -> aether.v1.TaskInfo.MetadataEntry
-	1,  // 30: aether.v1.TaskInfo.task_class:type_name -> aether.v1.TaskClass
-	20, // 31: aether.v1.TaskInfo.wait_spec:type_name -> aether.v1.WaitSpec
-	2,  // 32: aether.v1.TaskInfo.priority:type_name -> aether.v1.TaskPriority
-	12, // 33: aether.v1.TaskInfo.completion_event:type_name -> aether.v1.TaskCompletionEvent
-	5,  // 34: aether.v1.WaitSpec.reason:type_name -> aether.v1.WaitReason
-	37, // 35: aether.v1.WaitSpec.input_match:type_name -> aether.v1.WaitSpec.InputMatchEntry
-	21, // 36: aether.v1.WaitSpec.hibernation:type_name -> aether.v1.HibernationDescriptor
-	21, // 37: aether.v1.TaskHibernated.descriptor:type_name -> aether.v1.HibernationDescriptor
-	8,  // 38: aether.v1.TaskSubscriptionOperation.op:type_name -> aether.v1.TaskSubscriptionOperation.OpType
-	26, // 39: aether.v1.TaskEvent.status_changed:type_name -> aether.v1.TaskStatusChangedEvent
-	27, // 40: aether.v1.TaskEvent.progress:type_name -> aether.v1.TaskProgressEvent
-	28, // 41: aether.v1.TaskEvent.child_lifecycle:type_name -> aether.v1.TaskChildLifecycleEvent
-	29, // 42: aether.v1.TaskEvent.authority_request:type_name -> aether.v1.TaskAuthorityRequestEventRelay
-	3,  // 43: aether.v1.TaskStatusChangedEvent.from_status:type_name -> aether.v1.TaskStatus
-	3,  // 44: aether.v1.TaskStatusChangedEvent.to_status:type_name -> aether.v1.TaskStatus
-	38, // 45: aether.v1.TaskProgressEvent.metadata:type_name -> aether.v1.TaskProgressEvent.MetadataEntry
-	3,  // 46: aether.v1.TaskChildLifecycleEvent.child_status:type_name -> aether.v1.TaskStatus
-	41, // 47: aether.v1.TaskAuthorityRequestEventRelay.event:type_name -> aether.v1.AuthorityRequestEvent
-	48, // [48:48] is the sub-list for method output_type
-	48, // [48:48] is the sub-list for method input_type
-	48, // [48:48] is the sub-list for extension type_name
-	48, // [48:48] is the sub-list for extension extendee
-	0,  // [0:48] is the sub-list for field type_name
+	3,  // 13: aether.v1.TaskAssignment.status:type_name -> aether.v1.TaskStatus
+	6,  // 14: aether.v1.TaskQuery.op:type_name -> aether.v1.TaskQuery.OpType
+	15, // 15: aether.v1.TaskQuery.filter:type_name -> aether.v1.TaskFilter
+	3,  // 16: aether.v1.TaskFilter.status:type_name -> aether.v1.TaskStatus
+	3,  // 17: aether.v1.TaskFilter.statuses:type_name -> aether.v1.TaskStatus
+	1,  // 18: aether.v1.TaskFilter.task_class:type_name -> aether.v1.TaskClass
+	1,  // 19: aether.v1.TaskFilter.exclude_task_classes:type_name -> aether.v1.TaskClass
+	3,  // 20: aether.v1.TaskFilter.exclude_statuses:type_name -> aether.v1.TaskStatus
+	40, // 21: aether.v1.TaskFilter.creator_actor:type_name -> aether.v1.PrincipalRef
+	2,  // 22: aether.v1.TaskFilter.priority:type_name -> aether.v1.TaskPriority
+	2,  // 23: aether.v1.TaskFilter.min_priority:type_name -> aether.v1.TaskPriority
+	19, // 24: aether.v1.TaskQueryResponse.task:type_name -> aether.v1.TaskInfo
+	19, // 25: aether.v1.TaskQueryResponse.tasks:type_name -> aether.v1.TaskInfo
+	7,  // 26: aether.v1.TaskOperation.op:type_name -> aether.v1.TaskOperation.OpType
+	20, // 27: aether.v1.TaskOperation.wait_spec:type_name -> aether.v1.WaitSpec
+	19, // 28: aether.v1.TaskOperationResponse.task:type_name -> aether.v1.TaskInfo
+	3,  // 29: aether.v1.TaskInfo.status:type_name -> aether.v1.TaskStatus
+	36, // 30: aether.v1.TaskInfo.metadata:type_name -> aether.v1.TaskInfo.MetadataEntry
+	1,  // 31: aether.v1.TaskInfo.task_class:type_name -> aether.v1.TaskClass
+	20, // 32: aether.v1.TaskInfo.wait_spec:type_name -> aether.v1.WaitSpec
+	2,  // 33: aether.v1.TaskInfo.priority:type_name -> aether.v1.TaskPriority
+	12, // 34: aether.v1.TaskInfo.completion_event:type_name -> aether.v1.TaskCompletionEvent
+	5,  // 35: aether.v1.WaitSpec.reason:type_name -> aether.v1.WaitReason
+	37, // 36: aether.v1.WaitSpec.input_match:type_name -> aether.v1.WaitSpec.InputMatchEntry
+	21, // 37: aether.v1.WaitSpec.hibernation:type_name -> aether.v1.HibernationDescriptor
+	21, // 38: aether.v1.TaskHibernated.descriptor:type_name -> aether.v1.HibernationDescriptor
+	8,  // 39: aether.v1.TaskSubscriptionOperation.op:type_name -> aether.v1.TaskSubscriptionOperation.OpType
+	26, // 40: aether.v1.TaskEvent.status_changed:type_name -> aether.v1.TaskStatusChangedEvent
+	27, // 41: aether.v1.TaskEvent.progress:type_name -> aether.v1.TaskProgressEvent
+	28, // 42: aether.v1.TaskEvent.child_lifecycle:type_name -> aether.v1.TaskChildLifecycleEvent
+	29, // 43: aether.v1.TaskEvent.authority_request:type_name -> aether.v1.TaskAuthorityRequestEventRelay
+	3,  // 44: aether.v1.TaskStatusChangedEvent.from_status:type_name -> aether.v1.TaskStatus
+	3,  // 45: aether.v1.TaskStatusChangedEvent.to_status:type_name -> aether.v1.TaskStatus
+	38, // 46: aether.v1.TaskProgressEvent.metadata:type_name -> aether.v1.TaskProgressEvent.MetadataEntry
+	3,  // 47: aether.v1.TaskChildLifecycleEvent.child_status:type_name -> aether.v1.TaskStatus
+	41, // 48: aether.v1.TaskAuthorityRequestEventRelay.event:type_name -> aether.v1.AuthorityRequestEvent
+	49, // [49:49] is the sub-list for method output_type
+	49, // [49:49] is the sub-list for method input_type
+	49, // [49:49] is the sub-list for extension type_name
+	49, // [49:49] is the sub-list for extension extendee
+	0,  // [0:49] is the sub-list for field type_name
 }
 
 func init() { file_aether_v1_task_proto_init() }
