@@ -6,6 +6,7 @@ import (
 	"time"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/diagnostic"
 )
 
 const (
@@ -15,6 +16,9 @@ const (
 	ackBatch = 64
 	// ackFrame is how many single ones a frame carries.
 	ackFrame = 1000
+	// nackFrame is how many nacks a frame carries: with the longest reasons they
+	// fill half of maxFrame.
+	nackFrame = maxFrame / 2 / diagnostic.MaxReason
 )
 
 // ackLog is what one session was given to acknowledge and how far it is. Not safe
@@ -23,14 +27,16 @@ const (
 // It acknowledges cumulatively up to the oldest open delivery and singly beyond
 // it. Gaps in the ids do not hold it up: only what came can be open.
 type ackLog struct {
-	entries []ackEntry // rising ids, from head on
-	head    int
-	open    int    // entries that are not settled and come under the window
-	last    uint64 // the highest id that came
-	singles []uint64
-	nacks   []*aetherv1.Nack
-	fresh   int       // settled since the last flush
-	since   time.Time // of the first of them
+	entries  []ackEntry // rising ids, from head on
+	head     int
+	open     int    // entries that are not settled and come under the window
+	last     uint64 // the highest id that came
+	singles  []uint64
+	nacks    []*aetherv1.Nack
+	released []uint64
+	urgent   bool      // flush without waiting for others
+	fresh    int       // settled since the last flush
+	since    time.Time // of the first of them
 }
 
 type ackEntry struct {
@@ -59,7 +65,7 @@ func (a *ackLog) received(id uint64, voted bool) bool {
 
 // settle ends a delivery. It reports whether the writer should look: for the
 // first since the last flush, for a nack, and when a batch is complete.
-func (a *ackLog) settle(id uint64, v verdict, reason string, batch int, now time.Time) bool {
+func (a *ackLog) settle(id uint64, s settlement, batch int, now time.Time) bool {
 	live := a.entries[a.head:]
 	i := sort.Search(len(live), func(i int) bool { return live[i].id >= id })
 	if i == len(live) || live[i].id != id || live[i].settled {
@@ -76,11 +82,16 @@ func (a *ackLog) settle(id uint64, v verdict, reason string, batch int, now time
 		a.since = now
 	}
 	a.fresh++
-	if v == acked {
+	switch s.verdict {
+	case acked:
 		a.singles = append(a.singles, id)
 		return a.fresh == 1 || a.fresh == batch
+	case released:
+		a.released = append(a.released, id)
+	default:
+		a.nacks = append(a.nacks, s.nack(id))
 	}
-	a.nacks = append(a.nacks, &aetherv1.Nack{DeliveryId: id, Reason: reasonOf(reason), Requeue: v == requeued})
+	a.urgent = true
 	return true
 }
 
@@ -89,20 +100,23 @@ func (a *ackLog) due(batch int, now time.Time) (bool, time.Duration) {
 	switch {
 	case a.fresh == 0:
 		return false, 0
-	case a.fresh >= batch, len(a.nacks) > 0:
+	case a.fresh >= batch, a.urgent:
 		return true, 0
 	}
 	wait := ackDelay - now.Sub(a.since)
 	return wait <= 0, max(wait, 0)
 }
 
-// flush returns the frames that tell the gateway what is settled. Nacks go
-// first and in a frame of their own, so that a cumulative acknowledgement never
-// passes over a delivery that the gateway does not yet know to have failed.
+// flush returns the frames that tell the gateway what is settled. Nacks and
+// released jobs go first and in frames of their own, so that a cumulative
+// acknowledgement never covers a delivery that was not processed.
 func (a *ackLog) flush() []*aetherv1.DeliveryAck {
 	var frames []*aetherv1.DeliveryAck
-	for some := range slices.Chunk(a.nacks, ackFrame) {
+	for some := range slices.Chunk(a.nacks, nackFrame) {
 		frames = append(frames, &aetherv1.DeliveryAck{Nack: some})
+	}
+	for some := range slices.Chunk(a.released, ackFrame) {
+		frames = append(frames, &aetherv1.DeliveryAck{Released: some})
 	}
 	upTo := a.last
 	if a.head < len(a.entries) {
@@ -116,6 +130,6 @@ func (a *ackLog) flush() []*aetherv1.DeliveryAck {
 	for some := range slices.Chunk(beyond, ackFrame) {
 		frames = append(frames, &aetherv1.DeliveryAck{Ids: some})
 	}
-	a.nacks, a.singles, a.fresh = nil, a.singles[:0], 0
+	a.nacks, a.released, a.singles, a.fresh, a.urgent = nil, nil, a.singles[:0], 0, false
 	return frames
 }

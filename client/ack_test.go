@@ -38,6 +38,9 @@ func TestAckLogAgainstAModel(t *testing.T) {
 					}
 					learn(n.GetDeliveryId(), v)
 				}
+				for _, i := range f.GetReleased() {
+					learn(i, released)
+				}
 				if f.GetUpTo() > id {
 					t.Fatalf("acknowledges %d, which never came", f.GetUpTo())
 				}
@@ -79,12 +82,12 @@ func TestAckLogAgainstAModel(t *testing.T) {
 					return
 				}
 				i := rapid.IntRange(0, len(pending)-1).Draw(t, "which")
-				v := rapid.SampledFrom([]verdict{acked, acked, acked, requeued, dropped}).Draw(t, "verdict")
+				v := rapid.SampledFrom([]verdict{acked, acked, acked, requeued, dropped, released}).Draw(t, "verdict")
 				one := pending[i]
 				pending = append(pending[:i], pending[i+1:]...)
 				truth[one] = v
-				a.settle(one, v, "r", 64, now)
-				if a.settle(one, acked, "", 64, now) {
+				a.settle(one, settlement{verdict: v, reason: "r"}, 64, now)
+				if a.settle(one, settlement{verdict: acked}, 64, now) {
 					t.Fatal("settled twice")
 				}
 			},
@@ -107,7 +110,7 @@ func TestAckLogIsBounded(t *testing.T) {
 	for id := uint64(1); id <= 100_000; id++ {
 		a.received(id, false)
 		if id > 256 {
-			a.settle(id-256, acked, "", 64, time.Time{})
+			a.settle(id-256, settlement{verdict: acked}, 64, time.Time{})
 		}
 		if id%64 == 0 {
 			a.flush()

@@ -27,6 +27,9 @@ type Client struct {
 	notices  *notices
 	filters  *filterList
 
+	handlerCtx     context.Context // ends with ctx, or earlier when Close cuts handlers off
+	cancelHandlers context.CancelFunc
+
 	requestSeq atomic.Uint64
 	handlers   sync.WaitGroup
 	closing    atomic.Bool
@@ -89,6 +92,7 @@ func newClient(opts Options) (*Client, error) {
 		configured: make(chan struct{}),
 	}
 	c.ctx, c.cancel = context.WithCancel(context.Background())
+	c.handlerCtx, c.cancelHandlers = context.WithCancel(c.ctx)
 	c.sends = newSendQueue(c)
 	c.requests = newRequests(c.notices, c.Address)
 	c.calls = newCalls()
@@ -191,6 +195,9 @@ func (c *Client) SendFrame(ctx context.Context, frame *aetherv1.UpstreamMessage)
 	case nil, *aetherv1.UpstreamMessage_Init, *aetherv1.UpstreamMessage_Send, *aetherv1.UpstreamMessage_Ack:
 		return &Error{Code: CodeInvalidArgument, Message: "SendFrame does not take this kind of frame"}
 	}
+	if len(frame.GetBatch()) > 0 {
+		return &Error{Code: CodeInvalidArgument, Message: "SendFrame does not take a batch"}
+	}
 	l, err := c.connected()
 	if err != nil {
 		return err
@@ -202,17 +209,18 @@ func (c *Client) SendFrame(ctx context.Context, frame *aetherv1.UpstreamMessage)
 // end, sends get their answers, acknowledgements are written, and the stream is
 // half-closed, which tells the gateway that this principal has left (and, for a
 // task, that it is completed). Messages that no handler has begun come again to
-// the next session of this identity.
+// the next session of this identity; a pool's jobs return to the pool at once.
 //
 // When ctx ends first, the rest is cut off: the error has CodeGaveUp, sends without
 // an answer fail, and handlers see their context end but are not waited for.
+// They cost no attempt. A pool worker takes up to one more second to return their jobs.
 // Close may be called again, and concurrently; from inside a handler call it in
 // a goroutine of its own, since it waits for the handler.
 func (c *Client) Close(ctx context.Context) error {
 	if c.closing.CompareAndSwap(false, true) {
 		err := c.finishWork(ctx)
 		if err != nil {
-			c.cancel()
+			c.cutOff()
 		}
 		close(c.leave)
 		if err != nil {
@@ -225,7 +233,7 @@ func (c *Client) Close(ctx context.Context) error {
 		return nil
 	case <-ctx.Done():
 	}
-	c.cancel()
+	c.cutOff()
 	<-c.done
 	return gaveUp("closed without waiting any longer", ctx.Err())
 }

@@ -56,7 +56,7 @@ func (w *window) forget(k messageKey) { delete(w.working, k) }
 
 func (w *window) finish(k messageKey, v verdict) {
 	delete(w.working, k)
-	if v == requeued || w.limit == 0 {
+	if v == requeued || v == released || w.limit == 0 {
 		return
 	}
 	w.done[k] = v

@@ -13,21 +13,15 @@ func (c *Client) serve() {
 		if err != nil {
 			return
 		}
-		err = c.handle(m)
-		switch {
-		case err == nil && !c.opts.ExplicitAcks:
-			m.Ack()
-		case err == nil:
-		case isDrop(err):
-			m.Drop(err.Error())
-		default:
-			m.Nack(err.Error())
-		}
-		if err != nil {
-			c.opts.Logger.Warn("handler failed", "source", m.Source, "message_id", m.ID, "error", err)
+		var s settlement
+		if err := c.handle(m); err != nil {
+			s = failureOf(err)
+			c.opts.Logger.Warn("handler failed", "source", m.Source, "message_id", m.ID, "attempt", m.Attempt, "error", err)
 			c.notices.put(HandlerFailed{Message: m, Err: err})
+		} else if !c.opts.ExplicitAcks {
+			s.verdict = acked
 		}
-		c.recv.done(m)
+		c.recv.done(m, s)
 	}
 }
 
@@ -41,5 +35,5 @@ func (c *Client) handle(m *Message) (err error) {
 				"panic", fmt.Sprint(x), "stack", string(debug.Stack()))
 		}
 	}()
-	return c.opts.Handler(c.ctx, m)
+	return c.opts.Handler(c.handlerCtx, m)
 }

@@ -23,7 +23,7 @@ func (c *Client) init(credential map[string]string, resume string) *aetherv1.Ini
 		Extensions:     []*aetherv1.ExtensionDeclaration{{Uri: extensionJobs}, {Uri: extensionFlow}, {Uri: extensionTasks}},
 		Delivery: &aetherv1.DeliveryOptions{
 			AckMode: aetherv1.AckMode_ACK_MODE_CLIENT, MaxUnacked: uint32(c.opts.MaxUnacked), Echo: c.opts.Echo, Batch: true,
-			Filters: c.filters.proto(),
+			Filters: c.filters.proto(), Prefetch: c.recv.firstPrefetch(), Durable: c.opts.Durable,
 		},
 	}
 	c.opts.Identity.claim(init)

@@ -35,10 +35,11 @@ type link struct {
 	accepted *aetherv1.ConnectionAck
 	began    time.Time
 
-	wakeup chan struct{} // capacity 1: there may be something to write
-	raw    chan *rawFrame
-	heard  atomic.Int64 // when the last frame came, as a duration since began
-	tasks  sync.WaitGroup
+	wakeup     chan struct{} // capacity 1: there may be something to write
+	raw        chan *rawFrame
+	heartbeats chan struct{} // capacity 1: the gateway has sent a heartbeat
+	heard      atomic.Int64  // when the last frame came, as a duration since began
+	tasks      sync.WaitGroup
 
 	draining   atomic.Bool // the gateway is going: write no new sends
 	renewals   *renewals
@@ -58,6 +59,7 @@ func (c *Client) open(ctx context.Context, resume string) (*link, error) {
 		return nil, &Error{Code: CodeInvalidArgument, Message: err.Error(), terminal: true, cause: err}
 	}
 	l := &link{c: c, conn: conn, wakeup: make(chan struct{}, 1), raw: make(chan *rawFrame), renewals: newRenewals(credential), switches: newSwitches()}
+	l.heartbeats = make(chan struct{}, 1)
 	l.ctx, l.cancel = context.WithCancelCause(c.ctx)
 	if err := l.handshake(ctx, c.init(credential, resume)); err != nil {
 		l.cancel(err)
@@ -68,6 +70,10 @@ func (c *Client) open(ctx context.Context, resume string) (*link, error) {
 }
 
 func (l *link) handshake(ctx context.Context, init *aetherv1.InitConnection) error {
+	if e := checkFrame(&aetherv1.UpstreamMessage{Payload: &aetherv1.UpstreamMessage_Init{Init: init}}, 0); e != nil {
+		e.notStored, e.terminal = false, true
+		return e
+	}
 	ctx, cancel := context.WithTimeoutCause(ctx, l.c.opts.ConnectTimeout,
 		broken("no answer within %s", l.c.opts.ConnectTimeout))
 	defer cancel()
@@ -212,6 +218,16 @@ func (l *link) dispatch(frame *aetherv1.DownstreamMessage) error {
 		return l.signal(f.Signal)
 	case *aetherv1.DownstreamMessage_Heartbeat:
 		// It has been heard; an answer would be answered.
+		select {
+		case l.heartbeats <- struct{}{}:
+		default:
+		}
+	case *aetherv1.DownstreamMessage_DeadLetter:
+		d := f.DeadLetter
+		c.notices.put(DeadLettered{
+			MessageID: d.GetMessageId(), Topic: d.GetTopic(), Reason: d.GetReason(),
+			Attempts: int(d.GetAttempts()), LastError: d.GetError(), FailedBy: d.GetFailedBy(),
+		})
 	case *aetherv1.DownstreamMessage_Config:
 		c.setConfig(newConfig(f.Config))
 	case *aetherv1.DownstreamMessage_Kv:

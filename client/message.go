@@ -58,6 +58,10 @@ type Message struct {
 	// nothing: after an unclean end of the gateway or of a connection, what comes
 	// again may look new. A program that must not do its work twice remembers ID.
 	Redelivered bool
+	// Attempt is 1 plus the number of earlier attempts that failed by a nack or a
+	// crash. A reconnect, a restart of the gateway and an unstarted prefetch do not
+	// count. It is always 1 from a gateway that does not report attempts.
+	Attempt int
 
 	client   *Client
 	key      messageKey // zero without an ID
@@ -66,12 +70,15 @@ type Message struct {
 
 	tracked bool // it has a delivery id, and so is acknowledged
 	voted   bool // it is shared, and its sender asked for the outcome
+	job     bool // it is a pool's job, and counts against the prefetch
 
 	// Guarded by receiver.mu.
 	prev, next *Message
 	link       *link    // the session that the delivery ids below belong to
 	deliveries []uint64 // those of all copies that arrived on link
 	verdict    verdict
+	started    bool      // the program has taken this job
+	since      time.Time // when this job arrived or, once started, began
 }
 
 // Principal is a kind, such as "user", and an id.
@@ -85,6 +92,7 @@ const (
 	acked
 	requeued
 	dropped
+	released // a job that returns to its pool at no cost
 )
 
 // Position is the message's place in the gateway's log, if the gateway told it.
@@ -99,23 +107,22 @@ func (m *Message) shared() bool { return !m.tracked || m.voted }
 // not acknowledged, such as broadcasts whose sender does not ask for the outcome,
 // all do nothing. It does not wait: the
 // acknowledgement travels within milliseconds, together with others.
-func (m *Message) Ack() { m.settle(acked, "") }
+func (m *Message) Ack() { m.settle(settlement{verdict: acked}) }
 
-// Nack asks for the message again, later: within seconds, since the pauses begin
-// at a fraction of one and double. After five deliveries in all, three to tasks
-// that share a queue, the gateway counts the message as done, logs that, and it
-// does not come again. At most 256 bytes of the reason are sent. To keep a message
-// through an outage do not nack it; try again yourself, and Ack when it is done.
-// A broadcast does not come again: there Nack is like Drop. A sender that asked for
-// the outcome is told the reason.
-func (m *Message) Nack(reason string) { m.settle(requeued, reason) }
+// Nack reports a failed attempt and asks for the message again. By default the
+// gateway retries with exponential backoff from 200 ms to 30 s, and dead-letters
+// the message after 20 attempts, about six minutes. Later messages overtake it
+// meanwhile. The reason is repaired to valid UTF-8 and truncated to 16 KiB; the
+// dead letter keeps the last one, and a sender that asked for the outcome receives
+// it. A broadcast does not come again: there Nack is like Drop.
+func (m *Message) Nack(reason string) { m.NackAfter(reason, 0) }
 
 // Drop says that the message will not be processed and must not come again.
-func (m *Message) Drop(reason string) { m.settle(dropped, reason) }
+func (m *Message) Drop(reason string) { m.settle(failure(dropped, reason, 0)) }
 
-func (m *Message) settle(v verdict, reason string) {
+func (m *Message) settle(s settlement) {
 	if m.client != nil { // else it was made by a test
-		m.client.recv.settle(m, v, reason)
+		m.client.recv.settle(m, s)
 	}
 }
 
@@ -137,15 +144,6 @@ func isDrop(err error) bool {
 	return ok
 }
 
-const maxReason = 256 // bytes of a nack's reason
-
-func reasonOf(s string) string {
-	if len(s) > maxReason {
-		s = s[:maxReason]
-	}
-	return strings.ToValidUTF8(s, "")
-}
-
 // newMessage makes a Message of a delivery. It shares the frame's memory, which
 // is nobody else's.
 func newMessage(c *Client, in *aetherv1.IncomingMessage) *Message {
@@ -153,7 +151,7 @@ func newMessage(c *Client, in *aetherv1.IncomingMessage) *Message {
 		Source: in.GetSourceTopic(), Topic: in.GetTopic(), ID: in.GetMessageId(),
 		Type: Type(in.GetMessageType()), Payload: in.GetPayload(), Subject: in.GetSubject(),
 		Metadata: in.GetMetadata(), Workspace: in.GetWorkspace(), Redelivered: in.GetRedelivered(),
-		client: c, tracked: in.GetDeliveryId() != 0,
+		Attempt: int(in.GetFailedAttempts()) + 1, client: c, tracked: in.GetDeliveryId() != 0,
 	}
 	m.voted = m.tracked && toMany(m.Topic)
 	if m.ID != "" {

@@ -48,6 +48,17 @@ type (
 		Err     error
 	}
 
+	// DeadLettered: the gateway dead-lettered a message that this client sent. Only
+	// a sender that is connected at that moment receives the notice.
+	DeadLettered struct {
+		MessageID string
+		Topic     string // the address that the message was sent to
+		Reason    string // "rejected", "unfinished" or "crashed"
+		Attempts  int
+		LastError string // the reason of the last nack
+		FailedBy  string // the consumer that failed last
+	}
+
 	// LateReply: an answer to a [Client.Request] that was no longer waited for. It
 	// is acknowledged and not given to the handler.
 	LateReply struct{ Message *Message }
@@ -75,6 +86,7 @@ func (Gap) notice()                {}
 func (Refused) notice()            {}
 func (CredentialExpiring) notice() {}
 func (HandlerFailed) notice()      {}
+func (DeadLettered) notice()       {}
 func (LateReply) notice()          {}
 func (Frame) notice()              {}
 func (Missed) notice()             {}

@@ -49,13 +49,12 @@ const (
 // to: after three refused ones in a row the client gives up.
 type TokenSource func(ctx context.Context) (string, error)
 
-// A Handler processes one message. Returning nil acknowledges it; an error or a
-// panic is a [Message.Nack], which brings it back only a few times, within
-// seconds; an error wrapped by [Drop] does not. So a handler that must not lose
-// the message while something that it needs is away tries again itself until ctx
-// ends, and then returns the error. The context ends when the client is closed
-// for good, not when the connection breaks: what is then unfinished comes again
-// to the next session.
+// A Handler processes one message. Returning nil acknowledges it. An error or a
+// panic is a [Message.Nack]: the gateway retries the message with backoff and
+// finally dead-letters it. [RetryAfter] names the delay, and [Drop] forbids a
+// retry. A handler may run for hours. Its context ends when the client ends, not
+// when the connection breaks; a handler that [Client.Close] cuts off costs no
+// attempt.
 type Handler func(ctx context.Context, m *Message) error
 
 // Options say where to connect, as whom, and how messages are handled. Addr and
@@ -102,13 +101,21 @@ type Options struct {
 	// the order of arrival. With more, the messages of one sender still follow
 	// each other; those of different senders do not wait for each other.
 	Concurrency int
+	// Unordered lets the handlers run the messages of one sender in parallel. It
+	// has no effect unless Concurrency is above 1.
+	Unordered bool
+	// Durable makes the pool of this [Task] durable: from then on the pool keeps
+	// its jobs while it has no worker, until retention or until an operator deletes
+	// it. Other identities must leave it false; their addresses are always durable.
+	Durable bool
 	// ExplicitAcks: a handler that returns nil has not acknowledged; it, or
 	// whoever it gave the message to, calls Ack or Nack. An error still asks for
 	// the message again.
 	ExplicitAcks bool
 	// MaxUnacked is how many messages the gateway may have under way to this
 	// client unacknowledged; 0 means DefaultMaxUnacked. It bounds the memory for
-	// messages to this principal.
+	// messages to this principal. A pool worker adapts its prefetch to the speed of
+	// its handlers, up to this bound.
 	MaxUnacked int
 	// MaxTasks is the number of tasks that the gateway assigns to this worker at
 	// once, at most 1024; 0 means DefaultMaxTasks. Further tasks stay queued for the
@@ -217,6 +224,9 @@ func (o *Options) fill() error {
 	}
 	if err := checkFilters(o.Filters); err != nil {
 		errs = append(errs, err)
+	}
+	if o.Durable && o.Identity.kind != kindTask && o.Identity.kind != kindNone {
+		bad("Durable is for pool workers (client.Task), not for %s", o.Identity)
 	}
 	if o.ExplicitAcks && o.Handler == nil {
 		bad("ExplicitAcks needs a Handler; without one acks are always explicit")

@@ -266,12 +266,6 @@ func TestErrors(t *testing.T) {
 	if err := Drop(cause); !errors.Is(err, cause) || err.Error() != "x" || !isDrop(err) || isDrop(cause) {
 		t.Error("Drop")
 	}
-	if got := reasonOf(strings.Repeat("é", 300)); len(got) != 256 || strings.ContainsRune(got, '\uFFFD') {
-		t.Errorf("reason of %d bytes", len(got))
-	}
-	if got := reasonOf("a" + strings.Repeat("é", 300)); len(got) != 255 {
-		t.Errorf("reason of %d bytes", len(got))
-	}
 	if milliseconds(-1) != 0 || milliseconds(1500) != 1500*time.Millisecond || milliseconds(math.MaxInt64) <= 0 {
 		t.Error("milliseconds")
 	}

@@ -1,7 +1,9 @@
 package client
 
 import (
+	"cmp"
 	"context"
+	"strings"
 	"sync"
 	"time"
 
@@ -33,16 +35,24 @@ type receiver struct {
 	link    *link // nil between sessions
 	acks    ackLog
 	end     error // no more is handed out
+
+	jobsExtension bool // the current session negotiated extensionJobs
+	interrupted   bool // Close has cut the handlers off
+	takers        int  // calls of take that wait for a message
+	handling      int  // handlers that are running
+	prefetch      prefetcher
+	nacks         nackLog
 }
 
 func newReceiver(c *Client) *receiver {
 	r := &receiver{
 		client: c,
-		keyed:  c.opts.Concurrency > 1,
+		keyed:  c.opts.Handler != nil && c.opts.Concurrency > 1 && !c.opts.Unordered,
 		batch:  min(max(c.opts.MaxUnacked/4, 1), ackBatch),
 		busy:   make(map[string]struct{}),
 		own:    newWindow(c.opts.DedupeWindow),
 		others: newWindow(c.opts.DedupeWindow),
+		nacks:  nackLog{limit: c.opts.MaxUnacked},
 	}
 	r.arrived.L, r.room.L = &r.mu, &r.mu
 	return r
@@ -60,6 +70,11 @@ func (r *receiver) attach(l *link) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	r.link, r.acks = l, ackLog{}
+	r.jobsExtension = l.supports(extensionJobs)
+	r.prefetch.enabled = r.jobsExtension && r.client.opts.Identity.kind == kindTask
+	if r.client.opts.Durable && !r.jobsExtension {
+		r.client.opts.Logger.Warn("the gateway does not support durable pools", "identity", r.client.opts.Identity.String())
+	}
 }
 
 // detach ends a session. What waits and would have been acknowledged is
@@ -70,6 +85,8 @@ func (r *receiver) detach(l *link) {
 	defer r.mu.Unlock()
 	if r.link == l {
 		r.link, r.acks = nil, ackLog{}
+		r.prefetch = prefetcher{started: r.prefetch.started}
+		r.nacks.sessionEnded()
 	}
 	for m := r.queue.head; m != nil; {
 		next := m.next
@@ -100,12 +117,24 @@ func (r *receiver) put(l *link, in *aetherv1.IncomingMessage) error {
 			return broken("the gateway sent %d messages beyond max_unacked %d", r.acks.open, r.client.opts.MaxUnacked)
 		}
 		m.link, m.deliveries = l, []uint64{id}
+		m.job = r.prefetch.enabled && strings.HasPrefix(m.Topic, "tb::")
 	}
 	if m.ID != "" && r.repeated(l, m, id) {
 		return nil
 	}
 	if r.claimed(m, id) {
 		return nil
+	}
+	if s, lost := r.nacks.lost(m); lost && r.jobsExtension {
+		r.settleLocked(m, s)
+		return nil
+	}
+	if m.job && r.end != nil {
+		r.settleLocked(m, settlement{verdict: released})
+		return nil
+	}
+	if m.job {
+		r.jobQueued(m)
 	}
 	if m.shared() {
 		if l.session.Extended {
@@ -153,7 +182,7 @@ func (r *receiver) repeated(l *link, m *Message, id uint64) bool {
 	first, v := w.find(m.key)
 	switch {
 	case v != open:
-		r.endOne(id, v, "seen before")
+		r.endOne(m, id, settlement{verdict: v, reason: "seen before"})
 	case first == nil:
 		w.begin(m.key, m)
 		if m.shared() {
@@ -165,6 +194,10 @@ func (r *receiver) repeated(l *link, m *Message, id uint64) bool {
 			first.link, first.deliveries = l, nil
 		}
 		first.deliveries = append(first.deliveries, id)
+		if first.started {
+			r.prefetch.running++
+			r.adapt()
+		}
 	}
 	return true
 }
@@ -179,7 +212,7 @@ func (r *receiver) claimed(m *Message, id uint64) bool {
 	if m.ID != "" {
 		r.window(m).finish(m.key, acked)
 	}
-	r.endOne(id, acked, "")
+	r.endOne(m, id, settlement{verdict: acked})
 	return true
 }
 
@@ -200,7 +233,7 @@ func (r *receiver) dropOldest() {
 	}
 	r.shared--
 	r.lost++
-	r.endAll(m, dropped, "the receiver is behind")
+	r.endAll(m, settlement{verdict: dropped, reason: "the receiver is behind"})
 }
 
 // remove takes a message out of the queue, and lets its sender's next one in.
@@ -223,6 +256,7 @@ func (r *receiver) take(ctx context.Context) (*Message, error) {
 	}
 	r.mu.Lock()
 	defer r.mu.Unlock()
+	defer r.adapt()
 	for {
 		if r.end != nil {
 			return nil, r.end
@@ -244,9 +278,18 @@ func (r *receiver) take(ctx context.Context) (*Message, error) {
 			if r.keyed {
 				r.busy[m.Source] = struct{}{}
 			}
+			if r.client.opts.Handler != nil {
+				r.handling++
+			}
+			if m.job {
+				r.jobStarted(m)
+			}
 			return m, nil
 		}
+		r.takers++
+		r.adapt()
 		r.arrived.Wait()
+		r.takers--
 	}
 }
 
@@ -263,69 +306,118 @@ func (r *receiver) ready() *Message {
 	return m
 }
 
-// done frees the message's sender for the next handler.
-func (r *receiver) done(m *Message) {
-	if !r.keyed {
-		return
-	}
+// done ends the run of a handler. It settles the message, unless s is open, and
+// frees the message's sender for the next handler.
+func (r *receiver) done(m *Message, s settlement) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	delete(r.busy, m.Source)
-	r.arrived.Signal()
+	r.handling--
+	if s.verdict != open {
+		r.settleLocked(m, s)
+	}
+	if r.keyed {
+		delete(r.busy, m.Source)
+		r.arrived.Signal()
+	}
+	r.adapt()
 }
 
 // settle ends a delivery, once.
-func (r *receiver) settle(m *Message, v verdict, reason string) {
+func (r *receiver) settle(m *Message, s settlement) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	if m.verdict != open || !m.tracked {
+	r.settleLocked(m, s)
+}
+
+func (r *receiver) settleLocked(m *Message, s settlement) {
+	if m.verdict != open || !m.tracked || r.interrupted && s.verdict == requeued {
 		return
 	}
-	m.verdict = v
+	m.verdict = s.verdict
 	if m.ID != "" {
-		r.window(m).finish(m.key, v)
+		r.window(m).finish(m.key, s.verdict)
+		if s.verdict == requeued && !m.shared() {
+			r.nacks.add(m, s, m.link != r.link)
+		}
 	}
-	r.endAll(m, v, reason)
+	if m.started {
+		r.jobSettled(m)
+	}
+	r.endAll(m, s)
 }
 
 // endAll ends the deliveries of a message that the current session has made.
-func (r *receiver) endAll(m *Message, v verdict, reason string) {
+func (r *receiver) endAll(m *Message, s settlement) {
 	if m.link != r.link {
 		return
 	}
 	for _, id := range m.deliveries {
-		r.endOne(id, v, reason)
+		r.endOne(m, id, s)
 	}
 }
 
 // endOne ends one delivery id of the current session.
-func (r *receiver) endOne(id uint64, v verdict, reason string) {
-	if id != 0 && r.link != nil && r.acks.settle(id, v, reason, r.batch, time.Now()) {
+func (r *receiver) endOne(m *Message, id uint64, s settlement) {
+	if id == 0 || r.link == nil {
+		return
+	}
+	wake := r.acks.settle(id, s, r.batch, time.Now())
+	if !r.acks.urgent && r.acks.fresh > 0 && r.gatewayWaitsFor(m) {
+		r.acks.urgent, wake = true, true
+	}
+	if wake {
 		r.link.kick()
 	}
 }
 
-// flush returns the acknowledgements that are due, or after how long some will be.
+// gatewayWaitsFor reports whether the gateway may send nothing more until it has
+// the acknowledgement of m. It delivers a suspect alone, and it assigns jobs only
+// up to the prefetch.
+func (r *receiver) gatewayWaitsFor(m *Message) bool {
+	if !r.jobsExtension || m.shared() {
+		return false
+	}
+	alone := r.acks.open == 0 && r.acks.fresh == 1
+	return alone || m.job && r.acks.fresh >= r.prefetch.depth/4
+}
+
+// flush returns the acknowledgement frames that are due, and the time after
+// which the writer must call it again; 0 is never.
 func (r *receiver) flush(l *link, force bool) ([]*aetherv1.DeliveryAck, time.Duration) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	if r.link != l {
 		return nil, 0
 	}
-	due, wait := r.acks.due(r.batch, time.Now())
+	now := time.Now()
+	check := r.checkUnstarted(now)
+	due, wait := r.acks.due(r.batch, now)
+	var frames []*aetherv1.DeliveryAck
 	if due || force && r.acks.fresh > 0 {
-		return r.acks.flush(), 0
+		frames = r.acks.flush()
+	} else if wait > 0 { // the delayed acknowledgements will carry the prefetch
+		return nil, min(wait, cmp.Or(check, wait))
 	}
-	return nil, wait
+	if want := r.wantedPrefetch(); r.prefetch.enabled && want != r.prefetch.sent {
+		if len(frames) == 0 {
+			frames = append(frames, &aetherv1.DeliveryAck{})
+		}
+		// It goes first, so that the gateway does not refill the slots that these frames free.
+		frames[0].Prefetch, r.prefetch.sent = want.proto(), want
+	}
+	return frames, check
 }
 
-// stop hands nothing out any more; the first reason counts.
+// stop hands nothing out any more, and releases the unstarted jobs; the first
+// reason counts.
 func (r *receiver) stop(reason error) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	if r.end == nil {
 		r.end = reason
 	}
+	r.releaseUnstarted()
+	r.adapt()
 	r.arrived.Broadcast()
 	r.room.Broadcast()
 }

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"time"
+	"unicode/utf8"
 )
 
 // maxUnauthenticated is how many tokens of a TokenSource may be refused in a row.
@@ -227,6 +228,9 @@ func (c *Client) credential(ctx context.Context) (map[string]string, error) {
 		defer cancel()
 		if token, err = o.TokenSource(ctx); err != nil {
 			return nil, &Error{Code: CodeTokenSource, Message: err.Error(), Retryable: true, cause: err}
+		}
+		if !utf8.ValidString(token) {
+			return nil, &Error{Code: CodeTokenSource, Message: "the token is not valid UTF-8", Retryable: true}
 		}
 	}
 	if token == "" {

@@ -100,9 +100,19 @@ func TestTrackedRefusals(t *testing.T) {
 	if _, err := c.Send(t.Context(), "ag::w::echo::2", nil, client.WithAll(0)); client.CodeOf(err) != client.CodeInvalidArgument {
 		t.Errorf("ALL for one: %v", err)
 	}
-	ctx, cancel := context.WithTimeout(t.Context(), 50*time.Millisecond)
+	// The sender gives up after the message has arrived and before it is acknowledged.
+	other := connect(t, client.Options{Addr: g.Addr, Token: g.AgentToken("w", "echo"), Identity: client.Agent("w", "echo", "2")})
+	ctx, cancel := context.WithCancel(t.Context())
 	defer cancel()
-	if _, err := c.Send(ctx, "ag::w::echo::2", nil, client.WithFirst(300*time.Millisecond)); client.CodeOf(err) != client.CodeUnknownOutcome {
+	result := make(chan error, 1)
+	go func() {
+		_, err := c.Send(ctx, other.Address(), nil, client.WithFirst(time.Minute))
+		result <- err
+	}()
+	m := receive(t, other)
+	cancel()
+	if err := <-result; client.CodeOf(err) != client.CodeUnknownOutcome {
 		t.Errorf("given up: %v", err)
 	}
+	m.Ack()
 }

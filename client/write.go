@@ -9,12 +9,16 @@ import (
 
 // rawFrame is a frame of [Client.SendFrame]; the writer answers once.
 type rawFrame struct {
-	frame *aetherv1.UpstreamMessage
-	done  chan error // capacity 1
+	frame     *aetherv1.UpstreamMessage
+	afterAcks bool       // write the pending acknowledgements first
+	done      chan error // capacity 1
 }
 
 // sendFrame hands a frame to the writer and waits until it is written.
 func (l *link) sendFrame(ctx context.Context, frame *aetherv1.UpstreamMessage) error {
+	if e := checkFrame(frame, 0); e != nil {
+		return e
+	}
 	f := &rawFrame{frame: frame, done: make(chan error, 1)}
 	select {
 	case l.raw <- f:
@@ -57,7 +61,7 @@ func (l *link) write(leave <-chan struct{}) {
 		case <-l.wakeup:
 		case <-timer.C:
 		case f := <-l.raw:
-			f.done <- l.stream.Send(f.frame)
+			f.done <- l.writeRaw(p, f)
 		case <-leave:
 			l.leave(p)
 			return
@@ -73,14 +77,12 @@ func (l *link) writeAll(p *packet, last bool) (time.Duration, error) {
 	for {
 		select {
 		case f := <-l.raw:
-			f.done <- l.stream.Send(f.frame)
+			f.done <- l.writeRaw(p, f)
 		default:
 		}
-		acks, wait := l.c.recv.flush(l, last)
-		for _, a := range acks {
-			if err := l.put(p, &aetherv1.UpstreamMessage{Payload: &aetherv1.UpstreamMessage_Ack{Ack: a}}, nil); err != nil {
-				return 0, err
-			}
+		wait, err := l.putAcks(p, last)
+		if err != nil {
+			return 0, err
 		}
 		more := true
 		for room := p.most; room > 0 && more; room-- {
@@ -98,6 +100,30 @@ func (l *link) writeAll(p *packet, last bool) (time.Duration, error) {
 			return wait, err
 		}
 	}
+}
+
+// putAcks adds the acknowledgements that are due, or all with force, and returns
+// the time until the next are.
+func (l *link) putAcks(p *packet, force bool) (time.Duration, error) {
+	acks, wait := l.c.recv.flush(l, force)
+	for _, a := range acks {
+		if err := l.put(p, &aetherv1.UpstreamMessage{Payload: &aetherv1.UpstreamMessage_Ack{Ack: a}}, nil); err != nil {
+			return 0, err
+		}
+	}
+	return wait, nil
+}
+
+func (l *link) writeRaw(p *packet, f *rawFrame) error {
+	if f.afterAcks {
+		if _, err := l.putAcks(p, true); err != nil {
+			return err
+		}
+		if err := l.ship(p); err != nil {
+			return err
+		}
+	}
+	return l.stream.Send(f.frame)
 }
 
 func (l *link) leave(p *packet) {

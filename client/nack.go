@@ -1,0 +1,119 @@
+package client
+
+import (
+	"errors"
+	"time"
+
+	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/diagnostic"
+)
+
+// maxRetryAfter bounds the delay that a handler can name.
+const maxRetryAfter = time.Hour
+
+// RetryAfter wraps a handler's error to name the delay before the next attempt,
+// for example the Retry-After of an HTTP 429 response. The delay is cut to one
+// hour; 0 or less leaves it to the gateway's backoff. The attempt counts as
+// failed, like any other. RetryAfter(nil, d) is nil.
+func RetryAfter(err error, delay time.Duration) error {
+	if err == nil {
+		return nil
+	}
+	return &retryError{err, delay}
+}
+
+type retryError struct {
+	error
+	delay time.Duration
+}
+
+func (r *retryError) Unwrap() error { return r.error }
+
+// NackAfter is [Message.Nack] with the delay before the next attempt, as for
+// [RetryAfter].
+func (m *Message) NackAfter(reason string, delay time.Duration) {
+	m.settle(failure(requeued, reason, delay))
+}
+
+// settlement is how a delivery ended, with the details of a nack.
+type settlement struct {
+	verdict verdict
+	reason  string
+	delay   time.Duration // before the next attempt; 0 is the gateway's backoff
+}
+
+func failure(v verdict, reason string, delay time.Duration) settlement {
+	return settlement{verdict: v, reason: diagnostic.Clean(reason, diagnostic.MaxReason), delay: min(max(delay, 0), maxRetryAfter)}
+}
+
+// failureOf translates a handler's error.
+func failureOf(err error) settlement {
+	if isDrop(err) {
+		return failure(dropped, err.Error(), 0)
+	}
+	var delay time.Duration
+	if r, ok := errors.AsType[*retryError](err); ok {
+		delay = r.delay
+	}
+	return failure(requeued, err.Error(), delay)
+}
+
+func (s settlement) nack(id uint64) *aetherv1.Nack {
+	// The delay is rounded up, because 0 has another meaning.
+	ms := (s.delay + time.Millisecond - 1).Milliseconds()
+	return &aetherv1.Nack{DeliveryId: id, Reason: s.reason, Requeue: s.verdict == requeued, RetryAfterMs: ms}
+}
+
+// nackLog remembers the latest nacks, because a broken connection may lose them.
+// If a later session delivers the same attempt again, the receiver repeats the
+// nack and does not run the handler. Not safe for concurrent use.
+type nackLog struct {
+	limit  int // entries; the oldest is dropped
+	byKey  map[messageKey]*loggedNack
+	order  []*loggedNack // a ring once it is full
+	oldest int
+}
+
+type loggedNack struct {
+	settlement
+	key     messageKey
+	attempt int
+	at      time.Time
+	unsure  bool // the session of its delivery has ended
+}
+
+func (l *nackLog) add(m *Message, s settlement, sessionEnded bool) {
+	n := &loggedNack{settlement: s, key: m.key, attempt: m.Attempt, at: time.Now(), unsure: sessionEnded}
+	if l.byKey == nil {
+		l.byKey = make(map[messageKey]*loggedNack)
+	}
+	if len(l.order) < l.limit {
+		l.order = append(l.order, n)
+	} else {
+		if old := l.order[l.oldest]; l.byKey[old.key] == old {
+			delete(l.byKey, old.key)
+		}
+		l.order[l.oldest] = n
+		l.oldest = (l.oldest + 1) % l.limit
+	}
+	l.byKey[m.key] = n
+}
+
+func (l *nackLog) sessionEnded() {
+	for _, n := range l.byKey {
+		n.unsure = true
+	}
+}
+
+// lost returns the nack of this attempt of m, if the gateway never received it.
+func (l *nackLog) lost(m *Message) (settlement, bool) {
+	n := l.byKey[m.key]
+	if n == nil || !n.unsure || n.attempt != m.Attempt {
+		return settlement{}, false
+	}
+	s := n.settlement
+	if s.delay > 0 {
+		s.delay = max(s.delay-time.Since(n.at), time.Millisecond)
+	}
+	return s, true
+}
