@@ -106,7 +106,7 @@ func TestRow9UnreadSessions(t *testing.T) {
 		queue  = 64 << 10
 		budget = 512 << 10
 	)
-	sessions, each := testtier.Size(50, 500), testtier.Size(2<<20, 10<<20) // bytes that wait for each
+	sessions, each := testtier.Size(100, 500), testtier.Size(2<<20, 10<<20) // bytes that wait for each
 	f, _ := newHosted(t, fmt.Sprintf("AETHER_SESSION_QUEUE_BYTES=%d", queue), "AETHER_MAX_PAYLOAD=61000", "AETHER_STREAMS_RECENT_BYTES=1MiB", "AETHER_SESSION_WRITE_TIMEOUT=1h", "GOGC=20")
 	heap := func() float64 {
 		return f.metric(t, "go_memstats_heap_inuse_bytes") + f.metric(t, "go_memstats_stack_inuse_bytes")
