@@ -11,8 +11,15 @@ for name in $(env | sed -n 's/^\(AETHER_[A-Za-z0-9_]*\)=.*/\1/p'); do
 	unset "$name"
 done
 
+# The gateway has the race detector; its clients need none.
+temp=$(mktemp -d)
+trap 'rm -rf "$temp"' EXIT
+trap 'exit 1' HUP INT TERM
+export AETHER_TEST_GATEWAY="$temp/gateway"
+scripts/go.sh build -race -ldflags=-w -o "$AETHER_TEST_GATEWAY" ./cmd/gateway
+
 minutes=${MINUTES:-1.25}
 seconds=$(awk "BEGIN { print int($minutes * 60) }")
-CGO_ENABLED=1 exec go test -v -count=1 -timeout "$((2 * seconds + 900))s" -run '^TestRound$' ./test/chaos \
+scripts/go.sh test -vet=off -ldflags=-w -v -count=1 -timeout "$((2 * seconds + 900))s" -run '^TestRound$' ./test/chaos \
 	-chaos.length "${seconds}s" -chaos.seed "${SEED:-1}" -chaos.gateways "${GATEWAYS:-2}" \
 	-chaos.nodes "${NODES:-1}" -chaos.only "${ONLY:-}" "$@"

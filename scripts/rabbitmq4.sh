@@ -29,7 +29,7 @@ fi
 
 rm -rf "$root/test"
 mkdir -p "$root/test/bin" "$root/test/src"
-CGO_ENABLED=0 go test -c -o "$root/test/bin/driver.test" "$package"
+scripts/go.sh test -c -o "$root/test/bin/driver.test" "$package"
 cp -R "$package/." "$root/test/src" # test data is read from the package's directory
 # Its own process space: whatever the tests might leave running ends with it.
 unshare --mount --pid --fork chroot "$root" sh -ec '

@@ -26,10 +26,10 @@ quick() {
 	scripts/go.sh list ./... | grep -vxF "$(scripts/go.sh list $slow)"
 }
 
-# Most tests wait most of the time, so more of them run at once than there are cores. Linking
-# takes half as long without debug information. scripts/chaos.sh runs TestRound; the linter vets.
+# Linking takes half as long without debug information. The linter vets, and scripts/chaos.sh
+# runs TestRound.
 go_test() {
-	scripts/go.sh test -vet=off -ldflags=-w -parallel 8 -timeout 20m -skip '^TestRound$' "$@"
+	scripts/go.sh test -vet=off -ldflags=-w -timeout 20m -skip '^TestRound$' "$@"
 }
 
 # Builds the gateway once for all suites that start it. Arguments go to `go build`.

@@ -12,12 +12,14 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/gateway/gatewaytest"
 	"github.com/aether-gateway/gateway/internal/testservices"
+	"github.com/aether-gateway/gateway/internal/testtier"
 )
 
 // The broker's library waits for ever when its connection ends within a login (see
 // package rabbitmq), and sleeps for seconds, whoever closes it, when a broker is
 // away that a producer was to be made at.
 func TestMain(m *testing.M) {
+	testtier.Parallel(8)
 	const library = "github.com/rabbitmq/rabbitmq-stream-go-client/pkg/stream."
 	os.Exit(testservices.Main(m, goleak.IgnoreAnyFunction(library+"(*Client).getSaslMechanisms"),
 		goleak.IgnoreAnyFunction(library+"(*Client).sendSaslAuthenticate"),

@@ -25,6 +25,7 @@ import (
 // A pool that could not reach Redis tries once a second, and notices then that
 // it is closed.
 func TestMain(m *testing.M) {
+	testtier.Parallel(8)
 	goleak.VerifyTestMain(m, goleak.IgnoreAnyFunction("github.com/redis/go-redis/v9/internal/pool.(*ConnPool).tryDial"))
 }
 

@@ -6,9 +6,14 @@ import (
 	"runtime"
 	"strings"
 	"testing"
+
+	"github.com/aether-gateway/gateway/internal/testtier"
 )
 
-func TestMain(m *testing.M) { os.Exit(Main(m)) }
+func TestMain(m *testing.M) {
+	testtier.Parallel(8)
+	os.Exit(Main(m))
+}
 
 // failure is a testing.TB that notes why it was failed.
 type failure struct {

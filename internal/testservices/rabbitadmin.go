@@ -14,14 +14,11 @@ import (
 func (b *Broker) eval(tb testing.TB, format string, args ...any) {
 	tb.Helper()
 	expressions := fmt.Sprintf(format, args...)
-	erl, err := exec.LookPath("erl")
-	if err == nil {
-		erl, err = filepath.EvalSymlinks(erl)
-	}
+	bin, err := erlangBin()
 	if err != nil {
-		tb.Fatalf("testservices: RabbitMQ: %v", missing("erl (Erlang)"))
+		tb.Fatalf("testservices: RabbitMQ: %v", err)
 	}
-	cmd := exec.Command(filepath.Join(filepath.Dir(erl), "erl_call"), "-address", loopback(b.distPort), "-c", b.cookie, "-R", "-e")
+	cmd := exec.Command(filepath.Join(bin, "erl_call"), "-address", loopback(b.distPort), "-c", b.cookie, "-R", "-e")
 	cmd.Env = b.env()
 	cmd.Stdin = strings.NewReader(expressions + ".\n")
 	if out, err := cmd.CombinedOutput(); err != nil || strings.TrimSpace(string(out)) != "{ok, ok}" {

@@ -286,10 +286,13 @@ func (b *Broker) configure(cookie string, more ...string) error {
 	if err := os.Mkdir(home, 0o700); err != nil {
 		return err
 	}
-	for _, d := range []string{"mnesia", "log", "config"} {
+	for _, d := range []string{"mnesia", "log", "config", "apps"} {
 		if err := os.Mkdir(b.path(d), 0o700); err != nil {
 			return err
 		}
+	}
+	if err := writeLazyApps(b.path("apps")); err != nil {
+		return err
 	}
 	conf := []string{
 		"listeners.tcp.1 = " + loopback(b.amqpPort),
@@ -345,7 +348,7 @@ func (b *Broker) env() []string {
 		"RABBITMQ_SERVER_START_ARGS=-noinput +B i",
 		// Distribution must not be open to other machines. Segments are as short as
 		// docker-compose.yml has them.
-		"RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS=-kernel inet_dist_use_interface {127,0,0,1} -osiris max_segment_size_chunks 8192",
+		"RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS=-kernel inet_dist_use_interface {127,0,0,1} -osiris max_segment_size_chunks 8192 -pa " + b.path("apps"),
 	}
 }
 

@@ -1,7 +1,9 @@
 package testtier
 
 import (
+	"flag"
 	"os"
+	"strconv"
 	"testing"
 	"time"
 )
@@ -22,6 +24,14 @@ func SkipShort(tb testing.TB) {
 	// The benchmark program uses test helpers too, and has no test flags.
 	if testing.Testing() && testing.Short() {
 		tb.Skip("too slow for -short")
+	}
+}
+
+// Parallel lets n tests of this package run at once, unless -parallel says
+// otherwise. It suits tests that mostly wait. Call it first in TestMain.
+func Parallel(n int) {
+	if err := flag.Set("test.parallel", strconv.Itoa(n)); err != nil {
+		panic(err)
 	}
 }
 

@@ -7,6 +7,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/aether-gateway/gateway/internal/testservices"
 	"github.com/aether-gateway/gateway/test/chaos/check"
 )
 
@@ -63,7 +64,7 @@ type spoiling struct {
 func spoiled(t *testing.T, defect spoiling, pace time.Duration, rule check.Rule) *check.Result {
 	t.Helper()
 	rec := newRecorder()
-	n := embeddedNode(t, rec, check1[string](t)(defective()), t.TempDir())
+	n := embeddedNode(t, rec, testservices.Program(t, "cmd/gateway", "chaosdefect"), t.TempDir())
 	n.env = append(n.env, fmt.Sprintf("AETHER_CHAOS_DEFECT=%s:%d", defect.kind, defect.every))
 	t.Cleanup(n.finish)
 	n.start()

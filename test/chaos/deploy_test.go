@@ -44,7 +44,7 @@ var settings = []string{
 func deploy(tb testing.TB, rec *recorder, dir string, gateways, brokers int) *deployment {
 	tb.Helper()
 	d := &deployment{tb: tb, rec: rec, dir: dir}
-	program := check1[string](tb)(plain())
+	program := testservices.Gateway(tb)
 	if brokers == 0 {
 		n := embeddedNode(tb, rec, program, dir)
 		d.nodes = []*node{n}

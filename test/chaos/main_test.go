@@ -1,13 +1,10 @@
 package chaos
 
 import (
-	"bytes"
 	"flag"
 	"fmt"
 	"os"
-	"os/exec"
 	"path/filepath"
-	"sync"
 	"testing"
 	"time"
 
@@ -31,7 +28,7 @@ const patience = 60 * time.Second
 // secret signs all tokens. It protects nothing.
 const secret = "a secret of tests, which protects nothing at all"
 
-// work is a directory for what is built.
+// work is a directory for the signing key.
 var work string
 
 func TestMain(m *testing.M) {
@@ -41,7 +38,7 @@ func TestMain(m *testing.M) {
 
 func run(m *testing.M) int {
 	var err error
-	if work, err = os.MkdirTemp("", "aether-chaos-build-"); err != nil {
+	if work, err = os.MkdirTemp("", "aether-chaos-key-"); err != nil {
 		fmt.Fprintln(os.Stderr, "chaos:", err)
 		return 1
 	}
@@ -54,22 +51,6 @@ func run(m *testing.M) int {
 }
 
 func keyFile() string { return filepath.Join(work, "key.hs256") }
-
-// plain is the gateway as it is, and defective the one that spoils messages,
-// both with the race detector.
-var (
-	plain     = sync.OnceValues(func() (string, error) { return build("gateway", "-race") })
-	defective = sync.OnceValues(func() (string, error) { return build("defective", "-race", "-tags", "chaosdefect") })
-)
-
-func build(name string, flags ...string) (string, error) {
-	program := filepath.Join(work, name)
-	args := append(append([]string{"build", "-o", program}, flags...), "github.com/aether-gateway/gateway/cmd/gateway")
-	if out, err := exec.Command("go", args...).CombinedOutput(); err != nil {
-		return "", fmt.Errorf("building the gateway: %w\n%s", err, bytes.TrimSpace(out))
-	}
-	return program, nil
-}
 
 func check1[T any](tb testing.TB) func(v T, err error) T {
 	tb.Helper()

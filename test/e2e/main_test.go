@@ -5,8 +5,6 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
-	"runtime"
-	"strconv"
 	"testing"
 	"time"
 
@@ -29,6 +27,7 @@ func TestMain(m *testing.M) {
 	if os.Getenv(readerVariable) != "" {
 		os.Exit(readerMain())
 	}
+	testtier.Parallel(12)
 	flag.Parse()
 	os.Exit(run(m))
 }
@@ -47,10 +46,6 @@ func run(m *testing.M) int {
 	if err := build(dir); err != nil {
 		fmt.Fprintln(os.Stderr, "e2e:", err)
 		return 1
-	}
-	// Most of these tests wait most of the time.
-	if n := flag.Lookup("test.parallel"); n.Value.String() == strconv.Itoa(runtime.GOMAXPROCS(0)) {
-		_ = n.Value.Set("8")
 	}
 	return testservices.Main(m)
 }

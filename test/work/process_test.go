@@ -51,7 +51,7 @@ func newGateway(tb testing.TB, env []string, args ...string) *gateway {
 // command prepares a run of the gateway binary with a clean environment.
 func command(tb testing.TB, dir string, env []string, args ...string) *exec.Cmd {
 	tb.Helper()
-	path, err := program()
+	path, err := testservices.BuildGateway()
 	must(tb, err)
 	cmd := exec.Command(path, args...)
 	cmd.Dir = dir

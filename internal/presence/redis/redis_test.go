@@ -14,9 +14,11 @@ import (
 	"github.com/aether-gateway/gateway/internal/presence"
 	"github.com/aether-gateway/gateway/internal/presence/presencetest"
 	"github.com/aether-gateway/gateway/internal/testservices"
+	"github.com/aether-gateway/gateway/internal/testtier"
 )
 
 func TestMain(m *testing.M) {
+	testtier.Parallel(8)
 	if url := os.Getenv(childEnv); url != "" {
 		os.Exit(child(url))
 	}

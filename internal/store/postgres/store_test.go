@@ -20,7 +20,10 @@ import (
 	"github.com/aether-gateway/gateway/internal/testtier"
 )
 
-func TestMain(m *testing.M) { os.Exit(testservices.Main(m)) }
+func TestMain(m *testing.M) {
+	testtier.Parallel(8)
+	os.Exit(testservices.Main(m))
+}
 
 func up(t *testing.T, url string) {
 	t.Helper()

@@ -3,7 +3,6 @@ package rabbitmq
 import (
 	"bytes"
 	"context"
-	"flag"
 	"fmt"
 	"io"
 	"log/slog"
@@ -26,11 +25,7 @@ import (
 const library = "github.com/rabbitmq/rabbitmq-stream-go-client/pkg/stream."
 
 func TestMain(m *testing.M) {
-	// Most tests wait for what a broker does not do: that costs nothing, and
-	// more of them at a time than there are cores take half as long.
-	if err := flag.Set("test.parallel", "4"); err != nil {
-		panic(err)
-	}
+	testtier.Parallel(8)
 	os.Exit(testservices.Main(m,
 		goleak.IgnoreAnyFunction(library+"(*Client).getSaslMechanisms"),
 		goleak.IgnoreAnyFunction(library+"(*Client).sendSaslAuthenticate"),
