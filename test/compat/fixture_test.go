@@ -1,0 +1,256 @@
+package compat
+
+import (
+	"fmt"
+	"maps"
+	"os"
+	"reflect"
+	"slices"
+	"testing"
+
+	"github.com/aether-gateway/gateway/client"
+	"github.com/aether-gateway/gateway/internal/testservices"
+)
+
+func TestReleasedDevDirectoryOpensWhole(t *testing.T) {
+	slow(t)
+	const fixture = "testdata/dev"
+	if *update {
+		recordDev(t, fixture)
+	}
+	program := testservices.Gateway(t)
+	m := readJSON[manifest](t, fixture+"/manifest.json")
+	by := newShift(m.Written)
+	o := &opened{startDev(t, program, restoreDirectory(t, fixture+"/data.zip", by)), m, by}
+	o.expectWhole(t)
+	t.Run("pools", func(t *testing.T) {
+		// In `dev` the release kept pool state in memory only. The jobs are still in
+		// the log, but nothing records which are done, so none is delivered.
+		o.expectJobs(t, "render")
+		o.expectJobs(t, "idle")
+	})
+	o.terminate(t)
+}
+
+func TestReleasedDeploymentOpensWhole(t *testing.T) {
+	slow(t)
+	const fixture = "testdata/serve"
+	if *update && !t.Run("record", func(t *testing.T) { recordServe(t, fixture) }) {
+		return
+	}
+	program := testservices.Gateway(t)
+	s := newServers(t)
+	m := readJSON[manifest](t, fixture+"/manifest.json")
+	by := newShift(m.Written)
+	s.restorePostgres(t, string(try(os.ReadFile(fixture+"/postgres.sql")).or(t)), by)
+	s.restoreStreams(t, readJSON[map[string][][]byte](t, fixture+"/streams.json"), by)
+	s.restoreRedis(t, string(try(os.ReadFile(fixture+"/redis.txt")).or(t)), by)
+	o := &opened{s.serve(t, program), m, by}
+	o.expectWhole(t)
+	t.Run("pools", func(t *testing.T) {
+		o.expectJobs(t, "render", "job-1", "job-3", "job-4", "job-5", "job-6", "job-7", "job-8", "job-9")
+		o.expectJobs(t, "idle")
+	})
+	o.terminate(t)
+}
+
+// opened is a current gateway on a restored fixture. record_test.go and
+// testdata/oldclient/populate.go wrote what its methods expect.
+type opened struct {
+	*gateway
+	manifest
+	by shift
+}
+
+func (o *opened) expectWhole(t *testing.T) {
+	t.Run("listings", o.expectListings) // First: the other checks change the state.
+	t.Run("backlog and positions", o.expectBacklog)
+	t.Run("credentials", o.expectCredentials)
+	t.Run("rules", o.expectRules)
+	t.Run("grants", o.expectGrants)
+	t.Run("keys and checkpoints", o.expectKeys)
+	t.Run("tasks", o.expectTasks)
+	t.Run("launch", o.expectLaunch)
+	t.Run("dead letters", o.expectDeadLetters)
+}
+
+// expectListings checks that operator commands print each row that the release
+// printed, with all of its fields.
+func (o *opened) expectListings(t *testing.T) {
+	for _, line := range listings {
+		got := o.list(t, line)
+		if len(got) != len(o.Listings[line]) {
+			t.Errorf("`gateway %s` lists %d rows, the release listed %d", line, len(got), len(o.Listings[line]))
+			continue
+		}
+		for i, want := range o.Listings[line] {
+			if line == "tasks list" && slices.Contains([]any{o.IDs["assigned"], o.IDs["starting"], o.IDs["running"]}, want["task_id"]) {
+				want = maps.Clone(want)
+				maps.DeleteFunc(want, func(field string, _ any) bool { return slices.Contains(holderFields, field) })
+			}
+			for _, difference := range o.differences(fmt.Sprintf("[%d]", i), got[i], want) {
+				t.Errorf("`gateway %s`: %s", line, difference)
+			}
+		}
+	}
+}
+
+// holderFields are the fields of a task that change when its holder is lost.
+var holderFields = []string{"assigned_to", "attempt", "disconnected_at", "error"}
+
+// differences compares decoded JSON. got may have more fields than want, and its
+// times, in seconds or milliseconds, may be shifted.
+func (o *opened) differences(path string, got, want any) (list []string) {
+	switch want := want.(type) {
+	case map[string]any:
+		if got, ok := got.(map[string]any); ok {
+			for field := range want {
+				list = append(list, o.differences(path+"."+field, got[field], want[field])...)
+			}
+			return list
+		}
+	case float64:
+		if got == float64(o.by.number(int64(want))) || got == float64(o.by.number(int64(want)*1000)/1000) {
+			return nil
+		}
+	}
+	if !reflect.DeepEqual(got, want) {
+		list = append(list, fmt.Sprintf("%s is %v, the release printed %v", path, got, want))
+	}
+	return list
+}
+
+func (o *opened) expectBacklog(t *testing.T) {
+	sender := o.agent(t, "sender")
+	newcomer := o.agent(t, "newcomer")
+	m := newcomer.next(t)
+	equal(t, "fields of a stored message",
+		[]any{m.Source, m.ID, m.Subject, m.Type, m.Metadata, m.Workspace, string(m.Payload)},
+		[]any{agentAddress("boss"), "with-all-fields", "order.created", client.ToolCall, map[string]string{"k": "ü"}, workspace, "\x00binary\xff"})
+	for p, want := range map[*peer][]string{
+		newcomer:                      {"second"},
+		o.agent(t, "reader"):          {"m2", "m3"},
+		o.agent(t, "online"):          {"m1"},
+		try(o.user(t, "alice")).or(t): {"unread"},
+	} {
+		equal(t, "backlog of "+p.Address(), p.backlog(t, sender, p.Address()), want)
+	}
+}
+
+func (o *opened) expectCredentials(t *testing.T) {
+	billing := client.Agent(workspace, "billing", "1")
+	revoked := agentClaims("billing")
+	revoked["jti"] = revokedTokenID
+	for name, options := range map[string]client.Options{
+		"API key": {Identity: billing, APIKey: o.IDs["revoked key"]},
+		"token":   {Identity: billing, Token: o.token(t, revoked)},
+	} {
+		if _, err := o.connect(t, options); !client.IsUnauthenticated(err) {
+			t.Errorf("connecting with a revoked %s: got %v, want an authentication error", name, err)
+		}
+	}
+	try(o.connect(t, client.Options{Identity: billing, APIKey: o.IDs["valid key"]})).or(t)
+	if _, err := o.user(t, "mallory"); !client.IsPermission(err) {
+		t.Errorf("connecting as a removed member: got %v, want a permission error", err)
+	}
+}
+
+func (o *opened) expectRules(t *testing.T) {
+	boss := o.agent(t, "boss")
+	if _, err := boss.Send(boss.ctx, agentAddress("vault"), nil); !client.IsPermission(err) {
+		t.Errorf("sending against a deny rule: got %v, want a permission error", err)
+	}
+	try(boss.Send(boss.ctx, "sv::billing::main", nil)).or(t)
+}
+
+func (o *opened) expectGrants(t *testing.T) {
+	boss, shop := o.agent(t, "boss"), o.agent(t, "shop")
+	for grant, delegate := range map[string]*peer{"grant": boss, "derived grant": o.agent(t, "deputy")} {
+		try(delegate.Send(delegate.ctx, shop.Address(), nil, client.WithGrant(o.IDs[grant]))).or(t)
+		equal(t, "subject of the "+grant, shop.next(t).OnBehalfOf, client.Principal{Type: "user", ID: "carol"})
+	}
+	_, err := boss.Send(boss.ctx, shop.Address(), nil, client.WithGrant(o.IDs["revoked grant"]))
+	equal(t, "code of a send under a revoked grant", client.CodeOf(err), client.CodeGrantInvalid)
+}
+
+func (o *opened) expectKeys(t *testing.T) {
+	boss := o.agent(t, "boss")
+	ctx, kv := boss.ctx, boss.Keys(client.KeySpace{})
+	for scope, want := range map[client.Scope]string{
+		client.ScopeWorkspace: "\x00value\xff", client.ScopeGlobal: "global", client.ScopeExclusive: "exclusive",
+	} {
+		equal(t, "value", string(try(boss.Keys(client.KeySpace{Scope: scope}).Get(ctx, "plain")).or(t)), want)
+	}
+	equal(t, "value with a TTL", string(try(kv.Get(ctx, "expiring")).or(t)), "for a day")
+	equal(t, "counter", try(kv.Add(ctx, "counter", 1, 0)).or(t), 42)
+	added, members, err := kv.AddMember(ctx, "set", []byte("a"), 0)
+	check(t, err)
+	equal(t, "adding a member again", []any{added, members}, []any{false, int64(2)})
+	equal(t, "checkpoint", string(try(boss.LoadCheckpoint(ctx, "state")).or(t).Data), "step 7")
+}
+
+// expectTasks completes each task that had not ended, and retries a failed one.
+func (o *opened) expectTasks(t *testing.T) {
+	boss, clerk := o.agent(t, "boss"), o.agent(t, "clerk")
+	ctx := boss.ctx
+	complete := func(p *peer, state string, attempt int) {
+		t.Helper()
+		info := try(p.CompleteTask(ctx, o.IDs[state])).or(t)
+		equal(t, state+" task", []any{info.Status, info.Attempt}, []any{client.TaskCompleted, attempt})
+	}
+	takeAndComplete := func(p *peer, state string, attempt int) {
+		t.Helper()
+		a := await[client.TaskAssigned](t, p)
+		for a.ID != o.IDs[state] {
+			a = await[client.TaskAssigned](t, p)
+		}
+		equal(t, "assignment", []any{a.Type, string(a.Payload), a.Metadata["k"]}, []any{state, "input of " + state, state})
+		try(p.ClaimTask(ctx, a.ID)).or(t)
+		complete(p, state, attempt)
+	}
+
+	again := try(boss.CreateTask(ctx, client.TaskSpec{Pool: "batch", Type: "queued", Key: "queued"})).or(t)
+	equal(t, "task of a stored idempotency key", again, o.IDs["queued"])
+	takeAndComplete(o.worker(t, "batch"), "queued", 1)
+	takeAndComplete(clerk, "assigned", 1)
+	complete(clerk, "running", 1)
+	eventually(t, "the dependent task resumes", func() bool {
+		return try(boss.Task(ctx, o.IDs["waiting_dependency"])).or(t).Status == client.TaskRunning
+	})
+	complete(clerk, "waiting_dependency", 1)
+	for _, state := range []string{"waiting_input", "waiting_authority"} {
+		try(boss.ResumeTask(ctx, o.IDs[state])).or(t)
+		complete(clerk, state, 1)
+	}
+	try(boss.ResumeTask(ctx, o.IDs["hibernated"])).or(t)
+	takeAndComplete(clerk, "hibernated", 1)
+	try(boss.RetryTask(ctx, o.IDs["failed"])).or(t)
+	takeAndComplete(clerk, "failed", 2)
+}
+
+// expectLaunch checks that a new orchestrator takes over the launch that was
+// starting, and that a clean close still completes a stored launch.
+func (o *opened) expectLaunch(t *testing.T) {
+	orchestrator := try(o.connect(t, client.Options{
+		Identity: client.Orchestrator("local", "2", "process"), Token: o.token(t, claims{"kind": "orchestrator", "workspaces": "*", "impl": "local", "spec": "2"}),
+	})).or(t)
+	a := await[client.Assigned](t, orchestrator).Assignment
+	equal(t, "launch", []string{a.TaskID, a.Identity, a.Params["image"]}, []string{o.IDs["starting"], agentAddress("lazy"), "lazy:1"})
+	lazy := try(o.connect(t, client.Options{Identity: client.Agent(workspace, "lazy", "1"), TaskToken: a.Token})).or(t)
+	equal(t, "backlog of the launched agent", string(lazy.next(t).Payload), "wake up")
+	check(t, lazy.Close(lazy.ctx))
+	eventually(t, "the launch is completed", func() bool {
+		return slices.ContainsFunc(o.list(t, "tasks list --status completed"), func(row map[string]any) bool { return row["task_id"] == a.TaskID })
+	})
+}
+
+func (o *opened) expectDeadLetters(t *testing.T) {
+	picky, w := o.agent(t, "picky"), o.worker(t, "broken")
+	equal(t, "backlog before the replay", picky.backlog(t, w, picky.Address()), nil)
+	equal(t, "jobs before the replay", w.backlog(t, picky, "tb::acme::broken"), nil)
+	for _, letter := range o.Listings["dead-letters list"] {
+		o.operate(t, fmt.Sprintf("dead-letters replay %.0f", letter["position"]))
+	}
+	equal(t, "replayed message", string(picky.next(t).Payload), "bad message")
+	equal(t, "replayed job", string(w.next(t).Payload), "bad job")
+}

@@ -1,0 +1,88 @@
+package compat
+
+import (
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"sync"
+	"testing"
+)
+
+// publicGo is a module with only the packages that other programs may import.
+var publicGo = []string{"go.mod", "go.sum", "client", "gen"}
+
+// newRPC matches the report of a method added to a generated gRPC client
+// interface. Adding an RPC always causes it, and callers are not affected.
+var newRPC = regexp.MustCompile(`^- \./gen/\S+\.\w+Client\.\w+: added$`)
+
+var (
+	apidiff = sync.OnceValues(func() (string, error) {
+		path, err := output(root, "go", "tool", "-modfile=tools/compat.mod", "-n", "apidiff")
+		return strings.TrimSpace(path), err
+	})
+	// releasedGoAPI is a file with the export data of the release.
+	releasedGoAPI = sync.OnceValues(func() (string, error) {
+		tree, err := releaseTree()
+		if err != nil {
+			return "", err
+		}
+		dir, file := filepath.Join(scratch, "public"), filepath.Join(scratch, "public.export")
+		if err := copyPaths(dir, tree, publicGo...); err != nil {
+			return "", err
+		}
+		_, err = runAPIDiff(dir, "-w", file)
+		return file, err
+	})
+)
+
+func runAPIDiff(dir string, args ...string) (string, error) {
+	tool, err := apidiff()
+	if err != nil {
+		return "", err
+	}
+	return output(dir, tool, slices.Concat([]string{"-m"}, args, []string{"github.com/aether-gateway/gateway"})...)
+}
+
+// goBreaks lists the incompatible changes from the release to a module in dir.
+func goBreaks(t *testing.T, dir string) (breaks []string) {
+	t.Helper()
+	for line := range strings.Lines(try(runAPIDiff(dir, "-incompatible", try(releasedGoAPI()).or(t))).or(t)) {
+		if line = strings.TrimSpace(line); !newRPC.MatchString(line) {
+			breaks = append(breaks, line)
+		}
+	}
+	slices.Sort(breaks)
+	return breaks
+}
+
+func replaceInFile(t *testing.T, path, old, replacement string) {
+	t.Helper()
+	text := string(try(os.ReadFile(path)).or(t))
+	if !strings.Contains(text, old) {
+		t.Fatalf("%s does not contain %q", path, old)
+	}
+	check(t, os.WriteFile(path, []byte(strings.ReplaceAll(text, old, replacement)), 0o600))
+}
+
+func TestGoAPIIsCompatible(t *testing.T) {
+	slow(t)
+	dir := t.TempDir()
+	check(t, copyPaths(dir, root, publicGo...))
+	equal(t, "incompatible changes", goBreaks(t, dir), nil)
+}
+
+func TestGoAPIGuardReportsBreaks(t *testing.T) {
+	slow(t)
+	dir := t.TempDir()
+	check(t, copyPaths(dir, try(releaseTree()).or(t), publicGo...))
+	replaceInFile(t, filepath.Join(dir, "client/tasks.go"), ") PauseTask(", ") SuspendTask(")
+	stubs := filepath.Join(dir, "gen/aether/admin/v1/admin_grpc.pb.go")
+	replaceInFile(t, stubs, "func NewAdminClient(", "func (*adminClient) Added() {}\n\nfunc MakeAdminClient(")
+	replaceInFile(t, stubs, "type AdminClient interface {", "type AdminClient interface {\nAdded()")
+	equal(t, "incompatible changes", goBreaks(t, dir), []string{
+		"- ./client.(*Client).PauseTask: removed",
+		"- ./gen/aether/admin/v1.NewAdminClient: removed",
+	})
+}

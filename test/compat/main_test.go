@@ -1,0 +1,67 @@
+package compat
+
+import (
+	"flag"
+	"os"
+	"testing"
+	"time"
+
+	"github.com/aether-gateway/gateway/internal/testservices"
+	"github.com/aether-gateway/gateway/internal/testtier"
+)
+
+// timeout bounds each wait for something that must happen.
+const timeout = testtier.HangGuard
+
+var update = flag.Bool("update", false, "rewrite the files in testdata from the first release")
+
+// scratch holds the sources and programs that the tests share.
+var scratch string
+
+func TestMain(m *testing.M) {
+	var err error
+	if scratch, err = os.MkdirTemp("", "aether-compat-"); err != nil {
+		panic(err)
+	}
+	code := testservices.Main(m)
+	os.RemoveAll(scratch)
+	os.Exit(code)
+}
+
+// slow marks a parallel test that builds programs or starts servers.
+func slow(t *testing.T) {
+	t.Helper()
+	testtier.SkipShort(t)
+	t.Parallel()
+}
+
+func check(t *testing.T, err error) {
+	t.Helper()
+	if err != nil {
+		t.Fatal(err)
+	}
+}
+
+// result carries the two results of a call: try(f()).or(t) is the value of f, or
+// ends the test with the error of f.
+type result[T any] struct {
+	value T
+	err   error
+}
+
+func try[T any](value T, err error) result[T] { return result[T]{value, err} }
+
+func (r result[T]) or(t *testing.T) T {
+	t.Helper()
+	check(t, r.err)
+	return r.value
+}
+
+func eventually(t *testing.T, what string, done func() bool) {
+	t.Helper()
+	for deadline := time.Now().Add(timeout); !done(); time.Sleep(50 * time.Millisecond) {
+		if time.Now().After(deadline) {
+			t.Fatalf("timed out waiting until %s", what)
+		}
+	}
+}

@@ -1,0 +1,136 @@
+package compat
+
+import (
+	"bytes"
+	"context"
+	"crypto/rand"
+	"maps"
+	"os"
+	"slices"
+	"testing"
+	"time"
+
+	"github.com/golang-jwt/jwt/v5"
+	"github.com/google/go-cmp/cmp"
+
+	"github.com/aether-gateway/gateway/client"
+)
+
+// workspace is the one that testdata/oldclient uses.
+const workspace = "acme"
+
+type claims = jwt.MapClaims
+
+func agentClaims(impl string) claims {
+	return claims{"kind": "agent", "workspaces": []string{workspace}, "impl": impl, "spec": "*"}
+}
+
+func agentAddress(impl string) string { return client.Agent(workspace, impl, "1").Address() }
+
+// token signs claims in the format of the first release.
+func (g *gateway) token(t *testing.T, c claims) string {
+	t.Helper()
+	now := time.Now()
+	all := claims{"sub": "compat", "jti": rand.Text(), "iss": "aether", "aud": "aether", "iat": now.Unix(), "exp": now.Add(time.Hour).Unix()}
+	maps.Copy(all, c)
+	secret := bytes.TrimSuffix(try(os.ReadFile(g.keyFile)).or(t), []byte("\n"))
+	return try(jwt.NewWithClaims(jwt.SigningMethodHS256, all).SignedString(secret)).or(t)
+}
+
+// peer is a client of the current SDK that records its notices.
+type peer struct {
+	*client.Client
+	ctx     context.Context // bounds its calls
+	notices chan client.Notice
+}
+
+func (g *gateway) connect(t *testing.T, o client.Options) (*peer, error) {
+	t.Helper()
+	ctx, cancel := context.WithTimeout(context.Background(), timeout)
+	t.Cleanup(cancel)
+	p := &peer{ctx: ctx, notices: make(chan client.Notice, 1024)}
+	o.Addr, o.WaitForIdentity = g.grpc, timeout
+	o.OnNotice = func(n client.Notice) { p.notices <- n }
+	var err error
+	if p.Client, err = client.Connect(ctx, o); err == nil {
+		t.Cleanup(func() { _ = p.Close(ctx) })
+	}
+	return p, err
+}
+
+func (g *gateway) agent(t *testing.T, impl string) *peer {
+	t.Helper()
+	return try(g.connect(t, client.Options{Identity: client.Agent(workspace, impl, "1"), Token: g.token(t, agentClaims(impl))})).or(t)
+}
+
+func (g *gateway) worker(t *testing.T, impl string) *peer {
+	t.Helper()
+	token := g.token(t, claims{"kind": "task", "workspaces": []string{workspace}, "impl": impl})
+	return try(g.connect(t, client.Options{Identity: client.Task(workspace, impl), Token: token})).or(t)
+}
+
+func (g *gateway) user(t *testing.T, name string) (*peer, error) {
+	t.Helper()
+	token := g.token(t, claims{"kind": "user", "user": name, "workspaces": []string{workspace}})
+	return g.connect(t, client.Options{Identity: client.User(name, "main"), Workspace: workspace, Token: token})
+}
+
+// next receives and acknowledges a message.
+func (p *peer) next(t *testing.T) *client.Message {
+	t.Helper()
+	m := try(p.Receive(p.ctx)).or(t)
+	m.Ack()
+	return m
+}
+
+// backlog sends a last message to an address that p reads, and returns the
+// payloads that p receives before it.
+func (p *peer) backlog(t *testing.T, sender *peer, address string) (payloads []string) {
+	t.Helper()
+	last := try(sender.Send(sender.ctx, address, []byte("end of the backlog"))).or(t)
+	for m := p.next(t); m.ID != last.MessageID; m = p.next(t) {
+		payloads = append(payloads, string(m.Payload))
+	}
+	return payloads
+}
+
+// expectJobs has a new worker do the jobs of a pool, which must be exactly want.
+func (g *gateway) expectJobs(t *testing.T, impl string, want ...string) {
+	t.Helper()
+	w := g.worker(t, impl)
+	var got []string
+	for range want {
+		m, err := w.Receive(w.ctx)
+		if err != nil {
+			t.Fatalf("pool %s delivered %q, want %q: %v", impl, got, want, err)
+		}
+		m.Ack()
+		got = append(got, string(m.Payload))
+	}
+	got = append(got, w.backlog(t, w, "tb::"+workspace+"::"+impl)...)
+	slices.Sort(got)
+	equal(t, "jobs of pool "+impl, got, want)
+	check(t, w.Close(w.ctx))
+}
+
+// await returns the next notice of type N.
+func await[N client.Notice](t *testing.T, p *peer) (notice N) {
+	t.Helper()
+	for {
+		select {
+		case n := <-p.notices:
+			if n, ok := n.(N); ok {
+				return n
+			}
+		case <-p.ctx.Done():
+			t.Fatalf("%s got no %T", p.Address(), notice)
+		}
+	}
+}
+
+func equal[T any](t *testing.T, what string, got, want T) {
+	t.Helper()
+	if diff := cmp.Diff(want, got); diff != "" {
+		t.Errorf("%s (-want +got):\n%s", what, diff)
+	}
+}

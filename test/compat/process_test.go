@@ -1,0 +1,147 @@
+package compat
+
+import (
+	"bufio"
+	"context"
+	"encoding/json"
+	"fmt"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"runtime"
+	"strings"
+	"syscall"
+	"testing"
+	"time"
+)
+
+// process is a running program. It is killed when its test ends.
+type process struct {
+	cmd   *exec.Cmd
+	first string        // its first line of standard output
+	done  chan struct{} // closed when it has exited
+}
+
+// start runs a program and waits for its first line of output.
+func start(t *testing.T, program string, env []string, args ...string) *process {
+	t.Helper()
+	dir := t.TempDir()
+	log := try(os.Create(filepath.Join(dir, "stderr"))).or(t)
+	defer log.Close()
+	p := &process{cmd: exec.Command(program, args...), done: make(chan struct{})}
+	p.cmd.Dir, p.cmd.Env, p.cmd.Stderr = dir, append([]string{}, env...), log
+	p.cmd.SysProcAttr = &syscall.SysProcAttr{Pdeathsig: syscall.SIGKILL}
+	stdout := try(p.cmd.StdoutPipe()).or(t)
+	started, first := make(chan error), make(chan string, 1)
+	go func() {
+		defer close(p.done)
+		runtime.LockOSThread() // Pdeathsig fires when the starting thread ends.
+		err := p.cmd.Start()
+		if started <- err; err != nil {
+			return
+		}
+		line, _ := bufio.NewReader(stdout).ReadString('\n')
+		first <- line
+		_ = p.cmd.Wait()
+	}()
+	check(t, <-started)
+	t.Cleanup(func() {
+		p.kill()
+		if t.Failed() {
+			text, _ := os.ReadFile(log.Name())
+			t.Logf("log of %s:\n%s", p.cmd, text[max(0, len(text)-8<<10):])
+		}
+	})
+	select {
+	case p.first = <-first:
+	case <-time.After(timeout):
+	}
+	if p.first == "" {
+		t.Fatalf("%s printed nothing", p.cmd)
+	}
+	return p
+}
+
+func (p *process) kill() {
+	_ = p.cmd.Process.Kill()
+	<-p.done
+}
+
+// terminate sends SIGTERM and expects a clean exit.
+func (p *process) terminate(t *testing.T) {
+	t.Helper()
+	check(t, p.cmd.Process.Signal(syscall.SIGTERM))
+	select {
+	case <-p.done:
+		if !p.cmd.ProcessState.Success() {
+			t.Fatalf("%s after SIGTERM: %s", p.cmd, p.cmd.ProcessState)
+		}
+	case <-time.After(timeout):
+		t.Fatalf("%s still runs after SIGTERM", p.cmd)
+	}
+}
+
+// command runs a program to its end with no other environment than env.
+func command(t *testing.T, program string, env []string, args ...string) (string, error) {
+	t.Helper()
+	ctx, cancel := context.WithTimeout(t.Context(), 2*timeout)
+	defer cancel()
+	cmd := exec.CommandContext(ctx, program, args...)
+	cmd.Dir, cmd.Env = scratch, append([]string{}, env...)
+	return run(cmd)
+}
+
+// gateway is a running gateway of either version.
+type gateway struct {
+	*process
+	program    string
+	grpc, http string // addresses
+	keyFile    string // signs its tokens
+}
+
+// settings differ from the defaults only so that no task times out on a slow
+// machine, and so that both modes treat workspaces alike.
+var settings = []string{
+	"AETHER_TASKS_GRACE_WINDOW=1h", "AETHER_TASKS_START_DEADLINE=1h",
+	"AETHER_WORKSPACES_AUTO_CREATE=true", "AETHER_OPS_ADDR=off",
+}
+
+var anyPorts = []string{"--grpc-addr", "127.0.0.1:0", "--http-addr", "127.0.0.1:0"}
+
+func startGateway(t *testing.T, program, keyFile string, env []string, args ...string) *gateway {
+	t.Helper()
+	g := &gateway{program: program, keyFile: keyFile}
+	g.process = start(t, program, append(append([]string{}, settings...), env...), append(args, anyPorts...)...)
+	if _, err := fmt.Sscanf(g.first, "ready grpc=%s http=%s", &g.grpc, &g.http); err != nil {
+		t.Fatalf("the gateway printed %q: %v", g.first, err)
+	}
+	return g
+}
+
+func startDev(t *testing.T, program, dir string, env ...string) *gateway {
+	t.Helper()
+	return startGateway(t, program, filepath.Join(dir, "aether-dev.hs256"), env, "dev", "--data-dir", dir)
+}
+
+// operate runs an operator command, given as words, and returns its output.
+func (g *gateway) operate(t *testing.T, line string) string {
+	t.Helper()
+	env := []string{"AETHER_ADDR=" + g.grpc, "AETHER_TOKEN=" + g.token(t, claims{"kind": "operator"})}
+	return try(command(t, g.program, env, append(strings.Fields(line), "--timeout", timeout.String())...)).or(t)
+}
+
+// list returns the rows that an operator command prints.
+func (g *gateway) list(t *testing.T, line string) (rows []map[string]any) {
+	t.Helper()
+	check(t, json.Unmarshal([]byte(g.operate(t, line+" --output json")), &rows))
+	return rows
+}
+
+// startOldClient runs a command of testdata/oldclient that keeps its sessions
+// open, and decodes its report.
+func (g *gateway) startOldClient(t *testing.T, report any, name string, args ...string) *process {
+	t.Helper()
+	p := start(t, try(oldClient()).or(t), nil, append([]string{name, g.grpc, g.keyFile}, args...)...)
+	check(t, json.Unmarshal([]byte(p.first), report))
+	return p
+}

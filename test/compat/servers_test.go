@@ -1,0 +1,38 @@
+package compat
+
+import (
+	"os"
+	"path/filepath"
+	"testing"
+
+	"github.com/aether-gateway/gateway/internal/testservices"
+)
+
+// servers are an empty PostgreSQL database, RabbitMQ virtual host and Redis.
+type servers struct {
+	postgres, rabbitmq, redis string // URLs
+	keyFile                   string
+}
+
+func newServers(t *testing.T) *servers {
+	t.Helper()
+	s := &servers{
+		rabbitmq: testservices.NewVirtualHost(t).URL(), postgres: testservices.Postgres(t).URL(), redis: testservices.Redis(t).URL(),
+		keyFile: filepath.Join(t.TempDir(), "signing.hs256"),
+	}
+	check(t, os.WriteFile(s.keyFile, []byte("a signing key for the compatibility tests"), 0o600))
+	return s
+}
+
+func (s *servers) env() []string {
+	return []string{
+		"AETHER_POSTGRES_URL=" + s.postgres, "AETHER_RABBITMQ_STREAM_URL=" + s.rabbitmq, "AETHER_REDIS_URL=" + s.redis,
+		"AETHER_JWT_KEY_FILE=" + s.keyFile,
+	}
+}
+
+// serve migrates the database and starts a gateway.
+func (s *servers) serve(t *testing.T, program string) *gateway {
+	t.Helper()
+	return startGateway(t, program, s.keyFile, s.env(), "serve", "--migrate")
+}

@@ -1,0 +1,79 @@
+package compat
+
+import (
+	"database/sql"
+	"encoding/binary"
+	"fmt"
+	"hash/crc32"
+	"testing"
+	"time"
+
+	"google.golang.org/protobuf/encoding/protowire"
+)
+
+// shift moves the timestamps of a fixture forward, as if the release had stopped
+// a minute ago. Retention, expiry and deadlines then act the same on any date.
+//
+// The release stores all times as Unix milliseconds. A number counts as one if it
+// lies in the year that begins a day before the fixture was written. Lease epochs
+// derive from the clock, so they move too.
+type shift struct{ from, to, by int64 }
+
+func newShift(written time.Time) shift {
+	return shift{
+		from: written.AddDate(0, 0, -1).UnixMilli(), to: written.AddDate(1, 0, -1).UnixMilli(),
+		by: (time.Since(written) - time.Minute).Truncate(time.Second).Milliseconds(),
+	}
+}
+
+func (s shift) number(n int64) int64 {
+	if n < s.from || n > s.to {
+		return n
+	}
+	return n + s.by
+}
+
+// tables shifts the columns that a query lists by table and name.
+func (s shift) tables(t *testing.T, db *sql.DB, columns string) {
+	t.Helper()
+	rows := try(db.Query(columns)).or(t)
+	defer rows.Close()
+	var updates string
+	for rows.Next() {
+		var table, column string
+		check(t, rows.Scan(&table, &column))
+		updates += fmt.Sprintf("update %[1]q set %[2]q = %[2]q + %[3]d where %[2]q between %[4]d and %[5]d;\n", table, column, s.by, s.from, s.to)
+	}
+	check(t, rows.Err())
+	try(db.Exec(updates)).or(t)
+}
+
+// entry shifts the envelopes of a log entry in place. It reads the release's
+// format itself, so that a change to the gateway's codec cannot go unnoticed: a
+// version byte, then for each envelope a length, a CRC-32C and a protobuf message.
+func (s shift) entry(t *testing.T, entry []byte) {
+	t.Helper()
+	table := crc32.MakeTable(crc32.Castagnoli)
+	for rest := entry[1:]; len(rest) > 0; {
+		length, n := binary.Uvarint(rest)
+		if rest = rest[n:]; length == 0 {
+			continue
+		}
+		sum, envelope := rest[:4], rest[4:4+length]
+		if binary.BigEndian.Uint32(sum) != crc32.Checksum(envelope, table) {
+			t.Fatal("the fixture has an envelope with a wrong checksum")
+		}
+		for fields := envelope; len(fields) > 0; {
+			number, kind, n := protowire.ConsumeTag(fields)
+			fields = fields[n:]
+			if kind == protowire.VarintType {
+				// Times from 1971 to 2109 all take six bytes.
+				value, _ := protowire.ConsumeVarint(fields)
+				protowire.AppendVarint(fields[:0], uint64(s.number(int64(value))))
+			}
+			fields = fields[protowire.ConsumeFieldValue(number, kind, fields):]
+		}
+		binary.BigEndian.PutUint32(sum, crc32.Checksum(envelope, table))
+		rest = rest[4+length:]
+	}
+}

@@ -1,0 +1,14 @@
+// The checker of Go API changes, pinned apart from the product's own requirements.
+// Run by `go tool -modfile=tools/compat.mod apidiff`.
+module github.com/aether-gateway/gateway
+
+go 1.26.0
+
+tool golang.org/x/exp/cmd/apidiff
+
+require (
+	golang.org/x/exp v0.0.0-20261211212107-2c960c75c82f // indirect
+	golang.org/x/mod v0.44.0 // indirect
+	golang.org/x/sync v0.25.0 // indirect
+	golang.org/x/tools v0.54.0 // indirect
+)
