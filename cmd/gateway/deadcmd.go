@@ -4,20 +4,47 @@ import (
 	"context"
 	"fmt"
 	"strconv"
+	"strings"
+	"time"
+	"unicode/utf8"
 
 	adminv1 "github.com/aether-gateway/gateway/gen/aether/admin/v1"
+	"github.com/aether-gateway/gateway/internal/config"
 )
 
 type deadCmd struct {
-	List   deadListCmd   `cmd:"" help:"List the messages that were given up, oldest first, and take nothing."`
-	Replay deadReplayCmd `cmd:"" help:"Send messages that were given up to their addresses again, once each, as new messages of who sent them."`
-	Purge  deadPurgeCmd  `cmd:"" help:"Let messages go that were given up."`
+	List   deadListCmd   `cmd:"" help:"List dead letters, oldest first, with their last error."`
+	Replay deadReplayCmd `cmd:"" help:"Send dead letters to their addresses again, once each, as new messages of their senders."`
+	Purge  deadPurgeCmd  `cmd:"" help:"Delete dead letters."`
+}
+
+// deadFilter selects dead letters; all given flags must match.
+type deadFilter struct {
+	Reason string `placeholder:"REASON" help:"Only this reason: rejected (nacked by its receiver), unfinished (nacked by workers), crashed (its consumers died), or unclaimed (no worker came)."`
+	Source string `placeholder:"PREFIX" help:"Only senders whose address begins with this."`
+	Error  string `placeholder:"TEXT" help:"Only dead letters whose last error contains this text."`
+	Since  string `placeholder:"DURATION" help:"Only messages that were dead-lettered within this time, such as 90m or 2d."`
+}
+
+func (f *deadFilter) request(prefix string) (*adminv1.ListDeadLettersRequest, error) {
+	if !utf8.ValidString(strings.Join([]string{prefix, f.Reason, f.Source, f.Error}, " ")) {
+		return nil, usagef("a filter is not valid UTF-8")
+	}
+	r := &adminv1.ListDeadLettersRequest{Prefix: prefix, Reason: f.Reason, Source: f.Source, ErrorContains: f.Error}
+	if f.Since != "" {
+		age, err := config.ParseDuration(f.Since)
+		if err != nil {
+			return nil, usagef("--since: %v", err)
+		}
+		r.SinceMs = time.Now().Add(-age).UnixMilli()
+	}
+	return r, nil
 }
 
 type deadListCmd struct {
 	Prefix string `arg:"" optional:"" help:"Only of addresses that begin so, such as ag::w:: (default: all)."`
-	Reason string `placeholder:"REASON" help:"Only rejected (by its receiver, again and again), unfinished (by workers), or unclaimed (no worker came)."`
-	Limit  int    `default:"100" placeholder:"N" help:"At most so many (default: 100)."`
+	deadFilter
+	Limit int `default:"100" placeholder:"N" help:"At most so many (default: 100)."`
 	outputFlag
 	adminFlags
 }
@@ -26,58 +53,28 @@ func (c *deadListCmd) Run(p *program) error {
 	if c.Limit < 1 {
 		return usagef("--limit must be at least 1")
 	}
+	request, err := c.request(c.Prefix)
+	if err != nil {
+		return err
+	}
 	return c.with(p, func(ctx context.Context, o *operator) error {
 		o.patience = max(o.patience, logPatience)
-		request := &adminv1.ListDeadLettersRequest{Prefix: c.Prefix, Reason: c.Reason}
 		all, err := gather(ctx, o, o.ListDeadLetters, request, c.Limit, (*adminv1.ListDeadLettersResponse).GetDeadLetters)
 		if err != nil {
 			return err
 		}
-		header := []string{"POSITION", "GIVEN UP", "REASON", "ATTEMPTS", "TOPIC", "SOURCE", "MESSAGE", "PAYLOAD"}
+		header := []string{"POSITION", "GIVEN UP", "REASON", "ATTEMPTS", "TOPIC", "SOURCE", "MESSAGE", "PAYLOAD", "FAILED BY", "LAST ERROR"}
 		err = table(p, c.Output, all, header, func(d *adminv1.DeadLetter) []string {
 			m := d.GetMessage()
 			return []string{
 				strconv.FormatUint(d.GetPosition(), 10), clock(d.GetGivenUpAtMs()), d.GetReason(), strconv.Itoa(int(d.GetAttempts())),
-				m.GetTopic(), m.GetSource(), m.GetMessageId(), short(payloadText(m.GetPayload())),
+				m.GetTopic(), m.GetSource(), m.GetMessageId(), short(payloadText(m.GetPayload())), d.GetFailedBy(), short(d.GetLastError()),
 			}
 		})
 		if err == nil && request.PageToken != "" {
 			fmt.Fprintf(p.stderr, "there may be more; --limit shows more\n")
 		}
 		return err
-	})
-}
-
-type deadReplayCmd struct {
-	Positions []uint64 `arg:"" name:"position" help:"Which, by their positions as dead-letters list shows them."`
-	outputFlag
-	adminFlags
-}
-
-// Run stops at the first that cannot be replayed.
-func (c *deadReplayCmd) Run(p *program) error {
-	return c.with(p, func(ctx context.Context, o *operator) error {
-		o.patience = max(o.patience, logPatience)
-		var done []*adminv1.ReplayDeadLetterResponse
-		for _, position := range c.Positions {
-			sent, err := once(ctx, o, o.ReplayDeadLetter, &adminv1.ReplayDeadLetterRequest{Position: position})
-			if err != nil {
-				if c.Output == "json" && len(done) > 0 {
-					_ = table(p, c.Output, done, nil, nil)
-				}
-				if len(c.Positions) > 1 {
-					return fmt.Errorf("%d: %w", position, err)
-				}
-				return err
-			}
-			if done = append(done, sent); c.Output != "json" {
-				fmt.Fprintf(p.stdout, "%d is sent again as %s\n", position, printable(sent.GetMessageId()))
-			}
-		}
-		if c.Output == "json" {
-			return table(p, c.Output, done, nil, nil)
-		}
-		return nil
 	})
 }
 

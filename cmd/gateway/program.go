@@ -56,7 +56,8 @@ type commands struct {
 	Where     whereCmd     `cmd:"" help:"Say what became of a message: stored, delivered, acked, expired, refused, given up or skipped."`
 	Topics    topicsCmd    `cmd:"" help:"See how much is sent to addresses, and how much waits."`
 	Mail      mailCmd      `cmd:"" help:"See and move what waits for an identity."`
-	Dead      deadCmd      `cmd:"" name:"dead-letters" help:"See the messages that were given up, and send them again or let them go."`
+	Dead      deadCmd      `cmd:"" name:"dead-letters" help:"List, replay or purge dead letters."`
+	Pools     poolsCmd     `cmd:"" help:"List worker pools with their backlog, or delete a pool."`
 	Workspace workspaceCmd `cmd:"" help:"Create and delete workspaces, and say who is in them."`
 	Key       keyCmd       `cmd:"" help:"Make, list and revoke API keys."`
 	Rule      ruleCmd      `cmd:"" help:"Say who may do what, beyond what the kinds of principals may."`

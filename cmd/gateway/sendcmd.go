@@ -97,9 +97,13 @@ func (c *sendCmd) Run(p *program) error {
 	if err != nil {
 		return to.explain(err)
 	}
+	if receipt.NoConsumers {
+		fmt.Fprintf(p.stderr, "gateway: warning: the pool %s has no worker and is not durable; no worker will receive this message\n", printable(receipt.To))
+	}
 	if c.Output == "json" {
 		return json.NewEncoder(p.stdout).Encode(map[string]any{
 			"message_id": receipt.MessageID, "to": receipt.To, "stored": receipt.Confirmed, "duplicate": receipt.Duplicate,
+			"no_consumers": receipt.NoConsumers,
 		})
 	}
 	state := "stored"

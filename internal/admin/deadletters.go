@@ -37,14 +37,18 @@ func (s *Service) ListDeadLetters(ctx context.Context, r *adminv1.ListDeadLetter
 			return nil, status.Error(codes.InvalidArgument, "the page_token is not one of this service")
 		}
 	}
-	f := router.DeadLetterFilter{Prefix: r.GetPrefix(), Reason: r.GetReason()}
+	f := router.DeadLetterFilter{
+		Prefix: r.GetPrefix(), Reason: r.GetReason(),
+		Source: r.GetSource(), ErrorContains: r.GetErrorContains(), Since: time.UnixMilli(r.GetSinceMs()),
+	}
 	if from > 0 {
 		f.Stale = deadPages
 	}
 	switch f.Reason {
-	case "", router.DeadRejected, router.DeadUnfinished, router.DeadUnclaimed:
+	case "", router.DeadRejected, router.DeadUnfinished, router.DeadUnclaimed, router.DeadCrashed:
 	default:
-		return nil, status.Errorf(codes.InvalidArgument, "reason %.32q does not exist; it is %s, %s or %s", f.Reason, router.DeadRejected, router.DeadUnfinished, router.DeadUnclaimed)
+		return nil, status.Errorf(codes.InvalidArgument, "reason %.32q does not exist; it is %s, %s, %s or %s",
+			f.Reason, router.DeadRejected, router.DeadUnfinished, router.DeadUnclaimed, router.DeadCrashed)
 	}
 	within, cancel := deadTime(ctx)
 	defer cancel()
@@ -61,7 +65,7 @@ func (s *Service) ListDeadLetters(ctx context.Context, r *adminv1.ListDeadLetter
 		d := &list[i]
 		page.DeadLetters = append(page.DeadLetters, &adminv1.DeadLetter{
 			Position: d.Position, Reason: d.Reason, Attempts: int32(min(d.Attempts, math.MaxInt32)), GivenUpAtMs: d.At.UnixMilli(),
-			Message: storedEnvelope(d.Message, d.Original),
+			Message: storedEnvelope(d.Message, d.Original), LastError: d.LastError, FailedBy: d.FailedBy,
 		})
 	}
 	if next > 0 {

@@ -24,6 +24,8 @@ const (
 	DeadUnfinished = "unfinished"
 	// DeadUnclaimed: no worker came for it in time, or too many waited.
 	DeadUnclaimed = "unclaimed"
+	// DeadCrashed: its consumers died while they handled it.
+	DeadCrashed = "crashed"
 )
 
 // The metadata of a dead letter that says where it comes from. Clients cannot
@@ -33,6 +35,8 @@ const (
 	deadPosition = reservedMetadata + "dead-position"
 	deadAttempts = reservedMetadata + "dead-attempts"
 	deadAt       = reservedMetadata + "dead-at"
+	deadError    = reservedMetadata + "dead-error"
+	deadBy       = reservedMetadata + "dead-by"
 	purgeFrom    = reservedMetadata + "purge-from"
 	purgeTo      = reservedMetadata + "purge-to"
 	purgeWhy     = reservedMetadata + "purge-why"

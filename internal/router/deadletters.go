@@ -29,11 +29,14 @@ var (
 type DeadLetter struct {
 	// Position names it in the dead-letter log.
 	Position uint64
-	// Reason is one of [DeadRejected], [DeadUnfinished], [DeadUnclaimed];
-	// Attempts is how often it was delivered, At when it was given up.
+	// Reason is one of [DeadRejected], [DeadUnfinished], [DeadUnclaimed] and
+	// [DeadCrashed]. Attempts counts its failed attempts; At is when it was dead-lettered.
 	Reason   string
 	Attempts int
 	At       time.Time
+	// LastError is the reason of the last nack, and FailedBy the consumer that
+	// failed last. Either may be empty.
+	LastError, FailedBy string
 	// Original is the position that it had in the log of its address.
 	Original uint64
 	// Message is the message itself, as it was stored.
@@ -44,6 +47,12 @@ type DeadLetter struct {
 type DeadLetterFilter struct {
 	// Prefix is how their address begins, Reason why they were given up.
 	Prefix, Reason string
+	// Source is the beginning of the sender's address.
+	Source string
+	// ErrorContains is a part of the last error.
+	ErrorContains string
+	// Since is the earliest time at which they were dead-lettered.
+	Since time.Time
 	// Original, if it is not nil, is the position that it had at its address.
 	Original *uint64
 	// Stale is how old the end of the log may be up to which is read; 0: it is
@@ -53,6 +62,12 @@ type DeadLetterFilter struct {
 
 func (f *DeadLetterFilter) wants(e *aetherv1.MessageEnvelope) bool {
 	if f.Original != nil && e.GetMetadata()[deadPosition] != strconv.FormatUint(*f.Original, 10) {
+		return false
+	}
+	if at, _ := strconv.ParseInt(e.GetMetadata()[deadAt], 10, 64); time.UnixMilli(at).Before(f.Since) {
+		return false
+	}
+	if !strings.HasPrefix(e.GetSource(), f.Source) || !strings.Contains(e.GetMetadata()[deadError], f.ErrorContains) {
 		return false
 	}
 	return strings.HasPrefix(e.GetTopic(), f.Prefix) && (f.Reason == "" || e.GetMetadata()[deadReason] == f.Reason)
@@ -101,8 +116,9 @@ func deadLetterOf(position uint64, e *aetherv1.MessageEnvelope) DeadLetter {
 	d := DeadLetter{
 		Position: position, Reason: e.GetMetadata()[deadReason], Attempts: int(number(deadAttempts)),
 		At: time.UnixMilli(number(deadAt)), Original: uint64(number(deadPosition)), Message: e,
+		LastError: e.GetMetadata()[deadError], FailedBy: e.GetMetadata()[deadBy],
 	}
-	for _, key := range []string{deadReason, deadAttempts, deadAt, deadPosition} {
+	for _, key := range []string{deadReason, deadAttempts, deadAt, deadPosition, deadError, deadBy} {
 		delete(e.Metadata, key)
 	}
 	return d

@@ -1724,14 +1724,19 @@ type DeadLetter struct {
 	// Names it in the log of dead letters.
 	Position uint64 `protobuf:"varint,1,opt,name=position,proto3" json:"position,omitempty"`
 	// rejected: its receiver wanted it again until the last attempt; unfinished: workers
-	// gave it back until the last attempt; unclaimed: no worker came for it in time.
+	// gave it back until the last attempt; unclaimed: no worker came for it in time;
+	// crashed: its consumers died while they handled it.
 	Reason string `protobuf:"bytes,2,opt,name=reason,proto3" json:"reason,omitempty"`
-	// How often it was delivered.
+	// The number of failed attempts.
 	Attempts int32 `protobuf:"varint,3,opt,name=attempts,proto3" json:"attempts,omitempty"`
 	// When it was given up.
 	GivenUpAtMs int64 `protobuf:"varint,4,opt,name=given_up_at_ms,json=givenUpAtMs,proto3" json:"given_up_at_ms,omitempty"`
 	// The message, with the position that it had at its address.
-	Message       *StoredMessage `protobuf:"bytes,5,opt,name=message,proto3" json:"message,omitempty"`
+	Message *StoredMessage `protobuf:"bytes,5,opt,name=message,proto3" json:"message,omitempty"`
+	// The reason of the last nack, at most 16 KiB; empty if there was none.
+	LastError string `protobuf:"bytes,6,opt,name=last_error,json=lastError,proto3" json:"last_error,omitempty"`
+	// The identity of the consumer that failed last.
+	FailedBy      string `protobuf:"bytes,7,opt,name=failed_by,json=failedBy,proto3" json:"failed_by,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1801,16 +1806,36 @@ func (x *DeadLetter) GetMessage() *StoredMessage {
 	return nil
 }
 
+func (x *DeadLetter) GetLastError() string {
+	if x != nil {
+		return x.LastError
+	}
+	return ""
+}
+
+func (x *DeadLetter) GetFailedBy() string {
+	if x != nil {
+		return x.FailedBy
+	}
+	return ""
+}
+
 // ListDeadLettersRequest chooses dead letters; empty fields choose all.
 type ListDeadLettersRequest struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// How their address begins.
 	Prefix string `protobuf:"bytes,1,opt,name=prefix,proto3" json:"prefix,omitempty"`
-	// rejected, unfinished or unclaimed.
+	// rejected, unfinished, unclaimed or crashed.
 	Reason string `protobuf:"bytes,2,opt,name=reason,proto3" json:"reason,omitempty"`
 	// At most 500, which is also the default.
-	PageSize      int32  `protobuf:"varint,3,opt,name=page_size,json=pageSize,proto3" json:"page_size,omitempty"`
-	PageToken     string `protobuf:"bytes,4,opt,name=page_token,json=pageToken,proto3" json:"page_token,omitempty"`
+	PageSize  int32  `protobuf:"varint,3,opt,name=page_size,json=pageSize,proto3" json:"page_size,omitempty"`
+	PageToken string `protobuf:"bytes,4,opt,name=page_token,json=pageToken,proto3" json:"page_token,omitempty"`
+	// The beginning of their sender's address.
+	Source string `protobuf:"bytes,5,opt,name=source,proto3" json:"source,omitempty"`
+	// A text that their last error contains.
+	ErrorContains string `protobuf:"bytes,6,opt,name=error_contains,json=errorContains,proto3" json:"error_contains,omitempty"`
+	// The earliest time at which they were dead-lettered.
+	SinceMs       int64 `protobuf:"varint,7,opt,name=since_ms,json=sinceMs,proto3" json:"since_ms,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1871,6 +1896,27 @@ func (x *ListDeadLettersRequest) GetPageToken() string {
 		return x.PageToken
 	}
 	return ""
+}
+
+func (x *ListDeadLettersRequest) GetSource() string {
+	if x != nil {
+		return x.Source
+	}
+	return ""
+}
+
+func (x *ListDeadLettersRequest) GetErrorContains() string {
+	if x != nil {
+		return x.ErrorContains
+	}
+	return ""
+}
+
+func (x *ListDeadLettersRequest) GetSinceMs() int64 {
+	if x != nil {
+		return x.SinceMs
+	}
+	return 0
 }
 
 // ListDeadLettersResponse is a page of dead letters, the oldest first. A page may be
@@ -5075,7 +5121,7 @@ var File_aether_admin_v1_admin_proto protoreflect.FileDescriptor
 
 const file_aether_admin_v1_admin_proto_rawDesc = "" +
 	"\n" +
-	"\x1baether/admin/v1/admin.proto\x12\x0faether.admin.v1\x1a\x1daether/admin/v1/console.proto\x1a\x1caether/admin/v1/grants.proto\x1a%aether/admin/v1/implementations.proto\"\x13\n" +
+	"\x1baether/admin/v1/admin.proto\x12\x0faether.admin.v1\x1a\x1daether/admin/v1/console.proto\x1a\x1caether/admin/v1/grants.proto\x1a%aether/admin/v1/implementations.proto\x1a\x1baether/admin/v1/pools.proto\"\x13\n" +
 	"\x11ServerInfoRequest\"g\n" +
 	"\x12ServerInfoResponse\x12\x18\n" +
 	"\aversion\x18\x01 \x01(\tR\aversion\x12\x1a\n" +
@@ -5216,20 +5262,26 @@ const file_aether_admin_v1_admin_proto_rawDesc = "" +
 	"\bsince_ms\x18\x03 \x01(\x03H\x00R\asinceMsB\a\n" +
 	"\x05start\"0\n" +
 	"\x12ReplayMailResponse\x12\x1a\n" +
-	"\bposition\x18\x01 \x01(\x04R\bposition\"\xbb\x01\n" +
+	"\bposition\x18\x01 \x01(\x04R\bposition\"\xf7\x01\n" +
 	"\n" +
 	"DeadLetter\x12\x1a\n" +
 	"\bposition\x18\x01 \x01(\x04R\bposition\x12\x16\n" +
 	"\x06reason\x18\x02 \x01(\tR\x06reason\x12\x1a\n" +
 	"\battempts\x18\x03 \x01(\x05R\battempts\x12#\n" +
 	"\x0egiven_up_at_ms\x18\x04 \x01(\x03R\vgivenUpAtMs\x128\n" +
-	"\amessage\x18\x05 \x01(\v2\x1e.aether.admin.v1.StoredMessageR\amessage\"\x84\x01\n" +
+	"\amessage\x18\x05 \x01(\v2\x1e.aether.admin.v1.StoredMessageR\amessage\x12\x1d\n" +
+	"\n" +
+	"last_error\x18\x06 \x01(\tR\tlastError\x12\x1b\n" +
+	"\tfailed_by\x18\a \x01(\tR\bfailedBy\"\xde\x01\n" +
 	"\x16ListDeadLettersRequest\x12\x16\n" +
 	"\x06prefix\x18\x01 \x01(\tR\x06prefix\x12\x16\n" +
 	"\x06reason\x18\x02 \x01(\tR\x06reason\x12\x1b\n" +
 	"\tpage_size\x18\x03 \x01(\x05R\bpageSize\x12\x1d\n" +
 	"\n" +
-	"page_token\x18\x04 \x01(\tR\tpageToken\"\x81\x01\n" +
+	"page_token\x18\x04 \x01(\tR\tpageToken\x12\x16\n" +
+	"\x06source\x18\x05 \x01(\tR\x06source\x12%\n" +
+	"\x0eerror_contains\x18\x06 \x01(\tR\rerrorContains\x12\x19\n" +
+	"\bsince_ms\x18\a \x01(\x03R\asinceMs\"\x81\x01\n" +
 	"\x17ListDeadLettersResponse\x12>\n" +
 	"\fdead_letters\x18\x01 \x03(\v2\x1b.aether.admin.v1.DeadLetterR\vdeadLetters\x12&\n" +
 	"\x0fnext_page_token\x18\x02 \x01(\tR\rnextPageToken\"5\n" +
@@ -5478,7 +5530,7 @@ const file_aether_admin_v1_admin_proto_rawDesc = "" +
 	"completion\x12\x18\n" +
 	"\asummary\x18\x04 \x01(\tR\asummary\x12\x12\n" +
 	"\x04step\x18\x05 \x01(\tR\x04step\x12!\n" +
-	"\ftimestamp_ms\x18\x06 \x01(\x03R\vtimestampMs2\xe7\x1a\n" +
+	"\ftimestamp_ms\x18\x06 \x01(\x03R\vtimestampMs2\x92\x1c\n" +
 	"\x05Admin\x12U\n" +
 	"\n" +
 	"ServerInfo\x12\".aether.admin.v1.ServerInfoRequest\x1a#.aether.admin.v1.ServerInfoResponse\x12[\n" +
@@ -5495,6 +5547,9 @@ const file_aether_admin_v1_admin_proto_rawDesc = "" +
 	"\x0fListDeadLetters\x12'.aether.admin.v1.ListDeadLettersRequest\x1a(.aether.admin.v1.ListDeadLettersResponse\x12g\n" +
 	"\x10ReplayDeadLetter\x12(.aether.admin.v1.ReplayDeadLetterRequest\x1a).aether.admin.v1.ReplayDeadLetterResponse\x12g\n" +
 	"\x10PurgeDeadLetters\x12(.aether.admin.v1.PurgeDeadLettersRequest\x1a).aether.admin.v1.PurgeDeadLettersResponse\x12R\n" +
+	"\tListPools\x12!.aether.admin.v1.ListPoolsRequest\x1a\".aether.admin.v1.ListPoolsResponse\x12U\n" +
+	"\n" +
+	"DeletePool\x12\".aether.admin.v1.DeletePoolRequest\x1a#.aether.admin.v1.DeletePoolResponse\x12R\n" +
 	"\tCreateKey\x12!.aether.admin.v1.CreateKeyRequest\x1a\".aether.admin.v1.CreateKeyResponse\x12O\n" +
 	"\bListKeys\x12 .aether.admin.v1.ListKeysRequest\x1a!.aether.admin.v1.ListKeysResponse\x12R\n" +
 	"\tRevokeKey\x12!.aether.admin.v1.RevokeKeyRequest\x1a\".aether.admin.v1.RevokeKeyResponse\x12I\n" +
@@ -5616,22 +5671,26 @@ var file_aether_admin_v1_admin_proto_goTypes = []any{
 	(*TaskProgress)(nil),                   // 73: aether.admin.v1.TaskProgress
 	nil,                                    // 74: aether.admin.v1.StoredMessage.MetadataEntry
 	nil,                                    // 75: aether.admin.v1.Task.MetadataEntry
-	(*RegisterImplementationRequest)(nil),  // 76: aether.admin.v1.RegisterImplementationRequest
-	(*ListImplementationsRequest)(nil),     // 77: aether.admin.v1.ListImplementationsRequest
-	(*RemoveImplementationRequest)(nil),    // 78: aether.admin.v1.RemoveImplementationRequest
-	(*ListGrantsRequest)(nil),              // 79: aether.admin.v1.ListGrantsRequest
-	(*RevokeGrantRequest)(nil),             // 80: aether.admin.v1.RevokeGrantRequest
-	(*IssueGrantRequest)(nil),              // 81: aether.admin.v1.IssueGrantRequest
-	(*OverviewRequest)(nil),                // 82: aether.admin.v1.OverviewRequest
-	(*OpenConsoleRequest)(nil),             // 83: aether.admin.v1.OpenConsoleRequest
-	(*RegisterImplementationResponse)(nil), // 84: aether.admin.v1.RegisterImplementationResponse
-	(*ListImplementationsResponse)(nil),    // 85: aether.admin.v1.ListImplementationsResponse
-	(*RemoveImplementationResponse)(nil),   // 86: aether.admin.v1.RemoveImplementationResponse
-	(*ListGrantsResponse)(nil),             // 87: aether.admin.v1.ListGrantsResponse
-	(*RevokeGrantResponse)(nil),            // 88: aether.admin.v1.RevokeGrantResponse
-	(*IssueGrantResponse)(nil),             // 89: aether.admin.v1.IssueGrantResponse
-	(*OverviewResponse)(nil),               // 90: aether.admin.v1.OverviewResponse
-	(*OpenConsoleResponse)(nil),            // 91: aether.admin.v1.OpenConsoleResponse
+	(*ListPoolsRequest)(nil),               // 76: aether.admin.v1.ListPoolsRequest
+	(*DeletePoolRequest)(nil),              // 77: aether.admin.v1.DeletePoolRequest
+	(*RegisterImplementationRequest)(nil),  // 78: aether.admin.v1.RegisterImplementationRequest
+	(*ListImplementationsRequest)(nil),     // 79: aether.admin.v1.ListImplementationsRequest
+	(*RemoveImplementationRequest)(nil),    // 80: aether.admin.v1.RemoveImplementationRequest
+	(*ListGrantsRequest)(nil),              // 81: aether.admin.v1.ListGrantsRequest
+	(*RevokeGrantRequest)(nil),             // 82: aether.admin.v1.RevokeGrantRequest
+	(*IssueGrantRequest)(nil),              // 83: aether.admin.v1.IssueGrantRequest
+	(*OverviewRequest)(nil),                // 84: aether.admin.v1.OverviewRequest
+	(*OpenConsoleRequest)(nil),             // 85: aether.admin.v1.OpenConsoleRequest
+	(*ListPoolsResponse)(nil),              // 86: aether.admin.v1.ListPoolsResponse
+	(*DeletePoolResponse)(nil),             // 87: aether.admin.v1.DeletePoolResponse
+	(*RegisterImplementationResponse)(nil), // 88: aether.admin.v1.RegisterImplementationResponse
+	(*ListImplementationsResponse)(nil),    // 89: aether.admin.v1.ListImplementationsResponse
+	(*RemoveImplementationResponse)(nil),   // 90: aether.admin.v1.RemoveImplementationResponse
+	(*ListGrantsResponse)(nil),             // 91: aether.admin.v1.ListGrantsResponse
+	(*RevokeGrantResponse)(nil),            // 92: aether.admin.v1.RevokeGrantResponse
+	(*IssueGrantResponse)(nil),             // 93: aether.admin.v1.IssueGrantResponse
+	(*OverviewResponse)(nil),               // 94: aether.admin.v1.OverviewResponse
+	(*OpenConsoleResponse)(nil),            // 95: aether.admin.v1.OpenConsoleResponse
 }
 var file_aether_admin_v1_admin_proto_depIdxs = []int32{
 	2,  // 0: aether.admin.v1.ListSessionsResponse.sessions:type_name -> aether.admin.v1.Session
@@ -5676,72 +5735,76 @@ var file_aether_admin_v1_admin_proto_depIdxs = []int32{
 	24, // 39: aether.admin.v1.Admin.ListDeadLetters:input_type -> aether.admin.v1.ListDeadLettersRequest
 	26, // 40: aether.admin.v1.Admin.ReplayDeadLetter:input_type -> aether.admin.v1.ReplayDeadLetterRequest
 	28, // 41: aether.admin.v1.Admin.PurgeDeadLetters:input_type -> aether.admin.v1.PurgeDeadLettersRequest
-	31, // 42: aether.admin.v1.Admin.CreateKey:input_type -> aether.admin.v1.CreateKeyRequest
-	33, // 43: aether.admin.v1.Admin.ListKeys:input_type -> aether.admin.v1.ListKeysRequest
-	35, // 44: aether.admin.v1.Admin.RevokeKey:input_type -> aether.admin.v1.RevokeKeyRequest
-	37, // 45: aether.admin.v1.Admin.Revoke:input_type -> aether.admin.v1.RevokeRequest
-	40, // 46: aether.admin.v1.Admin.CreateWorkspace:input_type -> aether.admin.v1.CreateWorkspaceRequest
-	42, // 47: aether.admin.v1.Admin.ListWorkspaces:input_type -> aether.admin.v1.ListWorkspacesRequest
-	44, // 48: aether.admin.v1.Admin.DeleteWorkspace:input_type -> aether.admin.v1.DeleteWorkspaceRequest
-	47, // 49: aether.admin.v1.Admin.ListMembers:input_type -> aether.admin.v1.ListMembersRequest
-	49, // 50: aether.admin.v1.Admin.RuleMember:input_type -> aether.admin.v1.RuleMemberRequest
-	52, // 51: aether.admin.v1.Admin.AddRule:input_type -> aether.admin.v1.AddRuleRequest
-	55, // 52: aether.admin.v1.Admin.ListRules:input_type -> aether.admin.v1.ListRulesRequest
-	57, // 53: aether.admin.v1.Admin.RemoveRule:input_type -> aether.admin.v1.RemoveRuleRequest
-	59, // 54: aether.admin.v1.Admin.ExplainSend:input_type -> aether.admin.v1.ExplainSendRequest
-	76, // 55: aether.admin.v1.Admin.RegisterImplementation:input_type -> aether.admin.v1.RegisterImplementationRequest
-	77, // 56: aether.admin.v1.Admin.ListImplementations:input_type -> aether.admin.v1.ListImplementationsRequest
-	78, // 57: aether.admin.v1.Admin.RemoveImplementation:input_type -> aether.admin.v1.RemoveImplementationRequest
-	61, // 58: aether.admin.v1.Admin.ListAudit:input_type -> aether.admin.v1.ListAuditRequest
-	79, // 59: aether.admin.v1.Admin.ListGrants:input_type -> aether.admin.v1.ListGrantsRequest
-	80, // 60: aether.admin.v1.Admin.RevokeGrant:input_type -> aether.admin.v1.RevokeGrantRequest
-	81, // 61: aether.admin.v1.Admin.IssueGrant:input_type -> aether.admin.v1.IssueGrantRequest
-	65, // 62: aether.admin.v1.Admin.ListTasks:input_type -> aether.admin.v1.ListTasksRequest
-	67, // 63: aether.admin.v1.Admin.GetTask:input_type -> aether.admin.v1.GetTaskRequest
-	69, // 64: aether.admin.v1.Admin.MoveTask:input_type -> aether.admin.v1.MoveTaskRequest
-	71, // 65: aether.admin.v1.Admin.WatchTask:input_type -> aether.admin.v1.WatchTaskRequest
-	82, // 66: aether.admin.v1.Admin.Overview:input_type -> aether.admin.v1.OverviewRequest
-	83, // 67: aether.admin.v1.Admin.OpenConsole:input_type -> aether.admin.v1.OpenConsoleRequest
-	1,  // 68: aether.admin.v1.Admin.ServerInfo:output_type -> aether.admin.v1.ServerInfoResponse
-	4,  // 69: aether.admin.v1.Admin.ListSessions:output_type -> aether.admin.v1.ListSessionsResponse
-	6,  // 70: aether.admin.v1.Admin.KickSession:output_type -> aether.admin.v1.KickSessionResponse
-	8,  // 71: aether.admin.v1.Admin.Tail:output_type -> aether.admin.v1.TailResponse
-	12, // 72: aether.admin.v1.Admin.ListTopics:output_type -> aether.admin.v1.ListTopicsResponse
-	15, // 73: aether.admin.v1.Admin.FindMessage:output_type -> aether.admin.v1.FindMessageResponse
-	18, // 74: aether.admin.v1.Admin.PeekMail:output_type -> aether.admin.v1.PeekMailResponse
-	20, // 75: aether.admin.v1.Admin.SkipMail:output_type -> aether.admin.v1.SkipMailResponse
-	22, // 76: aether.admin.v1.Admin.ReplayMail:output_type -> aether.admin.v1.ReplayMailResponse
-	25, // 77: aether.admin.v1.Admin.ListDeadLetters:output_type -> aether.admin.v1.ListDeadLettersResponse
-	27, // 78: aether.admin.v1.Admin.ReplayDeadLetter:output_type -> aether.admin.v1.ReplayDeadLetterResponse
-	29, // 79: aether.admin.v1.Admin.PurgeDeadLetters:output_type -> aether.admin.v1.PurgeDeadLettersResponse
-	32, // 80: aether.admin.v1.Admin.CreateKey:output_type -> aether.admin.v1.CreateKeyResponse
-	34, // 81: aether.admin.v1.Admin.ListKeys:output_type -> aether.admin.v1.ListKeysResponse
-	36, // 82: aether.admin.v1.Admin.RevokeKey:output_type -> aether.admin.v1.RevokeKeyResponse
-	38, // 83: aether.admin.v1.Admin.Revoke:output_type -> aether.admin.v1.RevokeResponse
-	41, // 84: aether.admin.v1.Admin.CreateWorkspace:output_type -> aether.admin.v1.CreateWorkspaceResponse
-	43, // 85: aether.admin.v1.Admin.ListWorkspaces:output_type -> aether.admin.v1.ListWorkspacesResponse
-	45, // 86: aether.admin.v1.Admin.DeleteWorkspace:output_type -> aether.admin.v1.DeleteWorkspaceResponse
-	48, // 87: aether.admin.v1.Admin.ListMembers:output_type -> aether.admin.v1.ListMembersResponse
-	50, // 88: aether.admin.v1.Admin.RuleMember:output_type -> aether.admin.v1.RuleMemberResponse
-	53, // 89: aether.admin.v1.Admin.AddRule:output_type -> aether.admin.v1.AddRuleResponse
-	56, // 90: aether.admin.v1.Admin.ListRules:output_type -> aether.admin.v1.ListRulesResponse
-	58, // 91: aether.admin.v1.Admin.RemoveRule:output_type -> aether.admin.v1.RemoveRuleResponse
-	60, // 92: aether.admin.v1.Admin.ExplainSend:output_type -> aether.admin.v1.ExplainSendResponse
-	84, // 93: aether.admin.v1.Admin.RegisterImplementation:output_type -> aether.admin.v1.RegisterImplementationResponse
-	85, // 94: aether.admin.v1.Admin.ListImplementations:output_type -> aether.admin.v1.ListImplementationsResponse
-	86, // 95: aether.admin.v1.Admin.RemoveImplementation:output_type -> aether.admin.v1.RemoveImplementationResponse
-	62, // 96: aether.admin.v1.Admin.ListAudit:output_type -> aether.admin.v1.ListAuditResponse
-	87, // 97: aether.admin.v1.Admin.ListGrants:output_type -> aether.admin.v1.ListGrantsResponse
-	88, // 98: aether.admin.v1.Admin.RevokeGrant:output_type -> aether.admin.v1.RevokeGrantResponse
-	89, // 99: aether.admin.v1.Admin.IssueGrant:output_type -> aether.admin.v1.IssueGrantResponse
-	66, // 100: aether.admin.v1.Admin.ListTasks:output_type -> aether.admin.v1.ListTasksResponse
-	68, // 101: aether.admin.v1.Admin.GetTask:output_type -> aether.admin.v1.GetTaskResponse
-	70, // 102: aether.admin.v1.Admin.MoveTask:output_type -> aether.admin.v1.MoveTaskResponse
-	72, // 103: aether.admin.v1.Admin.WatchTask:output_type -> aether.admin.v1.WatchTaskResponse
-	90, // 104: aether.admin.v1.Admin.Overview:output_type -> aether.admin.v1.OverviewResponse
-	91, // 105: aether.admin.v1.Admin.OpenConsole:output_type -> aether.admin.v1.OpenConsoleResponse
-	68, // [68:106] is the sub-list for method output_type
-	30, // [30:68] is the sub-list for method input_type
+	76, // 42: aether.admin.v1.Admin.ListPools:input_type -> aether.admin.v1.ListPoolsRequest
+	77, // 43: aether.admin.v1.Admin.DeletePool:input_type -> aether.admin.v1.DeletePoolRequest
+	31, // 44: aether.admin.v1.Admin.CreateKey:input_type -> aether.admin.v1.CreateKeyRequest
+	33, // 45: aether.admin.v1.Admin.ListKeys:input_type -> aether.admin.v1.ListKeysRequest
+	35, // 46: aether.admin.v1.Admin.RevokeKey:input_type -> aether.admin.v1.RevokeKeyRequest
+	37, // 47: aether.admin.v1.Admin.Revoke:input_type -> aether.admin.v1.RevokeRequest
+	40, // 48: aether.admin.v1.Admin.CreateWorkspace:input_type -> aether.admin.v1.CreateWorkspaceRequest
+	42, // 49: aether.admin.v1.Admin.ListWorkspaces:input_type -> aether.admin.v1.ListWorkspacesRequest
+	44, // 50: aether.admin.v1.Admin.DeleteWorkspace:input_type -> aether.admin.v1.DeleteWorkspaceRequest
+	47, // 51: aether.admin.v1.Admin.ListMembers:input_type -> aether.admin.v1.ListMembersRequest
+	49, // 52: aether.admin.v1.Admin.RuleMember:input_type -> aether.admin.v1.RuleMemberRequest
+	52, // 53: aether.admin.v1.Admin.AddRule:input_type -> aether.admin.v1.AddRuleRequest
+	55, // 54: aether.admin.v1.Admin.ListRules:input_type -> aether.admin.v1.ListRulesRequest
+	57, // 55: aether.admin.v1.Admin.RemoveRule:input_type -> aether.admin.v1.RemoveRuleRequest
+	59, // 56: aether.admin.v1.Admin.ExplainSend:input_type -> aether.admin.v1.ExplainSendRequest
+	78, // 57: aether.admin.v1.Admin.RegisterImplementation:input_type -> aether.admin.v1.RegisterImplementationRequest
+	79, // 58: aether.admin.v1.Admin.ListImplementations:input_type -> aether.admin.v1.ListImplementationsRequest
+	80, // 59: aether.admin.v1.Admin.RemoveImplementation:input_type -> aether.admin.v1.RemoveImplementationRequest
+	61, // 60: aether.admin.v1.Admin.ListAudit:input_type -> aether.admin.v1.ListAuditRequest
+	81, // 61: aether.admin.v1.Admin.ListGrants:input_type -> aether.admin.v1.ListGrantsRequest
+	82, // 62: aether.admin.v1.Admin.RevokeGrant:input_type -> aether.admin.v1.RevokeGrantRequest
+	83, // 63: aether.admin.v1.Admin.IssueGrant:input_type -> aether.admin.v1.IssueGrantRequest
+	65, // 64: aether.admin.v1.Admin.ListTasks:input_type -> aether.admin.v1.ListTasksRequest
+	67, // 65: aether.admin.v1.Admin.GetTask:input_type -> aether.admin.v1.GetTaskRequest
+	69, // 66: aether.admin.v1.Admin.MoveTask:input_type -> aether.admin.v1.MoveTaskRequest
+	71, // 67: aether.admin.v1.Admin.WatchTask:input_type -> aether.admin.v1.WatchTaskRequest
+	84, // 68: aether.admin.v1.Admin.Overview:input_type -> aether.admin.v1.OverviewRequest
+	85, // 69: aether.admin.v1.Admin.OpenConsole:input_type -> aether.admin.v1.OpenConsoleRequest
+	1,  // 70: aether.admin.v1.Admin.ServerInfo:output_type -> aether.admin.v1.ServerInfoResponse
+	4,  // 71: aether.admin.v1.Admin.ListSessions:output_type -> aether.admin.v1.ListSessionsResponse
+	6,  // 72: aether.admin.v1.Admin.KickSession:output_type -> aether.admin.v1.KickSessionResponse
+	8,  // 73: aether.admin.v1.Admin.Tail:output_type -> aether.admin.v1.TailResponse
+	12, // 74: aether.admin.v1.Admin.ListTopics:output_type -> aether.admin.v1.ListTopicsResponse
+	15, // 75: aether.admin.v1.Admin.FindMessage:output_type -> aether.admin.v1.FindMessageResponse
+	18, // 76: aether.admin.v1.Admin.PeekMail:output_type -> aether.admin.v1.PeekMailResponse
+	20, // 77: aether.admin.v1.Admin.SkipMail:output_type -> aether.admin.v1.SkipMailResponse
+	22, // 78: aether.admin.v1.Admin.ReplayMail:output_type -> aether.admin.v1.ReplayMailResponse
+	25, // 79: aether.admin.v1.Admin.ListDeadLetters:output_type -> aether.admin.v1.ListDeadLettersResponse
+	27, // 80: aether.admin.v1.Admin.ReplayDeadLetter:output_type -> aether.admin.v1.ReplayDeadLetterResponse
+	29, // 81: aether.admin.v1.Admin.PurgeDeadLetters:output_type -> aether.admin.v1.PurgeDeadLettersResponse
+	86, // 82: aether.admin.v1.Admin.ListPools:output_type -> aether.admin.v1.ListPoolsResponse
+	87, // 83: aether.admin.v1.Admin.DeletePool:output_type -> aether.admin.v1.DeletePoolResponse
+	32, // 84: aether.admin.v1.Admin.CreateKey:output_type -> aether.admin.v1.CreateKeyResponse
+	34, // 85: aether.admin.v1.Admin.ListKeys:output_type -> aether.admin.v1.ListKeysResponse
+	36, // 86: aether.admin.v1.Admin.RevokeKey:output_type -> aether.admin.v1.RevokeKeyResponse
+	38, // 87: aether.admin.v1.Admin.Revoke:output_type -> aether.admin.v1.RevokeResponse
+	41, // 88: aether.admin.v1.Admin.CreateWorkspace:output_type -> aether.admin.v1.CreateWorkspaceResponse
+	43, // 89: aether.admin.v1.Admin.ListWorkspaces:output_type -> aether.admin.v1.ListWorkspacesResponse
+	45, // 90: aether.admin.v1.Admin.DeleteWorkspace:output_type -> aether.admin.v1.DeleteWorkspaceResponse
+	48, // 91: aether.admin.v1.Admin.ListMembers:output_type -> aether.admin.v1.ListMembersResponse
+	50, // 92: aether.admin.v1.Admin.RuleMember:output_type -> aether.admin.v1.RuleMemberResponse
+	53, // 93: aether.admin.v1.Admin.AddRule:output_type -> aether.admin.v1.AddRuleResponse
+	56, // 94: aether.admin.v1.Admin.ListRules:output_type -> aether.admin.v1.ListRulesResponse
+	58, // 95: aether.admin.v1.Admin.RemoveRule:output_type -> aether.admin.v1.RemoveRuleResponse
+	60, // 96: aether.admin.v1.Admin.ExplainSend:output_type -> aether.admin.v1.ExplainSendResponse
+	88, // 97: aether.admin.v1.Admin.RegisterImplementation:output_type -> aether.admin.v1.RegisterImplementationResponse
+	89, // 98: aether.admin.v1.Admin.ListImplementations:output_type -> aether.admin.v1.ListImplementationsResponse
+	90, // 99: aether.admin.v1.Admin.RemoveImplementation:output_type -> aether.admin.v1.RemoveImplementationResponse
+	62, // 100: aether.admin.v1.Admin.ListAudit:output_type -> aether.admin.v1.ListAuditResponse
+	91, // 101: aether.admin.v1.Admin.ListGrants:output_type -> aether.admin.v1.ListGrantsResponse
+	92, // 102: aether.admin.v1.Admin.RevokeGrant:output_type -> aether.admin.v1.RevokeGrantResponse
+	93, // 103: aether.admin.v1.Admin.IssueGrant:output_type -> aether.admin.v1.IssueGrantResponse
+	66, // 104: aether.admin.v1.Admin.ListTasks:output_type -> aether.admin.v1.ListTasksResponse
+	68, // 105: aether.admin.v1.Admin.GetTask:output_type -> aether.admin.v1.GetTaskResponse
+	70, // 106: aether.admin.v1.Admin.MoveTask:output_type -> aether.admin.v1.MoveTaskResponse
+	72, // 107: aether.admin.v1.Admin.WatchTask:output_type -> aether.admin.v1.WatchTaskResponse
+	94, // 108: aether.admin.v1.Admin.Overview:output_type -> aether.admin.v1.OverviewResponse
+	95, // 109: aether.admin.v1.Admin.OpenConsole:output_type -> aether.admin.v1.OpenConsoleResponse
+	70, // [70:110] is the sub-list for method output_type
+	30, // [30:70] is the sub-list for method input_type
 	30, // [30:30] is the sub-list for extension type_name
 	30, // [30:30] is the sub-list for extension extendee
 	0,  // [0:30] is the sub-list for field type_name
@@ -5755,6 +5818,7 @@ func file_aether_admin_v1_admin_proto_init() {
 	file_aether_admin_v1_console_proto_init()
 	file_aether_admin_v1_grants_proto_init()
 	file_aether_admin_v1_implementations_proto_init()
+	file_aether_admin_v1_pools_proto_init()
 	file_aether_admin_v1_admin_proto_msgTypes[19].OneofWrappers = []any{
 		(*SkipMailRequest_Count)(nil),
 		(*SkipMailRequest_ToPosition)(nil),

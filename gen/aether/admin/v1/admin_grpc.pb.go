@@ -38,6 +38,8 @@ const (
 	Admin_ListDeadLetters_FullMethodName        = "/aether.admin.v1.Admin/ListDeadLetters"
 	Admin_ReplayDeadLetter_FullMethodName       = "/aether.admin.v1.Admin/ReplayDeadLetter"
 	Admin_PurgeDeadLetters_FullMethodName       = "/aether.admin.v1.Admin/PurgeDeadLetters"
+	Admin_ListPools_FullMethodName              = "/aether.admin.v1.Admin/ListPools"
+	Admin_DeletePool_FullMethodName             = "/aether.admin.v1.Admin/DeletePool"
 	Admin_CreateKey_FullMethodName              = "/aether.admin.v1.Admin/CreateKey"
 	Admin_ListKeys_FullMethodName               = "/aether.admin.v1.Admin/ListKeys"
 	Admin_RevokeKey_FullMethodName              = "/aether.admin.v1.Admin/RevokeKey"
@@ -102,10 +104,15 @@ type AdminClient interface {
 	ListDeadLetters(ctx context.Context, in *ListDeadLettersRequest, opts ...grpc.CallOption) (*ListDeadLettersResponse, error)
 	// ReplayDeadLetter sends one to its address again. NOT_FOUND: there is none;
 	// ALREADY_EXISTS: it was replayed before; FAILED_PRECONDITION: its sender may not
-	// send it any more.
+	// send it any more, or its pool has no consumers.
 	ReplayDeadLetter(ctx context.Context, in *ReplayDeadLetterRequest, opts ...grpc.CallOption) (*ReplayDeadLetterResponse, error)
 	// PurgeDeadLetters makes some go.
 	PurgeDeadLetters(ctx context.Context, in *PurgeDeadLettersRequest, opts ...grpc.CallOption) (*PurgeDeadLettersResponse, error)
+	// ListPools lists the worker pools with their backlog.
+	ListPools(ctx context.Context, in *ListPoolsRequest, opts ...grpc.CallOption) (*ListPoolsResponse, error)
+	// DeletePool drops a pool's pending jobs and ends its durability. NOT_FOUND: there is
+	// no such pool.
+	DeletePool(ctx context.Context, in *DeletePoolRequest, opts ...grpc.CallOption) (*DeletePoolResponse, error)
 	// CreateKey makes an API key, which is shown this once.
 	CreateKey(ctx context.Context, in *CreateKeyRequest, opts ...grpc.CallOption) (*CreateKeyResponse, error)
 	// ListKeys lists the API keys, without the keys, in the order in which they were made.
@@ -300,6 +307,26 @@ func (c *adminClient) PurgeDeadLetters(ctx context.Context, in *PurgeDeadLetters
 	cOpts := append([]grpc.CallOption{grpc.StaticMethod()}, opts...)
 	out := new(PurgeDeadLettersResponse)
 	err := c.cc.Invoke(ctx, Admin_PurgeDeadLetters_FullMethodName, in, out, cOpts...)
+	if err != nil {
+		return nil, err
+	}
+	return out, nil
+}
+
+func (c *adminClient) ListPools(ctx context.Context, in *ListPoolsRequest, opts ...grpc.CallOption) (*ListPoolsResponse, error) {
+	cOpts := append([]grpc.CallOption{grpc.StaticMethod()}, opts...)
+	out := new(ListPoolsResponse)
+	err := c.cc.Invoke(ctx, Admin_ListPools_FullMethodName, in, out, cOpts...)
+	if err != nil {
+		return nil, err
+	}
+	return out, nil
+}
+
+func (c *adminClient) DeletePool(ctx context.Context, in *DeletePoolRequest, opts ...grpc.CallOption) (*DeletePoolResponse, error) {
+	cOpts := append([]grpc.CallOption{grpc.StaticMethod()}, opts...)
+	out := new(DeletePoolResponse)
+	err := c.cc.Invoke(ctx, Admin_DeletePool_FullMethodName, in, out, cOpts...)
 	if err != nil {
 		return nil, err
 	}
@@ -611,10 +638,15 @@ type AdminServer interface {
 	ListDeadLetters(context.Context, *ListDeadLettersRequest) (*ListDeadLettersResponse, error)
 	// ReplayDeadLetter sends one to its address again. NOT_FOUND: there is none;
 	// ALREADY_EXISTS: it was replayed before; FAILED_PRECONDITION: its sender may not
-	// send it any more.
+	// send it any more, or its pool has no consumers.
 	ReplayDeadLetter(context.Context, *ReplayDeadLetterRequest) (*ReplayDeadLetterResponse, error)
 	// PurgeDeadLetters makes some go.
 	PurgeDeadLetters(context.Context, *PurgeDeadLettersRequest) (*PurgeDeadLettersResponse, error)
+	// ListPools lists the worker pools with their backlog.
+	ListPools(context.Context, *ListPoolsRequest) (*ListPoolsResponse, error)
+	// DeletePool drops a pool's pending jobs and ends its durability. NOT_FOUND: there is
+	// no such pool.
+	DeletePool(context.Context, *DeletePoolRequest) (*DeletePoolResponse, error)
 	// CreateKey makes an API key, which is shown this once.
 	CreateKey(context.Context, *CreateKeyRequest) (*CreateKeyResponse, error)
 	// ListKeys lists the API keys, without the keys, in the order in which they were made.
@@ -721,6 +753,12 @@ func (UnimplementedAdminServer) ReplayDeadLetter(context.Context, *ReplayDeadLet
 }
 func (UnimplementedAdminServer) PurgeDeadLetters(context.Context, *PurgeDeadLettersRequest) (*PurgeDeadLettersResponse, error) {
 	return nil, status.Error(codes.Unimplemented, "method PurgeDeadLetters not implemented")
+}
+func (UnimplementedAdminServer) ListPools(context.Context, *ListPoolsRequest) (*ListPoolsResponse, error) {
+	return nil, status.Error(codes.Unimplemented, "method ListPools not implemented")
+}
+func (UnimplementedAdminServer) DeletePool(context.Context, *DeletePoolRequest) (*DeletePoolResponse, error) {
+	return nil, status.Error(codes.Unimplemented, "method DeletePool not implemented")
 }
 func (UnimplementedAdminServer) CreateKey(context.Context, *CreateKeyRequest) (*CreateKeyResponse, error) {
 	return nil, status.Error(codes.Unimplemented, "method CreateKey not implemented")
@@ -1026,6 +1064,42 @@ func _Admin_PurgeDeadLetters_Handler(srv interface{}, ctx context.Context, dec f
 	}
 	handler := func(ctx context.Context, req interface{}) (interface{}, error) {
 		return srv.(AdminServer).PurgeDeadLetters(ctx, req.(*PurgeDeadLettersRequest))
+	}
+	return interceptor(ctx, in, info, handler)
+}
+
+func _Admin_ListPools_Handler(srv interface{}, ctx context.Context, dec func(interface{}) error, interceptor grpc.UnaryServerInterceptor) (interface{}, error) {
+	in := new(ListPoolsRequest)
+	if err := dec(in); err != nil {
+		return nil, err
+	}
+	if interceptor == nil {
+		return srv.(AdminServer).ListPools(ctx, in)
+	}
+	info := &grpc.UnaryServerInfo{
+		Server:     srv,
+		FullMethod: Admin_ListPools_FullMethodName,
+	}
+	handler := func(ctx context.Context, req interface{}) (interface{}, error) {
+		return srv.(AdminServer).ListPools(ctx, req.(*ListPoolsRequest))
+	}
+	return interceptor(ctx, in, info, handler)
+}
+
+func _Admin_DeletePool_Handler(srv interface{}, ctx context.Context, dec func(interface{}) error, interceptor grpc.UnaryServerInterceptor) (interface{}, error) {
+	in := new(DeletePoolRequest)
+	if err := dec(in); err != nil {
+		return nil, err
+	}
+	if interceptor == nil {
+		return srv.(AdminServer).DeletePool(ctx, in)
+	}
+	info := &grpc.UnaryServerInfo{
+		Server:     srv,
+		FullMethod: Admin_DeletePool_FullMethodName,
+	}
+	handler := func(ctx context.Context, req interface{}) (interface{}, error) {
+		return srv.(AdminServer).DeletePool(ctx, req.(*DeletePoolRequest))
 	}
 	return interceptor(ctx, in, info, handler)
 }
@@ -1541,6 +1615,14 @@ var Admin_ServiceDesc = grpc.ServiceDesc{
 		{
 			MethodName: "PurgeDeadLetters",
 			Handler:    _Admin_PurgeDeadLetters_Handler,
+		},
+		{
+			MethodName: "ListPools",
+			Handler:    _Admin_ListPools_Handler,
+		},
+		{
+			MethodName: "DeletePool",
+			Handler:    _Admin_DeletePool_Handler,
 		},
 		{
 			MethodName: "CreateKey",
