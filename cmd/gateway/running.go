@@ -177,8 +177,9 @@ func limitsOf(cfg *config.Config) limits.Options {
 	rate := func(messages int64, bytes config.Size) limits.Rate {
 		return limits.Rate{Messages: messages, Bytes: int64(bytes)}
 	}
+	user := rate(cfg.UserRate())
 	return limits.Options{
-		Identity: rate(cfg.Rate.Messages, cfg.Rate.Bytes), Source: rate(cfg.CredentialRate()), Workspace: rate(cfg.WorkspaceRate()),
+		Identity: rate(cfg.Rate.Messages, cfg.Rate.Bytes), Source: rate(cfg.CredentialRate()), User: &user, Workspace: rate(cfg.WorkspaceRate()),
 		SourceSessions: int(cfg.Limits.SessionsPerCredential), WorkspaceSessions: int(cfg.Limits.SessionsPerWorkspace),
 	}
 }

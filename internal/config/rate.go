@@ -4,9 +4,17 @@ package config
 // workspace, if nobody has set one.
 const workspaceFactor = 20
 
-// CredentialRate is how much one credential or user may send per second; 0 is no
-// limit.
+// CredentialRate is how much all identities of one credential may send per second; 0
+// is no limit. A fleet of agents shares a credential, so the default is the workspace's
+// rate.
 func (c *Config) CredentialRate() (messages int64, bytes Size) {
+	messages, bytes = c.WorkspaceRate()
+	return follow(c.Rate.Credential.Messages, messages, 1), follow(c.Rate.Credential.Bytes, bytes, 1)
+}
+
+// UserRate is how much all windows of one user may send per second; 0 is no limit. The
+// default is the rate of one identity.
+func (c *Config) UserRate() (messages int64, bytes Size) {
 	return follow(c.Rate.Credential.Messages, c.Rate.Messages, 1), follow(c.Rate.Credential.Bytes, c.Rate.Bytes, 1)
 }
 

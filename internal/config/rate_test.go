@@ -14,12 +14,12 @@ func TestRatesFollow(t *testing.T) {
 		credential, workspace      int64
 		credentialBytes, workBytes Size
 	}{
-		{nil, 1000, 20_000, 16 * mib, 320 * mib},
-		{[]string{"AETHER_RATE_MESSAGES=10", "AETHER_RATE_BYTES=1MiB"}, 10, 200, mib, 20 * mib},
+		{nil, 200_000, 200_000, 320 * mib, 320 * mib},
+		{[]string{"AETHER_RATE_MESSAGES=10", "AETHER_RATE_BYTES=1MiB"}, 200, 200, 20 * mib, 20 * mib},
 		{[]string{"AETHER_RATE_MESSAGES=0", "AETHER_RATE_BYTES=0"}, 0, 0, 0, 0},
 		{
 			[]string{"AETHER_RATE_MESSAGES=0", "AETHER_RATE_CREDENTIAL_MESSAGES=7", "AETHER_RATE_WORKSPACE_BYTES=0", "AETHER_RATE_CREDENTIAL_BYTES=auto"},
-			7, 0, 16 * mib, 0,
+			7, 0, 0, 0,
 		},
 	} {
 		cfg, err := Load(Options{Mode: Dev, Environ: c.environ})
@@ -39,6 +39,21 @@ func TestRatesFollow(t *testing.T) {
 	for _, e := range cfg.Entries() {
 		if e.Key == "rate.credential.messages" && e.Value != "auto" {
 			t.Errorf("shown as %q", e.Value)
+		}
+	}
+}
+
+func TestUserKeepsTheRateOfOneIdentity(t *testing.T) {
+	t.Parallel()
+	for setting, want := range map[string]int64{
+		"AETHER_RATE_WORKSPACE_MESSAGES=5": 10_000, "AETHER_RATE_MESSAGES=10": 10, "AETHER_RATE_CREDENTIAL_MESSAGES=7": 7,
+	} {
+		cfg, err := Load(Options{Mode: Dev, Environ: []string{setting}})
+		if err != nil {
+			t.Fatal(err)
+		}
+		if messages, bytes := cfg.UserRate(); messages != want || bytes != 16*mib {
+			t.Errorf("%s: %d messages, %s", setting, messages, bytes)
 		}
 	}
 }

@@ -175,7 +175,7 @@ var table = []Key{
 		field: func(c *Config) any { return &c.MaxPayload },
 	},
 	{
-		Name: "rate.messages", Type: TypeInt, Default: "1000", Min: 0, Max: 1_000_000_000,
+		Name: "rate.messages", Type: TypeInt, Default: "10000", Min: 0, Max: 1_000_000_000,
 		Doc:   "Messages that an identity may send per second, on all gateways together, with twice that as burst. 0 is no limit.",
 		field: func(c *Config) any { return &c.Rate.Messages },
 	},
@@ -186,12 +186,12 @@ var table = []Key{
 	},
 	{
 		Name: "rate.credential.messages", Type: TypeInt, Default: auto, Min: 0, Max: 1_000_000_000, Auto: true,
-		Doc:   "The same for all identities together that one credential, or one user, lets in. `auto` is `rate.messages`; 0 is no limit.",
+		Doc:   "The same for all identities together that one credential, or one user, lets in. `auto` is `rate.workspace.messages` for a credential and `rate.messages` for a user; 0 is no limit.",
 		field: func(c *Config) any { return &c.Rate.Credential.Messages },
 	},
 	{
 		Name: "rate.credential.bytes", Type: TypeSize, Default: auto, Min: 0, Max: 1 * tib, Auto: true,
-		Doc:   "The same in bytes. `auto` is `rate.bytes`; 0 is no limit.",
+		Doc:   "The same in bytes. `auto` is `rate.workspace.bytes` for a credential and `rate.bytes` for a user; 0 is no limit.",
 		field: func(c *Config) any { return &c.Rate.Credential.Bytes },
 	},
 	{

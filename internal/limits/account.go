@@ -93,7 +93,7 @@ func (a *Account) visit(workspace string) *bucket {
 	if a.visited == nil {
 		a.visited = map[string]*bucket{}
 	}
-	b := a.l.use(Workspace, workspace)
+	b := a.l.use(Workspace, workspace, a.l.o.Workspace)
 	a.visited[workspace] = b
 	return b
 }

@@ -18,6 +18,8 @@ import (
 type Options struct {
 	// Identity, Source and Workspace are the rates of each.
 	Identity, Source, Workspace Rate
+	// User replaces Source for the sessions of a user; nil: Source applies.
+	User *Rate
 	// SourceSessions and WorkspaceSessions are how many sessions one source and
 	// one workspace may have on all gateways together; 0 is no limit.
 	SourceSessions, WorkspaceSessions int
@@ -35,7 +37,16 @@ type Options struct {
 
 // Limited reports whether there is anything to limit.
 func (o Options) Limited() bool {
-	return !o.Identity.none() || !o.Source.none() || !o.Workspace.none() || o.SourceSessions > 0 || o.WorkspaceSessions > 0
+	return !o.Identity.none() || !o.Source.none() || !o.sourceRate(true).none() || !o.Workspace.none() ||
+		o.SourceSessions > 0 || o.WorkspaceSessions > 0
+}
+
+// sourceRate is the rate of a user or of a credential.
+func (o Options) sourceRate(user bool) Rate {
+	if user && o.User != nil {
+		return *o.User
+	}
+	return o.Source
 }
 
 const (
@@ -170,6 +181,8 @@ type Party struct {
 	// Identity is the identity string, Source names the credential or user,
 	// Workspace is the session's own, empty for one without.
 	Identity, Source, Workspace string
+	// User reports that Source names a user.
+	User bool
 	// Resumed lets the session in however many there are: it takes the place of
 	// one that may not have been counted out yet.
 	Resumed bool
@@ -202,20 +215,20 @@ func (l *Limiter) Open(ctx context.Context, p Party) (*Account, error) {
 	a := &Account{l: l, own: p.Workspace}
 	var ask []*bucket
 	l.mu.Lock()
-	hold := func(scope Scope, name string, wanted bool) *bucket {
-		if name == "" || !wanted {
+	hold := func(scope Scope, name string, rate Rate, sessions int) *bucket {
+		if name == "" || rate.none() && sessions <= 0 {
 			return nil
 		}
-		b := l.use(scope, name)
+		b := l.use(scope, name, rate)
 		b.holders++
 		if l.o.Counters != nil && (scope != Identity || b.toldAt.IsZero()) {
 			ask = append(ask, b)
 		}
 		return b
 	}
-	a.identity = hold(Identity, p.Identity, !l.o.Identity.none())
-	a.source = hold(Source, p.Source, !l.o.Source.none() || l.o.SourceSessions > 0)
-	a.workspace = hold(Workspace, p.Workspace, !l.o.Workspace.none() || l.o.WorkspaceSessions > 0)
+	a.identity = hold(Identity, p.Identity, l.o.Identity, 0)
+	a.source = hold(Source, p.Source, l.o.sourceRate(p.User), l.o.SourceSessions)
+	a.workspace = hold(Workspace, p.Workspace, l.o.Workspace, l.o.WorkspaceSessions)
 	var done chan struct{}
 	if len(ask) > 0 {
 		done = make(chan struct{})
@@ -285,10 +298,10 @@ func (l *Limiter) full(b *bucket, limit int) error {
 
 // use returns the bucket of a name for one more account. The lock is held, here
 // and below.
-func (l *Limiter) use(scope Scope, name string) *bucket {
+func (l *Limiter) use(scope Scope, name string, rate Rate) *bucket {
 	b := l.buckets[bucketName{scope, name}]
 	if b == nil {
-		b = l.newBucket(scope, name)
+		b = l.newBucket(scope, name, rate)
 		l.buckets[bucketName{scope, name}] = b
 	}
 	if b.refs == 0 {
@@ -303,12 +316,11 @@ func (l *Limiter) use(scope Scope, name string) *bucket {
 	return b
 }
 
-func (l *Limiter) newBucket(scope Scope, name string) *bucket {
+func (l *Limiter) newBucket(scope Scope, name string, rate Rate) *bucket {
 	b := &bucket{scope: scope, name: name, place: -1, at: l.o.Now()}
 	if l.o.Counters != nil {
 		b.key = key(scope, name)
 	}
-	rate := [scopes]Rate{l.o.Identity, l.o.Source, l.o.Workspace}[scope]
 	part := 1.0
 	if l.o.Counters != nil {
 		part = 1 / float64(max(l.o.Gateways(), 1)) // until the others have answered

@@ -315,3 +315,20 @@ func BenchmarkTake(b *testing.B) {
 		})
 	}
 }
+
+func TestUserAndFleetHaveRatesOfTheirOwn(t *testing.T) {
+	t.Parallel()
+	w := setup(t, 1, Options{Identity: Rate{Messages: 100}, Source: Rate{Messages: 2000}, User: &Rate{Messages: 100}})
+	var windows, fleet []*flow
+	for i := range 4 {
+		windows = append(windows, &flow{a: w.open(0, Party{Identity: fmt.Sprint("us", i), Source: "user u", User: true}), rate: 1000})
+		fleet = append(fleet, &flow{a: w.open(0, Party{Identity: fmt.Sprint("ag", i), Source: "key k"}), rate: 1000})
+	}
+	w.run(10*time.Second, append(windows, fleet...)...)
+	user := 0.0
+	for i := range 4 {
+		user += float64(windows[i].ok)
+		within(t, "an agent of the fleet", float64(fleet[i].ok), 1200, 0.01)
+	}
+	within(t, "all windows of the user", user, 1200, 0.01)
+}

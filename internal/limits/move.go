@@ -29,7 +29,7 @@ func (a *Account) Move(ctx context.Context, workspace string) (*Moving, error) {
 		l.mu.Unlock()
 		return nil, ErrClosed
 	}
-	m.to = l.use(Workspace, workspace)
+	m.to = l.use(Workspace, workspace, l.o.Workspace)
 	m.to.holders++
 	if l.o.Counters != nil {
 		done = make(chan struct{})

@@ -47,6 +47,8 @@ type inbox struct {
 	hash   uint64 // of topic
 	target target
 
+	replies *Replies // nil until the first request; under the partition's lock
+
 	fence   uint64 // the last origin_seq given when it joined (S2); under the partition's lock
 	holding bool   // is in the partition's list; under its lock
 

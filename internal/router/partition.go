@@ -272,6 +272,7 @@ func (p *partition) hand(t *target, v *envelope.View, position int64, own bool, 
 	switch {
 	case t.inbox != nil:
 		in := t.inbox
+		in.replies.show(v, position)
 		if in.Fed() == delivery.FedByTail && !in.copied(v, position, own, found) && !in.Stored(v, uint64(position), own) {
 			in.Starve(position - 1)
 		}

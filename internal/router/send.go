@@ -53,7 +53,7 @@ func (s *Sender) Send(msg *aetherv1.SendMessage) *wireerr.Error {
 	if s.r.tracer != nil {
 		s.span = s.r.tracer.Start("aether.send", msg.GetMetadata())
 	}
-	err := s.send(msg)
+	err := s.sendInOrder(msg)
 	if s.span != nil {
 		s.traced(err)
 	}
@@ -138,7 +138,7 @@ func (s *Sender) send(msg *aetherv1.SendMessage) *wireerr.Error {
 // not wait any more. Everything that a client must not choose is set by now, but
 // for whom it acts if that has to be looked up.
 func (s *Sender) publish(requestID string, e *envelope.Envelope, acting *acting, track *tracking) *wireerr.Error {
-	d := draft{envelope: *e, requestID: requestID, byClient: e.MessageID != "", acting: acting, track: track, to: s.to}
+	d := draft{envelope: *e, requestID: requestID, byClient: e.MessageID != "", acting: acting, track: track, to: s.to, order: s.order}
 	if s.span != nil {
 		d.envelope.Metadata, d.span = s.span.Inject(e.Metadata), s.span.Child("aether.publish")
 	}

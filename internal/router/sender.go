@@ -41,6 +41,9 @@ type Sender struct {
 	to func(frame []byte)
 	// span is that of the send that is on; nil: it is not traced.
 	span *tracing.Span
+	// order is that of the current send; blocks are the throttled addresses.
+	order  sendOrder
+	blocks blocks
 
 	permits *tracker.Permits   // for tracked sends
 	flights flights            // of them, to addresses of which a bound is declared

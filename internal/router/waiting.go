@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/aether-gateway/gateway/internal/envelope"
+	"github.com/aether-gateway/gateway/internal/streams"
 	"github.com/aether-gateway/gateway/internal/tracing"
 	"github.com/aether-gateway/gateway/internal/wireerr"
 )
@@ -55,6 +56,7 @@ type draft struct {
 	track     *tracking     // nil: its outcome is not decided by votes, or it has been taken over
 	// acting is not nil as long as it is to be decided for whom it is sent.
 	acting *acting
+	order  sendOrder
 }
 
 // size is what a send takes while it waits, roughly.
@@ -97,6 +99,9 @@ type lines struct {
 func (p *partition) submit(s *Sender, d *draft) *wireerr.Error {
 	if s.dropped.Load() {
 		return errDropped()
+	}
+	if err := s.blocked(d.order); err != nil {
+		return err
 	}
 	if len(p.lines.byKey) > 0 {
 		if l := p.lines.byKey[lineKey{s, d.envelope.Topic}]; l != nil {
@@ -142,7 +147,7 @@ func (p *partition) hold(l *line, d *draft) *wireerr.Error {
 	s, size := l.key.sender, d.size()
 	sends, bytes := s.heldSends.Load(), s.heldBytes.Load()
 	if sends >= maxHeldSends || sends > 0 && bytes+int64(size) > maxHeldSendBytes || p.lines.bytes+size > maxHeldPartBytes {
-		return wireerr.New(wireerr.Unavailable, "too much waits to be stored; the message is not stored")
+		return wireerr.New(wireerr.Unavailable, "too much waits to be stored; the message is not stored").Because(streams.ErrFull)
 	}
 	s.heldSends.Add(1)
 	s.heldBytes.Add(int64(size))
@@ -208,7 +213,7 @@ func (p *partition) advance(l *line) {
 			s.refuseHeld(&d, err)
 		}
 		s.answered() // it waits as a published one now, or has its answer
-		if err != nil && err.Code == wireerr.Unavailable {
+		if err != nil && (err.Code == wireerr.Unavailable || d.order.sequence != 0 && throttles(err)) {
 			p.refuseLine(l, err) // nothing may overtake it (P4)
 			return
 		}
@@ -242,7 +247,7 @@ func (s *Sender) refuseHeld(d *draft, err *wireerr.Error) {
 	s.r.stats.Failed.Add(1)
 	d.track.giveBack(s)
 	a := answer{d.requestID, d.envelope.MessageID, d.envelope.Topic, d.to}
-	s.refuse(a, a.name(err))
+	s.refuse(a, a.name(s.throttle(d.order, err)))
 }
 
 func errHeld() *wireerr.Error {

@@ -26,6 +26,9 @@ const (
 	sendSubject      = 103
 	sendMetadata     = 104
 	sendTTL          = 105
+	sendAwaitReply   = 106
+	sendSequence     = 107
+	sendResumesFrom  = 108
 
 	ackUpTo         = 1 // of DeliveryAck
 	heartbeatSentAt = 1 // of Heartbeat
@@ -161,6 +164,12 @@ func (h *hot) parseSend(b []byte) bool {
 				s.MessageType = aetherv1.MessageType(int32(v))
 			case sendTTL:
 				s.TtlMs = int64(v)
+			case sendAwaitReply:
+				s.AwaitReply = v != 0
+			case sendSequence:
+				s.Sequence = v
+			case sendResumesFrom:
+				s.ResumesFrom = v
 			default:
 				return false
 			}

@@ -61,6 +61,9 @@ func (s *exchange) later(size int, do func(context.Context)) *wireerr.Error {
 // send takes a message on its way. If it asks for a receipt, the exchange is not
 // over before that, or the error in its place, is there.
 func (s *exchange) send(m *aetherv1.SendMessage) *wireerr.Error {
+	if err := s.prepareSend(m); err != nil {
+		return s.sender.Reject(m, err)
+	}
 	if s.to == nil || m.GetRequestId() == "" {
 		return s.sender.Send(m)
 	}

@@ -23,6 +23,8 @@ func (s *exchange) handle(frame *aetherv1.UpstreamMessage) {
 		}
 	case *aetherv1.UpstreamMessage_Ack:
 		s.acknowledge(p.Ack)
+	case *aetherv1.UpstreamMessage_AwaitReplies:
+		s.awaitReplies(p.AwaitReplies)
 	case *aetherv1.UpstreamMessage_Reauthenticate:
 		s.reauthenticate(p.Reauthenticate)
 	case *aetherv1.UpstreamMessage_UpdateFilters:

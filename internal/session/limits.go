@@ -20,7 +20,7 @@ const crowdedRetry = 5 * time.Second
 // many.
 func (m *Manager) account(ctx context.Context, s *Session, c *auth.Credential) (*limits.Account, error) {
 	a, err := m.o.Limits.Open(ctx, limits.Party{
-		Identity: s.identity, Source: source(s, c), Workspace: s.principal.Workspace, Resumed: s.resumed,
+		Identity: s.identity, Source: source(s, c), Workspace: s.principal.Workspace, User: s.kind == acl.User, Resumed: s.resumed,
 	})
 	var crowd *limits.SessionsError
 	switch {
