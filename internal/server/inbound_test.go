@@ -88,6 +88,7 @@ func samples() []*aetherv1.UpstreamMessage {
 		sendFrame(&aetherv1.SendMessage{
 			TargetTopic: "ga::w", Payload: make([]byte, 300), MessageType: -1, AppWorkspace: "w", MessageId: "m", RequestId: "r",
 			Subject: "a.b", Metadata: map[string]string{"k": "v", "": "e", "long": strings.Repeat("x", 200)}, TtlMs: -5,
+			AwaitReply: true, Sequence: 1 << 40, ResumesFrom: 7,
 		}),
 		sendFrame(&aetherv1.SendMessage{TargetTopic: "ga::w", Tracking: &aetherv1.Tracking{Mode: 2, TimeoutMs: 3}, RequestId: "r"}),
 		sendFrame(&aetherv1.SendMessage{TargetTopic: "ga::w", Authorization: &aetherv1.AuthorizationContext{GrantId: "g"}}),
