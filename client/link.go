@@ -205,6 +205,8 @@ func (l *link) dispatch(frame *aetherv1.DownstreamMessage) error {
 	switch f := frame.GetPayload().(type) {
 	case *aetherv1.DownstreamMessage_Msg:
 		return c.recv.put(l, f.Msg)
+	case *aetherv1.DownstreamMessage_Reply:
+		c.requests.copied(newMessage(c, f.Reply))
 	case *aetherv1.DownstreamMessage_Receipt:
 		c.sends.stored(f.Receipt)
 	case *aetherv1.DownstreamMessage_Error:

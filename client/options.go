@@ -166,9 +166,13 @@ type Options struct {
 	// notice after the other. It may use the client, but while it runs at most
 	// 1024 notices wait; then the oldest are dropped and counted.
 	OnNotice func(Notice)
+	// FailFast makes every throttled send fail at once; see [WithFailFast]. By default
+	// the client waits and retries in order.
+	FailFast bool
+
 	// Logger gets what an operator of this program should see: breaks, attempts,
-	// failed handlers. Nil means no logging. No payload and no credential is
-	// logged.
+	// failed handlers. Nil means no logging, except that without OnNotice the first
+	// [LateReply] goes to slog's default logger. No payload and no credential is logged.
 	Logger *slog.Logger
 	// Name is shown to operators of the gateway beside the SDK's name, for example
 	// "billing-agent/1.4".

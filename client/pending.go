@@ -46,20 +46,29 @@ func (p *Pending) Wait(ctx context.Context) (Receipt, error) {
 	return p.receipt, p.err
 }
 
-// outgoing is a send from the call until its outcome. The frame is read only.
+// outgoing is a send from the call until its outcome. Only the writer changes the
+// frame, under sendQueue.mu.
 type outgoing struct {
-	frame   *aetherv1.UpstreamMessage
-	msg     *aetherv1.SendMessage
-	size    int
-	post    bool
-	pending *Pending
-	release func() bool // stops watching the context
+	frame      *aetherv1.UpstreamMessage
+	msg        *aetherv1.SendMessage
+	requestID  string
+	size       int
+	post       bool
+	failFast   bool      // throttling fails it
+	awaitReply bool      // it is a Request
+	deadline   time.Time // of the caller's context; zero if it has none
+	pending    *Pending
+	release    func() bool // stops watching the context
 
 	// Guarded by sendQueue.mu.
 	prev, next *outgoing
+	sequence   uint64
 	queued     bool
-	writes     int
+	inFlight   bool // written in this session, and not answered
+	writes     int  // copies that the gateway may have stored
 	firstWrite time.Time
+	throttle   *throttle // holds it for a retry; nil if none does
+	heldSince  time.Time
 }
 
 // sendQueue holds the sends without an outcome, in the order of the calls. The
@@ -83,6 +92,12 @@ type sendQueue struct {
 	idempotent bool      // the last session's gateway knows message ids
 	closed     *Error    // nothing is taken any more
 	emptied    chan struct{}
+
+	flow      bool                 // the session has the flow extension
+	sequence  uint64               // of the newest send
+	throttles map[string]*throttle // by address
+	credited  []*throttle          // may write in this tick
+	ticker    *time.Timer          // nil while no tick is due
 }
 
 type turn struct {
@@ -94,7 +109,7 @@ type turn struct {
 func newSendQueue(c *Client) *sendQueue {
 	return &sendQueue{
 		maxCount: c.opts.MaxPending, maxBytes: c.opts.PendingBytes, notices: c.notices,
-		requests: make(map[string]*outgoing),
+		requests: make(map[string]*outgoing), throttles: make(map[string]*throttle),
 	}
 }
 
@@ -152,7 +167,8 @@ func (q *sendQueue) fits(o *outgoing) bool {
 }
 
 func (q *sendQueue) append(o *outgoing) {
-	o.queued = true
+	q.sequence++
+	o.queued, o.sequence = true, q.sequence
 	o.prev = q.tail
 	if q.tail == nil {
 		q.head = o
@@ -165,9 +181,7 @@ func (q *sendQueue) append(o *outgoing) {
 	}
 	q.count++
 	q.bytes += o.size
-	if !o.post {
-		q.requests[o.msg.GetRequestId()] = o
-	}
+	q.requests[o.requestID] = o
 	if q.link != nil {
 		q.link.kick()
 	}
@@ -206,7 +220,10 @@ func (q *sendQueue) end(o *outgoing, r Receipt, err *Error) {
 		o.next.prev = o.prev
 	}
 	o.prev, o.next = nil, nil
-	delete(q.requests, o.msg.GetRequestId())
+	if o.throttle != nil {
+		o.throttle.remove(o)
+	}
+	delete(q.requests, o.requestID)
 	q.count--
 	q.bytes -= o.size
 	if o.release != nil {
@@ -230,9 +247,11 @@ func (q *sendQueue) end(o *outgoing, r Receipt, err *Error) {
 // attach begins a session: everything unanswered is to be written, in order.
 // What may have been stored is repeated only where that is safe.
 func (q *sendQueue) attach(l *link) {
+	flow := l.supports(extensionFlow)
+	l.c.requests.attach(flow)
 	q.mu.Lock()
 	defer q.mu.Unlock()
-	q.link = l
+	q.link, q.flow = l, flow
 	safe := q.idempotent && l.session.Extended
 	q.idempotent = l.session.Extended
 	for o := q.head; o != nil; {
@@ -250,27 +269,60 @@ func (q *sendQueue) detach(l *link) {
 	defer q.mu.Unlock()
 	if q.link == l {
 		q.link = nil
+		q.forgetThrottles()
 	}
 }
 
-// next returns the send that is to be written now, or nil.
+// next returns the frame that is to be written now, or nil.
 func (q *sendQueue) next(l *link) *outgoing {
+	if frame := l.c.requests.registrations(); frame != nil {
+		return &outgoing{frame: frame}
+	}
 	q.mu.Lock()
 	defer q.mu.Unlock()
-	o := q.unwritten
-	if o == nil || q.link != l {
+	if q.link != l {
 		return nil
 	}
-	q.unwritten = o.next
+	o, resumes := q.nextRetry()
+	if o == nil {
+		if o = q.nextUnwritten(); o == nil {
+			return nil
+		}
+	}
+	m := o.msg
+	m.RequestId, m.AwaitReply, m.Sequence, m.ResumesFrom = o.requestID, q.flow && o.awaitReply, 0, resumes
+	if q.flow && !o.failFast {
+		m.Sequence = o.sequence
+	} else if o.post {
+		m.RequestId = "" // a Post needs the receipt only to outlast throttling
+	}
+	o.inFlight = true
 	if o.writes++; o.writes == 1 {
 		o.firstWrite = time.Now()
 	}
 	return o
 }
 
+// nextUnwritten returns the oldest unwritten send that no throttle holds back.
+func (q *sendQueue) nextUnwritten() *outgoing {
+	for o := q.unwritten; o != nil; o = q.unwritten {
+		q.unwritten = o.next
+		t := q.throttles[o.msg.GetTargetTopic()]
+		if t == nil || o.failFast {
+			return o
+		}
+		if !t.announce && len(t.held) == 0 && t.credit > 0 {
+			t.credit--
+			return o
+		}
+		t.hold(o)
+	}
+	return nil
+}
+
 // written ends what gets no answer.
 func (q *sendQueue) written(l *link, o *outgoing) {
-	if !o.post && l.session.Extended {
+	if o.msg == nil || o.msg.GetRequestId() != "" && l.session.Extended {
 		return
 	}
 	q.mu.Lock()
@@ -299,8 +351,10 @@ func (q *sendQueue) refuse(id string, e *Error) bool {
 	if id == "" || o == nil {
 		return false
 	}
-	e.idempotent = q.idempotent
-	q.end(o, Receipt{}, e.of(o))
+	if !q.throttled(o, e) {
+		e.idempotent = q.idempotent
+		q.end(o, Receipt{}, e.of(o))
+	}
 	return true
 }
 
@@ -308,6 +362,10 @@ func (q *sendQueue) refuse(id string, e *Error) bool {
 func (q *sendQueue) giveUp(o *outgoing, cause error) {
 	q.mu.Lock()
 	defer q.mu.Unlock()
+	if o.throttle != nil {
+		q.end(o, Receipt{}, q.throttleError(o, cause))
+		return
+	}
 	if o.writes == 0 {
 		q.end(o, Receipt{}, notSent(o, cause))
 		return

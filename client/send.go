@@ -9,6 +9,7 @@ import (
 	"unicode/utf8"
 
 	"github.com/google/uuid"
+	"google.golang.org/protobuf/proto"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 )
@@ -20,12 +21,14 @@ const (
 	// frameRoom is kept for what stands beside the payload.
 	frameRoom = 64 << 10
 
-	maxMessageID     = 64
-	maxAddress       = 1024 // bytes: 256 characters of any script
-	maxSubject       = 256
-	maxMetadataKeys  = 64
-	maxMetadataBytes = 16 << 10
-	reservedPrefix   = "aether-"
+	maxMessageID       = 64
+	maxAddress         = 1024 // bytes: 256 characters of any script
+	maxSubject         = 256
+	maxSubjectSegments = 20
+	maxAuthorization   = 4 << 10 // bytes, encoded
+	maxMetadataKeys    = 64
+	maxMetadataBytes   = 16 << 10
+	reservedPrefix     = "aether-"
 
 	maxTracking = time.Hour
 )
@@ -149,12 +152,22 @@ func WithWorkspace(workspace string) SendOption {
 	return func(s *aetherv1.SendMessage) { s.AppWorkspace = workspace }
 }
 
+// WithFailFast makes a throttled send fail at once, with [CodeRateLimited],
+// [CodeWorkspaceLimited] or [CodeUnavailable]. Such a send may overtake earlier sends
+// that wait out throttling. [Options.FailFast] sets it for all sends.
+func WithFailFast() SendOption {
+	return func(s *aetherv1.SendMessage) { s.Sequence = 0 } // see enqueue
+}
+
 // Send sends a message and waits until the gateway has stored it. The payload is
 // copied. The error is an *Error: a refusal with the gateway's code and reason,
 // or, when ctx ends first, one that says whether the message may have been
 // stored. Safe for concurrent use.
 //
 // While there is no connection Send waits for the next one; ctx bounds that.
+// When the gateway throttles the send, the client waits and retries it, in order
+// with the other sends to that address. The send then fails only when ctx ends, or
+// after 30 s if ctx has no deadline; see [WithFailFast].
 func (c *Client) Send(ctx context.Context, to string, payload []byte, opts ...SendOption) (Receipt, error) {
 	p, err := c.SendAsync(ctx, to, payload, opts...)
 	if err != nil {
@@ -173,10 +186,12 @@ func (c *Client) SendAsync(ctx context.Context, to string, payload []byte, opts 
 	return c.enqueue(ctx, to, payload, false, opts)
 }
 
-// Post sends a message and asks for no answer: it returns the message's id when
+// Post sends a message and waits for no answer: it returns the message's id when
 // the message is in the client's queue. The gateway's refusal comes as a
-// [Refused] notice, and a break of the connection may lose the message. Safe for
-// concurrent use.
+// [Refused] notice. A Post waits out throttling like a [Client.Send], until ctx's
+// deadline and for at least 30 s; cancelling ctx does not end it. With fail-fast,
+// or with an older gateway, a break of the connection may lose the message. Safe
+// for concurrent use.
 func (c *Client) Post(ctx context.Context, to string, payload []byte, opts ...SendOption) (messageID string, err error) {
 	p, err := c.enqueue(ctx, to, payload, true, opts)
 	if err != nil {
@@ -186,8 +201,12 @@ func (c *Client) Post(ctx context.Context, to string, payload []byte, opts ...Se
 }
 
 func (c *Client) enqueue(ctx context.Context, to string, payload []byte, post bool, opts []SendOption) (*Pending, error) {
-	msg := &aetherv1.SendMessage{TargetTopic: to}
+	// The queue numbers the send later. Until then, Sequence 0 means fail-fast.
+	msg := &aetherv1.SendMessage{TargetTopic: to, Sequence: 1}
 	for _, opt := range opts {
+		if opt == nil {
+			return nil, refused(CodeInvalidArgument, "a SendOption is nil").at(msg)
+		}
 		opt(msg)
 	}
 	if msg.MessageType == 0 {
@@ -214,11 +233,11 @@ func (c *Client) enqueue(ctx context.Context, to string, payload []byte, post bo
 	o := &outgoing{
 		frame: &aetherv1.UpstreamMessage{Payload: &aetherv1.UpstreamMessage_Send{Send: msg}},
 		msg:   msg, size: size, post: post,
-		pending: &Pending{MessageID: msg.GetMessageId(), done: make(chan struct{})},
+		failFast: c.opts.FailFast || msg.GetSequence() == 0, awaitReply: msg.GetAwaitReply(),
+		requestID: "s" + strconv.FormatUint(c.requestSeq.Add(1), 36),
+		pending:   &Pending{MessageID: msg.GetMessageId(), done: make(chan struct{})},
 	}
-	if !post {
-		msg.RequestId = "s" + strconv.FormatUint(c.requestSeq.Add(1), 36)
-	}
+	o.deadline, _ = ctx.Deadline()
 	if err := c.sends.add(ctx, o); err != nil {
 		return nil, err
 	}
@@ -249,6 +268,18 @@ func (c *Client) checkSend(msg *aetherv1.SendMessage, payload []byte) (int, *Err
 	if len(msg.Subject) > maxSubject || !utf8.ValidString(msg.Subject) {
 		return 0, refused(CodeInvalidTopic, "the subject is longer than %d bytes or not valid UTF-8", maxSubject)
 	}
+	if subject := msg.GetSubject(); subject != "" && (strings.Count(subject, ".") >= maxSubjectSegments ||
+		subject[0] == '.' || subject[len(subject)-1] == '.' || strings.Contains(subject, "..")) {
+		return 0, refused(CodeInvalidTopic, "a subject has 1 to %d segments, and none is empty", maxSubjectSegments)
+	}
+	if _, known := aetherv1.MessageType_name[int32(msg.GetMessageType())]; !known {
+		return 0, refused(CodeInvalidArgument, "the type %d is unknown", msg.GetMessageType())
+	}
+	if a := msg.GetAuthorization(); a != nil {
+		if encoded, err := proto.Marshal(a); err != nil || len(encoded) > maxAuthorization {
+			return 0, refused(CodeInvalidArgument, "the grant id is too long or not valid UTF-8")
+		}
+	}
 	if len(msg.AppWorkspace) > maxAddress || !utf8.ValidString(msg.AppWorkspace) {
 		return 0, refused(CodeInvalidArgument, "the workspace is too long or not valid UTF-8")
 	}
@@ -275,7 +306,7 @@ func (c *Client) checkSend(msg *aetherv1.SendMessage, payload []byte) (int, *Err
 	size := 0
 	for k, v := range msg.Metadata {
 		if strings.HasPrefix(k, reservedPrefix) {
-			return 0, refused(CodeInvalidArgument, "the metadata key %q begins with %q, which is the gateway's", k, reservedPrefix)
+			return 0, refused(CodeInvalidArgument, "the metadata key %.64q begins with %q, which is the gateway's", k, reservedPrefix)
 		}
 		if !utf8.ValidString(k) || !utf8.ValidString(v) {
 			return 0, refused(CodeInvalidArgument, "the metadata is not valid UTF-8")

@@ -194,6 +194,11 @@ func TestRefusedBeforeSending(t *testing.T) {
 			"metadata size":       {"a", nil, WithMetadata(map[string]string{"k": strings.Repeat("x", 16<<10)}), CodeInvalidArgument},
 			"metadata not UTF-8":  {"a", nil, WithMetadata(map[string]string{"k": "\xff"}), CodeInvalidArgument},
 			"reserved metadata":   {"a", nil, WithMetadata(map[string]string{"aether-x": ""}), CodeInvalidArgument},
+			"empty segment":       {"a", nil, WithSubject("a..b"), CodeInvalidTopic},
+			"many segments":       {"a", nil, WithSubject(strings.Repeat("a.", 20) + "a"), CodeInvalidTopic},
+			"unknown type":        {"a", nil, WithType(99), CodeInvalidArgument},
+			"grant not UTF-8":     {"a", nil, WithGrant("\xff"), CodeInvalidArgument},
+			"long grant":          {"a", nil, WithGrant(strings.Repeat("x", 5<<20)), CodeInvalidArgument},
 			"reserved metadata 2": {"a", nil, WithMetadata(map[string]string{"aether-": ""}), CodeInvalidArgument},
 		} {
 			var opts []SendOption
@@ -209,6 +214,9 @@ func TestRefusedBeforeSending(t *testing.T) {
 					t.Errorf("%s: not in words of this package: %v", name, err)
 				}
 			}
+		}
+		if _, err := c.Send(t.Context(), "a", nil, nil); CodeOf(err) != CodeInvalidArgument {
+			t.Errorf("nil option: %v", err)
 		}
 		p.quiet()
 		g.close(c, p)

@@ -116,7 +116,7 @@ func (p *pair) send(stop, sends context.Context) {
 		}
 		at := time.Since(epoch)
 		fill(payload, p.run, number, at)
-		pending, err := p.out.SendAsync(sends, p.to, payload)
+		pending, err := p.out.SendAsync(sends, p.to, payload, client.WithFailFast()) // the report counts throttled sends
 		if err != nil {
 			p.answered(at, err)
 			continue
