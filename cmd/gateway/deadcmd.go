@@ -4,9 +4,7 @@ import (
 	"context"
 	"fmt"
 	"strconv"
-	"strings"
 	"time"
-	"unicode/utf8"
 
 	adminv1 "github.com/aether-gateway/gateway/gen/aether/admin/v1"
 	"github.com/aether-gateway/gateway/internal/config"
@@ -27,9 +25,6 @@ type deadFilter struct {
 }
 
 func (f *deadFilter) request(prefix string) (*adminv1.ListDeadLettersRequest, error) {
-	if !utf8.ValidString(strings.Join([]string{prefix, f.Reason, f.Source, f.Error}, " ")) {
-		return nil, usagef("a filter is not valid UTF-8")
-	}
 	r := &adminv1.ListDeadLettersRequest{Prefix: prefix, Reason: f.Reason, Source: f.Source, ErrorContains: f.Error}
 	if f.Since != "" {
 		age, err := config.ParseDuration(f.Since)

@@ -14,7 +14,6 @@ func deadCommands(t *testing.T, dir string) {
 	failing(t, 2, "not both", "dead-letters", "replay", "1", "--all", "--data-dir", dir)
 	failing(t, 2, "not both", "dead-letters", "replay", "1", "--reason", "crashed", "--data-dir", dir)
 	failing(t, 2, "--since", "dead-letters", "replay", "--all", "--since", "yesterday", "--data-dir", dir)
-	failing(t, 2, "UTF-8", "dead-letters", "list", "--error", "\xff", "--data-dir", dir)
 	if rows := rowsOf(t, dir, "dead-letters", "replay", "--all", "--reason", "crashed"); len(rows) != 0 {
 		t.Errorf("replayed: %v", rows)
 	}

@@ -4,7 +4,6 @@ import (
 	"context"
 	"fmt"
 	"strconv"
-	"unicode/utf8"
 
 	adminv1 "github.com/aether-gateway/gateway/gen/aether/admin/v1"
 	"github.com/aether-gateway/gateway/internal/address"
@@ -22,9 +21,6 @@ type poolsListCmd struct {
 }
 
 func (c *poolsListCmd) Run(p *program) error {
-	if !utf8.ValidString(c.Prefix) {
-		return usagef("the prefix is not valid UTF-8")
-	}
 	return c.with(p, func(ctx context.Context, o *operator) error {
 		o.patience = max(o.patience, logPatience)
 		all, err := gather(ctx, o, o.ListPools, &adminv1.ListPoolsRequest{Prefix: c.Prefix}, everything, (*adminv1.ListPoolsResponse).GetPools)
