@@ -4,10 +4,8 @@ import (
 	"context"
 	"fmt"
 	"strconv"
-	"time"
 
 	adminv1 "github.com/aether-gateway/gateway/gen/aether/admin/v1"
-	"github.com/aether-gateway/gateway/internal/config"
 )
 
 type deadCmd struct {
@@ -25,15 +23,8 @@ type deadFilter struct {
 }
 
 func (f *deadFilter) request(prefix string) (*adminv1.ListDeadLettersRequest, error) {
-	r := &adminv1.ListDeadLettersRequest{Prefix: prefix, Reason: f.Reason, Source: f.Source, ErrorContains: f.Error}
-	if f.Since != "" {
-		age, err := config.ParseDuration(f.Since)
-		if err != nil {
-			return nil, usagef("--since: %v", err)
-		}
-		r.SinceMs = time.Now().Add(-age).UnixMilli()
-	}
-	return r, nil
+	since, err := sinceFlag(f.Since)
+	return &adminv1.ListDeadLettersRequest{Prefix: prefix, Reason: f.Reason, Source: f.Source, ErrorContains: f.Error, SinceMs: since}, err
 }
 
 type deadListCmd struct {

@@ -144,5 +144,8 @@ func (r *Router) resend(ctx context.Context, m *aetherv1.MessageEnvelope, id str
 	if x := answer.GetError(); x != nil {
 		return false, wireerr.New(wireerr.Code(x.GetCode()), "%s", x.GetMessage())
 	}
+	if answer.GetReceipt().GetNoConsumers() {
+		return false, wireerr.New(wireerr.NotFound, "the pool %s has no worker and is not durable; connect a worker first", e.Topic)
+	}
 	return answer.GetReceipt().GetDuplicate(), nil
 }
