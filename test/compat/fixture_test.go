@@ -6,6 +6,7 @@ import (
 	"os"
 	"reflect"
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/aether-gateway/gateway/client"
@@ -99,7 +100,7 @@ func (o *opened) expectListings(t *testing.T) {
 var holderFields = []string{"assigned_to", "attempt", "disconnected_at", "error"}
 
 // differences compares decoded JSON. got may have more fields than want, and its
-// times, in seconds or milliseconds, may be shifted.
+// times, in seconds or milliseconds, must be shifted.
 func (o *opened) differences(path string, got, want any) (list []string) {
 	switch want := want.(type) {
 	case map[string]any:
@@ -110,9 +111,14 @@ func (o *opened) differences(path string, got, want any) (list []string) {
 			return list
 		}
 	case float64:
-		if got == float64(o.by.number(int64(want))) || got == float64(o.by.number(int64(want)*1000)/1000) {
-			return nil
+		if strings.HasSuffix(path, ".given_up_at_ms") {
+			break // The restore does not shift it, and nothing expires by it.
 		}
+		shifted := max(o.by.number(int64(want)), o.by.number(int64(want)*1000)/1000)
+		if got != float64(shifted) {
+			list = append(list, fmt.Sprintf("%s is %v, want %d", path, got, shifted))
+		}
+		return list
 	}
 	if !reflect.DeepEqual(got, want) {
 		list = append(list, fmt.Sprintf("%s is %v, the release printed %v", path, got, want))
