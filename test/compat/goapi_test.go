@@ -10,8 +10,7 @@ import (
 	"testing"
 )
 
-// publicGo is a module with only the packages that other programs may import.
-var publicGo = []string{"go.mod", "go.sum", "client", "gen"}
+const module = "github.com/aether-gateway/gateway"
 
 // newRPC matches the report of a method added to a generated gRPC client
 // interface. Adding an RPC always causes it, and callers are not affected.
@@ -29,7 +28,7 @@ var (
 			return "", err
 		}
 		dir, file := filepath.Join(scratch, "public"), filepath.Join(scratch, "public.export")
-		if err := copyPaths(dir, tree, publicGo...); err != nil {
+		if err := copyPublicGo(dir, tree); err != nil {
 			return "", err
 		}
 		_, err = runAPIDiff(dir, "-w", file)
@@ -37,12 +36,23 @@ var (
 	})
 )
 
+// copyPublicGo makes a module of the public packages and the internal ones that
+// they import. apidiff compares whole modules and ignores internal packages.
+func copyPublicGo(to, from string) error {
+	const format = `{{if and .Module .Module.Main}}{{range .GoFiles}}{{$.ImportPath}}/{{.}} {{end}}{{end}}`
+	files, err := output(from, "go", "list", "-deps", "-f", format, "./client/...", "./gen/...")
+	if err != nil {
+		return err
+	}
+	return copyPaths(to, from, append(strings.Fields(strings.ReplaceAll(files, module+"/", "")), "go.mod", "go.sum")...)
+}
+
 func runAPIDiff(dir string, args ...string) (string, error) {
 	tool, err := apidiff()
 	if err != nil {
 		return "", err
 	}
-	return output(dir, tool, slices.Concat([]string{"-m"}, args, []string{"github.com/aether-gateway/gateway"})...)
+	return output(dir, tool, slices.Concat([]string{"-m"}, args, []string{module})...)
 }
 
 // goBreaks lists the incompatible changes from the release to a module in dir.
@@ -69,14 +79,14 @@ func replaceInFile(t *testing.T, path, old, replacement string) {
 func TestGoAPIIsCompatible(t *testing.T) {
 	slow(t)
 	dir := t.TempDir()
-	check(t, copyPaths(dir, root, publicGo...))
+	check(t, copyPublicGo(dir, root))
 	equal(t, "incompatible changes", goBreaks(t, dir), nil)
 }
 
 func TestGoAPIGuardReportsBreaks(t *testing.T) {
 	slow(t)
 	dir := t.TempDir()
-	check(t, copyPaths(dir, try(releaseTree()).or(t), publicGo...))
+	check(t, copyPublicGo(dir, try(releaseTree()).or(t)))
 	replaceInFile(t, filepath.Join(dir, "client/tasks.go"), ") PauseTask(", ") SuspendTask(")
 	stubs := filepath.Join(dir, "gen/aether/admin/v1/admin_grpc.pb.go")
 	replaceInFile(t, stubs, "func NewAdminClient(", "func (*adminClient) Added() {}\n\nfunc MakeAdminClient(")
