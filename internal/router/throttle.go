@@ -84,7 +84,7 @@ func (b *blocks) resume(o sendOrder, from uint64) {
 	}
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	if at, ok := b.byAddress[o.address]; ok && (o.sequence <= at.from || from == at.from) {
+	if at, ok := b.byAddress[o.address]; ok && (o.sequence == at.from || from == at.from) {
 		delete(b.byAddress, o.address)
 		b.active.Store(len(b.byAddress) > 0)
 	}

@@ -1,5 +1,7 @@
 import type { MessageInitShape } from "@bufbuild/protobuf";
+import { clampMs } from "./errors.js";
 import type { DeliveryAckSchema } from "./gen/aether/v1/messaging_pb.js";
+import { diagnostic } from "./text.js";
 
 type Ack = MessageInitShape<typeof DeliveryAckSchema>;
 
@@ -7,7 +9,8 @@ type Ack = MessageInitShape<typeof DeliveryAckSchema>;
 export type Verdict = "acked" | "requeued" | "dropped";
 
 const perFrame = 1000;
-const maxReason = 256;
+/** Bounds the characters of the reasons in one frame; each takes up to three bytes. */
+const reasonsPerFrame = 256 << 10;
 
 /**
  * What one session was given to acknowledge, and how far it is: cumulatively up to the
@@ -18,7 +21,7 @@ export class AckLog {
   #last = 0n;
   #told = 0n;
   #singles: bigint[] = [];
-  #nacks: { deliveryId: bigint; reason: string; requeue: boolean }[] = [];
+  #nacks: { deliveryId: bigint; reason: string; requeue: boolean; retryAfterMs?: bigint }[] = [];
 
   /** Notes a delivery; false if its id does not rise. */
   received(id: bigint): boolean {
@@ -29,10 +32,15 @@ export class AckLog {
   }
 
   /** Ends a delivery; false if it was not open. */
-  settle(id: bigint, verdict: Verdict, reason = ""): boolean {
+  settle(id: bigint, verdict: Verdict, reason = "", retryAfterMs = 0): boolean {
     if (!this.#open.delete(id)) return false;
-    if (verdict === "acked") this.#singles.push(id);
-    else this.#nacks.push({ deliveryId: id, reason: reason.slice(0, maxReason), requeue: verdict === "requeued" });
+    if (verdict === "acked") {
+      this.#singles.push(id);
+      return true;
+    }
+    const requeue = verdict === "requeued";
+    const delay = requeue ? Math.ceil(clampMs(retryAfterMs)) : 0;
+    this.#nacks.push({ deliveryId: id, reason: diagnostic(reason), requeue, ...(delay > 0 && { retryAfterMs: BigInt(delay) }) });
     return true;
   }
 
@@ -53,7 +61,7 @@ export class AckLog {
    */
   flush(): Ack[] {
     const frames: Ack[] = [];
-    for (const nack of chunks(this.#nacks)) frames.push({ nack });
+    for (const nack of chunks(this.#nacks, (n) => n.reason.length)) frames.push({ nack });
     let upTo = this.#last;
     for (const oldest of this.#open) {
       upTo = oldest - 1n;
@@ -71,8 +79,18 @@ export class AckLog {
   }
 }
 
-function chunks<T>(all: T[]): T[][] {
+function chunks<T>(all: T[], textOf: (item: T) => number = () => 0): T[][] {
   const out: T[][] = [];
-  for (let i = 0; i < all.length; i += perFrame) out.push(all.slice(i, i + perFrame));
+  let text = 0;
+  for (const item of all) {
+    const last = out.at(-1);
+    text += textOf(item);
+    if (last && last.length < perFrame && text <= reasonsPerFrame) {
+      last.push(item);
+    } else {
+      out.push([item]);
+      text = textOf(item);
+    }
+  }
   return out;
 }

@@ -6,10 +6,12 @@ import type { Environment } from "./environment.js";
 import { AetherError, clampMs, messageOf } from "./errors.js";
 import type { Deferred } from "./events.js";
 import { deferred } from "./events.js";
+import { extensions } from "./extensions.js";
 import { wireFilters } from "./filters.js";
 import type { InitConnectionSchema, Signal } from "./gen/aether/v1/connection_pb.js";
 import { AckMode, Signal_SignalType } from "./gen/aether/v1/connection_pb.js";
 import type { DownstreamMessage } from "./gen/aether/v1/gateway_pb.js";
+import { randomId } from "./ids.js";
 import { Link } from "./link.js";
 import type { Settings, TokenReason } from "./options.js";
 import type { Tab } from "./tab.js";
@@ -67,6 +69,7 @@ export class Connection {
   filters: Settings["filters"];
   link: Link | undefined;
   readonly credential: Credential;
+  readonly #instance: string = randomId(); // identifies this client across its sessions
   #sessionId: string;
   #place = 0;
   #forced: AetherError | undefined;
@@ -287,6 +290,9 @@ export class Connection {
           : { case: "user", value: { userId: id.user, windowId: this.tab?.windowId ?? this.s.windowId } },
       resumeSessionId: this.#sessionId,
       workspace: this.workspace,
+      clientInstance: this.#instance,
+      extensions: extensions.map((uri) => ({ uri })),
+      maxTasks: this.s.maxTasks,
       clientSdk: "aether-ts",
       clientVersion: this.s.name ? `${version} ${this.s.name}` : version,
       delivery: {

@@ -160,5 +160,9 @@ export function clampMs(ms: number | bigint): number {
 
 /** An error as the session's own kind, whatever was thrown. */
 export function messageOf(reason: unknown): string {
-  return reason instanceof Error ? reason.message : String(reason);
+  try {
+    return String(reason instanceof Error ? reason.message : reason);
+  } catch {
+    return "the thrown value has no text";
+  }
 }

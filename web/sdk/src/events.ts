@@ -16,6 +16,11 @@ export class Emitter<Events extends object> {
     return () => set.delete(own as (event: never) => void);
   }
 
+  /** Whether an event has a listener. */
+  has(name: keyof Events): boolean {
+    return (this.#listeners.get(name)?.size ?? 0) > 0;
+  }
+
   emit<K extends keyof Events>(name: K, event: Events[K]): void {
     for (const listener of [...(this.#listeners.get(name) ?? [])]) {
       try {

@@ -2,6 +2,7 @@ import type { DescMessage, MessageInitShape, MessageShape } from "@bufbuild/prot
 import { create, toBinary } from "@bufbuild/protobuf";
 import { AetherError, messageOf } from "./errors.js";
 import { invalid } from "./options.js";
+import { wellFormed } from "./text.js";
 
 /** A call of 4 MiB is cut off by the gateway, as often as it is repeated. */
 const maxFrame = 3 << 20;
@@ -24,5 +25,6 @@ export function encodable<T extends DescMessage>(schema: T, init: MessageInitSha
       details: { limit: String(maxFrame), size: String(size) },
     });
   }
+  if (!wellFormed(message)) throw invalid("a text has a lone surrogate, which UTF-8 cannot encode");
   return { message, size };
 }

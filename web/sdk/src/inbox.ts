@@ -1,13 +1,17 @@
 import type { Verdict } from "./acks.js";
+import type { Clock } from "./clock.js";
 import { messageKey, Remembered } from "./dedupe.js";
+import { jobsExtension } from "./extensions.js";
 import type { IncomingMessage } from "./gen/aether/v1/messaging_pb.js";
 import type { Link } from "./link.js";
 import type { MessageHome } from "./message.js";
 import { correlationId, Message, replyTo } from "./message.js";
-import { messageOf } from "./errors.js";
+import { clampMs, messageOf } from "./errors.js";
+import { delayOf } from "./retry.js";
+import { diagnostic } from "./text.js";
 import { Turns } from "./turns.js";
 
-/** Processes a message. What it throws brings the message back, a few times. */
+/** Processes a message. If it throws, the gateway retries the message with backoff; see {@link retryAfter}. */
 export type Handler = (m: Message) => void | Promise<void>;
 
 /** How many shared messages are remembered to recognise a repeat. */
@@ -23,11 +27,21 @@ interface Entry {
   settled: boolean;
 }
 
+/** A nack that a broken connection may have lost. */
+interface SentNack {
+  link: Link | undefined;
+  attempt: number;
+  reason: string;
+  /** When the handler wants the retry, by the clock; undefined leaves it to the gateway. */
+  retryAt: number | undefined;
+}
+
 /** Order is kept for each sender and address. */
 const lineOf = ({ message }: Entry) => `${message.topic} ${message.source}`;
 
 /** What an inbox is made of. */
 export interface InboxParts {
+  clock: Clock;
   home: Pick<MessageHome, "send">;
   maxUnacked: number;
   sharedBuffer: number;
@@ -54,6 +68,7 @@ export class Inbox {
   readonly #turns = new Turns<Entry>();
   readonly #open = new Map<string, Entry>(); // to be acknowledged, and not settled
   readonly #entries = new WeakMap<Message, Entry>();
+  readonly #nacks = new Map<string, SentNack>(); // the last maxUnacked, oldest first
   readonly #done: Remembered;
   readonly #seen = new Remembered(sharedWindow);
   readonly #handlers = new Set<{ handler: Handler }>();
@@ -65,7 +80,7 @@ export class Inbox {
   constructor(private readonly parts: InboxParts) {
     this.#done = new Remembered(Math.max(leastWindow, 17 * parts.maxUnacked));
     this.#home = {
-      settle: (m, verdict, reason) => this.settle(m, verdict, reason),
+      settle: (m, verdict, reason, retryAfterMs) => this.settle(m, verdict, reason, retryAfterMs),
       send: (topic, payload, options) => parts.home.send(topic, payload, options),
     };
   }
@@ -76,6 +91,11 @@ export class Inbox {
     this.#handlers.add(own);
     void this.run();
     return () => this.#handlers.delete(own);
+  }
+
+  /** Wraps a message of the gateway. Unless {@link deliver} has queued it, its ack and nack do nothing. */
+  message(m: IncomingMessage): Message {
+    return new Message(m, this.#home);
   }
 
   /** Takes what the gateway has delivered. */
@@ -93,7 +113,8 @@ export class Inbox {
       if (acked) this.tell(link, id, "acked", "");
       return;
     }
-    const message = new Message(m, this.#home);
+    const message = this.message(m);
+    if (acked && this.repeatNack(link, id, key, message)) return;
     const correlation = m.metadata[correlationId];
     // A request to oneself carries its own correlation.
     const ask = m.metadata[replyTo] && m.sourceTopic === this.parts.self();
@@ -124,7 +145,7 @@ export class Inbox {
     if (this.#running) await new Promise<void>((resolve) => this.#idle.push(resolve));
   }
 
-  private settle(m: Message, verdict: Verdict, reason: string): void {
+  private settle(m: Message, verdict: Verdict, reason: string, retryAfterMs = 0): void {
     const entry = this.#entries.get(m);
     if (!entry || entry.settled) return;
     entry.settled = true;
@@ -132,11 +153,29 @@ export class Inbox {
     this.#open.delete(entry.key);
     // What failed is forgotten, because it is to be processed again.
     if (verdict !== "requeued") this.#done.add(entry.key);
-    entry.deliveries.forEach(({ link, id }) => this.tell(link, id, verdict, reason));
+    else this.rememberNack(entry, reason, clampMs(retryAfterMs));
+    entry.deliveries.forEach(({ link, id }) => this.tell(link, id, verdict, reason, retryAfterMs));
   }
 
-  private tell(link: Link, id: bigint, verdict: Verdict, reason: string): void {
-    if (link.acks.settle(id, verdict, reason)) link.ackSoon();
+  private rememberNack({ key, message, deliveries }: Entry, reason: string, retryAfterMs: number): void {
+    const retryAt = retryAfterMs > 0 ? this.parts.clock.now() + retryAfterMs : undefined;
+    this.#nacks.delete(key);
+    this.#nacks.set(key, { link: deliveries.at(-1)?.link, attempt: message.attempt, reason: diagnostic(reason), retryAt });
+    const [oldest] = this.#nacks.keys();
+    if (oldest !== undefined && this.#nacks.size > this.parts.maxUnacked) this.#nacks.delete(oldest);
+  }
+
+  /** If a later session delivers an attempt that has failed, the nack was lost. Sends it again, in place of running the handler. */
+  private repeatNack(link: Link, id: bigint, key: string, message: Message): boolean {
+    const nack = this.#nacks.get(key);
+    if (!nack || nack.link === link || nack.attempt !== message.attempt || !link.supports(jobsExtension)) return false;
+    nack.link = link;
+    this.tell(link, id, "requeued", nack.reason, nack.retryAt === undefined ? 0 : Math.max(nack.retryAt - this.parts.clock.now(), 1));
+    return true;
+  }
+
+  private tell(link: Link, id: bigint, verdict: Verdict, reason: string, retryAfterMs = 0): void {
+    if (link.acks.settle(id, verdict, reason, retryAfterMs)) link.ackSoon();
   }
 
   /** If most wait for their turn, it is at the cost of the sender who has the most. */
@@ -173,7 +212,7 @@ export class Inbox {
         for (const { handler } of [...this.#handlers]) await handler(entry.message);
         if (!this.parts.manual) this.settle(entry.message, "acked", "");
       } catch (reason) {
-        this.settle(entry.message, "requeued", messageOf(reason));
+        this.settle(entry.message, "requeued", messageOf(reason), delayOf(reason));
         this.parts.failed(reason);
       }
     }

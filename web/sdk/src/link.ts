@@ -6,6 +6,7 @@ import type { Clock } from "./clock.js";
 import { AckLog } from "./acks.js";
 import { AetherError, statusError } from "./errors.js";
 import { deferred } from "./events.js";
+import type { Extension } from "./extensions.js";
 import type { BrowserReply } from "./gen/aether/v1/browser_pb.js";
 import { AetherBrowser } from "./gen/aether/v1/browser_pb.js";
 import type { ConnectionAck, InitConnectionSchema } from "./gen/aether/v1/connection_pb.js";
@@ -110,6 +111,11 @@ export class Link {
   /** Whether it lives. */
   get alive(): boolean {
     return this.#why === undefined;
+  }
+
+  /** Whether the gateway accepted an extension for this session. */
+  supports(extension: Extension): boolean {
+    return this.ack.negotiatedExtensions.some((e) => e.supported && e.uri === extension);
   }
 
   /** Executes one frame; see {@link Uplink.send}. */

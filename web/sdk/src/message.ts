@@ -1,3 +1,4 @@
+import { messageOf } from "./errors.js";
 import type { IncomingMessage } from "./gen/aether/v1/messaging_pb.js";
 import { MessageType } from "./gen/aether/v1/messaging_pb.js";
 import type { Receipt, SendOptions } from "./send.js";
@@ -34,7 +35,7 @@ export const replyTo = "reply-to";
 
 /** What a message needs of its session. */
 export interface MessageHome {
-  settle(m: Message, verdict: Verdict, reason: string): void;
+  settle(m: Message, verdict: Verdict, reason: string, retryAfterMs?: number): void;
   send(topic: string, payload: Uint8Array | string, options: SendOptions): Promise<Receipt>;
 }
 
@@ -55,6 +56,8 @@ export class Message {
   readonly timestamp: Date;
   /** It may have come before. */
   readonly redelivered: boolean;
+  /** The number of this attempt, from 1. A nack or a crash of a handler counts; a reconnect does not. */
+  readonly attempt: number;
   /** Where it is kept, undefined where that is not known. */
   readonly position: bigint | undefined;
   /** For whom the sender acts, proven by the gateway; undefined if for itself. */
@@ -73,6 +76,7 @@ export class Message {
     this.workspace = m.workspace;
     this.timestamp = new Date(Number(m.timestampMs));
     this.redelivered = m.redelivered;
+    this.attempt = m.failedAttempts + 1;
     this.position = m.position;
     this.onBehalfOf = m.onBehalfSubject && { type: m.onBehalfSubject.principalType, id: m.onBehalfSubject.principalId };
     this.#home = home;
@@ -93,15 +97,19 @@ export class Message {
     this.#home.settle(this, "acked", "");
   }
 
-  /** Says that it could not be processed: it comes again, a few times, or with `requeue: false` it does not. */
-  nack(options: { reason?: string; requeue?: boolean } = {}): void {
-    this.#home.settle(this, options.requeue === false ? "dropped" : "requeued", options.reason ?? "");
+  /**
+   * Reports a failed attempt. The gateway retries the message after `retryAfterMs` (at most an
+   * hour) or its own backoff, and dead-letters it after the last attempt. With `requeue: false`
+   * it does not retry. The reason is repaired and truncated to 16 KiB.
+   */
+  nack(options: { reason?: string; requeue?: boolean; retryAfterMs?: number } = {}): void {
+    this.#home.settle(this, options.requeue === false ? "dropped" : "requeued", messageOf(options.reason ?? ""), options.retryAfterMs);
   }
 
   /**
    * Answers: to the address under `reply-to` in its metadata, else to its sender, with its
    * correlation id and type. `reply-to` is chosen by the sender; where only the proven sender
-   * may get the answer, send to {@link source}.
+   * may get the answer, send to {@link source}. A request takes one answer; stream with `send`.
    */
   reply(payload: Uint8Array | string, options: SendOptions = {}): Promise<Receipt> {
     const metadata = { [correlationId]: this.metadata[correlationId] || this.id, ...options.metadata };

@@ -1,4 +1,4 @@
-import type { HistoryGap } from "./gen/aether/v1/messaging_pb.js";
+import type { DeadLetterNotice, HistoryGap } from "./gen/aether/v1/messaging_pb.js";
 import { HistoryGap_Reason } from "./gen/aether/v1/messaging_pb.js";
 import type { ProgressUpdate } from "./gen/aether/v1/progress_pb.js";
 import { ProgressKind } from "./gen/aether/v1/progress_pb.js";
@@ -42,6 +42,20 @@ export interface SignalNotice {
   code: string;
   reason: string;
   reconnectAfterMs: number;
+}
+
+/** The gateway dead-lettered a message of this sender. Only a connected sender gets the notice. */
+export interface DeadLetter {
+  messageId: string;
+  /** The address that the message was sent to. */
+  topic: string;
+  /** "rejected", "unfinished" or "crashed". */
+  reason: string;
+  attempts: number;
+  /** The reason of the last nack. */
+  lastError: string;
+  /** The consumer that failed last. */
+  failedBy: string;
 }
 
 const progressKinds: Record<ProgressKind, Progress["kind"]> = {
@@ -88,6 +102,10 @@ export function gapOf(g: HistoryGap): Gap {
     firstMissing: g.firstMissing,
     firstAvailable: g.firstAvailable,
   };
+}
+
+export function deadLetterOf(d: DeadLetterNotice): DeadLetter {
+  return { messageId: d.messageId, topic: d.topic, reason: d.reason, attempts: d.attempts, lastError: d.error, failedBy: d.failedBy };
 }
 
 export function signalOf(s: Signal): SignalNotice {

@@ -2,6 +2,7 @@ import type { Transport } from "@connectrpc/connect";
 import { AetherError } from "./errors.js";
 import type { Filter } from "./filters.js";
 import { checkFilters } from "./filters.js";
+import { wellFormed } from "./text.js";
 
 /** Why a token is asked for. */
 export type TokenReason =
@@ -55,9 +56,13 @@ export interface ConnectOptions {
   maxUnacked?: number;
   /** How many broadcasts wait for the handlers; when it is full the oldest are dropped and a gap is told; 1024. */
   sharedBuffer?: number;
-  /** How many sends may wait for their answers; 1024. More are refused. */
+  /** How many tasks the gateway assigns to this agent at once; 16, at most 1024. Further tasks stay queued. */
+  maxTasks?: number;
+  /** The default of {@link SendOptions.failFast}. */
+  failFast?: boolean;
+  /** How many sends may wait for their answers; 1024. More wait for room, or are refused with `failFast`. */
   maxPending?: number;
-  /** How many bytes of payload may wait for their answers; 16 MiB. More are refused. */
+  /** How many bytes of payload may wait for their answers; 16 MiB. More wait for room, or are refused with `failFast`. */
   pendingBytes?: number;
   /**
    * How long `connect` tries, if what fails may pass; 15 s. That is also how long it waits
@@ -89,6 +94,8 @@ export interface Settings {
   echo: boolean;
   manual: boolean;
   maxUnacked: number;
+  maxTasks: number;
+  failFast: boolean;
   sharedBuffer: number;
   maxPending: number;
   pendingBytes: number;
@@ -98,6 +105,9 @@ export interface Settings {
   maxBackoffMs: number;
   name: string;
 }
+
+/** Bounds each text option, so that the first frame fits. The gateway applies the exact limits. */
+const maxOptionText: number = 128 << 10;
 
 /** Checks all options at once. */
 export function settle(o: ConnectOptions): Settings {
@@ -130,6 +140,8 @@ export function settle(o: ConnectOptions): Settings {
     echo: o.echo ?? false,
     manual: o.ack === "manual",
     maxUnacked: number("maxUnacked", 64, 4096),
+    maxTasks: number("maxTasks", 16, 1024),
+    failFast: o.failFast ?? false,
     sharedBuffer: number("sharedBuffer", 1024, 1 << 20),
     maxPending: number("maxPending", 1024, 4096),
     pendingBytes: number("pendingBytes", 16 << 20, 1 << 30),
@@ -139,6 +151,12 @@ export function settle(o: ConnectOptions): Settings {
     maxBackoffMs: number("maxBackoffMs", 10_000, 3_600_000),
     name: o.name ?? "",
   };
+  if (settings.maxUnacked % 1 > 0 || settings.maxTasks % 1 > 0) wrong.push("maxUnacked and maxTasks must be whole numbers");
+  for (const name of ["identity", "windowId", "workspace", "filters", "name"] as const) {
+    if (!wellFormed(settings[name])) wrong.push(`${name} has a lone surrogate`);
+    else if (JSON.stringify(settings[name]).length > maxOptionText) wrong.push(`${name} is too long`);
+  }
+  if (typeof o.token === "string" && /[^ -~]/.test(o.token.trim())) wrong.push("token has characters that a header cannot carry");
   if (settings.minBackoffMs > settings.maxBackoffMs) wrong.push("minBackoffMs is above maxBackoffMs");
   if (wrong.length > 0) throw invalid(wrong.join("; "));
   return settings;

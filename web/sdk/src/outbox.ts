@@ -2,27 +2,39 @@ import type { Clock } from "./clock.js";
 import { AetherError, refusal } from "./errors.js";
 import type { Deferred } from "./events.js";
 import { deferred } from "./events.js";
+import { flowExtension } from "./extensions.js";
 import type { DownstreamMessage } from "./gen/aether/v1/gateway_pb.js";
 import type { Link } from "./link.js";
 import type { Outgoing, Receipt } from "./send.js";
 import { receiptOf } from "./send.js";
+import { Throttle, throttledFrom } from "./throttle.js";
 import { broken } from "./uplink.js";
 
 interface Pending extends Outgoing {
   result: Deferred<Receipt>;
-  /** It was handed to a gateway, which may have stored it. */
-  tried: boolean;
+  /** Rises with each send; the gateway keeps throttled sends in this order. */
+  sequence: bigint;
+  /** How many copies were handed to a gateway, which may have stored them. */
+  tried: number;
   /** The session to which it was handed, and has not ended. */
   link: Link | undefined;
   cancel: () => void;
+  /** Cancels the limit of its wait for room or for the end of throttling; undefined until it waits. */
+  cancelWait: (() => void) | undefined;
+  /** It has waited for `throttleMs`. */
+  overdue: boolean;
 }
 
 /**
  * What is to be sent and is not answered: in order, over as many sessions as it takes, under
- * one message id each, so that it is stored once. Bounded in number and bytes; what exceeds
- * that is refused.
+ * one message id each, so that it is stored once. Bounded in number and bytes; further sends
+ * wait for room for a limited time, or are refused if they are fail-fast.
  */
 export class Outbox {
+  readonly #queued = new Set<Pending>(); // wait for room, oldest first
+  readonly #throttles = new Map<string, Throttle>(); // by address, in the current session
+  #sequence = 0n;
+  #flow = false; // the last session has the flow extension
   readonly #pending = new Map<string, Pending>(); // by request id, oldest first
   #bytes = 0;
   #flying = 0;
@@ -41,17 +53,22 @@ export class Outbox {
     const id = o.frame.messageId;
     if (this.#closed) return Promise.reject(this.#closed.of(id));
     if (signal?.aborted) return Promise.reject(new AetherError("CLIENT_NOT_SENT", "given up before it was sent", { messageId: id }));
-    if (this.#pending.size >= this.maxPending || this.#bytes + o.bytes > this.maxBytes) {
-      const error = new AetherError("CLIENT_TOO_MANY_PENDING", `${this.#pending.size} sends with ${this.#bytes} bytes wait for answers`, {
-        retryable: true,
-        messageId: id,
-      });
-      return Promise.reject(error);
-    }
-    const p: Pending = { ...o, result: deferred(), tried: false, link: undefined, cancel: () => undefined };
+    const room = this.#queued.size === 0 && this.#pending.size < this.maxPending && this.#bytes + o.bytes <= this.maxBytes;
+    if (!room && !this.waits(o)) return Promise.reject(this.full().of(id));
+    const p: Pending = {
+      ...o,
+      result: deferred(),
+      sequence: ++this.#sequence,
+      tried: 0,
+      link: undefined,
+      cancel: () => undefined,
+      cancelWait: undefined,
+      overdue: false,
+    };
     const giveUp = (why: string) => {
       const code = p.tried ? "CLIENT_UNKNOWN_OUTCOME" : "CLIENT_NOT_SENT";
-      this.finish(p, new AetherError(code, why, { retryable: true }));
+      this.finish(p, (p.tried ? undefined : this.obstacle(p)) ?? new AetherError(code, why, { retryable: true }));
+      this.pump();
     };
     const cancel = this.clock.after(o.timeoutMs, () => giveUp(`no answer within ${o.timeoutMs} ms`));
     const aborted = () => giveUp("given up by the caller");
@@ -60,15 +77,16 @@ export class Outbox {
       cancel();
       signal?.removeEventListener("abort", aborted);
     };
-    this.#pending.set(o.frame.requestId, p);
-    this.#bytes += o.bytes;
+    this.#queued.add(p);
     this.pump();
+    if (this.#queued.has(p)) this.limitWait(p);
     return p.result.promise;
   }
 
   /** A session has begun: all that is not answered is sent again, in order. */
   begin(link: Link): void {
     this.#link = link;
+    this.#flow = link.supports(flowExtension);
     this.#flying = 0;
     for (const p of this.#pending.values()) p.link = undefined;
     this.pump();
@@ -76,7 +94,16 @@ export class Outbox {
 
   /** The session has ended; what waits, waits for the next one. */
   end(link: Link): void {
-    if (this.#link === link) this.#link = undefined;
+    if (this.#link !== link) return;
+    this.#link = undefined;
+    this.#throttles.forEach((t) => t.stop());
+    this.#throttles.clear();
+    // The time without a connection does not count as throttling.
+    for (const p of this.#pending.values()) {
+      p.cancelWait?.();
+      p.cancelWait = undefined;
+      p.overdue = false;
+    }
   }
 
   /** An answer that came on the stream; false if nothing waits for it. */
@@ -85,13 +112,15 @@ export class Outbox {
     if (payload.case !== "receipt" && payload.case !== "error") return false;
     const p = this.#pending.get(payload.value.requestId);
     if (!p) return false;
-    this.finish(p, payload.case === "receipt" ? receiptOf(payload.value) : refusal(payload.value));
+    if (payload.case === "receipt") this.finish(p, receiptOf(payload.value));
+    else this.rejected(p, refusal(payload.value));
+    this.pump();
     return true;
   }
 
   /** Resolves when nothing waits for an answer any more. */
   drained(): Promise<void> {
-    return this.#pending.size === 0 ? Promise.resolve() : new Promise((resolve) => this.#idle.push(resolve));
+    return this.empty ? Promise.resolve() : new Promise((resolve) => this.#idle.push(resolve));
   }
 
   /** Refuses everything from now on. */
@@ -102,35 +131,117 @@ export class Outbox {
   /** Refuses everything, and gives up what waits. */
   close(why: AetherError): void {
     this.refuse(why);
-    for (const p of [...this.#pending.values()]) {
+    for (const p of [...this.#pending.values(), ...this.#queued]) {
       // Whoever sent it has to know whether it may have been stored.
       const code = p.tried ? "CLIENT_UNKNOWN_OUTCOME" : why.code;
-      this.finish(p, new AetherError(code, why.message, { retryable: p.tried, cause: why, details: why.details }));
+      this.finish(p, new AetherError(code, why.message, { retryable: p.tried > 0, cause: why, details: why.details }));
     }
+  }
+
+  private get empty(): boolean {
+    return this.#pending.size === 0 && this.#queued.size === 0;
+  }
+
+  /** Whether a send waits out throttling and a full queue. */
+  private waits(o: Outgoing): boolean {
+    return this.#flow && o.throttleMs > 0;
+  }
+
+  private full(): AetherError {
+    return new AetherError("CLIENT_TOO_MANY_PENDING", `${this.#pending.size} sends with ${this.#bytes} bytes wait for answers`, { retryable: true });
+  }
+
+  private throttleOf(p: Pending): Throttle | undefined {
+    return this.waits(p) ? this.#throttles.get(p.frame.targetTopic) : undefined;
+  }
+
+  /** The error that holds a send back, if one does. */
+  private obstacle(p: Pending): AetherError | undefined {
+    if (this.#queued.has(p)) return this.full();
+    return p.link ? undefined : this.throttleOf(p)?.cause;
+  }
+
+  /** Fails a send that has been held back for too long, now or later. */
+  private limitWait(p: Pending): void {
+    p.cancelWait ??= this.clock.after(p.throttleMs, () => {
+      p.overdue = true;
+      this.limitWait(p);
+      this.pump();
+    });
+    const obstacle = p.overdue && this.obstacle(p);
+    if (!obstacle) return;
+    this.finish(p, p.tried ? new AetherError("CLIENT_UNKNOWN_OUTCOME", obstacle.message, { retryable: true, cause: obstacle }) : obstacle);
+  }
+
+  /** Fails a send, or holds it for a retry if the gateway has kept its place in the order. */
+  private rejected(p: Pending, error: AetherError): void {
+    const from = throttledFrom(error);
+    if (from === undefined || !p.link || !this.waits(p)) return this.finish(p, error);
+    const throttle = this.throttleOf(p) ?? new Throttle(this.clock, () => this.pump());
+    this.#throttles.set(p.frame.targetTopic, throttle);
+    throttle.reject(from, error);
+    p.link = undefined;
+    p.tried--;
+    this.limitWait(p);
+  }
+
+  private admit(): void {
+    for (const p of this.#queued) {
+      if (this.#pending.size >= this.maxPending || (this.#pending.size > 0 && this.#bytes + p.bytes > this.maxBytes)) return;
+      this.#queued.delete(p);
+      this.#pending.set(p.frame.requestId, p);
+      this.#bytes += p.bytes;
+    }
+  }
+
+  /** The throttled addresses that must not resume yet. It forgets those without sends. */
+  private held(): Set<Throttle> {
+    const held = new Set<Throttle>();
+    if (this.#throttles.size === 0) return held;
+    const used = new Set<Throttle>();
+    for (const p of this.#pending.values()) {
+      const throttle = this.throttleOf(p);
+      if (!throttle) continue;
+      if (!p.link) used.add(throttle);
+      // A send at or behind the throttled one will be rejected, and has to be repeated first.
+      if (throttle.paused || (p.link && throttle.from !== undefined && p.sequence >= throttle.from)) held.add(throttle);
+    }
+    for (const [address, throttle] of this.#throttles) {
+      if (!used.has(throttle) && !held.has(throttle) && !throttle.paused) this.#throttles.delete(address);
+    }
+    return held;
   }
 
   private pump(): void {
+    this.admit();
     const link = this.#link;
     if (!link?.alive) return;
+    const held = this.held();
     for (const p of this.#pending.values()) {
       if (this.#flying >= link.sends) return;
-      if (p.link !== link) void this.fly(p, link);
+      if (p.link === link) continue;
+      const throttle = this.throttleOf(p);
+      if (throttle && held.has(throttle)) this.limitWait(p);
+      else void this.fly(p, link, throttle?.resume() ?? 0n);
     }
   }
 
-  private async fly(p: Pending, link: Link): Promise<void> {
+  private async fly(p: Pending, link: Link, resumesFrom: bigint): Promise<void> {
     p.link = link;
-    p.tried = true;
+    p.tried++;
     this.#flying++;
     try {
-      const replies = await link.send({ case: "send", value: p.frame });
+      const flow = { sequence: this.waits(p) ? p.sequence : 0n, resumesFrom, awaitReply: this.#flow && p.awaitReply };
+      const replies = await link.send({ case: "send", value: { ...p.frame, ...flow } });
       // Without an answer the outcome comes later, on the stream.
       for (const r of replies) this.answer(r);
     } catch (reason) {
       const e = reason as AetherError;
       if (e.code === "CLIENT_UNKNOWN_OUTCOME" && link.alive) {
         p.link = undefined; // again, under its message id
-      } else if (e.code !== broken || link.alive) {
+      } else if (link.alive) {
+        this.rejected(p, e);
+      } else if (e.code !== broken && throttledFrom(e) === undefined) {
         this.finish(p, e);
       }
     } finally {
@@ -142,11 +253,13 @@ export class Outbox {
   }
 
   private finish(p: Pending, outcome: Receipt | AetherError): void {
-    if (!this.#pending.delete(p.frame.requestId)) return;
-    this.#bytes -= p.bytes;
+    if (this.#pending.delete(p.frame.requestId)) this.#bytes -= p.bytes;
+    else if (!this.#queued.delete(p)) return;
     p.cancel();
+    p.cancelWait?.();
+    p.link = undefined;
     if (outcome instanceof AetherError) p.result.reject(outcome.of(p.frame.messageId));
     else p.result.resolve(outcome);
-    if (this.#pending.size === 0) this.#idle.splice(0).forEach((f) => f());
+    if (this.empty) this.#idle.splice(0).forEach((f) => f());
   }
 }

@@ -1,10 +1,12 @@
 import type { MessageInitShape } from "@bufbuild/protobuf";
+import { AetherError } from "./errors.js";
 import { encodable } from "./frame.js";
 import type { SendMessage, SendReceipt } from "./gen/aether/v1/messaging_pb.js";
 import { SendMessageSchema, SendReceipt_Status, TrackingMode } from "./gen/aether/v1/messaging_pb.js";
 import type { MessageKind } from "./message.js";
 import { wireKind } from "./message.js";
 import { invalid } from "./options.js";
+import { byteLength, wellFormed } from "./text.js";
 
 /** What a send may say beside its payload. */
 export interface SendOptions {
@@ -29,6 +31,11 @@ export interface SendOptions {
    * minute more than that waits, if this is not given.
    */
   timeoutMs?: number;
+  /**
+   * Fails at once when the gateway throttles the send or the SDK's queue is full. By default
+   * the send waits and keeps its order, until `timeoutMs`, or for 30 s if that is not given.
+   */
+  failFast?: boolean;
   /** Ends the waiting: the send itself may still be stored. */
   signal?: AbortSignal;
   /** The grant of somebody else, to act in their name. */
@@ -47,9 +54,12 @@ export interface Receipt {
   /** Receivers that acknowledged, of those that could. */
   acked: number;
   eligible: number;
+  /** True if the address is a worker pool that has no worker and is not durable, so that no worker will receive the message. Absent otherwise. */
+  noConsumers?: boolean;
 }
 
 const defaultTimeoutMs = 60_000;
+const defaultThrottleMs = 30_000;
 const defaultWaitMs = 30_000;
 const longestWaitMs = 3_600_000;
 const trackingModes = new Map([
@@ -64,6 +74,10 @@ export interface Outgoing {
   /** Encoded. */
   bytes: number;
   timeoutMs: number;
+  /** How long it waits out throttling or a full queue; 0 is fail-fast. */
+  throttleMs: number;
+  /** It is a request, whose correlation id the gateway registers. */
+  awaitReply: boolean;
 }
 
 /** Checks a send. The grammar of addresses is the gateway's to judge. */
@@ -71,6 +85,9 @@ export function outgoing(topic: string, payload: Uint8Array | string, o: SendOpt
   if (typeof topic !== "string" || topic === "") throw invalid("the address is empty");
   const text = typeof payload === "string";
   if (!text && !(payload instanceof Uint8Array)) throw invalid("the payload is neither text nor bytes");
+  if (text && !wellFormed(payload)) throw invalid("the payload has a lone surrogate, which UTF-8 cannot encode");
+  checkName("address", topic, maxAddress);
+  checkName("subject", o.subject ?? "", maxSubject);
   const messageType = wireKind(o.type ?? (text ? "chat" : "opaque"));
   if (messageType === undefined) throw invalid(`type ${String(o.type)} is unknown`);
   const messageId = o.messageId ?? newId();
@@ -101,7 +118,28 @@ export function outgoing(topic: string, payload: Uint8Array | string, o: SendOpt
   }
   if (o.grantId !== undefined) frame.authorization = { authorityMode: "on_behalf_of", grantId: o.grantId };
   const { message, size } = encodable(SendMessageSchema, frame);
-  return { frame: message, bytes: size, timeoutMs };
+  checkMetadata(message.metadata);
+  const throttleMs = o.failFast ? 0 : (o.timeoutMs ?? defaultThrottleMs);
+  return { frame: message, bytes: size, timeoutMs, throttleMs, awaitReply: false };
+}
+
+const maxAddress = 1024;
+const maxSubject = 256;
+const maxMetadataKeys = 64;
+const maxMetadataBytes = 16 << 10;
+
+function checkName(what: string, name: string, limit: number): void {
+  if (byteLength(name) > limit || !wellFormed(name)) {
+    throw new AetherError("ERR_INVALID_TOPIC", `the ${what} has more than ${limit} bytes or a lone surrogate`);
+  }
+}
+
+function checkMetadata(metadata: Record<string, string>): void {
+  const entries = Object.entries(metadata);
+  if (entries.length > maxMetadataKeys || entries.reduce((n, [key, value]) => n + byteLength(key + value), 0) > maxMetadataBytes) {
+    throw invalid(`the metadata has more than ${maxMetadataKeys} keys or ${maxMetadataBytes} bytes`);
+  }
+  if (entries.some(([key]) => key.startsWith("aether-"))) throw invalid('metadata keys that begin with "aether-" are reserved');
 }
 
 const statuses: Record<SendReceipt_Status, Receipt["status"]> = {
@@ -121,5 +159,6 @@ export function receiptOf(r: SendReceipt): Receipt {
     duplicate: r.duplicate,
     acked: r.acked,
     eligible: r.eligible,
+    ...(r.noConsumers && { noConsumers: true }),
   };
 }

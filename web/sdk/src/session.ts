@@ -22,13 +22,13 @@ import { Inbox } from "./inbox.js";
 import type { Link } from "./link.js";
 import { correlationId, replyTo } from "./message.js";
 import type { Message } from "./message.js";
-import type { Gap, Progress, SignalNotice } from "./notices.js";
-import { gapOf, progressOf, signalOf } from "./notices.js";
+import type { DeadLetter, Gap, Progress, SignalNotice } from "./notices.js";
+import { deadLetterOf, gapOf, progressOf, signalOf } from "./notices.js";
 import type { ConnectOptions, Settings } from "./options.js";
 import { invalid, settle } from "./options.js";
 import { Outbox } from "./outbox.js";
 import { Requests } from "./requests.js";
-import type { Receipt, SendOptions } from "./send.js";
+import type { Outgoing, Receipt, SendOptions } from "./send.js";
 import { outgoing } from "./send.js";
 import { claimPlace, Tab } from "./tab.js";
 import type { Frame } from "./uplink.js";
@@ -42,6 +42,9 @@ export interface SessionEvents {
   signal: SignalNotice;
   credential: CredentialChange;
   workspace: { workspace: string };
+  deadLetter: DeadLetter;
+  /** A further or late reply to a request that has ended. It is acknowledged, and no handler gets it. */
+  lateReply: Message;
   /** Any other frame of the gateway that nothing waited for. */
   frame: DownstreamMessage;
 }
@@ -95,6 +98,7 @@ export class Session {
   readonly #calls: Calls;
   #closing = false;
   #keepalive = false;
+  #warnedOfLateReply = false;
 
   /** @internal */
   constructor(
@@ -113,8 +117,9 @@ export class Session {
     const failed = options.onListenerError ?? ((reason: unknown) => console.error("aether: a listener failed:", reason));
     this.#emitter = new Emitter(failed);
     this.#outbox = new Outbox(env.clock, s.maxPending, s.pendingBytes);
-    this.#requests = new Requests(env.clock);
+    this.#requests = new Requests(env.clock, (reply) => this.lateReply(reply));
     this.#inbox = new Inbox({
+      clock: env.clock,
       home: this,
       maxUnacked: s.maxUnacked,
       sharedBuffer: s.sharedBuffer,
@@ -132,7 +137,10 @@ export class Session {
     let over!: (why: AetherError | undefined) => void;
     this.ended = new Promise((resolve) => (over = resolve));
     this.#connection = new Connection(s, env, new Credential(options), tab, options.transport ?? ((url) => this.transport(url)), {
-      begun: (link) => this.#outbox.begin(link),
+      begun: (link) => {
+        this.#requests.begin(link);
+        this.#outbox.begin(link);
+      },
       ended: (link) => this.#outbox.end(link),
       frame: (link, frame) => this.frame(link, frame),
       state: (change) => this.#emitter.emit("state", change),
@@ -178,7 +186,7 @@ export class Session {
   /**
    * Adds a listener. "message" is special: handlers get the messages one after the other, in
    * order; a message is acknowledged when they have returned, or their promises have
-   * resolved, and comes again, a few times, when they throw; messages wait until there is a handler.
+   * resolved, and is retried with backoff when they throw; messages wait until there is a handler.
    */
   on(name: "message", handler: Handler): Unsubscribe;
   on<K extends keyof SessionEvents>(name: K, listener: (event: SessionEvents[K]) => void): Unsubscribe;
@@ -191,10 +199,14 @@ export class Session {
    * Sends; resolves with the receipt. It lives over breaks of the connection, under one
    * message id, until `timeoutMs`. A refusal is thrown as an {@link AetherError}, and so is the end of the
    * time: with CLIENT_UNKNOWN_OUTCOME it may have been stored, so repeat it under `error.messageId`.
-   * Sends are stored in the order of the calls, for each address.
+   * Sends are stored in the order of the calls, for each address, also when the gateway throttles them.
    */
   async send(topic: string, payload: Uint8Array | string, options: SendOptions = {}): Promise<Receipt> {
-    const o = outgoing(topic, payload, options, randomId);
+    return this.#outbox.send(this.prepare(topic, payload, options), options.signal);
+  }
+
+  private prepare(topic: string, payload: Uint8Array | string, options: SendOptions): Outgoing {
+    const o = outgoing(topic, payload, { ...options, failFast: options.failFast ?? this.s.failFast }, randomId);
     const limit = this.maxPayloadBytes;
     if (limit > 0 && o.frame.payload.length > limit) {
       throw new AetherError("ERR_PAYLOAD_TOO_LARGE", `the payload has ${o.frame.payload.length} bytes, more than ${limit}`, {
@@ -202,19 +214,20 @@ export class Session {
         details: { limit: String(limit), size: String(o.frame.payload.length) },
       });
     }
-    return this.#outbox.send(o, options.signal);
+    return o;
   }
 
   /**
    * Sends and waits for the answer, which the receiver gives by {@link Message.reply}. Look
    * at its `source` where it matters who answered. The `timeoutMs` of options is for both.
+   * A handler may call it: the answer waits neither for handlers, nor for the window or the backlog.
    */
   async request(topic: string, payload: Uint8Array | string, options: SendOptions = {}): Promise<Message> {
     if (this.#requests.full) throw new AetherError("CLIENT_TOO_MANY_PENDING", "too many requests wait for answers", { retryable: true });
-    const correlation = randomId();
+    const correlation = this.#requests.newId();
     const metadata = { ...options.metadata, [correlationId]: correlation, [replyTo]: this.address };
     const timeoutMs = options.timeoutMs ?? 60_000;
-    const sent = this.send(topic, payload, { ...options, metadata, timeoutMs });
+    const sent = this.#outbox.send({ ...this.prepare(topic, payload, { ...options, metadata }), timeoutMs, awaitReply: true }, options.signal);
     return this.#requests.ask(correlation, timeoutMs, sent, options.signal);
   }
 
@@ -274,7 +287,7 @@ export class Session {
    * error frame is thrown. It is not repeated after a break: the outcome is then unknown.
    */
   call(frame: Frame): Promise<DownstreamMessage[]> {
-    if (frame.case === "init" || frame.case === "ack" || frame.case === "send") {
+    if (frame.case === "init" || frame.case === "ack" || frame.case === "send" || frame.case === "awaitReplies") {
       return Promise.reject(invalid(`call does not take a frame of kind ${frame.case}`));
     }
     return this.#calls.execute(frame, { repeat: false });
@@ -303,6 +316,10 @@ export class Session {
     switch (payload.case) {
       case "msg":
         return this.#inbox.deliver(link, payload.value);
+      case "reply":
+        return this.#requests.copied(this.#inbox.message(payload.value));
+      case "deadLetter":
+        return this.#emitter.emit("deadLetter", deadLetterOf(payload.value));
       case "heartbeat":
         return;
       case "progressUpdate":
@@ -320,6 +337,15 @@ export class Session {
       default:
         if (!this.#outbox.answer(frame) && !this.#calls.answer(frame)) this.#emitter.emit("frame", frame);
     }
+  }
+
+  private lateReply(reply: Message): void {
+    if (this.#emitter.has("lateReply")) return this.#emitter.emit("lateReply", reply);
+    if (this.#warnedOfLateReply) return;
+    this.#warnedOfLateReply = true;
+    console.warn(
+      `aether: dropped a reply from ${reply.source} to a request that has ended; a request takes one reply, so stream with send, or listen to "lateReply"`,
+    );
   }
 
   private transport(url: string): Transport {

@@ -10,6 +10,7 @@ import type { SendMessage } from "../src/gen/aether/v1/messaging_pb.js";
 import { SendReceipt_Status } from "../src/gen/aether/v1/messaging_pb.js";
 import { FakeClock, settled } from "./clock.js";
 import type { Environment } from "../src/environment.js";
+import { extensions } from "../src/extensions.js";
 import type { ConnectOptions } from "../src/options.js";
 import type { Session } from "../src/session.js";
 import { connectIn } from "../src/session.js";
@@ -189,6 +190,7 @@ export interface Delivered {
   payload: Uint8Array;
   workspace: string;
   redelivered: boolean;
+  failedAttempts: number;
   metadata: Record<string, string>;
   deliveryId: bigint;
 }
@@ -235,6 +237,13 @@ export function bench(): Bench {
       return session;
     },
   };
+}
+
+/** A {@link bench} whose gateway accepts all extensions. */
+export function extendedBench(): Bench {
+  const b: Bench = bench();
+  b.gateway.ack = { heartbeatIntervalMs: 15_000n, negotiatedExtensions: extensions.map((uri) => ({ uri, supported: true })) };
+  return b;
 }
 
 /** A page without storage and locks, which wakes and leaves as a test says. */

@@ -1,0 +1,8 @@
+/** The wire extensions that the SDK declares; aether.v1.ExtensionDeclaration describes them. */
+export type Extension = "urn:aether:jobs" | "urn:aether:flow" | "urn:aether:tasks";
+
+export const jobsExtension: Extension = "urn:aether:jobs";
+export const flowExtension: Extension = "urn:aether:flow";
+export const tasksExtension: Extension = "urn:aether:tasks";
+
+export const extensions: readonly Extension[] = [jobsExtension, flowExtension, tasksExtension];
