@@ -52,7 +52,7 @@ func (l *link) run() {
 		}
 		delete(l.proxy.links, l)
 	}()
-	if !l.passable() {
+	if !l.passable(up) {
 		return
 	}
 	conn, err := new(net.Dialer).DialContext(l.ctx, "tcp", l.proxy.target)
@@ -73,12 +73,12 @@ func (l *link) run() {
 	ways.Wait()
 }
 
-// passable waits while the proxy is a black hole. It returns false if the link
-// was reset.
-func (l *link) passable() bool {
+// passable waits while the proxy is a black hole in a direction. It returns
+// false if the link was reset.
+func (l *link) passable(direction int) bool {
 	l.proxy.mu.Lock()
 	defer l.proxy.mu.Unlock()
-	for l.proxy.hole && l.ctx.Err() == nil {
+	for l.proxy.hole[direction] && l.ctx.Err() == nil {
 		l.proxy.changed.Wait()
 	}
 	return l.ctx.Err() == nil
@@ -103,7 +103,7 @@ func (l *link) carry(direction int, to, from *net.TCPConn) {
 		defer close(line)
 		l.read(direction, from, line)
 	})
-	ok := l.write(to, line)
+	ok := l.write(direction, to, line)
 	if !ok {
 		l.proxy.mu.Lock()
 		l.reset()
@@ -117,7 +117,7 @@ func (l *link) carry(direction int, to, from *net.TCPConn) {
 
 func (l *link) read(direction int, from io.Reader, line chan<- parcel) {
 	buf := make([]byte, 32<<10)
-	for l.passable() { // a black hole takes no more than what it was reading
+	for l.passable(direction) { // a black hole takes no more than what it was reading
 		n, err := from.Read(buf)
 		l.proxy.mu.Lock()
 		due := time.Now().Add(l.proxy.delay[direction])
@@ -142,7 +142,7 @@ func (l *link) read(direction int, from io.Reader, line chan<- parcel) {
 }
 
 // write delivers parcels when they are due. It returns false if it could not.
-func (l *link) write(to *net.TCPConn, line <-chan parcel) bool {
+func (l *link) write(direction int, to *net.TCPConn, line <-chan parcel) bool {
 	timer := time.NewTimer(0)
 	defer timer.Stop()
 	for p := range line {
@@ -154,7 +154,7 @@ func (l *link) write(to *net.TCPConn, line <-chan parcel) bool {
 				return false
 			}
 		}
-		if !l.passable() {
+		if !l.passable(direction) {
 			return false
 		}
 		if p.bytes == nil {

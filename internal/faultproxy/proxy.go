@@ -18,7 +18,7 @@ type Proxy struct {
 	changed  *sync.Cond // broadcast when a fault is switched or a link ends
 	closed   bool
 	refuse   bool
-	hole     bool
+	hole     [2]bool          // by direction
 	delay    [2]time.Duration // by direction
 	idle     time.Duration    // 0: for ever
 	links    map[*link]struct{}
@@ -80,7 +80,16 @@ func (p *Proxy) Refuse(on bool) {
 func (p *Proxy) Blackhole(on bool) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	p.hole = on
+	p.hole = [2]bool{on, on}
+	p.changed.Broadcast()
+}
+
+// HoldDown is Blackhole for the direction from the target to the clients only:
+// requests arrive, and their responses wait until the fault is switched off.
+func (p *Proxy) HoldDown(on bool) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	p.hole[down] = on
 	p.changed.Broadcast()
 }
 

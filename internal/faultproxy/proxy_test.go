@@ -279,6 +279,21 @@ func TestBlackholeCutAndClose(t *testing.T) {
 	connect(t, p) // is there when the test ends: Close must not hang
 }
 
+func TestHoldDown(t *testing.T) {
+	t.Parallel()
+	s := newTarget(t)
+	p := New(t, s.listener.Addr().String())
+	client, server := pair(t, p, s)
+	p.HoldDown(true)
+	pass(t, client, server, "request")
+	if _, err := server.Write([]byte("response")); err != nil {
+		t.Fatal(err)
+	}
+	expectSilence(t, client)
+	p.HoldDown(false)
+	expect(t, client, "response")
+}
+
 func TestDelay(t *testing.T) {
 	t.Parallel()
 	const d = 100 * time.Millisecond

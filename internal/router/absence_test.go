@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"sync"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
@@ -131,17 +132,19 @@ func TestC3StoreAway(t *testing.T) {
 // came while the first statement was on its way.
 func TestC3StoreHangs(t *testing.T) {
 	t.Parallel()
-	w := setup(t, func(o *Options) { o.PublishTimeout = 500 * time.Millisecond })
-	a, b := w.agent("a", client(0)), w.agent("b", client(0))
-	w.warm(a, b)
-	defer w.holdNotes()()
-	a.send(absent, "1", "1")
-	w.eventually(func() bool { return w.store.noteStatements() > 0 })
-	a.send("ag::w::i::other", "2", "2")
-	a.unavailable("1")
-	a.unavailable("2")
-	a.send(b.name, "x", "x")
-	a.receipts(1)
+	synctest.Test(t, func(t *testing.T) {
+		w := setup(t, func(o *Options) { o.PublishTimeout = 500 * time.Millisecond })
+		a, b := w.agent("a", client(0)), w.agent("b", client(0))
+		w.warm(a, b)
+		defer w.holdNotes()()
+		a.send(absent, "1", "1")
+		w.eventually(func() bool { return w.store.noteStatements() > 0 })
+		a.send("ag::w::i::other", "2", "2")
+		a.unavailable("1")
+		a.unavailable("2")
+		a.send(b.name, "x", "x")
+		a.receipts(1)
+	})
 }
 
 // Delivery rule C3: the gateway remembers that it noted an address, until the
@@ -272,24 +275,26 @@ func TestC3OthersFirstMessageWhileNoting(t *testing.T) {
 // it does not look like lost mail one day.
 func TestC3RaisesWithoutAMessage(t *testing.T) {
 	t.Parallel()
-	clock := newClock()
-	w := setup(t, func(o *Options) { o.Now, o.PublishTimeout = clock.now, 200*time.Millisecond })
-	a, b := w.agent("a", client(0)), w.agent("b", client(0))
-	w.log.Refuse(true)
-	w.log.Drop()
-	a.send(absent, "lost", "lost")
-	w.eventually(func() bool { _, ok := w.store.noteOf(absent); return ok })
-	if a.answer().GetError() == nil {
-		t.Fatal("stored")
-	}
-	w.log.Refuse(false)
-	note, _ := w.store.noteOf(absent)
-	w.eventually(func() bool {
-		return a.sender.Send(&aetherv1.SendMessage{TargetTopic: b.name, Payload: []byte("x")}) == nil
+	synctest.Test(t, func(t *testing.T) {
+		clock := newClock()
+		w := setup(t, func(o *Options) { o.Now, o.PublishTimeout = clock.now, 200*time.Millisecond })
+		a, b := w.agent("a", client(0)), w.agent("b", client(0))
+		w.log.Refuse(true)
+		w.log.Drop()
+		a.send(absent, "lost", "lost")
+		w.eventually(func() bool { _, ok := w.store.noteOf(absent); return ok })
+		if a.answer().GetError() == nil {
+			t.Fatal("stored")
+		}
+		w.log.Refuse(false)
+		note, _ := w.store.noteOf(absent)
+		w.eventually(func() bool {
+			return a.sender.Send(&aetherv1.SendMessage{TargetTopic: b.name, Payload: []byte("x")}) == nil
+		})
+		b.wants("x")
+		clock.add(raiseAfter + time.Second)
+		w.eventually(func() bool { now, _ := w.store.noteOf(absent); return now > note })
 	})
-	b.wants("x")
-	clock.add(raiseAfter + time.Second)
-	w.eventually(func() bool { now, _ := w.store.noteOf(absent); return now > note })
 }
 
 // crowd is presence with others in it.

@@ -4,9 +4,9 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"runtime"
 	"sync/atomic"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
@@ -17,38 +17,40 @@ import (
 // each with one answer, and is stored all the same when the log comes back.
 func TestP4Timeout(t *testing.T) {
 	t.Parallel()
-	w := setup(t, func(o *Options) { o.PublishTimeout = 200 * time.Millisecond })
-	a, b := w.agent("a", client(0)), w.agent("b", client(0))
-	w.warm(a, b)
-	w.log.Stall(true)
-	if err := a.sender.Send(&aetherv1.SendMessage{TargetTopic: "ag::w::i::c", Payload: []byte("x"), RequestId: "r1", MessageId: "id"}); err != nil {
-		t.Fatal(err)
-	}
-	e := a.answer().GetError()
-	if e.GetRequestId() != "r1" || !e.GetRetryable() || e.GetCode() != "ERR_PUBLISH_FAILED" && e.GetCode() != "ERR_UNAVAILABLE" {
-		t.Fatalf("got %v", e)
-	}
-	w.log.Stall(false)
-	w.settled()
-	// The retry with the same id is stored once.
-	for {
-		err := a.sender.Send(&aetherv1.SendMessage{TargetTopic: "ag::w::i::c", Payload: []byte("x"), RequestId: "r2", MessageId: "id"})
-		if err != nil {
+	synctest.Test(t, func(t *testing.T) {
+		w := setup(t, func(o *Options) { o.PublishTimeout = 200 * time.Millisecond })
+		a, b := w.agent("a", client(0)), w.agent("b", client(0))
+		w.warm(a, b)
+		w.log.Stall(true)
+		if err := a.sender.Send(&aetherv1.SendMessage{TargetTopic: "ag::w::i::c", Payload: []byte("x"), RequestId: "r1", MessageId: "id"}); err != nil {
 			t.Fatal(err)
 		}
-		if r := a.answer().GetReceipt(); r != nil {
-			if r.GetRequestId() != "r2" {
-				t.Fatalf("got %v", r)
-			}
-			break
+		e := a.answer().GetError()
+		if e.GetRequestId() != "r1" || !e.GetRetryable() || e.GetCode() != "ERR_PUBLISH_FAILED" && e.GetCode() != "ERR_UNAVAILABLE" {
+			t.Fatalf("got %v", e)
 		}
-	}
-	w.settled()
-	c := w.agent("c", client(0))
-	c.wants("x")
-	w.settled()
-	c.pump()
-	c.quiet()
+		w.log.Stall(false)
+		w.settled()
+		// The retry with the same id is stored once.
+		for {
+			err := a.sender.Send(&aetherv1.SendMessage{TargetTopic: "ag::w::i::c", Payload: []byte("x"), RequestId: "r2", MessageId: "id"})
+			if err != nil {
+				t.Fatal(err)
+			}
+			if r := a.answer().GetReceipt(); r != nil {
+				if r.GetRequestId() != "r2" {
+					t.Fatalf("got %v", r)
+				}
+				break
+			}
+		}
+		w.settled()
+		c := w.agent("c", client(0))
+		c.wants("x")
+		w.settled()
+		c.pump()
+		c.quiet()
+	})
 }
 
 // readOnly is a driver that can be made to lose its producer and open no other.
@@ -72,49 +74,51 @@ func (d *readOnly) OpenProducer(ctx context.Context, partition int, name string,
 // had it: the repeat was not flagged.
 func TestRepeatsOfFailedSendsAreFlagged(t *testing.T) {
 	t.Parallel()
-	var driver *readOnly
-	w := setup(t, func(o *Options) {
-		driver = &readOnly{Driver: o.Driver}
-		o.Driver, o.PublishTimeout = driver, 200*time.Millisecond
-	})
-	a, b := w.agent("a", client(0)), w.agent("b", client(0))
-	w.warm(a, b)
-	once := func(id string) *aetherv1.DownstreamMessage {
-		t.Helper()
-		if err := a.sender.Send(&aetherv1.SendMessage{TargetTopic: "ag::w::i::b", Payload: []byte(id), RequestId: "r", MessageId: id}); err != nil {
-			runtime.Gosched()
-			return nil // refused at once: the log is still away
-		}
-		return a.answer()
-	}
-	driver.on.Store(true)
-	_ = (*driver.producer.Load()).Close()
-	// A writer that has not noticed yet makes an entry of the send and stores it
-	// when the log is back: then there is rightly no repeat.
-	w.eventually(func() bool { return w.r.parts[0].writer.Trouble() != nil })
-	if e := once("id").GetError(); !e.GetRetryable() {
-		t.Fatalf("got %v", e)
-	}
-	if m := b.message(); m.GetRedelivered() || string(m.GetPayload()) != "id" {
-		t.Fatalf("want a new live delivery, got %v", m)
-	}
-	driver.on.Store(false)
-	for once("id").GetReceipt() == nil {
-	}
-	for once("other").GetReceipt() == nil {
-	}
-	for first := true; ; first = false {
-		m := b.message()
-		if string(m.GetPayload()) == "other" {
-			if first || m.GetRedelivered() {
-				t.Errorf("first %t, want the repeat before it and this one new: %v", first, m)
+	synctest.Test(t, func(t *testing.T) {
+		var driver *readOnly
+		w := setup(t, func(o *Options) {
+			driver = &readOnly{Driver: o.Driver}
+			o.Driver, o.PublishTimeout = driver, 200*time.Millisecond
+		})
+		a, b := w.agent("a", client(0)), w.agent("b", client(0))
+		w.warm(a, b)
+		once := func(id string) *aetherv1.DownstreamMessage {
+			t.Helper()
+			if err := a.sender.Send(&aetherv1.SendMessage{TargetTopic: "ag::w::i::b", Payload: []byte(id), RequestId: "r", MessageId: id}); err != nil {
+				<-soon()
+				return nil // refused at once: the log is still away
 			}
-			return
+			return a.answer()
 		}
-		if !m.GetRedelivered() {
-			t.Errorf("a repeat is not flagged: %v", m)
+		driver.on.Store(true)
+		_ = (*driver.producer.Load()).Close()
+		// A writer that has not noticed yet makes an entry of the send and stores it
+		// when the log is back: then there is rightly no repeat.
+		w.eventually(func() bool { return w.r.parts[0].writer.Trouble() != nil })
+		if e := once("id").GetError(); !e.GetRetryable() {
+			t.Fatalf("got %v", e)
 		}
-	}
+		if m := b.message(); m.GetRedelivered() || string(m.GetPayload()) != "id" {
+			t.Fatalf("want a new live delivery, got %v", m)
+		}
+		driver.on.Store(false)
+		for once("id").GetReceipt() == nil {
+		}
+		for once("other").GetReceipt() == nil {
+		}
+		for first := true; ; first = false {
+			m := b.message()
+			if string(m.GetPayload()) == "other" {
+				if first || m.GetRedelivered() {
+					t.Errorf("first %t, want the repeat before it and this one new: %v", first, m)
+				}
+				return
+			}
+			if !m.GetRedelivered() {
+				t.Errorf("a repeat is not flagged: %v", m)
+			}
+		}
+	})
 }
 
 // Delivery rule P6: a repeated message id is delivered once; with another

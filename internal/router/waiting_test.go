@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"strings"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
@@ -104,26 +105,28 @@ func TestM2OneMarkerForAll(t *testing.T) {
 // must not overtake it.
 func TestM2TimeoutIsUnavailable(t *testing.T) {
 	t.Parallel()
-	w := setup(t, func(o *Options) { o.PublishTimeout = 200 * time.Millisecond })
-	a := w.agent("a", client(0))
-	w.log.Stall(true)
-	a.sendAs("ag::w::i::b", "1", "id")
-	a.send("ag::w::i::b", "2", "2")
-	for range 2 {
-		if e := a.answer().GetError(); e.GetCode() != "ERR_UNAVAILABLE" || !e.GetRetryable() {
-			t.Fatalf("got %v", e)
+	synctest.Test(t, func(t *testing.T) {
+		w := setup(t, func(o *Options) { o.PublishTimeout = 200 * time.Millisecond })
+		a := w.agent("a", client(0))
+		w.log.Stall(true)
+		a.sendAs("ag::w::i::b", "1", "id")
+		a.send("ag::w::i::b", "2", "2")
+		for range 2 {
+			if e := a.answer().GetError(); e.GetCode() != "ERR_UNAVAILABLE" || !e.GetRetryable() {
+				t.Fatalf("got %v", e)
+			}
 		}
-	}
-	<-a.sender.Settled()
-	w.log.Stall(false)
-	w.eventually(func() bool { return w.r.Check(t.Context()) == nil })
-	// It may be repeated until the log takes it: a busy machine may need longer
-	// than the time-out of this test.
-	for a.sendAs("ag::w::i::b", "3", "id"); a.answer().GetReceipt() == nil; {
-		a.sendAs("ag::w::i::b", "3", "id")
-	}
-	b := w.agent("b", client(0))
-	b.wants("3")
+		<-a.sender.Settled()
+		w.log.Stall(false)
+		w.eventually(func() bool { return w.r.Check(t.Context()) == nil })
+		// It may be repeated until the log takes it: a busy machine may need longer
+		// than the time-out of this test.
+		for a.sendAs("ag::w::i::b", "3", "id"); a.answer().GetReceipt() == nil; {
+			a.sendAs("ag::w::i::b", "3", "id")
+		}
+		b := w.agent("b", client(0))
+		b.wants("3")
+	})
 }
 
 // What waits is bounded.

@@ -17,7 +17,7 @@ import (
 // refused, and the session goes on. The last token is not replaced: the stream
 // ends, not before it is over and at most 5 s after.
 func testShortTokens(t *testing.T, d *two) {
-	const life = 6 * time.Second
+	const life = 10 * time.Second
 	ws := workspace(t)
 	to := agent(ws, "i", "s")
 	token := func(impl string) (token string, ends time.Time) {

@@ -1,6 +1,7 @@
 package redis
 
 import (
+	"context"
 	"errors"
 	"testing"
 	"time"
@@ -94,7 +95,7 @@ func TestFencedMeanwhile(t *testing.T) {
 	a, b := w.start("a", through(proxy)), w.start("b")
 	w.Advance(presence.TTL + time.Second)
 	presencetest.Take(t, a, claim("warm", "agent::warm"))
-	proxy.DelayDown(500 * time.Millisecond)
+	proxy.HoldDown(true)
 	result := make(chan error, 1)
 	go func() {
 		_, err := a.Acquire(t.Context(), "one", "agent::x")
@@ -104,10 +105,10 @@ func TestFencedMeanwhile(t *testing.T) {
 		return w.raw.HGet(t.Context(), "{aether}:0:l", "agent::x").Val() == "one"
 	})
 	a.skew.Store(int64(10 * time.Second))
+	proxy.HoldDown(false)
 	if err := <-result; !errors.Is(err, presence.ErrUnavailable) {
 		t.Fatalf("got %v", err)
 	}
-	proxy.DelayDown(0)
 	a.skew.Store(0)
 	a.beats(t)
 	presencetest.Take(t, b, claim("two", "agent::x"))
@@ -117,26 +118,17 @@ func TestFencedMeanwhile(t *testing.T) {
 // answered.
 func TestSupersededMeanwhile(t *testing.T) {
 	t.Parallel()
-	w := setup(t)
-	proxy := faultproxy.New(t, w.server.Addr())
-	a, b := w.start("a", through(proxy)), w.start("b")
-	w.Advance(presence.TTL + time.Second)
+	_, m := settled(t, 2)
+	a, b := m[0], m[1]
 	presencetest.Take(t, b, claim("one", "agent::x"))
-	presencetest.Take(t, a, claim("warm", "agent::warm"))
-	proxy.DelayDown(150 * time.Millisecond)
-	result := make(chan error, 1)
-	go func() {
-		_, err := a.Claim(t.Context(), presence.Claim{SessionID: "two", Names: []string{"agent::x"}, Resume: "one"})
-		result <- err
-	}()
-	presencetest.Eventually(t, "the claim has run", func() bool {
-		return w.raw.HGet(t.Context(), "{aether}:0:l", "agent::x").Val() == "two"
+	b.OnYield("one", func(context.Context) ([]byte, bool) { // the claim is in flight
+		a.p.lose("two", 0) // as a heartbeat says
+		return nil, false
 	})
-	a.p.lose("two", 0) // as a heartbeat says
-	if err := <-result; !errors.Is(err, presence.ErrHeld) {
+	_, err := a.Claim(t.Context(), presence.Claim{SessionID: "two", Names: []string{"agent::x"}, Resume: "one"})
+	if !errors.Is(err, presence.ErrHeld) {
 		t.Errorf("got %v", err)
 	}
-	proxy.DelayDown(0)
 	a.beats(t)
 	presencetest.Take(t, b, claim("three", "agent::x"))
 }

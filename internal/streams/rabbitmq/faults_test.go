@@ -214,11 +214,13 @@ func TestCutDuringLogin(t *testing.T) {
 			_, err := d.OpenProducer(ctx, 0, "a", func(uint64) {})
 			opened <- err
 		}()
+		for deadline := time.Now().Add(limit); proxy.Accepted() == before; <-time.After(time.Millisecond) {
+			if time.Now().After(deadline) {
+				t.Fatal("nothing has connected")
+			}
+		}
 		cut := time.NewTimer(time.Duration(40+60*i) * time.Millisecond)
 		<-cut.C
-		if proxy.Accepted() == before {
-			t.Fatal("nothing has connected")
-		}
 		proxy.Cut()
 		if err := <-opened; err == nil {
 			t.Error("opened in spite of the cut")

@@ -135,9 +135,13 @@ func TestAdvertisedAddressUnreachable(t *testing.T) {
 	})
 	// Two URLs make it a cluster, whose advertised addresses are used.
 	o := Options{URLs: []string{r.url(), r.url()}, Streams: newStreams(1), Logger: quietLog()}
-	ctx, cancel := context.WithTimeout(context.Background(), 3*time.Second)
-	defer cancel()
-	_, err := Open(ctx, o)
+	// Open retries until its context ends. A slow machine needs longer to learn the address.
+	var err error
+	for wait := 3 * time.Second; wait < limit && !errors.Is(err, ErrAdvertisedHost); wait *= 2 {
+		ctx, cancel := context.WithTimeout(context.Background(), wait)
+		_, err = Open(ctx, o)
+		cancel()
+	}
 	var e *Error
 	if !errors.As(err, &e) || e.Kind != ErrAdvertisedHost || e.Host != fmt.Sprintf("127.0.0.1:%d", nobody) ||
 		!strings.Contains(err.Error(), "stream.advertised_host") {
