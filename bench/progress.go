@@ -38,7 +38,7 @@ func (p *reporting) run(ctx context.Context, system string, _ int) (outcome, err
 		return outcome{}, err
 	}
 	broadcasts, err := p.flow(ctx, system, func(ctx context.Context, c *client.Client) error {
-		_, err := c.Post(ctx, "ga::"+workspace, []byte("half of it"))
+		_, err := c.Post(ctx, "ga::"+workspace, []byte("half of it"), client.WithFailFast())
 		return err
 	})
 	return outcome{Reports: reports, Broadcasts: broadcasts}, err

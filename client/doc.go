@@ -16,7 +16,7 @@
 //
 // [Client.Send] returns when the gateway has stored the message, or says why it
 // was refused. [Client.SendAsync] does the same without waiting, so that many
-// sends are under way at once, and [Client.Post] asks for no answer. Messages
+// sends are under way at once, and [Client.Post] waits for no answer. Messages
 // that one goroutine sends to one address are stored in the order of the calls.
 //
 // Each message has an id, made by the client unless [WithMessageID] gives one.

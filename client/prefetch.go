@@ -16,6 +16,10 @@ const (
 	// jobs. Jobs that the gateway assigned under the larger prefetch arrive in
 	// this time, so they cannot overtake the released ones.
 	releaseAfter = 500 * time.Millisecond
+	// pollMemory is how long a Receive call that timed out keeps its slot. Without
+	// the slot, a program that polls with a timeout below one round trip would
+	// never get a job.
+	pollMemory = time.Minute
 )
 
 // prefetcher is the state from which a pool worker derives its prefetch: the
@@ -29,6 +33,7 @@ type prefetcher struct {
 	queued   int         // unstarted jobs in the receiver's queue
 	depth    int         // length of the pipeline; 0 while handlers are slow or unknown
 	shrunkAt time.Time   // when an unstarted job reset depth; zero if none is overdue
+	polledAt time.Time   // when Receive last timed out; zero once it has returned a job
 	timed    bool        // the writer will wake up to check the unstarted jobs
 	sent     prefetch    // what the gateway was last sent
 }
@@ -72,6 +77,8 @@ func (r *receiver) wantedPrefetch() prefetch {
 	free := r.takers
 	if o.Handler != nil {
 		free = o.Concurrency - r.handling
+	} else if free == 0 && !p.polledAt.IsZero() && time.Since(p.polledAt) < pollMemory {
+		free = 1
 	}
 	// With ExplicitAcks a job may outlive its handler. It then blocks no later job
 	// of its sender, and the program may need that job before it acknowledges.
@@ -116,6 +123,7 @@ func (r *receiver) jobQueued(m *Message) {
 func (r *receiver) jobStarted(m *Message) {
 	p := &r.prefetch
 	m.since, m.started = time.Now(), true
+	p.polledAt = time.Time{}
 	p.queued--
 	p.running += len(m.deliveries)
 	p.started.push(m)

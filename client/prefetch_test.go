@@ -236,6 +236,33 @@ func TestReceivePrefetchesOneJobPerCall(t *testing.T) {
 	})
 }
 
+func TestReceiveThatTimedOutKeepsItsSlotForAWhile(t *testing.T) {
+	bubble(t, func(t *testing.T, g *gateway) {
+		_, o := newScriptedWorker(g)
+		o.Handler = nil
+		c, p := g.connect(o, g.welcomeJobs)
+		poll := func() *Message {
+			ctx, cancel := context.WithTimeout(t.Context(), time.Millisecond)
+			defer cancel()
+			m, _ := c.Receive(ctx)
+			return m
+		}
+		poll()
+		p.wantAck(0, &aetherv1.DeliveryAck{Prefetch: jobs(1)})
+		p.quiet()
+		p.assign(1, "a", 0)
+		poll().Ack()
+		p.nextAck()
+
+		poll()
+		pass(pollMemory)
+		p.assign(2, "b", 0)
+		p.wantAck(shrinkAfter, &aetherv1.DeliveryAck{Prefetch: jobs(0)})
+		p.wantAck(releaseAfter, &aetherv1.DeliveryAck{Released: []uint64{2}})
+		g.close(c, p)
+	})
+}
+
 func TestExplicitAcksCanCollectJobsOfOneSender(t *testing.T) {
 	bubble(t, func(t *testing.T, g *gateway) {
 		_, o := newScriptedWorker(g)

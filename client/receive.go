@@ -3,6 +3,7 @@ package client
 import (
 	"cmp"
 	"context"
+	"errors"
 	"strings"
 	"sync"
 	"time"
@@ -263,6 +264,9 @@ func (r *receiver) take(ctx context.Context) (*Message, error) {
 		}
 		if err := ctx.Err(); err != nil {
 			r.arrived.Signal() // the signal may have been meant for another
+			if errors.Is(err, context.DeadlineExceeded) {
+				r.prefetch.polledAt = time.Now()
+			}
 			return nil, gaveUp("no message", err)
 		}
 		if m := r.ready(); m != nil {
