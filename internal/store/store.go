@@ -63,6 +63,8 @@ type Store interface {
 	Positions
 	Notes
 	Marks
+	Pools
+	Retries
 	Members
 	APIKeys
 	Revocations

@@ -73,6 +73,8 @@ func Open(ctx context.Context, url string, o Options) (*Store, error) {
 		c.ConnectTimeout = o.Timeout
 	}
 	setDefault(c.RuntimeParams, "statement_timeout", strconv.FormatInt(o.Timeout.Milliseconds(), 10))
+	// A gateway that freezes inside a transaction must not keep its row locks.
+	setDefault(c.RuntimeParams, "idle_in_transaction_session_timeout", strconv.FormatInt(o.Timeout.Milliseconds(), 10))
 	setDefault(c.RuntimeParams, "application_name", "aether-gateway")
 
 	s := &Store{secret: newSecret(c), o: o}

@@ -15,11 +15,13 @@ const selectMailAddresses = `select address from positions
 		where address > $1 and address >= $2 and (cast($3 as text) = '' or address < $3)
 	order by address limit $4`
 
-// selectWaitingAddresses goes down the same way over notes and marks.
+// selectWaitingAddresses goes down the same way over notes, marks and retries.
 const selectWaitingAddresses = `select address from notes
 		where address > $1 and address >= $2 and (cast($3 as text) = '' or address < $3)
 	union select identity from marks
 		where identity > $1 and identity >= $2 and (cast($3 as text) = '' or identity < $3) and address = identity and clean is null
+	union select address from retries
+		where address > $1 and address >= $2 and (cast($3 as text) = '' or address < $3) and address not like 'tb::%'
 	order by address limit $4`
 
 // MailAddresses implements [store.Mailboxes].

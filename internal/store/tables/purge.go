@@ -17,6 +17,10 @@ const (
 		(select address from notes where address >= $1 and address < $2 limit $3)` + stillDeleted
 	purgedMarks = `delete from marks where identity >= $1 and identity < $2 and (identity, address) in
 		(select identity, address from marks where identity >= $1 and identity < $2 limit $3)` + stillDeleted
+	purgedPools = `delete from pools where address >= $1 and address < $2 and address in
+		(select address from pools where address >= $1 and address < $2 limit $3)` + stillDeleted
+	purgedRetries = `delete from retries where address >= $1 and address < $2 and (address, position) in
+		(select address, position from retries where address >= $1 and address < $2 limit $3)` + stillDeleted
 
 	setPurged = `update workspaces set purged = 1 where name = $1 and deleted_at <= $2`
 )
@@ -24,11 +28,11 @@ const (
 // rowRange is the texts from one on and below another.
 type rowRange struct{ from, below string }
 
-// rangesOf returns the addresses of a workspace that have mailboxes. A name
+// rangesOf returns the addresses of a workspace that keep messages. A name
 // cannot begin with a colon, so that those of "w" are not those of "w:x".
 func rangesOf(workspace string) []rowRange {
 	var all []rowRange
-	for _, prefix := range []string{"ag", "ta", "tu"} {
+	for _, prefix := range []string{"ag", "ta", "tb", "tu"} {
 		from := prefix + "::" + workspace + "::"
 		if below, ok := behind(from); ok {
 			all = append(all, rowRange{from, below})
@@ -69,7 +73,7 @@ func (t *Tables) PurgeWorkspaces(ctx context.Context) (int64, error) {
 func (t *Tables) purge(ctx context.Context, name string) (total int64, err error) {
 	rested := t.o.Now().Add(-store.WorkspaceRest).UnixMilli()
 	for _, r := range rangesOf(name) {
-		for _, query := range []string{purgedPositions, purgedNotes, purgedMarks} {
+		for _, query := range []string{purgedPositions, purgedNotes, purgedMarks, purgedPools, purgedRetries} {
 			n, err := t.purgeRange(ctx, query, r, name)
 			total += n
 			if err != nil {

@@ -1,0 +1,43 @@
+package store
+
+import (
+	"context"
+	"time"
+)
+
+// Retry is a message that is to be delivered again, with its history. Package
+// retry defines how the history changes.
+type Retry struct {
+	// Position is the message's place in the log of its address.
+	Position uint64
+	// Nacks and Crashes count the attempts that failed.
+	Nacks, Crashes int
+	// Suspicion is the confirmed suspicion that the message crashes its consumer.
+	// Loss is the verdict that applies unless the client of the last lost session
+	// reconnects.
+	Suspicion, Loss uint8
+	// Delivered reports that a handler may have seen the message.
+	Delivered bool
+	// Sender is a hash of the sender's address; 0 if it is unknown.
+	Sender uint32
+	// DueMS is the earliest time of the next delivery, in Unix milliseconds.
+	DueMS int64
+	// Holder is the client instance whose session ended with the message. That client
+	// receives it again without waiting for DueMS.
+	Holder string
+	// Consumer is the identity that failed the message last.
+	Consumer string
+}
+
+// Retries keeps the retries of exclusive addresses and reads those of pools.
+// Implementations are safe for concurrent use.
+type Retries interface {
+	// Retries returns the retries of an address, ordered by position.
+	Retries(ctx context.Context, address string) ([]Retry, error)
+	// ChangeRetries stores put and deletes remove in one transaction. A stored retry
+	// replaces the one at its position. The call may be repeated.
+	ChangeRetries(ctx context.Context, address string, put []Retry, remove []uint64) error
+	// ExpireRetries deletes the retries that were written before a time and returns
+	// their number.
+	ExpireRetries(ctx context.Context, before time.Time) (int64, error)
+}

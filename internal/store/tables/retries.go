@@ -1,0 +1,136 @@
+package tables
+
+import (
+	"context"
+	"math"
+	"time"
+
+	"github.com/aether-gateway/gateway/internal/store"
+)
+
+var _ store.Retries = (*Tables)(nil)
+
+const (
+	retryColumns  = `position, nacks, crashes, suspicion, loss, delivered, sender, due_at, holder, consumer`
+	selectRetries = `select ` + retryColumns + ` from retries where address = $1 `
+
+	selectAllRetries  = selectRetries + `order by position`
+	selectDueRetries  = selectRetries + `and due_at <= $2 order by position limit $3`
+	selectHeldRetries = selectRetries + `and holder <> '' order by position`
+
+	summarizeRetries = `select count(*), count(case when due_at <= $2 then 1 end),
+		coalesce(min(case when due_at > $2 then due_at end), 0) from retries where address = $1`
+
+	expireRetries = `delete from retries where written_at < $1 and (address, position) in
+		(select address, position from retries where written_at < $1 limit $2)`
+
+	insertRetry  = `insert into retries (address, written_at, ` + retryColumns + `) `
+	replaceRetry = ` on conflict (address, position) do update set written_at = excluded.written_at,
+		nacks = excluded.nacks, crashes = excluded.crashes, suspicion = excluded.suspicion, loss = excluded.loss,
+		delivered = excluded.delivered, sender = excluded.sender, due_at = excluded.due_at,
+		holder = excluded.holder, consumer = excluded.consumer`
+)
+
+var (
+	putRetries = &Bulk{
+		Row: insertRetry + `values ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12)` + replaceRetry,
+		Rows: insertRetry + `select $1::text, $2::bigint, r.* from unnest($3::bigint[], $4::bigint[], $5::bigint[], $6::bigint[],
+			$7::bigint[], $8::bigint[], $9::bigint[], $10::bigint[], $11::text[], $12::text[]) as r` + replaceRetry,
+	}
+	deleteRetries = &Bulk{
+		Row:  `delete from retries where address = $1 and position = $2`,
+		Rows: `delete from retries where address = $1 and position = any($2::bigint[])`,
+	}
+)
+
+// Retries implements [store.Retries].
+func (t *Tables) Retries(ctx context.Context, address string) (list []store.Retry, err error) {
+	if err := checkTexts(address); err != nil {
+		return nil, err
+	}
+	err = t.db.Read(ctx, "read retries", func(r Reader) (err error) {
+		list, err = readRetries(r, selectAllRetries, address)
+		return err
+	})
+	return list, err
+}
+
+// ChangeRetries implements [store.Retries].
+func (t *Tables) ChangeRetries(ctx context.Context, address string, put []store.Retry, remove []uint64) error {
+	if err := checkTexts(address); err != nil {
+		return err
+	}
+	now := t.now()
+	return t.db.Transact(ctx, "change retries", func(w Writer) error { return changeRetries(w, address, now, put, remove) })
+}
+
+// ExpireRetries implements [store.Retries].
+func (t *Tables) ExpireRetries(ctx context.Context, before time.Time) (int64, error) {
+	return t.expire(ctx, "expire retries", expireRetries, before)
+}
+
+func readRetries(r Reader, query string, args ...any) (list []store.Retry, err error) {
+	err = r.Query(query, args, func(scan Scan) error {
+		var x store.Retry
+		var position, suspicion, loss, delivered, sender int64
+		err := scan(&position, &x.Nacks, &x.Crashes, &suspicion, &loss, &delivered, &sender, &x.DueMS, &x.Holder, &x.Consumer)
+		x.Position, x.Suspicion, x.Loss = uint64(position), uint8(suspicion), uint8(loss)
+		x.Delivered, x.Sender = delivered != 0, uint32(sender)
+		list = append(list, x)
+		return err
+	})
+	return list, err
+}
+
+func changeRetries(w Writer, address string, now int64, put []store.Retry, remove []uint64) error {
+	if len(put) > 0 {
+		columns, err := retryColumnsOf(put)
+		if err != nil {
+			return err
+		}
+		if _, err := w.Bulk(putRetries, len(put), nil, append([]any{address, now}, columns...)...); err != nil {
+			return err
+		}
+	}
+	if len(remove) == 0 {
+		return nil
+	}
+	positions := make([]int64, len(remove))
+	for i, position := range remove {
+		positions[i] = int64(position)
+	}
+	_, err := w.Bulk(deleteRetries, len(remove), nil, address, positions)
+	return err
+}
+
+// retryColumnsOf returns retries as [Bulk] arguments, in the order of retryColumns.
+func retryColumnsOf(list []store.Retry) ([]any, error) {
+	var numbers [8][]int64
+	var holders, consumers []string
+	for _, x := range list {
+		if x.Position > math.MaxInt64 {
+			return nil, store.ErrRange
+		}
+		if err := checkTexts(x.Holder, x.Consumer); err != nil {
+			return nil, err
+		}
+		for i, n := range [...]int64{
+			int64(x.Position), int64(x.Nacks), int64(x.Crashes), int64(x.Suspicion), int64(x.Loss), zeroOrOne(x.Delivered), int64(x.Sender), x.DueMS,
+		} {
+			numbers[i] = append(numbers[i], n)
+		}
+		holders, consumers = append(holders, x.Holder), append(consumers, x.Consumer)
+	}
+	var columns []any
+	for _, column := range numbers {
+		columns = append(columns, column)
+	}
+	return append(columns, holders, consumers), nil
+}
+
+func zeroOrOne(b bool) int64 {
+	if b {
+		return 1
+	}
+	return 0
+}
