@@ -1,0 +1,84 @@
+// Package retry holds the rules for a message whose delivery failed: the backoff, the
+// limits that dead-letter it, and the isolation of a message that crashes its
+// consumer. Pools and exclusive addresses share these rules. The package delivers
+// nothing.
+package retry
+
+import (
+	"cmp"
+	"math/rand/v2"
+	"time"
+
+	"github.com/aether-gateway/gateway/internal/store"
+)
+
+// Bounds of retries.
+const (
+	// MaxDelay bounds the delay that a consumer may request.
+	MaxDelay = time.Hour
+	// MaxPending is the number of retries at which an address gets no new messages.
+	MaxPending = 10_000
+)
+
+// Policy limits and spaces the attempts of a message. A zero field is unset.
+type Policy struct {
+	// MaxAttempts is the number of failed attempts that dead-letters a message.
+	// MaxCrashes is the same for attempts that ended in a crash.
+	MaxAttempts, MaxCrashes int
+	// InitialDelay follows the first nack. The delay doubles up to MaxDelay.
+	InitialDelay, MaxDelay time.Duration
+}
+
+// Default retries a message for about six minutes.
+var Default = Policy{MaxAttempts: 20, MaxCrashes: 3, InitialDelay: 200 * time.Millisecond, MaxDelay: 30 * time.Second}
+
+// Or returns p with its unset fields taken from other.
+func (p Policy) Or(other Policy) Policy {
+	return Policy{
+		MaxAttempts: cmp.Or(p.MaxAttempts, other.MaxAttempts), MaxCrashes: cmp.Or(p.MaxCrashes, other.MaxCrashes),
+		InitialDelay: cmp.Or(p.InitialDelay, other.InitialDelay), MaxDelay: cmp.Or(p.MaxDelay, other.MaxDelay),
+	}
+}
+
+// Nack is a consumer's request to deliver a message again.
+type Nack struct {
+	// Consumer is the identity that failed, Error the reason that it gave.
+	Consumer, Error string
+	// After replaces the backoff if it is positive.
+	After time.Duration
+}
+
+// Fail records a nack in r and sets the time of the next attempt. A handler that
+// returned did not crash its process, so the message is no longer a suspect.
+func (p Policy) Fail(r *store.Retry, n Nack, now time.Time) {
+	r.Nacks++
+	r.Suspicion, r.Loss, r.Holder = none, none, ""
+	r.Delivered, r.Consumer = true, n.Consumer
+	delay := min(n.After, MaxDelay)
+	if delay <= 0 {
+		delay = p.backoff(r.Nacks)
+	}
+	r.DueMS = now.Add(delay).UnixMilli() + 1 // rounded up
+}
+
+// backoff returns the delay after a number of nacks. Jitter shortens it by up to a
+// fifth.
+func (p Policy) backoff(nacks int) time.Duration {
+	d := p.InitialDelay
+	for i := 1; i < nacks && d < p.MaxDelay; i++ {
+		d *= 2
+	}
+	d = min(d, p.MaxDelay)
+	return d - rand.N(d/5+1)
+}
+
+// Failed returns the number of attempts that failed.
+func Failed(r *store.Retry) int { return r.Nacks + r.Crashes }
+
+// Exhausted reports whether the message must be dead-lettered.
+func (p Policy) Exhausted(r *store.Retry) bool {
+	return Failed(r) >= p.MaxAttempts || r.Crashes >= p.MaxCrashes
+}
+
+// Last reports whether one more nack exhausts the message.
+func (p Policy) Last(r *store.Retry) bool { return Failed(r)+1 >= p.MaxAttempts }
