@@ -24,6 +24,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/ops"
 	"github.com/aether-gateway/gateway/internal/orchestrator"
 	"github.com/aether-gateway/gateway/internal/presence"
+	"github.com/aether-gateway/gateway/internal/retry"
 	"github.com/aether-gateway/gateway/internal/router"
 	"github.com/aether-gateway/gateway/internal/server"
 	"github.com/aether-gateway/gateway/internal/tlsfile"
@@ -120,6 +121,9 @@ func (g *running) start(ctx context.Context, b *backend, lis net.Listener, c *cr
 		},
 		Grouped: router.Grouped{
 			Messages: int(cfg.Runtime.Group.Messages), Bytes: int(cfg.Runtime.Group.Bytes), MaxAttempts: int(cfg.Runtime.Group.MaxAttempts),
+		},
+		Retry: retry.Policy{
+			MaxAttempts: int(cfg.Retry.MaxAttempts), MaxCrashes: int(cfg.Retry.MaxCrashes), InitialDelay: cfg.Retry.InitialDelay, MaxDelay: cfg.Retry.MaxDelay,
 		},
 		Tracked: router.Tracked{MaxInFlight: int(cfg.Runtime.Tracked.MaxInFlight), Timeout: cfg.Runtime.Tracked.Timeout},
 		Limits:  limitsOf(cfg), ByteQuota: int64(cfg.Limits.StoredBytesPerWorkspace), AddressQuota: int(cfg.Limits.AddressesPerWorkspace), Stored: b.positions,

@@ -37,6 +37,10 @@ type Config struct {
 		URL, PasswordFile string
 		Migrate           bool
 	}
+	Retry struct {
+		MaxAttempts, MaxCrashes int64
+		InitialDelay, MaxDelay  time.Duration
+	}
 	Redis struct {
 		URL, PasswordFile string
 	}

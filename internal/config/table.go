@@ -347,8 +347,8 @@ var table = []Key{
 		field: func(c *Config) any { return &c.Runtime.Group.Bytes },
 	},
 	{
-		Name: "runtime.group.max_attempts", Type: TypeInt, Default: "3", Min: 1, Max: 100,
-		Doc:   "How often a message is given to workers, before it goes to the dead letters.",
+		Name: "runtime.group.max_attempts", Type: TypeInt, Default: "0", Min: 0, Max: 100,
+		Doc:   "The number of failed attempts that dead-letters a pool job; 0 means retry.max_attempts.",
 		field: func(c *Config) any { return &c.Runtime.Group.MaxAttempts },
 	},
 	{
@@ -377,12 +377,33 @@ var table = []Key{
 		field: func(c *Config) any { return &c.Runtime.Tracked.Timeout },
 	},
 	{
+		Name: "retry.max_attempts", Type: TypeInt, Default: "20", Min: 1, Max: 10_000,
+		Doc:   "The number of failed attempts (nacks and crashes) that dead-letters a message. With the default delays, 20 attempts take about six minutes.",
+		field: func(c *Config) any { return &c.Retry.MaxAttempts },
+	},
+	{
+		Name: "retry.max_crashes", Type: TypeInt, Default: "3", Min: 1, Max: 10_000,
+		Doc:   "The number of crashes that dead-letters a message. A crash is the loss of a session that held only this message, as a suspect.",
+		field: func(c *Config) any { return &c.Retry.MaxCrashes },
+	},
+	{
+		Name: "retry.initial_delay", Type: TypeDuration, Default: "200ms", Min: int64(time.Millisecond), Max: seconds(3600),
+		Doc:   "The backoff after the first nack. It doubles with each further nack, and jitter shortens it by up to a fifth.",
+		field: func(c *Config) any { return &c.Retry.InitialDelay },
+	},
+	{
+		Name: "retry.max_delay", Type: TypeDuration, Default: "30s", Min: int64(time.Millisecond), Max: seconds(3600),
+		Doc:   "The longest backoff between two attempts.",
+		field: func(c *Config) any { return &c.Retry.MaxDelay },
+	},
+	{
 		Name: "topics", Type: TypeTopics,
 		Doc: "What is declared of topics: a list of `{address: …}`, or of `{prefix: …}`, `{workspace: …}` or both, each with `capacity` (messages; 128, less than the ring of an undeclared topic), `max_bytes` (4MiB), " +
 			"`on_lag` (`drop_oldest` or `disconnect`), `queue_on_full` (`block` or `drop_newest`), `observers` (of workers' addresses; with `false` no rule lets anybody observe them), " +
+			"`durable` (of pools; `true` keeps jobs without workers, `false` forbids that), `retry: {max_attempts: …, max_crashes: …, initial_delay: …, max_delay: …}` (the `retry.*` keys), " +
 			"`retention: {max_age: …}` (what is older is not delivered; as long as the streams keep it) and " +
 			"`ack: {mode: …, tracking: …, max_in_flight: …, timeout: …}` (`first` or `all`; `disabled`, or `auto`: a send that asks for tracking without a mode gets this one; 1024; 30s). " +
-			"One declaration counts: that of the address, else of prefix and workspace, else of the prefix, else of the workspace. Only a retention is taken from the next, if it has none.",
+			"One declaration counts: that of the address, else of prefix and workspace, else of the prefix, else of the workspace. `retention`, `durable` and each `retry` option come from the first of these that sets them.",
 		field: func(c *Config) any { return &c.Topics },
 	},
 	{

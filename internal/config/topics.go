@@ -33,6 +33,14 @@ func parseTopic(f *fields) wiring.Topic {
 	oneOf(f, "on_lag", &t.OnLag, wiring.DropOldest, wiring.Disconnect)
 	oneOf(f, "queue_on_full", &t.OnFull, wiring.Block, wiring.DropNewest)
 	f.flag("observers", &t.Observers)
+	f.flag("durable", &t.Durable)
+	if r := f.section("retry", "max_attempts, max_crashes, initial_delay, max_delay"); r != nil {
+		r.count("max_attempts", &t.Retry.MaxAttempts)
+		r.count("max_crashes", &t.Retry.MaxCrashes)
+		r.duration("initial_delay", &t.Retry.InitialDelay)
+		r.duration("max_delay", &t.Retry.MaxDelay)
+		r.end()
+	}
 	if r := f.section("retention", "max_age"); r != nil {
 		r.duration("max_age", &t.MaxAge)
 		if v, ok := r.values["max_bytes"]; ok {
@@ -148,6 +156,8 @@ func topicsText(topics []wiring.Topic) string {
 		add("on_lag", "on_lag: %s", t.OnLag)
 		add("queue_on_full", "queue_on_full: %s", t.OnFull)
 		add("observers", "observers: %t", t.Observers)
+		add("durable", "durable: %t", t.Durable)
+		add("retry", "retry: {%s}", retryText(t))
 		add("retention.max_age", "retention: {max_age: %s}", FormatDuration(t.MaxAge))
 		if t.Given["ack"] {
 			add("", "ack: {mode: %s, tracking: %s, max_in_flight: %d, timeout: %s}", t.Ack.Mode, t.Ack.Tracking, t.Ack.MaxInFlight, FormatDuration(t.Ack.Timeout))
@@ -155,6 +165,20 @@ func topicsText(topics []wiring.Topic) string {
 		list[i] = "{" + strings.Join(parts, ", ") + "}"
 	}
 	return "[" + strings.Join(list, ", ") + "]"
+}
+
+// retryText is the declared options of a topic's retry policy.
+func retryText(t *wiring.Topic) string {
+	var parts []string
+	for _, option := range [][2]string{
+		{"max_attempts", strconv.Itoa(t.Retry.MaxAttempts)}, {"max_crashes", strconv.Itoa(t.Retry.MaxCrashes)},
+		{"initial_delay", FormatDuration(t.Retry.InitialDelay)}, {"max_delay", FormatDuration(t.Retry.MaxDelay)},
+	} {
+		if t.Given["retry."+option[0]] {
+			parts = append(parts, option[0]+": "+option[1])
+		}
+	}
+	return strings.Join(parts, ", ")
 }
 
 // quoted is a list of texts in YAML's flow form.

@@ -20,6 +20,7 @@ const (
 	AckNotDelivered AckReason = iota + 1
 	AckTwice
 	AckInAuto
+	AckNoJob
 )
 
 func (r AckReason) String() string {
@@ -30,6 +31,8 @@ func (r AckReason) String() string {
 		return "is acknowledged already"
 	case AckInAuto:
 		return "needs ack_mode CLIENT"
+	case AckNoJob:
+		return "is not a pool job and cannot be released"
 	}
 	return "is refused"
 }
@@ -89,12 +92,10 @@ type Nacked struct {
 	Inbox *Inbox // nil: nothing is to be made again
 	// ID is the mailbox's own, not the one on the wire.
 	ID uint64
-	// Attempts is how often it has been delivered.
-	Attempts uint8
 }
 
 // Nack refuses a delivery. With requeue it stays undone, and whoever feeds
-// the inbox delivers it again (see [Mailbox.Redeliver]); otherwise it is done. It
+// the inbox delivers it again (see [Inbox.Deliver]); otherwise it is done. It
 // is a vote against a tracked send, but of a worker only without requeue: another
 // may do what it could not. What is shared is not delivered again.
 func (m *Mailbox) Nack(id uint64, requeue bool, reason string) (Nacked, error) {
@@ -112,7 +113,7 @@ func (m *Mailbox) Nack(id uint64, requeue bool, reason string) (Nacked, error) {
 		return Nacked{}, nil
 	}
 	r := m.ledger.at(record)
-	n := Nacked{Inbox: r.inbox, ID: record, Attempts: r.attempts + 1}
+	n := Nacked{Inbox: r.inbox, ID: record}
 	if !requeue || r.inbox == nil || !r.inbox.Worker {
 		m.vote(record, VoteNack, reason)
 	}
@@ -167,8 +168,7 @@ func (m *Mailbox) done(id uint64) {
 		return
 	}
 	r.inbox.moved = true
-	r.inbox.worked = r.inbox.worked || r.flags&recordSent != 0
-	if r.inbox.Done != nil && r.flags&recordNacked == 0 && r.position != none {
+	if r.flags&(recordReported|recordNacked) == recordReported {
 		r.inbox.Done(uint64(r.position))
 	}
 }
@@ -184,31 +184,25 @@ func (m *Mailbox) Finish(id uint64) {
 	m.signal()
 }
 
-// TakeBack ends a delivery that goes to another worker. It reports false if it
-// is over already: done, or given back with all of its session.
-func (m *Mailbox) TakeBack(id uint64) (u Unfinished, ok bool) {
+// Release ends the delivery of a pool job that no handler has started, and returns the
+// job's position. id is the one on the wire.
+func (m *Mailbox) Release(id uint64) (position uint64, err error) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	if id < m.ledger.first || id >= m.ledger.next {
-		return u, false
+	record, shared, err := m.single(id)
+	if err != nil {
+		return 0, err
 	}
-	r := m.ledger.at(id)
-	if r.flags&recordDone != 0 || r.position == none {
-		return u, false
+	if shared != nil || !m.ledger.at(record).inbox.Worker {
+		return 0, &AckError{id, AckNoJob}
 	}
-	u = r.unfinished(false)
-	m.over(r)
-	m.ledger.trim()
+	r := m.ledger.at(record)
+	position = uint64(r.position)
+	r.flags &^= recordReported
+	m.done(record)
+	m.trim()
 	m.signal()
-	return u, true
-}
-
-// over ends a delivery that is done neither here nor now. The lock is held.
-func (m *Mailbox) over(r *record) {
-	if r.flags&(recordSent|recordNacked) == recordSent {
-		m.unacked--
-	}
-	r.flags |= recordDone
+	return position, nil
 }
 
 // PositionOf returns where a delivery that is not done stands in the log;

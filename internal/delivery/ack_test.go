@@ -104,7 +104,7 @@ func TestNackAndRedeliver(t *testing.T) {
 	b.stored("a", 5)
 	b.take()
 	n, err := b.box.Nack(1, true, "")
-	if err != nil || n.Attempts != 1 || n.Inbox != b.in {
+	if err != nil || n.Inbox != b.in {
 		t.Fatalf("%+v, %v", n, err)
 	}
 	b.watermark(9, 4)
@@ -113,17 +113,22 @@ func TestNackAndRedeliver(t *testing.T) {
 		t.Fatalf("%d %v %v", position, known, open)
 	}
 	v, _ := message("a", 5)
-	b.in.Redeliver(1, v, 5, n.Attempts)
+	var done []uint64
+	b.in.Done = func(position uint64) { done = append(done, position) }
+	b.in.Deliver(v, 5, delivery.History{Failed: 1, Redelivered: true})
 	if !b.box.Take(&b.batch) {
 		t.Fatal("nothing comes again")
 	}
 	var m aetherv1.DownstreamMessage
-	if err := proto.Unmarshal(b.batch.Frames[0], &m); err != nil || !m.GetMsg().GetRedelivered() || m.GetMsg().GetDeliveryId() != 2 {
+	if err := proto.Unmarshal(b.batch.Frames[0], &m); err != nil || !m.GetMsg().GetRedelivered() || m.GetMsg().GetDeliveryId() != 2 || m.GetMsg().GetFailedAttempts() != 1 {
 		t.Fatalf("%v, %v", &m, err)
 	}
 	b.watermark(9, 4)
-	_ = b.box.AckOne(2)
+	b.box.Finish(1) // the retry is stored
 	b.watermark(9, 9)
+	if _ = b.box.AckOne(2); len(done) != 1 || done[0] != 5 {
+		t.Fatalf("done: %v", done)
+	}
 	if _, err := b.box.Nack(2, false, ""); err == nil {
 		t.Fatal("a nack of what is done is taken")
 	}

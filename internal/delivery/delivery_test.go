@@ -174,18 +174,18 @@ func TestLoad(t *testing.T) {
 	t.Parallel()
 	b := setup(t, delivery.Options{Mode: delivery.Client, MaxUnacked: 2})
 	for want := range 2 {
-		if load, willing := b.box.Load(0); load != want || !willing {
-			t.Fatalf("%d %v", load, willing)
+		if load, free := b.box.Credit(); load != want || free != 2-want {
+			t.Fatalf("%d %v", load, free)
 		}
 		b.stored("m", uint64(want))
 	}
 	b.take()
-	if load, willing := b.box.Load(0); load != 2 || willing {
-		t.Fatalf("%d %v", load, willing)
+	if load, free := b.box.Credit(); load != 2 || free != 0 {
+		t.Fatalf("%d %v", load, free)
 	}
 	_ = b.box.Ack(1)
-	if load, willing := b.box.Load(0); load != 1 || !willing {
-		t.Fatalf("%d %v", load, willing)
+	if load, free := b.box.Credit(); load != 1 || free != 1 {
+		t.Fatalf("%d %v", load, free)
 	}
 }
 

@@ -34,11 +34,11 @@ func TestHungryWaitsForEnoughRoom(t *testing.T) {
 func TestLeavingWorkerIsNotWilling(t *testing.T) {
 	t.Parallel()
 	b := setup(t, delivery.Options{Mode: delivery.Client})
-	if _, willing := b.box.Load(100); !willing {
+	if _, free := b.box.Credit(); free == 0 {
 		t.Fatal("it is not willing")
 	}
 	b.box.OnlyAnswers()
-	if _, willing := b.box.Load(100); willing {
+	if _, free := b.box.Credit(); free > 0 {
 		t.Fatal("it is willing")
 	}
 }

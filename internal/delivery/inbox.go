@@ -54,17 +54,22 @@ type Inbox struct {
 	Ballot func(*envelope.View) Ballot
 	// Owner is whom [Batch.Feed] means.
 	Owner any
-	// Done, if set, is told the position of each delivery that is done and was
-	// not nacked before. The mailbox's lock is held.
+	// Done, if set, receives the position of each delivery that is done and was not
+	// nacked. It covers the deliveries of [Inbox.Deliver] and those that Earlier
+	// knows. The mailbox's lock is held.
 	Done func(position uint64)
+	// Earlier, if set, returns the history of a message that the log shows. With skip,
+	// the message is not delivered from the log. The mailbox's lock is held.
+	Earlier func(position uint64) (h History, skip bool)
+	// Paused, if set, reports that the inbox must take no new message now. Call
+	// [Mailbox.Recheck] when that ends. The mailbox's lock is held.
+	Paused func() bool
 	// Worker says that the inbox competes with others for its messages, so
 	// that nothing new may wait in it beyond the window.
 	Worker bool
 
 	box    *Mailbox
 	feeder Feeder
-	// worked says that the client has finished a delivery.
-	worked bool
 	// unwanted, if set, reports messages that the reader has not asked for:
 	// nothing of them is delivered, and they count as done.
 	unwanted func(*envelope.View) bool
@@ -231,14 +236,19 @@ func (in *Inbox) Stored(v *envelope.View, position uint64, own bool) bool {
 		in.moved = true // so that a later session does not find it, whatever it asks for
 		return true
 	}
-	attempts := uint8(0)
-	if int64(position) <= in.Repeats || own && v.Seq <= in.RepeatsSeq {
-		attempts = 1
+	var h History
+	if in.Earlier != nil {
+		var skip bool
+		if h, skip = in.Earlier(position); skip {
+			return true
+		}
 	}
-	if own {
-		attempts = max(attempts, in.repeats(v.Seq))
+	var flags recordFlags
+	if h != (History{}) {
+		flags = recordReported
 	}
-	_, ok := m.offer(in, v, int64(position), attempts)
+	h.Redelivered = h.Redelivered || int64(position) <= in.Repeats || own && (v.Seq <= in.RepeatsSeq || in.repeats(v.Seq) > 0)
+	_, ok := m.offer(in, v, int64(position), h, flags)
 	if ok && own {
 		delete(in.announced, v.Seq)
 	}
@@ -323,7 +333,7 @@ func (in *Inbox) live(v *envelope.View) bool {
 		in.expect(v.Seq, 0)
 		return true
 	}
-	id, ok := in.box.offer(in, v, none, in.repeats(v.Seq))
+	id, ok := in.box.offer(in, v, none, History{Redelivered: in.repeats(v.Seq) > 0}, 0)
 	if ok {
 		delete(in.announced, v.Seq)
 		in.expect(v.Seq, id)
@@ -380,45 +390,4 @@ func (in *Inbox) Unfence(seen uint64) bool {
 	clear(in.held[len(kept):])
 	in.held = kept
 	return true
-}
-
-// Redeliver makes a nacked delivery again, with a new id.
-func (in *Inbox) Redeliver(id uint64, v *envelope.View, position uint64, attempts uint8) bool {
-	m := in.box
-	m.mu.Lock()
-	defer m.mu.Unlock()
-	if m.closed || id < m.ledger.first || m.ledger.at(id).flags&recordDone != 0 {
-		return true
-	}
-	if !in.over(v) {
-		if _, ok := m.queue(in, v, int64(position), attempts); !ok {
-			return false
-		}
-	}
-	m.done(id)
-	m.trim()
-	return true
-}
-
-// Return hands over a message that another worker did not finish.
-func (in *Inbox) Return(v *envelope.View, position uint64, attempts uint8) bool {
-	m := in.box
-	m.mu.Lock()
-	defer m.mu.Unlock()
-	if m.closed {
-		return false
-	}
-	if in.over(v) {
-		if in.Done != nil {
-			in.Done(position)
-		}
-		return true
-	}
-	if attempts > 0 && m.opts.Mode == Client && m.ledger.len()-m.tracked.frames < openRecords*m.opts.MaxUnacked {
-		// What waits beyond a small window is bounded by the lane: it is behind no hole yet (S6).
-		_, ok := m.queue(in, v, int64(position), attempts)
-		return ok
-	}
-	_, ok := m.offer(in, v, int64(position), attempts)
-	return ok
 }

@@ -16,8 +16,11 @@ type recordFlags uint8
 const (
 	recordSent recordFlags = 1 << iota
 	recordDone
-	recordNacked // waits to be delivered again, under another id
-	recordVotes  // its receiver has a vote in a tracked send
+	recordNacked   // waits to be delivered again, under another id
+	recordVotes    // its receiver has a vote in a tracked send
+	recordReported // [Inbox.Done] receives it
+	recordDetached // it does not hold the watermark back
+	recordAlone    // see [History].Alone
 )
 
 // NoPosition is the position before the first.
@@ -72,7 +75,7 @@ func (l *ledger) trim() {
 func (l *ledger) lowest(in *Inbox) (position int64, ok bool) {
 	for id := l.first; id < l.next; id++ {
 		r := l.at(id)
-		if r.inbox != in || r.flags&recordDone != 0 || r.position == none {
+		if r.inbox != in || r.flags&(recordDone|recordDetached) != 0 || r.position == none {
 			continue
 		}
 		if !ok || r.position < position {

@@ -43,8 +43,9 @@ const (
 	// openRecords is how far deliveries may run ahead of the first that is not
 	// done, as a multiple of MaxUnacked (delivery rule S6).
 	openRecords = 16
-	// autoRecords bounds the ledger in Auto mode, where bytes and time move it.
-	autoRecords = 1 << 17
+	// maxRecords bounds the ledger in Auto mode, where bytes and time move it, and for
+	// deliveries that hold no watermark back.
+	maxRecords = 1 << 17
 )
 
 func (o Options) withDefaults() Options {
@@ -81,6 +82,7 @@ type Mailbox struct {
 	ledger    ledger
 	votes     votes
 	unacked   int             // sent and not done
+	alone     bool            // the last delivery that was taken has recordAlone
 	highest   uint64          // the last record of the ledger that was taken
 	upTo      uint64          // the last cumulative acknowledgement, as on the wire
 	upToRec   uint64          // the last record of the ledger that it covers
@@ -157,7 +159,7 @@ func (m *Mailbox) room(size int) bool {
 		return false
 	}
 	if m.opts.Mode == Auto {
-		return m.ledger.len() < autoRecords
+		return m.ledger.len() < maxRecords
 	}
 	return m.ledger.len() < openRecords*m.opts.MaxUnacked
 }
@@ -175,11 +177,11 @@ func (m *Mailbox) Roomy() bool {
 }
 
 // offer queues a tracked delivery. The lock is held.
-func (m *Mailbox) offer(in *Inbox, v *envelope.View, position int64, attempts uint8) (id uint64, ok bool) {
-	if !m.room(0) {
+func (m *Mailbox) offer(in *Inbox, v *envelope.View, position int64, h History, flags recordFlags) (id uint64, ok bool) {
+	if !m.room(0) || in.paused() {
 		return 0, false
 	}
-	if id, ok = m.queue(in, v, position, attempts); !ok {
+	if id, ok = m.queue(in, v, position, h, flags); !ok {
 		in.need = FrameBound(v)
 	}
 	return id, ok
@@ -187,13 +189,15 @@ func (m *Mailbox) offer(in *Inbox, v *envelope.View, position int64, attempts ui
 
 // FrameBound returns the size of a message's frame at most.
 func FrameBound(v *envelope.View) int {
-	return v.FrameSize(envelope.Delivery{ID: math.MaxUint64, Position: math.MaxUint64, Known: true, Redelivered: true})
+	return v.FrameSize(envelope.Delivery{ID: math.MaxUint64, Position: math.MaxUint64, Known: true, Redelivered: true, Failed: math.MaxUint32})
 }
 
-// queue is offer for a delivery that replaces another: no hole stops it (S6).
-func (m *Mailbox) queue(in *Inbox, v *envelope.View, position int64, attempts uint8) (id uint64, ok bool) {
+func (in *Inbox) paused() bool { return in.Paused != nil && in.Paused() }
+
+// queue is offer without the bound on the ledger (S6).
+func (m *Mailbox) queue(in *Inbox, v *envelope.View, position int64, h History, flags recordFlags) (id uint64, ok bool) {
 	ahead := m.votes.ahead()
-	d := envelope.Delivery{ID: m.ledger.next + ahead, Redelivered: attempts > 0}
+	d := envelope.Delivery{ID: m.ledger.next + ahead, Redelivered: h.Redelivered, Failed: uint32(h.Failed)}
 	if position != none {
 		d.Position, d.Known = uint64(position), true
 	}
@@ -201,7 +205,10 @@ func (m *Mailbox) queue(in *Inbox, v *envelope.View, position int64, attempts ui
 	if m.deaf || !m.laneRoom(size) {
 		return 0, false
 	}
-	entry := record{inbox: in, position: position, attempts: attempts, ahead: uint32(ahead)}
+	if h.Alone {
+		flags |= recordAlone
+	}
+	entry := record{inbox: in, position: position, attempts: h.deliveries(), flags: flags, ahead: uint32(ahead)}
 	if id, done := m.tamper(in, v, entry); done {
 		return id, true
 	}
@@ -239,15 +246,6 @@ func (m *Mailbox) Close() {
 	m.signal()
 }
 
-// Load returns how much tracked work the session has, and whether it would
-// take more of this size in bytes. It serves the choice between competing
-// workers.
-func (m *Mailbox) Load(size int) (load int, willing bool) {
-	m.mu.Lock()
-	defer m.mu.Unlock()
-	return m.load(), m.willing(size)
-}
-
 func (m *Mailbox) load() int {
 	if m.opts.Mode == Client {
 		return m.tracked.frames + m.unacked
@@ -256,5 +254,5 @@ func (m *Mailbox) load() int {
 }
 
 func (m *Mailbox) willing(size int) bool {
-	return !m.closed && !m.deaf && m.load() < m.opts.MaxUnacked && m.room(size)
+	return !m.closed && !m.deaf && m.load() < m.opts.MaxUnacked && m.laneRoom(size) && m.ledger.len() < maxRecords
 }

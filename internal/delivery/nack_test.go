@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"github.com/aether-gateway/gateway/internal/delivery"
+	"github.com/aether-gateway/gateway/internal/envelope"
 )
 
 // A nacked delivery was the open hole that stops delivery, and its own
@@ -29,11 +30,12 @@ func TestS6RedeliveryClosesTheHole(t *testing.T) {
 		}
 	}
 	v, _ := message("0", 1)
-	if !b.in.Redeliver(n.ID, v, 0, n.Attempts) {
+	if !b.redeliver(v, 0) {
 		t.Fatal("the redelivery waits for itself")
 	}
 	b.want(b.take(), "0")
 	b.watermark(1<<20, -1)
+	b.box.Finish(n.ID)
 	if err := b.box.AckOne(position + 1); err != nil {
 		t.Fatal(err)
 	}
@@ -61,12 +63,37 @@ func TestS8AckLeavesNacked(t *testing.T) {
 	}
 	b.watermark(9, 0)
 	v, _ := message("1", 2)
-	if _, _, open := b.box.PositionOf(n.ID); !open || !b.in.Redeliver(n.ID, v, 1, n.Attempts) {
+	if _, _, open := b.box.PositionOf(n.ID); !open || !b.redeliver(v, 1) {
 		t.Fatal("it does not come again")
 	}
 	b.want(b.take(), "1")
+	b.box.Finish(n.ID)
 	if err := b.box.Ack(4); err != nil {
 		t.Fatal(err)
 	}
 	b.watermark(9, 9)
+}
+
+func (b *bench) redeliver(v *envelope.View, position uint64) bool {
+	b.in.Done = func(uint64) {}
+	return b.in.Deliver(v, position, delivery.History{Redelivered: true})
+}
+
+func TestLoneDeliveryIsTheOnlyOneOut(t *testing.T) {
+	t.Parallel()
+	b := setup(t, delivery.Options{Mode: delivery.Client})
+	b.in.Done = func(uint64) {}
+	b.in.Earlier = func(position uint64) (delivery.History, bool) { return delivery.History{Alone: position == 2}, false }
+	for i := range 5 {
+		b.stored(fmt.Sprint(i), uint64(i))
+	}
+	for _, step := range []struct {
+		texts string
+		upTo  uint64
+	}{{"0 1", 2}, {"2", 3}, {"3 4", 5}} {
+		b.want(b.take(), step.texts)
+		if err := b.box.Ack(step.upTo); err != nil {
+			t.Fatal(err)
+		}
+	}
 }

@@ -133,48 +133,32 @@ func (in *Inbox) Behind() bool {
 	return in.feeder == FedByNobody && in.expected.len() > 0
 }
 
-// Unfinished returns the deliveries of an inbox that are not done, oldest
-// first: position and how often each was delivered.
-func (in *Inbox) Unfinished() []Unfinished { return in.unfinished(false, false) }
+// Unfinished is a delivery that is not done.
+type Unfinished struct {
+	Position uint64
+	// Attempts is the number of times that the message is known to have been sent.
+	Attempts uint8
+	// Out reports that the delivery was sent and has neither an ack nor a nack.
+	Out bool
+}
 
-// Abandon is Unfinished for an inbox whose session has ended: they count as
-// over here, so that each goes to another worker once, whoever takes it back
-// first (see [Mailbox.TakeBack]), and what the client still says of them is
-// not heard. If the client left in order and had finished something, what it
-// leaves was only fetched ahead, and uses up no attempt but the first.
-func (in *Inbox) Abandon(orderly bool) []Unfinished { return in.unfinished(true, orderly) }
-
-func (in *Inbox) unfinished(abandon, orderly bool) []Unfinished {
+// Unfinished returns the deliveries of an inbox that are not done and have a position,
+// oldest first.
+func (in *Inbox) Unfinished() []Unfinished {
 	m := in.box
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	var list []Unfinished
 	for id := m.ledger.first; id < m.ledger.next; id++ {
 		r := m.ledger.at(id)
-		if r.inbox == in && r.flags&recordDone == 0 && r.position != none {
-			list = append(list, r.unfinished(orderly && in.worked))
-			if abandon {
-				m.over(r)
-			}
+		if r.inbox != in || r.flags&recordDone != 0 || r.position == none {
+			continue
 		}
-	}
-	if abandon {
-		m.ledger.trim()
+		u := Unfinished{Position: uint64(r.position), Attempts: r.attempts, Out: r.flags&(recordSent|recordNacked) == recordSent}
+		if r.flags&recordSent != 0 {
+			u.Attempts++
+		}
+		list = append(list, u)
 	}
 	return list
-}
-
-// Unfinished is a delivery that was not done when its session ended.
-type Unfinished struct {
-	Position uint64
-	Attempts uint8
-}
-
-// unfinished counts a delivery that went out as one more attempt, unless it is excused.
-func (r *record) unfinished(excused bool) Unfinished {
-	u := Unfinished{uint64(r.position), r.attempts}
-	if r.flags&recordSent != 0 && (r.attempts == 0 || r.flags&recordNacked != 0 || !excused) {
-		u.Attempts++
-	}
-	return u
 }

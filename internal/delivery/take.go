@@ -152,12 +152,13 @@ func (b *Batch) pop(l *lane) int {
 func (m *Mailbox) takeTracked(b *Batch, share int) {
 	for frames, bytes := b.room(share); m.tracked.frames > 0 && frames > 0 && bytes > 0; frames-- {
 		m.dropExpired(b)
-		if m.tracked.frames == 0 || m.opts.Mode == Client && m.unacked >= m.opts.MaxUnacked {
+		if m.tracked.frames == 0 || m.opts.Mode == Client && m.unacked >= m.opts.MaxUnacked || m.isolating() {
 			return
 		}
 		m.highest++
 		r := m.ledger.at(m.highest)
 		r.flags |= recordSent
+		m.alone = r.flags&recordAlone != 0
 		if r.inbox != nil {
 			r.inbox.sent, r.inbox.inGap = max(r.inbox.sent, r.position), false
 		}
@@ -175,7 +176,7 @@ func (m *Mailbox) takeHungry(b *Batch) {
 	}
 	kept := m.hungry[:0]
 	for _, in := range m.hungry {
-		if !m.room(in.need) || in.Worker && !m.willing(in.need) {
+		if in.Worker && !m.willing(in.need) || !in.Worker && (!m.room(in.need) || in.paused()) {
 			kept = append(kept, in)
 			continue
 		}

@@ -3,10 +3,9 @@ package delivery_test
 import (
 	"slices"
 	"testing"
-	"time"
 
-	"github.com/aether-gateway/gateway/internal/delivery/group"
 	"github.com/aether-gateway/gateway/internal/delivery/ring"
+	"github.com/aether-gateway/gateway/internal/pool"
 	"github.com/aether-gateway/gateway/internal/subject"
 )
 
@@ -69,8 +68,18 @@ type topicOf struct {
 // competing is a group of workers; all of them have a message, or none does.
 type competing struct {
 	name string
-	*group.Group[*published]
+	*pool.Queue[*published]
+	returned []held // a gateway keeps these in the store
 }
+
+// held is a message that workers have been given so many times.
+type held struct {
+	item     *published
+	attempts int
+}
+
+// vectorAttempts is the limit of attempts that the vectors assume.
+const vectorAttempts = 3
 
 type published struct {
 	m, subject string
@@ -83,23 +92,13 @@ type subscriber struct {
 	pattern *subject.Pattern
 	reader  *ring.Reader[*published]
 	group   *competing // of a worker
-	taking  bool       // a worker that receives just now
-	holds   []group.Returned[*published]
+	holds   []held
 	// pending is what was read with a lag before it, and lag what mode bus has
 	// to tell; closed comes after both.
 	pending []*published
 	lag     int
 	closed  bool
 	left    bool
-}
-
-// Load implements [group.Worker].
-func (s *subscriber) Load(int) (load int, willing bool) { return len(s.holds), s.taking }
-
-// Give implements [group.Worker].
-func (s *subscriber) Give(item *published, attempts int) bool {
-	s.holds = append(s.holds, group.Returned[*published]{Item: item, Attempts: attempts + 1})
-	return true
 }
 
 type publisher struct {
@@ -223,7 +222,6 @@ func (m *topics) subscribe(t *testing.T, o *topicOf, s step) string {
 	m.votes.join(sub)
 	if mode == "balanced" {
 		sub.group = o.group(s.str("group"))
-		sub.group.Join(sub)
 		return ""
 	}
 	class := ring.Every
@@ -254,25 +252,26 @@ func (o *topicOf) group(name string) *competing {
 			return g
 		}
 	}
-	g := &competing{name, group.New[*published](group.Options{Capacity: o.s.num("balanced_capacity", 0)})}
+	g := &competing{name: name, Queue: pool.NewQueue[*published](o.s.num("balanced_capacity", 0), 0)}
 	o.groups = append(o.groups, g)
 	return g
 }
 
 // take hands the next message of its group to a worker.
 func (s *subscriber) take() (item *published, ok bool) {
-	s.taking = true
-	defer func() { s.taking = false }()
-	if s.group.Due(time.Time{}) {
-		back := s.group.Pop()
-		ok = s.group.Give(back.Item, 1, back.Attempts)
-	} else {
-		ok = s.group.Next(time.Time{})
-	}
-	if !ok {
+	var next held
+	switch g := s.group; {
+	case len(g.returned) > 0:
+		next, g.returned = g.returned[0], g.returned[1:]
+	case len(g.Items()) > 0:
+		next.item = g.Items()[0]
+		g.Remove(1, 0)
+	default:
 		return nil, false
 	}
-	return s.holds[len(s.holds)-1].Item, true
+	next.attempts++
+	s.holds = append(s.holds, next)
+	return next.item, true
 }
 
 func (m *topics) publish(o *topicOf, s step) string {
@@ -315,11 +314,11 @@ func (m *topics) admit(c *call) bool {
 	if slices.ContainsFunc(m.waiting, func(w *call) bool { return w.topic == o && w != c && w.result == "blocked" }) && c.result == "" {
 		return false // others wait
 	}
-	if slices.ContainsFunc(o.groups, func(g *competing) bool { return !g.Room(1) }) {
+	if slices.ContainsFunc(o.groups, func(g *competing) bool { return g.Free() == 0 }) {
 		return false
 	}
 	for _, g := range o.groups {
-		g.Admit(c.item, 1)
+		g.Admit(1, func() *published { return c.item })
 	}
 	if c.item.tracked {
 		m.votes.register(c.item.m, c.publisher.name, c.publisher.timeout, o.s.str("ack_mode") == "all", o.eligible())
@@ -398,10 +397,11 @@ func (m *topics) receive(sub *subscriber) any {
 func (m *topics) leave(sub *subscriber) {
 	sub.left = true
 	if sub.group != nil {
-		sub.group.Leave(sub)
 		for _, h := range sub.holds {
-			if sub.group.Return(h) == group.Dead {
-				m.votes.dead(h.Item.m)
+			if h.attempts >= vectorAttempts {
+				m.votes.dead(h.item.m)
+			} else {
+				sub.group.returned = append(sub.group.returned, h)
 			}
 		}
 	} else {
@@ -414,6 +414,6 @@ func (m *topics) vote(sub *subscriber, s step, ack bool) string {
 	if sub.group == nil && sub.topic.mode == "mixed" {
 		return "not_voting"
 	}
-	sub.holds = slices.DeleteFunc(sub.holds, func(h group.Returned[*published]) bool { return h.Item.m == s.str("m") })
+	sub.holds = slices.DeleteFunc(sub.holds, func(h held) bool { return h.item.m == s.str("m") })
 	return m.votes.vote(sub, s.str("m"), ack, s.str("reason"))
 }

@@ -29,25 +29,26 @@ const (
 
 // Field numbers of aether.v1.MessageEnvelope.
 const (
-	fieldSource    = 1
-	fieldPayload   = 2
-	fieldType      = 3
-	fieldTimestamp = 4
-	fieldMetadata  = 5
-	fieldWorkspace = 6
-	fieldOnBehalf  = 7
-	fieldMessageID = 100
-	fieldSubject   = 101
-	fieldTopic     = 102
-	fieldOrigin    = 103
-	fieldOriginSeq = 104
-	fieldExpiresAt = 105
-	fieldKind      = 106
-	fieldDrawn     = 107
-	fieldEra       = 108
-	fieldTracking  = 109
-	fieldUntil     = 110
-	fieldRetention = 111
+	fieldSource      = 1
+	fieldPayload     = 2
+	fieldType        = 3
+	fieldTimestamp   = 4
+	fieldMetadata    = 5
+	fieldWorkspace   = 6
+	fieldOnBehalf    = 7
+	fieldMessageID   = 100
+	fieldSubject     = 101
+	fieldTopic       = 102
+	fieldOrigin      = 103
+	fieldOriginSeq   = 104
+	fieldExpiresAt   = 105
+	fieldKind        = 106
+	fieldDrawn       = 107
+	fieldEra         = 108
+	fieldTracking    = 109
+	fieldUntil       = 110
+	fieldRetention   = 111
+	fieldNoConsumers = 112
 )
 
 // ReplayOf is the key of the metadata by which an operator's replay of a message
@@ -87,6 +88,8 @@ type Envelope struct {
 	Drawn bool
 	// ByRetention says that ExpiresAtMS is the retention of the address.
 	ByRetention bool
+	// NoConsumers marks a message for a pool that had no consumers; workers skip it.
+	NoConsumers bool
 	// Tracking is whose votes the sender waits for, aether.v1.TrackingMode; 0: for
 	// none. UntilMS is for how long.
 	Tracking uint8
@@ -126,6 +129,9 @@ func (e *Envelope) Append(dst []byte) []byte {
 	if e.ByRetention {
 		dst = appendVarint(dst, fieldRetention, 1)
 	}
+	if e.NoConsumers {
+		dst = appendVarint(dst, fieldNoConsumers, 1)
+	}
 	return dst
 }
 
@@ -142,6 +148,7 @@ type View struct {
 	Kind        Kind
 	Drawn       bool
 	ByRetention bool
+	NoConsumers bool
 	// Replayed says that an operator had it sent again: it was delivered before.
 	Replayed bool
 	Tracking uint8
@@ -249,6 +256,8 @@ func (v *View) setVarint(field uint32, val uint64) {
 		v.Tracking = uint8(min(val, math.MaxUint8))
 	case fieldRetention:
 		v.ByRetention = val != 0
+	case fieldNoConsumers:
+		v.NoConsumers = val != 0
 	case fieldUntil:
 		v.UntilMS = int64(val)
 	}

@@ -19,6 +19,7 @@ const (
 	frameSubject     = 105
 	frameMetadata    = 106
 	framePosition    = 107
+	frameFailed      = 108
 )
 
 // Delivery is what a frame says beside the message itself.
@@ -29,6 +30,8 @@ type Delivery struct {
 	Position    uint64
 	Known       bool
 	Redelivered bool // it is written, too, of what was replayed
+	// Failed is the number of earlier attempts that failed.
+	Failed uint32
 }
 
 // AppendFrame appends the encoded aether.v1.DownstreamMessage that carries v.
@@ -54,7 +57,7 @@ func (v *View) AppendFrame(dst []byte, d Delivery) []byte {
 	if d.Known {
 		dst = protowire.AppendVarint(appendTag(dst, framePosition, varintType), d.Position)
 	}
-	return dst
+	return appendVarint(dst, frameFailed, uint64(d.Failed))
 }
 
 // FrameSize returns how many bytes AppendFrame appends.
@@ -73,6 +76,7 @@ func (v *View) messageSize(d Delivery) int {
 		sizeBytes(frameTopic, v.Topic) +
 		sizeVarint(frameDeliveryID, d.ID) +
 		sizeBytes(frameSubject, v.Subject) +
+		sizeVarint(frameFailed, uint64(d.Failed)) +
 		v.metadata
 	if d.Redelivered || v.Replayed {
 		n += sizeVarint(frameRedelivered, 1)

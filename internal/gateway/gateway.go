@@ -6,6 +6,7 @@
 package gateway
 
 import (
+	"cmp"
 	"context"
 	"crypto/tls"
 	"errors"
@@ -25,6 +26,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/presence"
 	"github.com/aether-gateway/gateway/internal/presence/local"
 	"github.com/aether-gateway/gateway/internal/relay"
+	"github.com/aether-gateway/gateway/internal/retry"
 	"github.com/aether-gateway/gateway/internal/router"
 	"github.com/aether-gateway/gateway/internal/server"
 	"github.com/aether-gateway/gateway/internal/session"
@@ -108,6 +110,7 @@ type Options struct {
 	RingBytes      int
 	Shared         router.Shared // what waits of shared addresses
 	Grouped        router.Grouped
+	Retry          retry.Policy
 	Tracked        router.Tracked
 	PublishTimeout time.Duration
 	Retention      time.Duration
@@ -209,13 +212,14 @@ func New(o Options) *Gateway {
 		o.Verifier, revocations = o.Verifier.WithAPIKeys(g.Trust), g.Trust
 		operators = trust.Operators{Verifier: o.Verifier, Trust: g.Trust}
 	}
+	o.Grouped.Grace = cmp.Or(o.Grouped.Grace, o.TaskGrace)
 	g.Router = router.New(router.Options{
 		Driver: o.Driver, Placement: o.Placement, Positions: o.Positions, Members: o.Members, Feed: o.Feed, Rules: o.Rules, MaxRules: o.MaxRules, Logger: o.Logger,
 		Workspaces: o.Workspaces, AutoCreate: o.AutoCreate,
 		Presence: o.Presence, Boot: o.Boot,
 		MaxPayload: o.MaxPayload, RingBytes: o.RingBytes, Shared: o.Shared, Grouped: o.Grouped, Tracked: o.Tracked, PublishTimeout: o.PublishTimeout,
 		Retention: o.Retention, ByteQuota: o.ByteQuota, AddressQuota: o.AddressQuota, Stored: o.Stored,
-		Tracer: o.Tracer, Routes: o.Routes, Topics: wiring.NewTable(o.Topics),
+		Tracer: o.Tracer, Routes: o.Routes, Topics: wiring.NewTable(o.Topics), Retry: o.Retry, OnDurable: g.poolMadeDurable,
 	})
 	g.Peers = peers.New(o.Presence, o.Logger)
 	g.Router.VoteBy(g.Peers)
@@ -287,6 +291,11 @@ func New(o Options) *Gateway {
 		Gate: &admin.Gate{Verifier: operators, Failures: o.Failures, Refused: g.Audit},
 	})
 	return g
+}
+
+// poolMadeDurable records in the audit that a pool became durable.
+func (g *Gateway) poolMadeDurable(pool, by string) {
+	g.Audit.Record(audit.Event{Kind: audit.Rule, Actor: cmp.Or(by, "configuration"), Action: "pool durable", Target: pool, Outcome: audit.OK})
 }
 
 // withPeers completes the options of limits that are shared with other gateways.

@@ -368,3 +368,7 @@ func (c *clock) add(d time.Duration) {
 	defer c.mu.Unlock()
 	c.at = c.at.Add(d)
 }
+
+func (*crowd) Listen(string, func(presence.Notice)) (stop func()) { return func() {} }
+func (*crowd) Instances() ([]presence.Instance, bool)             { return nil, true }
+func (*crowd) Status() error                                      { return nil }

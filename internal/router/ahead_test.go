@@ -27,7 +27,7 @@ func TestS1ReaderAheadOfTheTail(t *testing.T) {
 			ahead = append(ahead, e)
 		}
 	}
-	for _, rd := range []reading{b.sub.inboxes[0], worker.sub.worker.group} {
+	for _, rd := range []reading{b.sub.inboxes[0], w.poolReader()} {
 		rd.claim(delivery.FedByReader)
 		for _, e := range ahead {
 			if _, ok := p.handOn(rd, e, nil); !ok {
@@ -40,7 +40,7 @@ func TestS1ReaderAheadOfTheTail(t *testing.T) {
 	worker.wants("y")
 	b.pump()
 	worker.pump()
-	if at := b.sub.inboxes[0]; at.Fed() != delivery.FedByTail || worker.sub.worker.group.fed() != delivery.FedByTail {
+	if at := b.sub.inboxes[0]; at.Fed() != delivery.FedByTail || w.poolFeeder() != delivery.FedByTail {
 		t.Fatal("they have not joined the tail: the test shows nothing")
 	}
 	b.ack(1)

@@ -13,8 +13,6 @@ import (
 // it is bounded by its owner.
 type backlog struct {
 	r *Router
-	// idle, if set, is called when nothing is left to do.
-	idle func()
 
 	mu      sync.Mutex
 	tasks   taskHeap
@@ -29,8 +27,8 @@ type task struct {
 	do  func() time.Duration
 }
 
-func newBacklog(r *Router, idle func()) *backlog {
-	return &backlog{r: r, idle: idle, wake: make(chan struct{}, 1)}
+func newBacklog(r *Router) *backlog {
+	return &backlog{r: r, wake: make(chan struct{}, 1)}
 }
 
 // add does something later, unless the backlog or the router is closed by
@@ -76,9 +74,6 @@ func (b *backlog) run(ctx context.Context) {
 	for {
 		do, after, ok := b.next()
 		if !ok {
-			if b.idle != nil {
-				b.idle()
-			}
 			return
 		}
 		if do == nil {

@@ -60,8 +60,8 @@ func (p *partition) canvass(v *envelope.View, t *target, position uint64) {
 		t.topic.voters = voters[:0]
 	case address.Workers:
 		n := 0
-		if t != nil && t.workers != nil {
-			n = t.workers.size()
+		if t != nil && t.workers != nil && !v.NoConsumers {
+			n, _ = t.workers.pool.Workers()
 		}
 		p.r.polls.report(at, report{eligible: uint32(n)})
 	}

@@ -95,5 +95,3 @@ func (r *past) skip(at int64, address uint64) (upTo int64) {
 func (in *inbox) skims() (address uint64, ok bool) {
 	return in.hash, in.topic != anyEvent && in.leap.after == 0
 }
-
-func (g *group) skims() (address uint64, ok bool) { return maphash.String(hashSeed, g.topic), true }

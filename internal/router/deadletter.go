@@ -3,7 +3,6 @@ package router
 import (
 	"context"
 	"errors"
-	"slices"
 	"strconv"
 	"sync"
 	"time"
@@ -11,8 +10,9 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
-	"github.com/aether-gateway/gateway/internal/delivery"
 	"github.com/aether-gateway/gateway/internal/envelope"
+	"github.com/aether-gateway/gateway/internal/retry"
+	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/streams"
 )
 
@@ -22,7 +22,7 @@ const (
 	DeadRejected = "rejected"
 	// DeadUnfinished: workers gave it back until the last attempt.
 	DeadUnfinished = "unfinished"
-	// DeadUnclaimed: no worker came for it in time, or too many waited.
+	// DeadUnclaimed: no worker came for it in time. Only the first release wrote it.
 	DeadUnclaimed = "unclaimed"
 	// DeadCrashed: its consumers died while they handled it.
 	DeadCrashed = "crashed"
@@ -46,10 +46,6 @@ const (
 // replayed is why dead letters are gone that were sent again.
 const replayed = "replayed"
 
-// maxDead bounds the messages of workers that wait to be stored as dead
-// letters; past it one is only named in the gateway's log.
-const maxDead = 10_000
-
 // deadLetters is this gateway's way into the dead-letter log (delivery rule
 // S8): a stream of its own behind the partitions, if the driver has one.
 type deadLetters struct {
@@ -71,7 +67,7 @@ type deadLetters struct {
 type deadItem struct{ settled func(streams.Outcome) }
 
 func newDeadLetters(r *Router, o Options, name string) *deadLetters {
-	d := &deadLetters{r: r, partition: -1, later: newBacklog(r, nil), turn: make(chan struct{}, 1)}
+	d := &deadLetters{r: r, partition: -1, later: newBacklog(r), turn: make(chan struct{}, 1)}
 	if n := o.Placement.Count(); o.Driver.Partitions() > n {
 		d.partition = n
 	}
@@ -125,8 +121,19 @@ type letter struct {
 	p        *partition
 	topic    string
 	position int64
-	attempts uint8
+	attempts int
 	reason   string
+	// lastError is the reason of the last nack, by the identity that failed last.
+	lastError, by string
+}
+
+// newLetter describes a retry that is exhausted. Without an error, its last attempt was a
+// crash.
+func newLetter(p *partition, topic string, row *store.Retry, reason, lastError string) letter {
+	if lastError == "" {
+		reason = DeadCrashed
+	}
+	return letter{p: p, topic: topic, position: int64(row.Position), attempts: retry.Failed(row), reason: reason, lastError: lastError, by: row.Consumer}
 }
 
 // of returns the dead letter of an envelope: the same, with where it comes
@@ -141,7 +148,8 @@ func (l *letter) of(raw []byte, now time.Time) (*aetherv1.MessageEnvelope, error
 	}
 	e.Metadata[deadReason] = l.reason
 	e.Metadata[deadPosition] = strconv.FormatInt(l.position, 10)
-	e.Metadata[deadAttempts] = strconv.Itoa(int(l.attempts))
+	e.Metadata[deadAttempts] = strconv.Itoa(l.attempts)
+	e.Metadata[deadError], e.Metadata[deadBy] = l.lastError, l.by
 	e.Metadata[deadAt] = strconv.FormatInt(now.UnixMilli(), 10)
 	e.Kind = aetherv1.MessageEnvelope_KIND_DEAD_LETTER
 	return e, nil
@@ -151,13 +159,10 @@ func (l *letter) of(raw []byte, now time.Time) (*aetherv1.MessageEnvelope, error
 // then, and not before, it counts as done (delivery rule S8). It tries as long
 // as the backlog is open. Without a dead-letter log, and for a message that the
 // log does not have any more, it names it and is done.
-func (d *deadLetters) bury(l letter, b *backlog, alive func() bool, done func()) {
+func (d *deadLetters) bury(l letter, b *backlog, done func()) {
 	failures := 0
 	var try func() time.Duration
 	try = func() time.Duration {
-		if alive != nil && !alive() {
-			return 0
-		}
 		v, err := d.r.fetch(l.p, streams.Position(l.position))
 		if err != nil && !errors.Is(err, errGone) {
 			failures++
@@ -204,73 +209,14 @@ func (d *deadLetters) name(l *letter, v *envelope.View) {
 	if v.Seq != 0 {
 		l.p.fates.add(v, FateGivenUp)
 	}
+	d.r.notifySender(l, v)
 	d.r.log.Warn("a message is given up", "topic", l.topic, "position", l.position, "reason", l.reason,
 		"attempts", l.attempts, "source", string(v.Source), "message_id", string(v.MessageID))
 }
 
-// giveUp is for a message that workers do not finish; done may be nil.
-func (r *Router) giveUp(l letter, done func()) {
+// giveUp dead-letters a message on a backlog, and calls done when the dead-letter log has
+// it.
+func (r *Router) giveUp(l letter, b *backlog, done func()) {
 	r.stats.GivenUp.Add(1)
-	if done == nil {
-		done = func() {}
-	}
-	if l.position == none || r.dead.later.size() >= maxDead {
-		r.dead.name(&l, &envelope.View{})
-		done()
-		return
-	}
-	r.dead.bury(l, r.dead.later, nil, done)
-}
-
-// bury remembers a delivery that is on its way to the dead-letter log.
-func (s *Subscription) bury(id uint64) {
-	s.dyingMu.Lock()
-	defer s.dyingMu.Unlock()
-	s.dying = append(s.dying, id)
-}
-
-// buried reports whether no delivery is on its way to the dead-letter log.
-func (s *Subscription) buried() bool {
-	s.dyingMu.Lock()
-	defer s.dyingMu.Unlock()
-	s.dying = slices.DeleteFunc(s.dying, func(id uint64) bool {
-		_, _, open := s.box.PositionOf(id)
-		return !open
-	})
-	return len(s.dying) == 0
-}
-
-// giveUpDelivery is for a delivery of an exclusive address that its receiver
-// refuses for the last time. It stays open until the dead-letter log has it: if
-// the session ends before, it comes again to the next one.
-func (r *Router) giveUpDelivery(in *inbox, n delivery.Nacked) {
-	r.stats.GivenUp.Add(1)
-	box := in.Mailbox()
-	if r.dead.partition < 0 {
-		position, known, _ := box.PositionOf(n.ID)
-		box.Finish(n.ID)
-		if known {
-			r.dead.bury(letter{in.p, in.Address, int64(position), n.Attempts, DeadRejected}, r.dead.later, nil, func() {})
-		}
-		return
-	}
-	in.sub.bury(n.ID)
-	in.sub.again.add(0, func() time.Duration {
-		position, known, open := box.PositionOf(n.ID)
-		switch {
-		case !open:
-			return 0
-		case !known && in.p.neverStored(in, n.ID):
-			box.Finish(n.ID)
-			return 0
-		case !known:
-			return redeliverRetry
-		}
-		alive := func() bool {
-			_, _, open := box.PositionOf(n.ID)
-			return open
-		}
-		r.dead.bury(letter{in.p, in.Address, int64(position), n.Attempts, DeadRejected}, in.sub.again, alive, func() { box.Finish(n.ID) })
-		return 0
-	})
+	r.dead.bury(l, b, done)
 }

@@ -10,7 +10,7 @@ import (
 	"testing"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
-	groups "github.com/aether-gateway/gateway/internal/delivery/group"
+	"github.com/aether-gateway/gateway/internal/retry"
 	"github.com/aether-gateway/gateway/internal/streams/streamstest"
 )
 
@@ -28,7 +28,7 @@ func (s *session) nack(id uint64) {
 	if err != nil {
 		s.w.t.Fatal(err)
 	}
-	s.w.r.Nacked(n)
+	s.w.r.Nacked(n, retry.Nack{})
 }
 
 // reject nacks a message until its last attempt.
@@ -126,7 +126,7 @@ func TestS8DeadLetterOfWorkers(t *testing.T) {
 	w := withDeadLetters(t)
 	a, one := w.agent("a", client(0)), w.worker("1", client(0))
 	a.send("tb::w::i", "bad", "")
-	for range groups.DefaultMaxAttempts {
+	for range maxAttempts {
 		one.nack(one.message().GetDeliveryId())
 	}
 	w.eventually(func() bool { return w.r.stats.DeadLetters.Load() == 1 })

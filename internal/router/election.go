@@ -70,6 +70,7 @@ func (p *polls) apply(o *poll, from string) {
 		p.open.Nack(v, rep.reason)
 	case rep.state == voteAcked && (one || o.mode == tracker.First):
 		p.open.Decide(o.ref, tracker.Outcome{State: tracker.Acked})
+	case o.kept && rep.eligible == 0: // a worker may still come
 	case rep.state == voteGone, rep.eligible == 0 && o.mode == tracker.First:
 		p.open.Gone(v, cmp.Or(rep.reason, tracker.NoEligible))
 	case rep.state == voteAcked, rep.eligible == 0:

@@ -16,6 +16,8 @@ import (
 	"github.com/aether-gateway/gateway/internal/address"
 	"github.com/aether-gateway/gateway/internal/delivery"
 	"github.com/aether-gateway/gateway/internal/envelope"
+	"github.com/aether-gateway/gateway/internal/retry"
+	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/streams"
 	"github.com/aether-gateway/gateway/internal/wireerr"
 )
@@ -151,13 +153,17 @@ func (r *Router) Progress(topic string, position uint64) (s State, deliveries ui
 		s, deliveries = t.inbox.progress(position, tailAt)
 		return s, deliveries, true
 	case t.workers != nil:
-		s, deliveries = t.workers.progress(position)
+		s, deliveries = r.poolProgress(topic, position)
 		return s, deliveries, true
 	}
 	return StateStored, 0, true
 }
 
 func (in *inbox) progress(position uint64, tailAt int64) (State, uint32) {
+	if row, found := in.retries.Get(position); found && retry.Failed(&row) > 0 {
+		_, attempts := isOpen(in.Inbox, position)
+		return StateDelivered, max(attempts, uint32(retry.Failed(&row)))
+	}
 	if in.Watermark(tailAt) >= int64(position) {
 		return StateAcked, 0
 	}
@@ -188,24 +194,19 @@ func isOpen(in *delivery.Inbox, position uint64) (open bool, attempts uint32) {
 	return false, 0
 }
 
-// progress knows of workers what they have open; what they have done is not
-// kept.
-func (g *group) progress(position uint64) (State, uint32) {
-	g.mu.Lock()
-	members := make([]*member, 0, g.present())
-	g.members(func(m *member) { members = append(members, m) })
-	g.mu.Unlock()
-	for _, m := range members {
-		if open, attempts := isOpen(m.Inbox, position); open && attempts > 0 {
-			return StateDelivered, attempts
-		}
+// CommittedUpTo returns the committed position of an exclusive address, or the floor of a
+// pool.
+func (r *Router) CommittedUpTo(ctx context.Context, a address.Address) (position uint64, ok bool, err error) {
+	if a.Mode() == address.Workers {
+		return r.PoolFloor(ctx, a.String())
 	}
-	return StateStored, 0
+	return r.positions.Position(ctx, a.String(), a.String())
 }
 
-// CommittedUpTo returns the committed position of an exclusive address.
-func (r *Router) CommittedUpTo(ctx context.Context, a address.Address) (position uint64, ok bool, err error) {
-	return r.positions.Position(ctx, a.String(), a.String())
+// Retrying reports whether the message at a position has a stored retry.
+func (r *Router) Retrying(ctx context.Context, a address.Address, position uint64) (bool, error) {
+	rows, err := r.positions.Retries(ctx, a.String())
+	return slices.ContainsFunc(rows, func(row store.Retry) bool { return row.Position == position }), err
 }
 
 // Refusal is a send that was refused lately.

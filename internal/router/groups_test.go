@@ -3,6 +3,8 @@ package router
 import (
 	"fmt"
 	"testing"
+
+	"github.com/aether-gateway/gateway/internal/retry"
 )
 
 // Delivery rule S8: what is nacked comes again, flagged, at most five times,
@@ -30,7 +32,7 @@ func TestS8Attempts(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		w.r.Nacked(n)
+		w.r.Nacked(n, retry.Nack{})
 	}
 	if w.r.stats.GivenUp.Load() != 1 || len(seen) != 1 {
 		t.Fatalf("given up %d, good ones %v", w.r.stats.GivenUp.Load(), seen)

@@ -5,11 +5,12 @@ import (
 
 	"github.com/aether-gateway/gateway/internal/delivery"
 	"github.com/aether-gateway/gateway/internal/envelope"
+	"github.com/aether-gateway/gateway/internal/pool"
 	"github.com/aether-gateway/gateway/internal/streams"
 )
 
 // reading is something that reads a partition at its own pace: an inbox, or a
-// group of workers. It has one feeder at a time; take, starve, advance and at
+// pool. It has one feeder at a time; take, starve, advance and at
 // are the feeder's.
 type reading interface {
 	// at is the position up to which everything was handed on.
@@ -46,6 +47,9 @@ type inbox struct {
 	topic  string
 	hash   uint64 // of topic
 	target target
+
+	retries retries
+	fetcher fetcher // of the subscription's backlog of retries
 
 	replies *Replies // nil until the first request; under the partition's lock
 
@@ -108,8 +112,8 @@ func (r *Router) Feed(in *delivery.Inbox) {
 	switch owner := in.Owner.(type) {
 	case *inbox:
 		owner.p.feed(owner)
-	case *member:
-		owner.group.refill()
+	case *pool.Worker:
+		owner.Wake()
 	}
 }
 

@@ -5,12 +5,14 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"time"
 
 	"github.com/aether-gateway/gateway/internal/address"
 	"github.com/aether-gateway/gateway/internal/envelope"
 	"github.com/aether-gateway/gateway/internal/presence"
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/streams"
 )
 
 // ErrNoMail says that an address keeps no mail: nobody alone reads it.
@@ -33,6 +35,8 @@ type Mail struct {
 	clean              bool
 	leapAfter, leapMax int64
 	empty              bool
+	// retries are the pending messages before from.
+	retries []store.Retry
 }
 
 // Mail returns what the store knows of an address's mail; [ErrNoMail] if it can
@@ -70,6 +74,10 @@ func (r *Router) Mail(ctx context.Context, a address.Address) (Mail, error) {
 			m.leapMax = int64(note)
 		}
 	}
+	if m.retries, err = r.positions.Retries(ctx, key); err != nil {
+		return m, fmt.Errorf("retries of %s: %w", key, err)
+	}
+	m.retries = slices.DeleteFunc(m.retries, func(row store.Retry) bool { return int64(row.Position) >= m.from })
 	return m, nil
 }
 
@@ -97,6 +105,16 @@ func (r *Router) unread(ctx context.Context, a address.Address, m Mail, show vis
 		}
 		ended = !show(v, position)
 		return !ended
+	}
+	retries := fetcher{p: p}
+	for _, row := range m.retries {
+		switch v, err := retries.fetch(a.String(), streams.Position(row.Position)); {
+		case errors.Is(err, errGone):
+		case err != nil:
+			return false, err
+		case !wanted(&v, int64(row.Position)):
+			return true, nil
+		}
 	}
 	if m.clean {
 		whole, err = p.scan(ctx, from, func(v *envelope.View, position int64) bool {
@@ -158,6 +176,7 @@ func (r *Router) Peek(ctx context.Context, a address.Address, behind int64, limi
 	if !m.empty && behind >= m.from {
 		m.from, m.clean = behind+1, false
 	}
+	m.retries = slices.DeleteFunc(m.retries, func(row store.Retry) bool { return int64(row.Position) <= behind })
 	size := 0
 	whole, err = r.unread(ctx, a, m, func(v *envelope.View, position int64) bool {
 		if size += len(v.Raw()); len(list) >= limit || len(list) > 0 && size > maxObservedBytes {
@@ -192,6 +211,9 @@ func (r *Router) PassOver(ctx context.Context, a address.Address, lease presence
 	if err != nil {
 		return 1, 0, err
 	}
+	if first, err = r.skipRetries(ctx, key, to, first); err != nil {
+		return 1, 0, err
+	}
 	c := store.Commit{Identity: key, Address: key, Epoch: lease.Epoch}
 	if to != nil {
 		// Not clean: there may be more behind it that no note tells of.
@@ -204,6 +226,22 @@ func (r *Router) PassOver(ctx context.Context, a address.Address, lease presence
 	}
 	c.Position = end - 1
 	return first, c.Position, r.positions.CommitClean(ctx, []store.Commit{c})
+}
+
+// skipRetries deletes the retries of an address up to a position, or all of them. It
+// returns the lowest of first and their positions.
+func (r *Router) skipRetries(ctx context.Context, key string, to *uint64, first uint64) (uint64, error) {
+	rows, err := r.positions.Retries(ctx, key)
+	var remove []uint64
+	for _, row := range rows {
+		if to == nil || row.Position <= *to {
+			remove, first = append(remove, row.Position), min(first, row.Position)
+		}
+	}
+	if err != nil || len(remove) == 0 {
+		return first, err
+	}
+	return first, r.positions.ChangeRetries(ctx, key, nil, remove)
 }
 
 // endFor returns the position behind all that the log of an address is known to

@@ -2,6 +2,7 @@ package router
 
 import (
 	"context"
+	"errors"
 	"flag"
 	"fmt"
 	"math/rand/v2"
@@ -16,6 +17,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/acl"
 	"github.com/aether-gateway/gateway/internal/address"
 	"github.com/aether-gateway/gateway/internal/delivery"
+	"github.com/aether-gateway/gateway/internal/retry"
 )
 
 var groupSteps = flag.Int("group.steps", 1500, "how many messages each schedule of TestT3Model sends")
@@ -75,6 +77,7 @@ func (c *crew) run(messages int) {
 	for i := range 4 {
 		all.Go(func() { c.work(rand.New(rand.NewPCG(c.seed, uint64(i))), i > 0, stop) })
 	}
+	synctest.Wait() // the first worker has joined
 	all.Go(func() { c.weather(rand.New(rand.NewPCG(c.seed, 100)), stop) })
 	from, rng := c.w.agent("a", client(0)), rand.New(rand.NewPCG(c.seed, 101))
 	for i := range messages {
@@ -112,7 +115,7 @@ func (c *crew) done(messages int) bool {
 	return len(c.over)+int(c.w.r.stats.GivenUp.Load()) >= messages
 }
 
-// weather lets the log's connections fail, and the tail begin anew.
+// weather restarts the tail, and fails rounds before or after their commit.
 func (c *crew) weather(r *rand.Rand, stop <-chan struct{}) {
 	for {
 		select {
@@ -124,7 +127,12 @@ func (c *crew) weather(r *rand.Rand, stop <-chan struct{}) {
 		case 0:
 			c.w.r.parts[0].tail.Reset()
 		case 1:
-			c.w.r.parts[0].tidyGroups(time.Now())
+			failures := 1 + r.IntN(3)
+			commit := r.IntN(2) == 0
+			c.w.store.setFault(func() (bool, bool) {
+				failures--
+				return commit || failures < 0, failures >= 0
+			})
 		}
 	}
 }
@@ -151,13 +159,15 @@ func (c *crew) hire(name string, o delivery.Options) *hand {
 	if err != nil {
 		c.t.Error(err)
 	}
-	h := &hand{box: delivery.NewMailbox(o)}
-	c.w.r.NewSender(&acl.Principal{Kind: acl.Task, Address: a, Workspace: "w"}, a.String(), Reads{}.Lease, h.box, func() {})
-	h.sub, err = c.w.r.Subscribe(context.Background(), h.box, Reads{Workers: workersTopic, Identity: a.String()})
-	if err != nil {
-		c.t.Error(err)
+	for {
+		h := &hand{box: delivery.NewMailbox(o)}
+		c.w.r.NewSender(&acl.Principal{Kind: acl.Task, Address: a, Workspace: "w"}, a.String(), Reads{}.Lease, h.box, func() {})
+		if h.sub, err = c.w.r.Subscribe(context.Background(), h.box, Reads{Workers: workersTopic, Identity: a.String()}); err == nil {
+			return h
+		} else if !errors.Is(err, errBroken) {
+			c.t.Error(err)
+		}
 	}
-	return h
 }
 
 // leave ends a worker's session, while what it said last is still on its way.
@@ -269,7 +279,7 @@ func (c *crew) refuse(h *hand, m *aetherv1.IncomingMessage) {
 	}
 	c.mu.Unlock()
 	if n, err := h.box.Nack(m.GetDeliveryId(), true, ""); err == nil {
-		c.w.r.Nacked(n)
+		c.w.r.Nacked(n, retry.Nack{})
 	}
 }
 

@@ -12,8 +12,8 @@ import (
 	"github.com/aether-gateway/gateway/internal/acl"
 	"github.com/aether-gateway/gateway/internal/address"
 	"github.com/aether-gateway/gateway/internal/delivery"
-	groups "github.com/aether-gateway/gateway/internal/delivery/group"
 	"github.com/aether-gateway/gateway/internal/presence"
+	"github.com/aether-gateway/gateway/internal/retry"
 )
 
 // peer is a session of the model.
@@ -184,12 +184,9 @@ func (s *peer) consume(r *rand.Rand, order, stay bool) (unfinished map[string]bo
 	}
 	open := map[uint64]string{}
 	var ids []uint64
-	nacks := map[string]int{}
+	nacks, failed := map[string]int{}, map[uint64]int{}
 	last := map[string]int{} // by source
 	limit := maxAttempts
-	if !order {
-		limit = groups.DefaultMaxAttempts
-	}
 	finish := func(name string) {
 		m.finish(name)
 		delete(unfinished, name)
@@ -227,7 +224,7 @@ func (s *peer) consume(r *rand.Rand, order, stay bool) (unfinished map[string]bo
 				}
 				last[msg.GetSourceTopic()] = n
 			}
-			open[msg.GetDeliveryId()] = name
+			open[msg.GetDeliveryId()], failed[msg.GetDeliveryId()] = name, int(msg.GetFailedAttempts())
 			unfinished[name] = true
 			ids = append(ids, msg.GetDeliveryId())
 		})
@@ -259,10 +256,10 @@ func (s *peer) consume(r *rand.Rand, order, stay bool) (unfinished map[string]bo
 					m.t.Errorf("nack of %d: %v", id, err)
 					continue
 				}
-				if int(nacked.Attempts) >= limit {
+				if failed[id]+1 >= limit {
 					finish(name)
 				}
-				m.w.r.Nacked(nacked)
+				m.w.r.Nacked(nacked, retry.Nack{})
 			}
 		}
 		select {

@@ -118,7 +118,6 @@ func newModel(t *testing.T, seed uint64) *model {
 		o.Positions = &watchedStore{o.Positions.(*memoryStore), m}
 		o.Logger = nil
 	})
-	m.w.r.rest = 50 * time.Millisecond
 	return m
 }
 

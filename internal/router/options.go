@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/aether-gateway/gateway/internal/presence"
+	"github.com/aether-gateway/gateway/internal/retry"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/streams"
 	"github.com/aether-gateway/gateway/internal/tracing"
@@ -16,6 +17,8 @@ type Store interface {
 	store.Positions
 	store.Notes
 	store.Marks
+	store.Pools
+	store.Retries
 }
 
 // Options configure a [Router]. Driver, Placement and Positions are required.
@@ -24,8 +27,7 @@ type Options struct {
 	Placement streams.Placement
 	Positions Store
 	// Presence is this gateway among its peers: who is held, and notices. Nil:
-	// it has none. If it is a [claims.Claims] as well, workers of several
-	// gateways compete.
+	// it has none.
 	Presence presence.Gateway
 	// Boot identifies this process; default: drawn.
 	Boot Boot
@@ -76,6 +78,11 @@ type Options struct {
 	// Shared bounds what waits of shared addresses, Grouped what waits for workers.
 	Shared  Shared
 	Grouped Grouped
+	// Retry is the retry policy; unset fields are those of [retry.Default].
+	Retry retry.Policy
+	// OnDurable, if set, is called when a pool becomes durable. by is the worker that
+	// asked for it, or empty for a declaration.
+	OnDurable func(pool, by string)
 
 	lookbackTime time.Duration // for tests
 }
@@ -90,11 +97,12 @@ type Shared struct {
 	RouteMessages, RouteBytes, RoutePrincipals int
 }
 
-// Grouped bounds what waits for the workers of each address on this gateway, if
-// nothing is declared of it (runtime rule 5). Zero values are the defaults of
-// package group.
+// Grouped configures worker pools. Zero values are the defaults of package pool.
 type Grouped struct {
+	// Messages and Bytes bound the queue of a pool that is not declared.
 	Messages, Bytes int
-	// MaxAttempts is how often a message is given to workers, whatever is declared.
+	// MaxAttempts replaces that of [Options].Retry for pools.
 	MaxAttempts int
+	// Hold and Grace are those of [pool.Options].
+	Hold, Grace time.Duration
 }

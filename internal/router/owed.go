@@ -26,6 +26,7 @@ func (s *Sender) conclude(t told) {
 	frame, err := proto.Marshal(&aetherv1.DownstreamMessage{Payload: &aetherv1.DownstreamMessage_Receipt{Receipt: &aetherv1.SendReceipt{
 		RequestId: t.answer.requestID, MessageId: t.answer.messageID, Status: receiptStatus(t.outcome.State), Reason: t.outcome.Reason,
 		Duplicate: t.duplicate, Acked: t.outcome.Acked, Eligible: t.outcome.Eligible,
+		NoConsumers: isPool(t.answer.topic) && t.outcome.Reason == tracker.NoEligible && t.outcome.Eligible == 0,
 	}}})
 	if err == nil { // every text in it has been checked
 		s.give(t.answer, frame)

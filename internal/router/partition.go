@@ -26,13 +26,14 @@ type partition struct {
 	tail   *streams.Tail
 	reader reader
 
-	mu     sync.Mutex
-	seq    uint64 // the last origin_seq given
-	seen   uint64 // the last own origin_seq that the tail has shown
-	stored uint64 // the last own origin_seq that is confirmed
-	tailAt int64  // what the tail has handed on
-	newest int64  // the highest time stamp that it has shown, in ms
-	recent past
+	mu      sync.Mutex
+	seq     uint64 // the last origin_seq given
+	seen    uint64 // the last own origin_seq that the tail has shown
+	stored  uint64 // the last own origin_seq that is confirmed
+	tailAt  int64  // what the tail has handed on
+	startAt int64  // where this gateway began to write to the log
+	newest  int64  // the highest time stamp that it has shown, in ms
+	recent  past
 	// handover says that live delivery is possible (delivery rule M3); fence
 	// is the last origin_seq given when it became so.
 	handover bool
@@ -64,9 +65,7 @@ type partition struct {
 	// returning is what senders wait for that are new here (M2).
 	returning returning
 	absent    absences
-	// departing are the groups whose last worker has left, with the last origin_seq
-	// given before; among the targets.
-	departing map[*group]uint64
+	pools     poolStatuses
 	// suspects have positions beyond what the tail has shown (delivery rule C2);
 	// at most the inboxes of this partition.
 	suspects  []suspect
@@ -88,7 +87,7 @@ type partition struct {
 type target struct {
 	inbox   *inbox
 	topic   *topic
-	workers *group
+	workers *poolReader
 }
 
 const eventPrefix = "event::"
@@ -215,6 +214,9 @@ func (p *partition) show(v *envelope.View, position int64) {
 		} else if p.marker != 0 && v.Seq >= p.marker && !p.handover {
 			p.handover = true
 			p.fence = p.seq
+			if !p.ready {
+				p.startAt = position
+			}
 			p.becomeReady()
 		}
 	case envelope.Message, envelope.Progress:
@@ -249,9 +251,6 @@ func (p *partition) show(v *envelope.View, position int64) {
 	}
 	if own {
 		p.seen = max(p.seen, v.Seq)
-		if len(p.departing) > 0 {
-			p.departed(v.Seq, position)
-		}
 		if len(p.suspects) > 0 {
 			p.judge(v.Seq, position)
 		}
@@ -280,11 +279,7 @@ func (p *partition) hand(t *target, v *envelope.View, position int64, own bool, 
 	case t.topic != nil:
 		t.topic.deliver(v, uint64(position), p.r)
 	case t.workers != nil:
-		if t.workers.fed() != delivery.FedByTail {
-			t.workers.passBy(position)
-		} else if !t.workers.take(v, uint64(position), own) {
-			t.workers.starve(position - 1)
-		}
+		t.workers.show(v, position)
 	}
 }
 
@@ -403,7 +398,12 @@ func (p *partition) settled(items []pending, outcome streams.Outcome) {
 		if it.tracked {
 			p.r.polls.confirmed(pollKey{p.id, it.seq}, outcome)
 		}
-		it.sender.settle(answer{it.requestID, it.messageID, it.key.address, it.to}, outcome, false, it.silent)
+		a := answer{it.requestID, it.messageID, it.key.address, it.to}
+		if it.noConsumers && outcome == streams.Stored && it.requestID != "" && !it.silent && it.sender.told == nil {
+			it.sender.storedWithoutConsumers(a)
+		} else {
+			it.sender.settle(a, outcome, false, it.silent)
+		}
 		it.sender.answered()
 	}
 	for _, w := range repeats {
@@ -439,7 +439,7 @@ func (p *partition) wasUnknown(seq uint64) bool {
 func (p *partition) tick(now time.Time) {
 	p.mu.Lock()
 	reset := false
-	wanted := !p.handover && !p.upSince.IsZero() || p.returning.upTo != 0 || len(p.departing) > 0
+	wanted := !p.handover && !p.upSince.IsZero() || p.returning.upTo != 0
 	if wanted && now.Sub(p.markedAt) > markInterval || p.ready && now.Sub(p.markedAt) > markEvery {
 		if !p.mark() {
 			p.refuse(&p.returning.gate, errHeld())

@@ -50,14 +50,16 @@ type poll struct {
 	kind     address.Mode
 	source   string
 	byClient bool
-	orphan   bool
-	waiters  []pollWaiter // who is told; at most maxWaiting
-	stored   bool         // the log has confirmed it
-	over     *tracker.Outcome
-	shown    bool // the own tail has shown it
-	elected  bool
-	reports  map[string]report       // by gateway
-	votes    map[string]tracker.Vote // of gateways that were elected
+	// kept reports that a pool keeps the job, even if it has no worker now.
+	kept    bool
+	orphan  bool
+	waiters []pollWaiter // who is told; at most maxWaiting
+	stored  bool         // the log has confirmed it
+	over    *tracker.Outcome
+	shown   bool // the own tail has shown it
+	elected bool
+	reports map[string]report       // by gateway
+	votes   map[string]tracker.Vote // of gateways that were elected
 }
 
 type pollWaiter struct {
@@ -115,6 +117,7 @@ func (p *polls) begin(key pollKey, s *Sender, d *draft) *wireerr.Error {
 	defer p.mu.Unlock()
 	o := &poll{
 		key: key, mode: d.track.mode, kind: d.track.kind, source: s.source, byClient: d.byClient,
+		kept:    d.track.kind == address.Workers && !d.noConsumers,
 		waiters: []pollWaiter{{sender: s, answer: answer{d.requestID, d.envelope.MessageID, d.envelope.Topic, d.to}}},
 	}
 	ref, ok := p.open.Register(o, o.mode, d.envelope.UntilMS)

@@ -98,7 +98,6 @@ func TestR1VotesOfOtherGateways(t *testing.T) {
 	from.tracked(tasks, "nobody works", first, long)
 	from.outcome("nobody works NACKED 0/0 no_eligible_subscribers")
 	worker := b.worker("w", client(100))
-	b.entered()
 	from.tracked(tasks, "work", first, long)
 	worker.ack(worker.id("work"))
 	from.outcome("work ACKED 1/1 ")

@@ -10,7 +10,7 @@ import (
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/delivery"
-	groups "github.com/aether-gateway/gateway/internal/delivery/group"
+	"github.com/aether-gateway/gateway/internal/retry"
 	"github.com/aether-gateway/gateway/internal/wireerr"
 )
 
@@ -67,7 +67,7 @@ func (s *session) refuse(id uint64, requeue bool, reason string) {
 		s.w.t.Fatal(err)
 	}
 	if requeue && n.Inbox != nil {
-		s.w.r.Nacked(n)
+		s.w.r.Nacked(n, retry.Nack{})
 	}
 }
 
@@ -220,7 +220,7 @@ func TestFirstWorkers(t *testing.T) {
 	one.ack(one.id("handed on"))
 	from.outcome("handed on ACKED 1/1 ")
 	from.tracked("tb::w::i", "given up", first, long)
-	for range groups.DefaultMaxAttempts {
+	for range maxAttempts {
 		one.refuse(one.id("given up"), true, "busy")
 	}
 	from.outcome("given up NACKED 0/1 unfinished")

@@ -18,9 +18,18 @@ const namesEvery = 30 * time.Second
 // addresses in the store, which anybody can make up.
 type quotas struct {
 	usage *usage.Usage // nil: bytes are not limited
-	names int          // notes and marks of a workspace; 0: no limit
+	names int          // notes, marks and durable pools of a workspace; 0: no limit
 	// crowded are the workspaces that have more.
 	crowded atomic.Pointer[map[string]struct{}]
+}
+
+func (q *quotas) isCrowded(workspace string) bool {
+	crowded := q.crowded.Load()
+	if crowded == nil {
+		return false
+	}
+	_, is := (*crowded)[workspace]
+	return is
 }
 
 // openQuotas reads what was stored before this process.
@@ -54,11 +63,7 @@ func (r *Router) checkQuota(workspace string) *wireerr.Error {
 // checkNames refuses a send to an address that nobody holds, for which a note
 // would be kept, if its workspace has too many. The lock is held.
 func (p *partition) checkNames(topic, workspace string) *wireerr.Error {
-	crowded := p.r.quotas.crowded.Load()
-	if crowded == nil {
-		return nil
-	}
-	if _, ok := (*crowded)[workspace]; !ok || p.findString(topic) != nil || !isMailbox(topic) || p.r.heldElsewhere(topic) {
+	if !p.r.quotas.isCrowded(workspace) || p.findString(topic) != nil || !isMailbox(topic) || p.r.heldElsewhere(topic) {
 		return nil
 	}
 	return wireerr.New(wireerr.QuotaExceeded, "nobody is connected under this address, and the workspace has as many addresses as it may have; the message is not stored").
@@ -91,10 +96,14 @@ func (r *Router) recountNames(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
+	pools, err := r.positions.CountDurablePools(bounded)
+	if err != nil {
+		return err
+	}
 	crowded := map[string]struct{}{}
-	for _, counts := range []map[string]int64{notes, marks} {
+	for _, counts := range []map[string]int64{notes, marks, pools} {
 		for workspace := range counts {
-			if notes[workspace]+marks[workspace] >= int64(r.quotas.names) {
+			if notes[workspace]+marks[workspace]+pools[workspace] >= int64(r.quotas.names) {
 				crowded[workspace] = struct{}{}
 			}
 		}

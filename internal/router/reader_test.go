@@ -101,13 +101,14 @@ func TestC8JoinsWithoutItsPump(t *testing.T) {
 		a.answer()
 	}
 	w.left("b")
-	b, worker := w.agent("b", client(0)), w.worker("1", client(0))
+	b := w.agent("b", client(0))
+	w.worker("1", client(0))
 	b.pump()
 	if b.sub.inboxes[0].Fed() == delivery.FedByPump || w.r.stats.CatchUps.Load() == 0 && b.sub.inboxes[0].Fed() != delivery.FedByReader {
 		t.Fatal("the reader does not serve it: the test shows nothing")
 	}
 	w.eventually(func() bool { return b.sub.inboxes[0].Fed() == delivery.FedByTail })
-	w.eventually(func() bool { return worker.sub.worker.group.fed() == delivery.FedByTail })
+	w.eventually(func() bool { return w.poolFeeder() == delivery.FedByTail })
 	a.send("ag::w::i::b", "mail", "")
 	b.wants("mail")
 }

@@ -91,9 +91,6 @@ func (in *inbox) lose(first int64) {
 	}
 }
 
-// lose implements reading. What nobody has worked on is not kept.
-func (g *group) lose(first int64) { g.advance(first - 1) }
-
 // lookAfterStore keeps what the store knows of sessions and addresses from
 // growing old or piling up.
 func (r *Router) lookAfterStore(ctx context.Context) {
@@ -210,7 +207,7 @@ func (r *Router) expire(ctx context.Context) {
 	defer cancel()
 	var total int64
 	removals := []func(context.Context, time.Time) (int64, error){
-		r.positions.ExpireNotes, r.positions.ExpireMarks, r.positions.ExpirePositions,
+		r.positions.ExpireNotes, r.positions.ExpireMarks, r.positions.ExpirePositions, r.positions.ExpireRetries, r.positions.ExpirePools,
 	}
 	if r.spaces.store != nil {
 		removals = append(removals, r.spaces.store.ExpireWorkspaces)

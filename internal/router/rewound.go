@@ -122,13 +122,14 @@ func (p *partition) rewind(ctx context.Context) error {
 	p.r.log.Error("the log has lost entries that were confirmed, or was made anew; reading goes on where it begins to differ",
 		"partition", p.id, "position", at+1, "was", p.tailAt)
 	p.recent.truncate(same)
+	p.startAt = min(p.startAt, at)
 	p.tailAt, p.handover, p.marker, p.lagSince = at, false, 0, time.Time{}
 	for _, t := range p.targets {
 		switch {
 		case t.inbox != nil:
 			t.inbox.rewind(at)
 		case t.workers != nil:
-			t.workers.rewind(at)
+			t.workers.rewind()
 		}
 	}
 	if p.wild != nil {
@@ -140,6 +141,7 @@ func (p *partition) rewind(ctx context.Context) error {
 	}
 	p.mu.Unlock()
 	p.tail.Rewind(start)
+	p.r.spawn(func(ctx context.Context) { p.rewindPools(ctx, at) })
 	return nil
 }
 
@@ -212,24 +214,12 @@ func (p *partition) forgetHolding(in *inbox) {
 	p.holding = slices.DeleteFunc(p.holding, func(other *inbox) bool { return other == in })
 }
 
-// rewind is that of a group. What it has given out stays with the workers.
-func (g *group) rewind(at int64) {
-	g.mu.Lock()
-	defer g.mu.Unlock()
-	if g.contest != nil {
-		g.contest.rewind(at)
-		return
-	}
-	if g.feeder != delivery.FedByTail && g.position <= at {
-		return
-	}
-	g.position, g.leftAt, g.backAt = at, min(g.leftAt, at), min(g.backAt, at)
-	g.starveAt(at)
-}
-
 // lower says that the committed position is to fall: it means nothing in this
 // log. The partition's lock is held.
-func (in *inbox) lower(at int64) { in.lowered, in.lowerTo = true, max(at, 0) }
+func (in *inbox) lower(at int64) {
+	in.lowered, in.lowerTo = true, max(at, 0)
+	in.dropRetries(at)
+}
 
 // lowering returns to where the committed position is to fall, if it is.
 func (in *inbox) lowering() (to int64, ok bool) {

@@ -9,12 +9,13 @@ import (
 	"sync/atomic"
 	"time"
 
-	"github.com/aether-gateway/gateway/internal/claims"
 	"github.com/aether-gateway/gateway/internal/delivery/ring"
 	"github.com/aether-gateway/gateway/internal/delivery/route"
 	"github.com/aether-gateway/gateway/internal/mirror"
 	"github.com/aether-gateway/gateway/internal/policy"
+	"github.com/aether-gateway/gateway/internal/pool"
 	"github.com/aether-gateway/gateway/internal/presence"
+	"github.com/aether-gateway/gateway/internal/retry"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/streams"
 	"github.com/aether-gateway/gateway/internal/tracing"
@@ -59,7 +60,9 @@ type Router struct {
 	parts          []*partition
 	presence       presence.Gateway
 	fencing        fencing
-	claimer        *claimer // nil if no other gateway can be
+	pools          *pool.Manager
+	retry          retry.Policy
+	noticeReaders  noticeReaders
 	members        *Members
 	spaces         *Spaces
 	copies         []*mirror.Copy // of what the store keeps
@@ -78,7 +81,6 @@ type Router struct {
 	noteValid, noteTimeout, noteLimit time.Duration
 	cleanWindow                       time.Duration
 	linger                            time.Duration // of a pass of readers
-	rest                              time.Duration // of what workers leave one after the other
 	retention                         time.Duration
 
 	ctx    context.Context
@@ -140,7 +142,7 @@ func New(o Options) *Router {
 	r.notes = notesWriter{r: r, wake: make(chan struct{}, 1)}
 	r.noteValid = noteValidFor(o.Presence)
 	r.noteTimeout, r.noteLimit = noteTimes(o.PublishTimeout)
-	r.linger, r.rest = readerLinger, leftRest
+	r.linger, r.retry = readerLinger, o.Retry
 	r.cleanWindow, r.retention = cleanWindow(o.PublishTimeout), o.Retention
 	r.spaces = newSpaces(o.Workspaces, o.AutoCreate)
 	r.spaces.revived, r.spaces.lost = r.forgetWorkspace, func(name string) { r.loss(Loss{Workspace: name}) }
@@ -152,9 +154,6 @@ func New(o Options) *Router {
 		o.Boot = NewBoot()
 	}
 	r.origin, r.presence = uint64(o.Boot), o.Presence
-	if shared, ok := o.Presence.(claims.Claims); ok {
-		r.claimer = newClaimer(r, shared, o.Presence.Self().ID)
-	}
 	r.tracked, r.topics = o.Tracked.withDefaults(), o.Topics
 	r.polls = newPolls(r)
 	name := "gw-" + o.Boot.String()
@@ -163,6 +162,8 @@ func New(o Options) *Router {
 	for i := range o.Placement.Count() {
 		r.parts = append(r.parts, r.newPartition(i, name, o))
 	}
+	r.openPools(o)
+	r.listen(kindDeadLetter, r.takeDeadLetterNotice)
 	for _, p := range r.parts {
 		p.start(o)
 	}
@@ -176,9 +177,6 @@ func New(o Options) *Router {
 	r.spawn(r.countNames)
 	if r.quotas.usage != nil {
 		r.spawn(r.quotas.usage.Run)
-	}
-	if r.claimer != nil {
-		r.spawn(r.claimer.run)
 	}
 	if len(o.Routes) > 0 {
 		r.forwarder = r.forward(o.Routes)
@@ -297,7 +295,7 @@ func (r *Router) run(ctx context.Context) {
 		if n%60 == 0 {
 			r.members.forget()
 			for _, p := range r.parts {
-				p.tidyGroups(r.now())
+				p.tidyPoolStatuses()
 				p.tidyAbsences(r.now())
 			}
 		}
@@ -320,6 +318,7 @@ func (r *Router) unregister(s *Subscription) {
 // Close stops the router: what was appended is stored if ctx allows it. All
 // sessions must have ended.
 func (r *Router) Close(ctx context.Context) error {
+	r.pools.Close(ctx) // first: dead letters need the router's goroutines
 	r.mu.Lock()
 	if r.closed {
 		r.mu.Unlock()

@@ -16,6 +16,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/acl"
 	"github.com/aether-gateway/gateway/internal/address"
 	"github.com/aether-gateway/gateway/internal/delivery"
+	"github.com/aether-gateway/gateway/internal/retry"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/streams"
 	"github.com/aether-gateway/gateway/internal/streams/streamstest"
@@ -31,6 +32,9 @@ func TestMain(m *testing.M) {
 
 // patience is how long a test waits for what must come.
 const patience = testtier.HangGuard
+
+// maxAttempts is the limit of the tests' retry policy, which has short delays.
+const maxAttempts = 5
 
 // world is a router on a log in memory, with a store that remembers.
 type world struct {
@@ -54,6 +58,7 @@ func (w *world) start(change ...func(*Options)) {
 	driver := w.log.Driver()
 	o := Options{
 		Driver: driver, Placement: streams.Placement{Partitions: 1}, Positions: w.store,
+		Retry:  retry.Policy{MaxAttempts: maxAttempts, InitialDelay: 20 * time.Millisecond},
 		Logger: slog.New(slog.NewTextHandler(w.t.Output(), nil)),
 	}
 	for _, c := range change {
@@ -151,10 +156,12 @@ func (w *world) join(p *acl.Principal, name string, o delivery.Options, reads Re
 	return s
 }
 
-func (s *session) leave() {
+func (s *session) leave() { s.end(retry.Interrupted) }
+
+func (s *session) end(how retry.End) {
 	if !s.left {
 		s.left = true
-		s.sub.Leave(context.Background(), Leaving{})
+		s.sub.Leave(context.Background(), Leaving{End: how})
 	}
 }
 

@@ -21,19 +21,21 @@ import (
 
 // pending is what is remembered of an envelope until its outcome is known.
 type pending struct {
-	sender    *Sender // nil for the gateway's own
-	key       pair
-	id        idKey // if byClient
-	byClient  bool  // the message id is the client's
-	silent    bool  // nothing is answered unless it fails
-	tracked   bool  // its outcome is for the poll
-	live      bool  // its reader is here, and gets it at once
-	requestID string
-	messageID string
-	seq       uint64
-	span      *tracing.Span // nil: it is not traced
-	stored    func()        // called when it is in the log; nil: nobody asks
-	to        func([]byte)  // where the answer goes; nil: into the sender's mailbox
+	sender      *Sender // nil for the gateway's own
+	key         pair
+	id          idKey // if byClient
+	byClient    bool  // the message id is the client's
+	silent      bool  // nothing is answered unless it fails
+	tracked     bool  // its outcome is for the poll
+	live        bool  // its reader is here, and gets it at once
+	noConsumers bool  // its pool does not keep it
+	unattended  bool  // its pool is durable and has no worker
+	requestID   string
+	messageID   string
+	seq         uint64
+	span        *tracing.Span // nil: it is not traced
+	stored      func()        // called when it is in the log; nil: nobody asks
+	to          func([]byte)  // where the answer goes; nil: into the sender's mailbox
 }
 
 // follows says whose order a failed publish breaks (delivery rule P4).
@@ -179,6 +181,10 @@ func (p *partition) accept(s *Sender, d *draft) *wireerr.Error {
 	if s.lease.Lost() {
 		return errLost()
 	}
+	if d.noConsumers {
+		// The id stays unused, so that the sender can send the job again.
+		e.NoConsumers, e.Drawn, d.byClient = true, true, false
+	}
 	e.Seq = p.seq + 1
 	tracked := d.track != nil
 	if tracked {
@@ -189,7 +195,7 @@ func (p *partition) accept(s *Sender, d *draft) *wireerr.Error {
 	p.scratch = e.Append(p.scratch[:0])
 	to := p.liveAt(e.Topic)
 	err := p.writer.Append(p.scratch, pending{
-		live:   to != nil,
+		live: to != nil, noConsumers: d.noConsumers, unattended: d.unattended,
 		sender: s, key: key, id: d.id, byClient: d.byClient, silent: d.silent || tracked, tracked: tracked,
 		requestID: d.requestID, messageID: e.MessageID, seq: e.Seq, span: d.span, to: d.to,
 	})

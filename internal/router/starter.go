@@ -15,7 +15,8 @@ type Starter interface {
 	// batch of messages.
 	Armed() bool
 	// Waits says that a message of a sender was stored, and that nobody here reads
-	// the address.
+	// the address. For a durable pool without workers it is also called periodically,
+	// with an empty sender.
 	Waits(to, sender, workspace string)
 }
 
@@ -32,7 +33,7 @@ func (p *partition) absentees(items []pending) (list []waitingMail) {
 	for i := range items {
 		it := &items[i]
 		to := it.key.address
-		if it.sender == nil || !strings.HasPrefix(to, "ag::") && !strings.HasPrefix(to, "tu::") {
+		if it.sender == nil || !it.unattended && !strings.HasPrefix(to, "ag::") && !strings.HasPrefix(to, "tu::") {
 			continue
 		}
 		if to == last {
@@ -69,6 +70,7 @@ func (r *Router) tellStarter(s Starter, list []waitingMail) {
 
 // Unread reports for which exclusive addresses mail surely waits, and for which
 // that was not found out in the time that there is; for the others none does.
+// A pool counts only if it is durable and has no worker.
 func (r *Router) Unread(ctx context.Context, list []string) (unread, unknown map[string]bool, err error) {
 	unread, unknown = map[string]bool{}, map[string]bool{}
 	addresses := make([]address.Address, 0, len(list))
@@ -77,7 +79,18 @@ func (r *Router) Unread(ctx context.Context, list []string) (unread, unknown map
 		if err != nil {
 			continue
 		}
-		addresses = append(addresses, a)
+		if a.Mode() != address.Workers {
+			addresses = append(addresses, a)
+			continue
+		}
+		switch needs, known, err := r.poolNeedsWorker(ctx, text); {
+		case err != nil:
+			return nil, nil, err
+		case needs:
+			unread[text] = true
+		case !known:
+			unknown[text] = true
+		}
 	}
 	found, err := r.Backlogs(ctx, addresses)
 	if err != nil {

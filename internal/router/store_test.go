@@ -12,6 +12,7 @@ import (
 
 // memoryStore is a store of positions, notes and marks that can fail.
 type memoryStore struct {
+	memoryPools
 	mu     sync.Mutex
 	rows   map[string]store.Commit
 	notes  map[string]uint64

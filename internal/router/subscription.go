@@ -6,12 +6,14 @@ import (
 	"fmt"
 	"hash/maphash"
 	"strings"
-	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/aether-gateway/gateway/internal/acl"
 	"github.com/aether-gateway/gateway/internal/delivery"
+	"github.com/aether-gateway/gateway/internal/pool"
 	"github.com/aether-gateway/gateway/internal/presence"
+	"github.com/aether-gateway/gateway/internal/retry"
 	"github.com/aether-gateway/gateway/internal/store"
 )
 
@@ -43,6 +45,16 @@ type Reads struct {
 	Shared []string
 	// Workers is the address whose messages it competes for; may be empty.
 	Workers string
+	// Prefetch is the worker's first prefetch; nil means none. Durable makes its pool
+	// durable.
+	Prefetch *pool.Prefetch
+	Durable  bool
+	// Instance identifies the client process if it negotiated the jobs extension.
+	// Resumed reports that the session continues an earlier one.
+	Instance string
+	Resumed  bool
+	// DeadLetters asks for a notice of each of its messages that is dead-lettered.
+	DeadLetters bool
 	// Events are the workspaces whose event addresses it reads.
 	Events acl.WorkspaceSet
 	// Identity is the session's identity string; its own broadcasts are
@@ -78,13 +90,13 @@ type Subscription struct {
 	left    watermark // by the predecessor
 	inboxes []*inbox
 	listens []listening
-	worker  *member
-	watches []*watcher // by whom it observes; one for each partition, or none
-	notices *addressee // nil: nobody can address progress to it
-	again   *backlog   // nacked deliveries that are to come again; at most the ledger's size
-
-	dyingMu sync.Mutex
-	dying   []uint64 // deliveries on their way to the dead-letter log; of the ledger
+	worker  *pool.Worker    // nil: it is in no pool
+	jobs    *delivery.Inbox // of worker
+	watches []*watcher      // by whom it observes; one for each partition, or none
+	notices *addressee      // nil: nobody can address progress to it
+	again   *backlog        // delivers and dead-letters the retries of the inboxes
+	saves   *backlog        // stores them
+	dying   atomic.Int32    // retries on their way to the dead-letter log
 }
 
 type listening struct {
@@ -95,7 +107,7 @@ type listening struct {
 // Subscribe makes all subscriptions or none. Deliveries go to box from now
 // on. The caller must call [Subscription.Leave].
 func (r *Router) Subscribe(ctx context.Context, box *delivery.Mailbox, reads Reads) (*Subscription, error) {
-	s := &Subscription{r: r, box: box, reads: reads, began: r.now(), again: newBacklog(r, nil)}
+	s := &Subscription{r: r, box: box, reads: reads, began: r.now(), again: newBacklog(r), saves: newBacklog(r)}
 	s.inherit()
 	for _, address := range reads.Exclusive {
 		if err := s.open(ctx, address); err != nil {
@@ -111,11 +123,11 @@ func (r *Router) Subscribe(ctx context.Context, box *delivery.Mailbox, reads Rea
 			return nil, err
 		}
 	}
-	for _, in := range s.inboxes {
-		if err := s.locate(ctx, in); err != nil {
-			s.detach()
-			return nil, err
-		}
+	if err := s.prepare(ctx); err != nil {
+		s.again.close()
+		s.saves.close()
+		s.detach()
+		return nil, err
 	}
 	for _, name := range reads.Shared {
 		p := r.parts[r.placement.Of(name)]
@@ -123,14 +135,8 @@ func (r *Router) Subscribe(ctx context.Context, box *delivery.Mailbox, reads Rea
 		p.listen(name, l)
 		s.listens = append(s.listens, listening{p, l})
 	}
-	if reads.Workers != "" {
-		p := r.parts[r.placement.Of(reads.Workers)]
-		s.worker = &member{Inbox: box.NewInbox(reads.Identity, reads.Workers, 0, false)}
-		s.worker.Owner, s.worker.Worker = s.worker, true
-		s.worker.Now, s.worker.Expired = r.nowMS, p.expired
-		s.worker.Void = r.voidAt(reads.Workers)
-		s.worker.Ballot = p.ballot
-		p.work(reads.Workers, s.worker)
+	if reads.DeadLetters {
+		r.noticeReaders.add(s)
 	}
 	s.beAddressed(reads.Workspace)
 	s.watch(reads.Filters)
@@ -145,6 +151,22 @@ func (r *Router) Subscribe(ctx context.Context, box *delivery.Mailbox, reads Rea
 		r.presence.Activate(ctx, reads.Lease)
 	}
 	return s, nil
+}
+
+// prepare does the steps of a subscription that need the store.
+func (s *Subscription) prepare(ctx context.Context) error {
+	for _, in := range s.inboxes {
+		if err := s.locate(ctx, in); err != nil {
+			return err
+		}
+		if err := in.loadRetries(ctx); err != nil {
+			return err
+		}
+	}
+	if s.reads.Workers == "" {
+		return nil
+	}
+	return s.joinPool(ctx)
 }
 
 // listener is what the session hears a shared address by.
@@ -169,6 +191,7 @@ func (s *Subscription) add(p *partition, topic, key string, o origin) *inbox {
 	in.Now, in.Expired = s.r.nowMS, p.expired
 	in.Void = s.r.voidAt(topic)
 	in.Ballot = p.ballot
+	in.Done, in.Paused, in.fetcher.p = in.retryDone, in.retries.Full, p
 	in.Narrow(p.unwanted(s.reads.Filters.of(topic)))
 	earlier := s.r.repeats.get(key)
 	in.Repeats, in.RepeatsSeq = earlier.position, earlier.seq
@@ -322,8 +345,8 @@ const (
 
 // Leaving is how a session leaves.
 type Leaving struct {
-	// Orderly says that the client has half-closed its stream.
-	Orderly bool
+	// End says whether the client closed its stream, was lost, or may reconnect.
+	End retry.End
 	// Settle is called when the mailbox takes nothing more and before positions
 	// are read; it may be nil.
 	Settle func()
@@ -339,6 +362,7 @@ type Leaving struct {
 // committed, unless the lease is lost. The lease may be freed afterwards.
 func (s *Subscription) Leave(ctx context.Context, how Leaving) {
 	s.r.unregister(s)
+	s.r.noticeReaders.remove(s)
 	s.r.addressees.drop(s.reads.Identity, s.notices)
 	s.notices.leave()
 	for _, l := range s.listens {
@@ -348,19 +372,30 @@ func (s *Subscription) Leave(ctx context.Context, how Leaving) {
 	for _, in := range s.inboxes {
 		in.Stop()
 	}
-	if s.worker != nil {
-		s.worker.group.p.unwork(s.worker)
-	}
+	s.SetPrefetch(pool.Prefetch{})
 	if !s.reads.Lease.Lost() {
 		s.awaitTail(ctx, how.Hurry)
 	}
 	s.box.Close()
 	s.again.close()
+	s.saves.close()
 	if how.Settle != nil {
 		how.Settle()
 	}
 	if s.worker != nil {
-		s.worker.group.settled(s.worker, how.Orderly)
+		if recorded := s.worker.Leave(how.End); !how.Hurry {
+			defer func() {
+				select {
+				case <-recorded:
+				case <-ctx.Done():
+				}
+			}()
+		}
+	}
+	for _, in := range s.inboxes {
+		if err := in.leaveRetries(ctx, how); err != nil {
+			s.r.log.Warn("the retries of an ended session could not be stored; its messages will be redelivered", "address", in.Address, "error", err)
+		}
 	}
 	again := make([]handed, len(s.inboxes))
 	for i, in := range s.inboxes {
@@ -408,7 +443,7 @@ func (s *Subscription) awaitTail(ctx context.Context, hurry bool) {
 				in.p.feed(in)
 			}
 			shown := in.p.nextEntry()
-			if !in.p.expecting(in) && s.buried() {
+			if !in.p.expecting(in) && s.dying.Load() == 0 {
 				break
 			}
 			if s.reads.Lease.Lost() {

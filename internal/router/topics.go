@@ -6,6 +6,7 @@ import (
 
 	"github.com/aether-gateway/gateway/internal/address"
 	"github.com/aether-gateway/gateway/internal/envelope"
+	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/streams"
 )
 
@@ -89,6 +90,7 @@ func (r *Router) Backlogs(ctx context.Context, list []address.Address) (map[stri
 	found := map[string]Backlog{}
 	wanted := make(map[*partition]map[string]int64, len(r.parts))
 	var behind []address.Address
+	retrying := map[string][]store.Retry{}
 	for _, a := range list {
 		m, err := r.Mail(ctx, a)
 		if err != nil {
@@ -96,6 +98,9 @@ func (r *Router) Backlogs(ctx context.Context, list []address.Address) (map[stri
 		}
 		key := a.String()
 		p := r.parts[r.placement.Of(key)]
+		if len(m.retries) > 0 {
+			retrying[key] = m.retries
+		}
 		from := m.from
 		if m.clean && m.leapMax != none {
 			from = max(from, m.leapMax)
@@ -124,7 +129,22 @@ func (r *Router) Backlogs(ctx context.Context, list []address.Address) (map[stri
 		}
 		found[a.String()] = b
 	}
+	for key, rows := range retrying {
+		found[key] = r.withRetries(key, found[key], rows)
+	}
 	return found, nil
+}
+
+// withRetries adds the retries of an address to its backlog. They precede the rest.
+func (r *Router) withRetries(key string, b Backlog, rows []store.Retry) Backlog {
+	b.Count += uint64(len(rows))
+	p := r.partitionOf(key)
+	if first := rows[0].Position; p.covers(int64(first) - 1) {
+		if v, err := r.fetch(p, streams.Position(first)); err == nil {
+			b.Oldest = time.UnixMilli(v.TimestampMS)
+		}
+	}
+	return b
 }
 
 // countRecent counts what the ring has of addresses, from their positions on.
@@ -155,6 +175,7 @@ func (r *Router) oldest(ctx context.Context, a address.Address) (b Backlog, err 
 	if err != nil {
 		return b, err
 	}
+	m.retries = nil // the caller counts them
 	bounded, cancel := context.WithTimeout(ctx, oldestTimeout)
 	defer cancel()
 	whole, err := r.unread(bounded, a, m, func(v *envelope.View, _ int64) bool {

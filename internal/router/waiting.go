@@ -56,7 +56,11 @@ type draft struct {
 	track     *tracking     // nil: its outcome is not decided by votes, or it has been taken over
 	// acting is not nil as long as it is to be decided for whom it is sent.
 	acting *acting
-	order  sendOrder
+	// poolLookups counts the lookups of pools that began before the send arrived.
+	// [partition.poolGate] sets the other two.
+	poolLookups             uint64
+	noConsumers, unattended bool
+	order                   sendOrder
 }
 
 // size is what a send takes while it waits, roughly.
@@ -103,6 +107,7 @@ func (p *partition) submit(s *Sender, d *draft) *wireerr.Error {
 	if err := s.blocked(d.order); err != nil {
 		return err
 	}
+	d.poolLookups = p.pools.lookups
 	if len(p.lines.byKey) > 0 {
 		if l := p.lines.byKey[lineKey{s, d.envelope.Topic}]; l != nil {
 			return p.hold(l, d)
@@ -138,6 +143,9 @@ func (p *partition) gate(s *Sender, d *draft) *gate {
 		if g := p.returnGate(s); g != nil {
 			return g
 		}
+	}
+	if isPool(d.envelope.Topic) {
+		return p.poolGate(d)
 	}
 	return p.absenceGate(d.envelope.Topic, d.envelope.Workspace)
 }

@@ -2,10 +2,14 @@ package session
 
 import (
 	"errors"
-	"strings"
+	"math"
+	"time"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/delivery"
+	"github.com/aether-gateway/gateway/internal/diagnostic"
+	"github.com/aether-gateway/gateway/internal/pool"
+	"github.com/aether-gateway/gateway/internal/retry"
 	"github.com/aether-gateway/gateway/internal/wireerr"
 )
 
@@ -13,11 +17,11 @@ import (
 const maxAcks = 10_000
 
 func (s *exchange) acknowledge(a *aetherv1.DeliveryAck) {
-	if len(a.GetIds())+len(a.GetNack()) > maxAcks {
+	if len(a.GetIds())+len(a.GetNack())+len(a.GetReleased()) > maxAcks {
 		s.refuse("", wireerr.New(wireerr.InvalidArgument, "a frame may acknowledge %d single deliveries", maxAcks))
 		return
 	}
-	if a.GetUpTo() == 0 && len(a.GetIds()) == 0 && len(a.GetNack()) == 0 {
+	if a.GetUpTo() == 0 && len(a.GetIds()) == 0 && len(a.GetNack()) == 0 && len(a.GetReleased()) == 0 && a.GetPrefetch() == nil {
 		s.refuse("", wireerr.New(wireerr.InvalidArgument, "an empty acknowledgement"))
 		return
 	}
@@ -29,22 +33,29 @@ func (s *exchange) acknowledge(a *aetherv1.DeliveryAck) {
 	}
 }
 
-// acks does all that can be done and returns the first refusal. Nacks go
-// first: what is nacked is not meant by a cumulative acknowledgement.
+// acks applies all that it can and returns the first rejection. Nacks and releases go
+// before a cumulative ack, which does not cover them. A repeated ack has no effect.
 func (s *Session) acks(a *aetherv1.DeliveryAck) error {
 	var first error
 	note := func(err error) {
-		if first == nil {
+		if e, ok := errors.AsType[*delivery.AckError](err); first == nil && (!ok || e.Reason != delivery.AckTwice) {
 			first = err
 		}
 	}
+	if p := prefetchOf(a.GetPrefetch()); p != nil {
+		s.sub.SetPrefetch(*p)
+	}
 	for _, n := range a.GetNack() {
-		nacked, err := s.box.Nack(n.GetDeliveryId(), n.GetRequeue(), reasonOf(n))
+		nacked, err := s.box.Nack(n.GetDeliveryId(), n.GetRequeue(), diagnostic.Clean(n.GetReason(), maxOutcomeReason))
 		note(err)
 		if err == nil && n.GetRequeue() && nacked.Inbox != nil {
-			s.m.o.Router.Nacked(nacked)
+			s.m.o.Router.Nacked(nacked, retry.Nack{
+				Consumer: s.identity, Error: diagnostic.Clean(n.GetReason(), diagnostic.MaxReason),
+				After: time.Duration(min(max(n.GetRetryAfterMs(), 0), retry.MaxDelay.Milliseconds())) * time.Millisecond,
+			})
 		}
 	}
+	s.sub.Release(a.GetReleased(), note)
 	if a.GetUpTo() != 0 {
 		note(s.box.Ack(a.GetUpTo()))
 	}
@@ -54,13 +65,12 @@ func (s *Session) acks(a *aetherv1.DeliveryAck) error {
 	return first
 }
 
-// maxReason bounds what is told of why a delivery was refused, in bytes.
-const maxReason = 256
+// maxOutcomeReason bounds the reason in the outcome of a tracked send, in bytes.
+const maxOutcomeReason = 256
 
-func reasonOf(n *aetherv1.Nack) string {
-	reason := n.GetReason()
-	if len(reason) > maxReason {
-		reason = strings.ToValidUTF8(reason[:maxReason], "")
+func prefetchOf(p *aetherv1.Prefetch) *pool.Prefetch {
+	if p == nil {
+		return nil
 	}
-	return reason
+	return &pool.Prefetch{Jobs: int(min(p.GetJobs(), math.MaxInt32)), OnePerSender: p.GetOnePerSender()}
 }

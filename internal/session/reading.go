@@ -2,14 +2,21 @@ package session
 
 import (
 	"context"
+	"errors"
 	"slices"
 	"time"
+
+	"google.golang.org/grpc/codes"
+	"google.golang.org/grpc/status"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/acl"
 	"github.com/aether-gateway/gateway/internal/address"
 	"github.com/aether-gateway/gateway/internal/auth"
+	"github.com/aether-gateway/gateway/internal/delivery"
+	"github.com/aether-gateway/gateway/internal/pool"
 	"github.com/aether-gateway/gateway/internal/presence"
+	"github.com/aether-gateway/gateway/internal/retry"
 	"github.com/aether-gateway/gateway/internal/router"
 )
 
@@ -27,12 +34,37 @@ func (m *Manager) startReading(ctx context.Context, s *Session, init *aetherv1.I
 	reads.Workspace = s.principal.Workspace
 	reads.Anywhere = !s.kind.WorkspaceScoped()
 	reads.Watermark, reads.Exact = grant.Watermark, grant.Exact
-	var err error
-	if s.sub, err = m.subscribe(ctx, s, reads); err != nil {
-		m.o.Logger.Error("a session could not be subscribed", "identity", s.identity, "error", err)
-		return unavailable(time.Second, "the subscriptions could not be made; connect again")
+	reads.Resumed, reads.Durable = s.resumed, init.GetDelivery().GetDurable()
+	if reads.Durable && reads.Workers == "" {
+		return status.Error(codes.InvalidArgument, "delivery.durable is only for pool workers, which are non-unique tasks")
 	}
-	return nil
+	if s.negotiated(extensionJobs) {
+		reads.Instance, reads.Prefetch, reads.DeadLetters = s.instance, prefetchOf(init.GetDelivery().GetPrefetch()), true
+	}
+	var err error
+	switch s.sub, err = m.subscribe(ctx, s, reads); {
+	case err == nil:
+		return nil
+	case errors.Is(err, pool.ErrNotDurable):
+		return status.Errorf(codes.FailedPrecondition, "pool %s is declared with durable: false; connect without the durable option", reads.Workers)
+	case errors.Is(err, router.ErrPoolQuota):
+		return status.Errorf(codes.ResourceExhausted, "pool %s cannot become durable: the workspace has reached limits.addresses_per_workspace", reads.Workers)
+	}
+	m.o.Logger.Error("a session could not be subscribed", "identity", s.identity, "error", err)
+	return unavailable(time.Second, "the subscriptions could not be made; connect again")
+}
+
+// ending classifies the end of the session for its unacknowledged messages. Only a client
+// that disappears can have crashed. Users close windows at any time, and a client in
+// AUTO mode does not report which messages it has finished.
+func (s *Session) ending(why cause) retry.End {
+	switch {
+	case why.closed:
+		return retry.Closed
+	case why.lost && s.kind != acl.User && s.downlink == nil && s.box.Mode() == delivery.Client && !s.m.isDraining():
+		return retry.Lost
+	}
+	return retry.Interrupted
 }
 
 // subscriptions returns what a principal reads.

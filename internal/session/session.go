@@ -101,6 +101,8 @@ type cause struct {
 	// closed says that the client half-closed and reads to the end; cancelled
 	// that it cancelled the stream on a live connection (delivery rule A).
 	closed, cancelled bool
+	// lost reports that the client disappeared.
+	lost bool
 	// within bounds how long the stream goes on; what is left to do then goes on
 	// without it. 0: until all is done.
 	within time.Duration
@@ -216,7 +218,7 @@ func (s *Session) leave(why cause) {
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(s.st.Context()), releaseTimeout)
 	defer cancel()
 	s.sub.Leave(ctx, router.Leaving{
-		Settle: func() { s.settle(why) }, Hurry: why.hurry, Orderly: why.closed,
+		Settle: func() { s.settle(why) }, Hurry: why.hurry, End: s.ending(why),
 		Left: func(watermark []byte) { s.handOver.Store(&watermark) },
 	})
 	if !why.hurry {
@@ -392,9 +394,9 @@ func (s *Session) receiveEnded(err error) cause {
 func (s *Session) gone() (cause, bool) {
 	switch {
 	case s.st.Lost():
-		return cause{err: status.Error(codes.Unavailable, "the connection is gone")}, true
+		return cause{err: status.Error(codes.Unavailable, "the connection is gone"), lost: true}, true
 	case s.st.Context().Err() != nil:
-		return cause{err: status.FromContextError(s.st.Context().Err()).Err(), cancelled: true}, true
+		return cause{err: status.FromContextError(s.st.Context().Err()).Err(), cancelled: true, lost: true}, true
 	}
 	return cause{}, false
 }
@@ -449,7 +451,7 @@ func (s *Session) pump() {
 				if why, gone := s.gone(); gone {
 					s.end(why)
 				}
-				s.end(cause{err: status.Error(codes.Unavailable, "the stream does not take frames any more")})
+				s.end(cause{err: status.Error(codes.Unavailable, "the stream does not take frames any more"), lost: true})
 				return
 			}
 			continue

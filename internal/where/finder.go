@@ -46,6 +46,7 @@ type Router interface {
 	Progress(topic string, position uint64) (s router.State, deliveries uint32, held bool)
 	Fate(topic string, origin, seq uint64) router.Fate
 	CommittedUpTo(ctx context.Context, a address.Address) (position uint64, ok bool, err error)
+	Retrying(ctx context.Context, a address.Address, position uint64) (bool, error)
 	Refusals(id string) []router.Refusal
 }
 
@@ -198,10 +199,17 @@ func (f *Finder) exclusive(ctx context.Context, a address.Address, s *Status) {
 		s.State, s.Deliveries = state, deliveries
 		return
 	}
-	switch position, ok, err := f.router.CommittedUpTo(ctx, a); {
+	position, ok, err := f.router.CommittedUpTo(ctx, a)
+	passed, retrying := ok && position >= s.Position, false
+	if err == nil && passed {
+		retrying, err = f.router.Retrying(ctx, a, s.Position)
+	}
+	switch {
 	case err != nil:
 		s.Reason = "it is stored; whether it is done cannot be read at present"
-	case ok && position >= s.Position:
+	case retrying:
+		s.Reason = "it failed and is waiting for its next attempt"
+	case passed:
 		s.State = router.StateAcked
 	case s.Reason == "":
 		s.Reason = "its receiver is not connected"

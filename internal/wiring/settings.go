@@ -51,7 +51,7 @@ type Ack struct {
 	Timeout time.Duration
 }
 
-// Settings are what is declared of a topic. Each field is set; see [Defaults].
+// Settings are what is declared of a topic; see [Defaults].
 type Settings struct {
 	// Queue is how many messages wait for a group of workers, Ring how many are
 	// kept for readers that share a topic, Bytes what either may take at most.
@@ -62,6 +62,18 @@ type Settings struct {
 	Ack         Ack
 	// MaxAge is how long a message can be delivered; 0 is as long as the log has it.
 	MaxAge time.Duration
+	// Durable makes a pool keep its jobs without workers.
+	Durable bool
+	Retry   Retry
+}
+
+// DropsNewest reports whether a pool's full queue drops a new job.
+func (s *Settings) DropsNewest() bool { return s.OnFull == DropNewest }
+
+// Retry is a declared retry policy. A zero field is not declared.
+type Retry struct {
+	MaxAttempts, MaxCrashes int
+	InitialDelay, MaxDelay  time.Duration
 }
 
 // The defaults of a declared topic, and the bounds of what may be declared.
@@ -76,6 +88,9 @@ const (
 	MaxBytes    = 1 << 30
 	MaxInFlight = 1 << 20
 	MaxTimeout  = time.Hour
+
+	MaxAttempts   = 10_000
+	MaxRetryDelay = time.Hour
 )
 
 // Defaults are the settings of a declared topic that says nothing more.

@@ -151,7 +151,9 @@ func (t *Topic) judge(path string) (faults []Fault, bytes int64) {
 	capable("max_bytes", ring || queue, logged, buffers)
 	capable("observers", queue || !t.Observers, noReader, queues)
 	capable("retention.max_age", queue || modes[Exclusive], "which keep nothing for who comes later", "addresses with prefix ag, tu, ta, tb, us, sv, br or event")
-	return faults, bytes
+	capable("durable", queue, "which are not worker pools", queues)
+	capable("retry", queue || modes[Exclusive], "whose messages are not retried", "addresses with prefix ag, tu, ta, tb, us, sv, br or event")
+	return append(faults, t.judgeRetry(path)...), bytes
 }
 
 // JudgeRetention reports the topics whose retention is too short, or longer than

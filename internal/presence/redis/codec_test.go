@@ -2,7 +2,6 @@ package redis
 
 import (
 	"slices"
-	"strconv"
 	"strings"
 	"testing"
 )
@@ -82,20 +81,4 @@ func TestCutFieldBounds(t *testing.T) {
 			t.Errorf("%q is accepted", bad)
 		}
 	}
-}
-
-// FuzzClaim: what Redis says of a claim is read as numbers that fit, or refused.
-func FuzzClaim(f *testing.F) {
-	f.Add("1", "2")
-	f.Add("18446744073709551616", "256")
-	f.Add("-1", "+1")
-	f.Fuzz(func(t *testing.T, position, attempts string) {
-		c, err := parseClaim(position, attempts)
-		if err != nil {
-			return
-		}
-		if again, err := parseClaim(strconv.FormatUint(c.Position, 10), strconv.Itoa(int(c.Attempts))); err != nil || again != c {
-			t.Errorf("%q, %q: %+v, then %+v, %v", position, attempts, c, again, err)
-		}
-	})
 }

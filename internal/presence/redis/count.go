@@ -2,6 +2,7 @@ package redis
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"strconv"
 
@@ -86,3 +87,12 @@ func (r *reply) decimal(i int) float64 {
 	r.bad = r.bad || err != nil
 	return v
 }
+
+func digit(b bool) string {
+	if b {
+		return "1"
+	}
+	return "0"
+}
+
+var errNoHeartbeat = errors.New("Redis knows no heartbeat of this gateway, or has lost its state")

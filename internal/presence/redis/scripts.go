@@ -39,12 +39,6 @@ var (
 	leaveSource string
 	//go:embed lua/scan.lua
 	scanSource string
-	//go:embed lua/work.lua
-	workSource string
-	//go:embed lua/sweep.lua
-	sweepSource string
-	//go:embed lua/look.lua
-	lookSource string
 	//go:embed lua/count.lua
 	countSource string
 
@@ -60,9 +54,6 @@ var (
 	findScript     = goredis.NewScript(prelude + findSource)
 	leaveScript    = goredis.NewScript(prelude + leaveSource)
 	scanScript     = goredis.NewScript(prelude + scanSource)
-	workScript     = goredis.NewScript(prelude + workSource)
-	sweepScript    = goredis.NewScript(prelude + sweepSource)
-	lookScript     = goredis.NewScript(prelude + lookSource)
 	countScript    = goredis.NewScript(prelude + countSource)
 )
 

@@ -19,7 +19,6 @@
 --        lost:I   set    sessions that I has lost and does not know of yet
 --        gone:S   string record of a session that has ended
 --        tomb:S   string session S is not wanted any more
---        tb…      what workers compete for, see work.lua
 --        c:K      what is used of limit K, see count.lua
 -- Channels: dir (changes), all, to:I (notices).
 local P = KEYS[1]

@@ -1,0 +1,69 @@
+package pool
+
+import (
+	"context"
+	"time"
+
+	"github.com/aether-gateway/gateway/internal/store"
+)
+
+// Status is a pool as its senders see it.
+type Status struct {
+	// Keeps reports that the pool keeps a job that is sent now.
+	Keeps   bool
+	Durable bool
+	// Workers counts the workers on all gateways.
+	Workers int
+	// Until is the end of the grace window if only that keeps jobs; otherwise zero.
+	Until time.Time
+}
+
+// Status reads the status of a pool from the store. It creates a pool that is declared
+// durable.
+func (m *Manager) Status(ctx context.Context, address string) (Status, error) {
+	if err := m.awaitImport(ctx); err != nil {
+		return Status{}, err
+	}
+	settings := m.o.Settings(address)
+	state, _, err := m.o.Store.Pool(ctx, address)
+	if err == nil && settings.durable(state.Durable) != state.Durable {
+		err = m.applyDeclaration(ctx, address, settings)
+		state.Durable = !state.Durable
+	}
+	if err != nil {
+		return Status{}, err
+	}
+	s := Status{Durable: state.Durable, Workers: Workers(&state)}
+	if s.Keeps = s.Durable || s.Workers > 0; !s.Keeps && m.inGrace(&state, time.Now()) {
+		s.Keeps, s.Until = true, m.graceEnd(&state)
+	}
+	return s, nil
+}
+
+// applyDeclaration stores the durability that the configuration declares.
+func (m *Manager) applyDeclaration(ctx context.Context, address string, settings Settings) error {
+	tail, made := m.o.Log(address).Tail(), false
+	err := m.change(ctx, address, &store.PoolState{Workspace: settings.Workspace, Floor: tail}, func(state *store.PoolState, _ store.PoolRetries) error {
+		was := state.Durable
+		if state.Durable = settings.durable(was); state.Durable {
+			reopen(state, tail)
+		}
+		made = state.Durable && !was
+		return nil
+	})
+	if err == nil && made {
+		m.o.MadeDurable(address, "")
+	}
+	return err
+}
+
+// inGrace reports whether a disconnected worker still counts as a consumer.
+func (m *Manager) inGrace(state *store.PoolState, now time.Time) bool {
+	return state.GraceUntilMS != 0 && now.Before(m.graceEnd(state))
+}
+
+// graceEnd returns the end of a pool's grace window. The window starts again after an
+// outage of this gateway.
+func (m *Manager) graceEnd(state *store.PoolState) time.Time {
+	return time.UnixMilli(max(state.GraceUntilMS, m.outage.Load()+m.o.Grace.Milliseconds()))
+}

@@ -1,0 +1,169 @@
+package router
+
+import (
+	"testing"
+
+	"github.com/aether-gateway/gateway/internal/store"
+)
+
+// apart makes a gateway lose Redis, or find it again.
+func (g *gateway) apart(on bool) {
+	g.link.Refuse(on)
+	g.link.Cut()
+}
+
+// dead waits until the other gateways take this one for dead.
+func (ps *peers) dead(g *gateway) {
+	ps.t.Helper()
+	g.eventually(func() bool {
+		for _, other := range ps.list {
+			if other == g {
+				continue
+			}
+			list, _ := other.presence.Instances()
+			for _, i := range list {
+				if i.ID == g.presence.Self().ID {
+					return false
+				}
+			}
+		}
+		return true
+	})
+}
+
+// Delivery rule T2: what a dead gateway's workers have not acknowledged comes
+// again on another, flagged; its own late acknowledgements change nothing.
+func TestT2GatewayDies(t *testing.T) {
+	t.Parallel()
+	ps := together(t, 2)
+	a, b := ps.list[0], ps.list[1]
+	from := a.agent("a", client(0))
+	one := a.worker("1", client(20))
+	flood(from, 0, 20)
+	for range 20 {
+		one.message()
+	}
+	one.ack(5)
+	a.eventually(func() bool { return ps.open() == 15 })
+	y := newTally()
+	b.hire("2", 4, y, nil)
+	a.apart(true)
+	ps.dead(a)
+	b.eventually(func() bool { return y.count() == 15 })
+	a.apart(false)
+	one.ack(20)
+	b.eventually(func() bool { return ps.open() == 0 })
+	flood(from, 20, 1)
+	b.eventually(func() bool { return y.count()+len(one.queue) == 16 || one.pump() && false })
+	y.mu.Lock()
+	defer y.mu.Unlock()
+	for text, times := range y.times {
+		if times != 1 || text != "20" && y.clean[text] != 0 {
+			t.Errorf("%s came %d times, %d of them not flagged", text, times, y.clean[text])
+		}
+	}
+}
+
+// check says that everything was acknowledged, and that only flagged ones
+// came twice. It returns how many did.
+func (y *tally) check(t *testing.T, n int) (again int) {
+	t.Helper()
+	y.mu.Lock()
+	defer y.mu.Unlock()
+	if len(y.acked) != n {
+		t.Errorf("%d of %d messages were acknowledged", len(y.acked), n)
+	}
+	for text, times := range y.times {
+		if y.clean[text] > 1 {
+			t.Errorf("%s came %d times, %d of them not flagged", text, times, y.clean[text])
+		}
+		again += times - 1
+	}
+	return again
+}
+
+// Delivery rule T3: after a loss of Redis nothing is lost, and what comes
+// again is flagged.
+func TestT3RedisLosesItsState(t *testing.T) {
+	for name, lose := range map[string]func(ps *peers){
+		"flushed":   func(ps *peers) { ps.raw.FlushAll(ps.t.Context()) },
+		"restarted": func(ps *peers) { ps.server.Kill(); ps.server.Start() },
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			ps := together(t, 2)
+			a := ps.list[0]
+			y := ps.crew(16)
+			from := a.agent("a", client(0))
+			const n = 3000
+			for i := range 3 {
+				flood(from, i*n/3, n/3)
+				if i == 1 {
+					a.eventually(func() bool { return y.count() > n/3 })
+					lose(ps)
+				}
+			}
+			a.eventually(func() bool { return y.count() == n })
+			t.Logf("%d came again", y.check(t, n))
+			a.eventually(func() bool { return ps.open() == 0 })
+		})
+	}
+}
+
+// Two gateways notice a recreated log at different times.
+func TestT1LogMadeAnewUnderTwoGateways(t *testing.T) {
+	t.Parallel()
+	ps := together(t, 2)
+	a := ps.list[0]
+	y := ps.crew(4)
+	from := a.agent("a", client(0))
+	for i := range 20 {
+		flood(from, i, 1)
+		a.settled() // an entry each
+	}
+	a.eventually(func() bool { return y.count() == 20 })
+	a.eventually(func() bool { return ps.open() == 0 })
+	a.log.Lose(0, 0)
+	flood(from, 100, 20)
+	a.eventually(func() bool { return y.count() == 40 })
+	y.check(t, 40)
+}
+
+func TestRoundsWithUnknownOutcomeLoseAndRepeatNothing(t *testing.T) {
+	t.Parallel()
+	ps := together(t, 2)
+	a := ps.list[0]
+	y := ps.crew(16)
+	from := a.agent("a", client(0))
+	const n, rounds = 1200, 6
+	for i := range rounds {
+		failed := false
+		a.store.setFault(func() (commit, fail bool) {
+			fail, failed = !failed, true
+			return !fail || i%2 == 0, fail
+		})
+		flood(from, i*n/rounds, n/rounds)
+		a.eventually(func() bool { return y.count() > i*n/rounds })
+	}
+	a.eventually(func() bool { return y.count() == n })
+	if again := y.check(t, n); again != 0 {
+		t.Errorf("%d came again", again)
+	}
+	a.eventually(func() bool { return ps.open() == 0 })
+}
+
+// A floor beyond the end of the log belongs to a log that no longer exists.
+func TestFloorBeyondTheLogIsLowered(t *testing.T) {
+	t.Parallel()
+	w := setup(t)
+	keep := func(*store.PoolState, store.PoolRetries) error { return nil }
+	if err := w.store.ChangePool(t.Context(), tasks, &store.PoolState{Floor: 1 << 40, Durable: true}, keep); err != nil {
+		t.Fatal(err)
+	}
+	a := w.agent("a", client(0))
+	a.send(tasks, "before the worker", "r")
+	a.answer()
+	worker := w.worker("1", client(0))
+	a.send(tasks, "after", "")
+	worker.wants("before the worker", "after")
+}

@@ -1,0 +1,43 @@
+package router
+
+import (
+	"context"
+	"sync"
+	"testing"
+
+	"github.com/aether-gateway/gateway/internal/retry"
+	"github.com/aether-gateway/gateway/internal/streams"
+)
+
+// heldReads is a driver whose consumers hand nothing on while hold is locked.
+type heldReads struct {
+	streams.Driver
+	hold *sync.RWMutex
+}
+
+func (d heldReads) OpenConsumer(ctx context.Context, n int, from streams.Start, handle func(streams.Entry)) (streams.Consumer, error) {
+	return d.Driver.OpenConsumer(ctx, n, from, func(e streams.Entry) {
+		d.hold.RLock()
+		defer d.hold.RUnlock()
+		handle(e)
+	})
+}
+
+// The time in which nobody listens once began where the tail was when the last
+// worker left. What had its receipt by then and was not read yet reached nobody.
+func TestT1LastWorkerLeavesWhileTheTailLags(t *testing.T) {
+	t.Parallel()
+	var hold sync.RWMutex
+	w := setup(t, func(o *Options) { o.Driver = heldReads{o.Driver, &hold} })
+	a, one := w.agent("a", client(0)), w.worker("1", client(5))
+	hold.Lock()
+	a.send(tasks, "in its time", "r")
+	a.receipts(1)
+	one.end(retry.Closed)
+	a.send(tasks, "nobody listens", "r")
+	a.receipts(1)
+	hold.Unlock()
+	two := w.worker("2", client(5))
+	a.send(tasks, "last", "")
+	two.wants("in its time", "last")
+}

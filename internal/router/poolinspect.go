@@ -1,0 +1,105 @@
+package router
+
+import (
+	"context"
+	"math"
+
+	"github.com/aether-gateway/gateway/internal/envelope"
+	"github.com/aether-gateway/gateway/internal/pool"
+	"github.com/aether-gateway/gateway/internal/store"
+)
+
+// PoolInfo describes a worker pool to operators.
+type PoolInfo struct {
+	Address string
+	Durable bool
+	// Workers counts the workers on all gateways. InFlight jobs are claimed for a worker,
+	// Retrying jobs wait for another delivery, and Backlog jobs for their first.
+	Workers, InFlight, Retrying, Backlog int
+	// Exact is false if Backlog is a lower bound.
+	Exact bool
+}
+
+// Pools returns the pools that are durable or have workers or jobs. It reads the log to
+// count backlogs, for at most oldestTimeout per pool.
+func (r *Router) Pools(ctx context.Context) (list []PoolInfo, err error) {
+	err = r.pools.Each(ctx, func(state *store.PoolState) error {
+		info, err := r.poolInfo(ctx, state, math.MaxInt)
+		if info.Durable || info.Workers+info.InFlight+info.Retrying+info.Backlog > 0 {
+			list = append(list, info)
+		}
+		return err
+	})
+	return list, err
+}
+
+// DeletePool drops a pool's backlog and retries, and ends its durability. It returns
+// [store.ErrNotFound] for an unknown pool.
+func (r *Router) DeletePool(ctx context.Context, address string) error {
+	return r.pools.Delete(ctx, address)
+}
+
+// poolInfo counts the backlog up to limit. If a pool without members has no backlog, it
+// raises the floor, so that the next count reads less.
+func (r *Router) poolInfo(ctx context.Context, state *store.PoolState, limit int) (PoolInfo, error) {
+	info := PoolInfo{Address: state.Address, Durable: state.Durable, Workers: pool.Workers(state), InFlight: pool.InFlight(state)}
+	retries, err := r.positions.Retries(ctx, state.Address)
+	if err != nil {
+		return info, err
+	}
+	info.Retrying = len(retries)
+	log := r.newPoolLog(state.Address)
+	log.p.awaitOwn(ctx)
+	bounded, cancel := context.WithTimeout(ctx, oldestTimeout)
+	defer cancel()
+	seen, skipped := state.Floor, false
+	count := func(v *envelope.View, position int64) bool {
+		if skipped = position > state.SkipFrom && position <= state.SkipTo; skipped {
+			return false
+		}
+		if string(v.Topic) == state.Address && !v.NoConsumers && !log.p.copies.of(position).again && !log.Obsolete(v) {
+			info.Backlog++
+		}
+		seen = position
+		return info.Backlog < limit
+	}
+	whole, err := log.p.scan(bounded, state.Floor+1, count)
+	if err == nil && skipped && state.SkipTo < log.Tail() {
+		whole, err = log.p.scan(bounded, state.SkipTo+1, count)
+	}
+	info.Exact = whole && err == nil
+	if info.Backlog == 0 && seen > state.Floor && len(state.Members) == 0 && state.Durable {
+		return info, r.pools.Advance(ctx, state.Address, state.Floor, seen)
+	}
+	return info, nil
+}
+
+// poolNeedsWorker reports whether a durable pool has jobs and no worker. known is false
+// if the log could not be read far enough.
+func (r *Router) poolNeedsWorker(ctx context.Context, address string) (needs, known bool, err error) {
+	state, _, err := r.positions.Pool(ctx, address)
+	if err != nil || !state.Durable || pool.Workers(&state) > 0 {
+		return false, true, err
+	}
+	info, err := r.poolInfo(ctx, &state, 1)
+	return info.InFlight+info.Retrying+info.Backlog > 0, info.Exact, err
+}
+
+// PoolFloor returns the position up to which a pool has claimed its jobs.
+func (r *Router) PoolFloor(ctx context.Context, address string) (position uint64, ok bool, err error) {
+	state, found, err := r.positions.Pool(ctx, address)
+	return uint64(max(state.Floor, 0)), found, err
+}
+
+// poolProgress reports whether a worker on this gateway holds the job at a position.
+func (r *Router) poolProgress(address string, position uint64) (State, uint32) {
+	for _, s := range r.subscriptions() {
+		if s.reads.Workers != address {
+			continue
+		}
+		if open, attempts := isOpen(s.jobs, position); open && attempts > 0 {
+			return StateDelivered, attempts
+		}
+	}
+	return StateStored, 0
+}

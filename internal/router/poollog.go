@@ -1,0 +1,110 @@
+package router
+
+import (
+	"context"
+	"errors"
+	"time"
+
+	"github.com/aether-gateway/gateway/internal/envelope"
+	"github.com/aether-gateway/gateway/internal/pool"
+	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/streams"
+)
+
+// poolLog implements [pool.Log] on a partition.
+type poolLog struct {
+	p       *partition
+	address string
+	void    func(*envelope.View) bool // may be nil
+	fetcher fetcher
+}
+
+var _ pool.Log = (*poolLog)(nil)
+
+func (r *Router) newPoolLog(name string) *poolLog {
+	p := r.partitionOf(name)
+	return &poolLog{p: p, address: name, void: r.voidAt(name), fetcher: fetcher{p: p}}
+}
+
+func (l *poolLog) Tail() int64 {
+	l.p.mu.Lock()
+	defer l.p.mu.Unlock()
+	return l.p.tailAt
+}
+
+func (l *poolLog) Start() int64 {
+	l.p.mu.Lock()
+	defer l.p.mu.Unlock()
+	return l.p.startAt
+}
+
+func (l *poolLog) End(ctx context.Context) (int64, error) { return l.p.end(ctx) }
+
+func (l *poolLog) Fetch(_ context.Context, position uint64) (*envelope.View, error) {
+	v, err := l.fetcher.fetch(l.address, streams.Position(position))
+	if errors.Is(err, errGone) {
+		return nil, pool.ErrGone
+	}
+	if err != nil {
+		return nil, err
+	}
+	kept := v.Clone() // the entry may be large
+	return &kept, nil
+}
+
+func (l *poolLog) Obsolete(v *envelope.View) bool {
+	return l.void != nil && l.void(v) || v.ExpiresAtMS != 0 && v.Expired(l.p.r.nowMS())
+}
+
+func (l *poolLog) Discard(v *envelope.View) {
+	if l.void == nil || !l.void(v) {
+		l.p.expired(v)
+	}
+}
+
+func (l *poolLog) DeadLetter(job store.Retry, lastError string, done func()) {
+	r := l.p.r
+	r.giveUp(newLetter(l.p, l.address, &job, DeadUnfinished, lastError), r.dead.later, done)
+}
+
+// end writes a barrier record and returns the tail's position once the tail has shown it
+// (delivery rule M1).
+func (p *partition) end(ctx context.Context) (int64, error) {
+	p.mu.Lock()
+	written := p.mark()
+	barrier := p.seq
+	p.mu.Unlock()
+	if !written {
+		return 0, ErrUnready
+	}
+	timeout := time.NewTimer(p.r.publishTimeout)
+	defer timeout.Stop()
+	for {
+		shown := p.nextEntry()
+		p.mu.Lock()
+		seen, at := p.seen, p.tailAt
+		p.mu.Unlock()
+		if seen >= barrier {
+			return at, nil
+		}
+		select {
+		case <-shown:
+		case <-timeout.C:
+			return 0, ErrUnready
+		case <-ctx.Done():
+			return 0, ctx.Err()
+		}
+	}
+}
+
+// rewindPools lowers the floors of a partition's pools after its log has changed.
+func (p *partition) rewindPools(ctx context.Context, to int64) {
+	inLog := func(name string) bool { return p.r.partitionOf(name) == p }
+	for {
+		err := p.r.pools.Rewind(ctx, inLog, to)
+		if err == nil || !wait(ctx, time.Second) {
+			return
+		}
+		p.r.log.Warn("pools cannot be moved to the changed log; retrying", "partition", p.id, "error", err)
+	}
+}

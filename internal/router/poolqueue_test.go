@@ -1,0 +1,158 @@
+package router
+
+import (
+	"fmt"
+	"testing"
+
+	"github.com/aether-gateway/gateway/internal/address"
+	"github.com/aether-gateway/gateway/internal/delivery"
+	"github.com/aether-gateway/gateway/internal/pool"
+	"github.com/aether-gateway/gateway/internal/wiring"
+)
+
+func (w *world) poolReader() *poolReader {
+	p := w.r.parts[0]
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	return p.targets[workersTopic].workers
+}
+
+func (w *world) poolFeeder() delivery.Feeder {
+	rd := w.poolReader()
+	rd.mu.Lock()
+	defer rd.mu.Unlock()
+	return rd.feeder
+}
+
+// openJobs returns the number of claims and retries of the pool in the store.
+func (w *world) openJobs() int {
+	w.store.poolMu.Lock()
+	defer w.store.poolMu.Unlock()
+	state := w.store.pools[workersTopic]
+	return pool.InFlight(&state) + len(w.store.retries[workersTopic])
+}
+
+func declareWorkers(t *testing.T, change func(*wiring.Topic)) func(*Options) {
+	t.Helper()
+	a, err := address.Parse(workersTopic)
+	if err != nil {
+		t.Fatal(err)
+	}
+	d := wiring.Topic{Address: a, Settings: wiring.Defaults(), Given: map[string]bool{}}
+	change(&d)
+	return func(o *Options) { o.Topics = wiring.NewTable([]wiring.Topic{d}) }
+}
+
+// Runtime rule 5.1: what no worker has room for waits in a queue of so many
+// messages, what is more in the log; nothing is lost, and the order stays.
+func TestRuntime51QueueIsBounded(t *testing.T) {
+	t.Parallel()
+	w := setup(t, func(o *Options) { o.Grouped.Messages, o.RingBytes = 3, 2000 })
+	a, one := w.agent("a", client(0)), w.worker("1", client(1))
+	const n = 50
+	for i := range n {
+		a.send(workersTopic, fmt.Sprint(i), "")
+	}
+	w.settled()
+	for i := range n {
+		m := one.message()
+		if string(m.GetPayload()) != fmt.Sprint(i) || m.GetRedelivered() {
+			t.Fatalf("%d: got %v", i, m)
+		}
+		if next := w.inLog(workersTopic); i+5 < n && w.poolReader().at() >= int64(next[i+5]) {
+			t.Errorf("after job %d, the queue holds more than 3 jobs", i)
+		}
+		one.ack(m.GetDeliveryId())
+	}
+	one.quiet()
+}
+
+// With `queue_on_full: drop_newest` what finds no room is dropped and counted, and
+// who tracks it is told at once.
+func TestRuntime7QueueDropsNewest(t *testing.T) {
+	t.Parallel()
+	w := setup(t, declareWorkers(t, func(d *wiring.Topic) { d.Queue, d.OnFull = 2, wiring.DropNewest }))
+	a, one := w.agent("a", client(0)), w.worker("1", client(1))
+	for _, text := range []string{"1", "2", "3", "4", "5"} {
+		a.send(workersTopic, text, "")
+	}
+	a.tracked(workersTopic, "6", first, long)
+	a.outcome("6 NACKED 0/1 queue_full")
+	if n := w.r.stats.QueueDropped.Load(); n != 3 {
+		t.Errorf("%d were dropped", n)
+	}
+	for _, text := range []string{"1", "2", "3"} {
+		one.ack(one.id(text))
+	}
+	a.send(workersTopic, "7", "")
+	one.ack(one.id("7"))
+	one.quiet()
+}
+
+// The same among gateways.
+func TestRuntime7QueueDropsNewestAmongGateways(t *testing.T) {
+	t.Parallel()
+	ps := together(t, 2, declareWorkers(t, func(d *wiring.Topic) { d.Queue, d.OnFull = 2, wiring.DropNewest }))
+	w := ps.list[0]
+	a, one := w.agent("a", client(0)), w.worker("1", client(1))
+	a.send(workersTopic, "1", "")
+	id := one.id("1")
+	for i := range 20 {
+		a.send(workersTopic, fmt.Sprint("more ", i), "")
+	}
+	w.settled()
+	w.eventually(func() bool { return w.r.stats.QueueDropped.Load() > 0 })
+	got := 1
+	for one.ack(id); ; got++ {
+		if got == 21-int(w.r.stats.QueueDropped.Load()) {
+			break
+		}
+		m := one.message()
+		one.ack(m.GetDeliveryId())
+	}
+	if got > 5 {
+		t.Errorf("%d arrived", got)
+	}
+	one.quiet()
+
+	// It does not come back for a worker who comes later, elsewhere.
+	w.eventually(func() bool { return w.openJobs() == 0 })
+	two := ps.list[1].worker("2", client(0))
+	one.leave()
+	a.send(workersTopic, "new", "")
+	two.wants("new")
+}
+
+// Runtime rule 5.3: what a worker leaves behind goes before what waits.
+func TestRuntime53LeftBehindGoesFirst(t *testing.T) {
+	t.Parallel()
+	w := setup(t)
+	a, one := w.agent("a", client(0)), w.worker("1", client(2))
+	for _, text := range []string{"1", "2", "3", "4"} {
+		a.send(workersTopic, text, "")
+	}
+	one.wants("1", "2")
+	w.settled()
+	two := w.worker("2", client(1))
+	id := two.id("3")
+	one.leave()
+	two.ack(id)
+	for _, want := range []string{"1", "2", "4"} {
+		m := two.message()
+		if string(m.GetPayload()) != want || m.GetRedelivered() != (want != "4") {
+			t.Fatalf("got %v, want %s", m, want)
+		}
+		two.ack(m.GetDeliveryId())
+	}
+}
+
+// `runtime.group.max_attempts` says how often a message is given to workers.
+func TestRuntime53MaxAttempts(t *testing.T) {
+	t.Parallel()
+	w := setup(t, func(o *Options) { o.Grouped.MaxAttempts = 1 })
+	a, one := w.agent("a", client(0)), w.worker("1", client(0))
+	a.send(workersTopic, "1", "")
+	one.nack(one.message().GetDeliveryId())
+	w.eventually(func() bool { return w.r.stats.GivenUp.Load() == 1 })
+	one.quiet()
+}

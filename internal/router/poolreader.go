@@ -1,0 +1,177 @@
+package router
+
+import (
+	"hash/maphash"
+	"sync"
+
+	"github.com/aether-gateway/gateway/internal/delivery"
+	"github.com/aether-gateway/gateway/internal/envelope"
+	"github.com/aether-gateway/gateway/internal/pool"
+	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/streams"
+)
+
+// reasonQueueFull is the outcome of a tracked job that a full queue dropped.
+const reasonQueueFull = "queue_full"
+
+// poolReader offers the jobs in a partition to a pool. It is the partition's target for
+// the pool's address while this gateway has workers. Its lock is below the partition's.
+type poolReader struct {
+	p                *partition
+	pool             *pool.Pool
+	address          string
+	dropNewest       bool
+	skipFrom, skipTo int64
+
+	mu       sync.Mutex
+	position int64 // every job up to here has been offered
+	feeder   delivery.Feeder
+	closed   bool
+}
+
+var (
+	_ reading     = (*poolReader)(nil)
+	_ pool.Reader = (*poolReader)(nil)
+)
+
+func (l *poolLog) Read(to *pool.Pool, state *store.PoolState) pool.Reader {
+	rd := &poolReader{
+		p: l.p, pool: to, address: l.address, dropNewest: l.p.r.poolSettings(l.address).DropNewest,
+		skipFrom: state.SkipFrom, skipTo: state.SkipTo, position: none,
+	}
+	rd.advance(state.Floor)
+	l.p.mu.Lock()
+	l.p.targets[l.address] = &target{workers: rd}
+	l.p.mu.Unlock()
+	rd.Resume()
+	return rd
+}
+
+func (rd *poolReader) Resume()               { rd.p.feed(rd) }
+func (rd *poolReader) SkipTo(position int64) { rd.advance(position) }
+
+func (rd *poolReader) Position() int64 {
+	rd.p.mu.Lock()
+	defer rd.p.mu.Unlock()
+	rd.mu.Lock()
+	defer rd.mu.Unlock()
+	if rd.feeder == delivery.FedByTail {
+		return max(rd.position, rd.p.tailAt)
+	}
+	return rd.position
+}
+
+func (rd *poolReader) Close() {
+	rd.p.mu.Lock()
+	if t := rd.p.targets[rd.address]; t != nil && t.workers == rd {
+		delete(rd.p.targets, rd.address)
+	}
+	rd.stop()
+	rd.p.mu.Unlock()
+	rd.p.reader.remove(rd)
+}
+
+func (rd *poolReader) stop() {
+	rd.mu.Lock()
+	defer rd.mu.Unlock()
+	rd.closed, rd.feeder = true, delivery.FedByNobody
+}
+
+// rewind ends the reader, because the log differs from the one that it read.
+func (rd *poolReader) rewind() {
+	rd.stop()
+	rd.mu.Lock()
+	rd.position = none
+	rd.mu.Unlock()
+	rd.pool.Reread()
+}
+
+// show offers a job that the tail shows. The partition's lock is held.
+func (rd *poolReader) show(v *envelope.View, position int64) {
+	rd.mu.Lock()
+	defer rd.mu.Unlock()
+	if rd.feeder != delivery.FedByTail || rd.offer(v, position) {
+		return
+	}
+	if !rd.dropNewest {
+		rd.pause(position - 1)
+		return
+	}
+	rd.p.r.stats.QueueDropped.Add(1)
+	if _, elsewhere := rd.pool.Workers(); elsewhere == 0 { // another gateway may have room
+		rd.p.refuseTracked(v, reasonQueueFull)
+	}
+}
+
+func (rd *poolReader) take(v *envelope.View, position uint64, _ bool) bool {
+	rd.mu.Lock()
+	defer rd.mu.Unlock()
+	return !rd.closed && rd.offer(v, int64(position))
+}
+
+// offer reports false if the pool's queue is full. The lock is held, here and in pause
+// and moveTo.
+func (rd *poolReader) offer(v *envelope.View, position int64) bool {
+	if rd.moveTo(position - 1); position <= rd.position || v.NoConsumers {
+		return true
+	}
+	if !rd.pool.Offer(v, uint64(position)) {
+		return false
+	}
+	rd.moveTo(position)
+	return true
+}
+
+func (rd *poolReader) pause(position int64) {
+	rd.moveTo(position)
+	rd.feeder = delivery.FedByNobody
+	rd.pool.Wake()
+}
+
+func (rd *poolReader) moveTo(position int64) {
+	if rd.position = max(rd.position, position); rd.position >= rd.skipFrom && rd.position < rd.skipTo {
+		rd.position = rd.skipTo
+	}
+}
+
+func (rd *poolReader) at() int64 {
+	rd.mu.Lock()
+	defer rd.mu.Unlock()
+	return rd.position
+}
+
+func (rd *poolReader) advance(position int64) {
+	rd.mu.Lock()
+	defer rd.mu.Unlock()
+	rd.moveTo(position)
+}
+
+func (rd *poolReader) starve(position int64) {
+	rd.mu.Lock()
+	defer rd.mu.Unlock()
+	rd.pause(position)
+}
+
+// claim admits one feeder at a time.
+func (rd *poolReader) claim(who delivery.Feeder) bool {
+	rd.mu.Lock()
+	defer rd.mu.Unlock()
+	if rd.closed || who == delivery.FedByPump && rd.feeder != delivery.FedByNobody {
+		return false
+	}
+	rd.feeder = who
+	return true
+}
+
+func (rd *poolReader) wants(topic []byte) bool { return string(topic) == rd.address }
+
+func (rd *poolReader) skims() (address uint64, ok bool) {
+	return maphash.String(hashSeed, rd.address), true
+}
+
+// lose continues after the jobs that retention has removed.
+func (rd *poolReader) lose(first int64) { rd.advance(first - 1) }
+
+func (rd *poolReader) join()                  {}
+func (rd *poolReader) leapOver(streams.Entry) {}
+func (rd *poolReader) tellDamaged(uint64)     {}

@@ -1,0 +1,197 @@
+package router
+
+import (
+	"context"
+	"errors"
+	"fmt"
+
+	"github.com/aether-gateway/gateway/internal/address"
+	"github.com/aether-gateway/gateway/internal/pool"
+	"github.com/aether-gateway/gateway/internal/presence"
+	"github.com/aether-gateway/gateway/internal/retry"
+	"github.com/aether-gateway/gateway/internal/store"
+)
+
+// kindPool is the notice that a pool's stored state has changed. Its payload is the
+// pool's address.
+const kindPool = "pool.changed"
+
+// ErrPoolQuota rejects a durable worker whose workspace has reached its address quota.
+var ErrPoolQuota = errors.New("router: the workspace has too many addresses for another durable pool")
+
+// openPools connects the pool manager to the log, the store and the other gateways.
+func (r *Router) openPools(o Options) {
+	options := pool.Options{
+		Store: o.Positions, Gateway: o.Boot.String(), Gateways: r.gateways, Settings: r.poolSettings,
+		Log:  func(name string) pool.Log { return r.newPoolLog(name) },
+		Hold: o.Grouped.Hold, Grace: o.Grouped.Grace, Redelivered: &r.stats.Redelivered, Logger: r.log,
+		Changed: func(name string) {
+			r.partitionOf(name).forgetPoolStatus(name)
+			if r.presence != nil {
+				_ = r.presence.Send("", kindPool, []byte(name)) // pools also poll
+			}
+		},
+		MadeDurable: func(name, by string) {
+			if o.OnDurable != nil {
+				o.OnDurable(name, by)
+			}
+		},
+		Unattended: func(name string) {
+			if s := r.armed(); s != nil {
+				r.tellStarter(s, []waitingMail{{to: name}})
+			}
+		},
+	}
+	if old, ok := o.Presence.(presence.FirstRelease); ok {
+		options.Import = func(ctx context.Context, m *pool.Manager) error { return r.importPools(ctx, old, m) }
+	}
+	r.pools = pool.New(options)
+	r.listen(kindPool, func(n presence.Notice) {
+		name := string(n.Payload)
+		r.pools.Refresh(name)
+		r.partitionOf(name).forgetPoolStatus(name)
+	})
+	r.spawn(func(ctx context.Context) {
+		select {
+		case <-r.ready:
+			r.pools.Start()
+		case <-ctx.Done():
+		}
+	})
+}
+
+// listen passes notices of a kind to f until the router closes.
+func (r *Router) listen(kind string, f func(presence.Notice)) {
+	if r.presence != nil {
+		context.AfterFunc(r.ctx, r.presence.Listen(kind, f))
+	}
+}
+
+func (r *Router) partitionOf(name string) *partition { return r.parts[r.placement.Of(name)] }
+
+// gateways implements [pool.Options].Gateways.
+func (r *Router) gateways() (live []string, serving bool) {
+	if r.presence == nil {
+		return nil, true
+	}
+	list, certain := r.presence.Instances()
+	for _, i := range list {
+		live = append(live, i.ID)
+	}
+	return live, certain && r.presence.Status() == nil
+}
+
+// importPools moves the pool state that the first release kept in Redis to the store.
+func (r *Router) importPools(ctx context.Context, from presence.FirstRelease, m *pool.Manager) error {
+	list, err := from.Pools(ctx)
+	if err != nil {
+		return err
+	}
+	for _, old := range list {
+		open := make([]store.Retry, 0, len(old.Open))
+		for position, attempts := range old.Open {
+			open = append(open, store.Retry{Position: position, Nacks: attempts, Delivered: true})
+		}
+		state := store.PoolState{Address: old.Address, Floor: old.Floor, SkipFrom: old.SkipFrom, SkipTo: old.SkipTo}
+		if err := m.Adopt(ctx, state, open); err != nil {
+			return err
+		}
+		if err := from.DeletePool(ctx, old.Address); err != nil {
+			return err
+		}
+		r.log.Info("imported a pool from Redis", "pool", old.Address, "open_jobs", len(open))
+	}
+	return nil
+}
+
+// retryPolicy returns the policy of an address: its declarations first, then the
+// gateway's settings.
+func (r *Router) retryPolicy(name string) retry.Policy {
+	var policy retry.Policy
+	if a, err := address.Parse(name); err == nil {
+		for _, declared := range r.topics.Retries(a) {
+			policy = policy.Or(retry.Policy(declared))
+		}
+		if a.Mode() == address.Workers {
+			policy = policy.Or(retry.Policy{MaxAttempts: r.grouped.MaxAttempts})
+		}
+	}
+	return policy.Or(r.retry).Or(retry.Default)
+}
+
+func (r *Router) poolSettings(name string) pool.Settings {
+	s := pool.Settings{Retry: r.retryPolicy(name), Capacity: r.grouped.Messages, Bytes: r.grouped.Bytes}
+	a, err := address.Parse(name)
+	if err != nil {
+		return s
+	}
+	s.Workspace = a.Workspace()
+	if declared := r.topics.Of(a); declared != nil {
+		s.Capacity, s.Bytes, s.DropNewest = declared.Queue, int(declared.Bytes), declared.DropsNewest()
+	}
+	if durable, declared := r.topics.Durable(a); durable {
+		s.Durability = pool.Always
+	} else if declared {
+		s.Durability = pool.Never
+	}
+	return s
+}
+
+// joinPool makes the session a worker of its pool.
+func (s *Subscription) joinPool(ctx context.Context) error {
+	r, name := s.r, s.reads.Workers
+	if err := r.checkPoolQuota(ctx, &s.reads); err != nil {
+		return err
+	}
+	p := r.partitionOf(name)
+	s.jobs = s.box.NewInbox(s.reads.Identity, name, 0, false)
+	s.jobs.Now, s.jobs.Expired, s.jobs.Void, s.jobs.Ballot = r.nowMS, p.expired, r.voidAt(name), p.ballot
+	o := pool.WorkerOptions{Client: s.client(), Inbox: s.jobs, Prefetch: pool.Unlimited, Durable: s.reads.Durable}
+	if s.reads.Prefetch != nil {
+		o.Prefetch = *s.reads.Prefetch
+	}
+	var err error
+	if s.worker, err = r.pools.Join(ctx, name, o); err != nil {
+		return fmt.Errorf("join pool %s: %w", name, err)
+	}
+	return nil
+}
+
+// checkPoolQuota rejects a new durable pool in a workspace that has reached its quota.
+func (r *Router) checkPoolQuota(ctx context.Context, reads *Reads) error {
+	if !reads.Durable || !r.quotas.isCrowded(reads.Workspace) {
+		return nil
+	}
+	status, err := r.pools.Status(ctx, reads.Workers)
+	if err == nil && !status.Durable {
+		return ErrPoolQuota
+	}
+	return err
+}
+
+func (s *Subscription) client() retry.Client {
+	return retry.Client{Identity: s.reads.Identity, Instance: s.reads.Instance}
+}
+
+// SetPrefetch replaces a worker's prefetch. It has no effect on other sessions.
+func (s *Subscription) SetPrefetch(p pool.Prefetch) {
+	if s.worker != nil {
+		s.worker.SetPrefetch(p)
+	}
+}
+
+// Release returns the pool jobs with these delivery ids at no cost. It passes each id
+// that the mailbox rejects to rejected.
+func (s *Subscription) Release(ids []uint64, rejected func(error)) {
+	var positions []uint64
+	for _, id := range ids {
+		if position, err := s.box.Release(id); err != nil {
+			rejected(err)
+		} else {
+			positions = append(positions, position)
+		}
+	}
+	if len(positions) > 0 {
+		s.worker.Release(positions)
+	}
+}

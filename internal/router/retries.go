@@ -1,0 +1,237 @@
+package router
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"github.com/aether-gateway/gateway/internal/delivery"
+	"github.com/aether-gateway/gateway/internal/pool"
+	"github.com/aether-gateway/gateway/internal/retry"
+	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/streams"
+)
+
+// A nacked message of an exclusive address becomes a stored retry. Its delivery holds the
+// committed position back until the store has the retry (delivery rule S8). A session
+// that is lost stores its unacknowledged messages in the same way, so that the next
+// session can isolate them.
+
+// retryPoll is the delay of a retry that waits for room or for its position.
+const retryPoll = 100 * time.Millisecond
+
+// retries is the retry state of an inbox.
+type retries struct {
+	retry.Set
+	saving atomic.Bool // a save is scheduled
+	void   atomic.Bool // the log has changed since the retries were loaded
+}
+
+// Nacked handles a delivery that its consumer wants again.
+func (r *Router) Nacked(n delivery.Nacked, nack retry.Nack) {
+	box := n.Inbox.Mailbox()
+	nack.Error = cmp.Or(nack.Error, "nacked")
+	switch owner := n.Inbox.Owner.(type) {
+	case *pool.Worker:
+		if position, _, open := box.PositionOf(n.ID); open {
+			owner.Nack(position, nack) // first: the end of the session must not overtake it
+			box.Finish(n.ID)
+		}
+	case *inbox:
+		if after := owner.nacked(n.ID, nack); after > 0 {
+			owner.sub.again.add(after, func() time.Duration { return owner.nacked(n.ID, nack) })
+		}
+	}
+}
+
+// nacked records a failed attempt. For a live delivery without a position, it returns the
+// delay after which to call it again.
+func (in *inbox) nacked(id uint64, nack retry.Nack) time.Duration {
+	r, box := in.p.r, in.Mailbox()
+	position, known, open := box.PositionOf(id)
+	switch {
+	case !open:
+		return 0
+	case !known && in.p.neverStored(in, id):
+		box.Finish(id)
+		r.stats.GivenUp.Add(1)
+		return 0
+	case !known:
+		return retryPoll / 10
+	}
+	row, _ := in.retries.Get(position)
+	policy := r.retryPolicy(in.topic)
+	policy.Fail(&row, nack, time.Now())
+	if policy.Exhausted(&row) {
+		in.deadLetter(&row, nack.Error, func() { box.Finish(id) })
+		return 0
+	}
+	in.retries.Put(row, func() { box.Finish(id) })
+	in.saveRetries()
+	in.scheduleRetry(&row)
+	return 0
+}
+
+// deadLetter removes a retry once the dead-letter log has its message. If the session
+// ends first, the next session delivers the message again.
+func (in *inbox) deadLetter(row *store.Retry, lastError string, done func()) {
+	position := row.Position
+	in.sub.dying.Add(1)
+	finish := sync.OnceFunc(func() {
+		in.retryDone(position)
+		done()
+		in.sub.dying.Add(-1)
+	})
+	in.p.r.giveUp(newLetter(in.p, in.topic, row, DeadRejected, lastError), in.sub.again, finish)
+}
+
+// scheduleRetry delivers a retry when it is due.
+func (in *inbox) scheduleRetry(row *store.Retry) {
+	position, failures := row.Position, 0
+	in.sub.again.add(time.Until(time.UnixMilli(row.DueMS)), func() time.Duration {
+		row, found := in.retries.Get(position)
+		switch {
+		case !found:
+			return 0
+		case !in.Mailbox().Roomy() || in.p.beyondTail(int64(position)):
+			return retryPoll
+		}
+		v, err := in.fetcher.fetch(in.topic, streams.Position(position))
+		switch {
+		case errors.Is(err, errGone):
+			in.retryDone(position)
+			in.Mailbox().Recheck()
+			in.sub.gap(Gap{Topic: in.Address, Reason: GapRetention, FirstMissing: position, HasFirst: true})
+		case err != nil:
+			failures++
+			return backoffAfter(failures)
+		case !in.Deliver(&v, position, historyOf(&row)):
+			return retryPoll
+		default:
+			in.p.r.stats.Redelivered.Add(1)
+		}
+		return 0
+	})
+}
+
+func historyOf(row *store.Retry) delivery.History {
+	return delivery.History{Failed: retry.Failed(row), Redelivered: true, Alone: retry.Suspect(row)}
+}
+
+// retryDone removes a retry. The mailbox's lock may be held.
+func (in *inbox) retryDone(position uint64) {
+	in.retries.Remove(position)
+	in.saveRetries()
+}
+
+// saveRetries schedules a write of the changed retries.
+func (in *inbox) saveRetries() {
+	if in.retries.saving.Swap(true) {
+		return
+	}
+	r, failures := in.p.r, 0
+	in.sub.saves.add(0, func() time.Duration {
+		in.retries.saving.Store(false)
+		ctx, cancel := context.WithTimeout(r.ctx, commitTimeout)
+		defer cancel()
+		err := in.writeRetries(ctx)
+		if err == nil || in.retries.saving.Swap(true) {
+			return 0
+		}
+		if failures++; failures == 1 {
+			r.log.Warn("retries cannot be stored; retrying", "address", in.Address, "error", err)
+		}
+		return backoffAfter(failures)
+	})
+}
+
+func (in *inbox) writeRetries(ctx context.Context) error {
+	if in.sub.reads.Lease.Lost() {
+		return nil // the address may have another consumer (delivery rule L2)
+	}
+	return in.retries.Save(ctx, in.p.r.positions, in.Address)
+}
+
+// loadRetries continues the retries of earlier sessions. A message that was not nacked
+// and lies ahead in the log comes in its turn. All others come by their due time.
+func (in *inbox) loadRetries(ctx context.Context) error {
+	rows, err := in.p.r.positions.Retries(ctx, in.Address)
+	if err != nil {
+		return fmt.Errorf("retries of %s: %w", in.Address, err)
+	}
+	if len(rows) == 0 {
+		return nil
+	}
+	reads, policy, start := &in.sub.reads, in.p.r.retryPolicy(in.topic), in.At()
+	inTurn := map[uint64]bool{} // read only from here on
+	for _, row := range rows {
+		stored := row
+		retry.Resolve(&row, reads.Resumed || row.Holder != "" && row.Holder == reads.Instance)
+		if in.retries.Load(stored); row != stored {
+			in.retries.Put(row, nil)
+			in.saveRetries()
+		}
+		ahead := int64(row.Position) > start
+		if ahead {
+			in.Repeats = max(in.Repeats, int64(row.Position))
+			inTurn[row.Position] = false
+		}
+		switch {
+		case row.Crashes > stored.Crashes && policy.Exhausted(&row) || row.Crashes >= policy.MaxCrashes:
+			in.deadLetter(&row, "", in.Mailbox().Recheck)
+		case ahead && row.Nacks == 0:
+			inTurn[row.Position] = true
+		default:
+			in.scheduleRetry(&row)
+		}
+	}
+	in.Earlier = func(position uint64) (h delivery.History, skip bool) {
+		turn, listed := inTurn[position]
+		if !listed || in.retries.void.Load() {
+			return h, false
+		}
+		row, _ := in.retries.Get(position)
+		return historyOf(&row), !turn
+	}
+	return nil
+}
+
+// dropRetries removes the retries that refer to a log that is gone.
+func (in *inbox) dropRetries(above int64) {
+	in.retries.void.Store(true)
+	in.retries.RemoveAbove(above)
+	in.saveRetries()
+}
+
+// leaveRetries stores the retries of a session that ends. It adds the unacknowledged
+// messages of a lost session. Unless a successor takes the watermark over, it also adds
+// the last message that was sent, so that any gateway flags the redeliveries.
+func (in *inbox) leaveRetries(ctx context.Context, how Leaving) error {
+	if how.End == retry.Lost {
+		var open []*store.Retry
+		for _, u := range in.Unfinished() {
+			if u.Out {
+				row, _ := in.retries.Get(u.Position)
+				open = append(open, &row)
+			}
+		}
+		retry.Lose(open, in.sub.client())
+		for _, row := range open {
+			in.retries.Put(*row, nil)
+		}
+	}
+	if err := in.writeRetries(ctx); err != nil || how.Hurry {
+		return err
+	}
+	// The write has released the deliveries that held the watermark back.
+	if last := in.Handed(in.watermark()); last != none {
+		if row, found := in.retries.Get(uint64(last)); !found {
+			in.retries.Put(row, nil)
+		}
+	}
+	return in.writeRetries(ctx)
+}
