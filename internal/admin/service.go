@@ -49,6 +49,9 @@ type Router interface {
 	DeadLetters(ctx context.Context, from uint64, limit int, f router.DeadLetterFilter) (list []router.DeadLetter, next uint64, err error)
 	ReplayDeadLetter(ctx context.Context, position uint64) (messageID string, err error)
 	PurgeDeadLetters(ctx context.Context, from, to uint64) (n int, err error)
+	Pools(ctx context.Context) ([]router.PoolInfo, error)
+	// DeletePool returns [store.ErrNotFound] if there is no such pool.
+	DeletePool(ctx context.Context, address string) error
 }
 
 // Leases are taken while an operator moves somebody's mail.

@@ -1,0 +1,68 @@
+package admin
+
+import (
+	"context"
+	"errors"
+	"slices"
+	"strings"
+
+	"google.golang.org/grpc/codes"
+	"google.golang.org/grpc/status"
+
+	adminv1 "github.com/aether-gateway/gateway/gen/aether/admin/v1"
+	"github.com/aether-gateway/gateway/internal/address"
+	"github.com/aether-gateway/gateway/internal/audit"
+	"github.com/aether-gateway/gateway/internal/router"
+	"github.com/aether-gateway/gateway/internal/store"
+)
+
+// ListPools implements the service.
+func (s *Service) ListPools(ctx context.Context, r *adminv1.ListPoolsRequest) (*adminv1.ListPoolsResponse, error) {
+	all, err := s.o.Router.Pools(ctx)
+	if err != nil {
+		return nil, s.storeAway("list the pools", err)
+	}
+	slices.SortFunc(all, func(a, b router.PoolInfo) int { return strings.Compare(a.Address, b.Address) })
+	page, size := &adminv1.ListPoolsResponse{}, pageSize(r.GetPageSize())
+	for _, p := range all {
+		if p.Address <= r.GetPageToken() || !strings.HasPrefix(p.Address, r.GetPrefix()) {
+			continue
+		}
+		if len(page.Pools) == size {
+			page.NextPageToken = page.Pools[size-1].GetAddress()
+			break
+		}
+		page.Pools = append(page.Pools, &adminv1.Pool{
+			Address: p.Address, Durable: p.Durable, Workers: int64(p.Workers), InFlight: int64(p.InFlight),
+			Retrying: int64(p.Retrying), Backlog: int64(p.Backlog), BacklogExact: p.Exact,
+		})
+	}
+	return page, nil
+}
+
+// DeletePool implements the service.
+func (s *Service) DeletePool(ctx context.Context, r *adminv1.DeletePoolRequest) (*adminv1.DeletePoolResponse, error) {
+	err := s.deletePool(ctx, r.GetAddress())
+	s.acted(ctx, audit.Operate, "pools delete", r.GetAddress(), err)
+	if err != nil {
+		return nil, err
+	}
+	return &adminv1.DeletePoolResponse{Address: r.GetAddress()}, nil
+}
+
+func (s *Service) deletePool(ctx context.Context, text string) error {
+	a, err := address.Parse(text)
+	if err != nil {
+		return status.Errorf(codes.InvalidArgument, "the address: %v", err)
+	}
+	if a.Prefix() != address.PrefixTaskBroadcast {
+		return status.Errorf(codes.InvalidArgument, "%s is not a pool; a pool's address is tb::WORKSPACE::IMPLEMENTATION", a)
+	}
+	switch err := s.o.Router.DeletePool(ctx, a.String()); {
+	case errors.Is(err, store.ErrNotFound):
+		return status.Errorf(codes.NotFound, "there is no pool %s; `gateway pools list` shows the pools", a)
+	case err != nil:
+		return s.storeAway("delete the pool", err)
+	}
+	return nil
+}
