@@ -106,7 +106,7 @@ func startServers(tb testing.TB, kind string, settings []string) *servers {
 	if kind == dev {
 		s.gateways = []*gateway{newGateway(tb, env, "dev", "--data-dir", tb.TempDir())}
 	} else {
-		broker := testservices.RabbitMQ(tb)
+		broker := testservices.NewVirtualHost(tb)
 		s.database, s.redis = testservices.Postgres(tb), testservices.Redis(tb)
 		env = append(env, "AETHER_STREAMS_PARTITIONS=2", "AETHER_RABBITMQ_STREAM_URL="+broker.URL(),
 			"AETHER_POSTGRES_URL="+s.database.URL(), "AETHER_REDIS_URL="+s.redis.URL())
