@@ -85,7 +85,7 @@ linters:
             - "**/internal/address/*.go"
             - "**/internal/subject/*.go"
             - "**/internal/envelope/*.go"
-            - "**/internal/claims/*.go"
+            - "**/internal/diagnostic/*.go"
             - "**/internal/wireerr/*.go"
             - "**/internal/version/*.go"
             - "**/internal/sqlitefile/*.go"
@@ -265,6 +265,7 @@ linters:
             - github.com/aether-gateway/gateway/internal/store$
             - github.com/aether-gateway/gateway/internal/wireerr
             - github.com/aether-gateway/gateway/gen
+            - github.com/aether-gateway/gateway/internal/diagnostic
           deny:
             - pkg: github.com/aether-gateway/gateway
               desc: knows no sessions, and starts nobody
@@ -272,7 +273,6 @@ linters:
           list-mode: lax
           files: ["**/internal/presence/**", "!$test", "!**/internal/presence/redis/redistest/**"]
           allow:
-            - github.com/aether-gateway/gateway/internal/claims
             - github.com/aether-gateway/gateway/internal/presence
           deny:
             - pkg: github.com/aether-gateway/gateway
@@ -304,13 +304,33 @@ linters:
           deny:
             - pkg: github.com/aether-gateway/gateway
               desc: keeps queues, and reads no log
+        retry:
+          list-mode: lax
+          files: ["**/internal/retry/**", "!$test"]
+          allow:
+            - github.com/aether-gateway/gateway/internal/store$
+          deny:
+            - pkg: github.com/aether-gateway/gateway
+              desc: holds rules and delivers nothing
+        pool:
+          list-mode: lax
+          files: ["**/internal/pool/**", "!$test"]
+          allow:
+            - github.com/aether-gateway/gateway/internal/delivery$
+            - github.com/aether-gateway/gateway/internal/envelope
+            - github.com/aether-gateway/gateway/internal/retry
+            - github.com/aether-gateway/gateway/internal/store$
+          deny:
+            - pkg: github.com/aether-gateway/gateway
+              desc: reads the log through its Log interface
         router:
           list-mode: lax
           files: ["**/internal/router/**", "!$test"]
           allow:
             - github.com/aether-gateway/gateway/internal/acl
             - github.com/aether-gateway/gateway/internal/address
-            - github.com/aether-gateway/gateway/internal/claims
+            - github.com/aether-gateway/gateway/internal/pool
+            - github.com/aether-gateway/gateway/internal/retry
             - github.com/aether-gateway/gateway/internal/mirror
             - github.com/aether-gateway/gateway/internal/delivery
             - github.com/aether-gateway/gateway/internal/envelope
@@ -385,6 +405,9 @@ linters:
             - github.com/aether-gateway/gateway/internal/wireerr
             - github.com/aether-gateway/gateway/internal/version
             - github.com/aether-gateway/gateway/gen
+            - github.com/aether-gateway/gateway/internal/diagnostic
+            - github.com/aether-gateway/gateway/internal/pool
+            - github.com/aether-gateway/gateway/internal/retry
           deny:
             - pkg: github.com/aether-gateway/gateway
               desc: is below the server
@@ -456,6 +479,7 @@ linters:
           allow:
             - github.com/aether-gateway/gateway/client
             - github.com/aether-gateway/gateway/gen
+            - github.com/aether-gateway/gateway/internal/diagnostic
           deny:
             - pkg: github.com/aether-gateway/gateway
               desc: stands alone, so that others can import it

@@ -115,6 +115,9 @@ func TestL4Watermark(t *testing.T) {
 			}
 			// As a gateway that has never had the session.
 			w.r.repeats.set(a, handed{position: none})
+			if err := w.store.ChangeRetries(t.Context(), a, nil, []uint64{uint64(at[len(at)-1])}); err != nil {
+				t.Fatal(err)
+			}
 			second := w.under("a", client(0), Reads{Watermark: b, Exact: c.exact})
 			m := second.message()
 			if string(m.GetPayload()) != c.next {

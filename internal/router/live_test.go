@@ -204,7 +204,10 @@ func TestS4Order(t *testing.T) {
 			}
 		}
 	}
-	say(0, n)
+	say(0, n/2)
+	w.settled() // more than one entry, so that the ring cannot hold them all
+	say(n/2, n)
+	w.settled()
 	b := w.agent("b", client(20))
 	next, last, told := map[string]int{}, uint64(0), 0
 	hear := func(count int) {

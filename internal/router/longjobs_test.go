@@ -247,8 +247,9 @@ func TestDeliveryWaitsAtTenThousandRetries(t *testing.T) {
 		if c.gets(time.Minute); failed != retry.MaxPending {
 			t.Fatalf("%d failed", failed)
 		}
+		time.Sleep(time.Hour - time.Minute)
 		for seen := false; !seen; {
-			for _, m := range c.arrived(time.Minute) {
+			for _, m := range c.arrived(time.Second) {
 				seen = seen || string(m.GetPayload()) == "new"
 				c.ack(m.GetDeliveryId())
 			}

@@ -95,7 +95,8 @@ type ending struct {
 
 type commitSeen struct {
 	store.Commit
-	at uint64
+	at      uint64
+	retries map[uint64]bool // the positions of the nacked messages that the store had
 }
 
 // modelKind says how the log fails.
@@ -128,27 +129,40 @@ type watchedStore struct {
 }
 
 func (s *watchedStore) Commit(ctx context.Context, list []store.Commit) error {
+	retries := s.retriesOf(list) // before the clock: a retry is removed after it is done
 	at := s.m.clock.Add(1)
 	err := s.memoryStore.Commit(ctx, list)
-	s.committed(list, at, err)
+	s.committed(list, at, retries, err)
 	return err
 }
 
 func (s *watchedStore) CommitClean(ctx context.Context, list []store.Commit) error {
+	retries := s.retriesOf(list) // before the clock: a retry is removed after it is done
 	at := s.m.clock.Add(1)
 	err := s.memoryStore.CommitClean(ctx, list)
-	s.committed(list, at, err)
+	s.committed(list, at, retries, err)
 	return err
 }
 
-func (s *watchedStore) committed(list []store.Commit, at uint64, err error) {
+func (s *watchedStore) retriesOf(list []store.Commit) map[uint64]bool {
+	positions := map[uint64]bool{}
+	for _, c := range list {
+		rows, _ := s.Retries(context.Background(), c.Address)
+		for _, row := range rows {
+			positions[row.Position] = row.Nacks > 0
+		}
+	}
+	return positions
+}
+
+func (s *watchedStore) committed(list []store.Commit, at uint64, retries map[uint64]bool, err error) {
 	if err != nil {
 		return
 	}
 	s.m.mu.Lock()
 	defer s.m.mu.Unlock()
 	for _, c := range list {
-		s.m.commits = append(s.m.commits, commitSeen{c, at})
+		s.m.commits = append(s.m.commits, commitSeen{c, at, retries})
 	}
 }
 
@@ -329,8 +343,8 @@ func (m *model) check() {
 			if !strings.HasPrefix(name, c.Address+" ") || at > c.Position {
 				continue
 			}
-			if done := m.done[name]; done == 0 || done > c.at {
-				t.Errorf("%d was committed for %s, past %s at %d, which was not done", c.Position, c.Address, name, at)
+			if done := m.done[name]; (done == 0 || done > c.at) && !c.retries[at] {
+				t.Errorf("%d was committed for %s, past %s at %d, which was neither done nor a stored retry", c.Position, c.Address, name, at)
 			}
 		}
 	}

@@ -21,14 +21,21 @@ import (
 // that is lost stores its unacknowledged messages in the same way, so that the next
 // session can isolate them.
 
-// retryPoll is the delay of a retry that waits for room or for its position.
-const retryPoll = 100 * time.Millisecond
+const (
+	// retryPoll is the delay of a retry that waits for room or for its position.
+	retryPoll = 100 * time.Millisecond
+	// fetchRetry is the delay of a retry that could not be read from the log.
+	fetchRetry = 500 * time.Millisecond
+)
 
 // retries is the retry state of an inbox.
 type retries struct {
 	retry.Set
 	saving atomic.Bool // a save is scheduled
 	void   atomic.Bool // the log has changed since the retries were loaded
+	// due are the positions that wait for room in the mailbox. Only the subscription's
+	// backlog of retries uses it.
+	due []uint64
 }
 
 // Nacked handles a delivery that its consumer wants again.
@@ -89,33 +96,44 @@ func (in *inbox) deadLetter(row *store.Retry, lastError string, done func()) {
 	in.p.r.giveUp(newLetter(in.p, in.topic, row, DeadRejected, lastError), in.sub.again, finish)
 }
 
-// scheduleRetry delivers a retry when it is due.
+// scheduleRetry queues a retry for delivery when it is due.
 func (in *inbox) scheduleRetry(row *store.Retry) {
-	position, failures := row.Position, 0
+	position := row.Position
 	in.sub.again.add(time.Until(time.UnixMilli(row.DueMS)), func() time.Duration {
+		if in.retries.due = append(in.retries.due, position); len(in.retries.due) == 1 {
+			in.sub.again.add(0, in.deliverDue)
+		}
+		return 0
+	})
+}
+
+// deliverDue delivers the due retries in order. If some remain, it returns the delay after
+// which to call it again.
+func (in *inbox) deliverDue() time.Duration {
+	for ; len(in.retries.due) > 0; in.retries.due = in.retries.due[1:] {
+		position := in.retries.due[0]
 		row, found := in.retries.Get(position)
-		switch {
-		case !found:
-			return 0
-		case !in.Mailbox().Roomy() || in.p.beyondTail(int64(position)):
+		if !found {
+			continue
+		}
+		if !in.Mailbox().Roomy() || in.p.beyondTail(int64(position)) {
 			return retryPoll
 		}
-		v, err := in.fetcher.fetch(in.topic, streams.Position(position))
-		switch {
+		switch v, err := in.fetcher.fetch(in.topic, streams.Position(position)); {
 		case errors.Is(err, errGone):
 			in.retryDone(position)
 			in.Mailbox().Recheck()
 			in.sub.gap(Gap{Topic: in.Address, Reason: GapRetention, FirstMissing: position, HasFirst: true})
 		case err != nil:
-			failures++
-			return backoffAfter(failures)
+			return fetchRetry
 		case !in.Deliver(&v, position, historyOf(&row)):
 			return retryPoll
 		default:
 			in.p.r.stats.Redelivered.Add(1)
 		}
-		return 0
-	})
+	}
+	in.retries.due = nil
+	return 0
 }
 
 func historyOf(row *store.Retry) delivery.History {

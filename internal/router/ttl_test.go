@@ -64,7 +64,7 @@ func TestTTL(t *testing.T) {
 			w.settled()
 			c.add(2 * ttl)
 			b.nack(m.GetDeliveryId())
-			w.eventually(func() bool { _, _, open := b.box.PositionOf(m.GetDeliveryId()); return !open })
+			w.eventually(func() bool { return w.r.stats.Expired.Load() > 0 })
 			a.sendFor(b.name, "new", 10*ttl)
 			b.wants("new")
 			b.ack(2)
