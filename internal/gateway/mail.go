@@ -3,6 +3,7 @@ package gateway
 import (
 	"context"
 
+	"github.com/aether-gateway/gateway/internal/address"
 	"github.com/aether-gateway/gateway/internal/router"
 	"github.com/aether-gateway/gateway/internal/store"
 )
@@ -23,5 +24,8 @@ func (m mail) Waiting(ctx context.Context, prefix, after string, limit int) ([]s
 }
 
 func (m mail) ReadAt(ctx context.Context, identity string) (position uint64, ok bool, err error) {
+	if a, err := address.Parse(identity); err == nil && a.Prefix() == address.PrefixTaskBroadcast {
+		return m.router.PoolFloor(ctx, identity)
+	}
 	return m.positions.Position(ctx, identity, identity)
 }

@@ -19,7 +19,7 @@ func (g *Gateway) keepOrchestration(o *Options, mailboxes store.Mailboxes) sessi
 	}
 	g.Orchestration = orchestrator.New(orchestrator.Options{
 		Rows: o.Tasks, Tasks: g.Tasks, Registry: g.Registry, Presence: o.Presence, Mail: mail{g.Router, mailboxes, o.Positions}, Logger: o.Logger, Now: o.Now,
-		StartDeadline: o.StartDeadline, GraceWindow: o.TaskGrace, MaxAttempts: o.StartAttempts, Budgets: o.StartBudgets,
+		Interrupted: g.Tasks.Interrupted, StartDeadline: o.StartDeadline, GraceWindow: o.TaskGrace, MaxAttempts: o.StartAttempts, Budgets: o.StartBudgets,
 	})
 	g.Tasks.Use(g.Orchestration, nil)
 	o.Verifier = o.Verifier.WithTaskTokens(g.Orchestration)

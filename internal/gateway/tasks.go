@@ -21,8 +21,9 @@ func (g *Gateway) keepTasks(o Options) (session.Tasks, session.Workers) {
 	}
 	g.Tasks = task.New(task.Options{
 		Store: o.Tasks, Router: g.Router, Rules: g.Router.Rules(), Peers: g.Peers, Presence: o.Presence, Audit: g.Audit, Logger: o.Logger, Now: o.Now,
-		Exists:   func(workspace string) bool { _, exists := g.Router.Spaces().Check(workspace); return exists },
-		NewToken: auth.NewTaskToken, Grace: o.TaskGrace, StartDeadline: o.StartDeadline, Retention: o.TaskRetention,
+		Exists:    func(workspace string) bool { _, exists := g.Router.Spaces().Check(workspace); return exists },
+		Accepting: g.accepting,
+		NewToken:  auth.NewTaskToken, Grace: o.TaskGrace, StartDeadline: o.StartDeadline, Retention: o.TaskRetention,
 	})
 	if g.Grants != nil {
 		g.Tasks.Use(nil, taskGrants{g.Grants})
@@ -31,6 +32,16 @@ func (g *Gateway) keepTasks(o Options) (session.Tasks, session.Workers) {
 		return g.Tasks, o.Workers
 	}
 	return g.Tasks, g.Tasks
+}
+
+// accepting reports whether a new session could begin now.
+func (g *Gateway) accepting() bool {
+	select {
+	case <-g.Router.Ready():
+		return g.Presence.Status() == nil && g.Router.Health().Unreadable == 0
+	default:
+		return false
+	}
 }
 
 // taskGrants are grants as tasks use them.

@@ -314,7 +314,7 @@ func (s *Service) handTo(ctx context.Context, c *connected, id string, i *store.
 		if err := task.Move(t, task.Assign, "", now); err != nil {
 			return err
 		}
-		t.AssignedTo, t.TokenHash, t.Profile = t.Launch, hash, i.Profile
+		t.AssignedTo, t.TokenHash, t.Profile = workerOf(t), hash, i.Profile
 		t.Holder, t.HolderSession, t.HolderGateway = c.Identity, c.Session, s.o.Presence.Self().ID
 		t.DueAt = now.Add(s.o.StartDeadline)
 		return nil
@@ -370,7 +370,7 @@ func handed(t *store.Task, payload []byte) *aetherv1.TaskAssignment {
 	x := &aetherv1.TaskAssignment{
 		TaskId: t.ID, TaskType: t.Type, AssignedTo: t.AssignedTo, AssignedAt: t.ChangedAt.Unix(), Profile: t.Profile,
 		TargetImplementation: t.Implementation, Workspace: t.Workspace, TaskClass: aetherv1.TaskClass(t.Class),
-		Payload: payload,
+		Payload: payload, Attempt: t.Attempt, Status: task.Status(t.State),
 	}
 	if a, err := address.Parse(t.Target); err == nil {
 		x.Specifier = a.Specifier()

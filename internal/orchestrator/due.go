@@ -82,6 +82,9 @@ func (s *Service) bereave(identity string) error {
 		return err
 	}
 	for i := range list {
+		if s.o.Interrupted(list[i].ChangedAt) {
+			return errors.New("the orchestrator has not had time to reconnect")
+		}
 		if err := s.takeBack(ctx, list[i].ID, identity, "the orchestrator has gone"); err != nil {
 			return err
 		}
@@ -138,10 +141,10 @@ func miss(t *store.Task) string {
 func (s *Service) Due(ctx context.Context, due store.Task) {
 	t, err := s.o.Tasks.Change(ctx, due.ID, func(t *store.Task) error {
 		now := s.o.Now()
-		if t.Launch == "" || t.State.Over() || t.DueAt.IsZero() || now.Before(t.DueAt) {
+		if t.Launch == "" || t.State.Over() || task.Suspended(t.State) || t.DueAt.IsZero() || now.Before(t.DueAt) {
 			return task.ErrUnchanged
 		}
-		held, certain := s.o.Presence.Held(t.Launch)
+		held, certain := s.o.Presence.Held(workerOf(t))
 		switch {
 		case t.State == store.TaskQueued:
 			t.DueAt = time.Time{}
@@ -189,7 +192,7 @@ func (s *Service) come(t *store.Task, now time.Time) error {
 			return err
 		}
 	}
-	t.AssignedTo, t.Holder, t.HolderSession, t.HolderGateway = t.Launch, t.Launch, "", ""
+	t.AssignedTo, t.Holder, t.HolderSession, t.HolderGateway = workerOf(t), workerOf(t), "", ""
 	t.DisconnectedAt, t.DueAt = now, now.Add(max(s.o.GraceWindow, leastGrace))
 	return nil
 }
@@ -205,14 +208,10 @@ func (s *Service) Lost(ctx context.Context, lost store.Task) {
 		return
 	}
 	_, _ = s.o.Tasks.Change(ctx, lost.ID, func(t *store.Task) error {
-		if t.HolderGateway != lost.HolderGateway {
+		if t.HolderGateway != lost.HolderGateway || t.HolderSession != lost.HolderSession {
 			return task.ErrUnchanged
 		}
-		t.HolderGateway = ""
-		if err := s.vanish(t, s.o.Now()); !errors.Is(err, task.ErrUnchanged) {
-			return err
-		}
-		return nil
+		return s.vanish(t, false, s.o.Now())
 	})
 }
 

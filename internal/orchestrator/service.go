@@ -48,7 +48,8 @@ type Mail interface {
 	// mail may wait without anybody there to read it.
 	Waiting(ctx context.Context, prefix, after string, limit int) ([]string, error)
 	// ReadAt returns up to where an identity has read its mail; ok is false if it
-	// never has.
+	// never has. For a pool it returns a number that changes when the pool settles
+	// jobs.
 	ReadAt(ctx context.Context, identity string) (position uint64, ok bool, err error)
 }
 
@@ -67,6 +68,8 @@ type Options struct {
 	Registry *Registry
 	Presence Presence
 	Mail     Mail
+	// Interrupted is [task.Service.Interrupted]; nil: never.
+	Interrupted func(after time.Time) bool
 	// StartDeadline is how long a worker may take to connect, default 60 s;
 	// GraceWindow how long it may be gone, default 30 s.
 	StartDeadline, GraceWindow time.Duration
@@ -122,6 +125,9 @@ func New(o Options) *Service {
 	}
 	if o.Now == nil {
 		o.Now = time.Now
+	}
+	if o.Interrupted == nil {
+		o.Interrupted = func(time.Time) bool { return false }
 	}
 	o.StartDeadline = cmp.Or(o.StartDeadline, defaultDeadline)
 	o.GraceWindow = cmp.Or(o.GraceWindow, defaultGrace)

@@ -46,7 +46,9 @@ const (
 func (s *Service) Armed() bool { return !s.o.Registry.Empty() }
 
 // Waits says that a message for an address has been stored, and that nobody
-// here reads it. It does not block.
+// here reads it. For a durable pool it says that the pool has no worker and may
+// have a backlog. An empty sender means that no new message has come. It does not
+// block.
 func (s *Service) Waits(to, sender, workspace string) {
 	if _, _, ok := s.startable(to); !ok {
 		return
@@ -72,7 +74,7 @@ func (s *Service) startable(identity string) (a address.Address, i *store.Implem
 		return a, nil, false
 	}
 	a, err := address.Parse(identity)
-	if err != nil || a.Prefix() != address.PrefixAgent && a.Prefix() != address.PrefixUniqueTask {
+	if err != nil || a.Prefix() != address.PrefixAgent && a.Prefix() != address.PrefixUniqueTask && a.Prefix() != address.PrefixTaskBroadcast {
 		return a, nil, false
 	}
 	i, ok = s.o.Registry.Find(a.Implementation(), a.Workspace())
@@ -109,6 +111,10 @@ func (s *Service) runLooks() {
 
 // lookAt looks at some.
 func (s *Service) lookAt(list []look) {
+	for i := range list {
+		// Only Unread knows whether a pool has a worker on any gateway.
+		list[i].waits = list[i].waits && !isPool(list[i].identity)
+	}
 	mail := s.mailOf(list)
 	next := make(chan look, len(list))
 	for _, k := range list {
@@ -189,7 +195,7 @@ func (s *Service) consider(k look, mail found) time.Duration {
 			return rest
 		}
 	}
-	_, err = s.start(ctx, a, k.sender, read)
+	_, err = s.start(ctx, a, k.sender, task.Spec{ReadAt: read})
 	switch {
 	case err == nil:
 		return 0
@@ -219,7 +225,7 @@ func (s *Service) readAt(ctx context.Context, identity string) (*uint64, error) 
 // for at a time, is not yet started for old mail.
 func (s *Service) rest(ctx context.Context, k look, read *uint64, asOf time.Time) (time.Duration, error) {
 	now := s.o.Now()
-	list, err := s.o.Rows.Tasks(ctx, store.TaskFilter{AssignedTo: k.identity, Modes: []store.TaskMode{store.TaskStart}, ChangedAfter: now.Add(-restAfter)}, store.TaskPage{}, restStarts)
+	list, err := s.recentLaunches(ctx, k.identity, now)
 	if err != nil || len(list) == 0 {
 		return 0, err
 	}
@@ -233,6 +239,13 @@ func (s *Service) rest(ctx context.Context, k look, read *uint64, asOf time.Time
 		return 0, nil
 	}
 	return list[0].ChangedAt.Add(restAfter).Sub(now), nil
+}
+
+// recentLaunches returns the launches of an address that decide its cooldown, the
+// newest first.
+func (s *Service) recentLaunches(ctx context.Context, target string, now time.Time) ([]store.Task, error) {
+	f := store.TaskFilter{Target: target, Modes: []store.TaskMode{store.TaskStart}, ChangedAfter: now.Add(-restAfter)}
+	return s.o.Rows.Tasks(ctx, f, store.TaskPage{}, restStarts)
 }
 
 // inVain counts the newest starts since which nothing was read.
@@ -249,7 +262,7 @@ func inVain(list []store.Task, read *uint64) (n int) {
 
 // start makes the task of a start, if there is none that has not ended. The one
 // who has sent the message is its creator: who is told what becomes of it.
-func (s *Service) start(ctx context.Context, a address.Address, sender string, read *uint64) (created bool, err error) {
+func (s *Service) start(ctx context.Context, a address.Address, sender string, spec task.Spec) (created bool, err error) {
 	if err := s.within(ctx, a, sender); err != nil {
 		return false, err
 	}
@@ -257,13 +270,14 @@ func (s *Service) start(ctx context.Context, a address.Address, sender string, r
 	if err != nil {
 		return false, err
 	}
-	spec := task.Spec{ReadAt: read}
 	now := s.o.Now()
-	_, created, err = s.o.Tasks.Create(ctx, store.Task{
+	t := store.Task{
 		ID: id.String(), Type: TaskType, Workspace: a.Workspace(), Creator: sender, Target: a.String(), Implementation: a.Implementation(),
 		Mode: store.TaskStart, RootID: id.String(), MaxAttempts: s.o.MaxAttempts, Spec: spec.Encode(), CreatedAt: now,
-		State: store.TaskQueued, Attempt: 1, AssignedTo: a.String(), Launch: a.String(), ChangedAt: now,
-	})
+		State: store.TaskQueued, Attempt: 1, Launch: a.String(), ChangedAt: now,
+	}
+	t.AssignedTo = workerOf(&t)
+	_, created, err = s.o.Tasks.Create(ctx, t)
 	if created {
 		s.stats.Started.Add(1)
 		s.starter.queued()

@@ -23,11 +23,15 @@ const (
 	// maxEnded bounds the ends of workers' sessions that are yet to be stored;
 	// past it one is found out about when its gateway is looked after.
 	maxEnded = 1 << 14
+	// closeTimeout bounds how long a clean close waits for the store.
+	closeTimeout = 2 * time.Second
 )
 
 // Worker is a session of an identity that may have been started.
 type Worker struct {
 	Session, Identity string
+	// Instance is that of [task.Worker].
+	Instance string
 	// Run is what its task token is for; zero: it has another credential.
 	Run auth.TaskRun
 	// Deliver gives it a task that it was started for. It does not block; nil: it
@@ -88,6 +92,9 @@ func (s *Service) Find(ctx context.Context, hash string) (auth.TaskRun, auth.Cla
 
 // workerOf is the identity that a task's token is for.
 func workerOf(t *store.Task) string {
+	if t.Mode == store.TaskStart && isPool(t.Target) {
+		return poolWorker(t)
+	}
 	if t.Launch != "" {
 		return t.Launch
 	}
@@ -149,16 +156,16 @@ func (s *Service) run(t *store.Task, w *Worker) error {
 		if err := task.Move(t, task.Run, "", now); err != nil {
 			return err
 		}
+		t.HolderInstance = w.Instance
 	case store.TaskQueued:
 		return errOver
 	default:
 		if t.State.Over() {
 			return errOver
 		}
-		t.DisconnectedAt, t.DueAt = time.Time{}, time.Time{}
 	}
 	t.AssignedTo, t.Missed = w.Identity, ""
-	t.Holder, t.HolderSession, t.HolderGateway = w.Identity, w.Session, s.o.Presence.Self().ID
+	task.Adopt(t, w.Identity, w.Session, s.o.Presence.Self().ID, now)
 	return nil
 }
 
@@ -204,23 +211,27 @@ func (l *workers) add(w Worker) {
 }
 
 // Went says that a session that was given to Came has ended and its lease is
-// free. Clean is an end that the worker wanted: it has done its work.
+// free. Clean is an end that the worker wanted: it has done its work. Went
+// tries to store a clean end before it returns, so that the client's next step
+// sees the result.
 func (s *Service) Went(w Worker, clean bool) {
 	l := &s.workers
 	l.mu.Lock()
-	known := l.by[w.Session]
-	delete(l.by, w.Session)
-	if known != nil {
+	if known := l.by[w.Session]; known != nil {
 		w.Run = known.Run
 	}
-	if w.Run.Task != "" && len(l.ended) < maxEnded {
+	delete(l.by, w.Session)
+	l.mu.Unlock()
+	e := ended{worker: w, clean: clean, due: s.o.Now()}
+	if w.Run.Task != "" && (!clean || s.storeEnd(&e, closeTimeout) != nil) {
+		l.mu.Lock()
 		if l.ended == nil {
 			l.ended = map[string]ended{}
 		}
-		l.ended[w.Session] = ended{worker: w, clean: clean, due: s.o.Now()}
-	}
-	l.mu.Unlock()
-	if w.Run.Task != "" {
+		if len(l.ended) < maxEnded {
+			l.ended[w.Session] = e
+		}
+		l.mu.Unlock()
 		nudge(l.wake)
 	}
 	s.Left(w.Identity)
@@ -251,7 +262,7 @@ func (s *Service) storeEnds() {
 	l.mu.Unlock()
 	slices.SortFunc(due, func(a, b ended) int { return a.due.Compare(b.due) })
 	for _, e := range due {
-		err := s.storeEnd(&e)
+		err := s.storeEnd(&e, callTimeout)
 		l.mu.Lock()
 		if err == nil {
 			delete(l.ended, e.worker.Session)
@@ -269,18 +280,18 @@ func (s *Service) storeEnds() {
 
 // storeEnd makes of the end of a worker's session the end of its task, or the
 // beginning of its grace. What has gone on meanwhile is left as it is.
-func (s *Service) storeEnd(e *ended) error {
-	ctx, cancel := s.call()
+func (s *Service) storeEnd(e *ended, timeout time.Duration) error {
+	ctx, cancel := context.WithTimeout(s.ctx, timeout)
 	defer cancel()
 	_, err := s.o.Tasks.Change(ctx, e.worker.Run.Task, func(t *store.Task) error {
 		if t.HolderSession != e.worker.Session || t.Attempt != e.worker.Run.Attempt || t.State.Over() {
 			return task.ErrUnchanged
 		}
 		now := s.o.Now()
-		if e.clean {
+		if e.clean && !task.Suspended(t.State) {
 			return task.Move(t, task.Complete, "", now)
 		}
-		return s.vanish(t, now)
+		return s.vanish(t, e.clean, now)
 	})
 	if goneOn(err) {
 		return nil
@@ -288,13 +299,9 @@ func (s *Service) storeEnd(e *ended) error {
 	return err
 }
 
-// vanish begins the grace of a task whose worker has gone.
-func (s *Service) vanish(t *store.Task, now time.Time) error {
-	if t.State != store.TaskRunning {
-		return task.ErrUnchanged
-	}
-	t.DisconnectedAt, t.DueAt = now, now.Add(max(s.o.GraceWindow, time.Millisecond))
-	return nil
+// vanish records that the session of a launched worker has ended.
+func (s *Service) vanish(t *store.Task, clean bool, now time.Time) error {
+	return task.Timeouts{Grace: max(s.o.GraceWindow, time.Millisecond)}.Abandon(t, clean, now)
 }
 
 // checkWorkers ends the sessions whose tasks are over, or at another attempt:
@@ -322,7 +329,8 @@ func (s *Service) checkWorkers() {
 		for i := range list {
 			t := &list[i]
 			w := byTask[t.ID]
-			goesOn[t.ID] = !t.State.Over() && t.Attempt == w.Run.Attempt && t.TokenHash != ""
+			// A worker with a credential of its own may have come before any token was drawn.
+			goesOn[t.ID] = !t.State.Over() && t.Attempt == w.Run.Attempt && (t.TokenHash != "" || t.HolderSession == w.Session)
 		}
 		for _, id := range page {
 			if goesOn[id] {

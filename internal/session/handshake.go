@@ -204,7 +204,7 @@ func (m *Manager) open(st Stream, init *aetherv1.InitConnection) (*Session, erro
 	}
 	resume := resumable(init)
 	if id.Kind == acl.Task && id.Specifier == "" {
-		if id, err = m.assign(ctx, s, id, resume, credential.Run.Specifier); err != nil {
+		if id, err = m.assign(ctx, s, id, init, credential.Run.Specifier); err != nil {
 			return nil, err
 		}
 	}

@@ -7,7 +7,6 @@ import (
 	"math/rand/v2"
 	"time"
 
-	"github.com/google/uuid"
 	"google.golang.org/genproto/googleapis/rpc/errdetails"
 	"google.golang.org/grpc/codes"
 	"google.golang.org/grpc/status"
@@ -15,8 +14,6 @@ import (
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/acl"
-	"github.com/aether-gateway/gateway/internal/address"
-	"github.com/aether-gateway/gateway/internal/auth"
 	"github.com/aether-gateway/gateway/internal/presence"
 	"github.com/aether-gateway/gateway/internal/router"
 )
@@ -103,46 +100,6 @@ func (m *Manager) release(s *Session) {
 	if err := m.o.Presence.Release(ctx, s.lease); err != nil {
 		m.o.Logger.Warn("a lease could not be released", "identity", s.identity, "error", err)
 	}
-}
-
-// assign gives a non-unique task its id: the one of its task token, that of the
-// session it resumes, if that one's is a task of the same implementation, or a
-// new one.
-func (m *Manager) assign(ctx context.Context, s *Session, id auth.Identity, resume, own string) (auth.Identity, error) {
-	var err error
-	if id.Specifier = own; own == "" {
-		if id.Specifier, err = m.taskID(ctx, id, resume); err != nil {
-			return id, err
-		}
-	}
-	a, err := address.Task(id.Workspace, id.Implementation, id.Specifier)
-	if err != nil {
-		return id, status.Error(codes.InvalidArgument, "the task's address would be too long")
-	}
-	s.principal.Address, s.assigned = a, id.Specifier
-	return id, nil
-}
-
-func (m *Manager) taskID(ctx context.Context, id auth.Identity, resume string) (string, error) {
-	if resume != "" {
-		old, err := m.o.Presence.Find(ctx, resume)
-		switch {
-		case err == nil:
-			a, err := address.Parse(old.Names[0])
-			if err == nil && a.Prefix() == address.PrefixTask && a.Workspace() == id.Workspace && a.Implementation() == id.Implementation {
-				return a.Specifier(), nil
-			}
-		case !errors.Is(err, presence.ErrNotFound) && !errors.Is(err, presence.ErrInvalid):
-			// With a new id its mail would stay where nobody reads.
-			m.o.Logger.Warn("a session to resume could not be looked up", "error", err)
-			return "", noLease(err)
-		}
-	}
-	u, err := uuid.NewV7()
-	if err != nil {
-		return "", status.Error(codes.Internal, "no id could be drawn")
-	}
-	return u.String(), nil
 }
 
 // takeoverTimeout is how long a session waits for another one of this gateway

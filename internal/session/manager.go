@@ -291,6 +291,9 @@ const reconnectWithin = 2 * time.Second
 // Drain tells every client to connect again later, ends all sessions, and
 // waits for them until ctx ends. New ones are refused from now on.
 func (m *Manager) Drain(ctx context.Context) error {
+	if m.o.Tasks != nil {
+		m.o.Tasks.Drain()
+	}
 	m.mu.Lock()
 	m.draining = true
 	var empty chan struct{}

@@ -8,6 +8,7 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/diagnostic"
 	"github.com/aether-gateway/gateway/internal/router"
 	"github.com/aether-gateway/gateway/internal/wireerr"
 )
@@ -42,6 +43,11 @@ func (s *exchange) progress(p *aetherv1.ProgressReport) {
 	if err := router.CheckReport(p); err != nil {
 		s.refuseReport(p, err)
 		return
+	}
+	limit := diagnostic.Limit(s.m.o.Router.MaxPayload())
+	p.Summary = diagnostic.Clean(p.GetSummary(), limit)
+	if step := p.GetStep(); step != nil {
+		step.Detail = diagnostic.Clean(step.GetDetail(), limit)
 	}
 	r := &s.reports
 	known := p.GetTaskId() == "" || p.GetTaskId() == r.task && s.m.o.Now().Sub(r.at) < ownedFor

@@ -30,6 +30,8 @@ type started struct {
 	worker *orchestrator.Worker // of one who may have been started
 	// context is what it is told of its task.
 	context map[string]string
+	// resumeSecret proves the id of a non-unique task; it may be empty.
+	resumeSecret string
 }
 
 // maxAssignments bounds the bytes of assignments that wait for an orchestrator to
@@ -68,7 +70,7 @@ func (m *Manager) enlist(ctx context.Context, s *Session, init *aetherv1.InitCon
 			Assign: s.assignTo,
 		})
 	case acl.Agent, acl.UniqueTask, acl.Task:
-		w := orchestrator.Worker{Session: s.id, Identity: s.identity, Run: c.Run, Deliver: s.assignTo, End: s.taskOver}
+		w := orchestrator.Worker{Session: s.id, Identity: s.identity, Instance: s.taskInstance(), Run: c.Run, Deliver: s.assignTo, End: s.taskOver}
 		if err := o.Came(ctx, w); err != nil {
 			return m.notCome(s, err)
 		}
@@ -107,8 +109,10 @@ func (s *Session) taskOver(reason string) {
 	}
 }
 
-// finished tells orchestration that the session has ended and its lease is free.
+// finished tells tasks and orchestration that the session has ended and its lease
+// is free.
 func (s *Session) finished(why cause) {
+	s.worker.Release(why.closed)
 	switch {
 	case s.started.leave != nil:
 		s.started.leave(why.closed)

@@ -1,8 +1,10 @@
 package session
 
 import (
+	"cmp"
 	"context"
 
+	"github.com/google/uuid"
 	"google.golang.org/protobuf/proto"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
@@ -22,19 +24,25 @@ type Tasks interface {
 	Subscribe(ctx context.Context, c *task.Caller, op *aetherv1.TaskSubscriptionOperation, give func(*aetherv1.TaskEvent)) *aetherv1.TaskSubscriptionOperationResponse
 	Reported(p *aetherv1.ProgressReport, workspace string)
 	Forget(session string)
+	Drain()
 }
 
 var _ Tasks = (*task.Service)(nil)
 
-// joinTasks makes the session one that tasks are handed to.
+// joinTasks makes the session one that can hold tasks.
 func (s *Session) joinTasks(init *aetherv1.InitConnection) {
-	if s.m.o.Tasks == nil || s.kind == acl.MetricsBridge || s.kind == acl.Orchestrator || s.kind == acl.WorkflowEngine {
+	if s.m.o.Tasks == nil || s.kind == acl.MetricsBridge {
 		return
 	}
-	w := &task.Worker{Identity: s.identity, Session: s.id, Principal: s.principal, Deliver: s.handed}
+	w := &task.Worker{Identity: s.identity, Session: s.id, Principal: s.principal, Instance: s.taskInstance(), Deliver: s.handed}
+	if s.negotiated(extensionTasks) {
+		w.MaxTasks = int(min(cmp.Or(init.GetMaxTasks(), task.DefaultMaxTasks), task.MaxTasks))
+	}
 	switch s.kind {
 	case acl.Agent, acl.UniqueTask, acl.Task:
 		w.Implementation = s.claim.Implementation
+	case acl.Orchestrator, acl.WorkflowEngine:
+		w.Deliver = nil // they hold only tasks that they created for themselves
 	case acl.Service:
 		if !init.GetService().GetNoPoolConsumer() {
 			w.Implementation = s.claim.Implementation
@@ -44,7 +52,17 @@ func (s *Session) joinTasks(init *aetherv1.InitConnection) {
 	s.m.o.Tasks.Join(w)
 }
 
-// leaveTasks hands back what the session was given.
+// taskInstance is the session's [task.Worker.Instance]. Each session of a client
+// without an instance id counts as a new process.
+func (s *Session) taskInstance() string {
+	if !s.negotiated(extensionTasks) {
+		return ""
+	}
+	return cmp.Or(s.instance, uuid.NewSHA1(uuid.Nil, []byte(s.id)).String())
+}
+
+// leaveTasks stops the assignment of tasks; finished releases those that the
+// session holds.
 func (s *Session) leaveTasks() {
 	if s.m.o.Tasks == nil {
 		return

@@ -93,6 +93,11 @@ type Task struct {
 	// HolderGateway the instance id of the gateway that has it: the worker
 	// itself, or, of a launch, the orchestrator.
 	Holder, HolderSession, HolderGateway string
+	// HolderInstance is the client instance that began the attempt. It is empty
+	// for a client that did not negotiate the tasks extension.
+	HolderInstance string
+	// Operations are digests of the latest operation ids, separated by spaces.
+	Operations string
 	// Launch is the identity that is to be started by this task. Of one
 	// identity there is at most one such task that has not ended.
 	Launch string
@@ -177,6 +182,12 @@ type TaskPage struct {
 // Pool is the workers of an implementation in a workspace.
 type Pool struct{ Workspace, Implementation string }
 
+// TaskHold is the part of a task that names its holder's session.
+type TaskHold struct {
+	ID, Session string
+	Rev         int64
+}
+
 // TaskBeat is a sign of life of a task.
 type TaskBeat struct {
 	ID string
@@ -229,10 +240,21 @@ type Tasks interface {
 	// ToldTasks records that creators know of revisions, by task. It changes
 	// neither the revisions nor anything else.
 	ToldTasks(ctx context.Context, revs map[string]int64) error
-	// ActiveTasksOf returns up to limit tasks that have not ended and are
-	// assigned to, or meant for, one of some identities, in the order of
-	// QueuedTasks.
-	ActiveTasksOf(ctx context.Context, identities []string, limit int) ([]Task, error)
+	// AssignedTasks returns up to limit tasks that are assigned to one of the
+	// identities and are neither queued nor ended, in the order of QueuedTasks.
+	AssignedTasks(ctx context.Context, identities []string, limit int) ([]Task, error)
+	// TargetsWithQueue returns those of the identities for which targeted tasks
+	// are queued.
+	TargetsWithQueue(ctx context.Context, identities []string) ([]string, error)
+	// TaskHolds returns the tasks that workers at a gateway hold. It omits
+	// launches that are with an orchestrator.
+	TaskHolds(ctx context.Context, gateway string) ([]TaskHold, error)
+	// TasksQueuedBefore returns up to limit tasks that have been queued since
+	// before the time, the oldest first.
+	TasksQueuedBefore(ctx context.Context, before time.Time, limit int) ([]Task, error)
+	// OpenTasks returns the number of a workspace's tasks that have not ended.
+	// Its cost does not depend on that number.
+	OpenTasks(ctx context.Context, workspace string) (int, error)
 	// WaitTask records for which tasks one waits, in the place of what was
 	// recorded before. TaskWaiters returns the tasks that wait for one, up to
 	// limit behind an id, by id.

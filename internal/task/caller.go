@@ -24,6 +24,14 @@ type Caller struct {
 	Worker *Worker
 }
 
+// instance is the caller's [Worker.Instance].
+func (c *Caller) instance() string {
+	if c.Worker == nil {
+		return ""
+	}
+	return c.Worker.Instance
+}
+
 // role is what somebody has to do with a task.
 type role uint8
 

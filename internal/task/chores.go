@@ -18,7 +18,7 @@ const (
 	choreCheck                         // look whether what a task waits for has ended
 	choreStranded                      // an identity could not be started: its tasks fail
 	choreHello                         // workers have come: give them what is theirs
-	choreLeft                          // a worker has gone
+	choreLeft                          // the session that held a task has ended
 	choreGrant                         // the grant of a task is for another one, or for nobody
 )
 
@@ -127,6 +127,6 @@ func (s *Service) do(ctx context.Context, x chore) {
 	case choreGrant:
 		s.moveGrant(ctx, x.id)
 	case choreLeft:
-		s.leftBehind(ctx, x.worker)
+		s.release(ctx, x.id, x.worker.Session, false)
 	}
 }

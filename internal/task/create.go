@@ -67,7 +67,7 @@ func (s *Service) createFor(ctx context.Context, c *Caller, r *aetherv1.CreateTa
 	}
 	s.place(c, t)
 	stored, created, failed := s.Create(ctx, *t)
-	if failed == nil && !created && t.Launch != "" && stored.IdempotencyKey != t.IdempotencyKey || errors.Is(failed, store.ErrActive) {
+	if failed == nil && !created && t.Launch != "" && !sameRequest(&stored, t) || errors.Is(failed, store.ErrActive) {
 		// Its identity is being started: it waits until that has come.
 		t.Launch = ""
 		stored, created, failed = s.Create(ctx, *t)
@@ -90,6 +90,11 @@ func (s *Service) createFor(ctx context.Context, c *Caller, r *aetherv1.CreateTa
 	return nil
 }
 
+// sameRequest reports whether two tasks have the same idempotency key.
+func sameRequest(a, b *store.Task) bool {
+	return a.IdempotencyKey != "" && a.IdempotencyKey == b.IdempotencyKey && a.Creator == b.Creator
+}
+
 // statusOf is how a task that was created stands.
 func statusOf(t *store.Task) string {
 	switch {
@@ -109,10 +114,10 @@ func (s *Service) place(c *Caller, t *store.Task) {
 	switch t.Mode {
 	case store.TaskSelf:
 		t.State, t.AssignedTo = store.TaskAssigned, c.Identity
-		t.Holder, t.HolderSession, t.HolderGateway = c.Identity, c.Session, s.o.Presence.Self().ID
+		s.hold(t, c)
 	case store.TaskTargeted:
 		held, certain := s.o.Presence.Held(t.Target)
-		if !held && certain && s.starter() != nil && s.starter().Launchable(t.Workspace, t.Implementation) {
+		if !held && certain && s.starter() != nil && s.starter().Launchable(t.Workspace, t.Implementation) && !launchesSeparately(t) {
 			t.Launch = t.Target
 		}
 	}
@@ -125,17 +130,16 @@ func (s *Service) handFirst(ctx context.Context, c *Caller, r *aetherv1.CreateTa
 		return
 	}
 	switch {
-	case t.Mode == store.TaskSelf:
-		if c.Worker != nil {
-			s.workers.hold(c.Worker, t)
-		}
 	case t.Launch != "":
 		s.starter().Launch(*t)
 	case t.Mode == store.TaskTargeted:
-		if handed, _ := s.handTarget(ctx, t); handed {
+		switch handed, held := s.handTarget(ctx, t); {
+		case handed:
 			if now, ok, err := s.o.Store.Task(ctx, t.ID); err == nil && ok {
 				*t = now
 			}
+		case !held && launchesSeparately(t):
+			s.queue(t)
 		}
 	case t.Mode == store.TaskPool:
 		s.queue(t)
@@ -191,6 +195,8 @@ func (s *Service) draft(c *Caller, r *aetherv1.CreateTaskRequest) (*store.Task, 
 		return bad("priority %d is unknown", r.GetPriority())
 	case len(r.GetPayload()) > s.o.Router.MaxPayload():
 		return nil, address.Address{}, wireerr.New(wireerr.PayloadTooLarge, "the payload has %d bytes, %d are allowed", len(r.GetPayload()), s.o.Router.MaxPayload())
+	case r.GetSeparateLaunch() && r.GetTargetIdentity() != "":
+		return bad("separate_launch and target_identity exclude each other")
 	case r.GetCompletionEvent().GetEnabled():
 		return nil, address.Address{}, wireerr.New(wireerr.NotImplemented, "completion_event is not supported: subscribe to the task, or read its notices")
 	}
@@ -229,7 +235,10 @@ func (s *Service) draft(c *Caller, r *aetherv1.CreateTaskRequest) (*store.Task, 
 	if err := s.checkOverrides(t, r.GetLaunchParamOverrides()); err != nil {
 		return nil, address.Address{}, err
 	}
-	t.Spec = (&Spec{Metadata: r.GetMetadata(), Overrides: r.GetLaunchParamOverrides(), Retry: retry, TokenFor: r.GetTargetIdentity()}).Encode()
+	t.Spec = (&Spec{
+		Metadata: r.GetMetadata(), Overrides: r.GetLaunchParamOverrides(), Retry: retry, TokenFor: r.GetTargetIdentity(),
+		SeparateLaunch: r.GetSeparateLaunch(),
+	}).Encode()
 	return t, to, nil
 }
 
@@ -379,7 +388,7 @@ func (s *Service) room(ctx context.Context, workspace string) *wireerr.Error {
 	n, known := s.open.known(workspace, s.o.Now())
 	if !known {
 		var err error
-		if n, err = s.o.Store.CountTasks(ctx, store.TaskFilter{Workspaces: []string{workspace}, Active: true}, s.o.MaxOpen); err != nil {
+		if n, err = s.o.Store.OpenTasks(ctx, workspace); err != nil {
 			return s.away(err)
 		}
 		s.open.set(workspace, n, s.o.Now())

@@ -25,9 +25,6 @@ type change struct {
 	Reason    string          `json:"reason,omitempty"`
 }
 
-// maxReason bounds the reason of a task, in bytes.
-const maxReason = 1024
-
 // publish tells this gateway's subscribers of a change, and other gateways.
 func (s *Service) publish(before, after *store.Task) {
 	c := change{
@@ -52,6 +49,7 @@ func (s *Service) publish(before, after *store.Task) {
 func (s *Service) heard(n presence.Notice) {
 	var c change
 	if json.Unmarshal(n.Payload, &c) == nil && c.ID != "" {
+		s.workers.heard(&c)
 		s.subs.dispatch(&c)
 	}
 }

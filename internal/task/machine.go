@@ -57,7 +57,8 @@ func (e Event) String() string {
 	return eventNames[e]
 }
 
-// resumed stands for the state that a task goes back to.
+// resumed stands for the state that a task goes back to, or for the queue if its
+// holder is absent.
 const resumed store.TaskState = "(resumed)"
 
 // table has for each event the states in which it may happen, and what follows.
@@ -156,7 +157,7 @@ func Move(t *store.Task, e Event, why string, now time.Time) error {
 	}
 	from := t.State
 	if to == resumed {
-		if to = t.ResumeTo; to == "" || to.Over() {
+		if to = t.ResumeTo; to == "" || to.Over() || !t.DisconnectedAt.IsZero() {
 			to = store.TaskQueued
 		}
 	}
@@ -203,6 +204,7 @@ func begin(t *store.Task, now time.Time) {
 // letGo takes the task from who was handed it, and makes the token worthless.
 func letGo(t *store.Task) {
 	t.Holder, t.HolderSession, t.HolderGateway, t.TokenHash, t.DisconnectedAt = "", "", "", "", time.Time{}
+	t.HolderInstance = ""
 }
 
 // FailOrRetry ends an attempt that has failed: by a new attempt after a while,

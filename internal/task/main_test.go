@@ -1,9 +1,10 @@
 package task
 
 import (
+	"os"
 	"testing"
 
-	"go.uber.org/goleak"
+	"github.com/aether-gateway/gateway/internal/testservices"
 )
 
-func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
+func TestMain(m *testing.M) { os.Exit(testservices.Main(m)) }

@@ -6,6 +6,7 @@ import (
 	"sync"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/diagnostic"
 	"github.com/aether-gateway/gateway/internal/store"
 )
 
@@ -21,13 +22,14 @@ func tellable(after *store.Task) bool {
 }
 
 // noticeOf is what a creator is told: the state of the task.
-func noticeOf(t *store.Task, recipient string) *aetherv1.ProgressUpdate {
+func (s *Service) noticeOf(t *store.Task, recipient string) *aetherv1.ProgressUpdate {
 	completion := 0.0
 	if t.State == store.TaskCompleted {
 		completion = 1
 	}
 	u := &aetherv1.ProgressUpdate{
-		Source: cmpOr(t.AssignedTo, cmpOr(t.Target, t.Creator)), TaskId: t.ID, State: string(t.State), Completion: completion, Summary: t.Reason,
+		Source: cmpOr(t.AssignedTo, cmpOr(t.Target, t.Creator)), TaskId: t.ID, State: string(t.State), Completion: completion,
+		Summary:     diagnostic.Clean(t.Reason, diagnostic.Limit(s.o.Router.MaxPayload())),
 		TimestampMs: t.ChangedAt.UnixMilli(), Workspace: t.Workspace, Recipient: recipient, Kind: aetherv1.ProgressKind_PROGRESS_KIND_TASK,
 		// The same notice, told again, is known by it.
 		MessageId: t.ID + "-" + strconv.FormatInt(t.Rev, 10),
@@ -42,7 +44,7 @@ func noticeOf(t *store.Task, recipient string) *aetherv1.ProgressUpdate {
 // tell tells the creator of a task how it stands. What cannot be told now is
 // told by a sweep.
 func (s *Service) tell(before, after *store.Task) {
-	u := noticeOf(after, after.Creator)
+	u := s.noticeOf(after, after.Creator)
 	if after.AssignedTo == "" && before != nil {
 		u.Source = cmpOr(before.AssignedTo, u.Source)
 	}
@@ -96,7 +98,7 @@ func (s *Service) stopWorker(before, after *store.Task) {
 }
 
 func (s *Service) tellStop(after *store.Task, worker string) {
-	u := noticeOf(after, worker)
+	u := s.noticeOf(after, worker)
 	u.Source, u.MessageId = after.Creator, ""
 	s.troubled("the worker of a task could not be told", s.o.Router.Notify(u, nil))
 }

@@ -14,6 +14,7 @@ import (
 const (
 	kindWilling = "task.willing" // whom of a pool would take a task
 	kindHand    = "task.hand"    // hand a task to a worker of yours
+	kindRecall  = "task.recall"  // return a task to its worker, which is connected to you
 )
 
 // maxServed is how many queued tasks are handed out at a time; more follow.
@@ -22,9 +23,16 @@ const maxServed = 64
 // hand gives a queued task to a worker of this gateway, and reports whether it
 // has it: of several who do so at once one wins.
 func (s *Service) hand(ctx context.Context, t store.Task, w *Worker) bool {
-	if !s.workers.hold(w, &t) {
+	// The limit includes the tasks of the identity's earlier sessions.
+	if adopted, _ := s.workers.state(w, t.Mode); !adopted && !s.adoptAll(ctx, []*Worker{w}) {
 		return false
 	}
+	x := s.workers.reserve(w, &t)
+	if x == nil {
+		return false
+	}
+	delivered := false
+	defer func() { s.workers.finish(w, x, delivered) }()
 	stored, err := s.Change(ctx, t.ID, func(t *store.Task) error {
 		if t.State != store.TaskQueued || !t.DueAt.IsZero() || t.Mode == store.TaskStart {
 			return impossible(Assign, t.State)
@@ -32,44 +40,37 @@ func (s *Service) hand(ctx context.Context, t store.Task, w *Worker) bool {
 		if err := Move(t, Assign, "", s.o.Now()); err != nil {
 			return err
 		}
-		t.Launch, t.AssignedTo = "", w.Identity
-		s.holder(t, w)
+		t.Launch, t.AssignedTo, t.HolderInstance = "", w.Identity, w.Instance
+		Adopt(t, w.Identity, w.Session, s.o.Presence.Self().ID, s.o.Now())
 		return nil
 	})
 	if err != nil {
-		s.workers.drop(w, t.ID)
 		s.troubled("a task could not be handed out", err)
 		return false
 	}
-	if !s.deliver(ctx, &stored, w) {
-		return false
-	}
-	if w.gone() {
-		s.chores.add(chore{kind: choreLeft, worker: w})
-	}
-	return true
-}
-
-// deliver sends the worker its task. If that cannot be done, the task is put
-// back.
-func (s *Service) deliver(ctx context.Context, t *store.Task, w *Worker) bool {
-	payload, err := s.o.Store.TaskPayload(ctx, t.ID)
-	if err == nil && w.Deliver(&aetherv1.DownstreamMessage{Payload: &aetherv1.DownstreamMessage_TaskAssignment{TaskAssignment: Assignment(t, payload)}}) {
+	if delivered = s.deliver(ctx, &stored, w, false); delivered {
 		return true
 	}
-	s.troubled("the payload of a task could not be read", err)
-	s.workers.drop(w, t.ID)
 	_, err = s.Change(ctx, t.ID, func(t *store.Task) error {
 		if t.HolderSession != w.Session || t.State != store.TaskAssigned {
 			return ErrUnchanged
 		}
 		return Move(t, Back, "its worker could not be reached", s.o.Now())
 	})
-	if err != nil {
-		s.troubled("a task could not be put back", err)
-		s.workers.hold(w, t) // for the worker's end to find it
-	}
+	s.troubled("a task could not be put back", err)
 	return false
+}
+
+// deliver sends a worker the assignment of a task, and reports whether it could.
+func (s *Service) deliver(ctx context.Context, t *store.Task, w *Worker, inherited bool) bool {
+	payload, err := s.o.Store.TaskPayload(ctx, t.ID)
+	if err != nil {
+		s.troubled("the payload of a task could not be read", err)
+		return false
+	}
+	a := Assignment(t, payload)
+	a.Inherited = inherited
+	return w.Deliver != nil && w.Deliver(&aetherv1.DownstreamMessage{Payload: &aetherv1.DownstreamMessage_TaskAssignment{TaskAssignment: a}})
 }
 
 // Assignment is a task as its worker gets it. The token of a worker that is to
@@ -78,6 +79,7 @@ func Assignment(t *store.Task, payload []byte) *aetherv1.TaskAssignment {
 	a := &aetherv1.TaskAssignment{
 		TaskId: t.ID, TaskType: t.Type, AssignedTo: t.AssignedTo, AssignedAt: seconds(t.ChangedAt), Profile: t.Profile,
 		TargetImplementation: t.Implementation, Workspace: t.Workspace, Payload: payload, TaskClass: aetherv1.TaskClass(t.Class),
+		Attempt: t.Attempt, Status: Status(t.State),
 	}
 	if spec, err := DecodeSpec(t.Spec); err == nil {
 		a.Metadata = spec.Metadata
@@ -104,8 +106,9 @@ type poolQuestion struct {
 }
 
 type handQuestion struct {
-	ID       string `json:"id"`
-	Identity string `json:"identity"`
+	ID       string         `json:"id"`
+	Identity string         `json:"identity"`
+	Mode     store.TaskMode `json:"mode,omitempty"`
 }
 
 func encode(v any) []byte {
@@ -135,10 +138,24 @@ func (s *Service) answerHand(ctx context.Context, question []byte) []byte {
 	if json.Unmarshal(question, &q) != nil {
 		return nil
 	}
-	if w := s.workers.find(q.Identity); w != nil && s.hand(ctx, store.Task{ID: q.ID}, w) {
+	if w := s.workers.find(q.Identity); w != nil && s.hand(ctx, store.Task{ID: q.ID, Mode: q.Mode}, w) {
 		return []byte("ok")
 	}
 	return nil
+}
+
+// answerRecall returns a task to its worker for another gateway.
+func (s *Service) answerRecall(ctx context.Context, question []byte) []byte {
+	var q handQuestion
+	if json.Unmarshal(question, &q) != nil {
+		return nil
+	}
+	w := s.workers.find(q.Identity)
+	if w == nil {
+		return nil
+	}
+	s.adopt(ctx, q.ID, w)
+	return []byte("ok")
 }
 
 // candidates are the best of each gateway, the best of all first.
@@ -172,6 +189,10 @@ func (s *Service) candidates(ctx context.Context, pool store.Pool, missed []stri
 
 // servePool hands queued tasks of a pool to workers, as long as there are both.
 func (s *Service) servePool(ctx context.Context, pool store.Pool) {
+	all := s.candidates(ctx, pool, nil)
+	if len(all) == 0 {
+		return // no worker has room, so the queue is not read
+	}
 	tasks, err := s.o.Store.QueuedTasks(ctx, store.TaskFilter{
 		Workspaces: []string{pool.Workspace}, Implementation: pool.Implementation, Modes: []store.TaskMode{store.TaskPool},
 	}, maxServed)
@@ -183,7 +204,9 @@ func (s *Service) servePool(ctx context.Context, pool store.Pool) {
 	for i := range tasks {
 		t := &tasks[i]
 		missed := strings.Fields(t.Missed)
-		all := s.candidates(ctx, pool, missed)
+		if i > 0 || len(missed) > 0 {
+			all = s.candidates(ctx, pool, missed)
+		}
 		if len(all) == 0 && len(missed) == 0 {
 			return // nobody has room
 		}
@@ -205,14 +228,22 @@ func (s *Service) handTo(ctx context.Context, t *store.Task, c candidate) bool {
 		w := s.workers.find(c.Identity)
 		return w != nil && s.hand(ctx, *t, w)
 	}
-	answer, err := s.o.Peers.Ask(ctx, c.instance, kindHand, encode(handQuestion{t.ID, c.Identity}))
+	answer, err := s.o.Peers.Ask(ctx, c.instance, kindHand, encode(handQuestion{t.ID, c.Identity, t.Mode}))
 	return err == nil && len(answer) > 0
 }
 
 // serveTarget hands queued tasks to the identity that they are for, or has it
 // started.
 func (s *Service) serveTarget(ctx context.Context, identity string) {
-	tasks, err := s.o.Store.QueuedTasks(ctx, store.TaskFilter{Target: identity, Modes: []store.TaskMode{store.TaskTargeted}}, maxServed)
+	limit := maxServed
+	if w := s.workers.find(identity); w != nil {
+		if _, full := s.workers.state(w, store.TaskTargeted); full {
+			return
+		}
+	} else if held, _ := s.o.Presence.Held(identity); !held {
+		limit = 1 // the first task launches the identity
+	}
+	tasks, err := s.o.Store.QueuedTasks(ctx, store.TaskFilter{Target: identity, Modes: []store.TaskMode{store.TaskTargeted}}, limit)
 	if err != nil {
 		s.troubled("the queue of an identity could not be read", err)
 		return
@@ -225,7 +256,7 @@ func (s *Service) serveTarget(ctx context.Context, identity string) {
 			return // it has no room, or is to be started: the others wait
 		}
 	}
-	if len(tasks) == maxServed {
+	if len(tasks) == limit {
 		s.chores.add(chore{kind: choreTarget, id: identity})
 	}
 }
@@ -247,14 +278,18 @@ func (s *Service) handTarget(ctx context.Context, t *store.Task) (handed, held b
 	return s.handTo(ctx, t, candidate{Identity: t.Target, instance: entry.Instance}), true
 }
 
-// launch makes a queued task the one that starts its identity, if there is a way
-// to start it and no other does.
+// launch launches the target of a queued task, if it is registered and no launch
+// is active. The task itself becomes the launch unless it asks for a separate one.
 func (s *Service) launch(ctx context.Context, t *store.Task) {
 	if s.starter() == nil || !s.starter().Launchable(t.Workspace, t.Implementation) {
 		return
 	}
 	if t.Launch != "" {
 		s.starter().Launch(*t)
+		return
+	}
+	if launchesSeparately(t) {
+		s.troubled("launching the target of a task failed; retrying", s.starter().LaunchFor(ctx, *t))
 		return
 	}
 	stored, err := s.Change(ctx, t.ID, func(t *store.Task) error {

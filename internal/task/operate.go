@@ -9,6 +9,7 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/acl"
 	"github.com/aether-gateway/gateway/internal/audit"
+	"github.com/aether-gateway/gateway/internal/diagnostic"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/wireerr"
 )
@@ -64,21 +65,27 @@ func (s *Service) operate(ctx context.Context, c *Caller, op *aetherv1.TaskOpera
 		return nil, wireerr.New(wireerr.InvalidArgument, "task_id is empty")
 	case len(op.GetTaskId()) > maxID:
 		return nil, noTask()
-	case len(op.GetReason()) > maxReason:
-		return nil, wireerr.New(wireerr.InvalidArgument, "reason has %d bytes, %d are allowed", len(op.GetReason()), maxReason)
+	case len(op.GetOperationId()) > maxID:
+		return nil, wireerr.New(wireerr.InvalidArgument, "operation_id has %d bytes, %d are allowed", len(op.GetOperationId()), maxID)
+	case op.GetAttempt() < 0:
+		return nil, wireerr.New(wireerr.InvalidArgument, "attempt is negative")
 	}
 	if op.GetOp() == aetherv1.TaskOperation_OP_TYPE_CLAIM {
 		return s.claim(ctx, c, op)
 	}
 	var wait *Wait
 	if op.GetOp() == aetherv1.TaskOperation_OP_TYPE_WAIT_FOR {
+		// prepareWait writes, so a retry must not reach it.
+		if t, ok, err := s.o.Store.Task(ctx, op.GetTaskId()); err == nil && ok && applied(&t, digestOf(c, op)) {
+			return &t, nil
+		}
 		var err *wireerr.Error
 		if wait, err = s.prepareWait(ctx, c, op); err != nil {
 			return nil, err
 		}
 	}
 	var before store.Task
-	after, err := s.change(ctx, op.GetTaskId(), func(t *store.Task) error {
+	after, err := s.change(ctx, op.GetTaskId(), s.once(c, op, func(t *store.Task) error {
 		before = *t
 		has := s.roles(c, t)
 		switch {
@@ -88,7 +95,7 @@ func (s *Service) operate(ctx context.Context, c *Caller, op *aetherv1.TaskOpera
 			return wireerr.New(wireerr.PermissionDenied, "%s", notAllowed(op.GetOp()))
 		}
 		return s.apply(t, op, has, c, wait)
-	})
+	}))
 	if err == nil && !c.is(before.AssignedTo) && !c.is(before.Holder) {
 		s.stopWorker(&before, after)
 	}
@@ -125,7 +132,7 @@ func (s *Service) change(ctx context.Context, id string, decide func(*store.Task
 
 // apply makes the transition of an operation.
 func (s *Service) apply(t *store.Task, op *aetherv1.TaskOperation, has role, c *Caller, wait *Wait) error {
-	now, why := s.o.Now(), op.GetReason()
+	now, why := s.o.Now(), diagnostic.Clean(op.GetReason(), diagnostic.MaxReason)
 	switch op.GetOp() {
 	case aetherv1.TaskOperation_OP_TYPE_RETRY:
 		return again(t, why, now)
@@ -159,7 +166,7 @@ func again(t *store.Task, why string, now time.Time) error {
 	return Move(t, Retry, why, now)
 }
 
-// resume lets a task go on; the grace of a worker that has gone begins anew.
+// resume lets a task go on. It queues a task whose holder is absent.
 func resume(t *store.Task, why string, now time.Time) error { return Move(t, Resume, why, now) }
 
 // reject is the refusal of a worker: a task of a pool goes to another one, and
@@ -193,11 +200,7 @@ func missed(list, identity string) string {
 // claim lets a worker take a task: one that waits in its pool or for it, or says
 // that it is at work on one that it was handed. Of several one wins.
 func (s *Service) claim(ctx context.Context, c *Caller, op *aetherv1.TaskOperation) (*store.Task, *wireerr.Error) {
-	held := false
-	if c.Worker != nil {
-		held = s.workers.hold(c.Worker, &store.Task{ID: op.GetTaskId(), Mode: store.TaskTargeted})
-	}
-	t, err := s.change(ctx, op.GetTaskId(), func(t *store.Task) error {
+	return s.change(ctx, op.GetTaskId(), s.once(c, op, func(t *store.Task) error {
 		if s.roles(c, t) == 0 && !s.claimable(c, t) {
 			return noTask()
 		}
@@ -214,24 +217,27 @@ func (s *Service) claim(ctx context.Context, c *Caller, op *aetherv1.TaskOperati
 			if t.Launch != "" {
 				return impossible(Run, t.State) // it says so by connecting
 			}
+		case t.State == store.TaskRunning && t.AssignedTo == c.Identity && c.instance() != "" && (t.Launch != "" || t.HolderInstance != c.instance()):
+			// The task launched the caller, or the caller inherited it.
+			s.hold(t, c)
+			return nil
 		case t.State == store.TaskAssigned || t.State == store.TaskRunning || t.State == store.TaskStarting:
 			return wireerr.New(wireerr.InvalidArgument, "the task is somebody's already")
 		}
 		if err := Move(t, Run, "", now); err != nil {
 			return err
 		}
-		t.AssignedTo = c.Identity
-		t.Holder, t.HolderSession, t.HolderGateway = c.Identity, c.Session, s.o.Presence.Self().ID
-		t.Wait = ""
+		t.AssignedTo, t.Wait = c.Identity, ""
+		s.hold(t, c)
 		return nil
-	})
-	if held && (err != nil || t.State == store.TaskStarting) {
-		s.forgetClaim(ctx, c, op.GetTaskId())
-	}
-	if err == nil && c.Worker != nil && c.Worker.gone() {
-		s.chores.add(chore{kind: choreLeft, worker: c.Worker})
-	}
-	return t, err
+	}))
+}
+
+// hold makes the caller's session the holder of a task, and its process the one
+// that works on the attempt.
+func (s *Service) hold(t *store.Task, c *Caller) {
+	Adopt(t, c.Identity, c.Session, s.o.Presence.Self().ID, s.o.Now())
+	t.HolderInstance = c.instance()
 }
 
 // starts notes that who has a start in hand is at it: its worker is to come before
@@ -246,15 +252,6 @@ func starts(t *store.Task, now time.Time) error {
 	}
 	t.DueAt = due
 	return nil
-}
-
-// forgetClaim drops a task that the worker tried to claim, unless it is its own
-// from before.
-func (s *Service) forgetClaim(ctx context.Context, c *Caller, id string) {
-	if t, ok, err := s.o.Store.Task(ctx, id); err == nil && ok && t.HolderSession == c.Session && t.Launch == "" && !t.State.Over() {
-		return
-	}
-	s.workers.drop(c.Worker, id)
 }
 
 // claimable reports whether a caller may take a task that waits for a worker: it

@@ -4,7 +4,6 @@ import (
 	"context"
 
 	"github.com/aether-gateway/gateway/internal/acl"
-	"github.com/aether-gateway/gateway/internal/store"
 )
 
 // workedOn is the task in which a caller works: that of its credential, or else
@@ -14,19 +13,9 @@ func (s *Service) workedOn(ctx context.Context, c *Caller) (string, error) {
 	if c.Task != "" || c.Principal.Kind != acl.Task && c.Principal.Kind != acl.UniqueTask {
 		return c.Task, nil
 	}
-	all, err := s.o.Store.ActiveTasksOf(ctx, []string{c.Identity}, maxHanded)
-	if err != nil || len(all) == maxHanded {
+	all, err := s.o.Store.AssignedTasks(ctx, []string{c.Identity}, 2)
+	if err != nil || len(all) != 1 {
 		return "", err
 	}
-	found := ""
-	for i := range all {
-		switch t := &all[i]; {
-		case t.AssignedTo != c.Identity || t.State == store.TaskQueued:
-		case found != "":
-			return "", nil
-		default:
-			found = t.ID
-		}
-	}
-	return found, nil
+	return all[0].ID, nil
 }

@@ -7,6 +7,7 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/diagnostic"
 	"github.com/aether-gateway/gateway/internal/presence"
 )
 
@@ -41,7 +42,7 @@ func (s *Service) Reported(p *aetherv1.ProgressReport, workspace string) {
 	if p.GetTaskId() == "" || p.GetRecipient() != "" {
 		return
 	}
-	e := &aetherv1.TaskProgressEvent{State: p.GetState(), Progress: p.GetCompletion(), Message: p.GetSummary(), Metadata: p.GetMetadata()}
+	e := &aetherv1.TaskProgressEvent{State: p.GetState(), Progress: p.GetCompletion(), Message: diagnostic.Clean(p.GetSummary(), maxReport/2), Metadata: p.GetMetadata()}
 	if proto.Size(e) > maxReport {
 		e.Metadata = nil
 	}

@@ -177,6 +177,9 @@ func filterOf(p *aetherv1.TaskFilter) (store.TaskFilter, *wireerr.Error) {
 	if len(p.GetStatuses()) > maxFilter || len(p.GetExcludeStatuses()) > maxFilter || len(p.GetExcludeTaskClasses()) > maxFilter {
 		return bad("a list has more than %d entries", maxFilter)
 	}
+	if f.IDs = p.GetTaskIds(); len(f.IDs) > MaxPage {
+		return bad("task_ids has %d entries, %d are allowed", len(f.IDs), MaxPage)
+	}
 	statuses := p.GetStatuses()
 	if one := p.GetStatus(); one != aetherv1.TaskStatus_TASK_STATUS_UNSPECIFIED {
 		statuses = append([]aetherv1.TaskStatus{one}, statuses...)

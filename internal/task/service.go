@@ -44,7 +44,8 @@ type Presence interface {
 	presence.Notices
 }
 
-// Starter starts identities that are not connected. Its methods do not block.
+// Starter starts identities that are not connected. Its methods without a context
+// do not block.
 // Tasks with Launch set are its own: from queued on it moves them, by
 // [Service.Change].
 type Starter interface {
@@ -55,8 +56,11 @@ type Starter interface {
 	CheckOverrides(workspace, implementation string, overrides map[string]string) error
 	// Launch says that a task is queued that is to start its identity.
 	Launch(t store.Task)
-	// Due says that such a task is due; Lost that the gateway that held it lives
-	// no longer. Both are called on one gateway at a time, and may be repeated.
+	// LaunchFor launches the target of a queued task with a task of its own,
+	// unless a launch is active or a budget or the cooldown forbids it.
+	LaunchFor(ctx context.Context, t store.Task) error
+	// Due says that a task with Launch set is due; Lost that its holder's session
+	// or gateway has ended. Both may be repeated.
 	Due(ctx context.Context, t store.Task)
 	Lost(ctx context.Context, t store.Task)
 }
@@ -81,6 +85,9 @@ type Options struct {
 	Presence Presence
 	// Exists reports whether a workspace exists; nil: all do.
 	Exists func(workspace string) bool
+	// Accepting reports whether the gateway can accept connections; nil: always.
+	// Deadlines do not expire while it cannot. It does not block.
+	Accepting func() bool
 	// Starter starts who is not connected; nil: nobody is started.
 	Starter Starter
 	// Grants checks authority; nil: nobody acts for another.
@@ -111,6 +118,7 @@ func (o Options) withDefaults() Options {
 	setDefault(&o.Now, time.Now, o.Now == nil)
 	setDefault(&o.Logger, slog.New(slog.DiscardHandler), o.Logger == nil)
 	setDefault(&o.Exists, func(string) bool { return true }, o.Exists == nil)
+	setDefault(&o.Accepting, func() bool { return true }, o.Accepting == nil)
 	setDefault(&o.Grace, 30*time.Second, o.Grace <= 0)
 	setDefault(&o.StartDeadline, time.Minute, o.StartDeadline <= 0)
 	setDefault(&o.Retention, 7*24*time.Hour, o.Retention <= 0)
@@ -143,6 +151,8 @@ type Service struct {
 	told    told
 	open    openTasks
 	subs    subscriptions
+	uptime  uptime
+	unknown map[store.TaskHold]bool // of the last reconcile; only the tick uses it
 }
 
 // New returns a service that runs until it is closed.
@@ -150,11 +160,13 @@ func New(o Options) *Service {
 	s := &Service{o: o.withDefaults()}
 	s.ctx, s.cancel = context.WithCancel(context.Background())
 	s.parts.Store(&parts{s.o.Starter, s.o.Grants})
+	s.uptime.since = s.o.Now()
 	s.workers.init()
 	s.chores.init(s)
 	s.subs.init()
 	s.o.Peers.Handle(kindWilling, s.answerWilling)
 	s.o.Peers.Handle(kindHand, s.answerHand)
+	s.o.Peers.Handle(kindRecall, s.answerRecall)
 	s.stops = append(s.stops, s.o.Presence.Listen(kindChanged, s.heard), s.o.Presence.Listen(kindReported, s.heardReport))
 	s.wg.Go(s.tick)
 	return s
@@ -226,21 +238,39 @@ func (s *Service) Change(ctx context.Context, id string, decide func(t *store.Ta
 		case err != nil:
 			return before, err
 		}
-		news := worthTelling(&before, &after)
-		if !news && s.knows(&before) {
-			after.Told = before.Rev + 1
-		}
-		stored, done, err := s.o.Store.UpdateTask(ctx, after)
+		s.timeouts().secure(&after, s.o.Now())
+		stored, done, err := s.update(ctx, &before, after)
 		if err != nil {
 			return before, err
 		}
 		if done {
-			s.changed(&before, &stored, news)
+			s.changed(&before, &stored)
 			return stored, nil
 		}
 		s.stats.Races.Add(1)
 	}
 	return store.Task{}, errBusy
+}
+
+// update stores a change. A launch that gave up its identity while it waited
+// takes it again when it is queued, unless another launch has replaced it.
+func (s *Service) update(ctx context.Context, before *store.Task, after store.Task) (store.Task, bool, error) {
+	relaunch := after.Mode == store.TaskStart && after.State == store.TaskQueued && after.Launch == ""
+	if relaunch {
+		after.Launch = after.Target
+	}
+	after.Told = before.Told
+	if !worthTelling(before, &after) && s.knows(before) {
+		after.Told = before.Rev + 1
+	}
+	stored, done, err := s.o.Store.UpdateTask(ctx, after)
+	if !relaunch || !errors.Is(err, store.ErrActive) {
+		return stored, done, err
+	}
+	if err := Move(&after, Cancel, "another launch of the identity is active", s.o.Now()); err != nil {
+		return store.Task{}, false, err
+	}
+	return s.update(ctx, before, after)
 }
 
 // errBusy is the end of a change that always came second.
@@ -273,16 +303,18 @@ func (s *Service) Create(ctx context.Context, t store.Task) (store.Task, bool, e
 	if err == nil && created {
 		s.stats.Created.Add(1)
 		s.open.add(t.Workspace)
+		s.workers.observe(&stored)
 		s.publish(nil, &stored)
 	}
 	return stored, created, err
 }
 
 // changed does what follows a stored change. It does not block.
-func (s *Service) changed(before, after *store.Task, news bool) {
+func (s *Service) changed(before, after *store.Task) {
 	s.stats.count(before, after)
+	s.workers.observe(after)
 	s.passGrant(before, after)
-	if news {
+	if worthTelling(before, after) {
 		s.tell(before, after)
 	}
 	s.tellWorker(before, after)
@@ -290,7 +322,6 @@ func (s *Service) changed(before, after *store.Task, news bool) {
 	if before.State == after.State && before.Attempt == after.Attempt {
 		return
 	}
-	s.workers.settle(before, after)
 	switch {
 	case after.State.Over():
 		s.recordEnd(before, after)
@@ -307,9 +338,6 @@ func (s *Service) changed(before, after *store.Task, news bool) {
 		}
 	case after.State == store.TaskQueued && after.DueAt.IsZero():
 		s.queue(after)
-	}
-	if before.AssignedTo != "" && after.AssignedTo != before.AssignedTo || after.State.Over() {
-		s.refill(before)
 	}
 }
 
@@ -331,7 +359,7 @@ func (s *Service) queue(t *store.Task) {
 
 // takeSelf gives a task back to its creator, whose work it is.
 func (s *Service) takeSelf(ctx context.Context, id string) {
-	_, err := s.Change(ctx, id, func(t *store.Task) error {
+	t, err := s.Change(ctx, id, func(t *store.Task) error {
 		if t.Mode != store.TaskSelf || t.State != store.TaskQueued || !t.DueAt.IsZero() {
 			return ErrUnchanged
 		}
@@ -342,16 +370,24 @@ func (s *Service) takeSelf(ctx context.Context, id string) {
 		return nil
 	})
 	s.troubled("a task could not be given back to its creator", err)
+	if err == nil && t.State == store.TaskAssigned {
+		s.recall(ctx, &t)
+	}
 }
 
 // troubled logs what could not be done and is tried again by a sweep.
 func (s *Service) troubled(what string, err error) {
-	if err == nil || errors.Is(err, ErrImpossible) || errors.Is(err, store.ErrNotFound) || errors.Is(err, store.ErrActive) {
-		return // somebody else was first
+	if err == nil || overtaken(err) {
+		return
 	}
 	if s.ctx.Err() == nil {
 		s.o.Logger.Warn(what, "error", err)
 	}
+}
+
+// overtaken reports whether a change failed because another one came first.
+func overtaken(err error) bool {
+	return errors.Is(err, ErrImpossible) || errors.Is(err, store.ErrNotFound) || errors.Is(err, store.ErrActive)
 }
 
 // fail ends an attempt, see [FailOrRetry].

@@ -2,8 +2,10 @@ package task
 
 import (
 	"encoding/json"
+	"time"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/store"
 )
 
 // Spec is what of a task is neither searched nor changed.
@@ -21,6 +23,13 @@ type Spec struct {
 	// ReadAt is up to where somebody had read their mail when a start was made for
 	// them; nil: it is not known, or nowhere yet.
 	ReadAt *uint64 `json:"read_at,omitempty"`
+	// SeparateLaunch keeps the task from being the launch of its target.
+	SeparateLaunch bool `json:"separate_launch,omitempty"`
+	// Call marks a task that cannot outlive its worker's process: the attempt
+	// fails when a new process takes over the identity. No request sets it yet.
+	Call bool `json:"call,omitempty"`
+	// For names the task and attempt that a separate launch was made for.
+	For string `json:"for,omitempty"`
 }
 
 // Done asks for an event at the end of a task.
@@ -50,6 +59,20 @@ func DecodeSpec(text string) (*Spec, error) {
 	return s, nil
 }
 
+// specOf returns the spec of a task; an unreadable one counts as empty.
+func specOf(t *store.Task) *Spec {
+	if spec, err := DecodeSpec(t.Spec); err == nil {
+		return spec
+	}
+	return &Spec{}
+}
+
+// launchesSeparately reports whether another task launches the target of t.
+func launchesSeparately(t *store.Task) bool {
+	spec := specOf(t)
+	return spec.SeparateLaunch || spec.Call
+}
+
 // Wait is what a task waits for.
 type Wait struct {
 	Reason       int32             `json:"reason"`
@@ -66,6 +89,10 @@ type Wait struct {
 	Escalation   string            `json:"escalation,omitempty"`
 	Timeout      int64             `json:"timeout,omitempty"` // as it was asked for
 }
+
+func (w *Wait) woken(now time.Time) bool { return w.WakeMS > 0 && w.WakeMS <= now.UnixMilli() }
+
+func (w *Wait) timedOut(now time.Time) bool { return w.TimeoutMS > 0 && w.TimeoutMS <= now.UnixMilli() }
 
 func (w *Wait) encode() string {
 	b, err := json.Marshal(w)

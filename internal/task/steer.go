@@ -4,6 +4,7 @@ import (
 	"context"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/diagnostic"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/wireerr"
 )
@@ -25,12 +26,10 @@ func (s *Service) Find(ctx context.Context, id string) (*aetherv1.TaskInfo, *wir
 
 // Steer moves a task for an operator, who may move all.
 func (s *Service) Steer(ctx context.Context, id string, e Event, reason string) (*aetherv1.TaskInfo, *wireerr.Error) {
-	switch {
-	case id == "" || len(id) > maxID:
+	if id == "" || len(id) > maxID {
 		return nil, noTask()
-	case len(reason) > maxReason:
-		return nil, wireerr.New(wireerr.InvalidArgument, "reason has %d bytes, %d are allowed", len(reason), maxReason)
 	}
+	reason = diagnostic.Clean(reason, diagnostic.MaxReason)
 	t, err := s.change(ctx, id, func(t *store.Task) error {
 		if e == Retry {
 			return again(t, reason, s.o.Now())

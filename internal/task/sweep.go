@@ -17,33 +17,48 @@ const (
 	// untoldAfter is when a creator is told once more whose notice is not known to
 	// have been stored.
 	untoldAfter = 15 * time.Second
+	// overdueAfter is when every gateway handles a due task, because the elected
+	// one may be unable to accept connections.
+	overdueAfter = 10 * time.Second
 )
 
 // tick looks after what is due, until the service ends.
 func (s *Service) tick() {
 	tick := time.NewTicker(s.o.Sweep)
 	defer tick.Stop()
-	for n := 1; ; n++ {
+	for n, last := 1, time.Now(); ; n++ {
 		select {
 		case <-s.ctx.Done():
 			return
 		case <-tick.C:
 		}
-		ctx, cancel := context.WithTimeout(s.ctx, storeTimeout)
-		s.writeBeats(ctx)
-		s.writeTold(ctx)
-		s.tellReported()
-		for _, w := range s.workers.overdue() {
-			s.chores.add(chore{kind: choreLeft, worker: w})
+		if time.Since(last) > s.o.Sweep+2*storeTimeout { // the process was suspended
+			s.uptime.interrupt(s.o.Now())
 		}
-		s.pollSubscribed(ctx)
-		if n%serveEvery == 0 {
-			s.serve(ctx)
-		}
-		if s.elected() {
-			s.sweep(ctx, n)
-		}
-		cancel()
+		last = time.Now()
+		s.round(n)
+	}
+}
+
+// round is the work of the nth tick.
+func (s *Service) round(n int) {
+	ctx, cancel := context.WithTimeout(s.ctx, storeTimeout)
+	defer cancel()
+	s.accepting()
+	s.writeBeats(ctx)
+	s.writeTold(ctx)
+	s.tellReported()
+	s.chores.add(chore{kind: choreHello})
+	s.pollSubscribed(ctx)
+	if n%serveEvery == 0 {
+		s.reconcile(ctx)
+		s.serve(ctx)
+	}
+	switch {
+	case s.elected():
+		s.sweep(ctx, n)
+	case n%serveEvery == 0:
+		s.sweepDue(ctx, overdueAfter)
 	}
 }
 
@@ -66,18 +81,8 @@ func (s *Service) elected() bool {
 
 // sweep is what one gateway does for all.
 func (s *Service) sweep(ctx context.Context, n int) {
-	for {
-		due, err := s.o.Store.DueTasks(ctx, s.o.Now(), maxDue)
-		if err != nil {
-			s.troubled("due tasks could not be read", err)
-			return
-		}
-		for i := range due {
-			s.due(ctx, &due[i])
-		}
-		if len(due) < maxDue || ctx.Err() != nil {
-			break
-		}
+	if !s.sweepDue(ctx, 0) {
+		return
 	}
 	if n%gatewaysEvery == 0 {
 		s.orphans(ctx)
@@ -91,34 +96,74 @@ func (s *Service) sweep(ctx context.Context, n int) {
 	}
 }
 
-// due handles a task whose time has come.
-func (s *Service) due(ctx context.Context, t *store.Task) {
-	if t.Launch != "" {
-		if s.starter() != nil {
-			s.starter().Due(ctx, *t)
+// sweepDue handles the tasks that have been due for some time. It reports false
+// if the store failed.
+func (s *Service) sweepDue(ctx context.Context, overdue time.Duration) bool {
+	for ctx.Err() == nil {
+		since, ok := s.accepting()
+		if !ok {
+			break
 		}
-		return
+		due, err := s.o.Store.DueTasks(ctx, s.o.Now().Add(-overdue), maxDue)
+		if err != nil {
+			s.uptime.interrupt(s.o.Now())
+			s.troubled("due tasks could not be read", err)
+			return false
+		}
+		for i := range due {
+			s.due(ctx, &due[i], since)
+		}
+		if len(due) < maxDue {
+			break
+		}
 	}
-	queue := false
-	stored, err := s.Change(ctx, t.ID, func(t *store.Task) error {
-		now := s.o.Now()
-		if t.DueAt.IsZero() || t.DueAt.After(now) {
-			return ErrUnchanged
+	return true
+}
+
+// due handles a task whose time has come. The gateway has accepted connections
+// since the given time.
+func (s *Service) due(ctx context.Context, due *store.Task, since time.Time) {
+	until := s.extension(due, since, s.o.Now())
+	if until.IsZero() && !Suspended(due.State) {
+		if due.Launch != "" && s.starter() != nil {
+			s.starter().Due(ctx, *due)
+			return
 		}
-		queue = false
+		if due.Launch == "" && !due.DisconnectedAt.IsZero() && s.recall(ctx, due) {
+			return
+		}
+	}
+	stored, err := s.Change(ctx, due.ID, func(t *store.Task) error {
 		switch {
-		case t.State == store.TaskQueued: // its backoff is over
-			t.DueAt, queue = time.Time{}, true
+		case t.Rev != due.Rev:
+			return ErrUnchanged // the next sweep decides again
+		case !until.IsZero():
+			t.DueAt = until
 			return nil
-		case !t.DisconnectedAt.IsZero() && !t.State.Over():
-			return s.fail(t, "its worker did not come back in time")
 		}
-		return s.awaited(t, now)
+		return s.expire(t, s.o.Now())
 	})
 	s.troubled("a due task could not be moved", err)
-	if err == nil && queue {
+	if err == nil && due.State == store.TaskQueued && stored.State == store.TaskQueued && stored.DueAt.IsZero() {
 		s.queue(&stored)
 	}
+}
+
+// expire is the change of a task whose deadline has passed.
+func (s *Service) expire(t *store.Task, now time.Time) error {
+	switch {
+	case t.State == store.TaskQueued, t.State.Over(): // a backoff is over
+		t.DueAt = time.Time{}
+		return nil
+	case Suspended(t.State):
+		if !t.DisconnectedAt.IsZero() {
+			t.Launch = ""
+		}
+		return s.awaited(t, now)
+	case t.State == store.TaskAssigned && t.Mode != store.TaskSelf && t.Launch == "":
+		return Move(t, Back, "its worker has gone", now)
+	}
+	return s.fail(t, "its worker did not come back in time")
 }
 
 // orphans looks after tasks that gateways held which live no longer.
@@ -154,19 +199,7 @@ func (s *Service) orphansOf(ctx context.Context, gateway string) {
 		for i := range tasks {
 			t := &tasks[i]
 			page = store.TaskPage{CreatedAt: t.CreatedAt, ID: t.ID}
-			if t.Launch != "" {
-				if s.starter() != nil {
-					s.starter().Lost(ctx, *t)
-				}
-				continue
-			}
-			_, err := s.Change(ctx, t.ID, func(t *store.Task) error {
-				if t.HolderGateway != gateway {
-					return ErrUnchanged
-				}
-				return s.abandon(t)
-			})
-			s.troubled("a task of a gateway that is gone could not be handed on", err)
+			s.orphan(ctx, t)
 		}
 		if len(tasks) < maxDue || ctx.Err() != nil {
 			return
@@ -227,16 +260,25 @@ func (s *Service) makeUp(ctx context.Context) {
 			break
 		}
 	}
+	own, err := s.o.Store.QueuedTasks(ctx, store.TaskFilter{Modes: []store.TaskMode{store.TaskSelf}}, maxDue)
+	s.troubled("reading the queued tasks of creators failed", err)
+	for i := range own {
+		s.queue(&own[i])
+	}
 	untold, err := s.o.Store.UntoldTasks(ctx, s.o.Now().Add(-untoldAfter), maxDue)
 	s.troubled("what creators were not told could not be read", err)
 	for i := range untold {
 		s.tellAgain(&untold[i])
 	}
-	old, err := s.o.Store.QueuedTasks(ctx, store.TaskFilter{CreatedBefore: s.o.Now().Add(-s.o.Retention)}, maxDue)
+	expired := s.o.Now().Add(-s.o.Retention)
+	if s.Interrupted(expired) {
+		return
+	}
+	old, err := s.o.Store.TasksQueuedBefore(ctx, expired, maxDue)
 	s.troubled("tasks that wait too long could not be read", err)
 	for i := range old {
 		_, err := s.Change(ctx, old[i].ID, func(t *store.Task) error {
-			if t.State != store.TaskQueued || s.o.Now().Sub(t.ChangedAt) < s.o.Retention {
+			if t.State != store.TaskQueued || !t.DueAt.IsZero() || s.o.Now().Sub(t.ChangedAt) < s.o.Retention {
 				return ErrUnchanged
 			}
 			return Move(t, Fail, "no worker has taken it in time", s.o.Now())

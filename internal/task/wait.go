@@ -182,9 +182,9 @@ func (s *Service) awaited(t *store.Task, now time.Time) error {
 	case t.State == store.TaskQueued || t.State.Over() || w == nil:
 		t.DueAt = time.Time{}
 		return nil
-	case w.WakeMS > 0 && w.WakeMS <= now.UnixMilli():
+	case w.woken(now):
 		return resume(t, "its time has come", now)
-	case w.TimeoutMS > 0 && w.TimeoutMS <= now.UnixMilli():
+	case w.timedOut(now):
 		return s.fail(t, "what it waited for did not come in time")
 	}
 	s.chores.add(chore{kind: choreCheck, id: t.ID})

@@ -42,13 +42,60 @@ func queuedTasks(t *testing.T, b *bench) {
 		t.Error(targets, err)
 	}
 	b.change("targeted0", func(x *store.Task) { x.AssignedTo, x.State = "z", store.TaskAssigned })
-	active, err := b.s.ActiveTasksOf(context.Background(), []string{"z", "a", "none"}, 10)
-	if diff := cmp.Diff([]string{"targeted0", "targeted1", "targeted2"}, ids(active)); diff != "" || err != nil {
+	assigned, err := b.s.AssignedTasks(context.Background(), []string{"z", "a", "none"}, 10)
+	if diff := cmp.Diff([]string{"targeted0"}, ids(assigned)); diff != "" || err != nil {
+		t.Error(diff, err)
+	}
+	if targets, err = b.s.TargetsWithQueue(context.Background(), []string{"z", "a", "c", "none"}); !slices.Equal(targets, []string{"a"}) || err != nil {
+		t.Error(targets, err)
+	}
+	if holds, err := b.s.TaskHolds(context.Background(), "g"); !slices.Equal(holds, []store.TaskHold{{ID: "targeted3", Rev: 2}}) || err != nil {
+		t.Error(holds, err)
+	}
+	all, err = b.s.TasksQueuedBefore(context.Background(), young.ChangedAt, 10)
+	if diff := cmp.Diff([]string{"low", "old"}, ids(all)); diff != "" || err != nil {
+		t.Error(diff, err)
+	}
+	elsewhere := task(20, "elsewhere")
+	elsewhere.Workspace, elsewhere.Implementation = "x", "a"
+	b.createTask(elsewhere)
+	pools, err = b.s.QueuedPools(context.Background(), store.Pool{Workspace: "w", Implementation: "worker"}, 10)
+	if diff := cmp.Diff([]store.Pool{{Workspace: "w", Implementation: "x"}, {Workspace: "x", Implementation: "a"}}, pools); diff != "" || err != nil {
 		t.Error(diff, err)
 	}
 	if held, err := b.s.TaskGateways(context.Background()); !slices.Equal(held, []string{"g"}) || err != nil {
 		t.Error(held, err)
 	}
+}
+
+func openTasks(t *testing.T, b *bench) {
+	ctx := context.Background()
+	want := func(want int) {
+		t.Helper()
+		if n, err := b.s.OpenTasks(ctx, "w"); n != want || err != nil {
+			t.Errorf("%d open tasks, %v; want %d", n, err, want)
+		}
+	}
+	want(0)
+	ended, other := task(2, "ended"), task(3, "other")
+	ended.EndedAt, other.Workspace = sec(1), "v"
+	b.createTask(task(0, "a"), task(1, "b"), ended, other)
+	want(2)
+	b.change("a", func(x *store.Task) {
+		x.State, x.HolderInstance, x.Operations = store.TaskRunning, "instance", "op1 op2"
+	})
+	if x := b.task("a"); x.HolderInstance != "instance" || x.Operations != "op1 op2" {
+		t.Errorf("%+v", x)
+	}
+	want(2)
+	b.change("a", func(x *store.Task) { x.EndedAt = sec(2) })
+	want(1)
+	b.change("ended", func(x *store.Task) { x.EndedAt = time.Time{} })
+	want(2)
+	if _, err := b.s.ExpireTasks(ctx, sec(3)); err != nil {
+		t.Fatal(err)
+	}
+	want(2)
 }
 
 func dueTasks(t *testing.T, b *bench) {
@@ -178,6 +225,9 @@ func purgeTasks(t *testing.T, b *bench) {
 	}
 	if diff := cmp.Diff([]string{"other"}, b.listed(store.TaskFilter{})); diff != "" {
 		t.Error(diff)
+	}
+	if n, err := b.s.OpenTasks(ctx, "w"); n != 0 || err != nil {
+		t.Errorf("%d open tasks in the purged workspace, %v", n, err)
 	}
 }
 

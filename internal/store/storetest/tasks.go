@@ -28,6 +28,7 @@ var taskTests = []test{
 	{"TaskFilters", taskFilters},
 	{"TasksOfOthers", tasksOfOthers},
 	{"QueuedTasks", queuedTasks},
+	{"OpenTasks", openTasks},
 	{"DueTasks", dueTasks},
 	{"ToldTasks", toldTasks},
 	{"TaskWaiters", taskWaiters},

@@ -56,6 +56,19 @@ func among[T ~string | ~int32](q *taskQuery, column, op string, values []T) {
 	q.where = append(q.where, column+op+"("+strings.Join(names, ", ")+")")
 }
 
+// modes narrows to some modes. A single known mode is written as a literal,
+// because the engines do not match a parameter with a partial index.
+func (q *taskQuery) modes(modes []store.TaskMode) {
+	if len(modes) == 1 {
+		switch mode := modes[0]; mode {
+		case store.TaskSelf, store.TaskTargeted, store.TaskPool, store.TaskStart:
+			q.where = append(q.where, "mode = '"+string(mode)+"'")
+			return
+		}
+	}
+	among(q, "mode", " in ", modes)
+}
+
 // seen narrows to what some principals have to do with.
 func (q *taskQuery) seen(f *store.TaskFilter) {
 	var any []string
@@ -99,7 +112,7 @@ func newTaskQuery(f *store.TaskFilter) (*taskQuery, error) {
 	among(q, "workspace", " in ", f.Workspaces)
 	among(q, "state", " in ", f.States)
 	among(q, "state", " not in ", f.NotStates)
-	among(q, "mode", " in ", f.Modes)
+	q.modes(f.Modes)
 	among(q, "class", " not in ", f.NotClasses)
 	for _, column := range [...][2]string{ // in one order, so that texts repeat
 		{"task_type", f.Type},
@@ -130,8 +143,12 @@ func newTaskQuery(f *store.TaskFilter) (*taskQuery, error) {
 		q.where = append(q.where, "created_at < "+q.arg(millis(f.CreatedBefore)))
 	}
 	q.number("created_at", " > ", millis(f.CreatedAfter))
-	if f.Launches {
+	// These conditions select partial indexes.
+	if f.Launches || f.Launch != "" {
 		q.where = append(q.where, "launch <> ''")
+	}
+	if f.HolderGateway != "" {
+		q.where = append(q.where, "holder_gateway <> ''")
 	}
 	if f.Active {
 		q.where = append(q.where, "ended_at = 0")
@@ -166,12 +183,12 @@ func (t *Tables) Tasks(ctx context.Context, f store.TaskFilter, after store.Task
 
 // QueuedTasks implements [store.Tasks].
 func (t *Tables) QueuedTasks(ctx context.Context, f store.TaskFilter, limit int) ([]store.Task, error) {
-	f.States = []store.TaskState{store.TaskQueued}
+	f.States = nil
 	q, err := newTaskQuery(&f)
 	if err != nil {
 		return nil, err
 	}
-	q.where = append(q.where, "due_at = 0") // one that is due later is not yet to be handed out
+	q.where = append(q.where, "state = 'queued'", "due_at = 0") // one that is due later is not yet to be handed out
 	return t.listTasks(ctx, q.text(selectTasks, " order by priority desc, created_at, id limit "+q.arg(max(limit, 1))), q.args)
 }
 
@@ -186,8 +203,21 @@ func (t *Tables) listTasks(ctx context.Context, query string, args []any) (all [
 	return all, nil
 }
 
-// ActiveTasksOf implements [store.Tasks].
-func (t *Tables) ActiveTasksOf(ctx context.Context, identities []string, limit int) ([]store.Task, error) {
+// AssignedTasks implements [store.Tasks].
+func (t *Tables) AssignedTasks(ctx context.Context, identities []string, limit int) ([]store.Task, error) {
+	if len(identities) == 0 {
+		return nil, nil
+	}
+	if err := checkTexts(identities...); err != nil {
+		return nil, err
+	}
+	q := &taskQuery{where: []string{"ended_at = 0", "state <> 'queued'"}}
+	among(q, "assigned_to", " in ", identities)
+	return t.listTasks(ctx, q.text(selectTasks, " order by priority desc, created_at, id limit "+q.arg(max(limit, 1))), q.args)
+}
+
+// TargetsWithQueue implements [store.Tasks].
+func (t *Tables) TargetsWithQueue(ctx context.Context, identities []string) ([]string, error) {
 	if len(identities) == 0 {
 		return nil, nil
 	}
@@ -195,13 +225,50 @@ func (t *Tables) ActiveTasksOf(ctx context.Context, identities []string, limit i
 		return nil, err
 	}
 	q := &taskQuery{}
-	names := make([]string, len(identities))
+	rows := make([]string, len(identities))
 	for i, identity := range identities {
-		names[i] = q.arg(identity)
+		rows[i] = "(cast(" + q.arg(identity) + " as text))"
 	}
-	in := " in (" + strings.Join(names, ", ") + ")"
-	q.where = append(q.where, "ended_at = 0", "(assigned_to"+in+" or target"+in+")")
-	return t.listTasks(ctx, q.text(selectTasks, " order by priority desc, created_at, id limit "+q.arg(max(limit, 1))), q.args)
+	return t.texts(ctx, "list identities with queued tasks", fmt.Sprintf(targetsWithQueue, strings.Join(rows, ", ")), q.args...)
+}
+
+// TaskHolds implements [store.Tasks].
+func (t *Tables) TaskHolds(ctx context.Context, gateway string) ([]store.TaskHold, error) {
+	if err := checkTexts(gateway); err != nil {
+		return nil, err
+	}
+	var all []store.TaskHold
+	err := t.db.Read(ctx, "list the tasks of a gateway", func(r Reader) error {
+		all = nil
+		return r.Query(taskHolds, []any{gateway}, func(scan Scan) error {
+			var h store.TaskHold
+			err := scan(&h.ID, &h.Session, &h.Rev)
+			all = append(all, h)
+			return err
+		})
+	})
+	if err != nil {
+		return nil, err
+	}
+	return all, nil
+}
+
+// TasksQueuedBefore implements [store.Tasks].
+func (t *Tables) TasksQueuedBefore(ctx context.Context, before time.Time, limit int) ([]store.Task, error) {
+	return t.listTasks(ctx, queuedBefore, []any{millis(before), max(limit, 1)})
+}
+
+// OpenTasks implements [store.Tasks].
+func (t *Tables) OpenTasks(ctx context.Context, workspace string) (int, error) {
+	if err := checkTexts(workspace); err != nil {
+		return 0, err
+	}
+	var n int64
+	err := t.db.Read(ctx, "count open tasks", func(r Reader) error {
+		_, err := one(r, openTasks, []any{workspace}, &n)
+		return err
+	})
+	return int(n), err
 }
 
 // CountTasks implements [store.Tasks].
@@ -221,11 +288,35 @@ func (t *Tables) CountTasks(ctx context.Context, f store.TaskFilter, most int) (
 
 const (
 	dueTasks      = selectTasks + `where due_at > 0 and due_at <= $1 order by due_at limit $2`
-	queuedTargets = `select distinct target from tasks
-		where state = 'queued' and mode = 'targeted' and due_at = 0 and target > $1 order by target limit $2`
-	queuedPools = `select distinct workspace, implementation from tasks
-		where state = 'queued' and mode = 'pool' and due_at = 0 and (workspace, implementation) > ($1, $2)
-		order by workspace, implementation limit $3`
+	inTargetQueue = `state = 'queued' and due_at = 0 and mode = 'targeted'`
+	inPoolQueue   = `state = 'queued' and due_at = 0 and mode = 'pool'`
+	// queuedTargets and queuedPools skip from one queue to the next in the index,
+	// where "select distinct" would read every queued task.
+	queuedTargets = `with recursive queues (name) as (
+			select (select target from tasks where ` + inTargetQueue + ` and target > $1 order by target limit 1)
+			union all
+			select (select target from tasks where ` + inTargetQueue + ` and target > name order by target limit 1)
+			from queues where name is not null)
+		select name from queues where name is not null limit $2`
+	queuedPools = `with recursive queues (head) as (
+			select coalesce(
+				(select id from tasks where ` + inPoolQueue + ` and workspace = $1 and implementation > $2` + firstPool + `),
+				(select id from tasks where ` + inPoolQueue + ` and workspace > $1` + firstPool + `))
+			union all
+			select coalesce(
+				(select id from tasks where ` + inPoolQueue + ` and workspace = p.workspace and implementation > p.implementation` + firstPool + `),
+				(select id from tasks where ` + inPoolQueue + ` and workspace > p.workspace` + firstPool + `))
+			from queues join tasks p on p.id = head)
+		select (select workspace from tasks where id = head), (select implementation from tasks where id = head)
+		from queues where head is not null limit $3`
+	firstPool        = ` order by workspace, implementation limit 1`
+	targetsWithQueue = `with asked (name) as (values %s) select name from asked
+		where (select 1 from tasks where ` + inTargetQueue + ` and target = name order by priority desc limit 1) is not null`
+	// No other query has the condition changed_at > 0, so none takes this one's index.
+	queuedBefore = selectTasks + `where state = 'queued' and changed_at > 0 and changed_at < $1 order by changed_at limit $2`
+	taskHolds    = `select id, holder_session, rev from tasks
+		where ended_at = 0 and holder_gateway <> '' and holder_gateway = $1 and holder = assigned_to`
+	openTasks    = `select cast(coalesce(sum(tasks), 0) as bigint) from task_counts where workspace = $1`
 	taskGateways = `select distinct holder_gateway from tasks where ended_at = 0 and holder_gateway <> ''`
 	untoldTasks  = selectTasks + `where told < rev and changed_at < $1 order by changed_at limit $2`
 )

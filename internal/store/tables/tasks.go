@@ -20,7 +20,7 @@ const (
 		spec, created_at`
 	movingColumns = `state, attempt, assigned_to, holder, holder_session, holder_gateway, launch, token_hash, profile, reason,
 		wait, resume_to, missed,
-		changed_at, started_at, ended_at, disconnected_at, paused_at, due_at, rev, told, step`
+		changed_at, started_at, ended_at, disconnected_at, paused_at, due_at, holder_instance, operations, rev, told, step`
 
 	// Lists are read without the payloads, which may be large.
 	selectTasks   = `select ` + fixedColumns + `, ` + movingColumns + `, heartbeat_at from tasks `
@@ -32,15 +32,15 @@ const (
 
 	insertTask = `insert into tasks (` + fixedColumns + `, ` + movingColumns + `, heartbeat_at, payload)
 		values ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14, $15, $16, $17, $18, $19, $20, $21, $22, $23, $24, $25,
-			$26, $27, $28, $29, $30, $31, $32, $33, $34, $35, $36, $37, $38, $39, $40, $41, $42, $43, $44, $45, $46, $47, 0, $48)
+			$26, $27, $28, $29, $30, $31, $32, $33, $34, $35, $36, $37, $38, $39, $40, $41, $42, $43, $44, $45, $46, $47, $48, $49, 0, $50)
 		on conflict do nothing`
 	// updateTask is guarded by the revision; the same change, again after its
 	// answer was lost, finds itself.
 	updateTask = `update tasks set state = $3, attempt = $4, assigned_to = $5, holder = $6, holder_session = $7, holder_gateway = $8,
 			launch = $9, token_hash = $10, profile = $11, reason = $12, wait = $13, resume_to = $14, missed = $15,
 			changed_at = $16, started_at = $17, ended_at = $18, disconnected_at = $19, paused_at = $20, due_at = $21,
-			rev = $2 + 1, told = $22, step = $23
-		where id = $1 and (rev = $2 or rev = $2 + 1 and step = $23)`
+			holder_instance = $22, operations = $23, rev = $2 + 1, told = $24, step = $25
+		where id = $1 and (rev = $2 or rev = $2 + 1 and step = $25)`
 	// onlyLaunch keeps a launch that comes back from being the second one.
 	onlyLaunch = ` and not exists (select 1 from tasks o where o.launch = $9 and o.launch <> '' and o.ended_at = 0 and o.id <> $1)`
 	tellTask   = `update tasks set told = $2 where id = $1 and told < $2`
@@ -57,6 +57,7 @@ const (
 		(select w.task, w.awaited from task_waits w left join tasks t on t.id = w.task where t.id is null limit $1)`
 	purgedTasks = `delete from tasks where id in (select id from tasks where workspace = $1 limit $2)
 		and exists (select 1 from workspaces where name = $1 and deleted_at is not null)`
+	purgedTaskCounts = `delete from task_counts where workspace = $1 and tasks = 0`
 )
 
 var tellTasks = &Bulk{
@@ -82,7 +83,7 @@ func readTasks(r Reader, query string, args ...any) (all []store.Task, err error
 			&t.Grant.Mode, &t.Grant.SubjectType, &t.Grant.SubjectID, &t.Grant.RootSubjectType, &t.Grant.RootSubjectID,
 			&t.Grant.GrantID, &t.Grant.RootGrantID, &t.Grant.ParentGrantID, &t.Spec, &created,
 			&state, &t.Attempt, &t.AssignedTo, &t.Holder, &t.HolderSession, &t.HolderGateway, &t.Launch, &t.TokenHash, &t.Profile, &t.Reason, &t.Wait, &resume, &t.Missed,
-			&changed, &started, &ended, &lost, &paused, &due, &t.Rev, &t.Told, &step, &beat)
+			&changed, &started, &ended, &lost, &paused, &due, &t.HolderInstance, &t.Operations, &t.Rev, &t.Told, &step, &beat)
 		t.Mode, t.State, t.ResumeTo = store.TaskMode(mode), store.TaskState(state), store.TaskState(resume)
 		t.CreatedAt, t.ChangedAt, t.StartedAt, t.EndedAt = timeOf(created), timeOf(changed), timeOf(started), timeOf(ended)
 		t.DisconnectedAt, t.PausedAt, t.DueAt, t.HeartbeatAt = timeOf(lost), timeOf(paused), timeOf(due), timeOf(beat)
@@ -109,7 +110,7 @@ func checkTask(t *store.Task) error {
 	return checkTexts(t.ID, t.Type, t.Workspace, t.Creator, t.Target, t.Implementation, t.ParentID, t.RootID, t.ContextID,
 		t.CorrelationID, t.IdempotencyKey, g.Mode, g.SubjectType, g.SubjectID, g.RootSubjectType, g.RootSubjectID, g.GrantID,
 		g.RootGrantID, g.ParentGrantID, t.Spec, t.AssignedTo, t.Holder, t.HolderSession, t.HolderGateway,
-		t.Launch, t.TokenHash, t.Profile, t.Reason, t.Wait, t.Missed)
+		t.Launch, t.TokenHash, t.Profile, t.Reason, t.Wait, t.Missed, t.HolderInstance, t.Operations)
 }
 
 // rounded is a task with times as they are stored.
@@ -128,6 +129,7 @@ func moving(t *store.Task) []any {
 		string(t.State), t.Attempt, t.AssignedTo, t.Holder, t.HolderSession, t.HolderGateway, t.Launch, t.TokenHash, t.Profile,
 		t.Reason, t.Wait, string(t.ResumeTo), t.Missed,
 		millis(t.ChangedAt), millis(t.StartedAt), millis(t.EndedAt), millis(t.DisconnectedAt), millis(t.PausedAt), millis(t.DueAt),
+		t.HolderInstance, t.Operations,
 	}
 }
 
@@ -344,8 +346,14 @@ func (t *Tables) purgeTasks(ctx context.Context, workspace string) (int64, error
 			return err
 		})
 		total += removed
-		if err != nil || removed < expireBatch {
+		if err != nil {
 			return total, err
+		}
+		if removed < expireBatch {
+			return total, t.db.Write(ctx, "purge a workspace", func(w Writer) error {
+				_, err := w.Exec(purgedTaskCounts, workspace)
+				return err
+			})
 		}
 	}
 }

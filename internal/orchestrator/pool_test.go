@@ -1,0 +1,123 @@
+package orchestrator
+
+import (
+	"context"
+	"fmt"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/aether-gateway/gateway/internal/auth"
+	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task"
+)
+
+const echoPool = "tb::w::echo"
+
+func TestDurablePoolLaunchesOneWorker(t *testing.T) {
+	t.Parallel()
+	w, a, b := pair(t)
+	orc := w.orchestrator(b, "1", "process")
+	w.mail(echoPool, true)
+	w.mail("tb::w::unregistered", true)
+	for range 20 {
+		for _, pool := range []string{echoPool, "tb::w::unregistered", "tb::served::echo"} {
+			a.Waits(pool, "us::u::1", "w")
+			b.Waits(pool, "", "w")
+		}
+	}
+	got := orc.next()
+	if !strings.HasPrefix(got.GetAssignedTo(), "ta::w::echo::") || got.GetSpecifier() != "" || got.GetTargetImplementation() != "echo" {
+		t.Fatalf("assigned to %s with specifier %q", got.GetAssignedTo(), got.GetSpecifier())
+	}
+	hash, _ := auth.TaskTokenHash(got.GetLaunchParams()[AuthToken])
+	run, claims, err := a.Find(context.Background(), hash)
+	if err != nil || claims.Kind != auth.KindTask || claims.Spec != "" || "ta::w::echo::"+run.Specifier != got.GetAssignedTo() {
+		t.Fatalf("the token is for %+v, %+v: %v", run, claims, err)
+	}
+	worker, _, err := w.connect(a, got, "s1")
+	if err != nil {
+		t.Fatal(err)
+	}
+	w.state(echoPool, store.TaskRunning, 1)
+	w.mail(echoPool, false)
+	w.disconnect(a, worker, true)
+	w.state(echoPool, store.TaskCompleted, 1)
+	orc.nothing(200 * time.Millisecond)
+}
+
+// launchAndClose runs one launch whose worker closes at once.
+func launchAndClose(t *testing.T, w *world, s *Service, orc *orc, during func()) {
+	t.Helper()
+	a := orc.next()
+	worker, _, err := w.connect(s, a, a.GetTaskId())
+	if err != nil {
+		t.Fatal(err)
+	}
+	during()
+	w.disconnect(s, worker, true)
+}
+
+func TestPoolHasACooldownOnlyWithoutProgress(t *testing.T) {
+	t.Parallel()
+	w, s, orc := alone(t, nil)
+	// scan reports the pool as a scan does, and returns when it is looked at again.
+	scan := func() time.Duration {
+		return s.consider(look{identity: echoPool}, found{asOf: time.Now().Add(time.Second), unread: map[string]bool{echoPool: true}})
+	}
+	for n := range 5 + restStarts {
+		if later := scan(); later != 0 {
+			t.Fatalf("launch %d is put off by %v", n, later)
+		}
+		launchAndClose(t, w, s, orc, func() {
+			w.mu.Lock()
+			defer w.mu.Unlock()
+			w.read[echoPool] = uint64(min(n, 4))
+		})
+	}
+	if later := scan(); later < restAfter/2 {
+		t.Fatalf("after %d launches without progress the next is put off by %v", restStarts, later)
+	}
+	w.mail(echoPool, true)
+	s.Waits(echoPool, "us::u::1", "w") // a new job ends the cooldown
+	orc.next()
+}
+
+func TestPoolLaunchesCountAgainstBudgets(t *testing.T) {
+	t.Parallel()
+	w, s, _ := alone(t, func(o *Options) { o.Budgets.Sender = 2 })
+	for n := range 3 {
+		pool := fmt.Sprintf("tb::w%d::echo", n)
+		w.mail(pool, true)
+		s.Waits(pool, "us::u::1", "")
+		eventually(t, func() bool { return s.stats.Started.Load()+s.stats.OverBudget.Load() > uint64(n) }, "looked at")
+	}
+	if n := s.stats.Started.Load(); n != 2 {
+		t.Errorf("%d launches", n)
+	}
+}
+
+func TestSeparateLaunchHasOverridesAndACooldown(t *testing.T) {
+	t.Parallel()
+	w, s, orc := alone(t, nil)
+	spec := task.Spec{SeparateLaunch: true, Overrides: map[string]string{"model": "large"}}
+	queued := store.Task{ID: "t", Attempt: 1, Creator: "us::u::1", Target: echo, Spec: spec.Encode()}
+	launch := func() {
+		t.Helper()
+		if err := s.LaunchFor(context.Background(), queued); err != nil {
+			t.Fatal(err)
+		}
+	}
+	for range restStarts {
+		launch()
+		launchAndClose(t, w, s, orc, launch)
+	}
+	if launch(); len(w.starts(echo)) != restStarts {
+		t.Fatalf("%d launches for an attempt that never began", len(w.starts(echo)))
+	}
+	queued.Attempt++
+	launch()
+	if a := orc.next(); a.GetLaunchParams()["model"] != "large" || a.GetTaskType() != TaskType {
+		t.Errorf("launch of type %q with model %q", a.GetTaskType(), a.GetLaunchParams()["model"])
+	}
+}

@@ -1,0 +1,50 @@
+package orchestrator
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+
+	"github.com/aether-gateway/gateway/internal/address"
+	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task"
+)
+
+// LaunchFor launches the target of a queued task with a task of its own. It
+// implements [task.Starter], whose sweep calls it again while the task is queued.
+//
+// A target that was launched three times for one attempt and never began it has
+// the usual cooldown.
+func (s *Service) LaunchFor(ctx context.Context, t store.Task) error {
+	a, err := address.Parse(t.Target)
+	if err != nil {
+		return err
+	}
+	active, err := s.o.Rows.Tasks(ctx, store.TaskFilter{Launch: t.Target, Active: true}, store.TaskPage{}, 1)
+	if err != nil || len(active) > 0 {
+		return err
+	}
+	recent, err := s.recentLaunches(ctx, t.Target, s.o.Now())
+	if err != nil {
+		return err
+	}
+	spec := task.Spec{For: fmt.Sprintf("%s/%d", t.ID, t.Attempt)}
+	if t.StartedAt.IsZero() && len(recent) == restStarts && !slices.ContainsFunc(recent, func(launch store.Task) bool {
+		other, err := task.DecodeSpec(launch.Spec)
+		return err != nil || other.For != spec.For
+	}) {
+		return nil
+	}
+	if own, err := task.DecodeSpec(t.Spec); err == nil {
+		spec.Overrides = own.Overrides
+	}
+	if spec.ReadAt, err = s.readAt(ctx, t.Target); err != nil {
+		return err
+	}
+	if _, err = s.start(ctx, a, t.Creator, spec); errors.Is(err, errBudget) {
+		s.stats.OverBudget.Add(1)
+		return nil
+	}
+	return err
+}

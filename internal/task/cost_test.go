@@ -1,0 +1,242 @@
+package task
+
+import (
+	"context"
+	"database/sql"
+	"encoding/json"
+	"fmt"
+	"path/filepath"
+	"regexp"
+	"strings"
+	"sync"
+	"testing"
+	"time"
+
+	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/acl"
+	"github.com/aether-gateway/gateway/internal/address"
+	"github.com/aether-gateway/gateway/internal/peers"
+	"github.com/aether-gateway/gateway/internal/presence/local"
+	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/store/migrate"
+	"github.com/aether-gateway/gateway/internal/store/postgres"
+	"github.com/aether-gateway/gateway/internal/store/sqlite/sqlitetest"
+	"github.com/aether-gateway/gateway/internal/store/tables"
+	"github.com/aether-gateway/gateway/internal/testservices"
+	"github.com/aether-gateway/gateway/internal/testtier"
+)
+
+const (
+	costCreator = "tu::w::boss::1"
+	costTarget  = "tu::w::worker::1"
+)
+
+// meter is a [tables.DB] that counts statements and shows each query to inspect.
+type meter struct {
+	tables.Writer // only Query and Exec are used
+	db            *sql.DB
+	inspect       func(query string, args []any)
+
+	mu         sync.Mutex
+	statements int
+}
+
+func (m *meter) Read(_ context.Context, _ string, fn func(tables.Reader) error) error { return fn(m) }
+
+func (m *meter) Write(_ context.Context, _ string, fn func(tables.Writer) error) error { return fn(m) }
+
+func (m *meter) Transact(_ context.Context, _ string, fn func(tables.Writer) error) error {
+	return fn(m)
+}
+
+func (m *meter) Exec(query string, args ...any) (int64, error) {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	m.statements++
+	result, err := m.db.Exec(query, args...)
+	if err != nil {
+		return 0, err
+	}
+	return result.RowsAffected()
+}
+
+func (m *meter) Query(query string, args []any, row func(tables.Scan) error) error {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	m.statements++
+	m.inspect(query, args)
+	return eachRow(m.db, query, args, row)
+}
+
+func eachRow(db *sql.DB, query string, args []any, row func(tables.Scan) error) error {
+	rows, err := db.Query(query, args...)
+	if err != nil {
+		return err
+	}
+	defer func() { _ = rows.Close() }()
+	for rows.Next() {
+		if err := row(rows.Scan); err != nil {
+			return err
+		}
+	}
+	return rows.Err()
+}
+
+// workload creates one task of each mode on a new gateway, runs every periodic
+// query of the sweep, and returns the number of statements.
+func (m *meter) workload(t *testing.T) int {
+	t.Helper()
+	ctx, leases := context.Background(), local.New(nil)
+	net := peers.New(leases, nil)
+	defer net.Close()
+	rows := tables.New(m, tables.Options{Now: time.Now})
+	s := New(Options{Store: rows, Router: &slowLog{}, Peers: net, Presence: leases, Sweep: time.Hour})
+	defer s.Close()
+	s.uptime.since = time.Time{}
+	m.statements = 0
+	a, _ := address.Parse(costCreator)
+	c := &Caller{Identity: costCreator, Session: "s", Principal: acl.Principal{Kind: acl.UniqueTask, Address: a, Workspace: "w"}}
+	for _, mode := range []aetherv1.TaskAssignmentMode{aetherv1.TaskAssignmentMode_TASK_ASSIGNMENT_MODE_POOL, aetherv1.TaskAssignmentMode_TASK_ASSIGNMENT_MODE_TARGETED} {
+		if _, err := s.CreateFor(ctx, c, &aetherv1.CreateTaskRequest{AssignmentMode: mode, TargetImplementation: "worker", TargetAgentId: costTarget}); err != nil {
+			t.Fatal(err)
+		}
+		s.chores.wg.Wait()
+	}
+	s.sweep(ctx, serveEvery*gatewaysEvery)
+	s.reconcile(ctx)
+	for _, err := range []error{
+		errorOf(rows.QueuedPools(ctx, store.Pool{}, maxDue)),
+		errorOf(rows.TargetsWithQueue(ctx, []string{costTarget})),
+		errorOf(rows.AssignedTasks(ctx, []string{costTarget}, maxDue)),
+		errorOf(rows.QueuedTasks(ctx, store.TaskFilter{Launches: true}, maxDue)),
+		errorOf(rows.Tasks(ctx, store.TaskFilter{Launch: costTarget, Active: true}, store.TaskPage{}, 1)),
+		errorOf(rows.Tasks(ctx, store.TaskFilter{Target: costTarget, Modes: []store.TaskMode{store.TaskStart}}, store.TaskPage{}, 3)),
+		errorOf(rows.QueuedTasks(ctx, store.TaskFilter{Target: costTarget, Modes: []store.TaskMode{store.TaskTargeted}}, 1)),
+		errorOf(rows.QueuedTasks(ctx, store.TaskFilter{Workspaces: []string{"w"}, Implementation: "worker", Modes: []store.TaskMode{store.TaskPool}}, 1)),
+	} {
+		if err != nil {
+			t.Fatal(err)
+		}
+	}
+	return m.statements
+}
+
+func errorOf[T any](_ T, err error) error { return err }
+
+// fill adds queued tasks, by copying the two that the first workload created.
+func (m *meter) fill(t *testing.T, tasks int) {
+	t.Helper()
+	rows, err := m.db.Query("select * from tasks limit 0")
+	if err != nil {
+		t.Fatal(err)
+	}
+	columns, err := rows.Columns()
+	if _ = rows.Close(); err != nil {
+		t.Fatal(err)
+	}
+	rest := strings.Join(columns[1:], ", ")
+	const batch = 500
+	for i := 0; i < tasks/2; i += batch {
+		_, err := m.db.Exec(fmt.Sprintf(`with recursive numbers (n) as (select %d union all select n + 1 from numbers where n < %d)
+			insert into tasks (id, %[3]s) select 'copy-' || mode || n, %[3]s
+			from numbers, (select * from tasks order by id limit 2) as originals`, i, i+batch-1, rest))
+		if err != nil {
+			t.Fatal(err)
+		}
+	}
+}
+
+// plan is a node of PostgreSQL's EXPLAIN (ANALYZE, FORMAT JSON).
+type plan struct {
+	Relation string  `json:"Relation Name"`
+	Rows     float64 `json:"Actual Rows"`
+	Removed  float64 `json:"Rows Removed by Filter"`
+	Loops    float64 `json:"Actual Loops"`
+	Plans    []plan
+}
+
+// rowsRead is the number of rows of the table tasks that the node has read.
+func (p *plan) rowsRead() (n float64) {
+	if p.Relation == "tasks" {
+		n = (p.Rows + p.Removed) * p.Loops
+	}
+	for i := range p.Plans {
+		n += p.Plans[i].rowsRead()
+	}
+	return n
+}
+
+func TestQueueLengthCostsNoStatementsOrRowsOnPostgres(t *testing.T) {
+	t.Parallel()
+	testtier.SkipShort(t)
+	err := postgres.WithDB(context.Background(), testservices.Postgres(t).URL(), func(ctx context.Context, db *sql.DB) error {
+		if err := migrate.Up(ctx, migrate.Postgres, db); err != nil {
+			return err
+		}
+		total := 0.0
+		m := &meter{db: db, inspect: func(query string, args []any) {
+			var text []byte
+			var plans []struct{ Plan plan }
+			if err := db.QueryRow("explain (analyze, format json) "+query, args...).Scan(&text); err != nil || json.Unmarshal(text, &plans) != nil {
+				t.Errorf("explain %s: %v", query, err)
+				return
+			}
+			n := plans[0].Plan.rowsRead()
+			if total += n; n > 10 {
+				t.Errorf("%v rows read by %s", n, query)
+			}
+		}}
+		queued := testtier.Size(5000, 50_000)
+		empty, emptyRows := m.workload(t), total
+		m.fill(t, queued)
+		if _, err := db.Exec("analyze tasks"); err != nil {
+			return err
+		}
+		total = 0
+		full := m.workload(t)
+		if full != empty {
+			t.Errorf("%d statements with %d tasks queued, %d with none", full, queued, empty)
+		}
+		t.Logf("none queued: %d statements, %v rows; %d queued: %d statements, %v rows", empty, emptyRows, queued, full, total)
+		return nil
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
+}
+
+// SQLite has no statistics here, so its plans do not depend on the data. Each
+// query must use an index that leaves out the queues or has their order.
+func TestQueriesUseTheQueueIndexesOnSQLite(t *testing.T) {
+	t.Parallel()
+	file := sqlitetest.Open(t, filepath.Join(t.TempDir(), "aether.db"))
+	defer func() { _ = file.Close() }()
+	table := regexp.MustCompile(`^(SCAN|SEARCH) (tasks|p)\b`)
+	bounded := regexp.MustCompile(`INDEX (sqlite_autoindex_tasks_1 \(id=|tasks_(assigned|held_at|due|untold|starts|one_launch|queued_since|self_queue|launch_queue)\b)`)
+	queue := regexp.MustCompile(`^SEARCH .*INDEX tasks_(pool|target)_queue\b`)
+	err := file.Exclusive(context.Background(), func(db *sql.DB) error {
+		m := &meter{db: db, inspect: func(query string, args []any) {
+			var steps []string
+			err := eachRow(db, "explain query plan "+query, args, func(scan tables.Scan) error {
+				var id, parent, unused int
+				steps = append(steps, "")
+				return scan(&id, &parent, &unused, &steps[len(steps)-1])
+			})
+			sorts := strings.Contains(strings.Join(steps, "\n"), "TEMP B-TREE")
+			for _, step := range steps {
+				if err != nil || table.MatchString(step) && !bounded.MatchString(step) && (sorts || !queue.MatchString(step)) {
+					t.Errorf("%v: %q is the plan of %s", err, steps, query)
+				}
+			}
+		}}
+		empty := m.workload(t)
+		m.fill(t, 1000)
+		if full := m.workload(t); full != empty {
+			t.Errorf("%d statements with tasks queued, %d with none", full, empty)
+		}
+		return nil
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
+}

@@ -1,0 +1,187 @@
+package task
+
+import (
+	"context"
+	"strings"
+	"testing"
+	"time"
+
+	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/acl"
+	"github.com/aether-gateway/gateway/internal/store"
+)
+
+const agent = "ag::w::worker::1"
+
+// session is a session of the agent.
+type session struct {
+	Caller
+	s   *Service
+	got chan *aetherv1.TaskAssignment
+}
+
+// join begins a session, and waits until it has been given its tasks.
+func join(s *Service, id, instance string) *session {
+	x := &session{s: s, got: make(chan *aetherv1.TaskAssignment, 16)}
+	x.Caller = Caller{Identity: agent, Session: id, Principal: acl.Principal{Kind: acl.Agent, Workspace: "w"}}
+	x.Worker = &Worker{Identity: agent, Session: id, Instance: instance, Principal: x.Principal, Deliver: func(m *aetherv1.DownstreamMessage) bool {
+		x.got <- m.GetTaskAssignment()
+		return true
+	}}
+	s.Join(x.Worker)
+	s.chores.wg.Wait()
+	return x
+}
+
+func (x *session) end(clean bool) {
+	x.Worker.Leave()
+	x.Worker.Release(clean)
+	x.s.chores.wg.Wait()
+}
+
+func (x *session) do(op *aetherv1.TaskOperation) *aetherv1.TaskOperationResponse {
+	defer x.s.chores.wg.Wait()
+	return x.s.Operate(context.Background(), &x.Caller, op)
+}
+
+// queueFor stores a task for the agent.
+func queueFor(t *testing.T, s *Service, attempts int32, spec Spec) string {
+	t.Helper()
+	made, _, err := s.Create(context.Background(), store.Task{Workspace: "w", Mode: store.TaskTargeted, Target: agent, MaxAttempts: attempts, Spec: spec.Encode()})
+	if err != nil {
+		t.Fatal(err)
+	}
+	return made.ID
+}
+
+func wantState(t *testing.T, s *Service, id string, state store.TaskState, attempt int32) store.Task {
+	t.Helper()
+	got, _, err := s.o.Store.Task(context.Background(), id)
+	if err != nil || got.State != state || got.Attempt != attempt {
+		t.Fatalf("the task is %s at attempt %d, want %s at attempt %d: %v", got.State, got.Attempt, state, attempt, err)
+	}
+	return got
+}
+
+func TestNewProcessFailsTheAttemptOfACallAndInheritsOtherTasks(t *testing.T) {
+	t.Parallel()
+	s, _ := still(t)
+	last, retried, plain := queueFor(t, s, 1, Spec{Call: true}), queueFor(t, s, 2, Spec{Call: true}), queueFor(t, s, 1, Spec{})
+	first := join(s, "s1", "process 1")
+	for _, id := range []string{last, retried, plain} {
+		first.do(&aetherv1.TaskOperation{Op: aetherv1.TaskOperation_OP_TYPE_CLAIM, TaskId: id})
+	}
+	first.end(false)
+
+	reconnect := join(s, "s2", "process 1")
+	for _, id := range []string{last, retried, plain} {
+		wantState(t, s, id, store.TaskRunning, 1)
+	}
+	if n := len(reconnect.got); n != 0 {
+		t.Errorf("a reconnect got %d assignments", n)
+	}
+	reconnect.end(false)
+
+	next := join(s, "s3", "process 2")
+	wantState(t, s, last, store.TaskFailed, 1)
+	wantState(t, s, retried, store.TaskQueued, 2)
+	wantState(t, s, plain, store.TaskRunning, 1)
+	if n := len(next.got); n != 1 {
+		t.Fatalf("the new process got %d assignments", n)
+	}
+	if a := <-next.got; a.GetTaskId() != plain || !a.GetInherited() {
+		t.Errorf("the new process got %v", a)
+	}
+	next.end(false)
+	if legacy := join(s, "s4", ""); len(legacy.got) != 0 {
+		t.Error("a client without the extension got an inherited task")
+	}
+}
+
+func TestOperationIsAppliedOnceAndOnlyToItsAttempt(t *testing.T) {
+	t.Parallel()
+	s, _ := still(t)
+	id := queueFor(t, s, 5, Spec{Retry: &Policy{Backoff: int32(aetherv1.BackoffStrategy_BACKOFF_STRATEGY_EXPLICIT_SCHEDULE), ScheduleMS: []int64{0}}})
+	x := join(s, "s1", "process")
+	fail := func(operation string, attempt int32) *aetherv1.TaskOperationResponse {
+		return x.do(&aetherv1.TaskOperation{
+			Op: aetherv1.TaskOperation_OP_TYPE_FAIL, TaskId: id, OperationId: operation, Attempt: attempt, Reason: strings.Repeat("\x00", 1<<20),
+		})
+	}
+	for _, attempt := range []int32{1, 1, 0} {
+		if r := fail("a", attempt); !r.GetSuccess() {
+			t.Fatal(r.GetError())
+		}
+		wantState(t, s, id, store.TaskAssigned, 2)
+	}
+	if r := fail("b", 1); !strings.HasPrefix(r.GetError(), "ERR_INVALID_ARGUMENT") {
+		t.Errorf("an operation for the ended attempt: %q", r.GetError())
+	}
+	wantState(t, s, id, store.TaskAssigned, 2)
+	fail("c", 2)
+	wantState(t, s, id, store.TaskAssigned, 3)
+}
+
+func TestUnstartedTaskWaitsOnlyForAnExpectedReconnect(t *testing.T) {
+	t.Parallel()
+	s, _ := still(t)
+	id := queueFor(t, s, 1, Spec{})
+	join(s, "s1", "").end(false)
+	wantState(t, s, id, store.TaskQueued, 1)
+	join(s, "s2", "process").end(true)
+	wantState(t, s, id, store.TaskQueued, 1)
+	join(s, "s3", "process").end(false)
+	held := wantState(t, s, id, store.TaskAssigned, 1)
+	if held.DueAt.Sub(held.DisconnectedAt) != reconnectHold {
+		t.Errorf("held from %v until %v", held.DisconnectedAt, held.DueAt)
+	}
+	s.due(context.Background(), &held, time.Time{})
+	wantState(t, s, id, store.TaskQueued, 1)
+}
+
+// The second task used to get the id of the first, which was the active launch.
+func TestTasksWithoutAKeyAreDistinctDuringALaunch(t *testing.T) {
+	t.Parallel()
+	s, _ := still(t)
+	s.Use(idleStarter{}, nil)
+	c := &Caller{Identity: "ag::w::boss::1", Principal: acl.Principal{Kind: acl.Agent, Workspace: "w"}}
+	ids := map[string]bool{}
+	for range 3 {
+		answer, err := s.CreateFor(context.Background(), c, &aetherv1.CreateTaskRequest{
+			AssignmentMode: aetherv1.TaskAssignmentMode_TASK_ASSIGNMENT_MODE_TARGETED, TargetAgentId: agent,
+		})
+		if err != nil {
+			t.Fatal(err)
+		}
+		ids[answer.GetTaskId()] = true
+	}
+	if len(ids) != 3 {
+		t.Errorf("3 requests created %d tasks", len(ids))
+	}
+}
+
+// idleStarter accepts every launch and has no orchestrator.
+type idleStarter struct{ Starter }
+
+func (idleStarter) Launchable(string, string) bool { return true }
+func (idleStarter) Launch(store.Task)              {}
+
+func TestFindStrandedReportsATaskWithoutHolderOrDeadline(t *testing.T) {
+	t.Parallel()
+	s, _ := still(t)
+	running, paused := queueFor(t, s, 1, Spec{}), queueFor(t, s, 1, Spec{})
+	x := join(s, "s1", "process")
+	x.do(&aetherv1.TaskOperation{Op: aetherv1.TaskOperation_OP_TYPE_CLAIM, TaskId: running})
+	x.do(&aetherv1.TaskOperation{Op: aetherv1.TaskOperation_OP_TYPE_PAUSE, TaskId: paused})
+	want := func(live bool, n int) {
+		t.Helper()
+		found, err := FindStranded(context.Background(), s.o.Store, func(store.Task) bool { return live })
+		if err != nil || len(found) != n {
+			t.Errorf("found %v, %v; want %d", found, err, n)
+		}
+	}
+	want(true, 0)
+	want(false, 2)
+	x.end(false)
+	want(false, 0)
+}

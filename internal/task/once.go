@@ -1,0 +1,51 @@
+package task
+
+import (
+	"crypto/sha256"
+	"encoding/base64"
+	"slices"
+	"strings"
+
+	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/wireerr"
+)
+
+// maxOperations is the number of operation ids that a task remembers.
+const maxOperations = 32
+
+// digestOf is the stored form of a caller's operation id; empty if it has none.
+func digestOf(c *Caller, op *aetherv1.TaskOperation) string {
+	if op.GetOperationId() == "" {
+		return ""
+	}
+	sum := sha256.Sum256([]byte(c.Identity + "\x00" + op.GetOp().String() + "\x00" + op.GetOperationId()))
+	return base64.RawURLEncoding.EncodeToString(sum[:9])
+}
+
+func applied(t *store.Task, digest string) bool {
+	return digest != "" && slices.Contains(strings.Fields(t.Operations), digest)
+}
+
+// once makes the change of an operation idempotent: a retry changes nothing, and
+// an operation for another attempt is rejected.
+func (s *Service) once(c *Caller, op *aetherv1.TaskOperation, decide func(*store.Task) error) func(*store.Task) error {
+	digest := digestOf(c, op)
+	return func(t *store.Task) error {
+		switch {
+		case applied(t, digest):
+			return ErrUnchanged
+		case op.GetAttempt() == 0 || op.GetAttempt() == t.Attempt:
+		case s.roles(c, t) == 0:
+			return noTask()
+		default:
+			return wireerr.New(wireerr.InvalidArgument, "the operation is for attempt %d, but the task is at attempt %d", op.GetAttempt(), t.Attempt)
+		}
+		if err := decide(t); err != nil || digest == "" {
+			return err
+		}
+		all := append(strings.Fields(t.Operations), digest)
+		t.Operations = strings.Join(all[max(len(all)-maxOperations, 0):], " ")
+		return nil
+	}
+}

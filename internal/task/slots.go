@@ -1,0 +1,173 @@
+package task
+
+import "github.com/aether-gateway/gateway/internal/store"
+
+// reserve takes a slot for a queued task. It returns nil if the worker is full,
+// has left, or has a slot for the task.
+func (ws *workers) reserve(w *Worker, t *store.Task) *slot {
+	ws.mu.Lock()
+	defer ws.mu.Unlock()
+	if w.slots[t.ID] != nil || w.left || w.full(t.Mode) {
+		return nil
+	}
+	x := w.add(t.ID, t.Workspace)
+	x.busy = true
+	return x
+}
+
+// reclaim takes a slot for a task that the worker's identity holds, whatever its
+// limit. It returns nil if there is nothing to adopt or to announce.
+func (ws *workers) reclaim(w *Worker, id string) *slot {
+	ws.mu.Lock()
+	defer ws.mu.Unlock()
+	x := w.slots[id]
+	switch {
+	case w.left, x != nil && (x.busy || x.announced):
+		return nil
+	case x == nil:
+		x = w.add(id, "")
+	}
+	x.busy = true
+	return x
+}
+
+// finish ends what reserve or reclaim began. It frees a slot that was not stored.
+func (ws *workers) finish(w *Worker, x *slot, announced bool) {
+	ws.mu.Lock()
+	defer ws.mu.Unlock()
+	x.busy, x.announced = false, announced
+	if x.rev == 0 && w.slots[x.id] == x {
+		ws.remove(w, x)
+	}
+}
+
+// observe updates the slots after a change of a task that this gateway stored.
+func (ws *workers) observe(t *store.Task) {
+	ws.mu.Lock()
+	defer ws.mu.Unlock()
+	if w := ws.sessions[t.HolderSession]; w != nil && t.Holder == t.AssignedTo && t.HolderGateway != "" {
+		ws.confirm(w, t)
+		return
+	}
+	ws.vacate(t.ID, t.Rev)
+}
+
+// count gives a worker a slot for a task that its session is about to hold.
+func (ws *workers) count(w *Worker, t *store.Task) {
+	ws.mu.Lock()
+	defer ws.mu.Unlock()
+	if !w.left {
+		ws.confirm(w, t)
+	}
+}
+
+// heard updates the slots after a change that another gateway stored.
+func (ws *workers) heard(c *change) {
+	ws.mu.Lock()
+	defer ws.mu.Unlock()
+	if c.To.Over() || c.To == store.TaskQueued {
+		ws.vacate(c.ID, c.Rev)
+	}
+}
+
+// confirm records that a worker holds a task. The lock is held, here and below.
+func (ws *workers) confirm(w *Worker, t *store.Task) {
+	if old := ws.holders[t.ID]; old != nil && old.slots[t.ID].rev > t.Rev {
+		return
+	} else if old != w {
+		ws.vacate(t.ID, t.Rev)
+	}
+	x := w.slots[t.ID]
+	if x == nil {
+		x = w.add(t.ID, t.Workspace)
+	}
+	ws.clock++
+	x.workspace, x.rev, x.stamp, ws.holders[t.ID] = t.Workspace, t.Rev, ws.clock, w
+	// The limit is for assigned work, and a hibernated task occupies no worker.
+	switch counts := (t.Mode == store.TaskPool || t.Mode == store.TaskTargeted) && t.State != store.TaskHibernated; {
+	case counts && !x.counts:
+		x.counts = true
+		w.used++
+	case !counts && x.counts:
+		w.refill(x.workspace)
+		x.counts = false
+		w.used--
+	}
+}
+
+// vacate frees the slot of a task, unless the slot knows a later revision.
+func (ws *workers) vacate(id string, rev int64) {
+	w := ws.holders[id]
+	if w == nil || w.slots[id].rev > rev {
+		return
+	}
+	x := w.slots[id]
+	ws.remove(w, x)
+	if x.counts {
+		w.refill(x.workspace)
+	}
+}
+
+func (w *Worker) add(id, workspace string) *slot {
+	x := &slot{id: id, workspace: workspace, counts: true}
+	w.slots[id] = x
+	w.used++
+	return x
+}
+
+func (ws *workers) remove(w *Worker, x *slot) {
+	delete(w.slots, x.id)
+	if ws.holders[x.id] == w {
+		delete(ws.holders, x.id)
+	}
+	if x.counts {
+		w.used--
+	}
+}
+
+// refill serves the queues of a worker that was full until a slot became free.
+func (w *Worker) refill(workspace string) {
+	limit := w.MaxTasks
+	if limit == 0 {
+		limit = maxPooled
+	}
+	if w.left || w.used+1 < limit {
+		return
+	}
+	w.s.chores.add(chore{kind: choreTarget, id: w.Identity})
+	if w.Implementation != "" {
+		w.s.chores.add(chore{kind: chorePool, pool: store.Pool{Workspace: workspace, Implementation: w.Implementation}})
+	}
+}
+
+// now returns the clock, for a later call of compare.
+func (ws *workers) now() uint64 {
+	ws.mu.Lock()
+	defer ws.mu.Unlock()
+	return ws.clock
+}
+
+// compare takes the holds that the store had after the clock showed asOf. It
+// frees older slots that are not among them. It returns the holds that live
+// workers have yet to adopt, and those of unknown sessions.
+func (ws *workers) compare(holds []store.TaskHold, asOf uint64) (adopt map[string]*Worker, unknown []store.TaskHold) {
+	ws.mu.Lock()
+	defer ws.mu.Unlock()
+	adopt = map[string]*Worker{}
+	stored := make(map[string]string, len(holds))
+	for _, h := range holds {
+		stored[h.ID] = h.Session
+		switch w := ws.sessions[h.Session]; {
+		case w == nil:
+			unknown = append(unknown, h)
+		case w.slots[h.ID] == nil || !w.slots[h.ID].announced:
+			adopt[h.ID] = w
+		}
+	}
+	for id, w := range ws.holders {
+		if x := w.slots[id]; stored[id] != w.Session && x.stamp <= asOf {
+			ws.vacate(id, x.rev)
+		}
+	}
+	return adopt, unknown
+}
