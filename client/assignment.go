@@ -7,6 +7,7 @@ import (
 	"github.com/google/uuid"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/diagnostic"
 )
 
 // Assignment is a start that the gateway asks an orchestrator for: whose mail
@@ -15,7 +16,8 @@ type Assignment struct {
 	// TaskID is the same for all attempts of a start; Type what sort of task it is.
 	TaskID, Type string
 	// Identity is who is to connect, as [Agent] or [UniqueTask] of Workspace,
-	// Implementation and Specifier.
+	// Implementation and Specifier. For the worker of a pool, Specifier is empty and
+	// the worker connects as [Task].
 	Identity, Workspace, Implementation, Specifier string
 	// Profile is what this orchestrator has announced and the registry asks for.
 	Profile string
@@ -54,6 +56,7 @@ func newAssignment(a *aetherv1.TaskAssignment) *Assignment {
 // attempts left. The answer comes as a [Frame].
 func (c *Client) RejectStart(ctx context.Context, a *Assignment, reason string) error {
 	return c.SendFrame(ctx, &aetherv1.UpstreamMessage{Payload: &aetherv1.UpstreamMessage_TaskOp{TaskOp: &aetherv1.TaskOperation{
-		Op: aetherv1.TaskOperation_OP_TYPE_REJECT, TaskId: a.TaskID, Reason: reason, RequestId: uuid.NewString(),
+		Op: aetherv1.TaskOperation_OP_TYPE_REJECT, TaskId: a.TaskID, Reason: diagnostic.Clean(reason, diagnostic.MaxReason),
+		RequestId: uuid.NewString(),
 	}}})
 }

@@ -10,12 +10,13 @@ import (
 )
 
 // calls are requests other than sends that wait for their typed answer, found by
-// its request id. They are not repeated: one whose session ends before its answer
-// fails, since it may have been acted on. Safe for concurrent use. Bounded by
-// those who wait, one for each caller.
+// its request id. One whose session ends before its answer fails with an unknown
+// outcome; [Client.persist] decides whether to retry it. Safe for concurrent use.
+// Bounded by those who wait, one for each caller.
 type calls struct {
 	mu      sync.Mutex
 	waiting map[string]*waitingCall
+	next    chan struct{} // closed when the next session begins
 }
 
 type waitingCall struct {
@@ -24,7 +25,22 @@ type waitingCall struct {
 	failed chan *Error                      // capacity 1
 }
 
-func newCalls() *calls { return &calls{waiting: make(map[string]*waitingCall)} }
+func newCalls() *calls {
+	return &calls{waiting: make(map[string]*waitingCall), next: make(chan struct{})}
+}
+
+func (cs *calls) nextSession() <-chan struct{} {
+	cs.mu.Lock()
+	defer cs.mu.Unlock()
+	return cs.next
+}
+
+func (cs *calls) sessionBegan() {
+	cs.mu.Lock()
+	defer cs.mu.Unlock()
+	close(cs.next)
+	cs.next = make(chan struct{})
+}
 
 func (cs *calls) open(id string, l *link) *waitingCall {
 	w := &waitingCall{link: l, answer: make(chan *aetherv1.DownstreamMessage, 1), failed: make(chan *Error, 1)}
@@ -91,26 +107,33 @@ func (cs *calls) detach(l *link) {
 // follow on it.
 const explainFor = time.Second
 
-// call makes a request, whose frame make fills with the id, and waits for its
-// answer. An answer that failed, by what make said of it, is followed by the
-// error that says why.
+// call is [link.call] on the current session. It fails between two sessions.
 func (c *Client) call(ctx context.Context, make func(id string) *aetherv1.UpstreamMessage, failed func(*aetherv1.DownstreamMessage) bool) (*aetherv1.DownstreamMessage, error) {
-	c.mu.Lock()
-	l := c.current
-	c.mu.Unlock()
-	select {
-	case <-c.done:
-		return nil, c.endError()
-	default:
+	l, err := c.connected()
+	if err != nil {
+		return nil, err
 	}
-	if l == nil {
-		return nil, broken("not connected at the moment")
+	answer, e := l.call(ctx, make, failed)
+	if e != nil {
+		return nil, e
 	}
+	return answer, nil
+}
+
+// call makes a request, whose frame make fills with the id, and waits for its
+// answer. An answer for which failed is true is followed by the error that says
+// why.
+func (l *link) call(ctx context.Context, make func(id string) *aetherv1.UpstreamMessage, failed func(*aetherv1.DownstreamMessage) bool) (*aetherv1.DownstreamMessage, *Error) {
+	c := l.c
 	id := "c" + strconv.FormatUint(c.requestSeq.Add(1), 36)
 	w := c.calls.open(id, l)
 	defer c.calls.close(id)
 	if err := l.sendFrame(ctx, make(id)); err != nil {
-		return nil, err
+		if e := asError(err); e.notStored || e.Code == CodeGaveUp {
+			return nil, e
+		}
+		// The stream is broken, perhaps after the frame has left. The receive loop
+		// ends the session.
 	}
 	var explained <-chan time.Time
 	for {

@@ -15,7 +15,8 @@ func kvAnswer(r *aetherv1.KVResponse) *aetherv1.DownstreamMessage {
 }
 
 // Answers find their callers by the request id; a failure has the code of the
-// error behind it; a session that ends leaves the outcome open, and says so.
+// error behind it; a session that ends leaves the outcome of a write open, and
+// the next session retries a read.
 func TestCallsFindTheirAnswers(t *testing.T) {
 	bubble(t, func(t *testing.T, g *gateway) {
 		c, p := g.connect(g.options(), g.welcome)
@@ -41,6 +42,9 @@ func TestCallsFindTheirAnswers(t *testing.T) {
 		third, op3 := get("3")
 		fourth, op4 := get("4")
 		fifth, _ := get("5")
+		write := make(chan error, 1)
+		go func() { write <- k.Put(t.Context(), "w", nil, 0) }()
+		_ = p.next()
 		p.send(kvAnswer(&aetherv1.KVResponse{Success: true, Value: []byte("two"), RequestId: op2.GetRequestId()}))
 		p.send(kvAnswer(&aetherv1.KVResponse{Success: true, Value: []byte("one"), RequestId: op1.GetRequestId()}))
 		p.send(kvAnswer(&aetherv1.KVResponse{RequestId: op3.GetRequestId()}))
@@ -64,8 +68,13 @@ func TestCallsFindTheirAnswers(t *testing.T) {
 		code(expect(t, third).err, CodeQuotaExceeded)
 		code(expect(t, fourth).err, CodeInternal)
 		p.finish(errors.New("gone"))
-		code(expect(t, fifth).err, CodeUnknownOutcome)
+		code(expect(t, write), CodeUnknownOutcome)
 		p = g.welcome()
+		again := p.next().GetKvOp() // the read, and not the write
+		p.send(kvAnswer(&aetherv1.KVResponse{Success: true, Value: []byte(again.GetKey()), RequestId: again.GetRequestId()}))
+		if r := expect(t, fifth); string(r.value) != "5" || r.err != nil {
+			t.Errorf("the retried read: %q, %v", r.value, r.err)
+		}
 		synctest.Wait() // it is connected
 		ctx, cancel := context.WithTimeout(t.Context(), time.Second)
 		defer cancel()

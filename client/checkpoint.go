@@ -1,9 +1,11 @@
 package client
 
 import (
+	"cmp"
 	"context"
-	"strings"
 	"time"
+
+	"google.golang.org/protobuf/proto"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 )
@@ -57,21 +59,23 @@ func (c *Client) Checkpoints(ctx context.Context, prefix string) ([]string, erro
 }
 
 func (c *Client) checkpoint(ctx context.Context, op *aetherv1.CheckpointOperation) (*aetherv1.CheckpointResponse, error) {
-	frame, err := c.call(ctx, func(id string) *aetherv1.UpstreamMessage {
-		op.RequestId = id
-		return &aetherv1.UpstreamMessage{Payload: &aetherv1.UpstreamMessage_CheckpointOp{CheckpointOp: op}}
-	}, nil)
-	if err != nil {
-		return nil, err
+	if e := cmp.Or(checkKey(op.GetKey()), checkSize("the data", len(op.GetData()), maxValue)); e != nil {
+		return nil, e
 	}
-	r := frame.GetCheckpoint()
-	if r.GetSuccess() {
-		return r, nil
+	q := query{
+		frame: func(id string) *aetherv1.UpstreamMessage {
+			op := proto.CloneOf(op)
+			op.RequestId = id
+			return &aetherv1.UpstreamMessage{Payload: &aetherv1.UpstreamMessage_CheckpointOp{CheckpointOp: op}}
+		},
+		rejection: func(f *aetherv1.DownstreamMessage) *Error {
+			return rejectionOf(f.GetCheckpoint().GetSuccess(), f.GetCheckpoint().GetError())
+		},
 	}
-	// The text begins with the code.
-	code, text, ok := strings.Cut(r.GetError(), ": ")
-	if !ok {
-		code, text = string(CodeInternal), r.GetError()
+	switch op.GetOp() {
+	case aetherv1.CheckpointOperation_OP_TYPE_LOAD, aetherv1.CheckpointOperation_OP_TYPE_LIST:
+		q.idempotent = always
 	}
-	return nil, &Error{Code: Code(code), Message: text, Retryable: Code(code) == CodeUnavailable || Code(code) == CodeRateLimited}
+	frame, err := c.persist(ctx, q)
+	return frame.GetCheckpoint(), err
 }

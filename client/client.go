@@ -24,6 +24,7 @@ type Client struct {
 	requests *requests
 	calls    *calls
 	follows  follows
+	tasks    *taskTracker
 	notices  *notices
 	filters  *filterList
 
@@ -96,6 +97,7 @@ func newClient(opts Options) (*Client, error) {
 	c.sends = newSendQueue(c)
 	c.requests = newRequests(c.notices, c.Address)
 	c.calls = newCalls()
+	c.tasks = newTaskTracker()
 	c.recv = newReceiver(c)
 	return c, nil
 }

@@ -1,6 +1,7 @@
 package client
 
 import (
+	"cmp"
 	"context"
 	"maps"
 	"strings"
@@ -8,6 +9,7 @@ import (
 	"time"
 
 	"github.com/google/uuid"
+	"google.golang.org/protobuf/proto"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 )
@@ -77,7 +79,7 @@ func (c *Client) FollowTask(ctx context.Context, id string, descendants bool) (s
 	op := f.op(subscription)
 	for again := false; ; again = true {
 		session := c.Session().ID
-		_, err := c.subscription(ctx, op)
+		err := c.subscription(ctx, op)
 		if err != nil && (!again || CodeOf(err) != CodeInvalidArgument) { // it was asked for again already
 			c.follows.drop(subscription, "")
 			return "", err
@@ -155,7 +157,7 @@ func (fs *follows) asked() (all []*aetherv1.TaskSubscriptionOperation) {
 func (l *link) refollow(all []*aetherv1.TaskSubscriptionOperation) {
 	for _, op := range all {
 		for {
-			_, err := l.c.subscription(l.ctx, op)
+			err := l.c.subscription(l.ctx, op)
 			e := asError(err)
 			if err == nil || e.Code == CodeInvalidArgument { // FollowTask has just asked
 				break
@@ -176,23 +178,32 @@ func (l *link) refollow(all []*aetherv1.TaskSubscriptionOperation) {
 // subscription.
 func (c *Client) UnfollowTask(ctx context.Context, id, subscription string) error {
 	c.follows.drop(subscription, id)
-	_, err := c.subscription(ctx, &aetherv1.TaskSubscriptionOperation{
+	session := c.Session().ID
+	err := c.subscription(ctx, &aetherv1.TaskSubscriptionOperation{
 		Op: aetherv1.TaskSubscriptionOperation_OP_TYPE_UNSUBSCRIBE, TaskId: id, SubscriptionId: subscription,
 	})
+	if CodeOf(err) == CodeNotFound && c.Session().ID != session {
+		return nil // it ended with the session
+	}
 	return err
 }
 
-func (c *Client) subscription(ctx context.Context, op *aetherv1.TaskSubscriptionOperation) (string, error) {
-	frame, err := c.call(ctx, func(id string) *aetherv1.UpstreamMessage {
-		op.ClientRequestId = id
-		return &aetherv1.UpstreamMessage{Payload: &aetherv1.UpstreamMessage_TaskSubscriptionOp{TaskSubscriptionOp: op}}
-	}, nil)
-	if err != nil {
-		return "", err
+// subscription makes a request about a subscription. A subscription ends with its
+// session, so the next session can take the same request.
+func (c *Client) subscription(ctx context.Context, op *aetherv1.TaskSubscriptionOperation) error {
+	if e := cmp.Or(checkText("the task id", op.GetTaskId(), maxID), checkText("the subscription", op.GetSubscriptionId(), maxID)); e != nil {
+		return e
 	}
-	answer := frame.GetTaskSubscriptionResponse()
-	if !answer.GetSuccess() {
-		return "", taskError(answer.GetError())
-	}
-	return answer.GetSubscriptionId(), nil
+	_, err := c.persist(ctx, query{
+		frame: func(id string) *aetherv1.UpstreamMessage {
+			op := proto.CloneOf(op)
+			op.ClientRequestId = id
+			return &aetherv1.UpstreamMessage{Payload: &aetherv1.UpstreamMessage_TaskSubscriptionOp{TaskSubscriptionOp: op}}
+		},
+		rejection: func(f *aetherv1.DownstreamMessage) *Error {
+			return rejectionOf(f.GetTaskSubscriptionResponse().GetSuccess(), f.GetTaskSubscriptionResponse().GetError())
+		},
+		idempotent: always, final: true,
+	})
+	return err
 }

@@ -1,9 +1,13 @@
 package client
 
 import (
+	"cmp"
 	"context"
+	"slices"
 	"strings"
 	"time"
+
+	"google.golang.org/protobuf/proto"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 )
@@ -121,6 +125,9 @@ func (c *Client) IssueSessionGrant(ctx context.Context, sessionID string, t Gran
 }
 
 func (c *Client) exchange(ctx context.Context, audience, id string, t GrantTerms) (Grant, error) {
+	if e := cmp.Or(checkText("the delegate", id, maxAddress), t.check()); e != nil {
+		return Grant{}, e
+	}
 	return c.grant(ctx, &aetherv1.AuthorityGrantOperation{
 		Op: aetherv1.AuthorityGrantOperation_OP_TYPE_EXCHANGE,
 		ExchangeRequest: &aetherv1.AuthorityGrantExchangeRequest{
@@ -134,6 +141,9 @@ func (c *Client) exchange(ctx context.Context, audience, id string, t GrantTerms
 // DeriveGrant passes on a grant of which this principal is the delegate, as it is
 // or narrowed. Safe for concurrent use.
 func (c *Client) DeriveGrant(ctx context.Context, parentID, delegate string, t GrantTerms) (Grant, error) {
+	if e := cmp.Or(checkText("the grant id", parentID, maxID), checkText("the delegate", delegate, maxAddress), t.check()); e != nil {
+		return Grant{}, e
+	}
 	return c.grant(ctx, &aetherv1.AuthorityGrantOperation{
 		Op: aetherv1.AuthorityGrantOperation_OP_TYPE_DERIVE,
 		DeriveRequest: &aetherv1.AuthorityGrantDeriveRequest{
@@ -200,19 +210,35 @@ func (c *Client) grant(ctx context.Context, op *aetherv1.AuthorityGrantOperation
 }
 
 func (c *Client) askGrant(ctx context.Context, op *aetherv1.AuthorityGrantOperation) (*aetherv1.AuthorityGrantResponse, error) {
-	frame, err := c.call(ctx, func(id string) *aetherv1.UpstreamMessage {
-		op.RequestId = id
-		return &aetherv1.UpstreamMessage{Payload: &aetherv1.UpstreamMessage_AuthorityGrantOp{AuthorityGrantOp: op}}
-	}, nil)
-	if err != nil {
-		return nil, err
+	if e := checkText("the grant id", op.GetGrantId()+op.GetRenewRequest().GetGrantId(), maxID); e != nil {
+		return nil, e
 	}
-	answer := frame.GetAuthorityGrant()
-	if !answer.GetSuccess() {
-		code := Code(answer.GetError())
-		return nil, &Error{Code: code, Message: answer.GetMessage(), Retryable: code == CodeUnavailable || code == CodeRateLimited}
+	q := query{
+		frame: func(id string) *aetherv1.UpstreamMessage {
+			op := proto.CloneOf(op)
+			op.RequestId = id
+			return &aetherv1.UpstreamMessage{Payload: &aetherv1.UpstreamMessage_AuthorityGrantOp{AuthorityGrantOp: op}}
+		},
+		rejection: func(f *aetherv1.DownstreamMessage) *Error {
+			answer := f.GetAuthorityGrant()
+			return rejectionOf(answer.GetSuccess(), answer.GetError()+": "+answer.GetMessage())
+		},
 	}
-	return answer, nil
+	if op.GetOp() == aetherv1.AuthorityGrantOperation_OP_TYPE_GET || op.GetListRequest() != nil {
+		q.idempotent = always
+	}
+	frame, err := c.persist(ctx, q)
+	return frame.GetAuthorityGrant(), err
+}
+
+// check rejects terms with a text that the gateway cannot accept.
+func (t *GrantTerms) check() *Error {
+	for _, text := range slices.Concat(t.Workspaces, t.Addresses, t.Operations) {
+		if e := checkText("a workspace, address or operation of the grant", text, maxAddress); e != nil {
+			return e
+		}
+	}
+	return cmp.Or(checkText("Reason", t.Reason, maxMetadataBytes), checkMap("Metadata", t.Metadata))
 }
 
 func unixOf(t time.Time) int64 {

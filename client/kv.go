@@ -1,10 +1,13 @@
 package client
 
 import (
+	"cmp"
 	"context"
 	"iter"
 	"math"
 	"time"
+
+	"google.golang.org/protobuf/proto"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 )
@@ -47,6 +50,10 @@ type KeySpace struct {
 // as one that never was. An error is an *Error; one with CodeUnknownOutcome says
 // that a change may or may not have been made. Details has "outcome": "unknown"
 // if it is the gateway that does not know.
+//
+// Between two sessions every call waits for the next one, until its context ends.
+// Reads are also retried after a lost connection, a store outage or throttling.
+// A write that may have reached the gateway is never sent again.
 type Keys struct {
 	c     *Client
 	space KeySpace
@@ -76,10 +83,26 @@ func (k *Keys) do(ctx context.Context, op *aetherv1.KVOperation, ttl time.Durati
 	if k.space.Grant != "" {
 		op.Authorization = onBehalf(k.space.Grant)
 	}
-	frame, err := k.c.call(ctx, func(id string) *aetherv1.UpstreamMessage {
-		op.RequestId = id
-		return &aetherv1.UpstreamMessage{Payload: &aetherv1.UpstreamMessage_KvOp{KvOp: op}}
-	}, func(f *aetherv1.DownstreamMessage) bool { return !f.GetKv().GetSuccess() })
+	if e := cmp.Or(
+		checkKey(op.GetKey()), checkSize("the value", len(op.GetValue()), maxValue), checkSize("the old value", len(op.GetExpectedValue()), maxValue),
+		checkText("Workspace", k.space.Workspace, maxAddress), checkText("User", k.space.User, maxAddress),
+		checkText("Grant", k.space.Grant, maxID), checkText("the identity", op.GetTargetIdentity(), maxAddress),
+	); e != nil {
+		return nil, e
+	}
+	q := query{
+		frame: func(id string) *aetherv1.UpstreamMessage {
+			op := proto.CloneOf(op)
+			op.RequestId = id
+			return &aetherv1.UpstreamMessage{Payload: &aetherv1.UpstreamMessage_KvOp{KvOp: op}}
+		},
+		failed: func(f *aetherv1.DownstreamMessage) bool { return !f.GetKv().GetSuccess() },
+	}
+	switch op.GetOp() {
+	case aetherv1.KVOperation_OP_TYPE_GET, aetherv1.KVOperation_OP_TYPE_LIST, aetherv1.KVOperation_OP_TYPE_SET_CARD:
+		q.idempotent = always
+	}
+	frame, err := k.c.persist(ctx, q)
 	if err != nil {
 		return nil, err
 	}

@@ -151,6 +151,9 @@ func (l *link) run(leave <-chan struct{}) error {
 	if all := l.c.follows.asked(); len(all) > 0 {
 		l.tasks.Go(func() { l.refollow(all) })
 	}
+	if l.supports(extensionTasks) && l.c.opts.OnNotice != nil {
+		l.tasks.Go(l.reconcileTasks)
+	}
 	err := l.read()
 	select {
 	case <-leave:
@@ -254,15 +257,11 @@ func (l *link) dispatch(frame *aetherv1.DownstreamMessage) error {
 	case *aetherv1.DownstreamMessage_TaskEvent:
 		l.taskEvent(f.TaskEvent, frame)
 	case *aetherv1.DownstreamMessage_TaskAssignment:
-		if c.opts.Identity.kind == kindOrchestrator {
-			c.notices.put(Assigned{Assignment: newAssignment(f.TaskAssignment)})
-			break
-		}
-		c.notices.put(newTaskAssigned(f.TaskAssignment))
+		l.taskAssignment(f.TaskAssignment)
 	case *aetherv1.DownstreamMessage_Gap:
 		c.notices.put(Gap{Topic: f.Gap.GetTopic(), Reason: gapReason(f.Gap.GetReason()), Dropped: f.Gap.GetDropped()})
 	case *aetherv1.DownstreamMessage_ProgressUpdate:
-		c.notices.put(Progressed{Progress: newProgress(f.ProgressUpdate)})
+		l.progressUpdate(f.ProgressUpdate)
 	case *aetherv1.DownstreamMessage_WorkspaceSwitched:
 		// Also one that was asked for by SendFrame: the gateway has moved it.
 		c.moved(f.WorkspaceSwitched.GetWorkspace())

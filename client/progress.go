@@ -1,13 +1,16 @@
 package client
 
 import (
+	"cmp"
 	"context"
 	"maps"
 	"math"
 	"time"
-	"unicode/utf8"
+
+	"google.golang.org/protobuf/proto"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/diagnostic"
 )
 
 // ProgressKind says what sort of work is reported on.
@@ -63,7 +66,8 @@ func (Progressed) notice() {}
 // Report tells of progress. It waits until the report is written; the gateway
 // answers refusals only, as [Refused] notices. Reports are not repeated after a
 // break, and are refused between two sessions. Only agents, tasks and services
-// report.
+// report. Summary and Step.Detail are never rejected: they are repaired to valid
+// UTF-8 and truncated to 16 KiB.
 func (c *Client) Report(ctx context.Context, p Progress) error {
 	if p.Completion < 0 || p.Completion > 1 || math.IsNaN(p.Completion) {
 		return refused(CodeInvalidArgument, "the completion is %v, and not 0 to 1", p.Completion)
@@ -71,18 +75,14 @@ func (c *Client) Report(ctx context.Context, p Progress) error {
 	if p.Step.Number < 0 || p.Step.Of < 0 || p.Step.Number > math.MaxInt32 || p.Step.Of > math.MaxInt32 {
 		return refused(CodeInvalidArgument, "the numbers of a step are negative or too large")
 	}
-	for _, s := range []string{
-		p.TaskID, p.State, p.Summary, p.Recipient, p.RequestID, p.Step.Name, p.Step.Detail, p.Step.Type,
-	} {
-		if !utf8.ValidString(s) {
-			return refused(CodeInvalidArgument, "a text of the progress is not valid UTF-8")
-		}
+	limit := c.payloadLimit()
+	if e := cmp.Or(
+		checkText("TaskID", p.TaskID, maxID), checkText("RequestID", p.RequestID, maxID), checkText("State", p.State, maxTaskText),
+		checkText("Recipient", p.Recipient, maxAddress), checkMap("Metadata", p.Metadata),
+	); e != nil {
+		return e
 	}
-	for k, v := range p.Metadata {
-		if !utf8.ValidString(k) || !utf8.ValidString(v) {
-			return refused(CodeInvalidArgument, "the metadata is not valid UTF-8")
-		}
-	}
+	p.Summary, p.Step.Detail = diagnostic.Clean(p.Summary, diagnostic.Limit(limit)), diagnostic.Clean(p.Step.Detail, diagnostic.Limit(limit))
 	r := &aetherv1.ProgressReport{
 		TaskId: p.TaskID, State: p.State, Completion: p.Completion, Summary: p.Summary, Recipient: p.Recipient,
 		RequestId: p.RequestID, Metadata: maps.Clone(p.Metadata), Kind: aetherv1.ProgressKind(p.Kind),
@@ -91,6 +91,9 @@ func (c *Client) Report(ctx context.Context, p Progress) error {
 		r.Step = &aetherv1.ProgressStep{
 			Name: p.Step.Name, Detail: p.Step.Detail, StepType: p.Step.Type, Sequence: int32(p.Step.Number), TotalSteps: int32(p.Step.Of),
 		}
+	}
+	if e := checkSize("the progress", proto.Size(r), limit); e != nil {
+		return e
 	}
 	l, err := c.connected()
 	if err != nil {

@@ -50,6 +50,8 @@ func (c *Client) begin(l *link) {
 	c.mu.Lock()
 	c.session, c.current = l.session, l
 	c.mu.Unlock()
+	c.tasks.setResumeSecret(l.accepted.GetResumeSecret())
+	c.calls.sessionBegan()
 	c.opts.Logger.Info("connected", "addr", c.addr(), "identity", c.opts.Identity.String(),
 		"session", l.session.ID, "resumed", l.session.Resumed)
 	c.notices.put(Connected{Session: l.session})

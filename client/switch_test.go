@@ -169,7 +169,7 @@ func TestSwitchAndReportRefused(t *testing.T) {
 		{Completion: 1.1},
 		{Completion: math.NaN()},
 		{Step: client.Step{Number: -1}},
-		{Summary: "\xff"},
+		{State: "\xff"},
 		{Metadata: map[string]string{"\xff": ""}},
 	} {
 		if err := agent.Report(t.Context(), p); client.CodeOf(err) != client.CodeInvalidArgument {

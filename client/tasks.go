@@ -1,12 +1,16 @@
 package client
 
 import (
+	"cmp"
 	"context"
-	"maps"
 	"strings"
 	"time"
 
+	"github.com/google/uuid"
+	"google.golang.org/protobuf/proto"
+
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/diagnostic"
 )
 
 // TaskStatus is how a task stands: queued, running, completed, failed, cancelled,
@@ -33,6 +37,9 @@ func (s TaskStatus) Over() bool {
 	return false
 }
 
+// waits reports whether a task of that status is paused or waits for something.
+func (s TaskStatus) waits() bool { return s != "" && s != TaskQueued && s != TaskRunning && !s.Over() }
+
 // TaskSpec is a task to be created. Of For and Pool at most one is set; with
 // neither the creator does it itself.
 type TaskSpec struct {
@@ -54,6 +61,11 @@ type TaskSpec struct {
 	Pause    time.Duration
 	// LaunchParams are for the start of who is to do it, if it has to be started.
 	LaunchParams map[string]string
+	// SeparateLaunch applies if For is offline and is launched on demand. The launch
+	// is then a task of its own: the end of this task leaves the agent's session
+	// open, and the agent's Close does not complete this task. If it is false, this
+	// task is the launch, and its end revokes the agent's token.
+	SeparateLaunch bool
 }
 
 // TaskInfo is a task as its creator and its worker see it.
@@ -73,17 +85,31 @@ type TaskInfo struct {
 
 // TaskAssigned: the gateway has handed this client a task, which it claims,
 // rejects, completes or fails by the task's id. After a connection was lost it
-// may come once more.
+// may come once more, unless the client has claimed the task.
 type TaskAssigned struct {
 	ID, Type, Workspace string
 	Metadata            map[string]string
 	Payload             []byte
+	// Attempt counts from 1. It is 0 if the gateway does not report it.
+	Attempt int
 }
 
-func (TaskAssigned) notice() {}
+// TaskInherited is the notice of a task that an earlier process of this identity
+// began and did not end. The task stays with the identity: this process claims
+// and finishes it, or fails it. Until then it counts against [Options.MaxTasks].
+type TaskInherited struct {
+	Task   TaskAssigned
+	Status TaskStatus
+}
+
+func (TaskAssigned) notice()  {}
+func (TaskInherited) notice() {}
 
 func newTaskAssigned(a *aetherv1.TaskAssignment) TaskAssigned {
-	return TaskAssigned{ID: a.GetTaskId(), Type: a.GetTaskType(), Workspace: a.GetWorkspace(), Metadata: a.GetMetadata(), Payload: a.GetPayload()}
+	return TaskAssigned{
+		ID: a.GetTaskId(), Type: a.GetTaskType(), Workspace: a.GetWorkspace(), Metadata: a.GetMetadata(), Payload: a.GetPayload(),
+		Attempt: int(a.GetAttempt()),
+	}
 }
 
 func newTask(i *aetherv1.TaskInfo) *TaskInfo {
@@ -108,16 +134,27 @@ func taskError(text string) *Error {
 	if !ok {
 		return &Error{Code: CodeInternal, Message: text}
 	}
-	return &Error{Code: Code(code), Message: message, Retryable: Code(code) == CodeUnavailable || Code(code) == CodeRateLimited}
+	return &Error{Code: Code(code), Message: message, Retryable: transient(Code(code))}
 }
 
-// CreateTask creates a task and returns its id. Who created it is told of its
-// course by notices of the type [Progressed]. An error with CodeUnknownOutcome
-// leaves open whether there is one; with a Key the call may be repeated.
+// CreateTask creates a task and returns its id. The creator gets [Progressed]
+// notices about the task; after a reconnect it gets the latest one that it missed.
+//
+// Like every call about tasks, it waits for a connection and retries until ctx
+// ends, without a second effect. An error with CodeUnknownOutcome leaves open
+// whether the task exists; with a Key the call may be repeated.
 func (c *Client) CreateTask(ctx context.Context, s TaskSpec) (id string, err error) {
+	if e := cmp.Or(
+		checkSize("the payload", len(s.Payload), c.payloadLimit()),
+		checkText("Type", s.Type, maxTaskText), checkText("Key", s.Key, maxTaskText), checkText("Pool", s.Pool, maxTaskText),
+		checkText("For", s.For, maxAddress), checkText("Workspace", s.Workspace, maxAddress),
+		checkMap("Metadata", s.Metadata), checkMap("LaunchParams", s.LaunchParams),
+	); e != nil {
+		return "", e
+	}
 	r := &aetherv1.CreateTaskRequest{
-		TaskType: s.Type, Workspace: s.Workspace, Metadata: maps.Clone(s.Metadata), Payload: s.Payload, IdempotencyKey: s.Key,
-		LaunchParamOverrides: maps.Clone(s.LaunchParams),
+		TaskType: s.Type, Workspace: s.Workspace, Metadata: s.Metadata, Payload: s.Payload, IdempotencyKey: cmp.Or(s.Key, uuid.NewString()),
+		LaunchParamOverrides: s.LaunchParams, SeparateLaunch: s.SeparateLaunch,
 	}
 	switch {
 	case s.For != "" && s.Pool != "":
@@ -132,18 +169,40 @@ func (c *Client) CreateTask(ctx context.Context, s TaskSpec) (id string, err err
 	if s.Attempts > 1 {
 		r.RetryPolicy = &aetherv1.RetryPolicy{MaxAttempts: int32(s.Attempts), InitialDelayMs: s.Pause.Milliseconds()}
 	}
-	frame, err := c.call(ctx, func(id string) *aetherv1.UpstreamMessage {
-		r.RequestId = id
-		return &aetherv1.UpstreamMessage{Payload: &aetherv1.UpstreamMessage_CreateTask{CreateTask: r}}
-	}, nil)
+	q := query{
+		frame: func(id string) *aetherv1.UpstreamMessage {
+			r := proto.CloneOf(r)
+			r.RequestId = id
+			return &aetherv1.UpstreamMessage{Payload: &aetherv1.UpstreamMessage_CreateTask{CreateTask: r}}
+		},
+		rejection: func(f *aetherv1.DownstreamMessage) *Error {
+			answer := f.GetCreateTask()
+			return rejectionOf(answer.GetSuccess(), answer.GetErrorCode()+": "+answer.GetErrorMessage())
+		},
+		idempotent: hasTaskExtension,
+	}
+	if s.SeparateLaunch {
+		q.extension = extensionTasks
+	}
+	session := c.Session().ID
+	frame, err := c.persist(ctx, q)
 	if err != nil {
 		return "", err
 	}
 	answer := frame.GetCreateTask()
-	if !answer.GetSuccess() {
-		return "", taskError(answer.GetErrorCode() + ": " + answer.GetErrorMessage())
+	if c.opts.OnNotice != nil && (s.Key == "" || !TaskStatus(answer.GetStatus()).Over()) {
+		c.tasks.create(answer.GetTaskId(), 1)
+		c.recheckTasks(session)
 	}
 	return answer.GetTaskId(), nil
+}
+
+// rejectionOf is the error of an answer, or nil if it reports success.
+func rejectionOf(success bool, text string) *Error {
+	if success {
+		return nil
+	}
+	return taskError(text)
 }
 
 // Task returns a task that this client created or works on. CodeNotFound: there
@@ -189,17 +248,25 @@ func (c *Client) Tasks(ctx context.Context, f TaskFilter) (tasks []*TaskInfo, ne
 }
 
 func (c *Client) queryTasks(ctx context.Context, q *aetherv1.TaskQuery) (*aetherv1.TaskQueryResponse, error) {
-	frame, err := c.call(ctx, func(id string) *aetherv1.UpstreamMessage {
-		q.RequestId = id
-		return &aetherv1.UpstreamMessage{Payload: &aetherv1.UpstreamMessage_TaskQuery{TaskQuery: q}}
-	}, nil)
-	if err != nil {
-		return nil, err
+	f := q.GetFilter()
+	if e := cmp.Or(
+		checkText("the task id", q.GetTaskId(), maxID), checkText("Type", f.GetTaskType(), maxTaskText),
+		checkText("Workspace", f.GetWorkspace(), maxAddress), checkText("Page", f.GetPageToken(), maxTaskText),
+	); e != nil {
+		return nil, e
 	}
-	if answer := frame.GetTaskQuery(); answer.GetSuccess() {
-		return answer, nil
-	}
-	return nil, taskError(frame.GetTaskQuery().GetError())
+	frame, err := c.persist(ctx, query{
+		frame: func(id string) *aetherv1.UpstreamMessage {
+			q := proto.CloneOf(q)
+			q.RequestId = id
+			return &aetherv1.UpstreamMessage{Payload: &aetherv1.UpstreamMessage_TaskQuery{TaskQuery: q}}
+		},
+		rejection: func(f *aetherv1.DownstreamMessage) *Error {
+			return rejectionOf(f.GetTaskQuery().GetSuccess(), f.GetTaskQuery().GetError())
+		},
+		idempotent: always,
+	})
+	return frame.GetTaskQuery(), err
 }
 
 // ClaimTask says that this client is at work on a task that it was handed, or
@@ -216,7 +283,8 @@ func (c *Client) CompleteTask(ctx context.Context, id string) (*TaskInfo, error)
 }
 
 // FailTask says that an attempt at a task has failed; if the task has attempts
-// left, it is queued again.
+// left, it is queued again. A reason is never rejected: here and in the other
+// calls it is repaired to valid UTF-8 and truncated to 16 KiB.
 func (c *Client) FailTask(ctx context.Context, id, reason string) (*TaskInfo, error) {
 	return c.moveTask(ctx, aetherv1.TaskOperation_OP_TYPE_FAIL, id, reason)
 }
@@ -249,22 +317,49 @@ func (c *Client) ResumeTask(ctx context.Context, id string) (*TaskInfo, error) {
 }
 
 func (c *Client) moveTask(ctx context.Context, op aetherv1.TaskOperation_OpType, id, reason string) (*TaskInfo, error) {
-	frame, err := c.call(ctx, func(request string) *aetherv1.UpstreamMessage {
-		return &aetherv1.UpstreamMessage{Payload: &aetherv1.UpstreamMessage_TaskOp{
-			TaskOp: &aetherv1.TaskOperation{Op: op, TaskId: id, Reason: reason, RequestId: request},
-		}}
-	}, nil)
+	if e := checkText("the task id", id, maxID); e != nil {
+		return nil, e
+	}
+	attempt, done := int32(0), func(bool) {}
+	switch op {
+	case aetherv1.TaskOperation_OP_TYPE_COMPLETE, aetherv1.TaskOperation_OP_TYPE_FAIL, aetherv1.TaskOperation_OP_TYPE_REJECT:
+		attempt, done = c.tasks.ending(id)
+	case aetherv1.TaskOperation_OP_TYPE_CANCEL:
+		_, done = c.tasks.ending(id) // it is for the task, whatever the attempt
+	}
+	session, operation, reason := c.Session(), uuid.NewString(), diagnostic.Clean(reason, diagnostic.MaxReason)
+	frame, err := c.persist(ctx, query{
+		frame: func(request string) *aetherv1.UpstreamMessage {
+			return &aetherv1.UpstreamMessage{Payload: &aetherv1.UpstreamMessage_TaskOp{TaskOp: &aetherv1.TaskOperation{
+				Op: op, TaskId: id, Reason: reason, RequestId: request, OperationId: operation, Attempt: attempt,
+			}}}
+		},
+		rejection: func(f *aetherv1.DownstreamMessage) *Error {
+			return rejectionOf(f.GetTaskOp().GetSuccess(), f.GetTaskOp().GetError())
+		},
+		idempotent: hasTaskExtension,
+	})
+	done(err == nil || CodeOf(err) == CodeNotFound)
 	if err != nil {
+		c.recheckTasks(session.ID) // a reconciliation skipped the task meanwhile
 		return nil, err
 	}
-	answer := frame.GetTaskOp()
-	if !answer.GetSuccess() {
-		return nil, taskError(answer.GetError())
+	switch info := frame.GetTaskOp().GetTask(); op {
+	case aetherv1.TaskOperation_OP_TYPE_RETRY:
+		if c.opts.OnNotice != nil {
+			c.tasks.create(id, info.GetAttempt())
+			c.recheckTasks(session.ID)
+		}
+	case aetherv1.TaskOperation_OP_TYPE_CLAIM, aetherv1.TaskOperation_OP_TYPE_PAUSE, aetherv1.TaskOperation_OP_TYPE_RESUME:
+		if info.GetAssignedTo() == session.Address && session.Address != "" {
+			c.tasks.hold(info)
+			c.recheckTasks(session.ID)
+		}
 	}
-	return newTask(answer.GetTask()), nil
+	return newTask(frame.GetTaskOp().GetTask()), nil
 }
 
 // announceTasks adds the worker's task settings to the first frame of a stream.
 func (c *Client) announceTasks(init *aetherv1.InitConnection) {
-	init.MaxTasks = uint32(c.opts.MaxTasks)
+	init.MaxTasks, init.ResumeSecret = uint32(c.opts.MaxTasks), c.tasks.resumeSecret()
 }

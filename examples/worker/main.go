@@ -43,12 +43,10 @@ func main() {
 	}
 }
 
-// handed is how many tasks a worker of a pool may be handed at a time.
-const handed = 16
-
 // work does the tasks that come, one after the other, until it is interrupted.
 func work(ctx context.Context, o client.Options) error {
-	tasks := make(chan client.TaskAssigned, handed)
+	tasks := make(chan client.TaskAssigned, 1)
+	o.MaxTasks = 1 // further tasks stay queued for the first worker that is free
 	o.Identity = client.Task("demo", "counter")
 	o.OnNotice = func(n client.Notice) {
 		if t, ok := n.(client.TaskAssigned); ok {
@@ -100,7 +98,7 @@ func count(ctx context.Context, c *client.Client, t client.TaskAssigned) error {
 			TaskID: t.ID, State: "counting", Completion: float64(i+1) / float64(len(words)), Summary: fmt.Sprintf("%d: %s", i+1, word),
 			Metadata: map[string]string{"words": strconv.Itoa(i + 1)},
 		}); err != nil {
-			return err
+			log.Printf("task %s: progress not reported: %v", t.ID, err) // the work goes on during a reconnect
 		}
 	}
 	_, err := c.CompleteTask(ctx, t.ID)

@@ -1,0 +1,120 @@
+package client
+
+import (
+	"context"
+	"time"
+
+	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+)
+
+// query is a request that outlasts a session.
+type query struct {
+	// frame returns a new frame with the given request id.
+	frame func(id string) *aetherv1.UpstreamMessage
+	// failed is as for [link.call]; it may be nil.
+	failed func(*aetherv1.DownstreamMessage) bool
+	// rejection returns the error that an answer holds, or nil; it may be nil.
+	rejection func(*aetherv1.DownstreamMessage) *Error
+	// idempotent reports whether a request that a session may have applied can be
+	// sent again. Nil means never.
+	idempotent func(*link) bool
+	// final: the gateway's rejections are not retried, even if the request is
+	// idempotent.
+	final bool
+	// extension is one that the gateway must support; it may be empty.
+	extension string
+}
+
+func always(*link) bool { return true }
+
+func hasTaskExtension(l *link) bool { return l.supports(extensionTasks) }
+
+// The backoff between two tries of a query that the gateway could not serve.
+const minQueryBackoff, maxQueryBackoff = 100 * time.Millisecond, 2 * time.Second
+
+// persist waits for a session, sends a query and returns its answer. It retries
+// an idempotent query after a lost connection, a store outage or throttling,
+// until ctx or the client ends.
+func (c *Client) persist(ctx context.Context, q query) (*aetherv1.DownstreamMessage, error) {
+	if e := checkFrame(q.frame(""), 0); e != nil {
+		return nil, e
+	}
+	pauses := backoff{least: minQueryBackoff, most: maxQueryBackoff}
+	var last *Error // of the try before
+	for {
+		l, e := c.awaitLink(ctx)
+		if e != nil {
+			return nil, abandoned(last, e)
+		}
+		if q.extension != "" && !l.supports(q.extension) {
+			return nil, refused(codeNotImplemented, "the gateway does not support %s", q.extension)
+		}
+		answer, e := l.call(ctx, q.frame, q.failed)
+		if e == nil && q.rejection != nil {
+			e = q.rejection(answer)
+		}
+		switch {
+		case e == nil:
+			return answer, nil
+		case e.Code == CodeGaveUp:
+			return nil, abandoned(last, e)
+		case q.idempotent == nil || !q.idempotent(l) || ctx.Err() != nil:
+			return nil, e
+		case e.Code == CodeUnknownOutcome:
+		case q.final || !transient(e.Code) || c.opts.FailFast && e.Code != CodeUnavailable:
+			return nil, e
+		default:
+			pause(ctx, pauses.next(e.RetryAfter)) // awaitLink reports the end of ctx
+		}
+		if last == nil || last.Code != CodeUnknownOutcome {
+			last = e
+		}
+	}
+}
+
+// transient reports whether a rejection with the code passes by itself.
+func transient(code Code) bool {
+	return code == CodeUnavailable || code == CodeRateLimited || code == CodeWorkspaceLimited
+}
+
+// abandoned is the error of a query that cannot be tried again. The error of an
+// earlier try says more about the outcome than the reason to stop.
+func abandoned(earlier, stop *Error) *Error {
+	if earlier == nil {
+		return stop
+	}
+	e := *earlier
+	e.cause = stop
+	return &e
+}
+
+// awaitLink returns the current session, or waits for the next one.
+func (c *Client) awaitLink(ctx context.Context) (*link, *Error) {
+	for {
+		next := c.calls.nextSession()
+		c.mu.Lock()
+		l := c.current
+		c.mu.Unlock()
+		select {
+		case <-c.done:
+			return nil, c.endError()
+		default:
+		}
+		usable := l != nil && l.ctx.Err() == nil && !l.draining.Load()
+		switch err := ctx.Err(); {
+		case usable && err == nil:
+			return l, nil
+		case usable:
+			return nil, gaveUp("the request was not written", err)
+		case err != nil:
+			e := broken("not connected: %v", err)
+			e.cause = err
+			return nil, e
+		}
+		select {
+		case <-next:
+		case <-c.done:
+		case <-ctx.Done():
+		}
+	}
+}

@@ -1,0 +1,176 @@
+package client
+
+import (
+	"strconv"
+	"sync"
+
+	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+)
+
+const (
+	// maxTracked bounds the held tasks and the created tasks. Beyond it, the
+	// tracker forgets an arbitrary task.
+	maxTracked = 1 << 16
+	// maxEnded is the number of ended tasks that the tracker remembers, because a
+	// notice and an answer about one task can overtake each other.
+	maxEnded = 1024
+)
+
+// taskTracker is what a client remembers of tasks across its sessions. It is
+// safe for concurrent use. Its lock is a leaf.
+type taskTracker struct {
+	stale chan struct{} // capacity 1: a task was added after the session began
+
+	mu            sync.Mutex
+	secret        string // of the last ConnectionAck
+	held, created trackedTasks
+	clock         uint64
+	ended         map[string]outcomeOfTask
+	endedOrder    []string // the keys of ended, the oldest first
+}
+
+// trackedTask is the state of a task that the program last learned.
+type trackedTask struct {
+	attempt   int32
+	status    TaskStatus
+	workspace string
+	version   uint64 // the tracker's clock at the last update
+	ending    int    // the program's operations in flight that end the attempt
+}
+
+type outcomeOfTask struct {
+	attempt    int32
+	reconciled bool // the program got the notice from a reconciliation
+}
+
+type trackedTasks map[string]*trackedTask
+
+func newTaskTracker() *taskTracker {
+	return &taskTracker{stale: make(chan struct{}, 1), held: trackedTasks{}, created: trackedTasks{}, ended: map[string]outcomeOfTask{}}
+}
+
+func (tr *taskTracker) resumeSecret() string {
+	tr.mu.Lock()
+	defer tr.mu.Unlock()
+	return tr.secret
+}
+
+func (tr *taskTracker) setResumeSecret(secret string) {
+	tr.mu.Lock()
+	defer tr.mu.Unlock()
+	tr.secret = secret
+}
+
+// put records the state of a task, unless a later one is known. The lock is held.
+func (tr *taskTracker) put(tasks trackedTasks, id, workspace string, attempt int32, status TaskStatus) {
+	t := tasks[id]
+	if end, ok := tr.ended[id]; ok && end.attempt >= attempt || t != nil && t.attempt > attempt {
+		return
+	}
+	if t == nil || t.attempt != attempt {
+		for other := range tasks {
+			if len(tasks) < maxTracked {
+				break
+			}
+			delete(tasks, other)
+		}
+		t = &trackedTask{attempt: attempt}
+		tasks[id] = t
+	}
+	tr.clock++
+	t.status, t.workspace, t.version = status, workspace, tr.clock
+}
+
+// end forgets a task that has ended. The lock is held.
+func (tr *taskTracker) end(id string, outcome outcomeOfTask) {
+	for _, tasks := range []trackedTasks{tr.held, tr.created} {
+		if t := tasks[id]; t != nil && t.attempt <= outcome.attempt {
+			delete(tasks, id)
+		}
+	}
+	if _, known := tr.ended[id]; !known {
+		if tr.endedOrder = append(tr.endedOrder, id); len(tr.endedOrder) > maxEnded {
+			delete(tr.ended, tr.endedOrder[0])
+			tr.endedOrder = tr.endedOrder[1:]
+		}
+	}
+	tr.ended[id] = outcome
+}
+
+// assigned records an assignment, and reports whether it is new to the program.
+func (tr *taskTracker) assigned(a *aetherv1.TaskAssignment) bool {
+	if a.GetAttempt() == 0 {
+		return true // the gateway does not have the extension
+	}
+	tr.mu.Lock()
+	defer tr.mu.Unlock()
+	status := statusOf(a.GetStatus())
+	if t := tr.held[a.GetTaskId()]; t != nil && t.attempt == a.GetAttempt() && (a.GetInherited() || status != TaskQueued) {
+		return false
+	}
+	tr.put(tr.held, a.GetTaskId(), a.GetWorkspace(), a.GetAttempt(), status)
+	return true
+}
+
+// create records a task that the program created or retried.
+func (tr *taskTracker) create(id string, attempt int32) {
+	tr.mu.Lock()
+	defer tr.mu.Unlock()
+	if t := tr.created[id]; t == nil || t.attempt < attempt {
+		tr.put(tr.created, id, "", attempt, TaskQueued)
+	}
+}
+
+// hold records the answer to an operation on a task that the program works on.
+func (tr *taskTracker) hold(info *aetherv1.TaskInfo) {
+	tr.mu.Lock()
+	defer tr.mu.Unlock()
+	tr.put(tr.held, info.GetTaskId(), info.GetWorkspace(), info.GetAttempt(), statusOf(info.GetStatus()))
+}
+
+// ending is called before an operation that ends the program's attempt. It
+// returns that attempt, or 0, and a function to call after the operation.
+func (tr *taskTracker) ending(id string) (attempt int32, done func(ended bool)) {
+	tr.mu.Lock()
+	defer tr.mu.Unlock()
+	t := tr.held[id]
+	if t == nil {
+		return 0, func(bool) {}
+	}
+	t.ending++
+	return t.attempt, func(ended bool) {
+		tr.mu.Lock()
+		defer tr.mu.Unlock()
+		if t.ending--; ended && tr.held[id] == t {
+			delete(tr.held, id)
+		}
+	}
+}
+
+// heard records the gateway's notice about a task, and reports whether it is new
+// to the program.
+func (tr *taskTracker) heard(u *aetherv1.ProgressUpdate) bool {
+	n, err := strconv.ParseInt(u.GetMetadata()["attempt"], 10, 32)
+	if u.GetKind() != aetherv1.ProgressKind_PROGRESS_KIND_TASK || u.GetRecipient() == "" || err != nil {
+		return true
+	}
+	id, attempt, status := u.GetTaskId(), int32(n), TaskStatus(u.GetState())
+	tr.mu.Lock()
+	defer tr.mu.Unlock()
+	if end, ok := tr.ended[id]; ok && end.reconciled && attempt <= end.attempt {
+		return false
+	}
+	if status.Over() {
+		tr.end(id, outcomeOfTask{attempt: attempt})
+		return true
+	}
+	if tr.created[id] != nil {
+		tr.put(tr.created, id, u.GetWorkspace(), attempt, status)
+	}
+	if t := tr.held[id]; t != nil && t.attempt < attempt {
+		delete(tr.held, id)
+	} else if t != nil {
+		tr.put(tr.held, id, u.GetWorkspace(), attempt, status)
+	}
+	return true
+}
