@@ -1,0 +1,79 @@
+package compat
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/aether-gateway/gateway/internal/testservices"
+)
+
+// expectMigrationRefused checks that both ways to migrate fail with an explanation
+// and leave the database's schema and version as they are.
+func (s *servers) expectMigrationRefused(t *testing.T) {
+	t.Helper()
+	program, env := testservices.Gateway(t), s.env()
+	state := func() string {
+		return s.dumpPostgres(t, "--schema-only") + try(command(t, try(oldGateway()).or(t), env, "migrate", "status")).or(t)
+	}
+	before := state()
+	for _, args := range [][]string{{"migrate", "up"}, append([]string{"serve", "--migrate"}, anyPorts...)} {
+		_, err := command(t, program, append(env, settings...), args...)
+		if err == nil || !strings.Contains(err.Error(), "exit status 1") || !strings.Contains(err.Error(), "stop all gateways") {
+			t.Fatalf("`gateway %s` beside a gateway of the release: got %v, want a refusal that names the cause", args[0], err)
+		}
+	}
+	equal(t, "database after the refusals", state(), before)
+}
+
+// One gateway of the release gets SIGTERM and the other SIGKILL, each with jobs in
+// flight and queued.
+func TestUpgradeKeepsPendingJobs(t *testing.T) {
+	slow(t)
+	program, old := testservices.Gateway(t), try(oldGateway()).or(t)
+	s := newServers(t)
+	drained, killed := s.serve(t, old), s.serve(t, old)
+	var ofDrained, ofKilled []string
+	worker := drained.startOldClient(t, &ofDrained, "pool", "drained")
+	drained.terminate(t)
+	worker.kill()
+
+	// The remaining gateway blocks the migration and keeps serving.
+	s.expectMigrationRefused(t)
+	worker = killed.startOldClient(t, &ofKilled, "pool", "killed")
+	killed.kill()
+	worker.kill()
+
+	eventually(t, "the migration succeeds", func() bool {
+		_, err := command(t, program, s.env(), "migrate", "up")
+		return err == nil
+	})
+	// A supervisor may restart a gateway of the release. It must not serve.
+	if ready, err := command(t, old, append(s.env(), settings...), append([]string{"serve"}, anyPorts...)...); err == nil || ready != "" {
+		t.Fatalf("the release on the migrated database printed %q and returned %v, want a refusal", ready, err)
+	}
+
+	g := s.serve(t, program)
+	g.expectJobs(t, "killed", ofKilled...)
+	g.terminate(t)
+
+	// A later start keeps the imported jobs and does not import the done ones again.
+	g = s.serve(t, program)
+	g.expectJobs(t, "drained", ofDrained...)
+	g.expectJobs(t, "killed")
+	equal(t, "dead letters", len(g.list(t, "dead-letters list")), 0)
+}
+
+func TestUpgradeWithoutRedis(t *testing.T) {
+	slow(t)
+	s := newServers(t)
+	s.redis = ""
+	old := s.serve(t, try(oldGateway()).or(t))
+	s.expectMigrationRefused(t)
+	old.operate(t, "workspace create kept")
+	old.terminate(t)
+
+	workspaces := s.serve(t, testservices.Gateway(t)).list(t, "workspace list")
+	if len(workspaces) != 1 || workspaces[0]["name"] != "kept" {
+		t.Errorf("workspaces after the upgrade: %v", workspaces)
+	}
+}
