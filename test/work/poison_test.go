@@ -1,0 +1,44 @@
+package work
+
+import (
+	"context"
+	"slices"
+	"testing"
+
+	"github.com/aether-gateway/gateway/client"
+)
+
+func TestOnlyThePoisonMessageIsDeadLettered(t *testing.T) {
+	forConsumers(t, func(t *testing.T, d *deployment, id client.Identity, address string) {
+		var log jobLog
+		poisoned := make(chan struct{}, 1)
+		options := client.Options{Identity: id, WaitForIdentity: timeout, Handler: log.handler("worker", func(ctx context.Context, m *client.Message) error {
+			if string(m.Payload) != "poison" {
+				return nil
+			}
+			poisoned <- struct{}{}
+			<-ctx.Done()
+			return ctx.Err()
+		})}
+		worker, producer, jobs := d.connect(options), d.producer(), jobNames("job", 20)
+		producer.submit(t, address, slices.Insert(slices.Clone(jobs), 5, "poison")...)
+		eventually(t, "the sender's notice of the dead letter", func() bool {
+			select {
+			case <-poisoned: // the supervisor
+				worker.crash()
+				worker = d.connect(options)
+			default:
+			}
+			return len(noticesOf[client.DeadLettered](producer)) > 0
+		})
+		log.await(t, jobs...)
+		log.wantFirstAttempts(t)
+		dead := d.deadLetters()
+		if len(dead) != 1 || string(dead[0].GetMessage().GetPayload()) != "poison" {
+			t.Fatalf("dead letters: %v", dead)
+		}
+		if dead[0].GetReason() != "crashed" || dead[0].GetAttempts() != 3 || dead[0].GetFailedBy() == "" {
+			t.Errorf("the dead letter: %v", dead[0])
+		}
+	})
+}

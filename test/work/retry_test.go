@@ -1,0 +1,146 @@
+package work
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"strings"
+	"sync/atomic"
+	"syscall"
+	"testing"
+	"time"
+
+	"github.com/aether-gateway/gateway/client"
+	"github.com/aether-gateway/gateway/internal/diagnostic"
+)
+
+func TestJobsOutliveAnOutageOfTheirModel(t *testing.T) {
+	forConsumers(t, func(t *testing.T, d *deployment, id client.Identity, address string) {
+		var log jobLog
+		var up atomic.Bool
+		var attempt atomic.Int64
+		d.connect(client.Options{Identity: id, Handler: log.handler("worker", func(_ context.Context, m *client.Message) error {
+			if up.Load() {
+				return nil
+			}
+			attempt.Store(max(attempt.Load(), int64(m.Attempt)))
+			return errors.New("the model is down")
+		})})
+		jobs := jobNames("job", 20)
+		d.producer().submit(t, address, jobs...)
+		// The first release gave up after at most five attempts.
+		outage := time.After(sized(0, 30*time.Second))
+		eventually(t, "a sixth attempt", func() bool { return attempt.Load() >= 6 })
+		<-outage
+		up.Store(true)
+		log.await(t, jobs...)
+		d.wantNoDeadLetters()
+	})
+}
+
+func TestDelayedRetryHoldsNoWindowSlot(t *testing.T) {
+	forConsumers(t, func(t *testing.T, d *deployment, id client.Identity, address string) {
+		var log jobLog
+		var throttled atomic.Int32
+		d.connect(client.Options{Identity: id, MaxUnacked: 1, Handler: log.handler("worker", func(_ context.Context, m *client.Message) error {
+			if string(m.Payload) != "throttled" {
+				return nil
+			}
+			throttled.Add(1)
+			return client.RetryAfter(errors.New("429"), time.Hour)
+		})})
+		d.producer().submit(t, address, append([]string{"throttled"}, jobNames("job", 20)...)...)
+		log.await(t, jobNames("job", 20)...)
+		if n := throttled.Load(); n != 1 {
+			t.Errorf("the throttled job ran %d times", n)
+		}
+	})
+}
+
+func TestRetriesSurviveTheDeathOfAllGateways(t *testing.T) {
+	onOwn(t, func(t *testing.T, d *deployment) {
+		producer := d.producer()
+		var restarted atomic.Bool
+		var logs []*jobLog
+		for _, kind := range []consumer{poolWorker, soleAgent} {
+			id, address := kind(d)
+			log, failed := &jobLog{}, &jobLog{}
+			logs = append(logs, log)
+			d.connect(client.Options{Identity: id, Handler: log.handler("worker", func(_ context.Context, m *client.Message) error {
+				if restarted.Load() {
+					return nil
+				}
+				if m.Attempt < 3 {
+					return errors.New("down")
+				}
+				failed.add("worker", m)
+				return client.RetryAfter(errors.New("down"), 3*time.Second)
+			})})
+			producer.submit(t, address, "job")
+			failed.await(t, "job")
+		}
+		d.stop(syscall.SIGKILL)
+		restarted.Store(true)
+		d.start()
+		for _, log := range logs {
+			log.await(t, "job")
+			if run := log.all()[0]; run.attempt < 3 {
+				t.Errorf("the attempt count fell to %d", run.attempt)
+			}
+		}
+	})
+}
+
+func TestDeadLettersKeepTheErrorAndAreReplayedByFilter(t *testing.T) {
+	forConsumers(t, func(t *testing.T, d *deployment, id client.Identity, address string) {
+		var log jobLog
+		var fixed atomic.Bool
+		worker := d.connect(client.Options{Identity: id, Handler: log.handler("worker", func(_ context.Context, m *client.Message) error {
+			if !fixed.Load() {
+				return client.RetryAfter(errors.New("no "+string(m.Payload)+" \xff"+strings.Repeat("é", 20_000)), time.Millisecond)
+			}
+			for key := range m.Metadata {
+				if strings.HasPrefix(key, "aether-dead") {
+					t.Errorf("the replayed message has the key %s", key)
+				}
+			}
+			return nil
+		})})
+		producer := d.producer()
+		producer.submit(t, address, "gpu1", "disk", "gpu2")
+		eventually(t, "three notices", func() bool { return len(noticesOf[client.DeadLettered](producer)) == 3 })
+		for _, n := range noticesOf[client.DeadLettered](producer) {
+			if n.Topic != address || n.Attempts != 20 || !strings.HasPrefix(n.LastError, "no ") || n.FailedBy != worker.Address() {
+				t.Errorf("the notice: %.100v", n)
+			}
+		}
+		for _, dead := range d.deadLetters() {
+			text := dead.GetLastError()
+			if dead.GetAttempts() != 20 || dead.GetFailedBy() != worker.Address() || len(text) > diagnostic.MaxReason ||
+				!strings.HasPrefix(text, "no "+string(dead.GetMessage().GetPayload())) || !strings.HasSuffix(text, diagnostic.Mark) {
+				t.Errorf("the dead letter: %d attempts, failed by %s, error %.40q", dead.GetAttempts(), dead.GetFailedBy(), text)
+			}
+		}
+		if list := d.cli("dead-letters", "list", address, "--error", "no disk"); strings.Count(list, worker.Address()) == 0 || strings.Contains(list, "gpu") {
+			t.Errorf("the list:\n%s", list)
+		}
+
+		fixed.Store(true)
+		replay := func(want int, filters ...string) {
+			t.Helper()
+			var sent []any
+			out := d.cli(append([]string{"dead-letters", "replay", "--all", "--prefix", address, "--output", "json"}, filters...)...)
+			if err := json.Unmarshal([]byte(out), &sent); err != nil || len(sent) != want {
+				t.Fatalf("replay %v printed %s (%v), want %d messages", filters, out, err, want)
+			}
+		}
+		replay(0, "--source", "us::")
+		replay(0, "--since", "1ms")
+		replay(2, "--error", "no gpu", "--source", producer.Address(), "--since", "1h")
+		log.await(t, "gpu1", "gpu2")
+		replay(1)
+		log.await(t, "disk")
+		log.wantFirstAttempts(t)
+		d.wantNoDeadLetters()
+	})
+}
