@@ -121,7 +121,8 @@ func embeddedNode(tb testing.TB, rec *recorder, program, dir string) *node {
 	tb.Helper()
 	n := &node{tb: tb, rec: rec, program: program, dir: dir, grpc: testservices.FreePort(tb), http: testservices.FreePort(tb)}
 	n.clients = faultproxy.New(tb, local(n.grpc))
-	n.args = []string{"dev", "--data-dir", tb.TempDir(), "--grpc-addr", local(n.grpc), "--http-addr", local(n.http)}
+	n.data = tb.TempDir()
+	n.args = []string{"dev", "--data-dir", n.data, "--grpc-addr", local(n.grpc), "--http-addr", local(n.http)}
 	n.env = append([]string{"AETHER_JWT_KEY_FILE=" + keyFile()}, settings...)
 	return n
 }

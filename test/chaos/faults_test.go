@@ -3,6 +3,7 @@ package chaos
 import (
 	"fmt"
 	"strings"
+	"sync"
 	"syscall"
 	"time"
 
@@ -32,7 +33,6 @@ func (d *deployment) play(steps []step) {
 		}
 		note := check.Event{
 			Kind: check.Fault, Who: s.fault.kind + " " + part(s.fault.target), Text: s.fault.String(), Gateway: d.holdsUp(s.fault),
-			Emptied: s.fault.target == "redis" && (s.fault.kind == flush || s.fault.kind == kill),
 		}
 		if s.heal {
 			note.Kind = check.Healed
@@ -77,6 +77,11 @@ func (d *deployment) apply(s step) {
 	f := s.fault
 	var index int
 	switch {
+	case f.target == allGateways:
+		d.applyAll(s)
+	case f.target == allGatewaysAndRedis:
+		d.applyService(s, d.redis, nil)
+		d.applyAll(s)
 	case f.target == "redis":
 		d.applyService(s, d.redis, d.flush)
 	case f.target == "postgres":
@@ -127,6 +132,26 @@ func (d *deployment) applyService(s step, service service, flushes func()) {
 	case s.fault.kind == stop:
 		service.Cont()
 	}
+}
+
+// applyAll ends all gateways at once, or starts them again.
+func (d *deployment) applyAll(s step) {
+	d.tb.Helper()
+	if s.heal {
+		for _, n := range d.nodes {
+			n.start()
+		}
+		return
+	}
+	signal, limit := syscall.SIGKILL, time.Duration(0)
+	if s.fault.kind == drain {
+		signal, limit = syscall.SIGTERM, 30*time.Second
+	}
+	var ending sync.WaitGroup
+	for _, n := range d.nodes {
+		ending.Go(func() { n.end(signal, limit) })
+	}
+	ending.Wait()
 }
 
 func (n *node) apply(s step) {

@@ -89,7 +89,7 @@ func (o *office) hire(index int) {
 func (o *office) ask(f func(ctx context.Context, a adminv1.AdminClient) error) (err error) {
 	for try := range 3 * len(o.w.nodes) {
 		n := o.w.nodes[try%len(o.w.nodes)]
-		if err = o.askAt(local(n.grpc), f); err == nil || !wait(o.w.ctx, 100*time.Millisecond) {
+		if err = o.askAt(local(n.grpc), f); err == nil || !wait(o.w.tb.Context(), 100*time.Millisecond) {
 			return err
 		}
 	}
@@ -101,7 +101,7 @@ func (o *office) askAt(addr string, f func(ctx context.Context, a adminv1.AdminC
 	if err != nil {
 		return err
 	}
-	ctx, cancel := context.WithTimeout(o.w.ctx, 10*time.Second)
+	ctx, cancel := context.WithTimeout(o.w.tb.Context(), 10*time.Second)
 	defer cancel()
 	err = f(metadata.AppendToOutgoingContext(ctx, "authorization", "Bearer "+o.token), adminv1.NewAdminClient(conn))
 	return errors.Join(err, conn.Close())

@@ -28,6 +28,7 @@ type node struct {
 	args    []string
 	env     []string
 	dir     string // of its logs
+	data    string // of an embedded gateway's store
 
 	grpc, http int
 	clients    *faultproxy.Proxy

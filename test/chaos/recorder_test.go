@@ -35,7 +35,7 @@ func (r *recorder) history() check.History {
 	defer r.mu.Unlock()
 	return check.History{
 		Receivers: r.receivers, Events: slices.Clone(r.events),
-		Race: 100 * time.Millisecond, Memory: 30 * time.Second,
+		Race:  100 * time.Millisecond,
 		Fence: 8 * time.Second,  // delivery rule L3 says 5 s; the machine may be busy
 		Reach: 30 * time.Second, // twice the time after which all must be whole again
 	}

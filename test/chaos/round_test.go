@@ -22,6 +22,7 @@ func TestRound(t *testing.T) {
 	w := newWorkload(t, rec, d.nodes, *seedFlag, *paceFlag)
 	t.Cleanup(w.cancel)
 	w.employ()
+	w.addRenderPool()
 	w.start()
 	faults, err := only(possible(*gatewaysFlag, *nodesFlag), *onlyFlag)
 	must(t, err)
@@ -36,7 +37,11 @@ func TestRound(t *testing.T) {
 	}
 	linger := time.NewTimer(max(2*time.Second, began+*lengthFlag-time.Since(rec.start)))
 	<-linger.C
+	if d.database != nil { // an embedded store is locked while its gateway runs
+		w.office.findStranded(d)
+	}
 	w.finish(settleLimit)
+	w.office.findStranded(d)
 
 	h := rec.history()
 	must(t, save(h, filepath.Join(dir, "history.txt"), filepath.Join(dir, "history.json")))

@@ -14,7 +14,7 @@ import (
 // fault is something to break and to mend.
 type fault struct {
 	kind   string
-	target string // a gateway "g0", a node "rabbitmq0", "redis", "postgres", or a link "g0-rabbitmq"
+	target string // a gateway "g0", a node "rabbitmq0", "redis", "postgres", a link "g0-rabbitmq", or all gateways
 	hold   time.Duration
 	delay  time.Duration // of a slow link
 }
@@ -49,6 +49,12 @@ const (
 	swallow = "swallow" // connections stay open and pass nothing
 )
 
+// The targets that are several processes.
+const (
+	allGateways         = "gateways"
+	allGatewaysAndRedis = "gateways+redis"
+)
+
 // possible are all pairs of kind and target in a deployment.
 func possible(gateways, brokers int) []fault {
 	var list []fault
@@ -80,6 +86,8 @@ func possible(gateways, brokers int) []fault {
 			add("all-"+name, cut, refuse, slow, swallow)
 		}
 	}
+	add(allGateways, kill, drain)
+	add(allGatewaysAndRedis, kill)
 	add("redis", kill, stop, flush)
 	add("postgres", kill, stop)
 	return list
@@ -133,7 +141,7 @@ func schedule(seed uint64, length time.Duration, faults []fault) []step {
 		if rng.IntN(5) == 0 {
 			second := draw()
 			from := at + between(100*time.Millisecond, 2*time.Second)
-			if part(second.target) != part(f.target) && from+second.hold <= length {
+			if independent(f, second) && from+second.hold <= length {
 				add(from, second)
 				over = max(over, from+second.hold)
 			}
@@ -145,14 +153,29 @@ func schedule(seed uint64, length time.Duration, faults []fault) []step {
 }
 
 func rank(f fault) int {
+	if strings.HasPrefix(f.target, allGateways) {
+		return -1
+	}
 	if severe(f) {
 		return 0
 	}
 	return 1
 }
 
-// part is what a target is a part of; two faults at once are of two parts.
+// independent reports whether two faults may overlap: they hit different parts.
+func independent(a, b fault) bool {
+	covers := func(all, other string) bool {
+		return strings.HasPrefix(all, allGateways) && (other[0] == 'g' || strings.HasSuffix(all, other))
+	}
+	pa, pb := part(a.target), part(b.target)
+	return pa != pb && !covers(pa, pb) && !covers(pb, pa)
+}
+
+// part is what a target is a part of.
 func part(target string) string {
+	if strings.HasPrefix(target, allGateways) {
+		return target
+	}
 	for _, p := range []string{"rabbitmq", "redis", "postgres"} {
 		if strings.Contains(target, p) {
 			return p

@@ -83,11 +83,11 @@ func (s *sender) run(ctx context.Context, stop <-chan struct{}) {
 }
 
 func (s *sender) note(kind check.Kind, m check.Message, text string) {
-	s.rec.note(check.Event{Kind: kind, Sender: m.Sender, To: m.To, Seq: m.Seq, Text: text})
+	s.rec.note(check.Event{Kind: kind, Sender: m.Sender, To: m.To, Seq: m.Seq, Text: text, Poison: natureOf(m) == poisonJob})
 }
 
 func (s *sender) stored(m check.Message, r client.Receipt) {
-	s.rec.note(check.Event{Kind: check.Stored, Sender: m.Sender, To: m.To, Seq: m.Seq, Duplicate: r.Duplicate})
+	s.rec.note(check.Event{Kind: check.Stored, Sender: m.Sender, To: m.To, Seq: m.Seq, Duplicate: r.Duplicate, NoConsumers: r.NoConsumers})
 }
 
 func (s *sender) failed(m check.Message, err error) {

@@ -2,6 +2,7 @@ package chaos
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"hash/crc32"
 	"math/rand/v2"
@@ -13,6 +14,7 @@ import (
 
 	"google.golang.org/grpc"
 
+	"github.com/aether-gateway/gateway/client"
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/test/chaos/check"
 )
@@ -27,9 +29,11 @@ type wire struct {
 	// client moves from gateway to gateway in the middle of its work.
 	flighty bool
 
-	mu   sync.Mutex
-	rng  *rand.Rand
-	last string // the process that was dialled last
+	mu      sync.Mutex
+	rng     *rand.Rand
+	last    string   // the process that was dialled last
+	conn    net.Conn // the connection to it
+	severed bool     // the client's process is dead: it must not dial
 }
 
 func newWire(rec *recorder, nodes []*node, who, source string, seed uint64) *wire {
@@ -50,12 +54,28 @@ func (w *wire) dial(ctx context.Context, _ string) (net.Conn, error) {
 		return nil, err
 	}
 	w.mu.Lock()
-	w.last = name
-	w.mu.Unlock()
+	defer w.mu.Unlock()
+	if w.severed {
+		return nil, errors.Join(net.ErrClosed, conn.Close())
+	}
+	w.last, w.conn = name, conn
 	if !w.flighty {
 		return conn, nil
 	}
 	return &mortal{conn, time.AfterFunc(life, func() { conn.Close() })}, nil
+}
+
+// crash ends a client as the death of its process does. The connection ends
+// first, so that the SDK cannot return any job.
+func (w *wire) crash(c *client.Client) {
+	w.mu.Lock()
+	w.severed = true
+	_ = w.conn.Close() // it may be closed already
+	w.mu.Unlock()
+	closeClient(c, true)
+	w.mu.Lock()
+	w.severed = false
+	w.mu.Unlock()
 }
 
 // mortal is a connection that ends by itself.

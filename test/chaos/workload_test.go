@@ -144,7 +144,7 @@ func (w *workload) populate() {
 			identity: client.Task(ws, "pool"),
 			claims:   auth.Claims{Kind: auth.KindTask, Workspaces: []string{ws}, Impl: "pool"},
 		}, func(r *receiver) {
-			r.Exclusive, r.Own, r.Workers = "", "", "tb::"+ws+"::pool"
+			r.Exclusive, r.Own, r.Workers, r.Class = "", "", "tb::"+ws+"::pool", "workers"
 			r.restless, r.wire.flighty = i == 0, i == 1
 			r.options.MaxUnacked = 16
 		})

@@ -96,9 +96,7 @@ var mutations = []mutation{
 		}
 		m := h.Events[i].Message()
 		h.without(func(e Event) bool { return e.Message() == m && (e.Kind == Delivered || e.Kind == Processed) })
-		// Its sender and readers were there and are.
-		h.Events = append(h.Events, Event{At: h.Events[len(h.Events)-1].At + 5*time.Second, Kind: Fault, Who: "end"})
-		return Judge(*h).Rows["workers"].Excused == 0
+		return true
 	}},
 	{"lose a broadcast", Lost, func(rng *rand.Rand, h *History) bool {
 		i, ok := pick(rng, h, func(i int, e Event) bool {

@@ -12,9 +12,10 @@ type Kind string
 // The kinds of events. The fields that each one uses stand behind it; all have
 // At.
 const (
-	// Attempt: a sender is about to hand a message to its client. Sender, To, Seq.
+	// Attempt: a sender is about to hand a message to its client. Sender, To, Seq,
+	// Poison.
 	Attempt Kind = "attempt"
-	// Stored: the attempt has a receipt. Sender, To, Seq, Duplicate.
+	// Stored: the attempt has a receipt. Sender, To, Seq, Duplicate, NoConsumers.
 	Stored Kind = "stored"
 	// Refused: the attempt was surely not stored. Sender, To, Seq, Text.
 	Refused Kind = "refused"
@@ -31,6 +32,13 @@ const (
 	// Processed: the receiver's program has done its work on a message and is
 	// about to acknowledge it. Who, Sender, To, Seq.
 	Processed Kind = "processed"
+	// Long: a handler begins a job that takes seconds. Who, Sender, To, Seq.
+	Long Kind = "long"
+	// Failed: a handler returns an error. Who, Sender, To, Seq, Attempt.
+	Failed Kind = "failed"
+	// Crashed: a worker dies without closing its connection. Who, and Sender, To
+	// and Seq if a poison job killed it.
+	Crashed Kind = "crashed"
 	// Dead: an operator finds a message among the dead letters. Sender, To, Seq,
 	// Text: why it was given up, Until: when, Attempt: after how many.
 	Dead Kind = "dead"
@@ -44,7 +52,7 @@ const (
 	Up   Kind = "up"
 	Down Kind = "down"
 	// Fault: something was broken. Who: the kind of fault, Text: the details,
-	// Gateway: the process whose frames it holds up, if it does. Emptied.
+	// Gateway: the process whose frames it holds up, if it does.
 	Fault Kind = "fault"
 	// Healed: it is whole again. All as for Fault.
 	Healed Kind = "healed"
@@ -65,6 +73,8 @@ const (
 	// changed. Task, Attempt, Most, Status, Text: whom it starts, "" if it is no
 	// start, Since: when it was created and Until: when it ended, to the second.
 	Is Kind = "is"
+	// Stuck: the store holds a task that nothing will move. Task, Text: why.
+	Stuck Kind = "stuck"
 )
 
 // NoPosition is the position of a delivery that had none.
@@ -85,7 +95,8 @@ type Event struct {
 	Seq    int    `json:",omitempty"` // from 1, per sender and address, in the order of first attempts
 
 	Duplicate   bool   `json:",omitempty"`
-	Emptied     bool   `json:",omitempty"` // what gateways know in common of open work is lost
+	NoConsumers bool   `json:",omitempty"` // the receipt says that no worker will get it
+	Poison      bool   `json:",omitempty"` // it kills every worker that handles it
 	Redelivered bool   `json:",omitempty"`
 	Position    int64  `json:",omitempty"`
 	Text        string `json:",omitempty"`
@@ -134,6 +145,12 @@ func (e Event) String() string {
 	if e.Duplicate {
 		b.WriteString("  duplicate")
 	}
+	if e.NoConsumers {
+		b.WriteString("  no_consumers")
+	}
+	if e.Poison {
+		b.WriteString("  poison")
+	}
 	return b.String()
 }
 
@@ -148,7 +165,8 @@ type Receiver struct {
 	// Own is the address by which its own broadcasts are known, which it is not
 	// sent.
 	Own string
-	// Class is the row of the table in which its exclusive address is counted.
+	// Class is the row of the table in which its exclusive address or its pool is
+	// counted.
 	Class string
 	// Remembers: it recognises repeats, so it must process nothing twice.
 	Remembers bool
@@ -168,8 +186,4 @@ type History struct {
 	// Reach is how long after its receipt a broadcast may come. A session that
 	// ends earlier need not get it.
 	Reach time.Duration
-	// Memory is how long open work may depend on one of the gateways that were
-	// there when it was sent, or on what they know in common: if both are lost
-	// within this time after it, messages to workers may be.
-	Memory time.Duration
 }

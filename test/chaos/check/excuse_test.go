@@ -12,7 +12,7 @@ import (
 // "fault link@g0/1", the gateway whose frames it holds up.
 func tell(t *testing.T, lines ...string) History {
 	t.Helper()
-	h := History{Receivers: receivers, Race: 50 * time.Millisecond, Memory: 30 * time.Second, Fence: 8 * time.Second, Reach: 30 * time.Second}
+	h := History{Receivers: receivers, Race: 50 * time.Millisecond, Fence: 8 * time.Second, Reach: 30 * time.Second}
 	now := time.Duration(0)
 	for _, line := range lines {
 		now += 100 * time.Millisecond
@@ -30,8 +30,10 @@ func tell(t *testing.T, lines ...string) History {
 			switch {
 			case w == "flagged":
 				e.Redelivered = true
-			case w == "emptied":
-				e.Emptied = true
+			case w == "no_consumers":
+				e.NoConsumers = true
+			case w == "poison":
+				e.Poison = true
 			case strings.HasPrefix(w, "at="):
 				e.Position = int64(w[3] - '0')
 			case strings.Contains(w, ">"):
@@ -117,28 +119,23 @@ func TestExcuses(t *testing.T) {
 			"joined a/s1@g0/1", "attempt ag::w::a>ag::w::b#1", "delivered b/s9@g0/1 ag::w::a>ag::w::b#1", "joined a/s2@g0/1", "stored ag::w::a>ag::w::b#1",
 			"delivered b/s9@g0/1 ag::w::a>ag::w::b#1", "processed b ag::w::a>ag::w::b#1",
 		}},
-		{"no worker", nil, []string{"attempt " + job, "stored " + job}},
-		{"a worker that came later", nil, []string{"attempt " + job, "stored " + job, "joined w1/s1@g0/1", "later 20s", "up g1/1"}},
+		{"no worker, and the receipt says so", nil, []string{"attempt " + job, "stored " + job + " no_consumers"}},
+		{"no worker, and the receipt does not say so", []Rule{Lost}, []string{"attempt " + job, "stored " + job}},
+		{"a worker that came later", nil, []string{"attempt " + job, "stored " + job + " no_consumers", "joined w1/s1@g0/1", "later 20s", "up g1/1"}},
 		{"a worker that was there", []Rule{Lost}, []string{"joined w1/s1@g0/1", "later 5s", "attempt " + job, "stored " + job, "later 20s", "left w1/s1"}},
-		{"all gateways ended", []Rule{Lost}, []string{
-			"up g0/1", "joined w1/s1@g0/1", "later 5s", "attempt " + job, "stored " + job, "fault store", "later 5s", "down g0/1", "up g0/2",
+		{"no_consumers beside a worker", []Rule{Lost}, []string{"joined w1/s1@g0/1", "later 5s", "attempt " + job, "stored " + job + " no_consumers"}},
+		{"all gateways and Redis ended", []Rule{Lost}, []string{
+			"up g0/1", "joined w1/s1@g0/1", "later 5s", "attempt " + job, "stored " + job, "fault redis", "later 5s", "down g0/1", "up g0/2",
 		}},
-		{"all gateways ended and all was forgotten", nil, []string{
-			"up g0/1", "joined w1/s1@g0/1", "later 5s", "attempt " + job, "stored " + job, "fault store emptied", "later 5s", "down g0/1", "up g0/2",
-		}},
-		{"all was forgotten, but one gateway lived on", []Rule{Lost}, []string{
-			"up g0/1", "up g1/1", "joined w1/s1@g0/1", "later 5s", "attempt " + job, "stored " + job, "fault store emptied", "later 5s", "down g0/1", "up g0/2",
-		}},
-		{"all was forgotten, and all gateways ended much later", []Rule{Lost}, []string{
-			"up g0/1", "joined w1/s1@g0/1", "later 5s", "attempt " + job, "stored " + job, "fault store emptied", "later 50s", "down g0/1", "up g0/2",
-		}},
-		{"given up, left by two", nil, []string{
+		{"good job dead-lettered after two workers left", []Rule{DeadLettered}, []string{
 			"joined w1/s1@g0/1", "joined w2/s2@g0/1", "later 5s", "attempt " + job, "stored " + job, "later 2s", "left w1/s1", "left w2/s2", "dead " + job,
 		}},
-		{"given up, left by one", []Rule{Lost}, []string{
-			"joined w1/s1@g0/1", "joined w2/s2@g0/1", "later 5s", "attempt " + job, "stored " + job, "later 2s", "left w1/s1", "dead " + job,
+		{"good job done and dead-lettered", []Rule{DeadLettered}, []string{
+			"attempt " + job, "stored " + job, "delivered w1/s1@g0/1 " + job, "processed w1 " + job, "dead " + job,
 		}},
-		{"given up, and nobody could", []Rule{Lost}, []string{"attempt " + m1, "stored " + m1, "dead " + m1}},
+		{"agent's message dead-lettered", []Rule{DeadLettered}, []string{"attempt " + m1, "stored " + m1, "dead " + m1}},
+		{"poison job dead-lettered", nil, []string{"attempt " + job + " poison", "stored " + job, "dead " + job}},
+		{"poison job vanished", []Rule{Lost}, []string{"attempt " + job + " poison", "stored " + job}},
 		{"given up, but never sent", []Rule{Foreign}, []string{"joined w1/s1@g0/1", "dead " + job}},
 		{"missed broadcast", []Rule{Lost}, []string{"joined a/s1@g0/1", "attempt " + news, "stored " + news}},
 		{"missed broadcast, came later", nil, []string{"attempt " + news, "joined a/s1@g0/1", "stored " + news}},
@@ -241,5 +238,25 @@ func TestToldBeforeCreated(t *testing.T) {
 	h.Events[1].Who = "somebody else"
 	if r := Judge(h); len(r.Violations) != 1 || r.Violations[0].Rule != Untold {
 		t.Error(r.Violations)
+	}
+}
+
+func TestJobsAndStrandedTasksAreCounted(t *testing.T) {
+	t.Parallel()
+	const job = "us::x>tb::w#"
+	h := tell(t,
+		"attempt "+job+"1", "stored "+job+"1", "delivered w1/s1@g0/1 "+job+"1", "long w1 "+job+"1", "failed w1 "+job+"1", "processed w1 "+job+"1",
+		"attempt "+job+"2 poison", "stored "+job+"2", "crashed w1 "+job+"2", "dead "+job+"2",
+		"attempt "+job+"3", "stored "+job+"3 no_consumers",
+		"attempt "+job+"4", "stored "+job+"4",
+		"attempt "+job+"5", "stored "+job+"5", "dead "+job+"5")
+	h.Events = append(h.Events, Event{At: time.Minute, Kind: Stuck, Task: "t", Text: "it is in no queue"})
+	r := Judge(h)
+	want := JobCounts{Stored: 5, Done: 1, Poison: 1, NoConsumers: 1, Lost: 1, DeadLettered: 1, Long: 1, Failures: 1, Crashes: 1}
+	if r.Jobs != want || r.Tasks.Stranded != 1 || len(r.Violations) != 3 {
+		t.Errorf("got %+v and %d stranded tasks\n%s", r.Jobs, r.Tasks.Stranded, report(r))
+	}
+	if !strings.Contains(r.Table(), "jobs lost 1, good jobs dead-lettered 1\n") {
+		t.Errorf("the table lacks the counts:\n%s", r.Table())
 	}
 }

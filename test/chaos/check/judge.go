@@ -12,8 +12,11 @@ type Rule string
 
 // The promises that are judged.
 const (
-	// Lost: a message with a receipt was not processed by whom it was for.
+	// Lost: a message with a receipt was not processed by whom it was for, or
+	// a poison job is not among the dead letters.
 	Lost Rule = "lost"
+	// DeadLettered: a message that is no poison is among the dead letters.
+	DeadLettered Rule = "dead-lettered"
 	// Duplicated: it was processed twice by a receiver that remembers, or came
 	// twice within a session, or to two workers as if it were new, or from two
 	// places in the log.
@@ -31,6 +34,9 @@ const (
 	Positions Rule = "positions"
 	// Unfinished: a task that was created has not ended.
 	Unfinished Rule = "unfinished"
+	// Stranded: a task that has not ended has no live holder, no deadline, no
+	// place in a queue, and waits for nothing that it names.
+	Stranded Rule = "stranded"
 	// TwoHolders: two workers had one attempt of a task, or one completed an
 	// attempt that was another's.
 	TwoHolders Rule = "two holders"
@@ -102,18 +108,20 @@ type seqs struct {
 // message is what is known of one.
 type message struct {
 	Message
-	attempts  []int         // indexes of the events
-	failed    time.Duration // when its first failure was told; -1: not
-	answered  bool
-	stored    bool
-	maybe     bool // a failure left open whether it is stored
-	storedAt  time.Duration
-	joins     int  // sessions of its sender before the first attempt
-	repeated  bool // its sender, or its client, has sent it again
-	got       []delivery
-	position  int64 // the first that was told; NoPosition: none
-	processed bool
-	dead      *Event // it was given up, and is kept for operators; nil: not
+	attempts    []int         // indexes of the events
+	failed      time.Duration // when its first failure was told; -1: not
+	answered    bool
+	stored      bool
+	maybe       bool // a failure left open whether it is stored
+	storedAt    time.Duration
+	joins       int  // sessions of its sender before the first attempt
+	repeated    bool // its sender, or its client, has sent it again
+	got         []delivery
+	position    int64 // the first that was told; NoPosition: none
+	processed   bool
+	dead        bool // it is among the dead letters
+	poison      bool
+	noConsumers bool // a receipt said so
 }
 
 type delivery struct {
@@ -133,7 +141,6 @@ type judge struct {
 	began     map[string]time.Duration // sessions of readers
 	newest    map[string]time.Duration // when the latest message was sent that came to a session
 	open      map[string]*span         // of readers, by session
-	processes map[string]*span         // of gateways
 	faults    []*span
 	suspects  []suspect
 	late      []late
@@ -141,7 +148,7 @@ type judge struct {
 	result    *Result
 }
 
-// span is the time of a session, a process or a fault; to is -1 while it lasts.
+// span is the time of a session or a fault; to is -1 while it lasts.
 type span struct {
 	from, to time.Duration
 	gaps     map[string]bool // of a session: addresses that it was told gaps of; "" is all
@@ -159,7 +166,7 @@ func (s *span) close(at time.Duration) {
 func Judge(h History) *Result {
 	j := &judge{
 		h: h, addresses: map[string]*address{}, readers: map[string]*reader{}, messages: map[Message]*message{},
-		first: map[pair]*seqs{}, joins: map[string]int{}, began: map[string]time.Duration{}, newest: map[string]time.Duration{}, open: map[string]*span{}, processes: map[string]*span{},
+		first: map[pair]*seqs{}, joins: map[string]int{}, began: map[string]time.Duration{}, newest: map[string]time.Duration{}, open: map[string]*span{},
 		tasks:  map[string]*taskStory{},
 		result: &Result{Rows: map[string]*Row{}, Faults: map[string]int{}},
 	}
@@ -191,7 +198,7 @@ func (j *judge) add(r Receiver) {
 		a.receivers = append(a.receivers, rd)
 	}
 	join(r.Exclusive, exclusive, cmp.Or(r.Class, "exclusive"))
-	join(r.Workers, workers, "workers")
+	join(r.Workers, workers, cmp.Or(r.Class, "workers"))
 	for _, s := range r.Shared {
 		join(s, shared, "shared")
 	}
@@ -203,6 +210,8 @@ func (j *judge) violate(rule Rule, m Message, who string, event int, format stri
 	switch rule {
 	case Lost:
 		row.Lost++
+	case DeadLettered:
+		row.DeadLettered++
 	case Duplicated:
 		row.Duplicated++
 	case Reordered:
@@ -245,12 +254,14 @@ func (j *judge) event(i int, e Event) {
 		j.delivered(i, e)
 	case Processed:
 		j.process(i, e)
+	case Long:
+		j.result.Jobs.Long++
+	case Failed:
+		j.result.Jobs.Failures++
+	case Crashed:
+		j.result.Jobs.Crashes++
 	case Dead:
-		if m := j.messages[e.Message()]; m == nil {
-			j.violate(Foreign, e.Message(), e.Who, i, "a message that was never sent is among the dead letters")
-		} else {
-			m.dead = &e
-		}
+		j.deadLetter(i, e)
 	case Gap:
 		j.result.Gaps++
 		if s := j.open[e.Session]; s != nil {
@@ -258,16 +269,12 @@ func (j *judge) event(i int, e Event) {
 		}
 	case Garbled:
 		j.violate(Foreign, Message{}, e.Who, i, "what came is no message of the workload: %s", e.Text)
-	case Up:
-		j.processes[e.Gateway] = &span{from: e.At, to: -1}
-	case Down:
-		j.processes[e.Gateway].close(e.At)
 	case Fault:
 		j.result.Faults[e.Who]++
 		j.faults = append(j.faults, &span{from: e.At, to: -1, fault: e})
 	case Healed:
 		j.heal(e)
-	case Created, Handed, Began, Ended, Told, Is:
+	case Created, Handed, Began, Ended, Told, Is, Stuck:
 		j.task(i, e)
 	}
 }
@@ -300,7 +307,7 @@ func (j *judge) send(i int, e Event) {
 			j.violate(Foreign, e.Message(), e.Who, i, "a send that was never made was answered: %s", e.Kind)
 			return
 		}
-		m = &message{Message: e.Message(), failed: -1, position: NoPosition, joins: j.joins[e.Sender]}
+		m = &message{Message: e.Message(), failed: -1, position: NoPosition, joins: j.joins[e.Sender], poison: e.Poison}
 		j.messages[m.Message] = m
 		j.order = append(j.order, m)
 		j.row(m.To).Sent++
@@ -317,6 +324,7 @@ func (j *judge) send(i int, e Event) {
 		if !m.stored {
 			m.stored, m.storedAt = true, e.At
 		}
+		m.noConsumers = m.noConsumers || e.NoConsumers
 		if e.Duplicate {
 			j.row(m.To).DuplicateReceipts++
 		}
@@ -350,4 +358,16 @@ func (j *judge) process(i int, e Event) {
 	}
 	r.processed[m.Message] = true
 	m.processed = true
+}
+
+// deadLetter judges a dead letter: only a poison job may become one.
+func (j *judge) deadLetter(i int, e Event) {
+	m := j.messages[e.Message()]
+	if m == nil {
+		j.violate(Foreign, e.Message(), e.Who, i, "a message that was never sent is among the dead letters")
+		return
+	}
+	if m.dead = true; !m.poison {
+		j.violate(DeadLettered, m.Message, e.Who, i, "it is no poison; the reason is %q after %d attempts", e.Text, e.Attempt)
+	}
 }

@@ -39,17 +39,23 @@ func (j *judge) missing(m *message) {
 	}
 	switch a.mode {
 	case exclusive:
-		if !m.processed {
-			lose(a.receivers[0].Name, came) // nobody nacks, so nothing may be given up
+		if !m.processed && !m.dead { // deadLetter has reported a dead one
+			lose(a.receivers[0].Name, came)
 		}
 	case workers:
+		jobs := &j.result.Jobs
+		jobs.Stored++
 		switch {
+		case m.poison && m.dead:
+			jobs.Poison++
+		case m.dead:
+			jobs.DeadLettered++
 		case m.processed:
-		case j.usedUp(m):
-			j.row(m.To).Dead++
-		case !j.wanted(m) || j.forgotten(m):
-			j.row(m.To).Excused++
+			jobs.Done++
+		case m.noConsumers && !j.wanted(m):
+			jobs.NoConsumers++
 		default:
+			jobs.Lost++
 			lose("(workers)", came)
 		}
 	case shared:
@@ -65,29 +71,12 @@ func (j *judge) missing(m *message) {
 	}
 }
 
-// usedUp reports whether a message was given up because as many workers as may
-// have left it: that many sessions have ended in between.
-func (j *judge) usedUp(m *message) bool {
-	if m.dead == nil {
-		return false
-	}
-	left := 0
-	for _, r := range j.addresses[m.To].receivers {
-		for _, s := range r.stays {
-			if s.from <= m.dead.Until && s.to >= j.sentAt(m) && s.to <= m.dead.Until+j.h.Reach {
-				left++
-			}
-		}
-	}
-	return left >= max(m.dead.Attempt, 2)
-}
-
 // settled is how long a worker's session must have been there, on both sides of
 // a send, for the gateways to know of it.
 const settled = time.Second
 
 // wanted reports whether a worker was surely connected when the message was
-// stored: nothing is kept for workers that come later.
+// stored, so that its receipt must not say no_consumers.
 func (j *judge) wanted(m *message) bool {
 	return j.addresses[m.To].stayed(func(s *span) bool {
 		return s.from+settled <= j.sentAt(m) && (s.to < 0 || s.to >= m.storedAt+settled)
@@ -107,20 +96,4 @@ func (r *reader) at(t time.Duration) *span {
 		}
 	}
 	return nil
-}
-
-// forgotten reports whether all gateways that were there when the message was
-// sent have ended soon after it, and what they knew in common was lost.
-func (j *judge) forgotten(m *message) bool {
-	if !slices.ContainsFunc(j.faults, func(f *span) bool {
-		return f.fault.Emptied && f.from+recovery >= j.sentAt(m) && f.from <= m.storedAt+j.h.Memory
-	}) {
-		return false
-	}
-	for _, p := range j.processes {
-		if p.from <= j.sentAt(m) && (p.to < 0 || p.to > m.storedAt+j.h.Memory) {
-			return false
-		}
-	}
-	return true
 }

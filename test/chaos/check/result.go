@@ -17,6 +17,7 @@ type Result struct {
 	Violations []Violation // in the order of their events
 	Faults     map[string]int
 	Gaps       int // losses that receivers were told of
+	Jobs       JobCounts
 	Tasks      TaskCounts
 	// LongestPause is the longest time without a receipt while there was a send
 	// to answer.
@@ -37,12 +38,33 @@ type Row struct {
 	Repeats                        int // deliveries after the first
 	UnflaggedRepeats               int // of those: not called redelivered
 	RepeatsOfRepeatedSends         int // of those: sent more than once
-	Excused                        int // for workers, with no worker, or no gateway that remembers
-	Dead                           int // given up, and found among the dead letters
 
-	Lost, Duplicated, Reordered, Foreign, Unflagged, Stale, Positions int
+	Lost, DeadLettered, Duplicated, Reordered, Foreign, Unflagged, Stale, Positions int
 
 	LongestWait time.Duration // from receipt to first delivery
+}
+
+// JobCounts are counts over all pools. Each job with a receipt counts in Stored
+// and in one of the five fields after it.
+type JobCounts struct {
+	Stored       int
+	Done         int
+	Poison       int // poison jobs that were dead-lettered
+	NoConsumers  int // the receipt reported a pool without workers, and none was connected
+	Lost         int
+	DeadLettered int // good jobs that were dead-lettered
+
+	Long, Failures, Crashes int // long handler runs, failed handler runs, crashed workers
+}
+
+// String is the counts as two lines, "" if there were no jobs.
+func (c JobCounts) String() string {
+	if c.Stored == 0 {
+		return ""
+	}
+	return fmt.Sprintf("jobs: %d stored, %d done, %d poison jobs dead-lettered, %d reported no_consumers; %d long runs, %d handler failures, %d worker crashes\n"+
+		"jobs lost %d, good jobs dead-lettered %d\n",
+		c.Stored, c.Done, c.Poison, c.NoConsumers, c.Long, c.Failures, c.Crashes, c.Lost, c.DeadLettered)
 }
 
 // answer measures the pauses between receipts.
@@ -60,22 +82,22 @@ func (r *Result) answer(e Event) {
 func (r *Result) Table() string {
 	var b strings.Builder
 	w := tabwriter.NewWriter(&b, 0, 0, 2, ' ', tabwriter.AlignRight)
-	head := "guarantee\tsent\tstored\trefused\tunknown\tdelivered\trepeats\tunflagged\tlost\tduplicated\treordered\tforeign\tstale\tlongest wait\t\n"
+	head := "guarantee\tsent\tstored\trefused\tunknown\tdelivered\trepeats\tunflagged\tlost\tdead-lettered\tduplicated\treordered\tforeign\tstale\tlongest wait\t\n"
 	fmt.Fprint(w, head) //nolint:errcheck // a strings.Builder takes all
 	for _, class := range slices.Sorted(maps.Keys(r.Rows)) {
 		c := r.Rows[class]
-		fmt.Fprintf(w, "%s\t%d\t%d\t%d\t%d\t%d\t%d\t%d\t%d\t%d\t%d\t%d\t%d\t%.1fs\t\n", //nolint:errcheck // as above
+		fmt.Fprintf(w, "%s\t%d\t%d\t%d\t%d\t%d\t%d\t%d\t%d\t%d\t%d\t%d\t%d\t%d\t%.1fs\t\n", //nolint:errcheck // as above
 			class, c.Sent, c.Stored, c.Refused, c.Unknown, c.Delivered, c.Repeats, c.UnflaggedRepeats,
-			c.Lost, c.Duplicated+c.Unflagged, c.Reordered+c.Positions, c.Foreign, c.Stale, c.LongestWait.Seconds())
+			c.Lost, c.DeadLettered, c.Duplicated+c.Unflagged, c.Reordered+c.Positions, c.Foreign, c.Stale, c.LongestWait.Seconds())
 	}
 	w.Flush() //nolint:errcheck // as above
-	var excused, retried, late, dead int
+	var retried, late int
 	for _, c := range r.Rows {
-		excused, retried, late, dead = excused+c.Excused, retried+c.RepeatsOfRepeatedSends, late+c.UnknownDelivered, dead+c.Dead
+		retried, late = retried+c.RepeatsOfRepeatedSends, late+c.UnknownDelivered
 	}
-	fmt.Fprintf(&b, "unknown that came: %d; repeats of sends that were made more than once: %d; gaps told: %d; for workers, excused: %d; given up: %d\n",
-		late, retried, r.Gaps, excused, dead)
+	fmt.Fprintf(&b, "unknown that came: %d; repeats of sends that were made more than once: %d; gaps told: %d\n", late, retried, r.Gaps)
 	fmt.Fprintf(&b, "longest time without a receipt: %.1fs\n", r.LongestPause.Seconds())
+	b.WriteString(r.Jobs.String())
 	b.WriteString(r.Tasks.String())
 	var faults []string
 	for _, kind := range slices.Sorted(maps.Keys(r.Faults)) {

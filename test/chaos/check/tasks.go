@@ -11,7 +11,7 @@ import (
 // The statuses in which a task has ended.
 var over = []string{"completed", "failed", "cancelled", "rejected"}
 
-// TaskCounts are counts of tasks and starts. The last six are of violations.
+// TaskCounts are counts of tasks and starts. The last seven are of violations.
 type TaskCounts struct {
 	Created, Completed, Failed, Cancelled int
 	// Repeated are attempts after the first; Starts the tasks that somebody was
@@ -19,7 +19,7 @@ type TaskCounts struct {
 	// not surely there to be told.
 	Repeated, Starts, Handed, Excused int
 
-	Unfinished, TwoHolders, Revived, Attempts, TwoStarts, Untold int
+	Stranded, Unfinished, TwoHolders, Revived, Attempts, TwoStarts, Untold int
 }
 
 // String is the counts as a line, "" if there were no tasks.
@@ -28,9 +28,9 @@ func (c TaskCounts) String() string {
 		return ""
 	}
 	return fmt.Sprintf("tasks: %d created, %d completed, %d failed, %d cancelled, %d more attempts; %d starts, %d given to orchestrators; creators excused: %d\n"+
-		"tasks unfinished %d, with two holders %d, revived %d, beyond their attempts %d, two starts %d, untold %d\n",
+		"tasks stranded %d, unfinished %d, with two holders %d, revived %d, beyond their attempts %d, two starts %d, untold %d\n",
 		c.Created, c.Completed, c.Failed, c.Cancelled, c.Repeated, c.Starts, c.Handed, c.Excused,
-		c.Unfinished, c.TwoHolders, c.Revived, c.Attempts, c.TwoStarts, c.Untold)
+		c.Stranded, c.Unfinished, c.TwoHolders, c.Revived, c.Attempts, c.TwoStarts, c.Untold)
 }
 
 // taskStory is what is known of a task.
@@ -50,6 +50,8 @@ func (j *judge) violateTask(rule Rule, t *taskStory, who string, event int, form
 	j.result.Violations = append(j.result.Violations, Violation{Rule: rule, Task: t.id, Who: who, Event: max(event, 0), Text: fmt.Sprintf(format, args...)})
 	c := &j.result.Tasks
 	switch rule {
+	case Stranded:
+		c.Stranded++
 	case Unfinished:
 		c.Unfinished++
 	case TwoHolders:
@@ -77,6 +79,8 @@ func (j *judge) task(i int, e Event) {
 			t.created, t.creator = i, e.Who
 			j.result.Tasks.Created++
 		}
+	case Stuck:
+		j.violateTask(Stranded, t, "operator", i, "%s", e.Text)
 	case Handed:
 		t.handed++
 		j.result.Tasks.Handed++
