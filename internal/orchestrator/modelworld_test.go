@@ -1,0 +1,178 @@
+package orchestrator
+
+import (
+	"context"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/acl"
+	"github.com/aether-gateway/gateway/internal/address"
+	"github.com/aether-gateway/gateway/internal/auth"
+	"github.com/aether-gateway/gateway/internal/peers"
+	"github.com/aether-gateway/gateway/internal/presence"
+	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task"
+)
+
+// cluster is the model's presence and network, with their faults.
+type cluster struct {
+	rows store.Tasks
+	// storeDown fails every call. answersLost applies writes and then fails them.
+	storeDown, answersLost, presenceDown, noticesLost atomic.Bool
+
+	mu      sync.Mutex
+	nodes   map[string]*node          // the live gateways
+	entries map[string]presence.Entry // by identity
+}
+
+// node is one gateway of the model: the real task and orchestrator services.
+type node struct {
+	c     *cluster
+	id    string
+	dead  atomic.Bool
+	peers *peers.Peers
+	tasks *task.Service
+	orc   *Service
+
+	listeners sync.Map // by kind
+}
+
+func (c *cluster) start(id string, registry store.Implementations, feed store.Feed, mail Mail) *node {
+	n := &node{c: c, id: id}
+	c.mu.Lock()
+	c.nodes[id] = n
+	c.mu.Unlock()
+	rows := faultyRows{c.rows, n}
+	n.peers = peers.New(n, nil)
+	n.tasks = task.New(task.Options{
+		Store: rows, Router: n, Peers: n.peers, Presence: n, NewToken: auth.NewTaskToken,
+		Accepting: func() bool { return !c.presenceDown.Load() }, Grace: modelGrace, StartDeadline: modelGrace,
+	})
+	n.orc = New(Options{
+		Rows: rows, Tasks: n.tasks, Registry: NewRegistry(registry, feed, nil), Presence: n, Mail: mail,
+		Interrupted: n.tasks.Interrupted, GraceWindow: modelGrace, StartDeadline: modelGrace,
+	})
+	n.tasks.Use(n.orc, nil)
+	return n
+}
+
+func (n *node) close() {
+	n.c.mu.Lock()
+	delete(n.c.nodes, n.id)
+	n.c.mu.Unlock()
+	n.orc.Close()
+	n.tasks.Close()
+	n.peers.Close()
+	n.orc.o.Registry.Close()
+}
+
+func (n *node) Decide(*acl.Principal, address.Address) acl.Decision {
+	return acl.Decision{Allowed: true}
+}
+
+func (n *node) MaxPayload() int { return 1 << 20 }
+
+func (n *node) Notify(_ *aetherv1.ProgressUpdate, stored func()) error {
+	if stored != nil {
+		stored()
+	}
+	return nil
+}
+
+func (n *node) Self() presence.Instance { return presence.Instance{ID: n.id} }
+
+func (n *node) Lookup(name string) (presence.Entry, bool) {
+	n.c.mu.Lock()
+	defer n.c.mu.Unlock()
+	e, ok := n.c.entries[name]
+	return e, ok
+}
+
+func (n *node) Held(name string) (held, certain bool) {
+	_, held = n.Lookup(name)
+	return held, !n.c.presenceDown.Load()
+}
+
+func (n *node) Instances() (list []presence.Instance, certain bool) {
+	n.c.mu.Lock()
+	defer n.c.mu.Unlock()
+	for id := range n.c.nodes {
+		list = append(list, presence.Instance{ID: id})
+	}
+	return list, !n.c.presenceDown.Load()
+}
+
+func (n *node) Listen(kind string, f func(presence.Notice)) (stop func()) {
+	n.listeners.Store(kind, f)
+	return func() { n.listeners.Delete(kind) }
+}
+
+func (n *node) Send(to, kind string, payload []byte) error {
+	if n.dead.Load() || n.c.noticesLost.Load() || n.c.presenceDown.Load() {
+		return nil
+	}
+	var listeners []any
+	n.c.mu.Lock()
+	for id, other := range n.c.nodes {
+		if f, ok := other.listeners.Load(kind); ok && (id == to || to == "" && other != n) {
+			listeners = append(listeners, f)
+		}
+	}
+	n.c.mu.Unlock()
+	for _, f := range listeners {
+		f.(func(presence.Notice))(presence.Notice{From: n.id, Kind: kind, Payload: payload})
+	}
+	return nil
+}
+
+// faultyRows is the store as one gateway reaches it.
+type faultyRows struct {
+	sound
+	n *node
+}
+
+type sound = store.Tasks
+
+func (r faultyRows) down() bool { return r.n.dead.Load() || r.n.c.storeDown.Load() }
+
+func (r faultyRows) write(f func(context.Context, store.Task) (store.Task, bool, error), t store.Task) (store.Task, bool, error) {
+	if r.down() {
+		return store.Task{}, false, errAway
+	}
+	t, done, err := f(context.Background(), t)
+	if r.n.c.answersLost.Load() {
+		return store.Task{}, false, errAway
+	}
+	return t, done, err
+}
+
+func (r faultyRows) CreateTask(_ context.Context, t store.Task) (store.Task, bool, error) {
+	return r.write(r.sound.CreateTask, t)
+}
+
+func (r faultyRows) UpdateTask(_ context.Context, t store.Task) (store.Task, bool, error) {
+	return r.write(r.sound.UpdateTask, t)
+}
+
+func (r faultyRows) AssignedTasks(ctx context.Context, identities []string, limit int) ([]store.Task, error) {
+	if r.down() {
+		return nil, errAway
+	}
+	return r.sound.AssignedTasks(ctx, identities, limit)
+}
+
+func (r faultyRows) DueTasks(ctx context.Context, now time.Time, limit int) ([]store.Task, error) {
+	if r.down() {
+		return nil, errAway
+	}
+	return r.sound.DueTasks(ctx, now, limit)
+}
+
+func (r faultyRows) TaskHolds(ctx context.Context, gateway string) ([]store.TaskHold, error) {
+	if r.down() {
+		return nil, errAway
+	}
+	return r.sound.TaskHolds(ctx, gateway)
+}
