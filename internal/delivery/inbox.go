@@ -1,6 +1,8 @@
 package delivery
 
 import (
+	"sort"
+
 	"github.com/aether-gateway/gateway/internal/envelope"
 )
 
@@ -271,6 +273,18 @@ func (in *Inbox) show(seq uint64, position int64) bool {
 	return shown
 }
 
+// Locate gives a live delivery the position at which the tail shows it, while another
+// feeder serves the inbox. A nack needs that position to free the ledger, and the feeder
+// may be waiting for just that. The delivery stays expected.
+func (in *Inbox) Locate(seq uint64, position int64) {
+	in.box.mu.Lock()
+	defer in.box.mu.Unlock()
+	n := in.expected.len()
+	if i := sort.Search(n, func(i int) bool { return in.expected.at(i).seq >= seq }); i < n && in.expected.at(i).seq == seq {
+		in.place(in.expected.at(i).id, position)
+	}
+}
+
 // place gives a live delivery its position.
 func (in *Inbox) place(id uint64, position int64) {
 	if id >= in.box.ledger.first {
@@ -286,8 +300,8 @@ func (in *Inbox) place(id uint64, position int64) {
 	}
 }
 
-// NeverStored reports whether a live delivery was never stored, if the tail,
-// which feeds the inbox, has shown what was numbered up to seen (S3).
+// NeverStored reports whether a live delivery was never stored, if the tail
+// has shown what was numbered up to seen (S3).
 func (in *Inbox) NeverStored(id, seen uint64) bool {
 	m := in.box
 	m.mu.Lock()

@@ -7,7 +7,6 @@ import (
 	"time"
 	"weak"
 
-	"github.com/aether-gateway/gateway/internal/delivery"
 	"github.com/aether-gateway/gateway/internal/envelope"
 	"github.com/aether-gateway/gateway/internal/streams"
 )
@@ -25,7 +24,7 @@ var (
 func (p *partition) neverStored(in *inbox, id uint64) bool {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	return in.Fed() == delivery.FedByTail && in.NeverStored(id, p.seen)
+	return in.NeverStored(id, p.seen)
 }
 
 func wait(ctx context.Context, d time.Duration) bool {

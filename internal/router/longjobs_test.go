@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"sync/atomic"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -405,3 +406,45 @@ func TestPoolWaitsForAnUnavailableStore(t *testing.T) {
 		c.gets(time.Second, "x")
 	})
 }
+
+// The window and the ledger are full of live deliveries before the log shows any of them.
+func TestNackOfALiveDeliveryFreesAFullLedger(t *testing.T) {
+	inVirtualTime(t, func(t *testing.T, w *world) {
+		a, b := w.agent("a", client(0)), w.agent("b", client(1))
+		w.warm(a, b)
+		b.ack(1)
+		const n = 21
+		for i := range n {
+			a.send(b.name, fmt.Sprint(i), "")
+		}
+		b.nackWith(b.message(), retry.Nack{After: time.Hour})
+		for i := 1; i < n; i++ {
+			b.ack(b.id(fmt.Sprint(i)))
+		}
+	})
+}
+
+func TestRetryLaunchesItsConsumerOnlyWhenItIsNearlyDue(t *testing.T) {
+	onBothKinds(t, func(t *testing.T, w *world, to string) {
+		a, c := w.agent("a", client(0)), w.consumer(to, "c", durable)
+		a.sendsJob(to, "x")
+		c.nackWith(c.gets(time.Second, "x")[0], retry.Nack{After: 10 * time.Minute})
+		c.end(retry.Closed)
+		var reports launchReports
+		w.r.SetStarter(&reports)
+		for _, want := range []bool{false, true} {
+			if unread, _, err := w.r.Unread(t.Context(), []string{to}); err != nil || unread[to] != want {
+				t.Errorf("unread is %v, want %v: %v", unread[to], want, err)
+			}
+			time.Sleep(10*time.Minute + time.Second)
+		}
+		if reports.Load() == 0 {
+			t.Error("the starter received no report")
+		}
+	})
+}
+
+type launchReports struct{ atomic.Int32 }
+
+func (*launchReports) Armed() bool            { return true }
+func (l *launchReports) Waits(_, _, _ string) { l.Add(1) }

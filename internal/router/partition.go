@@ -272,8 +272,15 @@ func (p *partition) hand(t *target, v *envelope.View, position int64, own bool, 
 	case t.inbox != nil:
 		in := t.inbox
 		in.replies.show(v, position)
-		if in.Fed() == delivery.FedByTail && !in.copied(v, position, own, found) && !in.Stored(v, uint64(position), own) {
-			in.Starve(position - 1)
+		switch {
+		case in.Fed() == delivery.FedByTail:
+			if !in.copied(v, position, own, found) && !in.Stored(v, uint64(position), own) {
+				in.Starve(position - 1)
+			}
+		case found.twin != 0:
+			in.Locate(found.twin, position)
+		case own && !found.again:
+			in.Locate(v.Seq, position)
 		}
 	case found.again:
 	case t.topic != nil:

@@ -2,7 +2,9 @@ package router
 
 import (
 	"context"
+	"database/sql"
 	"fmt"
+	"path/filepath"
 	"strconv"
 	"testing"
 	"time"
@@ -15,22 +17,49 @@ import (
 	"github.com/aether-gateway/gateway/internal/delivery"
 	"github.com/aether-gateway/gateway/internal/presence"
 	"github.com/aether-gateway/gateway/internal/presence/redis"
+	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/store/migrate"
+	"github.com/aether-gateway/gateway/internal/store/postgres"
+	"github.com/aether-gateway/gateway/internal/store/sqlite"
+	"github.com/aether-gateway/gateway/internal/store/sqlite/sqlitetest"
 	"github.com/aether-gateway/gateway/internal/streams"
 	"github.com/aether-gateway/gateway/internal/streams/streamstest"
 	"github.com/aether-gateway/gateway/internal/testservices"
 )
 
-// BenchmarkWorkers is the way of a message to one of four competing workers on
-// a log in memory: by a gateway that is alone, and by one and two gateways that
-// claim in Redis.
+// BenchmarkWorkers measures jobs from the send to the ack, with four workers and a log in
+// memory. The pool's state is in SQLite for a gateway that is alone, and in PostgreSQL
+// for one and two gateways with Redis. scripts/bench-pools.sh compares it with the first
+// release.
 func BenchmarkWorkers(b *testing.B) {
 	b.Run("alone", func(b *testing.B) { benchmarkWorkers(b, 0) })
 	b.Run("redis", func(b *testing.B) { benchmarkWorkers(b, 1) })
 	b.Run("two", func(b *testing.B) { benchmarkWorkers(b, 2) })
 }
 
+func benchmarkStore(b *testing.B, shared bool) Store {
+	var s store.Store
+	var err error
+	if shared {
+		url := testservices.NewPostgres(b).URL()
+		err = postgres.WithDB(b.Context(), url, func(ctx context.Context, db *sql.DB) error { return migrate.Up(ctx, migrate.Postgres, db) })
+		if err == nil {
+			s, err = postgres.Open(b.Context(), url, postgres.Options{})
+		}
+	} else {
+		file := sqlitetest.Open(b, filepath.Join(b.TempDir(), "state.db"))
+		b.Cleanup(func() { _ = file.Close() })
+		s, err = sqlite.Open(b.Context(), file, sqlite.Options{})
+	}
+	if err != nil {
+		b.Fatal(err)
+	}
+	b.Cleanup(func() { _ = s.Close() })
+	return s
+}
+
 func benchmarkWorkers(b *testing.B, shared int) {
-	log, rows := streamstest.NewMemory(1), newMemoryStore()
+	log, rows := streamstest.NewMemory(1), benchmarkStore(b, shared > 0)
 	var routers []*Router
 	open := func(o Options) {
 		o.Driver, o.Placement, o.Positions = log.Driver(), streams.Placement{Partitions: 1}, rows
@@ -48,7 +77,8 @@ func benchmarkWorkers(b *testing.B, shared int) {
 	} else {
 		server := testservices.Redis(b)
 		for i := range shared {
-			p, err := redis.New(redis.Options{URL: server.URL(), Instance: fmt.Sprint(i)})
+			boot := NewBoot()
+			p, err := redis.New(redis.Options{URL: server.URL(), Instance: fmt.Sprint(i), ID: boot.String()})
 			if err != nil {
 				b.Fatal(err)
 			}
@@ -56,7 +86,7 @@ func benchmarkWorkers(b *testing.B, shared int) {
 			if err := p.Start(b.Context(), nil); err != nil {
 				b.Fatal(err)
 			}
-			open(Options{Presence: p})
+			open(Options{Presence: p, Boot: boot})
 		}
 		raw := goredis.NewClient(&goredis.Options{Addr: server.Addr()})
 		defer raw.Close()

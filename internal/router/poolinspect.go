@@ -18,6 +18,8 @@ type PoolInfo struct {
 	Workers, InFlight, Retrying, Backlog int
 	// Exact is false if Backlog is a lower bound.
 	Exact bool
+
+	delayed int // the retries that are not due soon
 }
 
 // Pools returns the pools that are durable or have workers or jobs. It reads the log to
@@ -47,7 +49,7 @@ func (r *Router) poolInfo(ctx context.Context, state *store.PoolState, limit int
 	if err != nil {
 		return info, err
 	}
-	info.Retrying = len(retries)
+	info.Retrying, info.delayed = len(retries), countDelayed(retries)
 	log := r.newPoolLog(state.Address)
 	log.p.awaitOwn(ctx)
 	bounded, cancel := context.WithTimeout(ctx, oldestTimeout)
@@ -82,7 +84,7 @@ func (r *Router) poolNeedsWorker(ctx context.Context, address string) (needs, kn
 		return false, true, err
 	}
 	info, err := r.poolInfo(ctx, &state, 1)
-	return info.InFlight+info.Retrying+info.Backlog > 0, info.Exact, err
+	return info.InFlight+info.Retrying+info.Backlog > info.delayed, info.Exact, err
 }
 
 // PoolFloor returns the position up to which a pool has claimed its jobs.

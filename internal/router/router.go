@@ -62,6 +62,7 @@ type Router struct {
 	fencing        fencing
 	pools          *pool.Manager
 	retry          retry.Policy
+	laterLaunches  laterLaunches
 	noticeReaders  noticeReaders
 	members        *Members
 	spaces         *Spaces
@@ -156,6 +157,7 @@ func New(o Options) *Router {
 	r.origin, r.presence = uint64(o.Boot), o.Presence
 	r.tracked, r.topics = o.Tracked.withDefaults(), o.Topics
 	r.polls = newPolls(r)
+	r.laterLaunches.timers, r.laterLaunches.due = newBacklog(r), map[string]time.Time{}
 	name := "gw-" + o.Boot.String()
 	r.dead = newDeadLetters(r, o, name)
 	r.openQuotas(o)

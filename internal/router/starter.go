@@ -98,10 +98,12 @@ func (r *Router) Unread(ctx context.Context, list []string) (unread, unknown map
 	}
 	for text, b := range found {
 		switch {
-		case b.Count > 0:
+		case b.Count > b.Delayed:
 			unread[text] = true
 		case !b.Exact:
 			unknown[text] = true
+		case b.Delayed > 0:
+			r.launchLater(text, b.nextRetry)
 		}
 	}
 	return unread, unknown, nil

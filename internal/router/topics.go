@@ -1,7 +1,9 @@
 package router
 
 import (
+	"cmp"
 	"context"
+	"slices"
 	"time"
 
 	"github.com/aether-gateway/gateway/internal/address"
@@ -78,6 +80,9 @@ type Backlog struct {
 	// Count is how many messages; without Exact it is at least so many.
 	Count uint64
 	Exact bool
+	// Delayed counts the retries among them that are not due soon.
+	Delayed   uint64
+	nextRetry time.Time // the earliest due time
 	// Oldest is when the first of them was sent; zero if there is none, or none
 	// was found in time.
 	Oldest time.Time
@@ -137,7 +142,8 @@ func (r *Router) Backlogs(ctx context.Context, list []address.Address) (map[stri
 
 // withRetries adds the retries of an address to its backlog. They precede the rest.
 func (r *Router) withRetries(key string, b Backlog, rows []store.Retry) Backlog {
-	b.Count += uint64(len(rows))
+	b.Count, b.Delayed = b.Count+uint64(len(rows)), uint64(countDelayed(rows))
+	b.nextRetry = time.UnixMilli(slices.MinFunc(rows, func(x, y store.Retry) int { return cmp.Compare(x.DueMS, y.DueMS) }).DueMS)
 	p := r.partitionOf(key)
 	if first := rows[0].Position; p.covers(int64(first) - 1) {
 		if v, err := r.fetch(p, streams.Position(first)); err == nil {

@@ -9,6 +9,7 @@ package migrate
 import (
 	"context"
 	"database/sql"
+	"errors"
 	"fmt"
 	"io/fs"
 	"time"
@@ -48,7 +49,11 @@ func Up(ctx context.Context, engine Engine, db *sql.DB) error {
 	if err != nil {
 		return err
 	}
-	if _, err := p.Up(ctx); err != nil {
+	_, err = p.Up(ctx)
+	if failed, ok := errors.AsType[*goose.PartialError](err); ok {
+		return fmt.Errorf("migration %d was not applied: %w", failed.Failed.Source.Version, failed.Err)
+	}
+	if err != nil {
 		return fmt.Errorf("migrate: up: %w", err)
 	}
 	return nil
