@@ -17,8 +17,9 @@ for name in $(env | sed -n 's/^\(AETHER_[A-Za-z0-9_]*\)=.*/\1/p'); do
 done
 
 # The slow suites, longest first. Only the long tier runs them with the race detector.
-slow="./test/e2e ./internal/streams/rabbitmq ./internal/gateway ./cmd/gateway ./test/... ./scripts
-	./client ./internal/router ./internal/presence/redis ./internal/store/postgres ./internal/testservices ./bench"
+slow="./test/e2e ./test/browser ./internal/streams/rabbitmq ./test/work ./cmd/gateway ./internal/testservices
+	./test/... ./internal/gateway ./scripts ./internal/store/... ./internal/presence/redis
+	./internal/streams/embedded ./internal/limits ./bench ./docs"
 
 # Prints all other packages.
 quick() {
@@ -59,7 +60,7 @@ all)
 		exit "$status"
 	} >"$temp/output" 2>&1 &
 	beside=$!
-	go_test -count=1 -p 3 $slow || failed=1
+	go_test -count=1 -p 4 $slow || failed=1
 	wait "$beside" || failed=1
 	cat "$temp/output"
 	;;

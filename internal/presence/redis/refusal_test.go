@@ -41,6 +41,10 @@ func TestRefused(t *testing.T) {
 	t.Parallel()
 	w := setup(t)
 	addr := w.server.Addr()
+	// The first load of the system's authorities can take longer than a call may.
+	if _, err := x509.SystemCertPool(); err != nil {
+		t.Fatal(err)
+	}
 	for name, tt := range map[string]struct{ url, says string }{
 		"a user that does not exist":       {"redis://nobody:pw-hidden@" + addr + "/0", "WRONGPASS"},
 		"a database that does not exist":   {"redis://" + addr + "/4000", "DB index"},
