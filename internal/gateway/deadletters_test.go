@@ -10,13 +10,14 @@ import (
 	adminv1 "github.com/aether-gateway/gateway/gen/aether/admin/v1"
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/gateway/gatewaytest"
+	"github.com/aether-gateway/gateway/internal/retry"
 	"github.com/aether-gateway/gateway/internal/store"
 )
 
 // refusesAll nacks messages until each was delivered as often as it is.
 func refusesAll(agent *gatewaytest.Peer, messages int) {
-	for range messages * 5 {
-		agent.Acknowledge(&aetherv1.DeliveryAck{Nack: []*aetherv1.Nack{{DeliveryId: agent.Message().GetDeliveryId(), Requeue: true}}})
+	for range messages * retry.Default.MaxAttempts {
+		agent.Acknowledge(&aetherv1.DeliveryAck{Nack: []*aetherv1.Nack{{DeliveryId: agent.Message().GetDeliveryId(), Requeue: true, RetryAfterMs: 1}}})
 	}
 }
 
@@ -61,7 +62,7 @@ func TestS8OperatorsOnTwoGateways(t *testing.T) {
 	for _, d := range all {
 		at[string(d.GetMessage().GetPayload())] = d
 	}
-	if d := at["1"]; d.GetReason() != "rejected" || d.GetAttempts() != 5 || d.GetGivenUpAtMs() == 0 || d.GetMessage().GetMessageId() != "m1" ||
+	if d := at["1"]; d.GetReason() != "rejected" || d.GetAttempts() != 20 || d.GetGivenUpAtMs() == 0 || d.GetMessage().GetMessageId() != "m1" ||
 		d.GetMessage().GetSource() != "us::u::1" || d.GetMessage().GetTopic() != echo || len(d.GetMessage().GetMetadata()) != 0 {
 		t.Errorf("got %v", d)
 	}

@@ -3,6 +3,7 @@ package e2e
 import (
 	"fmt"
 	"slices"
+	"strings"
 	"testing"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
@@ -103,8 +104,8 @@ func testHoles(t *testing.T, g *gateway) {
 	}
 }
 
-// A nacked message comes again, flagged, with growing pauses, at most five
-// times; then it is done. Others do not wait for it.
+// A nacked message is redelivered, flagged, until its 20th attempt; then it is done.
+// Others do not wait for it. The consumer asks for a short delay after the first nacks.
 func testNack(t *testing.T, g *gateway) {
 	ws := workspace(t)
 	to := agent(ws, "i", "s")
@@ -114,7 +115,7 @@ func testNack(t *testing.T, g *gateway) {
 	deliveries, id := 0, uint64(0)
 	good := 0
 	sender.stored(to.name, numbered("good", 2, 20)...)
-	for deliveries < 5 || good < 20 {
+	for deliveries < 20 || good < 20 {
 		m := receiver.read()
 		if m.GetDeliveryId() != id+1 {
 			t.Errorf("delivery id %d after %d", m.GetDeliveryId(), id)
@@ -132,14 +133,21 @@ func testNack(t *testing.T, g *gateway) {
 		if m.GetRedelivered() != (deliveries > 1) {
 			t.Errorf("delivery %d of it is flagged %v", deliveries, m.GetRedelivered())
 		}
-		receiver.nacks(id, true)
+		if int(m.GetFailedAttempts()) != deliveries-1 {
+			t.Errorf("delivery %d follows %d failed attempts", deliveries, m.GetFailedAttempts())
+		}
+		nack := &aetherv1.Nack{DeliveryId: id, Reason: "not now", Requeue: true}
+		if deliveries > 2 {
+			nack.RetryAfterMs = 1
+		}
+		receiver.acknowledgeFrame(&aetherv1.DeliveryAck{Nack: []*aetherv1.Nack{nack}})
 	}
-	// Five deliveries are all: it counts as done, so that also the next session
+	// Twenty deliveries are all: it counts as done, so that also the next session
 	// does not get it.
 	sender.stored(to.name, "after")
 	m := receiver.read()
 	if string(m.GetPayload()) != "after" {
-		t.Fatalf("got %q after five deliveries", m.GetPayload())
+		t.Fatalf("got %q after twenty deliveries", m.GetPayload())
 	}
 	receiver.acknowledgeFrame(&aetherv1.DeliveryAck{Ids: []uint64{m.GetDeliveryId()}})
 	receiver.leaves()
@@ -162,11 +170,11 @@ func testNackAndLeave(t *testing.T, g *gateway) {
 	receiver.acknowledgeFrame(&aetherv1.DeliveryAck{Ids: []uint64{1, 3}, Nack: []*aetherv1.Nack{{DeliveryId: 2, Requeue: true}}})
 	receiver.leaves()
 	receiver = connect(t, g, to)
-	sender.stored(to.name, "last")
-	again := texts(receiver.until("last"))
-	if !slices.Contains(again, "two") || slices.Contains(again, "one") {
-		t.Errorf("after a nack and a new connection %q came", again)
+	if m := receiver.read(); string(m.GetPayload()) != "two" || m.GetFailedAttempts() != 1 {
+		t.Errorf("after a nack and a new connection %v came", m)
 	}
+	sender.stored(to.name, "last")
+	wantTexts(t, receiver.until("last"), nil)
 }
 
 // Acknowledgements that make no sense are refused, one by one, and the stream
@@ -203,18 +211,18 @@ func testBadAcks(t *testing.T, g *gateway) {
 	bad(&aetherv1.DeliveryAck{UpTo: 1 << 63})
 	bad(&aetherv1.DeliveryAck{Ids: []uint64{7}})
 	bad(nack(1_000_000))
-	// Twice.
+	// A repeat has no effect and no answer: the next error is that of the last frame.
 	receiver.acks(2)
-	bad(&aetherv1.DeliveryAck{UpTo: 2})
-	bad(&aetherv1.DeliveryAck{UpTo: 1})
-	bad(&aetherv1.DeliveryAck{Ids: []uint64{2}})
-	bad(nack(1))
-	receiver.acknowledgeFrame(&aetherv1.DeliveryAck{Ids: []uint64{4}})
-	bad(&aetherv1.DeliveryAck{Ids: []uint64{4}})
-	bad(nack(4))
-	receiver.nacks(5, false)
-	bad(nack(5))
-	bad(&aetherv1.DeliveryAck{Ids: []uint64{5}})
+	for _, repeat := range []*aetherv1.DeliveryAck{
+		{UpTo: 2}, {UpTo: 1}, {Ids: []uint64{2}}, nack(1), {Ids: []uint64{4}}, {Ids: []uint64{4}}, nack(4),
+		{Nack: []*aetherv1.Nack{{DeliveryId: 5}}}, nack(5), {Ids: []uint64{5}},
+	} {
+		receiver.acknowledgeFrame(repeat)
+	}
+	receiver.acknowledgeFrame(&aetherv1.DeliveryAck{Released: []uint64{3}})
+	if e := receiver.errorOf(code); !strings.Contains(e.GetMessage(), "not a pool job") {
+		t.Errorf("a repeat was answered with %v", e)
+	}
 	// None of that counted as an acknowledgement: 3 and 6 come again.
 	receiver.leaves()
 	receiver = connect(t, g, to)

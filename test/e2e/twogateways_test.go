@@ -3,8 +3,11 @@ package e2e
 import (
 	"slices"
 	"testing"
+	"time"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/pool"
+	"github.com/aether-gateway/gateway/internal/store/postgres"
 	"github.com/aether-gateway/gateway/internal/testservices"
 )
 
@@ -40,7 +43,7 @@ func TestServeWorkersOfTwoGateways(t *testing.T) {
 
 	// One finishes all but five; its gateway is killed when that is known.
 	one.acks(half - 5)
-	one.beats(3)
+	awaitInFlight(t, database, to, half+5)
 	a.kill()
 	two.acks(half)
 	wantAgain(t, holds(two, 5), texts(first[half-5:]))
@@ -60,6 +63,21 @@ func TestServeWorkersOfTwoGateways(t *testing.T) {
 	wantTexts(t, three.until("last"), nil)
 
 	testRoutes(t, a, b)
+}
+
+// awaitInFlight waits until the store has a number of claims for a pool.
+func awaitInFlight(t *testing.T, database *testservices.Database, address string, n int) {
+	t.Helper()
+	s, err := postgres.Open(t.Context(), database.URL(), postgres.Options{})
+	check(t, err)
+	defer func() { _ = s.Close() }()
+	for deadline := time.Now().Add(patience); time.Now().Before(deadline); <-time.After(20 * time.Millisecond) {
+		state, _, err := s.Pool(t.Context(), address)
+		if check(t, err); pool.InFlight(&state) == n {
+			return
+		}
+	}
+	t.Fatalf("the pool does not reach %d jobs in flight", n)
 }
 
 // holds reads n messages and acknowledges none.
