@@ -93,7 +93,7 @@ var table = []Entry{
 	},
 	{
 		RateLimited, true, false, Policy, codes.ResourceExhausted,
-		"The sender is over its own limit of messages, bytes or sends in flight, or, at connect, too many come at once; wait `retry_after_ms`.",
+		"The sender is over its own limit of messages, bytes or sends in flight, or, at connect, too many come at once; wait `retry_after_ms`. The SDKs do that for sends; see [backpressure](backpressure.md).",
 	},
 	{
 		WorkspaceRateLimited, true, false, Policy, codes.ResourceExhausted,
@@ -109,7 +109,7 @@ var table = []Entry{
 	},
 	{
 		Unavailable, true, false, Server, codes.Unavailable,
-		"Something that the gateway needs is away; the request had no effect, and a send was surely not stored.",
+		"Something that the gateway needs is away; the request had no effect, and a send was surely not stored. With the detail `throttled_from` the publish queue was full, and the SDKs retry the send.",
 	},
 	{
 		InvalidPrincipal, false, false, Client, codes.FailedPrecondition,
