@@ -1,52 +1,98 @@
+import { clone } from "@bufbuild/protobuf";
 import type { Clock } from "./clock.js";
+import { Backoff, sleep } from "./clock.js";
 import type { Connection } from "./connection.js";
 import { AetherError, refusal } from "./errors.js";
 import type { Deferred } from "./events.js";
 import { deferred } from "./events.js";
+import { flowExtension } from "./extensions.js";
 import { encodable } from "./frame.js";
 import { UpstreamMessageSchema } from "./gen/aether/v1/gateway_pb.js";
 import type { DownstreamMessage } from "./gen/aether/v1/gateway_pb.js";
+import type { Link } from "./link.js";
+import { invalid } from "./options.js";
 import type { Frame } from "./uplink.js";
 import { broken } from "./uplink.js";
 
-/** How many calls may be under way; more are refused. */
+/** How many calls may be under way; more wait, or are refused if they are fail-fast. */
 const maxCalls = 32;
 /** How long one may take, also while there is no connection. */
-const timeoutMs = 30_000;
+const defaultTimeoutMs = 30_000;
+
+/** What `call` may say. */
+export interface CallOptions {
+  /** How long the call waits and retries, also while there is no connection; 30 s. */
+  timeoutMs?: number;
+  /** Ends the waiting. The gateway may still apply the frame. */
+  signal?: AbortSignal;
+}
+
+/** Whether a frame may be sent again after this session may have applied it. */
+type Repeat = boolean | ((link: Link) => boolean);
 
 /** Frames that have an answer of their own, other than sends. */
 export class Calls {
   #running = 0;
+  readonly #queued = new Set<() => void>(); // wait for one of maxCalls, oldest first
+  readonly #ends = new Set<(why: AetherError) => void>(); // one for each call
   readonly #waiting = new Map<string, Deferred<DownstreamMessage[]>>(); // by request id; bounded by maxCalls
+  #flow = false; // the last session has the flow extension
   #closed: AetherError | undefined;
 
   constructor(
     private readonly clock: Clock,
     private readonly connection: Connection,
+    private readonly failFast: boolean,
   ) {}
 
-  /** Executes a frame; with `repeat`, in the next session again if this one ends before the answer. */
-  async execute(frame: Frame, o: { repeat: boolean }): Promise<DownstreamMessage[]> {
+  /** A session has begun. */
+  begin(link: Link): void {
+    this.#flow = link.supports(flowExtension);
+  }
+
+  /** The session has ended, so its stream brings no further answer. */
+  end(): void {
+    for (const w of this.#waiting.values()) w.reject(new AetherError(broken, "the session ended before the gateway answered", { retryable: true }));
+  }
+
+  /** Executes a frame. With `repeat` it retries after a lost connection, an outage of the gateway's store, or throttling. */
+  async execute(frame: Frame, o: CallOptions & { repeat: Repeat }): Promise<DownstreamMessage[]> {
     if (this.#closed) throw this.#closed;
-    encodable(UpstreamMessageSchema, { payload: frame });
-    if (this.#running >= maxCalls) {
+    // A copy, so that a retry sends the same frame.
+    const { message } = encodable(UpstreamMessageSchema, { payload: frame });
+    const copy: Frame = clone(UpstreamMessageSchema, message).payload;
+    const timeoutMs = o.timeoutMs ?? defaultTimeoutMs;
+    if (!(timeoutMs >= 1)) throw invalid(`timeoutMs is ${timeoutMs}`);
+    if (o.signal?.aborted) throw new AetherError("CLIENT_NOT_SENT", "given up before it was sent");
+    if (this.#running >= maxCalls && (this.failFast || !this.#flow)) {
       throw new AetherError("CLIENT_TOO_MANY_PENDING", `${maxCalls} calls wait for answers`, { retryable: true });
     }
-    this.#running++;
     const late = deferred<never>();
-    const cancel = this.clock.after(timeoutMs, () =>
-      late.reject(new AetherError("CLIENT_UNKNOWN_OUTCOME", `no answer within ${timeoutMs} ms`, { retryable: true })),
-    );
-    const id = requestIdOf(frame);
-    const streamed = deferred<DownstreamMessage[]>();
-    if (id) this.#waiting.set(id, streamed);
+    const over = new AbortController();
+    const giveUp = (why: string) => late.reject(new AetherError("CLIENT_UNKNOWN_OUTCOME", why, { retryable: true }));
+    const cancel = this.clock.after(timeoutMs, () => giveUp(`no answer within ${timeoutMs} ms`));
+    o.signal?.addEventListener("abort", () => giveUp("given up by the caller"), { signal: over.signal });
+    const turn = deferred<void>();
+    const queued = this.#running >= maxCalls;
+    if (queued) this.#queued.add(turn.resolve);
+    else this.#running++;
+    this.#ends.add(late.reject);
     try {
-      return await Promise.race([this.run(frame, o.repeat, id, streamed.promise), late.promise]);
+      if (queued) await Promise.race([turn.promise, late.promise]);
+      return await Promise.race([this.run(copy, o.repeat, timeoutMs, over.signal), late.promise]);
     } finally {
-      this.#running--;
+      over.abort();
       cancel();
-      if (id) this.#waiting.delete(id);
+      this.#ends.delete(late.reject);
+      if (!this.#queued.delete(turn.resolve)) this.passTurn();
     }
+  }
+
+  private passTurn(): void {
+    const [next] = this.#queued;
+    if (!next) return void this.#running--;
+    this.#queued.delete(next);
+    next();
   }
 
   /** An answer that came on the stream; false if nothing waits for it. */
@@ -60,23 +106,61 @@ export class Calls {
 
   close(why: AetherError): void {
     this.#closed = why;
-    for (const w of this.#waiting.values()) w.reject(why);
+    this.#ends.forEach((end) => end(why));
   }
 
-  private async run(frame: Frame, repeat: boolean, id: string, streamed: Promise<DownstreamMessage[]>): Promise<DownstreamMessage[]> {
-    for (;;) {
+  /** Tries until it has an answer, or until `over` aborts; the caller has its error by then. */
+  private async run(frame: Frame, repeat: Repeat, timeoutMs: number, over: AbortSignal): Promise<DownstreamMessage[]> {
+    const pauses = new Backoff(this.clock, 100, 2000);
+    while (!over.aborted) {
       const link = await this.connection.connected(timeoutMs);
+      if (over.aborted) break;
+      const again = typeof repeat === "boolean" ? repeat : repeat(link);
+      let hintMs = 0;
       try {
-        const replies = await link.send(frame);
-        // What takes long is answered on the stream.
-        return replies.length === 0 && id ? await streamed : replies;
+        const replies = await this.once(link, frame, over);
+        if (!again || !replies.some((r) => this.transient(failureCode(r)))) return replies;
       } catch (reason) {
         const e = reason as AetherError;
-        if (e.code !== broken || link.alive) throw e;
-        if (!repeat) throw new AetherError("CLIENT_UNKNOWN_OUTCOME", "the session ended before the answer", { retryable: true, cause: e });
+        const lost = e.code === broken && !link.alive;
+        if (lost && !again) throw new AetherError("CLIENT_UNKNOWN_OUTCOME", "the session ended before the answer", { retryable: true, cause: e });
+        if (lost) continue;
+        if (!again || !(e.code === "CLIENT_UNKNOWN_OUTCOME" || this.transient(e.details["code"] ?? e.code))) throw e;
+        hintMs = e.retryAfterMs;
       }
+      await sleep(this.clock, pauses.next(hintMs), over);
+    }
+    return [];
+  }
+
+  private async once(link: Link, frame: Frame, over: AbortSignal): Promise<DownstreamMessage[]> {
+    const id = requestIdOf(frame);
+    if (!id) return link.send(frame);
+    const streamed = deferred<DownstreamMessage[]>();
+    const stop = () => streamed.resolve([]);
+    over.addEventListener("abort", stop);
+    this.#waiting.set(id, streamed);
+    try {
+      const replies = await link.send(frame);
+      // What takes long is answered on the stream.
+      return replies.length === 0 ? await streamed.promise : replies;
+    } finally {
+      over.removeEventListener("abort", stop);
+      if (this.#waiting.get(id) === streamed) this.#waiting.delete(id);
     }
   }
+
+  /** Whether a rejection with this code passes by itself. */
+  private transient(code: string): boolean {
+    return code === "ERR_UNAVAILABLE" || (!this.failFast && (code === "ERR_RATE_LIMITED" || code === "ERR_WORKSPACE_RATE_LIMITED"));
+  }
+}
+
+/** The error code in a typed answer, or "". */
+function failureCode({ payload }: DownstreamMessage): string {
+  if (payload.case === "createTask") return payload.value.errorCode;
+  if (payload.case !== "taskOp" && payload.case !== "taskQuery" && payload.case !== "checkpoint") return "";
+  return /^ERR_\w+/.exec(payload.value.error)?.[0] ?? "";
 }
 
 /** The request id of a frame, or "". */

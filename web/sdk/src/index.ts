@@ -8,6 +8,7 @@ export type { CloseOptions, SessionEvents } from "./session.js";
 export type { AgentIdentity, ConnectOptions, TokenProvider, TokenReason } from "./options.js";
 export { AetherError } from "./errors.js";
 export type { AetherErrorInit, ClientCode } from "./errors.js";
+export type { CallOptions } from "./calls.js";
 export type { CredentialChange, State, StateChange } from "./connection.js";
 export type { Filter } from "./filters.js";
 export type { Handler } from "./inbox.js";

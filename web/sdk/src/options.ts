@@ -58,7 +58,7 @@ export interface ConnectOptions {
   sharedBuffer?: number;
   /** How many tasks the gateway assigns to this agent at once; 16, at most 1024. Further tasks stay queued. */
   maxTasks?: number;
-  /** The default of {@link SendOptions.failFast}. */
+  /** The default of {@link SendOptions.failFast}. It also makes other throttled calls fail at once. */
   failFast?: boolean;
   /** How many sends may wait for their answers; 1024. More wait for room, or are refused with `failFast`. */
   maxPending?: number;

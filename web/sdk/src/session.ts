@@ -32,7 +32,10 @@ import type { Outgoing, Receipt, SendOptions } from "./send.js";
 import { outgoing } from "./send.js";
 import { claimPlace, Tab } from "./tab.js";
 import type { Frame } from "./uplink.js";
+import type { CallOptions } from "./calls.js";
 import { Calls } from "./calls.js";
+import { idempotent, prepare } from "./operations.js";
+import { TaskTracker } from "./tasks.js";
 
 /** What a session tells beside messages. */
 export interface SessionEvents {
@@ -96,6 +99,7 @@ export class Session {
   readonly #outbox: Outbox;
   readonly #requests: Requests;
   readonly #calls: Calls;
+  readonly #tasks: TaskTracker;
   #closing = false;
   #keepalive = false;
   #warnedOfLateReply = false;
@@ -140,8 +144,13 @@ export class Session {
       begun: (link) => {
         this.#requests.begin(link);
         this.#outbox.begin(link);
+        this.#calls.begin(link);
+        this.#tasks.begin(link);
       },
-      ended: (link) => this.#outbox.end(link),
+      ended: (link) => {
+        this.#outbox.end(link);
+        this.#calls.end();
+      },
       frame: (link, frame) => this.frame(link, frame),
       state: (change) => this.#emitter.emit("state", change),
       credential: (change) => this.#emitter.emit("credential", change),
@@ -156,7 +165,13 @@ export class Session {
         over(why);
       },
     });
-    this.#calls = new Calls(env.clock, this.#connection);
+    this.#calls = new Calls(env.clock, this.#connection, s.failFast);
+    this.#tasks = new TaskTracker({
+      clock: env.clock,
+      self: this.address,
+      list: (filter) => this.taskQuery({ op: TaskQuery_OpType.LIST, filter }),
+      missed: (progress) => this.#emitter.emit("progress", progress),
+    });
   }
 
   /** @internal */
@@ -284,13 +299,17 @@ export class Session {
 
   /**
    * Executes a frame for which this class has no method, and returns its typed answers; an
-   * error frame is thrown. It is not repeated after a break: the outcome is then unknown.
+   * error frame is thrown. Task operations and reads are retried across reconnects, without a
+   * second effect. Other frames are not repeated after a break: the outcome is then unknown.
+   * Failure reasons and progress texts are repaired and truncated, never rejected.
    */
-  call(frame: Frame): Promise<DownstreamMessage[]> {
-    if (frame.case === "init" || frame.case === "ack" || frame.case === "send" || frame.case === "awaitReplies") {
-      return Promise.reject(invalid(`call does not take a frame of kind ${frame.case}`));
+  async call(frame: Frame, options: CallOptions = {}): Promise<DownstreamMessage[]> {
+    if (frame?.case === "init" || frame?.case === "ack" || frame?.case === "send" || frame?.case === "awaitReplies") {
+      throw invalid(`call does not take a frame of kind ${frame.case}`);
     }
-    return this.#calls.execute(frame, { repeat: false });
+    if (typeof frame?.value !== "object" || frame.value === null) throw invalid("the frame has no content");
+    const repeat = (link: Link): boolean => idempotent(frame, link);
+    return this.#tasks.call(prepare(frame, this.maxPayloadBytes), (f) => this.#calls.execute(f, { ...options, repeat }));
   }
 
   /**
@@ -323,7 +342,11 @@ export class Session {
       case "heartbeat":
         return;
       case "progressUpdate":
-        return this.#emitter.emit("progress", progressOf(payload.value));
+        if (this.#tasks.heard(payload.value)) this.#emitter.emit("progress", progressOf(payload.value));
+        return;
+      case "taskAssignment":
+        if (this.#tasks.assigned(payload.value)) this.#emitter.emit("frame", frame);
+        return;
       case "gap":
         return this.#emitter.emit("gap", gapOf(payload.value));
       case "signal":

@@ -254,7 +254,12 @@ describe("one gateway", { concurrency: 16, timeout: 60_000 }, () => {
     assert.equal(e?.code, "CLIENT_DISCONNECTED");
     assert.equal(e?.details["code"], "SUPERSEDED");
     // Another one with that window, and without its session, has to wait until it is free.
-    assert.equal((await failure(user("reloading", { windowId: old.windowId, connectTimeoutMs: 300 }))).code, "CLIENT_DUPLICATE_IDENTITY");
+    // On a slow machine the first answer may take longer than the timeout.
+    let code = "CLIENT_CONNECTION";
+    for (let ms = 300; code === "CLIENT_CONNECTION" && ms < 30_000; ms *= 3) {
+      code = (await failure(user("reloading", { windowId: old.windowId, connectTimeoutMs: ms }))).code;
+    }
+    assert.equal(code, "CLIENT_DUPLICATE_IDENTITY");
     await reloaded.close();
     await writer.close();
   });
