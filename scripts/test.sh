@@ -13,7 +13,7 @@ scripts/npm.sh
 
 # A developer's gateway settings must not reach the tests.
 for name in $(env | sed -n 's/^\(AETHER_[A-Za-z0-9_]*\)=.*/\1/p'); do
-	case "$name" in AETHER_TEST_LONG | AETHER_TEST_BOUNDS | AETHER_VECTORS) ;; *) unset "$name" ;; esac
+	case "$name" in AETHER_TEST_LONG | AETHER_TEST_BOUNDS | AETHER_TEST_FSYNC | AETHER_VECTORS) ;; *) unset "$name" ;; esac
 done
 
 # The slow suites, longest first. Only the long tier runs them with the race detector.

@@ -291,6 +291,15 @@ func (c *cluster) env() []string {
 	return []string{"PATH=" + os.Getenv("PATH"), "LANG=C.UTF-8", "HOME=" + c.dir}
 }
 
+// fsync returns PostgreSQL's setting of that name. Tests kill servers, not
+// machines, so it is off; a benchmark turns it on with AETHER_TEST_FSYNC=1.
+func fsync() string {
+	if os.Getenv("AETHER_TEST_FSYNC") != "" {
+		return "on"
+	}
+	return "off"
+}
+
 // boot starts the server and waits until it answers.
 func (c *cluster) boot() error {
 	var err error
@@ -300,7 +309,7 @@ func (c *cluster) boot() error {
 			"-D", c.data(), "-p", strconv.Itoa(c.port),
 			"-c", "listen_addresses=127.0.0.1",
 			"-c", "unix_socket_directories=", // a temporary path may be too long for a socket
-			"-c", "fsync=off", // servers are killed here, machines are not
+			"-c", "fsync=" + fsync(),
 			"-c", "dynamic_shared_memory_type=mmap", // leaves nothing outside the directory
 			"-c", "max_connections=250",
 			"-c", "shared_buffers=16MB",
