@@ -1300,7 +1300,10 @@ type DeliveryAck struct {
 	// released, up_to and ids.
 	Released []uint64 `protobuf:"varint,4,rep,packed,name=released,proto3" json:"released,omitempty"`
 	// Extension urn:aether:jobs. Replaces the worker's prefetch.
-	Prefetch      *Prefetch `protobuf:"bytes,5,opt,name=prefetch,proto3" json:"prefetch,omitempty"`
+	Prefetch *Prefetch `protobuf:"bytes,5,opt,name=prefetch,proto3" json:"prefetch,omitempty"`
+	// Extension urn:aether:jobs. The client is closing on purpose. The end of this session
+	// is no crash, and its jobs return to the pool at once. It may be the only field.
+	Closing       bool `protobuf:"varint,6,opt,name=closing,proto3" json:"closing,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1368,6 +1371,13 @@ func (x *DeliveryAck) GetPrefetch() *Prefetch {
 		return x.Prefetch
 	}
 	return nil
+}
+
+func (x *DeliveryAck) GetClosing() bool {
+	if x != nil {
+		return x.Closing
+	}
+	return false
 }
 
 // Nack says that a delivery was not processed.
@@ -1880,13 +1890,14 @@ const file_aether_v1_messaging_proto_rawDesc = "" +
 	"\vMetricEntry\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12\x12\n" +
 	"\x04kind\x18\x02 \x01(\tR\x04kind\x12\x10\n" +
-	"\x03qty\x18\x03 \x01(\x01R\x03qty\"\xa6\x01\n" +
+	"\x03qty\x18\x03 \x01(\x01R\x03qty\"\xc0\x01\n" +
 	"\vDeliveryAck\x12\x13\n" +
 	"\x05up_to\x18\x01 \x01(\x04R\x04upTo\x12\x10\n" +
 	"\x03ids\x18\x02 \x03(\x04R\x03ids\x12#\n" +
 	"\x04nack\x18\x03 \x03(\v2\x0f.aether.v1.NackR\x04nack\x12\x1a\n" +
 	"\breleased\x18\x04 \x03(\x04R\breleased\x12/\n" +
-	"\bprefetch\x18\x05 \x01(\v2\x13.aether.v1.PrefetchR\bprefetch\"\x7f\n" +
+	"\bprefetch\x18\x05 \x01(\v2\x13.aether.v1.PrefetchR\bprefetch\x12\x18\n" +
+	"\aclosing\x18\x06 \x01(\bR\aclosing\"\x7f\n" +
 	"\x04Nack\x12\x1f\n" +
 	"\vdelivery_id\x18\x01 \x01(\x04R\n" +
 	"deliveryId\x12\x16\n" +

@@ -84,9 +84,11 @@ type ProgressReport struct {
 	TaskId string `protobuf:"bytes,1,opt,name=task_id,json=taskId,proto3" json:"task_id,omitempty"`
 	State  string `protobuf:"bytes,2,opt,name=state,proto3" json:"state,omitempty"`
 	// 0 to 1.
-	Completion float64       `protobuf:"fixed64,3,opt,name=completion,proto3" json:"completion,omitempty"`
-	Summary    string        `protobuf:"bytes,4,opt,name=summary,proto3" json:"summary,omitempty"`
-	Step       *ProgressStep `protobuf:"bytes,5,opt,name=step,proto3" json:"step,omitempty"`
+	Completion float64 `protobuf:"fixed64,3,opt,name=completion,proto3" json:"completion,omitempty"`
+	// The gateway truncates this text and the step's detail, each to 16 KiB or a quarter
+	// of max_payload_bytes, whichever is less.
+	Summary string        `protobuf:"bytes,4,opt,name=summary,proto3" json:"summary,omitempty"`
+	Step    *ProgressStep `protobuf:"bytes,5,opt,name=step,proto3" json:"step,omitempty"`
 	// Set: only this identity sees it (for us::<user>, all windows of the user).
 	Recipient     string            `protobuf:"bytes,6,opt,name=recipient,proto3" json:"recipient,omitempty"`
 	RequestId     string            `protobuf:"bytes,7,opt,name=request_id,json=requestId,proto3" json:"request_id,omitempty"`

@@ -40,6 +40,9 @@ export type ProgressReport = Message<"aether.v1.ProgressReport"> & {
   completion: number;
 
   /**
+   * The gateway truncates this text and the step's detail, each to 16 KiB or a quarter
+   * of max_payload_bytes, whichever is less.
+   *
    * @generated from field: string summary = 4;
    */
   summary: string;
