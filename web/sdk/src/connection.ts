@@ -97,7 +97,10 @@ export class Connection {
         this.link?.wake();
         this.#hurry.abort();
       }),
-      env.onLeave(() => void this.link?.flushNow()),
+      env.onLeave(() => {
+        void this.link?.flushNow();
+        if ("agent" in s.identity) void this.link?.announceClose();
+      }),
     ];
   }
 

@@ -7,6 +7,7 @@ import { AckLog } from "./acks.js";
 import { AetherError, statusError } from "./errors.js";
 import { deferred } from "./events.js";
 import type { Extension } from "./extensions.js";
+import { jobsExtension } from "./extensions.js";
 import type { BrowserReply } from "./gen/aether/v1/browser_pb.js";
 import { AetherBrowser } from "./gen/aether/v1/browser_pb.js";
 import type { ConnectionAck, InitConnectionSchema } from "./gen/aether/v1/connection_pb.js";
@@ -159,6 +160,15 @@ export class Link {
     if (!this.alive) return;
     // What the gateway does not hear of comes again, and is recognised.
     await Promise.allSettled(this.acks.flush().map((value) => this.send({ case: "ack", value })));
+  }
+
+  /**
+   * Announces an orderly end, which the gateway could not otherwise tell from a crash. Resolves
+   * when the gateway has answered, or the link has ended.
+   */
+  async announceClose(): Promise<void> {
+    if (!this.alive || !this.supports(jobsExtension)) return;
+    await Promise.allSettled([this.flushNow(), this.send({ case: "ack", value: { closing: true } })]);
   }
 
   /** Looks whether the stream has been silent for too long, as a tab may sleep and time out late. */

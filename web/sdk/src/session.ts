@@ -52,6 +52,9 @@ export interface SessionEvents {
   frame: DownstreamMessage;
 }
 
+/** How long `close` waits for the gateway to learn that the end is orderly. */
+const announceMs = 2000;
+
 /** What `close` may say. */
 export interface CloseOptions {
   /** How long handlers and answers are waited for; 5 s. */
@@ -315,6 +318,7 @@ export class Session {
   /**
    * Ends the session: no further handler starts, the running one ends, sends get their
    * answers, acknowledgements are told; all within `timeoutMs`. Not to be awaited in a handler.
+   * An agent then takes up to 2 s to announce the end, so that its unfinished messages lose no attempt.
    */
   async close(options: CloseOptions = {}): Promise<void> {
     if (this.#closing || this.state === "closed") return;
@@ -327,6 +331,12 @@ export class Session {
     await Promise.race([this.#connection.link?.flush(), patience]);
     cancel();
     late.abort();
+    if ("agent" in this.s.identity) {
+      // Also when the time is over: an interrupted handler has not crashed. A user's window never counts as crashed.
+      const announced = new AbortController();
+      await Promise.race([this.#connection.link?.announceClose(), sleep(this.env.clock, announceMs, announced.signal)]);
+      announced.abort();
+    }
     this.#connection.close();
   }
 

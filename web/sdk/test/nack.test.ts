@@ -4,6 +4,7 @@ import { AckLog } from "../src/acks.js";
 import type { Nack } from "../src/gen/aether/v1/messaging_pb.js";
 import { retryAfter } from "../src/index.js";
 import type { Message, Session } from "../src/index.js";
+import { connectIn } from "../src/session.js";
 import { byteLength, diagnostic, maxDiagnostic } from "../src/text.js";
 import type { Bench, FakeStream } from "./gateway.js";
 import { extendedBench } from "./gateway.js";
@@ -46,6 +47,19 @@ test("a handler names the retry delay, and may throw anything", async () => {
   await b.clock.advance(100);
   assert.deepEqual(nacks(b.gateway.stream), [["429", 1n], ["wrapped", 3_600_000n], ["no delay", 0n], ["the thrown value has no text", 0n]]);
   await s.close();
+});
+
+test("an agent announces its close, also when it interrupts a handler", async () => {
+  const b: Bench = extendedBench();
+  const agent = { workspace: "demo", implementation: "slow", specifier: "1" };
+  const s: Session = await connectIn(b.env, { url: "http://gateway.test", token: "token", agent, transport: () => b.gateway.transport });
+  s.on("message", (): Promise<void> => new Promise((): void => undefined));
+  b.gateway.stream.message("m");
+  await b.clock.advance(1);
+  const closed: Promise<void> = s.close();
+  await b.clock.advance(5000);
+  await closed;
+  assert.deepEqual(b.gateway.stream.frames.map((f) => f.case === "ack" && f.value.closing), [true]);
 });
 
 test("a nack that the connection lost is repeated without running the handler", async () => {
