@@ -305,6 +305,7 @@ func TestTopicsAndRoutesArePrinted(t *testing.T) {
 	first, err := Load(Options{Mode: Dev, File: writeFile(t, `
 topics:
   - {prefix: tb, observers: true, capacity: {queue: 7}, queue_on_full: drop_newest, retention: {max_age: 2d}}
+  - {address: "tb::w::i", durable: true, retry: {max_attempts: 5, max_crashes: 1, initial_delay: 1s, max_delay: 2m}}
   - {address: "ga::w", capacity: 3, max_bytes: 1MiB, on_lag: disconnect, ack: {mode: all, tracking: auto, timeout: 1m}}
 routes:
   - {from: "metric::*", to: "tb::v::i", principal: "sv::a::b", filter: "a.*", workspaces: [v, "w"]}
@@ -339,5 +340,20 @@ routes:
 		return p.Key == "routes[0].filter" && strings.Contains(p.Text, "grammar: subtree")
 	}) {
 		t.Errorf("nothing is said of a pattern that looks like a subtree: %v", notes)
+	}
+}
+
+func TestRetryAndDurableOfTopicsAreChecked(t *testing.T) {
+	t.Parallel()
+	for declaration, want := range map[string]string{
+		"{prefix: ag, durable: true}":              "topics[0].durable",
+		"{prefix: ga, retry: {max_attempts: 2}}":   "topics[0].retry",
+		"{prefix: tb, retry: {max_attempts: 0}}":   "topics[0].retry.max_attempts",
+		"{prefix: tb, retry: {max_delay: 2h}}":     "topics[0].retry.max_delay",
+		"{prefix: tb, retry: {maximum_delay: 1s}}": "maximum_delay",
+	} {
+		if _, err := Load(Options{Mode: Dev, File: writeFile(t, "topics: ["+declaration+"]")}); err == nil || !strings.Contains(err.Error(), want) {
+			t.Errorf("%s: %v", declaration, err)
+		}
 	}
 }

@@ -189,7 +189,11 @@ func (r *round) claimRetries() error {
 		}
 		r.blocked = len(due) == limit
 	}
-	local, taken := p.claimed(), map[uint64]bool{}
+	var local map[uint64]*job
+	if len(held)+len(due) > 0 {
+		local = p.claimed()
+	}
+	taken := map[uint64]bool{}
 	var remove []uint64
 	for i, row := range slices.Concat(held, due) {
 		if !taken[row.Position] && r.claimRetry(row, local[row.Position], i >= len(held)) {
