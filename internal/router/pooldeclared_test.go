@@ -86,6 +86,6 @@ func TestTrackedJobWaitsForTheWorkerOfADurablePool(t *testing.T) {
 		time.Sleep(time.Second)
 		c := w.consumer(workersTopic, "c")
 		c.ack(c.id("x"))
-		a.outcome("x ACKED 1/1")
+		a.outcome("x ACKED 1/1 ")
 	}, declareDurable(t, true))
 }

@@ -21,7 +21,7 @@ func (s *exchange) acknowledge(a *aetherv1.DeliveryAck) {
 		s.refuse("", wireerr.New(wireerr.InvalidArgument, "a frame may acknowledge %d single deliveries", maxAcks))
 		return
 	}
-	if a.GetUpTo() == 0 && len(a.GetIds()) == 0 && len(a.GetNack()) == 0 && len(a.GetReleased()) == 0 && a.GetPrefetch() == nil {
+	if a.GetUpTo() == 0 && len(a.GetIds()) == 0 && len(a.GetNack()) == 0 && len(a.GetReleased()) == 0 && a.GetPrefetch() == nil && !a.GetClosing() {
 		s.refuse("", wireerr.New(wireerr.InvalidArgument, "an empty acknowledgement"))
 		return
 	}
@@ -41,6 +41,9 @@ func (s *Session) acks(a *aetherv1.DeliveryAck) error {
 		if e, ok := errors.AsType[*delivery.AckError](err); first == nil && (!ok || e.Reason != delivery.AckTwice) {
 			first = err
 		}
+	}
+	if a.GetClosing() {
+		s.closing.Store(true)
 	}
 	if p := prefetchOf(a.GetPrefetch()); p != nil {
 		s.sub.SetPrefetch(*p)

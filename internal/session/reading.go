@@ -55,16 +55,22 @@ func (m *Manager) startReading(ctx context.Context, s *Session, init *aetherv1.I
 }
 
 // ending classifies the end of the session for its unacknowledged messages. Only a client
-// that disappears can have crashed. Users close windows at any time, and a client in
-// AUTO mode does not report which messages it has finished.
+// that disappears can have crashed.
 func (s *Session) ending(why cause) retry.End {
 	switch {
-	case why.closed:
+	case why.closed || s.closing.Load():
 		return retry.Closed
-	case why.lost && s.kind != acl.User && s.downlink == nil && s.box.Mode() == delivery.Client && !s.m.isDraining():
+	case why.lost && s.crashShows() && !s.m.isDraining():
 		return retry.Lost
 	}
 	return retry.Interrupted
+}
+
+// crashShows reports whether the loss of the session says anything about its messages.
+// Users close windows at any time. A client in AUTO mode does not report which messages
+// it has finished. A gRPC-Web client without the jobs extension cannot announce a close.
+func (s *Session) crashShows() bool {
+	return s.kind != acl.User && s.box.Mode() == delivery.Client && (s.downlink == nil || s.negotiated(extensionJobs))
 }
 
 // subscriptions returns what a principal reads.

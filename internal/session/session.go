@@ -70,6 +70,8 @@ type Session struct {
 
 	// unconfirmed says that predecessors' ids still count (delivery rule L5).
 	unconfirmed atomic.Bool
+	// closing reports that the client has announced the end of the session.
+	closing atomic.Bool
 	// handOver is what the session was done with when it ended.
 	handOver atomic.Pointer[[]byte]
 
