@@ -4,6 +4,7 @@ import (
 	"context"
 	"database/sql"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"path/filepath"
 	"regexp"
@@ -131,7 +132,7 @@ func (m *meter) fill(t *testing.T, tasks int) {
 		t.Fatal(err)
 	}
 	columns, err := rows.Columns()
-	if _ = rows.Close(); err != nil {
+	if err := errors.Join(err, rows.Close(), rows.Err()); err != nil {
 		t.Fatal(err)
 	}
 	rest := strings.Join(columns[1:], ", ")
