@@ -34,6 +34,7 @@ type ackLog struct {
 	singles  []uint64
 	nacks    []*aetherv1.Nack
 	released []uint64
+	closing  bool      // the next flush announces that the client ends the session on purpose
 	urgent   bool      // flush without waiting for others
 	fresh    int       // settled since the last flush
 	since    time.Time // of the first of them
@@ -98,6 +99,8 @@ func (a *ackLog) settle(id uint64, s settlement, batch int, now time.Time) bool 
 // due says whether to flush now, and if not, after how long; 0 is never.
 func (a *ackLog) due(batch int, now time.Time) (bool, time.Duration) {
 	switch {
+	case a.closing:
+		return true, 0
 	case a.fresh == 0:
 		return false, 0
 	case a.fresh >= batch, a.urgent:
@@ -129,6 +132,9 @@ func (a *ackLog) flush() []*aetherv1.DeliveryAck {
 	}
 	for some := range slices.Chunk(beyond, ackFrame) {
 		frames = append(frames, &aetherv1.DeliveryAck{Ids: some})
+	}
+	if a.closing {
+		frames, a.closing = append(frames, &aetherv1.DeliveryAck{Closing: true}), false
 	}
 	a.nacks, a.released, a.singles, a.fresh, a.urgent = nil, nil, a.singles[:0], 0, false
 	return frames

@@ -215,7 +215,7 @@ func (c *Client) SendFrame(ctx context.Context, frame *aetherv1.UpstreamMessage)
 //
 // When ctx ends first, the rest is cut off: the error has CodeGaveUp, sends without
 // an answer fail, and handlers see their context end but are not waited for.
-// They cost no attempt. A pool worker takes up to one more second to return their jobs.
+// They cost no attempt; reporting that to the gateway takes up to one more second.
 // Close may be called again, and concurrently; from inside a handler call it in
 // a goroutine of its own, since it waits for the handler.
 func (c *Client) Close(ctx context.Context) error {

@@ -7,17 +7,17 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 )
 
-// handOverTimeout bounds the round trip in which Close returns interrupted jobs.
+// handOverTimeout bounds the round trip in which Close reports interrupted handlers.
 const handOverTimeout = time.Second
 
 // cutOff ends the client without waiting for its handlers. An interrupted
-// handler has not failed, so its result is discarded, and its job returns to the
-// pool at no cost.
+// handler has not failed, so its error is discarded, and the gateway learns that
+// the end of the session is no crash.
 func (c *Client) cutOff() {
 	defer c.cancel()
 	l := c.recv.interrupt()
 	c.cancelHandlers()
-	if l == nil {
+	if l == nil || c.leaving() {
 		return
 	}
 	// Cancelling a stream discards its buffered frames. The gateway answers a
@@ -40,16 +40,17 @@ func (c *Client) cutOff() {
 }
 
 // interrupt releases the started jobs and ignores all later nacks. It returns
-// the link that has jobs to report, or nil.
+// the link on which deliveries are left to report, or nil.
 func (r *receiver) interrupt() *link {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	r.interrupted = true
-	if !r.prefetch.enabled || r.prefetch.running == 0 && r.acks.fresh == 0 {
+	if r.link == nil || !r.jobsExtension || r.acks.open == 0 && r.acks.fresh == 0 {
 		return nil
 	}
 	for r.prefetch.started.head != nil {
 		r.settleLocked(r.prefetch.started.head, settlement{verdict: released})
 	}
+	r.acks.closing = true
 	return r.link
 }

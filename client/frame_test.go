@@ -28,7 +28,7 @@ func TestUnsendableFramesDoNotBreakTheSession(t *testing.T) {
 			"invalid frame":   {raw("\xff"), CodeInvalidArgument},
 			"large frame":     {raw(huge), CodePayloadTooLarge},
 			"invalid grant":   {grant("\xff"), CodeInvalidArgument},
-			"large grant":     {grant(huge), CodePayloadTooLarge},
+			"large grant":     {grant(huge), CodeInvalidArgument},
 			"split character": {c.SetFilters(t.Context(), Filter{Kind: "ga", Subjects: []string{"\xc3", "\xa9"}}), CodeInvalidArgument},
 			"large filter":    {c.SetFilters(t.Context(), Filter{Kind: "ga", Subjects: []string{huge}}), CodePayloadTooLarge},
 		} {

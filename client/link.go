@@ -70,7 +70,7 @@ func (c *Client) open(ctx context.Context, resume string) (*link, error) {
 }
 
 func (l *link) handshake(ctx context.Context, init *aetherv1.InitConnection) error {
-	if e := checkFrame(&aetherv1.UpstreamMessage{Payload: &aetherv1.UpstreamMessage_Init{Init: init}}, 0); e != nil {
+	if e := checkFrame(&aetherv1.UpstreamMessage{Payload: &aetherv1.UpstreamMessage_Init{Init: init}}); e != nil {
 		e.notStored, e.terminal = false, true
 		return e
 	}

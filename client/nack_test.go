@@ -96,7 +96,7 @@ func TestLongNackReasonsAreTruncatedAndFitFrames(t *testing.T) {
 	}
 	nacks := 0
 	for _, f := range a.flush() {
-		if e := checkFrame(f, 0); e != nil {
+		if e := checkFrame(f); e != nil {
 			t.Errorf("a frame of %d bytes: %v", proto.Size(f), e)
 		}
 		nacks += len(f.GetNack())

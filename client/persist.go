@@ -36,7 +36,7 @@ const minQueryBackoff, maxQueryBackoff = 100 * time.Millisecond, 2 * time.Second
 // an idempotent query after a lost connection, a store outage or throttling,
 // until ctx or the client ends.
 func (c *Client) persist(ctx context.Context, q query) (*aetherv1.DownstreamMessage, error) {
-	if e := checkFrame(q.frame(""), 0); e != nil {
+	if e := checkFrame(q.frame("")); e != nil {
 		return nil, e
 	}
 	pauses := backoff{least: minQueryBackoff, most: maxQueryBackoff}

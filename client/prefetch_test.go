@@ -308,6 +308,7 @@ func TestHandlerCutOffByCloseIsReleasedNotNacked(t *testing.T) {
 		go func() { closed <- c.Close(ctx) }()
 		p.wantAck(0, &aetherv1.DeliveryAck{Prefetch: jobs(0)})
 		p.wantAck(time.Second, &aetherv1.DeliveryAck{Released: []uint64{1}})
+		p.wantAck(0, &aetherv1.DeliveryAck{Closing: true})
 		if f := p.next(); f.GetHeartbeat() == nil {
 			t.Fatalf("got %v, want a heartbeat", f)
 		}
@@ -318,6 +319,25 @@ func TestHandlerCutOffByCloseIsReleasedNotNacked(t *testing.T) {
 		}
 		p.quiet()
 		noneOf(t, p.eof) // a half-close would complete a launched worker's task
+	})
+}
+
+func TestAgentCutOffByCloseAnnouncesItAndGivesUpOnASilentGateway(t *testing.T) {
+	bubble(t, func(t *testing.T, g *gateway) {
+		w, o := newScriptedWorker(g)
+		o.Identity = Agent("demo", "echo", "1")
+		c, p := g.connect(o, g.welcomeJobs)
+		p.deliver(1, "long", "")
+		expect(t, w.started)
+		ctx, cancel := context.WithCancel(t.Context())
+		cancel()
+		began := time.Now()
+		if err := c.Close(ctx); !errors.Is(err, context.Canceled) || time.Since(began) != handOverTimeout {
+			t.Errorf("Close: %v after %s", err, time.Since(began))
+		}
+		p.wantAck(0, &aetherv1.DeliveryAck{Closing: true})
+		p.next() // the heartbeat
+		p.quiet()
 	})
 }
 

@@ -289,11 +289,6 @@ func (c *Client) checkSend(msg *aetherv1.SendMessage, payload []byte) (int, *Err
 	if def := defaultType(msg.TargetTopic); def != Opaque && Type(msg.MessageType) != def {
 		return 0, refused(CodeInvalidArgument, "the type is %s, and this address takes only %s", Type(msg.MessageType), def)
 	}
-	if msg.Authorization != nil {
-		if e := checkFrame(msg, len(payload)+maxAddress); e != nil { // with room for the request id
-			return 0, e
-		}
-	}
 	if msg.TtlMs < 0 {
 		return 0, refused(CodeInvalidArgument, "the TTL is not positive")
 	}

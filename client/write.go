@@ -16,7 +16,7 @@ type rawFrame struct {
 
 // sendFrame hands a frame to the writer and waits until it is written.
 func (l *link) sendFrame(ctx context.Context, frame *aetherv1.UpstreamMessage) error {
-	if e := checkFrame(frame, 0); e != nil {
+	if e := checkFrame(frame); e != nil {
 		return e
 	}
 	f := &rawFrame{frame: frame, done: make(chan error, 1)}

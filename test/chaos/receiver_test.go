@@ -131,9 +131,5 @@ func (r *receiver) run(ctx context.Context, settle, stop <-chan struct{}, connec
 
 // close ends a client in order, or as if its program was killed.
 func (r *receiver) close(c *client.Client) {
-	if r.restless && r.rng.IntN(2) == 0 {
-		r.wire.crash(c)
-		return
-	}
-	closeClient(c, false)
+	r.wire.end(c, r.restless && r.rng.IntN(2) == 0)
 }

@@ -76,7 +76,7 @@ func (s *starter) run(ctx context.Context, settle, stop <-chan struct{}, connect
 			}
 		}
 		stay.Stop()
-		closeClient(c, again && s.rng.IntN(3) > 0)
+		s.wire.end(c, again && s.rng.IntN(3) > 0)
 		if !again || !wait(ctx, time.Duration(s.rng.Int64N(int64(2*time.Second)))) {
 			return nil
 		}
@@ -148,7 +148,7 @@ func serve(ctx context.Context, settle, stop <-chan struct{}, r *receiver, a *cl
 		}
 		switch calm := w.settled(); {
 		case killed && !calm && time.Now().After(end):
-			closeClient(c, true)
+			r.wire.crash(c)
 			return
 		case w.idle() > time.Second:
 			w.end()

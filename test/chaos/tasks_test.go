@@ -341,7 +341,7 @@ func (p *pooled) run(ctx context.Context, settle, stop <-chan struct{}, connecte
 		if !killed {
 			w.end()
 		}
-		closeClient(c, killed)
+		p.wire.end(c, killed)
 		w.end()
 		if !again || !wait(ctx, time.Duration(p.rng.Int64N(int64(3*time.Second)))) {
 			return nil
@@ -349,10 +349,10 @@ func (p *pooled) run(ctx context.Context, settle, stop <-chan struct{}, connecte
 	}
 }
 
-// closeClient ends a client in order, or as if its process was killed.
-func closeClient(c *client.Client, killed bool) {
+// closeClient ends a client in order, or without waiting for its handlers.
+func closeClient(c *client.Client, atOnce bool) {
 	limit := 5 * time.Second
-	if killed {
+	if atOnce {
 		limit = 0
 	}
 	ctx, cancel := context.WithTimeout(context.Background(), limit)

@@ -65,6 +65,15 @@ func (w *wire) dial(ctx context.Context, _ string) (net.Conn, error) {
 	return &mortal{conn, time.AfterFunc(life, func() { conn.Close() })}, nil
 }
 
+// end ends a client in order, or by a crash.
+func (w *wire) end(c *client.Client, killed bool) {
+	if killed {
+		w.crash(c)
+		return
+	}
+	closeClient(c, false)
+}
+
 // crash ends a client as the death of its process does. The connection ends
 // first, so that the SDK cannot return any job.
 func (w *wire) crash(c *client.Client) {

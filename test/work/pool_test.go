@@ -140,12 +140,12 @@ func TestIdleWorkerDoesNotGetTheJobOfAWorkerThatResumes(t *testing.T) {
 
 // More deploys than the crash limit interrupt one job.
 func TestRedeploysDuringALongJobCostNoAttempts(t *testing.T) {
-	onShared(t, func(t *testing.T, d *deployment) {
+	forConsumers(t, func(t *testing.T, d *deployment, id client.Identity, address string) {
 		var log jobLog
 		long := newLongJob()
-		options := client.Options{Identity: d.worker(), Handler: log.handler("worker", long.handle)}
+		options := client.Options{Identity: id, WaitForIdentity: timeout, Handler: log.handler("worker", long.handle)}
 		worker := d.connect(options)
-		d.producer().submit(t, d.pool(), "long", "queued")
+		d.producer().submit(t, address, "long", "queued")
 		expired, cancel := context.WithCancel(t.Context())
 		cancel()
 		for range 5 {
