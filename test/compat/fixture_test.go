@@ -2,7 +2,6 @@ package compat
 
 import (
 	"fmt"
-	"maps"
 	"os"
 	"reflect"
 	"slices"
@@ -85,9 +84,14 @@ func (o *opened) expectListings(t *testing.T) {
 			continue
 		}
 		for i, want := range o.Listings[line] {
-			if line == "tasks list" && slices.Contains([]any{o.IDs["assigned"], o.IDs["starting"], o.IDs["running"]}, want["task_id"]) {
-				want = maps.Clone(want)
-				maps.DeleteFunc(want, func(field string, _ any) bool { return slices.Contains(holderFields, field) })
+			if line == "tasks list" && want["completed_at"] == 0.0 {
+				// The worker lost its session with the old gateway. A task that it had not
+				// claimed may return to the queue.
+				delete(want, "disconnected_at")
+				if want["task_id"] == o.IDs["assigned"] {
+					delete(want, "assigned_to")
+					delete(want, "error")
+				}
 			}
 			for _, difference := range o.differences(fmt.Sprintf("[%d]", i), got[i], want) {
 				t.Errorf("`gateway %s`: %s", line, difference)
@@ -95,9 +99,6 @@ func (o *opened) expectListings(t *testing.T) {
 		}
 	}
 }
-
-// holderFields are the fields of a task that change when its holder is lost.
-var holderFields = []string{"assigned_to", "attempt", "disconnected_at", "error"}
 
 // differences compares decoded JSON. got may have more fields than want, and its
 // times, in seconds or milliseconds, must be shifted.
@@ -114,7 +115,10 @@ func (o *opened) differences(path string, got, want any) (list []string) {
 		if strings.HasSuffix(path, ".given_up_at_ms") {
 			break // The restore does not shift it, and nothing expires by it.
 		}
-		shifted := max(o.by.number(int64(want)), o.by.number(int64(want)*1000)/1000)
+		shifted := o.by.number(int64(want))
+		if shifted == int64(want) {
+			shifted = o.by.number(int64(want)*1000) / 1000
+		}
 		if got != float64(shifted) {
 			list = append(list, fmt.Sprintf("%s is %v, want %d", path, got, shifted))
 		}
@@ -234,19 +238,15 @@ func (o *opened) expectTasks(t *testing.T) {
 	takeAndComplete(clerk, "failed", 2)
 }
 
-// expectLaunch checks that a new orchestrator takes over the launch that was
-// starting, and that a clean close still completes a stored launch.
+// expectLaunch checks that an agent that was starting connects with the token
+// that the release issued, and that its clean close still completes the launch.
 func (o *opened) expectLaunch(t *testing.T) {
-	orchestrator := try(o.connect(t, client.Options{
-		Identity: client.Orchestrator("local", "2", "process"), Token: o.token(t, claims{"kind": "orchestrator", "workspaces": "*", "impl": "local", "spec": "2"}),
-	})).or(t)
-	a := await[client.Assigned](t, orchestrator).Assignment
-	equal(t, "launch", []string{a.TaskID, a.Identity, a.Params["image"]}, []string{o.IDs["starting"], agentAddress("lazy"), "lazy:1"})
-	lazy := try(o.connect(t, client.Options{Identity: client.Agent(workspace, "lazy", "1"), TaskToken: a.Token})).or(t)
+	lazy := try(o.connect(t, client.Options{Identity: client.Agent(workspace, "lazy", "1"), TaskToken: o.IDs["launch token"]})).or(t)
+	equal(t, "launch parameter", try(lazy.Config(lazy.ctx)).or(t).Task["lp.image"], "lazy:1")
 	equal(t, "backlog of the launched agent", string(lazy.next(t).Payload), "wake up")
 	check(t, lazy.Close(lazy.ctx))
 	eventually(t, "the launch is completed", func() bool {
-		return slices.ContainsFunc(o.list(t, "tasks list --status completed"), func(row map[string]any) bool { return row["task_id"] == a.TaskID })
+		return slices.ContainsFunc(o.list(t, "tasks list --status completed"), func(row map[string]any) bool { return row["task_id"] == o.IDs["starting"] })
 	})
 }
 

@@ -11,7 +11,7 @@ import (
 // manifest describes a fixture.
 type manifest struct {
 	Written time.Time
-	// IDs are the ids of tasks and grants and the API keys, by name.
+	// IDs are the ids of tasks and grants, the API keys and the launch token, by name.
 	IDs map[string]string
 	// Listings are the rows that the release's operator commands printed.
 	Listings map[string][]map[string]any

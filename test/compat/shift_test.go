@@ -11,7 +11,7 @@ import (
 	"google.golang.org/protobuf/encoding/protowire"
 )
 
-// shift moves the timestamps of a fixture forward, as if the release had stopped
+// shift moves the timestamps of a fixture, as if the release had stopped
 // a minute ago. Retention, expiry and deadlines then act the same on any date.
 //
 // The release stores all times as Unix milliseconds. A number counts as one if it

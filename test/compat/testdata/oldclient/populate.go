@@ -169,5 +169,6 @@ func writeLaunch(boss *peer, ids map[string]string) {
 	o := connect(client.Options{Identity: client.Orchestrator("local", "1", "process")},
 		jwt.MapClaims{"kind": "orchestrator", "workspaces": "*", "impl": "local", "spec": "1"})
 	boss.send(agentAddress("lazy"), "wake up")
-	ids["starting"] = must(o.ClaimTask(ctx, await[client.Assigned](o).Assignment.TaskID)).ID
+	a := await[client.Assigned](o).Assignment
+	ids["starting"], ids["launch token"] = must(o.ClaimTask(ctx, a.TaskID)).ID, a.Token
 }
