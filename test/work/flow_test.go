@@ -62,7 +62,7 @@ func TestHandlerWithABacklogGetsItsReplies(t *testing.T) {
 			reply, err := busy.Request(ctx, model.Address(), m.Payload)
 			if err != nil {
 				results <- err.Error()
-				return nil
+				return client.Drop(err)
 			}
 			results <- string(reply.Payload)
 			return nil

@@ -5,7 +5,7 @@ import type { Deferred } from "../src/events.js";
 import { deferred } from "../src/events.js";
 import { connect, retryAfter } from "../src/index.js";
 import type { DeadLetter, Message, Session } from "../src/index.js";
-import { Condition, Gateway } from "./server.js";
+import { Condition, Gateway, Network } from "./server.js";
 
 // Retries, dead letters and pools without workers, against the gateway's own program.
 
@@ -54,6 +54,32 @@ describe("retries", { concurrency: 8, timeout: 120_000 }, () => {
       await s.close();
       assert.deepEqual(attempts, [1]);
     }
+  });
+
+  test("only the message that crashes an agent is dead-lettered", async (t: TestContext) => {
+    const sender: Session = await agent(t, "unlucky");
+    const notice: Deferred<DeadLetter> = deferred();
+    sender.on("deadLetter", notice.resolve);
+    const identity = { workspace: "demo", implementation: "fragile", specifier: "1" };
+    const jobs: string[] = ["1", "poison", "2", "3"];
+    for (const job of jobs) await sender.send("ag::demo::fragile::1", job, { messageId: job });
+    const done = new Set<string>();
+    while (done.size < jobs.length - 1) {
+      const network: Network = await Network.to(gateway.address);
+      const s: Session = await connect({ url: network.url, token: gateway.agent("fragile"), agent: identity, connectTimeoutMs: 50_000 });
+      const over: Deferred<void> = deferred();
+      s.on("message", async (m: Message): Promise<void> => {
+        if (m.text() !== "poison") return done.add(m.text()).size === jobs.length - 1 ? over.resolve() : undefined;
+        network.down(); // to the gateway, this is the death of the process
+        over.resolve();
+        await s.ended;
+      });
+      await over.promise;
+      await s.close({ timeoutMs: 1 });
+      network.close();
+    }
+    const { messageId, reason } = await notice.promise;
+    assert.deepEqual([messageId, reason], ["poison", "crashed"]);
   });
 
   test("a receipt reports a pool without consumers", async (t: TestContext) => {
