@@ -47,7 +47,7 @@ func TestFailureDuringABreakIsReportedNotRunAgain(t *testing.T) {
 		p.assign(1, "a", 0)
 		expect(t, w.started)
 		g.cut()
-		p = g.accept() // the handshake is pending
+		g.accept() // the handshake is pending
 		w.results <- RetryAfter(errors.New("down"), time.Minute)
 		synctest.Wait()
 		failedAt := time.Now()
