@@ -11,12 +11,14 @@ for name in $(env | sed -n 's/^\(AETHER_[A-Za-z0-9_]*\)=.*/\1/p'); do
 	unset "$name"
 done
 
-# The gateway has the race detector; its clients need none.
+# The gateway has the race detector; its clients need none. RACE=0 leaves it out.
 temp=$(mktemp -d)
 trap 'rm -rf "$temp"' EXIT
 trap 'exit 1' HUP INT TERM
 export AETHER_TEST_GATEWAY="$temp/gateway"
-scripts/go.sh build -race -ldflags=-w -o "$AETHER_TEST_GATEWAY" ./cmd/gateway
+race=-race
+[ "${RACE:-1}" != 0 ] || race=-race=false
+scripts/go.sh build "$race" -ldflags=-w -o "$AETHER_TEST_GATEWAY" ./cmd/gateway
 
 minutes=${MINUTES:-1.25}
 seconds=$(awk "BEGIN { print int($minutes * 60) }")

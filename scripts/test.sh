@@ -52,6 +52,9 @@ short)
 	;;
 all)
 	build_gateway
+	# Compile first, so that the servers of the tests do not compete with the compiler.
+	scripts/go.sh list -test -export -deps $slow >/dev/null
+	scripts/go.sh list -race -test -export -deps $(quick) >/dev/null
 	# The slow suites leave the processors idle while they wait for faults and servers.
 	{
 		status=0
@@ -60,7 +63,7 @@ all)
 		exit "$status"
 	} >"$temp/output" 2>&1 &
 	beside=$!
-	go_test -count=1 -p 4 $slow || failed=1
+	go_test -count=1 -p 3 $slow || failed=1
 	wait "$beside" || failed=1
 	cat "$temp/output"
 	;;

@@ -39,6 +39,10 @@ func startDev(tb testing.TB) *gateway {
 	return g
 }
 
+// starting bounds the gateways that start at once. Each declares streams and
+// opens a dozen connections; a slow broker would let a crowd of them time out.
+var starting = make(chan struct{}, 2)
+
 // startServe starts `gateway serve` on a broker and a database, with more
 // settings.
 func startServe(tb testing.TB, broker, database string, env ...string) *gateway {
@@ -51,6 +55,8 @@ func startServe(tb testing.TB, broker, database string, env ...string) *gateway 
 		args: []string{"serve", "--grpc-addr", "127.0.0.1:0", "--http-addr", "127.0.0.1:0"},
 	}
 	g.env = append(g.env, env...)
+	starting <- struct{}{}
+	defer func() { <-starting }()
 	if _, stderr, code, err := command(g.env, "migrate", "up"); err != nil || code != 0 {
 		tb.Fatalf("gateway migrate up: exit %d, %v\n%s", code, err, stderr)
 	}

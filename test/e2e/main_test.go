@@ -27,7 +27,7 @@ func TestMain(m *testing.M) {
 	if os.Getenv(readerVariable) != "" {
 		os.Exit(readerMain())
 	}
-	testtier.Parallel(12)
+	testtier.Parallel(8)
 	flag.Parse()
 	os.Exit(run(m))
 }
