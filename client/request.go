@@ -24,7 +24,8 @@ const CodeNoReply Code = "CLIENT_NO_REPLY"
 // concurrent use.
 //
 // The error is that of Send if the message was refused, or has CodeNoReply if ctx
-// ended first. Kinds of principals that nothing can address cannot make requests.
+// ended first. A pool without consumers gives CodeNoReply at once, with the detail
+// "reason": "no_consumers". Kinds of principals that nothing can address cannot make requests.
 func (c *Client) Request(ctx context.Context, to string, payload []byte, opts ...SendOption) (*Message, error) {
 	msg := &aetherv1.SendMessage{TargetTopic: to}
 	address := c.Address()
@@ -50,6 +51,12 @@ func (c *Client) Request(ctx context.Context, to string, payload []byte, opts ..
 		case <-stored:
 			if p.err != nil {
 				return nil, p.err
+			}
+			if p.receipt.NoConsumers {
+				return nil, &Error{
+					Code: CodeNoReply, Message: "the pool has no worker and is not durable", Retryable: true,
+					To: to, MessageID: p.MessageID, Details: map[string]string{"reason": "no_consumers"},
+				}
 			}
 			stored = nil
 		case <-ctx.Done():

@@ -130,6 +130,9 @@ func (c *sendCmd) request(ctx context.Context, p *program, conn *client.Client, 
 	if failed, ok := errors.AsType[*startError](context.Cause(ctx)); ok && err != nil {
 		return fmt.Errorf("%w\nthe message is stored for it; `%s tasks list --identity %s` shows its starts", failed, to.name, c.To)
 	}
+	if e, ok := errors.AsType[*client.Error](err); ok && e.Details["reason"] == "no_consumers" {
+		return err
+	}
 	if client.CodeOf(err) == client.CodeNoReply {
 		return fmt.Errorf("%w\nthe message may be stored, and answered later: the answer then waits for %s, where `%s connect` shows it", err, to.who, to.name)
 	}

@@ -70,6 +70,10 @@ func TestSenderLearnsThatAPoolHasNoConsumers(t *testing.T) {
 		if code != 0 || !strings.Contains(stderr, "warning") {
 			t.Errorf("gateway send to a pool that never had a worker: exit code %d, %q", code, stderr)
 		}
+		_, err := producer.Request(bounded(t), d.pool(), []byte("question"))
+		if e, ok := errors.AsType[*client.Error](err); !ok || e.Code != client.CodeNoReply || e.Details["reason"] != "no_consumers" {
+			t.Errorf("a request to that pool: %v", err)
+		}
 
 		// The only worker restarts. Each job is done or reported.
 		must(t, d.connect(options).Close(bounded(t)))
