@@ -3,7 +3,6 @@ package gateway
 import (
 	"context"
 
-	"github.com/aether-gateway/gateway/internal/address"
 	"github.com/aether-gateway/gateway/internal/router"
 	"github.com/aether-gateway/gateway/internal/store"
 )
@@ -12,7 +11,6 @@ import (
 type mail struct {
 	router    *router.Router
 	mailboxes store.Mailboxes
-	positions store.Positions
 }
 
 func (m mail) Unread(ctx context.Context, addresses []string) (unread, unknown map[string]bool, err error) {
@@ -24,8 +22,5 @@ func (m mail) Waiting(ctx context.Context, prefix, after string, limit int) ([]s
 }
 
 func (m mail) ReadAt(ctx context.Context, identity string) (position uint64, ok bool, err error) {
-	if a, err := address.Parse(identity); err == nil && a.Prefix() == address.PrefixTaskBroadcast {
-		return m.router.PoolFloor(ctx, identity)
-	}
-	return m.positions.Position(ctx, identity, identity)
+	return m.router.ProgressOf(ctx, identity)
 }

@@ -18,7 +18,7 @@ func (g *Gateway) keepOrchestration(o *Options, mailboxes store.Mailboxes) sessi
 		return nil
 	}
 	g.Orchestration = orchestrator.New(orchestrator.Options{
-		Rows: o.Tasks, Tasks: g.Tasks, Registry: g.Registry, Presence: o.Presence, Mail: mail{g.Router, mailboxes, o.Positions}, Logger: o.Logger, Now: o.Now,
+		Rows: o.Tasks, Tasks: g.Tasks, Registry: g.Registry, Presence: o.Presence, Mail: mail{g.Router, mailboxes}, Logger: o.Logger, Now: o.Now,
 		Interrupted: g.Tasks.Interrupted, StartDeadline: o.StartDeadline, GraceWindow: o.TaskGrace, MaxAttempts: o.StartAttempts, Budgets: o.StartBudgets,
 	})
 	g.Tasks.Use(g.Orchestration, nil)

@@ -47,9 +47,8 @@ type Mail interface {
 	// Waiting returns up to limit addresses behind one, in their order, whose
 	// mail may wait without anybody there to read it.
 	Waiting(ctx context.Context, prefix, after string, limit int) ([]string, error)
-	// ReadAt returns up to where an identity has read its mail; ok is false if it
-	// never has. For a pool it returns a number that changes when the pool settles
-	// jobs.
+	// ReadAt returns a number that changes when the consumers of an address settle or
+	// fail messages; ok is false if they never have.
 	ReadAt(ctx context.Context, identity string) (position uint64, ok bool, err error)
 }
 

@@ -235,7 +235,11 @@ func (s *Service) rest(ctx context.Context, k look, read *uint64, asOf time.Time
 		return 0, nil
 	case !last.ChangedAt.Before(asOf.Truncate(time.Millisecond)): // as the store keeps times
 		return firstRetry, nil // it may have read meanwhile what was found
-	case k.sender != "" || last.State != store.TaskFailed && inVain(list, read) < restStarts:
+	case k.sender != "":
+		return 0, nil
+	}
+	// A poison message fails launches too, and needs more of them to be dead-lettered.
+	if n := inVain(list, read); n == 0 || last.State != store.TaskFailed && n < restStarts {
 		return 0, nil
 	}
 	return list[0].ChangedAt.Add(restAfter).Sub(now), nil

@@ -194,12 +194,8 @@ func isOpen(in *delivery.Inbox, position uint64) (open bool, attempts uint32) {
 	return false, 0
 }
 
-// CommittedUpTo returns the committed position of an exclusive address, or the floor of a
-// pool.
+// CommittedUpTo returns the committed position of an exclusive address.
 func (r *Router) CommittedUpTo(ctx context.Context, a address.Address) (position uint64, ok bool, err error) {
-	if a.Mode() == address.Workers {
-		return r.PoolFloor(ctx, a.String())
-	}
 	return r.positions.Position(ctx, a.String(), a.String())
 }
 

@@ -10,7 +10,7 @@ import (
 
 const (
 	// launchAhead is how long before its due time a retry launches its consumer.
-	launchAhead = 30 * time.Second
+	launchAhead = time.Second
 	// maxLaterLaunches bounds the offline addresses that wait for a retry. The
 	// orchestrator's periodic scan finds the others, and those of a gateway that died.
 	maxLaterLaunches = 1 << 16
@@ -24,15 +24,18 @@ type laterLaunches struct {
 	due map[string]time.Time
 }
 
-// countDelayed returns the number of retries that need no consumer yet.
-func countDelayed(rows []store.Retry) (n int) {
-	soon := time.Now().Add(launchAhead).UnixMilli()
+// countDelayed returns the number of retries that need no consumer yet, and the earliest
+// due time among them.
+func countDelayed(rows []store.Retry) (n int, next time.Time) {
+	soon := time.Now().Add(launchAhead)
 	for _, row := range rows {
-		if row.DueMS > soon {
-			n++
+		if due := time.UnixMilli(row.DueMS); due.After(soon) {
+			if n++; n == 1 || due.Before(next) {
+				next = due
+			}
 		}
 	}
-	return n
+	return n, next
 }
 
 // launchLater reports the backlog of an address to the starter when a retry is due.

@@ -428,7 +428,7 @@ func TestRetryLaunchesItsConsumerOnlyWhenItIsNearlyDue(t *testing.T) {
 	onBothKinds(t, func(t *testing.T, w *world, to string) {
 		a, c := w.agent("a", client(0)), w.consumer(to, "c", durable)
 		a.sendsJob(to, "x")
-		c.nackWith(c.gets(time.Second, "x")[0], retry.Nack{After: 10 * time.Minute})
+		c.nackWith(c.gets(time.Second, "x")[0], retry.Nack{After: 5 * time.Second})
 		c.end(retry.Closed)
 		var reports launchReports
 		w.r.SetStarter(&reports)
@@ -436,7 +436,7 @@ func TestRetryLaunchesItsConsumerOnlyWhenItIsNearlyDue(t *testing.T) {
 			if unread, _, err := w.r.Unread(t.Context(), []string{to}); err != nil || unread[to] != want {
 				t.Errorf("unread is %v, want %v: %v", unread[to], want, err)
 			}
-			time.Sleep(10*time.Minute + time.Second)
+			time.Sleep(6 * time.Second)
 		}
 		if reports.Load() == 0 {
 			t.Error("the starter received no report")

@@ -3,6 +3,7 @@ package router
 import (
 	"context"
 	"math"
+	"time"
 
 	"github.com/aether-gateway/gateway/internal/envelope"
 	"github.com/aether-gateway/gateway/internal/pool"
@@ -19,7 +20,8 @@ type PoolInfo struct {
 	// Exact is false if Backlog is a lower bound.
 	Exact bool
 
-	delayed int // the retries that are not due soon
+	delayed   int       // the retries that are not due soon
+	nextRetry time.Time // the earliest due time among them
 }
 
 // Pools returns the pools that are durable or have workers or jobs. It reads the log to
@@ -49,7 +51,8 @@ func (r *Router) poolInfo(ctx context.Context, state *store.PoolState, limit int
 	if err != nil {
 		return info, err
 	}
-	info.Retrying, info.delayed = len(retries), countDelayed(retries)
+	info.Retrying = len(retries)
+	info.delayed, info.nextRetry = countDelayed(retries)
 	log := r.newPoolLog(state.Address)
 	log.p.awaitOwn(ctx)
 	bounded, cancel := context.WithTimeout(ctx, oldestTimeout)
@@ -84,13 +87,10 @@ func (r *Router) poolNeedsWorker(ctx context.Context, address string) (needs, kn
 		return false, true, err
 	}
 	info, err := r.poolInfo(ctx, &state, 1)
-	return info.InFlight+info.Retrying+info.Backlog > info.delayed, info.Exact, err
-}
-
-// PoolFloor returns the position up to which a pool has claimed its jobs.
-func (r *Router) PoolFloor(ctx context.Context, address string) (position uint64, ok bool, err error) {
-	state, found, err := r.positions.Pool(ctx, address)
-	return uint64(max(state.Floor, 0)), found, err
+	if needs = info.InFlight+info.Retrying+info.Backlog > info.delayed; !needs && info.delayed > 0 {
+		r.launchLater(address, info.nextRetry)
+	}
+	return needs, info.Exact, err
 }
 
 // poolProgress reports whether a worker on this gateway holds the job at a position.

@@ -2,9 +2,12 @@ package router
 
 import (
 	"context"
+	"fmt"
+	"hash/crc32"
 	"strings"
 
 	"github.com/aether-gateway/gateway/internal/address"
+	"github.com/aether-gateway/gateway/internal/store"
 )
 
 // Starter is told of messages that are stored for somebody who is not there, so
@@ -107,4 +110,29 @@ func (r *Router) Unread(ctx context.Context, list []string) (unread, unknown map
 		}
 	}
 	return unread, unknown, nil
+}
+
+// ProgressOf returns a number that changes when the consumers of an address make
+// progress; ok is false if they have made none. A failed attempt is progress too, because
+// a message has a limited number of them. Without such attempts, the number is the
+// committed position or the pool's floor.
+func (r *Router) ProgressOf(ctx context.Context, address string) (progress uint64, ok bool, err error) {
+	if isPool(address) {
+		var state store.PoolState
+		state, ok, err = r.positions.Pool(ctx, address)
+		progress = uint64(max(state.Floor, 0))
+	} else {
+		progress, ok, err = r.positions.Position(ctx, address, address)
+	}
+	if err != nil {
+		return 0, false, err
+	}
+	rows, err := r.positions.Retries(ctx, address)
+	for _, row := range rows {
+		if row.Nacks+row.Crashes > 0 || row.Suspicion+row.Loss > 0 {
+			history := fmt.Append(nil, row.Position, row.Nacks, row.Crashes, row.Suspicion, row.Loss)
+			progress, ok = progress+uint64(crc32.ChecksumIEEE(history)), true
+		}
+	}
+	return progress, ok, err
 }

@@ -1,9 +1,7 @@
 package router
 
 import (
-	"cmp"
 	"context"
-	"slices"
 	"time"
 
 	"github.com/aether-gateway/gateway/internal/address"
@@ -142,8 +140,8 @@ func (r *Router) Backlogs(ctx context.Context, list []address.Address) (map[stri
 
 // withRetries adds the retries of an address to its backlog. They precede the rest.
 func (r *Router) withRetries(key string, b Backlog, rows []store.Retry) Backlog {
-	b.Count, b.Delayed = b.Count+uint64(len(rows)), uint64(countDelayed(rows))
-	b.nextRetry = time.UnixMilli(slices.MinFunc(rows, func(x, y store.Retry) int { return cmp.Compare(x.DueMS, y.DueMS) }).DueMS)
+	delayed, next := countDelayed(rows)
+	b.Count, b.Delayed, b.nextRetry = b.Count+uint64(len(rows)), uint64(delayed), next
 	p := r.partitionOf(key)
 	if first := rows[0].Position; p.covers(int64(first) - 1) {
 		if v, err := r.fetch(p, streams.Position(first)); err == nil {
