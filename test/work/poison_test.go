@@ -42,3 +42,32 @@ func TestOnlyThePoisonMessageIsDeadLettered(t *testing.T) {
 		}
 	})
 }
+
+// A launch has three attempts, and a poison message ends four processes.
+func TestPoisonMessageOfALaunchedConsumerIsDeadLettered(t *testing.T) {
+	onOwn(t, func(t *testing.T, d *deployment) {
+		var log jobLog
+		poisoned := make(chan struct{}, 1)
+		options := client.Options{Identity: client.Agent(d.ws, "lazy", "1"), WaitForIdentity: timeout, Handler: log.handler("agent", func(ctx context.Context, m *client.Message) error {
+			if string(m.Payload) != "poison" {
+				return nil
+			}
+			poisoned <- struct{}{}
+			<-ctx.Done()
+			return ctx.Err()
+		})}
+		d.cli("impl", "register", "--impl", "lazy", "--workspace", d.ws, "--profile", d.ws)
+		orchestrator, producer := d.connect(client.Options{Identity: client.Orchestrator("local", d.ws, d.ws)}), d.producer()
+		producer.submit(t, "ag::"+d.ws+"::lazy::1", "poison", "job")
+		for launch := range 5 {
+			eventually(t, "a launch", func() bool { return len(noticesOf[client.Assigned](orchestrator)) > launch })
+			options.TaskToken = noticesOf[client.Assigned](orchestrator)[launch].Assignment.Token
+			if agent := d.connect(options); launch < 4 {
+				await(t, "the poison message", poisoned)
+				agent.crash()
+			}
+		}
+		log.await(t, "job")
+		eventually(t, "the dead letter", func() bool { return len(d.deadLetters()) == 1 })
+	}, "AETHER_TASKS_GRACE_WINDOW=1s")
+}
