@@ -26,11 +26,11 @@ test: ## Run all tests on real servers (installs what they need)
 	@scripts/test.sh
 
 .PHONY: test-short
-test-short: ## Run the quick tests: no broker, no race detector
+test-short: ## Run the quick tests: no RabbitMQ, PostgreSQL or race detector
 	@scripts/test.sh short
 
 .PHONY: test-long
-test-long: ## Run all tests at full size with the race detector: more than an hour
+test-long: ## Run all tests at full size with the race detector
 	@scripts/test.sh long
 
 .PHONY: chaos

@@ -24,6 +24,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/auth"
 	"github.com/aether-gateway/gateway/internal/gateway"
 	"github.com/aether-gateway/gateway/internal/gateway/gatewaytest"
+	"github.com/aether-gateway/gateway/internal/testtier"
 	"github.com/aether-gateway/gateway/internal/tlsfile"
 	"github.com/aether-gateway/gateway/internal/tlsfile/tlstest"
 )
@@ -248,6 +249,7 @@ func from(host string) grpc.DialOption {
 // and good credentials from the address that a load balancer shares get in
 // throughout. Unless AETHER_TEST_LONG=1 it fails 2,500 times.
 func Test35TenThousandFailedLogins(t *testing.T) {
+	testtier.SkipShort(t)
 	t.Parallel()
 	const crowd = 8
 	attempts := 2500

@@ -15,6 +15,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/gateway/gatewaytest"
 	"github.com/aether-gateway/gateway/internal/presence/redis/redistest"
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/testtier"
 )
 
 func kvFrame(op *aetherv1.KVOperation) *aetherv1.UpstreamMessage {
@@ -155,6 +156,7 @@ func TestKeysBeforeTheEnd(t *testing.T) {
 // Fifty at a time over two gateways on PostgreSQL: a guarded counter comes to
 // its guard and not past it, a set has each member once, one of many makes a key.
 func Test15AtomicOnTwoGateways(t *testing.T) {
+	testtier.SkipShort(t)
 	t.Parallel()
 	redis, shared := redistest.Aged(t), gatewaytest.Shared(t)
 	database := onPostgres(t)

@@ -9,10 +9,12 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/gateway"
 	"github.com/aether-gateway/gateway/internal/gateway/gatewaytest"
+	"github.com/aether-gateway/gateway/internal/testtier"
 )
 
 // Several pairs at full speed: each pair gets everything, in order.
 func TestPairs(t *testing.T) {
+	testtier.SkipShort(t)
 	t.Parallel()
 	// It is about order: a machine that is too busy to confirm in time must not
 	// turn it into a test of time-outs.

@@ -19,6 +19,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/gateway/gatewaytest"
 	"github.com/aether-gateway/gateway/internal/policy/policytest"
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/testtier"
 )
 
 // until asks until the answer is yes, for as long as a test waits.
@@ -153,6 +154,7 @@ func askers(t *testing.T, g *gatewaytest.Gateway, own string) (list []asker) {
 // malformed addresses × rules, each asked by a send through Connect: all
 // answers are those of an oracle, and what was refused was not stored.
 func TestRow18MatrixOfTwoGateways(t *testing.T) {
+	testtier.SkipShort(t)
 	t.Parallel()
 	c := newCluster(t)
 	gateways := []*gatewaytest.Gateway{c.a, c.b}

@@ -16,6 +16,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/gateway/gatewaytest"
 	"github.com/aether-gateway/gateway/internal/session"
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/testtier"
 )
 
 func switchTo(peer *gatewaytest.Peer, workspace string) {
@@ -94,6 +95,7 @@ func hears(t *testing.T, peer *gatewaytest.Peer, workspace, text string) {
 
 // A change of workspace, on two gateways.
 func Test16Switch(t *testing.T) {
+	testtier.SkipShort(t)
 	t.Parallel()
 	r := newRealm(t, "w", "v", "x")
 	t.Run("a user changes workspaces", r.changes)

@@ -23,7 +23,7 @@
 // Gateway and Program return programs of this module for a test to start.
 //
 // A missing server fails the test. It is never a reason to skip. Under -short,
-// a test that asks for RabbitMQ or for a program is skipped.
+// a test that asks for RabbitMQ, PostgreSQL or a program is skipped.
 //
 // Only tests import this package; it imports nothing of the gateway.
 package testservices

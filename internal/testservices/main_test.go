@@ -47,6 +47,7 @@ func failing(t *testing.T, do func(testing.TB)) string {
 
 // A machine without the servers must fail the tests and say what helps.
 func TestMissingPrograms(t *testing.T) {
+	testtier.SkipShort(t)
 	t.Setenv("PATH", t.TempDir())
 	for name, start := range map[string]func(testing.TB){
 		"RabbitMQ": func(tb testing.TB) { NewBroker(tb) }, // epmd is looked up there
@@ -79,6 +80,7 @@ func TestSharedServersArePreserved(t *testing.T) {
 }
 
 func TestSharedServersNeedMain(t *testing.T) {
+	testtier.SkipShort(t)
 	mainRuns.Store(false)
 	defer mainRuns.Store(true)
 	if got := failing(t, func(tb testing.TB) { RabbitMQ(tb) }); !strings.Contains(got, "TestMain") {

@@ -16,6 +16,8 @@ import (
 	"time"
 
 	"github.com/jackc/pgx/v5"
+
+	"github.com/aether-gateway/gateway/internal/testtier"
 )
 
 const postgresStartLimit = 3 * time.Minute
@@ -81,6 +83,7 @@ func PostgresLike(tb testing.TB, prepare func(url string) error) *Database {
 // sharedServer returns the server of all tests of this binary.
 func sharedServer(tb testing.TB) *cluster {
 	tb.Helper()
+	testtier.SkipShort(tb)
 	needMain(tb)
 	sharedCluster.once.Do(func() {
 		sharedCluster.cluster, sharedCluster.err = newCluster()
@@ -109,6 +112,7 @@ func sharedDatabase(tb testing.TB, c *cluster, template string) *Database {
 // start it, with one empty database. It ends with the test.
 func NewPostgres(tb testing.TB) *Database {
 	tb.Helper()
+	testtier.SkipShort(tb)
 	c, err := newCluster()
 	if err != nil {
 		tb.Fatalf("testservices: PostgreSQL: %v", err)

@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"github.com/aether-gateway/gateway/internal/testservices"
+	"github.com/aether-gateway/gateway/internal/testtier"
 )
 
 // The kinds of deployment, which name the subtests.
@@ -78,9 +79,7 @@ func own(t *testing.T, kind string, body func(*testing.T, *deployment), env []st
 
 func subtest(t *testing.T, kind string, body func(*testing.T)) {
 	t.Run(kind, func(t *testing.T) {
-		if kind == cluster && testing.Short() {
-			t.Skip("needs RabbitMQ, PostgreSQL and Redis")
-		}
+		testtier.SkipShort(t)
 		t.Parallel()
 		body(t)
 	})
