@@ -171,8 +171,10 @@ func topicsText(topics []wiring.Topic) string {
 func retryText(t *wiring.Topic) string {
 	var parts []string
 	for _, option := range [][2]string{
-		{"max_attempts", strconv.Itoa(t.Retry.MaxAttempts)}, {"max_crashes", strconv.Itoa(t.Retry.MaxCrashes)},
-		{"initial_delay", FormatDuration(t.Retry.InitialDelay)}, {"max_delay", FormatDuration(t.Retry.MaxDelay)},
+		{"max_attempts", strconv.Itoa(t.Retry.MaxAttempts)},
+		{"max_crashes", strconv.Itoa(t.Retry.MaxCrashes)},
+		{"initial_delay", FormatDuration(t.Retry.InitialDelay)},
+		{"max_delay", FormatDuration(t.Retry.MaxDelay)},
 	} {
 		if t.Given["retry."+option[0]] {
 			parts = append(parts, option[0]+": "+option[1])

@@ -36,18 +36,29 @@ func (forgetful) Position(context.Context, string, string) (uint64, bool, error)
 	return 0, false, nil
 }
 
-func (forgetful) Retries(context.Context, string) ([]store.Retry, error)               { return nil, nil }
+func (forgetful) Retries(context.Context, string) ([]store.Retry, error) { return nil, nil }
+
 func (forgetful) ChangeRetries(context.Context, string, []store.Retry, []uint64) error { return nil }
-func (forgetful) PoolGateways(context.Context) ([]string, error)                       { return nil, nil }
-func (forgetful) ListPools(context.Context, string, int) ([]store.PoolState, error)    { return nil, nil }
-func (forgetful) CountDurablePools(context.Context) (map[string]int64, error)          { return nil, nil }
-func (forgetful) PositionsUnder(context.Context, string) ([]store.Position, error)     { return nil, nil }
-func (forgetful) Commit(context.Context, []store.Commit) error                         { return nil }
-func (forgetful) CommitClean(context.Context, []store.Commit) error                    { return nil }
-func (forgetful) TouchSessions(context.Context, []store.Session) error                 { return nil }
-func (forgetful) RaiseNotes(context.Context, []store.Raise) (int64, error)             { return 0, nil }
-func (forgetful) DeleteNotes(context.Context, []store.Note) (int64, error)             { return 0, nil }
-func (forgetful) Note(context.Context, string) (uint64, bool, error)                   { return 0, false, nil }
+
+func (forgetful) PoolGateways(context.Context) ([]string, error) { return nil, nil }
+
+func (forgetful) ListPools(context.Context, string, int) ([]store.PoolState, error) { return nil, nil }
+
+func (forgetful) CountDurablePools(context.Context) (map[string]int64, error) { return nil, nil }
+
+func (forgetful) PositionsUnder(context.Context, string) ([]store.Position, error) { return nil, nil }
+
+func (forgetful) Commit(context.Context, []store.Commit) error { return nil }
+
+func (forgetful) CommitClean(context.Context, []store.Commit) error { return nil }
+
+func (forgetful) TouchSessions(context.Context, []store.Session) error { return nil }
+
+func (forgetful) RaiseNotes(context.Context, []store.Raise) (int64, error) { return 0, nil }
+
+func (forgetful) DeleteNotes(context.Context, []store.Note) (int64, error) { return 0, nil }
+
+func (forgetful) Note(context.Context, string) (uint64, bool, error) { return 0, false, nil }
 
 func (forgetful) BeginSession(context.Context, store.Session) (store.Mark, error) {
 	return store.Mark{}, nil

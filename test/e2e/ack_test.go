@@ -214,8 +214,16 @@ func testBadAcks(t *testing.T, g *gateway) {
 	// A repeat has no effect and no answer: the next error is that of the last frame.
 	receiver.acks(2)
 	for _, repeat := range []*aetherv1.DeliveryAck{
-		{UpTo: 2}, {UpTo: 1}, {Ids: []uint64{2}}, nack(1), {Ids: []uint64{4}}, {Ids: []uint64{4}}, nack(4),
-		{Nack: []*aetherv1.Nack{{DeliveryId: 5}}}, nack(5), {Ids: []uint64{5}},
+		{UpTo: 2},
+		{UpTo: 1},
+		{Ids: []uint64{2}},
+		nack(1),
+		{Ids: []uint64{4}},
+		{Ids: []uint64{4}},
+		nack(4),
+		{Nack: []*aetherv1.Nack{{DeliveryId: 5}}},
+		nack(5),
+		{Ids: []uint64{5}},
 	} {
 		receiver.acknowledgeFrame(repeat)
 	}
