@@ -18,10 +18,13 @@ func (p *Pool) committed(ctx context.Context, r *round) error {
 	if polled {
 		p.known.pollAt = r.now.Add(pollInterval)
 	}
+	if r.plan.waiting { // the choice of the worker to be emptied depends on the time
+		p.known.pollAt = r.now.Add(drainAge)
+	}
 	p.turn = r.plan.turn
 	for _, s := range r.plan.slots {
 		for _, j := range s.jobs {
-			s.w.jobs[j.Position] = j
+			s.w.jobs[j.Position], j.claimed = j, r.now
 		}
 		s.w.unsent, s.w.turn = append(s.w.unsent, s.jobs...), s.turn
 	}

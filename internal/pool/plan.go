@@ -1,8 +1,18 @@
 package pool
 
 import (
+	"time"
+
 	"github.com/aether-gateway/gateway/internal/retry"
 	"github.com/aether-gateway/gateway/internal/store"
+)
+
+// A suspect needs a worker without jobs, and busy workers might never be empty. So one
+// worker gets no more jobs until it is empty, but only while all its jobs are younger
+// than drainAge. After a suspect has waited for drainAfter, any worker will do.
+const (
+	drainAge   = time.Second
+	drainAfter = time.Minute
 )
 
 // plan assigns jobs to workers. It changes neither of them, because the round may fail.
@@ -12,6 +22,7 @@ type plan struct {
 	free     int  // the sum over slots
 	healthy  int  // workers on any gateway whose last job did not fail
 	draining bool // one worker is being emptied for a suspect
+	waiting  bool // a suspect has found no empty worker
 	turn     uint64
 }
 
@@ -64,15 +75,31 @@ func (pl *plan) assign(j *job) bool {
 	alone := retry.Suspect(&j.Retry)
 	best := pl.best(&j.Retry, alone)
 	if best == nil {
-		// Busy workers might never be empty at once, so one of them gets no more jobs.
-		if s := pl.best(&j.Retry, false); alone && s != nil && !pl.draining {
-			pl.draining = true
-			pl.close(s)
+		if alone {
+			pl.drainFor(&j.Retry)
 		}
 		return false
 	}
 	pl.give(best, j)
 	return true
+}
+
+// drainFor closes the least loaded worker that may be emptied for a suspect.
+func (pl *plan) drainFor(r *store.Retry) {
+	if pl.waiting = true; pl.draining {
+		return
+	}
+	overdue := time.Since(time.UnixMilli(r.DueMS)) > drainAfter
+	var best *slot
+	for i := range pl.slots {
+		if s := &pl.slots[i]; s.free > 0 && (overdue || !s.w.hasJobOlderThan(drainAge)) && (best == nil || s.before(best)) {
+			best = s
+		}
+	}
+	if best != nil {
+		pl.draining = true
+		pl.close(best)
+	}
 }
 
 // best returns the least loaded worker that may take a job. A retry prefers a worker

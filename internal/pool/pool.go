@@ -178,7 +178,9 @@ func (p *Pool) finish(j *job) {
 
 // requeue turns a claimed job into a retry that is due after a delay.
 func (p *Pool) requeue(j *job, delay time.Duration) {
-	if j.DueMS = 0; delay > 0 {
+	// Without a delay, the clocks of other gateways must not hold the job back. A possible
+	// suspect needs the time, because its wait is measured.
+	if j.DueMS = 0; delay > 0 || j.Loss != 0 {
 		j.DueMS = time.Now().Add(delay).UnixMilli()
 	}
 	p.store(j)

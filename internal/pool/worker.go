@@ -54,7 +54,8 @@ type Worker struct {
 // job is a message that this gateway has claimed, or may claim.
 type job struct {
 	store.Retry
-	view *envelope.View // nil if the job must be fetched, or has been delivered
+	view    *envelope.View // nil if the job must be fetched, or has been delivered
+	claimed time.Time
 	// evicted reports that another gateway has turned the claim into a retry.
 	evicted bool
 }
@@ -116,6 +117,16 @@ func (w *Worker) room() (load, free int) {
 		return load, 0
 	}
 	return load, max(0, min(free, w.prefetch.Load().Jobs-len(w.jobs)))
+}
+
+func (w *Worker) hasJobOlderThan(age time.Duration) bool {
+	since := time.Now().Add(-age)
+	for _, j := range w.jobs {
+		if !j.claimed.After(since) {
+			return true
+		}
+	}
+	return false
 }
 
 // isolated reports whether the worker holds a lone suspect.

@@ -448,3 +448,27 @@ type launchReports struct{ atomic.Int32 }
 
 func (*launchReports) Armed() bool            { return true }
 func (l *launchReports) Waits(_, _, _ string) { l.Add(1) }
+
+func TestSuspectDoesNotIdleAWorkerWithALongJob(t *testing.T) {
+	inVirtualTime(t, func(t *testing.T, w *world) {
+		a, busy := w.agent("a", client(0)), w.consumer(workersTopic, "busy", prefetch(pool.Prefetch{Jobs: 4}))
+		a.sendsJob(workersTopic, "long")
+		long := busy.gets(time.Second, "long")[0]
+		killed := w.consumer(workersTopic, "killed")
+		a.sendsJob(workersTopic, "suspect")
+		killed.gets(time.Second, "suspect")
+		killed.end(retry.Lost)
+		busy.gets(10 * time.Second)
+		a.sendsJob(workersTopic, "short")
+		if err := busy.box.AckOne(busy.gets(0, "short")[0].GetDeliveryId()); err != nil {
+			t.Fatal(err)
+		}
+		// After a minute the suspect goes first, so that steady traffic cannot starve it.
+		busy.gets(time.Minute)
+		a.sendsJob(workersTopic, "late")
+		busy.gets(time.Second)
+		busy.ack(long.GetDeliveryId())
+		busy.ack(busy.gets(0, "suspect")[0].GetDeliveryId())
+		busy.gets(0, "late")
+	})
+}
