@@ -44,6 +44,9 @@ func (c *Config) check(found Problems) Problems {
 	if !bad("session.queue_bytes") && !bad("max_payload") && c.Session.QueueBytes < c.MaxPayload+4*kib && c.IsSet("session.queue_bytes") {
 		add("session.queue_bytes", "is %s; the largest message (max_payload %s) must fit", c.Session.QueueBytes, c.MaxPayload)
 	}
+	if !bad("retry.initial_delay") && !bad("retry.max_delay") && c.Retry.InitialDelay > c.Retry.MaxDelay {
+		add("retry.initial_delay", "is %s, above retry.max_delay (%s)", FormatDuration(c.Retry.InitialDelay), FormatDuration(c.Retry.MaxDelay))
+	}
 	if c.Auth.Issuer == "" && !bad("auth.issuer") {
 		add("auth.issuer", "must not be empty")
 	}

@@ -346,11 +346,12 @@ routes:
 func TestRetryAndDurableOfTopicsAreChecked(t *testing.T) {
 	t.Parallel()
 	for declaration, want := range map[string]string{
-		"{prefix: ag, durable: true}":              "topics[0].durable",
-		"{prefix: ga, retry: {max_attempts: 2}}":   "topics[0].retry",
-		"{prefix: tb, retry: {max_attempts: 0}}":   "topics[0].retry.max_attempts",
-		"{prefix: tb, retry: {max_delay: 2h}}":     "topics[0].retry.max_delay",
-		"{prefix: tb, retry: {maximum_delay: 1s}}": "maximum_delay",
+		"{prefix: ag, durable: true}":                             "topics[0].durable",
+		"{prefix: ga, retry: {max_attempts: 2}}":                  "topics[0].retry",
+		"{prefix: tb, retry: {max_attempts: 0}}":                  "topics[0].retry.max_attempts",
+		"{prefix: tb, retry: {max_delay: 2h}}":                    "topics[0].retry.max_delay",
+		"{prefix: tb, retry: {initial_delay: 9s, max_delay: 1s}}": "topics[0].retry.initial_delay",
+		"{prefix: tb, retry: {maximum_delay: 1s}}":                "maximum_delay",
 	} {
 		if _, err := Load(Options{Mode: Dev, File: writeFile(t, "topics: ["+declaration+"]")}); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%s: %v", declaration, err)

@@ -68,7 +68,7 @@ func (p Policy) backoff(nacks int) time.Duration {
 	for i := 1; i < nacks && d < p.MaxDelay; i++ {
 		d *= 2
 	}
-	d = min(d, p.MaxDelay)
+	d = max(min(d, p.MaxDelay), p.InitialDelay) // the two may come from different settings
 	return d - rand.N(d/5+1)
 }
 

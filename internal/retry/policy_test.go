@@ -55,3 +55,10 @@ func TestClientWithoutTheExtensionIsSuspectedAtTheSecondLossInOnePlace(t *testin
 		t.Errorf("a lone suspect: %+v", b)
 	}
 }
+
+func TestInitialDelayAboveAnInheritedMaximumCounts(t *testing.T) {
+	t.Parallel()
+	if d := (Policy{InitialDelay: 2 * time.Minute}).Or(Default).backoff(3); d < 96*time.Second || d > 2*time.Minute {
+		t.Errorf("the delay is %v", d)
+	}
+}

@@ -22,6 +22,9 @@ func (t *Topic) judgeRetry(path string) (faults []Fault) {
 	count("retry.max_crashes", t.Retry.MaxCrashes)
 	delay("retry.initial_delay", t.Retry.InitialDelay)
 	delay("retry.max_delay", t.Retry.MaxDelay)
+	if r := t.Retry; len(faults) == 0 && r.MaxDelay > 0 && r.InitialDelay > r.MaxDelay {
+		faults = append(faults, faultf(path+".retry.initial_delay", OutOfRange, "is %s; accepted is at most the %s of max_delay", r.InitialDelay, r.MaxDelay))
+	}
 	return faults
 }
 
