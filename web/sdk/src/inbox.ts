@@ -213,7 +213,7 @@ export class Inbox {
         if (!this.parts.manual) this.settle(entry.message, "acked", "");
       } catch (reason) {
         this.settle(entry.message, "requeued", messageOf(reason), delayOf(reason));
-        this.parts.failed(reason);
+        if (delayOf(reason) === 0) this.parts.failed(reason); // a retry that the handler scheduled is no surprise
       }
     }
     this.#running = false;

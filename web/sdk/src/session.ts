@@ -246,7 +246,11 @@ export class Session {
     const metadata = { ...options.metadata, [correlationId]: correlation, [replyTo]: this.address };
     const timeoutMs = options.timeoutMs ?? 60_000;
     const sent = this.#outbox.send({ ...this.prepare(topic, payload, { ...options, metadata }), timeoutMs, awaitReply: true }, options.signal);
-    return this.#requests.ask(correlation, timeoutMs, sent, options.signal);
+    const kept = sent.then((receipt: Receipt): void => {
+      if (!receipt.noConsumers) return;
+      throw new AetherError("CLIENT_NO_REPLY", "the pool has no worker and is not durable", { retryable: true, details: { reason: "no_consumers" } });
+    });
+    return this.#requests.ask(correlation, timeoutMs, kept, options.signal);
   }
 
   /** Moves a user to another workspace; refused, everything stays as it is. */

@@ -85,6 +85,7 @@ describe("retries", { concurrency: 8, timeout: 120_000 }, () => {
   test("a receipt reports a pool without consumers", async (t: TestContext) => {
     const sender: Session = await agent(t, "lonely");
     assert.equal((await sender.send("tb::demo::nobody", "job")).noConsumers, true);
+    await assert.rejects(sender.request("tb::demo::nobody", "job"), { code: "CLIENT_NO_REPLY", details: { reason: "no_consumers" } });
     assert.equal((await sender.send("ag::demo::nobody::1", "message")).noConsumers, undefined);
   });
 });
