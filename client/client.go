@@ -212,6 +212,8 @@ func (c *Client) SendFrame(ctx context.Context, frame *aetherv1.UpstreamMessage)
 // half-closed, which tells the gateway that this principal has left (and, for a
 // task, that it is completed). Messages that no handler has begun come again to
 // the next session of this identity; a pool's jobs return to the pool at once.
+// Close does not wait for a connection. Without one it still returns nil, and the
+// gateway redelivers the messages whose acknowledgements were not written.
 //
 // When ctx ends first, the rest is cut off: the error has CodeGaveUp, sends without
 // an answer fail, and handlers see their context end but are not waited for.

@@ -12,6 +12,7 @@ import (
 	"google.golang.org/grpc/status"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/diagnostic"
 )
 
 // Code names what went wrong. Those that begin with ERR_ are the gateway's, and
@@ -95,7 +96,7 @@ type Error struct {
 func (e *Error) Error() string {
 	s := "client: "
 	if e.To != "" {
-		s += "send to " + e.To + ": "
+		s += "send to " + diagnostic.Clean(e.To, maxShownAddress) + ": "
 	}
 	s += string(e.Code)
 	if e.Message != "" {
@@ -103,6 +104,10 @@ func (e *Error) Error() string {
 	}
 	return s
 }
+
+// maxShownAddress bounds the address in the text of an error, in bytes. Every valid
+// address fits.
+const maxShownAddress = 1024
 
 // Unwrap is the cause: a gRPC status error for connection errors, the context's
 // error for calls that were given up, [ErrClosed] on a closed client, or nil.

@@ -262,7 +262,10 @@ func (c *Client) checkSend(msg *aetherv1.SendMessage, payload []byte) (int, *Err
 	if msg.MessageId == noMessageID {
 		return 0, refused(CodeInvalidArgument, "the id given by WithMessageID is empty; without that option the client makes one")
 	}
-	if n := len(msg.MessageId); n > maxMessageID || !utf8.ValidString(msg.MessageId) {
+	if !utf8.ValidString(msg.MessageId) {
+		return 0, refused(CodeInvalidArgument, "the message id is not valid UTF-8")
+	}
+	if n := len(msg.MessageId); n > maxMessageID {
 		return 0, refused(CodeInvalidArgument, "a message id has 1 to %d bytes of UTF-8; this one has %d", maxMessageID, n)
 	}
 	if len(msg.Subject) > maxSubject || !utf8.ValidString(msg.Subject) {

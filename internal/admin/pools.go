@@ -52,11 +52,8 @@ func (s *Service) DeletePool(ctx context.Context, r *adminv1.DeletePoolRequest) 
 
 func (s *Service) deletePool(ctx context.Context, text string) error {
 	a, err := address.Parse(text)
-	if err != nil {
-		return status.Errorf(codes.InvalidArgument, "the address: %v", err)
-	}
-	if a.Prefix() != address.PrefixTaskBroadcast {
-		return status.Errorf(codes.InvalidArgument, "%s is not a pool; a pool's address is tb::WORKSPACE::IMPLEMENTATION", a)
+	if err != nil || a.Prefix() != address.PrefixTaskBroadcast {
+		return status.Errorf(codes.InvalidArgument, "%.256q is not a pool; a pool's address is tb::WORKSPACE::IMPLEMENTATION", text)
 	}
 	switch err := s.o.Router.DeletePool(ctx, a.String()); {
 	case errors.Is(err, store.ErrNotFound):
