@@ -188,6 +188,7 @@ linters:
             - github.com/aether-gateway/gateway/internal/sqlitefile
             - github.com/aether-gateway/gateway/internal/envelope
             - github.com/aether-gateway/gateway/gen
+            - github.com/aether-gateway/gateway/internal/testtier # for the conformance suite
           deny:
             - pkg: github.com/aether-gateway/gateway
               desc: knows the log only
@@ -198,6 +199,7 @@ linters:
             - github.com/aether-gateway/gateway/internal/store
             - github.com/aether-gateway/gateway/internal/sqlitefile
             - github.com/aether-gateway/gateway/migrations
+            - github.com/aether-gateway/gateway/internal/testtier # for the conformance suite
           deny:
             - pkg: github.com/aether-gateway/gateway
               desc: knows the database only
@@ -274,6 +276,7 @@ linters:
           files: ["**/internal/presence/**", "!$test", "!**/internal/presence/redis/redistest/**"]
           allow:
             - github.com/aether-gateway/gateway/internal/presence
+            - github.com/aether-gateway/gateway/internal/testtier # for the conformance suite
           deny:
             - pkg: github.com/aether-gateway/gateway
               desc: knows leases only
