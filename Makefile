@@ -91,7 +91,7 @@ fuzz: ## Run each fuzz test for FUZZTIME (10s)
 	@scripts/fuzz.sh $(FUZZTIME)
 
 .PHONY: model
-model: ## Test rings, routes, groups and tracked sends against their models: 5 seeds, a million steps each
+model: ## Test rings, routes and tracked sends against their models: 5 seeds, a million steps each
 	@AETHER_TEST_LONG=1 scripts/test.sh -count=1 -run '^TestModel$$' ./internal/delivery/...
 
 .PHONY: bench
