@@ -267,7 +267,7 @@ func (fd *feed) forward(ctx context.Context, list []forwarding) bool {
 		if fd.lease.Lost() {
 			return false
 		}
-		b := fd.begin(len(list))
+		b := fd.begin(list)
 		for i := range list {
 			fd.publish(b, i, &list[i])
 		}

@@ -7,6 +7,7 @@ import (
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/address"
+	"github.com/aether-gateway/gateway/internal/envelope"
 	"github.com/aether-gateway/gateway/internal/subject"
 	"github.com/aether-gateway/gateway/internal/wiring"
 )
@@ -204,6 +205,44 @@ func TestRuntime7RoutesTryAgain(t *testing.T) {
 	w.store.fail(false)
 	w.count(func(s *Stats) uint64 { return s.Forwarded.Load() }, 21)
 	w.agent("out", client(0)).wants(want...)
+}
+
+// The store recovers while a batch is being published. The rest of the batch must not
+// overtake the message that failed, and other addresses are not held up.
+func TestForwardedBatchStopsBehindAFailedMessage(t *testing.T) {
+	t.Parallel()
+	absent := path(t, "r", "ag::w::i::in", "", "ag::w::i::out")
+	present := path(t, "s", "ag::w::i::in", "", "ag::w::i::other")
+	w := setup(t, with(absent, present))
+	w.forwarding(absent)
+	other := w.agent("other", client(0))
+	list := []forwarding{{route: 0}, {route: 0}, {route: 1}}
+	for i := range list {
+		e := envelope.Envelope{Source: "ag::w::i::a", Topic: "ag::w::i::in", MessageID: fmt.Sprint(i), Payload: []byte(fmt.Sprint(i)), Origin: 1, Seq: 1}
+		if err := list[i].view.Parse(e.Append(nil)); err != nil {
+			t.Fatal(err)
+		}
+	}
+	fd := &feed{f: w.r.forwarder, p: w.r.parts[0], senders: map[string]*Sender{}}
+	b := fd.begin(list)
+
+	w.store.fail(true)
+	fd.publish(b, 0, &list[0])
+	w.eventually(func() bool { return b.outcome(0) != nil })
+	w.store.fail(false)
+	out := w.agent("out", client(0))
+	fd.publish(b, 1, &list[1])
+	fd.publish(b, 2, &list[2])
+	<-b.settled
+	if err := b.outcome(1); err == nil || !err.Retryable {
+		t.Fatalf("the second message to the address got %v, want a retryable error", err)
+	}
+	other.wants("2")
+
+	if !fd.forward(t.Context(), list[:2]) {
+		t.Fatal("the retry did not finish")
+	}
+	out.wants("0", "1")
 }
 
 // A gateway dies after it has forwarded and before that was committed. The next

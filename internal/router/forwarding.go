@@ -45,10 +45,17 @@ type batch struct {
 	left int
 	errs []*wireerr.Error
 	told []bool
+	to   []string // the address of each message
+	// failed holds the addresses with a message that will be retried.
+	failed map[string]bool
 }
 
-func newBatch(base uint64, n int) *batch {
-	return &batch{base: base, settled: make(chan struct{}), left: n, errs: make([]*wireerr.Error, n), told: make([]bool, n)}
+func newBatch(base uint64, to []string) *batch {
+	n := len(to)
+	return &batch{
+		base: base, settled: make(chan struct{}), left: n, errs: make([]*wireerr.Error, n), told: make([]bool, n),
+		to: to, failed: map[string]bool{},
+	}
 }
 
 // settle records an outcome; nil is stored. Of two the first counts.
@@ -59,6 +66,9 @@ func (b *batch) settle(i int, err *wireerr.Error) {
 		return
 	}
 	b.told[i], b.errs[i] = true, err
+	if err != nil && err.Retryable {
+		b.failed[b.to[i]] = true
+	}
 	if b.left--; b.left == 0 {
 		close(b.settled)
 	}
@@ -72,12 +82,31 @@ func (b *batch) outcome(i int) *wireerr.Error {
 
 // begin makes the batch to which answers belong from now on. Those to earlier
 // ones, for which nobody waits any more, are dropped.
-func (fd *feed) begin(n int) *batch {
+func (fd *feed) begin(list []forwarding) *batch {
+	to := make([]string, len(list))
+	for i := range list {
+		to[i] = fd.f.routes[list[i].route].To.String()
+	}
 	fd.answers.Lock()
 	defer fd.answers.Unlock()
-	fd.batch = newBatch(fd.number, n)
-	fd.number += uint64(n)
+	fd.batch = newBatch(fd.number, to)
+	fd.number += uint64(len(list))
 	return fd.batch
+}
+
+// halted returns a retryable error if an earlier message of the batch to the address
+// will be retried. The rest of the batch would otherwise overtake that message when the
+// fault ends while the batch is being published.
+func (fd *feed) halted(address string) *wireerr.Error {
+	fd.answers.Lock()
+	b := fd.batch
+	fd.answers.Unlock()
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	if !b.failed[address] {
+		return nil
+	}
+	return wireerr.New(wireerr.Unavailable, "an earlier message to this address failed; the message is not stored")
 }
 
 // told gets the outcome of a message by its number. It is called with a
@@ -104,7 +133,7 @@ func (fd *feed) publish(b *batch, i int, m *forwarding) {
 	s := fd.senders[name]
 	if s == nil {
 		s = fd.f.r.NewSender(owner, name, fd.lease, nil, nil)
-		s.told = fd.told
+		s.told, s.halted = fd.told, fd.halted
 		fd.senders[name] = s
 	}
 	s.span = fd.f.r.tracer.Start("aether.forward", e.Metadata)

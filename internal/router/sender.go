@@ -37,6 +37,9 @@ type Sender struct {
 	// told gets outcomes in place of the mailbox, if it is not nil; nil is stored.
 	// It must not take locks of the router.
 	told func(requestID string, err *wireerr.Error)
+	// halted, if it is not nil, returns the error for a send that would overtake an
+	// earlier one to its address. It must not take locks of the router.
+	halted func(address string) *wireerr.Error
 	// to is that of the send that is on, see SendTo; nil: the mailbox.
 	to func(frame []byte)
 	// span is that of the send that is on; nil: it is not traced.

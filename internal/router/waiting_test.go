@@ -132,6 +132,11 @@ func TestM2TimeoutIsUnavailable(t *testing.T) {
 // What waits is bounded.
 func TestM2WaitingIsBounded(t *testing.T) {
 	t.Parallel()
+	// With the real clock, the stalled log would time out before a slow machine reaches the bound.
+	synctest.Test(t, waitingIsBounded)
+}
+
+func waitingIsBounded(t *testing.T) {
 	w := setup(t)
 	a := w.agent("a", client(0))
 	w.log.Stall(true)
