@@ -289,7 +289,9 @@ func TestC3RaisesWithoutAMessage(t *testing.T) {
 		w.log.Refuse(false)
 		note, _ := w.store.noteOf(absent)
 		w.eventually(func() bool {
-			return a.sender.Send(&aetherv1.SendMessage{TargetTopic: b.name, Payload: []byte("x")}) == nil
+			// A send that was accepted can still fail until the writer has reconnected.
+			err := a.sender.Send(&aetherv1.SendMessage{TargetTopic: b.name, Payload: []byte("x"), RequestId: "x"})
+			return err == nil && a.answer().GetReceipt() != nil
 		})
 		b.wants("x")
 		clock.add(raiseAfter + time.Second)

@@ -300,7 +300,7 @@ func (m *model) receiver(i int) {
 }
 
 // worker 0 stays; the others come and go.
-func (m *model) worker(i int) {
+func (m *model) worker(i int, connected func()) {
 	r := m.random("worker", i)
 	for done := false; !done; {
 		done = m.ended.Load()
@@ -308,6 +308,7 @@ func (m *model) worker(i int) {
 		p := &acl.Principal{Kind: acl.Task, Address: a, Workspace: "w"}
 		o := delivery.Options{Mode: delivery.Client, MaxUnacked: 1 + r.IntN(5), QueueBytes: 200 + r.IntN(1000)}
 		s := m.connect(p, o, Reads{Exclusive: []string{a.String()}, Workers: workersTopic})
+		connected()
 		s.consume(r, false, i == 0)
 		s.leave()
 	}

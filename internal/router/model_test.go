@@ -185,9 +185,12 @@ func (m *model) run(d time.Duration) {
 	for i := range modelReceivers {
 		others.Go(func() { m.receiver(i) })
 	}
+	joined := make(chan struct{})
+	connected := sync.OnceFunc(func() { close(joined) })
 	for i := range modelWorkers {
-		others.Go(func() { m.worker(i) })
+		others.Go(func() { m.worker(i, connected) })
 	}
+	<-joined // the pool keeps no job that is sent before its first worker connects
 	for i := range modelSenders {
 		senders.Go(func() { m.sender(i) })
 	}

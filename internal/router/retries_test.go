@@ -54,14 +54,23 @@ func TestS8NackedNeverStored(t *testing.T) {
 // Who nacks much costs one goroutine, and nothing once it has left.
 func TestNacksAreBounded(t *testing.T) {
 	t.Parallel()
+	// With the real clock, the first retries could be due before the last nack.
+	synctest.Test(t, nacksAreBounded)
+}
+
+func nacksAreBounded(t *testing.T) {
 	w := setup(t)
 	a, b := w.agent("a", client(0)), w.agent("b", client(100))
 	const n = 100
 	for range n {
 		a.send("ag::w::i::b", "x", "")
 	}
+	var deliveries []uint64
 	for range n {
-		nacked, err := b.box.Nack(b.message().GetDeliveryId(), true, "")
+		deliveries = append(deliveries, b.message().GetDeliveryId())
+	}
+	for _, id := range deliveries {
+		nacked, err := b.box.Nack(id, true, "")
 		if err != nil {
 			t.Fatal(err)
 		}
