@@ -102,11 +102,31 @@ func (s *Session) assignTo(a *aetherv1.TaskAssignment) bool {
 }
 
 // taskOver ends the session of a worker whose task token is worth nothing any
-// more.
+// more. The worker's own request may have ended the task, so requests in progress
+// get settleTimeout to be answered first. It does not block.
 func (s *Session) taskOver(reason string) {
-	if s.putOut(codes.Unauthenticated, "REVOKED", auth.ErrRevoked.Error()+": "+reason) {
-		s.m.stats.CredentialsRevoked.Add(1)
+	revoke := func() {
+		if s.putOut(codes.Unauthenticated, "REVOKED", auth.ErrRevoked.Error()+": "+reason) {
+			s.m.stats.CredentialsRevoked.Add(1)
+		}
 	}
+	answered := s.work.settled()
+	select {
+	case <-answered:
+		revoke()
+		return
+	default:
+	}
+	go func() {
+		timeout := time.NewTimer(settleTimeout)
+		defer timeout.Stop()
+		select {
+		case <-answered:
+		case <-timeout.C:
+		case <-s.ended:
+		}
+		revoke()
+	}()
 }
 
 // finished tells tasks and orchestration that the session has ended and its lease

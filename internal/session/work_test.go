@@ -6,6 +6,7 @@ import (
 	"sync"
 	"sync/atomic"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"github.com/aether-gateway/gateway/internal/delivery"
@@ -201,5 +202,38 @@ func TestWorkOfAnExpiredSession(t *testing.T) {
 	s.m.wg.Wait()
 	if after.Load() {
 		t.Error("it was done all the same")
+	}
+}
+
+// A worker that completes its own task gets the answer before its token is revoked.
+// A request that hangs delays the revocation only by settleTimeout.
+func TestTaskOverWaitsForRequestsInProgress(t *testing.T) {
+	t.Parallel()
+	for _, hangs := range []bool{false, true} {
+		synctest.Test(t, func(t *testing.T) {
+			s, _ := worker(t)
+			answer := make(chan struct{})
+			must(t, s.later(0, func(ctx context.Context) {
+				select {
+				case <-answer:
+				case <-ctx.Done():
+				}
+			}))
+			began := time.Now()
+			s.taskOver("the task has ended")
+			synctest.Wait()
+			if s.over() {
+				t.Fatal("the session ended before the request was answered")
+			}
+			want := settleTimeout
+			if !hangs {
+				want = 0
+				close(answer)
+			}
+			<-s.ended
+			if took := time.Since(began); took != want {
+				t.Fatalf("the session ended after %s, want %s", took, want)
+			}
+		})
 	}
 }
