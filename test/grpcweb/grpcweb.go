@@ -11,6 +11,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"net"
 	"net/http"
 	"net/url"
 	"strconv"
@@ -73,6 +74,28 @@ func Frame(message []byte) []byte {
 	return append(b, message...)
 }
 
+// do sends a request. Like a browser, it tries another connection if the server had
+// closed the chosen one: the transport dials spare connections, and the server closes
+// those that stay unused for five seconds.
+func do(client *http.Client, r *http.Request) (*http.Response, error) {
+	for tries := 1; ; tries++ {
+		response, err := client.Do(r)
+		if err == nil || tries == 5 || !unsent(err) {
+			return response, err
+		}
+		r = r.Clone(r.Context())
+		if r.Body, err = r.GetBody(); err != nil {
+			return nil, err
+		}
+	}
+}
+
+// unsent reports whether a request failed before the server had received all of it.
+func unsent(err error) bool {
+	var op *net.OpError
+	return errors.As(err, &op) && (op.Op == "write" || op.Op == "readfrom") || strings.Contains(err.Error(), "server closed idle connection")
+}
+
 // Raw begins a call with a body of whatever kind.
 func (c *Client) Raw(ctx context.Context, method string, body []byte) (*Stream, error) {
 	contentType := "application/grpc-web+proto"
@@ -98,7 +121,7 @@ func (c *Client) Raw(ctx context.Context, method string, body []byte) (*Stream, 
 	if client == nil {
 		client = http.DefaultClient
 	}
-	response, err := client.Do(r)
+	response, err := do(client, r)
 	if err != nil {
 		cancel()
 		return nil, err
