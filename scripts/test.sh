@@ -55,15 +55,11 @@ all)
 	# Compile first, so that the servers of the tests do not compete with the compiler.
 	scripts/go.sh list -test -export -deps $slow >/dev/null
 	scripts/go.sh list -race -test -export -deps $(quick) >/dev/null
-	# The slow suites leave the processors idle while they wait for faults and servers.
-	{
-		status=0
-		go_test -race -p 2 $(quick) || status=1
-		scripts/web.sh || status=1
-		exit "$status"
-	} >"$temp/output" 2>&1 &
-	beside=$!
+	# The slow suites fill two processors, so the other tests run after them.
 	go_test -count=1 -p 3 $slow || failed=1
+	scripts/web.sh >"$temp/output" 2>&1 &
+	beside=$!
+	go_test -race -p 2 $(quick) || failed=1
 	wait "$beside" || failed=1
 	cat "$temp/output"
 	;;
