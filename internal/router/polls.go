@@ -53,7 +53,7 @@ type poll struct {
 	// kept reports that a pool keeps the job, even if it has no worker now.
 	kept    bool
 	orphan  bool
-	waiters []pollWaiter // who is told; at most maxWaiting
+	waiters []pollWaiter // the senders to notify; at most maxWaiting
 	stored  bool         // the log has confirmed it
 	over    *tracker.Outcome
 	shown   bool // the own tail has shown it

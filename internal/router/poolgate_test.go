@@ -23,8 +23,8 @@ func (d heldReads) OpenConsumer(ctx context.Context, n int, from streams.Start, 
 	})
 }
 
-// The time in which nobody listens once began where the tail was when the last
-// worker left. What had its receipt by then and was not read yet reached nobody.
+// The period without consumers once began where the tail was when the last
+// worker left. Jobs that were stored by then and not yet read reached no worker.
 func TestT1LastWorkerLeavesWhileTheTailLags(t *testing.T) {
 	t.Parallel()
 	var hold sync.RWMutex

@@ -34,7 +34,7 @@ type pending struct {
 	messageID   string
 	seq         uint64
 	span        *tracing.Span // nil: it is not traced
-	stored      func()        // called when it is in the log; nil: nobody asks
+	stored      func()        // called when it is in the log; nil: no callback
 	to          func([]byte)  // where the answer goes; nil: into the sender's mailbox
 }
 

@@ -93,7 +93,7 @@ type Subscription struct {
 	worker  *pool.Worker    // nil: it is in no pool
 	jobs    *delivery.Inbox // of worker
 	watches []*watcher      // by whom it observes; one for each partition, or none
-	notices *addressee      // nil: nobody can address progress to it
+	notices *addressee      // nil: it receives no addressed progress
 	again   *backlog        // delivers and dead-letters the retries of the inboxes
 	saves   *backlog        // stores them
 	dying   atomic.Int32    // retries on their way to the dead-letter log

@@ -81,7 +81,7 @@ func (m *Manager) resumedTaskID(ctx context.Context, id auth.Identity, resume st
 			return a.Specifier(), nil
 		}
 	case !errors.Is(err, presence.ErrNotFound) && !errors.Is(err, presence.ErrInvalid):
-		// With a new id its mail would stay where nobody reads.
+		// A new id would leave its backlog at an address without a consumer.
 		m.o.Logger.Warn("a session to resume could not be looked up", "error", err)
 		return "", noLease(err)
 	}
