@@ -223,9 +223,7 @@ func (in *Inbox) Stored(v *envelope.View, position uint64, own bool) bool {
 	}
 	if in.stopped || m.closed {
 		// What is left here must not be passed by the last commit (S5).
-		if !in.cut {
-			in.cut, in.cutAt = true, int64(position)-1
-		}
+		in.cutAfter(int64(position) - 1)
 		return true
 	}
 	if in.Skip != nil && in.Skip(v.Topic, position) {

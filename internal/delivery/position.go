@@ -116,6 +116,21 @@ func (in *Inbox) Stop() {
 	in.held, in.heldSize = nil, 0
 }
 
+// Detach records that the tail offers the inbox nothing after position. The watermark
+// never passes that position, however far the tail advances.
+func (in *Inbox) Detach(position int64) {
+	in.box.mu.Lock()
+	defer in.box.mu.Unlock()
+	in.cutAfter(max(position, in.at))
+}
+
+// cutAfter keeps the watermark at or below position, unless it has a limit already.
+func (in *Inbox) cutAfter(position int64) {
+	if !in.cut {
+		in.cut, in.cutAt = true, position
+	}
+}
+
 // Expecting reports whether a live delivery has yet to be seen in the log. seen
 // is what the tail has shown: what it has passed over was never stored.
 func (in *Inbox) Expecting(seen uint64) bool {

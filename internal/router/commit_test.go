@@ -35,6 +35,29 @@ func TestS7LeaveWhileCommitting(t *testing.T) {
 	<-committed
 }
 
+// A periodic commit may reach a subscription after it has left. Neither that commit nor
+// the lease's watermark may pass a message that was stored in between.
+func TestLateCommitOfAnEndedSessionSkipsNoMessage(t *testing.T) {
+	t.Parallel()
+	w := setup(t)
+	a, b := w.agent("a", client(0)), w.agent("b", client(0))
+	w.warm(a, b)
+	b.ack(1)
+	ended := b.sub
+	b.leave()
+	final := w.store.at("ag::w::i::b").Position
+	a.send("ag::w::i::b", "x", "x")
+	a.answer()
+	w.settled()
+	if got := ended.done()["ag::w::i::b"].position; got > int64(final) {
+		t.Errorf("the watermark moved from %d to %d", final, got)
+	}
+	if err := w.store.Commit(t.Context(), ended.commits()); err != nil {
+		t.Fatal(err)
+	}
+	w.agent("b", client(0)).wants("x")
+}
+
 // A message that was acknowledged before the log showed it was not committed
 // until the next one came.
 func TestCommitAfterAnEarlyAck(t *testing.T) {

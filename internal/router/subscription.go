@@ -306,6 +306,8 @@ func (p *partition) attach(in *inbox) error {
 
 func (p *partition) detach(in *inbox) {
 	p.mu.Lock()
+	// A periodic commit may still hold the subscription.
+	in.Detach(p.tailAt)
 	if p.wild == in {
 		p.wild = nil
 	}
