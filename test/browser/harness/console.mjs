@@ -85,6 +85,11 @@ export class Console {
     return this.page.locator(`[data-testid=bubble][data-dir=${direction}]`).filter({ hasText: text });
   }
 
+  /** Waits until a sent message has its receipt. The page may already show a later state. */
+  async stored() {
+    await this.page.locator('[data-testid=bubble][data-dir=out]:is([data-state=stored], [data-state=delivered], [data-state=acked])').waitFor();
+  }
+
   /** Waits until n messages have come in; returns their texts, in order. */
   async heard(n) {
     const bubbles = this.page.locator('[data-testid=bubble][data-dir=in]');

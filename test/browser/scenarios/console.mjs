@@ -111,7 +111,7 @@ scenario('console: a user talks to an agent', async ({ page, name }) => {
   const agent = await alone.enter(`ag::${name}::echo::1`, 'echo');
   const c = await Console.asUser(page, name, name);
   await c.say(agent, 'Are you there?');
-  await page.locator('[data-testid=bubble][data-dir=out][data-state=stored]').waitFor();
+  await c.stored();
   await c.bubble('in', 'Are you there?').waitFor();
   await c.say(`ag::${name}-elsewhere::echo::1`, 'psst');
   const refused = page.locator('[data-testid=bubble][data-dir=out][data-state=refused]');

@@ -13,7 +13,7 @@ scenario('console: the link that the demo prints leads to a chat with its agent'
   await c.go('Chat');
   await c.chatSays(/^connected/);
   await c.say('ag::demo::greeter::1', 'Hello, is anybody there?');
-  await page.locator('[data-testid=bubble][data-dir=out][data-state=stored]').waitFor();
+  await c.stored();
   await page.locator('[data-testid=bubble][data-dir=in]').first().waitFor();
   // It works when it is asked to, and tells how far it is.
   await c.say('ag::demo::greeter::1', 'work');
