@@ -241,6 +241,31 @@ func TestToldBeforeCreated(t *testing.T) {
 	}
 }
 
+func TestTimeForANoticeCountsFromTheReturnOfTheBroker(t *testing.T) {
+	t.Parallel()
+	for _, c := range []struct {
+		fault  string
+		left   time.Duration
+		untold int
+	}{
+		{"kill rabbitmq", 64 * time.Second, 0},
+		{"kill rabbitmq", 66 * time.Second, 1},
+		{"kill redis", 64 * time.Second, 1},
+	} {
+		h := History{Reach: 30 * time.Second, Receivers: []Receiver{{Name: "boss", Shared: []string{"pg::w"}}}, Events: []Event{
+			{Kind: Joined, Who: "boss", Session: "s1", Gateway: "g0/1"},
+			{At: 8 * time.Second, Kind: Created, Who: "boss", Task: "t", Most: 3},
+			{At: 9 * time.Second, Kind: Fault, Who: c.fault, Text: c.fault},
+			{At: 35 * time.Second, Kind: Healed, Who: c.fault, Text: c.fault},
+			{At: c.left, Kind: Left, Who: "boss", Session: "s1"},
+			{At: 2 * time.Minute, Kind: Is, Task: "t", Attempt: 1, Most: 3, Status: "completed", Since: 8 * time.Second, Until: 10 * time.Second},
+		}}
+		if got := Judge(h).Tasks.Untold; got != c.untold {
+			t.Errorf("%s, creator left at %v: %d untold, want %d", c.fault, c.left, got, c.untold)
+		}
+	}
+}
+
 func TestJobsAndStrandedTasksAreCounted(t *testing.T) {
 	t.Parallel()
 	const job = "us::x>tb::w#"

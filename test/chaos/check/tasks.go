@@ -180,9 +180,20 @@ func (j *judge) endTask(t *taskStory) {
 		return
 	}
 	s := r.at(t.is.Until - 2*time.Second)
-	if s == nil || s.to >= 0 && s.to < t.is.Until+time.Second+j.h.Reach || s.gaps[""] || slices.ContainsFunc(r.Shared, func(a string) bool { return s.gaps[a] }) {
+	if s == nil || s.to >= 0 && s.to < j.storable(t.is.Until+time.Second)+j.h.Reach || s.gaps[""] || slices.ContainsFunc(r.Shared, func(a string) bool { return s.gaps[a] }) {
 		c.Excused++
 		return
 	}
 	j.violateTask(Untold, t, t.creator, t.created, "its creator was there and was not told that it is %s", t.is.Status)
+}
+
+// storable returns the first time from at on when no broker is killed or stopped. Reach
+// counts from then for a notice, as it counts from the receipt for a broadcast.
+func (j *judge) storable(at time.Duration) time.Duration {
+	for _, f := range j.faults {
+		if down := f.fault.Who == "kill rabbitmq" || f.fault.Who == "stop rabbitmq"; down && f.from <= at {
+			at = max(at, f.to)
+		}
+	}
+	return at
 }
