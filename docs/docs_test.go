@@ -1,5 +1,4 @@
-// Package docs_test holds the pages to the sources: what a page names as proof
-// must be there.
+// Package docs_test checks the manual against the sources.
 package docs_test
 
 import (
@@ -27,21 +26,37 @@ var (
 	mention  = regexp.MustCompile(`\bTest[A-Z]\w*`)
 )
 
-// Every row of the page of guarantees names a test, or says that there is none,
-// and every test that it names exists.
-func TestGuaranteesPage(t *testing.T) {
+// Every test that a page names exists, and every row of the promises names a test or says that
+// there is none.
+func TestNamedTestsExist(t *testing.T) {
 	t.Parallel()
-	page, err := os.ReadFile("guarantees.md")
+	s := newSources("..")
+	for _, file := range []string{"testing.md", "chaos.md", "guarantees.md"} {
+		for line := range strings.Lines(read(t, file)) {
+			_, problems := check(line, s) // A single line is no table, so it need not name a test.
+			for _, p := range problems {
+				t.Errorf("%s: %s", file, strings.TrimPrefix(p, "1: "))
+			}
+		}
+	}
+	_, promises, _ := strings.Cut(read(t, "testing.md"), "\n## Promises and their tests\n")
+	promises, _, _ = strings.Cut(promises, "\n## ")
+	named, problems := check(promises, s)
+	for _, p := range problems {
+		t.Errorf("testing.md, line of the promises %s", p)
+	}
+	if named < 50 {
+		t.Errorf("found only %d tests among the promises", named)
+	}
+}
+
+func read(t *testing.T, file string) string {
+	t.Helper()
+	text, err := os.ReadFile(file)
 	if err != nil {
 		t.Fatal(err)
 	}
-	named, problems := check(string(page), newSources(".."))
-	for _, p := range problems {
-		t.Errorf("guarantees.md:%s", p)
-	}
-	if named < 50 {
-		t.Errorf("the page names %d tests: it is not read rightly", named)
-	}
+	return string(text)
 }
 
 // The page of errors has every code of the SDK.
@@ -74,20 +89,20 @@ func TestErrorsPageHasTheSDKsCodes(t *testing.T) {
 	}
 }
 
-// A page that names what does not exist is found out.
-func TestGuaranteesPageIsChecked(t *testing.T) {
+// The check reports a missing test and a row without one.
+func TestMissingTestsAreReported(t *testing.T) {
 	t.Parallel()
 	s := newSources("..")
 	for line, want := range map[string]int{
-		"| a | `docs.TestGuaranteesPage` |":                 0,
+		"| a | `docs.TestNamedTestsExist` |":                0,
 		"| a | `test/e2e \"nobody listens\"` |":             0,
 		"| a | " + notTested + " |":                         0,
 		"no row":                                            0,
 		"| a | b |":                                         1,
 		"| a | `docs.TestNothing` |":                        1,
-		"| a | `nowhere.TestGuaranteesPage` |":              1,
-		"| a | `TestGuaranteesPage` |":                      2, // without a package; so it names none
-		"| a | TestGuaranteesPage, " + notTested + " |":     1, // without backticks
+		"| a | `nowhere.TestNamedTestsExist` |":             1,
+		"| a | `TestNamedTestsExist` |":                     2, // without a package; so it names none
+		"| a | TestNamedTestsExist, " + notTested + " |":    1, // without backticks
 		"| a | `test/e2e \"nobody ever listens\"` |":        1,
 		"| a | `test/e2e \"of another\"` |":                 1, // a string, but no case
 		"A sentence that names `internal/router.TestVoid`.": 1,

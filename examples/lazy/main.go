@@ -4,7 +4,7 @@
 // starts it again; after three starts within ten minutes that waits for up to ten
 // minutes, or for the next message, so that an agent of your own should stay longer.
 //
-//	see the README, "Agents that are started when they are needed"
+//	see docs/launch.md
 package main
 
 import (

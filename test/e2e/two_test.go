@@ -252,7 +252,7 @@ func testManyTerminated(t *testing.T, d *two) {
 	d.a.restart()
 }
 
-// What the README tells a new user to try: the agent on one gateway, the user on
+// What docs/deployment.md tells a new user to try: the agent on one gateway, the user on
 // the other, the first one killed.
 func testTwoByHand(t *testing.T, d *two) {
 	ws := workspace(t)
