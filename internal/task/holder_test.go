@@ -122,6 +122,54 @@ func TestOperationIsAppliedOnceAndOnlyToItsAttempt(t *testing.T) {
 	wantState(t, s, id, store.TaskAssigned, 3)
 }
 
+func TestRetriedClaimSucceedsOnlyIfTheCallerHoldsTheTask(t *testing.T) {
+	t.Parallel()
+	for _, c := range []struct {
+		meanwhile string
+		events    []Event
+		other     bool
+		want      store.TaskState // empty: the retry fails
+	}{
+		{meanwhile: "nothing", want: store.TaskRunning},
+		{meanwhile: "paused", events: []Event{Pause}, want: store.TaskWaitingInput},
+		{meanwhile: "cancelled", events: []Event{Cancel}},
+		{meanwhile: "queued again", events: []Event{Again}, want: store.TaskRunning},
+		{meanwhile: "run by another worker", events: []Event{Again, Assign, Run}, other: true},
+	} {
+		t.Run(c.meanwhile, func(t *testing.T) {
+			t.Parallel()
+			s, _ := still(t)
+			id := queueFor(t, s, 3, Spec{})
+			x := join(s, "s1", "process")
+			claim := &aetherv1.TaskOperation{Op: aetherv1.TaskOperation_OP_TYPE_CLAIM, TaskId: id, OperationId: "a"}
+			if r := x.do(claim); !r.GetSuccess() {
+				t.Fatal(r.GetError())
+			}
+			_, err := s.Change(t.Context(), id, func(task *store.Task) error {
+				for _, e := range c.events {
+					if err := Move(task, e, "", s.o.Now()); err != nil {
+						return err
+					}
+				}
+				if c.other {
+					task.AssignedTo = "ag::w::i::other"
+				}
+				return nil
+			})
+			if err != nil {
+				t.Fatal(err)
+			}
+			r := x.do(claim)
+			if r.GetSuccess() != (c.want != "") {
+				t.Fatalf("success is %v: %s", r.GetSuccess(), r.GetMessage())
+			}
+			if got, _, err := s.o.Store.Task(t.Context(), id); err != nil || r.GetSuccess() && got.State != c.want {
+				t.Errorf("the task is %s, want %s (%v)", got.State, c.want, err)
+			}
+		})
+	}
+}
+
 func TestUnstartedTaskWaitsOnlyForAnExpectedReconnect(t *testing.T) {
 	t.Parallel()
 	s, _ := still(t)

@@ -27,13 +27,25 @@ func applied(t *store.Task, digest string) bool {
 	return digest != "" && slices.Contains(strings.Fields(t.Operations), digest)
 }
 
+// claimHolds reports whether the caller still has a task that it has claimed.
+func claimHolds(c *Caller, t *store.Task) bool {
+	switch {
+	case t.State.Over(), t.State == store.TaskQueued, t.State == store.TaskAssigned:
+		return false
+	case t.State == store.TaskStarting:
+		return c.is(t.Holder)
+	}
+	return c.is(t.AssignedTo)
+}
+
 // once makes the change of an operation idempotent: a retry changes nothing, and
-// an operation for another attempt is rejected.
+// an operation for another attempt is rejected. A successful claim starts the
+// caller's work, so the retry of a claim that has lapsed is a new claim.
 func (s *Service) once(c *Caller, op *aetherv1.TaskOperation, decide func(*store.Task) error) func(*store.Task) error {
 	digest := digestOf(c, op)
 	return func(t *store.Task) error {
 		switch {
-		case applied(t, digest):
+		case applied(t, digest) && (op.GetOp() != aetherv1.TaskOperation_OP_TYPE_CLAIM || claimHolds(c, t)):
 			return ErrUnchanged
 		case op.GetAttempt() == 0 || op.GetAttempt() == t.Attempt:
 		case s.roles(c, t) == 0:
