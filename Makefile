@@ -7,6 +7,7 @@ VERSION  = $(shell git describe --tags --always --dirty 2>/dev/null || echo deve
 COMMIT   = $(shell git rev-parse --short=12 HEAD 2>/dev/null)
 LDFLAGS  = -s -w -X $(MODULE)/internal/version.version=$(VERSION) -X $(MODULE)/internal/version.commit=$(COMMIT)
 LINT     = scripts/go.sh tool -modfile=tools/lint.mod golangci-lint
+LINT_BENCH = scripts/go.sh tool -C bench -modfile=../tools/lint.mod golangci-lint
 FUZZTIME = 10s
 
 .PHONY: help
@@ -60,10 +61,12 @@ format-check:
 .PHONY: vet
 vet:
 	scripts/go.sh vet ./...
+	scripts/go.sh vet -C bench ./...
 
 .PHONY: lint
 lint: ## Run the linter (its first build takes some minutes)
 	$(LINT) run
+	$(LINT_BENCH) run
 
 .PHONY: generate
 generate: ## Make gen/ from proto/ (needs Node)
@@ -85,6 +88,7 @@ console-check: ## See whether the console's page is what its sources say (needs 
 tidy-check:
 	go mod tidy -diff
 	go mod verify
+	go mod tidy -C bench -diff
 
 .PHONY: fuzz
 fuzz: ## Run each fuzz test for FUZZTIME (10s)
@@ -96,7 +100,7 @@ model: ## Test rings, routes and tracked sends against their models: 5 seeds, a 
 
 .PHONY: bench
 bench: ## Write bench/report.md (20 minutes), then run bench-bounds; QUICK=1: only a 3-minute report
-	go run ./bench -report bench/report.md $(if $(QUICK),-quick)
+	go run -C bench . -report report.md $(if $(QUICK),-quick)
 	$(if $(QUICK),,@scripts/test.sh bounds)
 
 .PHONY: bench-bounds

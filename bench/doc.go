@@ -1,9 +1,9 @@
 // Bench measures the gateway against two baselines, in one run on one machine.
 //
-//	go run ./bench           about a minute and a half: the most important figures
-//	go run ./bench -quick    about three minutes: every cell, with few samples
-//	go run ./bench -full     about twenty minutes: every cell, enough samples for a p99
-//	go run ./bench -report bench/report.md    the same, written down, with curves
+//	go run -C bench .           about a minute and a half: the most important figures
+//	go run -C bench . -quick    about three minutes: every cell, with few samples
+//	go run -C bench . -full     about twenty minutes: every cell, enough samples for a p99
+//	go run -C bench . -report report.md    the same, written down, with curves
 //
 // The baselines are a bare gRPC relay, which moves the same messages and does
 // nothing else, and the stream client alone between a producer and a consumer.

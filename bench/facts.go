@@ -25,7 +25,7 @@ type facts struct {
 
 func gather(args []string) facts {
 	f := facts{
-		Time: time.Now(), Command: "go run ./bench", OS: runtime.GOOS, Arch: runtime.GOARCH, CPUs: runtime.NumCPU(),
+		Time: time.Now(), Command: "go run -C bench .", OS: runtime.GOOS, Arch: runtime.GOARCH, CPUs: runtime.NumCPU(),
 		CPU: cpuModel(), Go: runtime.Version(), Kernel: firstWord("/proc/sys/kernel/osrelease"), Versions: map[string]string{},
 		LoadBefore: loadAverage(),
 	}

@@ -188,16 +188,42 @@ func (s *site) build(ctx context.Context) (string, error) {
 	if s.options.binary != "" {
 		return s.options.binary, nil
 	}
+	root, err := productDir(ctx)
+	if err != nil {
+		return "", err
+	}
 	binary := filepath.Join(s.dir, "gateway-binary")
 	cmd := exec.CommandContext(ctx, "go", "build", "-trimpath", "-o", binary, module+"/cmd/gateway")
+	cmd.Dir = root
 	cmd.Env = append(os.Environ(), "CGO_ENABLED=0")
 	if out, err := cmd.CombinedOutput(); err != nil {
-		return "", fmt.Errorf("build the gateway (run this in the repository, or name a binary with -gateway): %w\n%s", err, out)
+		return "", fmt.Errorf("build the gateway: %w\n%s", err, out)
 	}
 	return binary, nil
 }
 
 const module = "github.com/aether-gateway/gateway"
+
+// productDir returns the root of the product's module. Go commands for the
+// product run there, so that the product's go.mod selects their dependencies.
+func productDir(ctx context.Context) (string, error) {
+	out, err := goOutput(exec.CommandContext(ctx, "go", "list", "-m", "-f", "{{.Dir}}", module))
+	if err != nil {
+		return "", fmt.Errorf("find the gateway's source (run the benchmark in the repository): %w", err)
+	}
+	return out, nil
+}
+
+// goOutput runs a go command and returns its trimmed standard output.
+func goOutput(cmd *exec.Cmd) (string, error) {
+	var stderr strings.Builder
+	cmd.Stderr = &stderr
+	out, err := cmd.Output()
+	if err != nil {
+		return "", fmt.Errorf("%w\n%s", err, stderr.String())
+	}
+	return strings.TrimSpace(string(out)), nil
+}
 
 // close ends everything, newest first, and removes what it left.
 func (s *site) close() error {

@@ -34,10 +34,15 @@ var suites = []suite{
 // structures runs the benchmarks, each suite some rounds, so that a benchmark and
 // its baseline take turns.
 func structures(ctx context.Context, time string, rounds int) ([]row, error) {
+	root, err := productDir(ctx)
+	if err != nil {
+		return nil, err
+	}
 	runs := map[string][]benchmark{}
 	for _, s := range suites {
 		for range rounds {
 			cmd := exec.CommandContext(ctx, "go", "test", "-run", "^$", "-bench", s.pattern, "-benchmem", "-benchtime", cmp.Or(s.time, time), module+"/internal/"+s.pkg)
+			cmd.Dir = root
 			out, err := cmd.CombinedOutput()
 			if err != nil {
 				return nil, fmt.Errorf("benchmarks of %s: %w\n%s", s.pkg, err, out)

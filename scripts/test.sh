@@ -19,7 +19,7 @@ done
 # The slow suites, longest first. Only the long tier runs them with the race detector.
 slow="./test/e2e ./test/browser ./internal/streams/rabbitmq ./test/work ./cmd/gateway ./internal/testservices
 	./test/... ./internal/gateway ./scripts ./internal/store/... ./internal/presence/redis
-	./internal/streams/embedded ./internal/limits ./bench ./docs"
+	./internal/streams/embedded ./internal/limits ./docs"
 
 # Prints all other packages.
 quick() {
@@ -31,6 +31,11 @@ quick() {
 # runs TestRound.
 go_test() {
 	scripts/go.sh test -vet=off -ldflags=-w -timeout 20m -skip '^TestRound$' "$@"
+}
+
+# The benchmark is a module of its own, which ./... leaves out.
+bench_test() {
+	scripts/go.sh test -C bench -vet=off -ldflags=-w -timeout 20m "$@" ./...
 }
 
 # Builds the gateway once for all suites that start it. Arguments go to `go build`.
@@ -49,6 +54,7 @@ failed=0
 case "${1:-all}" in
 short)
 	go_test -short -p 4 $slow ./... || failed=1
+	bench_test -short || failed=1
 	;;
 all)
 	build_gateway
@@ -57,6 +63,7 @@ all)
 	scripts/go.sh list -race -test -export -deps $(quick) >/dev/null
 	# The slow suites fill two processors, so the other tests run after them.
 	go_test -count=1 -p 3 $slow || failed=1
+	bench_test -count=1 || failed=1
 	scripts/web.sh >"$temp/output" 2>&1 &
 	beside=$!
 	go_test -race -p 2 $(quick) || failed=1
@@ -68,6 +75,7 @@ long)
 	build_gateway -race
 	scripts/web.sh || failed=1
 	go_test -race -count=1 -p 1 -parallel 4 -timeout 2h $(scripts/go.sh list ./... | grep -v /test/e2e) || failed=1
+	bench_test -race -count=1 || failed=1
 	# The gateway has the race detector; the clients of these tests need none.
 	go_test -count=1 -parallel 4 -timeout 2h ./test/e2e || failed=1
 	;;
