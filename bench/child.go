@@ -13,8 +13,8 @@ import (
 	"time"
 )
 
-// child is a server in a process of its own. It says "ready grpc=ADDR" when it
-// serves, and ends at SIGTERM.
+// child is a server in a process of its own. It ends at SIGTERM. The gateway and
+// the relay say "ready grpc=ADDR" when they serve.
 type child struct {
 	addr  string
 	pid   int
@@ -29,8 +29,11 @@ const (
 	childEnd   = 30 * time.Second
 )
 
+// readiness waits until a child serves, and sets its address.
+type readiness func(context.Context, *child) error
+
 // startChild starts a program. What it logs goes to a file.
-func startChild(ctx context.Context, log string, environ []string, path string, args ...string) (*child, error) {
+func startChild(ctx context.Context, ready readiness, log string, environ []string, path string, args ...string) (*child, error) {
 	out, err := os.Create(log)
 	if err != nil {
 		return nil, err
@@ -50,7 +53,7 @@ func startChild(ctx context.Context, log string, environ []string, path string, 
 	if err := <-begun; err != nil {
 		return nil, err
 	}
-	if err := c.awaitReady(ctx); err != nil {
+	if err := ready(ctx, c); err != nil {
 		c.close()
 		return nil, fmt.Errorf("%s %s: %w\n%s", path, strings.Join(args, " "), err, tail(log))
 	}
@@ -78,7 +81,7 @@ func (c *child) run(cmd *exec.Cmd, stdout io.Reader, begun chan<- error) {
 	close(c.done)
 }
 
-func (c *child) awaitReady(ctx context.Context) error {
+func awaitReady(ctx context.Context, c *child) error {
 	line, err := c.say(ctx, childStart)
 	if err != nil {
 		return err

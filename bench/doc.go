@@ -1,20 +1,24 @@
-// Bench measures the gateway against two baselines, in one run on one machine.
+// Bench measures the gateway against baselines, in one run on one machine.
 //
-//	go run -C bench .           about a minute and a half: the most important figures
-//	go run -C bench . -quick    about three minutes: every cell, with few samples
-//	go run -C bench . -full     about twenty minutes: every cell, enough samples for a p99
-//	go run -C bench . -report report.md    the same, written down, with curves
+//	go run -C bench .                     about a minute and a half: the most important figures
+//	go run -C bench . -quick              about six minutes: every cell, with few samples
+//	go run -C bench . -full               about forty minutes: every cell, enough samples for a p99
+//	go run -C bench . -report report.md   the same, written to bench/report.md, with curves
+//	go run -C bench . -cells jetstream    only the comparison with NATS JetStream; -shrink 10 makes it smaller
 //
-// The baselines are a bare gRPC relay, which moves the same messages and does
+// Two baselines are a bare gRPC relay, which moves the same messages and does
 // nothing else, and the stream client alone between a producer and a consumer.
 // What both works give when they share the machine is the bound,
 // 1/(1/relay + 1/raw). Figures of one machine say little; their ratios are
 // what is reported and judged.
+//
+// The third baseline is NATS JetStream. Both systems run the same workloads
+// through their public Go SDKs, each round on new servers.
 //
 // Everything has the same process layout: clients in this process, the relay or
 // the gateway in a process of its own, the broker and the database in theirs.
 // Servers are private: loopback, free ports, temporary directories. While it
 // measures it checks that each message comes once, in order, and is receipted.
 //
-// Nothing imports this package.
+// The benchmark is a module of its own. Nothing imports it.
 package main

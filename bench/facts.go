@@ -39,7 +39,7 @@ func gather(args []string) facts {
 	}
 	if info, ok := debug.ReadBuildInfo(); ok {
 		for _, dep := range info.Deps {
-			for _, name := range []string{"google.golang.org/grpc", "google.golang.org/protobuf", "github.com/rabbitmq/rabbitmq-stream-go-client"} {
+			for _, name := range []string{"google.golang.org/grpc", "google.golang.org/protobuf", "github.com/rabbitmq/rabbitmq-stream-go-client", "github.com/nats-io/nats.go"} {
 				if dep.Path == name {
 					f.Versions[name[strings.LastIndexByte(name, '/')+1:]] = dep.Version
 				}
@@ -52,7 +52,7 @@ func gather(args []string) facts {
 func (f *facts) String() string {
 	var b strings.Builder
 	fmt.Fprintf(&b, "%s, %d cores (%s), %s/%s, Linux %s, %s", f.Time.UTC().Format("2006-01-02 15:04 UTC"), f.CPUs, f.CPU, f.OS, f.Arch, f.Kernel, f.Go)
-	for _, name := range []string{"grpc", "protobuf", "rabbitmq-stream-go-client", "RabbitMQ", "PostgreSQL"} {
+	for _, name := range []string{"grpc", "protobuf", "rabbitmq-stream-go-client", "nats.go", "nats-server", "RabbitMQ", "PostgreSQL"} {
 		if v := f.Versions[name]; v != "" {
 			fmt.Fprintf(&b, ", %s %s", name, v)
 		}

@@ -25,6 +25,7 @@ type options struct {
 	waiting, foreign            int // messages
 	strangers, mute             int // sessions
 	churn                       int // identities
+	shrink                      int // divides the sizes of the isolated cells
 	systems, cells              []string
 	binary, profile, json       string
 	report                      string
@@ -39,23 +40,24 @@ func (o *options) wants(chosen []string, name string) bool {
 func parseFlags(args []string) (options, error) {
 	var o options
 	set := flag.NewFlagSet("bench", flag.ContinueOnError)
-	set.BoolVar(&o.full, "full", false, "measure everything, long enough for a p99: about 20 minutes")
-	set.BoolVar(&o.quick, "quick", false, "measure everything, for a look: about 3 minutes")
+	set.BoolVar(&o.full, "full", false, "measure everything, long enough for a p99: about 40 minutes")
+	set.BoolVar(&o.quick, "quick", false, "measure everything, for a look: about 6 minutes")
 	set.StringVar(&o.report, "report", "", "measure everything, and write the report to this file, with its curves beside it")
-	set.IntVar(&o.rounds, "rounds", 0, "how often each system takes its turn (default 2, with -full 3, with -quick 1)")
+	set.IntVar(&o.rounds, "rounds", 0, "how often each system takes its turn (default 2, with -full 3, with -quick 1; at least 3 against JetStream at full size)")
 	set.DurationVar(&o.throughput, "throughput", 0, "how long a saturated run is measured (default 2s, with -quick 1s)")
 	set.DurationVar(&o.latency, "latency", 0, "how long a run at a rate is measured in each round (default 4s, with -full 8.5s, with -quick 2s)")
 	set.DurationVar(&o.warmup, "warmup", 500*time.Millisecond, "what is not measured at the start of a run")
 	set.IntVar(&o.rate, "rate", 200, "messages per second in runs at a rate")
 	set.IntVar(&o.window, "window", 1000, "sends of a pair that may be without a receipt")
 	set.IntVar(&o.payload, "payload", 256, "bytes of a payload")
-	systems := set.String("systems", "", "only these, of relay,raw,gateway,batches,embedded,embedded-batches,prepared")
+	systems := set.String("systems", "", "only these, of "+strings.Join(systemNames, ","))
 	set.IntVar(&o.waiting, "waiting", 0, "messages that wait for an agent that comes back (default 100000, with -quick 20000)")
 	set.IntVar(&o.foreign, "foreign", 0, "messages of others that lie in the log when new identities come (default 200000, with -full 3600000)")
 	set.IntVar(&o.strangers, "strangers", 200, "new identities that come at once")
 	set.IntVar(&o.mute, "mute", 0, "sessions that do not read (default 100, with -full 500, with -quick 20)")
 	set.IntVar(&o.churn, "churn", 0, "identities that come and go (default 5000, with -full 100000, with -quick 500)")
-	cells := set.String("cells", "", "only these, of "+strings.Join(every, ",")+" (default "+strings.Join(usual, ",")+", with -full all)")
+	set.IntVar(&o.shrink, "shrink", 0, "divide the sizes of the JetStream, stalled and offline cells by this; only full size has targets (default 1, with -quick 50)")
+	cells := set.String("cells", "", "only these, of "+strings.Join(every, ",")+" (default "+strings.Join(usual, ",")+", with -full all); "+versusJetStream+" selects the six comparisons with NATS JetStream")
 	set.StringVar(&o.binary, "gateway", "", "a gateway binary to measure, instead of building one")
 	set.StringVar(&o.profile, "cpuprofile-gateway", "", "write CPU and heap profiles of the gateways to this directory")
 	set.StringVar(&o.json, "json", "", "also write the report to this file, as JSON")
@@ -77,26 +79,29 @@ func parseFlags(args []string) (options, error) {
 		sizes = &quickSizes
 	}
 	o.fill(sizes)
-	for _, n := range []int{o.rounds, o.rate, o.window, o.payload, o.waiting, o.foreign, o.strangers, o.mute, o.churn} {
+	for _, n := range []int{o.rounds, o.rate, o.window, o.payload, o.waiting, o.foreign, o.strangers, o.mute, o.churn, o.shrink} {
 		if n < 1 {
-			return o, errors.New("rounds, rate, window, payload and numbers of messages, sessions and identities are at least 1")
+			return o, errors.New("rounds, rate, window, payload, shrink and numbers of messages, sessions and identities are at least 1")
 		}
 	}
 	var err error
-	if o.systems, err = list(*systems, nameRelay, nameRaw, nameRabbitMQ, nameEmbedded, nameBatches, nameEmbeddedBatches, namePrepared); err != nil {
+	if o.systems, err = list(*systems, systemNames...); err != nil {
 		return o, err
 	}
-	o.cells, err = list(*cells, every...)
+	o.cells, err = list(*cells, append([]string{versusJetStream}, every...)...)
+	if slices.Contains(o.cells, versusJetStream) {
+		o.cells = append(o.cells, versusNames...)
+	}
 	return o, err
 }
 
 // Sizes of the ways of measuring, where flags do not say them.
 var (
-	usualSizes = options{rounds: 2, throughput: 2 * time.Second, latency: 4 * time.Second, waiting: 100_000, foreign: 200_000, mute: 100, churn: 5000}
+	usualSizes = options{rounds: 2, throughput: 2 * time.Second, latency: 4 * time.Second, waiting: 100_000, foreign: 200_000, mute: 100, churn: 5000, shrink: 1}
 	// A round of fullSizes at 200 messages per second is 1,700 samples: three
 	// are enough for a p99.
-	fullSizes  = options{rounds: 3, throughput: 2 * time.Second, latency: 8500 * time.Millisecond, waiting: 100_000, foreign: 3_600_000, mute: 500, churn: 100_000}
-	quickSizes = options{rounds: 1, throughput: time.Second, latency: 2 * time.Second, waiting: 20_000, foreign: 200_000, mute: 20, churn: 500}
+	fullSizes  = options{rounds: 3, throughput: 2 * time.Second, latency: 8500 * time.Millisecond, waiting: 100_000, foreign: 3_600_000, mute: 500, churn: 100_000, shrink: 1}
+	quickSizes = options{rounds: 1, throughput: time.Second, latency: 2 * time.Second, waiting: 20_000, foreign: 200_000, mute: 20, churn: 500, shrink: 50}
 )
 
 // fill sets what no flag has set.
@@ -108,6 +113,7 @@ func (o *options) fill(sizes *options) {
 	o.foreign = cmp.Or(o.foreign, sizes.foreign)
 	o.mute = cmp.Or(o.mute, sizes.mute)
 	o.churn = cmp.Or(o.churn, sizes.churn)
+	o.shrink = cmp.Or(o.shrink, sizes.shrink)
 }
 
 // benchFor is how long each Go benchmark runs.
@@ -175,13 +181,21 @@ func bench(ctx context.Context, o options) (err error) {
 	}
 	r := report{Facts: gather(os.Args[1:]), Quick: o.quick}
 
-	fmt.Fprintf(os.Stderr, "starting broker, database, Redis, gateways and relay; then measuring for about %s\n", duration(cells, o.rounds).Round(5*time.Second))
+	fmt.Fprintf(os.Stderr, "building the servers; then measuring for about %s\n", duration(cells, o.rounds).Round(5*time.Second))
 	s, err := openSite(ctx, o)
 	if err != nil {
 		return err
 	}
 	defer func() { err = errors.Join(err, s.close()) }()
+	if slices.ContainsFunc(cells, cell.needsNATS) {
+		if r.Facts.Versions["nats-server"], err = natsVersion(); err != nil {
+			return err
+		}
+	}
 	for _, c := range cells {
+		if err := s.prepare(ctx, c); err != nil {
+			return err
+		}
 		result, err := s.measure(ctx, c, o.rounds, os.Stderr)
 		if ctx.Err() != nil {
 			return context.Cause(ctx)

@@ -18,7 +18,7 @@ func muteCell(o options, l load) cell {
 		Name: cellMute, Title: fmt.Sprintf("%d sessions that do not read, %d MB each", o.mute, muteBytes/1_000_000), Load: l,
 		Systems: []string{nameRelay, nameRabbitMQ}, rounds: 1, takes: time.Duration(15+o.mute/10) * time.Second,
 		open: func(_ context.Context, s *site, c cell, _ int) (stage, error) {
-			return &mute{site: s, load: c.Load, idle: idleSessions, mute: o.mute}, nil
+			return &mute{site: s, load: c.Load, idle: idleSessions, mute: o.mute, bytes: muteBytes}, nil
 		},
 	}
 }
@@ -38,6 +38,7 @@ type mute struct {
 	site       *site
 	load       load
 	idle, mute int // sessions
+	bytes      int // sent to each session that does not read
 	changed    bool
 }
 
@@ -82,7 +83,7 @@ func (m *mute) run(ctx context.Context, system string, round int) (outcome, erro
 	if t, pid, err = fresh(); err != nil {
 		return outcome{}, err
 	}
-	o, err := m.measureMute(ctx, t, pid)
+	o, err := m.measureMute(ctx, t, pid, wallClock)
 	o.Idle = idle
 	return o, err
 }
@@ -134,9 +135,9 @@ func (m *mute) measureIdle(ctx context.Context, t target, pid int) (float64, err
 }
 
 // measureMute measures what messages take that wait for who does not read, and
-// then lets them read: all must be there.
-func (m *mute) measureMute(ctx context.Context, t target, pid int) (o outcome, err error) {
-	run, each := runs.Add(1), uint64(muteBytes/m.load.Payload)
+// then lets them read: all must be there. The sends run under timed.
+func (m *mute) measureMute(ctx context.Context, t target, pid int, timed stopwatch) (o outcome, err error) {
+	run, each := runs.Add(1), uint64(m.bytes/m.load.Payload)
 	takers, err := m.connect(ctx, t, run, m.mute, each)
 	if err != nil {
 		return o, err
@@ -155,7 +156,7 @@ func (m *mute) measureMute(ctx context.Context, t target, pid int) (o outcome, e
 	if err != nil {
 		return o, err
 	}
-	if err := m.send(ctx, f, run, each); err != nil {
+	if _, err := timed(func() error { return m.send(ctx, f, run, each) }); err != nil {
 		return o, err
 	}
 	full, err := settledMemory(ctx, pid)
@@ -188,7 +189,7 @@ func (m *mute) send(ctx context.Context, f *feeder, run, each uint64) error {
 // listen lets the sessions read at last: all must be there.
 func (m *mute) listen(o *outcome, takers []*taker, each uint64) error {
 	errs, wrong := make([]error, len(takers)), make([]faults, len(takers))
-	limit := readLimit(each * uint64(len(takers)))
+	limit := readLimit(each * uint64(len(takers)*max(m.load.Payload/mutePayload, 1)))
 	var wg sync.WaitGroup
 	for i, k := range takers {
 		wg.Go(func() { wrong[i], errs[i] = k.take(limit) })

@@ -20,6 +20,10 @@ type cell struct {
 	// Aside are those of them that a run of everything leaves out, for time.
 	Aside   []string
 	Foreign int // messages of others, where they matter
+	// Isolated cells start their own servers and take their own profiles.
+	Isolated bool
+	// Shrunk says that the cell runs below the size that its targets apply to.
+	Shrunk bool
 	// open prepares what the cell needs beside its systems, and how it
 	// measures them; nil: the load on each system is all. Setup and takes are
 	// about how long that takes, and a round of one system.
@@ -28,6 +32,8 @@ type cell struct {
 	// rounds is how often each system takes its turn at most; 0: as often as in
 	// the other cells.
 	rounds int
+	// leastRounds is how often each system takes its turn at least.
+	leastRounds int
 }
 
 // turns is how often each system takes its turn, in a run of so many rounds.
@@ -35,7 +41,19 @@ func (c *cell) turns(rounds int) int {
 	if c.rounds > 0 {
 		return min(c.rounds, rounds)
 	}
-	return rounds
+	return max(rounds, c.leastRounds)
+}
+
+// judged returns a target if it applies at the cell's size, or else none.
+func (c cell) judged(target goal) goal {
+	if c.Shrunk {
+		return goal{}
+	}
+	return target
+}
+
+func (c cell) needsNATS() bool {
+	return slices.Contains(c.Systems, nameJetStream) || slices.Contains(c.Systems, nameJetStreamSync)
 }
 
 // stage is a cell's own way of measuring its systems.
@@ -78,13 +96,30 @@ const (
 	cellSessions  = "sessions"
 	cellAddresses = "addresses"
 	cellGateways  = "gateways"
+	cellSDK       = "sdk"
+	// The isolated cells.
+	cellSmall      = "small"
+	cellLarge      = "large"
+	cellDialogue   = "dialogue"
+	cellFleet      = "fleet"
+	cellReturn     = "return"
+	cellReturn10x  = "return-10x"
+	cellStalled    = "stalled"
+	cellStalled10x = "stalled-10x"
+	cellOffline    = "offline"
+	cellOffline10x = "offline-10x"
 )
 
 // usual are the cells of a run that names none.
 var usual = []string{cellOne, cellDefault, cellIDs, cellMany, cellPaced, cellRules}
 
+// versusNames are the cells that compare the gateway with JetStream.
+var versusNames = []string{cellSmall, cellLarge, cellDialogue, cellFleet, cellReturn, cellReturn10x}
+
 // every is all of them.
-var every = append(slices.Clone(usual), cellFast, cellFanout, cellTwo, cellForeign, cellReconnect, cellConnects, cellStopped, cellGateways, cellSessions, cellStrangers, cellMute, cellChurn, cellProgress, cellGrants, cellTasks, cellStarts, cellKeys, cellAddresses)
+var every = slices.Concat(versusNames, []string{cellStalled, cellStalled10x, cellOffline, cellOffline10x}, usual, []string{
+	cellSDK, cellFast, cellFanout, cellTwo, cellForeign, cellReconnect, cellConnects, cellStopped, cellGateways, cellSessions, cellStrangers, cellMute, cellChurn, cellProgress, cellGrants, cellTasks, cellStarts, cellKeys, cellAddresses,
+})
 
 // fastRate is in messages per second.
 const fastRate = 5000
@@ -111,7 +146,7 @@ func plan(o options) []cell {
 		{Name: cellIDs, Title: "1 → 1, saturated, with message ids", Load: ids, Systems: gateways, rounds: 1},
 		{Name: cellMany, Title: "8 → 8, saturated", Load: many, Systems: []string{nameRelay, nameRabbitMQ, nameBatches, nameEmbedded, nameEmbeddedBatches}, Aside: []string{nameEmbeddedBatches}},
 		{Name: cellPaced, Title: fmt.Sprintf("1 → 1, %d msg/s", o.rate), Load: paced, Systems: []string{nameRelay, nameRabbitMQ, nameBatches, nameRaw, nameEmbedded}, Aside: embedded},
-		rulesCell(),
+		rulesCell(), sdkCell(saturated),
 		{Name: cellFast, Title: fmt.Sprintf("1 → 1, %d msg/s", fastRate), Load: fast, Systems: []string{nameRelay, nameRabbitMQ, nameBatches, nameRaw}},
 		fanoutCell(saturated), twoCell(o, saturated), foreignCell(saturated),
 		reconnectCell(o, saturated), connectsCell(saturated), stoppedCell(paced), gatewaysCell(saturated), sessionsCell(o, saturated),
@@ -119,6 +154,8 @@ func plan(o options) []cell {
 		// They leave many rows in the database, which others would meet.
 		tasksCell(), startsCell(), keysCell(), addressesCell(o, saturated),
 	}
+	// The isolated cells run first, while no shared server competes with them.
+	cells = slices.Concat(versusCells(o), tenfoldCells(o), cells)
 	names := o.cells
 	all := o.everything() && len(names) == 0
 	if len(names) == 0 && !all {
@@ -174,12 +211,12 @@ func (s *site) measure(ctx context.Context, c cell, rounds int, log io.Writer) (
 	}
 	for round := range rounds {
 		for _, name := range c.Systems {
-			o, err := s.profiling(ctx, name, c.Name, func() (outcome, error) { return once(name, round) })
+			o, err := s.profiling(ctx, name, c, func() (outcome, error) { return once(name, round) })
 			if err != nil {
 				return r, fmt.Errorf("%s: %w", c.Title, err)
 			}
 			r.Rounds[name] = append(r.Rounds[name], o)
-			fmt.Fprintf(log, "%-40s round %d/%d  %-9s %s\n", c.Title, round+1, rounds, name, o.brief())
+			fmt.Fprintf(log, "%-40s round %d/%d  %-16s %s\n", c.Title, round+1, rounds, name, o.brief())
 		}
 	}
 	return r, nil
@@ -212,6 +249,10 @@ func (o *outcome) brief() string {
 		return fmt.Sprintf("p50 %v with %d keys, %v without any", micros(percentile(o.Keyed, 0.5)), manyKeys, micros(percentile(o.Keyless, 0.5)))
 	case o.Before.Memory > 0:
 		return fmt.Sprintf("%s before, %s after; %.0f a second", kibibytes(float64(o.Before.Memory)), kibibytes(float64(o.After.Memory)), o.perSecond())
+	case o.Took > 0:
+		text = micros(o.Took).String()
+	case o.Grown > 0:
+		text = fmt.Sprintf("memory grew by %.0f MiB", grownMiB(o))
 	case o.Idle > 0:
 		text = fmt.Sprintf("%s a session, %s more with messages that it does not read", kibibytes(o.Idle), kibibytes(o.Full))
 	case len(o.First) > 0:
@@ -231,9 +272,9 @@ func (o *outcome) brief() string {
 // gatewayOf is the gateway that a system's clients connect to.
 func gatewayOf(system string) string {
 	switch system {
-	case nameBatches:
+	case nameBatches, nameSDK:
 		return nameRabbitMQ
-	case nameEmbeddedBatches:
+	case nameEmbeddedBatches, nameEmbeddedSDK:
 		return nameEmbedded
 	}
 	return system

@@ -50,6 +50,9 @@ func explain(ctx context.Context, o options, r *report) (err error) {
 	s.options.profile = s.dir
 	for i := range wanted {
 		p := &wanted[i]
+		if err := s.prepare(ctx, r.cell(p.Cell)); err != nil {
+			return err
+		}
 		if err := s.profiled(ctx, r, p); err != nil {
 			// A report without its last page is better than none.
 			p.Rows = append(p.Rows, "not measured: "+strings.ReplaceAll(err.Error(), "\n", " "))
@@ -88,7 +91,7 @@ func (s *site) profiled(ctx context.Context, r *report, p *profile) error {
 		o.foreign = min(o.foreign, usualSizes.foreign)
 		c = strangersCell(o, c.Load)
 	}
-	c.Systems = []string{p.System}
+	c.Systems, c.leastRounds = []string{p.System}, 0
 	again, err := s.measure(ctx, c, 1, io.Discard)
 	if err != nil {
 		return err

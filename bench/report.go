@@ -43,13 +43,16 @@ func bounds(relay, raw []float64) []float64 {
 // sections are all figures, in the order of the report.
 func (r *report) sections() []section {
 	all := []section{
+		{"Against NATS JetStream", aboutVersus, r.againstJetStream()},
+		{"Ten times the size", aboutTenfold, r.tenfold()},
 		{"Throughput", "Messages that are stored, delivered and receipted, of 256 bytes, as many as go. What `raw` and `relay` would give together is the bound, 1/(1/relay + 1/raw).", r.throughputs()},
+		{"Go SDK", "The saturated pair through the Go SDK, which gives every message an id, against the benchmark's batching client, which does not.", r.throughSDK()},
 		{"Delay", "One sender, one receiver, at a rate. p50 is the median of the rounds, p99 that of the samples of all rounds.", r.delays()},
 		{"Two gateways", "Two processes with one Redis, one database, one broker.", r.across()},
 		{"Fan-out", "One agent sends to all agents of its workspace. `prepared` is a relay that makes one PreparedMsg of a message and sends it to all in a loop.", r.fanouts()},
 		{"What a message costs", "CPU time and allocations for each message of the saturated pair.", r.costs()},
 		{"Coming back", "An agent was away, and its messages wait.", append(r.returns(), r.arrivals()...)},
-		{"Sessions", "", slices.Concat(r.memories(), r.connected(), r.remains())},
+		{"Sessions", "", slices.Concat(r.memories(), r.stalledMemory(), r.connected(), r.remains())},
 		{"Rules, keys, progress, grants, tasks, starts", "", slices.Concat(r.decisions(), r.snapshots(), r.reported(), r.onBehalf(), r.tasked(), r.begun())},
 		{"Inside", "Go benchmarks of the packages; a ratio is that of two benchmarks of the same run. That delivered and missed add up to matched for every reader over a million random steps, under the race detector, `make model` sees.", r.Structures},
 	}

@@ -100,6 +100,16 @@ func compare(measure, unit string, values []float64, against string, base []floa
 	return r
 }
 
+// cell returns the named cell; it is zero if the run left it out.
+func (r *report) cell(name string) cell {
+	for _, result := range r.Results {
+		if result.Cell.Name == name {
+			return result.Cell
+		}
+	}
+	return cell{}
+}
+
 // rounds returns a figure of each round of a system in a cell.
 func (r *report) rounds(cell, system string, of func(*outcome) float64) []float64 {
 	var values []float64

@@ -13,14 +13,17 @@ import (
 )
 
 // profiling runs a system's turn, under a profile if one is wanted.
-func (s *site) profiling(ctx context.Context, system, cell string, turn func() (outcome, error)) (outcome, error) {
-	switch cell {
+func (s *site) profiling(ctx context.Context, system string, c cell, turn func() (outcome, error)) (outcome, error) {
+	if c.Isolated {
+		return turn()
+	}
+	switch c.Name {
 	case cellReconnect, cellFanout: // take their own, without what prepares them
 		return turn()
 	case cellMute, cellChurn, cellSessions: // start the gateway anew
 		return turn()
 	}
-	end, err := s.beginProfile(ctx, system, cell)
+	end, err := s.beginProfile(ctx, system, c.Name)
 	if err != nil {
 		return outcome{}, err
 	}

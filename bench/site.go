@@ -22,7 +22,19 @@ const (
 	nameEmbeddedBatches = "embedded-batches"
 	// namePrepared is a relay that encodes a message once for all its receivers.
 	namePrepared = "prepared"
+	// The same gateways, through the Go SDK.
+	nameSDK         = "sdk"
+	nameEmbeddedSDK = "embedded-sdk"
+	// NATS JetStream with its defaults, and with sync on every write.
+	nameJetStream     = "jetstream"
+	nameJetStreamSync = "jetstream-sync"
 )
+
+// systemNames are all systems.
+var systemNames = []string{
+	nameRelay, nameRaw, nameRabbitMQ, nameBatches, nameSDK, nameEmbedded, nameEmbeddedBatches, nameEmbeddedSDK,
+	namePrepared, nameJetStream, nameJetStreamSync,
+}
 
 // batchedNames are the systems of clients with batches, by gateway.
 var batchedNames = map[string]string{nameRabbitMQ: nameBatches, nameEmbedded: nameEmbeddedBatches}
@@ -31,6 +43,7 @@ var batchedNames = map[string]string{nameRabbitMQ: nameBatches, nameEmbedded: na
 type site struct {
 	dir      string
 	self     string // this program
+	binary   string // the gateway program
 	token    string // of the clients
 	key      string // the file with the key of tokens
 	options  options
@@ -48,13 +61,17 @@ type launch struct {
 	cpu     []process // who works for it
 }
 
-// openSite starts the systems. It must be closed.
+func newSite(dir string, o options) *site {
+	return &site{dir: dir, options: o, systems: map[string]system{}, gateways: map[string]*child{}}
+}
+
+// openSite prepares a run, and starts no server yet. It must be closed.
 func openSite(ctx context.Context, o options) (_ *site, err error) {
 	dir, err := os.MkdirTemp("", "aether-bench-")
 	if err != nil {
 		return nil, err
 	}
-	s := &site{dir: dir, options: o, systems: map[string]system{}, gateways: map[string]*child{}}
+	s := newSite(dir, o)
 	defer func() {
 		if err != nil {
 			err = errors.Join(err, s.close())
@@ -67,21 +84,25 @@ func openSite(ctx context.Context, o options) (_ *site, err error) {
 	if err := os.Setenv("TMPDIR", dir); err != nil {
 		return nil, err
 	}
-	if s.services, err = startServices(); err != nil {
+	if s.token, s.key, err = mint(s.dir); err != nil {
 		return nil, err
 	}
-	return s, s.open(ctx)
+	if s.self, err = os.Executable(); err != nil {
+		return nil, err
+	}
+	s.binary, err = s.build(ctx)
+	return s, err
 }
 
-func (s *site) open(ctx context.Context) (err error) {
-	if s.token, s.key, err = mint(s.dir); err != nil {
+// prepare starts the servers that cells share, before the first cell that needs them.
+func (s *site) prepare(ctx context.Context, c cell) (err error) {
+	if c.Isolated || s.services != nil {
+		return nil
+	}
+	if s.services, err = startServices(); err != nil {
 		return err
 	}
-	if s.self, err = os.Executable(); err != nil {
-		return err
-	}
-	broker := process{"broker", s.services.broker.PID}
-	s.systems[nameRaw] = &raw{url: s.services.broker.URL(), cpu: []process{broker, clients}}
+	s.systems[nameRaw] = &raw{url: s.services.broker.URL(), cpu: []process{{"broker", s.services.broker.PID}, clients}}
 
 	relay, err := s.relay(ctx, nameRelay)
 	if err != nil {
@@ -93,32 +114,38 @@ func (s *site) open(ctx context.Context) (err error) {
 	}
 
 	s.systems[namePrepared] = &server{title: namePrepared, target: s.systems[nameRelay].(*server).target, cpu: s.systems[nameRelay].(*server).cpu}
-	binary, err := s.build(ctx)
-	if err != nil {
-		return err
-	}
-	serve, dev := []string{binary, "serve"}, []string{binary, "dev"}
-	common := []string{
-		"AETHER_GRPC_ADDR=127.0.0.1:0", "AETHER_HTTP_ADDR=127.0.0.1:0", "AETHER_OPS_ADDR=127.0.0.1:0", "AETHER_JWT_KEY_FILE=" + s.key,
-		fmt.Sprintf("AETHER_STREAMS_RETENTION_MAX_BYTES=%d", retention(s.options)), "AETHER_LOG_FORMAT=json",
-		"AETHER_ADMISSION_RATE=0", // how fast sessions can come, not how fast they may
-		"AETHER_RATE_MESSAGES=0", "AETHER_RATE_BYTES=0", "AETHER_LIMITS_SESSIONS_PER_CREDENTIAL=0", "AETHER_LIMITS_SESSIONS_PER_WORKSPACE=0", "AETHER_LIMITS_STORED_BYTES_PER_WORKSPACE=0",
+	s.setCommands(slices.Concat(noRateLimits, []string{
+		fmt.Sprintf("AETHER_STREAMS_RETENTION_MAX_BYTES=%d", retention(s.options)),
+		"AETHER_LIMITS_SESSIONS_PER_CREDENTIAL=0", "AETHER_LIMITS_SESSIONS_PER_WORKSPACE=0", "AETHER_LIMITS_STORED_BYTES_PER_WORKSPACE=0",
 		"AETHER_TASKS_STARTS_PER_SENDER=0", "AETHER_TASKS_STARTS_PER_WORKSPACE=0", "AETHER_TASKS_STARTS_PER_IMPLEMENTATION=0",
-	}
-	s.commands = map[string]launch{
-		nameRabbitMQ: {serve, append([]string{
-			"AETHER_RABBITMQ_STREAM_URL=" + s.services.broker.URL(), "AETHER_POSTGRES_URL=" + s.services.database.URL(),
-			"AETHER_POSTGRES_MIGRATE=true", "AETHER_WORKSPACES_AUTO_CREATE=true",
-			"AETHER_REDIS_URL=" + s.services.redis.URL(), instance("a"),
-		}, common...), []process{broker}},
-		nameEmbedded: {dev, append([]string{"AETHER_DATA_DIR=" + filepath.Join(s.dir, "dev")}, common...), nil},
-	}
+	}))
 	for _, name := range []string{nameRabbitMQ, nameEmbedded} {
 		if err := s.gateway(ctx, name); err != nil {
 			return err
 		}
 	}
 	return nil
+}
+
+// noRateLimits turns off the limits on new sessions, messages and bytes per second.
+var noRateLimits = []string{"AETHER_ADMISSION_RATE=0", "AETHER_RATE_MESSAGES=0", "AETHER_RATE_BYTES=0"}
+
+// setCommands defines how the gateways start. The one on RabbitMQ needs the services.
+func (s *site) setCommands(settings []string) {
+	common := append([]string{
+		"AETHER_GRPC_ADDR=127.0.0.1:0", "AETHER_HTTP_ADDR=127.0.0.1:0", "AETHER_OPS_ADDR=127.0.0.1:0", "AETHER_JWT_KEY_FILE=" + s.key,
+		"AETHER_LOG_FORMAT=json",
+	}, settings...)
+	s.commands = map[string]launch{
+		nameEmbedded: {[]string{s.binary, "dev"}, append([]string{"AETHER_DATA_DIR=" + filepath.Join(s.dir, "dev")}, common...), nil},
+	}
+	if s.services != nil {
+		s.commands[nameRabbitMQ] = launch{[]string{s.binary, "serve"}, append([]string{
+			"AETHER_RABBITMQ_STREAM_URL=" + s.services.broker.URL(), "AETHER_POSTGRES_URL=" + s.services.database.URL(),
+			"AETHER_POSTGRES_MIGRATE=true", "AETHER_WORKSPACES_AUTO_CREATE=true",
+			"AETHER_REDIS_URL=" + s.services.redis.URL(), instance("a"),
+		}, common...), []process{{"broker", s.services.broker.PID}}}
+	}
 }
 
 var clients = process{"clients", os.Getpid}
@@ -168,13 +195,18 @@ func (s *site) end(c *child) {
 // child starts a server with the settings of the Go runtime that this process
 // has been given, and no others.
 func (s *site) child(ctx context.Context, name string, environ []string, path string, args ...string) (*child, error) {
+	return s.childUntil(ctx, awaitReady, name, environ, path, args...)
+}
+
+// childUntil is child for a server that reports its readiness in another way.
+func (s *site) childUntil(ctx context.Context, ready readiness, name string, environ []string, path string, args ...string) (*child, error) {
 	environ = append(environ, "PATH="+os.Getenv("PATH"), "HOME="+s.dir, "TMPDIR="+s.dir)
 	for _, v := range os.Environ() {
 		if strings.HasPrefix(v, "GOGC=") || strings.HasPrefix(v, "GOMEMLIMIT=") || strings.HasPrefix(v, "GOMAXPROCS=") {
 			environ = append(environ, v)
 		}
 	}
-	c, err := startChild(ctx, filepath.Join(s.dir, name+".log"), environ, path, args...)
+	c, err := startChild(ctx, ready, filepath.Join(s.dir, name+".log"), environ, path, args...)
 	if err != nil {
 		return nil, fmt.Errorf("start %s: %w", name, err)
 	}

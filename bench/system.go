@@ -24,6 +24,10 @@ type outcome struct {
 	Messages uint64
 	Elapsed  time.Duration
 	Faults   faults
+	// Took is the measured time of a workload of a fixed size.
+	Took time.Duration
+	// Grown is how much the gateway's memory grew, in bytes.
+	Grown float64
 	// OneWay and Receipt are the delays of a run at a rate.
 	OneWay, Receipt []time.Duration
 	// Beside are the same of a run in which something else is as it should be.

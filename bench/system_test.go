@@ -6,10 +6,16 @@ import (
 	"testing"
 	"time"
 
-	"go.uber.org/goleak"
+	"github.com/aether-gateway/gateway/internal/testservices"
 )
 
-func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
+func TestMain(m *testing.M) {
+	// Package testservices builds the gateway with the go.mod of the working directory.
+	if err := os.Chdir(".."); err != nil {
+		panic(err)
+	}
+	os.Exit(testservices.Main(m))
+}
 
 // startRelay starts the relay in this process.
 func startRelay(t *testing.T) *server {

@@ -1,0 +1,94 @@
+package main
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"os"
+	"path/filepath"
+	"slices"
+)
+
+// keepAll is the retention of `gateway serve`. Some workloads store more than the
+// 1 GiB that `gateway dev` keeps by default.
+const keepAll = "AETHER_STREAMS_RETENTION_MAX_BYTES=20GiB"
+
+// deployment is one system on new servers with empty storage, so that no earlier
+// run affects a measurement. It must be closed.
+type deployment struct {
+	*site
+	system string
+	sdk    messaging
+}
+
+// deploy starts a system. A gateway has no rate limits, the given settings, and
+// otherwise its defaults. A site has one deployment at a time.
+func (s *site) deploy(ctx context.Context, system string, settings ...string) (_ *deployment, err error) {
+	dir := filepath.Join(s.dir, "run") // short, because data_dir has at most 80 bytes
+	if err := os.Mkdir(dir, 0o755); err != nil {
+		return nil, err
+	}
+	d := &deployment{site: newSite(dir, s.options), system: system}
+	d.token, d.key, d.binary = s.token, s.key, s.binary
+	defer func() {
+		if err != nil {
+			err = errors.Join(err, d.close())
+		}
+	}()
+	switch system {
+	case nameJetStream, nameJetStreamSync:
+		d.sdk, err = d.startJetStream(ctx, system == nameJetStreamSync)
+		return d, err
+	case nameRabbitMQ:
+		if d.services, err = startDurableServices(); err != nil {
+			return nil, err
+		}
+	}
+	d.setCommands(slices.Concat(noRateLimits, settings))
+	if err := d.gateway(ctx, system); err != nil {
+		return nil, err
+	}
+	d.sdk = aether{addr: d.gateways[system].addr, token: d.token}
+	return d, nil
+}
+
+// startDurableServices starts the services with PostgreSQL's fsync on, which
+// package testservices turns off by default.
+func startDurableServices() (*services, error) {
+	const fsync = "AETHER_TEST_FSYNC"
+	before := os.Getenv(fsync)
+	if err := os.Setenv(fsync, "1"); err != nil {
+		return nil, err
+	}
+	defer os.Setenv(fsync, before) //nolint:errcheck // the call above has succeeded
+	return startServices()
+}
+
+// isolated completes a cell that measures each round of each system on a
+// deployment of its own.
+func isolated(c cell, measure func(context.Context, *deployment) (outcome, error), settings ...string) cell {
+	c.Isolated = true
+	c.open = func(_ context.Context, s *site, _ cell, _ int) (stage, error) {
+		return stageFunc(func(ctx context.Context, system string) (outcome, error) {
+			d, err := s.deploy(ctx, system, settings...)
+			if err != nil {
+				return outcome{}, err
+			}
+			o, err := measure(ctx, d)
+			if err != nil {
+				err = fmt.Errorf("%s: %w", system, err)
+			}
+			return o, errors.Join(err, d.close())
+		}), nil
+	}
+	return c
+}
+
+// stageFunc is a stage without state.
+type stageFunc func(ctx context.Context, system string) (outcome, error)
+
+func (f stageFunc) run(ctx context.Context, system string, _ int) (outcome, error) {
+	return f(ctx, system)
+}
+
+func (f stageFunc) close() error { return nil }

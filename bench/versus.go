@@ -1,0 +1,139 @@
+package main
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"time"
+)
+
+// versusJetStream is the name of the six cells below in the flag -cells.
+const versusJetStream = "jetstream"
+
+// versusRounds is the least number of rounds of a comparison at full size.
+const versusRounds = 3
+
+// versus is a workload that the gateway and JetStream both run.
+type versus struct {
+	name, title string
+	payload     int // bytes
+	workload    workload
+	// rabbitMQ and dev are the targets: JetStream's time divided by the gateway's.
+	rabbitMQ, dev float64
+	// synced says that the target of dev is against JetStream with sync on every write.
+	synced   bool
+	settings []string      // of the gateway
+	takes    time.Duration // a round of one system at full size, about
+}
+
+// comparisons returns the workloads, with their sizes divided by shrink.
+func comparisons(shrink int) []versus {
+	small, large := shrunk(200_000, shrink), shrunk(6000, shrink)
+	turns, pairs := 2*shrunk(500, shrink), shrunk(250, shrink)
+	const fleetTurns = 40
+	back := func(name string, foreign int, takes time.Duration) versus {
+		return versus{
+			name: name, title: fmt.Sprintf("an agent returns to its %d messages among %d of 1 KiB", backlogMessages, foreign),
+			payload: 1 << 10, workload: returning(foreign, shrunk(others, shrink)), rabbitMQ: 1, dev: 1,
+			settings: []string{keepAll}, takes: takes,
+		}
+	}
+	foreign := shrunk(100_000, shrink)
+	return []versus{
+		{
+			name: cellSmall, title: fmt.Sprintf("one pair, %d × 256 B, %d in flight", small, inFlight),
+			payload: 256, workload: onePair(small), rabbitMQ: 2.5, dev: 2.5, takes: 5 * time.Second,
+		},
+		{
+			name: cellLarge, title: fmt.Sprintf("one pair, %d × 32 KiB", large),
+			payload: 32 << 10, workload: onePair(large), rabbitMQ: 0.8, dev: 0.8, takes: 3 * time.Second,
+		},
+		{
+			name: cellDialogue, title: fmt.Sprintf("dialogue, %d turns of 1 KiB", turns),
+			payload: 1 << 10, workload: dialogues(1, turns), rabbitMQ: 0.6, dev: 1, synced: true, takes: 2 * time.Second,
+		},
+		{
+			name: cellFleet, title: fmt.Sprintf("fleet, %d pairs, %d turns of 1 KiB each", pairs, fleetTurns),
+			payload: 1 << 10, workload: dialogues(pairs, fleetTurns), rabbitMQ: 4, dev: 4, takes: 8 * time.Second,
+		},
+		back(cellReturn, foreign, 5*time.Second),
+		back(cellReturn10x, 10*foreign, 45*time.Second),
+	}
+}
+
+// shrunk divides a size, and keeps it positive.
+func shrunk(size, by int) int { return max(size/by, 1) }
+
+// deployTime is the mean time that a system needs to start and stop, about.
+const deployTime = 4 * time.Second
+
+// versusCells returns a cell for each comparison.
+func versusCells(o options) []cell {
+	var cells []cell
+	for _, v := range comparisons(o.shrink) {
+		c := cell{
+			Name: v.name, Title: v.title, Systems: []string{nameJetStream, nameRabbitMQ, nameEmbedded},
+			Shrunk: o.shrink > 1, takes: deployTime + v.takes/time.Duration(o.shrink),
+		}
+		if v.synced {
+			c.Systems = append(c.Systems, nameJetStreamSync)
+		}
+		if !c.Shrunk {
+			c.leastRounds = versusRounds
+		}
+		cells = append(cells, isolated(c, v.measure, v.settings...))
+	}
+	return cells
+}
+
+func (v versus) measure(ctx context.Context, d *deployment) (outcome, error) {
+	return runTeam(ctx, d.sdk, v.payload, func(t *team) (outcome, error) {
+		return v.workload(t, d.stopwatch(ctx, v.name))
+	})
+}
+
+// stopwatch returns a stopwatch that also profiles the gateway, if profiles are wanted.
+func (d *deployment) stopwatch(ctx context.Context, cell string) stopwatch {
+	return func(measured func() error) (time.Duration, error) {
+		end, err := d.beginProfile(ctx, d.system, cell)
+		if err != nil {
+			return 0, err
+		}
+		took, err := wallClock(measured)
+		return took, errors.Join(err, end())
+	}
+}
+
+const aboutVersus = "Both systems run through their public Go SDKs, in turns, each round on new servers. " +
+	"The ratio is JetStream's time divided by the gateway's: above 1 the gateway is faster. " +
+	"JetStream has one file stream, a durable filtered consumer for each agent, message ids and explicit acks. " +
+	"The gateway has no rate limits, and 20 GiB of retention when an agent returns. All other settings are the defaults. " +
+	"`dev` syncs before it confirms a message. JetStream by default does not; \"JetStream, sync\" syncs every write."
+
+// backends are the gateway's two logs.
+var backends = []struct{ system, title string }{{nameRabbitMQ, "RabbitMQ"}, {nameEmbedded, "dev"}}
+
+func tookMillis(o *outcome) float64 { return float64(o.Took) / 1e6 }
+
+// againstJetStream returns the figures of the comparisons.
+func (r *report) againstJetStream() []row {
+	var rows []row
+	for _, v := range comparisons(1) {
+		c := r.cell(v.name)
+		add := func(backend, system, against, baseline string, target goal) {
+			ours, theirs := r.rounds(v.name, system, tookMillis), r.rounds(v.name, baseline, tookMillis)
+			w := compare(backend+": "+c.Title, "ms", ours, against, theirs)
+			w.Ratio = compare("", "", theirs, "", ours).Ratio
+			w.Target, w.Cell, w.System = c.judged(target), v.name, system
+			rows = append(rows, w)
+		}
+		add("RabbitMQ", nameRabbitMQ, "JetStream", nameJetStream, atLeast(v.rabbitMQ))
+		if v.synced {
+			add("dev", nameEmbedded, "JetStream", nameJetStream, goal{})
+			add("dev", nameEmbedded, "JetStream, sync", nameJetStreamSync, atLeast(v.dev))
+		} else {
+			add("dev", nameEmbedded, "JetStream", nameJetStream, atLeast(v.dev))
+		}
+	}
+	return rows
+}

@@ -1,0 +1,154 @@
+package main
+
+import (
+	"errors"
+	"fmt"
+	"sync"
+	"time"
+)
+
+// inFlight is how many sends of a workload may be without a receipt.
+const inFlight = 512
+
+// stopwatch runs the measured part of a workload and returns its duration.
+type stopwatch func(measured func() error) (time.Duration, error)
+
+// wallClock is the plain stopwatch.
+func wallClock(measured func() error) (time.Duration, error) {
+	began := time.Now()
+	err := measured()
+	return time.Since(began), err
+}
+
+// workload is the same program for every SDK. The outcome has Messages and Took.
+type workload func(t *team, timed stopwatch) (outcome, error)
+
+// membersNamed returns n new members.
+func membersNamed(prefix string, n int) []*member {
+	members := make([]*member, n)
+	for i := range members {
+		members[i] = newMember(fmt.Sprintf("%s-%d", prefix, i))
+	}
+	return members
+}
+
+// onePair streams messages from one agent to another. It measures until the last
+// receipt and the last delivery.
+func onePair(messages int) workload {
+	return func(t *team, timed stopwatch) (o outcome, err error) {
+		sender, receiver := newMember("sender"), newMember("receiver")
+		if err := t.join(sender, receiver); err != nil {
+			return o, err
+		}
+		o.Messages = uint64(messages)
+		o.Took, err = timed(func() error {
+			_, err := t.stream(sender, inFlight, func(i int) *member {
+				if i == messages {
+					return nil
+				}
+				return receiver
+			})
+			if err != nil {
+				return err
+			}
+			return t.awaitAll(receiver)
+		})
+		return o, err
+	}
+}
+
+// dialogues lets pairs of agents take turns, all pairs at once. A turn is one
+// message. Its sender awaits the receipt, and then acknowledges the message that it
+// answered. turns is even.
+func dialogues(pairs, turns int) workload {
+	return func(t *team, timed stopwatch) (o outcome, err error) {
+		askers, answerers := membersNamed("asker", pairs), membersNamed("answerer", pairs)
+		each := uint64(turns / 2)
+		openers := make([]func() error, pairs)
+		for i, asker := range askers {
+			ask, answer := t.speaker(asker, answerers[i]), t.speaker(answerers[i], asker)
+			openers[i] = ask
+			answerers[i].react = func(uint64) error { return answer() }
+			asker.react = func(number uint64) error {
+				if number >= each {
+					return nil
+				}
+				return ask()
+			}
+			if err := t.join(asker, answerers[i]); err != nil {
+				return o, err
+			}
+		}
+		o.Messages = uint64(pairs) * 2 * each
+		o.Took, err = timed(func() error {
+			errs := make([]error, pairs)
+			var all sync.WaitGroup
+			for i, open := range openers {
+				all.Go(func() {
+					if errs[i] = open(); errs[i] == nil {
+						errs[i] = errors.Join(t.await(askers[i], each), t.await(answerers[i], each))
+					}
+				})
+			}
+			all.Wait()
+			return errors.Join(errs...)
+		})
+		return o, err
+	}
+}
+
+// speaker returns a function that takes one turn. A turn starts only when the
+// agent has the receipt of its previous turn.
+func (t *team) speaker(from, to *member) func() error {
+	var turn sync.Mutex
+	var payload []byte
+	return func() error {
+		turn.Lock()
+		defer turn.Unlock()
+		payload = t.payloadFor(to, payload)
+		return from.agent.send(t.ctx, to.name, payload)
+	}
+}
+
+// backlogMessages is the backlog of a returning agent.
+const backlogMessages = 20
+
+// returning lets an agent disconnect, and spreads its backlog evenly among foreign
+// messages that other agents consume. It measures from the start of the agent's
+// connect to its last message.
+func returning(foreign, consumers int) workload {
+	return func(t *team, timed stopwatch) (o outcome, err error) {
+		sender, returner, busy := newMember("sender"), newMember("returner"), membersNamed("busy", consumers)
+		if err := t.join(append([]*member{sender, returner}, busy...)...); err != nil {
+			return o, err
+		}
+		if err := t.disconnect(returner); err != nil {
+			return o, err
+		}
+		own := 0
+		_, err = t.stream(sender, inFlight, func(i int) *member {
+			switch others := i - own; {
+			case own < backlogMessages && others >= foreign*(own+1)/(backlogMessages+1):
+				own++
+				return returner
+			case others < foreign:
+				return busy[others%consumers]
+			}
+			return nil
+		})
+		if err != nil {
+			return o, err
+		}
+		if err := t.awaitAll(busy...); err != nil {
+			return o, err
+		}
+		o.Took, err = timed(func() error {
+			if err := t.connect(returner); err != nil {
+				return err
+			}
+			return t.await(returner, backlogMessages)
+		})
+		o.Messages = returner.handled.Load()
+		return o, err
+	}
+}
