@@ -16,13 +16,13 @@ import (
 // caller's dial options may know it.
 func checkAddr(addr string, own bool) error {
 	if addr == "" {
-		return errors.New("Addr is empty: give host:port, such as 127.0.0.1:50051")
+		return errors.New("Addr is empty: expected host:port, such as 127.0.0.1:50051")
 	}
 	if scheme, rest, ok := strings.Cut(addr, "://"); ok {
 		if own || resolver.Get(scheme) != nil {
 			return nil
 		}
-		return fmt.Errorf("Addr %q begins with %q, which means nothing here: give host:port, such as %s",
+		return fmt.Errorf("Addr %q has the unsupported scheme %q: expected host:port, such as %s",
 			addr, scheme+"://", example(strings.TrimRight(rest, "/")))
 	}
 	host, port, err := net.SplitHostPort(addr)
@@ -34,16 +34,16 @@ func checkAddr(addr string, own bool) error {
 			return fmt.Errorf("Addr %q is not host:port, such as 127.0.0.1:50051", addr)
 		}
 		if strings.Count(addr, ":") > 1 {
-			return fmt.Errorf("Addr %q is not host:port; an IPv6 address stands in brackets, such as [::1]:50051", addr)
+			return fmt.Errorf("Addr %q is not host:port; put an IPv6 address in brackets, such as [::1]:50051", addr)
 		}
-		return fmt.Errorf("Addr %q has no port: give host:port, such as %s", addr, example(addr))
+		return fmt.Errorf("Addr %q has no port: expected host:port, such as %s", addr, example(addr))
 	}
 	if resolver.Get(host) != nil && !number(port) {
 		return nil // "unix:socket"
 	}
 	switch {
 	case host == "":
-		return fmt.Errorf("Addr %q has no host: for this machine give %s", addr, example("127.0.0.1:"+port))
+		return fmt.Errorf("Addr %q has no host: for this machine use %s", addr, example("127.0.0.1:"+port))
 	case !number(port):
 		return fmt.Errorf("Addr %q: its port is not a number in 1..65535", addr)
 	}

@@ -10,30 +10,30 @@ import (
 	"github.com/aether-gateway/gateway/internal/diagnostic"
 )
 
-// Assignment is a start that the gateway asks an orchestrator for: whose mail
-// waits, and the credential with which that one is to connect.
+// Assignment is an on-demand launch that the gateway assigns to an orchestrator. It
+// has the identity to launch and that worker's credential.
 type Assignment struct {
-	// TaskID is the same for all attempts of a start; Type what sort of task it is.
+	// TaskID is the same for all attempts of a launch. Type is the task type.
 	TaskID, Type string
-	// Identity is who is to connect, as [Agent] or [UniqueTask] of Workspace,
-	// Implementation and Specifier. For the worker of a pool, Specifier is empty and
-	// the worker connects as [Task].
+	// Identity is the worker's identity: the [Agent] or [UniqueTask] of Workspace,
+	// Implementation and Specifier. For a pool worker, Specifier is empty and the worker
+	// connects as [Task].
 	Identity, Workspace, Implementation, Specifier string
-	// Profile is what this orchestrator has announced and the registry asks for.
+	// Profile is the profile that the registry requires and this orchestrator announced.
 	Profile string
 	// Params are the launch parameters, without the token.
 	Params map[string]string
-	// Token is the worker's credential, for [Options.TaskToken]: good for this
-	// identity until the task ends or is tried anew. It must be neither logged nor
-	// shown to others, as those who can see a process's arguments.
+	// Token is the worker's credential, for [Options.TaskToken]. It is valid for this
+	// identity until the task ends or is retried. Do not log it or pass it in process
+	// arguments, which other users can read.
 	Token string
-	// Metadata and Payload are what the task's creator said.
+	// Metadata and Payload come from the task's creator.
 	Metadata map[string]string
 	Payload  []byte
 }
 
-// Assigned is the notice of an [Assignment]. An orchestrator gets one for each
-// start; of one that it does not see the deadline passes, and it comes again.
+// Assigned is the notice of an [Assignment]. An orchestrator gets one for each launch.
+// If it misses one, the gateway reassigns the launch after its deadline.
 type Assigned struct{ Assignment *Assignment }
 
 func (Assigned) notice() {}
@@ -51,9 +51,9 @@ func newAssignment(a *aetherv1.TaskAssignment) *Assignment {
 	return x
 }
 
-// RejectStart says that an orchestrator cannot start what it was assigned: it is
-// tried again, at another orchestrator if there is one, as long as there are
-// attempts left. The answer comes as a [Frame].
+// RejectStart reports that an orchestrator cannot perform an assigned launch. While
+// attempts remain, the gateway retries it, on another orchestrator if there is one.
+// The response arrives as a [Frame].
 func (c *Client) RejectStart(ctx context.Context, a *Assignment, reason string) error {
 	return c.SendFrame(ctx, &aetherv1.UpstreamMessage{Payload: &aetherv1.UpstreamMessage_TaskOp{TaskOp: &aetherv1.TaskOperation{
 		Op: aetherv1.TaskOperation_OP_TYPE_REJECT, TaskId: a.TaskID, Reason: diagnostic.Clean(reason, diagnostic.MaxReason),

@@ -96,7 +96,7 @@ func (cs *calls) detach(l *link) {
 	for _, w := range cs.waiting {
 		if w.link == l {
 			select {
-			case w.failed <- &Error{Code: CodeUnknownOutcome, Message: "the session ended before the answer came", Retryable: true}:
+			case w.failed <- &Error{Code: CodeUnknownOutcome, Message: "the session ended before the response arrived", Retryable: true}:
 			default:
 			}
 		}
@@ -148,7 +148,7 @@ func (l *link) call(ctx context.Context, make func(id string) *aetherv1.Upstream
 		case e := <-w.failed:
 			return nil, e
 		case <-explained:
-			return nil, &Error{Code: CodeInternal, Message: "the gateway says that the request failed, and not why"}
+			return nil, &Error{Code: CodeInternal, Message: "the gateway reported a failure without a reason"}
 		case <-l.ctx.Done():
 			// The answer may be among what was read last.
 			select {
@@ -160,9 +160,9 @@ func (l *link) call(ctx context.Context, make func(id string) *aetherv1.Upstream
 				return nil, e
 			default:
 			}
-			return nil, &Error{Code: CodeUnknownOutcome, Message: "the session ended before the answer came", Retryable: true}
+			return nil, &Error{Code: CodeUnknownOutcome, Message: "the session ended before the response arrived", Retryable: true}
 		case <-ctx.Done():
-			return nil, &Error{Code: CodeUnknownOutcome, Message: "no answer: " + ctx.Err().Error(), Retryable: true, cause: ctx.Err()}
+			return nil, &Error{Code: CodeUnknownOutcome, Message: "no response: " + ctx.Err().Error(), Retryable: true, cause: ctx.Err()}
 		}
 	}
 }

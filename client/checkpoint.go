@@ -17,11 +17,11 @@ type Checkpoint struct {
 	SavedAt time.Time
 }
 
-// DefaultTTL leaves it to the gateway how long a checkpoint is kept.
+// DefaultTTL selects the gateway's default checkpoint TTL.
 const DefaultTTL = time.Duration(-1)
 
-// SaveCheckpoint saves state under a key, for this identity alone. A ttl of 0 is
-// without end; see also [DefaultTTL]. Limits and errors are those of [Keys].
+// SaveCheckpoint saves state under a key that is private to this identity. A ttl of 0
+// means no expiry; see also [DefaultTTL]. Limits and errors are those of [Keys].
 func (c *Client) SaveCheckpoint(ctx context.Context, key string, data []byte, ttl time.Duration) error {
 	op := &aetherv1.CheckpointOperation{Op: aetherv1.CheckpointOperation_OP_TYPE_SAVE, Key: key, Data: data, Ttl: -1}
 	if ttl != DefaultTTL {
@@ -34,8 +34,8 @@ func (c *Client) SaveCheckpoint(ctx context.Context, key string, data []byte, tt
 	return err
 }
 
-// LoadCheckpoint returns what was saved under a key, to whichever gateway; an
-// empty one if there is nothing.
+// LoadCheckpoint returns the checkpoint saved under a key through any gateway, or an
+// empty one if there is none.
 func (c *Client) LoadCheckpoint(ctx context.Context, key string) (Checkpoint, error) {
 	r, err := c.checkpoint(ctx, &aetherv1.CheckpointOperation{Op: aetherv1.CheckpointOperation_OP_TYPE_LOAD, Key: key})
 	cp := Checkpoint{Data: r.GetData()}
@@ -45,14 +45,14 @@ func (c *Client) LoadCheckpoint(ctx context.Context, key string) (Checkpoint, er
 	return cp, err
 }
 
-// DeleteCheckpoint removes what was saved under a key, if there is anything.
+// DeleteCheckpoint deletes the checkpoint under a key, if it exists.
 func (c *Client) DeleteCheckpoint(ctx context.Context, key string) error {
 	_, err := c.checkpoint(ctx, &aetherv1.CheckpointOperation{Op: aetherv1.CheckpointOperation_OP_TYPE_DELETE, Key: key})
 	return err
 }
 
-// Checkpoints returns the keys that begin with prefix under which something was
-// saved, in the order of their bytes. Of more than 10,000 it fails.
+// Checkpoints returns the checkpoint keys that begin with prefix, in byte order. It
+// fails if there are more than 10,000.
 func (c *Client) Checkpoints(ctx context.Context, prefix string) ([]string, error) {
 	r, err := c.checkpoint(ctx, &aetherv1.CheckpointOperation{Op: aetherv1.CheckpointOperation_OP_TYPE_LIST, Key: prefix})
 	return r.GetKeys(), err

@@ -12,8 +12,8 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 )
 
-// Client is one connected principal. Make it with [Connect] and end it with
-// [Client.Close]. All methods may be called by many goroutines at once.
+// Client is one connected principal. Create it with [Connect] and end it with
+// [Client.Close]. All methods are safe for concurrent use.
 type Client struct {
 	opts     Options
 	instance string          // identifies this client across its sessions
@@ -49,10 +49,10 @@ type Client struct {
 
 // Connect connects and returns when the gateway has accepted the identity.
 //
-// What may pass is tried again: until ctx ends or, if it has no deadline, for
-// [Options.ConnectTimeout]. What would not pass (a wrong option or credential, a
-// claim beyond it) is returned at once, and so is an identity that somebody else
-// holds, unless [Options.WaitForIdentity] is set.
+// It retries transient failures until ctx ends or, if ctx has no deadline, for
+// [Options.ConnectTimeout]. It returns permanent failures at once: an invalid option
+// or credential, or an identity that the credential does not cover. It also fails at
+// once if another session holds the identity, unless [Options.WaitForIdentity] is set.
 // The error is an *Error. The end of ctx does not end the client; Close does.
 func Connect(ctx context.Context, opts Options) (*Client, error) {
 	c, err := newClient(opts)
@@ -102,20 +102,20 @@ func newClient(opts Options) (*Client, error) {
 	return c, nil
 }
 
-// Session is the current session, or the last one between two.
+// Session returns the current session, or the last one while reconnecting.
 func (c *Client) Session() Session {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	return c.session
 }
 
-// Address is where messages reach this principal: its identity's address or, for
-// a [Task], the one that the gateway assigned. It is "" if nothing addresses it.
+// Address returns this principal's address: its identity's address or, for a [Task],
+// the one that the gateway assigned. It is "" if the principal has none.
 func (c *Client) Address() string { return c.Session().Address }
 
-// Config waits for the configuration that the gateway sends to agents and tasks
-// right after they connected; others get an error at once. Its maps are shared
-// and read only.
+// Config waits for the configuration that the gateway sends to agents and tasks right
+// after they connect. Other principals get an error at once. Its maps are shared and
+// read-only.
 func (c *Client) Config(ctx context.Context) (Config, error) {
 	if !c.opts.Identity.snapshot() {
 		return Config{}, &Error{Code: CodeInvalidPrincipal, Message: c.opts.Identity.String() + " gets no configuration"}
@@ -132,11 +132,11 @@ func (c *Client) Config(ctx context.Context) (Config, error) {
 	return c.config, nil
 }
 
-// Done is closed when the client has ended: closed, or given up.
+// Done is closed when the client has ended, by Close or by a permanent failure.
 func (c *Client) Done() <-chan struct{} { return c.done }
 
-// Err is why the client ended by itself. It is nil while it lives, also between
-// two sessions, and after Close.
+// Err returns the permanent failure that ended the client. It is nil while the client
+// runs or reconnects, and after Close.
 func (c *Client) Err() error {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -157,11 +157,10 @@ func (c *Client) endError() *Error {
 	return e
 }
 
-// Receive waits for the next message. Acknowledge it by [Message.Ack], or ask for
-// it again by [Message.Nack]: after [Options.MaxUnacked] unacknowledged messages
-// no more come. It is for clients without a Handler. The error
-// has CodeGaveUp when ctx ended, or says that the client has ended or is being
-// closed.
+// Receive waits for the next message; it is for clients without a Handler. Acknowledge
+// the message with [Message.Ack], or request redelivery with [Message.Nack]. Delivery
+// pauses at [Options.MaxUnacked] unacknowledged messages. The error has CodeGaveUp if
+// ctx ended; otherwise the client has ended or is closing.
 func (c *Client) Receive(ctx context.Context) (*Message, error) {
 	if c.opts.Handler != nil {
 		return nil, &Error{Code: CodeInvalidArgument, Message: "Receive and Messages are for clients without a Handler"}
@@ -169,8 +168,8 @@ func (c *Client) Receive(ctx context.Context) (*Message, error) {
 	return c.recv.take(ctx)
 }
 
-// Messages ranges over [Client.Receive] until ctx or the client ends; Err says
-// in which way.
+// Messages ranges over [Client.Receive] until ctx or the client ends; Err then returns
+// any permanent failure.
 //
 //	for m := range c.Messages(ctx) {
 //		work(m)
@@ -187,18 +186,18 @@ func (c *Client) Messages(ctx context.Context) iter.Seq[*Message] {
 	}
 }
 
-// SendFrame writes a frame that this package has no method for: task operations,
-// a heartbeat. It waits until the frame is written.
-// Answers come as [Frame] or [Refused] notices. Frames are not repeated after a
-// break, and are refused between two sessions. The frame must not be changed
-// afterwards; sends, acknowledgements and init frames are refused.
+// SendFrame writes a raw frame, such as a task operation or a heartbeat, and waits
+// until it is written. Responses arrive as [Frame] or [Refused] notices. The client
+// does not retry frames after a lost connection, and rejects them while it reconnects.
+// It also rejects sends, acknowledgements and init frames. Do not modify the frame
+// afterwards.
 func (c *Client) SendFrame(ctx context.Context, frame *aetherv1.UpstreamMessage) error {
 	switch frame.GetPayload().(type) {
 	case nil, *aetherv1.UpstreamMessage_Init, *aetherv1.UpstreamMessage_Send, *aetherv1.UpstreamMessage_Ack:
-		return &Error{Code: CodeInvalidArgument, Message: "SendFrame does not take this kind of frame"}
+		return &Error{Code: CodeInvalidArgument, Message: "SendFrame does not accept this kind of frame"}
 	}
 	if len(frame.GetBatch()) > 0 {
-		return &Error{Code: CodeInvalidArgument, Message: "SendFrame does not take a batch"}
+		return &Error{Code: CodeInvalidArgument, Message: "SendFrame does not accept a batch"}
 	}
 	l, err := c.connected()
 	if err != nil {
@@ -207,19 +206,19 @@ func (c *Client) SendFrame(ctx context.Context, frame *aetherv1.UpstreamMessage)
 	return l.sendFrame(ctx, frame)
 }
 
-// Close ends the client in order: no further handler starts, the running ones
-// end, sends get their answers, acknowledgements are written, and the stream is
-// half-closed, which tells the gateway that this principal has left (and, for a
-// task, that it is completed). Messages that no handler has begun come again to
-// the next session of this identity; a pool's jobs return to the pool at once.
-// Close does not wait for a connection. Without one it still returns nil, and the
-// gateway redelivers the messages whose acknowledgements were not written.
+// Close shuts the client down gracefully. It starts no further handler, waits for
+// running handlers and pending sends, writes the acknowledgements, and half-closes the
+// stream. The half-close reports a clean disconnect to the gateway and, for a task,
+// completes it. The gateway redelivers unhandled messages to the next session of this
+// identity; a pool's jobs return to the pool at once. Close does not wait for a
+// connection. Without one it still returns nil, and the gateway redelivers the
+// messages whose acknowledgements were not written.
 //
-// When ctx ends first, the rest is cut off: the error has CodeGaveUp, sends without
-// an answer fail, and handlers see their context end but are not waited for.
-// They cost no attempt; reporting that to the gateway takes up to one more second.
-// Close may be called again, and concurrently; from inside a handler call it in
-// a goroutine of its own, since it waits for the handler.
+// If ctx ends first, the error has CodeGaveUp, pending sends fail, and Close cancels
+// the handlers' contexts without waiting for them. Those handlers cost no attempt;
+// reporting that to the gateway takes up to one more second. Close may be called
+// repeatedly and concurrently. It waits for handlers, so a handler must call it in a
+// new goroutine.
 func (c *Client) Close(ctx context.Context) error {
 	if c.closing.CompareAndSwap(false, true) {
 		err := c.finishWork(ctx)
@@ -239,7 +238,7 @@ func (c *Client) Close(ctx context.Context) error {
 	}
 	c.cutOff()
 	<-c.done
-	return gaveUp("closed without waiting any longer", ctx.Err())
+	return gaveUp("closed before the graceful shutdown finished", ctx.Err())
 }
 
 // finishWork waits for handlers and for the answers to sends.
@@ -256,7 +255,7 @@ func (c *Client) finishWork(ctx context.Context) error {
 		case <-c.done:
 			return nil
 		case <-ctx.Done():
-			return gaveUp("closed without waiting any longer", ctx.Err())
+			return gaveUp("closed before the graceful shutdown finished", ctx.Err())
 		}
 	}
 	return nil

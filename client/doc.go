@@ -1,6 +1,6 @@
-// Package client is the Go SDK of the gateway: one connection that acts as an
-// agent, a task, a user or another principal, sends messages and knows what
-// became of each, and receives messages without losing one.
+// Package client is the Go SDK of the gateway. A [Client] is one connection that acts
+// as an agent, a task, a user or another principal. It sends messages with a receipt
+// for each, and receives messages at least once.
 //
 //	c, err := client.Connect(ctx, client.Options{
 //		Addr:     "127.0.0.1:50051",
@@ -14,44 +14,42 @@
 //
 // # Sending
 //
-// [Client.Send] returns when the gateway has stored the message, or says why it
-// was refused. [Client.SendAsync] does the same without waiting, so that many
-// sends are under way at once, and [Client.Post] waits for no answer. Messages
-// that one goroutine sends to one address are stored in the order of the calls.
+// [Client.Send] returns when the gateway has stored or rejected the message.
+// [Client.SendAsync] does not wait, so many sends can be in flight at once.
+// [Client.Post] returns no receipt. Messages that one goroutine sends to one address
+// are stored in the order of the calls.
 //
-// Each message has an id, made by the client unless [WithMessageID] gives one.
-// If the connection breaks before the answer came, the client connects again and
-// repeats what is unanswered, in order and under the same ids; the gateway
-// stores each id once, unless it was itself restarted in between: then the
-// receiver recognises the repeat. A send ends with an error when its context ends; the
-// error says by [NotStored] and [SafeToRetry] what is known.
+// Each message has an id, which the client generates unless [WithMessageID] sets one.
+// If the connection breaks, the client reconnects and retries the unconfirmed sends,
+// in order and with the same ids. The gateway deduplicates the last 4,096 ids per
+// sender and address for up to ten minutes, also after a failover or a gateway
+// restart. A send fails when its context ends; [NotStored] and [SafeToRetry] classify
+// the error.
 //
 // # Receiving
 //
-// Give a Handler, or call [Client.Receive] or range over [Client.Messages]. A
-// message that was addressed to this principal alone is acknowledged after its
-// handler returned nil. A handler that returns an error, or panics, gets the
-// message again with exponential backoff, by default 20 times in about six
-// minutes; then the gateway dead-letters it. [RetryAfter] names the delay, and
-// [Drop] forbids a retry. With Receive and Messages, and with
+// Set a Handler, call [Client.Receive], or range over [Client.Messages]. The client
+// acknowledges a direct message after its handler returns nil. If the handler returns
+// an error or panics, the gateway redelivers the message with exponential backoff, by
+// default 20 times in about six minutes, and then dead-letters it. [RetryAfter] sets
+// the delay, and [Drop] prevents a retry. With Receive, Messages or
 // [Options.ExplicitAcks], call [Message.Ack] or [Message.Nack] yourself.
 //
-// Delivery is at least once. What comes a second time, after a lost connection
-// say, is recognised by source, address and id and is acknowledged without
-// calling the handler; see [Options.DedupeWindow] for how far back.
+// Delivery is at least once. The client recognises a duplicate, for example after a
+// lost connection, by its source, address and id, and acknowledges it without calling
+// the handler; see [Options.DedupeWindow].
 //
 // # Staying connected
 //
-// The client notices a gateway that has gone silent, and connects again after
-// any break with growing, random pauses, until [Client.Close] or until the
-// gateway says that there is no point: then [Client.Done] is closed and
-// [Client.Err] says why.
+// The client detects an unresponsive gateway and reconnects with exponential backoff
+// and jitter. It stops at [Client.Close] or on a permanent failure; [Client.Done] is
+// then closed, and [Client.Err] returns the failure.
 //
-// A gateway that does not know acknowledgements and receipts is served as well:
-// [Session.Extended] is then false, [Receipt.Confirmed] is false, and messages
-// count as received when the client read them.
+// The client also works with a gateway that has no acknowledgements or receipts.
+// [Session.Extended] and [Receipt.Confirmed] are then false, and a message counts as
+// received once the client has read it.
 //
-// The package refuses to parse addresses (the gateway does), to log without
-// being given a logger, and to send a credential over an unencrypted connection
-// that leaves the machine, unless told to.
+// The package does not parse addresses (the gateway does) and logs only to a
+// configured logger. It does not send a credential unencrypted to a remote host unless
+// [Options.AllowPlaintext] is set.
 package client

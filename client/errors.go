@@ -15,13 +15,12 @@ import (
 	"github.com/aether-gateway/gateway/internal/diagnostic"
 )
 
-// Code names what went wrong. Those that begin with ERR_ are the gateway's, and
-// this package uses them too for what it refuses as the gateway would: a wrong
-// option, a payload that is too large. Those that begin with CLIENT_ tell what
-// only a client sees.
+// Code identifies an error. Codes that begin with ERR_ come from the gateway, or from
+// the client's own validation, such as an invalid option or an oversized payload.
+// Codes that begin with CLIENT_ describe client-side conditions.
 type Code string
 
-// The codes that programs most often ask for; the gateway has more.
+// The most common codes; the gateway has more.
 const (
 	CodeInvalidTopic     Code = "ERR_INVALID_TOPIC"
 	CodeInvalidArgument  Code = "ERR_INVALID_ARGUMENT"
@@ -43,23 +42,22 @@ const (
 
 	// CodeDuplicateIdentity: another session holds this identity.
 	CodeDuplicateIdentity Code = "CLIENT_DUPLICATE_IDENTITY"
-	// CodeDisconnected: an operator, or a later session that resumed this one,
-	// ended the session for good.
+	// CodeDisconnected: an operator, or a later session that resumed this one, ended the
+	// session permanently.
 	CodeDisconnected Code = "CLIENT_DISCONNECTED"
 	// CodeTokenSource: the TokenSource returned an error, which is in the chain.
 	CodeTokenSource Code = "CLIENT_TOKEN_SOURCE"
-	// CodeConnection: the connection broke, or could not be made: nothing listens,
-	// or what listens is no gateway. A gateway that answers that it cannot serve
-	// now is CodeUnavailable.
+	// CodeConnection: the connection broke, or no gateway listens at the address. A
+	// gateway that responds but is not ready returns CodeUnavailable.
 	CodeConnection Code = "CLIENT_CONNECTION"
 	// CodeNotSent: the call ended before the message was handed to the gateway.
 	CodeNotSent Code = "CLIENT_NOT_SENT"
-	// CodeUnknownOutcome: the call ended before the gateway answered; the message
-	// may have been stored.
+	// CodeUnknownOutcome: the call ended before the gateway responded; the message may
+	// have been stored.
 	CodeUnknownOutcome Code = "CLIENT_UNKNOWN_OUTCOME"
-	// CodeGaveUp: the context of a call that waits ended, or was over before it:
-	// Receive, Pending.Wait, Config, SendFrame or Close. The context's error is in
-	// the chain. Connect and sends have the codes that say what is known instead.
+	// CodeGaveUp: the context of a blocking call ended: Receive, Pending.Wait, Config,
+	// SendFrame or Close. The context's error is in the chain. Connect and sends return
+	// more specific codes.
 	CodeGaveUp Code = "CLIENT_GAVE_UP"
 	// CodeClosed: the client was closed by [Client.Close].
 	CodeClosed Code = "CLIENT_CLOSED"
@@ -68,20 +66,20 @@ const (
 // ErrClosed is in the chain of errors of calls on a closed client.
 var ErrClosed = errors.New("client is closed")
 
-// Error is the one error type of this package. Get it with errors.As. It is
-// read only.
+// Error is the only error type of this package. Get it with errors.As. It is
+// read-only.
 type Error struct {
 	Code    Code
-	Message string // for people
-	// Retryable: the same call may succeed later, unchanged. See [SafeToRetry]
-	// for whether a send may be repeated.
+	Message string // human-readable
+	// Retryable: the same call may succeed later, unchanged. See [SafeToRetry] for
+	// whether a send may be retried.
 	Retryable bool
-	// RetryAfter is the gateway's hint how long to wait; 0 is no hint.
+	// RetryAfter is the delay that the gateway suggests before a retry; 0 if none.
 	RetryAfter time.Duration
-	// Details are facts for programs, such as "limit", "size" and "topic".
+	// Details are machine-readable values, such as "limit", "size" and "topic".
 	Details map[string]string
-	// MessageID is that of the failed send; repeat the send with it, so that the
-	// message is stored once.
+	// MessageID is the id of the failed send. Retry with it, so that the gateway
+	// deduplicates the message.
 	MessageID string
 	// To is the address of the failed send.
 	To string
@@ -109,8 +107,8 @@ func (e *Error) Error() string {
 // address fits.
 const maxShownAddress = 1024
 
-// Unwrap is the cause: a gRPC status error for connection errors, the context's
-// error for calls that were given up, [ErrClosed] on a closed client, or nil.
+// Unwrap returns the cause: a gRPC status error for connection errors, the context's
+// error for cancelled calls, [ErrClosed] on a closed client, or nil.
 func (e *Error) Unwrap() error { return e.cause }
 
 // CodeOf is the code of the *Error in err's chain, or "".
@@ -121,28 +119,28 @@ func CodeOf(err error) Code {
 	return ""
 }
 
-// NotStored reports whether err is of a send that was surely not stored, so that
-// repeating it, with any message id, cannot double it. It is false for errors of
+// NotStored reports whether err comes from a send that was definitely not stored, so
+// that a retry with any message id creates no duplicate. It is false for errors of
 // other calls, such as Connect.
 func NotStored(err error) bool {
 	e, ok := errors.AsType[*Error](err)
 	return ok && e.notStored
 }
 
-// SafeToRetry reports whether it makes sense to send the same message again and
-// it cannot be stored twice, provided that the repeat has the same address and
-// payload and, by [WithMessageID], the MessageID of the error, and comes within
-// minutes. It is false for refusals that a repeat would only meet again.
+// SafeToRetry reports whether a retry of the send may succeed and creates no
+// duplicate. The retry must follow within minutes and have the same address, the same
+// payload and, through [WithMessageID], the error's MessageID. It is false for
+// permanent rejections.
 func SafeToRetry(err error) bool {
 	e, ok := errors.AsType[*Error](err)
 	return ok && e.Retryable && (e.notStored || e.idempotent)
 }
 
-// IsPermission reports whether the gateway said that this principal may not do
-// this: a send outside its rights, or a claim that its credential does not cover.
+// IsPermission reports whether the gateway denied permission: for a send, or for an
+// identity that the credential does not cover.
 func IsPermission(err error) bool { return CodeOf(err) == CodePermissionDenied }
 
-// IsUnauthenticated reports whether the credential is missing, wrong or expired.
+// IsUnauthenticated reports whether the credential is missing, invalid or expired.
 func IsUnauthenticated(err error) bool { return CodeOf(err) == CodeUnauthenticated }
 
 // IsDuplicateIdentity reports whether another session holds the identity.

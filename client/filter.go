@@ -10,25 +10,23 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 )
 
-// CodeInvalidFilter: a [Filter] does not follow the grammar, or there are too many
-// of them; none of the list holds.
+// CodeInvalidFilter: a [Filter] is malformed, or there are too many filters. The
+// gateway applied none of them.
 const CodeInvalidFilter Code = "ERR_INVALID_FILTER"
 
-// Filter says which messages of one kind of address this principal wants, by
-// their subjects ([WithSubject]). The gateway leaves out the others: they are not
-// sent, and not counted in a [Gap]. A kind without a Filter is not narrowed.
+// Filter selects messages of one kind of address by subject ([WithSubject]). The
+// gateway does not deliver other messages of that kind and does not count them in a
+// [Gap]. A kind without a Filter is not filtered.
 type Filter struct {
-	// Kind is ga, gu, uw, pg, event or metric; several entries of one kind add up.
-	// tb asks for copies of what workers compete for, which needs a rule.
+	// Kind is ga, gu, uw, pg, event or metric; filters of the same kind are combined with
+	// OR. tb observes the jobs of worker pools, which requires a rule.
 	Kind string
-	// Subjects are at most 32 patterns: segments separated by dots, where "*" is
-	// exactly one segment and a final "#" any number of them. None, and "", takes
-	// everything.
+	// Subjects are at most 32 patterns: segments separated by dots, where "*" is exactly
+	// one segment and a final "#" any number of them. An empty list or "" matches all.
 	Subjects []string
-	// Fair asks for turns between senders, so that one that floods does not keep
-	// the others back: by bytes at the gateway, and message by message among what
-	// waits here for the handler. Metrics always have them; for event and tb it is
-	// refused.
+	// Fair enables fair queuing across senders, so that one busy sender cannot delay the
+	// others. The gateway shares by bytes, and the client's buffer by messages. Metrics
+	// always use it; the gateway rejects it for event and tb.
 	Fair bool
 }
 
@@ -62,13 +60,12 @@ func checkFilters(list []Filter) *Error {
 	return nil
 }
 
-// SetFilters replaces all filters, those of [Options.Filters] among them; none
-// takes everything. When it returns nil the gateway applies them, also in later
-// sessions of this client; what it had handed over before may still come. On an
-// error all is as it was: the gateway's refusal (CodeInvalidFilter,
-// CodePermissionDenied for tb), or, if its answer did not come, what is known of
-// the connection; then they may hold until the session ends. Safe for concurrent
-// use; one after the other is served.
+// SetFilters replaces all filters, including [Options.Filters]; no filters means all
+// messages. When it returns nil the gateway applies them, also in later sessions;
+// messages already in flight may still arrive. If the gateway rejects them
+// (CodeInvalidFilter, or CodePermissionDenied for tb), the old filters stay. If no
+// response arrives, the new filters may apply until the session ends. Safe for
+// concurrent use; calls are serialised.
 func (c *Client) SetFilters(ctx context.Context, filters ...Filter) error {
 	if err := checkFilters(filters); err != nil {
 		return err
@@ -109,14 +106,14 @@ func (c *Client) SetFilters(ctx context.Context, filters ...Filter) error {
 		return err
 	}
 	if now, err := c.connected(); err != nil || now != l {
-		return &Error{Code: CodeUnknownOutcome, Message: "the session ended while its filters were changed", Retryable: true}
+		return &Error{Code: CodeUnknownOutcome, Message: "the session ended during the filter update", Retryable: true}
 	}
 	c.filters.set(filters)
 	return nil
 }
 
 func noFilters() *Error {
-	return &Error{Code: CodeInvalidFilter, Message: "this gateway does not know filters", terminal: true}
+	return &Error{Code: CodeInvalidFilter, Message: "this gateway does not support filters", terminal: true}
 }
 
 // filterList is what a client has asked for. Safe for concurrent use.

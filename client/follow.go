@@ -14,25 +14,23 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 )
 
-// TaskChanged is a notice of a task that this client follows: that its state has
-// changed, how far it is, or, with Child, that a task which it has created has
-// changed.
+// TaskChanged is a notice about a followed task: a state change, a progress report or,
+// if Child is set, a change of a child task.
 type TaskChanged struct {
-	// ID is the task, Subscription what [Client.FollowTask] returned for it or for
-	// the task that it comes of.
+	// ID is the task. Subscription is the id that [Client.FollowTask] returned for it or
+	// for its ancestor.
 	ID, Subscription string
-	// Child is the task that has come of it; "" if this is about the task itself.
+	// Child is the child task that changed; "" if the notice is about the task itself.
 	Child string
-	// Before and Status are how it, or the child, stood and stands; Before may be
-	// empty, and both are if Progress is set.
+	// Before and Status are the old and new status of the task or child. Before may be
+	// empty; both are empty if Progress is set.
 	Before, Status TaskStatus
-	// Reason is why it failed, was cancelled, or waits.
+	// Reason is why it failed, was cancelled, or is waiting.
 	Reason string
-	// Progress is the newest report of its worker, at most one a second; nil if
-	// this is a change of the state. Only TaskID, State, Summary, Completion,
-	// Metadata and Workspace are set.
+	// Progress is the worker's latest report, at most one per second; nil for a state
+	// change. Only TaskID, State, Summary, Completion, Metadata and Workspace are set.
 	Progress *Progress
-	// At is when, to the millisecond, by the gateway's clock.
+	// At is the time of the change by the gateway's clock, to the millisecond.
 	At time.Time
 }
 
@@ -67,12 +65,12 @@ func (l *link) taskEvent(e *aetherv1.TaskEvent, frame *aetherv1.DownstreamMessag
 	l.c.notices.put(n)
 }
 
-// FollowTask asks for [TaskChanged] notices of a task that this client has
-// created or works on, and with descendants of all that come of it. It goes on in
-// the sessions that follow on this one, until [Client.UnfollowTask]: of what came
-// between two it is told the last change of the task itself, perhaps once more,
-// with Before empty; that there is nothing to follow any more comes as [Refused].
-// CodeNotFound: there is no such task, or it is somebody else's.
+// FollowTask subscribes to [TaskChanged] notices for a task that this client created
+// or works on and, with descendants, for all its descendants. The subscription
+// survives reconnects until [Client.UnfollowTask]. After a reconnect the client gets
+// the task's latest change, possibly again, with Before empty. If the task can no
+// longer be followed, it gets [Refused]. CodeNotFound: the task does not exist or
+// belongs to another principal.
 func (c *Client) FollowTask(ctx context.Context, id string, descendants bool) (subscription string, err error) {
 	f := &followed{task: id, descendants: descendants}
 	subscription = uuid.NewString()
@@ -174,7 +172,7 @@ func (l *link) refollow(all []*aetherv1.TaskSubscriptionOperation) {
 	}
 }
 
-// UnfollowTask ends what FollowTask began. CodeNotFound: there is no such
+// UnfollowTask ends a subscription of FollowTask. CodeNotFound: there is no such
 // subscription.
 func (c *Client) UnfollowTask(ctx context.Context, id, subscription string) error {
 	c.follows.drop(subscription, id)

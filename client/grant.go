@@ -12,30 +12,31 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 )
 
-// CodeGrantInvalid: the grant that was named does not exist, has ended, is
-// somebody else's, or does not cover what was to be done.
+// CodeGrantInvalid: the grant does not exist, has ended, belongs to another principal,
+// or does not cover the request.
 const CodeGrantInvalid Code = "ERR_GRANT_INVALID"
 
-// GrantTerms are what a grant is to allow. The zero value is what the one who
-// gives it may do itself where it is now, for an hour, not to be passed on; of a
-// derived grant, what its parent allows.
+// GrantTerms define what a grant allows. The zero value grants the issuer's own
+// permissions in its current workspace, for one hour, without further delegation. For
+// a derived grant, it means the parent's terms.
 type GrantTerms struct {
-	// Workspaces are where it may be used.
+	// Workspaces are the workspaces that the grant covers.
 	Workspaces []string
-	// Addresses are patterns of those that it reaches, such as "ag::demo::*":
-	// "*" is one segment, at the end any number of them.
+	// Addresses are the address patterns that the grant covers, such as "ag::demo::*".
+	// "*" matches one segment, or any number at the end.
 	Addresses []string
-	// Operations are what it is for: "send", "task:create", "kv:read", …
+	// Operations are the operations that the grant covers: "send", "task:create",
+	// "kv:read", …
 	Operations []string
 	// Level is the access level: 10 read, 20 read and write, 30 manage.
 	Level int
-	// Hops is how often it may be passed on.
+	// Hops is the number of further delegations allowed.
 	Hops int
-	// Expires is when it ends, RenewableUntil until when it may be renewed; zero:
-	// the gateway's default, and not at all.
+	// Expires is the expiry; zero means the gateway's default. RenewableUntil is the
+	// limit for renewals; zero forbids them.
 	Expires, RenewableUntil time.Time
-	// WhileConnected ends it with the session that it is bound to; of what
-	// derives from it, it holds only while its delegate is connected.
+	// WhileConnected ends the grant with the session that it is bound to. A derived grant
+	// is valid only while its delegate is connected.
 	WhileConnected bool
 	Reason         string
 	Metadata       map[string]string
@@ -44,11 +45,11 @@ type GrantTerms struct {
 // Grant lets a delegate act for a subject.
 type Grant struct {
 	ID, RootID, ParentID string
-	// Subject is for whom it lets act, Delegate who may. Of users the id is the
-	// user's, or one window's identity.
+	// Subject is the principal on whose behalf Delegate may act. For a user, the id is
+	// the user id or one window's identity.
 	Subject, Delegate, IssuedBy Principal
 	GrantTerms
-	// Created, Renewed and RevokedAt are to the second; zero: not.
+	// Created, Renewed and RevokedAt have a precision of one second; zero means never.
 	Created, Renewed, RevokedAt time.Time
 }
 
@@ -78,9 +79,9 @@ func newGrant(i *aetherv1.ACLAuthorityGrantInfo) Grant {
 	return g
 }
 
-// GrantRevoked: a grant that lets this principal act, or act for it, was revoked,
-// and all that derive from it. At most a hundred are told of at once; each is
-// refused from now on.
+// GrantRevoked is the notice that a grant was revoked, with all grants derived from
+// it. This principal is its subject or delegate. The gateway sends at most 100 notices
+// at once, but denies every revoked grant.
 type GrantRevoked struct {
 	ID, RootID, Reason string
 	At                 time.Time
@@ -109,17 +110,17 @@ func scopeOf(addresses []string) []*aetherv1.ACLAuthorityGrantResourceScopeEntry
 	return []*aetherv1.ACLAuthorityGrantResourceScopeEntry{{ResourceType: "address", Patterns: addresses}}
 }
 
-// IssueGrant lets a delegate act for this principal: an agent, a task or a service,
-// by its identity ("ag::demo::helper::1"), or a user, by its id. It gives away
-// nothing but what this principal may do itself, at the time when it is done; the
-// delegate must be permitted to do it, too. Tell the delegate the grant's ID. Safe
-// for concurrent use.
+// IssueGrant lets a delegate act on behalf of this principal. The delegate is the
+// identity of an agent, task or service ("ag::demo::helper::1"), or a user id. An
+// action under the grant needs the permission of both this principal and the delegate
+// at the time of the action. Pass the grant's ID to the delegate. Safe for concurrent
+// use.
 func (c *Client) IssueGrant(ctx context.Context, delegate string, t GrantTerms) (Grant, error) {
 	return c.exchange(ctx, typeOf(delegate), delegate, t)
 }
 
-// IssueSessionGrant is IssueGrant for whoever holds a session, by its id; "" is
-// this one.
+// IssueSessionGrant is IssueGrant for the holder of a session id; "" means this
+// session.
 func (c *Client) IssueSessionGrant(ctx context.Context, sessionID string, t GrantTerms) (Grant, error) {
 	return c.exchange(ctx, "session", sessionID, t)
 }
@@ -138,8 +139,8 @@ func (c *Client) exchange(ctx context.Context, audience, id string, t GrantTerms
 	})
 }
 
-// DeriveGrant passes on a grant of which this principal is the delegate, as it is
-// or narrowed. Safe for concurrent use.
+// DeriveGrant delegates a grant that this principal holds, with the same or narrower
+// terms. Safe for concurrent use.
 func (c *Client) DeriveGrant(ctx context.Context, parentID, delegate string, t GrantTerms) (Grant, error) {
 	if e := cmp.Or(checkText("the grant id", parentID, maxID), checkText("the delegate", delegate, maxAddress), t.check()); e != nil {
 		return Grant{}, e
@@ -155,7 +156,7 @@ func (c *Client) DeriveGrant(ctx context.Context, parentID, delegate string, t G
 	})
 }
 
-// GetGrant returns a grant that this principal has to do with.
+// GetGrant returns a grant that involves this principal.
 func (c *Client) GetGrant(ctx context.Context, id string) (Grant, error) {
 	return c.grant(ctx, &aetherv1.AuthorityGrantOperation{Op: aetherv1.AuthorityGrantOperation_OP_TYPE_GET, GrantId: id})
 }
@@ -168,20 +169,20 @@ func (c *Client) RenewGrant(ctx context.Context, id string, until time.Time) (Gr
 	})
 }
 
-// RevokeGrant ends a grant, and all that derive from it, on every gateway within
+// RevokeGrant revokes a grant and all grants derived from it, on every gateway within
 // two seconds.
 func (c *Client) RevokeGrant(ctx context.Context, id string) (Grant, error) {
 	return c.grant(ctx, &aetherv1.AuthorityGrantOperation{Op: aetherv1.AuthorityGrantOperation_OP_TYPE_REVOKE, GrantId: id})
 }
 
-// GrantsHeld lists the grants by which this principal may act for others,
-// GrantsGiven those by which others may act for it: the newest first, those that
-// hold.
+// GrantsHeld lists the valid grants that let this principal act for others, newest
+// first.
 func (c *Client) GrantsHeld(ctx context.Context) ([]Grant, error) {
 	return c.listGrants(ctx, aetherv1.AuthorityGrantOperation_OP_TYPE_LIST_MY_GRANTS)
 }
 
-// GrantsGiven is described with GrantsHeld.
+// GrantsGiven lists the valid grants that let others act for this principal, newest
+// first.
 func (c *Client) GrantsGiven(ctx context.Context) ([]Grant, error) {
 	return c.listGrants(ctx, aetherv1.AuthorityGrantOperation_OP_TYPE_LIST_GRANTS_ON_ME)
 }
@@ -248,7 +249,7 @@ func unixOf(t time.Time) int64 {
 	return t.Unix()
 }
 
-// WithGrant sends in the name of a grant's subject, which the receiver finds in
+// WithGrant sends on behalf of a grant's subject, which the receiver finds in
 // [Message.OnBehalfOf].
 func WithGrant(id string) SendOption {
 	return func(s *aetherv1.SendMessage) {

@@ -24,9 +24,8 @@ const (
 	kindBridge
 )
 
-// Identity is who a connection claims to be. The credential must cover all of
-// it. The zero value is nobody; use one of the constructors. It is a value and
-// may be copied.
+// Identity is the principal that a connection claims to be. The credential must cover
+// all of it. The zero value is invalid; use one of the constructors. It may be copied.
 type Identity struct {
 	kind      kind
 	workspace string
@@ -45,15 +44,15 @@ func UniqueTask(workspace, implementation, specifier string) Identity {
 	return Identity{kind: kindUniqueTask, workspace: workspace, impl: implementation, spec: specifier}
 }
 
-// Task is one of the workers of an implementation, which share the messages to
-// `tb::workspace::implementation`. The gateway gives it an id; see
-// [Client.Address].
+// Task is a worker in the pool (consumer group) of an implementation. The workers
+// compete for the messages to `tb::workspace::implementation`. The gateway assigns
+// each an id; see [Client.Address].
 func Task(workspace, implementation string) Identity {
 	return Identity{kind: kindTask, workspace: workspace, impl: implementation}
 }
 
-// User is one window of a user, `us::user::window`. [Options.Workspace] says
-// where it starts.
+// User is one window of a user, `us::user::window`. [Options.Workspace] sets its first
+// workspace.
 func User(user, window string) Identity {
 	return Identity{kind: kindUser, impl: user, spec: window}
 }
@@ -68,8 +67,8 @@ func MetricsBridge(instance string) Identity {
 	return Identity{kind: kindMetricsBridge, spec: instance}
 }
 
-// Orchestrator starts workers for the profiles that it names; "*" is all. What it
-// is to start comes as the notice [Assigned].
+// Orchestrator launches workers on demand for the given profiles; "*" means all. It
+// receives each launch as an [Assigned] notice.
 func Orchestrator(implementation, specifier string, profiles ...string) Identity {
 	id := Identity{kind: kindOrchestrator, impl: implementation, spec: specifier}
 	for i, p := range profiles {
@@ -91,9 +90,8 @@ func Bridge(implementation, specifier string) Identity {
 	return Identity{kind: kindBridge, impl: implementation, spec: specifier}
 }
 
-// Address is where messages reach this identity, or "" if nothing addresses it:
-// workflow engines, metrics bridges and orchestrators have none, and a [Task]
-// gets its own when it connects.
+// Address returns the identity's address, or "" if it has none. Workflow engines,
+// metrics bridges and orchestrators have none, and a [Task] gets one when it connects.
 func (id Identity) Address() string {
 	switch id.kind {
 	case kindAgent:

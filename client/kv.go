@@ -12,48 +12,46 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 )
 
-// Scope says who shares keys.
+// Scope selects which principals share a key.
 type Scope int32
 
-// The scopes. Where a workspace is meant it is the agent's or task's own; other
-// kinds name it, unless their credential covers one only.
+// The scopes. Agents and tasks use their own workspace. Other kinds must name one,
+// unless their credential covers only one.
 const (
 	ScopeWorkspace           = Scope(aetherv1.KVOperation_SCOPE_WORKSPACE)             // one implementation in one workspace
 	ScopeGlobal              = Scope(aetherv1.KVOperation_SCOPE_GLOBAL)                // one implementation in all workspaces
 	ScopeUser                = Scope(aetherv1.KVOperation_SCOPE_USER)                  // one implementation and one user
-	ScopeUserWorkspace       = Scope(aetherv1.KVOperation_SCOPE_USER_WORKSPACE)        // the same in one workspace
+	ScopeUserWorkspace       = Scope(aetherv1.KVOperation_SCOPE_USER_WORKSPACE)        // one implementation and one user in one workspace
 	ScopeExclusive           = Scope(aetherv1.KVOperation_SCOPE_GLOBAL_EXCLUSIVE)      // this identity
 	ScopeWorkspaceExclusive  = Scope(aetherv1.KVOperation_SCOPE_WORKSPACE_EXCLUSIVE)   // this identity in one workspace
-	ScopeUserShared          = Scope(aetherv1.KVOperation_SCOPE_USER_SHARED)           // one user, whatever the implementation
-	ScopeUserWorkspaceShared = Scope(aetherv1.KVOperation_SCOPE_USER_WORKSPACE_SHARED) // the same in one workspace
+	ScopeUserShared          = Scope(aetherv1.KVOperation_SCOPE_USER_SHARED)           // one user, across implementations
+	ScopeUserWorkspaceShared = Scope(aetherv1.KVOperation_SCOPE_USER_WORKSPACE_SHARED) // one user in one workspace, across implementations
 )
 
-// KeySpace says whose keys. The zero value is those of the caller's
-// implementation in its workspace.
+// KeySpace selects a namespace of keys. The zero value is the caller's implementation
+// in its workspace.
 type KeySpace struct {
 	Scope Scope // 0 is ScopeWorkspace
-	// Workspace is for kinds that are in none, such as services.
+	// Workspace is for principals that have no workspace, such as services.
 	Workspace string
 	// User is for the scopes of one user.
 	User string
-	// Grant has the keys read and written on behalf of the grant's subject, whose
-	// they must be to use, too. Empty: on one's own.
+	// Grant accesses the keys on behalf of the grant's subject, which must also have
+	// access to them. Empty means no grant.
 	Grant string
 }
 
-// Keys are the keys of a space. Get them with [Client.Keys]. All methods may be
-// called by many goroutines at once; their requests are answered one after the
-// other.
+// Keys is a handle on a key space; get it with [Client.Keys]. All methods are safe for
+// concurrent use, and the gateway serves their requests in sequence.
 //
-// A key has 1 to 512 bytes, a value up to 1 MiB. A ttl is how long a key lives,
-// in whole seconds, rounded up; 0 is without end, and a key that has expired is
-// as one that never was. An error is an *Error; one with CodeUnknownOutcome says
-// that a change may or may not have been made. Details has "outcome": "unknown"
-// if it is the gateway that does not know.
+// A key has 1 to 512 bytes, a value up to 1 MiB. A ttl is rounded up to whole seconds,
+// and 0 means no expiry. An expired key does not exist. An error is an *Error.
+// CodeUnknownOutcome means that a write may or may not have taken effect; Details has
+// "outcome": "unknown" if the gateway itself does not know.
 //
-// Between two sessions every call waits for the next one, until its context ends.
-// Reads are also retried after a lost connection, a store outage or throttling.
-// A write that may have reached the gateway is never sent again.
+// While the client reconnects, every call waits until its context ends. The client
+// also retries reads after a lost connection, a store outage or throttling. It never
+// retries a write that may have reached the gateway.
 type Keys struct {
 	c     *Client
 	space KeySpace
@@ -65,7 +63,7 @@ func (c *Client) Keys(space KeySpace) *Keys { return &Keys{c: c, space: space} }
 
 func seconds(ttl time.Duration) (int64, *Error) {
 	if ttl < 0 {
-		return 0, refused(CodeInvalidArgument, "a ttl is negative; 0 is without end")
+		return 0, refused(CodeInvalidArgument, "the TTL is negative; 0 means no expiry")
 	}
 	s := int64(ttl / time.Second)
 	if ttl%time.Second > 0 {
@@ -116,50 +114,50 @@ func (k *Keys) Get(ctx context.Context, key string) ([]byte, error) {
 	return r.GetValue(), err
 }
 
-// Put stores a value, whatever was there.
+// Put stores a value, replacing any existing one.
 func (k *Keys) Put(ctx context.Context, key string, value []byte, ttl time.Duration) error {
 	_, err := k.do(ctx, &aetherv1.KVOperation{Op: aetherv1.KVOperation_OP_TYPE_PUT, Key: key, Value: value}, ttl)
 	return err
 }
 
-// PutNew stores a value if there is no such key, and reports whether it has.
+// PutNew is put-if-absent: it stores a value only if the key does not exist, and
+// reports whether it did.
 func (k *Keys) PutNew(ctx context.Context, key string, value []byte, ttl time.Duration) (made bool, err error) {
 	r, err := k.do(ctx, &aetherv1.KVOperation{Op: aetherv1.KVOperation_OP_TYPE_SET_NX, Key: key, Value: value}, ttl)
 	return r.GetApplied(), err
 }
 
-// Delete removes a key; without one it does nothing.
+// Delete removes a key. A missing key is not an error.
 func (k *Keys) Delete(ctx context.Context, key string) error {
 	_, err := k.do(ctx, &aetherv1.KVOperation{Op: aetherv1.KVOperation_OP_TYPE_DELETE, Key: key}, 0)
 	return err
 }
 
-// Swap stores a value if the key holds old, and reports whether it has; if not,
-// stored is what the key holds. A key that does not exist is as one that holds
-// an empty value.
+// Swap is compare-and-swap: it stores a value only if the key holds old, and reports
+// whether it did. If not, stored is the current value. A missing key equals an empty
+// value.
 func (k *Keys) Swap(ctx context.Context, key string, old, value []byte, ttl time.Duration) (swapped bool, stored []byte, err error) {
 	r, err := k.do(ctx, &aetherv1.KVOperation{Op: aetherv1.KVOperation_OP_TYPE_COMPARE_AND_SET, Key: key, ExpectedValue: old, Value: value}, ttl)
 	return r.GetApplied(), r.GetValue(), err
 }
 
-// DeleteIf removes a key if it holds old, as [Keys.Swap] does.
+// DeleteIf is compare-and-delete: it removes a key only if it holds old, compared as
+// in [Keys.Swap].
 func (k *Keys) DeleteIf(ctx context.Context, key string, old []byte) (deleted bool, stored []byte, err error) {
 	r, err := k.do(ctx, &aetherv1.KVOperation{Op: aetherv1.KVOperation_OP_TYPE_COMPARE_AND_DELETE, Key: key, ExpectedValue: old}, 0)
 	return r.GetApplied(), r.GetValue(), err
 }
 
-// Add adds delta, which may be negative, to a counter, and returns where it is
-// then. A key that does not exist counts from 0 and is made with the ttl; one
-// that exists keeps the end that it has. Past 64 bits, and on a key that holds no
-// number, it fails.
+// Add adds delta, which may be negative, to a counter and returns the new value. A
+// missing key starts at 0 and gets the ttl; an existing key keeps its expiry. Add
+// fails on a 64-bit overflow or if the key holds no number.
 func (k *Keys) Add(ctx context.Context, key string, delta int64, ttl time.Duration) (int64, error) {
 	r, err := k.add(ctx, key, delta, aetherv1.KVOperation_OP_TYPE_INCREMENT, aetherv1.KVOperation_OP_TYPE_DECREMENT, 0, ttl)
 	return r.GetCounterValue(), err
 }
 
-// AddWithin is Add if the counter does not pass limit by it: with a positive
-// delta if the sum is at most limit, with a negative one if it is at least that.
-// If not, n is where the counter is.
+// AddWithin is a bounded increment: it adds delta only if the sum is at most limit or,
+// for a negative delta, at least limit. Otherwise n is the unchanged value.
 func (k *Keys) AddWithin(ctx context.Context, key string, delta, limit int64, ttl time.Duration) (n int64, added bool, err error) {
 	r, err := k.add(ctx, key, delta, aetherv1.KVOperation_OP_TYPE_INCREMENT_IF, aetherv1.KVOperation_OP_TYPE_DECREMENT_IF, limit, ttl)
 	return r.GetCounterValue(), r.GetApplied(), err
@@ -169,16 +167,16 @@ func (k *Keys) add(ctx context.Context, key string, delta int64, up, down aether
 	op := &aetherv1.KVOperation{Op: up, Key: key, DeltaValue: delta, GuardValue: limit}
 	switch {
 	case delta == 0 || delta == math.MinInt64:
-		return nil, refused(CodeInvalidArgument, "a counter cannot be moved by %d", delta)
+		return nil, refused(CodeInvalidArgument, "a counter cannot be changed by %d", delta)
 	case delta < 0:
 		op.Op, op.DeltaValue = down, -delta
 	}
 	return k.do(ctx, op, ttl)
 }
 
-// AddMember adds a member to a set, and reports whether it is new and how many
-// there are then. A set is made with the ttl and keeps the end that it has; it
-// has up to 10,000 members, which can be counted and not be read.
+// AddMember adds a member to a set. It reports whether the member is new, and the size
+// of the set. A new set gets the ttl; an existing set keeps its expiry. A set has up
+// to 10,000 members, which can be counted but not read.
 func (k *Keys) AddMember(ctx context.Context, key string, member []byte, ttl time.Duration) (added bool, count int64, err error) {
 	r, err := k.do(ctx, &aetherv1.KVOperation{Op: aetherv1.KVOperation_OP_TYPE_SET_ADD, Key: key, Value: member}, ttl)
 	return r.GetApplied(), r.GetCounterValue(), err
@@ -190,9 +188,9 @@ func (k *Keys) CountMembers(ctx context.Context, key string) (int64, error) {
 	return r.GetCounterValue(), err
 }
 
-// List ranges over the keys that begin with prefix and their values, in the
-// order of their bytes; a set has no value. It reads a page at a time, so that
-// what is changed meanwhile is seen or not. An error ends it.
+// List ranges over the keys that begin with prefix and their values, in byte order; a
+// set has no value. It reads a page at a time, so it may or may not see concurrent
+// changes. An error ends the iteration.
 //
 //	for kv, err := range keys.List(ctx, "job/") {
 //		if err != nil {
@@ -220,15 +218,14 @@ func (k *Keys) List(ctx context.Context, prefix string) iter.Seq2[KeyValue, erro
 	}
 }
 
-// KeyValue is a key and what it holds.
+// KeyValue is a key and its value.
 type KeyValue struct {
 	Key   string
 	Value []byte
 }
 
-// PurgeIdentity removes all keys and checkpoints that belong to an identity
-// alone, and returns how many: the caller's own, "", or, where a rule allows it,
-// another one's.
+// PurgeIdentity deletes all keys and checkpoints that are private to an identity, and
+// returns their number. "" means the caller; another identity requires a rule.
 func (c *Client) PurgeIdentity(ctx context.Context, identity string) (int64, error) {
 	k := Keys{c: c}
 	r, err := k.do(ctx, &aetherv1.KVOperation{Op: aetherv1.KVOperation_OP_TYPE_PURGE_IDENTITY, TargetIdentity: identity}, 0)

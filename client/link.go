@@ -75,7 +75,7 @@ func (l *link) handshake(ctx context.Context, init *aetherv1.InitConnection) err
 		return e
 	}
 	ctx, cancel := context.WithTimeoutCause(ctx, l.c.opts.ConnectTimeout,
-		broken("no answer within %s", l.c.opts.ConnectTimeout))
+		broken("no response within %s", l.c.opts.ConnectTimeout))
 	defer cancel()
 	watch := context.AfterFunc(ctx, func() { l.cancel(context.Cause(ctx)) })
 	defer watch()
@@ -130,7 +130,7 @@ func (l *link) failure(err error) *Error {
 		if cause, ok := errors.AsType[*Error](context.Cause(l.ctx)); ok {
 			return cause
 		}
-		e := broken("given up: %v", context.Cause(l.ctx))
+		e := broken("connection abandoned: %v", context.Cause(l.ctx))
 		e.cause = context.Cause(l.ctx)
 		return e
 	}
@@ -328,7 +328,7 @@ func (l *link) signal(s *aetherv1.Signal) error {
 			hint = drainFor
 		}
 		if pause(l.ctx, hint) {
-			l.cancel(broken("the gateway is going: %s", s.GetReason()))
+			l.cancel(broken("the gateway is closing the connection: %s", s.GetReason()))
 		}
 	})
 	return nil
@@ -340,7 +340,7 @@ func (l *link) watch() {
 	for {
 		silent := time.Since(l.began) - time.Duration(l.heard.Load())
 		if silent >= limit {
-			l.cancel(broken("nothing heard from the gateway for %s", limit))
+			l.cancel(broken("no data from the gateway for %s", limit))
 			return
 		}
 		if !pause(l.ctx, limit-silent) {

@@ -11,8 +11,8 @@ import (
 // Type classifies a payload.
 type Type int32
 
-// The types. The gateway takes only Event at `event` addresses and only Metric
-// at `metric` addresses.
+// The types. The gateway accepts only Event at `event` addresses and only Metric at
+// `metric` addresses.
 const (
 	Chat     = Type(aetherv1.MessageType_MESSAGE_TYPE_CHAT)
 	Control  = Type(aetherv1.MessageType_MESSAGE_TYPE_CONTROL)
@@ -48,15 +48,15 @@ type Message struct {
 	Type      Type
 	Payload   []byte
 	Subject   string
-	Metadata  map[string]string // what the sender gave; nothing in it is verified
+	Metadata  map[string]string // set by the sender; not verified
 	Workspace string            // verified by the gateway
-	Time      time.Time         // when the gateway accepted it; zero if not told
-	// OnBehalfOf is for whom the sender acts by a grant, verified by the gateway;
-	// zero if only for itself.
+	Time      time.Time         // when the gateway accepted it; zero if unknown
+	// OnBehalfOf is the subject of the sender's grant, verified by the gateway; zero if
+	// the sender used no grant.
 	OnBehalfOf Principal
-	// Redelivered: the gateway knows that it was delivered before. False proves
-	// nothing: after an unclean end of the gateway or of a connection, what comes
-	// again may look new. A program that must not do its work twice remembers ID.
+	// Redelivered reports that the gateway knows of an earlier delivery. False proves
+	// nothing: after a gateway crash or a broken connection, a redelivery may look new. A
+	// program that must not repeat work deduplicates by ID.
 	Redelivered bool
 	// Attempt is 1 plus the number of earlier attempts that failed by a nack or a
 	// crash. A reconnect, a restart of the gateway and an unstarted prefetch do not
@@ -95,29 +95,28 @@ const (
 	released // a job that returns to its pool at no cost
 )
 
-// Position is the message's place in the gateway's log, if the gateway told it.
-// Positions of one address rise; nothing else follows from them.
+// Position returns the message's position in the gateway's log, if the gateway
+// reported it. The positions of one address increase but are not consecutive.
 func (m *Message) Position() (position uint64, known bool) { return m.position, m.placed }
 
 // shared reports whether the message came to many, and does not come again.
 func (m *Message) shared() bool { return !m.tracked || m.voted }
 
-// Ack says that the message is processed and must not come again. The first
-// call of Ack, Nack or Drop counts, later ones do nothing; on messages that are
-// not acknowledged, such as broadcasts whose sender does not ask for the outcome,
-// all do nothing. It does not wait: the
-// acknowledgement travels within milliseconds, together with others.
+// Ack acknowledges the message, so that the gateway does not redeliver it. Only the
+// first call of Ack, Nack or Drop has an effect. None has an effect on a message that
+// needs no acknowledgement, such as an untracked broadcast. Ack does not block: the
+// client sends acknowledgements in batches within milliseconds.
 func (m *Message) Ack() { m.settle(settlement{verdict: acked}) }
 
-// Nack reports a failed attempt and asks for the message again. By default the
-// gateway retries with exponential backoff from 200 ms to 30 s, and dead-letters
-// the message after 20 attempts, about six minutes. Later messages overtake it
-// meanwhile. The reason is repaired to valid UTF-8 and truncated to 16 KiB; the
-// dead letter keeps the last one, and a sender that asked for the outcome receives
-// it. A broadcast does not come again: there Nack is like Drop.
+// Nack reports a failed attempt and requests redelivery. By default the gateway
+// retries with exponential backoff from 200 ms to 30 s, and dead-letters the message
+// after 20 attempts, about six minutes. Later messages overtake it meanwhile. The
+// reason is repaired to valid UTF-8 and truncated to 16 KiB; the dead letter keeps the
+// last one, and a sender that asked for the outcome receives it. A broadcast is never
+// redelivered, so Nack acts like Drop.
 func (m *Message) Nack(reason string) { m.NackAfter(reason, 0) }
 
-// Drop says that the message will not be processed and must not come again.
+// Drop rejects the message without redelivery.
 func (m *Message) Drop(reason string) { m.settle(failure(dropped, reason, 0)) }
 
 func (m *Message) settle(s settlement) {
@@ -126,8 +125,8 @@ func (m *Message) settle(s settlement) {
 	}
 }
 
-// Drop wraps an error that a handler returns to say that the message must not
-// come again. Drop(nil) is nil.
+// Drop wraps a handler's error to reject the message without redelivery. Drop(nil) is
+// nil.
 func Drop(err error) error {
 	if err == nil {
 		return nil

@@ -11,10 +11,10 @@ import (
 // maxRetryAfter bounds the delay that a handler can name.
 const maxRetryAfter = time.Hour
 
-// RetryAfter wraps a handler's error to name the delay before the next attempt,
-// for example the Retry-After of an HTTP 429 response. The delay is cut to one
-// hour; 0 or less leaves it to the gateway's backoff. The attempt counts as
-// failed, like any other. RetryAfter(nil, d) is nil.
+// RetryAfter wraps a handler's error to set the delay before the next attempt, for
+// example the Retry-After of an HTTP 429 response. The delay is capped at one hour; 0
+// or less leaves it to the gateway's backoff. The attempt counts as failed, like any
+// other. RetryAfter(nil, d) is nil.
 func RetryAfter(err error, delay time.Duration) error {
 	if err == nil {
 		return nil

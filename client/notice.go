@@ -8,38 +8,38 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 )
 
-// Notice is what [Options.OnNotice] is told: one of the types below. New types
-// may be added; ignore what you do not know.
+// Notice is an event for [Options.OnNotice]: one of the types below. New types may be
+// added; ignore unknown ones.
 type Notice interface{ notice() }
 
 type (
-	// Connected: a session began, the first or a later one. It follows on the one
-	// before without a Disconnected when a TokenSource replaced an expired token.
+	// Connected: a session started. No Disconnected precedes it if the client
+	// reconnected only to replace an expired token from its TokenSource.
 	Connected struct{ Session Session }
 
-	// Disconnected: the connection broke. With Final it will not come back, as
-	// [Client.Err] says too; otherwise the client is connecting again.
+	// Disconnected: the connection broke. With Final the failure is permanent and
+	// [Client.Err] returns it; otherwise the client is reconnecting.
 	Disconnected struct {
 		Err   error
 		Final bool
 	}
 
-	// Gap: messages to Topic were lost. Notices and messages are handed over side by
-	// side: the handler may have the next message before this is told.
+	// Gap: messages to Topic were lost. Notices and messages are delivered
+	// concurrently, so the handler may get the next message before this notice.
 	Gap struct {
-		Topic   string // "" if it concerns several
+		Topic   string // "" if it affects several
 		Reason  string // "retention", "lagged", "recreated", "damaged"; "local" if this client was too slow
-		Dropped uint64 // how many, 0 if that is not known
+		Dropped uint64 // the number of lost messages; 0 if unknown
 	}
 
-	// Refused: the gateway refused something that nobody waits for: a Post, a raw
-	// frame, an acknowledgement. For a Post, Err.To is the address and
-	// Err.MessageID what Post returned, as far as the gateway told.
+	// Refused: the gateway rejected a Post, a raw frame or an acknowledgement. For a
+	// Post, Err.To is the address and Err.MessageID the id that Post returned, if
+	// the gateway reported them.
 	Refused struct{ Err *Error }
 
 	// CredentialExpiring: the gateway announced that the session ends At, unless
-	// the credential is renewed, which a TokenSource does without further ado. Not
-	// all gateways announce it.
+	// the credential is renewed. A client with a TokenSource renews it
+	// automatically. Not all gateways announce it.
 	CredentialExpiring struct{ At time.Time }
 
 	// HandlerFailed: a handler returned an error or panicked.
@@ -59,20 +59,20 @@ type (
 		FailedBy  string // the consumer that failed last
 	}
 
-	// LateReply: an answer to a [Client.Request] that was no longer waited for. It
-	// is acknowledged and not given to the handler.
+	// LateReply: a reply to a [Client.Request] that has already ended. The client
+	// acknowledges it and does not pass it to the handler.
 	LateReply struct{ Message *Message }
 
-	// Frame: a frame that this package has no other way to hand on, such as answers
-	// to [Client.SendFrame].
+	// Frame: a raw frame without a typed notice, such as a response to
+	// [Client.SendFrame].
 	Frame struct{ Frame *aetherv1.DownstreamMessage }
 
-	// Missed: OnNotice was too slow, and Count notices were dropped before the
-	// next one.
+	// Missed: Count notices were dropped before the next one, because OnNotice was
+	// too slow.
 	Missed struct{ Count int }
 )
 
-// String names the message, too, if it is known.
+// String includes the message id, if it is known.
 func (r Refused) String() string {
 	if r.Err == nil || r.Err.MessageID == "" {
 		return fmt.Sprint(r.Err)

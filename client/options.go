@@ -40,45 +40,42 @@ const (
 	heldFor = time.Minute
 )
 
-// A TokenSource returns a JWT that is valid for a while to come. It is asked each
-// time a session begins, which is also after the gateway has ended one because
-// its token had expired, and while a session lasts when the gateway announces
-// that its token is about to expire. It is never asked concurrently.
+// A TokenSource returns a JWT that will stay valid for some time. The client calls it
+// at the start of each session, and during a session when the gateway announces that
+// the token is about to expire. Calls are never concurrent.
 //
-// A source that keeps tokens must not return one that has expired or is about
-// to: after three refused ones in a row the client gives up.
+// A source that caches tokens must not return one that has expired or is about to: the
+// client stops after three rejected tokens in a row.
 type TokenSource func(ctx context.Context) (string, error)
 
-// A Handler processes one message. Returning nil acknowledges it. An error or a
-// panic is a [Message.Nack]: the gateway retries the message with backoff and
-// finally dead-letters it. [RetryAfter] names the delay, and [Drop] forbids a
-// retry. A handler may run for hours. Its context ends when the client ends, not
-// when the connection breaks; a handler that [Client.Close] cuts off costs no
-// attempt.
+// A Handler processes one message. Returning nil acknowledges it. An error or a panic
+// is a [Message.Nack]: the gateway retries the message with backoff and finally
+// dead-letters it. [RetryAfter] sets the delay, and [Drop] prevents a retry. A handler
+// may run for hours. Its context ends when the client ends, not when the connection
+// breaks; a handler that [Client.Close] cuts off costs no attempt.
 type Handler func(ctx context.Context, m *Message) error
 
-// Options say where to connect, as whom, and how messages are handled. Addr and
-// Identity are required; the zero value of every other field is a good choice.
+// Options configure a client. Addr and Identity are required; every other field has a
+// usable default.
 type Options struct {
 	// Addr is the gateway's gRPC address, "host:port", without a scheme such as
 	// "http://". A gRPC target such as "dns:///host:port" or "unix:///path" works
 	// as well.
 	Addr string
-	// Others are further gateways of the same deployment, each like Addr. After a
-	// lost connection, or an attempt that failed, the next one is tried, in the
-	// order Addr, Others, and again from the beginning: the session goes on at
-	// whichever it is.
+	// Others are failover addresses: further gateways of the same deployment, in the
+	// format of Addr. After a lost connection or a failed attempt, the client tries the
+	// next address, cycling through Addr and Others. The session resumes on any of them.
 	Others []string
-	// Identity is who to be.
+	// Identity is the principal to connect as.
 	Identity Identity
-	// Workspace is where a user starts; others leave it empty. When it is empty a
-	// user starts in the only workspace of the credential, or in none.
+	// Workspace is a user's first workspace; other kinds leave it empty. If it is empty,
+	// a user starts in the credential's only workspace, or in none.
 	Workspace string
 
-	// At most one credential: a JWT, a source of JWTs, an API key, or the token
-	// that came with a task assignment. When it expires the gateway ends the
-	// session; only with a TokenSource the client then goes on, with a new one. A
-	// TaskToken is good until its task ends.
+	// Set at most one credential: a JWT, a source of JWTs, an API key, or the token from
+	// a task assignment. The gateway ends the session when the credential expires; only a
+	// client with a TokenSource continues, with a new token. A TaskToken is valid until
+	// its task ends.
 	Token       string
 	TokenSource TokenSource
 	APIKey      string
@@ -88,18 +85,18 @@ type Options struct {
 	// loopback addresses and Unix sockets and TLS with the system's roots to all
 	// others.
 	TLS *tls.Config
-	// AllowPlaintext permits sending the credential and all messages unencrypted
-	// to a host that is not this one.
+	// AllowPlaintext permits sending the credential and all messages unencrypted to a
+	// remote host.
 	AllowPlaintext bool
-	// DialOptions are added to those of this package, for interceptors or an own
+	// DialOptions are added to those of this package, for interceptors or a custom
 	// dialer. Transport credentials given here replace TLS and AllowPlaintext.
 	DialOptions []grpc.DialOption
 
-	// Handler gets the messages. If it is nil, take them by Receive or Messages.
+	// Handler processes the messages. If it is nil, use Receive or Messages.
 	Handler Handler
 	// Concurrency is the number of handlers that run at once. 0 and 1 mean one, in
-	// the order of arrival. With more, the messages of one sender still follow
-	// each other; those of different senders do not wait for each other.
+	// arrival order. With more, each sender's messages still run in order, and different
+	// senders run in parallel.
 	Concurrency int
 	// Unordered lets the handlers run the messages of one sender in parallel. It
 	// has no effect unless Concurrency is above 1.
@@ -108,71 +105,69 @@ type Options struct {
 	// its jobs while it has no worker, until retention or until an operator deletes
 	// it. Other identities must leave it false; their addresses are always durable.
 	Durable bool
-	// ExplicitAcks: a handler that returns nil has not acknowledged; it, or
-	// whoever it gave the message to, calls Ack or Nack. An error still asks for
-	// the message again.
+	// ExplicitAcks disables the automatic acknowledgement when a handler returns nil; the
+	// program must call Ack or Nack. An error still nacks the message.
 	ExplicitAcks bool
-	// MaxUnacked is how many messages the gateway may have under way to this
-	// client unacknowledged; 0 means DefaultMaxUnacked. It bounds the memory for
-	// messages to this principal. A pool worker adapts its prefetch to the speed of
-	// its handlers, up to this bound.
+	// MaxUnacked is the maximum number of unacknowledged messages in flight to this
+	// client; 0 means DefaultMaxUnacked. It bounds the memory for messages to this
+	// principal. A pool worker adapts its prefetch to the speed of its handlers, up to
+	// this bound.
 	MaxUnacked int
 	// MaxTasks is the number of tasks that the gateway assigns to this worker at
 	// once, at most 1024; 0 means DefaultMaxTasks. Further tasks stay queued for the
 	// first worker that has room.
 	MaxTasks int
-	// SharedBuffer is how many broadcasts and other shared messages, which are not
-	// acknowledged, wait for the handler; 0 means DefaultSharedBuffer. When it is
-	// full the oldest are dropped, with [Filter.Fair] those of who floods, and a Gap
-	// is reported.
+	// SharedBuffer is the number of broadcasts and other unacknowledged shared messages
+	// buffered for the handler; 0 means DefaultSharedBuffer. A full buffer drops its
+	// oldest messages (with [Filter.Fair], those of the busiest sender) and reports a
+	// Gap.
 	SharedBuffer int
-	// Filters say which broadcasts, events and metrics are wanted; without any, all
-	// are. [Client.SetFilters] changes them.
+	// Filters select broadcasts, events and metrics; no filters means all.
+	// [Client.SetFilters] changes them.
 	Filters []Filter
 	// Echo: also deliver this client's own broadcasts.
 	Echo bool
-	// DedupeWindow is how many processed messages are remembered to recognise a
-	// repeat, once for acknowledged and once for shared ones, at some 90 bytes
-	// each. After an unclean end of a gateway or a connection, what was
-	// acknowledged in about the last second may come again: so it should exceed
-	// two seconds of this client's traffic. 0 means DefaultDedupeWindow, or more
-	// where MaxUnacked asks for it; negative means none.
+	// DedupeWindow is the number of processed messages that the client remembers for
+	// deduplication, at about 90 bytes each. Acknowledged and shared messages each have a
+	// window. After a gateway crash or a broken connection, the gateway may redeliver
+	// about the last second of acknowledged messages, so the window should exceed two
+	// seconds of this client's traffic. 0 means DefaultDedupeWindow, or more if
+	// MaxUnacked requires it; a negative value disables deduplication.
 	DedupeWindow int
 
-	// MaxPending and PendingBytes bound what was sent and not yet answered, in
-	// messages (at most 4096) and bytes of payload and metadata. Sends wait while
-	// either is reached. 0 means DefaultMaxPending and DefaultPendingBytes.
+	// MaxPending and PendingBytes limit the sends in flight, in messages (at most 4096)
+	// and in bytes of payload and metadata. At either limit, further sends block
+	// (backpressure). 0 means DefaultMaxPending and DefaultPendingBytes.
 	MaxPending   int
 	PendingBytes int
 
-	// ConnectTimeout bounds one attempt to connect, and, when the context of
-	// Connect has no deadline, the whole of the first one with its repeats; 0
-	// means DefaultConnectTimeout.
+	// ConnectTimeout limits one connection attempt. If the context of Connect has no
+	// deadline, it also limits Connect with all its retries. 0 means
+	// DefaultConnectTimeout.
 	ConnectTimeout time.Duration
-	// WaitForIdentity is how long Connect waits for an identity that another
-	// session holds; 0 fails at once. A process that is started again after a crash
-	// wants some: until the gateway has noticed the crash, it is its own former
-	// session that holds the identity. It prolongs the time that Connect has if
-	// its context has no deadline. A client that has been connected waits a minute
-	// for its identity, or this time if it is longer.
+	// WaitForIdentity is how long Connect waits for an identity that another session
+	// holds; 0 fails at once. Set it in a process that restarts after a crash, because
+	// its old session holds the identity until the gateway detects the crash. It extends
+	// the timeout of Connect if the context has no deadline. A reconnecting client waits
+	// one minute for its identity, or this time if it is longer.
 	WaitForIdentity time.Duration
-	// MinBackoff and MaxBackoff bound the pause before the next attempt, which is
-	// random between 0 and a limit that doubles with each failure; 0 means
-	// DefaultMinBackoff and DefaultMaxBackoff.
+	// MinBackoff and MaxBackoff bound the exponential backoff between connection
+	// attempts. Each delay is random between 0 and a limit that doubles with each
+	// failure. 0 means DefaultMinBackoff and DefaultMaxBackoff.
 	MinBackoff, MaxBackoff time.Duration
 
-	// OnNotice is told of what is not a message: connections made and lost, gaps,
-	// refused Posts, frames of other kinds. It is called by one goroutine, one
-	// notice after the other. It may use the client, but while it runs at most
-	// 1024 notices wait; then the oldest are dropped and counted.
+	// OnNotice receives events other than messages: connects, disconnects, gaps, rejected
+	// Posts and other frames. One goroutine calls it, in order. It may use the client.
+	// While it runs, the client queues up to 1024 notices, then drops the oldest and
+	// reports [Missed].
 	OnNotice func(Notice)
 	// FailFast makes every throttled send fail at once; see [WithFailFast]. By default
 	// the client waits and retries in order.
 	FailFast bool
 
-	// Logger gets what an operator of this program should see: breaks, attempts,
-	// failed handlers. Nil means no logging, except that without OnNotice the first
-	// [LateReply] goes to slog's default logger. No payload and no credential is logged.
+	// Logger receives lost connections, connection attempts and handler failures. Nil
+	// means no logging, except that without OnNotice the first [LateReply] goes to slog's
+	// default logger. No payload and no credential is logged.
 	Logger *slog.Logger
 	// Name is shown to operators of the gateway beside the SDK's name, for example
 	// "billing-agent/1.4".
@@ -276,10 +271,10 @@ func (o *Options) dialOptions(addr string) []grpc.DialOption {
 	return append(own, o.DialOptions...)
 }
 
-// Transport is what a connection to addr is made with, as [Options] say: config
-// if it is not nil, else plaintext to this machine, or to anybody if that is
-// allowed, and TLS with the system's roots to all others. It is for programs that
-// call other services of a gateway.
+// Transport returns the transport credentials for addr, by the rules of [Options]: TLS
+// with config if it is not nil; otherwise plaintext for a local address or if
+// plaintext is allowed, and TLS with the system's roots for all others. It is for
+// programs that call other services of a gateway.
 func Transport(addr string, config *tls.Config, allowPlaintext bool) credentials.TransportCredentials {
 	switch {
 	case config != nil:

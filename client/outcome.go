@@ -2,23 +2,25 @@ package client
 
 import aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 
-// Outcome is what became of a send.
+// Outcome is the result of a send.
 type Outcome int
 
 // The outcomes. The zero value is that of a send without a receipt.
 const (
-	// OutcomeStored: the gateway has stored it. Whether anybody has it is not said.
+	// OutcomeStored: the gateway stored the message. This does not imply delivery.
 	OutcomeStored Outcome = iota + 1
-	// OutcomeAcked: who had to acknowledge has; see [WithFirst] and [WithAll].
+	// OutcomeAcked: the required receivers acknowledged it; see [WithFirst] and
+	// [WithAll].
 	OutcomeAcked
-	// OutcomeNacked: a receiver has refused it, or nobody could acknowledge any more;
+	// OutcomeNacked: a receiver nacked it, or no receiver could acknowledge it any more;
 	// see [Receipt.Reason].
 	OutcomeNacked
-	// OutcomeTimedOut: it was not decided in time. The message is stored all the same.
+	// OutcomeTimedOut: there was no outcome within the timeout. The message is still
+	// stored.
 	OutcomeTimedOut
 )
 
-// NoEligible is the reason of a send that nobody could acknowledge: none listened.
+// NoEligible is the reason for a tracked send that had no eligible receiver.
 const NoEligible = "no_eligible_subscribers"
 
 func (o Outcome) String() string {

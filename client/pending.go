@@ -18,7 +18,7 @@ const (
 	maxWrites = 8
 )
 
-// Pending is a send that is under way. Safe for concurrent use.
+// Pending is a send in flight. Safe for concurrent use.
 type Pending struct {
 	// MessageID is the message's id.
 	MessageID string
@@ -31,8 +31,8 @@ type Pending struct {
 // Done is closed when the outcome is known.
 func (p *Pending) Done() <-chan struct{} { return p.done }
 
-// Wait returns the outcome, as [Client.Send] does. The ctx bounds only the
-// waiting: when it ends the error has CodeGaveUp, and the send is still under way.
+// Wait returns the outcome, as [Client.Send] does. The ctx limits only the wait: if it
+// ends, the error has CodeGaveUp and the send stays in flight.
 func (p *Pending) Wait(ctx context.Context) (Receipt, error) {
 	select {
 	case <-p.done:
@@ -40,7 +40,7 @@ func (p *Pending) Wait(ctx context.Context) (Receipt, error) {
 		select {
 		case <-p.done:
 		default:
-			return Receipt{}, gaveUp("the send is still under way", ctx.Err())
+			return Receipt{}, gaveUp("the send is still in flight", ctx.Err())
 		}
 	}
 	return p.receipt, p.err
@@ -257,7 +257,7 @@ func (q *sendQueue) attach(l *link) {
 	for o := q.head; o != nil; {
 		next := o.next
 		if o.writes > 0 && (!safe || o.writes >= maxWrites || elapsed(o.firstWrite) > repeatFor) {
-			q.end(o, Receipt{}, unknownOutcome(o, safe, "the connection broke before the answer, and a repeat is not safe", nil))
+			q.end(o, Receipt{}, unknownOutcome(o, safe, "the connection broke before the response, and a retry is not safe", nil))
 		}
 		o = next
 	}
@@ -370,7 +370,7 @@ func (q *sendQueue) giveUp(o *outgoing, cause error) {
 		q.end(o, Receipt{}, notSent(o, cause))
 		return
 	}
-	q.end(o, Receipt{}, unknownOutcome(o, q.idempotent, "no answer yet: "+cause.Error(), cause))
+	q.end(o, Receipt{}, unknownOutcome(o, q.idempotent, "no response yet: "+cause.Error(), cause))
 }
 
 // close refuses new sends; the first reason counts. The channel is closed when
@@ -408,7 +408,7 @@ func (q *sendQueue) abort(reason *Error) {
 		o := q.head
 		err := notSent(o, reason)
 		if o.writes > 0 {
-			err = unknownOutcome(o, q.idempotent, "the connection ended before the answer: "+reason.Error(), reason)
+			err = unknownOutcome(o, q.idempotent, "the connection ended before the response: "+reason.Error(), reason)
 		}
 		q.end(o, Receipt{}, err)
 	}

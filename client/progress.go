@@ -13,67 +13,66 @@ import (
 	"github.com/aether-gateway/gateway/internal/diagnostic"
 )
 
-// ProgressKind says what sort of work is reported on.
+// ProgressKind is the kind of work that a report describes.
 type ProgressKind int32
 
-// The kinds. TaskProgress is what the gateway itself says of tasks.
+// The kinds. TaskProgress marks the gateway's own notices about tasks.
 const (
 	ChatProgress = ProgressKind(aetherv1.ProgressKind_PROGRESS_KIND_CHAT)
 	AppProgress  = ProgressKind(aetherv1.ProgressKind_PROGRESS_KIND_APP)
 	TaskProgress = ProgressKind(aetherv1.ProgressKind_PROGRESS_KIND_TASK)
 )
 
-// Step is the step that work is at. Numbers are not negative.
+// Step is the current step of the work. Its numbers must not be negative.
 type Step struct {
 	Name, Detail, Type string
 	Number, Of         int
 }
 
-// Progress is how far some work is. To report it, fill in what there is to say:
-// the zero value says that something has begun.
+// Progress is a progress report. All fields are optional; the zero value reports that
+// work has started.
 type Progress struct {
-	// TaskID is the task that it is of, one that this principal works on. Empty:
-	// of none.
+	// TaskID is a task that this principal works on, or empty for progress without a
+	// task.
 	TaskID  string
 	State   string
 	Summary string
 	// Completion is 0 to 1.
 	Completion float64
 	Step       Step
-	// Recipient is who alone is to see it: the identity of an agent, a task or a
-	// user's window in the workspace, or us::user for all windows of a user.
-	// Empty: all agents and users of the workspace.
+	// Recipient restricts the report to one agent, task or user window in the workspace,
+	// or to all windows of a user (us::user). Empty means all agents and users of the
+	// workspace.
 	Recipient string
-	// RequestID is carried to those who see it.
+	// RequestID is passed on to the receivers.
 	RequestID string
 	Metadata  map[string]string
 	Kind      ProgressKind
 
-	// Source is who reported it, verified by the gateway, as are Workspace and
-	// Time; ID is the gateway's. All are set on what has come and ignored when
-	// reporting.
+	// Source is the reporter. The gateway sets Source, Workspace, Time and ID on received
+	// reports, and Report ignores them.
 	Source, Workspace, ID string
 	Time                  time.Time
 }
 
-// Progressed is a notice: somebody's progress, or what the gateway says of a
-// task. It comes to agents and users; what is addressed to this principal alone
-// comes to all kinds.
+// Progressed is the notice of a progress report, or of the gateway's update about a
+// task. Agents and users receive workspace reports; every kind of principal receives
+// those addressed to it.
 type Progressed struct{ Progress Progress }
 
 func (Progressed) notice() {}
 
-// Report tells of progress. It waits until the report is written; the gateway
-// answers refusals only, as [Refused] notices. Reports are not repeated after a
-// break, and are refused between two sessions. Only agents, tasks and services
-// report. Summary and Step.Detail are never rejected: they are repaired to valid
-// UTF-8 and truncated to 16 KiB.
+// Report sends a progress report. It waits until the report is written; the gateway
+// responds only with rejections, as [Refused] notices. The client does not retry
+// reports after a lost connection, and rejects them while it reconnects. Only agents,
+// tasks and services report. Summary and Step.Detail are never rejected: they are
+// repaired to valid UTF-8 and truncated to 16 KiB.
 func (c *Client) Report(ctx context.Context, p Progress) error {
 	if p.Completion < 0 || p.Completion > 1 || math.IsNaN(p.Completion) {
-		return refused(CodeInvalidArgument, "the completion is %v, and not 0 to 1", p.Completion)
+		return refused(CodeInvalidArgument, "the completion is %v; expected 0 to 1", p.Completion)
 	}
 	if p.Step.Number < 0 || p.Step.Of < 0 || p.Step.Number > math.MaxInt32 || p.Step.Of > math.MaxInt32 {
-		return refused(CodeInvalidArgument, "the numbers of a step are negative or too large")
+		return refused(CodeInvalidArgument, "the step numbers are negative or too large")
 	}
 	limit := c.payloadLimit()
 	if e := cmp.Or(
@@ -128,7 +127,7 @@ func (c *Client) connected() (*link, error) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	if c.current == nil {
-		return nil, broken("not connected at the moment")
+		return nil, broken("not connected")
 	}
 	return c.current, nil
 }

@@ -64,7 +64,7 @@ func (l *link) renew(before time.Time) {
 		if err == nil || l.ctx.Err() != nil {
 			return
 		}
-		l.c.opts.Logger.Warn("no new credential", "identity", l.c.opts.Identity.String(), "error", err)
+		l.c.opts.Logger.Warn("credential renewal failed", "identity", l.c.opts.Identity.String(), "error", err)
 		pauses.most = min(max(time.Until(before)/2, pauses.least), mostRenewal)
 		hint := time.Duration(0)
 		if e, ok := errors.AsType[*Error](err); ok {
@@ -101,7 +101,7 @@ func (l *link) renewOnce() error {
 		return err
 	case <-timeout.C:
 		if l.renewals.asked.Swap(false) {
-			return broken("the gateway did not answer to a new credential within %s", renewalAnswer)
+			return broken("the gateway did not respond to the credential renewal within %s", renewalAnswer)
 		}
 		return <-l.renewals.answers
 	case <-l.ctx.Done():

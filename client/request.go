@@ -6,34 +6,34 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 )
 
-// The metadata keys by which answers find their requests.
+// The metadata keys that correlate replies with requests.
 const (
 	CorrelationID = "correlation-id"
 	ReplyTo       = "reply-to"
 )
 
-// CodeNoReply: a Request ended before its answer came; the request itself may
-// have been stored and processed.
+// CodeNoReply: a Request ended before its reply arrived; the request itself may have
+// been stored and processed.
 const CodeNoReply Code = "CLIENT_NO_REPLY"
 
-// Request sends a message and waits for the answer, which the receiver sends by
-// [Message.Reply]. It may be called from a handler: the answer waits neither for
-// handlers, nor for the window or the backlog. Only the first answer counts; each
-// further one is a [LateReply]. An answer is recognised by a random number that only those know who
-// saw the request; look at its Source where it matters who answered. Safe for
+// Request sends a message and waits for the reply, which the receiver sends with
+// [Message.Reply]. A handler may call it, because the reply bypasses the handlers, the
+// acknowledgement window and the backlog. Request returns the first reply; each
+// further one is a [LateReply]. A random correlation id identifies the reply, so any
+// principal that saw the request can reply; check Source if that matters. Safe for
 // concurrent use.
 //
-// The error is that of Send if the message was refused, or has CodeNoReply if ctx
+// The error is that of Send if the message was rejected, or has CodeNoReply if ctx
 // ended first. A pool without consumers gives CodeNoReply at once, with the detail
-// "reason": "no_consumers". Kinds of principals that nothing can address cannot make requests.
+// "reason": "no_consumers". Principals without an address cannot make requests.
 func (c *Client) Request(ctx context.Context, to string, payload []byte, opts ...SendOption) (*Message, error) {
 	msg := &aetherv1.SendMessage{TargetTopic: to}
 	address := c.Address()
 	if address == "" {
-		return nil, refused(CodeInvalidPrincipal, "%s has no address to which an answer could come", c.opts.Identity).at(msg)
+		return nil, refused(CodeInvalidPrincipal, "%s has no address that can receive a reply", c.opts.Identity).at(msg)
 	}
 	if !c.Session().Extended {
-		return nil, refused(CodeInvalidPrincipal, "this gateway does not carry the metadata by which answers are recognised").at(msg)
+		return nil, refused(CodeInvalidPrincipal, "this gateway does not support the metadata that correlates replies").at(msg)
 	}
 	id, answer := c.requests.open()
 	defer c.requests.close(id, answer)
@@ -60,7 +60,7 @@ func (c *Client) Request(ctx context.Context, to string, payload []byte, opts ..
 			}
 			stored = nil
 		case <-ctx.Done():
-			e := &Error{Code: CodeNoReply, Message: "no answer: " + ctx.Err().Error(), Retryable: true, cause: ctx.Err()}
+			e := &Error{Code: CodeNoReply, Message: "no response: " + ctx.Err().Error(), Retryable: true, cause: ctx.Err()}
 			e.To, e.MessageID = to, p.MessageID
 			return nil, e
 		case <-c.done:
@@ -69,12 +69,12 @@ func (c *Client) Request(ctx context.Context, to string, payload []byte, opts ..
 	}
 }
 
-// Reply answers a message: to the address in its metadata under [ReplyTo], or
-// else to its sender, with its correlation id and type. It waits for the receipt
-// as [Client.Send] does. ReplyTo is chosen by the sender; where an answer must
-// go to nobody but the verified sender, Send to m.Source instead.
+// Reply sends a reply with the message's correlation id and type to the address in its
+// [ReplyTo] metadata, or else to its sender. It waits for the receipt as [Client.Send]
+// does. The sender chooses ReplyTo; to reach only the verified sender, Send to
+// m.Source instead.
 //
-// A [Client.Request] takes one answer. To stream, Send the parts to m.Source.
+// A [Client.Request] accepts one reply. To stream, Send the parts to m.Source.
 func (m *Message) Reply(ctx context.Context, payload []byte, opts ...SendOption) (Receipt, error) {
 	to, id := m.Metadata[ReplyTo], m.Metadata[CorrelationID]
 	if to == "" {
@@ -88,7 +88,7 @@ func (m *Message) Reply(ctx context.Context, payload []byte, opts ...SendOption)
 		own = append(own, WithMetadata(map[string]string{CorrelationID: id}))
 	}
 	if m.client == nil {
-		return Receipt{}, refused(CodeInvalidArgument, "this message did not come through a client")
+		return Receipt{}, refused(CodeInvalidArgument, "this message was not received by a client")
 	}
 	return m.client.Send(ctx, to, payload, append(own, opts...)...)
 }

@@ -33,7 +33,7 @@ const (
 	maxTracking = time.Hour
 )
 
-// Receipt says what became of a send.
+// Receipt reports the outcome of a send.
 type Receipt struct {
 	// MessageID is the message's id, the client's or the one given by WithMessageID.
 	MessageID string
@@ -42,17 +42,17 @@ type Receipt struct {
 	// Confirmed: the gateway has stored the message. It is false only from a
 	// gateway that gives no receipts; then the message was written to it.
 	Confirmed bool
-	// Duplicate: the gateway had stored this message id from an earlier send, for
-	// example before the connection broke; it is still stored once.
+	// Duplicate: the gateway had already stored this message id, for example before the
+	// connection broke. It did not store the message again.
 	Duplicate bool
-	// Outcome is what became of it. With WithFirst and WithAll it is OutcomeStored
+	// Outcome is the result of the send. With WithFirst and WithAll it is OutcomeStored
 	// only for a Duplicate whose outcome this gateway does not know.
 	Outcome Outcome
-	// Reason is why it is OutcomeNacked: what a receiver gave, or the gateway's, such
-	// as NoEligible.
+	// Reason explains OutcomeNacked: a receiver's reason, or the gateway's, such as
+	// NoEligible.
 	Reason string
-	// Acked of Eligible receivers acknowledged, as far as it was known then; both 0
-	// without WithFirst or WithAll.
+	// Acked of Eligible receivers had acknowledged when the outcome was decided; both are
+	// 0 without WithFirst or WithAll.
 	Acked, Eligible int
 	// NoConsumers reports that the address is a worker pool that has no worker and
 	// is not durable. No worker will receive the message.
@@ -62,15 +62,15 @@ type Receipt struct {
 // A SendOption changes one send.
 type SendOption func(*aetherv1.SendMessage)
 
-// WithType says what the payload is. Without it the type is Event for `event`
-// addresses, Metric for `metric` addresses and Opaque for all others.
+// WithType sets the message type. Without it the type is Event for `event` addresses,
+// Metric for `metric` addresses and Opaque for all others.
 func WithType(t Type) SendOption {
 	return func(s *aetherv1.SendMessage) { s.MessageType = aetherv1.MessageType(t) }
 }
 
-// WithMessageID gives the message its id, 1 to 64 bytes; "" is refused. The
-// gateway stores an id once per sender and address, for minutes; use it to
-// repeat a send.
+// WithMessageID sets the message id, an idempotency key of 1 to 64 bytes. The gateway
+// deduplicates ids per sender and address for up to ten minutes; use the same id to
+// retry a send.
 func WithMessageID(id string) SendOption {
 	if id == "" {
 		id = noMessageID
@@ -82,14 +82,14 @@ func WithMessageID(id string) SendOption {
 // nobody can mean it.
 const noMessageID = "\xff none"
 
-// WithSubject gives the message a dotted subject, which the receiver finds in
-// [Message.Subject], and by which it may filter.
+// WithSubject sets a dotted subject. Receivers find it in [Message.Subject] and can
+// filter by it.
 func WithSubject(subject string) SendOption {
 	return func(s *aetherv1.SendMessage) { s.Subject = subject }
 }
 
-// WithMetadata adds keys and values: at most 64 and 16 KiB in all, none of which
-// begins with "aether-". The map is copied.
+// WithMetadata adds keys and values: at most 64 and 16 KiB in total. No key may begin
+// with "aether-". The map is copied.
 func WithMetadata(metadata map[string]string) SendOption {
 	return func(s *aetherv1.SendMessage) {
 		if s.Metadata == nil {
@@ -99,8 +99,8 @@ func WithMetadata(metadata map[string]string) SendOption {
 	}
 }
 
-// WithTTL says that the message is not to be delivered later than this, counted
-// from when the gateway accepts it, to the millisecond.
+// WithTTL sets the time after which the gateway no longer delivers the message. It
+// counts from acceptance, to the millisecond.
 func WithTTL(d time.Duration) SendOption {
 	return func(s *aetherv1.SendMessage) {
 		s.TtlMs = (d - 1).Milliseconds() + 1 // rounded up
@@ -110,29 +110,28 @@ func WithTTL(d time.Duration) SendOption {
 	}
 }
 
-// WithFirst asks for the outcome: the first receiver's Ack, Nack or Drop decides.
-// Of an address that belongs to one receiver that is its receiver, also one that
-// comes later; of a shared one whoever has it when the gateways see the message;
-// of workers the one that does it, and a Nack, which leaves it to others, only at
-// the last attempt. After timeout it is OutcomeTimedOut; 0 is the gateway's
-// default, 30 s, the most an hour. The message stays stored whatever the outcome
-// is. It is not for Post.
+// WithFirst tracks the send until the first receiver calls Ack, Nack or Drop. For a
+// direct address that is its receiver, even one that connects later. For a shared
+// address it is any receiver that is connected when the gateways see the message. For
+// a pool it is the worker that processes the job; a Nack decides only on the last
+// attempt. After timeout the outcome is OutcomeTimedOut; 0 means the gateway's default
+// of 30 s, and the maximum is one hour. The message stays stored regardless of the
+// outcome. Post does not accept this option.
 func WithFirst(timeout time.Duration) SendOption {
 	return withTracking(aetherv1.TrackingMode_TRACKING_MODE_FIRST, timeout)
 }
 
-// WithAll asks for the outcome of a broadcast, to ga, gu or uw: every receiver that
-// is connected when the message comes by must acknowledge it; one that refuses,
-// leaves or falls behind makes it OutcomeNacked. It is no transaction: some may
-// have done their part then, and do it again for another send. The timeout is as
-// for WithFirst.
+// WithAll tracks a broadcast to ga, gu or uw until every receiver that was connected
+// at delivery acknowledges it. A receiver that nacks, disconnects or falls behind
+// makes it OutcomeNacked. It is not a transaction: other receivers may have processed
+// the message, and would process a second send again. The timeout is as for WithFirst.
 func WithAll(timeout time.Duration) SendOption {
 	return withTracking(aetherv1.TrackingMode_TRACKING_MODE_ALL, timeout)
 }
 
-// WithTracking asks for the outcome in the way that operators have declared for the
-// address (ack: {tracking: auto}): as WithFirst or as WithAll. Where they have not,
-// it is OutcomeStored. The timeout is as for WithFirst.
+// WithTracking tracks the send in the mode that operators declared for the address
+// (ack: {tracking: auto}), like WithFirst or WithAll. Without a declaration the
+// outcome is OutcomeStored. The timeout is as for WithFirst.
 func WithTracking(timeout time.Duration) SendOption {
 	return withTracking(aetherv1.TrackingMode_TRACKING_MODE_UNSPECIFIED, timeout)
 }
@@ -146,8 +145,8 @@ func withTracking(mode aetherv1.TrackingMode, timeout time.Duration) SendOption 
 	}
 }
 
-// WithWorkspace names the workspace that is meant by a sender without one of its
-// own, which it must do for `metric` addresses.
+// WithWorkspace sets the message's workspace for a sender that has none. Such a sender
+// needs it for `metric` addresses.
 func WithWorkspace(workspace string) SendOption {
 	return func(s *aetherv1.SendMessage) { s.AppWorkspace = workspace }
 }
@@ -160,14 +159,14 @@ func WithFailFast() SendOption {
 }
 
 // Send sends a message and waits until the gateway has stored it. The payload is
-// copied. The error is an *Error: a refusal with the gateway's code and reason,
-// or, when ctx ends first, one that says whether the message may have been
-// stored. Safe for concurrent use.
+// copied. The error is an *Error: a rejection with the gateway's code and reason, or,
+// when ctx ends first, one that says whether the message may have been stored. Safe
+// for concurrent use.
 //
-// While there is no connection Send waits for the next one; ctx bounds that.
-// When the gateway throttles the send, the client waits and retries it, in order
-// with the other sends to that address. The send then fails only when ctx ends, or
-// after 30 s if ctx has no deadline; see [WithFailFast].
+// While there is no connection Send waits for the next one; ctx bounds that. When the
+// gateway throttles the send, the client waits and retries it, in order with the other
+// sends to that address. The send then fails only when ctx ends, or after 30 s if ctx
+// has no deadline; see [WithFailFast].
 func (c *Client) Send(ctx context.Context, to string, payload []byte, opts ...SendOption) (Receipt, error) {
 	p, err := c.SendAsync(ctx, to, payload, opts...)
 	if err != nil {
@@ -177,21 +176,19 @@ func (c *Client) Send(ctx context.Context, to string, payload []byte, opts ...Se
 	return p.receipt, p.err
 }
 
-// SendAsync sends a message without waiting for the answer, which the Pending
-// will have. It waits only while Options.MaxPending or PendingBytes is reached,
-// and fails at once for what the gateway would surely refuse. The message is
-// given up when ctx ends, also later, so do not cancel ctx before the answer.
-// Safe for concurrent use.
+// SendAsync sends a message and returns a Pending for its receipt. It blocks only at
+// Options.MaxPending or PendingBytes, and fails at once for an invalid message. The
+// send is abandoned whenever ctx ends, so do not cancel ctx before the receipt
+// arrives. Safe for concurrent use.
 func (c *Client) SendAsync(ctx context.Context, to string, payload []byte, opts ...SendOption) (*Pending, error) {
 	return c.enqueue(ctx, to, payload, false, opts)
 }
 
-// Post sends a message and waits for no answer: it returns the message's id when
-// the message is in the client's queue. The gateway's refusal comes as a
-// [Refused] notice. A Post waits out throttling like a [Client.Send], until ctx's
-// deadline and for at least 30 s; cancelling ctx does not end it. With fail-fast,
-// or with an older gateway, a break of the connection may lose the message. Safe
-// for concurrent use.
+// Post sends a message without waiting for a receipt. It returns the message's id when
+// the message is in the client's queue. A rejection arrives as a [Refused] notice. A
+// Post waits out throttling like a [Client.Send], until ctx's deadline and for at
+// least 30 s; cancelling ctx does not end it. With fail-fast, or with an older
+// gateway, a broken connection may lose the message. Safe for concurrent use.
 func (c *Client) Post(ctx context.Context, to string, payload []byte, opts ...SendOption) (messageID string, err error) {
 	p, err := c.enqueue(ctx, to, payload, true, opts)
 	if err != nil {
@@ -215,13 +212,13 @@ func (c *Client) enqueue(ctx context.Context, to string, payload []byte, post bo
 	if msg.MessageId == "" {
 		id, err := uuid.NewV7()
 		if err != nil {
-			return nil, refused(CodeInternal, "no random numbers for a message id: %v", err).at(msg)
+			return nil, refused(CodeInternal, "cannot generate a message id: %v", err).at(msg)
 		}
 		msg.MessageId = id.String()
 	}
 	size, err := c.checkSend(msg, payload)
 	if err == nil && post && msg.GetTracking() != nil {
-		err = refused(CodeInvalidArgument, "Post asks for no answer, and so for no outcome")
+		err = refused(CodeInvalidArgument, "Post gets no response, so it cannot track an outcome")
 	}
 	if err != nil {
 		if msg.MessageId == noMessageID {
@@ -252,7 +249,7 @@ func (c *Client) checkSend(msg *aetherv1.SendMessage, payload []byte) (int, *Err
 		limit = maxFrame - frameRoom
 	}
 	if len(payload) > limit {
-		e := refused(CodePayloadTooLarge, "the payload has %d bytes, the most is %d", len(payload), limit)
+		e := refused(CodePayloadTooLarge, "the payload has %d bytes; the limit is %d", len(payload), limit)
 		e.Details = map[string]string{"size": strconv.Itoa(len(payload)), "limit": strconv.Itoa(limit)}
 		return 0, e
 	}
@@ -260,20 +257,20 @@ func (c *Client) checkSend(msg *aetherv1.SendMessage, payload []byte) (int, *Err
 		return 0, refused(CodeInvalidTopic, "the address is empty, too long or not valid UTF-8")
 	}
 	if msg.MessageId == noMessageID {
-		return 0, refused(CodeInvalidArgument, "the id given by WithMessageID is empty; without that option the client makes one")
+		return 0, refused(CodeInvalidArgument, "the id given to WithMessageID is empty; omit the option to generate an id")
 	}
 	if !utf8.ValidString(msg.MessageId) {
 		return 0, refused(CodeInvalidArgument, "the message id is not valid UTF-8")
 	}
 	if n := len(msg.MessageId); n > maxMessageID {
-		return 0, refused(CodeInvalidArgument, "a message id has 1 to %d bytes of UTF-8; this one has %d", maxMessageID, n)
+		return 0, refused(CodeInvalidArgument, "a message id must have 1 to %d bytes of UTF-8; this one has %d", maxMessageID, n)
 	}
 	if len(msg.Subject) > maxSubject || !utf8.ValidString(msg.Subject) {
 		return 0, refused(CodeInvalidTopic, "the subject is longer than %d bytes or not valid UTF-8", maxSubject)
 	}
 	if subject := msg.GetSubject(); subject != "" && (strings.Count(subject, ".") >= maxSubjectSegments ||
 		subject[0] == '.' || subject[len(subject)-1] == '.' || strings.Contains(subject, "..")) {
-		return 0, refused(CodeInvalidTopic, "a subject has 1 to %d segments, and none is empty", maxSubjectSegments)
+		return 0, refused(CodeInvalidTopic, "a subject must have 1 to %d non-empty segments", maxSubjectSegments)
 	}
 	if _, known := aetherv1.MessageType_name[int32(msg.GetMessageType())]; !known {
 		return 0, refused(CodeInvalidArgument, "the type %d is unknown", msg.GetMessageType())
@@ -287,24 +284,24 @@ func (c *Client) checkSend(msg *aetherv1.SendMessage, payload []byte) (int, *Err
 		return 0, refused(CodeInvalidArgument, "the workspace is too long or not valid UTF-8")
 	}
 	if own := c.opts.Identity.workspace; own != "" && msg.AppWorkspace != "" && msg.AppWorkspace != own {
-		return 0, refused(CodePermissionDenied, "WithWorkspace(%q) is not for this sender: %s sends from its own workspace", msg.AppWorkspace, c.opts.Identity)
+		return 0, refused(CodePermissionDenied, "WithWorkspace(%q) is not valid for this sender: %s sends from its own workspace", msg.AppWorkspace, c.opts.Identity)
 	}
 	if def := defaultType(msg.TargetTopic); def != Opaque && Type(msg.MessageType) != def {
-		return 0, refused(CodeInvalidArgument, "the type is %s, and this address takes only %s", Type(msg.MessageType), def)
+		return 0, refused(CodeInvalidArgument, "the type is %s, but this address accepts only %s", Type(msg.MessageType), def)
 	}
 	if msg.TtlMs < 0 {
 		return 0, refused(CodeInvalidArgument, "the TTL is not positive")
 	}
 	if ms := msg.GetTracking().GetTimeoutMs(); ms < 0 || ms > maxTracking.Milliseconds() {
-		return 0, refused(CodeInvalidArgument, "the time for the outcome is negative or more than %s", maxTracking)
+		return 0, refused(CodeInvalidArgument, "the outcome timeout is negative or more than %s", maxTracking)
 	}
 	if len(msg.Metadata) > maxMetadataKeys {
-		return 0, refused(CodeInvalidArgument, "the metadata has %d keys, the most is %d", len(msg.Metadata), maxMetadataKeys)
+		return 0, refused(CodeInvalidArgument, "the metadata has %d keys; the limit is %d", len(msg.Metadata), maxMetadataKeys)
 	}
 	size := 0
 	for k, v := range msg.Metadata {
 		if strings.HasPrefix(k, reservedPrefix) {
-			return 0, refused(CodeInvalidArgument, "the metadata key %.64q begins with %q, which is the gateway's", k, reservedPrefix)
+			return 0, refused(CodeInvalidArgument, "the metadata key %.64q begins with the reserved prefix %q", k, reservedPrefix)
 		}
 		if !utf8.ValidString(k) || !utf8.ValidString(v) {
 			return 0, refused(CodeInvalidArgument, "the metadata is not valid UTF-8")
@@ -312,7 +309,7 @@ func (c *Client) checkSend(msg *aetherv1.SendMessage, payload []byte) (int, *Err
 		size += len(k) + len(v)
 	}
 	if size > maxMetadataBytes {
-		return 0, refused(CodeInvalidArgument, "the metadata has %d bytes, the most is %d", size, maxMetadataBytes)
+		return 0, refused(CodeInvalidArgument, "the metadata has %d bytes; the limit is %d", size, maxMetadataBytes)
 	}
 	return size + len(payload) + len(msg.TargetTopic), nil
 }

@@ -9,28 +9,28 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 )
 
-// Session is what the gateway said when the connection was made.
+// Session holds the parameters that the gateway returned at connect.
 type Session struct {
 	// ID is the session's id; it changes with each connection.
 	ID string
-	// Address is where messages reach this principal, "" if nothing does.
+	// Address is this principal's address, or "" if it has none.
 	Address string
-	// Resumed: it took over from the session before it.
+	// Resumed: the session resumed the previous one.
 	Resumed bool
-	// Extended: the gateway knows acknowledgements, receipts, message ids,
-	// metadata and heartbeats.
+	// Extended: the gateway supports acknowledgements, receipts, message ids, metadata
+	// and heartbeats.
 	Extended bool
-	// Batches: what waits is sent, and comes, several frames at a time.
+	// Batches: both sides may send several frames in one batch.
 	Batches bool
-	// MaxPayload is the largest payload in bytes; 0 if it was not told.
+	// MaxPayload is the largest payload in bytes; 0 if the gateway did not report it.
 	MaxPayload int
 	// Heartbeat is the longest silence to expect from the gateway.
 	Heartbeat time.Duration
 	// CredentialExpires is when the session ends unless the credential is renewed
 	// within it; zero if it does not expire.
 	CredentialExpires time.Time
-	// Epoch rises with each session of the identity; a fencing number for what the
-	// program writes elsewhere.
+	// Epoch increases with each session of the identity. Use it as a fencing token for
+	// writes to other systems.
 	Epoch uint64
 	// ServerVersion is for display.
 	ServerVersion string
@@ -53,12 +53,12 @@ func newSession(id Identity, ack *aetherv1.ConnectionAck) Session {
 	return s
 }
 
-// Config is what an agent or a task is told when it connects.
+// Config is the configuration that an agent or a task receives when it connects.
 type Config struct {
 	Workspace map[string][]byte // keys of its implementation in its workspace
 	Global    map[string][]byte // keys of its implementation
-	Task      map[string]string // the task that it was started for
-	Truncated bool              // not all keys are here: read the rest by [Client.Keys]
+	Task      map[string]string // the task that it was launched for
+	Truncated bool              // some keys are missing: read them with [Client.Keys]
 }
 
 func newConfig(f *aetherv1.ConfigSnapshot) Config {

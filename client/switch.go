@@ -8,10 +8,9 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 )
 
-// Workspace is the workspace that this principal is in: that of its identity, or
-// where a user has asked to be. It is "" for a user who has named none, who is
-// in the only one of the credential or in none, and for those that belong to
-// none.
+// Workspace returns this principal's workspace: that of its identity, or the one that
+// a user selected. It is "" for principals without a workspace, and for a user who
+// selected none and is therefore in the credential's only workspace or in none.
 func (c *Client) Workspace() string {
 	if ws := c.opts.Identity.workspace; ws != "" {
 		return ws
@@ -21,18 +20,17 @@ func (c *Client) Workspace() string {
 	return c.workspace
 }
 
-// SwitchWorkspace takes a user's window into another workspace. When it returns
-// nil, nothing of the old workspace is handed out any more (what a handler has
-// begun goes on; messages to the window itself stay), what is sent from now on
-// goes with the new one, and later sessions of this client begin there. On an
-// error the window is where it was: the gateway's refusal, or CodeGaveUp or
-// CodeConnection if the answer did not come; then it may have been in the new
-// workspace for a moment, and is connected anew where it was.
+// SwitchWorkspace moves a user's window to another workspace. After it returns nil,
+// the client delivers no more messages of the old workspace, and sends and later
+// sessions use the new one. Running handlers continue, and messages addressed to the
+// window itself are kept. On an error the window stays in the old workspace. The error
+// is the gateway's rejection, or has CodeGaveUp or CodeConnection if no response
+// arrived. In that case the window may have switched briefly, and the client
+// reconnects to the old workspace.
 //
-// Sends under way are not waited for: they go with either workspace. A gateway
-// without the extension answers refusals only, as notices; from such a one nil
-// says that it was asked. It may be called by many goroutines; one after the
-// other is served.
+// Sends in flight may use either workspace. A gateway without the extension reports
+// only rejections, as notices, so nil then means only that the request was sent. Safe
+// for concurrent use; calls are serialised.
 func (c *Client) SwitchWorkspace(ctx context.Context, workspace string) error {
 	if c.opts.Identity.kind != kindUser {
 		return refused(CodeInvalidPrincipal, "%s cannot change its workspace; only users do", c.opts.Identity)
@@ -119,7 +117,7 @@ func (l *link) switchTo(ctx context.Context, workspace string) error {
 	}
 	// The gateway may make the change yet: a session of its own is where it was.
 	e := gaveUp("the workspace was not changed", ctx.Err())
-	l.cancel(broken("connecting anew: a change of workspace has no answer"))
+	l.cancel(broken("reconnecting: no response to a workspace switch"))
 	return e
 }
 

@@ -13,11 +13,11 @@ import (
 	"github.com/aether-gateway/gateway/internal/diagnostic"
 )
 
-// TaskStatus is how a task stands: queued, running, completed, failed, cancelled,
+// TaskStatus is the state of a task: queued, running, completed, failed, cancelled,
 // rejected, waiting_input, waiting_authority, waiting_dependency or hibernated.
 type TaskStatus string
 
-// The statuses that programs most often ask for.
+// The most common statuses.
 const (
 	TaskQueued    TaskStatus = "queued"
 	TaskRunning   TaskStatus = "running"
@@ -27,8 +27,7 @@ const (
 	TaskRejected  TaskStatus = "rejected"
 )
 
-// Over reports whether a task of that status has ended; only a retry brings it
-// back.
+// Over reports whether the status is terminal. Only a retry reopens such a task.
 func (s TaskStatus) Over() bool {
 	switch s {
 	case TaskCompleted, TaskFailed, TaskCancelled, TaskRejected:
@@ -40,26 +39,26 @@ func (s TaskStatus) Over() bool {
 // waits reports whether a task of that status is paused or waits for something.
 func (s TaskStatus) waits() bool { return s != "" && s != TaskQueued && s != TaskRunning && !s.Over() }
 
-// TaskSpec is a task to be created. Of For and Pool at most one is set; with
-// neither the creator does it itself.
+// TaskSpec describes a new task. Set at most one of For and Pool; with neither, the
+// creator runs the task itself.
 type TaskSpec struct {
-	// For is the identity that is to do it, connected or not; Pool the
-	// implementation of which one worker is.
+	// For is the identity that runs the task, online or offline. Pool is the
+	// implementation whose worker pool runs it.
 	For, Pool string
-	// Type and Metadata are for those who do it, Payload is what they get.
+	// Type, Metadata and Payload are passed to the worker.
 	Type     string
 	Metadata map[string]string
 	Payload  []byte
-	// Workspace is needed by those who are in none.
+	// Workspace is required if the creator has no workspace.
 	Workspace string
-	// Key makes a repeated call return the task of the first; empty: each creates
-	// one. Use it where a call may be repeated after an error.
+	// Key is an idempotency key: a retry with the same key returns the original task. If
+	// it is empty, each call creates a task.
 	Key string
-	// Attempts is how often it is tried, at least 1, and Pause the time before
-	// the second one, which doubles from then on; 0 is a second.
+	// Attempts is the maximum number of attempts, at least 1. Pause is the backoff before
+	// the second attempt and doubles after that; 0 means one second.
 	Attempts int
 	Pause    time.Duration
-	// LaunchParams are for the start of who is to do it, if it has to be started.
+	// LaunchParams override launch parameters if the worker is launched on demand.
 	LaunchParams map[string]string
 	// SeparateLaunch applies if For is offline and is launched on demand. The launch
 	// is then a task of its own: the end of this task leaves the agent's session
@@ -72,20 +71,20 @@ type TaskSpec struct {
 type TaskInfo struct {
 	ID, Type, Workspace string
 	Status              TaskStatus
-	// Worker is the identity that works on it; "" if nobody does. Creator is who
+	// Worker is the identity that works on the task, or "". Creator is the identity that
 	// created it.
 	Worker, Creator      string
 	Attempt, MaxAttempts int
 	// Reason is why it failed or was cancelled.
 	Reason   string
 	Metadata map[string]string
-	// Created and so on are to the second; zero: not yet.
+	// The timestamps have a precision of one second; zero means not yet.
 	Created, Started, Ended time.Time
 }
 
-// TaskAssigned: the gateway has handed this client a task, which it claims,
-// rejects, completes or fails by the task's id. After a connection was lost it
-// may come once more, unless the client has claimed the task.
+// TaskAssigned is the notice that the gateway assigned a task to this client, which
+// claims, rejects, completes or fails it by its id. The notice may be repeated after a
+// reconnect, unless the client has claimed the task.
 type TaskAssigned struct {
 	ID, Type, Workspace string
 	Metadata            map[string]string
@@ -137,12 +136,12 @@ func taskError(text string) *Error {
 	return &Error{Code: Code(code), Message: message, Retryable: transient(Code(code))}
 }
 
-// CreateTask creates a task and returns its id. The creator gets [Progressed]
-// notices about the task; after a reconnect it gets the latest one that it missed.
+// CreateTask creates a task and returns its id. The creator gets [Progressed] notices
+// about the task; after a reconnect it gets the latest one that it missed.
 //
-// Like every call about tasks, it waits for a connection and retries until ctx
-// ends, without a second effect. An error with CodeUnknownOutcome leaves open
-// whether the task exists; with a Key the call may be repeated.
+// Like every call about tasks, it waits for a connection and retries idempotently
+// until ctx ends. An error with CodeUnknownOutcome leaves open whether the task
+// exists; with a Key the call may be retried.
 func (c *Client) CreateTask(ctx context.Context, s TaskSpec) (id string, err error) {
 	if e := cmp.Or(
 		checkSize("the payload", len(s.Payload), c.payloadLimit()),
@@ -158,9 +157,9 @@ func (c *Client) CreateTask(ctx context.Context, s TaskSpec) (id string, err err
 	}
 	switch {
 	case s.For != "" && s.Pool != "":
-		return "", refused(CodeInvalidArgument, "a task is for one identity or for a pool, not for both")
+		return "", refused(CodeInvalidArgument, "a task targets an identity or a pool, not both")
 	case s.Attempts < 0 || s.Attempts > 100 || s.Pause < 0:
-		return "", refused(CodeInvalidArgument, "attempts must be 0 to 100, and the pause not negative")
+		return "", refused(CodeInvalidArgument, "attempts must be 0 to 100, and the backoff must not be negative")
 	case s.For != "":
 		r.AssignmentMode, r.TargetAgentId = aetherv1.TaskAssignmentMode_TASK_ASSIGNMENT_MODE_TARGETED, s.For
 	case s.Pool != "":
@@ -205,8 +204,8 @@ func rejectionOf(success bool, text string) *Error {
 	return taskError(text)
 }
 
-// Task returns a task that this client created or works on. CodeNotFound: there
-// is none, or it is somebody else's.
+// Task returns a task that this client created or works on. CodeNotFound: the task
+// does not exist or belongs to another principal.
 func (c *Client) Task(ctx context.Context, id string) (*TaskInfo, error) {
 	answer, err := c.queryTasks(ctx, &aetherv1.TaskQuery{Op: aetherv1.TaskQuery_OP_TYPE_GET, TaskId: id})
 	if err != nil {
@@ -215,25 +214,25 @@ func (c *Client) Task(ctx context.Context, id string) (*TaskInfo, error) {
 	return newTask(answer.GetTask()), nil
 }
 
-// TaskFilter chooses tasks. Empty fields choose all that this client created or
+// TaskFilter selects tasks. Empty fields match all tasks that this client created or
 // works on.
 type TaskFilter struct {
 	Workspace, Type string
 	Statuses        []TaskStatus
-	// Limit is how many a page has; 0: as the gateway likes. Page is what the
-	// page before returned as next.
+	// Limit is the page size; 0 means the gateway's default. Page is the next token from
+	// the previous page.
 	Limit int
 	Page  string
 }
 
-// Tasks lists tasks, the newest first; next is the following page, "" after the
-// last.
+// Tasks lists tasks, newest first. next is the token of the following page, or ""
+// after the last.
 func (c *Client) Tasks(ctx context.Context, f TaskFilter) (tasks []*TaskInfo, next string, err error) {
 	filter := &aetherv1.TaskFilter{Workspace: f.Workspace, TaskType: f.Type, Limit: int32(min(max(f.Limit, 0), 1000)), PageToken: f.Page}
 	for _, s := range f.Statuses {
 		n, ok := aetherv1.TaskStatus_value["TASK_STATUS_"+strings.ToUpper(string(s))]
 		if !ok || n == 0 {
-			return nil, "", refused(CodeInvalidArgument, "there is no status %q", s)
+			return nil, "", refused(CodeInvalidArgument, "unknown status %q", s)
 		}
 		filter.Statuses = append(filter.Statuses, aetherv1.TaskStatus(n))
 	}
@@ -269,49 +268,47 @@ func (c *Client) queryTasks(ctx context.Context, q *aetherv1.TaskQuery) (*aether
 	return frame.GetTaskQuery(), err
 }
 
-// ClaimTask says that this client is at work on a task that it was handed, or
-// takes one that waits for it or in its pool. Of several who do so one succeeds.
-// An orchestrator says so that it starts the worker of an [Assignment], and learns
-// whether that is still its to do; the deadline stays what it was.
+// ClaimTask reports that this client is working on an assigned task, or takes a task
+// that is queued for it or its pool. Only one of several concurrent claims succeeds.
+// An orchestrator calls it before it launches the worker of an [Assignment], to
+// confirm that it still holds the launch; the deadline does not change.
 func (c *Client) ClaimTask(ctx context.Context, id string) (*TaskInfo, error) {
 	return c.moveTask(ctx, aetherv1.TaskOperation_OP_TYPE_CLAIM, id, "")
 }
 
-// CompleteTask says that a task is done.
+// CompleteTask marks a task as completed.
 func (c *Client) CompleteTask(ctx context.Context, id string) (*TaskInfo, error) {
 	return c.moveTask(ctx, aetherv1.TaskOperation_OP_TYPE_COMPLETE, id, "")
 }
 
-// FailTask says that an attempt at a task has failed; if the task has attempts
-// left, it is queued again. A reason is never rejected: here and in the other
-// calls it is repaired to valid UTF-8 and truncated to 16 KiB.
+// FailTask reports a failed attempt; if the task has attempts left, it is queued
+// again. A reason is never rejected: here and in the other calls it is repaired to
+// valid UTF-8 and truncated to 16 KiB.
 func (c *Client) FailTask(ctx context.Context, id, reason string) (*TaskInfo, error) {
 	return c.moveTask(ctx, aetherv1.TaskOperation_OP_TYPE_FAIL, id, reason)
 }
 
-// RejectTask says that this client does not want a task that it was handed: one
-// of a pool goes to another worker.
+// RejectTask declines an assigned task. A pool task goes to another worker.
 func (c *Client) RejectTask(ctx context.Context, id, reason string) (*TaskInfo, error) {
 	return c.moveTask(ctx, aetherv1.TaskOperation_OP_TYPE_REJECT, id, reason)
 }
 
-// CancelTask ends a task; who works on it is told.
+// CancelTask cancels a task and notifies its worker.
 func (c *Client) CancelTask(ctx context.Context, id, reason string) (*TaskInfo, error) {
 	return c.moveTask(ctx, aetherv1.TaskOperation_OP_TYPE_CANCEL, id, reason)
 }
 
-// RetryTask has a task that has ended done again. It is its creator's to ask.
+// RetryTask starts a new attempt of an ended task. The caller must be its creator.
 func (c *Client) RetryTask(ctx context.Context, id string) (*TaskInfo, error) {
 	return c.moveTask(ctx, aetherv1.TaskOperation_OP_TYPE_RETRY, id, "")
 }
 
-// PauseTask stops the work on a task until [Client.ResumeTask]; who works on it
-// is told.
+// PauseTask pauses a task until [Client.ResumeTask] and notifies its worker.
 func (c *Client) PauseTask(ctx context.Context, id, reason string) (*TaskInfo, error) {
 	return c.moveTask(ctx, aetherv1.TaskOperation_OP_TYPE_PAUSE, id, reason)
 }
 
-// ResumeTask lets a task go on that was paused, or waits.
+// ResumeTask resumes a paused or waiting task.
 func (c *Client) ResumeTask(ctx context.Context, id string) (*TaskInfo, error) {
 	return c.moveTask(ctx, aetherv1.TaskOperation_OP_TYPE_RESUME, id, "")
 }

@@ -150,7 +150,7 @@ func (s *stack) leaves() {
 	for lines.Scan() {
 		rest += lines.Text() + "\n"
 	}
-	if err := bob.Wait(); err == nil || !strings.Contains(rest, `no member of workspace "w"`) {
+	if err := bob.Wait(); err == nil || !strings.Contains(rest, `no membership in workspace "w"`) {
 		t.Errorf("the removed member: %v\n%s", err, rest)
 	}
 	t.Logf("a removed member's session ended after %s", time.Since(began).Round(time.Millisecond))

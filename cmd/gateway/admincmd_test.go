@@ -3,6 +3,7 @@ package main
 import (
 	"encoding/json"
 	"fmt"
+	"slices"
 	"strconv"
 	"strings"
 	"testing"
@@ -54,7 +55,7 @@ func TestOperatorCommands(t *testing.T) {
 	t.Parallel()
 	dir := t.TempDir()
 	g := launchDev(t, dir)
-	g.stderr.wait(t, "Try, each in a terminal")
+	g.stderr.wait(t, "Try these, each in its own terminal")
 	in := []string{"--data-dir", dir}
 	if rows := rowsOf(t, dir, "sessions", "list"); len(rows) != 0 {
 		t.Errorf("nobody is there: %v", rows)
@@ -98,6 +99,13 @@ func TestOperatorCommands(t *testing.T) {
 	if rows := rowsOf(t, dir, "where", "m-1"); len(rows) != 1 || rows[0]["state"] != "stored" {
 		t.Errorf("where: %v", rows)
 	}
+	if rows := rowsOf(t, dir, "message-status", "m-1"); len(rows) != 1 || rows[0]["state"] != "stored" {
+		t.Errorf("message-status: %v", rows)
+	}
+	if rows := rowsOf(t, dir, "backlog", "peek", "ag::demo::echo::1"); len(rows) != 1 || rows[0]["message_id"] != "m-1" {
+		t.Errorf("backlog: %v", rows)
+	}
+	failing(t, 2, "Try `gateway backlog peek --help`", "mail", "peek")
 	failing(t, 1, "--since", "where", "m-unknown", "--data-dir", dir)
 	rows = rowsOf(t, dir, "mail", "peek", "ag::demo::echo::1")
 	if len(rows) != 1 || rows[0]["message_id"] != "m-1" {
@@ -107,7 +115,7 @@ func TestOperatorCommands(t *testing.T) {
 	if rows := rowsOf(t, dir, "mail", "skip", "ag::demo::echo::1"); len(rows) != 1 || rows[0]["skipped"] != 1.0 {
 		t.Errorf("skipped: %v", rows)
 	}
-	failing(t, 1, "no mail waits", "mail", "skip", "ag::demo::echo::1", "--data-dir", dir)
+	failing(t, 1, "no pending messages", "mail", "skip", "ag::demo::echo::1", "--data-dir", dir)
 	succeed(t, nil, "mail", "replay", "ag::demo::echo::1", "--from", position, "--data-dir", dir)
 	if rows := rowsOf(t, dir, "mail", "peek", "ag::demo::echo::1"); len(rows) != 1 {
 		t.Errorf("replayed: %v", rows)
@@ -153,7 +161,7 @@ func TestOperatorCommands(t *testing.T) {
 		!strings.Contains(out, "without rules allowed") {
 		t.Errorf("explained without a workspace: %s", out)
 	}
-	if out := succeed(t, nil, "rule", "explain", "us::alice::cli", "us::bob::cli", "--data-dir", dir); !strings.Contains(out, "say with --workspace") {
+	if out := succeed(t, nil, "rule", "explain", "us::alice::cli", "us::bob::cli", "--data-dir", dir); !strings.Contains(out, "specify one with --workspace") {
 		t.Errorf("explained of nowhere: %s", out)
 	}
 	if rows := rowsOf(t, dir, "rule", "list"); len(rows) != 1 {
@@ -174,18 +182,27 @@ func TestOperatorCommands(t *testing.T) {
 		t.Errorf("members: %v", rows)
 	}
 	code, _, stderr := command(nil, "", "workspace", "members", "team", "--remove", "eve", "--data-dir", dir)
-	if code != 0 || !strings.Contains(stderr, "eve was no member; kept out") {
+	if code != 0 || !strings.Contains(stderr, "eve was not a member and is now excluded") {
 		t.Errorf("a stranger is removed: exit %d, %s", code, stderr)
 	}
 	if code, _, stderr = command(nil, "", "workspace", "members", "team", "--remove", "bob", "--data-dir", dir); code != 0 || stderr != "" {
 		t.Errorf("a member is removed: exit %d, %s", code, stderr)
 	}
-	failing(t, 1, "`gateway workspace members WORKSPACE` shows it", "connect", "--as", "us::bob::1", "--workspace", "team", "--data-dir", dir)
-	if out := succeed(t, nil, "rule", "explain", "us::bob::1", "gu::team", "--data-dir", dir); !strings.Contains(out, `refused: user "bob" is no member`) {
+	failing(t, 1, "`gateway workspace members WORKSPACE` shows the override", "connect", "--as", "us::bob::1", "--workspace", "team", "--data-dir", dir)
+	if out := succeed(t, nil, "rule", "explain", "us::bob::1", "gu::team", "--data-dir", dir); !strings.Contains(out, `refused: user "bob" is not a member of workspace "team": an operator removed them`) {
 		t.Errorf("explained for who was removed: %s", out)
 	}
-	failing(t, 1, "nothing is known of this user", "workspace", "members", "team", "--unrule", "nobody", "--data-dir", dir)
-	failing(t, 2, `cannot be seen, in "te\u200bam"`, "workspace", "create", "te\u200bam", "--data-dir", dir)
+	for _, flag := range []string{"--clear-override", "--unrule"} {
+		excluded := func(args ...string) bool {
+			rows := rowsOf(t, dir, append([]string{"workspace", "members", "team"}, args...)...)
+			return slices.ContainsFunc(rows, func(r map[string]any) bool { return r["user"] == "eve" && r["ruling"] == "out" })
+		}
+		if !excluded("--remove", "eve") || excluded(flag, "eve") {
+			t.Errorf("%s did not clear the override", flag)
+		}
+	}
+	failing(t, 1, "the user is unknown in this workspace", "workspace", "members", "team", "--unrule", "nobody", "--data-dir", dir)
+	failing(t, 2, `invisible character, which is not allowed: "te\u200bam"`, "workspace", "create", "te\u200bam", "--data-dir", dir)
 	// Keys that are good in it alone go with it; of others it is warned.
 	createKey := func(name string, workspaces ...string) {
 		args := []string{"key", "create", "--name", name, "--kind", "orchestrator", "--impl", "i", "--spec", "*", "--data-dir", dir}
@@ -197,7 +214,7 @@ func TestOperatorCommands(t *testing.T) {
 	createKey("alone", "team")
 	createKey("shared", "team", "demo")
 	code, out, stderr := command(nil, "", "workspace", "delete", "team", "--data-dir", dir)
-	if code != 0 || !strings.Contains(out, "1 API key was good in it alone, and is revoked") || !strings.Contains(stderr, "shared) is good in other workspaces") {
+	if code != 0 || !strings.Contains(out, "1 API key scoped only to it was revoked") || !strings.Contains(stderr, "shared) also covers other workspaces") {
 		t.Errorf("deleted: exit %d, %q, %q", code, out, stderr)
 	}
 	for _, row := range rowsOf(t, dir, "key", "list") {
@@ -219,14 +236,14 @@ func TestOperatorCommands(t *testing.T) {
 	}
 	again := succeed(t, nil, "key", "revoke", "mail", "--data-dir", dir)
 	id, _, _ = strings.Cut(strings.TrimPrefix(again, "key "), " ")
-	if !strings.Contains(again, "revoked already") || !strings.Contains(succeed(t, nil, "key", "revoke", id, "--data-dir", dir), "revoked already") {
+	if !strings.Contains(again, "already revoked") || !strings.Contains(succeed(t, nil, "key", "revoke", id, "--data-dir", dir), "already revoked") {
 		t.Errorf("revoked again: %s", again)
 	}
-	failing(t, 1, "has been revoked, has expired", "connect", "--data-dir", dir, "--token", key, "--as", "ag::demo::mail::1")
+	failing(t, 1, "is revoked, expired or unknown", "connect", "--data-dir", dir, "--token", key, "--as", "ag::demo::mail::1")
 	failing(t, 1, "there is no such key", "key", "revoke", "none", "--data-dir", dir)
 	for _, want := range []int{0, 1} { // a name is that of one good key
 		code, _, stderr := command(nil, "", "key", "create", "--name", "odd", "--kind", "service", "--workspace", "nowhere", "--impl", "i", "--spec", "s", "--data-dir", dir)
-		if says := []string{`there is no workspace "nowhere"`, "give this one another"}[want]; code != want || !strings.Contains(stderr, says) {
+		if says := []string{`there is no workspace "nowhere"`, "choose another name"}[want]; code != want || !strings.Contains(stderr, says) {
 			t.Errorf("exit %d, want %d; %s should say %s", code, want, stderr, says)
 		}
 	}
@@ -287,8 +304,8 @@ func grantCommands(t *testing.T, dir string) {
 	if out := succeed(t, nil, "grant", "list", "--subject", "alice", "--data-dir", dir); !strings.Contains(out, id) || !strings.Contains(out, "holds") {
 		t.Errorf("listed: %s", out)
 	}
-	failing(t, 1, "is no member of workspace", "grant", "issue", "--subject", "mallory", "--delegate", "ag::demo::echo::1", "--workspace", "demo", "--data-dir", dir)
-	failing(t, 2, "is no type of a principal", "grant", "issue", "--subject", "zz::alice", "--delegate", "ag::demo::echo::1", "--workspace", "demo", "--data-dir", dir)
+	failing(t, 1, "is not a member of workspace", "grant", "issue", "--subject", "mallory", "--delegate", "ag::demo::echo::1", "--workspace", "demo", "--data-dir", dir)
+	failing(t, 2, "is not a principal type", "grant", "issue", "--subject", "zz::alice", "--delegate", "ag::demo::echo::1", "--workspace", "demo", "--data-dir", dir)
 	failing(t, 2, "--workspace is missing", "grant", "issue", "--subject", "alice", "--delegate", "ag::demo::echo::1", "--data-dir", dir)
 	failing(t, 1, "there is no such grant", "grant", "revoke", "gr_none", "--data-dir", dir)
 	if rows := rowsOf(t, dir, "grant", "revoke", id, "--reason", "for the test"); len(rows) != 1 || rows[0]["revoke_reason"] != "for the test" {
@@ -311,7 +328,7 @@ func TestOperatorCommandsSayWhatToDo(t *testing.T) {
 	failing(t, 1, "token create --kind operator", "sessions", "list", "--data-dir", dir)
 	g := launchDev(t, dir)
 	agent := strings.TrimSpace(succeed(t, nil, "token", "create", "--data-dir", dir, "--kind", "agent", "--workspace", "w", "--impl", "i", "--spec", "s"))
-	failing(t, 1, "is not an operator's", "sessions", "list", "--addr", g.grpc, "--token", agent)
+	failing(t, 1, "is not an operator credential", "sessions", "list", "--addr", g.grpc, "--token", agent)
 	code, _, stderr := command([]string{"AETHER_TOKEN=x.y.z", "AETHER_ADDR=" + g.grpc}, "", "sessions", "list")
 	if code != 1 || !strings.Contains(stderr, "unset AETHER_TOKEN") {
 		t.Errorf("exit %d: %s", code, stderr)

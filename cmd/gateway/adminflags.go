@@ -25,8 +25,8 @@ import (
 // adminFlags say where the gateway is and by which operator credential to talk
 // to it.
 type adminFlags struct {
-	Addr    string `placeholder:"HOST:PORT" help:"The gRPC address of any gateway of the deployment; of several with commas between them, the first that answers (default: AETHER_ADDR, AETHER_GRPC_ADDR, the data directory's gateway, 127.0.0.1:50051)."`
-	Token   string `placeholder:"JWT" help:"A credential of kind operator (default: AETHER_TOKEN, else the data directory's)."`
+	Addr    string `placeholder:"HOST:PORT" help:"gRPC address of any gateway in the deployment, or a comma-separated list to try in order (default: AETHER_ADDR, AETHER_GRPC_ADDR, the data directory's gateway, 127.0.0.1:50051)."`
+	Token   string `placeholder:"JWT" help:"An operator token (default: AETHER_TOKEN, else the token in the data directory)."`
 	DataDir string `placeholder:"DIR" help:"The data directory of gateway dev (default: .aether)."`
 	Timeout string `placeholder:"DURATION" help:"How long to wait for the gateway (default: 5s)."`
 	tlsFlags
@@ -34,7 +34,7 @@ type adminFlags struct {
 
 // outputFlag chooses the form of what a command prints.
 type outputFlag struct {
-	Output string `default:"table" enum:"table,json" help:"table, or json: an array of objects."`
+	Output string `default:"table" enum:"table,json" help:"Output format: table, or json (an array of objects)."`
 }
 
 // operator is a connection to a gateway's operators' service.
@@ -110,8 +110,8 @@ func (f *adminFlags) credential(p *program, t *target, certificate bool) (string
 		dir := (&keyFlags{DataDir: f.DataDir}).dataDir(p)
 		var err error
 		if token, err = readToken(filepath.Join(dir, devOperatorFile)); err != nil {
-			return "", fmt.Errorf("no operator credential: give one with --token or AETHER_TOKEN, or name the data directory of gateway dev with --data-dir; "+
-				"`%s token create --kind operator` makes one with the gateway's key", t.name)
+			return "", fmt.Errorf("no operator credential: pass --token, set AETHER_TOKEN, or point --data-dir at the data directory of gateway dev; `%s token "+
+				"create --kind operator` creates one with the gateway's key", t.name)
 		}
 		t.token = filepath.Join(dir, devOperatorFile)
 	}
@@ -162,26 +162,26 @@ func (o *operator) explain(err error) error {
 	todo, text := "", st.Message()
 	switch st.Code() {
 	case codes.Unauthenticated:
-		todo = "the credential of " + o.to.token + " is refused by the gateway at " + o.to.place() + ": " + create + " with the gateway's key makes another" + o.unset()
+		todo = "the credential from " + o.to.token + " was rejected by the gateway at " + o.to.place() + ": " + create + " with the gateway's key creates a new one" + o.unset()
 	case codes.PermissionDenied:
 		if strings.Contains(st.Message(), "kind operator") {
-			todo = "the credential of " + o.to.token + " is not an operator's: " + create + " with the gateway's key makes one" + o.unset()
+			todo = "the credential from " + o.to.token + " is not an operator credential: " + create + " with the gateway's key creates one" + o.unset()
 		}
 	case codes.Unavailable:
 		if answer, ok := strings.CutPrefix(text, "unexpected HTTP status code received from server: "); ok {
 			// A balancer's own answer; its page follows, for a browser.
 			answer, _, _ = strings.Cut(answer, ";")
-			text = "the balancer at " + o.to.place() + " has no gateway that can serve now: " + answer
-			todo = "/readyz of a gateway's operators' port, and its log, say why; --addr with the address of a gateway goes around the balancer"
+			text = "the load balancer at " + o.to.place() + " has no ready gateway: " + answer
+			todo = "check /readyz on a gateway's ops port, and its log; to bypass the load balancer, pass a gateway's address with --addr"
 		} else if closedInHandshake(st.Message()) {
-			todo = "if the gateway at " + o.to.place() + " serves TLS, name the authority of its certificate with --ca or AETHER_CA"
+			todo = "if the gateway at " + o.to.place() + " uses TLS, pass its CA certificate with --ca or AETHER_CA"
 		} else if strings.Contains(st.Message(), "connection error:") || strings.Contains(st.Message(), "name resolver error") {
-			todo = "is a gateway running at " + o.to.place() + "? " + o.to.howToStart() + ", or name another with --addr or AETHER_ADDR"
+			todo = "is a gateway running at " + o.to.place() + "? " + o.to.howToStart() + ", or set another address with --addr or AETHER_ADDR"
 		}
 	case codes.DeadlineExceeded:
-		todo = "the gateway at " + o.to.place() + " did not answer within " + o.patience.String() + "; --timeout gives it longer"
+		todo = "the gateway at " + o.to.place() + " did not respond within " + o.patience.String() + "; raise --timeout to wait longer"
 	case codes.Unimplemented:
-		todo = "the gateway at " + o.to.place() + " does not know this command: it is of another version than this program"
+		todo = "the gateway at " + o.to.place() + " does not support this command: its version differs from this program's"
 	}
 	if todo != "" {
 		text += "\n" + todo
@@ -197,7 +197,7 @@ func (o *operator) unset() string {
 	if o.to.token != "AETHER_TOKEN" {
 		return ""
 	}
-	return ", or `unset AETHER_TOKEN` to use that of the data directory"
+	return ", or `unset AETHER_TOKEN` to use the token in the data directory"
 }
 
 // once makes a call within the time that it may take.
@@ -274,7 +274,7 @@ func (o *operator) ended(ctx context.Context, err error) error {
 	case errors.Is(context.Cause(ctx), errInterrupted):
 		return nil
 	case errors.Is(err, io.EOF):
-		return errors.New("the gateway has ended the stream")
+		return errors.New("the gateway closed the stream")
 	}
 	return o.explain(err)
 }
@@ -285,6 +285,6 @@ func (o *operator) incomplete(unanswered []string) error {
 	if len(unanswered) == 0 {
 		return nil
 	}
-	fmt.Fprintf(o.p.stderr, "gateway: not all: no answer from %s; if a gateway has just died, try again in 5 s\n", strings.Join(unanswered, ", "))
+	fmt.Fprintf(o.p.stderr, "gateway: incomplete result: no response from %s; if a gateway just crashed, retry in 5 s\n", strings.Join(unanswered, ", "))
 	return silentError{}
 }

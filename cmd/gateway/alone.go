@@ -17,7 +17,7 @@ import (
 const aloneRetry = 500 * time.Millisecond
 
 // errReplaced ends a gateway whose place another one has taken.
-var errReplaced = errors.New("another gateway has started on the same database while the connection to it was lost")
+var errReplaced = errors.New("another gateway started on the same database while this one was disconnected from it")
 
 // serveOn takes the right to serve on the database. Without Redis leases are
 // kept in the memory of one process, so that two would both deliver: then it is
@@ -37,7 +37,7 @@ func serveOn(ctx context.Context, log *slog.Logger, s *postgres.Store, shared bo
 		}
 		if !told {
 			told = true
-			log.Warn("another gateway serves on this database; waiting for it to end")
+			log.Warn("another gateway is using this database; waiting for it to stop")
 		}
 		pause := time.NewTimer(aloneRetry)
 		select {
@@ -45,9 +45,9 @@ func serveOn(ctx context.Context, log *slog.Logger, s *postgres.Store, shared bo
 		case <-ctx.Done():
 			pause.Stop()
 			if shared {
-				return nil, errors.New("a gateway without redis.url serves on this database, which must be alone: stop it, or give it the Redis of the others")
+				return nil, errors.New("a gateway without redis.url has exclusive use of this database: stop it, or give it the same redis.url as the others")
 			}
-			return nil, errors.New("another gateway serves on this database: stop that one, or give all of them the same redis.url so that they share it, or give this one a database and streams of its own")
+			return nil, errors.New("another gateway is using this database: stop it, give all gateways the same redis.url, or give this one its own database and streams")
 		}
 	}
 }
@@ -67,7 +67,7 @@ func settlePlacement(ctx context.Context, cfg *config.Config, s store.Placement)
 }
 
 func errPlacement(stored, own string) error {
-	return fmt.Errorf("the messages were stored with %s, not with %s: set streams.partitions and streams.placement back, they are fixed when a deployment is born", describe(stored), describe(own))
+	return fmt.Errorf("the messages were stored with %s, not with %s: restore streams.partitions and streams.placement, which cannot change after the first start", describe(stored), describe(own))
 }
 
 // describe says what a placement's fingerprint begins with.

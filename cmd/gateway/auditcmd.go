@@ -8,14 +8,14 @@ import (
 )
 
 type auditCmd struct {
-	List auditListCmd `cmd:"" help:"List who connected, who was refused and why, and what operators did; the newest first."`
+	List auditListCmd `cmd:"" help:"List connections, denials and operator actions, newest first."`
 }
 
 type auditListCmd struct {
-	Kind  string `placeholder:"KIND" help:"Only connect, refusal, grant (keys, revocations, grants), rule (rules, workspaces, members), operator (what else operators did), task, or audit (what was only counted)."`
-	Actor string `placeholder:"WHO" help:"Only what this one did: an identity such as us::alice::cli, the subject of an operator's credential, or the host of a connection that was refused."`
-	Since string `placeholder:"DURATION" help:"Only what is at most so old, such as 10m."`
-	Limit int    `default:"50" placeholder:"N" help:"At most so many."`
+	Kind  string `placeholder:"KIND" help:"Filter by kind: connect, refusal, grant (keys, revocations, grants), rule (rules, workspaces, members), operator (other operator actions), task, or audit (counts of unrecorded events)."`
+	Actor string `placeholder:"WHO" help:"Filter by actor: an identity such as us::alice::cli, the subject of an operator credential, or the host of a rejected connection."`
+	Since string `placeholder:"DURATION" help:"Only records newer than this duration, such as 10m."`
+	Limit int    `default:"50" placeholder:"N" help:"Maximum number of results."`
 	outputFlag
 	adminFlags
 }

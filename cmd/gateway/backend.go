@@ -68,7 +68,7 @@ func openEmbedded(ctx context.Context, cfg *config.Config) (_ *backend, err erro
 	}()
 	file, err := sqlitefile.Open(filepath.Join(cfg.DataDir, devStateFile))
 	if errors.Is(err, sqlitefile.ErrInUse) {
-		return nil, fmt.Errorf("another gateway uses %s: stop that one, or give this one a directory of its own with --data-dir", cfg.DataDir)
+		return nil, fmt.Errorf("another gateway is using %s: stop it, or choose another directory with --data-dir", cfg.DataDir)
 	}
 	if err != nil {
 		return nil, err

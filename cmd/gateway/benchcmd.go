@@ -14,28 +14,28 @@ import (
 )
 
 type benchCmd struct {
-	Addr      string `placeholder:"HOST:PORT" help:"The gateway's gRPC address; of several with commas between them, the first that serves (default: AETHER_ADDR, AETHER_GRPC_ADDR, the data directory's gateway, 127.0.0.1:50051)."`
-	Token     string `placeholder:"JWT" help:"A credential for the agents ag::W::bench::* (default: AETHER_TOKEN, else one is made with the data directory's key)."`
-	Workspace string `default:"bench" placeholder:"W" help:"The workspace; it must exist, unless naming it creates it (default: bench)."`
-	Name      string `default:"bench" placeholder:"NAME" help:"What its agents are called; of two that run at once each needs a name of its own (default: bench)."`
-	Pairs     int    `default:"1" placeholder:"N" help:"How many agents send, each to one of its own (default: 1)."`
-	Size      int    `default:"256" placeholder:"BYTES" help:"The size of a message (default: 256)."`
-	Rate      int    `placeholder:"N" help:"Messages per second and pair (default: as many as get through)."`
-	Window    int    `default:"256" placeholder:"N" help:"How many messages of a pair may be without a receipt (default: 256)."`
-	Duration  string `default:"10s" help:"How long is measured (default: 10s)."`
-	Warmup    string `default:"1s" placeholder:"DURATION" help:"How long it runs before (default: 1s)."`
+	Addr      string `placeholder:"HOST:PORT" help:"gRPC address of the gateway, or a comma-separated list to try in order (default: AETHER_ADDR, AETHER_GRPC_ADDR, the data directory's gateway, 127.0.0.1:50051)."`
+	Token     string `placeholder:"JWT" help:"A token for the agents ag::W::bench::* (default: AETHER_TOKEN, else one signed with the data directory's key)."`
+	Workspace string `default:"bench" placeholder:"W" help:"The workspace; it must exist unless workspaces.auto_create is on (default: bench)."`
+	Name      string `default:"bench" placeholder:"NAME" help:"Name of the benchmark's agents; concurrent runs need different names (default: bench)."`
+	Pairs     int    `default:"1" placeholder:"N" help:"Number of sender and receiver pairs (default: 1)."`
+	Size      int    `default:"256" placeholder:"BYTES" help:"Payload size (default: 256)."`
+	Rate      int    `placeholder:"N" help:"Messages per second per pair (default: unlimited)."`
+	Window    int    `default:"256" placeholder:"N" help:"Maximum sends in flight per pair (default: 256)."`
+	Duration  string `default:"10s" help:"Duration of the measurement (default: 10s)."`
+	Warmup    string `default:"1s" placeholder:"DURATION" help:"Warm-up time before the measurement (default: 1s)."`
 	Timeout   string `placeholder:"DURATION" help:"How long to wait for the gateway (default: 5s)."`
-	Output    string `default:"text" enum:"text,json" help:"text, or json."`
+	Output    string `default:"text" enum:"text,json" help:"Output format: text or json."`
 	tlsFlags
 	keyFlags
 }
 
 // Help says what the figures are.
 func (*benchCmd) Help() string {
-	return "It stores what it sends, as any message is stored: do not run it where that is in the way. " +
-		"A message counts when it is stored, receipted and delivered. One way is from the call that sends to the receiver's handler, " +
-		"receipt until the answer that it is stored; without --rate both are mostly the time behind the other messages of the window. " +
-		"It exits with 1 if messages were lost, overtaken, or refused other than by a limit."
+	return "The gateway stores benchmark messages like any others, so they use disk space and quota. A message counts once it is stored, " +
+		"confirmed and delivered. One-way latency runs from the send call to the receiver's handler; receipt latency runs to the " +
+		"confirmation. Without --rate, both are mostly queueing time in the send window. The exit code is 1 if messages were lost, " +
+		"reordered, or rejected other than by a limit."
 }
 
 // Run measures a running gateway.
@@ -48,7 +48,7 @@ func (c *benchCmd) Run(p *program) error {
 	}{"--duration": {c.Duration, &o.Duration, 1}, "--warmup": {c.Warmup, &o.Warmup, 0}} {
 		d, err := config.ParseDuration(x.text)
 		if err != nil || d < x.min {
-			return usagef("%s: %q is no duration of some length", flag, x.text)
+			return usagef("%s: %q is not a duration, or is too short", flag, x.text)
 		}
 		*x.to = d
 	}
@@ -123,10 +123,10 @@ func (c *benchCmd) print(p *program, r *load.Result) error {
 	}
 	fmt.Fprintf(p.stdout, "faults      lost %d, overtaken %d, refused %d\n", r.Lost, r.Overtaken, r.Refused)
 	if r.Limited > 0 {
-		fmt.Fprintf(p.stdout, "limited     %d sends: what was measured is a limit of the deployment\n", r.Limited)
+		fmt.Fprintf(p.stdout, "limited     %d sends: this run measured a configured limit\n", r.Limited)
 	}
 	if r.Refusal != "" {
-		fmt.Fprintf(p.stderr, "the last refusal: %s\n", printable(r.Refusal))
+		fmt.Fprintf(p.stderr, "last rejection: %s\n", printable(r.Refusal))
 	}
 	return nil
 }

@@ -19,12 +19,12 @@ const defaultAddr = "127.0.0.1:50051"
 // clientFlags say where the gateway is, as whom to connect and by which
 // credential.
 type clientFlags struct {
-	Addr  string `placeholder:"HOST:PORT" help:"The gateway's gRPC address; of several gateways of a deployment with commas between them, the first that serves (default: AETHER_ADDR, AETHER_GRPC_ADDR, the data directory's gateway, 127.0.0.1:50051)."`
-	Token string `placeholder:"JWT" help:"The credential (default: AETHER_TOKEN, else one is made with the data directory's key)."`
-	As    string `placeholder:"ADDRESS" help:"Who to be, by address: ag::w::i::s, tu::w::i::s, tb::w::i (a worker), us::user::window, sv::i::s, br::i::s."`
+	Addr  string `placeholder:"HOST:PORT" help:"gRPC address of the gateway, or a comma-separated list to try in order (default: AETHER_ADDR, AETHER_GRPC_ADDR, the data directory's gateway, 127.0.0.1:50051)."`
+	Token string `placeholder:"JWT" help:"The credential (default: AETHER_TOKEN, else a token signed with the data directory's key)."`
+	As    string `placeholder:"ADDRESS" help:"The identity to connect as: ag::w::i::s, tu::w::i::s, tb::w::i (a worker), us::user::window, sv::i::s, br::i::s."`
 	identityFlags
 	Window  string `placeholder:"WINDOW" help:"For --kind user: the window (default: cli)."`
-	Timeout string `placeholder:"DURATION" help:"How long to wait for the gateway (default: 5s), and with send for all of it (default: 30s more)."`
+	Timeout string `placeholder:"DURATION" help:"How long to wait for the gateway (default: 5s); for send, the limit for the whole command (default: 30s more)."`
 	tlsFlags
 	keyFlags
 }
@@ -89,12 +89,12 @@ func (f *clientFlags) mint(p *program, c auth.Claims) (string, error) {
 		if errors.As(err, &usage) {
 			return "", err
 		}
-		return "", fmt.Errorf("no credential: give one with --token or AETHER_TOKEN; none could be made either: %w", err)
+		return "", fmt.Errorf("no credential: pass --token or set AETHER_TOKEN; cannot create a token either: %w", err)
 	}
 	c.Issuer, c.Audience, c.ExpiresAt = f.issuer(p), []string{f.audience(p)}, time.Now().Add(exampleLife)
 	key, err := keys.Signer()
 	if err != nil {
-		return "", fmt.Errorf("no credential: give one with --token or AETHER_TOKEN; none could be made either: %s: %w", f.source(p), err)
+		return "", fmt.Errorf("no credential: pass --token or set AETHER_TOKEN; cannot create a token either: %s: %w", f.source(p), err)
 	}
 	return auth.Mint(key, c)
 }
@@ -103,17 +103,17 @@ func (f *clientFlags) mint(p *program, c auth.Claims) (string, error) {
 func (f *clientFlags) principal(token, near string) (principal, error) {
 	switch {
 	case f.As != "" && f.Kind != "":
-		return principal{}, usagef("--as and --kind name two principals; give one")
+		return principal{}, usagef("--as and --kind are mutually exclusive")
 	case f.As != "":
 		return f.fromAddress(near, token)
 	case f.Kind != "":
 		return f.fromFlags()
 	case token == "":
-		return principal{}, usagef("say who to be with --as ADDRESS, such as --as us::alice::cli, or with --kind")
+		return principal{}, usagef("specify an identity with --as ADDRESS, such as --as us::alice::cli, or with --kind")
 	}
 	in, err := auth.Inspect(noContext, token, nil)
 	if err != nil {
-		return principal{}, fmt.Errorf("the token cannot be read: %w", err)
+		return principal{}, fmt.Errorf("cannot parse the token: %w", err)
 	}
 	c := in.Claims
 	f.Kind, f.Impl, f.Spec, f.User = c.Kind, c.Impl, c.Spec, c.User
@@ -121,7 +121,7 @@ func (f *clientFlags) principal(token, near string) (principal, error) {
 		f.Workspace = slices.DeleteFunc(slices.Clone(c.Workspaces), func(w string) bool { return w == auth.AllWorkspaces })
 	}
 	if strings.Contains(f.Spec, "*") || f.Kind == auth.KindOperator || f.Kind == auth.KindAgent && len(f.Workspace) != 1 {
-		return principal{}, usagef("the token does not say who exactly to be; say it with --as ADDRESS")
+		return principal{}, usagef("the token does not name a single identity; specify one with --as ADDRESS")
 	}
 	return f.fromFlags()
 }
@@ -133,7 +133,7 @@ func (f *clientFlags) fromAddress(near, token string) (principal, error) {
 		return principal{}, usagef("--as: %v", err)
 	}
 	if f.Impl != "" || f.Spec != "" || f.User != "" || f.Window != "" {
-		return principal{}, usagef("--impl, --spec, --user and --window go with --kind, not with --as")
+		return principal{}, usagef("--impl, --spec, --user and --window require --kind and cannot be used with --as")
 	}
 	f.Impl, f.Spec, f.User, f.Window = a.Implementation(), a.Specifier(), a.UserID(), a.Window()
 	switch a.Prefix() {
@@ -154,15 +154,15 @@ func (f *clientFlags) fromAddress(near, token string) (principal, error) {
 			f.Workspace = in.Claims.Workspaces
 		}
 	case address.PrefixTask:
-		return principal{}, usagef("--as %s: the gateway gives such a task its id; connect as a worker with --as tb::%s::%s", f.As, a.Workspace(), a.Implementation())
+		return principal{}, usagef("--as %s: the gateway assigns the id of such a task; connect as a worker with --as tb::%s::%s", f.As, a.Workspace(), a.Implementation())
 	default:
-		return principal{}, usagef("--as %s: nobody connects as this address; it is one that many listen to", f.As)
+		return principal{}, usagef("--as %s: this is a shared address, not an identity", f.As)
 	}
 	if w := a.Workspace(); w != "" {
 		f.Workspace = []string{w}
 	}
 	if f.Kind == auth.KindUser && len(f.Workspace) == 0 {
-		return principal{}, usagef("--as %s: say in which workspace with --workspace W", f.As)
+		return principal{}, usagef("--as %s: specify the workspace with --workspace W", f.As)
 	}
 	return f.fromFlags()
 }
@@ -170,7 +170,7 @@ func (f *clientFlags) fromAddress(near, token string) (principal, error) {
 // fromFlags is the principal of --kind and its companions.
 func (f *clientFlags) fromFlags() (principal, error) {
 	if f.Kind == auth.KindOperator {
-		return principal{}, usagef("an operator connects as no principal; use --as with another identity")
+		return principal{}, usagef("an operator cannot connect as a principal; use --as with another identity")
 	}
 	if err := f.check(); err != nil {
 		return principal{}, err

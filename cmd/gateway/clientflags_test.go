@@ -35,17 +35,17 @@ func TestWhoToBe(t *testing.T) {
 		{[]string{"--as", "sv::i::s"}, 1, nobody},
 		{[]string{"--as", "br::i::s"}, 1, nobody},
 		{[]string{agent}, 1, nobody},
-		{nil, 2, "say who to be with --as"},
-		{[]string{glob}, 2, "does not say who exactly to be"},
+		{nil, 2, "specify an identity with --as"},
+		{[]string{glob}, 2, "does not name a single identity"},
 		{[]string{"--as", "nonsense"}, 2, "--as: invalid address"},
 		{[]string{"--as", "ag::w"}, 2, "ag::{workspace}::{implementation}::{specifier}"},
 		{[]string{"--as", "zz::w"}, 2, "ag, tu, ta, tb, us"},
-		{[]string{"--as", "ga::w"}, 2, "nobody connects as this address"},
+		{[]string{"--as", "ga::w"}, 2, "a shared address, not an identity"},
 		{[]string{"--as", "ta::w::i::7"}, 2, "--as tb::w::i"},
-		{[]string{"--as", "ag::w::i::s", "--kind", "agent"}, 2, "give one"},
-		{[]string{"--as", "ag::w::i::s", "--impl", "x"}, 2, "go with --kind"},
-		{[]string{"--kind", "operator"}, 2, "no principal"},
-		{[]string{"--token", "nonsense"}, 1, "the token cannot be read"},
+		{[]string{"--as", "ag::w::i::s", "--kind", "agent"}, 2, "mutually exclusive"},
+		{[]string{"--as", "ag::w::i::s", "--impl", "x"}, 2, "require --kind"},
+		{[]string{"--kind", "operator"}, 2, "cannot connect as a principal"},
+		{[]string{"--token", "nonsense"}, 1, "cannot parse the token"},
 	}
 	for _, tt := range tests {
 		t.Run(strings.Join(tt.args, " "), func(t *testing.T) {
@@ -76,9 +76,9 @@ func TestWhereToConnect(t *testing.T) {
 		code    int
 		says    string
 	}{
-		{nil, []string{"--addr", "localhost"}, 2, "--addr localhost: give it as HOST:PORT, such as localhost:50051"},
+		{nil, []string{"--addr", "localhost"}, 2, "--addr localhost: expected HOST:PORT, such as localhost:50051"},
 		{nil, []string{"--addr", "::1"}, 2, "such as [::1]:50051"},
-		{[]string{"AETHER_ADDR=http://127.0.0.1:1/"}, nil, 2, "AETHER_ADDR http://127.0.0.1:1/: give it as HOST:PORT, without http://, such as 127.0.0.1:1\n"},
+		{[]string{"AETHER_ADDR=http://127.0.0.1:1/"}, nil, 2, "AETHER_ADDR http://127.0.0.1:1/: expected HOST:PORT, without http://, such as 127.0.0.1:1\n"},
 		{[]string{"AETHER_GRPC_ADDR=0.0.0.0:1"}, nil, 1, "is a gateway running at 127.0.0.1:1 (AETHER_GRPC_ADDR)? start it with `gateway serve`"},
 		{[]string{"AETHER_ADDR=127.0.0.1:1", "AETHER_GRPC_ADDR=:2"}, nil, 1, "is a gateway running at 127.0.0.1:1 (AETHER_ADDR)?"},
 	}
@@ -98,12 +98,12 @@ func TestWhereToConnect(t *testing.T) {
 func TestSendUsage(t *testing.T) {
 	t.Parallel()
 	for says, args := range map[string][]string{
-		"--text TEXT or --stdin":      {"--to", "ag::w::i::s"},
-		"one of them":                 {"--to", "ag::w::i::s", "--text", "x", "--stdin"},
-		"--type shout does not exist": {"--to", "ag::w::i::s", "--text", "x", "--type", "shout"},
-		"--to: invalid address":       {"--to", "ag::w", "--text", "x"},
-		"no positive duration":        {"--to", "ag::w::i::s", "--text", "x", "--timeout", "0s"},
-		"--to":                        {"--text", "x"},
+		"--text TEXT and --stdin": {"--to", "ag::w::i::s"},
+		"exactly one of":          {"--to", "ag::w::i::s", "--text", "x", "--stdin"},
+		"unknown --type shout":    {"--to", "ag::w::i::s", "--text", "x", "--type", "shout"},
+		"--to: invalid address":   {"--to", "ag::w", "--text", "x"},
+		"not a positive duration": {"--to", "ag::w::i::s", "--text", "x", "--timeout", "0s"},
+		"--to":                    {"--text", "x"},
 	} {
 		if code, _, stderr := command(nil, "", append([]string{"send", "--as", "ag::w::i::t"}, args...)...); code != 2 || !strings.Contains(stderr, says) {
 			t.Errorf("%v: exit %d\n%s", args, code, stderr)
@@ -138,8 +138,8 @@ func TestSendAndConnect(t *testing.T) {
 	foreign := "AETHER_TOKEN=" + strings.TrimSpace(succeed(t, nil, "token", "create", "--key-file", keyFile(t, "other.hs256"), "--kind", "user", "--user", "alice", "--workspace", "w"))
 	for environ, says := range map[string]string{
 		agent:   "the credential must cover us::alice::cli; this one came from AETHER_TOKEN",
-		expired: "the credential of AETHER_TOKEN has expired: make a new one",
-		foreign: "the credential of AETHER_TOKEN must be signed with a key of the gateway",
+		expired: "the credential from AETHER_TOKEN has expired: create a new one",
+		foreign: "the credential from AETHER_TOKEN must be signed with a key of the gateway",
 	} {
 		code, _, stderr := command([]string{environ}, "", at("send", "--as", "us::alice::cli", "--to", "ag::w::i::s", "--text", "x")...)
 		if code != 1 || !strings.Contains(stderr, says) || !strings.Contains(stderr, "unset AETHER_TOKEN") {
@@ -201,7 +201,7 @@ func TestSendAndWait(t *testing.T) {
 		t.Error(err)
 	}
 	stderr := expires(t, nil, 2*time.Second, "CLIENT_NO_REPLY", at("send", "--as", "us::alice::cli", "--to", "ag::w::i::s", "--text", "x", "--wait")...)
-	if !strings.Contains(stderr, "the answer then waits for us::alice::cli") {
+	if !strings.Contains(stderr, "the reply is then queued for us::alice::cli") {
 		t.Errorf("no advice:\n%s", stderr)
 	}
 	if out := succeed(t, nil, at("connect", "--as", "us::alice::cli", "--workspace", "w", "--count", "1")...); !strings.HasSuffix(out, "  other mail\n") {

@@ -11,14 +11,14 @@ import (
 )
 
 type configCmd struct {
-	Check configCheckCmd `cmd:"" help:"Report everything that is wrong. Exits 0 if nothing is."`
-	Print configPrintCmd `cmd:"" help:"Print every value and where it came from, without passwords."`
+	Check configCheckCmd `cmd:"" help:"Report all configuration problems. Exits 0 if there are none."`
+	Print configPrintCmd `cmd:"" help:"Print every value and its source, with passwords redacted."`
 }
 
 // configFlags say which configuration is meant.
 type configFlags struct {
 	Mode   string `default:"serve" enum:"serve,dev" help:"Check for this mode: serve or dev."`
-	Config string `placeholder:"FILE" help:"A YAML file, as the argument is."`
+	Config string `placeholder:"FILE" help:"A YAML file; same as the argument."`
 	File   string `arg:"" optional:"" help:"A YAML file."`
 }
 
@@ -28,14 +28,14 @@ func (f *configFlags) load(p *program) (*config.Config, error) {
 	case file == "":
 		file = f.Config
 	case f.Config != "" && f.Config != file:
-		return &config.Config{}, config.Problems{{Text: "two files are named; name one"}}
+		return &config.Config{}, config.Problems{{Text: "two files given; specify only one"}}
 	}
 	return config.Load(config.Options{Mode: config.Mode(f.Mode), File: file, Environ: p.environ})
 }
 
 type configCheckCmd struct {
 	configFlags
-	Output string `default:"text" enum:"text,json" help:"text or json."`
+	Output string `default:"text" enum:"text,json" help:"Output format: text or json."`
 }
 
 func (c *configCheckCmd) Run(p *program) error {
@@ -65,7 +65,7 @@ func (c *configCheckCmd) Run(p *program) error {
 			fmt.Fprintf(p.stdout, "problem: %s\n", problem)
 		}
 		if len(problems) == 0 {
-			_, err = fmt.Fprintf(p.stdout, "ok: the configuration can be used for `gateway %s`\n", c.Mode)
+			_, err = fmt.Fprintf(p.stdout, "ok: the configuration is valid for `gateway %s`\n", c.Mode)
 		}
 	}
 	if err != nil {
@@ -86,7 +86,7 @@ func orEmpty(ps config.Problems) config.Problems {
 
 type configPrintCmd struct {
 	configFlags
-	Output string `default:"text" enum:"text,json" help:"text (YAML with comments) or json."`
+	Output string `default:"text" enum:"text,json" help:"Output format: text (YAML with comments) or json."`
 }
 
 func (c *configPrintCmd) Run(p *program) error {

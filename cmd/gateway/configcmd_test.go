@@ -110,11 +110,11 @@ func TestConfigCheckOfTopicsAndRoutes(t *testing.T) {
 		}
 	}
 	want := []string{
-		"routes[0] (file " + file + "): ga::shop → taken → tb::shop::billing → billed → ag::shop::ledger::main → told → ga::shop is a cycle; accepted are ",
-		`routes[3].to (file ` + file + `): "gu::stock" is no address that a service may send to; accepted are `,
-		"topics[0].capacity (file " + file + "): 0 leaves no room; accepted is 1 to ",
-		`topics[1].queue_on_full (file ` + file + `): is "drop_oldest"; accepted are block, drop_newest`,
-		`topics[2].ack.mode (file ` + file + `): "all" does not go with on_lag "drop_oldest", `,
+		"routes[0] (file " + file + "): ga::shop → taken → tb::shop::billing → billed → ag::shop::ledger::main → told → ga::shop is a cycle; routes must not return ",
+		`routes[3].to (file ` + file + `): "gu::stock" is not an address that a service may send to; expected `,
+		"topics[0].capacity (file " + file + "): 0 is too small; expected 1 to ",
+		`topics[1].queue_on_full (file ` + file + `): is "drop_oldest"; expected one of block, drop_newest`,
+		`topics[2].ack.mode (file ` + file + `): "all" conflicts with on_lag "drop_oldest", `,
 	}
 	for i, line := range problems {
 		if i >= len(want) || !strings.HasPrefix(line, "problem: "+want[i]) {
@@ -125,7 +125,7 @@ func TestConfigCheckOfTopicsAndRoutes(t *testing.T) {
 		t.Errorf("%d problems, want %d:\n%s", len(problems), len(want), stdout)
 	}
 	code, _, stderr = command(environ, "", "serve", "--config", file)
-	if code != 1 || strings.Count(stderr, "accepted") != len(want) {
+	if code != 1 || strings.Count(stderr, "(file "+file+"): ") != len(want) {
 		t.Errorf("serve exits %d\n%s", code, stderr)
 	}
 }

@@ -15,8 +15,8 @@ import (
 )
 
 type connectCmd struct {
-	Output string `default:"text" enum:"text,json" help:"text, or json with one object a line."`
-	Count  int    `placeholder:"N" help:"End after N messages."`
+	Output string `default:"text" enum:"text,json" help:"Output format: text, or json (one object per line)."`
+	Count  int    `placeholder:"N" help:"Exit after N messages."`
 	Echo   bool   `help:"Also show this principal's own broadcasts."`
 	clientFlags
 }
@@ -143,7 +143,7 @@ func (p *program) notice(n client.Notice) {
 		fmt.Fprintf(p.stderr, "connected as %s\n", printable(as))
 	case client.Disconnected:
 		if !n.Final {
-			fmt.Fprintf(p.stderr, "connection lost, connecting again: %s\n", lines(n.Err.Error()))
+			fmt.Fprintf(p.stderr, "connection lost, reconnecting: %s\n", lines(n.Err.Error()))
 		}
 	case client.Gap:
 		count := "messages"
@@ -152,7 +152,7 @@ func (p *program) notice(n client.Notice) {
 		}
 		fmt.Fprintf(p.stderr, "%s to %s are missing: %s\n", count, printable(first(n.Topic, "several addresses")), printable(n.Reason))
 	case client.CredentialExpiring:
-		fmt.Fprintf(p.stderr, "the credential expires at %s; then this connection ends\n", n.At.Format(time.RFC3339))
+		fmt.Fprintf(p.stderr, "the credential expires at %s; the connection will then close\n", n.At.Format(time.RFC3339))
 	case client.Progressed:
 		fmt.Fprintln(p.stderr, progressLine(&n.Progress))
 	case client.Refused:

@@ -15,9 +15,9 @@ import (
 )
 
 type consoleCmd struct {
-	User      string   `placeholder:"U" help:"Whom to chat as; their credential is made with the gateway's key (default: alice, with the data directory of gateway dev, else nobody)."`
-	Workspace []string `sep:"none" placeholder:"W" help:"The workspaces of that user (default: demo)."`
-	URL       string   `name:"url" placeholder:"URL" help:"Where browsers find the gateway (default: as it says itself)."`
+	User      string   `placeholder:"U" help:"The user to chat as; the command signs a token with the gateway's key (default: alice with the data directory of gateway dev, else none)."`
+	Workspace []string `sep:"none" placeholder:"W" help:"The user's workspaces (default: demo)."`
+	URL       string   `name:"url" placeholder:"URL" help:"The gateway's URL for browsers (default: the URL that the gateway reports)."`
 	adminFlags
 }
 
@@ -25,7 +25,7 @@ func (c *consoleCmd) Run(p *program) error {
 	if c.URL != "" {
 		u, err := url.Parse(c.URL)
 		if err != nil || u.Scheme != "http" && u.Scheme != "https" || u.Host == "" || u.RawQuery != "" || u.Fragment != "" || strings.Trim(u.Path, "/") != "" {
-			return usagef("--url: give it as https://HOST[:PORT], without anything after it")
+			return usagef("--url: expected https://HOST[:PORT], without a path or query")
 		}
 	}
 	t := &target{name: p.name()}
@@ -43,7 +43,7 @@ func (c *consoleCmd) Run(p *program) error {
 			return err
 		}
 	} else if len(c.Workspace) > 0 {
-		return usagef("--workspace goes with --user")
+		return usagef("--workspace requires --user")
 	}
 	return c.with(p, func(ctx context.Context, o *operator) error {
 		answer, err := once(ctx, o, o.OpenConsole, request)
@@ -54,7 +54,7 @@ func (c *consoleCmd) Run(p *program) error {
 		if base == "" {
 			base = webURL(answer.GetHttpAddr(), o.to.addr, answer.GetTls())
 		}
-		fmt.Fprintf(p.stderr, "it opens once, until %s\n", time.Unix(answer.GetExpiresAt(), 0).Format(time.TimeOnly))
+		fmt.Fprintf(p.stderr, "single-use link, valid until %s\n", time.Unix(answer.GetExpiresAt(), 0).Format(time.TimeOnly))
 		_, err = fmt.Fprintln(p.stdout, consoleLink(base, answer.GetCode()))
 		return err
 	})

@@ -38,7 +38,7 @@ func TestConsoleLink(t *testing.T) {
 	t.Parallel()
 	dir := t.TempDir()
 	g := launchDev(t, dir)
-	g.stderr.wait(t, "opens once")
+	g.stderr.wait(t, "valid for five minutes")
 	link := regexp.MustCompile(`http://[0-9.:]+/#code=[\w-]{24}`).FindString(g.stderr.String())
 	if !strings.HasPrefix(link, "http://"+g.http+"/") {
 		t.Fatalf("%q, at %s", link, g.http)

@@ -149,10 +149,10 @@ func withCredentialProblems(cfg *config.Config, err error) error {
 // warnOfOpenDoors says what an operator may not have meant.
 func warnOfOpenDoors(cfg *config.Config, log *slog.Logger, grpc net.Addr, encrypted bool) {
 	if tcp, ok := grpc.(*net.TCPAddr); ok && !encrypted && !tcp.IP.IsLoopback() {
-		log.Warn("clients on other machines connect without TLS: whoever is on the way can read credentials and messages; set tls.cert_file and tls.key_file, or let a proxy with TLS stand before it",
+		log.Warn("remote clients connect without TLS, which exposes credentials and messages on the network; set tls.cert_file and tls.key_file, or terminate TLS at a proxy",
 			"grpc", grpc.String())
 	}
 	if cfg.Auth.Anonymous {
-		log.Warn("auth.anonymous is on: agents, tasks and users on this machine, and whoever a proxy on it lets through, connect without a credential")
+		log.Warn("auth.anonymous is on: local agents, tasks and users, and all clients of a local proxy, can connect without a credential")
 	}
 }

@@ -207,7 +207,7 @@ func TestPortsWithTLS(t *testing.T) {
 	cert, key = servers.Issue("two", x509.ExtKeyUsageServerAuth)
 	file("cert.pem", cert)
 	file("key.pem", key)
-	g.stderr.wait(t, "the TLS files have changed")
+	g.stderr.wait(t, "reloaded the TLS files")
 	if code, stderr := sendAs(g, token, "AETHER_CA="+ca); code != 0 {
 		t.Errorf("with the new certificate: exit %d: %s", code, stderr)
 	}
@@ -226,12 +226,12 @@ func TestCredentialProblems(t *testing.T) {
 		"no certificate":        {[]string{"AETHER_TLS_CERT_FILE=" + key, "AETHER_TLS_KEY_FILE=" + key}, "tls.cert_file"},
 		"clients without TLS":   {[]string{"AETHER_TLS_CLIENT_CA=" + key}, "tls.client_ca"},
 		"entries without CA":    {[]string{"AETHER_AUTH_CERTIFICATES=[{dns: d, kind: agent, workspaces: [w], impl: i, spec: s}]"}, "needs tls.client_ca"},
-		"entry of nobody":       {[]string{"AETHER_AUTH_CERTIFICATES=[{dns: d, kind: agent}]"}, "entry 1: the token's claims make no usable identity"},
+		"entry of nobody":       {[]string{"AETHER_AUTH_CERTIFICATES=[{dns: d, kind: agent}]"}, "entry 1: the token's claims do not form a valid identity"},
 		"entry without a name":  {[]string{"AETHER_AUTH_CERTIFICATES=[{kind: agent}]"}, "one of subject, dns, uri and email"},
 		"entry, unknown field":  {[]string{"AETHER_AUTH_CERTIFICATES=[{dsn: d}]"}, "did you mean dns?"},
 		"issuer without a URL":  {[]string{"AETHER_AUTH_JWKS_ISSUER=i"}, "needs auth.jwks_url"},
 		"key file of no kind":   {[]string{"AETHER_JWT_KEY_FILE=credentials_test.go"}, "it is not PEM"},
-		"directory without any": {[]string{"AETHER_JWT_KEY_FILE=" + t.TempDir()}, "holds no file"},
+		"directory without any": {[]string{"AETHER_JWT_KEY_FILE=" + t.TempDir()}, "contains no file"},
 	} {
 		code, stdout, stderr := command(c.environ, "", "config", "check", "--mode", "dev")
 		if code != 1 || !strings.Contains(stdout, c.says) {

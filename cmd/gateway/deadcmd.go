@@ -10,13 +10,13 @@ import (
 
 type deadCmd struct {
 	List   deadListCmd   `cmd:"" help:"List dead letters, oldest first, with their last error."`
-	Replay deadReplayCmd `cmd:"" help:"Send dead letters to their addresses again, once each, as new messages of their senders."`
+	Replay deadReplayCmd `cmd:"" help:"Resend dead letters to their addresses, once each, as new messages from the original senders."`
 	Purge  deadPurgeCmd  `cmd:"" help:"Delete dead letters."`
 }
 
 // deadFilter selects dead letters; all given flags must match.
 type deadFilter struct {
-	Reason string `placeholder:"REASON" help:"Only this reason: rejected (nacked by its receiver), unfinished (nacked by workers), crashed (its consumers died), or unclaimed (no worker came)."`
+	Reason string `placeholder:"REASON" help:"Filter by reason: rejected (nacked by its receiver), unfinished (nacked by workers), crashed (its consumers died), or unclaimed (no worker claimed it)."`
 	Source string `placeholder:"PREFIX" help:"Only senders whose address begins with this."`
 	Error  string `placeholder:"TEXT" help:"Only dead letters whose last error contains this text."`
 	Since  string `placeholder:"DURATION" help:"Only messages that were dead-lettered within this time, such as 90m or 2d."`
@@ -28,9 +28,9 @@ func (f *deadFilter) request(prefix string) (*adminv1.ListDeadLettersRequest, er
 }
 
 type deadListCmd struct {
-	Prefix string `arg:"" optional:"" help:"Only of addresses that begin so, such as ag::w:: (default: all)."`
+	Prefix string `arg:"" optional:"" help:"Only addresses with this prefix, such as ag::w:: (default: all)."`
 	deadFilter
-	Limit int `default:"100" placeholder:"N" help:"At most so many (default: 100)."`
+	Limit int `default:"100" placeholder:"N" help:"Maximum number of results (default: 100)."`
 	outputFlag
 	adminFlags
 }
@@ -58,16 +58,16 @@ func (c *deadListCmd) Run(p *program) error {
 			}
 		})
 		if err == nil && request.PageToken != "" {
-			fmt.Fprintf(p.stderr, "there may be more; --limit shows more\n")
+			fmt.Fprintf(p.stderr, "there may be more results; raise --limit to see them\n")
 		}
 		return err
 	})
 }
 
 type deadPurgeCmd struct {
-	Position *uint64 `arg:"" optional:"" help:"Which, by its position as dead-letters list shows it."`
-	To       *uint64 `placeholder:"POSITION" help:"Instead: everything up to this position, that one included."`
-	All      bool    `help:"Instead: everything that is there now."`
+	Position *uint64 `arg:"" optional:"" help:"The position of the dead letter, from dead-letters list."`
+	To       *uint64 `placeholder:"POSITION" help:"Purge all dead letters up to and including this position."`
+	All      bool    `help:"Purge all current dead letters."`
 	outputFlag
 	adminFlags
 }
@@ -88,7 +88,7 @@ func (c *deadPurgeCmd) Run(p *program) error {
 		request.Extent = &adminv1.PurgeDeadLettersRequest_All{All: true}
 	}
 	if given != 1 {
-		return usagef("say which: a position, --to POSITION, or --all, one of them")
+		return usagef("specify exactly one of a position, --to POSITION and --all")
 	}
 	return c.with(p, func(ctx context.Context, o *operator) error {
 		o.patience = max(o.patience, logPatience)
@@ -99,7 +99,7 @@ func (c *deadPurgeCmd) Run(p *program) error {
 		if c.Output == "json" {
 			return table(p, c.Output, []*adminv1.PurgeDeadLettersResponse{done}, nil, nil)
 		}
-		fmt.Fprintf(p.stdout, "%s\n", counted(done.GetPurged(), "dead letter is gone", "dead letters are gone"))
+		fmt.Fprintf(p.stdout, "%s\n", counted(done.GetPurged(), "dead letter purged", "dead letters purged"))
 		return nil
 	})
 }

@@ -18,8 +18,8 @@ func deadCommands(t *testing.T, dir string) {
 		t.Errorf("replayed: %v", rows)
 	}
 	failing(t, 1, "there is no such dead letter", "dead-letters", "purge", "999999", "--data-dir", dir)
-	failing(t, 2, "one of them", "dead-letters", "purge", "--data-dir", dir)
-	failing(t, 2, "one of them", "dead-letters", "purge", "1", "--all", "--data-dir", dir)
+	failing(t, 2, "exactly one of", "dead-letters", "purge", "--data-dir", dir)
+	failing(t, 2, "exactly one of", "dead-letters", "purge", "1", "--all", "--data-dir", dir)
 	if rows := rowsOf(t, dir, "dead-letters", "purge", "--all"); len(rows) != 1 || rows[0]["purged"] != 0.0 {
 		t.Errorf("purged: %v", rows)
 	}

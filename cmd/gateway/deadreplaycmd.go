@@ -24,9 +24,9 @@ func (c *deadReplayCmd) Run(p *program) error {
 	byFilter := c.All || c.Prefix != "" || c.deadFilter != deadFilter{}
 	switch {
 	case byFilter && len(c.Positions) > 0:
-		return usagef("give positions, or --all and filters, not both")
+		return usagef("specify positions, or --all and filters, not both")
 	case !byFilter && len(c.Positions) == 0:
-		return usagef("give the positions of the dead letters, or --all")
+		return usagef("specify the positions of the dead letters, or --all")
 	}
 	request, err := c.request(c.Prefix)
 	if err != nil {
@@ -80,7 +80,7 @@ func (c *deadReplayCmd) replay(ctx context.Context, o *operator, positions []uin
 		switch code := status.Code(err); {
 		case err == nil:
 			if done = append(done, sent); c.Output != "json" {
-				fmt.Fprintf(o.p.stdout, "%d is sent again as %s\n", position, printable(sent.GetMessageId()))
+				fmt.Fprintf(o.p.stdout, "%d replayed as %s\n", position, printable(sent.GetMessageId()))
 			}
 		case skip && (code == codes.NotFound || code == codes.AlreadyExists): // another operator was faster
 		case skip && code == codes.FailedPrecondition:

@@ -101,8 +101,8 @@ func (s *tampered) RecvMsg(m any) error {
 func told(events []demo.Event) []string {
 	var lines []string
 	for _, e := range events {
-		if e.Kind == demo.Good && strings.HasPrefix(e.Text, "answered after ") {
-			e.Text = "answered"
+		if e.Kind == demo.Good && strings.HasPrefix(e.Text, "replied after ") {
+			e.Text = "replied"
 		}
 		line := string(e.Kind)
 		for _, part := range []string{e.Who, e.From, e.To, e.Text} {
@@ -124,40 +124,40 @@ func TestDemo(t *testing.T) {
 		t.Fatal(err)
 	}
 	want := []string{
-		"scene | Is anything left from an earlier run?",
+		"scene | Check for a backlog from an earlier run",
 		"connected | ag::demo::archivist::1",
-		"good | nothing waited for ag::demo::archivist::1",
+		"good | no backlog for ag::demo::archivist::1",
 		"left | ag::demo::archivist::1",
 		"scene | An agent connects",
 		"connected | ag::demo::greeter::1",
-		"scene | A user writes to it and gets an answer",
+		"scene | A user sends it a message and gets a reply",
 		"connected | us::alice::demo",
 		"stored | us::alice::demo | ag::demo::greeter::1 | Good morning!",
 		"received | ag::demo::greeter::1 | us::alice::demo | Good morning!",
 		"stored | ag::demo::greeter::1 | us::alice::demo | Good morning, us::alice::demo!",
 		"received | us::alice::demo | ag::demo::greeter::1 | Good morning, us::alice::demo!",
-		"good | answered",
-		"scene | The agent goes away, and messages wait for it",
+		"good | replied",
+		"scene | The agent goes offline, and its messages are queued",
 		"left | ag::demo::greeter::1",
 		"stored | us::alice::demo | ag::demo::greeter::1 | First, the news.",
 		"stored | us::alice::demo | ag::demo::greeter::1 | Second, the weather.",
 		"stored | us::alice::demo | ag::demo::greeter::1 | Third, goodbye.",
-		"good | 3 messages stored while ag::demo::greeter::1 was away",
-		"scene | It comes back and gets them in order",
+		"good | 3 messages stored while ag::demo::greeter::1 was offline",
+		"scene | It reconnects and receives them in order",
 		"connected | ag::demo::greeter::1",
 		"waited | ag::demo::greeter::1 | us::alice::demo | First, the news.",
 		"waited | ag::demo::greeter::1 | us::alice::demo | Second, the weather.",
 		"waited | ag::demo::greeter::1 | us::alice::demo | Third, goodbye.",
 		"good | all 3 arrived once, in the order in which they were sent",
-		"scene | A send that is not allowed is refused",
+		"scene | A send without permission is denied",
 		"refused | us::alice::demo | event::demo | ERR_PERMISSION_DENIED: users may not send to event addresses (event)",
 		"stored | us::alice::demo | ag::demo::greeter::1 | Still here.",
 		"received | ag::demo::greeter::1 | us::alice::demo | Still here.",
-		"good | only that message was refused: the connection of us::alice::demo goes on",
-		"scene | Messages stay for somebody who is not there",
+		"good | only that message was denied: us::alice::demo stays connected",
+		"scene | Messages stay queued for an offline agent",
 		"stored | us::alice::demo | ag::demo::archivist::1 | Please keep this.",
 		"stored | us::alice::demo | ag::demo::archivist::1 | And this.",
-		"good | 2 messages stored for ag::demo::archivist::1, who is not connected; the next run on this data looks for them",
+		"good | 2 messages stored for ag::demo::archivist::1, which is offline; the next run on this data directory receives them",
 		"left | ag::demo::greeter::1",
 		"left | us::alice::demo",
 	}
@@ -168,9 +168,9 @@ func TestDemo(t *testing.T) {
 	// Another run, on another gateway, finds what the first one left.
 	g.stop(t)
 	g = launchDev(t, dir, "--demo")
-	g.stderr.wait(t, `ag::demo::archivist::1 got "Please keep this." from us::alice::demo, which had waited`)
-	g.stderr.wait(t, `ag::demo::archivist::1 got "And this." from us::alice::demo, which had waited`)
-	g.stderr.wait(t, "✓ 2 messages had waited for ag::demo::archivist::1")
+	g.stderr.wait(t, `ag::demo::archivist::1 got "Please keep this." from us::alice::demo, from its backlog`)
+	g.stderr.wait(t, `ag::demo::archivist::1 got "And this." from us::alice::demo, from its backlog`)
+	g.stderr.wait(t, "✓ 2 messages in the backlog of ag::demo::archivist::1")
 	g.stderr.wait(t, "<-c.Done()")
 	if strings.Contains(g.stderr.String(), "✗") {
 		t.Errorf("the second run:\n%s", g.stderr)
@@ -202,7 +202,7 @@ func TestDemoAgentWorks(t *testing.T) {
 	send := func(text string) string {
 		return succeed(t, nil, "send", "--data-dir", dir, "--as", "us::bob::cli", "--to", demo.Greeter, "--text", text, "--wait")
 	}
-	if out := send("please work"); !strings.Contains(out, "I am at it. The task is ") {
+	if out := send("please work"); !strings.Contains(out, "Working on it. The task is ") {
 		t.Fatalf("%q", out)
 	}
 	if out := succeed(t, nil, "connect", "--data-dir", dir, "--as", "us::bob::cli", "--workspace", demo.Workspace, "--count", "1"); !strings.Contains(out, "Done: I have counted to 12.") {
@@ -236,7 +236,7 @@ func TestDemoTellsWhatHappens(t *testing.T) {
 					m.TargetTopic, m.MessageType = "uw::alice::demo", aetherv1.MessageType_MESSAGE_TYPE_CHAT
 				}
 			}},
-			want: "bad | the gateway let it pass",
+			want: "bad | the gateway allowed the send",
 			not:  "refused | ",
 		},
 		{
@@ -246,7 +246,7 @@ func TestDemoTellsWhatHappens(t *testing.T) {
 					m.TargetTopic = "nowhere"
 				}
 			}},
-			want: "bad | it was refused, but not for want of permission",
+			want: "bad | the send failed, but not with a permission error",
 		},
 		{
 			name:   "a message is lost on the way",
@@ -290,7 +290,7 @@ func TestDemoTellsWhatHappens(t *testing.T) {
 		if !errors.Is(err, context.DeadlineExceeded) {
 			t.Errorf("got %v", err)
 		}
-		if last := events[len(events)-1]; last.Kind != demo.Bad || !strings.Contains(last.Text, "nothing came for us::alice::demo") {
+		if last := events[len(events)-1]; last.Kind != demo.Bad || !strings.Contains(last.Text, "us::alice::demo received no message") {
 			t.Errorf("the last words were %q", last.Line())
 		}
 	})

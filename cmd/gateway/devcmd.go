@@ -16,10 +16,10 @@ import (
 )
 
 type devCmd struct {
-	DataDir string `placeholder:"DIR" help:"The directory that holds everything (default: .aether)."`
+	DataDir string `placeholder:"DIR" help:"The data directory (default: .aether)."`
 	listenFlags
-	Config string `placeholder:"FILE" help:"A YAML file, if you want one."`
-	Demo   bool   `help:"Show the main job in this terminal, then go on serving."`
+	Config string `placeholder:"FILE" help:"An optional YAML configuration file."`
+	Demo   bool   `help:"Run a short demo in this terminal, then keep serving."`
 }
 
 func (c *devCmd) Run(p *program) error {
@@ -32,7 +32,7 @@ func (c *devCmd) Run(p *program) error {
 		return err
 	}
 	if c.Demo && cfg.TLS.CertFile != "" {
-		return usagef("--demo connects without TLS; leave tls.cert_file unset for it")
+		return usagef("--demo connects without TLS; unset tls.cert_file to use it")
 	}
 	if c.Demo && !cfg.IsSet("log.level") {
 		cfg.Log.Level = "warn" // the demo tells what happens
@@ -135,7 +135,7 @@ func (d *devMode) serving(ctx context.Context, g *running, withDemo bool) {
 	}
 	if withDemo {
 		if err := demo.Stay(ctx, d.cast(addr)); err != nil {
-			g.log.Warn("the agent of the demo has left", "error", err)
+			g.log.Warn("the demo agent disconnected", "error", err)
 		}
 	}
 }
@@ -149,7 +149,7 @@ func (d *devMode) cast(addr string) demo.Options {
 func (d *devMode) demo(ctx context.Context, addr string) {
 	_, err := demo.Run(ctx, d.cast(addr))
 	if err != nil && ctx.Err() == nil {
-		fmt.Fprintln(d.p.stderr, "\n   The demo ended here; the gateway goes on.")
+		fmt.Fprintln(d.p.stderr, "\n   The demo stopped here; the gateway keeps running.")
 	}
 }
 
@@ -184,14 +184,14 @@ func (d *devMode) welcome(g *running, addr string, withGo bool) error {
 	create := fmt.Sprintf("%s token create%s --kind agent --workspace demo --impl echo --spec 1", name, dir)
 	chat := ""
 	if withGo {
-		chat = "\n            in Chat, " + demo.Greeter + " answers; ask it to work, and look at Tasks"
+		chat = "\n            in Chat, " + demo.Greeter + " replies; send it “work”, then open Tasks"
 	}
 	link, err := d.openConsole(g)
 	if err != nil {
 		return err
 	}
 	_, err = fmt.Fprintf(d.p.stderr, `
-── Serving; Ctrl-C ends it
+── Serving; press Ctrl-C to stop
 
   gRPC      %s
   HTTP      %s://%s  (/healthz, /readyz, /metrics)
@@ -205,7 +205,7 @@ func (d *devMode) welcome(g *running, addr string, withGo bool) error {
   operator  in %s
   others    %s
 
-  Try, each in a terminal of its own
+  Try these, each in its own terminal
             %s connect%s --as ag::demo::echo::1
             %s send%s --as us::alice::cli --to ag::demo::echo::1 --text hello
 
@@ -220,7 +220,7 @@ func (d *devMode) welcome(g *running, addr string, withGo bool) error {
 	_, err = fmt.Fprintf(d.p.stderr, `── In a browser
 
   console   %s
-            opens once, within five minutes; another link: %s console%s%s
+            single use, valid for five minutes; for another link: %s console%s%s
 
 `, link, name, dir, chat)
 	return err

@@ -45,7 +45,7 @@ func TestDev(t *testing.T) {
 			t.Errorf("%s: %d %s", path, status, body)
 		}
 	}
-	g.stderr.wait(t, "Try, each in a terminal")
+	g.stderr.wait(t, "Try these, each in its own terminal")
 
 	// What it prints works as it stands.
 	tokens := regexp.MustCompile(`eyJ[\w.-]+`).FindAllString(g.stderr.String(), -1)
@@ -73,7 +73,7 @@ func TestDev(t *testing.T) {
 	succeed(t, nil, "token", "inspect", "--data-dir", dir, operator)
 
 	if code, _, stderr := command(nil, "", "dev", "--data-dir", dir, "--grpc-addr", "127.0.0.1:0", "--http-addr", "127.0.0.1:0"); code != 1 ||
-		!strings.Contains(stderr, "another gateway uses "+dir) {
+		!strings.Contains(stderr, "another gateway is using "+dir) {
 		t.Errorf("a second gateway on the same directory: exit %d\n%s", code, stderr)
 	}
 	g.stop(t)
@@ -101,7 +101,7 @@ func TestTakenPorts(t *testing.T) {
 	defer lis.Close()
 	addr := lis.Addr().String()
 	code, stdout, stderr := command(nil, "", "dev", "--data-dir", t.TempDir(), "--grpc-addr", addr, "--http-addr", "127.0.0.1:0")
-	if code != 1 || stdout != "" || !strings.Contains(stderr, addr+" is taken by another process") || !strings.Contains(stderr, "--grpc-addr or AETHER_GRPC_ADDR") {
+	if code != 1 || stdout != "" || !strings.Contains(stderr, addr+" is in use by another process") || !strings.Contains(stderr, "--grpc-addr or AETHER_GRPC_ADDR") {
 		t.Errorf("exit %d\n%s%s", code, stdout, stderr)
 	}
 	environ := []string{"AETHER_OPS_ADDR=" + addr, "AETHER_HTTP_ADDR=192.0.2.1:80"}
@@ -127,7 +127,7 @@ func TestDefaultOpsPortGivesWay(t *testing.T) {
 		t.Fatal(errs)
 	}
 	defer other.Close()
-	if !strings.Contains(log.String(), "is taken") {
+	if !strings.Contains(log.String(), "is in use") {
 		t.Errorf("logged: %s", &log)
 	}
 }

@@ -11,15 +11,15 @@ import (
 )
 
 type grantCmd struct {
-	List   grantListCmd   `cmd:"" help:"List who may act for whom."`
-	Revoke grantRevokeCmd `cmd:"" help:"End a grant, and all that derive from it, on every gateway."`
-	Issue  grantIssueCmd  `cmd:"" help:"Let somebody act for a user or another principal that need not be connected."`
+	List   grantListCmd   `cmd:"" help:"List authority grants."`
+	Revoke grantRevokeCmd `cmd:"" help:"Revoke a grant and all grants derived from it, on every gateway."`
+	Issue  grantIssueCmd  `cmd:"" help:"Let a delegate act on behalf of a user or another principal, which may be offline."`
 }
 
 type grantListCmd struct {
-	Subject  string `placeholder:"WHO" help:"Only grants for acting for this identity or user id."`
-	Delegate string `placeholder:"WHO" help:"Only grants of this identity or user id."`
-	Ended    bool   `help:"Also those that were revoked or have expired."`
+	Subject  string `placeholder:"WHO" help:"Only grants whose subject is this identity or user id."`
+	Delegate string `placeholder:"WHO" help:"Only grants whose delegate is this identity or user id."`
+	Ended    bool   `help:"Include revoked and expired grants."`
 	outputFlag
 	adminFlags
 }
@@ -61,8 +61,8 @@ func grantState(g *adminv1.Grant, now time.Time) string {
 }
 
 type grantRevokeCmd struct {
-	Grant  string `arg:"" help:"The grant's id, as grant list shows it."`
-	Reason string `placeholder:"TEXT" help:"Why, for those who are told."`
+	Grant  string `arg:"" help:"The grant id, from grant list."`
+	Reason string `placeholder:"TEXT" help:"The reason, which the affected clients receive."`
 	outputFlag
 	adminFlags
 }
@@ -74,23 +74,23 @@ func (c *grantRevokeCmd) Run(p *program) error {
 			return err
 		}
 		if n := revoked.GetRevoked(); n > 1 {
-			fmt.Fprintf(p.stderr, "%d grants that derive from it were revoked, too\n", n-1)
+			fmt.Fprintf(p.stderr, "also revoked %d derived grants\n", n-1)
 		} else if n == 0 {
-			fmt.Fprintf(p.stderr, "it was revoked before\n")
+			fmt.Fprintf(p.stderr, "the grant was already revoked\n")
 		}
 		return printGrants(p, c.Output, []*adminv1.Grant{revoked.GetGrant()})
 	})
 }
 
 type grantIssueCmd struct {
-	Subject   string         `required:"" placeholder:"WHO" help:"For whom: a user's id, or an identity such as ag::W::I::S."`
-	Delegate  string         `required:"" placeholder:"IDENTITY" help:"Who may act: an identity, or a user's id."`
-	Workspace []string       `sep:"none" placeholder:"W" help:"Where; may be repeated. Needed for users and services."`
-	Address   []string       `sep:"none" placeholder:"PATTERN" help:"Which addresses it reaches: 'ag::W::*'; may be repeated (default: all)."`
-	Operation []string       `sep:"none" placeholder:"OP" help:"What it is for: send, task:create, kv:read …; may be repeated (default: everything)."`
-	Level     int32          `placeholder:"N" help:"The access level: 10 read, 20 read-write, 30 manage, 40 admin (default: 20, which is what sends and tasks take)."`
-	Hops      int32          `placeholder:"N" help:"How often it may be passed on (default: not at all)."`
-	TTL       *time.Duration `name:"ttl" placeholder:"DURATION" help:"How long it is good (default: grants.lifetime)."`
+	Subject   string         `required:"" placeholder:"WHO" help:"The subject: a user id, or an identity such as ag::W::I::S."`
+	Delegate  string         `required:"" placeholder:"IDENTITY" help:"The delegate: an identity or a user id."`
+	Workspace []string       `sep:"none" placeholder:"W" help:"A workspace that the grant covers; repeatable. Required for users and services."`
+	Address   []string       `sep:"none" placeholder:"PATTERN" help:"An address pattern that the grant covers, such as 'ag::W::*'; repeatable (default: all)."`
+	Operation []string       `sep:"none" placeholder:"OP" help:"An operation that the grant covers: send, task:create, kv:read …; repeatable (default: all)."`
+	Level     int32          `placeholder:"N" help:"The access level: 10 read, 20 read-write, 30 manage, 40 admin (default: 20, which sends and tasks require)."`
+	Hops      int32          `placeholder:"N" help:"Maximum number of further delegations (default: 0)."`
+	TTL       *time.Duration `name:"ttl" placeholder:"DURATION" help:"Lifetime of the grant (default: grants.lifetime)."`
 	Reason    string         `placeholder:"TEXT" help:"Why."`
 	outputFlag
 	adminFlags
@@ -126,7 +126,7 @@ func kindOf(who string) string {
 
 func (c *grantIssueCmd) Run(p *program) error {
 	if c.TTL != nil && *c.TTL <= 0 {
-		return usagef("--ttl must be above 0")
+		return usagef("--ttl must be positive")
 	}
 	return c.with(p, func(ctx context.Context, o *operator) error {
 		g := &adminv1.Grant{

@@ -14,21 +14,21 @@ import (
 // healthCmd is for the health checks of containers, which have no other program
 // to ask with.
 type healthCmd struct {
-	HTTPAddr string `name:"http-addr" placeholder:"HOST:PORT" help:"The gateway's HTTP port (default: as AETHER_HTTP_ADDR says, else 127.0.0.1:8080)."`
-	TLS      bool   `name:"tls" help:"The port speaks TLS, as it does if AETHER_TLS_CERT_FILE is set."`
-	Live     bool   `help:"Ask only whether it is alive, not whether it is ready."`
-	Timeout  string `default:"3s" placeholder:"TIME" help:"How long it may take to answer."`
+	HTTPAddr string `name:"http-addr" placeholder:"HOST:PORT" help:"The gateway's HTTP address (default: AETHER_HTTP_ADDR, else 127.0.0.1:8080)."`
+	TLS      bool   `name:"tls" help:"Use TLS (the default if AETHER_TLS_CERT_FILE is set)."`
+	Live     bool   `help:"Check liveness instead of readiness."`
+	Timeout  string `default:"3s" placeholder:"TIME" help:"How long to wait for the response."`
 }
 
 func (c *healthCmd) Run(p *program) error {
 	timeout, err := config.ParseDuration(c.Timeout)
 	if err != nil || timeout <= 0 {
-		return usagef("--timeout: %q is no positive duration", c.Timeout)
+		return usagef("--timeout: %q is not a positive duration", c.Timeout)
 	}
 	addr := first(c.HTTPAddr, p.getenv("AETHER_HTTP_ADDR"), "127.0.0.1:8080")
 	host, port, err := net.SplitHostPort(addr)
 	if err != nil || port == "0" {
-		return usagef("%s is not the address of a gateway's HTTP port; give it with --http-addr", addr)
+		return usagef("%s is not a gateway's HTTP address; set it with --http-addr", addr)
 	}
 	if ip := net.ParseIP(host); host == "" || ip != nil && ip.IsUnspecified() {
 		host = "127.0.0.1"
@@ -57,7 +57,7 @@ func (c *healthCmd) Run(p *program) error {
 	defer transport.CloseIdleConnections()
 	response, err := transport.RoundTrip(request)
 	if err != nil {
-		return fmt.Errorf("no gateway answers at %s: %w", net.JoinHostPort(host, port), err)
+		return fmt.Errorf("no gateway responds at %s: %w", net.JoinHostPort(host, port), err)
 	}
 	defer response.Body.Close()
 	if _, err := io.Copy(p.stdout, io.LimitReader(response.Body, 1<<16)); err != nil {

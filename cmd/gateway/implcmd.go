@@ -10,17 +10,17 @@ import (
 )
 
 type implCmd struct {
-	Register implRegisterCmd `cmd:"" help:"Have an implementation started when mail waits for one of ag::W::I::* or tu::W::I::* that is not connected, by an orchestrator that announces the profile."`
-	List     implListCmd     `cmd:"" help:"List the implementations that can be started."`
-	Remove   implRemoveCmd   `cmd:"" help:"Have an implementation not be started any more."`
+	Register implRegisterCmd `cmd:"" help:"Register an implementation for on-demand launch: an orchestrator with the profile launches an offline ag::W::I::* or tu::W::I::* that has pending messages."`
+	List     implListCmd     `cmd:"" help:"List the implementations registered for on-demand launch."`
+	Remove   implRemoveCmd   `cmd:"" help:"Unregister an implementation, so that it is no longer launched on demand."`
 }
 
 type implRegisterCmd struct {
-	Impl        string            `required:"" placeholder:"I" help:"The implementation: the third part of ag::W::I::S and of tu::W::I::S, which are both started."`
-	Profile     string            `required:"" placeholder:"P" help:"What an orchestrator must announce to get it."`
-	Workspace   string            `placeholder:"W" help:"The workspace that this is for (default: all that have no entry of their own)."`
-	Param       map[string]string `mapsep:"none" placeholder:"K=V" help:"A launch parameter; may be repeated."`
-	Overridable []string          `sep:"none" placeholder:"K" help:"A launch parameter that who asks for a start may set otherwise; may be repeated."`
+	Impl        string            `required:"" placeholder:"I" help:"The implementation: the third segment of ag::W::I::S and tu::W::I::S. The entry covers both."`
+	Profile     string            `required:"" placeholder:"P" help:"The profile that an orchestrator must announce to launch it."`
+	Workspace   string            `placeholder:"W" help:"The workspace of the entry (default: all workspaces without their own entry)."`
+	Param       map[string]string `mapsep:"none" placeholder:"K=V" help:"A launch parameter; repeatable."`
+	Overridable []string          `sep:"none" placeholder:"K" help:"A launch parameter that a task's creator may override; repeatable."`
 	outputFlag
 	adminFlags
 }
@@ -66,7 +66,7 @@ func (c *implListCmd) Run(p *program) error {
 
 type implRemoveCmd struct {
 	Impl      string `arg:"" help:"The implementation."`
-	Workspace string `placeholder:"W" help:"The workspace of the entry (default: the entry for all)."`
+	Workspace string `placeholder:"W" help:"The workspace of the entry (default: the entry for all workspaces)."`
 	outputFlag
 	adminFlags
 }

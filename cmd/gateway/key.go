@@ -23,7 +23,7 @@ const (
 // keyFlags say which key signs or checks a credential.
 type keyFlags struct {
 	DataDir  string `placeholder:"DIR" help:"The data directory of gateway dev (default: .aether)."`
-	KeyFile  string `placeholder:"FILE" help:"A key file instead: *.hs256, HS256:PATH, or PEM with a private key."`
+	KeyFile  string `placeholder:"FILE" help:"A key file to use instead of the data directory's key: *.hs256, HS256:PATH, or a PEM private key."`
 	Issuer   string `placeholder:"ISS" help:"The iss claim (default: aether)."`
 	Audience string `placeholder:"AUD" help:"The aud claim (default: aether)."`
 }
@@ -45,9 +45,9 @@ func (f *keyFlags) audience(p *program) string {
 func (f *keyFlags) source(p *program) string {
 	switch {
 	case f.KeyFile != "":
-		return "the key of --key-file"
+		return "the key from --key-file"
 	case f.DataDir == "" && p.getenv("AETHER_JWT_KEY_FILE") != "":
-		return "the key of AETHER_JWT_KEY_FILE"
+		return "the key from AETHER_JWT_KEY_FILE"
 	}
 	return "the key in the data directory " + f.dataDir(p)
 }
@@ -56,7 +56,7 @@ func (f *keyFlags) source(p *program) string {
 // else of the default data directory.
 func (f *keyFlags) load(p *program) (*auth.Keys, error) {
 	if f.KeyFile != "" && f.DataDir != "" {
-		return nil, usagef("--key-file and --data-dir name two keys; give one")
+		return nil, usagef("--key-file and --data-dir are mutually exclusive")
 	}
 	text := f.KeyFile
 	if text == "" && f.DataDir == "" {
@@ -79,7 +79,7 @@ func (f *keyFlags) load(p *program) (*auth.Keys, error) {
 	dir := f.dataDir(p)
 	keys, err := auth.LoadKeyFiles(filepath.Join(dir, devKeyFile))
 	if errors.Is(err, fs.ErrNotExist) {
-		return nil, fmt.Errorf("there is no key in %s: start `gateway dev --data-dir %s` once, or name a key with --key-file or another directory with --data-dir", dir, dir)
+		return nil, fmt.Errorf("there is no key in %s: run `gateway dev --data-dir %s` once, or specify a key with --key-file or another directory with --data-dir", dir, dir)
 	}
 	return keys, err
 }
@@ -102,7 +102,7 @@ func exposedText(path string) string {
 func devKey(dir string) (auth.KeyFile, error) {
 	path := filepath.Join(dir, devKeyFile)
 	if err := auth.CreateKeyFile(path); err != nil && !errors.Is(err, fs.ErrExist) {
-		return auth.KeyFile{}, fmt.Errorf("making the signing key: %w", err)
+		return auth.KeyFile{}, fmt.Errorf("creating the signing key: %w", err)
 	}
 	return auth.KeyFile{Path: path}, nil
 }

@@ -13,17 +13,17 @@ import (
 )
 
 type keyCmd struct {
-	Create keyCreateCmd `cmd:"" help:"Make an API key, and print it, and nothing else, on standard output. It is shown this once."`
-	List   keyListCmd   `cmd:"" help:"List the API keys, without the keys."`
-	Revoke keyRevokeCmd `cmd:"" help:"Make an API key worthless; the sessions that go on it end, on every gateway."`
+	Create keyCreateCmd `cmd:"" help:"Create an API key and print only the key to standard output. It is shown only once."`
+	List   keyListCmd   `cmd:"" help:"List API keys, without their secrets."`
+	Revoke keyRevokeCmd `cmd:"" help:"Revoke an API key and end its sessions on every gateway."`
 }
 
 type keyCreateCmd struct {
-	Name string `required:"" placeholder:"NAME" help:"What the key is for, for people: up to 128 bytes of printable text that no other good key has."`
+	Name string `required:"" placeholder:"NAME" help:"A descriptive name, unique among valid keys: up to 128 bytes of printable text."`
 	identityFlags
-	TTL     string   `name:"ttl" placeholder:"DURATION" help:"How long it is valid, such as 90d (default: without end; a user's key needs one)."`
-	Subject string   `placeholder:"SUB" help:"Whom it is issued to, for the audit (default: the principal)."`
-	Role    []string `sep:"none" placeholder:"R" help:"A role, for rules; may be given several times."`
+	TTL     string   `name:"ttl" placeholder:"DURATION" help:"Lifetime of the key, such as 90d (default: no expiry; required for a user's key)."`
+	Subject string   `placeholder:"SUB" help:"The subject, for the audit log (default: the principal)."`
+	Role    []string `sep:"none" placeholder:"R" help:"A role, for rules; repeatable."`
 	adminFlags
 }
 
@@ -39,7 +39,7 @@ func (c *keyCreateCmd) Run(p *program) error {
 	if c.TTL != "" {
 		ttl, err := config.ParseDuration(c.TTL)
 		if err != nil || ttl < time.Second {
-			return usagef("--ttl: %q is no duration of at least a second", c.TTL)
+			return usagef("--ttl: %q is not a duration of at least one second", c.TTL)
 		}
 		key.ExpiresAt = time.Now().Add(ttl).Unix()
 	}
@@ -51,7 +51,7 @@ func (c *keyCreateCmd) Run(p *program) error {
 		for _, w := range made.GetWarnings() {
 			fmt.Fprintf(p.stderr, "gateway: warning: %s\n", lines(w))
 		}
-		fmt.Fprintf(p.stderr, "key %s is made; it is shown this once\n", made.GetKey().GetKeyId())
+		fmt.Fprintf(p.stderr, "created key %s; it is shown only once\n", made.GetKey().GetKeyId())
 		_, err = fmt.Fprintln(p.stdout, made.GetApiKey())
 		return err
 	})
@@ -64,8 +64,8 @@ type keyListCmd struct {
 
 // Help says what the columns mean.
 func (*keyListCmd) Help() string {
-	return "FOR is the implementation and specifier, or the user. USED is when the key was last shown to a gateway, known some seconds later. " +
-		"STATE is good, until a time, expired or revoked; a key that is over is listed for 30 days."
+	return "FOR is the implementation and specifier, or the user. USED is when a client last presented the key; it lags by a few " +
+		"seconds. STATE is good (valid, with its expiry if any), expired or revoked. Expired and revoked keys stay in the list for 30 days."
 }
 
 func (c *keyListCmd) Run(p *program) error {
@@ -116,7 +116,7 @@ func keyState(k *adminv1.Key) string {
 }
 
 type keyRevokeCmd struct {
-	Key string `arg:"" help:"The key's id, as key list shows it, or its name."`
+	Key string `arg:"" help:"The key's name, or its id from key list."`
 	outputFlag
 	adminFlags
 }
@@ -132,7 +132,7 @@ func (c *keyRevokeCmd) Run(p *program) error {
 		}
 		what := "is revoked"
 		if done.GetWasRevoked() {
-			what = "was revoked already, " + ago(done.GetKey().GetRevokedAt())
+			what = "was already revoked, " + ago(done.GetKey().GetRevokedAt())
 		}
 		_, err = fmt.Fprintf(p.stdout, "key %s (%s) %s\n", done.GetKey().GetKeyId(), printable(done.GetKey().GetName()), what)
 		return err
@@ -140,11 +140,11 @@ func (c *keyRevokeCmd) Run(p *program) error {
 }
 
 type tokenRevokeCmd struct {
-	ID       string `arg:"" optional:"" name:"token-id" help:"A token's id (jti), as token inspect shows it; or the token itself, - to read it from standard input."`
-	Subject  string `placeholder:"SUB" help:"Instead: all credentials of this subject that were issued by now."`
-	User     string `placeholder:"USER" help:"Instead: all credentials of this user that were issued by now."`
-	Identity string `placeholder:"IDENTITY" help:"Instead: all credentials issued by now, as far as they are used for this identity."`
-	Reason   string `placeholder:"TEXT" help:"Why, for the audit."`
+	ID       string `arg:"" optional:"" name:"token-id" help:"A token id (jti) from token inspect, the token itself, or - to read the token from standard input."`
+	Subject  string `placeholder:"SUB" help:"Revoke all credentials issued so far to this subject."`
+	User     string `placeholder:"USER" help:"Revoke all credentials issued so far to this user."`
+	Identity string `placeholder:"IDENTITY" help:"Revoke all credentials issued so far, for use as this identity only."`
+	Reason   string `placeholder:"TEXT" help:"The reason, for the audit log."`
 	adminFlags
 }
 
@@ -159,7 +159,7 @@ func (c *tokenRevokeCmd) Run(p *program) error {
 		}
 	}
 	if given != 1 {
-		return usagef("say what to revoke: a token's id, --subject, --user or --identity, one of them")
+		return usagef("specify exactly one of a token id, --subject, --user and --identity")
 	}
 	if request.GetWhat() == "token" {
 		if err := c.token(p, request); err != nil {
@@ -170,12 +170,12 @@ func (c *tokenRevokeCmd) Run(p *program) error {
 		if _, err := once(ctx, o, o.Revoke, request); err != nil {
 			return err
 		}
-		what := "what was issued until now for the " + request.GetWhat() + " " + printable(request.GetId())
+		what := "all credentials issued so far for the " + request.GetWhat() + " " + printable(request.GetId())
 		if request.GetWhat() == "token" {
-			what = "a token with the id " + printable(request.GetId())
+			what = "any token with the id " + printable(request.GetId())
 		}
 		// Tokens are not kept: whether there is one, nobody knows.
-		_, err := fmt.Fprintf(p.stdout, "%s is refused from now on, if there is any, and sessions on it end\n", what)
+		_, err := fmt.Fprintf(p.stdout, "revoked %s; the affected sessions end\n", what)
 		return err
 	})
 }
@@ -192,7 +192,7 @@ func (c *tokenRevokeCmd) token(p *program, request *adminv1.RevokeRequest) error
 	}
 	in, err := auth.Inspect(noContext, text, nil)
 	if err != nil {
-		return fmt.Errorf("the token cannot be read: %w", err)
+		return fmt.Errorf("cannot parse the token: %w", err)
 	}
 	if in.Claims.ID == "" {
 		return fmt.Errorf("the token has no id (jti): revoke its subject, user or identity instead")

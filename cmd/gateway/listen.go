@@ -59,7 +59,7 @@ func listen(cfg *config.Config, log *slog.Logger) (*listeners, error) {
 func (l *listeners) openDefault(addr string, log *slog.Logger, errs *[]error) net.Listener {
 	lis, err := net.Listen("tcp", addr)
 	if errors.Is(err, syscall.EADDRINUSE) {
-		log.Warn("the default operators' port is taken; using a free one (set ops_addr to choose)", "addr", addr)
+		log.Warn("the default ops port is in use; using a free port (set ops_addr to choose one)", "addr", addr)
 		host, _, _ := net.SplitHostPort(addr)
 		lis, err = net.Listen("tcp", net.JoinHostPort(host, "0"))
 	}
@@ -78,11 +78,11 @@ func listenError(key, flag, addr string, err error) error {
 	}
 	switch {
 	case errors.Is(err, syscall.EADDRINUSE):
-		return fmt.Errorf("%s is taken by another process: stop that one, or choose another port with %s; port 0 picks a free one", addr, change)
+		return fmt.Errorf("%s is in use by another process: stop it, or choose another port with %s; port 0 picks a free one", addr, change)
 	case errors.Is(err, os.ErrPermission):
-		return fmt.Errorf("%s may not be opened by this user: choose a port above 1023 with %s", addr, change)
+		return fmt.Errorf("this user may not listen on %s: choose a port above 1023 with %s", addr, change)
 	case errors.Is(err, syscall.EADDRNOTAVAIL):
 		return fmt.Errorf("%s is not an address of this machine: choose another with %s", addr, change)
 	}
-	return fmt.Errorf("%s cannot be opened: %w; choose another address with %s", addr, err, change)
+	return fmt.Errorf("cannot listen on %s: %w; choose another address with %s", addr, err, change)
 }

@@ -10,15 +10,15 @@ import (
 )
 
 type mailCmd struct {
-	Peek   mailPeekCmd   `cmd:"" help:"Show what waits for an identity, oldest first, and take nothing."`
-	Skip   mailSkipCmd   `cmd:"" help:"Pass over the oldest messages that wait for an identity, which is not connected: they will not be delivered."`
-	Purge  mailPurgeCmd  `cmd:"" help:"Pass over everything that waits for an identity, which is not connected."`
-	Replay mailReplayCmd `cmd:"" help:"Have the mail of an identity, which is not connected, delivered again."`
+	Peek   mailPeekCmd   `cmd:"" help:"Show an identity's pending messages, oldest first, without consuming them."`
+	Skip   mailSkipCmd   `cmd:"" help:"Skip the oldest pending messages of an offline identity. They will not be delivered."`
+	Purge  mailPurgeCmd  `cmd:"" help:"Skip the whole backlog of an offline identity."`
+	Replay mailReplayCmd `cmd:"" help:"Rewind an offline identity, so that its messages are redelivered."`
 }
 
 // mailOf names whose mail is meant.
 type mailOf struct {
-	Identity string `arg:"" help:"The identity, such as ag::w::i::s; of a workflow engine event::w."`
+	Identity string `arg:"" help:"The identity, such as ag::w::i::s; for a workflow engine, event::w."`
 	outputFlag
 	adminFlags
 }
@@ -31,7 +31,7 @@ func (m *mailOf) check() error {
 }
 
 type mailPeekCmd struct {
-	Limit int `default:"20" placeholder:"N" help:"At most so many."`
+	Limit int `default:"20" placeholder:"N" help:"Maximum number of results."`
 	mailOf
 }
 
@@ -62,10 +62,10 @@ func (c *mailPeekCmd) Run(p *program) error {
 			return err
 		}
 		if request.PageToken != "" {
-			fmt.Fprintf(p.stderr, "more waits; --limit shows more\n")
+			fmt.Fprintf(p.stderr, "more messages are pending; raise --limit to see them\n")
 		}
 		if incomplete {
-			fmt.Fprintf(p.stderr, "gateway: not all: the log could not be read to its end\n")
+			fmt.Fprintf(p.stderr, "gateway: incomplete result: could not read the log to its end\n")
 			return silentError{}
 		}
 		return nil
@@ -82,8 +82,8 @@ func short(s string) string {
 }
 
 type mailSkipCmd struct {
-	Count int    `default:"1" placeholder:"N" help:"How many, at most 500."`
-	To    uint64 `placeholder:"POSITION" help:"Instead: everything up to this position, that one included."`
+	Count int    `default:"1" placeholder:"N" help:"Number of messages to skip, at most 500."`
+	To    uint64 `placeholder:"POSITION" help:"Skip all messages up to and including this position, instead of --count."`
 	mailOf
 }
 
@@ -113,15 +113,15 @@ func (m *mailOf) skip(p *program, request *adminv1.SkipMailRequest) error {
 		}
 		switch {
 		case request.GetAll():
-			fmt.Fprintf(p.stdout, "everything that waited for %s is passed over\n", m.Identity)
+			fmt.Fprintf(p.stdout, "skipped the whole backlog of %s\n", m.Identity)
 		case done.GetSkipped() > 0:
-			what := fmt.Sprintf("%d messages are", done.GetSkipped())
+			what := fmt.Sprintf("%d messages", done.GetSkipped())
 			if done.GetSkipped() == 1 {
-				what = "1 message is"
+				what = "1 message"
 			}
-			fmt.Fprintf(p.stdout, "%s passed over, up to position %d\n", what, done.GetPosition())
+			fmt.Fprintf(p.stdout, "skipped %s, up to position %d\n", what, done.GetPosition())
 		default:
-			fmt.Fprintf(p.stdout, "everything up to position %d is passed over\n", done.GetPosition())
+			fmt.Fprintf(p.stdout, "skipped all messages up to position %d\n", done.GetPosition())
 		}
 		return nil
 	})
@@ -139,8 +139,8 @@ func (c *mailPurgeCmd) Run(p *program) error {
 }
 
 type mailReplayCmd struct {
-	From  *uint64 `placeholder:"POSITION" help:"From this position on."`
-	Since string  `placeholder:"DURATION" help:"Instead: what was sent in the last so long, such as 1h."`
+	From  *uint64 `placeholder:"POSITION" help:"Redeliver from this position."`
+	Since string  `placeholder:"DURATION" help:"Redeliver the messages sent within this duration, such as 1h."`
 	mailOf
 }
 
@@ -151,7 +151,7 @@ func (c *mailReplayCmd) Run(p *program) error {
 	request := &adminv1.ReplayMailRequest{Address: c.Identity}
 	switch {
 	case (c.From != nil) == (c.Since != ""):
-		return usagef("say from where with --from POSITION or --since DURATION, one of them")
+		return usagef("specify exactly one of --from POSITION and --since DURATION")
 	case c.From != nil:
 		request.Start = &adminv1.ReplayMailRequest_FromPosition{FromPosition: *c.From}
 	default:
@@ -170,7 +170,7 @@ func (c *mailReplayCmd) Run(p *program) error {
 		if c.Output == "json" {
 			return table(p, c.Output, []*adminv1.ReplayMailResponse{done}, nil, nil)
 		}
-		fmt.Fprintf(p.stdout, "what %s was sent from position %d on comes again when it connects, unless it has expired\n", c.Identity, done.GetPosition())
+		fmt.Fprintf(p.stdout, "%s will receive its unexpired messages again from position %d when it connects\n", c.Identity, done.GetPosition())
 		return nil
 	})
 }

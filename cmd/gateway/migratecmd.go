@@ -15,9 +15,9 @@ import (
 )
 
 type migrateCmd struct {
-	Up     migrateUpCmd     `cmd:"" help:"Apply every migration that the database does not have."`
-	Down   migrateDownCmd   `cmd:"" help:"Take the newest migration back, with the data that only it can hold."`
-	Status migrateStatusCmd `cmd:"" help:"List the migrations and which of them are applied."`
+	Up     migrateUpCmd     `cmd:"" help:"Apply all pending migrations."`
+	Down   migrateDownCmd   `cmd:"" help:"Roll back the latest migration. This deletes data that the older schema cannot hold."`
+	Status migrateStatusCmd `cmd:"" help:"List the migrations and their status."`
 }
 
 // databaseFlags say which database is meant.
@@ -108,7 +108,7 @@ func applied(ctx context.Context, db *sql.DB) (schema, error) {
 
 type migrateStatusCmd struct {
 	databaseFlags
-	Output string `default:"table" enum:"table,json" help:"table or json."`
+	Output string `default:"table" enum:"table,json" help:"Output format: table or json."`
 }
 
 func (c *migrateStatusCmd) Run(p *program) error {

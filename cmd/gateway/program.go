@@ -41,32 +41,32 @@ func (p *program) name() string {
 
 // commands is the command line.
 type commands struct {
-	Dev     devCmd     `cmd:"" help:"Run a gateway with everything in one directory: no other process, no configuration."`
+	Dev     devCmd     `cmd:"" help:"Run a standalone gateway that keeps all data in one directory and needs no configuration."`
 	Serve   serveCmd   `cmd:"" help:"Run a gateway on RabbitMQ and PostgreSQL."`
-	Migrate migrateCmd `cmd:"" help:"Bring the database's schema up to date, or back."`
-	Token   tokenCmd   `cmd:"" help:"Make and read credentials."`
-	Config  configCmd  `cmd:"" help:"Check and show a configuration without starting anything."`
-	Health  healthCmd  `cmd:"" help:"Ask a gateway on this machine whether it is ready: exits 0 if it is."`
+	Migrate migrateCmd `cmd:"" help:"Apply or roll back database migrations."`
+	Token   tokenCmd   `cmd:"" help:"Create, inspect and revoke tokens."`
+	Config  configCmd  `cmd:"" help:"Validate or print a configuration without starting a gateway."`
+	Health  healthCmd  `cmd:"" help:"Check whether a local gateway is ready. Exits 0 if it is."`
 	Send    sendCmd    `cmd:"" help:"Send one message."`
-	Connect connectCmd `cmd:"" help:"Be a principal: print what arrives and acknowledge it, so that it does not come again."`
+	Connect connectCmd `cmd:"" help:"Connect as a principal, then print and acknowledge each message that arrives."`
 
-	Console   consoleCmd   `cmd:"" help:"Print a link that opens the console in a browser, once and within five minutes."`
-	Sessions  sessionsCmd  `cmd:"" help:"See who is connected, and end sessions."`
-	Tail      tailCmd      `cmd:"" help:"Watch what is stored for an address, and take nothing."`
-	Where     whereCmd     `cmd:"" help:"Say what became of a message: stored, delivered, acked, expired, refused, given up or skipped."`
-	Topics    topicsCmd    `cmd:"" help:"See how much is sent to addresses, and how much waits."`
-	Mail      mailCmd      `cmd:"" help:"See and move what waits for an identity."`
+	Console   consoleCmd   `cmd:"" help:"Print a single-use link to the web console, valid for five minutes."`
+	Sessions  sessionsCmd  `cmd:"" help:"List and disconnect sessions."`
+	Tail      tailCmd      `cmd:"" help:"Watch the messages sent to an address, without consuming them."`
+	Where     whereCmd     `cmd:"" name:"message-status" aliases:"where" help:"Show the status of a message: stored, delivered, acked, expired, refused, given up (dead-lettered) or skipped."`
+	Topics    topicsCmd    `cmd:"" help:"List addresses with their message rate and backlog."`
+	Mail      mailCmd      `cmd:"" name:"backlog" aliases:"mail" help:"Inspect, skip or replay an identity's backlog of pending messages."`
 	Dead      deadCmd      `cmd:"" name:"dead-letters" help:"List, replay or purge dead letters."`
 	Pools     poolsCmd     `cmd:"" help:"List worker pools with their backlog, or delete a pool."`
-	Workspace workspaceCmd `cmd:"" help:"Create and delete workspaces, and say who is in them."`
-	Key       keyCmd       `cmd:"" help:"Make, list and revoke API keys."`
-	Rule      ruleCmd      `cmd:"" help:"Say who may do what, beyond what the kinds of principals may."`
-	Tasks     tasksCmd     `cmd:"" help:"See how tasks stand, follow one, and have it done again or end it."`
-	Grant     grantCmd     `cmd:"" help:"Say who may act for whom."`
-	Impl      implCmd      `cmd:"" help:"Say which agents and tasks are started when mail waits for them, and how."`
-	Audit     auditCmd     `cmd:"" help:"See what was recorded: connections, refusals, what operators did."`
+	Workspace workspaceCmd `cmd:"" help:"Manage workspaces and their members."`
+	Key       keyCmd       `cmd:"" help:"Create, list and revoke API keys."`
+	Rule      ruleCmd      `cmd:"" help:"Manage the access rules that refine the default permissions."`
+	Tasks     tasksCmd     `cmd:"" help:"Create, inspect, retry and cancel tasks."`
+	Grant     grantCmd     `cmd:"" help:"Manage authority grants, which let one principal act on behalf of another."`
+	Impl      implCmd      `cmd:"" help:"Manage the implementations that are launched on demand."`
+	Audit     auditCmd     `cmd:"" help:"Read the audit log: connections, denials and operator actions."`
 
-	Bench benchCmd `cmd:"" help:"Measure a running gateway by the messages that it lets through."`
+	Bench benchCmd `cmd:"" help:"Measure the throughput and latency of a running gateway."`
 
 	Version versionCmd `cmd:"" help:"Print the version."`
 }
@@ -95,7 +95,7 @@ func run(args []string, p *program) (code int) {
 	var c commands
 	parser, err := kong.New(&c,
 		kong.Name("gateway"),
-		kong.Description("Aether Gateway: messages between agents, tasks, users and services, over one gRPC stream each."),
+		kong.Description("Aether Gateway: durable, authorised messaging between agents, tasks, users and services over gRPC."),
 		kong.Writers(p.stdout, p.stderr),
 		kong.Exit(func(code int) { panic(exited{code}) }),
 		kong.ConfigureHelp(kong.HelpOptions{Compact: true}),
@@ -144,14 +144,16 @@ func (p *program) fail(err error, command *kong.Node) int {
 	switch {
 	case errors.As(err, &silent):
 	case errors.As(err, &usage):
-		help := p.name()
-		if command != nil {
-			help += strings.TrimPrefix(command.FullPath(), "gateway")
+		// kong's FullPath would include the aliases, in parentheses.
+		path := ""
+		for n := command; n != nil && n.Parent != nil; n = n.Parent {
+			path = " " + n.Name + path
 		}
+		help := p.name() + path
 		fmt.Fprintf(p.stderr, "gateway: %s\nTry `%s --help`.\n", lines(usage.text), help)
 		return exitUsage
 	case errors.As(err, &problems):
-		fmt.Fprintf(p.stderr, "gateway: the configuration cannot be used:\n")
+		fmt.Fprintf(p.stderr, "gateway: invalid configuration:\n")
 		for _, problem := range problems {
 			fmt.Fprintf(p.stderr, "  %s\n", lines(problem.String()))
 		}

@@ -63,7 +63,7 @@ func (f *clientFlags) address(p *program) (addr, from string, err error) {
 	}
 	for one := range strings.SplitSeq(addr, ",") {
 		if one == "" {
-			return addr, from, usagef("%s %s: an address is empty; separate several by commas, such as 10.0.0.1:50051,10.0.0.2:50051", from, addr)
+			return addr, from, usagef("%s %s: an address is empty; separate addresses with commas, such as 10.0.0.1:50051,10.0.0.2:50051", from, addr)
 		}
 		if err := checkTarget(one, from); err != nil {
 			return addr, from, err
@@ -96,10 +96,10 @@ func checkTarget(addr, from string) error {
 		return nil // a gRPC target
 	}
 	if scheme, rest, found := strings.Cut(addr, "://"); found {
-		return usagef("%s %s: give it as HOST:PORT, without %s://, such as %s", from, addr, scheme, strings.TrimRight(rest, "/"))
+		return usagef("%s %s: expected HOST:PORT, without %s://, such as %s", from, addr, scheme, strings.TrimRight(rest, "/"))
 	}
 	if _, port, err := net.SplitHostPort(addr); err != nil || port == "" {
-		return usagef("%s %s: give it as HOST:PORT, such as %s", from, addr, net.JoinHostPort(strings.Trim(strings.TrimSuffix(addr, ":"), "[]"), "50051"))
+		return usagef("%s %s: expected HOST:PORT, such as %s", from, addr, net.JoinHostPort(strings.Trim(strings.TrimSuffix(addr, ":"), "[]"), "50051"))
 	}
 	return nil
 }
@@ -111,7 +111,7 @@ func (f *clientFlags) patience(def time.Duration) (time.Duration, error) {
 	}
 	d, err := config.ParseDuration(f.Timeout)
 	if err != nil || d <= 0 {
-		return 0, usagef("--timeout: %q is no positive duration", f.Timeout)
+		return 0, usagef("--timeout: %q is not a positive duration", f.Timeout)
 	}
 	return d, nil
 }
@@ -159,13 +159,13 @@ func (t *target) explain(err error) error {
 	case client.IsUnauthenticated(err):
 		todo = t.credentialRefused(err.Error())
 	case client.IsDuplicateIdentity(err):
-		todo = "end the other session, or connect under another name (for a user, another window); if its gateway has just died, try again in 5 s"
+		todo = "end the other session, or connect as another identity (for a user, another window); if its gateway just crashed, retry in 5 s"
 	case closedInHandshake(err.Error()):
-		todo = "if the gateway at " + t.place() + " serves TLS, name the authority of its certificate with --ca or AETHER_CA"
+		todo = "if the gateway at " + t.place() + " uses TLS, pass its CA certificate with --ca or AETHER_CA"
 	case unreachable(err, code):
-		todo = "is a gateway running at " + t.place() + "? " + t.howToStart() + ", or name another with --addr or AETHER_ADDR"
+		todo = "is a gateway running at " + t.place() + "? " + t.howToStart() + ", or set another address with --addr or AETHER_ADDR"
 	case code == client.CodeUnavailable:
-		todo = "there is a gateway at " + t.place() + ", but it cannot serve now: its log, and /readyz on its operators' port, say why"
+		todo = "there is a gateway at " + t.place() + ", but it is not ready: check its log and /readyz on its ops port"
 	}
 	if todo == "" {
 		return err
@@ -192,7 +192,7 @@ func (t *target) explainClaim(err error) error {
 	case !client.IsPermission(err):
 		return err
 	case strings.Contains(err.Error(), "no member"):
-		return fmt.Errorf("%w\nan operator keeps the user out, whatever the credential says: `%s workspace members WORKSPACE` shows it, and --unrule USER takes it back", err, t.name)
+		return fmt.Errorf("%w\nan operator removed the user, which overrides the credential: `%s workspace members WORKSPACE` shows the override, and --clear-override USER clears it", err, t.name)
 	}
 	return fmt.Errorf("%w\nthe credential must cover %s; %s", err, t.who, t.otherCredential())
 }
@@ -202,30 +202,30 @@ func (t *target) explainClaim(err error) error {
 func (t *target) credentialRefused(why string) string {
 	switch {
 	case t.apiKey:
-		return "the API key of " + t.token + " has been revoked, has expired, or was never made: `" + t.name + " key list` shows an operator which are good, and `" +
-			t.name + " key create` makes another" + t.unset()
+		return "the API key from " + t.token + " is revoked, expired or unknown: `" + t.name + " key list` shows an operator the valid keys, and `" +
+			t.name + " key create` creates a new one" + t.unset()
 	case strings.Contains(why, "revoked") && t.token == "":
-		return "an operator has just taken back what is made with " + t.keyFrom + " for " + t.who + "; a credential that is made from the next second on counts"
+		return "an operator just revoked the tokens signed with " + t.keyFrom + " for " + t.who + "; retry in a second to use a new token"
 	case strings.Contains(why, "revoked"):
-		return "an operator has taken the credential of " + t.token + " back: `" + t.name + " token create` makes another" + t.unset()
+		return "an operator revoked the credential from " + t.token + ": `" + t.name + " token create` creates a new one" + t.unset()
 	case t.token == certificateFlag:
-		return "the certificate of " + certificateFlag + " stands in for a credential only if auth.certificates of the gateway at " + t.place() + " has an entry for it"
+		return "the certificate from " + certificateFlag + " is accepted as a credential only if auth.certificates of the gateway at " + t.place() + " has an entry for it"
 	case t.token == "":
-		return "the credential was made with " + t.keyFrom + ", which is not a key of the gateway at " + t.place() +
-			": name its key with --key-file or --data-dir, or give a credential with --token or AETHER_TOKEN"
+		return "the credential was signed with " + t.keyFrom + ", which is not a key of the gateway at " + t.place() +
+			": specify the gateway's key with --key-file or --data-dir, or pass a credential with --token or AETHER_TOKEN"
 	case strings.Contains(why, "expired"):
-		return "the credential of " + t.token + " has expired: make a new one with `" + t.name + " token create`" + t.unset()
+		return "the credential from " + t.token + " has expired: create a new one with `" + t.name + " token create`" + t.unset()
 	}
-	return "the credential of " + t.token + " must be signed with a key of the gateway at " + t.place() + ": `" + t.name +
-		" token create` with its --data-dir or --key-file makes one" + t.unset()
+	return "the credential from " + t.token + " must be signed with a key of the gateway at " + t.place() + ": `" + t.name +
+		" token create` with its --data-dir or --key-file creates one" + t.unset()
 }
 
 // otherCredential says how to get one that covers the principal.
 func (t *target) otherCredential() string {
 	if t.token == "" {
-		return "it was made with " + t.keyFrom
+		return "it was signed with " + t.keyFrom
 	}
-	return "this one came from " + t.token + ": make another with `" + t.name + " token create`" + t.unset()
+	return "this one came from " + t.token + ": create another with `" + t.name + " token create`" + t.unset()
 }
 
 // unset is the usual way out of a variable that was set for another command.
@@ -233,7 +233,7 @@ func (t *target) unset() string {
 	if t.token != "AETHER_TOKEN" {
 		return ""
 	}
-	return ", or `unset AETHER_TOKEN` to have one made with " + t.keyFrom
+	return ", or `unset AETHER_TOKEN` to use a token signed with " + t.keyFrom
 }
 
 // closedInHandshake reports whether a gRPC error says that the server closed a

@@ -45,7 +45,7 @@ func TestAddressAdvice(t *testing.T) {
 	if how := both.howToStart(); strings.Contains(how, "dev") {
 		t.Errorf("several gateways: %s", how)
 	}
-	if _, _, err := (&clientFlags{Addr: "127.0.0.1:1,"}).address(&program{}); err == nil || !strings.Contains(err.Error(), "separate several by commas") {
+	if _, _, err := (&clientFlags{Addr: "127.0.0.1:1,"}).address(&program{}); err == nil || !strings.Contains(err.Error(), "separate addresses with commas") {
 		t.Errorf("an empty address: %v", err)
 	}
 }

@@ -9,18 +9,18 @@ import (
 )
 
 type ruleCmd struct {
-	Add     ruleAddCmd     `cmd:"" help:"Add a rule. A denial always wins; an allowance opens services, bridges and other workspaces."`
+	Add     ruleAddCmd     `cmd:"" help:"Add a rule. Deny rules always win. Allow rules give access to services, bridges and other workspaces."`
 	List    ruleListCmd    `cmd:"" help:"List the rules."`
 	Remove  ruleRemoveCmd  `cmd:"" help:"Remove a rule."`
-	Explain ruleExplainCmd `cmd:"" help:"Say why somebody may, or may not, send to an address."`
+	Explain ruleExplainCmd `cmd:"" help:"Explain why a principal may or may not send to an address."`
 }
 
 type ruleAddCmd struct {
 	Effect    string `arg:"" enum:"allow,deny" help:"allow or deny."`
-	Principal string `required:"" placeholder:"PATTERN" help:"Whom it is about, by a pattern over identities: 'us::alice::*', 'ag::w::*::*'."`
-	Address   string `required:"" placeholder:"PATTERN" help:"Which addresses it is about: 'sv::billing::*'."`
+	Principal string `required:"" placeholder:"PATTERN" help:"A pattern for the identities that the rule applies to, such as 'us::alice::*' or 'ag::w::*::*'."`
+	Address   string `required:"" placeholder:"PATTERN" help:"A pattern for the addresses that the rule applies to, such as 'sv::billing::*'."`
 	Action    string `default:"send" placeholder:"ACTION" help:"send, observe, kv:read, kv:write, task:manage, grant:issue or status:read (default: send)."`
-	Grammar   string `default:"strict" enum:"strict,subtree" help:"How the patterns are read: strict, '*' is one segment; subtree, a last '*' is one or more (default: strict)."`
+	Grammar   string `default:"strict" enum:"strict,subtree" help:"Pattern grammar: in strict, '*' is one segment; in subtree, a final '*' is one or more (default: strict)."`
 	Note      string `placeholder:"TEXT" help:"Why."`
 	outputFlag
 	adminFlags
@@ -35,7 +35,7 @@ func (c *ruleAddCmd) Run(p *program) error {
 			return err
 		}
 		if !added.GetCreated() {
-			fmt.Fprintf(p.stderr, "there was a rule that says the same\n")
+			fmt.Fprintf(p.stderr, "an identical rule already exists\n")
 		}
 		for _, w := range added.GetWarnings() {
 			fmt.Fprintf(p.stderr, "gateway: warning: %s\n", lines(w.GetText()))
@@ -68,7 +68,7 @@ func (c *ruleListCmd) Run(p *program) error {
 }
 
 type ruleRemoveCmd struct {
-	ID int64 `arg:"" help:"The rule's id, as rule list shows it."`
+	ID int64 `arg:"" help:"The rule id, from rule list."`
 	outputFlag
 	adminFlags
 }
@@ -84,9 +84,9 @@ func (c *ruleRemoveCmd) Run(p *program) error {
 }
 
 type ruleExplainCmd struct {
-	Identity  string   `arg:"" help:"Who would send, such as us::alice::cli."`
-	Address   string   `arg:"" help:"To whom."`
-	Workspace []string `sep:"none" placeholder:"W" help:"A workspace of its credential, '*' for all; of a user the first is where it is (default: where its session is, else the address's)."`
+	Identity  string   `arg:"" help:"The sender, such as us::alice::cli."`
+	Address   string   `arg:"" help:"The target address."`
+	Workspace []string `sep:"none" placeholder:"W" help:"A workspace of the sender's credential, or '*' for all; for a user, the first is the current workspace (default: the session's workspace, else the address's)."`
 	outputFlag
 	adminFlags
 }

@@ -30,7 +30,7 @@ type startup struct {
 }
 
 // errSecondSignal ends the process without waiting for anything.
-var errSecondSignal = errors.New("a second signal: exiting at once")
+var errSecondSignal = errors.New("second signal received; exiting immediately")
 
 // serve runs a gateway until a signal comes.
 func (p *program) serve(s startup) error {
@@ -50,7 +50,7 @@ func (p *program) serve(s startup) error {
 		select {
 		case err := <-finished:
 			if err != nil {
-				s.log.Info("the start was interrupted", "error", err)
+				s.log.Info("startup interrupted", "error", err)
 			}
 			s.log.Info("stopped")
 			return nil

@@ -194,7 +194,7 @@ func (g *running) join(ctx context.Context) error {
 	defer cancel()
 	err := g.core.Load().Join(ctx)
 	if errors.Is(err, presence.ErrInstanceInUse) {
-		return fmt.Errorf("another gateway runs with the instance id %q: give each its own instance_id, or stop that one", instanceID(g.cfg))
+		return fmt.Errorf("another gateway is running with the instance id %q: give each its own instance_id, or stop the other one", instanceID(g.cfg))
 	}
 	return err
 }
@@ -240,9 +240,9 @@ func logTrouble(r *router.Router) error {
 		}
 	}
 	if err := r.Rules().Trouble(); err != nil {
-		return fmt.Errorf("is there, and the rules are not known: %w", err)
+		return fmt.Errorf("is available, but the rules are not loaded: %w", err)
 	}
-	return errors.New("it is being read back")
+	return errors.New("recent entries are still being read")
 }
 
 // refused reports whether leases will not be had by waiting.
@@ -271,7 +271,7 @@ func (g *running) readyChanged(ready bool) {
 	case ready:
 		g.log.Info("ready")
 	case !g.stopping.Load():
-		g.log.Warn("not ready; /readyz on the operators' port says why")
+		g.log.Warn("not ready; see /readyz on the ops port for the reason")
 	}
 }
 
@@ -379,6 +379,6 @@ func (g *running) stop() {
 		errs = append(errs, g.backend.close())
 	}
 	if err := errors.Join(errs...); err != nil {
-		g.log.Warn("the gateway did not end cleanly", "error", err)
+		g.log.Warn("the gateway did not shut down cleanly", "error", err)
 	}
 }

@@ -16,14 +16,14 @@ import (
 )
 
 type sendCmd struct {
-	To        string `required:"" placeholder:"ADDRESS" help:"Whom to send to."`
+	To        string `required:"" placeholder:"ADDRESS" help:"The target address."`
 	Text      string `help:"The payload, as text."`
-	Stdin     bool   `help:"Take the payload from standard input."`
-	Type      string `default:"" help:"chat, control, tool_call, event, metric or opaque (default: chat; event and metric where the address takes nothing else)."`
-	MessageID string `placeholder:"ID" help:"The message's id; a repeat with the same id is stored once."`
+	Stdin     bool   `help:"Read the payload from standard input."`
+	Type      string `default:"" help:"chat, control, tool_call, event, metric or opaque (default: chat; event or metric for addresses that accept only that type)."`
+	MessageID string `placeholder:"ID" help:"The message id; the gateway deduplicates retries with the same id."`
 	Subject   string `placeholder:"SUBJECT" help:"The dotted subject."`
-	Wait      bool   `help:"Wait for the answer and print it: the message whose correlation id is this one's, as Reply of the SDK sends it."`
-	Output    string `default:"text" enum:"text,json" help:"text or json."`
+	Wait      bool   `help:"Wait for the reply and print it. The reply is the message with the same correlation id, as the SDK's Reply sends it."`
+	Output    string `default:"text" enum:"text,json" help:"Output format: text or json."`
 	clientFlags
 }
 
@@ -33,7 +33,7 @@ var types = map[string]client.Type{
 
 func (c *sendCmd) Run(p *program) error {
 	if (c.Text != "") == c.Stdin {
-		return usagef("say what to send with --text TEXT or --stdin, one of them")
+		return usagef("specify exactly one of --text TEXT and --stdin")
 	}
 	if _, err := address.Parse(c.To); err != nil {
 		return usagef("--to: %v", err)
@@ -52,7 +52,7 @@ func (c *sendCmd) Run(p *program) error {
 			return err
 		}
 		if len(payload) > config.MaxPayloadLimit {
-			return fmt.Errorf("the payload is larger than %d bytes, the most that a gateway takes", config.MaxPayloadLimit)
+			return fmt.Errorf("the payload is larger than %d bytes, the maximum for any gateway", config.MaxPayloadLimit)
 		}
 	}
 	ctx, cancel := p.untilSignal()
@@ -128,13 +128,13 @@ const waitWindow = 10_000
 func (c *sendCmd) request(ctx context.Context, p *program, conn *client.Client, to *target, payload []byte, options []client.SendOption) error {
 	answer, err := conn.Request(ctx, c.To, payload, options...)
 	if failed, ok := errors.AsType[*startError](context.Cause(ctx)); ok && err != nil {
-		return fmt.Errorf("%w\nthe message is stored for it; `%s tasks list --identity %s` shows its starts", failed, to.name, c.To)
+		return fmt.Errorf("%w\nthe message is stored; `%s tasks list --identity %s` shows the receiver's launches", failed, to.name, c.To)
 	}
 	if e, ok := errors.AsType[*client.Error](err); ok && e.Details["reason"] == "no_consumers" {
 		return err
 	}
 	if client.CodeOf(err) == client.CodeNoReply {
-		return fmt.Errorf("%w\nthe message may be stored, and answered later: the answer then waits for %s, where `%s connect` shows it", err, to.who, to.name)
+		return fmt.Errorf("%w\nthe message may be stored and answered later: the reply is then queued for %s, and `%s connect` shows it", err, to.who, to.name)
 	}
 	if err != nil {
 		return to.explain(err)
@@ -146,7 +146,7 @@ func (c *sendCmd) request(ctx context.Context, p *program, conn *client.Client, 
 type startError struct{ who, why string }
 
 func (e *startError) Error() string {
-	return fmt.Sprintf("%s does not run and could not be started: %s", printable(e.who), printable(e.why))
+	return fmt.Sprintf("%s is offline and could not be launched: %s", printable(e.who), printable(e.why))
 }
 
 // notStarted returns an error if a notice says that the start of an identity has
@@ -169,7 +169,7 @@ func (c *sendCmd) options() ([]client.SendOption, error) {
 	case known:
 		options = append(options, client.WithType(t))
 	case c.Type != "":
-		return nil, usagef("--type %s does not exist; it is chat, control, tool_call, event, metric or opaque", c.Type)
+		return nil, usagef("unknown --type %s; expected chat, control, tool_call, event, metric or opaque", c.Type)
 	case !strings.HasPrefix(c.To, "event::") && !strings.HasPrefix(c.To, "metric::"):
 		options = append(options, client.WithType(client.Chat))
 	}

@@ -9,8 +9,8 @@ import (
 
 // listenFlags set the ports of dev and serve.
 type listenFlags struct {
-	GRPCAddr string `name:"grpc-addr" placeholder:"HOST:PORT" help:"Where clients connect; port 0 picks a free one (default: 127.0.0.1:50051)."`
-	HTTPAddr string `name:"http-addr" placeholder:"HOST:PORT" help:"The HTTP port (default: 127.0.0.1:8080)."`
+	GRPCAddr string `name:"grpc-addr" placeholder:"HOST:PORT" help:"The gRPC listen address; port 0 picks a free port (default: 127.0.0.1:50051)."`
+	HTTPAddr string `name:"http-addr" placeholder:"HOST:PORT" help:"The HTTP listen address (default: 127.0.0.1:8080)."`
 }
 
 func (f *listenFlags) flags() map[string]string {
@@ -27,7 +27,7 @@ func (f *listenFlags) flags() map[string]string {
 type serveCmd struct {
 	Config string `placeholder:"FILE" help:"A YAML file; the environment overrides it."`
 	listenFlags
-	Migrate bool `help:"Bring the database's schema up to date first."`
+	Migrate bool `help:"Apply pending database migrations first."`
 }
 
 func (c *serveCmd) Run(p *program) error {
@@ -42,7 +42,7 @@ func (c *serveCmd) Run(p *program) error {
 	log := newLogger(p.stderr, cfg.Log.Level, cfg.Log.Format)
 	logNotes(log, cfg)
 	if cfg.Redis.URL == "" {
-		log.Info("redis.url is not set: this gateway serves alone and keeps leases in its memory")
+		log.Info("redis.url is not set: running as a single gateway with in-memory leases")
 	}
 	w := newWaits(cfg, log)
 	return p.serve(startup{

@@ -126,7 +126,7 @@ func TestServePortsFirst(t *testing.T) {
 		"AETHER_GRPC_ADDR=" + taken.Addr().String(), "AETHER_HTTP_ADDR=127.0.0.1:0", "AETHER_OPS_ADDR=off", "AETHER_POSTGRES_URL=" + db.URL(),
 		"AETHER_RABBITMQ_STREAM_URL=rabbitmq-stream://guest:guest@127.0.0.1:1", "AETHER_JWT_KEY_FILE=" + key,
 	}
-	if code, _, stderr := command(environ, "", "serve", "--migrate"); code != 1 || !strings.Contains(stderr, "is taken by another process") {
+	if code, _, stderr := command(environ, "", "serve", "--migrate"); code != 1 || !strings.Contains(stderr, "is in use by another process") {
 		t.Errorf("exit %d\n%s", code, stderr)
 	}
 	if _, stdout, stderr := command(environ, "", "migrate", "status"); !strings.Contains(stdout+stderr, "not applied") {
@@ -156,7 +156,7 @@ func TestServeTwo(t *testing.T) {
 	if code, _, stderr := command(append(environ, "AETHER_INSTANCE_ID=b"), "", "serve"); code != 1 || !strings.Contains(stderr, `instance id \"b\"`) && !strings.Contains(stderr, `instance id "b"`) {
 		t.Errorf("the same instance id: exit %d\n%s", code, stderr)
 	}
-	if code, _, stderr := command(alone, "", "serve"); code != 1 || !strings.Contains(stderr, "another gateway serves on this database") {
+	if code, _, stderr := command(alone, "", "serve"); code != 1 || !strings.Contains(stderr, "another gateway is using this database") {
 		t.Errorf("without Redis: exit %d\n%s", code, stderr)
 	}
 	// Without Redis nobody is given a lease, and operators see why.

@@ -7,14 +7,14 @@ import (
 )
 
 type sessionsCmd struct {
-	List sessionsListCmd `cmd:"" help:"List who is connected, to whichever gateway."`
-	Kick sessionsKickCmd `cmd:"" help:"End a session. Its client is told not to come back by itself; to keep somebody out, revoke the credential."`
+	List sessionsListCmd `cmd:"" help:"List the sessions on all gateways."`
+	Kick sessionsKickCmd `cmd:"" help:"Disconnect a session. Its client does not reconnect automatically; to block the client, revoke its credential."`
 }
 
 type sessionsListCmd struct {
-	Workspace string `placeholder:"W" help:"Only those that are in this workspace."`
-	Kind      string `placeholder:"KIND" help:"Only those of this kind: agent, unique_task, non_unique_task, user, workflow_engine, metrics_bridge, orchestrator, service, bridge."`
-	Identity  string `placeholder:"PREFIX" help:"Only those whose identity begins so, such as ag::w::."`
+	Workspace string `placeholder:"W" help:"Only sessions in this workspace."`
+	Kind      string `placeholder:"KIND" help:"Only sessions of this kind: agent, unique_task, non_unique_task, user, workflow_engine, metrics_bridge, orchestrator, service, bridge."`
+	Identity  string `placeholder:"PREFIX" help:"Only identities with this prefix, such as ag::w::."`
 	outputFlag
 	adminFlags
 }
@@ -45,7 +45,7 @@ func printSessions(p *program, output string, all []*adminv1.Session) error {
 
 type sessionsKickCmd struct {
 	Target string `arg:"" name:"session-or-identity" help:"A session id, or an identity such as ag::w::i::s."`
-	Reason string `placeholder:"TEXT" help:"What the client is told."`
+	Reason string `placeholder:"TEXT" help:"The reason, which the client receives."`
 	outputFlag
 	adminFlags
 }

@@ -14,9 +14,9 @@ import (
 
 type tailCmd struct {
 	Address string   `arg:"" help:"The address to observe, such as ag::w::i::s or ga::w."`
-	Output  string   `default:"text" enum:"text,json" help:"text, or json with one object a line."`
-	Subject []string `sep:"none" placeholder:"FILTER" help:"Only messages of such subjects: * is one segment, a final # any number. May be repeated."`
-	Count   int      `placeholder:"N" help:"End after N messages."`
+	Output  string   `default:"text" enum:"text,json" help:"Output format: text, or json (one object per line)."`
+	Subject []string `sep:"none" placeholder:"FILTER" help:"Only messages whose subject matches: * is one segment, a final # any number. Repeatable."`
+	Count   int      `placeholder:"N" help:"Exit after N messages."`
 	adminFlags
 }
 
@@ -39,10 +39,10 @@ func (c *tailCmd) Run(p *program) error {
 				return o.ended(ctx, err)
 			}
 			if r.GetDropped() > 0 {
-				fmt.Fprintf(p.stderr, "%d messages are missing here: this command did not keep up\n", r.GetDropped())
+				fmt.Fprintf(p.stderr, "%d messages dropped: this command fell behind\n", r.GetDropped())
 			}
 			if r.GetMessage() == nil {
-				fmt.Fprintf(p.stderr, "observing %s%s; what is stored from now on is shown\n", printable(c.Address), c.narrowed())
+				fmt.Fprintf(p.stderr, "observing %s%s; showing new messages\n", printable(c.Address), c.narrowed())
 				continue
 			}
 			n++

@@ -11,15 +11,15 @@ import (
 )
 
 type tasksCreateCmd struct {
-	For      string            `placeholder:"IDENTITY" help:"Who is to do it, connected or not, such as ag::demo::writer::1."`
-	Pool     string            `placeholder:"IMPLEMENTATION" help:"The implementation of which one worker is to do it."`
-	Type     string            `placeholder:"T" help:"What sort of task it is, for those who do it."`
+	For      string            `placeholder:"IDENTITY" help:"The identity that runs the task, online or offline, such as ag::demo::writer::1."`
+	Pool     string            `placeholder:"IMPLEMENTATION" help:"The implementation whose worker pool runs the task."`
+	Type     string            `placeholder:"T" help:"The task type, which the worker receives."`
 	Text     string            `help:"The payload, as text."`
-	Meta     map[string]string `mapsep:"none" placeholder:"K=V" help:"Metadata; may be repeated."`
-	Param    map[string]string `mapsep:"none" placeholder:"K=V" help:"A launch parameter for who has to be started, where the registry lets it be set; may be repeated."`
-	Once     string            `placeholder:"KEY" help:"A repeated command with the same key returns the task of the first."`
-	Attempts int               `default:"1" placeholder:"N" help:"How often it is tried."`
-	Output   string            `default:"text" enum:"text,json" help:"text, which is the task's id alone, or json."`
+	Meta     map[string]string `mapsep:"none" placeholder:"K=V" help:"Metadata; repeatable."`
+	Param    map[string]string `mapsep:"none" placeholder:"K=V" help:"Override a launch parameter that the implementation's entry marks as overridable; repeatable."`
+	Once     string            `placeholder:"KEY" help:"An idempotency key: a retry with the same key returns the original task."`
+	Attempts int               `default:"1" placeholder:"N" help:"Maximum number of attempts."`
+	Output   string            `default:"text" enum:"text,json" help:"Output format: text (only the task id) or json."`
 	clientFlags
 }
 
@@ -27,7 +27,7 @@ type tasksCreateCmd struct {
 func (c *tasksCreateCmd) Run(p *program) error {
 	switch {
 	case (c.For == "") == (c.Pool == ""):
-		return usagef("say who is to do it with --for IDENTITY or --pool IMPLEMENTATION, one of them")
+		return usagef("specify exactly one of --for IDENTITY and --pool IMPLEMENTATION")
 	case c.Attempts < 1 || c.Attempts > 100:
 		return usagef("--attempts must be 1 to 100")
 	}

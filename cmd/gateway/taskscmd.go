@@ -13,20 +13,20 @@ import (
 )
 
 type tasksCmd struct {
-	Create tasksCreateCmd `cmd:"" help:"Create a task for an identity or for one worker of an implementation, and print its id."`
-	List   tasksListCmd   `cmd:"" help:"List tasks, the newest first."`
-	Show   tasksShowCmd   `cmd:"" help:"Show all that is known of a task."`
-	Watch  tasksWatchCmd  `cmd:"" help:"Follow a task, with a bar of its progress, until it has ended."`
-	Retry  tasksRetryCmd  `cmd:"" help:"Have a task that has ended done again, as a new attempt."`
-	Cancel tasksCancelCmd `cmd:"" help:"End a task."`
+	Create tasksCreateCmd `cmd:"" help:"Create a task for an identity or a worker pool, and print its id."`
+	List   tasksListCmd   `cmd:"" help:"List tasks, newest first."`
+	Show   tasksShowCmd   `cmd:"" help:"Show the details of a task."`
+	Watch  tasksWatchCmd  `cmd:"" help:"Show a task's progress until it ends."`
+	Retry  tasksRetryCmd  `cmd:"" help:"Retry an ended task as a new attempt."`
+	Cancel tasksCancelCmd `cmd:"" help:"Cancel a task."`
 }
 
 type tasksListCmd struct {
-	Workspace string   `placeholder:"W" help:"Only those of this workspace."`
-	Status    []string `placeholder:"S" help:"Only those with this status, such as queued, running or failed; may be repeated."`
-	Identity  string   `placeholder:"WHO" help:"Only those that this identity has created, works on or is to do."`
-	Type      string   `placeholder:"T" help:"Only those of this type."`
-	Limit     int      `default:"100" placeholder:"N" help:"At most so many; 0 is all."`
+	Workspace string   `placeholder:"W" help:"Only tasks in this workspace."`
+	Status    []string `placeholder:"S" help:"Only tasks with this status, such as queued, running or failed; repeatable."`
+	Identity  string   `placeholder:"WHO" help:"Only tasks whose creator, worker or target is this identity."`
+	Type      string   `placeholder:"T" help:"Only tasks of this type."`
+	Limit     int      `default:"100" placeholder:"N" help:"Maximum number of results; 0 means all."`
 	outputFlag
 	adminFlags
 }
@@ -91,7 +91,7 @@ func (c *tasksCancelCmd) Run(p *program) error { return c.move(p, "cancel") }
 
 type moveTask struct {
 	Task   string `arg:"" help:"The id of the task."`
-	Reason string `placeholder:"WHY" help:"What its creator is told."`
+	Reason string `placeholder:"WHY" help:"The reason, which the task's creator receives."`
 	outputFlag
 	adminFlags
 }
@@ -108,7 +108,7 @@ func (c *moveTask) move(p *program, action string) error {
 
 type tasksWatchCmd struct {
 	Task   string `arg:"" help:"The id of the task."`
-	Output string `default:"text" enum:"text,json" help:"text, or json with one object a line."`
+	Output string `default:"text" enum:"text,json" help:"Output format: text, or json (one object per line)."`
 	adminFlags
 }
 

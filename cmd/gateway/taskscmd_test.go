@@ -45,7 +45,7 @@ func taskCommands(t *testing.T, dir, addr string) {
 	if task, err := boss.Task(t.Context(), made); err != nil || task.Creator != "us::clerk::cli" || task.Metadata["k"] != "v" || task.Type != "errand" || task.Worker != boss.Address() {
 		t.Errorf("created by the command: %+v, %v", task, err)
 	}
-	failing(t, 2, "--for IDENTITY or --pool IMPLEMENTATION", "tasks", "create", "--data-dir", dir, "--as", "us::clerk::cli")
+	failing(t, 2, "--for IDENTITY and --pool IMPLEMENTATION", "tasks", "create", "--data-dir", dir, "--as", "us::clerk::cli")
 	failing(t, 2, "--for:", "tasks", "create", "--data-dir", dir, "--as", "us::clerk::cli", "--for", "nonsense")
 	watch := begin(t, nil, "tasks", "watch", id, "--data-dir", dir)
 	if line, err := watch.stdout.ReadString('\n'); err != nil || !strings.HasPrefix(line, "queued  attempt 1/1") {
@@ -65,7 +65,7 @@ func taskCommands(t *testing.T, dir, addr string) {
 	}
 	only("queued", 2, "retry", id)
 	only("cancelled", 2, "cancel", id)
-	failing(t, 1, "the task is cancelled: it has ended already", "tasks", "cancel", id, "--data-dir", dir)
+	failing(t, 1, "the task is cancelled: it has already ended", "tasks", "cancel", id, "--data-dir", dir)
 	for _, command := range []string{"show", "watch", "retry", "cancel"} {
 		failing(t, 1, "there is no such task", "tasks", command, "none", "--data-dir", dir)
 	}

@@ -18,17 +18,17 @@ import (
 var noContext = context.Background()
 
 type tokenCmd struct {
-	Create  tokenCreateCmd  `cmd:"" help:"Print a credential, and nothing else, on standard output."`
-	Inspect tokenInspectCmd `cmd:"" help:"Show what a credential says, and whether it is good."`
-	Revoke  tokenRevokeCmd  `cmd:"" help:"Take credentials back before they expire; sessions that go on them end, on every gateway."`
+	Create  tokenCreateCmd  `cmd:"" help:"Create a token and print only the token to standard output."`
+	Inspect tokenInspectCmd `cmd:"" help:"Show a token's claims and whether it is valid."`
+	Revoke  tokenRevokeCmd  `cmd:"" help:"Revoke credentials and end their sessions on every gateway."`
 }
 
 // identityFlags name a principal part by part.
 type identityFlags struct {
 	Kind      string   `placeholder:"KIND" help:"agent, task, user, workflow_engine, metrics_bridge, orchestrator, service, bridge or operator."`
-	Workspace []string `sep:"none" placeholder:"W" help:"The workspace; may be given several times where the kind allows it."`
+	Workspace []string `sep:"none" placeholder:"W" help:"The workspace; repeatable if the kind allows several."`
 	Impl      string   `placeholder:"I" help:"The implementation."`
-	Spec      string   `placeholder:"S" help:"The specifier, or the instance of a workflow engine or metrics bridge; '*' in it stands for anything."`
+	Spec      string   `placeholder:"S" help:"The specifier, or the instance of a workflow engine or metrics bridge; '*' is a wildcard."`
 	User      string   `placeholder:"U" help:"The user id."`
 }
 
@@ -55,9 +55,9 @@ func (f *identityFlags) check() error {
 	need, ok := needs[f.Kind]
 	if !ok {
 		if f.Kind == "" {
-			return usagef("--kind is missing; it is one of %s", strings.Join(kinds, ", "))
+			return usagef("--kind is missing; expected one of %s", strings.Join(kinds, ", "))
 		}
-		return usagef("--kind %s does not exist; it is one of %s", f.Kind, strings.Join(kinds, ", "))
+		return usagef("unknown --kind %s; expected one of %s", f.Kind, strings.Join(kinds, ", "))
 	}
 	given := map[string]bool{"workspace": len(f.Workspace) > 0, "impl": f.Impl != "", "spec": f.Spec != "", "user": f.User != ""}
 	var wrong []string
@@ -66,7 +66,7 @@ func (f *identityFlags) check() error {
 		case need[name] == 'r' && !given[name]:
 			wrong = append(wrong, "--"+name+" is missing")
 		case need[name] == 0 && given[name]:
-			wrong = append(wrong, "--"+name+" is not taken")
+			wrong = append(wrong, "--"+name+" is not allowed")
 		}
 	}
 	if len(wrong) > 0 {
@@ -86,9 +86,9 @@ func (f *identityFlags) claims() auth.Claims {
 
 type tokenCreateCmd struct {
 	identityFlags
-	TTL     string   `name:"ttl" default:"24h" help:"How long it is valid, such as 90m, 24h, 30d."`
-	Subject string   `placeholder:"SUB" help:"Whom it is issued to, for the audit (default: the principal)."`
-	Role    []string `sep:"none" placeholder:"R" help:"A role, for rules; may be given several times."`
+	TTL     string   `name:"ttl" default:"24h" help:"Lifetime of the token, such as 90m, 24h, 30d."`
+	Subject string   `placeholder:"SUB" help:"The subject, for the audit log (default: the principal)."`
+	Role    []string `sep:"none" placeholder:"R" help:"A role, for rules; repeatable."`
 	keyFlags
 }
 
@@ -135,13 +135,13 @@ func tokenText(p *program, token string) (string, error) {
 	}
 	token = strings.TrimPrefix(strings.TrimSpace(token), "Bearer ")
 	if token == "" {
-		return "", usagef("no token; give it as an argument or on standard input")
+		return "", usagef("no token; pass it as an argument or on standard input")
 	}
 	return token, nil
 }
 
 type tokenInspectCmd struct {
-	Token string `arg:"" optional:"" help:"The credential; - or nothing reads it from standard input, which keeps it out of the process list."`
+	Token string `arg:"" optional:"" help:"The token. Omit it or pass - to read standard input, which keeps it out of the process list."`
 	keyFlags
 }
 
@@ -176,10 +176,10 @@ func (c *tokenInspectCmd) Run(p *program) error {
 	over := !in.Claims.ExpiresAt.IsZero() && !time.Now().Before(in.Claims.ExpiresAt)
 	switch {
 	case over && in.Err == nil:
-		fmt.Fprintln(p.stdout, "checked: refused: the token has expired; a gateway still takes it for connecting until auth.leeway, 10s by default, has passed, and for operators' calls no more")
+		fmt.Fprintln(p.stdout, "checked: refused: the token has expired; a gateway accepts it for connecting until auth.leeway (default 10s) has passed, but not for operator calls")
 		return silentError{}
 	case !in.Checked:
-		fmt.Fprintln(p.stdout, "checked: no, for want of a key (--key-file or --data-dir)")
+		fmt.Fprintln(p.stdout, "checked: no, a key is required (--key-file or --data-dir)")
 	case in.Err != nil:
 		fmt.Fprintf(p.stdout, "checked: refused: %v\n", in.Err)
 		return silentError{}

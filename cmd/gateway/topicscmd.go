@@ -9,12 +9,12 @@ import (
 )
 
 type topicsCmd struct {
-	List topicsListCmd `cmd:"" help:"List addresses with their rate, and with what waits: how many messages, or since when the oldest does."`
+	List topicsListCmd `cmd:"" help:"List addresses with their message rate and backlog (a count, or the age of the oldest pending message)."`
 }
 
 type topicsListCmd struct {
-	Prefix string `arg:"" optional:"" help:"Only addresses that begin so, such as ag::w::."`
-	Limit  int    `default:"500" placeholder:"N" help:"At most so many."`
+	Prefix string `arg:"" optional:"" help:"Only addresses with this prefix, such as ag::w::."`
+	Limit  int    `default:"500" placeholder:"N" help:"Maximum number of results."`
 	outputFlag
 	adminFlags
 }

@@ -21,7 +21,7 @@ func openTracer(ctx context.Context, cfg *config.Config, log *slog.Logger) *trac
 		Failed: tracingFailed(log),
 	})
 	if err != nil {
-		log.Error("messages are not traced", "error", err)
+		log.Error("tracing is disabled", "error", err)
 		return nil
 	}
 	return t
@@ -35,7 +35,7 @@ func tracingFailed(log *slog.Logger) func(error) {
 		at := <-last
 		if now := time.Now(); now.Sub(at) > time.Minute {
 			at = now
-			log.Warn("spans are lost: they cannot be sent to tracing.endpoint", "error", err)
+			log.Warn("dropping spans: cannot export to tracing.endpoint", "error", err)
 		}
 		last <- at
 	}

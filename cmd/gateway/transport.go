@@ -13,10 +13,10 @@ const certificateFlag = "--cert"
 
 // tlsFlags say how a command encrypts.
 type tlsFlags struct {
-	CA        string `name:"ca" placeholder:"FILE" help:"The authority of the gateway's TLS certificate: PEM (default: AETHER_CA, else the system's)."`
-	Cert      string `placeholder:"FILE" help:"A client certificate, PEM, to connect with instead of a token (default: AETHER_CERT)."`
+	CA        string `name:"ca" placeholder:"FILE" help:"CA certificate (PEM) for verifying the gateway (default: AETHER_CA, else the system roots)."`
+	Cert      string `placeholder:"FILE" help:"Client certificate (PEM) to authenticate with instead of a token (default: AETHER_CERT)."`
 	Key       string `placeholder:"FILE" help:"The private key of --cert (default: AETHER_KEY)."`
-	Plaintext bool   `help:"Send the credential unencrypted to a host that is not this one."`
+	Plaintext bool   `help:"Allow sending the credential unencrypted to a remote host."`
 }
 
 // transport sets up TLS as the flags and the environment say, and reports
@@ -27,11 +27,11 @@ func (f *tlsFlags) transport(p *program) (config *tls.Config, own bool, err erro
 	cert, key := first(f.Cert, p.getenv("AETHER_CERT")), first(f.Key, p.getenv("AETHER_KEY"))
 	switch {
 	case (cert == "") != (key == ""):
-		return nil, false, usagef("--cert and --key go together: a certificate and its private key")
+		return nil, false, usagef("--cert and --key must be used together")
 	case ca == "" && cert == "":
 		return nil, false, nil
 	case f.Plaintext:
-		return nil, false, usagef("--plaintext sends everything unencrypted; leave it out, or --ca and --cert")
+		return nil, false, usagef("--plaintext disables TLS and cannot be used with --ca or --cert")
 	}
 	config = &tls.Config{MinVersion: tls.VersionTLS12}
 	if ca != "" {
@@ -41,7 +41,7 @@ func (f *tlsFlags) transport(p *program) (config *tls.Config, own bool, err erro
 		}
 		config.RootCAs = x509.NewCertPool()
 		if !config.RootCAs.AppendCertsFromPEM(content) {
-			return nil, false, fmt.Errorf("--ca: %s holds no certificate in PEM", ca)
+			return nil, false, fmt.Errorf("--ca: %s contains no PEM certificate", ca)
 		}
 	}
 	if cert != "" {

@@ -32,7 +32,7 @@ var (
 	onFile     = dependency{logCheck, "the log", "data_dir"}
 )
 
-var errNotTried = errors.New("not asked yet")
+var errNotTried = errors.New("not checked yet")
 
 // waits tells the log and /readyz what a gateway that starts waits for. It is
 // safe for concurrent use.
@@ -126,6 +126,6 @@ func (w *waits) have(d dependency) {
 	delete(w.told, d)
 	w.mu.Unlock()
 	if waited {
-		w.log.Info(d.title+" is there", "waited", time.Since(began).Round(time.Second))
+		w.log.Info(d.title+" is available", "waited", time.Since(began).Round(time.Second))
 	}
 }

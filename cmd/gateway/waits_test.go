@@ -49,15 +49,15 @@ func TestServeWaitsForAllDependencies(t *testing.T) {
 			}
 		}
 	}
-	waits("PostgreSQL", "\npostgres: postgres: ", "\nlog: not asked yet", "\nredis: not asked yet")
+	waits("PostgreSQL", "\npostgres: postgres: ", "\nlog: not checked yet", "\nredis: not checked yet")
 	db.Start()
-	waits("RabbitMQ", "\npostgres: ok", "\nlog: rabbitmq: ", "\nredis: not asked yet")
+	waits("RabbitMQ", "\npostgres: ok", "\nlog: rabbitmq: ", "\nredis: not checked yet")
 	mq.Start()
 	waits("Redis", "\npostgres: ok", "\nlog partition 0: ", "\nredis: ")
 	mem.Start()
 	g.await(t)
 	for _, title := range []string{"PostgreSQL", "RabbitMQ", "Redis"} {
-		if !strings.Contains(g.stderr.String(), `"msg":"`+title+` is there"`) {
+		if !strings.Contains(g.stderr.String(), `"msg":"`+title+` is available"`) {
 			t.Errorf("it does not say that %s is there:\n%s", title, g.stderr)
 		}
 	}
@@ -110,9 +110,9 @@ func TestServeIsRefusedByADependency(t *testing.T) {
 		{"AETHER_REDIS_URL=" + mem.URL(), "gateway: redis.url: presence: leases are not available: Redis: NOAUTH"},
 		{"AETHER_REDIS_URL=redis://:pw-hidden@" + mem.Addr() + "/0", "WRONGPASS"},
 		{"AETHER_REDIS_URL=redis://:pw-right@" + mem.Addr() + "/4000", "DB index"},
-		{"AETHER_REDIS_URL=rediss://:pw-hidden@" + mem.Addr() + "/0", "answers without TLS"},
-		{"AETHER_RABBITMQ_STREAM_URL=rabbitmq-stream://guest:pw-hidden@" + broker + "/%2f", "refuses user or password"},
-		{"AETHER_RABBITMQ_STREAM_URL=rabbitmq-stream://guest:guest@" + broker + "/nowhere", "refuses access"},
+		{"AETHER_REDIS_URL=rediss://:pw-hidden@" + mem.Addr() + "/0", "does not use TLS"},
+		{"AETHER_RABBITMQ_STREAM_URL=rabbitmq-stream://guest:pw-hidden@" + broker + "/%2f", "rejected the user or password"},
+		{"AETHER_RABBITMQ_STREAM_URL=rabbitmq-stream://guest:guest@" + broker + "/nowhere", "denied access"},
 		{"AETHER_POSTGRES_URL=postgres://nobody:pw-hidden@" + fmt.Sprintf("127.0.0.1:%d", db.Port()) + "/postgres?sslmode=disable", `user "nobody"`},
 	} {
 		name, _, _ := strings.Cut(tt.environ, "=")

@@ -11,15 +11,15 @@ import (
 )
 
 type whereCmd struct {
-	MessageID string `arg:"" name:"message-id" help:"The id, as receipts and messages have it."`
-	Since     string `placeholder:"DURATION" help:"Read the log from so long ago on. Without it what is in memory is looked through, and, for an id that the gateway drew, the log around the time in it."`
+	MessageID string `arg:"" name:"message-id" help:"The message id, from a receipt or a message."`
+	Since     string `placeholder:"DURATION" help:"Search the log this far back. By default the gateway searches its memory and, for an id that it generated, the log around the id's timestamp."`
 	outputFlag
 	adminFlags
 }
 
 // Help says what the columns mean.
 func (*whereCmd) Help() string {
-	return "DELIVERIES is how often the receiver that has the message open was given it; - if nobody has: how often one was delivered that is done is not kept."
+	return "DELIVERIES is the delivery count of a message that is in flight. It is - for other messages, because the gateway does not keep their count."
 }
 
 // Run says where a message is.
@@ -51,9 +51,9 @@ func (c *whereCmd) Run(p *program) error {
 		case err != nil || len(list) > 0:
 			return err
 		case found.GetIncomplete():
-			return fmt.Errorf("no message with this id is in memory; give --since, such as --since 24h, to read the log from there on")
+			return fmt.Errorf("no message with this id is in memory; pass --since, such as --since 24h, to search the log")
 		}
-		return fmt.Errorf("no message with this id was found; --since, such as --since 24h, reads more of the log")
+		return fmt.Errorf("no message with this id was found; use --since, such as --since 24h, to search more of the log")
 	})
 }
 
@@ -68,7 +68,7 @@ func sinceFlag(text string) (int64, error) {
 	}
 	d, err := config.ParseDuration(text)
 	if err != nil || d <= 0 {
-		return 0, usagef("--since: %q is no positive duration", text)
+		return 0, usagef("--since: %q is not a positive duration", text)
 	}
 	return time.Now().Add(-d).UnixMilli(), nil
 }

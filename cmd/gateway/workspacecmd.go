@@ -12,12 +12,12 @@ import (
 type workspaceCmd struct {
 	Create  workspaceCreateCmd  `cmd:"" help:"Create a workspace."`
 	List    workspaceListCmd    `cmd:"" help:"List the workspaces."`
-	Delete  workspaceDeleteCmd  `cmd:"" help:"Delete a workspace: its sessions end, its members are forgotten, API keys that are good in it alone are revoked, what was sent to it is delivered to nobody."`
-	Members workspaceMembersCmd `cmd:"" help:"List who is in a workspace, and put users in or keep them out."`
+	Delete  workspaceDeleteCmd  `cmd:"" help:"Delete a workspace. This ends its sessions, removes its members, revokes API keys scoped only to it, and discards its pending messages."`
+	Members workspaceMembersCmd `cmd:"" help:"List, add or remove the members of a workspace."`
 }
 
 type workspaceCreateCmd struct {
-	Name string `arg:"" help:"Its name."`
+	Name string `arg:"" help:"The workspace name."`
 	outputFlag
 	adminFlags
 }
@@ -29,7 +29,7 @@ func (c *workspaceCreateCmd) Run(p *program) error {
 			return err
 		}
 		if !made.GetCreated() {
-			fmt.Fprintf(p.stderr, "the workspace was there\n")
+			fmt.Fprintf(p.stderr, "the workspace already exists\n")
 		}
 		return printWorkspaces(p, c.Output, []*adminv1.Workspace{made.GetWorkspace()})
 	})
@@ -57,7 +57,7 @@ func (c *workspaceListCmd) Run(p *program) error {
 }
 
 type workspaceDeleteCmd struct {
-	Name string `arg:"" help:"Its name."`
+	Name string `arg:"" help:"The workspace name."`
 	adminFlags
 }
 
@@ -67,9 +67,9 @@ func (c *workspaceDeleteCmd) Run(p *program) error {
 		if err != nil {
 			return err
 		}
-		fmt.Fprintf(p.stdout, "%s is deleted\n", printable(c.Name))
+		fmt.Fprintf(p.stdout, "deleted the workspace %s\n", printable(c.Name))
 		if n := len(done.GetRevokedKeys()); n > 0 {
-			fmt.Fprintf(p.stdout, "%s: %s\n", counted(int64(n), "API key was good in it alone, and is revoked", "API keys were good in it alone, and are revoked"), printable(strings.Join(done.GetRevokedKeys(), ", ")))
+			fmt.Fprintf(p.stdout, "%s: %s\n", counted(int64(n), "API key scoped only to it was revoked", "API keys scoped only to it were revoked"), printable(strings.Join(done.GetRevokedKeys(), ", ")))
 		}
 		for _, w := range done.GetWarnings() {
 			fmt.Fprintf(p.stderr, "gateway: warning: %s\n", lines(w))
@@ -80,17 +80,18 @@ func (c *workspaceDeleteCmd) Run(p *program) error {
 
 type workspaceMembersCmd struct {
 	Workspace string   `arg:"" help:"The workspace."`
-	Add       []string `sep:"none" placeholder:"USER" help:"Make this user a member, with or without a credential that says so."`
-	Remove    []string `sep:"none" placeholder:"USER" help:"Keep this user out, whatever their credentials say; their sessions in the workspace end."`
-	Unrule    []string `sep:"none" placeholder:"USER" help:"Leave it to this user's credentials again."`
+	Add       []string `sep:"none" placeholder:"USER" help:"Make this user a member, regardless of their credentials."`
+	Remove    []string `sep:"none" placeholder:"USER" help:"Exclude this user, regardless of their credentials, and end their sessions in the workspace."`
+	Clear     []string `name:"clear-override" aliases:"unrule" sep:"none" placeholder:"USER" help:"Clear this user's membership override, so that their credentials decide again. Alias: --unrule."`
 	outputFlag
 	adminFlags
 }
 
 // Help says what the columns mean.
 func (*workspaceMembersCmd) Help() string {
-	return "RULING is what an operator said with --add (in) or --remove (out); it counts until it is taken back with --unrule. " +
-		"Without a ruling (none) who connected with a credential for the workspace is a member as long as that is valid: CREDENTIAL UNTIL."
+	return "RULING is the membership override that an operator set with --add (in) or --remove (out). It applies until --clear-override " +
+		"removes it. Without an override (none), a user who connected with a credential for the workspace is a member until that " +
+		"credential expires (CREDENTIAL UNTIL)."
 }
 
 // check refuses what says two things of one user.
@@ -99,7 +100,7 @@ func (c *workspaceMembersCmd) check() error {
 	for _, x := range []struct {
 		flag  string
 		users []string
-	}{{"--add", c.Add}, {"--remove", c.Remove}, {"--unrule", c.Unrule}} {
+	}{{"--add", c.Add}, {"--remove", c.Remove}, {"--clear-override", c.Clear}} {
 		for _, user := range x.users {
 			if before := said[user]; before != "" && before != x.flag {
 				return usagef("%s and %s are both given for %q", before, x.flag, user)
@@ -118,14 +119,14 @@ func (c *workspaceMembersCmd) Run(p *program) error {
 		for _, x := range []struct {
 			users  []string
 			ruling string
-		}{{c.Add, "in"}, {c.Remove, "out"}, {c.Unrule, "none"}} {
+		}{{c.Add, "in"}, {c.Remove, "out"}, {c.Clear, "none"}} {
 			for _, user := range x.users {
 				done, err := once(ctx, o, o.RuleMember, &adminv1.RuleMemberRequest{Workspace: c.Workspace, User: user, Ruling: x.ruling})
 				if err != nil {
 					return err
 				}
 				if x.ruling == "out" && !done.GetWasMember() {
-					fmt.Fprintf(p.stderr, "%s was no member; kept out from now on, until --unrule %s or --add %s\n", printable(user), printable(user), printable(user))
+					fmt.Fprintf(p.stderr, "%s was not a member and is now excluded, until --clear-override %s or --add %s\n", printable(user), printable(user), printable(user))
 				}
 			}
 		}

@@ -57,7 +57,7 @@ func run() error {
 		return err
 	}
 	if len(last.Data) == 8 {
-		fmt.Printf("when I was here last there were %d\n", binary.BigEndian.Uint64(last.Data))
+		fmt.Printf("the previous run counted %d\n", binary.BigEndian.Uint64(last.Data))
 	}
 	return c.SaveCheckpoint(ctx, "last", binary.BigEndian.AppendUint64(nil, uint64(visits)), client.DefaultTTL)
 }

@@ -31,7 +31,7 @@ func main() {
 			case busy <- struct{}{}:
 			default:
 			}
-			_, err := m.Reply(ctx, fmt.Appendf(nil, "I was asleep. You said: %s", m.Payload))
+			_, err := m.Reply(ctx, fmt.Appendf(nil, "I was launched on demand. You said: %s", m.Payload))
 			return err
 		},
 	})
@@ -42,14 +42,14 @@ func main() {
 	if err != nil {
 		log.Fatal(err)
 	}
-	log.Printf("%s is awake, for task %s", c.Address(), config.Task["task_id"])
+	log.Printf("%s was launched for task %s", c.Address(), config.Task["task_id"])
 	idle := time.NewTimer(idleAfter)
 	for {
 		select {
 		case <-busy:
 			idle.Reset(idleAfter)
 		case <-idle.C:
-			log.Printf("%s has nothing to do and stops", c.Address())
+			log.Printf("%s is idle and stops", c.Address())
 			if err := c.Close(context.Background()); err != nil {
 				log.Fatal(err)
 			}

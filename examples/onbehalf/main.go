@@ -62,7 +62,7 @@ func run() error {
 	_, err = helper.Send(ctx, "ag::demo::hello::1", []byte("alice"), client.WithGrant(grant.ID))
 	var refused *client.Error
 	if !errors.As(err, &refused) || refused.Code != client.CodeGrantInvalid {
-		return fmt.Errorf("the grant was revoked, and yet: %w", err)
+		return fmt.Errorf("expected the revoked grant to be denied: %w", err)
 	}
 	fmt.Println("then:", refused.Message)
 	return nil

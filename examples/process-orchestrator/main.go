@@ -60,9 +60,9 @@ func main() {
 	o := &orchestrator{workers: workers{}, known: make(chan struct{}), latest: map[string]*client.Assignment{}}
 	profile := flag.String("profile", "process", "the profile to announce")
 	most := flag.Int("max", 16, "how many processes may run at once")
-	spec := flag.String("spec", "1", "this one's specifier, as its credential says: each that runs has another one")
+	spec := flag.String("spec", "1", "this orchestrator's specifier, as in its credential; each running instance needs its own")
 	flag.StringVar(&o.addr, "addr", cmp.Or(os.Getenv("AETHER_ADDR"), "127.0.0.1:50051"), "the gateway")
-	flag.Var(o.workers, "worker", "NAME=COMMAND: what starts an implementation; may be repeated")
+	flag.Var(o.workers, "worker", "NAME=COMMAND: the command that launches an implementation; repeatable")
 	flag.Parse()
 	if len(o.workers) == 0 || *most < 1 {
 		flag.Usage()
@@ -85,7 +85,7 @@ func main() {
 	}
 	o.client = c
 	close(o.known)
-	log.Printf("connected; waiting for something to start with profile %s", *profile)
+	log.Printf("connected; waiting for launches with profile %s", *profile)
 	select {
 	case <-ctx.Done():
 	case <-c.Done():
@@ -114,7 +114,7 @@ func (o *orchestrator) start(a *client.Assignment) {
 		<-o.places
 		reason = fmt.Sprintf("no command for implementation %s", a.Implementation)
 	default:
-		reason = "as many processes run as may"
+		reason = "the process limit is reached"
 	}
 	o.reject(a, reason)
 }
@@ -142,7 +142,7 @@ func (o *orchestrator) run(a *client.Assignment, command []string) {
 		"AETHER_TOKEN=", "AETHER_ADDR="+o.addr, "AETHER_TASK_TOKEN="+a.Token,
 		"AETHER_WORKSPACE="+a.Workspace, "AETHER_IMPLEMENTATION="+a.Implementation, "AETHER_SPECIFIER="+a.Specifier)
 	if !o.claim(a) {
-		log.Printf("%s is not to be started any more", a.Identity)
+		log.Printf("the launch of %s was cancelled", a.Identity)
 		return
 	}
 	log.Printf("starting %s: %s", a.Identity, strings.Join(command, " "))

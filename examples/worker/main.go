@@ -26,7 +26,7 @@ import (
 )
 
 func main() {
-	text := flag.String("ask", "", "the text whose words are to be counted; without it this is a worker")
+	text := flag.String("ask", "", "the text whose words to count; without it, run as a worker")
 	flag.Parse()
 	ctx, cancel := signal.NotifyContext(context.Background(), os.Interrupt)
 	defer cancel()

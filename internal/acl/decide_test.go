@@ -136,14 +136,14 @@ func TestMessages(t *testing.T) {
 		to   string
 		want string
 	}{
-		{agent, "pg::own", "agents may not send to progress addresses (pg); progress is reported, not sent"},
+		{agent, "pg::own", "agents may not send to progress addresses (pg); use a progress report instead"},
 		{agent, "sv::i::s", "agents may not send to services (sv)"},
 		{agent, "ga::other", `the address is in workspace "other", the sender in "own"`},
 		{agent, "us::bob::w", `user "bob" is not a member of workspace "own"`},
 		{agent, "metric::receiver0", "metrics are sent to metric::* or metric::{workspace}"},
 		{service, "ga::other", `the address is in workspace "other", which the sender's credential does not cover`},
 		{engine, "us::bob::w", `user "bob" is not a member of a workspace that the sender's credential covers`},
-		{&Principal{Kind: User}, "ga::own", "the sender is in no workspace; switch to one first"},
+		{&Principal{Kind: User}, "ga::own", "the sender has no current workspace; switch to one first"},
 		{&Principal{Kind: Service}, "ga::own", "the sender's credential covers no workspace"},
 		{&Principal{Kind: MetricsBridge}, "ga::own", "metrics bridges may not send to all agents of a workspace (ga)"},
 		{&Principal{Kind: Bridge}, "ga::own", ""},

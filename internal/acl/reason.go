@@ -26,14 +26,14 @@ const (
 
 var reasonTexts = [reasonEnd]string{
 	ReasonNone:          "allowed",
-	ReasonUnknownSender: "the sender is of no known kind",
+	ReasonUnknownSender: "the sender's kind is unknown",
 	ReasonNoAddress:     "there is no target address",
 	ReasonKind:          "senders of this kind may not send to addresses of this kind",
 	ReasonStoredForm:    "metrics are sent to metric::* or metric::{workspace}",
-	ReasonNoWorkspace:   "the sender is in no workspace",
+	ReasonNoWorkspace:   "the sender has no current workspace",
 	ReasonWorkspace:     "the address is in another workspace",
-	ReasonNotMember:     "the addressed user is not a member of a workspace that the sender reaches",
-	ReasonRule:          "a rule forbids it",
+	ReasonNotMember:     "the target user is not a member of any workspace that the sender can access",
+	ReasonRule:          "a rule denies it",
 }
 
 // String is a sentence fragment without particulars, fit for logs.
@@ -74,12 +74,12 @@ func (d Decision) Message(p *Principal, a address.Address) string {
 	case ReasonKind:
 		text := fmt.Sprintf("%s may not send to %s (%s)", p.Kind.plural(), things[a.Prefix()], a.Prefix())
 		if a.Prefix() == address.PrefixProgress {
-			text += "; progress is reported, not sent"
+			text += "; use a progress report instead"
 		}
 		return text
 	case ReasonNoWorkspace:
 		if p.Kind.WorkspaceScoped() {
-			return "the sender is in no workspace; switch to one first"
+			return "the sender has no current workspace; switch to one first"
 		}
 		return "the sender's credential covers no workspace"
 	case ReasonWorkspace:

@@ -40,7 +40,7 @@ var reasonTexts = [reasonEnd]string{
 	ReasonEmpty:             "it is empty",
 	ReasonTooLong:           "it has more than 256 characters",
 	ReasonNoSeparator:       "it has no '::' after the prefix",
-	ReasonUnknownPrefix:     "its prefix is not known",
+	ReasonUnknownPrefix:     "its prefix is unknown",
 	ReasonTooFewSegments:    "it has too few segments for its prefix",
 	ReasonTooManySegments:   "it has too many segments for its prefix",
 	ReasonEmptySegment:      "a segment is empty",
@@ -106,7 +106,7 @@ func (e *ParseError) Error() string {
 		text += " (segment " + strconv.Itoa(e.Segment) + ")"
 	}
 	if e.wanted != "" {
-		text += "; wanted is " + e.wanted
+		text += "; expected " + e.wanted
 	}
 	return text
 }

@@ -20,7 +20,7 @@ import (
 // ListAudit implements the service.
 func (s *Service) ListAudit(ctx context.Context, r *adminv1.ListAuditRequest) (*adminv1.ListAuditResponse, error) {
 	if s.o.Records == nil {
-		return nil, status.Error(codes.FailedPrecondition, "this gateway records nothing")
+		return nil, status.Error(codes.FailedPrecondition, "this gateway has no audit log")
 	}
 	f := store.AuditFilter{Kind: r.GetKind(), Actor: r.GetActor()}
 	if f.Kind != "" && !slices.Contains(audit.Kinds(), audit.Kind(f.Kind)) {
@@ -28,7 +28,7 @@ func (s *Service) ListAudit(ctx context.Context, r *adminv1.ListAuditRequest) (*
 		for _, k := range audit.Kinds() {
 			names = append(names, string(k))
 		}
-		return nil, status.Errorf(codes.InvalidArgument, "kind %.64q does not exist; it is one of %s", f.Kind, strings.Join(names, ", "))
+		return nil, status.Errorf(codes.InvalidArgument, "unknown kind %.64q; expected one of %s", f.Kind, strings.Join(names, ", "))
 	}
 	if ms := r.GetSinceMs(); ms > 0 {
 		f.Since = time.UnixMilli(ms)
@@ -36,14 +36,14 @@ func (s *Service) ListAudit(ctx context.Context, r *adminv1.ListAuditRequest) (*
 	if token := r.GetPageToken(); token != "" {
 		before, err := parseAuditToken(token)
 		if err != nil {
-			return nil, status.Error(codes.InvalidArgument, "the page_token is not one of this service")
+			return nil, status.Error(codes.InvalidArgument, "invalid page_token")
 		}
 		f.Before = &before
 	}
 	n := pageSize(r.GetPageSize())
 	list, err := s.o.Records.AuditRecords(ctx, f, n+1)
 	if err != nil {
-		return nil, s.storeAway("read the audit", err)
+		return nil, s.storeAway("read the audit log", err)
 	}
 	page := &adminv1.ListAuditResponse{}
 	if len(list) > n {
@@ -88,8 +88,8 @@ func parseAuditToken(token string) (store.AuditKey, error) {
 // What it said is for the log.
 func (s *Service) storeAway(what string, err error) error {
 	if errors.Is(err, store.ErrText) || errors.Is(err, store.ErrRange) {
-		return status.Error(codes.InvalidArgument, "a text or a number is not one that can be stored")
+		return status.Error(codes.InvalidArgument, "a string or number in the request cannot be stored")
 	}
-	s.o.Logger.Warn("an operator's call failed in the store", "what", what, "error", err)
+	s.o.Logger.Warn("admin call failed in the store", "what", what, "error", err)
 	return status.Errorf(codes.Unavailable, "the store could not %s; try again in a moment", what)
 }

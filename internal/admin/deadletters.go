@@ -34,7 +34,7 @@ func (s *Service) ListDeadLetters(ctx context.Context, r *adminv1.ListDeadLetter
 	if token := r.GetPageToken(); token != "" {
 		var err error
 		if from, err = strconv.ParseUint(token, 10, 64); err != nil {
-			return nil, status.Error(codes.InvalidArgument, "the page_token is not one of this service")
+			return nil, status.Error(codes.InvalidArgument, "invalid page_token")
 		}
 	}
 	f := router.DeadLetterFilter{
@@ -47,7 +47,7 @@ func (s *Service) ListDeadLetters(ctx context.Context, r *adminv1.ListDeadLetter
 	switch f.Reason {
 	case "", router.DeadRejected, router.DeadUnfinished, router.DeadUnclaimed, router.DeadCrashed:
 	default:
-		return nil, status.Errorf(codes.InvalidArgument, "reason %.32q does not exist; it is %s, %s, %s or %s",
+		return nil, status.Errorf(codes.InvalidArgument, "unknown reason %.32q; expected %s, %s, %s or %s",
 			f.Reason, router.DeadRejected, router.DeadUnfinished, router.DeadUnclaimed, router.DeadCrashed)
 	}
 	within, cancel := deadTime(ctx)
@@ -110,11 +110,11 @@ func (s *Service) PurgeDeadLetters(ctx context.Context, r *adminv1.PurgeDeadLett
 		to, target = x.ToPosition, fmt.Sprintf("up to %d", x.ToPosition)
 	case *adminv1.PurgeDeadLettersRequest_All:
 		if !x.All {
-			return nil, status.Error(codes.InvalidArgument, "all must be true, or not given")
+			return nil, status.Error(codes.InvalidArgument, "all must be true or unset")
 		}
 		to, target = math.MaxUint64, "all"
 	default:
-		return nil, status.Error(codes.InvalidArgument, "say how much: position, to_position or all")
+		return nil, status.Error(codes.InvalidArgument, "set one of position, to_position and all")
 	}
 	within, cancel := deadTime(ctx)
 	defer cancel()
@@ -137,14 +137,14 @@ func (s *Service) deadError(what string, err error) error {
 	var refused *wireerr.Error
 	switch {
 	case errors.Is(err, router.ErrNoDeadLetters):
-		return status.Error(codes.FailedPrecondition, "this gateway keeps no dead letters: its log was made without")
+		return status.Error(codes.FailedPrecondition, "this gateway has no dead-letter queue")
 	case errors.Is(err, router.ErrReplayed):
-		return status.Error(codes.AlreadyExists, "this dead letter was replayed already; nothing was sent")
+		return status.Error(codes.AlreadyExists, "this dead letter was already replayed; nothing was sent")
 	case errors.Is(err, router.ErrNoDeadLetter):
 		return status.Error(codes.NotFound, "there is no such dead letter; `gateway dead-letters list` shows them")
 	case errors.As(err, &refused) && !refused.Retryable && refused.Code != wireerr.PublishFailed:
 		return status.Errorf(codes.FailedPrecondition, "%s (%s)", refused.Message, refused.Code)
 	}
-	s.o.Logger.Warn("an operator's call failed in the log", "what", what, "error", err)
+	s.o.Logger.Warn("admin call failed in the log", "what", what, "error", err)
 	return status.Errorf(codes.Unavailable, "the log could not %s; try again in a moment", what)
 }

@@ -37,7 +37,7 @@ func (s *Service) ExplainSend(ctx context.Context, r *adminv1.ExplainSendRequest
 	}
 	set := s.o.Rules.Set()
 	if set == nil {
-		return nil, status.Error(codes.Unavailable, "the rules are not known yet; try again in a moment")
+		return nil, status.Error(codes.Unavailable, "the rules are not loaded yet; try again in a moment")
 	}
 	response := &adminv1.ExplainSendResponse{}
 	switch {
@@ -56,7 +56,7 @@ func (s *Service) ExplainSend(ctx context.Context, r *adminv1.ExplainSendRequest
 		response.Rules = append(response.Rules, ruleOf(rule.Rule))
 	}
 	if p.Kind == acl.User && p.Workspace != "" && s.o.Members.Barred(p.Address.UserID(), p.Workspace) {
-		out := fmt.Sprintf("user %q is no member of workspace %q: an operator keeps them out", p.Address.UserID(), p.Workspace)
+		out := fmt.Sprintf("user %q is not a member of workspace %q: an operator removed them", p.Address.UserID(), p.Workspace)
 		response.Allowed, response.Reason = false, out
 		response.AllowedWithoutRules, response.ReasonWithoutRules = false, out
 	}
@@ -74,9 +74,9 @@ func reason(p *acl.Principal, d acl.Decision, text string) string {
 	case d.Reason != acl.ReasonNoWorkspace:
 		return text
 	case p.Kind == acl.User:
-		return fmt.Sprintf("it depends on the workspace; %s is not connected, so say with --workspace where it would be", p.Name())
+		return fmt.Sprintf("the result depends on the workspace; %s is offline, so specify one with --workspace", p.Name())
 	}
-	return "it depends on the workspaces that the credential covers; say which with --workspace"
+	return "the result depends on the credential's workspaces; specify them with --workspace"
 }
 
 // place finds out in which workspace a user is of whom nothing is said: where

@@ -33,7 +33,7 @@ func (s *Service) FindMessage(ctx context.Context, r *adminv1.FindMessageRequest
 	for _, x := range list {
 		givenUp, why := s.givenUp(ctx, &x)
 		if x.Passed {
-			x.Reason = fmt.Sprintf("%s has passed over it, at %s: it was not delivered", x.PassedBy, x.PassedAt.UTC().Format(time.RFC3339))
+			x.Reason = fmt.Sprintf("%s skipped it at %s: it was not delivered", x.PassedBy, x.PassedAt.UTC().Format(time.RFC3339))
 		}
 		state := stateName(x)
 		if givenUp {
@@ -66,9 +66,9 @@ func (s *Service) givenUp(ctx context.Context, x *where.Status) (yes bool, why s
 		return false, ""
 	case err == nil && len(list) > 0 && list[0].Message.GetTopic() == x.Topic:
 		d := &list[0]
-		return true, fmt.Sprintf("given up after %d deliveries (%s): it is the dead letter %d", d.Attempts, d.Reason, d.Position)
+		return true, fmt.Sprintf("dead-lettered after %d deliveries (%s): see dead letter %d", d.Attempts, d.Reason, d.Position)
 	case err != nil || next > 0:
-		return false, "it is done: acknowledged, or given up; not all dead letters could be read in time"
+		return false, "acknowledged or dead-lettered; the search of the dead letters timed out"
 	}
 	return false, ""
 }

@@ -53,7 +53,7 @@ type Gate struct {
 // operator's credential beyond doubt is refused, and counts against the address.
 func (g *Gate) Open(ctx context.Context, shown auth.Shown) (context.Context, context.CancelFunc, error) {
 	if g == nil || g.Verifier == nil {
-		return nil, nil, status.Error(codes.PermissionDenied, "this gateway serves no operators")
+		return nil, nil, status.Error(codes.PermissionDenied, "this gateway has no admin API")
 	}
 	from := shown.Transport.Peer
 	wait, err := g.Failures.Admit(from), error(nil)
@@ -122,5 +122,5 @@ func ended(ctx context.Context, err error) error {
 	if err == nil || !errors.Is(context.Cause(ctx), auth.ErrExpired) {
 		return err
 	}
-	return status.Error(codes.Unauthenticated, "the credential expired before the call had ended")
+	return status.Error(codes.Unauthenticated, "the credential expired during the call")
 }

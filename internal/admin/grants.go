@@ -41,7 +41,7 @@ func grantMessage(g *store.Grant) *adminv1.Grant {
 
 func (s *Service) grants() (Grants, error) {
 	if s.o.Grants == nil {
-		return nil, status.Error(codes.FailedPrecondition, "this gateway keeps no grants")
+		return nil, status.Error(codes.FailedPrecondition, "this gateway does not support grants")
 	}
 	return s.o.Grants, nil
 }
@@ -57,7 +57,7 @@ func (s *Service) ListGrants(ctx context.Context, r *adminv1.ListGrantsRequest) 
 	from := 0
 	if token := r.GetPageToken(); token != "" {
 		if from, err = strconv.Atoi(token); err != nil || from < 0 {
-			return nil, status.Error(codes.InvalidArgument, "the page_token is not one of this service")
+			return nil, status.Error(codes.InvalidArgument, "invalid page_token")
 		}
 	}
 	f := store.GrantFilter{SubjectID: r.GetSubjectId(), Ended: r.GetIncludeEnded()}
@@ -87,7 +87,7 @@ func (s *Service) RevokeGrant(ctx context.Context, r *adminv1.RevokeGrantRequest
 	var g store.Grant
 	var n int
 	if len(r.GetReason()) > maxReason {
-		err = status.Errorf(codes.InvalidArgument, "the reason has %d bytes, %d are allowed", len(r.GetReason()), maxReason)
+		err = status.Errorf(codes.InvalidArgument, "the reason has %d bytes; the limit is %d", len(r.GetReason()), maxReason)
 	} else if g, n, err = keeper.Revoke(ctx, r.GetGrantId(), operatorOf(ctx).Name, r.GetReason()); err != nil {
 		err = s.grantError("revoke the grant", err)
 	}
@@ -142,7 +142,7 @@ func (s *Service) grantError(what string, err error) error {
 	case errors.Is(err, store.ErrNotFound):
 		return status.Error(codes.NotFound, "there is no such grant; `gateway grant list --ended` shows them")
 	case errors.Is(err, store.ErrText):
-		return status.Error(codes.InvalidArgument, "a text is not valid UTF-8 or contains a zero byte")
+		return status.Error(codes.InvalidArgument, "a string is not valid UTF-8 or contains a zero byte")
 	}
 	return s.storeAway(what, err)
 }

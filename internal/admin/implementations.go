@@ -91,7 +91,7 @@ func (s *Service) RemoveImplementation(ctx context.Context, r *adminv1.RemoveImp
 	if err == nil {
 		i, err = s.o.Implementations.Remove(ctx, r.GetImplementation(), r.GetWorkspace())
 		if errors.Is(err, store.ErrNotFound) {
-			err = status.Errorf(codes.NotFound, "there is no entry for %s; `gateway impl list` shows what there is", named(r.GetImplementation(), r.GetWorkspace()))
+			err = status.Errorf(codes.NotFound, "there is no entry for %s; `gateway impl list` shows the entries", named(r.GetImplementation(), r.GetWorkspace()))
 		} else {
 			err = s.implementationError("remove the implementation", err)
 		}
@@ -105,7 +105,7 @@ func (s *Service) RemoveImplementation(ctx context.Context, r *adminv1.RemoveImp
 
 func (s *Service) noImplementations() error {
 	if s.o.Implementations == nil {
-		return status.Error(codes.FailedPrecondition, "this gateway starts nothing")
+		return status.Error(codes.FailedPrecondition, "this gateway does not support on-demand launch")
 	}
 	return nil
 }
@@ -126,9 +126,9 @@ func (s *Service) implementationError(what string, err error) error {
 	case errors.Is(err, orchestrator.ErrEntry):
 		return status.Error(codes.InvalidArgument, strings.TrimPrefix(err.Error(), orchestrator.ErrEntry.Error()+": "))
 	case errors.Is(err, store.ErrText):
-		return status.Error(codes.InvalidArgument, "a text is not valid UTF-8 or contains a zero byte")
+		return status.Error(codes.InvalidArgument, "a string is not valid UTF-8 or contains a zero byte")
 	case errors.Is(err, store.ErrFull):
-		return status.Errorf(codes.ResourceExhausted, "there are %d implementations already; remove one first", store.MaxImplementations)
+		return status.Errorf(codes.ResourceExhausted, "the limit of %d implementations is reached; remove one first", store.MaxImplementations)
 	}
 	return s.storeAway(what, err)
 }

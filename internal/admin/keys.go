@@ -63,7 +63,7 @@ func keyMessage(k trust.Key) *adminv1.Key {
 // does not.
 func (s *Service) credentials() (Credentials, error) {
 	if s.o.Credentials == nil {
-		return nil, status.Error(codes.FailedPrecondition, "this gateway keeps no API keys and no revocations")
+		return nil, status.Error(codes.FailedPrecondition, "this gateway does not support API keys or revocations")
 	}
 	return s.o.Credentials, nil
 }
@@ -91,7 +91,7 @@ func (s *Service) CreateKey(ctx context.Context, r *adminv1.CreateKeyRequest) (*
 	}
 	text, made, err := c.CreateKey(ctx, n)
 	if err != nil {
-		err = s.keyError("make the key", err)
+		err = s.keyError("create the key", err)
 	}
 	s.acted(ctx, audit.Grant, "key create", strings.TrimSpace(made.Name+" "+made.ID), err)
 	if err != nil {
@@ -110,7 +110,7 @@ func (s *Service) missing(ctx context.Context, named []string) (warnings []strin
 	for _, name := range named {
 		if name != auth.AllWorkspaces && !slices.ContainsFunc(all, func(w store.Workspace) bool { return w.Name == name }) {
 			warnings = append(warnings, fmt.Sprintf(
-				"there is no workspace %q; unless connecting into it creates it (workspaces.auto_create), `gateway workspace create %s` does", name, name))
+				"there is no workspace %q; unless workspaces.auto_create is on, create it with `gateway workspace create %s`", name, name))
 		}
 	}
 	return warnings
@@ -124,7 +124,7 @@ func (s *Service) ListKeys(ctx context.Context, r *adminv1.ListKeysRequest) (*ad
 	}
 	after, err := parseKeyToken(r.GetPageToken())
 	if err != nil {
-		return nil, status.Error(codes.InvalidArgument, "the page_token is not one of this service")
+		return nil, status.Error(codes.InvalidArgument, "invalid page_token")
 	}
 	n := pageSize(r.GetPageSize())
 	list, err := c.ListKeys(ctx, after, n+1)
@@ -168,7 +168,7 @@ func (s *Service) revokeKeysOf(ctx context.Context, workspace string) (revoked, 
 	const all = 100_000
 	list, err := c.ListKeys(ctx, store.KeyPlace{}, all)
 	if err != nil {
-		return nil, []string{"whether there are keys for it is not known, the store was away: see `gateway key list`"}
+		return nil, []string{"could not check for API keys of this workspace, because the store was unavailable: see `gateway key list`"}
 	}
 	for i := range list {
 		k := &list[i]
@@ -176,13 +176,13 @@ func (s *Service) revokeKeysOf(ctx context.Context, workspace string) (revoked, 
 			continue
 		}
 		if len(k.Claims.Workspaces) > 1 {
-			warnings = append(warnings, fmt.Sprintf("the key %s (%s) is good in other workspaces, too, and in the next one that is called %s: revoke it if it should not be", k.ID, k.Name, workspace))
+			warnings = append(warnings, fmt.Sprintf("the key %s (%s) also covers other workspaces and stays valid for a new workspace named %s: revoke it if that is not intended", k.ID, k.Name, workspace))
 			continue
 		}
 		_, _, err := c.RevokeKey(ctx, k.ID, operatorOf(ctx).Name)
 		s.acted(ctx, audit.Grant, "key revoke", k.ID, err)
 		if err != nil {
-			warnings = append(warnings, fmt.Sprintf("the key %s (%s) could not be revoked, the store was away: `gateway key revoke %s`", k.ID, k.Name, k.ID))
+			warnings = append(warnings, fmt.Sprintf("the key %s (%s) could not be revoked, because the store was unavailable: run `gateway key revoke %s`", k.ID, k.Name, k.ID))
 			continue
 		}
 		revoked = append(revoked, k.ID)
@@ -197,7 +197,7 @@ func (s *Service) RevokeKey(ctx context.Context, r *adminv1.RevokeKeyRequest) (*
 		return nil, err
 	}
 	if strings.TrimSpace(r.GetKey()) == "" {
-		return nil, status.Error(codes.InvalidArgument, "name a key by its id or its name")
+		return nil, status.Error(codes.InvalidArgument, "specify a key by its id or name")
 	}
 	k, was, err := c.RevokeKey(ctx, r.GetKey(), operatorOf(ctx).Name)
 	target := k.ID
@@ -232,13 +232,13 @@ func (s *Service) Revoke(ctx context.Context, r *adminv1.RevokeRequest) (*adminv
 	what := store.Revoked(r.GetWhat())
 	switch {
 	case !what.Valid():
-		return nil, status.Errorf(codes.InvalidArgument, "%.32q cannot be revoked: token, subject, user and identity can", r.GetWhat())
+		return nil, status.Errorf(codes.InvalidArgument, "%.32q cannot be revoked; expected token, subject, user or identity", r.GetWhat())
 	case r.GetId() == "" || len(r.GetId()) > maxRevoked:
-		return nil, status.Errorf(codes.InvalidArgument, "what is revoked needs a name of 1 to %d bytes", maxRevoked)
+		return nil, status.Errorf(codes.InvalidArgument, "the name to revoke must have 1 to %d bytes", maxRevoked)
 	case len(r.GetReason()) > maxReason:
-		return nil, status.Errorf(codes.InvalidArgument, "the reason has %d bytes, %d are allowed", len(r.GetReason()), maxReason)
+		return nil, status.Errorf(codes.InvalidArgument, "the reason has %d bytes; the limit is %d", len(r.GetReason()), maxReason)
 	case strings.Count(r.GetId(), ".") == 2 && strings.HasPrefix(r.GetId(), "eyJ"):
-		return nil, status.Error(codes.InvalidArgument, "that is a token; give its id or its fingerprint")
+		return nil, status.Error(codes.InvalidArgument, "the value is a token; pass its id or fingerprint instead")
 	}
 	x := store.Revocation{What: what, ID: r.GetId(), Reason: r.GetReason(), By: operatorOf(ctx).Name}
 	if x.Until, err = instant("until", r.GetUntil()); err != nil {
@@ -259,13 +259,13 @@ func (s *Service) keyError(what string, err error) error {
 	var taken *store.NameError
 	switch {
 	case errors.As(err, &taken):
-		return status.Errorf(codes.AlreadyExists, "the good key %s has the name %q: give this one another, or revoke that first", taken.ID, taken.Name)
+		return status.Errorf(codes.AlreadyExists, "the valid key %s already has the name %q: choose another name, or revoke that key first", taken.ID, taken.Name)
 	case errors.Is(err, trust.ErrAmbiguous):
 		return status.Error(codes.FailedPrecondition, err.Error())
 	case errors.Is(err, store.ErrNotFound):
 		return status.Error(codes.NotFound, "there is no such key; `gateway key list` shows them")
 	case errors.Is(err, store.ErrFull):
-		return status.Error(codes.ResourceExhausted, "there are as many as are allowed; what has expired goes by itself")
+		return status.Error(codes.ResourceExhausted, "the limit is reached; expired entries are removed automatically")
 	case errors.Is(err, trust.ErrKey), errors.Is(err, auth.ErrClaims), errors.Is(err, store.ErrRevoked):
 		return status.Error(codes.InvalidArgument, err.Error())
 	}

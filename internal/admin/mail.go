@@ -25,7 +25,7 @@ func mailAddress(text string) (address.Address, error) {
 		return a, status.Errorf(codes.InvalidArgument, "the address: %v", err)
 	}
 	if a.Prefix().Mode() != address.Exclusive {
-		return a, status.Errorf(codes.InvalidArgument, "%s keeps no mail: only addresses with one reader do (ag, tu, ta, us, sv, br, event)", a)
+		return a, status.Errorf(codes.InvalidArgument, "%s has no backlog: only addresses with a single consumer do (ag, tu, ta, us, sv, br, event)", a)
 	}
 	return a, nil
 }
@@ -39,12 +39,12 @@ func (s *Service) PeekMail(ctx context.Context, r *adminv1.PeekMailRequest) (*ad
 	behind := int64(-1)
 	if token := r.GetPageToken(); token != "" {
 		if behind, err = strconv.ParseInt(token, 10, 64); err != nil || behind < 0 {
-			return nil, status.Error(codes.InvalidArgument, "the page_token is not one of this service")
+			return nil, status.Error(codes.InvalidArgument, "invalid page_token")
 		}
 	}
 	list, more, whole, err := s.o.Router.Peek(ctx, a, behind, pageSize(r.GetPageSize()))
 	if err != nil {
-		err = s.mailAway("read the mail", err)
+		err = s.mailAway("read the backlog", err)
 	}
 	s.acted(ctx, audit.Operate, "mail peek", a.String(), err)
 	if err != nil {
@@ -86,12 +86,12 @@ func (s *Service) skip(ctx context.Context, a address.Address, r *adminv1.SkipMa
 		}
 	case *adminv1.SkipMailRequest_All:
 		if !x.All {
-			return nil, "", status.Error(codes.InvalidArgument, "all must be true, or not given")
+			return nil, "", status.Error(codes.InvalidArgument, "all must be true or unset")
 		}
 	case *adminv1.SkipMailRequest_ToPosition:
 		response.Position = x.ToPosition
 	default:
-		return nil, "", status.Error(codes.InvalidArgument, "say how much: count, to_position or all")
+		return nil, "", status.Error(codes.InvalidArgument, "set one of count, to_position and all")
 	}
 	err = s.holding(ctx, a, func(lease presence.Lease) error {
 		var to *uint64
@@ -105,9 +105,9 @@ func (s *Service) skip(ctx context.Context, a address.Address, r *adminv1.SkipMa
 			}
 			if len(list) == 0 {
 				if !whole {
-					return status.Error(codes.DeadlineExceeded, "the log could not be read as far as the first message")
+					return status.Error(codes.DeadlineExceeded, "could not read the log up to the first pending message")
 				}
-				return status.Errorf(codes.NotFound, "no mail waits for %s", a)
+				return status.Errorf(codes.NotFound, "no pending messages for %s", a)
 			}
 			response.Skipped, response.Position = int32(len(list)), list[len(list)-1].Position
 		}
@@ -149,11 +149,11 @@ func (s *Service) replay(ctx context.Context, a address.Address, r *adminv1.Repl
 			return nil, s.mailAway("read the log", err)
 		}
 		if !ok {
-			return nil, status.Errorf(codes.NotFound, "the log has no message to %s that is as new as that", a)
+			return nil, status.Errorf(codes.NotFound, "the log has no message to %s since that time", a)
 		}
 		response.Position = position
 	default:
-		return nil, status.Error(codes.InvalidArgument, "say from where: from_position or since_ms")
+		return nil, status.Error(codes.InvalidArgument, "set one of from_position and since_ms")
 	}
 	err := s.holding(ctx, a, func(lease presence.Lease) error { return s.o.Router.Replay(ctx, a, lease, response.Position) })
 	if err != nil {
@@ -176,15 +176,15 @@ func (s *Service) holding(ctx context.Context, a address.Address, f func(presenc
 	lease, err := s.o.Leases.Acquire(ctx, uuid.NewString(), a.String())
 	switch {
 	case errors.Is(err, presence.ErrHeld):
-		return status.Errorf(codes.FailedPrecondition, "%s is connected: its mail can be moved only while it is not; end its session first (`gateway sessions kick %s`)", a, a)
+		return status.Errorf(codes.FailedPrecondition, "%s is connected: its backlog can be changed only while it is offline; end its session first (`gateway sessions kick %s`)", a, a)
 	case err != nil:
-		return status.Error(codes.Unavailable, "the lease on the address cannot be taken at present; try again in a moment")
+		return status.Error(codes.Unavailable, "cannot acquire the lease on the address; try again in a moment")
 	}
 	defer func() {
 		releasing, cancel := context.WithTimeout(context.WithoutCancel(ctx), releaseTimeout)
 		defer cancel()
 		if err := s.o.Leases.Release(releasing, lease); err != nil {
-			s.o.Logger.Warn("a lease of an operator could not be released", "address", a.String(), "error", err)
+			s.o.Logger.Warn("releasing an operator's lease failed", "address", a.String(), "error", err)
 		}
 	}()
 	return f(lease)
@@ -198,11 +198,11 @@ func (s *Service) mailAway(what string, err error) error {
 	}
 	switch {
 	case errors.Is(err, router.ErrNoMail):
-		return status.Error(codes.InvalidArgument, "the address keeps no mail")
+		return status.Error(codes.InvalidArgument, "the address has no backlog")
 	case errors.Is(err, router.ErrBeyond):
-		return status.Error(codes.InvalidArgument, "the log does not reach as far as this position; nothing was changed")
+		return status.Error(codes.InvalidArgument, "the position is beyond the end of the log; nothing was changed")
 	case errors.Is(err, store.ErrFenced):
-		return status.Error(codes.Aborted, "a session has begun meanwhile; nothing was changed")
+		return status.Error(codes.Aborted, "a session started during the operation; nothing was changed")
 	}
 	return s.storeAway(what, err)
 }

@@ -17,7 +17,7 @@ func plain(texts ...string) error {
 	for i := 0; i+1 < len(texts); i += 2 {
 		for _, r := range texts[i+1] {
 			if r == utf8.RuneError || !unicode.IsPrint(r) {
-				return status.Errorf(codes.InvalidArgument, "%s holds a character that cannot be seen, in %.64q; such names are refused", texts[i], texts[i+1])
+				return status.Errorf(codes.InvalidArgument, "%s contains an invisible character, which is not allowed: %.64q", texts[i], texts[i+1])
 			}
 		}
 	}

@@ -46,7 +46,7 @@ func (s *Service) Overview(ctx context.Context, _ *adminv1.OverviewRequest) (*ad
 		all.Gateways = append(all.Gateways, &part)
 	}
 	if !certain {
-		all.Unanswered = append(all.Unanswered, "(which gateways there are is not known at present)")
+		all.Unanswered = append(all.Unanswered, "(the list of gateways is unavailable)")
 	}
 	slices.SortFunc(all.Gateways, func(a, b *adminv1.GatewayState) int { return cmp.Compare(a.GetInstance(), b.GetInstance()) })
 	// Every gateway reads all that is stored, so that one knows the rates of all.
@@ -128,7 +128,7 @@ func (s *Service) OpenConsole(ctx context.Context, r *adminv1.OpenConsoleRequest
 	var err error
 	switch operator, user := r.GetOperatorCredential(), r.GetUserCredential(); {
 	case operator == "" && user == "":
-		err = status.Error(codes.InvalidArgument, "give a credential of an operator, of a user, or both")
+		err = status.Error(codes.InvalidArgument, "provide an operator credential, a user credential, or both")
 	case len(operator) > maxConsoleCredential || len(user) > maxConsoleCredential:
 		err = status.Errorf(codes.InvalidArgument, "a credential has more than %d bytes", maxConsoleCredential)
 	default:

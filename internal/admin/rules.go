@@ -64,7 +64,7 @@ func (s *Service) ListRules(ctx context.Context, r *adminv1.ListRulesRequest) (*
 	if token := r.GetPageToken(); token != "" {
 		var err error
 		if after, err = strconv.ParseInt(token, 10, 64); err != nil {
-			return nil, status.Error(codes.InvalidArgument, "the page_token is not one of this service")
+			return nil, status.Error(codes.InvalidArgument, "invalid page_token")
 		}
 	}
 	n := pageSize(r.GetPageSize())
@@ -106,9 +106,9 @@ func (s *Service) ruleError(what string, err error) error {
 	case errors.As(err, &invalid):
 		return status.Error(codes.InvalidArgument, invalid.Error())
 	case errors.Is(err, policy.ErrNoStore):
-		return status.Error(codes.FailedPrecondition, "this gateway keeps no rules")
+		return status.Error(codes.FailedPrecondition, "this gateway does not support rules")
 	case errors.Is(err, store.ErrFull):
-		return status.Error(codes.ResourceExhausted, "there are as many rules as are allowed (rules.max); remove one first")
+		return status.Error(codes.ResourceExhausted, "the rule limit (rules.max) is reached; remove one first")
 	}
 	return s.storeAway(what, err)
 }

@@ -167,5 +167,5 @@ func (s *Service) actedOn(ctx context.Context, kind audit.Kind, action, target, 
 		e.Outcome, e.Reason, e.Detail = audit.Failed, st.Code().String(), st.Message()
 	}
 	s.o.Audit.Record(e)
-	s.o.Logger.Info("an operator acted", "operator", e.Actor, "action", action, "target", target, "outcome", e.Outcome)
+	s.o.Logger.Info("operator action", "operator", e.Actor, "action", action, "target", target, "outcome", e.Outcome)
 }

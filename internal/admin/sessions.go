@@ -66,7 +66,7 @@ func (s *Service) ListSessions(ctx context.Context, r *adminv1.ListSessionsReque
 		}
 	}
 	if !certain {
-		all.Unanswered = append(all.Unanswered, "(which gateways there are is not known at present)")
+		all.Unanswered = append(all.Unanswered, "(the list of gateways is unavailable)")
 	}
 	slices.SortFunc(all.Sessions, func(a, b *adminv1.Session) int { return cmp.Compare(keyOf(a), keyOf(b)) })
 	if end != "" {
@@ -89,7 +89,7 @@ func checkKind(name string) error {
 	if name == "" || slices.Contains(names, name) {
 		return nil
 	}
-	return status.Errorf(codes.InvalidArgument, "kind %.64q does not exist; it is one of %s", name, strings.Join(names, ", "))
+	return status.Errorf(codes.InvalidArgument, "unknown kind %.64q; expected one of %s", name, strings.Join(names, ", "))
 }
 
 func nameOf(a peers.Answer) string { return cmp.Or(a.From.Name, a.From.ID) }
@@ -156,13 +156,13 @@ func (s *Service) KickSession(ctx context.Context, r *adminv1.KickSessionRequest
 
 func (s *Service) kick(ctx context.Context, r *adminv1.KickSessionRequest) (*adminv1.KickSessionResponse, error) {
 	if strings.TrimSpace(r.GetTarget()) == "" {
-		return nil, status.Error(codes.InvalidArgument, "name a session id or an identity")
+		return nil, status.Error(codes.InvalidArgument, "specify a session id or an identity")
 	}
 	if n := len(r.GetReason()); n > maxReason {
-		return nil, status.Errorf(codes.InvalidArgument, "the reason has %d bytes, %d are allowed", n, maxReason)
+		return nil, status.Errorf(codes.InvalidArgument, "the reason has %d bytes; the limit is %d", n, maxReason)
 	}
 	if strings.ContainsFunc(r.GetReason(), func(c rune) bool { return !unicode.IsPrint(c) }) {
-		return nil, status.Error(codes.InvalidArgument, "the reason has a line break, or another character that cannot be printed")
+		return nil, status.Error(codes.InvalidArgument, "the reason contains a line break or another unprintable character")
 	}
 	question, err := proto.Marshal(r)
 	if err != nil {
@@ -182,10 +182,10 @@ func (s *Service) kick(ctx context.Context, r *adminv1.KickSessionRequest) (*adm
 	case len(all.GetSessions()) > 0:
 		return all, nil
 	case len(all.GetUnanswered()) > 0:
-		return nil, status.Errorf(codes.Unavailable, "no gateway that answered has the session, and %s did not answer; try again in 5 s",
+		return nil, status.Errorf(codes.Unavailable, "no responding gateway has the session, and %s did not respond; try again in 5 s",
 			strings.Join(all.GetUnanswered(), ", "))
 	case !certain:
-		return nil, status.Error(codes.Unavailable, "which gateways there are is not known at present; try again in 5 s")
+		return nil, status.Error(codes.Unavailable, "the list of gateways is unavailable; try again in 5 s")
 	}
 	return nil, status.Errorf(codes.NotFound, "no session has the id or the identity %.256q", r.GetTarget())
 }

@@ -134,7 +134,7 @@ func (s *Service) RuleMember(ctx context.Context, r *adminv1.RuleMemberRequest) 
 	}
 	ruling, ok := rulings[r.GetRuling()]
 	if !ok {
-		return nil, status.Errorf(codes.InvalidArgument, "ruling %.32q does not exist; it is in, out or none", r.GetRuling())
+		return nil, status.Errorf(codes.InvalidArgument, "unknown ruling %.32q; expected in, out or none", r.GetRuling())
 	}
 	if ruling == store.RuledIn {
 		if err := plain("the user", r.GetUser()); err != nil {
@@ -144,7 +144,7 @@ func (s *Service) RuleMember(ctx context.Context, r *adminv1.RuleMemberRequest) 
 	was := s.o.Members.InWorkspace(r.GetUser(), r.GetWorkspace())
 	err := s.o.Spaces.RuleMember(ctx, r.GetWorkspace(), r.GetUser(), ruling)
 	if err != nil {
-		err = s.spaceError("record the ruling", err)
+		err = s.spaceError("record the membership override", err)
 	}
 	s.acted(ctx, audit.Rule, "member "+r.GetRuling(), fmt.Sprintf("%s in %s", r.GetUser(), r.GetWorkspace()), err)
 	if err != nil {
@@ -164,11 +164,11 @@ func (s *Service) spaceError(what string, err error) error {
 		}
 		return st.Err()
 	case errors.Is(err, router.ErrNoWorkspace):
-		return status.Error(codes.NotFound, "there is no such workspace; `gateway workspace create` makes one")
+		return status.Error(codes.NotFound, "there is no such workspace; `gateway workspace create` creates one")
 	case errors.Is(err, router.ErrNoMember):
-		return status.Error(codes.NotFound, "nothing is known of this user in the workspace: there is no ruling to take back")
+		return status.Error(codes.NotFound, "the user is unknown in this workspace: there is no override to clear")
 	case errors.Is(err, router.ErrNotKept):
-		return status.Error(codes.FailedPrecondition, "this gateway keeps no workspaces")
+		return status.Error(codes.FailedPrecondition, "this gateway does not store workspaces")
 	}
 	return s.storeAway(what, err)
 }

@@ -35,11 +35,11 @@ func (s *Service) Tail(r *adminv1.TailRequest, st grpc.ServerStreamingServer[adm
 	defer cancel()
 	defer context.AfterFunc(s.closing, cancel)()
 	if n := len(r.GetSubjects()); n > maxSubjects {
-		return status.Errorf(codes.InvalidArgument, "%d filters of subjects are given, %d are allowed", n, maxSubjects)
+		return status.Errorf(codes.InvalidArgument, "%d subject filters given; the limit is %d", n, maxSubjects)
 	}
 	filter, err := subject.NewFilter(r.GetSubjects()...)
 	if err != nil {
-		return status.Errorf(codes.InvalidArgument, "the filter of subjects: %v", err)
+		return status.Errorf(codes.InvalidArgument, "the subject filter: %v", err)
 	}
 	o, target, stop, err := s.observer(r, filter)
 	if status.Code(err) != codes.InvalidArgument {
@@ -58,7 +58,7 @@ func (s *Service) Tail(r *adminv1.TailRequest, st grpc.ServerStreamingServer[adm
 		cancel()
 		switch revoked := s.counts(operatorOf(ctx).credential); {
 		case s.closing.Err() != nil:
-			return status.Error(codes.Unavailable, "the gateway is shutting down; ask another")
+			return status.Error(codes.Unavailable, "the gateway is shutting down; use another gateway")
 		case revoked != nil:
 			return status.Error(auth.Code(revoked), revoked.Error())
 		case errors.Is(ctx.Err(), context.DeadlineExceeded):
@@ -82,7 +82,7 @@ func (s *Service) Tail(r *adminv1.TailRequest, st grpc.ServerStreamingServer[adm
 func (s *Service) observer(r *adminv1.TailRequest, filter *subject.Filter) (o *router.Observer, target string, stop func(), err error) {
 	switch {
 	case r.GetAddress() != "" && (r.GetWorkspace() != "" || r.GetOnlyProgress()):
-		return nil, "", nil, status.Error(codes.InvalidArgument, "name an address or a workspace, not both; only_progress goes with a workspace")
+		return nil, "", nil, status.Error(codes.InvalidArgument, "specify an address or a workspace, not both; only_progress requires a workspace")
 	case r.GetAddress() != "":
 		a, bad := address.Parse(r.GetAddress())
 		if bad != nil {
@@ -91,7 +91,7 @@ func (s *Service) observer(r *adminv1.TailRequest, filter *subject.Filter) (o *r
 		target = a.String()
 		o, stop, err = s.o.Router.Observe(a, filter)
 	case r.GetWorkspace() == "" && !r.GetOnlyProgress():
-		return nil, "", nil, status.Error(codes.InvalidArgument, "name an address or a workspace")
+		return nil, "", nil, status.Error(codes.InvalidArgument, "specify an address or a workspace")
 	default:
 		if r.GetWorkspace() != "" {
 			// Its address of progress, since that is how a workspace is checked.
@@ -103,7 +103,7 @@ func (s *Service) observer(r *adminv1.TailRequest, filter *subject.Filter) (o *r
 		o, stop, err = s.o.Router.ObserveAll(router.Scope{Workspace: r.GetWorkspace(), Progress: r.GetOnlyProgress()}, filter)
 	}
 	if err != nil {
-		err = status.Error(codes.ResourceExhausted, "this gateway has as many observers as it allows; end one, or ask another gateway")
+		err = status.Error(codes.ResourceExhausted, "this gateway has reached its observer limit; stop an observer, or use another gateway")
 	}
 	return o, target, stop, err
 }

@@ -47,7 +47,7 @@ func taskMessage(i *aetherv1.TaskInfo) *adminv1.Task {
 
 func (s *Service) tasks() (Tasks, error) {
 	if s.o.Tasks == nil {
-		return nil, status.Error(codes.FailedPrecondition, "this gateway keeps no tasks")
+		return nil, status.Error(codes.FailedPrecondition, "this gateway does not support tasks")
 	}
 	return s.o.Tasks, nil
 }
@@ -82,7 +82,7 @@ func (s *Service) ListTasks(ctx context.Context, r *adminv1.ListTasksRequest) (*
 	}
 	for _, name := range r.GetStatuses() {
 		if !slices.Contains(names, name) {
-			return nil, status.Errorf(codes.InvalidArgument, "status %.64q does not exist; it is one of %s", name, strings.Join(slices.Compact(names), ", "))
+			return nil, status.Errorf(codes.InvalidArgument, "unknown status %.64q; expected one of %s", name, strings.Join(slices.Compact(names), ", "))
 		}
 	}
 	page, refusal := t.Page(ctx, f, r.GetPageToken(), 0, pageSize(r.GetPageSize()))
@@ -122,7 +122,7 @@ func (s *Service) MoveTask(ctx context.Context, r *adminv1.MoveTaskRequest) (*ad
 	case "cancel":
 		e = task.Cancel
 	default:
-		return nil, status.Errorf(codes.InvalidArgument, "action %.64q does not exist; it is retry or cancel", r.GetAction())
+		return nil, status.Errorf(codes.InvalidArgument, "unknown action %.64q; expected retry or cancel", r.GetAction())
 	}
 	info, refusal := t.Steer(ctx, r.GetTaskId(), e, r.GetReason())
 	err = refusedTask(refusal)
@@ -150,11 +150,11 @@ func (s *Service) WatchTask(r *adminv1.WatchTaskRequest, st grpc.ServerStreaming
 	}
 	a, err := address.Progress(info.GetWorkspace())
 	if err != nil {
-		return status.Error(codes.Internal, "the task is in no workspace")
+		return status.Error(codes.Internal, "the task has no workspace")
 	}
 	o, stop, err := s.o.Router.Observe(a, nil)
 	if err != nil {
-		return status.Error(codes.ResourceExhausted, "this gateway has as many observers as it allows; end one, or ask another gateway")
+		return status.Error(codes.ResourceExhausted, "this gateway has reached its observer limit; stop an observer, or use another gateway")
 	}
 	defer stop()
 	var last *aetherv1.TaskInfo
@@ -191,7 +191,7 @@ func (s *Service) nextProgress(ctx context.Context, o *router.Observer, id strin
 		m, _, err := o.Next(waiting)
 		switch revoked := s.counts(operatorOf(ctx).credential); {
 		case s.closing.Err() != nil:
-			return nil, status.Error(codes.Unavailable, "the gateway is shutting down; ask another")
+			return nil, status.Error(codes.Unavailable, "the gateway is shutting down; use another gateway")
 		case revoked != nil:
 			return nil, status.Error(auth.Code(revoked), revoked.Error())
 		case ctx.Err() != nil:

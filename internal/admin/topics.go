@@ -53,7 +53,7 @@ func (s *Service) ListTopics(ctx context.Context, r *adminv1.ListTopicsRequest) 
 	}
 	backlogs, err := s.o.Router.Backlogs(ctx, exclusive)
 	if err != nil {
-		return nil, s.storeAway("read what waits", err)
+		return nil, s.storeAway("read the backlog", err)
 	}
 	for _, x := range page.GetTopics() {
 		if b, ok := backlogs[x.GetTopic()]; ok {

@@ -147,7 +147,7 @@ func (r *Recorder) overflow(kind Kind, now time.Time) {
 	if rec == nil {
 		rec = r.record(&Event{
 			Kind: Overflow, Actor: r.o.Gateway, Action: "overflow", Target: string(kind), Outcome: Failed,
-			Detail: "events that were counted but not recorded one by one",
+			Detail: "events that were counted but not recorded individually",
 		}, now)
 		rec.Count = 0
 		r.lost[kind] = rec
@@ -236,9 +236,9 @@ func (r *Recorder) run() {
 		case r.ctx.Err() != nil:
 			return
 		case err != nil && !failing:
-			r.o.Logger.Warn("the audit cannot be written; it waits, and what finds no room is counted", "error", err)
+			r.o.Logger.Warn("audit log write failed; buffering records and counting the overflow", "error", err)
 		case err == nil && failing:
-			r.o.Logger.Info("the audit is written again")
+			r.o.Logger.Info("audit log writes recovered")
 		}
 		failing = err != nil
 		if now := r.o.Now(); r.o.Retention > 0 && !failing && now.After(expireAt) {
@@ -252,7 +252,7 @@ func (r *Recorder) expire(before time.Time) {
 	bounded, cancel := context.WithTimeout(r.ctx, writeTimeout)
 	defer cancel()
 	if _, err := r.o.Store.ExpireAudit(bounded, before); err != nil && r.ctx.Err() == nil {
-		r.o.Logger.Warn("old records of the audit could not be removed", "error", err)
+		r.o.Logger.Warn("removing old audit records failed", "error", err)
 	}
 }
 
@@ -275,7 +275,7 @@ func (r *Recorder) Close(ctx context.Context) error {
 		r.mu.Lock()
 		left := len(r.waiting)
 		r.mu.Unlock()
-		return fmt.Errorf("audit: %d records are lost: %w", left, err)
+		return fmt.Errorf("audit: %d records were lost: %w", left, err)
 	}
 	return nil
 }

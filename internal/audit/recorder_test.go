@@ -197,7 +197,7 @@ func TestLostAtTheEnd(t *testing.T) {
 	m := &memory{away: true}
 	r := start(m)
 	r.Record(refusal("a", "ERR", ""))
-	if err := r.Close(t.Context()); err == nil || !strings.Contains(err.Error(), "1 records are lost") {
+	if err := r.Close(t.Context()); err == nil || !strings.Contains(err.Error(), "1 records were lost") {
 		t.Errorf("got %v", err)
 	}
 	r.Record(refusal("b", "ERR", ""))

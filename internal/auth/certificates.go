@@ -77,12 +77,12 @@ func (e *CertificateEntry) name() (certificateName, error) {
 			continue
 		}
 		if name.value != "" {
-			return name, fmt.Errorf("it names a certificate by %s and by %s; give one", name.sort, n.sort)
+			return name, fmt.Errorf("it identifies a certificate by both %s and %s; set only one", name.sort, n.sort)
 		}
 		name = n
 	}
 	if name.value == "" {
-		return name, fmt.Errorf("it names no certificate: give one of subject, dns, uri, email")
+		return name, fmt.Errorf("it identifies no certificate: set one of subject, dns, uri, email")
 	}
 	return name, nil
 }
@@ -119,7 +119,7 @@ func (t *Certificates) credential(chain []*x509.Certificate, now time.Time) (*Cr
 	case now.Before(cert.NotBefore):
 		return nil, fmt.Errorf("%w: it is not valid yet", ErrCertificate)
 	case t.verify != nil && t.verify(chain) != nil:
-		return nil, fmt.Errorf("%w: its authority is not one of the gateway's", ErrCertificate)
+		return nil, fmt.Errorf("%w: the gateway does not trust its CA", ErrCertificate)
 	}
 	claims := t.claims[found]
 	claims.Subject, claims.ID = cert.Subject.String(), cert.SerialNumber.Text(16)

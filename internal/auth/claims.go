@@ -92,7 +92,7 @@ func (c *Claims) check() error {
 	case "":
 		return fmt.Errorf("%w: kind is missing", ErrClaims)
 	default:
-		return fmt.Errorf("%w: kind is none of those that exist", ErrClaims)
+		return fmt.Errorf("%w: kind is unknown", ErrClaims)
 	}
 	if !c.coversAll() {
 		for _, ws := range c.Workspaces {
@@ -103,10 +103,10 @@ func (c *Claims) check() error {
 	}
 	switch {
 	case n.workspaced && c.coversAll():
-		return fmt.Errorf("%w: workspaces: '*' is not for kind %s, which lives in one workspace at a time", ErrClaims, c.Kind)
+		return fmt.Errorf("%w: workspaces: '*' is not allowed for kind %s, which is in one workspace at a time", ErrClaims, c.Kind)
 	case c.Kind == KindOperator && len(c.Workspaces) > 0 && !c.coversAll():
 		// It would be taken for less than it is.
-		return fmt.Errorf("%w: workspaces: an operator reaches all of them; leave it out, or write '*'", ErrClaims)
+		return fmt.Errorf("%w: workspaces: an operator has access to all workspaces; omit the claim, or write '*'", ErrClaims)
 	case n.workspace && len(c.Workspaces) == 0:
 		return fmt.Errorf("%w: workspaces is missing", ErrClaims)
 	case n.impl && c.Impl == "":

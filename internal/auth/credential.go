@@ -105,7 +105,7 @@ func (c *Credential) Bind(id Identity) (acl.Principal, error) {
 // prove, or "" if it proves all of it. It does not say what would be covered.
 func (c *Credential) uncovered(id *Identity) string {
 	const (
-		kind      = "its kind is another"
+		kind      = "it is for another kind of principal"
 		workspace = "not in this workspace"
 		impl      = "not for this implementation"
 		spec      = "not for this specifier"

@@ -18,20 +18,20 @@ func (r *refusal) Error() string { return r.text }
 // that says what to do.
 var (
 	ErrNoCredential           error = &refusal{codes.Unauthenticated, "no credential was presented"}
-	ErrConflictingCredentials error = &refusal{codes.InvalidArgument, "the connection presents several credentials that disagree"}
+	ErrConflictingCredentials error = &refusal{codes.InvalidArgument, "the connection presented conflicting credentials"}
 	ErrUnsupportedCredential  error = &refusal{codes.Unauthenticated, "credentials of this type are not supported"}
 
 	ErrTokenTooLarge  error = &refusal{codes.Unauthenticated, "the token is larger than 8 KiB"}
 	ErrMalformedToken error = &refusal{codes.Unauthenticated, "the token is not a well-formed JWT"}
 	ErrAlgorithm      error = &refusal{codes.Unauthenticated, "the token's algorithm is not accepted"}
 	ErrUnknownKey     error = &refusal{codes.Unauthenticated, "the token is signed with a key that the gateway does not have"}
-	ErrSignature      error = &refusal{codes.Unauthenticated, "the token's signature does not fit any key"}
+	ErrSignature      error = &refusal{codes.Unauthenticated, "the token's signature does not match any key"}
 	ErrNoExpiry       error = &refusal{codes.Unauthenticated, "the token has no expiry"}
 	ErrExpired        error = &refusal{codes.Unauthenticated, "the token has expired"}
 	ErrNotYetValid    error = &refusal{codes.Unauthenticated, "the token is not valid yet"}
 	ErrIssuer         error = &refusal{codes.Unauthenticated, "the token is from another issuer"}
 	ErrAudience       error = &refusal{codes.Unauthenticated, "the token is for another audience"}
-	ErrClaims         error = &refusal{codes.Unauthenticated, "the token's claims make no usable identity"}
+	ErrClaims         error = &refusal{codes.Unauthenticated, "the token's claims do not form a valid identity"}
 
 	// ErrRevoked: it was good until it was taken back.
 	ErrRevoked error = &refusal{codes.Unauthenticated, "the credential was revoked"}
@@ -39,11 +39,11 @@ var (
 	ErrAPIKey error = &refusal{codes.Unauthenticated, "the API key is not accepted"}
 	// ErrTaskToken: it is none, or its task or that attempt is over. Which is not
 	// told.
-	ErrTaskToken error = &refusal{codes.Unauthenticated, "the task token is not accepted: it is good for one identity, from the assignment of its task until that ends"}
+	ErrTaskToken error = &refusal{codes.Unauthenticated, "the task token is not accepted: it is valid for one identity, from the assignment of its task until the task ends"}
 	// ErrCertificate: nothing but a certificate is there, and it stands for nobody.
 	ErrCertificate error = &refusal{codes.Unauthenticated, "the client certificate is not accepted as a credential, and no other was presented"}
 	// ErrKeysAway: whether the credential is good cannot be told now; try again.
-	ErrKeysAway error = &refusal{codes.Unavailable, "the keys for this credential cannot be had at present; connect again"}
+	ErrKeysAway error = &refusal{codes.Unavailable, "the keys to verify this credential are unavailable; reconnect"}
 
 	// ErrNotCovered: the token is good, but the connection claims more than it
 	// proves.
@@ -55,11 +55,11 @@ var (
 	// and never reaches a client.
 	ErrKeyFile error = &refusal{codes.FailedPrecondition, "the key file cannot be used"}
 	// ErrKeyAlgorithm: a key of an algorithm that is not supported.
-	ErrKeyAlgorithm error = &refusal{codes.FailedPrecondition, "the key is of no supported kind: RSA (RS256), P-256 (ES256), Ed25519 (EdDSA), or an HS256 secret"}
+	ErrKeyAlgorithm error = &refusal{codes.FailedPrecondition, "unsupported key type; expected RSA (RS256), P-256 (ES256), Ed25519 (EdDSA), or an HS256 secret"}
 	// ErrCannotSign: only public keys are there.
-	ErrCannotSign error = &refusal{codes.FailedPrecondition, "a public key cannot sign; name the private key's file"}
+	ErrCannotSign error = &refusal{codes.FailedPrecondition, "a public key cannot sign; specify the private key file"}
 	// ErrCertificates: the table of client certificates cannot be used.
-	ErrCertificates error = &refusal{codes.FailedPrecondition, "the entry for client certificates cannot be used"}
+	ErrCertificates error = &refusal{codes.FailedPrecondition, "invalid client certificate entry"}
 )
 
 // Code is the gRPC status for an error of this package: OK for nil, Internal

@@ -141,7 +141,7 @@ func (f *Failures) Succeeded(peer netip.Addr) {
 // RetryInfo of up to half as much again, so that not all come at once. It does
 // not say whether the client's own credential would do.
 func Slowed(wait time.Duration) error {
-	st := status.New(codes.ResourceExhausted, "too many credentials from this address have failed; connect again later")
+	st := status.New(codes.ResourceExhausted, "too many failed authentications from this address; retry later")
 	wait += rand.N(wait/2 + 1)
 	if with, err := st.WithDetails(&errdetails.RetryInfo{RetryDelay: durationpb.New(wait)}); err == nil {
 		st = with

@@ -111,7 +111,7 @@ func (f *FileKeys) Look() {
 	for _, file := range f.files {
 		found, err := expand(file)
 		if err != nil {
-			f.log.Error("a directory of keys cannot be read; its keys are not accepted", "directory", file.Path, "error", err)
+			f.log.Error("cannot read a key directory; its keys are not accepted", "directory", file.Path, "error", err)
 		}
 		for _, one := range found {
 			take(one)
@@ -125,7 +125,7 @@ func (f *FileKeys) Look() {
 	f.loaded = now
 	keys, problem := compatible(keys)
 	if problem != f.problem && problem != "" {
-		f.log.Error("the key files do not go together: " + problem)
+		f.log.Error("the key files conflict: " + problem)
 	}
 	f.problem = problem
 	set, err := newKeys(keys, maxKeys)
@@ -136,7 +136,7 @@ func (f *FileKeys) Look() {
 	if old.same(set) {
 		return
 	}
-	f.log.Info("the keys for credentials have changed", "before", old.String(), "now", set.String())
+	f.log.Info("token verification keys changed", "before", old.String(), "now", set.String())
 	if f.changed != nil {
 		f.changed()
 	}
@@ -166,7 +166,7 @@ func (f *FileKeys) lookAt(file KeyFile) (state keyFileState, there bool) {
 	case known && was.usable && !was.late:
 		return keyFileState{file: file, sum: sum, key: was.key, usable: true, late: true}, true
 	case !known || was.usable:
-		f.log.Error("a key file is not usable; no key of it is accepted", "file", file.Path, "error", err)
+		f.log.Error("unusable key file; its keys are not accepted", "file", file.Path, "error", err)
 	}
 	return keyFileState{file: file, sum: sum}, true
 }
@@ -181,7 +181,7 @@ func compatible(keys []Key) (fit []Key, problem string) {
 	for _, k := range keys {
 		switch {
 		case count[k.id] > 1:
-			problem = fmt.Sprintf("several have the id %q, of which none is accepted", k.id)
+			problem = fmt.Sprintf("several keys have the id %q; none of them is accepted", k.id)
 		case len(fit) == maxKeys:
 			problem = fmt.Sprintf("only the first %d are accepted", maxKeys)
 		default:

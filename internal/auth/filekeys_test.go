@@ -76,7 +76,7 @@ func TestKeysAreRotated(t *testing.T) {
 	if _, err := v.Verify(context.Background(), mint(t, fresh, agentClaims())); err != nil {
 		t.Error(err)
 	}
-	if text := log.String(); strings.Count(text, "have changed") != 2 || strings.Contains(text, testSecret) {
+	if text := log.String(); strings.Count(text, "keys changed") != 2 || strings.Contains(text, testSecret) {
 		t.Error(text)
 	}
 }
@@ -147,7 +147,7 @@ func TestUnusableFileLosesItsKey(t *testing.T) {
 		t.Error("an unusable file keeps its old key, or another one's")
 	}
 	keys.Look()
-	if n := strings.Count(log.String(), "not usable"); n != 1 {
+	if n := strings.Count(log.String(), "unusable key file"); n != 1 {
 		t.Errorf("told %d times: %s", n, log)
 	}
 	put(t, dir, "b.pem", whole)
@@ -168,7 +168,7 @@ func TestKeysThatDoNotGoTogether(t *testing.T) {
 		t.Errorf("%v", keys.Current())
 	}
 	keys.Look()
-	if n := strings.Count(log.String(), "do not go together"); n != 1 {
+	if n := strings.Count(log.String(), "key files conflict"); n != 1 {
 		t.Errorf("told %d times: %s", n, log)
 	}
 	for i := range maxKeys + 3 {

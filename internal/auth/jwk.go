@@ -49,7 +49,7 @@ func parseJWKS(document []byte) (keys []Key, problems []string, err error) {
 		return nil, nil, errors.New("it is not a JSON Web Key Set")
 	}
 	if len(set.Keys) > maxJWKEntries {
-		return nil, nil, fmt.Errorf("it holds %d keys; at most %d are read", len(set.Keys), maxJWKEntries)
+		return nil, nil, fmt.Errorf("it contains %d keys; the limit is %d", len(set.Keys), maxJWKEntries)
 	}
 	count := map[string]int{}
 	for i, raw := range set.Keys {
@@ -71,17 +71,17 @@ func parseJWKS(document []byte) (keys []Key, problems []string, err error) {
 	keys = slices.DeleteFunc(keys, func(k Key) bool { return count[k.id] > 1 })
 	for id, n := range count {
 		if n > 1 {
-			problems = append(problems, fmt.Sprintf("%d keys have the id %.64q, of which none is accepted", n, id))
+			problems = append(problems, fmt.Sprintf("%d keys have the id %.64q; none of them is accepted", n, id))
 		}
 	}
 	slices.Sort(problems)
 	switch {
 	case len(keys) > maxJWKSKeys:
-		return nil, problems, fmt.Errorf("it holds %d usable keys; at most %d are taken", len(keys), maxJWKSKeys)
+		return nil, problems, fmt.Errorf("it contains %d usable keys; the limit is %d", len(keys), maxJWKSKeys)
 	case len(keys) == 0 && len(problems) > 0:
-		return nil, problems, fmt.Errorf("it holds no usable key: %s", problems[0])
+		return nil, problems, fmt.Errorf("it contains no usable key: %s", problems[0])
 	case len(keys) == 0:
-		return nil, problems, errors.New("it holds no usable key")
+		return nil, problems, errors.New("it contains no usable key")
 	}
 	return keys, problems, nil
 }
@@ -90,7 +90,7 @@ func parseJWKS(document []byte) (keys []Key, problems []string, err error) {
 // `alg` that says otherwise makes it a key for something else.
 func (j *jwk) key() (Key, error) {
 	if j.Type == "oct" || j.Secret != "" || j.Private != "" {
-		return Key{}, errors.New("it is a secret, which everybody can read there; it is not accepted")
+		return Key{}, errors.New("it is a symmetric secret, which is not accepted from a public key set")
 	}
 	if j.Use != "" && j.Use != "sig" || j.Operations != nil && !slices.Contains(j.Operations, "verify") {
 		return Key{}, errForeign
@@ -120,7 +120,7 @@ func (j *jwk) key() (Key, error) {
 	return NewPublicKey(id, public)
 }
 
-var errMember = errors.New("its numbers are not those of a key of its type")
+var errMember = errors.New("its parameters are not valid for its key type")
 
 func member(text string, most int) ([]byte, error) {
 	b, err := base64.RawURLEncoding.Strict().DecodeString(text)

@@ -91,11 +91,11 @@ func NewJWKS(o JWKSOptions) (*JWKS, error) {
 	u, err := url.Parse(o.URL)
 	switch {
 	case err != nil || u.Host == "":
-		return nil, errors.New("it is no URL such as https://idp.example/keys")
+		return nil, errors.New("it is not a URL such as https://idp.example/keys")
 	case u.User != nil:
-		return nil, errors.New("it must hold no user or password")
+		return nil, errors.New("it must not contain a user or password")
 	case u.Scheme != "https" && !(u.Scheme == "http" && isLoopback(u.Hostname())):
-		return nil, errors.New("it must begin with https://; http:// is for this machine only, since whoever can change the answer can make credentials")
+		return nil, errors.New("it must begin with https://; http:// is allowed only for loopback, because an attacker who alters the response can forge credentials")
 	}
 	setDefault(&o.Refresh, DefaultJWKSRefresh, o.Refresh <= 0)
 	setDefault(&o.MaxStale, DefaultJWKSMaxStale, o.MaxStale <= 0)
@@ -255,7 +255,7 @@ func (j *JWKS) fetch(ctx context.Context) {
 	close(flight)
 	if err != nil {
 		if ctx.Err() == nil {
-			j.o.Logger.Warn("the keys for credentials could not be fetched", "host", j.host, "error", err)
+			j.o.Logger.Warn("fetching the JWKS failed", "host", j.host, "error", err)
 		}
 		j.err = fmt.Errorf("the keys of %s could not be fetched: %w", j.host, err)
 		return
@@ -324,14 +324,14 @@ func (j *JWKS) load(ctx context.Context) ([]Key, []string, error) {
 	}
 	defer answer.Body.Close()
 	if answer.StatusCode != http.StatusOK {
-		return nil, nil, fmt.Errorf("the answer is %d %s", answer.StatusCode, http.StatusText(answer.StatusCode))
+		return nil, nil, fmt.Errorf("the response is %d %s", answer.StatusCode, http.StatusText(answer.StatusCode))
 	}
 	document, err := io.ReadAll(io.LimitReader(answer.Body, maxJWKS+1))
 	switch {
 	case err != nil:
 		return nil, nil, withoutURL(err)
 	case len(document) > maxJWKS:
-		return nil, nil, fmt.Errorf("the answer is larger than %d KiB", maxJWKS>>10)
+		return nil, nil, fmt.Errorf("the response is larger than %d KiB", maxJWKS>>10)
 	}
 	return parseJWKS(document)
 }
@@ -342,7 +342,7 @@ func withoutURL(err error) error {
 		err = e.Err
 	}
 	if e, ok := errors.AsType[net.Error](err); ok && e.Timeout() || errors.Is(err, context.DeadlineExceeded) {
-		return fmt.Errorf("no whole answer within %s", fetchTimeout)
+		return fmt.Errorf("no complete response within %s", fetchTimeout)
 	}
 	return err
 }

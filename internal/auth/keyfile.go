@@ -53,7 +53,7 @@ func LoadKeyFiles(paths ...string) (*Keys, error) {
 // ErrKeyFile or ErrKeyAlgorithm and shows nothing of a file's content.
 func LoadKeys(files ...KeyFile) (*Keys, error) {
 	if len(files) == 0 {
-		return nil, fmt.Errorf("%w: no key file is named", ErrKeyFile)
+		return nil, fmt.Errorf("%w: no key file is specified", ErrKeyFile)
 	}
 	var (
 		keys     []Key
@@ -62,7 +62,7 @@ func LoadKeys(files ...KeyFile) (*Keys, error) {
 	for _, f := range files {
 		found, err := expand(f)
 		if err == nil && len(found) == 0 {
-			err = fmt.Errorf("%w: the directory holds no file *%s or *%s", ErrKeyFile, pemExt, secretExt)
+			err = fmt.Errorf("%w: the directory contains no file *%s or *%s", ErrKeyFile, pemExt, secretExt)
 		}
 		if err != nil {
 			problems = append(problems, fmt.Errorf("%s: %w", f.Path, err))
@@ -137,7 +137,7 @@ func (f *KeyFile) parse(content []byte) (Key, error) {
 	}
 	k, err := parsePEM(id, content)
 	if err == nil && f.Algorithm != "" && k.alg != f.Algorithm {
-		return Key{}, fmt.Errorf("%w: it holds a key for %s, not for %s", ErrKeyFile, k.alg, f.Algorithm)
+		return Key{}, fmt.Errorf("%w: it contains a key for %s, not for %s", ErrKeyFile, k.alg, f.Algorithm)
 	}
 	return k, err
 }
@@ -171,7 +171,7 @@ func withoutPath(err error) error {
 func checkSecret(secret []byte) error {
 	switch {
 	case len(secret) < minSecret:
-		return fmt.Errorf("%w: a secret has at least %d bytes, this one has %d", ErrKeyFile, minSecret, len(secret))
+		return fmt.Errorf("%w: a secret needs at least %d bytes, this one has %d", ErrKeyFile, minSecret, len(secret))
 	case bytes.Contains(secret, []byte("BEGIN")):
 		return fmt.Errorf("%w: it contains BEGIN and looks like PEM, not like a secret", ErrKeyFile)
 	case isDER(secret):
@@ -222,7 +222,7 @@ func isEncodedDER(b []byte) bool {
 // the file is not touched.
 func CreateKeyFile(path string) (err error) {
 	if filepath.Ext(path) != secretExt {
-		return fmt.Errorf("%w: %s: the name of a secret ends in %s", ErrKeyFile, path, secretExt)
+		return fmt.Errorf("%w: %s: the file name of a secret must end in %s", ErrKeyFile, path, secretExt)
 	}
 	secret := make([]byte, minSecret)
 	_, _ = rand.Read(secret) // never fails

@@ -96,7 +96,7 @@ func NewPublicKey(id string, public crypto.PublicKey) (Key, error) {
 		k.alg = RS256
 	case *ecdsa.PublicKey:
 		if p.Curve != elliptic.P256() {
-			return Key{}, fmt.Errorf("%w: of the elliptic curves only P-256 is taken", ErrKeyAlgorithm)
+			return Key{}, fmt.Errorf("%w: the only supported elliptic curve is P-256", ErrKeyAlgorithm)
 		}
 		k.alg = ES256
 	case ed25519.PublicKey:

@@ -23,7 +23,7 @@ func parsePEM(id string, content []byte) (Key, error) {
 			continue
 		}
 		if found != nil {
-			return Key{}, fmt.Errorf("%w: it holds several PEM blocks; write one key into a file", ErrKeyFile)
+			return Key{}, fmt.Errorf("%w: it contains several PEM blocks; use one file per key", ErrKeyFile)
 		}
 		found = block
 	}
@@ -49,7 +49,7 @@ func parsePEM(id string, content []byte) (Key, error) {
 	case "ENCRYPTED PRIVATE KEY":
 		return Key{}, fmt.Errorf("%w: it is encrypted by a passphrase, which the gateway does not have", ErrKeyFile)
 	case "CERTIFICATE":
-		return Key{}, fmt.Errorf("%w: it is a certificate, whose key is taken from `openssl x509 -pubkey -noout`", ErrKeyFile)
+		return Key{}, fmt.Errorf("%w: it is a certificate; extract its key with `openssl x509 -pubkey -noout`", ErrKeyFile)
 	}
 	return Key{}, fmt.Errorf("%w: its PEM block is neither a public nor a private key", ErrKeyFile)
 }

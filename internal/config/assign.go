@@ -146,7 +146,7 @@ func parseText(k *Key, text string) (string, error) {
 		return parseListen(text)
 	case k.Type == TypeFile:
 		if len(text) > maxPath || strings.ContainsFunc(text, unicode.IsControl) {
-			return "", errors.New("is no path of a file")
+			return "", errors.New("is not a file path")
 		}
 		return text, nil
 	case k.Type == TypeURL && text == "":
@@ -154,13 +154,13 @@ func parseText(k *Key, text string) (string, error) {
 	case k.Type == TypeURL:
 		return parseURL(text, k.Schemes)
 	case len(k.Values) > 0 && !slices.Contains(k.Values, text):
-		return "", fmt.Errorf("%q is not accepted; accepted are %s", text, strings.Join(k.Values, ", "))
+		return "", fmt.Errorf("%q is not allowed; expected one of %s", text, strings.Join(k.Values, ", "))
 	}
 	if k.Max > 0 && (int64(len(text)) > k.Max || strings.ContainsFunc(text, unicode.IsControl)) {
-		return "", fmt.Errorf("is longer than %d bytes or holds control characters", k.Max)
+		return "", fmt.Errorf("is longer than %d bytes or contains control characters", k.Max)
 	}
 	if k.Max == 0 && printable(text) != text {
-		return "", errors.New("is longer than 80 bytes or holds control characters")
+		return "", errors.New("is longer than 80 bytes or contains control characters")
 	}
 	return text, nil
 }
@@ -173,7 +173,7 @@ func inRange(k *Key, v int64, show func(int64) string) error {
 	if k.ZeroOff {
 		none = ", or 0 for no limit"
 	}
-	return fmt.Errorf("%s is out of range; accepted is %s to %s%s", show(v), show(k.Min), show(k.Max), none)
+	return fmt.Errorf("%s is out of range; expected %s to %s%s", show(v), show(k.Min), show(k.Max), none)
 }
 
 // scalar is the text of a single value.
@@ -191,9 +191,9 @@ func scalar(raw any) (string, error) {
 	case []any:
 		return "", errors.New("takes one value, not a list")
 	case map[string]any:
-		return "", errors.New("takes one value, not keys and values")
+		return "", errors.New("takes one value, not a mapping")
 	}
-	return "", errors.New("takes a plain value")
+	return "", errors.New("takes a scalar value")
 }
 
 // list is a YAML list, or text with commas.
@@ -265,7 +265,7 @@ func eachMapping(raw any, what, forms, example string, take func(map[string]any)
 	for i, item := range items {
 		fields, ok := item.(map[string]any)
 		if !ok {
-			errs = append(errs, at(i, len(items), fmt.Errorf("is no %s; write %s", what, forms)))
+			errs = append(errs, at(i, len(items), fmt.Errorf("is not a valid %s; expected %s", what, forms)))
 			continue
 		}
 		if err := take(fields); err != nil {

@@ -60,9 +60,9 @@ func parseCertificate(fields map[string]any) (CertificateEntry, error) {
 		case lists[name] != nil:
 			*lists[name], err = list(fields[name])
 		default:
-			err = errors.New("there is no such field")
+			err = errors.New("unknown field")
 			if near := suggest(name, certificateFields); near != "" {
-				err = fmt.Errorf("there is no such field; did you mean %s?", near)
+				err = fmt.Errorf("unknown field; did you mean %s?", near)
 			}
 		}
 		if err != nil {
@@ -76,7 +76,7 @@ func parseCertificate(fields map[string]any) (CertificateEntry, error) {
 		}
 	}
 	if len(errs) == 0 && named != 1 {
-		errs = append(errs, errors.New("an entry has one of subject, dns, uri and email"))
+		errs = append(errs, errors.New("an entry needs exactly one of subject, dns, uri and email"))
 	}
 	return e, errors.Join(errs...)
 }

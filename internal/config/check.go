@@ -25,11 +25,11 @@ func (c *Config) check(found Problems) Problems {
 		}
 	}
 	if c.Mode == Serve && len(c.JWT.KeyFiles) == 0 && c.Auth.JWKSURL == "" && !bad("jwt.key_file") && !bad("auth.jwks_url") {
-		add("jwt.key_file", "must be set for `gateway %s`: in the file, or by %s; auth.jwks_url would do as well", c.Mode, EnvName("jwt.key_file"))
+		add("jwt.key_file", "must be set for `gateway %s`: in the file, or by %s; or set auth.jwks_url instead", c.Mode, EnvName("jwt.key_file"))
 	}
 	c.checkTLS(add)
 	if c.GRPCAddr != "" && c.GRPCAddr == c.HTTPAddr && !strings.HasSuffix(c.GRPCAddr, ":0") {
-		add("http_addr", "is the same as grpc_addr (%s); each needs a port of its own", c.GRPCAddr)
+		add("http_addr", "is the same as grpc_addr (%s); each needs its own port", c.GRPCAddr)
 	}
 	if c.OpsAddr != Off && !strings.HasSuffix(c.OpsAddr, ":0") && (c.OpsAddr == c.GRPCAddr || c.OpsAddr == c.HTTPAddr) {
 		add("ops_addr", "is the same as another listen address (%s)", c.OpsAddr)
@@ -39,7 +39,7 @@ func (c *Config) check(found Problems) Problems {
 	}
 	if c.Mode == Serve && !bad("streams.retention.max_bytes") && !bad("streams.segment_bytes") &&
 		c.Streams.Retention.MaxBytes > 0 && c.Streams.SegmentBytes > c.Streams.Retention.MaxBytes {
-		add("streams.segment_bytes", "is %s, above streams.retention.max_bytes (%s): nothing would ever be removed", c.Streams.SegmentBytes, c.Streams.Retention.MaxBytes)
+		add("streams.segment_bytes", "is %s, above streams.retention.max_bytes (%s): retention would never remove anything", c.Streams.SegmentBytes, c.Streams.Retention.MaxBytes)
 	}
 	if !bad("session.queue_bytes") && !bad("max_payload") && c.Session.QueueBytes < c.MaxPayload+4*kib && c.IsSet("session.queue_bytes") {
 		add("session.queue_bytes", "is %s; the largest message (max_payload %s) must fit", c.Session.QueueBytes, c.MaxPayload)
@@ -57,12 +57,12 @@ func (c *Config) check(found Problems) Problems {
 		add("data_dir", "must not be empty")
 	}
 	if n := c.Streams.Partitions + int64(len(c.Streams.Placement)); n > maxStreams && !bad("streams.partitions") {
-		add("streams.placement", "makes %d streams with streams.partitions; at most %d can be read at once", n, maxStreams)
+		add("streams.placement", "results in %d streams together with streams.partitions; the limit is %d", n, maxStreams)
 	}
 	for i, rule := range c.Streams.Placement {
 		for j, earlier := range c.Streams.Placement[:i] {
 			if earlier.covers(rule) {
-				add("streams.placement", "rule %d is never used: rule %d takes its addresses", i+1, j+1)
+				add("streams.placement", "rule %d is never used: rule %d matches its addresses first", i+1, j+1)
 				break
 			}
 		}
@@ -92,13 +92,13 @@ func (c *Config) checkWiring(found Problems) (ps Problems) {
 func (c *Config) checkTLS(add func(key, format string, args ...any)) {
 	if (c.TLS.CertFile == "") != (c.TLS.KeyFile == "") {
 		missing := map[bool]string{true: "tls.cert_file", false: "tls.key_file"}[c.TLS.CertFile == ""]
-		add(missing, "must be set: a certificate and its private key go together")
+		add(missing, "must be set: a certificate requires its private key, and vice versa")
 	}
 	if c.TLS.ClientCA != "" && c.TLS.CertFile == "" {
-		add("tls.client_ca", "needs tls.cert_file and tls.key_file: without TLS no client shows a certificate")
+		add("tls.client_ca", "needs tls.cert_file and tls.key_file: client certificates require TLS")
 	}
 	if len(c.Auth.Certificates) > 0 && c.TLS.ClientCA == "" {
-		add("auth.certificates", "needs tls.client_ca: which authorities vouch for these certificates?")
+		add("auth.certificates", "needs tls.client_ca to verify these certificates")
 	}
 	if c.Auth.JWKSIssuer != "" && c.Auth.JWKSURL == "" {
 		add("auth.jwks_issuer", "needs auth.jwks_url")

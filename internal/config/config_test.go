@@ -165,24 +165,24 @@ retention: {max_age: 1d}
 log: {level: loud}
 streams: {retention: {max_bytes: 1G}, partitions: [1, 2], placement: {prefix: ag}}
 `, environ: []string{"AETHER_SHUTDOWN_TIMEOUTS=1s", "AETHER_HTTP_ADDR=8080", "AETHER_GRPC_REFLECTION=maybe"}, want: []string{
-			`AETHER_SHUTDOWN_TIMEOUTS (environment): no key has this variable; did you mean AETHER_SHUTDOWN_TIMEOUT?`,
+			`AETHER_SHUTDOWN_TIMEOUTS (environment): unknown variable; did you mean AETHER_SHUTDOWN_TIMEOUT?`,
 			`grpc.reflection (environment AETHER_GRPC_REFLECTION): "maybe" is neither true nor false`,
-			`grpc_adr (file FILE): there is no such key; did you mean grpc_addr?`,
-			`http_addr (environment AETHER_HTTP_ADDR): "8080" is no listen address; write HOST:PORT such as 127.0.0.1:50051`,
-			`jwt.key_file: must be set for ` + "`gateway serve`" + `: in the file, or by AETHER_JWT_KEY_FILE; auth.jwks_url would do as well`,
-			`log.level (file FILE): "loud" is not accepted; accepted are debug, info, warn, error`,
+			`grpc_adr (file FILE): unknown key; did you mean grpc_addr?`,
+			`http_addr (environment AETHER_HTTP_ADDR): "8080" is not a listen address; expected HOST:PORT such as 127.0.0.1:50051`,
+			`jwt.key_file: must be set for ` + "`gateway serve`" + `: in the file, or by AETHER_JWT_KEY_FILE; or set auth.jwks_url instead`,
+			`log.level (file FILE): "loud" is not allowed; expected one of debug, info, warn, error`,
 			`postgres.url: must be set for ` + "`gateway serve`" + `: in the file, or by AETHER_POSTGRES_URL`,
 			`rabbitmq.stream_url: must be set for ` + "`gateway serve`" + `: in the file, or by AETHER_RABBITMQ_STREAM_URL`,
-			`retention.max_age (file FILE): there is no such key; did you mean streams.retention.max_age?`,
-			`session.heartbeat_interval (file FILE): "soon" is no duration; write one such as 250ms, 20s, 5m, 1h30m or 7d`,
-			`session.max_unacked (file FILE): 0 is out of range; accepted is 1 to 65536`,
+			`retention.max_age (file FILE): unknown key; did you mean streams.retention.max_age?`,
+			`session.heartbeat_interval (file FILE): "soon" is not a duration; write one such as 250ms, 20s, 5m, 1h30m or 7d`,
+			`session.max_unacked (file FILE): 0 is out of range; expected 1 to 65536`,
 			`session.write_timeout (file FILE): "20" has no unit; write 20s for seconds, or ms, m, h, d`,
 			`streams.partitions (file FILE): takes one value, not a list`,
-			`streams.placement.prefix (file FILE): streams.placement is a single value and has no keys below it`,
-			`streams.retention.max_bytes (file FILE): "1G" is no size; write bytes, or a whole number with B, KB, MB, GB, TB (1000) or KiB, MiB, GiB, TiB (1024)`,
+			`streams.placement.prefix (file FILE): streams.placement is a single value and has no nested keys`,
+			`streams.retention.max_bytes (file FILE): "1G" is not a size; write bytes, or a whole number with B, KB, MB, GB, TB (1000) or KiB, MiB, GiB, TiB (1024)`,
 		}},
 		{name: "second document", mode: Dev, file: "log: {level: info}\n---\nlog: {level: debug}\n", want: []string{
-			"FILE: holds more than one document (`---`); only one would be read",
+			"FILE: contains more than one YAML document (`---`); only one is allowed",
 		}},
 		{name: "key twice", mode: Dev, file: "instance_id: a\ninstance_id: b\n", want: []string{
 			`FILE: is not valid YAML: line 2: mapping key "instance_id" already defined at line 1`,
@@ -191,10 +191,10 @@ streams: {retention: {max_bytes: 1G}, partitions: [1, 2], placement: {prefix: ag
 			`FILE: is not valid YAML: line 5: mapping key "a" already defined at line 1; line 6: mapping key "b" already defined at line 2; ` +
 				`line 7: mapping key "c" already defined at line 3; and 1 more`,
 		}},
-		{name: "no mapping", mode: Dev, file: "- a\n", want: []string{"FILE: must hold keys and values (`key: value`)"}},
+		{name: "no mapping", mode: Dev, file: "- a\n", want: []string{"FILE: must contain a mapping (`key: value`)"}},
 		{name: "section as value", mode: Dev, file: "log: debug\n", want: []string{"log (file FILE): is a section; set the keys below it"}},
 		{name: "value as section", mode: Dev, file: "log: {level: {to: debug}}\n", want: []string{
-			"log.level.to (file FILE): log.level is a single value and has no keys below it",
+			"log.level.to (file FILE): log.level is a single value and has no nested keys",
 		}},
 		{name: "placement", mode: Dev, file: `
 streams:
@@ -205,42 +205,42 @@ streams:
     - {prefix: us, workspace: w}
     - ag
 `, want: []string{
-			`streams.placement (file FILE): item 1 of 5: prefix: "agent" is no prefix of an address; ` +
-				`item 2 of 5: prefixes: there is no such field; did you mean prefix?; workspace: invalid address "a b": a segment contains white space (segment 1); ` +
-				`item 3 of 5: a rule has a prefix or an address, and not both; ` +
-				`item 4 of 5: workspace: cannot be given with prefix us, whose addresses do not begin with one; ` +
-				`item 5 of 5: is no rule; write {prefix: …}, {prefix: …, workspace: …} or {address: …}`,
+			`streams.placement (file FILE): item 1 of 5: prefix: "agent" is not an address prefix; ` +
+				`item 2 of 5: prefixes: unknown field; did you mean prefix?; workspace: invalid address "a b": a segment contains white space (segment 1); ` +
+				`item 3 of 5: a rule needs either a prefix or an address, not both; ` +
+				`item 4 of 5: workspace: cannot be used with prefix us, whose addresses do not begin with a workspace; ` +
+				`item 5 of 5: is not a valid rule; expected {prefix: …}, {prefix: …, workspace: …} or {address: …}`,
 		}},
 		{name: "placement never used", mode: Dev, environ: []string{
 			"AETHER_STREAMS_PLACEMENT=[{address: 'ag::w::i::s'}, {prefix: ag, workspace: w}, {prefix: ag}, {prefix: ag, workspace: x}, {prefix: ga, workspace: w}, {address: 'ga::w'}]",
 		}, want: []string{
-			"streams.placement (environment AETHER_STREAMS_PLACEMENT): rule 4 is never used: rule 3 takes its addresses",
-			"streams.placement (environment AETHER_STREAMS_PLACEMENT): rule 6 is never used: rule 5 takes its addresses",
+			"streams.placement (environment AETHER_STREAMS_PLACEMENT): rule 4 is never used: rule 3 matches its addresses first",
+			"streams.placement (environment AETHER_STREAMS_PLACEMENT): rule 6 is never used: rule 5 matches its addresses first",
 		}},
 		{name: "between keys", mode: Dev, environ: []string{
 			"AETHER_GRPC_ADDR=:1", "AETHER_HTTP_ADDR=:1", "AETHER_SESSION_MAX_UNACKED=20000",
 		}, want: []string{
-			"http_addr (environment AETHER_HTTP_ADDR): is the same as grpc_addr (:1); each needs a port of its own",
+			"http_addr (environment AETHER_HTTP_ADDR): is the same as grpc_addr (:1); each needs its own port",
 			"session.max_unacked (environment AETHER_SESSION_MAX_UNACKED): is 20000, above session.max_unacked_limit (10000)",
 		}},
 		{name: "TLS", mode: Dev, environ: []string{
 			"AETHER_TLS_KEY_FILE=/etc/key.pem", "AETHER_TLS_CLIENT_CA=/etc/ca.pem", "AETHER_AUTH_JWKS_ISSUER=https://idp",
 			"AETHER_AUTH_CERTIFICATES=[{dns: d, kind: agent, workspace: w}, {kind: agent}, {dns: d, uri: u}, x, {dns: [d]}]",
 		}, want: []string{
-			"auth.certificates (environment AETHER_AUTH_CERTIFICATES): item 1 of 5: workspace: there is no such field; did you mean workspaces?; " +
-				"item 2 of 5: an entry has one of subject, dns, uri and email; item 3 of 5: an entry has one of subject, dns, uri and email; " +
-				"item 4 of 5: is no entry; write {uri: 'spiffe://…', kind: agent, workspaces: [w], impl: i, spec: s}; " +
+			"auth.certificates (environment AETHER_AUTH_CERTIFICATES): item 1 of 5: workspace: unknown field; did you mean workspaces?; " +
+				"item 2 of 5: an entry needs exactly one of subject, dns, uri and email; item 3 of 5: an entry needs exactly one of subject, dns, uri and email; " +
+				"item 4 of 5: is not a valid entry; expected {uri: 'spiffe://…', kind: agent, workspaces: [w], impl: i, spec: s}; " +
 				"item 5 of 5: dns: takes one value, not a list",
 			"auth.jwks_issuer (environment AETHER_AUTH_JWKS_ISSUER): needs auth.jwks_url",
-			"tls.cert_file: must be set: a certificate and its private key go together",
-			"tls.client_ca (environment AETHER_TLS_CLIENT_CA): needs tls.cert_file and tls.key_file: without TLS no client shows a certificate",
+			"tls.cert_file: must be set: a certificate requires its private key, and vice versa",
+			"tls.client_ca (environment AETHER_TLS_CLIENT_CA): needs tls.cert_file and tls.key_file: client certificates require TLS",
 		}},
 		{name: "published keys are enough", mode: Serve, environ: append(slices.Clone(required[:2]), "AETHER_AUTH_JWKS_URL=https://idp.example/keys"), want: nil},
 		{name: "segments", mode: Serve, environ: append([]string{"AETHER_STREAMS_SEGMENT_BYTES=2GiB", "AETHER_STREAMS_RETENTION_MAX_BYTES=1GiB"}, required...), want: []string{
-			"streams.segment_bytes (environment AETHER_STREAMS_SEGMENT_BYTES): is 2GiB, above streams.retention.max_bytes (1GiB): nothing would ever be removed",
+			"streams.segment_bytes (environment AETHER_STREAMS_SEGMENT_BYTES): is 2GiB, above streams.retention.max_bytes (1GiB): retention would never remove anything",
 		}},
 		{name: "too many streams", mode: Dev, environ: []string{"AETHER_STREAMS_PARTITIONS=256", "AETHER_STREAMS_PLACEMENT=[{prefix: ag}]"}, want: []string{
-			"streams.placement (environment AETHER_STREAMS_PLACEMENT): makes 257 streams with streams.partitions; at most 256 can be read at once",
+			"streams.placement (environment AETHER_STREAMS_PLACEMENT): results in 257 streams together with streams.partitions; the limit is 256",
 		}},
 	}
 	for _, tt := range tests {

@@ -16,7 +16,7 @@ func parseListen(s string) (string, error) {
 	s = strings.TrimSpace(s)
 	host, port, err := net.SplitHostPort(s)
 	if err != nil {
-		return "", fmt.Errorf("%q is no listen address; write HOST:PORT such as 127.0.0.1:50051", s)
+		return "", fmt.Errorf("%q is not a listen address; expected HOST:PORT such as 127.0.0.1:50051", s)
 	}
 	if _, err := strconv.ParseUint(port, 10, 16); err != nil {
 		return "", fmt.Errorf("%q: the port must be a number from 0 to 65535", s)

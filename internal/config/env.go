@@ -39,7 +39,7 @@ func unknownEnv(name string) Problem {
 	for i := range table {
 		all = append(all, table[i].Env())
 	}
-	text := "no key has this variable"
+	text := "unknown variable"
 	if near := suggest(name, all); near != "" {
 		text += "; did you mean " + near + "?"
 	} else {

@@ -61,17 +61,17 @@ func entries(raw any, example string, take func(*fields)) faults {
 	items, ok := raw.([]any)
 	switch {
 	case !ok:
-		fault("", "is %s; accepted is a list such as %s", shown(raw), example)
+		fault("", "is %s; expected a list such as %s", shown(raw), example)
 		return fs
 	case len(items) > maxEntries:
-		fault("", "has %d entries; accepted are at most %d", len(items), maxEntries)
+		fault("", "has %d entries; the limit is %d", len(items), maxEntries)
 		return fs
 	}
 	for i, item := range items {
 		path := "[" + strconv.Itoa(i) + "]"
 		values, ok := item.(map[string]any)
 		if !ok {
-			fault(path, "is %s; accepted are options and their values, as in %s", shown(item), example)
+			fault(path, "is %s; expected a mapping of options, such as %s", shown(item), example)
 			continue
 		}
 		f := &fields{path: path, values: values, faults: &fs, given: map[string]bool{}}
@@ -89,7 +89,7 @@ func shown(v any) string {
 	case []any:
 		return "a list"
 	case map[string]any, map[any]any:
-		return "keys and values"
+		return "a mapping"
 	case nil:
 		return "nothing"
 	}
@@ -117,11 +117,11 @@ func (f *fields) end() {
 		if slices.Contains(f.known, name) {
 			continue
 		}
-		text := "there is no such option"
+		text := "unknown option"
 		if near := suggest(name, f.known); near != "" {
 			text += "; did you mean " + near + "?"
 		}
-		f.fault(printable(name), wiring.UnknownField, "is set to %s, but %s; accepted are %s", shown(f.values[name]), text, strings.Join(f.known, ", "))
+		f.fault(printable(name), wiring.UnknownField, "is set to %s, but %s; expected one of %s", shown(f.values[name]), text, strings.Join(f.known, ", "))
 	}
 }
 
@@ -132,7 +132,7 @@ func (f *fields) text(name, accepted string) (string, bool) {
 	}
 	s, ok := v.(string)
 	if !ok {
-		f.fault(name, wiring.WrongType, "is %s; accepted is %s", shown(v), accepted)
+		f.fault(name, wiring.WrongType, "is %s; expected %s", shown(v), accepted)
 	}
 	return s, ok
 }
@@ -148,7 +148,7 @@ func oneOf[T ~string](f *fields, name string, to *T, accepted ...T) {
 	switch {
 	case !ok:
 	case !slices.Contains(accepted, T(s)):
-		f.fault(name, wiring.UnknownValue, "is %s; accepted are %s", shown(s), list)
+		f.fault(name, wiring.UnknownValue, "is %s; expected one of %s", shown(s), list)
 	default:
 		*to = T(s)
 	}
@@ -178,7 +178,7 @@ func (f *fields) count(name string, to *int) {
 	}
 	n, ok := whole(v)
 	if !ok {
-		f.fault(name, wiring.WrongType, "is %s; accepted is a number of messages", shown(v))
+		f.fault(name, wiring.WrongType, "is %s; expected a number of messages", shown(v))
 		return
 	}
 	*to = int(n)
@@ -191,7 +191,7 @@ func (f *fields) duration(name string, to *time.Duration) {
 	}
 	d, err := ParseDuration(s)
 	if err != nil {
-		f.fault(name, wiring.WrongType, "is %s; accepted is a duration such as 30s", shown(s))
+		f.fault(name, wiring.WrongType, "is %s; expected a duration such as 30s", shown(s))
 		return
 	}
 	*to = d
@@ -209,7 +209,7 @@ func (f *fields) size(name string, to *int64) {
 	s, _ := v.(string)
 	size, err := ParseSize(s)
 	if err != nil {
-		f.fault(name, wiring.WrongType, "is %s; accepted is a size such as 4MiB", shown(v))
+		f.fault(name, wiring.WrongType, "is %s; expected a size such as 4MiB", shown(v))
 		return
 	}
 	*to = int64(size)
@@ -222,7 +222,7 @@ func (f *fields) flag(name string, to *bool) {
 	}
 	b, ok := v.(bool)
 	if !ok {
-		f.fault(name, wiring.WrongType, "is %s; accepted are true and false", shown(v))
+		f.fault(name, wiring.WrongType, "is %s; expected true or false", shown(v))
 		return
 	}
 	*to = b
@@ -237,7 +237,7 @@ func (f *fields) section(name, accepted string) *fields {
 	}
 	values, ok := v.(map[string]any)
 	if !ok {
-		f.fault(name, wiring.WrongType, "is %s; accepted are options below it: %s", shown(v), accepted)
+		f.fault(name, wiring.WrongType, "is %s; expected nested options: %s", shown(v), accepted)
 		return nil
 	}
 	return &fields{path: f.path + "." + name, values: values, faults: f.faults, given: f.given, below: f.below + name + "."}
@@ -260,7 +260,7 @@ func (f *fields) list(name, accepted string) []string {
 		texts = append(texts, s)
 	}
 	if !ok {
-		f.fault(name, wiring.WrongType, "is %s; accepted is %s", shown(v), accepted)
+		f.fault(name, wiring.WrongType, "is %s; expected %s", shown(v), accepted)
 		return nil
 	}
 	return texts

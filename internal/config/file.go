@@ -67,10 +67,10 @@ func parseFile(name string, data []byte) (layer, Problems) {
 		case byName[key] == nil && above(key) != nil && above(key).example() != "":
 			k := above(key)
 			if !ps.about(k.Name) {
-				ps = append(ps, Problem{Key: k.Name, Source: source, Text: "has keys below it; accepted is a list such as " + k.example()})
+				ps = append(ps, Problem{Key: k.Name, Source: source, Text: "has nested keys; expected a list such as " + k.example()})
 			}
 		case byName[key] == nil && byName[parent(key)] != nil:
-			ps = append(ps, Problem{Key: printable(key), Source: source, Text: parent(key) + " is a single value and has no keys below it"})
+			ps = append(ps, Problem{Key: printable(key), Source: source, Text: parent(key) + " is a single value and has no nested keys"})
 		case byName[key] == nil:
 			ps = append(ps, unknown(key, source))
 		case value == nil:
@@ -96,7 +96,7 @@ func oneMapping(data []byte) error {
 	if len(doc.Content) == 1 {
 		top := doc.Content[0]
 		if top.Kind != yamlv3.MappingNode && top.Tag != "!!null" {
-			return errors.New("must hold keys and values (`key: value`)")
+			return errors.New("must contain a mapping (`key: value`)")
 		}
 	}
 	var more yamlv3.Node
@@ -106,7 +106,7 @@ func oneMapping(data []byte) error {
 	case err != nil:
 		return errors.New(yamlError(err))
 	}
-	return errors.New("holds more than one document (`---`); only one would be read")
+	return errors.New("contains more than one YAML document (`---`); only one is allowed")
 }
 
 // yamlError takes the parser's name out of its message. A message of the YAML

@@ -133,7 +133,7 @@ func flagLayer(o Options) (layer, Problems) {
 
 // unknown is the problem of a key that does not exist.
 func unknown(name string, source Source) Problem {
-	text := "there is no such key"
+	text := "unknown key"
 	if near := suggest(name, names); near != "" {
 		text += "; did you mean " + near + "?"
 	} else {

@@ -10,53 +10,44 @@ import (
 // Markdown is the documentation page of all keys.
 func Markdown() string {
 	var b strings.Builder
-	b.WriteString(`# Configuration
-
-<!-- Generated from the key table in internal/config. Do not edit: run "go test ./internal/config -run TestDocumentation -update". -->
-
-A value comes from the first of: a flag, the environment, the YAML file of ` + "`--config`" + `, the default.
-A key ` + "`a.b.c`" + ` is ` + "`c`" + ` in section ` + "`b`" + ` of section ` + "`a`" + ` of the file, and the variable ` + "`AETHER_A_B_C`" + ` of the environment,
-where an empty variable counts as not set and a list is written with commas.
-
-Unknown keys and variables are errors, and all problems are reported at once: ` + "`gateway config check`" + ` finds them without starting
-anything, ` + "`gateway config print`" + ` shows every value, where it came from, and no password.
-
-Durations are written as ` + "`250ms`, `20s`, `1h30m`, `7d`" + `; sizes as bytes, or with ` + "`KB`, `MB`, `GB`" + ` (1000) or ` + "`KiB`, `MiB`, `GiB`" + ` (1024).
-
-` + "`AETHER_ADDR`, `AETHER_TOKEN`, `AETHER_CA`, `AETHER_CERT` and `AETHER_KEY`" + ` belong to the client commands (` + "`gateway send`, `gateway connect`" + `) and configure no gateway.
-
-| key | type | default | range | meaning |
-| --- | --- | --- | --- | --- |
-`)
+	b.WriteString("# Configuration\n\n" +
+		"<!-- Generated from the key table in internal/config. Do not edit: run \"go test ./internal/config -run TestDocumentation -update\". -->\n\n" +
+		"The order of precedence is: flag, environment variable, the YAML file given by `--config`, default.\n" +
+		"The key `a.b.c` is `c` in section `b` of section `a` in the file, and `AETHER_A_B_C` in the environment.\n" +
+		"An empty variable counts as unset. A list in a variable is comma-separated.\n\n" +
+		"Unknown keys and variables are errors, and the gateway reports all problems at once. `gateway config check` validates a configuration\n" +
+		"without starting a gateway. `gateway config print` shows every value and its source, with passwords redacted.\n\n" +
+		"Write durations as `250ms`, `20s`, `1h30m`, `7d`. Write sizes in bytes, or with `KB`, `MB`, `GB` (1000) or `KiB`, `MiB`, `GiB` (1024).\n\n" +
+		"`AETHER_ADDR`, `AETHER_TOKEN`, `AETHER_CA`, `AETHER_CERT` and `AETHER_KEY` configure the client commands (`gateway send`, `gateway connect`), not the gateway.\n\n" +
+		"| key | type | default | range | meaning |\n" +
+		"| --- | --- | --- | --- | --- |\n")
 	for i := range table {
 		k := &table[i]
 		fmt.Fprintf(&b, "| `%s` | %s | %s | %s | %s |\n", k.Name, k.Type, k.defaultCell(), k.rangeCell(), k.docCell())
 	}
 	b.WriteString(bounds)
-	b.WriteString(`
-## A file for ` + "`serve`" + `
-
-` + "```yaml\n" + Example + "```\n")
+	b.WriteString("\n## Example file for `serve`\n\n" +
+		"```yaml\n" + Example + "```\n")
 	return b.String()
 }
 
 // bounds are those of the protocol, which no key changes.
 const bounds = `
-## Bounds without a key
+## Fixed limits
 
-What clients may rely on, the same on every gateway:
+These limits are the same on every gateway and cannot be configured.
 
-| what | at most |
+| item | limit |
 | --- | --- |
-| a frame | 4 MiB; a larger one ends the stream |
-| an address | 256 characters, 128 bytes in a segment |
-| a message id, a request id | 64 bytes, 128 bytes |
-| the metadata of a message | 64 keys, 16 KiB in all |
-| a subject | 256 bytes, 20 segments |
-| a metric | 1,024 entries, 64 metadata keys |
-| single acknowledgements in a frame | 10,000 |
-| a token | 8 KiB |
-| sends of one session that wait for a note or for the log to come back | 8,192, 8 MiB; further ones are refused, retryable |
+| frame | 4 MiB; a larger frame ends the stream |
+| address | 256 characters, 128 bytes per segment |
+| message id, request id | 64 bytes, 128 bytes |
+| message metadata | 64 keys, 16 KiB in total |
+| subject | 256 bytes, 20 segments |
+| metric | 1,024 entries, 64 metadata keys |
+| individual acknowledgements per frame | 10,000 |
+| token | 8 KiB |
+| sends per session that wait for a backlog pointer or for the log to be read back | 8,192, 8 MiB; further sends get a retryable error |
 `
 
 // Example is a complete file for serve, checked by a test.

@@ -21,7 +21,7 @@ func parseOrigins(raw any) ([]Origin, error) {
 		return nil, err
 	}
 	if len(items) > maxOrigins {
-		return nil, fmt.Errorf("has %d origins; %d are accepted", len(items), maxOrigins)
+		return nil, fmt.Errorf("has %d origins; the limit is %d", len(items), maxOrigins)
 	}
 	var origins []Origin
 	for i, item := range items {
@@ -35,15 +35,15 @@ func parseOrigins(raw any) ([]Origin, error) {
 }
 
 func parseOrigin(text string) (Origin, error) {
-	const form = "accepted is scheme and host, such as https://app.example.com or http://localhost:5173"
+	const form = "expected scheme and host, such as https://app.example.com or http://localhost:5173"
 	u, err := url.Parse(text)
 	switch {
 	case strings.Contains(text, "*"):
-		return "", errors.New("no patterns: name each origin; " + form)
+		return "", errors.New("patterns are not supported: list each origin; " + form)
 	case err != nil || u.User != nil: // it is not shown: it may hold a password
-		return "", errors.New("is no origin; " + form)
+		return "", errors.New("is not an origin; " + form)
 	case u.Scheme != "https" && u.Scheme != "http" || u.Host == "" || u.Opaque != "":
-		return "", fmt.Errorf("%q is no origin; %s", printable(text), form)
+		return "", fmt.Errorf("%q is not an origin; %s", printable(text), form)
 	case u.Path != "" || u.RawQuery != "" || u.ForceQuery || u.Fragment != "" || strings.HasSuffix(text, "#"):
 		return "", fmt.Errorf("%q has more than scheme and host; %s", printable(text), form)
 	}

@@ -76,7 +76,7 @@ func parsePassword(data []byte) (string, error) {
 	case password == "":
 		return "", errors.New("is empty")
 	case !utf8.ValidString(password) || strings.ContainsFunc(password, unicode.IsControl):
-		return "", errors.New("holds more than one line, or control characters")
+		return "", errors.New("contains more than one line, or control characters")
 	}
 	return password, nil
 }
@@ -95,14 +95,14 @@ func setPassword(k *Key, field any, password string) error {
 	for _, text := range list {
 		u, err := url.Parse(*text) // it has been parsed before
 		if err != nil {
-			return errors.New(k.Name + " is no URL")
+			return errors.New(k.Name + " is not a URL")
 		}
 		if _, has := u.User.Password(); has {
-			return fmt.Errorf("is set, but %s holds a password, too: give one of the two", k.Name)
+			return fmt.Errorf("is set, but %s also contains a password: set only one", k.Name)
 		}
 		name := u.User.Username()
 		if name == "" && k.Schemes[0] != schemeRedis { // Redis has a user without a name
-			return fmt.Errorf("is set, but %s names no user that the password would be for", k.Name)
+			return fmt.Errorf("is set, but %s has no user name", k.Name)
 		}
 		u.User = url.UserPassword(name, password)
 		*text = u.String()

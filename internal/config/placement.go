@@ -28,7 +28,7 @@ func parseRule(fields map[string]any) (Placement, error) {
 		case "prefix":
 			p.Prefix = text
 			if !isPrefix(text) {
-				err = fmt.Errorf("%q is no prefix of an address", printable(text))
+				err = fmt.Errorf("%q is not an address prefix", printable(text))
 			}
 		case "workspace":
 			p.Workspace = text
@@ -37,9 +37,9 @@ func parseRule(fields map[string]any) (Placement, error) {
 			p.Address = text
 			_, err = address.Parse(text)
 		default:
-			err = errors.New("there is no such field")
+			err = errors.New("unknown field")
 			if near := suggest(name, ruleFields); near != "" {
-				err = fmt.Errorf("there is no such field; did you mean %s?", near)
+				err = fmt.Errorf("unknown field; did you mean %s?", near)
 			}
 		}
 		if err != nil {
@@ -49,9 +49,9 @@ func parseRule(fields map[string]any) (Placement, error) {
 	switch {
 	case len(errs) > 0:
 	case (p.Address == "") == (p.Prefix == ""):
-		errs = append(errs, errors.New("a rule has a prefix or an address, and not both"))
+		errs = append(errs, errors.New("a rule needs either a prefix or an address, not both"))
 	case p.Workspace != "" && !hasWorkspaceFirst(p.Prefix):
-		errs = append(errs, fmt.Errorf("workspace: cannot be given with prefix %s, whose addresses do not begin with one", p.Prefix))
+		errs = append(errs, fmt.Errorf("workspace: cannot be used with prefix %s, whose addresses do not begin with a workspace", p.Prefix))
 	}
 	return p, errors.Join(errs...)
 }

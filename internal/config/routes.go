@@ -26,13 +26,13 @@ func parseRoutes(raw any) ([]wiring.Route, error) {
 	return routes, nil
 }
 
-const sourceForm = "an address other than of progress, or ag, tu, ta or tb with a workspace, such as ag::acme"
+const sourceForm = "an address other than a progress address, or ag, tu, ta or tb with a workspace, such as ag::acme"
 
 func parseRoute(f *fields) wiring.Route {
 	var r wiring.Route
 	if s, ok := f.text("name", "a name of up to 128 bytes"); ok {
 		if s == "" || len(s) > maxRouteName || printable(s) != s && len(s) <= 80 || strings.TrimSpace(s) != s {
-			f.fault("name", wiring.NameEmpty, "is %s; accepted is a name of up to %d bytes", shown(s), maxRouteName)
+			f.fault("name", wiring.NameEmpty, "is %s; expected a name of up to %d bytes", shown(s), maxRouteName)
 		} else {
 			r.Name = s
 		}
@@ -40,7 +40,7 @@ func parseRoute(f *fields) wiring.Route {
 	if s, ok := f.required("from", sourceForm); ok {
 		from, why := wiring.ParseSource(s)
 		if why != "" {
-			f.fault("from", wiring.UnknownValue, "%s %s; accepted is %s", shown(s), why, sourceForm)
+			f.fault("from", wiring.UnknownValue, "%s %s; expected %s", shown(s), why, sourceForm)
 		}
 		r.From = from
 	}
@@ -49,14 +49,14 @@ func parseRoute(f *fields) wiring.Route {
 	if s, ok := f.required("to", target); ok {
 		a, err := address.Parse(s)
 		if err != nil {
-			f.fault("to", wiring.UnknownValue, "is %s: %v; accepted is %s", shown(s), err, target)
+			f.fault("to", wiring.UnknownValue, "is %s: %v; expected %s", shown(s), err, target)
 		}
 		r.To = a
 	}
 	if s, ok := f.required("principal", service); ok {
 		a, err := address.Parse(s)
 		if err != nil || a.Prefix() != address.PrefixService {
-			f.fault("principal", wiring.UnknownValue, "is %s; accepted is %s", shown(s), service)
+			f.fault("principal", wiring.UnknownValue, "is %s; expected %s", shown(s), service)
 		} else {
 			r.Principal = a
 		}
@@ -64,7 +64,7 @@ func parseRoute(f *fields) wiring.Route {
 	r.Workspaces = f.list("workspaces", "a list of workspaces, or \"*\"")
 	for _, ws := range r.Workspaces {
 		if err := address.ValidWorkspace(ws); err != nil && (ws != "*" || len(r.Workspaces) > 1) {
-			f.fault("workspaces", wiring.UnknownValue, "has %s; accepted are names of workspaces, or \"*\" alone", shown(ws))
+			f.fault("workspaces", wiring.UnknownValue, `has %s; expected workspace names, or only "*"`, shown(ws))
 			r.Workspaces = nil
 			break
 		}
@@ -82,7 +82,7 @@ func parseRoute(f *fields) wiring.Route {
 func (f *fields) required(name, accepted string) (string, bool) {
 	s, ok := f.text(name, accepted)
 	if !ok && f.values[name] == nil {
-		f.fault(name, wiring.Missing, "is not set; accepted is %s", accepted)
+		f.fault(name, wiring.Missing, "is not set; expected %s", accepted)
 	}
 	return s, ok
 }
@@ -91,7 +91,7 @@ func (f *fields) required(name, accepted string) (string, bool) {
 func parseFilter(f *fields) *subject.Pattern {
 	name := subject.Strict.String()
 	oneOf(f, "grammar", &name, subject.Strict.String(), subject.Subtree.String(), subject.Segmented.String())
-	s, ok := f.text("filter", "a pattern for subjects")
+	s, ok := f.text("filter", "a subject pattern")
 	if !ok {
 		return nil
 	}
@@ -99,16 +99,16 @@ func parseFilter(f *fields) *subject.Pattern {
 	p, err := subject.Compile(grammar, s)
 	var broken *subject.Error
 	if errors.As(err, &broken) {
-		f.fault("filter", wiring.UnknownValue, "is %s: by the grammar %s %v; accepted is a pattern such as order.*.created", shown(s), name, err)
+		f.fault("filter", wiring.UnknownValue, "is %s: in the grammar %s %v; expected a pattern such as order.*.created", shown(s), name, err)
 		return nil
 	}
 	// It would be compared as text, and the route would forward nothing, in silence.
 	if slices.Contains(p.Segments(), subject.Segment{Text: "#"}) {
-		f.fault("filter", wiring.UnknownValue, "is %s: by the grammar %s # is no wildcard; accepted is a final # with grammar: segmented", shown(s), name)
+		f.fault("filter", wiring.UnknownValue, "is %s: in the grammar %s # is not a wildcard; expected a final # with grammar: segmented", shown(s), name)
 		return nil
 	}
 	if slices.ContainsFunc(p.Segments(), func(s subject.Segment) bool { return strings.ContainsAny(s.Text, "*#") }) {
-		f.fault("filter", wiring.UnknownValue, "is %s: a part of a segment is no wildcard; accepted is a * between dots, such as order.*.created", shown(s))
+		f.fault("filter", wiring.UnknownValue, "is %s: a wildcard must be a whole segment; expected a * between dots, such as order.*.created", shown(s))
 		return nil
 	}
 	return p
@@ -119,7 +119,7 @@ func filterNotes(routes []wiring.Route, source Source) (notes Problems) {
 	for i := range routes {
 		if p := routes[i].Filter; p != nil && p.MeantAsSubtree() {
 			notes = append(notes, Problem{Key: fmt.Sprintf("routes[%d].filter", i), Source: source, Text: fmt.Sprintf(
-				"%q ends with a *, which by the grammar strict is one segment; for all that lies below write grammar: subtree", p)})
+				"%q ends with a *, which matches one segment in the strict grammar; to match all deeper subjects, set grammar: subtree", p)})
 		}
 	}
 	return notes

@@ -9,254 +9,256 @@ const maxName = 512
 var table = []Key{
 	{
 		Name: "grpc_addr", Type: TypeListen, Default: "127.0.0.1:50051", Flag: "--grpc-addr",
-		Doc:   "Where clients connect by gRPC. Port 0 picks a free one; an empty host means every interface.",
+		Doc:   "The gRPC listen address. Port 0 picks a free port; an empty host means every interface.",
 		field: func(c *Config) any { return &c.GRPCAddr },
 	},
 	{
 		Name: "http_addr", Type: TypeListen, Default: "127.0.0.1:8080", Flag: "--http-addr",
-		Doc:   "The HTTP port: the console, `/healthz`, `/readyz`, and the services for browsers (gRPC-Web); under `dev` also `/metrics`.",
+		Doc:   "The HTTP listen address, for the console, `/healthz`, `/readyz` and gRPC-Web; under `dev` also `/metrics`.",
 		field: func(c *Config) any { return &c.HTTPAddr },
 	},
 	{
 		Name: "http.cors.origins", Type: TypeOrigins,
-		Doc: "The origins whose pages may call the gateway from browsers, such as `https://app.example.com`: scheme, host, and the port if it is not the usual one; no patterns. " +
-			"Pages that the HTTP port serves itself always may; under `dev`, so may those of every port of this machine. All others are turned away.",
+		Doc: "The CORS origins allowed to call the gateway, such as `https://app.example.com`: scheme, host and any non-default port; no " +
+			"patterns. The gateway's own origin is always allowed; under `dev`, so is every local port. All other origins are denied.",
 		field: func(c *Config) any { return &c.HTTP.Origins },
 	},
 	{
 		Name: "ops_addr", Type: TypeListen, Default: "127.0.0.1:9464", DevDefault: Off,
-		Doc: "The operators' port: `/metrics`, `/debug/goroutines`, `/debug/cpu`, `/debug/heap`, and `/readyz` with reasons. `off` closes it. " +
-			"If nobody has set it and the default port is taken, a free one is used and the log names it.",
+		Doc: "The ops port: `/metrics`, `/debug/goroutines`, `/debug/cpu`, `/debug/heap`, and `/readyz` with reasons. `off` disables it. " +
+			"If this key is unset and the default port is in use, the gateway picks a free port and logs it.",
 		field: func(c *Config) any { return &c.OpsAddr },
 	},
 	{
 		Name: "instance_id", Type: TypeString,
-		Doc: "The name of this gateway, in logs and among others that use the same Redis, of which no two may have the same. " +
-			"Without one, the host's name and the process id.",
+		Doc: "The name of this gateway in logs and in the cluster. It must be unique among the gateways that share a Redis. Defaults to " +
+			"the host name and process id.",
 		field: func(c *Config) any { return &c.InstanceID },
 	},
 	{
 		Name: "data_dir", Type: TypeString, Default: ".aether", Only: Dev, Flag: "--data-dir",
-		Doc:   "The directory that holds everything `dev` keeps: messages, positions, its signing key.",
+		Doc:   "The directory for all data of `dev`: messages, positions and the signing key.",
 		field: func(c *Config) any { return &c.DataDir },
 	},
 
 	{
 		Name: "postgres.url", Type: TypeURL, Schemes: []string{"postgres", "postgresql"}, Only: Serve, Required: Serve,
-		Doc:   "The PostgreSQL database that keeps positions: `postgres://USER:PASSWORD@HOST:PORT/NAME`.",
+		Doc:   "The PostgreSQL database for positions and other state: `postgres://USER:PASSWORD@HOST:PORT/NAME`.",
 		field: func(c *Config) any { return &c.Postgres.URL },
 	},
 	passwordFile("postgres.password_file", "postgres.url", func(c *Config) any { return &c.Postgres.PasswordFile }),
 	{
 		Name: "postgres.migrate", Type: TypeBool, Default: "false", Only: Serve, Flag: "--migrate",
-		Doc:   "Bring the database's schema up to date at start, as `gateway migrate up` does.",
+		Doc:   "Apply pending database migrations at startup, like `gateway migrate up`.",
 		field: func(c *Config) any { return &c.Postgres.Migrate },
 	},
 	{
 		Name: "rabbitmq.stream_url", Type: TypeURLs, Schemes: []string{"rabbitmq-stream", "rabbitmq-stream+tls"}, Only: Serve, Required: Serve,
-		Doc:   "The RabbitMQ nodes by the stream protocol: `rabbitmq-stream://USER:PASSWORD@HOST:5552/%2f`, with TLS `rabbitmq-stream+tls://`; several for a cluster.",
+		Doc:   "The stream protocol URLs of the RabbitMQ nodes: `rabbitmq-stream://USER:PASSWORD@HOST:5552/%2f`, or `rabbitmq-stream+tls://` for TLS. List several for a cluster.",
 		field: func(c *Config) any { return &c.RabbitMQ.StreamURLs },
 	},
 	passwordFile("rabbitmq.password_file", "rabbitmq.stream_url", func(c *Config) any { return &c.RabbitMQ.PasswordFile }),
 	{
 		Name: "redis.url", Type: TypeURL, Schemes: []string{"redis", "rediss"}, Only: Serve,
-		Doc: "The Redis that several gateways share: `redis://[USER:PASSWORD@]HOST:PORT[/DB]`, with TLS `rediss://`. It must not evict keys. " +
-			"Without it a gateway is alone on its database and keeps leases in its own memory.",
+		Doc: "The Redis that the gateways share: `redis://[USER:PASSWORD@]HOST:PORT[/DB]`, or `rediss://` for TLS. It must not evict keys. " +
+			"Without it, only one gateway can use the database, and it keeps leases in memory.",
 		field: func(c *Config) any { return &c.Redis.URL },
 	},
 	passwordFile("redis.password_file", "redis.url", func(c *Config) any { return &c.Redis.PasswordFile }),
 
 	{
 		Name: "jwt.key_file", Type: TypeKeyFiles,
-		Doc: "Files with keys that credentials may be signed with, or directories with such files `*.pem` and `*.hs256`; several while keys are exchanged. " +
-			"PEM with a public or private key: RSA is RS256, P-256 ES256, Ed25519 EdDSA. Or the bytes of an HS256 secret, at least 32, " +
-			"in a file named `*.hs256` or written as `HS256:PATH`. A file's name without its extension is the `kid`. Changes count within a second, without a restart. " +
-			"`serve` needs this or `auth.jwks_url`; `dev` makes a key in its data directory and takes these as well.",
+		Doc: "Files with the keys that verify tokens, or directories of `*.pem` and `*.hs256` files. List several during key rotation. A " +
+			"PEM file holds a public or private key: RSA is RS256, P-256 is ES256, Ed25519 is EdDSA. An HS256 secret has at least 32 " +
+			"bytes; name its file `*.hs256` or write `HS256:PATH`. The file name without its extension is the `kid`. The gateway reloads " +
+			"changed files within a second. `serve` requires this key or `auth.jwks_url`; `dev` creates a key in its data directory and " +
+			"also accepts these.",
 		field: func(c *Config) any { return &c.JWT.KeyFiles },
 	},
 	{
 		Name: "auth.issuer", Type: TypeString, Default: "aether", Max: maxName,
-		Doc:   "The `iss` that a credential must carry.",
+		Doc:   "The required `iss` claim.",
 		field: func(c *Config) any { return &c.Auth.Issuer },
 	},
 	{
 		Name: "auth.audience", Type: TypeString, Default: "aether", Max: maxName,
-		Doc:   "The `aud` that a credential must carry.",
+		Doc:   "The required `aud` claim.",
 		field: func(c *Config) any { return &c.Auth.Audience },
 	},
 	{
 		Name: "auth.leeway", Type: TypeDuration, Default: "10s", Min: 0, Max: seconds(30),
-		Doc:   "How far clocks may differ when a credential's times are checked at connect.",
+		Doc:   "The clock skew allowed when the gateway checks a token's times at connect.",
 		field: func(c *Config) any { return &c.Auth.Leeway },
 	},
 	{
 		Name: "auth.jwks_url", Type: TypeURL, Schemes: []string{"https", "http"},
-		Doc: "Where another server publishes public keys for credentials, as a JSON Web Key Set: `https://HOST/PATH`; `http://` on this machine only. " +
-			"Its RSA (RS256), P-256 (ES256) and Ed25519 (EdDSA) keys count.",
+		Doc: "The URL of a JSON Web Key Set with keys that verify tokens: `https://HOST/PATH`, or `http://` for loopback only. The gateway " +
+			"uses its RSA (RS256), P-256 (ES256) and Ed25519 (EdDSA) keys.",
 		field: func(c *Config) any { return &c.Auth.JWKSURL },
 	},
 	{
 		Name: "auth.jwks_issuer", Type: TypeString, Max: maxName,
-		Doc:   "The `iss` of credentials that are signed with the keys of `auth.jwks_url`; without it, `auth.issuer`.",
+		Doc:   "The required `iss` claim of tokens signed with the keys from `auth.jwks_url`. Defaults to `auth.issuer`.",
 		field: func(c *Config) any { return &c.Auth.JWKSIssuer },
 	},
 	{
 		Name: "auth.jwks_refresh", Type: TypeDuration, Default: "5m", Min: seconds(1), Max: int64(day),
-		Doc:   "How often the published keys are fetched, and so how long one that is withdrawn still counts. A `kid` that is not known is looked for at once, at most every 30 s.",
+		Doc:   "The refresh interval of the key set, and so the longest time that a withdrawn key stays valid. An unknown `kid` triggers an immediate refresh, at most every 30 s.",
 		field: func(c *Config) any { return &c.Auth.JWKSRefresh },
 	},
 	{
 		Name: "auth.jwks_max_stale", Type: TypeDuration, Default: "1h", Min: seconds(1), Max: int64(30 * day),
-		Doc:   "How long the published keys count when they cannot be fetched any more.",
+		Doc:   "How long the cached key set stays valid while refreshes fail.",
 		field: func(c *Config) any { return &c.Auth.JWKSMaxStale },
 	},
 	{
 		Name: "auth.certificates", Type: TypeEntries,
-		Doc: "Client certificates that stand in for a credential: a list of `{uri: …, kind: agent, workspaces: [w], impl: i, spec: s}`. A certificate is named by its `subject` " +
-			"(as RFC 2253 writes it), or by a `dns`, `uri` or `email` name, byte for byte; the rest is what a token would say. Needs `tls.client_ca`.",
+		Doc: "Client certificates accepted as credentials: a list of `{uri: …, kind: agent, workspaces: [w], impl: i, spec: s}`. An entry " +
+			"matches a certificate's `subject` (in RFC 2253 form) or a `dns`, `uri` or `email` name exactly. The other fields are the " +
+			"same as a token's claims. Requires `tls.client_ca`.",
 		field: func(c *Config) any { return &c.Auth.Certificates },
 	},
 	{
 		Name: "auth.failure_rate", Type: TypeInt, Default: "5", Min: 0, Max: 1_000_000,
-		Doc: "Refused credentials per second and address (of IPv6, network of 64 bits), with twenty times that at once. Beyond it an address is told to come back later; " +
-			"a good credential gets in all the same. 0 is no limit.",
+		Doc: "Rate limit on failed authentications per second and IP address (per /64 for IPv6), with a burst of twenty times that. Above " +
+			"it, failed attempts get a retry-later error; valid credentials still connect. 0 is no limit.",
 		field: func(c *Config) any { return &c.Auth.FailureRate },
 	},
 	{
 		Name: "auth.anonymous", Type: TypeBool, Default: "false",
-		Doc:   "Let agents, tasks and users on this machine (loopback) connect without a credential, as whoever they say they are. A proxy on this machine makes everybody local.",
+		Doc:   "Let local (loopback) agents, tasks and users connect as any identity without a credential. All clients of a local proxy count as local.",
 		field: func(c *Config) any { return &c.Auth.Anonymous },
 	},
 	{
 		Name: "tls.cert_file", Type: TypeFile,
-		Doc:   "The certificate, with those between it and its authority, by which the gRPC and the HTTP port serve TLS (1.2 or newer): PEM. Changes count within a second, without a restart.",
+		Doc:   "The PEM certificate chain for TLS (1.2 or newer) on the gRPC and HTTP ports. The gateway reloads a changed file within a second.",
 		field: func(c *Config) any { return &c.TLS.CertFile },
 	},
 	{
 		Name: "tls.key_file", Type: TypeFile,
-		Doc:   "The private key of `tls.cert_file`: PEM.",
+		Doc:   "The PEM private key of `tls.cert_file`.",
 		field: func(c *Config) any { return &c.TLS.KeyFile },
 	},
 	{
 		Name: "tls.client_ca", Type: TypeFile,
-		Doc:   "The authorities whose client certificates the gRPC port accepts: PEM. A certificate alone lets nobody in: see `auth.certificates`.",
+		Doc:   "The PEM CA certificates that verify client certificates on the gRPC port. A verified certificate authenticates a client only if `auth.certificates` lists it.",
 		field: func(c *Config) any { return &c.TLS.ClientCA },
 	},
 	{
 		Name: "workspaces.auto_create", Type: TypeBool, Default: "false", DevDefault: "true",
-		Doc: "Whether a workspace exists as soon as somebody names it. If not, an operator creates it with `gateway workspace create`, " +
-			"and who connects into it or sends to it before is refused.",
+		Doc: "Create a workspace on first use. If false, an operator must run `gateway workspace create`; until then the gateway rejects " +
+			"connections and sends to the workspace.",
 		field: func(c *Config) any { return &c.Workspaces.AutoCreate },
 	},
 
 	{
 		Name: "rules.max", Type: TypeInt, Default: "10000", Min: 1, Max: 100_000,
-		Doc:   "How many policy rules there may be. More are refused when they are added; those that exist stay in force.",
+		Doc:   "The maximum number of policy rules. The gateway rejects further rules; existing rules stay in force.",
 		field: func(c *Config) any { return &c.Rules.Max },
 	},
 	{
 		Name: "grants.max_per_subject", Type: TypeInt, Default: "1000", Min: 1, Max: 10_000,
-		Doc:   "How many authority grants of one subject there may be, derived ones and those that ended within the last hour included.",
+		Doc:   "The maximum number of authority grants per subject, including derived grants and grants that ended within the last hour.",
 		field: func(c *Config) any { return &c.Grants.MaxPerSubject },
 	},
 	{
 		Name: "grants.lifetime", Type: TypeDuration, Default: "1h", Min: int64(time.Second), Max: int64(366 * 24 * time.Hour),
-		Doc:   "How long a grant is good that does not say.",
+		Doc:   "The default lifetime of a grant.",
 		field: func(c *Config) any { return &c.Grants.Lifetime },
 	},
 	{
 		Name: "grants.max_lifetime", Type: TypeDuration, Default: "720h", Min: int64(time.Second), Max: int64(366 * 24 * time.Hour),
-		Doc:   "How long a grant may be good, renewals included.",
+		Doc:   "The maximum lifetime of a grant, including renewals.",
 		field: func(c *Config) any { return &c.Grants.MaxLifetime },
 	},
 	{
 		Name: "max_payload", Type: TypeSize, Default: "1000000", Min: 1, Max: MaxPayloadLimit,
-		Doc:   "The largest payload of a message. At most 1,000,000 bytes: a broker's frame holds 1 MiB with the envelope.",
+		Doc:   "The maximum payload size. It cannot exceed 1,000,000 bytes, because payload and envelope must fit a 1 MiB broker frame.",
 		field: func(c *Config) any { return &c.MaxPayload },
 	},
 	{
 		Name: "rate.messages", Type: TypeInt, Default: "10000", Min: 0, Max: 1_000_000_000,
-		Doc:   "Messages that an identity may send per second, on all gateways together, with twice that as burst. 0 is no limit.",
+		Doc:   "Rate limit per identity in messages per second, across all gateways, with a burst of twice that. 0 is no limit.",
 		field: func(c *Config) any { return &c.Rate.Messages },
 	},
 	{
 		Name: "rate.bytes", Type: TypeSize, Default: "16MiB", Min: 0, Max: 1 * tib,
-		Doc:   "Bytes (payload, subject, metadata) that an identity may send per second, with twice that as burst. 0 is no limit.",
+		Doc:   "Rate limit per identity in bytes (payload, subject, metadata) per second, with a burst of twice that. 0 is no limit.",
 		field: func(c *Config) any { return &c.Rate.Bytes },
 	},
 	{
 		Name: "rate.credential.messages", Type: TypeInt, Default: auto, Min: 0, Max: 1_000_000_000, Auto: true,
-		Doc:   "The same for all identities together that one credential, or one user, lets in. `auto` is `rate.workspace.messages` for a credential and `rate.messages` for a user; 0 is no limit.",
+		Doc:   "Rate limit in messages per second for all identities of one credential or one user. `auto` is `rate.workspace.messages` for a credential and `rate.messages` for a user; 0 is no limit.",
 		field: func(c *Config) any { return &c.Rate.Credential.Messages },
 	},
 	{
 		Name: "rate.credential.bytes", Type: TypeSize, Default: auto, Min: 0, Max: 1 * tib, Auto: true,
-		Doc:   "The same in bytes. `auto` is `rate.workspace.bytes` for a credential and `rate.bytes` for a user; 0 is no limit.",
+		Doc:   "Rate limit in bytes per second for all identities of one credential or one user. `auto` is `rate.workspace.bytes` for a credential and `rate.bytes` for a user; 0 is no limit.",
 		field: func(c *Config) any { return &c.Rate.Credential.Bytes },
 	},
 	{
 		Name: "rate.workspace.messages", Type: TypeInt, Default: auto, Min: 0, Max: 1_000_000_000, Auto: true,
-		Doc:   "Messages that all who send in one workspace may send per second together, with twice that as burst. `auto` is twenty times `rate.messages`; 0 is no limit.",
+		Doc:   "Rate limit per workspace in messages per second, with a burst of twice that. `auto` is twenty times `rate.messages`; 0 is no limit.",
 		field: func(c *Config) any { return &c.Rate.Workspace.Messages },
 	},
 	{
 		Name: "rate.workspace.bytes", Type: TypeSize, Default: auto, Min: 0, Max: 1 * tib, Auto: true,
-		Doc:   "The same in bytes. `auto` is twenty times `rate.bytes`; 0 is no limit.",
+		Doc:   "Rate limit per workspace in bytes per second. `auto` is twenty times `rate.bytes`; 0 is no limit.",
 		field: func(c *Config) any { return &c.Rate.Workspace.Bytes },
 	},
 	{
 		Name: "limits.sessions_per_workspace", Type: TypeInt, Default: "50000", Min: 0, Max: 10_000_000,
-		Doc:   "Sessions of agents, tasks and users that a workspace may have on all gateways together. 0 is no limit.",
+		Doc:   "The maximum number of agent, task and user sessions per workspace, across all gateways. 0 is no limit.",
 		field: func(c *Config) any { return &c.Limits.SessionsPerWorkspace },
 	},
 	{
 		Name: "limits.sessions_per_credential", Type: TypeInt, Default: "10000", Min: 0, Max: 10_000_000,
-		Doc:   "Sessions that one credential, or one user, may have on all gateways together. 0 is no limit.",
+		Doc:   "The maximum number of sessions per credential or user, across all gateways. 0 is no limit.",
 		field: func(c *Config) any { return &c.Limits.SessionsPerCredential },
 	},
 	{
 		Name: "limits.stored_bytes_per_workspace", Type: TypeSize, Default: "8GiB", DevDefault: "0", Min: 0, Max: 1024 * tib,
-		Doc: "Bytes that the messages sent in a workspace may take in the log; past that its sends are refused until retention has removed some. " +
-			"Keep it well below `streams.retention.max_bytes`, so that no workspace pushes out another's mail. 0 is no limit.",
+		Doc: "Storage quota per workspace in the log. Above it, the gateway rejects the workspace's sends until retention frees space. " +
+			"Keep it well below `streams.retention.max_bytes`, so that one workspace cannot evict another's backlog. 0 is no limit.",
 		field: func(c *Config) any { return &c.Limits.StoredBytesPerWorkspace },
 	},
 	{
 		Name: "limits.addresses_per_workspace", Type: TypeInt, Default: "1000000", Min: 0, Max: 1_000_000_000,
-		Doc: "Addresses and sessions of a workspace of which the database keeps a note or a mark, until they expire with retention; past that, sends to addresses " +
-			"under which nobody is connected are refused. 0 is no limit.",
+		Doc: "The maximum number of backlog pointers and clean-close records per workspace; they expire with retention. Above it, the " +
+			"gateway rejects sends to offline addresses. 0 is no limit.",
 		field: func(c *Config) any { return &c.Limits.AddressesPerWorkspace },
 	},
 	{
 		Name: "limits.keys_per_workspace", Type: TypeInt, Default: "100000", Min: 0, Max: 1_000_000_000,
-		Doc: "Keys of the key-value store, checkpoints among them, that a workspace may have, and each implementation besides that are shared by all workspaces; " +
-			"past that, new ones are refused. 0 is no limit.",
+		Doc: "The maximum number of keys, including checkpoints, per workspace in the key-value store. It also applies to each " +
+			"implementation's keys that all workspaces share. Above it, the gateway rejects new keys. 0 is no limit.",
 		field: func(c *Config) any { return &c.Limits.KeysPerWorkspace },
 	},
 	{
 		Name: "limits.key_bytes_per_workspace", Type: TypeSize, Default: "1GiB", Min: 0, Max: 1024 * tib,
-		Doc:   "The same in bytes of keys and values, each counted in steps of 1 KiB. 0 is no limit.",
+		Doc:   "The same quota in bytes of keys and values, each counted in steps of 1 KiB. 0 is no limit.",
 		field: func(c *Config) any { return &c.Limits.KeyBytesPerWorkspace },
 	},
 	{
 		Name: "kv.checkpoint_ttl", Type: TypeDuration, Default: "7d", Min: seconds(1), Max: int64(10 * 365 * day), ZeroOff: true,
-		Doc:   "How long a checkpoint is kept whose owner leaves that to the gateway (`ttl` -1). 0 is without end.",
+		Doc:   "The TTL of a checkpoint saved with `ttl` -1. 0 means no expiry.",
 		field: func(c *Config) any { return &c.KV.CheckpointTTL },
 	},
 	{
 		Name: "admission.rate", Type: TypeInt, Default: "500", Min: 0, Max: 1_000_000,
-		Doc:   "New sessions per second, and as many at once. Others are told when to come back. 0 is no limit.",
+		Doc:   "Admission limit in new sessions per second, with an equal burst. Other clients get a retry delay. 0 is no limit.",
 		field: func(c *Config) any { return &c.Admission.Rate },
 	},
 
 	{
 		Name: "streams.partitions", Type: TypeInt, Default: "4", DevDefault: "1", Min: 1, Max: 256,
-		Doc:   "The number of streams that addresses share. Fixed when a deployment is born.",
+		Doc:   "The number of partitions (streams) that addresses share. It cannot change after the first start.",
 		field: func(c *Config) any { return &c.Streams.Partitions },
 	},
 	{
 		Name: "streams.placement", Type: TypePlacement,
-		Doc: "Rules that give addresses a stream of their own: a list of `{prefix: …}`, `{prefix: …, workspace: …}` or `{address: …}`. " +
-			"The first one that matches decides. Fixed when a deployment is born.",
+		Doc: "Rules that give addresses a dedicated stream: a list of `{prefix: …}`, `{prefix: …, workspace: …}` or `{address: …}`. The " +
+			"first match wins. The rules cannot change after the first start.",
 		field: func(c *Config) any { return &c.Streams.Placement },
 	},
 	{
@@ -266,84 +268,84 @@ var table = []Key{
 	},
 	{
 		Name: "streams.retention.max_bytes", Type: TypeSize, Default: "20GiB", DevDefault: "1GiB", Min: 1 * kib, Max: 1024 * tib, ZeroOff: true,
-		Doc:   "How large a stream may grow. 0 is no limit.",
+		Doc:   "The maximum size of a stream. 0 is no limit.",
 		field: func(c *Config) any { return &c.Streams.Retention.MaxBytes },
 	},
 	{
 		Name: "streams.segment_bytes", Type: TypeSize, Default: "16MiB", Min: 1 * kib, Max: 3 * gib, Only: Serve,
-		Doc:   "The size of a segment, the unit in which retention removes. A broker reads the last one through before a stream has a leader again: large ones make outages long. `dev` removes message by message.",
+		Doc:   "The size of a stream segment; retention removes whole segments. A broker scans the last segment before a stream has a leader again, so large segments prolong outages. `dev` removes individual messages.",
 		field: func(c *Config) any { return &c.Streams.SegmentBytes },
 	},
 
 	{
 		Name: "streams.recent_bytes", Type: TypeSize, Default: "16MiB", Min: 1 * mib, Max: 4 * gib,
-		Doc:   "How much of each stream's recent past is kept in memory for readers that are a little behind.",
+		Doc:   "The size of each stream's in-memory cache of recent entries, for consumers that lag slightly.",
 		field: func(c *Config) any { return &c.Streams.RecentBytes },
 	},
 
 	{
 		Name: "session.max_unacked", Type: TypeInt, Default: "256", Min: 1, Max: 65_536,
-		Doc:   "Unacknowledged messages at which delivery to a client waits, if the client asks for no number of its own.",
+		Doc:   "The default number of unacknowledged messages at which delivery to a client pauses.",
 		field: func(c *Config) any { return &c.Session.MaxUnacked },
 	},
 	{
 		Name: "session.max_unacked_limit", Type: TypeInt, Default: "10000", Min: 1, Max: 65_536,
-		Doc:   "The most that a client may ask for instead.",
+		Doc:   "The largest `max_unacked` that a client may request.",
 		field: func(c *Config) any { return &c.Session.MaxUnackedLimit },
 	},
 	{
 		Name: "session.init_timeout", Type: TypeDuration, Default: "10s", Min: int64(100 * time.Millisecond), Max: seconds(600),
-		Doc:   "How long a new connection may take to say who it is.",
+		Doc:   "How long a new connection may take to send its init frame.",
 		field: func(c *Config) any { return &c.Session.InitTimeout },
 	},
 	{
 		Name: "session.write_timeout", Type: TypeDuration, Default: "60s", Min: int64(100 * time.Millisecond), Max: seconds(3600),
-		Doc:   "How long a connection may be blocked before it is ended.",
+		Doc:   "How long writes to a client may block before the gateway disconnects it.",
 		field: func(c *Config) any { return &c.Session.WriteTimeout },
 	},
 	{
 		Name: "session.heartbeat_interval", Type: TypeDuration, Default: "15s", Min: int64(100 * time.Millisecond), Max: seconds(600),
-		Doc:   "How long a connection may be silent before the gateway sends a heartbeat.",
+		Doc:   "How long a connection may be idle before the gateway sends a heartbeat.",
 		field: func(c *Config) any { return &c.Session.HeartbeatInterval },
 	},
 	{
 		Name: "session.keepalive_time", Type: TypeDuration, Default: "10s", Min: seconds(1), Max: seconds(3600),
-		Doc:   "How long a connection may be idle before the transport is asked whether the peer is there.",
+		Doc:   "How long a connection may be idle before the gateway sends a keepalive ping.",
 		field: func(c *Config) any { return &c.Session.KeepaliveTime },
 	},
 	{
 		Name: "session.keepalive_timeout", Type: TypeDuration, Default: "10s", Min: int64(100 * time.Millisecond), Max: seconds(600),
-		Doc:   "How long the peer may take to answer that.",
+		Doc:   "How long the peer may take to answer a keepalive ping.",
 		field: func(c *Config) any { return &c.Session.KeepaliveTimeout },
 	},
 	{
 		Name: "session.queue_bytes", Type: TypeSize, Default: "1MiB", Min: 64 * kib, Max: 1 * gib,
-		Doc:   "Bytes that wait for one slow client in memory; what is more waits in the log.",
+		Doc:   "Bytes buffered in memory for one slow client. The rest of its backlog stays in the log.",
 		field: func(c *Config) any { return &c.Session.QueueBytes },
 	},
 	{
 		Name: "runtime.max_bytes", Type: TypeSize, Default: "1GiB", Min: 1 * mib, Max: 1 * tib,
-		Doc:   "Memory that all buffers which `topics` declares may take together; more is refused at start.",
+		Doc:   "The total memory for all buffers declared in `topics`. The gateway does not start if they need more.",
 		field: func(c *Config) any { return &c.Runtime.MaxBytes },
 	},
 	{
 		Name: "runtime.ring.messages", Type: TypeInt, Default: "1024", Min: 2, Max: 1 << 20,
-		Doc:   "Messages that an address keeps for readers who share it and are behind; rounded up to a power of two.",
+		Doc:   "Messages buffered per shared address for lagging subscribers, rounded up to a power of two.",
 		field: func(c *Config) any { return &c.Runtime.Ring.Messages },
 	},
 	{
 		Name: "runtime.ring.bytes", Type: TypeSize, Default: "4MiB", Min: 64 * kib, Max: 1 * gib,
-		Doc:   "The same in bytes.",
+		Doc:   "Bytes buffered per shared address for lagging subscribers.",
 		field: func(c *Config) any { return &c.Runtime.Ring.Bytes },
 	},
 	{
 		Name: "runtime.group.messages", Type: TypeInt, Default: "128", Min: 1, Max: 1 << 20,
-		Doc:   "Messages that wait for the workers of an implementation on this gateway, if no topic is declared for their address.",
+		Doc:   "Messages queued for a worker pool on this gateway, unless `topics` declares its address.",
 		field: func(c *Config) any { return &c.Runtime.Group.Messages },
 	},
 	{
 		Name: "runtime.group.bytes", Type: TypeSize, Default: "4MiB", Min: 64 * kib, Max: 1 * gib,
-		Doc:   "The same in bytes.",
+		Doc:   "Bytes queued for a worker pool on this gateway, unless `topics` declares its address.",
 		field: func(c *Config) any { return &c.Runtime.Group.Bytes },
 	},
 	{
@@ -353,27 +355,27 @@ var table = []Key{
 	},
 	{
 		Name: "runtime.route.bytes", Type: TypeSize, Default: "1MiB", Min: 64 * kib, Max: 1 * gib,
-		Doc:   "What waits for one fair subscription, or one feed, before the oldest is dropped; never less than the largest message.",
+		Doc:   "The queue size of one fair subscription or feed. A full queue drops its oldest message. It always fits the largest message.",
 		field: func(c *Config) any { return &c.Runtime.Route.Bytes },
 	},
 	{
 		Name: "runtime.route.messages", Type: TypeInt, Default: "16384", Min: 1, Max: 1 << 20,
-		Doc:   "The same for the messages of each sender in it.",
+		Doc:   "The queue size per sender within a fair queue.",
 		field: func(c *Config) any { return &c.Runtime.Route.Messages },
 	},
 	{
 		Name: "runtime.route.principals", Type: TypeInt, Default: "4096", Min: 1, Max: 1 << 20,
-		Doc:   "Senders that have a queue of their own in it; the others share one.",
+		Doc:   "The number of senders that get their own queue within a fair queue. Further senders share one.",
 		field: func(c *Config) any { return &c.Runtime.Route.Principals },
 	},
 	{
 		Name: "runtime.tracked.max_in_flight", Type: TypeInt, Default: "1024", Min: 1, Max: 1 << 20,
-		Doc:   "Tracked messages of one session that may wait for their outcome.",
+		Doc:   "The maximum number of tracked sends in flight per session.",
 		field: func(c *Config) any { return &c.Runtime.Tracked.MaxInFlight },
 	},
 	{
 		Name: "runtime.tracked.timeout", Type: TypeDuration, Default: "30s", Min: int64(time.Millisecond), Max: seconds(3600),
-		Doc:   "How long an outcome may take that the sender gives no time.",
+		Doc:   "The timeout of a tracked send whose sender sets none.",
 		field: func(c *Config) any { return &c.Runtime.Tracked.Timeout },
 	},
 	{
@@ -398,87 +400,92 @@ var table = []Key{
 	},
 	{
 		Name: "topics", Type: TypeTopics,
-		Doc: "What is declared of topics: a list of `{address: …}`, or of `{prefix: …}`, `{workspace: …}` or both, each with `capacity` (messages; 128, less than the ring of an undeclared topic), `max_bytes` (4MiB), " +
-			"`on_lag` (`drop_oldest` or `disconnect`), `queue_on_full` (`block` or `drop_newest`), `observers` (of workers' addresses; with `false` no rule lets anybody observe them), " +
-			"`durable` (of pools; `true` keeps jobs without workers, `false` forbids that), `retry: {max_attempts: …, max_crashes: …, initial_delay: …, max_delay: …}` (the `retry.*` keys), " +
-			"`retention: {max_age: …}` (what is older is not delivered; as long as the streams keep it) and " +
-			"`ack: {mode: …, tracking: …, max_in_flight: …, timeout: …}` (`first` or `all`; `disabled`, or `auto`: a send that asks for tracking without a mode gets this one; 1024; 30s). " +
-			"One declaration counts: that of the address, else of prefix and workspace, else of the prefix, else of the workspace. `retention`, `durable` and each `retry` option come from the first of these that sets them.",
+		Doc: "Topic declarations: a list of `{address: …}`, or of `{prefix: …}`, `{workspace: …}` or both. Options: `capacity` (messages; " +
+			"128, less than the ring of an undeclared topic), `max_bytes` (4MiB), `on_lag` (`drop_oldest` or `disconnect`), " +
+			"`queue_on_full` (`block` or `drop_newest`), `observers` (pools; `false` forbids observers regardless of rules), `durable` " +
+			"(pools; `true` keeps jobs without workers, `false` forbids that), `retry: {max_attempts: …, max_crashes: …, initial_delay: " +
+			"…, max_delay: …}` (the `retry.*` keys), `retention: {max_age: …}` (older messages are not delivered; defaults to stream " +
+			"retention) and `ack: {mode: …, tracking: …, max_in_flight: …, timeout: …}` (`first` or `all`; `disabled`, or `auto`, which " +
+			"applies the mode to tracked sends that set none; 1024; 30s). The most specific declaration applies: address, then prefix and " +
+			"workspace, then prefix, then workspace. `retention`, `durable` and each `retry` option come from the first of these that sets them.",
 		field: func(c *Config) any { return &c.Topics },
 	},
 	{
 		Name: "routes", Type: TypeRoutes,
-		Doc: "What is forwarded: a list of `{name: …, from: …, filter: …, grammar: …, to: …, principal: …, workspaces: […]}`. `from` is an address, or `ag`, `tu`, `ta` or `tb` with a workspace " +
-			"(`ag::acme`); `filter` a pattern for subjects by `grammar` (`strict`, `subtree` or `segmented`; without a filter everything is forwarded); `to` an address; " +
-			"`principal` the service (`sv::…`) under whose permissions it happens, within `workspaces`, by default those of `from` and `to`. All gateways of a deployment should have the same routes; one at a time forwards for all. See [delivery.md](delivery.md).",
+		Doc: "Forwarding rules: a list of `{name: …, from: …, filter: …, grammar: …, to: …, principal: …, workspaces: […]}`. `from` is an " +
+			"address, or `ag`, `tu`, `ta` or `tb` with a workspace (`ag::acme`). `filter` is a subject pattern in `grammar` (`strict`, " +
+			"`subtree` or `segmented`); without it the route forwards every message. `to` is an address. `principal` is the service " +
+			"(`sv::…`) whose permissions apply, within `workspaces` (default: those of `from` and `to`). All gateways of a deployment " +
+			"should have the same routes; one gateway at a time forwards for all. See [delivery.md](delivery.md).",
 		field: func(c *Config) any { return &c.Routes },
 	},
 	{
 		Name: "tasks.start_deadline", Type: TypeDuration, Default: "60s", Min: int64(100 * time.Millisecond), Max: seconds(86_400),
-		Doc:   "How long a worker that is started may take to connect, before it is tried anew.",
+		Doc:   "How long a launched worker may take to connect before the gateway retries the launch.",
 		field: func(c *Config) any { return &c.Tasks.StartDeadline },
 	},
 	{
 		Name: "tasks.start_attempts", Type: TypeInt, Default: "3", Min: 1, Max: 100,
-		Doc:   "How often it is tried to start somebody for whom mail waits, before the start has failed. What waits then starts nobody for ten minutes, nor after three starts within ten minutes in which nothing of it was read; a new message does at once.",
+		Doc:   "The number of attempts before an on-demand launch fails. A failed launch, or three launches in ten minutes that consume nothing, starts a ten-minute cooldown. During the cooldown the backlog triggers no launch, but a new message does.",
 		field: func(c *Config) any { return &c.Tasks.StartAttempts },
 	},
 	{
 		Name: "tasks.starts_per_sender", Type: TypeInt, Default: "1000", Min: 0, Max: 1_000_000,
-		Doc:   "Starts that the messages of one identity may cause within a minute, on all gateways together; what is beyond waits. 0 is no limit.",
+		Doc:   "Launches per minute that one sender's messages may trigger, across all gateways. Further launches are deferred. 0 is no limit.",
 		field: func(c *Config) any { return &c.Tasks.StartsPerSender },
 	},
 	{
 		Name: "tasks.starts_per_workspace", Type: TypeInt, Default: "5000", Min: 0, Max: 1_000_000,
-		Doc:   "The same for all starts in a workspace.",
+		Doc:   "Launches per minute in one workspace. 0 is no limit.",
 		field: func(c *Config) any { return &c.Tasks.StartsPerWorkspace },
 	},
 	{
 		Name: "tasks.starts_per_implementation", Type: TypeInt, Default: "5000", Min: 0, Max: 1_000_000,
-		Doc:   "The same for the starts of an implementation in a workspace.",
+		Doc:   "Launches per minute of one implementation in one workspace. 0 is no limit.",
 		field: func(c *Config) any { return &c.Tasks.StartsPerImplementation },
 	},
 	{
 		Name: "tasks.retention", Type: TypeDuration, Default: "7d", Min: seconds(60), Max: int64(10 * 365 * day),
-		Doc:   "How long tasks that have ended are kept, and how long one waits for a worker before it fails.",
+		Doc:   "How long ended tasks are kept, and how long a task waits for a worker before it fails.",
 		field: func(c *Config) any { return &c.Tasks.Retention },
 	},
 	{
 		Name: "tasks.grace_window", Type: TypeDuration, Default: "30s", Min: 0, Max: seconds(86_400),
-		Doc: "How long who works on a task may be gone before the attempt has failed. Then it is tried anew as long as attempts are left; a worker that was started for mail, also if that mail is done. " +
-			"Who was started for a task and ends cleanly has completed it at once.",
+		Doc: "How long a task's worker may be offline before the attempt fails. The gateway retries while attempts remain; it relaunches a " +
+			"worker that was launched for a backlog even if that backlog is now empty. A worker launched for a task completes the task " +
+			"immediately by disconnecting cleanly.",
 		field: func(c *Config) any { return &c.Tasks.GraceWindow },
 	},
 
 	{
 		Name: "audit.retention", Type: TypeDuration, Default: "90d", Min: seconds(60), Max: int64(10 * 365 * day), ZeroOff: true,
-		Doc:   "How long the audit keeps what was recorded: connections, refusals, what operators did. 0 is no limit.",
+		Doc:   "Retention of the audit log (connections, denials, operator actions). 0 is no limit.",
 		field: func(c *Config) any { return &c.Audit.Retention },
 	},
 	{
 		Name: "grpc.reflection", Type: TypeBool, Default: "false", DevDefault: "true",
-		Doc:   "Answer gRPC reflection, so that tools can list the service.",
+		Doc:   "Enable gRPC reflection, so that tools can list the service.",
 		field: func(c *Config) any { return &c.GRPC.Reflection },
 	},
 	{
 		Name: "tracing.endpoint", Type: TypeURL, Schemes: []string{"http", "https"},
-		Doc: "Where spans of messages go by OpenTelemetry (OTLP over gRPC): `http://HOST:4317`, with TLS `https://`. Without it nothing is traced. " +
-			"A message's trace begins with the `traceparent` in its metadata, and goes on in that of what is delivered.",
+		Doc: "The OpenTelemetry endpoint (OTLP over gRPC) for message spans: `http://HOST:4317`, or `https://` for TLS. Without it, " +
+			"tracing is off. A message's trace continues from the `traceparent` in its metadata, and the delivered message carries it on.",
 		field: func(c *Config) any { return &c.Tracing.Endpoint },
 	},
 	{
 		Name: "tracing.one_in", Type: TypeInt, Default: "100", Min: 1, Max: 1_000_000_000,
-		Doc:   "Of how many messages that belong to no trace one is traced. Of those that do, the ones whose trace is sampled.",
+		Doc:   "Trace one in this many messages that have no trace context. A message with a trace context is traced if that trace is sampled.",
 		field: func(c *Config) any { return &c.Tracing.OneIn },
 	},
 	{
 		Name: "shutdown.timeout", Type: TypeDuration, Default: "20s", Min: int64(100 * time.Millisecond), Max: seconds(3600),
-		Doc:   "How long a shutdown may take, whatever clients do.",
+		Doc:   "The maximum duration of a graceful shutdown, regardless of clients.",
 		field: func(c *Config) any { return &c.Shutdown.Timeout },
 	},
 	{
 		Name: "log.level", Type: TypeString, Default: "info", Values: []string{"debug", "info", "warn", "error"},
-		Doc:   "The least level that is logged.",
+		Doc:   "The minimum log level.",
 		field: func(c *Config) any { return &c.Log.Level },
 	},
 	{
@@ -492,7 +499,7 @@ var table = []Key{
 func passwordFile(name, of string, field func(*Config) any) Key {
 	return Key{
 		Name: name, Type: TypeFile, Only: Serve, PasswordOf: of,
-		Doc:   "A file that holds the password of `" + of + "`, which then has none itself, and nothing else but a newline. It is read at start.",
+		Doc:   "A file with the password for `" + of + "`, which must then contain no password. The file holds only the password and an optional newline. The gateway reads it at startup.",
 		field: field,
 	}
 }

@@ -26,7 +26,7 @@ func parseTopic(f *fields) wiring.Topic {
 	before := len(*f.faults)
 	parseScope(f, &t)
 	if before == len(*f.faults) && t.Address.IsZero() && t.Prefix == 0 && t.Workspace == "" {
-		*f.faults = append(*f.faults, wiring.Fault{Path: f.path, Code: wiring.NameEmpty, Text: "names no topic; accepted is an address, or a prefix, a workspace or both"})
+		*f.faults = append(*f.faults, wiring.Fault{Path: f.path, Code: wiring.NameEmpty, Text: "names no topic; expected an address, or a prefix, a workspace or both"})
 	}
 	parseCapacity(f, &t.Settings)
 	f.size("max_bytes", &t.Bytes)
@@ -45,7 +45,7 @@ func parseTopic(f *fields) wiring.Topic {
 		r.duration("max_age", &t.MaxAge)
 		if v, ok := r.values["max_bytes"]; ok {
 			delete(r.values, "max_bytes")
-			r.fault("max_bytes", wiring.NotCapable, "is set to %s, but addresses share streams; accepted are max_age here, limits.stored_bytes_per_workspace and streams.retention.max_bytes", shown(v))
+			r.fault("max_bytes", wiring.NotCapable, "is set to %s, but addresses share streams; use max_age here, limits.stored_bytes_per_workspace or streams.retention.max_bytes", shown(v))
 		}
 		r.end()
 	}
@@ -65,9 +65,9 @@ func parseScope(f *fields, t *wiring.Topic) {
 		a, err := address.Parse(s)
 		switch {
 		case strings.TrimSpace(s) == "":
-			f.fault("address", wiring.NameEmpty, "is %s; accepted is an address such as ga::acme", shown(s))
+			f.fault("address", wiring.NameEmpty, "is %s; expected an address such as ga::acme", shown(s))
 		case err != nil:
-			f.fault("address", wiring.UnknownValue, "is %s: %v; accepted is an address such as ga::acme", shown(s), err)
+			f.fault("address", wiring.UnknownValue, "is %s: %v; expected an address such as ga::acme", shown(s), err)
 		default:
 			t.Address = a
 		}
@@ -79,18 +79,18 @@ func parseScope(f *fields, t *wiring.Topic) {
 			}
 		}
 		if t.Prefix == 0 {
-			f.fault("prefix", wiring.UnknownValue, "is %s; accepted are %s", shown(s), prefixList())
+			f.fault("prefix", wiring.UnknownValue, "is %s; expected one of %s", shown(s), prefixList())
 		}
 	}
 	if s, ok := f.text("workspace", "the name of a workspace"); ok {
 		if err := address.ValidWorkspace(s); err != nil {
-			f.fault("workspace", wiring.UnknownValue, "is %s: %v; accepted is the name of a workspace", shown(s), err)
+			f.fault("workspace", wiring.UnknownValue, "is %s: %v; expected the name of a workspace", shown(s), err)
 		} else {
 			t.Workspace = s
 		}
 	}
 	if !t.Address.IsZero() && (t.Prefix != 0 || t.Workspace != "") {
-		f.fault("address", wiring.UnknownValue, "is %s beside a prefix or a workspace; accepted is the address alone", shown(t.Address.String()))
+		f.fault("address", wiring.UnknownValue, "is %s together with a prefix or a workspace; expected only the address", shown(t.Address.String()))
 		t.Prefix, t.Workspace = 0, ""
 	}
 }
@@ -116,7 +116,7 @@ func parseCapacity(f *fields, s *wiring.Settings) {
 	}
 	values, ok := v.(map[string]any)
 	if !ok {
-		f.fault("capacity", wiring.WrongType, "is %s; accepted is a number of messages, or {queue: …, ring: …}", shown(v))
+		f.fault("capacity", wiring.WrongType, "is %s; expected a number of messages, or {queue: …, ring: …}", shown(v))
 		return
 	}
 	delete(f.given, "capacity")

@@ -21,17 +21,17 @@ func parseURL(s string, schemes []string) (string, error) {
 	s = strings.TrimSpace(s)
 	accepted := strings.Join(schemes, ":// or ")
 	if scheme, rest, ok := strings.Cut(s, "://"); ok && slices.Contains(schemes, scheme) && severalHosts(rest) {
-		return "", errors.New("names several hosts; give one, which may be a name or a balancer that leads to whichever serves")
+		return "", errors.New("has several hosts; specify one, such as a DNS name or load balancer that reaches the active server")
 	}
 	u, err := url.Parse(s)
 	if err != nil {
-		return "", fmt.Errorf("is no URL (not shown, it may hold a password); write %s, and escape special characters of the password with %%", urlForm(schemes[0]))
+		return "", fmt.Errorf("is not a URL (not shown, it may contain a password); expected %s, with special characters in the password escaped with %%", urlForm(schemes[0]))
 	}
 	if !slices.Contains(schemes, u.Scheme) {
 		if u.Scheme == "" || u.Host == "" {
 			return "", fmt.Errorf("does not begin with %s://", accepted)
 		}
-		return "", fmt.Errorf("begins with %s://; accepted is %s://", u.Scheme, accepted)
+		return "", fmt.Errorf("begins with %s://; expected %s://", u.Scheme, accepted)
 	}
 	if err := checkHost(u); err != nil {
 		return "", err
@@ -60,9 +60,9 @@ func severalHosts(rest string) bool {
 func checkHost(u *url.URL) error {
 	switch {
 	case u.Opaque != "", u.Hostname() == "" && u.Query().Get("host") == "":
-		return errors.New("names no host")
+		return errors.New("has no host")
 	case u.Fragment != "":
-		return errors.New("holds a #, and what follows it would be ignored; in a password write %23")
+		return errors.New("contains a #, which would cut off the rest; in a password write %23")
 	}
 	return checkPort(u.Port())
 }
@@ -72,7 +72,7 @@ func checkPort(port string) error {
 		return nil
 	}
 	if n, err := strconv.ParseUint(port, 10, 16); err != nil || n == 0 {
-		return errors.New("names a port that is not from 1 to 65535")
+		return errors.New("has a port outside 1 to 65535")
 	}
 	return nil
 }
@@ -84,13 +84,13 @@ var sslModes = []string{"disable", "allow", "prefer", "require", "verify-ca", "v
 func checkPostgres(u *url.URL) error {
 	query, err := url.ParseQuery(u.RawQuery)
 	if err != nil {
-		return errors.New("has parameters that cannot be read")
+		return errors.New("has malformed parameters")
 	}
 	if mode := query.Get("sslmode"); query.Has("sslmode") && !slices.Contains(sslModes, mode) {
-		return fmt.Errorf("has an unknown sslmode; accepted are %s", strings.Join(sslModes, ", "))
+		return fmt.Errorf("has an unknown sslmode; expected one of %s", strings.Join(sslModes, ", "))
 	}
 	if strings.Contains(query.Get("host"), ",") {
-		return errors.New("names several hosts; give one, which may be a name or a balancer that leads to whichever serves")
+		return errors.New("has several hosts; specify one, such as a DNS name or load balancer that reaches the active server")
 	}
 	return checkPort(query.Get("port"))
 }
@@ -102,11 +102,11 @@ var redisParameters = []string{"db", "skip_verify"}
 func checkRedis(u *url.URL) error {
 	query, err := url.ParseQuery(u.RawQuery)
 	if err != nil {
-		return errors.New("has parameters that cannot be read")
+		return errors.New("has malformed parameters")
 	}
 	for name := range query {
 		if !slices.Contains(redisParameters, name) {
-			return fmt.Errorf("has a parameter that is not known; accepted are %s", strings.Join(redisParameters, " and "))
+			return fmt.Errorf("has an unknown parameter; the supported ones are %s", strings.Join(redisParameters, " and "))
 		}
 	}
 	for _, number := range []string{strings.TrimPrefix(u.Path, "/"), query.Get("db")} {
@@ -114,7 +114,7 @@ func checkRedis(u *url.URL) error {
 			continue
 		}
 		if _, err := strconv.ParseUint(number, 10, 16); err != nil {
-			return errors.New("must end with the number of a database, such as /0, or nothing")
+			return errors.New("must end with a database number, such as /0, or have no path")
 		}
 	}
 	return nil

@@ -44,7 +44,7 @@ func ParseDuration(s string) (time.Duration, error) {
 }
 
 func errNotDuration(s string) error {
-	return fmt.Errorf("%q is no duration; write one such as 250ms, 20s, 5m, 1h30m or 7d", s)
+	return fmt.Errorf("%q is not a duration; write one such as 250ms, 20s, 5m, 1h30m or 7d", s)
 }
 
 // FormatDuration is the shortest form that [ParseDuration] reads back.
@@ -94,7 +94,7 @@ func ParseSize(s string) (Size, error) {
 	}
 	n, err := strconv.ParseUint(number, 10, 63)
 	if err != nil {
-		return 0, fmt.Errorf("%q is no size; write bytes, or a whole number with B, KB, MB, GB, TB (1000) or KiB, MiB, GiB, TiB (1024)", s)
+		return 0, fmt.Errorf("%q is not a size; write bytes, or a whole number with B, KB, MB, GB, TB (1000) or KiB, MiB, GiB, TiB (1024)", s)
 	}
 	hi, lo := bits.Mul64(n, unit)
 	if hi != 0 || lo > math.MaxInt64 {
@@ -128,7 +128,7 @@ func parseBool(s string) (bool, error) {
 func parseInt(s string) (int64, error) {
 	n, err := strconv.ParseInt(strings.TrimSpace(s), 10, 64)
 	if err != nil {
-		return 0, fmt.Errorf("%q is no whole number", s)
+		return 0, fmt.Errorf("%q is not a whole number", s)
 	}
 	return n, nil
 }

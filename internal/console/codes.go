@@ -28,7 +28,7 @@ const (
 )
 
 // ErrTooMany is the refusal of one code too many.
-var ErrTooMany = errors.New("too many codes for the console wait to be used; the oldest expires within five minutes")
+var ErrTooMany = errors.New("too many unused console codes; the oldest expires within five minutes")
 
 // Credentials are what a code stands for. One may be empty.
 type Credentials struct {

@@ -46,10 +46,10 @@ func (e *exchange) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	switch {
 	case r.Method != http.MethodPost:
 		w.Header().Set("Allow", "POST")
-		refuse(w, http.StatusMethodNotAllowed, "only POST")
+		refuse(w, http.StatusMethodNotAllowed, "only POST is allowed")
 		return
 	case !sameOrigin(r):
-		refuse(w, http.StatusForbidden, "not from another page")
+		refuse(w, http.StatusForbidden, "cross-origin requests are not allowed")
 		return
 	}
 	select {
@@ -66,17 +66,17 @@ func (e *exchange) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	}
 	kind, _, _ := mime.ParseMediaType(r.Header.Get("Content-Type"))
 	if kind != "application/json" {
-		refuse(w, http.StatusUnsupportedMediaType, "not JSON")
+		refuse(w, http.StatusUnsupportedMediaType, "the content type must be JSON")
 		return
 	}
 	body, err := io.ReadAll(http.MaxBytesReader(w, r.Body, maxRequest))
 	if err != nil {
-		refuse(w, http.StatusRequestEntityTooLarge, "too large, or cut off")
+		refuse(w, http.StatusRequestEntityTooLarge, "the request is too large or truncated")
 		return
 	}
 	code, err := parseRequest(body)
 	if err != nil {
-		refuse(w, http.StatusBadRequest, "not understood")
+		refuse(w, http.StatusBadRequest, "malformed request")
 		return
 	}
 	x, ok := e.codes.Take(r.Context(), code)
@@ -103,7 +103,7 @@ func parseRequest(body []byte) (code string, err error) {
 		return "", err
 	}
 	if _, err := d.Token(); q.Code == nil || !errors.Is(err, io.EOF) {
-		return "", errors.New("not one object with a code")
+		return "", errors.New("expected one object with a code")
 	}
 	return *q.Code, nil
 }
@@ -133,7 +133,7 @@ func peerOf(r *http.Request) netip.Addr {
 func slow(w http.ResponseWriter, wait time.Duration) {
 	seconds := int((wait + time.Second - 1) / time.Second)
 	w.Header().Set("Retry-After", strconv.Itoa(seconds))
-	refuse(w, http.StatusTooManyRequests, "too often; try again in "+strconv.Itoa(seconds)+" s")
+	refuse(w, http.StatusTooManyRequests, "too many attempts; try again in "+strconv.Itoa(seconds)+" s")
 }
 
 func refuse(w http.ResponseWriter, status int, why string) {

@@ -79,7 +79,7 @@ func load(assets fs.FS) (map[string]*file, error) {
 			cache: "public, max-age=31536000, immutable",
 		}
 		if f.kind == "" {
-			return fmt.Errorf("%s: what is it?", name)
+			return fmt.Errorf("%s: unknown file type", name)
 		}
 		var b bytes.Buffer
 		w, _ := gzip.NewWriterLevel(&b, gzip.BestCompression) // the level exists
@@ -114,7 +114,7 @@ func (s *Site) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		http.Error(w, "not found", http.StatusNotFound)
 	case r.Method != http.MethodGet && r.Method != http.MethodHead:
 		w.Header().Set("Allow", "GET, HEAD")
-		http.Error(w, "only GET and HEAD", http.StatusMethodNotAllowed)
+		http.Error(w, "only GET and HEAD are allowed", http.StatusMethodNotAllowed)
 	default:
 		f.serve(w, r)
 	}

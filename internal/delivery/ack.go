@@ -28,13 +28,13 @@ func (r AckReason) String() string {
 	case AckNotDelivered:
 		return "was never delivered on this session"
 	case AckTwice:
-		return "is acknowledged already"
+		return "is already acknowledged"
 	case AckInAuto:
 		return "needs ack_mode CLIENT"
 	case AckNoJob:
 		return "is not a pool job and cannot be released"
 	}
-	return "is refused"
+	return "is rejected"
 }
 
 func (e *AckError) Error() string {

@@ -43,7 +43,7 @@ func (e Event) Line() string {
 		where = fmt.Sprintf(", position %d", e.Position)
 	}
 	if e.RedeliveryFlag {
-		where += ", delivered before"
+		where += ", redelivered"
 	}
 	switch e.Kind {
 	case Scene:
@@ -51,15 +51,15 @@ func (e Event) Line() string {
 	case Connected:
 		return fmt.Sprintf("   %s is connected", clean(e.Who))
 	case Left:
-		return fmt.Sprintf("   %s has gone", clean(e.Who))
+		return fmt.Sprintf("   %s disconnected", clean(e.Who))
 	case Stored:
 		return fmt.Sprintf("   %s → %s  %q  (stored%s)", clean(e.Who), clean(e.To), clean(e.Text), took)
 	case Received:
 		return fmt.Sprintf("   %s got %q from %s%s", clean(e.Who), clean(e.Text), clean(e.From), mention(took+where))
 	case Waited:
-		return fmt.Sprintf("   %s got %q from %s, which had waited%s", clean(e.Who), clean(e.Text), clean(e.From), mention(where))
+		return fmt.Sprintf("   %s got %q from %s, from its backlog%s", clean(e.Who), clean(e.Text), clean(e.From), mention(where))
 	case Refused:
-		return fmt.Sprintf("   %s → %s  refused: %s", clean(e.Who), clean(e.To), clean(e.Text))
+		return fmt.Sprintf("   %s → %s  denied: %s", clean(e.Who), clean(e.To), clean(e.Text))
 	case Good:
 		return "   ✓ " + clean(e.Text)
 	case Bad:

@@ -30,10 +30,10 @@ const Example = `	c, err := client.Connect(context.Background(), client.Options{
 // the command that makes its credential, ask the one that writes to it and waits
 // for the answer.
 func HowTo(w io.Writer, addr, create, ask string) error {
-	_, err := fmt.Fprintf(w, `  In Go (examples/echo/main.go), an agent that answers with what it gets:
+	_, err := fmt.Fprintf(w, `  An echo agent in Go (examples/echo/main.go):
 
 %s
-  Run it, and ask it something in another terminal
+  Run it, then send it a message from another terminal
             AETHER_TOKEN=$(%s) \
               go run ./examples/echo
             %s

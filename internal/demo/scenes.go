@@ -27,13 +27,13 @@ type scene struct {
 }
 
 var scenes = []scene{
-	{"Is anything left from an earlier run?", mailFromLastTime},
+	{"Check for a backlog from an earlier run", mailFromLastTime},
 	{"An agent connects", agentConnects},
-	{"A user writes to it and gets an answer", conversation},
-	{"The agent goes away, and messages wait for it", agentGoesAway},
-	{"It comes back and gets them in order", agentComesBack},
-	{"A send that is not allowed is refused", forbiddenSend},
-	{"Messages stay for somebody who is not there", mailForNextTime},
+	{"A user sends it a message and gets a reply", conversation},
+	{"The agent goes offline, and its messages are queued", agentGoesAway},
+	{"It reconnects and receives them in order", agentComesBack},
+	{"A send without permission is denied", forbiddenSend},
+	{"Messages stay queued for an offline agent", mailForNextTime},
 }
 
 // Run plays all scenes and returns what was observed. The error says why it
@@ -71,9 +71,9 @@ func mailFromLastTime(ctx context.Context, s *stage) error {
 		return err
 	}
 	if len(waiting) == 0 {
-		s.good("nothing waited for %s", archivist.name)
+		s.good("no backlog for %s", archivist.name)
 	} else {
-		s.good("%s had waited for %s", count(len(waiting)), archivist.name)
+		s.good("%s in the backlog of %s", count(len(waiting)), archivist.name)
 	}
 	return s.leave(ctx, archivist)
 }
@@ -107,10 +107,10 @@ func conversation(ctx context.Context, s *stage) error {
 		return err
 	}
 	if answer.Source != s.agent.name {
-		s.bad("the answer came from %s", answer.Source)
+		s.bad("the reply came from %s", answer.Source)
 		return nil
 	}
-	s.good("answered after %s", took(begin))
+	s.good("replied after %s", took(begin))
 	return nil
 }
 
@@ -133,7 +133,7 @@ func agentGoesAway(ctx context.Context, s *stage) error {
 		}
 		s.unread = append(s.unread, text)
 	}
-	s.good("%s stored while %s was away", count(len(s.unread)), s.agent.name)
+	s.good("%s stored while %s was offline", count(len(s.unread)), s.agent.name)
 	return nil
 }
 
@@ -167,10 +167,10 @@ func forbiddenSend(ctx context.Context, s *stage) error {
 	case err != nil:
 		return err
 	case refused == nil:
-		s.bad("the gateway let it pass")
+		s.bad("the gateway allowed the send")
 		return nil
 	case !client.IsPermission(refused):
-		s.bad("it was refused, but not for want of permission")
+		s.bad("the send failed, but not with a permission error")
 		return nil
 	}
 	// The stream has to stay open: the same user goes on.
@@ -180,7 +180,7 @@ func forbiddenSend(ctx context.Context, s *stage) error {
 	if _, err := s.receive(ctx, s.agent); err != nil {
 		return err
 	}
-	s.good("only that message was refused: the connection of %s goes on", s.user.name)
+	s.good("only that message was denied: %s stays connected", s.user.name)
 	return nil
 }
 
@@ -191,7 +191,7 @@ func mailForNextTime(ctx context.Context, s *stage) error {
 			return err
 		}
 	}
-	s.good("%s stored for %s, who is not connected; the next run on this data looks for them", count(len(texts)), Archivist)
+	s.good("%s stored for %s, which is offline; the next run on this data directory receives them", count(len(texts)), Archivist)
 	if err := s.leave(ctx, s.agent); err != nil {
 		return err
 	}

@@ -75,15 +75,15 @@ func (s *stage) enter(ctx context.Context, id client.Identity, workspace, token 
 	a := &actor{c: c, name: c.Address()}
 	s.actors = append(s.actors, a)
 	s.tell(Event{Kind: Connected, Who: a.name})
-	receipt, err := c.Send(ctx, a.name, []byte("is there mail?"), client.WithType(client.Control))
+	receipt, err := c.Send(ctx, a.name, []byte("backlog check"), client.WithType(client.Control))
 	if err != nil {
-		return nil, nil, fmt.Errorf("%s could not look for mail: %w", a.name, err)
+		return nil, nil, fmt.Errorf("%s could not check its backlog: %w", a.name, err)
 	}
 	var waiting []*client.Message
 	for {
 		m, err := c.Receive(ctx)
 		if err != nil {
-			return nil, nil, fmt.Errorf("%s was still waiting for mail: %w", a.name, err)
+			return nil, nil, fmt.Errorf("%s was still waiting for its backlog: %w", a.name, err)
 		}
 		m.Ack()
 		if m.Source == a.name && m.ID == receipt.MessageID {
@@ -103,7 +103,7 @@ func (s *stage) leave(ctx context.Context, a *actor) error {
 	ctx, cancel := context.WithTimeout(ctx, s.o.Patience)
 	defer cancel()
 	if err := a.c.Close(ctx); err != nil {
-		return fmt.Errorf("%s could not leave: %w", a.name, err)
+		return fmt.Errorf("%s could not disconnect: %w", a.name, err)
 	}
 	for i := range s.actors {
 		if s.actors[i] == a {
@@ -146,7 +146,7 @@ func (s *stage) receive(ctx context.Context, a *actor) (*client.Message, error) 
 	defer cancel()
 	m, err := a.c.Receive(ctx)
 	if err != nil {
-		return nil, fmt.Errorf("nothing came for %s: %w", a.name, err)
+		return nil, fmt.Errorf("%s received no message: %w", a.name, err)
 	}
 	m.Ack()
 	position, _ := m.Position()

@@ -72,13 +72,13 @@ func (g *greeter) answer(ctx context.Context, m *client.Message) {
 		if len(said) > maxQuoted {
 			said = strings.ToValidUTF8(said[:maxQuoted], "") + "…"
 		}
-		g.say(ctx, m, fmt.Sprintf("Hello, %s! You wrote: %s\nWrite “work”, and I show you how work is followed.", m.Source, said))
+		g.say(ctx, m, fmt.Sprintf("Hello, %s! You wrote: %s\nWrite “work” to see a task report its progress.", m.Source, said))
 		return
 	}
 	select {
 	case g.free <- struct{}{}:
 	default:
-		g.say(ctx, m, "I have too much to do already; ask me again in a moment.")
+		g.say(ctx, m, "I am busy; try again in a moment.")
 		return
 	}
 	g.works.Go(func() {
@@ -100,7 +100,7 @@ func (g *greeter) work(ctx context.Context, m *client.Message) error {
 	if err != nil {
 		return err
 	}
-	g.say(ctx, m, "I am at it. The task is "+id+".")
+	g.say(ctx, m, "Working on it. The task is "+id+".")
 	for step := range workSteps {
 		// A report that is lost is made good by the next one.
 		_ = g.c.Report(ctx, client.Progress{

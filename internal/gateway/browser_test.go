@@ -107,7 +107,7 @@ func Test11SendAtAnotherGateway(t *testing.T) {
 	}
 }
 
-const errNoSession = "rpc error: code = NotFound desc = there is no such session of this principal; subscribe again"
+const errNoSession = "rpc error: code = NotFound desc = this principal has no such session; subscribe again"
 
 // webClient is a client whose connections end with the test.
 func webClient(t *testing.T, url, token string) *grpcweb.Client {

@@ -111,7 +111,7 @@ func TestS8OperatorsOnTwoGateways(t *testing.T) {
 	eventually(t, "the ruling is known", func() bool {
 		return len(c.b.Router.Rules().Set().Rules()) == 0 && c.b.Router.Members().Barred("u", "w")
 	})
-	refused("no member")
+	refused("no longer a member")
 
 	if done, err := opA.PurgeDeadLetters(ctx, &adminv1.PurgeDeadLettersRequest{
 		Extent: &adminv1.PurgeDeadLettersRequest_Position{Position: at["3"].GetPosition()},

@@ -189,14 +189,14 @@ func TestWherePassedOver(t *testing.T) {
 		m.user.Receipt()
 	}
 	m.skip(&adminv1.SkipMailRequest{Extent: &adminv1.SkipMailRequest_Count{Count: 1}})
-	if p := state("m1", "skipped"); !strings.Contains(p.GetReason(), "ops has passed over it") {
+	if p := state("m1", "skipped"); !strings.Contains(p.GetReason(), "ops skipped it") {
 		t.Errorf("skipped: %v", p)
 	}
 	state("m2", "stored")
 	m.skip(&adminv1.SkipMailRequest{Extent: &adminv1.SkipMailRequest_All{All: true}})
 	state("m2", "skipped")
 	state("m3", "skipped")
-	if s := where(t, m.user, "m3", aetherv1.MessageStatus_STATE_EXPIRED); !strings.Contains(s.GetReason(), "passed over") || strings.Contains(s.GetReason(), "ops") {
+	if s := where(t, m.user, "m3", aetherv1.MessageStatus_STATE_EXPIRED); !strings.Contains(s.GetReason(), "an operator skipped it") || strings.Contains(s.GetReason(), "ops") {
 		t.Errorf("for its sender: %v", s)
 	}
 	_, err := m.op.ReplayMail(within(t, patience), &adminv1.ReplayMailRequest{

@@ -33,7 +33,7 @@ func graceEnds(t *testing.T, g *gatewaytest.Gateway) {
 	}
 	worker, once := running("once", &aetherv1.CreateTaskRequest{})
 	worker.Cut()
-	if u := boss.told(once, "failed"); u.GetSummary() != "its worker did not come back in time" {
+	if u := boss.told(once, "failed"); u.GetSummary() != "its worker did not reconnect in time" {
 		t.Errorf("%v", u)
 	}
 

@@ -89,13 +89,13 @@ func (a *asked) check() *wireerr.Error {
 		return err
 	}
 	if _, known := levelNames[a.level]; !known {
-		return bad("max_access_level is %d: 10 read, 20 read-write, 30 manage and 40 admin are known", a.level)
+		return bad("max_access_level is %d; expected 10 (read), 20 (read-write), 30 (manage) or 40 (admin)", a.level)
 	}
 	switch {
 	case a.hops < 0 || a.hops > MaxDepth:
-		return bad("remaining_hops is %d: 0 to %d are allowed", a.hops, MaxDepth)
+		return bad("remaining_hops is %d; expected 0 to %d", a.hops, MaxDepth)
 	case a.hops > 0 && !a.mayDelegate:
-		return bad("remaining_hops is %d, and may_delegate is not set", a.hops)
+		return bad("remaining_hops is %d, but may_delegate is not set", a.hops)
 	case len(a.audienceID) > maxIdentity:
 		return bad("audience_id is too long")
 	}
@@ -112,14 +112,14 @@ func (a *asked) check() *wireerr.Error {
 func checkTime(what string, seconds int64) *wireerr.Error {
 	const year9999 = 253402300799
 	if seconds < 0 || seconds > year9999 {
-		return bad("%s is %d, which is no time in Unix seconds", what, seconds)
+		return bad("%s is %d, which is not a valid time in Unix seconds", what, seconds)
 	}
 	return nil
 }
 
 func (a *asked) checkScopes() *wireerr.Error {
 	if len(a.workspaces) > maxWorkspaces {
-		return bad("workspace_scope has %d workspaces, %d are allowed", len(a.workspaces), maxWorkspaces)
+		return bad("workspace_scope has %d workspaces; the limit is %d", len(a.workspaces), maxWorkspaces)
 	}
 	for _, ws := range a.workspaces {
 		if err := address.ValidWorkspace(ws); err != nil && ws != everything {
@@ -127,17 +127,17 @@ func (a *asked) checkScopes() *wireerr.Error {
 		}
 	}
 	if len(a.operations) > maxOperations {
-		return bad("operation_scope has %d operations, %d are allowed", len(a.operations), maxOperations)
+		return bad("operation_scope has %d operations; the limit is %d", len(a.operations), maxOperations)
 	}
 	if _, unknown := operationsOf(a.operations); unknown != "" {
-		return bad("operation_scope: %.64q is unknown; %s and * are known", unknown, strings.Join(operationNames, ", "))
+		return bad("operation_scope: %.64q is unknown; expected %s or *", unknown, strings.Join(operationNames, ", "))
 	}
 	patterns, err := a.patterns()
 	if err != nil {
 		return err
 	}
 	if n := len(strings.Join(patterns, "")); n > maxPatternLen {
-		return bad("resource_scope has %d bytes of patterns, %d are allowed", n, maxPatternLen)
+		return bad("resource_scope has %d bytes of patterns; the limit is %d", n, maxPatternLen)
 	}
 	if _, err := compilePatterns(patterns); err != nil {
 		return bad("%v", err)
@@ -151,7 +151,7 @@ func (a *asked) patterns() (all []string, err *wireerr.Error) {
 		switch strings.ToLower(r.GetResourceType()) {
 		case "address", "topic":
 		default:
-			return nil, bad("resource_scope: the resource_type %.32q is unknown: address is known", r.GetResourceType())
+			return nil, bad("resource_scope: the resource_type %.32q is unknown; expected address", r.GetResourceType())
 		}
 		if len(r.GetPatterns()) == 0 {
 			return nil, bad("resource_scope: an entry has no patterns")
@@ -168,7 +168,7 @@ func (a *asked) checkTexts() *wireerr.Error {
 		return bad("reason has more than %d bytes, or a zero byte", maxReason)
 	}
 	if len(a.meta) > maxMeta {
-		return bad("metadata has %d keys, %d are allowed", len(a.meta), maxMeta)
+		return bad("metadata has %d keys; the limit is %d", len(a.meta), maxMeta)
 	}
 	size := 0
 	for k, v := range a.meta {
@@ -178,7 +178,7 @@ func (a *asked) checkTexts() *wireerr.Error {
 		}
 	}
 	if size > maxMetaBytes {
-		return bad("metadata has %d bytes, %d are allowed", size, maxMetaBytes)
+		return bad("metadata has %d bytes; the limit is %d", size, maxMetaBytes)
 	}
 	return nil
 }
@@ -202,11 +202,11 @@ func (a *asked) renewal(now, expires, latest time.Time) (time.Time, time.Time, *
 	}
 	switch {
 	case !now.Before(expires):
-		return now, now, bad("expires_at has passed")
+		return now, now, bad("expires_at is in the past")
 	case renewable.Before(expires):
 		return now, now, bad("renewable_until is before expires_at")
 	case renewable.After(latest):
-		return now, now, bad("the grant would last until %s; %s is the latest", stamp(renewable), stamp(latest))
+		return now, now, bad("the grant would last until %s; the limit is %s", stamp(renewable), stamp(latest))
 	}
 	return expires, renewable, nil
 }
@@ -232,7 +232,7 @@ func (a *asked) first(subject *acl.Principal) (terms, *wireerr.Error) {
 		t.Workspaces = setNames(workspaceSet(a.workspaces))
 	case subject.Kind == acl.User:
 		if subject.Workspace == "" {
-			return terms{}, bad("workspace_scope is missing, and the user is in no workspace")
+			return terms{}, bad("workspace_scope is missing, and the user has no current workspace")
 		}
 		t.Workspaces = []string{subject.Workspace}
 	default:
@@ -265,7 +265,7 @@ func (a *asked) below(parent *held, hops int32, now time.Time) (t terms, expires
 	}
 	switch {
 	case hops < 1:
-		return t, now, now, invalid("the grant may not be passed on")
+		return t, now, now, invalid("the grant may not be delegated")
 	case t.Hops > hops-1 || a.mayDelegate && hops == 1:
 		return t, now, now, wider("remaining_hops")
 	case a.mayDelegate && t.Hops == 0:

@@ -135,7 +135,7 @@ func (s *Service) adopt(changes []store.Grant, anew bool) (revoked []*held) {
 		h, err := hold(g)
 		if err != nil {
 			// It must not stay as it was.
-			s.o.Logger.Error("a grant in the database cannot be read, and is refused", "grant", g.ID, "error", err)
+			s.o.Logger.Error("unreadable grant in the database; denying its use", "grant", g.ID, "error", err)
 			h = &held{Grant: g, unreadable: true}
 			h.void.Store(true)
 		} else {
@@ -190,7 +190,7 @@ func (s *Service) Recheck() {
 	if len(gone) == 0 {
 		return
 	}
-	s.later(func(ctx context.Context) { s.revokeAll(ctx, gone, "the credential that it was made with was revoked") })
+	s.later(func(ctx context.Context) { s.revokeAll(ctx, gone, "the credential that issued it was revoked") })
 }
 
 // revokeAll revokes grants on nobody's demand. If it fails, they do not hold on
@@ -201,7 +201,7 @@ func (s *Service) revokeAll(ctx context.Context, ids []string, reason string) {
 	}
 	if _, err := s.o.Store.RevokeGrants(ctx, ids, "", reason); err != nil {
 		if ctx.Err() == nil {
-			s.o.Logger.Warn("grants could not be revoked; it is tried again", "grants", len(ids), "reason", reason, "error", err)
+			s.o.Logger.Warn("revoking grants failed; retrying", "grants", len(ids), "reason", reason, "error", err)
 		}
 		return
 	}

@@ -38,14 +38,14 @@ func (s *Service) audienceOf(ctx context.Context, c *Caller, a *asked, own ref) 
 	switch a.audienceType {
 	case "":
 		if a.audienceID != "" {
-			return audience{}, bad("audience_id is named, and no audience_type")
+			return audience{}, bad("audience_id is set without audience_type")
 		}
 		return audience{delegate: own}, nil
 	case audienceSession:
 		return s.sessionAudience(ctx, c, a.audienceID)
 	}
 	if a.audienceID == "" {
-		return audience{}, bad("audience_id is missing: it says which %.32s", a.audienceType)
+		return audience{}, bad("audience_id is missing: it must identify the %.32s", a.audienceType)
 	}
 	r, err := parseRef("audience", a.audienceType, a.audienceID)
 	if err != nil {
@@ -65,13 +65,13 @@ func (s *Service) sessionAudience(ctx context.Context, c *Caller, id string) (au
 	at, err := s.o.Presence.Find(ctx, id)
 	switch {
 	case errors.Is(err, presence.ErrNotFound), errors.Is(err, presence.ErrInvalid), err == nil && (at.Ended || at.SessionID != id || len(at.Names) == 0):
-		return audience{}, invalid("the audience is no session that is connected")
+		return audience{}, invalid("the audience is not a connected session")
 	case err != nil:
 		return audience{}, unavailable(err)
 	}
 	r, refused := parseAny(at.Names[0])
 	if refused != nil {
-		return audience{}, invalid("the audience is no session that is connected")
+		return audience{}, invalid("the audience is not a connected session")
 	}
 	return audience{audienceSession, id, r}, nil
 }
@@ -85,14 +85,14 @@ func parseAny(identity string) (ref, *wireerr.Error) {
 			}
 		}
 	}
-	return ref{}, bad("%.64q is no identity", identity)
+	return ref{}, bad("%.64q is not an identity", identity)
 }
 
 // exchange makes a grant of the caller's own session, not stored yet.
 func (s *Service) exchange(ctx context.Context, c *Caller, r *aetherv1.AuthorityGrantExchangeRequest) (store.Grant, *wireerr.Error) {
 	if id := r.GetSourceSessionId(); id != "" && id != c.Session {
 		// Whosever it is, and whether it exists, is not told.
-		return store.Grant{}, wireerr.New(wireerr.PermissionDenied, "source_session_id is not the session that asks: only its own authority can be passed on")
+		return store.Grant{}, wireerr.New(wireerr.PermissionDenied, "source_session_id is not the calling session: a session can delegate only its own authority")
 	}
 	a := exchangeAsked(r)
 	if err := a.check(); err != nil {
@@ -140,10 +140,10 @@ func (s *Service) first(subject *acl.Principal, proof *Proof, a *asked, to audie
 func (s *Service) isMember(user string, workspaces []string) *wireerr.Error {
 	for _, ws := range workspaces {
 		if ws == everything {
-			return bad("workspace_scope: a user's workspaces are named one by one")
+			return bad("workspace_scope: a user's workspaces must be listed explicitly")
 		}
 		if !s.o.Members.InWorkspace(user, ws) || s.o.Members.Barred(user, ws) {
-			return invalid("workspace_scope: the user is no member of workspace %.128q", ws)
+			return invalid("workspace_scope: the user is not a member of workspace %.128q", ws)
 		}
 	}
 	return nil
@@ -209,7 +209,7 @@ func (s *Service) derive(ctx context.Context, c *Caller, parentID string, a *ask
 		case err != nil:
 			return store.Grant{}, err
 		case at.delegate.kind == "":
-			return store.Grant{}, bad("delegate is missing: it says who may use the grant")
+			return store.Grant{}, bad("delegate is missing: it names the principal that may use the grant")
 		case delegate != nil && !at.delegate.same(to.delegate):
 			return store.Grant{}, invalid("the audience is not the delegate")
 		}
@@ -248,7 +248,7 @@ func (s *Service) mine(ctx context.Context, c *Caller, id string) (*held, *wiree
 func (s *Service) notInChain(parent *held, delegate ref) *wireerr.Error {
 	for g, depth := parent, 0; g != nil && depth <= MaxDepth; g, depth = s.find(g.ParentID), depth+1 {
 		if delegate.same(ref{g.SubjectType, g.SubjectID}) || delegate.same(ref{g.DelegateType, g.DelegateID}) {
-			return invalid("the grant would come back to %.128q, from whom it comes", delegate.id)
+			return invalid("the grant would be delegated back to %.128q, which is already in its chain", delegate.id)
 		}
 	}
 	return nil
@@ -258,7 +258,7 @@ func (s *Service) notInChain(parent *held, delegate ref) *wireerr.Error {
 // hops left.
 func (s *Service) belowWith(parent *held, hops int32, by string, a *asked, to audience) (store.Grant, *wireerr.Error) {
 	if parent.Depth >= MaxDepth {
-		return store.Grant{}, invalid("the chain of grants is %d long already", parent.Depth)
+		return store.Grant{}, invalid("the delegation chain already has %d grants", parent.Depth)
 	}
 	now := s.o.Now()
 	t, expires, renewable, err := a.below(parent, hops, now)
@@ -281,11 +281,11 @@ func (s *Service) add(ctx context.Context, action string, list ...store.Grant) *
 	err := s.o.Store.AddGrants(ctx, list, s.o.MaxPerSubject)
 	switch {
 	case errors.Is(err, store.ErrFull):
-		return wireerr.New(wireerr.QuotaExceeded, "there are too many grants, in all or of this subject, which may have %d; revoke some", s.o.MaxPerSubject).After(time.Minute)
+		return wireerr.New(wireerr.QuotaExceeded, "too many grants, in total or for this subject (limit %d per subject); revoke some", s.o.MaxPerSubject).After(time.Minute)
 	case errors.Is(err, store.ErrNotFound):
-		return invalid("the parent grant does not hold any more")
+		return invalid("the parent grant is no longer valid")
 	case errors.Is(err, store.ErrText):
-		return bad("a text is not valid UTF-8 or contains a zero byte")
+		return bad("a string is not valid UTF-8 or contains a zero byte")
 	case err != nil:
 		return s.away(err)
 	}
@@ -298,8 +298,8 @@ func (s *Service) add(ctx context.Context, action string, list ...store.Grant) *
 
 // away is the error of a store that does not answer.
 func (s *Service) away(err error) *wireerr.Error {
-	s.o.Logger.Warn("the store did not answer a request about grants", "error", err)
-	return wireerr.New(wireerr.Unavailable, "grants are not available at present").After(time.Second).Because(err)
+	s.o.Logger.Warn("grant request failed in the store", "error", err)
+	return wireerr.New(wireerr.Unavailable, "grants are temporarily unavailable").After(time.Second).Because(err)
 }
 
 // record puts what was done to a grant into the audit.

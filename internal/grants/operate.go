@@ -106,7 +106,7 @@ func (s *Service) shown(g *store.Grant, err *wireerr.Error) (*aetherv1.Authority
 func (s *Service) batch(ctx context.Context, c *Caller, r *aetherv1.AuthorityGrantBatchExchangeRequest) (*aetherv1.AuthorityGrantResponse, *wireerr.Error) {
 	n := len(r.GetRequests())
 	if n == 0 || n > maxBatch {
-		return nil, bad("batch_exchange_request has %d requests, 1 to %d are allowed", n, maxBatch)
+		return nil, bad("batch_exchange_request has %d requests; expected 1 to %d", n, maxBatch)
 	}
 	var list []store.Grant
 	var first *wireerr.Error
@@ -181,7 +181,7 @@ func (s *Service) renew(ctx context.Context, c *Caller, r *aetherv1.ACLRenewAuth
 	case r.GetExpiresAt() != 0 && r.GetExtendSeconds() != 0:
 		return nil, bad("renew_request has both expires_at and extend_seconds")
 	case r.GetExpiresAt() == 0 && r.GetExtendSeconds() <= 0:
-		return nil, bad("renew_request says neither a new expires_at nor by how many seconds to extend")
+		return nil, bad("renew_request needs expires_at or extend_seconds")
 	}
 	if err := checkTime("expires_at", r.GetExpiresAt()); err != nil {
 		return nil, err
@@ -219,9 +219,9 @@ func (s *Service) notRenewed(g *store.Grant, until time.Time) *wireerr.Error {
 	case until.After(g.RenewableUntil):
 		return invalid("the grant may be renewed until %s at the latest", stamp(g.RenewableUntil))
 	case !until.After(g.ExpiresAt):
-		return bad("the grant is good until %s already", stamp(g.ExpiresAt))
+		return bad("the grant is already valid until %s", stamp(g.ExpiresAt))
 	}
-	return invalid("the grant would outlive the one of which it derives, or has just ended")
+	return invalid("the grant would outlive its parent, or has just ended")
 }
 
 // revoke ends a grant and all that derive from it. Who may see it may end it:
@@ -238,7 +238,7 @@ func (s *Service) revoke(ctx context.Context, c *Caller, id string) (*aetherv1.A
 	}
 	_ = s.refresh(ctx) // else the feed does it
 	if n > 0 {
-		s.o.Audit.Record(audit.Event{Kind: audit.Grant, Actor: by, Action: "grant revoke", Target: g.ID, Outcome: audit.OK, Detail: fmt.Sprintf("with those that derive from it: %d", n)})
+		s.o.Audit.Record(audit.Event{Kind: audit.Grant, Actor: by, Action: "grant revoke", Target: g.ID, Outcome: audit.OK, Detail: fmt.Sprintf("including derived grants: %d", n)})
 	}
 	if now, ok, err := s.o.Store.Grant(ctx, g.ID); err == nil && ok {
 		g = &now
@@ -262,7 +262,7 @@ func (s *Service) list(ctx context.Context, f store.GrantFilter, r *aetherv1.Aut
 	list, total, err := s.o.Store.Grants(ctx, f, offset, min(limit, maxList))
 	if err != nil {
 		if isText(err) {
-			return nil, bad("a text is not valid UTF-8 or contains a zero byte")
+			return nil, bad("a string is not valid UTF-8 or contains a zero byte")
 		}
 		return nil, s.away(err)
 	}

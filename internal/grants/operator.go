@@ -36,7 +36,7 @@ func (s *Service) Issue(ctx context.Context, by string, subject *aetherv1.Princi
 	case err != nil:
 		return store.Grant{}, err
 	case to.delegate.kind == "":
-		return store.Grant{}, bad("audience is missing: it says who may act")
+		return store.Grant{}, bad("audience is missing: it names the principal that may act")
 	}
 	g, err := s.first(p, nil, a, to)
 	if err != nil {
@@ -60,7 +60,7 @@ func subjectOf(of ref, workspaces []string) (*acl.Principal, *wireerr.Error) {
 		return p, nil
 	}
 	if len(workspaces) == 0 {
-		return nil, bad("workspace_scope is missing: it says where the grant may be used")
+		return nil, bad("workspace_scope is missing: it lists the workspaces that the grant covers")
 	}
 	p.Workspaces = workspaceSet(workspaces)
 	return p, nil

@@ -41,7 +41,7 @@ func parseRef(what, kind, id string) (ref, *wireerr.Error) {
 	kinds, known := refKinds[strings.ToLower(kind)]
 	switch {
 	case !known:
-		return ref{}, wireerr.New(wireerr.InvalidArgument, "%s: %.32q is no type of a principal", what, kind)
+		return ref{}, wireerr.New(wireerr.InvalidArgument, "%s: %.32q is not a principal type", what, kind)
 	case kinds[0] == acl.User && !strings.Contains(id, "::"):
 		if err := address.ValidSegment(id); err != nil {
 			return ref{}, wireerr.New(wireerr.InvalidArgument, "%s: the user id: %v", what, err)
@@ -53,7 +53,7 @@ func parseRef(what, kind, id string) (ref, *wireerr.Error) {
 		return ref{}, wireerr.New(wireerr.InvalidArgument, "%s: %v", what, err)
 	}
 	if !slices.Contains(kinds, p.Kind) {
-		return ref{}, wireerr.New(wireerr.InvalidArgument, "%s: the type %.32q and %.64q do not belong together", what, kind, id)
+		return ref{}, wireerr.New(wireerr.InvalidArgument, "%s: the type %.32q does not match %.64q", what, kind, id)
 	}
 	return ref{p.Kind.String(), id}, nil
 }

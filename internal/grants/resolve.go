@@ -47,9 +47,9 @@ func (s *Service) resolve(ctx context.Context, c *Caller, r *aetherv1.ResolveAut
 	case !isActor(actor, h):
 		return nil, invalid("the actor is not the grant's delegate")
 	case r.GetSubject() != nil && !h.isSubject(r.GetSubject()):
-		return nil, invalid("the subject is not the grant's")
+		return nil, invalid("the subject does not match the grant")
 	case r.GetAudienceType() != "" && r.GetAudienceType() != g.AudienceType, r.GetAudienceId() != "" && r.GetAudienceId() != g.AudienceID:
-		return nil, invalid("the audience is not the grant's")
+		return nil, invalid("the audience does not match the grant")
 	}
 	if err := s.chain(h, nil); err != nil {
 		return nil, err

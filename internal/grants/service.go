@@ -211,7 +211,7 @@ func (s *Service) bounded(job func(context.Context)) {
 func (s *Service) expire() {
 	s.bounded(func(ctx context.Context) {
 		if _, err := s.o.Store.ExpireGrants(ctx, s.o.Now().Add(-keepEnded)); err != nil && ctx.Err() == nil {
-			s.o.Logger.Warn("old grants could not be removed; it is tried again in an hour", "error", err)
+			s.o.Logger.Warn("removing old grants failed; retrying in an hour", "error", err)
 		}
 	})
 }

@@ -39,7 +39,7 @@ func (s *Service) ForTask(ctx context.Context, c *Caller, under *aetherv1.Author
 	}
 	if p := h.as(t.Workspace); !t.To.IsZero() && t.To.String() != c.Principal.Name() {
 		if d := s.o.Decide(p, t.To); !d.Allowed {
-			return store.TaskGrant{}, invalid("the subject of the grant may not do that: %s", d.Message(p, t.To))
+			return store.TaskGrant{}, invalid("the grant's subject lacks permission: %s", d.Message(p, t.To))
 		}
 	}
 	g, err := s.forTask(h, c, t)

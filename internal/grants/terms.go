@@ -118,7 +118,7 @@ func parseTerms(text string) (terms, error) {
 		return terms{}, fmt.Errorf("grants: the terms cannot be read: %w", err)
 	}
 	if d.More() || len(t.Workspaces) == 0 || t.Hops < 0 {
-		return terms{}, fmt.Errorf("grants: the terms are not those of a grant")
+		return terms{}, fmt.Errorf("grants: invalid terms")
 	}
 	return t, nil
 }

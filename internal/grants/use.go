@@ -47,17 +47,17 @@ func Names(actor *acl.Principal, a *aetherv1.AuthorizationContext) (bool, *wiree
 	case len(mode) > maxMode:
 		return false, bad("authority_mode has more than %d bytes", maxMode)
 	case len(sub.GetPrincipalType()) > maxMode || len(sub.GetPrincipalId()) > maxIdentity:
-		return false, bad("the subject is no principal: it is too long")
+		return false, bad("the subject is too long to be a principal")
 	case len(a.GetGrantId()) > maxID:
 		return false, errNoGrant()
 	case a.GetGrantId() != "" && mode == Direct:
-		return false, bad("authority_mode is direct, and a grant is named")
+		return false, bad("authority_mode is direct, but the request names a grant")
 	case a.GetGrantId() != "":
 		return true, nil
 	case sub != nil && !isRef(sub.GetPrincipalType(), sub.GetPrincipalId(), actor):
-		return false, invalid("the request is made for another, and names no grant")
+		return false, invalid("the request is on behalf of another principal but names no grant")
 	case sub == nil && mode != "" && mode != Direct:
-		return false, invalid("authority_mode is %.64q, and no grant is named", mode)
+		return false, invalid("authority_mode is %.64q, but the request names no grant", mode)
 	}
 	return false, nil
 }
@@ -90,7 +90,7 @@ func (s *Service) use(u *Use) (h *held, unknown bool, err *wireerr.Error) {
 		return nil, true, errNoGrant()
 	}
 	if sub := u.Under.GetSubject(); sub != nil && !h.isSubject(sub) {
-		return nil, false, invalid("the subject that the request names is not the grant's")
+		return nil, false, invalid("the request's subject does not match the grant")
 	}
 	if err := s.chain(h, u); err != nil {
 		return nil, false, err
@@ -113,7 +113,7 @@ func (s *Service) useSure(ctx context.Context, u *Use) (*held, *wireerr.Error) {
 }
 
 func unavailable(cause error) *wireerr.Error {
-	return wireerr.New(wireerr.Unavailable, "grants cannot be looked up at present").After(mirror.LookTimeout).Because(cause)
+	return wireerr.New(wireerr.Unavailable, "grant lookup is temporarily unavailable").After(mirror.LookTimeout).Because(cause)
 }
 
 func (h *held) isSubject(r *aetherv1.PrincipalRef) bool {
@@ -128,7 +128,7 @@ func (s *Service) chain(h *held, u *Use) *wireerr.Error {
 	for depth, g := 0, h; ; depth++ {
 		if why := g.ended(now); why != "" {
 			if g != h {
-				why += ", of which this one derives"
+				why += ", from which this one derives"
 			}
 			return invalid("%s", why)
 		}
@@ -145,7 +145,7 @@ func (s *Service) chain(h *held, u *Use) *wireerr.Error {
 		}
 		parent := s.find(g.ParentID)
 		if parent == nil || depth >= MaxDepth {
-			return invalid("the grant derives from one that is gone")
+			return invalid("the grant derives from one that no longer exists")
 		}
 		g = parent
 	}
@@ -169,17 +169,17 @@ func (s *Service) active(h *held) bool {
 func (h *held) covers(u *Use) *wireerr.Error {
 	switch {
 	case h.operations&operation(u.Operation) == 0:
-		return invalid("the grant is not for %s", u.Operation)
+		return invalid("the grant does not cover %s", u.Operation)
 	case h.terms.Level < u.Level:
-		return invalid("the grant is for access level %d, %d is needed", h.terms.Level, u.Level)
+		return invalid("the grant has access level %d; the request needs %d", h.terms.Level, u.Level)
 	case u.Workspace != "" && !h.workspaces.Covers(u.Workspace):
 		return invalid("the grant does not cover workspace %.128q", u.Workspace)
 	case u.To.Workspace() != "" && !h.workspaces.Covers(u.To.Workspace()):
 		return invalid("the grant does not cover workspace %.128q", u.To.Workspace())
 	case u.Workspace == "" && u.To.Workspace() == "" && !h.workspaces.IsAll():
-		return invalid("the grant is for certain workspaces, and the request is in none")
+		return invalid("the grant is limited to certain workspaces, but the request has no workspace")
 	case u.To.IsZero() && h.patterns != nil:
-		return invalid("the grant is for certain addresses, and the request concerns none")
+		return invalid("the grant is limited to certain addresses, but the request has no address")
 	case !u.To.IsZero() && !h.takes(u.To.String()):
 		return invalid("the grant does not cover the address")
 	}
@@ -196,11 +196,11 @@ func (s *Service) subjectMay(h *held, u *Use) *wireerr.Error {
 		return nil // who does it decides on the subject as it does on the actor
 	}
 	if d := s.o.Decide(p, u.To); !d.Allowed {
-		return invalid("the subject of the grant may not do that: %s", d.Message(p, u.To))
+		return invalid("the grant's subject lacks permission: %s", d.Message(p, u.To))
 	}
 	if u.To.Prefix() == address.PrefixMetric && u.To.Workspace() == "" && u.Workspace != "" {
 		if d := acl.DecideMetrics(p, u.Workspace, s.o.Rules); !d.Allowed {
-			return invalid("the subject of the grant may not do that: %s", d.Message(p, u.To))
+			return invalid("the grant's subject lacks permission: %s", d.Message(p, u.To))
 		}
 	}
 	return nil
@@ -210,13 +210,13 @@ func (s *Service) subjectMay(h *held, u *Use) *wireerr.Error {
 func (s *Service) subjectIsIn(p *acl.Principal, workspace string) *wireerr.Error {
 	switch {
 	case p.Kind == acl.User && p.Workspace == "":
-		return invalid("the subject of the grant is a user, and the request is in no workspace")
+		return invalid("the grant's subject is a user, but the request has no workspace")
 	case p.Kind == acl.User:
 		if user := p.Address.UserID(); !s.o.Members.InWorkspace(user, p.Workspace) || s.o.Members.Barred(user, p.Workspace) {
-			return invalid("the subject of the grant is no member of workspace %.128q", p.Workspace)
+			return invalid("the grant's subject is not a member of workspace %.128q", p.Workspace)
 		}
 	case workspace != "" && !acl.CoversWorkspace(p, workspace):
-		return invalid("the subject of the grant does not reach workspace %.128q", workspace)
+		return invalid("the grant's subject has no access to workspace %.128q", workspace)
 	}
 	return nil
 }

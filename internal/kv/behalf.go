@@ -27,7 +27,7 @@ func (o *Operation) names() (err *wireerr.Error) {
 	case o.s.o.Grants == nil:
 		return refusal(wireerr.GrantInvalid, "there is no such grant")
 	case o.op.GetOp() == aetherv1.KVOperation_OP_TYPE_PURGE_IDENTITY:
-		return refusal(wireerr.InvalidArgument, "the keys of an identity are not purged on behalf of others")
+		return refusal(wireerr.InvalidArgument, "an identity's keys cannot be purged under a grant")
 	}
 	return nil
 }
@@ -55,7 +55,7 @@ func (o *Operation) authorize(ctx context.Context) *wireerr.Error {
 			return err
 		}
 		if !o.has(subject, action) {
-			return refusal(wireerr.GrantInvalid, "the subject of the grant may not do %s with these keys", action)
+			return refusal(wireerr.GrantInvalid, "the grant's subject lacks %s on these keys", action)
 		}
 	}
 	return nil

@@ -80,7 +80,7 @@ func Test17Keys(t *testing.T) {
 	named := get("k")
 	named.Authorization = &aetherv1.AuthorizationContext{Subject: &aetherv1.PrincipalRef{PrincipalType: "user", PrincipalId: "u"}}
 	b.refused(c, named, wireerr.GrantInvalid, "names no grant")
-	b.refused(c, under("user", scopeUserOf, &aetherv1.KVOperation{Op: aetherv1.KVOperation_OP_TYPE_PURGE_IDENTITY}), wireerr.InvalidArgument, "not purged")
+	b.refused(c, under("user", scopeUserOf, &aetherv1.KVOperation{Op: aetherv1.KVOperation_OP_TYPE_PURGE_IDENTITY}), wireerr.InvalidArgument, "cannot be purged")
 	if r := b.do(c, under("user", scopeUserOf, get("k"))); string(r.GetValue()) != "v" {
 		t.Errorf("a refused request left %q", r.GetValue())
 	}

@@ -74,14 +74,14 @@ func (s *Service) workspace(c *Caller, named string) (string, *wireerr.Error) {
 	p := &c.Principal
 	if p.Kind.WorkspaceScoped() {
 		if named != "" && named != p.Workspace {
-			return "", refusal(wireerr.PermissionDenied, "the keys of another workspace are out of reach")
+			return "", refusal(wireerr.PermissionDenied, "the keys of another workspace are not accessible")
 		}
 		return p.Workspace, nil
 	}
 	if named == "" {
 		only, ok := p.Workspaces.Only()
 		if !ok {
-			return "", refusal(wireerr.InvalidArgument, "workspace is missing: a principal of kind %s names the one that it means", p.Kind)
+			return "", refusal(wireerr.InvalidArgument, "workspace is missing: a principal of kind %s must specify it", p.Kind)
 		}
 		named = only
 	}
@@ -125,12 +125,12 @@ func (s *Service) place(c *Caller, scope aetherv1.KVOperation_Scope, workspace, 
 		sp.Owner = c.Identity
 	case scopeUser, scopeUserWorkspace, scopeUserShared, scopeUserWorkspaceShared:
 		if address.ValidSegment(user) != nil {
-			return place{}, refusal(wireerr.InvalidArgument, "user_id must name the user that the scope is about")
+			return place{}, refusal(wireerr.InvalidArgument, "user_id must name the user of this scope")
 		}
 		sp.Owner = user
 	}
 	if sp.Scope == scopeUserShared && !s.inReach(c, user) {
-		return place{}, refusal(wireerr.PermissionDenied, "the user is no member of a workspace of the caller's")
+		return place{}, refusal(wireerr.PermissionDenied, "the user is not a member of any of the caller's workspaces")
 	}
 	if sp.Scope == scopeGlobalExclusive {
 		// They end with the identity's workspace.

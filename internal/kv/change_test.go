@@ -47,11 +47,11 @@ func Test15Counters(t *testing.T) {
 	// The largest numbers are reached and not passed.
 	b.do(a, put("n", fmt.Sprint(int64(math.MaxInt64-1))))
 	b.counts(up, 1, 0, math.MaxInt64, true)
-	b.refused(a, op(up, "n"), wireerr.InvalidArgument, "beyond 64 bits")
+	b.refused(a, op(up, "n"), wireerr.InvalidArgument, "overflows 64 bits")
 	b.counts(upIf, math.MaxInt64, math.MaxInt64, math.MaxInt64, false)
 	b.do(a, put("n", fmt.Sprint(int64(math.MinInt64+1))))
 	b.counts(down, 1, 0, math.MinInt64, true)
-	b.refused(a, &aetherv1.KVOperation{Op: down, Key: "n", DeltaValue: math.MaxInt64}, wireerr.InvalidArgument, "beyond 64 bits")
+	b.refused(a, &aetherv1.KVOperation{Op: down, Key: "n", DeltaValue: math.MaxInt64}, wireerr.InvalidArgument, "overflows 64 bits")
 	b.counts(downIf, 1, math.MinInt64, math.MinInt64, false)
 	for _, text := range []string{"", "x", "1.5", "+1", "007", " 1", "-0", "9223372036854775808", strings.Repeat("1", 100)} {
 		b.do(a, put("n", text))
@@ -283,8 +283,8 @@ func Test18KeysAreBounded(t *testing.T) {
 	for i := range 3 {
 		b.do(a, put(fmt.Sprint("k", i), "v"))
 	}
-	b.refused(a, put("k3", "v"), wireerr.QuotaExceeded, "as many keys")
-	b.refused(agent("w", "j", "1"), put("k", "v"), wireerr.QuotaExceeded, "as many keys")
+	b.refused(a, put("k3", "v"), wireerr.QuotaExceeded, "quota of keys")
+	b.refused(agent("w", "j", "1"), put("k", "v"), wireerr.QuotaExceeded, "quota of keys")
 	if _, err := func() (any, *wireerr.Error) {
 		o, err := b.s.PrepareCheckpoint(a, &aetherv1.CheckpointOperation{Key: "c"})
 		if err != nil {

@@ -61,9 +61,9 @@ func (s *Service) prepareCheckpoint(c *Caller, op *aetherv1.CheckpointOperation)
 	case n > MaxValue:
 		return nil, tooLarge("data", n, MaxValue)
 	case op.GetTtl() < defaultCheckpointTTL:
-		return nil, refusal(wireerr.InvalidArgument, "ttl is negative; -1 leaves it to the gateway, 0 is without end")
+		return nil, refusal(wireerr.InvalidArgument, "ttl is negative; -1 selects the gateway's default, 0 means no expiry")
 	case op.GetTtl() > maxTTL:
-		return nil, refusal(wireerr.InvalidArgument, "ttl is beyond a hundred years; 0 is without end")
+		return nil, refusal(wireerr.InvalidArgument, "ttl exceeds a hundred years; 0 means no expiry")
 	}
 	return o, s.permitted(c, name, action)
 }
@@ -94,7 +94,7 @@ func (o *CheckpointOperation) run(ctx context.Context) (*aetherv1.CheckpointResp
 	case aetherv1.CheckpointOperation_OP_TYPE_LIST:
 		var more bool
 		if answer.Keys, more, err = st.ListKVKeys(ctx, sp, o.op.GetKey(), "", maxCheckpoints); more {
-			return nil, refusal(wireerr.QuotaExceeded, "there are more than %d checkpoints; name the beginning of their keys", maxCheckpoints)
+			return nil, refusal(wireerr.QuotaExceeded, "there are more than %d checkpoints; specify a key prefix", maxCheckpoints)
 		}
 	default:
 		account := store.KVAccount{Name: o.place.account, Keys: o.s.o.Keys, Bytes: o.s.o.Bytes}

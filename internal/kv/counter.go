@@ -67,7 +67,7 @@ func (o *Operation) count(now time.Time, row *store.KVRow, answer *aetherv1.KVRe
 		answer.CounterValue = n
 		return store.KVChange{}, nil
 	case !ok:
-		return store.KVChange{}, refusal(wireerr.InvalidArgument, "the counter is at %d: the sum is beyond 64 bits", n)
+		return store.KVChange{}, refusal(wireerr.InvalidArgument, "the counter is at %d: the sum overflows 64 bits", n)
 	}
 	answer.CounterValue, answer.Applied = sum, true
 	return o.update(now, row, []byte(itoa(sum))), nil

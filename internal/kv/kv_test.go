@@ -242,10 +242,10 @@ func Test15WhoMay(t *testing.T) {
 		return &aetherv1.KVOperation{Key: "k", UserId: user, Scope: aetherv1.KVOperation_SCOPE_USER_SHARED}
 	}
 	b.do(a, shared("u"))
-	b.refused(a, shared("stranger"), wireerr.PermissionDenied, "no member")
-	b.refused(agent("x", "i", "1"), shared("u"), wireerr.PermissionDenied, "no member")
+	b.refused(a, shared("stranger"), wireerr.PermissionDenied, "not a member")
+	b.refused(agent("x", "i", "1"), shared("u"), wireerr.PermissionDenied, "not a member")
 	b.do(service("i", acl.Workspaces("w")), shared("u"))
-	b.refused(service("i", acl.Workspaces("x")), shared("u"), wireerr.PermissionDenied, "no member")
+	b.refused(service("i", acl.Workspaces("x")), shared("u"), wireerr.PermissionDenied, "not a member")
 }
 
 func Test15BadInput(t *testing.T) {
@@ -253,7 +253,7 @@ func Test15BadInput(t *testing.T) {
 	b := newBench(t, nil)
 	long := strings.Repeat("é", MaxKey/2)
 	b.do(a, put(long, "v"))
-	b.refused(a, put(long+"x", "v"), wireerr.PayloadTooLarge, "513 bytes, 512")
+	b.refused(a, put(long+"x", "v"), wireerr.PayloadTooLarge, "513 bytes; the limit is 512")
 	b.refused(a, put("k", strings.Repeat("v", MaxValue+1)), wireerr.PayloadTooLarge, "1048577 bytes")
 	b.refused(a, &aetherv1.KVOperation{Op: aetherv1.KVOperation_OP_TYPE_COMPARE_AND_SET, Key: "k", ExpectedValue: make([]byte, MaxValue+1)}, wireerr.PayloadTooLarge, "expected_value")
 	b.refused(a, put("", "v"), wireerr.InvalidArgument, "key is missing")

@@ -54,7 +54,7 @@ func parseCursor(cursor, listing, prefix string) (after string, _ *wireerr.Error
 			}
 		}
 	}
-	return "", refusal(wireerr.InvalidArgument, "cursor is not one of this listing: it goes with the same scope, owner and prefix")
+	return "", refusal(wireerr.InvalidArgument, "cursor belongs to another listing: use it with the same scope, owner and prefix")
 }
 
 // list makes LIST. Keys that a rule denies are left out.

@@ -112,17 +112,17 @@ func (o *Operation) checkFields() *wireerr.Error {
 	}
 	switch {
 	case op.GetTtl() < 0:
-		return refusal(wireerr.InvalidArgument, "ttl is negative; 0 is without end")
+		return refusal(wireerr.InvalidArgument, "ttl is negative; 0 means no expiry")
 	case op.GetTtl() > maxTTL:
-		return refusal(wireerr.InvalidArgument, "ttl is beyond a hundred years; 0 is without end")
+		return refusal(wireerr.InvalidArgument, "ttl exceeds a hundred years; 0 means no expiry")
 	case op.GetDeltaValue() < 0:
-		return refusal(wireerr.InvalidArgument, "delta_value is negative; the opposite operation counts the other way")
+		return refusal(wireerr.InvalidArgument, "delta_value is negative; use the opposite operation instead")
 	case op.GetLimit() < 0:
 		return refusal(wireerr.InvalidArgument, "limit is negative")
 	case op.GetOp() == aetherv1.KVOperation_OP_TYPE_SET_ADD && len(op.GetValue()) == 0:
-		return refusal(wireerr.InvalidArgument, "value is missing: it is what is added to the set")
+		return refusal(wireerr.InvalidArgument, "value is missing: it is the member to add to the set")
 	case op.GetOp() != aetherv1.KVOperation_OP_TYPE_PURGE_IDENTITY && op.GetTargetIdentity() != "" && op.GetTargetIdentity() != o.caller.Identity:
-		return refusal(wireerr.PermissionDenied, "the keys of another identity are out of reach")
+		return refusal(wireerr.PermissionDenied, "the keys of another identity are not accessible")
 	}
 	return nil
 }
@@ -142,7 +142,7 @@ func checkKey(key string, wanted bool) *wireerr.Error {
 // What is told of texts and values that are too large is their size, as of
 // payloads.
 func tooLarge(field string, size, limit int) *wireerr.Error {
-	return refusal(wireerr.PayloadTooLarge, "%s has %d bytes, %d are allowed", field, size, limit).
+	return refusal(wireerr.PayloadTooLarge, "%s has %d bytes; the limit is %d", field, size, limit).
 		With("limit", itoa(int64(limit))).With("size", itoa(int64(size)))
 }
 

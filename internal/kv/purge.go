@@ -30,7 +30,7 @@ func (o *Operation) preparePurge() *wireerr.Error {
 		return err
 	}
 	if !own && (o.s.o.Rules == nil || o.s.o.Rules.EffectOn(c.Identity, acl.ActionKVWrite, o.place.name) != acl.Allow) {
-		return refusal(wireerr.PermissionDenied, "the keys of another identity are out of reach, unless a rule allows kv:write of identity::IDENTITY")
+		return refusal(wireerr.PermissionDenied, "the keys of another identity are not accessible, unless a rule allows kv:write on identity::IDENTITY")
 	}
 	return nil
 }

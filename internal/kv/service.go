@@ -95,7 +95,7 @@ func (s *Service) expire(ctx context.Context) {
 		}
 		_, err := s.o.Store.ExpireKV(ctx)
 		if err != nil && !failed && ctx.Err() == nil {
-			s.o.Logger.Warn("expired keys could not be removed", "error", err)
+			s.o.Logger.Warn("removing expired keys failed", "error", err)
 		}
 		failed = err != nil
 	}
@@ -120,14 +120,14 @@ func (s *Service) failed(what string, err error, repeatable bool) *wireerr.Error
 	}
 	switch {
 	case errors.Is(err, store.ErrText):
-		return refusal(wireerr.InvalidArgument, "a text has a zero byte")
+		return refusal(wireerr.InvalidArgument, "a string contains a zero byte")
 	case errors.Is(err, store.ErrFull):
-		return refusal(wireerr.QuotaExceeded, "there are as many keys, or bytes of them, as there may be")
+		return refusal(wireerr.QuotaExceeded, "the quota of keys or bytes is reached")
 	}
-	s.o.Logger.Debug("a request about keys failed", "what", what, "error", err)
-	e := refusal(wireerr.Unavailable, "the keys cannot be reached at present").After(time.Second)
+	s.o.Logger.Debug("key-value request failed", "what", what, "error", err)
+	e := refusal(wireerr.Unavailable, "the key-value store is temporarily unavailable").After(time.Second)
 	if errors.Is(err, store.ErrUncertain) {
-		e.Message = "the answer of the database was lost: it is not known whether the change took effect"
+		e.Message = "the database response was lost: the change may or may not have taken effect"
 		e = e.With("outcome", "unknown")
 		if e.Retryable = repeatable; !repeatable {
 			e.RetryAfter = 0

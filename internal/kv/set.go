@@ -57,7 +57,7 @@ func (o *Operation) addMember(now time.Time, row *store.KVRow, answer *aetherv1.
 	case !added:
 		return store.KVChange{}, nil
 	case members(with) > maxMembers:
-		return store.KVChange{}, refusal(wireerr.QuotaExceeded, "the set has %d members, which is as many as a set may have", maxMembers)
+		return store.KVChange{}, refusal(wireerr.QuotaExceeded, "the set has reached its limit of %d members", maxMembers)
 	}
 	c := o.update(now, row, with)
 	c.Form = formSet

@@ -29,7 +29,7 @@ func (s *Service) Snapshot(ctx context.Context, c *Caller) *aetherv1.ConfigSnaps
 	}
 	rows, cut, err := s.o.Store.SnapshotKV(ctx, here.space, everywhere.space, formValue, maxSnapshotKeys, maxSnapshot)
 	if err != nil {
-		s.o.Logger.Warn("an agent begins without its keys", "identity", c.Identity, "error", err)
+		s.o.Logger.Warn("loading an agent's key snapshot failed; continuing without it", "identity", c.Identity, "error", err)
 		return &aetherv1.ConfigSnapshot{Truncated: true}
 	}
 	of := func(pl *place, rows []store.KVRow) map[string][]byte {

@@ -196,9 +196,9 @@ type SessionsError struct {
 
 func (e *SessionsError) Error() string {
 	if e.Scope == Workspace {
-		return "the workspace has as many sessions as it may have"
+		return "the workspace has reached its session limit"
 	}
-	return "the credential or user has as many sessions as it may have"
+	return "the credential or user has reached its session limit"
 }
 
 // ErrClosed is returned by a limiter that was closed.

@@ -85,9 +85,9 @@ func (l *Limiter) round(now time.Time) {
 	if (err != nil) != l.failed {
 		l.failed = err != nil
 		if err != nil {
-			l.log.Warn("limits cannot be shared with other gateways; each keeps the part that it had", "error", err)
+			l.log.Warn("sharing limits with other gateways failed; keeping the current share", "error", err)
 		} else {
-			l.log.Info("limits are shared with other gateways again")
+			l.log.Info("sharing limits with other gateways recovered")
 		}
 	}
 	now = l.o.Now()

@@ -80,14 +80,14 @@ var table = []metric{
 	},
 	{
 		Family{
-			Name: "aether_dependency_up", Type: "gauge", Help: "1 if what the gateway stands on works, else 0; only what it uses has a series.",
+			Name: "aether_dependency_up", Type: "gauge", Help: "1 if the dependency is healthy, else 0. Only dependencies in use have a series.",
 			Label: "dependency", Values: Dependencies,
 		},
 		dependencies(),
 	},
 	{
 		Family{
-			Name: "aether_partitions_down", Type: "gauge", Help: "Partitions of the log that cannot be written, or read, now.",
+			Name: "aether_partitions_down", Type: "gauge", Help: "Log partitions that currently cannot be written or read.",
 			Label: "what", Values: []string{"write", "read"},
 		},
 		[]func(*Counts) float64{
@@ -95,42 +95,42 @@ var table = []metric{
 		},
 	},
 	{
-		Family{Name: "aether_sessions", Type: "gauge", Help: "Sessions that are connected now."},
+		Family{Name: "aether_sessions", Type: "gauge", Help: "Connected sessions."},
 		[]func(*Counts) float64{func(c *Counts) float64 { return float64(c.Sessions) }},
 	},
 	{
 		Family{
-			Name: "aether_connects_total", Type: "counter", Help: "Attempts to connect, by what became of them.",
+			Name: "aether_connects_total", Type: "counter", Help: "Connection attempts, by outcome.",
 			Label: "outcome", Values: []string{"accepted", "refused"},
 		},
 		numbers(func(c *Counts) uint64 { return c.Connects }, func(c *Counts) uint64 { return c.Refused }),
 	},
 	{
-		Family{Name: "aether_browser_streams", Type: "gauge", Help: "Streams of browsers that are open now."},
+		Family{Name: "aether_browser_streams", Type: "gauge", Help: "Open browser streams."},
 		numbers(func(c *Counts) uint64 { return uint64(c.BrowserStreams) }),
 	},
 	{
 		Family{
-			Name: "aether_browser_sends_total", Type: "counter", Help: "Frames that browsers sent at this gateway: answered by their session, or failed because there was none, or none that could be reached.",
+			Name: "aether_browser_sends_total", Type: "counter", Help: "Frames that browsers sent to this gateway: answered by their session, or failed because the session was missing or unreachable.",
 			Label: "outcome", Values: []string{"answered", "failed"},
 		},
 		numbers(func(c *Counts) uint64 { return c.BrowserSends - c.BrowserSendsFailed }, func(c *Counts) uint64 { return c.BrowserSendsFailed }),
 	},
 	{
-		Family{Name: "aether_connects_turned_away_total", Type: "counter", Help: "Connections beyond admission.rate."},
+		Family{Name: "aether_connects_turned_away_total", Type: "counter", Help: "Connections rejected by the admission limit (admission.rate)."},
 		numbers(func(c *Counts) uint64 { return c.TurnedAway }),
 	},
 	{
-		Family{Name: "aether_connects_slowed_total", Type: "counter", Help: "Connections that were told to come back later because credentials from their address fail again and again."},
+		Family{Name: "aether_connects_slowed_total", Type: "counter", Help: "Connections rejected by the auth-failure throttle, after repeated authentication failures from their IP address."},
 		numbers(func(c *Counts) uint64 { return c.Slowed }),
 	},
 	{
-		Family{Name: "aether_connects_crowded_total", Type: "counter", Help: "Connections of workspaces and credentials that had too many sessions."},
+		Family{Name: "aether_connects_crowded_total", Type: "counter", Help: "Connections rejected by the session quota of a workspace or credential."},
 		numbers(func(c *Counts) uint64 { return c.Crowded }),
 	},
 	{
 		Family{
-			Name: "aether_rate_limited_total", Type: "counter", Help: "Sends that were refused by rate, by whose limit it was.",
+			Name: "aether_rate_limited_total", Type: "counter", Help: "Sends throttled by a rate limit, by the scope of the limit.",
 			Label: "scope", Values: RateScopes,
 		},
 		each(RateScopes, func(c *Counts) []uint64 { return c.RateLimited }),
@@ -138,7 +138,7 @@ var table = []metric{
 	{
 		Family{
 			Name: "aether_leases_total", Type: "counter",
-			Help:  "Leases that moved: sessions that went on where another was, that handed over to one that goes on, that were taken over without being asked, and that ended because the gateway could not renew.",
+			Help:  "Lease transfers: sessions that resumed another session, handed over to a successor, were taken over without a handover, or ended because the gateway could not renew its leases.",
 			Label: "event", Values: []string{"resumed", "handed_over", "superseded", "fenced"},
 		},
 		numbers(
@@ -148,14 +148,14 @@ var table = []metric{
 	},
 	{
 		Family{
-			Name: "aether_reauthentications_total", Type: "counter", Help: "New credentials for sessions that go on, by what became of them.",
+			Name: "aether_reauthentications_total", Type: "counter", Help: "Credential renewals on open sessions, by outcome.",
 			Label: "outcome", Values: []string{"accepted", "refused"},
 		},
 		numbers(func(c *Counts) uint64 { return c.Reauthenticated }, func(c *Counts) uint64 { return c.ReauthenticationsRefused }),
 	},
 	{
 		Family{
-			Name: "aether_sessions_put_out_total", Type: "counter", Help: "Sessions that ended because their credential did.",
+			Name: "aether_sessions_put_out_total", Type: "counter", Help: "Sessions ended by the expiry or revocation of their credential.",
 			Label: "reason", Values: []string{"expired", "revoked"},
 		},
 		numbers(func(c *Counts) uint64 { return c.CredentialsExpired }, func(c *Counts) uint64 { return c.CredentialsRevoked }),
@@ -170,7 +170,7 @@ var table = []metric{
 	},
 	{
 		Family{
-			Name: "aether_sends_total", Type: "counter", Help: "Messages that clients sent, by what became of them.",
+			Name: "aether_sends_total", Type: "counter", Help: "Messages that clients sent, by outcome.",
 			Label: "outcome", Values: []string{"stored", "duplicate", "refused", "failed"},
 		},
 		numbers(
@@ -180,32 +180,32 @@ var table = []metric{
 	},
 	{
 		Family{
-			Name: "aether_refusals_total", Type: "counter", Help: "Requests of clients that were refused, sends among them, by the code that they were told.",
+			Name: "aether_refusals_total", Type: "counter", Help: "Rejected client requests, including sends, by error code.",
 			Label: "code", Values: codes(),
 		},
 		byCode(),
 	},
 	{
 		Family{
-			Name: "aether_operator_actions_total", Type: "counter", Help: "What operators did, or tried to, by what became of it.",
+			Name: "aether_operator_actions_total", Type: "counter", Help: "Operator actions, by outcome.",
 			Label: "outcome", Values: []string{"ok", "failed"},
 		},
 		numbers(func(c *Counts) uint64 { return c.ActionsDone }, func(c *Counts) uint64 { return c.ActionsFailed }),
 	},
 	{
 		Family{
-			Name: "aether_audit_events_total", Type: "counter", Help: "Events for the audit: all, and those that were counted without a record of their own, because there were too many or the store was away.",
+			Name: "aether_audit_events_total", Type: "counter", Help: "Audit events: all events, and those only counted because there were too many or the store was unavailable.",
 			Label: "what", Values: []string{"all", "overflowed"},
 		},
 		numbers(func(c *Counts) uint64 { return c.AuditEvents }, func(c *Counts) uint64 { return c.AuditOverflowed }),
 	},
 	{
-		Family{Name: "aether_audit_write_failures_total", Type: "counter", Help: "Batches of the audit that the store did not take; they are tried again."},
+		Family{Name: "aether_audit_write_failures_total", Type: "counter", Help: "Failed writes of audit batches. The gateway retries them."},
 		numbers(func(c *Counts) uint64 { return c.AuditFailures }),
 	},
 	{
 		Family{
-			Name: "aether_handovers_total", Type: "counter", Help: "Messages handed to sessions past the log: live, before they were stored, and of shared addresses.",
+			Name: "aether_handovers_total", Type: "counter", Help: "Messages delivered without a read from the log: live (before they were stored), or from shared addresses.",
 			Label: "path", Values: []string{"live", "shared"},
 		},
 		numbers(func(c *Counts) uint64 { return c.Live }, func(c *Counts) uint64 { return c.Shared }),
@@ -223,7 +223,7 @@ var table = []metric{
 	{
 		Family{
 			Name: "aether_group_dropped_total", Type: "counter",
-			Help: "Messages for workers that a full queue has dropped, as is declared of their addresses (queue_on_full); of several gateways each counts for itself.",
+			Help: "Pool messages dropped by a full queue (queue_on_full). Each gateway counts separately.",
 		},
 		numbers(func(c *Counts) uint64 { return c.QueueDropped }),
 	},
@@ -232,7 +232,7 @@ var table = []metric{
 		gauge(func(c *Counts) int64 { return int64(c.Polls) }),
 	},
 	{
-		Family{Name: "aether_catch_ups_total", Type: "counter", Help: "Passes over the log for sessions that were behind."},
+		Family{Name: "aether_catch_ups_total", Type: "counter", Help: "Catch-up reads of the log for lagging sessions."},
 		numbers(func(c *Counts) uint64 { return c.CatchUps }),
 	},
 	{
@@ -240,31 +240,31 @@ var table = []metric{
 		numbers(func(c *Counts) uint64 { return c.PositionsCommitted }),
 	},
 	{
-		Family{Name: "aether_position_commit_failures_total", Type: "counter", Help: "Batches of positions that the store did not take."},
+		Family{Name: "aether_position_commit_failures_total", Type: "counter", Help: "Failed writes of position batches."},
 		numbers(func(c *Counts) uint64 { return c.CommitFailures }),
 	},
 	{
-		Family{Name: "aether_notes_total", Type: "counter", Help: "Notes of absence written to the store before somebody absent was sent to."},
+		Family{Name: "aether_notes_total", Type: "counter", Help: "Backlog pointers written to the store before a send to an offline address."},
 		numbers(func(c *Counts) uint64 { return c.Notes }),
 	},
 	{
-		Family{Name: "aether_note_failures_total", Type: "counter", Help: "Batches of notes that the store did not take; the sends that waited for them were refused."},
+		Family{Name: "aether_note_failures_total", Type: "counter", Help: "Failed writes of backlog pointer batches. The gateway rejected the sends that depended on them."},
 		numbers(func(c *Counts) uint64 { return c.NoteFailures }),
 	},
 	{
 		Family{
-			Name: "aether_forwards_total", Type: "counter", Help: "Messages that routes take: stored anew, or refused by permissions, limits or the number of hops.",
+			Name: "aether_forwards_total", Type: "counter", Help: "Messages matched by routes: forwarded, or rejected by permissions, limits or the hop limit.",
 			Label: "outcome", Values: []string{"stored", "refused"},
 		},
 		numbers(func(c *Counts) uint64 { return c.Forwarded }, func(c *Counts) uint64 { return c.ForwardsRefused }),
 	},
 	{
-		Family{Name: "aether_dead_letters_total", Type: "counter", Help: "Messages that were given up and put into the dead-letter log."},
+		Family{Name: "aether_dead_letters_total", Type: "counter", Help: "Messages moved to the dead-letter queue."},
 		numbers(func(c *Counts) uint64 { return c.DeadLetters }),
 	},
 	{
 		Family{
-			Name: "aether_tasks_total", Type: "counter", Help: "What became of tasks, starts among them, by changes that this gateway made.",
+			Name: "aether_tasks_total", Type: "counter", Help: "Task state changes made by this gateway, including those of launches.",
 			Label: "event", Values: TaskEvents,
 		},
 		each(TaskEvents, func(c *Counts) []uint64 { return c.Tasks }),
@@ -272,8 +272,8 @@ var table = []metric{
 	{
 		Family{
 			Name: "aether_starts_total", Type: "counter",
-			Help: "Starts of agents and tasks that were not there: mail that was to start somebody, starts that were made of it or put off by a budget, " +
-				"what was given to orchestrators, workers that came, attempts that came to nothing and were tried anew, and starts that failed.",
+			Help: "On-demand launches of offline agents and tasks: triggering messages, launches created or deferred by a rate limit, " +
+				"assignments to orchestrators, workers that connected, retried attempts, and failed launches.",
 			Label: "event", Values: StartEvents,
 		},
 		each(StartEvents, func(c *Counts) []uint64 { return c.Starts }),
@@ -281,52 +281,52 @@ var table = []metric{
 	{
 		Family{
 			Name: "aether_kv_operations_total", Type: "counter",
-			Help:  "Operations on keys and checkpoints: those that were done, by their kind; those that were refused; those that the store did not do.",
+			Help:  "Key-value and checkpoint operations: successful (by kind), rejected, or failed in the store.",
 			Label: "outcome", Values: KeyOutcomes,
 		},
 		each(KeyOutcomes, func(c *Counts) []uint64 { return c.Keys }),
 	},
 	{
 		Family{
-			Name: "aether_route_evicted_total", Type: "counter", Help: "Messages that fair queues (metrics, fair subscriptions) dropped because their reader was too slow, by whose they were.",
+			Name: "aether_route_evicted_total", Type: "counter", Help: "Messages that fair queues (metrics, fair subscriptions) dropped because the consumer was too slow, by sender kind.",
 			Label: "sender", Values: SenderClasses,
 		},
 		each(SenderClasses, func(c *Counts) []uint64 { return c.RouteEvicted }),
 	},
 	{
 		Family{
-			Name: "aether_route_oversize_total", Type: "counter", Help: "Messages that are larger than a fair queue may be, by whose they were.",
+			Name: "aether_route_oversize_total", Type: "counter", Help: "Messages larger than a fair queue's capacity, by sender kind.",
 			Label: "sender", Values: SenderClasses,
 		},
 		each(SenderClasses, func(c *Counts) []uint64 { return c.RouteOversize }),
 	},
 	{
-		Family{Name: "aether_route_starved_total", Type: "counter", Help: "Turns in fair queues that let nothing out, because the sender's next message was larger than its share so far."},
+		Family{Name: "aether_route_starved_total", Type: "counter", Help: "Fair queuing rounds that sent nothing because the sender's next message exceeded its accumulated share."},
 		numbers(func(c *Counts) uint64 { return c.RouteStarved }),
 	},
 	{
-		Family{Name: "aether_route_senders", Type: "gauge", Help: "Senders of whom something waits in fair queues, counted in each queue."},
+		Family{Name: "aether_route_senders", Type: "gauge", Help: "Senders with pending messages in fair queues, counted once per queue."},
 		gauge(func(c *Counts) int64 { return c.RoutePrincipals }),
 	},
 	{
-		Family{Name: "aether_route_bytes", Type: "gauge", Help: "Bytes that wait in fair queues, with 128 for each message."},
+		Family{Name: "aether_route_bytes", Type: "gauge", Help: "Bytes pending in fair queues, including 128 bytes of overhead per message."},
 		gauge(func(c *Counts) int64 { return c.RouteBytes }),
 	},
 	{
-		Family{Name: "aether_ring_lagged_total", Type: "counter", Help: "Readers of shared addresses that fell behind what the address keeps."},
+		Family{Name: "aether_ring_lagged_total", Type: "counter", Help: "Subscribers that fell behind the buffer of a shared address."},
 		numbers(func(c *Counts) uint64 { return c.RingLagged }),
 	},
 	{
-		Family{Name: "aether_ring_messages", Type: "gauge", Help: "Messages of shared addresses that somebody has yet to read; each is there once."},
+		Family{Name: "aether_ring_messages", Type: "gauge", Help: "Messages buffered for subscribers of shared addresses, each counted once."},
 		gauge(func(c *Counts) int64 { return c.RingMessages }),
 	},
 	{
-		Family{Name: "aether_ring_bytes", Type: "gauge", Help: "The same in bytes."},
+		Family{Name: "aether_ring_bytes", Type: "gauge", Help: "Bytes buffered for subscribers of shared addresses."},
 		gauge(func(c *Counts) int64 { return c.RingBytes }),
 	},
 	{
 		Family{
-			Name: "aether_damaged_total", Type: "counter", Help: "What could not be read in the log.",
+			Name: "aether_damaged_total", Type: "counter", Help: "Unreadable data found in the log.",
 			Label: "what", Values: []string{"entry", "envelope"},
 		},
 		numbers(func(c *Counts) uint64 { return c.DamagedEntries }, func(c *Counts) uint64 { return c.DamagedEnvelopes }),

@@ -8,16 +8,12 @@ import (
 // Markdown is the documentation page of all metrics.
 func Markdown() string {
 	var b strings.Builder
-	b.WriteString(`# Metrics
-
-<!-- Generated from the table in internal/metrics. Do not edit: run "go test ./internal/metrics -run TestDocumentation -update". -->
-
-Served as ` + "`/metrics`" + ` on the operators' port (` + "`ops_addr`" + `), under ` + "`gateway dev`" + ` on the HTTP port. Labels have the values below and no
-others, so that the number of series does not depend on what clients do. The usual ` + "`go_*` and `process_*`" + ` metrics come with them.
-
-| metric | type | meaning | label |
-| --- | --- | --- | --- |
-`)
+	b.WriteString("# Metrics\n\n" +
+		"<!-- Generated from the table in internal/metrics. Do not edit: run \"go test ./internal/metrics -run TestDocumentation -update\". -->\n\n" +
+		"The gateway serves Prometheus metrics at `/metrics` on the ops port (`ops_addr`), and under `gateway dev` on the HTTP port.\n" +
+		"Labels take only the values below, so clients cannot increase the number of series. The standard `go_*` and `process_*` metrics are included.\n\n" +
+		"| metric | type | meaning | label |\n" +
+		"| --- | --- | --- | --- |\n")
 	for _, f := range Families() {
 		label := ""
 		if f.Label != "" {

@@ -89,10 +89,10 @@ func (c *Copy) run(ctx context.Context, changed <-chan struct{}) {
 		case ctx.Err() != nil:
 			return
 		case err != nil && !failing:
-			c.o.Logger.Warn("a copy of what the database keeps could not be refreshed; it is tried again every second, and stays as it is meanwhile",
+			c.o.Logger.Warn("cache refresh failed; using stale data and retrying every second",
 				"copy", c.o.Name, "error", err)
 		case err == nil && failing:
-			c.o.Logger.Info("a copy of what the database keeps is up to date again", "copy", c.o.Name)
+			c.o.Logger.Info("cache refresh recovered", "copy", c.o.Name)
 		}
 		failing = err != nil
 		if !failing && !known {

@@ -214,7 +214,7 @@ func run(ctx context.Context, c Check) (err error) {
 	}()
 	err = c(ctx)
 	if err != nil && ctx.Err() != nil {
-		return fmt.Errorf("no answer within %s", checkTimeout)
+		return fmt.Errorf("no response within %s", checkTimeout)
 	}
 	return err
 }

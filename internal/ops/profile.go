@@ -27,7 +27,7 @@ func cpuProfile(w http.ResponseWriter, r *http.Request) {
 	}
 	var profile bytes.Buffer
 	if pprof.StartCPUProfile(&profile) != nil {
-		text(w, http.StatusConflict, "another CPU profile is being taken\n")
+		text(w, http.StatusConflict, "another CPU profile is in progress\n")
 		return
 	}
 	duration := time.Duration(seconds) * time.Second

@@ -334,12 +334,12 @@ func (s *Service) handTo(ctx context.Context, c *connected, id string, i *store.
 			if t.TokenHash != hash {
 				return errOver
 			}
-			return task.Move(t, task.Back, "its orchestrator has gone", s.o.Now())
+			return task.Move(t, task.Back, "its orchestrator disconnected", s.o.Now())
 		})
 		return false
 	}
 	s.stats.Assigned.Add(1)
-	s.o.Logger.Info("a start was assigned", "task", t.ID, "identity", t.Launch, "attempt", t.Attempt, "orchestrator", c.Identity)
+	s.o.Logger.Info("launch assigned", "task", t.ID, "identity", t.Launch, "attempt", t.Attempt, "orchestrator", c.Identity)
 	return true
 }
 

@@ -9,7 +9,7 @@ import (
 
 // errOver says that a task has gone on without whoever asks: it has ended, is at
 // another attempt, or is somebody else's now.
-var errOver = errors.New("orchestrator: the task has gone on")
+var errOver = errors.New("orchestrator: the task has changed state")
 
 // goneOn reports whether a change was not made because there is nothing to
 // change any more.

@@ -73,7 +73,7 @@ func (s *Service) bereave(identity string) error {
 	case held && certain:
 		return nil
 	case !certain:
-		return errors.New("it is not known who is there")
+		return errors.New("presence is unavailable")
 	}
 	ctx, cancel := s.call()
 	defer cancel()
@@ -85,12 +85,12 @@ func (s *Service) bereave(identity string) error {
 		if s.o.Interrupted(list[i].ChangedAt) {
 			return errors.New("the orchestrator has not had time to reconnect")
 		}
-		if err := s.takeBack(ctx, list[i].ID, identity, "the orchestrator has gone"); err != nil {
+		if err := s.takeBack(ctx, list[i].ID, identity, "the orchestrator disconnected"); err != nil {
 			return err
 		}
 	}
 	if len(list) == duePage {
-		return errors.New("there is more")
+		return errors.New("more work is pending")
 	}
 	return nil
 }
@@ -161,7 +161,7 @@ func (s *Service) Due(ctx context.Context, due store.Task) {
 		}
 		why := "the worker did not connect in time"
 		if t.State == store.TaskRunning {
-			why = "the worker has gone and did not come back"
+			why = "the worker disconnected and did not reconnect"
 		}
 		missed := miss(t)
 		if err := task.FailOrRetry(t, why, now, rand.Float64()); err != nil {
@@ -203,7 +203,7 @@ func (s *Service) come(t *store.Task, now time.Time) error {
 func (s *Service) Lost(ctx context.Context, lost store.Task) {
 	if slices.Contains(handedOut, lost.State) {
 		if held, certain := s.o.Presence.Held(lost.Holder); certain && !held {
-			_ = s.takeBack(ctx, lost.ID, lost.Holder, "the orchestrator has gone with its gateway")
+			_ = s.takeBack(ctx, lost.ID, lost.Holder, "the orchestrator's gateway is down")
 		}
 		return
 	}

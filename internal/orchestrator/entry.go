@@ -30,7 +30,7 @@ const (
 // ErrEntry is wrapped by the errors of what is wrong with an entry of the
 // registry, or with what somebody wants to be started otherwise. Their texts are
 // for those.
-var ErrEntry = errors.New("this cannot be started so")
+var ErrEntry = errors.New("invalid launch configuration")
 
 // checkEntry says what is wrong with an entry.
 func checkEntry(i *store.Implementation) error {
@@ -46,7 +46,7 @@ func checkEntry(i *store.Implementation) error {
 		return fmt.Errorf("%w: profile: %w", ErrEntry, err)
 	}
 	if len(i.Overridable) > maxParams {
-		return fmt.Errorf("%w: %d launch parameters are overridable, %d may be", ErrEntry, len(i.Overridable), maxParams)
+		return fmt.Errorf("%w: %d launch parameters are overridable; the limit is %d", ErrEntry, len(i.Overridable), maxParams)
 	}
 	for _, name := range i.Overridable {
 		if err := checkParamName(name); err != nil {
@@ -58,7 +58,7 @@ func checkEntry(i *store.Implementation) error {
 
 func checkParams(params map[string]string) error {
 	if len(params) > maxParams {
-		return fmt.Errorf("%w: %d launch parameters, %d are allowed", ErrEntry, len(params), maxParams)
+		return fmt.Errorf("%w: %d launch parameters; the limit is %d", ErrEntry, len(params), maxParams)
 	}
 	size := 0
 	for name, value := range params {
@@ -71,7 +71,7 @@ func checkParams(params map[string]string) error {
 		size += len(name) + len(value)
 	}
 	if size > maxParamBytes {
-		return fmt.Errorf("%w: the launch parameters have %d bytes, %d are allowed", ErrEntry, size, maxParamBytes)
+		return fmt.Errorf("%w: the launch parameters have %d bytes; the limit is %d", ErrEntry, size, maxParamBytes)
 	}
 	return nil
 }

@@ -111,7 +111,7 @@ func (s *Service) sweep() bool {
 			cancel()
 			if err != nil {
 				if s.ctx.Err() == nil {
-					s.o.Logger.Warn("it could not be looked for mail that waits; it is tried again", "error", err)
+					s.o.Logger.Warn("backlog scan failed; retrying", "error", err)
 				}
 				return false
 			}

@@ -203,7 +203,7 @@ func (s *Service) consider(k look, mail found) time.Duration {
 		s.stats.OverBudget.Add(1)
 		return budgetRetry
 	case s.ctx.Err() == nil:
-		s.o.Logger.Warn("a start could not be stored; it is tried again", "identity", k.identity, "error", err)
+		s.o.Logger.Warn("storing a launch failed; retrying", "identity", k.identity, "error", err)
 	}
 	return backoff(k.tries)
 }
@@ -290,7 +290,7 @@ func (s *Service) start(ctx context.Context, a address.Address, sender string, s
 }
 
 // errBudget says that there were enough starts for now.
-var errBudget = errors.New("orchestrator: enough was started for now")
+var errBudget = errors.New("orchestrator: launch rate limit reached")
 
 const budgetWindow = time.Minute
 

@@ -47,7 +47,7 @@ func (s *Service) noteUntaken() {
 			return nil
 		})
 		if err == nil && told {
-			s.o.Logger.Info("a start waits for an orchestrator", "task", q.ID, "identity", q.Launch, "reason", why)
+			s.o.Logger.Info("launch is waiting for an orchestrator", "task", q.ID, "identity", q.Launch, "reason", why)
 		}
 	}
 }
@@ -55,7 +55,7 @@ func (s *Service) noteUntaken() {
 func (s *Service) whyUntaken(t *store.Task) string {
 	i, ok := s.o.Registry.Find(t.Implementation, t.Workspace)
 	if !ok {
-		return fmt.Sprintf("implementation %s is not registered any more", t.Implementation)
+		return fmt.Sprintf("implementation %s is no longer registered", t.Implementation)
 	}
-	return fmt.Sprintf("no orchestrator that announces profile %s has taken it yet", i.Profile)
+	return fmt.Sprintf("no orchestrator with profile %s has claimed it yet", i.Profile)
 }

@@ -42,7 +42,7 @@ func TestUntaken(t *testing.T) {
 	w.register(s, "other") // while nothing is registered, nothing is looked at
 	eventually(t, func() bool { _, ok := s.o.Registry.Find("echo", "w"); return !ok }, "removed")
 	s.noteUntaken()
-	if x := w.state(echo, store.TaskQueued, 1); !strings.Contains(x.Reason, "not registered") {
+	if x := w.state(echo, store.TaskQueued, 1); !strings.Contains(x.Reason, "no longer registered") {
 		t.Errorf("it waits because of %q", x.Reason)
 	}
 	w.register(s, "echo")

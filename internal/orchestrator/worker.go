@@ -143,7 +143,7 @@ func (s *Service) handOver(ctx context.Context, t *store.Task, w *Worker) {
 	}
 	payload, err := s.o.Rows.TaskPayload(ctx, t.ID)
 	if err != nil {
-		s.o.Logger.Warn("the payload of a task could not be read; its worker gets it without", "task", t.ID, "error", err)
+		s.o.Logger.Warn("reading a task payload failed; assigning the task without it", "task", t.ID, "error", err)
 	}
 	w.Deliver(handed(t, payload))
 }
@@ -343,7 +343,7 @@ func (s *Service) checkWorkers() {
 			}
 			l.mu.Unlock()
 			if w.End != nil {
-				w.End("the task has ended, or goes on in another attempt")
+				w.End("the task has ended or moved to another attempt")
 			}
 		}
 	}

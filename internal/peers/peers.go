@@ -14,10 +14,10 @@ import (
 var (
 	// ErrSilent is the end of a question whose gateway has not answered in
 	// time: it is gone, cut off, or busy.
-	ErrSilent = errors.New("peers: no answer")
+	ErrSilent = errors.New("peers: no response")
 	// ErrUnknown is the answer of a gateway that does not know the question,
 	// such as one of another version.
-	ErrUnknown = errors.New("peers: the gateway does not know this question")
+	ErrUnknown = errors.New("peers: the gateway does not support this request")
 	// ErrTooLarge says that a question or an answer is above [MaxPayload].
 	ErrTooLarge = errors.New("peers: too large for a notice")
 )
@@ -224,7 +224,7 @@ func (p *Peers) unregister(id uint64) {
 func (p *Peers) answer(n presence.Notice) {
 	id, state, payload, ok := decodeAnswer(n.Payload)
 	if !ok {
-		p.log.Warn("a gateway answered what cannot be read", "gateway", n.From)
+		p.log.Warn("malformed RPC response from a gateway", "gateway", n.From)
 		return
 	}
 	p.mu.Lock()
@@ -241,7 +241,7 @@ func (p *Peers) answer(n presence.Notice) {
 func (p *Peers) asked(n presence.Notice) {
 	id, kind, question, ok := decodeAsk(n.Payload)
 	if !ok {
-		p.log.Warn("a gateway asked what cannot be read", "gateway", n.From)
+		p.log.Warn("malformed RPC request from a gateway", "gateway", n.From)
 		return
 	}
 	key := served{n.From, id}
@@ -283,7 +283,7 @@ func (p *Peers) serve(key served, f Answerer, question []byte) {
 // send sends an answer; a lost one is asked for again.
 func (p *Peers) send(to string, notice []byte) {
 	if err := p.net.Send(to, kindAnswer, notice); err != nil && p.ctx.Err() == nil {
-		p.log.Warn("a gateway's question could not be answered", "gateway", to, "error", err)
+		p.log.Warn("responding to a gateway's RPC request failed", "gateway", to, "error", err)
 	}
 }
 

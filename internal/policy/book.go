@@ -149,14 +149,14 @@ func compileAll(stored []store.Rule) ([]*Rule, error) {
 		case err == nil:
 			rules = append(rules, c)
 		case r.Effect != acl.Allow.String():
-			return nil, fmt.Errorf("policy: rule %d cannot be understood, and what it denies must not be allowed: %w", r.ID, err)
+			return nil, fmt.Errorf("policy: cannot compile deny rule %d, so access fails closed: %w", r.ID, err)
 		}
 	}
 	return rules, nil
 }
 
 // ErrNoStore is returned for a change where there is no store of rules.
-var ErrNoStore = errors.New("policy: this gateway keeps no rules")
+var ErrNoStore = errors.New("policy: this gateway does not support rules")
 
 // Added is the outcome of adding a rule.
 type Added struct {

@@ -91,7 +91,7 @@ func PrincipalOf(identity string, workspaces ...string) (*acl.Principal, error) 
 	case address.PrefixBridge:
 		p.Kind = acl.Bridge
 	default:
-		return nil, fmt.Errorf("identity %.64q: nobody is called so; identities look like ag::workspace::implementation::specifier", identity)
+		return nil, fmt.Errorf("identity %.64q: not a valid identity; identities look like ag::workspace::implementation::specifier", identity)
 	}
 	if ws := a.Workspace(); ws != "" {
 		p.Workspace, p.Workspaces = ws, acl.Workspaces(ws)

@@ -48,14 +48,14 @@ func Compile(r store.Rule) (*Rule, error) {
 	c := &Rule{Rule: r}
 	var ok bool
 	if c.effect, ok = acl.ParseEffect(r.Effect); !ok {
-		return nil, invalid("effect", "is %.32q: allow and deny are known", r.Effect)
+		return nil, invalid("effect", "is %.32q; expected allow or deny", r.Effect)
 	}
 	if c.action, ok = acl.ParseAction(r.Action); !ok {
-		return nil, invalid("action", "is %.32q: %s are known", r.Action, actionList())
+		return nil, invalid("action", "is %.32q; expected one of %s", r.Action, actionList())
 	}
 	g, _ := subject.ParseGrammar(r.Grammar)
 	if g != subject.Strict && g != subject.Subtree {
-		return nil, invalid("grammar", "is %.32q: strict and subtree are known", r.Grammar)
+		return nil, invalid("grammar", "is %.32q; expected strict or subtree", r.Grammar)
 	}
 	var err error
 	if c.principal, err = pattern("principal", g, r.Principal, identityForms); err != nil {
@@ -70,7 +70,7 @@ func Compile(r store.Rule) (*Rule, error) {
 	}
 	for field, text := range map[string]string{"note": r.Note, "created_by": r.CreatedBy} {
 		if len(text) > MaxNote {
-			return nil, invalid(field, "has %d bytes, %d are allowed", len(text), MaxNote)
+			return nil, invalid(field, "has %d bytes; the limit is %d", len(text), MaxNote)
 		}
 		if !utf8.ValidString(text) || strings.ContainsFunc(text, func(r rune) bool { return r < ' ' || r == 0x7f }) {
 			return nil, invalid(field, "is not a line of text")
@@ -110,7 +110,7 @@ func pattern(field string, g subject.Grammar, text string, forms []form) (*subje
 		return nil, invalid(field, "is not valid UTF-8")
 	}
 	if n := utf8.RuneCountInString(text); n > MaxPattern {
-		return nil, invalid(field, "has %d characters, %d are allowed", n, MaxPattern)
+		return nil, invalid(field, "has %d characters; the limit is %d", n, MaxPattern)
 	}
 	p, err := subject.CompileAddress(g, text)
 	if err != nil {
@@ -123,10 +123,10 @@ func pattern(field string, g subject.Grammar, text string, forms []form) (*subje
 		// A wildcard inside a segment would be data that nothing has, and its
 		// author would think that it widens or narrows something.
 		if err := address.ValidSegment(s.Text); err != nil {
-			return nil, invalid(field, "is %.64q: segment %d is neither * nor one that a name can have: %v", text, i+1, err)
+			return nil, invalid(field, "is %.64q: segment %d is neither * nor a valid name: %v", text, i+1, err)
 		}
 		if i == 0 && forms != nil && !anyForm(forms, func(f form) bool { return f.prefix == s.Text }) {
-			return nil, invalid(field, "begins with %.32q: %s and * are known", s.Text, prefixList(forms))
+			return nil, invalid(field, "begins with %.32q; expected %s or *", s.Text, prefixList(forms))
 		}
 	}
 	return p, nil

@@ -52,9 +52,9 @@ func Warnings(r *Rule, others []*Rule) (list []Warning) {
 		switch senders, some := opens(r.principal, r.address); {
 		case senders || !some:
 		case !openableAtAll(r.address):
-			list = append(list, Warning{Code: OpensNothing, Text: fmt.Sprintf("the address %q is one that no rule can open", r.Address)})
+			list = append(list, Warning{Code: OpensNothing, Text: fmt.Sprintf("no rule can allow access to the address %q", r.Address)})
 		default:
-			list = append(list, Warning{Code: OpensNothing, Text: fmt.Sprintf("no rule can open the address %q to senders such as %q", r.Address, r.Principal)})
+			list = append(list, Warning{Code: OpensNothing, Text: fmt.Sprintf("no rule can allow access to the address %q for senders such as %q", r.Address, r.Principal)})
 		}
 	}
 	var against, covered []int64
@@ -106,11 +106,11 @@ func firstIDs(ids []int64) []int64 {
 func patternWarnings(field string, p *subject.Pattern, forms []form) (list []Warning) {
 	if p.MeantAsSubtree() && deeper(p, forms) {
 		list = append(list, Warning{Code: MeantAsSubtree, Text: fmt.Sprintf(
-			"the last * of the %s %q is exactly one segment in the strict grammar: name the grammar subtree to reach all that lies below", field, p)})
+			"the last * of the %s %q is exactly one segment in the strict grammar: use the grammar subtree to match all deeper segments", field, p)})
 	}
 	if forms != nil && !anyForm(forms, func(f form) bool { return f.fits(p) }) {
 		list = append(list, Warning{Code: MatchesNothing, Text: fmt.Sprintf(
-			"the %s %q matches nothing: nothing of that kind has so many segments; *::* in the grammar subtree is everything", field, p)})
+			"the %s %q matches nothing: no name of that kind has that number of segments; *::* in the grammar subtree matches everything", field, p)})
 	}
 	return list
 }

@@ -29,7 +29,7 @@ var (
 	ErrSuperseded = errors.New("presence: another session has taken the lease")
 
 	// ErrOverflow is returned when too many notices wait to be sent.
-	ErrOverflow = errors.New("presence: too many notices are waiting")
+	ErrOverflow = errors.New("presence: too many pending notices")
 )
 
 // HeldError is [ErrHeld] with the holder's session, which is not for the

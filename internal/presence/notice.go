@@ -28,7 +28,7 @@ func CheckNotice(kind string, payload []byte) error {
 	case kind == "" || len(kind) > MaxKind || strings.HasPrefix(kind, reserved):
 		return fmt.Errorf("%w: notice kind %.64q", ErrInvalid, kind)
 	case len(payload) > MaxNotice:
-		return fmt.Errorf("%w: a notice of %d bytes, %d are allowed", ErrInvalid, len(payload), MaxNotice)
+		return fmt.Errorf("%w: a notice of %d bytes; the limit is %d", ErrInvalid, len(payload), MaxNotice)
 	}
 	return nil
 }

@@ -30,7 +30,7 @@ func (h *held) size() int { return h.parts.bytes + len(h.answer) }
 func (r *Relay) asked(n presence.Notice) {
 	head, part, ok := parseHead(n.Payload)
 	if !ok {
-		r.log.Warn("a gateway asked what cannot be read", "gateway", n.From)
+		r.log.Warn("malformed RPC request from a gateway", "gateway", n.From)
 		return
 	}
 	key := heldKey{n.From, head.id}
@@ -148,6 +148,6 @@ func (r *Relay) tell(key heldKey, w what) {
 
 func (r *Relay) complain(key heldKey, err error) {
 	if err != nil && r.ctx.Err() == nil {
-		r.log.Warn("a gateway's question could not be answered", "gateway", key.from, "error", err)
+		r.log.Warn("responding to a gateway's RPC request failed", "gateway", key.from, "error", err)
 	}
 }

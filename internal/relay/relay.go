@@ -15,9 +15,9 @@ var (
 	// ErrTooLarge says that a question or an answer is above [MaxSize].
 	ErrTooLarge = errors.New("relay: too large")
 	// ErrGone says that the gateway that was asked lives no longer.
-	ErrGone = errors.New("relay: the gateway is gone")
+	ErrGone = errors.New("relay: the gateway is down")
 	// ErrBusy says that too much is being asked.
-	ErrBusy = errors.New("relay: too many questions are open")
+	ErrBusy = errors.New("relay: too many requests in flight")
 )
 
 // MaxSize bounds questions and answers, in bytes: a little more than the largest
@@ -222,7 +222,7 @@ func (r *Relay) unregister(id uint64, size int) {
 func (r *Relay) answered(n presence.Notice) {
 	h, part, ok := parseHead(n.Payload)
 	if !ok {
-		r.log.Warn("a gateway answered what cannot be read", "gateway", n.From)
+		r.log.Warn("malformed RPC response from a gateway", "gateway", n.From)
 		return
 	}
 	r.mu.Lock()

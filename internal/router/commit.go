@@ -55,7 +55,7 @@ func (r *Router) commit(ctx context.Context) {
 	}
 	if err := r.positions.Commit(ctx, list); err != nil {
 		r.stats.CommitFailures.Add(1)
-		r.log.Warn("positions could not be committed; they are tried again with the next ones", "positions", len(list), "error", err)
+		r.log.Warn("committing positions failed; retrying with the next batch", "positions", len(list), "error", err)
 		for _, s := range subs {
 			s.uncommitted()
 		}

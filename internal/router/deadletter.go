@@ -210,7 +210,7 @@ func (d *deadLetters) name(l *letter, v *envelope.View) {
 		l.p.fates.add(v, FateGivenUp)
 	}
 	d.r.notifySender(l, v)
-	d.r.log.Warn("a message is given up", "topic", l.topic, "position", l.position, "reason", l.reason,
+	d.r.log.Warn("message dead-lettered", "topic", l.topic, "position", l.position, "reason", l.reason,
 		"attempts", l.attempts, "source", string(v.Source), "message_id", string(v.MessageID))
 }
 

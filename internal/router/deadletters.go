@@ -22,7 +22,7 @@ var (
 	// was, was purged, or retention has removed it.
 	ErrNoDeadLetter = errors.New("router: there is no such dead letter")
 	// ErrReplayed says that a dead letter was sent to its address again before.
-	ErrReplayed = errors.New("router: the dead letter was replayed already")
+	ErrReplayed = errors.New("router: the dead letter was already replayed")
 )
 
 // DeadLetter is a message that was given up (delivery rule S8).

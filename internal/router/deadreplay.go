@@ -80,7 +80,7 @@ func (r *Router) mayReplay(m *aetherv1.MessageEnvelope) *wireerr.Error {
 	}
 	era, name, exists := r.spaces.stamp(to, m.GetWorkspace())
 	if !exists || name != "" && era != m.GetWorkspaceEra() {
-		return wireerr.New(wireerr.NotFound, "workspace %q was deleted since; the message can only be purged", name)
+		return wireerr.New(wireerr.NotFound, "workspace %q has been deleted; the message can only be purged", name)
 	}
 	// Of a sender that is in no workspace it is not kept which it may reach; that
 	// was found when it sent.
@@ -93,10 +93,10 @@ func (r *Router) mayReplay(m *aetherv1.MessageEnvelope) *wireerr.Error {
 		return wireerr.New(wireerr.InvalidPrincipal, "its sender: %v", err)
 	}
 	if p.Kind == acl.User && p.Workspace != "" && r.members.Barred(p.Address.UserID(), p.Workspace) {
-		return wireerr.New(wireerr.PermissionDenied, "its sender is no member of workspace %q any more: an operator keeps them out", p.Workspace)
+		return wireerr.New(wireerr.PermissionDenied, "its sender is no longer a member of workspace %q: an operator removed them", p.Workspace)
 	}
 	if d := r.Decide(p, to); !d.Allowed {
-		return wireerr.New(wireerr.PermissionDenied, "its sender may not send it any more: %s", d.Message(p, to))
+		return wireerr.New(wireerr.PermissionDenied, "its sender is no longer allowed to send it: %s", d.Message(p, to))
 	}
 	return r.checkQuota(m.GetWorkspace())
 }

@@ -33,7 +33,7 @@ func (p *partition) repeatedElsewhere(s *Sender, position int64, a answer, t *tr
 	e := &p.r.elsewhere
 	if e.waiting.Add(1) > maxElsewhere {
 		e.waiting.Add(-1)
-		return wireerr.New(wireerr.RateLimited, "too many repeats of tracked sends wait for their outcome")
+		return wireerr.New(wireerr.RateLimited, "too many retries of tracked sends are waiting for their outcome")
 	}
 	s.owed.add()
 	until := p.r.now().Add(t.timeout)

@@ -24,7 +24,7 @@ const (
 )
 
 // errRewritten ends forwarding when the log has lost its end.
-var errRewritten = errors.New("router: the log is not the one that routes have read")
+var errRewritten = errors.New("router: the log has changed since routes last read it")
 
 // feed is one partition as it is read for routes.
 type feed struct {

@@ -58,7 +58,7 @@ func ParseFilters(list []*aetherv1.TopicFilter) (*Filters, *wireerr.Error) {
 		return nil, nil
 	}
 	if len(list) > maxSubscriptions {
-		return nil, invalidFilter("%d entries are given, %d are allowed", len(list), maxSubscriptions)
+		return nil, invalidFilter("%d entries given; the limit is %d", len(list), maxSubscriptions)
 	}
 	d := filterDraft{kinds: map[address.Prefix]*kindDraft{}}
 	for i, entry := range list {
@@ -91,7 +91,7 @@ type kindDraft struct {
 func (d *filterDraft) add(entry *aetherv1.TopicFilter) *wireerr.Error {
 	kind, ok := filterable[entry.GetTopicPrefix()]
 	if !ok {
-		return invalidFilter("topic_prefix %.32q is none of ga, gu, uw, pg, event, metric and tb", entry.GetTopicPrefix())
+		return invalidFilter("topic_prefix %.32q is not one of ga, gu, uw, pg, event, metric and tb", entry.GetTopicPrefix())
 	}
 	if err := checkFair(kind, entry.GetFair()); err != nil {
 		return err
@@ -136,7 +136,7 @@ func checkFair(kind address.Prefix, fair bool) *wireerr.Error {
 	case !fair:
 		return nil
 	case kind == address.PrefixEvent || kind == address.PrefixTaskBroadcast:
-		return invalidFilter("fair is not for addresses of kind %s", kind)
+		return invalidFilter("fair queuing is not supported for addresses of kind %s", kind)
 	}
 	return nil
 }

@@ -83,7 +83,7 @@ func (f *forwarder) run(ctx context.Context) {
 			err = f.hold(ctx, lease)
 		}
 		if err != nil && ctx.Err() == nil && !errors.Is(err, presence.ErrHeld) {
-			f.r.log.Warn("forwarding is interrupted; it goes on where it was", "error", err)
+			f.r.log.Warn("forwarding interrupted; resuming from the last position", "error", err)
 		}
 		if !wait(ctx, claimEvery) {
 			return
@@ -108,7 +108,7 @@ func (f *forwarder) release(lease presence.Lease) {
 	ctx, cancel := context.WithTimeout(context.Background(), forwardTimeout)
 	defer cancel()
 	if err := f.r.presence.Release(ctx, lease); err != nil {
-		f.r.log.Warn("the lease on forwarding could not be given back", "error", err)
+		f.r.log.Warn("releasing the forwarding lease failed", "error", err)
 	}
 }
 
@@ -121,7 +121,7 @@ func (f *forwarder) hold(ctx context.Context, lease presence.Lease) error {
 	if err != nil {
 		return err
 	}
-	f.r.log.Info("this gateway forwards", "routes", len(f.routes), "partitions", len(feeds))
+	f.r.log.Info("forwarding started on this gateway", "routes", len(f.routes), "partitions", len(feeds))
 	var running sync.WaitGroup
 	for _, fd := range feeds {
 		share := forwardWindow / len(feeds)
@@ -149,7 +149,7 @@ func (f *forwarder) hold(ctx context.Context, lease presence.Lease) error {
 }
 
 // errLeaseLost ends forwarding when another gateway may do it.
-var errLeaseLost = errors.New("router: the lease on forwarding is lost")
+var errLeaseLost = errors.New("router: the forwarding lease was lost")
 
 // commitWhile commits about once a second and whenever a feed waits for it, until
 // ctx ends or the lease is lost.
@@ -168,7 +168,7 @@ func (f *forwarder) commitWhile(ctx context.Context, lease presence.Lease, feeds
 		case <-due:
 		}
 		if lease.Lost() {
-			f.r.log.Warn("forwarding stops here", "error", errLeaseLost)
+			f.r.log.Warn("forwarding stopped on this gateway", "error", errLeaseLost)
 			return
 		}
 		f.commit(ctx, lease, feeds)
@@ -200,7 +200,7 @@ func (f *forwarder) commit(ctx context.Context, lease presence.Lease, feeds []*f
 	if err := f.r.positions.Commit(ctx, list); err != nil {
 		f.r.stats.CommitFailures.Add(1)
 		if ctx.Err() == nil {
-			f.r.log.Warn("positions of routes could not be committed; they are tried again", "error", err)
+			f.r.log.Warn("committing route positions failed; retrying", "error", err)
 		}
 		return
 	}
@@ -243,7 +243,7 @@ func (f *forwarder) open(ctx context.Context, lease presence.Lease, fail context
 			position, ok := at[fd.key(i)]
 			if !ok || position > end {
 				if ok {
-					f.r.log.Error("the log ends before a route's position; the route goes on at the end", "route", f.routes[i].Name, "partition", p.id)
+					f.r.log.Error("a route's position is beyond the end of the log; resuming at the end", "route", f.routes[i].Name, "partition", p.id)
 				}
 				position = end
 				first = append(first, store.Commit{Identity: forwarderName, Address: fd.key(i), Position: uint64(end), Epoch: lease.Epoch})

@@ -61,7 +61,7 @@ func (p *partition) trouble() error {
 	return errors.Join(errs...)
 }
 
-var errNoMarker = errors.New("what is written to it has not come back yet")
+var errNoMarker = errors.New("its writes have not been read back yet")
 
 // unread says why the tail is not to be relied upon: it is down, has not come
 // by the marker of its opening (delivery rule M3), or lags.
@@ -76,7 +76,7 @@ func (p *partition) unread() error {
 	}
 	if !p.lagSince.IsZero() {
 		if lag := p.r.now().Sub(p.lagSince); lag > lagTolerance {
-			return fmt.Errorf("what is written to it has not come back for %v", lag.Round(time.Second))
+			return fmt.Errorf("its writes have not been read back for %v", lag.Round(time.Second))
 		}
 	}
 	return nil

@@ -40,7 +40,7 @@ func (p *partition) tooLong(now time.Time) bool {
 		return false
 	}
 	p.lookbacks++
-	p.r.log.Warn("reading the log back takes too long; repeats of older messages will not be recognised",
+	p.r.log.Warn("loading recent message ids timed out; retries of older messages will not be deduplicated",
 		"partition", p.id, "since", now.Add(-lookbacks[p.lookbacks]))
 	return true
 }

@@ -20,7 +20,7 @@ var ErrNoMail = errors.New("router: the address has no mailbox")
 
 // ErrBeyond says that the log does not reach as far as a position: what is to
 // come there must not count as done.
-var ErrBeyond = errors.New("router: the position lies behind the end of the log")
+var ErrBeyond = errors.New("router: the position is beyond the end of the log")
 
 // Mail is what is known of an address's mail, as the store has it: a session
 // that is connected may be a second further.
@@ -53,11 +53,11 @@ func (r *Router) Mail(ctx context.Context, a address.Address) (Mail, error) {
 	}
 	note, noted, err := r.positions.Note(ctx, key)
 	if err != nil {
-		return m, fmt.Errorf("note of %s: %w", key, err)
+		return m, fmt.Errorf("backlog pointer of %s: %w", key, err)
 	}
 	mark, err := r.positions.Mark(ctx, key, key)
 	if err != nil {
-		return m, fmt.Errorf("mark of %s: %w", key, err)
+		return m, fmt.Errorf("clean-close record of %s: %w", key, err)
 	}
 	// As a session would begin (delivery rules C4, C5).
 	switch {

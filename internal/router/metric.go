@@ -21,13 +21,13 @@ const (
 func stampMetric(payload []byte, workspace string) ([]byte, *wireerr.Error) {
 	var m aetherv1.Metric
 	if err := proto.Unmarshal(payload, &m); err != nil {
-		return nil, wireerr.New(wireerr.MetricInvalid, "the payload is no Metric")
+		return nil, wireerr.New(wireerr.MetricInvalid, "the payload is not a Metric")
 	}
 	switch n := len(m.GetEntries()); {
 	case n == 0:
 		return nil, wireerr.New(wireerr.MetricEmpty, "the metric has no entries")
 	case n > maxMetricEntries:
-		return nil, wireerr.New(wireerr.MetricInvalid, "the metric has %d entries, %d are allowed", n, maxMetricEntries).
+		return nil, wireerr.New(wireerr.MetricInvalid, "the metric has %d entries; the limit is %d", n, maxMetricEntries).
 			With("limit", strconv.Itoa(maxMetricEntries))
 	}
 	for i, e := range m.GetEntries() {
@@ -39,7 +39,7 @@ func stampMetric(payload []byte, workspace string) ([]byte, *wireerr.Error) {
 		}
 	}
 	if n := len(m.GetMetadata()); n > maxMetricMetadata {
-		return nil, wireerr.New(wireerr.MetricInvalid, "the metric has %d metadata keys, %d are allowed", n, maxMetricMetadata)
+		return nil, wireerr.New(wireerr.MetricInvalid, "the metric has %d metadata keys; the limit is %d", n, maxMetricMetadata)
 	}
 	if m.Metadata == nil {
 		m.Metadata = map[string]string{}

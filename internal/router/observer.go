@@ -24,7 +24,7 @@ const (
 )
 
 // ErrObservers is the refusal of one observer too many.
-var ErrObservers = errors.New("router: as many observers as are allowed")
+var ErrObservers = errors.New("router: observer limit reached")
 
 // Observed is a stored message, as an observer sees it.
 type Observed struct {

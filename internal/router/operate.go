@@ -151,9 +151,9 @@ func (r *Router) purge(ctx context.Context) {
 	defer cancel()
 	n, err := r.spaces.store.PurgeWorkspaces(bounded)
 	if err != nil && ctx.Err() == nil {
-		r.log.Warn("what is kept of deleted workspaces could not be removed; it is tried again in a minute", "error", err)
+		r.log.Warn("purging deleted workspaces failed; retrying in a minute", "error", err)
 	}
 	if n > 0 {
-		r.log.Info("what was kept of deleted workspaces was removed", "rows", n)
+		r.log.Info("purged deleted workspaces", "rows", n)
 	}
 }

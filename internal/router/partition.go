@@ -137,7 +137,7 @@ func (p *partition) down(err error) {
 	p.upSince = time.Time{}
 	p.mu.Unlock()
 	if p.r.ctx.Err() == nil {
-		p.r.log.Warn("the tail of a partition is down", "partition", p.id, "error", err)
+		p.r.log.Warn("partition tail is down", "partition", p.id, "error", err)
 	}
 }
 
@@ -343,7 +343,7 @@ func (p *partition) handLive(in *inbox, raw []byte, s *Sender) {
 // damaged tells every reader at the tail that an entry could not be read.
 func (p *partition) damaged(offset uint64) {
 	p.r.stats.DamagedEntries.Add(1)
-	p.r.log.Error("an entry of the log is damaged", "partition", p.id, "offset", offset)
+	p.r.log.Error("corrupt log entry", "partition", p.id, "offset", offset)
 	for _, t := range p.targets {
 		if t.inbox != nil && t.inbox.Fed() == delivery.FedByTail {
 			t.inbox.tellDamaged(offset)
@@ -477,7 +477,7 @@ func (p *partition) tick(now time.Time) {
 		return
 	}
 	if reset {
-		p.r.log.Warn("the tail of a partition hangs and is opened anew", "partition", p.id)
+		p.r.log.Warn("partition tail stalled; reopening it", "partition", p.id)
 		p.tail.Reset()
 		p.hangs()
 	}

@@ -44,7 +44,7 @@ func (r *Router) PlacementError() *PlacementError { return r.placementError.Load
 
 func (r *Router) misplacedBy(fingerprint string) {
 	if r.placementError.CompareAndSwap(nil, &PlacementError{Log: fingerprint, Own: r.fingerprint}) {
-		r.log.Error("the log was written with another placement; this gateway does not serve", "log", fingerprint, "own", r.fingerprint)
+		r.log.Error("the log was written with another placement; this gateway will not serve", "log", fingerprint, "own", r.fingerprint)
 		close(r.misplaced)
 	}
 }
@@ -64,7 +64,7 @@ func (p *partition) compare(v *envelope.View) {
 		p.r.misplacedBy(string(fingerprint))
 	case p.strange != string(fingerprint):
 		p.strange = string(fingerprint)
-		p.r.log.Error("a gateway with another placement has written to the log; it must not serve",
+		p.r.log.Error("a gateway with another placement wrote to the log; stop that gateway",
 			"partition", p.id, "placement", p.strange, "own", p.r.fingerprint)
 	}
 }

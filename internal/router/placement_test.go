@@ -66,7 +66,7 @@ func TestM1AnotherPlacement(t *testing.T) {
 	if e := r.PlacementError(); e.Log != w.r.fingerprint || e.Own == e.Log || e.Error() == "" {
 		t.Fatalf("got %v", e)
 	}
-	w.eventually(func() bool { return log.has("another placement has written") })
+	w.eventually(func() bool { return log.has("another placement wrote") })
 	a := w.agent("a", client(0))
 	a.sendAs("ag::w::i::b", "x", "id")
 	a.receipts(1)

@@ -210,7 +210,7 @@ func (p *polls) join(key pollKey, s *Sender, a answer) (known bool, _ *wireerr.E
 		return false, nil
 	}
 	if len(o.waiters) >= maxWaiting {
-		return true, wireerr.New(wireerr.RateLimited, "too many repeats of one message_id wait for its outcome")
+		return true, wireerr.New(wireerr.RateLimited, "too many retries of one message_id are waiting for its outcome")
 	}
 	if o.orphan {
 		p.adopt(o)

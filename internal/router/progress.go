@@ -70,7 +70,7 @@ func (r *Router) progress(to address.Address, u *aetherv1.ProgressUpdate) (*enve
 		return nil, wireerr.New(wireerr.InvalidArgument, "the progress cannot be encoded").Because(err)
 	}
 	if n := len(payload); n > r.maxPayload {
-		return nil, wireerr.New(wireerr.PayloadTooLarge, "the progress has %d bytes, %d are allowed", n, r.maxPayload).
+		return nil, wireerr.New(wireerr.PayloadTooLarge, "the progress has %d bytes; the limit is %d", n, r.maxPayload).
 			With("size", strconv.Itoa(n)).With("limit", strconv.Itoa(r.maxPayload))
 	}
 	return &envelope.Envelope{

@@ -46,7 +46,7 @@ func (r *Router) openQuotas(o Options) {
 		},
 	})
 	if err := r.quotas.usage.Load(r.ctx); err != nil {
-		r.log.Warn("what workspaces have stored could not be read; it is counted from now on", "error", err)
+		r.log.Warn("loading workspace storage usage failed; counting from now", "error", err)
 	}
 }
 
@@ -56,7 +56,7 @@ func (r *Router) checkQuota(workspace string) *wireerr.Error {
 	if u == nil || workspace == "" || !u.Over(workspace) {
 		return nil
 	}
-	return wireerr.New(wireerr.QuotaExceeded, "the workspace has as much in the log as it may have; the message is not stored").
+	return wireerr.New(wireerr.QuotaExceeded, "the workspace has reached its storage quota; the message is not stored").
 		With("limit", strconv.FormatInt(u.Quota(), 10)).With("unit", "bytes")
 }
 
@@ -66,7 +66,7 @@ func (p *partition) checkNames(topic, workspace string) *wireerr.Error {
 	if !p.r.quotas.isCrowded(workspace) || p.findString(topic) != nil || !isMailbox(topic) || p.r.heldElsewhere(topic) {
 		return nil
 	}
-	return wireerr.New(wireerr.QuotaExceeded, "nobody is connected under this address, and the workspace has as many addresses as it may have; the message is not stored").
+	return wireerr.New(wireerr.QuotaExceeded, "the address is offline, and the workspace has reached its address limit; the message is not stored").
 		With("limit", strconv.Itoa(p.r.quotas.names)).With("unit", "addresses")
 }
 
@@ -77,7 +77,7 @@ func (r *Router) countNames(ctx context.Context) {
 	}
 	for {
 		if err := r.recountNames(ctx); err != nil && ctx.Err() == nil {
-			r.log.Warn("notes and marks could not be counted; it is tried again", "error", err)
+			r.log.Warn("counting backlog pointers and clean-close records failed; retrying", "error", err)
 		}
 		if !wait(ctx, namesEvery) {
 			return

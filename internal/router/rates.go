@@ -41,6 +41,6 @@ func (s *Sender) Spend(workspace string, size int) *wireerr.Error {
 		code = wireerr.WorkspaceRateLimited
 	}
 	limit := strconv.FormatInt(int64(v.Limit), 10)
-	return wireerr.New(code, "over the %s's limit of %s %s per second; nothing was done", v.Scope, limit, v.Unit).
+	return wireerr.New(code, "over the %s's limit of %s %s per second; the request had no effect", v.Scope, limit, v.Unit).
 		After(v.After).With("scope", v.Scope.String()).With("unit", v.Unit.String()).With("limit", limit)
 }

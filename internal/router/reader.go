@@ -120,7 +120,7 @@ func (r *reader) run(ctx context.Context, i int) {
 		}
 		if ctx.Err() == nil {
 			failures++
-			r.p.r.log.Warn("cannot read a partition for those who are behind", "partition", r.p.id, "error", err)
+			r.p.r.log.Warn("catch-up read of a partition failed", "partition", r.p.id, "error", err)
 		}
 		if !wait(ctx, backoffAfter(failures)) {
 			r.mu.Lock()

@@ -141,7 +141,7 @@ func (w *Replies) Cancel(ids []string) *wireerr.Error {
 
 func checkCorrelationID(id string) *wireerr.Error {
 	if id == "" || len(id) > maxCorrelationID {
-		return wireerr.New(wireerr.InvalidArgument, "the correlation id has %d bytes, 1 to %d are allowed", len(id), maxCorrelationID)
+		return wireerr.New(wireerr.InvalidArgument, "the correlation id has %d bytes; expected 1 to %d", len(id), maxCorrelationID)
 	}
 	return nil
 }

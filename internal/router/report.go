@@ -19,13 +19,13 @@ const (
 // CheckReport refuses a report of progress that nobody could make.
 func CheckReport(p *aetherv1.ProgressReport) *wireerr.Error {
 	if n := len(p.GetRequestId()); n > maxRequestID {
-		return wireerr.New(wireerr.InvalidArgument, "request_id has %d bytes, %d are allowed", n, maxRequestID)
+		return wireerr.New(wireerr.InvalidArgument, "request_id has %d bytes; the limit is %d", n, maxRequestID)
 	}
 	if n := len(p.GetTaskId()); n > maxTaskID {
-		return wireerr.New(wireerr.InvalidArgument, "task_id has %d bytes, %d are allowed", n, maxTaskID)
+		return wireerr.New(wireerr.InvalidArgument, "task_id has %d bytes; the limit is %d", n, maxTaskID)
 	}
 	if n := len(p.GetState()); n > maxState {
-		return wireerr.New(wireerr.InvalidArgument, "state has %d bytes, %d are allowed", n, maxState)
+		return wireerr.New(wireerr.InvalidArgument, "state has %d bytes; the limit is %d", n, maxState)
 	}
 	if c := p.GetCompletion(); math.IsNaN(c) || c < 0 || c > 1 {
 		return wireerr.New(wireerr.InvalidArgument, "completion must be 0 to 1")
@@ -34,7 +34,7 @@ func CheckReport(p *aetherv1.ProgressReport) *wireerr.Error {
 		return wireerr.New(wireerr.InvalidArgument, "kind %d is unknown", p.GetKind())
 	}
 	if s := p.GetStep(); s.GetSequence() < 0 || s.GetTotalSteps() < 0 {
-		return wireerr.New(wireerr.InvalidArgument, "the numbers of a step are not negative")
+		return wireerr.New(wireerr.InvalidArgument, "step numbers must not be negative")
 	}
 	return checkMetadata(p.GetMetadata())
 }
@@ -111,7 +111,7 @@ func (s *Sender) reportsIn(named string, r recipient) (string, *wireerr.Error) {
 		return only, nil
 	}
 	return "", wireerr.New(wireerr.InvalidArgument,
-		"the workspace of the progress is not known: it has no task and no recipient in one, and the credential covers several")
+		"cannot determine the workspace of the progress report: neither a task nor a recipient gives one, and the credential covers several")
 }
 
 // recipient is who alone is to see a report. The zero value is everybody.

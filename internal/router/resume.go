@@ -16,7 +16,7 @@ func (s *Subscription) inherit() {
 	var err error
 	if s.left, err = parseWatermark(s.reads.Watermark); err != nil {
 		// Of another version: the store knows what was committed.
-		s.r.log.Warn("what a predecessor left in its lease cannot be read", "identity", s.reads.Identity, "error", err)
+		s.r.log.Warn("cannot decode the previous session's watermark in the lease", "identity", s.reads.Identity, "error", err)
 	}
 	for key, m := range s.left {
 		if m.handed != none {

@@ -177,7 +177,7 @@ func (r *Router) touch(ctx context.Context) {
 	bounded, cancel := context.WithTimeout(ctx, upkeepInterval)
 	defer cancel()
 	if err := r.positions.TouchSessions(bounded, list); err != nil {
-		r.log.Warn("the rows of sessions could not be kept new; it is tried again in an hour", "error", err)
+		r.log.Warn("refreshing session rows failed; retrying in an hour", "error", err)
 	}
 }
 
@@ -216,11 +216,11 @@ func (r *Router) expire(ctx context.Context) {
 		n, err := remove(bounded, before)
 		total += n
 		if err != nil {
-			r.log.Warn("old rows could not be removed; it is tried again in an hour", "error", err)
+			r.log.Warn("removing old rows failed; retrying in an hour", "error", err)
 			return
 		}
 	}
 	if total > 0 {
-		r.log.Info("what the store kept was removed that is older than the log", "rows", total, "before", before)
+		r.log.Info("removed rows older than the log's retention", "rows", total, "before", before)
 	}
 }

@@ -48,7 +48,7 @@ func (p *partition) lookBack(differs func(context.Context) bool) {
 			if err == nil {
 				return
 			}
-			p.r.log.Warn("a partition whose log has changed cannot be compared with what was read", "partition", p.id, "error", err)
+			p.r.log.Warn("cannot compare a changed partition with the entries already read", "partition", p.id, "error", err)
 			if !wait(ctx, time.Second) {
 				return
 			}
@@ -119,7 +119,7 @@ func (p *partition) rewind(ctx context.Context) error {
 		p.mu.Unlock()
 		return nil // nothing differs
 	}
-	p.r.log.Error("the log has lost entries that were confirmed, or was made anew; reading goes on where it begins to differ",
+	p.r.log.Error("the log lost confirmed entries or was recreated; resuming at the first difference",
 		"partition", p.id, "position", at+1, "was", p.tailAt)
 	p.recent.truncate(same)
 	p.startAt = min(p.startAt, at)
@@ -253,7 +253,7 @@ func (r *Router) lowerPositions(ctx context.Context, subs ...*Subscription) {
 	defer cancel()
 	if err := r.positions.RewindPositions(ctx, list); err != nil {
 		r.stats.CommitFailures.Add(1)
-		r.log.Warn("positions in a log that is gone could not be lowered; it is tried again", "positions", len(list), "error", err)
+		r.log.Warn("rewinding positions after a log change failed; retrying", "positions", len(list), "error", err)
 		return
 	}
 	for i, in := range lowered {

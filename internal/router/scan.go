@@ -22,7 +22,7 @@ const (
 )
 
 // errScanIdle ends a scan to which the log gives nothing.
-var errScanIdle = errors.New("router: the log does not answer")
+var errScanIdle = errors.New("router: the log does not respond")
 
 // visit is shown an envelope by a scan; what it wants to keep it copies. False
 // ends the scan.

@@ -267,7 +267,7 @@ func (p *partition) repeated(s *Sender, r *idRecord, d *draft) *wireerr.Error {
 		return nil
 	}
 	if !p.ids.wait(r, s, a) {
-		return wireerr.New(wireerr.RateLimited, "too many repeats of one message_id wait for its outcome")
+		return wireerr.New(wireerr.RateLimited, "too many retries of one message_id are waiting for its outcome")
 	}
 	s.waiting.Add(1)
 	return nil
@@ -275,17 +275,17 @@ func (p *partition) repeated(s *Sender, r *idRecord, d *draft) *wireerr.Error {
 
 // errLost refuses a send of a session whose lease is lost (delivery rule L2).
 func errLost() *wireerr.Error {
-	return wireerr.New(wireerr.Unavailable, "the session has lost its identity to another or cannot renew it; the message is not stored")
+	return wireerr.New(wireerr.Unavailable, "the session has lost its lease or cannot renew it; the message is not stored")
 }
 
 func refusal(err error) *wireerr.Error {
 	switch {
 	case errors.Is(err, streams.ErrFull):
-		return wireerr.New(wireerr.Unavailable, "too much waits to be stored; the message is not stored").Because(err)
+		return wireerr.New(wireerr.Unavailable, "the publish queue is full; the message is not stored").Because(err)
 	case errors.Is(err, streams.ErrTooLarge):
 		return wireerr.New(wireerr.PayloadTooLarge, "the message with its envelope is too large to be stored").Because(err)
 	default:
-		return wireerr.New(wireerr.Unavailable, "the log is away; the message is not stored").Because(err)
+		return wireerr.New(wireerr.Unavailable, "the log is unavailable; the message is not stored").Because(err)
 	}
 }
 
@@ -365,14 +365,14 @@ const (
 
 func (s *Sender) checkLimits(msg *aetherv1.SendMessage) *wireerr.Error {
 	if n := len(msg.GetPayload()); n > s.r.maxPayload {
-		return wireerr.New(wireerr.PayloadTooLarge, "the payload has %d bytes, %d are allowed", n, s.r.maxPayload).
+		return wireerr.New(wireerr.PayloadTooLarge, "the payload has %d bytes; the limit is %d", n, s.r.maxPayload).
 			With("size", strconv.Itoa(n)).With("limit", strconv.Itoa(s.r.maxPayload))
 	}
 	if n := len(msg.GetMessageId()); n > maxMessageID {
-		return wireerr.New(wireerr.InvalidArgument, "message_id has %d bytes, %d are allowed", n, maxMessageID)
+		return wireerr.New(wireerr.InvalidArgument, "message_id has %d bytes; the limit is %d", n, maxMessageID)
 	}
 	if n := len(msg.GetRequestId()); n > maxRequestID {
-		return wireerr.New(wireerr.InvalidArgument, "request_id has %d bytes, %d are allowed", n, maxRequestID)
+		return wireerr.New(wireerr.InvalidArgument, "request_id has %d bytes; the limit is %d", n, maxRequestID)
 	}
 	if err := checkSubject(msg.GetSubject()); err != nil {
 		return err
@@ -382,7 +382,7 @@ func (s *Sender) checkLimits(msg *aetherv1.SendMessage) *wireerr.Error {
 
 func checkMetadata(m map[string]string) *wireerr.Error {
 	if len(m) > maxMetadataKeys {
-		return wireerr.New(wireerr.InvalidArgument, "metadata has %d keys, %d are allowed", len(m), maxMetadataKeys)
+		return wireerr.New(wireerr.InvalidArgument, "metadata has %d keys; the limit is %d", len(m), maxMetadataKeys)
 	}
 	size := 0
 	for k, v := range m {
@@ -392,7 +392,7 @@ func checkMetadata(m map[string]string) *wireerr.Error {
 		}
 	}
 	if size > maxMetadataBytes {
-		return wireerr.New(wireerr.InvalidArgument, "metadata has %d bytes, %d are allowed", size, maxMetadataBytes)
+		return wireerr.New(wireerr.InvalidArgument, "metadata has %d bytes; the limit is %d", size, maxMetadataBytes)
 	}
 	return nil
 }
@@ -408,7 +408,7 @@ func checkSubject(subject string) *wireerr.Error {
 		return nil
 	}
 	if len(subject) > maxSubject {
-		return wireerr.New(wireerr.InvalidTopic, "the subject has %d bytes, %d are allowed", len(subject), maxSubject)
+		return wireerr.New(wireerr.InvalidTopic, "the subject has %d bytes; the limit is %d", len(subject), maxSubject)
 	}
 	segments, length := 1, 0
 	for i := range len(subject) {
@@ -425,7 +425,7 @@ func checkSubject(subject string) *wireerr.Error {
 		return wireerr.New(wireerr.InvalidTopic, "the subject has an empty segment")
 	}
 	if segments > maxSubjectSegments {
-		return wireerr.New(wireerr.InvalidTopic, "the subject has %d segments, %d are allowed", segments, maxSubjectSegments)
+		return wireerr.New(wireerr.InvalidTopic, "the subject has %d segments; the limit is %d", segments, maxSubjectSegments)
 	}
 	return nil
 }
@@ -439,7 +439,7 @@ var onlyType = map[address.Prefix]aetherv1.MessageType{
 // checkKind applies what an address demands of its messages.
 func (s *Sender) checkKind(to address.Address, e *envelope.Envelope) *wireerr.Error {
 	if want, ok := onlyType[to.Prefix()]; ok && e.Type != int32(want) {
-		return wireerr.New(wireerr.InvalidArgument, "an address of kind %s takes messages of type %s only", to.Prefix(), want)
+		return wireerr.New(wireerr.InvalidArgument, "an address of kind %s accepts only messages of type %s", to.Prefix(), want)
 	}
 	if to.Prefix() != address.PrefixMetric {
 		return nil
@@ -449,7 +449,7 @@ func (s *Sender) checkKind(to address.Address, e *envelope.Envelope) *wireerr.Er
 		return err
 	}
 	if len(payload) > s.r.maxPayload {
-		return wireerr.New(wireerr.PayloadTooLarge, "the metric with its workspace has %d bytes, %d are allowed", len(payload), s.r.maxPayload)
+		return wireerr.New(wireerr.PayloadTooLarge, "the metric with its workspace has %d bytes; the limit is %d", len(payload), s.r.maxPayload)
 	}
 	e.Payload, e.Topic = payload, address.MetricReceiver().String()
 	return nil

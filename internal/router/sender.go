@@ -164,7 +164,7 @@ func (s *Sender) settle(a answer, outcome streams.Outcome, duplicate, silent boo
 		}
 	case streams.NotStored:
 		s.r.stats.Failed.Add(1)
-		s.refuse(a, a.name(wireerr.New(wireerr.Unavailable, "the log was away; the message is not stored")))
+		s.refuse(a, a.name(wireerr.New(wireerr.Unavailable, "the log was unavailable; the message is not stored")))
 	case streams.Unknown:
 		s.r.stats.Failed.Add(1)
 		s.refuse(a, a.name(wireerr.New(wireerr.PublishFailed,

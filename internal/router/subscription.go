@@ -396,7 +396,7 @@ func (s *Subscription) Leave(ctx context.Context, how Leaving) {
 	}
 	for _, in := range s.inboxes {
 		if err := in.leaveRetries(ctx, how); err != nil {
-			s.r.log.Warn("the retries of an ended session could not be stored; its messages will be redelivered", "address", in.Address, "error", err)
+			s.r.log.Warn("storing the retries of an ended session failed; its messages will be redelivered", "address", in.Address, "error", err)
 		}
 	}
 	again := make([]handed, len(s.inboxes))
@@ -414,7 +414,7 @@ func (s *Subscription) Leave(ctx context.Context, how Leaving) {
 	s.detach()
 	if err := s.commitFinals(ctx, clean, other); err != nil {
 		s.r.stats.CommitFailures.Add(1)
-		s.r.log.Warn("positions of an ended session could not be committed; its last messages will come again", "error", err)
+		s.r.log.Warn("committing the positions of an ended session failed; its last messages will be redelivered", "error", err)
 		return
 	}
 	if s.reads.Lease.Lost() {

@@ -128,13 +128,13 @@ func (r *Router) trackingOf(msg *aetherv1.SendMessage, to address.Address) (*tra
 		return nil, wireerr.New(wireerr.InvalidArgument, "tracking FIRST or ALL needs a request_id")
 	}
 	if t.mode == tracker.All && !broadcast(to.Prefix()) {
-		return nil, wireerr.New(wireerr.InvalidArgument, "tracking ALL is for ga, gu and uw; %s takes FIRST", to.Prefix())
+		return nil, wireerr.New(wireerr.InvalidArgument, "tracking ALL is for ga, gu and uw; %s supports only FIRST", to.Prefix())
 	}
 	switch ms := msg.GetTracking().GetTimeoutMs(); {
 	case ms == 0:
 		t.timeout = timeout
 	case ms < 0 || ms > maxTrackTimeout.Milliseconds():
-		return nil, wireerr.New(wireerr.InvalidArgument, "a tracking timeout has 1 ms to %s; 0 is %s", maxTrackTimeout, timeout).
+		return nil, wireerr.New(wireerr.InvalidArgument, "a tracking timeout must be 1 ms to %s; 0 means %s", maxTrackTimeout, timeout).
 			With("limit", strconv.FormatInt(maxTrackTimeout.Milliseconds(), 10))
 	default:
 		t.timeout = time.Duration(ms) * time.Millisecond

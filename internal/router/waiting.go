@@ -160,7 +160,7 @@ func (p *partition) hold(l *line, d *draft) *wireerr.Error {
 	s, size := l.key.sender, d.size()
 	sends, bytes := s.heldSends.Load(), s.heldBytes.Load()
 	if sends >= maxHeldSends || sends > 0 && bytes+int64(size) > maxHeldSendBytes || p.lines.bytes+size > maxHeldPartBytes {
-		return wireerr.New(wireerr.Unavailable, "too much waits to be stored; the message is not stored").Because(streams.ErrFull)
+		return wireerr.New(wireerr.Unavailable, "the publish queue is full; the message is not stored").Because(streams.ErrFull)
 	}
 	s.heldSends.Add(1)
 	s.heldBytes.Add(int64(size))
@@ -264,11 +264,11 @@ func (s *Sender) refuseHeld(d *draft, err *wireerr.Error) {
 }
 
 func errHeld() *wireerr.Error {
-	return wireerr.New(wireerr.Unavailable, "the log was away; the message is not stored")
+	return wireerr.New(wireerr.Unavailable, "the log was unavailable; the message is not stored")
 }
 
 func errDropped() *wireerr.Error {
-	return wireerr.New(wireerr.Unavailable, "the session is over; the message is not stored")
+	return wireerr.New(wireerr.Unavailable, "the session has ended; the message is not stored")
 }
 
 // refuseFollowers ends the lines behind sends that failed (delivery rule P4).

@@ -38,7 +38,7 @@ var workersPrefix = []byte(address.PrefixTaskBroadcast.String() + "::")
 // principal see.
 func (r *Router) MayFilter(p *acl.Principal, f *Filters) *wireerr.Error {
 	if f.Observes() && !r.rules.MightAllow(p, acl.ActionObserve, everyWorker) {
-		return wireerr.New(wireerr.PermissionDenied, "no rule lets %s observe what workers compete for", p.Name())
+		return wireerr.New(wireerr.PermissionDenied, "no rule allows %s to observe this worker pool", p.Name())
 	}
 	return nil
 }

@@ -37,12 +37,12 @@ func TestBatches(t *testing.T) {
 		{"too many bytes", true, batched(big, big), 0, 1, "32768 bytes"},
 		{"a large one, alone", true, batched(huge), 1, 0, ""},
 		{"not agreed on", false, batched(small, small), 0, 1, "not negotiated"},
-		{"nested", true, batched(small, batched(small, small), small), 2, 1, "within a batch"},
+		{"nested", true, batched(small, batched(small, small), small), 2, 1, "cannot be nested"},
 		{"a broken one between", true, batched(small, broken, big), 2, 1, ""},
 		{"an empty one between", true, batched(small, nil, small), 3, 0, ""},
 		{"cut", true, batched(small, big)[:200], 0, 1, "malformed"},
-		{"a payload beside it", true, append(slices.Clone(small), batched(small)...), 0, 1, "a payload beside it"},
-		{"a payload behind it", true, append(batched(small), small...), 0, 1, "a payload beside it"},
+		{"a payload beside it", true, append(slices.Clone(small), batched(small)...), 0, 1, "both a batch and a payload"},
+		{"a payload behind it", true, append(batched(small), small...), 0, 1, "both a batch and a payload"},
 		{"extensions beside it", true, append(protowire.AppendString(protowire.AppendTag(nil, 32, protowire.BytesType), "urn:x"), batched(small, small)...), 2, 0, ""},
 	} {
 		in := inbound{batches: x.agreed}

@@ -95,7 +95,7 @@ func (s *subscription) decode(data mem.BufferSlice) error {
 
 func (s *Server) upload(ctx context.Context, u *upload) (*frame, error) {
 	if u.bad {
-		return nil, status.Error(codes.InvalidArgument, "the request is no BrowserSend")
+		return nil, status.Error(codes.InvalidArgument, "the request is not a BrowserSend")
 	}
 	call := session.Call{Authorization: metadata.ValueFromIncomingContext(ctx, "authorization"), Transport: transportOf(ctx)}
 	reply, err := s.o.Sessions.Upload(ctx, call, u.Upload)
@@ -124,7 +124,7 @@ func (s *Server) subscribe(st grpc.ServerStream) error {
 		return err
 	}
 	if in.bad {
-		return status.Error(codes.InvalidArgument, "the request is no BrowserSubscribe")
+		return status.Error(codes.InvalidArgument, "the request is not a BrowserSubscribe")
 	}
 	d := &downlink{st: st, init: in.GetInit(), streams: &s.streams}
 	defer d.leave()
@@ -227,9 +227,9 @@ func (s *streams) enter(user string, c *call, t auth.Transport) ([]place, error)
 	switch {
 	case http1 && s.by[places[1]] >= maxStreamsHTTP1:
 		return nil, status.Errorf(codes.ResourceExhausted,
-			"the user has %d streams over HTTP/1.1, for which browsers have six connections; close a window, let windows share a stream, or serve HTTPS", maxStreamsHTTP1)
+			"the user has %d streams over HTTP/1.1, where browsers allow only six connections; close a window, share a stream between windows, or serve HTTPS", maxStreamsHTTP1)
 	case s.by[places[0]] >= maxStreamsUser:
-		return nil, status.Errorf(codes.ResourceExhausted, "the user has %d streams here; close some", maxStreamsUser)
+		return nil, status.Errorf(codes.ResourceExhausted, "the user has %d streams on this gateway; close some", maxStreamsUser)
 	}
 	if s.by == nil {
 		s.by = map[place]int{}

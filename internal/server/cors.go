@@ -20,7 +20,7 @@ func (w *Web) cors(rw http.ResponseWriter, r *http.Request) bool {
 	rw.Header().Add("Vary", "Origin")
 	origins := r.Header.Values("Origin")
 	if len(origins) > 1 || len(origins) == 1 && !w.letIn(origins[0], r.Host) {
-		http.Error(rw, "pages of this origin may not call the gateway: http.cors.origins does not name it", http.StatusForbidden)
+		http.Error(rw, "this origin may not call the gateway: it is not listed in http.cors.origins", http.StatusForbidden)
 		return false
 	}
 	if len(origins) == 1 {

@@ -61,7 +61,7 @@ func (in *inbound) next() (*aetherv1.UpstreamMessage, error) {
 		_, b, _ := bytesField(field)
 		frame, batch, err := in.parse(b)
 		if batch {
-			return nil, &session.MalformedError{Batch: "a batch stands within a batch"}
+			return nil, &session.MalformedError{Batch: "batches cannot be nested"}
 		}
 		return frame, err
 	}
@@ -118,7 +118,7 @@ func (in *inbound) survey(b []byte) string {
 			frames++
 			bytes += len(frame)
 		case isPayload(num) && typ == protowire.BytesType:
-			return "a frame with a batch has a payload beside it"
+			return "a frame has both a batch and a payload"
 		}
 		if frames > maxBatchFrames {
 			return "the batch has more than 64 frames"

@@ -27,7 +27,7 @@ var operators = "/" + adminv1.Admin_ServiceDesc.ServiceName + "/"
 // admit opens the gate for a call to an operators' method.
 func (s *Server) admit(ctx context.Context) (context.Context, context.CancelFunc, error) {
 	if s.o.Gate == nil {
-		return nil, nil, status.Error(codes.PermissionDenied, "this gateway serves no operators")
+		return nil, nil, status.Error(codes.PermissionDenied, "this gateway has no admin API")
 	}
 	return s.o.Gate.Open(ctx, auth.Shown{Authorization: metadata.ValueFromIncomingContext(ctx, "authorization"), Transport: transportOf(ctx)})
 }
@@ -54,7 +54,7 @@ func expired(admitted context.Context, err error) error {
 	if err == nil || !errors.Is(context.Cause(admitted), auth.ErrExpired) {
 		return err
 	}
-	return status.Error(codes.Unauthenticated, "the credential expired before the call had ended")
+	return status.Error(codes.Unauthenticated, "the credential expired during the call")
 }
 
 // streaming is unary for streams.

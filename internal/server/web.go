@@ -81,7 +81,7 @@ func (w *Web) ServeHTTP(rw http.ResponseWriter, r *http.Request) {
 	}
 	if r.Method != http.MethodPost {
 		rw.Header().Set("Allow", "POST, OPTIONS")
-		http.Error(rw, "calls are made with POST", http.StatusMethodNotAllowed)
+		http.Error(rw, "the method must be POST", http.StatusMethodNotAllowed)
 		return
 	}
 	text, ok := webType(r.Header.Get("Content-Type"))
@@ -100,11 +100,11 @@ func (w *Web) ServeHTTP(rw http.ResponseWriter, r *http.Request) {
 	}
 	s := w.server.Load()
 	if s == nil {
-		out.end(codes.Unavailable, "the gateway is starting; call again in a moment")
+		out.end(codes.Unavailable, "the gateway is starting; retry in a moment")
 		return
 	}
 	if !s.calls.begin() {
-		out.end(codes.Unavailable, "the gateway is shutting down; call again")
+		out.end(codes.Unavailable, "the gateway is shutting down; retry")
 		return
 	}
 	defer s.calls.end()
@@ -148,7 +148,7 @@ func (w *Web) read(rw http.ResponseWriter, r *http.Request, out *webWriter, text
 	case errors.As(err, &large):
 		return nil, codes.ResourceExhausted, tooLarge
 	case errors.Is(err, errReading):
-		return nil, codes.ResourceExhausted, "too many requests are being read; call again"
+		return nil, codes.ResourceExhausted, "too many requests in flight; retry"
 	case err != nil:
 		// Slow, or gone: the connection is not good for another request.
 		rw.Header().Set("Connection", "close")
@@ -160,16 +160,16 @@ func (w *Web) read(rw http.ResponseWriter, r *http.Request, out *webWriter, text
 	_ = out.control.SetWriteDeadline(time.Time{})
 	if text {
 		if body, err = decodeText(body); err != nil {
-			return nil, codes.InvalidArgument, "the request is no base64"
+			return nil, codes.InvalidArgument, "the request is not valid base64"
 		}
 	}
 	switch {
 	case len(body) < frameHead || int64(binary.BigEndian.Uint32(body[1:])) != int64(len(body)-frameHead):
-		return nil, codes.InvalidArgument, "the request is not one message with its length before it"
+		return nil, codes.InvalidArgument, "the request is not a single length-prefixed message"
 	case body[0] != 0:
-		return nil, codes.Unimplemented, "messages of requests are neither compressed nor trailers"
+		return nil, codes.Unimplemented, "a request must not contain compressed messages or trailers"
 	case !validTimeout(r.Header.Get("Grpc-Timeout")):
-		return nil, codes.InvalidArgument, "grpc-timeout is no time"
+		return nil, codes.InvalidArgument, "grpc-timeout is not a valid duration"
 	}
 	return body, codes.OK, ""
 }
@@ -209,7 +209,7 @@ func validTimeout(t string) bool {
 	return strings.Trim(t[:n], "0123456789") == ""
 }
 
-var errReading = errors.New("server: too much is being read")
+var errReading = errors.New("server: too many request bytes in flight")
 
 // countingReader counts what it has read, with others.
 type countingReader struct {

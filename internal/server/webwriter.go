@@ -99,7 +99,7 @@ func (w *webWriter) Flush() {
 func (w *webWriter) trailers() {
 	if w.refused {
 		w.refused = false
-		w.end(codes.Internal, "the call was not understood")
+		w.end(codes.Internal, "malformed call")
 		return
 	}
 	if w.header.Get("Grpc-Status") == "" {

@@ -18,7 +18,7 @@ const maxAcks = 10_000
 
 func (s *exchange) acknowledge(a *aetherv1.DeliveryAck) {
 	if len(a.GetIds())+len(a.GetNack())+len(a.GetReleased()) > maxAcks {
-		s.refuse("", wireerr.New(wireerr.InvalidArgument, "a frame may acknowledge %d single deliveries", maxAcks))
+		s.refuse("", wireerr.New(wireerr.InvalidArgument, "a frame may acknowledge at most %d individual deliveries", maxAcks))
 		return
 	}
 	if a.GetUpTo() == 0 && len(a.GetIds()) == 0 && len(a.GetNack()) == 0 && len(a.GetReleased()) == 0 && a.GetPrefetch() == nil && !a.GetClosing() {

@@ -47,7 +47,7 @@ func (a *admission) admit() error {
 	a.turned++
 	wait := time.Duration(a.turned / a.rate * float64(time.Second))
 	a.mu.Unlock()
-	return hinted(codes.ResourceExhausted, min(wait, maxAdmissionWait), "too many new connections at once; connect again later")
+	return hinted(codes.ResourceExhausted, min(wait, maxAdmissionWait), "too many new connections at once; retry later")
 }
 
 // giveBack takes back an admission: of a connection that came to nothing, so

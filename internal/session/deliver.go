@@ -39,7 +39,7 @@ func fitting(frames [][]byte) int {
 }
 
 // errPutOut says that a session may deliver nothing more.
-var errPutOut = errors.New("session: it is put out")
+var errPutOut = errors.New("session: its credential is no longer valid")
 
 // deliver is write that looks at the credential first: a client that has kept
 // the one before waiting gets nothing after the expiry. What is flushed are

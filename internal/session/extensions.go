@@ -30,12 +30,12 @@ func negotiate(declared []*aetherv1.ExtensionDeclaration) ([]*aetherv1.Negotiate
 	// The answer repeats them, and must fit into what a client takes at once.
 	const maxExtensions, maxExtensionText = 64, 512
 	if len(declared) > maxExtensions {
-		return nil, status.Errorf(codes.InvalidArgument, "%d extensions are declared, %d are allowed", len(declared), maxExtensions)
+		return nil, status.Errorf(codes.InvalidArgument, "%d extensions declared; the limit is %d", len(declared), maxExtensions)
 	}
 	var list []*aetherv1.NegotiatedExtension
 	for _, d := range declared {
 		if n := len(d.GetUri()) + len(d.GetVersion()); n > maxExtensionText {
-			return nil, status.Errorf(codes.InvalidArgument, "an extension's URI and version have %d bytes, %d are allowed", n, maxExtensionText)
+			return nil, status.Errorf(codes.InvalidArgument, "an extension's URI and version have %d bytes; the limit is %d", n, maxExtensionText)
 		}
 		if slices.Contains(supportedExtensions, d.GetUri()) {
 			list = append(list, &aetherv1.NegotiatedExtension{Uri: d.GetUri(), Version: d.GetVersion(), Supported: true})

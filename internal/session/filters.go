@@ -56,7 +56,7 @@ func (s *Session) keepsMode(mode aetherv1.AckMode) *wireerr.Error {
 		is = aetherv1.AckMode_ACK_MODE_CLIENT
 	}
 	if mode != aetherv1.AckMode_ACK_MODE_UNSPECIFIED && mode != is {
-		return wireerr.New(wireerr.InvalidArgument, "ack_mode cannot change while a session lasts")
+		return wireerr.New(wireerr.InvalidArgument, "ack_mode cannot change during a session")
 	}
 	return nil
 }

@@ -83,7 +83,7 @@ func (s *exchange) resolve(r *aetherv1.ResolveAuthorityRequest) {
 func (s *exchange) askable(id string) (string, bool) {
 	switch {
 	case len(id) > maxRequestText:
-		s.refuse("", wireerr.New(wireerr.InvalidArgument, "request_id has %d bytes, %d are allowed", len(id), maxRequestText))
+		s.refuse("", wireerr.New(wireerr.InvalidArgument, "request_id has %d bytes; the limit is %d", len(id), maxRequestText))
 	case s.m.o.Grants == nil:
 		s.refuse(id, wireerr.New(wireerr.NotImplemented, "authority grants are not supported"))
 	default:

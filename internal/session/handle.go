@@ -12,7 +12,7 @@ import (
 // handle acts on one frame of the client.
 func (s *exchange) handle(frame *aetherv1.UpstreamMessage) {
 	if len(frame.GetBatch()) > 0 {
-		s.refuse("", wireerr.New(wireerr.InvalidArgument, "a batch may not stand here"))
+		s.refuse("", wireerr.New(wireerr.InvalidArgument, "a batch is not allowed here"))
 		return
 	}
 	switch p := frame.GetPayload().(type) {
@@ -59,12 +59,12 @@ func (s *exchange) handle(frame *aetherv1.UpstreamMessage) {
 		s.checkpoint(p.CheckpointOp)
 	case *aetherv1.UpstreamMessage_Init:
 		if s.to != nil {
-			s.refuse("", wireerr.New(wireerr.InvalidArgument, "the session has begun: init belongs into Subscribe"))
+			s.refuse("", wireerr.New(wireerr.InvalidArgument, "the session has already started: send init only in Subscribe"))
 			return
 		}
 		s.end(cause{err: status.Error(codes.InvalidArgument, "a second init on one stream"), flush: true})
 	case nil:
-		s.refuse("", wireerr.New(wireerr.InvalidArgument, "the frame has no payload that the gateway knows"))
+		s.refuse("", wireerr.New(wireerr.InvalidArgument, "the frame has no known payload"))
 	default:
 		s.refuse(requestID(frame), wireerr.New(wireerr.NotImplemented, "%s is not supported", member(frame)))
 	}

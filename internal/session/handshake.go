@@ -175,7 +175,7 @@ func (m *Manager) open(st Stream, init *aetherv1.InitConnection) (*Session, erro
 	downlink, isDownlink := st.(Downlink)
 	if isDownlink {
 		if mailbox.Mode != delivery.Client {
-			return nil, status.Error(codes.InvalidArgument, "a browser acknowledges what it gets: set delivery.ack_mode of init to CLIENT")
+			return nil, status.Error(codes.InvalidArgument, "a browser must acknowledge its messages: set delivery.ack_mode in init to CLIENT")
 		}
 		if err := downlink.Enter(id); err != nil {
 			m.stats.Crowded.Add(1)
@@ -185,7 +185,7 @@ func (m *Manager) open(st Stream, init *aetherv1.InitConnection) (*Session, erro
 	select {
 	case <-m.o.Router.Ready():
 	default:
-		return nil, status.Error(codes.Unavailable, "the gateway is starting; connect again in a moment")
+		return nil, status.Error(codes.Unavailable, "the gateway is starting; reconnect in a moment")
 	}
 	if err := m.enter(ctx, &principal, credential); err != nil {
 		return nil, err
@@ -281,10 +281,10 @@ func (m *Manager) revoked(c *auth.Credential, identity string) error {
 // workspace that they are kept out of all the same.
 func (m *Manager) admit(ctx context.Context, p *acl.Principal, id auth.Identity, until time.Time) error {
 	if err := m.learn(ctx, p, id, until); err != nil {
-		return status.Error(codes.Unavailable, "the membership could not be stored; connect again")
+		return status.Error(codes.Unavailable, "the membership could not be stored; reconnect")
 	}
 	if id.Kind == acl.User && p.Workspace != "" && !m.o.Router.Members().InWorkspace(id.UserID, p.Workspace) {
-		return status.Errorf(codes.PermissionDenied, "the user is no member of workspace %q", p.Workspace)
+		return status.Errorf(codes.PermissionDenied, "the user has no membership in workspace %q", p.Workspace)
 	}
 	return nil
 }

@@ -46,9 +46,9 @@ func (m *Manager) claim(ctx context.Context, s *Session, resume string) (presenc
 		// Who holds it is not said: the id of a session is a secret of its client.
 		return g, status.Errorf(codes.AlreadyExists, "DuplicateIdentityError: identity (%s) is connected already", s.identity)
 	case errors.Is(err, presence.ErrInvalid):
-		return g, status.Error(codes.InvalidArgument, "the identity cannot be leased: too many workspaces, or too long")
+		return g, status.Error(codes.InvalidArgument, "the identity cannot be leased: it has too many workspaces or is too long")
 	}
-	m.o.Logger.Warn("a lease could not be taken", "identity", s.identity, "error", err)
+	m.o.Logger.Warn("acquiring a lease failed", "identity", s.identity, "error", err)
 	return g, noLease(err)
 }
 
@@ -59,7 +59,7 @@ func noLease(err error) error {
 	if errors.As(err, &away) {
 		after = away.RetryAfter
 	}
-	return unavailable(after, "leases on identities cannot be taken at present; connect again")
+	return unavailable(after, "identity leases are temporarily unavailable; reconnect")
 }
 
 // unavailable is a status with a hint when to connect again: after some time,
@@ -98,7 +98,7 @@ func (m *Manager) release(s *Session) {
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(s.st.Context()), releaseTimeout)
 	defer cancel()
 	if err := m.o.Presence.Release(ctx, s.lease); err != nil {
-		m.o.Logger.Warn("a lease could not be released", "identity", s.identity, "error", err)
+		m.o.Logger.Warn("releasing a lease failed", "identity", s.identity, "error", err)
 	}
 }
 
@@ -206,7 +206,7 @@ const fencedRetry = 500 * time.Millisecond
 // fenced ends the session because the gateway could not renew its lease
 // (delivery rule L2).
 func (s *Session) fenced() {
-	s.end(cause{err: unavailable(fencedRetry, "the gateway could not renew its leases; connect again"), flush: true, hurry: true})
+	s.end(cause{err: unavailable(fencedRetry, "the gateway could not renew its leases; reconnect"), flush: true, hurry: true})
 }
 
 // lost ends the session if its lease is lost, and reports whether it is. It is

@@ -30,7 +30,7 @@ func (m *Manager) account(ctx context.Context, s *Session, c *auth.Credential) (
 		m.stats.Crowded.Add(1)
 		return nil, hinted(codes.ResourceExhausted, crowdedRetry, crowd.Error())
 	}
-	return nil, unavailable(time.Second, "what others have left of the limits could not be asked; connect again")
+	return nil, unavailable(time.Second, "cannot check the limits shared with other gateways; reconnect")
 }
 
 // source names what is limited as one, whatever identities it lets in: a user,

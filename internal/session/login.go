@@ -71,7 +71,7 @@ func (m *Manager) refusal(t auth.Transport, err error) error {
 	m.entry.giveBack()
 	wait, begins := m.o.Failures.Failed(t.Peer)
 	if begins {
-		m.o.Logger.Warn("credentials from an address fail again and again; what fails there is told to come back later", "address", t.Peer.String())
+		m.o.Logger.Warn("repeated authentication failures from an address; throttling its failed attempts", "address", t.Peer.String())
 	}
 	if wait > 0 {
 		return m.slowed(wait)

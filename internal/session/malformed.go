@@ -22,7 +22,7 @@ func (e *MalformedError) refusal() *wireerr.Error {
 		return wireerr.New(wireerr.InvalidArgument, "%s", e.Batch)
 	}
 	if e.Topic {
-		return wireerr.New(wireerr.InvalidTopic, "the address is no valid UTF-8")
+		return wireerr.New(wireerr.InvalidTopic, "the address is not valid UTF-8")
 	}
-	return wireerr.New(wireerr.InvalidArgument, "the frame is malformed: it is no UpstreamMessage, or a text in it is no valid UTF-8")
+	return wireerr.New(wireerr.InvalidArgument, "the frame is malformed: it is not an UpstreamMessage, or a string in it is not valid UTF-8")
 }

@@ -243,7 +243,7 @@ func (m *Manager) all() []*Session {
 // draining is the status of streams that end, or do not begin, because the
 // gateway shuts down.
 func draining() error {
-	return unavailable(reconnectWithin/2, "the gateway is shutting down; connect again")
+	return unavailable(reconnectWithin/2, "the gateway is shutting down; reconnect")
 }
 
 // add makes a session known. It fails while the gateway shuts down.

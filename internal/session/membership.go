@@ -28,10 +28,10 @@ func (m *Manager) enter(ctx context.Context, p *acl.Principal, c *auth.Credentia
 	case errors.Is(err, router.ErrNoWorkspace):
 		return status.Error(codes.FailedPrecondition, router.NoWorkspace(p.Workspace))
 	case resting:
-		return unavailable(rest.After, "workspace %q was deleted a moment ago; connect again", p.Workspace)
+		return unavailable(rest.After, "workspace %q was deleted a moment ago; reconnect", p.Workspace)
 	}
 	m.o.Logger.Warn("a workspace could not be created", "workspace", p.Workspace, "error", err)
-	return status.Error(codes.Unavailable, "the workspace could not be created; connect again")
+	return status.Error(codes.Unavailable, "the workspace could not be created; reconnect")
 }
 
 // The codes of signals that tell of a loss.
@@ -55,7 +55,7 @@ func (s *Session) dismissed() bool {
 	case !exists || era != at.era:
 		s.putOut(codes.PermissionDenied, signalWorkspace, fmt.Sprintf("workspace %q was deleted", ws))
 	case s.kind == acl.User && !r.Members().MayEnter(s.claim.UserID, ws, s.life.held.Load().credential.Scope()):
-		s.putOut(codes.PermissionDenied, signalMembership, fmt.Sprintf("the user is no member of workspace %q any more", ws))
+		s.putOut(codes.PermissionDenied, signalMembership, fmt.Sprintf("the user has no membership in workspace %q any more", ws))
 	default:
 		return false
 	}

@@ -77,8 +77,8 @@ func (s *exchange) reportLater(ctx context.Context, p *aetherv1.ProgressReport) 
 		var err error
 		workspace, owned, err = s.m.o.Workers.Owned(ctx, p.GetTaskId(), s.identity)
 		if err != nil {
-			s.m.o.Logger.Warn("whose a task is could not be asked; its progress is refused", "error", err)
-			s.refuseReport(p, wireerr.New(wireerr.Unavailable, "whose the task is cannot be asked at present; the progress is not published"))
+			s.m.o.Logger.Warn("task ownership lookup failed; rejecting the progress report", "error", err)
+			s.refuseReport(p, wireerr.New(wireerr.Unavailable, "task ownership lookup is temporarily unavailable; the progress is not published"))
 			return
 		}
 	}
@@ -118,7 +118,7 @@ func (s *exchange) report(p *aetherv1.ProgressReport) {
 
 // noTask is the refusal of a task that is not there, or somebody else's.
 func noTask() *wireerr.Error {
-	return wireerr.New(wireerr.NotFound, "no such task is worked on by this session")
+	return wireerr.New(wireerr.NotFound, "this session is not working on such a task")
 }
 
 func (s *exchange) refuseReport(p *aetherv1.ProgressReport, err *wireerr.Error) {

@@ -51,7 +51,7 @@ func (m *Manager) startReading(ctx context.Context, s *Session, init *aetherv1.I
 		return status.Errorf(codes.ResourceExhausted, "pool %s cannot become durable: the workspace has reached limits.addresses_per_workspace", reads.Workers)
 	}
 	m.o.Logger.Error("a session could not be subscribed", "identity", s.identity, "error", err)
-	return unavailable(time.Second, "the subscriptions could not be made; connect again")
+	return unavailable(time.Second, "the subscriptions could not be created; reconnect")
 }
 
 // ending classifies the end of the session for its unacknowledged messages. Only a client

@@ -31,7 +31,7 @@ func (m *Manager) relay(ctx context.Context, identity auth.Identity, u Upload) (
 	case m.o.Relay == nil, held && entry.Instance == m.o.Presence.Self().ID:
 		return nil, errNoSession() // it would have been found
 	case !held:
-		return nil, unavailable(time.Second, "where the session is is not known at present")
+		return nil, unavailable(time.Second, "the session's location is temporarily unknown")
 	}
 	ctx, cancel := context.WithTimeout(ctx, relayWithin)
 	defer cancel()
@@ -40,7 +40,7 @@ func (m *Manager) relay(ctx context.Context, identity auth.Identity, u Upload) (
 		if ctx.Err() == context.Canceled {
 			return nil, status.FromContextError(ctx.Err()).Err()
 		}
-		return nil, unavailable(time.Second, "the gateway that holds the session does not answer; send the same again")
+		return nil, unavailable(time.Second, "the gateway that holds the session does not respond; resend the frame")
 	}
 	return decodeRelayedAnswer(answer)
 }
@@ -50,7 +50,7 @@ func (m *Manager) relay(ctx context.Context, identity auth.Identity, u Upload) (
 func (m *Manager) Relayed(ctx context.Context, question []byte) []byte {
 	identity, u, ok := decodeRelayed(question)
 	if !ok {
-		return encodeRelayedAnswer(nil, status.Error(codes.Internal, "the question of the other gateway cannot be read"))
+		return encodeRelayedAnswer(nil, status.Error(codes.Internal, "malformed request from the other gateway"))
 	}
 	s := m.uploader(u.SessionID)
 	if s == nil || s.identity != identity {
@@ -128,7 +128,7 @@ func decodeRelayedAnswer(b []byte) (reply []byte, err error) {
 	})
 	switch {
 	case !ok:
-		return nil, unavailable(time.Second, "the answer of the gateway that holds the session cannot be read; send the same again")
+		return nil, unavailable(time.Second, "malformed response from the gateway that holds the session; resend the frame")
 	case code != codes.OK:
 		return nil, status.Error(code, message)
 	}

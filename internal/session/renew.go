@@ -120,7 +120,7 @@ func (s *exchange) reauthenticate(f *aetherv1.Reauthenticate) {
 // tooManyRenewals costs no line in the log: a client could fill it.
 func (s *exchange) tooManyRenewals() {
 	s.m.stats.ReauthenticationsRefused.Add(1)
-	s.refuse("", wireerr.New(wireerr.RateLimited, "too many requests for a new credential").After(renewalRefill).With("frame", renewalFrame))
+	s.refuse("", wireerr.New(wireerr.RateLimited, "too many credential renewals").After(renewalRefill).With("frame", renewalFrame))
 }
 
 // renew works off what waits.
@@ -155,7 +155,7 @@ func (s *exchange) renewWith(presented auth.Presented) error {
 	}
 	if s.kind == acl.WorkflowEngine && !sameScope(s.principal.Workspaces, principal.Workspaces) {
 		// Its leases are on the event addresses of these workspaces.
-		return wireerr.New(wireerr.PermissionDenied, "the credential is for other workspaces; a workflow engine connects anew to change them")
+		return wireerr.New(wireerr.PermissionDenied, "the credential is for other workspaces; a workflow engine must reconnect to change them")
 	}
 	s.handling.Lock()
 	err = s.stays(&principal)
@@ -216,7 +216,7 @@ func (s *exchange) notRenewed(err error) {
 	s.m.stats.ReauthenticationsRefused.Add(1)
 	refusal := renewalRefusal(err)
 	s.record("reauthenticate", s.id, refusal)
-	s.m.o.Logger.Warn("a new credential was refused", "identity", s.identity, "session", s.id, "code", refusal.Code, "reason", refusal.Message)
+	s.m.o.Logger.Warn("credential renewal rejected", "identity", s.identity, "session", s.id, "code", refusal.Code, "reason", refusal.Message)
 	s.refuse("", refusal.With("frame", renewalFrame))
 }
 

@@ -122,7 +122,7 @@ func (s *Session) stop(why cause) {
 // slow ends the session of a client that does not read its answers.
 func (s *Session) slow() {
 	s.m.stats.SlowReaders.Add(1)
-	s.end(cause{err: status.Error(codes.ResourceExhausted, "the client does not read the answers to what it sends")})
+	s.end(cause{err: status.Error(codes.ResourceExhausted, "the client is not reading the responses to its requests")})
 }
 
 // lagged ends the session of a client that is too slow for a topic whose slow
@@ -396,7 +396,7 @@ func (s *Session) receiveEnded(err error) cause {
 func (s *Session) gone() (cause, bool) {
 	switch {
 	case s.st.Lost():
-		return cause{err: status.Error(codes.Unavailable, "the connection is gone"), lost: true}, true
+		return cause{err: status.Error(codes.Unavailable, "the connection is closed"), lost: true}, true
 	case s.st.Context().Err() != nil:
 		return cause{err: status.FromContextError(s.st.Context().Err()).Err(), cancelled: true, lost: true}, true
 	}
@@ -453,7 +453,7 @@ func (s *Session) pump() {
 				if why, gone := s.gone(); gone {
 					s.end(why)
 				}
-				s.end(cause{err: status.Error(codes.Unavailable, "the stream does not take frames any more"), lost: true})
+				s.end(cause{err: status.Error(codes.Unavailable, "the stream no longer accepts frames"), lost: true})
 				return
 			}
 			continue

@@ -42,7 +42,7 @@ const maxAssignments = 512 << 10
 func checkProfiles(init *aetherv1.InitConnection) error {
 	profiles := init.GetOrchestrator().GetSupportedProfiles()
 	if len(profiles) > orchestrator.MaxProfiles {
-		return status.Errorf(codes.InvalidArgument, "%d profiles are announced, %d are allowed", len(profiles), orchestrator.MaxProfiles)
+		return status.Errorf(codes.InvalidArgument, "%d profiles announced; the limit is %d", len(profiles), orchestrator.MaxProfiles)
 	}
 	for _, p := range profiles {
 		if p == "" || len(p) > orchestrator.MaxProfile || !utf8.ValidString(p) {
@@ -88,8 +88,8 @@ func (m *Manager) notCome(s *Session, err error) error {
 	if errors.Is(err, auth.ErrTaskToken) {
 		return status.Error(codes.Unauthenticated, auth.ErrTaskToken.Error())
 	}
-	m.o.Logger.Warn("a worker's task could not be begun", "identity", s.identity, "error", err)
-	return unavailable(time.Second, "the task could not be begun; connect again")
+	m.o.Logger.Warn("starting a worker's task failed", "identity", s.identity, "error", err)
+	return unavailable(time.Second, "the task could not be started; reconnect")
 }
 
 // assignTo hands an assignment to an orchestrator, or to a worker.

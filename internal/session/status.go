@@ -49,11 +49,11 @@ func (s *Session) isConnected(ref *aetherv1.PrincipalRef) (bool, *wireerr.Error)
 	prefixes, known := typePrefixes[strings.ToLower(ref.GetPrincipalType())]
 	switch {
 	case err != nil && known:
-		return false, wireerr.New(wireerr.InvalidArgument, "principal_id must be an identity such as ag::workspace::impl::spec; of a user, of one window")
+		return false, wireerr.New(wireerr.InvalidArgument, "principal_id must be an identity such as ag::workspace::impl::spec; for a user, one window")
 	case err != nil:
-		return false, wireerr.New(wireerr.PermissionDenied, "whether this principal is connected is not told")
+		return false, wireerr.New(wireerr.PermissionDenied, "the caller may not read this principal's connection status")
 	case !known || !slices.Contains(prefixes, to.Prefix()):
-		return false, wireerr.New(wireerr.InvalidArgument, "principal_type and principal_id do not belong together")
+		return false, wireerr.New(wireerr.InvalidArgument, "principal_type does not match principal_id")
 	}
 	r := s.m.o.Router
 	if d := acl.Permit(&s.principal, acl.ActionStatusRead, to, r.Decide(&s.principal, to), r.Rules()); !d.Allowed {
@@ -61,7 +61,7 @@ func (s *Session) isConnected(ref *aetherv1.PrincipalRef) (bool, *wireerr.Error)
 	}
 	held, certain := s.m.o.Presence.Held(to.String())
 	if !held && !certain {
-		return false, wireerr.New(wireerr.Unavailable, "who is connected is not known at present")
+		return false, wireerr.New(wireerr.Unavailable, "connection status is temporarily unavailable")
 	}
 	return held, nil
 }

@@ -86,11 +86,11 @@ func (s *exchange) switchWorkspace(f *aetherv1.SwitchWorkspace) bool {
 func (s *Session) prepareSwitch(to string) (*limits.Moving, *wireerr.Error) {
 	switch {
 	case s.kind != acl.User:
-		return nil, wireerr.New(wireerr.InvalidPrincipal, "only users change their workspace")
+		return nil, wireerr.New(wireerr.InvalidPrincipal, "only users can switch workspaces")
 	case address.ValidWorkspace(to) != nil:
 		return nil, wireerr.New(wireerr.InvalidArgument, "new_workspace_id: %v", address.ValidWorkspace(to))
 	case !s.switches.allow(s.m.o.Now(), switchBurst, switchRefill):
-		return nil, wireerr.New(wireerr.RateLimited, "too many changes of workspace").After(switchRefill)
+		return nil, wireerr.New(wireerr.RateLimited, "too many workspace switches").After(switchRefill)
 	case !s.mayEnter(to):
 		return nil, noMember(to)
 	case to == s.place.Load().workspace:
@@ -123,7 +123,7 @@ func (s *Session) prepareSwitch(to string) (*limits.Moving, *wireerr.Error) {
 	case crowded:
 		return nil, failedSwitch("%s", crowd.Error()).After(crowdedRetry)
 	case err != nil:
-		return nil, failedSwitch("what others have left of the limits could not be asked")
+		return nil, failedSwitch("cannot check the limits shared with other gateways")
 	}
 	return moving, nil
 }
@@ -135,7 +135,7 @@ func failedSwitch(format string, args ...any) *wireerr.Error {
 // noMember does not tell a workspace that does not exist from one that is not
 // for the user.
 func noMember(workspace string) *wireerr.Error {
-	return wireerr.New(wireerr.PermissionDenied, "the user is no member of workspace %q, or there is none", workspace)
+	return wireerr.New(wireerr.PermissionDenied, "the user has no membership in workspace %q, or it does not exist", workspace)
 }
 
 // mayEnter reports whether the session's user may be in a workspace.

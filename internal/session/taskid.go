@@ -41,7 +41,7 @@ func (m *Manager) assign(ctx context.Context, s *Session, id auth.Identity, init
 func (m *Manager) taskID(ctx context.Context, id auth.Identity, init *aetherv1.InitConnection, negotiated bool) (specifier, secret string, err error) {
 	if secret := init.GetResumeSecret(); negotiated && secret != "" {
 		if len(secret) < minSecret || len(secret) > maxSecret {
-			return "", "", status.Error(codes.InvalidArgument, "resume_secret is not one that a gateway issued")
+			return "", "", status.Error(codes.InvalidArgument, "resume_secret was not issued by a gateway")
 		}
 		return idOfSecret(id, secret), secret, nil
 	}
@@ -54,7 +54,7 @@ func (m *Manager) taskID(ctx context.Context, id auth.Identity, init *aetherv1.I
 	}
 	u, err := uuid.NewV7()
 	if err != nil {
-		return "", "", status.Error(codes.Internal, "no id could be drawn")
+		return "", "", status.Error(codes.Internal, "cannot generate an id")
 	}
 	return u.String(), "", nil
 }

@@ -95,12 +95,12 @@ func (s *Session) taskCaller() *task.Caller {
 // task acts on a frame about tasks; each is answered when the store has.
 func (s *exchange) task(m proto.Message, requestID string) {
 	if len(requestID) > maxRequestText {
-		s.refuse("", wireerr.New(wireerr.InvalidArgument, "a request id has %d bytes, %d are allowed", len(requestID), maxRequestText))
+		s.refuse("", wireerr.New(wireerr.InvalidArgument, "a request id has %d bytes; the limit is %d", len(requestID), maxRequestText))
 		return
 	}
 	tasks, size := s.m.o.Tasks, proto.Size(m)
 	if tasks == nil {
-		s.refuse(requestID, wireerr.New(wireerr.NotImplemented, "there are no tasks here"))
+		s.refuse(requestID, wireerr.New(wireerr.NotImplemented, "this gateway does not support tasks"))
 		return
 	}
 	if err := s.sender.Spend(s.principal.Workspace, size); err != nil {

@@ -45,7 +45,7 @@ type Call struct {
 // errNoSession is the answer for sessions that are not there, are over, or are
 // somebody else's: whoever guesses an id learns nothing.
 func errNoSession() error {
-	return status.Error(codes.NotFound, "there is no such session of this principal; subscribe again")
+	return status.Error(codes.NotFound, "this principal has no such session; subscribe again")
 }
 
 // Upload has the session act on a frame, whichever gateway holds it, and returns
@@ -205,7 +205,7 @@ func (m *Manager) elsewhere(ctx context.Context, c Call, credential *auth.Creden
 	case errors.Is(err, presence.ErrNotFound), errors.Is(err, presence.ErrInvalid):
 		return nil, errNoSession()
 	case err != nil:
-		return nil, unavailable(time.Second, "where the session is cannot be found out at present")
+		return nil, unavailable(time.Second, "the session's location is temporarily unknown")
 	case holding.Ended || holding.SessionID != u.SessionID || len(holding.Names) == 0:
 		return nil, errNoSession()
 	}

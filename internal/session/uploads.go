@@ -80,7 +80,7 @@ func (u *uploads) begin(ctx context.Context, gone <-chan struct{}, sequence uint
 		}
 		if limit == nil {
 			if u.waiting >= maxAhead || u.waiting > 0 && u.bytes+len(frame) > maxWaitingBytes {
-				return nil, false, wireerr.New(wireerr.RateLimited, "too many frames of this session wait for those before them").
+				return nil, false, wireerr.New(wireerr.RateLimited, "too many frames of this session are waiting for earlier frames").
 					After(jobRetry).With("frame", sequenceFrame)
 			}
 			u.waiting++
@@ -110,9 +110,9 @@ func (u *uploads) begin(ctx context.Context, gone <-chan struct{}, sequence uint
 		case over:
 			return nil, false, nil
 		case late && sequence > u.next:
-			return nil, false, u.misplaced("a frame before this one has not come")
+			return nil, false, u.misplaced("an earlier frame has not arrived")
 		case late && u.busy:
-			return nil, false, wireerr.New(wireerr.Unavailable, "the frame before this one takes long").With("frame", sequenceFrame)
+			return nil, false, wireerr.New(wireerr.Unavailable, "the previous frame is still being processed").With("frame", sequenceFrame)
 		}
 	}
 }
@@ -134,12 +134,12 @@ func (u *uploads) repeated(sequence, digest uint64) (*answers, bool, *wireerr.Er
 		switch {
 		case p.sequence != sequence:
 		case p.digest != digest:
-			return nil, false, u.misplaced("another frame has had this sequence")
+			return nil, false, u.misplaced("another frame already used this sequence")
 		default:
 			return p.answers, true, nil
 		}
 	}
-	return nil, false, u.misplaced("a frame with this sequence was acted on; its answer is not kept any more")
+	return nil, false, u.misplaced("a frame with this sequence was already processed; its response is no longer cached")
 }
 
 // keep remembers a frame in the place of the oldest. The lock is held.

@@ -34,15 +34,15 @@ func (s *exchange) whereIs(r *aetherv1.MessageStatusRequest) {
 	now := s.m.o.Now()
 	switch {
 	case len(r.GetRequestId()) > maxRequestText:
-		s.refuse("", wireerr.New(wireerr.InvalidArgument, "request_id has %d bytes, %d are allowed", len(r.GetRequestId()), maxRequestText))
+		s.refuse("", wireerr.New(wireerr.InvalidArgument, "request_id has %d bytes; the limit is %d", len(r.GetRequestId()), maxRequestText))
 	case r.GetMessageId() == "" || len(r.GetMessageId()) > where.MaxMessageID:
 		s.refuse(r.GetRequestId(), wireerr.New(wireerr.InvalidArgument, "message_id must have 1 to %d bytes", where.MaxMessageID))
 	case s.m.o.Finder == nil:
 		s.refuse(r.GetRequestId(), wireerr.New(wireerr.NotImplemented, "where_is is not supported"))
 	case !s.looking.CompareAndSwap(false, true):
-		s.refuse(r.GetRequestId(), wireerr.New(wireerr.RateLimited, "one question about a message at a time").After(whereInterval))
+		s.refuse(r.GetRequestId(), wireerr.New(wireerr.RateLimited, "only one message status request may be in flight").After(whereInterval))
 	case now.Before(s.lookAgain):
-		s.refuse(r.GetRequestId(), wireerr.New(wireerr.RateLimited, "too many questions about messages").After(s.lookAgain.Sub(now)))
+		s.refuse(r.GetRequestId(), wireerr.New(wireerr.RateLimited, "too many message status requests").After(s.lookAgain.Sub(now)))
 		s.looking.Store(false)
 	default:
 		s.to.hold()
@@ -64,7 +64,7 @@ func (s *exchange) look(r *aetherv1.MessageStatusRequest) {
 		return
 	case <-ctx.Done():
 		// Not looked for is not unknown.
-		s.refuse(r.GetRequestId(), wireerr.New(wireerr.Unavailable, "too many ask where a message is").After(time.Second))
+		s.refuse(r.GetRequestId(), wireerr.New(wireerr.Unavailable, "the gateway is busy with other message status requests").After(time.Second))
 		return
 	}
 	began := time.Now()

@@ -173,7 +173,7 @@ func (w *work) awaitRoom(ctx context.Context, unread func() int) {
 func (s *Session) later(size int, do func(context.Context)) *wireerr.Error {
 	begin, ok := s.work.put(s.st.Context(), job{size, do})
 	if !ok {
-		return wireerr.New(wireerr.RateLimited, "too many requests wait for their answer; at most %d, and %d bytes of them, may", maxJobs, maxJobBytes).After(jobRetry)
+		return wireerr.New(wireerr.RateLimited, "too many requests in flight; the limit is %d requests and %d bytes", maxJobs, maxJobBytes).After(jobRetry)
 	}
 	if begin != nil {
 		s.m.wg.Go(func() { s.guard(func() { s.workOff(begin) }) })

@@ -76,7 +76,7 @@ func (c connector) Connect(ctx context.Context) (driver.Conn, error) {
 func assertPragma(ctx context.Context, conn driver.Conn, name, want string) error {
 	q, ok := conn.(driver.QueryerContext)
 	if !ok {
-		return errors.New("sqlitefile: the driver cannot be asked for its settings")
+		return errors.New("sqlitefile: cannot query the driver's settings")
 	}
 	rows, err := q.QueryContext(ctx, "pragma "+name, nil)
 	if err != nil {

@@ -16,7 +16,7 @@ var (
 	ErrClosed = errors.New("sqlitefile: closed")
 	// ErrBroken is returned by writes after the disk failed under one: what
 	// the file holds is only known again after it has been opened anew.
-	ErrBroken = errors.New("sqlitefile: the disk failed under a write, open the file anew")
+	ErrBroken = errors.New("sqlitefile: a disk write failed; reopen the file")
 )
 
 // PragmaError says that a connection does not have a setting that durability

@@ -235,7 +235,7 @@ func runJobs(tx *Tx, jobs []*job) error {
 			// A full or failing disk makes SQLite undo everything; then the
 			// savepoint is gone and this fails.
 			if err := tx.run("rollback to job"); err != nil {
-				return fmt.Errorf("%w (undone with a neighbour: %w)", err, j.result)
+				return fmt.Errorf("%w (rolled back with another write in its batch: %w)", err, j.result)
 			}
 		}
 		if err := tx.run("release job"); err != nil {

@@ -8,30 +8,30 @@ import (
 var (
 	// ErrRange is returned for a position or epoch above 2^63-1, which no
 	// engine can hold. Nothing of the call was done.
-	ErrRange = errors.New("store: a number is beyond 2^63-1")
+	ErrRange = errors.New("store: a number exceeds 2^63-1")
 	// ErrText is returned for a text, such as an identity, address or prefix,
 	// that is not valid UTF-8 or contains a zero byte. Nothing of the call was
 	// done.
-	ErrText = errors.New("store: a text is not valid UTF-8 or contains a zero byte")
+	ErrText = errors.New("store: a string is not valid UTF-8 or contains a zero byte")
 	// ErrFenced is returned for a session that begins after one of a newer
 	// epoch. Nothing was done.
 	ErrFenced = errors.New("store: a session with a newer epoch has begun")
 	// ErrRuling is returned for a ruling that is none of those known.
-	ErrRuling = errors.New("store: no such ruling")
+	ErrRuling = errors.New("store: invalid membership override")
 	// ErrRevoked is returned for a revocation of what cannot be revoked.
-	ErrRevoked = errors.New("store: nothing of that sort can be revoked")
+	ErrRevoked = errors.New("store: invalid revocation kind")
 	// ErrNotFound is returned for a change of what does not exist.
-	ErrNotFound = errors.New("store: there is no such thing")
+	ErrNotFound = errors.New("store: not found")
 	// ErrFull is returned for one thing more than the store may keep.
-	ErrFull = errors.New("store: there are too many already")
+	ErrFull = errors.New("store: limit reached")
 	// ErrActive is returned for the start of an identity of which another start
 	// is active.
-	ErrActive = errors.New("store: another start of it is active")
+	ErrActive = errors.New("store: another launch of it is active")
 	// ErrEffect is returned for an effect of a rule that is none of those known.
-	ErrEffect = errors.New("store: no such effect of a rule")
+	ErrEffect = errors.New("store: invalid rule effect")
 	// ErrCursor is returned for a cursor beyond all changes, such as one from
 	// before the database was restored.
-	ErrCursor = errors.New("store: the cursor is beyond all changes, begin anew")
+	ErrCursor = errors.New("store: the cursor is beyond the latest change; reload")
 )
 
 // NameError refuses a second thing of a name that only one may have.
@@ -42,7 +42,7 @@ type NameError struct {
 }
 
 func (e *NameError) Error() string {
-	return fmt.Sprintf("store: %q is the name of %s already", e.Name, e.ID)
+	return fmt.Sprintf("store: %q is already the name of %s", e.Name, e.ID)
 }
 
 // SchemaError says that the database's tables are not those that this program
@@ -55,8 +55,7 @@ type SchemaError struct {
 
 func (e *SchemaError) Error() string {
 	if e.Have > e.Want {
-		return fmt.Sprintf("store: the database has schema version %d, this gateway knows up to %d: "+
-			"it was migrated by a newer gateway, install that one", e.Have, e.Want)
+		return fmt.Sprintf("store: the database has schema version %d, this gateway supports up to %d: a newer gateway migrated it; install that version", e.Have, e.Want)
 	}
 	return fmt.Sprintf("store: the database has schema version %d, this gateway needs %d: "+
 		`run "gateway migrate up"`, e.Have, e.Want)

@@ -58,7 +58,7 @@ func (w *Writer[T]) run() {
 		}
 		switch {
 		case errors.Is(err, ErrNameUsed):
-			w.o.Logger.Error("the log knows this producer's name from somebody else; nothing is written", "error", err)
+			w.o.Logger.Error("another writer has used this producer name; not writing", "error", err)
 			w.fail(err)
 			return
 		case err == nil:
@@ -76,7 +76,7 @@ func (w *Writer[T]) run() {
 		case !errors.Is(err, errStopped):
 			w.inTrouble(err)
 			if failures++; failures == 1 {
-				w.o.Logger.Warn("writer cannot connect; it keeps trying", "error", err)
+				w.o.Logger.Warn("writer cannot connect; retrying", "error", err)
 			}
 		}
 		if !pause(w.o.Clock, retry.NextBackOff(), w.stop) {
@@ -94,7 +94,7 @@ func (w *Writer[T]) knownOnlyToUs(p Producer) error {
 	w.mu.Unlock()
 	last := p.LastID()
 	if last < stored {
-		w.o.Logger.Error("the log has lost entries that it had confirmed, or has forgotten this producer's name",
+		w.o.Logger.Error("the log lost confirmed entries or this producer's name",
 			"last", last, "confirmed", stored)
 	}
 	if last <= given {
@@ -138,7 +138,7 @@ func (w *Writer[T]) serve(s *session, p Producer) (why error) {
 		return why
 	}
 	// The producer was left behind and may still read the entries.
-	w.o.Logger.Warn("a producer does not close; it is left behind")
+	w.o.Logger.Warn("closing a producer timed out; abandoning it")
 	w.mu.Lock()
 	for _, b := range w.suffix {
 		b.shared = true

@@ -20,7 +20,7 @@ const (
 )
 
 var (
-	errHung    = errors.New("streams: a driver call does not end with its context")
+	errHung    = errors.New("streams: a driver call ignored its context's cancellation")
 	errStopped = errors.New("streams: stopped")
 	errReset   = errors.New("streams: connection was reset")
 )

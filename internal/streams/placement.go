@@ -118,7 +118,7 @@ func (p Placement) Validate() error {
 		for j, earlier := range p.Rules[:i] {
 			shadowed := earlier.HasPrefix != "" && strings.HasPrefix(text, earlier.HasPrefix)
 			if shadowed || (r.Equals != "" && earlier.Equals == r.Equals) {
-				problems = append(problems, fmt.Errorf("streams: placement rule %d (%q) is never reached: rule %d takes its addresses", i, text, j))
+				problems = append(problems, fmt.Errorf("streams: placement rule %d (%q) is never reached: rule %d matches its addresses first", i, text, j))
 				break
 			}
 		}

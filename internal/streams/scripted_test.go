@@ -179,7 +179,7 @@ func TestWriterReportsALogThatForgets(t *testing.T) {
 	f.checkTold("a2 stored")
 	mu.Lock()
 	defer mu.Unlock()
-	if got := logged.String(); strings.Count(got, "has lost entries") != 1 || !strings.Contains(got, "confirmed=1") {
+	if got := logged.String(); strings.Count(got, "lost confirmed entries") != 1 || !strings.Contains(got, "confirmed=1") {
 		t.Errorf("logged %s", got)
 	}
 }

@@ -155,7 +155,7 @@ func (t *Tail) run() {
 			close(o.over)
 			t.inTrouble(err)
 			if failures++; failures == 1 && !errors.Is(err, errStopped) {
-				t.o.Logger.Warn("tail cannot connect; it keeps trying", "error", err)
+				t.o.Logger.Warn("tail cannot connect; retrying", "error", err)
 			}
 		}
 		if !pause(t.o.Clock, retry.NextBackOff(), t.stop) {
@@ -219,7 +219,7 @@ func (t *Tail) serve(o *opening, c Consumer) error {
 		t.o.Logger.Warn("tail lost its connection", "error", err)
 	}
 	if !t.guard.close(c) {
-		t.o.Logger.Warn("a consumer does not close; it is left behind")
+		t.o.Logger.Warn("closing a consumer timed out; abandoning it")
 	}
 	return err
 }

@@ -13,10 +13,10 @@ import (
 const stuckAfter = 2 * time.Second
 
 var (
-	errConnecting = errors.New("it is being connected to")
-	errLost       = errors.New("the connection is gone")
-	errSilent     = fmt.Errorf("it has not answered within %v", openTimeout)
-	errLeftBehind = errors.New("calls to it do not end")
+	errConnecting = errors.New("still connecting")
+	errLost       = errors.New("the connection is closed")
+	errSilent     = fmt.Errorf("no response within %v", openTimeout)
+	errLeftBehind = errors.New("driver calls are hanging")
 )
 
 // troubleOf words an error for who asks what is wrong.

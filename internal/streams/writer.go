@@ -15,7 +15,7 @@ const MaxEnvelopeBytes = 1<<20 - 16<<10
 var (
 	// ErrFull is returned by [Writer.Append] when MaxPendingBytes are waiting
 	// or unconfirmed.
-	ErrFull = errors.New("streams: too much is waiting to be stored")
+	ErrFull = errors.New("streams: the publish queue is full")
 	// ErrUnavailable is returned by [Writer.Append] when the log has not been
 	// reachable for longer than Timeout.
 	ErrUnavailable = errors.New("streams: the log cannot be reached")

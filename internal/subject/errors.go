@@ -29,7 +29,7 @@ var codeTexts = map[Code]string{
 	HashNotAlone:   "has a # that is not a whole segment",
 	HashNotFinal:   "has a # that is not the last segment",
 	ColonAtEdge:    "has a segment that begins or ends with a colon",
-	UnknownGrammar: "is of no known grammar",
+	UnknownGrammar: "has an unknown grammar",
 }
 
 // Error says why a pattern is refused: the first rule that it breaks, from left

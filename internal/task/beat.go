@@ -42,7 +42,7 @@ func (s *Service) writeBeats(ctx context.Context) {
 	for id, when := range at {
 		list = append(list, store.TaskBeat{ID: id, At: when})
 	}
-	s.troubled("signs of life of tasks could not be written", s.o.Store.BeatTasks(ctx, list))
+	s.troubled("writing task heartbeats failed", s.o.Store.BeatTasks(ctx, list))
 }
 
 // Owned returns the workspace of a task that an identity works on now; ok is
@@ -63,7 +63,7 @@ func (s *Service) Owned(ctx context.Context, task, identity string) (workspace s
 			}
 			return Move(t, Run, "", s.o.Now())
 		})
-		s.troubled("a task that runs could not be marked so", err)
+		s.troubled("marking a task as running failed", err)
 	}
 	return t.Workspace, true, nil
 }

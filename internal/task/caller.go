@@ -169,10 +169,10 @@ func (s *Service) visible(ctx context.Context, c *Caller, id string) (*store.Tas
 // away is the refusal for a store that does not answer.
 func (s *Service) away(err error) *wireerr.Error {
 	if errors.Is(err, store.ErrText) {
-		return wireerr.New(wireerr.InvalidArgument, "a text is not valid UTF-8 or has a zero byte")
+		return wireerr.New(wireerr.InvalidArgument, "a string is not valid UTF-8 or contains a zero byte")
 	}
 	if s.ctx.Err() == nil {
-		s.o.Logger.Warn("tasks cannot be read or changed at present", "error", err)
+		s.o.Logger.Warn("tasks are temporarily unavailable", "error", err)
 	}
-	return wireerr.New(wireerr.Unavailable, "tasks cannot be read or changed at present").After(retryAfter).Because(err)
+	return wireerr.New(wireerr.Unavailable, "tasks are temporarily unavailable").After(retryAfter).Because(err)
 }

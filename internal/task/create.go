@@ -73,7 +73,7 @@ func (s *Service) createFor(ctx context.Context, c *Caller, r *aetherv1.CreateTa
 		stored, created, failed = s.Create(ctx, *t)
 	}
 	if t.Grant.GrantID != "" && (failed != nil || !created) {
-		s.troubled("the grant of a task that came to nothing could not be taken back", s.grants().EndTask(ctx, t.ID))
+		s.troubled("revoking the grant of a task that was not created failed", s.grants().EndTask(ctx, t.ID))
 	}
 	if failed != nil {
 		return s.away(failed)
@@ -181,12 +181,12 @@ func (s *Service) draft(c *Caller, r *aetherv1.CreateTaskRequest) (*store.Task, 
 		"correlation_id": r.GetCorrelationId(), "root_task_id": r.GetRootTaskId(), "target_implementation": r.GetTargetImplementation(),
 	} {
 		if len(text) > maxText {
-			return bad("%s has %d bytes, %d are allowed", name, len(text), maxText)
+			return bad("%s has %d bytes; the limit is %d", name, len(text), maxText)
 		}
 	}
 	switch {
 	case len(r.GetRequestId()) > maxRequestID:
-		return bad("request_id has %d bytes, %d are allowed", len(r.GetRequestId()), maxRequestID)
+		return bad("request_id has %d bytes; the limit is %d", len(r.GetRequestId()), maxRequestID)
 	case !known(aetherv1.TaskAssignmentMode_name, int32(r.GetAssignmentMode())):
 		return bad("assignment_mode %d is unknown", r.GetAssignmentMode())
 	case !known(aetherv1.TaskClass_name, int32(r.GetTaskClass())):
@@ -194,9 +194,9 @@ func (s *Service) draft(c *Caller, r *aetherv1.CreateTaskRequest) (*store.Task, 
 	case !known(aetherv1.TaskPriority_name, int32(r.GetPriority())):
 		return bad("priority %d is unknown", r.GetPriority())
 	case len(r.GetPayload()) > s.o.Router.MaxPayload():
-		return nil, address.Address{}, wireerr.New(wireerr.PayloadTooLarge, "the payload has %d bytes, %d are allowed", len(r.GetPayload()), s.o.Router.MaxPayload())
+		return nil, address.Address{}, wireerr.New(wireerr.PayloadTooLarge, "the payload has %d bytes; the limit is %d", len(r.GetPayload()), s.o.Router.MaxPayload())
 	case r.GetSeparateLaunch() && r.GetTargetIdentity() != "":
-		return bad("separate_launch and target_identity exclude each other")
+		return bad("separate_launch and target_identity are mutually exclusive")
 	case r.GetCompletionEvent().GetEnabled():
 		return nil, address.Address{}, wireerr.New(wireerr.NotImplemented, "completion_event is not supported: subscribe to the task, or read its notices")
 	}
@@ -207,10 +207,10 @@ func (s *Service) draft(c *Caller, r *aetherv1.CreateTaskRequest) (*store.Task, 
 		return nil, address.Address{}, err
 	}
 	if _, reserved := r.GetLaunchParamOverrides()[tokenParam]; reserved {
-		return bad("launch_param_overrides: %s is the gateway's to set", tokenParam)
+		return bad("launch_param_overrides: %s is reserved for the gateway", tokenParam)
 	}
 	if r.GetTaskType() == TypeStart {
-		return bad("task_type %s is the gateway's own", TypeStart)
+		return bad("task_type %s is reserved for the gateway", TypeStart)
 	}
 	retry, attempts, err := retryOf(r.GetRetryPolicy())
 	if err != nil {
@@ -218,7 +218,7 @@ func (s *Service) draft(c *Caller, r *aetherv1.CreateTaskRequest) (*store.Task, 
 	}
 	id, noID := uuid.NewV7()
 	if noID != nil {
-		return nil, address.Address{}, wireerr.New(wireerr.TaskCreateFailed, "no id could be drawn")
+		return nil, address.Address{}, wireerr.New(wireerr.TaskCreateFailed, "cannot generate an id")
 	}
 	t := &store.Task{
 		ID: id.String(), Type: r.GetTaskType(), Creator: c.Identity, ContextID: r.GetContextId(), CorrelationID: r.GetCorrelationId(),
@@ -257,7 +257,7 @@ func (s *Service) address(c *Caller, r *aetherv1.CreateTaskRequest, t *store.Tas
 		switch to.Prefix() {
 		case address.PrefixAgent, address.PrefixUniqueTask, address.PrefixTask, address.PrefixService, address.PrefixUser:
 		default:
-			return to, wireerr.New(wireerr.InvalidArgument, "target_agent_id: nobody is handed tasks at %s", to)
+			return to, wireerr.New(wireerr.InvalidArgument, "target_agent_id: %s cannot receive tasks", to)
 		}
 		t.Target, t.Implementation = to.String(), to.Implementation()
 	case aetherv1.TaskAssignmentMode_TASK_ASSIGNMENT_MODE_POOL:
@@ -276,7 +276,7 @@ func (s *Service) address(c *Caller, r *aetherv1.CreateTaskRequest, t *store.Tas
 			return to, wireerr.New(wireerr.PermissionDenied, "%s", d.Message(&c.Principal, to))
 		}
 	} else if c.Principal.Kind == acl.MetricsBridge {
-		return to, wireerr.New(wireerr.PermissionDenied, "metrics bridges create no tasks")
+		return to, wireerr.New(wireerr.PermissionDenied, "metrics bridges cannot create tasks")
 	}
 	return to, s.mayIssue(c, r, t)
 }
@@ -293,7 +293,7 @@ func (s *Service) mayIssue(c *Caller, r *aetherv1.CreateTaskRequest, t *store.Ta
 	case who.Prefix() != address.PrefixAgent && who.Prefix() != address.PrefixUniqueTask && who.Prefix() != address.PrefixTask:
 		return wireerr.New(wireerr.InvalidArgument, "target_identity must be an agent or a task")
 	case t.Mode == store.TaskPool, t.Mode == store.TaskTargeted && t.Target != who.String():
-		return wireerr.New(wireerr.InvalidArgument, "target_identity must be who does the task")
+		return wireerr.New(wireerr.InvalidArgument, "target_identity must be the identity that runs the task")
 	case who.Workspace() != t.Workspace:
 		return wireerr.New(wireerr.PermissionDenied, "target_identity is in another workspace")
 	case !acl.Permit(&c.Principal, acl.ActionTaskManage, who, acl.Decision{}, s.o.Rules).Allowed:
@@ -329,7 +329,7 @@ func (s *Service) workspace(c *Caller, named string, to address.Address) (string
 	case !acl.CoversWorkspace(p, ws):
 		return "", wireerr.New(wireerr.PermissionDenied, "the creator is not in workspace %.64q", ws)
 	case to.Workspace() != "" && to.Workspace() != ws:
-		return "", wireerr.New(wireerr.InvalidArgument, "the target is in another workspace than the task")
+		return "", wireerr.New(wireerr.InvalidArgument, "the target is not in the task's workspace")
 	case !s.o.Exists(ws):
 		return "", wireerr.New(wireerr.NotFound, "workspace %.64q does not exist", ws)
 	}
@@ -341,7 +341,7 @@ func (s *Service) checkOverrides(t *store.Task, overrides map[string]string) *wi
 		return nil
 	}
 	if s.starter() == nil || t.Mode != store.TaskTargeted {
-		return wireerr.New(wireerr.InvalidArgument, "launch_param_overrides: nothing is launched for this task")
+		return wireerr.New(wireerr.InvalidArgument, "launch_param_overrides: this task launches no worker")
 	}
 	if err := s.starter().CheckOverrides(t.Workspace, t.Implementation, overrides); err != nil {
 		if refusal, ok := errors.AsType[*wireerr.Error](err); ok {
@@ -394,7 +394,7 @@ func (s *Service) room(ctx context.Context, workspace string) *wireerr.Error {
 		s.open.set(workspace, n, s.o.Now())
 	}
 	if n >= s.o.MaxOpen {
-		return wireerr.New(wireerr.QuotaExceeded, "the workspace has %d tasks that have not ended, no more are allowed", n)
+		return wireerr.New(wireerr.QuotaExceeded, "the workspace has reached its limit of %d open tasks", n)
 	}
 	return nil
 }
@@ -402,14 +402,14 @@ func (s *Service) room(ctx context.Context, workspace string) *wireerr.Error {
 // checkMap bounds a map of texts.
 func checkMap(name string, m map[string]string) *wireerr.Error {
 	if len(m) > maxMapKeys {
-		return wireerr.New(wireerr.InvalidArgument, "%s has %d keys, %d are allowed", name, len(m), maxMapKeys)
+		return wireerr.New(wireerr.InvalidArgument, "%s has %d keys; the limit is %d", name, len(m), maxMapKeys)
 	}
 	n := 0
 	for k, v := range m {
 		n += len(k) + len(v)
 	}
 	if n > maxMapBytes {
-		return wireerr.New(wireerr.InvalidArgument, "%s has %d bytes, %d are allowed", name, n, maxMapBytes)
+		return wireerr.New(wireerr.InvalidArgument, "%s has %d bytes; the limit is %d", name, n, maxMapBytes)
 	}
 	return nil
 }
@@ -424,5 +424,5 @@ func (s *Service) moveGrant(ctx context.Context, id string) {
 			err = s.grants().AssignTask(ctx, id, t.AssignedTo)
 		}
 	}
-	s.troubled("the grant of a task could not be moved", err)
+	s.troubled("transferring a task's grant failed", err)
 }

@@ -45,8 +45,8 @@ const (
 )
 
 var eventNames = [eventEnd]string{
-	"", "assigned", "started", "run", "completed", "failed", "cancelled", "rejected", "put back", "tried again",
-	"paused", "made to wait for input", "made to wait for authority", "made to wait for others", "hibernated", "resumed", "retried",
+	"", "assigned", "started", "run", "completed", "failed", "cancelled", "rejected", "requeued", "retried",
+	"paused", "made to wait for input", "made to wait for authority", "made to wait for other tasks", "hibernated", "resumed", "retried",
 }
 
 // String is a word for sentences: what cannot be done to a task.
@@ -120,7 +120,7 @@ func awaits(to store.TaskState) map[store.TaskState]store.TaskState {
 
 var (
 	// ErrImpossible refuses a transition that is not in the table.
-	ErrImpossible = errors.New("task: it cannot be done in this state")
+	ErrImpossible = errors.New("task: invalid state transition")
 	// ErrUnchanged leaves a task as it is, see [Service.Change].
 	ErrUnchanged = errors.New("task: nothing to change")
 )
@@ -128,7 +128,7 @@ var (
 // impossible says what cannot be done, and in which state.
 func impossible(e Event, s store.TaskState) error {
 	if s.Over() {
-		return fmt.Errorf("%w: the task is %s: it has ended already", ErrImpossible, words(s))
+		return fmt.Errorf("%w: the task is %s: it has already ended", ErrImpossible, words(s))
 	}
 	return fmt.Errorf("%w: a task that is %s cannot be %s", ErrImpossible, words(s), e)
 }
@@ -141,7 +141,7 @@ func words(s store.TaskState) string {
 	case store.TaskWaitingAuthority:
 		return "waiting for authority"
 	case store.TaskWaitingDependency:
-		return "waiting for others"
+		return "waiting for other tasks"
 	}
 	return string(s)
 }

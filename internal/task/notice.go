@@ -53,7 +53,7 @@ func (s *Service) tell(before, after *store.Task) {
 	}
 	id, rev := after.ID, after.Rev
 	err := s.o.Router.Notify(u, func() { s.told.add(id, rev) })
-	s.troubled("the creator of a task could not be told", err)
+	s.troubled("notifying a task's creator failed", err)
 }
 
 // tellAgain tells a creator that may not have been told, unless there is nothing
@@ -100,7 +100,7 @@ func (s *Service) stopWorker(before, after *store.Task) {
 func (s *Service) tellStop(after *store.Task, worker string) {
 	u := s.noticeOf(after, worker)
 	u.Source, u.MessageId = after.Creator, ""
-	s.troubled("the worker of a task could not be told", s.o.Router.Notify(u, nil))
+	s.troubled("notifying a task's worker failed", s.o.Router.Notify(u, nil))
 }
 
 // told are the revisions that creators were told of, by notices that are in the
@@ -152,7 +152,7 @@ func (s *Service) writeTold(ctx context.Context) {
 	}
 	defer s.told.written()
 	if err := s.o.Store.ToldTasks(ctx, revs); err != nil {
-		s.troubled("what creators were told could not be recorded", err)
+		s.troubled("recording creator notifications failed", err)
 		for id, rev := range revs {
 			s.told.add(id, rev)
 		}

@@ -45,7 +45,7 @@ func (s *Service) hand(ctx context.Context, t store.Task, w *Worker) bool {
 		return nil
 	})
 	if err != nil {
-		s.troubled("a task could not be handed out", err)
+		s.troubled("assigning a task failed", err)
 		return false
 	}
 	if delivered = s.deliver(ctx, &stored, w, false); delivered {
@@ -57,7 +57,7 @@ func (s *Service) hand(ctx context.Context, t store.Task, w *Worker) bool {
 		}
 		return Move(t, Back, "its worker could not be reached", s.o.Now())
 	})
-	s.troubled("a task could not be put back", err)
+	s.troubled("requeuing a task failed", err)
 	return false
 }
 
@@ -114,7 +114,7 @@ type handQuestion struct {
 func encode(v any) []byte {
 	b, err := json.Marshal(v)
 	if err != nil {
-		panic("task: a question cannot be encoded: " + err.Error())
+		panic("task: a request cannot be encoded: " + err.Error())
 	}
 	return b
 }
@@ -313,9 +313,9 @@ func (s *Service) strand(ctx context.Context, identity, why string) {
 			if t.State != store.TaskQueued {
 				return ErrUnchanged
 			}
-			return Move(t, Fail, cmpOr(why, "its worker could not be started"), s.o.Now())
+			return Move(t, Fail, cmpOr(why, "its worker could not be launched"), s.o.Now())
 		})
-		s.troubled("a task that cannot be started could not be failed", err)
+		s.troubled("marking an unlaunchable task as failed did not succeed", err)
 	}
 	if len(tasks) == maxServed {
 		s.chores.add(chore{kind: choreStranded, id: identity, why: why})

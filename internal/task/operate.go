@@ -66,7 +66,7 @@ func (s *Service) operate(ctx context.Context, c *Caller, op *aetherv1.TaskOpera
 	case len(op.GetTaskId()) > maxID:
 		return nil, noTask()
 	case len(op.GetOperationId()) > maxID:
-		return nil, wireerr.New(wireerr.InvalidArgument, "operation_id has %d bytes, %d are allowed", len(op.GetOperationId()), maxID)
+		return nil, wireerr.New(wireerr.InvalidArgument, "operation_id has %d bytes; the limit is %d", len(op.GetOperationId()), maxID)
 	case op.GetAttempt() < 0:
 		return nil, wireerr.New(wireerr.InvalidArgument, "attempt is negative")
 	}
@@ -106,9 +106,9 @@ func (s *Service) operate(ctx context.Context, c *Caller, op *aetherv1.TaskOpera
 // not.
 func notAllowed(op aetherv1.TaskOperation_OpType) string {
 	if op == aetherv1.TaskOperation_OP_TYPE_RETRY {
-		return "only who has created the task or an operator may try it again"
+		return "only the task's creator or an operator may retry it"
 	}
-	return "only who works on the task or an operator may do this"
+	return "only the task's worker or an operator may do this"
 }
 
 // change is Change with errors for clients.
@@ -125,7 +125,7 @@ func (s *Service) change(ctx context.Context, id string, decide func(*store.Task
 	case errors.Is(err, ErrImpossible):
 		return nil, wireerr.New(wireerr.InvalidArgument, "%s", strings.TrimPrefix(err.Error(), ErrImpossible.Error()+": ")).Because(err)
 	case errors.Is(err, store.ErrActive):
-		return nil, wireerr.New(wireerr.InvalidArgument, "another start of the identity is active")
+		return nil, wireerr.New(wireerr.InvalidArgument, "another launch of the identity is active")
 	}
 	return nil, s.away(err)
 }
@@ -160,7 +160,7 @@ func (s *Service) apply(t *store.Task, op *aetherv1.TaskOperation, has role, c *
 // again tries a task once more that has ended.
 func again(t *store.Task, why string, now time.Time) error {
 	if t.State.Over() && t.Grant.GrantID != "" {
-		return wireerr.New(wireerr.GrantInvalid, "the task was done in another's name, by a grant that has ended with it: create it anew under a grant")
+		return wireerr.New(wireerr.GrantInvalid, "the task ran under a grant that ended with it: create a new task under a grant")
 	}
 	t.Missed = ""
 	return Move(t, Retry, why, now)
@@ -174,7 +174,7 @@ func resume(t *store.Task, why string, now time.Time) error { return Move(t, Res
 func (s *Service) reject(t *store.Task, has role, c *Caller, why string, now time.Time) error {
 	switch {
 	case has&manager == 0 && t.Launch != "" && !c.is(t.Target):
-		return s.fail(t, cmpOr(why, "the orchestrator refuses to start it"))
+		return s.fail(t, cmpOr(why, "the orchestrator declined to launch it"))
 	case has&manager == 0 && t.Mode == store.TaskPool:
 		if err := Move(t, Back, why, now); err != nil {
 			return err
@@ -222,7 +222,7 @@ func (s *Service) claim(ctx context.Context, c *Caller, op *aetherv1.TaskOperati
 			s.hold(t, c)
 			return nil
 		case t.State == store.TaskAssigned || t.State == store.TaskRunning || t.State == store.TaskStarting:
-			return wireerr.New(wireerr.InvalidArgument, "the task is somebody's already")
+			return wireerr.New(wireerr.InvalidArgument, "the task is already claimed")
 		}
 		if err := Move(t, Run, "", now); err != nil {
 			return err

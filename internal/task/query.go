@@ -93,7 +93,7 @@ type Page struct {
 func (s *Service) Page(ctx context.Context, f store.TaskFilter, token string, offset, limit int) (*Page, *wireerr.Error) {
 	switch {
 	case limit < 0 || offset < 0:
-		return nil, wireerr.New(wireerr.InvalidArgument, "limit and offset are not negative")
+		return nil, wireerr.New(wireerr.InvalidArgument, "limit and offset must not be negative")
 	case offset > maxOffset:
 		return nil, wireerr.New(wireerr.InvalidArgument, "offset is above %d: use page_token", maxOffset)
 	case limit == 0:
@@ -130,7 +130,7 @@ func (s *Service) Page(ctx context.Context, f store.TaskFilter, token string, of
 
 func (s *Service) unread(err error) *wireerr.Error {
 	if errors.Is(err, store.ErrText) {
-		return wireerr.New(wireerr.InvalidArgument, "filter: a text is not valid UTF-8 or has a zero byte")
+		return wireerr.New(wireerr.InvalidArgument, "filter: a string is not valid UTF-8 or contains a zero byte")
 	}
 	return s.away(err)
 }
@@ -156,14 +156,14 @@ func decodePage(token string, key [keyBytes]byte) (store.TaskPage, *wireerr.Erro
 	}
 	b, err := base64.RawURLEncoding.DecodeString(token)
 	if err != nil || len(token) > 2*maxID || len(b) <= keyBytes+8 {
-		return store.TaskPage{}, wireerr.New(wireerr.InvalidArgument, "page_token is none of the gateway's")
+		return store.TaskPage{}, wireerr.New(wireerr.InvalidArgument, "invalid page_token")
 	}
 	if [keyBytes]byte(b[:keyBytes]) != key {
 		return store.TaskPage{}, wireerr.New(wireerr.InvalidArgument, "page_token belongs to another list")
 	}
 	ms := binary.BigEndian.Uint64(b[keyBytes:])
 	if ms > 1<<60 {
-		return store.TaskPage{}, wireerr.New(wireerr.InvalidArgument, "page_token is none of the gateway's")
+		return store.TaskPage{}, wireerr.New(wireerr.InvalidArgument, "invalid page_token")
 	}
 	return store.TaskPage{CreatedAt: time.UnixMilli(int64(ms)), ID: strings.ToValidUTF8(string(b[keyBytes+8:]), "?")}, nil
 }
@@ -178,7 +178,7 @@ func filterOf(p *aetherv1.TaskFilter) (store.TaskFilter, *wireerr.Error) {
 		return bad("a list has more than %d entries", maxFilter)
 	}
 	if f.IDs = p.GetTaskIds(); len(f.IDs) > MaxPage {
-		return bad("task_ids has %d entries, %d are allowed", len(f.IDs), MaxPage)
+		return bad("task_ids has %d entries; the limit is %d", len(f.IDs), MaxPage)
 	}
 	statuses := p.GetStatuses()
 	if one := p.GetStatus(); one != aetherv1.TaskStatus_TASK_STATUS_UNSPECIFIED {

@@ -274,7 +274,7 @@ func (s *Service) update(ctx context.Context, before *store.Task, after store.Ta
 }
 
 // errBusy is the end of a change that always came second.
-var errBusy = errors.New("task: it is changed by others all the time")
+var errBusy = errors.New("task: too many concurrent updates")
 
 // Create stores a task, with its id and times; of an idempotent one, or a launch
 // that is active, the one that is there is returned.
@@ -326,7 +326,7 @@ func (s *Service) changed(before, after *store.Task) {
 	case after.State.Over():
 		s.recordEnd(before, after)
 		if after.State == store.TaskFailed && before.Launch != "" && (after.Mode == store.TaskStart || before.State != store.TaskRunning) {
-			s.o.Logger.Warn("a start has failed", "task", after.ID, "identity", before.Launch, "attempts", after.Attempt, "reason", after.Reason)
+			s.o.Logger.Warn("launch failed", "task", after.ID, "identity", before.Launch, "attempts", after.Attempt, "reason", after.Reason)
 		}
 		s.open.drop(after.Workspace)
 		s.chores.add(chore{kind: choreWake, id: after.ID})
@@ -369,7 +369,7 @@ func (s *Service) takeSelf(ctx context.Context, id string) {
 		t.AssignedTo = t.Creator
 		return nil
 	})
-	s.troubled("a task could not be given back to its creator", err)
+	s.troubled("returning a task to its creator failed", err)
 	if err == nil && t.State == store.TaskAssigned {
 		s.recall(ctx, &t)
 	}

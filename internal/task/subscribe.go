@@ -176,7 +176,7 @@ func (s *Service) follow(ctx context.Context, t *store.Task, owner, id string, r
 		}
 	}
 	if len(id) > maxID {
-		return nil, wireerr.New(wireerr.InvalidArgument, "subscription_id has %d bytes, %d are allowed", len(id), maxID)
+		return nil, wireerr.New(wireerr.InvalidArgument, "subscription_id has %d bytes; the limit is %d", len(id), maxID)
 	}
 	if id == "" {
 		id = uuid.NewString()
@@ -193,7 +193,7 @@ func (s *Service) follow(ctx context.Context, t *store.Task, owner, id string, r
 	key := owner + "\x00" + id
 	switch {
 	case l.by[key] != nil:
-		return nil, wireerr.New(wireerr.InvalidArgument, "there is a subscription of that id already")
+		return nil, wireerr.New(wireerr.InvalidArgument, "a subscription with that id already exists")
 	case n >= maxSubscribed:
 		return nil, wireerr.New(wireerr.RateLimited, "a session may have %d subscriptions", maxSubscribed)
 	}
@@ -274,7 +274,7 @@ func (s *Service) pollSubscribed(ctx context.Context) {
 	for part := range slices.Chunk(ids, maxDue) {
 		tasks, err := s.o.Store.Tasks(ctx, store.TaskFilter{IDs: part}, store.TaskPage{}, len(part))
 		if err != nil {
-			s.troubled("tasks that are followed could not be read", err)
+			s.troubled("reading subscribed tasks failed", err)
 			return
 		}
 		slices.SortFunc(tasks, func(a, b store.Task) int { return cmp.Compare(a.ChangedAt.UnixMilli(), b.ChangedAt.UnixMilli()) })

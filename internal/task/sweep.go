@@ -143,7 +143,7 @@ func (s *Service) due(ctx context.Context, due *store.Task, since time.Time) {
 		}
 		return s.expire(t, s.o.Now())
 	})
-	s.troubled("a due task could not be moved", err)
+	s.troubled("advancing a due task failed", err)
 	if err == nil && due.State == store.TaskQueued && stored.State == store.TaskQueued && stored.DueAt.IsZero() {
 		s.queue(&stored)
 	}
@@ -161,9 +161,9 @@ func (s *Service) expire(t *store.Task, now time.Time) error {
 		}
 		return s.awaited(t, now)
 	case t.State == store.TaskAssigned && t.Mode != store.TaskSelf && t.Launch == "":
-		return Move(t, Back, "its worker has gone", now)
+		return Move(t, Back, "its worker disconnected", now)
 	}
-	return s.fail(t, "its worker did not come back in time")
+	return s.fail(t, "its worker did not reconnect in time")
 }
 
 // orphans looks after tasks that gateways held which live no longer.
@@ -193,7 +193,7 @@ func (s *Service) orphansOf(ctx context.Context, gateway string) {
 	for {
 		tasks, err := s.o.Store.Tasks(ctx, store.TaskFilter{HolderGateway: gateway, Active: true}, page, maxDue)
 		if err != nil {
-			s.troubled("tasks of a gateway that is gone could not be read", err)
+			s.troubled("reading the tasks of a dead gateway failed", err)
 			return
 		}
 		for i := range tasks {
@@ -266,7 +266,7 @@ func (s *Service) makeUp(ctx context.Context) {
 		s.queue(&own[i])
 	}
 	untold, err := s.o.Store.UntoldTasks(ctx, s.o.Now().Add(-untoldAfter), maxDue)
-	s.troubled("what creators were not told could not be read", err)
+	s.troubled("reading pending creator notifications failed", err)
 	for i := range untold {
 		s.tellAgain(&untold[i])
 	}
@@ -275,14 +275,14 @@ func (s *Service) makeUp(ctx context.Context) {
 		return
 	}
 	old, err := s.o.Store.TasksQueuedBefore(ctx, expired, maxDue)
-	s.troubled("tasks that wait too long could not be read", err)
+	s.troubled("reading overdue queued tasks failed", err)
 	for i := range old {
 		_, err := s.Change(ctx, old[i].ID, func(t *store.Task) error {
 			if t.State != store.TaskQueued || !t.DueAt.IsZero() || s.o.Now().Sub(t.ChangedAt) < s.o.Retention {
 				return ErrUnchanged
 			}
-			return Move(t, Fail, "no worker has taken it in time", s.o.Now())
+			return Move(t, Fail, "no worker claimed it in time", s.o.Now())
 		})
-		s.troubled("a task that waits too long could not be ended", err)
+		s.troubled("failing an overdue queued task did not succeed", err)
 	}
 }

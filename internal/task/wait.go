@@ -37,7 +37,7 @@ func (s *Service) prepareWait(ctx context.Context, c *Caller, op *aetherv1.TaskO
 		return nil, err
 	}
 	if s.roles(c, t)&allowedTo[aetherv1.TaskOperation_OP_TYPE_WAIT_FOR] == 0 {
-		return nil, wireerr.New(wireerr.PermissionDenied, "only who works on the task can say that it waits")
+		return nil, wireerr.New(wireerr.PermissionDenied, "only the task's worker can make it wait")
 	}
 	for _, id := range w.DependsOn {
 		if id == t.ID {
@@ -65,7 +65,7 @@ func waitOf(p *aetherv1.WaitSpec, now time.Time) (*Wait, *wireerr.Error) {
 		return nil, wireerr.New(wireerr.InvalidArgument, "wait_spec: "+format, args...)
 	}
 	if _, ok := waits[p.GetReason()]; !ok {
-		return bad("reason must be one of those known")
+		return bad("reason is unknown")
 	}
 	h := p.GetHibernation()
 	switch latest := now.Add(maxWait).UnixMilli(); {
@@ -74,16 +74,16 @@ func waitOf(p *aetherv1.WaitSpec, now time.Time) (*Wait, *wireerr.Error) {
 	case p.GetScheduledWakeUnixMs() < 0 || p.GetScheduledWakeUnixMs() > latest:
 		return bad("scheduled_wake_unix_ms must be at most %d days ahead", int(math.Round(maxWait.Hours()/24)))
 	case len(p.GetDependsOn()) > maxDependsOn:
-		return bad("depends_on has %d entries, %d are allowed", len(p.GetDependsOn()), maxDependsOn)
+		return bad("depends_on has %d entries; the limit is %d", len(p.GetDependsOn()), maxDependsOn)
 	case p.GetReason() == aetherv1.WaitReason_WAIT_REASON_DEPENDENCY && len(p.GetDependsOn()) == 0:
 		return bad("depends_on is empty")
 	case len(h.GetWakeEventTypes()) > maxDependsOn:
-		return bad("hibernation has %d wake_event_types, %d are allowed", len(h.GetWakeEventTypes()), maxDependsOn)
+		return bad("hibernation has %d wake_event_types; the limit is %d", len(h.GetWakeEventTypes()), maxDependsOn)
 	}
 	texts := append([]string{p.GetExpectedPrincipal(), p.GetAuthorityRequestId(), h.GetCheckpointKey(), h.GetResumeSessionId(), h.GetEscalationPolicy()}, p.GetDependsOn()...)
 	for _, text := range append(texts, h.GetWakeEventTypes()...) {
 		if len(text) > maxText {
-			return bad("a text has %d bytes, %d are allowed", len(text), maxText)
+			return bad("a string has %d bytes; the limit is %d", len(text), maxText)
 		}
 	}
 	if err := checkMap("wait_spec.input_match", p.GetInputMatch()); err != nil {
@@ -121,7 +121,7 @@ func (s *Service) checkCircle(ctx context.Context, id string, on []string) *wire
 			}
 			for _, awaited := range w.DependsOn {
 				if awaited == id {
-					return wireerr.New(wireerr.InvalidArgument, "wait_spec: the tasks would wait for each other for ever")
+					return wireerr.New(wireerr.InvalidArgument, "wait_spec: the dependencies form a cycle")
 				}
 			}
 			level = append(level, w.DependsOn...)
@@ -183,9 +183,9 @@ func (s *Service) awaited(t *store.Task, now time.Time) error {
 		t.DueAt = time.Time{}
 		return nil
 	case w.woken(now):
-		return resume(t, "its time has come", now)
+		return resume(t, "its wake time was reached", now)
 	case w.timedOut(now):
-		return s.fail(t, "what it waited for did not come in time")
+		return s.fail(t, "its wait timed out")
 	}
 	s.chores.add(chore{kind: choreCheck, id: t.ID})
 	t.DueAt = wakeAt(t, now)
@@ -201,7 +201,7 @@ func (s *Service) wakeWaiters(ctx context.Context, id string) {
 	for {
 		waiters, err := s.o.Store.TaskWaiters(ctx, id, after, maxWaiters)
 		if err != nil {
-			s.troubled("who waits for a task could not be read", err)
+			s.troubled("reading a task's dependents failed", err)
 			return
 		}
 		for _, waiter := range waiters {
@@ -218,7 +218,7 @@ func (s *Service) wakeWaiters(ctx context.Context, id string) {
 func (s *Service) checkWait(ctx context.Context, id string) {
 	t, ok, err := s.o.Store.Task(ctx, id)
 	if err != nil || !ok || !waiting(&t) {
-		s.troubled("a task that waits could not be read", err)
+		s.troubled("reading a waiting task failed", err)
 		return
 	}
 	w := decodeWait(t.Wait)
@@ -227,7 +227,7 @@ func (s *Service) checkWait(ctx context.Context, id string) {
 	}
 	awaited, err := s.o.Store.Tasks(ctx, store.TaskFilter{IDs: w.DependsOn, Active: true}, store.TaskPage{}, len(w.DependsOn))
 	if err != nil {
-		s.troubled("what a task waits for could not be read", err)
+		s.troubled("reading a task's dependencies failed", err)
 		return
 	}
 	// What does not exist any more has ended long ago.
@@ -239,9 +239,9 @@ func (s *Service) checkWait(ctx context.Context, id string) {
 		if t.Rev != rev || !waiting(t) {
 			return ErrUnchanged
 		}
-		return resume(t, "what it waited for has ended", s.o.Now())
+		return resume(t, "its dependencies have ended", s.o.Now())
 	})
-	s.troubled("a task that waits could not go on", err)
+	s.troubled("resuming a waiting task failed", err)
 }
 
 func waiting(t *store.Task) bool {

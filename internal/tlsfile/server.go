@@ -156,14 +156,14 @@ func (s *Server) Look() {
 	if err != nil {
 		again := s.bad.is && s.bad.sums == sums
 		if again && !s.bad.told {
-			s.log.Error("the TLS files are no good; those from before stay in use", "error", err)
+			s.log.Error("invalid TLS files; keeping the previous ones", "error", err)
 		}
 		s.bad = trouble{is: true, sums: sums, told: again}
 		return
 	}
 	s.bad = trouble{}
 	s.now.Store(l)
-	s.log.Info("the TLS files have changed and are in use", "certificate", s.files.Cert, "expires", expiry(l))
+	s.log.Info("reloaded the TLS files", "certificate", s.files.Cert, "expires", expiry(l))
 	s.warnOfExpiry(l)
 	if s.changed != nil {
 		s.changed()
@@ -240,7 +240,7 @@ func authorities(content []byte) (*x509.CertPool, error) {
 			break
 		}
 		if block.Type != "CERTIFICATE" {
-			return nil, fmt.Errorf("it holds a PEM block %.32q; only certificates of authorities belong there", block.Type)
+			return nil, fmt.Errorf("it contains a PEM block %.32q; only CA certificates are allowed", block.Type)
 		}
 		c, err := x509.ParseCertificate(block.Bytes)
 		if err != nil {
@@ -253,7 +253,7 @@ func authorities(content []byte) (*x509.CertPool, error) {
 	case bytes.Contains(rest, []byte("-----BEGIN")):
 		return nil, fmt.Errorf("its PEM is damaged after %d certificates", n)
 	case n == 0:
-		return nil, errors.New("it holds no certificate in PEM")
+		return nil, errors.New("it contains no PEM certificate")
 	}
 	return pool, nil
 }
@@ -264,6 +264,6 @@ func expiry(l *loaded) string {
 
 func (s *Server) warnOfExpiry(l *loaded) {
 	if leaf := l.config[false].Certificates[0].Leaf; time.Now().After(leaf.NotAfter) {
-		s.log.Warn("the TLS certificate has expired; clients will refuse it", "certificate", s.files.Cert, "expired", expiry(l))
+		s.log.Warn("the TLS certificate has expired; clients will reject it", "certificate", s.files.Cert, "expired", expiry(l))
 	}
 }

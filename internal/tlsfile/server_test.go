@@ -148,7 +148,7 @@ func TestReload(t *testing.T) {
 		}
 		f.Look()
 		f.Look()
-		if n := strings.Count(f.log.String(), "are no good"); n != 1 || strings.Contains(f.log.String(), "BEGIN") {
+		if n := strings.Count(f.log.String(), "invalid TLS files"); n != 1 || strings.Contains(f.log.String(), "BEGIN") {
 			t.Errorf("%s: told %d times: %s", name, n, f.log)
 		}
 		if c, err := f.dial(t); err != nil || serverName(c) != "two" {

@@ -107,7 +107,7 @@ func (c *Credentials) recordUses(ctx context.Context) {
 		return
 	}
 	if err := c.o.Store.UseAPIKeys(ctx, list); err != nil && ctx.Err() == nil {
-		c.o.Logger.Warn("when API keys were used could not be stored", "error", err)
+		c.o.Logger.Warn("storing the last use of API keys failed", "error", err)
 	}
 }
 
@@ -129,7 +129,7 @@ type NewKey struct {
 // made, ErrAmbiguous by that of a name that several good keys have. Their texts
 // are for operators.
 var (
-	ErrKey       = errors.New("an API key cannot be made so")
+	ErrKey       = errors.New("invalid API key request")
 	ErrAmbiguous = errors.New("several API keys have the name")
 )
 
@@ -154,11 +154,11 @@ func (n *NewKey) check(now time.Time) error {
 		return unmakeable("the key's name needs 1 to %d bytes of printable text", maxKeyName)
 	case len(n.Name) == idLength && plain(n.Name):
 		// Who revokes it by name could mean the key with that id.
-		return unmakeable("the key's name looks like a key's id: use other than %d letters a to z and digits 2 to 7", idLength)
+		return unmakeable("the key's name looks like a key id: it must not be %d characters from a to z and 2 to 7", idLength)
 	case !n.ExpiresAt.IsZero() && !now.Before(n.ExpiresAt):
-		return unmakeable("the key would have expired already")
+		return unmakeable("the key's expiry is in the past")
 	case n.ExpiresAt.IsZero() && n.Claims.Kind == auth.KindUser:
-		return unmakeable("a user's key needs an expiry: what it proves of memberships lasts as long as it does")
+		return unmakeable("a user's key needs an expiry: the memberships that it proves last as long as the key")
 	}
 	return nil
 }
@@ -207,7 +207,7 @@ func (c *Credentials) CreateKey(ctx context.Context, n NewKey) (text string, mad
 	case err != nil:
 		return "", Key{}, err
 	case len(claims) > auth.MaxToken:
-		return "", Key{}, unmakeable("the key's claims have %d bytes, %d are allowed", len(claims), auth.MaxToken)
+		return "", Key{}, unmakeable("the key's claims have %d bytes; the limit is %d", len(claims), auth.MaxToken)
 	}
 	salt := make([]byte, saltBytes)
 	rand.Read(salt) //nolint:errcheck // it never fails
@@ -293,7 +293,7 @@ func choose(all []Key, idOrName string, now time.Time) (Key, error) {
 	case last.ID == "":
 		return Key{}, fmt.Errorf("no API key %.128q: %w", idOrName, store.ErrNotFound)
 	case len(good) > 1:
-		return Key{}, &keyError{fmt.Sprintf("%d good keys are called %.128q: %s; name one by its id", len(good), idOrName, some(good)), ErrAmbiguous}
+		return Key{}, &keyError{fmt.Sprintf("%d valid keys are named %.128q: %s; specify one by its id", len(good), idOrName, some(good)), ErrAmbiguous}
 	}
 	return last, nil
 }

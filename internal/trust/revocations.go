@@ -58,11 +58,11 @@ const maxRevocationText = 1024 // bytes of each text; no credential has a longer
 func (c *Credentials) Revoke(ctx context.Context, r store.Revocation) error {
 	switch {
 	case !r.What.Valid():
-		return fmt.Errorf("%w: it is no token, subject, user or identity", ErrRevocation)
+		return fmt.Errorf("%w: it is not a token, subject, user or identity", ErrRevocation)
 	case r.ID == "" || !utf8.ValidString(r.ID) || strings.ContainsRune(r.ID, 0):
 		return fmt.Errorf("%w: the %s needs a name", ErrRevocation, r.What)
 	case max(len(r.ID), len(r.Reason), len(r.By)) > maxRevocationText:
-		return fmt.Errorf("%w: a text in it has more than %d bytes", ErrRevocation, maxRevocationText)
+		return fmt.Errorf("%w: a string in it has more than %d bytes", ErrRevocation, maxRevocationText)
 	}
 	if r.What != store.RevokedToken && r.Before.IsZero() {
 		r.Before = c.o.Now()

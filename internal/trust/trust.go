@@ -174,7 +174,7 @@ func (c *Credentials) adopt(keys []store.APIKey, revocations []store.Revocation)
 		k, err := read(&keys[i])
 		if err != nil {
 			// It cannot be used, and must not stay as it was.
-			c.o.Logger.Error("an API key in the database cannot be read and is refused", "key", keys[i].ID, "error", err)
+			c.o.Logger.Error("unreadable API key in the database; rejecting it", "key", keys[i].ID, "error", err)
 			delete(c.keys, keys[i].ID)
 			continue
 		}
@@ -234,6 +234,6 @@ func (c *Credentials) expire(ctx context.Context) {
 		_, err = c.o.Store.ExpireRevocations(ctx, now.Add(-keepRevocations))
 	}
 	if err != nil && ctx.Err() == nil {
-		c.o.Logger.Warn("old API keys and revocations could not be removed; it is tried again in an hour", "error", err)
+		c.o.Logger.Warn("removing old API keys and revocations failed; retrying in an hour", "error", err)
 	}
 }

@@ -177,7 +177,7 @@ func (u *Usage) Run(ctx context.Context) {
 			u.Trim(ctx)
 		}
 		if err := u.Save(ctx); err != nil && ctx.Err() == nil {
-			u.o.Logger.Warn("what workspaces have stored could not be saved; it is tried again", "error", err)
+			u.o.Logger.Warn("saving workspace storage usage failed; retrying", "error", err)
 		}
 	}
 }

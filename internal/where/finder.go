@@ -136,7 +136,7 @@ func (f *Finder) status(ctx context.Context, m router.Found) Status {
 	s := Status{Found: m, State: router.StateStored}
 	a, err := address.Parse(m.Topic)
 	if err != nil {
-		s.Reason = "who reads this address is not known"
+		s.Reason = "the consumer of this address is unknown"
 		return s
 	}
 	over := m.ExpiresAtMS != 0 && f.now().UnixMilli() > m.ExpiresAtMS
@@ -149,10 +149,10 @@ func (f *Finder) status(ctx context.Context, m router.Found) Status {
 		switch {
 		case s.Fate != router.FateUnknown:
 		case s.State == router.StateStored && over:
-			s.State, s.Reason = router.StateExpired, "its time was over before it was delivered, or delivered again"
+			s.State, s.Reason = router.StateExpired, "it expired before delivery or redelivery"
 		case s.State == router.StateAcked && f.passed(ctx, &s):
 		case s.State == router.StateAcked && over:
-			s.Reason = "it is done: acknowledged, or expired, which is not remembered for long"
+			s.Reason = "acknowledged or expired; the gateway remembers expiries only briefly"
 		}
 	case address.Workers:
 		f.workers(ctx, &s)
@@ -160,10 +160,10 @@ func (f *Finder) status(ctx context.Context, m router.Found) Status {
 			f.fate(ctx, &s)
 		}
 		if s.State == router.StateStored {
-			s.Reason = "no worker has it open; which messages workers have acknowledged is not kept"
+			s.Reason = "no worker has it in flight; the gateway does not record which messages workers acknowledged"
 		}
 	default:
-		s.Reason = "who got a message to many is not kept"
+		s.Reason = "the gateway does not record the receivers of a broadcast"
 	}
 	return s
 }
@@ -176,10 +176,10 @@ func (f *Finder) passed(ctx context.Context, s *Status) bool {
 	by, at, ok, err := f.moves.PassedOver(ctx, s.Topic, s.Position, time.UnixMilli(s.TimestampMS))
 	switch {
 	case err != nil:
-		s.Reason = "it is done: acknowledged, or passed over by an operator, which cannot be read at present"
+		s.Reason = "acknowledged or skipped by an operator; the record of skips is temporarily unavailable"
 	case ok:
 		s.State, s.Passed, s.PassedBy, s.PassedAt = router.StateExpired, true, by, at
-		s.Reason = "an operator has passed over it: it was not delivered"
+		s.Reason = "an operator skipped it: it was not delivered"
 	}
 	return ok || err != nil
 }
@@ -191,7 +191,7 @@ func (f *Finder) exclusive(ctx context.Context, a address.Address, s *Status) {
 		if e, known := f.dir.Lookup(s.Topic); known && e.Instance != f.dir.Self().ID {
 			state, deliveries, held = f.ask(ctx, e.Instance, s)
 			if !held {
-				s.Reason = "the gateway of its receiver did not answer; this is what the store has"
+				s.Reason = "its receiver's gateway did not respond; this status comes from the store"
 			}
 		}
 	}
@@ -206,7 +206,7 @@ func (f *Finder) exclusive(ctx context.Context, a address.Address, s *Status) {
 	}
 	switch {
 	case err != nil:
-		s.Reason = "it is stored; whether it is done cannot be read at present"
+		s.Reason = "it is stored; its acknowledgement status is temporarily unavailable"
 	case retrying:
 		s.Reason = "it failed and is waiting for its next attempt"
 	case passed:
@@ -239,11 +239,11 @@ func (f *Finder) fate(ctx context.Context, s *Status) {
 	}
 	switch s.Fate {
 	case router.FateLate:
-		s.State, s.Reason = router.StateExpired, "its time was over before it was delivered, or delivered again"
+		s.State, s.Reason = router.StateExpired, "it expired before delivery or redelivery"
 	case router.FateUnwanted:
-		s.State, s.Reason = router.StateStored, "a filter of its receiver left it out: it was not delivered"
+		s.State, s.Reason = router.StateStored, "its receiver's filter excluded it: it was not delivered"
 	case router.FateGivenUp:
-		s.State, s.Reason = router.StateRefused, "its receiver did not take it at the last attempt: it was given up"
+		s.State, s.Reason = router.StateRefused, "its last delivery attempt failed: it was dead-lettered"
 	}
 }
 

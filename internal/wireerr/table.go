@@ -81,11 +81,11 @@ type Entry struct {
 var table = []Entry{
 	{
 		InvalidTopic, false, false, Client, codes.InvalidArgument,
-		"The target address, or the subject, does not follow its grammar; correct it.",
+		"The target address or the subject is malformed.",
 	},
 	{
 		PermissionDenied, false, false, Policy, codes.PermissionDenied,
-		"The sender may not do this; nothing was stored or started, and the stream stays open.",
+		"The sender lacks permission. The gateway stored and launched nothing, and the stream stays open.",
 	},
 	{
 		PayloadTooLarge, false, false, Client, codes.InvalidArgument,
@@ -93,23 +93,23 @@ var table = []Entry{
 	},
 	{
 		RateLimited, true, false, Policy, codes.ResourceExhausted,
-		"The sender is over its own limit of messages, bytes or sends in flight, or, at connect, too many come at once; wait `retry_after_ms`. The SDKs do that for sends; see [backpressure](backpressure.md).",
+		"The sender exceeded its rate limit (messages or bytes) or its limit of sends in flight, or too many clients are connecting at once. Retry after `retry_after_ms`. The SDKs do that for sends; see [backpressure](backpressure.md).",
 	},
 	{
 		WorkspaceRateLimited, true, false, Policy, codes.ResourceExhausted,
-		"The workspace as a whole is over its limit; wait `retry_after_ms`.",
+		"The workspace exceeded its rate limit. Retry after `retry_after_ms`.",
 	},
 	{
 		QuotaExceeded, false, false, Policy, codes.ResourceExhausted,
-		"The workspace has no room left for stored messages; it gets some when retention removes old ones or an operator raises the quota.",
+		"The workspace reached its storage quota. Sends succeed again when retention removes old messages or an operator raises the quota.",
 	},
 	{
 		PublishFailed, true, false, Server, codes.Unavailable,
-		"It is not known whether the message was stored; send it again with the same message_id, which stores it at most once.",
+		"The message may or may not be stored. Resend it with the same message_id; the gateway deduplicates it.",
 	},
 	{
 		Unavailable, true, false, Server, codes.Unavailable,
-		"Something that the gateway needs is away; the request had no effect, and a send was surely not stored. With the detail `throttled_from` the publish queue was full, and the SDKs retry the send.",
+		"A dependency of the gateway is unavailable. The request had no effect, and a send was not stored. The detail `throttled_from` means that the publish queue was full; the SDKs then retry the send.",
 	},
 	{
 		InvalidPrincipal, false, false, Client, codes.FailedPrecondition,
@@ -117,19 +117,19 @@ var table = []Entry{
 	},
 	{
 		WorkspaceSwitchFailed, true, false, Server, codes.Unavailable,
-		"The new workspace's topics could not be joined; the user is still wholly in the old workspace.",
+		"The gateway could not subscribe to the new workspace's topics. The user stays in the old workspace.",
 	},
 	{
 		NotImplemented, false, false, Client, codes.Unimplemented,
-		"The gateway does not serve this request; the stream stays open.",
+		"The gateway does not support this request. The stream stays open.",
 	},
 	{
 		InvalidArgument, false, false, Client, codes.InvalidArgument,
-		"A field of the request has a value that is not allowed; the message names it.",
+		"A request field has an invalid value. The message names the field.",
 	},
 	{
 		InvalidFilter, false, false, Client, codes.InvalidArgument,
-		"A subject filter does not follow the grammar, or there are too many of them; none of the request was registered.",
+		"A subject filter is malformed, or there are too many filters. The gateway applied no part of the request.",
 	},
 	{
 		MetricInvalid, false, false, Client, codes.InvalidArgument,
@@ -145,11 +145,11 @@ var table = []Entry{
 	},
 	{
 		TaskCreateFailed, false, false, Server, codes.Aborted,
-		"The task was not created; the message says why.",
+		"The task was not created. The message gives the reason.",
 	},
 	{
 		NotFound, false, false, Client, codes.NotFound,
-		"What the request names does not exist, or not for this principal.",
+		"The requested resource does not exist or is not visible to this principal.",
 	},
 	{
 		GrantInvalid, false, false, Policy, codes.PermissionDenied,
@@ -157,15 +157,15 @@ var table = []Entry{
 	},
 	{
 		Unauthenticated, false, true, Client, codes.Unauthenticated,
-		"The credential is missing, invalid or expired; present another one. The answer to a failed Reauthenticate leaves the session as it was until its old credential expires.",
+		"The credential is missing, invalid or expired; present another one. After a failed Reauthenticate, the session continues until its old credential expires.",
 	},
 	{
 		Internal, false, false, Server, codes.Internal,
-		"The gateway failed in a way that it did not foresee; its log says more.",
+		"An unexpected error occurred in the gateway. Its log has the details.",
 	},
 	{
 		KVError, false, false, Client, codes.FailedPrecondition,
-		"The key-value operation failed; the message says why, and `details` has the `code` of the reason. It is retryable where that is.",
+		"The key-value operation failed. The message gives the reason, and `details` has its `code`. The error is retryable if that code is.",
 	},
 }
 

@@ -26,14 +26,14 @@ func page() []byte {
 
 <!-- Made from the table in internal/wireerr by "go generate ./internal/wireerr"; do not edit. -->
 
-A request that is refused gets one ErrorResponse with its ` + "`request_id`" + `; the stream stays open unless the code is
+A rejected request gets one ErrorResponse with its ` + "`request_id`" + `; the stream stays open unless the code is
 terminal. The same conditions end a handshake or a unary call with the gRPC status of the table.
 
-- *Retry*: the same request may succeed later, unchanged, not before ` + "`retry_after_ms`" + ` where it is given. Retry a send
-  with the same ` + "`message_id`" + `: it is then stored once. The ` + "`retryable`" + ` field of a single error may differ from the
-  table where the gateway knows more.
-- *Ends*: the session cannot go on as it is; all other errors concern one request.
-- *Fault*: who can change something: the client, the server, or an operator (policy).
+- *Retry*: the same request may succeed later, but not before ` + "`retry_after_ms`" + ` if that is set. Retry a send
+  with the same ` + "`message_id`" + `, so that the gateway deduplicates it. The ` + "`retryable`" + ` field of an individual error takes
+  precedence over this table.
+- *Ends*: the session cannot continue as it is. All other errors affect only one request.
+- *Fault*: who can fix it: the client, the server, or an operator (policy).
 
 | Code | Retry | Ends | Fault | gRPC status | Meaning |
 | --- | --- | --- | --- | --- | --- |
@@ -47,39 +47,39 @@ terminal. The same conditions end a handshake or a unary call with the gRPC stat
 
 | gRPC status | When | What to do |
 | --- | --- | --- |
-| AlreadyExists, "DuplicateIdentityError" | Another session has the identity, or had it on a gateway that died less than 5 s ago. | End that one, name it in ` + "`resume_session_id`" + `, or try again after 5 s. |
-| Aborted, "SUPERSEDED" | Another connection has resumed this session; a FORCE_DISCONNECT signal with that code came before. | Do not connect again. |
-| Aborted, "an operator has ended the session" | An operator has ended this session; a FORCE_DISCONNECT signal with the code KICKED came before. | Do not connect again by yourself. |
-| ResourceExhausted at connect | The gateway gets too many connections at once (` + "`admission.rate`" + `), whoever makes them. | Connect again after the delay in RetryInfo. |
-| ResourceExhausted at connect, "as many sessions as it may have" | The workspace, or the credential or user, has too many sessions (` + "`limits.sessions_per_workspace`, `limits.sessions_per_credential`" + `). | End some; connect again after the delay in RetryInfo. |
-| ResourceExhausted later | The client does not read its answers, or sent a frame above 4 MiB. | Read; send less. |
-| Unavailable | The gateway starts, ends, or cannot reach what it needs; it could not renew its leases; or the connection broke. | Connect again, to another gateway if there is one, after the delay in RetryInfo or of the GRACEFUL_DISCONNECT signal. |
-| PermissionDenied, "MEMBERSHIP_REVOKED" or "WORKSPACE_DELETED" in a FORCE_DISCONNECT signal before | An operator has removed the user from the workspace, or has deleted the workspace. | Do not connect again, or into another workspace. |
-| FailedPrecondition at connect | A required extension is not supported; or the workspace does not exist, and naming it does not create it (` + "`workspaces.auto_create`" + `). | Correct the client; an operator creates the workspace. |
-| Unauthenticated, "REVOKED" in a FORCE_DISCONNECT signal before | An operator has revoked the API key or the token. | Do not connect again with it; get another one. |
-| Unauthenticated, PermissionDenied | The credential is refused or has expired; it does not cover what was claimed. | Get another credential. |
-| InvalidArgument, DeadlineExceeded | The first frame was no init, a second one came, or none within 10 s. | Correct the client. |
+| AlreadyExists, "DuplicateIdentityError" | Another session holds the identity, or held it on a gateway that died less than 5 s ago. | End that session, name it in ` + "`resume_session_id`" + `, or try again after 5 s. |
+| Aborted, "SUPERSEDED" | Another connection has resumed this session; a FORCE_DISCONNECT signal with that code precedes this status. | Do not reconnect. |
+| Aborted, "an operator has ended the session" | An operator has ended this session; a FORCE_DISCONNECT signal with the code KICKED precedes this status. | Do not reconnect automatically. |
+| ResourceExhausted at connect | Too many clients are connecting at once (` + "`admission.rate`" + `). | Reconnect after the delay in RetryInfo. |
+| ResourceExhausted at connect, "has reached its session limit" | The workspace, or the credential or user, has too many sessions (` + "`limits.sessions_per_workspace`, `limits.sessions_per_credential`" + `). | End some sessions; reconnect after the delay in RetryInfo. |
+| ResourceExhausted later | The client does not read its responses, or sent a frame above 4 MiB. | Read the stream; send smaller frames. |
+| Unavailable | The gateway is starting, is shutting down, cannot reach a dependency or could not renew its leases; or the connection broke. | Reconnect, to another gateway if there is one, after the delay in RetryInfo or of the GRACEFUL_DISCONNECT signal. |
+| PermissionDenied, "MEMBERSHIP_REVOKED" or "WORKSPACE_DELETED" in a preceding FORCE_DISCONNECT signal | An operator has removed the user from the workspace, or has deleted the workspace. | Do not reconnect to this workspace. |
+| FailedPrecondition at connect | A required extension is not supported; or the workspace does not exist, and automatic creation is off (` + "`workspaces.auto_create`" + `). | Correct the client; an operator creates the workspace. |
+| Unauthenticated, "REVOKED" in a preceding FORCE_DISCONNECT signal | An operator has revoked the API key or the token. | Reconnect with another credential. |
+| Unauthenticated, PermissionDenied | The credential is invalid or expired, or does not cover the claimed identity. | Get another credential. |
+| InvalidArgument, DeadlineExceeded | The first frame was not an init, a second init arrived, or no init arrived within 10 s. | Correct the client. |
 
-A workspace that does not exist is ` + "`ERR_NOT_FOUND`" + ` for a send and a request, and FailedPrecondition at connect: where
-` + "`workspaces.auto_create`" + ` is off an operator creates it.
+A workspace that does not exist is ` + "`ERR_NOT_FOUND`" + ` for a send and a request, and FailedPrecondition at connect. If
+` + "`workspaces.auto_create`" + ` is off, an operator must create it.
 
 ## Codes of the Go SDK
 
-An error of package ` + "`client`" + ` has one of the codes above, or one that tells what only a client sees:
+An error of package ` + "`client`" + ` has one of the codes above, or one of these client-side codes:
 
 | Code | Meaning |
 | --- | --- |
 | ` + "`CLIENT_DUPLICATE_IDENTITY`" + ` | Another session holds the identity (AlreadyExists at connect). |
-| ` + "`CLIENT_DISCONNECTED`" + ` | An operator, or a later session that resumed this one, has ended the session for good. |
+| ` + "`CLIENT_DISCONNECTED`" + ` | An operator, or a later session that resumed this one, ended the session permanently. |
 | ` + "`CLIENT_TOKEN_SOURCE`" + ` | The TokenSource returned an error, which is in the chain. |
-| ` + "`CLIENT_CONNECTION`" + ` | The connection broke, or could not be made: nothing listens there, or what listens is no gateway. |
+| ` + "`CLIENT_CONNECTION`" + ` | The connection broke, or no gateway listens at the address. |
 | ` + "`CLIENT_NOT_SENT`" + ` | The call ended before the message was handed to the gateway. |
-| ` + "`CLIENT_UNKNOWN_OUTCOME`" + ` | The call ended before the gateway answered; the message may have been stored. Repeat it under its id. |
-| ` + "`CLIENT_GAVE_UP`" + ` | The context of a call that waits ended; its error is in the chain. |
+| ` + "`CLIENT_UNKNOWN_OUTCOME`" + ` | The call ended before the gateway responded; the message may have been stored. Retry with the same message id. |
+| ` + "`CLIENT_GAVE_UP`" + ` | The context of a blocking call ended; its error is in the chain. |
 | ` + "`CLIENT_CLOSED`" + ` | The client was closed. |
-| ` + "`CLIENT_NO_REPLY`" + ` | A Request ended before its answer came; the request itself may have been stored and processed. |
+| ` + "`CLIENT_NO_REPLY`" + ` | A Request ended before its reply arrived; the request itself may have been stored and processed. |
 
-Those of the TypeScript SDK are in [web/sdk](../web/sdk/README.md#errors).
+The codes of the TypeScript SDK are in [web/sdk](../web/sdk/README.md#errors).
 `)
 	return b.Bytes()
 }

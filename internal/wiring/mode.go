@@ -80,22 +80,22 @@ func (s *Settings) Judge(path string, mode Mode) []Fault {
 	within := func(field string, zero Code, n, most int64, what string) {
 		switch {
 		case n == 0:
-			add(field, zero, "0 leaves no room; accepted is 1 to %d%s", most, what)
+			add(field, zero, "0 is too small; expected 1 to %d%s", most, what)
 		case n < 0 || n > most:
-			add(field, OutOfRange, "%d is out of range; accepted is 1 to %d%s", n, most, what)
+			add(field, OutOfRange, "%d is out of range; expected 1 to %d%s", n, most, what)
 		}
 	}
 	within(".capacity.queue", QueueCapacityZero, int64(s.Queue), MaxMessages, " messages")
 	within(".capacity.ring", RingCapacityZero, int64(s.Ring), MaxMessages, " messages")
 	if s.Bytes < MinBytes || s.Bytes > MaxBytes {
-		add(".max_bytes", OutOfRange, "%d is out of range; accepted is %d to %d bytes", s.Bytes, MinBytes, MaxBytes)
+		add(".max_bytes", OutOfRange, "%d is out of range; expected %d to %d bytes", s.Bytes, MinBytes, MaxBytes)
 	}
 	within(".ack.max_in_flight", MaxInFlightZero, int64(s.Ack.MaxInFlight), MaxInFlight, " messages")
 	switch {
 	case s.Ack.Timeout == 0:
-		add(".ack.timeout", TimeoutZero, "0s is over at once; accepted is 1ms to %s", MaxTimeout)
+		add(".ack.timeout", TimeoutZero, "0s is too short; expected 1ms to %s", MaxTimeout)
 	case s.Ack.Timeout < 0 || s.Ack.Timeout > MaxTimeout:
-		add(".ack.timeout", OutOfRange, "%s is out of range; accepted is 1ms to %s", s.Ack.Timeout, MaxTimeout)
+		add(".ack.timeout", OutOfRange, "%s is out of range; expected 1ms to %s", s.Ack.Timeout, MaxTimeout)
 	}
 	if s.Ack.Mode != All {
 		return faults
@@ -105,13 +105,13 @@ func (s *Settings) Judge(path string, mode Mode) []Fault {
 		if mode == Exclusive {
 			name = "exclusive"
 		}
-		add(".ack.mode", AllRequiresBroadcast, "%q needs a topic that only broadcast readers have, this one is %s; accepted here is %q", All, name, First)
+		add(".ack.mode", AllRequiresBroadcast, "%q needs a topic with only broadcast subscribers, but this one is %s; expected %q", All, name, First)
 	}
 	if s.OnLag != Disconnect {
-		add(".ack.mode", AllRequiresDisconnect, "%q does not go with on_lag %q, since a member that has lost the message cannot answer; accepted with it is on_lag %q", All, s.OnLag, Disconnect)
+		add(".ack.mode", AllRequiresDisconnect, "%q conflicts with on_lag %q, because a subscriber that lost the message cannot acknowledge it; expected on_lag %q", All, s.OnLag, Disconnect)
 	}
 	if s.Ack.Tracking != Auto {
-		add(".ack.mode", AllRequiresTracking, "%q has no effect with ack.tracking %q; accepted with it is ack.tracking %q", All, s.Ack.Tracking, Auto)
+		add(".ack.mode", AllRequiresTracking, "%q has no effect with ack.tracking %q; expected ack.tracking %q", All, s.Ack.Tracking, Auto)
 	}
 	return faults
 }

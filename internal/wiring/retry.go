@@ -10,12 +10,12 @@ import (
 func (t *Topic) judgeRetry(path string) (faults []Fault) {
 	count := func(name string, n int) {
 		if t.Given[name] && (n < 1 || n > MaxAttempts) {
-			faults = append(faults, faultf(path+"."+name, OutOfRange, "is %d; accepted are 1 to %d", n, MaxAttempts))
+			faults = append(faults, faultf(path+"."+name, OutOfRange, "is %d; expected 1 to %d", n, MaxAttempts))
 		}
 	}
 	delay := func(name string, d time.Duration) {
 		if t.Given[name] && (d < time.Millisecond || d > MaxRetryDelay) {
-			faults = append(faults, faultf(path+"."+name, OutOfRange, "is %s; accepted are 1ms to 1h", d))
+			faults = append(faults, faultf(path+"."+name, OutOfRange, "is %s; expected 1ms to 1h", d))
 		}
 	}
 	count("retry.max_attempts", t.Retry.MaxAttempts)
@@ -23,7 +23,7 @@ func (t *Topic) judgeRetry(path string) (faults []Fault) {
 	delay("retry.initial_delay", t.Retry.InitialDelay)
 	delay("retry.max_delay", t.Retry.MaxDelay)
 	if r := t.Retry; len(faults) == 0 && r.MaxDelay > 0 && r.InitialDelay > r.MaxDelay {
-		faults = append(faults, faultf(path+".retry.initial_delay", OutOfRange, "is %s; accepted is at most the %s of max_delay", r.InitialDelay, r.MaxDelay))
+		faults = append(faults, faultf(path+".retry.initial_delay", OutOfRange, "is %s; expected at most the %s of max_delay", r.InitialDelay, r.MaxDelay))
 	}
 	return faults
 }

@@ -29,9 +29,9 @@ func ParseSource(text string) (s Source, why string) {
 	if a, err := address.Parse(text); err == nil {
 		switch {
 		case a.Prefix() == address.PrefixProgress:
-			return s, "is progress, which is not forwarded"
+			return s, "is a progress address, which cannot be forwarded"
 		case a.Prefix() == address.PrefixMetric && !a.IsMetricAny():
-			return s, "is not an address of its own: all metrics are metric::*"
+			return s, "is not a separate address: all metrics go to metric::*"
 		case a.IsMetricAny():
 			a = address.MetricReceiver()
 		}
@@ -116,7 +116,7 @@ func (s Source) workspace() string {
 func JudgeRoutes(routes []Route) []Fault {
 	var faults []Fault
 	if len(routes) > MaxRoutes {
-		faults = append(faults, faultf("", OutOfRange, "%d routes are too many; accepted are at most %d", len(routes), MaxRoutes))
+		faults = append(faults, faultf("", OutOfRange, "%d routes are too many; expected at most %d", len(routes), MaxRoutes))
 	}
 	seen := map[string]int{}
 	pipelines := make([]Pipeline, 0, len(routes))
@@ -124,7 +124,7 @@ func JudgeRoutes(routes []Route) []Fault {
 	for i := range routes {
 		r := &routes[i]
 		if j, twice := seen[r.Name]; twice {
-			faults = append(faults, faultf(at(i)+".name", Twice, "%q is the name of routes%s already; accepted is a name of its own", r.Name, at(j)))
+			faults = append(faults, faultf(at(i)+".name", Twice, "%q is already the name of routes%s; expected a unique name", r.Name, at(j)))
 		} else {
 			seen[r.Name] = i
 		}
@@ -142,7 +142,7 @@ func JudgeRoutes(routes []Route) []Fault {
 		for _, node := range way {
 			names = append(names, strings.TrimPrefix(node, "topic:"))
 		}
-		faults = append(faults, faultf(at(seen[way[1]]), Cycle, "%s is a cycle; accepted are routes by which no message comes back to where it was: remove one of %s",
+		faults = append(faults, faultf(at(seen[way[1]]), Cycle, "%s is a cycle; routes must not return a message to an earlier address: remove one of %s",
 			strings.Join(names, " → "), strings.Join(steps(way), ", ")))
 	}
 	return faults
@@ -159,10 +159,10 @@ func steps(way []string) (ids []string) {
 // judge reports what the route's principal may never do, whatever rules say.
 func (r *Route) judge(path string) []Fault {
 	if !acl.CanOpen(acl.Service, r.To.Prefix()) {
-		return []Fault{faultf(path+".to", NotPermitted, "%q is no address that a service may send to; accepted are those with prefix ag, ga, tu, ta, tb, and sv and br by a rule", r.To)}
+		return []Fault{faultf(path+".to", NotPermitted, "%q is not an address that a service may send to; expected prefix ag, ga, tu, ta or tb, or sv or br with a rule", r.To)}
 	}
 	if ws := r.To.Workspace(); ws != "" && !r.Covers().Covers(ws) {
-		return []Fault{faultf(path+".workspaces", NotPermitted, "[%s] leaves out %s, where the route goes to; accepted are lists with it, or \"*\"", r.Covers(), ws)}
+		return []Fault{faultf(path+".workspaces", NotPermitted, `[%s] omits %s, the route's target workspace; expected a list that includes it, or "*"`, r.Covers(), ws)}
 	}
 	return nil
 }

@@ -74,7 +74,7 @@ func JudgeTopics(topics []Topic, maxBytes int64) []Fault {
 			continue // its name could not be read, which is told already
 		}
 		if j, twice := seen[t.String()]; twice {
-			faults = append(faults, faultf(path, Twice, "%s is declared by %s already; accepted is one declaration of each", t, at(j)))
+			faults = append(faults, faultf(path, Twice, "%s is already declared by %s; expected only one declaration", t, at(j)))
 		} else {
 			seen[t.String()] = i
 		}
@@ -83,7 +83,7 @@ func JudgeTopics(topics []Topic, maxBytes int64) []Fault {
 		sum += bytes
 	}
 	if sum > maxBytes && len(faults) == 0 {
-		faults = append(faults, faultf("", TooMuch, "%d topics declare buffers of %d bytes in all; accepted are at most the %d bytes of runtime.max_bytes: lower max_bytes of some, or raise runtime.max_bytes",
+		faults = append(faults, faultf("", TooMuch, "%d topics declare buffers of %d bytes in total; expected at most the %d bytes of runtime.max_bytes: lower max_bytes of some topics, or raise runtime.max_bytes",
 			len(topics), sum, maxBytes))
 	}
 	return faults
@@ -95,7 +95,7 @@ func at(i int) string { return fmt.Sprintf("[%d]", i) }
 // take: those of one address for each prefix that it is of.
 func (t *Topic) judge(path string) (faults []Fault, bytes int64) {
 	if t.Workspace != "" && t.Prefix != 0 && !hasWorkspace(t.Prefix) {
-		return []Fault{faultf(path+".workspace", NotCapable, "%q cannot be given with prefix %s, whose messages are not told apart by workspace; accepted is the prefix alone", t.Workspace, t.Prefix)}, 0
+		return []Fault{faultf(path+".workspace", NotCapable, "%q cannot be used with prefix %s, whose messages are not separated by workspace; expected only the prefix", t.Workspace, t.Prefix)}, 0
 	}
 	prefixes := t.prefixes()
 	modes := map[Mode]bool{}
@@ -132,25 +132,25 @@ func (t *Topic) judge(path string) (faults []Fault, bytes int64) {
 	}
 	capable := func(field string, ok bool, why, accepted string) {
 		if t.Given[field] && !ok {
-			faults = append(faults, faultf(path+"."+field, NotCapable, "has no effect for %s, %s; accepted are %s", t, why, accepted))
+			faults = append(faults, faultf(path+"."+field, NotCapable, "has no effect for %s, %s; it applies only to %s", t, why, accepted))
 		}
 	}
 	const (
-		logged   = "which are read from the log: a slow reader loses nothing of them"
+		logged   = "which are read from the log, so a slow consumer loses nothing"
 		rings    = "addresses with prefix ga, gu, uw, pg or metric, and tb with observers: true"
 		buffers  = "addresses with prefix ga, gu, uw, pg, metric or tb"
 		queues   = "addresses with prefix tb"
-		noReader = "whose only readers are those whom they are for"
+		noReader = "which only their addressees read"
 	)
 	ring, queue := modes[Broadcast] || modes[Mixed], modes[Balanced] || modes[Mixed]
 	capable("on_lag", ring, logged, rings)
 	capable("capacity.ring", ring, logged, rings)
-	capable("queue_on_full", queue, "which have no queue of workers", queues)
-	capable("capacity.queue", queue, "which have no queue of workers", queues)
+	capable("queue_on_full", queue, "which have no worker queue", queues)
+	capable("capacity.queue", queue, "which have no worker queue", queues)
 	capable("capacity", ring || queue, logged, buffers)
 	capable("max_bytes", ring || queue, logged, buffers)
 	capable("observers", queue || !t.Observers, noReader, queues)
-	capable("retention.max_age", queue || modes[Exclusive], "which keep nothing for who comes later", "addresses with prefix ag, tu, ta, tb, us, sv, br or event")
+	capable("retention.max_age", queue || modes[Exclusive], "which keep no backlog for later subscribers", "addresses with prefix ag, tu, ta, tb, us, sv, br or event")
 	capable("durable", queue, "which are not worker pools", queues)
 	capable("retry", queue || modes[Exclusive], "whose messages are not retried", "addresses with prefix ag, tu, ta, tb, us, sv, br or event")
 	return append(faults, t.judgeRetry(path)...), bytes
@@ -164,9 +164,9 @@ func JudgeRetention(topics []Topic, log time.Duration) []Fault {
 		path := at(i) + ".retention.max_age"
 		switch t := &topics[i]; {
 		case t.Given["retention.max_age"] && t.MaxAge < time.Second:
-			faults = append(faults, faultf(path, OutOfRange, "%s is too short; accepted is 1s or more", t.MaxAge))
+			faults = append(faults, faultf(path, OutOfRange, "%s is too short; expected 1s or more", t.MaxAge))
 		case log > 0 && t.MaxAge > log:
-			faults = append(faults, faultf(path, OutOfRange, "%s is longer than streams keep anything; accepted is at most the %s of streams.retention.max_age", t.MaxAge, log))
+			faults = append(faults, faultf(path, OutOfRange, "%s is longer than stream retention; expected at most the %s of streams.retention.max_age", t.MaxAge, log))
 		}
 	}
 	return faults

@@ -32,8 +32,8 @@ func TestDatabaseOutages(t *testing.T) {
 		reason  string
 	}{
 		{"killed", database.Kill, database.Start, "connection"},
-		{"stopped", database.Stop, database.Cont, "no answer within"},
-		{"black hole", func() { proxy.Blackhole(true) }, func() { proxy.Blackhole(false) }, "no answer within"},
+		{"stopped", database.Stop, database.Cont, "no response within"},
+		{"black hole", func() { proxy.Blackhole(true) }, func() { proxy.Blackhole(false) }, "no response within"},
 		{"killed again", database.Kill, database.Start, "connection"},
 	} {
 		t.Run(o.name, func(t *testing.T) { databaseOutage(t, f, o.on, o.off, o.reason) })

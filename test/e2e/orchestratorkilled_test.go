@@ -103,7 +103,7 @@ func (k *killing) assigned() bool {
 	log, err := os.ReadFile(k.g.log)
 	check(k.t, err)
 	for line := range strings.Lines(string(log)) {
-		if strings.Contains(line, "a start was assigned") && strings.Contains(line, k.address()) {
+		if strings.Contains(line, "launch assigned") && strings.Contains(line, k.address()) {
 			return true
 		}
 	}

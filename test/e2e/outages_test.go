@@ -123,7 +123,7 @@ func TestBrokerRefusesOnePartition(t *testing.T) {
 	host.Permit(`^(?!aether\.p0002$).*`)
 	f.proxy.Cut()
 	f.awaitReason(t, "log partition 2: ", "cannot be written: ", patience)
-	f.awaitReason(t, "log partition 2: ", "refuses access", patience)
+	f.awaitReason(t, "log partition 2: ", "denied access", patience)
 	f.awaitReason(t, "log partition 1: ", "ok", recovery)
 
 	refused, took := 0, time.Duration(0)

@@ -28,7 +28,7 @@ const (
 
 // OpType selects the operation.
 //
-// Zero is an operation here: clients that predate this file send it so.
+// Zero is a valid operation, because older clients send it.
 // buf:lint:ignore ENUM_ZERO_VALUE_SUFFIX
 type TokenOperation_OpType int32
 
@@ -87,7 +87,7 @@ func (TokenOperation_OpType) EnumDescriptor() ([]byte, []int) {
 
 // OpType selects the operation.
 //
-// Zero is an operation here: clients that predate this file send it so.
+// Zero is a valid operation, because older clients send it.
 // buf:lint:ignore ENUM_ZERO_VALUE_SUFFIX
 type SessionOperation_OpType int32
 
@@ -138,7 +138,7 @@ func (SessionOperation_OpType) EnumDescriptor() ([]byte, []int) {
 	return file_aether_v1_admin_proto_rawDescGZIP(), []int{5, 0}
 }
 
-// TokenOperation manages tokens. It is answered with ERR_NOT_IMPLEMENTED: see
+// TokenOperation manages tokens. The gateway rejects it with ERR_NOT_IMPLEMENTED: see
 // aether.admin.v1.Admin.
 type TokenOperation struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -504,7 +504,7 @@ type TokenResponse struct {
 	Token      *TokenInfo             `protobuf:"bytes,4,opt,name=token,proto3" json:"token,omitempty"`
 	Tokens     []*TokenInfo           `protobuf:"bytes,5,rep,name=tokens,proto3" json:"tokens,omitempty"`
 	TotalCount int32                  `protobuf:"varint,6,opt,name=total_count,json=totalCount,proto3" json:"total_count,omitempty"`
-	// The new token itself; shown this once. Never logged.
+	// The new token; only this response contains it. Never logged.
 	PlaintextToken string     `protobuf:"bytes,7,opt,name=plaintext_token,json=plaintextToken,proto3" json:"plaintext_token,omitempty"`
 	CreatedToken   *TokenInfo `protobuf:"bytes,8,opt,name=created_token,json=createdToken,proto3" json:"created_token,omitempty"`
 	RequestId      string     `protobuf:"bytes,9,opt,name=request_id,json=requestId,proto3" json:"request_id,omitempty"`
@@ -605,8 +605,8 @@ func (x *TokenResponse) GetRequestId() string {
 	return ""
 }
 
-// SessionOperation lists, shows or ends sessions. It is answered with
-// ERR_NOT_IMPLEMENTED: see aether.admin.v1.Admin.
+// SessionOperation lists, shows or ends sessions. The gateway rejects it with ERR_NOT_IMPLEMENTED:
+// see aether.admin.v1.Admin.
 type SessionOperation struct {
 	state         protoimpl.MessageState  `protogen:"open.v1"`
 	Op            SessionOperation_OpType `protobuf:"varint,1,opt,name=op,proto3,enum=aether.v1.SessionOperation_OpType" json:"op,omitempty"`
@@ -863,7 +863,7 @@ type ConnectionInfo struct {
 	Implementation string                 `protobuf:"bytes,5,opt,name=implementation,proto3" json:"implementation,omitempty"`
 	Specifier      string                 `protobuf:"bytes,6,opt,name=specifier,proto3" json:"specifier,omitempty"`
 	ConnectedAt    int64                  `protobuf:"varint,7,opt,name=connected_at,json=connectedAt,proto3" json:"connected_at,omitempty"`
-	// For people, for example "3m12s".
+	// Human-readable, for example "3m12s".
 	Duration      string `protobuf:"bytes,8,opt,name=duration,proto3" json:"duration,omitempty"`
 	RemoteAddr    string `protobuf:"bytes,9,opt,name=remote_addr,json=remoteAddr,proto3" json:"remote_addr,omitempty"`
 	LastActivity  int64  `protobuf:"varint,10,opt,name=last_activity,json=lastActivity,proto3" json:"last_activity,omitempty"`
@@ -971,8 +971,8 @@ func (x *ConnectionInfo) GetLastActivity() int64 {
 	return 0
 }
 
-// AdminQuery is recognised and refused with ERR_NOT_IMPLEMENTED.
-// Its fields are not settled; those that a peer sends are kept as unknown fields.
+// AdminQuery is reserved; the gateway rejects it with ERR_NOT_IMPLEMENTED. Its fields are not
+// defined yet and are kept as unknown fields.
 type AdminQuery struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	unknownFields protoimpl.UnknownFields
@@ -1009,8 +1009,7 @@ func (*AdminQuery) Descriptor() ([]byte, []int) {
 	return file_aether_v1_admin_proto_rawDescGZIP(), []int{9}
 }
 
-// AdminResponse holds the number of a reply that the gateway does not send.
-// Its fields are not settled.
+// AdminResponse is reserved; the gateway never sends it. Its fields are not defined yet.
 type AdminResponse struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	unknownFields protoimpl.UnknownFields
@@ -1047,8 +1046,8 @@ func (*AdminResponse) Descriptor() ([]byte, []int) {
 	return file_aether_v1_admin_proto_rawDescGZIP(), []int{10}
 }
 
-// WorkspaceOperation is recognised and refused with ERR_NOT_IMPLEMENTED.
-// Its fields are not settled; those that a peer sends are kept as unknown fields.
+// WorkspaceOperation is reserved; the gateway rejects it with ERR_NOT_IMPLEMENTED. Its fields are
+// not defined yet and are kept as unknown fields.
 type WorkspaceOperation struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	unknownFields protoimpl.UnknownFields
@@ -1085,8 +1084,7 @@ func (*WorkspaceOperation) Descriptor() ([]byte, []int) {
 	return file_aether_v1_admin_proto_rawDescGZIP(), []int{11}
 }
 
-// WorkspaceResponse holds the number of a reply that the gateway does not send.
-// Its fields are not settled.
+// WorkspaceResponse is reserved; the gateway never sends it. Its fields are not defined yet.
 type WorkspaceResponse struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	unknownFields protoimpl.UnknownFields
@@ -1123,8 +1121,8 @@ func (*WorkspaceResponse) Descriptor() ([]byte, []int) {
 	return file_aether_v1_admin_proto_rawDescGZIP(), []int{12}
 }
 
-// AgentOperation is recognised and refused with ERR_NOT_IMPLEMENTED.
-// Its fields are not settled; those that a peer sends are kept as unknown fields.
+// AgentOperation is reserved; the gateway rejects it with ERR_NOT_IMPLEMENTED. Its fields are not
+// defined yet and are kept as unknown fields.
 type AgentOperation struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	unknownFields protoimpl.UnknownFields
@@ -1161,8 +1159,7 @@ func (*AgentOperation) Descriptor() ([]byte, []int) {
 	return file_aether_v1_admin_proto_rawDescGZIP(), []int{13}
 }
 
-// AgentResponse holds the number of a reply that the gateway does not send.
-// Its fields are not settled.
+// AgentResponse is reserved; the gateway never sends it. Its fields are not defined yet.
 type AgentResponse struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	unknownFields protoimpl.UnknownFields
@@ -1199,8 +1196,8 @@ func (*AgentResponse) Descriptor() ([]byte, []int) {
 	return file_aether_v1_admin_proto_rawDescGZIP(), []int{14}
 }
 
-// ACLOperation is recognised and refused with ERR_NOT_IMPLEMENTED.
-// Its fields are not settled; those that a peer sends are kept as unknown fields.
+// ACLOperation is reserved; the gateway rejects it with ERR_NOT_IMPLEMENTED. Its fields are not
+// defined yet and are kept as unknown fields.
 type ACLOperation struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	unknownFields protoimpl.UnknownFields
@@ -1237,8 +1234,7 @@ func (*ACLOperation) Descriptor() ([]byte, []int) {
 	return file_aether_v1_admin_proto_rawDescGZIP(), []int{15}
 }
 
-// ACLResponse holds the number of a reply that the gateway does not send.
-// Its fields are not settled.
+// ACLResponse is reserved; the gateway never sends it. Its fields are not defined yet.
 type ACLResponse struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	unknownFields protoimpl.UnknownFields
@@ -1275,8 +1271,8 @@ func (*ACLResponse) Descriptor() ([]byte, []int) {
 	return file_aether_v1_admin_proto_rawDescGZIP(), []int{16}
 }
 
-// AuditQuery is recognised and refused with ERR_NOT_IMPLEMENTED.
-// Its fields are not settled; those that a peer sends are kept as unknown fields.
+// AuditQuery is reserved; the gateway rejects it with ERR_NOT_IMPLEMENTED. Its fields are not
+// defined yet and are kept as unknown fields.
 type AuditQuery struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	unknownFields protoimpl.UnknownFields
@@ -1313,8 +1309,7 @@ func (*AuditQuery) Descriptor() ([]byte, []int) {
 	return file_aether_v1_admin_proto_rawDescGZIP(), []int{17}
 }
 
-// AuditQueryResponse holds the number of a reply that the gateway does not send.
-// Its fields are not settled.
+// AuditQueryResponse is reserved; the gateway never sends it. Its fields are not defined yet.
 type AuditQueryResponse struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	unknownFields protoimpl.UnknownFields
@@ -1351,8 +1346,8 @@ func (*AuditQueryResponse) Descriptor() ([]byte, []int) {
 	return file_aether_v1_admin_proto_rawDescGZIP(), []int{18}
 }
 
-// SubmitAuditEventRequest is recognised and refused with ERR_NOT_IMPLEMENTED.
-// Its fields are not settled; those that a peer sends are kept as unknown fields.
+// SubmitAuditEventRequest is reserved; the gateway rejects it with ERR_NOT_IMPLEMENTED. Its fields
+// are not defined yet and are kept as unknown fields.
 type SubmitAuditEventRequest struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	unknownFields protoimpl.UnknownFields
@@ -1389,8 +1384,7 @@ func (*SubmitAuditEventRequest) Descriptor() ([]byte, []int) {
 	return file_aether_v1_admin_proto_rawDescGZIP(), []int{19}
 }
 
-// SubmitAuditEventResponse holds the number of a reply that the gateway does not send.
-// Its fields are not settled.
+// SubmitAuditEventResponse is reserved; the gateway never sends it. Its fields are not defined yet.
 type SubmitAuditEventResponse struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	unknownFields protoimpl.UnknownFields

@@ -4,8 +4,8 @@
 // 	protoc        (unknown)
 // source: aether/v1/authority.proto
 
-// Who acts, and on whose behalf: references to principals, the context that a
-// request carries when it acts for somebody else, and the grants behind it.
+// Delegated authority: references to principals, the context of a request made on behalf of another
+// principal, and grants.
 //
 // Times in this file are Unix seconds unless the name ends in _ms.
 
@@ -96,7 +96,7 @@ func (PrincipalType) EnumDescriptor() ([]byte, []int) {
 
 // OpType selects the operation.
 //
-// Zero is an operation here: clients that predate this file send it so.
+// Zero is a valid operation, because older clients send it.
 // buf:lint:ignore ENUM_ZERO_VALUE_SUFFIX
 type AuthorityGrantOperation_OpType int32
 
@@ -165,7 +165,7 @@ func (AuthorityGrantOperation_OpType) EnumDescriptor() ([]byte, []int) {
 	return file_aether_v1_authority_proto_rawDescGZIP(), []int{3, 0}
 }
 
-// PrincipalRef points at a principal.
+// PrincipalRef identifies a principal.
 type PrincipalRef struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// Case-insensitive: agent, task, unique_task, non_unique_task, user, workflow_engine,
@@ -229,7 +229,7 @@ type AuthorizationContext struct {
 	Subject *PrincipalRef `protobuf:"bytes,2,opt,name=subject,proto3" json:"subject,omitempty"`
 	// The grant that allows it.
 	GrantId string `protobuf:"bytes,3,opt,name=grant_id,json=grantId,proto3" json:"grant_id,omitempty"`
-	// Written by the gateway only; what a client puts here is ignored.
+	// Set only by the gateway, which ignores a client's value.
 	Resolved      *ResolvedAuthorityInfo `protobuf:"bytes,10,opt,name=resolved,proto3" json:"resolved,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -293,7 +293,7 @@ func (x *AuthorizationContext) GetResolved() *ResolvedAuthorityInfo {
 	return nil
 }
 
-// ResolvedAuthorityInfo is what a grant came down to when the gateway checked it.
+// ResolvedAuthorityInfo is the result of the gateway's check of a grant.
 type ResolvedAuthorityInfo struct {
 	state        protoimpl.MessageState `protogen:"open.v1"`
 	RootSubject  *PrincipalRef          `protobuf:"bytes,1,opt,name=root_subject,json=rootSubject,proto3" json:"root_subject,omitempty"`
@@ -379,12 +379,12 @@ func (x *ResolvedAuthorityInfo) GetExpiresAtMs() int64 {
 	return 0
 }
 
-// AuthorityGrantOperation manages grants. The request message that belongs to the
-// operation is set, the others are not.
+// AuthorityGrantOperation manages grants. Set only the request message that belongs to the
+// operation.
 type AuthorityGrantOperation struct {
 	state protoimpl.MessageState         `protogen:"open.v1"`
 	Op    AuthorityGrantOperation_OpType `protobuf:"varint,1,opt,name=op,proto3,enum=aether.v1.AuthorityGrantOperation_OpType" json:"op,omitempty"`
-	// The grant that GET and REVOKE are about.
+	// The grant for GET and REVOKE.
 	GrantId         string                         `protobuf:"bytes,2,opt,name=grant_id,json=grantId,proto3" json:"grant_id,omitempty"`
 	ExchangeRequest *AuthorityGrantExchangeRequest `protobuf:"bytes,3,opt,name=exchange_request,json=exchangeRequest,proto3" json:"exchange_request,omitempty"`
 	DeriveRequest   *AuthorityGrantDeriveRequest   `protobuf:"bytes,4,opt,name=derive_request,json=deriveRequest,proto3" json:"derive_request,omitempty"`
@@ -643,7 +643,7 @@ func (x *AuthorityGrantExchangeRequest) GetMetadata() map[string]string {
 	return nil
 }
 
-// AuthorityGrantDeriveRequest makes a narrower grant from one that the caller holds.
+// AuthorityGrantDeriveRequest derives a narrower grant from one that the caller holds.
 type AuthorityGrantDeriveRequest struct {
 	state          protoimpl.MessageState                 `protogen:"open.v1"`
 	ParentGrantId  string                                 `protobuf:"bytes,1,opt,name=parent_grant_id,json=parentGrantId,proto3" json:"parent_grant_id,omitempty"`
@@ -940,7 +940,7 @@ func (x *AuthorityGrantListRequest) GetOffset() int32 {
 	return 0
 }
 
-// AuthorityGrantBatchExchangeRequest makes several grants in one call.
+// AuthorityGrantBatchExchangeRequest creates several grants in one call.
 type AuthorityGrantBatchExchangeRequest struct {
 	state            protoimpl.MessageState           `protogen:"open.v1"`
 	Requests         []*AuthorityGrantExchangeRequest `protobuf:"bytes,1,rep,name=requests,proto3" json:"requests,omitempty"`
@@ -1513,14 +1513,14 @@ func (x *ACLAuthorityGrantResourceScopeEntry) GetPatterns() []string {
 	return nil
 }
 
-// AuthorityGrantRevocation tells those concerned that a grant is no longer valid.
+// AuthorityGrantRevocation notifies the affected clients that a grant is no longer valid.
 type AuthorityGrantRevocation struct {
 	state       protoimpl.MessageState `protogen:"open.v1"`
 	GrantId     string                 `protobuf:"bytes,1,opt,name=grant_id,json=grantId,proto3" json:"grant_id,omitempty"`
 	RootGrantId string                 `protobuf:"bytes,2,opt,name=root_grant_id,json=rootGrantId,proto3" json:"root_grant_id,omitempty"`
 	Reason      string                 `protobuf:"bytes,3,opt,name=reason,proto3" json:"reason,omitempty"`
 	RevokedAt   int64                  `protobuf:"varint,4,opt,name=revoked_at,json=revokedAt,proto3" json:"revoked_at,omitempty"`
-	// The grants derived from it went with it.
+	// The grants derived from it were also revoked.
 	Cascade       bool `protobuf:"varint,5,opt,name=cascade,proto3" json:"cascade,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -1806,7 +1806,7 @@ func (x *ResolvedAuthority) GetGrant() *AuthorityGrantInfo {
 	return nil
 }
 
-// AuthorityGrantInfo is a grant in short.
+// AuthorityGrantInfo is a summary of a grant.
 type AuthorityGrantInfo struct {
 	state           protoimpl.MessageState `protogen:"open.v1"`
 	GrantId         string                 `protobuf:"bytes,1,opt,name=grant_id,json=grantId,proto3" json:"grant_id,omitempty"`
@@ -1931,8 +1931,8 @@ func (x *AuthorityGrantInfo) GetRevoked() bool {
 	return false
 }
 
-// AuthorityRequestOperation is recognised and refused with ERR_NOT_IMPLEMENTED.
-// Its fields are not settled; those that a peer sends are kept as unknown fields.
+// AuthorityRequestOperation is reserved; the gateway rejects it with ERR_NOT_IMPLEMENTED. Its
+// fields are not defined yet and are kept as unknown fields.
 type AuthorityRequestOperation struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	unknownFields protoimpl.UnknownFields
@@ -1969,8 +1969,8 @@ func (*AuthorityRequestOperation) Descriptor() ([]byte, []int) {
 	return file_aether_v1_authority_proto_rawDescGZIP(), []int{18}
 }
 
-// AuthorityRequestOperationResponse holds the number of a reply that the gateway does not send.
-// Its fields are not settled.
+// AuthorityRequestOperationResponse is reserved; the gateway never sends it. Its fields are not
+// defined yet.
 type AuthorityRequestOperationResponse struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	unknownFields protoimpl.UnknownFields
@@ -2007,8 +2007,7 @@ func (*AuthorityRequestOperationResponse) Descriptor() ([]byte, []int) {
 	return file_aether_v1_authority_proto_rawDescGZIP(), []int{19}
 }
 
-// AuthorityRequestEvent holds the number of a notice that the gateway does not send.
-// Its fields are not settled.
+// AuthorityRequestEvent is reserved; the gateway never sends it. Its fields are not defined yet.
 type AuthorityRequestEvent struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	unknownFields protoimpl.UnknownFields

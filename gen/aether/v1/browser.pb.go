@@ -4,9 +4,8 @@
 // 	protoc        (unknown)
 // source: aether/v1/browser.proto
 
-// The gateway for browsers: grpc-web cannot stream from the client, so one stream goes
-// down and single calls go up. Principals, rules and guarantees are those of
-// AetherGateway.
+// The API for browsers. gRPC-Web has no client streaming, so a browser receives on one stream and
+// sends with unary calls. Principals, rules and guarantees are those of AetherGateway.
 
 package aetherv1
 
@@ -73,14 +72,14 @@ func (x *BrowserSubscribe) GetInit() *InitConnection {
 // BrowserSend carries one frame upstream.
 type BrowserSend struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
-	// Useless without the credential of its user.
+	// Valid only together with its principal's credential.
 	SessionId string `protobuf:"bytes,1,opt,name=session_id,json=sessionId,proto3" json:"session_id,omitempty"`
-	// Any frame but init and batch.
+	// Any frame except init and batch.
 	Frame *UpstreamMessage `protobuf:"bytes,2,opt,name=frame,proto3" json:"frame,omitempty"`
-	// Begins at 1 and rises by one per session. A repeated one is answered again, not executed again,
-	// as long as it is one of the last 64; one that is up to 64 ahead waits for those before it. What
-	// cannot be placed is refused by an error whose details have frame = sequence and the expected
-	// one, and nothing is done.
+	// Starts at 1 and increases by one within a session. A retry of one of the last 64 frames gets
+	// the cached response and is not executed again. A frame up to 64 ahead waits for the earlier
+	// ones. The gateway rejects any other sequence without effect; the error's details have frame =
+	// sequence and the expected sequence.
 	Sequence      uint64 `protobuf:"varint,3,opt,name=sequence,proto3" json:"sequence,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -137,11 +136,12 @@ func (x *BrowserSend) GetSequence() uint64 {
 	return 0
 }
 
-// BrowserReply is what Connect would have answered to the frame; empty where it answers nothing.
+// BrowserReply has the responses that Connect would send for the frame; it is empty if there are
+// none.
 //
-// It has the receipts, typed replies, errors, heartbeats and Reauthenticated that the frame asks for,
-// as far as they are there within ten seconds; what comes later comes on the stream, once. Always on
-// the stream is WorkspaceSwitched, because its place counts.
+// It contains the receipts, typed replies, errors, heartbeats and Reauthenticated that are ready
+// within ten seconds. Later responses arrive once, on the stream. WorkspaceSwitched always arrives
+// on the stream, because its order matters.
 type BrowserReply struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Replies       []*DownstreamMessage   `protobuf:"bytes,1,rep,name=replies,proto3" json:"replies,omitempty"`

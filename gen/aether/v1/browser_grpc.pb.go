@@ -4,9 +4,8 @@
 // - protoc             (unknown)
 // source: aether/v1/browser.proto
 
-// The gateway for browsers: grpc-web cannot stream from the client, so one stream goes
-// down and single calls go up. Principals, rules and guarantees are those of
-// AetherGateway.
+// The API for browsers. gRPC-Web has no client streaming, so a browser receives on one stream and
+// sends with unary calls. Principals, rules and guarantees are those of AetherGateway.
 
 package aetherv1
 
@@ -38,17 +37,17 @@ const (
 type AetherBrowserClient interface {
 	// Subscribe opens a session and streams its frames.
 	//
-	// The frames are those of Connect, but for answers that a Send has had. Its init must set
-	// delivery.ack_mode to CLIENT.
+	// The frames are those of Connect, except for responses that a Send call already returned. Its
+	// init must set delivery.ack_mode to CLIENT.
 	// buf:lint:ignore RPC_REQUEST_STANDARD_NAME
 	// buf:lint:ignore RPC_RESPONSE_STANDARD_NAME
 	// buf:lint:ignore RPC_REQUEST_RESPONSE_UNIQUE
 	Subscribe(ctx context.Context, in *BrowserSubscribe, opts ...grpc.CallOption) (grpc.ServerStreamingClient[DownstreamMessage], error)
 	// Send hands one frame to a session, whichever gateway holds it.
 	//
-	// The call shows the credential of the session's principal in its metadata. NOT_FOUND says that
-	// there is no such session, or that it is somebody else's.
-	// The names are part of the wire contract.
+	// The call's metadata must carry the credential of the session's principal. NOT_FOUND means that
+	// the session does not exist or belongs to another principal. The names are part of the wire
+	// contract.
 	// buf:lint:ignore RPC_REQUEST_STANDARD_NAME
 	// buf:lint:ignore RPC_RESPONSE_STANDARD_NAME
 	Send(ctx context.Context, in *BrowserSend, opts ...grpc.CallOption) (*BrowserReply, error)
@@ -102,17 +101,17 @@ func (c *aetherBrowserClient) Send(ctx context.Context, in *BrowserSend, opts ..
 type AetherBrowserServer interface {
 	// Subscribe opens a session and streams its frames.
 	//
-	// The frames are those of Connect, but for answers that a Send has had. Its init must set
-	// delivery.ack_mode to CLIENT.
+	// The frames are those of Connect, except for responses that a Send call already returned. Its
+	// init must set delivery.ack_mode to CLIENT.
 	// buf:lint:ignore RPC_REQUEST_STANDARD_NAME
 	// buf:lint:ignore RPC_RESPONSE_STANDARD_NAME
 	// buf:lint:ignore RPC_REQUEST_RESPONSE_UNIQUE
 	Subscribe(*BrowserSubscribe, grpc.ServerStreamingServer[DownstreamMessage]) error
 	// Send hands one frame to a session, whichever gateway holds it.
 	//
-	// The call shows the credential of the session's principal in its metadata. NOT_FOUND says that
-	// there is no such session, or that it is somebody else's.
-	// The names are part of the wire contract.
+	// The call's metadata must carry the credential of the session's principal. NOT_FOUND means that
+	// the session does not exist or belongs to another principal. The names are part of the wire
+	// contract.
 	// buf:lint:ignore RPC_REQUEST_STANDARD_NAME
 	// buf:lint:ignore RPC_RESPONSE_STANDARD_NAME
 	Send(context.Context, *BrowserSend) (*BrowserReply, error)

@@ -4,11 +4,10 @@
 // 	protoc        (unknown)
 // source: aether/v1/connection.proto
 
-// The life of one connection: who connects, what was agreed, how it is kept alive,
-// renewed and ended.
+// The connection lifecycle: identity, negotiation, heartbeats, credential renewal and shutdown.
 //
-// Field numbers from 100 on are extensions; a client that does not know them
-// skips them and loses nothing of the base protocol.
+// Field numbers from 100 on are extensions; a client that ignores them still has the full base
+// protocol.
 
 package aetherv1
 
@@ -27,16 +26,16 @@ const (
 	_ = protoimpl.EnforceVersion(protoimpl.MaxVersion - 20)
 )
 
-// AckMode says how deliveries become done.
+// AckMode selects how deliveries are acknowledged.
 type AckMode int32
 
 const (
 	// The same as AUTO.
 	AckMode_ACK_MODE_UNSPECIFIED AckMode = 0
-	// Done some time after it was written to the client, depending on what the
-	// client does.
+	// The gateway acknowledges a delivery some time after it wrote it to the client, depending on the
+	// client's activity.
 	AckMode_ACK_MODE_AUTO AckMode = 1
-	// Done when the client acknowledges.
+	// The client acknowledges each delivery.
 	AckMode_ACK_MODE_CLIENT AckMode = 2
 )
 
@@ -81,16 +80,16 @@ func (AckMode) EnumDescriptor() ([]byte, []int) {
 	return file_aether_v1_connection_proto_rawDescGZIP(), []int{0}
 }
 
-// SignalType is the demand.
+// SignalType is the requested action.
 //
-// Zero is a demand here: clients that predate this file read it so.
+// Zero is a valid action, because older clients read it as one.
 // buf:lint:ignore ENUM_ZERO_VALUE_SUFFIX
 type Signal_SignalType int32
 
 const (
-	// Terminal: do not come back by yourself.
+	// Terminal: do not reconnect automatically.
 	Signal_SIGNAL_TYPE_FORCE_DISCONNECT Signal_SignalType = 0
-	// The gateway is going; connect again.
+	// The gateway is closing the connection; reconnect.
 	Signal_SIGNAL_TYPE_GRACEFUL_DISCONNECT Signal_SignalType = 1
 )
 
@@ -159,14 +158,14 @@ type InitConnection struct {
 	ClientVersion   string                  `protobuf:"bytes,50,opt,name=client_version,json=clientVersion,proto3" json:"client_version,omitempty"`
 	ClientSdk       string                  `protobuf:"bytes,51,opt,name=client_sdk,json=clientSdk,proto3" json:"client_sdk,omitempty"`
 	ClientBuildInfo *BuildInfo              `protobuf:"bytes,52,opt,name=client_build_info,json=clientBuildInfo,proto3" json:"client_build_info,omitempty"`
-	// Absent: AUTO, for clients that know nothing of acknowledgements. Present, even
-	// empty: the client knows the extension and gets heartbeats, gaps and notices.
+	// If absent, the session uses AUTO mode, for clients that do not acknowledge. If present, even
+	// when empty, the client also receives heartbeats, gaps and notices.
 	Delivery *DeliveryOptions `protobuf:"bytes,100,opt,name=delivery,proto3" json:"delivery,omitempty"`
 	// A user's first workspace. Without it a user starts in the only workspace of the
 	// credential if there is exactly one, else in none.
 	Workspace string `protobuf:"bytes,101,opt,name=workspace,proto3" json:"workspace,omitempty"`
-	// A random id of at most 64 bytes that the client draws once and repeats at every
-	// reconnect. The gateway uses it to distinguish a reconnect from a new process.
+	// A random id of at most 64 bytes that the client generates once and repeats at every reconnect.
+	// The gateway uses it to distinguish a reconnect from a new process.
 	ClientInstance string `protobuf:"bytes,102,opt,name=client_instance,json=clientInstance,proto3" json:"client_instance,omitempty"`
 	// Extension urn:aether:tasks. The resume_secret of the client's last ConnectionAck.
 	// Never logged.
@@ -482,7 +481,7 @@ type TaskIdentity struct {
 	state          protoimpl.MessageState `protogen:"open.v1"`
 	Workspace      string                 `protobuf:"bytes,1,opt,name=workspace,proto3" json:"workspace,omitempty"`
 	Implementation string                 `protobuf:"bytes,2,opt,name=implementation,proto3" json:"implementation,omitempty"`
-	// Empty: a non-unique task, which gets a new id unless it resumes or brings a task token.
+	// Empty for a non-unique task, which gets a new id unless it resumes or presents a task token.
 	UniqueSpecifier string `protobuf:"bytes,3,opt,name=unique_specifier,json=uniqueSpecifier,proto3" json:"unique_specifier,omitempty"`
 	unknownFields   protoimpl.UnknownFields
 	sizeCache       protoimpl.SizeCache
@@ -592,12 +591,12 @@ func (x *UserIdentity) GetWindowId() string {
 	return ""
 }
 
-// OrchestratorIdentity is a starter of workers.
+// OrchestratorIdentity is a client that launches workers on demand.
 type OrchestratorIdentity struct {
 	state          protoimpl.MessageState `protogen:"open.v1"`
 	Implementation string                 `protobuf:"bytes,1,opt,name=implementation,proto3" json:"implementation,omitempty"`
 	Specifier      string                 `protobuf:"bytes,2,opt,name=specifier,proto3" json:"specifier,omitempty"`
-	// The profiles that it can start; "*" is all.
+	// The profiles that it can launch; "*" means all.
 	SupportedProfiles []string `protobuf:"bytes,3,rep,name=supported_profiles,json=supportedProfiles,proto3" json:"supported_profiles,omitempty"`
 	unknownFields     protoimpl.UnknownFields
 	sizeCache         protoimpl.SizeCache
@@ -1071,8 +1070,8 @@ func (x *NegotiatedExtension) GetRejectionReason() string {
 	return ""
 }
 
-// DeliveryOptions says how a session wants its deliveries. In update_filters only
-// the filters are read.
+// DeliveryOptions configures a session's deliveries. In update_filters the gateway reads only the
+// filters.
 type DeliveryOptions struct {
 	state   protoimpl.MessageState `protogen:"open.v1"`
 	AckMode AckMode                `protobuf:"varint,1,opt,name=ack_mode,json=ackMode,proto3,enum=aether.v1.AckMode" json:"ack_mode,omitempty"`
@@ -1236,9 +1235,9 @@ type TopicFilter struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// One of ga, gu, uw, pg, event, metric; tb to observe.
 	TopicPrefix string `protobuf:"bytes,1,opt,name=topic_prefix,json=topicPrefix,proto3" json:"topic_prefix,omitempty"`
-	// Dotted patterns: "*" is one segment, a final "#" any number. None: everything.
+	// Dotted patterns: "*" is one segment, a final "#" any number. Empty matches all.
 	Subjects []string `protobuf:"bytes,2,rep,name=subjects,proto3" json:"subjects,omitempty"`
-	// Take turns between senders instead of arrival order.
+	// Use fair queuing across senders instead of arrival order.
 	Fair          bool `protobuf:"varint,3,opt,name=fair,proto3" json:"fair,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -1301,7 +1300,7 @@ type ConnectionAck struct {
 	// Replaced on resume; proves a later resume together with the credential.
 	SessionId string `protobuf:"bytes,1,opt,name=session_id,json=sessionId,proto3" json:"session_id,omitempty"`
 	Resumed   bool   `protobuf:"varint,2,opt,name=resumed,proto3" json:"resumed,omitempty"`
-	// The id given to a non-unique task.
+	// The id assigned to a non-unique task.
 	AssignedId                string                 `protobuf:"bytes,3,opt,name=assigned_id,json=assignedId,proto3" json:"assigned_id,omitempty"`
 	NegotiatedExtensions      []*NegotiatedExtension `protobuf:"bytes,4,rep,name=negotiated_extensions,json=negotiatedExtensions,proto3" json:"negotiated_extensions,omitempty"`
 	ServerSupportedExtensions []string               `protobuf:"bytes,5,rep,name=server_supported_extensions,json=serverSupportedExtensions,proto3" json:"server_supported_extensions,omitempty"`
@@ -1315,7 +1314,7 @@ type ConnectionAck struct {
 	HeartbeatIntervalMs int64 `protobuf:"varint,101,opt,name=heartbeat_interval_ms,json=heartbeatIntervalMs,proto3" json:"heartbeat_interval_ms,omitempty"`
 	// Unix milliseconds; 0 if the credential does not expire.
 	CredentialExpiresAtMs int64 `protobuf:"varint,102,opt,name=credential_expires_at_ms,json=credentialExpiresAtMs,proto3" json:"credential_expires_at_ms,omitempty"`
-	// The fencing number of the lease; rises with each session of the identity.
+	// The fencing token of the lease; it increases with each session of the identity.
 	Epoch uint64 `protobuf:"varint,103,opt,name=epoch,proto3" json:"epoch,omitempty"`
 	// The gateway understands UpstreamMessage.batch.
 	Batch bool `protobuf:"varint,105,opt,name=batch,proto3" json:"batch,omitempty"`
@@ -1559,9 +1558,9 @@ type Signal struct {
 	state  protoimpl.MessageState `protogen:"open.v1"`
 	Type   Signal_SignalType      `protobuf:"varint,1,opt,name=type,proto3,enum=aether.v1.Signal_SignalType" json:"type,omitempty"`
 	Reason string                 `protobuf:"bytes,2,opt,name=reason,proto3" json:"reason,omitempty"`
-	// How long to wait before connecting again; differs between clients.
+	// How long to wait before reconnecting; it differs between clients.
 	ReconnectAfterMs int64 `protobuf:"varint,100,opt,name=reconnect_after_ms,json=reconnectAfterMs,proto3" json:"reconnect_after_ms,omitempty"`
-	// Why, for programs; for example SUPERSEDED.
+	// A machine-readable reason, for example SUPERSEDED.
 	Code          string `protobuf:"bytes,101,opt,name=code,proto3" json:"code,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -1625,7 +1624,7 @@ func (x *Signal) GetCode() string {
 	return ""
 }
 
-// ErrorResponse refuses one frame. The stream stays open.
+// ErrorResponse rejects one frame. The stream stays open.
 type ErrorResponse struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// For example ERR_PERMISSION_DENIED.
@@ -1633,7 +1632,7 @@ type ErrorResponse struct {
 	Message      string `protobuf:"bytes,2,opt,name=message,proto3" json:"message,omitempty"`
 	Retryable    bool   `protobuf:"varint,3,opt,name=retryable,proto3" json:"retryable,omitempty"`
 	RetryAfterMs int64  `protobuf:"varint,4,opt,name=retry_after_ms,json=retryAfterMs,proto3" json:"retry_after_ms,omitempty"`
-	// That of the refused frame, if it had one.
+	// The request_id of the rejected frame, if it had one.
 	RequestId string `protobuf:"bytes,5,opt,name=request_id,json=requestId,proto3" json:"request_id,omitempty"`
 	// For example limit, size, topic.
 	Details       map[string]string `protobuf:"bytes,100,rep,name=details,proto3" json:"details,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"bytes,2,opt,name=value"`
@@ -1803,8 +1802,8 @@ func (x *WorkspaceSwitched) GetWorkspace() string {
 	return ""
 }
 
-// Heartbeat shows that the sender is there; either side may send one, and the gateway
-// answers a client's.
+// Heartbeat shows that its sender is alive. Either side may send one, and the gateway responds to a
+// client's.
 type Heartbeat struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	SentAtMs      int64                  `protobuf:"varint,1,opt,name=sent_at_ms,json=sentAtMs,proto3" json:"sent_at_ms,omitempty"`
@@ -1849,7 +1848,7 @@ func (x *Heartbeat) GetSentAtMs() int64 {
 	return 0
 }
 
-// Reauthenticate brings a new credential for the same identity.
+// Reauthenticate presents a new credential for the same identity.
 type Reauthenticate struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// Keys as in InitConnection. Never logged.
@@ -1941,7 +1940,7 @@ func (x *Reauthenticated) GetExpiresAtMs() int64 {
 	return 0
 }
 
-// CredentialExpiring warns that the session ends with its credential.
+// CredentialExpiring warns that the session will end when its credential expires.
 type CredentialExpiring struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	ExpiresAtMs   int64                  `protobuf:"varint,1,opt,name=expires_at_ms,json=expiresAtMs,proto3" json:"expires_at_ms,omitempty"`

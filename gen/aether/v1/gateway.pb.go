@@ -4,11 +4,11 @@
 // 	protoc        (unknown)
 // source: aether/v1/gateway.proto
 
-// The gateway's one stream: a principal opens it with InitConnection and then sends
-// and receives frames until either side ends it.
+// The gateway's one stream: a principal opens it with InitConnection and then sends and receives
+// frames until either side ends it.
 //
-// Field numbers from 100 on are extensions; a client that does not know them
-// skips them and loses nothing of the base protocol.
+// Field numbers from 100 on are extensions; a client that ignores them still has the full base
+// protocol.
 
 package aetherv1
 
@@ -601,7 +601,7 @@ type UpstreamMessage_Reauthenticate struct {
 }
 
 type UpstreamMessage_UpdateFilters struct {
-	// Replaces the session's filters as one step.
+	// Replaces the session's filters atomically.
 	UpdateFilters *DeliveryOptions `protobuf:"bytes,102,opt,name=update_filters,json=updateFilters,proto3,oneof"`
 }
 
@@ -1370,7 +1370,8 @@ type DownstreamMessage_TaskEvent struct {
 }
 
 type DownstreamMessage_Receipt struct {
-	// 100 and 105 go to whoever asked; the others only to sessions with delivery options.
+	// 100 and 105 go to the client that requested them; the others go only to sessions with
+	// delivery options.
 	Receipt *SendReceipt `protobuf:"bytes,100,opt,name=receipt,proto3,oneof"`
 }
 
@@ -1403,8 +1404,8 @@ type DownstreamMessage_DeadLetter struct {
 }
 
 type DownstreamMessage_Reply struct {
-	// Extension urn:aether:flow. A copy of an awaited reply; see SendMessage.await_reply.
-	// It has no delivery_id. The original is delivered in its turn and must be acknowledged.
+	// Extension urn:aether:flow. A copy of an awaited reply; see SendMessage.await_reply. It has no
+	// delivery_id. The original is delivered in order and must be acknowledged.
 	Reply *IncomingMessage `protobuf:"bytes,108,opt,name=reply,proto3,oneof"`
 }
 
@@ -1500,8 +1501,8 @@ func (*DownstreamMessage_DeadLetter) isDownstreamMessage_Payload() {}
 
 func (*DownstreamMessage_Reply) isDownstreamMessage_Payload() {}
 
-// ProxyHttpRequest travels both ways; upstream it is refused with ERR_NOT_IMPLEMENTED.
-// Its fields are not settled; those that a peer sends are kept as unknown fields.
+// ProxyHttpRequest is reserved in both directions; the gateway rejects it with ERR_NOT_IMPLEMENTED.
+// Its fields are not defined yet and are kept as unknown fields.
 type ProxyHttpRequest struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	unknownFields protoimpl.UnknownFields
@@ -1538,8 +1539,8 @@ func (*ProxyHttpRequest) Descriptor() ([]byte, []int) {
 	return file_aether_v1_gateway_proto_rawDescGZIP(), []int{2}
 }
 
-// ProxyHttpBodyChunk travels both ways; upstream it is refused with ERR_NOT_IMPLEMENTED.
-// Its fields are not settled; those that a peer sends are kept as unknown fields.
+// ProxyHttpBodyChunk is reserved in both directions; the gateway rejects it with
+// ERR_NOT_IMPLEMENTED. Its fields are not defined yet and are kept as unknown fields.
 type ProxyHttpBodyChunk struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	unknownFields protoimpl.UnknownFields
@@ -1576,8 +1577,8 @@ func (*ProxyHttpBodyChunk) Descriptor() ([]byte, []int) {
 	return file_aether_v1_gateway_proto_rawDescGZIP(), []int{3}
 }
 
-// ProxyHttpResponse travels both ways; upstream it is refused with ERR_NOT_IMPLEMENTED.
-// Its fields are not settled; those that a peer sends are kept as unknown fields.
+// ProxyHttpResponse is reserved in both directions; the gateway rejects it with
+// ERR_NOT_IMPLEMENTED. Its fields are not defined yet and are kept as unknown fields.
 type ProxyHttpResponse struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	unknownFields protoimpl.UnknownFields
@@ -1614,8 +1615,8 @@ func (*ProxyHttpResponse) Descriptor() ([]byte, []int) {
 	return file_aether_v1_gateway_proto_rawDescGZIP(), []int{4}
 }
 
-// TunnelOpen is recognised and refused with ERR_NOT_IMPLEMENTED.
-// Its fields are not settled; those that a peer sends are kept as unknown fields.
+// TunnelOpen is reserved; the gateway rejects it with ERR_NOT_IMPLEMENTED. Its fields are not
+// defined yet and are kept as unknown fields.
 type TunnelOpen struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	unknownFields protoimpl.UnknownFields
@@ -1652,8 +1653,8 @@ func (*TunnelOpen) Descriptor() ([]byte, []int) {
 	return file_aether_v1_gateway_proto_rawDescGZIP(), []int{5}
 }
 
-// TunnelData travels both ways; upstream it is refused with ERR_NOT_IMPLEMENTED.
-// Its fields are not settled; those that a peer sends are kept as unknown fields.
+// TunnelData is reserved in both directions; the gateway rejects it with ERR_NOT_IMPLEMENTED. Its
+// fields are not defined yet and are kept as unknown fields.
 type TunnelData struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	unknownFields protoimpl.UnknownFields
@@ -1690,8 +1691,8 @@ func (*TunnelData) Descriptor() ([]byte, []int) {
 	return file_aether_v1_gateway_proto_rawDescGZIP(), []int{6}
 }
 
-// TunnelClose travels both ways; upstream it is refused with ERR_NOT_IMPLEMENTED.
-// Its fields are not settled; those that a peer sends are kept as unknown fields.
+// TunnelClose is reserved in both directions; the gateway rejects it with ERR_NOT_IMPLEMENTED. Its
+// fields are not defined yet and are kept as unknown fields.
 type TunnelClose struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	unknownFields protoimpl.UnknownFields
@@ -1728,8 +1729,8 @@ func (*TunnelClose) Descriptor() ([]byte, []int) {
 	return file_aether_v1_gateway_proto_rawDescGZIP(), []int{7}
 }
 
-// TunnelAck travels both ways; upstream it is refused with ERR_NOT_IMPLEMENTED.
-// Its fields are not settled; those that a peer sends are kept as unknown fields.
+// TunnelAck is reserved in both directions; the gateway rejects it with ERR_NOT_IMPLEMENTED. Its
+// fields are not defined yet and are kept as unknown fields.
 type TunnelAck struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	unknownFields protoimpl.UnknownFields

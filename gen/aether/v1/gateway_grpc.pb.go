@@ -4,11 +4,11 @@
 // - protoc             (unknown)
 // source: aether/v1/gateway.proto
 
-// The gateway's one stream: a principal opens it with InitConnection and then sends
-// and receives frames until either side ends it.
+// The gateway's one stream: a principal opens it with InitConnection and then sends and receives
+// frames until either side ends it.
 //
-// Field numbers from 100 on are extensions; a client that does not know them
-// skips them and loses nothing of the base protocol.
+// Field numbers from 100 on are extensions; a client that ignores them still has the full base
+// protocol.
 
 package aetherv1
 

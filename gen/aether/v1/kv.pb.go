@@ -25,7 +25,7 @@ const (
 
 // OpType selects the operation.
 //
-// Zero is an operation here: clients that predate this file send it so.
+// Zero is a valid operation, because older clients send it.
 // buf:lint:ignore ENUM_ZERO_VALUE_SUFFIX
 type KVOperation_OpType int32
 
@@ -43,7 +43,7 @@ const (
 	// Applies when the result is not below guard_value.
 	KVOperation_OP_TYPE_DECREMENT_IF KVOperation_OpType = 7
 	KVOperation_OP_TYPE_SET_NX       KVOperation_OpType = 8
-	// A failed one returns the stored value.
+	// On a mismatch, returns the stored value.
 	KVOperation_OP_TYPE_COMPARE_AND_SET    KVOperation_OpType = 9
 	KVOperation_OP_TYPE_COMPARE_AND_DELETE KVOperation_OpType = 10
 	KVOperation_OP_TYPE_PURGE_IDENTITY     KVOperation_OpType = 11
@@ -193,7 +193,7 @@ func (KVOperation_Scope) EnumDescriptor() ([]byte, []int) {
 
 // OpType selects the operation.
 //
-// Zero is an operation here: clients that predate this file send it so.
+// Zero is a valid operation, because older clients send it.
 // buf:lint:ignore ENUM_ZERO_VALUE_SUFFIX
 type CheckpointOperation_OpType int32
 
@@ -264,11 +264,11 @@ type KVOperation struct {
 	RequestId     string                `protobuf:"bytes,8,opt,name=request_id,json=requestId,proto3" json:"request_id,omitempty"`
 	Authorization *AuthorizationContext `protobuf:"bytes,9,opt,name=authorization,proto3" json:"authorization,omitempty"`
 	GuardValue    int64                 `protobuf:"varint,10,opt,name=guard_value,json=guardValue,proto3" json:"guard_value,omitempty"`
-	// 0 means 1; negative is refused.
+	// 0 means 1; a negative value is rejected.
 	DeltaValue    int64  `protobuf:"varint,11,opt,name=delta_value,json=deltaValue,proto3" json:"delta_value,omitempty"`
 	ExpectedValue []byte `protobuf:"bytes,12,opt,name=expected_value,json=expectedValue,proto3" json:"expected_value,omitempty"`
 	Limit         int32  `protobuf:"varint,13,opt,name=limit,proto3" json:"limit,omitempty"`
-	// next_cursor of the page before.
+	// The next_cursor of the previous page.
 	Cursor         string `protobuf:"bytes,14,opt,name=cursor,proto3" json:"cursor,omitempty"`
 	TargetIdentity string `protobuf:"bytes,15,opt,name=target_identity,json=targetIdentity,proto3" json:"target_identity,omitempty"`
 	unknownFields  protoimpl.UnknownFields

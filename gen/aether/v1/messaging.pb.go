@@ -4,11 +4,10 @@
 // 	protoc        (unknown)
 // source: aether/v1/messaging.proto
 
-// Messages between principals: what is sent, what is stored, what is delivered,
-// and how the outcome is told to both sides.
+// Messages between principals: sends, stored envelopes, deliveries, receipts and acknowledgements.
 //
-// Field numbers from 100 on are extensions; a client that does not know them
-// skips them and loses nothing of the base protocol.
+// Field numbers from 100 on are extensions; a client that ignores them still has the full base
+// protocol.
 
 package aetherv1
 
@@ -35,9 +34,9 @@ const (
 	MessageType_MESSAGE_TYPE_CHAT        MessageType = 1
 	MessageType_MESSAGE_TYPE_CONTROL     MessageType = 2
 	MessageType_MESSAGE_TYPE_TOOL_CALL   MessageType = 3
-	// The only type that an event address takes.
+	// The only type that an event address accepts.
 	MessageType_MESSAGE_TYPE_EVENT MessageType = 4
-	// The only type that a metric address takes; the payload is a Metric.
+	// The only type that a metric address accepts; the payload is a Metric.
 	MessageType_MESSAGE_TYPE_METRIC MessageType = 5
 	MessageType_MESSAGE_TYPE_OPAQUE MessageType = 6
 )
@@ -98,7 +97,7 @@ const (
 	TrackingMode_TRACKING_MODE_UNSPECIFIED TrackingMode = 0
 	// The broker has it.
 	TrackingMode_TRACKING_MODE_STORED TrackingMode = 1
-	// The first receiver's vote decides.
+	// The first receiver's ack or nack decides.
 	TrackingMode_TRACKING_MODE_FIRST TrackingMode = 2
 	// Every receiver that was eligible when it was published must acknowledge.
 	TrackingMode_TRACKING_MODE_ALL TrackingMode = 3
@@ -214,7 +213,7 @@ const (
 	MessageEnvelope_KIND_MESSAGE MessageEnvelope_Kind = 0
 	// A ProgressUpdate.
 	MessageEnvelope_KIND_PROGRESS MessageEnvelope_Kind = 1
-	// Written by a gateway to find the end of the log; delivered to nobody.
+	// A barrier record that a gateway writes to find the end of the log; never delivered.
 	MessageEnvelope_KIND_MARKER MessageEnvelope_Kind = 2
 	// An undeliverable message in the dead-letter log.
 	MessageEnvelope_KIND_DEAD_LETTER MessageEnvelope_Kind = 3
@@ -272,7 +271,7 @@ const (
 	HistoryGap_REASON_RETENTION HistoryGap_Reason = 1
 	// The receiver was too slow for a shared address.
 	HistoryGap_REASON_LAGGED HistoryGap_Reason = 2
-	// The log was made anew.
+	// The log was recreated.
 	HistoryGap_REASON_RECREATED HistoryGap_Reason = 3
 	// Part of the log cannot be read; messages may have been lost.
 	HistoryGap_REASON_DAMAGED HistoryGap_Reason = 4
@@ -323,9 +322,9 @@ func (HistoryGap_Reason) EnumDescriptor() ([]byte, []int) {
 	return file_aether_v1_messaging_proto_rawDescGZIP(), []int{11, 0}
 }
 
-// State is how far the message came.
+// State is the delivery state of the message.
 //
-// Zero is an answer: the gateway knows nothing of the message.
+// Zero is a valid state: the message is unknown to the gateway.
 // buf:lint:ignore ENUM_ZERO_VALUE_SUFFIX
 type MessageStatus_State int32
 
@@ -392,20 +391,20 @@ type SendMessage struct {
 	TargetTopic string      `protobuf:"bytes,1,opt,name=target_topic,json=targetTopic,proto3" json:"target_topic,omitempty"`
 	Payload     []byte      `protobuf:"bytes,2,opt,name=payload,proto3" json:"payload,omitempty"`
 	MessageType MessageType `protobuf:"varint,3,opt,name=message_type,json=messageType,proto3,enum=aether.v1.MessageType" json:"message_type,omitempty"`
-	// Set to act on behalf of somebody else.
+	// Set to act on behalf of another principal.
 	Authorization *AuthorizationContext `protobuf:"bytes,4,opt,name=authorization,proto3" json:"authorization,omitempty"`
-	// The workspace meant by a sender that has no single one of its own.
+	// The message's workspace, for a sender that has no single workspace.
 	AppWorkspace string `protobuf:"bytes,5,opt,name=app_workspace,json=appWorkspace,proto3" json:"app_workspace,omitempty"`
-	// Idempotency key, 1-64 bytes; the gateway makes one if it is empty.
+	// Idempotency key, 1-64 bytes; the gateway generates one if it is empty.
 	MessageId string `protobuf:"bytes,100,opt,name=message_id,json=messageId,proto3" json:"message_id,omitempty"`
 	// Asks for exactly one SendReceipt, or ErrorResponse, with this id.
 	RequestId string `protobuf:"bytes,101,opt,name=request_id,json=requestId,proto3" json:"request_id,omitempty"`
-	// How far the message is followed before the receipt.
+	// The outcome that the receipt waits for.
 	Tracking *Tracking `protobuf:"bytes,102,opt,name=tracking,proto3" json:"tracking,omitempty"`
 	// Dotted subject, 1-20 segments, at most 256 bytes; matched by TopicFilter.
 	Subject string `protobuf:"bytes,103,opt,name=subject,proto3" json:"subject,omitempty"`
-	// At most 64 keys and 16 KiB; keys that begin with "aether-" are refused.
-	// Conventions: correlation-id, reply-to, traceparent.
+	// At most 64 keys and 16 KiB; keys that begin with "aether-" are rejected. Conventions:
+	// correlation-id, reply-to, traceparent.
 	Metadata map[string]string `protobuf:"bytes,104,rep,name=metadata,proto3" json:"metadata,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"bytes,2,opt,name=value"`
 	// The message is not delivered when it is older than this; 0 means no limit.
 	TtlMs int64 `protobuf:"varint,105,opt,name=ttl_ms,json=ttlMs,proto3" json:"ttl_ms,omitempty"`
@@ -415,13 +414,13 @@ type SendMessage struct {
 	// The registration ends with that copy, with AwaitReplies.cancel or with the session.
 	// A session has at most 16,384; the gateway throttles further requests.
 	AwaitReply bool `protobuf:"varint,106,opt,name=await_reply,json=awaitReply,proto3" json:"await_reply,omitempty"`
-	// Extension urn:aether:flow. A number that rises with each new send of the client and
-	// stays the same on a retry. It asks for ordered throttling; 0 does not.
+	// Extension urn:aether:flow. A number that increases with each new send of the client and stays
+	// the same on a retry. It asks for ordered throttling; 0 does not.
 	//
-	// When the gateway throttles such a send, it also rejects the numbered sends to the
-	// same target_topic that follow. Each of these errors has the detail "throttled_from",
-	// the sequence of the earliest throttled send. The client waits for the errors and for
-	// retry_after_ms, then repeats the sends in order.
+	// When the gateway throttles such a send, it also rejects the numbered sends to the same
+	// target_topic that follow. Each of these errors has the detail "throttled_from", the sequence of
+	// the earliest throttled send. The client waits for the errors and for retry_after_ms, then
+	// retries the sends in order.
 	Sequence uint64 `protobuf:"varint,107,opt,name=sequence,proto3" json:"sequence,omitempty"`
 	// Extension urn:aether:flow. The "throttled_from" that this send resumes. The client
 	// sets it on the first send after a pause, so that it can abandon the throttled one.
@@ -629,7 +628,7 @@ func (x *AwaitReplies) GetCancel() []string {
 type Tracking struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	Mode  TrackingMode           `protobuf:"varint,1,opt,name=mode,proto3,enum=aether.v1.TrackingMode" json:"mode,omitempty"`
-	// Counted from acceptance; 0 means 30 s, the most is one hour.
+	// Measured from acceptance; 0 means 30 s, and the maximum is one hour.
 	TimeoutMs     int64 `protobuf:"varint,2,opt,name=timeout_ms,json=timeoutMs,proto3" json:"timeout_ms,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -679,8 +678,8 @@ func (x *Tracking) GetTimeoutMs() int64 {
 	return 0
 }
 
-// SendReceipt tells a sender what became of a send that carried a request_id:
-// one per accepted send. A refused send gets an ErrorResponse instead.
+// SendReceipt reports the outcome of a send that had a request_id; each accepted send gets one. A
+// rejected send gets an ErrorResponse instead.
 type SendReceipt struct {
 	state     protoimpl.MessageState `protogen:"open.v1"`
 	RequestId string                 `protobuf:"bytes,1,opt,name=request_id,json=requestId,proto3" json:"request_id,omitempty"`
@@ -801,14 +800,14 @@ type IncomingMessage struct {
 	TimestampMs int64 `protobuf:"varint,101,opt,name=timestamp_ms,json=timestampMs,proto3" json:"timestamp_ms,omitempty"`
 	// The address that it was sent to.
 	Topic string `protobuf:"bytes,102,opt,name=topic,proto3" json:"topic,omitempty"`
-	// Set on deliveries that are to be acknowledged; starts at 1 and rises by one
-	// within a session.
+	// Set on deliveries that need an acknowledgement; starts at 1 and increases by one within a
+	// session.
 	DeliveryId uint64 `protobuf:"varint,103,opt,name=delivery_id,json=deliveryId,proto3" json:"delivery_id,omitempty"`
 	// It may have been delivered before.
 	Redelivered bool              `protobuf:"varint,104,opt,name=redelivered,proto3" json:"redelivered,omitempty"`
 	Subject     string            `protobuf:"bytes,105,opt,name=subject,proto3" json:"subject,omitempty"`
 	Metadata    map[string]string `protobuf:"bytes,106,rep,name=metadata,proto3" json:"metadata,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"bytes,2,opt,name=value"`
-	// Entry offset x 1024 + index in the entry; absent where not known, and 0 is a position.
+	// Entry offset x 1024 + index in the entry. Absent if unknown; 0 is a valid position.
 	Position *uint64 `protobuf:"varint,107,opt,name=position,proto3,oneof" json:"position,omitempty"`
 	// The number of earlier attempts that failed by a nack or a crash.
 	FailedAttempts uint32 `protobuf:"varint,108,opt,name=failed_attempts,json=failedAttempts,proto3" json:"failed_attempts,omitempty"`
@@ -944,8 +943,8 @@ func (x *IncomingMessage) GetFailedAttempts() uint32 {
 	return 0
 }
 
-// MessageEnvelope is a message as it is stored in the log. Everything but the payload
-// and what SendMessage gives is written by the gateway.
+// MessageEnvelope is a message as stored in the log. The gateway sets all fields that do not come
+// from SendMessage.
 type MessageEnvelope struct {
 	state           protoimpl.MessageState `protogen:"open.v1"`
 	Source          string                 `protobuf:"bytes,1,opt,name=source,proto3" json:"source,omitempty"`
@@ -957,26 +956,28 @@ type MessageEnvelope struct {
 	OnBehalfSubject *PrincipalRef          `protobuf:"bytes,7,opt,name=on_behalf_subject,json=onBehalfSubject,proto3" json:"on_behalf_subject,omitempty"`
 	MessageId       string                 `protobuf:"bytes,100,opt,name=message_id,json=messageId,proto3" json:"message_id,omitempty"`
 	Subject         string                 `protobuf:"bytes,101,opt,name=subject,proto3" json:"subject,omitempty"`
-	// The address; logs are shared by many.
+	// The address; many addresses share one log.
 	Topic string `protobuf:"bytes,102,opt,name=topic,proto3" json:"topic,omitempty"`
 	// The boot id of the gateway that accepted it.
 	Origin uint64 `protobuf:"fixed64,103,opt,name=origin,proto3" json:"origin,omitempty"`
-	// Rises with each envelope that the origin accepts for one partition; may leave holes.
+	// Increases with each envelope that the origin accepts for one partition; may have gaps.
 	OriginSeq uint64 `protobuf:"varint,104,opt,name=origin_seq,json=originSeq,proto3" json:"origin_seq,omitempty"`
 	// Unix milliseconds; 0 means never.
 	ExpiresAtMs int64                `protobuf:"varint,105,opt,name=expires_at_ms,json=expiresAtMs,proto3" json:"expires_at_ms,omitempty"`
 	Kind        MessageEnvelope_Kind `protobuf:"varint,106,opt,name=kind,proto3,enum=aether.v1.MessageEnvelope_Kind" json:"kind,omitempty"`
-	// The gateway drew the message id, so that it never comes again. Not set in what older
-	// versions stored, whoever the id is from.
+	// The gateway generated the message id, so it has no duplicates. Never set in envelopes from
+	// older versions.
 	MessageIdDrawn bool `protobuf:"varint,107,opt,name=message_id_drawn,json=messageIdDrawn,proto3" json:"message_id_drawn,omitempty"`
-	// How often the workspace of the address, else that of the message, had been created anew when it was accepted.
+	// The workspace generation at acceptance: how often the address's workspace, or else the
+	// message's, had been recreated.
 	WorkspaceEra uint32 `protobuf:"varint,108,opt,name=workspace_era,json=workspaceEra,proto3" json:"workspace_era,omitempty"`
-	// Whose votes the sender waits for: FIRST or ALL; unspecified if it waits for none. Whoever
-	// gives the message to a receiver tells the origin how that votes.
+	// The tracking mode: FIRST or ALL; unspecified for an untracked send. The delivering gateway
+	// reports the receiver's ack or nack to the origin.
 	Tracking TrackingMode `protobuf:"varint,109,opt,name=tracking,proto3,enum=aether.v1.TrackingMode" json:"tracking,omitempty"`
-	// Unix milliseconds; votes that come later are not told any more.
+	// Unix milliseconds; later acks and nacks are not reported.
 	TrackedUntilMs int64 `protobuf:"varint,110,opt,name=tracked_until_ms,json=trackedUntilMs,proto3" json:"tracked_until_ms,omitempty"`
-	// expires_at_ms is the retention of the address, not the sender's will: who misses it is told.
+	// expires_at_ms comes from the address's retention, not from the sender's TTL. A receiver that
+	// misses the message is notified.
 	ExpiresByRetention bool `protobuf:"varint,111,opt,name=expires_by_retention,json=expiresByRetention,proto3" json:"expires_by_retention,omitempty"`
 	// The pool had no consumers when the gateway accepted the message; workers skip it.
 	NoConsumers   bool `protobuf:"varint,112,opt,name=no_consumers,json=noConsumers,proto3" json:"no_consumers,omitempty"`
@@ -1290,9 +1291,9 @@ func (x *MetricEntry) GetQty() float64 {
 // DeliveryAck acknowledges deliveries; only sessions in CLIENT mode send it.
 type DeliveryAck struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
-	// Acknowledges every delivery_id up to and with this one; 0 acknowledges nothing.
+	// Acknowledges every delivery_id up to and including this one; 0 acknowledges nothing.
 	UpTo uint64 `protobuf:"varint,1,opt,name=up_to,json=upTo,proto3" json:"up_to,omitempty"`
-	// Acknowledges single ones.
+	// Acknowledges individual deliveries.
 	Ids  []uint64 `protobuf:"varint,2,rep,packed,name=ids,proto3" json:"ids,omitempty"`
 	Nack []*Nack  `protobuf:"bytes,3,rep,name=nack,proto3" json:"nack,omitempty"`
 	// Extension urn:aether:jobs. Pool jobs that no handler has started. They return to
@@ -1301,8 +1302,8 @@ type DeliveryAck struct {
 	Released []uint64 `protobuf:"varint,4,rep,packed,name=released,proto3" json:"released,omitempty"`
 	// Extension urn:aether:jobs. Replaces the worker's prefetch.
 	Prefetch *Prefetch `protobuf:"bytes,5,opt,name=prefetch,proto3" json:"prefetch,omitempty"`
-	// Extension urn:aether:jobs. The client is closing on purpose. The end of this session
-	// is no crash, and its jobs return to the pool at once. It may be the only field.
+	// Extension urn:aether:jobs. The client is closing on purpose. The end of this session does not
+	// count as a crash, and its jobs return to the pool at once. It may be the only field.
 	Closing       bool `protobuf:"varint,6,opt,name=closing,proto3" json:"closing,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -1386,7 +1387,7 @@ type Nack struct {
 	DeliveryId uint64                 `protobuf:"varint,1,opt,name=delivery_id,json=deliveryId,proto3" json:"delivery_id,omitempty"`
 	// The gateway truncates it to 16 KiB.
 	Reason string `protobuf:"bytes,2,opt,name=reason,proto3" json:"reason,omitempty"`
-	// True: deliver it again, later. False: it is done with.
+	// If true, the gateway redelivers the message later. If false, it does not.
 	Requeue bool `protobuf:"varint,3,opt,name=requeue,proto3" json:"requeue,omitempty"`
 	// The delay before the next attempt, at most one hour; 0 means the backoff of the
 	// retry policy.
@@ -1543,7 +1544,8 @@ func (x *DeadLetterNotice) GetFailedBy() string {
 	return ""
 }
 
-// HistoryGap tells a receiver, before the next message of the address, that some were lost.
+// HistoryGap notifies a receiver that messages were lost. It precedes the next message of the
+// address.
 type HistoryGap struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	Topic string                 `protobuf:"bytes,1,opt,name=topic,proto3" json:"topic,omitempty"`
@@ -1630,7 +1632,8 @@ func (x *HistoryGap) GetDroppedBytes() uint64 {
 	return 0
 }
 
-// MessageStatusRequest asks where a message is: for its sender, its receiver, operators.
+// MessageStatusRequest asks for the status of a message. Its sender, its receiver and operators may
+// ask.
 type MessageStatusRequest struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	RequestId     string                 `protobuf:"bytes,1,opt,name=request_id,json=requestId,proto3" json:"request_id,omitempty"`

@@ -4,7 +4,7 @@
 // 	protoc        (unknown)
 // source: aether/v1/progress.proto
 
-// Progress of running work, reported by workers and shown to those who wait.
+// Progress reports from workers, and the updates that subscribers receive.
 
 package aetherv1
 
@@ -23,7 +23,7 @@ const (
 	_ = protoimpl.EnforceVersion(protoimpl.MaxVersion - 20)
 )
 
-// ProgressKind says what sort of work is reported on.
+// ProgressKind is the kind of work that a report describes.
 type ProgressKind int32
 
 const (
@@ -77,7 +77,7 @@ func (ProgressKind) EnumDescriptor() ([]byte, []int) {
 	return file_aether_v1_progress_proto_rawDescGZIP(), []int{0}
 }
 
-// ProgressReport is what a worker reports.
+// ProgressReport is a worker's report of its progress.
 type ProgressReport struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// Empty: progress that belongs to no task.
@@ -89,7 +89,7 @@ type ProgressReport struct {
 	// of max_payload_bytes, whichever is less.
 	Summary string        `protobuf:"bytes,4,opt,name=summary,proto3" json:"summary,omitempty"`
 	Step    *ProgressStep `protobuf:"bytes,5,opt,name=step,proto3" json:"step,omitempty"`
-	// Set: only this identity sees it (for us::<user>, all windows of the user).
+	// If set, only this identity receives it (for us::<user>, all windows of the user).
 	Recipient     string            `protobuf:"bytes,6,opt,name=recipient,proto3" json:"recipient,omitempty"`
 	RequestId     string            `protobuf:"bytes,7,opt,name=request_id,json=requestId,proto3" json:"request_id,omitempty"`
 	Metadata      map[string]string `protobuf:"bytes,8,rep,name=metadata,proto3" json:"metadata,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"bytes,2,opt,name=value"`
@@ -191,7 +191,7 @@ func (x *ProgressReport) GetKind() ProgressKind {
 	return ProgressKind_PROGRESS_KIND_UNSPECIFIED
 }
 
-// ProgressStep is the step that the work is at.
+// ProgressStep is the current step of the work.
 type ProgressStep struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Name          string                 `protobuf:"bytes,1,opt,name=name,proto3" json:"name,omitempty"`
@@ -268,7 +268,7 @@ func (x *ProgressStep) GetStepType() string {
 	return ""
 }
 
-// ProgressUpdate is a report as others see it.
+// ProgressUpdate is a report as subscribers receive it.
 type ProgressUpdate struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// The authenticated address of the reporter.

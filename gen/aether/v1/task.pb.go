@@ -36,16 +36,16 @@ const (
 
 // TaskAssignmentMode says how a worker is found.
 //
-// Zero is a mode here: clients that predate this file send it so.
+// Zero is a valid mode, because older clients send it.
 // buf:lint:ignore ENUM_ZERO_VALUE_SUFFIX
 type TaskAssignmentMode int32
 
 const (
 	// The creator works on it.
 	TaskAssignmentMode_TASK_ASSIGNMENT_MODE_SELF_ASSIGN TaskAssignmentMode = 0
-	// One identity, started if it is offline.
+	// One identity, launched on demand if it is offline.
 	TaskAssignmentMode_TASK_ASSIGNMENT_MODE_TARGETED TaskAssignmentMode = 1
-	// One willing worker of an implementation.
+	// One available worker of an implementation.
 	TaskAssignmentMode_TASK_ASSIGNMENT_MODE_POOL TaskAssignmentMode = 2
 )
 
@@ -90,7 +90,7 @@ func (TaskAssignmentMode) EnumDescriptor() ([]byte, []int) {
 	return file_aether_v1_task_proto_rawDescGZIP(), []int{0}
 }
 
-// TaskClass is a coarse sort of work.
+// TaskClass is a coarse category of work.
 type TaskClass int32
 
 const (
@@ -202,7 +202,7 @@ func (TaskPriority) EnumDescriptor() ([]byte, []int) {
 	return file_aether_v1_task_proto_rawDescGZIP(), []int{2}
 }
 
-// TaskStatus is where a task stands. Assigned and starting show as QUEUED, a paused
+// TaskStatus is the state of a task. Assigned and starting tasks appear as QUEUED, and a paused
 // task as WAITING_INPUT with paused_at.
 type TaskStatus int32
 
@@ -389,7 +389,7 @@ func (WaitReason) EnumDescriptor() ([]byte, []int) {
 
 // OpType selects the query.
 //
-// Zero is an operation here: clients that predate this file send it so.
+// Zero is a valid operation, because older clients send it.
 // buf:lint:ignore ENUM_ZERO_VALUE_SUFFIX
 type TaskQuery_OpType int32
 
@@ -439,7 +439,7 @@ func (TaskQuery_OpType) EnumDescriptor() ([]byte, []int) {
 
 // OpType selects the transition.
 //
-// Zero is an operation here: clients that predate this file send it so.
+// Zero is a valid operation, because older clients send it.
 // buf:lint:ignore ENUM_ZERO_VALUE_SUFFIX
 type TaskOperation_OpType int32
 
@@ -558,7 +558,7 @@ func (TaskSubscriptionOperation_OpType) EnumDescriptor() ([]byte, []int) {
 	return file_aether_v1_task_proto_rawDescGZIP(), []int{14, 0}
 }
 
-// CreateTaskRequest makes a task. It is answered whenever request_id is set.
+// CreateTaskRequest creates a task. The gateway responds if request_id is set.
 type CreateTaskRequest struct {
 	state          protoimpl.MessageState `protogen:"open.v1"`
 	TaskType       string                 `protobuf:"bytes,1,opt,name=task_type,json=taskType,proto3" json:"task_type,omitempty"`
@@ -574,13 +574,13 @@ type CreateTaskRequest struct {
 	TargetImplementation string                `protobuf:"bytes,8,opt,name=target_implementation,json=targetImplementation,proto3" json:"target_implementation,omitempty"`
 	Authorization        *AuthorizationContext `protobuf:"bytes,9,opt,name=authorization,proto3" json:"authorization,omitempty"`
 	RequestId            string                `protobuf:"bytes,10,opt,name=request_id,json=requestId,proto3" json:"request_id,omitempty"`
-	// Asks for a task token for this identity; needs the manage right there.
+	// Requests a task token for this identity; requires the manage permission on it.
 	TargetIdentity string       `protobuf:"bytes,11,opt,name=target_identity,json=targetIdentity,proto3" json:"target_identity,omitempty"`
 	TaskClass      TaskClass    `protobuf:"varint,12,opt,name=task_class,json=taskClass,proto3,enum=aether.v1.TaskClass" json:"task_class,omitempty"`
 	ContextId      string       `protobuf:"bytes,13,opt,name=context_id,json=contextId,proto3" json:"context_id,omitempty"`
 	RetryPolicy    *RetryPolicy `protobuf:"bytes,14,opt,name=retry_policy,json=retryPolicy,proto3" json:"retry_policy,omitempty"`
 	Priority       TaskPriority `protobuf:"varint,15,opt,name=priority,proto3,enum=aether.v1.TaskPriority" json:"priority,omitempty"`
-	// A repeated one returns the first task.
+	// A retry with the same key returns the original task.
 	IdempotencyKey  string               `protobuf:"bytes,16,opt,name=idempotency_key,json=idempotencyKey,proto3" json:"idempotency_key,omitempty"`
 	CorrelationId   string               `protobuf:"bytes,17,opt,name=correlation_id,json=correlationId,proto3" json:"correlation_id,omitempty"`
 	RootTaskId      string               `protobuf:"bytes,18,opt,name=root_task_id,json=rootTaskId,proto3" json:"root_task_id,omitempty"`
@@ -875,7 +875,7 @@ func (x *CreateTaskResponse) GetAuthorityGrantId() string {
 	return ""
 }
 
-// RetryPolicy says when a failed task is tried again.
+// RetryPolicy controls the retries of a failed task.
 type RetryPolicy struct {
 	state          protoimpl.MessageState `protogen:"open.v1"`
 	MaxAttempts    int32                  `protobuf:"varint,1,opt,name=max_attempts,json=maxAttempts,proto3" json:"max_attempts,omitempty"`
@@ -983,7 +983,7 @@ type TaskCompletionEvent struct {
 	state     protoimpl.MessageState `protogen:"open.v1"`
 	Enabled   bool                   `protobuf:"varint,1,opt,name=enabled,proto3" json:"enabled,omitempty"`
 	EventName string                 `protobuf:"bytes,2,opt,name=event_name,json=eventName,proto3" json:"event_name,omitempty"`
-	// None: every final status.
+	// Empty means every terminal status.
 	OnStatuses    []TaskStatus `protobuf:"varint,3,rep,packed,name=on_statuses,json=onStatuses,proto3,enum=aether.v1.TaskStatus" json:"on_statuses,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -1040,7 +1040,7 @@ func (x *TaskCompletionEvent) GetOnStatuses() []TaskStatus {
 	return nil
 }
 
-// TaskAssignment hands a task to a worker, or to an orchestrator that is to start one.
+// TaskAssignment assigns a task to a worker, or to an orchestrator that must launch one.
 type TaskAssignment struct {
 	state      protoimpl.MessageState `protogen:"open.v1"`
 	TaskId     string                 `protobuf:"bytes,1,opt,name=task_id,json=taskId,proto3" json:"task_id,omitempty"`
@@ -1290,7 +1290,7 @@ func (x *TaskQuery) GetRequestId() string {
 	return ""
 }
 
-// TaskFilter narrows a list; what is unset does not narrow.
+// TaskFilter narrows a list; unset fields match all.
 type TaskFilter struct {
 	state                      protoimpl.MessageState `protogen:"open.v1"`
 	Status                     TaskStatus             `protobuf:"varint,1,opt,name=status,proto3,enum=aether.v1.TaskStatus" json:"status,omitempty"`
@@ -1311,7 +1311,7 @@ type TaskFilter struct {
 	ExcludeStatuses            []TaskStatus           `protobuf:"varint,16,rep,packed,name=exclude_statuses,json=excludeStatuses,proto3,enum=aether.v1.TaskStatus" json:"exclude_statuses,omitempty"`
 	CreatorActor               *PrincipalRef          `protobuf:"bytes,17,opt,name=creator_actor,json=creatorActor,proto3" json:"creator_actor,omitempty"`
 	StatusTimestampAfterUnixMs int64                  `protobuf:"varint,18,opt,name=status_timestamp_after_unix_ms,json=statusTimestampAfterUnixMs,proto3" json:"status_timestamp_after_unix_ms,omitempty"`
-	// next_page_token of the page before.
+	// The next_page_token of the previous page.
 	PageToken string `protobuf:"bytes,19,opt,name=page_token,json=pageToken,proto3" json:"page_token,omitempty"`
 	// Children of parent_task_id at any depth.
 	IncludeDescendants bool         `protobuf:"varint,20,opt,name=include_descendants,json=includeDescendants,proto3" json:"include_descendants,omitempty"`
@@ -1831,7 +1831,7 @@ type TaskInfo struct {
 	ParentTaskId           string            `protobuf:"bytes,23,opt,name=parent_task_id,json=parentTaskId,proto3" json:"parent_task_id,omitempty"`
 	TaskClass              TaskClass         `protobuf:"varint,24,opt,name=task_class,json=taskClass,proto3,enum=aether.v1.TaskClass" json:"task_class,omitempty"`
 	DisconnectedAt         int64             `protobuf:"varint,25,opt,name=disconnected_at,json=disconnectedAt,proto3" json:"disconnected_at,omitempty"`
-	// How long a worker that dropped out may take to come back.
+	// How long a disconnected worker may take to reconnect.
 	GraceWindowMs   int64                `protobuf:"varint,26,opt,name=grace_window_ms,json=graceWindowMs,proto3" json:"grace_window_ms,omitempty"`
 	WaitSpec        *WaitSpec            `protobuf:"bytes,27,opt,name=wait_spec,json=waitSpec,proto3" json:"wait_spec,omitempty"`
 	DependsOn       []string             `protobuf:"bytes,28,rep,name=depends_on,json=dependsOn,proto3" json:"depends_on,omitempty"`
@@ -2121,7 +2121,7 @@ type WaitSpec struct {
 	InputMatch         map[string]string      `protobuf:"bytes,3,rep,name=input_match,json=inputMatch,proto3" json:"input_match,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"bytes,2,opt,name=value"`
 	AuthorityRequestId string                 `protobuf:"bytes,4,opt,name=authority_request_id,json=authorityRequestId,proto3" json:"authority_request_id,omitempty"`
 	DependsOn          []string               `protobuf:"bytes,5,rep,name=depends_on,json=dependsOn,proto3" json:"depends_on,omitempty"`
-	// The first of depends_on wakes it, not the last.
+	// Wake when any task in depends_on ends, instead of all.
 	WakeOnAny           bool                   `protobuf:"varint,6,opt,name=wake_on_any,json=wakeOnAny,proto3" json:"wake_on_any,omitempty"`
 	TimeoutMs           int64                  `protobuf:"varint,7,opt,name=timeout_ms,json=timeoutMs,proto3" json:"timeout_ms,omitempty"`
 	ScheduledWakeUnixMs int64                  `protobuf:"varint,8,opt,name=scheduled_wake_unix_ms,json=scheduledWakeUnixMs,proto3" json:"scheduled_wake_unix_ms,omitempty"`
@@ -2292,7 +2292,7 @@ func (x *HibernationDescriptor) GetEscalationPolicy() string {
 	return ""
 }
 
-// TaskHibernated tells a worker that its task was put to sleep.
+// TaskHibernated notifies a worker that its task is hibernated.
 type TaskHibernated struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	TaskId        string                 `protobuf:"bytes,1,opt,name=task_id,json=taskId,proto3" json:"task_id,omitempty"`
@@ -2350,7 +2350,7 @@ type TaskSubscriptionOperation struct {
 	state  protoimpl.MessageState           `protogen:"open.v1"`
 	Op     TaskSubscriptionOperation_OpType `protobuf:"varint,1,opt,name=op,proto3,enum=aether.v1.TaskSubscriptionOperation_OpType" json:"op,omitempty"`
 	TaskId string                           `protobuf:"bytes,2,opt,name=task_id,json=taskId,proto3" json:"task_id,omitempty"`
-	// Also its descendants.
+	// Include its descendants.
 	Recursive            bool   `protobuf:"varint,3,opt,name=recursive,proto3" json:"recursive,omitempty"`
 	ClientRequestId      string `protobuf:"bytes,4,opt,name=client_request_id,json=clientRequestId,proto3" json:"client_request_id,omitempty"`
 	StartTimestampUnixMs int64  `protobuf:"varint,5,opt,name=start_timestamp_unix_ms,json=startTimestampUnixMs,proto3" json:"start_timestamp_unix_ms,omitempty"`
@@ -2902,8 +2902,8 @@ func (x *TaskAuthorityRequestEventRelay) GetEvent() *AuthorityRequestEvent {
 	return nil
 }
 
-// WorkflowOperation travels both ways; upstream it is refused with ERR_NOT_IMPLEMENTED.
-// Its fields are not settled; those that a peer sends are kept as unknown fields.
+// WorkflowOperation is reserved in both directions; the gateway rejects it with
+// ERR_NOT_IMPLEMENTED. Its fields are not defined yet and are kept as unknown fields.
 type WorkflowOperation struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	unknownFields protoimpl.UnknownFields
@@ -2940,8 +2940,8 @@ func (*WorkflowOperation) Descriptor() ([]byte, []int) {
 	return file_aether_v1_task_proto_rawDescGZIP(), []int{21}
 }
 
-// WorkflowResponse travels both ways; upstream it is refused with ERR_NOT_IMPLEMENTED.
-// Its fields are not settled; those that a peer sends are kept as unknown fields.
+// WorkflowResponse is reserved in both directions; the gateway rejects it with ERR_NOT_IMPLEMENTED.
+// Its fields are not defined yet and are kept as unknown fields.
 type WorkflowResponse struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	unknownFields protoimpl.UnknownFields

@@ -99,9 +99,9 @@ func (p *Presence) beat(ctx context.Context) error {
 	switch {
 	case ctx.Err() != nil:
 	case err != nil && before == nil:
-		p.log.Warn("presence: no heartbeat", "error", err)
+		p.log.Warn("presence: heartbeat failed", "error", err)
 	case err == nil && before != nil:
-		p.log.Info("presence: heartbeats again")
+		p.log.Info("presence: heartbeat recovered")
 	}
 	if err == nil {
 		p.flush(ctx)
@@ -187,7 +187,7 @@ func (p *Presence) changeIncarnation(is string) {
 	p.dir.enter(is)
 	p.wantScan()
 	if !first {
-		p.log.Warn("presence: Redis has lost its state; leases are registered again", "leases", leases)
+		p.log.Warn("presence: Redis lost its state; re-registering leases", "leases", leases)
 	}
 }
 
@@ -242,7 +242,7 @@ func (p *Presence) register(ctx context.Context, incarnation string, known bool)
 
 // errUnsettled says that Redis lost its state again, while leases were
 // registered.
-var errUnsettled = errors.New("Redis changes while leases are registered")
+var errUnsettled = errors.New("Redis changed during lease registration")
 
 // lose ends a lease that another session has, if it is still this gateway's
 // and its epoch is below a later one (0: any).

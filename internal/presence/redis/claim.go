@@ -148,7 +148,7 @@ func (p *Presence) adopt(a *attempt, epoch uint64, preds []string, g presence.Gr
 	defer p.mu.Unlock()
 	if p.closed || p.fence != a.fence || a.fence.Fenced() {
 		p.drops[a.SessionID] = ""
-		return presence.Grant{}, &presence.UnavailableError{Reason: "the gateway was fenced meanwhile", RetryAfter: p.o.Beat}
+		return presence.Grant{}, &presence.UnavailableError{Reason: "the gateway was fenced during the request", RetryAfter: p.o.Beat}
 	}
 	if p.pending[a.SessionID] {
 		p.drops[a.SessionID] = ""
@@ -171,7 +171,7 @@ func (p *Presence) adopt(a *attempt, epoch uint64, preds []string, g presence.Gr
 func (p *Presence) unknown(ctx context.Context, a *attempt, err error) error {
 	fault := p.fault(err)
 	if errors.Is(err, goredis.ErrPoolTimeout) {
-		return &presence.UnavailableError{Reason: "too many claims at once"} // it was not sent
+		return &presence.UnavailableError{Reason: "too many concurrent lease requests"} // it was not sent
 	}
 	p.mu.Lock()
 	p.drops[a.SessionID] = ""
@@ -198,7 +198,7 @@ func (p *Presence) refusal(a *attempt, r reply) error {
 		return &presence.HeldError{SessionID: r.text(0)}
 	case statusWait:
 		return &presence.UnavailableError{
-			Reason: "Redis is new; gateways register what they hold", RetryAfter: time.Duration(r.number(0)) * time.Millisecond,
+			Reason: "Redis has no state yet; gateways are re-registering their leases", RetryAfter: time.Duration(r.number(0)) * time.Millisecond,
 		}
 	case statusUsed, statusTomb:
 		return errUsed
@@ -272,7 +272,7 @@ func (p *Presence) Confirm(lease presence.Lease) {
 // Mark implements [presence.Registry].
 func (p *Presence) Mark(lease presence.Lease, watermark []byte) error {
 	if len(watermark) > presence.MaxWatermark {
-		return fmt.Errorf("%w: a watermark of %d bytes, %d are allowed", presence.ErrInvalid, len(watermark), presence.MaxWatermark)
+		return fmt.Errorf("%w: a watermark of %d bytes; the limit is %d", presence.ErrInvalid, len(watermark), presence.MaxWatermark)
 	}
 	p.mu.Lock()
 	defer p.mu.Unlock()

@@ -95,4 +95,4 @@ func digit(b bool) string {
 	return "0"
 }
 
-var errNoHeartbeat = errors.New("Redis knows no heartbeat of this gateway, or has lost its state")
+var errNoHeartbeat = errors.New("Redis has no heartbeat from this gateway, or has lost its state")

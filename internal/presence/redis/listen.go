@@ -199,7 +199,7 @@ func (p *Presence) restoreMissing(before []*held) {
 		p.mu.Unlock()
 	}
 	if missing > 0 {
-		p.log.Warn("presence: leases are missing in Redis and are registered again", "leases", missing)
+		p.log.Warn("presence: leases are missing in Redis; re-registering them", "leases", missing)
 		p.hurry()
 	}
 }

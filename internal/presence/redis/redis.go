@@ -148,7 +148,7 @@ func New(o Options) (*Presence, error) {
 	}
 	setDefault(&o.ID, newID(), o.ID == "")
 	if strings.ContainsFunc(o.ID, func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) }) {
-		return nil, errors.New("presence: the id of the process is not of letters and digits")
+		return nil, errors.New("presence: the process id must be alphanumeric")
 	}
 	setDefault(&o.Logger, slog.New(slog.NewTextHandler(io.Discard, nil)), o.Logger == nil)
 	setDefault(&o.PoolSize, defaultPool, o.PoolSize <= 0)
@@ -260,7 +260,7 @@ func (p *Presence) Status() error {
 		return err
 	}
 	if left := p.graceUntil.Sub(p.o.now()); left > 0 {
-		return &presence.UnavailableError{Reason: "Redis is new; gateways register what they hold", RetryAfter: left}
+		return &presence.UnavailableError{Reason: "Redis has no state yet; gateways are re-registering their leases", RetryAfter: left}
 	}
 	return nil
 }
@@ -280,7 +280,7 @@ func (p *Presence) ready() error {
 			Reason: p.down.Error(), RetryAfter: p.o.Beat, Refused: errors.As(p.down, &fault) && fault.refused,
 		}
 	case p.fence == nil || p.fence.Fenced():
-		return &presence.UnavailableError{Reason: "no heartbeat was confirmed lately", RetryAfter: p.o.Beat}
+		return &presence.UnavailableError{Reason: "no recent heartbeat was confirmed", RetryAfter: p.o.Beat}
 	}
 	return nil
 }

@@ -84,7 +84,7 @@ func (p *Presence) unencrypted(ctx context.Context) bool {
 	return bytes.HasPrefix(answer[:n], []byte("+")) || bytes.HasPrefix(answer[:n], []byte("-"))
 }
 
-var errUnencrypted = &faultError{text: "the server answers without TLS: write redis://, or the port on which it speaks TLS", refused: true}
+var errUnencrypted = &faultError{text: "the server does not use TLS on this port: use redis://, or its TLS port", refused: true}
 
 // warnOfEviction tells the log if the server would throw leases away.
 func (p *Presence) warnOfEviction(ctx context.Context) {

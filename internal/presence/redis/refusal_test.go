@@ -48,7 +48,7 @@ func TestRefused(t *testing.T) {
 	for name, tt := range map[string]struct{ url, says string }{
 		"a user that does not exist":       {"redis://nobody:pw-hidden@" + addr + "/0", "WRONGPASS"},
 		"a database that does not exist":   {"redis://" + addr + "/4000", "DB index"},
-		"TLS, which the server lacks":      {"rediss://" + addr + "/0", "answers without TLS"},
+		"TLS, which the server lacks":      {"rediss://" + addr + "/0", "does not use TLS"},
 		"a certificate that nobody trusts": {"rediss://" + secured(t) + "/0", "certificate"},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -63,7 +63,7 @@ func TestRefused(t *testing.T) {
 	for url, says := range map[string]string{
 		"redis://" + addr + "/0":            "NOAUTH",
 		"redis://:pw-hidden@" + addr + "/0": "WRONGPASS",
-		"rediss://" + addr + "/0":           "answers without TLS",
+		"rediss://" + addr + "/0":           "does not use TLS",
 	} {
 		if away := status(t, w, url); !away.Refused || !strings.Contains(away.Reason, says) {
 			t.Errorf("%s: refused %v, because %q; want %q", url, away.Refused, away.Reason, says)

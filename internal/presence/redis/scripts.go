@@ -74,7 +74,7 @@ const (
 	statusLate   = "LATE"  // a later round has been
 )
 
-var errReply = errors.New("a script answered in an unknown form")
+var errReply = errors.New("unexpected response from a script")
 
 // reply is what a script returned: a status, and values behind it. A getter
 // for what is not there returns the zero value and sets bad.

@@ -12,7 +12,7 @@ import (
 
 // ErrNotAlone is returned by [Store.BeAlone] while another gateway serves on
 // the database, and by [Store.BeAmong] while one does that must be alone.
-var ErrNotAlone = errors.New("postgres: another gateway serves on this database")
+var ErrNotAlone = errors.New("postgres: another gateway is using this database")
 
 // aloneKey is the advisory lock of the one gateway that serves alone, which
 // those that share leases hold together.

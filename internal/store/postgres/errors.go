@@ -13,8 +13,7 @@ import (
 
 // ErrURL is returned for a database URL that cannot be used. It does not say
 // more, because whatever is wrong in it might be the password.
-var ErrURL = errors.New("postgres: the database URL cannot be parsed, " +
-	"it has the form postgres://user:password@host:port/database")
+var ErrURL = errors.New("postgres: the database URL cannot be parsed; expected postgres://user:password@host:port/database")
 
 // Error is a failed call. Its text does not contain the password; the error
 // that it wraps might.
@@ -75,7 +74,7 @@ func describe(err error) string {
 func (s *Store) late(caller, call context.Context, err error) error {
 	// The driver's own timers for the same moment may be first.
 	if err != nil && (call.Err() != nil || errors.Is(err, context.DeadlineExceeded)) && caller.Err() == nil {
-		return fmt.Errorf("no answer within %v: %w", s.o.Timeout, err)
+		return fmt.Errorf("no response within %v: %w", s.o.Timeout, err)
 	}
 	return err
 }

@@ -310,7 +310,7 @@ func TestHangingDatabase(t *testing.T) {
 			continue
 		}
 		// The second is said when it is noticed first that a connection gets no answer.
-		if text := err.Error(); !strings.Contains(text, "no answer within 300ms") && !strings.Contains(text, "no connection as user") {
+		if text := err.Error(); !strings.Contains(text, "no response within 300ms") && !strings.Contains(text, "no connection as user") {
 			t.Errorf("%s: %v", name, err)
 		}
 	}

@@ -61,7 +61,7 @@ func Open(ctx context.Context, file *sqlitefile.File, o Options) (*Store, error)
 	}
 	hub, ok := shared.(*feed.Hub)
 	if !ok {
-		return nil, failed("open", errors.New("what the file's users share is something else"))
+		return nil, failed("open", errors.New("the file's shared state has an unexpected type"))
 	}
 	return &Store{Tables: tables.New(database{file, hub}, tables.Options{Now: o.Now, Batch: batch}), hub: hub, file: file}, nil
 }

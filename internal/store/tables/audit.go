@@ -53,7 +53,7 @@ func (t *Tables) RecordAudit(ctx context.Context, records []store.AuditRecord) e
 				texts[j][i] = text
 			}
 		}
-		_, err := t.bulk(ctx, "record what happened", recordAudit, n,
+		_, err := t.bulk(ctx, "write audit records", recordAudit, n,
 			texts[0], seqs, ats, texts[1], texts[2], texts[3], texts[4], texts[5], texts[6], texts[7], texts[8], counts)
 		if err != nil {
 			return err
@@ -80,7 +80,7 @@ func (t *Tables) AuditRecords(ctx context.Context, f store.AuditFilter, limit in
 	}
 	args := []any{since, before.At.UnixMilli(), before.Origin, int64(before.Seq), f.Kind, f.Actor, max(limit, 1)}
 	var all []store.AuditRecord
-	err := t.db.Read(ctx, "read the audit", func(r Reader) error {
+	err := t.db.Read(ctx, "read the audit log", func(r Reader) error {
 		all = nil
 		return r.Query(selectAudit, args, func(scan Scan) error {
 			var x store.AuditRecord
@@ -99,5 +99,5 @@ func (t *Tables) AuditRecords(ctx context.Context, f store.AuditFilter, limit in
 
 // ExpireAudit implements [store.Audit].
 func (t *Tables) ExpireAudit(ctx context.Context, before time.Time) (int64, error) {
-	return t.expire(ctx, "expire the audit", expireAudit, before)
+	return t.expire(ctx, "expire audit records", expireAudit, before)
 }

@@ -57,7 +57,7 @@ const (
 )
 
 // errPresent has a change begin anew: somebody has made the key meanwhile.
-var errPresent = errors.New("the key is there by now")
+var errPresent = errors.New("the key was created concurrently")
 
 // kvAttempts bounds how often a change begins anew.
 const kvAttempts = 20
@@ -167,7 +167,7 @@ func (t *Tables) ChangeKV(ctx context.Context, space store.KVSpace, key string, 
 		}
 		return err
 	}
-	return errors.New("store: a key is made and removed again and again")
+	return errors.New("store: a key is repeatedly created and deleted concurrently")
 }
 
 func (t *Tables) changeKV(w Writer, space store.KVSpace, key string, account store.KVAccount,

@@ -196,7 +196,7 @@ func (t *Tables) Mark(ctx context.Context, identity, address string) (store.Mark
 		return store.Mark{}, err
 	}
 	var clean, ended *int64
-	err := t.db.Read(ctx, "read a mark", func(r Reader) error {
+	err := t.db.Read(ctx, "read a clean-close record", func(r Reader) error {
 		clean, ended = nil, nil
 		_, err := one(r, selectMark, []any{identity, address}, &clean, &ended)
 		return err
@@ -209,10 +209,10 @@ func (t *Tables) Mark(ctx context.Context, identity, address string) (store.Mark
 
 // ExpireMarks implements [store.Marks].
 func (t *Tables) ExpireMarks(ctx context.Context, before time.Time) (int64, error) {
-	return t.expire(ctx, "expire marks", expireMarks, before)
+	return t.expire(ctx, "expire clean-close records", expireMarks, before)
 }
 
 // CountMarks implements [store.Marks].
 func (t *Tables) CountMarks(ctx context.Context) (map[string]int64, error) {
-	return t.counts(ctx, "count marks", countMarks)
+	return t.counts(ctx, "count clean-close records", countMarks)
 }

@@ -101,7 +101,7 @@ func (t *Tables) RuleMembership(ctx context.Context, user, workspace string, r s
 		return err
 	}
 	now := t.now()
-	return t.db.Transact(ctx, "rule a membership", func(w Writer) error {
+	return t.db.Transact(ctx, "override a membership", func(w Writer) error {
 		number, err := take(w, membersCounter, 1)
 		if err != nil {
 			return err
@@ -131,7 +131,7 @@ func (t *Tables) Ruled(ctx context.Context, r store.Ruling) ([]store.Membership,
 	if r < store.Unruled || r > store.RuledOut {
 		return nil, store.ErrRuling
 	}
-	all, err := t.members(ctx, "list rulings", selectRuled, int64(r))
+	all, err := t.members(ctx, "list membership overrides", selectRuled, int64(r))
 	return memberships(all), err
 }
 

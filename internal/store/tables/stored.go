@@ -40,7 +40,7 @@ var saveStored = &Bulk{
 func (t *Tables) LoadStored(ctx context.Context, partition int) (store.StoredUsage, bool, error) {
 	var u store.StoredUsage
 	var found bool
-	err := t.db.Read(ctx, "load what is stored", func(r Reader) error {
+	err := t.db.Read(ctx, "load storage usage", func(r Reader) error {
 		u, found = store.StoredUsage{}, false
 		return r.Query(selectStored, []any{partition}, func(scan Scan) error {
 			var width, position int64
@@ -86,7 +86,7 @@ func (t *Tables) SaveStored(ctx context.Context, partition int, u store.StoredUs
 	}
 	now, width := t.now(), u.Width.Milliseconds()
 	var saved bool
-	err := t.db.Transact(ctx, "save what is stored", func(w Writer) error {
+	err := t.db.Transact(ctx, "save storage usage", func(w Writer) error {
 		saved = false
 		var was, position int64
 		known, err := one(w, selectStoredUpto, []any{partition}, &was, &position)
@@ -117,7 +117,7 @@ func (t *Tables) SaveStored(ctx context.Context, partition int, u store.StoredUs
 
 // ResetStored implements [store.Stored].
 func (t *Tables) ResetStored(ctx context.Context, partition int) error {
-	return t.db.Transact(ctx, "reset what is stored", func(w Writer) error {
+	return t.db.Transact(ctx, "reset storage usage", func(w Writer) error {
 		for _, query := range []string{deleteStored, deleteStoredUpto} {
 			if _, err := w.Exec(query, partition); err != nil {
 				return err

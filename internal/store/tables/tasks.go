@@ -256,7 +256,7 @@ func (t *Tables) UpdateTask(ctx context.Context, task store.Task) (store.Task, b
 
 // ToldTasks implements [store.Tasks].
 func (t *Tables) ToldTasks(ctx context.Context, revs map[string]int64) error {
-	return t.raiseTasks(ctx, "record that creators were told", tellTasks, revs)
+	return t.raiseTasks(ctx, "record creator notifications", tellTasks, revs)
 }
 
 // raiseTasks raises a number of some tasks.
@@ -282,7 +282,7 @@ func (t *Tables) WaitTask(ctx context.Context, id string, on []string) error {
 	if err := checkTexts(append([]string{id}, on...)...); err != nil {
 		return err
 	}
-	return t.db.Transact(ctx, "record for what a task waits", func(w Writer) error {
+	return t.db.Transact(ctx, "record a task's dependencies", func(w Writer) error {
 		if _, err := w.Exec(deleteWaits, id); err != nil {
 			return err
 		}
@@ -301,7 +301,7 @@ func (t *Tables) TaskWaiters(ctx context.Context, on, after string, limit int) (
 		return nil, err
 	}
 	var all []string
-	err := t.db.Read(ctx, "list who waits for a task", func(r Reader) error {
+	err := t.db.Read(ctx, "list a task's dependents", func(r Reader) error {
 		all = nil
 		return r.Query(selectWaiters, []any{on, after, max(limit, 1)}, func(scan Scan) error {
 			var id string
@@ -322,7 +322,7 @@ func (t *Tables) BeatTasks(ctx context.Context, beats []store.TaskBeat) error {
 	for _, b := range beats {
 		latest[b.ID] = max(latest[b.ID], millis(b.At))
 	}
-	return t.raiseTasks(ctx, "record signs of life of tasks", beatTasks, latest)
+	return t.raiseTasks(ctx, "record task heartbeats", beatTasks, latest)
 }
 
 // ExpireTasks implements [store.Tasks].

@@ -275,7 +275,7 @@ func (c *consumer) run() {
 			case c.began.Load():
 				look.Stop()
 			case c.from > 0 && c.part.reaches(c.from+1):
-				c.d.log.Warn("a consumer stands still, on a replica that lags perhaps, and is ended", "stream", c.part.name, "offset", c.from)
+				c.d.log.Warn("consumer stalled, possibly on a lagging replica; closing it", "stream", c.part.name, "offset", c.from)
 				c.silence()
 				c.end()
 				going = false

@@ -118,7 +118,7 @@ func Open(ctx context.Context, opts Options) (*Driver, error) {
 		if opts.Waiting != nil {
 			opts.Waiting(err)
 		} else {
-			d.log.Warn("the broker is not ready, trying again", "error", err, "pause", pause)
+			d.log.Warn("the broker is not ready; retrying", "error", err, "pause", pause)
 		}
 		timer := time.NewTimer(pause)
 		select {
@@ -146,7 +146,7 @@ func newDriver(opts Options) (*Driver, error) {
 		opts.MaxAge = defaultMaxAge
 	}
 	if opts.MaxAge < time.Second {
-		return nil, fmt.Errorf("%w: retention in age is below 1 s", ErrConfig)
+		return nil, fmt.Errorf("%w: the retention age is below 1 s", ErrConfig)
 	}
 	if opts.MaxBytes == 0 {
 		opts.MaxBytes = defaultMaxBytes
@@ -176,7 +176,7 @@ func newDriver(opts Options) (*Driver, error) {
 	seen := make(map[string]bool)
 	for _, name := range opts.Streams {
 		if strings.TrimSpace(name) == "" || len(name) > 255 || seen[name] {
-			return nil, fmt.Errorf("%w: stream name %q is empty, too long or there twice", ErrConfig, name)
+			return nil, fmt.Errorf("%w: stream name %q is empty, too long or duplicated", ErrConfig, name)
 		}
 		seen[name] = true
 		d.parts = append(d.parts, &partition{name: name})

@@ -73,7 +73,7 @@ func parseEndpoint(text string) (endpoint, error) {
 	}
 	// The library pastes the host into a URL and parses that.
 	if a, err := netip.ParseAddr(e.host); strings.Contains(e.host, ":") && (err != nil || a.Zone() != "") {
-		return endpoint{}, fmt.Errorf("%w: the host is no name and no address: an IPv6 address stands in brackets, and has no zone", ErrConfig)
+		return endpoint{}, fmt.Errorf("%w: invalid host: an IPv6 address needs brackets and must have no zone", ErrConfig)
 	}
 	if u.RawQuery != "" || u.Fragment != "" {
 		return endpoint{}, fmt.Errorf("%w: %s: the URL takes no parameters", ErrConfig, e.host)

@@ -190,7 +190,7 @@ func (d *Driver) declareOn(ctx context.Context, env *environment) ([]endpoint, e
 			if lookup != nil || !exists {
 				return nil, explain("declare stream "+p.name, host, err)
 			}
-			d.log.Warn("the stream exists with another retention or segment size; it is used as it is", "stream", p.name)
+			d.log.Warn("the stream exists with another retention or segment size; using it unchanged", "stream", p.name)
 			err = nil
 		}
 		if err != nil {

@@ -19,17 +19,17 @@ var (
 	// (or the stream's leader) advertises itself does not.
 	ErrAdvertisedHost = errors.New("the broker's advertised address cannot be reached")
 	// ErrAuthentication: user or password is wrong. Trying again is no use.
-	ErrAuthentication = errors.New("the broker refuses user or password")
+	ErrAuthentication = errors.New("the broker rejected the user or password")
 	// ErrAccess: the user may not use the virtual host or the stream. Trying
 	// again is no use.
-	ErrAccess = errors.New("the broker refuses access")
+	ErrAccess = errors.New("the broker denied access")
 	// ErrTLS: the broker does not speak TLS there, or shows a certificate that is
 	// not trusted. Trying again is no use.
 	ErrTLS = errors.New("the broker cannot be trusted")
 	// ErrStream: the stream does not exist or has no leader now.
 	ErrStream = errors.New("the stream is not available")
 	// ErrBroker: anything else that the broker or the client library reports.
-	ErrBroker = errors.New("the broker fails")
+	ErrBroker = errors.New("the broker failed")
 	// ErrTooLarge: an entry is larger than [MaxEntry].
 	ErrTooLarge = errors.New("rabbitmq: entry too large")
 	// ErrConfig: the options cannot be used.
@@ -48,11 +48,10 @@ type Error struct {
 // hints tell what to look at; they are for people who set up a broker.
 var hints = map[error]string{
 	ErrUnreachable: "check host and port (5552 by default) and that the plugin rabbitmq_stream is enabled",
-	ErrAdvertisedHost: "set stream.advertised_host and stream.advertised_port on each node to what this machine can reach, " +
-		"or give the URL of one node or load balancer to have every connection go there; " +
-		"for a cluster without a load balancer give the URLs of all nodes",
-	ErrAuthentication: "check user and password; guest is let in from the broker's own machine only",
-	ErrTLS:            "check that this is the port for TLS, the name in the URL, and which authorities are trusted here",
+	ErrAdvertisedHost: "set stream.advertised_host and stream.advertised_port on each node to an address that this machine can reach, or give the " +
+		"URL of one node or load balancer to use it for every connection; for a cluster without a load balancer give the URLs of all nodes",
+	ErrAuthentication: "check user and password; guest can log in only from the broker's own machine",
+	ErrTLS:            "check that this is the TLS port, the host name in the URL, and the trusted CAs on this machine",
 	ErrAccess:         "check the name of the virtual host and the user's permissions on it",
 }
 
@@ -83,7 +82,7 @@ func passing(err error) bool {
 
 // errNoAnswer is behind an error of the library that says that the broker did
 // not answer a question; the library's own has no type.
-var errNoAnswer = errors.New("no answer")
+var errNoAnswer = errors.New("no response")
 
 // explain makes an [Error] of what the library returned.
 func explain(op, host string, err error) error {

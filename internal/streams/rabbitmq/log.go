@@ -33,7 +33,7 @@ func (bridge) Info(message string, v ...any)  { say(message, v) }
 // another name than it was dialled by.
 func (bridge) Debug(message string, v ...any) {
 	if len(v) >= 3 && strings.HasPrefix(message, "connectionProperties host ") {
-		mismatched(fmt.Sprintf("the node there calls itself %v, but the stream is at %v:%v", v[0], v[1], v[2]))
+		mismatched(fmt.Sprintf("the node there advertises itself as %v, but the stream is at %v:%v", v[0], v[1], v[2]))
 	}
 }
 

@@ -90,8 +90,8 @@ func TestOpenErrors(t *testing.T) {
 		{"port closed", url("guest", silent(t, false), ""), ErrUnreachable, "rabbitmq_stream"},
 		{"no stream protocol", url("guest", silent(t, true), ""), ErrUnreachable, "rabbitmq_stream"},
 		{"no such host", url("guest", "host.invalid", ""), ErrUnreachable, "rabbitmq_stream"},
-		{"no TLS there", fmt.Sprintf("rabbitmq-stream+tls://guest:s3cret@127.0.0.1:%d", saying(t, "HTTP/1.1 400 Bad Request\r\n\r\n")), ErrTLS, "port for TLS"},
-		{"unknown authority", fmt.Sprintf("rabbitmq-stream+tls://guest:s3cret@127.0.0.1:%d", secured(t)), ErrTLS, "authorities"},
+		{"no TLS there", fmt.Sprintf("rabbitmq-stream+tls://guest:s3cret@127.0.0.1:%d", saying(t, "HTTP/1.1 400 Bad Request\r\n\r\n")), ErrTLS, "TLS port"},
+		{"unknown authority", fmt.Sprintf("rabbitmq-stream+tls://guest:s3cret@127.0.0.1:%d", secured(t)), ErrTLS, "trusted CAs"},
 		{"bad scheme", "amqp://guest:s3cret@localhost", ErrConfig, "scheme"},
 		{"bad URL", "rabbitmq-stream://guest:s3cret@%zz", ErrConfig, "URL"},
 	} {

@@ -188,7 +188,7 @@ func (p *producer) enter(id uint64) error {
 		p.mu.Lock()
 		if id <= p.sentID || id > 1<<63-1 {
 			p.mu.Unlock()
-			return fmt.Errorf("rabbitmq: id %d after %d: ids rise, up to 2^63-1", id, p.sentID)
+			return fmt.Errorf("rabbitmq: id %d after %d: ids must increase, up to 2^63-1", id, p.sentID)
 		}
 		if len(p.pending) < maxInFlight {
 			if len(p.pending) == 0 {

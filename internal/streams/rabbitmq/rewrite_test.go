@@ -185,7 +185,7 @@ func TestAnotherNodeAnswers(t *testing.T) {
 	})
 	d := openDriver(t, Options{URLs: []string{r.url()}, Streams: newStreams(1)})
 	_, err := d.OpenProducer(testContext(t), 0, "a", func(uint64) {})
-	if !errors.Is(err, ErrAdvertisedHost) || !strings.Contains(err.Error(), "calls itself") {
+	if !errors.Is(err, ErrAdvertisedHost) || !strings.Contains(err.Error(), "advertises itself") {
 		t.Errorf("got %v", err)
 	}
 	ctx, cancel := context.WithTimeout(context.Background(), time.Second)

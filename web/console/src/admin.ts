@@ -18,13 +18,13 @@ export function reasonOf(e: unknown): string {
   const c = ConnectError.from(e);
   switch (c.code) {
     case Code.Unauthenticated:
-      return `The credential was refused: ${c.rawMessage}`;
+      return `The credential was rejected: ${c.rawMessage}`;
     case Code.PermissionDenied:
-      return `Not allowed: ${c.rawMessage}`;
+      return `Permission denied: ${c.rawMessage}`;
     case Code.Unavailable:
     case Code.Unknown:
     case Code.Internal:
-      return `The gateway does not answer: ${c.rawMessage}`;
+      return `The gateway does not respond: ${c.rawMessage}`;
     default:
       return c.rawMessage;
   }

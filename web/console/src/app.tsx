@@ -81,7 +81,7 @@ export function App({ link, parts = { operator } }: { link: SignInLink | undefin
   const needed = view === "chat" ? !talk : !admin;
   return (
     <div class="shell">
-      <a class="skip" href={`#/${view}`} onClick={(e) => { e.preventDefault(); main.current?.focus(); }}>Skip to the view</a>
+      <a class="skip" href={`#/${view}`} onClick={(e) => { e.preventDefault(); main.current?.focus(); }}>Skip to content</a>
       <header class="top">
         <p class="brand">
           <svg class="logo" viewBox="0 0 32 32" aria-hidden="true"><rect width="32" height="32" rx="8" /><path d="M7 22.5 16 7l9 15.5" /><circle cx="16" cy="21.5" r="2.6" /></svg>
@@ -195,5 +195,5 @@ function Offline() {
       removeEventListener("offline", look);
     };
   }, []);
-  return <p class={away ? "offline" : "sr"} role="status" data-testid="offline">{away ? "This computer has no network; what you see is not new." : ""}</p>;
+  return <p class={away ? "offline" : "sr"} role="status" data-testid="offline">{away ? "You are offline. The data shown may be out of date." : ""}</p>;
 }

@@ -59,7 +59,7 @@ export function Chat({ talk, admin }: { talk: Talk; admin: Operator | undefined 
         </p>
         {link.state === "closed" ? (
           <span class="buttons">
-            <button type="button" class="small" onClick={() => void talk.open()}>Connect again</button>
+            <button type="button" class="small" onClick={() => void talk.open()}>Reconnect</button>
             <button type="button" class="small" onClick={() => signOut("user")}>Use another token</button>
           </span>
         ) : null}
@@ -69,7 +69,7 @@ export function Chat({ talk, admin }: { talk: Talk; admin: Operator | undefined 
       <div class="chat-body">
         <nav class="talks" aria-label="Conversations">
           <p class="label">Conversations</p>
-          {others.length === 0 ? <p class="note">Nobody yet. Write an address below.</p> : null}
+          {others.length === 0 ? <p class="note">No conversations yet. Enter an address below.</p> : null}
           <ul>
             {others.slice(0, 50).map((a) => (
               <li key={a}>
@@ -83,10 +83,10 @@ export function Chat({ talk, admin }: { talk: Talk; admin: Operator | undefined 
           </ul>
         </nav>
         <div class="talking">
-          <div class="chat-log" role="log" aria-label={`Conversation with ${other || "nobody"}`} data-testid="chat-log" tabIndex={0} ref={log}>
+          <div class="chat-log" role="log" aria-label={other ? `Conversation with ${other}` : "Conversation"} data-testid="chat-log" tabIndex={0} ref={log}>
             {entries.length === 0 ? (
-              <Empty title={other === "" ? "To whom do you want to write?" : "Say something."}>
-                {other === "" ? <p>Put the address of an agent into “To”, such as <code>ag::demo::greeter::1</code>.</p> : <p>It is stored until <Name text={other} /> has read it.</p>}
+              <Empty title={other === "" ? "Choose a recipient." : "No messages yet."}>
+                {other === "" ? <p>Enter an agent’s address in “To”, such as <code>ag::demo::greeter::1</code>.</p> : <p>Your messages are stored until <Name text={other} /> receives them.</p>}
               </Empty>
             ) : null}
             {entries.map((e) => <Bubble key={`${e.state === "in" ? "<" : ">"}${e.id}`} entry={e} />)}
@@ -109,7 +109,7 @@ export function Chat({ talk, admin }: { talk: Talk; admin: Operator | undefined 
               <label class="field grow">
                 <span class="label">Message</span>
                 <textarea
-                  ref={box} rows={2} value={text} placeholder="Enter sends; Shift and Enter begin a new line"
+                  ref={box} rows={2} value={text} placeholder="Enter to send, Shift+Enter for a new line"
                   onInput={(e) => setText(e.currentTarget.value)}
                   onKeyDown={(e) => {
                     if (e.key === "Enter" && !e.shiftKey && !e.isComposing) send(e);
@@ -140,7 +140,7 @@ function useAgents(admin: Operator | undefined, workspace: string): readonly str
 }
 
 const marks: Record<State, string> = {
-  in: "", sending: "sending…", stored: "stored ✓", delivered: "delivered ✓", acked: "read ✓✓", expired: "expired", refused: "refused", unknown: "not known whether it was stored",
+  in: "", sending: "sending…", stored: "stored ✓", delivered: "delivered ✓", acked: "read ✓✓", expired: "expired", refused: "rejected", unknown: "outcome unknown",
 };
 
 /** How many characters of a refused message are shown. */
@@ -152,7 +152,7 @@ function Bubble({ entry: e }: { entry: Entry }) {
   const text = e.state === "refused" && e.text.length > maxRefused ? Array.from(e.text.slice(0, maxRefused * 2)).slice(0, maxRefused).join("") : e.text;
   return (
     <div class={`bubble ${out ? "out" : "in"} state-${e.state}`} data-testid="bubble" data-dir={out ? "out" : "in"} data-state={e.state} data-id={e.id}>
-      <p class={e.binary ? "bubble-text binary" : "bubble-text"}><bdi class="text">{plain(text)}</bdi>{e.cut || text !== e.text ? <span class="note"> (only the beginning)</span> : null}</p>
+      <p class={e.binary ? "bubble-text binary" : "bubble-text"}><bdi class="text">{plain(text)}</bdi>{e.cut || text !== e.text ? <span class="note"> (truncated)</span> : null}</p>
       {e.reason ? (
         <p class="refusal"><code>{plain(e.code)}</code> {plain(e.reason)}{e.hint ? <span class="hint"> {e.hint}</span> : null}</p>
       ) : null}
@@ -167,7 +167,7 @@ function Bubble({ entry: e }: { entry: Entry }) {
 /** What is said where no workspace is. */
 function noWorkspace(talk: Talk) {
   if (talk.workspace !== "" || talk.link.state === "connecting") return null;
-  return talk.address === "" ? <Badge tone="grey">not connected</Badge> : <Badge tone="amber">in no workspace</Badge>;
+  return talk.address === "" ? <Badge tone="grey">not connected</Badge> : <Badge tone="amber">no workspace</Badge>;
 }
 
 function Workspace({ talk }: { talk: Talk }) {
@@ -215,7 +215,7 @@ function Renewal({ talk }: { talk: Talk }) {
   };
   return (
     <form class="renewal" onSubmit={(e) => void renew(e)} data-testid="renewal">
-      <p>Your credential expires soon. With a new token the session goes on.</p>
+      <p>Your credential expires soon. Enter a new token to keep the session.</p>
       <Field label="New token" type="password" value={token} onInput={(e) => setToken(e.currentTarget.value)} />
       <button type="submit" class="small" disabled={token.trim() === ""}>Renew</button>
       <Trouble text={error} />

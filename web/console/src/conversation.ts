@@ -109,16 +109,16 @@ function parse(stored: string): Entry[] {
 export function hintOf(code: string, retryable: boolean, retryAfterMs: number): string {
   switch (code) {
     case "ERR_PERMISSION_DENIED":
-      return "A user may write to agents, tasks, workers and users of the workspace that they are in.";
+      return "Users may send to agents, tasks, workers and users in their current workspace.";
     case "ERR_INVALID_TOPIC":
       return "An address looks like ag::demo::echo::1.";
     case "ERR_PAYLOAD_TOO_LARGE":
-      return "Send less at a time.";
+      return "Send a smaller message.";
     case "ERR_UNAUTHENTICATED":
       return "Sign in with another token.";
     case "CLIENT_UNKNOWN_OUTCOME":
     case "CLIENT_CLOSED":
-      return "It may have been stored all the same.";
+      return "The message may still have been stored.";
   }
   if (retryAfterMs > 0) return `Try again in ${Math.ceil(retryAfterMs / 1000)} s.`;
   return retryable ? "Try again." : "";

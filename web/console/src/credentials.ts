@@ -143,7 +143,7 @@ export interface SignInLink {
 export function linkOf(hash: string): SignInLink | undefined {
   if (!hash.startsWith("#code=")) return undefined;
   const code = /^#code=([A-Za-z0-9_-]{1,100})$/.exec(hash)?.[1] ?? "";
-  return { code, error: code === "" ? "The link is not whole, or something was added to it: copy all of it, and nothing else." : "" };
+  return { code, error: code === "" ? "The link is incomplete or has extra characters. Copy it again." : "" };
 }
 
 /** Reads the fragment of the page's address; a code is taken out of it at once. */
@@ -163,7 +163,7 @@ export async function exchange(code: string): Promise<void> {
     cache: "no-store",
   });
   const answer = (await response.json().catch(() => ({}))) as Record<string, unknown>;
-  if (!response.ok) throw new Error(textOf(answer["error"]) || `the gateway answered ${response.status}`);
+  if (!response.ok) throw new Error(textOf(answer["error"]) || `the gateway responded with ${response.status}`);
   for (const role of ["operator", "user"] as const) {
     const token = textOf(answer[role]);
     if (token !== "") signIn(role, token);

@@ -35,8 +35,8 @@ export function Live({ admin, token }: { admin: Operator; token: string }) {
     <div class={value && error !== "" ? "view stale" : "view"} data-testid="view-live">
       <h1 class="sr">Live</h1>
       <Trouble text={error} />
-      {value && error !== "" ? <p class="as-of" data-testid="as-of">What stands here is as of <Time ms={at} />, and may have changed.</p> : null}
-      {value === undefined && error === "" ? <p class="loading">Asking the gateway…</p> : null}
+      {value && error !== "" ? <p class="as-of" data-testid="as-of">Last updated <Time ms={at} />. The data may be out of date.</p> : null}
+      {value === undefined && error === "" ? <p class="loading">Loading…</p> : null}
       {value ? <Tiles {...value} /> : null}
       {value ? (
         <div class="columns">
@@ -77,14 +77,14 @@ function Tiles({ overview, topics }: Seen) {
   return (
     <div class="tiles">
       <Tile id="sessions" title="Sessions" value={count(sessions)} note={kindsNote(overview)} trail={useTrail(sessions, at)} tone="blue" />
-      <Tile id="rate" title="Messages a second" value={rate(overview.rate)} note={busiest(overview)} trail={useTrail(overview.rate, at)} tone="accent" />
+      <Tile id="rate" title="Messages per second" value={rate(overview.rate)} note={busiest(overview)} trail={useTrail(overview.rate, at)} tone="accent" />
       <Tile
-        id="waiting" title="Waiting for their readers" value={`${count(waiting)}${exact ? "" : "+"}`}
-        note={oldest > 0 ? `the oldest for ${span(at - oldest)}` : "nothing is late"} trail={useTrail(waiting, at)} tone="amber"
+        id="waiting" title="Backlog" value={`${count(waiting)}${exact ? "" : "+"}`}
+        note={oldest > 0 ? `oldest: ${span(at - oldest)}` : "no overdue messages"} trail={useTrail(waiting, at)} tone="amber"
       />
       <Tile
         id="gateways" title="Gateways ready" value={`${ready} of ${all}`}
-        note={broken > 0 ? `${broken} ${broken === 1 ? "dependency does" : "dependencies do"} not work` : "all dependencies work"}
+        note={broken > 0 ? `${broken} ${broken === 1 ? "dependency" : "dependencies"} unhealthy` : "all dependencies healthy"}
         trail={useTrail(ready, at)} tone={ready < all || broken > 0 ? "red" : "green"}
       />
     </div>
@@ -95,14 +95,14 @@ const brokenParts = (list: readonly GatewayState[]) => list.reduce((n, g) => n +
 
 function busiest(o: OverviewResponse): string {
   const n = o.busiest.length;
-  return n === 0 ? "nothing was sent lately" : `to ${n}${n === 20 ? " or more" : ""} ${n === 1 ? "address" : "addresses"}`;
+  return n === 0 ? "no recent messages" : `to ${n}${n === 20 ? " or more" : ""} ${n === 1 ? "address" : "addresses"}`;
 }
 
 /** How the kinds are shown, in the order in which they are. */
 const kinds: readonly (readonly [kind: string, label: string, tone: string])[] = [
   ["agent", "agents", "accent"],
   ["user", "users", "blue"],
-  ["unique_task", "named tasks", "violet"],
+  ["unique_task", "unique tasks", "violet"],
   ["non_unique_task", "tasks", "pink"],
   ["service", "services", "amber"],
   ["bridge", "bridges", "green"],
@@ -131,7 +131,7 @@ function kindsNote(o: OverviewResponse): string {
   const others = present.slice(3).reduce((n, [k]) => n + (sums.get(k) ?? 0), 0);
   const said = present.slice(0, 3).map(([k, label]) => `${count(sums.get(k) ?? 0)} ${sums.get(k) === 1 ? label.replace(/s$/, "") : label}`);
   if (others > 0) said.push(`${count(others)} more`);
-  return said.length > 0 ? said.join(" · ") : "nobody is connected";
+  return said.length > 0 ? said.join(" · ") : "no clients connected";
 }
 
 /** Who is connected, by workspace and kind. */
@@ -145,7 +145,7 @@ function Crowd({ overview }: { overview: OverviewResponse }) {
   const used = kinds.filter(([k]) => spaces.some((s) => s.parts.some((p) => p.tone === toneOf(k))));
   return (
     <Panel title="Sessions by workspace">
-      {spaces.length === 0 ? <Empty title="Nobody is connected."><p>Connect an agent: <code>gateway connect --as ag::demo::echo::1</code></p></Empty> : null}
+      {spaces.length === 0 ? <Empty title="No clients are connected."><p>Connect an agent: <code>gateway connect --as ag::demo::echo::1</code></p></Empty> : null}
       <ul class="crowd">
         {spaces.slice(0, 12).map((s) => (
           <li key={s.space} data-id={s.space}>
@@ -155,7 +155,7 @@ function Crowd({ overview }: { overview: OverviewResponse }) {
           </li>
         ))}
       </ul>
-      {spaces.length > 12 ? <p class="note">and {spaces.length - 12} workspaces more</p> : null}
+      {spaces.length > 12 ? <p class="note">and {spaces.length - 12} more workspaces</p> : null}
       {used.length > 0 ? <p class="legend">{used.map(([k, label, tone]) => <span key={k} class="legend-item"><i class={`dot tone-${tone}`} />{label}</span>)}</p> : null}
     </Panel>
   );
@@ -192,7 +192,7 @@ function useFlow(o: OverviewResponse): Map<string, number> {
 function Gateways({ overview }: { overview: OverviewResponse }) {
   const flow = useFlow(overview);
   return (
-    <Panel title="Gateways and what they need">
+    <Panel title="Gateways and dependencies">
       <ul class="gateways" data-testid="gateways">
         {overview.gateways.map((g) => (
           <li key={g.instance} data-id={g.instance}>
@@ -214,7 +214,7 @@ function Gateways({ overview }: { overview: OverviewResponse }) {
                 <li key={d.name} data-id={d.name} class={d.ok ? "part ok" : "part bad"}>
                   <i class={`dot tone-${d.ok ? "green" : "red"}`} />
                   <Name text={d.name} />
-                  <span class="sr">{d.ok ? "works" : "does not work"}</span>
+                  <span class="sr">{d.ok ? "healthy" : "unhealthy"}</span>
                   {d.reason ? <span class="reason"><Name text={d.reason} /></span> : null}
                 </li>
               ))}
@@ -223,7 +223,7 @@ function Gateways({ overview }: { overview: OverviewResponse }) {
         ))}
         {overview.unanswered.map((name) => (
           <li key={`?${name}`} data-id={name}>
-            <p class="gateway-head"><i class="dot tone-red" /><strong><Name text={name} /></strong><Badge tone="red">no answer</Badge></p>
+            <p class="gateway-head"><i class="dot tone-red" /><strong><Name text={name} /></strong><Badge tone="red">no response</Badge></p>
           </li>
         ))}
       </ul>
@@ -255,13 +255,13 @@ function Topics({ topics, overview, prefix, setPrefix }: { topics: ListTopicsRes
   return (
     <Panel
       title="Addresses"
-      aside={<label class="inline">Begins with <input value={prefix} maxLength={256} placeholder="ag::demo" spellcheck={false} autocomplete="off" onInput={(e) => setPrefix(e.currentTarget.value.trim())} /></label>}
+      aside={<label class="inline">Prefix <input value={prefix} maxLength={256} placeholder="ag::demo" spellcheck={false} autocomplete="off" onInput={(e) => setPrefix(e.currentTarget.value.trim())} /></label>}
     >
-      {list.length === 0 ? <Empty title={prefix === "" ? "Nothing has been sent yet." : "No address begins so."} /> : (
+      {list.length === 0 ? <Empty title={prefix === "" ? "Nothing has been sent yet." : "No address has this prefix."} /> : (
         <div class="scroll">
           <table data-testid="topics" aria-label="Addresses">
             <thead>
-              <tr>{head("name", "Address")}{head("rate", "A second", "number")}{head("waiting", "Waiting", "number")}<th scope="col">Oldest</th><th scope="col">Reader</th></tr>
+              <tr>{head("name", "Address")}{head("rate", "Rate (msg/s)", "number")}{head("waiting", "Backlog", "number")}<th scope="col">Oldest</th><th scope="col">Consumer</th></tr>
             </thead>
             <tbody>
               {list.map((t) => (
@@ -270,14 +270,14 @@ function Topics({ topics, overview, prefix, setPrefix }: { topics: ListTopicsRes
                   <td class="number meter"><span class="meter-fill tone-accent" style={{ width: `${(100 * t.rate) / fastest}%` }} /><span class="meter-text">{rate(t.rate)}</span></td>
                   <td class="number meter"><span class="meter-fill tone-amber" style={{ width: `${(100 * Number(t.backlog)) / most}%` }} /><span class="meter-text">{count(t.backlog)}{t.backlogExact ? "" : "+"}</span></td>
                   <td>{t.oldestUnreadMs > 0n ? span(at - Number(t.oldestUnreadMs)) : <span class="faint">–</span>}</td>
-                  <td>{t.connected ? <Badge tone="green">connected</Badge> : t.backlog > 0n ? <Badge tone="amber">away</Badge> : <span class="faint">–</span>}</td>
+                  <td>{t.connected ? <Badge tone="green">connected</Badge> : t.backlog > 0n ? <Badge tone="amber">offline</Badge> : <span class="faint">–</span>}</td>
                 </tr>
               ))}
             </tbody>
           </table>
         </div>
       )}
-      {topics && topics.nextPageToken !== "" ? <p class="note">These are the first {list.length} by name; say how those that you look for begin.</p> : null}
+      {topics && topics.nextPageToken !== "" ? <p class="note">Showing the first {list.length} by name. Enter a prefix to find others.</p> : null}
     </Panel>
   );
 }
@@ -286,7 +286,7 @@ function Sessions({ sessions, all }: { sessions: ListSessionsResponse; all: numb
   const list = sessions.sessions;
   if (list.length === 0) return null;
   return (
-    <Panel title="Who is connected">
+    <Panel title="Connected clients">
       <div class="scroll">
         <table data-testid="sessions" aria-label="Sessions">
           <thead><tr><th scope="col">Identity</th><th scope="col">Kind</th><th scope="col">Workspace</th><th scope="col">Gateway</th><th scope="col">Since</th></tr></thead>

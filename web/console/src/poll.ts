@@ -97,7 +97,7 @@ export function follow<T>(
         state("", true, false);
         got(item);
       }
-      if (!over.signal.aborted) state("The gateway has ended the stream.", false, false);
+      if (!over.signal.aborted) state("The gateway closed the stream.", false, false);
     } catch (e) {
       if (over.signal.aborted) return;
       state(reasonOf(e), false, final(e));

@@ -10,13 +10,13 @@ import { Field, Trouble } from "./ui.tsx";
 export async function enter(token: string, user: string, role: Role | "any", admin: typeof operator): Promise<void> {
   const kind = kindOf(token);
   if (role === "operator" && kind === "user") {
-    throw new Error("This token is a user’s, and an operator’s is needed here. Nothing was changed.");
+    throw new Error("This is a user token, but this view needs an operator token. Nothing was changed.");
   }
   if (role === "user" && kind === "operator") {
-    throw new Error("This token is an operator’s, and a user’s is needed here. Nothing was changed.");
+    throw new Error("This is an operator token, but this view needs a user token. Nothing was changed.");
   }
   if (kind !== "" && kind !== "operator" && kind !== "user") {
-    throw new Error(`This token is of kind ${kind}. The console takes an operator's, or a user's to chat.`);
+    throw new Error(`This token is of kind ${kind}. The console needs an operator token, or a user token to chat.`);
   }
   if (kind === "user") {
     if (credentialOf(token).user === "") throw new Error("This token names no user.");
@@ -29,7 +29,7 @@ export async function enter(token: string, user: string, role: Role | "any", adm
     return;
   }
   if (role === "user") {
-    throw new Error(claimsOf(token) === undefined ? "Say also whose key this is." : "This token does not say that it is a user’s.");
+    throw new Error(claimsOf(token) === undefined ? "Also enter the user that this key belongs to." : "This is not a user token.");
   }
   try {
     await admin(token).serverInfo({}, { timeoutMs: 10_000 });
@@ -64,11 +64,11 @@ export function SignIn({ role, error = "", admin }: { role: Role | "any"; error?
     <form class="signin" data-testid="signin" onSubmit={(e) => void submit(e)}>
       <Field
         label="Token" type="password" value={token} autofocus={role === "any"} data-testid="token" required
-        hint="It stays in this tab, and ends with it."
+        hint="Kept only in this tab, until you close it."
         onInput={(e) => setToken(e.currentTarget.value)}
       />
       {opaque && role !== "operator" ? (
-        <Field label="User" value={user} maxLength={128} hint="Only for a user's API key, which does not say whose it is." onInput={(e) => setUser(e.currentTarget.value)} />
+        <Field label="User" value={user} maxLength={128} hint="Needed only with a user's API key, which does not name its user." onInput={(e) => setUser(e.currentTarget.value)} />
       ) : null}
       <button type="submit" class="primary" disabled={shown === "" || busy}>{busy ? "Signing in…" : "Sign in"}</button>
       <Trouble text={why || error} id="signin-error" />
@@ -81,11 +81,11 @@ export function Need({ role, admin }: { role: Role; admin: typeof operator }) {
   return (
     <div class="view" data-testid={`need-${role}`}>
       <section class="panel need">
-        <h1>{role === "operator" ? "This needs an operator’s token" : "To chat you need a user’s token"}</h1>
+        <h1>{role === "operator" ? "This view needs an operator token" : "Chat needs a user token"}</h1>
         <p>
           {role === "operator"
-            ? <><code>gateway token create --kind operator</code> makes one; <code>gateway console</code> prints a link that signs in with both.</>
-            : <><code>gateway token create --kind user --user alice --workspace demo</code> makes one.</>}
+            ? <><code>gateway token create --kind operator</code> creates one; <code>gateway console</code> prints a link that signs in with both.</>
+            : <><code>gateway token create --kind user --user alice --workspace demo</code> creates one.</>}
         </p>
         <SignIn role={role} admin={admin} />
       </section>
@@ -102,9 +102,9 @@ export function Welcome({ error, busy, admin }: { error: string; busy: boolean; 
         <h1>Aether Gateway</h1>
         {busy ? <p role="status">Signing in…</p> : (
           <>
-            <p>Sign in with an operator’s token to see and steer the deployment, or with a user’s to chat with agents.</p>
+            <p>Sign in with an operator token to monitor and manage the deployment, or with a user token to chat with agents.</p>
             <SignIn role="any" error={error} admin={admin} />
-            <p class="note">With a terminal at the gateway, <code>gateway console</code> prints a link that signs in by itself.</p>
+            <p class="note">On the gateway’s host, <code>gateway console</code> prints a link that signs you in.</p>
           </>
         )}
       </section>

@@ -145,7 +145,7 @@ export function Tail({ admin, token }: { admin: Operator; token: string }) {
   return (
     <div class="view" data-testid="view-tail">
       <h1 class="sr">Tail</h1>
-      <Panel title="Messages as they are stored">
+      <Panel title="Live messages">
         <form class="bar-form" onSubmit={start}>
           <Field label="Address or workspace" value={target} maxLength={256} placeholder="demo or ag::demo::echo::1" onInput={(e) => setTarget(e.currentTarget.value)} required />
           <Field label="Subject filter" value={subjects} maxLength={1024} placeholder="order.*.created" onInput={(e) => setSubjects(e.currentTarget.value)} />
@@ -153,20 +153,20 @@ export function Tail({ admin, token }: { admin: Operator; token: string }) {
             {/* Two buttons, since one that turned into the other while it is pressed would do what that does. */}
             <button type="submit" class="primary" disabled={!startable(wanted, active)}>Start</button>
             <button type="button" disabled={!active} onClick={() => { goOn(); watch(undefined); }}>Stop</button>
-            <button type="button" disabled={!active} aria-pressed={paused} onClick={() => (paused ? goOn() : pause(true))}>{paused ? "Go on" : "Pause"}</button>
+            <button type="button" disabled={!active} aria-pressed={paused} onClick={() => (paused ? goOn() : pause(true))}>{paused ? "Resume" : "Pause"}</button>
             <button type="button" disabled={list.length === 0} onClick={clear}>Clear</button>
           </span>
         </form>
         <p class="status-line" role="status" data-testid="tail-state">
-          {!watched ? "Not watching. Watching takes nothing away from anybody." : !active ? "Not watching." : paused ? `Paused; ${held === maxMessages ? `${held} or more` : held} new` : state.flows ? (
+          {!watched ? "Not watching. Watching does not consume messages." : !active ? "Not watching." : paused ? `Paused; ${held === maxMessages ? `${held} or more` : held} new` : state.flows ? (
             <><i class="dot pulse tone-green" /> watching {plain(watched.target)}{watched.subjects.length > 0 ? `, subject ${plain(watched.subjects.join(", "))}` : ""}</>
-          ) : state.error === "" ? "Beginning…" : "Trying again…"}
+          ) : state.error === "" ? "Starting…" : "Retrying…"}
         </p>
         <Trouble text={watched ? state.error : ""} id="tail-error" />
-        {active && unknown && list.length === 0 ? <p class="note" data-testid="tail-unknown">There is no workspace <Name text={active.target} /> now. What is sent in it is shown when there is one.</p> : null}
+        {active && unknown && list.length === 0 ? <p class="note" data-testid="tail-unknown">The workspace <Name text={active.target} /> does not exist yet. Its messages will appear once it does.</p> : null}
         {list.length === 0 ? (
-          <Empty title={active && state.flows ? "Nothing has come yet." : "Choose what to watch."}>
-            <p>A workspace such as <code>demo</code> shows all that is sent in it; an address such as <code>ga::demo</code> only its own messages.</p>
+          <Empty title={active && state.flows ? "No messages yet." : "Choose what to watch."}>
+            <p>A workspace such as <code>demo</code> shows all its messages; an address such as <code>ga::demo</code> shows only its own messages.</p>
           </Empty>
         ) : (
           <ol class="messages" reversed>
@@ -175,7 +175,7 @@ export function Tail({ admin, token }: { admin: Operator; token: string }) {
         )}
         {list.length > drawn ? (
           <p class="note more">
-            {more ? `The last ${count(maxMessages)} are kept here. ` : `The last ${drawn} of ${count(list.length)} that are kept here. `}
+            {more ? `This page keeps the last ${count(maxMessages)} messages. ` : `Showing the last ${drawn} of ${count(list.length)} messages. `}
             <button type="button" class="small" onClick={() => setMore(!more)}>{more ? "Show fewer" : "Show more"}</button>
           </p>
         ) : null}
@@ -200,7 +200,7 @@ class Row extends Component<RowProps> {
     const m = seen.message;
     return (
       <li class="message" data-testid="message" data-id={m.messageId}>
-        {seen.dropped > 0 ? <p class="gap" role="note">{count(seen.dropped)} {seen.dropped === 1 ? "message is" : "messages are"} missing here: more came than this page could take.</p> : null}
+        {seen.dropped > 0 ? <p class="gap" role="note">{count(seen.dropped)} {seen.dropped === 1 ? "message" : "messages"} dropped: this page fell behind.</p> : null}
         <button type="button" class="message-row" aria-expanded={open} onClick={() => toggle((now) => (now === seen.key ? 0 : seen.key))}>
           <Time ms={m.timestampMs} />
           <Badge tone={tones[m.messageType] ?? "grey"}>{m.messageType.replaceAll("_", " ")}</Badge>
@@ -243,8 +243,8 @@ function Detail({ message: m }: { message: StoredMessage }) {
       ) : (
         <>
           <pre tabIndex={0} aria-label="Payload"><bdi>{p.text}</bdi></pre>
-          {p.binary ? <p class="note">The payload is no text; it is shown as bytes.</p> : null}
-          {p.cut ? <p class="note">Only the beginning is shown.</p> : null}
+          {p.binary ? <p class="note">The payload is binary and is shown as bytes.</p> : null}
+          {p.cut ? <p class="note">The payload is truncated.</p> : null}
         </>
       )}
     </div>

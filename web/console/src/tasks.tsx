@@ -20,7 +20,7 @@ const tones: Record<string, string> = {
 const over = new Set(["completed", "failed", "cancelled", "rejected"]);
 const active = Object.keys(tones).filter((s) => !over.has(s) && s !== "assigned" && s !== "starting");
 const states: readonly (readonly [value: string, label: string])[] = [
-  ["", "all"], ["active", "not over"], ...["queued", "running", "waiting_input", "waiting_authority", "waiting_dependency", "hibernated", "completed", "failed", "cancelled", "rejected"]
+  ["", "all"], ["active", "active"], ...["queued", "running", "waiting_input", "waiting_authority", "waiting_dependency", "hibernated", "completed", "failed", "cancelled", "rejected"]
     .map((s) => [s, s.replaceAll("_", " ")] as const),
 ];
 
@@ -104,11 +104,11 @@ export function Tasks({ admin, token }: { admin: Operator; token: string }) {
       >
         <Trouble text={error} />
         <Trouble text={failed} id="task-error" />
-        {deaf ? <p class="note" role="status">Progress is not shown live at present: {line(deaf)}</p> : null}
-        {value === undefined && error === "" ? <p class="loading">Asking the gateway…</p> : null}
+        {deaf ? <p class="note" role="status">Live progress is unavailable: {line(deaf)}</p> : null}
+        {value === undefined && error === "" ? <p class="loading">Loading…</p> : null}
         {value && tasks.length === 0 ? (
-          <Empty title={workspace === "" && state === "" ? "There are no tasks." : "No task fits."}>
-            <p>Make one: <code>gateway tasks create --type build --for ag::demo::echo::1</code></p>
+          <Empty title={workspace === "" && state === "" ? "There are no tasks." : "No task matches."}>
+            <p>Create one: <code>gateway tasks create --type build --for ag::demo::echo::1</code></p>
           </Empty>
         ) : null}
         <ul class="tasks">
@@ -137,7 +137,7 @@ function Row({ task: t, report, now, move }: { task: Task; report: StoredProgres
       <div class="task-head">
         <Badge tone={tones[t.status] ?? "grey"}>{t.status.replaceAll("_", " ")}</Badge>
         <strong class="task-type"><Name text={t.taskType || "task"} /></strong>
-        <span class="note task-where">{who ? <Address text={who} /> : "nobody yet"}</span>
+        <span class="note task-where">{who ? <Address text={who} /> : "unassigned"}</span>
         <span class="task-actions">
           {over.has(t.status) ? <button type="button" class="small" aria-label={`Retry ${t.taskId}`} disabled={t.status === "completed"} onClick={() => move(t.taskId, "retry")}>Retry</button> : null}
           {over.has(t.status) ? null : <Confirm label="Cancel" question="Cancel? yes" act={() => move(t.taskId, "cancel")} />}

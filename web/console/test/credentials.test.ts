@@ -36,7 +36,7 @@ test("a link has a code, or says that it is not whole", () => {
   assert.equal(linkOf(""), undefined);
   for (const bad of ["#code=", "#code=wrong<b>", "#code=wrong%3Cb%3E", `#code=${"x".repeat(101)}`]) {
     assert.equal(linkOf(bad)?.code, "", bad);
-    assert.match(linkOf(bad)?.error ?? "", /not whole/);
+    assert.match(linkOf(bad)?.error ?? "", /incomplete/);
   }
 });
 
@@ -79,9 +79,9 @@ test("a token of the other kind changes nothing, and is told of", async () => {
   const ops = jwt({ kind: "operator", sub: "ops" });
   const admin = (() => ({ serverInfo: async () => ({}) })) as unknown as typeof operator;
   signIn("user", jwt({ kind: "user", user: "alice" }));
-  await assert.rejects(enter(user, "", "operator", admin), /user’s.*Nothing was changed/);
-  await assert.rejects(enter(ops, "", "user", admin), /operator’s.*Nothing was changed/);
-  await assert.rejects(enter("an-opaque-key", "", "user", admin), /whose key/);
+  await assert.rejects(enter(user, "", "operator", admin), /is a user token.*Nothing was changed/);
+  await assert.rejects(enter(ops, "", "user", admin), /is an operator token.*Nothing was changed/);
+  await assert.rejects(enter("an-opaque-key", "", "user", admin), /user that this key belongs to/);
   assert.equal(credential("user")?.user, "alice");
   assert.equal(credential("operator"), undefined);
   await enter(ops, "", "operator", admin);

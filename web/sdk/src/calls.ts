@@ -19,11 +19,11 @@ const maxCalls = 32;
 /** How long one may take, also while there is no connection. */
 const defaultTimeoutMs = 30_000;
 
-/** What `call` may say. */
+/** The options of `call`. */
 export interface CallOptions {
-  /** How long the call waits and retries, also while there is no connection; 30 s. */
+  /** The timeout of the call, including retries and time without a connection; default 30 s. */
   timeoutMs?: number;
-  /** Ends the waiting. The gateway may still apply the frame. */
+  /** Aborts the wait. The gateway may still apply the frame. */
   signal?: AbortSignal;
 }
 
@@ -52,7 +52,7 @@ export class Calls {
 
   /** The session has ended, so its stream brings no further answer. */
   end(): void {
-    for (const w of this.#waiting.values()) w.reject(new AetherError(broken, "the session ended before the gateway answered", { retryable: true }));
+    for (const w of this.#waiting.values()) w.reject(new AetherError(broken, "the session ended before the gateway responded", { retryable: true }));
   }
 
   /** Executes a frame. With `repeat` it retries after a lost connection, an outage of the gateway's store, or throttling. */
@@ -63,15 +63,15 @@ export class Calls {
     const copy: Frame = clone(UpstreamMessageSchema, message).payload;
     const timeoutMs = o.timeoutMs ?? defaultTimeoutMs;
     if (!(timeoutMs >= 1)) throw invalid(`timeoutMs is ${timeoutMs}`);
-    if (o.signal?.aborted) throw new AetherError("CLIENT_NOT_SENT", "given up before it was sent");
+    if (o.signal?.aborted) throw new AetherError("CLIENT_NOT_SENT", "aborted before it was sent");
     if (this.#running >= maxCalls && (this.failFast || !this.#flow)) {
-      throw new AetherError("CLIENT_TOO_MANY_PENDING", `${maxCalls} calls wait for answers`, { retryable: true });
+      throw new AetherError("CLIENT_TOO_MANY_PENDING", `${maxCalls} calls are already in flight`, { retryable: true });
     }
     const late = deferred<never>();
     const over = new AbortController();
     const giveUp = (why: string) => late.reject(new AetherError("CLIENT_UNKNOWN_OUTCOME", why, { retryable: true }));
-    const cancel = this.clock.after(timeoutMs, () => giveUp(`no answer within ${timeoutMs} ms`));
-    o.signal?.addEventListener("abort", () => giveUp("given up by the caller"), { signal: over.signal });
+    const cancel = this.clock.after(timeoutMs, () => giveUp(`no response within ${timeoutMs} ms`));
+    o.signal?.addEventListener("abort", () => giveUp("aborted by the caller"), { signal: over.signal });
     const turn = deferred<void>();
     const queued = this.#running >= maxCalls;
     if (queued) this.#queued.add(turn.resolve);
@@ -123,7 +123,7 @@ export class Calls {
       } catch (reason) {
         const e = reason as AetherError;
         const lost = e.code === broken && !link.alive;
-        if (lost && !again) throw new AetherError("CLIENT_UNKNOWN_OUTCOME", "the session ended before the answer", { retryable: true, cause: e });
+        if (lost && !again) throw new AetherError("CLIENT_UNKNOWN_OUTCOME", "the session ended before the response", { retryable: true, cause: e });
         if (lost) continue;
         if (!again || !(e.code === "CLIENT_UNKNOWN_OUTCOME" || this.transient(e.details["code"] ?? e.code))) throw e;
         hintMs = e.retryAfterMs;

@@ -28,23 +28,23 @@ const renewAfterMs = 1_000;
 /** The pause after a token was refused and no other can be had. */
 const refusedPauseMs = 1_000;
 
-/** Where a session is. */
+/** The connection state of a session. */
 export type State = "connecting" | "connected" | "reconnecting" | "closed";
 
 /** A change of {@link State}. */
 export interface StateChange {
   state: State;
-  /** "connected": the session goes on where the last one was. */
+  /** For "connected": the session resumed the previous one. */
   resumed?: boolean;
-  /** "reconnecting" and "closed": why. */
+  /** For "reconnecting" and "closed": the cause. */
   error?: AetherError;
-  /** "reconnecting": when the next attempt begins. */
+  /** For "reconnecting": the delay before the next attempt. */
   retryInMs?: number;
 }
 
-/** What happens to the credential. */
+/** A change of the session's credential. */
 export interface CredentialChange {
-  /** The gateway says that it expires; another one is taken over; another one could not be had, and is tried again. */
+  /** The credential is about to expire, was renewed, or could not be renewed; the SDK retries a failed renewal. */
   state: "expiring" | "renewed" | "failed";
   /** Undefined if it does not expire, or is not known. */
   expiresAt?: Date;
@@ -190,7 +190,7 @@ export class Connection {
       } catch (thrown) {
         e = thrown as AetherError;
       }
-      if (over.aborted) throw said ?? new AetherError("CLIENT_CONNECTION", "no gateway had answered when connect was given up", { retryable: true });
+      if (over.aborted) throw said ?? new AetherError("CLIENT_CONNECTION", "connect was aborted before a gateway responded", { retryable: true });
       const again = this.again(e, refused);
       if (!again) throw e;
       reason = again;
@@ -398,7 +398,7 @@ function expiry(ms: bigint): { expiresAt?: Date } {
 /** The promise, or a failure when signal aborts: whoever is asked may never answer. */
 function unless<T>(signal: AbortSignal, promise: Promise<T>): Promise<T> {
   return new Promise((resolve, reject) => {
-    const stop = () => reject(new AetherError("CLIENT_CONNECTION", "given up while the token was fetched", { retryable: true }));
+    const stop = () => reject(new AetherError("CLIENT_CONNECTION", "aborted while the token was fetched", { retryable: true }));
     if (signal.aborted) stop();
     signal.addEventListener("abort", stop);
     promise.then(resolve, reject).finally(() => signal.removeEventListener("abort", stop));

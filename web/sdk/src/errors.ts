@@ -2,43 +2,43 @@ import { BinaryReader } from "@bufbuild/protobuf/wire";
 import { Code, ConnectError } from "@connectrpc/connect";
 import type { ErrorResponse } from "./gen/aether/v1/connection_pb.js";
 
-/** What only a client sees; the gateway's own codes begin with `ERR_` and are listed in docs/errors.md. */
+/** The client-side error codes. The gateway's codes begin with `ERR_` and are listed in docs/errors.md. */
 export type ClientCode =
   /** The connection broke or could not be made. */
   | "CLIENT_CONNECTION"
   /** The session was closed by this program. */
   | "CLIENT_CLOSED"
-  /** An operator, or a later session that resumed this one, has ended the session for good. */
+  /** An operator, or a later session that resumed this one, ended the session permanently. */
   | "CLIENT_DISCONNECTED"
   /** Another session holds the identity. */
   | "CLIENT_DUPLICATE_IDENTITY"
   /** The token provider failed; its error is the cause. */
   | "CLIENT_TOKEN_PROVIDER"
-  /** The time ended before the message was handed to the gateway. */
+  /** The call timed out before the message was handed to the gateway. */
   | "CLIENT_NOT_SENT"
-  /** The time ended before the gateway answered; repeat it under its id. */
+  /** The call timed out before the gateway responded; retry with the same message id. */
   | "CLIENT_UNKNOWN_OUTCOME"
-  /** No answer came to a request; the request itself may have been processed. */
+  /** A request got no reply; the request itself may have been processed. */
   | "CLIENT_NO_REPLY"
-  /** Too much waits for the gateway's answers already. */
+  /** Too many calls or sends are in flight. */
   | "CLIENT_TOO_MANY_PENDING"
   /** Too many tabs of this browser are connected to this origin over HTTP/1.1. */
   | "CLIENT_TOO_MANY_TABS";
 
-/** Every error of this package. */
+/** The error type of this package. */
 export class AetherError extends Error {
   override readonly name = "AetherError";
-  /** For programs: `ERR_…` of the gateway, or a {@link ClientCode}. */
+  /** A machine-readable code: the gateway's `ERR_…`, or a {@link ClientCode}. */
   readonly code: string;
-  /** The same may succeed later, unchanged; a send under the same message id. */
+  /** The same call may succeed later. Retry a send with the same message id. */
   readonly retryable: boolean;
-  /** How long to wait before, in milliseconds; 0 if the gateway did not say. */
+  /** The delay before a retry, in milliseconds; 0 if the gateway gave none. */
   readonly retryAfterMs: number;
-  /** The session cannot go on. */
+  /** The session cannot continue. */
   readonly terminal: boolean;
   /** For example `limit`, `size`, `topic`. */
   readonly details: Readonly<Record<string, string>>;
-  /** Of a send: its message id, under which it may be repeated. */
+  /** The message id of a failed send; use it for a retry. */
   readonly messageId: string;
 
   constructor(code: string, message: string, more: AetherErrorInit = {}) {
@@ -51,7 +51,7 @@ export class AetherError extends Error {
     this.messageId = more.messageId ?? "";
   }
 
-  /** The same error, about a message. */
+  /** Returns the same error with a message id. */
   of(messageId: string): AetherError {
     return new AetherError(this.code, this.message, { ...this, cause: this.cause, messageId });
   }
@@ -91,7 +91,7 @@ export function statusError(reason: unknown, url = ""): AetherError {
     case Code.FailedPrecondition:
       return new AetherError("ERR_INVALID_ARGUMENT", text, { ...more, terminal: true });
     case Code.Unimplemented:
-      return new AetherError("CLIENT_CONNECTION", `what answers there is no gateway for browsers: ${text}`, { ...more, terminal: true });
+      return new AetherError("CLIENT_CONNECTION", `the server at this URL is not a gRPC-Web gateway: ${text}`, { ...more, terminal: true });
     case Code.AlreadyExists:
       return new AetherError("CLIENT_DUPLICATE_IDENTITY", text, { ...more, retryable: true });
     case Code.Aborted:
@@ -111,7 +111,7 @@ export function statusError(reason: unknown, url = ""): AetherError {
 function hint(text: string, url: string): string {
   const origin = globalThis.location?.origin;
   if (!/fetch|NetworkError|Load failed/i.test(text)) return "";
-  return origin && url !== "" && new URL(url).origin !== origin ? ` (is the gateway there, and is ${origin} in its http.cors.origins?)` : " (is the gateway there?)";
+  return origin && url !== "" && new URL(url).origin !== origin ? ` (is the gateway running, and is ${origin} in its http.cors.origins?)` : " (is the gateway running?)";
 }
 
 /** The delay of a google.rpc.RetryInfo in the status, in milliseconds. */

@@ -1,4 +1,4 @@
-/** Takes a listener away again. */
+/** Removes a listener. */
 export type Unsubscribe = () => void;
 
 /** Listeners by name of event. A listener that throws does not keep others from being called. */

@@ -1,13 +1,13 @@
 import type { MessageInitShape } from "@bufbuild/protobuf";
 import type { TopicFilterSchema } from "./gen/aether/v1/connection_pb.js";
 
-/** Narrows what comes of one kind of shared addresses. */
+/** Selects the messages of one kind of shared address. */
 export interface Filter {
-  /** Of the addresses: everything for the agents of a workspace, its users, a user's windows there, progress; events and metrics. */
+  /** The address prefix: a workspace's agents, its users, a user's windows in it, progress, events or metrics. */
   prefix: "ga" | "gu" | "uw" | "pg" | "event" | "metric" | "tb";
-  /** Dotted patterns: `*` is one segment, a final `#` any number. None: everything. */
+  /** Dotted patterns: `*` is one segment, a final `#` any number. Empty matches all. */
   subjects?: readonly string[];
-  /** Take turns between senders instead of the order of arrival. */
+  /** Use fair queuing across senders instead of arrival order. */
   fair?: boolean;
 }
 

@@ -18,13 +18,13 @@ export function encodable<T extends DescMessage>(schema: T, init: MessageInitSha
     message = create(schema, init);
     size = toBinary(schema, message).length;
   } catch (e) {
-    throw invalid(`a field has a value of the wrong kind: ${messageOf(e)}`);
+    throw invalid(`a field has a value of the wrong type: ${messageOf(e)}`);
   }
   if (size > maxFrame) {
     throw new AetherError("ERR_PAYLOAD_TOO_LARGE", `the frame has ${size} bytes, more than ${maxFrame}`, {
       details: { limit: String(maxFrame), size: String(size) },
     });
   }
-  if (!wellFormed(message)) throw invalid("a text has a lone surrogate, which UTF-8 cannot encode");
+  if (!wellFormed(message)) throw invalid("a string has a lone surrogate, which UTF-8 cannot encode");
   return { message, size };
 }

@@ -83,12 +83,12 @@ export class Link {
   /** Subscribes; resolves when the gateway has accepted. */
   static async open(init: MessageInitShape<typeof InitConnectionSchema>, parts: LinkParts, signal: AbortSignal): Promise<Link> {
     const link = new Link(parts);
-    const stop = () => link.close(new AetherError("CLIENT_CLOSED", "given up", { terminal: true }));
+    const stop = () => link.close(new AetherError("CLIENT_CLOSED", "aborted", { terminal: true }));
     if (signal.aborted) stop();
     signal.addEventListener("abort", stop);
     const cancel = parts.clock.after(parts.attemptTimeoutMs, () =>
       link.close(
-        new AetherError("CLIENT_CONNECTION", `the gateway did not answer within ${parts.attemptTimeoutMs} ms`, { retryable: true }),
+        new AetherError("CLIENT_CONNECTION", `the gateway did not respond within ${parts.attemptTimeoutMs} ms`, { retryable: true }),
       ),
     );
     const accepted = deferred<void>();
@@ -177,7 +177,7 @@ export class Link {
     const silent = this.parts.clock.now() - this.#heard;
     const allowed = Number(this.ack.heartbeatIntervalMs) || 15_000;
     if (silent > 2 * allowed + graceMs) {
-      this.close(new AetherError("CLIENT_CONNECTION", `nothing was heard for ${Math.round(silent)} ms`, { retryable: true }));
+      this.close(new AetherError("CLIENT_CONNECTION", `no data from the gateway for ${Math.round(silent)} ms`, { retryable: true }));
     } else if (silent > 1.2 * allowed && !this.#asked) {
       // The gateway answers on the stream or in the reply; a session that has ended shows as well.
       this.#asked = true;
@@ -191,7 +191,7 @@ export class Link {
     const silent = this.parts.clock.now() - this.#heard;
     const allowed = Number(this.ack.heartbeatIntervalMs) || 15_000;
     if (silent > allowed + graceMs) {
-      this.close(new AetherError("CLIENT_CONNECTION", `nothing was heard for ${Math.round(silent)} ms, as after a sleep`, { retryable: true }));
+      this.close(new AetherError("CLIENT_CONNECTION", `no data from the gateway for ${Math.round(silent)} ms, possibly because the device slept`, { retryable: true }));
     }
   }
 

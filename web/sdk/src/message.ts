@@ -4,7 +4,7 @@ import { MessageType } from "./gen/aether/v1/messaging_pb.js";
 import type { Receipt, SendOptions } from "./send.js";
 import type { Verdict } from "./acks.js";
 
-/** What a payload is. */
+/** The type of a payload. */
 export type MessageKind = "chat" | "control" | "toolCall" | "event" | "metric" | "opaque";
 
 const kinds: Record<MessageKind, MessageType> = {
@@ -39,11 +39,11 @@ export interface MessageHome {
   send(topic: string, payload: Uint8Array | string, options: SendOptions): Promise<Receipt>;
 }
 
-/** A message that came. */
+/** A received message. */
 export class Message {
   /** Its id: chosen by the sender, unique for its source and topic. */
   readonly id: string;
-  /** The address of the sender, proven by the gateway. */
+  /** The sender's address, verified by the gateway. */
   readonly source: string;
   /** The address that it was sent to. */
   readonly topic: string;
@@ -54,13 +54,13 @@ export class Message {
   readonly workspace: string;
   /** When the gateway accepted it. */
   readonly timestamp: Date;
-  /** It may have come before. */
+  /** It may have been delivered before. */
   readonly redelivered: boolean;
   /** The number of this attempt, from 1. A nack or a crash of a handler counts; a reconnect does not. */
   readonly attempt: number;
-  /** Where it is kept, undefined where that is not known. */
+  /** Its position in the log, or undefined if unknown. */
   readonly position: bigint | undefined;
-  /** For whom the sender acts, proven by the gateway; undefined if for itself. */
+  /** The subject of the sender's grant, verified by the gateway; undefined if the sender used no grant. */
   readonly onBehalfOf: { type: string; id: string } | undefined;
   readonly #home: MessageHome;
 
@@ -82,17 +82,17 @@ export class Message {
     this.#home = home;
   }
 
-  /** The payload as text; what is not UTF-8 is replaced. */
+  /** The payload as text; invalid UTF-8 is replaced. */
   text(): string {
     return new TextDecoder().decode(this.payload);
   }
 
-  /** The payload as JSON; throws a SyntaxError if it is none. */
+  /** The payload as JSON; throws a SyntaxError if it is not valid JSON. */
   json(): unknown {
     return JSON.parse(this.text());
   }
 
-  /** Says that it is done. Has no effect a second time. */
+  /** Acknowledges the message. Further calls have no effect. */
   ack(): void {
     this.#home.settle(this, "acked", "");
   }
@@ -107,9 +107,9 @@ export class Message {
   }
 
   /**
-   * Answers: to the address under `reply-to` in its metadata, else to its sender, with its
-   * correlation id and type. `reply-to` is chosen by the sender; where only the proven sender
-   * may get the answer, send to {@link source}. A request takes one answer; stream with `send`.
+   * Sends a reply with the message's correlation id and type to the address in its `reply-to` metadata, or else to its
+   * sender. The sender chooses `reply-to`; to reach only the verified sender, send to {@link source}. A request
+   * accepts one reply; stream with `send`.
    */
   reply(payload: Uint8Array | string, options: SendOptions = {}): Promise<Receipt> {
     const metadata = { [correlationId]: this.metadata[correlationId] || this.id, ...options.metadata };

@@ -6,9 +6,9 @@ import type { Signal } from "./gen/aether/v1/connection_pb.js";
 import { Signal_SignalType } from "./gen/aether/v1/connection_pb.js";
 import { clampMs } from "./errors.js";
 
-/** How far work is. */
+/** A progress report. */
 export interface Progress {
-  /** The address of who reports, proven by the gateway. */
+  /** The reporter's address, verified by the gateway. */
   source: string;
   /** "" for progress that belongs to no task. */
   taskId: string;
@@ -26,19 +26,22 @@ export interface Progress {
 /** Messages were lost before the next one of this address. */
 export interface Gap {
   topic: string;
-  /** Retention removed them; they came too fast; the log was made anew; it cannot be read in part. */
+  /** The cause: retention removed them, the receiver lagged, the log was recreated, or part of the log is damaged. */
   reason: "" | "retention" | "lagged" | "recreated" | "damaged";
-  /** How many, where that is known. */
+  /** The number of lost messages, if known. */
   dropped: number;
   firstMissing: bigint | undefined;
   firstAvailable: bigint | undefined;
 }
 
-/** What the gateway wants of the connection; the SDK does it by itself. */
+/** The gateway's instruction for the connection. The SDK follows it automatically. */
 export interface SignalNotice {
-  /** "graceful": the gateway goes, and the SDK connects again. "force": the session has been ended for good. */
+  /**
+   * "graceful": the gateway is closing the connection, and the SDK reconnects. "force": the session has ended
+   * permanently.
+   */
   type: "graceful" | "force";
-  /** For programs, for example KICKED, REVOKED, SUPERSEDED. */
+  /** A machine-readable reason, for example KICKED, REVOKED, SUPERSEDED. */
   code: string;
   reason: string;
   reconnectAfterMs: number;

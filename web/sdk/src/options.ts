@@ -4,83 +4,85 @@ import type { Filter } from "./filters.js";
 import { checkFilters } from "./filters.js";
 import { wellFormed } from "./text.js";
 
-/** Why a token is asked for. */
+/** The reason for a call of the token provider. */
 export type TokenReason =
   /** A session begins. */
   | "connect"
   /** The gateway has announced that the token in use is about to expire. */
   | "expiring"
-  /** The gateway has refused the one that was returned last. */
+  /** The gateway rejected the previous token. */
   | "refused";
 
 /**
- * Returns a token that is valid for a while to come. It is never asked twice at a time. One
- * that keeps tokens must return another one if the reason is "refused".
+ * Returns a token that will stay valid for some time. Calls are never concurrent. A provider that caches tokens must
+ * return a new one if the reason is "refused".
  */
 export type TokenProvider = (why: { reason: TokenReason }) => string | Promise<string>;
 
-/** An agent: an implementation in a workspace, and which one of them. */
+/** An agent: its workspace, implementation and specifier. */
 export interface AgentIdentity {
   workspace: string;
   implementation: string;
   specifier: string;
 }
 
-/** Where to connect, as whom, and how. `url`, a token and `user` (or `agent`) are needed. */
+/** The options of `connect`. `url`, a token and `user` (or `agent`) are required. */
 export interface ConnectOptions {
-  /** The gateway's HTTP port, for example `https://gateway.example.com`; several are those of one deployment. */
+  /** The gateway's HTTP URL, for example `https://gateway.example.com`, or a list of failover URLs of one deployment. */
   url: string | readonly string[];
-  /** The credential. When it expires the session ends, unless {@link Session.reauthenticate} brings another one. */
+  /** The credential. When it expires the session ends, unless {@link Session.reauthenticate} provides a new one. */
   token?: string;
-  /** Fetches credentials, also while the session lasts. */
+  /** Fetches tokens, at connect and for renewals. */
   tokenProvider?: TokenProvider;
-  /** A user; the token has to be theirs. */
+  /** The user id; the token must belong to this user. */
   user?: string;
-  /** Instead of a user: an agent, mostly in Node. */
+  /** Connect as an agent instead of a user, typically in Node. */
   agent?: AgentIdentity;
   /**
-   * The user's window: `us::USER::WINDOW` is its address. Without it, each tab has one of
-   * its own, which is kept in sessionStorage, so that a reload finds its mail; outside of a
-   * browser a new one is made each time.
+   * The user's window, whose address is `us::USER::WINDOW`. By default each tab has its own id in sessionStorage, so
+   * that a reloaded page gets its backlog. Outside a browser the default is a new id each time.
    */
   windowId?: string;
-  /** Where a user starts. Without it: the only workspace of the token, or none. */
+  /** A user's first workspace. Defaults to the token's only workspace, or none. */
   workspace?: string;
-  /** Which broadcasts and progress are wanted; without any, all are. */
+  /** Selects broadcasts and progress reports; no filters means all. */
   filters?: readonly Filter[];
-  /** Also deliver own broadcasts. */
+  /** Also deliver this session's own broadcasts. */
   echo?: boolean;
   /** "auto": a message is acknowledged when its handlers have returned. "manual": by {@link Message.ack}. */
   ack?: "auto" | "manual";
-  /** How many messages may be under way here unacknowledged; 64. */
+  /** The maximum number of unacknowledged messages in flight; default 64. */
   maxUnacked?: number;
-  /** How many broadcasts wait for the handlers; when it is full the oldest are dropped and a gap is told; 1024. */
+  /**
+   * The number of broadcasts buffered for the handlers; default 1024. A full buffer drops the oldest and reports a
+   * gap.
+   */
   sharedBuffer?: number;
-  /** How many tasks the gateway assigns to this agent at once; 16, at most 1024. Further tasks stay queued. */
+  /** How many tasks the gateway assigns to this agent at once; default 16, at most 1024. Further tasks stay queued. */
   maxTasks?: number;
   /** The default of {@link SendOptions.failFast}. It also makes other throttled calls fail at once. */
   failFast?: boolean;
-  /** How many sends may wait for their answers; 1024. More wait for room, or are refused with `failFast`. */
+  /** The maximum number of sends in flight; default 1024. Further sends wait, or fail with `failFast`. */
   maxPending?: number;
-  /** How many bytes of payload may wait for their answers; 16 MiB. More wait for room, or are refused with `failFast`. */
+  /** The maximum payload bytes in flight; default 16 MiB. Further sends wait, or fail with `failFast`. */
   pendingBytes?: number;
   /**
-   * How long `connect` tries, if what fails may pass; 15 s. That is also how long it waits
-   * for a window that another session holds: a gateway that died does so for 5 s.
+   * How long `connect` retries transient failures; default 15 s. It also limits the wait for a window that another
+   * session holds; a crashed gateway holds one for 5 s.
    */
   connectTimeoutMs?: number;
-  /** How long one attempt may take; 10 s. */
+  /** The timeout of one connection attempt; default 10 s. */
   attemptTimeoutMs?: number;
-  /** Bounds of the pause before the next attempt, which is random up to a limit that doubles; 200 ms and 10 s. */
+  /** The bounds of the exponential backoff, with jitter, between connection attempts; default 200 ms and 10 s. */
   minBackoffMs?: number;
   maxBackoffMs?: number;
-  /** Ends `connect`; not the session afterwards. */
+  /** Aborts `connect`. It does not affect the session afterwards. */
   signal?: AbortSignal;
   /** Shown to operators, for example `shop-chat/1.4`. */
   name?: string;
-  /** Makes what carries the calls to a URL; by default grpc-web over fetch. For tests and interceptors. */
+  /** Creates the transport for a URL; the default is gRPC-Web over fetch. For tests and interceptors. */
   transport?: (url: string) => Transport;
-  /** Gets what a listener or handler threw; by default the console does. */
+  /** Receives errors thrown by listeners and handlers; by default they go to the console. */
   onListenerError?: (reason: unknown) => void;
 }
 
@@ -170,7 +172,7 @@ function plainUrl(url: string, wrong: string[]): string {
     if (u.username || u.password || u.search || u.hash) wrong.push("url has a user, a query or a fragment");
     return (u.origin + u.pathname).replace(/\/+$/, "");
   } catch {
-    wrong.push("url is no URL");
+    wrong.push("url is not a valid URL");
     return "";
   }
 }

@@ -52,7 +52,7 @@ export class Outbox {
   send(o: Outgoing, signal?: AbortSignal): Promise<Receipt> {
     const id = o.frame.messageId;
     if (this.#closed) return Promise.reject(this.#closed.of(id));
-    if (signal?.aborted) return Promise.reject(new AetherError("CLIENT_NOT_SENT", "given up before it was sent", { messageId: id }));
+    if (signal?.aborted) return Promise.reject(new AetherError("CLIENT_NOT_SENT", "aborted before it was sent", { messageId: id }));
     const room = this.#queued.size === 0 && this.#pending.size < this.maxPending && this.#bytes + o.bytes <= this.maxBytes;
     if (!room && !this.waits(o)) return Promise.reject(this.full().of(id));
     const p: Pending = {
@@ -70,8 +70,8 @@ export class Outbox {
       this.finish(p, (p.tried ? undefined : this.obstacle(p)) ?? new AetherError(code, why, { retryable: true }));
       this.pump();
     };
-    const cancel = this.clock.after(o.timeoutMs, () => giveUp(`no answer within ${o.timeoutMs} ms`));
-    const aborted = () => giveUp("given up by the caller");
+    const cancel = this.clock.after(o.timeoutMs, () => giveUp(`no response within ${o.timeoutMs} ms`));
+    const aborted = () => giveUp("aborted by the caller");
     signal?.addEventListener("abort", aborted);
     p.cancel = () => {
       cancel();
@@ -148,7 +148,7 @@ export class Outbox {
   }
 
   private full(): AetherError {
-    return new AetherError("CLIENT_TOO_MANY_PENDING", `${this.#pending.size} sends with ${this.#bytes} bytes wait for answers`, { retryable: true });
+    return new AetherError("CLIENT_TOO_MANY_PENDING", `${this.#pending.size} sends with ${this.#bytes} bytes are already in flight`, { retryable: true });
   }
 
   private throttleOf(p: Pending): Throttle | undefined {

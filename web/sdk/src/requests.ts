@@ -53,8 +53,8 @@ export class Requests {
     const fail = (reason: unknown): void => this.end(correlation, true)?.reject(reason);
     sent.catch(fail);
     const giveUp = (why: string) => fail(new AetherError("CLIENT_NO_REPLY", why, { retryable: true }));
-    const cancel = this.clock.after(timeoutMs, () => giveUp(`no answer within ${timeoutMs} ms`));
-    const aborted = () => giveUp("given up by the caller");
+    const cancel = this.clock.after(timeoutMs, () => giveUp(`no reply within ${timeoutMs} ms`));
+    const aborted = () => giveUp("aborted by the caller");
     signal?.addEventListener("abort", aborted);
     try {
       return await answer.promise;

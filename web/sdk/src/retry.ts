@@ -12,9 +12,9 @@ class RetryAfterError extends Error {
 }
 
 /**
- * Wraps a handler's error to name the delay before the next attempt, for example the
- * Retry-After of an HTTP 429 response: `throw retryAfter(error, 5000)`. The delay is cut to
- * one hour; 0 or less leaves it to the gateway's backoff. The attempt counts as failed.
+ * Wraps a handler's error to set the delay before the next attempt, for example the Retry-After of an HTTP 429
+ * response: `throw retryAfter(error, 5000)`. The delay is capped at one hour; 0 or less leaves it to the gateway's
+ * backoff. The attempt counts as failed.
  */
 export function retryAfter(error: unknown, delayMs: number): Error {
   return new RetryAfterError(error, delayMs);

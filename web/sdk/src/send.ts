@@ -8,27 +8,30 @@ import { wireKind } from "./message.js";
 import { invalid } from "./options.js";
 import { byteLength, wellFormed } from "./text.js";
 
-/** What a send may say beside its payload. */
+/** The options of one send. */
 export interface SendOptions {
-  /** What the payload is: "chat" for text, "opaque" for bytes. */
+  /** The message type; the default is "chat" for text and "opaque" for bytes. */
   type?: MessageKind;
   /** A dotted subject, by which receivers may filter. */
   subject?: string;
   metadata?: Readonly<Record<string, string>>;
-  /** Under which it is stored once, however often it is sent: 1 to 64 bytes. Made up if there is none. */
+  /** The idempotency key, 1 to 64 bytes: the gateway deduplicates sends with the same id. Generated if absent. */
   messageId?: string;
-  /** It is not delivered any more when it is older than this. */
+  /** The gateway does not deliver the message once it is older than this. */
   ttlMs?: number;
   /**
-   * What the receipt waits for: that it is stored, that the first receiver has voted, that all have acknowledged,
-   * or what operators have declared for the address (`ack: {tracking: auto}`; where they have not, that it is stored).
+   * What the receipt waits for: storage, the first receiver's ack or nack, the acks of all receivers, or the mode that
+   * operators declared for the address (`ack: {tracking: auto}`; storage if there is none).
    */
   wait?: "stored" | "first" | "all" | "declared";
-  /** How long the gateway waits for receivers; 30 s, with "declared" as is declared, which may be an hour. */
+  /**
+   * How long the gateway waits for receivers. The default is 30 s or, with "declared", the declared timeout of up to
+   * an hour.
+   */
   waitMs?: number;
   /**
-   * How long the send lives, also while there is no connection; 60 s. With `wait`, half a
-   * minute more than that waits, if this is not given.
+   * The timeout of the send, including time without a connection. The default is 60 s or, with `wait`, 30 s more than
+   * the wait for receivers.
    */
   timeoutMs?: number;
   /**
@@ -36,22 +39,22 @@ export interface SendOptions {
    * the send waits and keeps its order, until `timeoutMs`, or for 30 s if that is not given.
    */
   failFast?: boolean;
-  /** Ends the waiting: the send itself may still be stored. */
+  /** Aborts the wait; the message may still be stored. */
   signal?: AbortSignal;
-  /** The grant of somebody else, to act in their name. */
+  /** A grant, to send on behalf of its subject. */
   grantId?: string;
 }
 
-/** What became of a send. */
+/** The outcome of a send. */
 export interface Receipt {
   messageId: string;
-  /** "stored" says that it is kept, not that somebody listens. The others are for `wait`. */
+  /** "stored" does not imply delivery. The other values occur only with `wait`. */
   status: "stored" | "acked" | "nacked" | "timedOut";
   /** Why it was nacked. */
   reason: string;
-  /** It had been sent before; the outcome is that of the first time. */
+  /** The gateway had already stored this message id; the outcome is that of the first send. */
   duplicate: boolean;
-  /** Receivers that acknowledged, of those that could. */
+  /** The number of receivers that acknowledged, and of eligible receivers. */
   acked: number;
   eligible: number;
   /** True if the address is a worker pool that has no worker and is not durable, so that no worker will receive the message. Absent otherwise. */
@@ -91,7 +94,7 @@ export function outgoing(topic: string, payload: Uint8Array | string, o: SendOpt
   const messageType = wireKind(o.type ?? (text ? "chat" : "opaque"));
   if (messageType === undefined) throw invalid(`type ${String(o.type)} is unknown`);
   const messageId = o.messageId ?? newId();
-  if (messageId === "" || new TextEncoder().encode(messageId).length > 64) throw invalid("messageId has not 1 to 64 bytes");
+  if (messageId === "" || new TextEncoder().encode(messageId).length > 64) throw invalid("messageId must have 1 to 64 bytes");
   for (const [name, ms] of Object.entries({ ttlMs: o.ttlMs, waitMs: o.waitMs, timeoutMs: o.timeoutMs })) {
     if (ms !== undefined && !(ms >= 1 && ms <= Number.MAX_SAFE_INTEGER)) throw invalid(`${name} is ${ms}`);
   }

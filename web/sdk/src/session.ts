@@ -37,7 +37,7 @@ import { Calls } from "./calls.js";
 import { idempotent, prepare } from "./operations.js";
 import { TaskTracker } from "./tasks.js";
 
-/** What a session tells beside messages. */
+/** The events of a session, other than messages. */
 export interface SessionEvents {
   progress: Progress;
   gap: Gap;
@@ -48,23 +48,23 @@ export interface SessionEvents {
   deadLetter: DeadLetter;
   /** A further or late reply to a request that has ended. It is acknowledged, and no handler gets it. */
   lateReply: Message;
-  /** Any other frame of the gateway that nothing waited for. */
+  /** Any other frame from the gateway that no call was waiting for. */
   frame: DownstreamMessage;
 }
 
 /** How long `close` waits for the gateway to learn that the end is orderly. */
 const announceMs = 2000;
 
-/** What `close` may say. */
+/** The options of `close`. */
 export interface CloseOptions {
-  /** How long handlers and answers are waited for; 5 s. */
+  /** How long to wait for handlers and pending responses; default 5 s. */
   timeoutMs?: number;
 }
 
 /**
- * Connects; resolves when the gateway has accepted the identity. What may pass is tried
- * again for `connectTimeoutMs`; what would not (a wrong option or token) fails at once, with
- * an {@link AetherError}.
+ * Connects, and resolves when the gateway has accepted the identity. It retries transient failures for
+ * `connectTimeoutMs`. A permanent failure, such as an invalid option or token, rejects at once with an {@link
+ * AetherError}.
  */
 export function connect(options: ConnectOptions): Promise<Session> {
   return connectIn(platform(), options);
@@ -88,13 +88,13 @@ export async function connectIn(env: Environment, options: ConnectOptions): Prom
   }
 }
 
-/** One principal, connected over as many sessions of the gateway as it takes. Made by {@link connect}. */
+/** One connected principal, which reconnects automatically. Create it with {@link connect}. */
 export class Session {
-  /** Where messages reach this principal. */
+  /** This principal's address. */
   readonly address: string;
   /** The user's window; "" for agents. */
   readonly windowId: string;
-  /** Resolves when it is over: with the reason if it ended by itself. */
+  /** Resolves when the session has ended, with the error if it failed permanently. */
   readonly ended: Promise<AetherError | undefined>;
   readonly #connection: Connection;
   readonly #emitter: Emitter<SessionEvents>;
@@ -186,25 +186,25 @@ export class Session {
     return this.#connection.state;
   }
 
-  /** The id of the current session, or of the last one between two. */
+  /** The id of the current session, or of the last one while reconnecting. */
   get sessionId(): string {
     return this.#connection.sessionId;
   }
 
-  /** Where a user is; "" in none, or where the token has only one. */
+  /** The user's workspace; "" if the user has none, or is in the token's only workspace by default. */
   get workspace(): string {
     return this.#connection.workspace;
   }
 
-  /** The largest payload that the gateway takes; 0 if it did not say. */
+  /** The largest payload that the gateway accepts; 0 if it did not report it. */
   get maxPayloadBytes(): number {
     return Number(this.#connection.link?.ack.maxPayloadBytes ?? 0n);
   }
 
   /**
-   * Adds a listener. "message" is special: handlers get the messages one after the other, in
-   * order; a message is acknowledged when they have returned, or their promises have
-   * resolved, and is retried with backoff when they throw; messages wait until there is a handler.
+   * Adds a listener. "message" handlers get the messages one at a time, in order. The SDK acknowledges a message when
+   * the handlers return or their promises resolve; if one throws, the gateway retries the message with backoff.
+   * Messages stay queued until there is a handler.
    */
   on(name: "message", handler: Handler): Unsubscribe;
   on<K extends keyof SessionEvents>(name: K, listener: (event: SessionEvents[K]) => void): Unsubscribe;
@@ -214,10 +214,10 @@ export class Session {
   }
 
   /**
-   * Sends; resolves with the receipt. It lives over breaks of the connection, under one
-   * message id, until `timeoutMs`. A refusal is thrown as an {@link AetherError}, and so is the end of the
-   * time: with CLIENT_UNKNOWN_OUTCOME it may have been stored, so repeat it under `error.messageId`.
-   * Sends are stored in the order of the calls, for each address, also when the gateway throttles them.
+   * Sends a message and resolves with its receipt. The SDK retries it across reconnects, with the same message id,
+   * until `timeoutMs`. A rejection or a timeout throws an {@link AetherError}. With CLIENT_UNKNOWN_OUTCOME the message
+   * may be stored, so retry with `error.messageId`. Sends to one address are stored in the order of the calls, also
+   * when the gateway throttles them.
    */
   async send(topic: string, payload: Uint8Array | string, options: SendOptions = {}): Promise<Receipt> {
     return this.#outbox.send(this.prepare(topic, payload, options), options.signal);
@@ -236,12 +236,12 @@ export class Session {
   }
 
   /**
-   * Sends and waits for the answer, which the receiver gives by {@link Message.reply}. Look
-   * at its `source` where it matters who answered. The `timeoutMs` of options is for both.
-   * A handler may call it: the answer waits neither for handlers, nor for the window or the backlog.
+   * Sends a message and waits for the reply, which the receiver sends with {@link Message.reply}. Check the reply's
+   * `source` if it matters who replied. `timeoutMs` covers the send and the reply. A handler may call it, because the
+   * reply bypasses the handlers, the acknowledgement window and the backlog.
    */
   async request(topic: string, payload: Uint8Array | string, options: SendOptions = {}): Promise<Message> {
-    if (this.#requests.full) throw new AetherError("CLIENT_TOO_MANY_PENDING", "too many requests wait for answers", { retryable: true });
+    if (this.#requests.full) throw new AetherError("CLIENT_TOO_MANY_PENDING", "too many requests are in flight", { retryable: true });
     const correlation = this.#requests.newId();
     const metadata = { ...options.metadata, [correlationId]: correlation, [replyTo]: this.address };
     const timeoutMs = options.timeoutMs ?? 60_000;
@@ -253,14 +253,14 @@ export class Session {
     return this.#requests.ask(correlation, timeoutMs, kept, options.signal);
   }
 
-  /** Moves a user to another workspace; refused, everything stays as it is. */
+  /** Moves a user to another workspace. If the gateway rejects the switch, nothing changes. */
   async switchWorkspace(workspace: string): Promise<void> {
     if (!workspace) throw invalid("the workspace is empty");
     await this.#calls.execute({ case: "switchWorkspace", value: { newWorkspaceId: workspace } }, { repeat: true });
     this.#connection.workspace = workspace;
   }
 
-  /** Replaces the filters, as one step. */
+  /** Replaces the filters atomically. */
   async setFilters(filters: readonly Filter[]): Promise<void> {
     const wrong = checkFilters(filters);
     if (wrong.length > 0) throw invalid(wrong.join("; "));
@@ -268,25 +268,25 @@ export class Session {
     this.#connection.filters = [...filters];
   }
 
-  /** Goes on with another token of the same identity, before the one in use expires. */
+  /** Renews the credential with a new token for the same identity. Call it before the current token expires. */
   async reauthenticate(token: string): Promise<void> {
     if (typeof token !== "string" || token === "") throw invalid("the token is empty");
     this.#connection.renewed(token, await this.#calls.execute(reauthentication(token), { repeat: true }));
   }
 
-  /** What became of a message that this principal sent or got. */
+  /** Returns the status of a message that this principal sent or received. */
   async whereIs(messageId: string): Promise<MessageStatus> {
     const replies = await this.#calls.execute({ case: "whereIs", value: { messageId, requestId: randomId() } }, { repeat: true });
     for (const r of replies) if (r.payload.case === "messageStatus") return r.payload.value;
-    throw new AetherError("ERR_INTERNAL", "the gateway gave no status");
+    throw new AetherError("ERR_INTERNAL", "the gateway returned no status");
   }
 
-  /** The tasks that concern this principal. */
+  /** Lists the tasks that this principal can see. */
   async tasks(filter: MessageInitShape<typeof TaskFilterSchema> = {}): Promise<TaskInfo[]> {
     return (await this.taskQuery({ op: TaskQuery_OpType.LIST, filter })).tasks;
   }
 
-  /** One of them; ERR_NOT_FOUND if there is none, also if it does not concern this principal. */
+  /** Returns a task; ERR_NOT_FOUND if it does not exist or this principal cannot see it. */
   async task(taskId: string): Promise<TaskInfo> {
     const { task } = await this.taskQuery({ op: TaskQuery_OpType.GET, taskId });
     if (!task) throw new AetherError("ERR_NOT_FOUND", `there is no task ${taskId}`);
@@ -301,18 +301,18 @@ export class Session {
       const [, code, text] = /^(ERR_\w+): (.*)$/s.exec(r.payload.value.error) ?? [];
       throw new AetherError(code ?? "ERR_INTERNAL", text ?? r.payload.value.error);
     }
-    throw new AetherError("ERR_INTERNAL", "the gateway gave no tasks");
+    throw new AetherError("ERR_INTERNAL", "the gateway returned no tasks");
   }
 
   /**
-   * Executes a frame for which this class has no method, and returns its typed answers; an
-   * error frame is thrown. Task operations and reads are retried across reconnects, without a
-   * second effect. Other frames are not repeated after a break: the outcome is then unknown.
-   * Failure reasons and progress texts are repaired and truncated, never rejected.
+   * Executes a frame for which this class has no method, and returns its typed responses; an error frame is thrown.
+   * Task operations and reads are retried idempotently across reconnects. Other frames are not retried after a lost
+   * connection; the outcome is then unknown. Failure reasons and progress texts are repaired and truncated, never
+   * rejected.
    */
   async call(frame: Frame, options: CallOptions = {}): Promise<DownstreamMessage[]> {
     if (frame?.case === "init" || frame?.case === "ack" || frame?.case === "send" || frame?.case === "awaitReplies") {
-      throw invalid(`call does not take a frame of kind ${frame.case}`);
+      throw invalid(`call does not accept a frame of kind ${frame.case}`);
     }
     if (typeof frame?.value !== "object" || frame.value === null) throw invalid("the frame has no content");
     const repeat = (link: Link): boolean => idempotent(frame, link);
@@ -320,9 +320,9 @@ export class Session {
   }
 
   /**
-   * Ends the session: no further handler starts, the running one ends, sends get their
-   * answers, acknowledgements are told; all within `timeoutMs`. Not to be awaited in a handler.
-   * An agent then takes up to 2 s to announce the end, so that its unfinished messages lose no attempt.
+   * Closes the session gracefully within `timeoutMs`: it starts no further handler, waits for the running handler and
+   * pending sends, and sends the acknowledgements. Do not await it in a handler. An agent then takes up to 2 s to
+   * announce the close, so that its unfinished messages lose no attempt.
    */
   async close(options: CloseOptions = {}): Promise<void> {
     if (this.#closing || this.state === "closed") return;

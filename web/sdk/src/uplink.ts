@@ -99,9 +99,9 @@ export class Uplink {
 export const broken = "CLIENT_CONNECTION";
 
 function ended(): AetherError {
-  return new AetherError(broken, "the session ended before the gateway answered", { retryable: true });
+  return new AetherError(broken, "the session ended before the gateway responded", { retryable: true });
 }
 
 function forgotten(): AetherError {
-  return new AetherError("CLIENT_UNKNOWN_OUTCOME", "the gateway does not remember its answer any more", { retryable: true });
+  return new AetherError("CLIENT_UNKNOWN_OUTCOME", "the gateway no longer has the response cached", { retryable: true });
 }

@@ -4,12 +4,11 @@
 // 	protoc        (unknown)
 // source: aether/admin/v1/admin.proto
 
-// The operators' service. It needs an operator credential, as gRPC metadata
-// `authorization: Bearer <jwt>`, and is served beside the principals' one.
+// The admin API for operators. It is served on the same port as the client API and requires an
+// operator credential in the gRPC metadata `authorization: Bearer <jwt>`.
 //
-// Any gateway of a deployment answers for all of them. Times are Unix seconds unless
-// the name ends in _ms. A list comes in pages: ask again with next_page_token until it
-// is empty.
+// Any gateway responds for the whole deployment. Times are Unix seconds unless the name ends in
+// _ms. Lists are paginated: repeat the request with next_page_token until it is empty.
 
 package adminv1
 
@@ -72,7 +71,7 @@ type ServerInfoResponse struct {
 	Version string `protobuf:"bytes,1,opt,name=version,proto3" json:"version,omitempty"`
 	// The instance id, unique among the gateways of a deployment.
 	Instance string `protobuf:"bytes,2,opt,name=instance,proto3" json:"instance,omitempty"`
-	// Since the process began to serve, milliseconds.
+	// Milliseconds since the process started serving.
 	UptimeMs      int64 `protobuf:"varint,3,opt,name=uptime_ms,json=uptimeMs,proto3" json:"uptime_ms,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -138,14 +137,14 @@ type Session struct {
 	// agent, unique_task, non_unique_task, user, workflow_engine, metrics_bridge, orchestrator,
 	// service or bridge.
 	Kind string `protobuf:"bytes,3,opt,name=kind,proto3" json:"kind,omitempty"`
-	// Where it is now; empty for kinds that are in none.
+	// The current workspace; empty for kinds that have none.
 	Workspace string `protobuf:"bytes,4,opt,name=workspace,proto3" json:"workspace,omitempty"`
 	// The instance id of its gateway.
 	Gateway     string `protobuf:"bytes,5,opt,name=gateway,proto3" json:"gateway,omitempty"`
 	ConnectedAt int64  `protobuf:"varint,6,opt,name=connected_at,json=connectedAt,proto3" json:"connected_at,omitempty"`
 	// When its credential expires; 0: never.
 	ExpiresAt int64 `protobuf:"varint,7,opt,name=expires_at,json=expiresAt,proto3" json:"expires_at,omitempty"`
-	// The other end of its connection.
+	// The remote address of its connection.
 	Peer          string `protobuf:"bytes,8,opt,name=peer,proto3" json:"peer,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -237,7 +236,7 @@ func (x *Session) GetPeer() string {
 	return ""
 }
 
-// ListSessionsRequest chooses sessions; empty fields choose all.
+// ListSessionsRequest selects sessions; empty fields match all.
 type ListSessionsRequest struct {
 	state          protoimpl.MessageState `protogen:"open.v1"`
 	Workspace      string                 `protobuf:"bytes,1,opt,name=workspace,proto3" json:"workspace,omitempty"`
@@ -320,7 +319,7 @@ type ListSessionsResponse struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Sessions      []*Session             `protobuf:"bytes,1,rep,name=sessions,proto3" json:"sessions,omitempty"`
 	NextPageToken string                 `protobuf:"bytes,2,opt,name=next_page_token,json=nextPageToken,proto3" json:"next_page_token,omitempty"`
-	// The gateways that did not answer in time; theirs are missing.
+	// The gateways that did not respond in time; their sessions are missing.
 	Unanswered    []string `protobuf:"bytes,3,rep,name=unanswered,proto3" json:"unanswered,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -382,7 +381,7 @@ type KickSessionRequest struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// A session id or an identity.
 	Target string `protobuf:"bytes,1,opt,name=target,proto3" json:"target,omitempty"`
-	// What its client is told, at most 256 bytes.
+	// The reason, which the client receives; at most 256 bytes.
 	Reason        string `protobuf:"bytes,2,opt,name=reason,proto3" json:"reason,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -432,11 +431,11 @@ func (x *KickSessionRequest) GetReason() string {
 	return ""
 }
 
-// KickSessionResponse says what was ended.
+// KickSessionResponse lists the sessions that ended.
 type KickSessionResponse struct {
 	state    protoimpl.MessageState `protogen:"open.v1"`
 	Sessions []*Session             `protobuf:"bytes,1,rep,name=sessions,proto3" json:"sessions,omitempty"`
-	// The gateways that did not answer in time.
+	// The gateways that did not respond in time.
 	Unanswered    []string `protobuf:"bytes,2,rep,name=unanswered,proto3" json:"unanswered,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -491,12 +490,12 @@ type TailRequest struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// The address, such as ag::workspace::impl::spec or ga::workspace.
 	Address string `protobuf:"bytes,1,opt,name=address,proto3" json:"address,omitempty"`
-	// Only messages whose subject one of these filters takes: "*" is one segment, a
-	// final "#" any number. None: all. At most 32.
+	// Only messages whose subject matches one of these filters: "*" is one segment, a final "#" any
+	// number. Empty matches all. At most 32.
 	Subjects []string `protobuf:"bytes,2,rep,name=subjects,proto3" json:"subjects,omitempty"`
-	// In place of an address: everything that is sent in this workspace, and from it.
+	// Instead of an address: all messages sent in or from this workspace.
 	Workspace string `protobuf:"bytes,3,opt,name=workspace,proto3" json:"workspace,omitempty"`
-	// Only progress; without an address and a workspace that of all workspaces.
+	// Only progress reports; without an address or a workspace, those of all workspaces.
 	OnlyProgress  bool `protobuf:"varint,4,opt,name=only_progress,json=onlyProgress,proto3" json:"only_progress,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -560,12 +559,12 @@ func (x *TailRequest) GetOnlyProgress() bool {
 	return false
 }
 
-// TailResponse is a message, or how many are missing before the next one. The first
-// response is empty: from then on everything is shown.
+// TailResponse is a message, or the number of messages dropped before the next one. The first
+// response is empty and confirms that the tail has started.
 type TailResponse struct {
 	state   protoimpl.MessageState `protogen:"open.v1"`
 	Message *StoredMessage         `protobuf:"bytes,1,opt,name=message,proto3" json:"message,omitempty"`
-	// Messages that were passed over because the observer did not keep up.
+	// Messages dropped because the observer fell behind.
 	Dropped       uint64 `protobuf:"varint,2,opt,name=dropped,proto3" json:"dropped,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -615,14 +614,13 @@ func (x *TailResponse) GetDropped() uint64 {
 	return 0
 }
 
-// StoredMessage is a message as the log has it.
+// StoredMessage is a message as stored in the log.
 type StoredMessage struct {
 	state     protoimpl.MessageState `protogen:"open.v1"`
 	Source    string                 `protobuf:"bytes,1,opt,name=source,proto3" json:"source,omitempty"`
 	Topic     string                 `protobuf:"bytes,2,opt,name=topic,proto3" json:"topic,omitempty"`
 	MessageId string                 `protobuf:"bytes,3,opt,name=message_id,json=messageId,proto3" json:"message_id,omitempty"`
-	// chat, control, tool_call, event, metric or opaque; progress for what progress
-	// says.
+	// chat, control, tool_call, event, metric or opaque; progress for a progress report.
 	MessageType string            `protobuf:"bytes,4,opt,name=message_type,json=messageType,proto3" json:"message_type,omitempty"`
 	Workspace   string            `protobuf:"bytes,5,opt,name=workspace,proto3" json:"workspace,omitempty"`
 	Payload     []byte            `protobuf:"bytes,6,opt,name=payload,proto3" json:"payload,omitempty"`
@@ -634,7 +632,7 @@ type StoredMessage struct {
 	// Entry offset times 1024 plus the index in the entry, within the partition of the
 	// address.
 	Position uint64 `protobuf:"varint,11,opt,name=position,proto3" json:"position,omitempty"`
-	// Of progress: what the payload says.
+	// The decoded payload of a progress report.
 	Progress      *StoredProgress `protobuf:"bytes,12,opt,name=progress,proto3" json:"progress,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -754,7 +752,7 @@ func (x *StoredMessage) GetProgress() *StoredProgress {
 	return nil
 }
 
-// StoredProgress is how far some work is, as the log has it.
+// StoredProgress is a progress report as stored in the log.
 type StoredProgress struct {
 	state  protoimpl.MessageState `protogen:"open.v1"`
 	Source string                 `protobuf:"bytes,1,opt,name=source,proto3" json:"source,omitempty"`
@@ -766,7 +764,7 @@ type StoredProgress struct {
 	Step       string  `protobuf:"bytes,6,opt,name=step,proto3" json:"step,omitempty"`
 	StepNumber int32   `protobuf:"varint,7,opt,name=step_number,json=stepNumber,proto3" json:"step_number,omitempty"`
 	TotalSteps int32   `protobuf:"varint,8,opt,name=total_steps,json=totalSteps,proto3" json:"total_steps,omitempty"`
-	// Who alone sees it; empty: everybody in the workspace.
+	// The only recipient; empty means the whole workspace.
 	Recipient     string `protobuf:"bytes,9,opt,name=recipient,proto3" json:"recipient,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -865,10 +863,10 @@ func (x *StoredProgress) GetRecipient() string {
 	return ""
 }
 
-// ListTopicsRequest chooses addresses.
+// ListTopicsRequest selects addresses.
 type ListTopicsRequest struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
-	// Only those that begin so; empty: all.
+	// Only addresses with this prefix; empty matches all.
 	Prefix string `protobuf:"bytes,1,opt,name=prefix,proto3" json:"prefix,omitempty"`
 	// At most 100, which is also the default.
 	PageSize      int32  `protobuf:"varint,2,opt,name=page_size,json=pageSize,proto3" json:"page_size,omitempty"`
@@ -981,19 +979,19 @@ func (x *ListTopicsResponse) GetNextPageToken() string {
 	return ""
 }
 
-// Topic is an address, and what waits for its reader.
+// Topic is an address with its backlog.
 type Topic struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	Topic string                 `protobuf:"bytes,1,opt,name=topic,proto3" json:"topic,omitempty"`
-	// Messages a second, over the last ten seconds.
+	// Messages per second, over the last ten seconds.
 	Rate float64 `protobuf:"fixed64,2,opt,name=rate,proto3" json:"rate,omitempty"`
-	// Whether its reader is connected; of addresses that many read, false.
+	// Whether its consumer is connected; false for shared addresses.
 	Connected bool `protobuf:"varint,3,opt,name=connected,proto3" json:"connected,omitempty"`
-	// How many messages wait for its one reader; at least so many if it is not exact.
-	// It is 0 and exact for addresses whose messages are not kept for anybody.
+	// The number of messages pending for its single consumer; a lower bound if it is not exact. It is
+	// 0 and exact for addresses that keep no backlog.
 	Backlog      uint64 `protobuf:"varint,4,opt,name=backlog,proto3" json:"backlog,omitempty"`
 	BacklogExact bool   `protobuf:"varint,5,opt,name=backlog_exact,json=backlogExact,proto3" json:"backlog_exact,omitempty"`
-	// When the oldest of them was sent; 0: there is none, or it was not found in time.
+	// When the oldest pending message was sent; 0 if there is none or the search timed out.
 	OldestUnreadMs int64 `protobuf:"varint,6,opt,name=oldest_unread_ms,json=oldestUnreadMs,proto3" json:"oldest_unread_ms,omitempty"`
 	unknownFields  protoimpl.UnknownFields
 	sizeCache      protoimpl.SizeCache
@@ -1075,8 +1073,8 @@ func (x *Topic) GetOldestUnreadMs() int64 {
 type FindMessageRequest struct {
 	state     protoimpl.MessageState `protogen:"open.v1"`
 	MessageId string                 `protobuf:"bytes,1,opt,name=message_id,json=messageId,proto3" json:"message_id,omitempty"`
-	// From when on the log is read, beyond what is in memory; 0: around the time in an id
-	// that a gateway drew, else not at all.
+	// Also search the log from this time. With 0 the gateway searches the log only for an id that a
+	// gateway generated, around the id's timestamp.
 	SinceMs       int64 `protobuf:"varint,2,opt,name=since_ms,json=sinceMs,proto3" json:"since_ms,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -1126,12 +1124,11 @@ func (x *FindMessageRequest) GetSinceMs() int64 {
 	return 0
 }
 
-// FindMessageResponse says where the messages with the id are: each sender and address
-// may have used it.
+// FindMessageResponse lists the messages with the id. There may be one per sender and address.
 type FindMessageResponse struct {
 	state    protoimpl.MessageState `protogen:"open.v1"`
 	Messages []*MessagePlace        `protobuf:"bytes,1,rep,name=messages,proto3" json:"messages,omitempty"`
-	// The log was not read as far as was asked, or there was no time to begin at.
+	// The search did not cover the requested range, or had no start time.
 	Incomplete    bool `protobuf:"varint,2,opt,name=incomplete,proto3" json:"incomplete,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -1181,20 +1178,20 @@ func (x *FindMessageResponse) GetIncomplete() bool {
 	return false
 }
 
-// MessagePlace is where one message is.
+// MessagePlace is the status of one message.
 type MessagePlace struct {
 	state     protoimpl.MessageState `protogen:"open.v1"`
 	MessageId string                 `protobuf:"bytes,1,opt,name=message_id,json=messageId,proto3" json:"message_id,omitempty"`
 	Source    string                 `protobuf:"bytes,2,opt,name=source,proto3" json:"source,omitempty"`
 	Topic     string                 `protobuf:"bytes,3,opt,name=topic,proto3" json:"topic,omitempty"`
-	// stored, delivered, acked, expired, refused; skipped: an operator has passed over it, by
-	// mail skip or mail purge; given_up: it is a dead letter.
+	// stored, delivered, acked, expired, refused, skipped (by an operator's mail skip or mail purge)
+	// or given_up (dead-lettered).
 	State string `protobuf:"bytes,4,opt,name=state,proto3" json:"state,omitempty"`
-	// How often the receiver that has it open was given it.
+	// The delivery count, while the message is in flight.
 	Deliveries uint32 `protobuf:"varint,5,opt,name=deliveries,proto3" json:"deliveries,omitempty"`
-	// Why, or what is not known.
+	// The reason for the state, or why it is uncertain.
 	Reason string `protobuf:"bytes,6,opt,name=reason,proto3" json:"reason,omitempty"`
-	// When it was accepted, or refused.
+	// When the gateway accepted or rejected it.
 	TimestampMs   int64  `protobuf:"varint,7,opt,name=timestamp_ms,json=timestampMs,proto3" json:"timestamp_ms,omitempty"`
 	Position      uint64 `protobuf:"varint,8,opt,name=position,proto3" json:"position,omitempty"`
 	unknownFields protoimpl.UnknownFields
@@ -1349,7 +1346,7 @@ func (x *PeekMailRequest) GetPageToken() string {
 	return ""
 }
 
-// PeekMailResponse is a page of what waits.
+// PeekMailResponse is a page of pending messages.
 type PeekMailResponse struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Messages      []*StoredMessage       `protobuf:"bytes,1,rep,name=messages,proto3" json:"messages,omitempty"`
@@ -1411,11 +1408,11 @@ func (x *PeekMailResponse) GetIncomplete() bool {
 	return false
 }
 
-// SkipMailRequest says what to pass over.
+// SkipMailRequest selects the messages to skip.
 type SkipMailRequest struct {
 	state   protoimpl.MessageState `protogen:"open.v1"`
 	Address string                 `protobuf:"bytes,1,opt,name=address,proto3" json:"address,omitempty"`
-	// How much: exactly one.
+	// Set exactly one.
 	//
 	// Types that are valid to be assigned to Extent:
 	//
@@ -1503,17 +1500,17 @@ type isSkipMailRequest_Extent interface {
 }
 
 type SkipMailRequest_Count struct {
-	// The oldest so many, at most 500.
+	// This many of the oldest messages, at most 500.
 	Count int32 `protobuf:"varint,2,opt,name=count,proto3,oneof"`
 }
 
 type SkipMailRequest_ToPosition struct {
-	// Everything up to a position, that one included.
+	// All messages up to and including this position.
 	ToPosition uint64 `protobuf:"varint,3,opt,name=to_position,json=toPosition,proto3,oneof"`
 }
 
 type SkipMailRequest_All struct {
-	// Everything that waits now.
+	// The whole current backlog.
 	All bool `protobuf:"varint,4,opt,name=all,proto3,oneof"`
 }
 
@@ -1523,12 +1520,12 @@ func (*SkipMailRequest_ToPosition) isSkipMailRequest_Extent() {}
 
 func (*SkipMailRequest_All) isSkipMailRequest_Extent() {}
 
-// SkipMailResponse says what was passed over.
+// SkipMailResponse reports what was skipped.
 type SkipMailResponse struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
-	// Up to which position; meaningless if all was passed over.
+	// The last skipped position; undefined if all was set.
 	Position uint64 `protobuf:"varint,1,opt,name=position,proto3" json:"position,omitempty"`
-	// How many messages; 0 if they were not counted.
+	// The number of skipped messages; 0 if they were not counted.
 	Skipped       int32 `protobuf:"varint,2,opt,name=skipped,proto3" json:"skipped,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -1578,11 +1575,11 @@ func (x *SkipMailResponse) GetSkipped() int32 {
 	return 0
 }
 
-// ReplayMailRequest says what is to come again.
+// ReplayMailRequest selects the messages to redeliver.
 type ReplayMailRequest struct {
 	state   protoimpl.MessageState `protogen:"open.v1"`
 	Address string                 `protobuf:"bytes,1,opt,name=address,proto3" json:"address,omitempty"`
-	// From where on: exactly one.
+	// Set exactly one.
 	//
 	// Types that are valid to be assigned to Start:
 	//
@@ -1660,12 +1657,12 @@ type isReplayMailRequest_Start interface {
 }
 
 type ReplayMailRequest_FromPosition struct {
-	// From a position on.
+	// Messages from this position on.
 	FromPosition uint64 `protobuf:"varint,2,opt,name=from_position,json=fromPosition,proto3,oneof"`
 }
 
 type ReplayMailRequest_SinceMs struct {
-	// What was sent at a time or later.
+	// Messages sent at or after this time.
 	SinceMs int64 `protobuf:"varint,3,opt,name=since_ms,json=sinceMs,proto3,oneof"`
 }
 
@@ -1673,7 +1670,7 @@ func (*ReplayMailRequest_FromPosition) isReplayMailRequest_Start() {}
 
 func (*ReplayMailRequest_SinceMs) isReplayMailRequest_Start() {}
 
-// ReplayMailResponse says from where on.
+// ReplayMailResponse has the position at which redelivery starts.
 type ReplayMailResponse struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Position      uint64                 `protobuf:"varint,1,opt,name=position,proto3" json:"position,omitempty"`
@@ -1718,18 +1715,17 @@ func (x *ReplayMailResponse) GetPosition() uint64 {
 	return 0
 }
 
-// DeadLetter is a message that was given up: nobody is given it any more.
+// DeadLetter is a message in the dead-letter queue. The gateway no longer delivers it.
 type DeadLetter struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
-	// Names it in the log of dead letters.
+	// Its position in the dead-letter queue, which identifies it.
 	Position uint64 `protobuf:"varint,1,opt,name=position,proto3" json:"position,omitempty"`
-	// rejected: its receiver wanted it again until the last attempt; unfinished: workers
-	// gave it back until the last attempt; unclaimed: no worker came for it in time;
-	// crashed: its consumers died while they handled it.
+	// rejected: its receiver nacked every attempt; unfinished: workers nacked every attempt;
+	// unclaimed: no worker claimed it in time; crashed: its consumers died while they handled it.
 	Reason string `protobuf:"bytes,2,opt,name=reason,proto3" json:"reason,omitempty"`
 	// The number of failed attempts.
 	Attempts int32 `protobuf:"varint,3,opt,name=attempts,proto3" json:"attempts,omitempty"`
-	// When it was given up.
+	// When it was dead-lettered.
 	GivenUpAtMs int64 `protobuf:"varint,4,opt,name=given_up_at_ms,json=givenUpAtMs,proto3" json:"given_up_at_ms,omitempty"`
 	// The message, with the position that it had at its address.
 	Message *StoredMessage `protobuf:"bytes,5,opt,name=message,proto3" json:"message,omitempty"`
@@ -1820,10 +1816,10 @@ func (x *DeadLetter) GetFailedBy() string {
 	return ""
 }
 
-// ListDeadLettersRequest chooses dead letters; empty fields choose all.
+// ListDeadLettersRequest selects dead letters; empty fields match all.
 type ListDeadLettersRequest struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
-	// How their address begins.
+	// A prefix of their address.
 	Prefix string `protobuf:"bytes,1,opt,name=prefix,proto3" json:"prefix,omitempty"`
 	// rejected, unfinished, unclaimed or crashed.
 	Reason string `protobuf:"bytes,2,opt,name=reason,proto3" json:"reason,omitempty"`
@@ -2018,11 +2014,10 @@ func (x *ReplayDeadLetterRequest) GetPosition() uint64 {
 	return 0
 }
 
-// ReplayDeadLetterResponse says what was sent.
+// ReplayDeadLetterResponse identifies the new message.
 type ReplayDeadLetterResponse struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
-	// The id of the message that was sent; the id of the first one is in its metadata, under
-	// aether-replay-of.
+	// The id of the new message. Its metadata has the original id under aether-replay-of.
 	MessageId     string `protobuf:"bytes,1,opt,name=message_id,json=messageId,proto3" json:"message_id,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -2068,7 +2063,7 @@ func (x *ReplayDeadLetterResponse) GetMessageId() string {
 // PurgeDeadLettersRequest names dead letters.
 type PurgeDeadLettersRequest struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
-	// How much: exactly one.
+	// Set exactly one.
 	//
 	// Types that are valid to be assigned to Extent:
 	//
@@ -2149,17 +2144,17 @@ type isPurgeDeadLettersRequest_Extent interface {
 }
 
 type PurgeDeadLettersRequest_Position struct {
-	// The one at a position.
+	// The dead letter at this position.
 	Position uint64 `protobuf:"varint,1,opt,name=position,proto3,oneof"`
 }
 
 type PurgeDeadLettersRequest_ToPosition struct {
-	// Everything up to a position, that one included.
+	// All dead letters up to and including this position.
 	ToPosition uint64 `protobuf:"varint,2,opt,name=to_position,json=toPosition,proto3,oneof"`
 }
 
 type PurgeDeadLettersRequest_All struct {
-	// Everything that is there now.
+	// All current dead letters.
 	All bool `protobuf:"varint,3,opt,name=all,proto3,oneof"`
 }
 
@@ -2169,7 +2164,7 @@ func (*PurgeDeadLettersRequest_ToPosition) isPurgeDeadLettersRequest_Extent() {}
 
 func (*PurgeDeadLettersRequest_All) isPurgeDeadLettersRequest_Extent() {}
 
-// PurgeDeadLettersResponse says how many there were.
+// PurgeDeadLettersResponse has the number of deleted dead letters.
 type PurgeDeadLettersResponse struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Purged        int64                  `protobuf:"varint,1,opt,name=purged,proto3" json:"purged,omitempty"`
@@ -2214,13 +2209,13 @@ func (x *PurgeDeadLettersResponse) GetPurged() int64 {
 	return 0
 }
 
-// Key is an API key, without the key itself.
+// Key is an API key, without its secret.
 type Key struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	KeyId string                 `protobuf:"bytes,1,opt,name=key_id,json=keyId,proto3" json:"key_id,omitempty"`
-	// For people; need not be unique.
+	// A descriptive name. CreateKey rejects a name that another valid key has.
 	Name string `protobuf:"bytes,2,opt,name=name,proto3" json:"name,omitempty"`
-	// As of a token: agent, task, user, operator and so on.
+	// As in a token: agent, task, user, operator and so on.
 	Kind           string   `protobuf:"bytes,3,opt,name=kind,proto3" json:"kind,omitempty"`
 	Workspaces     []string `protobuf:"bytes,4,rep,name=workspaces,proto3" json:"workspaces,omitempty"`
 	Implementation string   `protobuf:"bytes,5,opt,name=implementation,proto3" json:"implementation,omitempty"`
@@ -2235,7 +2230,7 @@ type Key struct {
 	// 0: it is not revoked.
 	RevokedAt int64  `protobuf:"varint,13,opt,name=revoked_at,json=revokedAt,proto3" json:"revoked_at,omitempty"`
 	RevokedBy string `protobuf:"bytes,14,opt,name=revoked_by,json=revokedBy,proto3" json:"revoked_by,omitempty"`
-	// Known some seconds after the use; 0: not yet.
+	// The last use, which lags by a few seconds; 0 if never used.
 	UsedAt        int64 `protobuf:"varint,15,opt,name=used_at,json=usedAt,proto3" json:"used_at,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -2376,10 +2371,10 @@ func (x *Key) GetUsedAt() int64 {
 	return 0
 }
 
-// CreateKeyRequest says what the key is to prove.
+// CreateKeyRequest describes a new API key.
 type CreateKeyRequest struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
-	// Its name and what it proves; the rest is ignored, but expires_at.
+	// Its name, claims and expires_at; other fields are ignored.
 	Key           *Key `protobuf:"bytes,1,opt,name=key,proto3" json:"key,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -2422,12 +2417,12 @@ func (x *CreateKeyRequest) GetKey() *Key {
 	return nil
 }
 
-// CreateKeyResponse is the key. It must not be logged.
+// CreateKeyResponse contains the secret. It must not be logged.
 type CreateKeyResponse struct {
 	state  protoimpl.MessageState `protogen:"open.v1"`
 	ApiKey string                 `protobuf:"bytes,1,opt,name=api_key,json=apiKey,proto3" json:"api_key,omitempty"`
 	Key    *Key                   `protobuf:"bytes,2,opt,name=key,proto3" json:"key,omitempty"`
-	// What may not be as it was meant; sentences for people.
+	// Human-readable warnings about possibly unintended effects.
 	Warnings      []string `protobuf:"bytes,3,rep,name=warnings,proto3" json:"warnings,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -2594,7 +2589,7 @@ func (x *ListKeysResponse) GetNextPageToken() string {
 // RevokeKeyRequest names a key.
 type RevokeKeyRequest struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
-	// Its id, or its name if no other good key has it.
+	// Its id, or its name if no other valid key has it.
 	Key           string `protobuf:"bytes,1,opt,name=key,proto3" json:"key,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -2641,7 +2636,7 @@ func (x *RevokeKeyRequest) GetKey() string {
 type RevokeKeyResponse struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	Key   *Key                   `protobuf:"bytes,1,opt,name=key,proto3" json:"key,omitempty"`
-	// It had been revoked before; nothing has changed.
+	// The key was already revoked; nothing changed.
 	WasRevoked    bool `protobuf:"varint,2,opt,name=was_revoked,json=wasRevoked,proto3" json:"was_revoked,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -2691,15 +2686,15 @@ func (x *RevokeKeyResponse) GetWasRevoked() bool {
 	return false
 }
 
-// RevokeRequest says which credentials count no more.
+// RevokeRequest selects the credentials to revoke.
 type RevokeRequest struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// token, subject, user or identity.
 	What string `protobuf:"bytes,1,opt,name=what,proto3" json:"what,omitempty"`
 	// The token's id or fingerprint, the subject, the user, or the identity.
 	Id string `protobuf:"bytes,2,opt,name=id,proto3" json:"id,omitempty"`
-	// When the last credential that this concerns has expired, so that the revocation
-	// may be forgotten; 0: it is kept.
+	// When the last affected credential expires, after which the gateway may delete the revocation; 0
+	// keeps it.
 	Until         int64  `protobuf:"varint,3,opt,name=until,proto3" json:"until,omitempty"`
 	Reason        string `protobuf:"bytes,4,opt,name=reason,proto3" json:"reason,omitempty"`
 	unknownFields protoimpl.UnknownFields
@@ -2764,7 +2759,7 @@ func (x *RevokeRequest) GetReason() string {
 	return ""
 }
 
-// RevokeResponse says that it is recorded.
+// RevokeResponse confirms the revocation.
 type RevokeResponse struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	unknownFields protoimpl.UnknownFields
@@ -2801,7 +2796,7 @@ func (*RevokeResponse) Descriptor() ([]byte, []int) {
 	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{38}
 }
 
-// Workspace is one that exists.
+// Workspace describes an existing workspace.
 type Workspace struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Name          string                 `protobuf:"bytes,1,opt,name=name,proto3" json:"name,omitempty"`
@@ -2911,7 +2906,7 @@ func (x *CreateWorkspaceRequest) GetName() string {
 type CreateWorkspaceResponse struct {
 	state     protoimpl.MessageState `protogen:"open.v1"`
 	Workspace *Workspace             `protobuf:"bytes,1,opt,name=workspace,proto3" json:"workspace,omitempty"`
-	// False: it was there.
+	// False if it already existed.
 	Created       bool `protobuf:"varint,2,opt,name=created,proto3" json:"created,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -3113,12 +3108,12 @@ func (x *DeleteWorkspaceRequest) GetName() string {
 	return ""
 }
 
-// DeleteWorkspaceResponse says that it is deleted.
+// DeleteWorkspaceResponse confirms the deletion.
 type DeleteWorkspaceResponse struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
-	// The ids of the API keys that were good in it alone, and were revoked.
+	// The ids of the revoked API keys, which were scoped only to this workspace.
 	RevokedKeys []string `protobuf:"bytes,1,rep,name=revoked_keys,json=revokedKeys,proto3" json:"revoked_keys,omitempty"`
-	// What may not be as it was meant; sentences for people.
+	// Human-readable warnings about possibly unintended effects.
 	Warnings      []string `protobuf:"bytes,2,rep,name=warnings,proto3" json:"warnings,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -3168,16 +3163,16 @@ func (x *DeleteWorkspaceResponse) GetWarnings() []string {
 	return nil
 }
 
-// Member is a user as far as one workspace is concerned.
+// Member is a user's membership in one workspace.
 type Member struct {
 	state     protoimpl.MessageState `protogen:"open.v1"`
 	Workspace string                 `protobuf:"bytes,1,opt,name=workspace,proto3" json:"workspace,omitempty"`
 	User      string                 `protobuf:"bytes,2,opt,name=user,proto3" json:"user,omitempty"`
 	// Whether they are a member now.
 	Member bool `protobuf:"varint,3,opt,name=member,proto3" json:"member,omitempty"`
-	// What an operator decided: in, out, or none.
+	// The membership override that an operator set: in, out, or none.
 	Ruling string `protobuf:"bytes,4,opt,name=ruling,proto3" json:"ruling,omitempty"`
-	// Until when a credential that they came with makes them a member; 0: none does.
+	// When the membership from their credential expires; 0 if they have none.
 	Until         int64 `protobuf:"varint,5,opt,name=until,proto3" json:"until,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -3310,7 +3305,7 @@ func (x *ListMembersRequest) GetPageToken() string {
 	return ""
 }
 
-// ListMembersResponse is a page of members, and of those who were or are kept out.
+// ListMembersResponse is a page of current and former members and excluded users.
 type ListMembersResponse struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Members       []*Member              `protobuf:"bytes,1,rep,name=members,proto3" json:"members,omitempty"`
@@ -3363,12 +3358,12 @@ func (x *ListMembersResponse) GetNextPageToken() string {
 	return ""
 }
 
-// RuleMemberRequest says what is decided.
+// RuleMemberRequest sets a membership override.
 type RuleMemberRequest struct {
 	state     protoimpl.MessageState `protogen:"open.v1"`
 	Workspace string                 `protobuf:"bytes,1,opt,name=workspace,proto3" json:"workspace,omitempty"`
 	User      string                 `protobuf:"bytes,2,opt,name=user,proto3" json:"user,omitempty"`
-	// in, out, or none, which takes an earlier ruling back.
+	// in, out, or none, which clears the override.
 	Ruling        string `protobuf:"bytes,3,opt,name=ruling,proto3" json:"ruling,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -3425,7 +3420,7 @@ func (x *RuleMemberRequest) GetRuling() string {
 	return ""
 }
 
-// RuleMemberResponse says that it is recorded.
+// RuleMemberResponse confirms the change.
 type RuleMemberResponse struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// The user was a member before, as far as this gateway knew.
@@ -3471,7 +3466,7 @@ func (x *RuleMemberResponse) GetWasMember() bool {
 	return false
 }
 
-// Rule refines who may do what. A denial always wins.
+// Rule refines the default permissions. Deny rules always win.
 type Rule struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	Id    int64                  `protobuf:"varint,1,opt,name=id,proto3" json:"id,omitempty"`
@@ -3483,7 +3478,7 @@ type Rule struct {
 	Action string `protobuf:"bytes,4,opt,name=action,proto3" json:"action,omitempty"`
 	// A pattern over addresses.
 	Address string `protobuf:"bytes,5,opt,name=address,proto3" json:"address,omitempty"`
-	// strict or subtree: how both patterns are read.
+	// The grammar of both patterns: strict or subtree.
 	Grammar       string `protobuf:"bytes,6,opt,name=grammar,proto3" json:"grammar,omitempty"`
 	CreatedBy     string `protobuf:"bytes,7,opt,name=created_by,json=createdBy,proto3" json:"created_by,omitempty"`
 	Note          string `protobuf:"bytes,8,opt,name=note,proto3" json:"note,omitempty"`
@@ -3634,7 +3629,7 @@ func (x *AddRuleRequest) GetRule() *Rule {
 type AddRuleResponse struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	Rule  *Rule                  `protobuf:"bytes,1,opt,name=rule,proto3" json:"rule,omitempty"`
-	// False: there was a rule that says the same, which this is.
+	// False if an identical rule already existed; the response has that rule.
 	Created       bool           `protobuf:"varint,2,opt,name=created,proto3" json:"created,omitempty"`
 	Warnings      []*RuleWarning `protobuf:"bytes,3,rep,name=warnings,proto3" json:"warnings,omitempty"`
 	unknownFields protoimpl.UnknownFields
@@ -3692,13 +3687,13 @@ func (x *AddRuleResponse) GetWarnings() []*RuleWarning {
 	return nil
 }
 
-// RuleWarning is something about a rule that may not be what was meant.
+// RuleWarning describes a possibly unintended effect of a rule.
 type RuleWarning struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// meant_as_subtree, matches_nothing, opens_nothing, contradicts or covered.
 	Code string `protobuf:"bytes,1,opt,name=code,proto3" json:"code,omitempty"`
 	Text string `protobuf:"bytes,2,opt,name=text,proto3" json:"text,omitempty"`
-	// The other rules that it is about, the first ten.
+	// The first ten other rules involved.
 	RuleIds       []int64 `protobuf:"varint,3,rep,packed,name=rule_ids,json=ruleIds,proto3" json:"rule_ids,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -3952,14 +3947,14 @@ func (x *RemoveRuleResponse) GetRule() *Rule {
 	return nil
 }
 
-// ExplainSendRequest is a question about a send, by somebody who need not be there.
+// ExplainSendRequest describes a hypothetical send. The sender may be offline.
 type ExplainSendRequest struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// Such as us::alice::cli.
 	Identity string `protobuf:"bytes,1,opt,name=identity,proto3" json:"identity,omitempty"`
 	Address  string `protobuf:"bytes,2,opt,name=address,proto3" json:"address,omitempty"`
-	// The workspaces of its credential; of a user the first is where it is. They are
-	// part of the identity of agents and tasks. `*` stands for all.
+	// The workspaces of its credential; for a user, the first is the current workspace. Agents and
+	// tasks have theirs in their identity. `*` means all.
 	Workspaces    []string `protobuf:"bytes,3,rep,name=workspaces,proto3" json:"workspaces,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -4016,21 +4011,21 @@ func (x *ExplainSendRequest) GetWorkspaces() []string {
 	return nil
 }
 
-// ExplainSendResponse is the answer, as this gateway would decide now.
+// ExplainSendResponse is this gateway's current decision.
 type ExplainSendResponse struct {
 	state   protoimpl.MessageState `protogen:"open.v1"`
 	Allowed bool                   `protobuf:"varint,1,opt,name=allowed,proto3" json:"allowed,omitempty"`
-	// Why not.
+	// The reason for a denial.
 	Reason string `protobuf:"bytes,2,opt,name=reason,proto3" json:"reason,omitempty"`
-	// What it would be without rules.
+	// The decision without rules.
 	AllowedWithoutRules bool   `protobuf:"varint,3,opt,name=allowed_without_rules,json=allowedWithoutRules,proto3" json:"allowed_without_rules,omitempty"`
 	ReasonWithoutRules  string `protobuf:"bytes,4,opt,name=reason_without_rules,json=reasonWithoutRules,proto3" json:"reason_without_rules,omitempty"`
-	// The rules that match, also those that others overrule.
+	// The matching rules, including overridden ones.
 	Rules []*Rule `protobuf:"bytes,5,rep,name=rules,proto3" json:"rules,omitempty"`
-	// Where the principal is taken to be; empty for one that is in no workspace.
+	// The workspace assumed for the principal; empty if it has none.
 	Workspace string `protobuf:"bytes,6,opt,name=workspace,proto3" json:"workspace,omitempty"`
-	// Where that is from: identity, request, session (it is connected, and there), address;
-	// empty if it is not known, and the answer may be another in some workspace.
+	// The source of that workspace: identity, request, session or address. Empty if it is unknown;
+	// the decision may then differ by workspace.
 	WorkspaceFrom string `protobuf:"bytes,7,opt,name=workspace_from,json=workspaceFrom,proto3" json:"workspace_from,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -4115,14 +4110,14 @@ func (x *ExplainSendResponse) GetWorkspaceFrom() string {
 	return ""
 }
 
-// ListAuditRequest chooses records; empty fields choose all.
+// ListAuditRequest selects records; empty fields match all.
 type ListAuditRequest struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// connect, refusal, grant, rule, operator or audit.
 	Kind string `protobuf:"bytes,1,opt,name=kind,proto3" json:"kind,omitempty"`
-	// Who acted: an identity, or the subject of an operator's credential.
+	// The actor: an identity, or the subject of an operator credential.
 	Actor string `protobuf:"bytes,2,opt,name=actor,proto3" json:"actor,omitempty"`
-	// Only what is as new as this, or newer.
+	// Only records from this time on.
 	SinceMs int64 `protobuf:"varint,3,opt,name=since_ms,json=sinceMs,proto3" json:"since_ms,omitempty"`
 	// At most 500, which is also the default.
 	PageSize      int32  `protobuf:"varint,4,opt,name=page_size,json=pageSize,proto3" json:"page_size,omitempty"`
@@ -4249,10 +4244,10 @@ func (x *ListAuditResponse) GetNextPageToken() string {
 	return ""
 }
 
-// AuditRecord is something that happened, once or several times.
+// AuditRecord is an event that occurred once or several times.
 type AuditRecord struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
-	// When it happened first.
+	// The time of the first occurrence.
 	AtMs int64 `protobuf:"varint,1,opt,name=at_ms,json=atMs,proto3" json:"at_ms,omitempty"`
 	// The instance id of the gateway that saw it.
 	Gateway string `protobuf:"bytes,2,opt,name=gateway,proto3" json:"gateway,omitempty"`
@@ -4262,11 +4257,11 @@ type AuditRecord struct {
 	Target  string `protobuf:"bytes,6,opt,name=target,proto3" json:"target,omitempty"`
 	// ok, refused or failed.
 	Outcome string `protobuf:"bytes,7,opt,name=outcome,proto3" json:"outcome,omitempty"`
-	// The code of a refusal.
+	// The error code of a denial.
 	Reason string `protobuf:"bytes,8,opt,name=reason,proto3" json:"reason,omitempty"`
-	// A sentence for people.
+	// A human-readable description.
 	Detail string `protobuf:"bytes,9,opt,name=detail,proto3" json:"detail,omitempty"`
-	// How often it happened within the span of this record.
+	// The number of occurrences that this record covers.
 	Count         int64 `protobuf:"varint,10,opt,name=count,proto3" json:"count,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -4596,12 +4591,12 @@ func (x *Task) GetCorrelationId() string {
 	return ""
 }
 
-// ListTasksRequest chooses tasks; empty fields choose all.
+// ListTasksRequest selects tasks; empty fields match all.
 type ListTasksRequest struct {
 	state     protoimpl.MessageState `protogen:"open.v1"`
 	Workspace string                 `protobuf:"bytes,1,opt,name=workspace,proto3" json:"workspace,omitempty"`
 	Statuses  []string               `protobuf:"bytes,2,rep,name=statuses,proto3" json:"statuses,omitempty"`
-	// Who created it, works on it or is to do it: an identity.
+	// The identity of its creator, worker or target.
 	Identity string `protobuf:"bytes,3,opt,name=identity,proto3" json:"identity,omitempty"`
 	TaskType string `protobuf:"bytes,4,opt,name=task_type,json=taskType,proto3" json:"task_type,omitempty"`
 	// At most 500, which is also the default.
@@ -4826,7 +4821,7 @@ func (x *GetTaskResponse) GetTask() *Task {
 	return nil
 }
 
-// MoveTaskRequest says what becomes of a task.
+// MoveTaskRequest retries or cancels a task.
 type MoveTaskRequest struct {
 	state  protoimpl.MessageState `protogen:"open.v1"`
 	TaskId string                 `protobuf:"bytes,1,opt,name=task_id,json=taskId,proto3" json:"task_id,omitempty"`
@@ -4888,7 +4883,7 @@ func (x *MoveTaskRequest) GetReason() string {
 	return ""
 }
 
-// MoveTaskResponse is the task as it is then.
+// MoveTaskResponse is the updated task.
 type MoveTaskResponse struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Task          *Task                  `protobuf:"bytes,1,opt,name=task,proto3" json:"task,omitempty"`
@@ -4978,7 +4973,7 @@ func (x *WatchTaskRequest) GetTaskId() string {
 	return ""
 }
 
-// WatchTaskResponse is the task, if it has changed, or progress of it.
+// WatchTaskResponse is the changed task, or a progress report.
 type WatchTaskResponse struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Task          *Task                  `protobuf:"bytes,1,opt,name=task,proto3" json:"task,omitempty"`
@@ -5031,7 +5026,7 @@ func (x *WatchTaskResponse) GetProgress() *TaskProgress {
 	return nil
 }
 
-// TaskProgress is what a worker has reported.
+// TaskProgress is a worker's progress report.
 type TaskProgress struct {
 	state  protoimpl.MessageState `protogen:"open.v1"`
 	Source string                 `protobuf:"bytes,1,opt,name=source,proto3" json:"source,omitempty"`

@@ -4,12 +4,11 @@
 // - protoc             (unknown)
 // source: aether/admin/v1/admin.proto
 
-// The operators' service. It needs an operator credential, as gRPC metadata
-// `authorization: Bearer <jwt>`, and is served beside the principals' one.
+// The admin API for operators. It is served on the same port as the client API and requires an
+// operator credential in the gRPC metadata `authorization: Bearer <jwt>`.
 //
-// Any gateway of a deployment answers for all of them. Times are Unix seconds unless
-// the name ends in _ms. A list comes in pages: ask again with next_page_token until it
-// is empty.
+// Any gateway responds for the whole deployment. Times are Unix seconds unless the name ends in
+// _ms. Lists are paginated: repeat the request with next_page_token until it is empty.
 
 package adminv1
 
@@ -77,102 +76,100 @@ const (
 // The name is part of the wire contract.
 // buf:lint:ignore SERVICE_SUFFIX
 type AdminClient interface {
-	// ServerInfo describes the gateway process that answers.
+	// ServerInfo describes the responding gateway process.
 	ServerInfo(ctx context.Context, in *ServerInfoRequest, opts ...grpc.CallOption) (*ServerInfoResponse, error)
 	// ListSessions lists the live sessions of all gateways, by identity.
 	ListSessions(ctx context.Context, in *ListSessionsRequest, opts ...grpc.CallOption) (*ListSessionsResponse, error)
-	// KickSession ends a session, wherever it is. NOT_FOUND: there is none.
+	// KickSession disconnects a session on any gateway. NOT_FOUND: no such session.
 	KickSession(ctx context.Context, in *KickSessionRequest, opts ...grpc.CallOption) (*KickSessionResponse, error)
-	// Tail shows what is stored from now on, for an address or of a workspace, as an
-	// observer: it takes nobody's mail. An observer that does not keep up is told how much it has missed.
+	// Tail streams new messages of an address or a workspace without consuming them. An observer that
+	// falls behind receives the number of dropped messages.
 	Tail(ctx context.Context, in *TailRequest, opts ...grpc.CallOption) (grpc.ServerStreamingClient[TailResponse], error)
-	// ListTopics lists addresses that have mail, had it, or were sent to lately, with
-	// what waits for each.
+	// ListTopics lists the addresses that have or had a backlog, or recent traffic, with the backlog
+	// of each.
 	ListTopics(ctx context.Context, in *ListTopicsRequest, opts ...grpc.CallOption) (*ListTopicsResponse, error)
-	// FindMessage says where a message is: stored, delivered, acknowledged, expired or
-	// refused.
+	// FindMessage returns the status of a message: stored, delivered, acknowledged, expired or
+	// rejected.
 	FindMessage(ctx context.Context, in *FindMessageRequest, opts ...grpc.CallOption) (*FindMessageResponse, error)
-	// PeekMail lists what waits for an address, oldest first, and takes nothing.
+	// PeekMail lists the pending messages of an address, oldest first, without consuming them.
 	PeekMail(ctx context.Context, in *PeekMailRequest, opts ...grpc.CallOption) (*PeekMailResponse, error)
-	// SkipMail passes over what waits for an address: the oldest messages, up to a
-	// position, or all. FAILED_PRECONDITION: its reader is connected.
+	// SkipMail skips pending messages of an address: the oldest, those up to a position, or all.
+	// FAILED_PRECONDITION: its consumer is connected.
 	SkipMail(ctx context.Context, in *SkipMailRequest, opts ...grpc.CallOption) (*SkipMailResponse, error)
-	// ReplayMail has an address's mail delivered again, from a position or a time on.
-	// FAILED_PRECONDITION: its reader is connected.
+	// ReplayMail rewinds an address to a position or a time, so that its messages are redelivered.
+	// FAILED_PRECONDITION: its consumer is connected.
 	ReplayMail(ctx context.Context, in *ReplayMailRequest, opts ...grpc.CallOption) (*ReplayMailResponse, error)
-	// ListDeadLetters lists the messages that were given up, and takes nothing.
+	// ListDeadLetters lists the dead-letter queue without consuming it.
 	ListDeadLetters(ctx context.Context, in *ListDeadLettersRequest, opts ...grpc.CallOption) (*ListDeadLettersResponse, error)
-	// ReplayDeadLetter sends one to its address again. NOT_FOUND: there is none;
-	// ALREADY_EXISTS: it was replayed before; FAILED_PRECONDITION: its sender may not
-	// send it any more, or its pool has no consumers.
+	// ReplayDeadLetter resends a dead letter to its address. NOT_FOUND: no such dead letter;
+	// ALREADY_EXISTS: it was already replayed; FAILED_PRECONDITION: its sender is no longer allowed
+	// to send it, or its pool has no consumers.
 	ReplayDeadLetter(ctx context.Context, in *ReplayDeadLetterRequest, opts ...grpc.CallOption) (*ReplayDeadLetterResponse, error)
-	// PurgeDeadLetters makes some go.
+	// PurgeDeadLetters deletes dead letters.
 	PurgeDeadLetters(ctx context.Context, in *PurgeDeadLettersRequest, opts ...grpc.CallOption) (*PurgeDeadLettersResponse, error)
 	// ListPools lists the worker pools with their backlog.
 	ListPools(ctx context.Context, in *ListPoolsRequest, opts ...grpc.CallOption) (*ListPoolsResponse, error)
 	// DeletePool drops a pool's pending jobs and ends its durability. NOT_FOUND: there is
 	// no such pool.
 	DeletePool(ctx context.Context, in *DeletePoolRequest, opts ...grpc.CallOption) (*DeletePoolResponse, error)
-	// CreateKey makes an API key, which is shown this once.
+	// CreateKey creates an API key. Only this response contains the secret.
 	CreateKey(ctx context.Context, in *CreateKeyRequest, opts ...grpc.CallOption) (*CreateKeyResponse, error)
-	// ListKeys lists the API keys, without the keys, in the order in which they were made.
+	// ListKeys lists the API keys in order of creation, without their secrets.
 	ListKeys(ctx context.Context, in *ListKeysRequest, opts ...grpc.CallOption) (*ListKeysResponse, error)
-	// RevokeKey makes an API key worthless: sessions that go on it end, on every gateway
-	// within two seconds. NOT_FOUND: there is none.
+	// RevokeKey revokes an API key. Its sessions end on every gateway within two seconds. NOT_FOUND:
+	// no such key.
 	RevokeKey(ctx context.Context, in *RevokeKeyRequest, opts ...grpc.CallOption) (*RevokeKeyResponse, error)
-	// Revoke takes credentials back before they expire: one token, or all of a subject, a
-	// user or an identity that were issued by now.
+	// Revoke revokes one token, or all credentials issued so far for a subject, a user or an
+	// identity.
 	Revoke(ctx context.Context, in *RevokeRequest, opts ...grpc.CallOption) (*RevokeResponse, error)
-	// CreateWorkspace creates a workspace; one that exists stays as it is.
+	// CreateWorkspace creates a workspace. It leaves an existing workspace unchanged.
 	CreateWorkspace(ctx context.Context, in *CreateWorkspaceRequest, opts ...grpc.CallOption) (*CreateWorkspaceResponse, error)
 	// ListWorkspaces lists the workspaces that exist, by name.
 	ListWorkspaces(ctx context.Context, in *ListWorkspacesRequest, opts ...grpc.CallOption) (*ListWorkspacesResponse, error)
-	// DeleteWorkspace deletes a workspace: its sessions end, its members are forgotten,
-	// and what was sent to it is delivered to nobody any more. NOT_FOUND: there is none.
+	// DeleteWorkspace deletes a workspace. This ends its sessions, removes its members and discards
+	// its pending messages. NOT_FOUND: no such workspace.
 	DeleteWorkspace(ctx context.Context, in *DeleteWorkspaceRequest, opts ...grpc.CallOption) (*DeleteWorkspaceResponse, error)
-	// ListMembers lists who is in a workspace, or is kept out of it, by user.
+	// ListMembers lists the members and the excluded users of a workspace, ordered by user.
 	ListMembers(ctx context.Context, in *ListMembersRequest, opts ...grpc.CallOption) (*ListMembersResponse, error)
-	// RuleMember puts a user into a workspace, keeps them out of it whatever their
-	// credentials say, or leaves it to their credentials again.
+	// RuleMember sets or clears a membership override, which adds a user to a workspace or excludes
+	// them regardless of their credentials.
 	RuleMember(ctx context.Context, in *RuleMemberRequest, opts ...grpc.CallOption) (*RuleMemberResponse, error)
-	// AddRule adds a rule of who may do what; every gateway heeds it within two seconds.
+	// AddRule adds an access rule. Every gateway applies it within two seconds.
 	AddRule(ctx context.Context, in *AddRuleRequest, opts ...grpc.CallOption) (*AddRuleResponse, error)
 	// ListRules lists the rules, by id.
 	ListRules(ctx context.Context, in *ListRulesRequest, opts ...grpc.CallOption) (*ListRulesResponse, error)
-	// RemoveRule removes a rule. NOT_FOUND: there is none with that id.
+	// RemoveRule removes a rule. NOT_FOUND: no such rule.
 	RemoveRule(ctx context.Context, in *RemoveRuleRequest, opts ...grpc.CallOption) (*RemoveRuleResponse, error)
-	// ExplainSend says why a principal may, or may not, send to an address.
+	// ExplainSend explains why a principal may or may not send to an address.
 	ExplainSend(ctx context.Context, in *ExplainSendRequest, opts ...grpc.CallOption) (*ExplainSendResponse, error)
-	// RegisterImplementation says how an implementation is started, in place of what was
-	// said of it for the same workspace.
+	// RegisterImplementation registers an implementation for on-demand launch. It replaces an
+	// existing entry for the same workspace.
 	RegisterImplementation(ctx context.Context, in *RegisterImplementationRequest, opts ...grpc.CallOption) (*RegisterImplementationResponse, error)
-	// ListImplementations lists the implementations that can be started.
+	// ListImplementations lists the implementations registered for on-demand launch.
 	ListImplementations(ctx context.Context, in *ListImplementationsRequest, opts ...grpc.CallOption) (*ListImplementationsResponse, error)
-	// RemoveImplementation has an implementation not be started any more. NOT_FOUND: there
-	// is no entry for that workspace.
+	// RemoveImplementation unregisters an implementation, so that it is no longer launched on demand.
+	// NOT_FOUND: there is no entry for that workspace.
 	RemoveImplementation(ctx context.Context, in *RemoveImplementationRequest, opts ...grpc.CallOption) (*RemoveImplementationResponse, error)
-	// ListAudit lists what was recorded, newest first.
+	// ListAudit lists the audit log, newest first.
 	ListAudit(ctx context.Context, in *ListAuditRequest, opts ...grpc.CallOption) (*ListAuditResponse, error)
-	// ListGrants lists who may act for whom.
+	// ListGrants lists authority grants.
 	ListGrants(ctx context.Context, in *ListGrantsRequest, opts ...grpc.CallOption) (*ListGrantsResponse, error)
-	// RevokeGrant ends a grant and all that derive from it, on every gateway.
+	// RevokeGrant revokes a grant and all grants derived from it, on every gateway.
 	RevokeGrant(ctx context.Context, in *RevokeGrantRequest, opts ...grpc.CallOption) (*RevokeGrantResponse, error)
-	// IssueGrant makes a grant in the name of a subject.
+	// IssueGrant issues a grant on behalf of a subject.
 	IssueGrant(ctx context.Context, in *IssueGrantRequest, opts ...grpc.CallOption) (*IssueGrantResponse, error)
 	// ListTasks lists tasks, newest first.
 	ListTasks(ctx context.Context, in *ListTasksRequest, opts ...grpc.CallOption) (*ListTasksResponse, error)
-	// GetTask shows a task. NOT_FOUND: there is none of that id.
+	// GetTask returns a task. NOT_FOUND: no such task.
 	GetTask(ctx context.Context, in *GetTaskRequest, opts ...grpc.CallOption) (*GetTaskResponse, error)
-	// MoveTask retries or cancels a task. INVALID_ARGUMENT: that cannot be done in its
-	// state.
+	// MoveTask retries or cancels a task. INVALID_ARGUMENT: the task's state does not allow it.
 	MoveTask(ctx context.Context, in *MoveTaskRequest, opts ...grpc.CallOption) (*MoveTaskResponse, error)
-	// WatchTask shows a task as it is, each change and the progress that is reported on it,
-	// until it has ended.
+	// WatchTask streams a task's current state, then its changes and progress reports, until it ends.
 	WatchTask(ctx context.Context, in *WatchTaskRequest, opts ...grpc.CallOption) (grpc.ServerStreamingClient[WatchTaskResponse], error)
-	// Overview says how the deployment is: gateways, what they depend on, sessions, rates.
+	// Overview returns the state of the deployment: gateways, dependencies, sessions and rates.
 	Overview(ctx context.Context, in *OverviewRequest, opts ...grpc.CallOption) (*OverviewResponse, error)
-	// OpenConsole makes a code that hands credentials to a browser, once and within five
-	// minutes. RESOURCE_EXHAUSTED: too many wait to be used.
+	// OpenConsole creates a single-use code, valid for five minutes, that passes credentials to a
+	// browser. RESOURCE_EXHAUSTED: too many unused codes.
 	OpenConsole(ctx context.Context, in *OpenConsoleRequest, opts ...grpc.CallOption) (*OpenConsoleResponse, error)
 }
 
@@ -611,102 +608,100 @@ func (c *adminClient) OpenConsole(ctx context.Context, in *OpenConsoleRequest, o
 // The name is part of the wire contract.
 // buf:lint:ignore SERVICE_SUFFIX
 type AdminServer interface {
-	// ServerInfo describes the gateway process that answers.
+	// ServerInfo describes the responding gateway process.
 	ServerInfo(context.Context, *ServerInfoRequest) (*ServerInfoResponse, error)
 	// ListSessions lists the live sessions of all gateways, by identity.
 	ListSessions(context.Context, *ListSessionsRequest) (*ListSessionsResponse, error)
-	// KickSession ends a session, wherever it is. NOT_FOUND: there is none.
+	// KickSession disconnects a session on any gateway. NOT_FOUND: no such session.
 	KickSession(context.Context, *KickSessionRequest) (*KickSessionResponse, error)
-	// Tail shows what is stored from now on, for an address or of a workspace, as an
-	// observer: it takes nobody's mail. An observer that does not keep up is told how much it has missed.
+	// Tail streams new messages of an address or a workspace without consuming them. An observer that
+	// falls behind receives the number of dropped messages.
 	Tail(*TailRequest, grpc.ServerStreamingServer[TailResponse]) error
-	// ListTopics lists addresses that have mail, had it, or were sent to lately, with
-	// what waits for each.
+	// ListTopics lists the addresses that have or had a backlog, or recent traffic, with the backlog
+	// of each.
 	ListTopics(context.Context, *ListTopicsRequest) (*ListTopicsResponse, error)
-	// FindMessage says where a message is: stored, delivered, acknowledged, expired or
-	// refused.
+	// FindMessage returns the status of a message: stored, delivered, acknowledged, expired or
+	// rejected.
 	FindMessage(context.Context, *FindMessageRequest) (*FindMessageResponse, error)
-	// PeekMail lists what waits for an address, oldest first, and takes nothing.
+	// PeekMail lists the pending messages of an address, oldest first, without consuming them.
 	PeekMail(context.Context, *PeekMailRequest) (*PeekMailResponse, error)
-	// SkipMail passes over what waits for an address: the oldest messages, up to a
-	// position, or all. FAILED_PRECONDITION: its reader is connected.
+	// SkipMail skips pending messages of an address: the oldest, those up to a position, or all.
+	// FAILED_PRECONDITION: its consumer is connected.
 	SkipMail(context.Context, *SkipMailRequest) (*SkipMailResponse, error)
-	// ReplayMail has an address's mail delivered again, from a position or a time on.
-	// FAILED_PRECONDITION: its reader is connected.
+	// ReplayMail rewinds an address to a position or a time, so that its messages are redelivered.
+	// FAILED_PRECONDITION: its consumer is connected.
 	ReplayMail(context.Context, *ReplayMailRequest) (*ReplayMailResponse, error)
-	// ListDeadLetters lists the messages that were given up, and takes nothing.
+	// ListDeadLetters lists the dead-letter queue without consuming it.
 	ListDeadLetters(context.Context, *ListDeadLettersRequest) (*ListDeadLettersResponse, error)
-	// ReplayDeadLetter sends one to its address again. NOT_FOUND: there is none;
-	// ALREADY_EXISTS: it was replayed before; FAILED_PRECONDITION: its sender may not
-	// send it any more, or its pool has no consumers.
+	// ReplayDeadLetter resends a dead letter to its address. NOT_FOUND: no such dead letter;
+	// ALREADY_EXISTS: it was already replayed; FAILED_PRECONDITION: its sender is no longer allowed
+	// to send it, or its pool has no consumers.
 	ReplayDeadLetter(context.Context, *ReplayDeadLetterRequest) (*ReplayDeadLetterResponse, error)
-	// PurgeDeadLetters makes some go.
+	// PurgeDeadLetters deletes dead letters.
 	PurgeDeadLetters(context.Context, *PurgeDeadLettersRequest) (*PurgeDeadLettersResponse, error)
 	// ListPools lists the worker pools with their backlog.
 	ListPools(context.Context, *ListPoolsRequest) (*ListPoolsResponse, error)
 	// DeletePool drops a pool's pending jobs and ends its durability. NOT_FOUND: there is
 	// no such pool.
 	DeletePool(context.Context, *DeletePoolRequest) (*DeletePoolResponse, error)
-	// CreateKey makes an API key, which is shown this once.
+	// CreateKey creates an API key. Only this response contains the secret.
 	CreateKey(context.Context, *CreateKeyRequest) (*CreateKeyResponse, error)
-	// ListKeys lists the API keys, without the keys, in the order in which they were made.
+	// ListKeys lists the API keys in order of creation, without their secrets.
 	ListKeys(context.Context, *ListKeysRequest) (*ListKeysResponse, error)
-	// RevokeKey makes an API key worthless: sessions that go on it end, on every gateway
-	// within two seconds. NOT_FOUND: there is none.
+	// RevokeKey revokes an API key. Its sessions end on every gateway within two seconds. NOT_FOUND:
+	// no such key.
 	RevokeKey(context.Context, *RevokeKeyRequest) (*RevokeKeyResponse, error)
-	// Revoke takes credentials back before they expire: one token, or all of a subject, a
-	// user or an identity that were issued by now.
+	// Revoke revokes one token, or all credentials issued so far for a subject, a user or an
+	// identity.
 	Revoke(context.Context, *RevokeRequest) (*RevokeResponse, error)
-	// CreateWorkspace creates a workspace; one that exists stays as it is.
+	// CreateWorkspace creates a workspace. It leaves an existing workspace unchanged.
 	CreateWorkspace(context.Context, *CreateWorkspaceRequest) (*CreateWorkspaceResponse, error)
 	// ListWorkspaces lists the workspaces that exist, by name.
 	ListWorkspaces(context.Context, *ListWorkspacesRequest) (*ListWorkspacesResponse, error)
-	// DeleteWorkspace deletes a workspace: its sessions end, its members are forgotten,
-	// and what was sent to it is delivered to nobody any more. NOT_FOUND: there is none.
+	// DeleteWorkspace deletes a workspace. This ends its sessions, removes its members and discards
+	// its pending messages. NOT_FOUND: no such workspace.
 	DeleteWorkspace(context.Context, *DeleteWorkspaceRequest) (*DeleteWorkspaceResponse, error)
-	// ListMembers lists who is in a workspace, or is kept out of it, by user.
+	// ListMembers lists the members and the excluded users of a workspace, ordered by user.
 	ListMembers(context.Context, *ListMembersRequest) (*ListMembersResponse, error)
-	// RuleMember puts a user into a workspace, keeps them out of it whatever their
-	// credentials say, or leaves it to their credentials again.
+	// RuleMember sets or clears a membership override, which adds a user to a workspace or excludes
+	// them regardless of their credentials.
 	RuleMember(context.Context, *RuleMemberRequest) (*RuleMemberResponse, error)
-	// AddRule adds a rule of who may do what; every gateway heeds it within two seconds.
+	// AddRule adds an access rule. Every gateway applies it within two seconds.
 	AddRule(context.Context, *AddRuleRequest) (*AddRuleResponse, error)
 	// ListRules lists the rules, by id.
 	ListRules(context.Context, *ListRulesRequest) (*ListRulesResponse, error)
-	// RemoveRule removes a rule. NOT_FOUND: there is none with that id.
+	// RemoveRule removes a rule. NOT_FOUND: no such rule.
 	RemoveRule(context.Context, *RemoveRuleRequest) (*RemoveRuleResponse, error)
-	// ExplainSend says why a principal may, or may not, send to an address.
+	// ExplainSend explains why a principal may or may not send to an address.
 	ExplainSend(context.Context, *ExplainSendRequest) (*ExplainSendResponse, error)
-	// RegisterImplementation says how an implementation is started, in place of what was
-	// said of it for the same workspace.
+	// RegisterImplementation registers an implementation for on-demand launch. It replaces an
+	// existing entry for the same workspace.
 	RegisterImplementation(context.Context, *RegisterImplementationRequest) (*RegisterImplementationResponse, error)
-	// ListImplementations lists the implementations that can be started.
+	// ListImplementations lists the implementations registered for on-demand launch.
 	ListImplementations(context.Context, *ListImplementationsRequest) (*ListImplementationsResponse, error)
-	// RemoveImplementation has an implementation not be started any more. NOT_FOUND: there
-	// is no entry for that workspace.
+	// RemoveImplementation unregisters an implementation, so that it is no longer launched on demand.
+	// NOT_FOUND: there is no entry for that workspace.
 	RemoveImplementation(context.Context, *RemoveImplementationRequest) (*RemoveImplementationResponse, error)
-	// ListAudit lists what was recorded, newest first.
+	// ListAudit lists the audit log, newest first.
 	ListAudit(context.Context, *ListAuditRequest) (*ListAuditResponse, error)
-	// ListGrants lists who may act for whom.
+	// ListGrants lists authority grants.
 	ListGrants(context.Context, *ListGrantsRequest) (*ListGrantsResponse, error)
-	// RevokeGrant ends a grant and all that derive from it, on every gateway.
+	// RevokeGrant revokes a grant and all grants derived from it, on every gateway.
 	RevokeGrant(context.Context, *RevokeGrantRequest) (*RevokeGrantResponse, error)
-	// IssueGrant makes a grant in the name of a subject.
+	// IssueGrant issues a grant on behalf of a subject.
 	IssueGrant(context.Context, *IssueGrantRequest) (*IssueGrantResponse, error)
 	// ListTasks lists tasks, newest first.
 	ListTasks(context.Context, *ListTasksRequest) (*ListTasksResponse, error)
-	// GetTask shows a task. NOT_FOUND: there is none of that id.
+	// GetTask returns a task. NOT_FOUND: no such task.
 	GetTask(context.Context, *GetTaskRequest) (*GetTaskResponse, error)
-	// MoveTask retries or cancels a task. INVALID_ARGUMENT: that cannot be done in its
-	// state.
+	// MoveTask retries or cancels a task. INVALID_ARGUMENT: the task's state does not allow it.
 	MoveTask(context.Context, *MoveTaskRequest) (*MoveTaskResponse, error)
-	// WatchTask shows a task as it is, each change and the progress that is reported on it,
-	// until it has ended.
+	// WatchTask streams a task's current state, then its changes and progress reports, until it ends.
 	WatchTask(*WatchTaskRequest, grpc.ServerStreamingServer[WatchTaskResponse]) error
-	// Overview says how the deployment is: gateways, what they depend on, sessions, rates.
+	// Overview returns the state of the deployment: gateways, dependencies, sessions and rates.
 	Overview(context.Context, *OverviewRequest) (*OverviewResponse, error)
-	// OpenConsole makes a code that hands credentials to a browser, once and within five
-	// minutes. RESOURCE_EXHAUSTED: too many wait to be used.
+	// OpenConsole creates a single-use code, valid for five minutes, that passes credentials to a
+	// browser. RESOURCE_EXHAUSTED: too many unused codes.
 	OpenConsole(context.Context, *OpenConsoleRequest) (*OpenConsoleResponse, error)
 	mustEmbedUnimplementedAdminServer()
 }

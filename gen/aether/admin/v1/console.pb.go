@@ -4,7 +4,7 @@
 // 	protoc        (unknown)
 // source: aether/admin/v1/console.proto
 
-// A deployment at a glance, and the first link to the console.
+// The deployment overview, and sign-in links for the console.
 
 package adminv1
 
@@ -60,16 +60,16 @@ func (*OverviewRequest) Descriptor() ([]byte, []int) {
 	return file_aether_admin_v1_console_proto_rawDescGZIP(), []int{0}
 }
 
-// OverviewResponse is how the deployment is now.
+// OverviewResponse is the current state of the deployment.
 type OverviewResponse struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
-	// Those that answered, by instance.
+	// The gateways that responded, ordered by instance.
 	Gateways []*GatewayState `protobuf:"bytes,1,rep,name=gateways,proto3" json:"gateways,omitempty"`
-	// The gateways that did not answer in time.
+	// The gateways that did not respond in time.
 	Unanswered []string `protobuf:"bytes,2,rep,name=unanswered,proto3" json:"unanswered,omitempty"`
-	// The clock of the gateway that answers.
+	// The clock of the responding gateway.
 	AtMs int64 `protobuf:"varint,3,opt,name=at_ms,json=atMs,proto3" json:"at_ms,omitempty"`
-	// Messages that are stored a second, over the last ten seconds.
+	// Messages stored per second, over the last ten seconds.
 	Rate float64 `protobuf:"fixed64,4,opt,name=rate,proto3" json:"rate,omitempty"`
 	// The addresses with the highest rates, at most twenty.
 	Busiest       []*BusyTopic `protobuf:"bytes,5,rep,name=busiest,proto3" json:"busiest,omitempty"`
@@ -142,11 +142,11 @@ func (x *OverviewResponse) GetBusiest() []*BusyTopic {
 	return nil
 }
 
-// BusyTopic is an address to which much is sent.
+// BusyTopic is an address with a high message rate.
 type BusyTopic struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	Topic string                 `protobuf:"bytes,1,opt,name=topic,proto3" json:"topic,omitempty"`
-	// Messages a second, over the last ten seconds.
+	// Messages per second, over the last ten seconds.
 	Rate          float64 `protobuf:"fixed64,2,opt,name=rate,proto3" json:"rate,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -202,17 +202,16 @@ type GatewayState struct {
 	// The instance id.
 	Instance string `protobuf:"bytes,1,opt,name=instance,proto3" json:"instance,omitempty"`
 	Version  string `protobuf:"bytes,2,opt,name=version,proto3" json:"version,omitempty"`
-	// Since the process began to serve, milliseconds.
+	// Milliseconds since the process started serving.
 	UptimeMs int64 `protobuf:"varint,3,opt,name=uptime_ms,json=uptimeMs,proto3" json:"uptime_ms,omitempty"`
-	// Whether it takes clients.
+	// Whether it accepts clients.
 	Ready        bool          `protobuf:"varint,4,opt,name=ready,proto3" json:"ready,omitempty"`
 	Dependencies []*Dependency `protobuf:"bytes,5,rep,name=dependencies,proto3" json:"dependencies,omitempty"`
-	// Its sessions, the largest numbers first; at most 200.
+	// Its session counts, largest first; at most 200.
 	Sessions []*SessionCount `protobuf:"bytes,6,rep,name=sessions,proto3" json:"sessions,omitempty"`
-	// All its sessions, also those that are not in the list.
+	// The total number of its sessions, including those not in the list.
 	SessionCount int64 `protobuf:"varint,7,opt,name=session_count,json=sessionCount,proto3" json:"session_count,omitempty"`
-	// Messages since the process began: that it stored for its senders, that it
-	// refused, and that it delivered again.
+	// Messages stored, rejected and redelivered since the process started.
 	Stored        uint64 `protobuf:"varint,8,opt,name=stored,proto3" json:"stored,omitempty"`
 	Refused       uint64 `protobuf:"varint,9,opt,name=refused,proto3" json:"refused,omitempty"`
 	Redelivered   uint64 `protobuf:"varint,10,opt,name=redelivered,proto3" json:"redelivered,omitempty"`
@@ -320,13 +319,13 @@ func (x *GatewayState) GetRedelivered() uint64 {
 	return 0
 }
 
-// Dependency is something that a gateway needs.
+// Dependency is a service that a gateway depends on.
 type Dependency struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// Such as postgres, redis, or log partition 2.
 	Name string `protobuf:"bytes,1,opt,name=name,proto3" json:"name,omitempty"`
 	Ok   bool   `protobuf:"varint,2,opt,name=ok,proto3" json:"ok,omitempty"`
-	// Why not.
+	// Why it is unhealthy.
 	Reason        string `protobuf:"bytes,3,opt,name=reason,proto3" json:"reason,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -383,11 +382,11 @@ func (x *Dependency) GetReason() string {
 	return ""
 }
 
-// SessionCount is how many sessions of a kind are in a workspace.
+// SessionCount is the number of sessions of one kind in a workspace.
 type SessionCount struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	Kind  string                 `protobuf:"bytes,1,opt,name=kind,proto3" json:"kind,omitempty"`
-	// Empty for kinds that are in none.
+	// Empty for kinds that have no workspace.
 	Workspace     string `protobuf:"bytes,2,opt,name=workspace,proto3" json:"workspace,omitempty"`
 	Count         int64  `protobuf:"varint,3,opt,name=count,proto3" json:"count,omitempty"`
 	unknownFields protoimpl.UnknownFields
@@ -445,11 +444,11 @@ func (x *SessionCount) GetCount() int64 {
 	return 0
 }
 
-// OpenConsoleRequest says what the page is given that shows the code.
+// OpenConsoleRequest has the credentials for the page that redeems the code.
 type OpenConsoleRequest struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
-	// Credentials: of an operator, and of the user that the page chats as. One may be
-	// empty. They are kept sealed, in memory, until the code is used or expires.
+	// The credentials of an operator and of the user that the page chats as. One may be empty. The
+	// gateway keeps them encrypted in memory until the code is used or expires.
 	OperatorCredential string `protobuf:"bytes,1,opt,name=operator_credential,json=operatorCredential,proto3" json:"operator_credential,omitempty"`
 	UserCredential     string `protobuf:"bytes,2,opt,name=user_credential,json=userCredential,proto3" json:"user_credential,omitempty"`
 	unknownFields      protoimpl.UnknownFields
@@ -503,10 +502,10 @@ func (x *OpenConsoleRequest) GetUserCredential() string {
 // OpenConsoleResponse is a code. It must not be logged.
 type OpenConsoleResponse struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
-	// Belongs into the fragment of the console's address, as "code"; it is good once.
+	// A single-use code. Put it in the fragment of the console's URL, as "code".
 	Code      string `protobuf:"bytes,1,opt,name=code,proto3" json:"code,omitempty"`
 	ExpiresAt int64  `protobuf:"varint,2,opt,name=expires_at,json=expiresAt,proto3" json:"expires_at,omitempty"`
-	// Where the gateway that answers listens for HTTP, and whether with TLS.
+	// The HTTP address of the responding gateway, and whether it uses TLS.
 	HttpAddr      string `protobuf:"bytes,3,opt,name=http_addr,json=httpAddr,proto3" json:"http_addr,omitempty"`
 	Tls           bool   `protobuf:"varint,4,opt,name=tls,proto3" json:"tls,omitempty"`
 	unknownFields protoimpl.UnknownFields

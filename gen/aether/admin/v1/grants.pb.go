@@ -27,31 +27,31 @@ const (
 type Grant struct {
 	state   protoimpl.MessageState `protogen:"open.v1"`
 	GrantId string                 `protobuf:"bytes,1,opt,name=grant_id,json=grantId,proto3" json:"grant_id,omitempty"`
-	// The first grant of the chain: its own id if it is that.
+	// The first grant of the delegation chain; the grant's own id if it is the first.
 	RootGrantId string `protobuf:"bytes,2,opt,name=root_grant_id,json=rootGrantId,proto3" json:"root_grant_id,omitempty"`
-	// Empty for the first.
+	// Empty for the first grant of a chain.
 	ParentGrantId string `protobuf:"bytes,3,opt,name=parent_grant_id,json=parentGrantId,proto3" json:"parent_grant_id,omitempty"`
-	// For whom it lets act: a kind and an identity, or the id of a user.
+	// The subject: a kind, and an identity or user id.
 	SubjectType string `protobuf:"bytes,4,opt,name=subject_type,json=subjectType,proto3" json:"subject_type,omitempty"`
 	SubjectId   string `protobuf:"bytes,5,opt,name=subject_id,json=subjectId,proto3" json:"subject_id,omitempty"`
-	// Who may act. Empty for a task that nobody does yet.
+	// The delegate. Empty for a task that has no worker yet.
 	DelegateType string `protobuf:"bytes,6,opt,name=delegate_type,json=delegateType,proto3" json:"delegate_type,omitempty"`
 	DelegateId   string `protobuf:"bytes,7,opt,name=delegate_id,json=delegateId,proto3" json:"delegate_id,omitempty"`
 	// An identity, or the subject of an operator's credential.
 	IssuedBy string `protobuf:"bytes,8,opt,name=issued_by,json=issuedBy,proto3" json:"issued_by,omitempty"`
-	// Empty: bound to nothing but the delegate.
+	// Empty if the grant is bound only to the delegate.
 	AudienceType             string `protobuf:"bytes,9,opt,name=audience_type,json=audienceType,proto3" json:"audience_type,omitempty"`
 	AudienceId               string `protobuf:"bytes,10,opt,name=audience_id,json=audienceId,proto3" json:"audience_id,omitempty"`
 	ValidWhileAudienceActive bool   `protobuf:"varint,11,opt,name=valid_while_audience_active,json=validWhileAudienceActive,proto3" json:"valid_while_audience_active,omitempty"`
-	// `*` is all that the subject reaches.
+	// `*` means all workspaces that the subject can access.
 	WorkspaceScope []string `protobuf:"bytes,12,rep,name=workspace_scope,json=workspaceScope,proto3" json:"workspace_scope,omitempty"`
-	// Patterns of addresses; none: all.
+	// Address patterns; empty means all.
 	Addresses []string `protobuf:"bytes,13,rep,name=addresses,proto3" json:"addresses,omitempty"`
-	// None: all.
+	// Empty means all.
 	OperationScope []string `protobuf:"bytes,14,rep,name=operation_scope,json=operationScope,proto3" json:"operation_scope,omitempty"`
 	// 10 read, 20 read-write, 30 manage, 40 admin.
 	MaxAccessLevel int32 `protobuf:"varint,15,opt,name=max_access_level,json=maxAccessLevel,proto3" json:"max_access_level,omitempty"`
-	// How often it may be passed on.
+	// The number of further delegations allowed.
 	RemainingHops int32 `protobuf:"varint,16,opt,name=remaining_hops,json=remainingHops,proto3" json:"remaining_hops,omitempty"`
 	// Unix seconds; 0: never.
 	CreatedAt      int64  `protobuf:"varint,17,opt,name=created_at,json=createdAt,proto3" json:"created_at,omitempty"`
@@ -264,14 +264,14 @@ func (x *Grant) GetReason() string {
 	return ""
 }
 
-// ListGrantsRequest chooses grants; empty fields choose all.
+// ListGrantsRequest selects grants; empty fields match all.
 type ListGrantsRequest struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// An identity, or the id of a user.
 	SubjectId string `protobuf:"bytes,1,opt,name=subject_id,json=subjectId,proto3" json:"subject_id,omitempty"`
 	// An identity, or the id of a user.
 	DelegateId string `protobuf:"bytes,2,opt,name=delegate_id,json=delegateId,proto3" json:"delegate_id,omitempty"`
-	// Also those that were revoked or have expired.
+	// Include revoked and expired grants.
 	IncludeEnded bool `protobuf:"varint,3,opt,name=include_ended,json=includeEnded,proto3" json:"include_ended,omitempty"`
 	// At most 500, which is also the default.
 	PageSize      int32  `protobuf:"varint,4,opt,name=page_size,json=pageSize,proto3" json:"page_size,omitempty"`
@@ -398,11 +398,11 @@ func (x *ListGrantsResponse) GetNextPageToken() string {
 	return ""
 }
 
-// RevokeGrantRequest ends a grant and all that derive from it.
+// RevokeGrantRequest revokes a grant and all grants derived from it.
 type RevokeGrantRequest struct {
 	state   protoimpl.MessageState `protogen:"open.v1"`
 	GrantId string                 `protobuf:"bytes,1,opt,name=grant_id,json=grantId,proto3" json:"grant_id,omitempty"`
-	// For those who are told.
+	// The reason, which the affected clients receive.
 	Reason        string `protobuf:"bytes,2,opt,name=reason,proto3" json:"reason,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -452,11 +452,11 @@ func (x *RevokeGrantRequest) GetReason() string {
 	return ""
 }
 
-// RevokeGrantResponse is the grant as it is now.
+// RevokeGrantResponse is the revoked grant.
 type RevokeGrantResponse struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	Grant *Grant                 `protobuf:"bytes,1,opt,name=grant,proto3" json:"grant,omitempty"`
-	// How many grants held until now, this one and those that derive from it.
+	// The number of grants revoked, including derived grants.
 	Revoked       int32 `protobuf:"varint,2,opt,name=revoked,proto3" json:"revoked,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -506,12 +506,11 @@ func (x *RevokeGrantResponse) GetRevoked() int32 {
 	return 0
 }
 
-// IssueGrantRequest makes a grant for a subject that need not be connected.
+// IssueGrantRequest issues a grant for a subject, which may be offline.
 type IssueGrantRequest struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
-	// Of the grant count: the subject, the audience (or else the delegate), the
-	// scopes, max_access_level, remaining_hops, expires_at, renewable_until and
-	// reason.
+	// The gateway reads these fields: the subject, the audience (or else the delegate), the scopes,
+	// max_access_level, remaining_hops, expires_at, renewable_until and reason.
 	Grant         *Grant `protobuf:"bytes,1,opt,name=grant,proto3" json:"grant,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -554,7 +553,7 @@ func (x *IssueGrantRequest) GetGrant() *Grant {
 	return nil
 }
 
-// IssueGrantResponse is the grant as it was made.
+// IssueGrantResponse is the new grant.
 type IssueGrantResponse struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Grant         *Grant                 `protobuf:"bytes,1,opt,name=grant,proto3" json:"grant,omitempty"`

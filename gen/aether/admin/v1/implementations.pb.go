@@ -4,7 +4,7 @@
 // 	protoc        (unknown)
 // source: aether/admin/v1/implementations.proto
 
-// Which implementations can be started, and how.
+// The registry of implementations for on-demand launch.
 
 package adminv1
 
@@ -23,18 +23,17 @@ const (
 	_ = protoimpl.EnforceVersion(protoimpl.MaxVersion - 20)
 )
 
-// Implementation says how an implementation is started: by an orchestrator that
-// announces its profile.
+// Implementation is a registry entry. An orchestrator that announces its profile launches it.
 type Implementation struct {
 	state          protoimpl.MessageState `protogen:"open.v1"`
 	Implementation string                 `protobuf:"bytes,1,opt,name=implementation,proto3" json:"implementation,omitempty"`
 	// Empty: every workspace that has no entry of its own.
 	Workspace string `protobuf:"bytes,2,opt,name=workspace,proto3" json:"workspace,omitempty"`
 	Profile   string `protobuf:"bytes,3,opt,name=profile,proto3" json:"profile,omitempty"`
-	// What the orchestrator is given. Those that are secrets by their name are hidden
-	// in a list.
+	// The parameters that the orchestrator receives. Lists hide parameters whose names indicate a
+	// secret.
 	LaunchParams map[string]string `protobuf:"bytes,4,rep,name=launch_params,json=launchParams,proto3" json:"launch_params,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"bytes,2,opt,name=value"`
-	// The launch parameters that who asks for a start may set otherwise.
+	// The launch parameters that a task's creator may override.
 	Overridable   []string `protobuf:"bytes,5,rep,name=overridable,proto3" json:"overridable,omitempty"`
 	CreatedBy     string   `protobuf:"bytes,6,opt,name=created_by,json=createdBy,proto3" json:"created_by,omitempty"`
 	CreatedAt     int64    `protobuf:"varint,7,opt,name=created_at,json=createdAt,proto3" json:"created_at,omitempty"`
@@ -121,8 +120,7 @@ func (x *Implementation) GetCreatedAt() int64 {
 	return 0
 }
 
-// RegisterImplementationRequest says what to register; created_by and created_at are
-// ignored.
+// RegisterImplementationRequest has the entry to register; created_by and created_at are ignored.
 type RegisterImplementationRequest struct {
 	state          protoimpl.MessageState `protogen:"open.v1"`
 	Implementation *Implementation        `protobuf:"bytes,1,opt,name=implementation,proto3" json:"implementation,omitempty"`
@@ -167,7 +165,7 @@ func (x *RegisterImplementationRequest) GetImplementation() *Implementation {
 	return nil
 }
 
-// RegisterImplementationResponse is what is registered.
+// RegisterImplementationResponse is the stored entry.
 type RegisterImplementationResponse struct {
 	state          protoimpl.MessageState `protogen:"open.v1"`
 	Implementation *Implementation        `protobuf:"bytes,1,opt,name=implementation,proto3" json:"implementation,omitempty"`
@@ -372,7 +370,7 @@ func (x *RemoveImplementationRequest) GetWorkspace() string {
 	return ""
 }
 
-// RemoveImplementationResponse is what was removed.
+// RemoveImplementationResponse is the removed entry.
 type RemoveImplementationResponse struct {
 	state          protoimpl.MessageState `protogen:"open.v1"`
 	Implementation *Implementation        `protobuf:"bytes,1,opt,name=implementation,proto3" json:"implementation,omitempty"`

@@ -20,7 +20,7 @@ export const file_aether_v1_admin: GenFile = /*@__PURE__*/
   fileDesc("ChVhZXRoZXIvdjEvYWRtaW4ucHJvdG8SCWFldGhlci52MSKsAgoOVG9rZW5PcGVyYXRpb24SLAoCb3AYASABKA4yIC5hZXRoZXIudjEuVG9rZW5PcGVyYXRpb24uT3BUeXBlEhAKCHRva2VuX2lkGAIgASgJEjUKDmNyZWF0ZV9yZXF1ZXN0GAMgASgLMh0uYWV0aGVyLnYxLlRva2VuQ3JlYXRlUmVxdWVzdBImCgZmaWx0ZXIYBCABKAsyFi5hZXRoZXIudjEuVG9rZW5GaWx0ZXISEgoKcmVxdWVzdF9pZBgFIAEoCSJnCgZPcFR5cGUSEAoMT1BfVFlQRV9MSVNUEAASDwoLT1BfVFlQRV9HRVQQARISCg5PUF9UWVBFX0NSRUFURRACEhIKDk9QX1RZUEVfREVMRVRFEAMSEgoOT1BfVFlQRV9SRVZPS0UQBCKUAQoSVG9rZW5DcmVhdGVSZXF1ZXN0EgwKBG5hbWUYASABKAkSFgoOcHJpbmNpcGFsX3R5cGUYAiABKAkSGgoSd29ya3NwYWNlX3BhdHRlcm5zGAMgAygJEg4KBnNjb3BlcxgEIAMoCRIYChBleHBpcmVzX2luX2hvdXJzGAUgASgFEhIKCmNyZWF0ZWRfYnkYBiABKAkiRQoLVG9rZW5GaWx0ZXISDQoFbGltaXQYASABKAUSDgoGb2Zmc2V0GAIgASgFEhcKD2luY2x1ZGVfcmV2b2tlZBgDIAEoCCL0AQoJVG9rZW5JbmZvEgoKAmlkGAEgASgJEgwKBG5hbWUYAiABKAkSFgoOcHJpbmNpcGFsX3R5cGUYAyABKAkSGgoSd29ya3NwYWNlX3BhdHRlcm5zGAQgAygJEg4KBnNjb3BlcxgFIAMoCRISCgpjcmVhdGVkX2J5GAYgASgJEhIKCmV4cGlyZXNfYXQYByABKAMSFAoMbGFzdF91c2VkX2F0GAggASgDEg8KB3Jldm9rZWQYCSABKAgSEgoKcmV2b2tlZF9hdBgKIAEoAxISCgpjcmVhdGVkX2F0GAsgASgDEhIKCnVwZGF0ZWRfYXQYDCABKAMi+gEKDVRva2VuUmVzcG9uc2USDwoHc3VjY2VzcxgBIAEoCBINCgVlcnJvchgCIAEoCRIPCgdtZXNzYWdlGAMgASgJEiMKBXRva2VuGAQgASgLMhQuYWV0aGVyLnYxLlRva2VuSW5mbxIkCgZ0b2tlbnMYBSADKAsyFC5hZXRoZXIudjEuVG9rZW5JbmZvEhMKC3RvdGFsX2NvdW50GAYgASgFEhcKD3BsYWludGV4dF90b2tlbhgHIAEoCRIrCg1jcmVhdGVkX3Rva2VuGAggASgLMhQuYWV0aGVyLnYxLlRva2VuSW5mbxISCgpyZXF1ZXN0X2lkGAkgASgJIqQCChBTZXNzaW9uT3BlcmF0aW9uEi4KAm9wGAEgASgOMiIuYWV0aGVyLnYxLlNlc3Npb25PcGVyYXRpb24uT3BUeXBlEhIKCnNlc3Npb25faWQYAiABKAkSDgoGcmVhc29uGAMgASgJEhIKCnJlcXVlc3RfaWQYBCABKAkSKwoGZmlsdGVyGAUgASgLMhsuYWV0aGVyLnYxLkNvbm5lY3Rpb25GaWx0ZXISNgoNYXV0aG9yaXphdGlvbhgGIAEoCzIfLmFldGhlci52MS5BdXRob3JpemF0aW9uQ29udGV4dCJDCgZPcFR5cGUSFgoST1BfVFlQRV9ESVNDT05ORUNUEAASEAoMT1BfVFlQRV9MSVNUEAESDwoLT1BfVFlQRV9HRVQQAiLTAQoYU2Vzc2lvbk9wZXJhdGlvblJlc3BvbnNlEg8KB3N1Y2Nlc3MYASABKAgSDwoHbWVzc2FnZRgCIAEoCRINCgVlcnJvchgDIAEoCRISCgpyZXF1ZXN0X2lkGAQgASgJEi0KCmNvbm5lY3Rpb24YBSABKAsyGS5hZXRoZXIudjEuQ29ubmVjdGlvbkluZm8SLgoLY29ubmVjdGlvbnMYBiADKAsyGS5hZXRoZXIudjEuQ29ubmVjdGlvbkluZm8SEwoLdG90YWxfY291bnQYByABKAUibAoQQ29ubmVjdGlvbkZpbHRlchImCgR0eXBlGAEgASgOMhguYWV0aGVyLnYxLlByaW5jaXBhbFR5cGUSEQoJd29ya3NwYWNlGAIgASgJEg0KBWxpbWl0GAMgASgFEg4KBm9mZnNldBgEIAEoBSLwAQoOQ29ubmVjdGlvbkluZm8SEgoKc2Vzc2lvbl9pZBgBIAEoCRImCgR0eXBlGAIgASgOMhguYWV0aGVyLnYxLlByaW5jaXBhbFR5cGUSEAoIaWRlbnRpdHkYAyABKAkSEQoJd29ya3NwYWNlGAQgASgJEhYKDmltcGxlbWVudGF0aW9uGAUgASgJEhEKCXNwZWNpZmllchgGIAEoCRIUCgxjb25uZWN0ZWRfYXQYByABKAMSEAoIZHVyYXRpb24YCCABKAkSEwoLcmVtb3RlX2FkZHIYCSABKAkSFQoNbGFzdF9hY3Rpdml0eRgKIAEoAyIMCgpBZG1pblF1ZXJ5Ig8KDUFkbWluUmVzcG9uc2UiFAoSV29ya3NwYWNlT3BlcmF0aW9uIhMKEVdvcmtzcGFjZVJlc3BvbnNlIhAKDkFnZW50T3BlcmF0aW9uIg8KDUFnZW50UmVzcG9uc2UiDgoMQUNMT3BlcmF0aW9uIg0KC0FDTFJlc3BvbnNlIgwKCkF1ZGl0UXVlcnkiFAoSQXVkaXRRdWVyeVJlc3BvbnNlIhkKF1N1Ym1pdEF1ZGl0RXZlbnRSZXF1ZXN0IhoKGFN1Ym1pdEF1ZGl0RXZlbnRSZXNwb25zZUI6WjhnaXRodWIuY29tL2FldGhlci1nYXRld2F5L2dhdGV3YXkvZ2VuL2FldGhlci92MTthZXRoZXJ2MWIGcHJvdG8z", [file_aether_v1_authority]);
 
 /**
- * TokenOperation manages tokens. It is answered with ERR_NOT_IMPLEMENTED: see
+ * TokenOperation manages tokens. The gateway rejects it with ERR_NOT_IMPLEMENTED: see
  * aether.admin.v1.Admin.
  *
  * @generated from message aether.v1.TokenOperation
@@ -62,7 +62,7 @@ export const TokenOperationSchema: GenMessage<TokenOperation> = /*@__PURE__*/
 /**
  * OpType selects the operation.
  *
- * Zero is an operation here: clients that predate this file send it so.
+ * Zero is a valid operation, because older clients send it.
  * buf:lint:ignore ENUM_ZERO_VALUE_SUFFIX
  *
  * @generated from enum aether.v1.TokenOperation.OpType
@@ -284,7 +284,7 @@ export type TokenResponse = Message<"aether.v1.TokenResponse"> & {
   totalCount: number;
 
   /**
-   * The new token itself; shown this once. Never logged.
+   * The new token; only this response contains it. Never logged.
    *
    * @generated from field: string plaintext_token = 7;
    */
@@ -309,8 +309,8 @@ export const TokenResponseSchema: GenMessage<TokenResponse> = /*@__PURE__*/
   messageDesc(file_aether_v1_admin, 4);
 
 /**
- * SessionOperation lists, shows or ends sessions. It is answered with
- * ERR_NOT_IMPLEMENTED: see aether.admin.v1.Admin.
+ * SessionOperation lists, shows or ends sessions. The gateway rejects it with ERR_NOT_IMPLEMENTED:
+ * see aether.admin.v1.Admin.
  *
  * @generated from message aether.v1.SessionOperation
  */
@@ -356,7 +356,7 @@ export const SessionOperationSchema: GenMessage<SessionOperation> = /*@__PURE__*
 /**
  * OpType selects the operation.
  *
- * Zero is an operation here: clients that predate this file send it so.
+ * Zero is a valid operation, because older clients send it.
  * buf:lint:ignore ENUM_ZERO_VALUE_SUFFIX
  *
  * @generated from enum aether.v1.SessionOperation.OpType
@@ -509,7 +509,7 @@ export type ConnectionInfo = Message<"aether.v1.ConnectionInfo"> & {
   connectedAt: bigint;
 
   /**
-   * For people, for example "3m12s".
+   * Human-readable, for example "3m12s".
    *
    * @generated from field: string duration = 8;
    */
@@ -534,8 +534,8 @@ export const ConnectionInfoSchema: GenMessage<ConnectionInfo> = /*@__PURE__*/
   messageDesc(file_aether_v1_admin, 8);
 
 /**
- * AdminQuery is recognised and refused with ERR_NOT_IMPLEMENTED.
- * Its fields are not settled; those that a peer sends are kept as unknown fields.
+ * AdminQuery is reserved; the gateway rejects it with ERR_NOT_IMPLEMENTED. Its fields are not
+ * defined yet and are kept as unknown fields.
  *
  * @generated from message aether.v1.AdminQuery
  */
@@ -550,8 +550,7 @@ export const AdminQuerySchema: GenMessage<AdminQuery> = /*@__PURE__*/
   messageDesc(file_aether_v1_admin, 9);
 
 /**
- * AdminResponse holds the number of a reply that the gateway does not send.
- * Its fields are not settled.
+ * AdminResponse is reserved; the gateway never sends it. Its fields are not defined yet.
  *
  * @generated from message aether.v1.AdminResponse
  */
@@ -566,8 +565,8 @@ export const AdminResponseSchema: GenMessage<AdminResponse> = /*@__PURE__*/
   messageDesc(file_aether_v1_admin, 10);
 
 /**
- * WorkspaceOperation is recognised and refused with ERR_NOT_IMPLEMENTED.
- * Its fields are not settled; those that a peer sends are kept as unknown fields.
+ * WorkspaceOperation is reserved; the gateway rejects it with ERR_NOT_IMPLEMENTED. Its fields are
+ * not defined yet and are kept as unknown fields.
  *
  * @generated from message aether.v1.WorkspaceOperation
  */
@@ -582,8 +581,7 @@ export const WorkspaceOperationSchema: GenMessage<WorkspaceOperation> = /*@__PUR
   messageDesc(file_aether_v1_admin, 11);
 
 /**
- * WorkspaceResponse holds the number of a reply that the gateway does not send.
- * Its fields are not settled.
+ * WorkspaceResponse is reserved; the gateway never sends it. Its fields are not defined yet.
  *
  * @generated from message aether.v1.WorkspaceResponse
  */
@@ -598,8 +596,8 @@ export const WorkspaceResponseSchema: GenMessage<WorkspaceResponse> = /*@__PURE_
   messageDesc(file_aether_v1_admin, 12);
 
 /**
- * AgentOperation is recognised and refused with ERR_NOT_IMPLEMENTED.
- * Its fields are not settled; those that a peer sends are kept as unknown fields.
+ * AgentOperation is reserved; the gateway rejects it with ERR_NOT_IMPLEMENTED. Its fields are not
+ * defined yet and are kept as unknown fields.
  *
  * @generated from message aether.v1.AgentOperation
  */
@@ -614,8 +612,7 @@ export const AgentOperationSchema: GenMessage<AgentOperation> = /*@__PURE__*/
   messageDesc(file_aether_v1_admin, 13);
 
 /**
- * AgentResponse holds the number of a reply that the gateway does not send.
- * Its fields are not settled.
+ * AgentResponse is reserved; the gateway never sends it. Its fields are not defined yet.
  *
  * @generated from message aether.v1.AgentResponse
  */
@@ -630,8 +627,8 @@ export const AgentResponseSchema: GenMessage<AgentResponse> = /*@__PURE__*/
   messageDesc(file_aether_v1_admin, 14);
 
 /**
- * ACLOperation is recognised and refused with ERR_NOT_IMPLEMENTED.
- * Its fields are not settled; those that a peer sends are kept as unknown fields.
+ * ACLOperation is reserved; the gateway rejects it with ERR_NOT_IMPLEMENTED. Its fields are not
+ * defined yet and are kept as unknown fields.
  *
  * @generated from message aether.v1.ACLOperation
  */
@@ -646,8 +643,7 @@ export const ACLOperationSchema: GenMessage<ACLOperation> = /*@__PURE__*/
   messageDesc(file_aether_v1_admin, 15);
 
 /**
- * ACLResponse holds the number of a reply that the gateway does not send.
- * Its fields are not settled.
+ * ACLResponse is reserved; the gateway never sends it. Its fields are not defined yet.
  *
  * @generated from message aether.v1.ACLResponse
  */
@@ -662,8 +658,8 @@ export const ACLResponseSchema: GenMessage<ACLResponse> = /*@__PURE__*/
   messageDesc(file_aether_v1_admin, 16);
 
 /**
- * AuditQuery is recognised and refused with ERR_NOT_IMPLEMENTED.
- * Its fields are not settled; those that a peer sends are kept as unknown fields.
+ * AuditQuery is reserved; the gateway rejects it with ERR_NOT_IMPLEMENTED. Its fields are not
+ * defined yet and are kept as unknown fields.
  *
  * @generated from message aether.v1.AuditQuery
  */
@@ -678,8 +674,7 @@ export const AuditQuerySchema: GenMessage<AuditQuery> = /*@__PURE__*/
   messageDesc(file_aether_v1_admin, 17);
 
 /**
- * AuditQueryResponse holds the number of a reply that the gateway does not send.
- * Its fields are not settled.
+ * AuditQueryResponse is reserved; the gateway never sends it. Its fields are not defined yet.
  *
  * @generated from message aether.v1.AuditQueryResponse
  */
@@ -694,8 +689,8 @@ export const AuditQueryResponseSchema: GenMessage<AuditQueryResponse> = /*@__PUR
   messageDesc(file_aether_v1_admin, 18);
 
 /**
- * SubmitAuditEventRequest is recognised and refused with ERR_NOT_IMPLEMENTED.
- * Its fields are not settled; those that a peer sends are kept as unknown fields.
+ * SubmitAuditEventRequest is reserved; the gateway rejects it with ERR_NOT_IMPLEMENTED. Its fields
+ * are not defined yet and are kept as unknown fields.
  *
  * @generated from message aether.v1.SubmitAuditEventRequest
  */
@@ -710,8 +705,7 @@ export const SubmitAuditEventRequestSchema: GenMessage<SubmitAuditEventRequest> 
   messageDesc(file_aether_v1_admin, 19);
 
 /**
- * SubmitAuditEventResponse holds the number of a reply that the gateway does not send.
- * Its fields are not settled.
+ * SubmitAuditEventResponse is reserved; the gateway never sends it. Its fields are not defined yet.
  *
  * @generated from message aether.v1.SubmitAuditEventResponse
  */

@@ -2,8 +2,8 @@
 // @generated from file aether/v1/authority.proto (package aether.v1, syntax proto3)
 /* eslint-disable */
 
-// Who acts, and on whose behalf: references to principals, the context that a
-// request carries when it acts for somebody else, and the grants behind it.
+// Delegated authority: references to principals, the context of a request made on behalf of another
+// principal, and grants.
 //
 // Times in this file are Unix seconds unless the name ends in _ms.
 
@@ -18,7 +18,7 @@ export const file_aether_v1_authority: GenFile = /*@__PURE__*/
   fileDesc("ChlhZXRoZXIvdjEvYXV0aG9yaXR5LnByb3RvEglhZXRoZXIudjEiPAoMUHJpbmNpcGFsUmVmEhYKDnByaW5jaXBhbF90eXBlGAEgASgJEhQKDHByaW5jaXBhbF9pZBgCIAEoCSKeAQoUQXV0aG9yaXphdGlvbkNvbnRleHQSFgoOYXV0aG9yaXR5X21vZGUYASABKAkSKAoHc3ViamVjdBgCIAEoCzIXLmFldGhlci52MS5QcmluY2lwYWxSZWYSEAoIZ3JhbnRfaWQYAyABKAkSMgoIcmVzb2x2ZWQYCiABKAsyIC5hZXRoZXIudjEuUmVzb2x2ZWRBdXRob3JpdHlJbmZvIrwBChVSZXNvbHZlZEF1dGhvcml0eUluZm8SLQoMcm9vdF9zdWJqZWN0GAEgASgLMhcuYWV0aGVyLnYxLlByaW5jaXBhbFJlZhIVCg1hdWRpZW5jZV90eXBlGAIgASgJEhMKC2F1ZGllbmNlX2lkGAMgASgJEhgKEG1heF9hY2Nlc3NfbGV2ZWwYBCABKAUSFwoPd29ya3NwYWNlX3Njb3BlGAUgAygJEhUKDWV4cGlyZXNfYXRfbXMYBiABKAMi/QUKF0F1dGhvcml0eUdyYW50T3BlcmF0aW9uEjUKAm9wGAEgASgOMikuYWV0aGVyLnYxLkF1dGhvcml0eUdyYW50T3BlcmF0aW9uLk9wVHlwZRIQCghncmFudF9pZBgCIAEoCRJCChBleGNoYW5nZV9yZXF1ZXN0GAMgASgLMiguYWV0aGVyLnYxLkF1dGhvcml0eUdyYW50RXhjaGFuZ2VSZXF1ZXN0Ej4KDmRlcml2ZV9yZXF1ZXN0GAQgASgLMiYuYWV0aGVyLnYxLkF1dGhvcml0eUdyYW50RGVyaXZlUmVxdWVzdBI/Cg1yZW5ld19yZXF1ZXN0GAUgASgLMiguYWV0aGVyLnYxLkFDTFJlbmV3QXV0aG9yaXR5R3JhbnRSZXF1ZXN0EhIKCnJlcXVlc3RfaWQYBiABKAkSOgoMbGlzdF9yZXF1ZXN0GAcgASgLMiQuYWV0aGVyLnYxLkF1dGhvcml0eUdyYW50TGlzdFJlcXVlc3QSTQoWYmF0Y2hfZXhjaGFuZ2VfcmVxdWVzdBgIIAEoCzItLmFldGhlci52MS5BdXRob3JpdHlHcmFudEJhdGNoRXhjaGFuZ2VSZXF1ZXN0ElIKGWRlcml2ZV9mb3JfdGFyZ2V0X3JlcXVlc3QYCSABKAsyLy5hZXRoZXIudjEuQXV0aG9yaXR5R3JhbnREZXJpdmVGb3JUYXJnZXRSZXF1ZXN0IuABCgZPcFR5cGUSFAoQT1BfVFlQRV9FWENIQU5HRRAAEhIKDk9QX1RZUEVfREVSSVZFEAESDwoLT1BfVFlQRV9HRVQQAhIRCg1PUF9UWVBFX1JFTkVXEAMSEgoOT1BfVFlQRV9SRVZPS0UQBBIaChZPUF9UWVBFX0xJU1RfTVlfR1JBTlRTEAUSHQoZT1BfVFlQRV9MSVNUX0dSQU5UU19PTl9NRRAGEhoKFk9QX1RZUEVfQkFUQ0hfRVhDSEFOR0UQBxIdChlPUF9UWVBFX0RFUklWRV9GT1JfVEFSR0VUEAgihQQKHUF1dGhvcml0eUdyYW50RXhjaGFuZ2VSZXF1ZXN0EhkKEXNvdXJjZV9zZXNzaW9uX2lkGAEgASgJEhcKD3dvcmtzcGFjZV9zY29wZRgCIAMoCRJGCg5yZXNvdXJjZV9zY29wZRgDIAMoCzIuLmFldGhlci52MS5BQ0xBdXRob3JpdHlHcmFudFJlc291cmNlU2NvcGVFbnRyeRIXCg9vcGVyYXRpb25fc2NvcGUYBCADKAkSGAoQbWF4X2FjY2Vzc19sZXZlbBgFIAEoBRIVCg1hdWRpZW5jZV90eXBlGAYgASgJEhMKC2F1ZGllbmNlX2lkGAcgASgJEiMKG3ZhbGlkX3doaWxlX2F1ZGllbmNlX2FjdGl2ZRgIIAEoCBISCgpleHBpcmVzX2F0GAkgASgDEhcKD3JlbmV3YWJsZV91bnRpbBgKIAEoAxIUCgxtYXlfZGVsZWdhdGUYCyABKAgSFgoOcmVtYWluaW5nX2hvcHMYDCABKAUSDgoGcmVhc29uGA0gASgJEkgKCG1ldGFkYXRhGA4gAygLMjYuYWV0aGVyLnYxLkF1dGhvcml0eUdyYW50RXhjaGFuZ2VSZXF1ZXN0Lk1ldGFkYXRhRW50cnkaLwoNTWV0YWRhdGFFbnRyeRILCgNrZXkYASABKAkSDQoFdmFsdWUYAiABKAk6AjgBIqoEChtBdXRob3JpdHlHcmFudERlcml2ZVJlcXVlc3QSFwoPcGFyZW50X2dyYW50X2lkGAEgASgJEikKCGRlbGVnYXRlGAIgASgLMhcuYWV0aGVyLnYxLlByaW5jaXBhbFJlZhIXCg93b3Jrc3BhY2Vfc2NvcGUYAyADKAkSRgoOcmVzb3VyY2Vfc2NvcGUYBCADKAsyLi5hZXRoZXIudjEuQUNMQXV0aG9yaXR5R3JhbnRSZXNvdXJjZVNjb3BlRW50cnkSFwoPb3BlcmF0aW9uX3Njb3BlGAUgAygJEhgKEG1heF9hY2Nlc3NfbGV2ZWwYBiABKAUSFQoNYXVkaWVuY2VfdHlwZRgHIAEoCRITCgthdWRpZW5jZV9pZBgIIAEoCRIjCht2YWxpZF93aGlsZV9hdWRpZW5jZV9hY3RpdmUYCSABKAgSEgoKZXhwaXJlc19hdBgKIAEoAxIXCg9yZW5ld2FibGVfdW50aWwYCyABKAMSFAoMbWF5X2RlbGVnYXRlGAwgASgIEhYKDnJlbWFpbmluZ19ob3BzGA0gASgFEg4KBnJlYXNvbhgOIAEoCRJGCghtZXRhZGF0YRgPIAMoCzI0LmFldGhlci52MS5BdXRob3JpdHlHcmFudERlcml2ZVJlcXVlc3QuTWV0YWRhdGFFbnRyeRovCg1NZXRhZGF0YUVudHJ5EgsKA2tleRgBIAEoCRINCgV2YWx1ZRgCIAEoCToCOAEiXQodQUNMUmVuZXdBdXRob3JpdHlHcmFudFJlcXVlc3QSEAoIZ3JhbnRfaWQYASABKAkSEgoKZXhwaXJlc19hdBgCIAEoAxIWCg5leHRlbmRfc2Vjb25kcxgDIAEoBSJ/ChlBdXRob3JpdHlHcmFudExpc3RSZXF1ZXN0EhUKDWF1ZGllbmNlX3R5cGUYASABKAkSEwoLYXVkaWVuY2VfaWQYAiABKAkSFwoPaW5jbHVkZV9yZXZva2VkGAMgASgIEg0KBWxpbWl0GAQgASgFEg4KBm9mZnNldBgFIAEoBSJ9CiJBdXRob3JpdHlHcmFudEJhdGNoRXhjaGFuZ2VSZXF1ZXN0EjoKCHJlcXVlc3RzGAEgAygLMiguYWV0aGVyLnYxLkF1dGhvcml0eUdyYW50RXhjaGFuZ2VSZXF1ZXN0EhsKE3N0b3Bfb25fZmlyc3RfZXJyb3IYAiABKAgisgIKJEF1dGhvcml0eUdyYW50RGVyaXZlRm9yVGFyZ2V0UmVxdWVzdBIXCg9wYXJlbnRfZ3JhbnRfaWQYASABKAkSJwoGdGFyZ2V0GAIgASgLMhcuYWV0aGVyLnYxLlByaW5jaXBhbFJlZhIVCg1hdWRpZW5jZV90eXBlGAMgASgJEhMKC2F1ZGllbmNlX2lkGAQgASgJEhcKD29wZXJhdGlvbl9zY29wZRgFIAMoCRIYChBtYXhfYWNjZXNzX2xldmVsGAYgASgFEhIKCmV4cGlyZXNfYXQYByABKAMSFwoPcmVuZXdhYmxlX3VudGlsGAggASgDEhQKDG1heV9kZWxlZ2F0ZRgJIAEoCBIWCg5yZW1haW5pbmdfaG9wcxgKIAEoBRIOCgZyZWFzb24YCyABKAki7wEKFkF1dGhvcml0eUdyYW50UmVzcG9uc2USDwoHc3VjY2VzcxgBIAEoCBINCgVlcnJvchgCIAEoCRIPCgdtZXNzYWdlGAMgASgJEi8KBWdyYW50GAQgASgLMiAuYWV0aGVyLnYxLkFDTEF1dGhvcml0eUdyYW50SW5mbxISCgpyZXF1ZXN0X2lkGAUgASgJEjAKBmdyYW50cxgGIAMoCzIgLmFldGhlci52MS5BQ0xBdXRob3JpdHlHcmFudEluZm8SDQoFdG90YWwYByABKAUSHgoWY2FjaGVfaGludF90dGxfc2Vjb25kcxgIIAEoBSK0BgoVQUNMQXV0aG9yaXR5R3JhbnRJbmZvEhAKCGdyYW50X2lkGAEgASgJEhUKDXJvb3RfZ3JhbnRfaWQYAiABKAkSKAoHc3ViamVjdBgDIAEoCzIXLmFldGhlci52MS5QcmluY2lwYWxSZWYSKQoIZGVsZWdhdGUYBCABKAsyFy5hZXRoZXIudjEuUHJpbmNpcGFsUmVmEioKCWlzc3VlZF9ieRgFIAEoCzIXLmFldGhlci52MS5QcmluY2lwYWxSZWYSLQoMcm9vdF9zdWJqZWN0GAYgASgLMhcuYWV0aGVyLnYxLlByaW5jaXBhbFJlZhIXCg9wYXJlbnRfZ3JhbnRfaWQYByABKAkSFAoMbWF5X2RlbGVnYXRlGAggASgIEhYKDnJlbWFpbmluZ19ob3BzGAkgASgFEhcKD3dvcmtzcGFjZV9zY29wZRgKIAMoCRJGCg5yZXNvdXJjZV9zY29wZRgLIAMoCzIuLmFldGhlci52MS5BQ0xBdXRob3JpdHlHcmFudFJlc291cmNlU2NvcGVFbnRyeRIXCg9vcGVyYXRpb25fc2NvcGUYDCADKAkSGAoQbWF4X2FjY2Vzc19sZXZlbBgNIAEoBRIZChFhY2Nlc3NfbGV2ZWxfbmFtZRgOIAEoCRIVCg1hdWRpZW5jZV90eXBlGA8gASgJEhMKC2F1ZGllbmNlX2lkGBAgASgJEiMKG3ZhbGlkX3doaWxlX2F1ZGllbmNlX2FjdGl2ZRgRIAEoCBISCgpleHBpcmVzX2F0GBIgASgDEhcKD3JlbmV3YWJsZV91bnRpbBgTIAEoAxISCgpyZW5ld2VkX2F0GBQgASgDEg8KB3Jldm9rZWQYFSABKAgSEgoKcmV2b2tlZF9hdBgWIAEoAxIOCgZyZWFzb24YFyABKAkSQAoIbWV0YWRhdGEYGCADKAsyLi5hZXRoZXIudjEuQUNMQXV0aG9yaXR5R3JhbnRJbmZvLk1ldGFkYXRhRW50cnkSEgoKY3JlYXRlZF9hdBgZIAEoAxovCg1NZXRhZGF0YUVudHJ5EgsKA2tleRgBIAEoCRINCgV2YWx1ZRgCIAEoCToCOAEiTgojQUNMQXV0aG9yaXR5R3JhbnRSZXNvdXJjZVNjb3BlRW50cnkSFQoNcmVzb3VyY2VfdHlwZRgBIAEoCRIQCghwYXR0ZXJucxgCIAMoCSJ4ChhBdXRob3JpdHlHcmFudFJldm9jYXRpb24SEAoIZ3JhbnRfaWQYASABKAkSFQoNcm9vdF9ncmFudF9pZBgCIAEoCRIOCgZyZWFzb24YAyABKAkSEgoKcmV2b2tlZF9hdBgEIAEoAxIPCgdjYXNjYWRlGAUgASgIIr0BChdSZXNvbHZlQXV0aG9yaXR5UmVxdWVzdBISCgpyZXF1ZXN0X2lkGAEgASgJEiYKBWFjdG9yGAIgASgLMhcuYWV0aGVyLnYxLlByaW5jaXBhbFJlZhIQCghncmFudF9pZBgDIAEoCRIoCgdzdWJqZWN0GAQgASgLMhcuYWV0aGVyLnYxLlByaW5jaXBhbFJlZhIVCg1hdWRpZW5jZV90eXBlGAUgASgJEhMKC2F1ZGllbmNlX2lkGAYgASgJInoKGFJlc29sdmVBdXRob3JpdHlSZXNwb25zZRISCgpyZXF1ZXN0X2lkGAEgASgJEgoKAm9rGAIgASgIEg0KBWVycm9yGAMgASgJEi8KCWF1dGhvcml0eRgEIAEoCzIcLmFldGhlci52MS5SZXNvbHZlZEF1dGhvcml0eSKTAQoRUmVzb2x2ZWRBdXRob3JpdHkSJgoFYWN0b3IYASABKAsyFy5hZXRoZXIudjEuUHJpbmNpcGFsUmVmEigKB3N1YmplY3QYAiABKAsyFy5hZXRoZXIudjEuUHJpbmNpcGFsUmVmEiwKBWdyYW50GAMgASgLMh0uYWV0aGVyLnYxLkF1dGhvcml0eUdyYW50SW5mbyKIAgoSQXV0aG9yaXR5R3JhbnRJbmZvEhAKCGdyYW50X2lkGAEgASgJEhQKDHN1YmplY3RfdHlwZRgCIAEoCRISCgpzdWJqZWN0X2lkGAMgASgJEhkKEXJvb3Rfc3ViamVjdF90eXBlGAQgASgJEhcKD3Jvb3Rfc3ViamVjdF9pZBgFIAEoCRIVCg1hdWRpZW5jZV90eXBlGAYgASgJEhMKC2F1ZGllbmNlX2lkGAcgASgJEhgKEG1heF9hY2Nlc3NfbGV2ZWwYCCABKAUSFwoPd29ya3NwYWNlX3Njb3BlGAkgAygJEhIKCmV4cGlyZXNfYXQYCiABKAMSDwoHcmV2b2tlZBgLIAEoCCIbChlBdXRob3JpdHlSZXF1ZXN0T3BlcmF0aW9uIiMKIUF1dGhvcml0eVJlcXVlc3RPcGVyYXRpb25SZXNwb25zZSIXChVBdXRob3JpdHlSZXF1ZXN0RXZlbnQqmgIKDVByaW5jaXBhbFR5cGUSHgoaUFJJTkNJUEFMX1RZUEVfVU5TUEVDSUZJRUQQABIYChRQUklOQ0lQQUxfVFlQRV9BR0VOVBABEhcKE1BSSU5DSVBBTF9UWVBFX1RBU0sQAhIXChNQUklOQ0lQQUxfVFlQRV9VU0VSEAMSHwobUFJJTkNJUEFMX1RZUEVfT1JDSEVTVFJBVE9SEAQSIgoeUFJJTkNJUEFMX1RZUEVfV09SS0ZMT1dfRU5HSU5FEAUSIQodUFJJTkNJUEFMX1RZUEVfTUVUUklDU19CUklER0UQBhIZChVQUklOQ0lQQUxfVFlQRV9CUklER0UQBxIaChZQUklOQ0lQQUxfVFlQRV9TRVJWSUNFEAhCOlo4Z2l0aHViLmNvbS9hZXRoZXItZ2F0ZXdheS9nYXRld2F5L2dlbi9hZXRoZXIvdjE7YWV0aGVydjFiBnByb3RvMw");
 
 /**
- * PrincipalRef points at a principal.
+ * PrincipalRef identifies a principal.
  *
  * @generated from message aether.v1.PrincipalRef
  */
@@ -72,7 +72,7 @@ export type AuthorizationContext = Message<"aether.v1.AuthorizationContext"> & {
   grantId: string;
 
   /**
-   * Written by the gateway only; what a client puts here is ignored.
+   * Set only by the gateway, which ignores a client's value.
    *
    * @generated from field: aether.v1.ResolvedAuthorityInfo resolved = 10;
    */
@@ -87,7 +87,7 @@ export const AuthorizationContextSchema: GenMessage<AuthorizationContext> = /*@_
   messageDesc(file_aether_v1_authority, 1);
 
 /**
- * ResolvedAuthorityInfo is what a grant came down to when the gateway checked it.
+ * ResolvedAuthorityInfo is the result of the gateway's check of a grant.
  *
  * @generated from message aether.v1.ResolvedAuthorityInfo
  */
@@ -133,8 +133,8 @@ export const ResolvedAuthorityInfoSchema: GenMessage<ResolvedAuthorityInfo> = /*
   messageDesc(file_aether_v1_authority, 2);
 
 /**
- * AuthorityGrantOperation manages grants. The request message that belongs to the
- * operation is set, the others are not.
+ * AuthorityGrantOperation manages grants. Set only the request message that belongs to the
+ * operation.
  *
  * @generated from message aether.v1.AuthorityGrantOperation
  */
@@ -145,7 +145,7 @@ export type AuthorityGrantOperation = Message<"aether.v1.AuthorityGrantOperation
   op: AuthorityGrantOperation_OpType;
 
   /**
-   * The grant that GET and REVOKE are about.
+   * The grant for GET and REVOKE.
    *
    * @generated from field: string grant_id = 2;
    */
@@ -199,7 +199,7 @@ export const AuthorityGrantOperationSchema: GenMessage<AuthorityGrantOperation> 
 /**
  * OpType selects the operation.
  *
- * Zero is an operation here: clients that predate this file send it so.
+ * Zero is a valid operation, because older clients send it.
  * buf:lint:ignore ENUM_ZERO_VALUE_SUFFIX
  *
  * @generated from enum aether.v1.AuthorityGrantOperation.OpType
@@ -348,7 +348,7 @@ export const AuthorityGrantExchangeRequestSchema: GenMessage<AuthorityGrantExcha
   messageDesc(file_aether_v1_authority, 4);
 
 /**
- * AuthorityGrantDeriveRequest makes a narrower grant from one that the caller holds.
+ * AuthorityGrantDeriveRequest derives a narrower grant from one that the caller holds.
  *
  * @generated from message aether.v1.AuthorityGrantDeriveRequest
  */
@@ -509,7 +509,7 @@ export const AuthorityGrantListRequestSchema: GenMessage<AuthorityGrantListReque
   messageDesc(file_aether_v1_authority, 7);
 
 /**
- * AuthorityGrantBatchExchangeRequest makes several grants in one call.
+ * AuthorityGrantBatchExchangeRequest creates several grants in one call.
  *
  * @generated from message aether.v1.AuthorityGrantBatchExchangeRequest
  */
@@ -826,7 +826,7 @@ export const ACLAuthorityGrantResourceScopeEntrySchema: GenMessage<ACLAuthorityG
   messageDesc(file_aether_v1_authority, 12);
 
 /**
- * AuthorityGrantRevocation tells those concerned that a grant is no longer valid.
+ * AuthorityGrantRevocation notifies the affected clients that a grant is no longer valid.
  *
  * @generated from message aether.v1.AuthorityGrantRevocation
  */
@@ -852,7 +852,7 @@ export type AuthorityGrantRevocation = Message<"aether.v1.AuthorityGrantRevocati
   revokedAt: bigint;
 
   /**
-   * The grants derived from it went with it.
+   * The grants derived from it were also revoked.
    *
    * @generated from field: bool cascade = 5;
    */
@@ -974,7 +974,7 @@ export const ResolvedAuthoritySchema: GenMessage<ResolvedAuthority> = /*@__PURE_
   messageDesc(file_aether_v1_authority, 16);
 
 /**
- * AuthorityGrantInfo is a grant in short.
+ * AuthorityGrantInfo is a summary of a grant.
  *
  * @generated from message aether.v1.AuthorityGrantInfo
  */
@@ -1043,8 +1043,8 @@ export const AuthorityGrantInfoSchema: GenMessage<AuthorityGrantInfo> = /*@__PUR
   messageDesc(file_aether_v1_authority, 17);
 
 /**
- * AuthorityRequestOperation is recognised and refused with ERR_NOT_IMPLEMENTED.
- * Its fields are not settled; those that a peer sends are kept as unknown fields.
+ * AuthorityRequestOperation is reserved; the gateway rejects it with ERR_NOT_IMPLEMENTED. Its
+ * fields are not defined yet and are kept as unknown fields.
  *
  * @generated from message aether.v1.AuthorityRequestOperation
  */
@@ -1059,8 +1059,8 @@ export const AuthorityRequestOperationSchema: GenMessage<AuthorityRequestOperati
   messageDesc(file_aether_v1_authority, 18);
 
 /**
- * AuthorityRequestOperationResponse holds the number of a reply that the gateway does not send.
- * Its fields are not settled.
+ * AuthorityRequestOperationResponse is reserved; the gateway never sends it. Its fields are not
+ * defined yet.
  *
  * @generated from message aether.v1.AuthorityRequestOperationResponse
  */
@@ -1075,8 +1075,7 @@ export const AuthorityRequestOperationResponseSchema: GenMessage<AuthorityReques
   messageDesc(file_aether_v1_authority, 19);
 
 /**
- * AuthorityRequestEvent holds the number of a notice that the gateway does not send.
- * Its fields are not settled.
+ * AuthorityRequestEvent is reserved; the gateway never sends it. Its fields are not defined yet.
  *
  * @generated from message aether.v1.AuthorityRequestEvent
  */

@@ -2,9 +2,8 @@
 // @generated from file aether/v1/browser.proto (package aether.v1, syntax proto3)
 /* eslint-disable */
 
-// The gateway for browsers: grpc-web cannot stream from the client, so one stream goes
-// down and single calls go up. Principals, rules and guarantees are those of
-// AetherGateway.
+// The API for browsers. gRPC-Web has no client streaming, so a browser receives on one stream and
+// sends with unary calls. Principals, rules and guarantees are those of AetherGateway.
 
 import type { GenFile, GenMessage, GenService } from "@bufbuild/protobuf/codegenv2";
 import { fileDesc, messageDesc, serviceDesc } from "@bufbuild/protobuf/codegenv2";
@@ -46,24 +45,24 @@ export const BrowserSubscribeSchema: GenMessage<BrowserSubscribe> = /*@__PURE__*
  */
 export type BrowserSend = Message<"aether.v1.BrowserSend"> & {
   /**
-   * Useless without the credential of its user.
+   * Valid only together with its principal's credential.
    *
    * @generated from field: string session_id = 1;
    */
   sessionId: string;
 
   /**
-   * Any frame but init and batch.
+   * Any frame except init and batch.
    *
    * @generated from field: aether.v1.UpstreamMessage frame = 2;
    */
   frame?: UpstreamMessage | undefined;
 
   /**
-   * Begins at 1 and rises by one per session. A repeated one is answered again, not executed again,
-   * as long as it is one of the last 64; one that is up to 64 ahead waits for those before it. What
-   * cannot be placed is refused by an error whose details have frame = sequence and the expected
-   * one, and nothing is done.
+   * Starts at 1 and increases by one within a session. A retry of one of the last 64 frames gets
+   * the cached response and is not executed again. A frame up to 64 ahead waits for the earlier
+   * ones. The gateway rejects any other sequence without effect; the error's details have frame =
+   * sequence and the expected sequence.
    *
    * @generated from field: uint64 sequence = 3;
    */
@@ -78,11 +77,12 @@ export const BrowserSendSchema: GenMessage<BrowserSend> = /*@__PURE__*/
   messageDesc(file_aether_v1_browser, 1);
 
 /**
- * BrowserReply is what Connect would have answered to the frame; empty where it answers nothing.
+ * BrowserReply has the responses that Connect would send for the frame; it is empty if there are
+ * none.
  *
- * It has the receipts, typed replies, errors, heartbeats and Reauthenticated that the frame asks for,
- * as far as they are there within ten seconds; what comes later comes on the stream, once. Always on
- * the stream is WorkspaceSwitched, because its place counts.
+ * It contains the receipts, typed replies, errors, heartbeats and Reauthenticated that are ready
+ * within ten seconds. Later responses arrive once, on the stream. WorkspaceSwitched always arrives
+ * on the stream, because its order matters.
  *
  * @generated from message aether.v1.BrowserReply
  */
@@ -112,8 +112,8 @@ export const AetherBrowser: GenService<{
   /**
    * Subscribe opens a session and streams its frames.
    *
-   * The frames are those of Connect, but for answers that a Send has had. Its init must set
-   * delivery.ack_mode to CLIENT.
+   * The frames are those of Connect, except for responses that a Send call already returned. Its
+   * init must set delivery.ack_mode to CLIENT.
    * buf:lint:ignore RPC_REQUEST_STANDARD_NAME
    * buf:lint:ignore RPC_RESPONSE_STANDARD_NAME
    * buf:lint:ignore RPC_REQUEST_RESPONSE_UNIQUE
@@ -128,9 +128,9 @@ export const AetherBrowser: GenService<{
   /**
    * Send hands one frame to a session, whichever gateway holds it.
    *
-   * The call shows the credential of the session's principal in its metadata. NOT_FOUND says that
-   * there is no such session, or that it is somebody else's.
-   * The names are part of the wire contract.
+   * The call's metadata must carry the credential of the session's principal. NOT_FOUND means that
+   * the session does not exist or belongs to another principal. The names are part of the wire
+   * contract.
    * buf:lint:ignore RPC_REQUEST_STANDARD_NAME
    * buf:lint:ignore RPC_RESPONSE_STANDARD_NAME
    *

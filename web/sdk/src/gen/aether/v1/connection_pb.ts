@@ -2,11 +2,10 @@
 // @generated from file aether/v1/connection.proto (package aether.v1, syntax proto3)
 /* eslint-disable */
 
-// The life of one connection: who connects, what was agreed, how it is kept alive,
-// renewed and ended.
+// The connection lifecycle: identity, negotiation, heartbeats, credential renewal and shutdown.
 //
-// Field numbers from 100 on are extensions; a client that does not know them
-// skips them and loses nothing of the base protocol.
+// Field numbers from 100 on are extensions; a client that ignores them still has the full base
+// protocol.
 
 import type { GenEnum, GenFile, GenMessage } from "@bufbuild/protobuf/codegenv2";
 import { enumDesc, fileDesc, messageDesc } from "@bufbuild/protobuf/codegenv2";
@@ -118,8 +117,8 @@ export type InitConnection = Message<"aether.v1.InitConnection"> & {
   clientBuildInfo?: BuildInfo | undefined;
 
   /**
-   * Absent: AUTO, for clients that know nothing of acknowledgements. Present, even
-   * empty: the client knows the extension and gets heartbeats, gaps and notices.
+   * If absent, the session uses AUTO mode, for clients that do not acknowledge. If present, even
+   * when empty, the client also receives heartbeats, gaps and notices.
    *
    * @generated from field: aether.v1.DeliveryOptions delivery = 100;
    */
@@ -134,8 +133,8 @@ export type InitConnection = Message<"aether.v1.InitConnection"> & {
   workspace: string;
 
   /**
-   * A random id of at most 64 bytes that the client draws once and repeats at every
-   * reconnect. The gateway uses it to distinguish a reconnect from a new process.
+   * A random id of at most 64 bytes that the client generates once and repeats at every reconnect.
+   * The gateway uses it to distinguish a reconnect from a new process.
    *
    * @generated from field: string client_instance = 102;
    */
@@ -211,7 +210,7 @@ export type TaskIdentity = Message<"aether.v1.TaskIdentity"> & {
   implementation: string;
 
   /**
-   * Empty: a non-unique task, which gets a new id unless it resumes or brings a task token.
+   * Empty for a non-unique task, which gets a new id unless it resumes or presents a task token.
    *
    * @generated from field: string unique_specifier = 3;
    */
@@ -250,7 +249,7 @@ export const UserIdentitySchema: GenMessage<UserIdentity> = /*@__PURE__*/
   messageDesc(file_aether_v1_connection, 3);
 
 /**
- * OrchestratorIdentity is a starter of workers.
+ * OrchestratorIdentity is a client that launches workers on demand.
  *
  * @generated from message aether.v1.OrchestratorIdentity
  */
@@ -266,7 +265,7 @@ export type OrchestratorIdentity = Message<"aether.v1.OrchestratorIdentity"> & {
   specifier: string;
 
   /**
-   * The profiles that it can start; "*" is all.
+   * The profiles that it can launch; "*" means all.
    *
    * @generated from field: repeated string supported_profiles = 3;
    */
@@ -481,8 +480,8 @@ export const NegotiatedExtensionSchema: GenMessage<NegotiatedExtension> = /*@__P
   messageDesc(file_aether_v1_connection, 11);
 
 /**
- * DeliveryOptions says how a session wants its deliveries. In update_filters only
- * the filters are read.
+ * DeliveryOptions configures a session's deliveries. In update_filters the gateway reads only the
+ * filters.
  *
  * @generated from message aether.v1.DeliveryOptions
  */
@@ -589,14 +588,14 @@ export type TopicFilter = Message<"aether.v1.TopicFilter"> & {
   topicPrefix: string;
 
   /**
-   * Dotted patterns: "*" is one segment, a final "#" any number. None: everything.
+   * Dotted patterns: "*" is one segment, a final "#" any number. Empty matches all.
    *
    * @generated from field: repeated string subjects = 2;
    */
   subjects: string[];
 
   /**
-   * Take turns between senders instead of arrival order.
+   * Use fair queuing across senders instead of arrival order.
    *
    * @generated from field: bool fair = 3;
    */
@@ -629,7 +628,7 @@ export type ConnectionAck = Message<"aether.v1.ConnectionAck"> & {
   resumed: boolean;
 
   /**
-   * The id given to a non-unique task.
+   * The id assigned to a non-unique task.
    *
    * @generated from field: string assigned_id = 3;
    */
@@ -687,7 +686,7 @@ export type ConnectionAck = Message<"aether.v1.ConnectionAck"> & {
   credentialExpiresAtMs: bigint;
 
   /**
-   * The fencing number of the lease; rises with each session of the identity.
+   * The fencing token of the lease; it increases with each session of the identity.
    *
    * @generated from field: uint64 epoch = 103;
    */
@@ -785,14 +784,14 @@ export type Signal = Message<"aether.v1.Signal"> & {
   reason: string;
 
   /**
-   * How long to wait before connecting again; differs between clients.
+   * How long to wait before reconnecting; it differs between clients.
    *
    * @generated from field: int64 reconnect_after_ms = 100;
    */
   reconnectAfterMs: bigint;
 
   /**
-   * Why, for programs; for example SUPERSEDED.
+   * A machine-readable reason, for example SUPERSEDED.
    *
    * @generated from field: string code = 101;
    */
@@ -807,23 +806,23 @@ export const SignalSchema: GenMessage<Signal> = /*@__PURE__*/
   messageDesc(file_aether_v1_connection, 17);
 
 /**
- * SignalType is the demand.
+ * SignalType is the requested action.
  *
- * Zero is a demand here: clients that predate this file read it so.
+ * Zero is a valid action, because older clients read it as one.
  * buf:lint:ignore ENUM_ZERO_VALUE_SUFFIX
  *
  * @generated from enum aether.v1.Signal.SignalType
  */
 export enum Signal_SignalType {
   /**
-   * Terminal: do not come back by yourself.
+   * Terminal: do not reconnect automatically.
    *
    * @generated from enum value: SIGNAL_TYPE_FORCE_DISCONNECT = 0;
    */
   FORCE_DISCONNECT = 0,
 
   /**
-   * The gateway is going; connect again.
+   * The gateway is closing the connection; reconnect.
    *
    * @generated from enum value: SIGNAL_TYPE_GRACEFUL_DISCONNECT = 1;
    */
@@ -837,7 +836,7 @@ export const Signal_SignalTypeSchema: GenEnum<Signal_SignalType> = /*@__PURE__*/
   enumDesc(file_aether_v1_connection, 17, 0);
 
 /**
- * ErrorResponse refuses one frame. The stream stays open.
+ * ErrorResponse rejects one frame. The stream stays open.
  *
  * @generated from message aether.v1.ErrorResponse
  */
@@ -865,7 +864,7 @@ export type ErrorResponse = Message<"aether.v1.ErrorResponse"> & {
   retryAfterMs: bigint;
 
   /**
-   * That of the refused frame, if it had one.
+   * The request_id of the rejected frame, if it had one.
    *
    * @generated from field: string request_id = 5;
    */
@@ -925,8 +924,8 @@ export const WorkspaceSwitchedSchema: GenMessage<WorkspaceSwitched> = /*@__PURE_
   messageDesc(file_aether_v1_connection, 20);
 
 /**
- * Heartbeat shows that the sender is there; either side may send one, and the gateway
- * answers a client's.
+ * Heartbeat shows that its sender is alive. Either side may send one, and the gateway responds to a
+ * client's.
  *
  * @generated from message aether.v1.Heartbeat
  */
@@ -945,7 +944,7 @@ export const HeartbeatSchema: GenMessage<Heartbeat> = /*@__PURE__*/
   messageDesc(file_aether_v1_connection, 21);
 
 /**
- * Reauthenticate brings a new credential for the same identity.
+ * Reauthenticate presents a new credential for the same identity.
  *
  * @generated from message aether.v1.Reauthenticate
  */
@@ -987,7 +986,7 @@ export const ReauthenticatedSchema: GenMessage<Reauthenticated> = /*@__PURE__*/
   messageDesc(file_aether_v1_connection, 23);
 
 /**
- * CredentialExpiring warns that the session ends with its credential.
+ * CredentialExpiring warns that the session will end when its credential expires.
  *
  * @generated from message aether.v1.CredentialExpiring
  */
@@ -1071,7 +1070,7 @@ export const ConnectionStatusResponseSchema: GenMessage<ConnectionStatusResponse
   messageDesc(file_aether_v1_connection, 26);
 
 /**
- * AckMode says how deliveries become done.
+ * AckMode selects how deliveries are acknowledged.
  *
  * @generated from enum aether.v1.AckMode
  */
@@ -1084,15 +1083,15 @@ export enum AckMode {
   UNSPECIFIED = 0,
 
   /**
-   * Done some time after it was written to the client, depending on what the
-   * client does.
+   * The gateway acknowledges a delivery some time after it wrote it to the client, depending on the
+   * client's activity.
    *
    * @generated from enum value: ACK_MODE_AUTO = 1;
    */
   AUTO = 1,
 
   /**
-   * Done when the client acknowledges.
+   * The client acknowledges each delivery.
    *
    * @generated from enum value: ACK_MODE_CLIENT = 2;
    */

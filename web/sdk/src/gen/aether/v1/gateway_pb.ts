@@ -2,11 +2,11 @@
 // @generated from file aether/v1/gateway.proto (package aether.v1, syntax proto3)
 /* eslint-disable */
 
-// The gateway's one stream: a principal opens it with InitConnection and then sends
-// and receives frames until either side ends it.
+// The gateway's one stream: a principal opens it with InitConnection and then sends and receives
+// frames until either side ends it.
 //
-// Field numbers from 100 on are extensions; a client that does not know them
-// skips them and loses nothing of the base protocol.
+// Field numbers from 100 on are extensions; a client that ignores them still has the full base
+// protocol.
 
 import type { GenFile, GenMessage, GenService } from "@bufbuild/protobuf/codegenv2";
 import { fileDesc, messageDesc, serviceDesc } from "@bufbuild/protobuf/codegenv2";
@@ -243,7 +243,7 @@ export type UpstreamMessage = Message<"aether.v1.UpstreamMessage"> & {
     case: "reauthenticate";
   } | {
     /**
-     * Replaces the session's filters as one step.
+     * Replaces the session's filters atomically.
      *
      * @generated from field: aether.v1.DeliveryOptions update_filters = 102;
      */
@@ -525,7 +525,8 @@ export type DownstreamMessage = Message<"aether.v1.DownstreamMessage"> & {
     case: "taskEvent";
   } | {
     /**
-     * 100 and 105 go to whoever asked; the others only to sessions with delivery options.
+     * 100 and 105 go to the client that requested them; the others go only to sessions with
+     * delivery options.
      *
      * @generated from field: aether.v1.SendReceipt receipt = 100;
      */
@@ -575,8 +576,8 @@ export type DownstreamMessage = Message<"aether.v1.DownstreamMessage"> & {
     case: "deadLetter";
   } | {
     /**
-     * Extension urn:aether:flow. A copy of an awaited reply; see SendMessage.await_reply.
-     * It has no delivery_id. The original is delivered in its turn and must be acknowledged.
+     * Extension urn:aether:flow. A copy of an awaited reply; see SendMessage.await_reply. It has no
+     * delivery_id. The original is delivered in order and must be acknowledged.
      *
      * @generated from field: aether.v1.IncomingMessage reply = 108;
      */
@@ -605,8 +606,8 @@ export const DownstreamMessageSchema: GenMessage<DownstreamMessage> = /*@__PURE_
   messageDesc(file_aether_v1_gateway, 1);
 
 /**
- * ProxyHttpRequest travels both ways; upstream it is refused with ERR_NOT_IMPLEMENTED.
- * Its fields are not settled; those that a peer sends are kept as unknown fields.
+ * ProxyHttpRequest is reserved in both directions; the gateway rejects it with ERR_NOT_IMPLEMENTED.
+ * Its fields are not defined yet and are kept as unknown fields.
  *
  * @generated from message aether.v1.ProxyHttpRequest
  */
@@ -621,8 +622,8 @@ export const ProxyHttpRequestSchema: GenMessage<ProxyHttpRequest> = /*@__PURE__*
   messageDesc(file_aether_v1_gateway, 2);
 
 /**
- * ProxyHttpBodyChunk travels both ways; upstream it is refused with ERR_NOT_IMPLEMENTED.
- * Its fields are not settled; those that a peer sends are kept as unknown fields.
+ * ProxyHttpBodyChunk is reserved in both directions; the gateway rejects it with
+ * ERR_NOT_IMPLEMENTED. Its fields are not defined yet and are kept as unknown fields.
  *
  * @generated from message aether.v1.ProxyHttpBodyChunk
  */
@@ -637,8 +638,8 @@ export const ProxyHttpBodyChunkSchema: GenMessage<ProxyHttpBodyChunk> = /*@__PUR
   messageDesc(file_aether_v1_gateway, 3);
 
 /**
- * ProxyHttpResponse travels both ways; upstream it is refused with ERR_NOT_IMPLEMENTED.
- * Its fields are not settled; those that a peer sends are kept as unknown fields.
+ * ProxyHttpResponse is reserved in both directions; the gateway rejects it with
+ * ERR_NOT_IMPLEMENTED. Its fields are not defined yet and are kept as unknown fields.
  *
  * @generated from message aether.v1.ProxyHttpResponse
  */
@@ -653,8 +654,8 @@ export const ProxyHttpResponseSchema: GenMessage<ProxyHttpResponse> = /*@__PURE_
   messageDesc(file_aether_v1_gateway, 4);
 
 /**
- * TunnelOpen is recognised and refused with ERR_NOT_IMPLEMENTED.
- * Its fields are not settled; those that a peer sends are kept as unknown fields.
+ * TunnelOpen is reserved; the gateway rejects it with ERR_NOT_IMPLEMENTED. Its fields are not
+ * defined yet and are kept as unknown fields.
  *
  * @generated from message aether.v1.TunnelOpen
  */
@@ -669,8 +670,8 @@ export const TunnelOpenSchema: GenMessage<TunnelOpen> = /*@__PURE__*/
   messageDesc(file_aether_v1_gateway, 5);
 
 /**
- * TunnelData travels both ways; upstream it is refused with ERR_NOT_IMPLEMENTED.
- * Its fields are not settled; those that a peer sends are kept as unknown fields.
+ * TunnelData is reserved in both directions; the gateway rejects it with ERR_NOT_IMPLEMENTED. Its
+ * fields are not defined yet and are kept as unknown fields.
  *
  * @generated from message aether.v1.TunnelData
  */
@@ -685,8 +686,8 @@ export const TunnelDataSchema: GenMessage<TunnelData> = /*@__PURE__*/
   messageDesc(file_aether_v1_gateway, 6);
 
 /**
- * TunnelClose travels both ways; upstream it is refused with ERR_NOT_IMPLEMENTED.
- * Its fields are not settled; those that a peer sends are kept as unknown fields.
+ * TunnelClose is reserved in both directions; the gateway rejects it with ERR_NOT_IMPLEMENTED. Its
+ * fields are not defined yet and are kept as unknown fields.
  *
  * @generated from message aether.v1.TunnelClose
  */
@@ -701,8 +702,8 @@ export const TunnelCloseSchema: GenMessage<TunnelClose> = /*@__PURE__*/
   messageDesc(file_aether_v1_gateway, 7);
 
 /**
- * TunnelAck travels both ways; upstream it is refused with ERR_NOT_IMPLEMENTED.
- * Its fields are not settled; those that a peer sends are kept as unknown fields.
+ * TunnelAck is reserved in both directions; the gateway rejects it with ERR_NOT_IMPLEMENTED. Its
+ * fields are not defined yet and are kept as unknown fields.
  *
  * @generated from message aether.v1.TunnelAck
  */

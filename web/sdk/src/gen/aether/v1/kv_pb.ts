@@ -79,7 +79,7 @@ export type KVOperation = Message<"aether.v1.KVOperation"> & {
   guardValue: bigint;
 
   /**
-   * 0 means 1; negative is refused.
+   * 0 means 1; a negative value is rejected.
    *
    * @generated from field: int64 delta_value = 11;
    */
@@ -96,7 +96,7 @@ export type KVOperation = Message<"aether.v1.KVOperation"> & {
   limit: number;
 
   /**
-   * next_cursor of the page before.
+   * The next_cursor of the previous page.
    *
    * @generated from field: string cursor = 14;
    */
@@ -118,7 +118,7 @@ export const KVOperationSchema: GenMessage<KVOperation> = /*@__PURE__*/
 /**
  * OpType selects the operation.
  *
- * Zero is an operation here: clients that predate this file send it so.
+ * Zero is a valid operation, because older clients send it.
  * buf:lint:ignore ENUM_ZERO_VALUE_SUFFIX
  *
  * @generated from enum aether.v1.KVOperation.OpType
@@ -178,7 +178,7 @@ export enum KVOperation_OpType {
   SET_NX = 8,
 
   /**
-   * A failed one returns the stored value.
+   * On a mismatch, returns the stored value.
    *
    * @generated from enum value: OP_TYPE_COMPARE_AND_SET = 9;
    */
@@ -392,7 +392,7 @@ export const CheckpointOperationSchema: GenMessage<CheckpointOperation> = /*@__P
 /**
  * OpType selects the operation.
  *
- * Zero is an operation here: clients that predate this file send it so.
+ * Zero is a valid operation, because older clients send it.
  * buf:lint:ignore ENUM_ZERO_VALUE_SUFFIX
  *
  * @generated from enum aether.v1.CheckpointOperation.OpType

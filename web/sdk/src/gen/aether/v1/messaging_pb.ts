@@ -2,11 +2,10 @@
 // @generated from file aether/v1/messaging.proto (package aether.v1, syntax proto3)
 /* eslint-disable */
 
-// Messages between principals: what is sent, what is stored, what is delivered,
-// and how the outcome is told to both sides.
+// Messages between principals: sends, stored envelopes, deliveries, receipts and acknowledgements.
 //
-// Field numbers from 100 on are extensions; a client that does not know them
-// skips them and loses nothing of the base protocol.
+// Field numbers from 100 on are extensions; a client that ignores them still has the full base
+// protocol.
 
 import type { GenEnum, GenFile, GenMessage } from "@bufbuild/protobuf/codegenv2";
 import { enumDesc, fileDesc, messageDesc } from "@bufbuild/protobuf/codegenv2";
@@ -46,21 +45,21 @@ export type SendMessage = Message<"aether.v1.SendMessage"> & {
   messageType: MessageType;
 
   /**
-   * Set to act on behalf of somebody else.
+   * Set to act on behalf of another principal.
    *
    * @generated from field: aether.v1.AuthorizationContext authorization = 4;
    */
   authorization?: AuthorizationContext | undefined;
 
   /**
-   * The workspace meant by a sender that has no single one of its own.
+   * The message's workspace, for a sender that has no single workspace.
    *
    * @generated from field: string app_workspace = 5;
    */
   appWorkspace: string;
 
   /**
-   * Idempotency key, 1-64 bytes; the gateway makes one if it is empty.
+   * Idempotency key, 1-64 bytes; the gateway generates one if it is empty.
    *
    * @generated from field: string message_id = 100;
    */
@@ -74,7 +73,7 @@ export type SendMessage = Message<"aether.v1.SendMessage"> & {
   requestId: string;
 
   /**
-   * How far the message is followed before the receipt.
+   * The outcome that the receipt waits for.
    *
    * @generated from field: aether.v1.Tracking tracking = 102;
    */
@@ -88,8 +87,8 @@ export type SendMessage = Message<"aether.v1.SendMessage"> & {
   subject: string;
 
   /**
-   * At most 64 keys and 16 KiB; keys that begin with "aether-" are refused.
-   * Conventions: correlation-id, reply-to, traceparent.
+   * At most 64 keys and 16 KiB; keys that begin with "aether-" are rejected. Conventions:
+   * correlation-id, reply-to, traceparent.
    *
    * @generated from field: map<string, string> metadata = 104;
    */
@@ -114,13 +113,13 @@ export type SendMessage = Message<"aether.v1.SendMessage"> & {
   awaitReply: boolean;
 
   /**
-   * Extension urn:aether:flow. A number that rises with each new send of the client and
-   * stays the same on a retry. It asks for ordered throttling; 0 does not.
+   * Extension urn:aether:flow. A number that increases with each new send of the client and stays
+   * the same on a retry. It asks for ordered throttling; 0 does not.
    *
-   * When the gateway throttles such a send, it also rejects the numbered sends to the
-   * same target_topic that follow. Each of these errors has the detail "throttled_from",
-   * the sequence of the earliest throttled send. The client waits for the errors and for
-   * retry_after_ms, then repeats the sends in order.
+   * When the gateway throttles such a send, it also rejects the numbered sends to the same
+   * target_topic that follow. Each of these errors has the detail "throttled_from", the sequence of
+   * the earliest throttled send. The client waits for the errors and for retry_after_ms, then
+   * retries the sends in order.
    *
    * @generated from field: uint64 sequence = 107;
    */
@@ -192,7 +191,7 @@ export type Tracking = Message<"aether.v1.Tracking"> & {
   mode: TrackingMode;
 
   /**
-   * Counted from acceptance; 0 means 30 s, the most is one hour.
+   * Measured from acceptance; 0 means 30 s, and the maximum is one hour.
    *
    * @generated from field: int64 timeout_ms = 2;
    */
@@ -207,8 +206,8 @@ export const TrackingSchema: GenMessage<Tracking> = /*@__PURE__*/
   messageDesc(file_aether_v1_messaging, 2);
 
 /**
- * SendReceipt tells a sender what became of a send that carried a request_id:
- * one per accepted send. A refused send gets an ErrorResponse instead.
+ * SendReceipt reports the outcome of a send that had a request_id; each accepted send gets one. A
+ * rejected send gets an ErrorResponse instead.
  *
  * @generated from message aether.v1.SendReceipt
  */
@@ -365,8 +364,8 @@ export type IncomingMessage = Message<"aether.v1.IncomingMessage"> & {
   topic: string;
 
   /**
-   * Set on deliveries that are to be acknowledged; starts at 1 and rises by one
-   * within a session.
+   * Set on deliveries that need an acknowledgement; starts at 1 and increases by one within a
+   * session.
    *
    * @generated from field: uint64 delivery_id = 103;
    */
@@ -390,7 +389,7 @@ export type IncomingMessage = Message<"aether.v1.IncomingMessage"> & {
   metadata: { [key: string]: string };
 
   /**
-   * Entry offset x 1024 + index in the entry; absent where not known, and 0 is a position.
+   * Entry offset x 1024 + index in the entry. Absent if unknown; 0 is a valid position.
    *
    * @generated from field: optional uint64 position = 107;
    */
@@ -412,8 +411,8 @@ export const IncomingMessageSchema: GenMessage<IncomingMessage> = /*@__PURE__*/
   messageDesc(file_aether_v1_messaging, 4);
 
 /**
- * MessageEnvelope is a message as it is stored in the log. Everything but the payload
- * and what SendMessage gives is written by the gateway.
+ * MessageEnvelope is a message as stored in the log. The gateway sets all fields that do not come
+ * from SendMessage.
  *
  * @generated from message aether.v1.MessageEnvelope
  */
@@ -464,7 +463,7 @@ export type MessageEnvelope = Message<"aether.v1.MessageEnvelope"> & {
   subject: string;
 
   /**
-   * The address; logs are shared by many.
+   * The address; many addresses share one log.
    *
    * @generated from field: string topic = 102;
    */
@@ -478,7 +477,7 @@ export type MessageEnvelope = Message<"aether.v1.MessageEnvelope"> & {
   origin: bigint;
 
   /**
-   * Rises with each envelope that the origin accepts for one partition; may leave holes.
+   * Increases with each envelope that the origin accepts for one partition; may have gaps.
    *
    * @generated from field: uint64 origin_seq = 104;
    */
@@ -497,37 +496,39 @@ export type MessageEnvelope = Message<"aether.v1.MessageEnvelope"> & {
   kind: MessageEnvelope_Kind;
 
   /**
-   * The gateway drew the message id, so that it never comes again. Not set in what older
-   * versions stored, whoever the id is from.
+   * The gateway generated the message id, so it has no duplicates. Never set in envelopes from
+   * older versions.
    *
    * @generated from field: bool message_id_drawn = 107;
    */
   messageIdDrawn: boolean;
 
   /**
-   * How often the workspace of the address, else that of the message, had been created anew when it was accepted.
+   * The workspace generation at acceptance: how often the address's workspace, or else the
+   * message's, had been recreated.
    *
    * @generated from field: uint32 workspace_era = 108;
    */
   workspaceEra: number;
 
   /**
-   * Whose votes the sender waits for: FIRST or ALL; unspecified if it waits for none. Whoever
-   * gives the message to a receiver tells the origin how that votes.
+   * The tracking mode: FIRST or ALL; unspecified for an untracked send. The delivering gateway
+   * reports the receiver's ack or nack to the origin.
    *
    * @generated from field: aether.v1.TrackingMode tracking = 109;
    */
   tracking: TrackingMode;
 
   /**
-   * Unix milliseconds; votes that come later are not told any more.
+   * Unix milliseconds; later acks and nacks are not reported.
    *
    * @generated from field: int64 tracked_until_ms = 110;
    */
   trackedUntilMs: bigint;
 
   /**
-   * expires_at_ms is the retention of the address, not the sender's will: who misses it is told.
+   * expires_at_ms comes from the address's retention, not from the sender's TTL. A receiver that
+   * misses the message is notified.
    *
    * @generated from field: bool expires_by_retention = 111;
    */
@@ -570,7 +571,7 @@ export enum MessageEnvelope_Kind {
   PROGRESS = 1,
 
   /**
-   * Written by a gateway to find the end of the log; delivered to nobody.
+   * A barrier record that a gateway writes to find the end of the log; never delivered.
    *
    * @generated from enum value: KIND_MARKER = 2;
    */
@@ -666,14 +667,14 @@ export const MetricEntrySchema: GenMessage<MetricEntry> = /*@__PURE__*/
  */
 export type DeliveryAck = Message<"aether.v1.DeliveryAck"> & {
   /**
-   * Acknowledges every delivery_id up to and with this one; 0 acknowledges nothing.
+   * Acknowledges every delivery_id up to and including this one; 0 acknowledges nothing.
    *
    * @generated from field: uint64 up_to = 1;
    */
   upTo: bigint;
 
   /**
-   * Acknowledges single ones.
+   * Acknowledges individual deliveries.
    *
    * @generated from field: repeated uint64 ids = 2;
    */
@@ -701,8 +702,8 @@ export type DeliveryAck = Message<"aether.v1.DeliveryAck"> & {
   prefetch?: Prefetch | undefined;
 
   /**
-   * Extension urn:aether:jobs. The client is closing on purpose. The end of this session
-   * is no crash, and its jobs return to the pool at once. It may be the only field.
+   * Extension urn:aether:jobs. The client is closing on purpose. The end of this session does not
+   * count as a crash, and its jobs return to the pool at once. It may be the only field.
    *
    * @generated from field: bool closing = 6;
    */
@@ -735,7 +736,7 @@ export type Nack = Message<"aether.v1.Nack"> & {
   reason: string;
 
   /**
-   * True: deliver it again, later. False: it is done with.
+   * If true, the gateway redelivers the message later. If false, it does not.
    *
    * @generated from field: bool requeue = 3;
    */
@@ -811,7 +812,8 @@ export const DeadLetterNoticeSchema: GenMessage<DeadLetterNotice> = /*@__PURE__*
   messageDesc(file_aether_v1_messaging, 10);
 
 /**
- * HistoryGap tells a receiver, before the next message of the address, that some were lost.
+ * HistoryGap notifies a receiver that messages were lost. It precedes the next message of the
+ * address.
  *
  * @generated from message aether.v1.HistoryGap
  */
@@ -884,7 +886,7 @@ export enum HistoryGap_Reason {
   LAGGED = 2,
 
   /**
-   * The log was made anew.
+   * The log was recreated.
    *
    * @generated from enum value: REASON_RECREATED = 3;
    */
@@ -905,7 +907,8 @@ export const HistoryGap_ReasonSchema: GenEnum<HistoryGap_Reason> = /*@__PURE__*/
   enumDesc(file_aether_v1_messaging, 11, 0);
 
 /**
- * MessageStatusRequest asks where a message is: for its sender, its receiver, operators.
+ * MessageStatusRequest asks for the status of a message. Its sender, its receiver and operators may
+ * ask.
  *
  * @generated from message aether.v1.MessageStatusRequest
  */
@@ -978,9 +981,9 @@ export const MessageStatusSchema: GenMessage<MessageStatus> = /*@__PURE__*/
   messageDesc(file_aether_v1_messaging, 13);
 
 /**
- * State is how far the message came.
+ * State is the delivery state of the message.
  *
- * Zero is an answer: the gateway knows nothing of the message.
+ * Zero is a valid state: the message is unknown to the gateway.
  * buf:lint:ignore ENUM_ZERO_VALUE_SUFFIX
  *
  * @generated from enum aether.v1.MessageStatus.State
@@ -1050,14 +1053,14 @@ export enum MessageType {
   TOOL_CALL = 3,
 
   /**
-   * The only type that an event address takes.
+   * The only type that an event address accepts.
    *
    * @generated from enum value: MESSAGE_TYPE_EVENT = 4;
    */
   EVENT = 4,
 
   /**
-   * The only type that a metric address takes; the payload is a Metric.
+   * The only type that a metric address accepts; the payload is a Metric.
    *
    * @generated from enum value: MESSAGE_TYPE_METRIC = 5;
    */
@@ -1094,7 +1097,7 @@ export enum TrackingMode {
   STORED = 1,
 
   /**
-   * The first receiver's vote decides.
+   * The first receiver's ack or nack decides.
    *
    * @generated from enum value: TRACKING_MODE_FIRST = 2;
    */

@@ -2,7 +2,7 @@
 // @generated from file aether/v1/progress.proto (package aether.v1, syntax proto3)
 /* eslint-disable */
 
-// Progress of running work, reported by workers and shown to those who wait.
+// Progress reports from workers, and the updates that subscribers receive.
 
 import type { GenEnum, GenFile, GenMessage } from "@bufbuild/protobuf/codegenv2";
 import { enumDesc, fileDesc, messageDesc } from "@bufbuild/protobuf/codegenv2";
@@ -15,7 +15,7 @@ export const file_aether_v1_progress: GenFile = /*@__PURE__*/
   fileDesc("ChhhZXRoZXIvdjEvcHJvZ3Jlc3MucHJvdG8SCWFldGhlci52MSK2AgoOUHJvZ3Jlc3NSZXBvcnQSDwoHdGFza19pZBgBIAEoCRINCgVzdGF0ZRgCIAEoCRISCgpjb21wbGV0aW9uGAMgASgBEg8KB3N1bW1hcnkYBCABKAkSJQoEc3RlcBgFIAEoCzIXLmFldGhlci52MS5Qcm9ncmVzc1N0ZXASEQoJcmVjaXBpZW50GAYgASgJEhIKCnJlcXVlc3RfaWQYByABKAkSOQoIbWV0YWRhdGEYCCADKAsyJy5hZXRoZXIudjEuUHJvZ3Jlc3NSZXBvcnQuTWV0YWRhdGFFbnRyeRIlCgRraW5kGAkgASgOMhcuYWV0aGVyLnYxLlByb2dyZXNzS2luZBovCg1NZXRhZGF0YUVudHJ5EgsKA2tleRgBIAEoCRINCgV2YWx1ZRgCIAEoCToCOAEiZgoMUHJvZ3Jlc3NTdGVwEgwKBG5hbWUYASABKAkSDgoGZGV0YWlsGAIgASgJEhAKCHNlcXVlbmNlGAMgASgFEhMKC3RvdGFsX3N0ZXBzGAQgASgFEhEKCXN0ZXBfdHlwZRgFIAEoCSKDAwoOUHJvZ3Jlc3NVcGRhdGUSDgoGc291cmNlGAEgASgJEg8KB3Rhc2tfaWQYAiABKAkSDQoFc3RhdGUYAyABKAkSEgoKY29tcGxldGlvbhgEIAEoARIPCgdzdW1tYXJ5GAUgASgJEiUKBHN0ZXAYBiABKAsyFy5hZXRoZXIudjEuUHJvZ3Jlc3NTdGVwEhQKDHRpbWVzdGFtcF9tcxgHIAEoAxIRCgl3b3Jrc3BhY2UYCCABKAkSEgoKcmVxdWVzdF9pZBgJIAEoCRI5CghtZXRhZGF0YRgKIAMoCzInLmFldGhlci52MS5Qcm9ncmVzc1VwZGF0ZS5NZXRhZGF0YUVudHJ5EhEKCXJlY2lwaWVudBgLIAEoCRIlCgRraW5kGAwgASgOMhcuYWV0aGVyLnYxLlByb2dyZXNzS2luZBISCgptZXNzYWdlX2lkGGQgASgJGi8KDU1ldGFkYXRhRW50cnkSCwoDa2V5GAEgASgJEg0KBXZhbHVlGAIgASgJOgI4ASp0CgxQcm9ncmVzc0tpbmQSHQoZUFJPR1JFU1NfS0lORF9VTlNQRUNJRklFRBAAEhYKElBST0dSRVNTX0tJTkRfQ0hBVBABEhUKEVBST0dSRVNTX0tJTkRfQVBQEAISFgoSUFJPR1JFU1NfS0lORF9UQVNLEANCOlo4Z2l0aHViLmNvbS9hZXRoZXItZ2F0ZXdheS9nYXRld2F5L2dlbi9hZXRoZXIvdjE7YWV0aGVydjFiBnByb3RvMw");
 
 /**
- * ProgressReport is what a worker reports.
+ * ProgressReport is a worker's report of its progress.
  *
  * @generated from message aether.v1.ProgressReport
  */
@@ -53,7 +53,7 @@ export type ProgressReport = Message<"aether.v1.ProgressReport"> & {
   step?: ProgressStep | undefined;
 
   /**
-   * Set: only this identity sees it (for us::<user>, all windows of the user).
+   * If set, only this identity receives it (for us::<user>, all windows of the user).
    *
    * @generated from field: string recipient = 6;
    */
@@ -83,7 +83,7 @@ export const ProgressReportSchema: GenMessage<ProgressReport> = /*@__PURE__*/
   messageDesc(file_aether_v1_progress, 0);
 
 /**
- * ProgressStep is the step that the work is at.
+ * ProgressStep is the current step of the work.
  *
  * @generated from message aether.v1.ProgressStep
  */
@@ -122,7 +122,7 @@ export const ProgressStepSchema: GenMessage<ProgressStep> = /*@__PURE__*/
   messageDesc(file_aether_v1_progress, 1);
 
 /**
- * ProgressUpdate is a report as others see it.
+ * ProgressUpdate is a report as subscribers receive it.
  *
  * @generated from message aether.v1.ProgressUpdate
  */
@@ -203,7 +203,7 @@ export const ProgressUpdateSchema: GenMessage<ProgressUpdate> = /*@__PURE__*/
   messageDesc(file_aether_v1_progress, 2);
 
 /**
- * ProgressKind says what sort of work is reported on.
+ * ProgressKind is the kind of work that a report describes.
  *
  * @generated from enum aether.v1.ProgressKind
  */

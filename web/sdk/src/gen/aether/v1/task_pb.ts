@@ -28,7 +28,7 @@ export const file_aether_v1_task: GenFile = /*@__PURE__*/
   fileDesc("ChRhZXRoZXIvdjEvdGFzay5wcm90bxIJYWV0aGVyLnYxItQGChFDcmVhdGVUYXNrUmVxdWVzdBIRCgl0YXNrX3R5cGUYASABKAkSEQoJd29ya3NwYWNlGAIgASgJEjYKD2Fzc2lnbm1lbnRfbW9kZRgDIAEoDjIdLmFldGhlci52MS5UYXNrQXNzaWdubWVudE1vZGUSFwoPdGFyZ2V0X2FnZW50X2lkGAQgASgJElYKFmxhdW5jaF9wYXJhbV9vdmVycmlkZXMYBSADKAsyNi5hZXRoZXIudjEuQ3JlYXRlVGFza1JlcXVlc3QuTGF1bmNoUGFyYW1PdmVycmlkZXNFbnRyeRI8CghtZXRhZGF0YRgGIAMoCzIqLmFldGhlci52MS5DcmVhdGVUYXNrUmVxdWVzdC5NZXRhZGF0YUVudHJ5Eg8KB3BheWxvYWQYByABKAwSHQoVdGFyZ2V0X2ltcGxlbWVudGF0aW9uGAggASgJEjYKDWF1dGhvcml6YXRpb24YCSABKAsyHy5hZXRoZXIudjEuQXV0aG9yaXphdGlvbkNvbnRleHQSEgoKcmVxdWVzdF9pZBgKIAEoCRIXCg90YXJnZXRfaWRlbnRpdHkYCyABKAkSKAoKdGFza19jbGFzcxgMIAEoDjIULmFldGhlci52MS5UYXNrQ2xhc3MSEgoKY29udGV4dF9pZBgNIAEoCRIsCgxyZXRyeV9wb2xpY3kYDiABKAsyFi5hZXRoZXIudjEuUmV0cnlQb2xpY3kSKQoIcHJpb3JpdHkYDyABKA4yFy5hZXRoZXIudjEuVGFza1ByaW9yaXR5EhcKD2lkZW1wb3RlbmN5X2tleRgQIAEoCRIWCg5jb3JyZWxhdGlvbl9pZBgRIAEoCRIUCgxyb290X3Rhc2tfaWQYEiABKAkSOAoQY29tcGxldGlvbl9ldmVudBgTIAEoCzIeLmFldGhlci52MS5UYXNrQ29tcGxldGlvbkV2ZW50EhcKD3NlcGFyYXRlX2xhdW5jaBhkIAEoCBo7ChlMYXVuY2hQYXJhbU92ZXJyaWRlc0VudHJ5EgsKA2tleRgBIAEoCRINCgV2YWx1ZRgCIAEoCToCOAEaLwoNTWV0YWRhdGFFbnRyeRILCgNrZXkYASABKAkSDQoFdmFsdWUYAiABKAk6AjgBIsoBChJDcmVhdGVUYXNrUmVzcG9uc2USDwoHc3VjY2VzcxgBIAEoCBIPCgd0YXNrX2lkGAIgASgJEg4KBnN0YXR1cxgDIAEoCRISCgplcnJvcl9jb2RlGAQgASgJEhUKDWVycm9yX21lc3NhZ2UYBSABKAkSEgoKcmVxdWVzdF9pZBgGIAEoCRITCgthc3NpZ25lZF90bxgHIAEoCRISCgp0YXNrX3Rva2VuGAggASgJEhoKEmF1dGhvcml0eV9ncmFudF9pZBgJIAEoCSLnAQoLUmV0cnlQb2xpY3kSFAoMbWF4X2F0dGVtcHRzGAEgASgFEisKB2JhY2tvZmYYAiABKA4yGi5hZXRoZXIudjEuQmFja29mZlN0cmF0ZWd5EhgKEGluaXRpYWxfZGVsYXlfbXMYAyABKAMSFAoMbWF4X2RlbGF5X21zGAQgASgDEhUKDWppdHRlcl9mYWN0b3IYBSABKAESEwoLc2NoZWR1bGVfbXMYBiADKAMSHgoWcmV0cnlhYmxlX3N0YXR1c19jb2RlcxgHIAMoBRIZChFob25vcl9yZXRyeV9hZnRlchgIIAEoCCJmChNUYXNrQ29tcGxldGlvbkV2ZW50Eg8KB2VuYWJsZWQYASABKAgSEgoKZXZlbnRfbmFtZRgCIAEoCRIqCgtvbl9zdGF0dXNlcxgDIAMoDjIVLmFldGhlci52MS5UYXNrU3RhdHVzItIECg5UYXNrQXNzaWdubWVudBIPCgd0YXNrX2lkGAEgASgJEhEKCXRhc2tfdHlwZRgCIAEoCRITCgthc3NpZ25lZF90bxgDIAEoCRI5CghtZXRhZGF0YRgEIAMoCzInLmFldGhlci52MS5UYXNrQXNzaWdubWVudC5NZXRhZGF0YUVudHJ5EhMKC2Fzc2lnbmVkX2F0GAUgASgDEg8KB3Byb2ZpbGUYBiABKAkSQgoNbGF1bmNoX3BhcmFtcxgHIAMoCzIrLmFldGhlci52MS5UYXNrQXNzaWdubWVudC5MYXVuY2hQYXJhbXNFbnRyeRIdChV0YXJnZXRfaW1wbGVtZW50YXRpb24YCCABKAkSEQoJd29ya3NwYWNlGAkgASgJEhEKCXNwZWNpZmllchgKIAEoCRIPCgdwYXlsb2FkGAsgASgMEigKCnRhc2tfY2xhc3MYDCABKA4yFC5hZXRoZXIudjEuVGFza0NsYXNzEhYKDmNoZWNrcG9pbnRfa2V5GA0gASgJEhkKEXJlc3VtZV9zZXNzaW9uX2lkGA4gASgJEg8KB2F0dGVtcHQYZCABKAUSEQoJaW5oZXJpdGVkGGUgASgIEiUKBnN0YXR1cxhmIAEoDjIVLmFldGhlci52MS5UYXNrU3RhdHVzGi8KDU1ldGFkYXRhRW50cnkSCwoDa2V5GAEgASgJEg0KBXZhbHVlGAIgASgJOgI4ARozChFMYXVuY2hQYXJhbXNFbnRyeRILCgNrZXkYASABKAkSDQoFdmFsdWUYAiABKAk6AjgBIq0BCglUYXNrUXVlcnkSJwoCb3AYASABKA4yGy5hZXRoZXIudjEuVGFza1F1ZXJ5Lk9wVHlwZRIPCgd0YXNrX2lkGAIgASgJEiUKBmZpbHRlchgDIAEoCzIVLmFldGhlci52MS5UYXNrRmlsdGVyEhIKCnJlcXVlc3RfaWQYBCABKAkiKwoGT3BUeXBlEhAKDE9QX1RZUEVfTElTVBAAEg8KC09QX1RZUEVfR0VUEAEi/gUKClRhc2tGaWx0ZXISJQoGc3RhdHVzGAEgASgOMhUuYWV0aGVyLnYxLlRhc2tTdGF0dXMSEQoJd29ya3NwYWNlGAIgASgJEhEKCXRhc2tfdHlwZRgDIAEoCRINCgVsaW1pdBgEIAEoBRIOCgZvZmZzZXQYBSABKAUSJwoIc3RhdHVzZXMYBiADKA4yFS5hZXRoZXIudjEuVGFza1N0YXR1cxIUCgxzdWJqZWN0X3R5cGUYByABKAkSEgoKc3ViamVjdF9pZBgIIAEoCRIWCg5hdXRob3JpdHlfbW9kZRgJIAEoCRIaChJhdXRob3JpdHlfZ3JhbnRfaWQYCiABKAkSHwoXcm9vdF9hdXRob3JpdHlfZ3JhbnRfaWQYCyABKAkSFgoOcGFyZW50X3Rhc2tfaWQYDCABKAkSKAoKdGFza19jbGFzcxgNIAEoDjIULmFldGhlci52MS5UYXNrQ2xhc3MSMgoUZXhjbHVkZV90YXNrX2NsYXNzZXMYDiADKA4yFC5hZXRoZXIudjEuVGFza0NsYXNzEhIKCmNvbnRleHRfaWQYDyABKAkSLwoQZXhjbHVkZV9zdGF0dXNlcxgQIAMoDjIVLmFldGhlci52MS5UYXNrU3RhdHVzEi4KDWNyZWF0b3JfYWN0b3IYESABKAsyFy5hZXRoZXIudjEuUHJpbmNpcGFsUmVmEiYKHnN0YXR1c190aW1lc3RhbXBfYWZ0ZXJfdW5peF9tcxgSIAEoAxISCgpwYWdlX3Rva2VuGBMgASgJEhsKE2luY2x1ZGVfZGVzY2VuZGFudHMYFCABKAgSKQoIcHJpb3JpdHkYFSABKA4yFy5hZXRoZXIudjEuVGFza1ByaW9yaXR5Ei0KDG1pbl9wcmlvcml0eRgWIAEoDjIXLmFldGhlci52MS5UYXNrUHJpb3JpdHkSFgoOY29ycmVsYXRpb25faWQYFyABKAkSFAoMcm9vdF90YXNrX2lkGBggASgJEhAKCHRhc2tfaWRzGGQgAygJIrwBChFUYXNrUXVlcnlSZXNwb25zZRIPCgdzdWNjZXNzGAEgASgIEg0KBWVycm9yGAIgASgJEiEKBHRhc2sYAyABKAsyEy5hZXRoZXIudjEuVGFza0luZm8SIgoFdGFza3MYBCADKAsyEy5hZXRoZXIudjEuVGFza0luZm8SEwoLdG90YWxfY291bnQYBSABKAUSEgoKcmVxdWVzdF9pZBgGIAEoCRIXCg9uZXh0X3BhZ2VfdG9rZW4YByABKAki/gIKDVRhc2tPcGVyYXRpb24SKwoCb3AYASABKA4yHy5hZXRoZXIudjEuVGFza09wZXJhdGlvbi5PcFR5cGUSDwoHdGFza19pZBgCIAEoCRIOCgZyZWFzb24YAyABKAkSEgoKcmVxdWVzdF9pZBgEIAEoCRImCgl3YWl0X3NwZWMYBSABKAsyEy5hZXRoZXIudjEuV2FpdFNwZWMSFAoMb3BlcmF0aW9uX2lkGGQgASgJEg8KB2F0dGVtcHQYZSABKAUiuwEKBk9wVHlwZRIRCg1PUF9UWVBFX1JFVFJZEAASEgoOT1BfVFlQRV9DQU5DRUwQARIUChBPUF9UWVBFX0NPTVBMRVRFEAISEAoMT1BfVFlQRV9GQUlMEAMSEQoNT1BfVFlQRV9QQVVTRRAEEhQKEE9QX1RZUEVfV0FJVF9GT1IQBRISCg5PUF9UWVBFX1JFU1VNRRAGEhIKDk9QX1RZUEVfUkVKRUNUEAcSEQoNT1BfVFlQRV9DTEFJTRAIIn8KFVRhc2tPcGVyYXRpb25SZXNwb25zZRIPCgdzdWNjZXNzGAEgASgIEg8KB21lc3NhZ2UYAiABKAkSDQoFZXJyb3IYAyABKAkSIQoEdGFzaxgEIAEoCzITLmFldGhlci52MS5UYXNrSW5mbxISCgpyZXF1ZXN0X2lkGAUgASgJIscHCghUYXNrSW5mbxIPCgd0YXNrX2lkGAEgASgJEhEKCXRhc2tfdHlwZRgCIAEoCRIlCgZzdGF0dXMYAyABKA4yFS5hZXRoZXIudjEuVGFza1N0YXR1cxIRCgl3b3Jrc3BhY2UYBCABKAkSFAoMdGFyZ2V0X3RvcGljGAUgASgJEhMKC2Fzc2lnbmVkX3RvGAYgASgJEhIKCmNyZWF0ZWRfYXQYByABKAMSEgoKc3RhcnRlZF9hdBgIIAEoAxIUCgxjb21wbGV0ZWRfYXQYCSABKAMSDwoHYXR0ZW1wdBgKIAEoBRIUCgxtYXhfYXR0ZW1wdHMYCyABKAUSDQoFZXJyb3IYDCABKAkSMwoIbWV0YWRhdGEYDSADKAsyIS5hZXRoZXIudjEuVGFza0luZm8uTWV0YWRhdGFFbnRyeRIWCg5hdXRob3JpdHlfbW9kZRgOIAEoCRIUCgxzdWJqZWN0X3R5cGUYDyABKAkSEgoKc3ViamVjdF9pZBgQIAEoCRIZChFyb290X3N1YmplY3RfdHlwZRgRIAEoCRIXCg9yb290X3N1YmplY3RfaWQYEiABKAkSGgoSYXV0aG9yaXR5X2dyYW50X2lkGBMgASgJEh8KF3Jvb3RfYXV0aG9yaXR5X2dyYW50X2lkGBQgASgJEiEKGXBhcmVudF9hdXRob3JpdHlfZ3JhbnRfaWQYFSABKAkSGAoQY3JlYXRvcl9hY3Rvcl9pZBgWIAEoCRIWCg5wYXJlbnRfdGFza19pZBgXIAEoCRIoCgp0YXNrX2NsYXNzGBggASgOMhQuYWV0aGVyLnYxLlRhc2tDbGFzcxIXCg9kaXNjb25uZWN0ZWRfYXQYGSABKAMSFwoPZ3JhY2Vfd2luZG93X21zGBogASgDEiYKCXdhaXRfc3BlYxgbIAEoCzITLmFldGhlci52MS5XYWl0U3BlYxISCgpkZXBlbmRzX29uGBwgAygJEhIKCmNvbnRleHRfaWQYHSABKAkSEQoJcGF1c2VkX2F0GB4gASgDEikKCHByaW9yaXR5GB8gASgOMhcuYWV0aGVyLnYxLlRhc2tQcmlvcml0eRIWCg5jb3JyZWxhdGlvbl9pZBggIAEoCRIUCgxyb290X3Rhc2tfaWQYISABKAkSOAoQY29tcGxldGlvbl9ldmVudBgiIAEoCzIeLmFldGhlci52MS5UYXNrQ29tcGxldGlvbkV2ZW50Gi8KDU1ldGFkYXRhRW50cnkSCwoDa2V5GAEgASgJEg0KBXZhbHVlGAIgASgJOgI4ASLsAgoIV2FpdFNwZWMSJQoGcmVhc29uGAEgASgOMhUuYWV0aGVyLnYxLldhaXRSZWFzb24SGgoSZXhwZWN0ZWRfcHJpbmNpcGFsGAIgASgJEjgKC2lucHV0X21hdGNoGAMgAygLMiMuYWV0aGVyLnYxLldhaXRTcGVjLklucHV0TWF0Y2hFbnRyeRIcChRhdXRob3JpdHlfcmVxdWVzdF9pZBgEIAEoCRISCgpkZXBlbmRzX29uGAUgAygJEhMKC3dha2Vfb25fYW55GAYgASgIEhIKCnRpbWVvdXRfbXMYByABKAMSHgoWc2NoZWR1bGVkX3dha2VfdW5peF9tcxgIIAEoAxI1CgtoaWJlcm5hdGlvbhgJIAEoCzIgLmFldGhlci52MS5IaWJlcm5hdGlvbkRlc2NyaXB0b3IaMQoPSW5wdXRNYXRjaEVudHJ5EgsKA2tleRgBIAEoCRINCgV2YWx1ZRgCIAEoCToCOAEifwoVSGliZXJuYXRpb25EZXNjcmlwdG9yEhYKDmNoZWNrcG9pbnRfa2V5GAEgASgJEhkKEXJlc3VtZV9zZXNzaW9uX2lkGAIgASgJEhgKEHdha2VfZXZlbnRfdHlwZXMYAyADKAkSGQoRZXNjYWxhdGlvbl9wb2xpY3kYBCABKAkiVwoOVGFza0hpYmVybmF0ZWQSDwoHdGFza19pZBgBIAEoCRI0CgpkZXNjcmlwdG9yGAIgASgLMiAuYWV0aGVyLnYxLkhpYmVybmF0aW9uRGVzY3JpcHRvciKgAgoZVGFza1N1YnNjcmlwdGlvbk9wZXJhdGlvbhI3CgJvcBgBIAEoDjIrLmFldGhlci52MS5UYXNrU3Vic2NyaXB0aW9uT3BlcmF0aW9uLk9wVHlwZRIPCgd0YXNrX2lkGAIgASgJEhEKCXJlY3Vyc2l2ZRgDIAEoCBIZChFjbGllbnRfcmVxdWVzdF9pZBgEIAEoCRIfChdzdGFydF90aW1lc3RhbXBfdW5peF9tcxgFIAEoAxIXCg9zdWJzY3JpcHRpb25faWQYBiABKAkiUQoGT3BUeXBlEhcKE09QX1RZUEVfVU5TUEVDSUZJRUQQABIVChFPUF9UWVBFX1NVQlNDUklCRRABEhcKE09QX1RZUEVfVU5TVUJTQ1JJQkUQAiKIAQohVGFza1N1YnNjcmlwdGlvbk9wZXJhdGlvblJlc3BvbnNlEg8KB3N1Y2Nlc3MYASABKAgSDQoFZXJyb3IYAiABKAkSGQoRY2xpZW50X3JlcXVlc3RfaWQYAyABKAkSDwoHdGFza19pZBgEIAEoCRIXCg9zdWJzY3JpcHRpb25faWQYBSABKAki+wIKCVRhc2tFdmVudBIPCgd0YXNrX2lkGAEgASgJEhoKEmVtaXR0ZWRfYXRfdW5peF9tcxgCIAEoAxIRCgl3b3Jrc3BhY2UYAyABKAkSFgoOcGFyZW50X3Rhc2tfaWQYBCABKAkSFwoPc3Vic2NyaXB0aW9uX2lkGAUgASgJEjsKDnN0YXR1c19jaGFuZ2VkGAogASgLMiEuYWV0aGVyLnYxLlRhc2tTdGF0dXNDaGFuZ2VkRXZlbnRIABIwCghwcm9ncmVzcxgLIAEoCzIcLmFldGhlci52MS5UYXNrUHJvZ3Jlc3NFdmVudEgAEj0KD2NoaWxkX2xpZmVjeWNsZRgMIAEoCzIiLmFldGhlci52MS5UYXNrQ2hpbGRMaWZlY3ljbGVFdmVudEgAEkYKEWF1dGhvcml0eV9yZXF1ZXN0GA0gASgLMikuYWV0aGVyLnYxLlRhc2tBdXRob3JpdHlSZXF1ZXN0RXZlbnRSZWxheUgAQgcKBWV2ZW50In4KFlRhc2tTdGF0dXNDaGFuZ2VkRXZlbnQSKgoLZnJvbV9zdGF0dXMYASABKA4yFS5hZXRoZXIudjEuVGFza1N0YXR1cxIoCgl0b19zdGF0dXMYAiABKA4yFS5hZXRoZXIudjEuVGFza1N0YXR1cxIOCgZyZWFzb24YAyABKAkitAEKEVRhc2tQcm9ncmVzc0V2ZW50Eg0KBXN0YXRlGAEgASgJEhAKCHByb2dyZXNzGAIgASgBEg8KB21lc3NhZ2UYAyABKAkSPAoIbWV0YWRhdGEYBCADKAsyKi5hZXRoZXIudjEuVGFza1Byb2dyZXNzRXZlbnQuTWV0YWRhdGFFbnRyeRovCg1NZXRhZGF0YUVudHJ5EgsKA2tleRgBIAEoCRINCgV2YWx1ZRgCIAEoCToCOAEicAoXVGFza0NoaWxkTGlmZWN5Y2xlRXZlbnQSFQoNY2hpbGRfdGFza19pZBgBIAEoCRIrCgxjaGlsZF9zdGF0dXMYAiABKA4yFS5hZXRoZXIudjEuVGFza1N0YXR1cxIRCglsaWZlY3ljbGUYAyABKAkiUQoeVGFza0F1dGhvcml0eVJlcXVlc3RFdmVudFJlbGF5Ei8KBWV2ZW50GAEgASgLMiAuYWV0aGVyLnYxLkF1dGhvcml0eVJlcXVlc3RFdmVudCITChFXb3JrZmxvd09wZXJhdGlvbiISChBXb3JrZmxvd1Jlc3BvbnNlKnwKElRhc2tBc3NpZ25tZW50TW9kZRIkCiBUQVNLX0FTU0lHTk1FTlRfTU9ERV9TRUxGX0FTU0lHThAAEiEKHVRBU0tfQVNTSUdOTUVOVF9NT0RFX1RBUkdFVEVEEAESHQoZVEFTS19BU1NJR05NRU5UX01PREVfUE9PTBACKnQKCVRhc2tDbGFzcxIaChZUQVNLX0NMQVNTX1VOU1BFQ0lGSUVEEAASGgoWVEFTS19DTEFTU19JTlRFUkFDVElWRRABEhkKFVRBU0tfQ0xBU1NfQkFDS0dST1VORBACEhQKEFRBU0tfQ0xBU1NfQkFUQ0gQAyqpAQoMVGFza1ByaW9yaXR5Eh0KGVRBU0tfUFJJT1JJVFlfVU5TUEVDSUZJRUQQABIWChJUQVNLX1BSSU9SSVRZX1hMT1cQChIVChFUQVNLX1BSSU9SSVRZX0xPVxAUEhgKFFRBU0tfUFJJT1JJVFlfTk9STUFMEB4SFgoSVEFTS19QUklPUklUWV9ISUdIECgSGQoVVEFTS19QUklPUklUWV9QUkVFTVBUEDIqxAIKClRhc2tTdGF0dXMSGwoXVEFTS19TVEFUVVNfVU5TUEVDSUZJRUQQABIWChJUQVNLX1NUQVRVU19RVUVVRUQQARIXChNUQVNLX1NUQVRVU19SVU5OSU5HEAISGQoVVEFTS19TVEFUVVNfQ09NUExFVEVEEAMSFgoSVEFTS19TVEFUVVNfRkFJTEVEEAQSGQoVVEFTS19TVEFUVVNfQ0FOQ0VMTEVEEAUSHQoZVEFTS19TVEFUVVNfV0FJVElOR19JTlBVVBAGEiEKHVRBU0tfU1RBVFVTX1dBSVRJTkdfQVVUSE9SSVRZEAcSIgoeVEFTS19TVEFUVVNfV0FJVElOR19ERVBFTkRFTkNZEAgSGgoWVEFTS19TVEFUVVNfSElCRVJOQVRFRBAJEhgKFFRBU0tfU1RBVFVTX1JFSkVDVEVEEAoqmQEKD0JhY2tvZmZTdHJhdGVneRIgChxCQUNLT0ZGX1NUUkFURUdZX1VOU1BFQ0lGSUVEEAASGgoWQkFDS09GRl9TVFJBVEVHWV9GSVhFRBABEiAKHEJBQ0tPRkZfU1RSQVRFR1lfRVhQT05FTlRJQUwQAhImCiJCQUNLT0ZGX1NUUkFURUdZX0VYUExJQ0lUX1NDSEVEVUxFEAMqlAEKCldhaXRSZWFzb24SGwoXV0FJVF9SRUFTT05fVU5TUEVDSUZJRUQQABIVChFXQUlUX1JFQVNPTl9JTlBVVBABEhkKFVdBSVRfUkVBU09OX0FVVEhPUklUWRACEhoKFldBSVRfUkVBU09OX0RFUEVOREVOQ1kQAxIbChdXQUlUX1JFQVNPTl9ISUJFUk5BVElPThAEQjpaOGdpdGh1Yi5jb20vYWV0aGVyLWdhdGV3YXkvZ2F0ZXdheS9nZW4vYWV0aGVyL3YxO2FldGhlcnYxYgZwcm90bzM", [file_aether_v1_authority]);
 
 /**
- * CreateTaskRequest makes a task. It is answered whenever request_id is set.
+ * CreateTaskRequest creates a task. The gateway responds if request_id is set.
  *
  * @generated from message aether.v1.CreateTaskRequest
  */
@@ -90,7 +90,7 @@ export type CreateTaskRequest = Message<"aether.v1.CreateTaskRequest"> & {
   requestId: string;
 
   /**
-   * Asks for a task token for this identity; needs the manage right there.
+   * Requests a task token for this identity; requires the manage permission on it.
    *
    * @generated from field: string target_identity = 11;
    */
@@ -117,7 +117,7 @@ export type CreateTaskRequest = Message<"aether.v1.CreateTaskRequest"> & {
   priority: TaskPriority;
 
   /**
-   * A repeated one returns the first task.
+   * A retry with the same key returns the original task.
    *
    * @generated from field: string idempotency_key = 16;
    */
@@ -220,7 +220,7 @@ export const CreateTaskResponseSchema: GenMessage<CreateTaskResponse> = /*@__PUR
   messageDesc(file_aether_v1_task, 1);
 
 /**
- * RetryPolicy says when a failed task is tried again.
+ * RetryPolicy controls the retries of a failed task.
  *
  * @generated from message aether.v1.RetryPolicy
  */
@@ -294,7 +294,7 @@ export type TaskCompletionEvent = Message<"aether.v1.TaskCompletionEvent"> & {
   eventName: string;
 
   /**
-   * None: every final status.
+   * Empty means every terminal status.
    *
    * @generated from field: repeated aether.v1.TaskStatus on_statuses = 3;
    */
@@ -309,7 +309,7 @@ export const TaskCompletionEventSchema: GenMessage<TaskCompletionEvent> = /*@__P
   messageDesc(file_aether_v1_task, 3);
 
 /**
- * TaskAssignment hands a task to a worker, or to an orchestrator that is to start one.
+ * TaskAssignment assigns a task to a worker, or to an orchestrator that must launch one.
  *
  * @generated from message aether.v1.TaskAssignment
  */
@@ -456,7 +456,7 @@ export const TaskQuerySchema: GenMessage<TaskQuery> = /*@__PURE__*/
 /**
  * OpType selects the query.
  *
- * Zero is an operation here: clients that predate this file send it so.
+ * Zero is a valid operation, because older clients send it.
  * buf:lint:ignore ENUM_ZERO_VALUE_SUFFIX
  *
  * @generated from enum aether.v1.TaskQuery.OpType
@@ -480,7 +480,7 @@ export const TaskQuery_OpTypeSchema: GenEnum<TaskQuery_OpType> = /*@__PURE__*/
   enumDesc(file_aether_v1_task, 5, 0);
 
 /**
- * TaskFilter narrows a list; what is unset does not narrow.
+ * TaskFilter narrows a list; unset fields match all.
  *
  * @generated from message aether.v1.TaskFilter
  */
@@ -576,7 +576,7 @@ export type TaskFilter = Message<"aether.v1.TaskFilter"> & {
   statusTimestampAfterUnixMs: bigint;
 
   /**
-   * next_page_token of the page before.
+   * The next_page_token of the previous page.
    *
    * @generated from field: string page_token = 19;
    */
@@ -739,7 +739,7 @@ export const TaskOperationSchema: GenMessage<TaskOperation> = /*@__PURE__*/
 /**
  * OpType selects the transition.
  *
- * Zero is an operation here: clients that predate this file send it so.
+ * Zero is a valid operation, because older clients send it.
  * buf:lint:ignore ENUM_ZERO_VALUE_SUFFIX
  *
  * @generated from enum aether.v1.TaskOperation.OpType
@@ -970,7 +970,7 @@ export type TaskInfo = Message<"aether.v1.TaskInfo"> & {
   disconnectedAt: bigint;
 
   /**
-   * How long a worker that dropped out may take to come back.
+   * How long a disconnected worker may take to reconnect.
    *
    * @generated from field: int64 grace_window_ms = 26;
    */
@@ -1056,7 +1056,7 @@ export type WaitSpec = Message<"aether.v1.WaitSpec"> & {
   dependsOn: string[];
 
   /**
-   * The first of depends_on wakes it, not the last.
+   * Wake when any task in depends_on ends, instead of all.
    *
    * @generated from field: bool wake_on_any = 6;
    */
@@ -1120,7 +1120,7 @@ export const HibernationDescriptorSchema: GenMessage<HibernationDescriptor> = /*
   messageDesc(file_aether_v1_task, 12);
 
 /**
- * TaskHibernated tells a worker that its task was put to sleep.
+ * TaskHibernated notifies a worker that its task is hibernated.
  *
  * @generated from message aether.v1.TaskHibernated
  */
@@ -1160,7 +1160,7 @@ export type TaskSubscriptionOperation = Message<"aether.v1.TaskSubscriptionOpera
   taskId: string;
 
   /**
-   * Also its descendants.
+   * Include its descendants.
    *
    * @generated from field: bool recursive = 3;
    */
@@ -1440,8 +1440,8 @@ export const TaskAuthorityRequestEventRelaySchema: GenMessage<TaskAuthorityReque
   messageDesc(file_aether_v1_task, 20);
 
 /**
- * WorkflowOperation travels both ways; upstream it is refused with ERR_NOT_IMPLEMENTED.
- * Its fields are not settled; those that a peer sends are kept as unknown fields.
+ * WorkflowOperation is reserved in both directions; the gateway rejects it with
+ * ERR_NOT_IMPLEMENTED. Its fields are not defined yet and are kept as unknown fields.
  *
  * @generated from message aether.v1.WorkflowOperation
  */
@@ -1456,8 +1456,8 @@ export const WorkflowOperationSchema: GenMessage<WorkflowOperation> = /*@__PURE_
   messageDesc(file_aether_v1_task, 21);
 
 /**
- * WorkflowResponse travels both ways; upstream it is refused with ERR_NOT_IMPLEMENTED.
- * Its fields are not settled; those that a peer sends are kept as unknown fields.
+ * WorkflowResponse is reserved in both directions; the gateway rejects it with ERR_NOT_IMPLEMENTED.
+ * Its fields are not defined yet and are kept as unknown fields.
  *
  * @generated from message aether.v1.WorkflowResponse
  */
@@ -1474,7 +1474,7 @@ export const WorkflowResponseSchema: GenMessage<WorkflowResponse> = /*@__PURE__*
 /**
  * TaskAssignmentMode says how a worker is found.
  *
- * Zero is a mode here: clients that predate this file send it so.
+ * Zero is a valid mode, because older clients send it.
  * buf:lint:ignore ENUM_ZERO_VALUE_SUFFIX
  *
  * @generated from enum aether.v1.TaskAssignmentMode
@@ -1488,14 +1488,14 @@ export enum TaskAssignmentMode {
   SELF_ASSIGN = 0,
 
   /**
-   * One identity, started if it is offline.
+   * One identity, launched on demand if it is offline.
    *
    * @generated from enum value: TASK_ASSIGNMENT_MODE_TARGETED = 1;
    */
   TARGETED = 1,
 
   /**
-   * One willing worker of an implementation.
+   * One available worker of an implementation.
    *
    * @generated from enum value: TASK_ASSIGNMENT_MODE_POOL = 2;
    */
@@ -1509,7 +1509,7 @@ export const TaskAssignmentModeSchema: GenEnum<TaskAssignmentMode> = /*@__PURE__
   enumDesc(file_aether_v1_task, 0);
 
 /**
- * TaskClass is a coarse sort of work.
+ * TaskClass is a coarse category of work.
  *
  * @generated from enum aether.v1.TaskClass
  */
@@ -1585,7 +1585,7 @@ export const TaskPrioritySchema: GenEnum<TaskPriority> = /*@__PURE__*/
   enumDesc(file_aether_v1_task, 2);
 
 /**
- * TaskStatus is where a task stands. Assigned and starting show as QUEUED, a paused
+ * TaskStatus is the state of a task. Assigned and starting tasks appear as QUEUED, and a paused
  * task as WAITING_INPUT with paused_at.
  *
  * @generated from enum aether.v1.TaskStatus

@@ -2,12 +2,11 @@
 // @generated from file aether/admin/v1/admin.proto (package aether.admin.v1, syntax proto3)
 /* eslint-disable */
 
-// The operators' service. It needs an operator credential, as gRPC metadata
-// `authorization: Bearer <jwt>`, and is served beside the principals' one.
+// The admin API for operators. It is served on the same port as the client API and requires an
+// operator credential in the gRPC metadata `authorization: Bearer <jwt>`.
 //
-// Any gateway of a deployment answers for all of them. Times are Unix seconds unless
-// the name ends in _ms. A list comes in pages: ask again with next_page_token until it
-// is empty.
+// Any gateway responds for the whole deployment. Times are Unix seconds unless the name ends in
+// _ms. Lists are paginated: repeat the request with next_page_token until it is empty.
 
 import type { GenFile, GenMessage, GenService } from "@bufbuild/protobuf/codegenv2";
 import { fileDesc, messageDesc, serviceDesc } from "@bufbuild/protobuf/codegenv2";
@@ -63,7 +62,7 @@ export type ServerInfoResponse = Message<"aether.admin.v1.ServerInfoResponse"> &
   instance: string;
 
   /**
-   * Since the process began to serve, milliseconds.
+   * Milliseconds since the process started serving.
    *
    * @generated from field: int64 uptime_ms = 3;
    */
@@ -104,7 +103,7 @@ export type Session = Message<"aether.admin.v1.Session"> & {
   kind: string;
 
   /**
-   * Where it is now; empty for kinds that are in none.
+   * The current workspace; empty for kinds that have none.
    *
    * @generated from field: string workspace = 4;
    */
@@ -130,7 +129,7 @@ export type Session = Message<"aether.admin.v1.Session"> & {
   expiresAt: bigint;
 
   /**
-   * The other end of its connection.
+   * The remote address of its connection.
    *
    * @generated from field: string peer = 8;
    */
@@ -145,7 +144,7 @@ export const SessionSchema: GenMessage<Session> = /*@__PURE__*/
   messageDesc(file_aether_admin_v1_admin, 2);
 
 /**
- * ListSessionsRequest chooses sessions; empty fields choose all.
+ * ListSessionsRequest selects sessions; empty fields match all.
  *
  * @generated from message aether.admin.v1.ListSessionsRequest
  */
@@ -202,7 +201,7 @@ export type ListSessionsResponse = Message<"aether.admin.v1.ListSessionsResponse
   nextPageToken: string;
 
   /**
-   * The gateways that did not answer in time; theirs are missing.
+   * The gateways that did not respond in time; their sessions are missing.
    *
    * @generated from field: repeated string unanswered = 3;
    */
@@ -230,7 +229,7 @@ export type KickSessionRequest = Message<"aether.admin.v1.KickSessionRequest"> &
   target: string;
 
   /**
-   * What its client is told, at most 256 bytes.
+   * The reason, which the client receives; at most 256 bytes.
    *
    * @generated from field: string reason = 2;
    */
@@ -245,7 +244,7 @@ export const KickSessionRequestSchema: GenMessage<KickSessionRequest> = /*@__PUR
   messageDesc(file_aether_admin_v1_admin, 5);
 
 /**
- * KickSessionResponse says what was ended.
+ * KickSessionResponse lists the sessions that ended.
  *
  * @generated from message aether.admin.v1.KickSessionResponse
  */
@@ -256,7 +255,7 @@ export type KickSessionResponse = Message<"aether.admin.v1.KickSessionResponse">
   sessions: Session[];
 
   /**
-   * The gateways that did not answer in time.
+   * The gateways that did not respond in time.
    *
    * @generated from field: repeated string unanswered = 2;
    */
@@ -284,22 +283,22 @@ export type TailRequest = Message<"aether.admin.v1.TailRequest"> & {
   address: string;
 
   /**
-   * Only messages whose subject one of these filters takes: "*" is one segment, a
-   * final "#" any number. None: all. At most 32.
+   * Only messages whose subject matches one of these filters: "*" is one segment, a final "#" any
+   * number. Empty matches all. At most 32.
    *
    * @generated from field: repeated string subjects = 2;
    */
   subjects: string[];
 
   /**
-   * In place of an address: everything that is sent in this workspace, and from it.
+   * Instead of an address: all messages sent in or from this workspace.
    *
    * @generated from field: string workspace = 3;
    */
   workspace: string;
 
   /**
-   * Only progress; without an address and a workspace that of all workspaces.
+   * Only progress reports; without an address or a workspace, those of all workspaces.
    *
    * @generated from field: bool only_progress = 4;
    */
@@ -314,8 +313,8 @@ export const TailRequestSchema: GenMessage<TailRequest> = /*@__PURE__*/
   messageDesc(file_aether_admin_v1_admin, 7);
 
 /**
- * TailResponse is a message, or how many are missing before the next one. The first
- * response is empty: from then on everything is shown.
+ * TailResponse is a message, or the number of messages dropped before the next one. The first
+ * response is empty and confirms that the tail has started.
  *
  * @generated from message aether.admin.v1.TailResponse
  */
@@ -326,7 +325,7 @@ export type TailResponse = Message<"aether.admin.v1.TailResponse"> & {
   message?: StoredMessage | undefined;
 
   /**
-   * Messages that were passed over because the observer did not keep up.
+   * Messages dropped because the observer fell behind.
    *
    * @generated from field: uint64 dropped = 2;
    */
@@ -341,7 +340,7 @@ export const TailResponseSchema: GenMessage<TailResponse> = /*@__PURE__*/
   messageDesc(file_aether_admin_v1_admin, 8);
 
 /**
- * StoredMessage is a message as the log has it.
+ * StoredMessage is a message as stored in the log.
  *
  * @generated from message aether.admin.v1.StoredMessage
  */
@@ -362,8 +361,7 @@ export type StoredMessage = Message<"aether.admin.v1.StoredMessage"> & {
   messageId: string;
 
   /**
-   * chat, control, tool_call, event, metric or opaque; progress for what progress
-   * says.
+   * chat, control, tool_call, event, metric or opaque; progress for a progress report.
    *
    * @generated from field: string message_type = 4;
    */
@@ -410,7 +408,7 @@ export type StoredMessage = Message<"aether.admin.v1.StoredMessage"> & {
   position: bigint;
 
   /**
-   * Of progress: what the payload says.
+   * The decoded payload of a progress report.
    *
    * @generated from field: aether.admin.v1.StoredProgress progress = 12;
    */
@@ -425,7 +423,7 @@ export const StoredMessageSchema: GenMessage<StoredMessage> = /*@__PURE__*/
   messageDesc(file_aether_admin_v1_admin, 9);
 
 /**
- * StoredProgress is how far some work is, as the log has it.
+ * StoredProgress is a progress report as stored in the log.
  *
  * @generated from message aether.admin.v1.StoredProgress
  */
@@ -473,7 +471,7 @@ export type StoredProgress = Message<"aether.admin.v1.StoredProgress"> & {
   totalSteps: number;
 
   /**
-   * Who alone sees it; empty: everybody in the workspace.
+   * The only recipient; empty means the whole workspace.
    *
    * @generated from field: string recipient = 9;
    */
@@ -488,13 +486,13 @@ export const StoredProgressSchema: GenMessage<StoredProgress> = /*@__PURE__*/
   messageDesc(file_aether_admin_v1_admin, 10);
 
 /**
- * ListTopicsRequest chooses addresses.
+ * ListTopicsRequest selects addresses.
  *
  * @generated from message aether.admin.v1.ListTopicsRequest
  */
 export type ListTopicsRequest = Message<"aether.admin.v1.ListTopicsRequest"> & {
   /**
-   * Only those that begin so; empty: all.
+   * Only addresses with this prefix; empty matches all.
    *
    * @generated from field: string prefix = 1;
    */
@@ -545,7 +543,7 @@ export const ListTopicsResponseSchema: GenMessage<ListTopicsResponse> = /*@__PUR
   messageDesc(file_aether_admin_v1_admin, 12);
 
 /**
- * Topic is an address, and what waits for its reader.
+ * Topic is an address with its backlog.
  *
  * @generated from message aether.admin.v1.Topic
  */
@@ -556,22 +554,22 @@ export type Topic = Message<"aether.admin.v1.Topic"> & {
   topic: string;
 
   /**
-   * Messages a second, over the last ten seconds.
+   * Messages per second, over the last ten seconds.
    *
    * @generated from field: double rate = 2;
    */
   rate: number;
 
   /**
-   * Whether its reader is connected; of addresses that many read, false.
+   * Whether its consumer is connected; false for shared addresses.
    *
    * @generated from field: bool connected = 3;
    */
   connected: boolean;
 
   /**
-   * How many messages wait for its one reader; at least so many if it is not exact.
-   * It is 0 and exact for addresses whose messages are not kept for anybody.
+   * The number of messages pending for its single consumer; a lower bound if it is not exact. It is
+   * 0 and exact for addresses that keep no backlog.
    *
    * @generated from field: uint64 backlog = 4;
    */
@@ -583,7 +581,7 @@ export type Topic = Message<"aether.admin.v1.Topic"> & {
   backlogExact: boolean;
 
   /**
-   * When the oldest of them was sent; 0: there is none, or it was not found in time.
+   * When the oldest pending message was sent; 0 if there is none or the search timed out.
    *
    * @generated from field: int64 oldest_unread_ms = 6;
    */
@@ -609,8 +607,8 @@ export type FindMessageRequest = Message<"aether.admin.v1.FindMessageRequest"> &
   messageId: string;
 
   /**
-   * From when on the log is read, beyond what is in memory; 0: around the time in an id
-   * that a gateway drew, else not at all.
+   * Also search the log from this time. With 0 the gateway searches the log only for an id that a
+   * gateway generated, around the id's timestamp.
    *
    * @generated from field: int64 since_ms = 2;
    */
@@ -625,8 +623,7 @@ export const FindMessageRequestSchema: GenMessage<FindMessageRequest> = /*@__PUR
   messageDesc(file_aether_admin_v1_admin, 14);
 
 /**
- * FindMessageResponse says where the messages with the id are: each sender and address
- * may have used it.
+ * FindMessageResponse lists the messages with the id. There may be one per sender and address.
  *
  * @generated from message aether.admin.v1.FindMessageResponse
  */
@@ -637,7 +634,7 @@ export type FindMessageResponse = Message<"aether.admin.v1.FindMessageResponse">
   messages: MessagePlace[];
 
   /**
-   * The log was not read as far as was asked, or there was no time to begin at.
+   * The search did not cover the requested range, or had no start time.
    *
    * @generated from field: bool incomplete = 2;
    */
@@ -652,7 +649,7 @@ export const FindMessageResponseSchema: GenMessage<FindMessageResponse> = /*@__P
   messageDesc(file_aether_admin_v1_admin, 15);
 
 /**
- * MessagePlace is where one message is.
+ * MessagePlace is the status of one message.
  *
  * @generated from message aether.admin.v1.MessagePlace
  */
@@ -673,29 +670,29 @@ export type MessagePlace = Message<"aether.admin.v1.MessagePlace"> & {
   topic: string;
 
   /**
-   * stored, delivered, acked, expired, refused; skipped: an operator has passed over it, by
-   * mail skip or mail purge; given_up: it is a dead letter.
+   * stored, delivered, acked, expired, refused, skipped (by an operator's mail skip or mail purge)
+   * or given_up (dead-lettered).
    *
    * @generated from field: string state = 4;
    */
   state: string;
 
   /**
-   * How often the receiver that has it open was given it.
+   * The delivery count, while the message is in flight.
    *
    * @generated from field: uint32 deliveries = 5;
    */
   deliveries: number;
 
   /**
-   * Why, or what is not known.
+   * The reason for the state, or why it is uncertain.
    *
    * @generated from field: string reason = 6;
    */
   reason: string;
 
   /**
-   * When it was accepted, or refused.
+   * When the gateway accepted or rejected it.
    *
    * @generated from field: int64 timestamp_ms = 7;
    */
@@ -746,7 +743,7 @@ export const PeekMailRequestSchema: GenMessage<PeekMailRequest> = /*@__PURE__*/
   messageDesc(file_aether_admin_v1_admin, 17);
 
 /**
- * PeekMailResponse is a page of what waits.
+ * PeekMailResponse is a page of pending messages.
  *
  * @generated from message aether.admin.v1.PeekMailResponse
  */
@@ -777,7 +774,7 @@ export const PeekMailResponseSchema: GenMessage<PeekMailResponse> = /*@__PURE__*
   messageDesc(file_aether_admin_v1_admin, 18);
 
 /**
- * SkipMailRequest says what to pass over.
+ * SkipMailRequest selects the messages to skip.
  *
  * @generated from message aether.admin.v1.SkipMailRequest
  */
@@ -788,13 +785,13 @@ export type SkipMailRequest = Message<"aether.admin.v1.SkipMailRequest"> & {
   address: string;
 
   /**
-   * How much: exactly one.
+   * Set exactly one.
    *
    * @generated from oneof aether.admin.v1.SkipMailRequest.extent
    */
   extent: {
     /**
-     * The oldest so many, at most 500.
+     * This many of the oldest messages, at most 500.
      *
      * @generated from field: int32 count = 2;
      */
@@ -802,7 +799,7 @@ export type SkipMailRequest = Message<"aether.admin.v1.SkipMailRequest"> & {
     case: "count";
   } | {
     /**
-     * Everything up to a position, that one included.
+     * All messages up to and including this position.
      *
      * @generated from field: uint64 to_position = 3;
      */
@@ -810,7 +807,7 @@ export type SkipMailRequest = Message<"aether.admin.v1.SkipMailRequest"> & {
     case: "toPosition";
   } | {
     /**
-     * Everything that waits now.
+     * The whole current backlog.
      *
      * @generated from field: bool all = 4;
      */
@@ -827,20 +824,20 @@ export const SkipMailRequestSchema: GenMessage<SkipMailRequest> = /*@__PURE__*/
   messageDesc(file_aether_admin_v1_admin, 19);
 
 /**
- * SkipMailResponse says what was passed over.
+ * SkipMailResponse reports what was skipped.
  *
  * @generated from message aether.admin.v1.SkipMailResponse
  */
 export type SkipMailResponse = Message<"aether.admin.v1.SkipMailResponse"> & {
   /**
-   * Up to which position; meaningless if all was passed over.
+   * The last skipped position; undefined if all was set.
    *
    * @generated from field: uint64 position = 1;
    */
   position: bigint;
 
   /**
-   * How many messages; 0 if they were not counted.
+   * The number of skipped messages; 0 if they were not counted.
    *
    * @generated from field: int32 skipped = 2;
    */
@@ -855,7 +852,7 @@ export const SkipMailResponseSchema: GenMessage<SkipMailResponse> = /*@__PURE__*
   messageDesc(file_aether_admin_v1_admin, 20);
 
 /**
- * ReplayMailRequest says what is to come again.
+ * ReplayMailRequest selects the messages to redeliver.
  *
  * @generated from message aether.admin.v1.ReplayMailRequest
  */
@@ -866,13 +863,13 @@ export type ReplayMailRequest = Message<"aether.admin.v1.ReplayMailRequest"> & {
   address: string;
 
   /**
-   * From where on: exactly one.
+   * Set exactly one.
    *
    * @generated from oneof aether.admin.v1.ReplayMailRequest.start
    */
   start: {
     /**
-     * From a position on.
+     * Messages from this position on.
      *
      * @generated from field: uint64 from_position = 2;
      */
@@ -880,7 +877,7 @@ export type ReplayMailRequest = Message<"aether.admin.v1.ReplayMailRequest"> & {
     case: "fromPosition";
   } | {
     /**
-     * What was sent at a time or later.
+     * Messages sent at or after this time.
      *
      * @generated from field: int64 since_ms = 3;
      */
@@ -897,7 +894,7 @@ export const ReplayMailRequestSchema: GenMessage<ReplayMailRequest> = /*@__PURE_
   messageDesc(file_aether_admin_v1_admin, 21);
 
 /**
- * ReplayMailResponse says from where on.
+ * ReplayMailResponse has the position at which redelivery starts.
  *
  * @generated from message aether.admin.v1.ReplayMailResponse
  */
@@ -916,22 +913,21 @@ export const ReplayMailResponseSchema: GenMessage<ReplayMailResponse> = /*@__PUR
   messageDesc(file_aether_admin_v1_admin, 22);
 
 /**
- * DeadLetter is a message that was given up: nobody is given it any more.
+ * DeadLetter is a message in the dead-letter queue. The gateway no longer delivers it.
  *
  * @generated from message aether.admin.v1.DeadLetter
  */
 export type DeadLetter = Message<"aether.admin.v1.DeadLetter"> & {
   /**
-   * Names it in the log of dead letters.
+   * Its position in the dead-letter queue, which identifies it.
    *
    * @generated from field: uint64 position = 1;
    */
   position: bigint;
 
   /**
-   * rejected: its receiver wanted it again until the last attempt; unfinished: workers
-   * gave it back until the last attempt; unclaimed: no worker came for it in time;
-   * crashed: its consumers died while they handled it.
+   * rejected: its receiver nacked every attempt; unfinished: workers nacked every attempt;
+   * unclaimed: no worker claimed it in time; crashed: its consumers died while they handled it.
    *
    * @generated from field: string reason = 2;
    */
@@ -945,7 +941,7 @@ export type DeadLetter = Message<"aether.admin.v1.DeadLetter"> & {
   attempts: number;
 
   /**
-   * When it was given up.
+   * When it was dead-lettered.
    *
    * @generated from field: int64 given_up_at_ms = 4;
    */
@@ -981,13 +977,13 @@ export const DeadLetterSchema: GenMessage<DeadLetter> = /*@__PURE__*/
   messageDesc(file_aether_admin_v1_admin, 23);
 
 /**
- * ListDeadLettersRequest chooses dead letters; empty fields choose all.
+ * ListDeadLettersRequest selects dead letters; empty fields match all.
  *
  * @generated from message aether.admin.v1.ListDeadLettersRequest
  */
 export type ListDeadLettersRequest = Message<"aether.admin.v1.ListDeadLettersRequest"> & {
   /**
-   * How their address begins.
+   * A prefix of their address.
    *
    * @generated from field: string prefix = 1;
    */
@@ -1086,14 +1082,13 @@ export const ReplayDeadLetterRequestSchema: GenMessage<ReplayDeadLetterRequest> 
   messageDesc(file_aether_admin_v1_admin, 26);
 
 /**
- * ReplayDeadLetterResponse says what was sent.
+ * ReplayDeadLetterResponse identifies the new message.
  *
  * @generated from message aether.admin.v1.ReplayDeadLetterResponse
  */
 export type ReplayDeadLetterResponse = Message<"aether.admin.v1.ReplayDeadLetterResponse"> & {
   /**
-   * The id of the message that was sent; the id of the first one is in its metadata, under
-   * aether-replay-of.
+   * The id of the new message. Its metadata has the original id under aether-replay-of.
    *
    * @generated from field: string message_id = 1;
    */
@@ -1114,13 +1109,13 @@ export const ReplayDeadLetterResponseSchema: GenMessage<ReplayDeadLetterResponse
  */
 export type PurgeDeadLettersRequest = Message<"aether.admin.v1.PurgeDeadLettersRequest"> & {
   /**
-   * How much: exactly one.
+   * Set exactly one.
    *
    * @generated from oneof aether.admin.v1.PurgeDeadLettersRequest.extent
    */
   extent: {
     /**
-     * The one at a position.
+     * The dead letter at this position.
      *
      * @generated from field: uint64 position = 1;
      */
@@ -1128,7 +1123,7 @@ export type PurgeDeadLettersRequest = Message<"aether.admin.v1.PurgeDeadLettersR
     case: "position";
   } | {
     /**
-     * Everything up to a position, that one included.
+     * All dead letters up to and including this position.
      *
      * @generated from field: uint64 to_position = 2;
      */
@@ -1136,7 +1131,7 @@ export type PurgeDeadLettersRequest = Message<"aether.admin.v1.PurgeDeadLettersR
     case: "toPosition";
   } | {
     /**
-     * Everything that is there now.
+     * All current dead letters.
      *
      * @generated from field: bool all = 3;
      */
@@ -1153,7 +1148,7 @@ export const PurgeDeadLettersRequestSchema: GenMessage<PurgeDeadLettersRequest> 
   messageDesc(file_aether_admin_v1_admin, 28);
 
 /**
- * PurgeDeadLettersResponse says how many there were.
+ * PurgeDeadLettersResponse has the number of deleted dead letters.
  *
  * @generated from message aether.admin.v1.PurgeDeadLettersResponse
  */
@@ -1172,7 +1167,7 @@ export const PurgeDeadLettersResponseSchema: GenMessage<PurgeDeadLettersResponse
   messageDesc(file_aether_admin_v1_admin, 29);
 
 /**
- * Key is an API key, without the key itself.
+ * Key is an API key, without its secret.
  *
  * @generated from message aether.admin.v1.Key
  */
@@ -1183,14 +1178,14 @@ export type Key = Message<"aether.admin.v1.Key"> & {
   keyId: string;
 
   /**
-   * For people; need not be unique.
+   * A descriptive name. CreateKey rejects a name that another valid key has.
    *
    * @generated from field: string name = 2;
    */
   name: string;
 
   /**
-   * As of a token: agent, task, user, operator and so on.
+   * As in a token: agent, task, user, operator and so on.
    *
    * @generated from field: string kind = 3;
    */
@@ -1256,7 +1251,7 @@ export type Key = Message<"aether.admin.v1.Key"> & {
   revokedBy: string;
 
   /**
-   * Known some seconds after the use; 0: not yet.
+   * The last use, which lags by a few seconds; 0 if never used.
    *
    * @generated from field: int64 used_at = 15;
    */
@@ -1271,13 +1266,13 @@ export const KeySchema: GenMessage<Key> = /*@__PURE__*/
   messageDesc(file_aether_admin_v1_admin, 30);
 
 /**
- * CreateKeyRequest says what the key is to prove.
+ * CreateKeyRequest describes a new API key.
  *
  * @generated from message aether.admin.v1.CreateKeyRequest
  */
 export type CreateKeyRequest = Message<"aether.admin.v1.CreateKeyRequest"> & {
   /**
-   * Its name and what it proves; the rest is ignored, but expires_at.
+   * Its name, claims and expires_at; other fields are ignored.
    *
    * @generated from field: aether.admin.v1.Key key = 1;
    */
@@ -1292,7 +1287,7 @@ export const CreateKeyRequestSchema: GenMessage<CreateKeyRequest> = /*@__PURE__*
   messageDesc(file_aether_admin_v1_admin, 31);
 
 /**
- * CreateKeyResponse is the key. It must not be logged.
+ * CreateKeyResponse contains the secret. It must not be logged.
  *
  * @generated from message aether.admin.v1.CreateKeyResponse
  */
@@ -1308,7 +1303,7 @@ export type CreateKeyResponse = Message<"aether.admin.v1.CreateKeyResponse"> & {
   key?: Key | undefined;
 
   /**
-   * What may not be as it was meant; sentences for people.
+   * Human-readable warnings about possibly unintended effects.
    *
    * @generated from field: repeated string warnings = 3;
    */
@@ -1379,7 +1374,7 @@ export const ListKeysResponseSchema: GenMessage<ListKeysResponse> = /*@__PURE__*
  */
 export type RevokeKeyRequest = Message<"aether.admin.v1.RevokeKeyRequest"> & {
   /**
-   * Its id, or its name if no other good key has it.
+   * Its id, or its name if no other valid key has it.
    *
    * @generated from field: string key = 1;
    */
@@ -1405,7 +1400,7 @@ export type RevokeKeyResponse = Message<"aether.admin.v1.RevokeKeyResponse"> & {
   key?: Key | undefined;
 
   /**
-   * It had been revoked before; nothing has changed.
+   * The key was already revoked; nothing changed.
    *
    * @generated from field: bool was_revoked = 2;
    */
@@ -1420,7 +1415,7 @@ export const RevokeKeyResponseSchema: GenMessage<RevokeKeyResponse> = /*@__PURE_
   messageDesc(file_aether_admin_v1_admin, 36);
 
 /**
- * RevokeRequest says which credentials count no more.
+ * RevokeRequest selects the credentials to revoke.
  *
  * @generated from message aether.admin.v1.RevokeRequest
  */
@@ -1440,8 +1435,8 @@ export type RevokeRequest = Message<"aether.admin.v1.RevokeRequest"> & {
   id: string;
 
   /**
-   * When the last credential that this concerns has expired, so that the revocation
-   * may be forgotten; 0: it is kept.
+   * When the last affected credential expires, after which the gateway may delete the revocation; 0
+   * keeps it.
    *
    * @generated from field: int64 until = 3;
    */
@@ -1461,7 +1456,7 @@ export const RevokeRequestSchema: GenMessage<RevokeRequest> = /*@__PURE__*/
   messageDesc(file_aether_admin_v1_admin, 37);
 
 /**
- * RevokeResponse says that it is recorded.
+ * RevokeResponse confirms the revocation.
  *
  * @generated from message aether.admin.v1.RevokeResponse
  */
@@ -1476,7 +1471,7 @@ export const RevokeResponseSchema: GenMessage<RevokeResponse> = /*@__PURE__*/
   messageDesc(file_aether_admin_v1_admin, 38);
 
 /**
- * Workspace is one that exists.
+ * Workspace describes an existing workspace.
  *
  * @generated from message aether.admin.v1.Workspace
  */
@@ -1535,7 +1530,7 @@ export type CreateWorkspaceResponse = Message<"aether.admin.v1.CreateWorkspaceRe
   workspace?: Workspace | undefined;
 
   /**
-   * False: it was there.
+   * False if it already existed.
    *
    * @generated from field: bool created = 2;
    */
@@ -1619,20 +1614,20 @@ export const DeleteWorkspaceRequestSchema: GenMessage<DeleteWorkspaceRequest> = 
   messageDesc(file_aether_admin_v1_admin, 44);
 
 /**
- * DeleteWorkspaceResponse says that it is deleted.
+ * DeleteWorkspaceResponse confirms the deletion.
  *
  * @generated from message aether.admin.v1.DeleteWorkspaceResponse
  */
 export type DeleteWorkspaceResponse = Message<"aether.admin.v1.DeleteWorkspaceResponse"> & {
   /**
-   * The ids of the API keys that were good in it alone, and were revoked.
+   * The ids of the revoked API keys, which were scoped only to this workspace.
    *
    * @generated from field: repeated string revoked_keys = 1;
    */
   revokedKeys: string[];
 
   /**
-   * What may not be as it was meant; sentences for people.
+   * Human-readable warnings about possibly unintended effects.
    *
    * @generated from field: repeated string warnings = 2;
    */
@@ -1647,7 +1642,7 @@ export const DeleteWorkspaceResponseSchema: GenMessage<DeleteWorkspaceResponse> 
   messageDesc(file_aether_admin_v1_admin, 45);
 
 /**
- * Member is a user as far as one workspace is concerned.
+ * Member is a user's membership in one workspace.
  *
  * @generated from message aether.admin.v1.Member
  */
@@ -1670,14 +1665,14 @@ export type Member = Message<"aether.admin.v1.Member"> & {
   member: boolean;
 
   /**
-   * What an operator decided: in, out, or none.
+   * The membership override that an operator set: in, out, or none.
    *
    * @generated from field: string ruling = 4;
    */
   ruling: string;
 
   /**
-   * Until when a credential that they came with makes them a member; 0: none does.
+   * When the membership from their credential expires; 0 if they have none.
    *
    * @generated from field: int64 until = 5;
    */
@@ -1723,7 +1718,7 @@ export const ListMembersRequestSchema: GenMessage<ListMembersRequest> = /*@__PUR
   messageDesc(file_aether_admin_v1_admin, 47);
 
 /**
- * ListMembersResponse is a page of members, and of those who were or are kept out.
+ * ListMembersResponse is a page of current and former members and excluded users.
  *
  * @generated from message aether.admin.v1.ListMembersResponse
  */
@@ -1747,7 +1742,7 @@ export const ListMembersResponseSchema: GenMessage<ListMembersResponse> = /*@__P
   messageDesc(file_aether_admin_v1_admin, 48);
 
 /**
- * RuleMemberRequest says what is decided.
+ * RuleMemberRequest sets a membership override.
  *
  * @generated from message aether.admin.v1.RuleMemberRequest
  */
@@ -1763,7 +1758,7 @@ export type RuleMemberRequest = Message<"aether.admin.v1.RuleMemberRequest"> & {
   user: string;
 
   /**
-   * in, out, or none, which takes an earlier ruling back.
+   * in, out, or none, which clears the override.
    *
    * @generated from field: string ruling = 3;
    */
@@ -1778,7 +1773,7 @@ export const RuleMemberRequestSchema: GenMessage<RuleMemberRequest> = /*@__PURE_
   messageDesc(file_aether_admin_v1_admin, 49);
 
 /**
- * RuleMemberResponse says that it is recorded.
+ * RuleMemberResponse confirms the change.
  *
  * @generated from message aether.admin.v1.RuleMemberResponse
  */
@@ -1799,7 +1794,7 @@ export const RuleMemberResponseSchema: GenMessage<RuleMemberResponse> = /*@__PUR
   messageDesc(file_aether_admin_v1_admin, 50);
 
 /**
- * Rule refines who may do what. A denial always wins.
+ * Rule refines the default permissions. Deny rules always win.
  *
  * @generated from message aether.admin.v1.Rule
  */
@@ -1838,7 +1833,7 @@ export type Rule = Message<"aether.admin.v1.Rule"> & {
   address: string;
 
   /**
-   * strict or subtree: how both patterns are read.
+   * The grammar of both patterns: strict or subtree.
    *
    * @generated from field: string grammar = 6;
    */
@@ -1898,7 +1893,7 @@ export type AddRuleResponse = Message<"aether.admin.v1.AddRuleResponse"> & {
   rule?: Rule | undefined;
 
   /**
-   * False: there was a rule that says the same, which this is.
+   * False if an identical rule already existed; the response has that rule.
    *
    * @generated from field: bool created = 2;
    */
@@ -1918,7 +1913,7 @@ export const AddRuleResponseSchema: GenMessage<AddRuleResponse> = /*@__PURE__*/
   messageDesc(file_aether_admin_v1_admin, 53);
 
 /**
- * RuleWarning is something about a rule that may not be what was meant.
+ * RuleWarning describes a possibly unintended effect of a rule.
  *
  * @generated from message aether.admin.v1.RuleWarning
  */
@@ -1936,7 +1931,7 @@ export type RuleWarning = Message<"aether.admin.v1.RuleWarning"> & {
   text: string;
 
   /**
-   * The other rules that it is about, the first ten.
+   * The first ten other rules involved.
    *
    * @generated from field: repeated int64 rule_ids = 3;
    */
@@ -2039,7 +2034,7 @@ export const RemoveRuleResponseSchema: GenMessage<RemoveRuleResponse> = /*@__PUR
   messageDesc(file_aether_admin_v1_admin, 58);
 
 /**
- * ExplainSendRequest is a question about a send, by somebody who need not be there.
+ * ExplainSendRequest describes a hypothetical send. The sender may be offline.
  *
  * @generated from message aether.admin.v1.ExplainSendRequest
  */
@@ -2057,8 +2052,8 @@ export type ExplainSendRequest = Message<"aether.admin.v1.ExplainSendRequest"> &
   address: string;
 
   /**
-   * The workspaces of its credential; of a user the first is where it is. They are
-   * part of the identity of agents and tasks. `*` stands for all.
+   * The workspaces of its credential; for a user, the first is the current workspace. Agents and
+   * tasks have theirs in their identity. `*` means all.
    *
    * @generated from field: repeated string workspaces = 3;
    */
@@ -2073,7 +2068,7 @@ export const ExplainSendRequestSchema: GenMessage<ExplainSendRequest> = /*@__PUR
   messageDesc(file_aether_admin_v1_admin, 59);
 
 /**
- * ExplainSendResponse is the answer, as this gateway would decide now.
+ * ExplainSendResponse is this gateway's current decision.
  *
  * @generated from message aether.admin.v1.ExplainSendResponse
  */
@@ -2084,14 +2079,14 @@ export type ExplainSendResponse = Message<"aether.admin.v1.ExplainSendResponse">
   allowed: boolean;
 
   /**
-   * Why not.
+   * The reason for a denial.
    *
    * @generated from field: string reason = 2;
    */
   reason: string;
 
   /**
-   * What it would be without rules.
+   * The decision without rules.
    *
    * @generated from field: bool allowed_without_rules = 3;
    */
@@ -2103,22 +2098,22 @@ export type ExplainSendResponse = Message<"aether.admin.v1.ExplainSendResponse">
   reasonWithoutRules: string;
 
   /**
-   * The rules that match, also those that others overrule.
+   * The matching rules, including overridden ones.
    *
    * @generated from field: repeated aether.admin.v1.Rule rules = 5;
    */
   rules: Rule[];
 
   /**
-   * Where the principal is taken to be; empty for one that is in no workspace.
+   * The workspace assumed for the principal; empty if it has none.
    *
    * @generated from field: string workspace = 6;
    */
   workspace: string;
 
   /**
-   * Where that is from: identity, request, session (it is connected, and there), address;
-   * empty if it is not known, and the answer may be another in some workspace.
+   * The source of that workspace: identity, request, session or address. Empty if it is unknown;
+   * the decision may then differ by workspace.
    *
    * @generated from field: string workspace_from = 7;
    */
@@ -2133,7 +2128,7 @@ export const ExplainSendResponseSchema: GenMessage<ExplainSendResponse> = /*@__P
   messageDesc(file_aether_admin_v1_admin, 60);
 
 /**
- * ListAuditRequest chooses records; empty fields choose all.
+ * ListAuditRequest selects records; empty fields match all.
  *
  * @generated from message aether.admin.v1.ListAuditRequest
  */
@@ -2146,14 +2141,14 @@ export type ListAuditRequest = Message<"aether.admin.v1.ListAuditRequest"> & {
   kind: string;
 
   /**
-   * Who acted: an identity, or the subject of an operator's credential.
+   * The actor: an identity, or the subject of an operator credential.
    *
    * @generated from field: string actor = 2;
    */
   actor: string;
 
   /**
-   * Only what is as new as this, or newer.
+   * Only records from this time on.
    *
    * @generated from field: int64 since_ms = 3;
    */
@@ -2204,13 +2199,13 @@ export const ListAuditResponseSchema: GenMessage<ListAuditResponse> = /*@__PURE_
   messageDesc(file_aether_admin_v1_admin, 62);
 
 /**
- * AuditRecord is something that happened, once or several times.
+ * AuditRecord is an event that occurred once or several times.
  *
  * @generated from message aether.admin.v1.AuditRecord
  */
 export type AuditRecord = Message<"aether.admin.v1.AuditRecord"> & {
   /**
-   * When it happened first.
+   * The time of the first occurrence.
    *
    * @generated from field: int64 at_ms = 1;
    */
@@ -2251,21 +2246,21 @@ export type AuditRecord = Message<"aether.admin.v1.AuditRecord"> & {
   outcome: string;
 
   /**
-   * The code of a refusal.
+   * The error code of a denial.
    *
    * @generated from field: string reason = 8;
    */
   reason: string;
 
   /**
-   * A sentence for people.
+   * A human-readable description.
    *
    * @generated from field: string detail = 9;
    */
   detail: string;
 
   /**
-   * How often it happened within the span of this record.
+   * The number of occurrences that this record covers.
    *
    * @generated from field: int64 count = 10;
    */
@@ -2413,7 +2408,7 @@ export const TaskSchema: GenMessage<Task> = /*@__PURE__*/
   messageDesc(file_aether_admin_v1_admin, 64);
 
 /**
- * ListTasksRequest chooses tasks; empty fields choose all.
+ * ListTasksRequest selects tasks; empty fields match all.
  *
  * @generated from message aether.admin.v1.ListTasksRequest
  */
@@ -2429,7 +2424,7 @@ export type ListTasksRequest = Message<"aether.admin.v1.ListTasksRequest"> & {
   statuses: string[];
 
   /**
-   * Who created it, works on it or is to do it: an identity.
+   * The identity of its creator, worker or target.
    *
    * @generated from field: string identity = 3;
    */
@@ -2523,7 +2518,7 @@ export const GetTaskResponseSchema: GenMessage<GetTaskResponse> = /*@__PURE__*/
   messageDesc(file_aether_admin_v1_admin, 68);
 
 /**
- * MoveTaskRequest says what becomes of a task.
+ * MoveTaskRequest retries or cancels a task.
  *
  * @generated from message aether.admin.v1.MoveTaskRequest
  */
@@ -2554,7 +2549,7 @@ export const MoveTaskRequestSchema: GenMessage<MoveTaskRequest> = /*@__PURE__*/
   messageDesc(file_aether_admin_v1_admin, 69);
 
 /**
- * MoveTaskResponse is the task as it is then.
+ * MoveTaskResponse is the updated task.
  *
  * @generated from message aether.admin.v1.MoveTaskResponse
  */
@@ -2592,7 +2587,7 @@ export const WatchTaskRequestSchema: GenMessage<WatchTaskRequest> = /*@__PURE__*
   messageDesc(file_aether_admin_v1_admin, 71);
 
 /**
- * WatchTaskResponse is the task, if it has changed, or progress of it.
+ * WatchTaskResponse is the changed task, or a progress report.
  *
  * @generated from message aether.admin.v1.WatchTaskResponse
  */
@@ -2616,7 +2611,7 @@ export const WatchTaskResponseSchema: GenMessage<WatchTaskResponse> = /*@__PURE_
   messageDesc(file_aether_admin_v1_admin, 72);
 
 /**
- * TaskProgress is what a worker has reported.
+ * TaskProgress is a worker's progress report.
  *
  * @generated from message aether.admin.v1.TaskProgress
  */
@@ -2671,7 +2666,7 @@ export const TaskProgressSchema: GenMessage<TaskProgress> = /*@__PURE__*/
  */
 export const Admin: GenService<{
   /**
-   * ServerInfo describes the gateway process that answers.
+   * ServerInfo describes the responding gateway process.
    *
    * @generated from rpc aether.admin.v1.Admin.ServerInfo
    */
@@ -2691,7 +2686,7 @@ export const Admin: GenService<{
     output: typeof ListSessionsResponseSchema;
   },
   /**
-   * KickSession ends a session, wherever it is. NOT_FOUND: there is none.
+   * KickSession disconnects a session on any gateway. NOT_FOUND: no such session.
    *
    * @generated from rpc aether.admin.v1.Admin.KickSession
    */
@@ -2701,8 +2696,8 @@ export const Admin: GenService<{
     output: typeof KickSessionResponseSchema;
   },
   /**
-   * Tail shows what is stored from now on, for an address or of a workspace, as an
-   * observer: it takes nobody's mail. An observer that does not keep up is told how much it has missed.
+   * Tail streams new messages of an address or a workspace without consuming them. An observer that
+   * falls behind receives the number of dropped messages.
    *
    * @generated from rpc aether.admin.v1.Admin.Tail
    */
@@ -2712,8 +2707,8 @@ export const Admin: GenService<{
     output: typeof TailResponseSchema;
   },
   /**
-   * ListTopics lists addresses that have mail, had it, or were sent to lately, with
-   * what waits for each.
+   * ListTopics lists the addresses that have or had a backlog, or recent traffic, with the backlog
+   * of each.
    *
    * @generated from rpc aether.admin.v1.Admin.ListTopics
    */
@@ -2723,8 +2718,8 @@ export const Admin: GenService<{
     output: typeof ListTopicsResponseSchema;
   },
   /**
-   * FindMessage says where a message is: stored, delivered, acknowledged, expired or
-   * refused.
+   * FindMessage returns the status of a message: stored, delivered, acknowledged, expired or
+   * rejected.
    *
    * @generated from rpc aether.admin.v1.Admin.FindMessage
    */
@@ -2734,7 +2729,7 @@ export const Admin: GenService<{
     output: typeof FindMessageResponseSchema;
   },
   /**
-   * PeekMail lists what waits for an address, oldest first, and takes nothing.
+   * PeekMail lists the pending messages of an address, oldest first, without consuming them.
    *
    * @generated from rpc aether.admin.v1.Admin.PeekMail
    */
@@ -2744,8 +2739,8 @@ export const Admin: GenService<{
     output: typeof PeekMailResponseSchema;
   },
   /**
-   * SkipMail passes over what waits for an address: the oldest messages, up to a
-   * position, or all. FAILED_PRECONDITION: its reader is connected.
+   * SkipMail skips pending messages of an address: the oldest, those up to a position, or all.
+   * FAILED_PRECONDITION: its consumer is connected.
    *
    * @generated from rpc aether.admin.v1.Admin.SkipMail
    */
@@ -2755,8 +2750,8 @@ export const Admin: GenService<{
     output: typeof SkipMailResponseSchema;
   },
   /**
-   * ReplayMail has an address's mail delivered again, from a position or a time on.
-   * FAILED_PRECONDITION: its reader is connected.
+   * ReplayMail rewinds an address to a position or a time, so that its messages are redelivered.
+   * FAILED_PRECONDITION: its consumer is connected.
    *
    * @generated from rpc aether.admin.v1.Admin.ReplayMail
    */
@@ -2766,7 +2761,7 @@ export const Admin: GenService<{
     output: typeof ReplayMailResponseSchema;
   },
   /**
-   * ListDeadLetters lists the messages that were given up, and takes nothing.
+   * ListDeadLetters lists the dead-letter queue without consuming it.
    *
    * @generated from rpc aether.admin.v1.Admin.ListDeadLetters
    */
@@ -2776,9 +2771,9 @@ export const Admin: GenService<{
     output: typeof ListDeadLettersResponseSchema;
   },
   /**
-   * ReplayDeadLetter sends one to its address again. NOT_FOUND: there is none;
-   * ALREADY_EXISTS: it was replayed before; FAILED_PRECONDITION: its sender may not
-   * send it any more, or its pool has no consumers.
+   * ReplayDeadLetter resends a dead letter to its address. NOT_FOUND: no such dead letter;
+   * ALREADY_EXISTS: it was already replayed; FAILED_PRECONDITION: its sender is no longer allowed
+   * to send it, or its pool has no consumers.
    *
    * @generated from rpc aether.admin.v1.Admin.ReplayDeadLetter
    */
@@ -2788,7 +2783,7 @@ export const Admin: GenService<{
     output: typeof ReplayDeadLetterResponseSchema;
   },
   /**
-   * PurgeDeadLetters makes some go.
+   * PurgeDeadLetters deletes dead letters.
    *
    * @generated from rpc aether.admin.v1.Admin.PurgeDeadLetters
    */
@@ -2819,7 +2814,7 @@ export const Admin: GenService<{
     output: typeof DeletePoolResponseSchema;
   },
   /**
-   * CreateKey makes an API key, which is shown this once.
+   * CreateKey creates an API key. Only this response contains the secret.
    *
    * @generated from rpc aether.admin.v1.Admin.CreateKey
    */
@@ -2829,7 +2824,7 @@ export const Admin: GenService<{
     output: typeof CreateKeyResponseSchema;
   },
   /**
-   * ListKeys lists the API keys, without the keys, in the order in which they were made.
+   * ListKeys lists the API keys in order of creation, without their secrets.
    *
    * @generated from rpc aether.admin.v1.Admin.ListKeys
    */
@@ -2839,8 +2834,8 @@ export const Admin: GenService<{
     output: typeof ListKeysResponseSchema;
   },
   /**
-   * RevokeKey makes an API key worthless: sessions that go on it end, on every gateway
-   * within two seconds. NOT_FOUND: there is none.
+   * RevokeKey revokes an API key. Its sessions end on every gateway within two seconds. NOT_FOUND:
+   * no such key.
    *
    * @generated from rpc aether.admin.v1.Admin.RevokeKey
    */
@@ -2850,8 +2845,8 @@ export const Admin: GenService<{
     output: typeof RevokeKeyResponseSchema;
   },
   /**
-   * Revoke takes credentials back before they expire: one token, or all of a subject, a
-   * user or an identity that were issued by now.
+   * Revoke revokes one token, or all credentials issued so far for a subject, a user or an
+   * identity.
    *
    * @generated from rpc aether.admin.v1.Admin.Revoke
    */
@@ -2861,7 +2856,7 @@ export const Admin: GenService<{
     output: typeof RevokeResponseSchema;
   },
   /**
-   * CreateWorkspace creates a workspace; one that exists stays as it is.
+   * CreateWorkspace creates a workspace. It leaves an existing workspace unchanged.
    *
    * @generated from rpc aether.admin.v1.Admin.CreateWorkspace
    */
@@ -2881,8 +2876,8 @@ export const Admin: GenService<{
     output: typeof ListWorkspacesResponseSchema;
   },
   /**
-   * DeleteWorkspace deletes a workspace: its sessions end, its members are forgotten,
-   * and what was sent to it is delivered to nobody any more. NOT_FOUND: there is none.
+   * DeleteWorkspace deletes a workspace. This ends its sessions, removes its members and discards
+   * its pending messages. NOT_FOUND: no such workspace.
    *
    * @generated from rpc aether.admin.v1.Admin.DeleteWorkspace
    */
@@ -2892,7 +2887,7 @@ export const Admin: GenService<{
     output: typeof DeleteWorkspaceResponseSchema;
   },
   /**
-   * ListMembers lists who is in a workspace, or is kept out of it, by user.
+   * ListMembers lists the members and the excluded users of a workspace, ordered by user.
    *
    * @generated from rpc aether.admin.v1.Admin.ListMembers
    */
@@ -2902,8 +2897,8 @@ export const Admin: GenService<{
     output: typeof ListMembersResponseSchema;
   },
   /**
-   * RuleMember puts a user into a workspace, keeps them out of it whatever their
-   * credentials say, or leaves it to their credentials again.
+   * RuleMember sets or clears a membership override, which adds a user to a workspace or excludes
+   * them regardless of their credentials.
    *
    * @generated from rpc aether.admin.v1.Admin.RuleMember
    */
@@ -2913,7 +2908,7 @@ export const Admin: GenService<{
     output: typeof RuleMemberResponseSchema;
   },
   /**
-   * AddRule adds a rule of who may do what; every gateway heeds it within two seconds.
+   * AddRule adds an access rule. Every gateway applies it within two seconds.
    *
    * @generated from rpc aether.admin.v1.Admin.AddRule
    */
@@ -2933,7 +2928,7 @@ export const Admin: GenService<{
     output: typeof ListRulesResponseSchema;
   },
   /**
-   * RemoveRule removes a rule. NOT_FOUND: there is none with that id.
+   * RemoveRule removes a rule. NOT_FOUND: no such rule.
    *
    * @generated from rpc aether.admin.v1.Admin.RemoveRule
    */
@@ -2943,7 +2938,7 @@ export const Admin: GenService<{
     output: typeof RemoveRuleResponseSchema;
   },
   /**
-   * ExplainSend says why a principal may, or may not, send to an address.
+   * ExplainSend explains why a principal may or may not send to an address.
    *
    * @generated from rpc aether.admin.v1.Admin.ExplainSend
    */
@@ -2953,8 +2948,8 @@ export const Admin: GenService<{
     output: typeof ExplainSendResponseSchema;
   },
   /**
-   * RegisterImplementation says how an implementation is started, in place of what was
-   * said of it for the same workspace.
+   * RegisterImplementation registers an implementation for on-demand launch. It replaces an
+   * existing entry for the same workspace.
    *
    * @generated from rpc aether.admin.v1.Admin.RegisterImplementation
    */
@@ -2964,7 +2959,7 @@ export const Admin: GenService<{
     output: typeof RegisterImplementationResponseSchema;
   },
   /**
-   * ListImplementations lists the implementations that can be started.
+   * ListImplementations lists the implementations registered for on-demand launch.
    *
    * @generated from rpc aether.admin.v1.Admin.ListImplementations
    */
@@ -2974,8 +2969,8 @@ export const Admin: GenService<{
     output: typeof ListImplementationsResponseSchema;
   },
   /**
-   * RemoveImplementation has an implementation not be started any more. NOT_FOUND: there
-   * is no entry for that workspace.
+   * RemoveImplementation unregisters an implementation, so that it is no longer launched on demand.
+   * NOT_FOUND: there is no entry for that workspace.
    *
    * @generated from rpc aether.admin.v1.Admin.RemoveImplementation
    */
@@ -2985,7 +2980,7 @@ export const Admin: GenService<{
     output: typeof RemoveImplementationResponseSchema;
   },
   /**
-   * ListAudit lists what was recorded, newest first.
+   * ListAudit lists the audit log, newest first.
    *
    * @generated from rpc aether.admin.v1.Admin.ListAudit
    */
@@ -2995,7 +2990,7 @@ export const Admin: GenService<{
     output: typeof ListAuditResponseSchema;
   },
   /**
-   * ListGrants lists who may act for whom.
+   * ListGrants lists authority grants.
    *
    * @generated from rpc aether.admin.v1.Admin.ListGrants
    */
@@ -3005,7 +3000,7 @@ export const Admin: GenService<{
     output: typeof ListGrantsResponseSchema;
   },
   /**
-   * RevokeGrant ends a grant and all that derive from it, on every gateway.
+   * RevokeGrant revokes a grant and all grants derived from it, on every gateway.
    *
    * @generated from rpc aether.admin.v1.Admin.RevokeGrant
    */
@@ -3015,7 +3010,7 @@ export const Admin: GenService<{
     output: typeof RevokeGrantResponseSchema;
   },
   /**
-   * IssueGrant makes a grant in the name of a subject.
+   * IssueGrant issues a grant on behalf of a subject.
    *
    * @generated from rpc aether.admin.v1.Admin.IssueGrant
    */
@@ -3035,7 +3030,7 @@ export const Admin: GenService<{
     output: typeof ListTasksResponseSchema;
   },
   /**
-   * GetTask shows a task. NOT_FOUND: there is none of that id.
+   * GetTask returns a task. NOT_FOUND: no such task.
    *
    * @generated from rpc aether.admin.v1.Admin.GetTask
    */
@@ -3045,8 +3040,7 @@ export const Admin: GenService<{
     output: typeof GetTaskResponseSchema;
   },
   /**
-   * MoveTask retries or cancels a task. INVALID_ARGUMENT: that cannot be done in its
-   * state.
+   * MoveTask retries or cancels a task. INVALID_ARGUMENT: the task's state does not allow it.
    *
    * @generated from rpc aether.admin.v1.Admin.MoveTask
    */
@@ -3056,8 +3050,7 @@ export const Admin: GenService<{
     output: typeof MoveTaskResponseSchema;
   },
   /**
-   * WatchTask shows a task as it is, each change and the progress that is reported on it,
-   * until it has ended.
+   * WatchTask streams a task's current state, then its changes and progress reports, until it ends.
    *
    * @generated from rpc aether.admin.v1.Admin.WatchTask
    */
@@ -3067,7 +3060,7 @@ export const Admin: GenService<{
     output: typeof WatchTaskResponseSchema;
   },
   /**
-   * Overview says how the deployment is: gateways, what they depend on, sessions, rates.
+   * Overview returns the state of the deployment: gateways, dependencies, sessions and rates.
    *
    * @generated from rpc aether.admin.v1.Admin.Overview
    */
@@ -3077,8 +3070,8 @@ export const Admin: GenService<{
     output: typeof OverviewResponseSchema;
   },
   /**
-   * OpenConsole makes a code that hands credentials to a browser, once and within five
-   * minutes. RESOURCE_EXHAUSTED: too many wait to be used.
+   * OpenConsole creates a single-use code, valid for five minutes, that passes credentials to a
+   * browser. RESOURCE_EXHAUSTED: too many unused codes.
    *
    * @generated from rpc aether.admin.v1.Admin.OpenConsole
    */

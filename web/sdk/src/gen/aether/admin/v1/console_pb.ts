@@ -2,7 +2,7 @@
 // @generated from file aether/admin/v1/console.proto (package aether.admin.v1, syntax proto3)
 /* eslint-disable */
 
-// A deployment at a glance, and the first link to the console.
+// The deployment overview, and sign-in links for the console.
 
 import type { GenFile, GenMessage } from "@bufbuild/protobuf/codegenv2";
 import { fileDesc, messageDesc } from "@bufbuild/protobuf/codegenv2";
@@ -30,34 +30,34 @@ export const OverviewRequestSchema: GenMessage<OverviewRequest> = /*@__PURE__*/
   messageDesc(file_aether_admin_v1_console, 0);
 
 /**
- * OverviewResponse is how the deployment is now.
+ * OverviewResponse is the current state of the deployment.
  *
  * @generated from message aether.admin.v1.OverviewResponse
  */
 export type OverviewResponse = Message<"aether.admin.v1.OverviewResponse"> & {
   /**
-   * Those that answered, by instance.
+   * The gateways that responded, ordered by instance.
    *
    * @generated from field: repeated aether.admin.v1.GatewayState gateways = 1;
    */
   gateways: GatewayState[];
 
   /**
-   * The gateways that did not answer in time.
+   * The gateways that did not respond in time.
    *
    * @generated from field: repeated string unanswered = 2;
    */
   unanswered: string[];
 
   /**
-   * The clock of the gateway that answers.
+   * The clock of the responding gateway.
    *
    * @generated from field: int64 at_ms = 3;
    */
   atMs: bigint;
 
   /**
-   * Messages that are stored a second, over the last ten seconds.
+   * Messages stored per second, over the last ten seconds.
    *
    * @generated from field: double rate = 4;
    */
@@ -79,7 +79,7 @@ export const OverviewResponseSchema: GenMessage<OverviewResponse> = /*@__PURE__*
   messageDesc(file_aether_admin_v1_console, 1);
 
 /**
- * BusyTopic is an address to which much is sent.
+ * BusyTopic is an address with a high message rate.
  *
  * @generated from message aether.admin.v1.BusyTopic
  */
@@ -90,7 +90,7 @@ export type BusyTopic = Message<"aether.admin.v1.BusyTopic"> & {
   topic: string;
 
   /**
-   * Messages a second, over the last ten seconds.
+   * Messages per second, over the last ten seconds.
    *
    * @generated from field: double rate = 2;
    */
@@ -123,14 +123,14 @@ export type GatewayState = Message<"aether.admin.v1.GatewayState"> & {
   version: string;
 
   /**
-   * Since the process began to serve, milliseconds.
+   * Milliseconds since the process started serving.
    *
    * @generated from field: int64 uptime_ms = 3;
    */
   uptimeMs: bigint;
 
   /**
-   * Whether it takes clients.
+   * Whether it accepts clients.
    *
    * @generated from field: bool ready = 4;
    */
@@ -142,22 +142,21 @@ export type GatewayState = Message<"aether.admin.v1.GatewayState"> & {
   dependencies: Dependency[];
 
   /**
-   * Its sessions, the largest numbers first; at most 200.
+   * Its session counts, largest first; at most 200.
    *
    * @generated from field: repeated aether.admin.v1.SessionCount sessions = 6;
    */
   sessions: SessionCount[];
 
   /**
-   * All its sessions, also those that are not in the list.
+   * The total number of its sessions, including those not in the list.
    *
    * @generated from field: int64 session_count = 7;
    */
   sessionCount: bigint;
 
   /**
-   * Messages since the process began: that it stored for its senders, that it
-   * refused, and that it delivered again.
+   * Messages stored, rejected and redelivered since the process started.
    *
    * @generated from field: uint64 stored = 8;
    */
@@ -182,7 +181,7 @@ export const GatewayStateSchema: GenMessage<GatewayState> = /*@__PURE__*/
   messageDesc(file_aether_admin_v1_console, 3);
 
 /**
- * Dependency is something that a gateway needs.
+ * Dependency is a service that a gateway depends on.
  *
  * @generated from message aether.admin.v1.Dependency
  */
@@ -200,7 +199,7 @@ export type Dependency = Message<"aether.admin.v1.Dependency"> & {
   ok: boolean;
 
   /**
-   * Why not.
+   * Why it is unhealthy.
    *
    * @generated from field: string reason = 3;
    */
@@ -215,7 +214,7 @@ export const DependencySchema: GenMessage<Dependency> = /*@__PURE__*/
   messageDesc(file_aether_admin_v1_console, 4);
 
 /**
- * SessionCount is how many sessions of a kind are in a workspace.
+ * SessionCount is the number of sessions of one kind in a workspace.
  *
  * @generated from message aether.admin.v1.SessionCount
  */
@@ -226,7 +225,7 @@ export type SessionCount = Message<"aether.admin.v1.SessionCount"> & {
   kind: string;
 
   /**
-   * Empty for kinds that are in none.
+   * Empty for kinds that have no workspace.
    *
    * @generated from field: string workspace = 2;
    */
@@ -246,14 +245,14 @@ export const SessionCountSchema: GenMessage<SessionCount> = /*@__PURE__*/
   messageDesc(file_aether_admin_v1_console, 5);
 
 /**
- * OpenConsoleRequest says what the page is given that shows the code.
+ * OpenConsoleRequest has the credentials for the page that redeems the code.
  *
  * @generated from message aether.admin.v1.OpenConsoleRequest
  */
 export type OpenConsoleRequest = Message<"aether.admin.v1.OpenConsoleRequest"> & {
   /**
-   * Credentials: of an operator, and of the user that the page chats as. One may be
-   * empty. They are kept sealed, in memory, until the code is used or expires.
+   * The credentials of an operator and of the user that the page chats as. One may be empty. The
+   * gateway keeps them encrypted in memory until the code is used or expires.
    *
    * @generated from field: string operator_credential = 1;
    */
@@ -279,7 +278,7 @@ export const OpenConsoleRequestSchema: GenMessage<OpenConsoleRequest> = /*@__PUR
  */
 export type OpenConsoleResponse = Message<"aether.admin.v1.OpenConsoleResponse"> & {
   /**
-   * Belongs into the fragment of the console's address, as "code"; it is good once.
+   * A single-use code. Put it in the fragment of the console's URL, as "code".
    *
    * @generated from field: string code = 1;
    */
@@ -291,7 +290,7 @@ export type OpenConsoleResponse = Message<"aether.admin.v1.OpenConsoleResponse">
   expiresAt: bigint;
 
   /**
-   * Where the gateway that answers listens for HTTP, and whether with TLS.
+   * The HTTP address of the responding gateway, and whether it uses TLS.
    *
    * @generated from field: string http_addr = 3;
    */

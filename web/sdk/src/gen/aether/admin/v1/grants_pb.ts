@@ -26,21 +26,21 @@ export type Grant = Message<"aether.admin.v1.Grant"> & {
   grantId: string;
 
   /**
-   * The first grant of the chain: its own id if it is that.
+   * The first grant of the delegation chain; the grant's own id if it is the first.
    *
    * @generated from field: string root_grant_id = 2;
    */
   rootGrantId: string;
 
   /**
-   * Empty for the first.
+   * Empty for the first grant of a chain.
    *
    * @generated from field: string parent_grant_id = 3;
    */
   parentGrantId: string;
 
   /**
-   * For whom it lets act: a kind and an identity, or the id of a user.
+   * The subject: a kind, and an identity or user id.
    *
    * @generated from field: string subject_type = 4;
    */
@@ -52,7 +52,7 @@ export type Grant = Message<"aether.admin.v1.Grant"> & {
   subjectId: string;
 
   /**
-   * Who may act. Empty for a task that nobody does yet.
+   * The delegate. Empty for a task that has no worker yet.
    *
    * @generated from field: string delegate_type = 6;
    */
@@ -71,7 +71,7 @@ export type Grant = Message<"aether.admin.v1.Grant"> & {
   issuedBy: string;
 
   /**
-   * Empty: bound to nothing but the delegate.
+   * Empty if the grant is bound only to the delegate.
    *
    * @generated from field: string audience_type = 9;
    */
@@ -88,21 +88,21 @@ export type Grant = Message<"aether.admin.v1.Grant"> & {
   validWhileAudienceActive: boolean;
 
   /**
-   * `*` is all that the subject reaches.
+   * `*` means all workspaces that the subject can access.
    *
    * @generated from field: repeated string workspace_scope = 12;
    */
   workspaceScope: string[];
 
   /**
-   * Patterns of addresses; none: all.
+   * Address patterns; empty means all.
    *
    * @generated from field: repeated string addresses = 13;
    */
   addresses: string[];
 
   /**
-   * None: all.
+   * Empty means all.
    *
    * @generated from field: repeated string operation_scope = 14;
    */
@@ -116,7 +116,7 @@ export type Grant = Message<"aether.admin.v1.Grant"> & {
   maxAccessLevel: number;
 
   /**
-   * How often it may be passed on.
+   * The number of further delegations allowed.
    *
    * @generated from field: int32 remaining_hops = 16;
    */
@@ -173,7 +173,7 @@ export const GrantSchema: GenMessage<Grant> = /*@__PURE__*/
   messageDesc(file_aether_admin_v1_grants, 0);
 
 /**
- * ListGrantsRequest chooses grants; empty fields choose all.
+ * ListGrantsRequest selects grants; empty fields match all.
  *
  * @generated from message aether.admin.v1.ListGrantsRequest
  */
@@ -193,7 +193,7 @@ export type ListGrantsRequest = Message<"aether.admin.v1.ListGrantsRequest"> & {
   delegateId: string;
 
   /**
-   * Also those that were revoked or have expired.
+   * Include revoked and expired grants.
    *
    * @generated from field: bool include_ended = 3;
    */
@@ -244,7 +244,7 @@ export const ListGrantsResponseSchema: GenMessage<ListGrantsResponse> = /*@__PUR
   messageDesc(file_aether_admin_v1_grants, 2);
 
 /**
- * RevokeGrantRequest ends a grant and all that derive from it.
+ * RevokeGrantRequest revokes a grant and all grants derived from it.
  *
  * @generated from message aether.admin.v1.RevokeGrantRequest
  */
@@ -255,7 +255,7 @@ export type RevokeGrantRequest = Message<"aether.admin.v1.RevokeGrantRequest"> &
   grantId: string;
 
   /**
-   * For those who are told.
+   * The reason, which the affected clients receive.
    *
    * @generated from field: string reason = 2;
    */
@@ -270,7 +270,7 @@ export const RevokeGrantRequestSchema: GenMessage<RevokeGrantRequest> = /*@__PUR
   messageDesc(file_aether_admin_v1_grants, 3);
 
 /**
- * RevokeGrantResponse is the grant as it is now.
+ * RevokeGrantResponse is the revoked grant.
  *
  * @generated from message aether.admin.v1.RevokeGrantResponse
  */
@@ -281,7 +281,7 @@ export type RevokeGrantResponse = Message<"aether.admin.v1.RevokeGrantResponse">
   grant?: Grant | undefined;
 
   /**
-   * How many grants held until now, this one and those that derive from it.
+   * The number of grants revoked, including derived grants.
    *
    * @generated from field: int32 revoked = 2;
    */
@@ -296,15 +296,14 @@ export const RevokeGrantResponseSchema: GenMessage<RevokeGrantResponse> = /*@__P
   messageDesc(file_aether_admin_v1_grants, 4);
 
 /**
- * IssueGrantRequest makes a grant for a subject that need not be connected.
+ * IssueGrantRequest issues a grant for a subject, which may be offline.
  *
  * @generated from message aether.admin.v1.IssueGrantRequest
  */
 export type IssueGrantRequest = Message<"aether.admin.v1.IssueGrantRequest"> & {
   /**
-   * Of the grant count: the subject, the audience (or else the delegate), the
-   * scopes, max_access_level, remaining_hops, expires_at, renewable_until and
-   * reason.
+   * The gateway reads these fields: the subject, the audience (or else the delegate), the scopes,
+   * max_access_level, remaining_hops, expires_at, renewable_until and reason.
    *
    * @generated from field: aether.admin.v1.Grant grant = 1;
    */
@@ -319,7 +318,7 @@ export const IssueGrantRequestSchema: GenMessage<IssueGrantRequest> = /*@__PURE_
   messageDesc(file_aether_admin_v1_grants, 5);
 
 /**
- * IssueGrantResponse is the grant as it was made.
+ * IssueGrantResponse is the new grant.
  *
  * @generated from message aether.admin.v1.IssueGrantResponse
  */

@@ -2,7 +2,7 @@
 // @generated from file aether/admin/v1/implementations.proto (package aether.admin.v1, syntax proto3)
 /* eslint-disable */
 
-// Which implementations can be started, and how.
+// The registry of implementations for on-demand launch.
 
 import type { GenFile, GenMessage } from "@bufbuild/protobuf/codegenv2";
 import { fileDesc, messageDesc } from "@bufbuild/protobuf/codegenv2";
@@ -15,8 +15,7 @@ export const file_aether_admin_v1_implementations: GenFile = /*@__PURE__*/
   fileDesc("CiVhZXRoZXIvYWRtaW4vdjEvaW1wbGVtZW50YXRpb25zLnByb3RvEg9hZXRoZXIuYWRtaW4udjEiiAIKDkltcGxlbWVudGF0aW9uEhYKDmltcGxlbWVudGF0aW9uGAEgASgJEhEKCXdvcmtzcGFjZRgCIAEoCRIPCgdwcm9maWxlGAMgASgJEkgKDWxhdW5jaF9wYXJhbXMYBCADKAsyMS5hZXRoZXIuYWRtaW4udjEuSW1wbGVtZW50YXRpb24uTGF1bmNoUGFyYW1zRW50cnkSEwoLb3ZlcnJpZGFibGUYBSADKAkSEgoKY3JlYXRlZF9ieRgGIAEoCRISCgpjcmVhdGVkX2F0GAcgASgDGjMKEUxhdW5jaFBhcmFtc0VudHJ5EgsKA2tleRgBIAEoCRINCgV2YWx1ZRgCIAEoCToCOAEiWAodUmVnaXN0ZXJJbXBsZW1lbnRhdGlvblJlcXVlc3QSNwoOaW1wbGVtZW50YXRpb24YASABKAsyHy5hZXRoZXIuYWRtaW4udjEuSW1wbGVtZW50YXRpb24iWQoeUmVnaXN0ZXJJbXBsZW1lbnRhdGlvblJlc3BvbnNlEjcKDmltcGxlbWVudGF0aW9uGAEgASgLMh8uYWV0aGVyLmFkbWluLnYxLkltcGxlbWVudGF0aW9uIkMKGkxpc3RJbXBsZW1lbnRhdGlvbnNSZXF1ZXN0EhEKCXBhZ2Vfc2l6ZRgBIAEoBRISCgpwYWdlX3Rva2VuGAIgASgJInAKG0xpc3RJbXBsZW1lbnRhdGlvbnNSZXNwb25zZRI4Cg9pbXBsZW1lbnRhdGlvbnMYASADKAsyHy5hZXRoZXIuYWRtaW4udjEuSW1wbGVtZW50YXRpb24SFwoPbmV4dF9wYWdlX3Rva2VuGAIgASgJIkgKG1JlbW92ZUltcGxlbWVudGF0aW9uUmVxdWVzdBIWCg5pbXBsZW1lbnRhdGlvbhgBIAEoCRIRCgl3b3Jrc3BhY2UYAiABKAkiVwocUmVtb3ZlSW1wbGVtZW50YXRpb25SZXNwb25zZRI3Cg5pbXBsZW1lbnRhdGlvbhgBIAEoCzIfLmFldGhlci5hZG1pbi52MS5JbXBsZW1lbnRhdGlvbkI/Wj1naXRodWIuY29tL2FldGhlci1nYXRld2F5L2dhdGV3YXkvZ2VuL2FldGhlci9hZG1pbi92MTthZG1pbnYxYgZwcm90bzM");
 
 /**
- * Implementation says how an implementation is started: by an orchestrator that
- * announces its profile.
+ * Implementation is a registry entry. An orchestrator that announces its profile launches it.
  *
  * @generated from message aether.admin.v1.Implementation
  */
@@ -39,15 +38,15 @@ export type Implementation = Message<"aether.admin.v1.Implementation"> & {
   profile: string;
 
   /**
-   * What the orchestrator is given. Those that are secrets by their name are hidden
-   * in a list.
+   * The parameters that the orchestrator receives. Lists hide parameters whose names indicate a
+   * secret.
    *
    * @generated from field: map<string, string> launch_params = 4;
    */
   launchParams: { [key: string]: string };
 
   /**
-   * The launch parameters that who asks for a start may set otherwise.
+   * The launch parameters that a task's creator may override.
    *
    * @generated from field: repeated string overridable = 5;
    */
@@ -72,8 +71,7 @@ export const ImplementationSchema: GenMessage<Implementation> = /*@__PURE__*/
   messageDesc(file_aether_admin_v1_implementations, 0);
 
 /**
- * RegisterImplementationRequest says what to register; created_by and created_at are
- * ignored.
+ * RegisterImplementationRequest has the entry to register; created_by and created_at are ignored.
  *
  * @generated from message aether.admin.v1.RegisterImplementationRequest
  */
@@ -92,7 +90,7 @@ export const RegisterImplementationRequestSchema: GenMessage<RegisterImplementat
   messageDesc(file_aether_admin_v1_implementations, 1);
 
 /**
- * RegisterImplementationResponse is what is registered.
+ * RegisterImplementationResponse is the stored entry.
  *
  * @generated from message aether.admin.v1.RegisterImplementationResponse
  */
@@ -185,7 +183,7 @@ export const RemoveImplementationRequestSchema: GenMessage<RemoveImplementationR
   messageDesc(file_aether_admin_v1_implementations, 5);
 
 /**
- * RemoveImplementationResponse is what was removed.
+ * RemoveImplementationResponse is the removed entry.
  *
  * @generated from message aether.admin.v1.RemoveImplementationResponse
  */
