@@ -6,11 +6,14 @@ import (
 	"time"
 
 	"github.com/rabbitmq/rabbitmq-stream-go-client/pkg/stream"
+
+	"github.com/aether-gateway/gateway/internal/testtier"
 )
 
 // A cluster loses the node that leads a stream: another one leads, what was
 // stored is there, and the lost node comes back as a replica.
 func TestRabbitCluster(t *testing.T) {
+	testtier.OnlyLong(t, "test/e2e.TestLeaderKilled")
 	t.Parallel()
 	began := time.Now()
 	c := NewRabbitCluster(t, nil)
@@ -64,6 +67,7 @@ func TestRabbitCluster(t *testing.T) {
 }
 
 func TestRabbitClusterAdvertises(t *testing.T) {
+	testtier.OnlyLong(t, "make chaos with three nodes")
 	t.Parallel()
 	c := &RabbitCluster{nodes: []*Broker{{advertisedPort: 1}, {advertisedPort: 2}}}
 	const want = "rabbitmq-stream://guest:guest@127.0.0.1:1/%2f,rabbitmq-stream://guest:guest@127.0.0.1:2/%2f"

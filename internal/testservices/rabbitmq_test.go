@@ -85,6 +85,7 @@ func TestVirtualHostsAreSeparate(t *testing.T) {
 }
 
 func TestBrokerFaults(t *testing.T) {
+	testtier.OnlyLong(t, "internal/streams/rabbitmq.TestBrokerFaults")
 	t.Parallel()
 	b := NewBroker(t)
 	publish(t, b, "kept")

@@ -38,6 +38,15 @@ func Parallel(n int) {
 // Long reports whether tests run at full size (AETHER_TEST_LONG=1).
 func Long() bool { return os.Getenv(longVariable) != "" }
 
+// OnlyLong skips a test outside the long tier. Call it in a slow test whose
+// behaviour another test covers; coveredBy names that test.
+func OnlyLong(tb testing.TB, coveredBy string) {
+	tb.Helper()
+	if !Long() {
+		tb.Skipf("only in the long tier; see %s", coveredBy)
+	}
+}
+
 // Size returns long if tests run at full size, and normal otherwise.
 func Size[T any](normal, long T) T {
 	if Long() {
