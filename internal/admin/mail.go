@@ -24,6 +24,9 @@ func mailAddress(text string) (address.Address, error) {
 	if err != nil {
 		return a, status.Errorf(codes.InvalidArgument, "the address: %v", err)
 	}
+	if a.Prefix() == address.PrefixTaskBroadcast {
+		return a, status.Errorf(codes.InvalidArgument, "%s is a worker pool: `gateway pools list` counts its backlog, and `gateway pools delete` drops it", a)
+	}
 	if a.Prefix().Mode() != address.Exclusive {
 		return a, status.Errorf(codes.InvalidArgument, "%s has no backlog: only addresses with a single consumer do (ag, tu, ta, us, sv, br, event)", a)
 	}
