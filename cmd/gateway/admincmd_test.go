@@ -201,7 +201,7 @@ func TestOperatorCommands(t *testing.T) {
 			t.Errorf("%s did not clear the override", flag)
 		}
 	}
-	failing(t, 1, "the user is unknown in this workspace", "workspace", "members", "team", "--unrule", "nobody", "--data-dir", dir)
+	failing(t, 1, "the user is unknown in this workspace", "workspace", "members", "team", "--unrule", "unknown-user", "--data-dir", dir)
 	failing(t, 2, `invisible character, which is not allowed: "te\u200bam"`, "workspace", "create", "te\u200bam", "--data-dir", dir)
 	// Keys that are good in it alone go with it; of others it is warned.
 	createKey := func(name string, workspaces ...string) {

@@ -226,7 +226,7 @@ func TestCredentialProblems(t *testing.T) {
 		"no certificate":        {[]string{"AETHER_TLS_CERT_FILE=" + key, "AETHER_TLS_KEY_FILE=" + key}, "tls.cert_file"},
 		"clients without TLS":   {[]string{"AETHER_TLS_CLIENT_CA=" + key}, "tls.client_ca"},
 		"entries without CA":    {[]string{"AETHER_AUTH_CERTIFICATES=[{dns: d, kind: agent, workspaces: [w], impl: i, spec: s}]"}, "needs tls.client_ca"},
-		"entry of nobody":       {[]string{"AETHER_AUTH_CERTIFICATES=[{dns: d, kind: agent}]"}, "entry 1: the token's claims do not form a valid identity"},
+		"invalid identity":      {[]string{"AETHER_AUTH_CERTIFICATES=[{dns: d, kind: agent}]"}, "entry 1: the token's claims do not form a valid identity"},
 		"entry without a name":  {[]string{"AETHER_AUTH_CERTIFICATES=[{kind: agent}]"}, "one of subject, dns, uri and email"},
 		"entry, unknown field":  {[]string{"AETHER_AUTH_CERTIFICATES=[{dsn: d}]"}, "did you mean dns?"},
 		"issuer without a URL":  {[]string{"AETHER_AUTH_JWKS_ISSUER=i"}, "needs auth.jwks_url"},

@@ -14,9 +14,9 @@ import (
 const fetchTimeout = 10 * time.Second
 
 var (
-	errGone       = errors.New("router: the log no longer has the message")
-	errReaderIdle = errors.New("router: the log returned no entries")
-	errNobodyLeft = errors.New("router: the entries that lagging consumers need were removed")
+	errGone        = errors.New("router: the log no longer has the message")
+	errReaderIdle  = errors.New("router: the log returned no entries")
+	errReadersGone = errors.New("router: the entries that lagging consumers need were removed")
 )
 
 // neverStored reports whether a live delivery that has no position will have

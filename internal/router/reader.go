@@ -184,7 +184,7 @@ func (r *reader) read(ctx context.Context, p *pass) error {
 	go func() {
 		some, err := r.checkLost(ctx, p)
 		if err == nil && !some {
-			err = errNobodyLeft
+			err = errReadersGone
 		}
 		looked <- err
 	}()
@@ -209,7 +209,7 @@ func (r *reader) read(ctx context.Context, p *pass) error {
 		defer func() { _ = c.Close() }()
 	}
 	switch {
-	case errors.Is(lookErr, errNobodyLeft):
+	case errors.Is(lookErr, errReadersGone):
 		close(left)
 		return nil
 	case lookErr != nil || err != nil:
