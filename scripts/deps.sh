@@ -25,8 +25,8 @@ look() {
 	command -v protoc >/dev/null || packages="$packages protobuf-compiler"
 	[ -x /usr/bin/grpc_python_plugin ] || packages="$packages protobuf-compiler-grpc"
 	/usr/bin/python3 -c "import grpc" 2>/dev/null || packages="$packages python3-grpcio"
-	# What people look at pages with.
-	command -v chromium >/dev/null || packages="$packages chromium"
+	# Chromium without its user interface, which takes most of the time of a new browser context.
+	command -v chromium-headless-shell >/dev/null || packages="$packages chromium-headless-shell"
 }
 
 refuse() {

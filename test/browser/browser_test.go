@@ -57,10 +57,9 @@ func TestScenarios(t *testing.T) {
 	t.Cleanup(alone.finish)
 	t.Cleanup(c.stage.clear)
 	t.Cleanup(demo.finish)
-	for _, g := range []*gateway{alone, demo} {
-		check(t, g.start())
-		close(g.begun)
-	}
+	check(t, alone.start())
+	close(alone.begun)
+	close(demo.begun) // its scenario starts it
 	lines := scenarios(t, "CONTROL="+serve(c.handler()), "KNOWN="+known, "FOREIGN="+foreign)
 	// Meanwhile those that need one gateway only are under way. Who has chosen some of
 	// them, or takes pictures, may not need the others.

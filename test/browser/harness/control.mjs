@@ -39,6 +39,16 @@ export class Gateway {
     return this.#ask('start');
   }
 
+  /**
+   * Starts it and returns the sign-in link that it prints, as pages reach it. The link expires
+   * after five minutes, so a scenario cannot use that of an earlier start.
+   */
+  async startWithLink() {
+    await this.start();
+    const line = await this.log('console +http://\\S+#code=\\S+');
+    return `${await this.origin()}/${line.slice(line.indexOf('#'))}`;
+  }
+
   /** Ends it by SIGTERM. */
   stop() {
     return this.#ask('stop');

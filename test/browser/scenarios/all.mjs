@@ -1,5 +1,4 @@
-// All scenarios, in one process and one browser. The console's first link is good for a
-// few minutes after the gateway's start, so what uses it comes early.
+// All scenarios, in one process and one browser.
 
 import './harness.mjs';
 import './console.mjs';

@@ -24,16 +24,16 @@ scenario('console: signing in by a token', async ({ context, page }) => {
 });
 
 scenario('console: the first link signs in, once', async ({ context, page }) => {
-  const link = await alone.log('console +http://\\S+#code=\\S+');
-  const fragment = new URL(link.slice(link.indexOf('http'))).hash;
-  await page.goto(`${await alone.origin()}/${fragment}`);
+  await alone.stop();
+  const link = await alone.startWithLink();
+  await page.goto(link);
   const c = new Console(page);
   await c.view('live');
   assert.doesNotMatch(page.url(), /code/);
   await c.go('Chat');
   await c.chatSays(/^connected/);
   const second = await context.newPage();
-  await second.goto(`${await alone.origin()}/${fragment}`);
+  await second.goto(link);
   await second.getByTestId('signin').waitFor();
 });
 

@@ -6,8 +6,7 @@ import { Console } from '../harness/console.mjs';
 import { scenario } from '../harness/scenario.mjs';
 
 scenario('console: the link that the demo prints leads to a chat with its agent', { gateways: [demo] }, async ({ page }) => {
-  const link = await demo.log('console +http://\\S+#code=\\S+');
-  await page.goto(`${await demo.origin()}/${link.slice(link.indexOf('#'))}`);
+  await page.goto(await demo.startWithLink());
   const c = new Console(page, demo);
   await c.view('live');
   await c.go('Chat');
@@ -24,4 +23,5 @@ scenario('console: the link that the demo prints leads to a chat with its agent'
   const task = c.get('task').first();
   await task.waitFor();
   assert.match(await task.textContent(), /greeter/);
+  await demo.stop();
 });
