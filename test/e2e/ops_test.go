@@ -84,20 +84,35 @@ type footprint struct {
 	connections int
 }
 
+// steadyConnections is how many broker connections a gateway with the default
+// four partitions opens: a data and a lookup connection for each writer and tail.
+const steadyConnections = 4 * 2 * 2
+
 // footprint measures when nothing is on its way: a gateway with its sessions.
 func (f *faults) footprint(tb testing.TB) footprint {
 	tb.Helper()
 	return footprint{f.goroutines(tb), f.proxy.Count()}
 }
 
+// complete adds the lookup connections that were missing, each with its reader and
+// heartbeat goroutines. The stream client drops an idle lookup connection after
+// late heartbeats and does not replace it, so a measurement on a busy machine may
+// lack some that the next reconnect brings back.
+func (p footprint) complete() (goroutines, connections int) {
+	missing := max(steadyConnections-p.connections, 0)
+	return p.goroutines.lasting() + 2*missing, p.connections + missing
+}
+
 // awaitFootprint waits until the gateway is as small as it was. slack is how
 // many goroutines more there may be.
 func (f *faults) awaitFootprint(tb testing.TB, was footprint, slack int) {
 	tb.Helper()
+	goroutinesBefore, connectionsBefore := was.complete()
 	var now footprint
 	if !eventually(patience, func() bool {
 		now = f.footprint(tb)
-		return now.connections <= was.connections && now.goroutines.lasting() <= was.goroutines.lasting()+slack
+		goroutines, connections := now.complete()
+		return connections <= connectionsBefore && goroutines <= goroutinesBefore+slack
 	}) {
 		tb.Errorf("afterwards there are %d goroutines and %d connections to the broker, before there were %d and %d; more of\n%s",
 			now.goroutines.lasting(), now.connections, was.goroutines.lasting(), was.connections, now.goroutines.since(was.goroutines))
