@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/aether-gateway/gateway/internal/gateway/gatewaytest"
+	"github.com/aether-gateway/gateway/internal/testtier"
 )
 
 // pumps counts the goroutines of the process that send for a session.
@@ -20,7 +21,7 @@ func pumps() int {
 
 func noPumps(t *testing.T, when string) {
 	t.Helper()
-	for end := time.Now().Add(20 * time.Second); pumps() > 0; runtime.Gosched() {
+	for end := time.Now().Add(testtier.HangGuard); pumps() > 0; <-time.After(100 * time.Millisecond) {
 		if time.Now().After(end) {
 			t.Fatalf("%s: %d goroutines send", when, pumps())
 		}

@@ -327,7 +327,7 @@ func TestReconnectsLeaveNothing(t *testing.T) {
 		deadline := time.Now().Add(limit)
 		least := runtime.NumGoroutine()
 		for proxy.Count() > 0 && time.Now().Before(deadline) {
-			runtime.Gosched()
+			<-time.After(pollInterval)
 		}
 		if n := proxy.Count(); n > 0 {
 			t.Errorf("%d connections", n)
@@ -341,7 +341,7 @@ func TestReconnectsLeaveNothing(t *testing.T) {
 		entries.wait(t, 10)
 		// The proxy may still be ending those of the round before.
 		for end := time.Now().Add(limit); proxy.Count() > 4 && time.Now().Before(end); {
-			runtime.Gosched()
+			<-time.After(pollInterval)
 		}
 		if n := proxy.Count(); n > 4 {
 			t.Errorf("%d connections for a producer and a consumer", n)
@@ -355,7 +355,7 @@ func TestReconnectsLeaveNothing(t *testing.T) {
 	deadline := time.Now().Add(limit)
 	after := settled()
 	for after > before && time.Now().Before(deadline) {
-		runtime.Gosched()
+		<-time.After(pollInterval)
 		after = settled()
 	}
 	if after > before {

@@ -8,6 +8,7 @@ import (
 	"log/slog"
 	"os"
 	"runtime"
+	"slices"
 	"sync"
 	"sync/atomic"
 	"testing"
@@ -34,6 +35,9 @@ func TestMain(m *testing.M) {
 
 // limit is how long a test waits for something that must come.
 const limit = testtier.HangGuard
+
+// pollInterval is the pause between two looks at a count that has no event.
+const pollInterval = 10 * time.Millisecond
 
 var streamNames atomic.Int64
 
@@ -80,7 +84,7 @@ func settle(t testing.TB) {
 		case <-timeout:
 			t.Errorf("%d calls into the library do not end", len(calls))
 			return
-		case <-time.After(10 * time.Millisecond):
+		case <-time.After(10 * pollInterval): // each look stops all goroutines
 		}
 	}
 }
@@ -145,10 +149,10 @@ func (r *record[T]) wait(t testing.TB, n int) []T {
 	timeout := time.After(limit)
 	for {
 		r.mu.Lock()
-		list, changed := append([]T(nil), r.list...), r.changed
+		list, changed := r.list, r.changed // the list only grows
 		r.mu.Unlock()
 		if len(list) >= n {
-			return list
+			return slices.Clone(list)
 		}
 		select {
 		case <-changed:
