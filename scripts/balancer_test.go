@@ -16,6 +16,8 @@ import (
 	"google.golang.org/grpc/health"
 	healthpb "google.golang.org/grpc/health/grpc_health_v1"
 	"google.golang.org/grpc/metadata"
+
+	"github.com/aether-gateway/gateway/internal/testservices"
 )
 
 // Through the balancer one connection takes as many streams as at a gateway: it
@@ -24,7 +26,7 @@ import (
 func TestBalancerTakesManyStreams(t *testing.T) {
 	t.Parallel()
 	const streams = 200 // of the 1,024 that a gateway takes
-	port := freePorts(t, 4)
+	port := testservices.FreePortRange(t, 4)
 	at := func(i int) string { return fmt.Sprintf("127.0.0.1:%d", port+i) }
 	listen := func(addr string) net.Listener {
 		l, err := net.Listen("tcp", addr)

@@ -5,7 +5,6 @@ import (
 	"bytes"
 	"context"
 	"fmt"
-	"math/rand/v2"
 	"net"
 	"os"
 	"os/exec"
@@ -37,7 +36,7 @@ func newStack(t *testing.T, program string) *stack {
 	if err := os.Chmod(filepath.Dir(dir), 0o755); err != nil {
 		t.Fatal(err)
 	}
-	s := &stack{t: t, dir: dir, port: freePorts(t, stackPorts), program: program}
+	s := &stack{t: t, dir: dir, port: testservices.FreePortRange(t, stackPorts), program: program}
 	t.Cleanup(func() {
 		if out, err := s.run("down"); err != nil {
 			t.Errorf("down: %v\n%s", err, out)
@@ -51,27 +50,6 @@ func newStack(t *testing.T, program string) *stack {
 		}
 	})
 	return s
-}
-
-// freePorts finds so many ports in a row, below those that the kernel gives to
-// outgoing connections.
-func freePorts(t *testing.T, n int) int {
-	t.Helper()
-	for range 100 {
-		first := 10240 + rand.IntN(20000)
-		free := true
-		for port := first; port < first+n && free; port++ {
-			l, err := net.Listen("tcp4", fmt.Sprintf("127.0.0.1:%d", port))
-			if free = err == nil; free {
-				l.Close()
-			}
-		}
-		if free {
-			return first
-		}
-	}
-	t.Fatal("no free ports")
-	return 0
 }
 
 // environ is the environment of the script: no developer's settings.

@@ -10,51 +10,72 @@ import (
 	"testing"
 )
 
-var ports struct {
+// reservations keeps the sockets of [reserve] open until the process ends.
+var reservations struct {
 	sync.Mutex
-	given map[int]bool // never given twice by one test binary
+	held []net.Listener
 }
 
-// freePort finds a TCP port of 127.0.0.1 that nobody uses. It keeps out of the
-// range from which the kernel takes ports for outgoing connections: a client
-// that redials a server it has lost could otherwise be given the server's port
-// and, dialling itself, connect.
-func freePort() (int, error) {
+// reserve claims a port that nothing listens on. A port is unused for a while
+// before its server starts and between restarts, so the claim is a socket in the
+// abstract namespace: all test binaries on the machine see it, and it ends with
+// the process.
+func reserve(port int) bool {
+	claim, err := net.Listen("unix", fmt.Sprintf("@aether-test-port-%d", port))
+	if err != nil {
+		return false
+	}
+	l, err := net.Listen("tcp4", loopback(port))
+	if err != nil {
+		claim.Close()
+		return false
+	}
+	l.Close()
+	reservations.Lock()
+	defer reservations.Unlock()
+	reservations.held = append(reservations.held, claim)
+	return true
+}
+
+// freeRange reserves n consecutive TCP ports of 127.0.0.1 and returns the first.
+// It keeps out of the range from which the kernel takes ports for outgoing
+// connections: a client that redials a server it has lost could otherwise be
+// given the server's port and, dialling itself, connect.
+func freeRange(n int) (int, error) {
 	low, high := 10240, ephemeralStart()
 	if high-low < 2000 {
 		low, high = 40000, 60000 // an unusual kernel setting: any range will do
 	}
-	ports.Lock()
-	defer ports.Unlock()
-	if ports.given == nil {
-		ports.given = make(map[int]bool)
-	}
 	for range 1000 {
-		port := low + rand.IntN(high-low)
-		if ports.given[port] {
-			continue
+		first, reserved := low+rand.IntN(high-low-n), 0
+		for reserved < n && reserve(first+reserved) {
+			reserved++
 		}
-		l, err := net.Listen("tcp4", loopback(port))
-		if err != nil {
-			continue
+		if reserved == n {
+			return first, nil
 		}
-		l.Close()
-		ports.given[port] = true
-		return port, nil
 	}
-	return 0, fmt.Errorf("no free port between %d and %d", low, high)
+	return 0, fmt.Errorf("no %d consecutive free ports between %d and %d", n, low, high)
 }
 
-// FreePort returns a TCP port of 127.0.0.1 that nobody uses and that no other
-// call is given, for a program of the test that has to come back on the same
-// port.
+func freePort() (int, error) { return freeRange(1) }
+
+// FreePort returns a TCP port of 127.0.0.1 that is unused and that no other call
+// in any running test binary is given, for a program of the test that has to
+// come back on the same port.
 func FreePort(tb testing.TB) int {
 	tb.Helper()
-	port, err := freePort()
+	return FreePortRange(tb, 1)
+}
+
+// FreePortRange is [FreePort] for n consecutive ports. It returns the first.
+func FreePortRange(tb testing.TB, n int) int {
+	tb.Helper()
+	first, err := freeRange(n)
 	if err != nil {
 		tb.Fatalf("testservices: %v", err)
 	}
-	return port
+	return first
 }
 
 // freePorts calls freePort for each of its arguments.
