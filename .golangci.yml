@@ -85,6 +85,7 @@ linters:
             - "**/internal/address/*.go"
             - "**/internal/subject/*.go"
             - "**/internal/envelope/*.go"
+            - "**/internal/bufpool/*.go"
             - "**/internal/diagnostic/*.go"
             - "**/internal/wireerr/*.go"
             - "**/internal/version/*.go"
@@ -460,6 +461,7 @@ linters:
           list-mode: lax
           files: ["**/internal/server/**", "!$test"]
           allow:
+            - github.com/aether-gateway/gateway/internal/bufpool
             - github.com/aether-gateway/gateway/internal/acl
             - github.com/aether-gateway/gateway/internal/address
             - github.com/aether-gateway/gateway/internal/auth
@@ -482,6 +484,7 @@ linters:
           allow:
             - github.com/aether-gateway/gateway/client
             - github.com/aether-gateway/gateway/gen
+            - github.com/aether-gateway/gateway/internal/bufpool
             - github.com/aether-gateway/gateway/internal/diagnostic
           deny:
             - pkg: github.com/aether-gateway/gateway

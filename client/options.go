@@ -14,6 +14,9 @@ import (
 	"google.golang.org/grpc"
 	"google.golang.org/grpc/credentials"
 	"google.golang.org/grpc/credentials/insecure"
+	"google.golang.org/grpc/experimental"
+
+	"github.com/aether-gateway/gateway/internal/bufpool"
 )
 
 // The defaults of Options.
@@ -266,7 +269,8 @@ func (o *Options) dialOptions(addr string) []grpc.DialOption {
 		grpc.WithTransportCredentials(Transport(addr, o.TLS, o.AllowPlaintext)),
 		grpc.WithUserAgent("aether-go"),
 		grpc.WithDisableServiceConfig(),
-		grpc.WithDefaultCallOptions(grpc.MaxCallRecvMsgSize(maxFrame), grpc.MaxCallSendMsgSize(maxFrame)),
+		grpc.WithDefaultCallOptions(grpc.MaxCallRecvMsgSize(maxFrame), grpc.MaxCallSendMsgSize(maxFrame), grpc.ForceCodecV2(codec{})),
+		experimental.WithBufferPool(bufpool.Frames),
 	}
 	return append(own, o.DialOptions...)
 }

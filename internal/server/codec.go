@@ -1,12 +1,12 @@
 package server
 
 import (
-	"sync"
-
 	"google.golang.org/grpc/encoding"
 	"google.golang.org/grpc/encoding/proto"
 	"google.golang.org/grpc/mem"
 	"google.golang.org/protobuf/encoding/protowire"
+
+	"github.com/aether-gateway/gateway/internal/bufpool"
 )
 
 // frame is a message that is encoded already, or, if batch is not nil, several
@@ -47,19 +47,9 @@ func (f *frame) appendTo(dst []byte) []byte {
 // leaves everything else to protobuf. To clients it is protobuf.
 type codec struct {
 	proto encoding.CodecV2
-	small *smallPool
-	large mem.BufferPool
 }
 
-func newCodec() codec {
-	return codec{
-		proto: encoding.GetCodecV2(proto.Name), small: newSmallPool(),
-		// Of a client that does not read, two or three frames stay here as
-		// long as its stream lasts. The default pool gives a frame of 33 KiB a
-		// buffer of a whole MiB.
-		large: mem.NewTieredBufferPool(4<<10, 8<<10, 16<<10, 24<<10, 36<<10, 64<<10, 128<<10, 256<<10, 512<<10, 1<<20),
-	}
-}
+func newCodec() codec { return codec{proto: encoding.GetCodecV2(proto.Name)} }
 
 func (c codec) Name() string { return proto.Name }
 
@@ -71,14 +61,9 @@ func (c codec) Marshal(v any) (mem.BufferSlice, error) {
 	if !ok {
 		return c.proto.Marshal(v)
 	}
-	size := f.size()
-	var pool mem.BufferPool = c.small
-	if size > smallBuffer {
-		pool = c.large
-	}
-	buf := pool.Get(size)
+	buf := bufpool.Frames.Get(f.size())
 	f.appendTo((*buf)[:0])
-	return mem.BufferSlice{mem.NewBuffer(buf, pool)}, nil
+	return mem.BufferSlice{mem.NewBuffer(buf, bufpool.Frames)}, nil
 }
 
 func (c codec) Unmarshal(data mem.BufferSlice, v any) error {
@@ -94,7 +79,7 @@ func (c codec) Unmarshal(data mem.BufferSlice, v any) error {
 		in.take(data[0])
 		return nil
 	}
-	in.take(data.MaterializeToBuffer(c.large))
+	in.take(data.MaterializeToBuffer(bufpool.Frames))
 	return nil
 }
 
@@ -102,30 +87,4 @@ func (c codec) Unmarshal(data mem.BufferSlice, v any) error {
 // keeps nothing of data.
 type decoder interface {
 	decode(data mem.BufferSlice) error
-}
-
-// smallBuffer holds most frames. The default pool's next size is 4 KiB, which
-// it clears for each of them.
-const smallBuffer = 1280
-
-type smallPool struct{ pool sync.Pool }
-
-var _ mem.BufferPool = (*smallPool)(nil)
-
-func newSmallPool() *smallPool {
-	return &smallPool{sync.Pool{New: func() any {
-		b := make([]byte, smallBuffer)
-		return &b
-	}}}
-}
-
-func (p *smallPool) Get(length int) *[]byte {
-	b := p.pool.Get().(*[]byte)
-	*b = (*b)[:length]
-	return b
-}
-
-func (p *smallPool) Put(b *[]byte) {
-	*b = (*b)[:cap(*b)]
-	p.pool.Put(b)
 }

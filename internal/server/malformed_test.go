@@ -7,6 +7,7 @@ import (
 	"google.golang.org/grpc/mem"
 	"google.golang.org/protobuf/encoding/protowire"
 
+	"github.com/aether-gateway/gateway/internal/bufpool"
 	"github.com/aether-gateway/gateway/internal/session"
 )
 
@@ -57,7 +58,7 @@ func TestMalformed(t *testing.T) {
 func TestFrame(t *testing.T) {
 	t.Parallel()
 	c := newCodec()
-	for _, size := range []int{0, 1, smallBuffer, smallBuffer + 1, 1 << 20} {
+	for _, size := range []int{0, 1, bufpool.MinSize, bufpool.MinSize + 1, 1 << 20} {
 		b := make([]byte, size)
 		for i := range b {
 			b[i] = byte(i)

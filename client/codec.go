@@ -1,0 +1,40 @@
+package client
+
+import (
+	"fmt"
+
+	"google.golang.org/grpc/mem"
+	"google.golang.org/protobuf/proto"
+
+	"github.com/aether-gateway/gateway/internal/bufpool"
+)
+
+// codec is the protobuf codec of gRPC with the buffers of [bufpool].
+type codec struct{}
+
+func (codec) Name() string { return "proto" }
+
+func (codec) Marshal(v any) (mem.BufferSlice, error) {
+	m, ok := v.(proto.Message)
+	if !ok {
+		return nil, fmt.Errorf("client: cannot encode a %T", v)
+	}
+	buf := bufpool.Frames.Get(proto.Size(m))
+	encoded, err := proto.MarshalOptions{UseCachedSize: true}.MarshalAppend((*buf)[:0], m)
+	if err != nil {
+		bufpool.Frames.Put(buf)
+		return nil, err
+	}
+	*buf = encoded
+	return mem.BufferSlice{mem.NewBuffer(buf, bufpool.Frames)}, nil
+}
+
+func (codec) Unmarshal(data mem.BufferSlice, v any) error {
+	m, ok := v.(proto.Message)
+	if !ok {
+		return fmt.Errorf("client: cannot decode into a %T", v)
+	}
+	buf := data.MaterializeToBuffer(bufpool.Frames)
+	defer buf.Free()
+	return proto.Unmarshal(buf.ReadOnlyData(), m)
+}
