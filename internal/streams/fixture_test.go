@@ -125,6 +125,7 @@ func setupOn(t *testing.T, m *streamstest.Memory, change func(*streams.WriterOpt
 	o := streams.WriterOptions[send]{
 		Driver: f.recorder, Name: "writer", Clock: f.clock, Timeout: timeout,
 		Follows: follows, FollowsKey: senderOf,
+		PaceEnvelopes: 1, // the tests form their entries while a fixed pace holds them back
 		Settled: func(items []send, outcome streams.Outcome) {
 			f.mu.Lock()
 			defer f.mu.Unlock()

@@ -154,20 +154,20 @@ func (w *Writer[T]) send(s *session, p Producer) {
 	timer := w.o.Clock.NewTimer(w.o.Pace)
 	timer.Stop()
 	defer timer.Stop()
-	var last time.Time // when the last new entry went
+	pace := pacer{most: w.o.Pace, busy: w.o.PaceEnvelopes}
 	for {
-		id, data, wait, idle := w.next(s, &last)
+		id, data, due, idle := w.next(s, &pace)
 		switch {
 		case id != 0:
 			// No lock is held: Send may block until a confirm is taken.
 			if p.Send(id, data) != nil {
 				return
 			}
-		case wait > 0:
-			timer.ResetAt(last.Add(w.o.Pace))
+		case !due.IsZero():
+			timer.ResetAt(due)
 			select {
 			case <-timer.C():
-			case <-s.wake: // the entry may be full
+			case <-s.wake: // the entry may be full, or the last one confirmed
 			case <-s.stop:
 				return
 			}
@@ -201,36 +201,37 @@ func (w *Writer[T]) lingers() bool {
 	return false
 }
 
-// next returns the entry to be sent now; or how long to wait for the pace; or
+// next returns the entry to be sent now; or when the pace allows it; or
 // neither, when the sender has to sleep until it is woken; idle says that it
 // does so because there is nothing to send.
-func (w *Writer[T]) next(s *session, last *time.Time) (id uint64, data []byte, wait time.Duration, idle bool) {
+func (w *Writer[T]) next(s *session, pace *pacer) (id uint64, data []byte, due time.Time, idle bool) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	if w.session != s {
-		return 0, nil, 0, false // over; stop is closed or about to be
+		return 0, nil, time.Time{}, false // over; stop is closed or about to be
 	}
 	for _, b := range w.suffix {
 		if b.id > s.sent {
 			w.void(b)
 			b.sentAt = w.o.Clock.Now()
 			s.sent = b.id
-			return b.id, b.data, 0, false
+			return b.id, b.data, time.Time{}, false
 		}
 	}
 	if len(w.pending) == 0 {
 		w.wantItem = true
-		return 0, nil, 0, true
+		return 0, nil, time.Time{}, true
 	}
 	if len(w.suffix) >= w.o.MaxUnconfirmed {
 		w.wantRoom = true
-		return 0, nil, 0, false
+		return 0, nil, time.Time{}, false
 	}
 	now := w.o.Clock.Now()
 	// The pace makes entries fuller. One that has another behind it cannot
 	// become so: it does not wait.
-	if wait := last.Add(w.o.Pace).Sub(now); wait > 0 && len(w.pending) == 1 {
-		return 0, nil, wait, false
+	if due := pace.due(len(w.suffix) > 0); due.After(now) && len(w.pending) == 1 {
+		w.wantRoom = len(w.suffix) > 0
+		return 0, nil, due, false
 	}
 	b := w.pending[0]
 	copy(w.pending, w.pending[1:])
@@ -240,8 +241,9 @@ func (w *Writer[T]) next(s *session, last *time.Time) (id uint64, data []byte, w
 	w.lastID++
 	b.id, b.sentAt = w.lastID, now
 	w.suffix = append(w.suffix, b)
-	s.sent, *last = b.id, now
-	return b.id, b.data, 0, false
+	s.sent = b.id
+	pace.sent(now, len(b.items))
+	return b.id, b.data, time.Time{}, false
 }
 
 // void empties the envelopes of a batch that is about to be sent and may not be

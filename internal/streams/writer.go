@@ -74,10 +74,13 @@ type WriterOptions[T any] struct {
 	Timeout time.Duration
 	// MaxUnconfirmed is how many entries may be on their way. Default 4.
 	MaxUnconfirmed int
-	// Pace is the least time between two entries, so that they become fuller:
-	// a broker charges for entries, not for envelopes. An entry after a pause
-	// waits for Linger only, and one that is full for nothing. Default 2 ms.
+	// Pace is the longest time that an entry waits after the one before it, to
+	// gather envelopes. The wait shrinks to zero under light load. A full entry
+	// never waits. Default 2 ms.
 	Pace time.Duration
+	// PaceEnvelopes is the number of envelopes in an entry from which the next
+	// entry waits for the whole of Pace. 1 fixes the pace. Default 20.
+	PaceEnvelopes int
 	// Linger is how long the first entry after a pause waits, so that what else
 	// its envelopes have set off, above all their live delivery, does not have
 	// to share the cores with a broker that has just been woken. On two cores a
@@ -178,6 +181,9 @@ func NewWriter[T any](o WriterOptions[T]) *Writer[T] {
 	}
 	if o.Pace <= 0 {
 		o.Pace = 2 * time.Millisecond
+	}
+	if o.PaceEnvelopes <= 0 {
+		o.PaceEnvelopes = 20
 	}
 	if o.Settled == nil {
 		o.Settled = func([]T, Outcome) {}
