@@ -100,6 +100,7 @@ func TestC8JoinsWithoutItsPump(t *testing.T) {
 		a.send("ag::w::i::other", fmt.Sprint(i), fmt.Sprint(i))
 		a.answer()
 	}
+	w.settled() // the tail has evicted the first entries from the cache
 	w.left("b")
 	b := w.agent("b", client(0))
 	w.worker("1", client(0))
