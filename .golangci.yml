@@ -302,6 +302,7 @@ linters:
           files: ["**/internal/delivery/**", "!$test"]
           allow:
             - github.com/aether-gateway/gateway/internal/delivery/
+            - github.com/aether-gateway/gateway/internal/bufpool
             - github.com/aether-gateway/gateway/internal/address
             - github.com/aether-gateway/gateway/internal/envelope
             - github.com/aether-gateway/gateway/gen

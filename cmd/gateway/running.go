@@ -134,7 +134,8 @@ func (g *running) start(ctx context.Context, b *backend, lis net.Listener, c *cr
 		AdmissionRate: int(cfg.Admission.Rate), InitTimeout: cfg.Session.InitTimeout, WriteTimeout: cfg.Session.WriteTimeout, HeartbeatInterval: cfg.Session.HeartbeatInterval,
 		KeepaliveTime: cfg.Session.KeepaliveTime, KeepaliveTimeout: cfg.Session.KeepaliveTimeout,
 		MaxUnacked: int(cfg.Session.MaxUnacked), MaxWindow: int(cfg.Session.MaxUnackedLimit), QueueBytes: int(cfg.Session.QueueBytes),
-		Reflection: cfg.GRPC.Reflection,
+		BufferBytes: int64(cfg.Session.BufferBytes),
+		Reflection:  cfg.GRPC.Reflection,
 	})
 	g.core.Store(core)
 	g.health.Unregister(logCheck)

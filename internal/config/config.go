@@ -119,6 +119,7 @@ type Config struct {
 		KeepaliveTime               time.Duration
 		KeepaliveTimeout            time.Duration
 		QueueBytes                  Size
+		BufferBytes                 Size
 	}
 
 	Runtime struct {

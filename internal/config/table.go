@@ -324,6 +324,12 @@ var table = []Key{
 		field: func(c *Config) any { return &c.Session.QueueBytes },
 	},
 	{
+		Name: "session.buffer_bytes", Type: TypeSize, Default: "256MiB", DevDefault: "8MiB", Min: 1 * mib, Max: 1 * tib,
+		Doc: "The memory budget for the buffers of all sessions. A session may queue a quarter of the free budget, up to " +
+			"`session.queue_bytes`, and always 32 KiB or one message. The rest of its backlog stays in the log.",
+		field: func(c *Config) any { return &c.Session.BufferBytes },
+	},
+	{
 		Name: "runtime.max_bytes", Type: TypeSize, Default: "1GiB", Min: 1 * mib, Max: 1 * tib,
 		Doc:   "The total memory for all buffers declared in `topics`. The gateway does not start if they need more.",
 		field: func(c *Config) any { return &c.Runtime.MaxBytes },

@@ -200,7 +200,8 @@ func (in *Inbox) Starve(position int64) {
 
 func (in *Inbox) starve() {
 	in.feeder = FedByNobody
-	in.held, in.heldSize = nil, 0
+	in.held = nil
+	in.addHeld(-in.heldSize)
 	if !in.box.closed && !in.hungry {
 		in.hungry = true
 		in.box.hungry = append(in.box.hungry, in)
@@ -363,12 +364,19 @@ func (in *Inbox) expect(seq, id uint64) {
 }
 
 func (in *Inbox) hold(raw []byte, seq, fence uint64) bool {
-	if len(in.held) >= maxHeld || in.heldSize+len(raw) > maxHeldBytes {
+	if len(in.held) >= maxHeld || in.heldSize+len(raw) > in.box.opts.Budget.allow(maxHeldBytes) {
 		return false
 	}
 	in.held = append(in.held, heldMessage{append([]byte(nil), raw...), seq, fence})
-	in.heldSize += len(raw)
+	in.addHeld(len(raw))
 	return true
+}
+
+// addHeld records a change in the bytes that wait for a fence.
+func (in *Inbox) addHeld(bytes int) {
+	in.heldSize += bytes
+	in.box.fenced += bytes
+	in.box.account()
 }
 
 // Holding reports whether messages wait for a fence.
@@ -390,7 +398,7 @@ func (in *Inbox) Unfence(seen uint64) bool {
 			kept = append(kept, h)
 			continue
 		}
-		in.heldSize -= len(h.envelope)
+		in.addHeld(-len(h.envelope))
 		var v envelope.View
 		if v.Parse(h.envelope) != nil {
 			continue

@@ -3,6 +3,8 @@ package delivery
 import (
 	"encoding/binary"
 	"sync"
+
+	"github.com/aether-gateway/gateway/internal/bufpool"
 )
 
 // chunkSize is what a lane allocates at once. A larger frame gets a chunk of
@@ -12,14 +14,16 @@ const chunkSize = 32 << 10
 // chunk holds frames one behind the other, each after its length in four
 // bytes.
 type chunk struct {
-	b []byte
-	r int // what has been read of b
+	b     []byte
+	r     int     // what has been read of b
+	large *[]byte // the buffer behind b, if it is from bufpool
 }
 
 var chunks = sync.Pool{New: func() any { return &chunk{b: make([]byte, 0, chunkSize)} }}
 
 func (c *chunk) release() {
-	if cap(c.b) != chunkSize {
+	if c.large != nil {
+		bufpool.Frames.Put(c.large)
 		return
 	}
 	c.b, c.r = c.b[:0], 0
@@ -29,9 +33,10 @@ func (c *chunk) release() {
 // lane is a first-in, first-out queue of encoded frames. The mailbox that
 // owns it locks and bounds it. Nothing is allocated per frame.
 type lane struct {
-	chain  queue[*chunk]
-	frames int
-	bytes  int
+	chain    queue[*chunk]
+	frames   int
+	bytes    int
+	capacity int // of the chunks in chain
 }
 
 // push makes room for a frame of size bytes and has write append it.
@@ -61,11 +66,13 @@ func (l *lane) room(size int) *chunk {
 	}
 	var c *chunk
 	if need > chunkSize {
-		c = &chunk{b: make([]byte, 0, need)}
+		large := bufpool.Frames.Get(need)
+		c = &chunk{b: (*large)[:0], large: large}
 	} else {
 		c = chunks.Get().(*chunk)
 	}
 	l.chain.push(c)
+	l.capacity += cap(c.b)
 	return c
 }
 
@@ -86,6 +93,7 @@ func (l *lane) pop(retired []*chunk) (frame []byte, _ []*chunk, ok bool) {
 		// cannot be written from the start again.
 		retired = append(retired, c)
 		l.chain.drop(1)
+		l.capacity -= cap(c.b)
 	}
 	return frame, retired, true
 }

@@ -26,6 +26,8 @@ type Options struct {
 	// QueueBytes is how much may wait of tracked deliveries; a single larger
 	// frame passes an empty lane. Default 1 MiB.
 	QueueBytes int
+	// Budget, if set, is shared with other mailboxes, and lowers QueueBytes as it fills.
+	Budget *Budget
 	// ControlBytes is how much may wait of receipts and errors before the
 	// client counts as one that does not read; default 8 MiB.
 	ControlBytes int
@@ -91,6 +93,10 @@ type Mailbox struct {
 	hungry    []*Inbox        // inboxes that nobody feeds, until there is room
 
 	written uint64 // bytes given to the stream, for Auto mode
+
+	writing int // capacity of the chunks that the pump's batch holds
+	fenced  int // bytes that the inboxes hold for a fence
+	charged int // bytes that the budget counts for this mailbox
 }
 
 // Gap is what a slow reader lost of a shared topic, or a late one of its own.
@@ -149,6 +155,7 @@ func (m *Mailbox) push(l *lane, frame []byte) bool {
 		return false
 	}
 	l.pushFrame(frame)
+	m.account()
 	m.signal()
 	return true
 }
@@ -166,7 +173,7 @@ func (m *Mailbox) room(size int) bool {
 
 func (m *Mailbox) laneRoom(size int) bool {
 	return m.tracked.frames == 0 ||
-		m.tracked.bytes+size <= m.opts.QueueBytes && m.tracked.frames < maxQueueFrames
+		m.tracked.bytes+size <= m.queueLimit() && m.tracked.frames < maxQueueFrames
 }
 
 // Roomy reports whether there is room for a small delivery at least.
@@ -216,6 +223,7 @@ func (m *Mailbox) queue(in *Inbox, v *envelope.View, position int64, h History, 
 	m.register(in, v, id)
 	m.watchAge(in, v, id)
 	m.tracked.push(size, func(dst []byte) []byte { return v.AppendFrame(dst, d) })
+	m.account()
 	m.signal()
 	return id, true
 }
@@ -229,6 +237,7 @@ func (m *Mailbox) OnlyAnswers() {
 	m.ready.clear()
 	m.hungry = nil
 	m.deaf = true
+	m.account()
 }
 
 // Close drops what waits and accepts nothing more. The ledger stays, for the
@@ -242,6 +251,7 @@ func (m *Mailbox) Close() {
 	m.tracked.clear()
 	m.ready.clear()
 	m.hungry = nil
+	m.account()
 	m.asleep = true
 	m.signal()
 }

@@ -34,6 +34,7 @@ func (b *Batch) reset() {
 	for _, c := range b.retired {
 		c.release()
 	}
+	clear(b.retired)
 	clear(b.Frames)
 	b.Frames, b.Gaps, b.Feed = b.Frames[:0], b.Gaps[:0], b.Feed[:0]
 	b.retired, b.taken, b.bytes, b.Shared = b.retired[:0], b.taken[:0], 0, 0
@@ -81,6 +82,11 @@ func (m *Mailbox) takeOwn(b *Batch) {
 	}
 	m.takeTracked(b, share)
 	b.Gaps, m.aged = append(b.Gaps, m.aged...), nil
+	m.writing = 0
+	for _, c := range b.retired {
+		m.writing += cap(c.b)
+	}
+	m.account()
 	m.takeHungry(b)
 	for m.ready.len() > 0 && len(b.cursors) < batchFrames {
 		c := *m.ready.at(0)
@@ -196,7 +202,7 @@ func (m *Mailbox) halfEmpty() bool {
 	if m.opts.Mode == Client && m.ledger.len() > openRecords*m.opts.MaxUnacked/2 {
 		return false
 	}
-	return m.tracked.bytes <= m.opts.QueueBytes/2 && m.tracked.frames <= maxQueueFrames/2
+	return m.tracked.bytes <= m.queueLimit()/2 && m.tracked.frames <= maxQueueFrames/2
 }
 
 // Written records that the frames of b were handed to the stream at now, in ms of the gateway's running time. It matters in Auto mode.

@@ -18,6 +18,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/admin"
 	"github.com/aether-gateway/gateway/internal/audit"
 	"github.com/aether-gateway/gateway/internal/auth"
+	"github.com/aether-gateway/gateway/internal/delivery"
 	"github.com/aether-gateway/gateway/internal/grants"
 	"github.com/aether-gateway/gateway/internal/kv"
 	"github.com/aether-gateway/gateway/internal/limits"
@@ -143,6 +144,7 @@ type Options struct {
 	MaxUnacked        int
 	MaxWindow         int
 	QueueBytes        int
+	BufferBytes       int64 // of all sessions together; 0 is no limit
 
 	// Workers says who works on which task; nil: there are no tasks.
 	Workers session.Workers
@@ -246,7 +248,7 @@ func New(o Options) *Gateway {
 		Router: g.Router, Presence: o.Presence, Verifier: o.Verifier, Revocations: revocations, Failures: o.Failures, Limits: g.Limits, Logger: o.Logger, Version: o.Version, Now: o.Now,
 		AdmissionRate: o.AdmissionRate, InitTimeout: o.InitTimeout, WriteTimeout: o.WriteTimeout, HeartbeatInterval: o.HeartbeatInterval,
 		Keepalive: o.KeepaliveTime + o.KeepaliveTimeout, MaxUnacked: o.MaxUnacked, MaxWindow: o.MaxWindow,
-		QueueBytes: o.QueueBytes, Relay: g.relayed(o), Tracer: o.Tracer, Audit: g.Audit, Finder: finder, KV: g.KV,
+		QueueBytes: o.QueueBytes, Budget: delivery.NewBudget(o.BufferBytes), Relay: g.relayed(o), Tracer: o.Tracer, Audit: g.Audit, Finder: finder, KV: g.KV,
 	})
 	var implementations admin.Implementations
 	if g.Registry != nil {

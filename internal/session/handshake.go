@@ -233,6 +233,7 @@ func (m *Manager) open(st Stream, init *aetherv1.InitConnection) (*Session, erro
 		return nil, err
 	}
 	if err := m.startReading(ctx, s, init, taken, grant); err != nil {
+		s.box.Close() // returns its buffers to the budget
 		m.release(s)
 		return nil, err
 	}
@@ -302,7 +303,7 @@ func (m *Manager) learn(ctx context.Context, p *acl.Principal, id auth.Identity,
 }
 
 func (m *Manager) mailboxOptions(d *aetherv1.DeliveryOptions) (delivery.Options, error) {
-	o := delivery.Options{MaxUnacked: m.o.MaxUnacked, QueueBytes: m.o.QueueBytes}
+	o := delivery.Options{MaxUnacked: m.o.MaxUnacked, QueueBytes: m.o.QueueBytes, Budget: m.o.Budget}
 	switch d.GetAckMode() {
 	case aetherv1.AckMode_ACK_MODE_UNSPECIFIED, aetherv1.AckMode_ACK_MODE_AUTO:
 	case aetherv1.AckMode_ACK_MODE_CLIENT:

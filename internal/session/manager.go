@@ -11,6 +11,7 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/audit"
 	"github.com/aether-gateway/gateway/internal/auth"
+	"github.com/aether-gateway/gateway/internal/delivery"
 	"github.com/aether-gateway/gateway/internal/kv"
 	"github.com/aether-gateway/gateway/internal/limits"
 	"github.com/aether-gateway/gateway/internal/presence"
@@ -115,6 +116,8 @@ type Options struct {
 	// QueueBytes is how much waits for a session in each data lane; default
 	// 1 MiB.
 	QueueBytes int
+	// Budget is the memory that the queues of all sessions share; nil is no limit.
+	Budget *delivery.Budget
 }
 
 func (o Options) withDefaults() Options {
