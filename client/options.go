@@ -41,6 +41,12 @@ const (
 	// heldFor is how long an identity may stay taken after a break, because the
 	// gateway has not yet noticed that the old connection is dead.
 	heldFor = time.Minute
+	// ioBuffer is the most that one system call reads or writes.
+	ioBuffer = 128 << 10
+	// receiveWindow bounds the bytes that the gateway may send ahead of the receive loop. A
+	// fixed window also turns off gRPC's bandwidth probe, which answers each lone frame with
+	// a ping.
+	receiveWindow = 4 << 20
 )
 
 // A TokenSource returns a JWT that will stay valid for some time. The client calls it
@@ -271,6 +277,10 @@ func (o *Options) dialOptions(addr string) []grpc.DialOption {
 		grpc.WithDisableServiceConfig(),
 		grpc.WithDefaultCallOptions(grpc.MaxCallRecvMsgSize(maxFrame), grpc.MaxCallSendMsgSize(maxFrame), grpc.ForceCodecV2(codec{})),
 		experimental.WithBufferPool(bufpool.Frames),
+		grpc.WithWriteBufferSize(ioBuffer),
+		grpc.WithReadBufferSize(ioBuffer),
+		grpc.WithStaticStreamWindowSize(receiveWindow),
+		grpc.WithStaticConnWindowSize(receiveWindow),
 	}
 	return append(own, o.DialOptions...)
 }
