@@ -9,6 +9,10 @@ import (
 // envelope.
 const itemOverhead = 64
 
+// growWhole is the size from which an entry's buffer grows to its limit in one step. Growth
+// by append would copy a full entry five times.
+const growWhole = 48 << 10
+
 // mark is what happened to one item of a formed entry.
 type mark uint8
 
@@ -46,6 +50,9 @@ func (b *batch[T]) takes(envelope int) bool {
 }
 
 func (b *batch[T]) add(envelope []byte, sum uint32, item T) {
+	if need := len(b.data) + encodedSize(len(envelope)); need > cap(b.data) && need > growWhole {
+		b.data = append(make([]byte, 0, max(need, MaxEntryBytes)), b.data...)
+	}
 	b.data = appendEnvelope(b.data, envelope, sum)
 	b.items = append(b.items, item)
 	b.untold++
