@@ -6,6 +6,7 @@ import (
 	"google.golang.org/grpc/mem"
 	"google.golang.org/protobuf/proto"
 
+	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/bufpool"
 )
 
@@ -36,5 +37,8 @@ func (codec) Unmarshal(data mem.BufferSlice, v any) error {
 	}
 	buf := data.MaterializeToBuffer(bufpool.Frames)
 	defer buf.Free()
+	if frame, ok := m.(*aetherv1.DownstreamMessage); ok && decodeBatch(buf.ReadOnlyData(), frame) {
+		return nil
+	}
 	return proto.Unmarshal(buf.ReadOnlyData(), m)
 }

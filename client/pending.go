@@ -58,7 +58,6 @@ type outgoing struct {
 	awaitReply bool      // it is a Request
 	deadline   time.Time // of the caller's context; zero if it has none
 	pending    *Pending
-	release    func() bool // stops watching the context
 
 	// Guarded by sendQueue.mu.
 	prev, next *outgoing
@@ -69,6 +68,7 @@ type outgoing struct {
 	firstWrite time.Time
 	throttle   *throttle // holds it for a retry; nil if none does
 	heldSince  time.Time
+	watch      *contextWatch // nil if no context can end it
 }
 
 // sendQueue holds the sends without an outcome, in the order of the calls. The
@@ -92,6 +92,7 @@ type sendQueue struct {
 	idempotent bool      // the last session's gateway knows message ids
 	closed     *Error    // nothing is taken any more
 	emptied    chan struct{}
+	lastWatch  *contextWatch // of the newest send that has one, while it has sends
 
 	flow      bool                 // the session has the flow extension
 	sequence  uint64               // of the newest send
@@ -149,13 +150,10 @@ func (q *sendQueue) add(ctx context.Context, o *outgoing) error {
 		}
 	}
 	if !o.post && ctx.Done() != nil {
-		stop := context.AfterFunc(ctx, func() { q.giveUp(o, ctx.Err()) })
 		q.mu.Lock()
 		defer q.mu.Unlock()
 		if o.queued {
-			o.release = stop
-		} else {
-			stop()
+			q.watch(ctx, o)
 		}
 	}
 	return nil
@@ -226,8 +224,8 @@ func (q *sendQueue) end(o *outgoing, r Receipt, err *Error) {
 	delete(q.requests, o.requestID)
 	q.count--
 	q.bytes -= o.size
-	if o.release != nil {
-		o.release()
+	if o.watch != nil {
+		q.unwatch(o.watch)
 	}
 	o.pending.receipt = r
 	if err != nil {
@@ -358,10 +356,8 @@ func (q *sendQueue) refuse(id string, e *Error) bool {
 	return true
 }
 
-// giveUp ends a send whose context has ended.
+// giveUp ends a send whose context has ended. The lock is held.
 func (q *sendQueue) giveUp(o *outgoing, cause error) {
-	q.mu.Lock()
-	defer q.mu.Unlock()
 	if o.throttle != nil {
 		q.end(o, Receipt{}, q.throttleError(o, cause))
 		return

@@ -198,8 +198,16 @@ func (c *Client) Post(ctx context.Context, to string, payload []byte, opts ...Se
 }
 
 func (c *Client) enqueue(ctx context.Context, to string, payload []byte, post bool, opts []SendOption) (*Pending, error) {
+	all := new(struct { // one allocation
+		outgoing outgoing
+		frame    aetherv1.UpstreamMessage
+		kind     aetherv1.UpstreamMessage_Send
+		msg      aetherv1.SendMessage
+	})
+	o, msg := &all.outgoing, &all.msg
+	all.kind.Send, all.frame.Payload = msg, &all.kind
 	// The queue numbers the send later. Until then, Sequence 0 means fail-fast.
-	msg := &aetherv1.SendMessage{TargetTopic: to, Sequence: 1}
+	msg.TargetTopic, msg.Sequence = to, 1
 	for _, opt := range opts {
 		if opt == nil {
 			return nil, refused(CodeInvalidArgument, "a SendOption is nil").at(msg)
@@ -227,9 +235,8 @@ func (c *Client) enqueue(ctx context.Context, to string, payload []byte, post bo
 		return nil, err.at(msg)
 	}
 	msg.Payload = append([]byte(nil), payload...)
-	o := &outgoing{
-		frame: &aetherv1.UpstreamMessage{Payload: &aetherv1.UpstreamMessage_Send{Send: msg}},
-		msg:   msg, size: size, post: post,
+	*o = outgoing{
+		frame: &all.frame, msg: msg, size: size, post: post,
 		failFast: c.opts.FailFast || msg.GetSequence() == 0, awaitReply: msg.GetAwaitReply(),
 		requestID: "s" + strconv.FormatUint(c.requestSeq.Add(1), 36),
 		pending:   &Pending{MessageID: msg.GetMessageId(), done: make(chan struct{})},
