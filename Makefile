@@ -99,8 +99,8 @@ model: ## Test rings, routes and tracked sends against their models: 5 seeds, a 
 	@AETHER_TEST_LONG=1 scripts/test.sh -count=1 -run '^TestModel$$' ./internal/delivery/...
 
 .PHONY: bench
-bench: ## Write bench/report.md (40 minutes), then run bench-bounds; QUICK=1: only a 6-minute report
-	go run -C bench . -report report.md $(if $(QUICK),-quick)
+bench: ## Write bench/report.md (30 minutes), then run bench-bounds; QUICK=1: only a 6-minute report
+	scripts/go.sh run -C bench . -report report.md $(if $(QUICK),-quick)
 	$(if $(QUICK),,@scripts/test.sh bounds)
 
 .PHONY: bench-bounds

@@ -78,7 +78,7 @@ func (ch *churn) run(ctx context.Context, system string, round int) (o outcome, 
 		return o, err
 	}
 	begin, repeated := time.Now(), ch.repeated.Load()
-	if err := ch.visit(ctx, system, ch.visitors, &o); err != nil {
+	if _, err := ch.site.stopwatch(ctx, system, cellChurn)(func() error { return ch.visit(ctx, system, ch.visitors, &o) }); err != nil {
 		return o, err
 	}
 	o.Elapsed, o.Messages, o.Repeated = time.Since(begin), uint64(ch.visitors), float64(ch.repeated.Load()-repeated)
@@ -179,7 +179,7 @@ func (r *report) remains() []row {
 	} {
 		w := compare(x.measure, x.unit, r.rounds(cellChurn, nameRabbitMQ, func(o *outcome) float64 { return x.of(o.After) }),
 			"before", r.rounds(cellChurn, nameRabbitMQ, func(o *outcome) float64 { return x.of(o.Before) }))
-		w.Target = atMost(ceilingChurn)
+		w.Target, w.Cell, w.System = atMost(ceilingChurn), cellChurn, nameRabbitMQ
 		rows = append(rows, w)
 	}
 	again := r.rounds(cellChurn, nameRabbitMQ, func(o *outcome) float64 { return o.Repeated })

@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"os"
-	"path/filepath"
 	"slices"
 )
 
@@ -13,8 +12,8 @@ import (
 // 1 GiB that `gateway dev` keeps by default.
 const keepAll = "AETHER_STREAMS_RETENTION_MAX_BYTES=20GiB"
 
-// deployment is one system on new servers with empty storage, so that no earlier
-// run affects a measurement. It must be closed.
+// deployment is one system with empty storage, so that no earlier run affects a
+// measurement. All its servers are new, except the broker. It must be closed.
 type deployment struct {
 	*site
 	system string
@@ -22,14 +21,14 @@ type deployment struct {
 }
 
 // deploy starts a system. A gateway has no rate limits, the given settings, and
-// otherwise its defaults. A site has one deployment at a time.
+// otherwise its defaults.
 func (s *site) deploy(ctx context.Context, system string, settings ...string) (_ *deployment, err error) {
-	dir := filepath.Join(s.dir, "run") // short, because data_dir has at most 80 bytes
-	if err := os.Mkdir(dir, 0o755); err != nil {
+	dir, err := os.MkdirTemp(s.dir, "") // short, because data_dir has at most 80 bytes
+	if err != nil {
 		return nil, err
 	}
 	d := &deployment{site: newSite(dir, s.options), system: system}
-	d.token, d.key, d.binary = s.token, s.key, s.binary
+	d.token, d.key, d.binary, d.broker = s.token, s.key, s.binary, s.broker
 	defer func() {
 		if err != nil {
 			err = errors.Join(err, d.close())
@@ -40,7 +39,7 @@ func (s *site) deploy(ctx context.Context, system string, settings ...string) (_
 		d.sdk, err = d.startJetStream(ctx, system == nameJetStreamSync)
 		return d, err
 	case nameRabbitMQ:
-		if d.services, err = startDurableServices(); err != nil {
+		if d.services, err = startDurableServices(s.broker); err != nil {
 			return nil, err
 		}
 	}
@@ -52,16 +51,19 @@ func (s *site) deploy(ctx context.Context, system string, settings ...string) (_
 	return d, nil
 }
 
+// close ends the deployment's servers, and removes their data.
+func (d *deployment) close() error { return errors.Join(d.stopServers(), os.RemoveAll(d.dir)) }
+
 // startDurableServices starts the services with PostgreSQL's fsync on, which
 // package testservices turns off by default.
-func startDurableServices() (*services, error) {
+func startDurableServices(b *broker) (*services, error) {
 	const fsync = "AETHER_TEST_FSYNC"
 	before := os.Getenv(fsync)
 	if err := os.Setenv(fsync, "1"); err != nil {
 		return nil, err
 	}
 	defer os.Setenv(fsync, before) //nolint:errcheck // the call above has succeeded
-	return startServices()
+	return startServices(b)
 }
 
 // isolated completes a cell that measures each round of each system on a

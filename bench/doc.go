@@ -2,7 +2,7 @@
 //
 //	go run -C bench .                     about a minute and a half: the most important figures
 //	go run -C bench . -quick              about six minutes: every cell, with few samples
-//	go run -C bench . -full               about forty minutes: every cell, enough samples for a p99
+//	go run -C bench . -full               about thirty minutes: every cell, enough samples for a p99
 //	go run -C bench . -report report.md   the same, written to bench/report.md, with curves
 //	go run -C bench . -cells jetstream    only the comparison with NATS JetStream; -shrink 10 makes it smaller
 //
@@ -13,7 +13,7 @@
 // what is reported and judged.
 //
 // The third baseline is NATS JetStream. Both systems run the same workloads
-// through their public Go SDKs, each round on new servers.
+// through their public Go SDKs, each round on empty storage.
 //
 // Everything has the same process layout: clients in this process, the relay or
 // the gateway in a process of its own, the broker and the database in theirs.

@@ -40,7 +40,7 @@ func (o *options) wants(chosen []string, name string) bool {
 func parseFlags(args []string) (options, error) {
 	var o options
 	set := flag.NewFlagSet("bench", flag.ContinueOnError)
-	set.BoolVar(&o.full, "full", false, "measure everything, long enough for a p99: about 40 minutes")
+	set.BoolVar(&o.full, "full", false, "measure everything, long enough for a p99: about 30 minutes")
 	set.BoolVar(&o.quick, "quick", false, "measure everything, for a look: about 6 minutes")
 	set.StringVar(&o.report, "report", "", "measure everything, and write the report to this file, with its curves beside it")
 	set.IntVar(&o.rounds, "rounds", 0, "how often each system takes its turn (default 2, with -full 3, with -quick 1; at least 3 against JetStream at full size)")
@@ -59,7 +59,7 @@ func parseFlags(args []string) (options, error) {
 	set.IntVar(&o.shrink, "shrink", 0, "divide the sizes of the JetStream, stalled and offline cells by this; only full size has targets (default 1, with -quick 50)")
 	cells := set.String("cells", "", "only these, of "+strings.Join(every, ",")+" (default "+strings.Join(usual, ",")+", with -full all); "+versusJetStream+" selects the six comparisons with NATS JetStream")
 	set.StringVar(&o.binary, "gateway", "", "a gateway binary to measure, instead of building one")
-	set.StringVar(&o.profile, "cpuprofile-gateway", "", "write CPU and heap profiles of the gateways to this directory")
+	set.StringVar(&o.profile, "cpuprofile-gateway", "", "write CPU and heap profiles of the gateways, and CPU profiles of the clients, to this directory")
 	set.StringVar(&o.json, "json", "", "also write the report to this file, as JSON")
 	set.StringVar(&o.role, "role", "", "for the program's own children")
 	if err := set.Parse(args); err != nil {
@@ -179,7 +179,7 @@ func bench(ctx context.Context, o options) (err error) {
 	if len(cells) == 0 {
 		return errors.New("nothing to measure: no cell has one of these systems")
 	}
-	r := report{Facts: gather(os.Args[1:]), Quick: o.quick}
+	r := report{Facts: gather(os.Args[1:]), Quick: o.quick, Unfinished: true}
 
 	fmt.Fprintf(os.Stderr, "building the servers; then measuring for about %s\n", duration(cells, o.rounds).Round(5*time.Second))
 	s, err := openSite(ctx, o)
@@ -192,29 +192,37 @@ func bench(ctx context.Context, o options) (err error) {
 			return err
 		}
 	}
-	for _, c := range cells {
-		if err := s.prepare(ctx, c); err != nil {
-			return err
+	save := func() error {
+		if o.report == "" {
+			return nil
 		}
-		result, err := s.measure(ctx, c, o.rounds, os.Stderr)
-		if ctx.Err() != nil {
-			return context.Cause(ctx)
-		}
-		if err != nil { // the others are worth knowing all the same
-			fmt.Fprintln(os.Stderr, "bench:", err)
-			r.Failed = append(r.Failed, err.Error())
-		}
-		r.Results = append(r.Results, result)
+		return r.write(o.report)
 	}
-	if o.everything() && len(o.cells) == 0 || o.report != "" {
-		if r.Structures, err = structures(ctx, benchFor(o), o.rounds); err != nil {
-			return err
+	if o.everything() && len(o.cells) == 0 {
+		var failure error
+		if r.Structures, failure = structures(ctx, benchFor(o), o.rounds); failure != nil {
+			r.Failed = append(r.Failed, failure.Error())
 		}
 	}
-	if err := explain(ctx, o, &r); err != nil {
+	timed := slices.IndexFunc(cells, func(c cell) bool { return slices.Contains(memoryNames, c.Name) })
+	if timed < 0 {
+		timed = len(cells)
+	}
+	if err := s.measureAll(ctx, cells[:timed], &r, os.Stderr, save); err != nil {
 		return err
 	}
 	r.Facts.LoadAfter = loadAverage()
+	fmt.Fprintln(os.Stderr, "the timed cells are done; the rest needs no idle machine")
+	if err := s.measureAll(ctx, cells[timed:], &r, os.Stderr, save); err != nil {
+		return err
+	}
+	if err := s.explain(ctx, &r, save); err != nil {
+		return err
+	}
+	r.Unfinished = false
+	if err := save(); err != nil {
+		return err
+	}
 	fmt.Print("\n", r.text())
 	if o.json != "" {
 		b, err := json.MarshalIndent(struct {
@@ -225,11 +233,6 @@ func bench(ctx context.Context, o options) (err error) {
 			return err
 		}
 		if err := os.WriteFile(o.json, b, 0o644); err != nil {
-			return err
-		}
-	}
-	if o.report != "" {
-		if err := r.write(o.report); err != nil {
 			return err
 		}
 	}

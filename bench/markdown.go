@@ -24,6 +24,9 @@ func (r *report) write(path string) error {
 func (r *report) markdown() string {
 	var b strings.Builder
 	b.WriteString("# What was measured\n\nWritten by `make bench`, of one run. How it is measured, and how to read it, says [docs/performance.md](../docs/performance.md).\n")
+	if r.Unfinished {
+		b.WriteString("\n**The run did not finish.** Cells or profiles are missing.\n")
+	}
 	if r.Quick {
 		b.WriteString("\nThis was a quick run, with few samples, few rounds and small sizes: for a look, not to judge by.\n")
 	}

@@ -83,7 +83,7 @@ func (m *mute) run(ctx context.Context, system string, round int) (outcome, erro
 	if t, pid, err = fresh(); err != nil {
 		return outcome{}, err
 	}
-	o, err := m.measureMute(ctx, t, pid, wallClock)
+	o, err := m.measureMute(ctx, t, pid, m.site.stopwatch(ctx, system, cellMute))
 	o.Idle = idle
 	return o, err
 }
@@ -216,9 +216,9 @@ func (r *report) memories() []row {
 	idle := func(o *outcome) float64 { return o.Idle / 1024 }
 	relay := r.rounds(cellMute, nameRelay, idle)
 	gateway := compare("gateway, memory of an idle session", "KiB", r.rounds(cellMute, nameRabbitMQ, idle), "relay", relay)
-	gateway.Target = atMost(ceilingIdle)
+	gateway.Target, gateway.Cell, gateway.System = atMost(ceilingIdle), cellMute, nameRabbitMQ
 	full := r.rounds(cellMute, nameRabbitMQ, func(o *outcome) float64 { return o.Full / 1024 })
 	mute := compare("  of one that does not read, in addition", "KiB", full, "session.queue_bytes", repeated(muteQueue/1024, len(full)))
-	mute.Target = atMost(ceilingMute)
+	mute.Target, mute.Cell, mute.System = atMost(ceilingMute), cellMute, nameRabbitMQ
 	return []row{compare("relay, memory of an idle stream", "KiB", relay, "", nil), gateway, mute}
 }

@@ -2,9 +2,7 @@ package main
 
 import (
 	"context"
-	"errors"
 	"fmt"
-	"io"
 	"slices"
 	"strings"
 	"time"
@@ -117,9 +115,13 @@ var usual = []string{cellOne, cellDefault, cellIDs, cellMany, cellPaced, cellRul
 var versusNames = []string{cellSmall, cellLarge, cellDialogue, cellFleet, cellReturn, cellReturn10x}
 
 // every is all of them.
-var every = slices.Concat(versusNames, []string{cellStalled, cellStalled10x, cellOffline, cellOffline10x}, usual, []string{
-	cellSDK, cellFast, cellFanout, cellTwo, cellForeign, cellReconnect, cellConnects, cellStopped, cellGateways, cellSessions, cellStrangers, cellMute, cellChurn, cellProgress, cellGrants, cellTasks, cellStarts, cellKeys, cellAddresses,
-})
+var every = slices.Concat(versusNames, []string{cellOffline, cellOffline10x}, usual, []string{
+	cellSDK, cellFast, cellFanout, cellTwo, cellForeign, cellReconnect, cellConnects, cellStopped, cellGateways, cellSessions, cellStrangers, cellProgress, cellGrants, cellTasks, cellStarts, cellKeys, cellAddresses,
+}, memoryNames)
+
+// memoryNames are the cells that judge only memory. They run last, because they need no idle
+// machine.
+var memoryNames = []string{cellStalled, cellStalled10x, cellMute, cellChurn}
 
 // fastRate is in messages per second.
 const fastRate = 5000
@@ -150,12 +152,12 @@ func plan(o options) []cell {
 		{Name: cellFast, Title: fmt.Sprintf("1 → 1, %d msg/s", fastRate), Load: fast, Systems: []string{nameRelay, nameRabbitMQ, nameBatches, nameRaw}},
 		fanoutCell(saturated), twoCell(o, saturated), foreignCell(saturated),
 		reconnectCell(o, saturated), connectsCell(saturated), stoppedCell(paced), gatewaysCell(saturated), sessionsCell(o, saturated),
-		strangersCell(o, saturated), muteCell(o, saturated), churnCell(o, saturated), progressCell(), grantsCell(),
+		strangersCell(o, saturated), progressCell(), grantsCell(),
 		// They leave many rows in the database, which others would meet.
 		tasksCell(), startsCell(), keysCell(), addressesCell(o, saturated),
 	}
-	// The isolated cells run first, while no shared server competes with them.
-	cells = slices.Concat(versusCells(o), tenfoldCells(o), cells)
+	// The timed isolated cells run first, while no shared server competes with them.
+	cells = slices.Concat(versusCells(o), offlineCells(o), cells, stalledCells(o), []cell{muteCell(o, saturated), churnCell(o, saturated)})
 	names := o.cells
 	all := o.everything() && len(names) == 0
 	if len(names) == 0 && !all {
@@ -194,32 +196,6 @@ func duration(cells []cell, rounds int) time.Duration {
 		d += time.Duration(len(c.Systems)*rounds) * (c.Load.Warmup + c.Load.Duration + betweenRuns)
 	}
 	return d
-}
-
-// measure runs the rounds of a cell, the systems taking turns.
-func (s *site) measure(ctx context.Context, c cell, rounds int, log io.Writer) (r result, err error) {
-	r = result{Cell: c, Rounds: map[string][]outcome{}}
-	rounds = c.turns(rounds)
-	once := func(name string, _ int) (outcome, error) { return s.once(ctx, c, name) }
-	if c.open != nil {
-		st, err := c.open(ctx, s, c, rounds)
-		if err != nil {
-			return r, fmt.Errorf("%s: %w", c.Title, err)
-		}
-		defer func() { err = errors.Join(err, st.close()) }()
-		once = func(name string, round int) (outcome, error) { return st.run(ctx, name, round) }
-	}
-	for round := range rounds {
-		for _, name := range c.Systems {
-			o, err := s.profiling(ctx, name, c, func() (outcome, error) { return once(name, round) })
-			if err != nil {
-				return r, fmt.Errorf("%s: %w", c.Title, err)
-			}
-			r.Rounds[name] = append(r.Rounds[name], o)
-			fmt.Fprintf(log, "%-40s round %d/%d  %-16s %s\n", c.Title, round+1, rounds, name, o.brief())
-		}
-	}
-	return r, nil
 }
 
 // brief is an outcome in a line.

@@ -7,6 +7,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"os"
 	"os/exec"
 	"slices"
 	"strconv"
@@ -23,6 +24,11 @@ type profile struct {
 	Messages     uint64
 	Groups       []share
 	Top          []share
+	// Clients is the same of the benchmark's own process.
+	Clients *profile
+	// Heap is pprof's list of the gateway's live memory, if a missed figure is one of memory.
+	Heap   []byte
+	memory bool
 }
 
 // share is a part of the CPU time.
@@ -31,34 +37,25 @@ type share struct {
 	Time time.Duration
 }
 
-// explain measures the cells of missed figures once more, under a profile.
-// It does so on servers of its own: the keys and the long log that other cells
-// have left would be most of what a profile shows.
-func explain(ctx context.Context, o options, r *report) (err error) {
-	if o.report == "" || o.profile != "" {
+// explain measures the cells of missed figures once more, under a profile. The site must
+// have no servers: the keys and the long log of other cells would dominate a profile.
+func (s *site) explain(ctx context.Context, r *report, save func() error) error {
+	if s.options.report == "" || s.options.profile != "" {
 		return nil
 	}
-	wanted := wantedProfiles(r.rows())
-	if len(wanted) == 0 {
-		return nil
-	}
-	s, err := openSite(ctx, o)
-	if err != nil {
-		return err
-	}
-	defer func() { err = errors.Join(err, s.close()) }()
 	s.options.profile = s.dir
-	for i := range wanted {
-		p := &wanted[i]
-		if err := s.prepare(ctx, r.cell(p.Cell)); err != nil {
+	for _, p := range wantedProfiles(r.rows()) {
+		if err := save(); err != nil {
 			return err
 		}
-		if err := s.profiled(ctx, r, p); err != nil {
-			// A report without its last page is better than none.
+		fmt.Fprintf(os.Stderr, "profiling cell %s, %s\n", p.Cell, p.System)
+		if err := s.profiled(ctx, r, &p); ctx.Err() != nil {
+			return context.Cause(ctx)
+		} else if err != nil {
 			p.Rows = append(p.Rows, "not measured: "+strings.ReplaceAll(err.Error(), "\n", " "))
 		}
+		r.Profiles = append(r.Profiles, p)
 	}
-	r.Profiles = wanted
 	return nil
 }
 
@@ -75,6 +72,7 @@ func wantedProfiles(rows []row) []profile {
 			wanted = append(wanted, profile{Cell: w.Cell, System: w.System})
 		}
 		wanted[i].Rows = append(wanted[i].Rows, w.name())
+		wanted[i].memory = wanted[i].memory || strings.HasSuffix(w.Unit, "iB")
 	}
 	return wanted
 }
@@ -92,17 +90,25 @@ func (s *site) profiled(ctx context.Context, r *report, p *profile) error {
 		c = strangersCell(o, c.Load)
 	}
 	c.Systems, c.leastRounds = []string{p.System}, 0
-	again, err := s.measure(ctx, c, 1, io.Discard)
+	again, err := s.attempt(ctx, c, 1, io.Discard)
 	if err != nil {
 		return err
 	}
 	p.Messages = again.Rounds[p.System][0].Messages
-	out, err := exec.CommandContext(ctx, "go", "tool", "pprof", "-top", "-nodecount=2000", "-nodefraction=0", "-unit=us", s.profileFile(p.System, p.Cell)+".cpu").Output()
-	if err != nil {
-		return err
+	top := func(ending string, flags ...string) ([]byte, error) {
+		args := append([]string{"tool", "pprof", "-top", "-nodecount=2000", "-nodefraction=0"}, flags...)
+		return exec.CommandContext(ctx, "go", append(args, s.profileFile(p.System, p.Cell)+ending)...).Output()
 	}
-	p.read(out)
-	return nil
+	gateway, gatewayErr := top(".cpu", "-unit=us")
+	p.read(gateway)
+	clients, clientsErr := top(".clients", "-unit=us")
+	p.Clients = new(profile)
+	p.Clients.read(clients)
+	var heapErr error
+	if p.memory {
+		p.Heap, heapErr = top(".heap", "-sample_index=inuse_space", "-nodecount=8")
+	}
+	return errors.Join(gatewayErr, clientsErr, heapErr)
 }
 
 // read takes what `go tool pprof -top` prints: the time in each function itself.
@@ -158,6 +164,10 @@ func groupOf(name string) string {
 			pkg = pkg[:i]
 		}
 		return "gateway: " + pkg
+	case strings.HasPrefix(name, module+"/client."):
+		return "Go SDK"
+	case has("modernc.org/"):
+		return "SQLite"
 	case has("google.golang.org/grpc", "golang.org/x/net/http2"):
 		return "gRPC and HTTP/2"
 	case has("google.golang.org/protobuf", module+"/gen/"):
@@ -165,7 +175,7 @@ func groupOf(name string) string {
 	case has("rabbitmq-stream-go-client"):
 		return "stream client"
 	case has("runtime/syscall", "syscall.", "internal/poll."):
-		return "system calls: the network"
+		return "system calls"
 	case has("runtimeNow", "nanotime", "time.now", "time.Now", "vdso"):
 		return "reading the clock"
 	case has("crc32"):
@@ -191,31 +201,40 @@ func (r *report) explained(b *strings.Builder) {
 	if len(r.Profiles) == 0 {
 		return
 	}
-	b.WriteString("\n## What the rest is made of\n\nThe cells of missed targets, once more, with a gateway whose CPU time is profiled: the time in functions themselves, by the part they belong to.\n")
+	b.WriteString("\n## Profiles of the missed targets\n\nEach cell with a missed target ran once more under a profiler. The tables group the CPU time of functions by component. They do not show waits.\n")
 	for _, p := range r.Profiles {
 		fmt.Fprintf(b, "\n### `%s`, %s\n\nMissed: %s.\n\n", p.Cell, p.System, strings.Join(p.Rows, "; "))
-		if p.Total == 0 {
-			continue
-		}
-		fmt.Fprintf(b, "%.2f s of CPU time", p.Total.Seconds())
 		if p.Messages > 0 {
-			fmt.Fprintf(b, " in the whole of a run of which %d messages were measured", p.Messages)
+			fmt.Fprintf(b, "The run measured %d messages.\n\n", p.Messages)
 		}
-		b.WriteString(".\n\n| part | share |\n| --- | ---: |\n")
-		for _, g := range p.Groups {
-			if share := 100 * ratio(float64(g.Time), float64(p.Total)); share >= 1 {
-				fmt.Fprintf(b, "| %s | %.0f %% |\n", g.Name, share)
-			}
+		p.write(b, "Gateway")
+		if p.Clients != nil {
+			b.WriteString("\n")
+			p.Clients.write(b, "Clients")
 		}
-		b.WriteString("\n")
-		for i, f := range p.Top {
-			if i > 0 {
-				b.WriteString(", ")
-			}
-			fmt.Fprintf(b, "`%s` %.1f %%", shortFunction(f.Name), 100*ratio(float64(f.Time), float64(p.Total)))
+		if _, list, ok := strings.Cut(string(p.Heap), "Showing nodes"); ok {
+			fmt.Fprintf(b, "\nThe gateway's live heap:\n\n```text\nShowing nodes%s```\n", list)
 		}
-		b.WriteString(".\n")
 	}
+}
+
+// write writes the shares of the CPU time of one process.
+func (p *profile) write(b *strings.Builder, process string) {
+	if p.Total == 0 {
+		fmt.Fprintf(b, "%s: no samples. The profiler takes one for each 10 ms of CPU time.\n", process)
+		return
+	}
+	fmt.Fprintf(b, "%s: %.2f s of CPU time.\n\n| part | share |\n| --- | ---: |\n", process, p.Total.Seconds())
+	for _, g := range p.Groups {
+		if share := 100 * ratio(float64(g.Time), float64(p.Total)); share >= 1 {
+			fmt.Fprintf(b, "| %s | %.0f %% |\n", g.Name, share)
+		}
+	}
+	var top []string
+	for _, f := range p.Top {
+		top = append(top, fmt.Sprintf("`%s` %.1f %%", shortFunction(f.Name), 100*ratio(float64(f.Time), float64(p.Total))))
+	}
+	fmt.Fprintf(b, "\n%s.\n", strings.Join(top, ", "))
 }
 
 // shortFunction leaves out where a package comes from.

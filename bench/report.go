@@ -10,9 +10,11 @@ import (
 
 // report is what a run of this program found.
 type report struct {
-	Facts   facts
-	Quick   bool
-	Results []result
+	Facts facts
+	Quick bool
+	// Unfinished says that the run has not reached its end.
+	Unfinished bool
+	Results    []result
 	// Failed are cells that could not be measured to their end, and why.
 	Failed []string
 	// Structures are the figures of Go benchmarks.

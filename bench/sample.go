@@ -2,6 +2,7 @@ package main
 
 import (
 	"bufio"
+	"bytes"
 	"context"
 	"errors"
 	"fmt"
@@ -10,6 +11,7 @@ import (
 	"net/http"
 	"os"
 	"path/filepath"
+	"runtime/pprof"
 )
 
 // profiling runs a system's turn, under a profile if one is wanted.
@@ -31,7 +33,7 @@ func (s *site) profiling(ctx context.Context, system string, c cell, turn func()
 	return o, errors.Join(err, end())
 }
 
-// beginProfile begins a CPU profile of what the gateway of a system does in a
+// beginProfile begins a CPU profile of the gateway of a system and of its clients in a
 // cell, if one is wanted, and returns what ends it and writes its files.
 func (s *site) beginProfile(ctx context.Context, system, cell string) (end func() error, err error) {
 	if s.options.profile == "" || s.gateways[gatewayOf(system)] == nil {
@@ -41,8 +43,14 @@ func (s *site) beginProfile(ctx context.Context, system, cell string) (end func(
 	if err != nil {
 		return nil, fmt.Errorf("profile %s: %w", system, err)
 	}
+	var clients bytes.Buffer
+	if err := pprof.StartCPUProfile(&clients); err != nil {
+		_, stopErr := stop()
+		return nil, errors.Join(err, stopErr)
+	}
 	return func() error {
 		cpu, err := stop()
+		pprof.StopCPUProfile()
 		if err != nil {
 			return fmt.Errorf("profile %s: %w", system, err)
 		}
@@ -51,7 +59,7 @@ func (s *site) beginProfile(ctx context.Context, system, cell string) (end func(
 			return fmt.Errorf("%s does not tell of its heap", system)
 		}
 		file := s.profileFile(system, cell)
-		return errors.Join(os.WriteFile(file+".cpu", cpu, 0o644), os.WriteFile(file+".heap", heap, 0o644))
+		return errors.Join(os.WriteFile(file+".cpu", cpu, 0o644), os.WriteFile(file+".heap", heap, 0o644), os.WriteFile(file+".clients", clients.Bytes(), 0o644))
 	}, nil
 }
 

@@ -8,31 +8,59 @@ import (
 	"github.com/aether-gateway/gateway/internal/testservices"
 )
 
-// services are the broker, the database and the Redis of a run, all private.
+// broker is the RabbitMQ node of a run. It starts on first use. Each set of services has a
+// virtual host of its own on it, because a node needs seconds to start.
+type broker struct {
+	host
+	node *testservices.Broker
+}
+
+// close ends the node. The next use starts a new one.
+func (b *broker) close() {
+	b.host.close()
+	b.node = nil
+}
+
+// services are the streams, the database and the Redis of a deployment, all empty at first.
 type services struct {
-	*host
+	host
 	broker   *testservices.Broker
+	streams  *testservices.VirtualHost
 	database *testservices.Database
 	redis    *testservices.RedisServer
 }
 
 // startServices starts them. They must be closed.
-func startServices() (s *services, err error) {
-	s = &services{host: &host{}}
+func startServices(b *broker) (*services, error) {
+	s := new(services)
+	err := caught(func() {
+		if b.node == nil {
+			b.node = testservices.NewBroker(&b.host)
+		}
+		s.broker, s.streams = b.node, b.node.VirtualHost(&s.host)
+		s.database = testservices.NewPostgres(&s.host)
+		s.redis = testservices.Redis(&s.host)
+	})
+	if err != nil {
+		s.close()
+		return nil, err
+	}
+	return s, nil
+}
+
+// caught runs f, and returns the failure that f reports to a host.
+func caught(f func()) (err error) {
 	defer func() {
 		if r := recover(); r != nil {
 			failure, ok := r.(startFailure)
 			if !ok {
 				panic(r)
 			}
-			s.close()
-			s, err = nil, failure
+			err = failure
 		}
 	}()
-	s.broker = testservices.NewBroker(s.host)
-	s.database = testservices.NewPostgres(s.host)
-	s.redis = testservices.Redis(s.host)
-	return s, nil
+	f()
+	return nil
 }
 
 // host stands in for the test that the services of tests belong to: it ends
@@ -76,6 +104,8 @@ func (h *host) close() {
 	for len(h.cleanups) > 0 {
 		last := h.cleanups[len(h.cleanups)-1]
 		h.cleanups = h.cleanups[:len(h.cleanups)-1]
-		last()
+		if err := caught(last); err != nil {
+			h.Errorf("%v", err)
+		}
 	}
 }

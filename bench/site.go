@@ -47,6 +47,7 @@ type site struct {
 	token    string // of the clients
 	key      string // the file with the key of tokens
 	options  options
+	broker   *broker // shared with the deployments
 	services *services
 	children []*child
 	systems  map[string]system
@@ -62,7 +63,7 @@ type launch struct {
 }
 
 func newSite(dir string, o options) *site {
-	return &site{dir: dir, options: o, systems: map[string]system{}, gateways: map[string]*child{}}
+	return &site{dir: dir, options: o, broker: new(broker), systems: map[string]system{}, gateways: map[string]*child{}}
 }
 
 // openSite prepares a run, and starts no server yet. It must be closed.
@@ -99,10 +100,10 @@ func (s *site) prepare(ctx context.Context, c cell) (err error) {
 	if c.Isolated || s.services != nil {
 		return nil
 	}
-	if s.services, err = startServices(); err != nil {
+	if s.services, err = startServices(s.broker); err != nil {
 		return err
 	}
-	s.systems[nameRaw] = &raw{url: s.services.broker.URL(), cpu: []process{{"broker", s.services.broker.PID}, clients}}
+	s.systems[nameRaw] = &raw{url: s.services.streams.URL(), cpu: []process{{"broker", s.services.broker.PID}, clients}}
 
 	relay, err := s.relay(ctx, nameRelay)
 	if err != nil {
@@ -141,7 +142,7 @@ func (s *site) setCommands(settings []string) {
 	}
 	if s.services != nil {
 		s.commands[nameRabbitMQ] = launch{[]string{s.binary, "serve"}, append([]string{
-			"AETHER_RABBITMQ_STREAM_URL=" + s.services.broker.URL(), "AETHER_POSTGRES_URL=" + s.services.database.URL(),
+			"AETHER_RABBITMQ_STREAM_URL=" + s.services.streams.URL(), "AETHER_POSTGRES_URL=" + s.services.database.URL(),
 			"AETHER_POSTGRES_MIGRATE=true", "AETHER_WORKSPACES_AUTO_CREATE=true",
 			"AETHER_REDIS_URL=" + s.services.redis.URL(), instance("a"),
 		}, common...), []process{{"broker", s.services.broker.PID}}}
@@ -257,14 +258,23 @@ func goOutput(cmd *exec.Cmd) (string, error) {
 	return strings.TrimSpace(string(out)), nil
 }
 
-// close ends everything, newest first, and removes what it left.
-func (s *site) close() error {
-	var errs []error
-	for i := len(s.children) - 1; i >= 0; i-- {
-		s.children[i].close()
+// stopServers ends the site's servers, newest first, and removes their data. The broker stays.
+func (s *site) stopServers() error {
+	for _, c := range slices.Backward(s.children) {
+		c.close()
 	}
 	if s.services != nil {
 		s.services.close()
 	}
-	return errors.Join(append(errs, os.RemoveAll(s.dir))...)
+	s.children, s.services = nil, nil
+	clear(s.systems)
+	clear(s.gateways)
+	return os.RemoveAll(filepath.Join(s.dir, "dev"))
+}
+
+// close ends everything, and removes what it left.
+func (s *site) close() error {
+	err := s.stopServers()
+	s.broker.close()
+	return errors.Join(err, os.RemoveAll(s.dir))
 }

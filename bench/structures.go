@@ -7,6 +7,7 @@ import (
 	"context"
 	"fmt"
 	"os/exec"
+	"path/filepath"
 	"strconv"
 	"strings"
 )
@@ -41,7 +42,7 @@ func structures(ctx context.Context, time string, rounds int) ([]row, error) {
 	runs := map[string][]benchmark{}
 	for _, s := range suites {
 		for range rounds {
-			cmd := exec.CommandContext(ctx, "go", "test", "-run", "^$", "-bench", s.pattern, "-benchmem", "-benchtime", cmp.Or(s.time, time), module+"/internal/"+s.pkg)
+			cmd := exec.CommandContext(ctx, filepath.Join(root, "scripts", "go.sh"), "test", "-vet=off", "-ldflags=-w", "-run", "^$", "-bench", s.pattern, "-benchmem", "-benchtime", cmp.Or(s.time, time), module+"/internal/"+s.pkg)
 			cmd.Dir = root
 			out, err := cmd.CombinedOutput()
 			if err != nil {

@@ -17,8 +17,6 @@ const (
 	numberBytes = 8
 	// stallLimit is how long a run waits for an agent's next message.
 	stallLimit = 2 * time.Minute
-	// runLimit ends a run that hangs anywhere else.
-	runLimit = 30 * time.Minute
 )
 
 // team is the agents of one run through an SDK. It numbers the messages to each
@@ -48,17 +46,18 @@ type member struct {
 	sequence sequence
 }
 
-// runTeam runs a workload with payloads of one size. Afterwards it verifies that
-// the members received and acknowledged every message.
-func runTeam(ctx context.Context, sdk messaging, payload int, workload func(*team) (outcome, error)) (outcome, error) {
-	ctx, cancel := context.WithTimeout(ctx, runLimit)
-	defer cancel()
+// newTeam returns a team with payloads of one size. It must be finished.
+func newTeam(ctx context.Context, sdk messaging, payload int) *team {
 	t := &team{sdk: sdk, filler: make([]byte, max(payload-numberBytes, 0))}
 	_, _ = rand.NewChaCha8([32]byte{}).Read(t.filler) // never fails
 	t.ctx, t.fail = context.WithCancelCause(ctx)
-	defer t.fail(nil)
+	return t
+}
 
-	o, err := workload(t)
+// finish disconnects the members. Unless the workload failed with err, it verifies that
+// they received and acknowledged every message.
+func (t *team) finish(err error) (wrong faults, _ error) {
+	defer t.fail(nil)
 	if err != nil {
 		t.fail(err)
 	}
@@ -68,12 +67,21 @@ func runTeam(ctx context.Context, sdk messaging, payload int, workload func(*tea
 			t.fail(err)
 		}
 		names = append(names, m.name)
-		o.Faults.add(m.faults())
+		wrong.add(m.faults())
 	}
 	if err := context.Cause(t.ctx); err != nil {
-		return o, err
+		return wrong, err
 	}
-	return o, sdk.audit(ctx, names)
+	return wrong, t.sdk.audit(t.ctx, names)
+}
+
+// runTeam runs a workload on a new team, and finishes the team.
+func runTeam(ctx context.Context, sdk messaging, payload int, workload func(*team) (outcome, error)) (outcome, error) {
+	t := newTeam(ctx, sdk, payload)
+	o, err := workload(t)
+	wrong, err := t.finish(err)
+	o.Faults.add(wrong)
+	return o, err
 }
 
 func newMember(name string) *member { return &member{name: name, caughtUp: make(chan struct{}, 1)} }

@@ -22,18 +22,22 @@ const (
 	ceilingReturn = 1.5
 )
 
-// tenfoldCells returns the cells of stalled readers and offline addresses, each at
-// its base size and at ten times that size.
-func tenfoldCells(o options) []cell {
-	readers, addresses := shrunk(stalledReaders, o.shrink), shrunk(offlineAddresses, o.shrink)
-	cells := []cell{
-		stalledCell(cellStalled, readers), stalledCell(cellStalled10x, 10*readers),
-		offlineCell(cellOffline, addresses), offlineCell(cellOffline10x, 10*addresses),
-	}
+// tenfoldCells returns a cell at its base size and at ten times that size.
+func tenfoldCells(o options, sized func(name string, size int) cell, base, large string, size int) []cell {
+	size = shrunk(size, o.shrink)
+	cells := []cell{sized(base, size), sized(large, 10*size)}
 	for i := range cells {
 		cells[i].Shrunk = o.shrink > 1
 	}
 	return cells
+}
+
+func stalledCells(o options) []cell {
+	return tenfoldCells(o, stalledCell, cellStalled, cellStalled10x, stalledReaders)
+}
+
+func offlineCells(o options) []cell {
+	return tenfoldCells(o, offlineCell, cellOffline, cellOffline10x, offlineAddresses)
 }
 
 // stalledCell measures how much the memory of `gateway dev` grows when connected
@@ -41,11 +45,11 @@ func tenfoldCells(o options) []cell {
 func stalledCell(name string, readers int) cell {
 	c := cell{
 		Name: name, Title: fmt.Sprintf("%d stalled readers, 3 MiB each in 32 KiB messages", readers),
-		Systems: []string{nameEmbedded}, takes: 3*time.Second + time.Duration(readers)*100*time.Millisecond,
+		Systems: []string{nameEmbedded}, takes: 3*time.Second + time.Duration(readers)*40*time.Millisecond,
 	}
 	return isolated(c, func(ctx context.Context, d *deployment) (outcome, error) {
 		m := &mute{mute: readers, bytes: stalledBytes, load: load{Payload: stalledPayload, Window: inFlight, Unacked: 256}}
-		o, err := m.measureMute(ctx, d.systems[d.system].(*server).target, d.gateways[d.system].pid, d.stopwatch(ctx, name))
+		o, err := m.measureMute(ctx, d.systems[d.system].(*server).target, d.gateways[d.system].pid, d.stopwatch(ctx, d.system, name))
 		o.Grown = o.Full * float64(readers)
 		return o, err
 	}, keepAll, "AETHER_SESSION_WRITE_TIMEOUT=1h") // the readers are blocked on purpose
@@ -60,7 +64,7 @@ func offlineCell(name string, addresses int) cell {
 	}
 	return isolated(c, func(ctx context.Context, d *deployment) (outcome, error) {
 		return runTeam(ctx, d.sdk, 256, func(t *team) (outcome, error) {
-			return toOffline(t, d.stopwatch(ctx, name), d.gateways[d.system].pid, membersNamed("offline", addresses))
+			return toOffline(t, d.stopwatch(ctx, d.system, name), d.gateways[d.system].pid, membersNamed("offline", addresses))
 		})
 	})
 }
@@ -116,7 +120,7 @@ func (r *report) stalledMemory() []row {
 	return []row{w}
 }
 
-const aboutTenfold = "Each figure is measured at ten times the size of its baseline, on new servers. " +
+const aboutTenfold = "Each figure is measured at ten times the size of its baseline, on empty storage. " +
 	"One message goes to each offline address; a sample of those agents then connects."
 
 // tenfold returns the figures at ten times the size, against those at the base size.

@@ -18,12 +18,12 @@ type versus struct {
 	name, title string
 	payload     int // bytes
 	workload    workload
+	returning   *returning // in place of workload
 	// rabbitMQ and dev are the targets: JetStream's time divided by the gateway's.
 	rabbitMQ, dev float64
 	// synced says that the target of dev is against JetStream with sync on every write.
-	synced   bool
-	settings []string      // of the gateway
-	takes    time.Duration // a round of one system at full size, about
+	synced bool
+	takes  time.Duration // a round of one system at full size, or the traffic of returning, about
 }
 
 // comparisons returns the workloads, with their sizes divided by shrink.
@@ -34,15 +34,15 @@ func comparisons(shrink int) []versus {
 	back := func(name string, foreign int, takes time.Duration) versus {
 		return versus{
 			name: name, title: fmt.Sprintf("an agent returns to its %d messages among %d of 1 KiB", backlogMessages, foreign),
-			payload: 1 << 10, workload: returning(foreign, shrunk(others, shrink)), rabbitMQ: 1, dev: 1,
-			settings: []string{keepAll}, takes: takes,
+			payload: 1 << 10, returning: &returning{foreign, shrunk(others, shrink)}, rabbitMQ: 1, dev: 1,
+			takes: takes,
 		}
 	}
 	foreign := shrunk(100_000, shrink)
 	return []versus{
 		{
 			name: cellSmall, title: fmt.Sprintf("one pair, %d × 256 B, %d in flight", small, inFlight),
-			payload: 256, workload: onePair(small), rabbitMQ: 2.5, dev: 2.5, takes: 5 * time.Second,
+			payload: 256, workload: onePair(small), rabbitMQ: 2.5, dev: 2.5, takes: 3 * time.Second,
 		},
 		{
 			name: cellLarge, title: fmt.Sprintf("one pair, %d × 32 KiB", large),
@@ -54,10 +54,10 @@ func comparisons(shrink int) []versus {
 		},
 		{
 			name: cellFleet, title: fmt.Sprintf("fleet, %d pairs, %d turns of 1 KiB each", pairs, fleetTurns),
-			payload: 1 << 10, workload: dialogues(pairs, fleetTurns), rabbitMQ: 4, dev: 4, takes: 8 * time.Second,
+			payload: 1 << 10, workload: dialogues(pairs, fleetTurns), rabbitMQ: 4, dev: 4, takes: 6 * time.Second,
 		},
-		back(cellReturn, foreign, 5*time.Second),
-		back(cellReturn10x, 10*foreign, 45*time.Second),
+		back(cellReturn, foreign, 3*time.Second),
+		back(cellReturn10x, 10*foreign, 25*time.Second),
 	}
 }
 
@@ -65,7 +65,7 @@ func comparisons(shrink int) []versus {
 func shrunk(size, by int) int { return max(size/by, 1) }
 
 // deployTime is the mean time that a system needs to start and stop, about.
-const deployTime = 4 * time.Second
+const deployTime = 2 * time.Second
 
 // versusCells returns a cell for each comparison.
 func versusCells(o options) []cell {
@@ -81,21 +81,28 @@ func versusCells(o options) []cell {
 		if !c.Shrunk {
 			c.leastRounds = versusRounds
 		}
-		cells = append(cells, isolated(c, v.measure, v.settings...))
+		c = isolated(c, v.measure)
+		if v.returning != nil {
+			c.setup, c.takes = time.Duration(len(c.Systems))*c.takes, 0
+			c.open = func(_ context.Context, s *site, _ cell, rounds int) (stage, error) {
+				return &returnStage{site: s, versus: v, rounds: rounds, stored: map[string]*traffic{}}, nil
+			}
+		}
+		cells = append(cells, c)
 	}
 	return cells
 }
 
 func (v versus) measure(ctx context.Context, d *deployment) (outcome, error) {
 	return runTeam(ctx, d.sdk, v.payload, func(t *team) (outcome, error) {
-		return v.workload(t, d.stopwatch(ctx, v.name))
+		return v.workload(t, d.stopwatch(ctx, d.system, v.name))
 	})
 }
 
 // stopwatch returns a stopwatch that also profiles the gateway, if profiles are wanted.
-func (d *deployment) stopwatch(ctx context.Context, cell string) stopwatch {
+func (s *site) stopwatch(ctx context.Context, system, cell string) stopwatch {
 	return func(measured func() error) (time.Duration, error) {
-		end, err := d.beginProfile(ctx, d.system, cell)
+		end, err := s.beginProfile(ctx, system, cell)
 		if err != nil {
 			return 0, err
 		}
@@ -104,7 +111,8 @@ func (d *deployment) stopwatch(ctx context.Context, cell string) stopwatch {
 	}
 }
 
-const aboutVersus = "Both systems run through their public Go SDKs, in turns, each round on new servers. " +
+const aboutVersus = "Both systems run through their public Go SDKs, in turns, each round on empty storage. " +
+	"The rounds of a returning agent share one run of the foreign traffic, and each has its own agent. Only the first follows the traffic directly. " +
 	"The ratio is JetStream's time divided by the gateway's: above 1 the gateway is faster. " +
 	"JetStream has one file stream, a durable filtered consumer for each agent, message ids and explicit acks. " +
 	"The gateway has no rate limits, and 20 GiB of retention when an agent returns. All other settings are the defaults. " +
@@ -126,6 +134,11 @@ func (r *report) againstJetStream() []row {
 			w.Ratio = compare("", "", theirs, "", ours).Ratio
 			w.Target, w.Cell, w.System = c.judged(target), v.name, system
 			rows = append(rows, w)
+			if v.returning != nil && len(ours) > 1 && len(theirs) > 1 {
+				first := compare("  the first round alone", "ms", ours[:1], against, theirs[:1])
+				first.Ratio = ratio(theirs[0], ours[0])
+				rows = append(rows, first)
+			}
 		}
 		add("RabbitMQ", nameRabbitMQ, "JetStream", nameJetStream, atLeast(v.rabbitMQ))
 		if v.synced {

@@ -66,13 +66,19 @@ func TestIsolatedCellsDeliverEveryMessage(t *testing.T) {
 	for _, c := range cells {
 		t.Run(c.Name, func(t *testing.T) {
 			t.Parallel()
-			measured, err := testSite(t).measure(t.Context(), c, 1, io.Discard)
+			rounds := 1
+			if c.Name == cellReturn { // its rounds share a deployment
+				rounds = 3
+			}
+			measured, err := testSite(t).measure(t.Context(), c, rounds, io.Discard)
 			if err != nil {
 				t.Fatal(err)
 			}
 			for _, system := range c.Systems {
-				if o := measured.Rounds[system][0]; o.Messages != messages[c.Name] || o.Faults.any() {
-					t.Errorf("%s: %d messages, want %d; faults: %s", system, o.Messages, messages[c.Name], o.Faults)
+				for round := range rounds {
+					if o := measured.Rounds[system][round]; o.Messages != messages[c.Name] || o.Faults.any() {
+						t.Errorf("%s: %d messages, want %d; faults: %s", system, o.Messages, messages[c.Name], o.Faults)
+					}
 				}
 			}
 			r := report{Results: []result{measured}}

@@ -1,0 +1,94 @@
+package main
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"slices"
+	"time"
+)
+
+// cellLimit returns the time after which a cell counts as hung.
+func cellLimit(c cell, rounds int) time.Duration {
+	return 3*time.Minute + 4*duration([]cell{c}, rounds)
+}
+
+// attempt measures a cell within its time limit. After a failure the site ends its
+// servers, so that the next cell gets new ones.
+func (s *site) attempt(ctx context.Context, c cell, rounds int, log io.Writer) (r result, err error) {
+	limit := cellLimit(c, rounds)
+	ctx, cancel := context.WithTimeoutCause(ctx, limit, fmt.Errorf("no result after %s", limit))
+	defer cancel()
+	defer func() {
+		if x := recover(); x != nil {
+			r, err = result{Cell: c}, fmt.Errorf("panic: %v", x)
+		}
+		if err != nil {
+			err = errors.Join(fmt.Errorf("%s: %w", c.Title, err), s.stopServers())
+			s.broker.close()
+		}
+	}()
+	if err := s.prepare(ctx, c); err != nil {
+		return result{Cell: c}, err
+	}
+	return s.measure(ctx, c, rounds, log)
+}
+
+// measureAll adds the result of each cell to the report, and then ends the servers. A failed
+// cell is recorded, and the run continues. save runs after each cell, so that an aborted run
+// leaves its figures.
+func (s *site) measureAll(ctx context.Context, cells []cell, r *report, log io.Writer, save func() error) error {
+	for _, c := range cells {
+		began := time.Now()
+		result, err := s.attempt(ctx, c, s.options.rounds, log)
+		if ctx.Err() != nil {
+			return context.Cause(ctx)
+		}
+		fmt.Fprintf(log, "cell %s took %s\n", c.Name, time.Since(began).Round(time.Second))
+		if err != nil {
+			fmt.Fprintln(log, "bench:", err)
+			r.Failed = append(r.Failed, err.Error())
+		}
+		r.Results = append(r.Results, result)
+		if err := save(); err != nil {
+			return err
+		}
+	}
+	if err := s.stopServers(); err != nil {
+		r.Failed = append(r.Failed, err.Error())
+	}
+	return nil
+}
+
+// measure runs the rounds of a cell, the systems taking turns. A system that fails takes no
+// further turn.
+func (s *site) measure(ctx context.Context, c cell, rounds int, log io.Writer) (r result, err error) {
+	r = result{Cell: c, Rounds: map[string][]outcome{}}
+	rounds = c.turns(rounds)
+	once := func(name string, _ int) (outcome, error) { return s.once(ctx, c, name) }
+	if c.open != nil {
+		st, openErr := c.open(ctx, s, c, rounds)
+		if openErr != nil {
+			return r, openErr
+		}
+		defer func() { err = errors.Join(err, st.close()) }()
+		once = func(name string, round int) (outcome, error) { return st.run(ctx, name, round) }
+	}
+	var failed []string
+	for round := range rounds {
+		for _, name := range c.Systems {
+			if slices.Contains(failed, name) {
+				continue
+			}
+			o, turnErr := s.profiling(ctx, name, c, func() (outcome, error) { return once(name, round) })
+			if turnErr != nil {
+				failed, err = append(failed, name), errors.Join(err, turnErr)
+				continue
+			}
+			r.Rounds[name] = append(r.Rounds[name], o)
+			fmt.Fprintf(log, "%-40s round %d/%d  %-16s %s\n", c.Title, round+1, rounds, name, o.brief())
+		}
+	}
+	return r, err
+}
