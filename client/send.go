@@ -204,7 +204,7 @@ func (c *Client) enqueue(ctx context.Context, to string, payload []byte, post bo
 		kind     aetherv1.UpstreamMessage_Send
 		msg      aetherv1.SendMessage
 	})
-	o, msg := &all.outgoing, &all.msg
+	msg := &all.msg
 	all.kind.Send, all.frame.Payload = msg, &all.kind
 	// The queue numbers the send later. Until then, Sequence 0 means fail-fast.
 	msg.TargetTopic, msg.Sequence = to, 1
@@ -235,12 +235,13 @@ func (c *Client) enqueue(ctx context.Context, to string, payload []byte, post bo
 		return nil, err.at(msg)
 	}
 	msg.Payload = append([]byte(nil), payload...)
-	*o = outgoing{
+	all.outgoing = outgoing{
 		frame: &all.frame, msg: msg, size: size, post: post,
 		failFast: c.opts.FailFast || msg.GetSequence() == 0, awaitReply: msg.GetAwaitReply(),
 		requestID: "s" + strconv.FormatUint(c.requestSeq.Add(1), 36),
 		pending:   &Pending{MessageID: msg.GetMessageId(), done: make(chan struct{})},
 	}
+	o := &all.outgoing
 	o.deadline, _ = ctx.Deadline()
 	if err := c.sends.add(ctx, o); err != nil {
 		return nil, err
