@@ -9,6 +9,7 @@ import (
 	"io"
 	"os"
 	"os/exec"
+	"path/filepath"
 	"slices"
 	"strconv"
 	"strings"
@@ -79,6 +80,9 @@ func wantedProfiles(rows []row) []profile {
 
 // profiled runs a cell once, and reads the profile.
 func (s *site) profiled(ctx context.Context, r *report, p *profile) error {
+	if p.Cell == cellInside {
+		return s.profiledBenchmark(ctx, p)
+	}
 	i := slices.IndexFunc(r.Results, func(result result) bool { return result.Cell.Name == p.Cell })
 	if i < 0 {
 		return errors.New("it was not measured")
@@ -95,20 +99,34 @@ func (s *site) profiled(ctx context.Context, r *report, p *profile) error {
 		return err
 	}
 	p.Messages = again.Rounds[p.System][0].Messages
-	top := func(ending string, flags ...string) ([]byte, error) {
-		args := append([]string{"tool", "pprof", "-top", "-nodecount=2000", "-nodefraction=0"}, flags...)
-		return exec.CommandContext(ctx, "go", append(args, s.profileFile(p.System, p.Cell)+ending)...).Output()
-	}
-	gateway, gatewayErr := top(".cpu", "-unit=us")
+	file := s.profileFile(p.System, p.Cell)
+	gateway, gatewayErr := pprofTop(ctx, file+".cpu", "-unit=us")
 	p.read(gateway)
-	clients, clientsErr := top(".clients", "-unit=us")
+	clients, clientsErr := pprofTop(ctx, file+".clients", "-unit=us")
 	p.Clients = new(profile)
 	p.Clients.read(clients)
 	var heapErr error
 	if p.memory {
-		p.Heap, heapErr = top(".heap", "-sample_index=inuse_space", "-nodecount=8")
+		p.Heap, heapErr = pprofTop(ctx, file+".heap", "-sample_index=inuse_space", "-nodecount=8")
 	}
 	return errors.Join(gatewayErr, clientsErr, heapErr)
+}
+
+// profiledBenchmark runs a Go benchmark under a profile.
+func (s *site) profiledBenchmark(ctx context.Context, p *profile) error {
+	file := filepath.Join(s.dir, cellInside)
+	if _, err := suiteOf(p.System).run(ctx, "1s", "-o", file+".test", "-cpuprofile", file+".cpu"); err != nil {
+		return err
+	}
+	out, err := pprofTop(ctx, file+".cpu", "-unit=us")
+	p.read(out)
+	return err
+}
+
+// pprofTop returns the functions of a profile, the most expensive first.
+func pprofTop(ctx context.Context, file string, flags ...string) ([]byte, error) {
+	args := slices.Concat([]string{"tool", "pprof", "-top", "-nodecount=2000", "-nodefraction=0"}, flags, []string{file})
+	return exec.CommandContext(ctx, "go", args...).Output()
 }
 
 // read takes what `go tool pprof -top` prints: the time in each function itself.

@@ -119,6 +119,6 @@ func (r *report) decisions() []row {
 	few := r.rounds(cellRules, nameRabbitMQ, func(o *outcome) float64 { return o.FewRules })
 	many := compare(fmt.Sprintf("decision with %d rules", manyRules), "ns",
 		r.rounds(cellRules, nameRabbitMQ, func(o *outcome) float64 { return o.ManyRules }), fmt.Sprintf("%d rules", fewRules), few)
-	many.Target = atMost(ceilingRules)
+	many.Target, many.Cell, many.System = atMost(ceilingRules), cellRules, nameRabbitMQ
 	return []row{many}
 }

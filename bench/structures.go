@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"os/exec"
 	"path/filepath"
+	"regexp"
 	"strconv"
 	"strings"
 )
@@ -32,21 +33,48 @@ var suites = []suite{
 	{"delivery/tracker", "^BenchmarkLeave$", "10x"},
 }
 
-// structures runs the benchmarks, each suite some rounds, so that a benchmark and
-// its baseline take turns.
-func structures(ctx context.Context, time string, rounds int) ([]row, error) {
+// cellInside stands for the Go benchmarks in a row. The row's system is the benchmark's
+// package and name, such as "subject.Match/HasPrefix".
+const cellInside = "inside"
+
+// suiteOf returns the suite of one benchmark, given with its package.
+func suiteOf(name string) suite {
+	pkg, name, _ := strings.Cut(name, ".")
+	one := suite{pkg: pkg, pattern: "^Benchmark" + strings.ReplaceAll(regexp.QuoteMeta(name), "/", "$/^") + "$"}
+	top, _, _ := strings.Cut(name, "/")
+	for _, s := range suites {
+		if s.pkg == pkg && regexp.MustCompile(s.pattern).MatchString("Benchmark"+top) {
+			one.time = s.time
+		}
+	}
+	return one
+}
+
+// run returns the output of the suite's benchmarks. flags go to `go test`.
+func (s suite) run(ctx context.Context, time string, flags ...string) ([]byte, error) {
 	root, err := productDir(ctx)
 	if err != nil {
 		return nil, err
 	}
+	args := []string{"test", module + "/internal/" + s.pkg, "-vet=off", "-ldflags=-w", "-run", "^$", "-bench", s.pattern, "-benchmem", "-benchtime", cmp.Or(s.time, time)}
+	cmd := exec.CommandContext(ctx, filepath.Join(root, "scripts", "go.sh"), append(args, flags...)...)
+	cmd.Dir = root
+	out, err := cmd.CombinedOutput()
+	if err != nil {
+		return nil, fmt.Errorf("benchmarks of %s: %w\n%s", s.pkg, err, out)
+	}
+	return out, nil
+}
+
+// structures runs the benchmarks, each suite some rounds, so that a benchmark and
+// its baseline take turns.
+func structures(ctx context.Context, time string, rounds int) ([]row, error) {
 	runs := map[string][]benchmark{}
 	for _, s := range suites {
 		for range rounds {
-			cmd := exec.CommandContext(ctx, filepath.Join(root, "scripts", "go.sh"), "test", "-vet=off", "-ldflags=-w", "-run", "^$", "-bench", s.pattern, "-benchmem", "-benchtime", cmp.Or(s.time, time), module+"/internal/"+s.pkg)
-			cmd.Dir = root
-			out, err := cmd.CombinedOutput()
+			out, err := s.run(ctx, time)
 			if err != nil {
-				return nil, fmt.Errorf("benchmarks of %s: %w\n%s", s.pkg, err, out)
+				return nil, err
 			}
 			for name, b := range parseBenchmarks(out) {
 				runs[s.pkg+"."+name] = append(runs[s.pkg+"."+name], b)
@@ -107,12 +135,12 @@ func inside(found map[string]benchmark) []row {
 	var rows []row
 	compared := func(measure, of, against, base string, target goal) {
 		w := compare(measure, "ns", []float64{best(of)}, against, []float64{best(base)})
-		w.Target = target
+		w.Target, w.Cell, w.System = target, cellInside, of
 		rows = append(rows, w)
 	}
 	none := func(name string) {
 		if b, ok := found[name]; ok {
-			rows = append(rows, row{Measure: "  allocations", Value: b[allocs], Target: noMore(0), known: true})
+			rows = append(rows, row{Measure: "  allocations", Value: b[allocs], Target: noMore(0), Cell: cellInside, System: name, known: true})
 		}
 	}
 	slowest := ""
@@ -130,7 +158,7 @@ func inside(found map[string]benchmark) []row {
 	compared("route: push that evicts, 5,000 principals", "delivery/route.Push/evicting/principals=5000", "one that does not", "delivery/route.Push/roomy/principals=5000", atMost(3))
 	none("delivery/route.Push/evicting/principals=5000")
 	if b, ok := found["delivery/route.Fairness"]; ok {
-		rows = append(rows, row{Measure: "route: Jain index by bytes, 100 principals, 1 KiB and 64 KiB mixed", Value: b["jain"], Target: goal{AtLeast: 0.99, Own: true}})
+		rows = append(rows, row{Measure: "route: Jain index by bytes, 100 principals, 1 KiB and 64 KiB mixed", Value: b["jain"], Target: goal{AtLeast: 0.99, Own: true}, Cell: cellInside, System: "delivery/route.Fairness"})
 	}
 	compared("ring: a message to 1,000 readers", "delivery/ring.Publish/ring", "a channel each", "delivery/ring.Publish/channels", atMost(1./50))
 	compared("tracked sends: register and acknowledge, FIRST", "delivery/tracker.First", "", "", goal{})
