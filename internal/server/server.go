@@ -55,10 +55,6 @@ const maxReceive = 4 << 20
 // what is usual. It holds some twenty small frames, and large ones pass it by.
 const readBuffer = 8 << 10
 
-// writeBuffer is the most that one system call writes. A connection borrows the buffer only
-// while it writes.
-const writeBuffer = 128 << 10
-
 // receiveWindow bounds the bytes that a client may send ahead of the receive loop. A fixed
 // window also turns off gRPC's bandwidth probe, which answers each lone frame with a ping.
 const receiveWindow = 1 << 20
@@ -116,7 +112,6 @@ func New(o Options) *Server {
 		grpc.MaxRecvMsgSize(maxReceive),
 		grpc.MaxHeaderListSize(maxHeaders),
 		grpc.ReadBufferSize(readBuffer),
-		grpc.WriteBufferSize(writeBuffer),
 		grpc.StaticStreamWindowSize(receiveWindow),
 		grpc.StaticConnWindowSize(receiveWindow),
 		grpc.MaxConcurrentStreams(maxStreams),
