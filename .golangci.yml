@@ -328,12 +328,23 @@ linters:
           deny:
             - pkg: github.com/aether-gateway/gateway
               desc: reads the log through its Log interface
+        backlog:
+          list-mode: lax
+          files: ["**/internal/backlog/**", "!$test"]
+          allow:
+            - github.com/aether-gateway/gateway/internal/envelope
+            - github.com/aether-gateway/gateway/internal/store$
+            - github.com/aether-gateway/gateway/internal/streams$
+          deny:
+            - pkg: github.com/aether-gateway/gateway
+              desc: indexes the log and delivers nothing
         router:
           list-mode: lax
           files: ["**/internal/router/**", "!$test"]
           allow:
             - github.com/aether-gateway/gateway/internal/acl
             - github.com/aether-gateway/gateway/internal/address
+            - github.com/aether-gateway/gateway/internal/backlog
             - github.com/aether-gateway/gateway/internal/pool
             - github.com/aether-gateway/gateway/internal/retry
             - github.com/aether-gateway/gateway/internal/mirror

@@ -310,7 +310,7 @@ func (g *running) counts() metrics.Counts {
 		Live: r.Live.Load(), Shared: r.Shared.Load(), Redelivered: r.Redelivered.Load(), Expired: r.Expired.Load(), GivenUp: r.GivenUp.Load(), QueueDropped: r.QueueDropped.Load(), Polls: core.Router.Polled(),
 		CatchUps: r.CatchUps.Load(), PositionsCommitted: r.Commits.Load(), CommitFailures: r.CommitFailures.Load(),
 		DamagedEntries: r.DamagedEntries.Load(), DamagedEnvelopes: r.DamagedEnvelopes.Load(),
-		Notes: r.Notes.Load(), NoteFailures: r.NoteFailures.Load(), DeadLetters: r.DeadLetters.Load(),
+		Segments: r.Segments.Load(), IndexFailures: r.IndexFailures.Load(), DeadLetters: r.DeadLetters.Load(),
 		Forwarded: r.Forwarded.Load(), ForwardsRefused: r.ForwardsRefused.Load(),
 	}
 	if t := core.Tasks; t != nil {

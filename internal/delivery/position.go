@@ -29,12 +29,11 @@ func (in *Inbox) Due() bool {
 }
 
 // Committing records what is handed to the store, and reports whether that is
-// more than was handed to it before. For the last time it is to be more than
-// the store has taken: what is on its way may fail.
-func (in *Inbox) Committing(position int64, last bool) bool {
+// more than was handed to it before.
+func (in *Inbox) Committing(position int64) bool {
 	in.box.mu.Lock()
 	defer in.box.mu.Unlock()
-	if position <= in.saved || !last && position <= in.commit {
+	if position <= max(in.saved, in.commit) {
 		return false
 	}
 	in.commit = position

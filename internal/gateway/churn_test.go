@@ -30,7 +30,16 @@ import (
 
 // forgetful is a store that keeps nothing: what is durable is not what the test
 // is about.
-type forgetful struct{ router.Store }
+type forgetful struct {
+	router.Store
+	mark *atomic.Pointer[store.IndexMark]
+}
+
+func newForgetful() forgetful {
+	f := forgetful{mark: new(atomic.Pointer[store.IndexMark])}
+	f.mark.Store(&store.IndexMark{})
+	return f
+}
 
 func (forgetful) Position(context.Context, string, string) (uint64, bool, error) {
 	return 0, false, nil
@@ -50,26 +59,21 @@ func (forgetful) PositionsUnder(context.Context, string) ([]store.Position, erro
 
 func (forgetful) Commit(context.Context, []store.Commit) error { return nil }
 
-func (forgetful) CommitClean(context.Context, []store.Commit) error { return nil }
-
 func (forgetful) TouchSessions(context.Context, []store.Session) error { return nil }
 
-func (forgetful) RaiseNotes(context.Context, []store.Raise) (int64, error) { return 0, nil }
+func (forgetful) BeginSession(context.Context, store.Session) error { return nil }
 
-func (forgetful) DeleteNotes(context.Context, []store.Note) (int64, error) { return 0, nil }
-
-func (forgetful) Note(context.Context, string) (uint64, bool, error) { return 0, false, nil }
-
-func (forgetful) BeginSession(context.Context, store.Session) (store.Mark, error) {
-	return store.Mark{}, nil
+func (f forgetful) IndexMark(context.Context, int) (store.IndexMark, error) {
+	return *f.mark.Load(), nil
 }
 
-func (forgetful) NoteAbsence(_ context.Context, notes []store.Note) ([]uint64, error) {
-	at := make([]uint64, len(notes))
-	for i, n := range notes {
-		at[i] = n.Position
-	}
-	return at, nil
+func (f forgetful) AdvanceIndex(_ context.Context, _, to store.IndexMark, _ []store.Segment, _ int64) ([]string, error) {
+	f.mark.Store(&to)
+	return nil, nil
+}
+
+func (f forgetful) Backlog(context.Context, int, string, int64, int) (store.Backlog, error) {
+	return store.Backlog{Mark: *f.mark.Load()}, nil
 }
 
 // visitor is the stream of a client that connects, sends one message to all
@@ -149,7 +153,7 @@ func TestChurnLeavesNothing(t *testing.T) {
 	log := streamstest.NewMemory(1)
 	driver := log.Driver()
 	g := gateway.New(gateway.Options{
-		Driver: driver, Placement: streams.Placement{Partitions: 1}, Positions: forgetful{}, Verifier: verifier,
+		Driver: driver, Placement: streams.Placement{Partitions: 1}, Positions: newForgetful(), Verifier: verifier,
 		Presence: local.New(now), RingBytes: 1 << 20, Retention: time.Hour,
 		ByteQuota: 1 << 40, Limits: limits.Options{
 			Identity: limits.Rate{Messages: 1000, Bytes: 16 << 20}, Source: limits.Rate{Messages: 1000, Bytes: 16 << 20},

@@ -7,7 +7,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/store"
 )
 
-// mail says whose mail waits, from the log and the store.
+// mail finds backlogs in the backlog index.
 type mail struct {
 	router    *router.Router
 	mailboxes store.Mailboxes
@@ -18,6 +18,11 @@ func (m mail) Unread(ctx context.Context, addresses []string) (unread, unknown m
 }
 
 func (m mail) Waiting(ctx context.Context, prefix, after string, limit int) ([]string, error) {
+	if after == "" { // the first page
+		if err := m.router.FlushIndex(ctx); err != nil {
+			return nil, err
+		}
+	}
 	return m.mailboxes.WaitingAddresses(ctx, prefix, after, limit)
 }
 

@@ -47,7 +47,7 @@ type Counts struct {
 	Polls                                    int    // tracked sends without an outcome, now
 	CatchUps                                 uint64
 	PositionsCommitted, CommitFailures       uint64
-	Notes, NoteFailures, DeadLetters         uint64
+	Segments, IndexFailures, DeadLetters     uint64
 	Forwarded, ForwardsRefused               uint64 // what routes take, by outcome
 	DamagedEntries, DamagedEnvelopes         uint64
 
@@ -244,12 +244,12 @@ var table = []metric{
 		numbers(func(c *Counts) uint64 { return c.CommitFailures }),
 	},
 	{
-		Family{Name: "aether_notes_total", Type: "counter", Help: "Backlog pointers written to the store before a send to an offline address."},
-		numbers(func(c *Counts) uint64 { return c.Notes }),
+		Family{Name: "aether_notes_total", Type: "counter", Help: "Segments of the backlog index that this gateway stored."},
+		numbers(func(c *Counts) uint64 { return c.Segments }),
 	},
 	{
-		Family{Name: "aether_note_failures_total", Type: "counter", Help: "Failed writes of backlog pointer batches. The gateway rejected the sends that depended on them."},
-		numbers(func(c *Counts) uint64 { return c.NoteFailures }),
+		Family{Name: "aether_note_failures_total", Type: "counter", Help: "Failed runs of the backlog indexer. Sends do not depend on it."},
+		numbers(func(c *Counts) uint64 { return c.IndexFailures }),
 	},
 	{
 		Family{

@@ -55,16 +55,6 @@ func removeRetries(rows store.PoolRetries, above int64) error {
 	return rows.Change(nil, remove)
 }
 
-// Advance raises a pool's floor from one position to another. The caller has found no
-// job between them.
-func (m *Manager) Advance(ctx context.Context, address string, from, to int64) error {
-	return m.o.Store.ChangePool(ctx, address, nil, func(state *store.PoolState, _ store.PoolRetries) error {
-		if state.Floor == from {
-			state.Floor = max(from, to)
-		}
-		return nil
-	})
-}
 
 // Delete drops a pool's backlog and retries, and ends its durability. Jobs in flight and
 // connected workers stay. It returns [store.ErrNotFound] for an unknown pool.

@@ -118,8 +118,8 @@ type Registry interface {
 	// [ErrHeld], like Acquire.
 	Claim(ctx context.Context, claim Claim) (Grant, error)
 	// Activate says that the store knows from where the lease's session reads:
-	// from now on others may publish to its names without a note of absence
-	// (delivery rule C3). A lease that is taken over is not active until its new
+	// from now on other gateways leave the launches for its names to this
+	// one. A lease that is taken over is not active until its new
 	// session says so. What cannot be told before ctx ends is told later; a lease
 	// that is not current any more is left alone.
 	Activate(ctx context.Context, lease Lease)

@@ -87,6 +87,15 @@ func (s *Set) remove(position uint64) {
 	}
 }
 
+// Unsave makes the next Save write every retry, because the store may have lost some.
+func (s *Set) Unsave() {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	for position := range s.rows {
+		s.changed[position] = struct{}{}
+	}
+}
+
 // Full reports whether the address has [MaxPending] delayed retries. It takes no lock.
 func (s *Set) Full() bool { return s.delayed.Load() >= MaxPending }
 

@@ -23,7 +23,7 @@ func (w *world) traffic(from, to *session, n int) {
 	w.settled()
 }
 
-// stamped stores a message that some gateway published without a note.
+// stamped stores a message of another gateway.
 func (w *world) stamped(to, text string, at time.Time) {
 	w.t.Helper()
 	e := envelope.Envelope{
@@ -34,7 +34,7 @@ func (w *world) stamped(to, text string, at time.Time) {
 
 func (s *session) live() bool { return s.sub.inboxes[0].Fed() == delivery.FedByTail }
 
-// Delivery rule C4: an identity without note and position has no mail. It
+// Delivery rule C4: an identity without a backlog
 // begins at the end at once, whatever is in the partition.
 func TestC4NewIdentitiesStartAtOnce(t *testing.T) {
 	t.Parallel()
@@ -62,7 +62,7 @@ func TestC4NewIdentitiesStartAtOnce(t *testing.T) {
 }
 
 // The same with mail for each: they share at most two readers of the partition
-// (delivery rule C8), and read from their notes on.
+// (delivery rule C8), and begin at their first messages.
 func TestC4NewIdentitiesWithMail(t *testing.T) {
 	t.Parallel()
 	counted := &countingDriver{}
@@ -201,8 +201,7 @@ func TestC5IdleReconnects(t *testing.T) {
 	b.quiet()
 }
 
-// Delivery rule C4: where the first session of an identity began is kept, so
-// that what came to it unnoted is not lost with its gateway.
+// A message that an identity's first session did not acknowledge survives its gateway.
 func TestC4FirstPositionIsKept(t *testing.T) {
 	t.Parallel()
 	w := setup(t)
@@ -211,145 +210,9 @@ func TestC4FirstPositionIsKept(t *testing.T) {
 	a.send(b.name, "1", "r")
 	a.receipts(1)
 	b.wants("1")
-	if _, noted := w.store.noteOf(b.name); noted {
-		t.Fatal("noted although it is held: the test shows nothing")
-	}
 	a.leave()
 	b.left = true // its gateway is gone
 	w.start()
 	b = w.agent("b", client(0))
 	b.wants("1")
-}
-
-// Delivery rule C5: after a clean end what was stamped until the end could be
-// known everywhere is read, noted or not; then it goes on at the note.
-func TestC5CleanEnd(t *testing.T) {
-	t.Parallel()
-	clock := newClock()
-	w := setup(t, func(o *Options) { o.RingBytes, o.Now = 500, clock.now })
-	w.store.now = clock.now
-	a, b, c := w.agent("a", client(0)), w.agent("b", client(0)), w.agent("absent", client(0))
-	w.warm(a, c)
-	c.ack(1)
-	w.settled()
-	c.leave()
-	if m, _ := w.store.Mark(context.Background(), absent, absent); !m.Clean {
-		t.Fatal("it did not end clean: the test shows nothing")
-	}
-	w.traffic(a, b, 5)
-	w.stamped(absent, "unnoted", clock.now().Add(w.r.cleanWindow-time.Second))
-	w.traffic(a, b, 5)
-	clock.add(time.Hour)
-	w.traffic(a, b, 100)
-	w.stamped(absent, "foreign to the rules", clock.now()) // shows where nothing is read
-	w.traffic(a, b, 100)
-	a.send(absent, "noted", "r")
-	a.receipts(1)
-	w.traffic(a, b, 100)
-	c = w.agent("absent", client(0))
-	c.wants("unnoted", "noted")
-	w.eventually(func() bool { c.pump(); return c.live() })
-	c.quiet()
-
-	// Without mail it goes on at the end.
-	c.ack(2)
-	w.eventually(func() bool { _, noted := w.store.noteOf(absent); return !noted })
-	w.settled()
-	c.leave()
-	clock.add(time.Hour)
-	w.traffic(a, b, 100)
-	w.stamped(absent, "foreign to the rules", clock.now())
-	w.traffic(a, b, 100)
-	c = w.agent("absent", client(0))
-	w.eventually(func() bool { c.pump(); return c.live() })
-	c.quiet()
-}
-
-// Delivery rule C5: after an end that was not clean everything is read.
-func TestC5UncleanEnd(t *testing.T) {
-	t.Parallel()
-	clock := newClock()
-	w := setup(t, func(o *Options) { o.RingBytes, o.Now = 500, clock.now })
-	w.store.now = clock.now
-	a, b, c := w.agent("a", client(0)), w.agent("b", client(0)), w.agent("absent", client(0))
-	w.warm(a, c)
-	a.send(c.name, "not done", "r")
-	a.receipts(1)
-	c.wants("not done")
-	c.ack(1)
-	w.settled()
-	c.leave()
-	if m, _ := w.store.Mark(context.Background(), absent, absent); m.Clean {
-		t.Fatal("it ended clean: the test shows nothing")
-	}
-	clock.add(time.Hour)
-	w.traffic(a, b, 50)
-	w.stamped(absent, "unnoted", clock.now())
-	w.traffic(a, b, 50)
-	c = w.agent("absent", client(0))
-	c.wants("not done", "unnoted")
-}
-
-// Delivery rule C5: a note never sets an identity back.
-func TestC5NeverBelowThePosition(t *testing.T) {
-	t.Parallel()
-	w := setup(t, func(o *Options) { o.RingBytes = 500 })
-	a, b, c := w.agent("a", client(0)), w.agent("b", client(0)), w.agent("absent", client(0))
-	w.warm(a, c)
-	c.ack(1)
-	w.settled()
-	c.leave()
-	w.store.set(func() { w.store.notes[absent] = 0 })
-	w.traffic(a, b, 50)
-	a.send(absent, "new", "r")
-	a.receipts(1)
-	c = w.agent("absent", client(0))
-	c.wants("new")
-	w.settled()
-	c.quiet()
-}
-
-// Delivery rule C6: a note goes when everything up to the end, as it was when
-// the reader came there, is committed; not before, and not if it has changed.
-func TestC6NoteIsDeleted(t *testing.T) {
-	t.Parallel()
-	w := setup(t)
-	a := w.agent("a", client(0))
-	for i := range 2 {
-		a.send(absent, fmt.Sprint(i), "r")
-		a.receipts(1)
-	}
-	w.settled()
-	ctx := context.Background()
-	c := w.agent("absent", client(0))
-	c.wants("0", "1")
-	w.eventually(func() bool { c.pump(); return c.live() })
-	c.ack(1)
-	w.r.commit(ctx)
-	if _, ok := w.store.noteOf(absent); !ok {
-		t.Fatal("deleted before everything was done")
-	}
-	w.store.set(func() { w.store.notes[absent] = 0 }) // somebody has lowered it
-	c.ack(2)
-	w.r.commit(ctx)
-	if _, ok := w.store.noteOf(absent); !ok {
-		t.Fatal("deleted although it had changed")
-	}
-	w.settled()
-	// It has been read anew, and goes when the end of that time is done.
-	w.eventually(func() bool { _, ok := w.store.noteOf(absent); return !ok })
-}
-
-// Delivery rule C6: nobody is to wait for traffic of its own to get rid of a
-// note, also of one whose message was never stored.
-func TestC6NoteWithoutMail(t *testing.T) {
-	t.Parallel()
-	w := setup(t)
-	w.store.set(func() { w.store.notes[absent] = 0 })
-	c := w.agent("absent", client(0))
-	w.eventually(func() bool { c.pump(); return c.live() })
-	w.eventually(func() bool { _, ok := w.store.noteOf(absent); return !ok })
-	if row := w.store.at(absent); row == nil {
-		t.Fatal("deleted without a position")
-	}
 }

@@ -49,7 +49,6 @@ func (r *Router) commit(ctx context.Context) {
 	}
 	ctx, cancel := context.WithTimeout(ctx, commitTimeout)
 	defer cancel()
-	defer r.deleteNotes(ctx, subs)
 	if len(list) == 0 {
 		return
 	}

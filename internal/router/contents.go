@@ -91,7 +91,7 @@ func (r *past) skip(at int64, address uint64) (upTo int64) {
 }
 
 // skims returns the hash of the one address that a reading is of; ok is false if
-// there are several, or if it has to look at every entry.
+// there are several.
 func (in *inbox) skims() (address uint64, ok bool) {
-	return in.hash, in.topic != anyEvent && in.leap.after == 0
+	return in.hash, in.topic != anyEvent
 }

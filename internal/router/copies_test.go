@@ -120,7 +120,6 @@ func TestP6SecondCopyIsNotDelivered(t *testing.T) {
 	}
 	late.leave()
 	unread := newMemoryStore()
-	unread.notes["ag::w::i::late"] = 0
 	w3 := w1.second(func(o *Options) { o.RingBytes, o.Positions = 3000, unread })
 	w3.agent("late", client(0)).expectOnce("ag::w::i::late")
 }

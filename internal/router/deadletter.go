@@ -51,7 +51,7 @@ const replayed = "replayed"
 type deadLetters struct {
 	r         *Router
 	partition int // -1: there is none
-	later     *backlog
+	later     *delayQueue
 	open      func() *streams.Writer[deadItem]
 
 	turn chan struct{} // held by whom operators let work on dead letters
@@ -67,7 +67,7 @@ type deadLetters struct {
 type deadItem struct{ settled func(streams.Outcome) }
 
 func newDeadLetters(r *Router, o Options, name string) *deadLetters {
-	d := &deadLetters{r: r, partition: -1, later: newBacklog(r), turn: make(chan struct{}, 1)}
+	d := &deadLetters{r: r, partition: -1, later: newDelayQueue(r), turn: make(chan struct{}, 1)}
 	if n := o.Placement.Count(); o.Driver.Partitions() > n {
 		d.partition = n
 	}
@@ -159,7 +159,7 @@ func (l *letter) of(raw []byte, now time.Time) (*aetherv1.MessageEnvelope, error
 // then, and not before, it counts as done (delivery rule S8). It tries as long
 // as the backlog is open. Without a dead-letter log, and for a message that the
 // log does not have any more, it names it and is done.
-func (d *deadLetters) bury(l letter, b *backlog, done func()) {
+func (d *deadLetters) bury(l letter, b *delayQueue, done func()) {
 	failures := 0
 	var try func() time.Duration
 	try = func() time.Duration {
@@ -216,7 +216,7 @@ func (d *deadLetters) name(l *letter, v *envelope.View) {
 
 // giveUp dead-letters a message on a backlog, and calls done when the dead-letter log has
 // it.
-func (r *Router) giveUp(l letter, b *backlog, done func()) {
+func (r *Router) giveUp(l letter, b *delayQueue, done func()) {
 	r.stats.GivenUp.Add(1)
 	r.dead.bury(l, b, done)
 }

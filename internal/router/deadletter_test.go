@@ -165,7 +165,7 @@ func TestS8Operators(t *testing.T) {
 	ctx, cancel := context.WithTimeout(context.Background(), patience)
 	defer cancel()
 
-	// Replayed to somebody who is away: it is noted like any other.
+	// Replayed to somebody who is away: it joins the backlog like any other.
 	b.leave()
 	if id, err := w.r.ReplayDeadLetter(ctx, all[3].Position); err != nil || id == "" {
 		t.Fatal(err)

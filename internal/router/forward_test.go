@@ -181,37 +181,36 @@ func TestRuntime7RoutesOverAnOutage(t *testing.T) {
 }
 
 // What cannot be stored now is forwarded later, in order: here the store, which
-// has to note that mail waits for somebody absent, is away for a while.
+// knows whether a pool keeps jobs, is away for a while.
 func TestRuntime7RoutesTryAgain(t *testing.T) {
 	t.Parallel()
-	route := path(t, "r", "ag::w::i::in", "", "ag::w::i::out")
+	route := path(t, "r", "ag::w::i::in", "", "tb::w::i")
 	w := setup(t, with(route))
 	w.forwarding(route)
 	a, in := w.agent("a", client(0)), w.agent("in", client(0))
+	gone := w.worker("1", client(0))
 	w.warm(a, in)
 	w.count(func(s *Stats) uint64 { return s.Forwarded.Load() }, 1)
-	gone := w.agent("out", client(0))
 	gone.ack(gone.message().GetDeliveryId())
 	gone.leave()
-	w.store.fail(true)
+	w.store.poolsUnreadable.Store(true)
 	var want []string
 	for i := range 20 {
 		a.send("ag::w::i::in", fmt.Sprint(i), fmt.Sprint(i))
 		want = append(want, fmt.Sprint(i))
 	}
 	a.receipts(20)
-	failed := w.r.stats.NoteFailures.Load()
-	w.until(func() (bool, <-chan struct{}) { return w.r.stats.NoteFailures.Load() > failed, tick() })
-	w.store.fail(false)
+	w.count(func(s *Stats) uint64 { return min(s.Failed.Load(), 1) }, 1)
+	w.store.poolsUnreadable.Store(false)
 	w.count(func(s *Stats) uint64 { return s.Forwarded.Load() }, 21)
-	w.agent("out", client(0)).wants(want...)
+	w.worker("2", client(0)).wants(want...)
 }
 
 // The store recovers while a batch is being published. The rest of the batch must not
 // overtake the message that failed, and other addresses are not held up.
 func TestForwardedBatchStopsBehindAFailedMessage(t *testing.T) {
 	t.Parallel()
-	absent := path(t, "r", "ag::w::i::in", "", "ag::w::i::out")
+	absent := path(t, "r", "ag::w::i::in", "", "tb::w::i")
 	present := path(t, "s", "ag::w::i::in", "", "ag::w::i::other")
 	w := setup(t, with(absent, present))
 	w.forwarding(absent)
@@ -226,11 +225,11 @@ func TestForwardedBatchStopsBehindAFailedMessage(t *testing.T) {
 	fd := &feed{f: w.r.forwarder, p: w.r.parts[0], senders: map[string]*Sender{}}
 	b := fd.begin(list)
 
-	w.store.fail(true)
+	w.store.poolsUnreadable.Store(true)
 	fd.publish(b, 0, &list[0])
 	w.eventually(func() bool { return b.outcome(0) != nil })
-	w.store.fail(false)
-	out := w.agent("out", client(0))
+	w.store.poolsUnreadable.Store(false)
+	out := w.worker("1", client(0))
 	fd.publish(b, 1, &list[1])
 	fd.publish(b, 2, &list[2])
 	<-b.settled

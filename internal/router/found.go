@@ -194,9 +194,16 @@ func isOpen(in *delivery.Inbox, position uint64) (open bool, attempts uint32) {
 	return false, 0
 }
 
-// CommittedUpTo returns the committed position of an exclusive address.
+// CommittedUpTo returns the committed position of an exclusive address. For an event address,
+// that of an engine for all workspaces counts too.
 func (r *Router) CommittedUpTo(ctx context.Context, a address.Address) (position uint64, ok bool, err error) {
-	return r.positions.Position(ctx, a.String(), a.String())
+	key := a.String()
+	if position, ok, err = r.positions.Position(ctx, key, key); err != nil || !isEvent(key) {
+		return position, ok, err
+	}
+	key = anyEventKey(r.placement.Of(key))
+	all, known, err := r.positions.Position(ctx, key, key)
+	return max(position, all), ok || known, err
 }
 
 // Retrying reports whether the message at a position has a stored retry.

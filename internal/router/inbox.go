@@ -2,10 +2,12 @@ package router
 
 import (
 	"bytes"
+	"context"
 
 	"github.com/aether-gateway/gateway/internal/delivery"
 	"github.com/aether-gateway/gateway/internal/envelope"
 	"github.com/aether-gateway/gateway/internal/pool"
+	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/streams"
 )
 
@@ -28,9 +30,8 @@ type reading interface {
 	starve(position int64)
 	// claim makes who the feeder; false means that it is gone.
 	claim(who delivery.Feeder) bool
-	// leapOver moves at if what lies before e is all that had to be read up to
-	// some later place (C5).
-	leapOver(e streams.Entry)
+	// indexed returns its place in the backlog index.
+	indexed() *cursor
 	// join prepares for the tail. The partition's lock is held.
 	join()
 	tellDamaged(offset uint64)
@@ -42,6 +43,7 @@ type reading interface {
 // workflow engine, of all event addresses of a partition.
 type inbox struct {
 	*delivery.Inbox
+	cursor
 	p      *partition
 	sub    *Subscription
 	topic  string
@@ -49,7 +51,7 @@ type inbox struct {
 	target target
 
 	retries retries
-	fetcher fetcher // of the subscription's backlog of retries
+	fetcher fetcher // of the subscription's queue of retries
 
 	replies *Replies // nil until the first request; under the partition's lock
 
@@ -57,23 +59,16 @@ type inbox struct {
 	holding bool   // is in the partition's list; under its lock
 
 	origin origin // as the store had it
-	leap   leap   // of the feeder (C5)
 	marked int64  // up to where the lease's record says it was given messages; of the router's clock
 
-	// Under the partition's lock: the note of absence as it was read last, and
-	// whether, and where, the tail was joined since (C6).
-	note      uint64
-	noted     bool
-	joined    bool
-	joinedAt  int64
-	rechecked bool // the note was read once more; of the upkeep
+	// gap is the partition's gap that needs no more report. Under the partition's lock.
+	gap store.IndexGap
 	// Whether it may be fed (C2).
 	begun, suspected, recreated bool
 	// The committed position is to fall to lowerTo: it belongs to a log that is
 	// gone. Under the partition's lock.
-	lowered      bool
-	lowerTo      int64
-	recreatedEnd int64
+	lowered bool
+	lowerTo int64
 }
 
 var _ reading = (*inbox)(nil)
@@ -95,13 +90,7 @@ func (in *inbox) advance(position int64)         { in.Advance(position) }
 func (in *inbox) starve(position int64)          { in.Starve(position) }
 func (in *inbox) claim(who delivery.Feeder) bool { return in.Feed(who) }
 
-func (in *inbox) join() {
-	in.fence = in.p.seq
-	in.leap = leap{}
-	if !in.joined {
-		in.joined, in.joinedAt = true, in.p.tailAt
-	}
-}
+func (in *inbox) join() { in.fence = in.p.seq }
 
 func (in *inbox) tellDamaged(offset uint64) {
 	in.sub.gap(Gap{Topic: in.Address, Reason: GapDamaged, FirstMissing: uint64(streams.At(offset, 0)), HasFirst: true})
@@ -129,11 +118,15 @@ func (p *partition) feed(rd reading) {
 func (p *partition) catchUp(rd reading) {
 	for {
 		p.mu.Lock()
-		at := rd.at()
+		at, planned := p.skipAhead(rd)
 		if !p.recent.covers(at) {
 			p.mu.Unlock()
-			if rd.claim(delivery.FedByReader) {
+			switch {
+			case !rd.claim(delivery.FedByReader):
+			case planned:
 				p.reader.add(rd)
+			default:
+				p.r.spawn(func(ctx context.Context) { p.replan(ctx, rd) })
 			}
 			return
 		}
@@ -165,7 +158,6 @@ func (p *partition) catchUp(rd reading) {
 // there was no room for what comes after upTo; the reading is to starve then.
 // seen, if not nil, recognises copies that the tail has not judged.
 func (p *partition) handOn(rd reading, e streams.Entry, seen *window) (upTo int64, ok bool) {
-	rd.leapOver(e)
 	at := rd.at()
 	if at >= endOf(e.Offset) {
 		return at, true
@@ -205,7 +197,7 @@ func (p *partition) handOn(rd reading, e streams.Entry, seen *window) (upTo int6
 // handed over live as another copy.
 func (p *partition) passOver(rd reading, v *envelope.View, position int64, own bool, seen *window) bool {
 	found := p.copies.of(position)
-	if seen != nil && seen.again(v, position) {
+	if seen != nil && seen.again(v, position) || rd.indexed().plan.Load().Duplicate(position) {
 		found.again = true
 	}
 	in, isInbox := rd.(*inbox)

@@ -18,7 +18,7 @@ const (
 
 // laterLaunches are the offline addresses whose backlog is only delayed retries.
 type laterLaunches struct {
-	timers *backlog
+	timers *delayQueue
 
 	mu  sync.Mutex
 	due map[string]time.Time

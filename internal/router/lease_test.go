@@ -27,8 +27,8 @@ func (w *world) under(spec string, o delivery.Options, reads Reads) *session {
 	return w.join(p, a.String(), o, reads)
 }
 
-// A session that has lost its lease stores nothing, commits nothing and deletes
-// no note, although it may not know yet (delivery rules L2, C1).
+// A session that has lost its lease stores nothing and commits nothing,
+// although it may not know yet (delivery rules L2, C1).
 func TestL2LostLease(t *testing.T) {
 	t.Parallel()
 	w := setup(t)

@@ -28,13 +28,8 @@ type Mail struct {
 	// Position is the committed one; Known says that there is one.
 	Position uint64
 	Known    bool
-	// from is the first position that may be unread; clean says that behind a
-	// session's clean end there is only what was stamped until leapAfter, or
-	// lies from leapTo on.
-	from               int64
-	clean              bool
-	leapAfter, leapMax int64
-	empty              bool
+	// from is the first position that may be unread, in a generation of the log.
+	from, generation int64
 	// retries are the pending messages before from.
 	retries []store.Retry
 }
@@ -47,33 +42,14 @@ func (r *Router) Mail(ctx context.Context, a address.Address) (Mail, error) {
 	}
 	key := a.String()
 	var m Mail
-	var err error
-	if m.Position, m.Known, err = r.positions.Position(ctx, key, key); err != nil {
+	mark, err := r.partitionOf(key).index.Verify(ctx)
+	if err != nil {
+		return m, fmt.Errorf("backlog index of %s: %w", key, err)
+	}
+	if m.Position, m.Known, err = r.CommittedUpTo(ctx, a); err != nil {
 		return m, fmt.Errorf("position of %s: %w", key, err)
 	}
-	note, noted, err := r.positions.Note(ctx, key)
-	if err != nil {
-		return m, fmt.Errorf("backlog pointer of %s: %w", key, err)
-	}
-	mark, err := r.positions.Mark(ctx, key, key)
-	if err != nil {
-		return m, fmt.Errorf("clean-close record of %s: %w", key, err)
-	}
-	// As a session would begin (delivery rules C4, C5).
-	switch {
-	case m.Known:
-		m.from = int64(m.Position) + 1
-	case noted:
-		m.from = int64(note)
-	default:
-		m.empty = true
-	}
-	if m.Known && mark.Clean {
-		m.clean, m.leapAfter, m.leapMax = true, mark.At.Add(r.cleanWindow).UnixMilli(), none
-		if noted {
-			m.leapMax = int64(note)
-		}
-	}
+	m.from, m.generation = consumedUpTo(m.Position, m.Known, mark.Generation)+1, mark.Generation
 	if m.retries, err = r.positions.Retries(ctx, key); err != nil {
 		return m, fmt.Errorf("retries of %s: %w", key, err)
 	}
@@ -92,15 +68,12 @@ type Unread struct {
 // unread shows what waits for an address, oldest first, until show returns
 // false. whole is that of a scan.
 func (r *Router) unread(ctx context.Context, a address.Address, m Mail, show visit) (whole bool, err error) {
-	if m.empty {
-		return true, nil
-	}
 	key := []byte(a.String())
 	p := r.parts[r.placement.Of(a.String())]
 	p.awaitOwn(ctx)
-	from, leaped, ended := m.from, false, false
+	void, ended := r.voidAt(a.String()), false
 	wanted := func(v *envelope.View, position int64) bool {
-		if !bytes.Equal(v.Topic, key) || p.copies.of(position).again || v.Expired(r.nowMS()) {
+		if !bytes.Equal(v.Topic, key) || p.copies.of(position).again || v.Expired(r.nowMS()) || void != nil && void(v) {
 			return true
 		}
 		ended = !show(v, position)
@@ -116,23 +89,29 @@ func (r *Router) unread(ctx context.Context, a address.Address, m Mail, show vis
 			return true, nil
 		}
 	}
-	if m.clean {
-		whole, err = p.scan(ctx, from, func(v *envelope.View, position int64) bool {
-			if v.TimestampMS > m.leapAfter {
-				leaped, from = true, position
-				return false
-			}
-			return wanted(v, position)
-		})
-		switch {
-		case err != nil || !whole || ended || !leaped:
-			return whole, err
-		case m.leapMax == none:
-			return true, nil
+	for at, more := m.from-1, true; more; {
+		page, err := p.index.Lookup(ctx, a.String(), at)
+		if err != nil {
+			return false, err
 		}
-		from = max(from, m.leapMax)
+		plan := page.Plan(r.deletedAt(a.String()))
+		for read := true; ; {
+			if at, read = plan.Skip(at); !read {
+				break
+			}
+			seeks := false
+			whole, err = p.scan(ctx, at+1, func(v *envelope.View, position int64) bool {
+				next, read := plan.Skip(position)
+				at, seeks = position, !read || !p.reader.seek.near(position, next)
+				return (plan.Duplicate(position) || wanted(v, position)) && !seeks
+			})
+			if err != nil || !whole || ended || !seeks {
+				return whole, err
+			}
+		}
+		more = page.More
 	}
-	return p.scan(ctx, from, wanted)
+	return true, nil
 }
 
 // ownPatience bounds how long an operator's call waits for what this gateway has
@@ -173,9 +152,7 @@ func (r *Router) Peek(ctx context.Context, a address.Address, behind int64, limi
 	if err != nil {
 		return nil, false, false, err
 	}
-	if !m.empty && behind >= m.from {
-		m.from, m.clean = behind+1, false
-	}
+	m.from = max(m.from, behind+1)
 	m.retries = slices.DeleteFunc(m.retries, func(row store.Retry) bool { return int64(row.Position) <= behind })
 	size := 0
 	whole, err = r.unread(ctx, a, m, func(v *envelope.View, position int64) bool {
@@ -214,9 +191,8 @@ func (r *Router) PassOver(ctx context.Context, a address.Address, lease presence
 	if first, err = r.skipRetries(ctx, key, to, first); err != nil {
 		return 1, 0, err
 	}
-	c := store.Commit{Identity: key, Address: key, Epoch: lease.Epoch}
+	c := store.Commit{Identity: key, Address: key, Epoch: lease.Epoch, Partition: r.placement.Of(key), Generation: m.generation}
 	if to != nil {
-		// Not clean: there may be more behind it that no note tells of.
 		c.Position = *to
 		return first, *to, r.positions.Commit(ctx, []store.Commit{c})
 	}
@@ -225,7 +201,7 @@ func (r *Router) PassOver(ctx context.Context, a address.Address, lease presence
 		return 1, 0, nil // the log is empty
 	}
 	c.Position = end - 1
-	return first, c.Position, r.positions.CommitClean(ctx, []store.Commit{c})
+	return first, c.Position, r.positions.Commit(ctx, []store.Commit{c})
 }
 
 // skipRetries deletes the retries of an address up to a position, or all of them. It
@@ -268,20 +244,20 @@ func (r *Router) Replay(ctx context.Context, a address.Address, lease presence.L
 		from = 1 // no message has position 0: a marker comes first
 	}
 	c := []store.Commit{{Identity: key, Address: key, Position: from - 1, Epoch: lease.Epoch}}
-	if err := r.positions.RewindPositions(ctx, c); err != nil {
+	if err := r.positions.ReplayPosition(ctx, c[0], a.Workspace()); err != nil {
 		return err
 	}
 	return r.positions.Commit(ctx, c) // where there was none
 }
 
 // holdMail begins a session of nobody on an address: nothing of an older lease
-// counts from now on, and the last session's clean end says nothing any more.
+// counts from now on.
 func (r *Router) holdMail(ctx context.Context, a address.Address, lease presence.Lease) (key string, err error) {
 	if a.Prefix().Mode() != address.Exclusive {
 		return "", ErrNoMail
 	}
 	key = a.String()
-	_, err = r.positions.BeginSession(ctx, store.Session{Identity: key, Address: key, Workspace: a.Workspace(), Epoch: lease.Epoch})
+	err = r.positions.BeginSession(ctx, store.Session{Identity: key, Address: key, Workspace: a.Workspace(), Epoch: lease.Epoch})
 	if err != nil {
 		return "", fmt.Errorf("begin a session on %s: %w", key, err)
 	}

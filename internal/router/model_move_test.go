@@ -482,3 +482,13 @@ func (m *moves) check() {
 		t.Error("little was stored: the test shows nothing")
 	}
 }
+
+// crowd is the presence of a gateway that knows of no session elsewhere.
+type crowd struct{ presence.Gateway }
+
+func (*crowd) Fence() *presence.Fence                             { return nil }
+func (*crowd) Held(string) (held, certain bool)                   { return false, false }
+func (*crowd) Listen(string, func(presence.Notice)) (stop func()) { return func() {} }
+func (*crowd) Instances() ([]presence.Instance, bool)             { return nil, true }
+func (*crowd) Status() error                                      { return nil }
+func (*crowd) Self() presence.Instance                            { return presence.Instance{ID: "self"} }

@@ -136,14 +136,6 @@ func (s *watchedStore) Commit(ctx context.Context, list []store.Commit) error {
 	return err
 }
 
-func (s *watchedStore) CommitClean(ctx context.Context, list []store.Commit) error {
-	retries := s.retriesOf(list) // before the clock: a retry is removed after it is done
-	at := s.m.clock.Add(1)
-	err := s.memoryStore.CommitClean(ctx, list)
-	s.committed(list, at, retries, err)
-	return err
-}
-
 func (s *watchedStore) retriesOf(list []store.Commit) map[uint64]bool {
 	positions := map[uint64]bool{}
 	for _, c := range list {

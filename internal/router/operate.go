@@ -68,7 +68,7 @@ func (r *Router) WorkspaceExists(name string) bool {
 
 // DeleteWorkspace deletes a workspace: at once nobody connects into it or sends
 // to it, its sessions end, and who is a member is forgotten, on every gateway
-// within 2 s. Positions, notes and marks of its addresses are removed in the
+// within 2 s. Positions and backlogs of its addresses are removed in the
 // background. What was sent to it stays in the log until retention removes it,
 // and is delivered to nobody. It returns [ErrNoWorkspace] if there is none.
 func (r *Router) DeleteWorkspace(ctx context.Context, name string) error {

@@ -15,8 +15,8 @@ import (
 // Store is what a router needs of the store.
 type Store interface {
 	store.Positions
-	store.Notes
-	store.Marks
+	store.Backlogs
+	store.Sessions
 	store.Pools
 	store.Retries
 }

@@ -8,6 +8,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/aether-gateway/gateway/internal/backlog"
 	"github.com/aether-gateway/gateway/internal/delivery"
 	"github.com/aether-gateway/gateway/internal/envelope"
 	"github.com/aether-gateway/gateway/internal/streams"
@@ -32,7 +33,6 @@ type partition struct {
 	stored  uint64 // the last own origin_seq that is confirmed
 	tailAt  int64  // what the tail has handed on
 	startAt int64  // where this gateway began to write to the log
-	newest  int64  // the highest time stamp that it has shown, in ms
 	recent  past
 	// handover says that live delivery is possible (delivery rule M3); fence
 	// is the last origin_seq given when it became so.
@@ -64,7 +64,6 @@ type partition struct {
 	lines   lines
 	// returning is what senders wait for that are new here (M2).
 	returning returning
-	absent    absences
 	pools     poolStatuses
 	// suspects have positions beyond what the tail has shown (delivery rule C2);
 	// at most the inboxes of this partition.
@@ -75,6 +74,10 @@ type partition struct {
 	// unknown holds what the sender was told may or may not be stored, until
 	// it is stored; as many as the writer keeps unconfirmed.
 	unknown map[uint64]struct{}
+
+	index    *backlog.Index
+	contents backlog.Contents // of the entry that the tail shows
+	retained atomic.Int64     // the log's first position when it was last asked
 
 	usage *usage.Partition // nil: bytes are not limited
 
@@ -127,6 +130,7 @@ func (p *partition) up() {
 	if !p.ready {
 		p.recent = past{limit: p.recent.limit} // it may begin elsewhere than where it stopped
 	}
+	p.index.Reopened(!p.ready)
 	p.mark()
 }
 
@@ -177,12 +181,15 @@ func (p *partition) handle(e streams.Entry) {
 	p.r.stats.DamagedEnvelopes.Add(uint64(malformed))
 	p.tailAt = endOf(e.Offset)
 	p.recent.add(e)
+	damaged := it.Damaged() || malformed > 0
+	p.contents.Damaged = damaged
+	p.index.Append(e, &p.contents)
 	p.comeBack()
 	if p.shown != nil {
 		close(p.shown)
 		p.shown = nil
 	}
-	if it.Damaged() || malformed > 0 {
+	if damaged {
 		p.damaged(e.Offset)
 	}
 }
@@ -206,7 +213,7 @@ func (p *partition) show(v *envelope.View, position int64) {
 		// goes first, so that its own copy is recognised below.
 		p.unfence(v.Seq-1, position-1)
 	}
-	p.newest = max(p.newest, v.TimestampMS)
+	var found verdict
 	switch v.Kind {
 	case envelope.Marker:
 		if !own {
@@ -223,7 +230,6 @@ func (p *partition) show(v *envelope.View, position int64) {
 		if p.usage != nil && len(v.Workspace) > 0 {
 			p.usage.Add(v.Workspace, v.TimestampMS, position, len(v.Raw()), own)
 		}
-		var found verdict
 		if repeatable(v) {
 			found = p.judgeCopy(v, position, own)
 		}
@@ -234,7 +240,6 @@ func (p *partition) show(v *envelope.View, position int64) {
 			if t != nil {
 				p.hand(t, v, position, own, found)
 			}
-			p.noteLate(v, position)
 			if v.Tracking != 0 && !found.again {
 				p.canvass(v, t, uint64(position))
 			}
@@ -245,10 +250,8 @@ func (p *partition) show(v *envelope.View, position int64) {
 		if len(p.watchers.list) > 0 && !found.again {
 			p.watchers.show(v, position, p.r)
 		}
-		if len(p.absent.own) > 0 {
-			p.shownTo(v.Topic, position)
-		}
 	}
+	p.contents.Add(v, position, found.again)
 	if own {
 		p.seen = max(p.seen, v.Seq)
 		if len(p.suspects) > 0 {
@@ -469,7 +472,6 @@ func (p *partition) tick(now time.Time) {
 		from = &start
 	}
 	p.ids.expire(now.UnixMilli())
-	p.sweepAbsences(now)
 	p.retrySuspects(now)
 	p.mu.Unlock()
 	if from != nil {

@@ -95,7 +95,7 @@ func (p *partition) lookUpPools(ctx context.Context) {
 		lookup, began := p.pools.lookups, time.Now()
 		s.outdated = false
 		p.mu.Unlock()
-		bounded, cancel := context.WithTimeout(ctx, p.r.noteTimeout)
+		bounded, cancel := context.WithTimeout(ctx, p.r.lookupTimeout)
 		status, err := p.r.pools.Status(bounded, s.address)
 		cancel()
 		p.mu.Lock()

@@ -5,7 +5,6 @@ import (
 	"math"
 	"time"
 
-	"github.com/aether-gateway/gateway/internal/envelope"
 	"github.com/aether-gateway/gateway/internal/pool"
 	"github.com/aether-gateway/gateway/internal/store"
 )
@@ -24,11 +23,10 @@ type PoolInfo struct {
 	nextRetry time.Time // the earliest due time among them
 }
 
-// Pools returns the pools that are durable or have workers or jobs. It reads the log to
-// count backlogs, for at most oldestTimeout per pool.
+// Pools returns the pools that are durable or have workers or jobs.
 func (r *Router) Pools(ctx context.Context) (list []PoolInfo, err error) {
 	err = r.pools.Each(ctx, func(state *store.PoolState) error {
-		info, err := r.poolInfo(ctx, state, math.MaxInt)
+		info, err := r.poolInfo(ctx, state, math.MaxUint64)
 		if info.Durable || info.Workers+info.InFlight+info.Retrying+info.Backlog > 0 {
 			list = append(list, info)
 		}
@@ -43,9 +41,8 @@ func (r *Router) DeletePool(ctx context.Context, address string) error {
 	return r.pools.Delete(ctx, address)
 }
 
-// poolInfo counts the backlog up to limit. If a pool without members has no backlog, it
-// raises the floor, so that the next count reads less.
-func (r *Router) poolInfo(ctx context.Context, state *store.PoolState, limit int) (PoolInfo, error) {
+// poolInfo counts the backlog up to limit.
+func (r *Router) poolInfo(ctx context.Context, state *store.PoolState, limit uint64) (PoolInfo, error) {
 	info := PoolInfo{Address: state.Address, Durable: state.Durable, Workers: pool.Workers(state), InFlight: pool.InFlight(state)}
 	retries, err := r.positions.Retries(ctx, state.Address)
 	if err != nil {
@@ -53,34 +50,13 @@ func (r *Router) poolInfo(ctx context.Context, state *store.PoolState, limit int
 	}
 	info.Retrying = len(retries)
 	info.delayed, info.nextRetry = countDelayed(retries)
-	log := r.newPoolLog(state.Address)
-	log.p.awaitOwn(ctx)
-	bounded, cancel := context.WithTimeout(ctx, oldestTimeout)
-	defer cancel()
-	seen, skipped := state.Floor, false
-	count := func(v *envelope.View, position int64) bool {
-		if skipped = position > state.SkipFrom && position <= state.SkipTo; skipped {
-			return false
-		}
-		if string(v.Topic) == state.Address && !v.NoConsumers && !log.p.copies.of(position).again && !log.Obsolete(v) {
-			info.Backlog++
-		}
-		seen = position
-		return info.Backlog < limit
-	}
-	whole, err := log.p.scan(bounded, state.Floor+1, count)
-	if err == nil && skipped && state.SkipTo < log.Tail() {
-		whole, err = log.p.scan(bounded, state.SkipTo+1, count)
-	}
-	info.Exact = whole && err == nil
-	if info.Backlog == 0 && seen > state.Floor && len(state.Members) == 0 && state.Durable {
-		return info, r.pools.Advance(ctx, state.Address, state.Floor, seen)
-	}
-	return info, nil
+	b, err := r.poolBacklog(ctx, state, limit)
+	info.Backlog, info.Exact = int(b.Count), b.Exact
+	return info, err
 }
 
 // poolNeedsWorker reports whether a durable pool has jobs and no worker. known is false
-// if the log could not be read far enough.
+// if the backlog could not be counted in time.
 func (r *Router) poolNeedsWorker(ctx context.Context, address string) (needs, known bool, err error) {
 	state, _, err := r.positions.Pool(ctx, address)
 	if err != nil || !state.Durable || pool.Workers(&state) > 0 {

@@ -97,14 +97,7 @@ func (p *partition) end(ctx context.Context) (int64, error) {
 	}
 }
 
-// rewindPools lowers the floors of a partition's pools after its log has changed.
-func (p *partition) rewindPools(ctx context.Context, to int64) {
-	inLog := func(name string) bool { return p.r.partitionOf(name) == p }
-	for {
-		err := p.r.pools.Rewind(ctx, inLog, to)
-		if err == nil || !wait(ctx, time.Second) {
-			return
-		}
-		p.r.log.Warn("pools cannot be moved to the changed log; retrying", "partition", p.id, "error", err)
-	}
+// lowerFloors lowers the floors of a partition's pools after its log has changed.
+func (p *partition) lowerFloors(ctx context.Context, to int64) error {
+	return p.r.pools.Rewind(ctx, func(name string) bool { return p.r.partitionOf(name) == p }, to)
 }

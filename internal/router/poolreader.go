@@ -8,7 +8,6 @@ import (
 	"github.com/aether-gateway/gateway/internal/envelope"
 	"github.com/aether-gateway/gateway/internal/pool"
 	"github.com/aether-gateway/gateway/internal/store"
-	"github.com/aether-gateway/gateway/internal/streams"
 )
 
 // reasonQueueFull is the outcome of a tracked job that a full queue dropped.
@@ -17,6 +16,7 @@ const reasonQueueFull = "queue_full"
 // poolReader offers the jobs in a partition to a pool. It is the partition's target for
 // the pool's address while this gateway has workers. Its lock is below the partition's.
 type poolReader struct {
+	cursor
 	p                *partition
 	pool             *pool.Pool
 	address          string
@@ -39,6 +39,7 @@ func (l *poolLog) Read(to *pool.Pool, state *store.PoolState) pool.Reader {
 		p: l.p, pool: to, address: l.address, dropNewest: l.p.r.poolSettings(l.address).DropNewest,
 		skipFrom: state.SkipFrom, skipTo: state.SkipTo, position: none,
 	}
+	rd.key = l.address
 	rd.advance(state.Floor)
 	l.p.mu.Lock()
 	l.p.targets[l.address] = &target{workers: rd}
@@ -172,6 +173,5 @@ func (rd *poolReader) skims() (address uint64, ok bool) {
 // lose continues after the jobs that retention has removed.
 func (rd *poolReader) lose(first int64) { rd.advance(first - 1) }
 
-func (rd *poolReader) join()                  {}
-func (rd *poolReader) leapOver(streams.Entry) {}
-func (rd *poolReader) tellDamaged(uint64)     {}
+func (rd *poolReader) join()              {}
+func (rd *poolReader) tellDamaged(uint64) {}

@@ -11,14 +11,14 @@ import (
 )
 
 // namesEvery is how often it is counted for how many addresses the store keeps
-// notes and marks.
+// a backlog or a session.
 const namesEvery = 30 * time.Second
 
 // quotas are what a workspace may keep: bytes in the log, and
 // addresses in the store, which anybody can make up.
 type quotas struct {
 	usage *usage.Usage // nil: bytes are not limited
-	names int          // notes, marks and durable pools of a workspace; 0: no limit
+	names int          // backlogs, sessions and durable pools of a workspace; 0: no limit
 	// crowded are the workspaces that have more.
 	crowded atomic.Pointer[map[string]struct{}]
 }
@@ -60,7 +60,7 @@ func (r *Router) checkQuota(workspace string) *wireerr.Error {
 		With("limit", strconv.FormatInt(u.Quota(), 10)).With("unit", "bytes")
 }
 
-// checkNames refuses a send to an address that nobody holds, for which a note
+// checkNames refuses a send to an address that nobody holds, for which a backlog
 // would be kept, if its workspace has too many. The lock is held.
 func (p *partition) checkNames(topic, workspace string) *wireerr.Error {
 	if !p.r.quotas.isCrowded(workspace) || p.findString(topic) != nil || !isMailbox(topic) || p.r.heldElsewhere(topic) {
@@ -77,7 +77,7 @@ func (r *Router) countNames(ctx context.Context) {
 	}
 	for {
 		if err := r.recountNames(ctx); err != nil && ctx.Err() == nil {
-			r.log.Warn("counting backlog pointers and clean-close records failed; retrying", "error", err)
+			r.log.Warn("counting addresses failed; retrying", "error", err)
 		}
 		if !wait(ctx, namesEvery) {
 			return
@@ -88,11 +88,11 @@ func (r *Router) countNames(ctx context.Context) {
 func (r *Router) recountNames(ctx context.Context) error {
 	bounded, cancel := context.WithTimeout(ctx, commitTimeout)
 	defer cancel()
-	notes, err := r.positions.CountNotes(bounded)
+	backlogs, err := r.positions.CountBacklogs(bounded)
 	if err != nil {
 		return err
 	}
-	marks, err := r.positions.CountMarks(bounded)
+	sessions, err := r.positions.CountSessions(bounded)
 	if err != nil {
 		return err
 	}
@@ -101,9 +101,9 @@ func (r *Router) recountNames(ctx context.Context) error {
 		return err
 	}
 	crowded := map[string]struct{}{}
-	for _, counts := range []map[string]int64{notes, marks, pools} {
+	for _, counts := range []map[string]int64{backlogs, sessions, pools} {
 		for workspace := range counts {
-			if notes[workspace]+marks[workspace]+pools[workspace] >= int64(r.quotas.names) {
+			if backlogs[workspace]+sessions[workspace]+pools[workspace] >= int64(r.quotas.names) {
 				crowded[workspace] = struct{}{}
 			}
 		}

@@ -36,6 +36,7 @@ type reader struct {
 	order   uint64
 	passes  [readerPasses]*pass
 	checked time.Time // when it was last looked what is left of the log
+	seek    seekCost
 }
 
 // place is where a reading waits.
@@ -53,7 +54,13 @@ type pass struct {
 	over     chan struct{} // closed when it is to end
 	back     chan struct{} // rouses it when it lingers; holds one
 	seen     window        // of the consumer's goroutine
-	last     uint64        // the offset of the last entry; of its consumer
+	// unchecked reports that the pass relies on a recent answer about the log's first entry.
+	unchecked bool
+	// Of its consumer: the offset that is expected next, the number of entries, and how long it
+	// waited for the first entry and for all others.
+	next            uint64
+	entries         int64
+	opening, waited time.Duration
 }
 
 func newPass() *pass {
@@ -120,6 +127,9 @@ func (r *reader) run(ctx context.Context, i int) {
 		}
 		if ctx.Err() == nil {
 			failures++
+			r.mu.Lock()
+			r.checked = time.Time{} // the log may be empty
+			r.mu.Unlock()
 			r.p.r.log.Warn("catch-up read of a partition failed", "partition", r.p.id, "error", err)
 		}
 		if !wait(ctx, backoffAfter(failures)) {
@@ -152,6 +162,7 @@ func (r *reader) begin(i int) *pass {
 	}
 	p := newPass()
 	p.at, p.began = at, r.p.r.now()
+	p.unchecked = p.began.Sub(r.checked) < firstFor
 	first.pass = p
 	r.passes[i] = p
 	r.p.r.stats.CatchUps.Add(1)
@@ -175,7 +186,8 @@ func (r *reader) read(ctx context.Context, p *pass) error {
 	r.mu.Lock()
 	start := streams.First()
 	if p.at != none {
-		start = streams.From(streams.Position(p.at).Offset())
+		p.next = streams.Position(p.at + 1).Offset()
+		start = streams.From(p.next)
 	}
 	r.mu.Unlock()
 	// What is left of the log is looked up meanwhile: each takes several
@@ -190,6 +202,7 @@ func (r *reader) read(ctx context.Context, p *pass) error {
 	}()
 	known, left := make(chan struct{}), make(chan struct{})
 	alive := make(chan struct{}, 1)
+	since := time.Now() // of the consumer
 	opening, cancel := context.WithTimeout(ctx, readerIdle)
 	c, err := r.p.r.driver.OpenConsumer(opening, r.p.id, start, func(e streams.Entry) {
 		select {
@@ -201,12 +214,21 @@ func (r *reader) read(ctx context.Context, p *pass) error {
 		case alive <- struct{}{}:
 		default:
 		}
+		if p.entries++; p.entries == 1 {
+			p.opening = time.Since(since)
+		} else {
+			p.waited += time.Since(since)
+		}
 		r.handle(e, p)
+		since = time.Now()
 	})
 	cancel()
 	lookErr := <-looked
 	if err == nil {
-		defer func() { _ = c.Close() }()
+		defer func() {
+			_ = c.Close()
+			r.seek.measure(p)
+		}()
 	}
 	switch {
 	case errors.Is(lookErr, errReadersGone):
@@ -236,7 +258,7 @@ func (r *reader) read(ctx context.Context, p *pass) error {
 }
 
 // handle shows an entry to everybody whom the pass serves. Who is full leaves;
-// who has leapt ahead waits for another pass; who has come as far as the ring
+// who needs nothing nearby waits for another pass; who has come as far as the ring
 // reaches goes on from there by itself: its own pump may be stuck with a client
 // that does not read.
 func (r *reader) handle(e streams.Entry, p *pass) {
@@ -278,7 +300,11 @@ func (r *reader) show(e streams.Entry, p *pass, end int64) (full bool) {
 			full = true
 			continue
 		}
-		if at := rd.at(); at > end || r.p.covers(at) {
+		r.p.mu.Lock()
+		at, planned := r.p.skipAhead(rd)
+		covered := r.p.recent.covers(at)
+		r.p.mu.Unlock()
+		if covered || !planned || !r.seek.near(end, at) {
 			r.remove(rd)
 			r.p.r.spawn(func(context.Context) { r.p.catchUp(rd) })
 		}

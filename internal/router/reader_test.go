@@ -7,7 +7,6 @@ import (
 
 	"github.com/aether-gateway/gateway/internal/delivery"
 	"github.com/aether-gateway/gateway/internal/envelope"
-	"github.com/aether-gateway/gateway/internal/streams"
 )
 
 // eager is a reading that is full at first, and whose pump has read everything
@@ -56,9 +55,15 @@ func (r *eager) starve(position int64) {
 	}
 }
 
+// indexed plans to read every entry.
+func (r *eager) indexed() *cursor {
+	var c cursor
+	c.plan.Store(r.p.index.Scan(none))
+	return &c
+}
+
 func (r *eager) wants([]byte) bool              { return true }
 func (r *eager) claim(who delivery.Feeder) bool { return true }
-func (r *eager) leapOver(streams.Entry)         {}
 func (r *eager) join()                          { close(r.fed) }
 func (r *eager) tellDamaged(uint64)             {}
 func (r *eager) lose(int64)                     {}
@@ -96,6 +101,7 @@ func TestC8JoinsWithoutItsPump(t *testing.T) {
 	t.Parallel()
 	w := setup(t, func(o *Options) { o.RingBytes = 2000 })
 	a := w.agent("a", client(0))
+	a.stores("ag::w::i::b", "early")
 	for i := range 50 {
 		a.send("ag::w::i::other", fmt.Sprint(i), fmt.Sprint(i))
 		a.answer()
@@ -111,5 +117,5 @@ func TestC8JoinsWithoutItsPump(t *testing.T) {
 	w.eventually(func() bool { return b.sub.inboxes[0].Fed() == delivery.FedByTail })
 	w.eventually(func() bool { return w.poolFeeder() == delivery.FedByTail })
 	a.send("ag::w::i::b", "mail", "")
-	b.wants("mail")
+	b.wants("early", "mail")
 }

@@ -5,7 +5,7 @@ import (
 	"time"
 )
 
-// suspect is an inbox whose position, or note, lies beyond what the tail has shown. Either
+// suspect is an inbox whose position lies beyond what the tail has shown. Either
 // another gateway's tail was further, or the log has lost its end, or is another
 // one (delivery rule C2). The tail knows when it has shown something that was
 // written after the session began: everything that was stored before has been
@@ -13,24 +13,14 @@ import (
 type suspect struct {
 	in    *inbox
 	seq   uint64 // of what is waited for; 0: it is not written yet
-	end   int64  // what the tail had shown
 	since time.Time
 }
 
 // suspectEnd waits for the end of the log. The lock is held, here and below.
 func (p *partition) suspectEnd(in *inbox) {
 	in.suspected = true
-	p.suspects = append(p.suspects, suspect{in: in, end: p.tailAt})
+	p.suspects = append(p.suspects, suspect{in: in})
 	p.markSuspects()
-}
-
-// suspectNote is suspectEnd for what lies before a note (C2).
-func (p *partition) suspectNote(in *inbox, before int64) {
-	p.mu.Lock()
-	defer p.mu.Unlock()
-	if before > p.tailAt && !in.suspected {
-		p.suspectEnd(in)
-	}
 }
 
 // markSuspects writes a marker for those that wait for one. The router's clock
@@ -64,29 +54,13 @@ func (p *partition) judge(seq uint64, position int64) {
 			kept = append(kept, s)
 			continue
 		}
-		s.in.suspected = false
-		switch {
-		case s.in.noted && int64(s.in.note)-1 > position:
-			s.in.recreated, s.in.recreatedEnd = true, s.in.unnotedFrom(position)
-		case s.in.At() > position:
-			s.in.recreated, s.in.recreatedEnd = true, s.end
-		}
+		s.in.suspected, s.in.recreated = false, s.in.At() > position
 		if s.in.begun {
 			p.startReading(s.in)
 		}
 	}
 	clear(p.suspects[len(kept):])
 	p.suspects = kept
-}
-
-// unnotedFrom returns where to begin in a log that ends at position and that the
-// note does not belong to: who sends to the address may rely on that note, so
-// its mail may be anywhere behind what was read of this log.
-func (in *inbox) unnotedFrom(position int64) int64 {
-	if committed := int64(in.origin.position); in.origin.known && committed <= position {
-		return committed
-	}
-	return none
 }
 
 // startReading lets an inbox be fed, once it is known where it begins.
@@ -96,16 +70,11 @@ func (p *partition) startReading(in *inbox) {
 		return
 	}
 	if in.recreated {
-		// What lies in this log has never been read. If a note says where its
-		// mail begins that is to be believed; otherwise it has none yet.
-		in.recreated, in.leap = false, leap{}
-		at := in.recreatedEnd
-		if before := int64(in.note) - 1; in.noted && before < at {
-			at = before
-		}
-		in.Jump(at)
-		in.lower(at)
-		in.sub.gap(Gap{Topic: in.Address, Reason: GapRecreated, FirstMissing: uint64(at + 1), HasFirst: true})
+		// The index has ignored this position, so it lists the backlog in this log.
+		in.recreated = false
+		in.Jump(none)
+		in.lower(none)
+		in.sub.gap(Gap{Topic: in.Address, Reason: GapRecreated, HasFirst: true})
 	}
 	in.Starve(in.At())
 }

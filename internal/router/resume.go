@@ -3,6 +3,7 @@ package router
 import (
 	"context"
 
+	"github.com/aether-gateway/gateway/internal/backlog"
 	"github.com/aether-gateway/gateway/internal/presence"
 	"github.com/aether-gateway/gateway/internal/store"
 )
@@ -32,10 +33,13 @@ func (s *Subscription) inherit() {
 // (delivery rule L4). The session has begun in the store before, which takes
 // nothing more of the predecessor (delivery rule C1); what that one has not
 // stored is stored now.
-func (s *Subscription) goOn(ctx context.Context, key string) (position uint64, known bool, err error) {
+func (s *Subscription) goOn(ctx context.Context, key string, index store.IndexMark) (position uint64, known bool, err error) {
 	position, known, err = s.r.positions.Position(ctx, key, key)
 	if err != nil {
 		return 0, false, err
+	}
+	if known && index.Gap.Reason == backlog.GapRecreated && int64(position) < index.Gap.Last {
+		return position, known, nil // the predecessor may have read another log
 	}
 	m, ok := s.left[key]
 	if !ok || m.position == none || known && !s.reads.Exact && uint64(m.position) <= position {
@@ -46,7 +50,9 @@ func (s *Subscription) goOn(ctx context.Context, key string) (position uint64, k
 	if stored {
 		return position, true, nil
 	}
-	err = s.r.positions.Commit(ctx, []store.Commit{{Identity: key, Address: key, Position: position, Epoch: s.reads.Lease.Epoch}})
+	err = s.r.positions.Commit(ctx, []store.Commit{{
+		Identity: key, Address: key, Position: position, Epoch: s.reads.Lease.Epoch, Partition: index.Partition, Generation: index.Generation,
+	}})
 	return position, true, err
 }
 

@@ -4,11 +4,13 @@ import (
 	"context"
 	"fmt"
 	"testing"
+	"time"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/acl"
 	"github.com/aether-gateway/gateway/internal/presence"
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/streams/streamstest"
 )
 
 // Delivery rules C1, S5: a session resumes after what is done, and gets what
@@ -156,18 +158,12 @@ func TestRestart(t *testing.T) {
 // Position 0 is a position: after it was acknowledged, nothing is repeated.
 func TestPositionZero(t *testing.T) {
 	t.Parallel()
-	w := setup(t)
-	if err := w.store.Commit(context.Background(), []store.Commit{{Identity: "ag::w::i::b", Address: "ag::w::i::b", Position: 0, Epoch: 1}}); err != nil {
-		t.Fatal(err)
-	}
-	b := w.agent("b", client(0))
-	if at := b.sub.inboxes[0].At(); at != 0 {
-		t.Fatalf("it begins after %d", at)
-	}
-	c := w.agent("c", client(0))
-	if at := c.sub.inboxes[0].At(); at == 0 {
-		t.Fatalf("a new one begins after %d", at)
-	}
+	w := &world{t: t, log: streamstest.NewMemory(1), store: newMemoryStore()}
+	w.stamped("ag::w::i::b", "done", time.Now())
+	w.stamped("ag::w::i::b", "pending", time.Now())
+	w.left("b")
+	w.start()
+	w.agent("b", client(0)).catchesUp("pending")
 }
 
 // Delivery rule C2: a position beyond the log's end is clamped and told.

@@ -37,7 +37,6 @@ func TestC6RetentionIsTold(t *testing.T) {
 	c.toldOnce(GapRetention, absent)
 	c.ack(1)
 	w.settled()
-	w.eventually(func() bool { _, noted := w.store.noteOf(absent); return !noted })
 	c.leave()
 	c = w.agent("absent", client(0))
 	w.settled()
@@ -90,19 +89,13 @@ func TestC6RetentionOfTheUnfinished(t *testing.T) {
 func TestC6NoFalseAlarm(t *testing.T) {
 	t.Parallel()
 	for name, idle := range map[string]func(w *world, c *session){
-		"away": func(_ *world, c *session) { c.leave() },
-		"gateway died": func(w *world, c *session) {
-			before := w.store.at(absent).Position
-			w.r.keepUp(context.Background())
-			w.eventually(func() bool { w.r.commit(context.Background()); return w.store.at(absent).Position > before })
-			c.left = true
-		},
+		"away":         func(_ *world, c *session) { c.leave() },
+		"gateway died": func(w *world, c *session) { w.r.commit(context.Background()); c.left = true },
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			clock := newClock()
 			w := setup(t, func(o *Options) { o.RingBytes, o.Now = 500, clock.now })
-			w.store.now = clock.now
 			a, b, c := w.agent("a", client(0)), w.agent("b", client(0)), w.agent("absent", client(0))
 			w.warm(a, c)
 			c.ack(1)
@@ -112,6 +105,7 @@ func TestC6NoFalseAlarm(t *testing.T) {
 			}
 			clock.add(time.Hour)
 			w.traffic(a, b, 100)
+			w.flush()
 			entries := w.log.Entries(0)
 			w.log.Trim(0, entries[len(entries)/2].Offset)
 			if name != "away" {
@@ -132,27 +126,6 @@ func TestC6NoFalseAlarm(t *testing.T) {
 			c.wants("new")
 		})
 	}
-}
-
-// Others took an address for absent shortly after a session had begun: their
-// note would have outlived the session, which has read what it stands for.
-func TestC6NoteOfALateDirectory(t *testing.T) {
-	t.Parallel()
-	clock := newClock()
-	w := setup(t, func(o *Options) { o.Now, o.Presence = clock.now, &crowd{} })
-	a, c := w.agent("a", client(0)), w.agent("absent", client(0))
-	w.warm(a, c)
-	c.ack(1)
-	w.store.set(func() { w.store.notes[absent] = 1 })
-	ctx := context.Background()
-	w.r.recheckNotes(ctx)
-	w.r.commit(ctx)
-	if _, ok := w.store.noteOf(absent); !ok {
-		t.Fatal("deleted although others may still write it")
-	}
-	clock.add(time.Minute)
-	w.r.recheckNotes(ctx)
-	w.eventually(func() bool { w.r.commit(ctx); _, ok := w.store.noteOf(absent); return !ok })
 }
 
 // Rows are removed when everything that the log holds is newer, and never

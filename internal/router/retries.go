@@ -34,7 +34,7 @@ type retries struct {
 	saving atomic.Bool // a save is scheduled
 	void   atomic.Bool // the log has changed since the retries were loaded
 	// due are the positions that wait for room in the mailbox. Only the subscription's
-	// backlog of retries uses it.
+	// queue of retries uses it.
 	due []uint64
 }
 
@@ -242,6 +242,7 @@ func (in *inbox) leaveRetries(ctx context.Context, how Leaving) error {
 			in.retries.Put(*row, nil)
 		}
 	}
+	in.retries.Unsave() // the last commit passes them
 	if err := in.writeRetries(ctx); err != nil || how.Hurry {
 		return err
 	}

@@ -116,7 +116,7 @@ func TestP4UnknownIsForgotten(t *testing.T) {
 }
 
 // busy reports whether the backlog has its goroutine.
-func busy(b *backlog) bool {
+func busy(b *delayQueue) bool {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	return b.running

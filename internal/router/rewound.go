@@ -135,13 +135,13 @@ func (p *partition) rewind(ctx context.Context) error {
 	if p.wild != nil {
 		p.wild.rewind(at)
 	}
-	p.renote(uint64(at + 1))
+	p.index.Rewind(at)
+	p.retained.Store(0)
 	if p.usage != nil {
 		p.usage.Rewind(at)
 	}
 	p.mu.Unlock()
 	p.tail.Rewind(start)
-	p.r.spawn(func(ctx context.Context) { p.rewindPools(ctx, at) })
 	return nil
 }
 
@@ -201,7 +201,7 @@ func (in *inbox) rewind(at int64) {
 	if in.suspected || in.Fed() != delivery.FedByTail && in.At() <= at {
 		return
 	}
-	in.leap, in.holding, in.joined = leap{}, false, false
+	in.holding = false
 	in.p.forgetHolding(in)
 	in.lower(at)
 	in.sub.gap(Gap{Topic: in.Address, Reason: GapRecreated, FirstMissing: uint64(at + 1), HasFirst: true})

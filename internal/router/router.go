@@ -71,18 +71,16 @@ type Router struct {
 	authorities    Authorities // nil: nobody acts for another
 	stats          Stats
 	repeats        repeats
-	notes          notesWriter
 	starter        atomic.Pointer[Starter] // nil: nobody is started
 	quotas         quotas
 	forwarder      *forwarder    // nil: there are no routes
 	topics         *wiring.Table // nil: nothing is declared
 	tracer         *tracing.Tracer
-	// noteValid is how long a note that was stored counts, noteTimeout how long
-	// a statement may take, noteLimit how long a send waits for a note.
-	noteValid, noteTimeout, noteLimit time.Duration
-	cleanWindow                       time.Duration
-	linger                            time.Duration // of a pass of readers
-	retention                         time.Duration
+	// lookupTimeout bounds a read of the store that a send or a catch-up waits for. A send
+	// that waits for two still has its answer in time.
+	lookupTimeout time.Duration
+	linger        time.Duration // of a pass of readers
+	retention     time.Duration
 
 	ctx    context.Context
 	cancel context.CancelFunc
@@ -140,13 +138,11 @@ func New(o Options) *Router {
 	r.fingerprint, r.misplaced = o.Placement.Fingerprint(), make(chan struct{})
 	r.publishTimeout = o.PublishTimeout
 	r.lookbackTime = cmp.Or(o.lookbackTime, lookbackTime)
-	r.notes = notesWriter{r: r, wake: make(chan struct{}, 1)}
-	r.noteValid = noteValidFor(o.Presence)
-	r.noteTimeout, r.noteLimit = noteTimes(o.PublishTimeout)
+	r.lookupTimeout = o.PublishTimeout * 2 / 5
 	r.linger, r.retry = readerLinger, o.Retry
-	r.cleanWindow, r.retention = cleanWindow(o.PublishTimeout), o.Retention
+	r.retention = o.Retention
 	r.spaces = newSpaces(o.Workspaces, o.AutoCreate)
-	r.spaces.revived, r.spaces.lost = r.forgetWorkspace, func(name string) { r.loss(Loss{Workspace: name}) }
+	r.spaces.lost = func(name string) { r.loss(Loss{Workspace: name}) }
 	r.members = newMembers(r.now, o.Members, r.spaces)
 	r.members.lost = func(user, name string) { r.loss(Loss{User: user, Workspace: name}) }
 	r.rules = policy.NewBook(o.Rules, o.MaxRules)
@@ -157,7 +153,7 @@ func New(o Options) *Router {
 	r.origin, r.presence = uint64(o.Boot), o.Presence
 	r.tracked, r.topics = o.Tracked.withDefaults(), o.Topics
 	r.polls = newPolls(r)
-	r.laterLaunches.timers, r.laterLaunches.due = newBacklog(r), map[string]time.Time{}
+	r.laterLaunches.timers, r.laterLaunches.due = newDelayQueue(r), map[string]time.Time{}
 	name := "gw-" + o.Boot.String()
 	r.dead = newDeadLetters(r, o, name)
 	r.openQuotas(o)
@@ -168,12 +164,12 @@ func New(o Options) *Router {
 	r.listen(kindDeadLetter, r.takeDeadLetterNotice)
 	for _, p := range r.parts {
 		p.start(o)
+		r.spawn(p.runIndex)
 	}
 	r.spawn(r.run)
 	r.keepCopies(o)
 	r.spawn(r.checkFirst)
 	r.spawn(r.commitAll)
-	r.spawn(r.notes.run)
 	r.spawn(r.polls.run)
 	r.spawn(r.lookAfterStore)
 	r.spawn(r.countNames)
@@ -191,6 +187,7 @@ func (r *Router) newPartition(id int, name string, o Options) *partition {
 	p.recent.limit = o.RingBytes
 	p.ids.limit = max(maxIDs/o.Placement.Count(), leastIDs)
 	p.reader.p = p
+	p.openIndex()
 	if r.quotas.usage != nil {
 		p.usage = r.quotas.usage.Partition(id)
 	}
@@ -298,7 +295,6 @@ func (r *Router) run(ctx context.Context) {
 			r.members.forget()
 			for _, p := range r.parts {
 				p.tidyPoolStatuses()
-				p.tidyAbsences(r.now())
 			}
 		}
 		n++
@@ -341,6 +337,11 @@ func (r *Router) Close(ctx context.Context) error {
 		errs = append(errs, p.writer.Close(ctx))
 	}
 	errs = append(errs, r.dead.close(ctx))
+	showing, stop := context.WithTimeout(ctx, ownPatience)
+	defer stop()
+	for _, p := range r.parts {
+		p.awaitOwn(showing)
+	}
 	r.cancel()
 	for _, c := range r.copies {
 		c.Close()
@@ -349,6 +350,12 @@ func (r *Router) Close(ctx context.Context) error {
 		p.tail.Close()
 	}
 	r.wg.Wait()
+	// A later gateway reports a gap if retention removes entries that were never indexed.
+	flushing, cancel := context.WithTimeout(ctx, finalFlushTimeout)
+	defer cancel()
+	if err := r.FlushIndex(flushing); err != nil && !errors.Is(err, ErrUnready) {
+		r.log.Warn("the backlog index was not stored; another gateway will read the rest from the log", "error", err)
+	}
 	if r.quotas.usage != nil {
 		errs = append(errs, r.quotas.usage.Save(ctx))
 	}

@@ -18,9 +18,8 @@ type Spaces struct {
 	store store.Workspaces // nil: all workspaces exist
 	auto  bool             // a name that nobody has used exists
 
-	// revived is called before a workspace is known to exist that was deleted
-	// before, lost when one has gone. Both may take the router's locks.
-	revived, lost func(name string)
+	// lost is called when a workspace has gone. It may take the router's locks.
+	lost func(name string)
 
 	learning sync.Mutex // held while something is learnt, around the others
 
@@ -36,8 +35,7 @@ type space struct {
 }
 
 func newSpaces(s store.Workspaces, auto bool) *Spaces {
-	none := func(string) {}
-	return &Spaces{store: s, auto: auto, revived: none, lost: none, known: map[string]space{}}
+	return &Spaces{store: s, auto: auto, lost: func(string) {}, known: map[string]space{}}
 }
 
 // Check reports whether a workspace exists, and in which era.
@@ -147,14 +145,6 @@ func (s *Spaces) startAnew(ctx context.Context) error {
 		if was.exists && is != was {
 			gone = append(gone, name)
 		}
-		if is.exists && is != was {
-			s.revived(name)
-		}
-	}
-	for name, is := range fresh {
-		if _, known := old[name]; !known && is.exists {
-			s.revived(name)
-		}
 	}
 	s.mu.Lock()
 	s.known, s.cursor = fresh, next
@@ -184,9 +174,6 @@ func (s *Spaces) learn(w store.Workspace) {
 	if gone {
 		s.lost(w.Name)
 	}
-	if w.Exists() && (known || w.Era > 0) {
-		s.revived(w.Name)
-	}
 	s.mu.Lock()
 	s.known[w.Name] = space{era: w.Era, exists: w.Exists()}
 	s.mu.Unlock()
@@ -209,18 +196,4 @@ func (s *Spaces) stamp(to address.Address, workspace string) (era uint32, name s
 // what to do.
 func NoWorkspace(name string) string {
 	return fmt.Sprintf("workspace %q does not exist; an operator creates it with: gateway workspace create %s", name, name)
-}
-
-// forgetWorkspace forgets which addresses of a workspace were noted as absent:
-// their notes went with the workspace.
-func (r *Router) forgetWorkspace(name string) {
-	for _, p := range r.parts {
-		p.mu.Lock()
-		for _, a := range p.absent.known {
-			if to, err := address.Parse(a.address); err == nil && to.Workspace() == name {
-				p.forgetAbsence(a)
-			}
-		}
-		p.mu.Unlock()
-	}
 }

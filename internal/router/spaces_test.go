@@ -14,16 +14,12 @@ import (
 	"github.com/aether-gateway/gateway/internal/store/sqlite"
 )
 
-// spaceEvents notes what a copy of workspaces says of losses and revivals.
+// spaceEvents notes what a copy of workspaces says of losses.
 func spaceEvents(s *Spaces) *[]string {
 	var events []string
 	s.lost = func(name string) {
 		_, exists := s.Check(name)
 		events = append(events, fmt.Sprint("lost ", name, " ", exists))
-	}
-	s.revived = func(name string) {
-		era, exists := s.Check(name)
-		events = append(events, fmt.Sprint("revived ", name, " ", era, " ", exists))
 	}
 	return &events
 }
@@ -98,10 +94,9 @@ func TestSpacesLearnInOrder(t *testing.T) {
 	if era, exists := s.Check("w"); era != 1 || exists {
 		t.Errorf("a deleted workspace: era %d, exists %v", era, exists)
 	}
-	// One of a later era that is new here: the gateway may have noted absences
-	// while the name existed by itself.
+	// One of a later era that is new here is no loss.
 	s.learn(store.Workspace{Name: "v", Era: 2, CreatedAt: at})
-	if want := []string{"lost w false", "revived w 0 false", "lost w false", "revived v 0 false"}; !slices.Equal(*events, want) {
+	if want := []string{"lost w false", "lost w false"}; !slices.Equal(*events, want) {
 		t.Errorf("%q, want %q", *events, want)
 	}
 }
@@ -183,9 +178,9 @@ func TestAnotherDatabase(t *testing.T) {
 		members.asked = spaces.asked
 		refresh()
 		slices.Sort(*events)
-		want := []string{"lost gone false", "lost older true", "out later kept", "revived older 2 true"}
+		want := []string{"lost gone false", "lost older true", "out later kept"}
 		if auto { // names that nobody has used exist, and this one was never anything else
-			want = []string{"lost older true", "out later kept", "revived deleted 0 false", "revived older 2 true"}
+			want = []string{"lost older true", "out later kept"}
 		}
 		if !slices.Equal(*events, want) {
 			t.Errorf("%q, want %q", *events, want)

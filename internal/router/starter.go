@@ -71,6 +71,19 @@ func (r *Router) tellStarter(s Starter, list []waitingMail) {
 	}
 }
 
+// heldElsewhere reports whether a session of another gateway surely reads an address. A lease
+// alone does not count, because its session may fail to begin.
+func (r *Router) heldElsewhere(name string) bool {
+	if r.presence == nil {
+		return false
+	}
+	if held, certain := r.presence.Held(name); !held || !certain {
+		return false
+	}
+	e, ok := r.presence.Lookup(name)
+	return ok && e.Active && e.Instance != r.presence.Self().ID
+}
+
 // Unread reports for which exclusive addresses mail surely waits, and for which
 // that was not found out in the time that there is; for the others none does.
 // A pool counts only if it is durable and has no worker.
@@ -95,7 +108,7 @@ func (r *Router) Unread(ctx context.Context, list []string) (unread, unknown map
 			unknown[text] = true
 		}
 	}
-	found, err := r.Backlogs(ctx, addresses)
+	found, err := r.backlogs(ctx, addresses, 1)
 	if err != nil {
 		return nil, nil, err
 	}

@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"hash/maphash"
-	"strings"
 	"sync/atomic"
 	"time"
 
@@ -86,7 +85,6 @@ type Subscription struct {
 	r       *Router
 	box     *delivery.Mailbox
 	reads   Reads
-	began   time.Time
 	left    watermark // by the predecessor
 	inboxes []*inbox
 	listens []listening
@@ -94,8 +92,8 @@ type Subscription struct {
 	jobs    *delivery.Inbox // of worker
 	watches []*watcher      // by whom it observes; one for each partition, or none
 	notices *addressee      // nil: it receives no addressed progress
-	again   *backlog        // delivers and dead-letters the retries of the inboxes
-	saves   *backlog        // stores them
+	again   *delayQueue     // delivers and dead-letters the retries of the inboxes
+	saves   *delayQueue     // stores them
 	dying   atomic.Int32    // retries on their way to the dead-letter log
 }
 
@@ -107,7 +105,7 @@ type listening struct {
 // Subscribe makes all subscriptions or none. Deliveries go to box from now
 // on. The caller must call [Subscription.Leave].
 func (r *Router) Subscribe(ctx context.Context, box *delivery.Mailbox, reads Reads) (*Subscription, error) {
-	s := &Subscription{r: r, box: box, reads: reads, began: r.now(), again: newBacklog(r), saves: newBacklog(r)}
+	s := &Subscription{r: r, box: box, reads: reads, again: newDelayQueue(r), saves: newDelayQueue(r)}
 	s.inherit()
 	for _, address := range reads.Exclusive {
 		if err := s.open(ctx, address); err != nil {
@@ -144,7 +142,6 @@ func (r *Router) Subscribe(ctx context.Context, box *delivery.Mailbox, reads Rea
 	for _, in := range s.inboxes {
 		in.p.mu.Lock()
 		in.p.startReading(in)
-		in.p.heldHere(in.topic)
 		in.p.mu.Unlock()
 	}
 	if r.presence != nil && fenced(reads.Lease) {
@@ -186,8 +183,8 @@ func (s *Subscription) open(ctx context.Context, address string) error {
 }
 
 func (s *Subscription) add(p *partition, topic, key string, o origin) *inbox {
-	in := &inbox{Inbox: s.box.NewInbox(key, key, o.position, o.known), p: p, sub: s, topic: topic, hash: maphash.String(hashSeed, topic), origin: o, marked: none}
-	in.Owner = in
+	in := &inbox{Inbox: s.box.NewInbox(key, key, o.position, consumedUpTo(o.position, o.known, o.generation) != none), p: p, sub: s, topic: topic, hash: maphash.String(hashSeed, topic), origin: o, marked: none}
+	in.Owner, in.key = in, key
 	in.Now, in.Expired = s.r.nowMS, p.expired
 	in.Void = s.r.voidAt(topic)
 	in.Ballot = p.ballot
@@ -214,6 +211,11 @@ func (s *Subscription) openEvents(ctx context.Context) error {
 	if set.IsEmpty() {
 		return nil
 	}
+	for _, p := range s.r.parts { // first: verifying may lower the positions
+		if _, err := p.index.Verify(ctx); err != nil {
+			return fmt.Errorf("backlog index of event addresses: %w", err)
+		}
+	}
 	rows, err := s.r.positions.PositionsUnder(ctx, eventPrefix)
 	if err != nil {
 		return fmt.Errorf("positions of event addresses: %w", err)
@@ -238,45 +240,33 @@ func (s *Subscription) openEvents(ctx context.Context) error {
 	return nil
 }
 
-// openEvent adds the inbox of one event address. How its last session ended
-// says nothing if the other kind of engine has read it since.
+// openEvent adds the inbox of one event address. It continues after the other kind of
+// engine if that has come further.
 func (s *Subscription) openEvent(ctx context.Context, topic string, at map[string]uint64) error {
 	p := s.r.parts[s.r.placement.Of(topic)]
 	o, err := s.begin(ctx, topic, p)
 	if err != nil {
 		return err
 	}
-	if all, ok := at[anyEventKey(p.id)]; ok {
-		o.mark = store.Mark{}
-		if !o.known || all > o.position {
-			o.position, o.known = all, true
-		}
+	if all, ok := at[anyEventKey(p.id)]; ok && (!o.known || all > o.position) {
+		o.position, o.known = all, true
 	}
 	s.add(p, topic, topic, o)
 	return nil
 }
 
-// openAnyEvent adds the inbox of all event addresses of a partition. Without a
-// position of its own it begins where the other kind of engine is least far.
+// openAnyEvent adds the inbox of all event addresses of a partition. It skips what
+// the other kind of engine has consumed.
 func (s *Subscription) openAnyEvent(ctx context.Context, p *partition, at map[string]uint64) error {
 	key := anyEventKey(p.id)
 	o, err := s.begin(ctx, key, p)
 	if err != nil {
 		return err
 	}
-	for topic, position := range at {
-		if strings.HasPrefix(topic, anyEvent) || s.r.placement.Of(topic) != p.id {
-			continue
-		}
-		o.mark = store.Mark{}
-		if !o.own && (!o.known || position < o.position) {
-			o.position, o.known = position, true
-		}
-	}
 	in := s.add(p, anyEvent, key, o)
 	in.Skip = func(topic []byte, position uint64) bool {
 		done, ok := at[string(topic)]
-		return ok && position <= done
+		return int64(position) <= consumedUpTo(done, ok, o.generation)
 	}
 	return nil
 }
@@ -407,12 +397,15 @@ func (s *Subscription) Leave(ctx context.Context, how Leaving) {
 		again[i] = in.handed(in.watermark())
 	}
 	s.r.lowerPositions(ctx, s)
-	clean, other := s.finals()
+	finals := s.finals()
 	if how.Left != nil && !s.reads.Lease.Lost() {
 		how.Left(s.done().encode())
 	}
 	s.detach()
-	if err := s.commitFinals(ctx, clean, other); err != nil {
+	if len(finals) == 0 {
+		return
+	}
+	if err := s.r.positions.Commit(ctx, finals); err != nil {
 		s.r.stats.CommitFailures.Add(1)
 		s.r.log.Warn("committing the positions of an ended session failed; its last messages will be redelivered", "error", err)
 		return
@@ -423,7 +416,7 @@ func (s *Subscription) Leave(ctx context.Context, how Leaving) {
 	for i, in := range s.inboxes {
 		s.r.repeats.set(in.Address, again[i])
 	}
-	s.r.stats.Commits.Add(uint64(len(clean) + len(other)))
+	s.r.stats.Commits.Add(uint64(len(finals)))
 }
 
 // awaitTail waits until the log has shown every live delivery, so that those
@@ -470,7 +463,7 @@ func (p *partition) expecting(in *inbox) bool {
 }
 
 // commits returns the positions worth committing: those that moved by a
-// delivery of their own, and those that a note waits for.
+// delivery of their own.
 // None of a lost lease (delivery rule L2).
 func (s *Subscription) commits() []store.Commit {
 	if s.reads.Lease.Lost() {
@@ -478,19 +471,15 @@ func (s *Subscription) commits() []store.Commit {
 	}
 	var list []store.Commit
 	for _, in := range s.inboxes {
-		if _, lowering := in.lowering(); lowering {
-			continue // it stays due
-		}
-		if !in.Due() && !in.owesCommit() {
+		generation, ok := in.generation()
+		if !ok || !in.Due() {
 			continue
 		}
 		position := in.watermark()
-		if position == none || !in.Committing(position, false) {
+		if position == none || !in.Committing(position) {
 			continue
 		}
-		list = append(list, store.Commit{
-			Identity: in.Identity, Address: in.Address, Position: uint64(position), Epoch: s.reads.Lease.Epoch,
-		})
+		list = append(list, in.commitOf(position, generation))
 	}
 	return list
 }

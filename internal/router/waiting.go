@@ -152,7 +152,7 @@ func (p *partition) gate(s *Sender, d *draft) *gate {
 	if isPool(d.envelope.Topic) {
 		return p.poolGate(d)
 	}
-	return p.absenceGate(d.envelope.Topic, d.envelope.Workspace)
+	return nil
 }
 
 // hold puts a send at the end of a line.

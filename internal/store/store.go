@@ -20,6 +20,10 @@ type Commit struct {
 	Position uint64
 	// Epoch is the fencing number of the lease under which it was reached.
 	Epoch uint64
+	// Generation, unless it is 0, is that of the [IndexMark] of Partition under which the
+	// position was reached. [Positions.Commit] ignores a position of an earlier generation.
+	Partition  int
+	Generation int64
 }
 
 // Position is a committed position as it is stored.
@@ -61,8 +65,8 @@ type Positions interface {
 // Store is a whole engine.
 type Store interface {
 	Positions
-	Notes
-	Marks
+	Backlogs
+	Sessions
 	Pools
 	Retries
 	Members

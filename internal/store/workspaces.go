@@ -58,7 +58,7 @@ type Workspaces interface {
 	// WorkspaceChanges returns up to limit workspaces that changed after the
 	// cursor, deleted ones too, as [Members.MembershipChanges] does.
 	WorkspaceChanges(ctx context.Context, after Cursor, limit int) ([]Workspace, Cursor, error)
-	// PurgeWorkspaces removes positions, notes and marks of the addresses of
+	// PurgeWorkspaces removes positions, backlogs and sessions of the addresses of
 	// deleted workspaces, and their keys, and returns how many rows. A workspace is looked at
 	// again until its name has rested: gateways that have not heard of the
 	// deletion may write some more.

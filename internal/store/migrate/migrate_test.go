@@ -246,3 +246,55 @@ func TestUnknownEngine(t *testing.T) {
 		t.Error("no error")
 	}
 }
+
+// The first release's pointers keep only their power to show a loss by retention. A downgrade
+// turns the index back into pointers.
+func TestBacklogPointersAreMigrated(t *testing.T) {
+	t.Parallel()
+	ctx := context.Background()
+	each(t, func(t *testing.T, engine migrate.Engine, db *sql.DB) {
+		must := func(err error) {
+			t.Helper()
+			if err != nil {
+				t.Fatal(err)
+			}
+		}
+		exec := func(statement string) {
+			t.Helper()
+			_, err := db.ExecContext(ctx, statement)
+			must(err)
+		}
+		downgrade := func() {
+			t.Helper()
+			steps, err := migrate.Status(ctx, engine, db)
+			must(err)
+			for range steps[len(steps)-1].Version - 16 {
+				must(migrate.Down(ctx, engine, db))
+			}
+		}
+		pointers := func(want string) {
+			t.Helper()
+			var got string
+			must(db.QueryRowContext(ctx, `select string_agg(address || ' ' || position, ', ' order by address) from notes`).Scan(&got))
+			if got != want {
+				t.Errorf("the pointers are %q, want %q", got, want)
+			}
+		}
+		must(migrate.Up(ctx, engine, db))
+		downgrade()
+		exec(`insert into positions values ('clean', 'clean', 10, 1, 1), ('idle', 'idle', 10, 1, 1), ('stale', 'stale', 10, 1, 1),
+			('unclean', 'unclean', 10, 1, 1), ('unfinished', 'unfinished', 10, 1, 1), ('route::0::r', 'route::0::r', 10, 1, 1)`)
+		exec(`insert into marks (identity, address, workspace, epoch, clean, seen_at) values ('clean', 'clean', 'w', 1, 10, 1),
+			('idle', 'idle', 'w', 1, 10, 1), ('stale', 'stale', 'w', 1, 10, 1), ('unclean', 'unclean', 'w', 1, null, 1), ('unfinished', 'unfinished', 'w', 1, null, 1)`)
+		exec(`insert into notes values ('clean', 50, 'w', 1), ('new', 40, 'w', 1), ('stale', 5, 'w', 1), ('unfinished', 50, 'w', 1)`)
+		must(migrate.Up(ctx, engine, db))
+		pointers("clean 50, new 40, stale 11, unclean 11, unfinished 11")
+
+		exec(`update positions set position = 49`)
+		pointers("clean 50, new 40")
+		exec(`insert into segments values ('clean', 70, 60, 0, 'w', 2, 1, cast('x' as ` + map[migrate.Engine]string{migrate.Postgres: "bytea", migrate.SQLite: "blob"}[engine] + `))`)
+		exec(`insert into segments select 'idle', 90, 80, part, workspace, messages, written_at, data from segments`)
+		downgrade()
+		pointers("clean 50, idle 80, new 40")
+	})
+}

@@ -63,65 +63,25 @@ func (r *rival) untilBlocked(ctx context.Context, done <-chan error) error {
 	return nil
 }
 
-// Each pair of changes of one note, with the second one waiting for the first:
-// it judges what the first has left, not what it saw when it began.
-func TestWaitingCallsLookAgain(t *testing.T) {
+// An indexer that waits for another one judges the mark that the other has left.
+func TestWaitingIndexerLooksAgain(t *testing.T) {
 	t.Parallel()
 	ctx := context.Background()
 	url := withTables(t).URL()
 	s := open(t, url, postgres.Options{})
-	const none = -1
-	count := func(want int64, call func() (int64, error)) func() error {
-		return func() error {
-			n, err := call()
-			if err == nil && n != want {
-				t.Errorf("changed %d, want %d", n, want)
-			}
-			return err
-		}
+	from := store.IndexMark{Generation: 1, Position: 5}
+	if _, err := s.AdvanceIndex(ctx, store.IndexMark{}, from, nil, 0); err != nil {
+		t.Fatal(err)
 	}
-	raise := func() (int64, error) {
-		return s.RaiseNotes(ctx, []store.Raise{{Address: "a", From: 10, To: 20}})
-	}
-	remove := func() (int64, error) { return s.DeleteNotes(ctx, []store.Note{{Address: "a", Position: 10}}) }
-	note := func(position, want uint64) func() error {
-		return func() error {
-			got, err := s.NoteAbsence(ctx, []store.Note{{Address: "a", Position: position}})
-			if err == nil && got[0] != want {
-				t.Errorf("noted %d: %d, want %d", position, got[0], want)
-			}
-			return err
+	interleave(t, url, "update index_marks set position = 7", func() error {
+		_, err := s.AdvanceIndex(ctx, from, store.IndexMark{Generation: 1, Position: 9}, []store.Segment{{Address: "a", First: 6, Last: 9, Data: []byte{1}}}, 9)
+		if !errors.Is(err, store.ErrMarkMoved) {
+			t.Errorf("got %v", err)
 		}
-	}
-	expire := func() (int64, error) { return s.ExpireNotes(ctx, time.UnixMilli(500)) }
-	const (
-		lowers  = "update notes set position = 5 where address = 'a'"
-		raises  = "update notes set position = 20 where address = 'a'"
-		renews  = "update notes set written_at = 1000 where address = 'a'"
-		deletes = "delete from notes where address = 'a'"
-	)
-	for name, test := range map[string]struct {
-		rival string
-		call  func() error
-		want  int64
-	}{
-		"a raise after a lower note":    {lowers, count(0, raise), 5},
-		"a raise after the same note":   {renews, count(1, raise), 20},
-		"a raise after a deletion":      {deletes, count(0, raise), none},
-		"a deletion after a lower note": {lowers, count(0, remove), 5},
-		"a deletion after the same":     {renews, count(1, remove), none},
-		"a deletion after a raise":      {raises, count(0, remove), 20},
-		"a note after a raise":          {raises, note(12, 12), 12},
-		"a note after a lower one":      {lowers, note(12, 5), 5},
-		"a note after a deletion":       {deletes, note(12, 12), 12},
-		"an expiry after a renewal":     {renews, count(0, expire), 10},
-	} {
-		exec(t, url, "delete from notes; insert into notes (address, position, workspace, written_at) values ('a', 10, '', 0)")
-		interleave(t, url, test.rival, test.call)
-		got, ok, err := s.Note(ctx, "a")
-		if err != nil || ok != (test.want != none) || ok && got != uint64(test.want) {
-			t.Errorf("%s: %d, %v, %v, want %d", name, got, ok, err, test.want)
-		}
+		return nil
+	})
+	if got, err := s.Backlog(ctx, 0, "a", -1, 1); err != nil || got.Mark.Position != 7 || len(got.Segments) > 0 {
+		t.Errorf("%+v, %v", got, err)
 	}
 }
 
@@ -136,36 +96,17 @@ func exec(t *testing.T, url, statement string) {
 	}
 }
 
-// A session that begins while the one before it ends waits for that, and is
-// told of it; the end that waits for a beginning is fenced.
-func TestEndsAndBeginningsWait(t *testing.T) {
+// A session that waits for the beginning of a newer one is fenced.
+func TestBeginningsWait(t *testing.T) {
 	t.Parallel()
 	ctx := context.Background()
 	url := withTables(t).URL()
 	s := open(t, url, postgres.Options{})
-	begin := func(epoch uint64) store.Mark {
-		t.Helper()
-		m, err := s.BeginSession(ctx, store.Session{Identity: "i", Address: "a", Epoch: epoch})
-		if err != nil {
-			t.Fatal(err)
-		}
-		return m
-	}
-	begin(1)
-	interleave(t, url, "update marks set clean = 9, ended_at = 1", func() error {
-		if m, err := s.BeginSession(ctx, store.Session{Identity: "i", Address: "a", Epoch: 2}); err != nil || !m.Clean || m.Position != 9 {
-			t.Errorf("%+v, %v", m, err)
-		}
-		return nil
-	})
-	interleave(t, url, "update marks set epoch = 3", func() error {
-		return s.CommitClean(ctx, []store.Commit{{Identity: "i", Address: "a", Position: 12, Epoch: 2}})
-	})
-	if m, err := s.Mark(ctx, "i", "a"); err != nil || m.Clean {
-		t.Errorf("%+v, %v", m, err)
+	if err := s.BeginSession(ctx, store.Session{Identity: "i", Address: "a", Epoch: 1}); err != nil {
+		t.Fatal(err)
 	}
 	interleave(t, url, "update marks set epoch = 8", func() error {
-		if _, err := s.BeginSession(ctx, store.Session{Identity: "i", Address: "a", Epoch: 7}); !errors.Is(err, store.ErrFenced) {
+		if err := s.BeginSession(ctx, store.Session{Identity: "i", Address: "a", Epoch: 7}); !errors.Is(err, store.ErrFenced) {
 			t.Errorf("got %v", err)
 		}
 		return nil
@@ -178,7 +119,10 @@ func TestExpiryLooksAgain(t *testing.T) {
 	ctx := context.Background()
 	url := withTables(t).URL()
 	s := open(t, url, postgres.Options{})
-	if err := s.CommitClean(ctx, []store.Commit{{Identity: "i", Address: "a", Position: 7, Epoch: 1}}); err != nil {
+	if err := s.BeginSession(ctx, store.Session{Identity: "i", Address: "a", Epoch: 1}); err != nil {
+		t.Fatal(err)
+	}
+	if err := s.Commit(ctx, []store.Commit{{Identity: "i", Address: "a", Position: 7, Epoch: 1}}); err != nil {
 		t.Fatal(err)
 	}
 	if err := s.LearnMembership(ctx, "u", []string{"w"}, time.UnixMilli(1)); err != nil {
@@ -187,7 +131,7 @@ func TestExpiryLooksAgain(t *testing.T) {
 	exec(t, url, "update positions set moved_at = 0; update marks set seen_at = 0; update members set changed_at = 0")
 	for renewal, expire := range map[string]func(context.Context, time.Time) (int64, error){
 		"update positions set moved_at = 1000":  s.ExpirePositions,
-		"update marks set seen_at = 1000":       s.ExpireMarks,
+		"update marks set seen_at = 1000":       s.ExpireSessions,
 		"update members set until = 1000":       s.ExpireMemberships,
 		"update members set ruling = 2":         s.ExpireMemberships,
 		"update members set changed_at = 10000": s.ExpireMemberships,

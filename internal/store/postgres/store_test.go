@@ -235,18 +235,17 @@ func everyCall(s store.Store) map[string]error {
 	_, errs["PositionsUnder"] = s.PositionsUnder(ctx, "a")
 	errs["Commit"] = s.Commit(ctx, []store.Commit{{Identity: "i", Address: "a", Position: 1}})
 	_, errs["ExpirePositions"] = s.ExpirePositions(ctx, time.UnixMilli(0))
-	_, errs["NoteAbsence"] = s.NoteAbsence(ctx, []store.Note{{Address: "a"}})
-	_, _, errs["Note"] = s.Note(ctx, "a")
-	_, errs["RaiseNotes"] = s.RaiseNotes(ctx, []store.Raise{{Address: "b", To: 1}})
-	_, errs["DeleteNotes"] = s.DeleteNotes(ctx, []store.Note{{Address: "b"}})
-	_, errs["ExpireNotes"] = s.ExpireNotes(ctx, time.UnixMilli(0))
-	_, errs["CountNotes"] = s.CountNotes(ctx)
-	_, errs["BeginSession"] = s.BeginSession(ctx, store.Session{Identity: "i", Address: "a"})
-	errs["CommitClean"] = s.CommitClean(ctx, []store.Commit{{Identity: "i", Address: "a", Position: 1}})
+	_, errs["IndexMark"] = s.IndexMark(ctx, 0)
+	_, errs["AdvanceIndex"] = s.AdvanceIndex(ctx, store.IndexMark{}, store.IndexMark{Partition: int(time.Now().UnixNano()), Generation: 1}, nil, 0)
+	_, errs["Backlog"] = s.Backlog(ctx, 0, "a", 0, 1)
+	errs["ReplayPosition"] = s.ReplayPosition(ctx, store.Commit{Identity: "i", Address: "a"}, "w")
+	_, errs["LargestBacklogs"] = s.LargestBacklogs(ctx, 1)
+	_, errs["ExpireBacklogs"] = s.ExpireBacklogs(ctx, time.UnixMilli(0))
+	_, errs["CountBacklogs"] = s.CountBacklogs(ctx)
+	errs["BeginSession"] = s.BeginSession(ctx, store.Session{Identity: "i", Address: "a"})
 	errs["TouchSessions"] = s.TouchSessions(ctx, []store.Session{{Identity: "i", Address: "a"}})
-	_, errs["Mark"] = s.Mark(ctx, "i", "a")
-	_, errs["ExpireMarks"] = s.ExpireMarks(ctx, time.UnixMilli(0))
-	_, errs["CountMarks"] = s.CountMarks(ctx)
+	_, errs["ExpireSessions"] = s.ExpireSessions(ctx, time.UnixMilli(0))
+	_, errs["CountSessions"] = s.CountSessions(ctx)
 	errs["LearnMembership"] = s.LearnMembership(ctx, "u", []string{"w"}, time.UnixMilli(1))
 	errs["RuleMembership"] = s.RuleMembership(ctx, "u", "w", store.RuledOut)
 	_, errs["MembershipsOf"] = s.MembershipsOf(ctx, "u")
@@ -403,7 +402,7 @@ func TestExhaustedPool(t *testing.T) {
 			return err
 		}
 		defer func() { _ = tx.Rollback() }()
-		if _, err := tx.ExecContext(ctx, "lock table positions, notes, marks, members, settings, stored, stored_upto, workspaces, kv, kv_accounts"); err != nil {
+		if _, err := tx.ExecContext(ctx, "lock table positions, index_marks, segments, notes, marks, members, settings, stored, stored_upto, workspaces, kv, kv_accounts"); err != nil {
 			return err
 		}
 		for name, err := range everyCall(s) {

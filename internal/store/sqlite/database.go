@@ -111,6 +111,8 @@ func (w *writer) Bulk(b *tables.Bulk, n int, row func(tables.Scan) error, args .
 				values[k] = column[i]
 			case []int64:
 				values[k] = column[i]
+			case [][]byte:
+				values[k] = column[i]
 			default:
 				values[k] = arg
 			}

@@ -100,45 +100,7 @@ func TestMovedAt(t *testing.T) {
 	}
 }
 
-// A note that is written again lives on, also if its position stays: the mail
-// behind it is as new.
-func TestNotesLiveAsLongAsTheirMail(t *testing.T) {
-	t.Parallel()
-	ctx := context.Background()
-	file := openFile(t, t.TempDir()+"/gateway.db")
-	if err := sqlite.Migrate(ctx, file); err != nil {
-		t.Fatal(err)
-	}
-	now := time.UnixMilli(1000)
-	s, err := sqlite.Open(ctx, file, sqlite.Options{Now: func() time.Time { return now }})
-	if err != nil {
-		t.Fatal(err)
-	}
-	note := func(addresses ...string) {
-		t.Helper()
-		for _, a := range addresses {
-			if _, err := s.NoteAbsence(ctx, []store.Note{{Address: a, Position: uint64(now.UnixMilli())}}); err != nil {
-				t.Fatal(err)
-			}
-		}
-	}
-	note("rests", "repeated", "raised")
-	now = time.UnixMilli(2000)
-	note("repeated")
-	if n, err := s.RaiseNotes(ctx, []store.Raise{{Address: "raised", From: 1000, To: 1500}}); n != 1 || err != nil {
-		t.Fatal(n, err)
-	}
-	if n, err := s.ExpireNotes(ctx, time.UnixMilli(2000)); n != 1 || err != nil {
-		t.Errorf("%d, %v", n, err)
-	}
-	for address, want := range map[string]uint64{"repeated": 1000, "raised": 1500} {
-		if got, ok, err := s.Note(ctx, address); got != want || !ok || err != nil {
-			t.Errorf("%s: %d, %v, %v", address, got, ok, err)
-		}
-	}
-}
-
-// The position of a session that ends or is touched is as new as that, also if
+// The position of a session that begins or is touched is as new as that, also if
 // it did not move: what came after it is not older.
 func TestPositionsLiveAsLongAsTheirSessions(t *testing.T) {
 	t.Parallel()
@@ -158,29 +120,25 @@ func TestPositionsLiveAsLongAsTheirSessions(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	for _, name := range []string{"rests", "begins", "ends", "touched", "another touched"} {
-		must(s.CommitClean(ctx, []store.Commit{{Identity: name, Address: "a", Position: 7, Epoch: 1}}))
+	for _, name := range []string{"rests", "begins", "touched", "another touched"} {
+		must(s.BeginSession(ctx, store.Session{Identity: name, Address: "a", Epoch: 1}))
+		must(s.Commit(ctx, []store.Commit{{Identity: name, Address: "a", Position: 7, Epoch: 1}}))
 	}
 	now = time.UnixMilli(2000)
-	_, err = s.BeginSession(ctx, store.Session{Identity: "begins", Address: "a", Epoch: 1})
-	must(err)
-	must(s.CommitClean(ctx, []store.Commit{{Identity: "ends", Address: "a", Position: 7, Epoch: 1}}))
+	must(s.BeginSession(ctx, store.Session{Identity: "begins", Address: "a", Epoch: 1}))
 	must(s.TouchSessions(ctx, []store.Session{
 		{Identity: "touched", Address: "a", Epoch: 1}, {Identity: "another touched", Address: "a", Epoch: 2},
 	}))
 	if n, err := s.ExpirePositions(ctx, time.UnixMilli(2000)); n != 2 || err != nil {
 		t.Errorf("%d positions, %v", n, err)
 	}
-	if n, err := s.ExpireMarks(ctx, time.UnixMilli(2000)); n != 2 || err != nil {
-		t.Errorf("%d marks, %v", n, err)
+	if n, err := s.ExpireSessions(ctx, time.UnixMilli(2000)); n != 2 || err != nil {
+		t.Errorf("%d sessions, %v", n, err)
 	}
-	for _, name := range []string{"begins", "ends", "touched"} {
+	for _, name := range []string{"begins", "touched"} {
 		if _, ok, err := s.Position(ctx, name, "a"); !ok || err != nil {
 			t.Errorf("%s: %v, %v", name, ok, err)
 		}
-	}
-	if m, err := s.Mark(ctx, "ends", "a"); err != nil || m != (store.Mark{Clean: true, Position: 7, At: now}) {
-		t.Errorf("%+v, %v", m, err)
 	}
 }
 

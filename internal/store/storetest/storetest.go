@@ -7,6 +7,7 @@ package storetest
 import (
 	"context"
 	"slices"
+	"sync"
 	"sync/atomic"
 	"testing"
 	"time"
@@ -32,7 +33,7 @@ type test struct {
 
 // Run runs the suite.
 func Run(t *testing.T, e Engine) {
-	for _, test := range slices.Concat(positionTests, noteTests, markTests, memberTests, keyTests, revocationTests, ruleTests, implementationTests, grantTests, placementTests, feedTests, auditTests, storedTests, kvTests, workspaceTests, mailboxTests, poolTests, taskTests) {
+	for _, test := range slices.Concat(positionTests, backlogTests, sessionTests, memberTests, keyTests, revocationTests, ruleTests, implementationTests, grantTests, placementTests, feedTests, auditTests, storedTests, kvTests, workspaceTests, mailboxTests, poolTests, taskTests) {
 		t.Run(test.name, func(t *testing.T) {
 			t.Parallel()
 			b := &bench{t: t}
@@ -108,4 +109,21 @@ func (b *bench) under(prefix string) []store.Position {
 
 func at(identity, address string, position, epoch uint64) store.Commit {
 	return store.Commit{Identity: identity, Address: address, Position: position, Epoch: epoch}
+}
+
+// rounds is how often a race is run.
+const rounds = 8
+
+// together runs functions at the same time, and waits for them.
+func together(fns ...func()) {
+	start := make(chan struct{})
+	var all sync.WaitGroup
+	for _, fn := range fns {
+		all.Go(func() {
+			<-start
+			fn()
+		})
+	}
+	close(start)
+	all.Wait()
 }

@@ -278,15 +278,12 @@ func workspaceIsPurged(t *testing.T, b *bench) {
 		t.Helper()
 		for _, a := range addresses {
 			session := store.Session{Identity: a, Address: a, Workspace: "w", Epoch: 1}
-			if _, err := b.s.BeginSession(ctx, session); err != nil {
+			if err := b.s.BeginSession(ctx, session); err != nil {
 				t.Fatal(err)
 			}
-			if err := b.s.CommitClean(ctx, []store.Commit{at(a, a, 7, 1)}); err != nil {
-				t.Fatal(err)
-			}
-			if _, err := b.s.NoteAbsence(ctx, []store.Note{{Address: a, Position: 3, Workspace: "w"}}); err != nil {
-				t.Fatal(err)
-			}
+			b.commit(at(a, a, 7, 1))
+			b.replay(a, 3, 1)
+			b.index(segment(a, 8, 9))
 		}
 	}
 	purge := func(want int64) {
@@ -299,10 +296,8 @@ func workspaceIsPurged(t *testing.T, b *bench) {
 		t.Helper()
 		for _, a := range addresses {
 			_, position, err := b.s.Position(ctx, a, a)
-			_, note, noteErr := b.s.Note(ctx, a)
-			mark, markErr := b.s.Mark(ctx, a, a)
-			if errors.Join(err, noteErr, markErr) != nil || position != want || note != want || mark.Clean != want {
-				t.Errorf("%s: position %v, note %v, mark %v, %v", a, position, note, mark.Clean, errors.Join(err, noteErr, markErr))
+			if index := b.indexed(a); err != nil || position != want || (index != "") != want {
+				t.Errorf("%s: position %v, index %q, %v", a, position, index, err)
 			}
 		}
 	}
@@ -311,13 +306,13 @@ func workspaceIsPurged(t *testing.T, b *bench) {
 	purge(0)
 	look(gone, true)
 	b.delete("w", true)
-	purge(int64(3 * len(gone)))
+	purge(int64(4 * len(gone)))
 	look(gone, false)
 	look(kept, true)
 	// A gateway that had not heard of it.
 	fill(gone[:1])
 	b.rest()
-	purge(3)
+	purge(4)
 	fill(gone[:1])
 	purge(0) // it has rested
 	look(gone[:1], true)

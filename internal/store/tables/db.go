@@ -37,8 +37,8 @@ type Writer interface {
 	Reader
 	// Exec returns how many rows the statement changed.
 	Exec(query string, args ...any) (int64, error)
-	// Bulk runs a statement for n rows. Each argument is a column, a []string
-	// or []int64 of length n, or one value for all rows. If row is not nil, it
+	// Bulk runs a statement for n rows. Each argument is a column, a []string,
+	// []int64 or [][]byte of length n, or one value for all rows. If row is not nil, it
 	// is called for each row of the answer. Bulk returns how many rows were
 	// changed if row is nil.
 	Bulk(b *Bulk, n int, row func(Scan) error, args ...any) (int64, error)

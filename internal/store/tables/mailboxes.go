@@ -8,21 +8,19 @@ import (
 
 var _ store.Mailboxes = (*Tables)(nil)
 
-// selectMailAddresses goes down the indexes of addresses.
-const selectMailAddresses = `select address from positions
-		where address > $1 and address >= $2 and (cast($3 as text) = '' or address < $3)
-	union select address from notes
-		where address > $1 and address >= $2 and (cast($3 as text) = '' or address < $3)
-	order by address limit $4`
+const (
+	// firstAddresses ends a select of one table. Its own limit keeps a page from reading
+	// the rest of the table.
+	firstAddresses = ` address > $1 and address >= $2 and (cast($3 as text) = '' or address < $3) order by address limit $4)`
+	notPool        = ` address not like 'tb::%' and`
+	indexed        = `select address from (select distinct address from segments where` + notPool + firstAddresses + ` s
+		union select address from (select address from notes where` + notPool + firstAddresses + ` n`
 
-// selectWaitingAddresses goes down the same way over notes, marks and retries.
-const selectWaitingAddresses = `select address from notes
-		where address > $1 and address >= $2 and (cast($3 as text) = '' or address < $3)
-	union select identity from marks
-		where identity > $1 and identity >= $2 and (cast($3 as text) = '' or identity < $3) and address = identity and clean is null
-	union select address from retries
-		where address > $1 and address >= $2 and (cast($3 as text) = '' or address < $3) and address not like 'tb::%'
-	order by address limit $4`
+	selectMailAddresses = indexed + `
+		union select address from (select distinct address from positions where` + firstAddresses + ` p order by address limit $4`
+	selectWaitingAddresses = indexed + `
+		union select address from (select distinct address from retries where` + notPool + firstAddresses + ` r order by address limit $4`
+)
 
 // MailAddresses implements [store.Mailboxes].
 func (t *Tables) MailAddresses(ctx context.Context, prefix, after string, limit int) ([]string, error) {
@@ -42,12 +40,7 @@ func (t *Tables) addresses(ctx context.Context, query, prefix, after string, lim
 	var all []string
 	err := t.db.Read(ctx, "list mailboxes", func(r Reader) error {
 		all = nil
-		return r.Query(query, []any{after, prefix, end, max(limit, 1)}, func(scan Scan) error {
-			var address string
-			err := scan(&address)
-			all = append(all, address)
-			return err
-		})
+		return r.Query(query, []any{after, prefix, end, max(limit, 1)}, appendText(&all))
 	})
 	if err != nil {
 		return nil, err

@@ -35,9 +35,12 @@ const (
 )
 
 var commitPositions = &Bulk{
-	Row: insertPosition + `values ($1, $2, $3, $4, $5)` + guardPosition,
+	Row: insertPosition + `select $1, $2, $3, $4, $5
+		where not exists (select 1 from index_marks m where m.part = $6 and $7 between 1 and m.generation - 1)` + guardPosition,
 	Rows: insertPosition + `select c.i, c.a, c.p, c.e, $5::bigint
-		from unnest($1::text[], $2::text[], $3::bigint[], $4::bigint[]) as c (i, a, p, e)` + guardPosition,
+		from unnest($1::text[], $2::text[], $3::bigint[], $4::bigint[], $6::bigint[], $7::bigint[]) as c (i, a, p, e, part, g)
+		where not exists (select 1 from index_marks m where m.part = c.part and c.g between 1 and m.generation - 1)
+		order by c.i collate "C", c.a collate "C"` + guardPosition,
 }
 
 // Position implements [store.Positions].
@@ -115,23 +118,25 @@ func (t *Tables) Commit(ctx context.Context, commits []store.Commit) error {
 func (t *Tables) commit(batch []store.Commit) func(Writer) error {
 	c, now := columnsOf(batch), t.now()
 	return func(w Writer) error {
-		_, err := w.Bulk(commitPositions, len(batch), nil, c.identities, c.addresses, c.positions, c.epochs, now)
+		_, err := w.Bulk(commitPositions, len(batch), nil, c.identities, c.addresses, c.positions, c.epochs, now, c.partitions, c.generations)
 		return err
 	}
 }
 
 // columns are commits as [Bulk] takes them.
 type columns struct {
-	identities, addresses []string
-	positions, epochs     []int64
+	identities, addresses   []string
+	positions, epochs       []int64
+	partitions, generations []int64
 }
 
 func columnsOf(commits []store.Commit) columns {
 	n := len(commits)
-	c := columns{make([]string, n), make([]string, n), make([]int64, n), make([]int64, n)}
+	c := columns{make([]string, n), make([]string, n), make([]int64, n), make([]int64, n), make([]int64, n), make([]int64, n)}
 	for i, commit := range commits {
 		c.identities[i], c.addresses[i] = commit.Identity, commit.Address
 		c.positions[i], c.epochs[i] = int64(commit.Position), int64(commit.Epoch)
+		c.partitions[i], c.generations[i] = int64(commit.Partition), commit.Generation
 	}
 	return c
 }

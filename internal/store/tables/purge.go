@@ -15,6 +15,8 @@ const (
 		(select identity, address from positions where address >= $1 and address < $2 limit $3)` + stillDeleted
 	purgedNotes = `delete from notes where address >= $1 and address < $2 and address in
 		(select address from notes where address >= $1 and address < $2 limit $3)` + stillDeleted
+	purgedSegments = `delete from segments where address >= $1 and address < $2 and (address, last_position) in
+		(select address, last_position from segments where address >= $1 and address < $2 limit $3)` + stillDeleted
 	purgedMarks = `delete from marks where identity >= $1 and identity < $2 and (identity, address) in
 		(select identity, address from marks where identity >= $1 and identity < $2 limit $3)` + stillDeleted
 	purgedPools = `delete from pools where address >= $1 and address < $2 and address in
@@ -73,7 +75,7 @@ func (t *Tables) PurgeWorkspaces(ctx context.Context) (int64, error) {
 func (t *Tables) purge(ctx context.Context, name string) (total int64, err error) {
 	rested := t.o.Now().Add(-store.WorkspaceRest).UnixMilli()
 	for _, r := range rangesOf(name) {
-		for _, query := range []string{purgedPositions, purgedNotes, purgedMarks, purgedPools, purgedRetries} {
+		for _, query := range []string{purgedPositions, purgedNotes, purgedSegments, purgedMarks, purgedPools, purgedRetries} {
 			n, err := t.purgeRange(ctx, query, r, name)
 			total += n
 			if err != nil {

@@ -7,11 +7,11 @@ import (
 	"time"
 )
 
-// backlog does what its owner has to do later, one after the other, each when
+// delayQueue does what its owner has to do later, one after the other, each when
 // it is due. It has one goroutine while there is something to do, so that who
 // nacks much costs one goroutine and one read of the log at a time. What is in
 // it is bounded by its owner.
-type backlog struct {
+type delayQueue struct {
 	r *Router
 
 	mu      sync.Mutex
@@ -27,13 +27,13 @@ type task struct {
 	do  func() time.Duration
 }
 
-func newBacklog(r *Router) *backlog {
-	return &backlog{r: r, wake: make(chan struct{}, 1)}
+func newDelayQueue(r *Router) *delayQueue {
+	return &delayQueue{r: r, wake: make(chan struct{}, 1)}
 }
 
-// add does something later, unless the backlog or the router is closed by
+// add does something later, unless the queue or the router is closed by
 // then.
-func (b *backlog) add(after time.Duration, do func() time.Duration) {
+func (b *delayQueue) add(after time.Duration, do func() time.Duration) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	if b.closed {
@@ -53,14 +53,14 @@ func (b *backlog) add(after time.Duration, do func() time.Duration) {
 }
 
 // size returns how much there is to do.
-func (b *backlog) size() int {
+func (b *delayQueue) size() int {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	return len(b.tasks)
 }
 
 // close forgets what there is to do, and takes nothing more.
-func (b *backlog) close() {
+func (b *delayQueue) close() {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	b.closed, b.tasks = true, nil
@@ -70,7 +70,7 @@ func (b *backlog) close() {
 	}
 }
 
-func (b *backlog) run(ctx context.Context) {
+func (b *delayQueue) run(ctx context.Context) {
 	for {
 		do, after, ok := b.next()
 		if !ok {
@@ -89,7 +89,7 @@ func (b *backlog) run(ctx context.Context) {
 }
 
 // next returns what is due, or how long nothing is.
-func (b *backlog) next() (do func() time.Duration, after time.Duration, ok bool) {
+func (b *delayQueue) next() (do func() time.Duration, after time.Duration, ok bool) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	if len(b.tasks) == 0 {
@@ -102,7 +102,7 @@ func (b *backlog) next() (do func() time.Duration, after time.Duration, ok bool)
 	return heap.Pop(&b.tasks).(task).do, 0, true
 }
 
-func (b *backlog) again(after time.Duration, do func() time.Duration) {
+func (b *delayQueue) again(after time.Duration, do func() time.Duration) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	if !b.closed {
@@ -110,7 +110,7 @@ func (b *backlog) again(after time.Duration, do func() time.Duration) {
 	}
 }
 
-func (b *backlog) wait(ctx context.Context, after time.Duration) bool {
+func (b *delayQueue) wait(ctx context.Context, after time.Duration) bool {
 	t := time.NewTimer(after)
 	defer t.Stop()
 	select {

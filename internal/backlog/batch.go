@@ -1,0 +1,138 @@
+package backlog
+
+import (
+	"bytes"
+	"cmp"
+	"slices"
+	"strings"
+	"unicode/utf8"
+
+	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/streams"
+)
+
+const (
+	// batchBytes bounds the memory of a batch, and so the size of a transaction: about
+	// 4,000 segments. One entry may exceed it.
+	batchBytes = 1 << 20
+	// segmentBytes and entryBytes are the memory that each takes beside its data.
+	segmentBytes = 224
+	entryBytes   = 16
+)
+
+var eventPrefix = []byte("event::")
+
+// batch is the index of the positions above after, up to upTo. One transaction stores it.
+type batch struct {
+	after, upTo int64
+	allEvents   string // see [Options].AllEvents
+
+	entries  []entry
+	entryMS  int64 // the time of the last entry
+	segments []*segment
+	newest   map[string]*segment // by address
+	// damaged are entries that cannot be read. skipped are offsets that the log passed over,
+	// either because they never existed or because retention had removed them.
+	damaged, skipped []store.Range
+
+	bytes int
+	age   int // in ticks; a batch takes entries only while it is 0
+}
+
+type entry struct {
+	offset   uint64
+	checksum int64
+}
+
+func newBatch(after int64, allEvents string) *batch {
+	return &batch{after: after, upTo: after, allEvents: allEvents, newest: map[string]*segment{}}
+}
+
+func (b *batch) full() bool { return b.bytes >= batchBytes }
+
+// skipTo extends the batch over positions at which the log has no entry.
+func (b *batch) skipTo(position int64) {
+	if position > b.upTo {
+		b.skipped = append(b.skipped, store.Range{First: b.upTo + 1, Last: position})
+		b.upTo, b.bytes = position, b.bytes+2*entryBytes
+	}
+}
+
+func (b *batch) add(e streams.Entry, c *Contents) {
+	b.entries = append(b.entries, entry{e.Offset, checksumOf(e)})
+	b.upTo, b.entryMS, b.bytes = endOf(e.Offset), cmp.Or(c.timeMS, b.entryMS), b.bytes+entryBytes
+	if c.Damaged {
+		b.damaged = append(b.damaged, store.Range{First: before(e.Offset) + 1, Last: b.upTo})
+	}
+	var s *segment
+	for i := range c.messages {
+		m := &c.messages[i]
+		if s == nil || s.Address != string(m.address) {
+			s = b.newest[string(m.address)]
+		}
+		s = b.addTo(s, m.address, m)
+		if bytes.HasPrefix(m.address, eventPrefix) {
+			b.addTo(b.newest[b.allEvents], []byte(b.allEvents), m)
+		}
+	}
+}
+
+// addTo adds a message to the newest segment of an address, which may be nil, and returns
+// the segment that took it.
+func (b *batch) addTo(s *segment, address []byte, m *addressed) *segment {
+	if s == nil || s.Messages == segmentMessages {
+		if !storable(address) || !storable(m.workspace) {
+			return s // no gateway writes such a name
+		}
+		s = &segment{Segment: store.Segment{Address: string(address), Workspace: string(m.workspace)}, previous: s}
+		b.segments, b.newest[s.Address] = append(b.segments, s), s
+		b.bytes += segmentBytes + len(address) + len(m.workspace)
+	}
+	b.bytes -= len(s.Data)
+	s.add(m.Message)
+	b.bytes += len(s.Data)
+	return s
+}
+
+func storable(text []byte) bool { return utf8.Valid(text) && bytes.IndexByte(text, 0) < 0 }
+
+// checksumAt returns the checksum of the entry at an offset; 0 if the batch has none there.
+func (b *batch) checksumAt(offset uint64) int64 {
+	i, found := slices.BinarySearchFunc(b.entries, offset, func(e entry, offset uint64) int { return cmp.Compare(e.offset, offset) })
+	if !found {
+		return 0
+	}
+	return b.entries[i].checksum
+}
+
+// above returns the segments after a position, ordered by address and position.
+func (b *batch) above(position int64) []store.Segment {
+	list := make([]store.Segment, 0, len(b.segments))
+	for _, s := range b.segments {
+		if s.Last > position {
+			list = append(list, s.above(position))
+		}
+	}
+	slices.SortStableFunc(list, func(a, b store.Segment) int { return strings.Compare(a.Address, b.Address) })
+	return list
+}
+
+// dataOf appends the data of an address's segments, in order. The bytes never change.
+func (b *batch) dataOf(list [][]byte, address string) [][]byte {
+	n := len(list)
+	for s := b.newest[address]; s != nil; s = s.previous {
+		list = append(list, s.Data)
+	}
+	slices.Reverse(list[n:])
+	return list
+}
+
+// clip appends the parts of ranges that lie above after and not above upTo.
+func clip(list []store.Range, after, upTo int64, ranges ...store.Range) []store.Range {
+	for _, r := range ranges {
+		if r.First, r.Last = max(r.First, after+1), min(r.Last, upTo); r.First <= r.Last {
+			list = append(list, r)
+		}
+	}
+	return list
+}

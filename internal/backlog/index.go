@@ -1,0 +1,164 @@
+package backlog
+
+import (
+	"context"
+	"errors"
+	"log/slog"
+	"slices"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"github.com/aether-gateway/gateway/internal/envelope"
+	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/streams"
+)
+
+// maxBytes bounds the batches of a partition. Beyond it the oldest batch is dropped, and the
+// indexer later reads its entries from the log.
+const maxBytes = 8 << 20
+
+// ErrUnverified reports that the gateway has not yet compared the stored index with the log.
+// The caller may retry.
+var ErrUnverified = errors.New("backlog: the index is not yet verified against the log")
+
+// Options configure an [Index]. All fields are required.
+type Options struct {
+	Driver    streams.Driver
+	Partition int
+	Store     store.Backlogs
+	// AllEvents is the key under which the index lists the messages of all event addresses of
+	// the partition a second time.
+	AllEvents string
+	// Owns reports whether a committed position under a key refers to the partition.
+	Owns func(key string) bool
+	// End writes a barrier record and returns the tail's position once the tail has shown it.
+	End func(ctx context.Context) (int64, error)
+	// Duplicates returns a function that recognises duplicates in one pass over the log.
+	Duplicates func() func(v *envelope.View, position int64) bool
+	// Reset lowers the floors of the partition's pools to a position. It may be called again.
+	Reset func(ctx context.Context, to int64) error
+	// RolledBack is called when the store may have lost positions that this gateway committed.
+	RolledBack func()
+	// Recovered receives the addresses whose backlog the indexer has read from the log.
+	Recovered func(addresses []string)
+	// Segments counts stored segments, Failures failed runs of the indexer.
+	Segments, Failures *atomic.Uint64
+	Now                func() time.Time
+	Logger             *slog.Logger
+}
+
+// Index is the backlog index of one partition. It is safe for concurrent use. Its lock is a
+// leaf, and the functions of [Options] are called without it.
+type Index struct {
+	o       Options
+	turn    chan struct{} // held while the stored mark is verified or moved
+	wake    chan struct{} // capacity 1
+	rewinds atomic.Int64  // changes under mu
+
+	mu sync.Mutex
+	// batches cover the positions above after, up to tail, without a hole.
+	batches     []*batch
+	after, tail int64
+	bytes       int
+	reopened    bool            // the next entry is the first of a connection
+	mark        store.IndexMark // the stored mark that was verified last
+	// rewound reports that the log has changed after rewoundTo since then.
+	rewound   bool
+	rewoundTo int64
+}
+
+// New returns an index. The caller passes it every entry of the tail, and calls [Index.Run].
+func New(o Options) *Index {
+	o.Logger = o.Logger.With("partition", o.Partition)
+	return &Index{o: o, turn: make(chan struct{}, 1), wake: make(chan struct{}, 1), after: None, tail: None, reopened: true}
+}
+
+// Append adds the tail's next entry, and empties c. It does no I/O.
+func (x *Index) Append(e streams.Entry, c *Contents) {
+	defer c.reset()
+	x.mu.Lock()
+	defer x.mu.Unlock()
+	if x.reopened && len(x.batches) == 0 {
+		x.after, x.tail = before(e.Offset), before(e.Offset)
+	}
+	n := len(x.batches)
+	if n == 0 || x.batches[n-1].age > 0 || x.batches[n-1].full() {
+		x.batches, n = append(x.batches, newBatch(x.tail, x.o.AllEvents)), n+1
+	}
+	b := x.batches[n-1]
+	x.bytes -= b.bytes
+	if x.reopened {
+		b.skipTo(before(e.Offset))
+	}
+	b.add(e, c)
+	x.bytes, x.tail, x.reopened = x.bytes+b.bytes, b.upTo, false
+	for x.bytes > maxBytes {
+		x.drop(x.batches[0].upTo)
+	}
+	if x.crowded() {
+		x.signal()
+	}
+}
+
+// crowded reports that batches should be stored before their time. The lock is held, here
+// and in drop.
+func (x *Index) crowded() bool { return x.bytes > maxBytes/2 }
+
+// drop forgets the batches up to a position.
+func (x *Index) drop(upTo int64) {
+	for len(x.batches) > 0 && x.batches[0].upTo <= upTo {
+		x.after, x.bytes = x.batches[0].upTo, x.bytes-x.batches[0].bytes
+		x.batches = slices.Delete(x.batches, 0, 1)
+	}
+}
+
+// Reopened reports that the tail has a new connection. With seek, the tail may continue at a
+// later offset than the one at which it stopped.
+func (x *Index) Reopened(seek bool) {
+	x.mu.Lock()
+	defer x.mu.Unlock()
+	if x.reopened = true; seek {
+		x.drop(x.tail)
+	}
+}
+
+// Rewind reports that the log after a position is not the one that the tail showed. The tail
+// continues from there.
+func (x *Index) Rewind(to int64) {
+	x.mu.Lock()
+	defer x.mu.Unlock()
+	if x.rewound {
+		to = min(to, x.rewoundTo)
+	}
+	x.batches, x.bytes, x.after, x.tail, x.reopened = nil, 0, to, to, true
+	x.rewound, x.rewoundTo = true, to
+	x.rewinds.Add(1)
+	x.signal()
+}
+
+// Mark returns the stored mark that was verified last. ok is false before the first
+// verification, and between a rewind and the next one.
+func (x *Index) Mark() (mark store.IndexMark, ok bool) {
+	x.mu.Lock()
+	defer x.mu.Unlock()
+	return x.mark, x.mark.Generation != 0 && !x.rewound
+}
+
+func (x *Index) signal() {
+	select {
+	case x.wake <- struct{}{}:
+	default:
+	}
+}
+
+// withTurn runs f once no other call verifies or moves the mark.
+func (x *Index) withTurn(ctx context.Context, f func() error) error {
+	select {
+	case x.turn <- struct{}{}:
+		defer func() { <-x.turn }()
+		return f()
+	case <-ctx.Done():
+		return ctx.Err()
+	}
+}

@@ -1,0 +1,199 @@
+package backlog
+
+import (
+	"context"
+	"errors"
+	"time"
+
+	"github.com/aether-gateway/gateway/internal/envelope"
+	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/streams"
+)
+
+const (
+	// clockSkew is how far the clocks of gateways may differ, brokerSkew how far the broker's
+	// may differ from theirs.
+	clockSkew  = 2 * time.Second
+	brokerSkew = time.Minute
+)
+
+// verified is a stored mark that matches the log as of a number of rewinds.
+type verified struct {
+	mark    store.IndexMark
+	rewinds int64
+}
+
+// Verify returns [Index.Mark]. If that is not verified, Verify first compares the stored mark
+// with the log, and creates or resets the index as needed.
+func (x *Index) Verify(ctx context.Context) (store.IndexMark, error) {
+	for {
+		if mark, ok := x.Mark(); ok {
+			return mark, nil
+		}
+		// The indexer keeps the turn while it rebuilds the index, long after it has verified it.
+		waiting, cancel := context.WithTimeout(ctx, retryPause)
+		var failed error
+		_ = x.withTurn(waiting, func() error {
+			if _, ok := x.Mark(); !ok {
+				_, failed = x.verify(ctx)
+			}
+			return nil
+		})
+		cancel()
+		if err := errors.Join(failed, ctx.Err()); err != nil {
+			return store.IndexMark{}, err
+		}
+	}
+}
+
+// verify reads the stored mark and changes it until it matches the log. The caller has the
+// turn, here and below.
+func (x *Index) verify(ctx context.Context) (verified, error) {
+	for {
+		x.mu.Lock()
+		known, rewound, rewoundTo, rewinds := x.mark, x.rewound, x.rewoundTo, x.rewinds.Load()
+		x.mu.Unlock()
+		mark, err := x.o.Store.IndexMark(ctx, x.o.Partition)
+		matches := false
+		switch {
+		case err != nil:
+		case mark.Generation == 0:
+			err = x.create(ctx)
+		case mark.Resetting:
+			if err = x.o.Reset(ctx, mark.Gap.First-1); err == nil {
+				err = x.o.Store.ResetIndex(ctx, mark, x.o.Owns)
+			}
+		case rewound && mark.Generation == known.Generation:
+			err = x.beginReset(ctx, mark, rewoundTo)
+		case mark == known:
+			matches = true
+		default:
+			matches, err = x.compare(ctx, verified{mark, rewinds}, known.Generation != 0 && known.Generation != mark.Generation)
+		}
+		if err != nil && !errors.Is(err, store.ErrMarkMoved) {
+			return verified{}, err
+		}
+		if at := (verified{mark, rewinds}); matches {
+			return at, x.adopt(at)
+		}
+	}
+}
+
+// adopt makes a mark the known one, and forgets the batches that it covers.
+func (x *Index) adopt(at verified) error {
+	x.mu.Lock()
+	if x.rewinds.Load() != at.rewinds {
+		x.mu.Unlock()
+		return ErrUnverified
+	}
+	known := x.mark
+	x.mark, x.rewound = at.mark, false
+	x.drop(at.mark.Position)
+	x.mu.Unlock()
+	if known.Generation == at.mark.Generation && at.mark.Position < known.Position {
+		x.o.Logger.Warn("the store has lost commits; rebuilding the backlog index from the log", "mark", at.mark.Position, "was", known.Position)
+	}
+	if known.Generation != 0 && known.Generation != at.mark.Generation || at.mark.Position < known.Position {
+		x.o.RolledBack()
+	}
+	return nil
+}
+
+// create stores a mark before the first entry, so that the indexer reads the whole log.
+func (x *Index) create(ctx context.Context) (err error) {
+	x.mu.Lock()
+	mark := store.IndexMark{Partition: x.o.Partition, Generation: 1, Position: x.after, Origin: x.tail}
+	x.mu.Unlock()
+	if mark.Position != None {
+		removed, err := x.removedUpTo(ctx)
+		if err != nil {
+			return err
+		}
+		mark.Position = min(mark.Position, removed)
+	}
+	_, err = x.o.Store.AdvanceIndex(ctx, store.IndexMark{}, mark, nil, None)
+	return err
+}
+
+// compare reports whether the log has the mark's entry. If not, it begins a reset. With barrier,
+// it first makes sure that the tail reads the present log.
+func (x *Index) compare(ctx context.Context, at verified, barrier bool) (matches bool, err error) {
+	if !barrier {
+		if matches, err = x.hasEntry(ctx, at.mark); matches || err != nil {
+			return matches, err
+		}
+	}
+	// This gateway's tail may be behind, or may not have noticed that the log has changed.
+	end, err := x.o.End(ctx)
+	if err != nil {
+		return false, err
+	}
+	if matches, err = x.hasEntry(ctx, at.mark); matches || err != nil {
+		return matches, err
+	}
+	valid, err := x.commonPrefix(ctx, at.mark, end)
+	if err != nil || x.rewinds.Load() != at.rewinds {
+		return false, err
+	}
+	return false, x.beginReset(ctx, at.mark, valid)
+}
+
+// hasEntry reports whether the log, as far as the tail has read it, has the mark's entry or
+// had it until retention removed it.
+func (x *Index) hasEntry(ctx context.Context, mark store.IndexMark) (bool, error) {
+	offset, checksum := offsetOf(mark.Position), int64(0)
+	x.mu.Lock()
+	after, tail := x.after, x.tail
+	for _, b := range x.batches {
+		checksum |= b.checksumAt(offset)
+	}
+	x.mu.Unlock()
+	switch {
+	case mark.Position > tail:
+		return false, nil
+	case mark.Checksum == 0:
+		return true, nil
+	case mark.Position > after && checksum != 0:
+		return checksum == mark.Checksum, nil
+	}
+	e, err := x.firstEntry(ctx, streams.From(offset))
+	if err != nil || e.Offset == offset {
+		return checksumOf(e) == mark.Checksum, err
+	}
+	removed, err := x.removedUpTo(ctx)
+	return mark.Position <= removed, err
+}
+
+// commonPrefix estimates up to which position a changed log is the one that the mark describes.
+// Every entry that was written after the change is newer than the mark's entry. An estimate that
+// is too low only causes redeliveries.
+func (x *Index) commonPrefix(ctx context.Context, mark store.IndexMark, end int64) (valid int64, err error) {
+	if mark.EntryMS == 0 {
+		return None, nil
+	}
+	changed := time.UnixMilli(mark.EntryMS).Add(-clockSkew)
+	err = x.read(ctx, streams.Since(changed.Add(-brokerSkew)), func(e streams.Entry) bool {
+		valid = min(before(e.Offset), before(offsetOf(mark.Position)))
+		var v envelope.View
+		it := streams.Open(e.Data)
+		older := it.Next() && v.Parse(it.Bytes()) == nil && v.TimestampMS < changed.UnixMilli()
+		return older && endOf(e.Offset) < min(mark.Position, end)
+	})
+	return valid, err
+}
+
+// beginReset starts a new generation, in which only the positions up to valid keep their meaning.
+func (x *Index) beginReset(ctx context.Context, mark store.IndexMark, valid int64) error {
+	to := mark
+	to.Generation, to.Resetting, to.Origin = mark.Generation+1, true, min(mark.Origin, valid)
+	if valid < mark.Position {
+		to.Position, to.Checksum, to.EntryMS = valid, 0, 0
+	}
+	// The gap ends above every position that the reset keeps or lowers.
+	to.Gap = store.IndexGap{Reason: GapRecreated, First: valid + 1, Last: max(valid, 0) + 1, AtMS: x.o.Now().UnixMilli()}
+	_, err := x.o.Store.AdvanceIndex(ctx, mark, to, nil, None)
+	if err == nil {
+		x.o.Logger.Error("the log was recreated or has lost entries; resetting the backlog index", "valid", valid, "mark", mark.Position)
+	}
+	return err
+}

@@ -1,0 +1,149 @@
+package router
+
+import (
+	"context"
+	"errors"
+	"strings"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"github.com/aether-gateway/gateway/internal/address"
+	"github.com/aether-gateway/gateway/internal/backlog"
+	"github.com/aether-gateway/gateway/internal/envelope"
+)
+
+// finalFlushTimeout bounds how long a router that closes stores its backlog index.
+const finalFlushTimeout = 2 * time.Second
+
+// openIndex connects a partition's backlog index to the log, the store and the sessions.
+func (p *partition) openIndex() {
+	r := p.r
+	p.index = backlog.New(backlog.Options{
+		Driver: r.driver, Partition: p.id, Store: r.positions, AllEvents: anyEventKey(p.id), End: p.end,
+		Segments: &r.stats.Segments, Failures: &r.stats.IndexFailures, Now: r.now, Logger: r.log,
+		Owns: func(key string) bool {
+			return key == anyEventKey(p.id) || !strings.HasPrefix(key, anyEvent) && isMailbox(key) && r.partitionOf(key) == p
+		},
+		Duplicates: func() func(*envelope.View, int64) bool {
+			var seen window
+			return func(v *envelope.View, position int64) bool {
+				return repeatable(v) && (seen.again(v, position) || p.copies.of(position).again)
+			}
+		},
+		Reset:      p.lowerFloors,
+		RolledBack: p.commitAgain,
+		Recovered: func(addresses []string) {
+			if s := r.armed(); s != nil {
+				for _, to := range addresses {
+					r.tellStarter(s, []waitingMail{{to: to}})
+				}
+			}
+		},
+	})
+}
+
+// isMailbox reports whether an address is exclusive.
+func isMailbox(text string) bool {
+	a, err := address.Parse(text)
+	return err == nil && a.Mode() == address.Exclusive
+}
+
+// runIndex runs the indexer once the placement is known to match the log.
+func (p *partition) runIndex(ctx context.Context) {
+	select {
+	case <-p.r.ready:
+		p.index.Run(ctx)
+	case <-ctx.Done():
+	}
+}
+
+// FlushIndex stores the backlog index of every partition up to its tail.
+func (r *Router) FlushIndex(ctx context.Context) error {
+	select {
+	case <-r.ready:
+	default:
+		return ErrUnready
+	}
+	errs := make([]error, len(r.parts))
+	var all sync.WaitGroup
+	for i, p := range r.parts {
+		all.Go(func() { errs[i] = p.index.Flush(ctx) })
+	}
+	all.Wait()
+	return errors.Join(errs...)
+}
+
+// commitAgain makes the partition's sessions store their retries and positions once more.
+func (p *partition) commitAgain() {
+	for _, s := range p.r.subscriptions() {
+		for _, in := range s.inboxes {
+			if in.p == p {
+				in.retries.Unsave()
+				in.saveRetries()
+				in.SetSaved(none)
+				in.Renew()
+			}
+		}
+	}
+}
+
+// cursor is the place of a [reading] in the backlog index.
+type cursor struct {
+	key  string
+	plan atomic.Pointer[backlog.Plan]
+}
+
+func (c *cursor) indexed() *cursor { return c }
+
+// skipAhead advances a reading over the positions that hold nothing for it. It returns the new
+// position, and whether the plan says to read from there. The lock is held, so that no rewind
+// intervenes.
+func (p *partition) skipAhead(rd reading) (at int64, read bool) {
+	at, read = rd.indexed().plan.Load().Skip(rd.at())
+	rd.advance(at)
+	return rd.at(), read
+}
+
+// replan loads the next plan of a reading, and continues to feed it. Without the index, the
+// reading scans the log for a while.
+func (p *partition) replan(ctx context.Context, rd reading) {
+	ctx, cancel := context.WithTimeout(ctx, p.r.lookupTimeout)
+	defer cancel()
+	c, at := rd.indexed(), rd.at()
+	if page, err := p.index.Lookup(ctx, c.key, at); err != nil || page.UpTo <= at {
+		c.plan.Store(p.index.Scan(at))
+	} else {
+		if in, ok := rd.(*inbox); ok && page.Gap.Reason != backlog.GapRecreated { // the rewind reports that
+			in.reportGap(&page)
+		}
+		c.plan.Store(page.Plan(p.r.deletedAt(c.key)))
+	}
+	p.catchUp(rd)
+}
+
+// deletedAt returns a function that reports the messages of an address which belong to a deleted
+// generation of its workspace.
+func (r *Router) deletedAt(key string) func(backlog.Message) bool {
+	a, err := address.Parse(key)
+	if err != nil || a.Workspace() == "" {
+		return func(backlog.Message) bool { return false }
+	}
+	workspace := []byte(a.Workspace())
+	return func(m backlog.Message) bool { return r.spaces.over(workspace, m.Era) }
+}
+
+// reportGap notifies the session of the partition's gap, once, if that may have held messages
+// for it. It reports whether it did.
+func (in *inbox) reportGap(page *backlog.Page) bool {
+	in.p.mu.Lock()
+	defer in.p.mu.Unlock()
+	gap := page.Gap
+	if gap == in.gap || page.After >= gap.Last {
+		return false
+	}
+	in.gap = gap
+	in.sub.gap(Gap{Topic: in.Address, Reason: GapReason(gap.Reason), FirstMissing: uint64(max(gap.First, page.After+1)), HasFirst: true})
+	in.Renew()
+	return true
+}

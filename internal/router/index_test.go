@@ -1,0 +1,525 @@
+package router
+
+import (
+	"fmt"
+	"sync"
+	"sync/atomic"
+	"testing"
+	"time"
+
+	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/acl"
+	"github.com/aether-gateway/gateway/internal/address"
+	"github.com/aether-gateway/gateway/internal/delivery"
+	"github.com/aether-gateway/gateway/internal/envelope"
+	"github.com/aether-gateway/gateway/internal/presence"
+	"github.com/aether-gateway/gateway/internal/retry"
+	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/streams"
+)
+
+const absent = "ag::w::i::absent"
+
+func smallRing(o *Options) { o.RingBytes = 500 }
+
+// inLog returns where the messages to an address lie.
+func (w *world) inLog(address string) (positions []uint64) {
+	for _, e := range w.log.Entries(0) {
+		scanEntry(e, 0, func(v *envelope.View, position int64) bool {
+			if string(v.Topic) == address && v.Kind == envelope.Message {
+				positions = append(positions, uint64(position))
+			}
+			return true
+		})
+	}
+	return positions
+}
+
+// flush stores the index of everything that this gateway has sent.
+func (w *world) flush() {
+	w.t.Helper()
+	w.settled()
+	if err := w.r.FlushIndex(w.t.Context()); err != nil {
+		w.t.Fatal(err)
+	}
+}
+
+// stop closes the router.
+func (w *world) stop() {
+	w.t.Helper()
+	if err := w.r.Close(w.t.Context()); err != nil {
+		w.t.Fatal(err)
+	}
+}
+
+// stores sends messages, each in an entry of its own.
+func (s *session) stores(to string, texts ...string) {
+	s.w.t.Helper()
+	for _, text := range texts {
+		s.send(to, text, "r")
+		s.receipts(1)
+	}
+}
+
+// catchesUp expects exactly these messages before the session is live, and acknowledges them.
+func (s *session) catchesUp(texts ...string) {
+	s.w.t.Helper()
+	for _, text := range texts {
+		m := s.message()
+		if string(m.GetPayload()) != text {
+			s.w.t.Fatalf("%s got %q, want %q", s.name, m.GetPayload(), text)
+		}
+		s.ack(m.GetDeliveryId())
+	}
+	s.w.eventually(func() bool { s.pump(); return s.live() })
+	s.quiet()
+}
+
+func (s *session) toldNothing() {
+	s.w.t.Helper()
+	if told := s.told(); len(told) != 0 {
+		s.w.t.Fatalf("%s was told %v", s.name, told)
+	}
+}
+
+func parsed(t *testing.T, text string) address.Address {
+	t.Helper()
+	a, err := address.Parse(text)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return a
+}
+
+func (w *world) backlogOf(text string) Backlog {
+	w.t.Helper()
+	found, err := w.r.Backlogs(w.t.Context(), []address.Address{parsed(w.t, text)})
+	if err != nil {
+		w.t.Fatal(err)
+	}
+	return found[text]
+}
+
+func TestSendToAnOfflineAddressNeedsNoStore(t *testing.T) {
+	t.Parallel()
+	w := setup(t, smallRing)
+	a, b := w.agent("a", client(0)), w.agent("b", client(0))
+	w.store.fail(true)
+	a.stores(absent, "1", "2")
+	w.traffic(a, b, 20)
+	if w.r.FlushIndex(t.Context()) == nil {
+		t.Fatal("the store works: the test shows nothing")
+	}
+	w.store.fail(false)
+	w.agent("absent", client(0)).catchesUp("1", "2")
+}
+
+// shown counts the entries that a reading is offered.
+type shown struct {
+	reading
+	entries atomic.Int64
+}
+
+func (s *shown) skims() (uint64, bool) {
+	s.entries.Add(1)
+	return s.reading.skims()
+}
+
+// A consumer with a sparse backlog once read all foreign traffic after its first message.
+func TestSparseBacklogIsReadDirectly(t *testing.T) {
+	t.Parallel()
+	w := setup(t, smallRing)
+	a, b := w.agent("a", client(0)), w.agent("b", client(0))
+	const foreign = 200 // entries between two messages
+	for i := range 4 {
+		a.stores(absent, fmt.Sprint(i))
+		w.traffic(a, b, foreign)
+		if i == 1 {
+			w.flush() // the rest is only in memory
+		}
+	}
+	c := w.agent("absent", client(0))
+	rd := &shown{reading: c.sub.inboxes[0]}
+	w.r.parts[0].feed(rd)
+	w.eventually(c.live)
+	if n := rd.entries.Load(); n >= foreign {
+		t.Errorf("the consumer was offered %d entries for 4 messages", n)
+	}
+	c.sub.inboxes[0].Starve(c.sub.inboxes[0].At())
+	c.catchesUp("0", "1", "2", "3")
+}
+
+func TestBacklogOfManySegments(t *testing.T) {
+	t.Parallel()
+	w := setup(t, smallRing)
+	a := w.agent("a", client(0))
+	var texts []string
+	for i := range 150 { // more than two pages
+		texts = append(texts, fmt.Sprint(i))
+		a.stores(absent, texts[i])
+		w.flush()
+	}
+	if b := w.backlogOf(absent); b.Count != 150 || !b.Exact {
+		t.Errorf("the backlog is %+v", b)
+	}
+	if list, _, whole, err := w.r.Peek(t.Context(), parsed(t, absent), -1, 1000); len(list) != 150 || !whole || err != nil {
+		t.Errorf("peeked at %d messages, whole: %v, %v", len(list), whole, err)
+	}
+	c := w.agent("absent", client(0))
+	c.wants(texts[0])
+	w.store.fail(true) // the next pages cannot be read
+	c.catchesUp(texts[1:]...)
+	w.store.fail(false)
+	c.leave()
+	w.store.set(func() {
+		if n := len(w.store.index.segments); n != 0 {
+			t.Errorf("%d segments remain", n)
+		}
+	})
+}
+
+// A store that lost its newest commits once lost the only record of these messages.
+func TestRestoredStoreLosesNoMessage(t *testing.T) {
+	t.Parallel()
+	for name, after := range map[string]func(w *world){
+		"the consumer comes before the indexer": func(*world) {},
+		"the indexer comes first":               func(w *world) { w.flush() },
+		"another gateway":                       func(w *world) { w.start(smallRing) },
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			w := setup(t, smallRing)
+			a, b, c := w.agent("a", client(0)), w.agent("b", client(0)), w.agent("known", client(0))
+			a.stores(c.name, "consumed")
+			c.catchesUp("consumed")
+			c.leave()
+			w.flush()
+			restore := w.store.backUp()
+			a.stores(absent, "1", "2")
+			a.stores(c.name, "3")
+			w.traffic(a, b, 20)
+			w.flush()
+			restore()
+			after(w)
+			if got := w.backlogOf(absent); got.Count != 2 || !got.Exact {
+				t.Errorf("the backlog is %+v", got)
+			}
+			for spec, texts := range map[string][]string{"absent": {"1", "2"}, "known": {"3"}} {
+				s := w.agent(spec, client(0))
+				s.catchesUp(texts...)
+				s.toldNothing()
+			}
+		})
+	}
+}
+
+// The session's next commit passes a nacked message, so it must store the lost retry again.
+func TestRestoredStoreLosesNoRetry(t *testing.T) {
+	t.Parallel()
+	w := setup(t, func(o *Options) { o.Retry = retry.Policy{MaxAttempts: 5, InitialDelay: time.Hour, MaxDelay: time.Hour} })
+	a, c := w.agent("a", client(0)), w.agent("absent", client(0))
+	stored := func() bool { rows, _ := w.store.Retries(t.Context(), absent); return len(rows) == 1 }
+	restore, again := w.store.backUp(), w.store.backUp()
+	a.stores(absent, "fails")
+	w.settled()
+	c.nack(c.message().GetDeliveryId())
+	w.eventually(stored)
+	w.flush()
+	restore()
+	w.flush()
+	w.eventually(stored)
+	again() // and the session ends before the indexer notices
+	c.leave()
+	if !stored() {
+		t.Error("the retry is lost")
+	}
+}
+
+func TestRebuiltIndexLaunchesConsumers(t *testing.T) {
+	t.Parallel()
+	w := setup(t)
+	a := w.agent("a", client(0))
+	restore := w.store.backUp()
+	a.stores(absent, "1")
+	w.flush()
+	starter := &launches{}
+	w.r.SetStarter(starter)
+	restore()
+	w.flush()
+	if _, ok := starter.Load(absent); !ok {
+		t.Error("the starter was not notified")
+	}
+}
+
+type launches struct{ sync.Map }
+
+func (*launches) Armed() bool             { return true }
+func (l *launches) Waits(to, _, _ string) { l.Store(to, true) }
+
+// An entry that is resent after an outage lies behind much newer ones. A consumer that had
+// closed cleanly once skipped it.
+func TestEntryStoredLateIsDelivered(t *testing.T) {
+	t.Parallel()
+	w := setup(t, smallRing)
+	a, b := w.agent("a", client(0)), w.agent("b", client(0))
+	w.agent("absent", client(0)).leave()
+	w.traffic(a, b, 20)
+	w.stamped(absent, "late", time.Now().Add(-time.Hour))
+	w.traffic(a, b, 20)
+	w.flush()
+	w.agent("absent", client(0)).catchesUp("late")
+}
+
+func TestBacklogsAreCountedWithoutTheLog(t *testing.T) {
+	t.Parallel()
+	clock := newClock()
+	w := setup(t, smallRing, func(o *Options) { o.Now = clock.now })
+	a, b := w.agent("a", client(0)), w.agent("b", client(0))
+	w.worker("1", client(0)).leave()
+	a.stores(absent, "consumed")
+	clock.add(time.Second)
+	oldest := clock.now().Truncate(time.Millisecond)
+	a.stores(absent, "1", "2")
+	if err := a.sender.Send(&aetherv1.SendMessage{TargetTopic: absent, TtlMs: 500}); err != nil {
+		t.Fatal(err)
+	}
+	a.stores("ag::w::i::small", "1")
+	a.stores("tb::w::i", "1", "2")
+	w.traffic(a, b, 20)
+	b.leave()
+	w.flush()
+	clock.add(time.Second)
+	a.stores(absent, "3") // only in memory
+	w.settled()
+	c := w.agent("absent", client(0))
+	c.ack(c.message().GetDeliveryId())
+	w.eventually(func() bool { c.pump(); return c.live() })
+	c.sub.Leave(t.Context(), Leaving{Hurry: true})
+	c.left = true
+
+	w.log.Refuse(true)
+	list, err := w.r.LargestBacklogs(t.Context(), 2)
+	if err != nil || len(list) != 2 {
+		t.Fatalf("got %+v, %v", list, err)
+	}
+	if got := list[0]; got.Address != absent || got.Count != 3 || !got.Exact || !got.Oldest.Equal(oldest) {
+		t.Errorf("the largest is %+v, want 3 messages since %v", got, oldest)
+	}
+	if got := list[1]; got.Address != "tb::w::i" || got.Count != 2 || !got.Exact {
+		t.Errorf("the second is %+v", got)
+	}
+}
+
+// The index has dropped consumed messages, so a replay reads them from the log.
+func TestReplayBelowTheIndex(t *testing.T) {
+	t.Parallel()
+	w := setup(t, smallRing)
+	a, b, c := w.agent("a", client(0)), w.agent("b", client(0)), w.agent("absent", client(0))
+	a.stores(absent, "0", "1", "2")
+	c.catchesUp("0", "1", "2")
+	c.leave()
+	a.stores(absent, "3")
+	w.traffic(a, b, 20)
+	w.flush()
+	if err := w.r.Replay(t.Context(), parsed(t, absent), presence.Lease{Epoch: w.epoch.Add(1)}, w.inLog(absent)[1]); err != nil {
+		t.Fatal(err)
+	}
+	if got := w.backlogOf(absent); got.Count != 3 || !got.Exact {
+		t.Errorf("the backlog is %+v", got)
+	}
+	w.agent("absent", client(0)).catchesUp("1", "2", "3")
+}
+
+// A consumer that seeks does not pass the first copy and the duplicate in one run.
+func TestIndexRemembersDuplicates(t *testing.T) {
+	t.Parallel()
+	w := setup(t, smallRing)
+	a, b := w.agent("a", client(0)), w.agent("b", client(0))
+	for seq := range uint64(2) {
+		e := envelope.Envelope{Source: "us::u::1", Topic: absent, MessageID: "id", Payload: []byte("once"), Origin: 7, Seq: seq + 1, TimestampMS: w.r.nowMS()}
+		w.foreign(streams.AppendEnvelope(streams.BeginEntry(nil), e.Append(nil)))
+		w.traffic(a, b, 100)
+	}
+	w.flush()
+	w.start(smallRing, func(o *Options) { o.Now = func() time.Time { return time.Now().Add(time.Hour) } }) // it reads nothing back
+	if got := w.backlogOf(absent); got.Count != 1 {
+		t.Errorf("the backlog is %+v", got)
+	}
+	w.agent("absent", client(0)).catchesUp("once")
+}
+
+// An identity that was offline while its stream was recreated kept its position. Once the new
+// log had outgrown it, the identity missed messages without notice.
+func TestStreamRecreatedWhileOffline(t *testing.T) {
+	t.Parallel()
+	for name, recreate := range map[string]func(w *world, b *session){
+		"under a running gateway": func(w *world, b *session) {
+			w.log.Lose(0, 0)
+			b.send(b.name, "probe", "")
+			b.recreated()
+			b.leave()
+		},
+		"without a gateway": func(w *world, b *session) {
+			b.leave()
+			w.stop()
+			w.log.Lose(0, 0)
+			for range 100 { // the new log outgrows the mark before the indexer sees it
+				w.stamped("ga::w", "filler", time.Now())
+			}
+			w.start(smallRing)
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			w := setup(t, smallRing)
+			a, b, c := w.agent("a", client(0)), w.agent("b", client(0)), w.agent("absent", client(0))
+			w.traffic(a, b, 10)
+			c.catchesUp()
+			c.leave()
+			a.stores(absent, "lost")
+			a.stores("ag::w::i::new", "lost")
+			a.leave()
+			w.flush()
+			old := w.store.at(absent).Position
+			recreate(w, b)
+
+			w.stamped(absent, "kept", time.Now())
+			a, b = w.agent("a2", client(0)), w.agent("b2", client(0))
+			w.traffic(a, b, 40)
+			w.flush()
+			if end := w.r.endFor(parsed(t, absent)); end <= old {
+				t.Fatalf("the log ends at %d, below %d: the test shows nothing", end, old)
+			}
+			for spec, texts := range map[string][]string{"absent": {"kept"}, "new": nil} {
+				c = w.agent(spec, client(0))
+				c.catchesUp(texts...)
+				c.toldOnce(GapRecreated, c.name)
+				c.leave()
+				c = w.agent(spec, client(0))
+				c.catchesUp()
+				c.toldNothing()
+			}
+		})
+	}
+}
+
+// A broker that loses its last entries must not make consumers repeat the whole log.
+func TestLostEndKeepsEarlierPositions(t *testing.T) {
+	t.Parallel()
+	clock := newClock()
+	clock.add(-time.Minute)
+	ticking := func(o *Options) { o.Now = clock.now }
+	w := setup(t, smallRing, ticking)
+	a, c := w.agent("a", client(0)), w.agent("absent", client(0))
+	a.stores(absent, "old")
+	c.catchesUp("old")
+	w.settled()
+	kept := w.entries()
+	clock.add(30 * time.Second)
+	a.stores(absent, "lost", "lost too")
+	c.catchesUp("lost", "lost too")
+	a.leave()
+	c.leave()
+	w.stop()
+	w.log.Lose(0, kept)
+	clock.add(30 * time.Second)
+	for range 5 {
+		w.stamped(absent, "new", clock.now())
+	}
+	w.start(smallRing, ticking)
+	c = w.agent("absent", client(0))
+	c.catchesUp("new", "new", "new", "new", "new")
+	c.toldOnce(GapRecreated, absent)
+}
+
+func TestRetentionOvertakesTheMark(t *testing.T) {
+	t.Parallel()
+	w := setup(t, smallRing)
+	w.agent("known", client(0)).leave()
+	w.stop()
+	for _, text := range []string{"lost", "lost too", "kept"} {
+		w.stamped(absent, text, time.Now())
+	}
+	w.trimTo(w.inLog(absent)[2])
+	w.start(smallRing)
+	w.flush()
+	for spec, texts := range map[string][]string{"absent": {"kept"}, "known": nil} {
+		c := w.agent(spec, client(0))
+		c.catchesUp(texts...)
+		c.toldOnce(GapRetention, c.name)
+		c.leave()
+		c = w.agent(spec, client(0))
+		c.catchesUp()
+		c.toldNothing()
+	}
+	w.worker("1", delivery.Options{}).toldNothing()
+}
+
+// The first release's pointer shows that retention removed messages before the upgrade.
+func TestPointerOfTheFirstRelease(t *testing.T) {
+	t.Parallel()
+	w := setup(t)
+	a := w.agent("a", client(0))
+	a.stores(absent, "lost")
+	a.stores("ag::w::i::whole", "kept")
+	a.stores(absent, "kept")
+	w.left("idle")
+	a.leave()
+	w.stop()
+	w.store.index = newMemoryStore().index
+	for _, to := range []string{absent, "ag::w::i::whole"} {
+		at := int64(w.inLog(to)[0])
+		w.store.index.ranges[to] = store.Range{First: at, Last: at, Pointer: true}
+	}
+	w.trimTo(w.inLog("ag::w::i::whole")[0])
+	w.start(smallRing)
+	w.flush()
+	c, whole, idle := w.agent("absent", client(0)), w.agent("whole", client(0)), w.agent("idle", client(0))
+	c.catchesUp("kept")
+	c.toldOnce(GapRetention, absent)
+	whole.catchesUp("kept")
+	whole.toldNothing()
+	idle.catchesUp()
+	idle.toldNothing()
+}
+
+func TestBothKindsOfEngineShareTheBacklog(t *testing.T) {
+	t.Parallel()
+	w := setup(t, smallRing)
+	a, b := w.agent("a", client(0)), w.agent("b", client(0))
+	for i, set := range []acl.WorkspaceSet{acl.All(), acl.Workspaces("w"), acl.All()} {
+		text := fmt.Sprint(i)
+		err := a.sender.Send(&aetherv1.SendMessage{TargetTopic: "event::w", Payload: []byte(text), MessageType: aetherv1.MessageType_MESSAGE_TYPE_EVENT})
+		if err != nil {
+			t.Fatal(err)
+		}
+		w.traffic(a, b, 10)
+		w.flush()
+		if got := w.backlogOf("event::w"); got.Count != 1 {
+			t.Errorf("before engine %d the backlog is %+v", i, got)
+		}
+		engine := w.engine(set)
+		engine.catchesUp(text)
+		engine.leave()
+	}
+}
+
+// clock is a wall clock that is moved by hand.
+type clock struct {
+	mu sync.Mutex
+	at time.Time
+}
+
+func newClock() *clock { return &clock{at: time.Now()} }
+
+func (c *clock) now() time.Time {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	return c.at
+}
+
+func (c *clock) add(d time.Duration) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	c.at = c.at.Add(d)
+}

@@ -1,0 +1,103 @@
+package store
+
+import (
+	"context"
+	"errors"
+	"time"
+)
+
+// ErrMarkMoved is returned for a change of the backlog index that expected another
+// mark. Nothing was done.
+var ErrMarkMoved = errors.New("store: the mark of the backlog index has moved")
+
+// IndexMark says how far the backlog index covers a partition. Package backlog defines
+// its rules. The zero value means that the partition has no index.
+type IndexMark struct {
+	Partition int
+	// Generation starts at 1. It rises when the log is recreated or loses entries.
+	Generation int64
+	// Resetting reports that rows of the previous generation may remain.
+	Resetting bool
+	// Position is the last position that the index covers; -1 for none.
+	Position int64
+	// Checksum identifies the entry at Position, and EntryMS is its time. Both are 0 if
+	// they are unknown.
+	Checksum, EntryMS int64
+	// Origin is the end of the log at the time when the index was created.
+	Origin int64
+	// Gap is the latest loss of entries whose addresses are unknown.
+	Gap IndexGap
+}
+
+// IndexGap is a range of positions that the indexer could not read.
+type IndexGap struct {
+	// Reason is that of aether.v1.HistoryGap; 0 means that there is no gap.
+	Reason int64
+	// First and Last are included. AtMS is when the indexer found the gap.
+	First, Last, AtMS int64
+}
+
+// Segment lists consecutive messages of one address.
+type Segment struct {
+	Address string
+	// Workspace is the workspace whose quota counts the address.
+	Workspace string
+	// First and Last are the positions of the first and the last message.
+	First, Last int64
+	Messages    int64
+	// Data describes each message; package backlog encodes it.
+	Data []byte
+}
+
+// Range is a part of the log that may hold messages of an address which no segment
+// lists. Both ends are included.
+type Range struct {
+	First, Last int64
+	// Pointer marks a backlog pointer of the first release, whose ends are equal. The
+	// segments list its messages, unless retention removed them before the upgrade.
+	Pointer bool
+}
+
+// Backlog is a part of the index of one address, as of one moment.
+type Backlog struct {
+	Mark IndexMark
+	// Range is nil if the address has none.
+	Range *Range
+	// Segments are ordered by position, and have only First, Last and Data.
+	Segments []Segment
+}
+
+// Backlogs keeps the backlog index. The consumed position of an address is its committed
+// position or, for a pool, its floor. When that rises, the store removes the segments and
+// the range that end at or below it. Implementations are safe for concurrent use, also by
+// several gateways; a method that returned nil has made its change durable.
+type Backlogs interface {
+	// IndexMark returns the mark of a partition.
+	IndexMark(ctx context.Context, partition int) (IndexMark, error)
+	// AdvanceIndex replaces the mark from with to and stores segments, in one
+	// transaction. It returns [ErrMarkMoved] unless the stored mark has the generation,
+	// position and checksum of from. It omits each segment that is consumed, and returns
+	// the addresses of the others. A consumed position counts only in 1..end: a higher
+	// one may belong to another log, and a reset stores 0 for none.
+	AdvanceIndex(ctx context.Context, from, to IndexMark, segments []Segment, end int64) (stored []string, err error)
+	// ResetIndex removes what refers to the positions from mark.Gap.First on, and then
+	// clears Resetting. It drops the partition's segments there, and lowers the committed
+	// positions of the addresses for which owns reports true. It works in steps and may be
+	// retried. It returns [ErrMarkMoved] unless mark is stored and resetting.
+	ResetIndex(ctx context.Context, mark IndexMark, owns func(address string) bool) error
+	// Backlog returns the partition's mark, the address's range, and its first limit
+	// segments that end after a position.
+	Backlog(ctx context.Context, partition int, address string, after int64, limit int) (Backlog, error)
+	// ReplayPosition is [Positions.RewindPositions] for one address of an unchanged log. In
+	// the same transaction it adds the positions that it passes to the address's range.
+	ReplayPosition(ctx context.Context, to Commit, workspace string) error
+	// LargestBacklogs returns the limit addresses whose segments list the most messages,
+	// the largest first.
+	LargestBacklogs(ctx context.Context, limit int) ([]string, error)
+	// CountBacklogs returns, by workspace, the number of exclusive addresses that have a
+	// segment or a range, and no record in [Sessions].
+	CountBacklogs(ctx context.Context) (map[string]int64, error)
+	// ExpireBacklogs removes the segments and ranges that were written before a time, and
+	// returns their number. The log must hold nothing that old.
+	ExpireBacklogs(ctx context.Context, before time.Time) (int64, error)
+}

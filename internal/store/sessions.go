@@ -1,0 +1,33 @@
+package store
+
+import (
+	"context"
+	"time"
+)
+
+// Session is a session that reads an address under a lease.
+type Session struct {
+	Identity, Address string
+	// Workspace is the workspace whose quota counts the session's record.
+	Workspace string
+	// Epoch is the fencing token of the lease.
+	Epoch uint64
+}
+
+// Sessions records the newest session on each address, in the table marks.
+// Implementations are safe for concurrent use, also by several gateways; a method
+// that returned nil has made its change durable.
+type Sessions interface {
+	// BeginSession records a session. From then on no older epoch changes the
+	// committed position. It returns [ErrFenced] if a newer epoch has begun. It may be
+	// retried.
+	BeginSession(ctx context.Context, s Session) error
+	// TouchSessions renews the records and committed positions of running sessions, so
+	// that those of an idle one do not expire. It skips a session that has a successor.
+	TouchSessions(ctx context.Context, sessions []Session) error
+	// ExpireSessions removes the records that were last begun or touched before a time,
+	// and returns their number.
+	ExpireSessions(ctx context.Context, before time.Time) (int64, error)
+	// CountSessions returns the number of records by workspace.
+	CountSessions(ctx context.Context) (map[string]int64, error)
+}

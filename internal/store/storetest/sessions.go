@@ -1,0 +1,193 @@
+package storetest
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"math"
+	"testing"
+	"time"
+
+	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/google/go-cmp/cmp"
+)
+
+var sessionTests = []test{
+	{"BeginFences", beginFences},
+	{"SessionRefusals", sessionRefusals},
+	{"ManySessions", manySessions},
+	{"CountSessions", countSessions},
+	{"ExpireSessions", expireSessions},
+	{"SessionsCancelled", sessionsCancelled},
+	{"RaceOfBegins", raceOfBegins},
+	{"RaceOfCommitsAndTouches", raceOfCommitsAndTouches},
+}
+
+func session(identity, address string, epoch uint64) store.Session {
+	return store.Session{Identity: identity, Address: address, Workspace: "ws", Epoch: epoch}
+}
+
+func (b *bench) begin(identity, address string, epoch uint64) {
+	b.t.Helper()
+	if err := b.s.BeginSession(context.Background(), session(identity, address, epoch)); err != nil {
+		b.t.Fatal(err)
+	}
+}
+
+func (b *bench) touch(sessions ...store.Session) {
+	b.t.Helper()
+	if err := b.s.TouchSessions(context.Background(), sessions); err != nil {
+		b.t.Fatal(err)
+	}
+}
+
+// From the beginning of a session on nothing of an older one is stored.
+func beginFences(t *testing.T, b *bench) {
+	fenced := func(epoch uint64) {
+		t.Helper()
+		if err := b.s.BeginSession(context.Background(), session("i", "a", epoch)); !errors.Is(err, store.ErrFenced) {
+			t.Errorf("%v, want ErrFenced", err)
+		}
+	}
+	b.begin("i", "a", 5)
+	b.begin("i", "a", 5) // a retry
+	b.wantNone("i", "a")
+	fenced(4) // by the record alone
+	b.commit(at("i", "a", 3, 5))
+	b.begin("i", "a", 8)
+	b.commit(at("i", "a", 20, 5), at("i", "a", 20, 7))
+	b.want("i", "a", 3, 8)
+	fenced(7)
+	b.commit(at("i", "a", 4, 8))
+	b.want("i", "a", 4, 8)
+	// A position alone fences, too: its record may have expired.
+	b.commit(at("i", "a", 5, 9))
+	fenced(8)
+	if _, err := b.s.ExpireSessions(context.Background(), time.Now().Add(time.Hour)); err != nil {
+		t.Fatal(err)
+	}
+	fenced(8)
+	b.want("i", "a", 5, 9)
+	b.begin("i", "a", 9)
+}
+
+func sessionRefusals(t *testing.T, b *bench) {
+	ctx := context.Background()
+	refused := func(what string, err, want error) {
+		t.Helper()
+		if !errors.Is(err, want) {
+			t.Errorf("%s: %v, want %v", what, err, want)
+		}
+	}
+	for _, bad := range []string{"a\x00b", "\xff"} {
+		for _, s := range []store.Session{session(bad, "a", 1), session("i", bad, 1), {Identity: "i", Address: "a", Workspace: bad}} {
+			refused("BeginSession", b.s.BeginSession(ctx, s), store.ErrText)
+		}
+		refused("TouchSessions", b.s.TouchSessions(ctx, []store.Session{session(bad, "a", 1)}), store.ErrText)
+	}
+	refused("BeginSession", b.s.BeginSession(ctx, session("i", "a", math.MaxInt64+1)), store.ErrRange)
+	refused("TouchSessions", b.s.TouchSessions(ctx, []store.Session{session("i", "a", math.MaxUint64)}), store.ErrRange)
+}
+
+func manySessions(t *testing.T, b *bench) {
+	const n = 1700
+	commits, sessions := make([]store.Commit, n), make([]store.Session, n)
+	for i := range commits {
+		name := fmt.Sprintf("ag::ws::impl::%d", (i*7919)%n)
+		commits[i], sessions[i] = at(name, name, uint64(i), 1), session(name, name, 1)
+	}
+	b.commit(commits...)
+	b.later.Store(int64(2 * time.Hour))
+	b.touch()
+	b.touch(sessions[1:]...)
+	if removed, err := b.s.ExpirePositions(context.Background(), time.Now().Add(time.Hour)); removed != 1 || err != nil {
+		t.Errorf("%d positions expired, %v", removed, err)
+	}
+}
+
+func countSessions(t *testing.T, b *bench) {
+	ctx := context.Background()
+	if counts, err := b.s.CountSessions(ctx); err != nil || len(counts) != 0 {
+		t.Errorf("%v, %v", counts, err)
+	}
+	for i, ws := range []string{"w", "w", "v", ""} {
+		if err := b.s.BeginSession(ctx, store.Session{Identity: fmt.Sprint("i", i), Address: "a", Workspace: ws}); err != nil {
+			t.Fatal(err)
+		}
+	}
+	counts, err := b.s.CountSessions(ctx)
+	if diff := cmp.Diff(map[string]int64{"w": 2, "v": 1, "": 1}, counts); err != nil || diff != "" {
+		t.Errorf("%v %s", err, diff)
+	}
+}
+
+func expireSessions(t *testing.T, b *bench) {
+	ctx := context.Background()
+	b.begin("i", "a", 5)
+	b.begin("j", "a", 1)
+	b.commit(at("i", "a", 9, 5))
+	if n, err := b.s.ExpireSessions(ctx, time.Now().Add(-time.Hour)); n != 0 || err != nil {
+		t.Errorf("%d, %v", n, err)
+	}
+	if n, err := b.s.ExpireSessions(ctx, time.Now().Add(time.Hour)); n != 2 || err != nil {
+		t.Errorf("%d, %v", n, err)
+	}
+	b.want("i", "a", 9, 5)
+}
+
+func sessionsCancelled(t *testing.T, b *bench) {
+	ctx, cancel := context.WithCancel(context.Background())
+	cancel()
+	_, expireErr := b.s.ExpireSessions(ctx, time.Now())
+	_, countErr := b.s.CountSessions(ctx)
+	for what, err := range map[string]error{
+		"BeginSession":   b.s.BeginSession(ctx, session("i", "a", 1)),
+		"TouchSessions":  b.s.TouchSessions(ctx, []store.Session{session("i", "a", 1)}),
+		"ExpireSessions": expireErr, "CountSessions": countErr,
+	} {
+		if !errors.Is(err, context.Canceled) {
+			t.Errorf("%s: %v, want context.Canceled", what, err)
+		}
+	}
+}
+
+// Of sessions that begin at the same time, the one with the newest epoch is the last.
+func raceOfBegins(t *testing.T, b *bench) {
+	const epochs = 6
+	for r := range rounds {
+		identity := fmt.Sprint("i", r)
+		b.commit(at(identity, "a", 9, 1))
+		fns := make([]func(), epochs)
+		for k := range fns {
+			fns[k] = func() {
+				if err := b.s.BeginSession(context.Background(), session(identity, "a", uint64(k)+2)); err != nil && !errors.Is(err, store.ErrFenced) {
+					t.Error(err)
+				}
+			}
+		}
+		together(fns...)
+		b.want(identity, "a", 9, epochs+1)
+	}
+}
+
+// Commits and touches of the same sessions, in different orders, do not deadlock.
+func raceOfCommitsAndTouches(t *testing.T, b *bench) {
+	const n = 40
+	var fns []func()
+	for w := range 6 {
+		commits, sessions := make([]store.Commit, n), make([]store.Session, n)
+		for i := range n {
+			name := fmt.Sprint("i", (i*(2*w+1))%n)
+			commits[i], sessions[i] = at(name, "a", uint64(w), 1), session(name, "a", 1)
+		}
+		fns = append(fns, func() {
+			for range 5 {
+				if err := errors.Join(b.s.Commit(context.Background(), commits), b.s.TouchSessions(context.Background(), sessions)); err != nil {
+					t.Error(err)
+				}
+			}
+		})
+	}
+	together(fns...)
+	b.want("i0", "a", 5, 1)
+}

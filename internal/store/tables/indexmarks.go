@@ -1,0 +1,169 @@
+package tables
+
+import (
+	"context"
+	"slices"
+
+	"github.com/aether-gateway/gateway/internal/store"
+)
+
+const (
+	markColumns = `part, generation, resetting, position, checksum, entry_at, origin, gap_reason, gap_first, gap_last, gap_at`
+	selectMark  = `select ` + markColumns + ` from index_marks where part = $1`
+	insertMark  = `insert into index_marks (` + markColumns + `) values ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11)
+		on conflict (part) do nothing`
+	updateMark = `update index_marks set generation = $2, resetting = $3, position = $4, checksum = $5, entry_at = $6, origin = $7,
+			gap_reason = $8, gap_first = $9, gap_last = $10, gap_at = $11
+		where part = $1 and generation = $12 and position = $13 and checksum = $14 and resetting = 0`
+
+	insertSegment = `insert into segments (address, last_position, first_position, workspace, messages, data, part, written_at) `
+	unconsumed    = ` where not exists (select 1 from positions p where p.identity = s.a and p.address = s.a
+			and p.position >= s.l and p.position between 1 and $9)
+		and not exists (select 1 from pools p where p.address = s.a and p.floor >= s.l and p.floor between 1 and $9)
+		on conflict (address, last_position) do update set first_position = excluded.first_position,
+			messages = excluded.messages, data = excluded.data, written_at = excluded.written_at
+		returning address`
+
+	// holdReset locks the mark for one step of a reset. endReset is the last step.
+	whileResetting = ` where part = $1 and generation = $2 and resetting = 1`
+	holdReset      = `update index_marks set resetting = 1` + whileResetting
+	endReset       = `update index_marks set resetting = 0` + whileResetting
+	// A segment that is only partly valid becomes a range.
+	rangeStraddlers = insertRange + `select address, min(first_position), cast($2 as bigint), min(workspace), cast($3 as bigint)
+		from segments where part = $1 and first_position <= $2 and last_position > $2 group by address` + widenRange
+	dropSegments = `delete from segments where (address, last_position) in
+		(select address, last_position from segments where part = $1 and last_position > $2 limit $3)`
+	selectPositionsAbove = `select address from positions where address > $1 and position > $2 order by address limit $3`
+)
+
+var (
+	insertSegments = &Bulk{
+		Row: insertSegment + `select s.a, s.l, $3, $4, $5, $6, $7, $8 from (select $1 as a, $2 as l) s` + unconsumed,
+		Rows: insertSegment + `select s.a, s.l, s.f, s.w, s.n, s.d, $7::bigint, $8::bigint
+			from unnest($1::text[], $2::bigint[], $3::bigint[], $4::text[], $5::bigint[], $6::bytea[]) as s (a, l, f, w, n, d)` + unconsumed,
+	}
+	lowerPositions = &Bulk{
+		Row:  `update positions set position = $2 where address = $1 and position > $2`,
+		Rows: `update positions set position = $2 where address = any($1::text[]) and position > $2`,
+	}
+)
+
+// markValues is a row of index_marks, in the order of markColumns.
+type markValues [11]int64
+
+func valuesOf(m store.IndexMark) []any {
+	return []any{
+		int64(m.Partition), m.Generation, zeroOrOne(m.Resetting), m.Position, m.Checksum, m.EntryMS, m.Origin,
+		m.Gap.Reason, m.Gap.First, m.Gap.Last, m.Gap.AtMS,
+	}
+}
+
+func (v *markValues) targets() []any {
+	list := make([]any, len(v))
+	for i := range v {
+		list[i] = &v[i]
+	}
+	return list
+}
+
+func (v *markValues) mark() store.IndexMark {
+	return store.IndexMark{
+		Partition: int(v[0]), Generation: v[1], Resetting: v[2] != 0, Position: v[3], Checksum: v[4], EntryMS: v[5], Origin: v[6],
+		Gap: store.IndexGap{Reason: v[7], First: v[8], Last: v[9], AtMS: v[10]},
+	}
+}
+
+// IndexMark implements [store.Backlogs].
+func (t *Tables) IndexMark(ctx context.Context, partition int) (store.IndexMark, error) {
+	var row markValues
+	err := t.db.Read(ctx, "read an index mark", func(r Reader) error {
+		row = markValues{}
+		_, err := one(r, selectMark, []any{int64(partition)}, row.targets()...)
+		return err
+	})
+	return row.mark(), err
+}
+
+// AdvanceIndex implements [store.Backlogs]. The transaction itself reads the consumed
+// positions, so a database that keeps its result also keeps those positions.
+func (t *Tables) AdvanceIndex(ctx context.Context, from, to store.IndexMark, segments []store.Segment, end int64) (stored []string, err error) {
+	n := len(segments)
+	addresses, workspaces, data := make([]string, n), make([]string, n), make([][]byte, n)
+	first, last, messages := make([]int64, n), make([]int64, n), make([]int64, n)
+	for i, s := range segments {
+		if err := checkTexts(s.Address, s.Workspace); err != nil {
+			return nil, err
+		}
+		addresses[i], workspaces[i], data[i], first[i], last[i], messages[i] = s.Address, s.Workspace, s.Data, s.First, s.Last, s.Messages
+	}
+	query, args := insertMark, valuesOf(to)
+	if from.Generation != 0 {
+		query, args = updateMark, append(args, from.Generation, from.Position, from.Checksum)
+	}
+	var changed int64
+	err = t.db.Transact(ctx, "advance the backlog index", func(w Writer) (err error) {
+		stored = nil
+		if changed, err = w.Exec(query, args...); err != nil || changed == 0 || n == 0 {
+			return err
+		}
+		_, err = w.Bulk(insertSegments, n, appendText(&stored), addresses, last, first, workspaces, messages, data, int64(to.Partition), t.now(), end)
+		return err
+	})
+	if err == nil && changed == 0 {
+		err = store.ErrMarkMoved
+	}
+	if err != nil {
+		return nil, err
+	}
+	return stored, nil
+}
+
+// ResetIndex implements [store.Backlogs].
+func (t *Tables) ResetIndex(ctx context.Context, mark store.IndexMark, owns func(address string) bool) error {
+	partition, valid := int64(mark.Partition), mark.Gap.First-1
+	err := t.resetStep(ctx, holdReset, mark, func(w Writer) error {
+		_, err := w.Exec(rangeStraddlers, partition, valid, t.now())
+		return err
+	})
+	for dropped := int64(expireBatch); err == nil && dropped == expireBatch; {
+		err = t.resetStep(ctx, holdReset, mark, func(w Writer) (err error) {
+			dropped, err = w.Exec(dropSegments, partition, valid, expireBatch)
+			return err
+		})
+	}
+	for after, more := "", true; err == nil && more; {
+		var page []string
+		err = t.resetStep(ctx, holdReset, mark, func(w Writer) error {
+			page = nil
+			if err := w.Query(selectPositionsAbove, []any{after, max(valid, 0), expireBatch}, appendText(&page)); err != nil {
+				return err
+			}
+			owned := slices.DeleteFunc(slices.Clone(page), func(address string) bool { return !owns(address) })
+			_, err := w.Bulk(lowerPositions, len(owned), nil, owned, max(valid, 0))
+			return err
+		})
+		if more = len(page) == expireBatch; more {
+			after = page[len(page)-1]
+		}
+	}
+	if err != nil {
+		return err
+	}
+	return t.resetStep(ctx, endReset, mark, func(Writer) error { return nil })
+}
+
+// resetStep runs step in a transaction that begins with guard, so that a slow gateway
+// changes nothing after another one has finished the reset.
+func (t *Tables) resetStep(ctx context.Context, guard string, mark store.IndexMark, step func(Writer) error) error {
+	var held int64
+	err := t.db.Transact(ctx, "reset the backlog index", func(w Writer) (err error) {
+		if held, err = w.Exec(guard, int64(mark.Partition), mark.Generation); err != nil || held == 0 {
+			return err
+		}
+		return step(w)
+	})
+	if err == nil && held == 0 {
+		return store.ErrMarkMoved
+	}
+	return err
+}

@@ -1,0 +1,122 @@
+package tables
+
+import (
+	"cmp"
+	"context"
+	"math"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/aether-gateway/gateway/internal/store"
+)
+
+var _ store.Sessions = (*Tables)(nil)
+
+const (
+	// beginSession clears the first release's clean-close record, so that the release
+	// does not trust it after a downgrade.
+	beginSession = `insert into marks (identity, address, workspace, epoch, seen_at)
+		select cast($1 as text), cast($2 as text), cast($3 as text), cast($4 as bigint), cast($5 as bigint)
+			where not exists (select 1 from positions p where p.identity = $1 and p.address = $2 and p.epoch > $4)
+		on conflict (identity, address) do update set
+			clean = null, workspace = excluded.workspace, epoch = excluded.epoch, seen_at = excluded.seen_at
+		where excluded.epoch >= marks.epoch`
+	// fencePosition lets no commit of an older epoch through.
+	fencePosition = `update positions set epoch = $3, moved_at = $4 where identity = $1 and address = $2 and epoch <= $3`
+
+	countSessions  = `select workspace, count(*) from marks group by workspace`
+	expireSessions = `delete from marks where seen_at < $1 and (identity, address) in
+		(select identity, address from marks where seen_at < $1 limit $2)`
+)
+
+var (
+	touchMarks     = touch("marks", "seen_at")
+	touchPositions = touch("positions", "moved_at")
+)
+
+// touch writes a time into the rows that have the epoch given; on PostgreSQL it
+// locks them in the order of their keys first.
+func touch(table, column string) *Bulk {
+	return &Bulk{
+		Row: `update ` + table + ` set ` + column + ` = $4 where identity = $1 and address = $2 and epoch = $3`,
+		Rows: `with c as (
+				select t.identity, t.address, t.epoch
+				from ` + table + ` t join unnest($1::text[], $2::text[], $3::bigint[]) as r (i, a, e)
+					on t.identity = r.i and t.address = r.a and t.epoch = r.e
+				order by t.identity, t.address for update of t)
+			update ` + table + ` t set ` + column + ` = $4
+			from c where t.identity = c.identity and t.address = c.address and t.epoch = c.epoch`,
+	}
+}
+
+// Transactions change marks before positions, so that two of them cannot lock
+// each other out.
+
+// BeginSession implements [store.Sessions].
+func (t *Tables) BeginSession(ctx context.Context, s store.Session) error {
+	if s.Epoch > math.MaxInt64 {
+		return store.ErrRange
+	}
+	if err := checkTexts(s.Identity, s.Address, s.Workspace); err != nil {
+		return err
+	}
+	epoch, now := int64(s.Epoch), t.now()
+	var begun int64
+	err := t.db.Transact(ctx, "begin a session", func(w Writer) (err error) {
+		if begun, err = w.Exec(beginSession, s.Identity, s.Address, s.Workspace, epoch, now); err != nil || begun == 0 {
+			return err
+		}
+		_, err = w.Exec(fencePosition, s.Identity, s.Address, epoch, now)
+		return err
+	})
+	if err == nil && begun == 0 {
+		return store.ErrFenced
+	}
+	return err
+}
+
+// TouchSessions implements [store.Sessions].
+func (t *Tables) TouchSessions(ctx context.Context, sessions []store.Session) error {
+	for i := range sessions {
+		if sessions[i].Epoch > math.MaxInt64 {
+			return store.ErrRange
+		}
+		if err := checkTexts(sessions[i].Identity, sessions[i].Address); err != nil {
+			return err
+		}
+	}
+	sorted := slices.Clone(sessions)
+	slices.SortFunc(sorted, func(a, b store.Session) int {
+		return cmp.Or(strings.Compare(a.Identity, b.Identity), strings.Compare(a.Address, b.Address))
+	})
+	for _, batch := range batches(t, sorted) {
+		n, now := len(batch), t.now()
+		identities, addresses, epochs := make([]string, n), make([]string, n), make([]int64, n)
+		for i, s := range batch {
+			identities[i], addresses[i], epochs[i] = s.Identity, s.Address, int64(s.Epoch)
+		}
+		err := t.db.Transact(ctx, "touch sessions", func(w Writer) error {
+			for _, b := range []*Bulk{touchMarks, touchPositions} {
+				if _, err := w.Bulk(b, n, nil, identities, addresses, epochs, now); err != nil {
+					return err
+				}
+			}
+			return nil
+		})
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// ExpireSessions implements [store.Sessions].
+func (t *Tables) ExpireSessions(ctx context.Context, before time.Time) (int64, error) {
+	return t.expire(ctx, "expire sessions", expireSessions, before)
+}
+
+// CountSessions implements [store.Sessions].
+func (t *Tables) CountSessions(ctx context.Context) (map[string]int64, error) {
+	return t.counts(ctx, "count sessions", countSessions)
+}
