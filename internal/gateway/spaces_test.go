@@ -259,7 +259,7 @@ func deleteWorkspace(t *testing.T, r *realm) {
 	user, err := r.user(t, r.b, "1", "w", "v")
 	check(t, err)
 	bystander := r.agent(t, r.b, "v", "1")
-	// Two are away: their addresses are noted by this gateway.
+	// Two are offline.
 	for i, spec := range []string{"3", "4"} {
 		if code := answers(service, send("ag::w::echo::"+spec, "old", fmt.Sprint("old", i))); code != "" {
 			t.Fatalf("a send: %s", code)
@@ -320,4 +320,38 @@ func check(t *testing.T, err error) {
 	if err != nil {
 		t.Fatal(err)
 	}
+}
+
+// A message id of a deleted workspace once counted in its successor: the send was answered as a
+// duplicate, nothing was delivered, and the message was reported as acknowledged.
+func TestRecreatedWorkspaceForgetsMessageIDs(t *testing.T) {
+	t.Parallel()
+	r := newRealm(t, "w")
+	const to = "ag::w::echo::1"
+	service := r.service(t, r.a)
+	stores := func(id string) {
+		t.Helper()
+		service.Send(withID(send(to, "same", "r"), id))
+		m := service.Until(func(m *aetherv1.DownstreamMessage) bool { return m.GetReceipt() != nil || m.GetError() != nil })
+		if m.GetReceipt() == nil || m.GetReceipt().GetDuplicate() {
+			t.Fatalf("the send of %s was answered with %v", id, m)
+		}
+	}
+	stores("reused")
+	stores("old")
+	check(t, r.a.Router.DeleteWorkspace(t.Context(), "w"))
+	r.later.Add(int64(store.WorkspaceRest))
+	r.create(t, "w")
+	eventually(t, "the other gateway knows the new workspace", func() bool { era, _ := r.b.Router.Spaces().Check("w"); return era == 1 })
+
+	stores("reused")
+	stores("last")
+	agent := r.agent(t, r.b, "w", "1")
+	for _, want := range []string{"reused", "last"} {
+		if got := agent.Message().GetMessageId(); got != want {
+			t.Fatalf("got %q, want %q", got, want)
+		}
+	}
+	where(t, service, "reused", aetherv1.MessageStatus_STATE_DELIVERED)
+	where(t, service, "old", aetherv1.MessageStatus_STATE_EXPIRED)
 }

@@ -33,6 +33,9 @@ func forwardID(route string, v *envelope.View) string {
 		h.Write(append(length, ':'))
 		h.Write(part)
 	}
+	if v.Era != 0 { // a recreated workspace may reuse ids
+		h.Write(strconv.AppendUint(length[:0], uint64(v.Era), 10))
+	}
 	return "fw-" + hex.EncodeToString(h.Sum(nil)[:16])
 }
 

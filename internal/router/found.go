@@ -33,6 +33,9 @@ type Found struct {
 	// Origin and Seq are the gateway that accepted it and its number there: other
 	// gateways know it by them.
 	Origin, Seq uint64
+	// Void reports that the message is no longer delivered: its workspace was deleted, or its
+	// receiver was removed from that.
+	Void bool
 }
 
 // maxFound bounds how many messages of one id are found: those of many senders
@@ -76,7 +79,9 @@ func (p *partition) findIn(e streams.Entry, id string, list []Found) []Found {
 func containsID(data []byte, id string) bool { return bytes.Contains(data, []byte(id)) }
 
 func (p *partition) found(v *envelope.View, position int64) Found {
+	void := p.r.voidAt(string(v.Topic))
 	return Found{
+		Void:      void != nil && void(v),
 		MessageID: string(v.MessageID), Source: string(v.Source), Topic: string(v.Topic), Workspace: string(v.Workspace),
 		Position: uint64(position), TimestampMS: v.TimestampMS, ExpiresAtMS: v.ExpiresAtMS, Origin: v.Origin, Seq: v.Seq,
 	}

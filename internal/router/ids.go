@@ -41,6 +41,10 @@ func keyOfBytes(source, address, id []byte) idKey {
 	return joinKey(maphash.Bytes(hashSeed, source), maphash.Bytes(hashSeed, address), maphash.Bytes(hashSeed, id))
 }
 
+// in returns the key within a generation of the message's workspace, so that a recreated
+// workspace may reuse ids.
+func (k idKey) in(era uint32) idKey { return idKey{k.pair, k.id + uint64(era)} }
+
 func joinKey(source, address, id uint64) idKey {
 	return idKey{source ^ bits.RotateLeft64(address*0x9e3779b97f4a7c15, 29), id}
 }

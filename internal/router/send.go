@@ -145,7 +145,7 @@ func (s *Sender) publish(requestID string, e *envelope.Envelope, acting *acting,
 		d.envelope.Metadata, d.span = s.span.Inject(e.Metadata), s.span.Child("aether.publish")
 	}
 	if d.byClient {
-		d.id, d.digest = keyOf(s.source, e.Topic, e.MessageID), digestOf(e)
+		d.id, d.digest = keyOf(s.source, e.Topic, e.MessageID).in(e.Era), digestOf(e)
 	} else {
 		d.envelope.MessageID, d.envelope.Drawn = newID(e.TimestampMS), true
 	}

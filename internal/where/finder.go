@@ -139,6 +139,10 @@ func (f *Finder) status(ctx context.Context, m router.Found) Status {
 		s.Reason = "the consumer of this address is unknown"
 		return s
 	}
+	if m.Void { // positions pass such a message without a delivery
+		s.State, s.Reason = router.StateExpired, "its workspace was deleted or its receiver was removed from it; whether it was delivered before is not kept"
+		return s
+	}
 	over := m.ExpiresAtMS != 0 && f.now().UnixMilli() > m.ExpiresAtMS
 	switch a.Prefix().Mode() {
 	case address.Exclusive:
