@@ -66,6 +66,7 @@ type Index struct {
 	// rewound reports that the log has changed after rewoundTo since then.
 	rewound   bool
 	rewoundTo int64
+	lost      []*batch // the batches at the time of that change
 }
 
 // New returns an index. The caller passes it every entry of the tail, and calls [Index.Run].
@@ -130,6 +131,8 @@ func (x *Index) Rewind(to int64) {
 	defer x.mu.Unlock()
 	if x.rewound {
 		to = min(to, x.rewoundTo)
+	} else {
+		x.lost = x.batches
 	}
 	x.batches, x.bytes, x.after, x.tail, x.reopened = nil, 0, to, to, true
 	x.rewound, x.rewoundTo = true, to

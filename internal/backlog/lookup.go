@@ -123,6 +123,13 @@ func (x *Index) recent(address string, after int64) (recent, error) {
 	return r, nil
 }
 
+// PrecedesGap reports whether the address had a message before the gap was found. That is the only
+// sign that the gap concerns an address without a position. It is not needed after a reset, which
+// stores a position for each address that loses messages.
+func (p *Page) PrecedesGap() bool {
+	return p.Gap.Reason != GapRecreated && len(p.Messages) > 0 && p.Messages[0].TimeMS <= p.Gap.AtMS
+}
+
 // Lists reports whether Messages has the message at a position.
 func (p *Page) Lists(position int64) bool {
 	_, found := slices.BinarySearchFunc(p.Messages, position, func(m Message, position int64) int { return cmp.Compare(m.Position, position) })

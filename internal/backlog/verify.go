@@ -87,7 +87,7 @@ func (x *Index) adopt(at verified) error {
 		return ErrUnverified
 	}
 	known := x.mark
-	x.mark, x.rewound = at.mark, false
+	x.mark, x.rewound, x.lost = at.mark, false, nil
 	x.drop(at.mark.Position)
 	x.mu.Unlock()
 	if known.Generation == at.mark.Generation && at.mark.Position < known.Position {
@@ -191,7 +191,15 @@ func (x *Index) beginReset(ctx context.Context, mark store.IndexMark, valid int6
 	}
 	// The gap ends above every position that the reset keeps or lowers.
 	to.Gap = store.IndexGap{Reason: GapRecreated, First: valid + 1, Last: max(valid, 0) + 1, AtMS: x.o.Now().UnixMilli()}
-	_, err := x.o.Store.AdvanceIndex(ctx, mark, to, nil, None)
+	// The reset learns from segments which addresses have lost messages.
+	x.mu.Lock()
+	lost := x.lost
+	x.mu.Unlock()
+	var segments []store.Segment
+	for _, b := range lost {
+		segments = append(segments, b.above(max(valid, mark.Position))...)
+	}
+	_, err := x.o.Store.AdvanceIndex(ctx, mark, to, segments, None)
 	if err == nil {
 		x.o.Logger.Error("the log was recreated or has lost entries; resetting the backlog index", "valid", valid, "mark", mark.Position)
 	}

@@ -47,13 +47,6 @@ func (in *Inbox) Committed() {
 	in.saved = in.commit
 }
 
-// Saved returns the position that the store has, [NoPosition] if none.
-func (in *Inbox) Saved() int64 {
-	in.box.mu.Lock()
-	defer in.box.mu.Unlock()
-	return in.saved
-}
-
 // Renew makes the position due although nothing became done.
 func (in *Inbox) Renew() {
 	in.box.mu.Lock()

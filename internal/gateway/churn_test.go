@@ -49,6 +49,10 @@ func (forgetful) Retries(context.Context, string) ([]store.Retry, error) { retur
 
 func (forgetful) ChangeRetries(context.Context, string, []store.Retry, []uint64) error { return nil }
 
+func (forgetful) CommitPast(context.Context, store.Commit, func(int64) []store.Retry) error {
+	return nil
+}
+
 func (forgetful) PoolGateways(context.Context) ([]string, error) { return nil, nil }
 
 func (forgetful) ListPools(context.Context, string, int) ([]store.PoolState, error) { return nil, nil }

@@ -55,7 +55,6 @@ func removeRetries(rows store.PoolRetries, above int64) error {
 	return rows.Change(nil, remove)
 }
 
-
 // Delete drops a pool's backlog and retries, and ends its durability. Jobs in flight and
 // connected workers stay. It returns [store.ErrNotFound] for an unknown pool.
 func (m *Manager) Delete(ctx context.Context, address string) error {

@@ -20,6 +20,9 @@ type Log interface {
 	End(ctx context.Context) (int64, error)
 	// Start returns the position at which this gateway began to write to the log.
 	Start() int64
+	// FirstFloor returns the floor for a pool that the store does not have. That is the tail,
+	// unless the log holds jobs that were kept for a pool which the store has since lost.
+	FirstFloor(ctx context.Context) (int64, error)
 	// Read begins to call [Pool.Offer] for the jobs above the floor of state, in order.
 	// It omits the positions that state skips.
 	Read(p *Pool, state *store.PoolState) Reader

@@ -70,7 +70,8 @@ type Manager struct {
 	upkeep   sync.WaitGroup
 	imported chan struct{}
 	// outage is the last time at which the gateway was not serving, in Unix milliseconds.
-	outage atomic.Int64
+	outage  atomic.Int64
+	recheck atomic.Bool // the next upkeep looks at all pools
 
 	mu     sync.Mutex
 	pools  map[string]*Pool

@@ -47,16 +47,19 @@ func (p *Pool) round(ctx context.Context) error {
 	p.stale.Store(false)
 	p.woken.Store(false)
 	p.applyEvents() // after the flag is cleared, so that no event is missed
-	var initial *store.PoolState
-	if len(p.workers) > 0 {
-		initial = &store.PoolState{Workspace: p.settings.Workspace, Floor: p.log.Tail()}
-	}
 	var r *round
-	err := p.m.o.Store.ChangePool(ctx, p.address, initial, func(state *store.PoolState, rows store.PoolRetries) error {
+	run := func(state *store.PoolState, rows store.PoolRetries) error {
 		r = &round{p: p, now: time.Now(), state: state, rows: rows, before: *state, retries: p.known.retries}
 		r.before.Members = slices.Clone(state.Members)
 		return r.run()
-	})
+	}
+	err := p.m.o.Store.ChangePool(ctx, p.address, nil, run)
+	if errors.Is(err, store.ErrNotFound) && len(p.workers) > 0 {
+		initial := store.PoolState{Workspace: p.settings.Workspace}
+		if initial.Floor, err = p.log.FirstFloor(ctx); err == nil {
+			err = p.m.o.Store.ChangePool(ctx, p.address, &initial, run)
+		}
+	}
 	if errors.Is(err, store.ErrNotFound) { // its workspace was deleted
 		p.recorded()
 		p.known = known{pollAt: time.Now().Add(pollInterval)}
@@ -140,9 +143,17 @@ func (r *round) recordWorkers() {
 		state.GraceUntilMS = max(state.GraceUntilMS, r.now.Add(p.m.o.Grace).UnixMilli())
 	}
 	if len(p.workers) > 0 {
-		durable := slices.ContainsFunc(p.workers, func(w *Worker) bool { return w.o.Durable && !w.answered })
+		// A worker asks for durability once, so that an operator can end it. It asks again if
+		// the store has lost its join.
+		recorded := 0
+		for _, w := range p.workers {
+			if w.recorded {
+				recorded++
+			}
+		}
+		lost := memberOf(state, p.m.o.Gateway).Workers < recorded
+		durable := slices.ContainsFunc(p.workers, func(w *Worker) bool { return w.o.Durable && (lost || !w.answered) })
 		state.Durable = p.settings.durable(state.Durable || durable)
-		reopen(state, p.log.Tail())
 	}
 	workers, healthy := 0, 0
 	for _, m := range state.Members {

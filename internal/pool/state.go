@@ -1,15 +1,11 @@
 package pool
 
 import (
-	"math"
 	"slices"
 
 	"github.com/aether-gateway/gateway/internal/retry"
 	"github.com/aether-gateway/gateway/internal/store"
 )
-
-// unbounded is the SkipTo of a pool that has had no consumers since SkipFrom.
-const unbounded = math.MaxInt64
 
 // Durability is what the configuration declares about a pool.
 type Durability uint8
@@ -75,12 +71,5 @@ func setMember(state *store.PoolState, m store.PoolMember) {
 		state.Members = slices.Delete(state.Members, i, i+1)
 	case i >= 0:
 		state.Members[i] = m
-	}
-}
-
-// reopen ends a period without consumers at the position tail.
-func reopen(state *store.PoolState, tail int64) {
-	if state.SkipTo == unbounded {
-		state.SkipTo = max(tail, state.SkipFrom)
 	}
 }

@@ -42,12 +42,14 @@ func (m *Manager) Status(ctx context.Context, address string) (Status, error) {
 
 // applyDeclaration stores the durability that the configuration declares.
 func (m *Manager) applyDeclaration(ctx context.Context, address string, settings Settings) error {
-	tail, made := m.o.Log(address).Tail(), false
-	err := m.change(ctx, address, &store.PoolState{Workspace: settings.Workspace, Floor: tail}, func(state *store.PoolState, _ store.PoolRetries) error {
+	floor, err := m.o.Log(address).FirstFloor(ctx)
+	if err != nil {
+		return err
+	}
+	made := false
+	err = m.change(ctx, address, &store.PoolState{Workspace: settings.Workspace, Floor: floor}, func(state *store.PoolState, _ store.PoolRetries) error {
 		was := state.Durable
-		if state.Durable = settings.durable(was); state.Durable {
-			reopen(state, tail)
-		}
+		state.Durable = settings.durable(was)
 		made = state.Durable && !was
 		return nil
 	})

@@ -16,9 +16,6 @@ const (
 	upkeepInterval = 2 * time.Second
 	// idleInterval is how often the manager looks at pools without workers.
 	idleInterval = 30 * time.Second
-	// SealDelay is how long after its last consumer a pool starts to skip the log. A
-	// sender must not rely on an older [Status].
-	SealDelay = 2 * time.Minute
 
 	listPage = 500
 )
@@ -49,6 +46,9 @@ func (m *Manager) keepUp(ctx context.Context) {
 			absent = nil
 			m.outage.Store(time.Now().UnixMilli())
 			continue
+		}
+		if m.recheck.Swap(false) {
+			idleAt = time.Time{}
 		}
 		if time.Now().After(idleAt) && m.Each(ctx, func(state *store.PoolState) error { return m.tendIdle(ctx, state) }) == nil {
 			idleAt = time.Now().Add(idleInterval)
@@ -108,12 +108,14 @@ func (m *Manager) evict(ctx context.Context, address, gateway string) error {
 	return err
 }
 
-// tendIdle looks after a pool without workers. A durable pool may need a launch. Any
-// other pool first ends its grace window. After SealDelay it starts a range of positions
-// that its next worker need not read.
+// tendIdle looks after a pool without workers. A durable pool may need a launch. Any other
+// pool ends its grace window.
 func (m *Manager) tendIdle(ctx context.Context, seen *store.PoolState) error {
-	now, settings := time.Now(), m.o.Settings(seen.Address)
+	settings := m.o.Settings(seen.Address)
 	switch {
+	case memberOf(seen, m.o.Gateway).Gateway != "":
+		m.reconcile(seen.Address, settings)
+		return nil
 	case len(seen.Members) > 0:
 		return nil
 	case settings.durable(seen.Durable) != seen.Durable:
@@ -121,25 +123,44 @@ func (m *Manager) tendIdle(ctx context.Context, seen *store.PoolState) error {
 	case seen.Durable:
 		m.o.Unattended(seen.Address)
 		return nil
-	case m.inGrace(seen, now):
+	case seen.GraceUntilMS == 0 || m.inGrace(seen, time.Now()):
 		return nil
-	case seen.GraceUntilMS == 0 && (seen.SkipTo != 0 || now.UnixMilli()-seen.WrittenMS < SealDelay.Milliseconds()):
-		return nil
-	}
-	end, err := m.o.Log(seen.Address).End(ctx)
-	if err != nil {
-		return err
 	}
 	return m.o.Store.ChangePool(ctx, seen.Address, nil, func(state *store.PoolState, _ store.PoolRetries) error {
-		switch {
-		case state.WrittenMS != seen.WrittenMS || len(state.Members) > 0:
-		case state.GraceUntilMS != 0:
+		if state.WrittenMS == seen.WrittenMS && len(state.Members) == 0 {
 			state.GraceUntilMS = 0
-		default:
-			state.SkipFrom, state.SkipTo = end, unbounded
 		}
 		return nil
 	})
+}
+
+// reconcile runs a round of a pool that lists this gateway and does not run on it. Such an entry
+// comes back when the store loses commits. The round turns its claims into retries.
+func (m *Manager) reconcile(address string, settings Settings) {
+	m.mu.Lock()
+	running := m.pools[address] != nil
+	m.mu.Unlock()
+	if running {
+		return
+	}
+	if p, err := m.acquire(address, settings); err == nil {
+		p.post(event{do: func() {
+			p.changes.urgent = true
+			m.release(p, 1)
+		}})
+	}
+}
+
+// Recheck reports that the store may have lost commits. The manager soon compares every pool
+// with the store. Recheck does not block.
+func (m *Manager) Recheck() {
+	m.recheck.Store(true)
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	for _, p := range m.pools {
+		p.stale.Store(true)
+		p.Wake()
+	}
 }
 
 // Each calls f for every stored pool, in order of address. It ignores [store.ErrNotFound]

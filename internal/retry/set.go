@@ -14,7 +14,7 @@ import (
 // store with [Set.Save]. The zero value is empty. A Set is safe for concurrent use,
 // and calls nothing while it holds its lock.
 type Set struct {
-	saving  sync.Mutex // orders calls of Save
+	saving  sync.Mutex // orders calls of Save and Commit
 	delayed atomic.Int32
 
 	mu      sync.Mutex
@@ -87,13 +87,33 @@ func (s *Set) remove(position uint64) {
 	}
 }
 
-// Unsave makes the next Save write every retry, because the store may have lost some.
-func (s *Set) Unsave() {
+// PassedBy reports whether a retry lies at or below a position.
+func (s *Set) PassedBy(position int64) bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	for position := range s.rows {
-		s.changed[position] = struct{}{}
+	for at := range s.rows {
+		if int64(at) <= position {
+			return true
+		}
 	}
+	return false
+}
+
+// Commit stores a position together with the retries that it passes. They were saved before,
+// but the store may have lost its newest commits since.
+func (s *Set) Commit(ctx context.Context, to store.Retries, c store.Commit) error {
+	s.saving.Lock() // a later Save removes what is done meanwhile
+	defer s.saving.Unlock()
+	return to.CommitPast(ctx, c, func(stored int64) (list []store.Retry) {
+		s.mu.Lock()
+		defer s.mu.Unlock()
+		for at, r := range s.rows {
+			if int64(at) > stored && at <= c.Position {
+				list = append(list, r)
+			}
+		}
+		return list
+	})
 }
 
 // Full reports whether the address has [MaxPending] delayed retries. It takes no lock.

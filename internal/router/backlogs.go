@@ -38,6 +38,15 @@ func (r *Router) Backlogs(ctx context.Context, list []address.Address) (map[stri
 
 // backlogs stops counting a backlog once it has limit messages beside its retries.
 func (r *Router) backlogs(ctx context.Context, list []address.Address, limit uint64) (map[string]Backlog, error) {
+	showing, cancel := context.WithTimeout(ctx, ownPatience)
+	defer cancel()
+	shown := map[*partition]bool{}
+	for _, a := range list {
+		if p := r.partitionOf(a.String()); !shown[p] {
+			p.awaitOwn(showing)
+			shown[p] = true
+		}
+	}
 	found, deadline := map[string]Backlog{}, time.Now().Add(countTimeout)
 	for _, a := range list {
 		m, err := r.Mail(ctx, a)

@@ -1,26 +1,21 @@
 package router
 
 import (
-	"cmp"
 	"context"
 	"fmt"
 	"strings"
-	"time"
 
 	"github.com/aether-gateway/gateway/internal/backlog"
 	"github.com/aether-gateway/gateway/internal/store"
 )
 
-// gapMemory is how long a gap concerns identities without a position, if retention has no limit
-// on age.
-const gapMemory = 7 * 24 * time.Hour
-
 // origin is what the store knows of where an inbox has to begin.
 type origin struct {
-	position   uint64 // committed
-	known      bool   // there is one
-	own        bool   // the position is stored under this key
-	generation int64  // of the log that the position refers to
+	position   uint64        // committed
+	known      bool          // there is one
+	own        bool          // the position is stored under this key
+	generation int64         // of the log that the position refers to
+	retries    []store.Retry // until the inbox has taken them
 }
 
 // begin records that a session has begun on an address, and returns its position.
@@ -36,11 +31,16 @@ func (s *Subscription) begin(ctx context.Context, key string, p *partition) (ori
 	if err != nil {
 		return origin{}, fmt.Errorf("begin a session on %s: %w", key, err)
 	}
+	// Before the position: if the store loses commits in between, it returns an older position.
+	retries, err := s.r.positions.Retries(ctx, key)
+	if err != nil {
+		return origin{}, fmt.Errorf("retries of %s: %w", key, err)
+	}
 	position, known, err := s.goOn(ctx, key, mark)
 	if err != nil {
 		return origin{}, fmt.Errorf("position of %s: %w", key, err)
 	}
-	return origin{position: position, known: known, own: known, generation: mark.Generation}, nil
+	return origin{position: position, known: known, own: known, generation: mark.Generation, retries: retries}, nil
 }
 
 // consumedUpTo interprets a committed position. A reset of the index stores 0 for none.
@@ -61,7 +61,7 @@ func (s *Subscription) locate(ctx context.Context, in *inbox) error {
 	if err != nil {
 		return fmt.Errorf("backlog of %s: %w", in.Address, err)
 	}
-	if !o.known && !s.r.concernsNewcomer(in.Address, page.Gap) {
+	if !o.known && !page.PrecedesGap() {
 		in.gap = page.Gap
 	}
 	reported := in.reportGap(&page)
@@ -80,13 +80,6 @@ func (s *Subscription) locate(ctx context.Context, in *inbox) error {
 	}
 	in.SetSaved(at)
 	return nil
-}
-
-// concernsNewcomer reports whether a gap may have held messages for an address without a
-// position. Older messages would have expired anyway, and a task's address is new at its first
-// connect.
-func (r *Router) concernsNewcomer(key string, gap store.IndexGap) bool {
-	return !strings.HasPrefix(key, "ta::") && r.now().Sub(time.UnixMilli(gap.AtMS)) < cmp.Or(r.retention, gapMemory)
 }
 
 func isEvent(address string) bool { return strings.HasPrefix(address, eventPrefix) }

@@ -1,6 +1,11 @@
 package router
 
-import "github.com/aether-gateway/gateway/internal/store"
+import (
+	"context"
+	"errors"
+
+	"github.com/aether-gateway/gateway/internal/store"
+)
 
 // generation returns the generation of the log under which an inbox commits. ok is false while
 // its position may belong to another log. The caller reads the watermark afterwards.
@@ -19,9 +24,12 @@ func (in *inbox) commitOf(position, generation int64) store.Commit {
 
 // finals returns what a session that ends commits. That includes unchanged positions, because
 // the store may have lost them. A lost lease commits nothing (delivery rule L2).
-func (s *Subscription) finals() (list []store.Commit) {
+//
+// A successor finds a position that passes retries only in the store, so finals commits those
+// itself. apart is their number.
+func (s *Subscription) finals(ctx context.Context) (list []store.Commit, apart int, err error) {
 	if s.reads.Lease.Lost() {
-		return nil
+		return nil, 0, nil
 	}
 	for _, in := range s.inboxes {
 		generation, ok := in.generation()
@@ -30,7 +38,11 @@ func (s *Subscription) finals() (list []store.Commit) {
 			continue
 		}
 		s.r.log.Debug("a session stops reading", "address", in.Address, "partition", in.p.id, "done", position, "at", in.At(), "fed", in.Fed(), "epoch", s.reads.Lease.Epoch)
-		list = append(list, in.commitOf(position, generation))
+		if c := in.commitOf(position, generation); in.retries.PassedBy(position) {
+			apart, err = apart+1, errors.Join(err, in.retries.Commit(ctx, s.r.positions, c))
+		} else {
+			list = append(list, c)
+		}
 	}
-	return list
+	return list, apart, err
 }

@@ -32,7 +32,7 @@ func (p *partition) openIndex() {
 			}
 		},
 		Reset:      p.lowerFloors,
-		RolledBack: p.commitAgain,
+		RolledBack: p.rolledBack,
 		Recovered: func(addresses []string) {
 			if s := r.armed(); s != nil {
 				for _, to := range addresses {
@@ -74,13 +74,12 @@ func (r *Router) FlushIndex(ctx context.Context) error {
 	return errors.Join(errs...)
 }
 
-// commitAgain makes the partition's sessions store their retries and positions once more.
-func (p *partition) commitAgain() {
+// rolledBack makes the pools and the partition's sessions store their state once more.
+func (p *partition) rolledBack() {
+	p.r.pools.Recheck()
 	for _, s := range p.r.subscriptions() {
 		for _, in := range s.inboxes {
 			if in.p == p {
-				in.retries.Unsave()
-				in.saveRetries()
 				in.SetSaved(none)
 				in.Renew()
 			}

@@ -13,7 +13,6 @@ import (
 	"github.com/aether-gateway/gateway/internal/delivery"
 	"github.com/aether-gateway/gateway/internal/envelope"
 	"github.com/aether-gateway/gateway/internal/presence"
-	"github.com/aether-gateway/gateway/internal/retry"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/streams"
 )
@@ -213,28 +212,6 @@ func TestRestoredStoreLosesNoMessage(t *testing.T) {
 	}
 }
 
-// The session's next commit passes a nacked message, so it must store the lost retry again.
-func TestRestoredStoreLosesNoRetry(t *testing.T) {
-	t.Parallel()
-	w := setup(t, func(o *Options) { o.Retry = retry.Policy{MaxAttempts: 5, InitialDelay: time.Hour, MaxDelay: time.Hour} })
-	a, c := w.agent("a", client(0)), w.agent("absent", client(0))
-	stored := func() bool { rows, _ := w.store.Retries(t.Context(), absent); return len(rows) == 1 }
-	restore, again := w.store.backUp(), w.store.backUp()
-	a.stores(absent, "fails")
-	w.settled()
-	c.nack(c.message().GetDeliveryId())
-	w.eventually(stored)
-	w.flush()
-	restore()
-	w.flush()
-	w.eventually(stored)
-	again() // and the session ends before the indexer notices
-	c.leave()
-	if !stored() {
-		t.Error("the retry is lost")
-	}
-}
-
 func TestRebuiltIndexLaunchesConsumers(t *testing.T) {
 	t.Parallel()
 	w := setup(t)
@@ -378,8 +355,10 @@ func TestStreamRecreatedWhileOffline(t *testing.T) {
 			c.leave()
 			a.stores(absent, "lost")
 			a.stores("ag::w::i::new", "lost")
-			a.leave()
 			w.flush()
+			a.stores("ag::w::i::unindexed", "lost")
+			w.settled()
+			a.leave()
 			old := w.store.at(absent).Position
 			recreate(w, b)
 
@@ -390,7 +369,7 @@ func TestStreamRecreatedWhileOffline(t *testing.T) {
 			if end := w.r.endFor(parsed(t, absent)); end <= old {
 				t.Fatalf("the log ends at %d, below %d: the test shows nothing", end, old)
 			}
-			for spec, texts := range map[string][]string{"absent": {"kept"}, "new": nil} {
+			for spec, texts := range map[string][]string{"absent": {"kept"}, "new": nil, "unindexed": nil} {
 				c = w.agent(spec, client(0))
 				c.catchesUp(texts...)
 				c.toldOnce(GapRecreated, c.name)
@@ -399,6 +378,7 @@ func TestStreamRecreatedWhileOffline(t *testing.T) {
 				c.catchesUp()
 				c.toldNothing()
 			}
+			w.expectNoGapForNewcomers()
 		})
 	}
 }
@@ -453,6 +433,43 @@ func TestRetentionOvertakesTheMark(t *testing.T) {
 		c.toldNothing()
 	}
 	w.worker("1", delivery.Options{}).toldNothing()
+	w.expectNoGapForNewcomers()
+}
+
+func TestDamageConcernsOnlyAddressesThatWereInUse(t *testing.T) {
+	t.Parallel()
+	w := setup(t, smallRing)
+	a, b := w.agent("a", client(0)), w.agent("b", client(0))
+	w.agent("known", client(0)).leave()
+	a.stores(absent, "kept")
+	w.foreign([]byte{0xff})
+	w.traffic(a, b, 20)
+	w.flush()
+	for spec, texts := range map[string][]string{"absent": {"kept"}, "known": nil} {
+		c := w.agent(spec, client(0))
+		c.catchesUp(texts...)
+		if told := c.told(); len(told) == 0 || told[0].Reason != GapDamaged {
+			t.Errorf("%s got the gaps %v", spec, told)
+		}
+	}
+	w.expectNoGapForNewcomers()
+}
+
+// expectNoGapForNewcomers checks that an earlier loss is not reported to identities that did not
+// exist then, with or without a backlog, in their first session or their second.
+func (w *world) expectNoGapForNewcomers() {
+	w.t.Helper()
+	w.stamped("ag::w::i::later", "first", time.Now().Add(time.Second))
+	w.agent("sender", client(0)).stores("ag::w::i::other", "x") // the tail has shown both
+	w.flush()
+	for spec, texts := range map[string][]string{"later": {"first"}, "unaddressed": nil} {
+		for _, texts := range [][]string{texts, nil} {
+			c := w.agent(spec, client(0))
+			c.catchesUp(texts...)
+			c.toldNothing()
+			c.leave()
+		}
+	}
 }
 
 // The first release's pointer shows that retention removed messages before the upgrade.

@@ -80,6 +80,9 @@ func (m *memoryStore) ResetIndex(_ context.Context, mark store.IndexMark, owns f
 			if s.First <= valid && s.Last > valid {
 				m.widen(s.Address, store.Range{First: s.First, Last: valid})
 			}
+			if _, known := m.rows[s.Address]; s.Last > valid && !known && !isPool(s.Address) {
+				m.rows[s.Address] = store.Commit{Identity: s.Address, Address: s.Address}
+			}
 			return s.Last > valid
 		})
 		for address, row := range m.rows {

@@ -341,8 +341,11 @@ func TestPoolKeepsJobsForTheGraceWindowOnly(t *testing.T) {
 				t.Errorf("after %v: no_consumers is %v", step.after, got)
 			}
 		}
-		if state, _, _ := w.store.Pool(t.Context(), workersTopic); state.SkipTo <= state.SkipFrom {
-			t.Errorf("the next worker would read the whole log: %+v", state)
+		if state, _, _ := w.store.Pool(t.Context(), workersTopic); state.GraceUntilMS != 0 {
+			t.Errorf("an outage would reopen the grace window: %+v", state)
+		}
+		if got, err := w.r.Pools(t.Context()); len(got) != 1 || got[0].Backlog != 1 || err != nil {
+			t.Errorf("the index must list only the kept job: %+v, %v", got, err)
 		}
 		two := w.consumer(workersTopic, "two")
 		a.sendsJob(workersTopic, "new")

@@ -21,7 +21,7 @@ const (
 	poolPrefix = "tb::"
 	// poolStatusValid is how long a cached status counts, also while the store is
 	// unavailable. poolStatusFresh is the age at which a send refreshes it.
-	poolStatusValid = pool.SealDelay / 2
+	poolStatusValid = time.Minute
 	poolStatusFresh = 2 * time.Second
 )
 

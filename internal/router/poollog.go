@@ -40,6 +40,21 @@ func (l *poolLog) Start() int64 {
 
 func (l *poolLog) End(ctx context.Context) (int64, error) { return l.p.end(ctx) }
 
+// FirstFloor ignores the jobs from before the index. The first release did not record whether
+// their pool had consumers.
+func (l *poolLog) FirstFloor(ctx context.Context) (int64, error) {
+	mark, err := l.p.index.Verify(ctx)
+	if err != nil {
+		return 0, err
+	}
+	page, err := l.p.index.Lookup(ctx, l.address, mark.Origin)
+	if err != nil {
+		return 0, err
+	}
+	floor, _ := page.Plan(l.p.r.deletedAt(l.address)).Skip(mark.Origin)
+	return floor, nil
+}
+
 func (l *poolLog) Fetch(_ context.Context, position uint64) (*envelope.View, error) {
 	v, err := l.fetcher.fetch(l.address, streams.Position(position))
 	if errors.Is(err, errGone) {

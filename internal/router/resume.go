@@ -62,6 +62,9 @@ func (s *Subscription) done() watermark {
 	w := make(watermark, len(s.inboxes))
 	for _, in := range s.inboxes {
 		m := mark{position: in.watermark()}
+		if in.retries.PassedBy(m.position) {
+			m.position = none // the store may lose the retry while the lease keeps the position
+		}
 		m.handed = in.Handed(m.position)
 		if m.position != none || m.handed != none {
 			w[in.Address] = m

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"fmt"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -20,6 +19,10 @@ import (
 // committed position back until the store has the retry (delivery rule S8). A session
 // that is lost stores its unacknowledged messages in the same way, so that the next
 // session can isolate them.
+//
+// A store that loses its newest commits loses a retry and the positions after it together.
+// Nothing else may carry such a position past the retry. So a commit stores the retries that it
+// passes once more, and the lease's watermark omits a position that passes one.
 
 const (
 	// retryPoll is the delay of a retry that waits for room or for its position.
@@ -31,8 +34,9 @@ const (
 // retries is the retry state of an inbox.
 type retries struct {
 	retry.Set
-	saving atomic.Bool // a save is scheduled
-	void   atomic.Bool // the log has changed since the retries were loaded
+	saving     atomic.Bool // a save is scheduled
+	committing atomic.Bool // a commit is scheduled
+	void       atomic.Bool // the log has changed since the retries were loaded
 	// due are the positions that wait for room in the mailbox. Only the subscription's
 	// queue of retries uses it.
 	due []uint64
@@ -174,15 +178,41 @@ func (in *inbox) writeRetries(ctx context.Context) error {
 	return in.retries.Save(ctx, in.p.r.positions, in.Address)
 }
 
-// loadRetries continues the retries of earlier sessions. A message that was not nacked
-// and lies ahead in the log comes in its turn. All others come by their due time.
-func (in *inbox) loadRetries(ctx context.Context) error {
-	rows, err := in.p.r.positions.Retries(ctx, in.Address)
-	if err != nil {
-		return fmt.Errorf("retries of %s: %w", in.Address, err)
+// commitPastRetries schedules a commit of the watermark, which passes retries. It takes a
+// transaction of its own, so it stays out of the router's batch.
+func (in *inbox) commitPastRetries() {
+	if in.retries.committing.Swap(true) {
+		return
 	}
+	r := in.p.r
+	in.sub.saves.add(0, func() time.Duration {
+		in.retries.committing.Store(false)
+		generation, ok := in.generation()
+		position := in.watermark()
+		if !ok || position == none || in.sub.reads.Lease.Lost() {
+			in.Renew()
+			return 0
+		}
+		ctx, cancel := context.WithTimeout(r.ctx, commitTimeout)
+		defer cancel()
+		if err := in.retries.Commit(ctx, r.positions, in.commitOf(position, generation)); err != nil {
+			r.stats.CommitFailures.Add(1)
+			r.log.Warn("committing a position failed; retrying", "address", in.Address, "error", err)
+			in.Renew()
+			return 0
+		}
+		r.stats.Commits.Add(1)
+		return 0
+	})
+}
+
+// resumeRetries continues the retries of earlier sessions. A message that was not nacked
+// and lies ahead in the log comes in its turn. All others come by their due time.
+func (in *inbox) resumeRetries() {
+	rows := in.origin.retries
+	in.origin.retries = nil
 	if len(rows) == 0 {
-		return nil
+		return
 	}
 	reads, policy, start := &in.sub.reads, in.p.r.retryPolicy(in.topic), in.At()
 	inTurn := map[uint64]bool{} // read only from here on
@@ -215,7 +245,6 @@ func (in *inbox) loadRetries(ctx context.Context) error {
 		row, _ := in.retries.Get(position)
 		return historyOf(&row), !turn
 	}
-	return nil
 }
 
 // dropRetries removes the retries that refer to a log that is gone.
@@ -242,7 +271,6 @@ func (in *inbox) leaveRetries(ctx context.Context, how Leaving) error {
 			in.retries.Put(*row, nil)
 		}
 	}
-	in.retries.Unsave() // the last commit passes them
 	if err := in.writeRetries(ctx); err != nil || how.Hurry {
 		return err
 	}

@@ -101,6 +101,22 @@ func (m *memoryStore) commit(commits []store.Commit) error {
 	return nil
 }
 
+func (m *memoryStore) CommitPast(ctx context.Context, c store.Commit, above func(int64) []store.Retry) error {
+	return m.locked(func() error {
+		stored := none
+		if row, ok := m.rows[c.Address]; ok {
+			stored = int64(row.Position)
+		}
+		if c.Epoch < m.epochs[c.Address] {
+			return nil
+		}
+		if err := m.ChangeRetries(ctx, c.Address, above(stored), nil); err != nil {
+			return err
+		}
+		return m.commit([]store.Commit{c})
+	})
+}
+
 func (m *memoryStore) RewindPositions(_ context.Context, to []store.Commit) error {
 	m.mu.Lock()
 	defer m.mu.Unlock()

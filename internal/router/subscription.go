@@ -156,9 +156,7 @@ func (s *Subscription) prepare(ctx context.Context) error {
 		if err := s.locate(ctx, in); err != nil {
 			return err
 		}
-		if err := in.loadRetries(ctx); err != nil {
-			return err
-		}
+		in.resumeRetries()
 	}
 	if s.reads.Workers == "" {
 		return nil
@@ -397,15 +395,18 @@ func (s *Subscription) Leave(ctx context.Context, how Leaving) {
 		again[i] = in.handed(in.watermark())
 	}
 	s.r.lowerPositions(ctx, s)
-	finals := s.finals()
+	finals, apart, err := s.finals(ctx)
 	if how.Left != nil && !s.reads.Lease.Lost() {
 		how.Left(s.done().encode())
 	}
 	s.detach()
-	if len(finals) == 0 {
+	if len(finals)+apart == 0 {
 		return
 	}
-	if err := s.r.positions.Commit(ctx, finals); err != nil {
+	if len(finals) > 0 {
+		err = errors.Join(err, s.r.positions.Commit(ctx, finals))
+	}
+	if err != nil {
 		s.r.stats.CommitFailures.Add(1)
 		s.r.log.Warn("committing the positions of an ended session failed; its last messages will be redelivered", "error", err)
 		return
@@ -416,7 +417,7 @@ func (s *Subscription) Leave(ctx context.Context, how Leaving) {
 	for i, in := range s.inboxes {
 		s.r.repeats.set(in.Address, again[i])
 	}
-	s.r.stats.Commits.Add(uint64(len(finals)))
+	s.r.stats.Commits.Add(uint64(len(finals) + apart))
 }
 
 // awaitTail waits until the log has shown every live delivery, so that those
@@ -476,10 +477,13 @@ func (s *Subscription) commits() []store.Commit {
 			continue
 		}
 		position := in.watermark()
-		if position == none || !in.Committing(position) {
-			continue
+		switch {
+		case position == none:
+		case in.retries.PassedBy(position):
+			in.commitPastRetries()
+		case in.Committing(position):
+			list = append(list, in.commitOf(position, generation))
 		}
-		list = append(list, in.commitOf(position, generation))
 	}
 	return list
 }

@@ -23,7 +23,8 @@ type IndexMark struct {
 	// Checksum identifies the entry at Position, and EntryMS is its time. Both are 0 if
 	// they are unknown.
 	Checksum, EntryMS int64
-	// Origin is the end of the log at the time when the index was created.
+	// Origin is the end of the log at the time when the index was created. The first release
+	// wrote nothing after it.
 	Origin int64
 	// Gap is the latest loss of entries whose addresses are unknown.
 	Gap IndexGap
@@ -82,8 +83,9 @@ type Backlogs interface {
 	AdvanceIndex(ctx context.Context, from, to IndexMark, segments []Segment, end int64) (stored []string, err error)
 	// ResetIndex removes what refers to the positions from mark.Gap.First on, and then
 	// clears Resetting. It drops the partition's segments there, and lowers the committed
-	// positions of the addresses for which owns reports true. It works in steps and may be
-	// retried. It returns [ErrMarkMoved] unless mark is stored and resetting.
+	// positions of the addresses for which owns reports true. An exclusive address that loses
+	// a segment and has no position gets position 0, so that it learns of the gap. ResetIndex
+	// works in steps and may be retried. It returns [ErrMarkMoved] unless mark is stored and resetting.
 	ResetIndex(ctx context.Context, mark IndexMark, owns func(address string) bool) error
 	// Backlog returns the partition's mark, the address's range, and its first limit
 	// segments that end after a position.

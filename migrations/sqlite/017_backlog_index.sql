@@ -41,6 +41,9 @@ insert into notes (address, position, workspace, written_at)
 	where p.identity = p.address and (m.address is not null and m.clean is null or n.position <= p.position)
 	on conflict (address) do update set position = excluded.position;
 
+-- The index replaces the open-ended skip range of a pool without consumers.
+update pools set skip_from = 0, skip_to = 0 where skip_to = 9223372036854775807;
+
 -- A consumer's progress removes its part of the index in the same transaction.
 -- +goose StatementBegin
 create trigger positions_created after insert on positions begin

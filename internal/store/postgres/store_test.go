@@ -234,6 +234,7 @@ func everyCall(s store.Store) map[string]error {
 	_, errs["PositionsOf"] = s.PositionsOf(ctx, "i")
 	_, errs["PositionsUnder"] = s.PositionsUnder(ctx, "a")
 	errs["Commit"] = s.Commit(ctx, []store.Commit{{Identity: "i", Address: "a", Position: 1}})
+	errs["CommitPast"] = s.CommitPast(ctx, store.Commit{Identity: "i", Address: "a", Position: 1}, func(int64) []store.Retry { return nil })
 	_, errs["ExpirePositions"] = s.ExpirePositions(ctx, time.UnixMilli(0))
 	_, errs["IndexMark"] = s.IndexMark(ctx, 0)
 	_, errs["AdvanceIndex"] = s.AdvanceIndex(ctx, store.IndexMark{}, store.IndexMark{Partition: int(time.Now().UnixNano()), Generation: 1}, nil, 0)

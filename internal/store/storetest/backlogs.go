@@ -227,7 +227,7 @@ func resetIndex(t *testing.T, b *bench) {
 	ctx := t.Context()
 	const many = 1100 // more than one step
 	commits := []store.Commit{at("low", "low", 3, 1), at("foreign", "foreign", 50, 1)}
-	segments := []store.Segment{segment("low", 4, 6), segment("low", 8, 12), segment("low", 13, 19)}
+	segments := []store.Segment{segment("low", 4, 6), segment("low", 8, 12), segment("low", 13, 19), segment("new", 20, 20), segment("whole", 7, 7), segment("tb::w::i", 21, 21)}
 	for i := range many {
 		name := fmt.Sprint("high", i)
 		commits, segments = append(commits, at(name, name, 50, 1)), append(segments, segment(name, 51, 52))
@@ -253,6 +253,10 @@ func resetIndex(t *testing.T, b *bench) {
 	}
 	b.want("low", "low", 3, 1)
 	b.wantIndexed("low", "range 8-10, 4-6")
+	b.want("new", "new", 0, 0)
+	b.wantNone("whole", "whole")
+	b.wantNone("tb::w::i", "tb::w::i")
+	b.wantIndexed("tb::w::i", "")
 	b.want("foreign", "foreign", 50, 1)
 	b.wantIndexed("foreign", "51-52")
 	if left, err := b.s.WaitingAddresses(ctx, "high", "", 1); len(left) > 0 || err != nil {

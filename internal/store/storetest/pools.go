@@ -17,6 +17,7 @@ var poolTests = []test{
 	{"a failed change of a pool is undone", failedPoolChangeIsUndone},
 	{"retries of a pool are selected by due time and holder", poolRetriesAreSelected},
 	{"retries are replaced, removed and expired", retriesAreKept},
+	{"a commit stores the retries that it passes", commitPastRetries},
 	{"only unused pools expire", onlyUnusedPoolsExpire},
 	{"pools and retries end with their workspace", poolsEndWithWorkspace},
 }
@@ -143,6 +144,27 @@ func retriesAreKept(t *testing.T, b *bench) {
 		succeeds(t, err)
 		equals(t, n, step.want)
 	}
+}
+
+func commitPastRetries(t *testing.T, b *bench) {
+	var asked []int64
+	commit := func(position, epoch uint64, retry store.Retry) error {
+		return b.s.CommitPast(t.Context(), at("a", "a", position, epoch), func(stored int64) []store.Retry {
+			asked = append(asked, stored)
+			return []store.Retry{retry}
+		})
+	}
+	succeeds(t, commit(5, 2, store.Retry{Position: 3}))
+	succeeds(t, commit(9, 2, store.Retry{Position: 7}))
+	succeeds(t, commit(20, 1, store.Retry{Position: 15})) // fenced
+	if commit(30, 2, store.Retry{Position: 25, Holder: "\xff"}) == nil {
+		t.Error("a retry that cannot be stored is no error")
+	}
+	equals(t, asked, []int64{-1, 5, 9})
+	b.want("a", "a", 9, 2)
+	got, err := b.s.Retries(t.Context(), "a")
+	succeeds(t, err)
+	equals(t, got, []store.Retry{{Position: 3}, {Position: 7}})
 }
 
 func onlyUnusedPoolsExpire(t *testing.T, b *bench) {

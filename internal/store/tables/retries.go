@@ -18,6 +18,8 @@ const (
 	selectDueRetries  = selectRetries + `and due_at <= $2 order by position limit $3`
 	selectHeldRetries = selectRetries + `and holder <> '' order by position`
 
+	selectPositionAndEpoch = `select position, epoch from positions where identity = $1 and address = $2`
+
 	summarizeRetries = `select count(*), count(case when due_at <= $2 then 1 end),
 		coalesce(min(case when due_at > $2 then due_at end), 0) from retries where address = $1`
 
@@ -62,6 +64,26 @@ func (t *Tables) ChangeRetries(ctx context.Context, address string, put []store.
 	}
 	now := t.now()
 	return t.db.Transact(ctx, "change retries", func(w Writer) error { return changeRetries(w, address, now, put, remove) })
+}
+
+// CommitPast implements [store.Retries].
+func (t *Tables) CommitPast(ctx context.Context, c store.Commit, above func(stored int64) []store.Retry) error {
+	commits := []store.Commit{c}
+	if _, err := roundsOf(commits); err != nil {
+		return err
+	}
+	commit, now := t.commit(commits), t.now()
+	return t.db.Transact(ctx, "commit a position past retries", func(w Writer) error {
+		stored, epoch := int64(-1), int64(0)
+		_, err := one(w, selectPositionAndEpoch+t.o.ForUpdate, []any{c.Identity, c.Address}, &stored, &epoch)
+		if err != nil || epoch > int64(c.Epoch) {
+			return err
+		}
+		if err := changeRetries(w, c.Address, now, above(stored), nil); err != nil {
+			return err
+		}
+		return commit(w)
+	})
 }
 
 // ExpireRetries implements [store.Retries].
