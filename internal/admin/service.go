@@ -43,6 +43,8 @@ type Router interface {
 	Peek(ctx context.Context, a address.Address, behind int64, limit int) (list []router.Unread, more, whole bool, err error)
 	PositionSince(ctx context.Context, a address.Address, since time.Time) (position uint64, ok bool, err error)
 	Rates() map[string]float64
+	// FlushIndex stores the backlog index, so that the store lists every address with a backlog.
+	FlushIndex(ctx context.Context) error
 	Backlogs(ctx context.Context, list []address.Address) (map[string]router.Backlog, error)
 	PassOver(ctx context.Context, a address.Address, lease presence.Lease, to *uint64) (first, last uint64, err error)
 	Replay(ctx context.Context, a address.Address, lease presence.Lease, from uint64) error

@@ -4,6 +4,7 @@ import (
 	"context"
 	"slices"
 	"strings"
+	"time"
 
 	adminv1 "github.com/aether-gateway/gateway/gen/aether/admin/v1"
 	"github.com/aether-gateway/gateway/internal/address"
@@ -11,6 +12,9 @@ import (
 
 // maxTopics bounds a page of addresses: each costs some questions to the store.
 const maxTopics = 100
+
+// flushTimeout bounds how long a listing waits for the backlog index.
+const flushTimeout = 3 * time.Second
 
 // ListTopics implements the service.
 func (s *Service) ListTopics(ctx context.Context, r *adminv1.ListTopicsRequest) (*adminv1.ListTopicsResponse, error) {
@@ -20,6 +24,12 @@ func (s *Service) ListTopics(ctx context.Context, r *adminv1.ListTopicsRequest) 
 	}
 	var names []string
 	if s.o.Mailboxes != nil {
+		if r.GetPageToken() == "" {
+			// Without it, the list only lacks the newest backlogs, or those that are being rebuilt.
+			flushing, cancel := context.WithTimeout(ctx, flushTimeout)
+			_ = s.o.Router.FlushIndex(flushing)
+			cancel()
+		}
 		var err error
 		if names, err = s.o.Mailboxes.MailAddresses(ctx, r.GetPrefix(), r.GetPageToken(), n+1); err != nil {
 			return nil, s.storeAway("list the mailboxes", err)

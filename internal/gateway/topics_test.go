@@ -13,8 +13,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/gateway/gatewaytest"
 )
 
-// An operator sees what waits for whom: counted where it is recent, else since
-// when; and what is sent where.
+// An operator sees the size and age of each backlog, and the rate of each address.
 func TestTopics(t *testing.T) {
 	t.Parallel()
 	g := gatewaytest.Start(t, func(o *gateway.Options) { o.RingBytes, o.Placement.Partitions = 64<<10, 1 })
@@ -65,7 +64,7 @@ func TestTopics(t *testing.T) {
 		t.Errorf("by a prefix: %v", got)
 	}
 
-	// Far behind, it is the age of the oldest that is told.
+	// The count stays exact when the messages have left the cache of recent entries.
 	for i := range 10 {
 		user.Send(send("ag::w::echo::there", string(make([]byte, 50_000)), fmt.Sprint("far", i)))
 		user.Receipt()
@@ -74,7 +73,7 @@ func TestTopics(t *testing.T) {
 		last := agent.Message()
 		agent.Acknowledge(&aetherv1.DeliveryAck{UpTo: last.GetDeliveryId()})
 	}
-	if x := topics(echo, 0)[echo]; x.GetBacklog() == 0 || x.GetBacklogExact() || x.GetOldestUnreadMs() == 0 {
+	if x := topics(echo, 0)[echo]; x.GetBacklog() != 5 || !x.GetBacklogExact() || x.GetOldestUnreadMs() == 0 {
 		t.Errorf("far behind: %v", x)
 	}
 	if _, err := op.ListTopics(within(t, patience), &adminv1.ListTopicsRequest{Prefix: "a\x00"}); status.Code(err) != codes.InvalidArgument {
