@@ -22,6 +22,7 @@ scripts/go.sh build "$race" -ldflags=-w -o "$AETHER_TEST_GATEWAY" ./cmd/gateway
 
 minutes=${MINUTES:-1.25}
 seconds=$(awk "BEGIN { print int($minutes * 60) }")
-scripts/go.sh test -vet=off -ldflags=-w -v -count=1 -timeout "$((2 * seconds + 900))s" -run '^TestRound$' ./test/chaos \
+scripts/go.sh test -vet=off -ldflags=-w -v -count=1 -timeout "$((3 * seconds + 1200))s" ./test/chaos \
+	-run '^(TestRound|TestDatabaseLosesItsLastSeconds)$' \
 	-chaos.length "${seconds}s" -chaos.seed "${SEED:-1}" -chaos.gateways "${GATEWAYS:-2}" \
 	-chaos.nodes "${NODES:-1}" -chaos.only "${ONLY:-}" "$@"

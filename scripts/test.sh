@@ -28,9 +28,9 @@ quick() {
 }
 
 # Linking takes half as long without debug information. The linter vets, and scripts/chaos.sh
-# runs TestRound.
+# runs the two skipped tests.
 go_test() {
-	scripts/go.sh test -vet=off -ldflags=-w -timeout 20m -skip '^TestRound$' "$@"
+	scripts/go.sh test -vet=off -ldflags=-w -timeout 20m -skip '^(TestRound|TestDatabaseLosesItsLastSeconds)$' "$@"
 }
 
 # The benchmark is a module of its own, which ./... leaves out.

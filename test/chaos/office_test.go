@@ -30,11 +30,17 @@ type office struct {
 	buried   map[uint64]bool   // dead letters that were noted, by their position
 }
 
+// supervise adds an office that has only the operator, who records the dead letters.
+func (w *workload) supervise() *office {
+	w.tb.Helper()
+	w.office = &office{w: w, seen: map[string]string{}, buried: map[uint64]bool{}, token: w.token(auth.Claims{Kind: auth.KindOperator, Subject: "looker"})}
+	return w.office
+}
+
 // employ adds an office to a workload that has not started.
 func (w *workload) employ() {
 	w.tb.Helper()
-	o := &office{w: w, seen: map[string]string{}, buried: map[uint64]bool{}, token: w.token(auth.Claims{Kind: auth.KindOperator, Subject: "looker"})}
-	w.office = o
+	o := w.supervise()
 	must(w.tb, o.ask(func(ctx context.Context, a adminv1.AdminClient) error {
 		_, err := a.RegisterImplementation(ctx, &adminv1.RegisterImplementationRequest{Implementation: &adminv1.Implementation{Implementation: lazy, Profile: profile}})
 		return err
@@ -189,7 +195,7 @@ func (o *office) settled(round int) bool {
 	if o == nil {
 		return true
 	}
-	if round%12 == 6 {
+	if round%12 == 6 && o.caller != nil {
 		for _, to := range o.caller.to {
 			o.caller.seq[to]++
 			o.caller.insist(o.w.ctx, check.Message{Sender: o.caller.source, To: to, Seq: o.caller.seq[to]})

@@ -92,6 +92,9 @@ func (j *judge) repeat(i int, e Event, a *address, m *message, before []delivery
 	same := slices.ContainsFunc(before, func(d delivery) bool { return d.session == e.Session })
 	known := slices.ContainsFunc(before, func(d delivery) bool { return d.gateway == e.Gateway })
 	switch {
+	case (!same || a.mode == workers) && j.rolledBack(before[len(before)-1].at):
+		// The database has lost the record of that delivery. A session of an exclusive address
+		// does not depend on it.
 	case same:
 		j.violate(Duplicated, m.Message, e.Who, i, "it came before in this session, and is not called a repeat")
 	case a.mode == workers:

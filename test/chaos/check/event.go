@@ -52,7 +52,7 @@ const (
 	Up   Kind = "up"
 	Down Kind = "down"
 	// Fault: something was broken. Who: the kind of fault, Text: the details,
-	// Gateway: the process whose frames it holds up, if it does.
+	// Gateway: the process whose frames it holds up, if it does. Rollback.
 	Fault Kind = "fault"
 	// Healed: it is whole again. All as for Fault.
 	Healed Kind = "healed"
@@ -97,6 +97,7 @@ type Event struct {
 	Duplicate   bool   `json:",omitempty"`
 	NoConsumers bool   `json:",omitempty"` // the receipt says that no worker will get it
 	Poison      bool   `json:",omitempty"` // it kills every worker that handles it
+	Rollback    bool   `json:",omitempty"` // the fault takes the database's newest commits
 	Redelivered bool   `json:",omitempty"`
 	Position    int64  `json:",omitempty"`
 	Text        string `json:",omitempty"`

@@ -32,6 +32,8 @@ func tell(t *testing.T, lines ...string) History {
 				e.Redelivered = true
 			case w == "no_consumers":
 				e.NoConsumers = true
+			case w == "rollback":
+				e.Rollback = true
 			case w == "poison":
 				e.Poison = true
 			case strings.HasPrefix(w, "at="):
@@ -90,6 +92,17 @@ func TestExcuses(t *testing.T) {
 		{"repeat of the same process", []Rule{Unflagged}, []string{
 			"attempt " + m1, "delivered a/s1@g0/1 " + m1, "stored " + m1, "delivered a/s2@g0/1 " + m1, "processed a " + m1,
 		}},
+		{"repeat after a rollback", nil, []string{
+			"attempt " + m1, "delivered a/s1@g0/1 " + m1, "stored " + m1, "fault db rollback", "healed db", "delivered a/s2@g0/1 " + m1, "processed a " + m1,
+		}},
+		{"repeat within a session after a rollback", []Rule{Duplicated}, []string{
+			"attempt " + m1, "delivered a/s1@g0/1 " + m1, "stored " + m1, "fault db rollback", "healed db", "delivered a/s1@g0/1 " + m1, "processed a " + m1,
+		}},
+		{"two deliveries of a job after a rollback", []Rule{Duplicated}, []string{
+			"attempt " + job, "stored " + job, "delivered w1/s1@g0/1 " + job, "fault db rollback", "healed db",
+			"delivered w1/s1@g0/1 " + job, "delivered w2/s2@g0/1 " + job, "processed w2 " + job,
+		}},
+		{"loss by a rollback", []Rule{Lost}, []string{"attempt " + m1, "stored " + m1, "fault db rollback", "healed db"}},
 		{"first delivery that was noticed late", nil, []string{
 			"joined w1/s1@g0/1", "joined w2/s2@g0/1", "attempt " + job, "stored " + job, "left w1/s1",
 			"delivered w2/s2@g0/1 " + job + " flagged", "delivered w1/s1@g0/1 " + job, "processed w2 " + job,

@@ -77,6 +77,11 @@ func (j *judge) unbroken(from, to time.Duration) bool {
 	return !slices.ContainsFunc(j.faults, func(f *span) bool { return f.from <= to && (f.to < 0 || f.to+recovery >= from) })
 }
 
+// rolledBack reports whether the database has lost its newest commits since a time.
+func (j *judge) rolledBack(since time.Duration) bool {
+	return slices.ContainsFunc(j.faults, func(f *span) bool { return f.fault.Rollback && (f.to < 0 || f.to >= since) })
+}
+
 // calm reports whether no worker left in a time and nothing was broken.
 func (j *judge) calm(a *address, from, to time.Duration) bool {
 	return j.unbroken(from, to) && !a.stayed(func(s *span) bool { return s.to >= 0 && s.to+settled >= from && s.to <= to+settled })
