@@ -64,6 +64,7 @@ type opened struct {
 
 func (o *opened) expectWhole(t *testing.T) {
 	t.Run("listings", o.expectListings) // First: the other checks change the state.
+	t.Run("backlog index", o.expectCounts)
 	t.Run("backlog and positions", o.expectBacklog)
 	t.Run("credentials", o.expectCredentials)
 	t.Run("rules", o.expectRules)
@@ -130,6 +131,23 @@ func (o *opened) differences(path string, got, want any) (list []string) {
 	return list
 }
 
+// expectCounts checks the index that the gateway builds from the release's log and positions.
+func (o *opened) expectCounts(t *testing.T) {
+	counts := map[any]string{}
+	eventually(t, "all backlogs are counted", func() bool {
+		exact := true
+		for _, row := range o.list(t, "topics list") {
+			counts[row["topic"]], exact = fmt.Sprint(row["backlog"]), exact && row["backlog_exact"] == true
+		}
+		return exact && counts[agentAddress("newcomer")] != ""
+	})
+	for address, want := range map[string]string{
+		agentAddress("newcomer"): "2", agentAddress("reader"): "2", agentAddress("online"): "1", "us::alice::main": "1",
+	} {
+		equal(t, "count of "+address, counts[address], want)
+	}
+}
+
 func (o *opened) expectBacklog(t *testing.T) {
 	sender := o.agent(t, "sender")
 	newcomer := o.agent(t, "newcomer")
@@ -144,6 +162,11 @@ func (o *opened) expectBacklog(t *testing.T) {
 		try(o.user(t, "alice")).or(t): {"unread"},
 	} {
 		equal(t, "backlog of "+p.Address(), p.backlog(t, sender, p.Address()), want)
+		for len(p.notices) > 0 {
+			if gap, ok := (<-p.notices).(client.Gap); ok {
+				t.Errorf("%s got %+v", p.Address(), gap)
+			}
+		}
 	}
 }
 

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/testservices"
 )
 
@@ -95,10 +96,10 @@ func testLostCommits(t *testing.T, database *testservices.Database, backUp func(
 	lose()
 	g.awaitReady(t, true, recovery)
 
+	sender = reconnect(t, g, user(ws, "again", ws)) // the gateway may still hold dead connections
 	if out := g.operate("where", "first", "--since", "10m"); !strings.Contains(out, "stored") || strings.Contains(out, "acked") {
 		t.Errorf("before its delivery the message is reported as\n%s", out)
 	}
-	sender = connect(t, g, user(ws, "again", ws))
 	for _, x := range []struct {
 		id   identity
 		want []string
@@ -111,7 +112,7 @@ func testLostCommits(t *testing.T, database *testservices.Database, backUp func(
 		}
 	}
 	job.cut()
-	if got := string(connect(t, g, worker, client(0)).read().GetPayload()); got != "job" {
+	if got := string(reconnect(t, g, worker, client(0)).read().GetPayload()); got != "job" {
 		t.Errorf("the next worker got %q", got)
 	}
 }
@@ -147,6 +148,37 @@ func TestStreamRecreatedWhileOffline(t *testing.T) {
 	if gaps := gapsOf(p); len(gaps) != 1 || gaps[0].GetReason() != aetherv1.HistoryGap_REASON_RECREATED || gaps[0].GetTopic() != to.name {
 		t.Errorf("the identity got the gaps %v", gaps)
 	}
+	newcomer := connect(t, g, agent(ws, "i", "new"), client(0))
+	sender.stored(newcomer.id.name, "first")
+	if newcomer.read(); len(gapsOf(newcomer)) > 0 {
+		t.Errorf("a new identity got the gaps %v", gapsOf(newcomer))
+	}
+}
+
+// A message id of a deleted workspace once counted as a duplicate in its successor.
+func TestMessageIDInARecreatedWorkspace(t *testing.T) {
+	t.Parallel()
+	const ws = "recreated"
+	g := startServe(t, testservices.NewVirtualHost(t).URL(), testservices.Postgres(t).URL(), "AETHER_STREAMS_PARTITIONS=1")
+	from, to := agent(ws, "i", "sender"), agent(ws, "i", "offline")
+	m := chat(to.name, "same")
+	m.MessageId = "reused"
+	sender := connect(t, g, from)
+	sender.accepted(m)
+	sender.leaves()
+	g.operate("workspace", "delete", ws)
+	time.Sleep(store.WorkspaceRest) // the name is blocked for this long
+	g.operate("workspace", "create", ws)
+
+	sender = reconnect(t, g, from)
+	if sender.accepted(m).GetDuplicate() {
+		t.Error("the new message counts as a duplicate")
+	}
+	sender.stored(to.name, "last")
+	if out := g.operate("where", "reused", "--since", "10m"); !strings.Contains(out, "stored") || strings.Contains(out, "acked") {
+		t.Errorf("before its delivery the message is reported as\n%s", out)
+	}
+	wantTexts(t, connect(t, g, to, client(0)).until("last"), []string{"same"})
 }
 
 // Sends need no write to the database, also to an address that is offline.
