@@ -9,7 +9,7 @@ import (
 )
 
 type topicsCmd struct {
-	List topicsListCmd `cmd:"" help:"List addresses with their message rate and backlog (a count, or the age of the oldest pending message)."`
+	List topicsListCmd `cmd:"" help:"List addresses with their message rate, their backlog and the age of its oldest message."`
 }
 
 type topicsListCmd struct {

@@ -47,7 +47,7 @@ These limits are the same on every gateway and cannot be configured.
 | metric | 1,024 entries, 64 metadata keys |
 | individual acknowledgements per frame | 10,000 |
 | token | 8 KiB |
-| sends per session that wait for a backlog pointer or for the log to be read back | 8,192, 8 MiB; further sends get a retryable error |
+| sends per session that wait for a pool lookup or for the log to be read back | 8,192, 8 MiB; further sends get a retryable error |
 `
 
 // Example is a complete file for serve, checked by a test.

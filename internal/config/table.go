@@ -224,8 +224,8 @@ var table = []Key{
 	},
 	{
 		Name: "limits.addresses_per_workspace", Type: TypeInt, Default: "1000000", Min: 0, Max: 1_000_000_000,
-		Doc: "The maximum number of backlog pointers and clean-close records per workspace; they expire with retention. Above it, the " +
-			"gateway rejects sends to offline addresses. 0 is no limit.",
+		Doc: "The maximum number of addresses per workspace that have had a session or have a backlog, and of durable pools. " +
+			"Unused addresses expire with retention. Above it, the gateway rejects sends to offline addresses. 0 is no limit.",
 		field: func(c *Config) any { return &c.Limits.AddressesPerWorkspace },
 	},
 	{

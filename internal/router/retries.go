@@ -22,7 +22,7 @@ import (
 //
 // A store that loses its newest commits loses a retry and the positions after it together.
 // Nothing else may carry such a position past the retry. So a commit stores the retries that it
-// passes once more, and the lease's watermark omits a position that passes one.
+// passes once more, and the lease's watermark omits a position that passes one (C10).
 
 const (
 	// retryPoll is the delay of a retry that waits for room or for its position.

@@ -7,7 +7,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/presence/presencetest"
 )
 
-// Delivery rule C3: that a session has begun reaches Redis with a heartbeat if it
+// That a session has begun reaches Redis with a heartbeat if it
 // could not be told at once, and again when Redis has lost its state.
 func TestC3ActiveIsToldAgain(t *testing.T) {
 	t.Parallel()

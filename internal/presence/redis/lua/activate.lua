@@ -1,4 +1,4 @@
--- Sessions have begun under their leases (rule C3).
+-- Sessions have begun under their leases.
 -- ARGV from 5: pairs of session and epoch.
 if not current() then
   return { 'INC' }
