@@ -157,7 +157,7 @@ func (l *letter) of(raw []byte, now time.Time) (*aetherv1.MessageEnvelope, error
 
 // bury puts a message into the dead-letter log and calls done when it is there:
 // then, and not before, it counts as done (delivery rule S8). It tries as long
-// as the backlog is open. Without a dead-letter log, and for a message that the
+// as the queue is open. Without a dead-letter log, and for a message that the
 // log does not have any more, it names it and is done.
 func (d *deadLetters) bury(l letter, b *delayQueue, done func()) {
 	failures := 0
@@ -214,7 +214,7 @@ func (d *deadLetters) name(l *letter, v *envelope.View) {
 		"attempts", l.attempts, "source", string(v.Source), "message_id", string(v.MessageID))
 }
 
-// giveUp dead-letters a message on a backlog, and calls done when the dead-letter log has
+// giveUp dead-letters a message on a queue, and calls done when the dead-letter log has
 // it.
 func (r *Router) giveUp(l letter, b *delayQueue, done func()) {
 	r.stats.GivenUp.Add(1)

@@ -128,15 +128,22 @@ func (s *shown) skims() (uint64, bool) {
 func TestSparseBacklogIsReadDirectly(t *testing.T) {
 	t.Parallel()
 	w := setup(t, smallRing)
-	a, b := w.agent("a", client(0)), w.agent("b", client(0))
-	const foreign = 200 // entries between two messages
-	for i := range 4 {
+	a := w.agent("a", client(0))
+	// The reader measures what a seek costs, so only this distance makes it seek on any machine.
+	const foreign = maxSeekCost + 1 // entries between two messages
+	filler := envelope.Envelope{Source: "us::u::1", Topic: "ga::w", Origin: 7, TimestampMS: w.r.nowMS()}
+	for i := range 3 {
 		a.stores(absent, fmt.Sprint(i))
-		w.traffic(a, b, foreign)
+		for range foreign {
+			filler.Seq++
+			w.foreign(streams.AppendEnvelope(streams.BeginEntry(nil), filler.Append(nil)))
+		}
 		if i == 1 {
 			w.flush() // the rest is only in memory
 		}
 	}
+	a.stores(absent, "3")
+	w.settled()
 	c := w.agent("absent", client(0))
 	rd := &shown{reading: c.sub.inboxes[0]}
 	w.r.parts[0].feed(rd)
