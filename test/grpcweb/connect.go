@@ -5,6 +5,7 @@ import (
 	"errors"
 	"io"
 	"sync"
+	"syscall"
 	"time"
 
 	"google.golang.org/grpc"
@@ -132,6 +133,11 @@ func (l *link) upload(m *aetherv1.UpstreamMessage, sequence uint64) {
 	for {
 		var reply aetherv1.BrowserReply
 		err := l.client.Unary(l.ctx, Send, &aetherv1.BrowserSend{SessionId: l.session, Frame: m, Sequence: sequence}, &reply)
+		// The server closes a spare connection after five seconds, possibly under a request. The
+		// sequence number makes a retry safe.
+		if (errors.Is(err, io.EOF) || errors.Is(err, syscall.ECONNRESET)) && l.ctx.Err() == nil {
+			continue
+		}
 		switch status.Code(err) {
 		case codes.OK:
 			for _, answer := range reply.GetReplies() {
