@@ -95,7 +95,8 @@ func (r *Router) unread(ctx context.Context, a address.Address, m Mail, show vis
 			return false, err
 		}
 		plan := page.Plan(r.deletedAt(a.String()))
-		for read := true; ; {
+		for {
+			var read bool
 			if at, read = plan.Skip(at); !read {
 				break
 			}
