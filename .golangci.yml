@@ -136,7 +136,7 @@ linters:
               desc: knows principals, not what they do
         load:
           list-mode: lax
-          files: ["**/internal/load/**", "!$test"]
+          files: ["**/internal/cli/load/**", "!$test"]
           allow:
             - github.com/aether-gateway/gateway/client$
           deny:
@@ -171,7 +171,7 @@ linters:
             - github.com/aether-gateway/gateway/internal/version
           deny:
             - pkg: github.com/aether-gateway/gateway
-              desc: is wired by cmd/gateway
+              desc: is wired by internal/cli
         console:
           list-mode: lax
           files: ["**/internal/console/**", "!$test"]
@@ -364,7 +364,7 @@ linters:
             - github.com/aether-gateway/gateway/gen
           deny:
             - pkg: github.com/aether-gateway/gateway
-              desc: takes its drivers from cmd/gateway
+              desc: takes its drivers from internal/cli
         where:
           list-mode: lax
           files: ["**/internal/where/**", "!$test"]
@@ -489,7 +489,7 @@ linters:
             - github.com/aether-gateway/gateway/gen
           deny:
             - pkg: github.com/aether-gateway/gateway
-              desc: is wired by cmd/gateway
+              desc: is wired by internal/cli
         client:
           list-mode: lax
           files: ["**/client/**", "!$test"]

@@ -17,7 +17,7 @@ for name in $(env | sed -n 's/^\(AETHER_[A-Za-z0-9_]*\)=.*/\1/p'); do
 done
 
 # The slow suites, longest first. Only the long tier runs them with the race detector.
-slow="./test/e2e ./test/browser ./internal/streams/rabbitmq ./test/work ./cmd/gateway ./internal/testservices
+slow="./test/e2e ./test/browser ./internal/streams/rabbitmq ./test/work ./internal/cli ./internal/testservices
 	./test/... ./internal/gateway ./scripts ./internal/store/... ./internal/presence/redis
 	./internal/streams/embedded ./internal/limits ./docs"
 

@@ -2,7 +2,7 @@
 // sessions, and the gRPC server, started and ended in the right order.
 //
 // It chooses nothing: the log, the store and the keys are given to it by
-// cmd/gateway, or by a test.
+// package cli, or by a test.
 package gateway
 
 import (

@@ -1,0 +1,129 @@
+package cli
+
+import (
+	"context"
+	"fmt"
+	"net"
+	"net/url"
+	"strings"
+	"time"
+
+	adminv1 "github.com/aether-gateway/gateway/gen/aether/admin/v1"
+	"github.com/aether-gateway/gateway/internal/auth"
+	"github.com/aether-gateway/gateway/internal/cli/demo"
+	"github.com/aether-gateway/gateway/internal/console"
+)
+
+type consoleCmd struct {
+	User      string   `placeholder:"U" help:"The user to chat as; the command signs a token with the gateway's key (default: alice with the data directory of gateway dev, else none)."`
+	Workspace []string `sep:"none" placeholder:"W" help:"The user's workspaces (default: demo)."`
+	URL       string   `name:"url" placeholder:"URL" help:"The gateway's URL for browsers (default: the URL that the gateway reports)."`
+	adminFlags
+}
+
+func (c *consoleCmd) Run(p *program) error {
+	if c.URL != "" {
+		u, err := url.Parse(c.URL)
+		if err != nil || u.Scheme != "http" && u.Scheme != "https" || u.Host == "" || u.RawQuery != "" || u.Fragment != "" || strings.Trim(u.Path, "/") != "" {
+			return usagef("--url: expected https://HOST[:PORT], without a path or query")
+		}
+	}
+	t := &target{name: p.name()}
+	operatorToken, err := c.credential(p, t, false)
+	if err != nil {
+		return err
+	}
+	request := &adminv1.OpenConsoleRequest{OperatorCredential: operatorToken}
+	local := strings.HasSuffix(t.token, devOperatorFile)
+	if local && c.User == "" {
+		c.User = demoUser
+	}
+	if c.User != "" {
+		if request.UserCredential, err = c.userCredential(p); err != nil {
+			return err
+		}
+	} else if len(c.Workspace) > 0 {
+		return usagef("--workspace requires --user")
+	}
+	return c.with(p, func(ctx context.Context, o *operator) error {
+		answer, err := once(ctx, o, o.OpenConsole, request)
+		if err != nil {
+			return err
+		}
+		base := strings.TrimRight(c.URL, "/")
+		if base == "" {
+			base = webURL(answer.GetHttpAddr(), o.to.addr, answer.GetTls())
+		}
+		fmt.Fprintf(p.stderr, "single-use link, valid until %s\n", time.Unix(answer.GetExpiresAt(), 0).Format(time.TimeOnly))
+		_, err = fmt.Fprintln(p.stdout, consoleLink(base, answer.GetCode()))
+		return err
+	})
+}
+
+// userCredential makes a credential for the user who chats.
+func (c *consoleCmd) userCredential(p *program) (string, error) {
+	if len(c.Workspace) == 0 {
+		c.Workspace = []string{demo.Workspace}
+	}
+	as := clientFlags{keyFlags: keyFlags{DataDir: c.DataDir}}
+	return as.mint(p, auth.Claims{Kind: auth.KindUser, Workspaces: c.Workspace, User: c.User})
+}
+
+// demoUser is who chats where nobody said who.
+const demoUser = "alice"
+
+// consoleLink is the address that opens the console with a code. What follows the # is
+// not sent to any server, so it is in no log.
+func consoleLink(base, code string) string { return base + "/#code=" + code }
+
+// webURL is where a browser finds a gateway that listens at httpAddr, for whoever
+// reached it at addr.
+func webURL(httpAddr, addr string, tls bool) string {
+	scheme := "http"
+	if tls {
+		scheme = "https"
+	}
+	host, port, err := net.SplitHostPort(httpAddr)
+	if err != nil {
+		return scheme + "://" + httpAddr
+	}
+	if ip := net.ParseIP(host); host == "" || ip != nil && ip.IsUnspecified() {
+		addr, _, _ = strings.Cut(addr, ",")
+		if host, _, err = net.SplitHostPort(addr); err != nil || strings.Contains(addr, "/") {
+			host = "127.0.0.1"
+		}
+	}
+	return scheme + "://" + net.JoinHostPort(host, port)
+}
+
+// consoleAccess is what package admin needs of the console.
+type consoleAccess struct {
+	codes *console.Codes
+	addr  net.Addr
+	tls   bool
+}
+
+func (c *consoleAccess) Keep(operator, user string) (code string, expiresAt int64, err error) {
+	code, expires, err := c.codes.Keep(console.Credentials{Operator: operator, User: user})
+	return code, expires.Unix(), err
+}
+
+func (c *consoleAccess) Addr() (addr string, tls bool) { return c.addr.String(), c.tls }
+
+// openConsole makes the first link to the console of gateway dev: an operator's and a
+// user's credential under a code.
+func (d *devMode) openConsole(g *running) (link string, err error) {
+	operator, err := d.mint(auth.Claims{Kind: auth.KindOperator, Workspaces: []string{auth.AllWorkspaces}}, exampleLife)
+	if err != nil {
+		return "", err
+	}
+	user, err := d.userToken(demoUser, demo.Workspace)
+	if err != nil {
+		return "", err
+	}
+	code, _, err := g.codes.Keep(console.Credentials{Operator: operator, User: user})
+	if err != nil {
+		return "", err
+	}
+	return consoleLink(webURL(dialable(g.httpAddr), "", d.cfg.TLS.CertFile != ""), code), nil
+}

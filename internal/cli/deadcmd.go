@@ -1,0 +1,113 @@
+package cli
+
+import (
+	"context"
+	"fmt"
+	"strconv"
+
+	adminv1 "github.com/aether-gateway/gateway/gen/aether/admin/v1"
+)
+
+type deadCmd struct {
+	List   deadListCmd   `cmd:"" help:"List dead letters, oldest first, with their last error."`
+	Replay deadReplayCmd `cmd:"" help:"Resend dead letters to their addresses, once each, as new messages from the original senders."`
+	Purge  deadPurgeCmd  `cmd:"" help:"Delete dead letters."`
+}
+
+// deadFilter selects dead letters; all given flags must match.
+type deadFilter struct {
+	Reason string `placeholder:"REASON" help:"Filter by reason: rejected (nacked by its receiver), unfinished (nacked by workers), crashed (its consumers died), or unclaimed (no worker claimed it)."`
+	Source string `placeholder:"PREFIX" help:"Only senders whose address begins with this."`
+	Error  string `placeholder:"TEXT" help:"Only dead letters whose last error contains this text."`
+	Since  string `placeholder:"DURATION" help:"Only messages that were dead-lettered within this time, such as 90m or 2d."`
+}
+
+func (f *deadFilter) request(prefix string) (*adminv1.ListDeadLettersRequest, error) {
+	since, err := sinceFlag(f.Since)
+	return &adminv1.ListDeadLettersRequest{Prefix: prefix, Reason: f.Reason, Source: f.Source, ErrorContains: f.Error, SinceMs: since}, err
+}
+
+type deadListCmd struct {
+	Prefix string `arg:"" optional:"" help:"Only addresses with this prefix, such as ag::w:: (default: all)."`
+	deadFilter
+	Limit int `default:"100" placeholder:"N" help:"Maximum number of results (default: 100)."`
+	outputFlag
+	adminFlags
+}
+
+func (c *deadListCmd) Run(p *program) error {
+	if c.Limit < 1 {
+		return usagef("--limit must be at least 1")
+	}
+	request, err := c.request(c.Prefix)
+	if err != nil {
+		return err
+	}
+	return c.with(p, func(ctx context.Context, o *operator) error {
+		o.patience = max(o.patience, logPatience)
+		all, err := gather(ctx, o, o.ListDeadLetters, request, c.Limit, (*adminv1.ListDeadLettersResponse).GetDeadLetters)
+		if err != nil {
+			return err
+		}
+		header := []string{"POSITION", "GIVEN UP", "REASON", "ATTEMPTS", "TOPIC", "SOURCE", "MESSAGE", "PAYLOAD", "FAILED BY", "LAST ERROR"}
+		err = table(p, c.Output, all, header, func(d *adminv1.DeadLetter) []string {
+			m := d.GetMessage()
+			return []string{
+				strconv.FormatUint(d.GetPosition(), 10), clock(d.GetGivenUpAtMs()), d.GetReason(), strconv.Itoa(int(d.GetAttempts())),
+				m.GetTopic(), m.GetSource(), m.GetMessageId(), short(payloadText(m.GetPayload())), d.GetFailedBy(), short(d.GetLastError()),
+			}
+		})
+		if err == nil && request.PageToken != "" {
+			fmt.Fprintf(p.stderr, "there may be more results; raise --limit to see them\n")
+		}
+		return err
+	})
+}
+
+type deadPurgeCmd struct {
+	Position *uint64 `arg:"" optional:"" help:"The position of the dead letter, from dead-letters list."`
+	To       *uint64 `placeholder:"POSITION" help:"Purge all dead letters up to and including this position."`
+	All      bool    `help:"Purge all current dead letters."`
+	outputFlag
+	adminFlags
+}
+
+func (c *deadPurgeCmd) Run(p *program) error {
+	request := &adminv1.PurgeDeadLettersRequest{}
+	given := 0
+	if c.Position != nil {
+		given++
+		request.Extent = &adminv1.PurgeDeadLettersRequest_Position{Position: *c.Position}
+	}
+	if c.To != nil {
+		given++
+		request.Extent = &adminv1.PurgeDeadLettersRequest_ToPosition{ToPosition: *c.To}
+	}
+	if c.All {
+		given++
+		request.Extent = &adminv1.PurgeDeadLettersRequest_All{All: true}
+	}
+	if given != 1 {
+		return usagef("specify exactly one of a position, --to POSITION and --all")
+	}
+	return c.with(p, func(ctx context.Context, o *operator) error {
+		o.patience = max(o.patience, logPatience)
+		done, err := once(ctx, o, o.PurgeDeadLetters, request)
+		if err != nil {
+			return err
+		}
+		if c.Output == "json" {
+			return table(p, c.Output, []*adminv1.PurgeDeadLettersResponse{done}, nil, nil)
+		}
+		fmt.Fprintf(p.stdout, "%s\n", counted(done.GetPurged(), "dead letter purged", "dead letters purged"))
+		return nil
+	})
+}
+
+// counted is a number of things for people.
+func counted(n int64, one, many string) string {
+	if n == 1 {
+		return "1 " + one
+	}
+	return fmt.Sprintf("%d %s", n, many)
+}

@@ -1,0 +1,26 @@
+package cli
+
+import "testing"
+
+// deadCommands tries the commands for dead letters where there are none.
+func deadCommands(t *testing.T, dir string) {
+	t.Helper()
+	if rows := rowsOf(t, dir, "dead-letters", "list", "ag::demo::", "--reason", "rejected"); len(rows) != 0 {
+		t.Errorf("dead letters: %v", rows)
+	}
+	failing(t, 2, "reason", "dead-letters", "list", "--reason", "nope", "--data-dir", dir)
+	failing(t, 1, "there is no such dead letter", "dead-letters", "replay", "999999", "--data-dir", dir)
+	failing(t, 2, "--all", "dead-letters", "replay", "--data-dir", dir)
+	failing(t, 2, "not both", "dead-letters", "replay", "1", "--all", "--data-dir", dir)
+	failing(t, 2, "not both", "dead-letters", "replay", "1", "--reason", "crashed", "--data-dir", dir)
+	failing(t, 2, "--since", "dead-letters", "replay", "--all", "--since", "yesterday", "--data-dir", dir)
+	if rows := rowsOf(t, dir, "dead-letters", "replay", "--all", "--reason", "crashed"); len(rows) != 0 {
+		t.Errorf("replayed: %v", rows)
+	}
+	failing(t, 1, "there is no such dead letter", "dead-letters", "purge", "999999", "--data-dir", dir)
+	failing(t, 2, "exactly one of", "dead-letters", "purge", "--data-dir", dir)
+	failing(t, 2, "exactly one of", "dead-letters", "purge", "1", "--all", "--data-dir", dir)
+	if rows := rowsOf(t, dir, "dead-letters", "purge", "--all"); len(rows) != 1 || rows[0]["purged"] != 0.0 {
+		t.Errorf("purged: %v", rows)
+	}
+}

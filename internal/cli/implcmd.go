@@ -1,0 +1,82 @@
+package cli
+
+import (
+	"context"
+	"maps"
+	"slices"
+	"strings"
+
+	adminv1 "github.com/aether-gateway/gateway/gen/aether/admin/v1"
+)
+
+type implCmd struct {
+	Register implRegisterCmd `cmd:"" help:"Register an implementation for on-demand launch: an orchestrator with the profile launches an offline ag::W::I::* or tu::W::I::* that has pending messages."`
+	List     implListCmd     `cmd:"" help:"List the implementations registered for on-demand launch."`
+	Remove   implRemoveCmd   `cmd:"" help:"Unregister an implementation, so that it is no longer launched on demand."`
+}
+
+type implRegisterCmd struct {
+	Impl        string            `required:"" placeholder:"I" help:"The implementation: the third segment of ag::W::I::S and tu::W::I::S. The entry covers both."`
+	Profile     string            `required:"" placeholder:"P" help:"The profile that an orchestrator must announce to launch it."`
+	Workspace   string            `placeholder:"W" help:"The workspace of the entry (default: all workspaces without their own entry)."`
+	Param       map[string]string `mapsep:"none" placeholder:"K=V" help:"A launch parameter; repeatable."`
+	Overridable []string          `sep:"none" placeholder:"K" help:"A launch parameter that a task's creator may override; repeatable."`
+	outputFlag
+	adminFlags
+}
+
+func (c *implRegisterCmd) Run(p *program) error {
+	return c.with(p, func(ctx context.Context, o *operator) error {
+		registered, err := once(ctx, o, o.RegisterImplementation, &adminv1.RegisterImplementationRequest{Implementation: &adminv1.Implementation{
+			Implementation: c.Impl, Workspace: c.Workspace, Profile: c.Profile, LaunchParams: c.Param, Overridable: c.Overridable,
+		}})
+		if err != nil {
+			return err
+		}
+		return printImplementations(p, c.Output, []*adminv1.Implementation{registered.GetImplementation()})
+	})
+}
+
+func printImplementations(p *program, output string, list []*adminv1.Implementation) error {
+	return table(p, output, list, []string{"IMPLEMENTATION", "WORKSPACE", "PROFILE", "LAUNCH PARAMS", "OVERRIDABLE", "BY"}, func(i *adminv1.Implementation) []string {
+		var params []string
+		for _, name := range slices.Sorted(maps.Keys(i.GetLaunchParams())) {
+			params = append(params, name+"="+i.GetLaunchParams()[name])
+		}
+		return []string{
+			i.GetImplementation(), i.GetWorkspace(), i.GetProfile(), strings.Join(params, " "), strings.Join(i.GetOverridable(), " "), i.GetCreatedBy(),
+		}
+	})
+}
+
+type implListCmd struct {
+	outputFlag
+	adminFlags
+}
+
+func (c *implListCmd) Run(p *program) error {
+	return c.with(p, func(ctx context.Context, o *operator) error {
+		all, err := gather(ctx, o, o.ListImplementations, &adminv1.ListImplementationsRequest{}, everything, (*adminv1.ListImplementationsResponse).GetImplementations)
+		if err != nil {
+			return err
+		}
+		return printImplementations(p, c.Output, all)
+	})
+}
+
+type implRemoveCmd struct {
+	Impl      string `arg:"" help:"The implementation."`
+	Workspace string `placeholder:"W" help:"The workspace of the entry (default: the entry for all workspaces)."`
+	outputFlag
+	adminFlags
+}
+
+func (c *implRemoveCmd) Run(p *program) error {
+	return c.with(p, func(ctx context.Context, o *operator) error {
+		removed, err := once(ctx, o, o.RemoveImplementation, &adminv1.RemoveImplementationRequest{Implementation: c.Impl, Workspace: c.Workspace})
+		if err != nil {
+			return err
+		}
+		return printImplementations(p, c.Output, []*adminv1.Implementation{removed.GetImplementation()})
+	})
+}

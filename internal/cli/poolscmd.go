@@ -1,0 +1,66 @@
+package cli
+
+import (
+	"context"
+	"fmt"
+	"strconv"
+
+	adminv1 "github.com/aether-gateway/gateway/gen/aether/admin/v1"
+	"github.com/aether-gateway/gateway/internal/address"
+)
+
+type poolsCmd struct {
+	List   poolsListCmd   `cmd:"" help:"List worker pools with their workers and backlog."`
+	Delete poolsDeleteCmd `cmd:"" help:"Drop a pool's pending jobs and end its durability."`
+}
+
+type poolsListCmd struct {
+	Prefix string `arg:"" optional:"" help:"Only pools whose address begins with this, such as tb::w:: (default: all)."`
+	outputFlag
+	adminFlags
+}
+
+func (c *poolsListCmd) Run(p *program) error {
+	return c.with(p, func(ctx context.Context, o *operator) error {
+		o.patience = max(o.patience, logPatience)
+		all, err := gather(ctx, o, o.ListPools, &adminv1.ListPoolsRequest{Prefix: c.Prefix}, everything, (*adminv1.ListPoolsResponse).GetPools)
+		if err != nil {
+			return err
+		}
+		return table(p, c.Output, all, []string{"POOL", "DURABLE", "WORKERS", "IN FLIGHT", "RETRYING", "BACKLOG"}, func(pool *adminv1.Pool) []string {
+			number := func(n int64) string { return strconv.FormatInt(n, 10) }
+			durable, backlog := "no", number(pool.GetBacklog())
+			if pool.GetDurable() {
+				durable = "yes"
+			}
+			if !pool.GetBacklogExact() {
+				backlog += "+"
+			}
+			return []string{pool.GetAddress(), durable, number(pool.GetWorkers()), number(pool.GetInFlight()), number(pool.GetRetrying()), backlog}
+		})
+	})
+}
+
+type poolsDeleteCmd struct {
+	Address string `arg:"" help:"The pool: tb::WORKSPACE::IMPLEMENTATION."`
+	outputFlag
+	adminFlags
+}
+
+func (c *poolsDeleteCmd) Run(p *program) error {
+	if _, err := address.Parse(c.Address); err != nil {
+		return usagef("%v", err)
+	}
+	return c.with(p, func(ctx context.Context, o *operator) error {
+		o.patience = max(o.patience, logPatience)
+		deleted, err := once(ctx, o, o.DeletePool, &adminv1.DeletePoolRequest{Address: c.Address})
+		if err != nil {
+			return err
+		}
+		if c.Output == "json" {
+			return table(p, c.Output, []*adminv1.DeletePoolResponse{deleted}, nil, nil)
+		}
+		_, err = fmt.Fprintf(p.stdout, "deleted the pool %s: its backlog and retries are dropped, and it is not durable until a durable worker connects\n", printable(deleted.GetAddress()))
+		return err
+	})
+}

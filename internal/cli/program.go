@@ -1,0 +1,190 @@
+package cli
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"strings"
+
+	"github.com/alecthomas/kong"
+
+	"github.com/aether-gateway/gateway/internal/config"
+)
+
+// The exit codes.
+const (
+	exitOK     = 0
+	exitFailed = 1
+	exitUsage  = 2
+)
+
+// program is what a process has from outside, so that tests can stand in for
+// it.
+type program struct {
+	stdin          io.Reader
+	stdout, stderr io.Writer
+	environ        []string
+	signals        <-chan os.Signal
+	// path is how the program was called, for hints.
+	path string
+}
+
+// name is what to type to call the program again.
+func (p *program) name() string {
+	if strings.ContainsRune(p.path, os.PathSeparator) {
+		return p.path
+	}
+	return "gateway"
+}
+
+// commands is the command line.
+type commands struct {
+	Dev     devCmd     `cmd:"" help:"Run a standalone gateway that keeps all data in one directory and needs no configuration."`
+	Serve   serveCmd   `cmd:"" help:"Run a gateway on RabbitMQ and PostgreSQL."`
+	Migrate migrateCmd `cmd:"" help:"Apply or roll back database migrations."`
+	Token   tokenCmd   `cmd:"" help:"Create, inspect and revoke tokens."`
+	Config  configCmd  `cmd:"" help:"Validate or print a configuration without starting a gateway."`
+	Health  healthCmd  `cmd:"" help:"Check whether a local gateway is ready. Exits 0 if it is."`
+	Send    sendCmd    `cmd:"" help:"Send one message."`
+	Connect connectCmd `cmd:"" help:"Connect as a principal, then print and acknowledge each message that arrives."`
+
+	Console   consoleCmd   `cmd:"" help:"Print a single-use link to the web console, valid for five minutes."`
+	Sessions  sessionsCmd  `cmd:"" help:"List and disconnect sessions."`
+	Tail      tailCmd      `cmd:"" help:"Watch the messages sent to an address, without consuming them."`
+	Where     whereCmd     `cmd:"" name:"message-status" aliases:"where" help:"Show the status of a message: stored, delivered, acked, expired, refused, given up (dead-lettered) or skipped."`
+	Topics    topicsCmd    `cmd:"" help:"List addresses with their message rate and backlog."`
+	Mail      mailCmd      `cmd:"" name:"backlog" aliases:"mail" help:"Inspect, skip or replay an identity's backlog of pending messages."`
+	Dead      deadCmd      `cmd:"" name:"dead-letters" help:"List, replay or purge dead letters."`
+	Pools     poolsCmd     `cmd:"" help:"List worker pools with their backlog, or delete a pool."`
+	Workspace workspaceCmd `cmd:"" help:"Manage workspaces and their members."`
+	Key       keyCmd       `cmd:"" help:"Create, list and revoke API keys."`
+	Rule      ruleCmd      `cmd:"" help:"Manage the access rules that refine the default permissions."`
+	Tasks     tasksCmd     `cmd:"" help:"Create, inspect, retry and cancel tasks."`
+	Grant     grantCmd     `cmd:"" help:"Manage authority grants, which let one principal act on behalf of another."`
+	Impl      implCmd      `cmd:"" help:"Manage the implementations that are launched on demand."`
+	Audit     auditCmd     `cmd:"" help:"Read the audit log: connections, denials and operator actions."`
+
+	Bench benchCmd `cmd:"" help:"Measure the throughput and latency of a running gateway."`
+
+	Version versionCmd `cmd:"" help:"Print the version."`
+}
+
+// usageError is a command line that makes no sense: exit code 2.
+type usageError struct{ text string }
+
+func (e usageError) Error() string { return e.text }
+
+func usagef(format string, args ...any) error { return usageError{fmt.Sprintf(format, args...)} }
+
+// exited carries kong's wish to exit, for --help, out of its parser.
+type exited struct{ code int }
+
+// run is the whole program; it returns the exit code.
+func run(args []string, p *program) (code int) {
+	defer func() {
+		if r := recover(); r != nil {
+			e, ok := r.(exited)
+			if !ok {
+				panic(r)
+			}
+			code = e.code
+		}
+	}()
+	var c commands
+	parser, err := kong.New(&c,
+		kong.Name("gateway"),
+		kong.Description("Aether Gateway: durable, authorised messaging between agents, tasks, users and services over gRPC."),
+		kong.Writers(p.stdout, p.stderr),
+		kong.Exit(func(code int) { panic(exited{code}) }),
+		kong.ConfigureHelp(kong.HelpOptions{Compact: true}),
+	)
+	if err != nil {
+		panic("gateway: command table: " + err.Error())
+	}
+	if len(args) == 0 {
+		args = []string{"--help"}
+	}
+	parsed, err := parser.Parse(args)
+	if err != nil {
+		return p.fail(usageError{err.Error()}, commandOf(err))
+	}
+	parsed.BindTo(context.Background(), (*context.Context)(nil))
+	if err := parsed.Run(p); err != nil {
+		return p.fail(err, parsed.Selected())
+	}
+	return exitOK
+}
+
+// commandOf is the command in whose arguments the parser found a mistake, nil
+// if it knows none.
+func commandOf(err error) *kong.Node {
+	var parse *kong.ParseError
+	if !errors.As(err, &parse) || parse.Context == nil {
+		return nil
+	}
+	var node *kong.Node
+	for _, step := range parse.Context.Path {
+		if step.Command != nil {
+			node = step.Command
+		}
+	}
+	return node
+}
+
+// fail prints an error of a command, nil for the program's, and returns its
+// exit code.
+func (p *program) fail(err error, command *kong.Node) int {
+	var (
+		usage    usageError
+		problems config.Problems
+		silent   silentError
+	)
+	switch {
+	case errors.As(err, &silent):
+	case errors.As(err, &usage):
+		// kong's FullPath would include the aliases, in parentheses.
+		path := ""
+		for n := command; n != nil && n.Parent != nil; n = n.Parent {
+			path = " " + n.Name + path
+		}
+		help := p.name() + path
+		fmt.Fprintf(p.stderr, "gateway: %s\nTry `%s --help`.\n", lines(usage.text), help)
+		return exitUsage
+	case errors.As(err, &problems):
+		fmt.Fprintf(p.stderr, "gateway: invalid configuration:\n")
+		for _, problem := range problems {
+			fmt.Fprintf(p.stderr, "  %s\n", lines(problem.String()))
+		}
+	default:
+		fmt.Fprintf(p.stderr, "gateway: %s\n", lines(err.Error()))
+	}
+	return exitFailed
+}
+
+// silentError fails a command that has said why already.
+type silentError struct{}
+
+func (silentError) Error() string { return "failed" }
+
+// getenv is a variable of the program's environment, "" if it is not set.
+func (p *program) getenv(name string) string {
+	value := ""
+	for _, entry := range p.environ {
+		if rest, ok := strings.CutPrefix(entry, name+"="); ok {
+			value = rest
+		}
+	}
+	return value
+}
+
+// first is the first of the texts that is not empty.
+func first(texts ...string) string {
+	for _, t := range texts {
+		if t != "" {
+			return t
+		}
+	}
+	return ""
+}

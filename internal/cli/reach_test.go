@@ -1,0 +1,51 @@
+package cli
+
+import (
+	"errors"
+	"net"
+	"strings"
+	"testing"
+)
+
+// A gateway that takes connections and says nothing leaves time for the next.
+func TestSendPassesAHangingGateway(t *testing.T) {
+	t.Parallel()
+	dir := t.TempDir()
+	g := launchDev(t, dir)
+	hangs, err := net.Listen("tcp", "127.0.0.1:0") // nobody accepts
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer hangs.Close()
+	succeed(t, nil, "send", "--data-dir", dir, "--timeout", "20s", "--addr", hangs.Addr().String()+","+g.grpc,
+		"--as", "us::alice::cli", "--to", "ag::w::i::s", "--text", "x")
+	g.stop(t)
+}
+
+// A plaintext client on a busy machine was still writing when the TLS server
+// closed the connection, and got no advice about TLS.
+func TestTLSAdviceWhereverTheHandshakeBreaks(t *testing.T) {
+	t.Parallel()
+	for text, want := range map[string]bool{
+		`connection error: desc = "error reading server preface: EOF"`:                           true,
+		"write tcp 127.0.0.1:2->127.0.0.1:1: write: broken pipe":                                 true,
+		"write tcp 127.0.0.1:2->127.0.0.1:1: write: connection reset by peer":                    true,
+		`connection error: desc = "transport: Error while dialing: connect: connection refused"`: false,
+	} {
+		advice := (&target{addr: "127.0.0.1:1"}).explain(errors.New(text)).Error()
+		if got := strings.Contains(advice, "--ca"); got != want {
+			t.Errorf("advice about TLS is %v, want %v: %s", got, want, advice)
+		}
+	}
+}
+
+func TestAddressAdvice(t *testing.T) {
+	t.Parallel()
+	both := &target{addr: "a:1,b:1", from: "--addr", name: "gateway"}
+	if how := both.howToStart(); strings.Contains(how, "dev") {
+		t.Errorf("several gateways: %s", how)
+	}
+	if _, _, err := (&clientFlags{Addr: "127.0.0.1:1,"}).address(&program{}); err == nil || !strings.Contains(err.Error(), "separate addresses with commas") {
+		t.Errorf("an empty address: %v", err)
+	}
+}

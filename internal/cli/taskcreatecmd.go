@@ -1,0 +1,68 @@
+package cli
+
+import (
+	"context"
+	"encoding/json"
+	"fmt"
+	"time"
+
+	"github.com/aether-gateway/gateway/client"
+	"github.com/aether-gateway/gateway/internal/address"
+)
+
+type tasksCreateCmd struct {
+	For      string            `placeholder:"IDENTITY" help:"The identity that runs the task, online or offline, such as ag::demo::writer::1."`
+	Pool     string            `placeholder:"IMPLEMENTATION" help:"The implementation whose worker pool runs the task."`
+	Type     string            `placeholder:"T" help:"The task type, which the worker receives."`
+	Text     string            `help:"The payload, as text."`
+	Meta     map[string]string `mapsep:"none" placeholder:"K=V" help:"Metadata; repeatable."`
+	Param    map[string]string `mapsep:"none" placeholder:"K=V" help:"Override a launch parameter that the implementation's entry marks as overridable; repeatable."`
+	Once     string            `placeholder:"KEY" help:"An idempotency key: a retry with the same key returns the original task."`
+	Attempts int               `default:"1" placeholder:"N" help:"Maximum number of attempts."`
+	Output   string            `default:"text" enum:"text,json" help:"Output format: text (only the task id) or json."`
+	clientFlags
+}
+
+// Run creates a task as a client, and prints its id.
+func (c *tasksCreateCmd) Run(p *program) error {
+	switch {
+	case (c.For == "") == (c.Pool == ""):
+		return usagef("specify exactly one of --for IDENTITY and --pool IMPLEMENTATION")
+	case c.Attempts < 1 || c.Attempts > 100:
+		return usagef("--attempts must be 1 to 100")
+	}
+	if c.For != "" {
+		if _, err := address.Parse(c.For); err != nil {
+			return usagef("--for: %v", err)
+		}
+	}
+	timeout, err := c.patience(sendTimeout)
+	if err != nil {
+		return err
+	}
+	ctx, cancel := p.untilSignal()
+	defer cancel()
+	ctx, cancelTimeout := context.WithTimeout(ctx, timeout)
+	defer cancelTimeout()
+	// What waits for the creator stays where it is.
+	conn, to, err := c.connect(ctx, p, c.For, client.Options{ExplicitAcks: true, Handler: leaveAlone, MaxUnacked: 1})
+	if err != nil {
+		return err
+	}
+	defer func() {
+		closing, cancelClosing := context.WithTimeout(context.WithoutCancel(ctx), 2*time.Second)
+		defer cancelClosing()
+		_ = conn.Close(closing)
+	}()
+	id, err := conn.CreateTask(ctx, client.TaskSpec{
+		For: c.For, Pool: c.Pool, Type: c.Type, Payload: []byte(c.Text), Metadata: c.Meta, LaunchParams: c.Param, Key: c.Once, Attempts: c.Attempts,
+	})
+	if err != nil {
+		return to.explain(err)
+	}
+	if c.Output == "json" {
+		return json.NewEncoder(p.stdout).Encode([]map[string]string{{"task_id": id}})
+	}
+	_, err = fmt.Fprintln(p.stdout, printable(id))
+	return err
+}

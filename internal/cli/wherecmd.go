@@ -1,0 +1,74 @@
+package cli
+
+import (
+	"context"
+	"fmt"
+	"strconv"
+	"time"
+
+	adminv1 "github.com/aether-gateway/gateway/gen/aether/admin/v1"
+	"github.com/aether-gateway/gateway/internal/config"
+)
+
+type whereCmd struct {
+	MessageID string `arg:"" name:"message-id" help:"The message id, from a receipt or a message."`
+	Since     string `placeholder:"DURATION" help:"Search the log this far back. By default the gateway searches its memory and, for an id that it generated, the log around the id's timestamp."`
+	outputFlag
+	adminFlags
+}
+
+// Help says what the columns mean.
+func (*whereCmd) Help() string {
+	return "DELIVERIES is the delivery count of a message that is in flight. It is - for other messages, because the gateway does not keep their count."
+}
+
+// Run says where a message is.
+func (c *whereCmd) Run(p *program) error {
+	since, err := sinceFlag(c.Since)
+	if err != nil {
+		return err
+	}
+	return c.with(p, func(ctx context.Context, o *operator) error {
+		o.patience = max(o.patience, logPatience)
+		found, err := once(ctx, o, o.FindMessage, &adminv1.FindMessageRequest{MessageId: c.MessageID, SinceMs: since})
+		if err != nil {
+			return err
+		}
+		list := found.GetMessages()
+		if len(list) > 0 || c.Output == "json" {
+			err = table(p, c.Output, list, []string{"STATE", "SOURCE", "TOPIC", "AT", "POSITION", "DELIVERIES", "REASON"}, func(m *adminv1.MessagePlace) []string {
+				deliveries := "" // is known only while it is open
+				if n := m.GetDeliveries(); n > 0 {
+					deliveries = strconv.FormatUint(uint64(n), 10)
+				}
+				return []string{
+					m.GetState(), m.GetSource(), m.GetTopic(), clock(m.GetTimestampMs()), strconv.FormatUint(m.GetPosition(), 10),
+					deliveries, m.GetReason(),
+				}
+			})
+		}
+		switch {
+		case err != nil || len(list) > 0:
+			return err
+		case found.GetIncomplete():
+			return fmt.Errorf("no message with this id is in memory; pass --since, such as --since 24h, to search the log")
+		}
+		return fmt.Errorf("no message with this id was found; use --since, such as --since 24h, to search more of the log")
+	})
+}
+
+// logPatience is how long a command that reads the log may take, if --timeout
+// does not say more.
+const logPatience = 60 * time.Second
+
+// sinceFlag is the time of a --since in Unix milliseconds, 0 for none.
+func sinceFlag(text string) (int64, error) {
+	if text == "" {
+		return 0, nil
+	}
+	d, err := config.ParseDuration(text)
+	if err != nil || d <= 0 {
+		return 0, usagef("--since: %q is not a positive duration", text)
+	}
+	return time.Now().Add(-d).UnixMilli(), nil
+}
