@@ -8,7 +8,7 @@ import (
 
 	adminv1 "github.com/aether-gateway/gateway/gen/aether/admin/v1"
 	"github.com/aether-gateway/gateway/internal/admin"
-	"github.com/aether-gateway/gateway/internal/peers"
+	"github.com/aether-gateway/gateway/internal/cluster/rpc"
 	"github.com/aether-gateway/gateway/internal/presence/local"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/trust"
@@ -37,7 +37,7 @@ func TestPagesOfKeysLeaveNoneOut(t *testing.T) {
 	l := &keyList{keys: []trust.Key{
 		{ID: "b", CreatedAt: at}, {ID: "c", CreatedAt: at}, {ID: "a", CreatedAt: at.Add(time.Second)}, {ID: "d", CreatedAt: at.Add(time.Second)},
 	}}
-	asked := peers.New(local.New(nil), nil)
+	asked := rpc.NewPeers(local.New(nil), nil)
 	t.Cleanup(asked.Close)
 	s := admin.New(admin.Options{Credentials: l, Peers: asked})
 	t.Cleanup(s.Close)

@@ -32,7 +32,7 @@ const (
 
 // Overview implements the service.
 func (s *Service) Overview(ctx context.Context, _ *adminv1.OverviewRequest) (*adminv1.OverviewResponse, error) {
-	answers, certain := s.o.Peers.AskAll(ctx, askState, nil)
+	answers, certain := s.o.Peers.CallAll(ctx, askState, nil)
 	if err := ctx.Err(); err != nil {
 		return nil, status.FromContextError(err).Err() // it is not they who were silent
 	}

@@ -13,7 +13,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/address"
 	"github.com/aether-gateway/gateway/internal/audit"
 	"github.com/aether-gateway/gateway/internal/auth"
-	"github.com/aether-gateway/gateway/internal/peers"
+	"github.com/aether-gateway/gateway/internal/cluster/rpc"
 	"github.com/aether-gateway/gateway/internal/presence"
 	"github.com/aether-gateway/gateway/internal/router"
 	"github.com/aether-gateway/gateway/internal/session"
@@ -97,7 +97,7 @@ type Options struct {
 	Console Console
 	// Name is this gateway's.
 	Name  string
-	Peers *peers.Peers
+	Peers *rpc.Peers
 	// Audit records what operators do, and Records shows it; nil: nothing is
 	// recorded.
 	Audit   *audit.Recorder

@@ -14,7 +14,7 @@ import (
 	adminv1 "github.com/aether-gateway/gateway/gen/aether/admin/v1"
 	"github.com/aether-gateway/gateway/internal/acl"
 	"github.com/aether-gateway/gateway/internal/audit"
-	"github.com/aether-gateway/gateway/internal/peers"
+	"github.com/aether-gateway/gateway/internal/cluster/rpc"
 	"github.com/aether-gateway/gateway/internal/session"
 )
 
@@ -49,7 +49,7 @@ func (s *Service) ListSessions(ctx context.Context, r *adminv1.ListSessionsReque
 	if err != nil {
 		return nil, status.Error(codes.InvalidArgument, err.Error())
 	}
-	answers, certain := s.o.Peers.AskAll(ctx, askSessions, question)
+	answers, certain := s.o.Peers.CallAll(ctx, askSessions, question)
 	if err := ctx.Err(); err != nil {
 		return nil, status.FromContextError(err).Err() // it is not they who were silent
 	}
@@ -92,7 +92,7 @@ func checkKind(name string) error {
 	return status.Errorf(codes.InvalidArgument, "unknown kind %.64q; expected one of %s", name, strings.Join(names, ", "))
 }
 
-func nameOf(a peers.Answer) string { return cmp.Or(a.From.Name, a.From.ID) }
+func nameOf(a rpc.Response) string { return cmp.Or(a.From.Name, a.From.ID) }
 
 // keyOf is [session.Info.Key].
 func keyOf(x *adminv1.Session) string { return x.GetIdentity() + "\x00" + x.GetSessionId() }
@@ -111,7 +111,7 @@ func (s *Service) answerSessions(_ context.Context, question []byte) []byte {
 	for _, i := range list {
 		x := s.describe(i)
 		// With the tag and the length of the element.
-		if size += proto.Size(x) + 4; size > peers.MaxPayload-maxPageToken {
+		if size += proto.Size(x) + 4; size > rpc.MaxPayload-maxPageToken {
 			more = true
 			break
 		}
@@ -168,7 +168,7 @@ func (s *Service) kick(ctx context.Context, r *adminv1.KickSessionRequest) (*adm
 	if err != nil {
 		return nil, status.Error(codes.InvalidArgument, err.Error())
 	}
-	answers, certain := s.o.Peers.AskAll(ctx, askKick, question)
+	answers, certain := s.o.Peers.CallAll(ctx, askKick, question)
 	all := &adminv1.KickSessionResponse{}
 	for _, a := range answers {
 		var part adminv1.KickSessionResponse

@@ -13,7 +13,7 @@ import (
 	"sync"
 	"time"
 
-	"github.com/aether-gateway/gateway/internal/peers"
+	"github.com/aether-gateway/gateway/internal/cluster/rpc"
 )
 
 const (
@@ -49,15 +49,15 @@ type Codes struct {
 	peers Peers // nil: this gateway alone
 }
 
-// Peers are the gateways of a deployment, this one included: a [peers.Peers].
+// Peers are the gateways of a deployment, this one included: a [rpc.Peers].
 type Peers interface {
 	// Handle makes f the answerer of a kind of question.
-	Handle(kind string, f peers.Answerer)
-	// AskAll asks all of them, and returns within seconds.
-	AskAll(ctx context.Context, kind string, question []byte) (answers []peers.Answer, certain bool)
+	Handle(kind string, f rpc.Handler)
+	// CallAll asks all of them, and returns within seconds.
+	CallAll(ctx context.Context, kind string, question []byte) (answers []rpc.Response, certain bool)
 }
 
-var _ Peers = (*peers.Peers)(nil)
+var _ Peers = (*rpc.Peers)(nil)
 
 // codeID is made of a code, which cannot be had back from it.
 type codeID [sha256.Size]byte
@@ -139,7 +139,7 @@ func (c *Codes) Take(ctx context.Context, code string) (x Credentials, ok bool) 
 	if others == nil {
 		return x, false
 	}
-	answers, _ := others.AskAll(ctx, askTake, id[:])
+	answers, _ := others.CallAll(ctx, askTake, id[:])
 	for _, a := range answers {
 		if a.Err == nil && len(a.Payload) > 0 {
 			return open(box, id, a.Payload)

@@ -12,7 +12,7 @@ import (
 
 	"go.uber.org/goleak"
 
-	"github.com/aether-gateway/gateway/internal/peers"
+	"github.com/aether-gateway/gateway/internal/cluster/rpc"
 )
 
 func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
@@ -104,19 +104,19 @@ func TestOtherCodes(t *testing.T) {
 
 // lobby is several gateways that ask each other; it hears what is said.
 type lobby struct {
-	answerers []peers.Answerer
+	answerers []rpc.Handler
 	heard     [][]byte
 }
 
-func (l *lobby) Handle(_ string, f peers.Answerer) { l.answerers = append(l.answerers, f) }
+func (l *lobby) Handle(_ string, f rpc.Handler) { l.answerers = append(l.answerers, f) }
 
-func (l *lobby) AskAll(ctx context.Context, _ string, question []byte) (answers []peers.Answer, certain bool) {
+func (l *lobby) CallAll(ctx context.Context, _ string, question []byte) (answers []rpc.Response, certain bool) {
 	for _, f := range l.answerers {
-		a := peers.Answer{Payload: f(ctx, question)}
+		a := rpc.Response{Payload: f(ctx, question)}
 		l.heard = append(l.heard, question, a.Payload)
 		answers = append(answers, a)
 	}
-	return append(answers, peers.Answer{Err: peers.ErrSilent}), false
+	return append(answers, rpc.Response{Err: rpc.ErrTimeout}), false
 }
 
 // A code that one gateway made is good at another, once, and what they say to each

@@ -18,15 +18,14 @@ import (
 	"github.com/aether-gateway/gateway/internal/admin"
 	"github.com/aether-gateway/gateway/internal/audit"
 	"github.com/aether-gateway/gateway/internal/auth"
+	"github.com/aether-gateway/gateway/internal/cluster/rpc"
 	"github.com/aether-gateway/gateway/internal/delivery"
 	"github.com/aether-gateway/gateway/internal/grants"
 	"github.com/aether-gateway/gateway/internal/kv"
 	"github.com/aether-gateway/gateway/internal/limits"
 	"github.com/aether-gateway/gateway/internal/orchestrator"
-	"github.com/aether-gateway/gateway/internal/peers"
 	"github.com/aether-gateway/gateway/internal/presence"
 	"github.com/aether-gateway/gateway/internal/presence/local"
-	"github.com/aether-gateway/gateway/internal/relay"
 	"github.com/aether-gateway/gateway/internal/retry"
 	"github.com/aether-gateway/gateway/internal/router"
 	"github.com/aether-gateway/gateway/internal/server"
@@ -167,8 +166,8 @@ type Gateway struct {
 	Sessions *session.Manager
 	Server   *server.Server
 	Presence presence.Gateway
-	Peers    *peers.Peers
-	Relay    *relay.Relay
+	Peers    *rpc.Peers
+	Relay    *rpc.Relay
 	Admin    *admin.Service
 	Audit    *audit.Recorder // nil if nothing is recorded
 	Tasks    *task.Service   // nil without [Options.Tasks]
@@ -223,7 +222,7 @@ func New(o Options) *Gateway {
 		Retention: o.Retention, ByteQuota: o.ByteQuota, AddressQuota: o.AddressQuota, Stored: o.Stored,
 		Tracer: o.Tracer, Routes: o.Routes, Topics: wiring.NewTable(o.Topics), Retry: o.Retry, OnDurable: g.poolMadeDurable,
 	})
-	g.Peers = peers.New(o.Presence, o.Logger)
+	g.Peers = rpc.NewPeers(o.Presence, o.Logger)
 	g.Router.VoteBy(g.Peers)
 	g.Peers.Handle(router.KindVotes, g.Router.TakeVotes)
 	g.Peers.Handle(router.KindOutcome, g.Router.TellOutcome)
@@ -318,7 +317,7 @@ func withPeers(o Options) limits.Options {
 
 // relayed reaches the sessions of other gateways, and lets them reach ours.
 func (g *Gateway) relayed(o Options) session.Relay {
-	g.Relay = relay.New(o.Presence, func(ctx context.Context, question []byte) []byte {
+	g.Relay = rpc.NewRelay(o.Presence, func(ctx context.Context, question []byte) []byte {
 		if g.Sessions == nil {
 			return nil // nobody can have a session here yet
 		}

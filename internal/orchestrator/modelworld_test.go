@@ -10,7 +10,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/acl"
 	"github.com/aether-gateway/gateway/internal/address"
 	"github.com/aether-gateway/gateway/internal/auth"
-	"github.com/aether-gateway/gateway/internal/peers"
+	"github.com/aether-gateway/gateway/internal/cluster/rpc"
 	"github.com/aether-gateway/gateway/internal/presence"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task"
@@ -32,7 +32,7 @@ type node struct {
 	c     *cluster
 	id    string
 	dead  atomic.Bool
-	peers *peers.Peers
+	peers *rpc.Peers
 	tasks *task.Service
 	orc   *Service
 
@@ -45,7 +45,7 @@ func (c *cluster) start(id string, registry store.Implementations, feed store.Fe
 	c.nodes[id] = n
 	c.mu.Unlock()
 	rows := faultyRows{c.rows, n}
-	n.peers = peers.New(n, nil)
+	n.peers = rpc.NewPeers(n, nil)
 	n.tasks = task.New(task.Options{
 		Store: rows, Router: n, Peers: n.peers, Presence: n, NewToken: auth.NewTaskToken,
 		Accepting: func() bool { return !c.presenceDown.Load() }, Grace: modelGrace, StartDeadline: modelGrace,

@@ -82,7 +82,7 @@ func (r *Router) outcomeAt(ctx context.Context, origin uint64, key pollKey, unti
 		if peers == nil || !r.polls.mail.live(to) {
 			return tracker.Outcome{State: tracker.TimedOut, Reason: reasonGatewayLost}
 		}
-		if b, err := peers.Ask(ctx, to, KindOutcome, question); err == nil {
+		if b, err := peers.Call(ctx, to, KindOutcome, question); err == nil {
 			if known, o, ok := readOutcome(b); ok && !known {
 				return tracker.Outcome{State: tracker.TimedOut}
 			} else if ok && o.State != 0 {

@@ -7,13 +7,13 @@ import (
 	"time"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
-	asking "github.com/aether-gateway/gateway/internal/peers"
+	"github.com/aether-gateway/gateway/internal/cluster/rpc"
 )
 
 // polling lets gateways tell each other votes.
 func (ps *peers) polling() {
 	for _, g := range ps.list {
-		p := asking.New(g.presence, nil)
+		p := rpc.NewPeers(g.presence, nil)
 		g.r.VoteBy(p)
 		p.Handle(KindVotes, g.r.TakeVotes)
 		p.Handle(KindOutcome, g.r.TellOutcome)

@@ -55,7 +55,7 @@ func (r report) then(next report) report {
 // Peers asks other gateways, by their instance ids, until they answer or a second
 // or two have passed. Safe for concurrent use.
 type Peers interface {
-	Ask(ctx context.Context, to, kind string, question []byte) ([]byte, error)
+	Call(ctx context.Context, to, kind string, question []byte) ([]byte, error)
 }
 
 // VoteBy makes the router tell votes to other gateways. It is called once, before
@@ -115,7 +115,7 @@ func (m *voteMail) run(ctx context.Context, origin uint64, out *outbound) {
 		if len(keys) == 0 {
 			return
 		}
-		if _, err := m.peers.Ask(ctx, to, KindVotes, question); err != nil {
+		if _, err := m.peers.Call(ctx, to, KindVotes, question); err != nil {
 			if ctx.Err() != nil || !m.live(to) {
 				m.drop(origin)
 				return

@@ -15,8 +15,8 @@ import (
 // ask the same again until there is an answer. Its other end calls
 // [Manager.Relayed]. The question goes to the gateway that holds an identity.
 type Relay interface {
-	// Ask waits for the answer until ctx ends. instance is an id of presence.
-	Ask(ctx context.Context, instance string, question []byte) ([]byte, error)
+	// Call waits for the response until ctx ends. instance is an id of presence.
+	Call(ctx context.Context, instance string, question []byte) ([]byte, error)
 }
 
 // relayWithin is how long a frame for a session of another gateway may take: a
@@ -35,7 +35,7 @@ func (m *Manager) relay(ctx context.Context, identity auth.Identity, u Upload) (
 	}
 	ctx, cancel := context.WithTimeout(ctx, relayWithin)
 	defer cancel()
-	answer, err := m.o.Relay.Ask(ctx, entry.Instance, encodeRelayed(identity.String(), u))
+	answer, err := m.o.Relay.Call(ctx, entry.Instance, encodeRelayed(identity.String(), u))
 	if err != nil {
 		if ctx.Err() == context.Canceled {
 			return nil, status.FromContextError(ctx.Err()).Err()

@@ -16,7 +16,7 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/acl"
 	"github.com/aether-gateway/gateway/internal/address"
-	"github.com/aether-gateway/gateway/internal/peers"
+	"github.com/aether-gateway/gateway/internal/cluster/rpc"
 	"github.com/aether-gateway/gateway/internal/presence/local"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/store/migrate"
@@ -88,7 +88,7 @@ func eachRow(db *sql.DB, query string, args []any, row func(tables.Scan) error) 
 func (m *meter) workload(t *testing.T) int {
 	t.Helper()
 	ctx, leases := context.Background(), local.New(nil)
-	net := peers.New(leases, nil)
+	net := rpc.NewPeers(leases, nil)
 	defer net.Close()
 	rows := tables.New(m, tables.Options{Now: time.Now})
 	s := New(Options{Store: rows, Router: &slowLog{}, Peers: net, Presence: leases, Sweep: time.Hour})

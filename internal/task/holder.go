@@ -166,7 +166,7 @@ func (s *Service) recall(ctx context.Context, t *store.Task) bool {
 	if !ok || entry.Instance == s.o.Presence.Self().ID {
 		return false
 	}
-	answer, err := s.o.Peers.Ask(ctx, entry.Instance, kindRecall, encode(handQuestion{ID: t.ID, Identity: t.AssignedTo}))
+	answer, err := s.o.Peers.Call(ctx, entry.Instance, kindRecall, encode(handQuestion{ID: t.ID, Identity: t.AssignedTo}))
 	return err == nil && len(answer) > 0
 }
 

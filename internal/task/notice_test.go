@@ -10,7 +10,7 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/acl"
 	"github.com/aether-gateway/gateway/internal/address"
-	"github.com/aether-gateway/gateway/internal/peers"
+	"github.com/aether-gateway/gateway/internal/cluster/rpc"
 	"github.com/aether-gateway/gateway/internal/presence/local"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/store/sqlite"
@@ -62,7 +62,7 @@ func still(t *testing.T) (*Service, *slowLog) {
 	}
 	t.Cleanup(func() { _ = db.Close() })
 	leases := local.New(nil)
-	l, net := &slowLog{}, peers.New(leases, nil)
+	l, net := &slowLog{}, rpc.NewPeers(leases, nil)
 	s := New(Options{Store: db, Router: l, Peers: net, Presence: leases, Sweep: time.Hour})
 	t.Cleanup(func() {
 		s.Close()

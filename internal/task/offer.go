@@ -169,7 +169,7 @@ func (s *Service) candidates(ctx context.Context, pool store.Pool, missed []stri
 		all = append(all, candidate{w.Identity, rank, self})
 	}
 	if list, _ := s.o.Presence.Instances(); len(list) > 1 {
-		answers, _ := s.o.Peers.AskAll(ctx, kindWilling, encode(poolQuestion{pool, missed}))
+		answers, _ := s.o.Peers.CallAll(ctx, kindWilling, encode(poolQuestion{pool, missed}))
 		for _, a := range answers {
 			var c candidate
 			if a.Err == nil && a.From.ID != self && len(a.Payload) > 0 && json.Unmarshal(a.Payload, &c) == nil {
@@ -228,7 +228,7 @@ func (s *Service) handTo(ctx context.Context, t *store.Task, c candidate) bool {
 		w := s.workers.find(c.Identity)
 		return w != nil && s.hand(ctx, *t, w)
 	}
-	answer, err := s.o.Peers.Ask(ctx, c.instance, kindHand, encode(handQuestion{t.ID, c.Identity, t.Mode}))
+	answer, err := s.o.Peers.Call(ctx, c.instance, kindHand, encode(handQuestion{t.ID, c.Identity, t.Mode}))
 	return err == nil && len(answer) > 0
 }
 

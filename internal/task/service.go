@@ -15,7 +15,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/acl"
 	"github.com/aether-gateway/gateway/internal/address"
 	"github.com/aether-gateway/gateway/internal/audit"
-	"github.com/aether-gateway/gateway/internal/peers"
+	"github.com/aether-gateway/gateway/internal/cluster/rpc"
 	"github.com/aether-gateway/gateway/internal/presence"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/wireerr"
@@ -33,9 +33,9 @@ type Router interface {
 
 // Peers asks other gateways.
 type Peers interface {
-	Handle(kind string, f peers.Answerer)
-	Ask(ctx context.Context, to, kind string, question []byte) ([]byte, error)
-	AskAll(ctx context.Context, kind string, question []byte) (answers []peers.Answer, certain bool)
+	Handle(kind string, f rpc.Handler)
+	Call(ctx context.Context, to, kind string, question []byte) ([]byte, error)
+	CallAll(ctx context.Context, kind string, question []byte) (answers []rpc.Response, certain bool)
 }
 
 // Presence says who is connected where, and tells other gateways.

@@ -6,7 +6,7 @@ import (
 	"path/filepath"
 	"testing"
 
-	"github.com/aether-gateway/gateway/internal/peers"
+	"github.com/aether-gateway/gateway/internal/cluster/rpc"
 	"github.com/aether-gateway/gateway/internal/presence/local"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/store/migrate"
@@ -53,7 +53,7 @@ func TestUpgradeRecoversStrandedTasksAndCountsOpenOnes(t *testing.T) {
 		t.Errorf("%d open tasks, %v", n, err)
 	}
 	leases := local.New(nil)
-	net := peers.New(leases, nil)
+	net := rpc.NewPeers(leases, nil)
 	defer net.Close()
 	s := New(Options{Store: db, Router: &slowLog{}, Peers: net, Presence: leases})
 	defer s.Close()

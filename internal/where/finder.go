@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"github.com/aether-gateway/gateway/internal/address"
-	"github.com/aether-gateway/gateway/internal/peers"
+	"github.com/aether-gateway/gateway/internal/cluster/rpc"
 	"github.com/aether-gateway/gateway/internal/presence"
 	"github.com/aether-gateway/gateway/internal/router"
 )
@@ -60,7 +60,7 @@ type Directory interface {
 type Finder struct {
 	router Router
 	dir    Directory
-	peers  *peers.Peers
+	peers  *rpc.Peers
 	moves  Moves
 	now    func() time.Time
 }
@@ -73,7 +73,7 @@ const (
 
 // New returns a finder, and makes this gateway answer others' questions. Without
 // moves what operators passed over looks acknowledged.
-func New(r Router, dir Directory, p *peers.Peers, moves Moves, now func() time.Time) *Finder {
+func New(r Router, dir Directory, p *rpc.Peers, moves Moves, now func() time.Time) *Finder {
 	if now == nil {
 		now = time.Now
 	}
@@ -222,7 +222,7 @@ func (f *Finder) exclusive(ctx context.Context, a address.Address, s *Status) {
 
 // workers asks all gateways, whose workers compete.
 func (f *Finder) workers(ctx context.Context, s *Status) {
-	answers, _ := f.peers.AskAll(ctx, askProgress, question(s))
+	answers, _ := f.peers.CallAll(ctx, askProgress, question(s))
 	for _, a := range answers {
 		if p, ok := readProgress(a.Payload, a.Err); ok && p.State == router.StateDelivered {
 			s.State, s.Deliveries = p.State, p.Deliveries
@@ -233,7 +233,7 @@ func (f *Finder) workers(ctx context.Context, s *Status) {
 // fate asks all gateways how a message was done with that looks acknowledged.
 func (f *Finder) fate(ctx context.Context, s *Status) {
 	if s.Fate = f.router.Fate(s.Topic, s.Origin, s.Seq); s.Fate == router.FateUnknown {
-		answers, _ := f.peers.AskAll(ctx, askProgress, question(s))
+		answers, _ := f.peers.CallAll(ctx, askProgress, question(s))
 		for _, a := range answers {
 			var p progress
 			if a.Err == nil && json.Unmarshal(a.Payload, &p) == nil && p.Fate != router.FateUnknown {
@@ -278,7 +278,7 @@ func readProgress(payload []byte, err error) (p progress, ok bool) {
 }
 
 func (f *Finder) ask(ctx context.Context, instance string, s *Status) (router.State, uint32, bool) {
-	payload, err := f.peers.Ask(ctx, instance, askProgress, question(s))
+	payload, err := f.peers.Call(ctx, instance, askProgress, question(s))
 	p, ok := readProgress(payload, err)
 	return p.State, p.Deliveries, ok
 }
@@ -296,7 +296,7 @@ func (f *Finder) answerProgress(_ context.Context, b []byte) []byte {
 
 // refusals asks all gateways.
 func (f *Finder) refusals(ctx context.Context, id string) (all []router.Refusal) {
-	answers, _ := f.peers.AskAll(ctx, askRefusals, []byte(id))
+	answers, _ := f.peers.CallAll(ctx, askRefusals, []byte(id))
 	for _, a := range answers {
 		var list []router.Refusal
 		if a.Err == nil && json.Unmarshal(a.Payload, &list) == nil {

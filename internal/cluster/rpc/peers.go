@@ -1,0 +1,172 @@
+package rpc
+
+import (
+	"context"
+	"log/slog"
+	"math"
+	"sync"
+	"time"
+
+	"github.com/aether-gateway/gateway/internal/fifo"
+	"github.com/aether-gateway/gateway/internal/presence"
+)
+
+const (
+	// MaxPayload bounds the requests and responses of [Peers], in bytes.
+	MaxPayload = presence.MaxNotice - 256
+	// DefaultTimeout bounds a call of [Peers].
+	DefaultTimeout = 1500 * time.Millisecond
+
+	// maxHandling bounds the handlers that run at a time. Further requests are dropped, and
+	// their callers resend them.
+	maxHandling = 8
+	// maxCachedResponses bounds the responses that are kept for resent requests.
+	maxCachedResponses = 256
+)
+
+var peersProtocol = protocol{
+	requestKind: "peers.ask", responseKind: "peers.answer",
+	maxCalls: 4096, maxCallBytes: math.MaxInt,
+	firstResend: 200 * time.Millisecond, maxResend: DefaultTimeout,
+}
+
+// Peers makes and serves small requests. A resent request gets the cached response, so its
+// handler runs once. Peers is safe for concurrent use, and must be closed.
+type Peers struct {
+	endpoint
+	byKind    map[string]Handler
+	handling  map[requestKey]struct{}
+	responses fifo.Map[requestKey, []byte] // encoded notices
+}
+
+// NewPeers returns the peers of a network that may not have started yet. log may be nil.
+func NewPeers(net Network, log *slog.Logger) *Peers {
+	p := &Peers{
+		byKind: map[string]Handler{}, handling: map[requestKey]struct{}{},
+		responses: fifo.New[requestKey, []byte](maxCachedResponses),
+	}
+	p.start(peersProtocol, net, log, p.onRequest, p.onResponse)
+	return p
+}
+
+// Handle sets the handler for a kind of request. A kind has at most 64 bytes. The handler must
+// return well within [DefaultTimeout].
+func (p *Peers) Handle(kind string, h Handler) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	p.byKind[kind] = h
+}
+
+// Response is one gateway's response to [Peers.CallAll].
+type Response struct {
+	From    presence.Instance
+	Payload []byte
+	// Err says why there is no payload, for example [ErrTimeout] or [ErrUnsupported].
+	Err error
+}
+
+// CallAll calls every live gateway, including this one. It returns when all have responded, after
+// [DefaultTimeout], or early enough before the deadline of ctx that the caller can use a partial
+// result. certain is false if the list of live gateways may be outdated.
+func (p *Peers) CallAll(ctx context.Context, kind string, request []byte) (responses []Response, certain bool) {
+	list, certain := p.net.Instances()
+	ctx, cancel := withCallTimeout(ctx)
+	defer cancel()
+	responses = make([]Response, len(list))
+	var calls sync.WaitGroup
+	for i, peer := range list {
+		calls.Go(func() {
+			payload, err := p.call(ctx, peer.ID, kind, request)
+			responses[i] = Response{From: peer, Payload: payload, Err: err}
+		})
+	}
+	calls.Wait()
+	return responses, certain
+}
+
+// Call calls the gateway with an instance id. It waits as long as [Peers.CallAll] does.
+func (p *Peers) Call(ctx context.Context, to, kind string, request []byte) ([]byte, error) {
+	ctx, cancel := withCallTimeout(ctx)
+	defer cancel()
+	return p.call(ctx, to, kind, request)
+}
+
+// withCallTimeout bounds a call. It leaves the caller a quarter of its remaining time.
+func withCallTimeout(ctx context.Context) (context.Context, context.CancelFunc) {
+	timeout := DefaultTimeout
+	if deadline, ok := ctx.Deadline(); ok {
+		timeout = min(timeout, time.Until(deadline)*3/4)
+	}
+	return context.WithTimeout(ctx, timeout)
+}
+
+func (p *Peers) call(ctx context.Context, to, kind string, request []byte) ([]byte, error) {
+	if len(request) > MaxPayload || len(kind) > presence.MaxKind {
+		return nil, ErrTooLarge
+	}
+	if to != p.net.Self().ID {
+		return p.roundTrip(ctx, to, len(request), func(c *call) error {
+			return p.send(to, p.requestKind, encodeRequest(c.id, kind, request))
+		})
+	}
+	p.mu.Lock()
+	h := p.byKind[kind]
+	p.mu.Unlock()
+	if h == nil {
+		return nil, ErrUnsupported
+	}
+	return h(ctx, request), nil
+}
+
+func (p *Peers) onResponse(n presence.Notice) bool {
+	id, status, payload, ok := decodeResponse(n.Payload)
+	if !ok {
+		return false
+	}
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	if c := p.calls[id]; c != nil { // otherwise it is a duplicate, or late
+		c.finish(payload, status.err())
+	}
+	return true
+}
+
+// onRequest starts the handler of a request. It does not block.
+func (p *Peers) onRequest(n presence.Notice) bool {
+	id, kind, request, ok := decodeRequest(n.Payload)
+	if !ok {
+		return false
+	}
+	key := requestKey{n.From, id}
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	cached, done := p.responses.Get(key)
+	_, running := p.handling[key]
+	switch h := p.byKind[kind]; {
+	case done:
+		p.respond(n.From, cached)
+	case running || p.closed || len(p.handling) >= maxHandling:
+	case h == nil:
+		p.respond(n.From, encodeResponse(id, statusUnsupported, nil))
+	default:
+		p.handling[key] = struct{}{}
+		p.handlers.Go(func() { p.serve(key, h, request) })
+	}
+	return true
+}
+
+func (p *Peers) serve(key requestKey, h Handler, request []byte) {
+	notice := encodeResponse(key.id, statusTooLarge, nil)
+	if payload := h(p.ctx, request); len(payload) <= MaxPayload {
+		notice = encodeResponse(key.id, statusOK, payload)
+	}
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	delete(p.handling, key)
+	p.responses.Put(key, notice)
+	p.respond(key.from, notice)
+}
+
+func (p *Peers) respond(to string, notice []byte) {
+	p.logResponse(to, p.net.Send(to, p.responseKind, notice))
+}
