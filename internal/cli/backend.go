@@ -30,13 +30,13 @@ const startTimeout = 30 * time.Second
 
 // backend is where a gateway keeps what must last.
 type backend struct {
-	driver    streams.Driver
-	positions store.Store
-	presence  presence.Gateway // nil: the gateway is alone
-	boot      router.Boot
-	checks    map[string]ops.Check
-	lost      <-chan struct{} // closed when another gateway has taken over; nil: cannot happen
-	closers   []func() error  // in the order of opening
+	driver   streams.Driver
+	store    store.Store
+	presence presence.Gateway // nil: the gateway is alone
+	boot     router.Boot
+	checks   map[string]ops.Check
+	lost     <-chan struct{} // closed when another gateway has taken over; nil: cannot happen
+	closers  []func() error  // in the order of opening
 }
 
 // close closes what was opened, last first.
@@ -81,7 +81,7 @@ func openEmbedded(ctx context.Context, cfg *config.Config) (_ *backend, err erro
 	if err != nil {
 		return nil, err
 	}
-	b.positions = positions
+	b.store = positions
 	b.closers = append(b.closers, positions.Close)
 	if err := settlePlacement(ctx, cfg, positions); err != nil {
 		return nil, err
@@ -113,7 +113,7 @@ func openServices(ctx context.Context, cfg *config.Config, log *slog.Logger, w *
 			if positions, err = openDatabase(ctx, cfg); err != nil {
 				return err
 			}
-			b.positions = positions
+			b.store = positions
 			b.closers = append(b.closers, positions.Close)
 		}
 		if err := settlePlacement(ctx, cfg, positions); err != nil {

@@ -22,7 +22,6 @@ import (
 	"github.com/aether-gateway/gateway/internal/limits"
 	"github.com/aether-gateway/gateway/internal/metrics"
 	"github.com/aether-gateway/gateway/internal/presence/local"
-	"github.com/aether-gateway/gateway/internal/router"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/streams"
 	"github.com/aether-gateway/gateway/internal/streams/streamstest"
@@ -31,12 +30,12 @@ import (
 // forgetful is a store that keeps nothing: what is durable is not what the test
 // is about.
 type forgetful struct {
-	router.Store
+	store.Store
 	mark *atomic.Pointer[store.IndexMark]
 }
 
-func newForgetful() forgetful {
-	f := forgetful{mark: new(atomic.Pointer[store.IndexMark])}
+func newForgetful(rest store.Store) forgetful {
+	f := forgetful{Store: rest, mark: new(atomic.Pointer[store.IndexMark])}
 	f.mark.Store(&store.IndexMark{})
 	return f
 }
@@ -156,8 +155,10 @@ func TestChurnLeavesNothing(t *testing.T) {
 	}
 	log := streamstest.NewMemory(1)
 	driver := log.Driver()
+	var o gateway.Options
+	gatewaytest.Shared(t)(&o)
 	g := gateway.New(gateway.Options{
-		Driver: driver, Placement: streams.Placement{Partitions: 1}, Positions: newForgetful(), Verifier: verifier,
+		Driver: driver, Placement: streams.Placement{Partitions: 1}, Store: newForgetful(o.Store), AutoCreate: true, Verifier: verifier,
 		Presence: local.New(now), RingBytes: 1 << 20, Retention: time.Hour,
 		ByteQuota: 1 << 40, Limits: limits.Options{
 			Identity: limits.Rate{Messages: 1000, Bytes: 16 << 20}, Source: limits.Rate{Messages: 1000, Bytes: 16 << 20},

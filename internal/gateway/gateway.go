@@ -1,8 +1,7 @@
-// Package gateway is a whole gateway in one value: a router on a log, the
-// sessions, and the gRPC server, started and ended in the right order.
+// Package gateway is the composition root: it builds the router, the sessions, the services and
+// the gRPC server, and starts and stops them in order.
 //
-// It chooses nothing: the log, the store and the keys are given to it by
-// package cli, or by a test.
+// It opens no backend. Package cli, or a test, hands it the log, the store and the keys.
 package gateway
 
 import (
@@ -39,55 +38,31 @@ import (
 	"github.com/aether-gateway/gateway/internal/wiring"
 )
 
-// Options configure a [Gateway]. Driver, Placement, Positions and Verifier
-// are required; what belongs to a part of it has that part's default.
+// Options configure a [Gateway]. Driver, Placement, Store and Verifier are required. Other zero
+// values select the default of the part that uses them.
 type Options struct {
 	Driver    streams.Driver
 	Placement streams.Placement
-	Positions router.Store
-	// Members keeps who is a member of which workspace; nil keeps it in memory
-	// only.
-	Members store.Members
-	// Workspaces keeps which workspaces there are; nil: all exist. AutoCreate
-	// lets one exist as soon as it is named.
-	Workspaces store.Workspaces
+	Store     store.Store
+	Verifier  *auth.Verifier
+	// AutoCreate creates a workspace on first use.
 	AutoCreate bool
-	// Feed says when copies of what the store keeps are to be refreshed; nil:
-	// they are once a second.
-	Feed store.Feed
-	// Rules keeps the rules of operators; nil: there are none. MaxRules is how
-	// many there may be.
-	Rules    store.Rules
+	// MaxRules bounds the access rules.
 	MaxRules int
-	// Implementations keeps what can be started, and how; nil: nothing can be.
-	Implementations store.Implementations
-	// StartAttempts is how often a start is tried, and StartBudgets how many there
-	// may be within a minute.
+	// StartAttempts bounds the attempts of one launch, and StartBudgets the launches per minute.
 	StartAttempts int32
 	StartBudgets  orchestrator.Budgets
-	Verifier      *auth.Verifier
-	// Credentials keeps API keys and what was revoked; nil: there are none, and
-	// nothing is.
-	Credentials trust.Store
-	// Grants keeps who may act for whom; nil: nobody does. GrantLimits are how
-	// many there may be of one subject and how long they are good; zero is the
-	// default.
-	Grants      store.Grants
-	GrantLimits GrantLimits
+	GrantLimits   GrantLimits
 	// Failures slows addresses whose credentials fail; nil slows none.
 	Failures *auth.Failures
 	// TLS encrypts connections; nil serves in plain text.
 	TLS *tls.Config
-	// Records keeps the audit; nil records nothing. AuditRetention is how long;
-	// 0 is without end.
-	Records store.Audit
-	// Tasks keeps tasks; nil: there are none.
-	Tasks store.Tasks
+	// AuditRetention is how long audit events are kept; 0 keeps them forever.
+	AuditRetention time.Duration
 	// TaskGrace is how long a worker whose session has ended may take to come
 	// back, StartDeadline how long one that is started may take to connect, and
 	// TaskRetention how long tasks that have ended are kept; 0 is their default.
 	TaskGrace, StartDeadline, TaskRetention time.Duration
-	AuditRetention                          time.Duration
 	// Name is this gateway's, for operators; default: that of its presence.
 	Name string
 	// State says whether the gateway takes clients, and how what it depends on was
@@ -115,10 +90,8 @@ type Options struct {
 	PublishTimeout time.Duration
 	Retention      time.Duration
 	// ByteQuota and AddressQuota are what a workspace may keep; 0 is no limit.
-	// Stored keeps how many bytes it has; nil: only what comes is counted.
 	ByteQuota    int64
 	AddressQuota int
-	Stored       store.Stored
 	// Tracer makes spans of messages; nil: none are made. It stays the caller's.
 	Tracer *tracing.Tracer
 	// Routes are what is forwarded, Topics what is declared of addresses; none
@@ -126,8 +99,7 @@ type Options struct {
 	Routes []wiring.Route
 	Topics []wiring.Topic
 
-	// Keys keeps keys and checkpoints; what of [kv.Options] belongs to the
-	// gateway's parts is filled in. Without a store there are none.
+	// Keys holds the limits of the key-value service. New fills in its dependencies.
 	Keys kv.Options
 
 	// Limits are the rates and numbers of sessions; what it needs of the
@@ -145,7 +117,7 @@ type Options struct {
 	QueueBytes        int
 	BufferBytes       int64 // of all sessions together; 0 is no limit
 
-	// Workers says who works on which task; nil: there are no tasks.
+	// Workers, if set, replaces the task service as the source of task assignments.
 	Workers session.Workers
 
 	// Reflection serves the gRPC reflection service.
@@ -169,18 +141,15 @@ type Gateway struct {
 	Peers    *rpc.Peers
 	Relay    *rpc.Relay
 	Admin    *admin.Service
-	Audit    *audit.Recorder // nil if nothing is recorded
-	Tasks    *task.Service   // nil without [Options.Tasks]
+	Audit    *audit.Recorder
+	Tasks    *task.Service
 	Limits   *limits.Limiter // nil: nothing is limited
-	// Registry knows what can be started, Orchestration has it started; nil without
-	// [Options.Implementations] and [Options.Tasks].
+	// Registry holds the implementations that Orchestration launches.
 	Registry      *orchestrator.Registry
 	Orchestration *orchestrator.Service
-	// Grants knows who may act for whom; nil without [Options.Grants].
-	Grants *grants.Service
-	KV     *kv.Service // nil: there are no keys
-	// Trust knows API keys and revocations; nil without [Options.Credentials].
-	Trust *trust.Credentials
+	Grants        *grants.Service
+	KV            *kv.Service
+	Trust         *trust.Credentials
 }
 
 // New starts a gateway's parts; it takes connections with [Gateway.Serve].
@@ -201,91 +170,53 @@ func New(o Options) *Gateway {
 	if o.Boot == 0 {
 		o.Boot = router.NewBoot()
 	}
-	if o.Records != nil {
-		g.Audit = audit.New(audit.Options{
-			Store: o.Records, Gateway: o.Name, Origin: o.Boot.String(), Retention: o.AuditRetention, Logger: o.Logger,
-		})
-	}
-	var revocations session.Revocations
-	var operators admin.Verifier = o.Verifier
-	if o.Credentials != nil {
-		g.Trust = trust.Keep(trust.Options{Store: o.Credentials, Feed: o.Feed, Logger: o.Logger, Now: o.Now})
-		o.Verifier, revocations = o.Verifier.WithAPIKeys(g.Trust), g.Trust
-		operators = trust.Operators{Verifier: o.Verifier, Trust: g.Trust}
-	}
+	g.Audit = audit.New(audit.Options{Store: o.Store, Gateway: o.Name, Origin: o.Boot.String(), Retention: o.AuditRetention, Logger: o.Logger})
+	g.Trust = trust.Keep(trust.Options{Store: o.Store, Feed: o.Store, Logger: o.Logger, Now: o.Now})
+	o.Verifier = o.Verifier.WithAPIKeys(g.Trust)
+	operators := trust.Operators{Verifier: o.Verifier, Trust: g.Trust} // before task tokens are added
 	o.Grouped.Grace = cmp.Or(o.Grouped.Grace, o.TaskGrace)
 	g.Router = router.New(router.Options{
-		Driver: o.Driver, Placement: o.Placement, Positions: o.Positions, Members: o.Members, Feed: o.Feed, Rules: o.Rules, MaxRules: o.MaxRules, Logger: o.Logger,
-		Workspaces: o.Workspaces, AutoCreate: o.AutoCreate,
+		Driver: o.Driver, Placement: o.Placement, Positions: o.Store, Members: o.Store, Feed: o.Store, Rules: o.Store, MaxRules: o.MaxRules, Logger: o.Logger,
+		Workspaces: o.Store, AutoCreate: o.AutoCreate,
 		Presence: o.Presence, Boot: o.Boot,
 		MaxPayload: o.MaxPayload, RingBytes: o.RingBytes, Shared: o.Shared, Grouped: o.Grouped, Tracked: o.Tracked, PublishTimeout: o.PublishTimeout,
-		Retention: o.Retention, ByteQuota: o.ByteQuota, AddressQuota: o.AddressQuota, Stored: o.Stored,
+		Retention: o.Retention, ByteQuota: o.ByteQuota, AddressQuota: o.AddressQuota, Stored: o.Store,
 		Tracer: o.Tracer, Routes: o.Routes, Topics: wiring.NewTable(o.Topics), Retry: o.Retry, OnDurable: g.poolMadeDurable,
 	})
 	g.Peers = rpc.NewPeers(o.Presence, o.Logger)
 	g.Router.VoteBy(g.Peers)
 	g.Peers.Handle(router.KindVotes, g.Router.TakeVotes)
 	g.Peers.Handle(router.KindOutcome, g.Router.TellOutcome)
-	var moves where.Moves
-	if o.Records != nil {
-		moves = audit.Moves{Store: o.Records}
+	finder := where.New(g.Router, o.Presence, g.Peers, audit.Moves{Store: o.Store}, nil)
+	g.startGrants(o)
+	o.Keys.Store, o.Keys.Grants, o.Keys.Logger = o.Store, g.Grants, o.Logger
+	o.Keys.Rules, o.Keys.Members, o.Keys.Spaces = g.Router.Rules(), g.Router.Members(), g.Router.Spaces()
+	g.KV = kv.New(o.Keys)
+	g.startTasks(o)
+	if o.Workers == nil {
+		o.Workers = g.Tasks
 	}
-	finder := where.New(g.Router, o.Presence, g.Peers, moves, nil)
-	acting := g.keepGrants(o)
-	if o.Keys.Store != nil {
-		o.Keys.Rules, o.Keys.Members, o.Keys.Spaces, o.Keys.Logger = g.Router.Rules(), g.Router.Members(), g.Router.Spaces(), o.Logger
-		if g.Grants != nil {
-			o.Keys.Grants = g.Grants
-		}
-		g.KV = kv.New(o.Keys)
-	}
-	mailboxes, _ := o.Positions.(store.Mailboxes)
-	tasks, workers := g.keepTasks(o)
-	orchestration := g.keepOrchestration(&o, mailboxes)
+	g.startOrchestration(o)
+	o.Verifier = o.Verifier.WithTaskTokens(g.Orchestration)
 	g.Sessions = session.NewManager(session.Options{
-		Grants: acting, Tasks: tasks, Workers: workers, Orchestration: orchestration,
-		Router: g.Router, Presence: o.Presence, Verifier: o.Verifier, Revocations: revocations, Failures: o.Failures, Limits: g.Limits, Logger: o.Logger, Version: o.Version, Now: o.Now,
+		Grants: g.Grants, Tasks: g.Tasks, Workers: o.Workers, Orchestration: g.Orchestration,
+		Router: g.Router, Presence: o.Presence, Verifier: o.Verifier, Revocations: g.Trust, Failures: o.Failures, Limits: g.Limits, Logger: o.Logger, Version: o.Version, Now: o.Now,
 		AdmissionRate: o.AdmissionRate, InitTimeout: o.InitTimeout, WriteTimeout: o.WriteTimeout, HeartbeatInterval: o.HeartbeatInterval,
 		Keepalive: o.KeepaliveTime + o.KeepaliveTimeout, MaxUnacked: o.MaxUnacked, MaxWindow: o.MaxWindow,
 		QueueBytes: o.QueueBytes, Budget: delivery.NewBudget(o.BufferBytes), Relay: g.relayed(o), Tracer: o.Tracer, Audit: g.Audit, Finder: finder, KV: g.KV,
 	})
-	var implementations admin.Implementations
-	if g.Registry != nil {
-		implementations = g.Registry
-	}
-	var keys admin.Credentials
-	revoked := func(*auth.Credential) error { return nil }
-	if g.Trust != nil {
-		keys, revoked = g.Trust, func(c *auth.Credential) error { return g.Trust.Revoked(c, "") }
-	}
-	var acts admin.Grants
-	if g.Grants != nil {
-		acts = g.Grants
-	}
-	var all admin.Tasks
-	if g.Tasks != nil {
-		all = g.Tasks
-	}
 	g.Admin = admin.New(admin.Options{
-		Grants:    acts,
-		Tasks:     all,
-		Mailboxes: mailboxes, Implementations: implementations,
-		Credentials: keys, Revoked: revoked,
+		Grants: g.Grants, Tasks: g.Tasks, Mailboxes: o.Store, Implementations: g.Registry,
+		Credentials: g.Trust, Revoked: func(c *auth.Credential) error { return g.Trust.Revoked(c, "") },
 		Sessions: g.Sessions, Router: g.Router, Name: o.Name, Peers: g.Peers, Logger: o.Logger, Version: o.Version,
-		Audit: g.Audit, Records: o.Records, Finder: finder, Leases: o.Presence, Rules: g.Router.Rules(), Spaces: g.Router, Members: g.Router.Members(),
+		Audit: g.Audit, Records: o.Store, Finder: finder, Leases: o.Presence, Rules: g.Router.Rules(), Spaces: g.Router, Members: g.Router.Members(),
 		State: o.State, Console: o.Console,
 	})
-	if g.Grants != nil {
-		g.Grants.OnRevoked(g.Sessions.GrantsRevoked)
-	}
-	if g.Trust != nil {
-		g.Trust.OnChange(func() {
-			g.Sessions.Recheck()
-			if g.Grants != nil {
-				g.Grants.Recheck()
-			}
-		})
-	}
+	g.Grants.OnRevoked(g.Sessions.GrantsRevoked)
+	g.Trust.OnChange(func() {
+		g.Sessions.Recheck()
+		g.Grants.Recheck()
+	})
 	g.Server = server.New(server.Options{
 		Sessions: g.Sessions, Logger: o.Logger, KeepaliveTime: o.KeepaliveTime, KeepaliveTimeout: o.KeepaliveTimeout,
 		Reflection: o.Reflection, TLS: o.TLS, Admin: g.Admin,
@@ -345,21 +276,14 @@ func (g *Gateway) Ready(ctx context.Context) error {
 	case <-ctx.Done():
 		return router.ErrUnready
 	}
-	if g.Trust != nil {
+	for _, loaded := range []<-chan struct{}{g.Trust.Known(), g.Grants.Known()} {
 		select {
-		case <-g.Trust.Known():
+		case <-loaded:
 		case <-ctx.Done():
 			return router.ErrUnready
 		}
 	}
-	if g.Grants != nil {
-		select {
-		case <-g.Grants.Known():
-			g.Grants.Recheck()
-		case <-ctx.Done():
-			return router.ErrUnready
-		}
-	}
+	g.Grants.Recheck()
 	tick := time.NewTicker(presencePoll)
 	defer tick.Stop()
 	for {
@@ -403,9 +327,7 @@ func (g *Gateway) Stop(ctx context.Context) error {
 	defer cancelEnds()
 	g.Server.Stop(ends)
 	g.Orchestration.Close()
-	if g.Tasks != nil {
-		g.Tasks.Close()
-	}
+	g.Tasks.Close()
 	g.Peers.Close()
 	g.Relay.Close()
 	closed := g.Sessions.Close(ctx)

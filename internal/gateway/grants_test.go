@@ -177,7 +177,7 @@ func Test17TwoGateways(t *testing.T) {
 		check(t, err)
 		t.Cleanup(func() { _ = s.Close() })
 		return gatewaytest.Start(t, gatewaytest.Shared(t), func(o *gateway.Options) {
-			o.Grants, o.Feed, o.Members, o.Credentials = s, s, s, s
+			o.Store = s
 		})
 	}
 	a, b := start(), start()

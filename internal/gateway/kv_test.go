@@ -160,10 +160,7 @@ func Test15AtomicOnTwoGateways(t *testing.T) {
 	t.Parallel()
 	redis, shared := redistest.Aged(t), gatewaytest.Shared(t)
 	database := onPostgres(t)
-	pg := func(o *gateway.Options) {
-		database(o, nil)
-		o.Keys.Store = o.Workspaces.(store.KV)
-	}
+	pg := func(o *gateway.Options) { database(o, nil) }
 	var gateways [2]*gatewaytest.Gateway
 	var starting sync.WaitGroup
 	for i := range gateways {
@@ -212,7 +209,7 @@ func Test15AtomicOnTwoGateways(t *testing.T) {
 
 // slowKeys is a store whose keys are not answered until it is let go.
 type slowKeys struct {
-	store.KV
+	store.Store
 	begun   chan struct{} // closed when the first waits
 	once    sync.Once
 	release chan struct{}
@@ -234,7 +231,7 @@ func (s *slowKeys) ChangeKV(ctx context.Context, _ store.KVSpace, _ string, _ st
 func Test52SlowKeysHoldUpNothing(t *testing.T) {
 	t.Parallel()
 	slow := &slowKeys{begun: make(chan struct{}), release: make(chan struct{})}
-	g := gatewaytest.Start(t, gatewaytest.Shared(t), func(o *gateway.Options) { slow.KV = o.Keys.Store; o.Keys.Store = slow })
+	g := gatewaytest.Start(t, gatewaytest.Shared(t), func(o *gateway.Options) { slow.Store, o.Store = o.Store, slow })
 	token := g.Token(auth.Claims{Kind: auth.KindAgent, Workspaces: []string{"w"}, Impl: "i", Spec: "*"})
 	a := gatewaytest.MustDial(t, g.Addr, token, gatewaytest.AgentInit("w", "i", "1"))
 	a.Up(kvFrame(kvPut("k", "v")))

@@ -266,7 +266,7 @@ func TestReauthenticateOfAnEngine(t *testing.T) {
 
 // slowMembers hang once they are told to, until the test lets them go on.
 type slowMembers struct {
-	store.Members
+	store.Store
 	hang    chan struct{} // closed: from now on
 	release chan struct{}
 }
@@ -281,7 +281,7 @@ func (s *slowMembers) LearnMembership(ctx context.Context, user string, workspac
 		}
 	default:
 	}
-	return s.Members.LearnMembership(ctx, user, workspaces, until)
+	return s.Store.LearnMembership(ctx, user, workspaces, until)
 }
 
 // A credential that takes its time does not hold up what the client sends, and
@@ -290,7 +290,7 @@ func TestReauthenticateDoesNotStallReceive(t *testing.T) {
 	t.Parallel()
 	slow := &slowMembers{hang: make(chan struct{}), release: make(chan struct{})}
 	g := gatewaytest.Start(t, gatewaytest.Shared(t), func(o *gateway.Options) {
-		slow.Members, o.Members = o.Members, slow
+		slow.Store, o.Store = o.Store, slow
 	})
 	user := gatewaytest.MustDial(t, g.Addr, g.UserToken("u", "w"), gatewaytest.UserInit("u", "1"))
 	close(slow.hang)

@@ -38,7 +38,7 @@ func TestRevocationThroughPostgres(t *testing.T) {
 		return s
 	}
 	start := func(s *postgres.Store) *gatewaytest.Gateway {
-		return gatewaytest.Start(t, gatewaytest.Shared(t), func(o *gateway.Options) { o.Credentials, o.Feed = s, s })
+		return gatewaytest.Start(t, gatewaytest.Shared(t), func(o *gateway.Options) { o.Store = credentialsIn(s, o.Store) })
 	}
 	a, b, late := start(open()), start(open()), open()
 	key := func(name string) string {
@@ -116,7 +116,7 @@ func notReady(t *testing.T, away *postgres.Store) {
 		t.Fatal(err)
 	}
 	gatewaytest.Shared(t)(&o)
-	o.Credentials, o.Feed = away, nil
+	o.Store = credentialsIn(away, o.Store)
 	g := gateway.New(o)
 	if err := g.Join(t.Context()); err != nil {
 		t.Fatal(err)
@@ -134,4 +134,15 @@ func notReady(t *testing.T, away *postgres.Store) {
 	if err := g.Stop(stopping); err != nil {
 		t.Error(err)
 	}
+}
+
+// credentialsIn returns a store with the credentials and the change feed of db, and the other
+// tables of rest.
+func credentialsIn(db, rest store.Store) store.Store {
+	type fallback struct{ store.Store } // the shallower methods below take precedence
+	return struct {
+		fallback
+		trust.Store
+		store.Feed
+	}{fallback{rest}, db, db}
 }

@@ -34,7 +34,7 @@ func onPostgres(t *testing.T) func(*gateway.Options, func() time.Time) {
 			return
 		}
 		t.Cleanup(func() { _ = s.Close() })
-		o.Positions, o.Members, o.Workspaces, o.Rules, o.Feed = s, s, s, s, s
+		o.Store = s
 	}
 }
 
@@ -55,8 +55,7 @@ func Test42DatabaseAway(t *testing.T) {
 	own, operator := open(), open()
 	g := gatewaytest.Start(t, gatewaytest.Shared(t), func(o *gateway.Options) {
 		o.AutoCreate = false
-		o.Positions, o.Members, o.Workspaces, o.Rules, o.Feed = own, own, own, own, own
-		o.Tasks, o.TaskGrace = own, shortGrace
+		o.Store, o.TaskGrace = own, shortGrace
 	})
 	r := &realm{a: g, b: g}
 	for _, name := range []string{"w", "v"} {

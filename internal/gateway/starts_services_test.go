@@ -41,11 +41,9 @@ type site struct {
 	once     sync.Once
 }
 
-type tasksOf = store.Tasks
-
 // slowTasks has starts wait until they may be stored.
 type slowTasks struct {
-	tasksOf
+	store.Store
 	s *site
 }
 
@@ -58,7 +56,7 @@ func (x slowTasks) CreateTask(ctx context.Context, t store.Task) (store.Task, bo
 			return t, false, ctx.Err()
 		}
 	}
-	return x.tasksOf.CreateTask(ctx, t)
+	return x.Store.CreateTask(ctx, t)
 }
 
 func newSite(t *testing.T) *site {
@@ -114,8 +112,7 @@ func (s *site) gateway(t *testing.T, way func(string) string) []gatewaytest.Opti
 		gatewaytest.WithRedis(t, way(s.redis.URL()), func(*redis.Options) {}),
 		func(o *gateway.Options) {
 			o.Driver, o.Placement, o.PublishTimeout = driver, place, 2*time.Second // the broker dies in the end
-			o.Positions, o.Members, o.Workspaces, o.Rules, o.Feed, o.Records = rows, rows, rows, rows, rows, rows
-			o.Implementations, o.Credentials, o.Grants, o.Keys.Store, o.Tasks = rows, rows, rows, rows, slowTasks{rows, s}
+			o.Store = slowTasks{rows, s}
 		},
 	}
 }

@@ -7,31 +7,19 @@ import (
 	"github.com/aether-gateway/gateway/internal/address"
 	"github.com/aether-gateway/gateway/internal/auth"
 	"github.com/aether-gateway/gateway/internal/grants"
-	"github.com/aether-gateway/gateway/internal/session"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task"
 	"github.com/aether-gateway/gateway/internal/wireerr"
 )
 
-// keepTasks makes the tasks of the gateway, and returns them as sessions see
-// them: nil if there are none.
-func (g *Gateway) keepTasks(o Options) (session.Tasks, session.Workers) {
-	if o.Tasks == nil {
-		return nil, o.Workers
-	}
+func (g *Gateway) startTasks(o Options) {
 	g.Tasks = task.New(task.Options{
-		Store: o.Tasks, Router: g.Router, Rules: g.Router.Rules(), Peers: g.Peers, Presence: o.Presence, Audit: g.Audit, Logger: o.Logger, Now: o.Now,
+		Store: o.Store, Router: g.Router, Rules: g.Router.Rules(), Peers: g.Peers, Presence: o.Presence, Audit: g.Audit, Logger: o.Logger, Now: o.Now,
 		Exists:    func(workspace string) bool { _, exists := g.Router.Spaces().Check(workspace); return exists },
 		Accepting: g.accepting,
 		NewToken:  auth.NewTaskToken, Grace: o.TaskGrace, StartDeadline: o.StartDeadline, Retention: o.TaskRetention,
 	})
-	if g.Grants != nil {
-		g.Tasks.Use(nil, taskGrants{g.Grants})
-	}
-	if o.Workers != nil {
-		return g.Tasks, o.Workers
-	}
-	return g.Tasks, g.Tasks
+	g.Tasks.Use(nil, taskGrants{g.Grants})
 }
 
 // accepting reports whether a new session could begin now.

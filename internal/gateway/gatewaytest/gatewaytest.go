@@ -17,7 +17,6 @@ import (
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/store/sqlite"
 	"github.com/aether-gateway/gateway/internal/store/sqlite/sqlitetest"
-	"github.com/aether-gateway/gateway/internal/streams"
 	"github.com/aether-gateway/gateway/internal/streams/embedded"
 	"github.com/aether-gateway/gateway/internal/testtier"
 )
@@ -40,13 +39,6 @@ const Secret = "a-secret-of-tests-that-protects-nothing"
 
 // Option changes how a gateway is started.
 type Option func(*gateway.Options)
-
-// On makes the gateway use a given log and store.
-func On(driver streams.Driver, partitions int, positions router.Store) Option {
-	return func(o *gateway.Options) {
-		o.Driver, o.Placement, o.Positions = driver, streams.Placement{Partitions: partitions}, positions
-	}
-}
 
 // WithRedis makes the gateway one of those that share a Redis. change may
 // change the presence's options; nil leaves them.
@@ -77,15 +69,7 @@ func SharedAt(tb testing.TB, now func() time.Time) Option {
 	var shared gateway.Options
 	tb.Cleanup(openEmbedded(tb, tb.TempDir(), now, &shared))
 	return func(o *gateway.Options) {
-		o.Driver, o.Placement = shared.Driver, shared.Placement
-		o.Positions, o.Members, o.Feed, o.Rules = shared.Positions, shared.Members, shared.Feed, shared.Rules
-		o.Records = shared.Records
-		o.Implementations = shared.Implementations
-		o.Workspaces = shared.Workspaces
-		o.Credentials = shared.Credentials
-		o.Grants = shared.Grants
-		o.Keys.Store = shared.Keys.Store
-		o.Tasks = shared.Tasks
+		o.Driver, o.Placement, o.Store = shared.Driver, shared.Placement, shared.Store
 	}
 }
 
@@ -131,7 +115,7 @@ func StartIn(tb testing.TB, dir string, options ...Option) *Gateway {
 	if o.Driver == nil {
 		closeData = openEmbedded(tb, dir, time.Now, &o)
 	}
-	g := &Gateway{Gateway: gateway.New(o), Members: o.Members, tb: tb, key: key}
+	g := &Gateway{Gateway: gateway.New(o), Members: o.Store, tb: tb, key: key}
 	l, err := net.Listen("tcp", "127.0.0.1:0")
 	check(tb, err)
 	g.Addr = l.Addr().String()
@@ -164,24 +148,17 @@ func StartIn(tb testing.TB, dir string, options ...Option) *Gateway {
 func openEmbedded(tb testing.TB, dir string, now func() time.Time, o *gateway.Options) (closeData func()) {
 	tb.Helper()
 	file := sqlitetest.Open(tb, filepath.Join(dir, "aether.db"))
-	positions, err := sqlite.Open(context.Background(), file, sqlite.Options{Now: now})
+	db, err := sqlite.Open(context.Background(), file, sqlite.Options{Now: now})
 	check(tb, err)
 	if o.Placement.Partitions == 0 {
 		o.Placement.Partitions = 2
 	}
 	driver, err := embedded.Open(file, embedded.Options{Partitions: o.Placement.Count(), Extra: 1})
 	check(tb, err)
-	o.Driver, o.Positions, o.Members, o.Feed, o.Rules = driver, positions, positions, positions, positions
-	o.Records = positions
-	o.Implementations = positions
-	o.Workspaces = positions
-	o.Credentials = positions
-	o.Grants = positions
-	o.Keys.Store = positions
-	o.Tasks = positions
+	o.Driver, o.Store = driver, db
 	return func() {
 		_ = driver.Close()
-		_ = positions.Close()
+		_ = db.Close()
 		_ = file.Close()
 	}
 }
