@@ -14,7 +14,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/address"
 	"github.com/aether-gateway/gateway/internal/auth"
 	"github.com/aether-gateway/gateway/internal/policy"
-	"github.com/aether-gateway/gateway/internal/router"
+	"github.com/aether-gateway/gateway/internal/workspace"
 )
 
 // Where it is known from in which workspace somebody is.
@@ -60,8 +60,8 @@ func (s *Service) ExplainSend(ctx context.Context, r *adminv1.ExplainSendRequest
 		response.Allowed, response.Reason = false, out
 		response.AllowedWithoutRules, response.ReasonWithoutRules = false, out
 	}
-	if ws := cmp.Or(a.Workspace(), p.Workspace); ws != "" && !s.o.Spaces.WorkspaceExists(ws) {
-		none := router.NoWorkspace(ws)
+	if ws := cmp.Or(a.Workspace(), p.Workspace); ws != "" && !s.o.Spaces.Exists(ws) {
+		none := workspace.NotFoundText(ws)
 		response.Allowed, response.Reason = false, none
 		response.AllowedWithoutRules, response.ReasonWithoutRules = false, none
 	}

@@ -103,7 +103,7 @@ func (s *Service) CreateKey(ctx context.Context, r *adminv1.CreateKeyRequest) (*
 // missing warns of workspaces that do not exist. A key for one is no mistake:
 // it may be made before the workspace is.
 func (s *Service) missing(ctx context.Context, named []string) (warnings []string) {
-	all, err := s.o.Spaces.Workspaces(ctx)
+	all, err := s.o.Spaces.List(ctx)
 	if err != nil {
 		return nil // what is not known is not warned of
 	}

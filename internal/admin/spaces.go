@@ -15,19 +15,19 @@ import (
 	adminv1 "github.com/aether-gateway/gateway/gen/aether/admin/v1"
 	"github.com/aether-gateway/gateway/internal/address"
 	"github.com/aether-gateway/gateway/internal/audit"
-	"github.com/aether-gateway/gateway/internal/router"
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/workspace"
 )
 
 // Spaces are the workspaces and who is in them: a [router.Router].
 type Spaces interface {
-	CreateWorkspace(ctx context.Context, name, by string) (w store.Workspace, created bool, err error)
-	DeleteWorkspace(ctx context.Context, name string) error
-	Workspaces(ctx context.Context) ([]store.Workspace, error)
-	// WorkspaceExists reports whether one exists, or does as soon as it is named.
-	WorkspaceExists(name string) bool
-	RuleMember(ctx context.Context, workspace, user string, ruling store.Ruling) error
-	MembersIn(ctx context.Context, workspace, after string, limit int) ([]store.Membership, error)
+	Create(ctx context.Context, name, by string) (w store.Workspace, created bool, err error)
+	Delete(ctx context.Context, name string) error
+	List(ctx context.Context) ([]store.Workspace, error)
+	// Exists reports whether a workspace exists, or would be created on first use.
+	Exists(name string) bool
+	SetOverride(ctx context.Context, workspace, user string, override store.Ruling) error
+	ListMembers(ctx context.Context, workspace, after string, limit int) ([]store.Membership, error)
 }
 
 func workspaceOf(w store.Workspace) *adminv1.Workspace {
@@ -47,7 +47,7 @@ func (s *Service) CreateWorkspace(ctx context.Context, r *adminv1.CreateWorkspac
 	if err := cmp.Or(checkName(r.GetName()), plain("the workspace", r.GetName())); err != nil {
 		return nil, err
 	}
-	w, created, err := s.o.Spaces.CreateWorkspace(ctx, r.GetName(), operatorOf(ctx).Name)
+	w, created, err := s.o.Spaces.Create(ctx, r.GetName(), operatorOf(ctx).Name)
 	if err != nil {
 		err = s.spaceError("create the workspace", err)
 	}
@@ -60,7 +60,7 @@ func (s *Service) CreateWorkspace(ctx context.Context, r *adminv1.CreateWorkspac
 
 // ListWorkspaces implements the service.
 func (s *Service) ListWorkspaces(ctx context.Context, r *adminv1.ListWorkspacesRequest) (*adminv1.ListWorkspacesResponse, error) {
-	all, err := s.o.Spaces.Workspaces(ctx)
+	all, err := s.o.Spaces.List(ctx)
 	if err != nil {
 		return nil, s.spaceError("list the workspaces", err)
 	}
@@ -83,7 +83,7 @@ func (s *Service) DeleteWorkspace(ctx context.Context, r *adminv1.DeleteWorkspac
 	if err := checkName(r.GetName()); err != nil {
 		return nil, err
 	}
-	err := s.o.Spaces.DeleteWorkspace(ctx, r.GetName())
+	err := s.o.Spaces.Delete(ctx, r.GetName())
 	if err != nil {
 		err = s.spaceError("delete the workspace", err)
 	}
@@ -101,7 +101,7 @@ func (s *Service) ListMembers(ctx context.Context, r *adminv1.ListMembersRequest
 		return nil, err
 	}
 	n := pageSize(r.GetPageSize())
-	list, err := s.o.Spaces.MembersIn(ctx, r.GetWorkspace(), r.GetPageToken(), n+1)
+	list, err := s.o.Spaces.ListMembers(ctx, r.GetWorkspace(), r.GetPageToken(), n+1)
 	if err != nil {
 		return nil, s.spaceError("list the members", err)
 	}
@@ -142,7 +142,7 @@ func (s *Service) RuleMember(ctx context.Context, r *adminv1.RuleMemberRequest) 
 		}
 	}
 	was := s.o.Members.InWorkspace(r.GetUser(), r.GetWorkspace())
-	err := s.o.Spaces.RuleMember(ctx, r.GetWorkspace(), r.GetUser(), ruling)
+	err := s.o.Spaces.SetOverride(ctx, r.GetWorkspace(), r.GetUser(), ruling)
 	if err != nil {
 		err = s.spaceError("record the membership override", err)
 	}
@@ -163,11 +163,11 @@ func (s *Service) spaceError(what string, err error) error {
 			st = with
 		}
 		return st.Err()
-	case errors.Is(err, router.ErrNoWorkspace):
+	case errors.Is(err, workspace.ErrNotFound):
 		return status.Error(codes.NotFound, "there is no such workspace; `gateway workspace create` creates one")
-	case errors.Is(err, router.ErrNoMember):
+	case errors.Is(err, workspace.ErrNoMember):
 		return status.Error(codes.NotFound, "the user is unknown in this workspace: there is no override to clear")
-	case errors.Is(err, router.ErrNotKept):
+	case errors.Is(err, workspace.ErrNoStore):
 		return status.Error(codes.FailedPrecondition, "this gateway does not store workspaces")
 	}
 	return s.storeAway(what, err)

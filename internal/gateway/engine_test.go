@@ -32,7 +32,7 @@ func Test6EventsOfLaterWorkspaces(t *testing.T) {
 	g := gatewaytest.Start(t, func(o *gateway.Options) { o.AutoCreate = false })
 	create := func(name string) {
 		t.Helper()
-		if _, _, err := g.Router.CreateWorkspace(context.Background(), name, "test"); err != nil {
+		if _, _, err := g.Router.Workspaces().Create(context.Background(), name, "test"); err != nil {
 			t.Fatal(err)
 		}
 	}

@@ -190,7 +190,7 @@ func New(o Options) *Gateway {
 	finder := where.New(g.Router, o.Presence, g.Peers, audit.Moves{Store: o.Store}, nil)
 	g.startGrants(o)
 	o.Keys.Store, o.Keys.Grants, o.Keys.Logger = o.Store, g.Grants, o.Logger
-	o.Keys.Rules, o.Keys.Members, o.Keys.Spaces = g.Router.Rules(), g.Router.Members(), g.Router.Spaces()
+	o.Keys.Rules, o.Keys.Members, o.Keys.Spaces = g.Router.Rules(), g.Router.Members(), g.Router.Workspaces()
 	g.KV = kv.New(o.Keys)
 	g.startTasks(o)
 	if o.Workers == nil {
@@ -209,7 +209,7 @@ func New(o Options) *Gateway {
 		Grants: g.Grants, Tasks: g.Tasks, Mailboxes: o.Store, Implementations: g.Registry,
 		Credentials: g.Trust, Revoked: func(c *auth.Credential) error { return g.Trust.Revoked(c, "") },
 		Sessions: g.Sessions, Router: g.Router, Name: o.Name, Peers: g.Peers, Logger: o.Logger, Version: o.Version,
-		Audit: g.Audit, Records: o.Store, Finder: finder, Leases: o.Presence, Rules: g.Router.Rules(), Spaces: g.Router, Members: g.Router.Members(),
+		Audit: g.Audit, Records: o.Store, Finder: finder, Leases: o.Presence, Rules: g.Router.Rules(), Spaces: g.Router.Workspaces(), Members: g.Router.Members(),
 		State: o.State, Console: o.Console,
 	})
 	g.Grants.OnRevoked(g.Sessions.GrantsRevoked)

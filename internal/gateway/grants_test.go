@@ -154,7 +154,7 @@ func Test17ActingOnBehalf(t *testing.T) {
 	}
 	// A grant does not outlast what its subject may: out of the workspace, out of
 	// the grant.
-	check(t, g.Router.RuleMember(context.Background(), "w", "u", store.RuledOut))
+	check(t, g.Router.Workspaces().SetOverride(context.Background(), "w", "u", store.RuledOut))
 	until(t, "the removal of the user", func() bool {
 		return answers(agent.Peer, under(grant.GetGrantId(), "ag::w::echo::2", "late")) == "ERR_GRANT_INVALID"
 	})

@@ -79,9 +79,9 @@ func Test42DatabaseAway(t *testing.T) {
 	talks("while it hangs")
 	work.refused(t)
 	began := time.Now()
-	_, _, create := g.Router.CreateWorkspace(ctx, "x", "test")
+	_, _, create := g.Router.Workspaces().Create(ctx, "x", "test")
 	for what, err := range map[string]error{
-		"create": create, "delete": g.Router.DeleteWorkspace(ctx, "v"), "rule": g.Router.RuleMember(ctx, "v", "u", store.RuledIn),
+		"create": create, "delete": g.Router.Workspaces().Delete(ctx, "v"), "rule": g.Router.Workspaces().SetOverride(ctx, "v", "u", store.RuledIn),
 	} {
 		if !errors.Is(err, context.DeadlineExceeded) {
 			t.Errorf("%s: %v", what, err)
@@ -98,7 +98,7 @@ func Test42DatabaseAway(t *testing.T) {
 
 	// What failed was not done, or wholly: it can be repeated.
 	eventually(t, "the database answers", func() bool { return own.Ping(ctx) == nil })
-	if _, _, err := g.Router.CreateWorkspace(ctx, "x", "test"); err != nil {
+	if _, _, err := g.Router.Workspaces().Create(ctx, "x", "test"); err != nil {
 		t.Errorf("create again: %v", err)
 	}
 	talks("again")

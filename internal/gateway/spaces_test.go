@@ -60,11 +60,11 @@ func realmOn(t *testing.T, store func(*gateway.Options, func() time.Time), works
 // create creates a workspace on one gateway and waits for the other.
 func (r *realm) create(t *testing.T, name string) {
 	t.Helper()
-	if _, created, err := r.a.Router.CreateWorkspace(context.Background(), name, "test"); err != nil || !created {
+	if _, created, err := r.a.Router.Workspaces().Create(context.Background(), name, "test"); err != nil || !created {
 		t.Fatalf("workspace %q was not created: %v", name, err)
 	}
 	eventually(t, "the other gateway knows of "+name, func() bool {
-		_, exists := r.b.Router.Spaces().Check(name)
+		_, exists := r.b.Router.Workspaces().Check(name)
 		return exists
 	})
 }
@@ -192,7 +192,7 @@ func removeMember(t *testing.T, r *realm) {
 	})
 
 	began := time.Now()
-	check(t, r.a.Router.RuleMember(ctx, "w", "u", store.RuledOut))
+	check(t, r.a.Router.Workspaces().SetOverride(ctx, "w", "u", store.RuledOut))
 	ended(t, here, "MEMBERSHIP_REVOKED")
 	ended(t, there, "MEMBERSHIP_REVOKED")
 	if took := time.Since(began); took > testtier.Limit(2*time.Second) {
@@ -230,7 +230,7 @@ func removeMember(t *testing.T, r *realm) {
 		}
 	}
 	// Until it is ruled otherwise.
-	check(t, r.b.Router.RuleMember(ctx, "w", "u", store.Unruled))
+	check(t, r.b.Router.Workspaces().SetOverride(ctx, "w", "u", store.Unruled))
 	eventually(t, "the user is a member again", func() bool {
 		_, err := r.user(t, r.a, "1", "w", "v")
 		return err == nil
@@ -267,7 +267,7 @@ func deleteWorkspace(t *testing.T, r *realm) {
 	}
 
 	began := time.Now()
-	check(t, r.b.Router.DeleteWorkspace(ctx, "w"))
+	check(t, r.b.Router.Workspaces().Delete(ctx, "w"))
 	for _, peer := range []*gatewaytest.Peer{here, there, user} {
 		ended(t, peer, "WORKSPACE_DELETED")
 	}
@@ -285,14 +285,14 @@ func deleteWorkspace(t *testing.T, r *realm) {
 			t.Errorf("an agent connects again: %v", err)
 		}
 	}
-	if _, _, err := r.a.Router.CreateWorkspace(ctx, "w", "test"); err == nil {
+	if _, _, err := r.a.Router.Workspaces().Create(ctx, "w", "test"); err == nil {
 		t.Error("the name did not rest")
 	}
 
 	r.later.Add(int64(store.WorkspaceRest))
 	r.create(t, "w")
 	eventually(t, "the first gateway knows of the new era", func() bool {
-		era, exists := r.a.Router.Spaces().Check("w")
+		era, exists := r.a.Router.Workspaces().Check("w")
 		return exists && era == 1
 	})
 	if code := answers(service, send("ag::w::echo::3", "new", "new")); code != "" {
@@ -339,10 +339,10 @@ func TestRecreatedWorkspaceForgetsMessageIDs(t *testing.T) {
 	}
 	stores("reused")
 	stores("old")
-	check(t, r.a.Router.DeleteWorkspace(t.Context(), "w"))
+	check(t, r.a.Router.Workspaces().Delete(t.Context(), "w"))
 	r.later.Add(int64(store.WorkspaceRest))
 	r.create(t, "w")
-	eventually(t, "the other gateway knows the new workspace", func() bool { era, _ := r.b.Router.Spaces().Check("w"); return era == 1 })
+	eventually(t, "the other gateway knows the new workspace", func() bool { era, _ := r.b.Router.Workspaces().Check("w"); return era == 1 })
 
 	stores("reused")
 	stores("last")

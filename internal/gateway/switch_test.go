@@ -335,7 +335,7 @@ func (r *realm) rulings(t *testing.T) {
 	if code := switched(t, user, "v", nil); code != "" {
 		t.Fatal(code)
 	}
-	if err := r.b.Router.DeleteWorkspace(context.Background(), "v"); err != nil {
+	if err := r.b.Router.Workspaces().Delete(context.Background(), "v"); err != nil {
 		t.Fatal(err)
 	}
 	ended(t, user, "WORKSPACE_DELETED")

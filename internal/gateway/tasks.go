@@ -15,7 +15,7 @@ import (
 func (g *Gateway) startTasks(o Options) {
 	g.Tasks = task.New(task.Options{
 		Store: o.Store, Router: g.Router, Rules: g.Router.Rules(), Peers: g.Peers, Presence: o.Presence, Audit: g.Audit, Logger: o.Logger, Now: o.Now,
-		Exists:    func(workspace string) bool { _, exists := g.Router.Spaces().Check(workspace); return exists },
+		Exists:    g.Router.Workspaces().Exists,
 		Accepting: g.accepting,
 		NewToken:  auth.NewTaskToken, Grace: o.TaskGrace, StartDeadline: o.StartDeadline, Retention: o.TaskRetention,
 	})

@@ -73,7 +73,7 @@ func (r *Router) LargestBacklogs(ctx context.Context, n int) ([]Backlog, error) 
 	var list []Backlog
 	var exclusive []address.Address
 	for _, key := range keys {
-		if !isPool(key) {
+		if !address.IsPool(key) {
 			if a, err := address.Parse(key); err == nil {
 				exclusive = append(exclusive, a)
 			}

@@ -3,7 +3,6 @@ package router
 import (
 	"context"
 	"fmt"
-	"strings"
 
 	"github.com/aether-gateway/gateway/internal/backlog"
 	"github.com/aether-gateway/gateway/internal/store"
@@ -81,5 +80,3 @@ func (s *Subscription) locate(ctx context.Context, in *inbox) error {
 	in.SetSaved(at)
 	return nil
 }
-
-func isEvent(address string) bool { return strings.HasPrefix(address, eventPrefix) }

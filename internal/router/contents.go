@@ -4,6 +4,7 @@ import (
 	"hash/maphash"
 	"sync/atomic"
 
+	"github.com/aether-gateway/gateway/internal/address"
 	"github.com/aether-gateway/gateway/internal/envelope"
 	"github.com/aether-gateway/gateway/internal/streams"
 )
@@ -92,6 +93,6 @@ func (r *past) skip(at int64, address uint64) (upTo int64) {
 
 // skims returns the hash of the one address that a reading is of; ok is false if
 // there are several.
-func (in *inbox) skims() (address uint64, ok bool) {
-	return in.hash, in.topic != anyEvent
+func (in *inbox) skims() (hash uint64, ok bool) {
+	return in.hash, in.topic != address.AllEvents
 }

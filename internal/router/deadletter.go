@@ -10,6 +10,7 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/delay"
 	"github.com/aether-gateway/gateway/internal/envelope"
 	"github.com/aether-gateway/gateway/internal/retry"
 	"github.com/aether-gateway/gateway/internal/store"
@@ -51,7 +52,7 @@ const replayed = "replayed"
 type deadLetters struct {
 	r         *Router
 	partition int // -1: there is none
-	later     *delayQueue
+	later     *delay.Queue
 	open      func() *streams.Writer[deadItem]
 
 	turn chan struct{} // held by whom operators let work on dead letters
@@ -67,7 +68,7 @@ type deadLetters struct {
 type deadItem struct{ settled func(streams.Outcome) }
 
 func newDeadLetters(r *Router, o Options, name string) *deadLetters {
-	d := &deadLetters{r: r, partition: -1, later: newDelayQueue(r), turn: make(chan struct{}, 1)}
+	d := &deadLetters{r: r, partition: -1, later: delay.NewQueue(r.spawn), turn: make(chan struct{}, 1)}
 	if n := o.Placement.Count(); o.Driver.Partitions() > n {
 		d.partition = n
 	}
@@ -159,14 +160,14 @@ func (l *letter) of(raw []byte, now time.Time) (*aetherv1.MessageEnvelope, error
 // then, and not before, it counts as done (delivery rule S8). It tries as long
 // as the queue is open. Without a dead-letter log, and for a message that the
 // log does not have any more, it names it and is done.
-func (d *deadLetters) bury(l letter, b *delayQueue, done func()) {
+func (d *deadLetters) bury(l letter, b *delay.Queue, done func()) {
 	failures := 0
 	var try func() time.Duration
 	try = func() time.Duration {
 		v, err := d.r.fetch(l.p, streams.Position(l.position))
 		if err != nil && !errors.Is(err, errGone) {
 			failures++
-			return backoffAfter(failures)
+			return delay.Backoff(failures)
 		}
 		var e *aetherv1.MessageEnvelope
 		if err == nil && d.partition >= 0 {
@@ -184,7 +185,7 @@ func (d *deadLetters) bury(l letter, b *delayQueue, done func()) {
 				d.name(&l, &v)
 				done()
 			case streams.NotStored:
-				b.add(backoffAfter(failures), try)
+				b.Add(delay.Backoff(failures), try)
 			case streams.Unknown: // it will be stored, or this gateway ends before
 			}
 		})
@@ -195,11 +196,11 @@ func (d *deadLetters) bury(l letter, b *delayQueue, done func()) {
 		}
 		if err != nil {
 			failures++
-			return backoffAfter(failures)
+			return delay.Backoff(failures)
 		}
 		return 0
 	}
-	b.add(0, try)
+	b.Add(0, try)
 }
 
 // name logs which message was given up. Whoever tracks it has nobody more to wait
@@ -216,7 +217,7 @@ func (d *deadLetters) name(l *letter, v *envelope.View) {
 
 // giveUp dead-letters a message on a queue, and calls done when the dead-letter log has
 // it.
-func (r *Router) giveUp(l letter, b *delayQueue, done func()) {
+func (r *Router) giveUp(l letter, b *delay.Queue, done func()) {
 	r.stats.GivenUp.Add(1)
 	r.dead.bury(l, b, done)
 }

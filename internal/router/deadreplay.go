@@ -78,7 +78,7 @@ func (r *Router) mayReplay(m *aetherv1.MessageEnvelope) *wireerr.Error {
 	if err != nil {
 		return wireerr.New(wireerr.InvalidTopic, "%v", err)
 	}
-	era, name, exists := r.spaces.stamp(to, m.GetWorkspace())
+	era, name, exists := r.workspaces.Stamp(to, m.GetWorkspace())
 	if !exists || name != "" && era != m.GetWorkspaceEra() {
 		return wireerr.New(wireerr.NotFound, "workspace %q has been deleted; the message can only be purged", name)
 	}

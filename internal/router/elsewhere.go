@@ -7,6 +7,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/aether-gateway/gateway/internal/delay"
 	"github.com/aether-gateway/gateway/internal/delivery/tracker"
 	"github.com/aether-gateway/gateway/internal/streams"
 	"github.com/aether-gateway/gateway/internal/wireerr"
@@ -53,7 +54,7 @@ func (p *partition) repeatedElsewhere(s *Sender, position int64, a answer, t *tr
 func (p *partition) inquire(ctx context.Context, s *Sender, position int64, a answer, until time.Time) {
 	r := p.r
 	v, err := r.fetch(p, streams.Position(position))
-	for failures := 1; err != nil && !errors.Is(err, errGone) && r.now().Before(until) && wait(ctx, backoffAfter(failures)); failures++ {
+	for failures := 1; err != nil && !errors.Is(err, errGone) && r.now().Before(until) && delay.Sleep(ctx, delay.Backoff(failures)); failures++ {
 		v, err = r.fetch(p, streams.Position(position))
 	}
 	if err == nil && v.Tracking == 0 {
@@ -89,7 +90,7 @@ func (r *Router) outcomeAt(ctx context.Context, origin uint64, key pollKey, unti
 				return o
 			}
 		}
-		if !r.now().Before(until) || !wait(ctx, elsewhereRetry) {
+		if !r.now().Before(until) || !delay.Sleep(ctx, elsewhereRetry) {
 			return tracker.Outcome{State: tracker.TimedOut}
 		}
 	}

@@ -7,6 +7,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/aether-gateway/gateway/internal/delay"
 	"github.com/aether-gateway/gateway/internal/envelope"
 	"github.com/aether-gateway/gateway/internal/presence"
 	"github.com/aether-gateway/gateway/internal/streams"
@@ -287,7 +288,7 @@ func (fd *feed) forward(ctx context.Context, list []forwarding) bool {
 				fd.refused(&list[i], string(err.Code), err.Message)
 			}
 		}
-		if list = again; len(list) > 0 && !wait(ctx, pause) {
+		if list = again; len(list) > 0 && !delay.Sleep(ctx, pause) {
 			return false
 		}
 	}

@@ -3,10 +3,10 @@ package router
 import (
 	"context"
 	"errors"
-	"math/rand/v2"
 	"time"
 	"weak"
 
+	"github.com/aether-gateway/gateway/internal/address"
 	"github.com/aether-gateway/gateway/internal/envelope"
 	"github.com/aether-gateway/gateway/internal/streams"
 )
@@ -27,22 +27,6 @@ func (p *partition) neverStored(in *inbox, id uint64) bool {
 	return in.NeverStored(id, p.seen)
 }
 
-func wait(ctx context.Context, d time.Duration) bool {
-	t := time.NewTimer(d)
-	defer t.Stop()
-	select {
-	case <-t.C:
-		return true
-	case <-ctx.Done():
-		return false
-	}
-}
-
-func backoffAfter(failures int) time.Duration {
-	d := min(50*time.Millisecond<<min(failures, 6), 2*time.Second)
-	return d/2 + rand.N(d/2)
-}
-
 // fetch reads a single message again.
 func (r *Router) fetch(p *partition, position streams.Position) (envelope.View, error) {
 	f := fetcher{p: p}
@@ -58,11 +42,11 @@ type fetcher struct {
 	readAt time.Time
 }
 
-// fetch is read for the messages of one address, or of [anyEvent]. A message of another
+// fetch is read for the messages of one address, or of [address.AllEvents]. A message of another
 // address at the position means that the log was recreated.
-func (f *fetcher) fetch(address string, position streams.Position) (envelope.View, error) {
+func (f *fetcher) fetch(topic string, position streams.Position) (envelope.View, error) {
 	v, err := f.read(position)
-	if err == nil && string(v.Topic) != address && (address != anyEvent || !isEvent(string(v.Topic))) {
+	if err == nil && string(v.Topic) != topic && (topic != address.AllEvents || !address.IsEvent(string(v.Topic))) {
 		return envelope.View{}, errGone
 	}
 	return v, err

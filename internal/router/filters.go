@@ -158,7 +158,7 @@ func (f *Filters) of(topic string) *subject.Filter {
 	if f == nil {
 		return nil
 	}
-	if topic == anyEvent {
+	if topic == address.AllEvents {
 		return f.kinds[address.PrefixEvent].filter
 	}
 	a, err := address.Parse(topic)

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/aether-gateway/gateway/internal/acl"
+	"github.com/aether-gateway/gateway/internal/delay"
 	"github.com/aether-gateway/gateway/internal/presence"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/streams"
@@ -85,7 +86,7 @@ func (f *forwarder) run(ctx context.Context) {
 		if err != nil && ctx.Err() == nil && !errors.Is(err, presence.ErrHeld) {
 			f.r.log.Warn("forwarding interrupted; resuming from the last position", "error", err)
 		}
-		if !wait(ctx, claimEvery) {
+		if !delay.Sleep(ctx, claimEvery) {
 			return
 		}
 	}

@@ -13,6 +13,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/envelope"
 	"github.com/aether-gateway/gateway/internal/wireerr"
 	"github.com/aether-gateway/gateway/internal/wiring"
+	"github.com/aether-gateway/gateway/internal/workspace"
 )
 
 // Metadata of a forwarded message: who sent it first, how often it was forwarded,
@@ -185,9 +186,9 @@ func (r *Router) forwarded(route *wiring.Route, owner *acl.Principal, v *envelop
 	if err := r.checkQuota(e.Workspace); err != nil {
 		return nil, false, err
 	}
-	era, name, exists := r.spaces.stamp(route.To, e.Workspace)
+	era, name, exists := r.workspaces.Stamp(route.To, e.Workspace)
 	if !exists {
-		return nil, false, wireerr.New(wireerr.NotFound, "%s", NoWorkspace(name))
+		return nil, false, wireerr.New(wireerr.NotFound, "%s", workspace.NotFoundText(name))
 	}
 	e.Era = era
 	r.limitAge(route.To, e)
@@ -196,7 +197,7 @@ func (r *Router) forwarded(route *wiring.Route, owner *acl.Principal, v *envelop
 
 // forgotten reports whether a message is of a workspace that was deleted since.
 func (r *Router) forgotten(v *envelope.View) bool {
-	return len(v.Workspace) > 0 && r.spaces.over(v.Workspace, v.Era)
+	return len(v.Workspace) > 0 && r.workspaces.Deleted(v.Workspace, v.Era)
 }
 
 // refusalLog tells of refusals, of each route and reason at most once a minute.

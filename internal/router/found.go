@@ -79,7 +79,7 @@ func (p *partition) findIn(e streams.Entry, id string, list []Found) []Found {
 func containsID(data []byte, id string) bool { return bytes.Contains(data, []byte(id)) }
 
 func (p *partition) found(v *envelope.View, position int64) Found {
-	void := p.r.voidAt(string(v.Topic))
+	void := p.r.workspaces.Obsolete(string(v.Topic))
 	return Found{
 		Void:      void != nil && void(v),
 		MessageID: string(v.MessageID), Source: string(v.Source), Topic: string(v.Topic), Workspace: string(v.Workspace),
@@ -203,7 +203,7 @@ func isOpen(in *delivery.Inbox, position uint64) (open bool, attempts uint32) {
 // that of an engine for all workspaces counts too.
 func (r *Router) CommittedUpTo(ctx context.Context, a address.Address) (position uint64, ok bool, err error) {
 	key := a.String()
-	if position, ok, err = r.positions.Position(ctx, key, key); err != nil || !isEvent(key) {
+	if position, ok, err = r.positions.Position(ctx, key, key); err != nil || !address.IsEvent(key) {
 		return position, ok, err
 	}
 	key = anyEventKey(r.placement.Of(key))

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"context"
 
+	"github.com/aether-gateway/gateway/internal/address"
 	"github.com/aether-gateway/gateway/internal/delivery"
 	"github.com/aether-gateway/gateway/internal/envelope"
 	"github.com/aether-gateway/gateway/internal/pool"
@@ -76,7 +77,7 @@ var _ reading = (*inbox)(nil)
 func (in *inbox) at() int64 { return in.At() }
 
 func (in *inbox) wants(topic []byte) bool {
-	if in.topic == anyEvent {
+	if in.topic == address.AllEvents {
 		return bytes.HasPrefix(topic, eventPrefixBytes)
 	}
 	return string(topic) == in.topic

@@ -23,7 +23,7 @@ func (p *partition) openIndex() {
 		Driver: r.driver, Partition: p.id, Store: r.positions, AllEvents: anyEventKey(p.id), End: p.end,
 		Segments: &r.stats.Segments, Failures: &r.stats.IndexFailures, Now: r.now, Logger: r.log,
 		Owns: func(key string) bool {
-			return key == anyEventKey(p.id) || !strings.HasPrefix(key, anyEvent) && isMailbox(key) && r.partitionOf(key) == p
+			return key == anyEventKey(p.id) || !strings.HasPrefix(key, address.AllEvents) && isMailbox(key) && r.partitionOf(key) == p
 		},
 		Duplicates: func() func(*envelope.View, int64) bool {
 			var seen window
@@ -129,7 +129,7 @@ func (r *Router) deletedAt(key string) func(backlog.Message) bool {
 		return func(backlog.Message) bool { return false }
 	}
 	workspace := []byte(a.Workspace())
-	return func(m backlog.Message) bool { return r.spaces.over(workspace, m.Era) }
+	return func(m backlog.Message) bool { return r.workspaces.Deleted(workspace, m.Era) }
 }
 
 // reportGap notifies the session of the partition's gap, once, if that may have held messages

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/aether-gateway/gateway/internal/address"
 	"github.com/aether-gateway/gateway/internal/store"
 )
 
@@ -80,7 +81,7 @@ func (m *memoryStore) ResetIndex(_ context.Context, mark store.IndexMark, owns f
 			if s.First <= valid && s.Last > valid {
 				m.widen(s.Address, store.Range{First: s.First, Last: valid})
 			}
-			if _, known := m.rows[s.Address]; s.Last > valid && !known && !isPool(s.Address) {
+			if _, known := m.rows[s.Address]; s.Last > valid && !known && !address.IsPool(s.Address) {
 				m.rows[s.Address] = store.Commit{Identity: s.Address, Address: s.Address}
 			}
 			return s.Last > valid

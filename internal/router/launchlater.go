@@ -5,6 +5,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/aether-gateway/gateway/internal/delay"
 	"github.com/aether-gateway/gateway/internal/store"
 )
 
@@ -18,7 +19,7 @@ const (
 
 // laterLaunches are the offline addresses whose backlog is only delayed retries.
 type laterLaunches struct {
-	timers *delayQueue
+	timers *delay.Queue
 
 	mu  sync.Mutex
 	due map[string]time.Time
@@ -43,11 +44,11 @@ func (r *Router) launchLater(address string, due time.Time) {
 	l := &r.laterLaunches
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	if earlier, found := l.due[address]; found && !due.Before(earlier) || l.timers.size() >= maxLaterLaunches {
+	if earlier, found := l.due[address]; found && !due.Before(earlier) || l.timers.Len() >= maxLaterLaunches {
 		return
 	}
 	l.due[address] = due
-	l.timers.add(time.Until(due), func() time.Duration {
+	l.timers.Add(time.Until(due), func() time.Duration {
 		l.mu.Lock()
 		delete(l.due, address)
 		l.mu.Unlock()

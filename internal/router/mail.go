@@ -71,7 +71,7 @@ func (r *Router) unread(ctx context.Context, a address.Address, m Mail, show vis
 	key := []byte(a.String())
 	p := r.parts[r.placement.Of(a.String())]
 	p.awaitOwn(ctx)
-	void, ended := r.voidAt(a.String()), false
+	void, ended := r.workspaces.Obsolete(a.String()), false
 	wanted := func(v *envelope.View, position int64) bool {
 		if !bytes.Equal(v.Topic, key) || p.copies.of(position).again || v.Expired(r.nowMS()) || void != nil && void(v) {
 			return true

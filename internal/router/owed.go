@@ -6,6 +6,7 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/address"
 	"github.com/aether-gateway/gateway/internal/delivery/tracker"
 )
 
@@ -26,7 +27,7 @@ func (s *Sender) conclude(t told) {
 	frame, err := proto.Marshal(&aetherv1.DownstreamMessage{Payload: &aetherv1.DownstreamMessage_Receipt{Receipt: &aetherv1.SendReceipt{
 		RequestId: t.answer.requestID, MessageId: t.answer.messageID, Status: receiptStatus(t.outcome.State), Reason: t.outcome.Reason,
 		Duplicate: t.duplicate, Acked: t.outcome.Acked, Eligible: t.outcome.Eligible,
-		NoConsumers: isPool(t.answer.topic) && t.outcome.Reason == tracker.NoEligible && t.outcome.Eligible == 0,
+		NoConsumers: address.IsPool(t.answer.topic) && t.outcome.Reason == tracker.NoEligible && t.outcome.Eligible == 0,
 	}}})
 	if err == nil { // every text in it has been checked
 		s.give(t.answer, frame)

@@ -8,6 +8,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/aether-gateway/gateway/internal/address"
 	"github.com/aether-gateway/gateway/internal/backlog"
 	"github.com/aether-gateway/gateway/internal/delivery"
 	"github.com/aether-gateway/gateway/internal/envelope"
@@ -93,9 +94,7 @@ type target struct {
 	workers *poolReader
 }
 
-const eventPrefix = "event::"
-
-var eventPrefixBytes = []byte(eventPrefix)
+var eventPrefixBytes = []byte(address.EventPrefix)
 
 // find returns who reads an address here.
 func (p *partition) find(address []byte) *target {
@@ -109,11 +108,11 @@ func (p *partition) find(address []byte) *target {
 }
 
 // findString is find for a string.
-func (p *partition) findString(address string) *target {
-	if t, ok := p.targets[address]; ok {
+func (p *partition) findString(topic string) *target {
+	if t, ok := p.targets[topic]; ok {
 		return t
 	}
-	if p.wild != nil && strings.HasPrefix(address, eventPrefix) {
+	if p.wild != nil && strings.HasPrefix(topic, address.EventPrefix) {
 		return &p.wild.target
 	}
 	return nil

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"time"
 
+	"github.com/aether-gateway/gateway/internal/delay"
 	"github.com/aether-gateway/gateway/internal/envelope"
 	"github.com/aether-gateway/gateway/internal/streams"
 )
@@ -83,7 +84,7 @@ func (r *Router) checkFirst(ctx context.Context) {
 			}
 			return
 		}
-		if !wait(ctx, backoffAfter(failures)) {
+		if !delay.Sleep(ctx, delay.Backoff(failures)) {
 			return
 		}
 	}

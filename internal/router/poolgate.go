@@ -2,7 +2,6 @@ package router
 
 import (
 	"context"
-	"strings"
 	"time"
 
 	"google.golang.org/protobuf/proto"
@@ -18,14 +17,11 @@ import (
 // whose connect has returned. The partition's lock is held unless noted otherwise.
 
 const (
-	poolPrefix = "tb::"
 	// poolStatusValid is how long a cached status counts, also while the store is
 	// unavailable. poolStatusFresh is the age at which a send refreshes it.
 	poolStatusValid = time.Minute
 	poolStatusFresh = 2 * time.Second
 )
-
-func isPool(topic string) bool { return strings.HasPrefix(topic, poolPrefix) }
 
 // poolStatuses caches the status of the pools that have no worker on this gateway.
 type poolStatuses struct {

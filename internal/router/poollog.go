@@ -23,7 +23,7 @@ var _ pool.Log = (*poolLog)(nil)
 
 func (r *Router) newPoolLog(name string) *poolLog {
 	p := r.partitionOf(name)
-	return &poolLog{p: p, address: name, void: r.voidAt(name), fetcher: fetcher{p: p}}
+	return &poolLog{p: p, address: name, void: r.workspaces.Obsolete(name), fetcher: fetcher{p: p}}
 }
 
 func (l *poolLog) Tail() int64 {

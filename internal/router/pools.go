@@ -145,7 +145,7 @@ func (s *Subscription) joinPool(ctx context.Context) error {
 	}
 	p := r.partitionOf(name)
 	s.jobs = s.box.NewInbox(s.reads.Identity, name, 0, false)
-	s.jobs.Now, s.jobs.Expired, s.jobs.Void, s.jobs.Ballot = r.nowMS, p.expired, r.voidAt(name), p.ballot
+	s.jobs.Now, s.jobs.Expired, s.jobs.Void, s.jobs.Ballot = r.nowMS, p.expired, r.workspaces.Obsolete(name), p.ballot
 	o := pool.WorkerOptions{Client: s.client(), Inbox: s.jobs, Prefetch: pool.Unlimited, Durable: s.reads.Durable}
 	if s.reads.Prefetch != nil {
 		o.Prefetch = *s.reads.Prefetch

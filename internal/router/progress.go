@@ -16,6 +16,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/delivery"
 	"github.com/aether-gateway/gateway/internal/envelope"
 	"github.com/aether-gateway/gateway/internal/wireerr"
+	"github.com/aether-gateway/gateway/internal/workspace"
 )
 
 // Progress is stored for pg::{workspace} as an encoded
@@ -61,9 +62,9 @@ func (r *Router) Notify(u *aetherv1.ProgressUpdate, stored func()) error {
 
 // progress makes the envelope of an update, all but its number.
 func (r *Router) progress(to address.Address, u *aetherv1.ProgressUpdate) (*envelope.Envelope, *wireerr.Error) {
-	era, name, exists := r.spaces.stamp(to, u.GetWorkspace())
+	era, name, exists := r.workspaces.Stamp(to, u.GetWorkspace())
 	if !exists {
-		return nil, wireerr.New(wireerr.NotFound, "%s", NoWorkspace(name))
+		return nil, wireerr.New(wireerr.NotFound, "%s", workspace.NotFoundText(name))
 	}
 	payload, err := proto.Marshal(u)
 	if err != nil {
@@ -178,7 +179,7 @@ var userPrefix = []byte("us::")
 // or to all who listen but its reporter. Updates have no subject. The lock is
 // held.
 func (p *partition) showProgress(v *envelope.View) {
-	if p.r.spaces.over(v.Workspace, v.Era) {
+	if p.r.workspaces.Deleted(v.Workspace, v.Era) {
 		return
 	}
 	recipient, err := recipientOf(v.Payload)

@@ -6,6 +6,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/aether-gateway/gateway/internal/delay"
 	"github.com/aether-gateway/gateway/internal/usage"
 	"github.com/aether-gateway/gateway/internal/wireerr"
 )
@@ -79,7 +80,7 @@ func (r *Router) countNames(ctx context.Context) {
 		if err := r.recountNames(ctx); err != nil && ctx.Err() == nil {
 			r.log.Warn("counting addresses failed; retrying", "error", err)
 		}
-		if !wait(ctx, namesEvery) {
+		if !delay.Sleep(ctx, namesEvery) {
 			return
 		}
 	}

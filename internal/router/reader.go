@@ -7,6 +7,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/aether-gateway/gateway/internal/delay"
 	"github.com/aether-gateway/gateway/internal/delivery"
 	"github.com/aether-gateway/gateway/internal/streams"
 )
@@ -132,7 +133,7 @@ func (r *reader) run(ctx context.Context, i int) {
 			r.mu.Unlock()
 			r.p.r.log.Warn("catch-up read of a partition failed", "partition", r.p.id, "error", err)
 		}
-		if !wait(ctx, backoffAfter(failures)) {
+		if !delay.Sleep(ctx, delay.Backoff(failures)) {
 			r.mu.Lock()
 			r.passes[i] = nil
 			r.mu.Unlock()

@@ -4,6 +4,7 @@ import (
 	"context"
 	"time"
 
+	"github.com/aether-gateway/gateway/internal/delay"
 	"github.com/aether-gateway/gateway/internal/delivery"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/streams"
@@ -99,11 +100,11 @@ func (in *inbox) lose(first int64) {
 // lookAfterStore keeps what the store knows of sessions and addresses from
 // growing old or piling up.
 func (r *Router) lookAfterStore(ctx context.Context) {
-	for n := 1; wait(ctx, upkeepInterval); n++ {
+	for n := 1; delay.Sleep(ctx, upkeepInterval); n++ {
 		for _, p := range r.parts {
 			_, _ = r.leftFrom(ctx, p) // for the counts of backlogs; the next round retries
 		}
-		r.purge(ctx)
+		r.workspaces.Purge(ctx)
 		if n%int(touchInterval/upkeepInterval) == 0 {
 			r.touch(ctx)
 			r.expire(ctx)
@@ -158,9 +159,7 @@ func (r *Router) expire(ctx context.Context) {
 	var total int64
 	removals := []func(context.Context, time.Time) (int64, error){
 		r.positions.ExpireBacklogs, r.positions.ExpireSessions, r.positions.ExpirePositions, r.positions.ExpireRetries, r.positions.ExpirePools,
-	}
-	if r.spaces.store != nil {
-		removals = append(removals, r.spaces.store.ExpireWorkspaces)
+		r.workspaces.Expire,
 	}
 	for _, remove := range removals {
 		n, err := remove(bounded, before)

@@ -8,6 +8,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/aether-gateway/gateway/internal/delay"
 	"github.com/aether-gateway/gateway/internal/delivery"
 	"github.com/aether-gateway/gateway/internal/pool"
 	"github.com/aether-gateway/gateway/internal/retry"
@@ -54,7 +55,7 @@ func (r *Router) Nacked(n delivery.Nacked, nack retry.Nack) {
 		}
 	case *inbox:
 		if after := owner.nacked(n.ID, nack); after > 0 {
-			owner.sub.again.add(after, func() time.Duration { return owner.nacked(n.ID, nack) })
+			owner.sub.again.Add(after, func() time.Duration { return owner.nacked(n.ID, nack) })
 		}
 	}
 }
@@ -103,9 +104,9 @@ func (in *inbox) deadLetter(row *store.Retry, lastError string, done func()) {
 // scheduleRetry queues a retry for delivery when it is due.
 func (in *inbox) scheduleRetry(row *store.Retry) {
 	position := row.Position
-	in.sub.again.add(time.Until(time.UnixMilli(row.DueMS)), func() time.Duration {
+	in.sub.again.Add(time.Until(time.UnixMilli(row.DueMS)), func() time.Duration {
 		if in.retries.due = append(in.retries.due, position); len(in.retries.due) == 1 {
-			in.sub.again.add(0, in.deliverDue)
+			in.sub.again.Add(0, in.deliverDue)
 		}
 		return 0
 	})
@@ -156,7 +157,7 @@ func (in *inbox) saveRetries() {
 		return
 	}
 	r, failures := in.p.r, 0
-	in.sub.saves.add(0, func() time.Duration {
+	in.sub.saves.Add(0, func() time.Duration {
 		in.retries.saving.Store(false)
 		ctx, cancel := context.WithTimeout(r.ctx, commitTimeout)
 		defer cancel()
@@ -167,7 +168,7 @@ func (in *inbox) saveRetries() {
 		if failures++; failures == 1 {
 			r.log.Warn("retries cannot be stored; retrying", "address", in.Address, "error", err)
 		}
-		return backoffAfter(failures)
+		return delay.Backoff(failures)
 	})
 }
 
@@ -185,7 +186,7 @@ func (in *inbox) commitPastRetries() {
 		return
 	}
 	r := in.p.r
-	in.sub.saves.add(0, func() time.Duration {
+	in.sub.saves.Add(0, func() time.Duration {
 		in.retries.committing.Store(false)
 		generation, ok := in.generation()
 		position := in.watermark()

@@ -76,7 +76,7 @@ func nacksAreBounded(t *testing.T) {
 		}
 		w.r.Nacked(nacked, retry.Nack{})
 	}
-	if got := b.sub.again.size(); got == 0 || got > n {
+	if got := b.sub.again.Len(); got == 0 || got > n {
 		t.Fatalf("%d wait", got)
 	}
 	for range n {
@@ -87,7 +87,9 @@ func nacksAreBounded(t *testing.T) {
 	nacked, _ := b.box.Nack(n+1, true, "")
 	w.r.Nacked(nacked, retry.Nack{})
 	b.leave()
-	w.eventually(func() bool { return !busy(b.sub.again) })
+	if n := b.sub.again.Len(); n != 0 {
+		t.Errorf("%d tasks outlive the session", n)
+	}
 }
 
 // Markers that were not confirmed in time were remembered for ever, and every
@@ -113,11 +115,4 @@ func TestP4UnknownIsForgotten(t *testing.T) {
 			return p.stored == p.seq && len(p.unknown) == 0
 		})
 	})
-}
-
-// busy reports whether the backlog has its goroutine.
-func busy(b *delayQueue) bool {
-	b.mu.Lock()
-	defer b.mu.Unlock()
-	return b.running
 }

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/aether-gateway/gateway/internal/delay"
 	"github.com/aether-gateway/gateway/internal/delivery"
 	"github.com/aether-gateway/gateway/internal/envelope"
 	"github.com/aether-gateway/gateway/internal/store"
@@ -49,7 +50,7 @@ func (p *partition) lookBack(differs func(context.Context) bool) {
 				return
 			}
 			p.r.log.Warn("cannot compare a changed partition with the entries already read", "partition", p.id, "error", err)
-			if !wait(ctx, time.Second) {
+			if !delay.Sleep(ctx, time.Second) {
 				return
 			}
 		}

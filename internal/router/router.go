@@ -9,6 +9,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/aether-gateway/gateway/internal/delay"
 	"github.com/aether-gateway/gateway/internal/delivery/ring"
 	"github.com/aether-gateway/gateway/internal/delivery/route"
 	"github.com/aether-gateway/gateway/internal/mirror"
@@ -20,6 +21,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/streams"
 	"github.com/aether-gateway/gateway/internal/tracing"
 	"github.com/aether-gateway/gateway/internal/wiring"
+	"github.com/aether-gateway/gateway/internal/workspace"
 )
 
 const (
@@ -64,8 +66,8 @@ type Router struct {
 	retry          retry.Policy
 	laterLaunches  laterLaunches
 	noticeReaders  noticeReaders
-	members        *Members
-	spaces         *Spaces
+	members        *workspace.Members
+	workspaces     *workspace.Registry
 	copies         []*mirror.Copy // of what the store keeps
 	rules          *policy.Book
 	authorities    Authorities // nil: nobody acts for another
@@ -88,7 +90,6 @@ type Router struct {
 
 	mu      sync.Mutex
 	closed  bool
-	onLoss  func(Loss)
 	subs    map[*Subscription]struct{}
 	unready int
 	ready   chan struct{}
@@ -141,10 +142,10 @@ func New(o Options) *Router {
 	r.lookupTimeout = o.PublishTimeout * 2 / 5
 	r.linger, r.retry = readerLinger, o.Retry
 	r.retention = o.Retention
-	r.spaces = newSpaces(o.Workspaces, o.AutoCreate)
-	r.spaces.lost = func(name string) { r.loss(Loss{Workspace: name}) }
-	r.members = newMembers(r.now, o.Members, r.spaces)
-	r.members.lost = func(user, name string) { r.loss(Loss{User: user, Workspace: name}) }
+	r.workspaces = workspace.New(workspace.Options{
+		Workspaces: o.Workspaces, Members: o.Members, AutoCreate: o.AutoCreate, Spawn: r.spawn, Now: r.now, Logger: r.log,
+	})
+	r.members = r.workspaces.Members()
 	r.rules = policy.NewBook(o.Rules, o.MaxRules)
 	r.ctx, r.cancel = context.WithCancel(context.Background())
 	if o.Boot == 0 {
@@ -153,7 +154,7 @@ func New(o Options) *Router {
 	r.origin, r.presence = uint64(o.Boot), o.Presence
 	r.tracked, r.topics = o.Tracked.withDefaults(), o.Topics
 	r.polls = newPolls(r)
-	r.laterLaunches.timers, r.laterLaunches.due = newDelayQueue(r), map[string]time.Time{}
+	r.laterLaunches.timers, r.laterLaunches.due = delay.NewQueue(r.spawn), map[string]time.Time{}
 	name := "gw-" + o.Boot.String()
 	r.dead = newDeadLetters(r, o, name)
 	r.openQuotas(o)
@@ -222,12 +223,6 @@ func (r *Router) spawn(f func(context.Context)) bool {
 
 func (r *Router) nowMS() int64 { return r.now().UnixMilli() }
 
-// Members returns who is known to be in which workspace.
-func (r *Router) Members() *Members { return r.members }
-
-// Spaces returns which workspaces are known to exist.
-func (r *Router) Spaces() *Spaces { return r.spaces }
-
 // MaxPayload returns the largest payload in bytes.
 func (r *Router) MaxPayload() int { return r.maxPayload }
 
@@ -266,9 +261,9 @@ func (r *Router) keepCopies(o Options) {
 			}
 		})
 	}
-	keep("members", r.members.refresh, store.SubjectMembers)
+	keep("members", r.members.Refresh, store.SubjectMembers)
 	keep("rules", r.refreshRules(), store.SubjectRules)
-	keep("workspaces", r.spaces.refresh, store.SubjectWorkspaces)
+	keep("workspaces", r.workspaces.Refresh, store.SubjectWorkspaces)
 }
 
 // run looks after the partitions.
@@ -292,7 +287,7 @@ func (r *Router) run(ctx context.Context) {
 			p.tick(r.now())
 		}
 		if n%60 == 0 {
-			r.members.forget()
+			r.members.DropExpired()
 			for _, p := range r.parts {
 				p.tidyPoolStatuses()
 			}
@@ -361,3 +356,9 @@ func (r *Router) Close(ctx context.Context) error {
 	}
 	return errors.Join(errs...)
 }
+
+// Workspaces returns the registry of workspaces, which the router refreshes.
+func (r *Router) Workspaces() *workspace.Registry { return r.workspaces }
+
+// Members returns the cache of memberships.
+func (r *Router) Members() *workspace.Members { return r.members }

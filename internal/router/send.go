@@ -17,6 +17,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/streams"
 	"github.com/aether-gateway/gateway/internal/tracing"
 	"github.com/aether-gateway/gateway/internal/wireerr"
+	"github.com/aether-gateway/gateway/internal/workspace"
 )
 
 // pending is what is remembered of an envelope until its outcome is known.
@@ -106,12 +107,12 @@ func (s *Sender) send(msg *aetherv1.SendMessage) *wireerr.Error {
 		Metadata: msg.GetMetadata(), Subject: msg.GetSubject(), MessageID: msg.GetMessageId(),
 		Topic: to.String(), Origin: s.r.origin, TimestampMS: s.r.nowMS(),
 	}
-	workspace, refused := s.workspace(msg, to)
+	ws, refused := s.workspace(msg, to)
 	if refused != nil {
 		return refused
 	}
-	e.Workspace = workspace
-	if err := s.decideMetrics(to, workspace); err != nil {
+	e.Workspace = ws
+	if err := s.decideMetrics(to, ws); err != nil {
 		return err
 	}
 	acting, refused := s.authorize(msg, to, &e)
@@ -121,9 +122,9 @@ func (s *Sender) send(msg *aetherv1.SendMessage) *wireerr.Error {
 	if err := s.check(msg, to, &e); err != nil {
 		return err
 	}
-	era, name, exists := s.r.spaces.stamp(to, e.Workspace)
+	era, name, exists := s.r.workspaces.Stamp(to, e.Workspace)
 	if !exists {
-		return wireerr.New(wireerr.NotFound, "%s", NoWorkspace(name))
+		return wireerr.New(wireerr.NotFound, "%s", workspace.NotFoundText(name))
 	}
 	e.Era = era
 	track, refused := s.r.trackingOf(msg, to)

@@ -205,7 +205,7 @@ func (r *Router) ringFor(name string) (_ *delivery.Ring, disconnect bool) {
 }
 
 func (r *Router) newTopic(name string) *topic {
-	t := &topic{name: name, void: r.voidAt(name), bySource: map[string]*listener{}}
+	t := &topic{name: name, void: r.workspaces.Obsolete(name), bySource: map[string]*listener{}}
 	t.ring, t.disconnect = r.ringFor(name)
 	return t
 }

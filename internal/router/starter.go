@@ -129,18 +129,18 @@ func (r *Router) Unread(ctx context.Context, list []string) (unread, unknown map
 // progress; ok is false if they have made none. A failed attempt is progress too, because
 // a message has a limited number of them. Without such attempts, the number is the
 // committed position or the pool's floor.
-func (r *Router) ProgressOf(ctx context.Context, address string) (progress uint64, ok bool, err error) {
-	if isPool(address) {
+func (r *Router) ProgressOf(ctx context.Context, topic string) (progress uint64, ok bool, err error) {
+	if address.IsPool(topic) {
 		var state store.PoolState
-		state, ok, err = r.positions.Pool(ctx, address)
+		state, ok, err = r.positions.Pool(ctx, topic)
 		progress = uint64(max(state.Floor, 0))
 	} else {
-		progress, ok, err = r.positions.Position(ctx, address, address)
+		progress, ok, err = r.positions.Position(ctx, topic, topic)
 	}
 	if err != nil {
 		return 0, false, err
 	}
-	rows, err := r.positions.Retries(ctx, address)
+	rows, err := r.positions.Retries(ctx, topic)
 	for _, row := range rows {
 		if row.Nacks+row.Crashes > 0 || row.Suspicion+row.Loss > 0 {
 			history := fmt.Append(nil, row.Position, row.Nacks, row.Crashes, row.Suspicion, row.Loss)

@@ -9,6 +9,8 @@ import (
 	"time"
 
 	"github.com/aether-gateway/gateway/internal/acl"
+	"github.com/aether-gateway/gateway/internal/address"
+	"github.com/aether-gateway/gateway/internal/delay"
 	"github.com/aether-gateway/gateway/internal/delivery"
 	"github.com/aether-gateway/gateway/internal/pool"
 	"github.com/aether-gateway/gateway/internal/presence"
@@ -92,8 +94,8 @@ type Subscription struct {
 	jobs    *delivery.Inbox // of worker
 	watches []*watcher      // by whom it observes; one for each partition, or none
 	notices *addressee      // nil: it receives no addressed progress
-	again   *delayQueue     // delivers and dead-letters the retries of the inboxes
-	saves   *delayQueue     // stores them
+	again   *delay.Queue    // delivers and dead-letters the retries of the inboxes
+	saves   *delay.Queue    // stores them
 	dying   atomic.Int32    // retries on their way to the dead-letter log
 }
 
@@ -105,7 +107,7 @@ type listening struct {
 // Subscribe makes all subscriptions or none. Deliveries go to box from now
 // on. The caller must call [Subscription.Leave].
 func (r *Router) Subscribe(ctx context.Context, box *delivery.Mailbox, reads Reads) (*Subscription, error) {
-	s := &Subscription{r: r, box: box, reads: reads, again: newDelayQueue(r), saves: newDelayQueue(r)}
+	s := &Subscription{r: r, box: box, reads: reads, again: delay.NewQueue(r.spawn), saves: delay.NewQueue(r.spawn)}
 	s.inherit()
 	for _, address := range reads.Exclusive {
 		if err := s.open(ctx, address); err != nil {
@@ -122,8 +124,8 @@ func (r *Router) Subscribe(ctx context.Context, box *delivery.Mailbox, reads Rea
 		}
 	}
 	if err := s.prepare(ctx); err != nil {
-		s.again.close()
-		s.saves.close()
+		s.again.Close()
+		s.saves.Close()
 		s.detach()
 		return nil, err
 	}
@@ -184,7 +186,7 @@ func (s *Subscription) add(p *partition, topic, key string, o origin) *inbox {
 	in := &inbox{Inbox: s.box.NewInbox(key, key, o.position, consumedUpTo(o.position, o.known, o.generation) != none), p: p, sub: s, topic: topic, hash: maphash.String(hashSeed, topic), origin: o, marked: none}
 	in.Owner, in.key = in, key
 	in.Now, in.Expired = s.r.nowMS, p.expired
-	in.Void = s.r.voidAt(topic)
+	in.Void = s.r.workspaces.Obsolete(topic)
 	in.Ballot = p.ballot
 	in.Done, in.Paused, in.fetcher.p = in.retryDone, in.retries.Full, p
 	in.Narrow(p.unwanted(s.reads.Filters.of(topic)))
@@ -195,11 +197,7 @@ func (s *Subscription) add(p *partition, topic, key string, o origin) *inbox {
 	return in
 }
 
-// anyEvent is the key under which an engine that reads every event address
-// keeps its position in each partition.
-const anyEvent = eventPrefix + "*"
-
-func anyEventKey(partition int) string { return fmt.Sprintf("%s/%d", anyEvent, partition) }
+func anyEventKey(partition int) string { return fmt.Sprintf("%s/%d", address.AllEvents, partition) }
 
 // openEvents adds the workflow engine's inboxes. Positions belong to the
 // event addresses. An engine for all workspaces reads each partition as a
@@ -214,7 +212,7 @@ func (s *Subscription) openEvents(ctx context.Context) error {
 			return fmt.Errorf("backlog index of event addresses: %w", err)
 		}
 	}
-	rows, err := s.r.positions.PositionsUnder(ctx, eventPrefix)
+	rows, err := s.r.positions.PositionsUnder(ctx, address.EventPrefix)
 	if err != nil {
 		return fmt.Errorf("positions of event addresses: %w", err)
 	}
@@ -224,7 +222,7 @@ func (s *Subscription) openEvents(ctx context.Context) error {
 	}
 	if !set.IsAll() {
 		for _, ws := range set.Names() {
-			if err := s.openEvent(ctx, eventPrefix+ws, at); err != nil {
+			if err := s.openEvent(ctx, address.EventPrefix+ws, at); err != nil {
 				return err
 			}
 		}
@@ -261,7 +259,7 @@ func (s *Subscription) openAnyEvent(ctx context.Context, p *partition, at map[st
 	if err != nil {
 		return err
 	}
-	in := s.add(p, anyEvent, key, o)
+	in := s.add(p, address.AllEvents, key, o)
 	in.Skip = func(topic []byte, position uint64) bool {
 		done, ok := at[string(topic)]
 		return int64(position) <= consumedUpTo(done, ok, o.generation)
@@ -279,9 +277,9 @@ func (p *partition) attach(in *inbox) error {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	switch {
-	case in.topic == anyEvent && p.wild == nil:
+	case in.topic == address.AllEvents && p.wild == nil:
 		p.wild = in
-	case in.topic != anyEvent && p.targets[in.topic] == nil:
+	case in.topic != address.AllEvents && p.targets[in.topic] == nil:
 		p.targets[in.topic] = &in.target
 	default:
 		return ErrTaken
@@ -367,8 +365,8 @@ func (s *Subscription) Leave(ctx context.Context, how Leaving) {
 		s.awaitTail(ctx, how.Hurry)
 	}
 	s.box.Close()
-	s.again.close()
-	s.saves.close()
+	s.again.Close()
+	s.saves.Close()
 	if how.Settle != nil {
 		how.Settle()
 	}

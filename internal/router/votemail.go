@@ -5,6 +5,7 @@ import (
 	"encoding/binary"
 	"time"
 
+	"github.com/aether-gateway/gateway/internal/delay"
 	"github.com/aether-gateway/gateway/internal/presence"
 )
 
@@ -121,7 +122,7 @@ func (m *voteMail) run(ctx context.Context, origin uint64, out *outbound) {
 				return
 			}
 			m.again(out, keys, told)
-			wait(ctx, voteRetry)
+			delay.Sleep(ctx, voteRetry)
 		}
 	}
 }

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/aether-gateway/gateway/internal/address"
 	"github.com/aether-gateway/gateway/internal/envelope"
 	"github.com/aether-gateway/gateway/internal/streams"
 	"github.com/aether-gateway/gateway/internal/tracing"
@@ -149,7 +150,7 @@ func (p *partition) gate(s *Sender, d *draft) *gate {
 			return g
 		}
 	}
-	if isPool(d.envelope.Topic) {
+	if address.IsPool(d.envelope.Topic) {
 		return p.poolGate(d)
 	}
 	return nil

@@ -179,7 +179,7 @@ func (all *watchers) show(v *envelope.View, position int64, r *Router) {
 		return
 	}
 	to, err := address.Parse(string(v.Topic))
-	if err != nil || r.spaces.over([]byte(to.Workspace()), v.Era) || !r.topics.Observable(to) {
+	if err != nil || r.workspaces.Deleted([]byte(to.Workspace()), v.Era) || !r.topics.Observable(to) {
 		return
 	}
 	matched := all.classes.Match(v.Subject)

@@ -212,7 +212,7 @@ func (m *Manager) open(st Stream, init *aetherv1.InitConnection) (*Session, erro
 	if err := refusedFilters(m.o.Router.MayFilter(&s.principal, taken)); err != nil {
 		return nil, err
 	}
-	era, _ := m.o.Router.Spaces().Check(principal.Workspace)
+	era, _ := m.o.Router.Workspaces().Check(principal.Workspace)
 	s.place.Store(&place{principal.Workspace, era})
 	s.life.held.Store(hold(credential, m.o.Now()))
 	grant, err := m.claim(ctx, s, resume)

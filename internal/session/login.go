@@ -32,7 +32,7 @@ func (m *Manager) login(ctx context.Context, st Stream, init *aetherv1.InitConne
 // has put them, whatever their credential says of it.
 func (m *Manager) loginIn(ctx context.Context, st Stream, init *aetherv1.InitConnection, id auth.Identity) (acl.Principal, *auth.Credential, error) {
 	first := id.Workspace
-	if id.Kind != acl.User || !m.o.Router.Members().PutIn(id.UserID, first) {
+	if id.Kind != acl.User || !m.o.Router.Members().Added(id.UserID, first) {
 		return m.login(ctx, st, init, id)
 	}
 	id.Workspace = ""

@@ -191,7 +191,7 @@ type Stats struct {
 func NewManager(o Options) *Manager {
 	o = o.withDefaults()
 	m := &Manager{o: o, entry: newAdmission(o.AdmissionRate, o.Now), stop: make(chan struct{}), looking: make(chan struct{}, maxLooking), working: make(chan struct{}, maxWorking), refusals: newRefusals(), sessions: map[string]*Session{}}
-	o.Router.OnLoss(m.lose)
+	o.Router.Workspaces().OnLoss(m.lose)
 	m.wg.Go(m.watch)
 	return m
 }

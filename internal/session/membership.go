@@ -10,8 +10,8 @@ import (
 
 	"github.com/aether-gateway/gateway/internal/acl"
 	"github.com/aether-gateway/gateway/internal/auth"
-	"github.com/aether-gateway/gateway/internal/router"
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/workspace"
 )
 
 // enter refuses a principal whose workspace does not exist, and creates the
@@ -20,13 +20,13 @@ func (m *Manager) enter(ctx context.Context, p *acl.Principal, c *auth.Credentia
 	if !p.Kind.WorkspaceScoped() || p.Workspace == "" {
 		return nil
 	}
-	err := m.o.Router.Spaces().Ensure(ctx, p.Workspace, c.Subject)
+	err := m.o.Router.Workspaces().Ensure(ctx, p.Workspace, c.Subject)
 	rest, resting := errors.AsType[*store.RestError](err)
 	switch {
 	case err == nil:
 		return nil
-	case errors.Is(err, router.ErrNoWorkspace):
-		return status.Error(codes.FailedPrecondition, router.NoWorkspace(p.Workspace))
+	case errors.Is(err, workspace.ErrNotFound):
+		return status.Error(codes.FailedPrecondition, workspace.NotFoundText(p.Workspace))
 	case resting:
 		return unavailable(rest.After, "workspace %q was deleted a moment ago; reconnect", p.Workspace)
 	}
@@ -50,7 +50,7 @@ func (s *Session) dismissed() bool {
 		return false
 	}
 	r := s.m.o.Router
-	era, exists := r.Spaces().Check(ws)
+	era, exists := r.Workspaces().Check(ws)
 	switch {
 	case !exists || era != at.era:
 		s.putOut(codes.PermissionDenied, signalWorkspace, fmt.Sprintf("workspace %q was deleted", ws))
@@ -63,7 +63,7 @@ func (s *Session) dismissed() bool {
 }
 
 // lose ends the sessions that a loss concerns.
-func (m *Manager) lose(l router.Loss) {
+func (m *Manager) lose(l workspace.Loss) {
 	for _, s := range m.all() {
 		if s.place.Load().workspace == l.Workspace {
 			s.dismissed()

@@ -174,7 +174,7 @@ func (s *exchange) renewWith(presented auth.Presented) error {
 // not handled meanwhile.
 func (s *Session) stays(p *acl.Principal) error {
 	ws := s.principal.Workspace
-	byRuling := s.kind == acl.User && s.m.o.Router.Members().PutIn(s.claim.UserID, ws)
+	byRuling := s.kind == acl.User && s.m.o.Router.Members().Added(s.claim.UserID, ws)
 	if ws != "" && !p.Workspaces.Covers(ws) && !byRuling {
 		return fmt.Errorf("%w: not in workspace %q", auth.ErrNotCovered, ws)
 	}

@@ -14,6 +14,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/router"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/wireerr"
+	"github.com/aether-gateway/gateway/internal/workspace"
 )
 
 // place is the workspace that a session is in, and the era of it. It is read
@@ -105,11 +106,11 @@ func (s *Session) prepareSwitch(to string) (*limits.Moving, *wireerr.Error) {
 		case <-ctx.Done():
 		}
 	})
-	err := s.m.o.Router.Spaces().Ensure(ctx, to, s.life.held.Load().credential.Subject)
+	err := s.m.o.Router.Workspaces().Ensure(ctx, to, s.life.held.Load().credential.Subject)
 	rest, resting := errors.AsType[*store.RestError](err)
 	switch {
 	case err == nil:
-	case errors.Is(err, router.ErrNoWorkspace):
+	case errors.Is(err, workspace.ErrNotFound):
 		return nil, noMember(to)
 	case resting:
 		return nil, failedSwitch("workspace %q was deleted a moment ago", to).After(rest.After)
@@ -150,7 +151,7 @@ func (s *Session) mayEnter(workspace string) bool {
 // handling is held.
 func (s *Session) change(to string, moving *limits.Moving) *wireerr.Error {
 	r := s.m.o.Router
-	era, exists := r.Spaces().Check(to)
+	era, exists := r.Workspaces().Check(to)
 	if !exists || !r.Members().MayEnter(s.claim.UserID, to, s.principal.Workspaces) {
 		moving.Cancel()
 		return noMember(to)

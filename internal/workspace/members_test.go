@@ -1,4 +1,4 @@
-package router
+package workspace
 
 import (
 	"context"
@@ -29,8 +29,8 @@ func TestMembers(t *testing.T) {
 	s := openStore(t)
 	now := time.UnixMilli(1_000_000_000_000)
 	clock := func() time.Time { return now }
-	spaces := newSpaces(nil, true)
-	here, there := newMembers(clock, s, spaces), newMembers(clock, s, spaces)
+	o := Options{Members: s, Now: clock}
+	here, there := New(o).Members(), New(o).Members()
 
 	if here.InWorkspace("u", "w") || here.InAny("u", acl.All()) {
 		t.Fatal("a user is a member of what nobody said")
@@ -48,13 +48,13 @@ func TestMembers(t *testing.T) {
 	if there.InWorkspace("u", "w") {
 		t.Fatal("known before it was asked for")
 	}
-	if err := there.refresh(ctx); err != nil || !there.InWorkspace("u", "w") {
+	if err := there.Refresh(ctx); err != nil || !there.InWorkspace("u", "w") {
 		t.Fatalf("not known to another gateway: %v", err)
 	}
 	if err := s.RuleMembership(ctx, "u", "w", store.RuledOut); err != nil {
 		t.Fatal(err)
 	}
-	if err := there.refresh(ctx); err != nil || there.InWorkspace("u", "w") {
+	if err := there.Refresh(ctx); err != nil || there.InWorkspace("u", "w") {
 		t.Fatalf("a ruling does not beat the token: %v", err)
 	}
 	if err := there.Learn(ctx, "u", []string{"w"}, now.Add(time.Hour)); err != nil || there.InWorkspace("u", "w") {
@@ -64,8 +64,8 @@ func TestMembers(t *testing.T) {
 	if here.InWorkspace("u", "v") {
 		t.Fatal("a membership outlives its token")
 	}
-	here.forget()
-	there.forget()
+	here.DropExpired()
+	there.DropExpired()
 	if len(here.users) != 0 || len(there.users["u"]) != 1 {
 		t.Fatalf("left are %v and %v", here.users, there.users)
 	}

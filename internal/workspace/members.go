@@ -1,0 +1,173 @@
+package workspace
+
+import (
+	"context"
+	"errors"
+	"sync"
+	"time"
+
+	"github.com/aether-gateway/gateway/internal/acl"
+	"github.com/aether-gateway/gateway/internal/mirror"
+	"github.com/aether-gateway/gateway/internal/store"
+)
+
+// Members caches the memberships. A membership comes from a verified token and lasts as long as
+// that token, or from an operator's override. Members is safe for concurrent use.
+type Members struct {
+	now      func() time.Time
+	store    store.Members // may be nil
+	registry *Registry
+
+	mu     sync.RWMutex
+	users  memberships
+	cursor store.Cursor
+}
+
+var _ acl.Members = (*Members)(nil)
+
+// memberships are keyed by user, then by workspace.
+type memberships map[string]map[string]store.Membership
+
+func (all memberships) set(m store.Membership) {
+	if all[m.User] == nil {
+		all[m.User] = map[string]store.Membership{}
+	}
+	all[m.User][m.Workspace] = m
+}
+
+// Learn records the memberships of a verified token, in the store first.
+func (m *Members) Learn(ctx context.Context, user string, workspaces []string, until time.Time) error {
+	if len(workspaces) == 0 {
+		return nil
+	}
+	if m.store != nil {
+		if err := m.store.LearnMembership(ctx, user, workspaces, until); err != nil {
+			return err
+		}
+	}
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	for _, ws := range workspaces {
+		known := m.users[user][ws]
+		if known.Until.Before(until) {
+			known.User, known.Workspace, known.Until = user, ws, until
+			m.users.set(known)
+		}
+	}
+	return nil
+}
+
+// Refresh loads the changes from the store. Only one call may run at a time.
+func (m *Members) Refresh(ctx context.Context) error {
+	if m.store == nil {
+		return nil
+	}
+	for {
+		m.mu.RLock()
+		cursor := m.cursor
+		m.mu.RUnlock()
+		changes, next, err := m.store.MembershipChanges(ctx, cursor, mirror.PageSize)
+		if errors.Is(err, store.ErrCursor) && cursor != 0 {
+			return m.reload(ctx)
+		}
+		if err != nil {
+			return err
+		}
+		m.apply(m.users, changes, next)
+		if len(changes) < mirror.PageSize {
+			return nil
+		}
+	}
+}
+
+// reload replaces the cache after the database was replaced or restored. Removed users stay
+// removed until the new cache is complete.
+func (m *Members) reload(ctx context.Context) error {
+	all, next, err := mirror.Pages(ctx, 0, m.store.MembershipChanges)
+	if err == nil {
+		m.apply(memberships{}, all, next)
+	}
+	return err
+}
+
+// apply adds changes to base, makes the result the cache, and reports newly removed users.
+func (m *Members) apply(base memberships, changes []store.Membership, next store.Cursor) {
+	var lost []Loss
+	m.mu.Lock()
+	for _, c := range changes {
+		if c.Ruling == store.RuledOut && m.users[c.User][c.Workspace].Ruling != store.RuledOut {
+			lost = append(lost, Loss{User: c.User, Workspace: c.Workspace})
+		}
+		base.set(c)
+	}
+	m.users, m.cursor = base, next
+	m.mu.Unlock()
+	for _, l := range lost {
+		m.registry.reportLoss(l)
+	}
+}
+
+// InWorkspace implements [acl.Members].
+func (m *Members) InWorkspace(user, workspace string) bool {
+	m.mu.RLock()
+	known, ok := m.users[user][workspace]
+	m.mu.RUnlock()
+	return ok && known.Member(m.now()) && m.registry.Exists(workspace)
+}
+
+// InAny implements [acl.Members].
+func (m *Members) InAny(user string, set acl.WorkspaceSet) bool {
+	m.mu.RLock()
+	defer m.mu.RUnlock()
+	now := m.now()
+	for ws, known := range m.users[user] {
+		if set.Covers(ws) && known.Member(now) && m.registry.Exists(ws) {
+			return true
+		}
+	}
+	return false
+}
+
+// Added reports whether an operator has added a user to a workspace.
+func (m *Members) Added(user, workspace string) bool {
+	m.mu.RLock()
+	defer m.mu.RUnlock()
+	return m.users[user][workspace].Ruling == store.RuledIn
+}
+
+// Barred implements [acl.Members]. It reports whether an operator has removed a user.
+func (m *Members) Barred(user, workspace string) bool {
+	m.mu.RLock()
+	defer m.mu.RUnlock()
+	return m.users[user][workspace].Ruling == store.RuledOut
+}
+
+// removed is Barred for a name in an envelope. It does not allocate.
+func (m *Members) removed(user string, workspace []byte) bool {
+	m.mu.RLock()
+	defer m.mu.RUnlock()
+	return m.users[user][string(workspace)].Ruling == store.RuledOut
+}
+
+// MayEnter reports whether a user may enter a workspace with a credential that covers a set of
+// workspaces. An override takes precedence. The user's other credentials do not count.
+func (m *Members) MayEnter(user, workspace string, covered acl.WorkspaceSet) bool {
+	return !m.Barred(user, workspace) && (covered.Covers(workspace) || m.Added(user, workspace)) && m.registry.Exists(workspace)
+}
+
+// DropExpired removes the expired memberships without an override from the cache.
+func (m *Members) DropExpired() {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	now := m.now()
+	for user, in := range m.users {
+		for ws, known := range in {
+			if known.Ruling == store.Unruled && !known.Member(now) {
+				delete(in, ws)
+			}
+		}
+		if len(in) == 0 {
+			delete(m.users, user)
+		}
+	}
+}
