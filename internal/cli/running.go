@@ -26,6 +26,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/presence"
 	"github.com/aether-gateway/gateway/internal/retry"
 	"github.com/aether-gateway/gateway/internal/router"
+	"github.com/aether-gateway/gateway/internal/router/outcome"
 	"github.com/aether-gateway/gateway/internal/server"
 	"github.com/aether-gateway/gateway/internal/tlsfile"
 	"github.com/aether-gateway/gateway/internal/tracing"
@@ -123,7 +124,7 @@ func (g *running) start(ctx context.Context, b *backend, lis net.Listener, c *cr
 		Retry: retry.Policy{
 			MaxAttempts: int(cfg.Retry.MaxAttempts), MaxCrashes: int(cfg.Retry.MaxCrashes), InitialDelay: cfg.Retry.InitialDelay, MaxDelay: cfg.Retry.MaxDelay,
 		},
-		Tracked: router.Tracked{MaxInFlight: int(cfg.Runtime.Tracked.MaxInFlight), Timeout: cfg.Runtime.Tracked.Timeout},
+		Tracked: outcome.Limits{MaxInFlight: int(cfg.Runtime.Tracked.MaxInFlight), Timeout: cfg.Runtime.Tracked.Timeout},
 		Limits:  limitsOf(cfg), ByteQuota: int64(cfg.Limits.StoredBytesPerWorkspace), AddressQuota: int(cfg.Limits.AddressesPerWorkspace),
 		Routes: cfg.Routes, Topics: cfg.Topics, Tracer: g.tracer,
 		Keys: kv.Options{
@@ -305,7 +306,7 @@ func (g *running) counts() metrics.Counts {
 		Reauthenticated: s.Reauthenticated.Load(), ReauthenticationsRefused: s.ReauthenticationsRefused.Load(),
 		CredentialsExpired: s.CredentialsExpired.Load(), CredentialsRevoked: s.CredentialsRevoked.Load(),
 		Stored: r.Stored.Load(), Duplicates: r.Duplicates.Load(), RefusedSends: r.Refused.Load(), Failed: r.Failed.Load(),
-		Live: r.Live.Load(), Shared: r.Shared.Load(), Redelivered: r.Redelivered.Load(), Expired: r.Expired.Load(), GivenUp: r.GivenUp.Load(), QueueDropped: r.QueueDropped.Load(), Polls: core.Router.Polled(),
+		Live: r.Live.Load(), Shared: r.Shared.Load(), Redelivered: r.Redelivered.Load(), Expired: r.Expired.Load(), GivenUp: r.GivenUp.Load(), QueueDropped: r.QueueDropped.Load(), Polls: core.Router.Outcomes().Len(),
 		CatchUps: r.CatchUps.Load(), PositionsCommitted: r.Commits.Load(), CommitFailures: r.CommitFailures.Load(),
 		DamagedEntries: r.DamagedEntries.Load(), DamagedEnvelopes: r.DamagedEnvelopes.Load(),
 		Segments: r.Segments.Load(), IndexFailures: r.IndexFailures.Load(), DeadLetters: r.DeadLetters.Load(),

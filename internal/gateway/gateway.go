@@ -27,6 +27,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/presence/local"
 	"github.com/aether-gateway/gateway/internal/retry"
 	"github.com/aether-gateway/gateway/internal/router"
+	"github.com/aether-gateway/gateway/internal/router/outcome"
 	"github.com/aether-gateway/gateway/internal/server"
 	"github.com/aether-gateway/gateway/internal/session"
 	"github.com/aether-gateway/gateway/internal/store"
@@ -86,7 +87,7 @@ type Options struct {
 	Shared         router.Shared // what waits of shared addresses
 	Grouped        router.Grouped
 	Retry          retry.Policy
-	Tracked        router.Tracked
+	Tracked        outcome.Limits
 	PublishTimeout time.Duration
 	Retention      time.Duration
 	// ByteQuota and AddressQuota are what a workspace may keep; 0 is no limit.
@@ -184,9 +185,7 @@ func New(o Options) *Gateway {
 		Tracer: o.Tracer, Routes: o.Routes, Topics: wiring.NewTable(o.Topics), Retry: o.Retry, OnDurable: g.poolMadeDurable,
 	})
 	g.Peers = rpc.NewPeers(o.Presence, o.Logger)
-	g.Router.VoteBy(g.Peers)
-	g.Peers.Handle(router.KindVotes, g.Router.TakeVotes)
-	g.Peers.Handle(router.KindOutcome, g.Router.TellOutcome)
+	g.Router.Outcomes().Connect(g.Peers)
 	finder := where.New(g.Router, o.Presence, g.Peers, audit.Moves{Store: o.Store}, nil)
 	g.startGrants(o)
 	o.Keys.Store, o.Keys.Grants, o.Keys.Logger = o.Store, g.Grants, o.Logger

@@ -8,6 +8,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/acl"
 	"github.com/aether-gateway/gateway/internal/address"
 	"github.com/aether-gateway/gateway/internal/envelope"
+	"github.com/aether-gateway/gateway/internal/router/dedup"
 	"github.com/aether-gateway/gateway/internal/wireerr"
 )
 
@@ -87,7 +88,7 @@ func (s *Sender) act(d *draft) *wireerr.Error {
 	}
 	d.envelope.OnBehalf = onBehalf
 	if d.byClient {
-		d.digest = digestOf(&d.envelope)
+		d.digest = dedup.DigestOf(&d.envelope)
 	}
 	return nil
 }

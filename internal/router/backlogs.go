@@ -188,7 +188,7 @@ func (p *partition) count(ctx context.Context, t *counter, after int64) error {
 func (p *partition) scanUnindexed(ctx context.Context, key string, page *backlog.Page, part store.Range, add func(backlog.Message)) bool {
 	whole, err := p.scan(ctx, part.First, func(v *envelope.View, position int64) bool {
 		if position <= part.Last && string(v.Topic) == key && !v.NoConsumers && !page.Lists(position) {
-			add(backlog.Message{Position: position, TimeMS: v.TimestampMS, ExpiresMS: v.ExpiresAtMS, Era: v.Era, Duplicate: p.copies.of(position).again})
+			add(backlog.Message{Position: position, TimeMS: v.TimestampMS, ExpiresMS: v.ExpiresAtMS, Era: v.Era, Duplicate: p.verdicts.At(position).Duplicate})
 		}
 		return position < part.Last
 	})

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/aether-gateway/gateway/internal/envelope"
+	"github.com/aether-gateway/gateway/internal/router/dedup"
 )
 
 // BenchmarkForeign is what a message costs at the tail that concerns nobody on
@@ -20,7 +21,8 @@ func BenchmarkForeign(b *testing.B) {
 		b.Run(c.name, func(b *testing.B) {
 			r := &Router{origin: 1}
 			p := &partition{r: r, targets: map[string]*target{}}
-			p.ids.limit = c.limit
+			p.ids = dedup.NewTable[waitingRetry](1)
+			p.ids.Limit = c.limit
 			var list [][]byte
 			for i := range 1 << 17 {
 				e := envelope.Envelope{

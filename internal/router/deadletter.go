@@ -206,7 +206,7 @@ func (d *deadLetters) bury(l letter, b *delay.Queue, done func()) {
 // name logs which message was given up. Whoever tracks it has nobody more to wait
 // for.
 func (d *deadLetters) name(l *letter, v *envelope.View) {
-	l.p.refuseTracked(v, l.reason)
+	l.p.r.outcomes.Nack(l.p.id, v, l.reason)
 	if v.Seq != 0 {
 		l.p.fates.add(v, FateGivenUp)
 	}

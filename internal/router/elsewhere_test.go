@@ -4,7 +4,7 @@ import (
 	"testing"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
-	"github.com/aether-gateway/gateway/internal/delivery/tracker"
+	"github.com/aether-gateway/gateway/internal/router/outcome"
 )
 
 // A tracked send that is repeated at another gateway has the outcome that the first
@@ -56,27 +56,10 @@ func TestTrackedRepeatsElsewhere(t *testing.T) {
 	answer("three", aetherv1.SendReceipt_STATUS_STORED, "")
 	_ = a.presence.Close(t.Context())
 	send(again, "two", true)
-	answer("two", aetherv1.SendReceipt_STATUS_TIMED_OUT, reasonGatewayLost)
+	answer("two", aetherv1.SendReceipt_STATUS_TIMED_OUT, "gateway_lost")
 	to.ack(two)
-	if n := again.sender.permits.Available(); n != maxInFlight {
+	if n := again.sender.tracking.Available(); n != outcome.DefaultMaxInFlight {
 		t.Errorf("%d permits are left", n)
 	}
 	<-again.sender.Concluded()
-}
-
-// FuzzOutcome: what another gateway says of an outcome is read as it says it, or
-// not at all.
-func FuzzOutcome(f *testing.F) {
-	f.Add([]byte{})
-	f.Add(appendOutcome(true, tracker.Outcome{State: tracker.Nacked, Reason: "full", Acked: 1, Eligible: 3}))
-	f.Add(appendOutcome(false, tracker.Outcome{}))
-	f.Fuzz(func(t *testing.T, b []byte) {
-		known, o, ok := readOutcome(b)
-		if !ok {
-			return
-		}
-		if k, again, ok := readOutcome(appendOutcome(known, o)); !ok || k != known || again != o {
-			t.Errorf("%v: %v %+v, then %v %+v, %v", b, known, o, k, again, ok)
-		}
-	})
 }

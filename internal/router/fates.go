@@ -4,6 +4,7 @@ import (
 	"sync"
 
 	"github.com/aether-gateway/gateway/internal/envelope"
+	"github.com/aether-gateway/gateway/internal/fifo"
 )
 
 // Fate is how a message was done with that nobody has acknowledged. Gateways tell
@@ -27,31 +28,14 @@ const maxFates = 4096
 // fates remembers what became of messages, by the gateway that accepted them and
 // their number there: a live one has no position yet. The zero value is ready.
 type fates struct {
-	mu    sync.Mutex
-	of    map[[2]uint64]Fate
-	order [][2]uint64
-	next  int
+	mu sync.Mutex
+	of fifo.Map[[2]uint64, Fate]
 }
 
 func (f *fates) add(v *envelope.View, fate Fate) {
-	key := [2]uint64{v.Origin, v.Seq}
 	f.mu.Lock()
 	defer f.mu.Unlock()
-	if f.of == nil {
-		f.of = map[[2]uint64]Fate{}
-	}
-	if _, known := f.of[key]; known {
-		f.of[key] = fate
-		return
-	}
-	if len(f.order) < maxFates {
-		f.order = append(f.order, key)
-	} else {
-		delete(f.of, f.order[f.next])
-		f.order[f.next] = key
-		f.next = (f.next + 1) % maxFates
-	}
-	f.of[key] = fate
+	f.of.Put([2]uint64{v.Origin, v.Seq}, fate)
 }
 
 // Fate is what this gateway remembers of a message, by its address, and its origin
@@ -60,12 +44,13 @@ func (r *Router) Fate(topic string, origin, seq uint64) Fate {
 	f := &r.parts[r.placement.Of(topic)].fates
 	f.mu.Lock()
 	defer f.mu.Unlock()
-	return f.of[[2]uint64{origin, seq}]
+	fate, _ := f.of.Get([2]uint64{origin, seq})
+	return fate
 }
 
 // expired counts and remembers a message that came too late.
 func (p *partition) expired(v *envelope.View) {
 	p.r.stats.Expired.Add(1)
 	p.fates.add(v, FateLate)
-	p.refuseTracked(v, "expired")
+	p.r.outcomes.Nack(p.id, v, "expired")
 }

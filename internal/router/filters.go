@@ -191,7 +191,7 @@ func (p *partition) unwanted(f *subject.Filter) func(*envelope.View) bool {
 			return false
 		}
 		p.fates.add(v, FateUnwanted)
-		p.refuseTracked(v, tracker.NoEligible)
+		p.r.outcomes.Nack(p.id, v, tracker.NoEligible)
 		return true
 	}
 }

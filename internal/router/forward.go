@@ -9,6 +9,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/acl"
 	"github.com/aether-gateway/gateway/internal/delay"
 	"github.com/aether-gateway/gateway/internal/presence"
+	"github.com/aether-gateway/gateway/internal/router/dedup"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/streams"
 	"github.com/aether-gateway/gateway/internal/wiring"
@@ -30,7 +31,7 @@ const forwarderName = "forwarder"
 const (
 	// forwardWindow is how many messages may be forwarded and not committed, by
 	// all feeds together; less than what is remembered of a sender and an address.
-	forwardWindow = 3 * idsPerPair / 4
+	forwardWindow = 3 * dedup.PerPair / 4
 	// claimEvery is how often a gateway asks for the lease.
 	claimEvery = time.Second
 	// forwardTimeout bounds a call to the store.

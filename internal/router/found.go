@@ -67,7 +67,7 @@ func (p *partition) findIn(e streams.Entry, id string, list []Found) []Found {
 		return list
 	}
 	scanEntry(e, 0, func(v *envelope.View, position int64) bool {
-		if string(v.MessageID) == id && !p.copies.of(position).again {
+		if string(v.MessageID) == id && !p.verdicts.At(position).Duplicate {
 			list = append(list, p.found(v, position))
 		}
 		return true
@@ -106,7 +106,7 @@ func (r *Router) FindStored(ctx context.Context, id string, since time.Time) (li
 	whole = true
 	for _, p := range r.parts {
 		all, err := p.scanSince(ctx, since, func(v *envelope.View, position int64) bool {
-			if string(v.MessageID) == id && !p.copies.of(position).again {
+			if string(v.MessageID) == id && !p.verdicts.At(position).Duplicate {
 				list = append(list, p.found(v, position))
 			}
 			return len(list) < maxFound && (until == 0 || v.TimestampMS <= until)

@@ -8,6 +8,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/delivery"
 	"github.com/aether-gateway/gateway/internal/envelope"
 	"github.com/aether-gateway/gateway/internal/pool"
+	"github.com/aether-gateway/gateway/internal/router/dedup"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/streams"
 )
@@ -158,7 +159,7 @@ func (p *partition) catchUp(rd reading) {
 // handOn gives a reading what concerns it of an entry. It reports false if
 // there was no room for what comes after upTo; the reading is to starve then.
 // seen, if not nil, recognises copies that the tail has not judged.
-func (p *partition) handOn(rd reading, e streams.Entry, seen *window) (upTo int64, ok bool) {
+func (p *partition) handOn(rd reading, e streams.Entry, seen *dedup.Scanner) (upTo int64, ok bool) {
 	at := rd.at()
 	if at >= endOf(e.Offset) {
 		return at, true
@@ -179,7 +180,7 @@ func (p *partition) handOn(rd reading, e streams.Entry, seen *window) (upTo int6
 			continue
 		}
 		own := v.Origin == p.r.origin
-		if repeatable(&v) && p.passOver(rd, &v, position, own, seen) || position <= at {
+		if dedup.Applies(&v) && p.passOver(rd, &v, position, own, seen) || position <= at {
 			continue
 		}
 		if !rd.take(&v, uint64(position), own) {
@@ -196,29 +197,29 @@ func (p *partition) handOn(rd reading, e streams.Entry, seen *window) (upTo int6
 
 // passOver reports whether a message is a copy of one that came before, or was
 // handed over live as another copy.
-func (p *partition) passOver(rd reading, v *envelope.View, position int64, own bool, seen *window) bool {
-	found := p.copies.of(position)
-	if seen != nil && seen.again(v, position) || rd.indexed().plan.Load().Duplicate(position) {
-		found.again = true
+func (p *partition) passOver(rd reading, v *envelope.View, position int64, own bool, seen *dedup.Scanner) bool {
+	found := p.verdicts.At(position)
+	if seen != nil && seen.Duplicate(v, position) || rd.indexed().plan.Load().Duplicate(position) {
+		found.Duplicate = true
 	}
 	in, isInbox := rd.(*inbox)
 	if !isInbox {
-		return found.again
+		return found.Duplicate
 	}
 	return in.copied(v, position, own, found)
 }
 
 // copied is passOver for an inbox, when it is known what is special about the
 // message.
-func (in *inbox) copied(v *envelope.View, position int64, own bool, found verdict) bool {
+func (in *inbox) copied(v *envelope.View, position int64, own bool, found dedup.Verdict) bool {
 	switch {
-	case found.again:
+	case found.Duplicate:
 		if own {
 			in.Again(v.Seq, position)
 		}
 		return true
-	case found.twin != 0:
-		return in.Twin(found.twin, position)
+	case found.Twin != 0:
+		return in.Twin(found.Twin, position)
 	}
 	return false
 }

@@ -11,6 +11,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/address"
 	"github.com/aether-gateway/gateway/internal/backlog"
 	"github.com/aether-gateway/gateway/internal/envelope"
+	"github.com/aether-gateway/gateway/internal/router/dedup"
 )
 
 // finalFlushTimeout bounds how long a router that closes stores its backlog index.
@@ -26,9 +27,9 @@ func (p *partition) openIndex() {
 			return key == anyEventKey(p.id) || !strings.HasPrefix(key, address.AllEvents) && isMailbox(key) && r.partitionOf(key) == p
 		},
 		Duplicates: func() func(*envelope.View, int64) bool {
-			var seen window
+			var seen dedup.Scanner
 			return func(v *envelope.View, position int64) bool {
-				return repeatable(v) && (seen.again(v, position) || p.copies.of(position).again)
+				return dedup.Applies(v) && (seen.Duplicate(v, position) || p.verdicts.At(position).Duplicate)
 			}
 		},
 		Reset:      p.lowerFloors,

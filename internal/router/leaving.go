@@ -40,7 +40,7 @@ func (s *Sender) Drop() {
 	for _, p := range s.r.parts {
 		p.drop(s)
 	}
-	s.r.polls.forget(s)
+	s.tracking.Close()
 }
 
 func (p *partition) drop(s *Sender) {

@@ -3,6 +3,7 @@ package router
 import (
 	"time"
 
+	"github.com/aether-gateway/gateway/internal/router/dedup"
 	"github.com/aether-gateway/gateway/internal/streams"
 )
 
@@ -17,7 +18,7 @@ import (
 
 // lookbacks are how far back the tail begins, one after the other. The clocks
 // of the log and of the gateways need not agree to the second.
-var lookbacks = [...]time.Duration{idsFor + 30*time.Second, time.Minute, 0}
+var lookbacks = [...]time.Duration{dedup.Window + 30*time.Second, time.Minute, 0}
 
 // lookbackTime is how long each may take. A million messages take a second or
 // two; giving up too soon, on a machine that is busy, is a second copy of what

@@ -7,6 +7,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/aether-gateway/gateway/internal/router/dedup"
 	"github.com/aether-gateway/gateway/internal/streams"
 )
 
@@ -103,7 +104,7 @@ func TestP6LookbackIsBounded(t *testing.T) {
 	}
 	last := past.starts[len(past.starts)-1]
 	past.mu.Unlock()
-	if len(since) != 2 || since[0] < idsFor || since[1] != time.Minute || !last.IsNext() {
+	if len(since) != 2 || since[0] < dedup.Window || since[1] != time.Minute || !last.IsNext() {
 		t.Fatalf("the tail began %v ago, and at last: at the end %v", since, last.IsNext())
 	}
 	// What it does not know it takes for new.

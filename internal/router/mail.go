@@ -73,7 +73,7 @@ func (r *Router) unread(ctx context.Context, a address.Address, m Mail, show vis
 	p.awaitOwn(ctx)
 	void, ended := r.workspaces.Obsolete(a.String()), false
 	wanted := func(v *envelope.View, position int64) bool {
-		if !bytes.Equal(v.Topic, key) || p.copies.of(position).again || v.Expired(r.nowMS()) || void != nil && void(v) {
+		if !bytes.Equal(v.Topic, key) || p.verdicts.At(position).Duplicate || v.Expired(r.nowMS()) || void != nil && void(v) {
 			return true
 		}
 		ended = !show(v, position)

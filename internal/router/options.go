@@ -6,6 +6,7 @@ import (
 
 	"github.com/aether-gateway/gateway/internal/presence"
 	"github.com/aether-gateway/gateway/internal/retry"
+	"github.com/aether-gateway/gateway/internal/router/outcome"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/streams"
 	"github.com/aether-gateway/gateway/internal/tracing"
@@ -58,7 +59,7 @@ type Options struct {
 	// the store keeps of addresses and sessions goes with it.
 	Retention time.Duration
 	// Tracked bounds tracked sends.
-	Tracked Tracked
+	Tracked outcome.Limits
 	// PublishTimeout is how long a send may be without an outcome; default
 	// 5 s.
 	PublishTimeout time.Duration

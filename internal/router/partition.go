@@ -12,6 +12,9 @@ import (
 	"github.com/aether-gateway/gateway/internal/backlog"
 	"github.com/aether-gateway/gateway/internal/delivery"
 	"github.com/aether-gateway/gateway/internal/envelope"
+	"github.com/aether-gateway/gateway/internal/fifo"
+	"github.com/aether-gateway/gateway/internal/router/dedup"
+	"github.com/aether-gateway/gateway/internal/router/outcome"
 	"github.com/aether-gateway/gateway/internal/streams"
 	"github.com/aether-gateway/gateway/internal/usage"
 	"github.com/aether-gateway/gateway/internal/wireerr"
@@ -56,13 +59,14 @@ type partition struct {
 
 	shown chan struct{} // closed at the next entry; nil if nobody waits for it
 
-	targets map[string]*target
-	wild    *inbox   // reads every event address without a target of its own
-	holding []*inbox // have messages that wait for a fence
-	ids     ids
-	copies  copies
-	ghosts  ghosts
-	lines   lines
+	targets  map[string]*target
+	wild     *inbox   // reads every event address without a target of its own
+	holding  []*inbox // have messages that wait for a fence
+	ids      dedup.Table[waitingRetry]
+	verdicts *dedup.Verdicts // of ids; needs no lock
+	// deliveredUnstored holds the ids of sends that were delivered live and then failed.
+	deliveredUnstored fifo.Map[dedup.Key, struct{}]
+	lines             lines
 	// returning is what senders wait for that are new here (M2).
 	returning returning
 	pools     poolStatuses
@@ -212,7 +216,7 @@ func (p *partition) show(v *envelope.View, position int64) {
 		// goes first, so that its own copy is recognised below.
 		p.unfence(v.Seq-1, position-1)
 	}
-	var found verdict
+	var found dedup.Verdict
 	switch v.Kind {
 	case envelope.Marker:
 		if !own {
@@ -229,8 +233,10 @@ func (p *partition) show(v *envelope.View, position int64) {
 		if p.usage != nil && len(v.Workspace) > 0 {
 			p.usage.Add(v.Workspace, v.TimestampMS, position, len(v.Raw()), own)
 		}
-		if repeatable(v) {
-			found = p.judgeCopy(v, position, own)
+		if dedup.Applies(v) {
+			if found = p.ids.Classify(v, position, own); found.Duplicate {
+				p.r.stats.Copies.Add(1)
+			}
 		}
 		if v.Kind == envelope.Progress {
 			p.showProgress(v)
@@ -239,18 +245,18 @@ func (p *partition) show(v *envelope.View, position int64) {
 			if t != nil {
 				p.hand(t, v, position, own, found)
 			}
-			if v.Tracking != 0 && !found.again {
-				p.canvass(v, t, uint64(position))
+			if v.Tracking != 0 && !found.Duplicate {
+				p.countReceivers(v, t, uint64(position))
 			}
 		}
-		if len(p.observers) > 0 && !found.again {
+		if len(p.observers) > 0 && !found.Duplicate {
 			p.observe(v, position)
 		}
-		if len(p.watchers.list) > 0 && !found.again {
+		if len(p.watchers.list) > 0 && !found.Duplicate {
 			p.watchers.show(v, position, p.r)
 		}
 	}
-	p.contents.Add(v, position, found.again)
+	p.contents.Add(v, position, found.Duplicate)
 	if own {
 		p.seen = max(p.seen, v.Seq)
 		if len(p.suspects) > 0 {
@@ -269,7 +275,7 @@ func (p *partition) becomeReady() {
 	}
 }
 
-func (p *partition) hand(t *target, v *envelope.View, position int64, own bool, found verdict) {
+func (p *partition) hand(t *target, v *envelope.View, position int64, own bool, found dedup.Verdict) {
 	switch {
 	case t.inbox != nil:
 		in := t.inbox
@@ -279,12 +285,12 @@ func (p *partition) hand(t *target, v *envelope.View, position int64, own bool, 
 			if !in.copied(v, position, own, found) && !in.Stored(v, uint64(position), own) {
 				in.Starve(position - 1)
 			}
-		case found.twin != 0:
-			in.Locate(found.twin, position)
-		case own && !found.again:
+		case found.Twin != 0:
+			in.Locate(found.Twin, position)
+		case own && !found.Duplicate:
 			in.Locate(v.Seq, position)
 		}
-	case found.again:
+	case found.Duplicate:
 	case t.topic != nil:
 		t.topic.deliver(v, uint64(position), p.r)
 	case t.workers != nil:
@@ -358,12 +364,12 @@ func (p *partition) damaged(offset uint64) {
 
 // settled is told the outcome of appended envelopes. An outcome that was
 // unknown may become known later; the sender has its answer by then.
-func (p *partition) settled(items []pending, outcome streams.Outcome) {
-	var repeats []waitingRepeat
+func (p *partition) settled(items []pending, result streams.Outcome) {
+	var repeats []waitingRetry
 	p.mu.Lock()
 	for i := range items {
 		it := &items[i]
-		switch outcome {
+		switch result {
 		case streams.Stored:
 			p.stored = max(p.stored, it.seq)
 		case streams.Unknown:
@@ -372,21 +378,21 @@ func (p *partition) settled(items []pending, outcome streams.Outcome) {
 			}
 		}
 		if it.byClient {
-			if outcome != streams.Stored {
-				p.vanished(it)
+			if result != streams.Stored {
+				p.rememberUnstored(it)
 			}
-			repeats = append(repeats, p.ids.settle(it.id, it.seq, outcome)...)
+			repeats = append(repeats, p.ids.Settle(it.id, it.seq, result)...)
 		}
 	}
-	if outcome != streams.Stored {
+	if result != streams.Stored {
 		p.refuseFollowers(items)
 	}
 	var absent []waitingMail
 	starter := p.r.armed()
-	if outcome == streams.Stored && starter != nil {
+	if result == streams.Stored && starter != nil {
 		absent = p.absentees(items)
 	}
-	late := outcome == streams.Stored && len(p.unknown) > 0
+	late := result == streams.Stored && len(p.unknown) > 0
 	if late {
 		// Outcomes come in the order of numbers: what is below these and was
 		// taken back (P5) is not told any more.
@@ -396,27 +402,27 @@ func (p *partition) settled(items []pending, outcome streams.Outcome) {
 	for i := range items {
 		it := &items[i]
 		if it.span != nil {
-			it.span.End(failure(outcome))
+			it.span.End(failure(result))
 		}
-		if it.stored != nil && outcome == streams.Stored {
+		if it.stored != nil && result == streams.Stored {
 			it.stored()
 		}
 		if it.sender == nil || late && p.wasUnknown(it.seq) {
 			continue
 		}
 		if it.tracked {
-			p.r.polls.confirmed(pollKey{p.id, it.seq}, outcome)
+			p.r.outcomes.Confirm(outcome.Key{Partition: p.id, Seq: it.seq}, result)
 		}
 		a := answer{it.requestID, it.messageID, it.key.address, it.to}
-		if it.noConsumers && outcome == streams.Stored && it.requestID != "" && !it.silent && it.sender.told == nil {
+		if it.noConsumers && result == streams.Stored && it.requestID != "" && !it.silent && it.sender.told == nil {
 			it.sender.storedWithoutConsumers(a)
 		} else {
-			it.sender.settle(a, outcome, false, it.silent)
+			it.sender.settle(a, result, false, it.silent)
 		}
 		it.sender.answered()
 	}
 	for _, w := range repeats {
-		w.sender.settle(w.answer, outcome, true, false)
+		w.sender.settle(w.answer, result, true, false)
 		w.sender.answered()
 	}
 	if len(absent) > 0 {
@@ -470,7 +476,7 @@ func (p *partition) tick(now time.Time) {
 		start := p.lookback()
 		from = &start
 	}
-	p.ids.expire(now.UnixMilli())
+	p.ids.Expire(now.UnixMilli())
 	p.retrySuspects(now)
 	p.mu.Unlock()
 	if from != nil {

@@ -4,9 +4,7 @@ import (
 	"fmt"
 	"slices"
 	"testing"
-	"time"
 
-	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/cluster/rpc"
 )
 
@@ -14,9 +12,7 @@ import (
 func (ps *peers) polling() {
 	for _, g := range ps.list {
 		p := rpc.NewPeers(g.presence, nil)
-		g.r.VoteBy(p)
-		p.Handle(KindVotes, g.r.TakeVotes)
-		p.Handle(KindOutcome, g.r.TellOutcome)
+		g.r.outcomes.Connect(p)
 		g.t.Cleanup(p.Close)
 	}
 	// Each knows of the others before anything is sent.
@@ -115,7 +111,7 @@ func TestR1VotesOfOtherGateways(t *testing.T) {
 	one.leave()
 	from.tracked("ga::w", "none", all, long)
 	from.outcome("none NACKED 0/0 no_eligible_subscribers")
-	if n := a.r.Polled(); n != 0 {
+	if n := a.r.outcomes.Len(); n != 0 {
 		t.Errorf("%d polls are left", n)
 	}
 }
@@ -128,33 +124,5 @@ func (s *session) outcomes(want ...string) {
 	got := fmt.Sprintf("%s %s %d/%d %s", r.GetRequestId(), r.GetStatus().String()[len("STATUS_"):], r.GetAcked(), r.GetEligible(), r.GetReason())
 	if !slices.Contains(want, got) {
 		s.w.t.Fatalf("got %s, want one of %q", got, want)
-	}
-}
-
-// Delivery rule R1: that a gateway has died is noticed at once, also by one that has
-// only to look after its part in the poll of another, until much later.
-func TestR1GatewayLostBesideABooth(t *testing.T) {
-	t.Parallel()
-	ps := together(t, 3)
-	ps.polling()
-	a, b, c := ps.list[0], ps.list[1], ps.list[2]
-	mine, theirs := a.agent("mine", client(100)), b.agent("theirs", client(100))
-	from, other := a.agent("from", client(100)), c.agent("other", client(100))
-	other.tracked("ga::w", "open for long", first, time.Minute)
-	mine.id("open for long")
-	theirs.id("open for long")
-	// The runner has looked, and sleeps until that is over.
-	a.eventually(func() bool {
-		a.r.polls.mu.Lock()
-		defer a.r.polls.mu.Unlock()
-		return a.r.polls.armed > a.r.nowMS()+10_000
-	})
-	from.tracked("ga::w", "killed", all, long)
-	mine.ack(mine.id("killed"))
-	theirs.id("killed")
-	_ = b.presence.Close(t.Context())
-	m := from.next(func(m *aetherv1.DownstreamMessage) bool { return m.GetReceipt() != nil })
-	if r := m.GetReceipt(); r.GetStatus() != aetherv1.SendReceipt_STATUS_NACKED || r.GetReason() != reasonGatewayLost {
-		t.Errorf("got %v", r)
 	}
 }

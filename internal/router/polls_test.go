@@ -1,7 +1,6 @@
 package router
 
 import (
-	"context"
 	"fmt"
 	"testing"
 	"time"
@@ -11,6 +10,7 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/delivery"
 	"github.com/aether-gateway/gateway/internal/retry"
+	"github.com/aether-gateway/gateway/internal/router/outcome"
 	"github.com/aether-gateway/gateway/internal/wireerr"
 )
 
@@ -96,7 +96,7 @@ func TestFirstExclusive(t *testing.T) {
 	away := w.agent("away", client(100))
 	away.ack(away.id("5"))
 	a.outcome("5 ACKED 1/1 ")
-	if n := w.r.Polled(); n != 0 {
+	if n := w.r.outcomes.Len(); n != 0 {
 		t.Errorf("%d polls are left", n)
 	}
 }
@@ -173,7 +173,7 @@ func TestBroadcasts(t *testing.T) {
 	from.outcome("none, all NACKED 0/0 no_eligible_subscribers")
 	from.tracked("ga::w", "none, first", first, long)
 	from.outcome("none, first NACKED 0/0 no_eligible_subscribers")
-	if n := w.r.Polled(); n != 0 {
+	if n := w.r.outcomes.Len(); n != 0 {
 		t.Errorf("%d polls are left", n)
 	}
 }
@@ -263,11 +263,11 @@ func TestTrackingRefusals(t *testing.T) {
 	a.answer()
 	a.outcome("2 TIMED_OUT 0/1 ")
 	a.tracked("ag::w::i::away", "5", first, 0)
-	if n := w.r.Polled(); n != 2 {
+	if n := w.r.outcomes.Len(); n != 2 {
 		t.Errorf("%d polls are open", n)
 	}
 	a.sender.Drop() // its session is over
-	if n := w.r.Polled(); n != 0 {
+	if n := w.r.outcomes.Len(); n != 0 {
 		t.Errorf("%d polls are left", n)
 	}
 }
@@ -305,7 +305,7 @@ func TestTrackedRepeats(t *testing.T) {
 		t.Errorf("afterwards: %v", r)
 	}
 	b.quiet()
-	if n := a.sender.permits.Available(); n != maxInFlight {
+	if n := a.sender.tracking.Available(); n != outcome.DefaultMaxInFlight {
 		t.Errorf("%d permits are left", n)
 	}
 }
@@ -319,7 +319,7 @@ func TestTrackedNotStored(t *testing.T) {
 	w.log.HoldConfirms(true)
 	a.tracked(b.name, "1", first, long)
 	b.ack(b.id("1"))
-	if n := w.r.Polled(); n != 1 {
+	if n := w.r.outcomes.Len(); n != 1 {
 		t.Fatalf("%d polls are open before the confirm", n)
 	}
 	w.log.HoldConfirms(false)
@@ -328,7 +328,7 @@ func TestTrackedNotStored(t *testing.T) {
 	a.tracked(b.name, "2", first, long)
 	a.sender.Drop()
 	w.log.HoldConfirms(false)
-	if n := w.r.Polled(); n != 0 {
+	if n := w.r.outcomes.Len(); n != 0 {
 		t.Errorf("%d polls are left", n)
 	}
 }
@@ -340,15 +340,4 @@ func metricPayload(t *testing.T) []byte {
 		t.Fatal(err)
 	}
 	return b
-}
-
-// FuzzVotes: no question makes a gateway panic.
-func FuzzVotes(f *testing.F) {
-	r := &Router{}
-	r.polls = newPolls(r)
-	q := appendText(nil, "gateway")
-	q = appendReport(q, pollKey{1, 2}, report{eligible: 3, acked: 1, state: voteNacked, reason: "no"})
-	f.Add(q)
-	f.Add([]byte{})
-	f.Fuzz(func(_ *testing.T, b []byte) { r.TakeVotes(context.Background(), b) })
 }

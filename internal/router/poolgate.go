@@ -4,8 +4,6 @@ import (
 	"context"
 	"time"
 
-	"google.golang.org/protobuf/proto"
-
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/pool"
 	"github.com/aether-gateway/gateway/internal/wireerr"
@@ -141,10 +139,5 @@ func (p *partition) forgetPoolStatus(address string) {
 // storedWithoutConsumers answers a send that no worker will receive. No lock is held.
 func (s *Sender) storedWithoutConsumers(a answer) {
 	s.r.stats.Stored.Add(1)
-	frame, err := proto.Marshal(&aetherv1.DownstreamMessage{Payload: &aetherv1.DownstreamMessage_Receipt{Receipt: &aetherv1.SendReceipt{
-		RequestId: a.requestID, MessageId: a.messageID, Status: aetherv1.SendReceipt_STATUS_STORED, NoConsumers: true,
-	}}})
-	if err == nil { // every text in it has been checked
-		s.give(a, frame)
-	}
+	s.giveReceipt(a, &aetherv1.SendReceipt{Status: aetherv1.SendReceipt_STATUS_STORED, NoConsumers: true})
 }

@@ -100,7 +100,7 @@ func (rd *poolReader) show(v *envelope.View, position int64) {
 	}
 	rd.p.r.stats.QueueDropped.Add(1)
 	if _, elsewhere := rd.pool.Workers(); elsewhere == 0 { // another gateway may have room
-		rd.p.refuseTracked(v, reasonQueueFull)
+		rd.p.r.outcomes.Nack(rd.p.id, v, reasonQueueFull)
 	}
 }
 

@@ -9,6 +9,7 @@ import (
 
 	"github.com/aether-gateway/gateway/internal/delay"
 	"github.com/aether-gateway/gateway/internal/delivery"
+	"github.com/aether-gateway/gateway/internal/router/dedup"
 	"github.com/aether-gateway/gateway/internal/streams"
 )
 
@@ -54,7 +55,7 @@ type pass struct {
 	began    time.Time
 	over     chan struct{} // closed when it is to end
 	back     chan struct{} // rouses it when it lingers; holds one
-	seen     window        // of the consumer's goroutine
+	seen     dedup.Scanner // of the consumer's goroutine
 	// unchecked reports that the pass relies on a recent answer about the log's first entry.
 	unchecked bool
 	// Of its consumer: the offset that is expected next, the number of entries, and how long it

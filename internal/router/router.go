@@ -12,11 +12,14 @@ import (
 	"github.com/aether-gateway/gateway/internal/delay"
 	"github.com/aether-gateway/gateway/internal/delivery/ring"
 	"github.com/aether-gateway/gateway/internal/delivery/route"
+	"github.com/aether-gateway/gateway/internal/fifo"
 	"github.com/aether-gateway/gateway/internal/mirror"
 	"github.com/aether-gateway/gateway/internal/policy"
 	"github.com/aether-gateway/gateway/internal/pool"
 	"github.com/aether-gateway/gateway/internal/presence"
 	"github.com/aether-gateway/gateway/internal/retry"
+	"github.com/aether-gateway/gateway/internal/router/dedup"
+	"github.com/aether-gateway/gateway/internal/router/outcome"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/streams"
 	"github.com/aether-gateway/gateway/internal/tracing"
@@ -100,14 +103,12 @@ type Router struct {
 	misplaced      chan struct{}
 	placementError atomic.Pointer[PlacementError]
 
-	fetching  chan struct{}
-	scanning  chan struct{} // one of each scan of the log
-	finding   sync.Mutex    // held by the one that searches what is in memory
-	refusals  refusals
-	dead      *deadLetters
-	polls     *polls // of tracked sends
-	tracked   Tracked
-	elsewhere elsewhere
+	fetching chan struct{}
+	scanning chan struct{} // one of each scan of the log
+	finding  sync.Mutex    // held by the one that searches what is in memory
+	refusals refusals
+	dead     *deadLetters
+	outcomes *outcome.Table
 	// addressees are whom progress may be addressed to.
 	addressees addressees
 }
@@ -152,8 +153,11 @@ func New(o Options) *Router {
 		o.Boot = NewBoot()
 	}
 	r.origin, r.presence = uint64(o.Boot), o.Presence
-	r.tracked, r.topics = o.Tracked.withDefaults(), o.Topics
-	r.polls = newPolls(r)
+	r.topics = o.Topics
+	r.outcomes = outcome.New(outcome.Options{
+		Origin: r.origin, Gateways: o.Presence, InstanceOf: func(origin uint64) string { return Boot(origin).String() },
+		Limits: o.Tracked, Topics: o.Topics, Now: r.now, Spawn: r.spawn,
+	})
 	r.laterLaunches.timers, r.laterLaunches.due = delay.NewQueue(r.spawn), map[string]time.Time{}
 	name := "gw-" + o.Boot.String()
 	r.dead = newDeadLetters(r, o, name)
@@ -171,7 +175,7 @@ func New(o Options) *Router {
 	r.keepCopies(o)
 	r.spawn(r.checkFirst)
 	r.spawn(r.commitAll)
-	r.spawn(r.polls.run)
+	r.spawn(r.outcomes.Run)
 	r.spawn(r.lookAfterStore)
 	r.spawn(r.countNames)
 	if r.quotas.usage != nil {
@@ -186,8 +190,9 @@ func New(o Options) *Router {
 func (r *Router) newPartition(id int, name string, o Options) *partition {
 	p := &partition{r: r, id: id, tailAt: none, targets: map[string]*target{}, unknown: map[uint64]struct{}{}}
 	p.recent.limit = o.RingBytes
-	p.ids.limit = max(maxIDs/o.Placement.Count(), leastIDs)
-	p.reader.p = p
+	p.ids = dedup.NewTable[waitingRetry](o.Placement.Count())
+	p.verdicts, p.deliveredUnstored = p.ids.Verdicts(), fifo.New[dedup.Key, struct{}](maxUnstored)
+	p.reader.p, p.fates.of = p, fifo.New[[2]uint64, Fate](maxFates)
 	p.openIndex()
 	if r.quotas.usage != nil {
 		p.usage = r.quotas.usage.Partition(id)

@@ -14,6 +14,8 @@ import (
 	"github.com/aether-gateway/gateway/internal/acl"
 	"github.com/aether-gateway/gateway/internal/address"
 	"github.com/aether-gateway/gateway/internal/envelope"
+	"github.com/aether-gateway/gateway/internal/router/dedup"
+	"github.com/aether-gateway/gateway/internal/router/outcome"
 	"github.com/aether-gateway/gateway/internal/streams"
 	"github.com/aether-gateway/gateway/internal/tracing"
 	"github.com/aether-gateway/gateway/internal/wireerr"
@@ -24,13 +26,13 @@ import (
 type pending struct {
 	sender      *Sender // nil for the gateway's own
 	key         pair
-	id          idKey // if byClient
-	byClient    bool  // the message id is the client's
-	silent      bool  // nothing is answered unless it fails
-	tracked     bool  // its outcome is for the poll
-	live        bool  // its reader is here, and gets it at once
-	noConsumers bool  // its pool does not keep it
-	unattended  bool  // its pool is durable and has no worker
+	id          dedup.Key // if byClient
+	byClient    bool      // the message id is the client's
+	silent      bool      // nothing is answered unless it fails
+	tracked     bool      // its outcome is for the poll
+	live        bool      // its reader is here, and gets it at once
+	noConsumers bool      // its pool does not keep it
+	unattended  bool      // its pool is durable and has no worker
 	requestID   string
 	messageID   string
 	seq         uint64
@@ -38,6 +40,11 @@ type pending struct {
 	stored      func()        // called when it is in the log; nil: no callback
 	to          func([]byte)  // where the answer goes; nil: into the sender's mailbox
 }
+
+// pair is a sender and an address.
+type pair struct{ source, address string }
+
+var hashSeed = maphash.MakeSeed()
 
 // follows says whose order a failed publish breaks (delivery rule P4).
 func follows(failed, later *pending) bool {
@@ -127,11 +134,11 @@ func (s *Sender) send(msg *aetherv1.SendMessage) *wireerr.Error {
 		return wireerr.New(wireerr.NotFound, "%s", workspace.NotFoundText(name))
 	}
 	e.Era = era
-	track, refused := s.r.trackingOf(msg, to)
+	track, refused := s.r.outcomes.Parse(msg, to)
 	if refused != nil {
 		return refused
 	}
-	if err := track.take(s); err != nil {
+	if err := s.tracking.Acquire(track); err != nil {
 		return err
 	}
 	return s.publish(msg.GetRequestId(), &e, acting, track)
@@ -140,13 +147,13 @@ func (s *Sender) send(msg *aetherv1.SendMessage) *wireerr.Error {
 // publish stores the envelope and hands it over live, at once or when it need
 // not wait any more. Everything that a client must not choose is set by now, but
 // for whom it acts if that has to be looked up.
-func (s *Sender) publish(requestID string, e *envelope.Envelope, acting *acting, track *tracking) *wireerr.Error {
+func (s *Sender) publish(requestID string, e *envelope.Envelope, acting *acting, track *outcome.Request) *wireerr.Error {
 	d := draft{envelope: *e, requestID: requestID, byClient: e.MessageID != "", acting: acting, track: track, to: s.to, order: s.order}
 	if s.span != nil {
 		d.envelope.Metadata, d.span = s.span.Inject(e.Metadata), s.span.Child("aether.publish")
 	}
 	if d.byClient {
-		d.id, d.digest = keyOf(s.source, e.Topic, e.MessageID).in(e.Era), digestOf(e)
+		d.id, d.digest = dedup.KeyOf(e), dedup.DigestOf(e)
 	} else {
 		d.envelope.MessageID, d.envelope.Drawn = newID(e.TimestampMS), true
 	}
@@ -159,7 +166,7 @@ func (s *Sender) publish(requestID string, e *envelope.Envelope, acting *acting,
 	}
 	if err != nil {
 		d.span.End(string(err.Code))
-		d.track.giveBack(s)
+		s.tracking.Release(d.track)
 	}
 	return err
 }
@@ -175,7 +182,7 @@ func (p *partition) accept(s *Sender, d *draft) *wireerr.Error {
 	e := &d.envelope
 	key := pair{s.source, e.Topic}
 	if d.byClient {
-		if r := p.known(d); r != nil {
+		if r := p.ids.Find(d.id, p.r.nowMS(), p.seen); r != nil {
 			return p.repeated(s, r, d)
 		}
 	}
@@ -189,9 +196,10 @@ func (p *partition) accept(s *Sender, d *draft) *wireerr.Error {
 	e.Seq = p.seq + 1
 	tracked := d.track != nil
 	if tracked {
-		if err := p.track(s, d); err != nil {
+		if err := p.r.outcomes.Begin(p.id, e, s.tracking, d.track, &outcomeWaiter{s, d.answer()}); err != nil {
 			return err
 		}
+		d.track = nil
 	}
 	p.scratch = e.Append(p.scratch[:0])
 	to := p.liveAt(e.Topic)
@@ -202,75 +210,22 @@ func (p *partition) accept(s *Sender, d *draft) *wireerr.Error {
 	})
 	if err != nil {
 		if tracked {
-			p.r.polls.abandon(pollKey{p.id, e.Seq})
+			p.r.outcomes.Abandon(outcome.Key{Partition: p.id, Seq: e.Seq})
 		}
 		return refusal(err)
 	}
 	if d.byClient {
-		p.ids.add(d.id, d.digest, e.TimestampMS).seq = e.Seq
+		p.ids.Add(d.id, d.digest, e.TimestampMS, e.Seq)
 	}
 	s.waiting.Add(1)
 	p.seq = e.Seq
-	if p.ghosts.has(d) {
-		p.announce(e.Topic, e.Seq)
-	}
+	p.flagRedelivery(d)
 	if to != nil {
 		p.handLive(to, p.scratch, s)
 	}
 	if cap(p.scratch) > 256<<10 {
 		p.scratch = nil
 	}
-	return nil
-}
-
-// known returns what is known of the message id of a send, nil if it is new.
-func (p *partition) known(d *draft) *idRecord {
-	r := p.ids.find(d.id, p.r.nowMS())
-	if r != nil && r.outcome == streams.Unknown && p.seen > r.seq && r.position == none {
-		return nil // the tail has passed it over: it was never stored
-	}
-	return r
-}
-
-// repeated answers a message id that the sender has used for this address
-// (delivery rule P6). The lock is held.
-func (p *partition) repeated(s *Sender, r *idRecord, d *draft) *wireerr.Error {
-	if r.digest != d.digest {
-		return wireerr.New(wireerr.InvalidArgument, "message_id has been used for another message to this address")
-	}
-	s.r.stats.Duplicates.Add(1)
-	d.span.End("")
-	if d.requestID == "" {
-		return nil
-	}
-	a := answer{d.requestID, d.envelope.MessageID, d.envelope.Topic, d.to}
-	if d.track != nil && r.seq != 0 {
-		known, err := s.r.polls.join(pollKey{p.id, r.seq}, s, a)
-		if err != nil {
-			return err
-		}
-		if known {
-			d.track = nil
-			return nil
-		}
-	}
-	if d.track != nil && r.seq == 0 && r.outcome == streams.Stored && r.position != none {
-		if err := p.repeatedElsewhere(s, r.position, a, d.track); err != nil {
-			return err
-		}
-		d.track = nil
-		return nil
-	}
-	d.track.giveBack(s)
-	d.track = nil
-	if r.outcome != 0 {
-		s.settle(a, r.outcome, true, false)
-		return nil
-	}
-	if !p.ids.wait(r, s, a) {
-		return wireerr.New(wireerr.RateLimited, "too many retries of one message_id are waiting for its outcome")
-	}
-	s.waiting.Add(1)
 	return nil
 }
 

@@ -10,9 +10,9 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/acl"
 	"github.com/aether-gateway/gateway/internal/delivery"
-	"github.com/aether-gateway/gateway/internal/delivery/tracker"
 	"github.com/aether-gateway/gateway/internal/limits"
 	"github.com/aether-gateway/gateway/internal/presence"
+	"github.com/aether-gateway/gateway/internal/router/outcome"
 	"github.com/aether-gateway/gateway/internal/streams"
 	"github.com/aether-gateway/gateway/internal/tracing"
 	"github.com/aether-gateway/gateway/internal/wireerr"
@@ -48,10 +48,7 @@ type Sender struct {
 	order  sendOrder
 	blocks blocks
 
-	permits *tracker.Permits   // for tracked sends
-	flights flights            // of them, to addresses of which a bound is declared
-	polls   map[*poll]struct{} // whose outcomes it waits for; under the lock of polls
-	owed    owed
+	tracking *outcome.Session
 
 	waiting atomic.Int64 // sends that will be answered
 	mu      sync.Mutex
@@ -73,7 +70,7 @@ type senderPart struct {
 func (r *Router) NewSender(p *acl.Principal, source string, lease presence.Lease, box *delivery.Mailbox, overflow func()) *Sender {
 	s := &Sender{
 		r: r, principal: p, source: source, lease: lease, box: box, overflow: overflow,
-		parts: make([]senderPart, len(r.parts)), permits: tracker.NewPermits(r.tracked.MaxInFlight),
+		parts: make([]senderPart, len(r.parts)), tracking: r.outcomes.NewSession(),
 	}
 	for i, part := range r.parts {
 		part.mu.Lock()
@@ -239,4 +236,13 @@ func appendReceipt(dst []byte, requestID, messageID string, duplicate bool) []by
 		dst = protowire.AppendVarint(dst, 1)
 	}
 	return dst
+}
+
+// giveReceipt completes a receipt with the ids of its send, and passes it to the sender.
+func (s *Sender) giveReceipt(a answer, r *aetherv1.SendReceipt) {
+	r.RequestId, r.MessageId = a.requestID, a.messageID
+	frame, err := proto.Marshal(&aetherv1.DownstreamMessage{Payload: &aetherv1.DownstreamMessage_Receipt{Receipt: r}})
+	if err == nil { // only invalid UTF-8 fails, and every text has been validated
+		s.give(a, frame)
+	}
 }

@@ -8,8 +8,8 @@ import (
 	"github.com/aether-gateway/gateway/internal/delivery"
 	"github.com/aether-gateway/gateway/internal/delivery/ring"
 	"github.com/aether-gateway/gateway/internal/delivery/route"
-	"github.com/aether-gateway/gateway/internal/delivery/tracker"
 	"github.com/aether-gateway/gateway/internal/envelope"
+	"github.com/aether-gateway/gateway/internal/router/outcome"
 	"github.com/aether-gateway/gateway/internal/subject"
 	"github.com/aether-gateway/gateway/internal/wiring"
 )
@@ -44,7 +44,7 @@ type listener struct {
 	fair     bool
 	interest subject.Interest
 	class    int
-	member   tracker.Member // of this gateway's polls; 0: has never been elected
+	receiver outcome.Receiver
 }
 
 // newListener is what a session hears a shared address by.
@@ -89,16 +89,6 @@ func (t *topic) deliver(v *envelope.View, position uint64, r *Router) {
 		except = nil
 	}
 	t.publish(v, matched, except, nil, r, func() []byte { return frameOf(v, position) })
-}
-
-// vote gives a tracked message to those who may vote.
-func (t *topic) vote(v *envelope.View, position uint64, ballots map[*delivery.Cursor]delivery.Ballot, r *Router) {
-	matched := t.audience.classes.Match(v.Subject)
-	except := t.bySource[string(v.Source)]
-	if except != nil && except.echo {
-		except = nil
-	}
-	t.publish(v, matched, except, ballots, r, func() []byte { return frameOf(v, position) })
 }
 
 // frameOf encodes the frame that all who listen share. It is the same for all,
@@ -262,9 +252,30 @@ func (p *partition) leaveTopic(name string, l *listener) {
 		delete(t.topic.bySource, l.source)
 	}
 	t.topic.audience.leave(l, l)
-	p.r.polls.leave(l)
+	p.r.outcomes.Leave(&l.receiver)
 	l.cursor.Leave()
 	if last == 0 {
 		delete(p.targets, name)
 	}
+}
+
+func (t *topic) deliverTracked(partition int, v *envelope.View, position uint64, r *Router) {
+	receivers := make([]*outcome.Receiver, len(t.voters))
+	for i, l := range t.voters {
+		receivers[i] = &l.receiver
+	}
+	ballots := make(map[*delivery.Cursor]delivery.Ballot, len(t.voters))
+	for i, b := range r.outcomes.CountReceivers(partition, v, receivers) {
+		ballots[t.voters[i].cursor] = b
+	}
+	if len(ballots) == 0 {
+		return
+	}
+	except := t.bySource[string(v.Source)]
+	if except != nil && except.echo {
+		except = nil
+	}
+	t.publish(v, t.audience.classes.Match(v.Subject), except, ballots, r, func() []byte { return frameOf(v, position) })
+	clear(t.voters)
+	t.voters = t.voters[:0]
 }

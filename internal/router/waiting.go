@@ -6,6 +6,8 @@ import (
 
 	"github.com/aether-gateway/gateway/internal/address"
 	"github.com/aether-gateway/gateway/internal/envelope"
+	"github.com/aether-gateway/gateway/internal/router/dedup"
+	"github.com/aether-gateway/gateway/internal/router/outcome"
 	"github.com/aether-gateway/gateway/internal/streams"
 	"github.com/aether-gateway/gateway/internal/tracing"
 	"github.com/aether-gateway/gateway/internal/wireerr"
@@ -48,13 +50,13 @@ type gate struct {
 type draft struct {
 	envelope  envelope.Envelope
 	requestID string
-	to        func([]byte)  // where the answer goes; nil: into the mailbox
-	byClient  bool          // the message id is the client's
-	silent    bool          // nothing is answered unless it fails
-	id        idKey         // if byClient
-	digest    uint64        // if byClient
-	span      *tracing.Span // nil: it is not traced
-	track     *tracking     // nil: its outcome is not decided by votes, or it has been taken over
+	to        func([]byte)     // where the answer goes; nil: into the mailbox
+	byClient  bool             // the message id is the client's
+	silent    bool             // nothing is answered unless it fails
+	id        dedup.Key        // if byClient
+	digest    uint64           // if byClient
+	span      *tracing.Span    // nil: it is not traced
+	track     *outcome.Request // nil: its outcome is not decided by votes, or it has been taken over
 	// acting is not nil as long as it is to be decided for whom it is sent.
 	acting *acting
 	// poolLookups counts the lookups of pools that began before the send arrived.
@@ -259,8 +261,8 @@ func (p *partition) refuseLine(l *line, err *wireerr.Error) {
 func (s *Sender) refuseHeld(d *draft, err *wireerr.Error) {
 	d.span.End(string(err.Code))
 	s.r.stats.Failed.Add(1)
-	d.track.giveBack(s)
-	a := answer{d.requestID, d.envelope.MessageID, d.envelope.Topic, d.to}
+	s.tracking.Release(d.track)
+	a := d.answer()
 	s.refuse(a, a.name(s.throttle(d.order, err)))
 }
 
@@ -337,4 +339,8 @@ func (p *partition) comeBack() {
 		p.returning.upTo = 0
 		p.open(&p.returning.gate)
 	}
+}
+
+func (d *draft) answer() answer {
+	return answer{d.requestID, d.envelope.MessageID, d.envelope.Topic, d.to}
 }

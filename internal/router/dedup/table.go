@@ -1,0 +1,218 @@
+package dedup
+
+import (
+	"time"
+
+	"github.com/aether-gateway/gateway/internal/fifo"
+	"github.com/aether-gateway/gateway/internal/streams"
+)
+
+const (
+	// Window is how long an id is remembered.
+	Window = 10 * time.Minute
+	// PerPair bounds the ids of one sender and address. The oldest is evicted.
+	PerPair = 4096
+
+	// maxIDs bounds the ids of a gateway, at about 110 bytes each. Each partition has an equal
+	// share, but at least minIDs.
+	maxIDs = 1 << 20
+	minIDs = 4 * PerPair
+	// maxWaiters bounds the retries that wait for one unconfirmed send.
+	maxWaiters = 64
+	// expireBatch bounds the work of one call of Expire. Find ignores the expired ids that remain.
+	expireBatch = 20_000
+
+	noPosition int64 = -1
+)
+
+// Table remembers the message ids of one partition. W is a retry that waits for the outcome of
+// an unconfirmed send. Each operation takes constant time. A Table is not safe for concurrent
+// use: the partition's lock guards it.
+type Table[W any] struct {
+	// Limit bounds the ids. The oldest is evicted.
+	Limit int
+
+	index          map[Key]slot
+	pairs          map[uint64]pairList
+	slots          []Record // slots[0] is unused
+	free           []slot
+	oldest, newest slot
+	waiters        map[Key]*waiters[W]
+	verdicts       *Verdicts
+}
+
+// NewTable returns the table for one of a gateway's partitions.
+func NewTable[W any](partitions int) Table[W] {
+	return Table[W]{Limit: max(maxIDs/partitions, minIDs), verdicts: &Verdicts{at: fifo.New[int64, Verdict](maxVerdicts)}}
+}
+
+type slot uint32 // 0: none
+
+// Record is the state of one message id. It is valid until the next change of its table.
+type Record struct {
+	Digest uint64
+	// Position is where the tail read the first message with the id; -1 before that.
+	Position int64
+	// Seq is the sequence number of this gateway's send with the id; 0 if there is none.
+	Seq uint64
+	// Outcome is 0 while the send is unconfirmed.
+	Outcome streams.Outcome
+
+	key                      Key
+	sentMS                   int64
+	older, newer             slot
+	olderInPair, newerInPair slot
+}
+
+// pairList links the records of one sender and address.
+type pairList struct {
+	oldest, newest slot
+	n              int32
+}
+
+type waiters[W any] struct {
+	seq  uint64
+	list []W
+}
+
+// Find returns the record of an id, or nil if the id is free. tailSeq is the last sequence number
+// of this gateway that the tail has read.
+func (t *Table[W]) Find(key Key, nowMS int64, tailSeq uint64) *Record {
+	i := t.index[key]
+	if i == 0 {
+		return nil
+	}
+	r := &t.slots[i]
+	neverStored := r.Outcome == streams.Unknown && tailSeq > r.Seq && r.Position == noPosition
+	if neverStored || nowMS-r.sentMS > Window.Milliseconds() {
+		return nil
+	}
+	return r
+}
+
+// Add records an unconfirmed send. It replaces an older record of the id.
+func (t *Table[W]) Add(key Key, digest uint64, sentMS int64, seq uint64) *Record {
+	if t.index == nil {
+		t.index, t.pairs = map[Key]slot{}, map[uint64]pairList{}
+		t.slots = make([]Record, 1, 64)
+	}
+	if i := t.index[key]; i != 0 {
+		t.remove(i)
+	}
+	pair := t.pairs[key.pair]
+	switch {
+	case pair.n >= PerPair:
+		t.remove(pair.oldest)
+		pair = t.pairs[key.pair]
+	case len(t.index) >= t.Limit:
+		t.remove(t.oldest)
+		pair = t.pairs[key.pair]
+	}
+	var i slot
+	if n := len(t.free); n > 0 {
+		i, t.free = t.free[n-1], t.free[:n-1]
+	} else {
+		t.slots = append(t.slots, Record{})
+		i = slot(len(t.slots) - 1)
+	}
+	t.slots[i] = Record{key: key, Digest: digest, sentMS: sentMS, Seq: seq, Position: noPosition, older: t.newest, olderInPair: pair.newest}
+	if t.newest == 0 {
+		t.oldest = i
+	} else {
+		t.slots[t.newest].newer = i
+	}
+	if pair.newest == 0 {
+		pair.oldest = i
+	} else {
+		t.slots[pair.newest].newerInPair = i
+	}
+	t.newest, pair.newest = i, i
+	pair.n++
+	t.pairs[key.pair] = pair
+	t.index[key] = i
+	return &t.slots[i]
+}
+
+func (t *Table[W]) remove(i slot) {
+	r := &t.slots[i]
+	if r.older == 0 {
+		t.oldest = r.newer
+	} else {
+		t.slots[r.older].newer = r.newer
+	}
+	if r.newer == 0 {
+		t.newest = r.older
+	} else {
+		t.slots[r.newer].older = r.older
+	}
+	pair := t.pairs[r.key.pair]
+	if r.olderInPair == 0 {
+		pair.oldest = r.newerInPair
+	} else {
+		t.slots[r.olderInPair].newerInPair = r.newerInPair
+	}
+	if r.newerInPair == 0 {
+		pair.newest = r.olderInPair
+	} else {
+		t.slots[r.newerInPair].olderInPair = r.olderInPair
+	}
+	if pair.n--; pair.n == 0 {
+		delete(t.pairs, r.key.pair)
+	} else {
+		t.pairs[r.key.pair] = pair
+	}
+	delete(t.index, r.key)
+	*r = Record{}
+	t.free = append(t.free, i)
+}
+
+// Expire removes a batch of the ids that are older than [Window].
+func (t *Table[W]) Expire(nowMS int64) {
+	for range expireBatch {
+		if t.oldest == 0 || nowMS-t.slots[t.oldest].sentMS <= Window.Milliseconds() {
+			break
+		}
+		t.remove(t.oldest)
+	}
+	if len(t.index) == 0 && len(t.slots) > 1<<12 {
+		t.index, t.pairs, t.slots, t.free = nil, nil, nil, nil // they never shrink otherwise
+	}
+}
+
+// Settle records the outcome of this gateway's send, and returns the retries that wait for it.
+// The id of a send that was not stored becomes free.
+func (t *Table[W]) Settle(key Key, seq uint64, outcome streams.Outcome) []W {
+	if i := t.index[key]; i != 0 && t.slots[i].Seq == seq {
+		switch r := &t.slots[i]; {
+		case r.Position != noPosition: // the log has the message, whichever send stored it
+			r.Outcome = streams.Stored
+		case outcome == streams.NotStored:
+			t.remove(i)
+		default:
+			r.Outcome = outcome
+		}
+	}
+	w := t.waiters[key]
+	if w == nil || w.seq != seq {
+		return nil
+	}
+	delete(t.waiters, key)
+	return w.list
+}
+
+// Wait adds a retry to an unconfirmed send. It reports false if too many retries wait.
+func (t *Table[W]) Wait(r *Record, retry W) bool {
+	w := t.waiters[r.key]
+	if w == nil {
+		w = &waiters[W]{seq: r.Seq}
+		if t.waiters == nil {
+			t.waiters = map[Key]*waiters[W]{}
+		}
+		t.waiters[r.key] = w
+	}
+	if w.seq != r.Seq || len(w.list) >= maxWaiters {
+		return false
+	}
+	w.list = append(w.list, retry)
+	return true
+}

@@ -1,0 +1,104 @@
+package dedup
+
+import (
+	"fmt"
+	"testing"
+	"time"
+
+	"github.com/aether-gateway/gateway/internal/envelope"
+	"github.com/aether-gateway/gateway/internal/streams"
+)
+
+// Every id of a new address cost a look at all addresses once the memory was
+// full, under the lock of the partition: one sender could stop all.
+func TestP6FullMemoryIsCheap(t *testing.T) {
+	t.Parallel()
+	const limit, n = 20_000, 5000
+	d := Table[int]{Limit: limit}
+	// add returns the cost of one id in the fastest batch: other work on the
+	// machine slows down some batches, but a scan would slow down all.
+	add := func(from, to int) time.Duration {
+		const batch = 50
+		best := time.Hour
+		for ; from < to; from += batch {
+			began := time.Now()
+			for i := from; i < from+batch; i++ {
+				d.Add(keyOf("a", fmt.Sprint(i), "id"), 1, 0, 0)
+			}
+			best = min(best, time.Since(began)/batch)
+		}
+		return best
+	}
+	filling := add(0, limit)
+	full := add(limit, limit+n)
+	if full > 20*filling+10*time.Microsecond {
+		t.Fatalf("an id costs %v when the memory is full, and %v before", full, filling)
+	}
+	if len(d.index) != limit || len(d.pairs) != limit {
+		t.Fatalf("%d ids of %d pairs are kept", len(d.index), len(d.pairs))
+	}
+	if d.Find(keyOf("a", fmt.Sprint(n-1), "id"), 0, 0) != nil || d.Find(keyOf("a", fmt.Sprint(n), "id"), 0, 0) == nil {
+		t.Fatal("it is not the oldest that were forgotten")
+	}
+}
+
+// Sends that the log refused at once pushed the ids of stored ones out.
+func TestP6RefusedIsForgotten(t *testing.T) {
+	t.Parallel()
+	d := NewTable[int](1)
+	add := func(id string, seq uint64, outcome streams.Outcome) {
+		key := keyOf("a", "b", id)
+		d.Add(key, 1, 0, seq)
+		d.Settle(key, seq, outcome)
+	}
+	add("stored", 1, streams.Stored)
+	for i := range PerPair {
+		add("refused", uint64(i+2), streams.NotStored)
+	}
+	if d.Find(keyOf("a", "b", "stored"), 0, 0) == nil || d.Find(keyOf("a", "b", "refused"), 0, 0) != nil || len(d.index) != 1 {
+		t.Fatalf("%d are kept", len(d.index))
+	}
+	d.Settle(keyOf("a", "b", "stored"), 1, streams.NotStored)
+	if len(d.index) != 0 || len(d.pairs) != 0 || d.oldest != 0 || d.newest != 0 {
+		t.Fatalf("%d ids of %d pairs are left", len(d.index), len(d.pairs))
+	}
+}
+
+// The memory of each pair holds its newest ids, for ten minutes.
+func TestP6MemoryIsBounded(t *testing.T) {
+	t.Parallel()
+	d := NewTable[int](1)
+	for s := range 70 {
+		for i := range PerPair + 10 {
+			d.Add(keyOf(fmt.Sprint(s), "to", fmt.Sprint(i)), 1, 0, 0)
+		}
+	}
+	for _, pair := range d.pairs {
+		inOrder := 0
+		for i := pair.oldest; i != 0; i = d.slots[i].newerInPair {
+			inOrder++
+		}
+		if pair.n != PerPair || inOrder != PerPair {
+			t.Fatalf("%d records of a pair, %d in order", pair.n, inOrder)
+		}
+	}
+	if len(d.index) != 70*PerPair || len(d.slots) > 70*PerPair+2 {
+		t.Fatalf("%d records in %d slots", len(d.index), len(d.slots))
+	}
+	if d.Find(keyOf("69", "to", "9"), 0, 0) != nil || d.Find(keyOf("69", "to", "4105"), 0, 0) == nil {
+		t.Fatal("the wrong ones were forgotten")
+	}
+	if d.Find(keyOf("69", "to", "4105"), Window.Milliseconds()+1, 0) != nil {
+		t.Fatal("an id is known after its time")
+	}
+	for range 70*PerPair/expireBatch + 1 {
+		d.Expire(Window.Milliseconds() + 1)
+	}
+	if len(d.index) != 0 || len(d.pairs) != 0 || len(d.slots) != 0 {
+		t.Fatalf("%d left after their time, in %d slots", len(d.index), len(d.slots))
+	}
+}
+
+func keyOf(source, topic, id string) Key {
+	return KeyOf(&envelope.Envelope{Source: source, Topic: topic, MessageID: id})
+}
