@@ -13,7 +13,7 @@ import (
 
 	adminv1 "github.com/aether-gateway/gateway/gen/aether/admin/v1"
 	"github.com/aether-gateway/gateway/internal/audit"
-	"github.com/aether-gateway/gateway/internal/router"
+	"github.com/aether-gateway/gateway/internal/deadletter"
 	"github.com/aether-gateway/gateway/internal/wireerr"
 )
 
@@ -37,7 +37,7 @@ func (s *Service) ListDeadLetters(ctx context.Context, r *adminv1.ListDeadLetter
 			return nil, status.Error(codes.InvalidArgument, "invalid page_token")
 		}
 	}
-	f := router.DeadLetterFilter{
+	f := deadletter.Filter{
 		Prefix: r.GetPrefix(), Reason: r.GetReason(),
 		Source: r.GetSource(), ErrorContains: r.GetErrorContains(), Since: time.UnixMilli(r.GetSinceMs()),
 	}
@@ -45,14 +45,14 @@ func (s *Service) ListDeadLetters(ctx context.Context, r *adminv1.ListDeadLetter
 		f.Stale = deadPages
 	}
 	switch f.Reason {
-	case "", router.DeadRejected, router.DeadUnfinished, router.DeadUnclaimed, router.DeadCrashed:
+	case "", deadletter.Rejected, deadletter.Unfinished, deadletter.Unclaimed, deadletter.Crashed:
 	default:
 		return nil, status.Errorf(codes.InvalidArgument, "unknown reason %.32q; expected %s, %s, %s or %s",
-			f.Reason, router.DeadRejected, router.DeadUnfinished, router.DeadUnclaimed, router.DeadCrashed)
+			f.Reason, deadletter.Rejected, deadletter.Unfinished, deadletter.Unclaimed, deadletter.Crashed)
 	}
 	within, cancel := deadTime(ctx)
 	defer cancel()
-	list, next, err := s.o.Router.DeadLetters(within, from, pageSize(r.GetPageSize()), f)
+	list, next, err := s.o.DeadLetters.List(within, from, pageSize(r.GetPageSize()), f)
 	if err != nil {
 		err = s.deadError("read the dead letters", err)
 	}
@@ -88,7 +88,7 @@ func deadTime(ctx context.Context) (context.Context, context.CancelFunc) {
 func (s *Service) ReplayDeadLetter(ctx context.Context, r *adminv1.ReplayDeadLetterRequest) (*adminv1.ReplayDeadLetterResponse, error) {
 	within, cancel := deadTime(ctx)
 	defer cancel()
-	id, err := s.o.Router.ReplayDeadLetter(within, r.GetPosition())
+	id, err := s.o.DeadLetters.Replay(within, r.GetPosition())
 	if err != nil {
 		err = s.deadError("replay the dead letter", err)
 	}
@@ -118,9 +118,9 @@ func (s *Service) PurgeDeadLetters(ctx context.Context, r *adminv1.PurgeDeadLett
 	}
 	within, cancel := deadTime(ctx)
 	defer cancel()
-	n, err := s.o.Router.PurgeDeadLetters(within, from, to)
+	n, err := s.o.DeadLetters.Purge(within, from, to)
 	if err == nil && n == 0 && one {
-		err = router.ErrNoDeadLetter
+		err = deadletter.ErrNotFound
 	}
 	if err != nil {
 		err = s.deadError("purge the dead letters", err)
@@ -136,11 +136,11 @@ func (s *Service) PurgeDeadLetters(ctx context.Context, r *adminv1.PurgeDeadLett
 func (s *Service) deadError(what string, err error) error {
 	var refused *wireerr.Error
 	switch {
-	case errors.Is(err, router.ErrNoDeadLetters):
+	case errors.Is(err, deadletter.ErrNoQueue):
 		return status.Error(codes.FailedPrecondition, "this gateway has no dead-letter queue")
-	case errors.Is(err, router.ErrReplayed):
+	case errors.Is(err, deadletter.ErrReplayed):
 		return status.Error(codes.AlreadyExists, "this dead letter was already replayed; nothing was sent")
-	case errors.Is(err, router.ErrNoDeadLetter):
+	case errors.Is(err, deadletter.ErrNotFound):
 		return status.Error(codes.NotFound, "there is no such dead letter; `gateway dead-letters list` shows them")
 	case errors.As(err, &refused) && !refused.Retryable && refused.Code != wireerr.PublishFailed:
 		return status.Errorf(codes.FailedPrecondition, "%s (%s)", refused.Message, refused.Code)

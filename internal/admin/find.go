@@ -12,6 +12,7 @@ import (
 
 	adminv1 "github.com/aether-gateway/gateway/gen/aether/admin/v1"
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/deadletter"
 	"github.com/aether-gateway/gateway/internal/router"
 	"github.com/aether-gateway/gateway/internal/where"
 )
@@ -60,9 +61,9 @@ func (s *Service) givenUp(ctx context.Context, x *where.Status) (yes bool, why s
 	}
 	within, cancel := context.WithTimeout(ctx, deadPatience)
 	defer cancel()
-	list, next, err := s.o.Router.DeadLetters(within, 0, 1, router.DeadLetterFilter{Prefix: x.Topic, Original: &x.Position, Stale: deadLookups})
+	list, next, err := s.o.DeadLetters.List(within, 0, 1, deadletter.Filter{Prefix: x.Topic, Original: &x.Position, Stale: deadLookups})
 	switch {
-	case errors.Is(err, router.ErrNoDeadLetters):
+	case errors.Is(err, deadletter.ErrNoQueue):
 		return false, ""
 	case err == nil && len(list) > 0 && list[0].Message.GetTopic() == x.Topic:
 		d := &list[0]

@@ -14,6 +14,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/audit"
 	"github.com/aether-gateway/gateway/internal/auth"
 	"github.com/aether-gateway/gateway/internal/cluster/rpc"
+	"github.com/aether-gateway/gateway/internal/deadletter"
 	"github.com/aether-gateway/gateway/internal/presence"
 	"github.com/aether-gateway/gateway/internal/router"
 	"github.com/aether-gateway/gateway/internal/session"
@@ -48,9 +49,6 @@ type Router interface {
 	Backlogs(ctx context.Context, list []address.Address) (map[string]router.Backlog, error)
 	PassOver(ctx context.Context, a address.Address, lease presence.Lease, to *uint64) (first, last uint64, err error)
 	Replay(ctx context.Context, a address.Address, lease presence.Lease, from uint64) error
-	DeadLetters(ctx context.Context, from uint64, limit int, f router.DeadLetterFilter) (list []router.DeadLetter, next uint64, err error)
-	ReplayDeadLetter(ctx context.Context, position uint64) (messageID string, err error)
-	PurgeDeadLetters(ctx context.Context, from, to uint64) (n int, err error)
 	Pools(ctx context.Context) ([]router.PoolInfo, error)
 	// DeletePool returns [store.ErrNotFound] if there is no such pool.
 	DeletePool(ctx context.Context, address string) error
@@ -67,9 +65,10 @@ type Leases interface {
 // Options configure a [Service]. Sessions, Router, Leases, Rules, Spaces, Members, Finder
 // and Peers are required.
 type Options struct {
-	Sessions Sessions
-	Router   Router
-	Leases   Leases
+	Sessions    Sessions
+	Router      Router
+	DeadLetters *deadletter.Log
+	Leases      Leases
 	// Mailboxes lists whose mail is kept; nil: only what was sent to lately is
 	// listed.
 	Mailboxes store.Mailboxes

@@ -289,6 +289,7 @@ func (g *running) counts() metrics.Counts {
 		return metrics.Counts{Up: upNow(g.health.Last())}
 	}
 	s, r, log := core.Sessions.Stats(), core.Router.Stats(), core.Router.Health()
+	forwarded := core.Forwarder.Stats()
 	limited := core.Limits.Refused()
 	done, failed := core.Admin.Actions()
 	recorded := core.Audit.Stats()
@@ -307,10 +308,10 @@ func (g *running) counts() metrics.Counts {
 		CredentialsExpired: s.CredentialsExpired.Load(), CredentialsRevoked: s.CredentialsRevoked.Load(),
 		Stored: r.Stored.Load(), Duplicates: r.Duplicates.Load(), RefusedSends: r.Refused.Load(), Failed: r.Failed.Load(),
 		Live: r.Live.Load(), Shared: r.Shared.Load(), Redelivered: r.Redelivered.Load(), Expired: r.Expired.Load(), GivenUp: r.GivenUp.Load(), QueueDropped: r.QueueDropped.Load(), Polls: core.Router.Outcomes().Len(),
-		CatchUps: r.CatchUps.Load(), PositionsCommitted: r.Commits.Load(), CommitFailures: r.CommitFailures.Load(),
+		CatchUps: r.CatchUps.Load(), PositionsCommitted: r.Commits.Load(), CommitFailures: r.CommitFailures.Load() + forwarded.CommitFailures.Load(),
 		DamagedEntries: r.DamagedEntries.Load(), DamagedEnvelopes: r.DamagedEnvelopes.Load(),
 		Segments: r.Segments.Load(), IndexFailures: r.IndexFailures.Load(), DeadLetters: r.DeadLetters.Load(),
-		Forwarded: r.Forwarded.Load(), ForwardsRefused: r.ForwardsRefused.Load(),
+		Forwarded: forwarded.Forwarded.Load(), ForwardsRefused: forwarded.Rejected.Load(),
 	}
 	if t := core.Tasks; t != nil {
 		x := t.Stats()

@@ -19,6 +19,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/auth"
 	"github.com/aether-gateway/gateway/internal/cluster/rpc"
 	"github.com/aether-gateway/gateway/internal/delivery"
+	"github.com/aether-gateway/gateway/internal/forward"
 	"github.com/aether-gateway/gateway/internal/grants"
 	"github.com/aether-gateway/gateway/internal/kv"
 	"github.com/aether-gateway/gateway/internal/limits"
@@ -135,16 +136,17 @@ const defaultKeepalive = 10 * time.Second
 
 // Gateway is a running gateway.
 type Gateway struct {
-	Router   *router.Router
-	Sessions *session.Manager
-	Server   *server.Server
-	Presence presence.Gateway
-	Peers    *rpc.Peers
-	Relay    *rpc.Relay
-	Admin    *admin.Service
-	Audit    *audit.Recorder
-	Tasks    *task.Service
-	Limits   *limits.Limiter // nil: nothing is limited
+	Router    *router.Router
+	Forwarder *forward.Forwarder
+	Sessions  *session.Manager
+	Server    *server.Server
+	Presence  presence.Gateway
+	Peers     *rpc.Peers
+	Relay     *rpc.Relay
+	Admin     *admin.Service
+	Audit     *audit.Recorder
+	Tasks     *task.Service
+	Limits    *limits.Limiter // nil: nothing is limited
 	// Registry holds the implementations that Orchestration launches.
 	Registry      *orchestrator.Registry
 	Orchestration *orchestrator.Service
@@ -182,7 +184,10 @@ func New(o Options) *Gateway {
 		Presence: o.Presence, Boot: o.Boot,
 		MaxPayload: o.MaxPayload, RingBytes: o.RingBytes, Shared: o.Shared, Grouped: o.Grouped, Tracked: o.Tracked, PublishTimeout: o.PublishTimeout,
 		Retention: o.Retention, ByteQuota: o.ByteQuota, AddressQuota: o.AddressQuota, Stored: o.Store,
-		Tracer: o.Tracer, Routes: o.Routes, Topics: wiring.NewTable(o.Topics), Retry: o.Retry, OnDurable: g.poolMadeDurable,
+		Tracer: o.Tracer, Topics: wiring.NewTable(o.Topics), Retry: o.Retry, OnDurable: g.poolMadeDurable,
+	})
+	g.Forwarder = forward.Start(forward.Options{
+		Routes: o.Routes, Router: g.Router, Driver: o.Driver, Placement: o.Placement, Positions: o.Store, Leases: o.Presence, Logger: o.Logger,
 	})
 	g.Peers = rpc.NewPeers(o.Presence, o.Logger)
 	g.Router.Outcomes().Connect(g.Peers)
@@ -207,7 +212,7 @@ func New(o Options) *Gateway {
 	g.Admin = admin.New(admin.Options{
 		Grants: g.Grants, Tasks: g.Tasks, Mailboxes: o.Store, Implementations: g.Registry,
 		Credentials: g.Trust, Revoked: func(c *auth.Credential) error { return g.Trust.Revoked(c, "") },
-		Sessions: g.Sessions, Router: g.Router, Name: o.Name, Peers: g.Peers, Logger: o.Logger, Version: o.Version,
+		Sessions: g.Sessions, Router: g.Router, DeadLetters: g.Router.DeadLetters(), Name: o.Name, Peers: g.Peers, Logger: o.Logger, Version: o.Version,
 		Audit: g.Audit, Records: o.Store, Finder: finder, Leases: o.Presence, Rules: g.Router.Rules(), Spaces: g.Router.Workspaces(), Members: g.Router.Members(),
 		State: o.State, Console: o.Console,
 	})
@@ -335,5 +340,6 @@ func (g *Gateway) Stop(ctx context.Context) error {
 	g.Trust.Close()
 	g.Grants.Close()
 	g.Registry.Close()
+	g.Forwarder.Stop(ctx)
 	return errors.Join(drained, closed, g.Router.Close(ctx), g.Presence.Close(ctx), g.Audit.Close(ctx))
 }

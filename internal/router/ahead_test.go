@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	"github.com/aether-gateway/gateway/internal/delivery"
+	"github.com/aether-gateway/gateway/internal/router/history"
 	"github.com/aether-gateway/gateway/internal/streams"
 )
 
@@ -23,7 +24,7 @@ func TestS1ReaderAheadOfTheTail(t *testing.T) {
 
 	var ahead []streams.Entry
 	for _, e := range w.log.Entries(0) {
-		if endOf(e.Offset) > p.tailAt {
+		if history.EndOf(e.Offset) > p.tailAt {
 			ahead = append(ahead, e)
 		}
 	}
@@ -44,7 +45,7 @@ func TestS1ReaderAheadOfTheTail(t *testing.T) {
 		t.Fatal("they have not joined the tail: the test shows nothing")
 	}
 	b.ack(1)
-	if at := b.sub.inboxes[0].watermark(); at != endOf(ahead[len(ahead)-1].Offset) {
+	if at := b.sub.inboxes[0].watermark(); at != history.EndOf(ahead[len(ahead)-1].Offset) {
 		t.Fatalf("the watermark is %d before the tail has come so far", at)
 	}
 	for _, e := range ahead {

@@ -11,7 +11,6 @@ import (
 	"github.com/aether-gateway/gateway/internal/backlog"
 	"github.com/aether-gateway/gateway/internal/envelope"
 	"github.com/aether-gateway/gateway/internal/store"
-	"github.com/aether-gateway/gateway/internal/streams"
 )
 
 // countTimeout bounds the time that one call spends beyond the first page of each backlog.
@@ -38,7 +37,7 @@ func (r *Router) Backlogs(ctx context.Context, list []address.Address) (map[stri
 
 // backlogs stops counting a backlog once it has limit messages beside its retries.
 func (r *Router) backlogs(ctx context.Context, list []address.Address, limit uint64) (map[string]Backlog, error) {
-	showing, cancel := context.WithTimeout(ctx, ownPatience)
+	showing, cancel := context.WithTimeout(ctx, ownWriteTimeout)
 	defer cancel()
 	shown := map[*partition]bool{}
 	for _, a := range list {
@@ -123,8 +122,8 @@ func (r *Router) withRetries(b Backlog, rows []store.Retry) Backlog {
 	delayed, next := countDelayed(rows)
 	b.Count, b.Delayed, b.nextRetry = b.Count+uint64(len(rows)), uint64(delayed), next
 	p := r.partitionOf(b.Address)
-	if first := rows[0].Position; p.covers(int64(first) - 1) {
-		if v, err := r.fetch(p, streams.Position(first)); err == nil {
+	if first := rows[0].Position; p.history.Cached(int64(first) - 1) {
+		if v, err := p.history.Fetch(first); err == nil {
 			b.Oldest = time.UnixMilli(v.TimestampMS)
 		}
 	}
@@ -160,7 +159,7 @@ func (p *partition) count(ctx context.Context, t *counter, after int64) error {
 	scanning, cancel := context.WithDeadline(ctx, t.deadline)
 	defer cancel()
 	t.Exact = true
-	for after = max(after, p.retained.Load()-1); ; {
+	for after = max(after, p.history.First()-1); ; {
 		page, err := p.index.Lookup(ctx, t.Address, after)
 		if err != nil {
 			return fmt.Errorf("backlog of %s: %w", t.Address, err)
@@ -186,7 +185,7 @@ func (p *partition) count(ctx context.Context, t *counter, after int64) error {
 // scanUnindexed passes add the messages of an address in a part of the log that a page does not
 // list. It reports whether it read the whole part.
 func (p *partition) scanUnindexed(ctx context.Context, key string, page *backlog.Page, part store.Range, add func(backlog.Message)) bool {
-	whole, err := p.scan(ctx, part.First, func(v *envelope.View, position int64) bool {
+	whole, err := p.history.Scan(ctx, part.First, func(v *envelope.View, position int64) bool {
 		if position <= part.Last && string(v.Topic) == key && !v.NoConsumers && !page.Lists(position) {
 			add(backlog.Message{Position: position, TimeMS: v.TimestampMS, ExpiresMS: v.ExpiresAtMS, Era: v.Era, Duplicate: p.verdicts.At(position).Duplicate})
 		}

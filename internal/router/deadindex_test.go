@@ -2,71 +2,11 @@ package router
 
 import (
 	"context"
-	"math/rand/v2"
 	"testing"
 	"time"
+
+	"github.com/aether-gateway/gateway/internal/deadletter"
 )
-
-// Spans say of each position what a table of all positions says, and lie in
-// order without touching.
-func TestSpansModel(t *testing.T) {
-	t.Parallel()
-	for seed := range uint64(300) {
-		rnd := rand.New(rand.NewPCG(seed, 1))
-		const most = 40
-		var g spans
-		var why [most]string
-		for range 12 {
-			first := rnd.Uint64N(most)
-			s := span{first, first + rnd.Uint64N(min(8, most-first)), rnd.IntN(2) == 0}
-			g.add(s)
-			for p := s.first; p <= s.last; p++ {
-				if why[p] == "" {
-					why[p] = map[bool]string{true: "replayed", false: "purged"}[s.replayed]
-				}
-			}
-			for p := range uint64(most) {
-				got := ""
-				if x, ok := g.at(p); ok {
-					got = map[bool]string{true: "replayed", false: "purged"}[x.replayed]
-				}
-				if got != why[p] || g.has(p) != (why[p] != "") {
-					t.Fatalf("seed %d: %d is %q after %+v, want %q; %+v", seed, p, got, s, why[p], g)
-				}
-			}
-			for i, x := range g {
-				if x.first > x.last || i > 0 && g[i-1].last >= x.first {
-					t.Fatalf("seed %d: out of order: %+v", seed, g)
-				}
-			}
-		}
-		below := rnd.Uint64N(most)
-		g.forgetBelow(below)
-		for p := range uint64(most) {
-			if p >= below && g.has(p) != (why[p] != "") {
-				t.Fatalf("seed %d: %d was forgotten below %d", seed, p, below)
-			}
-		}
-		if len(g) > 0 && g[0].last < below {
-			t.Fatalf("seed %d: %+v is still known below %d", seed, g[0], below)
-		}
-	}
-}
-
-// Records are read as they are written, and nothing else is taken for one.
-func TestSpanRecord(t *testing.T) {
-	t.Parallel()
-	for _, s := range []span{{1, 1, true}, {0, 1 << 60, false}} {
-		if got, ok := spanOf(marker(s.record())); !ok || got != s {
-			t.Errorf("%+v is read as %+v, %v", s, got, ok)
-		}
-	}
-	for _, m := range []map[string]string{nil, {purgeFrom: "1"}, {purgeFrom: "2", purgeTo: "1"}, {purgeFrom: "-1", purgeTo: "1"}} {
-		if s, ok := spanOf(marker(m)); ok {
-			t.Errorf("%v is read as %+v", m, s)
-		}
-	}
-}
 
 // Looking for dead letters costs a record in their log when the end of it is
 // found, not at each look.
@@ -77,11 +17,11 @@ func TestS8LooksWriteFewRecords(t *testing.T) {
 	defer cancel()
 	look := func(stale time.Duration) {
 		t.Helper()
-		if _, _, err := w.r.DeadLetters(ctx, 0, 10, DeadLetterFilter{Stale: stale}); err != nil {
+		if _, _, err := w.r.dead.List(ctx, 0, 10, deadletter.Filter{Stale: stale}); err != nil {
 			t.Fatal(err)
 		}
 	}
-	records := func() int { return len(w.log.Entries(w.r.dead.partition)) }
+	records := func() int { return len(w.log.Entries(1)) }
 	look(time.Hour)
 	first := records()
 	for range 20 {
@@ -94,26 +34,4 @@ func TestS8LooksWriteFewRecords(t *testing.T) {
 	if n := records(); n <= first {
 		t.Error("who wants to know the end does not look for it")
 	}
-}
-
-// FuzzSpanOf: whatever a record says, it is read as a span in order, which is
-// written as it was read, or as none.
-func FuzzSpanOf(f *testing.F) {
-	f.Add("1", "2", replayed)
-	f.Add("0", "18446744073709551615", "")
-	f.Add("+1", "01", "x")
-	f.Fuzz(func(t *testing.T, from, to, why string) {
-		s, ok := spanOf(marker(map[string]string{purgeFrom: from, purgeTo: to, purgeWhy: why}))
-		if !ok {
-			return
-		}
-		if again, ok := spanOf(marker(s.record())); !ok || again != s || s.first > s.last {
-			t.Errorf("%q to %q is read as %+v, and then as %+v, %v", from, to, s, again, ok)
-		}
-		var g spans
-		g.add(s)
-		if !g.has(s.first) || !g.has(s.last) {
-			t.Errorf("%+v is not in %+v", s, g)
-		}
-	})
 }

@@ -10,6 +10,8 @@ import (
 	"testing"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/deadletter"
+	"github.com/aether-gateway/gateway/internal/envelope"
 	"github.com/aether-gateway/gateway/internal/retry"
 	"github.com/aether-gateway/gateway/internal/streams/streamstest"
 )
@@ -44,11 +46,11 @@ func (s *session) reject(text string) (last *aetherv1.IncomingMessage) {
 	return last
 }
 
-func (w *world) deadLetters(from uint64, limit int) ([]DeadLetter, uint64) {
+func (w *world) deadLetters(from uint64, limit int) ([]deadletter.Record, uint64) {
 	w.t.Helper()
 	ctx, cancel := context.WithTimeout(context.Background(), patience)
 	defer cancel()
-	list, next, err := w.r.DeadLetters(ctx, from, limit, DeadLetterFilter{})
+	list, next, err := w.r.dead.List(ctx, from, limit, deadletter.Filter{})
 	if err != nil {
 		w.t.Fatal(err)
 	}
@@ -85,7 +87,7 @@ func TestS8DeadLetter(t *testing.T) {
 		t.Fatalf("the log has %v", list)
 	}
 	d := list[0]
-	if d.Reason != DeadRejected || d.Attempts != maxAttempts || d.Original != at || d.At.IsZero() {
+	if d.Reason != deadletter.Rejected || d.Attempts != maxAttempts || d.Original != at || d.At.IsZero() {
 		t.Errorf("got %+v", d)
 	}
 	if m := d.Message; m.GetTopic() != b.name || m.GetSource() != a.name || m.GetMessageId() != "id1" || m.GetSubject() != "s.t" ||
@@ -110,7 +112,7 @@ func TestS8LogAway(t *testing.T) {
 	last := b.message()
 	w.log.HoldConfirms(true)
 	b.nack(last.GetDeliveryId())
-	w.eventually(func() bool { w.r.dead.mu.Lock(); defer w.r.dead.mu.Unlock(); return w.r.dead.seq > 0 })
+	w.eventually(func() bool { return len(w.log.Entries(1)) > 0 })
 	if _, _, open := b.box.PositionOf(last.GetDeliveryId()); !open {
 		t.Fatal("it is done before it is in the dead-letter log")
 	}
@@ -130,7 +132,7 @@ func TestS8DeadLetterOfWorkers(t *testing.T) {
 		one.nack(one.message().GetDeliveryId())
 	}
 	w.eventually(func() bool { return w.r.stats.DeadLetters.Load() == 1 })
-	if list, _ := w.deadLetters(0, 10); len(list) != 1 || list[0].Reason != DeadUnfinished || list[0].Message.GetTopic() != "tb::w::i" {
+	if list, _ := w.deadLetters(0, 10); len(list) != 1 || list[0].Reason != deadletter.Unfinished || list[0].Message.GetTopic() != "tb::w::i" {
 		t.Fatalf("the log has %v", list)
 	}
 }
@@ -148,7 +150,7 @@ func TestS8Operators(t *testing.T) {
 		b.nack(b.message().GetDeliveryId())
 	}
 	w.eventually(func() bool { return w.r.stats.DeadLetters.Load() == n })
-	var all []DeadLetter
+	var all []deadletter.Record
 	for from, pages := uint64(0), 0; ; pages++ {
 		list, next := w.deadLetters(from, 3)
 		all = append(all, list...)
@@ -167,33 +169,33 @@ func TestS8Operators(t *testing.T) {
 
 	// Replayed to somebody who is away: it joins the backlog like any other.
 	b.leave()
-	if id, err := w.r.ReplayDeadLetter(ctx, all[3].Position); err != nil || id == "" {
+	if id, err := w.r.dead.Replay(ctx, all[3].Position); err != nil || id == "" {
 		t.Fatal(err)
 	}
-	if _, err := w.r.ReplayDeadLetter(ctx, all[3].Position); !errors.Is(err, ErrReplayed) {
+	if _, err := w.r.dead.Replay(ctx, all[3].Position); !errors.Is(err, deadletter.ErrReplayed) {
 		t.Errorf("replayed twice: %v", err)
 	}
 	b = w.agent("b", client(0))
 	m := b.message()
 	if !bytes.Equal(m.GetPayload(), all[3].Message.GetPayload()) || m.GetSourceTopic() != a.name || m.GetMessageId() == all[3].Message.GetMessageId() ||
-		m.GetMetadata()[replayOf] != all[3].Message.GetMessageId() || !m.GetRedelivered() {
+		m.GetMetadata()[envelope.ReplayOf] != all[3].Message.GetMessageId() || !m.GetRedelivered() {
 		t.Errorf("got %v", m)
 	}
-	if n, err := w.r.PurgeDeadLetters(ctx, all[1].Position, all[4].Position); err != nil || n != 3 {
+	if n, err := w.r.dead.Purge(ctx, all[1].Position, all[4].Position); err != nil || n != 3 {
 		t.Fatalf("purged %d: %v", n, err)
 	}
 	list, _ := w.deadLetters(0, 100)
-	if left, want := payloads(list), payloads([]DeadLetter{all[0], all[5], all[6]}); left != want {
+	if left, want := payloads(list), payloads([]deadletter.Record{all[0], all[5], all[6]}); left != want {
 		t.Errorf("left are %v, want %v", left, want)
 	}
 	for position, want := range map[uint64]error{
-		all[2].Position: ErrNoDeadLetter, all[3].Position: ErrReplayed, all[6].Position + 1: ErrNoDeadLetter, 1 << 50: ErrNoDeadLetter,
+		all[2].Position: deadletter.ErrNotFound, all[3].Position: deadletter.ErrReplayed, all[6].Position + 1: deadletter.ErrNotFound, 1 << 50: deadletter.ErrNotFound,
 	} {
-		if _, err := w.r.ReplayDeadLetter(ctx, position); !errors.Is(err, want) {
+		if _, err := w.r.dead.Replay(ctx, position); !errors.Is(err, want) {
 			t.Errorf("replay of %d: %v, want %v", position, err, want)
 		}
 	}
-	if list, next, err := w.r.DeadLetters(ctx, 1<<50, 10, DeadLetterFilter{}); len(list) != 0 || next != 0 || err != nil {
+	if list, next, err := w.r.dead.List(ctx, 1<<50, 10, deadletter.Filter{}); len(list) != 0 || next != 0 || err != nil {
 		t.Errorf("beyond the end: %v, %d, %v", list, next, err)
 	}
 
@@ -207,33 +209,33 @@ func TestS8Operators(t *testing.T) {
 	}
 	w.eventually(func() bool { return w.r.stats.DeadLetters.Load() == n+1 })
 	again, _ := w.deadLetters(all[6].Position+1, 10)
-	if len(again) != 1 || again[0].Message.GetMetadata()[replayOf] != all[3].Message.GetMessageId() {
+	if len(again) != 1 || again[0].Message.GetMetadata()[envelope.ReplayOf] != all[3].Message.GetMessageId() {
 		t.Fatalf("replayed and refused: %v", again)
 	}
-	if _, err := w.r.ReplayDeadLetter(ctx, again[0].Position); err != nil {
+	if _, err := w.r.dead.Replay(ctx, again[0].Position); err != nil {
 		t.Error(err)
 	}
-	if again := b.message(); !bytes.Equal(again.GetPayload(), m.GetPayload()) || again.GetMetadata()[replayOf] != all[3].Message.GetMessageId() {
+	if again := b.message(); !bytes.Equal(again.GetPayload(), m.GetPayload()) || again.GetMetadata()[envelope.ReplayOf] != all[3].Message.GetMessageId() {
 		t.Errorf("got %v", again)
 	}
 
 	// What is given up after a purge of everything stays; the filter.
-	if n, err := w.r.PurgeDeadLetters(ctx, 0, math.MaxUint64); err != nil || n != 3 {
+	if n, err := w.r.dead.Purge(ctx, 0, math.MaxUint64); err != nil || n != 3 {
 		t.Errorf("purged %d: %v", n, err)
 	}
 	a.send(b.name, "later", "")
 	b.reject("later")
 	w.eventually(func() bool { return w.r.stats.DeadLetters.Load() == n+2 })
-	for filter, want := range map[DeadLetterFilter]int{
-		{}: 1, {Prefix: "ag::w"}: 1, {Prefix: "tb::"}: 0, {Reason: DeadRejected}: 1, {Reason: DeadUnclaimed}: 0,
+	for filter, want := range map[deadletter.Filter]int{
+		{}: 1, {Prefix: "ag::w"}: 1, {Prefix: "tb::"}: 0, {Reason: deadletter.Rejected}: 1, {Reason: deadletter.Unclaimed}: 0,
 	} {
-		if list, _, err := w.r.DeadLetters(ctx, 0, 10, filter); err != nil || len(list) != want {
+		if list, _, err := w.r.dead.List(ctx, 0, 10, filter); err != nil || len(list) != want {
 			t.Errorf("%+v: %v, %v", filter, list, err)
 		}
 	}
 }
 
-func payloads(list []DeadLetter) string {
+func payloads(list []deadletter.Record) string {
 	texts := make([]string, len(list))
 	for i, d := range list {
 		texts[i] = string(d.Message.GetPayload())
@@ -260,11 +262,11 @@ func TestS8ReplayOnTwoGateways(t *testing.T) {
 	var both sync.WaitGroup
 	errs := make([]error, 2)
 	for i, r := range []*Router{w.r, other.r} {
-		both.Go(func() { _, errs[i] = r.ReplayDeadLetter(ctx, list[0].Position) })
+		both.Go(func() { _, errs[i] = r.dead.Replay(ctx, list[0].Position) })
 	}
 	both.Wait()
 	for _, err := range errs {
-		if err != nil && !errors.Is(err, ErrReplayed) {
+		if err != nil && !errors.Is(err, deadletter.ErrReplayed) {
 			t.Errorf("got %v", errs)
 		}
 	}
@@ -274,7 +276,7 @@ func TestS8ReplayOnTwoGateways(t *testing.T) {
 	a.send(b.name, "end", "")
 	b.wants("end")
 	for _, r := range []*Router{w.r, other.r} {
-		if list, _, err := r.DeadLetters(ctx, 0, 10, DeadLetterFilter{}); len(list) != 0 || err != nil {
+		if list, _, err := r.dead.List(ctx, 0, 10, deadletter.Filter{}); len(list) != 0 || err != nil {
 			t.Errorf("listed are %v, %v", list, err)
 		}
 	}
@@ -288,7 +290,7 @@ func TestS8NoDeadLetterLog(t *testing.T) {
 	a.send(b.name, "bad", "")
 	last := b.reject("bad")
 	w.eventually(func() bool { _, _, open := b.box.PositionOf(last.GetDeliveryId()); return !open })
-	if _, _, err := w.r.DeadLetters(context.Background(), 0, 1, DeadLetterFilter{}); !errors.Is(err, ErrNoDeadLetters) {
+	if _, _, err := w.r.dead.List(context.Background(), 0, 1, deadletter.Filter{}); !errors.Is(err, deadletter.ErrNoQueue) {
 		t.Errorf("got %v", err)
 	}
 }

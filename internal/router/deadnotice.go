@@ -7,6 +7,7 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/deadletter"
 	"github.com/aether-gateway/gateway/internal/envelope"
 	"github.com/aether-gateway/gateway/internal/presence"
 )
@@ -56,9 +57,9 @@ func (n *noticeReaders) give(identity string, frame []byte) bool {
 }
 
 // notifySender reports a dead letter to its sender, if the sender is connected.
-func (r *Router) notifySender(l *letter, v *envelope.View) {
+func (r *Router) notifySender(f *deadletter.Failure, v *envelope.View) {
 	frame, err := proto.Marshal(&aetherv1.DownstreamMessage{Payload: &aetherv1.DownstreamMessage_DeadLetter{DeadLetter: &aetherv1.DeadLetterNotice{
-		MessageId: string(v.MessageID), Topic: string(v.Topic), Reason: l.reason, Attempts: uint32(l.attempts), Error: l.lastError, FailedBy: l.by,
+		MessageId: string(v.MessageID), Topic: string(v.Topic), Reason: f.Reason, Attempts: uint32(f.Attempts), Error: f.LastError, FailedBy: f.FailedBy,
 	}}})
 	sender := string(v.Source)
 	if err != nil || sender == "" || r.noticeReaders.give(sender, frame) || r.presence == nil {

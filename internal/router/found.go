@@ -17,6 +17,8 @@ import (
 	"github.com/aether-gateway/gateway/internal/delivery"
 	"github.com/aether-gateway/gateway/internal/envelope"
 	"github.com/aether-gateway/gateway/internal/retry"
+	"github.com/aether-gateway/gateway/internal/router/history"
+	"github.com/aether-gateway/gateway/internal/router/validate"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/streams"
 	"github.com/aether-gateway/gateway/internal/wireerr"
@@ -50,7 +52,7 @@ func (r *Router) FindRecent(id string) (list []Found) {
 	defer r.finding.Unlock()
 	for _, p := range r.parts {
 		p.mu.Lock()
-		recent := slices.Clone(p.recent.entries)
+		recent := slices.Clone(p.recent.Entries())
 		p.mu.Unlock()
 		for _, e := range recent {
 			if len(list) >= maxFound {
@@ -66,7 +68,7 @@ func (p *partition) findIn(e streams.Entry, id string, list []Found) []Found {
 	if !containsID(e.Data, id) {
 		return list
 	}
-	scanEntry(e, 0, func(v *envelope.View, position int64) bool {
+	history.ScanEntry(e, 0, func(v *envelope.View, position int64) bool {
 		if string(v.MessageID) == id && !p.verdicts.At(position).Duplicate {
 			list = append(list, p.found(v, position))
 		}
@@ -105,13 +107,13 @@ func (r *Router) FindStored(ctx context.Context, id string, since time.Time) (li
 	}
 	whole = true
 	for _, p := range r.parts {
-		all, err := p.scanSince(ctx, since, func(v *envelope.View, position int64) bool {
+		all, err := p.history.ScanSince(ctx, since, func(v *envelope.View, position int64) bool {
 			if string(v.MessageID) == id && !p.verdicts.At(position).Duplicate {
 				list = append(list, p.found(v, position))
 			}
 			return len(list) < maxFound && (until == 0 || v.TimestampMS <= until)
 		})
-		if err != nil && !errors.Is(err, errScanIdle) {
+		if err != nil && !errors.Is(err, history.ErrIdle) {
 			return list, false, err
 		}
 		whole = whole && all
@@ -239,7 +241,7 @@ type refusals struct {
 
 func (r *refusals) add(source string, msg *aetherv1.SendMessage, err *wireerr.Error) {
 	id := msg.GetMessageId()
-	if id == "" || len(id) > maxMessageID {
+	if id == "" || len(id) > validate.MaxMessageID {
 		return
 	}
 	topic := msg.GetTargetTopic()

@@ -9,6 +9,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/envelope"
 	"github.com/aether-gateway/gateway/internal/pool"
 	"github.com/aether-gateway/gateway/internal/router/dedup"
+	"github.com/aether-gateway/gateway/internal/router/history"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/streams"
 )
@@ -53,7 +54,7 @@ type inbox struct {
 	target target
 
 	retries retries
-	fetcher fetcher // of the subscription's queue of retries
+	fetcher history.Fetcher // of the subscription's queue of retries
 
 	replies *Replies // nil until the first request; under the partition's lock
 
@@ -121,7 +122,7 @@ func (p *partition) catchUp(rd reading) {
 	for {
 		p.mu.Lock()
 		at, planned := p.skipAhead(rd)
-		if !p.recent.covers(at) {
+		if !p.recent.Covers(at) {
 			p.mu.Unlock()
 			switch {
 			case !rd.claim(delivery.FedByReader):
@@ -133,13 +134,13 @@ func (p *partition) catchUp(rd reading) {
 			return
 		}
 		if address, ok := rd.skims(); ok {
-			if upTo := p.recent.skip(at, address); upTo > at {
+			if upTo := p.recent.Skip(at, address); upTo > at {
 				rd.advance(upTo)
 				p.mu.Unlock()
 				continue
 			}
 		}
-		e, glance, more := p.recent.after(at)
+		e, glance, more := p.recent.After(at)
 		if !more {
 			// The end of the log: from here on the tail delivers (S1).
 			rd.join()
@@ -148,7 +149,7 @@ func (p *partition) catchUp(rd reading) {
 			return
 		}
 		p.mu.Unlock()
-		glance.read(e)
+		glance.Read(e)
 		if upTo, ok := p.handOn(rd, e, nil); !ok {
 			rd.starve(upTo)
 			return
@@ -161,7 +162,7 @@ func (p *partition) catchUp(rd reading) {
 // seen, if not nil, recognises copies that the tail has not judged.
 func (p *partition) handOn(rd reading, e streams.Entry, seen *dedup.Scanner) (upTo int64, ok bool) {
 	at := rd.at()
-	if at >= endOf(e.Offset) {
+	if at >= history.EndOf(e.Offset) {
 		return at, true
 	}
 	it := streams.Open(e.Data)
@@ -190,7 +191,7 @@ func (p *partition) handOn(rd reading, e streams.Entry, seen *dedup.Scanner) (up
 	if it.Damaged() || it.Skipped() > 0 || malformed {
 		rd.tellDamaged(e.Offset)
 	}
-	upTo = endOf(e.Offset)
+	upTo = history.EndOf(e.Offset)
 	rd.advance(upTo)
 	return upTo, true
 }
@@ -223,3 +224,5 @@ func (in *inbox) copied(v *envelope.View, position int64, own bool, found dedup.
 	}
 	return false
 }
+
+func (in *inbox) skims() (hash uint64, ok bool) { return in.hash, in.topic != address.AllEvents }

@@ -13,6 +13,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/delivery"
 	"github.com/aether-gateway/gateway/internal/envelope"
 	"github.com/aether-gateway/gateway/internal/presence"
+	"github.com/aether-gateway/gateway/internal/router/history"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/streams"
 )
@@ -24,7 +25,7 @@ func smallRing(o *Options) { o.RingBytes = 500 }
 // inLog returns where the messages to an address lie.
 func (w *world) inLog(address string) (positions []uint64) {
 	for _, e := range w.log.Entries(0) {
-		scanEntry(e, 0, func(v *envelope.View, position int64) bool {
+		history.ScanEntry(e, 0, func(v *envelope.View, position int64) bool {
 			if string(v.Topic) == address && v.Kind == envelope.Message {
 				positions = append(positions, uint64(position))
 			}
@@ -130,7 +131,7 @@ func TestSparseBacklogIsReadDirectly(t *testing.T) {
 	w := setup(t, smallRing)
 	a := w.agent("a", client(0))
 	// The reader measures what a seek costs, so only this distance makes it seek on any machine.
-	const foreign = maxSeekCost + 1 // entries between two messages
+	const foreign = history.MaxSeekCost + 1 // entries between two messages
 	filler := envelope.Envelope{Source: "us::u::1", Topic: "ga::w", Origin: 7, TimestampMS: w.r.nowMS()}
 	for i := range 3 {
 		a.stores(absent, fmt.Sprint(i))

@@ -30,7 +30,7 @@ func (r *reader) stay(p *pass, full bool) bool {
 		if p.stands(at) && !p.isOver() && !(behind && turnOver) {
 			return true
 		}
-		served = served || pl.pass == p || at >= p.standsAt && r.seek.near(p.standsAt, at)
+		served = served || pl.pass == p || at >= p.standsAt && r.p.history.Seek.Near(p.standsAt, at)
 		behind = behind || pl.pass == nil && at < p.standsAt
 	}
 	p.at, p.standsAt = max(p.at, p.standsAt), none

@@ -12,6 +12,7 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/acl"
 	"github.com/aether-gateway/gateway/internal/address"
+	"github.com/aether-gateway/gateway/internal/deadletter"
 	"github.com/aether-gateway/gateway/internal/pool"
 	"github.com/aether-gateway/gateway/internal/retry"
 )
@@ -188,7 +189,7 @@ func TestOnlyThePoisonMessageIsDeadLettered(t *testing.T) {
 					}
 				}
 				list, _ := w.deadLetters(0, 10)
-				if len(list) != 1 || list[0].Reason != DeadCrashed || string(list[0].Message.GetPayload()) != "poison" || len(done) != 3 {
+				if len(list) != 1 || list[0].Reason != deadletter.Crashed || string(list[0].Message.GetPayload()) != "poison" || len(done) != 3 {
 					t.Errorf("dead letters %v, done %v", list, done)
 				}
 				if want := map[string]int{"negotiated": 4, "": 5}[instance]; losses != want {

@@ -11,8 +11,8 @@ import (
 	"github.com/aether-gateway/gateway/internal/address"
 	"github.com/aether-gateway/gateway/internal/envelope"
 	"github.com/aether-gateway/gateway/internal/presence"
+	"github.com/aether-gateway/gateway/internal/router/history"
 	"github.com/aether-gateway/gateway/internal/store"
-	"github.com/aether-gateway/gateway/internal/streams"
 )
 
 // ErrNoMail says that an address keeps no mail: nobody alone reads it.
@@ -67,7 +67,7 @@ type Unread struct {
 
 // unread shows what waits for an address, oldest first, until show returns
 // false. whole is that of a scan.
-func (r *Router) unread(ctx context.Context, a address.Address, m Mail, show visit) (whole bool, err error) {
+func (r *Router) unread(ctx context.Context, a address.Address, m Mail, show history.Visitor) (whole bool, err error) {
 	key := []byte(a.String())
 	p := r.parts[r.placement.Of(a.String())]
 	p.awaitOwn(ctx)
@@ -79,10 +79,10 @@ func (r *Router) unread(ctx context.Context, a address.Address, m Mail, show vis
 		ended = !show(v, position)
 		return !ended
 	}
-	retries := fetcher{p: p}
+	retries := p.history.NewFetcher()
 	for _, row := range m.retries {
-		switch v, err := retries.fetch(a.String(), streams.Position(row.Position)); {
-		case errors.Is(err, errGone):
+		switch v, err := retries.Fetch(a.String(), row.Position); {
+		case errors.Is(err, history.ErrGone):
 		case err != nil:
 			return false, err
 		case !wanted(&v, int64(row.Position)):
@@ -101,9 +101,9 @@ func (r *Router) unread(ctx context.Context, a address.Address, m Mail, show vis
 				break
 			}
 			seeks := false
-			whole, err = p.scan(ctx, at+1, func(v *envelope.View, position int64) bool {
+			whole, err = p.history.Scan(ctx, at+1, func(v *envelope.View, position int64) bool {
 				next, read := plan.Skip(position)
-				at, seeks = position, !read || !p.reader.seek.near(position, next)
+				at, seeks = position, !read || !p.history.Seek.Near(position, next)
 				return (plan.Duplicate(position) || wanted(v, position)) && !seeks
 			})
 			if err != nil || !whole || ended || !seeks {
@@ -113,36 +113,6 @@ func (r *Router) unread(ctx context.Context, a address.Address, m Mail, show vis
 		more = page.More
 	}
 	return true, nil
-}
-
-// ownPatience bounds how long an operator's call waits for what this gateway has
-// sent by then.
-const ownPatience = time.Second
-
-// awaitOwn waits until the tail has shown what this gateway has sent by now: who
-// has a receipt finds the message.
-func (p *partition) awaitOwn(ctx context.Context) {
-	p.mu.Lock()
-	last := p.seq
-	p.mu.Unlock()
-	timeout := time.NewTimer(ownPatience)
-	defer timeout.Stop()
-	for {
-		shown := p.nextEntry()
-		p.mu.Lock()
-		there := p.seen >= last
-		p.mu.Unlock()
-		if there {
-			return
-		}
-		select {
-		case <-shown:
-		case <-timeout.C:
-			return
-		case <-ctx.Done():
-			return
-		}
-	}
 }
 
 // Peek returns up to limit messages that wait for an address behind a position,
@@ -276,14 +246,14 @@ func (r *Router) PositionSince(ctx context.Context, a address.Address, since tim
 	}
 	key := []byte(a.String())
 	p := r.parts[r.placement.Of(a.String())]
-	_, err = p.scanSince(ctx, since.Add(-clockSkew), func(v *envelope.View, at int64) bool {
+	_, err = p.history.ScanSince(ctx, since.Add(-clockSkew), func(v *envelope.View, at int64) bool {
 		if !bytes.Equal(v.Topic, key) || v.TimestampMS < since.UnixMilli() {
 			return true
 		}
 		position, ok = uint64(at), true
 		return false
 	})
-	if errors.Is(err, errScanIdle) {
+	if errors.Is(err, history.ErrIdle) {
 		err = nil // nothing is as new as that
 	}
 	return position, ok, err

@@ -67,8 +67,6 @@ type Options struct {
 	// for how many of its addresses the store keeps something; 0 is no limit.
 	ByteQuota    int64
 	AddressQuota int
-	// Routes are what is forwarded; without faults (see [wiring.JudgeRoutes]).
-	Routes []wiring.Route
 	// Tracer makes spans of messages; nil: none are made.
 	Tracer *tracing.Tracer
 	// Topics says what is declared of addresses; nil: nothing.

@@ -14,22 +14,27 @@ import (
 	"github.com/aether-gateway/gateway/internal/envelope"
 	"github.com/aether-gateway/gateway/internal/fifo"
 	"github.com/aether-gateway/gateway/internal/router/dedup"
+	"github.com/aether-gateway/gateway/internal/router/history"
 	"github.com/aether-gateway/gateway/internal/router/outcome"
 	"github.com/aether-gateway/gateway/internal/streams"
 	"github.com/aether-gateway/gateway/internal/usage"
 	"github.com/aether-gateway/gateway/internal/wireerr"
 )
 
+// none is the position before the first.
+const none = history.None
+
 // partition is one partition of the log as this gateway sees it.
 //
 // Its lock orders everything: the numbering of envelopes, live delivery, what
 // the tail shows, and sessions that join. It is never held over I/O.
 type partition struct {
-	r      *Router
-	id     int
-	writer *streams.Writer[pending]
-	tail   *streams.Tail
-	reader reader
+	r       *Router
+	id      int
+	writer  *streams.Writer[pending]
+	tail    *streams.Tail
+	reader  reader
+	history *history.Log
 
 	mu      sync.Mutex
 	seq     uint64 // the last origin_seq given
@@ -37,7 +42,7 @@ type partition struct {
 	stored  uint64 // the last own origin_seq that is confirmed
 	tailAt  int64  // what the tail has handed on
 	startAt int64  // where this gateway began to write to the log
-	recent  past
+	recent  history.Cache
 	// handover says that live delivery is possible (delivery rule M3); fence
 	// is the last origin_seq given when it became so.
 	handover bool
@@ -82,7 +87,6 @@ type partition struct {
 
 	index    *backlog.Index
 	contents backlog.Contents // of the entry that the tail shows
-	retained atomic.Int64     // the log's first position when it was last asked
 
 	usage *usage.Partition // nil: bytes are not limited
 
@@ -131,7 +135,7 @@ func (p *partition) up() {
 	p.marker = 0
 	p.upSince = p.r.now()
 	if !p.ready {
-		p.recent = past{limit: p.recent.limit} // it may begin elsewhere than where it stopped
+		p.recent.Truncate(0) // it may begin elsewhere than where it stopped
 	}
 	p.index.Reopened(!p.ready)
 	p.mark()
@@ -182,8 +186,8 @@ func (p *partition) handle(e streams.Entry) {
 	}
 	malformed += it.Skipped()
 	p.r.stats.DamagedEnvelopes.Add(uint64(malformed))
-	p.tailAt = endOf(e.Offset)
-	p.recent.add(e)
+	p.tailAt = history.EndOf(e.Offset)
+	p.recent.Add(e)
 	damaged := it.Damaged() || malformed > 0
 	p.contents.Damaged = damaged
 	p.index.Append(e, &p.contents)
@@ -414,7 +418,7 @@ func (p *partition) settled(items []pending, result streams.Outcome) {
 			p.r.outcomes.Confirm(outcome.Key{Partition: p.id, Seq: it.seq}, result)
 		}
 		a := answer{it.requestID, it.messageID, it.key.address, it.to}
-		if it.noConsumers && result == streams.Stored && it.requestID != "" && !it.silent && it.sender.told == nil {
+		if it.noConsumers && result == streams.Stored && it.requestID != "" && !it.silent {
 			it.sender.storedWithoutConsumers(a)
 		} else {
 			it.sender.settle(a, result, false, it.silent)

@@ -139,5 +139,9 @@ func (p *partition) forgetPoolStatus(address string) {
 // storedWithoutConsumers answers a send that no worker will receive. No lock is held.
 func (s *Sender) storedWithoutConsumers(a answer) {
 	s.r.stats.Stored.Add(1)
+	if s.onResult != nil {
+		s.onResult(a, Result{NoConsumers: true})
+		return
+	}
 	s.giveReceipt(a, &aetherv1.SendReceipt{Status: aetherv1.SendReceipt_STATUS_STORED, NoConsumers: true})
 }

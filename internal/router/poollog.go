@@ -3,12 +3,12 @@ package router
 import (
 	"context"
 	"errors"
-	"time"
 
+	"github.com/aether-gateway/gateway/internal/deadletter"
 	"github.com/aether-gateway/gateway/internal/envelope"
 	"github.com/aether-gateway/gateway/internal/pool"
+	"github.com/aether-gateway/gateway/internal/router/history"
 	"github.com/aether-gateway/gateway/internal/store"
-	"github.com/aether-gateway/gateway/internal/streams"
 )
 
 // poolLog implements [pool.Log] on a partition.
@@ -16,14 +16,14 @@ type poolLog struct {
 	p       *partition
 	address string
 	void    func(*envelope.View) bool // may be nil
-	fetcher fetcher
+	fetcher history.Fetcher
 }
 
 var _ pool.Log = (*poolLog)(nil)
 
 func (r *Router) newPoolLog(name string) *poolLog {
 	p := r.partitionOf(name)
-	return &poolLog{p: p, address: name, void: r.workspaces.Obsolete(name), fetcher: fetcher{p: p}}
+	return &poolLog{p: p, address: name, void: r.workspaces.Obsolete(name), fetcher: p.history.NewFetcher()}
 }
 
 func (l *poolLog) Tail() int64 {
@@ -56,8 +56,8 @@ func (l *poolLog) FirstFloor(ctx context.Context) (int64, error) {
 }
 
 func (l *poolLog) Fetch(_ context.Context, position uint64) (*envelope.View, error) {
-	v, err := l.fetcher.fetch(l.address, streams.Position(position))
-	if errors.Is(err, errGone) {
+	v, err := l.fetcher.Fetch(l.address, position)
+	if errors.Is(err, history.ErrGone) {
 		return nil, pool.ErrGone
 	}
 	if err != nil {
@@ -78,38 +78,7 @@ func (l *poolLog) Discard(v *envelope.View) {
 }
 
 func (l *poolLog) DeadLetter(job store.Retry, lastError string, done func()) {
-	r := l.p.r
-	r.giveUp(newLetter(l.p, l.address, &job, DeadUnfinished, lastError), r.dead.later, done)
-}
-
-// end writes a barrier record and returns the tail's position once the tail has shown it
-// (delivery rule M1).
-func (p *partition) end(ctx context.Context) (int64, error) {
-	p.mu.Lock()
-	written := p.mark()
-	barrier := p.seq
-	p.mu.Unlock()
-	if !written {
-		return 0, ErrUnready
-	}
-	timeout := time.NewTimer(p.r.publishTimeout)
-	defer timeout.Stop()
-	for {
-		shown := p.nextEntry()
-		p.mu.Lock()
-		seen, at := p.seen, p.tailAt
-		p.mu.Unlock()
-		if seen >= barrier {
-			return at, nil
-		}
-		select {
-		case <-shown:
-		case <-timeout.C:
-			return 0, ErrUnready
-		case <-ctx.Done():
-			return 0, ctx.Err()
-		}
-	}
+	l.p.deadLetter(l.address, &job, deadletter.Unfinished, lastError, l.p.r.deadJobs, done)
 }
 
 // lowerFloors lowers the floors of a partition's pools after its log has changed.

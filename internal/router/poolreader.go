@@ -1,12 +1,12 @@
 package router
 
 import (
-	"hash/maphash"
 	"sync"
 
 	"github.com/aether-gateway/gateway/internal/delivery"
 	"github.com/aether-gateway/gateway/internal/envelope"
 	"github.com/aether-gateway/gateway/internal/pool"
+	"github.com/aether-gateway/gateway/internal/router/history"
 	"github.com/aether-gateway/gateway/internal/store"
 )
 
@@ -167,7 +167,7 @@ func (rd *poolReader) claim(who delivery.Feeder) bool {
 func (rd *poolReader) wants(topic []byte) bool { return string(topic) == rd.address }
 
 func (rd *poolReader) skims() (address uint64, ok bool) {
-	return maphash.String(hashSeed, rd.address), true
+	return history.Hash(rd.address), true
 }
 
 // lose continues after the jobs that retention has removed.

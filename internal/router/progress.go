@@ -16,7 +16,6 @@ import (
 	"github.com/aether-gateway/gateway/internal/delivery"
 	"github.com/aether-gateway/gateway/internal/envelope"
 	"github.com/aether-gateway/gateway/internal/wireerr"
-	"github.com/aether-gateway/gateway/internal/workspace"
 )
 
 // Progress is stored for pg::{workspace} as an encoded
@@ -62,9 +61,12 @@ func (r *Router) Notify(u *aetherv1.ProgressUpdate, stored func()) error {
 
 // progress makes the envelope of an update, all but its number.
 func (r *Router) progress(to address.Address, u *aetherv1.ProgressUpdate) (*envelope.Envelope, *wireerr.Error) {
-	era, name, exists := r.workspaces.Stamp(to, u.GetWorkspace())
-	if !exists {
-		return nil, wireerr.New(wireerr.NotFound, "%s", workspace.NotFoundText(name))
+	e := &envelope.Envelope{
+		TimestampMS: u.GetTimestampMs(), Workspace: u.GetWorkspace(), MessageID: u.GetMessageId(), Drawn: true,
+		Topic: to.String(), Origin: r.origin, Kind: envelope.Progress,
+	}
+	if err := r.stampGeneration(to, e); err != nil {
+		return nil, err
 	}
 	payload, err := proto.Marshal(u)
 	if err != nil {
@@ -74,10 +76,8 @@ func (r *Router) progress(to address.Address, u *aetherv1.ProgressUpdate) (*enve
 		return nil, wireerr.New(wireerr.PayloadTooLarge, "the progress has %d bytes; the limit is %d", n, r.maxPayload).
 			With("size", strconv.Itoa(n)).With("limit", strconv.Itoa(r.maxPayload))
 	}
-	return &envelope.Envelope{
-		Payload: payload, TimestampMS: u.GetTimestampMs(), Workspace: u.GetWorkspace(), MessageID: u.GetMessageId(), Drawn: true,
-		Topic: to.String(), Era: era, Origin: r.origin, Kind: envelope.Progress,
-	}, nil
+	e.Payload = payload
+	return e, nil
 }
 
 // addressees are the sessions of this gateway by identity, as far as progress

@@ -2,7 +2,6 @@ package router
 
 import (
 	"context"
-	"math"
 	"strings"
 	"testing"
 	"time"
@@ -13,6 +12,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/acl"
 	"github.com/aether-gateway/gateway/internal/address"
 	"github.com/aether-gateway/gateway/internal/delivery"
+	"github.com/aether-gateway/gateway/internal/router/validate"
 	"github.com/aether-gateway/gateway/internal/wireerr"
 )
 
@@ -48,7 +48,7 @@ func (s *session) progress() (summaries string) {
 
 func (s *session) report(r *aetherv1.ProgressReport) {
 	s.w.t.Helper()
-	if err := CheckReport(r); err != nil {
+	if err := validate.Report(r); err != nil {
 		s.w.t.Fatal(err)
 	}
 	if err := s.sender.Report(r, ""); err != nil {
@@ -199,33 +199,6 @@ func Test14Refused(t *testing.T) {
 	}
 	if got := a.progress() + user.progress(); got != "" {
 		t.Errorf("something was published: %q", got)
-	}
-}
-
-func TestCheckReport(t *testing.T) {
-	t.Parallel()
-	long := strings.Repeat("x", 1000)
-	for name, r := range map[string]*aetherv1.ProgressReport{
-		"below 0":     {Completion: -0.01},
-		"above 1":     {Completion: 1.01},
-		"no number":   {Completion: math.NaN()},
-		"infinite":    {Completion: math.Inf(1)},
-		"kind":        {Kind: 17},
-		"sequence":    {Step: &aetherv1.ProgressStep{Sequence: -1}},
-		"total steps": {Step: &aetherv1.ProgressStep{TotalSteps: -1}},
-		"task":        {TaskId: long},
-		"request":     {RequestId: long},
-		"state":       {State: long},
-		"reserved":    {Metadata: map[string]string{"aether-x": ""}},
-	} {
-		if err := CheckReport(r); err == nil || err.Code != wireerr.InvalidArgument {
-			t.Errorf("%s: %v", name, err)
-		}
-	}
-	for _, c := range []float64{0, 1, 0.5} {
-		if err := CheckReport(&aetherv1.ProgressReport{Completion: c}); err != nil {
-			t.Error(err)
-		}
 	}
 }
 

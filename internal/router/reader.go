@@ -10,6 +10,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/delay"
 	"github.com/aether-gateway/gateway/internal/delivery"
 	"github.com/aether-gateway/gateway/internal/router/dedup"
+	"github.com/aether-gateway/gateway/internal/router/history"
 	"github.com/aether-gateway/gateway/internal/streams"
 )
 
@@ -22,6 +23,11 @@ const (
 	readerTurn = 250 * time.Millisecond
 	// readerPasses is how many consumers serve those who are behind.
 	readerPasses = 2
+)
+
+var (
+	errReaderIdle  = errors.New("router: the log returned no entries")
+	errReadersGone = errors.New("router: the entries that lagging consumers need were removed")
 )
 
 // reader reads a partition for all who are further behind than the ring
@@ -38,7 +44,6 @@ type reader struct {
 	order   uint64
 	passes  [readerPasses]*pass
 	checked time.Time // when it was last looked what is left of the log
-	seek    seekCost
 }
 
 // place is where a reading waits.
@@ -229,7 +234,7 @@ func (r *reader) read(ctx context.Context, p *pass) error {
 	if err == nil {
 		defer func() {
 			_ = c.Close()
-			r.seek.measure(p)
+			r.p.history.Seek.Measure(p.entries, p.opening, p.waited)
 		}()
 	}
 	switch {
@@ -270,7 +275,7 @@ func (r *reader) handle(e streams.Entry, p *pass) {
 		r.mu.Unlock()
 		return
 	}
-	end := endOf(e.Offset)
+	end := history.EndOf(e.Offset)
 	r.mu.Lock()
 	p.standsAt = end
 	r.mu.Unlock()
@@ -282,19 +287,19 @@ func (r *reader) handle(e streams.Entry, p *pass) {
 // somebody was full.
 func (r *reader) show(e streams.Entry, p *pass, end int64) (full bool) {
 	list := r.board(p, end)
-	var has *contents
+	var has *history.Summary
 	if len(list) > 1 {
-		has = contentsOf(e)
+		has = history.Summarise(e)
 	}
 	for _, rd := range list {
 		// Off the list first: its pump may add it again at once.
-		if r.p.beyondTail(end) && r.p.covers(rd.at()) {
+		if r.p.beyondTail(end) && r.p.history.Cached(rd.at()) {
 			// The tail has not judged it (P6), and will deliver it.
 			r.remove(rd)
 			r.p.r.spawn(func(context.Context) { r.p.catchUp(rd) })
 			continue
 		}
-		if address, ok := rd.skims(); ok && has != nil && has.lack(address) {
+		if address, ok := rd.skims(); ok && has.Lacks(address) {
 			rd.advance(end)
 		} else if upTo, ok := r.p.handOn(rd, e, &p.seen); !ok {
 			r.remove(rd)
@@ -304,9 +309,9 @@ func (r *reader) show(e streams.Entry, p *pass, end int64) (full bool) {
 		}
 		r.p.mu.Lock()
 		at, planned := r.p.skipAhead(rd)
-		covered := r.p.recent.covers(at)
+		covered := r.p.recent.Covers(at)
 		r.p.mu.Unlock()
-		if covered || !planned || !r.seek.near(end, at) {
+		if covered || !planned || !r.p.history.Seek.Near(end, at) {
 			r.remove(rd)
 			r.p.r.spawn(func(context.Context) { r.p.catchUp(rd) })
 		}
@@ -338,13 +343,6 @@ func (r *reader) board(p *pass, end int64) []reading {
 		list = append(list, rd)
 	}
 	return list
-}
-
-// covers reports whether the ring has everything after a position.
-func (p *partition) covers(at int64) bool {
-	p.mu.Lock()
-	defer p.mu.Unlock()
-	return p.recent.covers(at)
 }
 
 // beyondTail reports whether the tail has yet to come as far as a position.

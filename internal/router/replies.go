@@ -3,14 +3,12 @@ package router
 import (
 	"context"
 	"math"
-	"sort"
 	"strconv"
 	"time"
 
 	"google.golang.org/protobuf/encoding/protowire"
 
 	"github.com/aether-gateway/gateway/internal/envelope"
-	"github.com/aether-gateway/gateway/internal/streams"
 	"github.com/aether-gateway/gateway/internal/wireerr"
 )
 
@@ -236,9 +234,9 @@ func (w *Replies) nextSearch() (from int64, since time.Time, ok bool) {
 		return 0, since, false
 	}
 	if !since.IsZero() {
-		from = max(from, p.recent.endBefore(since)+1)
+		from = max(from, p.recent.EndBefore(since)+1)
 	}
-	if p.recent.covers(from - 1) {
+	if p.recent.Covers(from - 1) {
 		since = time.Time{}
 	}
 	return from, since, true
@@ -268,9 +266,9 @@ func (w *Replies) scan(ctx context.Context, from int64, since time.Time) (pause 
 	var whole bool
 	var err error
 	if since.IsZero() {
-		whole, err = p.scan(ctx, from, visit)
+		whole, err = p.history.Scan(ctx, from, visit)
 	} else {
-		whole, err = p.scanSince(ctx, since, visit)
+		whole, err = p.history.ScanSince(ctx, since, visit)
 	}
 	if err != nil && ctx.Err() == nil {
 		p.r.log.Warn("search for replies failed; retrying", "address", w.in.topic, "error", err)
@@ -285,17 +283,4 @@ func (w *Replies) scan(ctx context.Context, from int64, since time.Time) (pause 
 		}
 	}
 	return pause
-}
-
-// endBefore returns the end of the last cached entry that is older than t, or none.
-func (r *past) endBefore(t time.Time) int64 {
-	i := sort.Search(len(r.entries), func(i int) bool {
-		var v envelope.View
-		it := streams.Open(r.entries[i].Data)
-		return !it.Next() || v.Parse(it.Bytes()) != nil || v.TimestampMS >= t.UnixMilli()
-	})
-	if i == 0 {
-		return none
-	}
-	return endOf(r.entries[i-1].Offset)
 }

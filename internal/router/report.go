@@ -1,43 +1,11 @@
 package router
 
 import (
-	"math"
-
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/acl"
 	"github.com/aether-gateway/gateway/internal/address"
 	"github.com/aether-gateway/gateway/internal/wireerr"
 )
-
-// Bounds of a report's fields; what a report has in all is bounded as a payload
-// is.
-const (
-	maxTaskID = 128
-	maxState  = 256
-)
-
-// CheckReport refuses a report of progress that nobody could make.
-func CheckReport(p *aetherv1.ProgressReport) *wireerr.Error {
-	if n := len(p.GetRequestId()); n > maxRequestID {
-		return wireerr.New(wireerr.InvalidArgument, "request_id has %d bytes; the limit is %d", n, maxRequestID)
-	}
-	if n := len(p.GetTaskId()); n > maxTaskID {
-		return wireerr.New(wireerr.InvalidArgument, "task_id has %d bytes; the limit is %d", n, maxTaskID)
-	}
-	if n := len(p.GetState()); n > maxState {
-		return wireerr.New(wireerr.InvalidArgument, "state has %d bytes; the limit is %d", n, maxState)
-	}
-	if c := p.GetCompletion(); math.IsNaN(c) || c < 0 || c > 1 {
-		return wireerr.New(wireerr.InvalidArgument, "completion must be 0 to 1")
-	}
-	if _, known := aetherv1.ProgressKind_name[int32(p.GetKind())]; !known {
-		return wireerr.New(wireerr.InvalidArgument, "kind %d is unknown", p.GetKind())
-	}
-	if s := p.GetStep(); s.GetSequence() < 0 || s.GetTotalSteps() < 0 {
-		return wireerr.New(wireerr.InvalidArgument, "step numbers must not be negative")
-	}
-	return checkMetadata(p.GetMetadata())
-}
 
 // Report publishes a report of progress, which [CheckReport] has found good, in
 // a workspace; empty is the sender's own, or the one that a sender without one

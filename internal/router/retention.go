@@ -6,6 +6,7 @@ import (
 
 	"github.com/aether-gateway/gateway/internal/delay"
 	"github.com/aether-gateway/gateway/internal/delivery"
+	"github.com/aether-gateway/gateway/internal/router/history"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/streams"
 )
@@ -23,26 +24,13 @@ const (
 	clockSkew = 2 * time.Second
 )
 
-// leftFrom returns the lowest position that a partition may still have.
-func (r *Router) leftFrom(ctx context.Context, p *partition) (int64, error) {
-	bounded, cancel := context.WithTimeout(ctx, readerIdle)
-	defer cancel()
-	e, err := r.driver.First(bounded, p.id)
-	if err != nil {
-		return 0, err
-	}
-	first := int64(streams.At(e.Offset, 0))
-	p.retained.Store(first)
-	return first, nil
-}
-
 // checkLost looks whether retention has removed what those need whom a pass may
 // serve, and tells them (delivery rule C6). They go on at what is left.
 // It reports false if the pass has nobody to serve then.
 func (r *reader) checkLost(ctx context.Context, p *pass) (some bool, err error) {
-	first := r.p.retained.Load()
+	first := r.p.history.First()
 	if !p.unchecked {
-		if first, err = r.p.r.leftFrom(ctx, r.p); err != nil {
+		if first, err = r.p.history.FindFirst(ctx); err != nil {
 			return false, err
 		}
 	}
@@ -102,7 +90,7 @@ func (in *inbox) lose(first int64) {
 func (r *Router) lookAfterStore(ctx context.Context) {
 	for n := 1; delay.Sleep(ctx, upkeepInterval); n++ {
 		for _, p := range r.parts {
-			_, _ = r.leftFrom(ctx, p) // for the counts of backlogs; the next round retries
+			_, _ = p.history.FindFirst(ctx) // for the counts of backlogs; the next round retries
 		}
 		r.workspaces.Purge(ctx)
 		if n%int(touchInterval/upkeepInterval) == 0 {
@@ -147,7 +135,7 @@ func (r *Router) expire(ctx context.Context) {
 		if err != nil {
 			return // the next round
 		}
-		if stamp := stampOf(e); e.Data != nil && time.UnixMilli(stamp).Before(before) {
+		if stamp := history.OldestTimestamp(e); e.Data != nil && time.UnixMilli(stamp).Before(before) {
 			before = time.UnixMilli(stamp)
 		}
 	}

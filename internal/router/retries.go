@@ -8,12 +8,13 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/aether-gateway/gateway/internal/deadletter"
 	"github.com/aether-gateway/gateway/internal/delay"
 	"github.com/aether-gateway/gateway/internal/delivery"
 	"github.com/aether-gateway/gateway/internal/pool"
 	"github.com/aether-gateway/gateway/internal/retry"
+	"github.com/aether-gateway/gateway/internal/router/history"
 	"github.com/aether-gateway/gateway/internal/store"
-	"github.com/aether-gateway/gateway/internal/streams"
 )
 
 // A nacked message of an exclusive address becomes a stored retry. Its delivery holds the
@@ -98,7 +99,7 @@ func (in *inbox) deadLetter(row *store.Retry, lastError string, done func()) {
 		done()
 		in.sub.dying.Add(-1)
 	})
-	in.p.r.giveUp(newLetter(in.p, in.topic, row, DeadRejected, lastError), in.sub.again, finish)
+	in.p.deadLetter(in.topic, row, deadletter.Rejected, lastError, in.sub.again, finish)
 }
 
 // scheduleRetry queues a retry for delivery when it is due.
@@ -124,8 +125,8 @@ func (in *inbox) deliverDue() time.Duration {
 		if !in.Mailbox().Roomy() || in.p.beyondTail(int64(position)) {
 			return retryPoll
 		}
-		switch v, err := in.fetcher.fetch(in.topic, streams.Position(position)); {
-		case errors.Is(err, errGone):
+		switch v, err := in.fetcher.Fetch(in.topic, position); {
+		case errors.Is(err, history.ErrGone):
 			in.retryDone(position)
 			in.Mailbox().Recheck()
 			in.sub.gap(Gap{Topic: in.Address, Reason: GapRetention, FirstMissing: position, HasFirst: true})
@@ -282,4 +283,12 @@ func (in *inbox) leaveRetries(ctx context.Context, how Leaving) error {
 		}
 	}
 	return in.writeRetries(ctx)
+}
+
+// neverStored reports whether a live delivery will never get a position, because the tail has
+// passed its sequence number (delivery rule S3).
+func (p *partition) neverStored(in *inbox, id uint64) bool {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	return in.NeverStored(id, p.seen)
 }

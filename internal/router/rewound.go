@@ -9,6 +9,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/delay"
 	"github.com/aether-gateway/gateway/internal/delivery"
 	"github.com/aether-gateway/gateway/internal/envelope"
+	"github.com/aether-gateway/gateway/internal/router/history"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/streams"
 )
@@ -100,7 +101,7 @@ func (p *partition) storedBelow(ctx context.Context) bool {
 // the beginning of the log.
 func (p *partition) rewind(ctx context.Context) error {
 	p.mu.Lock()
-	had := slices.Clone(p.recent.entries)
+	had := slices.Clone(p.recent.Entries())
 	p.mu.Unlock()
 	same, err := p.commonWith(ctx, had)
 	if err != nil {
@@ -109,10 +110,10 @@ func (p *partition) rewind(ctx context.Context) error {
 	start, at := streams.First(), none
 	if same > 0 {
 		last := had[same-1].Offset
-		start, at = streams.From(last+1), endOf(last)
+		start, at = streams.From(last+1), history.EndOf(last)
 	}
 	p.mu.Lock()
-	if n := len(p.recent.entries); n != len(had) || n > 0 && p.recent.entries[n-1].Offset != had[n-1].Offset {
+	if n := len(p.recent.Entries()); n != len(had) || n > 0 && p.recent.Entries()[n-1].Offset != had[n-1].Offset {
 		p.mu.Unlock()
 		return nil // the tail goes on: it was slow
 	}
@@ -122,7 +123,7 @@ func (p *partition) rewind(ctx context.Context) error {
 	}
 	p.r.log.Error("the log lost confirmed entries or was recreated; resuming at the first difference",
 		"partition", p.id, "position", at+1, "was", p.tailAt)
-	p.recent.truncate(same)
+	p.recent.Truncate(same)
 	p.startAt = min(p.startAt, at)
 	p.tailAt, p.handover, p.marker, p.lagSince = at, false, 0, time.Time{}
 	for _, t := range p.targets {
@@ -137,7 +138,7 @@ func (p *partition) rewind(ctx context.Context) error {
 		p.wild.rewind(at)
 	}
 	p.index.Rewind(at)
-	p.retained.Store(0)
+	p.history.ForgetFirst()
 	if p.usage != nil {
 		p.usage.Rewind(at)
 	}

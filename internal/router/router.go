@@ -9,6 +9,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/aether-gateway/gateway/internal/deadletter"
 	"github.com/aether-gateway/gateway/internal/delay"
 	"github.com/aether-gateway/gateway/internal/delivery/ring"
 	"github.com/aether-gateway/gateway/internal/delivery/route"
@@ -19,6 +20,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/presence"
 	"github.com/aether-gateway/gateway/internal/retry"
 	"github.com/aether-gateway/gateway/internal/router/dedup"
+	"github.com/aether-gateway/gateway/internal/router/history"
 	"github.com/aether-gateway/gateway/internal/router/outcome"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/streams"
@@ -78,7 +80,6 @@ type Router struct {
 	repeats        repeats
 	starter        atomic.Pointer[Starter] // nil: nobody is started
 	quotas         quotas
-	forwarder      *forwarder    // nil: there are no routes
 	topics         *wiring.Table // nil: nothing is declared
 	tracer         *tracing.Tracer
 	// lookupTimeout bounds a read of the store that a send or a catch-up waits for. A send
@@ -103,11 +104,10 @@ type Router struct {
 	misplaced      chan struct{}
 	placementError atomic.Pointer[PlacementError]
 
-	fetching chan struct{}
-	scanning chan struct{} // one of each scan of the log
-	finding  sync.Mutex    // held by the one that searches what is in memory
+	finding  sync.Mutex // held by the one that searches what is in memory
 	refusals refusals
-	dead     *deadLetters
+	dead     *deadletter.Log
+	deadJobs *delay.Queue // moves exhausted jobs to dead
 	outcomes *outcome.Table
 	// addressees are whom progress may be addressed to.
 	addressees addressees
@@ -119,8 +119,7 @@ func New(o Options) *Router {
 	r := &Router{
 		tracer: o.Tracer, driver: o.Driver, placement: o.Placement, positions: o.Positions, log: o.Logger, now: o.Now,
 		maxPayload: o.MaxPayload, shared: o.Shared, grouped: o.Grouped, subs: map[*Subscription]struct{}{},
-		unready: o.Placement.Count() + 1, ready: make(chan struct{}), fetching: make(chan struct{}, 4),
-		scanning: make(chan struct{}, maxScans),
+		unready: o.Placement.Count() + 1, ready: make(chan struct{}),
 	}
 	if r.log == nil {
 		r.log = slog.New(slog.DiscardHandler)
@@ -160,10 +159,15 @@ func New(o Options) *Router {
 	})
 	r.laterLaunches.timers, r.laterLaunches.due = delay.NewQueue(r.spawn), map[string]time.Time{}
 	name := "gw-" + o.Boot.String()
-	r.dead = newDeadLetters(r, o, name)
+	r.dead = deadletter.New(deadletter.Options{
+		Driver: o.Driver, Partition: o.Placement.Count(), Producer: name, Origin: r.origin, Timeout: o.PublishTimeout,
+		Workspaces: r.workspaces, Republish: r.replay, Now: r.now, Logger: r.log,
+	})
+	r.deadJobs = delay.NewQueue(r.spawn)
+	slots := history.NewSlots()
 	r.openQuotas(o)
 	for i := range o.Placement.Count() {
-		r.parts = append(r.parts, r.newPartition(i, name, o))
+		r.parts = append(r.parts, r.newPartition(i, name, slots, o))
 	}
 	r.openPools(o)
 	r.listen(kindDeadLetter, r.takeDeadLetterNotice)
@@ -181,18 +185,16 @@ func New(o Options) *Router {
 	if r.quotas.usage != nil {
 		r.spawn(r.quotas.usage.Run)
 	}
-	if len(o.Routes) > 0 {
-		r.forwarder = r.forward(o.Routes)
-	}
 	return r
 }
 
-func (r *Router) newPartition(id int, name string, o Options) *partition {
+func (r *Router) newPartition(id int, name string, slots history.Slots, o Options) *partition {
 	p := &partition{r: r, id: id, tailAt: none, targets: map[string]*target{}, unknown: map[uint64]struct{}{}}
-	p.recent.limit = o.RingBytes
+	p.recent.Limit = o.RingBytes
 	p.ids = dedup.NewTable[waitingRetry](o.Placement.Count())
 	p.verdicts, p.deliveredUnstored = p.ids.Verdicts(), fifo.New[dedup.Key, struct{}](maxUnstored)
 	p.reader.p, p.fates.of = p, fifo.New[[2]uint64, Fate](maxFates)
+	p.history = history.New(r.ctx, history.Options{Driver: o.Driver, Partition: id, Slots: slots, Lock: &p.mu, Cache: &p.recent, TailAt: &p.tailAt})
 	p.openIndex()
 	if r.quotas.usage != nil {
 		p.usage = r.quotas.usage.Partition(id)
@@ -324,9 +326,6 @@ func (r *Router) Close(ctx context.Context) error {
 	}
 	r.closed = true
 	r.mu.Unlock()
-	if r.forwarder != nil {
-		r.forwarder.stop(ctx)
-	}
 	for _, p := range r.parts {
 		p.mu.Lock()
 		p.refuseAll(nil)
@@ -336,8 +335,8 @@ func (r *Router) Close(ctx context.Context) error {
 	for _, p := range r.parts {
 		errs = append(errs, p.writer.Close(ctx))
 	}
-	errs = append(errs, r.dead.close(ctx))
-	showing, stop := context.WithTimeout(ctx, ownPatience)
+	errs = append(errs, r.dead.Close(ctx))
+	showing, stop := context.WithTimeout(ctx, ownWriteTimeout)
 	defer stop()
 	for _, p := range r.parts {
 		p.awaitOwn(showing)

@@ -5,13 +5,11 @@ import (
 	"errors"
 	"hash/maphash"
 	"math/rand/v2"
-	"strconv"
 	"strings"
 
 	"github.com/google/uuid"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
-	"github.com/aether-gateway/gateway/internal/acl"
 	"github.com/aether-gateway/gateway/internal/address"
 	"github.com/aether-gateway/gateway/internal/envelope"
 	"github.com/aether-gateway/gateway/internal/router/dedup"
@@ -19,7 +17,6 @@ import (
 	"github.com/aether-gateway/gateway/internal/streams"
 	"github.com/aether-gateway/gateway/internal/tracing"
 	"github.com/aether-gateway/gateway/internal/wireerr"
-	"github.com/aether-gateway/gateway/internal/workspace"
 )
 
 // pending is what is remembered of an envelope until its outcome is known.
@@ -99,49 +96,6 @@ func (s *Sender) traced(err *wireerr.Error) {
 func prefixOf(topic string) string {
 	prefix, _, _ := strings.Cut(topic, "::")
 	return prefix
-}
-
-func (s *Sender) send(msg *aetherv1.SendMessage) *wireerr.Error {
-	to, err := address.Parse(msg.GetTargetTopic())
-	if err != nil {
-		return wireerr.New(wireerr.InvalidTopic, "%v", err)
-	}
-	if d := s.r.Decide(s.principal, to); !d.Allowed {
-		return wireerr.New(wireerr.PermissionDenied, "%s", d.Message(s.principal, to))
-	}
-	e := envelope.Envelope{
-		Source: s.source, Payload: msg.GetPayload(), Type: int32(msg.GetMessageType()),
-		Metadata: msg.GetMetadata(), Subject: msg.GetSubject(), MessageID: msg.GetMessageId(),
-		Topic: to.String(), Origin: s.r.origin, TimestampMS: s.r.nowMS(),
-	}
-	ws, refused := s.workspace(msg, to)
-	if refused != nil {
-		return refused
-	}
-	e.Workspace = ws
-	if err := s.decideMetrics(to, ws); err != nil {
-		return err
-	}
-	acting, refused := s.authorize(msg, to, &e)
-	if refused != nil {
-		return refused
-	}
-	if err := s.check(msg, to, &e); err != nil {
-		return err
-	}
-	era, name, exists := s.r.workspaces.Stamp(to, e.Workspace)
-	if !exists {
-		return wireerr.New(wireerr.NotFound, "%s", workspace.NotFoundText(name))
-	}
-	e.Era = era
-	track, refused := s.r.outcomes.Parse(msg, to)
-	if refused != nil {
-		return refused
-	}
-	if err := s.tracking.Acquire(track); err != nil {
-		return err
-	}
-	return s.publish(msg.GetRequestId(), &e, acting, track)
 }
 
 // publish stores the envelope and hands it over live, at once or when it need
@@ -254,159 +208,26 @@ func newID(ms int64) string {
 	return id.String()
 }
 
-// check applies the limits and the payload rules, and completes the envelope.
-func (s *Sender) check(msg *aetherv1.SendMessage, to address.Address, e *envelope.Envelope) *wireerr.Error {
-	if err := s.checkLimits(msg); err != nil {
-		return err
+func (s *Sender) send(msg *aetherv1.SendMessage) *wireerr.Error {
+	to, bad := address.Parse(msg.GetTargetTopic())
+	if bad != nil {
+		return wireerr.New(wireerr.InvalidTopic, "%v", bad)
 	}
-	if err := s.r.checkQuota(e.Workspace); err != nil {
-		return err
+	e := envelope.Envelope{
+		Source: s.source, Payload: msg.GetPayload(), Type: int32(msg.GetMessageType()),
+		Metadata: msg.GetMetadata(), Subject: msg.GetSubject(), MessageID: msg.GetMessageId(),
+		Topic: to.String(), Origin: s.r.origin, TimestampMS: s.r.nowMS(),
 	}
-	if err := s.checkRates(e); err != nil {
-		return err
-	}
-	if e.Type == int32(aetherv1.MessageType_MESSAGE_TYPE_UNSPECIFIED) {
-		e.Type = int32(aetherv1.MessageType_MESSAGE_TYPE_OPAQUE)
-	}
-	if _, known := aetherv1.MessageType_name[e.Type]; !known {
-		return wireerr.New(wireerr.InvalidArgument, "message_type %d is unknown", e.Type)
-	}
-	if ttl := msg.GetTtlMs(); ttl < 0 {
-		return wireerr.New(wireerr.InvalidArgument, "ttl_ms is negative")
-	} else if ttl > 0 {
-		e.ExpiresAtMS = e.TimestampMS + min(ttl, maxTTLMillis)
-	}
-	s.r.limitAge(to, e)
-	return s.checkKind(to, e)
-}
-
-// maxTTLMillis keeps times of expiry from overflowing: a hundred years.
-const maxTTLMillis = 100 * 365 * 24 * 3600 * 1000
-
-// workspace returns the one that the message is stamped with: the sender's,
-// or, for a sender without a single one, the target's.
-func (s *Sender) workspace(msg *aetherv1.SendMessage, to address.Address) (string, *wireerr.Error) {
-	if s.principal.Workspace != "" {
-		if app := msg.GetAppWorkspace(); app != "" && app != s.principal.Workspace {
-			return "", wireerr.New(wireerr.PermissionDenied, "app_workspace is not the workspace of the sender")
-		}
-		return s.principal.Workspace, nil
-	}
-	if ws := to.Workspace(); ws != "" {
-		return ws, nil
-	}
-	app := msg.GetAppWorkspace()
-	if app == "" {
-		if to.Prefix() == address.PrefixMetric {
-			return "", wireerr.New(wireerr.InvalidArgument, "app_workspace is missing: the sender has no single workspace")
-		}
-		return "", nil
-	}
-	if err := address.ValidWorkspace(app); err != nil {
-		return "", wireerr.New(wireerr.InvalidArgument, "app_workspace: %v", err)
-	}
-	if !acl.CoversWorkspace(s.principal, app) {
-		return "", wireerr.New(wireerr.PermissionDenied, "app_workspace is not covered by the credential")
-	}
-	return app, nil
-}
-
-const (
-	maxMessageID     = 64
-	maxRequestID     = 128
-	maxMetadataKeys  = 64
-	maxMetadataBytes = 16 << 10
-	reservedMetadata = "aether-"
-)
-
-func (s *Sender) checkLimits(msg *aetherv1.SendMessage) *wireerr.Error {
-	if n := len(msg.GetPayload()); n > s.r.maxPayload {
-		return wireerr.New(wireerr.PayloadTooLarge, "the payload has %d bytes; the limit is %d", n, s.r.maxPayload).
-			With("size", strconv.Itoa(n)).With("limit", strconv.Itoa(s.r.maxPayload))
-	}
-	if n := len(msg.GetMessageId()); n > maxMessageID {
-		return wireerr.New(wireerr.InvalidArgument, "message_id has %d bytes; the limit is %d", n, maxMessageID)
-	}
-	if n := len(msg.GetRequestId()); n > maxRequestID {
-		return wireerr.New(wireerr.InvalidArgument, "request_id has %d bytes; the limit is %d", n, maxRequestID)
-	}
-	if err := checkSubject(msg.GetSubject()); err != nil {
-		return err
-	}
-	return checkMetadata(msg.GetMetadata())
-}
-
-func checkMetadata(m map[string]string) *wireerr.Error {
-	if len(m) > maxMetadataKeys {
-		return wireerr.New(wireerr.InvalidArgument, "metadata has %d keys; the limit is %d", len(m), maxMetadataKeys)
-	}
-	size := 0
-	for k, v := range m {
-		size += len(k) + len(v)
-		if len(k) >= len(reservedMetadata) && k[:len(reservedMetadata)] == reservedMetadata {
-			return wireerr.New(wireerr.InvalidArgument, "metadata keys that begin with %q are reserved", reservedMetadata)
-		}
-	}
-	if size > maxMetadataBytes {
-		return wireerr.New(wireerr.InvalidArgument, "metadata has %d bytes; the limit is %d", size, maxMetadataBytes)
-	}
-	return nil
-}
-
-const (
-	maxSubject         = 256
-	maxSubjectSegments = 20
-)
-
-// checkSubject checks the dotted subject: 1 to 20 segments, none empty.
-func checkSubject(subject string) *wireerr.Error {
-	if subject == "" {
-		return nil
-	}
-	if len(subject) > maxSubject {
-		return wireerr.New(wireerr.InvalidTopic, "the subject has %d bytes; the limit is %d", len(subject), maxSubject)
-	}
-	segments, length := 1, 0
-	for i := range len(subject) {
-		if subject[i] != '.' {
-			length++
-			continue
-		}
-		if length == 0 {
-			return wireerr.New(wireerr.InvalidTopic, "the subject has an empty segment")
-		}
-		segments, length = segments+1, 0
-	}
-	if length == 0 {
-		return wireerr.New(wireerr.InvalidTopic, "the subject has an empty segment")
-	}
-	if segments > maxSubjectSegments {
-		return wireerr.New(wireerr.InvalidTopic, "the subject has %d segments; the limit is %d", segments, maxSubjectSegments)
-	}
-	return nil
-}
-
-// onlyType names the prefixes that take messages of one type.
-var onlyType = map[address.Prefix]aetherv1.MessageType{
-	address.PrefixEvent:  aetherv1.MessageType_MESSAGE_TYPE_EVENT,
-	address.PrefixMetric: aetherv1.MessageType_MESSAGE_TYPE_METRIC,
-}
-
-// checkKind applies what an address demands of its messages.
-func (s *Sender) checkKind(to address.Address, e *envelope.Envelope) *wireerr.Error {
-	if want, ok := onlyType[to.Prefix()]; ok && e.Type != int32(want) {
-		return wireerr.New(wireerr.InvalidArgument, "an address of kind %s accepts only messages of type %s", to.Prefix(), want)
-	}
-	if to.Prefix() != address.PrefixMetric {
-		return nil
-	}
-	payload, err := stampMetric(e.Payload, e.Workspace)
+	grant, err := s.admit(to, &e, msg)
 	if err != nil {
 		return err
 	}
-	if len(payload) > s.r.maxPayload {
-		return wireerr.New(wireerr.PayloadTooLarge, "the metric with its workspace has %d bytes; the limit is %d", len(payload), s.r.maxPayload)
+	track, err := s.r.outcomes.Parse(msg, to)
+	if err != nil {
+		return err
 	}
-	e.Payload, e.Topic = payload, address.MetricReceiver().String()
-	return nil
+	if err := s.tracking.Acquire(track); err != nil {
+		return err
+	}
+	return s.publish(msg.GetRequestId(), &e, grant, track)
 }

@@ -9,6 +9,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/delivery/tracker"
 	"github.com/aether-gateway/gateway/internal/envelope"
 	"github.com/aether-gateway/gateway/internal/router/dedup"
+	"github.com/aether-gateway/gateway/internal/router/history"
 	"github.com/aether-gateway/gateway/internal/router/outcome"
 	"github.com/aether-gateway/gateway/internal/streams"
 	"github.com/aether-gateway/gateway/internal/wireerr"
@@ -53,10 +54,10 @@ func (p *partition) joinOutcome(s *Sender, r *dedup.Record, d *draft) (joined bo
 	if r.Outcome != streams.Stored || r.Position == none {
 		return false, nil
 	}
-	position := streams.Position(r.Position)
+	position := uint64(r.Position)
 	original := func() (envelope.View, bool, error) {
-		v, err := p.r.fetch(p, position)
-		return v, errors.Is(err, errGone), err
+		v, err := p.history.Fetch(position)
+		return v, errors.Is(err, history.ErrGone), err
 	}
 	return true, p.r.outcomes.JoinRemote(p.id, original, s.tracking, d.track, w)
 }

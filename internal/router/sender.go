@@ -34,12 +34,9 @@ type Sender struct {
 
 	looking      looking // for grants
 	refusedLater func(target string, err *wireerr.Error)
-	// told gets outcomes in place of the mailbox, if it is not nil; nil is stored.
-	// It must not take locks of the router.
-	told func(requestID string, err *wireerr.Error)
-	// halted, if it is not nil, returns the error for a send that would overtake an
-	// earlier one to its address. It must not take locks of the router.
-	halted func(address string) *wireerr.Error
+	// onResult, if set, receives the results in place of the mailbox. It must not take the
+	// router's locks.
+	onResult func(answer, Result)
 	// to is that of the send that is on, see SendTo; nil: the mailbox.
 	to func(frame []byte)
 	// span is that of the send that is on; nil: it is not traced.
@@ -147,8 +144,8 @@ func (s *Sender) settle(a answer, outcome streams.Outcome, duplicate, silent boo
 	switch outcome {
 	case streams.Stored:
 		s.r.stats.Stored.Add(1)
-		if s.told != nil {
-			s.told(a.requestID, nil)
+		if s.onResult != nil {
+			s.onResult(a, Result{Duplicate: duplicate})
 			return
 		}
 		if a.requestID != "" && !silent {
@@ -185,8 +182,8 @@ func (s *Sender) give(a answer, frame []byte) {
 }
 
 func (s *Sender) refuse(a answer, e *wireerr.Error) {
-	if s.told != nil {
-		s.told(a.requestID, e)
+	if s.onResult != nil {
+		s.onResult(a, Result{Err: e})
 		return
 	}
 	s.give(a, ErrorFrame(a.requestID, e))

@@ -23,9 +23,6 @@ type Stats struct {
 	// QueueDropped counts messages for workers that a full queue dropped, as is
 	// declared of their addresses.
 	QueueDropped atomic.Uint64
-	// Forwarded counts messages that routes made and that are stored,
-	// ForwardsRefused those that they may not make.
-	Forwarded, ForwardsRefused atomic.Uint64
 	// Copies counts messages that the log has a second time under one id.
 	Copies atomic.Uint64
 	// DeadLetters counts messages that were put into the dead-letter log.

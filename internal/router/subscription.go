@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"hash/maphash"
 	"sync/atomic"
 	"time"
 
@@ -15,6 +14,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/pool"
 	"github.com/aether-gateway/gateway/internal/presence"
 	"github.com/aether-gateway/gateway/internal/retry"
+	"github.com/aether-gateway/gateway/internal/router/history"
 	"github.com/aether-gateway/gateway/internal/store"
 )
 
@@ -183,12 +183,12 @@ func (s *Subscription) open(ctx context.Context, address string) error {
 }
 
 func (s *Subscription) add(p *partition, topic, key string, o origin) *inbox {
-	in := &inbox{Inbox: s.box.NewInbox(key, key, o.position, consumedUpTo(o.position, o.known, o.generation) != none), p: p, sub: s, topic: topic, hash: maphash.String(hashSeed, topic), origin: o, marked: none}
+	in := &inbox{Inbox: s.box.NewInbox(key, key, o.position, consumedUpTo(o.position, o.known, o.generation) != none), p: p, sub: s, topic: topic, hash: history.Hash(topic), origin: o, marked: none}
 	in.Owner, in.key = in, key
 	in.Now, in.Expired = s.r.nowMS, p.expired
 	in.Void = s.r.workspaces.Obsolete(topic)
 	in.Ballot = p.ballot
-	in.Done, in.Paused, in.fetcher.p = in.retryDone, in.retries.Full, p
+	in.Done, in.Paused, in.fetcher = in.retryDone, in.retries.Full, p.history.NewFetcher()
 	in.Narrow(p.unwanted(s.reads.Filters.of(topic)))
 	earlier := s.r.repeats.get(key)
 	in.Repeats, in.RepeatsSeq = earlier.position, earlier.seq

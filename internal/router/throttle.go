@@ -156,3 +156,10 @@ func (b *blocks) makeRoom(now time.Time) bool {
 	}
 	return len(b.byAddress) < maxBlocked
 }
+
+func (b *blocks) clear() {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	b.byAddress = nil
+	b.active.Store(false)
+}

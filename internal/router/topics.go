@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"github.com/aether-gateway/gateway/internal/envelope"
+	"github.com/aether-gateway/gateway/internal/router/history"
 	"github.com/aether-gateway/gateway/internal/streams"
 )
 
@@ -21,7 +22,7 @@ func (r *Router) Rates() map[string]float64 {
 	rates := map[string]float64{}
 	for _, p := range r.parts {
 		p.mu.Lock()
-		entries := p.recent.entries
+		entries := p.recent.Entries()
 		from, size := len(entries), 0
 		for from > 0 && size < maxRateBytes {
 			from--
@@ -40,12 +41,12 @@ func (p *partition) countRates(recent []streams.Entry, now time.Time, rates map[
 	counts, span := map[string]int{}, rateWindow
 	begin := now.Add(-rateWindow).UnixMilli()
 	if len(recent) > 0 {
-		if first := stampOf(recent[0]); first > begin && len(recent[0].Data) > 0 && cut(recent) {
+		if first := history.OldestTimestamp(recent[0]); first > begin && len(recent[0].Data) > 0 && cut(recent) {
 			span = max(now.Sub(time.UnixMilli(first)), time.Second)
 		}
 	}
 	for _, e := range recent {
-		scanEntry(e, 0, func(v *envelope.View, _ int64) bool {
+		history.ScanEntry(e, 0, func(v *envelope.View, _ int64) bool {
 			if v.TimestampMS >= begin {
 				counts[string(v.Topic)]++
 			}
@@ -64,16 +65,4 @@ func cut(recent []streams.Entry) bool {
 		size += len(e.Data)
 	}
 	return size >= maxRateBytes
-}
-
-// stampOf returns the lowest time stamp in an entry, 0 if it has none.
-func stampOf(e streams.Entry) int64 {
-	var v envelope.View
-	lowest := int64(0)
-	for it := streams.Open(e.Data); it.Next(); {
-		if v.Parse(it.Bytes()) == nil && v.TimestampMS > 0 && (lowest == 0 || v.TimestampMS < lowest) {
-			lowest = v.TimestampMS
-		}
-	}
-	return lowest
 }

@@ -76,7 +76,7 @@ func TestTTL(t *testing.T) {
 			w := setup(t, func(o *Options) { o.Now, o.RingBytes = clock.now, 100_000 })
 			if name == "from the reader" {
 				w.r.parts[0].mu.Lock()
-				w.r.parts[0].recent.limit = 500
+				w.r.parts[0].recent.Limit = 500
 				w.r.parts[0].mu.Unlock()
 			}
 			run(w, clock)

@@ -110,11 +110,6 @@ func (p *partition) submit(s *Sender, d *draft) *wireerr.Error {
 	if err := s.blocked(d.order); err != nil {
 		return err
 	}
-	if s.halted != nil {
-		if err := s.halted(d.envelope.Topic); err != nil {
-			return err
-		}
-	}
 	d.poolLookups = p.pools.lookups
 	if len(p.lines.byKey) > 0 {
 		if l := p.lines.byKey[lineKey{s, d.envelope.Topic}]; l != nil {

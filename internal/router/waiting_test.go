@@ -8,6 +8,7 @@ import (
 	"time"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/router/validate"
 )
 
 func (s *session) sendAs(to, text, id string) {
@@ -153,14 +154,14 @@ func waitingIsBounded(t *testing.T) {
 	// Metadata counts, also that of a send without contents.
 	b := w.agent("many", client(0))
 	w.log.Stall(true)
-	metadata, held := map[string]string{"k": strings.Repeat("x", maxMetadataBytes-1)}, 0
+	metadata, held := map[string]string{"k": strings.Repeat("x", validate.MaxMetadataBytes-1)}, 0
 	for held = 0; ; held++ {
 		if err := b.sender.Send(&aetherv1.SendMessage{TargetTopic: "ag::w::i::b0", MessageId: fmt.Sprint(held), RequestId: "r", Metadata: metadata}); err != nil {
 			break
 		}
 	}
-	if held > maxHeldSendBytes/maxMetadataBytes {
-		t.Errorf("%d sends with %d bytes of metadata wait", held, maxMetadataBytes)
+	if held > maxHeldSendBytes/validate.MaxMetadataBytes {
+		t.Errorf("%d sends with %d bytes of metadata wait", held, validate.MaxMetadataBytes)
 	}
 	w.log.Stall(false)
 	b.receipts(held)

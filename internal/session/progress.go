@@ -10,6 +10,7 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/diagnostic"
 	"github.com/aether-gateway/gateway/internal/router"
+	"github.com/aether-gateway/gateway/internal/router/validate"
 	"github.com/aether-gateway/gateway/internal/wireerr"
 )
 
@@ -40,7 +41,7 @@ const ownedFor = time.Second
 
 // progress takes a report of progress.
 func (s *exchange) progress(p *aetherv1.ProgressReport) {
-	if err := router.CheckReport(p); err != nil {
+	if err := validate.Report(p); err != nil {
 		s.refuseReport(p, err)
 		return
 	}

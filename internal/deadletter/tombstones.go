@@ -1,75 +1,20 @@
-package router
+package deadletter
 
 import (
 	"cmp"
-	"context"
-	"maps"
 	"slices"
 	"strconv"
-	"time"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 )
 
-// deadIndex is what this gateway knows of the dead letters that are gone: the
-// log of dead letters says it in records behind them. What it has read once it
-// does not read again. It is guarded by the turn of whoever works on dead letters.
-type deadIndex struct {
-	read uint64    // everything before this position was read
-	at   time.Time // when that was the end; zero if this gateway has changed something since
-	gone spans
-}
-
-// begin waits until nobody else works on dead letters at this gateway: who does
-// reads the log, which may be long.
-func (d *deadLetters) begin(ctx context.Context) (done func(), err error) {
-	if d.partition < 0 {
-		return nil, ErrNoDeadLetters
-	}
-	select {
-	case d.turn <- struct{}{}:
-		return func() { <-d.turn }, nil
-	case <-ctx.Done():
-		return nil, ctx.Err()
-	}
-}
-
-// refresh reads what is new in the log of dead letters, and returns its end: one
-// that was found as long ago as stale, as each look for it writes a record.
-func (d *deadLetters) refresh(ctx context.Context, stale time.Duration) (end uint64, err error) {
-	if began := d.r.now(); began.Sub(d.at) >= stale {
-		defer func() {
-			if err == nil {
-				d.at = began
-			}
-		}()
-	} else {
-		return d.read, nil
-	}
-	if end, err = d.r.deadEnd(ctx); err != nil {
-		return 0, err
-	}
-	if end < d.read {
-		d.deadIndex = deadIndex{} // the log was made anew
-	}
-	fresh := d.read == 0
-	err = d.r.readDead(ctx, d.read, end, func(position uint64, e *aetherv1.MessageEnvelope) bool {
-		if fresh {
-			fresh = false
-			d.gone.forgetBelow(position)
-		}
-		if s, ok := spanOf(e); ok && position > 0 {
-			s.last = min(s.last, position-1) // what came later was not there
-			d.gone.add(s)
-		}
-		d.read = position + 1
-		return true
-	})
-	if err == nil {
-		d.read = end
-	}
-	return end, err
-}
+// The metadata of a tombstone.
+const (
+	metaPurgeFrom = "aether-purge-from"
+	metaPurgeTo   = "aether-purge-to"
+	metaPurgeWhy  = "aether-purge-why"
+	whyReplayed   = "replayed"
+)
 
 // span is a range of dead letters that are gone, both ends included.
 type span struct {
@@ -77,10 +22,10 @@ type span struct {
 	replayed    bool // sent again; else purged
 }
 
-func (s span) record() map[string]string {
-	m := map[string]string{purgeFrom: strconv.FormatUint(s.first, 10), purgeTo: strconv.FormatUint(s.last, 10)}
+func (s span) metadata() map[string]string {
+	m := map[string]string{metaPurgeFrom: strconv.FormatUint(s.first, 10), metaPurgeTo: strconv.FormatUint(s.last, 10)}
 	if s.replayed {
-		maps.Copy(m, map[string]string{purgeWhy: replayed})
+		m[metaPurgeWhy] = whyReplayed
 	}
 	return m
 }
@@ -90,9 +35,9 @@ func spanOf(e *aetherv1.MessageEnvelope) (s span, ok bool) {
 	if e.GetKind() != aetherv1.MessageEnvelope_KIND_MARKER {
 		return s, false
 	}
-	first, errFirst := strconv.ParseUint(e.GetMetadata()[purgeFrom], 10, 64)
-	last, errLast := strconv.ParseUint(e.GetMetadata()[purgeTo], 10, 64)
-	return span{first, last, e.GetMetadata()[purgeWhy] == replayed}, errFirst == nil && errLast == nil && first <= last
+	first, errFirst := strconv.ParseUint(e.GetMetadata()[metaPurgeFrom], 10, 64)
+	last, errLast := strconv.ParseUint(e.GetMetadata()[metaPurgeTo], 10, 64)
+	return span{first, last, e.GetMetadata()[metaPurgeWhy] == whyReplayed}, errFirst == nil && errLast == nil && first <= last
 }
 
 // maxSpans bounds what is remembered of dead letters that are gone, which are as

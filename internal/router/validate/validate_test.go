@@ -1,4 +1,4 @@
-package router
+package validate
 
 import (
 	"fmt"
@@ -63,24 +63,6 @@ func TestSubject(t *testing.T) {
 	} {
 		if err := checkSubject(subject); (err == nil) != ok {
 			t.Errorf("%q: %v", subject, err)
-		}
-	}
-}
-
-func TestReceiptSameAsGenerated(t *testing.T) {
-	t.Parallel()
-	for _, duplicate := range []bool{false, true} {
-		for _, request := range []string{"", "r", strings.Repeat("r", 200)} {
-			var m aetherv1.DownstreamMessage
-			if err := proto.Unmarshal(appendReceipt(nil, request, "m", duplicate), &m); err != nil {
-				t.Fatal(err)
-			}
-			want := &aetherv1.DownstreamMessage{Payload: &aetherv1.DownstreamMessage_Receipt{Receipt: &aetherv1.SendReceipt{
-				RequestId: request, MessageId: "m", Status: aetherv1.SendReceipt_STATUS_STORED, Duplicate: duplicate,
-			}}}
-			if !proto.Equal(&m, want) {
-				t.Errorf("got %v", &m)
-			}
 		}
 	}
 }

@@ -1,6 +1,8 @@
-package router
+package forward
 
 import (
+	"crypto/sha256"
+	"encoding/hex"
 	"fmt"
 	"maps"
 	"testing"
@@ -9,6 +11,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/address"
 	"github.com/aether-gateway/gateway/internal/envelope"
 	"github.com/aether-gateway/gateway/internal/subject"
+	"github.com/aether-gateway/gateway/internal/wireerr"
 	"github.com/aether-gateway/gateway/internal/wiring"
 )
 
@@ -35,32 +38,13 @@ func path(t *testing.T, name, from, filter, to string) wiring.Route {
 	return r
 }
 
-func with(routes ...wiring.Route) func(*Options) { return func(o *Options) { o.Routes = routes } }
-
-// forwarding waits until the forwarder has begun, so that what is sent from now
-// on is forwarded also by routes that were never there before.
-func (w *world) forwarding(route wiring.Route) {
-	w.t.Helper()
-	key := (&feed{f: &forwarder{routes: []wiring.Route{route}}, p: w.r.parts[0]}).key(0)
-	w.until(func() (bool, <-chan struct{}) { return w.store.at(key) != nil, tick() })
-}
-
-func (w *world) count(what func(*Stats) uint64, want uint64) {
-	w.t.Helper()
-	w.until(func() (bool, <-chan struct{}) { return what(w.r.Stats()) >= want, tick() })
-	if got := what(w.r.Stats()); got != want {
-		w.t.Errorf("counted %d, want %d", got, want)
-	}
-}
-
 // A route forwards what its filter takes, in order, as its principal; the first
 // source, the hops and the route stand in the metadata.
 func TestRuntime7RouteForwards(t *testing.T) {
 	t.Parallel()
 	route := path(t, "orders", "ag::w::i::in", "order.*", "ag::w::i::out")
-	w := setup(t, with(route))
-	w.forwarding(route)
-	a, out := w.agent("a", client(0)), w.agent("out", client(0))
+	w := setup(t, route)
+	a, out := w.agent("a"), w.agent("out")
 	send := func(subject, text string) {
 		t.Helper()
 		err := a.sender.Send(&aetherv1.SendMessage{
@@ -85,9 +69,11 @@ func TestRuntime7RouteForwards(t *testing.T) {
 	out.wants("2")
 	w.settled()
 	out.quiet()
-	w.count(func(s *Stats) uint64 { return s.Forwarded.Load() }, 2)
+	w.count(&w.f.stats.Forwarded, 2)
 	// An answer is for the first source; the principal takes none.
-	_ = out.refused(m.GetSourceTopic(), "answer", "ERR_PERMISSION_DENIED")
+	if err := out.sender.Send(&aetherv1.SendMessage{TargetTopic: m.GetSourceTopic()}); err == nil || err.Code != wireerr.PermissionDenied {
+		t.Errorf("a reply to the route's principal: %v", err)
+	}
 	out.send(m.GetMetadata()["aether-source"], "answer", "")
 	a.wants("answer")
 	// What a client says of itself does not stand there.
@@ -102,9 +88,8 @@ func TestRuntime7RouteFromWorkspace(t *testing.T) {
 	t.Parallel()
 	all := path(t, "all", "tb::w", "", "ag::w::i::out")
 	one := path(t, "one", "tb::w::j", "", "ag::w::i::other")
-	w := setup(t, with(all, one))
-	w.forwarding(all)
-	a, out, other := w.agent("a", client(0)), w.agent("out", client(0)), w.agent("other", client(0))
+	w := setup(t, all, one)
+	a, out, other := w.agent("a"), w.agent("out"), w.agent("other")
 	a.send("tb::w::i", "1", "")
 	a.send("tb::w::j", "2", "")
 	a.send("ag::w::i::b", "no", "")
@@ -120,16 +105,15 @@ func TestRuntime7HopsEnd(t *testing.T) {
 	for i := range wiring.MaxHops + 1 {
 		routes = append(routes, path(t, fmt.Sprint(i), at(i), "", at(i+1)))
 	}
-	w := setup(t, with(routes...))
-	w.forwarding(routes[0])
-	a := w.agent("a", client(0))
-	last, beyond := w.agent("8", client(0)), w.agent("9", client(0))
+	w := setup(t, routes...)
+	a := w.agent("a")
+	last, beyond := w.agent("8"), w.agent("9")
 	a.send(at(0), "far", "")
 	m := last.message()
 	if m.GetMetadata()["aether-hops"] != "8" || m.GetMetadata()["aether-source"] != "ag::w::i::a" {
 		t.Errorf("got %v", m)
 	}
-	w.count(func(s *Stats) uint64 { return s.ForwardsRefused.Load() }, 1)
+	w.count(&w.f.stats.Rejected, 1)
 	w.settled()
 	beyond.quiet()
 }
@@ -140,25 +124,23 @@ func TestRuntime7RoutesAskForPermission(t *testing.T) {
 	t.Parallel()
 	closed := path(t, "closed", "ag::w::i::in", "secret.*", "sv::vault::1")
 	open := path(t, "open", "ag::w::i::in", "", "ag::w::i::out")
-	w := setup(t, with(closed, open))
-	w.forwarding(open)
-	a, out := w.agent("a", client(0)), w.agent("out", client(0))
+	w := setup(t, closed, open)
+	a, out := w.agent("a"), w.agent("out")
 	for i := range 3 {
 		if err := a.sender.Send(&aetherv1.SendMessage{TargetTopic: "ag::w::i::in", Payload: fmt.Append(nil, i), Subject: "secret.x"}); err != nil {
 			t.Fatal(err)
 		}
 	}
 	out.wants("0", "1", "2")
-	w.count(func(s *Stats) uint64 { return s.ForwardsRefused.Load() }, 3)
+	w.count(&w.f.stats.Rejected, 3)
 }
 
 // The log is away for a while: nothing is lost, nothing comes twice, order holds.
 func TestRuntime7RoutesOverAnOutage(t *testing.T) {
 	t.Parallel()
 	route := path(t, "r", "ag::w::i::in", "", "ag::w::i::out")
-	w := setup(t, with(route))
-	w.forwarding(route)
-	a, out := w.agent("a", client(0)), w.agent("out", client(0))
+	w := setup(t, route)
+	a, out := w.agent("a"), w.agent("out")
 	const n = 200
 	var want []string
 	for i := range n {
@@ -185,12 +167,12 @@ func TestRuntime7RoutesOverAnOutage(t *testing.T) {
 func TestRuntime7RoutesTryAgain(t *testing.T) {
 	t.Parallel()
 	route := path(t, "r", "ag::w::i::in", "", "tb::w::i")
-	w := setup(t, with(route))
-	w.forwarding(route)
-	a, in := w.agent("a", client(0)), w.agent("in", client(0))
-	gone := w.worker("1", client(0))
-	w.warm(a, in)
-	w.count(func(s *Stats) uint64 { return s.Forwarded.Load() }, 1)
+	w := setup(t, route)
+	a := w.agent("a")
+	gone := w.worker("1")
+	a.send("ag::w::i::in", "first", "r")
+	a.receipts(1)
+	w.count(&w.f.stats.Forwarded, 1)
 	gone.ack(gone.message().GetDeliveryId())
 	gone.leave()
 	w.store.poolsUnreadable.Store(true)
@@ -200,48 +182,10 @@ func TestRuntime7RoutesTryAgain(t *testing.T) {
 		want = append(want, fmt.Sprint(i))
 	}
 	a.receipts(20)
-	w.count(func(s *Stats) uint64 { return min(s.Failed.Load(), 1) }, 1)
+	w.eventually(func() bool { return w.r.Stats().Failed.Load() > 0 })
 	w.store.poolsUnreadable.Store(false)
-	w.count(func(s *Stats) uint64 { return s.Forwarded.Load() }, 21)
-	w.worker("2", client(0)).wants(want...)
-}
-
-// The store recovers while a batch is being published. The rest of the batch must not
-// overtake the message that failed, and other addresses are not held up.
-func TestForwardedBatchStopsBehindAFailedMessage(t *testing.T) {
-	t.Parallel()
-	absent := path(t, "r", "ag::w::i::in", "", "tb::w::i")
-	present := path(t, "s", "ag::w::i::in", "", "ag::w::i::other")
-	w := setup(t, with(absent, present))
-	w.forwarding(absent)
-	other := w.agent("other", client(0))
-	list := []forwarding{{route: 0}, {route: 0}, {route: 1}}
-	for i := range list {
-		e := envelope.Envelope{Source: "ag::w::i::a", Topic: "ag::w::i::in", MessageID: fmt.Sprint(i), Payload: []byte(fmt.Sprint(i)), Origin: 1, Seq: 1}
-		if err := list[i].view.Parse(e.Append(nil)); err != nil {
-			t.Fatal(err)
-		}
-	}
-	fd := &feed{f: w.r.forwarder, p: w.r.parts[0], senders: map[string]*Sender{}}
-	b := fd.begin(list)
-
-	w.store.poolsUnreadable.Store(true)
-	fd.publish(b, 0, &list[0])
-	w.eventually(func() bool { return b.outcome(0) != nil })
-	w.store.poolsUnreadable.Store(false)
-	out := w.worker("1", client(0))
-	fd.publish(b, 1, &list[1])
-	fd.publish(b, 2, &list[2])
-	<-b.settled
-	if err := b.outcome(1); err == nil || !err.Retryable {
-		t.Fatalf("the second message to the address got %v, want a retryable error", err)
-	}
-	other.wants("2")
-
-	if !fd.forward(t.Context(), list[:2]) {
-		t.Fatal("the retry did not finish")
-	}
-	out.wants("0", "1")
+	w.count(&w.f.stats.Forwarded, 21)
+	w.worker("2").wants(want...)
 }
 
 // A gateway dies after it has forwarded and before that was committed. The next
@@ -250,12 +194,11 @@ func TestForwardedBatchStopsBehindAFailedMessage(t *testing.T) {
 func TestRuntime7NextForwarderGoesOn(t *testing.T) {
 	t.Parallel()
 	route := path(t, "r", "ag::w::i::in", "", "ag::w::i::out")
-	w1 := setup(t, with(route))
-	w1.forwarding(route)
-	key := (&feed{f: w1.r.forwarder, p: w1.r.parts[0]}).key(0)
-	before := *w1.store.at(key)
+	w1 := setup(t, route)
+	before := w1.position(route)
+	w1.store.commitsFail.Store(true)
 	w2 := w1.second()
-	a, out := w2.agent("a", client(0)), w2.agent("out", client(0))
+	a, out := w2.agent("a"), w2.agent("out")
 	const n = 100
 	take := func(from, to int) {
 		t.Helper()
@@ -271,23 +214,23 @@ func TestRuntime7NextForwarderGoesOn(t *testing.T) {
 		a.send("ag::w::i::in", fmt.Sprint(i), "")
 	}
 	take(0, n)
-	w1.r.forwarder.stop(t.Context())
-	w1.store.set(func() { w1.store.rows[key] = before })
+	w1.f.Stop(t.Context())
+	w1.store.commitsFail.Store(false)
 	for i := n; i < 2*n; i++ {
 		a.send("ag::w::i::in", fmt.Sprint(i), fmt.Sprint(i))
 	}
 	a.receipts(n)
-	w3 := w1.second(with(route))
+	w3 := w1.second(route)
 	take(n, 2*n)
 	w3.settled()
 	w2.settled()
 	out.quiet()
-	if d := w3.r.stats.Duplicates.Load(); d != n {
+	if d := w3.r.Stats().Duplicates.Load(); d != n {
 		t.Errorf("%d messages were forwarded twice, want %d: the test shows nothing", d, n)
 	}
-	w3.r.forwarder.stop(t.Context())
-	if at := w1.store.at(key); at.Position <= before.Position {
-		t.Errorf("the position is %d at the end", at.Position)
+	w3.f.Stop(t.Context())
+	if at := w1.position(route); at <= before {
+		t.Errorf("the position is %d at the end", at)
 	}
 }
 
@@ -295,21 +238,30 @@ func TestRuntime7NextForwarderGoesOn(t *testing.T) {
 func TestRuntime7RoutesWaitForCommits(t *testing.T) {
 	t.Parallel()
 	route := path(t, "r", "ga::w", "", "tb::w::i")
-	w := setup(t, with(route))
-	w.forwarding(route)
-	a := w.agent("a", client(0))
-	w.store.fail(true)
-	const n = 2 * forwardWindow
+	w := setup(t, route)
+	a := w.agent("a")
+	w.store.commitsFail.Store(true)
+	const n = 2 * window
 	for i := range n {
 		if i%1000 == 999 {
 			w.settled()
 		}
 		a.send("ga::w", fmt.Sprint(i), "")
 	}
-	w.until(func() (bool, <-chan struct{}) { return w.r.stats.CommitFailures.Load() > 0, tick() })
-	if got := w.r.stats.Forwarded.Load(); got > forwardWindow {
+	w.eventually(func() bool { return w.f.stats.CommitFailures.Load() > 0 })
+	if got := w.f.stats.Forwarded.Load(); got > window {
 		t.Errorf("%d are forwarded and not committed", got)
 	}
-	w.store.fail(false)
-	w.count(func(s *Stats) uint64 { return s.Forwarded.Load() }, n)
+	w.store.commitsFail.Store(false)
+	w.count(&w.f.stats.Forwarded, n)
+}
+
+// Gateways of different versions must derive the same id, or an upgrade would forward twice.
+func TestMessageIDKeepsItsFormat(t *testing.T) {
+	t.Parallel()
+	sum := sha256.Sum256([]byte("1:r3:src2:to2:id7"))
+	v := envelope.View{Source: []byte("src"), Topic: []byte("to"), MessageID: []byte("id"), Era: 7}
+	if got, want := messageID("r", &v), "fw-"+hex.EncodeToString(sum[:16]); got != want {
+		t.Errorf("got %s, want %s", got, want)
+	}
 }

@@ -1,0 +1,119 @@
+package deadletter
+
+import (
+	"context"
+	"strconv"
+	"strings"
+	"time"
+
+	"google.golang.org/protobuf/proto"
+
+	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+)
+
+// maxPageBytes bounds a page of [Log.List]. A page holds at least one record.
+const maxPageBytes = 4 << 20
+
+// Record is a dead letter.
+type Record struct {
+	Failure
+	// Position identifies it in the dead-letter queue.
+	Position uint64
+	// At is when it was dead-lettered.
+	At time.Time
+	// Message is the message as it was stored.
+	Message *aetherv1.MessageEnvelope
+}
+
+// recordOf takes the failure's metadata out of e.
+func recordOf(position uint64, e *aetherv1.MessageEnvelope) Record {
+	text := func(key string) string {
+		defer delete(e.Metadata, key)
+		return e.Metadata[key]
+	}
+	number := func(key string) int64 {
+		n, _ := strconv.ParseInt(text(key), 10, 64)
+		return n
+	}
+	return Record{Position: position, At: time.UnixMilli(number(metaAt)), Message: e, Failure: Failure{
+		Reason: text(metaReason), Original: uint64(number(metaPosition)), Attempts: int(number(metaAttempts)),
+		LastError: text(metaError), FailedBy: text(metaBy),
+	}}
+}
+
+// Filter selects dead letters. The zero value selects all.
+type Filter struct {
+	// Prefix and Source are the beginnings of the address and of the sender's address.
+	Prefix, Source string
+	Reason         string
+	// ErrorContains is a part of the last error.
+	ErrorContains string
+	// Since is the earliest time of dead-lettering.
+	Since time.Time
+	// Original, if set, is the message's position in its own partition.
+	Original *uint64
+	// Stale is how old the known end of the queue may be. Finding the end writes a barrier record.
+	Stale time.Duration
+}
+
+func (f *Filter) matches(r *Record) bool {
+	return (f.Original == nil || r.Original == *f.Original) && (f.Reason == "" || r.Reason == f.Reason) &&
+		!r.At.Before(f.Since) && strings.Contains(r.LastError, f.ErrorContains) &&
+		strings.HasPrefix(r.Message.GetTopic(), f.Prefix) && strings.HasPrefix(r.Message.GetSource(), f.Source)
+}
+
+// List returns up to limit dead letters from a position on, in order. next is the position of the
+// following page, or 0. If ctx ends during the read, List returns the page so far. A gateway's
+// first call reads the whole queue.
+func (l *Log) List(ctx context.Context, from uint64, limit int, f Filter) (list []Record, next uint64, err error) {
+	end, done, err := l.begin(ctx, f.Stale)
+	if err != nil {
+		return nil, 0, err
+	}
+	defer done()
+	size, last := 0, uint64(0)
+	err = l.read(ctx, from, end, func(position uint64, e *aetherv1.MessageEnvelope) bool {
+		if l.listed(position, e) {
+			stored := proto.Size(e)
+			if r := recordOf(position, e); f.matches(&r) {
+				if size += stored; len(list) >= limit || len(list) > 0 && size > maxPageBytes {
+					next = position
+					return false
+				}
+				list = append(list, r)
+			}
+		}
+		last = position
+		return true
+	})
+	if err != nil && last > from {
+		return list, last + 1, nil
+	}
+	return list, next, err
+}
+
+// listed reports whether an envelope is a dead letter without a tombstone.
+func (l *Log) listed(position uint64, e *aetherv1.MessageEnvelope) bool {
+	return e.GetKind() == aetherv1.MessageEnvelope_KIND_DEAD_LETTER && !l.index.removed.has(position)
+}
+
+// Purge removes the dead letters at the positions from to to, inclusive, and returns their number.
+// It never affects later dead letters. Retention frees the space.
+func (l *Log) Purge(ctx context.Context, from, to uint64) (n int, err error) {
+	end, done, err := l.begin(ctx, 0)
+	if err != nil {
+		return 0, err
+	}
+	defer done()
+	to = min(to, end)
+	err = l.read(ctx, from, end, func(position uint64, e *aetherv1.MessageEnvelope) bool {
+		if position <= to && l.listed(position, e) {
+			n++
+		}
+		return position <= to
+	})
+	if err != nil || n == 0 {
+		return 0, err
+	}
+	return n, l.remove(ctx, span{first: from, last: to})
+}

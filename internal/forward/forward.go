@@ -1,0 +1,278 @@
+// Package forward runs the declared routes: it republishes the messages that match a route's
+// source to the route's target.
+//
+// The gateway that holds the forwarding lease forwards for all. It reads the log from the routes'
+// committed positions, and commits its progress under the lease's epoch. After a crash, the next
+// holder forwards the uncommitted messages again. They get the same message ids, so each is stored
+// once (delivery rule P6).
+package forward
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"log/slog"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"github.com/google/uuid"
+
+	"github.com/aether-gateway/gateway/internal/acl"
+	"github.com/aether-gateway/gateway/internal/delay"
+	"github.com/aether-gateway/gateway/internal/presence"
+	"github.com/aether-gateway/gateway/internal/router"
+	"github.com/aether-gateway/gateway/internal/router/dedup"
+	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/streams"
+	"github.com/aether-gateway/gateway/internal/wiring"
+)
+
+const (
+	// identity names the lease, and owns the routes' positions.
+	identity = "forwarder"
+	// window bounds the forwarded messages that are not committed, so that deduplication still
+	// knows them all after a crash.
+	window = 3 * dedup.PerPair / 4
+
+	acquireInterval = time.Second
+	commitInterval  = time.Second
+	storeTimeout    = 5 * time.Second
+)
+
+var errLeaseLost = errors.New("forward: the forwarding lease was lost")
+
+// Leases is the part of presence that the forwarder uses.
+type Leases interface {
+	Acquire(ctx context.Context, sessionID string, names ...string) (presence.Lease, error)
+	Release(ctx context.Context, lease presence.Lease) error
+}
+
+// Options configure a [Forwarder]. Only Logger is optional.
+type Options struct {
+	// Routes have passed [wiring.JudgeRoutes].
+	Routes    []wiring.Route
+	Router    *router.Router
+	Driver    streams.Driver
+	Placement streams.Placement
+	Positions store.Positions
+	Leases    Leases
+	Logger    *slog.Logger
+}
+
+// Stats are a forwarder's counters.
+type Stats struct {
+	// Forwarded counts stored messages, and Rejected those that failed permanently.
+	Forwarded, Rejected atomic.Uint64
+	CommitFailures      atomic.Uint64
+}
+
+// Forwarder competes for the forwarding lease, and forwards while it holds it.
+type Forwarder struct {
+	o          Options
+	principals []acl.Principal // by route
+	stats      Stats
+	rejections rejectionLog
+	cancel     context.CancelFunc
+	done       chan struct{}
+}
+
+// Start starts a forwarder once the router is ready. Without routes it does nothing. It must be
+// stopped before the router closes.
+func Start(o Options) *Forwarder {
+	o.Logger = cmp.Or(o.Logger, slog.New(slog.DiscardHandler))
+	ctx, cancel := context.WithCancel(context.Background())
+	f := &Forwarder{o: o, cancel: cancel, done: make(chan struct{})}
+	f.rejections.log = o.Logger
+	for i := range o.Routes {
+		f.principals = append(f.principals, acl.Principal{Kind: acl.Service, Address: o.Routes[i].Principal, Workspaces: o.Routes[i].Covers()})
+	}
+	go func() {
+		defer close(f.done)
+		if len(o.Routes) > 0 {
+			f.run(ctx)
+		}
+	}()
+	return f
+}
+
+// Stop commits the routes' positions and releases the lease. It waits as long as ctx allows.
+func (f *Forwarder) Stop(ctx context.Context) {
+	f.cancel()
+	select {
+	case <-f.done:
+	case <-ctx.Done():
+	}
+}
+
+// Stats returns the counters.
+func (f *Forwarder) Stats() *Stats { return &f.stats }
+
+func (f *Forwarder) run(ctx context.Context) {
+	select {
+	case <-f.o.Router.Ready():
+	case <-ctx.Done():
+		return
+	}
+	for {
+		lease, err := f.acquire(ctx)
+		if err == nil {
+			err = f.hold(ctx, lease)
+		}
+		if err != nil && ctx.Err() == nil && !errors.Is(err, presence.ErrHeld) {
+			f.o.Logger.Warn("forwarding interrupted; resuming from the last position", "error", err)
+		}
+		if !delay.Sleep(ctx, acquireInterval) {
+			return
+		}
+	}
+}
+
+func (f *Forwarder) acquire(ctx context.Context) (presence.Lease, error) {
+	ctx, cancel := context.WithTimeout(ctx, storeTimeout)
+	defer cancel()
+	return f.o.Leases.Acquire(ctx, uuid.NewString(), identity)
+}
+
+func (f *Forwarder) release(lease presence.Lease) {
+	ctx, cancel := context.WithTimeout(context.Background(), storeTimeout)
+	defer cancel()
+	if err := f.o.Leases.Release(ctx, lease); err != nil {
+		f.o.Logger.Warn("releasing the forwarding lease failed", "error", err)
+	}
+}
+
+// hold forwards until the lease is lost, ctx ends or a reader fails.
+func (f *Forwarder) hold(ctx context.Context, lease presence.Lease) error {
+	defer f.release(lease)
+	ctx, cancel := context.WithCancelCause(ctx)
+	defer cancel(nil)
+	readers, err := f.openReaders(ctx, lease)
+	if err != nil {
+		return err
+	}
+	f.o.Logger.Info("forwarding started on this gateway", "routes", len(f.o.Routes), "partitions", len(readers))
+	commitDue := make(chan struct{}, 1)
+	var running sync.WaitGroup
+	for _, r := range readers {
+		share := window / len(readers)
+		r.batchSize = min(max(share/2, 1), maxBatch)
+		r.window, r.commitDue = max(share-r.batchSize, 0), commitDue
+		tail := r.openTail(ctx, cancel)
+		running.Go(func() {
+			defer tail.Close()
+			r.run(ctx)
+		})
+	}
+	f.commitWhileHeld(ctx, lease, readers, commitDue)
+	cancel(nil)
+	running.Wait()
+	if !lease.Lost() {
+		f.commit(context.WithoutCancel(ctx), lease, readers)
+	}
+	if err := context.Cause(ctx); !errors.Is(err, context.Canceled) {
+		return err
+	}
+	return nil
+}
+
+// commitWhileHeld commits periodically, and whenever a reader's window is full.
+func (f *Forwarder) commitWhileHeld(ctx context.Context, lease presence.Lease, readers []*reader, due <-chan struct{}) {
+	tick := time.NewTicker(commitInterval)
+	defer tick.Stop()
+	for {
+		select {
+		case <-ctx.Done():
+			return
+		case <-tick.C:
+		case <-due:
+		}
+		if lease.Lost() {
+			f.o.Logger.Warn("forwarding stopped on this gateway", "error", errLeaseLost)
+			return
+		}
+		f.commit(ctx, lease, readers)
+	}
+}
+
+// commit stores the routes' positions. After a failure, the next commit includes them.
+func (f *Forwarder) commit(ctx context.Context, lease presence.Lease, readers []*reader) {
+	var list []store.Commit
+	done := make([]progress, len(readers))
+	for i, r := range readers {
+		var committed progress
+		if done[i], committed = r.progress(); done[i].position <= committed.position {
+			continue
+		}
+		for _, route := range r.routes {
+			if done[i].position >= r.after[route] {
+				list = append(list, store.Commit{Identity: identity, Address: r.key(route), Position: uint64(done[i].position), Epoch: lease.Epoch})
+			}
+		}
+	}
+	if len(list) == 0 {
+		return
+	}
+	ctx, cancel := context.WithTimeout(ctx, storeTimeout)
+	defer cancel()
+	if err := f.o.Positions.Commit(ctx, list); err != nil {
+		f.stats.CommitFailures.Add(1)
+		if ctx.Err() == nil {
+			f.o.Logger.Warn("committing route positions failed; retrying", "error", err)
+		}
+		return
+	}
+	for i, r := range readers {
+		r.setCommitted(done[i])
+	}
+}
+
+// openReaders returns a reader for each partition that holds a route's source. A route without a
+// valid position begins at the end of the log.
+func (f *Forwarder) openReaders(ctx context.Context, lease presence.Lease) ([]*reader, error) {
+	reading, cancel := context.WithTimeout(ctx, storeTimeout)
+	rows, err := f.o.Positions.PositionsOf(reading, identity)
+	cancel()
+	if err != nil {
+		return nil, err
+	}
+	stored := map[string]int64{}
+	for _, row := range rows {
+		stored[row.Address] = int64(row.Position)
+	}
+	var readers []*reader
+	var initial []store.Commit
+	for partition := range f.o.Placement.Count() {
+		r := f.newReader(partition, lease)
+		if len(r.routes) == 0 {
+			continue
+		}
+		end, err := f.o.Router.Barrier(ctx, partition)
+		if err != nil {
+			return nil, err
+		}
+		start := end
+		for _, route := range r.routes {
+			position, ok := stored[r.key(route)]
+			if !ok || position > end {
+				if ok {
+					f.o.Logger.Error("a route's position is beyond the end of the log; resuming at the end", "route", f.o.Routes[route].Name, "partition", partition)
+				}
+				position = end
+				initial = append(initial, store.Commit{Identity: identity, Address: r.key(route), Position: uint64(end), Epoch: lease.Epoch})
+			}
+			r.after[route] = position
+			start = min(start, position)
+		}
+		r.done.position, r.committed.position = start, start
+		readers = append(readers, r)
+	}
+	if len(initial) > 0 {
+		writing, cancel := context.WithTimeout(ctx, storeTimeout)
+		defer cancel()
+		if err := errors.Join(f.o.Positions.RewindPositions(writing, initial), f.o.Positions.Commit(writing, initial)); err != nil {
+			return nil, err
+		}
+	}
+	return readers, nil
+}

@@ -1,0 +1,115 @@
+package history
+
+import (
+	"sort"
+	"time"
+
+	"github.com/aether-gateway/gateway/internal/envelope"
+	"github.com/aether-gateway/gateway/internal/streams"
+)
+
+// None is the position before the first.
+const None int64 = -1
+
+// maxSkipped bounds the work of one call of [Cache.Skip].
+const maxSkipped = 1024
+
+// EndOf returns the last position that the entry at an offset can have.
+func EndOf(offset uint64) int64 { return int64(streams.At(offset, 1023)) }
+
+// Cache holds the recent entries of a partition, so that a session that is slightly behind needs
+// no consumer of its own. It is not safe for concurrent use: the partition's lock guards it.
+type Cache struct {
+	// Limit bounds the bytes. The oldest entries are evicted, but never the newest.
+	Limit int
+
+	entries   []streams.Entry
+	summaries []*LazySummary // by entry; nil until its first read
+	bytes     int
+	floor     int64 // the cache has everything after this position, unless it is empty
+}
+
+// Add appends the tail's next entry.
+func (c *Cache) Add(e streams.Entry) {
+	if len(c.entries) == 0 {
+		c.floor = int64(streams.At(e.Offset, 0)) - 1
+	}
+	c.entries, c.summaries = append(c.entries, e), append(c.summaries, nil)
+	c.bytes += len(e.Data)
+	evict := 0
+	for c.bytes > c.Limit && evict < len(c.entries)-1 {
+		c.bytes -= len(c.entries[evict].Data)
+		c.floor = EndOf(c.entries[evict].Offset)
+		evict++
+	}
+	if evict > 0 {
+		clear(c.entries[:evict])
+		clear(c.summaries[:evict])
+		c.entries, c.summaries = c.entries[evict:], c.summaries[evict:]
+	}
+}
+
+// Truncate keeps the oldest n entries.
+func (c *Cache) Truncate(n int) {
+	for _, e := range c.entries[n:] {
+		c.bytes -= len(e.Data)
+	}
+	clear(c.entries[n:])
+	clear(c.summaries[n:])
+	c.entries, c.summaries = c.entries[:n], c.summaries[:n]
+}
+
+// Entries returns the entries, oldest first. The slice is valid until the cache changes.
+func (c *Cache) Entries() []streams.Entry { return c.entries }
+
+// Covers reports whether the cache has every entry after a position that the tail has read.
+func (c *Cache) Covers(at int64) bool { return len(c.entries) > 0 && at >= c.floor }
+
+// After returns the first entry that ends after a covered position.
+func (c *Cache) After(at int64) (streams.Entry, *LazySummary, bool) {
+	i := c.indexAfter(at)
+	if i == len(c.entries) {
+		return streams.Entry{}, nil, false
+	}
+	if c.summaries[i] == nil {
+		c.summaries[i] = new(LazySummary)
+	}
+	return c.entries[i], c.summaries[i], true
+}
+
+// Skip advances a position over the entries whose summaries lack the address with a [Hash].
+func (c *Cache) Skip(at int64, address uint64) int64 {
+	first := c.indexAfter(at)
+	for i := first; i < len(c.entries) && i < first+maxSkipped; i++ {
+		if s := c.summaries[i]; s == nil || !s.summary.Load().Lacks(address) {
+			break
+		}
+		at = EndOf(c.entries[i].Offset)
+	}
+	return at
+}
+
+// EndBefore returns the end of the last entry that is older than t, or [None].
+func (c *Cache) EndBefore(t time.Time) int64 {
+	i := sort.Search(len(c.entries), func(i int) bool {
+		var v envelope.View
+		it := streams.Open(c.entries[i].Data)
+		return !it.Next() || v.Parse(it.Bytes()) != nil || v.TimestampMS >= t.UnixMilli()
+	})
+	if i == 0 {
+		return None
+	}
+	return EndOf(c.entries[i-1].Offset)
+}
+
+func (c *Cache) indexAfter(at int64) int {
+	return sort.Search(len(c.entries), func(i int) bool { return EndOf(c.entries[i].Offset) > at })
+}
+
+func (c *Cache) entry(offset uint64) (streams.Entry, bool) {
+	i := sort.Search(len(c.entries), func(i int) bool { return c.entries[i].Offset >= offset })
+	if i == len(c.entries) || c.entries[i].Offset != offset {
+		return streams.Entry{}, false
+	}
+	return c.entries[i], true
+}

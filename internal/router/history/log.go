@@ -1,0 +1,109 @@
+// Package history reads the part of a partition that the tail has already passed: from a cache of
+// recent entries if possible, and otherwise with a consumer of its own. It delivers nothing.
+package history
+
+import (
+	"context"
+	"slices"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"github.com/aether-gateway/gateway/internal/envelope"
+	"github.com/aether-gateway/gateway/internal/streams"
+)
+
+const (
+	// maxScans and maxFetches bound the consumers of a gateway. Further calls wait.
+	maxScans   = 2
+	maxFetches = 4
+
+	firstTimeout = 5 * time.Second
+)
+
+// Slots bounds the consumers that the logs of one gateway open.
+type Slots struct{ scans, fetches chan struct{} }
+
+// NewSlots returns the slots for one gateway.
+func NewSlots() Slots { return Slots{make(chan struct{}, maxScans), make(chan struct{}, maxFetches)} }
+
+// Options configure a [Log].
+type Options struct {
+	Driver    streams.Driver
+	Partition int
+	Slots     Slots
+	// Lock is the partition's lock. It guards Cache and TailAt, which the tail writes.
+	Lock   sync.Locker
+	Cache  *Cache
+	TailAt *int64
+}
+
+// Log reads one partition. It is safe for concurrent use. Its callers do not hold the partition's lock.
+type Log struct {
+	// Seek estimates the cost of opening a consumer.
+	Seek SeekCost
+
+	o     Options
+	ctx   context.Context
+	first atomic.Int64
+}
+
+// New returns the log of a partition. Its fetches fail when ctx ends.
+func New(ctx context.Context, o Options) *Log { return &Log{o: o, ctx: ctx} }
+
+// Tail returns the position that the tail has reached.
+func (l *Log) Tail() int64 {
+	l.o.Lock.Lock()
+	defer l.o.Lock.Unlock()
+	return *l.o.TailAt
+}
+
+// Cached reports whether the cache has every entry after a position.
+func (l *Log) Cached(after int64) bool {
+	l.o.Lock.Lock()
+	defer l.o.Lock.Unlock()
+	return l.o.Cache.Covers(after)
+}
+
+// Recent returns the newest cached entries, oldest first. It stops once they have maxBytes.
+func (l *Log) Recent(maxBytes int) []streams.Entry {
+	l.o.Lock.Lock()
+	defer l.o.Lock.Unlock()
+	entries := l.o.Cache.entries
+	from := len(entries)
+	for size := 0; from > 0 && size < maxBytes; size += len(entries[from].Data) {
+		from--
+	}
+	return slices.Clone(entries[from:])
+}
+
+// FindFirst asks the broker for the first position that retention has kept.
+func (l *Log) FindFirst(ctx context.Context) (int64, error) {
+	ctx, cancel := context.WithTimeout(ctx, firstTimeout)
+	defer cancel()
+	e, err := l.o.Driver.First(ctx, l.o.Partition)
+	if err != nil {
+		return 0, err
+	}
+	first := int64(streams.At(e.Offset, 0))
+	l.first.Store(first)
+	return first, nil
+}
+
+// First returns the last result of [Log.FindFirst], or 0. It takes no lock.
+func (l *Log) First() int64 { return l.first.Load() }
+
+// ForgetFirst resets [Log.First] after the log has changed. It takes no lock.
+func (l *Log) ForgetFirst() { l.first.Store(0) }
+
+// OldestTimestamp returns the lowest timestamp in an entry, in Unix milliseconds, or 0.
+func OldestTimestamp(e streams.Entry) int64 {
+	var v envelope.View
+	oldest := int64(0)
+	for it := streams.Open(e.Data); it.Next(); {
+		if v.Parse(it.Bytes()) == nil && v.TimestampMS > 0 && (oldest == 0 || v.TimestampMS < oldest) {
+			oldest = v.TimestampMS
+		}
+	}
+	return oldest
+}

@@ -1,0 +1,111 @@
+package router
+
+import (
+	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/acl"
+	"github.com/aether-gateway/gateway/internal/address"
+	"github.com/aether-gateway/gateway/internal/envelope"
+	"github.com/aether-gateway/gateway/internal/router/validate"
+	"github.com/aether-gateway/gateway/internal/wireerr"
+	"github.com/aether-gateway/gateway/internal/workspace"
+)
+
+// admit makes the send checks and stamps the envelope with its workspace generation and its age
+// limit. Every message passes it: a client's, a forwarded one and a replayed one. msg is the
+// client's frame, or nil for a message that the gateway republishes. The order of the checks decides
+// which error a client sees. admit returns the grant lookup that the send must wait for, if any.
+func (s *Sender) admit(to address.Address, e *envelope.Envelope, msg *aetherv1.SendMessage) (grant *acting, err *wireerr.Error) {
+	if d := s.r.Decide(s.principal, to); !d.Allowed {
+		return nil, wireerr.New(wireerr.PermissionDenied, "%s", d.Message(s.principal, to))
+	}
+	if msg != nil {
+		if grant, err = s.checkFrame(to, e, msg); err != nil {
+			return nil, err
+		}
+	}
+	if err := s.r.checkQuota(e.Workspace); err != nil {
+		return nil, err
+	}
+	if msg != nil {
+		if err := s.checkRates(e); err != nil {
+			return nil, err
+		}
+		if err := validate.Contents(msg, to, e, s.r.maxPayload); err != nil {
+			return nil, err
+		}
+	}
+	if age := s.r.topics.MaxAge(to).Milliseconds(); age > 0 && (e.ExpiresAtMS == 0 || e.TimestampMS+age < e.ExpiresAtMS) {
+		e.ExpiresAtMS, e.ByRetention = e.TimestampMS+age, true
+	}
+	return grant, s.r.stampGeneration(to, e)
+}
+
+// checkFrame checks the workspace, the grant and the sizes in a client's frame.
+func (s *Sender) checkFrame(to address.Address, e *envelope.Envelope, msg *aetherv1.SendMessage) (grant *acting, err *wireerr.Error) {
+	if e.Workspace, err = s.workspace(msg, to); err != nil {
+		return nil, err
+	}
+	if err := s.decideMetrics(to, e.Workspace); err != nil {
+		return nil, err
+	}
+	if grant, err = s.authorize(msg, to, e); err != nil {
+		return nil, err
+	}
+	return grant, validate.Sizes(msg, s.r.maxPayload)
+}
+
+// stampGeneration records the generation of a message's workspace, which must exist.
+func (r *Router) stampGeneration(to address.Address, e *envelope.Envelope) *wireerr.Error {
+	generation, name, exists := r.workspaces.Stamp(to, e.Workspace)
+	if !exists {
+		return wireerr.New(wireerr.NotFound, "%s", workspace.NotFoundText(name))
+	}
+	e.Era = generation
+	return nil
+}
+
+// workspace returns the one that the message is stamped with: the sender's,
+// or, for a sender without a single one, the target's.
+func (s *Sender) workspace(msg *aetherv1.SendMessage, to address.Address) (string, *wireerr.Error) {
+	if s.principal.Workspace != "" {
+		if app := msg.GetAppWorkspace(); app != "" && app != s.principal.Workspace {
+			return "", wireerr.New(wireerr.PermissionDenied, "app_workspace is not the workspace of the sender")
+		}
+		return s.principal.Workspace, nil
+	}
+	if ws := to.Workspace(); ws != "" {
+		return ws, nil
+	}
+	app := msg.GetAppWorkspace()
+	if app == "" {
+		if to.Prefix() == address.PrefixMetric {
+			return "", wireerr.New(wireerr.InvalidArgument, "app_workspace is missing: the sender has no single workspace")
+		}
+		return "", nil
+	}
+	if err := address.ValidWorkspace(app); err != nil {
+		return "", wireerr.New(wireerr.InvalidArgument, "app_workspace: %v", err)
+	}
+	if !acl.CoversWorkspace(s.principal, app) {
+		return "", wireerr.New(wireerr.PermissionDenied, "app_workspace is not covered by the credential")
+	}
+	return app, nil
+}
+
+// decideMetrics refuses metrics of a workspace that is named in the message, if
+// a rule says so.
+func (s *Sender) decideMetrics(to address.Address, workspace string) *wireerr.Error {
+	if to.Prefix() != address.PrefixMetric || to.Workspace() != "" || s.principal.Workspace != "" {
+		return nil // it has been decided on with its workspace
+	}
+	if d := acl.DecideMetrics(s.principal, workspace, s.r.rules); !d.Allowed {
+		return wireerr.New(wireerr.PermissionDenied, "%s", d.Message(s.principal, to))
+	}
+	return nil
+}
+
+// Decide says whether p may send to a: what every path that publishes asks, and
+// what is asked about sending without doing so.
+func (r *Router) Decide(p *acl.Principal, to address.Address) acl.Decision {
+	return acl.DecideWith(p, to, r.members, r.rules)
+}
