@@ -13,7 +13,7 @@ import (
 	adminv1 "github.com/aether-gateway/gateway/gen/aether/admin/v1"
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/deadletter"
-	"github.com/aether-gateway/gateway/internal/router"
+	"github.com/aether-gateway/gateway/internal/router/inspect"
 	"github.com/aether-gateway/gateway/internal/where"
 )
 
@@ -56,7 +56,7 @@ const deadPatience = 2 * time.Second
 // givenUp reports whether a message that is done is a dead letter, and which; if
 // that is not known, why says so.
 func (s *Service) givenUp(ctx context.Context, x *where.Status) (yes bool, why string) {
-	if x.State != router.StateAcked && x.Fate != router.FateGivenUp {
+	if x.State != inspect.StateAcked && x.Fate != inspect.DeadLettered {
 		return false, ""
 	}
 	within, cancel := context.WithTimeout(ctx, deadPatience)

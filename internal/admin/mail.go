@@ -14,7 +14,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/address"
 	"github.com/aether-gateway/gateway/internal/audit"
 	"github.com/aether-gateway/gateway/internal/presence"
-	"github.com/aether-gateway/gateway/internal/router"
+	"github.com/aether-gateway/gateway/internal/router/inspect"
 	"github.com/aether-gateway/gateway/internal/store"
 )
 
@@ -45,7 +45,7 @@ func (s *Service) PeekMail(ctx context.Context, r *adminv1.PeekMailRequest) (*ad
 			return nil, status.Error(codes.InvalidArgument, "invalid page_token")
 		}
 	}
-	list, more, whole, err := s.o.Router.Peek(ctx, a, behind, pageSize(r.GetPageSize()))
+	list, more, whole, err := s.o.Inspector.Peek(ctx, a, behind, pageSize(r.GetPageSize()))
 	if err != nil {
 		err = s.mailAway("read the backlog", err)
 	}
@@ -102,7 +102,7 @@ func (s *Service) skip(ctx context.Context, a address.Address, r *adminv1.SkipMa
 			to = &response.Position
 		}
 		if count := r.GetCount(); count > 0 {
-			list, _, whole, err := s.o.Router.Peek(ctx, a, -1, int(count))
+			list, _, whole, err := s.o.Inspector.Peek(ctx, a, -1, int(count))
 			if err != nil {
 				return err
 			}
@@ -114,7 +114,7 @@ func (s *Service) skip(ctx context.Context, a address.Address, r *adminv1.SkipMa
 			}
 			response.Skipped, response.Position = int32(len(list)), list[len(list)-1].Position
 		}
-		first, last, err := s.o.Router.PassOver(ctx, a, lease, to)
+		first, last, err := s.o.Inspector.Skip(ctx, a, lease, to)
 		if err == nil && first <= last {
 			detail = audit.PassedOver(first, last)
 		}
@@ -147,7 +147,7 @@ func (s *Service) replay(ctx context.Context, a address.Address, r *adminv1.Repl
 	case *adminv1.ReplayMailRequest_FromPosition:
 		response.Position = x.FromPosition
 	case *adminv1.ReplayMailRequest_SinceMs:
-		position, ok, err := s.o.Router.PositionSince(ctx, a, time.UnixMilli(x.SinceMs))
+		position, ok, err := s.o.Inspector.PositionSince(ctx, a, time.UnixMilli(x.SinceMs))
 		if err != nil {
 			return nil, s.mailAway("read the log", err)
 		}
@@ -158,7 +158,7 @@ func (s *Service) replay(ctx context.Context, a address.Address, r *adminv1.Repl
 	default:
 		return nil, status.Error(codes.InvalidArgument, "set one of from_position and since_ms")
 	}
-	err := s.holding(ctx, a, func(lease presence.Lease) error { return s.o.Router.Replay(ctx, a, lease, response.Position) })
+	err := s.holding(ctx, a, func(lease presence.Lease) error { return s.o.Inspector.Replay(ctx, a, lease, response.Position) })
 	if err != nil {
 		return nil, s.mailAway("move the position", err)
 	}
@@ -200,9 +200,9 @@ func (s *Service) mailAway(what string, err error) error {
 		return err
 	}
 	switch {
-	case errors.Is(err, router.ErrNoMail):
+	case errors.Is(err, inspect.ErrNoBacklog):
 		return status.Error(codes.InvalidArgument, "the address has no backlog")
-	case errors.Is(err, router.ErrBeyond):
+	case errors.Is(err, inspect.ErrBeyond):
 		return status.Error(codes.InvalidArgument, "the position is beyond the end of the log; nothing was changed")
 	case errors.Is(err, store.ErrFenced):
 		return status.Error(codes.Aborted, "a session started during the operation; nothing was changed")

@@ -50,7 +50,7 @@ func (s *Service) Overview(ctx context.Context, _ *adminv1.OverviewRequest) (*ad
 	}
 	slices.SortFunc(all.Gateways, func(a, b *adminv1.GatewayState) int { return cmp.Compare(a.GetInstance(), b.GetInstance()) })
 	// Every gateway reads all that is stored, so that one knows the rates of all.
-	rates := s.o.Router.Rates()
+	rates := s.o.Inspector.Rates()
 	names := slices.SortedFunc(maps.Keys(rates), func(a, b string) int {
 		return cmp.Or(cmp.Compare(rates[b], rates[a]), cmp.Compare(a, b))
 	})

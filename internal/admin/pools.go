@@ -12,17 +12,17 @@ import (
 	adminv1 "github.com/aether-gateway/gateway/gen/aether/admin/v1"
 	"github.com/aether-gateway/gateway/internal/address"
 	"github.com/aether-gateway/gateway/internal/audit"
-	"github.com/aether-gateway/gateway/internal/router"
+	"github.com/aether-gateway/gateway/internal/router/inspect"
 	"github.com/aether-gateway/gateway/internal/store"
 )
 
 // ListPools implements the service.
 func (s *Service) ListPools(ctx context.Context, r *adminv1.ListPoolsRequest) (*adminv1.ListPoolsResponse, error) {
-	all, err := s.o.Router.Pools(ctx)
+	all, err := s.o.Inspector.Pools(ctx)
 	if err != nil {
 		return nil, s.storeAway("list the pools", err)
 	}
-	slices.SortFunc(all, func(a, b router.PoolInfo) int { return strings.Compare(a.Address, b.Address) })
+	slices.SortFunc(all, func(a, b inspect.PoolInfo) int { return strings.Compare(a.Address, b.Address) })
 	page, size := &adminv1.ListPoolsResponse{}, pageSize(r.GetPageSize())
 	for _, p := range all {
 		if p.Address <= r.GetPageToken() || !strings.HasPrefix(p.Address, r.GetPrefix()) {
@@ -55,7 +55,7 @@ func (s *Service) deletePool(ctx context.Context, text string) error {
 	if err != nil || a.Prefix() != address.PrefixTaskBroadcast {
 		return status.Errorf(codes.InvalidArgument, "%.256q is not a pool; a pool's address is tb::WORKSPACE::IMPLEMENTATION", text)
 	}
-	switch err := s.o.Router.DeletePool(ctx, a.String()); {
+	switch err := s.o.Inspector.DeletePool(ctx, a.String()); {
 	case errors.Is(err, store.ErrNotFound):
 		return status.Errorf(codes.NotFound, "there is no pool %s; `gateway pools list` shows the pools", a)
 	case err != nil:

@@ -10,16 +10,15 @@ import (
 
 	adminv1 "github.com/aether-gateway/gateway/gen/aether/admin/v1"
 	"github.com/aether-gateway/gateway/internal/acl"
-	"github.com/aether-gateway/gateway/internal/address"
 	"github.com/aether-gateway/gateway/internal/audit"
 	"github.com/aether-gateway/gateway/internal/auth"
 	"github.com/aether-gateway/gateway/internal/cluster/rpc"
 	"github.com/aether-gateway/gateway/internal/deadletter"
 	"github.com/aether-gateway/gateway/internal/presence"
 	"github.com/aether-gateway/gateway/internal/router"
+	"github.com/aether-gateway/gateway/internal/router/inspect"
 	"github.com/aether-gateway/gateway/internal/session"
 	"github.com/aether-gateway/gateway/internal/store"
-	"github.com/aether-gateway/gateway/internal/subject"
 	"github.com/aether-gateway/gateway/internal/where"
 )
 
@@ -36,22 +35,9 @@ type Sessions interface {
 
 // Router shows what passes.
 type Router interface {
-	// Observe begins to observe what a filter takes of an address; stop ends it.
-	Observe(a address.Address, filter *subject.Filter) (o *router.Observer, stop func(), err error)
-	// ObserveAll begins to observe what a filter takes in a scope.
-	ObserveAll(scope router.Scope, filter *subject.Filter) (o *router.Observer, stop func(), err error)
 	Stats() *router.Stats
-	Peek(ctx context.Context, a address.Address, behind int64, limit int) (list []router.Unread, more, whole bool, err error)
-	PositionSince(ctx context.Context, a address.Address, since time.Time) (position uint64, ok bool, err error)
-	Rates() map[string]float64
 	// FlushIndex stores the backlog index, so that the store lists every address with a backlog.
 	FlushIndex(ctx context.Context) error
-	Backlogs(ctx context.Context, list []address.Address) (map[string]router.Backlog, error)
-	PassOver(ctx context.Context, a address.Address, lease presence.Lease, to *uint64) (first, last uint64, err error)
-	Replay(ctx context.Context, a address.Address, lease presence.Lease, from uint64) error
-	Pools(ctx context.Context) ([]router.PoolInfo, error)
-	// DeletePool returns [store.ErrNotFound] if there is no such pool.
-	DeletePool(ctx context.Context, address string) error
 }
 
 // Leases are taken while an operator moves somebody's mail.
@@ -67,6 +53,7 @@ type Leases interface {
 type Options struct {
 	Sessions    Sessions
 	Router      Router
+	Inspector   *inspect.Inspector
 	DeadLetters *deadletter.Log
 	Leases      Leases
 	// Mailboxes lists whose mail is kept; nil: only what was sent to lately is

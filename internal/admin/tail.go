@@ -17,7 +17,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/address"
 	"github.com/aether-gateway/gateway/internal/audit"
 	"github.com/aether-gateway/gateway/internal/auth"
-	"github.com/aether-gateway/gateway/internal/router"
+	"github.com/aether-gateway/gateway/internal/router/inspect"
 	"github.com/aether-gateway/gateway/internal/subject"
 )
 
@@ -79,7 +79,7 @@ func (s *Service) Tail(r *adminv1.TailRequest, st grpc.ServerStreamingServer[adm
 }
 
 // observer begins to observe what a request names; target names it for the audit.
-func (s *Service) observer(r *adminv1.TailRequest, filter *subject.Filter) (o *router.Observer, target string, stop func(), err error) {
+func (s *Service) observer(r *adminv1.TailRequest, filter *subject.Filter) (o *inspect.Observer, target string, stop func(), err error) {
 	switch {
 	case r.GetAddress() != "" && (r.GetWorkspace() != "" || r.GetOnlyProgress()):
 		return nil, "", nil, status.Error(codes.InvalidArgument, "specify an address or a workspace, not both; only_progress requires a workspace")
@@ -89,7 +89,7 @@ func (s *Service) observer(r *adminv1.TailRequest, filter *subject.Filter) (o *r
 			return nil, "", nil, status.Errorf(codes.InvalidArgument, "the address: %v", bad)
 		}
 		target = a.String()
-		o, stop, err = s.o.Router.Observe(a, filter)
+		o, stop, err = s.o.Inspector.Observe(a, filter)
 	case r.GetWorkspace() == "" && !r.GetOnlyProgress():
 		return nil, "", nil, status.Error(codes.InvalidArgument, "specify an address or a workspace")
 	default:
@@ -100,7 +100,7 @@ func (s *Service) observer(r *adminv1.TailRequest, filter *subject.Filter) (o *r
 			}
 		}
 		target = "workspace " + cmp.Or(r.GetWorkspace(), "*")
-		o, stop, err = s.o.Router.ObserveAll(router.Scope{Workspace: r.GetWorkspace(), Progress: r.GetOnlyProgress()}, filter)
+		o, stop, err = s.o.Inspector.ObserveAll(inspect.Scope{Workspace: r.GetWorkspace(), Progress: r.GetOnlyProgress()}, filter)
 	}
 	if err != nil {
 		err = status.Error(codes.ResourceExhausted, "this gateway has reached its observer limit; stop an observer, or use another gateway")

@@ -16,7 +16,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/address"
 	"github.com/aether-gateway/gateway/internal/audit"
 	"github.com/aether-gateway/gateway/internal/auth"
-	"github.com/aether-gateway/gateway/internal/router"
+	"github.com/aether-gateway/gateway/internal/router/inspect"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task"
 	"github.com/aether-gateway/gateway/internal/wireerr"
@@ -152,7 +152,7 @@ func (s *Service) WatchTask(r *adminv1.WatchTaskRequest, st grpc.ServerStreaming
 	if err != nil {
 		return status.Error(codes.Internal, "the task has no workspace")
 	}
-	o, stop, err := s.o.Router.Observe(a, nil)
+	o, stop, err := s.o.Inspector.Observe(a, nil)
 	if err != nil {
 		return status.Error(codes.ResourceExhausted, "this gateway has reached its observer limit; stop an observer, or use another gateway")
 	}
@@ -184,7 +184,7 @@ func (s *Service) WatchTask(r *adminv1.WatchTaskRequest, st grpc.ServerStreaming
 }
 
 // nextProgress waits a moment for progress of a task, nil if none comes.
-func (s *Service) nextProgress(ctx context.Context, o *router.Observer, id string) (*adminv1.TaskProgress, error) {
+func (s *Service) nextProgress(ctx context.Context, o *inspect.Observer, id string) (*adminv1.TaskProgress, error) {
 	waiting, cancel := context.WithTimeout(ctx, recheckEvery)
 	defer cancel()
 	for {

@@ -35,7 +35,7 @@ func (s *Service) ListTopics(ctx context.Context, r *adminv1.ListTopicsRequest) 
 			return nil, s.storeAway("list the mailboxes", err)
 		}
 	}
-	rates := s.o.Router.Rates()
+	rates := s.o.Inspector.Rates()
 	for name := range rates {
 		if strings.HasPrefix(name, r.GetPrefix()) && name > r.GetPageToken() {
 			names = append(names, name)
@@ -61,7 +61,7 @@ func (s *Service) ListTopics(ctx context.Context, r *adminv1.ListTopicsRequest) 
 		}
 		page.Topics = append(page.Topics, x)
 	}
-	backlogs, err := s.o.Router.Backlogs(ctx, exclusive)
+	backlogs, err := s.o.Inspector.Backlogs(ctx, exclusive)
 	if err != nil {
 		return nil, s.storeAway("read the backlog", err)
 	}

@@ -26,6 +26,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/presence"
 	"github.com/aether-gateway/gateway/internal/retry"
 	"github.com/aether-gateway/gateway/internal/router"
+	"github.com/aether-gateway/gateway/internal/router/broadcast"
 	"github.com/aether-gateway/gateway/internal/router/outcome"
 	"github.com/aether-gateway/gateway/internal/server"
 	"github.com/aether-gateway/gateway/internal/tlsfile"
@@ -114,7 +115,7 @@ func (g *running) start(ctx context.Context, b *backend, lis net.Listener, c *cr
 		State: g.state, Console: &consoleAccess{codes: g.codes, addr: g.httpAddr, tls: g.tls != nil},
 		Name: instanceID(cfg), AuditRetention: cfg.Audit.Retention,
 		MaxPayload: int(cfg.MaxPayload), RingBytes: int(cfg.Streams.RecentBytes), Retention: cfg.Streams.Retention.MaxAge,
-		Shared: router.Shared{
+		Shared: broadcast.Limits{
 			RingMessages: int(cfg.Runtime.Ring.Messages), RingBytes: int(cfg.Runtime.Ring.Bytes),
 			RouteMessages: int(cfg.Runtime.Route.Messages), RouteBytes: int(cfg.Runtime.Route.Bytes), RoutePrincipals: int(cfg.Runtime.Route.Principals),
 		},
@@ -293,7 +294,7 @@ func (g *running) counts() metrics.Counts {
 	limited := core.Limits.Refused()
 	done, failed := core.Admin.Actions()
 	recorded := core.Audit.Stats()
-	routes, rings := core.Router.Fairness(), core.Router.Rings()
+	routes, rings := core.Router.Broadcasts().FairQueues(), core.Router.Broadcasts().Rings()
 	c := metrics.Counts{
 		RouteEvicted: byClass(&routes.Evicted), RouteOversize: byClass(&routes.Oversize), RouteStarved: routes.Starved.Load(),
 		RoutePrincipals: routes.Principals.Load(), RouteBytes: routes.Bytes.Load(),

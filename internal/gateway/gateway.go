@@ -28,6 +28,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/presence/local"
 	"github.com/aether-gateway/gateway/internal/retry"
 	"github.com/aether-gateway/gateway/internal/router"
+	"github.com/aether-gateway/gateway/internal/router/broadcast"
 	"github.com/aether-gateway/gateway/internal/router/outcome"
 	"github.com/aether-gateway/gateway/internal/server"
 	"github.com/aether-gateway/gateway/internal/session"
@@ -85,7 +86,7 @@ type Options struct {
 
 	MaxPayload     int
 	RingBytes      int
-	Shared         router.Shared // what waits of shared addresses
+	Shared         broadcast.Limits // what waits of shared addresses
 	Grouped        router.Grouped
 	Retry          retry.Policy
 	Tracked        outcome.Limits
@@ -191,7 +192,7 @@ func New(o Options) *Gateway {
 	})
 	g.Peers = rpc.NewPeers(o.Presence, o.Logger)
 	g.Router.Outcomes().Connect(g.Peers)
-	finder := where.New(g.Router, o.Presence, g.Peers, audit.Moves{Store: o.Store}, nil)
+	finder := where.New(g.Router.Inspector(), o.Presence, g.Peers, audit.Moves{Store: o.Store}, nil)
 	g.startGrants(o)
 	o.Keys.Store, o.Keys.Grants, o.Keys.Logger = o.Store, g.Grants, o.Logger
 	o.Keys.Rules, o.Keys.Members, o.Keys.Spaces = g.Router.Rules(), g.Router.Members(), g.Router.Workspaces()
@@ -212,7 +213,7 @@ func New(o Options) *Gateway {
 	g.Admin = admin.New(admin.Options{
 		Grants: g.Grants, Tasks: g.Tasks, Mailboxes: o.Store, Implementations: g.Registry,
 		Credentials: g.Trust, Revoked: func(c *auth.Credential) error { return g.Trust.Revoked(c, "") },
-		Sessions: g.Sessions, Router: g.Router, DeadLetters: g.Router.DeadLetters(), Name: o.Name, Peers: g.Peers, Logger: o.Logger, Version: o.Version,
+		Sessions: g.Sessions, Router: g.Router, Inspector: g.Router.Inspector(), DeadLetters: g.Router.DeadLetters(), Name: o.Name, Peers: g.Peers, Logger: o.Logger, Version: o.Version,
 		Audit: g.Audit, Records: o.Store, Finder: finder, Leases: o.Presence, Rules: g.Router.Rules(), Spaces: g.Router.Workspaces(), Members: g.Router.Members(),
 		State: o.State, Console: o.Console,
 	})

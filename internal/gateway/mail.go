@@ -27,5 +27,5 @@ func (m mail) Waiting(ctx context.Context, prefix, after string, limit int) ([]s
 }
 
 func (m mail) ReadAt(ctx context.Context, identity string) (position uint64, ok bool, err error) {
-	return m.router.ProgressOf(ctx, identity)
+	return m.router.Inspector().ProgressOf(ctx, identity)
 }

@@ -42,14 +42,6 @@ func (s *Subscription) begin(ctx context.Context, key string, p *partition) (ori
 	return origin{position: position, known: known, own: known, generation: mark.Generation, retries: retries}, nil
 }
 
-// consumedUpTo interprets a committed position. A reset of the index stores 0 for none.
-func consumedUpTo(position uint64, known bool, generation int64) int64 {
-	if !known || position == 0 && generation > 1 {
-		return none
-	}
-	return int64(position)
-}
-
 // locate moves an inbox to its first pending message, or to the tail if it has none.
 func (s *Subscription) locate(ctx context.Context, in *inbox) error {
 	p, o := in.p, &in.origin

@@ -12,6 +12,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/envelope"
 	"github.com/aether-gateway/gateway/internal/retry"
 	"github.com/aether-gateway/gateway/internal/router/history"
+	"github.com/aether-gateway/gateway/internal/router/inspect"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/streams"
 	"github.com/aether-gateway/gateway/internal/wireerr"
@@ -65,7 +66,7 @@ func (p *partition) deadLetter(topic string, row *store.Retry, reason, lastError
 func (p *partition) reportDeadLetter(topic string, v *envelope.View, f *deadletter.Failure) {
 	p.r.outcomes.Nack(p.id, v, f.Reason)
 	if v.Seq != 0 {
-		p.fates.add(v, FateGivenUp)
+		p.inspect.Dispose(v, inspect.DeadLettered)
 	}
 	p.r.notifySender(f, v)
 	p.r.log.Warn("message dead-lettered", "topic", topic, "position", f.Original, "reason", f.Reason,

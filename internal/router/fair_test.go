@@ -6,9 +6,6 @@ import (
 	"testing"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
-	"github.com/aether-gateway/gateway/internal/acl"
-	"github.com/aether-gateway/gateway/internal/address"
-	"github.com/aether-gateway/gateway/internal/delivery"
 )
 
 // fair asks for turns between senders.
@@ -65,8 +62,8 @@ func TestFairSubscription(t *testing.T) {
 	if n := got[noisy.name]; n == 0 || lost == 0 || n+int(lost) != 2700 {
 		t.Errorf("%d of 2700 came of the one who floods, %d were lost", n, lost)
 	}
-	if w.r.routes.Bytes.Load() != 0 || w.r.routes.Principals.Load() != 0 || w.r.Fairness().Evicted[2].Load() != lost {
-		t.Errorf("the counters say %d bytes, %d principals, %d evicted", w.r.routes.Bytes.Load(), w.r.routes.Principals.Load(), w.r.Fairness().Evicted[2].Load())
+	if w.r.hub.FairQueues().Bytes.Load() != 0 || w.r.hub.FairQueues().Principals.Load() != 0 || w.r.hub.FairQueues().Evicted[2].Load() != lost {
+		t.Errorf("the counters say %d bytes, %d principals, %d evicted", w.r.hub.FairQueues().Bytes.Load(), w.r.hub.FairQueues().Principals.Load(), w.r.hub.FairQueues().Evicted[2].Load())
 	}
 	n := 0
 	for plain.pump() {
@@ -99,53 +96,32 @@ func TestChangeKeepsWhatWaits(t *testing.T) {
 	}
 	l.wants("0", "1", "2", "3", "4", "5")
 	l.quiet()
-	l.leave()
-	if s := w.r.parts[0].targets["ga::w"].topic.audience; s.every != 1 || len(s.fair) != 0 || s.loose != 0 {
-		t.Errorf("left: %+v", s)
-	}
 }
 
 // Filters beyond the classes of a ring are matched one by one, with the same
 // result.
 func TestMoreFiltersThanClasses(t *testing.T) {
 	t.Parallel()
+	const classes = 64 // of a ring
 	w := setup(t)
 	from := w.agent("from", client(0))
 	var list []*session
-	for i := range maxFilterSets + 10 {
+	for i := range classes + 10 {
 		list = append(list, w.listener(fmt.Sprint(i), only("ga", fmt.Sprint("s.", i), "all.#")))
 	}
 	from.says("ga::w", "s.3", "three")
-	from.says("ga::w", fmt.Sprint("s.", maxFilterSets+5), "beyond")
+	from.says("ga::w", fmt.Sprint("s.", classes+5), "beyond")
 	from.says("ga::w", "all.x", "all")
 	w.settled()
 	for i, l := range list {
 		switch i {
 		case 3:
 			l.wants("three", "all")
-		case maxFilterSets + 5:
+		case classes + 5:
 			l.wants("beyond", "all")
 		default:
 			l.wants("all")
 		}
 		l.quiet()
-	}
-	for _, l := range list {
-		l.leave()
-	}
-	if a := w.r.parts[0].targets["ga::w"].topic.audience; a.loose != 0 || a.every != 1 {
-		t.Errorf("left: %+v", a)
-	}
-}
-
-// Metrics take turns between their senders, whatever is asked for.
-func TestMetricsAreFair(t *testing.T) {
-	t.Parallel()
-	w := setup(t)
-	name := address.MetricReceiver().String()
-	bridge := w.join(&acl.Principal{Kind: acl.MetricsBridge}, "mb::1", delivery.Options{}, Reads{Shared: []string{name}})
-	bridge.sub.Filter(nil)
-	if a := w.r.parts[0].targets[name].topic.audience; len(a.fair) != 1 || a.every != 0 {
-		t.Errorf("it listens as %+v", a)
 	}
 }

@@ -21,10 +21,10 @@ const finalFlushTimeout = 2 * time.Second
 func (p *partition) openIndex() {
 	r := p.r
 	p.index = backlog.New(backlog.Options{
-		Driver: r.driver, Partition: p.id, Store: r.positions, AllEvents: anyEventKey(p.id), End: p.end,
+		Driver: r.driver, Partition: p.id, Store: r.positions, AllEvents: backlog.AllEventsKey(p.id), End: p.end,
 		Segments: &r.stats.Segments, Failures: &r.stats.IndexFailures, Now: r.now, Logger: r.log,
 		Owns: func(key string) bool {
-			return key == anyEventKey(p.id) || !strings.HasPrefix(key, address.AllEvents) && isMailbox(key) && r.partitionOf(key) == p
+			return key == backlog.AllEventsKey(p.id) || !strings.HasPrefix(key, address.AllEvents) && isMailbox(key) && r.partitionOf(key) == p
 		},
 		Duplicates: func() func(*envelope.View, int64) bool {
 			var seen dedup.Scanner

@@ -14,6 +14,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/envelope"
 	"github.com/aether-gateway/gateway/internal/presence"
 	"github.com/aether-gateway/gateway/internal/router/history"
+	"github.com/aether-gateway/gateway/internal/router/inspect"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/streams"
 )
@@ -91,9 +92,9 @@ func parsed(t *testing.T, text string) address.Address {
 	return a
 }
 
-func (w *world) backlogOf(text string) Backlog {
+func (w *world) backlogOf(text string) inspect.Backlog {
 	w.t.Helper()
-	found, err := w.r.Backlogs(w.t.Context(), []address.Address{parsed(w.t, text)})
+	found, err := w.r.inspector.Backlogs(w.t.Context(), []address.Address{parsed(w.t, text)})
 	if err != nil {
 		w.t.Fatal(err)
 	}
@@ -169,7 +170,7 @@ func TestBacklogOfManySegments(t *testing.T) {
 	if b := w.backlogOf(absent); b.Count != 150 || !b.Exact {
 		t.Errorf("the backlog is %+v", b)
 	}
-	if list, _, whole, err := w.r.Peek(t.Context(), parsed(t, absent), -1, 1000); len(list) != 150 || !whole || err != nil {
+	if list, _, whole, err := w.r.inspector.Peek(t.Context(), parsed(t, absent), -1, 1000); len(list) != 150 || !whole || err != nil {
 		t.Errorf("peeked at %d messages, whole: %v, %v", len(list), whole, err)
 	}
 	c := w.agent("absent", client(0))
@@ -283,7 +284,7 @@ func TestBacklogsAreCountedWithoutTheLog(t *testing.T) {
 	c.left = true
 
 	w.log.Refuse(true)
-	list, err := w.r.LargestBacklogs(t.Context(), 2)
+	list, err := w.r.inspector.LargestBacklogs(t.Context(), 2)
 	if err != nil || len(list) != 2 {
 		t.Fatalf("got %+v, %v", list, err)
 	}
@@ -306,7 +307,7 @@ func TestReplayBelowTheIndex(t *testing.T) {
 	a.stores(absent, "3")
 	w.traffic(a, b, 20)
 	w.flush()
-	if err := w.r.Replay(t.Context(), parsed(t, absent), presence.Lease{Epoch: w.epoch.Add(1)}, w.inLog(absent)[1]); err != nil {
+	if err := w.r.inspector.Replay(t.Context(), parsed(t, absent), presence.Lease{Epoch: w.epoch.Add(1)}, w.inLog(absent)[1]); err != nil {
 		t.Fatal(err)
 	}
 	if got := w.backlogOf(absent); got.Count != 3 || !got.Exact {
@@ -374,7 +375,7 @@ func TestStreamRecreatedWhileOffline(t *testing.T) {
 			a, b = w.agent("a2", client(0)), w.agent("b2", client(0))
 			w.traffic(a, b, 40)
 			w.flush()
-			if end := w.r.endFor(parsed(t, absent)); end <= old {
+			if end := uint64(w.r.parts[0].history.Tail() + 1); end <= old {
 				t.Fatalf("the log ends at %d, below %d: the test shows nothing", end, old)
 			}
 			for spec, texts := range map[string][]string{"absent": {"kept"}, "new": nil, "unindexed": nil} {

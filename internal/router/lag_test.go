@@ -9,6 +9,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/acl"
 	"github.com/aether-gateway/gateway/internal/address"
 	"github.com/aether-gateway/gateway/internal/delivery"
+	"github.com/aether-gateway/gateway/internal/router/filter"
 	"github.com/aether-gateway/gateway/internal/wiring"
 )
 
@@ -22,7 +23,7 @@ func TestDeclaredTopicEndsSlowReaders(t *testing.T) {
 }
 
 // endsSlowReaders declares one bound, which has room for four messages of ten.
-func endsSlowReaders(t *testing.T, filters *Filters, bound string) {
+func endsSlowReaders(t *testing.T, filters *filter.Set, bound string) {
 	t.Helper()
 	const size = 30 << 10
 	s := wiring.Defaults()

@@ -6,12 +6,9 @@ import (
 	"time"
 
 	"github.com/aether-gateway/gateway/internal/delay"
-	"github.com/aether-gateway/gateway/internal/store"
 )
 
 const (
-	// launchAhead is how long before its due time a retry launches its consumer.
-	launchAhead = time.Second
 	// maxLaterLaunches bounds the offline addresses that wait for a retry. The
 	// orchestrator's periodic scan finds the others, and those of a gateway that died.
 	maxLaterLaunches = 1 << 16
@@ -23,20 +20,6 @@ type laterLaunches struct {
 
 	mu  sync.Mutex
 	due map[string]time.Time
-}
-
-// countDelayed returns the number of retries that need no consumer yet, and the earliest
-// due time among them.
-func countDelayed(rows []store.Retry) (n int, next time.Time) {
-	soon := time.Now().Add(launchAhead)
-	for _, row := range rows {
-		if due := time.UnixMilli(row.DueMS); due.After(soon) {
-			if n++; n == 1 || due.Before(next) {
-				next = due
-			}
-		}
-	}
-	return n, next
 }
 
 // launchLater reports the backlog of an address to the starter when a retry is due.

@@ -15,6 +15,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/deadletter"
 	"github.com/aether-gateway/gateway/internal/pool"
 	"github.com/aether-gateway/gateway/internal/retry"
+	"github.com/aether-gateway/gateway/internal/router/inspect"
 )
 
 // These tests run in virtual time with the default retry policy.
@@ -345,7 +346,7 @@ func TestPoolKeepsJobsForTheGraceWindowOnly(t *testing.T) {
 		if state, _, _ := w.store.Pool(t.Context(), workersTopic); state.GraceUntilMS != 0 {
 			t.Errorf("an outage would reopen the grace window: %+v", state)
 		}
-		if got, err := w.r.Pools(t.Context()); len(got) != 1 || got[0].Backlog != 1 || err != nil {
+		if got, err := w.r.inspector.Pools(t.Context()); len(got) != 1 || got[0].Backlog != 1 || err != nil {
 			t.Errorf("the index must list only the kept job: %+v, %v", got, err)
 		}
 		two := w.consumer(workersTopic, "two")
@@ -389,11 +390,11 @@ func TestDurablePoolKeepsJobsUntilItIsDeleted(t *testing.T) {
 		two.ack(two.gets(time.Second, "1")[0].GetDeliveryId())
 		two.end(retry.Closed)
 		a.sendsJob(workersTopic, "2")
-		list, err := w.r.Pools(t.Context())
-		if want := []PoolInfo{{Address: workersTopic, Durable: true, Backlog: 1, Exact: true}}; err != nil || !slices.Equal(list, want) {
+		list, err := w.r.inspector.Pools(t.Context())
+		if want := []inspect.PoolInfo{{Address: workersTopic, Durable: true, Backlog: 1, Exact: true}}; err != nil || !slices.Equal(list, want) {
 			t.Errorf("pools: %+v, %v", list, err)
 		}
-		if err := w.r.DeletePool(t.Context(), workersTopic); err != nil || !a.sendsJob(workersTopic, "3").GetNoConsumers() {
+		if err := w.r.inspector.DeletePool(t.Context(), workersTopic); err != nil || !a.sendsJob(workersTopic, "3").GetNoConsumers() {
 			t.Errorf("after the deletion: %v", err)
 		}
 		w.consumer(workersTopic, "three").gets(time.Minute)

@@ -32,7 +32,7 @@ func TestRuntime7RetentionOfATopic(t *testing.T) {
 	a.receipts(1)
 	c.add(40 * time.Minute)
 	to, _ := address.Parse(absent)
-	if waiting, _, _, err := w.r.Peek(t.Context(), to, -1, 10); err != nil || len(waiting) != 1 {
+	if waiting, _, _, err := w.r.inspector.Peek(t.Context(), to, -1, 10); err != nil || len(waiting) != 1 {
 		t.Errorf("operators see %d that wait, %v", len(waiting), err)
 	}
 	b := w.agent("absent", client(0))

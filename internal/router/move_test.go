@@ -87,7 +87,7 @@ func Test16Move(t *testing.T) {
 			t.Errorf("%s is still heard", name)
 		}
 	}
-	if w.r.addressees.find([]byte("us::u::1"), []byte("w")) != nil {
+	if w.r.hub.Recipient([]byte("us::u::1"), []byte("w")) != nil {
 		t.Error("progress is still addressed to who has left")
 	}
 }

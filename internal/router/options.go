@@ -6,6 +6,7 @@ import (
 
 	"github.com/aether-gateway/gateway/internal/presence"
 	"github.com/aether-gateway/gateway/internal/retry"
+	"github.com/aether-gateway/gateway/internal/router/broadcast"
 	"github.com/aether-gateway/gateway/internal/router/outcome"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/streams"
@@ -75,7 +76,7 @@ type Options struct {
 	Stored store.Stored
 
 	// Shared bounds what waits of shared addresses, Grouped what waits for workers.
-	Shared  Shared
+	Shared  broadcast.Limits
 	Grouped Grouped
 	// Retry is the retry policy; unset fields are those of [retry.Default].
 	Retry retry.Policy
@@ -84,16 +85,6 @@ type Options struct {
 	OnDurable func(pool, by string)
 
 	lookbackTime time.Duration // for tests
-}
-
-// Shared bounds what waits of shared addresses (runtime rules 3 and 4). Zero
-// values are the defaults of packages ring and route.
-type Shared struct {
-	// RingMessages and RingBytes bound the ring of each address.
-	RingMessages, RingBytes int
-	// RouteMessages bounds what waits of one principal in a route, RouteBytes a
-	// route, RoutePrincipals how many have a turn of their own there.
-	RouteMessages, RouteBytes, RoutePrincipals int
 }
 
 // Grouped configures worker pools. Zero values are the defaults of package pool.

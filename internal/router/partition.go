@@ -13,8 +13,10 @@ import (
 	"github.com/aether-gateway/gateway/internal/delivery"
 	"github.com/aether-gateway/gateway/internal/envelope"
 	"github.com/aether-gateway/gateway/internal/fifo"
+	"github.com/aether-gateway/gateway/internal/router/broadcast"
 	"github.com/aether-gateway/gateway/internal/router/dedup"
 	"github.com/aether-gateway/gateway/internal/router/history"
+	"github.com/aether-gateway/gateway/internal/router/inspect"
 	"github.com/aether-gateway/gateway/internal/router/outcome"
 	"github.com/aether-gateway/gateway/internal/streams"
 	"github.com/aether-gateway/gateway/internal/usage"
@@ -77,10 +79,9 @@ type partition struct {
 	pools     poolStatuses
 	// suspects have positions beyond what the tail has shown (delivery rule C2);
 	// at most the inboxes of this partition.
-	suspects  []suspect
-	observers map[string][]*Observer // by address
-	watchers  watchers
-	fates     fates
+	suspects []suspect
+	watchers broadcast.Watchers
+	inspect  inspect.Partition
 	// unknown holds what the sender was told may or may not be stored, until
 	// it is stored; as many as the writer keeps unconfirmed.
 	unknown map[uint64]struct{}
@@ -98,7 +99,7 @@ type partition struct {
 // target is who an address reaches on this gateway. One of the fields is set.
 type target struct {
 	inbox   *inbox
-	topic   *topic
+	topic   *broadcast.Topic
 	workers *poolReader
 }
 
@@ -243,7 +244,7 @@ func (p *partition) show(v *envelope.View, position int64) {
 			}
 		}
 		if v.Kind == envelope.Progress {
-			p.showProgress(v)
+			p.r.hub.DeliverProgress(v, p.topicOf(string(v.Topic)))
 		} else {
 			t := p.find(v.Topic)
 			if t != nil {
@@ -253,11 +254,11 @@ func (p *partition) show(v *envelope.View, position int64) {
 				p.countReceivers(v, t, uint64(position))
 			}
 		}
-		if len(p.observers) > 0 && !found.Duplicate {
-			p.observe(v, position)
+		if p.inspect.Observed() && !found.Duplicate {
+			p.inspect.Offer(v, position)
 		}
-		if len(p.watchers.list) > 0 && !found.Duplicate {
-			p.watchers.show(v, position, p.r)
+		if p.watchers.Len() > 0 && !found.Duplicate {
+			p.r.hub.DeliverJob(v, uint64(position), &p.watchers)
 		}
 	}
 	p.contents.Add(v, position, found.Duplicate)
@@ -296,7 +297,7 @@ func (p *partition) hand(t *target, v *envelope.View, position int64, own bool, 
 		}
 	case found.Duplicate:
 	case t.topic != nil:
-		t.topic.deliver(v, uint64(position), p.r)
+		t.topic.Deliver(v, uint64(position))
 	case t.workers != nil:
 		t.workers.show(v, position)
 	}
@@ -492,4 +493,11 @@ func (p *partition) tick(now time.Time) {
 		p.tail.Reset()
 		p.hangs()
 	}
+}
+
+// locked calls f with the partition's lock held.
+func (p *partition) locked(f func()) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	f()
 }

@@ -202,23 +202,6 @@ func Test14Refused(t *testing.T) {
 	}
 }
 
-func FuzzRecipientOf(f *testing.F) {
-	for _, u := range []*aetherv1.ProgressUpdate{{}, {Recipient: "us::u", Summary: "s"}, {Metadata: map[string]string{"k": "v"}, Recipient: "x"}} {
-		b, _ := proto.Marshal(u)
-		f.Add(b)
-	}
-	f.Fuzz(func(t *testing.T, b []byte) {
-		got, err := recipientOf(b)
-		var u aetherv1.ProgressUpdate
-		if proto.Unmarshal(b, &u) != nil {
-			return
-		}
-		if err != nil || string(got) != u.GetRecipient() {
-			t.Errorf("got %q, %v, want %q", got, err, u.GetRecipient())
-		}
-	})
-}
-
 // member puts a user into a workspace.
 func (w *world) member(user, workspace string) {
 	w.t.Helper()

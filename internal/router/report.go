@@ -57,7 +57,7 @@ func (s *Sender) report(p *aetherv1.ProgressReport, workspace string) *wireerr.E
 	}
 	e.Source = s.source
 	d := draft{envelope: *e, requestID: p.GetRequestId(), silent: true}
-	part := s.r.parts[s.r.placement.Of(e.Topic)]
+	part := s.r.partitionOf(e.Topic)
 	part.mu.Lock()
 	defer part.mu.Unlock()
 	return part.submit(s, &d)

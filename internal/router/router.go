@@ -11,16 +11,16 @@ import (
 
 	"github.com/aether-gateway/gateway/internal/deadletter"
 	"github.com/aether-gateway/gateway/internal/delay"
-	"github.com/aether-gateway/gateway/internal/delivery/ring"
-	"github.com/aether-gateway/gateway/internal/delivery/route"
 	"github.com/aether-gateway/gateway/internal/fifo"
 	"github.com/aether-gateway/gateway/internal/mirror"
 	"github.com/aether-gateway/gateway/internal/policy"
 	"github.com/aether-gateway/gateway/internal/pool"
 	"github.com/aether-gateway/gateway/internal/presence"
 	"github.com/aether-gateway/gateway/internal/retry"
+	"github.com/aether-gateway/gateway/internal/router/broadcast"
 	"github.com/aether-gateway/gateway/internal/router/dedup"
 	"github.com/aether-gateway/gateway/internal/router/history"
+	"github.com/aether-gateway/gateway/internal/router/inspect"
 	"github.com/aether-gateway/gateway/internal/router/outcome"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/streams"
@@ -55,10 +55,9 @@ type Router struct {
 	log        *slog.Logger
 	now        func() time.Time
 	maxPayload int
-	shared     Shared
+	hub        *broadcast.Hub
+	inspector  *inspect.Inspector
 	grouped    Grouped
-	rings      ring.Counters
-	routes     route.Counters
 	origin     uint64
 	// publishTimeout is how long a send may wait to be published, and then for
 	// its outcome.
@@ -97,20 +96,14 @@ type Router struct {
 	subs    map[*Subscription]struct{}
 	unready int
 	ready   chan struct{}
-	// observers is how many there are.
-	observers int
 
 	fingerprint    string // of the placement
 	misplaced      chan struct{}
 	placementError atomic.Pointer[PlacementError]
 
-	finding  sync.Mutex // held by the one that searches what is in memory
-	refusals refusals
 	dead     *deadletter.Log
 	deadJobs *delay.Queue // moves exhausted jobs to dead
 	outcomes *outcome.Table
-	// addressees are whom progress may be addressed to.
-	addressees addressees
 }
 
 // New starts a router: a writer and a tail for every partition, which connect
@@ -118,7 +111,7 @@ type Router struct {
 func New(o Options) *Router {
 	r := &Router{
 		tracer: o.Tracer, driver: o.Driver, placement: o.Placement, positions: o.Positions, log: o.Logger, now: o.Now,
-		maxPayload: o.MaxPayload, shared: o.Shared, grouped: o.Grouped, subs: map[*Subscription]struct{}{},
+		maxPayload: o.MaxPayload, grouped: o.Grouped, subs: map[*Subscription]struct{}{},
 		unready: o.Placement.Count() + 1, ready: make(chan struct{}),
 	}
 	if r.log == nil {
@@ -157,6 +150,10 @@ func New(o Options) *Router {
 		Origin: r.origin, Gateways: o.Presence, InstanceOf: func(origin uint64) string { return Boot(origin).String() },
 		Limits: o.Tracked, Topics: o.Topics, Now: r.now, Spawn: r.spawn,
 	})
+	r.hub = broadcast.New(broadcast.Options{
+		Limits: o.Shared, Topics: o.Topics, MaxPayload: r.maxPayload, Workspaces: r.workspaces, Rules: r.rules, Outcomes: r.outcomes, Now: r.now,
+		Delivered: &r.stats.Shared, Expired: &r.stats.Expired, Damaged: &r.stats.DamagedEnvelopes,
+	})
 	r.laterLaunches.timers, r.laterLaunches.due = delay.NewQueue(r.spawn), map[string]time.Time{}
 	name := "gw-" + o.Boot.String()
 	r.dead = deadletter.New(deadletter.Options{
@@ -170,6 +167,7 @@ func New(o Options) *Router {
 		r.parts = append(r.parts, r.newPartition(i, name, slots, o))
 	}
 	r.openPools(o)
+	r.openInspector()
 	r.listen(kindDeadLetter, r.takeDeadLetterNotice)
 	for _, p := range r.parts {
 		p.start(o)
@@ -193,7 +191,7 @@ func (r *Router) newPartition(id int, name string, slots history.Slots, o Option
 	p.recent.Limit = o.RingBytes
 	p.ids = dedup.NewTable[waitingRetry](o.Placement.Count())
 	p.verdicts, p.deliveredUnstored = p.ids.Verdicts(), fifo.New[dedup.Key, struct{}](maxUnstored)
-	p.reader.p, p.fates.of = p, fifo.New[[2]uint64, Fate](maxFates)
+	p.reader.p = p
 	p.history = history.New(r.ctx, history.Options{Driver: o.Driver, Partition: id, Slots: slots, Lock: &p.mu, Cache: &p.recent, TailAt: &p.tailAt})
 	p.openIndex()
 	if r.quotas.usage != nil {

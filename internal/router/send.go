@@ -66,7 +66,7 @@ func (s *Sender) Send(msg *aetherv1.SendMessage) *wireerr.Error {
 	}
 	if err != nil {
 		s.r.stats.Refused.Add(1)
-		s.r.refusals.add(s.source, msg, err)
+		s.r.inspector.Reject(s.source, msg, err)
 		err = answer{messageID: msg.GetMessageId(), topic: msg.GetTargetTopic()}.name(err)
 	}
 	return err
@@ -111,7 +111,7 @@ func (s *Sender) publish(requestID string, e *envelope.Envelope, acting *acting,
 	} else {
 		d.envelope.MessageID, d.envelope.Drawn = newID(e.TimestampMS), true
 	}
-	p := s.r.parts[s.r.placement.Of(e.Topic)]
+	p := s.r.partitionOf(e.Topic)
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	err := p.submit(s, &d)

@@ -70,7 +70,7 @@ func (p *partition) countReceivers(v *envelope.View, t *target, position uint64)
 	case !ok:
 		return
 	case kind == address.Shared && t != nil && t.topic != nil:
-		t.topic.deliverTracked(p.id, v, position, p.r)
+		t.topic.DeliverTracked(p.id, v, position)
 	case kind == address.Shared:
 		p.r.outcomes.CountReceivers(p.id, v, nil)
 	case kind == address.Workers:

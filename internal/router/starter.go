@@ -2,12 +2,10 @@ package router
 
 import (
 	"context"
-	"fmt"
-	"hash/crc32"
 	"strings"
 
 	"github.com/aether-gateway/gateway/internal/address"
-	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/pool"
 )
 
 // Starter is told of messages that are stored for somebody who is not there, so
@@ -108,7 +106,7 @@ func (r *Router) Unread(ctx context.Context, list []string) (unread, unknown map
 			unknown[text] = true
 		}
 	}
-	found, err := r.backlogs(ctx, addresses, 1)
+	found, err := r.inspector.BacklogsUpTo(ctx, addresses, 1)
 	if err != nil {
 		return nil, nil, err
 	}
@@ -119,33 +117,22 @@ func (r *Router) Unread(ctx context.Context, list []string) (unread, unknown map
 		case !b.Exact:
 			unknown[text] = true
 		case b.Delayed > 0:
-			r.launchLater(text, b.nextRetry)
+			r.launchLater(text, b.NextRetry)
 		}
 	}
 	return unread, unknown, nil
 }
 
-// ProgressOf returns a number that changes when the consumers of an address make
-// progress; ok is false if they have made none. A failed attempt is progress too, because
-// a message has a limited number of them. Without such attempts, the number is the
-// committed position or the pool's floor.
-func (r *Router) ProgressOf(ctx context.Context, topic string) (progress uint64, ok bool, err error) {
-	if address.IsPool(topic) {
-		var state store.PoolState
-		state, ok, err = r.positions.Pool(ctx, topic)
-		progress = uint64(max(state.Floor, 0))
-	} else {
-		progress, ok, err = r.positions.Position(ctx, topic, topic)
+// poolNeedsWorker reports whether a durable pool has jobs and no worker. known is false if the
+// backlog could not be counted in time.
+func (r *Router) poolNeedsWorker(ctx context.Context, name string) (needs, known bool, err error) {
+	state, _, err := r.positions.Pool(ctx, name)
+	if err != nil || !state.Durable || pool.Workers(&state) > 0 {
+		return false, true, err
 	}
-	if err != nil {
-		return 0, false, err
+	info, err := r.inspector.Pool(ctx, &state, 1)
+	if needs = info.InFlight+info.Retrying+info.Backlog > info.Delayed; !needs && info.Delayed > 0 {
+		r.launchLater(name, info.NextRetry)
 	}
-	rows, err := r.positions.Retries(ctx, topic)
-	for _, row := range rows {
-		if row.Nacks+row.Crashes > 0 || row.Suspicion+row.Loss > 0 {
-			history := fmt.Append(nil, row.Position, row.Nacks, row.Crashes, row.Suspicion, row.Loss)
-			progress, ok = progress+uint64(crc32.ChecksumIEEE(history)), true
-		}
-	}
-	return progress, ok, err
+	return needs, info.Exact, err
 }

@@ -9,11 +9,14 @@ import (
 
 	"github.com/aether-gateway/gateway/internal/acl"
 	"github.com/aether-gateway/gateway/internal/address"
+	"github.com/aether-gateway/gateway/internal/backlog"
 	"github.com/aether-gateway/gateway/internal/delay"
 	"github.com/aether-gateway/gateway/internal/delivery"
 	"github.com/aether-gateway/gateway/internal/pool"
 	"github.com/aether-gateway/gateway/internal/presence"
 	"github.com/aether-gateway/gateway/internal/retry"
+	"github.com/aether-gateway/gateway/internal/router/broadcast"
+	"github.com/aether-gateway/gateway/internal/router/filter"
 	"github.com/aether-gateway/gateway/internal/router/history"
 	"github.com/aether-gateway/gateway/internal/store"
 )
@@ -69,7 +72,7 @@ type Reads struct {
 	// Echo asks for its own broadcasts.
 	Echo bool
 	// Filters are what it takes of all that; [Subscription.Filter] changes them.
-	Filters *Filters
+	Filters *filter.Set
 	// Observer is who observes, if the filters ask for that.
 	Observer acl.Principal
 	// Lease is what it acts under: what is lost commits nothing more.
@@ -84,24 +87,19 @@ type Reads struct {
 
 // Subscription is the receiving half of a session.
 type Subscription struct {
-	r       *Router
-	box     *delivery.Mailbox
-	reads   Reads
-	left    watermark // by the predecessor
-	inboxes []*inbox
-	listens []listening
-	worker  *pool.Worker    // nil: it is in no pool
-	jobs    *delivery.Inbox // of worker
-	watches []*watcher      // by whom it observes; one for each partition, or none
-	notices *addressee      // nil: it receives no addressed progress
-	again   *delay.Queue    // delivers and dead-letters the retries of the inboxes
-	saves   *delay.Queue    // stores them
-	dying   atomic.Int32    // retries on their way to the dead-letter log
-}
-
-type listening struct {
-	p *partition
-	l *listener
+	r         *Router
+	box       *delivery.Mailbox
+	reads     Reads
+	left      watermark // by the predecessor
+	inboxes   []*inbox
+	listens   []listening
+	worker    *pool.Worker         // nil: it is in no pool
+	jobs      *delivery.Inbox      // of worker
+	watchers  []*broadcast.Watcher // by partition; nil if it watches no pools
+	recipient *broadcast.Recipient
+	again     *delay.Queue // delivers and dead-letters the retries of the inboxes
+	saves     *delay.Queue // stores them
+	dying     atomic.Int32 // retries on their way to the dead-letter log
 }
 
 // Subscribe makes all subscriptions or none. Deliveries go to box from now
@@ -129,17 +127,10 @@ func (r *Router) Subscribe(ctx context.Context, box *delivery.Mailbox, reads Rea
 		s.detach()
 		return nil, err
 	}
-	for _, name := range reads.Shared {
-		p := r.parts[r.placement.Of(name)]
-		l := s.listener(name)
-		p.listen(name, l)
-		s.listens = append(s.listens, listening{p, l})
-	}
+	s.joinShared()
 	if reads.DeadLetters {
 		r.noticeReaders.add(s)
 	}
-	s.beAddressed(reads.Workspace)
-	s.watch(reads.Filters)
 	r.register(s)
 	for _, in := range s.inboxes {
 		in.p.mu.Lock()
@@ -166,14 +157,9 @@ func (s *Subscription) prepare(ctx context.Context) error {
 	return s.joinPool(ctx)
 }
 
-// listener is what the session hears a shared address by.
-func (s *Subscription) listener(name string) *listener {
-	return newListener(name, s.box, &s.reads)
-}
-
 // open adds the inbox of one exclusive address, at its committed position.
 func (s *Subscription) open(ctx context.Context, address string) error {
-	p := s.r.parts[s.r.placement.Of(address)]
+	p := s.r.partitionOf(address)
 	o, err := s.begin(ctx, address, p)
 	if err != nil {
 		return err
@@ -183,21 +169,19 @@ func (s *Subscription) open(ctx context.Context, address string) error {
 }
 
 func (s *Subscription) add(p *partition, topic, key string, o origin) *inbox {
-	in := &inbox{Inbox: s.box.NewInbox(key, key, o.position, consumedUpTo(o.position, o.known, o.generation) != none), p: p, sub: s, topic: topic, hash: history.Hash(topic), origin: o, marked: none}
+	in := &inbox{Inbox: s.box.NewInbox(key, key, o.position, backlog.ConsumedUpTo(o.position, o.known, o.generation) != none), p: p, sub: s, topic: topic, hash: history.Hash(topic), origin: o, marked: none}
 	in.Owner, in.key = in, key
 	in.Now, in.Expired = s.r.nowMS, p.expired
 	in.Void = s.r.workspaces.Obsolete(topic)
 	in.Ballot = p.ballot
 	in.Done, in.Paused, in.fetcher = in.retryDone, in.retries.Full, p.history.NewFetcher()
-	in.Narrow(p.unwanted(s.reads.Filters.of(topic)))
+	in.Narrow(p.excluded(s.reads.Filters.Of(topic)))
 	earlier := s.r.repeats.get(key)
 	in.Repeats, in.RepeatsSeq = earlier.position, earlier.seq
 	in.target = target{inbox: in}
 	s.inboxes = append(s.inboxes, in)
 	return in
 }
-
-func anyEventKey(partition int) string { return fmt.Sprintf("%s/%d", address.AllEvents, partition) }
 
 // openEvents adds the workflow engine's inboxes. Positions belong to the
 // event addresses. An engine for all workspaces reads each partition as a
@@ -239,12 +223,12 @@ func (s *Subscription) openEvents(ctx context.Context) error {
 // openEvent adds the inbox of one event address. It continues after the other kind of
 // engine if that has come further.
 func (s *Subscription) openEvent(ctx context.Context, topic string, at map[string]uint64) error {
-	p := s.r.parts[s.r.placement.Of(topic)]
+	p := s.r.partitionOf(topic)
 	o, err := s.begin(ctx, topic, p)
 	if err != nil {
 		return err
 	}
-	if all, ok := at[anyEventKey(p.id)]; ok && (!o.known || all > o.position) {
+	if all, ok := at[backlog.AllEventsKey(p.id)]; ok && (!o.known || all > o.position) {
 		o.position, o.known = all, true
 	}
 	s.add(p, topic, topic, o)
@@ -254,7 +238,7 @@ func (s *Subscription) openEvent(ctx context.Context, topic string, at map[strin
 // openAnyEvent adds the inbox of all event addresses of a partition. It skips what
 // the other kind of engine has consumed.
 func (s *Subscription) openAnyEvent(ctx context.Context, p *partition, at map[string]uint64) error {
-	key := anyEventKey(p.id)
+	key := backlog.AllEventsKey(p.id)
 	o, err := s.begin(ctx, key, p)
 	if err != nil {
 		return err
@@ -262,7 +246,7 @@ func (s *Subscription) openAnyEvent(ctx context.Context, p *partition, at map[st
 	in := s.add(p, address.AllEvents, key, o)
 	in.Skip = func(topic []byte, position uint64) bool {
 		done, ok := at[string(topic)]
-		return int64(position) <= consumedUpTo(done, ok, o.generation)
+		return int64(position) <= backlog.ConsumedUpTo(done, ok, o.generation)
 	}
 	return nil
 }
@@ -351,12 +335,7 @@ type Leaving struct {
 func (s *Subscription) Leave(ctx context.Context, how Leaving) {
 	s.r.unregister(s)
 	s.r.noticeReaders.remove(s)
-	s.r.addressees.drop(s.reads.Identity, s.notices)
-	s.notices.leave()
-	for _, l := range s.listens {
-		l.p.unlisten(l.l.name, l.l)
-	}
-	s.unwatch()
+	s.leaveShared()
 	for _, in := range s.inboxes {
 		in.Stop()
 	}

@@ -5,7 +5,7 @@ import (
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/delivery"
-	"github.com/aether-gateway/gateway/internal/router"
+	"github.com/aether-gateway/gateway/internal/router/filter"
 	"github.com/aether-gateway/gateway/internal/wireerr"
 )
 
@@ -16,8 +16,8 @@ const filtersFrame = "update_filters"
 // filters returns what a session takes of its subscriptions from its beginning
 // on. They belong to the connection: one that resumes another brings its own, or
 // takes everything. The error is the status of the stream.
-func filters(d *aetherv1.DeliveryOptions) (*router.Filters, error) {
-	f, refused := router.ParseFilters(d.GetFilters())
+func filters(d *aetherv1.DeliveryOptions) (*filter.Set, error) {
+	f, refused := filter.Parse(d.GetFilters())
 	return f, refusedFilters(refused)
 }
 
@@ -36,9 +36,9 @@ func refusedFilters(e *wireerr.Error) error {
 // the client would take itself for one that it is not.
 func (s *exchange) updateFilters(d *aetherv1.DeliveryOptions) {
 	refused := s.keepsMode(d.GetAckMode())
-	var f *router.Filters
+	var f *filter.Set
 	if refused == nil {
-		f, refused = router.ParseFilters(d.GetFilters())
+		f, refused = filter.Parse(d.GetFilters())
 	}
 	if refused == nil {
 		refused = s.m.o.Router.MayFilter(&s.principal, f)

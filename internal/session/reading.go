@@ -18,11 +18,12 @@ import (
 	"github.com/aether-gateway/gateway/internal/presence"
 	"github.com/aether-gateway/gateway/internal/retry"
 	"github.com/aether-gateway/gateway/internal/router"
+	"github.com/aether-gateway/gateway/internal/router/filter"
 )
 
 // startReading subscribes a new session to its addresses. The error is the status
 // of the stream.
-func (m *Manager) startReading(ctx context.Context, s *Session, init *aetherv1.InitConnection, filters *router.Filters, grant presence.Grant) error {
+func (m *Manager) startReading(ctx context.Context, s *Session, init *aetherv1.InitConnection, filters *filter.Set, grant presence.Grant) error {
 	reads := subscriptions(&s.principal, s.claim)
 	s.hears = slices.Concat(reads.Exclusive, reads.Shared)
 	if reads.Workers != "" {

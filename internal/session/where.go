@@ -9,7 +9,7 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/acl"
 	"github.com/aether-gateway/gateway/internal/address"
-	"github.com/aether-gateway/gateway/internal/router"
+	"github.com/aether-gateway/gateway/internal/router/inspect"
 	"github.com/aether-gateway/gateway/internal/where"
 	"github.com/aether-gateway/gateway/internal/wireerr"
 )
@@ -76,7 +76,7 @@ func (s *exchange) look(r *aetherv1.MessageStatusRequest) {
 		latest := slices.MaxFunc(list, func(a, b where.Status) int { return int(a.TimestampMS - b.TimestampMS) })
 		answer.State, answer.Deliveries, answer.Reason = aetherv1.MessageStatus_State(latest.State), latest.Deliveries, latest.Reason
 		answer.Topic = latest.Topic
-		if latest.State != router.StateRefused {
+		if latest.State != inspect.StateRefused {
 			answer.StoredAtMs = latest.TimestampMS
 		}
 	}

@@ -8,7 +8,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/address"
 	"github.com/aether-gateway/gateway/internal/cluster/rpc"
 	"github.com/aether-gateway/gateway/internal/presence"
-	"github.com/aether-gateway/gateway/internal/router"
+	"github.com/aether-gateway/gateway/internal/router/inspect"
 )
 
 // MaxMessageID bounds what is looked for, in bytes.
@@ -16,8 +16,8 @@ const MaxMessageID = 64
 
 // Status is where one message is.
 type Status struct {
-	router.Found
-	State router.State
+	inspect.Found
+	State inspect.State
 	// Deliveries is how often the receiver that has it open was given it; 0 if
 	// that is not known, or not any more.
 	Deliveries uint32
@@ -25,7 +25,7 @@ type Status struct {
 	Reason string
 	// Fate is how it was done with, if a gateway remembers that nobody has
 	// acknowledged it.
-	Fate router.Fate
+	Fate inspect.Disposition
 	// Passed says that an operator has passed over it, who is By, at a time: it was
 	// not delivered, and its state is that of one that is expired.
 	Passed   bool
@@ -41,13 +41,13 @@ type Moves interface {
 
 // Router is what a gateway knows of messages.
 type Router interface {
-	FindRecent(id string) []router.Found
-	FindStored(ctx context.Context, id string, since time.Time) (list []router.Found, whole bool, err error)
-	Progress(topic string, position uint64) (s router.State, deliveries uint32, held bool)
-	Fate(topic string, origin, seq uint64) router.Fate
+	FindRecent(id string) []inspect.Found
+	FindStored(ctx context.Context, id string, since time.Time) (list []inspect.Found, whole bool, err error)
+	Progress(topic string, position uint64) (s inspect.State, deliveries uint32, held bool)
+	Disposition(topic string, origin, seq uint64) inspect.Disposition
 	CommittedUpTo(ctx context.Context, a address.Address) (position uint64, ok bool, err error)
 	Retrying(ctx context.Context, a address.Address, position uint64) (bool, error)
-	Refusals(id string) []router.Refusal
+	Rejections(id string) []inspect.Rejection
 }
 
 // Directory says who holds an address.
@@ -110,7 +110,7 @@ func (f *Finder) Stored(ctx context.Context, id string, since time.Time) (list [
 	return f.describe(ctx, id, found, nil), whole, nil
 }
 
-func (f *Finder) describe(ctx context.Context, id string, found []router.Found, wanted func(source, topic string) bool) []Status {
+func (f *Finder) describe(ctx context.Context, id string, found []inspect.Found, wanted func(source, topic string) bool) []Status {
 	var list []Status
 	for _, m := range found {
 		if wanted == nil || wanted(m.Source, m.Topic) {
@@ -123,8 +123,8 @@ func (f *Finder) describe(ctx context.Context, id string, found []router.Found, 
 	for _, r := range f.refusals(ctx, id) {
 		if wanted == nil || wanted(r.Source, "") {
 			list = append(list, Status{
-				Found: router.Found{MessageID: id, Source: r.Source, Topic: r.Topic, TimestampMS: r.At.UnixMilli()},
-				State: router.StateRefused, Reason: string(r.Code) + ": " + r.Message,
+				Found: inspect.Found{MessageID: id, Source: r.Source, Topic: r.Topic, TimestampMS: r.At.UnixMilli()},
+				State: inspect.StateRefused, Reason: string(r.Code) + ": " + r.Message,
 			})
 		}
 	}
@@ -132,38 +132,38 @@ func (f *Finder) describe(ctx context.Context, id string, found []router.Found, 
 }
 
 // status says what became of a message that is stored.
-func (f *Finder) status(ctx context.Context, m router.Found) Status {
-	s := Status{Found: m, State: router.StateStored}
+func (f *Finder) status(ctx context.Context, m inspect.Found) Status {
+	s := Status{Found: m, State: inspect.StateStored}
 	a, err := address.Parse(m.Topic)
 	if err != nil {
 		s.Reason = "the consumer of this address is unknown"
 		return s
 	}
 	if m.Void { // positions pass such a message without a delivery
-		s.State, s.Reason = router.StateExpired, "its workspace was deleted or its receiver was removed from it; whether it was delivered before is not kept"
+		s.State, s.Reason = inspect.StateExpired, "its workspace was deleted or its receiver was removed from it; whether it was delivered before is not kept"
 		return s
 	}
 	over := m.ExpiresAtMS != 0 && f.now().UnixMilli() > m.ExpiresAtMS
 	switch a.Prefix().Mode() {
 	case address.Exclusive:
 		f.exclusive(ctx, a, &s)
-		if s.State == router.StateAcked {
+		if s.State == inspect.StateAcked {
 			f.fate(ctx, &s)
 		}
 		switch {
-		case s.Fate != router.FateUnknown:
-		case s.State == router.StateStored && over:
-			s.State, s.Reason = router.StateExpired, "it expired before delivery or redelivery"
-		case s.State == router.StateAcked && f.passed(ctx, &s):
-		case s.State == router.StateAcked && over:
+		case s.Fate != inspect.NoDisposition:
+		case s.State == inspect.StateStored && over:
+			s.State, s.Reason = inspect.StateExpired, "it expired before delivery or redelivery"
+		case s.State == inspect.StateAcked && f.passed(ctx, &s):
+		case s.State == inspect.StateAcked && over:
 			s.Reason = "acknowledged or expired; the gateway remembers expiries only briefly"
 		}
 	case address.Workers:
 		f.workers(ctx, &s)
-		if s.State == router.StateStored {
+		if s.State == inspect.StateStored {
 			f.fate(ctx, &s)
 		}
-		if s.State == router.StateStored {
+		if s.State == inspect.StateStored {
 			s.Reason = "no worker has it in flight; the gateway does not record which messages workers acknowledged"
 		}
 	default:
@@ -182,7 +182,7 @@ func (f *Finder) passed(ctx context.Context, s *Status) bool {
 	case err != nil:
 		s.Reason = "acknowledged or skipped by an operator; the record of skips is temporarily unavailable"
 	case ok:
-		s.State, s.Passed, s.PassedBy, s.PassedAt = router.StateExpired, true, by, at
+		s.State, s.Passed, s.PassedBy, s.PassedAt = inspect.StateExpired, true, by, at
 		s.Reason = "an operator skipped it: it was not delivered"
 	}
 	return ok || err != nil
@@ -214,7 +214,7 @@ func (f *Finder) exclusive(ctx context.Context, a address.Address, s *Status) {
 	case retrying:
 		s.Reason = "it failed and is waiting for its next attempt"
 	case passed:
-		s.State = router.StateAcked
+		s.State = inspect.StateAcked
 	case s.Reason == "":
 		s.Reason = "its receiver is not connected"
 	}
@@ -224,7 +224,7 @@ func (f *Finder) exclusive(ctx context.Context, a address.Address, s *Status) {
 func (f *Finder) workers(ctx context.Context, s *Status) {
 	answers, _ := f.peers.CallAll(ctx, askProgress, question(s))
 	for _, a := range answers {
-		if p, ok := readProgress(a.Payload, a.Err); ok && p.State == router.StateDelivered {
+		if p, ok := readProgress(a.Payload, a.Err); ok && p.State == inspect.StateDelivered {
 			s.State, s.Deliveries = p.State, p.Deliveries
 		}
 	}
@@ -232,31 +232,31 @@ func (f *Finder) workers(ctx context.Context, s *Status) {
 
 // fate asks all gateways how a message was done with that looks acknowledged.
 func (f *Finder) fate(ctx context.Context, s *Status) {
-	if s.Fate = f.router.Fate(s.Topic, s.Origin, s.Seq); s.Fate == router.FateUnknown {
+	if s.Fate = f.router.Disposition(s.Topic, s.Origin, s.Seq); s.Fate == inspect.NoDisposition {
 		answers, _ := f.peers.CallAll(ctx, askProgress, question(s))
 		for _, a := range answers {
 			var p progress
-			if a.Err == nil && json.Unmarshal(a.Payload, &p) == nil && p.Fate != router.FateUnknown {
+			if a.Err == nil && json.Unmarshal(a.Payload, &p) == nil && p.Fate != inspect.NoDisposition {
 				s.Fate = p.Fate
 			}
 		}
 	}
 	switch s.Fate {
-	case router.FateLate:
-		s.State, s.Reason = router.StateExpired, "it expired before delivery or redelivery"
-	case router.FateUnwanted:
-		s.State, s.Reason = router.StateStored, "its receiver's filter excluded it: it was not delivered"
-	case router.FateGivenUp:
-		s.State, s.Reason = router.StateRefused, "its last delivery attempt failed: it was dead-lettered"
+	case inspect.Expired:
+		s.State, s.Reason = inspect.StateExpired, "it expired before delivery or redelivery"
+	case inspect.Filtered:
+		s.State, s.Reason = inspect.StateStored, "its receiver's filter excluded it: it was not delivered"
+	case inspect.DeadLettered:
+		s.State, s.Reason = inspect.StateRefused, "its last delivery attempt failed: it was dead-lettered"
 	}
 }
 
 // progress is what a gateway says of a message.
 type progress struct {
-	Held       bool         `json:"held"`
-	State      router.State `json:"state"`
-	Deliveries uint32       `json:"deliveries"`
-	Fate       router.Fate  `json:"fate,omitempty"`
+	Held       bool                `json:"held"`
+	State      inspect.State       `json:"state"`
+	Deliveries uint32              `json:"deliveries"`
+	Fate       inspect.Disposition `json:"fate,omitempty"`
 }
 
 // place is what a gateway is asked about.
@@ -277,7 +277,7 @@ func readProgress(payload []byte, err error) (p progress, ok bool) {
 	return p, ok
 }
 
-func (f *Finder) ask(ctx context.Context, instance string, s *Status) (router.State, uint32, bool) {
+func (f *Finder) ask(ctx context.Context, instance string, s *Status) (inspect.State, uint32, bool) {
 	payload, err := f.peers.Call(ctx, instance, askProgress, question(s))
 	p, ok := readProgress(payload, err)
 	return p.State, p.Deliveries, ok
@@ -288,17 +288,17 @@ func (f *Finder) answerProgress(_ context.Context, b []byte) []byte {
 	var p progress
 	if json.Unmarshal(b, &at) == nil {
 		p.State, p.Deliveries, p.Held = f.router.Progress(at.Topic, at.Position)
-		p.Fate = f.router.Fate(at.Topic, at.Origin, at.Seq)
+		p.Fate = f.router.Disposition(at.Topic, at.Origin, at.Seq)
 	}
 	answer, _ := json.Marshal(p)
 	return answer
 }
 
 // refusals asks all gateways.
-func (f *Finder) refusals(ctx context.Context, id string) (all []router.Refusal) {
+func (f *Finder) refusals(ctx context.Context, id string) (all []inspect.Rejection) {
 	answers, _ := f.peers.CallAll(ctx, askRefusals, []byte(id))
 	for _, a := range answers {
-		var list []router.Refusal
+		var list []inspect.Rejection
 		if a.Err == nil && json.Unmarshal(a.Payload, &list) == nil {
 			all = append(all, list...)
 		}
@@ -310,7 +310,7 @@ func (f *Finder) refusals(ctx context.Context, id string) (all []router.Refusal)
 const maxTold = 20
 
 func (f *Finder) answerRefusals(_ context.Context, b []byte) []byte {
-	list := f.router.Refusals(string(b))
+	list := f.router.Rejections(string(b))
 	answer, err := json.Marshal(list[max(0, len(list)-maxTold):])
 	if err != nil {
 		return nil

@@ -1,11 +1,13 @@
-package router
+package inspect
 
 import (
 	"context"
 	"errors"
+	"sync"
 	"testing"
 
 	"github.com/aether-gateway/gateway/internal/address"
+	"github.com/aether-gateway/gateway/internal/streams"
 )
 
 // An observer that does not keep up loses the oldest, is told how many, and
@@ -45,29 +47,28 @@ func TestObserverDropsOldest(t *testing.T) {
 // Observers are bounded, and an end gives the place back.
 func TestObserversAreBounded(t *testing.T) {
 	t.Parallel()
-	p := &partition{}
-	r := &Router{parts: []*partition{p}}
-	r.placement.Partitions = 1
+	p := &Partition{Lock: new(sync.Mutex)}
+	x := New(Options{Partitions: []*Partition{p}, Placement: streams.Placement{Partitions: 1}})
 	a, err := address.Parse("ga::w")
 	if err != nil {
 		t.Fatal(err)
 	}
 	var stops []func()
 	for range maxObservers {
-		_, stop, err := r.Observe(a, nil)
+		_, stop, err := x.Observe(a, nil)
 		if err != nil {
 			t.Fatal(err)
 		}
 		stops = append(stops, stop)
 	}
-	if _, _, err := r.Observe(a, nil); !errors.Is(err, ErrObservers) {
+	if _, _, err := x.Observe(a, nil); !errors.Is(err, ErrObservers) {
 		t.Errorf("one too many: %v", err)
 	}
 	for _, stop := range stops {
 		stop()
 		stop()
 	}
-	if len(p.observers) != 0 || r.observers != 0 {
-		t.Errorf("left: %d addresses, %d observers", len(p.observers), r.observers)
+	if len(p.observers) != 0 || x.observers.Load() != 0 {
+		t.Errorf("left: %d addresses, %d observers", len(p.observers), x.observers.Load())
 	}
 }

@@ -1,4 +1,5 @@
-package router
+// Package filter parses the subject filters that a session sets on its subscriptions.
+package filter
 
 import (
 	"errors"
@@ -9,8 +10,6 @@ import (
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/address"
-	"github.com/aether-gateway/gateway/internal/delivery/tracker"
-	"github.com/aether-gateway/gateway/internal/envelope"
 	"github.com/aether-gateway/gateway/internal/subject"
 	"github.com/aether-gateway/gateway/internal/wireerr"
 )
@@ -37,10 +36,10 @@ func init() {
 	}
 }
 
-// Filters is what a session takes of what it is subscribed to, by kind of
+// Set is what a session takes of what it is subscribed to, by kind of
 // address (runtime rule 2). Nil takes everything and observes nothing. It is
 // immutable.
-type Filters struct {
+type Set struct {
 	kinds map[address.Prefix]kindFilter
 }
 
@@ -49,11 +48,11 @@ type kindFilter struct {
 	fair   bool // turns between senders
 }
 
-// ParseFilters checks what a client asks for. It is wanted as a whole or not at
+// Parse checks what a client asks for. It is wanted as a whole or not at
 // all; what stands twice counts once. Several entries for one kind of address
 // take what any of them takes. The errors are ERR_INVALID_FILTER and, for what
 // this gateway cannot do, ERR_NOT_IMPLEMENTED.
-func ParseFilters(list []*aetherv1.TopicFilter) (*Filters, *wireerr.Error) {
+func Parse(list []*aetherv1.TopicFilter) (*Set, *wireerr.Error) {
 	if len(list) == 0 {
 		return nil, nil
 	}
@@ -66,7 +65,7 @@ func ParseFilters(list []*aetherv1.TopicFilter) (*Filters, *wireerr.Error) {
 			return nil, err.With("entry", strconv.Itoa(i))
 		}
 	}
-	f := &Filters{kinds: make(map[address.Prefix]kindFilter, len(d.kinds))}
+	f := &Set{kinds: make(map[address.Prefix]kindFilter, len(d.kinds))}
 	for kind, k := range d.kinds {
 		filter, err := subject.NewFilter(slices.Collect(maps.Keys(k.texts))...)
 		if err != nil {
@@ -154,7 +153,7 @@ func invalidPattern(err error) *wireerr.Error {
 }
 
 // of returns what is taken of an address.
-func (f *Filters) of(topic string) *subject.Filter {
+func (f *Set) Of(topic string) *subject.Filter {
 	if f == nil {
 		return nil
 	}
@@ -169,10 +168,10 @@ func (f *Filters) of(topic string) *subject.Filter {
 }
 
 // Fair reports whether turns between senders are asked for at a kind of address.
-func (f *Filters) Fair(kind address.Prefix) bool { return f != nil && f.kinds[kind].fair }
+func (f *Set) Fair(kind address.Prefix) bool { return f != nil && f.kinds[kind].fair }
 
-// Observes reports whether the session wants to see what workers compete for.
-func (f *Filters) Observes() bool {
+// Watches reports whether the session wants to see what workers compete for.
+func (f *Set) Watches() bool {
 	if f == nil {
 		return false
 	}
@@ -180,32 +179,5 @@ func (f *Filters) Observes() bool {
 	return ok
 }
 
-// unwanted is what [delivery.Inbox.Narrow] asks, nil if everything is wanted. For
-// a tracked send that is left out there is nobody who could acknowledge it.
-func (p *partition) unwanted(f *subject.Filter) func(*envelope.View) bool {
-	if f == nil {
-		return nil
-	}
-	return func(v *envelope.View) bool {
-		if f.Match(v.Subject) {
-			return false
-		}
-		p.fates.add(v, FateUnwanted)
-		p.r.outcomes.Nack(p.id, v, tracker.NoEligible)
-		return true
-	}
-}
-
-// Filter replaces what the session takes of what it is subscribed to, for all
-// that is handed to it from now on; what waits for it already stays. It must not
-// be called beside [Subscription.Move] or [Subscription.Leave].
-func (s *Subscription) Filter(f *Filters) {
-	s.reads.Filters = f
-	for _, l := range s.listens {
-		l.p.refilter(l.l, f)
-	}
-	for _, in := range s.inboxes {
-		in.Narrow(in.p.unwanted(f.of(in.topic)))
-	}
-	s.watch(f)
-}
+// OfKind returns the filter for a kind of address. The set must not be nil.
+func (f *Set) OfKind(kind address.Prefix) *subject.Filter { return f.kinds[kind].filter }

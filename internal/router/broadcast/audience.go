@@ -1,4 +1,4 @@
-package router
+package broadcast
 
 import (
 	"bytes"
@@ -22,7 +22,7 @@ type audience struct {
 	every   int         // readers of the ring that take everything
 	sets    []filterSet // by class of the ring; at most maxFilterSets
 	loose   int         // readers for whom no class was free
-	fair    []*listener // have routes
+	fair    []*Listener // have routes
 }
 
 // filterSet is the readers who have the same filter. Without readers it is free.
@@ -33,7 +33,7 @@ type filterSet struct {
 }
 
 // join sets the listener's interest and class.
-func (a *audience) join(l *listener) {
+func (a *audience) join(l *Listener) {
 	l.interest = a.classes.Join(l.filter)
 	l.class = ring.Every
 	switch {
@@ -72,7 +72,7 @@ func (a *audience) enter(key string, interest subject.Interest) int {
 }
 
 // leave takes out a listener as it was; of those who have a route, who is.
-func (a *audience) leave(was, who *listener) {
+func (a *audience) leave(was, who *Listener) {
 	a.classes.Leave(was.interest)
 	switch {
 	case was.fair:
@@ -92,9 +92,9 @@ func (a *audience) leave(was, who *listener) {
 	}
 }
 
-// takers returns the classes of the ring that take a message, and how many
+// matching returns the classes of the ring that take a message, and how many
 // readers those have; those of no class count as if they took it.
-func (a *audience) takers(m subject.Matched) (classes uint64, readers int) {
+func (a *audience) matching(m subject.Matched) (classes uint64, readers int) {
 	readers = a.every + a.loose
 	for class := range a.sets {
 		if s := &a.sets[class]; s.readers > 0 && s.interest.Takes(m) {

@@ -1,4 +1,4 @@
-package router
+package inspect
 
 import (
 	"context"
@@ -13,8 +13,14 @@ import (
 	"github.com/aether-gateway/gateway/internal/store"
 )
 
-// countTimeout bounds the time that one call spends beyond the first page of each backlog.
-const countTimeout = 3 * time.Second
+const (
+	// countTimeout bounds the time that one call spends beyond the first page of each backlog.
+	countTimeout = 3 * time.Second
+	// awaitTimeout bounds the time that one call waits for the tails of all its partitions.
+	awaitTimeout = time.Second
+	// dueSoon is how long before its due time a retry needs a consumer.
+	dueSoon = time.Second
+)
 
 // Backlog is the size of an address's backlog.
 type Backlog struct {
@@ -22,50 +28,51 @@ type Backlog struct {
 	// Count is the number of messages; without Exact it is a lower bound.
 	Count uint64
 	Exact bool
-	// Delayed counts the retries among them that are not due soon.
+	// Delayed counts the retries among them that are not due soon. NextRetry is the earliest due
+	// time of those.
 	Delayed   uint64
-	nextRetry time.Time // the earliest due time
+	NextRetry time.Time
 	// Oldest is when the oldest message was sent; zero if that is unknown.
 	Oldest time.Time
 }
 
 // Backlogs returns the backlogs of exclusive addresses, from the backlog index. It reads the log
 // only for what the index does not list: a replayed range, or a part that is being rebuilt.
-func (r *Router) Backlogs(ctx context.Context, list []address.Address) (map[string]Backlog, error) {
-	return r.backlogs(ctx, list, math.MaxUint64)
+func (x *Inspector) Backlogs(ctx context.Context, list []address.Address) (map[string]Backlog, error) {
+	return x.BacklogsUpTo(ctx, list, math.MaxUint64)
 }
 
-// backlogs stops counting a backlog once it has limit messages beside its retries.
-func (r *Router) backlogs(ctx context.Context, list []address.Address, limit uint64) (map[string]Backlog, error) {
-	showing, cancel := context.WithTimeout(ctx, ownWriteTimeout)
+// BacklogsUpTo is Backlogs that stops counting a backlog once it has limit messages beside its retries.
+func (x *Inspector) BacklogsUpTo(ctx context.Context, list []address.Address, limit uint64) (map[string]Backlog, error) {
+	awaiting, cancel := context.WithTimeout(ctx, awaitTimeout)
 	defer cancel()
-	shown := map[*partition]bool{}
+	awaited := map[*Partition]bool{}
 	for _, a := range list {
-		if p := r.partitionOf(a.String()); !shown[p] {
-			p.awaitOwn(showing)
-			shown[p] = true
+		if p := x.partitionOf(a.String()); !awaited[p] {
+			p.AwaitOwn(awaiting)
+			awaited[p] = true
 		}
 	}
 	found, deadline := map[string]Backlog{}, time.Now().Add(countTimeout)
 	for _, a := range list {
-		m, err := r.Mail(ctx, a)
+		c, err := x.consumed(ctx, a)
 		if err != nil {
 			return nil, err
 		}
 		t := counter{Backlog: Backlog{Address: a.String()}, limit: limit, deadline: deadline}
-		if err := r.partitionOf(t.Address).count(ctx, &t, m.from-1); err != nil {
+		if err := x.count(ctx, &t, c.from-1); err != nil {
 			return nil, err
 		}
-		found[t.Address] = r.withRetries(t.Backlog, m.retries)
+		found[t.Address] = x.withRetries(t.Backlog, c.retries)
 	}
 	return found, nil
 }
 
 // LargestBacklogs returns the n largest backlogs of exclusive addresses and pools, the largest
 // first. It chooses them by the stored index, which is a few seconds behind the log.
-func (r *Router) LargestBacklogs(ctx context.Context, n int) ([]Backlog, error) {
+func (x *Inspector) LargestBacklogs(ctx context.Context, n int) ([]Backlog, error) {
 	// The index also lists expired messages, and events under a second key.
-	keys, err := r.positions.LargestBacklogs(ctx, 2*n+len(r.parts))
+	keys, err := x.o.Store.LargestBacklogs(ctx, 2*n+len(x.o.Partitions))
 	if err != nil {
 		return nil, err
 	}
@@ -78,19 +85,19 @@ func (r *Router) LargestBacklogs(ctx context.Context, n int) ([]Backlog, error) 
 			}
 			continue
 		}
-		state, found, err := r.positions.Pool(ctx, key)
+		state, found, err := x.o.Store.Pool(ctx, key)
 		if err != nil {
 			return nil, err
 		}
 		if found {
-			b, err := r.poolBacklog(ctx, &state, math.MaxUint64)
+			b, err := x.poolBacklog(ctx, &state, math.MaxUint64)
 			if err != nil {
 				return nil, err
 			}
 			list = append(list, b)
 		}
 	}
-	found, err := r.Backlogs(ctx, exclusive)
+	found, err := x.Backlogs(ctx, exclusive)
 	if err != nil {
 		return nil, err
 	}
@@ -102,32 +109,33 @@ func (r *Router) LargestBacklogs(ctx context.Context, n int) ([]Backlog, error) 
 	return list[:min(n, len(list))], nil
 }
 
-// poolBacklog counts the jobs of a pool that await their first delivery.
-func (r *Router) poolBacklog(ctx context.Context, state *store.PoolState, limit uint64) (Backlog, error) {
-	t := counter{
-		Backlog: Backlog{Address: state.Address}, limit: limit, deadline: time.Now().Add(countTimeout),
-		omit: store.Range{First: state.SkipFrom + 1, Last: state.SkipTo},
-	}
-	p := r.partitionOf(state.Address)
-	p.awaitOwn(ctx)
-	err := p.count(ctx, &t, state.Floor)
-	return t.Backlog, err
-}
-
 // withRetries adds the retries of an address to its backlog. They precede the rest.
-func (r *Router) withRetries(b Backlog, rows []store.Retry) Backlog {
+func (x *Inspector) withRetries(b Backlog, rows []store.Retry) Backlog {
 	if len(rows) == 0 {
 		return b
 	}
 	delayed, next := countDelayed(rows)
-	b.Count, b.Delayed, b.nextRetry = b.Count+uint64(len(rows)), uint64(delayed), next
-	p := r.partitionOf(b.Address)
-	if first := rows[0].Position; p.history.Cached(int64(first) - 1) {
-		if v, err := p.history.Fetch(first); err == nil {
+	b.Count, b.Delayed, b.NextRetry = b.Count+uint64(len(rows)), uint64(delayed), next
+	if log, first := x.partitionOf(b.Address).Log, rows[0].Position; log.Cached(int64(first) - 1) {
+		if v, err := log.Fetch(first); err == nil {
 			b.Oldest = time.UnixMilli(v.TimestampMS)
 		}
 	}
 	return b
+}
+
+// countDelayed returns the number of retries that need no consumer yet, and the earliest due time
+// among them.
+func countDelayed(rows []store.Retry) (n int, next time.Time) {
+	soon := time.Now().Add(dueSoon)
+	for _, row := range rows {
+		if due := time.UnixMilli(row.DueMS); due.After(soon) {
+			if n++; n == 1 || due.Before(next) {
+				next = due
+			}
+		}
+	}
+	return n, next
 }
 
 // counter is a backlog that is being counted.
@@ -143,11 +151,12 @@ func holds(r store.Range, position int64) bool {
 }
 
 // count counts the messages of an address above a position that a consumer would receive.
-func (p *partition) count(ctx context.Context, t *counter, after int64) error {
-	if _, err := p.index.Verify(ctx); err != nil {
+func (x *Inspector) count(ctx context.Context, t *counter, after int64) error {
+	p := x.partitionOf(t.Address)
+	if _, err := p.Index.Verify(ctx); err != nil {
 		return fmt.Errorf("backlog index of %s: %w", t.Address, err)
 	}
-	deleted, now := p.r.deletedAt(t.Address), p.r.nowMS()
+	deleted, now := x.o.Deleted(t.Address), x.o.Now().UnixMilli()
 	add := func(m backlog.Message) {
 		if m.Duplicate || m.ExpiresMS != 0 && now > m.ExpiresMS || deleted(m) || holds(t.omit, m.Position) {
 			return
@@ -159,8 +168,8 @@ func (p *partition) count(ctx context.Context, t *counter, after int64) error {
 	scanning, cancel := context.WithDeadline(ctx, t.deadline)
 	defer cancel()
 	t.Exact = true
-	for after = max(after, p.history.First()-1); ; {
-		page, err := p.index.Lookup(ctx, t.Address, after)
+	for after = max(after, p.Log.First()-1); ; {
+		page, err := p.Index.Lookup(ctx, t.Address, after)
 		if err != nil {
 			return fmt.Errorf("backlog of %s: %w", t.Address, err)
 		}
@@ -184,12 +193,12 @@ func (p *partition) count(ctx context.Context, t *counter, after int64) error {
 
 // scanUnindexed passes add the messages of an address in a part of the log that a page does not
 // list. It reports whether it read the whole part.
-func (p *partition) scanUnindexed(ctx context.Context, key string, page *backlog.Page, part store.Range, add func(backlog.Message)) bool {
-	whole, err := p.history.Scan(ctx, part.First, func(v *envelope.View, position int64) bool {
+func (p *Partition) scanUnindexed(ctx context.Context, key string, page *backlog.Page, part store.Range, add func(backlog.Message)) bool {
+	complete, err := p.Log.Scan(ctx, part.First, func(v *envelope.View, position int64) bool {
 		if position <= part.Last && string(v.Topic) == key && !v.NoConsumers && !page.Lists(position) {
-			add(backlog.Message{Position: position, TimeMS: v.TimestampMS, ExpiresMS: v.ExpiresAtMS, Era: v.Era, Duplicate: p.verdicts.At(position).Duplicate})
+			add(backlog.Message{Position: position, TimeMS: v.TimestampMS, ExpiresMS: v.ExpiresAtMS, Era: v.Era, Duplicate: p.duplicate(position)})
 		}
 		return position < part.Last
 	})
-	return whole && err == nil
+	return complete && err == nil
 }

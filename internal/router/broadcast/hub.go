@@ -1,0 +1,96 @@
+// Package broadcast delivers the messages of shared addresses, progress updates, and the jobs that
+// sessions watch. These deliveries have no position and reach only connected sessions.
+//
+// A message is encoded once, into a ring that all listeners share. The package has no lock for its
+// topics and watchers: the caller holds the lock of their partition.
+package broadcast
+
+import (
+	"cmp"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"github.com/aether-gateway/gateway/internal/address"
+	"github.com/aether-gateway/gateway/internal/delivery"
+	"github.com/aether-gateway/gateway/internal/delivery/ring"
+	"github.com/aether-gateway/gateway/internal/delivery/route"
+	"github.com/aether-gateway/gateway/internal/envelope"
+	"github.com/aether-gateway/gateway/internal/policy"
+	"github.com/aether-gateway/gateway/internal/router/outcome"
+	"github.com/aether-gateway/gateway/internal/wiring"
+	"github.com/aether-gateway/gateway/internal/workspace"
+)
+
+// maxFrameOverhead is more than a frame has beside its payload.
+const maxFrameOverhead = 64 << 10
+
+// Limits bound the queues of shared addresses that declare none. Zero values select the defaults.
+type Limits struct {
+	// RingMessages and RingBytes bound the ring of each address.
+	RingMessages, RingBytes int
+	// RouteMessages bounds a sender's messages in a fair queue, RouteBytes the whole queue, and
+	// RoutePrincipals the senders that have a share of their own.
+	RouteMessages, RouteBytes, RoutePrincipals int
+}
+
+// Options configure a [Hub]. Only Limits and Topics are optional.
+type Options struct {
+	Limits     Limits
+	Topics     *wiring.Table
+	MaxPayload int
+	Workspaces *workspace.Registry
+	Rules      *policy.Book
+	Outcomes   *outcome.Table
+	Now        func() time.Time
+	// The counters of deliveries, of expired messages and of malformed progress updates.
+	Delivered, Expired, Damaged *atomic.Uint64
+}
+
+// Hub holds what the topics of a gateway share. It is safe for concurrent use.
+type Hub struct {
+	o          Options
+	rings      ring.Counters
+	fairQueues route.Counters
+
+	mu         sync.RWMutex
+	recipients map[string]*Recipient // by identity
+}
+
+// New returns a hub without listeners.
+func New(o Options) *Hub { return &Hub{o: o, recipients: map[string]*Recipient{}} }
+
+// Rings returns the counters of the rings.
+func (h *Hub) Rings() *ring.Counters { return &h.rings }
+
+// FairQueues returns the counters of the fair queues.
+func (h *Hub) FairQueues() *route.Counters { return &h.fairQueues }
+
+// newRing returns a ring for an address. disconnect reports that a listener that lags is disconnected.
+func (h *Hub) newRing(name string) (_ *delivery.Ring, disconnect bool) {
+	if a, err := address.Parse(name); err == nil {
+		if s := h.o.Topics.Of(a); s != nil {
+			return delivery.NewRing(s.Ring, int(s.Bytes), &h.rings), s.OnLag == wiring.Disconnect
+		}
+	}
+	return delivery.NewRing(h.o.Limits.RingMessages, h.o.Limits.RingBytes, &h.rings), false
+}
+
+// fairQueueOptions returns the bounds of a fair queue for an address. The largest message fits.
+func (h *Hub) fairQueueOptions(name string) route.Options {
+	var messages, bytes int
+	if a, err := address.Parse(name); err == nil {
+		messages, bytes = h.o.Topics.FairBounds(a)
+	}
+	limits := &h.o.Limits
+	return route.Options{
+		Budget:       max(cmp.Or(bytes, limits.RouteBytes, route.DefaultBudget), h.o.MaxPayload+maxFrameOverhead),
+		PerPrincipal: cmp.Or(messages, limits.RouteMessages), Principals: limits.RoutePrincipals, Counters: &h.fairQueues,
+	}
+}
+
+// frameOf encodes a delivery. All listeners share it, because it has no delivery id.
+func frameOf(v *envelope.View, position uint64) []byte {
+	d := envelope.Delivery{Position: position, Known: true}
+	return v.AppendFrame(make([]byte, 0, v.FrameSize(d)), d)
+}

@@ -1,0 +1,149 @@
+package broadcast
+
+import (
+	"bytes"
+	"encoding/binary"
+	"sync"
+
+	"google.golang.org/protobuf/encoding/protowire"
+
+	"github.com/aether-gateway/gateway/internal/address"
+	"github.com/aether-gateway/gateway/internal/delivery"
+	"github.com/aether-gateway/gateway/internal/envelope"
+)
+
+const (
+	fieldProgressUpdate = 16 // DownstreamMessage.progress_update
+	fieldRecipient      = 11 // ProgressUpdate.recipient
+)
+
+var userPrefix = []byte(address.PrefixUser.String() + "::")
+
+// Recipient is a session that progress updates can name. It is safe for concurrent use.
+type Recipient struct {
+	hub       *Hub
+	box       *delivery.Mailbox
+	identity  string
+	workspace string
+	anywhere  bool // it receives the updates of every workspace
+
+	mu     sync.Mutex
+	cursor *delivery.Cursor // for a workspace whose progress it does not listen to; may be nil
+	left   bool
+}
+
+// AddRecipient makes a session the recipient of the updates that name its identity. It replaces
+// an earlier recipient with that identity.
+func (h *Hub) AddRecipient(box *delivery.Mailbox, identity, workspace string, anywhere bool) *Recipient {
+	r := &Recipient{hub: h, box: box, identity: identity, workspace: workspace, anywhere: anywhere}
+	if identity != "" {
+		h.mu.Lock()
+		defer h.mu.Unlock()
+		h.recipients[identity] = r
+	}
+	return r
+}
+
+// Stop drops the queued updates and all later ones.
+func (r *Recipient) Stop() {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	r.left = true
+	if r.cursor != nil {
+		r.cursor.Leave()
+	}
+}
+
+// Remove stops the recipient and removes it from the hub.
+func (r *Recipient) Remove() {
+	r.hub.mu.Lock()
+	if r.hub.recipients[r.identity] == r {
+		delete(r.hub.recipients, r.identity)
+	}
+	r.hub.mu.Unlock()
+	r.Stop()
+}
+
+func (r *Recipient) push(v *envelope.View) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	if r.left {
+		return
+	}
+	if r.cursor == nil {
+		name := address.PrefixProgress.String() // the topic that its gaps name
+		if a, err := address.Progress(r.workspace); err == nil {
+			name = a.String()
+		}
+		r.cursor = r.box.NewCursor(name)
+		r.cursor.Queue(r.hub.fairQueueOptions(""), false)
+	}
+	r.cursor.Push(v.Source, 0, delivery.Shared{Frame: progressFrame(v)})
+}
+
+// Recipient returns the recipient with an identity, if the updates of a workspace may reach it.
+func (h *Hub) Recipient(identity, workspace []byte) *Recipient {
+	h.mu.RLock()
+	defer h.mu.RUnlock()
+	r := h.recipients[string(identity)]
+	if r == nil || !r.anywhere && (r.workspace == "" || r.workspace != string(workspace)) {
+		return nil
+	}
+	return r
+}
+
+// DeliverProgress delivers an update to its recipient, whatever that one's filters are. An update
+// without a recipient goes to all listeners but its reporter. t is the topic of the update's
+// workspace, or nil.
+func (h *Hub) DeliverProgress(v *envelope.View, t *Topic) {
+	if h.o.Workspaces.Deleted(v.Workspace, v.Era) {
+		return
+	}
+	name, err := recipientOf(v.Payload)
+	if err != nil {
+		h.o.Damaged.Add(1)
+		return
+	}
+	if len(name) == 0 {
+		if t != nil {
+			t.publish(v, t.bySource[string(v.Source)], nil, func() []byte { return progressFrame(v) })
+		}
+		return
+	}
+	if r := h.Recipient(name, v.Workspace); r != nil {
+		switch {
+		case bytes.Equal(v.Source, name):
+		case t != nil && t.bySource[string(name)] != nil && t.bySource[string(name)].box == r.box:
+			t.publishTo(v, progressFrame(v), t.bySource[string(name)]) // in order with the other updates
+		default:
+			r.push(v)
+			h.o.Delivered.Add(1)
+		}
+		return
+	}
+	if t == nil || !bytes.HasPrefix(name, userPrefix) {
+		return
+	}
+	var windows []*Listener
+	for _, l := range t.members {
+		if l.isWindowOf(name) {
+			windows = append(windows, l)
+		}
+	}
+	if len(windows) > 0 {
+		t.publishTo(v, progressFrame(v), windows...)
+	}
+}
+
+// isWindowOf reports whether the listener is a window of us::{user}.
+func (l *Listener) isWindowOf(user []byte) bool {
+	n := len(user)
+	return len(l.source) > n+2 && l.source[:n] == string(user) && l.source[n:n+2] == "::"
+}
+
+// progressFrame wraps the encoded update in a DownstreamMessage.
+func progressFrame(v *envelope.View) []byte {
+	const header = 2 + binary.MaxVarintLen64
+	dst := protowire.AppendTag(make([]byte, 0, header+len(v.Payload)), fieldProgressUpdate, protowire.BytesType)
+	return protowire.AppendBytes(dst, v.Payload)
+}

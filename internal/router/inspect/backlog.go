@@ -1,0 +1,153 @@
+package inspect
+
+import (
+	"bytes"
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/aether-gateway/gateway/internal/address"
+	"github.com/aether-gateway/gateway/internal/backlog"
+	"github.com/aether-gateway/gateway/internal/envelope"
+	"github.com/aether-gateway/gateway/internal/router/history"
+	"github.com/aether-gateway/gateway/internal/store"
+)
+
+const (
+	// maxPageBytes bounds a result of [Inspector.Peek]. It holds at least one message.
+	maxPageBytes = 4 << 20
+	// clockSkew is how far the clocks of gateways may differ.
+	clockSkew = 2 * time.Second
+)
+
+// ErrNoBacklog reports that an address is not exclusive, so it has no backlog of its own.
+var ErrNoBacklog = errors.New("inspect: the address has no backlog")
+
+// consumed is where an address's backlog begins, according to the store. A connected session may be
+// a second further.
+type consumed struct {
+	from       int64         // the first position that may be pending
+	generation int64         // of the log
+	retries    []store.Retry // the pending messages before from
+}
+
+func (x *Inspector) consumed(ctx context.Context, a address.Address) (c consumed, err error) {
+	if a.Mode() != address.Exclusive {
+		return c, ErrNoBacklog
+	}
+	key := a.String()
+	mark, err := x.partitionOf(key).Index.Verify(ctx)
+	if err != nil {
+		return c, fmt.Errorf("backlog index of %s: %w", key, err)
+	}
+	position, known, err := x.CommittedUpTo(ctx, a)
+	if err != nil {
+		return c, fmt.Errorf("position of %s: %w", key, err)
+	}
+	c.from, c.generation = backlog.ConsumedUpTo(position, known, mark.Generation)+1, mark.Generation
+	if c.retries, err = x.o.Store.Retries(ctx, key); err != nil {
+		return c, fmt.Errorf("retries of %s: %w", key, err)
+	}
+	c.retries = slices.DeleteFunc(c.retries, func(row store.Retry) bool { return int64(row.Position) >= c.from })
+	return c, nil
+}
+
+// Pending is a message in a backlog.
+type Pending struct {
+	Observed
+	// TimestampMS is when it was sent, and ExpiresAtMS when it expires; 0 means never.
+	TimestampMS, ExpiresAtMS int64
+}
+
+// Peek returns up to limit pending messages after a position, oldest first, without consuming them.
+// more reports a further page. complete is false if a scan of the log ended early.
+func (x *Inspector) Peek(ctx context.Context, a address.Address, after int64, limit int) (list []Pending, more, complete bool, err error) {
+	c, err := x.consumed(ctx, a)
+	if err != nil {
+		return nil, false, false, err
+	}
+	c.from = max(c.from, after+1)
+	c.retries = slices.DeleteFunc(c.retries, func(row store.Retry) bool { return int64(row.Position) <= after })
+	size := 0
+	complete, err = x.scanPending(ctx, a.String(), c, func(v *envelope.View, position int64) bool {
+		if size += len(v.Raw()); len(list) >= limit || len(list) > 0 && size > maxPageBytes {
+			more = true
+			return false
+		}
+		list = append(list, Pending{
+			Observed:    Observed{Envelope: bytes.Clone(v.Raw()), Position: uint64(position)},
+			TimestampMS: v.TimestampMS, ExpiresAtMS: v.ExpiresAtMS,
+		})
+		return true
+	})
+	return list, more, complete, err
+}
+
+// scanPending visits the pending messages of an address, oldest first.
+func (x *Inspector) scanPending(ctx context.Context, key string, c consumed, visit history.Visitor) (complete bool, err error) {
+	p := x.partitionOf(key)
+	p.AwaitOwn(ctx)
+	obsolete, stopped := x.o.Workspaces.Obsolete(key), false
+	visitPending := func(v *envelope.View, position int64) bool {
+		if string(v.Topic) != key || p.duplicate(position) || v.Expired(x.o.Now().UnixMilli()) || obsolete != nil && obsolete(v) {
+			return true
+		}
+		stopped = !visit(v, position)
+		return !stopped
+	}
+	fetcher := p.Log.NewFetcher()
+	for _, row := range c.retries {
+		switch v, err := fetcher.Fetch(key, row.Position); {
+		case errors.Is(err, history.ErrGone):
+		case err != nil:
+			return false, err
+		case !visitPending(&v, int64(row.Position)):
+			return true, nil
+		}
+	}
+	for at, more := c.from-1, true; more; {
+		page, err := p.Index.Lookup(ctx, key, at)
+		if err != nil {
+			return false, err
+		}
+		plan := page.Plan(x.o.Deleted(key))
+		for {
+			var read bool
+			if at, read = plan.Skip(at); !read {
+				break
+			}
+			seek := false
+			complete, err = p.Log.Scan(ctx, at+1, func(v *envelope.View, position int64) bool {
+				next, read := plan.Skip(position)
+				at, seek = position, !read || !p.Log.Seek.Near(position, next)
+				return (plan.Duplicate(position) || visitPending(v, position)) && !seek
+			})
+			if err != nil || !complete || stopped || !seek {
+				return complete, err
+			}
+		}
+		more = page.More
+	}
+	return true, nil
+}
+
+// PositionSince returns the position of an address's first message at or after a time.
+func (x *Inspector) PositionSince(ctx context.Context, a address.Address, since time.Time) (position uint64, ok bool, err error) {
+	if a.Mode() != address.Exclusive {
+		return 0, false, ErrNoBacklog
+	}
+	key := a.String()
+	_, err = x.partitionOf(key).Log.ScanSince(ctx, since.Add(-clockSkew), func(v *envelope.View, at int64) bool {
+		if string(v.Topic) != key || v.TimestampMS < since.UnixMilli() {
+			return true
+		}
+		position, ok = uint64(at), true
+		return false
+	})
+	if errors.Is(err, history.ErrIdle) {
+		err = nil // no entry is that new
+	}
+	return position, ok, err
+}

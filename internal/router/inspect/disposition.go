@@ -1,0 +1,88 @@
+package inspect
+
+import (
+	"strings"
+	"time"
+
+	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/address"
+	"github.com/aether-gateway/gateway/internal/envelope"
+	"github.com/aether-gateway/gateway/internal/router/validate"
+	"github.com/aether-gateway/gateway/internal/wireerr"
+)
+
+// maxDispositions bounds the dispositions of a partition, and maxRejections the rejections of a
+// gateway. The oldest is evicted.
+const (
+	maxDispositions = 4096
+	maxRejections   = 4096
+)
+
+// Disposition says why a message is done without an ack. Gateways exchange its values.
+type Disposition uint8
+
+// The dispositions.
+const (
+	NoDisposition Disposition = iota
+	// Expired: its time to live ended before its delivery.
+	Expired
+	// Filtered: its receiver's filter excluded it.
+	Filtered
+	// DeadLettered: its last attempt failed.
+	DeadLettered
+)
+
+// messageKey identifies a message that may have no position yet.
+type messageKey struct{ origin, seq uint64 }
+
+// Dispose records the disposition of a message. The caller may hold any lock.
+func (p *Partition) Dispose(v *envelope.View, d Disposition) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	p.dispositions.Put(messageKey{v.Origin, v.Seq}, d)
+}
+
+// Disposition returns what this gateway has recorded for a message.
+func (x *Inspector) Disposition(topic string, origin, seq uint64) Disposition {
+	p := x.partitionOf(topic)
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	d, _ := p.dispositions.Get(messageKey{origin, seq})
+	return d
+}
+
+// Rejection is a recent send that the gateway did not accept.
+type Rejection struct {
+	MessageID, Source, Topic string
+	Code                     wireerr.Code
+	Message                  string
+	At                       time.Time
+}
+
+// Reject records a rejected send, if it has a valid message id.
+func (x *Inspector) Reject(source string, msg *aetherv1.SendMessage, err *wireerr.Error) {
+	id, topic := msg.GetMessageId(), msg.GetTargetTopic()
+	if id == "" || len(id) > validate.MaxMessageID {
+		return
+	}
+	if len(topic) > 4*address.MaxRunes {
+		topic = ""
+	}
+	r := Rejection{MessageID: id, Source: source, Topic: strings.Clone(topic), Code: err.Code, Message: err.Message, At: time.Now()}
+	x.mu.Lock()
+	defer x.mu.Unlock()
+	x.rejected++
+	x.rejections.Put(x.rejected, r)
+}
+
+// Rejections returns this gateway's recent rejections of a message id, oldest first.
+func (x *Inspector) Rejections(id string) (list []Rejection) {
+	x.mu.Lock()
+	defer x.mu.Unlock()
+	for r := range x.rejections.Values() {
+		if r.MessageID == id {
+			list = append(list, r)
+		}
+	}
+	return list
+}

@@ -1,0 +1,87 @@
+// Package inspect serves operators and status lookups: it finds messages, counts and lists
+// backlogs, moves the position of an offline address, and observes traffic.
+//
+// It reads the log, the backlog index and the store. The message path only records dispositions
+// and rejections here, and passes messages to observers.
+package inspect
+
+import (
+	"context"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"github.com/aether-gateway/gateway/internal/backlog"
+	"github.com/aether-gateway/gateway/internal/fifo"
+	"github.com/aether-gateway/gateway/internal/pool"
+	"github.com/aether-gateway/gateway/internal/router/dedup"
+	"github.com/aether-gateway/gateway/internal/router/history"
+	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/streams"
+	"github.com/aether-gateway/gateway/internal/workspace"
+)
+
+// Store is the part of the store that an [Inspector] uses.
+type Store interface {
+	store.Positions
+	store.Backlogs
+	store.Sessions
+	store.Pools
+	store.Retries
+}
+
+// Partition is an inspector's view of one partition. The router sets its exported fields.
+type Partition struct {
+	Log      *history.Log
+	Index    *backlog.Index
+	Verdicts *dedup.Verdicts
+	// AwaitOwn waits briefly until the tail has read this gateway's sends so far.
+	AwaitOwn func(context.Context)
+	// Lock is the partition's lock. It guards observers.
+	Lock sync.Locker
+
+	observers map[string][]*Observer // by address
+
+	mu           sync.Mutex // a leaf
+	dispositions fifo.Map[messageKey, Disposition]
+}
+
+// Options configure an [Inspector]. All are required.
+type Options struct {
+	Partitions []*Partition
+	Placement  streams.Placement
+	Store      Store
+	Pools      *pool.Manager
+	Workspaces *workspace.Registry
+	// Deleted returns a test for the indexed messages of an address whose workspace was deleted.
+	Deleted func(key string) func(backlog.Message) bool
+	// Progress implements [Inspector.Progress] from the router's sessions.
+	Progress   func(topic string, position uint64) (s State, deliveries uint32, held bool)
+	MaxPayload int
+	Now        func() time.Time
+}
+
+// Inspector answers queries about one gateway's log. It is safe for concurrent use.
+type Inspector struct {
+	o         Options
+	observers atomic.Int32
+	finding   sync.Mutex // admits one FindRecent
+
+	mu         sync.Mutex // a leaf
+	rejections fifo.Map[uint64, Rejection]
+	rejected   uint64 // the key of the last rejection
+}
+
+// New returns an inspector. The partitions' tails must not have started.
+func New(o Options) *Inspector {
+	for _, p := range o.Partitions {
+		p.dispositions = fifo.New[messageKey, Disposition](maxDispositions)
+	}
+	return &Inspector{o: o, rejections: fifo.New[uint64, Rejection](maxRejections)}
+}
+
+func (x *Inspector) partitionOf(topic string) *Partition {
+	return x.o.Partitions[x.o.Placement.Of(topic)]
+}
+
+func (p *Partition) duplicate(position int64) bool { return p.Verdicts.At(position).Duplicate }

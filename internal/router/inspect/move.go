@@ -1,0 +1,98 @@
+package inspect
+
+import (
+	"context"
+	"errors"
+	"fmt"
+
+	"github.com/aether-gateway/gateway/internal/address"
+	"github.com/aether-gateway/gateway/internal/presence"
+	"github.com/aether-gateway/gateway/internal/router/history"
+	"github.com/aether-gateway/gateway/internal/store"
+)
+
+// ErrBeyond rejects a position beyond the end of the log. Future messages must not count as done.
+var ErrBeyond = errors.New("inspect: the position is beyond the end of the log")
+
+// Skip commits an address's position forward to to, inclusive, or to the end of the log if to is
+// nil. The caller holds a lease on the address. Skip returns the range of skipped positions, which
+// is empty if last is below first.
+func (x *Inspector) Skip(ctx context.Context, a address.Address, lease presence.Lease, to *uint64) (first, last uint64, err error) {
+	key := a.String()
+	p := x.partitionOf(key)
+	if to != nil && *to >= uint64(p.Log.Tail()+1) {
+		return 1, 0, ErrBeyond
+	}
+	c, err := x.consumed(ctx, a)
+	if err != nil {
+		return 1, 0, err
+	}
+	if err := x.fence(ctx, a, lease); err != nil {
+		return 1, 0, err
+	}
+	if first, err = x.skipRetries(ctx, key, to, uint64(c.from)); err != nil {
+		return 1, 0, err
+	}
+	if to != nil {
+		last = *to
+	} else {
+		p.AwaitOwn(ctx)
+		tail := p.Log.Tail()
+		if tail == history.None {
+			return 1, 0, nil
+		}
+		last = uint64(tail)
+	}
+	return first, last, x.o.Store.Commit(ctx, []store.Commit{{
+		Identity: key, Address: key, Position: last, Epoch: lease.Epoch, Partition: x.o.Placement.Of(key), Generation: c.generation,
+	}})
+}
+
+// skipRetries deletes the retries of an address up to a position, or all of them. It returns the
+// lowest of first and their positions.
+func (x *Inspector) skipRetries(ctx context.Context, key string, to *uint64, first uint64) (uint64, error) {
+	rows, err := x.o.Store.Retries(ctx, key)
+	var remove []uint64
+	for _, row := range rows {
+		if to == nil || row.Position <= *to {
+			remove, first = append(remove, row.Position), min(first, row.Position)
+		}
+	}
+	if err != nil || len(remove) == 0 {
+		return first, err
+	}
+	return first, x.o.Store.ChangeRetries(ctx, key, nil, remove)
+}
+
+// Replay lowers an address's committed position, so that its next session receives the messages
+// from a position on again. The caller holds a lease on the address.
+func (x *Inspector) Replay(ctx context.Context, a address.Address, lease presence.Lease, from uint64) error {
+	key := a.String()
+	if from > uint64(x.partitionOf(key).Log.Tail()+1) {
+		return ErrBeyond
+	}
+	if err := x.fence(ctx, a, lease); err != nil {
+		return err
+	}
+	from = max(from, 1) // position 0 holds a barrier record
+	c := store.Commit{Identity: key, Address: key, Position: from - 1, Epoch: lease.Epoch}
+	if err := x.o.Store.ReplayPosition(ctx, c, a.Workspace()); err != nil {
+		return err
+	}
+	return x.o.Store.Commit(ctx, []store.Commit{c}) // creates a missing row
+}
+
+// fence begins a session on an address, so that the store ignores the commits of older leases.
+func (x *Inspector) fence(ctx context.Context, a address.Address, lease presence.Lease) error {
+	if a.Mode() != address.Exclusive {
+		return ErrNoBacklog
+	}
+	key := a.String()
+	if err := x.o.Store.BeginSession(ctx, store.Session{Identity: key, Address: key, Workspace: a.Workspace(), Epoch: lease.Epoch}); err != nil {
+		return fmt.Errorf("begin a session on %s: %w", key, err)
+	}
+	if lease.Lost() {
+		return fmt.Errorf("inspect: the lease on %s was lost", key)
+	}
+	return nil
+}

@@ -1,0 +1,74 @@
+package inspect
+
+import (
+	"context"
+	"fmt"
+	"hash/crc32"
+	"slices"
+
+	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/address"
+	"github.com/aether-gateway/gateway/internal/backlog"
+	"github.com/aether-gateway/gateway/internal/store"
+)
+
+// State is how far a message has come.
+type State uint8
+
+// The states, as in aether.v1.MessageStatus.
+const (
+	StateUnknown   = State(aetherv1.MessageStatus_STATE_UNKNOWN)
+	StateStored    = State(aetherv1.MessageStatus_STATE_STORED)
+	StateDelivered = State(aetherv1.MessageStatus_STATE_DELIVERED)
+	StateAcked     = State(aetherv1.MessageStatus_STATE_ACKED)
+	StateExpired   = State(aetherv1.MessageStatus_STATE_EXPIRED)
+	StateRefused   = State(aetherv1.MessageStatus_STATE_REFUSED)
+)
+
+// Progress returns the state of a stored message in this gateway's sessions, and its number of
+// deliveries while it is open. held is false if no session here reads its address.
+func (x *Inspector) Progress(topic string, position uint64) (s State, deliveries uint32, held bool) {
+	return x.o.Progress(topic, position)
+}
+
+// CommittedUpTo returns the committed position of an exclusive address. For an event address, that
+// of an engine for all workspaces counts too.
+func (x *Inspector) CommittedUpTo(ctx context.Context, a address.Address) (position uint64, ok bool, err error) {
+	key := a.String()
+	if position, ok, err = x.o.Store.Position(ctx, key, key); err != nil || !address.IsEvent(key) {
+		return position, ok, err
+	}
+	key = backlog.AllEventsKey(x.o.Placement.Of(key))
+	all, known, err := x.o.Store.Position(ctx, key, key)
+	return max(position, all), ok || known, err
+}
+
+// Retrying reports whether the message at a position has a stored retry.
+func (x *Inspector) Retrying(ctx context.Context, a address.Address, position uint64) (bool, error) {
+	rows, err := x.o.Store.Retries(ctx, a.String())
+	return slices.ContainsFunc(rows, func(row store.Retry) bool { return row.Position == position }), err
+}
+
+// ProgressOf returns a number that changes when the consumers of an address make progress. ok is
+// false if they have made none. A failed attempt is progress too, because a message has a limited
+// number of them. Without such attempts, the number is the committed position or the pool's floor.
+func (x *Inspector) ProgressOf(ctx context.Context, topic string) (progress uint64, ok bool, err error) {
+	if address.IsPool(topic) {
+		var state store.PoolState
+		state, ok, err = x.o.Store.Pool(ctx, topic)
+		progress = uint64(max(state.Floor, 0))
+	} else {
+		progress, ok, err = x.o.Store.Position(ctx, topic, topic)
+	}
+	if err != nil {
+		return 0, false, err
+	}
+	rows, err := x.o.Store.Retries(ctx, topic)
+	for _, row := range rows {
+		if row.Nacks+row.Crashes > 0 || row.Suspicion+row.Loss > 0 {
+			attempts := fmt.Append(nil, row.Position, row.Nacks, row.Crashes, row.Suspicion, row.Loss)
+			progress, ok = progress+uint64(crc32.ChecksumIEEE(attempts)), true
+		}
+	}
+	return progress, ok, err
+}
