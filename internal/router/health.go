@@ -14,7 +14,7 @@ var ErrUnready = errors.New("router: the log is not available")
 // is wrong with those that cannot.
 func (r *Router) Check(context.Context) error {
 	select {
-	case <-r.ready:
+	case <-r.Ready():
 	default:
 		return ErrUnready
 	}

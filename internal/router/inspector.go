@@ -19,8 +19,8 @@ func (r *Router) openInspector() {
 		parts[i] = &p.inspect
 	}
 	r.inspector = inspect.New(inspect.Options{
-		Partitions: parts, Placement: r.placement, Store: r.positions, Pools: r.pools, Workspaces: r.workspaces,
-		Deleted: r.deletedAt, Progress: r.stateOf, MaxPayload: r.maxPayload, Now: r.now,
+		Partitions: parts, Placement: r.opts.Placement, Store: r.store, Pools: r.pools, Workspaces: r.workspaces,
+		Deleted: r.deletedAt, Progress: r.stateOf, MaxPayload: r.opts.MaxPayload, Now: r.now,
 	})
 }
 
@@ -37,7 +37,7 @@ func (r *Router) stateOf(topic string, position uint64) (s inspect.State, delive
 		s, deliveries = t.inbox.stateOf(position, tailAt)
 		return s, deliveries, true
 	case t.workers != nil:
-		for _, sub := range r.subscriptions() {
+		for _, sub := range r.subs.list() {
 			if sub.reads.Workers != topic {
 				continue
 			}

@@ -1,6 +1,7 @@
 package router
 
 import (
+	"cmp"
 	"log/slog"
 	"time"
 
@@ -84,7 +85,8 @@ type Options struct {
 	// asked for it, or empty for a declaration.
 	OnDurable func(pool, by string)
 
-	lookbackTime time.Duration // for tests
+	// Tests change these.
+	lookbackTime, readerLinger time.Duration
 }
 
 // Grouped configures worker pools. Zero values are the defaults of package pool.
@@ -96,3 +98,29 @@ type Grouped struct {
 	// Hold and Grace are those of [pool.Options].
 	Hold, Grace time.Duration
 }
+
+const (
+	defaultMaxPayload     = 1_000_000
+	defaultRingBytes      = 16 << 20
+	defaultPublishTimeout = 5 * time.Second
+)
+
+func (o Options) withDefaults() Options {
+	o.Logger = cmp.Or(o.Logger, slog.New(slog.DiscardHandler))
+	if o.Now == nil {
+		o.Now = time.Now
+	}
+	if o.Boot == 0 {
+		o.Boot = NewBoot()
+	}
+	o.MaxPayload = cmp.Or(max(o.MaxPayload, 0), defaultMaxPayload)
+	o.RingBytes = cmp.Or(max(o.RingBytes, 0), defaultRingBytes)
+	o.PublishTimeout = cmp.Or(max(o.PublishTimeout, 0), defaultPublishTimeout)
+	o.lookbackTime = cmp.Or(o.lookbackTime, lookbackTime)
+	o.readerLinger = cmp.Or(o.readerLinger, readerLinger)
+	return o
+}
+
+// lookupTimeout bounds a read of the store that a send or a catch-up waits for. A send that waits
+// for two is still answered in time.
+func (r *Router) lookupTimeout() time.Duration { return r.opts.PublishTimeout * 2 / 5 }

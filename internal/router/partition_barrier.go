@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/aether-gateway/gateway/internal/delay"
+	"github.com/aether-gateway/gateway/internal/envelope"
 )
 
 // ownWriteTimeout bounds [partition.awaitOwn].
@@ -30,7 +31,7 @@ func (p *partition) end(ctx context.Context) (int64, error) {
 	if !ok {
 		return 0, ErrUnready
 	}
-	ctx, cancel := context.WithTimeoutCause(ctx, p.r.publishTimeout, ErrUnready)
+	ctx, cancel := context.WithTimeoutCause(ctx, p.r.opts.PublishTimeout, ErrUnready)
 	defer cancel()
 	return p.awaitSeq(ctx, seq)
 }
@@ -69,4 +70,23 @@ func (p *partition) awaitOwn(ctx context.Context) {
 	ctx, cancel := context.WithTimeout(ctx, ownWriteTimeout)
 	defer cancel()
 	_, _ = p.awaitSeq(ctx, seq)
+}
+
+// mark writes a marker, and reports whether the log takes it now; if not, the
+// router's clock tries again. The lock is held.
+func (p *partition) mark() bool {
+	e := envelope.Envelope{
+		Kind: envelope.Marker, TimestampMS: p.r.now().UnixMilli(), Origin: p.r.origin, Seq: p.seq + 1,
+		Metadata: map[string]string{placementKey: p.r.readiness.fingerprint},
+	}
+	p.scratch = e.Append(p.scratch[:0])
+	if p.writer.Append(p.scratch, pending{seq: e.Seq}) != nil {
+		return false
+	}
+	p.seq = e.Seq
+	p.markedAt = p.r.now()
+	if p.marker == 0 {
+		p.marker = e.Seq
+	}
+	return true
 }

@@ -1,217 +1,111 @@
 package router
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"log/slog"
 	"sync"
-	"sync/atomic"
 	"time"
 
 	"github.com/aether-gateway/gateway/internal/deadletter"
 	"github.com/aether-gateway/gateway/internal/delay"
-	"github.com/aether-gateway/gateway/internal/fifo"
 	"github.com/aether-gateway/gateway/internal/mirror"
 	"github.com/aether-gateway/gateway/internal/policy"
 	"github.com/aether-gateway/gateway/internal/pool"
 	"github.com/aether-gateway/gateway/internal/presence"
-	"github.com/aether-gateway/gateway/internal/retry"
 	"github.com/aether-gateway/gateway/internal/router/broadcast"
-	"github.com/aether-gateway/gateway/internal/router/dedup"
 	"github.com/aether-gateway/gateway/internal/router/history"
 	"github.com/aether-gateway/gateway/internal/router/inspect"
 	"github.com/aether-gateway/gateway/internal/router/outcome"
-	"github.com/aether-gateway/gateway/internal/store"
-	"github.com/aether-gateway/gateway/internal/streams"
-	"github.com/aether-gateway/gateway/internal/tracing"
-	"github.com/aether-gateway/gateway/internal/wiring"
 	"github.com/aether-gateway/gateway/internal/workspace"
 )
 
-const (
-	defaultMaxPayload = 1_000_000
-	defaultRingBytes  = 16 << 20
-	// defaultPublishTimeout is the writer's too.
-	defaultPublishTimeout = 5 * time.Second
-	// publishLinger lets a message be on its way to its receiver before the
-	// log is woken.
-	publishLinger = 50 * time.Microsecond
-
-	commitInterval = time.Second
-	markInterval   = time.Second
-	// tailTimeout is how long the tail may lag behind what is confirmed
-	// before it is opened anew.
-	tailTimeout = 5 * time.Second
-	// lagTolerance is how long it may before the log counts as unavailable.
-	lagTolerance = 2 * time.Second
-)
-
-// Router moves messages. All methods are safe for concurrent use.
+// Router moves messages between sessions and the log. It is safe for concurrent use.
 type Router struct {
-	driver     streams.Driver
-	placement  streams.Placement
-	positions  Store
-	log        *slog.Logger
-	now        func() time.Time
-	maxPayload int
-	hub        *broadcast.Hub
-	inspector  *inspect.Inspector
-	grouped    Grouped
-	origin     uint64
-	// publishTimeout is how long a send may wait to be published, and then for
-	// its outcome.
-	publishTimeout time.Duration
-	lookbackTime   time.Duration
-	parts          []*partition
-	presence       presence.Gateway
-	fencing        fencing
-	pools          *pool.Manager
-	retry          retry.Policy
-	laterLaunches  laterLaunches
-	noticeReaders  noticeReaders
-	members        *workspace.Members
-	workspaces     *workspace.Registry
-	copies         []*mirror.Copy // of what the store keeps
-	rules          *policy.Book
-	authorities    Authorities // nil: nobody acts for another
-	stats          Stats
-	repeats        repeats
-	starter        atomic.Pointer[Starter] // nil: nobody is started
-	quotas         quotas
-	topics         *wiring.Table // nil: nothing is declared
-	tracer         *tracing.Tracer
-	// lookupTimeout bounds a read of the store that a send or a catch-up waits for. A send
-	// that waits for two still has its answer in time.
-	lookupTimeout time.Duration
-	linger        time.Duration // of a pass of readers
-	retention     time.Duration
+	opts     Options // with defaults; read-only
+	store    Store
+	log      *slog.Logger
+	now      func() time.Time
+	origin   uint64
+	presence presence.Gateway // nil: this gateway has no peers
+	parts    []*partition
+	stats    Stats
 
-	ctx    context.Context
-	cancel context.CancelFunc
-	wg     sync.WaitGroup
+	// The send path.
+	workspaces  *workspace.Registry
+	rules       *policy.Book
+	caches      []*mirror.Copy // refresh the two above
+	authorities Authorities    // nil: grants are not supported
+	quotas      quotas
+	fencing     fencing
+	outcomes    *outcome.Table
+	launcher    launcher
 
-	mu      sync.Mutex
-	closed  bool
-	subs    map[*Subscription]struct{}
-	unready int
-	ready   chan struct{}
+	// The delivery path.
+	subs      subscriptions
+	repeats   repeats
+	hub       *broadcast.Hub
+	pools     *pool.Manager
+	dead      *deadletter.Log
+	deadJobs  *delay.Queue // moves exhausted jobs to dead
+	inspector *inspect.Inspector
 
-	fingerprint    string // of the placement
-	misplaced      chan struct{}
-	placementError atomic.Pointer[PlacementError]
-
-	dead     *deadletter.Log
-	deadJobs *delay.Queue // moves exhausted jobs to dead
-	outcomes *outcome.Table
+	readiness readiness
+	ctx       context.Context // of the goroutines that spawn starts
+	cancel    context.CancelFunc
+	wg        sync.WaitGroup
+	mu        sync.Mutex // a leaf; guards closed
+	closed    bool
 }
 
-// New starts a router: a writer and a tail for every partition, which connect
-// in the background. See [Router.Ready].
+// New starts a router. Its partitions connect in the background; see [Router.Ready].
 func New(o Options) *Router {
-	r := &Router{
-		tracer: o.Tracer, driver: o.Driver, placement: o.Placement, positions: o.Positions, log: o.Logger, now: o.Now,
-		maxPayload: o.MaxPayload, grouped: o.Grouped, subs: map[*Subscription]struct{}{},
-		unready: o.Placement.Count() + 1, ready: make(chan struct{}),
+	o = o.withDefaults()
+	r := &Router{opts: o, store: o.Positions, log: o.Logger, now: o.Now, origin: uint64(o.Boot), presence: o.Presence}
+	r.ctx, r.cancel = context.WithCancel(context.Background())
+	r.readiness = readiness{
+		fingerprint: o.Placement.Fingerprint(), pending: o.Placement.Count() + 1, ready: make(chan struct{}), misplaced: make(chan struct{}),
 	}
-	if r.log == nil {
-		r.log = slog.New(slog.DiscardHandler)
-	}
-	if r.now == nil {
-		r.now = time.Now
-	}
-	if r.maxPayload <= 0 {
-		r.maxPayload = defaultMaxPayload
-	}
-	if o.RingBytes <= 0 {
-		o.RingBytes = defaultRingBytes
-	}
-	if o.PublishTimeout <= 0 {
-		o.PublishTimeout = defaultPublishTimeout
-	}
-	r.fingerprint, r.misplaced = o.Placement.Fingerprint(), make(chan struct{})
-	r.publishTimeout = o.PublishTimeout
-	r.lookbackTime = cmp.Or(o.lookbackTime, lookbackTime)
-	r.lookupTimeout = o.PublishTimeout * 2 / 5
-	r.linger, r.retry = readerLinger, o.Retry
-	r.retention = o.Retention
+	r.rules = policy.NewBook(o.Rules, o.MaxRules)
 	r.workspaces = workspace.New(workspace.Options{
 		Workspaces: o.Workspaces, Members: o.Members, AutoCreate: o.AutoCreate, Spawn: r.spawn, Now: r.now, Logger: r.log,
 	})
-	r.members = r.workspaces.Members()
-	r.rules = policy.NewBook(o.Rules, o.MaxRules)
-	r.ctx, r.cancel = context.WithCancel(context.Background())
-	if o.Boot == 0 {
-		o.Boot = NewBoot()
-	}
-	r.origin, r.presence = uint64(o.Boot), o.Presence
-	r.topics = o.Topics
 	r.outcomes = outcome.New(outcome.Options{
 		Origin: r.origin, Gateways: o.Presence, InstanceOf: func(origin uint64) string { return Boot(origin).String() },
 		Limits: o.Tracked, Topics: o.Topics, Now: r.now, Spawn: r.spawn,
 	})
 	r.hub = broadcast.New(broadcast.Options{
-		Limits: o.Shared, Topics: o.Topics, MaxPayload: r.maxPayload, Workspaces: r.workspaces, Rules: r.rules, Outcomes: r.outcomes, Now: r.now,
+		Limits: o.Shared, Topics: o.Topics, MaxPayload: o.MaxPayload, Workspaces: r.workspaces, Rules: r.rules, Outcomes: r.outcomes, Now: r.now,
 		Delivered: &r.stats.Shared, Expired: &r.stats.Expired, Damaged: &r.stats.DamagedEnvelopes,
 	})
-	r.laterLaunches.timers, r.laterLaunches.due = delay.NewQueue(r.spawn), map[string]time.Time{}
-	name := "gw-" + o.Boot.String()
+	producer := "gw-" + o.Boot.String()
 	r.dead = deadletter.New(deadletter.Options{
-		Driver: o.Driver, Partition: o.Placement.Count(), Producer: name, Origin: r.origin, Timeout: o.PublishTimeout,
+		Driver: o.Driver, Partition: o.Placement.Count(), Producer: producer, Origin: r.origin, Timeout: o.PublishTimeout,
 		Workspaces: r.workspaces, Republish: r.replay, Now: r.now, Logger: r.log,
 	})
 	r.deadJobs = delay.NewQueue(r.spawn)
-	slots := history.NewSlots()
+	r.launcher.timers, r.launcher.due = delay.NewQueue(r.spawn), map[string]time.Time{}
 	r.openQuotas(o)
+	slots := history.NewSlots()
 	for i := range o.Placement.Count() {
-		r.parts = append(r.parts, r.newPartition(i, name, slots, o))
+		r.parts = append(r.parts, r.newPartition(i, producer, slots, o))
 	}
 	r.openPools(o)
 	r.openInspector()
+
 	r.listen(kindDeadLetter, r.takeDeadLetterNotice)
 	for _, p := range r.parts {
 		p.start(o)
 		r.spawn(p.runIndex)
 	}
-	r.spawn(r.run)
-	r.keepCopies(o)
-	r.spawn(r.checkFirst)
-	r.spawn(r.commitAll)
-	r.spawn(r.outcomes.Run)
-	r.spawn(r.lookAfterStore)
-	r.spawn(r.countNames)
+	r.keepCopies(o) // before the check of the placement, which is the last step of the start
+	for _, f := range []func(context.Context){r.checkFirst, r.run, r.commitAll, r.outcomes.Run, r.lookAfterStore, r.countNames} {
+		r.spawn(f)
+	}
 	if r.quotas.usage != nil {
 		r.spawn(r.quotas.usage.Run)
 	}
 	return r
-}
-
-func (r *Router) newPartition(id int, name string, slots history.Slots, o Options) *partition {
-	p := &partition{r: r, id: id, tailAt: none, targets: map[string]*target{}, unknown: map[uint64]struct{}{}}
-	p.recent.Limit = o.RingBytes
-	p.ids = dedup.NewTable[waitingRetry](o.Placement.Count())
-	p.verdicts, p.deliveredUnstored = p.ids.Verdicts(), fifo.New[dedup.Key, struct{}](maxUnstored)
-	p.reader.p = p
-	p.history = history.New(r.ctx, history.Options{Driver: o.Driver, Partition: id, Slots: slots, Lock: &p.mu, Cache: &p.recent, TailAt: &p.tailAt})
-	p.openIndex()
-	if r.quotas.usage != nil {
-		p.usage = r.quotas.usage.Partition(id)
-	}
-	p.writer = streams.NewWriter(streams.WriterOptions[pending]{
-		Driver: o.Driver, Partition: id, Name: name, Logger: r.log, Timeout: o.PublishTimeout,
-		Linger: publishLinger, Lingers: func(i *pending) bool { return i.live },
-		Settled: p.settled, Follows: follows, FollowsKey: followsKey, Voided: r.voided,
-	})
-	return p
-}
-
-func (p *partition) start(o Options) {
-	p.mu.Lock()
-	defer p.mu.Unlock()
-	p.tail = streams.NewTail(streams.TailOptions{
-		Driver: o.Driver, Partition: p.id, Start: p.lookback(), Handle: p.handle, Up: p.up, Down: p.down, Rewritten: p.rewritten,
-		Logger: p.r.log,
-	})
 }
 
 // spawn runs f in a goroutine that Close waits for. It reports false if the
@@ -229,89 +123,10 @@ func (r *Router) spawn(f func(context.Context)) bool {
 func (r *Router) nowMS() int64 { return r.now().UnixMilli() }
 
 // MaxPayload returns the largest payload in bytes.
-func (r *Router) MaxPayload() int { return r.maxPayload }
+func (r *Router) MaxPayload() int { return r.opts.MaxPayload }
 
 // Stats returns the router's counters.
 func (r *Router) Stats() *Stats { return &r.stats }
-
-// partReady is called once by each partition, when the copies of the store
-// are known, and when the placement has been compared.
-func (r *Router) partReady() {
-	r.mu.Lock()
-	defer r.mu.Unlock()
-	r.unready--
-	if r.unready == 0 && r.placementError.Load() == nil {
-		close(r.ready)
-	}
-}
-
-// Ready is closed when every partition has been written to and read once.
-// Before that nobody can be served.
-func (r *Router) Ready() <-chan struct{} { return r.ready }
-
-// keepCopies begins to keep the router's copies of the store up to date. It is
-// ready when all are known. The placement has yet to be compared.
-func (r *Router) keepCopies(o Options) {
-	keep := func(name string, refresh func(context.Context) error, subjects ...store.Subject) {
-		c := mirror.Keep(mirror.Options{Name: name, Feed: o.Feed, Subjects: subjects, Refresh: refresh, Logger: r.log})
-		r.copies = append(r.copies, c)
-		r.mu.Lock()
-		r.unready++
-		r.mu.Unlock()
-		r.spawn(func(ctx context.Context) {
-			select {
-			case <-c.Known():
-				r.partReady()
-			case <-ctx.Done():
-			}
-		})
-	}
-	keep("members", r.members.Refresh, store.SubjectMembers)
-	keep("rules", r.refreshRules(), store.SubjectRules)
-	keep("workspaces", r.workspaces.Refresh, store.SubjectWorkspaces)
-}
-
-// run looks after the partitions.
-func (r *Router) run(ctx context.Context) {
-	tick := time.NewTicker(markInterval)
-	defer tick.Stop()
-	overdue := time.NewTicker(lineCheckInterval)
-	defer overdue.Stop()
-	for n := 1; ; {
-		select {
-		case <-ctx.Done():
-			return
-		case <-overdue.C:
-			for _, p := range r.parts {
-				p.refuseOverdue(r.now())
-			}
-			continue
-		case <-tick.C:
-		}
-		for _, p := range r.parts {
-			p.tick(r.now())
-		}
-		if n%60 == 0 {
-			r.members.DropExpired()
-			for _, p := range r.parts {
-				p.tidyPoolStatuses()
-			}
-		}
-		n++
-	}
-}
-
-func (r *Router) register(s *Subscription) {
-	r.mu.Lock()
-	r.subs[s] = struct{}{}
-	r.mu.Unlock()
-}
-
-func (r *Router) unregister(s *Subscription) {
-	r.mu.Lock()
-	delete(r.subs, s)
-	r.mu.Unlock()
-}
 
 // Close stops the router: what was appended is stored if ctx allows it. All
 // sessions must have ended.
@@ -340,7 +155,7 @@ func (r *Router) Close(ctx context.Context) error {
 		p.awaitOwn(showing)
 	}
 	r.cancel()
-	for _, c := range r.copies {
+	for _, c := range r.caches {
 		c.Close()
 	}
 	for _, p := range r.parts {
@@ -359,8 +174,9 @@ func (r *Router) Close(ctx context.Context) error {
 	return errors.Join(errs...)
 }
 
-// Workspaces returns the registry of workspaces, which the router refreshes.
-func (r *Router) Workspaces() *workspace.Registry { return r.workspaces }
-
-// Members returns the cache of memberships.
-func (r *Router) Members() *workspace.Members { return r.members }
+// listen passes notices of a kind to f until the router closes.
+func (r *Router) listen(kind string, f func(presence.Notice)) {
+	if r.presence != nil {
+		context.AfterFunc(r.ctx, r.presence.Listen(kind, f))
+	}
+}

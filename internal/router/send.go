@@ -57,8 +57,8 @@ func followsKey(p *pending) uint64 { return maphash.Comparable(hashSeed, p.key) 
 // happened then. The message and its payload may be used again afterwards.
 func (s *Sender) Send(msg *aetherv1.SendMessage) *wireerr.Error {
 	s.r.stats.Sends.Add(1)
-	if s.r.tracer != nil {
-		s.span = s.r.tracer.Start("aether.send", msg.GetMetadata())
+	if s.r.opts.Tracer != nil {
+		s.span = s.r.opts.Tracer.Start("aether.send", msg.GetMetadata())
 	}
 	err := s.sendInOrder(msg)
 	if s.span != nil {

@@ -30,11 +30,11 @@ func (s *Sender) admit(to address.Address, e *envelope.Envelope, msg *aetherv1.S
 		if err := s.checkRates(e); err != nil {
 			return nil, err
 		}
-		if err := validate.Contents(msg, to, e, s.r.maxPayload); err != nil {
+		if err := validate.Contents(msg, to, e, s.r.opts.MaxPayload); err != nil {
 			return nil, err
 		}
 	}
-	if age := s.r.topics.MaxAge(to).Milliseconds(); age > 0 && (e.ExpiresAtMS == 0 || e.TimestampMS+age < e.ExpiresAtMS) {
+	if age := s.r.opts.Topics.MaxAge(to).Milliseconds(); age > 0 && (e.ExpiresAtMS == 0 || e.TimestampMS+age < e.ExpiresAtMS) {
 		e.ExpiresAtMS, e.ByRetention = e.TimestampMS+age, true
 	}
 	return grant, s.r.stampGeneration(to, e)
@@ -51,7 +51,7 @@ func (s *Sender) checkFrame(to address.Address, e *envelope.Envelope, msg *aethe
 	if grant, err = s.authorize(msg, to, e); err != nil {
 		return nil, err
 	}
-	return grant, validate.Sizes(msg, s.r.maxPayload)
+	return grant, validate.Sizes(msg, s.r.opts.MaxPayload)
 }
 
 // stampGeneration records the generation of a message's workspace, which must exist.
@@ -107,5 +107,5 @@ func (s *Sender) decideMetrics(to address.Address, workspace string) *wireerr.Er
 // Decide says whether p may send to a: what every path that publishes asks, and
 // what is asked about sending without doing so.
 func (r *Router) Decide(p *acl.Principal, to address.Address) acl.Decision {
-	return acl.DecideWith(p, to, r.members, r.rules)
+	return acl.DecideWith(p, to, r.workspaces.Members(), r.rules)
 }

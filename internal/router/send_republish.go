@@ -69,7 +69,7 @@ func (x *Republisher) Republish(id uint64, p *acl.Principal, to address.Address,
 	_, err := s.admit(to, e, nil)
 	if err == nil {
 		if x.span != "" {
-			s.span = s.r.tracer.Start(x.span, e.Metadata)
+			s.span = s.r.opts.Tracer.Start(x.span, e.Metadata)
 		}
 		err = s.publish(a.requestID, e, nil, nil)
 		s.traced(err)

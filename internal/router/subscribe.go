@@ -3,9 +3,7 @@ package router
 import (
 	"context"
 	"errors"
-	"fmt"
 	"sync/atomic"
-	"time"
 
 	"github.com/aether-gateway/gateway/internal/acl"
 	"github.com/aether-gateway/gateway/internal/address"
@@ -14,11 +12,9 @@ import (
 	"github.com/aether-gateway/gateway/internal/delivery"
 	"github.com/aether-gateway/gateway/internal/pool"
 	"github.com/aether-gateway/gateway/internal/presence"
-	"github.com/aether-gateway/gateway/internal/retry"
 	"github.com/aether-gateway/gateway/internal/router/broadcast"
 	"github.com/aether-gateway/gateway/internal/router/filter"
 	"github.com/aether-gateway/gateway/internal/router/history"
-	"github.com/aether-gateway/gateway/internal/store"
 )
 
 // GapReason says why messages may be missing.
@@ -128,10 +124,7 @@ func (r *Router) Subscribe(ctx context.Context, box *delivery.Mailbox, reads Rea
 		return nil, err
 	}
 	s.joinShared()
-	if reads.DeadLetters {
-		r.noticeReaders.add(s)
-	}
-	r.register(s)
+	r.subs.add(s)
 	for _, in := range s.inboxes {
 		in.p.mu.Lock()
 		in.p.startReading(in)
@@ -181,74 +174,6 @@ func (s *Subscription) add(p *partition, topic, key string, o origin) *inbox {
 	in.target = target{inbox: in}
 	s.inboxes = append(s.inboxes, in)
 	return in
-}
-
-// openEvents adds the workflow engine's inboxes. Positions belong to the
-// event addresses. An engine for all workspaces reads each partition as a
-// whole and keeps one position in it; both kinds heed each other's.
-func (s *Subscription) openEvents(ctx context.Context) error {
-	set := s.reads.Events
-	if set.IsEmpty() {
-		return nil
-	}
-	for _, p := range s.r.parts { // first: verifying may lower the positions
-		if _, err := p.index.Verify(ctx); err != nil {
-			return fmt.Errorf("backlog index of event addresses: %w", err)
-		}
-	}
-	rows, err := s.r.positions.PositionsUnder(ctx, address.EventPrefix)
-	if err != nil {
-		return fmt.Errorf("positions of event addresses: %w", err)
-	}
-	at := map[string]uint64{}
-	for _, row := range rows {
-		at[row.Address] = row.Position
-	}
-	if !set.IsAll() {
-		for _, ws := range set.Names() {
-			if err := s.openEvent(ctx, address.EventPrefix+ws, at); err != nil {
-				return err
-			}
-		}
-		return nil
-	}
-	for _, p := range s.r.parts {
-		if err := s.openAnyEvent(ctx, p, at); err != nil {
-			return err
-		}
-	}
-	return nil
-}
-
-// openEvent adds the inbox of one event address. It continues after the other kind of
-// engine if that has come further.
-func (s *Subscription) openEvent(ctx context.Context, topic string, at map[string]uint64) error {
-	p := s.r.partitionOf(topic)
-	o, err := s.begin(ctx, topic, p)
-	if err != nil {
-		return err
-	}
-	if all, ok := at[backlog.AllEventsKey(p.id)]; ok && (!o.known || all > o.position) {
-		o.position, o.known = all, true
-	}
-	s.add(p, topic, topic, o)
-	return nil
-}
-
-// openAnyEvent adds the inbox of all event addresses of a partition. It skips what
-// the other kind of engine has consumed.
-func (s *Subscription) openAnyEvent(ctx context.Context, p *partition, at map[string]uint64) error {
-	key := backlog.AllEventsKey(p.id)
-	o, err := s.begin(ctx, key, p)
-	if err != nil {
-		return err
-	}
-	in := s.add(p, address.AllEvents, key, o)
-	in.Skip = func(topic []byte, position uint64) bool {
-		done, ok := at[string(topic)]
-		return int64(position) <= backlog.ConsumedUpTo(done, ok, o.generation)
-	}
-	return nil
 }
 
 // ErrTaken is returned by [Router.Subscribe] while another session of this
@@ -305,178 +230,4 @@ func (s *Subscription) gap(g Gap) {
 	if s.reads.Gap != nil {
 		s.reads.Gap(g)
 	}
-}
-
-// leaveTimeout is how long a session that ends waits for the tail to show
-// what it was given live (delivery rule S7); hurriedTimeout if another waits
-// for its place.
-const (
-	leaveTimeout   = time.Second
-	hurriedTimeout = 200 * time.Millisecond
-)
-
-// Leaving is how a session leaves.
-type Leaving struct {
-	// End says whether the client closed its stream, was lost, or may reconnect.
-	End retry.End
-	// Settle is called when the mailbox takes nothing more and before positions
-	// are read; it may be nil.
-	Settle func()
-	// Hurry says that another waits for its place.
-	Hurry bool
-	// Left, if set, is told what the session was done with, before that is
-	// committed. It is not told of one that has lost its lease: that is nobody's
-	// business any more.
-	Left func(watermark []byte)
-}
-
-// Leave ends the subscription: nothing more is delivered, what is done is
-// committed, unless the lease is lost. The lease may be freed afterwards.
-func (s *Subscription) Leave(ctx context.Context, how Leaving) {
-	s.r.unregister(s)
-	s.r.noticeReaders.remove(s)
-	s.leaveShared()
-	for _, in := range s.inboxes {
-		in.Stop()
-	}
-	s.SetPrefetch(pool.Prefetch{})
-	if !s.reads.Lease.Lost() {
-		s.awaitTail(ctx, how.Hurry)
-	}
-	s.box.Close()
-	s.again.Close()
-	s.saves.Close()
-	if how.Settle != nil {
-		how.Settle()
-	}
-	if s.worker != nil {
-		if recorded := s.worker.Leave(how.End); !how.Hurry {
-			defer func() {
-				select {
-				case <-recorded:
-				case <-ctx.Done():
-				}
-			}()
-		}
-	}
-	for _, in := range s.inboxes {
-		if err := in.leaveRetries(ctx, how); err != nil {
-			s.r.log.Warn("storing the retries of an ended session failed; its messages will be redelivered", "address", in.Address, "error", err)
-		}
-	}
-	again := make([]handed, len(s.inboxes))
-	for i, in := range s.inboxes {
-		// Until the commit all may come again. What does so after it is asked for
-		// before it: the watermark may rise in between.
-		s.r.repeats.set(in.Address, in.handed(none))
-		again[i] = in.handed(in.watermark())
-	}
-	s.r.lowerPositions(ctx, s)
-	finals, apart, err := s.finals(ctx)
-	if how.Left != nil && !s.reads.Lease.Lost() {
-		how.Left(s.done().encode())
-	}
-	s.detach()
-	if len(finals)+apart == 0 {
-		return
-	}
-	if len(finals) > 0 {
-		err = errors.Join(err, s.r.positions.Commit(ctx, finals))
-	}
-	if err != nil {
-		s.r.stats.CommitFailures.Add(1)
-		s.r.log.Warn("committing the positions of an ended session failed; its last messages will be redelivered", "error", err)
-		return
-	}
-	if s.reads.Lease.Lost() {
-		return // nothing was committed, or not for certain
-	}
-	for i, in := range s.inboxes {
-		s.r.repeats.set(in.Address, again[i])
-	}
-	s.r.stats.Commits.Add(uint64(len(finals) + apart))
-}
-
-// awaitTail waits until the log has shown every live delivery, so that those
-// that are done have a position that can be committed, and until the dead-letter
-// log has what was refused for the last time. Who fell back while they
-// were on their way reads on to find them; it takes nothing else any more.
-func (s *Subscription) awaitTail(ctx context.Context, hurry bool) {
-	limit := leaveTimeout
-	if hurry {
-		limit = hurriedTimeout
-	}
-	deadline := time.NewTimer(limit)
-	defer deadline.Stop()
-	again := time.NewTicker(leaveTimeout / 50) // a reader may let go of it
-	defer again.Stop()
-	for _, in := range s.inboxes {
-		for {
-			if in.Behind() {
-				in.p.feed(in)
-			}
-			shown := in.p.nextEntry()
-			if !in.p.expecting(in) && s.dying.Load() == 0 {
-				break
-			}
-			if s.reads.Lease.Lost() {
-				return
-			}
-			select {
-			case <-shown:
-			case <-again.C:
-			case <-deadline.C:
-				return
-			case <-ctx.Done():
-				return
-			}
-		}
-	}
-}
-
-func (p *partition) expecting(in *inbox) bool {
-	p.mu.Lock()
-	defer p.mu.Unlock()
-	return in.Expecting(p.seen)
-}
-
-// commits returns the positions worth committing: those that moved by a
-// delivery of their own.
-// None of a lost lease (delivery rule L2).
-func (s *Subscription) commits() []store.Commit {
-	if s.reads.Lease.Lost() {
-		return nil
-	}
-	var list []store.Commit
-	for _, in := range s.inboxes {
-		generation, ok := in.generation()
-		if !ok || !in.Due() {
-			continue
-		}
-		position := in.watermark()
-		switch {
-		case position == none:
-		case in.retries.PassedBy(position):
-			in.commitPastRetries()
-		case in.Committing(position):
-			list = append(list, in.commitOf(position, generation))
-		}
-	}
-	return list
-}
-
-// handed says up to where messages come again, if what is done up to the
-// watermark does not.
-func (in *inbox) handed(watermark int64) handed {
-	in.p.mu.Lock()
-	seen := in.p.seen
-	in.p.mu.Unlock()
-	return handed{in.Handed(watermark), in.HandedLive(seen)}
-}
-
-func (in *inbox) watermark() int64 {
-	in.p.mu.Lock()
-	at := in.p.tailAt
-	in.p.mu.Unlock()
-	return in.Watermark(at)
 }

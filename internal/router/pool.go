@@ -53,21 +53,12 @@ func (r *Router) openPools(o Options) {
 	})
 	r.spawn(func(ctx context.Context) {
 		select {
-		case <-r.ready:
+		case <-r.Ready():
 			r.pools.Start()
 		case <-ctx.Done():
 		}
 	})
 }
-
-// listen passes notices of a kind to f until the router closes.
-func (r *Router) listen(kind string, f func(presence.Notice)) {
-	if r.presence != nil {
-		context.AfterFunc(r.ctx, r.presence.Listen(kind, f))
-	}
-}
-
-func (r *Router) partitionOf(name string) *partition { return r.parts[r.placement.Of(name)] }
 
 // gateways implements [pool.Options].Gateways.
 func (r *Router) gateways() (live []string, serving bool) {
@@ -109,27 +100,27 @@ func (r *Router) importPools(ctx context.Context, from presence.FirstRelease, m 
 func (r *Router) retryPolicy(name string) retry.Policy {
 	var policy retry.Policy
 	if a, err := address.Parse(name); err == nil {
-		for _, declared := range r.topics.Retries(a) {
+		for _, declared := range r.opts.Topics.Retries(a) {
 			policy = policy.Or(retry.Policy(declared))
 		}
 		if a.Mode() == address.Workers {
-			policy = policy.Or(retry.Policy{MaxAttempts: r.grouped.MaxAttempts})
+			policy = policy.Or(retry.Policy{MaxAttempts: r.opts.Grouped.MaxAttempts})
 		}
 	}
-	return policy.Or(r.retry).Or(retry.Default)
+	return policy.Or(r.opts.Retry).Or(retry.Default)
 }
 
 func (r *Router) poolSettings(name string) pool.Settings {
-	s := pool.Settings{Retry: r.retryPolicy(name), Capacity: r.grouped.Messages, Bytes: r.grouped.Bytes}
+	s := pool.Settings{Retry: r.retryPolicy(name), Capacity: r.opts.Grouped.Messages, Bytes: r.opts.Grouped.Bytes}
 	a, err := address.Parse(name)
 	if err != nil {
 		return s
 	}
 	s.Workspace = a.Workspace()
-	if declared := r.topics.Of(a); declared != nil {
+	if declared := r.opts.Topics.Of(a); declared != nil {
 		s.Capacity, s.Bytes, s.DropNewest = declared.Queue, int(declared.Bytes), declared.DropsNewest()
 	}
-	if durable, declared := r.topics.Durable(a); durable {
+	if durable, declared := r.opts.Topics.Durable(a); durable {
 		s.Durability = pool.Always
 	} else if declared {
 		s.Durability = pool.Never

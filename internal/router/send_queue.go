@@ -287,7 +287,7 @@ func (p *partition) refuseOverdue(now time.Time) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	for _, l := range p.lines.byKey {
-		if now.Sub(l.sends[0].since) >= p.r.publishTimeout {
+		if now.Sub(l.sends[0].since) >= p.r.opts.PublishTimeout {
 			p.refuseLine(l, errHeld())
 		}
 	}

@@ -54,7 +54,7 @@ func (r *reader) idle(p *pass) bool {
 func (r *reader) linger(p *pass) {
 	p.lingers = true
 	r.mu.Unlock()
-	limit := time.NewTimer(r.p.r.linger)
+	limit := time.NewTimer(r.p.r.opts.readerLinger)
 	select {
 	case <-p.back:
 	case <-p.over:

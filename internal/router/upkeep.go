@@ -5,83 +5,46 @@ import (
 	"time"
 
 	"github.com/aether-gateway/gateway/internal/delay"
-	"github.com/aether-gateway/gateway/internal/delivery"
 	"github.com/aether-gateway/gateway/internal/router/history"
 	"github.com/aether-gateway/gateway/internal/store"
-	"github.com/aether-gateway/gateway/internal/streams"
 )
 
 const (
-	// firstFor is how old what is known of a log's first entry may be when
-	// somebody begins to read far back.
-	firstFor = time.Second
-	// upkeepInterval is how often the router asks where each log begins.
+	// upkeepInterval is how often the router asks where each partition begins.
 	upkeepInterval = time.Minute
-	// touchInterval is how often what the store keeps of sessions that go on is
-	// made as new as now, and how often what is too old is removed.
+	// touchInterval is how often it refreshes the rows of its sessions and removes old rows.
 	touchInterval = time.Hour
 	// clockSkew is how far the clocks of gateways may differ.
 	clockSkew = 2 * time.Second
 )
 
-// checkLost looks whether retention has removed what those need whom a pass may
-// serve, and tells them (delivery rule C6). They go on at what is left.
-// It reports false if the pass has nobody to serve then.
-func (r *reader) checkLost(ctx context.Context, p *pass) (some bool, err error) {
-	first := r.p.history.First()
-	if !p.unchecked {
-		if first, err = r.p.history.FindFirst(ctx); err != nil {
-			return false, err
-		}
-	}
-	var list []reading
-	r.mu.Lock()
-	if !p.unchecked {
-		r.checked = r.p.r.now()
-	}
-	for rd, pl := range r.waiting {
-		if (pl.pass == nil || pl.pass == p) && rd.at()+1 < first {
-			delete(r.waiting, rd)
-			list = append(list, rd)
+// run looks after the partitions.
+func (r *Router) run(ctx context.Context) {
+	tick := time.NewTicker(markInterval)
+	defer tick.Stop()
+	overdue := time.NewTicker(lineCheckInterval)
+	defer overdue.Stop()
+	for n := 1; ; {
+		select {
+		case <-ctx.Done():
+			return
+		case <-overdue.C:
+			for _, p := range r.parts {
+				p.refuseOverdue(r.now())
+			}
 			continue
+		case <-tick.C:
 		}
-		some = some || pl.pass == p
-	}
-	p.at = max(p.at, first-1)
-	r.mu.Unlock()
-	for _, rd := range list {
-		if rd.claim(delivery.FedByReader) {
-			rd.lose(first)
-			r.p.r.spawn(func(context.Context) { r.p.catchUp(rd) })
+		for _, p := range r.parts {
+			p.tick(r.now())
 		}
-	}
-	return some, nil
-}
-
-// suspicious reports whether a pass has come to a gap that retention may have
-// torn since it was last looked for. Gaps of other kinds are rare.
-func (r *reader) suspicious(p *pass, e streams.Entry) bool {
-	expected := p.next
-	if p.next = e.Offset + 1; e.Offset <= expected {
-		return false
-	}
-	r.mu.Lock()
-	defer r.mu.Unlock()
-	if p.unchecked {
-		r.checked = time.Time{}
-		return true
-	}
-	return p.entries > 1 && r.p.r.now().Sub(r.checked) > firstFor
-}
-
-// lose tells the session that retention has removed what it was to get, and
-// leads on to what is left. The inbox stands just before a position that its plan
-// needs, so an old position alone causes no gap.
-func (in *inbox) lose(first int64) {
-	if at := in.At(); at+1 < first {
-		in.sub.gap(Gap{Topic: in.Address, Reason: GapRetention, FirstMissing: uint64(at + 1), HasFirst: true})
-		in.Advance(first - 1)
-		in.Renew()
+		if n%60 == 0 {
+			r.workspaces.Members().DropExpired()
+			for _, p := range r.parts {
+				p.tidyPoolStatuses()
+			}
+		}
+		n++
 	}
 }
 
@@ -103,7 +66,7 @@ func (r *Router) lookAfterStore(ctx context.Context) {
 // touch makes the rows of sessions that go on as new as now.
 func (r *Router) touch(ctx context.Context) {
 	var list []store.Session
-	for _, s := range r.subscriptions() {
+	for _, s := range r.subs.list() {
 		for _, in := range s.inboxes {
 			list = append(list, store.Session{
 				Identity: in.Identity, Address: in.Address, Workspace: s.reads.Workspace, Epoch: s.reads.Lease.Epoch,
@@ -115,7 +78,7 @@ func (r *Router) touch(ctx context.Context) {
 	}
 	bounded, cancel := context.WithTimeout(ctx, upkeepInterval)
 	defer cancel()
-	if err := r.positions.TouchSessions(bounded, list); err != nil {
+	if err := r.store.TouchSessions(bounded, list); err != nil {
 		r.log.Warn("refreshing session rows failed; retrying in an hour", "error", err)
 	}
 }
@@ -124,13 +87,13 @@ func (r *Router) touch(ctx context.Context) {
 // any partition holds. The age alone would not do: a broker removes whole
 // segments, and keeps one that is not full for as long as it likes.
 func (r *Router) expire(ctx context.Context) {
-	if r.retention <= 0 {
+	if r.opts.Retention <= 0 {
 		return
 	}
-	before := r.now().Add(-r.retention)
+	before := r.now().Add(-r.opts.Retention)
 	for _, p := range r.parts {
 		bounded, cancel := context.WithTimeout(ctx, readerIdle)
-		e, err := r.driver.First(bounded, p.id)
+		e, err := r.opts.Driver.First(bounded, p.id)
 		cancel()
 		if err != nil {
 			return // the next round
@@ -146,7 +109,7 @@ func (r *Router) expire(ctx context.Context) {
 	defer cancel()
 	var total int64
 	removals := []func(context.Context, time.Time) (int64, error){
-		r.positions.ExpireBacklogs, r.positions.ExpireSessions, r.positions.ExpirePositions, r.positions.ExpireRetries, r.positions.ExpirePools,
+		r.store.ExpireBacklogs, r.store.ExpireSessions, r.store.ExpirePositions, r.store.ExpireRetries, r.store.ExpirePools,
 		r.workspaces.Expire,
 	}
 	for _, remove := range removals {

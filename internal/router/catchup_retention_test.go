@@ -144,7 +144,7 @@ func TestExpiry(t *testing.T) {
 	if expired() != 0 {
 		t.Fatal("rows were removed although messages are kept without end")
 	}
-	w.r.retention = time.Hour
+	w.r.opts.Retention = time.Hour
 	born := clock.now()
 	clock.add(100 * time.Hour)
 	w.r.expire(ctx)

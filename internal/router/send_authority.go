@@ -143,7 +143,7 @@ func (s *Sender) look(ctx context.Context) {
 			return
 		}
 		s.looking.mu.Unlock()
-		within, cancel := context.WithTimeout(ctx, s.r.publishTimeout/2)
+		within, cancel := context.WithTimeout(ctx, s.r.opts.PublishTimeout/2)
 		l.finish(s.r.authorities.Look(within))
 		cancel()
 	}

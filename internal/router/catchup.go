@@ -1,16 +1,15 @@
 package router
 
 import (
-	"bytes"
 	"context"
+	"sync/atomic"
 
-	"github.com/aether-gateway/gateway/internal/address"
+	"github.com/aether-gateway/gateway/internal/backlog"
 	"github.com/aether-gateway/gateway/internal/delivery"
 	"github.com/aether-gateway/gateway/internal/envelope"
 	"github.com/aether-gateway/gateway/internal/pool"
 	"github.com/aether-gateway/gateway/internal/router/dedup"
 	"github.com/aether-gateway/gateway/internal/router/history"
-	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/streams"
 )
 
@@ -40,63 +39,6 @@ type reading interface {
 	tellDamaged(offset uint64)
 	// lose is called when nothing below the position first is left (C6).
 	lose(first int64)
-}
-
-// inbox is a session's place in the log of one exclusive address, or, for the
-// workflow engine, of all event addresses of a partition.
-type inbox struct {
-	*delivery.Inbox
-	cursor
-	p      *partition
-	sub    *Subscription
-	topic  string
-	hash   uint64 // of topic
-	target target
-
-	retries retries
-	fetcher history.Fetcher // of the subscription's queue of retries
-
-	replies *Replies // nil until the first request; under the partition's lock
-
-	fence   uint64 // the last origin_seq given when it joined (S2); under the partition's lock
-	holding bool   // is in the partition's list; under its lock
-
-	origin origin // as the store had it
-	marked int64  // up to where the lease's record says it was given messages; of the router's clock
-
-	// gap is the partition's gap that needs no more report. Under the partition's lock.
-	gap store.IndexGap
-	// Whether it may be fed (C2).
-	begun, suspected, recreated bool
-	// The committed position is to fall to lowerTo: it belongs to a log that is
-	// gone. Under the partition's lock.
-	lowered bool
-	lowerTo int64
-}
-
-var _ reading = (*inbox)(nil)
-
-func (in *inbox) at() int64 { return in.At() }
-
-func (in *inbox) wants(topic []byte) bool {
-	if in.topic == address.AllEvents {
-		return bytes.HasPrefix(topic, eventPrefixBytes)
-	}
-	return string(topic) == in.topic
-}
-
-func (in *inbox) take(v *envelope.View, position uint64, own bool) bool {
-	return in.Stored(v, position, own)
-}
-
-func (in *inbox) advance(position int64)         { in.Advance(position) }
-func (in *inbox) starve(position int64)          { in.Starve(position) }
-func (in *inbox) claim(who delivery.Feeder) bool { return in.Feed(who) }
-
-func (in *inbox) join() { in.fence = in.p.seq }
-
-func (in *inbox) tellDamaged(offset uint64) {
-	in.sub.gap(Gap{Topic: in.Address, Reason: GapDamaged, FirstMissing: uint64(streams.At(offset, 0)), HasFirst: true})
 }
 
 // Feed is called by a session's pump for an inbox that has room again.
@@ -210,19 +152,36 @@ func (p *partition) passOver(rd reading, v *envelope.View, position int64, own b
 	return in.copied(v, position, own, found)
 }
 
-// copied is passOver for an inbox, when it is known what is special about the
-// message.
-func (in *inbox) copied(v *envelope.View, position int64, own bool, found dedup.Verdict) bool {
-	switch {
-	case found.Duplicate:
-		if own {
-			in.Again(v.Seq, position)
-		}
-		return true
-	case found.Twin != 0:
-		return in.Twin(found.Twin, position)
-	}
-	return false
+// cursor is the place of a [reading] in the backlog index.
+type cursor struct {
+	key  string
+	plan atomic.Pointer[backlog.Plan]
 }
 
-func (in *inbox) skims() (hash uint64, ok bool) { return in.hash, in.topic != address.AllEvents }
+func (c *cursor) indexed() *cursor { return c }
+
+// skipAhead advances a reading over the positions that hold nothing for it. It returns the new
+// position, and whether the plan says to read from there. The lock is held, so that no rewind
+// intervenes.
+func (p *partition) skipAhead(rd reading) (at int64, read bool) {
+	at, read = rd.indexed().plan.Load().Skip(rd.at())
+	rd.advance(at)
+	return rd.at(), read
+}
+
+// replan loads the next plan of a reading, and continues to feed it. Without the index, the
+// reading scans the log for a while.
+func (p *partition) replan(ctx context.Context, rd reading) {
+	ctx, cancel := context.WithTimeout(ctx, p.r.lookupTimeout())
+	defer cancel()
+	c, at := rd.indexed(), rd.at()
+	if page, err := p.index.Lookup(ctx, c.key, at); err != nil || page.UpTo <= at {
+		c.plan.Store(p.index.Scan(at))
+	} else {
+		if in, ok := rd.(*inbox); ok && page.Gap.Reason != backlog.GapRecreated { // the rewind reports that
+			in.reportGap(&page)
+		}
+		c.plan.Store(page.Plan(p.r.deletedAt(c.key)))
+	}
+	p.catchUp(rd)
+}

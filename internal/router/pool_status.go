@@ -4,7 +4,6 @@ import (
 	"context"
 	"time"
 
-	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/pool"
 	"github.com/aether-gateway/gateway/internal/wireerr"
 )
@@ -89,7 +88,7 @@ func (p *partition) lookUpPools(ctx context.Context) {
 		lookup, began := p.pools.lookups, time.Now()
 		s.outdated = false
 		p.mu.Unlock()
-		bounded, cancel := context.WithTimeout(ctx, p.r.lookupTimeout)
+		bounded, cancel := context.WithTimeout(ctx, p.r.lookupTimeout())
 		status, err := p.r.pools.Status(bounded, s.address)
 		cancel()
 		p.mu.Lock()
@@ -134,14 +133,4 @@ func (p *partition) forgetPoolStatus(address string) {
 		s.outdated, s.expiry = true, time.Time{}
 		p.tidyPoolStatus(s, time.Now())
 	}
-}
-
-// storedWithoutConsumers answers a send that no worker will receive. No lock is held.
-func (s *Sender) storedWithoutConsumers(a answer) {
-	s.r.stats.Stored.Add(1)
-	if s.onResult != nil {
-		s.onResult(a, Result{NoConsumers: true})
-		return
-	}
-	s.giveReceipt(a, &aetherv1.SendReceipt{Status: aetherv1.SendReceipt_STATUS_STORED, NoConsumers: true})
 }

@@ -63,7 +63,7 @@ func TestM1AnotherPlacement(t *testing.T) {
 	case <-time.After(patience):
 		t.Fatal("it does not notice")
 	}
-	if e := r.PlacementError(); e.Log != w.r.fingerprint || e.Own == e.Log || e.Error() == "" {
+	if e := r.PlacementError(); e.Log != w.r.readiness.fingerprint || e.Own == e.Log || e.Error() == "" {
 		t.Fatalf("got %v", e)
 	}
 	w.eventually(func() bool { return log.has("another placement wrote") })
@@ -79,9 +79,9 @@ func TestM1FirstMarker(t *testing.T) {
 	w := setup(t)
 	driver := w.log.Driver()
 	defer func() { _ = driver.Close() }()
-	r := &Router{driver: driver}
+	r := &Router{opts: Options{Driver: driver}}
 	got, err := r.firstMarker(t.Context())
-	if err != nil || got != w.r.fingerprint {
+	if err != nil || got != w.r.readiness.fingerprint {
 		t.Fatalf("got %q, %v", got, err)
 	}
 	w.log.Refuse(true)

@@ -3,10 +3,27 @@ package router
 import (
 	"context"
 	"strings"
+	"sync"
+	"sync/atomic"
+	"time"
 
 	"github.com/aether-gateway/gateway/internal/address"
+	"github.com/aether-gateway/gateway/internal/delay"
 	"github.com/aether-gateway/gateway/internal/pool"
 )
+
+// maxLaterLaunches bounds the offline addresses that wait for a retry. The orchestrator's periodic
+// scan finds the others, and those of a gateway that died.
+const maxLaterLaunches = 1 << 16
+
+// launcher holds the [Starter], and the offline addresses whose backlog is only delayed retries.
+type launcher struct {
+	starter atomic.Pointer[Starter]
+	timers  *delay.Queue
+
+	mu  sync.Mutex
+	due map[string]time.Time
+}
 
 // Starter is told of messages that are stored for somebody who is not there, so
 // that they can be started. It is safe for concurrent use, and
@@ -22,7 +39,7 @@ type Starter interface {
 }
 
 // SetStarter sets who is told. It is called before anybody is served.
-func (r *Router) SetStarter(s Starter) { r.starter.Store(&s) }
+func (r *Router) SetStarter(s Starter) { r.launcher.starter.Store(&s) }
 
 // waiting is a stored message that nobody here reads.
 type waitingMail struct{ to, sender string }
@@ -49,7 +66,7 @@ func (p *partition) absentees(items []pending) (list []waitingMail) {
 
 // armed returns who is told, nil if nobody can be started.
 func (r *Router) armed() Starter {
-	if s := r.starter.Load(); s != nil && (*s).Armed() {
+	if s := r.launcher.starter.Load(); s != nil && (*s).Armed() {
 		return *s
 	}
 	return nil
@@ -126,7 +143,7 @@ func (r *Router) Unread(ctx context.Context, list []string) (unread, unknown map
 // poolNeedsWorker reports whether a durable pool has jobs and no worker. known is false if the
 // backlog could not be counted in time.
 func (r *Router) poolNeedsWorker(ctx context.Context, name string) (needs, known bool, err error) {
-	state, _, err := r.positions.Pool(ctx, name)
+	state, _, err := r.store.Pool(ctx, name)
 	if err != nil || !state.Durable || pool.Workers(&state) > 0 {
 		return false, true, err
 	}
@@ -135,4 +152,27 @@ func (r *Router) poolNeedsWorker(ctx context.Context, name string) (needs, known
 		r.launchLater(name, info.NextRetry)
 	}
 	return needs, info.Exact, err
+}
+
+// launchLater reports the backlog of an address to the starter when a retry is due.
+func (r *Router) launchLater(address string, due time.Time) {
+	l := &r.launcher
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	if earlier, found := l.due[address]; found && !due.Before(earlier) || l.timers.Len() >= maxLaterLaunches {
+		return
+	}
+	l.due[address] = due
+	l.timers.Add(time.Until(due), func() time.Duration {
+		l.mu.Lock()
+		delete(l.due, address)
+		l.mu.Unlock()
+		ctx, cancel := context.WithTimeout(r.ctx, commitTimeout)
+		defer cancel()
+		unread, _, _ := r.Unread(ctx, []string{address}) // after an error, the scan finds it
+		if s := r.armed(); s != nil && unread[address] {
+			r.tellStarter(s, []waitingMail{{to: address}})
+		}
+		return 0
+	})
 }

@@ -211,7 +211,7 @@ func (r *reader) read(ctx context.Context, p *pass) error {
 	alive := make(chan struct{}, 1)
 	since := time.Now() // of the consumer
 	opening, cancel := context.WithTimeout(ctx, readerIdle)
-	c, err := r.p.r.driver.OpenConsumer(opening, r.p.id, start, func(e streams.Entry) {
+	c, err := r.p.r.opts.Driver.OpenConsumer(opening, r.p.id, start, func(e streams.Entry) {
 		select {
 		case <-known:
 		case <-left:

@@ -1,8 +1,6 @@
 package router
 
 import (
-	"sync"
-
 	"google.golang.org/protobuf/encoding/protowire"
 	"google.golang.org/protobuf/proto"
 
@@ -21,48 +19,13 @@ const (
 	maxUnreadNotices = 2 << 20
 )
 
-// noticeReaders are the sessions that receive dead-letter notices, by identity. Its lock
-// is a leaf.
-type noticeReaders struct {
-	mu   sync.Mutex
-	subs map[string]*Subscription
-}
-
-func (n *noticeReaders) add(s *Subscription) {
-	n.mu.Lock()
-	defer n.mu.Unlock()
-	if n.subs == nil {
-		n.subs = map[string]*Subscription{}
-	}
-	n.subs[s.reads.Identity] = s
-}
-
-func (n *noticeReaders) remove(s *Subscription) {
-	n.mu.Lock()
-	defer n.mu.Unlock()
-	if n.subs[s.reads.Identity] == s {
-		delete(n.subs, s.reads.Identity)
-	}
-}
-
-// give queues a frame for an identity, and reports whether it has a session here.
-func (n *noticeReaders) give(identity string, frame []byte) bool {
-	n.mu.Lock()
-	s := n.subs[identity]
-	n.mu.Unlock()
-	if s != nil && s.box.Unread() < maxUnreadNotices {
-		s.box.Reply(frame)
-	}
-	return s != nil
-}
-
 // notifySender reports a dead letter to its sender, if the sender is connected.
 func (r *Router) notifySender(f *deadletter.Failure, v *envelope.View) {
 	frame, err := proto.Marshal(&aetherv1.DownstreamMessage{Payload: &aetherv1.DownstreamMessage_DeadLetter{DeadLetter: &aetherv1.DeadLetterNotice{
 		MessageId: string(v.MessageID), Topic: string(v.Topic), Reason: f.Reason, Attempts: uint32(f.Attempts), Error: f.LastError, FailedBy: f.FailedBy,
 	}}})
 	sender := string(v.Source)
-	if err != nil || sender == "" || r.noticeReaders.give(sender, frame) || r.presence == nil {
+	if err != nil || sender == "" || r.subs.notify(sender, frame) || r.presence == nil {
 		return
 	}
 	if e, held := r.presence.Lookup(sender); held {
@@ -72,6 +35,6 @@ func (r *Router) notifySender(f *deadletter.Failure, v *envelope.View) {
 
 func (r *Router) takeDeadLetterNotice(n presence.Notice) {
 	if sender, size := protowire.ConsumeString(n.Payload); size > 0 {
-		r.noticeReaders.give(sender, n.Payload[size:])
+		r.subs.notify(sender, n.Payload[size:])
 	}
 }

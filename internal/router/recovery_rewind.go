@@ -73,7 +73,7 @@ func (p *partition) storedBelow(ctx context.Context) bool {
 	var v envelope.View
 	ctx, cancel := context.WithTimeout(ctx, probeTime)
 	defer cancel()
-	c, err := p.r.driver.OpenConsumer(ctx, p.id, streams.Since(p.r.now().Add(-tailTimeout-probeSpan)), func(e streams.Entry) {
+	c, err := p.r.opts.Driver.OpenConsumer(ctx, p.id, streams.Since(p.r.now().Add(-tailTimeout-probeSpan)), func(e streams.Entry) {
 		for it := streams.Open(e.Data); it.Next(); {
 			if v.Parse(it.Bytes()) == nil && v.Origin == p.r.origin && v.Seq > seen {
 				select {
@@ -158,7 +158,7 @@ func (p *partition) commonWith(ctx context.Context, had []streams.Entry) (same i
 	defer close(over)
 	next := 0 // of the consumer
 	opening, cancel := context.WithTimeout(ctx, readerIdle)
-	c, err := p.r.driver.OpenConsumer(opening, p.id, streams.From(had[0].Offset), func(e streams.Entry) {
+	c, err := p.r.opts.Driver.OpenConsumer(opening, p.id, streams.From(had[0].Offset), func(e streams.Entry) {
 		if next == len(had) {
 			return
 		}
@@ -253,7 +253,7 @@ func (r *Router) lowerPositions(ctx context.Context, subs ...*Subscription) {
 	}
 	ctx, cancel := context.WithTimeout(ctx, commitTimeout)
 	defer cancel()
-	if err := r.positions.RewindPositions(ctx, list); err != nil {
+	if err := r.store.RewindPositions(ctx, list); err != nil {
 		r.stats.CommitFailures.Add(1)
 		r.log.Warn("rewinding positions after a log change failed; retrying", "positions", len(list), "error", err)
 		return

@@ -44,7 +44,7 @@ func (r *sipping) starve(position int64) {
 func TestC8FullQueuesCostNoConsumers(t *testing.T) {
 	t.Parallel()
 	w := setup(t, func(o *Options) { o.RingBytes = 1 })
-	w.r.linger = time.Minute
+	w.r.opts.readerLinger = time.Minute
 	a := w.agent("a", client(0))
 	const messages = 100
 	for i := range messages {
@@ -73,7 +73,7 @@ func TestC8FullQueuesCostNoConsumers(t *testing.T) {
 func TestC8LingeringMakesWay(t *testing.T) {
 	t.Parallel()
 	w := setup(t, func(o *Options) { o.RingBytes = 1 })
-	w.r.linger = time.Hour
+	w.r.opts.readerLinger = time.Hour
 	a := w.agent("a", client(0))
 	for i := range 10 {
 		a.send("ag::w::i::b", fmt.Sprint(i), "r")

@@ -34,7 +34,7 @@ func (s *Subscription) inherit() {
 // nothing more of the predecessor (delivery rule C1); what that one has not
 // stored is stored now.
 func (s *Subscription) goOn(ctx context.Context, key string, index store.IndexMark) (position uint64, known bool, err error) {
-	position, known, err = s.r.positions.Position(ctx, key, key)
+	position, known, err = s.r.store.Position(ctx, key, key)
 	if err != nil {
 		return 0, false, err
 	}
@@ -50,7 +50,7 @@ func (s *Subscription) goOn(ctx context.Context, key string, index store.IndexMa
 	if stored {
 		return position, true, nil
 	}
-	err = s.r.positions.Commit(ctx, []store.Commit{{
+	err = s.r.store.Commit(ctx, []store.Commit{{
 		Identity: key, Address: key, Position: position, Epoch: s.reads.Lease.Epoch, Partition: index.Partition, Generation: index.Generation,
 	}})
 	return position, true, err

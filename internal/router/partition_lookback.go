@@ -37,7 +37,7 @@ func (p *partition) lookback() streams.Start {
 // tooLong reports whether a look-back is to begin anew, shorter. The lock is
 // held.
 func (p *partition) tooLong(now time.Time) bool {
-	if p.ready || p.upSince.IsZero() || p.lookbacks == len(lookbacks)-1 || now.Sub(p.upSince) < p.r.lookbackTime {
+	if p.ready || p.upSince.IsZero() || p.lookbacks == len(lookbacks)-1 || now.Sub(p.upSince) < p.r.opts.lookbackTime {
 		return false
 	}
 	p.lookbacks++

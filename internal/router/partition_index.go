@@ -5,7 +5,6 @@ import (
 	"errors"
 	"strings"
 	"sync"
-	"sync/atomic"
 	"time"
 
 	"github.com/aether-gateway/gateway/internal/address"
@@ -21,7 +20,7 @@ const finalFlushTimeout = 2 * time.Second
 func (p *partition) openIndex() {
 	r := p.r
 	p.index = backlog.New(backlog.Options{
-		Driver: r.driver, Partition: p.id, Store: r.positions, AllEvents: backlog.AllEventsKey(p.id), End: p.end,
+		Driver: r.opts.Driver, Partition: p.id, Store: r.store, AllEvents: backlog.AllEventsKey(p.id), End: p.end,
 		Segments: &r.stats.Segments, Failures: &r.stats.IndexFailures, Now: r.now, Logger: r.log,
 		Owns: func(key string) bool {
 			return key == backlog.AllEventsKey(p.id) || !strings.HasPrefix(key, address.AllEvents) && isMailbox(key) && r.partitionOf(key) == p
@@ -53,7 +52,7 @@ func isMailbox(text string) bool {
 // runIndex runs the indexer once the placement is known to match the log.
 func (p *partition) runIndex(ctx context.Context) {
 	select {
-	case <-p.r.ready:
+	case <-p.r.Ready():
 		p.index.Run(ctx)
 	case <-ctx.Done():
 	}
@@ -62,7 +61,7 @@ func (p *partition) runIndex(ctx context.Context) {
 // FlushIndex stores the backlog index of every partition up to its tail.
 func (r *Router) FlushIndex(ctx context.Context) error {
 	select {
-	case <-r.ready:
+	case <-r.Ready():
 	default:
 		return ErrUnready
 	}
@@ -78,7 +77,7 @@ func (r *Router) FlushIndex(ctx context.Context) error {
 // rolledBack makes the pools and the partition's sessions store their state once more.
 func (p *partition) rolledBack() {
 	p.r.pools.Recheck()
-	for _, s := range p.r.subscriptions() {
+	for _, s := range p.r.subs.list() {
 		for _, in := range s.inboxes {
 			if in.p == p {
 				in.SetSaved(none)
@@ -86,40 +85,6 @@ func (p *partition) rolledBack() {
 			}
 		}
 	}
-}
-
-// cursor is the place of a [reading] in the backlog index.
-type cursor struct {
-	key  string
-	plan atomic.Pointer[backlog.Plan]
-}
-
-func (c *cursor) indexed() *cursor { return c }
-
-// skipAhead advances a reading over the positions that hold nothing for it. It returns the new
-// position, and whether the plan says to read from there. The lock is held, so that no rewind
-// intervenes.
-func (p *partition) skipAhead(rd reading) (at int64, read bool) {
-	at, read = rd.indexed().plan.Load().Skip(rd.at())
-	rd.advance(at)
-	return rd.at(), read
-}
-
-// replan loads the next plan of a reading, and continues to feed it. Without the index, the
-// reading scans the log for a while.
-func (p *partition) replan(ctx context.Context, rd reading) {
-	ctx, cancel := context.WithTimeout(ctx, p.r.lookupTimeout)
-	defer cancel()
-	c, at := rd.indexed(), rd.at()
-	if page, err := p.index.Lookup(ctx, c.key, at); err != nil || page.UpTo <= at {
-		c.plan.Store(p.index.Scan(at))
-	} else {
-		if in, ok := rd.(*inbox); ok && page.Gap.Reason != backlog.GapRecreated { // the rewind reports that
-			in.reportGap(&page)
-		}
-		c.plan.Store(page.Plan(p.r.deletedAt(c.key)))
-	}
-	p.catchUp(rd)
 }
 
 // deletedAt returns a function that reports the messages of an address which belong to a deleted

@@ -24,14 +24,14 @@ func (s *Subscription) begin(ctx context.Context, key string, p *partition) (ori
 	if err != nil {
 		return origin{}, fmt.Errorf("backlog index of %s: %w", key, err)
 	}
-	err = s.r.positions.BeginSession(ctx, store.Session{
+	err = s.r.store.BeginSession(ctx, store.Session{
 		Identity: key, Address: key, Workspace: s.reads.Workspace, Epoch: s.reads.Lease.Epoch,
 	})
 	if err != nil {
 		return origin{}, fmt.Errorf("begin a session on %s: %w", key, err)
 	}
 	// Before the position: if the store loses commits in between, it returns an older position.
-	retries, err := s.r.positions.Retries(ctx, key)
+	retries, err := s.r.store.Retries(ctx, key)
 	if err != nil {
 		return origin{}, fmt.Errorf("retries of %s: %w", key, err)
 	}
@@ -66,7 +66,7 @@ func (s *Subscription) locate(ctx context.Context, in *inbox) error {
 		return nil
 	}
 	// The row fences older epochs, and lists the address for operators.
-	if err := s.r.positions.Commit(ctx, []store.Commit{in.commitOf(at, o.generation)}); err != nil {
+	if err := s.r.store.Commit(ctx, []store.Commit{in.commitOf(at, o.generation)}); err != nil {
 		return fmt.Errorf("first position of %s: %w", in.Address, err)
 	}
 	in.SetSaved(at)

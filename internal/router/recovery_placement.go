@@ -36,20 +36,6 @@ func (e *PlacementError) Error() string {
 	return fmt.Sprintf("router: the log was written with placement %s, this gateway has %s", e.Log, e.Own)
 }
 
-// Misplaced is closed when the log was written with another placement than this
-// gateway's; it will not become ready then. See [Router.PlacementError].
-func (r *Router) Misplaced() <-chan struct{} { return r.misplaced }
-
-// PlacementError returns what is wrong once Misplaced is closed, nil before.
-func (r *Router) PlacementError() *PlacementError { return r.placementError.Load() }
-
-func (r *Router) misplacedBy(fingerprint string) {
-	if r.placementError.CompareAndSwap(nil, &PlacementError{Log: fingerprint, Own: r.fingerprint}) {
-		r.log.Error("the log was written with another placement; this gateway will not serve", "log", fingerprint, "own", r.fingerprint)
-		close(r.misplaced)
-	}
-}
-
 // compare looks at a marker of another process that the tail shows. The lock is
 // held.
 func (p *partition) compare(v *envelope.View) {
@@ -60,13 +46,13 @@ func (p *partition) compare(v *envelope.View) {
 	first := !p.marked && !p.ready
 	p.marked = true
 	switch {
-	case string(fingerprint) == p.r.fingerprint:
+	case string(fingerprint) == p.r.readiness.fingerprint:
 	case first:
-		p.r.misplacedBy(string(fingerprint))
+		p.r.failPlacement(string(fingerprint))
 	case p.strange != string(fingerprint):
 		p.strange = string(fingerprint)
 		p.r.log.Error("a gateway with another placement wrote to the log; stop that gateway",
-			"partition", p.id, "placement", p.strange, "own", p.r.fingerprint)
+			"partition", p.id, "placement", p.strange, "own", p.r.readiness.fingerprint)
 	}
 }
 
@@ -77,10 +63,10 @@ func (r *Router) checkFirst(ctx context.Context) {
 	for failures := 1; ; failures++ {
 		fingerprint, err := r.firstMarker(ctx)
 		if err == nil {
-			if fingerprint == "" || fingerprint == r.fingerprint {
-				r.partReady()
+			if fingerprint == "" || fingerprint == r.readiness.fingerprint {
+				r.readiness.done()
 			} else {
-				r.misplacedBy(fingerprint)
+				r.failPlacement(fingerprint)
 			}
 			return
 		}
@@ -96,7 +82,7 @@ func (r *Router) firstMarker(ctx context.Context) (string, error) {
 	found := make(chan string, 1)
 	opening, cancel := context.WithTimeout(ctx, firstMarkerTime)
 	defer cancel()
-	c, err := r.driver.OpenConsumer(opening, 0, streams.First(), func(e streams.Entry) {
+	c, err := r.opts.Driver.OpenConsumer(opening, 0, streams.First(), func(e streams.Entry) {
 		var v envelope.View
 		for it := streams.Open(e.Data); it.Next(); {
 			if v.Parse(it.Bytes()) != nil || v.Kind != envelope.Marker {

@@ -177,7 +177,7 @@ func (in *inbox) writeRetries(ctx context.Context) error {
 	if in.sub.reads.Lease.Lost() {
 		return nil // the address may have another consumer (delivery rule L2)
 	}
-	return in.retries.Save(ctx, in.p.r.positions, in.Address)
+	return in.retries.Save(ctx, in.p.r.store, in.Address)
 }
 
 // commitPastRetries schedules a commit of the watermark, which passes retries. It takes a
@@ -197,7 +197,7 @@ func (in *inbox) commitPastRetries() {
 		}
 		ctx, cancel := context.WithTimeout(r.ctx, commitTimeout)
 		defer cancel()
-		if err := in.retries.Commit(ctx, r.positions, in.commitOf(position, generation)); err != nil {
+		if err := in.retries.Commit(ctx, r.store, in.commitOf(position, generation)); err != nil {
 			r.stats.CommitFailures.Add(1)
 			r.log.Warn("committing a position failed; retrying", "address", in.Address, "error", err)
 			in.Renew()

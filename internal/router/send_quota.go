@@ -42,7 +42,7 @@ func (r *Router) openQuotas(o Options) {
 	r.quotas.usage = usage.New(usage.Options{
 		Partitions: o.Placement.Count(), Quota: o.ByteQuota, Keep: o.Retention, Store: o.Stored, Logger: r.log, Now: r.now,
 		First: func(ctx context.Context, partition int) (uint64, error) {
-			e, err := r.driver.First(ctx, partition)
+			e, err := r.opts.Driver.First(ctx, partition)
 			return e.Offset, err
 		},
 	})
@@ -89,15 +89,15 @@ func (r *Router) countNames(ctx context.Context) {
 func (r *Router) recountNames(ctx context.Context) error {
 	bounded, cancel := context.WithTimeout(ctx, commitTimeout)
 	defer cancel()
-	backlogs, err := r.positions.CountBacklogs(bounded)
+	backlogs, err := r.store.CountBacklogs(bounded)
 	if err != nil {
 		return err
 	}
-	sessions, err := r.positions.CountSessions(bounded)
+	sessions, err := r.store.CountSessions(bounded)
 	if err != nil {
 		return err
 	}
-	pools, err := r.positions.CountDurablePools(bounded)
+	pools, err := r.store.CountDurablePools(bounded)
 	if err != nil {
 		return err
 	}

@@ -1,0 +1,120 @@
+package router
+
+import (
+	"context"
+	"time"
+
+	"github.com/aether-gateway/gateway/internal/store"
+)
+
+const (
+	commitInterval = time.Second
+	// commitTimeout bounds one round of commits.
+	commitTimeout = 5 * time.Second
+)
+
+// commitAll commits positions about once a second. It has a goroutine of its
+// own, so that a store that hangs delays positions only.
+func (r *Router) commitAll(ctx context.Context) {
+	tick := time.NewTicker(commitInterval)
+	defer tick.Stop()
+	for {
+		select {
+		case <-ctx.Done():
+			return
+		case <-tick.C:
+			r.commit(ctx)
+		}
+	}
+}
+
+// commit stores the positions that moved, in one statement.
+func (r *Router) commit(ctx context.Context) {
+	subs := r.subs.list()
+	r.lowerPositions(ctx, subs...)
+	var list []store.Commit
+	for _, s := range subs {
+		due := s.commits()
+		list = append(list, due...)
+		if len(due) > 0 || s.handedMore() {
+			s.keepMark()
+		}
+	}
+	ctx, cancel := context.WithTimeout(ctx, commitTimeout)
+	defer cancel()
+	if len(list) == 0 {
+		return
+	}
+	if err := r.store.Commit(ctx, list); err != nil {
+		r.stats.CommitFailures.Add(1)
+		r.log.Warn("committing positions failed; retrying with the next batch", "positions", len(list), "error", err)
+		for _, s := range subs {
+			s.uncommitted()
+		}
+		return
+	}
+	for _, s := range subs {
+		s.committed()
+	}
+	r.stats.Commits.Add(uint64(len(list)))
+}
+
+func (s *Subscription) committed() {
+	for _, in := range s.inboxes {
+		in.Committed()
+	}
+}
+
+// uncommitted makes all positions due again after a failed commit.
+func (s *Subscription) uncommitted() {
+	for _, in := range s.inboxes {
+		in.Uncommitted()
+	}
+}
+
+// commits returns the positions worth committing: those that moved by a
+// delivery of their own.
+// None of a lost lease (delivery rule L2).
+func (s *Subscription) commits() []store.Commit {
+	if s.reads.Lease.Lost() {
+		return nil
+	}
+	var list []store.Commit
+	for _, in := range s.inboxes {
+		generation, ok := in.generation()
+		if !ok || !in.Due() {
+			continue
+		}
+		position := in.watermark()
+		switch {
+		case position == none:
+		case in.retries.PassedBy(position):
+			in.commitPastRetries()
+		case in.Committing(position):
+			list = append(list, in.commitOf(position, generation))
+		}
+	}
+	return list
+}
+
+func (in *inbox) watermark() int64 {
+	in.p.mu.Lock()
+	at := in.p.tailAt
+	in.p.mu.Unlock()
+	return in.Watermark(at)
+}
+
+// generation returns the generation of the log under which an inbox commits. ok is false while
+// its position may belong to another log. The caller reads the watermark afterwards.
+func (in *inbox) generation() (generation int64, ok bool) {
+	mark, verified := in.p.index.Mark()
+	_, lowering := in.lowering()
+	return mark.Generation, verified && !lowering
+}
+
+func (in *inbox) commitOf(position, generation int64) store.Commit {
+	return store.Commit{
+		Identity: in.Identity, Address: in.Address, Position: uint64(position), Epoch: in.sub.reads.Lease.Epoch,
+		Partition: in.p.id, Generation: generation,
+	}
+}

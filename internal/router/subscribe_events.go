@@ -1,0 +1,77 @@
+package router
+
+import (
+	"context"
+	"fmt"
+
+	"github.com/aether-gateway/gateway/internal/address"
+	"github.com/aether-gateway/gateway/internal/backlog"
+)
+
+// openEvents adds the workflow engine's inboxes. Positions belong to the
+// event addresses. An engine for all workspaces reads each partition as a
+// whole and keeps one position in it; both kinds heed each other's.
+func (s *Subscription) openEvents(ctx context.Context) error {
+	set := s.reads.Events
+	if set.IsEmpty() {
+		return nil
+	}
+	for _, p := range s.r.parts { // first: verifying may lower the positions
+		if _, err := p.index.Verify(ctx); err != nil {
+			return fmt.Errorf("backlog index of event addresses: %w", err)
+		}
+	}
+	rows, err := s.r.store.PositionsUnder(ctx, address.EventPrefix)
+	if err != nil {
+		return fmt.Errorf("positions of event addresses: %w", err)
+	}
+	at := map[string]uint64{}
+	for _, row := range rows {
+		at[row.Address] = row.Position
+	}
+	if !set.IsAll() {
+		for _, ws := range set.Names() {
+			if err := s.openEvent(ctx, address.EventPrefix+ws, at); err != nil {
+				return err
+			}
+		}
+		return nil
+	}
+	for _, p := range s.r.parts {
+		if err := s.openAnyEvent(ctx, p, at); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// openEvent adds the inbox of one event address. It continues after the other kind of
+// engine if that has come further.
+func (s *Subscription) openEvent(ctx context.Context, topic string, at map[string]uint64) error {
+	p := s.r.partitionOf(topic)
+	o, err := s.begin(ctx, topic, p)
+	if err != nil {
+		return err
+	}
+	if all, ok := at[backlog.AllEventsKey(p.id)]; ok && (!o.known || all > o.position) {
+		o.position, o.known = all, true
+	}
+	s.add(p, topic, topic, o)
+	return nil
+}
+
+// openAnyEvent adds the inbox of all event addresses of a partition. It skips what
+// the other kind of engine has consumed.
+func (s *Subscription) openAnyEvent(ctx context.Context, p *partition, at map[string]uint64) error {
+	key := backlog.AllEventsKey(p.id)
+	o, err := s.begin(ctx, key, p)
+	if err != nil {
+		return err
+	}
+	in := s.add(p, address.AllEvents, key, o)
+	in.Skip = func(topic []byte, position uint64) bool {
+		done, ok := at[string(topic)]
+		return int64(position) <= backlog.ConsumedUpTo(done, ok, o.generation)
+	}
+	return nil
+}
