@@ -68,7 +68,7 @@ func (s *Service) answerState(context.Context, []byte) []byte {
 	n := s.o.Router.Stats()
 	g := &adminv1.GatewayState{
 		Instance: s.o.Name, Version: s.o.Version, UptimeMs: s.o.Now().Sub(s.began).Milliseconds(), Ready: true,
-		Stored: n.Stored.Load(), Refused: n.Refused.Load(), Redelivered: n.Redelivered.Load(),
+		Stored: n.Stored.Load(), Refused: n.Rejected.Load(), Redelivered: n.Redelivered.Load(),
 	}
 	if s.o.State != nil {
 		g.Ready, g.Dependencies = s.o.State()

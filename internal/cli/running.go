@@ -114,12 +114,12 @@ func (g *running) start(ctx context.Context, b *backend, lis net.Listener, c *cr
 		Presence: b.presence, Boot: b.boot,
 		State: g.state, Console: &consoleAccess{codes: g.codes, addr: g.httpAddr, tls: g.tls != nil},
 		Name: instanceID(cfg), AuditRetention: cfg.Audit.Retention,
-		MaxPayload: int(cfg.MaxPayload), RingBytes: int(cfg.Streams.RecentBytes), Retention: cfg.Streams.Retention.MaxAge,
+		MaxPayload: int(cfg.MaxPayload), CacheBytes: int(cfg.Streams.RecentBytes), Retention: cfg.Streams.Retention.MaxAge,
 		Shared: broadcast.Limits{
 			RingMessages: int(cfg.Runtime.Ring.Messages), RingBytes: int(cfg.Runtime.Ring.Bytes),
 			RouteMessages: int(cfg.Runtime.Route.Messages), RouteBytes: int(cfg.Runtime.Route.Bytes), RoutePrincipals: int(cfg.Runtime.Route.Principals),
 		},
-		Grouped: router.Grouped{
+		Pools: router.PoolOptions{
 			Messages: int(cfg.Runtime.Group.Messages), Bytes: int(cfg.Runtime.Group.Bytes), MaxAttempts: int(cfg.Runtime.Group.MaxAttempts),
 		},
 		Retry: retry.Policy{
@@ -307,8 +307,8 @@ func (g *running) counts() metrics.Counts {
 		TurnedAway: s.TurnedAway.Load(), Crowded: s.Crowded.Load(), RateLimited: limited[:], Slowed: s.Slowed.Load(), Resumed: s.Resumed.Load(), TakenOver: s.TakenOver.Load(), Superseded: s.Superseded.Load(), Fenced: s.Fenced.Load(),
 		Reauthenticated: s.Reauthenticated.Load(), ReauthenticationsRefused: s.ReauthenticationsRefused.Load(),
 		CredentialsExpired: s.CredentialsExpired.Load(), CredentialsRevoked: s.CredentialsRevoked.Load(),
-		Stored: r.Stored.Load(), Duplicates: r.Duplicates.Load(), RefusedSends: r.Refused.Load(), Failed: r.Failed.Load(),
-		Live: r.Live.Load(), Shared: r.Shared.Load(), Redelivered: r.Redelivered.Load(), Expired: r.Expired.Load(), GivenUp: r.GivenUp.Load(), QueueDropped: r.QueueDropped.Load(), Polls: core.Router.Outcomes().Len(),
+		Stored: r.Stored.Load(), Duplicates: r.Duplicates.Load(), RefusedSends: r.Rejected.Load(), Failed: r.Failed.Load(),
+		Live: r.Live.Load(), Shared: r.Shared.Load(), Redelivered: r.Redelivered.Load(), Expired: r.Expired.Load(), GivenUp: r.Exhausted.Load(), QueueDropped: r.QueueDropped.Load(), Polls: core.Router.Outcomes().Len(),
 		CatchUps: r.CatchUps.Load(), PositionsCommitted: r.Commits.Load(), CommitFailures: r.CommitFailures.Load() + forwarded.CommitFailures.Load(),
 		DamagedEntries: r.DamagedEntries.Load(), DamagedEnvelopes: r.DamagedEnvelopes.Load(),
 		Segments: r.Segments.Load(), IndexFailures: r.IndexFailures.Load(), DeadLetters: r.DeadLetters.Load(),

@@ -16,10 +16,10 @@ const (
 	whyReplayed   = "replayed"
 )
 
-// span is a range of dead letters that are gone, both ends included.
+// span is an inclusive range of removed dead letters.
 type span struct {
 	first, last uint64
-	replayed    bool // sent again; else purged
+	replayed    bool // otherwise purged
 }
 
 func (s span) metadata() map[string]string {
@@ -30,7 +30,7 @@ func (s span) metadata() map[string]string {
 	return m
 }
 
-// spanOf reads a record; ok is false for anything else.
+// spanOf decodes a tombstone. ok is false for any other envelope.
 func spanOf(e *aetherv1.MessageEnvelope) (s span, ok bool) {
 	if e.GetKind() != aetherv1.MessageEnvelope_KIND_MARKER {
 		return s, false
@@ -40,14 +40,14 @@ func spanOf(e *aetherv1.MessageEnvelope) (s span, ok bool) {
 	return span{first, last, e.GetMetadata()[metaPurgeWhy] == whyReplayed}, errFirst == nil && errLast == nil && first <= last
 }
 
-// maxSpans bounds what is remembered of dead letters that are gone, which are as
-// many as operators replay one by one; past it the oldest are listed again.
+// maxSpans bounds the remembered spans; each replay may add one. Beyond it, the oldest removed dead
+// letters are listed again.
 const maxSpans = 1 << 18
 
-// spans are in the order of their positions and have no position in common.
+// spans are sorted and disjoint.
 type spans []span
 
-// at returns the span that a position lies in.
+// at returns the span that contains a position.
 func (g spans) at(position uint64) (s span, ok bool) {
 	i, exact := slices.BinarySearchFunc(g, position, func(s span, p uint64) int { return cmp.Compare(s.first, p) })
 	if !exact {
@@ -64,7 +64,7 @@ func (g spans) has(position uint64) bool {
 	return ok
 }
 
-// add adds a span; of what was gone before it stays known why.
+// add adds a span. Positions that were already removed keep their reason.
 func (g *spans) add(s span) {
 	list := *g
 	from, _ := slices.BinarySearchFunc(list, s.first, func(x span, p uint64) int { return cmp.Compare(x.last, p) })
@@ -95,7 +95,7 @@ func (g *spans) add(s span) {
 	*g = list
 }
 
-// joined makes one of neighbours that are gone for the same reason.
+// joined merges adjacent spans with the same reason.
 func joined(list []span) []span {
 	out := list[:0]
 	for _, s := range list {
@@ -108,7 +108,7 @@ func joined(list []span) []span {
 	return out
 }
 
-// forgetBelow forgets what retention has removed.
+// forgetBelow drops the spans that retention has removed.
 func (g *spans) forgetBelow(position uint64) {
 	*g = slices.DeleteFunc(*g, func(s span) bool { return s.last < position })
 }

@@ -93,7 +93,7 @@ func setup(t *testing.T, routes ...wiring.Route) *world {
 func (w world) second(routes ...wiring.Route) *world {
 	driver, placement := w.log.Driver(), streams.Placement{Partitions: 1}
 	logger := slog.New(slog.NewTextHandler(w.t.Output(), nil))
-	w.r = router.New(router.Options{Driver: driver, Placement: placement, Positions: w.store, Logger: logger})
+	w.r = router.New(router.Options{Driver: driver, Placement: placement, Store: w.store, Logger: logger})
 	w.f = Start(Options{Routes: routes, Router: w.r, Driver: driver, Placement: placement, Positions: w.store, Leases: w.leases, Logger: logger})
 	w.t.Cleanup(func() {
 		ctx, cancel := context.WithTimeout(context.Background(), testtier.HangGuard)
@@ -183,7 +183,7 @@ func (s *session) pump() {
 		}
 		s.box.Written(batch, 0)
 		for _, in := range batch.Feed {
-			s.w.r.Feed(in)
+			s.w.r.CatchUp(in)
 		}
 	}
 }

@@ -159,7 +159,7 @@ func TestChurnLeavesNothing(t *testing.T) {
 	gatewaytest.Shared(t)(&o)
 	g := gateway.New(gateway.Options{
 		Driver: driver, Placement: streams.Placement{Partitions: 1}, Store: newForgetful(o.Store), AutoCreate: true, Verifier: verifier,
-		Presence: local.New(now), RingBytes: 1 << 20, Retention: time.Hour,
+		Presence: local.New(now), CacheBytes: 1 << 20, Retention: time.Hour,
 		ByteQuota: 1 << 40, Limits: limits.Options{
 			Identity: limits.Rate{Messages: 1000, Bytes: 16 << 20}, Source: limits.Rate{Messages: 1000, Bytes: 16 << 20},
 			Workspace: limits.Rate{Messages: 1e6}, WorkspaceSessions: 1000, Now: now,

@@ -56,28 +56,26 @@ type Options struct {
 	StartAttempts int32
 	StartBudgets  orchestrator.Budgets
 	GrantLimits   GrantLimits
-	// Failures slows addresses whose credentials fail; nil slows none.
+	// Failures throttles the network addresses whose logins fail. It may be nil.
 	Failures *auth.Failures
 	// TLS encrypts connections; nil serves in plain text.
 	TLS *tls.Config
 	// AuditRetention is how long audit events are kept; 0 keeps them forever.
 	AuditRetention time.Duration
-	// TaskGrace is how long a worker whose session has ended may take to come
-	// back, StartDeadline how long one that is started may take to connect, and
-	// TaskRetention how long tasks that have ended are kept; 0 is their default.
+	// TaskGrace is how long a disconnected worker may take to reconnect, StartDeadline how long a
+	// launched one may take to connect, and TaskRetention how long finished tasks are kept.
 	TaskGrace, StartDeadline, TaskRetention time.Duration
-	// Name is this gateway's, for operators; default: that of its presence.
+	// Name identifies this gateway to operators; default: the name in its presence.
 	Name string
-	// State says whether the gateway takes clients, and how what it depends on was
-	// when it was looked at last; nil: operators see no dependencies.
+	// State reports readiness and the last state of each dependency. It may be nil.
 	State func() (ready bool, parts []*adminv1.Dependency)
-	// Console keeps credentials for browsers; nil: there is no console.
+	// Console issues the console's sign-in codes. Nil disables the console.
 	Console admin.Console
-	// Presence is this gateway among its peers; nil: it is alone. The gateway
-	// starts it with [Gateway.Join] and closes it.
+	// Presence connects this gateway to its peers; nil means none. The gateway starts it in
+	// [Gateway.Join] and closes it.
 	Presence presence.Gateway
-	// Boot identifies this process; default: drawn. A presence that others see
-	// must have it as its id.
+	// Boot identifies this process; default [router.NewBoot]. A shared presence must have it as its
+	// id.
 	Boot    router.Boot
 	Logger  *slog.Logger
 	Version string
@@ -85,28 +83,27 @@ type Options struct {
 	Now func() time.Time
 
 	MaxPayload     int
-	RingBytes      int
-	Shared         broadcast.Limits // what waits of shared addresses
-	Grouped        router.Grouped
+	CacheBytes     int
+	Shared         broadcast.Limits
+	Pools          router.PoolOptions
 	Retry          retry.Policy
 	Tracked        outcome.Limits
 	PublishTimeout time.Duration
 	Retention      time.Duration
-	// ByteQuota and AddressQuota are what a workspace may keep; 0 is no limit.
+	// ByteQuota and AddressQuota bound each workspace; 0 means no limit.
 	ByteQuota    int64
 	AddressQuota int
-	// Tracer makes spans of messages; nil: none are made. It stays the caller's.
+	// Tracer traces messages. It may be nil. The caller closes it.
 	Tracer *tracing.Tracer
-	// Routes are what is forwarded, Topics what is declared of addresses; none
-	// by default.
+	// Routes and Topics are the declarations of the configuration.
 	Routes []wiring.Route
 	Topics []wiring.Topic
 
 	// Keys holds the limits of the key-value service. New fills in its dependencies.
 	Keys kv.Options
 
-	// Limits are the rates and numbers of sessions; what it needs of the
-	// gateway's parts is filled in. The zero value limits nothing.
+	// Limits bounds rates and sessions. New fills in its dependencies. The zero value limits
+	// nothing.
 	Limits limits.Options
 
 	AdmissionRate     int // new sessions per second; 0: no limit
@@ -156,7 +153,7 @@ type Gateway struct {
 	Trust         *trust.Credentials
 }
 
-// New starts a gateway's parts; it takes connections with [Gateway.Serve].
+// New starts a gateway's parts. [Gateway.Serve] then accepts connections.
 func New(o Options) *Gateway {
 	if o.Presence == nil {
 		o.Presence = local.New(nil)
@@ -178,12 +175,12 @@ func New(o Options) *Gateway {
 	g.Trust = trust.Keep(trust.Options{Store: o.Store, Feed: o.Store, Logger: o.Logger, Now: o.Now})
 	o.Verifier = o.Verifier.WithAPIKeys(g.Trust)
 	operators := trust.Operators{Verifier: o.Verifier, Trust: g.Trust} // before task tokens are added
-	o.Grouped.Grace = cmp.Or(o.Grouped.Grace, o.TaskGrace)
+	o.Pools.Grace = cmp.Or(o.Pools.Grace, o.TaskGrace)
 	g.Router = router.New(router.Options{
-		Driver: o.Driver, Placement: o.Placement, Positions: o.Store, Members: o.Store, Feed: o.Store, Rules: o.Store, MaxRules: o.MaxRules, Logger: o.Logger,
+		Driver: o.Driver, Placement: o.Placement, Store: o.Store, Members: o.Store, Feed: o.Store, Rules: o.Store, MaxRules: o.MaxRules, Logger: o.Logger,
 		Workspaces: o.Store, AutoCreate: o.AutoCreate,
 		Presence: o.Presence, Boot: o.Boot,
-		MaxPayload: o.MaxPayload, RingBytes: o.RingBytes, Shared: o.Shared, Grouped: o.Grouped, Tracked: o.Tracked, PublishTimeout: o.PublishTimeout,
+		MaxPayload: o.MaxPayload, CacheBytes: o.CacheBytes, Shared: o.Shared, Pools: o.Pools, Tracked: o.Tracked, PublishTimeout: o.PublishTimeout,
 		Retention: o.Retention, ByteQuota: o.ByteQuota, AddressQuota: o.AddressQuota, Stored: o.Store,
 		Tracer: o.Tracer, Topics: wiring.NewTable(o.Topics), Retry: o.Retry, OnDurable: g.poolMadeDurable,
 	})
@@ -251,28 +248,26 @@ func withPeers(o Options) limits.Options {
 	return l
 }
 
-// relayed reaches the sessions of other gateways, and lets them reach ours.
+// relayed starts the relay that carries browsers' frames between gateways.
 func (g *Gateway) relayed(o Options) session.Relay {
 	g.Relay = rpc.NewRelay(o.Presence, func(ctx context.Context, question []byte) []byte {
 		if g.Sessions == nil {
-			return nil // nobody can have a session here yet
+			return nil // no session exists yet
 		}
 		return g.Sessions.Relayed(ctx, question)
 	}, o.Logger)
 	return g.Relay
 }
 
-// Join makes the gateway one of those that share its presence. It is called
-// once, before Ready. [presence.ErrInstanceInUse] says that one of them has its
-// instance id; that the others cannot be reached is no error.
+// Join announces the gateway to its peers. It is called once, before Ready.
+// [presence.ErrInstanceInUse] reports that a peer has its instance id. Unreachable peers are not an
+// error.
 func (g *Gateway) Join(ctx context.Context) error { return g.Presence.Start(ctx, g.Sessions) }
 
-// presencePoll is how often a gateway that starts looks whether leases can be
-// had.
+// presencePoll is how often a starting gateway checks whether leases are available.
 const presencePoll = 50 * time.Millisecond
 
-// Ready waits until the gateway can serve: the log is there, and leases can be
-// had.
+// Ready waits until the log, the caches and the leases are available.
 func (g *Gateway) Ready(ctx context.Context) error {
 	select {
 	case <-g.Router.Ready():
@@ -305,29 +300,25 @@ func (g *Gateway) Ready(ctx context.Context) error {
 	}
 }
 
-// Serve takes connections until the gateway is stopped.
+// Serve accepts connections until the gateway stops.
 func (g *Gateway) Serve(l net.Listener) error { return g.Server.Serve(l) }
 
 // streamEnds is how long clients may take to read the end of their streams.
 const streamEnds = 2 * time.Second
 
-// Stop ends the gateway in order: clients are told and sent away, positions
-// are committed, what was accepted is stored. It is over when ctx ends at the
-// latest, give or take what a call on a dead connection takes to notice. The
-// driver and the store stay the caller's.
+// Stop drains the clients, commits their positions and stores the accepted messages. It returns
+// soon after ctx ends at the latest. The caller closes the driver and the store.
 func (g *Gateway) Stop(ctx context.Context) error {
 	g.Server.SetServing(false)
 	g.Admin.Close()
-	// Clients get most of the time: what they leave is needed to commit
-	// positions and to store what was accepted.
+	// The last quarter of the time is reserved for commits and for storing accepted messages.
 	clients, cancel := ctx, context.CancelFunc(func() {})
 	if deadline, ok := ctx.Deadline(); ok {
 		clients, cancel = context.WithDeadline(ctx, deadline.Add(-time.Until(deadline)/4))
 	}
 	defer cancel()
 	drained := g.Sessions.Drain(clients)
-	// All sessions have ended; a client that does not read the end of its
-	// stream is not waited for.
+	// All sessions have ended. Do not wait for a client that does not read the end of its stream.
 	ends, cancelEnds := context.WithTimeout(clients, streamEnds)
 	defer cancelEnds()
 	g.Server.Stop(ends)

@@ -15,7 +15,7 @@ func (g *Gateway) startGrants(o Options) {
 		Revoked: g.proofRevoked, TaskOver: taskOver(o), Audit: g.Audit, Logger: o.Logger, Now: o.Now,
 		MaxPerSubject: o.GrantLimits.PerSubject, Lifetime: o.GrantLimits.Lifetime, MaxLifetime: o.GrantLimits.MaxLifetime,
 	})
-	g.Router.ActUnder(g.Grants)
+	g.Router.SetAuthorities(g.Grants)
 }
 
 // taskOver returns a function that reports whether a task has ended.
@@ -26,15 +26,14 @@ func taskOver(o Options) func(context.Context, string) (bool, error) {
 	}
 }
 
-// proofRevoked says whether the credential that a grant was made with counts no
-// more.
+// proofRevoked reports whether the credential that issued a grant is revoked.
 func (g *Gateway) proofRevoked(p *grants.Proof, identity string) bool {
 	c := auth.Credential{Type: auth.Type(p.Type), KeyID: p.KeyID, Fingerprint: p.Fingerprint}
 	c.ID, c.Subject, c.User = p.ID, p.Subject, p.User
 	if p.IssuedAt != 0 {
 		c.IssuedAt = time.Unix(p.IssuedAt, 0)
 	}
-	// That nothing is known yet revokes nothing for ever: the gateway is not
-	// ready then.
+	// A cache that is not loaded yet must not revoke a grant permanently. The gateway is not ready
+	// in that state.
 	return errors.Is(g.Trust.Revoked(&c, identity), auth.ErrRevoked)
 }

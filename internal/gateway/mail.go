@@ -14,7 +14,7 @@ type mail struct {
 }
 
 func (m mail) Unread(ctx context.Context, addresses []string) (unread, unknown map[string]bool, err error) {
-	return m.router.Unread(ctx, addresses)
+	return m.router.NeedConsumers(ctx, addresses)
 }
 
 func (m mail) Waiting(ctx context.Context, prefix, after string, limit int) ([]string, error) {

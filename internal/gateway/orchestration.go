@@ -10,5 +10,5 @@ func (g *Gateway) startOrchestration(o Options) {
 		Interrupted: g.Tasks.Interrupted, StartDeadline: o.StartDeadline, GraceWindow: o.TaskGrace, MaxAttempts: o.StartAttempts, Budgets: o.StartBudgets,
 	})
 	g.Tasks.Use(g.Orchestration, nil)
-	g.Router.SetStarter(g.Orchestration)
+	g.Router.SetLauncher(g.Orchestration)
 }

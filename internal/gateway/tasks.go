@@ -32,7 +32,7 @@ func (g *Gateway) accepting() bool {
 	}
 }
 
-// taskGrants are grants as tasks use them.
+// taskGrants adapts the grants to [task.Grants].
 type taskGrants struct{ *grants.Service }
 
 // ForTask implements [task.Grants].

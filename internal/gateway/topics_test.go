@@ -16,7 +16,7 @@ import (
 // An operator sees the size and age of each backlog, and the rate of each address.
 func TestTopics(t *testing.T) {
 	t.Parallel()
-	g := gatewaytest.Start(t, func(o *gateway.Options) { o.RingBytes, o.Placement.Partitions = 64<<10, 1 })
+	g := gatewaytest.Start(t, func(o *gateway.Options) { o.CacheBytes, o.Placement.Partitions = 64<<10, 1 })
 	op := gatewaytest.Operator(t, g.Addr, g.OperatorToken("ops"))
 	topics := func(prefix string, size int32) map[string]*adminv1.Topic {
 		t.Helper()

@@ -114,7 +114,7 @@ func TestWhereIs(t *testing.T) {
 // time in an id that the gateway drew, and, for another id, from a time on.
 func TestWhereInTheLog(t *testing.T) {
 	t.Parallel()
-	g := gatewaytest.Start(t, func(o *gateway.Options) { o.RingBytes = 64 << 10 })
+	g := gatewaytest.Start(t, func(o *gateway.Options) { o.CacheBytes = 64 << 10 })
 	user := gatewaytest.MustDial(t, g.Addr, g.UserToken("u", "w"), gatewaytest.UserInit("u", "1"))
 	user.Send(send(echo, "1", "1"))
 	drawn := user.Receipt().GetMessageId()

@@ -20,7 +20,7 @@ import (
 // not sent.
 func BenchmarkPair(b *testing.B) {
 	log := streamstest.NewMemory(1)
-	r := New(Options{Driver: log.Driver(), Placement: streams.Placement{Partitions: 1}, Positions: newMemoryStore()})
+	r := New(Options{Driver: log.Driver(), Placement: streams.Placement{Partitions: 1}, Store: newMemoryStore()})
 	defer func() {
 		ctx, cancel := context.WithTimeout(context.Background(), time.Minute)
 		defer cancel()
@@ -57,7 +57,7 @@ func BenchmarkPair(b *testing.B) {
 				_ = inbox.Ack(uint64(got))
 			}
 			for _, in := range batch.Feed {
-				r.Feed(in)
+				r.CatchUp(in)
 			}
 		}
 	}()

@@ -6,12 +6,11 @@ import (
 	"encoding/hex"
 )
 
-// Boot is the random id of a gateway's process: the origin of its envelopes,
-// the name of its producers, and what its peers call it (delivery rules P1,
-// P3). It is never 0 and never used twice.
+// Boot is the random id of a gateway process. It is the origin of its envelopes, the name of its
+// producers and its instance id (delivery rules P1, P3). It is never 0 and never reused.
 type Boot uint64
 
-// NewBoot draws a boot id.
+// NewBoot returns a new boot id.
 func NewBoot() Boot {
 	var b [8]byte
 	_, _ = rand.Read(b[:]) // never fails

@@ -9,9 +9,8 @@ import (
 	"github.com/aether-gateway/gateway/internal/workspace"
 )
 
-// keepCopies begins to keep the router's copies of the store up to date. It is
-// ready when all are known. The placement has yet to be compared.
-func (r *Router) keepCopies(o Options) {
+// startCaches starts to refresh the caches of the store. Each is a step of the router's readiness.
+func (r *Router) startCaches(o Options) {
 	keep := func(name string, refresh func(context.Context) error, subjects ...store.Subject) {
 		c := mirror.Keep(mirror.Options{Name: name, Feed: o.Feed, Subjects: subjects, Refresh: refresh, Logger: r.log})
 		r.caches = append(r.caches, c)
@@ -29,13 +28,12 @@ func (r *Router) keepCopies(o Options) {
 	keep("workspaces", r.workspaces.Refresh, store.SubjectWorkspaces)
 }
 
-// reloadEvery is after how many looks the rules are read anew whatever their
-// version: a restored database may have another past.
+// reloadEvery is the number of refreshes after which the rules are reloaded whatever their version,
+// because a restored database may reuse versions.
 const reloadEvery = 20
 
-// refreshRules returns what keeps the copy of the rules up to date. Nobody is
-// served before it has been read once; when the store is away later, what is
-// known stays in force.
+// refreshRules returns the refresh function of the rules. While the store is unavailable, the
+// cached rules stay in force.
 func (r *Router) refreshRules() func(context.Context) error {
 	n := 0
 	return func(ctx context.Context) error {
@@ -46,7 +44,7 @@ func (r *Router) refreshRules() func(context.Context) error {
 	}
 }
 
-// Rules returns the rules of operators, which this router keeps up to date.
+// Rules returns the cache of access rules.
 func (r *Router) Rules() *policy.Book { return r.rules }
 
 // Workspaces returns the registry of workspaces, which the router refreshes.

@@ -13,97 +13,96 @@ import (
 	"github.com/aether-gateway/gateway/internal/streams"
 )
 
-// reading is something that reads a partition at its own pace: an inbox, or a
-// pool. It has one feeder at a time; take, starve, advance and at
-// are the feeder's.
-type reading interface {
-	// at is the position up to which everything was handed on.
+// follower reads a partition at its own pace: an inbox or a pool. It has one feeder at a time: the
+// tail, the session's pump or the catch-up reader. Only the feeder calls at, take, advance and
+// fallBehind.
+type follower interface {
+	// at returns the position up to which it has been offered everything.
 	at() int64
-	// wants reports whether an address is read.
+	// wants reports whether it reads an address.
 	wants(topic []byte) bool
-	// skims returns the hash of the only address that is read, if entries without
-	// it may be passed over; the feeder asks.
-	skims() (address uint64, ok bool)
-	// take hands a message over; false means that there is no room.
+	// addressHash returns the [history.Hash] of its address. ok is false if it reads several.
+	addressHash() (address uint64, ok bool)
+	// take offers a message. It reports false if the follower is full.
 	take(v *envelope.View, position uint64, own bool) bool
-	// advance moves at over what does not concern it.
+	// advance moves at over the messages of other addresses.
 	advance(position int64)
-	// starve leaves it behind position until it has room.
-	starve(position int64)
-	// claim makes who the feeder; false means that it is gone.
-	claim(who delivery.Feeder) bool
-	// indexed returns its place in the backlog index.
+	// fallBehind stops the follower at a position until it has room.
+	fallBehind(position int64)
+	// setFeeder changes the feeder. It reports false if the follower cannot be fed.
+	setFeeder(who delivery.Feeder) bool
+	// indexed returns its cursor in the backlog index.
 	indexed() *cursor
-	// join prepares for the tail. The partition's lock is held.
+	// join prepares it for the tail. The partition's lock is held.
 	join()
-	tellDamaged(offset uint64)
-	// lose is called when nothing below the position first is left (C6).
-	lose(first int64)
+	reportDamage(offset uint64)
+	// skipRemoved is called when retention has removed everything below first (delivery rule C6).
+	skipRemoved(first int64)
 }
 
-// Feed is called by a session's pump for an inbox that has room again.
-func (r *Router) Feed(in *delivery.Inbox) {
+// CatchUp continues an inbox that has room again. The session's pump calls it.
+func (r *Router) CatchUp(in *delivery.Inbox) {
 	switch owner := in.Owner.(type) {
 	case *inbox:
-		owner.p.feed(owner)
+		owner.p.startCatchUp(owner)
 	case *pool.Worker:
 		owner.Wake()
 	}
 }
 
-// feed hands a reading what the ring has, until it is full, has joined the
-// tail, or must be served by the partition's reader.
-func (p *partition) feed(rd reading) {
-	if rd.claim(delivery.FedByPump) {
-		p.catchUp(rd)
+// startCatchUp offers a follower the cached entries until it is full, joins the tail, or needs the
+// catch-up reader.
+func (p *partition) startCatchUp(f follower) {
+	if f.setFeeder(delivery.FedByPump) {
+		p.catchUp(f)
 	}
 }
 
-// catchUp is feed for the one who is its feeder already.
-func (p *partition) catchUp(rd reading) {
+// catchUp is startCatchUp for a caller that is already the feeder.
+func (p *partition) catchUp(f follower) {
 	for {
 		p.mu.Lock()
-		at, planned := p.skipAhead(rd)
-		if !p.recent.Covers(at) {
+		at, planned := p.skipAhead(f)
+		if !p.cache.Covers(at) {
 			p.mu.Unlock()
 			switch {
-			case !rd.claim(delivery.FedByReader):
+			case !f.setFeeder(delivery.FedByReader):
 			case planned:
-				p.reader.add(rd)
+				p.reader.add(f)
 			default:
-				p.r.spawn(func(ctx context.Context) { p.replan(ctx, rd) })
+				p.r.spawn(func(ctx context.Context) { p.replan(ctx, f) })
 			}
 			return
 		}
-		if address, ok := rd.skims(); ok {
-			if upTo := p.recent.Skip(at, address); upTo > at {
-				rd.advance(upTo)
+		if address, ok := f.addressHash(); ok {
+			if upTo := p.cache.Skip(at, address); upTo > at {
+				f.advance(upTo)
 				p.mu.Unlock()
 				continue
 			}
 		}
-		e, glance, more := p.recent.After(at)
+		e, summary, more := p.cache.After(at)
 		if !more {
-			// The end of the log: from here on the tail delivers (S1).
-			rd.join()
-			rd.claim(delivery.FedByTail)
+			// From here on the tail delivers (delivery rule S1).
+			f.join()
+			f.setFeeder(delivery.FedByTail)
 			p.mu.Unlock()
 			return
 		}
 		p.mu.Unlock()
-		glance.Read(e)
-		if upTo, ok := p.handOn(rd, e, nil); !ok {
-			rd.starve(upTo)
+		summary.Read(e)
+		if upTo, ok := p.offerEntry(f, e, nil); !ok {
+			f.fallBehind(upTo)
 			return
 		}
 	}
 }
 
-// handOn gives a reading what concerns it of an entry. It reports false if
-// there was no room for what comes after upTo; the reading is to starve then.
-// seen, if not nil, recognises copies that the tail has not judged.
-func (p *partition) handOn(rd reading, e streams.Entry, seen *dedup.Scanner) (upTo int64, ok bool) {
-	at := rd.at()
+// offerEntry offers a follower its messages in an entry. If it reports false, the follower is full
+// after upTo and the caller lets it fall behind. seen, if set, recognises duplicates that the tail
+// has not classified.
+func (p *partition) offerEntry(f follower, e streams.Entry, seen *dedup.Scanner) (upTo int64, ok bool) {
+	at := f.at()
 	if at >= history.EndOf(e.Offset) {
 		return at, true
 	}
@@ -119,40 +118,40 @@ func (p *partition) handOn(rd reading, e streams.Entry, seen *dedup.Scanner) (up
 			malformed = malformed || position > at
 			continue
 		}
-		if v.Kind > envelope.Progress || !rd.wants(v.Topic) {
+		if v.Kind > envelope.Progress || !f.wants(v.Topic) {
 			continue
 		}
 		own := v.Origin == p.r.origin
-		if dedup.Applies(&v) && p.passOver(rd, &v, position, own, seen) || position <= at {
+		if dedup.Applies(&v) && p.skipDuplicate(f, &v, position, own, seen) || position <= at {
 			continue
 		}
-		if !rd.take(&v, uint64(position), own) {
+		if !f.take(&v, uint64(position), own) {
 			return position - 1, false
 		}
 	}
 	if it.Damaged() || it.Skipped() > 0 || malformed {
-		rd.tellDamaged(e.Offset)
+		f.reportDamage(e.Offset)
 	}
 	upTo = history.EndOf(e.Offset)
-	rd.advance(upTo)
+	f.advance(upTo)
 	return upTo, true
 }
 
-// passOver reports whether a message is a copy of one that came before, or was
-// handed over live as another copy.
-func (p *partition) passOver(rd reading, v *envelope.View, position int64, own bool, seen *dedup.Scanner) bool {
+// skipDuplicate reports whether a message is a duplicate, or was already delivered live as its
+// twin.
+func (p *partition) skipDuplicate(f follower, v *envelope.View, position int64, own bool, seen *dedup.Scanner) bool {
 	found := p.verdicts.At(position)
-	if seen != nil && seen.Duplicate(v, position) || rd.indexed().plan.Load().Duplicate(position) {
+	if seen != nil && seen.Duplicate(v, position) || f.indexed().plan.Load().Duplicate(position) {
 		found.Duplicate = true
 	}
-	in, isInbox := rd.(*inbox)
+	in, isInbox := f.(*inbox)
 	if !isInbox {
 		return found.Duplicate
 	}
-	return in.copied(v, position, own, found)
+	return in.applyVerdict(v, position, own, found)
 }
 
-// cursor is the place of a [reading] in the backlog index.
+// cursor is the place of a [follower] in the backlog index.
 type cursor struct {
 	key  string
 	plan atomic.Pointer[backlog.Plan]
@@ -160,28 +159,28 @@ type cursor struct {
 
 func (c *cursor) indexed() *cursor { return c }
 
-// skipAhead advances a reading over the positions that hold nothing for it. It returns the new
+// skipAhead advances a follower over the positions that hold nothing for it. It returns the new
 // position, and whether the plan says to read from there. The lock is held, so that no rewind
 // intervenes.
-func (p *partition) skipAhead(rd reading) (at int64, read bool) {
-	at, read = rd.indexed().plan.Load().Skip(rd.at())
-	rd.advance(at)
-	return rd.at(), read
+func (p *partition) skipAhead(f follower) (at int64, read bool) {
+	at, read = f.indexed().plan.Load().Skip(f.at())
+	f.advance(at)
+	return f.at(), read
 }
 
-// replan loads the next plan of a reading, and continues to feed it. Without the index, the
-// reading scans the log for a while.
-func (p *partition) replan(ctx context.Context, rd reading) {
+// replan loads the next plan of a follower, and continues its catch-up. If the index is
+// unavailable, the follower scans the log for a while.
+func (p *partition) replan(ctx context.Context, f follower) {
 	ctx, cancel := context.WithTimeout(ctx, p.r.lookupTimeout())
 	defer cancel()
-	c, at := rd.indexed(), rd.at()
+	c, at := f.indexed(), f.at()
 	if page, err := p.index.Lookup(ctx, c.key, at); err != nil || page.UpTo <= at {
 		c.plan.Store(p.index.Scan(at))
 	} else {
-		if in, ok := rd.(*inbox); ok && page.Gap.Reason != backlog.GapRecreated { // the rewind reports that
+		if in, ok := f.(*inbox); ok && page.Gap.Reason != backlog.GapRecreated { // the rewind reports that
 			in.reportGap(&page)
 		}
 		c.plan.Store(page.Plan(p.r.deletedAt(c.key)))
 	}
-	p.catchUp(rd)
+	p.catchUp(f)
 }

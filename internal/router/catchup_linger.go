@@ -2,62 +2,61 @@ package router
 
 import "time"
 
-// readerLinger is how long a pass whose readers are all full waits for one of
-// them to have room again, if nobody else wants a pass. To open a consumer for
-// every queue that was emptied would cost more than the reading itself.
+// readerLinger is how long a pass waits for a full follower to have room, if no other follower
+// needs a pass. Opening a consumer for every drained queue would cost more than the reading.
 const readerLinger = 100 * time.Millisecond
 
-// stands reports whether a pass is at an entry of which a reading at a position
-// wants the rest. The reader's lock is held, here and below.
-func (p *pass) stands(at int64) bool { return at >= p.at && at < p.standsAt }
+// canServe reports whether the current entry continues a follower at a position. The reader's lock
+// is held, here and in the other methods of a pass.
+func (p *pass) canServe(at int64) bool { return at >= p.at && at < p.entryEnd }
 
-// stay reports whether somebody wants the rest of the entry at which a pass
-// stands. If everybody has left because of full queues it waits for one of them
-// to come back. Otherwise the entry is done with, and the pass may be over.
-func (r *reader) stay(p *pass, full bool) bool {
+// repeatEntry reports whether a follower needs the rest of the current entry. If all followers are
+// full, it lingers first. Otherwise it finishes the entry, and ends a pass that is no longer
+// needed.
+func (r *catchUpReader) repeatEntry(p *pass, full bool) bool {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	if full && r.idle(p) {
 		r.linger(p)
 	}
-	turnOver := r.p.r.now().Sub(p.began) > readerTurn
+	sliceOver := r.p.r.now().Sub(p.began) > passSlice
 	served, behind := false, false
-	for rd, pl := range r.waiting {
-		if pl.pass != p && pl.pass != nil {
+	for f, a := range r.followers {
+		if a.pass != p && a.pass != nil {
 			continue
 		}
-		at := rd.at()
-		if p.stands(at) && !p.isOver() && !(behind && turnOver) {
+		at := f.at()
+		if p.canServe(at) && !p.isDone() && !(behind && sliceOver) {
 			return true
 		}
-		served = served || pl.pass == p || at >= p.standsAt && r.p.history.Seek.Near(p.standsAt, at)
-		behind = behind || pl.pass == nil && at < p.standsAt
+		served = served || a.pass == p || at >= p.entryEnd && r.p.history.Seek.Near(p.entryEnd, at)
+		behind = behind || a.pass == nil && at < p.entryEnd
 	}
-	p.at, p.standsAt = max(p.at, p.standsAt), none
-	if !served || behind && turnOver {
+	p.at, p.entryEnd = max(p.at, p.entryEnd), none
+	if !served || behind && sliceOver {
 		p.end()
 	}
 	return false
 }
 
-// idle reports whether nobody wants anything of a pass.
-func (r *reader) idle(p *pass) bool {
-	for _, pl := range r.waiting {
-		if pl.pass == nil || pl.pass == p {
+// idle reports whether no follower needs this pass or waits for one.
+func (r *catchUpReader) idle(p *pass) bool {
+	for _, a := range r.followers {
+		if a.pass == nil || a.pass == p {
 			return false
 		}
 	}
-	return !p.isOver()
+	return !p.isDone()
 }
 
-// linger gives up the lock until somebody wants a pass, or for a while.
-func (r *reader) linger(p *pass) {
+// linger releases the lock until a follower needs a pass, or for [readerLinger].
+func (r *catchUpReader) linger(p *pass) {
 	p.lingers = true
 	r.mu.Unlock()
 	limit := time.NewTimer(r.p.r.opts.readerLinger)
 	select {
-	case <-p.back:
-	case <-p.over:
+	case <-p.wake:
+	case <-p.done:
 	case <-limit.C:
 	}
 	limit.Stop()
@@ -65,20 +64,20 @@ func (r *reader) linger(p *pass) {
 	p.lingers = false
 }
 
-// rouse makes a pass that lingers look who waits.
-func (p *pass) rouse() {
+// signal wakes a lingering pass.
+func (p *pass) signal() {
 	if p == nil || !p.lingers {
 		return
 	}
 	select {
-	case p.back <- struct{}{}:
+	case p.wake <- struct{}{}:
 	default:
 	}
 }
 
-func (p *pass) isOver() bool {
+func (p *pass) isDone() bool {
 	select {
-	case <-p.over:
+	case <-p.done:
 		return true
 	default:
 		return false

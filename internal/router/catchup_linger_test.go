@@ -29,7 +29,7 @@ func (r *sipping) take(v *envelope.View, position uint64, _ bool) bool {
 	return true
 }
 
-func (r *sipping) starve(position int64) {
+func (r *sipping) fallBehind(position int64) {
 	r.advance(position)
 	r.pumps.Go(func() {
 		r.mu.Lock()
@@ -43,7 +43,7 @@ func (r *sipping) starve(position int64) {
 // wants one: to open a consumer costs more than to read.
 func TestC8FullQueuesCostNoConsumers(t *testing.T) {
 	t.Parallel()
-	w := setup(t, func(o *Options) { o.RingBytes = 1 })
+	w := setup(t, func(o *Options) { o.CacheBytes = 1 })
 	w.r.opts.readerLinger = time.Minute
 	a := w.agent("a", client(0))
 	const messages = 100
@@ -72,7 +72,7 @@ func TestC8FullQueuesCostNoConsumers(t *testing.T) {
 // log.
 func TestC8LingeringMakesWay(t *testing.T) {
 	t.Parallel()
-	w := setup(t, func(o *Options) { o.RingBytes = 1 })
+	w := setup(t, func(o *Options) { o.CacheBytes = 1 })
 	w.r.opts.readerLinger = time.Hour
 	a := w.agent("a", client(0))
 	for i := range 10 {
@@ -89,7 +89,7 @@ func TestC8LingeringMakesWay(t *testing.T) {
 			reader.mu.Lock()
 			defer reader.mu.Unlock()
 			p := reader.passes[i]
-			return len(reader.waiting) == 0 && p != nil && p.lingers
+			return len(reader.followers) == 0 && p != nil && p.lingers
 		})
 	}
 	rd := &sipping{eager: eager{p: w.r.parts[0], position: int64(at[3]), fed: make(chan struct{})}, room: 1000}
@@ -101,4 +101,4 @@ func TestC8LingeringMakesWay(t *testing.T) {
 type stuck struct{ eager }
 
 func (*stuck) take(*envelope.View, uint64, bool) bool { return false }
-func (r *stuck) starve(position int64)                { r.advance(position) }
+func (r *stuck) fallBehind(position int64)            { r.advance(position) }

@@ -15,13 +15,11 @@ import (
 )
 
 const (
-	// readerIdle is how long a pass waits for an entry, although some must
-	// come, before it takes its connection for dead.
+	// readerIdle is how long a pass waits for an entry before it treats its connection as dead.
 	readerIdle = 5 * time.Second
-	// readerTurn is how long a pass goes on while somebody waits for whom it
-	// has come too far.
-	readerTurn = 250 * time.Millisecond
-	// readerPasses is how many consumers serve those who are behind.
+	// passSlice is how long a pass continues while a follower behind it waits.
+	passSlice = 250 * time.Millisecond
+	// readerPasses bounds the concurrent passes of a partition.
 	readerPasses = 2
 )
 
@@ -30,71 +28,69 @@ var (
 	errReadersGone = errors.New("router: the entries that lagging consumers need were removed")
 )
 
-// reader reads a partition for all who are further behind than the ring
-// reaches (delivery rule C8). At most two passes run at a time, each one
-// consumer: the first begins at the lowest position that waits for it, the
-// second with whoever has waited longest. A pass takes along everybody whose
-// place it comes by, and ends when nobody is left, or when its turn is over
-// and others wait: so nobody waits for the end of somebody else's reading.
-type reader struct {
+// catchUpReader reads a partition for the followers that are behind the cache (delivery rule C8).
+// It runs at most two passes, each with one consumer. The first begins at the lowest waiting
+// position, the second at the follower that has waited longest. A pass picks up every follower
+// whose position it reaches. It ends when it has none left, or when its time slice is over and
+// others wait.
+type catchUpReader struct {
 	p *partition
 
-	mu      sync.Mutex
-	waiting map[reading]*place
-	order   uint64
-	passes  [readerPasses]*pass
-	checked time.Time // when it was last looked what is left of the log
+	mu        sync.Mutex
+	followers map[follower]*assignment
+	order     uint64
+	passes    [readerPasses]*pass
+	checked   time.Time // when the log's first position was last fetched
 }
 
-// place is where a reading waits.
-type place struct {
+// assignment is the state of a follower in the reader.
+type assignment struct {
 	order uint64 // of arrival
-	pass  *pass  // that serves it; nil while it waits for one
+	pass  *pass  // nil while it waits for one
 }
 
-// pass is one run over a part of the log.
+// pass is one consumer's run over a part of the log.
 type pass struct {
-	at       int64 // everything up to here was shown to those it serves
-	standsAt int64 // the end of the entry that is being shown; none between two
-	lingers  bool
-	began    time.Time
-	over     chan struct{} // closed when it is to end
-	back     chan struct{} // rouses it when it lingers; holds one
-	seen     dedup.Scanner // of the consumer's goroutine
-	// unchecked reports that the pass relies on a recent answer about the log's first entry.
+	at         int64 // its followers have been offered everything up to here
+	entryEnd   int64 // the end of the current entry; none between entries
+	lingers    bool
+	began      time.Time
+	done       chan struct{} // closed to end the pass
+	wake       chan struct{} // capacity 1
+	duplicates dedup.Scanner // owned by the consumer's goroutine
+	// unchecked reports that the pass relies on the cached first position of the log.
 	unchecked bool
-	// Of its consumer: the offset that is expected next, the number of entries, and how long it
-	// waited for the first entry and for all others.
+	// The consumer's next offset, its number of entries, and how long it waited for the first entry
+	// and for all others.
 	next            uint64
 	entries         int64
 	opening, waited time.Duration
 }
 
 func newPass() *pass {
-	return &pass{standsAt: none, over: make(chan struct{}), back: make(chan struct{}, 1)}
+	return &pass{entryEnd: none, done: make(chan struct{}), wake: make(chan struct{}, 1)}
 }
 
-// end ends a pass. The reader's lock is held.
 func (p *pass) end() {
-	if !p.isOver() {
-		close(p.over)
+	if !p.isDone() {
+		close(p.done)
 	}
 }
 
-// add makes the reader serve rd, whose feeder it is from now on.
-func (r *reader) add(rd reading) {
+// add makes the reader the feeder of a follower.
+func (r *catchUpReader) add(f follower) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	if r.waiting == nil {
-		r.waiting = map[reading]*place{}
+	if r.followers == nil {
+		r.followers = map[follower]*assignment{}
 	}
 	r.order++
-	r.waiting[rd] = &place{order: r.order}
-	at := rd.at()
+	r.followers[f] = &assignment{order: r.order}
+	at := f.at()
 	for _, p := range r.passes {
-		if p != nil && !p.isOver() && p.stands(at) {
-			p.rouse()
-			return // it looks before it goes on
+		if p != nil && !p.isDone() && p.canServe(at) {
+			p.signal()
+			return // the pass picks it up before its next entry
 		}
 	}
 	for i := range r.passes {
@@ -107,19 +103,18 @@ func (r *reader) add(rd reading) {
 		}
 	}
 	for _, p := range r.passes {
-		p.rouse() // who lingers is in the way
+		p.signal() // a lingering pass must make way
 	}
 }
 
-// remove forgets rd.
-func (r *reader) remove(rd reading) {
+func (r *catchUpReader) remove(f follower) {
 	r.mu.Lock()
-	delete(r.waiting, rd)
+	delete(r.followers, f)
 	r.mu.Unlock()
 }
 
-// run makes passes as long as somebody waits for one.
-func (r *reader) run(ctx context.Context, i int) {
+// run runs passes in slot i while followers wait.
+func (r *catchUpReader) run(ctx context.Context, i int) {
 	failures := 0
 	for {
 		p := r.begin(i)
@@ -148,19 +143,19 @@ func (r *reader) run(ctx context.Context, i int) {
 	}
 }
 
-// begin starts a pass for one that waits, nil if nobody does.
-func (r *reader) begin(i int) *pass {
+// begin returns a new pass for a waiting follower, or nil if none waits.
+func (r *catchUpReader) begin(i int) *pass {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	var first *place
+	var first *assignment
 	at := none
-	for rd, pl := range r.waiting {
-		if pl.pass != nil {
+	for f, a := range r.followers {
+		if a.pass != nil {
 			continue
 		}
-		position := rd.at()
-		if first == nil || i == 0 && position < at || i != 0 && pl.order < first.order {
-			first, at = pl, position
+		position := f.at()
+		if first == nil || i == 0 && position < at || i != 0 && a.order < first.order {
+			first, at = a, position
 		}
 	}
 	if first == nil {
@@ -169,27 +164,27 @@ func (r *reader) begin(i int) *pass {
 	}
 	p := newPass()
 	p.at, p.began = at, r.p.r.now()
-	p.unchecked = p.began.Sub(r.checked) < firstFor
+	p.unchecked = p.began.Sub(r.checked) < firstPositionTTL
 	first.pass = p
 	r.passes[i] = p
 	r.p.r.stats.CatchUps.Add(1)
 	return p
 }
 
-// release lets those that a pass did not finish wait for another.
-func (r *reader) release(p *pass) {
+// release makes the unfinished followers of a pass wait for another.
+func (r *catchUpReader) release(p *pass) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	for _, pl := range r.waiting {
-		if pl.pass == p {
+	for _, a := range r.followers {
+		if a.pass == p {
 			r.order++
-			pl.pass, pl.order = nil, r.order
+			a.pass, a.order = nil, r.order
 		}
 	}
 }
 
-// read makes one pass.
-func (r *reader) read(ctx context.Context, p *pass) error {
+// read runs one pass.
+func (r *catchUpReader) read(ctx context.Context, p *pass) error {
 	r.mu.Lock()
 	start := streams.First()
 	if p.at != none {
@@ -197,19 +192,19 @@ func (r *reader) read(ctx context.Context, p *pass) error {
 		start = streams.From(p.next)
 	}
 	r.mu.Unlock()
-	// What is left of the log is looked up meanwhile: each takes several
-	// questions to the broker. Nothing is shown before that is known.
-	looked := make(chan error, 1)
+	// Check retention while the consumer opens, because each takes several round trips. No entry is
+	// offered before the check ends.
+	checked := make(chan error, 1)
 	go func() {
-		some, err := r.checkLost(ctx, p)
+		some, err := r.checkRetention(ctx, p)
 		if err == nil && !some {
 			err = errReadersGone
 		}
-		looked <- err
+		checked <- err
 	}()
 	known, left := make(chan struct{}), make(chan struct{})
 	alive := make(chan struct{}, 1)
-	since := time.Now() // of the consumer
+	since := time.Now() // owned by the consumer's goroutine
 	opening, cancel := context.WithTimeout(ctx, readerIdle)
 	c, err := r.p.r.opts.Driver.OpenConsumer(opening, r.p.id, start, func(e streams.Entry) {
 		select {
@@ -226,11 +221,11 @@ func (r *reader) read(ctx context.Context, p *pass) error {
 		} else {
 			p.waited += time.Since(since)
 		}
-		r.handle(e, p)
+		r.onEntry(e, p)
 		since = time.Now()
 	})
 	cancel()
-	lookErr := <-looked
+	checkErr := <-checked
 	if err == nil {
 		defer func() {
 			_ = c.Close()
@@ -238,19 +233,19 @@ func (r *reader) read(ctx context.Context, p *pass) error {
 		}()
 	}
 	switch {
-	case errors.Is(lookErr, errReadersGone):
+	case errors.Is(checkErr, errReadersGone):
 		close(left)
 		return nil
-	case lookErr != nil || err != nil:
+	case checkErr != nil || err != nil:
 		close(left)
-		return cmp.Or(err, lookErr)
+		return cmp.Or(err, checkErr)
 	}
 	close(known)
 	idle := time.NewTimer(readerIdle)
 	defer idle.Stop()
 	for {
 		select {
-		case <-p.over:
+		case <-p.done:
 			return nil
 		case <-alive:
 			idle.Reset(readerIdle)
@@ -264,12 +259,11 @@ func (r *reader) read(ctx context.Context, p *pass) error {
 	}
 }
 
-// handle shows an entry to everybody whom the pass serves. Who is full leaves;
-// who needs nothing nearby waits for another pass; who has come as far as the ring
-// reaches goes on from there by itself: its own pump may be stuck with a client
-// that does not read.
-func (r *reader) handle(e streams.Entry, p *pass) {
-	if r.suspicious(p, e) {
+// onEntry offers an entry to the followers of a pass. A full follower leaves. One that needs
+// nothing nearby waits for another pass. One that reaches the cache continues on a goroutine of its
+// own, because its pump may be blocked by a slow client.
+func (r *catchUpReader) onEntry(e streams.Entry, p *pass) {
+	if r.mayHaveGap(p, e) {
 		r.mu.Lock()
 		p.end()
 		r.mu.Unlock()
@@ -277,75 +271,74 @@ func (r *reader) handle(e streams.Entry, p *pass) {
 	}
 	end := history.EndOf(e.Offset)
 	r.mu.Lock()
-	p.standsAt = end
+	p.entryEnd = end
 	r.mu.Unlock()
-	for r.stay(p, r.show(e, p, end)) {
+	for r.repeatEntry(p, r.offer(e, p, end)) {
 	}
 }
 
-// show shows an entry to everybody whom the pass serves, and reports whether
-// somebody was full.
-func (r *reader) show(e streams.Entry, p *pass, end int64) (full bool) {
-	list := r.board(p, end)
+// offer offers an entry to the followers of a pass, and reports whether one was full.
+func (r *catchUpReader) offer(e streams.Entry, p *pass, end int64) (full bool) {
+	list := r.followersOf(p, end)
 	var has *history.Summary
 	if len(list) > 1 {
 		has = history.Summarise(e)
 	}
-	for _, rd := range list {
-		// Off the list first: its pump may add it again at once.
-		if r.p.beyondTail(end) && r.p.history.Cached(rd.at()) {
-			// The tail has not judged it (P6), and will deliver it.
-			r.remove(rd)
-			r.p.r.spawn(func(context.Context) { r.p.catchUp(rd) })
+	for _, f := range list {
+		// Remove a follower before it falls behind: its pump may add it again at once.
+		if r.p.beyondTail(end) && r.p.history.Cached(f.at()) {
+			// The tail has yet to classify this entry (delivery rule P6), and will deliver it.
+			r.remove(f)
+			r.p.r.spawn(func(context.Context) { r.p.catchUp(f) })
 			continue
 		}
-		if address, ok := rd.skims(); ok && has.Lacks(address) {
-			rd.advance(end)
-		} else if upTo, ok := r.p.handOn(rd, e, &p.seen); !ok {
-			r.remove(rd)
-			rd.starve(upTo)
+		if address, ok := f.addressHash(); ok && has.Lacks(address) {
+			f.advance(end)
+		} else if upTo, ok := r.p.offerEntry(f, e, &p.duplicates); !ok {
+			r.remove(f)
+			f.fallBehind(upTo)
 			full = true
 			continue
 		}
 		r.p.mu.Lock()
-		at, planned := r.p.skipAhead(rd)
-		covered := r.p.recent.Covers(at)
+		at, planned := r.p.skipAhead(f)
+		covered := r.p.cache.Covers(at)
 		r.p.mu.Unlock()
 		if covered || !planned || !r.p.history.Seek.Near(end, at) {
-			r.remove(rd)
-			r.p.r.spawn(func(context.Context) { r.p.catchUp(rd) })
+			r.remove(f)
+			r.p.r.spawn(func(context.Context) { r.p.catchUp(f) })
 		}
 	}
 	return full
 }
 
-// board returns whom a pass serves with the entry that ends at end. Whoever
-// waits for an entry that has not passed yet joins.
-func (r *reader) board(p *pass, end int64) []reading {
+// followersOf returns the followers for the entry that ends at end. It adds the waiting followers
+// that the pass has reached.
+func (r *catchUpReader) followersOf(p *pass, end int64) []follower {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	if p.isOver() {
+	if p.isDone() {
 		return nil
 	}
-	var list []reading
-	for rd, pl := range r.waiting {
-		at := rd.at()
-		if pl.pass == nil && at >= p.at && at < end {
-			pl.pass = p
+	var list []follower
+	for f, a := range r.followers {
+		at := f.at()
+		if a.pass == nil && at >= p.at && at < end {
+			a.pass = p
 		}
-		if pl.pass != p || at >= end {
+		if a.pass != p || at >= end {
 			continue
 		}
-		if !rd.claim(delivery.FedByReader) {
-			delete(r.waiting, rd) // its session has ended
+		if !f.setFeeder(delivery.FedByReader) {
+			delete(r.followers, f) // its session has ended
 			continue
 		}
-		list = append(list, rd)
+		list = append(list, f)
 	}
 	return list
 }
 
-// beyondTail reports whether the tail has yet to come as far as a position.
+// beyondTail reports whether a position is beyond the tail.
 func (p *partition) beyondTail(position int64) bool {
 	p.mu.Lock()
 	defer p.mu.Unlock()

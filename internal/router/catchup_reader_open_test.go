@@ -55,7 +55,7 @@ func TestReaderOpensWhileItLooks(t *testing.T) {
 	driver := &jointly{asked: make(chan struct{}), opened: make(chan struct{})}
 	w := setup(t, func(o *Options) {
 		driver.Driver = o.Driver
-		o.Driver, o.RingBytes = driver, 500
+		o.Driver, o.CacheBytes = driver, 500
 	})
 	a, b := w.agent("a", client(0)), w.agent("b", client(0))
 	for i := range 5 {

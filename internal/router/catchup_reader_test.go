@@ -21,7 +21,7 @@ type eager struct {
 	fed      chan struct{} // closed when it has caught up
 }
 
-func (r *eager) skims() (uint64, bool) { return 0, false }
+func (r *eager) addressHash() (uint64, bool) { return 0, false }
 func (r *eager) at() int64 {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -44,7 +44,7 @@ func (r *eager) advance(position int64) {
 	r.position = max(r.position, position)
 }
 
-func (r *eager) starve(position int64) {
+func (r *eager) fallBehind(position int64) {
 	r.advance(position)
 	r.mu.Lock()
 	again := r.full
@@ -62,17 +62,17 @@ func (r *eager) indexed() *cursor {
 	return &c
 }
 
-func (r *eager) wants([]byte) bool              { return true }
-func (r *eager) claim(who delivery.Feeder) bool { return true }
-func (r *eager) join()                          { close(r.fed) }
-func (r *eager) tellDamaged(uint64)             {}
-func (r *eager) lose(int64)                     {}
+func (r *eager) wants([]byte) bool                  { return true }
+func (r *eager) setFeeder(who delivery.Feeder) bool { return true }
+func (r *eager) join()                              { close(r.fed) }
+func (r *eager) reportDamage(uint64)                {}
+func (r *eager) skipRemoved(int64)                  {}
 
 // A reading that was full was let go before the reader had taken it off its
 // list: its pump was so quick that the reader then forgot it for ever.
 func TestC8FullAndBackAtOnce(t *testing.T) {
 	t.Parallel()
-	w := setup(t, func(o *Options) { o.RingBytes = 1 })
+	w := setup(t, func(o *Options) { o.CacheBytes = 1 })
 	a := w.agent("a", client(0))
 	for range 3 {
 		a.send("ag::w::i::b", "x", "r")
@@ -99,7 +99,7 @@ func TestC8FullAndBackAtOnce(t *testing.T) {
 // broadcasts.
 func TestC8JoinsWithoutItsPump(t *testing.T) {
 	t.Parallel()
-	w := setup(t, func(o *Options) { o.RingBytes = 2000 })
+	w := setup(t, func(o *Options) { o.CacheBytes = 2000 })
 	a := w.agent("a", client(0))
 	a.stores("ag::w::i::b", "early")
 	for i := range 50 {
@@ -107,7 +107,7 @@ func TestC8JoinsWithoutItsPump(t *testing.T) {
 		a.answer()
 	}
 	w.settled() // the tail has evicted the first entries from the cache
-	w.left("b")
+	w.hasPosition("b")
 	b := w.agent("b", client(0))
 	w.worker("1", client(0))
 	b.pump()

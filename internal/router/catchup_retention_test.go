@@ -15,7 +15,7 @@ func (w *world) trimTo(position uint64) {
 
 func (s *session) toldOnce(reason GapReason, topic string) {
 	s.w.t.Helper()
-	if told := s.told(); len(told) != 1 || told[0].Reason != reason || told[0].Topic != topic {
+	if told := s.reportedGaps(); len(told) != 1 || told[0].Reason != reason || told[0].Topic != topic {
 		s.w.t.Fatalf("%s was told %v", s.name, told)
 	}
 }
@@ -24,7 +24,7 @@ func (s *session) toldOnce(reason GapReason, topic string) {
 // before it was delivered is told, once, before the next message.
 func TestC6RetentionIsTold(t *testing.T) {
 	t.Parallel()
-	w := setup(t, func(o *Options) { o.RingBytes = 500 })
+	w := setup(t, func(o *Options) { o.CacheBytes = 500 })
 	a, b := w.agent("a", client(0)), w.agent("b", client(0))
 	for _, text := range []string{"lost", "lost too", "kept"} {
 		a.send(absent, text, "r")
@@ -41,8 +41,8 @@ func TestC6RetentionIsTold(t *testing.T) {
 	c = w.agent("absent", client(0))
 	w.settled()
 	c.pump()
-	c.quiet()
-	if told := c.told(); len(told) != 0 {
+	c.wantsNothing()
+	if told := c.reportedGaps(); len(told) != 0 {
 		t.Fatalf("told again: %v", told)
 	}
 }
@@ -50,7 +50,7 @@ func TestC6RetentionIsTold(t *testing.T) {
 // All its mail is gone: it is told, too, and gets what comes.
 func TestC6RetentionOfEverything(t *testing.T) {
 	t.Parallel()
-	w := setup(t, func(o *Options) { o.RingBytes = 500 })
+	w := setup(t, func(o *Options) { o.CacheBytes = 500 })
 	a, b := w.agent("a", client(0)), w.agent("b", client(0))
 	a.send(absent, "lost", "r")
 	a.receipts(1)
@@ -67,7 +67,7 @@ func TestC6RetentionOfEverything(t *testing.T) {
 // A position that was not done and is gone.
 func TestC6RetentionOfTheUnfinished(t *testing.T) {
 	t.Parallel()
-	w := setup(t, func(o *Options) { o.RingBytes = 500 })
+	w := setup(t, func(o *Options) { o.CacheBytes = 500 })
 	a, b, c := w.agent("a", client(0)), w.agent("b", client(0)), w.agent("absent", client(0))
 	w.warm(a, c)
 	a.send(absent, "not done", "r")
@@ -95,7 +95,7 @@ func TestC6NoFalseAlarm(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			clock := newClock()
-			w := setup(t, func(o *Options) { o.RingBytes, o.Now = 500, clock.now })
+			w := setup(t, func(o *Options) { o.CacheBytes, o.Now = 500, clock.now })
 			a, b, c := w.agent("a", client(0)), w.agent("b", client(0)), w.agent("absent", client(0))
 			w.warm(a, c)
 			c.ack(1)
@@ -112,11 +112,11 @@ func TestC6NoFalseAlarm(t *testing.T) {
 				idle(w, c)
 				a.leave()
 				b.leave()
-				w.start(func(o *Options) { o.RingBytes, o.Now = 500, clock.now })
+				w.start(func(o *Options) { o.CacheBytes, o.Now = 500, clock.now })
 			}
 			c = w.agent("absent", client(0))
 			w.eventually(func() bool { c.pump(); return c.live() })
-			if told := c.told(); len(told) != 0 {
+			if told := c.reportedGaps(); len(told) != 0 {
 				t.Fatalf("told %v", told)
 			}
 			if a.left {

@@ -15,11 +15,11 @@ func TestC8ManyAmongOthers(t *testing.T) {
 	for name, limit := range map[string]int{"ring": 1 << 20, "log": 1000} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			w := setup(t, func(o *Options) { o.RingBytes = limit })
+			w := setup(t, func(o *Options) { o.CacheBytes = limit })
 			a := w.agent("a", client(0))
 			const readers, mails = 30, 3
 			for i := range readers {
-				w.left(fmt.Sprint("r", i))
+				w.hasPosition(fmt.Sprint("r", i))
 			}
 			for mail := range mails {
 				for i := range 300 {
@@ -37,7 +37,7 @@ func TestC8ManyAmongOthers(t *testing.T) {
 			for _, s := range all {
 				s.wants("0", "1", "2")
 			}
-			for deadline := time.Now().Add(patience); ; {
+			for deadline := time.Now().Add(hangGuard); ; {
 				joined := true
 				for _, s := range all {
 					s.pump()
@@ -49,7 +49,7 @@ func TestC8ManyAmongOthers(t *testing.T) {
 				<-soon()
 			}
 			for _, s := range all {
-				s.quiet()
+				s.wantsNothing()
 			}
 		})
 	}

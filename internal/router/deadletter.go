@@ -29,7 +29,7 @@ func (p *partition) deadLetter(topic string, row *store.Retry, reason, lastError
 	if lastError == "" {
 		f.Reason = deadletter.Crashed
 	}
-	p.r.stats.GivenUp.Add(1)
+	p.r.stats.Exhausted.Add(1)
 	failures := 0
 	var try func() time.Duration
 	try = func() time.Duration {

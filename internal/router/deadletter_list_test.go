@@ -13,7 +13,7 @@ import (
 func TestS8LooksWriteFewRecords(t *testing.T) {
 	t.Parallel()
 	w := withDeadLetters(t)
-	ctx, cancel := context.WithTimeout(context.Background(), patience)
+	ctx, cancel := context.WithTimeout(context.Background(), hangGuard)
 	defer cancel()
 	look := func(stale time.Duration) {
 		t.Helper()

@@ -14,7 +14,7 @@ const (
 	// kindDeadLetter carries a dead-letter notice to the sender's gateway. Its payload is
 	// the sender's identity with a length prefix, then the frame.
 	kindDeadLetter = "deadletter.notice"
-	// maxUnreadNotices is the size of a mailbox's answers at which notices are dropped, so
+	// maxUnreadNotices is the size of a mailbox's receipt lane at which notices are dropped, so
 	// that they never end a session.
 	maxUnreadNotices = 2 << 20
 )
@@ -33,7 +33,7 @@ func (r *Router) notifySender(f *deadletter.Failure, v *envelope.View) {
 	}
 }
 
-func (r *Router) takeDeadLetterNotice(n presence.Notice) {
+func (r *Router) onDeadLetterNotice(n presence.Notice) {
 	if sender, size := protowire.ConsumeString(n.Payload); size > 0 {
 		r.subs.notify(sender, n.Payload[size:])
 	}

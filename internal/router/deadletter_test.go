@@ -48,7 +48,7 @@ func (s *session) reject(text string) (last *aetherv1.IncomingMessage) {
 
 func (w *world) deadLetters(from uint64, limit int) ([]deadletter.Record, uint64) {
 	w.t.Helper()
-	ctx, cancel := context.WithTimeout(context.Background(), patience)
+	ctx, cancel := context.WithTimeout(context.Background(), hangGuard)
 	defer cancel()
 	list, next, err := w.r.dead.List(ctx, from, limit, deadletter.Filter{})
 	if err != nil {
@@ -164,7 +164,7 @@ func TestS8Operators(t *testing.T) {
 	if len(all) != n {
 		t.Fatalf("%d are listed", len(all))
 	}
-	ctx, cancel := context.WithTimeout(context.Background(), patience)
+	ctx, cancel := context.WithTimeout(context.Background(), hangGuard)
 	defer cancel()
 
 	// Replayed to somebody who is away: it joins the backlog like any other.
@@ -257,7 +257,7 @@ func TestS8ReplayOnTwoGateways(t *testing.T) {
 	if len(list) != 1 {
 		t.Fatalf("the log has %v", list)
 	}
-	ctx, cancel := context.WithTimeout(context.Background(), patience)
+	ctx, cancel := context.WithTimeout(context.Background(), hangGuard)
 	defer cancel()
 	var both sync.WaitGroup
 	errs := make([]error, 2)

@@ -7,11 +7,10 @@ import (
 	"time"
 )
 
-// ErrUnready says that the log cannot be written or read at present.
+// ErrUnready reports that the log cannot be written or read now.
 var ErrUnready = errors.New("router: the log is not available")
 
-// Check reports whether every partition can be written and read now, and what
-// is wrong with those that cannot.
+// Check returns nil if every partition can be written and read now.
 func (r *Router) Check(context.Context) error {
 	select {
 	case <-r.Ready():
@@ -27,52 +26,52 @@ func (r *Router) Check(context.Context) error {
 	return errors.Join(errs...)
 }
 
-// Partitions returns how many partitions the log has.
+// Partitions returns the number of partitions.
 func (r *Router) Partitions() int { return len(r.parts) }
 
-// CheckPartition reports whether one partition can be written and read now:
-// nil, or what is wrong, in words that follow "the partition".
-func (r *Router) CheckPartition(n int) error { return r.parts[n].trouble() }
+// CheckPartition returns nil if a partition can be written and read now. The text of the error
+// continues the words "the partition".
+func (r *Router) CheckPartition(n int) error { return r.parts[n].check() }
 
-// Health is how many partitions cannot be written or read now.
+// Health counts the partitions that cannot be written or read now.
 type Health struct{ Unwritable, Unreadable int }
 
-// Health counts the partitions that are in trouble.
+// Health returns the current counts.
 func (r *Router) Health() (h Health) {
 	for _, p := range r.parts {
 		if p.writer.Trouble() != nil {
 			h.Unwritable++
 		}
-		if p.unread() != nil {
+		if p.readError() != nil {
 			h.Unreadable++
 		}
 	}
 	return h
 }
 
-func (p *partition) trouble() error {
+func (p *partition) check() error {
 	var errs []error
 	if err := p.writer.Trouble(); err != nil {
 		errs = append(errs, fmt.Errorf("cannot be written: %w", err))
 	}
-	if err := p.unread(); err != nil {
+	if err := p.readError(); err != nil {
 		errs = append(errs, fmt.Errorf("cannot be read: %w", err))
 	}
 	return errors.Join(errs...)
 }
 
-var errNoMarker = errors.New("its writes have not been read back yet")
+var errNoBarrier = errors.New("its writes have not been read back yet")
 
-// unread says why the tail is not to be relied upon: it is down, has not come
-// by the marker of its opening (delivery rule M3), or lags.
-func (p *partition) unread() error {
+// readError returns an error if the tail is down, has not read its opening barrier (delivery rule
+// M3), or lags.
+func (p *partition) readError() error {
 	if err := p.tail.Trouble(); err != nil {
 		return err
 	}
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	if !p.handover {
-		return errNoMarker
+	if !p.liveAllowed {
+		return errNoBarrier
 	}
 	if !p.lagSince.IsZero() {
 		if lag := p.r.now().Sub(p.lagSince); lag > lagTolerance {

@@ -16,38 +16,37 @@ import (
 // scan finds the others, and those of a gateway that died.
 const maxLaterLaunches = 1 << 16
 
-// launcher holds the [Starter], and the offline addresses whose backlog is only delayed retries.
-type launcher struct {
-	starter atomic.Pointer[Starter]
-	timers  *delay.Queue
+// launchState holds the [Launcher], and the offline addresses whose backlog is only delayed
+// retries.
+type launchState struct {
+	launcher atomic.Pointer[Launcher]
+	timers   *delay.Queue
 
 	mu  sync.Mutex
 	due map[string]time.Time
 }
 
-// Starter is told of messages that are stored for somebody who is not there, so
-// that they can be started. It is safe for concurrent use, and
-// does not block.
-type Starter interface {
-	// Armed reports whether anybody can be started at all. It is asked for every
-	// batch of messages.
+// Launcher hears of the messages that are stored for offline addresses, so that it can launch their
+// consumers. It is safe for concurrent use, and does not block.
+type Launcher interface {
+	// Armed reports whether any implementation is registered. It is called for every confirmed
+	// batch.
 	Armed() bool
-	// Waits says that a message of a sender was stored, and that nobody here reads
-	// the address. For a durable pool without workers it is also called periodically,
-	// with an empty sender.
+	// Waits reports a stored message for an address that has no session here. For a durable pool
+	// without workers it is also called periodically, with an empty sender.
 	Waits(to, sender, workspace string)
 }
 
-// SetStarter sets who is told. It is called before anybody is served.
-func (r *Router) SetStarter(s Starter) { r.launcher.starter.Store(&s) }
+// SetLauncher sets the launcher. It is called before the first session.
+func (r *Router) SetLauncher(s Launcher) { r.launches.launcher.Store(&s) }
 
-// waiting is a stored message that nobody here reads.
-type waitingMail struct{ to, sender string }
+// offlineTarget is the address and the sender of a message that has no receiver here.
+type offlineTarget struct{ to, sender string }
 
-// absentees returns those of stored messages that wait for somebody who can be
-// started. The lock is held.
-func (p *partition) absentees(items []pending) (list []waitingMail) {
-	last, absent := "", false
+// offlineTargets returns the launchable addresses of confirmed messages that have no receiver here.
+// The lock is held.
+func (p *partition) offlineTargets(items []pending) (list []offlineTarget) {
+	last, offline := "", false
 	for i := range items {
 		it := &items[i]
 		to := it.key.address
@@ -55,28 +54,27 @@ func (p *partition) absentees(items []pending) (list []waitingMail) {
 			continue
 		}
 		if to == last {
-			continue // one is enough
+			continue // once per run of messages
 		}
-		if last, absent = to, p.findString(to) == nil; absent {
-			list = append(list, waitingMail{to, it.sender.source})
+		if last, offline = to, p.findString(to) == nil; offline {
+			list = append(list, offlineTarget{to, it.sender.source})
 		}
 	}
 	return list
 }
 
-// armed returns who is told, nil if nobody can be started.
-func (r *Router) armed() Starter {
-	if s := r.launcher.starter.Load(); s != nil && (*s).Armed() {
+// activeLauncher returns the launcher, or nil if nothing can be launched.
+func (r *Router) activeLauncher() Launcher {
+	if s := r.launches.launcher.Load(); s != nil && (*s).Armed() {
 		return *s
 	}
 	return nil
 }
 
-// tellStarter tells of them.
-func (r *Router) tellStarter(s Starter, list []waitingMail) {
+func (r *Router) notifyLauncher(s Launcher, list []offlineTarget) {
 	for _, w := range list {
 		if r.heldElsewhere(w.to) {
-			continue // the end of that session is looked at there (delivery rule L6)
+			continue // that gateway checks the backlog when the session ends (delivery rule L6)
 		}
 		workspace := ""
 		if a, err := address.Parse(w.to); err == nil {
@@ -86,7 +84,7 @@ func (r *Router) tellStarter(s Starter, list []waitingMail) {
 	}
 }
 
-// heldElsewhere reports whether a session of another gateway surely reads an address. A lease
+// heldElsewhere reports whether a session of another gateway certainly reads an address. A lease
 // alone does not count, because its session may fail to begin.
 func (r *Router) heldElsewhere(name string) bool {
 	if r.presence == nil {
@@ -99,11 +97,10 @@ func (r *Router) heldElsewhere(name string) bool {
 	return ok && e.Active && e.Instance != r.presence.Self().ID
 }
 
-// Unread reports for which exclusive addresses mail surely waits, and for which
-// that was not found out in the time that there is; for the others none does.
-// A pool counts only if it is durable and has no worker.
-func (r *Router) Unread(ctx context.Context, list []string) (unread, unknown map[string]bool, err error) {
-	unread, unknown = map[string]bool{}, map[string]bool{}
+// NeedConsumers reports which addresses certainly have a backlog, and which could not be counted in
+// time. A pool counts only if it is durable and has no worker.
+func (r *Router) NeedConsumers(ctx context.Context, list []string) (needed, unknown map[string]bool, err error) {
+	needed, unknown = map[string]bool{}, map[string]bool{}
 	addresses := make([]address.Address, 0, len(list))
 	for _, text := range list {
 		a, err := address.Parse(text)
@@ -118,7 +115,7 @@ func (r *Router) Unread(ctx context.Context, list []string) (unread, unknown map
 		case err != nil:
 			return nil, nil, err
 		case needs:
-			unread[text] = true
+			needed[text] = true
 		case !known:
 			unknown[text] = true
 		}
@@ -130,14 +127,14 @@ func (r *Router) Unread(ctx context.Context, list []string) (unread, unknown map
 	for text, b := range found {
 		switch {
 		case b.Count > b.Delayed:
-			unread[text] = true
+			needed[text] = true
 		case !b.Exact:
 			unknown[text] = true
 		case b.Delayed > 0:
 			r.launchLater(text, b.NextRetry)
 		}
 	}
-	return unread, unknown, nil
+	return needed, unknown, nil
 }
 
 // poolNeedsWorker reports whether a durable pool has jobs and no worker. known is false if the
@@ -154,9 +151,9 @@ func (r *Router) poolNeedsWorker(ctx context.Context, name string) (needs, known
 	return needs, info.Exact, err
 }
 
-// launchLater reports the backlog of an address to the starter when a retry is due.
+// launchLater reports the backlog of an address to the launcher when a retry is due.
 func (r *Router) launchLater(address string, due time.Time) {
-	l := &r.launcher
+	l := &r.launches
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	if earlier, found := l.due[address]; found && !due.Before(earlier) || l.timers.Len() >= maxLaterLaunches {
@@ -169,9 +166,9 @@ func (r *Router) launchLater(address string, due time.Time) {
 		l.mu.Unlock()
 		ctx, cancel := context.WithTimeout(r.ctx, commitTimeout)
 		defer cancel()
-		unread, _, _ := r.Unread(ctx, []string{address}) // after an error, the scan finds it
-		if s := r.armed(); s != nil && unread[address] {
-			r.tellStarter(s, []waitingMail{{to: address}})
+		needed, _, _ := r.NeedConsumers(ctx, []string{address}) // after an error, the scan finds it
+		if s := r.activeLauncher(); s != nil && needed[address] {
+			r.notifyLauncher(s, []offlineTarget{{to: address}})
 		}
 		return 0
 	})

@@ -35,7 +35,7 @@ func TestRow20OnlyStoredMailStarts(t *testing.T) {
 	t.Parallel()
 	w := setup(t)
 	var starter asked
-	w.r.SetStarter(&starter)
+	w.r.SetLauncher(&starter)
 	a, b := w.agent("a", client(0)), w.agent("b", client(0))
 	w.warm(a, b)
 	w.log.Stall(true)

@@ -105,16 +105,16 @@ func TestL4Watermark(t *testing.T) {
 			if err := w.store.Commit(context.Background(), store_); err != nil {
 				t.Fatal(err)
 			}
-			left := mark{position: at[c.left-1], handed: none}
+			left := addressProgress{position: at[c.left-1], delivered: none}
 			if c.handed > 0 {
-				left.handed = at[c.handed-1]
+				left.delivered = at[c.handed-1]
 			}
 			b := watermark{a: left}.encode()
 			if c.unreadable {
 				b[0] = 99
 			}
 			// As a gateway that has never had the session.
-			w.r.repeats.set(a, handed{position: none})
+			w.r.redeliveries.set(a, deliveredUpTo{position: none})
 			if err := w.store.ChangeRetries(t.Context(), a, nil, []uint64{uint64(at[len(at)-1])}); err != nil {
 				t.Fatal(err)
 			}
@@ -153,10 +153,10 @@ func TestL4HandOver(t *testing.T) {
 	one.left = true
 	one.sub.Leave(context.Background(), Leaving{Hurry: true, Left: func(b []byte) { left = b }})
 	marks, err := parseWatermark(left)
-	if err != nil || len(marks) != 1 || marks[a].position == none || marks[a].handed <= marks[a].position {
+	if err != nil || len(marks) != 1 || marks[a].position == none || marks[a].delivered <= marks[a].position {
 		t.Fatalf("it left %v, %v", marks, err)
 	}
-	w.r.repeats.set(a, handed{position: none})
+	w.r.redeliveries.set(a, deliveredUpTo{position: none})
 	two := w.under("a", client(0), Reads{Watermark: left, Exact: true})
 	if m := two.message(); string(m.GetPayload()) != "2" || !m.GetRedelivered() {
 		t.Errorf("it goes on with %v", m)
@@ -196,7 +196,7 @@ func TestL4RepeatsAfterACrashAreFlagged(t *testing.T) {
 			return false
 		}
 		left, err := parseWatermark(*b)
-		return err == nil && left[a].handed > left[a].position
+		return err == nil && left[a].delivered > left[a].position
 	})
 	left := *m.last.Load()
 	other := &world{t: t, log: w.log, store: w.store}

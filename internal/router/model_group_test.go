@@ -64,7 +64,7 @@ type hand struct {
 }
 
 func newCrew(t *testing.T, seed uint64) *crew {
-	w := setup(t, func(o *Options) { o.RingBytes, o.Logger = 4000, nil })
+	w := setup(t, func(o *Options) { o.CacheBytes, o.Logger = 4000, nil })
 	return &crew{
 		t: t, w: w, seed: seed,
 		given: map[string]int{}, fresh: map[string]int{}, holder: map[string]*hand{}, over: map[string]bool{},
@@ -101,7 +101,7 @@ func (c *crew) run(messages int) {
 			c.t.Errorf("%.10q was given out %d times, %d times without a flag", text, c.given[text], n)
 		}
 	}
-	ended := int(c.w.r.stats.GivenUp.Load())
+	ended := int(c.w.r.stats.Exhausted.Load())
 	if missing := messages - len(c.over); missing > ended {
 		c.t.Errorf("%d of %d messages are not done, and only %d were given up", missing, messages, ended)
 	}
@@ -112,7 +112,7 @@ func (c *crew) run(messages int) {
 func (c *crew) done(messages int) bool {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	return len(c.over)+int(c.w.r.stats.GivenUp.Load()) >= messages
+	return len(c.over)+int(c.w.r.stats.Exhausted.Load()) >= messages
 }
 
 // weather restarts the tail, and fails rounds before or after their commit.
@@ -204,7 +204,7 @@ func (c *crew) shift(h *hand, r *rand.Rand, leaves bool, stop <-chan struct{}) (
 			}
 		}
 		for _, in := range batch.Feed {
-			c.w.r.Feed(in)
+			c.w.r.CatchUp(in)
 		}
 		for _, f := range batch.Frames {
 			if m := c.read(f); m != nil {

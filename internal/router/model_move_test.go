@@ -123,7 +123,7 @@ func newMoves(t *testing.T, seed uint64) *moves {
 	change := func(i int) func(*Options) {
 		return func(o *Options) {
 			m.lags[i] = &lagging{Driver: o.Driver}
-			o.Driver, o.RingBytes, o.Logger, o.Presence = m.lags[i], 8000, nil, &crowd{}
+			o.Driver, o.CacheBytes, o.Logger, o.Presence = m.lags[i], 8000, nil, &crowd{}
 		}
 	}
 	m.gates[0] = setup(t, change(0))
@@ -222,7 +222,7 @@ func (s *mover) frames(t *testing.T, patience time.Duration, each func(*aetherv1
 		}
 	}
 	for _, in := range s.batch.Feed {
-		s.r.Feed(in)
+		s.r.CatchUp(in)
 	}
 	for _, d := range list {
 		each(d)
@@ -320,7 +320,7 @@ func (m *moves) sender(i int) {
 			}
 		}
 		limit := time.Duration(r.IntN(4)) * time.Millisecond
-		for deadline := time.Now().Add(patience); calm && len(waiting) > 0; {
+		for deadline := time.Now().Add(hangGuard); calm && len(waiting) > 0; {
 			s.frames(m.t, 5*time.Millisecond, answer)
 			if time.Now().After(deadline) {
 				m.t.Errorf("%s: %d sends have no answer", name, len(waiting))
@@ -328,7 +328,7 @@ func (m *moves) sender(i int) {
 			}
 		}
 		if calm {
-			limit = patience
+			limit = hangGuard
 		}
 		if calm || r.IntN(3) > 0 {
 			s.sender.Leave(limit)
@@ -337,7 +337,7 @@ func (m *moves) sender(i int) {
 			// was fenced.
 			p := s.r.parts[0]
 			p.mu.Lock()
-			p.refuseAll(s.sender)
+			p.failQueues(s.sender)
 			p.mu.Unlock()
 		}
 		for s.frames(m.t, 0, answer) {
@@ -475,8 +475,8 @@ func (m *moves) check() {
 	s1, s2 := &m.gates[0].r.stats, &m.gates[1].r.stats
 	t.Logf("%d messages, %d copies, %d came again in a later session, %d sessions, live %d and %d, duplicates %d and %d, catch-ups %d and %d", len(stored), copies, repeats,
 		m.session.Load(), s1.Live.Load(), s2.Live.Load(), s1.Duplicates.Load(), s2.Duplicates.Load(), s1.CatchUps.Load(), s2.CatchUps.Load())
-	if s1.Copies.Load() < uint64(copies) || s2.Copies.Load() < uint64(copies) {
-		t.Errorf("the gateways found %d and %d copies", s1.Copies.Load(), s2.Copies.Load())
+	if s1.StoredDuplicates.Load() < uint64(copies) || s2.StoredDuplicates.Load() < uint64(copies) {
+		t.Errorf("the gateways found %d and %d copies", s1.StoredDuplicates.Load(), s2.StoredDuplicates.Load())
 	}
 	if len(stored) < 50 {
 		t.Error("little was stored: the test shows nothing")

@@ -67,7 +67,7 @@ func (s *peer) frames(patience time.Duration, each func(*aetherv1.DownstreamMess
 		frames = append(frames, d)
 	}
 	for _, in := range s.batch.Feed {
-		s.m.w.r.Feed(in)
+		s.m.w.r.CatchUp(in)
 	}
 	for _, d := range frames {
 		each(d)

@@ -114,9 +114,9 @@ func newModel(t *testing.T, seed uint64) *model {
 		seen: map[string][]sighting{}, done: map[string]uint64{}, stored: map[string]bool{}, before: map[int]ending{}, hurried: map[int]bool{},
 	}
 	m.w = setup(t, func(o *Options) {
-		o.RingBytes = 4000
+		o.CacheBytes = 4000
 		o.PublishTimeout = 300 * time.Millisecond
-		o.Positions = &watchedStore{o.Positions.(*memoryStore), m}
+		o.Store = &watchedStore{o.Store.(*memoryStore), m}
 		o.Logger = nil
 	})
 	return m
@@ -200,7 +200,7 @@ func (m *model) run(d time.Duration) {
 		p := m.w.r.parts[0]
 		p.mu.Lock()
 		defer p.mu.Unlock()
-		return p.handover && p.seen >= p.stored
+		return p.liveAllowed && p.tailSeq >= p.storedSeq
 	})
 	m.ended.Store(true)
 	others.Wait()
@@ -304,7 +304,7 @@ func (m *model) check() {
 		}
 		if m.done[name] == 0 {
 			// Workers that left without finishing it may have used it up.
-			if notDone++; !workers || notDone > int(m.w.r.stats.GivenUp.Load()) {
+			if notDone++; !workers || notDone > int(m.w.r.stats.Exhausted.Load()) {
 				t.Errorf("%s is not done", name)
 			}
 		}
@@ -345,7 +345,7 @@ func (m *model) check() {
 	}
 	r := m.w.r
 	t.Logf("kind %d, %d messages, %d sessions, %d commits, %d came again in a later session; live %d, redelivered %d, catch-ups %d, given up %d, duplicates %d, left in a hurry %d",
-		m.kind, len(position), m.sessions, len(m.commits), repeats, r.stats.Live.Load(), r.stats.Redelivered.Load(), r.stats.CatchUps.Load(), r.stats.GivenUp.Load(), r.stats.Duplicates.Load(), len(m.hurried))
+		m.kind, len(position), m.sessions, len(m.commits), repeats, r.stats.Live.Load(), r.stats.Redelivered.Load(), r.stats.CatchUps.Load(), r.stats.Exhausted.Load(), r.stats.Duplicates.Load(), len(m.hurried))
 	if len(position) == 0 {
 		t.Error("nothing was stored: the test shows nothing")
 	}

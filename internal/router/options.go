@@ -15,7 +15,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/wiring"
 )
 
-// Store is what a router needs of the store.
+// Store is the part of the store that every router needs.
 type Store interface {
 	store.Positions
 	store.Backlogs
@@ -24,61 +24,55 @@ type Store interface {
 	store.Retries
 }
 
-// Options configure a [Router]. Driver, Placement and Positions are required.
+// Options configure a [Router]. Driver, Placement and Store are required.
 type Options struct {
 	Driver    streams.Driver
 	Placement streams.Placement
-	Positions Store
-	// Presence is this gateway among its peers: who is held, and notices. Nil:
-	// it has none.
+	Store     Store
+	// Presence provides the directory of leases, and notices. Nil means no peers.
 	Presence presence.Gateway
-	// Boot identifies this process; default: drawn.
+	// Boot identifies this process; default [NewBoot].
 	Boot Boot
-	// Members keeps which users are in which workspaces. Nil: what this
-	// process learns is all there is.
+	// Members stores the memberships. If it is nil, they are kept in memory only.
 	Members store.Members
-	// Workspaces keeps which workspaces there are. Nil: all exist.
+	// Workspaces stores the workspaces. If it is nil, every workspace exists.
 	Workspaces store.Workspaces
-	// AutoCreate lets a workspace exist as soon as it is named.
+	// AutoCreate creates a workspace on first use.
 	AutoCreate bool
-	// Feed says when the store's copies here are to be refreshed; nil: they are
-	// once a second.
+	// Feed signals changes in the store. If it is nil, the caches poll once a second.
 	Feed store.Feed
-	// Rules keeps the rules of operators. Nil: there are none.
+	// Rules stores the access rules. If it is nil, there are none.
 	Rules store.Rules
-	// MaxRules is how many rules there may be; default
-	// [policy.DefaultLimit].
+	// MaxRules bounds the access rules; default [policy.DefaultLimit].
 	MaxRules int
 	Logger   *slog.Logger
 	// Now is the wall clock; default [time.Now].
 	Now func() time.Time
 	// MaxPayload is the largest payload in bytes; default 1,000,000.
 	MaxPayload int
-	// RingBytes is how much of each partition's recent log is kept in memory;
-	// default 16 MiB.
-	RingBytes int
-	// Retention is how long the log keeps what is stored; 0 is without end. What
-	// the store keeps of addresses and sessions goes with it.
+	// CacheBytes bounds each partition's cache of recent entries; default 16 MiB.
+	CacheBytes int
+	// Retention is the maximum age of the log; 0 means no limit. The rows of addresses and sessions
+	// expire with it.
 	Retention time.Duration
 	// Tracked bounds tracked sends.
 	Tracked outcome.Limits
-	// PublishTimeout is how long a send may be without an outcome; default
-	// 5 s.
+	// PublishTimeout bounds a send's wait in a queue, and then for its confirmation; default 5 s.
 	PublishTimeout time.Duration
-	// ByteQuota is how many bytes a workspace may have in the log, AddressQuota
-	// for how many of its addresses the store keeps something; 0 is no limit.
+	// ByteQuota bounds a workspace's bytes in the log, and AddressQuota its addresses in the store.
+	// 0 means no limit.
 	ByteQuota    int64
 	AddressQuota int
-	// Tracer makes spans of messages; nil: none are made.
+	// Tracer traces messages. It may be nil.
 	Tracer *tracing.Tracer
-	// Topics says what is declared of addresses; nil: nothing.
+	// Topics holds the declared topics. It may be nil.
 	Topics *wiring.Table
-	// Stored keeps how many bytes there are; nil: only what comes is counted.
+	// Stored stores the byte counts. If it is nil, counting begins at the start.
 	Stored store.Stored
 
-	// Shared bounds what waits of shared addresses, Grouped what waits for workers.
-	Shared  broadcast.Limits
-	Grouped Grouped
+	// Shared bounds the queues of shared addresses, and Pools those of worker pools.
+	Shared broadcast.Limits
+	Pools  PoolOptions
 	// Retry is the retry policy; unset fields are those of [retry.Default].
 	Retry retry.Policy
 	// OnDurable, if set, is called when a pool becomes durable. by is the worker that
@@ -89,8 +83,8 @@ type Options struct {
 	lookbackTime, readerLinger time.Duration
 }
 
-// Grouped configures worker pools. Zero values are the defaults of package pool.
-type Grouped struct {
+// PoolOptions configure worker pools. Zero values select the defaults of package pool.
+type PoolOptions struct {
 	// Messages and Bytes bound the queue of a pool that is not declared.
 	Messages, Bytes int
 	// MaxAttempts replaces that of [Options].Retry for pools.
@@ -101,7 +95,7 @@ type Grouped struct {
 
 const (
 	defaultMaxPayload     = 1_000_000
-	defaultRingBytes      = 16 << 20
+	defaultCacheBytes     = 16 << 20
 	defaultPublishTimeout = 5 * time.Second
 )
 
@@ -114,7 +108,7 @@ func (o Options) withDefaults() Options {
 		o.Boot = NewBoot()
 	}
 	o.MaxPayload = cmp.Or(max(o.MaxPayload, 0), defaultMaxPayload)
-	o.RingBytes = cmp.Or(max(o.RingBytes, 0), defaultRingBytes)
+	o.CacheBytes = cmp.Or(max(o.CacheBytes, 0), defaultCacheBytes)
 	o.PublishTimeout = cmp.Or(max(o.PublishTimeout, 0), defaultPublishTimeout)
 	o.lookbackTime = cmp.Or(o.lookbackTime, lookbackTime)
 	o.readerLinger = cmp.Or(o.readerLinger, readerLinger)

@@ -23,9 +23,9 @@ import (
 const (
 	// publishLinger lets a live delivery reach its receiver before the writer wakes.
 	publishLinger = 50 * time.Microsecond
-	// markInterval is the period of the router's clock, and the delay before a barrier record is
-	// written again.
-	markInterval = time.Second
+	// barrierInterval is the period of the router's clock, and the delay before a lost barrier
+	// record is written again.
+	barrierInterval = time.Second
 	// tailTimeout is how long the tail may lag behind the confirmations before it is reopened.
 	tailTimeout = 5 * time.Second
 	// lagTolerance is how long it may lag before the partition counts as unreadable.
@@ -35,77 +35,75 @@ const (
 // none is the position before the first.
 const none = history.None
 
-// partition is one partition of the log as this gateway sees it.
+// partition is one partition of the log on this gateway.
 //
-// Its lock orders everything: the numbering of envelopes, live delivery, what
-// the tail shows, and sessions that join. It is never held over I/O.
+// Its lock orders the numbering of envelopes, live delivery, the tail's deliveries and joining
+// sessions. It is never held over I/O. "The lock" in the comment of a method means this one.
 type partition struct {
 	r       *Router
 	id      int
 	writer  *streams.Writer[pending]
 	tail    *streams.Tail
-	reader  reader
+	reader  catchUpReader
 	history *history.Log
 
-	mu      sync.Mutex
-	seq     uint64 // the last origin_seq given
-	seen    uint64 // the last own origin_seq that the tail has shown
-	stored  uint64 // the last own origin_seq that is confirmed
-	tailAt  int64  // what the tail has handed on
-	startAt int64  // where this gateway began to write to the log
-	recent  history.Cache
-	// handover says that live delivery is possible (delivery rule M3); fence
-	// is the last origin_seq given when it became so.
-	handover bool
-	fence    uint64
-	marker   uint64 // the first marker of this opening of the tail; 0: not written
-	markedAt time.Time
-	ready    bool // a marker has come back once
-	// lookbacks is how often the start was given a shorter way.
-	lookbacks int
-	marked    bool   // another process's marker has been shown
-	strange   string // the last fingerprint that was complained of
-	upSince   time.Time
-	lagSince  time.Time // since when the tail shows nothing, although more is confirmed
-	lagSeen   uint64    // what it had shown then
-	lagAt     int64     // what it had handed on when the clock looked last
-	lagMoved  time.Time // when that moved last
+	mu        sync.Mutex
+	seq       uint64 // the last sequence number assigned
+	tailSeq   uint64 // the last own sequence number that the tail has read
+	storedSeq uint64 // the last own sequence number that the log has confirmed
+	tailAt    int64  // the position that the tail has reached
+	startAt   int64  // the position of this gateway's first barrier record
+	cache     history.Cache
+	// liveAllowed reports that live delivery is possible (delivery rule M3). liveAfter is seq at
+	// the moment when it became so.
+	liveAllowed    bool
+	liveAfter      uint64
+	openingBarrier uint64 // its sequence number, since the tail last opened; 0: not written
+	barrierAt      time.Time
+	ready          bool // the tail has read an opening barrier at least once
+	// lookbacks counts the lookbacks that timed out.
+	lookbacks         int
+	sawForeignBarrier bool
+	foreignPlacement  string // the last mismatching fingerprint that was logged
+	upSince           time.Time
+	lagSince          time.Time // since when the tail has read none of the confirmed entries
+	lagSeq            uint64    // tailSeq at that time
+	lagAt             int64     // tailAt at the last tick
+	lagMoved          time.Time // when that last changed
 
-	lookingBack atomic.Bool // somebody compares the log with what was read
+	comparing atomic.Bool // checkForRewind is running
 
-	shown chan struct{} // closed at the next entry; nil if nobody waits for it
+	entryRead chan struct{} // closed at the next entry; nil without a waiter
 
-	targets  map[string]*target
-	wild     *inbox   // reads every event address without a target of its own
-	holding  []*inbox // have messages that wait for a fence
-	ids      dedup.Table[waitingRetry]
-	verdicts *dedup.Verdicts // of ids; needs no lock
+	targets   map[string]*target
+	allEvents *inbox   // reads the event addresses that have no target
+	holding   []*inbox // inboxes whose live messages wait for the tail (delivery rule S2)
+	ids       dedup.Table[waitingRetry]
+	verdicts  *dedup.Verdicts // of ids; needs no lock
 	// deliveredUnstored holds the ids of sends that were delivered live and then failed.
 	deliveredUnstored fifo.Map[dedup.Key, struct{}]
-	lines             lines
-	// returning is what senders wait for that are new here (M2).
-	returning returning
-	pools     poolStatuses
-	// suspects have positions beyond what the tail has shown (delivery rule C2);
-	// at most the inboxes of this partition.
+	queues            sendQueues
+	tailWait          tailWait
+	pools             poolStatuses
+	// suspects are the inboxes with a position beyond the tail (delivery rule C2).
 	suspects []suspect
 	watchers broadcast.Watchers
 	inspect  inspect.Partition
-	// unknown holds what the sender was told may or may not be stored, until
-	// it is stored; as many as the writer keeps unconfirmed.
+	// unknown holds the sends that were answered with an unknown outcome, until they are stored.
+	// The writer's bound on unconfirmed entries bounds it.
 	unknown map[uint64]struct{}
 
 	index    *backlog.Index
-	contents backlog.Contents // of the entry that the tail shows
+	contents backlog.Contents // of the tail's current entry
 
-	usage *usage.Partition // nil: bytes are not limited
+	usage *usage.Partition // nil: no byte quota
 
-	scratch []byte
-	view    envelope.View // of the tail; the tail's goroutine only
-	live    envelope.View // of senders, under mu
+	scratch  []byte
+	tailView envelope.View // owned by the tail's goroutine
+	liveView envelope.View
 }
 
-// target is who an address reaches on this gateway. One of the fields is set.
+// target is the receiver of an address on this gateway. Exactly one field is set.
 type target struct {
 	inbox   *inbox
 	topic   *broadcast.Topic
@@ -114,13 +112,13 @@ type target struct {
 
 var eventPrefixBytes = []byte(address.EventPrefix)
 
-// find returns who reads an address here.
+// find returns the receiver of an address, or nil. The lock is held.
 func (p *partition) find(address []byte) *target {
 	if t, ok := p.targets[string(address)]; ok {
 		return t
 	}
-	if p.wild != nil && bytes.HasPrefix(address, eventPrefixBytes) {
-		return &p.wild.target
+	if p.allEvents != nil && bytes.HasPrefix(address, eventPrefixBytes) {
+		return &p.allEvents.target
 	}
 	return nil
 }
@@ -130,40 +128,38 @@ func (p *partition) findString(topic string) *target {
 	if t, ok := p.targets[topic]; ok {
 		return t
 	}
-	if p.wild != nil && strings.HasPrefix(topic, address.EventPrefix) {
-		return &p.wild.target
+	if p.allEvents != nil && strings.HasPrefix(topic, address.EventPrefix) {
+		return &p.allEvents.target
 	}
 	return nil
 }
 
-// liveAt returns who reads an address here and is fed by the tail, nil if nobody
-// is: whom a message may be handed to at once. The lock is held.
+// liveAt returns the inbox of an address if it can take a live delivery, or nil. The lock is held.
 func (p *partition) liveAt(address string) *inbox {
 	t := p.findString(address)
-	if t == nil || t.inbox == nil || !p.handover || t.inbox.Fed() != delivery.FedByTail {
+	if t == nil || t.inbox == nil || !p.liveAllowed || t.inbox.Fed() != delivery.FedByTail {
 		return nil
 	}
 	return t.inbox
 }
 
-// handLive gives a message that is about to be stored to who is live at its
-// address, if order allows it (delivery rules S2, S3). raw is
-// its encoded form. The lock is held.
-func (p *partition) handLive(in *inbox, raw []byte, s *Sender) {
-	fence, eligible := s.eligible(p)
+// deliverLive delivers an encoded message before it is stored, if the order allows it (delivery
+// rules S2, S3). The lock is held.
+func (p *partition) deliverLive(in *inbox, raw []byte, s *Sender) {
+	liveAfter, eligible := s.liveEligible(p)
 	if !eligible {
 		return
 	}
-	fence = max(fence, in.fence, p.fence)
-	if p.live.Parse(raw) != nil {
+	liveAfter = max(liveAfter, in.liveAfter, p.liveAfter)
+	if p.liveView.Parse(raw) != nil {
 		return
 	}
-	if !in.Live(&p.live, raw, fence, p.seen) {
+	if !in.Live(&p.liveView, raw, liveAfter, p.tailSeq) {
 		in.Starve(p.tailAt)
 		return
 	}
 	p.r.stats.Live.Add(1)
-	if fence > p.seen && !in.holding {
+	if liveAfter > p.tailSeq && !in.holding {
 		in.holding = true
 		p.holding = append(p.holding, in)
 	}
@@ -178,11 +174,11 @@ func (p *partition) locked(f func()) {
 
 func (r *Router) newPartition(id int, name string, slots history.Slots, o Options) *partition {
 	p := &partition{r: r, id: id, tailAt: none, targets: map[string]*target{}, unknown: map[uint64]struct{}{}}
-	p.recent.Limit = o.RingBytes
+	p.cache.Limit = o.CacheBytes
 	p.ids = dedup.NewTable[waitingRetry](o.Placement.Count())
 	p.verdicts, p.deliveredUnstored = p.ids.Verdicts(), fifo.New[dedup.Key, struct{}](maxUnstored)
 	p.reader.p = p
-	p.history = history.New(r.ctx, history.Options{Driver: o.Driver, Partition: id, Slots: slots, Lock: &p.mu, Cache: &p.recent, TailAt: &p.tailAt})
+	p.history = history.New(r.ctx, history.Options{Driver: o.Driver, Partition: id, Slots: slots, Lock: &p.mu, Cache: &p.cache, TailAt: &p.tailAt})
 	p.openIndex()
 	if r.quotas.usage != nil {
 		p.usage = r.quotas.usage.Partition(id)
@@ -190,7 +186,7 @@ func (r *Router) newPartition(id int, name string, slots history.Slots, o Option
 	p.writer = streams.NewWriter(streams.WriterOptions[pending]{
 		Driver: o.Driver, Partition: id, Name: name, Logger: r.log, Timeout: o.PublishTimeout,
 		Linger: publishLinger, Lingers: func(i *pending) bool { return i.live },
-		Settled: p.settled, Follows: follows, FollowsKey: followsKey, Voided: r.voided,
+		Settled: p.onOutcome, Follows: follows, FollowsKey: followsKey, Voided: r.fencedSends,
 	})
 	return p
 }

@@ -19,7 +19,7 @@ func (r *Router) Barrier(ctx context.Context, partition int) (int64, error) {
 		if seq, ok := p.tryBarrier(); ok {
 			return p.awaitSeq(ctx, seq)
 		}
-		if !delay.Sleep(ctx, markInterval) {
+		if !delay.Sleep(ctx, barrierInterval) {
 			return 0, ctx.Err()
 		}
 	}
@@ -39,7 +39,7 @@ func (p *partition) end(ctx context.Context) (int64, error) {
 func (p *partition) tryBarrier() (seq uint64, ok bool) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	ok = p.mark()
+	ok = p.writeBarrier()
 	return p.seq, ok
 }
 
@@ -48,7 +48,7 @@ func (p *partition) awaitSeq(ctx context.Context, seq uint64) (int64, error) {
 	for {
 		next := p.nextEntry()
 		p.mu.Lock()
-		seen, at := p.seen, p.tailAt
+		seen, at := p.tailSeq, p.tailAt
 		p.mu.Unlock()
 		if seen >= seq {
 			return at, nil
@@ -72,9 +72,9 @@ func (p *partition) awaitOwn(ctx context.Context) {
 	_, _ = p.awaitSeq(ctx, seq)
 }
 
-// mark writes a marker, and reports whether the log takes it now; if not, the
-// router's clock tries again. The lock is held.
-func (p *partition) mark() bool {
+// writeBarrier appends a barrier record. It reports false if the writer rejects it. The lock is
+// held.
+func (p *partition) writeBarrier() bool {
 	e := envelope.Envelope{
 		Kind: envelope.Marker, TimestampMS: p.r.now().UnixMilli(), Origin: p.r.origin, Seq: p.seq + 1,
 		Metadata: map[string]string{placementKey: p.r.readiness.fingerprint},
@@ -84,9 +84,9 @@ func (p *partition) mark() bool {
 		return false
 	}
 	p.seq = e.Seq
-	p.markedAt = p.r.now()
-	if p.marker == 0 {
-		p.marker = e.Seq
+	p.barrierAt = p.r.now()
+	if p.openingBarrier == 0 {
+		p.openingBarrier = e.Seq
 	}
 	return true
 }

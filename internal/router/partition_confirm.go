@@ -8,16 +8,16 @@ import (
 	"github.com/aether-gateway/gateway/internal/wireerr"
 )
 
-// settled is told the outcome of appended envelopes. An outcome that was
-// unknown may become known later; the sender has its answer by then.
-func (p *partition) settled(items []pending, result streams.Outcome) {
-	var repeats []waitingRetry
+// onOutcome is the writer's callback. It answers the senders of a batch. Stored may follow Unknown
+// for the same send; the sender gets only the first.
+func (p *partition) onOutcome(items []pending, result streams.Outcome) {
+	var retries []waitingRetry
 	p.mu.Lock()
 	for i := range items {
 		it := &items[i]
 		switch result {
 		case streams.Stored:
-			p.stored = max(p.stored, it.seq)
+			p.storedSeq = max(p.storedSeq, it.seq)
 		case streams.Unknown:
 			if it.sender != nil {
 				p.unknown[it.seq] = struct{}{}
@@ -27,28 +27,27 @@ func (p *partition) settled(items []pending, result streams.Outcome) {
 			if result != streams.Stored {
 				p.rememberUnstored(it)
 			}
-			repeats = append(repeats, p.ids.Settle(it.id, it.seq, result)...)
+			retries = append(retries, p.ids.Settle(it.id, it.seq, result)...)
 		}
 	}
 	if result != streams.Stored {
-		p.refuseFollowers(items)
+		p.failFollowers(items)
 	}
-	var absent []waitingMail
-	starter := p.r.armed()
-	if result == streams.Stored && starter != nil {
-		absent = p.absentees(items)
+	var offline []offlineTarget
+	launcher := p.r.activeLauncher()
+	if result == streams.Stored && launcher != nil {
+		offline = p.offlineTargets(items)
 	}
 	late := result == streams.Stored && len(p.unknown) > 0
 	if late {
-		// Outcomes come in the order of numbers: what is below these and was
-		// taken back (P5) is not told any more.
+		// Outcomes arrive in order. An earlier send was dropped (delivery rule P5), and gets none.
 		maps.DeleteFunc(p.unknown, func(seq uint64, _ struct{}) bool { return seq < items[0].seq })
 	}
 	p.mu.Unlock()
 	for i := range items {
 		it := &items[i]
 		if it.span != nil {
-			it.span.End(failure(result))
+			it.span.End(spanResult(result))
 		}
 		if it.stored != nil && result == streams.Stored {
 			it.stored()
@@ -59,25 +58,25 @@ func (p *partition) settled(items []pending, result streams.Outcome) {
 		if it.tracked {
 			p.r.outcomes.Confirm(outcome.Key{Partition: p.id, Seq: it.seq}, result)
 		}
-		a := answer{it.requestID, it.messageID, it.key.address, it.to}
+		a := receiptRef{it.requestID, it.messageID, it.key.address, it.to}
 		if it.noConsumers && result == streams.Stored && it.requestID != "" && !it.silent {
 			it.sender.storedWithoutConsumers(a)
 		} else {
 			it.sender.settle(a, result, false, it.silent)
 		}
-		it.sender.answered()
+		it.sender.finishSend()
 	}
-	for _, w := range repeats {
-		w.sender.settle(w.answer, result, true, false)
-		w.sender.answered()
+	for _, w := range retries {
+		w.sender.settle(w.ref, result, true, false)
+		w.sender.finishSend()
 	}
-	if len(absent) > 0 {
-		p.r.tellStarter(starter, absent)
+	if len(offline) > 0 {
+		p.r.notifyLauncher(launcher, offline)
 	}
 }
 
-// failure is how a span calls an outcome.
-func failure(o streams.Outcome) string {
+// spanResult returns the status of a publish span.
+func spanResult(o streams.Outcome) string {
 	switch o {
 	case streams.Stored:
 		return ""

@@ -45,7 +45,7 @@ func TestDamagedEnvelopeIsTold(t *testing.T) {
 			entry = streams.AppendEnvelope(entry, e.Append(nil))
 			w.foreign(spoil(entry, at))
 			b.wants("good")
-			w.left("c")
+			w.hasPosition("c")
 			c := w.agent("c", client(0))
 			c.pump()
 			a := w.agent("a", client(0))
@@ -56,7 +56,7 @@ func TestDamagedEnvelopeIsTold(t *testing.T) {
 			p.mu.Lock() // the gaps are told under it, or by c's pump above
 			defer p.mu.Unlock()
 			for _, s := range []*session{b, c} {
-				if told := s.told(); len(told) != 1 || told[0].Reason != GapDamaged {
+				if told := s.reportedGaps(); len(told) != 1 || told[0].Reason != GapDamaged {
 					t.Errorf("%s was told %v", s.name, told)
 				}
 			}

@@ -13,7 +13,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/router/dedup"
 )
 
-// finalFlushTimeout bounds how long a router that closes stores its backlog index.
+// finalFlushTimeout bounds the flush of the backlog index in [Router.Close].
 const finalFlushTimeout = 2 * time.Second
 
 // openIndex connects a partition's backlog index to the log, the store and the sessions.
@@ -23,7 +23,7 @@ func (p *partition) openIndex() {
 		Driver: r.opts.Driver, Partition: p.id, Store: r.store, AllEvents: backlog.AllEventsKey(p.id), End: p.end,
 		Segments: &r.stats.Segments, Failures: &r.stats.IndexFailures, Now: r.now, Logger: r.log,
 		Owns: func(key string) bool {
-			return key == backlog.AllEventsKey(p.id) || !strings.HasPrefix(key, address.AllEvents) && isMailbox(key) && r.partitionOf(key) == p
+			return key == backlog.AllEventsKey(p.id) || !strings.HasPrefix(key, address.AllEvents) && isExclusive(key) && r.partitionOf(key) == p
 		},
 		Duplicates: func() func(*envelope.View, int64) bool {
 			var seen dedup.Scanner
@@ -34,17 +34,17 @@ func (p *partition) openIndex() {
 		Reset:      p.lowerFloors,
 		RolledBack: p.rolledBack,
 		Recovered: func(addresses []string) {
-			if s := r.armed(); s != nil {
+			if s := r.activeLauncher(); s != nil {
 				for _, to := range addresses {
-					r.tellStarter(s, []waitingMail{{to: to}})
+					r.notifyLauncher(s, []offlineTarget{{to: to}})
 				}
 			}
 		},
 	})
 }
 
-// isMailbox reports whether an address is exclusive.
-func isMailbox(text string) bool {
+// isExclusive reports whether text is an exclusive address.
+func isExclusive(text string) bool {
 	a, err := address.Parse(text)
 	return err == nil && a.Mode() == address.Exclusive
 }
@@ -87,8 +87,8 @@ func (p *partition) rolledBack() {
 	}
 }
 
-// deletedAt returns a function that reports the messages of an address which belong to a deleted
-// generation of its workspace.
+// deletedAt returns a test for the indexed messages of an address whose workspace generation is
+// deleted.
 func (r *Router) deletedAt(key string) func(backlog.Message) bool {
 	a, err := address.Parse(key)
 	if err != nil || a.Workspace() == "" {

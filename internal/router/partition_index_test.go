@@ -21,7 +21,7 @@ import (
 
 const absent = "ag::w::i::absent"
 
-func smallRing(o *Options) { o.RingBytes = 500 }
+func smallRing(o *Options) { o.CacheBytes = 500 }
 
 // inLog returns where the messages to an address lie.
 func (w *world) inLog(address string) (positions []uint64) {
@@ -73,12 +73,12 @@ func (s *session) catchesUp(texts ...string) {
 		s.ack(m.GetDeliveryId())
 	}
 	s.w.eventually(func() bool { s.pump(); return s.live() })
-	s.quiet()
+	s.wantsNothing()
 }
 
 func (s *session) toldNothing() {
 	s.w.t.Helper()
-	if told := s.told(); len(told) != 0 {
+	if told := s.reportedGaps(); len(told) != 0 {
 		s.w.t.Fatalf("%s was told %v", s.name, told)
 	}
 }
@@ -117,13 +117,13 @@ func TestSendToAnOfflineAddressNeedsNoStore(t *testing.T) {
 
 // shown counts the entries that a reading is offered.
 type shown struct {
-	reading
+	follower
 	entries atomic.Int64
 }
 
-func (s *shown) skims() (uint64, bool) {
+func (s *shown) addressHash() (uint64, bool) {
 	s.entries.Add(1)
-	return s.reading.skims()
+	return s.follower.addressHash()
 }
 
 // A consumer with a sparse backlog once read all foreign traffic after its first message.
@@ -147,8 +147,8 @@ func TestSparseBacklogIsReadDirectly(t *testing.T) {
 	a.stores(absent, "3")
 	w.settled()
 	c := w.agent("absent", client(0))
-	rd := &shown{reading: c.sub.inboxes[0]}
-	w.r.parts[0].feed(rd)
+	rd := &shown{follower: c.sub.inboxes[0]}
+	w.r.parts[0].startCatchUp(rd)
 	w.eventually(c.live)
 	if n := rd.entries.Load(); n >= foreign {
 		t.Errorf("the consumer was offered %d entries for 4 messages", n)
@@ -229,7 +229,7 @@ func TestRebuiltIndexLaunchesConsumers(t *testing.T) {
 	a.stores(absent, "1")
 	w.flush()
 	starter := &launches{}
-	w.r.SetStarter(starter)
+	w.r.SetLauncher(starter)
 	restore()
 	w.flush()
 	if _, ok := starter.Load(absent); !ok {
@@ -457,7 +457,7 @@ func TestDamageConcernsOnlyAddressesThatWereInUse(t *testing.T) {
 	for spec, texts := range map[string][]string{"absent": {"kept"}, "known": nil} {
 		c := w.agent(spec, client(0))
 		c.catchesUp(texts...)
-		if told := c.told(); len(told) == 0 || told[0].Reason != GapDamaged {
+		if told := c.reportedGaps(); len(told) == 0 || told[0].Reason != GapDamaged {
 			t.Errorf("%s got the gaps %v", spec, told)
 		}
 	}
@@ -489,7 +489,7 @@ func TestPointerOfTheFirstRelease(t *testing.T) {
 	a.stores(absent, "lost")
 	a.stores("ag::w::i::whole", "kept")
 	a.stores(absent, "kept")
-	w.left("idle")
+	w.hasPosition("idle")
 	a.leave()
 	w.stop()
 	w.store.index = newMemoryStore().index

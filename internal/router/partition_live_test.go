@@ -21,14 +21,14 @@ func TestBacklogThenLive(t *testing.T) {
 		}
 		b.ack(m.GetDeliveryId())
 	}
-	b.quiet()
+	b.wantsNothing()
 }
 
 // A backlog that has left the ring is read from the log, by one reader for
 // all, while live traffic goes on, without overtaking (delivery rules C8, S1).
 func TestC8CatchUpBesideTraffic(t *testing.T) {
 	t.Parallel()
-	w := setup(t, func(o *Options) { o.RingBytes = 20_000 })
+	w := setup(t, func(o *Options) { o.CacheBytes = 20_000 })
 	a := w.agent("a", client(0))
 	const n, readers = 600, 5
 	for i := range n {
@@ -76,7 +76,7 @@ func TestS3LiveBeforeConfirm(t *testing.T) {
 	if m.Position != nil {
 		t.Fatal("a live delivery has a position")
 	}
-	a.quiet()
+	a.wantsNothing()
 	if len(a.queue) > 0 {
 		t.Fatalf("an answer before the confirm: %v", a.queue)
 	}
@@ -85,7 +85,7 @@ func TestS3LiveBeforeConfirm(t *testing.T) {
 		t.Fatal("no receipt")
 	}
 	w.settled()
-	b.quiet()
+	b.wantsNothing()
 }
 
 // Delivery rule S2: a session that joins while messages are on their way gets
@@ -103,11 +103,11 @@ func TestS2JoinFence(t *testing.T) {
 	b = w.agent("b", client(0))
 	b.pump() // joins the tail: the log's end is reached
 	a.send("ag::w::i::b", "after", "")
-	b.quiet()
+	b.wantsNothing()
 	w.log.Stall(false)
 	b.wants("before", "after")
 	w.settled()
-	b.quiet()
+	b.wantsNothing()
 }
 
 // Delivery rule M2: the first message of a sender's session goes by the tail,
@@ -121,7 +121,7 @@ func TestM2Eligible(t *testing.T) {
 	w.log.Stall(true)
 	a.send("ag::w::i::b", "first", "")
 	a.send("ag::w::i::b", "second", "")
-	b.quiet()
+	b.wantsNothing()
 	w.log.Stall(false)
 	b.wants("first", "second")
 	w.settled()
@@ -155,13 +155,13 @@ func TestM3TailDown(t *testing.T) {
 		b.wants(fmt.Sprint(i))
 	}
 	w.until(func() (bool, <-chan struct{}) {
-		shown := p.nextEntry()
+		entryRead := p.nextEntry()
 		p.mu.Lock()
 		defer p.mu.Unlock()
-		return p.handover, shown
+		return p.liveAllowed, entryRead
 	})
 	w.settled()
-	b.quiet()
+	b.wantsNothing()
 	live := w.r.stats.Live.Load()
 	a.send("ag::w::i::b", "x", "")
 	b.wants("x")
@@ -187,14 +187,14 @@ func TestP3StoredCopy(t *testing.T) {
 	a.receipts(1)
 	c.receipts(1)
 	w.settled()
-	b.quiet()
+	b.wantsNothing()
 }
 
 // Delivery rule S4: order is kept for each sender and address, and the positions
 // that a session is told rise, from the log and from the tail.
 func TestS4Order(t *testing.T) {
 	t.Parallel()
-	w := setup(t, func(o *Options) { o.RingBytes = 5000 })
+	w := setup(t, func(o *Options) { o.CacheBytes = 5000 })
 	senders := []*session{w.agent("a", client(0)), w.agent("c", client(0)), w.agent("d", client(0))}
 	const n = 300
 	say := func(from, to int) {

@@ -7,25 +7,22 @@ import (
 	"github.com/aether-gateway/gateway/internal/streams"
 )
 
-// A gateway that starts reads the log back, so that it knows the message ids of
-// the time before it (delivery rule P6): the tail begins ten minutes ago, and
-// the partition is ready when the tail has come by the marker that was written
-// when it opened (M1). Nobody is connected yet, so nothing is delivered.
+// A starting gateway reads the last ten minutes of the log to learn their message ids (delivery
+// rule P6). The partition is ready when the tail reaches its opening barrier (M1). No session
+// exists yet, so nothing is delivered.
 //
-// That is bounded in time. Where more was stored than can be read meanwhile,
-// the newest ids matter most: the tail begins anew a minute ago, and at last at
-// the end.
+// If that takes too long, the newest ids matter most: the tail restarts one minute back, and
+// finally at the end.
 
-// lookbacks are how far back the tail begins, one after the other. The clocks
-// of the log and of the gateways need not agree to the second.
+// lookbacks are the ages at which the tail starts, in the order of the attempts. The first allows
+// for skew between the clocks of the broker and the gateways.
 var lookbacks = [...]time.Duration{dedup.Window + 30*time.Second, time.Minute, 0}
 
-// lookbackTime is how long each may take. A million messages take a second or
-// two; giving up too soon, on a machine that is busy, is a second copy of what
-// somebody repeats.
+// lookbackTime bounds each attempt. A million messages take a second or two, but giving up early on
+// a busy machine lets retries be stored twice.
 const lookbackTime = 20 * time.Second
 
-// lookback returns where the tail begins.
+// lookback returns where the tail starts.
 func (p *partition) lookback() streams.Start {
 	back := lookbacks[p.lookbacks]
 	if back == 0 {
@@ -34,9 +31,8 @@ func (p *partition) lookback() streams.Start {
 	return streams.Since(p.r.now().Add(-back))
 }
 
-// tooLong reports whether a look-back is to begin anew, shorter. The lock is
-// held.
-func (p *partition) tooLong(now time.Time) bool {
+// lookbackTimedOut reports whether the tail must restart with a shorter lookback. The lock is held.
+func (p *partition) lookbackTimedOut(now time.Time) bool {
 	if p.ready || p.upSince.IsZero() || p.lookbacks == len(lookbacks)-1 || now.Sub(p.upSince) < p.r.opts.lookbackTime {
 		return false
 	}

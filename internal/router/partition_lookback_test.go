@@ -22,7 +22,7 @@ func TestP6RestartRemembers(t *testing.T) {
 	}
 	a.receipts(20)
 	a.leave()
-	ctx, cancel := context.WithTimeout(context.Background(), patience)
+	ctx, cancel := context.WithTimeout(context.Background(), hangGuard)
 	defer cancel()
 	if err := w1.r.Close(ctx); err != nil {
 		t.Fatal(err)

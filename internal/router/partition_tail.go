@@ -10,34 +10,34 @@ import (
 	"github.com/aether-gateway/gateway/internal/streams"
 )
 
-func (p *partition) start(o Options) {
+func (p *partition) startTail(o Options) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	p.tail = streams.NewTail(streams.TailOptions{
-		Driver: o.Driver, Partition: p.id, Start: p.lookback(), Handle: p.handle, Up: p.up, Down: p.down, Rewritten: p.rewritten,
+		Driver: o.Driver, Partition: p.id, Start: p.lookback(), Handle: p.onEntry, Up: p.onTailUp, Down: p.onTailDown, Rewritten: p.onRewritten,
 		Logger: p.r.log,
 	})
 }
 
-// up is called when the tail opens. Until a marker that is written now has
-// come back, nobody is handed anything live (delivery rules M1, M3).
-func (p *partition) up() {
+// onTailUp is called when the tail opens. Live delivery waits until the tail has read a new barrier
+// record (delivery rules M1, M3).
+func (p *partition) onTailUp() {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	p.handover = false
-	p.marker = 0
+	p.liveAllowed = false
+	p.openingBarrier = 0
 	p.upSince = p.r.now()
 	if !p.ready {
-		p.recent.Truncate(0) // it may begin elsewhere than where it stopped
+		p.cache.Truncate(0) // a new lookback may start elsewhere
 	}
 	p.index.Reopened(!p.ready)
-	p.mark()
+	p.writeBarrier()
 }
 
-func (p *partition) down(err error) {
+func (p *partition) onTailDown(err error) {
 	p.mu.Lock()
-	p.handover = false
-	p.marker = 0
+	p.liveAllowed = false
+	p.openingBarrier = 0
 	p.upSince = time.Time{}
 	p.mu.Unlock()
 	if p.r.ctx.Err() == nil {
@@ -45,63 +45,63 @@ func (p *partition) down(err error) {
 	}
 }
 
-// handle is the tail: it shows an entry to everybody whom it concerns.
-func (p *partition) handle(e streams.Entry) {
+// onEntry is the tail's callback. It dispatches the envelopes of an entry, and caches and indexes
+// it.
+func (p *partition) onEntry(e streams.Entry) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	it := streams.Open(e.Data)
 	malformed := 0
 	for it.Next() {
-		if p.view.Parse(it.Bytes()) != nil {
+		if p.tailView.Parse(it.Bytes()) != nil {
 			malformed++
 			continue
 		}
-		p.show(&p.view, int64(streams.At(e.Offset, it.Index())))
+		p.dispatch(&p.tailView, int64(streams.At(e.Offset, it.Index())))
 	}
 	malformed += it.Skipped()
 	p.r.stats.DamagedEnvelopes.Add(uint64(malformed))
 	p.tailAt = history.EndOf(e.Offset)
-	p.recent.Add(e)
+	p.cache.Add(e)
 	damaged := it.Damaged() || malformed > 0
 	p.contents.Damaged = damaged
 	p.index.Append(e, &p.contents)
-	p.comeBack()
-	if p.shown != nil {
-		close(p.shown)
-		p.shown = nil
+	p.checkTailWait()
+	if p.entryRead != nil {
+		close(p.entryRead)
+		p.entryRead = nil
 	}
 	if damaged {
-		p.damaged(e.Offset)
+		p.reportDamage(e.Offset)
 	}
 }
 
-// nextEntry returns a channel that is closed when the tail has shown another
-// entry.
+// nextEntry returns a channel that is closed when the tail has read another entry.
 func (p *partition) nextEntry() <-chan struct{} {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	if p.shown == nil {
-		p.shown = make(chan struct{})
+	if p.entryRead == nil {
+		p.entryRead = make(chan struct{})
 	}
-	return p.shown
+	return p.entryRead
 }
 
-// show hands an envelope on. The lock is held.
-func (p *partition) show(v *envelope.View, position int64) {
+// dispatch passes an envelope from the tail to its receivers. The lock is held.
+func (p *partition) dispatch(v *envelope.View, position int64) {
 	own := v.Origin == p.r.origin
 	if own && len(p.holding) > 0 {
-		// Everything before this envelope has been shown: who waited for that
-		// goes first, so that its own copy is recognised below.
-		p.unfence(v.Seq-1, position-1)
+		// The tail has read everything before this envelope. Release the live messages that waited
+		// for that, so that this one is recognised as delivered.
+		p.releaseHeld(v.Seq-1, position-1)
 	}
 	var found dedup.Verdict
 	switch v.Kind {
 	case envelope.Marker:
 		if !own {
-			p.compare(v)
-		} else if p.marker != 0 && v.Seq >= p.marker && !p.handover {
-			p.handover = true
-			p.fence = p.seq
+			p.checkPlacement(v)
+		} else if p.openingBarrier != 0 && v.Seq >= p.openingBarrier && !p.liveAllowed {
+			p.liveAllowed = true
+			p.liveAfter = p.seq
 			if !p.ready {
 				p.startAt = position
 			}
@@ -113,7 +113,7 @@ func (p *partition) show(v *envelope.View, position int64) {
 		}
 		if dedup.Applies(v) {
 			if found = p.ids.Classify(v, position, own); found.Duplicate {
-				p.r.stats.Copies.Add(1)
+				p.r.stats.StoredDuplicates.Add(1)
 			}
 		}
 		if v.Kind == envelope.Progress {
@@ -121,7 +121,7 @@ func (p *partition) show(v *envelope.View, position int64) {
 		} else {
 			t := p.find(v.Topic)
 			if t != nil {
-				p.hand(t, v, position, own, found)
+				p.deliverStored(t, v, position, own, found)
 			}
 			if v.Tracking != 0 && !found.Duplicate {
 				p.countReceivers(v, t, uint64(position))
@@ -136,12 +136,12 @@ func (p *partition) show(v *envelope.View, position int64) {
 	}
 	p.contents.Add(v, position, found.Duplicate)
 	if own {
-		p.seen = max(p.seen, v.Seq)
+		p.tailSeq = max(p.tailSeq, v.Seq)
 		if len(p.suspects) > 0 {
-			p.judge(v.Seq, position)
+			p.resolveSuspects(v.Seq, position)
 		}
 		if len(p.holding) > 0 {
-			p.unfence(p.seen, position)
+			p.releaseHeld(p.tailSeq, position)
 		}
 	}
 }
@@ -153,14 +153,14 @@ func (p *partition) becomeReady() {
 	}
 }
 
-func (p *partition) hand(t *target, v *envelope.View, position int64, own bool, found dedup.Verdict) {
+func (p *partition) deliverStored(t *target, v *envelope.View, position int64, own bool, found dedup.Verdict) {
 	switch {
 	case t.inbox != nil:
 		in := t.inbox
-		in.replies.show(v, position)
+		in.replies.offer(v, position)
 		switch {
 		case in.Fed() == delivery.FedByTail:
-			if !in.copied(v, position, own, found) && !in.Stored(v, uint64(position), own) {
+			if !in.applyVerdict(v, position, own, found) && !in.Stored(v, uint64(position), own) {
 				in.Starve(position - 1)
 			}
 		case found.Twin != 0:
@@ -172,15 +172,16 @@ func (p *partition) hand(t *target, v *envelope.View, position int64, own bool, 
 	case t.topic != nil:
 		t.topic.Deliver(v, uint64(position))
 	case t.workers != nil:
-		t.workers.show(v, position)
+		t.workers.onJob(v, position)
 	}
 }
 
-// unfence lets out what waited for seen. at is what the tail has handed on.
-func (p *partition) unfence(seen uint64, at int64) {
+// releaseHeld releases the live messages that waited for the tail to read the sequence number tailSeq.
+// at is the tail's position.
+func (p *partition) releaseHeld(tailSeq uint64, at int64) {
 	kept := p.holding[:0]
 	for _, in := range p.holding {
-		if in.Fed() == delivery.FedByTail && !in.Unfence(seen) {
+		if in.Fed() == delivery.FedByTail && !in.Unfence(tailSeq) {
 			in.Starve(at)
 		}
 		if in.Holding() {
@@ -193,44 +194,43 @@ func (p *partition) unfence(seen uint64, at int64) {
 	p.holding = kept
 }
 
-// damaged tells every reader at the tail that an entry could not be read.
-func (p *partition) damaged(offset uint64) {
+// reportDamage reports an unreadable entry to every inbox that the tail feeds.
+func (p *partition) reportDamage(offset uint64) {
 	p.r.stats.DamagedEntries.Add(1)
 	p.r.log.Error("corrupt log entry", "partition", p.id, "offset", offset)
 	for _, t := range p.targets {
 		if t.inbox != nil && t.inbox.Fed() == delivery.FedByTail {
-			t.inbox.tellDamaged(offset)
+			t.inbox.reportDamage(offset)
 		}
 	}
-	if p.wild != nil && p.wild.Fed() == delivery.FedByTail {
-		p.wild.tellDamaged(offset)
+	if p.allEvents != nil && p.allEvents.Fed() == delivery.FedByTail {
+		p.allEvents.reportDamage(offset)
 	}
 }
 
-// tick looks after what no event moves: markers that were lost, and a tail
-// that shows nothing although entries are confirmed.
+// tick replaces lost barrier records, expires message ids, and reopens a tail that has stalled.
 func (p *partition) tick(now time.Time) {
 	p.mu.Lock()
 	reset := false
-	wanted := !p.handover && !p.upSince.IsZero() || p.returning.upTo != 0
-	if wanted && now.Sub(p.markedAt) > markInterval || p.ready && now.Sub(p.markedAt) > markEvery {
-		if !p.mark() {
-			p.refuse(&p.returning.gate, errHeld())
+	wanted := !p.liveAllowed && !p.upSince.IsZero() || p.tailWait.upTo != 0
+	if wanted && now.Sub(p.barrierAt) > barrierInterval || p.ready && now.Sub(p.barrierAt) > placementInterval {
+		if !p.writeBarrier() {
+			p.failWaiting(&p.tailWait.precondition, errNotStored())
 		}
 	}
 	switch {
-	case p.seen >= p.stored:
+	case p.tailSeq >= p.storedSeq:
 		p.lagSince = time.Time{}
-	case p.lagSince.IsZero() || p.seen > p.lagSeen:
-		p.lagSince, p.lagSeen = now, p.seen
+	case p.lagSince.IsZero() || p.tailSeq > p.lagSeq:
+		p.lagSince, p.lagSeq = now, p.tailSeq
 	case p.tailAt != p.lagAt:
-		p.lagMoved = now // it is behind, and reads
+		p.lagMoved = now // it lags, but makes progress
 	case now.Sub(p.lagSince) > tailTimeout && now.Sub(p.lagMoved) > tailTimeout:
 		reset, p.lagSince = true, time.Time{}
 	}
 	p.lagAt = p.tailAt
 	var from *streams.Start
-	if p.tooLong(now) {
+	if p.lookbackTimedOut(now) {
 		start := p.lookback()
 		from = &start
 	}
@@ -244,6 +244,6 @@ func (p *partition) tick(now time.Time) {
 	if reset {
 		p.r.log.Warn("partition tail stalled; reopening it", "partition", p.id)
 		p.tail.Reset()
-		p.hangs()
+		p.onStall()
 	}
 }

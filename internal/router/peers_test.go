@@ -161,7 +161,7 @@ func (l *labour) run(y *tally, work func(m *aetherv1.IncomingMessage) bool) {
 			}
 		}
 		for _, in := range batch.Feed {
-			l.g.r.Feed(in)
+			l.g.r.CatchUp(in)
 		}
 		for _, f := range batch.Frames {
 			var d aetherv1.DownstreamMessage

@@ -22,9 +22,9 @@ var ErrPoolQuota = errors.New("router: the workspace has too many addresses for 
 // openPools connects the pool manager to the log, the store and the other gateways.
 func (r *Router) openPools(o Options) {
 	options := pool.Options{
-		Store: o.Positions, Gateway: o.Boot.String(), Gateways: r.gateways, Settings: r.poolSettings,
+		Store: o.Store, Gateway: o.Boot.String(), Gateways: r.gateways, Settings: r.poolSettings,
 		Log:  func(name string) pool.Log { return r.newPoolLog(name) },
-		Hold: o.Grouped.Hold, Grace: o.Grouped.Grace, Redelivered: &r.stats.Redelivered, Logger: r.log,
+		Hold: o.Pools.Hold, Grace: o.Pools.Grace, Redelivered: &r.stats.Redelivered, Logger: r.log,
 		Changed: func(name string) {
 			r.partitionOf(name).forgetPoolStatus(name)
 			if r.presence != nil {
@@ -37,8 +37,8 @@ func (r *Router) openPools(o Options) {
 			}
 		},
 		Unattended: func(name string) {
-			if s := r.armed(); s != nil {
-				r.tellStarter(s, []waitingMail{{to: name}})
+			if s := r.activeLauncher(); s != nil {
+				r.notifyLauncher(s, []offlineTarget{{to: name}})
 			}
 		},
 	}
@@ -104,14 +104,14 @@ func (r *Router) retryPolicy(name string) retry.Policy {
 			policy = policy.Or(retry.Policy(declared))
 		}
 		if a.Mode() == address.Workers {
-			policy = policy.Or(retry.Policy{MaxAttempts: r.opts.Grouped.MaxAttempts})
+			policy = policy.Or(retry.Policy{MaxAttempts: r.opts.Pools.MaxAttempts})
 		}
 	}
 	return policy.Or(r.opts.Retry).Or(retry.Default)
 }
 
 func (r *Router) poolSettings(name string) pool.Settings {
-	s := pool.Settings{Retry: r.retryPolicy(name), Capacity: r.opts.Grouped.Messages, Bytes: r.opts.Grouped.Bytes}
+	s := pool.Settings{Retry: r.retryPolicy(name), Capacity: r.opts.Pools.Messages, Bytes: r.opts.Pools.Bytes}
 	a, err := address.Parse(name)
 	if err != nil {
 		return s
@@ -150,7 +150,7 @@ func (s *Subscription) joinPool(ctx context.Context) error {
 
 // checkPoolQuota rejects a new durable pool in a workspace that has reached its quota.
 func (r *Router) checkPoolQuota(ctx context.Context, reads *Reads) error {
-	if !reads.Durable || !r.quotas.isCrowded(reads.Workspace) {
+	if !reads.Durable || !r.quotas.isFull(reads.Workspace) {
 		return nil
 	}
 	status, err := r.pools.Status(ctx, reads.Workers)

@@ -62,7 +62,7 @@ func benchmarkWorkers(b *testing.B, shared int) {
 	log, rows := streamstest.NewMemory(1), benchmarkStore(b, shared > 0)
 	var routers []*Router
 	open := func(o Options) {
-		o.Driver, o.Placement, o.Positions = log.Driver(), streams.Placement{Partitions: 1}, rows
+		o.Driver, o.Placement, o.Store = log.Driver(), streams.Placement{Partitions: 1}, rows
 		r := New(o)
 		b.Cleanup(func() {
 			ctx, cancel := context.WithTimeout(context.Background(), time.Minute)
@@ -123,7 +123,7 @@ func benchmarkWorkers(b *testing.B, shared int) {
 					got <- n
 				}
 				for _, in := range batch.Feed {
-					r.Feed(in)
+					r.CatchUp(in)
 				}
 			}
 		}()

@@ -55,7 +55,7 @@ func TestPoolDeclaredNotDurableRejectsDurability(t *testing.T) {
 
 func TestDurablePoolsCountAgainstTheAddressQuota(t *testing.T) {
 	inVirtualTime(t, func(t *testing.T, w *world) {
-		if err := errors.Join(w.joinDurably(workersTopic), w.r.recountNames(t.Context()), w.joinDurably(workersTopic)); err != nil {
+		if err := errors.Join(w.joinDurably(workersTopic), w.r.recountAddresses(t.Context()), w.joinDurably(workersTopic)); err != nil {
 			t.Fatal(err)
 		}
 		if err := w.joinDurably("tb::w::other"); !errors.Is(err, ErrPoolQuota) {
@@ -67,7 +67,7 @@ func TestDurablePoolsCountAgainstTheAddressQuota(t *testing.T) {
 func TestRetryOptionsComeFromTheMostSpecificSetting(t *testing.T) {
 	t.Parallel()
 	w := setup(t, declareWorkers(t, func(d *wiring.Topic) { d.Retry.MaxDelay = time.Minute }), func(o *Options) {
-		o.Retry, o.Grouped.MaxAttempts = retry.Policy{MaxAttempts: 7, MaxCrashes: 2}, 4
+		o.Retry, o.Pools.MaxAttempts = retry.Policy{MaxAttempts: 7, MaxCrashes: 2}, 4
 	})
 	for address, want := range map[string]retry.Policy{
 		workersTopic:  {MaxAttempts: 4, MaxCrashes: 2, InitialDelay: 200 * time.Millisecond, MaxDelay: time.Minute},

@@ -42,7 +42,7 @@ func (l *askingLog) OpenConsumer(ctx context.Context, p int, from streams.Start,
 func whileLeftIsRead(t *testing.T) (*askingLog, *session) {
 	t.Helper()
 	log := &askingLog{asked: make(chan struct{}), answers: make(chan error, 1)}
-	w := setup(t, func(o *Options) { log.Driver, o.Driver, o.RingBytes = o.Driver, log, 2000 })
+	w := setup(t, func(o *Options) { log.Driver, o.Driver, o.CacheBytes = o.Driver, log, 2000 })
 	a, one := w.agent("a", client(0)), w.worker("1", client(1))
 	a.send(workersTopic, "left", "")
 	one.wants("left")
@@ -66,7 +66,7 @@ func TestRuntime53NewDoesNotPassWhatIsRead(t *testing.T) {
 	log.answers <- nil
 	worker.ack(worker.id("left"))
 	worker.ack(worker.id("new"))
-	worker.quiet()
+	worker.wantsNothing()
 }
 
 // Workers are not kept idle for a job that cannot be read.
@@ -78,5 +78,5 @@ func TestQueueGoesOnWhileTheLogIsAway(t *testing.T) {
 	log.asks.Store(false)
 	worker.ack(id)
 	worker.ack(worker.id("left"))
-	worker.quiet()
+	worker.wantsNothing()
 }

@@ -47,7 +47,7 @@ func declareWorkers(t *testing.T, change func(*wiring.Topic)) func(*Options) {
 // messages, what is more in the log; nothing is lost, and the order stays.
 func TestRuntime51QueueIsBounded(t *testing.T) {
 	t.Parallel()
-	w := setup(t, func(o *Options) { o.Grouped.Messages, o.RingBytes = 3, 2000 })
+	w := setup(t, func(o *Options) { o.Pools.Messages, o.CacheBytes = 3, 2000 })
 	a, one := w.agent("a", client(0)), w.worker("1", client(1))
 	const n = 50
 	for i := range n {
@@ -64,7 +64,7 @@ func TestRuntime51QueueIsBounded(t *testing.T) {
 		}
 		one.ack(m.GetDeliveryId())
 	}
-	one.quiet()
+	one.wantsNothing()
 }
 
 // With `queue_on_full: drop_newest` what finds no room is dropped and counted, and
@@ -86,7 +86,7 @@ func TestRuntime7QueueDropsNewest(t *testing.T) {
 	}
 	a.send(workersTopic, "7", "")
 	one.ack(one.id("7"))
-	one.quiet()
+	one.wantsNothing()
 }
 
 // The same among gateways.
@@ -113,7 +113,7 @@ func TestRuntime7QueueDropsNewestAmongGateways(t *testing.T) {
 	if got > 5 {
 		t.Errorf("%d arrived", got)
 	}
-	one.quiet()
+	one.wantsNothing()
 
 	// It does not come back for a worker who comes later, elsewhere.
 	w.eventually(func() bool { return w.openJobs() == 0 })
@@ -149,10 +149,10 @@ func TestRuntime53LeftBehindGoesFirst(t *testing.T) {
 // `runtime.group.max_attempts` says how often a message is given to workers.
 func TestRuntime53MaxAttempts(t *testing.T) {
 	t.Parallel()
-	w := setup(t, func(o *Options) { o.Grouped.MaxAttempts = 1 })
+	w := setup(t, func(o *Options) { o.Pools.MaxAttempts = 1 })
 	a, one := w.agent("a", client(0)), w.worker("1", client(0))
 	a.send(workersTopic, "1", "")
 	one.nack(one.message().GetDeliveryId())
-	w.eventually(func() bool { return w.r.stats.GivenUp.Load() == 1 })
-	one.quiet()
+	w.eventually(func() bool { return w.r.stats.Exhausted.Load() == 1 })
+	one.wantsNothing()
 }

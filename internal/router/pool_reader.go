@@ -13,8 +13,8 @@ import (
 // reasonQueueFull is the outcome of a tracked job that a full queue dropped.
 const reasonQueueFull = "queue_full"
 
-// poolReader offers the jobs in a partition to a pool. It is the partition's target for
-// the pool's address while this gateway has workers. Its lock is below the partition's.
+// poolReader offers the jobs in a partition to a pool. It is the partition's target for the pool's
+// address while this gateway has workers. Its lock comes after the partition's.
 type poolReader struct {
 	cursor
 	p                *partition
@@ -30,7 +30,7 @@ type poolReader struct {
 }
 
 var (
-	_ reading     = (*poolReader)(nil)
+	_ follower    = (*poolReader)(nil)
 	_ pool.Reader = (*poolReader)(nil)
 )
 
@@ -48,7 +48,7 @@ func (l *poolLog) Read(to *pool.Pool, state *store.PoolState) pool.Reader {
 	return rd
 }
 
-func (rd *poolReader) Resume()               { rd.p.feed(rd) }
+func (rd *poolReader) Resume()               { rd.p.startCatchUp(rd) }
 func (rd *poolReader) SkipTo(position int64) { rd.advance(position) }
 
 func (rd *poolReader) Position() int64 {
@@ -87,8 +87,8 @@ func (rd *poolReader) rewind() {
 	rd.pool.Reread()
 }
 
-// show offers a job that the tail shows. The partition's lock is held.
-func (rd *poolReader) show(v *envelope.View, position int64) {
+// onJob offers a job from the tail. The partition's lock is held.
+func (rd *poolReader) onJob(v *envelope.View, position int64) {
 	rd.mu.Lock()
 	defer rd.mu.Unlock()
 	if rd.feeder != delivery.FedByTail || rd.offer(v, position) {
@@ -147,14 +147,14 @@ func (rd *poolReader) advance(position int64) {
 	rd.moveTo(position)
 }
 
-func (rd *poolReader) starve(position int64) {
+func (rd *poolReader) fallBehind(position int64) {
 	rd.mu.Lock()
 	defer rd.mu.Unlock()
 	rd.pause(position)
 }
 
-// claim admits one feeder at a time.
-func (rd *poolReader) claim(who delivery.Feeder) bool {
+// setFeeder admits one feeder at a time.
+func (rd *poolReader) setFeeder(who delivery.Feeder) bool {
 	rd.mu.Lock()
 	defer rd.mu.Unlock()
 	if rd.closed || who == delivery.FedByPump && rd.feeder != delivery.FedByNobody {
@@ -166,12 +166,12 @@ func (rd *poolReader) claim(who delivery.Feeder) bool {
 
 func (rd *poolReader) wants(topic []byte) bool { return string(topic) == rd.address }
 
-func (rd *poolReader) skims() (address uint64, ok bool) {
+func (rd *poolReader) addressHash() (address uint64, ok bool) {
 	return history.Hash(rd.address), true
 }
 
-// lose continues after the jobs that retention has removed.
-func (rd *poolReader) lose(first int64) { rd.advance(first - 1) }
+// skipRemoved continues after the jobs that retention has removed.
+func (rd *poolReader) skipRemoved(first int64) { rd.advance(first - 1) }
 
-func (rd *poolReader) join()              {}
-func (rd *poolReader) tellDamaged(uint64) {}
+func (rd *poolReader) join()               {}
+func (rd *poolReader) reportDamage(uint64) {}

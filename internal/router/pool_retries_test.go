@@ -30,7 +30,7 @@ func TestRetryPrefersAnotherWorker(t *testing.T) {
 	a.send(workersTopic, "x", "")
 	bad.nack(bad.id("x"))
 	good.wants("x")
-	bad.quiet()
+	bad.wantsNothing()
 }
 
 // A broken worker is always idle, so it would use up the attempts of a whole backlog.
@@ -50,7 +50,7 @@ func TestLastAttemptWaitsForAHealthyWorker(t *testing.T) {
 		}
 		a.send(workersTopic, "next", "")
 		bad.wants("next")
-		good.quiet()
+		good.wantsNothing()
 		for range n {
 			good.ack(id)
 			id = good.id("x")

@@ -30,17 +30,17 @@ type poolStatuses struct {
 
 type poolStatus struct {
 	pool.Status
-	address    string
-	gate       gate
-	queued     bool      // in the queue, or being looked up
-	outdated   bool      // the pool changed during the lookup
-	lookup     uint64    // the number of the lookup that gave Status
-	at, expiry time.Time // zero: Status is not cached
+	address      string
+	precondition precondition
+	queued       bool      // in the queue, or being looked up
+	outdated     bool      // the pool changed during the lookup
+	lookup       uint64    // the number of the lookup that gave Status
+	at, expiry   time.Time // zero: Status is not cached
 }
 
-// poolGate returns the gate of a job whose pool must be looked up, nil for all other
-// sends. It records the result in the draft.
-func (p *partition) poolGate(d *draft) *gate {
+// poolPrecondition returns the precondition of a job whose pool must be looked up, or nil. It
+// records the pool's status in the draft.
+func (p *partition) poolPrecondition(d *draft) *precondition {
 	topic := d.envelope.Topic
 	if t := p.targets[topic]; t != nil {
 		if here, _ := t.workers.pool.Workers(); here > 0 {
@@ -58,7 +58,7 @@ func (p *partition) poolGate(d *draft) *gate {
 	cached := now.Before(s.expiry)
 	if s.lookup <= d.poolLookups && !cached {
 		p.lookUpPool(s)
-		return &s.gate
+		return &s.precondition
 	}
 	if cached && now.Sub(s.at) > poolStatusFresh {
 		p.lookUpPool(s)
@@ -94,7 +94,7 @@ func (p *partition) lookUpPools(ctx context.Context) {
 		p.mu.Lock()
 		s.queued, s.at = false, began
 		if err != nil {
-			p.refuse(&s.gate, wireerr.New(wireerr.Unavailable, "the state of the pool cannot be read now; the message is not stored"))
+			p.failWaiting(&s.precondition, wireerr.New(wireerr.Unavailable, "the state of the pool cannot be read now; the message is not stored"))
 		} else {
 			s.Status, s.lookup, s.expiry = status, lookup, time.Time{}
 			if status.Keeps && !s.outdated {
@@ -103,7 +103,7 @@ func (p *partition) lookUpPools(ctx context.Context) {
 					s.expiry = status.Until
 				}
 			}
-			p.open(&s.gate)
+			p.satisfy(&s.precondition)
 		}
 		p.tidyPoolStatus(s, time.Now())
 	}

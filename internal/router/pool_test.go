@@ -15,7 +15,7 @@ func soon() <-chan time.Time { return time.After(5 * time.Millisecond) }
 // eventually waits for a condition that no event announces.
 func (w *world) eventually(cond func() bool) {
 	w.t.Helper()
-	for deadline := time.Now().Add(patience); !cond(); <-soon() {
+	for deadline := time.Now().Add(hangGuard); !cond(); <-soon() {
 		if time.Now().After(deadline) {
 			w.t.Fatal("waited in vain")
 		}
@@ -74,7 +74,7 @@ func TestT1BacklogOutlivesWorkers(t *testing.T) {
 			t.Errorf("%s: got %v", text, m)
 		}
 	}
-	two.quiet()
+	two.wantsNothing()
 }
 
 // A worker that was leaving was the least loaded and took nothing: the group
@@ -151,7 +151,7 @@ func TestT3NackMeetsTheEnd(t *testing.T) {
 			if again, ok := got["x"]; !ok || !again || got["y"] {
 				t.Errorf("got %v", got)
 			}
-			two.quiet()
+			two.wantsNothing()
 		})
 	}
 }

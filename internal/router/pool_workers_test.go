@@ -34,14 +34,14 @@ func TestS8Attempts(t *testing.T) {
 		}
 		w.r.Nacked(n, retry.Nack{})
 	}
-	if w.r.stats.GivenUp.Load() != 1 || len(seen) != 1 {
-		t.Fatalf("given up %d, good ones %v", w.r.stats.GivenUp.Load(), seen)
+	if w.r.stats.Exhausted.Load() != 1 || len(seen) != 1 {
+		t.Fatalf("given up %d, good ones %v", w.r.stats.Exhausted.Load(), seen)
 	}
 	b.leave()
 	b = w.agent("b", client(0))
 	w.settled()
 	b.pump()
-	b.quiet()
+	b.wantsNothing()
 }
 
 // Delivery rule T1: each message goes to one worker, within its credit; what a
@@ -102,9 +102,9 @@ func TestShared(t *testing.T) {
 		}
 	}
 	w.settled()
-	a.quiet()
+	a.wantsNothing()
 	late := w.agent("d", client(0))
 	w.settled()
 	late.pump()
-	late.quiet()
+	late.wantsNothing()
 }

@@ -10,58 +10,55 @@ import (
 	"github.com/aether-gateway/gateway/internal/streams"
 )
 
-// Every marker carries the fingerprint of its gateway's placement (delivery
-// rules M1, C9). The oldest one that a gateway finds when it starts says how
-// the log was written; where that differs from its own it does not become
-// ready. A gateway that serves already takes a strange marker for one of a
-// newcomer that is about to refuse itself, and says so.
+// Every barrier record carries the fingerprint of its gateway's placement (delivery rules M1, C9).
+// A starting gateway compares its own with the oldest one that it finds, and does not become ready
+// if they differ. A running gateway only logs a mismatch: it comes from a newcomer that is about to
+// stop.
 
-// placementKey is the metadata of a marker that holds the fingerprint.
+// placementKey is the metadata key of the fingerprint.
 const placementKey = "aether-placement"
 
 const (
-	// markEvery is how often a gateway writes a marker into a partition even
-	// if nobody needs one, so that who starts finds one when it reads back.
-	markEvery = 5 * time.Minute
-	// firstMarkerTime bounds the search for the log's first marker. It is
-	// usually the first entry; retention may have removed it.
-	firstMarkerTime = 3 * time.Second
+	// placementInterval is the longest time between a gateway's barrier records in a partition, so
+	// that every lookback finds one.
+	placementInterval = 5 * time.Minute
+	// firstBarrierTimeout bounds the search for the log's first barrier record. That is the first
+	// entry, unless retention has removed it.
+	firstBarrierTimeout = 3 * time.Second
 )
 
-// PlacementError says that the log was written with another placement: mail
-// would be looked for in the wrong partitions. Both are fingerprints.
+// PlacementError reports that the log was written with another placement, so this gateway would
+// read the wrong partitions. Both fields are fingerprints.
 type PlacementError struct{ Log, Own string }
 
 func (e *PlacementError) Error() string {
 	return fmt.Sprintf("router: the log was written with placement %s, this gateway has %s", e.Log, e.Own)
 }
 
-// compare looks at a marker of another process that the tail shows. The lock is
-// held.
-func (p *partition) compare(v *envelope.View) {
+// checkPlacement checks a barrier record of another process. The lock is held.
+func (p *partition) checkPlacement(v *envelope.View) {
 	fingerprint, ok := v.Meta(placementKey)
 	if !ok {
 		return
 	}
-	first := !p.marked && !p.ready
-	p.marked = true
+	first := !p.sawForeignBarrier && !p.ready
+	p.sawForeignBarrier = true
 	switch {
 	case string(fingerprint) == p.r.readiness.fingerprint:
 	case first:
 		p.r.failPlacement(string(fingerprint))
-	case p.strange != string(fingerprint):
-		p.strange = string(fingerprint)
+	case p.foreignPlacement != string(fingerprint):
+		p.foreignPlacement = string(fingerprint)
 		p.r.log.Error("a gateway with another placement wrote to the log; stop that gateway",
-			"partition", p.id, "placement", p.strange, "own", p.r.readiness.fingerprint)
+			"partition", p.id, "placement", p.foreignPlacement, "own", p.r.readiness.fingerprint)
 	}
 }
 
-// checkFirst looks for the first marker of the log, which is all there is to
-// compare with after a time without gateways. The first partition is part of
-// every placement.
-func (r *Router) checkFirst(ctx context.Context) {
+// checkFirstBarrier checks the log's first barrier record. After a long downtime, the lookback
+// finds no other. Every placement has partition 0.
+func (r *Router) checkFirstBarrier(ctx context.Context) {
 	for failures := 1; ; failures++ {
-		fingerprint, err := r.firstMarker(ctx)
+		fingerprint, err := r.firstFingerprint(ctx)
 		if err == nil {
 			if fingerprint == "" || fingerprint == r.readiness.fingerprint {
 				r.readiness.done()
@@ -76,11 +73,11 @@ func (r *Router) checkFirst(ctx context.Context) {
 	}
 }
 
-// firstMarker returns the fingerprint in the first marker, "" if none is found
-// in time.
-func (r *Router) firstMarker(ctx context.Context) (string, error) {
+// firstFingerprint returns the fingerprint in the first barrier record, or "" if it finds none in
+// time.
+func (r *Router) firstFingerprint(ctx context.Context) (string, error) {
 	found := make(chan string, 1)
-	opening, cancel := context.WithTimeout(ctx, firstMarkerTime)
+	opening, cancel := context.WithTimeout(ctx, firstBarrierTimeout)
 	defer cancel()
 	c, err := r.opts.Driver.OpenConsumer(opening, 0, streams.First(), func(e streams.Entry) {
 		var v envelope.View
@@ -101,7 +98,7 @@ func (r *Router) firstMarker(ctx context.Context) (string, error) {
 		return "", err
 	}
 	defer func() { _ = c.Close() }()
-	timeout := time.NewTimer(firstMarkerTime)
+	timeout := time.NewTimer(firstBarrierTimeout)
 	defer timeout.Stop()
 	select {
 	case fingerprint := <-found:

@@ -36,11 +36,11 @@ func (l *logged) has(text string) bool {
 func (w *world) strange() *Router {
 	driver := w.log.Driver()
 	r := New(Options{
-		Driver: driver, Positions: newMemoryStore(),
+		Driver: driver, Store: newMemoryStore(),
 		Placement: streams.Placement{Partitions: 1, Rules: []streams.Rule{{Equals: "ag::w::i::own"}}},
 	})
 	w.t.Cleanup(func() {
-		ctx, cancel := context.WithTimeout(context.Background(), patience)
+		ctx, cancel := context.WithTimeout(context.Background(), hangGuard)
 		defer cancel()
 		_ = r.Close(ctx)
 		_ = driver.Close()
@@ -60,7 +60,7 @@ func TestM1AnotherPlacement(t *testing.T) {
 	case <-r.Misplaced():
 	case <-r.Ready():
 		t.Fatal("it serves")
-	case <-time.After(patience):
+	case <-time.After(hangGuard):
 		t.Fatal("it does not notice")
 	}
 	if e := r.PlacementError(); e.Log != w.r.readiness.fingerprint || e.Own == e.Log || e.Error() == "" {
@@ -80,13 +80,13 @@ func TestM1FirstMarker(t *testing.T) {
 	driver := w.log.Driver()
 	defer func() { _ = driver.Close() }()
 	r := &Router{opts: Options{Driver: driver}}
-	got, err := r.firstMarker(t.Context())
+	got, err := r.firstFingerprint(t.Context())
 	if err != nil || got != w.r.readiness.fingerprint {
 		t.Fatalf("got %q, %v", got, err)
 	}
 	w.log.Refuse(true)
 	defer w.log.Refuse(false)
-	if _, err := r.firstMarker(t.Context()); !errors.Is(err, streamstest.ErrRefused) {
+	if _, err := r.firstFingerprint(t.Context()); !errors.Is(err, streamstest.ErrRefused) {
 		t.Fatalf("got %v", err)
 	}
 }

@@ -14,37 +14,34 @@ import (
 	"github.com/aether-gateway/gateway/internal/streams"
 )
 
-// A log that was deleted and made anew, or whose broker has lost its end, holds
-// at lower offsets what the tail waits for at higher ones (delivery rule C2).
-// This is found out in two ways: the tail sees another entry where it left off;
-// or it shows nothing of what is confirmed, and something of that is found below
-// where it waits. Then the tail goes on where the log begins to differ, and so
-// do its readers, who are told.
+// A log that was recreated, or whose broker lost its end, stores new entries at offsets that the
+// tail has passed (delivery rule C2). The router detects this in two ways: the tail finds a
+// different entry where it stopped, or it stalls and a confirmed entry lies below its position. The
+// tail and its followers then continue at the first difference, and the sessions get a gap.
 
 const (
-	// probeTime bounds the search for what the tail does not show.
+	// probeTime bounds the search for a confirmed entry that the tail has not read.
 	probeTime = 5 * time.Second
-	// probeSpan is how much older than the lag what is looked for may be by the
-	// log's clock.
+	// probeSpan widens that search for the skew of the broker's clock.
 	probeSpan = 30 * time.Second
-	// compareIdle is how long the log may be silent before it is taken to end.
+	// compareIdle is the silence after which a comparison assumes the end of the log.
 	compareIdle = 3 * time.Second
 )
 
-// rewritten is called by the tail: the log is not the one that it was.
-func (p *partition) rewritten() { p.lookBack(func(context.Context) bool { return true }) }
+// onRewritten is called by the tail when an entry that it had read has changed.
+func (p *partition) onRewritten() { p.checkForRewind(func(context.Context) bool { return true }) }
 
-// hangs is called for a tail that shows nothing.
-func (p *partition) hangs() { p.lookBack(p.storedBelow) }
+// onStall is called when the tail reads nothing although entries are confirmed.
+func (p *partition) onStall() { p.checkForRewind(p.storedBelow) }
 
-// lookBack has the tail begin anew, if differs confirms that the log is another
-// one. One at a time is looked after.
-func (p *partition) lookBack(differs func(context.Context) bool) {
-	if !p.lookingBack.CompareAndSwap(false, true) {
+// checkForRewind rewinds the partition in the background, if differs confirms that the log has
+// changed. One check runs at a time.
+func (p *partition) checkForRewind(differs func(context.Context) bool) {
+	if !p.comparing.CompareAndSwap(false, true) {
 		return
 	}
 	if !p.r.spawn(func(ctx context.Context) {
-		defer p.lookingBack.Store(false)
+		defer p.comparing.Store(false)
 		for differs(ctx) && ctx.Err() == nil {
 			err := p.rewind(ctx)
 			if err == nil {
@@ -56,15 +53,15 @@ func (p *partition) lookBack(differs func(context.Context) bool) {
 			}
 		}
 	}) {
-		p.lookingBack.Store(false)
+		p.comparing.Store(false)
 	}
 }
 
-// storedBelow reports whether something of this gateway that is newer than all
-// that the tail has shown lies below what it has shown.
+// storedBelow reports whether an own envelope that the tail has not read lies below the tail's
+// position.
 func (p *partition) storedBelow(ctx context.Context) bool {
 	p.mu.Lock()
-	seen, at := p.seen, p.tailAt
+	seen, at := p.tailSeq, p.tailAt
 	p.mu.Unlock()
 	if at == none {
 		return false
@@ -84,7 +81,7 @@ func (p *partition) storedBelow(ctx context.Context) bool {
 		}
 	})
 	if err != nil {
-		return false // the next hang tries again
+		return false // the next stall retries
 	}
 	defer func() { _ = c.Close() }()
 	select {
@@ -96,14 +93,13 @@ func (p *partition) storedBelow(ctx context.Context) bool {
 	return false
 }
 
-// rewind has the tail and all readers go on where the log begins to differ from
-// what was read: behind the last entry of the ring that is still the same, or at
-// the beginning of the log.
+// rewind moves the tail and its followers back to the last cached entry that the log still has, or
+// to the beginning of the log.
 func (p *partition) rewind(ctx context.Context) error {
 	p.mu.Lock()
-	had := slices.Clone(p.recent.Entries())
+	had := slices.Clone(p.cache.Entries())
 	p.mu.Unlock()
-	same, err := p.commonWith(ctx, had)
+	same, err := p.commonPrefix(ctx, had)
 	if err != nil {
 		return err
 	}
@@ -113,9 +109,9 @@ func (p *partition) rewind(ctx context.Context) error {
 		start, at = streams.From(last+1), history.EndOf(last)
 	}
 	p.mu.Lock()
-	if n := len(p.recent.Entries()); n != len(had) || n > 0 && p.recent.Entries()[n-1].Offset != had[n-1].Offset {
+	if n := len(p.cache.Entries()); n != len(had) || n > 0 && p.cache.Entries()[n-1].Offset != had[n-1].Offset {
 		p.mu.Unlock()
-		return nil // the tail goes on: it was slow
+		return nil // the tail has moved: it was only slow
 	}
 	if same > 0 && same == len(had) {
 		p.mu.Unlock()
@@ -123,9 +119,9 @@ func (p *partition) rewind(ctx context.Context) error {
 	}
 	p.r.log.Error("the log lost confirmed entries or was recreated; resuming at the first difference",
 		"partition", p.id, "position", at+1, "was", p.tailAt)
-	p.recent.Truncate(same)
+	p.cache.Truncate(same)
 	p.startAt = min(p.startAt, at)
-	p.tailAt, p.handover, p.marker, p.lagSince = at, false, 0, time.Time{}
+	p.tailAt, p.liveAllowed, p.openingBarrier, p.lagSince = at, false, 0, time.Time{}
 	for _, t := range p.targets {
 		switch {
 		case t.inbox != nil:
@@ -134,8 +130,8 @@ func (p *partition) rewind(ctx context.Context) error {
 			t.workers.rewind()
 		}
 	}
-	if p.wild != nil {
-		p.wild.rewind(at)
+	if p.allEvents != nil {
+		p.allEvents.rewind(at)
 	}
 	p.index.Rewind(at)
 	p.history.ForgetFirst()
@@ -147,8 +143,8 @@ func (p *partition) rewind(ctx context.Context) error {
 	return nil
 }
 
-// commonWith returns how many of the entries, from the first on, the log still has.
-func (p *partition) commonWith(ctx context.Context, had []streams.Entry) (same int, err error) {
+// commonPrefix returns how many of the first entries in had the log still has.
+func (p *partition) commonPrefix(ctx context.Context, had []streams.Entry) (same int, err error) {
 	if len(had) == 0 {
 		return 0, nil
 	}
@@ -156,7 +152,7 @@ func (p *partition) commonWith(ctx context.Context, had []streams.Entry) (same i
 	verdicts := make(chan verdict)
 	over := make(chan struct{})
 	defer close(over)
-	next := 0 // of the consumer
+	next := 0 // owned by the consumer's goroutine
 	opening, cancel := context.WithTimeout(ctx, readerIdle)
 	c, err := p.r.opts.Driver.OpenConsumer(opening, p.id, streams.From(had[0].Offset), func(e streams.Entry) {
 		if next == len(had) {
@@ -189,7 +185,7 @@ func (p *partition) commonWith(ctx context.Context, had []streams.Entry) (same i
 		case <-c.Done():
 			return 0, streams.ErrClosed
 		case <-idle.C:
-			return same, nil // it ends here
+			return same, nil // the log ends here
 		case <-ctx.Done():
 			return 0, ctx.Err()
 		}
@@ -197,8 +193,8 @@ func (p *partition) commonWith(ctx context.Context, had []streams.Entry) (same i
 	return same, nil
 }
 
-// rewind has an inbox go on at the end of what the logs have in common. Who has
-// not come so far is not touched. The partition's lock is held.
+// rewind moves an inbox back to a position, unless it has not come that far. The partition's lock
+// is held.
 func (in *inbox) rewind(at int64) {
 	if in.suspected || in.Fed() != delivery.FedByTail && in.At() <= at {
 		return
@@ -210,28 +206,27 @@ func (in *inbox) rewind(at int64) {
 	in.Rewind(at)
 }
 
-// forgetHolding takes an inbox off the list of those that wait for a fence: what
-// waited in it is in the log.
+// forgetHolding removes an inbox from p.holding. It will read its held messages from the log.
 func (p *partition) forgetHolding(in *inbox) {
 	p.holding = slices.DeleteFunc(p.holding, func(other *inbox) bool { return other == in })
 }
 
-// lower says that the committed position is to fall: it means nothing in this
-// log. The partition's lock is held.
+// lower schedules the lowering of the committed position, which belongs to another log. The
+// partition's lock is held.
 func (in *inbox) lower(at int64) {
 	in.lowered, in.lowerTo = true, max(at, 0)
 	in.dropRetries(at)
 }
 
-// lowering returns to where the committed position is to fall, if it is.
+// lowering returns the position to which the committed one must be lowered, if any.
 func (in *inbox) lowering() (to int64, ok bool) {
 	in.p.mu.Lock()
 	defer in.p.mu.Unlock()
 	return in.lowerTo, in.lowered
 }
 
-// lowerPositions lowers the committed positions of sessions whose log is another
-// one now. Until that is done nothing of them is committed.
+// lowerPositions lowers the committed positions that belong to another log. Their inboxes commit
+// nothing until it succeeds.
 func (r *Router) lowerPositions(ctx context.Context, subs ...*Subscription) {
 	var list []store.Commit
 	var lowered []*inbox

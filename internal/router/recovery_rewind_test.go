@@ -19,7 +19,7 @@ func (s *session) recreated() {
 		}
 		again := make(chan struct{})
 		time.AfterFunc(10*time.Millisecond, func() { close(again) })
-		for _, g := range s.told() {
+		for _, g := range s.reportedGaps() {
 			if g.Reason == GapRecreated {
 				return true, again
 			}
@@ -59,7 +59,7 @@ func TestC2LogMadeAnew(t *testing.T) {
 	}
 	a.send(b.name, "later", "")
 	b.wants("later")
-	b.quiet()
+	b.wantsNothing()
 	b.ack(106)
 	w.settled()
 	b.leave()
@@ -70,8 +70,8 @@ func TestC2LogMadeAnew(t *testing.T) {
 	a.send(b.name, "last", "")
 	again := w.agent("b", client(100))
 	again.wants("last")
-	again.quiet()
-	for _, g := range again.told() {
+	again.wantsNothing()
+	for _, g := range again.reportedGaps() {
 		t.Errorf("the next session is told %+v", g)
 	}
 }
@@ -125,5 +125,5 @@ func TestC2LogLostItsEnd(t *testing.T) {
 		b.wants(fmt.Sprint("new ", i))
 	}
 	w.settled()
-	b.quiet()
+	b.wantsNothing()
 }

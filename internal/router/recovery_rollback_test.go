@@ -55,7 +55,7 @@ func TestWatermarkOfTheLeasePassesNoLostRetry(t *testing.T) {
 		a, c := w.agent("a", client(0)), w.consumer(consumerAgent, "c")
 		restore := w.store.backUp()
 		c.nacksAndGoesOn(a)
-		left := c.sub.done().encode()
+		left := c.sub.watermark().encode()
 		w.kill(a, c)
 		restore()
 		w.consumer(consumerAgent, "c", func(r *Reads) { r.Watermark = left }).gets(time.Second, "fails", "works")

@@ -5,49 +5,46 @@ import (
 	"time"
 )
 
-// suspect is an inbox whose position lies beyond what the tail has shown. Either
-// another gateway's tail was further, or the log has lost its end, or is another
-// one (delivery rule C2). The tail knows when it has shown something that was
-// written after the session began: everything that was stored before has been
-// shown then (M1). Until then the inbox is fed by nobody.
+// suspect is an inbox whose position is beyond the tail. Either another gateway's tail was further,
+// or the log has changed (delivery rule C2). A barrier record decides which (M1). Until the tail
+// reads it, the inbox has no feeder.
 type suspect struct {
 	in    *inbox
-	seq   uint64 // of what is waited for; 0: it is not written yet
+	seq   uint64 // of the barrier record; 0: not written yet
 	since time.Time
 }
 
-// suspectEnd waits for the end of the log. The lock is held, here and below.
-func (p *partition) suspectEnd(in *inbox) {
+// addSuspect makes an inbox wait for a barrier record. The lock is held throughout this file.
+func (p *partition) addSuspect(in *inbox) {
 	in.suspected = true
 	p.suspects = append(p.suspects, suspect{in: in})
-	p.markSuspects()
+	p.barrierForSuspects()
 }
 
-// markSuspects writes a marker for those that wait for one. The router's clock
-// writes another if it gets lost.
-func (p *partition) markSuspects() {
-	if !p.mark() {
+// barrierForSuspects writes a barrier record for the suspects.
+func (p *partition) barrierForSuspects() {
+	if !p.writeBarrier() {
 		return
 	}
 	for i := range p.suspects {
-		if s := &p.suspects[i]; s.seq == 0 || p.r.now().Sub(s.since) > markInterval {
+		if s := &p.suspects[i]; s.seq == 0 || p.r.now().Sub(s.since) > barrierInterval {
 			s.seq, s.since = cmp.Or(s.seq, p.seq), p.r.now()
 		}
 	}
 }
 
-// retrySuspects is called by the router's clock.
+// retrySuspects replaces a barrier record that was rejected or is overdue.
 func (p *partition) retrySuspects(now time.Time) {
 	for i := range p.suspects {
-		if s := &p.suspects[i]; s.seq == 0 || now.Sub(s.since) > markInterval {
-			p.markSuspects()
+		if s := &p.suspects[i]; s.seq == 0 || now.Sub(s.since) > barrierInterval {
+			p.barrierForSuspects()
 			return
 		}
 	}
 }
 
-// judge decides about those who waited for what the tail shows now.
-func (p *partition) judge(seq uint64, position int64) {
+// resolveSuspects decides the suspects whose barrier record the tail has reached.
+func (p *partition) resolveSuspects(seq uint64, position int64) {
 	kept := p.suspects[:0]
 	for _, s := range p.suspects {
 		if s.seq == 0 || seq < s.seq {
@@ -63,7 +60,7 @@ func (p *partition) judge(seq uint64, position int64) {
 	p.suspects = kept
 }
 
-// startReading lets an inbox be fed, once it is known where it begins.
+// startReading starts the catch-up of an inbox, unless it is still a suspect.
 func (p *partition) startReading(in *inbox) {
 	in.begun = true
 	if in.suspected {

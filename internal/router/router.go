@@ -39,16 +39,16 @@ type Router struct {
 	quotas      quotas
 	fencing     fencing
 	outcomes    *outcome.Table
-	launcher    launcher
+	launches    launchState
 
 	// The delivery path.
-	subs      subscriptions
-	repeats   repeats
-	hub       *broadcast.Hub
-	pools     *pool.Manager
-	dead      *deadletter.Log
-	deadJobs  *delay.Queue // moves exhausted jobs to dead
-	inspector *inspect.Inspector
+	subs         subscriptions
+	redeliveries redeliveries
+	hub          *broadcast.Hub
+	pools        *pool.Manager
+	dead         *deadletter.Log
+	deadJobs     *delay.Queue // moves exhausted jobs to dead
+	inspector    *inspect.Inspector
 
 	readiness readiness
 	ctx       context.Context // of the goroutines that spawn starts
@@ -61,7 +61,7 @@ type Router struct {
 // New starts a router. Its partitions connect in the background; see [Router.Ready].
 func New(o Options) *Router {
 	o = o.withDefaults()
-	r := &Router{opts: o, store: o.Positions, log: o.Logger, now: o.Now, origin: uint64(o.Boot), presence: o.Presence}
+	r := &Router{opts: o, store: o.Store, log: o.Logger, now: o.Now, origin: uint64(o.Boot), presence: o.Presence}
 	r.ctx, r.cancel = context.WithCancel(context.Background())
 	r.readiness = readiness{
 		fingerprint: o.Placement.Fingerprint(), pending: o.Placement.Count() + 1, ready: make(chan struct{}), misplaced: make(chan struct{}),
@@ -84,7 +84,7 @@ func New(o Options) *Router {
 		Workspaces: r.workspaces, Republish: r.replay, Now: r.now, Logger: r.log,
 	})
 	r.deadJobs = delay.NewQueue(r.spawn)
-	r.launcher.timers, r.launcher.due = delay.NewQueue(r.spawn), map[string]time.Time{}
+	r.launches.timers, r.launches.due = delay.NewQueue(r.spawn), map[string]time.Time{}
 	r.openQuotas(o)
 	slots := history.NewSlots()
 	for i := range o.Placement.Count() {
@@ -93,13 +93,13 @@ func New(o Options) *Router {
 	r.openPools(o)
 	r.openInspector()
 
-	r.listen(kindDeadLetter, r.takeDeadLetterNotice)
+	r.listen(kindDeadLetter, r.onDeadLetterNotice)
 	for _, p := range r.parts {
-		p.start(o)
+		p.startTail(o)
 		r.spawn(p.runIndex)
 	}
-	r.keepCopies(o) // before the check of the placement, which is the last step of the start
-	for _, f := range []func(context.Context){r.checkFirst, r.run, r.commitAll, r.outcomes.Run, r.lookAfterStore, r.countNames} {
+	r.startCaches(o) // before the check of the placement, which is the last step of the start
+	for _, f := range []func(context.Context){r.checkFirstBarrier, r.runClock, r.commitAll, r.outcomes.Run, r.runUpkeep, r.countAddresses} {
 		r.spawn(f)
 	}
 	if r.quotas.usage != nil {
@@ -128,8 +128,8 @@ func (r *Router) MaxPayload() int { return r.opts.MaxPayload }
 // Stats returns the router's counters.
 func (r *Router) Stats() *Stats { return &r.stats }
 
-// Close stops the router: what was appended is stored if ctx allows it. All
-// sessions must have ended.
+// Close stops the router. It stores the appended messages as long as ctx allows. All sessions must
+// have ended.
 func (r *Router) Close(ctx context.Context) error {
 	r.pools.Close(ctx) // first: dead letters need the router's goroutines
 	r.mu.Lock()
@@ -141,7 +141,7 @@ func (r *Router) Close(ctx context.Context) error {
 	r.mu.Unlock()
 	for _, p := range r.parts {
 		p.mu.Lock()
-		p.refuseAll(nil)
+		p.failQueues(nil)
 		p.mu.Unlock()
 	}
 	var errs []error

@@ -31,7 +31,7 @@ func TestMain(m *testing.M) {
 }
 
 // patience is how long a test waits for what must come.
-const patience = testtier.HangGuard
+const hangGuard = testtier.HangGuard
 
 // maxAttempts is the limit of the tests' retry policy, which has short delays.
 const maxAttempts = 5
@@ -57,7 +57,7 @@ func (w *world) start(change ...func(*Options)) {
 	w.t.Helper()
 	driver := w.log.Driver()
 	o := Options{
-		Driver: driver, Placement: streams.Placement{Partitions: 1}, Positions: w.store,
+		Driver: driver, Placement: streams.Placement{Partitions: 1}, Store: w.store,
 		Retry:  retry.Policy{MaxAttempts: maxAttempts, InitialDelay: 20 * time.Millisecond},
 		Logger: slog.New(slog.NewTextHandler(w.t.Output(), nil)),
 	}
@@ -70,21 +70,21 @@ func (w *world) start(change ...func(*Options)) {
 		w.log.HoldConfirms(false)
 		w.log.Stall(false)
 		w.log.Refuse(false)
-		ctx, cancel := context.WithTimeout(context.Background(), patience)
+		ctx, cancel := context.WithTimeout(context.Background(), hangGuard)
 		defer cancel()
 		_ = r.Close(ctx)
 		_ = driver.Close()
 	})
 	select {
 	case <-r.Ready():
-	case <-time.After(patience):
+	case <-time.After(hangGuard):
 		w.t.Fatal("the router does not become ready")
 	}
 }
 
 // left makes it known that an agent has been here, and has read up to the first
 // message of the log.
-func (w *world) left(spec string) {
+func (w *world) hasPosition(spec string) {
 	address := "ag::w::i::" + spec
 	_ = w.store.Commit(context.Background(), []store.Commit{{Identity: address, Address: address, Position: 0, Epoch: 1}})
 }
@@ -105,7 +105,7 @@ type session struct {
 }
 
 // told returns the gaps that it was told.
-func (s *session) told() []Gap {
+func (s *session) reportedGaps() []Gap {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return slices.Clone(s.gaps)
@@ -193,7 +193,7 @@ func (s *session) pump() bool {
 	}
 	s.box.Written(&s.batch, 0)
 	for _, in := range s.batch.Feed {
-		s.w.r.Feed(in)
+		s.w.r.CatchUp(in)
 	}
 	return true
 }
@@ -201,7 +201,7 @@ func (s *session) pump() bool {
 // next returns the next frame that want takes; others are passed over.
 func (s *session) next(want func(*aetherv1.DownstreamMessage) bool) *aetherv1.DownstreamMessage {
 	s.w.t.Helper()
-	timeout := time.After(patience)
+	timeout := time.After(hangGuard)
 	for {
 		for len(s.queue) > 0 {
 			m := s.queue[0]
@@ -241,7 +241,7 @@ func (s *session) answer() *aetherv1.DownstreamMessage {
 }
 
 // quiet says that no message is there now.
-func (s *session) quiet() {
+func (s *session) wantsNothing() {
 	s.w.t.Helper()
 	for s.pump() {
 	}
@@ -274,16 +274,16 @@ func (w *world) settled() {
 	w.t.Helper()
 	p := w.r.parts[0]
 	w.until(func() (bool, <-chan struct{}) {
-		shown := p.nextEntry()
+		entryRead := p.nextEntry()
 		p.mu.Lock()
 		defer p.mu.Unlock()
-		return p.seen == p.seq && len(p.lines.byKey) == 0, shown
+		return p.tailSeq == p.seq && len(p.queues.byKey) == 0, entryRead
 	})
 }
 
 func (w *world) until(cond func() (bool, <-chan struct{})) {
 	w.t.Helper()
-	timeout := time.After(patience)
+	timeout := time.After(hangGuard)
 	for {
 		ok, changed := cond()
 		if ok {

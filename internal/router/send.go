@@ -19,23 +19,23 @@ import (
 	"github.com/aether-gateway/gateway/internal/wireerr"
 )
 
-// pending is what is remembered of an envelope until its outcome is known.
+// pending is an envelope that waits for the log's confirmation.
 type pending struct {
-	sender      *Sender // nil for the gateway's own
+	sender      *Sender // nil for the gateway's own records
 	key         pair
 	id          dedup.Key // if byClient
-	byClient    bool      // the message id is the client's
-	silent      bool      // nothing is answered unless it fails
-	tracked     bool      // its outcome is for the poll
-	live        bool      // its reader is here, and gets it at once
+	byClient    bool      // the client chose the message id
+	silent      bool      // only a failure is answered
+	tracked     bool      // the outcome table answers it
+	live        bool      // its receiver gets it live
 	noConsumers bool      // its pool does not keep it
 	unattended  bool      // its pool is durable and has no worker
 	requestID   string
 	messageID   string
 	seq         uint64
-	span        *tracing.Span // nil: it is not traced
-	stored      func()        // called when it is in the log; nil: no callback
-	to          func([]byte)  // where the answer goes; nil: into the sender's mailbox
+	span        *tracing.Span // may be nil
+	stored      func()        // called once it is stored; may be nil
+	to          func([]byte)  // receives the receipt; nil: the sender's mailbox
 }
 
 // pair is a sender and an address.
@@ -43,18 +43,17 @@ type pair struct{ source, address string }
 
 var hashSeed = maphash.MakeSeed()
 
-// follows says whose order a failed publish breaks (delivery rule P4).
+// follows reports whether a later send must fail with a failed one (delivery rule P4).
 func follows(failed, later *pending) bool {
 	return failed.sender != nil && failed.key == later.key
 }
 
-// followsKey is equal for what follows reports.
+// followsKey is equal for the sends that follows relates.
 func followsKey(p *pending) uint64 { return maphash.Comparable(hashSeed, p.key) }
 
-// Send takes a client's message on its way: decide, check, stamp, publish,
-// deliver. It returns before the message is stored; the receipt, if one was
-// asked for, comes by the mailbox. A refusal is returned, and nothing has
-// happened then. The message and its payload may be used again afterwards.
+// Send checks, stamps and publishes a client's message, and delivers it live if it can. It returns
+// before the message is stored; a requested receipt arrives in the mailbox. If Send returns an
+// error, the message had no effect. The caller may reuse msg and its payload afterwards.
 func (s *Sender) Send(msg *aetherv1.SendMessage) *wireerr.Error {
 	s.r.stats.Sends.Add(1)
 	if s.r.opts.Tracer != nil {
@@ -62,28 +61,27 @@ func (s *Sender) Send(msg *aetherv1.SendMessage) *wireerr.Error {
 	}
 	err := s.sendInOrder(msg)
 	if s.span != nil {
-		s.traced(err)
+		s.endSpan(err)
 	}
 	if err != nil {
-		s.r.stats.Refused.Add(1)
+		s.r.stats.Rejected.Add(1)
 		s.r.inspector.Reject(s.source, msg, err)
-		err = answer{messageID: msg.GetMessageId(), topic: msg.GetTargetTopic()}.name(err)
+		err = receiptRef{messageID: msg.GetMessageId(), topic: msg.GetTargetTopic()}.annotate(err)
 	}
 	return err
 }
 
-// SendTo is Send for a message with a request id whose one answer goes to a
-// function instead of the mailbox. If it is refused at once, the function is
-// never called. It is called with locks held, must not call back, and must not
-// keep the frame.
+// SendTo is Send for a message with a request id, whose receipt or later error goes to a function
+// instead of the mailbox. If SendTo returns an error, it never calls the function. The function
+// runs with locks held. It must not call the router or keep the frame.
 func (s *Sender) SendTo(msg *aetherv1.SendMessage, to func(frame []byte)) *wireerr.Error {
 	s.to = to
 	defer func() { s.to = nil }()
 	return s.Send(msg)
 }
 
-// traced ends the span of a send.
-func (s *Sender) traced(err *wireerr.Error) {
+// endSpan ends the span of the current send.
+func (s *Sender) endSpan(err *wireerr.Error) {
 	outcome := ""
 	if err != nil {
 		outcome = string(err.Code)
@@ -92,17 +90,15 @@ func (s *Sender) traced(err *wireerr.Error) {
 	s.span = nil
 }
 
-// prefixOf is the first segment of an address.
+// prefixOf returns the first segment of an address.
 func prefixOf(topic string) string {
 	prefix, _, _ := strings.Cut(topic, "::")
 	return prefix
 }
 
-// publish stores the envelope and hands it over live, at once or when it need
-// not wait any more. Everything that a client must not choose is set by now, but
-// for whom it acts if that has to be looked up.
-func (s *Sender) publish(requestID string, e *envelope.Envelope, acting *acting, track *outcome.Request) *wireerr.Error {
-	d := draft{envelope: *e, requestID: requestID, byClient: e.MessageID != "", acting: acting, track: track, to: s.to, order: s.order}
+// publish submits an envelope that has passed [Sender.admit] to its partition.
+func (s *Sender) publish(requestID string, e *envelope.Envelope, grant *pendingGrant, track *outcome.Request) *wireerr.Error {
+	d := draft{envelope: *e, requestID: requestID, byClient: e.MessageID != "", grant: grant, track: track, to: s.to, order: s.order}
 	if s.span != nil {
 		d.envelope.Metadata, d.span = s.span.Inject(e.Metadata), s.span.Child("aether.publish")
 	}
@@ -125,23 +121,23 @@ func (s *Sender) publish(requestID string, e *envelope.Envelope, acting *acting,
 	return err
 }
 
-// accept numbers a send, appends it to the log and hands it over live. It is
-// refused, or it will be answered. The lock is held.
+// accept numbers a send, appends it to the log and delivers it live. Unless it returns an error,
+// the send will be answered. The lock is held.
 func (p *partition) accept(s *Sender, d *draft) *wireerr.Error {
-	if d.acting != nil {
-		if err := s.act(d); err != nil {
+	if d.grant != nil {
+		if err := s.reauthorize(d); err != nil {
 			return err
 		}
 	}
 	e := &d.envelope
 	key := pair{s.source, e.Topic}
 	if d.byClient {
-		if r := p.ids.Find(d.id, p.r.nowMS(), p.seen); r != nil {
-			return p.repeated(s, r, d)
+		if r := p.ids.Find(d.id, p.r.nowMS(), p.tailSeq); r != nil {
+			return p.answerRetry(s, r, d)
 		}
 	}
 	if s.lease.Lost() {
-		return errLost()
+		return errLeaseLost()
 	}
 	if d.noConsumers {
 		// The id stays unused, so that the sender can send the job again.
@@ -150,7 +146,7 @@ func (p *partition) accept(s *Sender, d *draft) *wireerr.Error {
 	e.Seq = p.seq + 1
 	tracked := d.track != nil
 	if tracked {
-		if err := p.r.outcomes.Begin(p.id, e, s.tracking, d.track, &outcomeWaiter{s, d.answer()}); err != nil {
+		if err := p.r.outcomes.Begin(p.id, e, s.tracking, d.track, &outcomeWaiter{s, d.receiptRef()}); err != nil {
 			return err
 		}
 		d.track = nil
@@ -166,16 +162,16 @@ func (p *partition) accept(s *Sender, d *draft) *wireerr.Error {
 		if tracked {
 			p.r.outcomes.Abandon(outcome.Key{Partition: p.id, Seq: e.Seq})
 		}
-		return refusal(err)
+		return appendError(err)
 	}
 	if d.byClient {
 		p.ids.Add(d.id, d.digest, e.TimestampMS, e.Seq)
 	}
-	s.waiting.Add(1)
+	s.unanswered.Add(1)
 	p.seq = e.Seq
 	p.flagRedelivery(d)
 	if to != nil {
-		p.handLive(to, p.scratch, s)
+		p.deliverLive(to, p.scratch, s)
 	}
 	if cap(p.scratch) > 256<<10 {
 		p.scratch = nil
@@ -183,12 +179,12 @@ func (p *partition) accept(s *Sender, d *draft) *wireerr.Error {
 	return nil
 }
 
-// errLost refuses a send of a session whose lease is lost (delivery rule L2).
-func errLost() *wireerr.Error {
+// errLeaseLost is the error for a send of a session that has lost its lease (delivery rule L2).
+func errLeaseLost() *wireerr.Error {
 	return wireerr.New(wireerr.Unavailable, "the session has lost its lease or cannot renew it; the message is not stored")
 }
 
-func refusal(err error) *wireerr.Error {
+func appendError(err error) *wireerr.Error {
 	switch {
 	case errors.Is(err, streams.ErrFull):
 		return wireerr.New(wireerr.Unavailable, "the publish queue is full; the message is not stored").Because(err)
@@ -199,8 +195,8 @@ func refusal(err error) *wireerr.Error {
 	}
 }
 
-// newID returns a message id, ordered by a time in ms: a UUID of version 7. It
-// is unique, and no secret.
+// newID returns a message id: a version 7 UUID with a time in milliseconds. It is unique, but not
+// secret.
 func newID(ms int64) string {
 	var id uuid.UUID
 	binary.BigEndian.PutUint64(id[:8], uint64(ms)<<16|7<<12|rand.Uint64()&0xfff)

@@ -14,7 +14,7 @@ import (
 // limit. Every message passes it: a client's, a forwarded one and a replayed one. msg is the
 // client's frame, or nil for a message that the gateway republishes. The order of the checks decides
 // which error a client sees. admit returns the grant lookup that the send must wait for, if any.
-func (s *Sender) admit(to address.Address, e *envelope.Envelope, msg *aetherv1.SendMessage) (grant *acting, err *wireerr.Error) {
+func (s *Sender) admit(to address.Address, e *envelope.Envelope, msg *aetherv1.SendMessage) (grant *pendingGrant, err *wireerr.Error) {
 	if d := s.r.Decide(s.principal, to); !d.Allowed {
 		return nil, wireerr.New(wireerr.PermissionDenied, "%s", d.Message(s.principal, to))
 	}
@@ -41,7 +41,7 @@ func (s *Sender) admit(to address.Address, e *envelope.Envelope, msg *aetherv1.S
 }
 
 // checkFrame checks the workspace, the grant and the sizes in a client's frame.
-func (s *Sender) checkFrame(to address.Address, e *envelope.Envelope, msg *aetherv1.SendMessage) (grant *acting, err *wireerr.Error) {
+func (s *Sender) checkFrame(to address.Address, e *envelope.Envelope, msg *aetherv1.SendMessage) (grant *pendingGrant, err *wireerr.Error) {
 	if e.Workspace, err = s.workspace(msg, to); err != nil {
 		return nil, err
 	}
@@ -64,8 +64,8 @@ func (r *Router) stampGeneration(to address.Address, e *envelope.Envelope) *wire
 	return nil
 }
 
-// workspace returns the one that the message is stamped with: the sender's,
-// or, for a sender without a single one, the target's.
+// workspace returns the workspace to stamp: the sender's, or the target's if the sender has no
+// single one.
 func (s *Sender) workspace(msg *aetherv1.SendMessage, to address.Address) (string, *wireerr.Error) {
 	if s.principal.Workspace != "" {
 		if app := msg.GetAppWorkspace(); app != "" && app != s.principal.Workspace {
@@ -92,11 +92,10 @@ func (s *Sender) workspace(msg *aetherv1.SendMessage, to address.Address) (strin
 	return app, nil
 }
 
-// decideMetrics refuses metrics of a workspace that is named in the message, if
-// a rule says so.
+// decideMetrics checks the rules for a metric whose workspace comes from the frame.
 func (s *Sender) decideMetrics(to address.Address, workspace string) *wireerr.Error {
 	if to.Prefix() != address.PrefixMetric || to.Workspace() != "" || s.principal.Workspace != "" {
-		return nil // it has been decided on with its workspace
+		return nil // Decide has seen its workspace
 	}
 	if d := acl.DecideMetrics(s.principal, workspace, s.r.rules); !d.Allowed {
 		return wireerr.New(wireerr.PermissionDenied, "%s", d.Message(s.principal, to))
@@ -104,8 +103,8 @@ func (s *Sender) decideMetrics(to address.Address, workspace string) *wireerr.Er
 	return nil
 }
 
-// Decide says whether p may send to a: what every path that publishes asks, and
-// what is asked about sending without doing so.
+// Decide reports whether p may send to an address, by the default matrix, the memberships and the
+// rules.
 func (r *Router) Decide(p *acl.Principal, to address.Address) acl.Decision {
 	return acl.DecideWith(p, to, r.workspaces.Members(), r.rules)
 }

@@ -12,39 +12,34 @@ import (
 	"github.com/aether-gateway/gateway/internal/wireerr"
 )
 
-// Authorities decides on messages that are sent in another's name.
-// It is safe for concurrent use.
+// Authorities checks the grants of messages that are sent on another's behalf. It is safe for
+// concurrent use.
 type Authorities interface {
-	// Authorize decides on a message that its sender, in a session, may send
-	// itself, from memory and at once. workspace is what it is stamped with.
-	// onBehalf is for whom it is sent, an encoded PrincipalRef that is not
-	// changed any more; nil if the sender acts for itself. unknown says of an
-	// error that it may be one only because what is in memory is not up to date.
+	// Authorize checks a grant against the cache, without blocking. The sender's own permission has
+	// been checked. onBehalf is the subject as an encoded, immutable PrincipalRef, or nil if the
+	// sender acts for itself. unknown reports that an outdated cache may be the cause of err.
 	Authorize(p *acl.Principal, session string, a *aetherv1.AuthorizationContext, to address.Address, workspace string) (onBehalf []byte, unknown bool, err *wireerr.Error)
-	// Look brings what is in memory up to date with the call. The error is
-	// that of a store which does not answer.
+	// Look refreshes the cache. It fails if the store is unavailable.
 	Look(ctx context.Context) error
 }
 
-// ActUnder sets who decides on messages that are sent in another's name; without
-// it they are refused. It is called before the first sender is made.
-func (r *Router) ActUnder(a Authorities) { r.authorities = a }
+// SetAuthorities enables grants. It is called before the first sender exists.
+func (r *Router) SetAuthorities(a Authorities) { r.authorities = a }
 
-// acting is a send in another's name of which this gateway cannot say yet
-// whether it is allowed: the grant may be of a moment ago, by another gateway.
-// It waits in the line of its sender and address while that is looked up.
-type acting struct {
-	look *grantLook
-	// principal is the sender as it was when it sent.
+// pendingGrant is the authorisation of a send whose grant is not in the cache. Another gateway may
+// have just issued it. The send is queued during the lookup.
+type pendingGrant struct {
+	lookup *grantLookup
+	// principal is the sender at the time of the send.
 	principal acl.Principal
 	context   *aetherv1.AuthorizationContext
 	to        address.Address
 	workspace string
 }
 
-// authorize decides whether the sender acts for another, and stamps for whom.
-// What it returns has to be waited for.
-func (s *Sender) authorize(msg *aetherv1.SendMessage, to address.Address, e *envelope.Envelope) (*acting, *wireerr.Error) {
+// authorize checks a send's grant and stamps its subject. It returns a pendingGrant if that needs a
+// lookup.
+func (s *Sender) authorize(msg *aetherv1.SendMessage, to address.Address, e *envelope.Envelope) (*pendingGrant, *wireerr.Error) {
 	a := msg.GetAuthorization()
 	if a == nil {
 		return nil, nil
@@ -53,7 +48,7 @@ func (s *Sender) authorize(msg *aetherv1.SendMessage, to address.Address, e *env
 		if a.GetGrantId() == "" && a.GetSubject() == nil {
 			return nil, nil
 		}
-		// Acting for somebody else must never be taken for acting for oneself.
+		// A send on another's behalf must never count as the sender's own.
 		return nil, wireerr.New(wireerr.NotImplemented, "authority grants are not supported")
 	}
 	onBehalf, unknown, err := s.r.authorities.Authorize(s.principal, s.lease.SessionID, a, to, e.Workspace)
@@ -64,25 +59,24 @@ func (s *Sender) authorize(msg *aetherv1.SendMessage, to address.Address, e *env
 	if err == nil {
 		return nil, nil
 	}
-	return &acting{
-		look: s.lookUp(), principal: *s.principal, to: to, workspace: e.Workspace,
-		// Of what the client sent no more is kept than is asked.
+	return &pendingGrant{
+		lookup: s.nextLookup(), principal: *s.principal, to: to, workspace: e.Workspace,
+		// Keep only the fields that the check needs.
 		context: &aetherv1.AuthorizationContext{AuthorityMode: a.GetAuthorityMode(), Subject: a.GetSubject(), GrantId: a.GetGrantId()},
 	}, nil
 }
 
-// act decides anew on a send whose grant has been looked up. The partition's lock
-// is held.
-func (s *Sender) act(d *draft) *wireerr.Error {
-	a := d.acting
-	d.acting = nil
-	if err := a.look.outcome(); err != nil {
+// reauthorize checks a send's grant again after the lookup. The partition's lock is held.
+func (s *Sender) reauthorize(d *draft) *wireerr.Error {
+	a := d.grant
+	d.grant = nil
+	if err := a.lookup.outcome(); err != nil {
 		return wireerr.New(wireerr.Unavailable, "the grant could not be looked up; the message is not stored").Because(err)
 	}
 	onBehalf, _, err := s.r.authorities.Authorize(&a.principal, s.lease.SessionID, a.context, a.to, a.workspace)
 	if err != nil {
-		if s.refusedLater != nil {
-			s.refusedLater(d.envelope.Topic, err)
+		if s.onDenied != nil {
+			s.onDenied(d.envelope.Topic, err)
 		}
 		return err
 	}
@@ -93,94 +87,93 @@ func (s *Sender) act(d *draft) *wireerr.Error {
 	return nil
 }
 
-// OnRefused sets what is told of sends that were refused after Send had taken
-// them, because of who they were to act for. It is called with a lock held and
-// must not block. It is set before the first Send.
-func (s *Sender) OnRefused(f func(target string, err *wireerr.Error)) { s.refusedLater = f }
+// OnDenied sets the callback for sends that are denied after the lookup of their grant. f runs with
+// a lock held and must not block. OnDenied is called before the first Send.
+func (s *Sender) OnDenied(f func(target string, err *wireerr.Error)) { s.onDenied = f }
 
-// looking are the looks of a sender for grants: one at a time, and one behind it
-// for all that comes meanwhile. So a client that names grants at random has one
-// goroutine.
-type looking struct {
+// grantLookups are a sender's lookups: one that runs, and one for all sends that arrive meanwhile.
+// A client that names random grants therefore costs one goroutine.
+type grantLookups struct {
 	mu   sync.Mutex
-	next *grantLook // joined by all who come before it begins
+	next *grantLookup // has not begun; may be nil
 	busy bool
 }
 
-// grantLook is one look. Sends wait for it at a gate in each partition.
-type grantLook struct {
-	mu    sync.Mutex // a leaf
-	done  bool
-	err   error
-	gates map[*partition]*gate
+// grantLookup is one refresh of the grants. It has a precondition in each partition where sends
+// wait for it.
+type grantLookup struct {
+	mu            sync.Mutex // a leaf
+	done          bool
+	err           error
+	preconditions map[*partition]*precondition
 }
 
-// lookUp returns a look that begins after the call.
-func (s *Sender) lookUp() *grantLook {
-	s.looking.mu.Lock()
-	defer s.looking.mu.Unlock()
-	if s.looking.next == nil {
-		s.looking.next = &grantLook{gates: map[*partition]*gate{}}
+// nextLookup returns a lookup that begins after the call.
+func (s *Sender) nextLookup() *grantLookup {
+	s.lookups.mu.Lock()
+	defer s.lookups.mu.Unlock()
+	if s.lookups.next == nil {
+		s.lookups.next = &grantLookup{preconditions: map[*partition]*precondition{}}
 	}
-	l := s.looking.next
-	if !s.looking.busy {
-		if s.looking.busy = s.r.spawn(s.look); !s.looking.busy {
-			s.looking.next = nil
-			l.done, l.err = true, context.Canceled // nobody waits yet
+	l := s.lookups.next
+	if !s.lookups.busy {
+		if s.lookups.busy = s.r.spawn(s.runLookups); !s.lookups.busy {
+			s.lookups.next = nil
+			l.done, l.err = true, context.Canceled // no send waits for it yet
 		}
 	}
 	return l
 }
 
-func (s *Sender) look(ctx context.Context) {
+func (s *Sender) runLookups(ctx context.Context) {
 	for {
-		s.looking.mu.Lock()
-		l := s.looking.next
-		s.looking.next = nil
+		s.lookups.mu.Lock()
+		l := s.lookups.next
+		s.lookups.next = nil
 		if l == nil {
-			s.looking.busy = false
-			s.looking.mu.Unlock()
+			s.lookups.busy = false
+			s.lookups.mu.Unlock()
 			return
 		}
-		s.looking.mu.Unlock()
-		within, cancel := context.WithTimeout(ctx, s.r.opts.PublishTimeout/2)
-		l.finish(s.r.authorities.Look(within))
+		s.lookups.mu.Unlock()
+		bounded, cancel := context.WithTimeout(ctx, s.r.opts.PublishTimeout/2)
+		l.finish(s.r.authorities.Look(bounded))
 		cancel()
 	}
 }
 
-// finish lets those go on that wait.
-func (l *grantLook) finish(err error) {
+// finish continues the waiting sends.
+func (l *grantLookup) finish(err error) {
 	l.mu.Lock()
 	l.done, l.err = true, err
-	gates := l.gates
-	l.gates = nil
+	preconditions := l.preconditions
+	l.preconditions = nil
 	l.mu.Unlock()
-	for p, g := range gates {
+	for p, pre := range preconditions {
 		p.mu.Lock()
-		p.open(g)
+		p.satisfy(pre)
 		p.mu.Unlock()
 	}
 }
 
-func (l *grantLook) outcome() error {
+func (l *grantLookup) outcome() error {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	return l.err
 }
 
-// gate returns where a send waits for the look, nil if it has been made. The
+// precondition returns the lookup's precondition in a partition, or nil if it has finished. The
 // partition's lock is held.
-func (l *grantLook) gate(p *partition) *gate {
+func (l *grantLookup) precondition(p *partition) *precondition {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	if l.done {
 		return nil
 	}
-	g := l.gates[p]
-	if g == nil {
-		g = new(gate)
-		l.gates[p] = g
+	pre := l.preconditions[p]
+	if pre == nil {
+		pre = new(precondition)
+		l.preconditions[p] = pre
 	}
-	return g
+	return pre
 }

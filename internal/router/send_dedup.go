@@ -12,11 +12,11 @@ const maxUnstored = 4096
 // waitingRetry is a retry that waits for the log to confirm its original.
 type waitingRetry struct {
 	sender *Sender
-	answer answer
+	ref    receiptRef
 }
 
-// repeated answers a send whose message id is known (delivery rule P6). The lock is held.
-func (p *partition) repeated(s *Sender, r *dedup.Record, d *draft) *wireerr.Error {
+// answerRetry answers a send whose message id is known (delivery rule P6). The lock is held.
+func (p *partition) answerRetry(s *Sender, r *dedup.Record, d *draft) *wireerr.Error {
 	if r.Digest != d.digest {
 		return wireerr.New(wireerr.InvalidArgument, "message_id has been used for another message to this address")
 	}
@@ -33,13 +33,13 @@ func (p *partition) repeated(s *Sender, r *dedup.Record, d *draft) *wireerr.Erro
 		d.track = nil
 	}
 	if r.Outcome != 0 {
-		s.settle(d.answer(), r.Outcome, true, false)
+		s.settle(d.receiptRef(), r.Outcome, true, false)
 		return nil
 	}
-	if !p.ids.Wait(r, waitingRetry{s, d.answer()}) {
+	if !p.ids.Wait(r, waitingRetry{s, d.receiptRef()}) {
 		return wireerr.New(wireerr.RateLimited, "too many retries of one message_id are waiting for its outcome")
 	}
-	s.waiting.Add(1)
+	s.unanswered.Add(1)
 	return nil
 }
 

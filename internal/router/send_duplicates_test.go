@@ -33,10 +33,10 @@ func BenchmarkForeign(b *testing.B) {
 			}
 			b.ReportAllocs()
 			for i := 0; b.Loop(); i++ {
-				if p.view.Parse(list[i%len(list)]) != nil {
+				if p.tailView.Parse(list[i%len(list)]) != nil {
 					b.Fatal("malformed")
 				}
-				p.show(&p.view, int64(i))
+				p.dispatch(&p.tailView, int64(i))
 			}
 		})
 	}
@@ -54,8 +54,8 @@ func (w *world) second(change ...func(*Options)) *world {
 // delivered once, to a receiver of either, however that reads.
 func TestP6SecondCopyIsNotDelivered(t *testing.T) {
 	t.Parallel()
-	w1 := setup(t, func(o *Options) { o.RingBytes = 3000 })
-	w2 := w1.second(func(o *Options) { o.RingBytes = 3000 })
+	w1 := setup(t, func(o *Options) { o.CacheBytes = 3000 })
+	w2 := w1.second(func(o *Options) { o.CacheBytes = 3000 })
 	a1, a2 := w1.agent("a", client(0)), w2.agent("a", client(0))
 	b, c := w1.agent("b", client(0)), w2.agent("c", client(0))
 	worker, listener := w2.worker("1", client(0)), w1.agent("l", client(0))
@@ -81,7 +81,7 @@ func TestP6SecondCopyIsNotDelivered(t *testing.T) {
 	// Each gateway has to have numbered its own before one sees the other's.
 	for _, a := range []*session{a1, a2} {
 		w1.until(func() (bool, <-chan struct{}) {
-			return a.sender.waiting.Load() == 25 && a.sender.heldSends.Load() == 0, tick()
+			return a.sender.unanswered.Load() == 25 && a.sender.queuedSends.Load() == 0, tick()
 		})
 	}
 	w1.log.Stall(false)
@@ -106,8 +106,8 @@ func TestP6SecondCopyIsNotDelivered(t *testing.T) {
 	c.expectOnce(c.name)
 	worker.expectOnce("tb::w::i")
 	listener.expectOnce("ga::w")
-	if w1.r.stats.Copies.Load() != 25 || w2.r.stats.Copies.Load() != 25 {
-		t.Fatalf("%d and %d copies were found: the test shows nothing", w1.r.stats.Copies.Load(), w2.r.stats.Copies.Load())
+	if w1.r.stats.StoredDuplicates.Load() != 25 || w2.r.stats.StoredDuplicates.Load() != 25 {
+		t.Fatalf("%d and %d copies were found: the test shows nothing", w1.r.stats.StoredDuplicates.Load(), w2.r.stats.StoredDuplicates.Load())
 	}
 	// What has left the ring, for one that comes later, and for a gateway that
 	// starts later.
@@ -122,7 +122,7 @@ func TestP6SecondCopyIsNotDelivered(t *testing.T) {
 	}
 	late.leave()
 	unread := newMemoryStore()
-	w3 := w1.second(func(o *Options) { o.RingBytes, o.Positions = 3000, unread })
+	w3 := w1.second(func(o *Options) { o.CacheBytes, o.Store = 3000, unread })
 	w3.agent("late", client(0)).expectOnce("ag::w::i::late")
 }
 

@@ -7,23 +7,21 @@ import (
 	"github.com/aether-gateway/gateway/internal/presence"
 )
 
-// suspicion is for how long after the gateway's fence has fallen entries of the
-// log are looked through for what was sent under it. All sessions of that time
-// have been dropped by then.
-const suspicion = 30 * time.Second
+// fenceCheckPeriod is how long after the gateway has fenced itself the writers check each send's
+// lease. All sessions of that time have been dropped by then.
+const fenceCheckPeriod = 30 * time.Second
 
-// fencing notes when the gateway has fenced itself. The zero value is ready.
+// fencing remembers when the gateway has fenced itself. The zero value is ready.
 type fencing struct {
 	mu    sync.Mutex
 	fence *presence.Fence
 	until time.Time
 }
 
-// voided is asked before each entry: a process that was stopped may come to
-// write what it had in hand before anything else tells it that it has lost its
-// leases (delivery rule L2). As long as the fence stands it costs a look at the
-// clock for each entry, and nothing for each message.
-func (r *Router) voided() func(*pending) bool {
+// fencedSends returns a test for the sends whose lease is lost, or nil if there can be none. The
+// writer calls it before each entry, because a process that was suspended may write before it
+// learns that its leases are lost (delivery rule L2). Normally it costs one clock read per entry.
+func (r *Router) fencedSends() func(*pending) bool {
 	if r.presence == nil {
 		return nil
 	}
@@ -35,7 +33,7 @@ func (r *Router) voided() func(*pending) bool {
 	r.fencing.mu.Lock()
 	defer r.fencing.mu.Unlock()
 	if r.fencing.fence != fence && r.fencing.fence != nil || fence.Fenced() {
-		r.fencing.until = now.Add(suspicion)
+		r.fencing.until = now.Add(fenceCheckPeriod)
 	}
 	r.fencing.fence = fence
 	if now.After(r.fencing.until) {

@@ -41,8 +41,8 @@ func TestM2LeaveDropsWhatWaits(t *testing.T) {
 	b, c := w.agent("b", client(0)), w.agent("c", client(0))
 	b.wants("next")
 	w.settled()
-	b.quiet()
-	c.quiet()
+	b.wantsNothing()
+	c.wantsNothing()
 }
 
 // A session that ends waits for what is on its way.
@@ -56,7 +56,7 @@ func TestM2LeaveWaitsForOutcomes(t *testing.T) {
 	left := make(chan struct{})
 	go func() {
 		defer close(left)
-		a.sender.Leave(patience)
+		a.sender.Leave(hangGuard)
 	}()
 	w.log.HoldConfirms(false)
 	<-left

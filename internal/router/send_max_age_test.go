@@ -49,7 +49,7 @@ func TestExpiredMailIsNotUnread(t *testing.T) {
 	a.receipts(1)
 	w.settled()
 	for _, want := range []bool{true, false} {
-		if unread, unknown, err := w.r.Unread(t.Context(), []string{absent}); err != nil || unread[absent] != want || len(unknown) > 0 {
+		if unread, unknown, err := w.r.NeedConsumers(t.Context(), []string{absent}); err != nil || unread[absent] != want || len(unknown) > 0 {
 			t.Errorf("unread %v, want %v; unknown %v, %v", unread, want, unknown, err)
 		}
 		c.add(2 * time.Minute)
@@ -64,7 +64,7 @@ func TestRuntime7RetentionIsToldOnce(t *testing.T) {
 	a.receipts(1)
 	c.add(2 * time.Hour)
 	b := w.agent("absent", client(0))
-	w.eventually(func() bool { b.pump(); return len(b.told()) > 0 })
+	w.eventually(func() bool { b.pump(); return len(b.reportedGaps()) > 0 })
 	b.leave()
 	a.sendFor(absent, "ends by its sender's will", time.Minute)
 	a.sendFor(absent, "kept", 0)
@@ -72,7 +72,7 @@ func TestRuntime7RetentionIsToldOnce(t *testing.T) {
 	c.add(2 * time.Minute)
 	b = w.agent("absent", client(0))
 	b.wants("kept")
-	if told := b.told(); len(told) != 0 {
+	if told := b.reportedGaps(); len(told) != 0 {
 		t.Errorf("a false alarm: %v", told)
 	}
 }

@@ -13,15 +13,14 @@ import (
 	"github.com/aether-gateway/gateway/internal/wireerr"
 )
 
-// Report publishes a report of progress, which [CheckReport] has found good, in
-// a workspace; empty is the sender's own, or the one that a sender without one
-// can only mean. It returns before the report is stored; nothing is answered
-// unless that fails. A refusal is returned, and nothing has happened then.
+// Report publishes a progress report that has passed [validate.Report]. An empty workspace means
+// the one that the sender or the recipient implies. Report returns before the update is stored, and
+// only a failure is answered. If it returns an error, the report had no effect.
 func (s *Sender) Report(p *aetherv1.ProgressReport, workspace string) *wireerr.Error {
 	s.r.stats.Reports.Add(1)
 	err := s.report(p, workspace)
 	if err != nil {
-		s.r.stats.Refused.Add(1)
+		s.r.stats.Rejected.Add(1)
 	}
 	return err
 }
@@ -47,7 +46,7 @@ func (s *Sender) report(p *aetherv1.ProgressReport, workspace string) *wireerr.E
 	if err := s.decideRecipient(recipient, workspace); err != nil {
 		return err
 	}
-	e, err := s.r.progress(to, &aetherv1.ProgressUpdate{
+	e, err := s.r.progressEnvelope(to, &aetherv1.ProgressUpdate{
 		Source: s.source, TaskId: p.GetTaskId(), State: p.GetState(), Completion: p.GetCompletion(), Summary: p.GetSummary(),
 		Step: p.GetStep(), TimestampMs: s.r.nowMS(), Workspace: workspace, RequestId: p.GetRequestId(), Metadata: p.GetMetadata(),
 		Recipient: p.GetRecipient(), Kind: p.GetKind(), MessageId: newID(s.r.nowMS()),
@@ -69,7 +68,7 @@ func (s *Sender) report(p *aetherv1.ProgressReport, workspace string) *wireerr.E
 	return part.submit(s, &d)
 }
 
-// reportsIn is the workspace of a report.
+// reportsIn returns the workspace of a report.
 func (s *Sender) reportsIn(named string, r recipient) (string, *wireerr.Error) {
 	switch only, one := s.principal.Workspaces.Only(); {
 	case s.principal.Kind.WorkspaceScoped():
@@ -88,9 +87,9 @@ func (s *Sender) reportsIn(named string, r recipient) (string, *wireerr.Error) {
 		"cannot determine the workspace of the progress report: neither a task nor a recipient gives one, and the credential covers several")
 }
 
-// recipient is who alone is to see a report. The zero value is everybody.
+// recipient is the only receiver of a report. The zero value means all listeners.
 type recipient struct {
-	to   address.Address // of one
+	to   address.Address // one identity
 	user string          // all windows of a user
 }
 
@@ -111,8 +110,8 @@ func parseRecipient(text string) (recipient, *wireerr.Error) {
 		"recipient must be the identity of an agent, a task or a user's window, or us::{user} for all windows of a user")
 }
 
-// decideRecipient refuses a recipient that is not in the workspace, or to whom
-// the sender may not send.
+// decideRecipient denies a recipient that is outside the workspace, or that the sender may not send
+// to.
 func (s *Sender) decideRecipient(r recipient, workspace string) *wireerr.Error {
 	to := r.to
 	if r.user != "" {
@@ -130,13 +129,11 @@ func (s *Sender) decideRecipient(r recipient, workspace string) *wireerr.Error {
 	return nil
 }
 
-// Notify publishes an update that the gateway itself makes, in the workspace
-// that it names, for its recipient alone if it names one: an identity, or
-// us::{user} for all windows of that user. It does not wait until the update is
-// stored, of which stored tells, if it is not nil; an error says that it surely is
-// not, and nothing says that it was lost on its way. Time and message id are set if
-// they are empty. Nobody is taken for its reporter: the recipient gets it,
-// whatever its source says.
+// Notify publishes a progress update of the gateway itself. It fills in a missing time and message
+// id. The recipient, an identity or us::{user}, gets the update even if it is the update's source.
+//
+// Notify does not wait. It calls stored, if that is set, once the update is stored. An error means
+// that it is not stored. A later failure is not reported.
 func (r *Router) Notify(u *aetherv1.ProgressUpdate, stored func()) error {
 	to, err := address.Progress(u.GetWorkspace())
 	if err != nil {
@@ -149,9 +146,9 @@ func (r *Router) Notify(u *aetherv1.ProgressUpdate, stored func()) error {
 	if u.MessageId == "" {
 		u.MessageId = newID(u.TimestampMs)
 	}
-	e, refused := r.progress(to, u)
-	if refused != nil {
-		return refused
+	e, rejected := r.progressEnvelope(to, u)
+	if rejected != nil {
+		return rejected
 	}
 	p := r.partitionOf(e.Topic)
 	p.mu.Lock()
@@ -159,15 +156,15 @@ func (r *Router) Notify(u *aetherv1.ProgressUpdate, stored func()) error {
 	e.Seq = p.seq + 1
 	p.scratch = e.Append(p.scratch[:0])
 	if err := p.writer.Append(p.scratch, pending{seq: e.Seq, stored: stored}); err != nil {
-		return refusal(err)
+		return appendError(err)
 	}
 	p.seq = e.Seq
 	r.stats.Notices.Add(1)
 	return nil
 }
 
-// progress makes the envelope of an update, all but its number.
-func (r *Router) progress(to address.Address, u *aetherv1.ProgressUpdate) (*envelope.Envelope, *wireerr.Error) {
+// progressEnvelope returns the envelope of an update, without a sequence number.
+func (r *Router) progressEnvelope(to address.Address, u *aetherv1.ProgressUpdate) (*envelope.Envelope, *wireerr.Error) {
 	e := &envelope.Envelope{
 		TimestampMS: u.GetTimestampMs(), Workspace: u.GetWorkspace(), MessageID: u.GetMessageId(), Drawn: true,
 		Topic: to.String(), Origin: r.origin, Kind: envelope.Progress,

@@ -13,96 +13,91 @@ import (
 	"github.com/aether-gateway/gateway/internal/wireerr"
 )
 
-// A send may have to wait before it is numbered and joins an entry: for the
-// partition to come back to this gateway (delivery rule M2), say. It waits in
-// the line of its sender and address, and what that sender sends to that
-// address meanwhile stands behind it, whether it has to wait for something
-// itself or not: so order holds. Nobody else waits, neither
-// the sender's receive loop nor its sends to other addresses.
+// A send may have to wait for a precondition before it is numbered, such as a barrier record
+// (delivery rule M2). It waits in the queue of its sender and address. Later sends to that address
+// queue behind it, which keeps their order. The sender's receive loop and its other addresses do
+// not wait.
 //
-// [partition.gate] says what a send waits for, when it comes and each time it
-// comes to the head of its line. To add a reason, add it there; call
-// [partition.open] with the gate when it may be fulfilled, or
-// [partition.refuse] when it will not be. After the publish time-out a line is
-// refused as a whole. What is refused here was never numbered: it is surely
-// not stored.
+// [partition.nextPrecondition] is asked when a send arrives, and whenever it reaches the head of
+// its queue. To add a precondition, return it there. Then call [partition.satisfy] when it may
+// hold, or [partition.failWaiting] when it never will. A whole queue fails after the publish
+// timeout. A send that fails here is certainly not stored.
 
-// Bounds of what waits in lines; a send past them is refused, retryable. A
-// single larger one passes if its sender has nothing in line.
+// Bounds on queued sends. A send beyond them fails with a retryable error. One larger send is
+// accepted if its sender has none queued.
 const (
-	maxHeldSends      = 8192     // of a sender
-	maxHeldSendBytes  = 8 << 20  // of a sender
-	maxHeldPartBytes  = 32 << 20 // of a partition
-	heldSendOverhead  = 512      // with its names
-	heldPairOverhead  = 64       // of metadata
-	heldActing        = 4096     // of what is not known yet of whom it is sent for
-	lineCheckInterval = 250 * time.Millisecond
+	maxQueuedSends          = 8192    // per sender
+	maxQueuedSenderBytes    = 8 << 20 // per sender
+	maxQueuedPartitionBytes = 32 << 20
+	queuedSendOverhead      = 512 // includes its names
+	metadataOverhead        = 64  // per key
+	pendingGrantOverhead    = 4096
+	queueCheckInterval      = 250 * time.Millisecond
 )
 
-// gate is something that sends wait for. It belongs to a partition and is
-// guarded by its lock; the zero value is ready. Gates may be kept or made anew
-// each time; one without lines holds nothing.
-type gate struct {
-	lines map[*line]struct{} // whose heads wait for it
+// precondition is something that sends wait for. The lock of its partition guards it. The zero
+// value is ready, and one without queues holds no resources.
+type precondition struct {
+	queues map[*sendQueue]struct{} // whose first send waits for it
 }
 
-// draft is a send that is checked and stamped, and not numbered.
+// draft is a send that is checked and stamped, but not numbered.
 type draft struct {
 	envelope  envelope.Envelope
 	requestID string
-	to        func([]byte)     // where the answer goes; nil: into the mailbox
-	byClient  bool             // the message id is the client's
-	silent    bool             // nothing is answered unless it fails
+	to        func([]byte)     // receives the receipt; nil: the sender's mailbox
+	byClient  bool             // the client chose the message id
+	silent    bool             // only a failure is answered
 	id        dedup.Key        // if byClient
 	digest    uint64           // if byClient
-	span      *tracing.Span    // nil: it is not traced
-	track     *outcome.Request // nil: its outcome is not decided by votes, or it has been taken over
-	// acting is not nil as long as it is to be decided for whom it is sent.
-	acting *acting
+	span      *tracing.Span    // may be nil
+	track     *outcome.Request // nil if it is not tracked, or once the outcome table owns the permit
+	// grant is set while the send's grant awaits a lookup.
+	grant *pendingGrant
 	// poolLookups counts the lookups of pools that began before the send arrived.
-	// [partition.poolGate] sets the other two.
+	// [partition.poolPrecondition] sets the next two fields.
 	poolLookups             uint64
 	noConsumers, unattended bool
 	order                   sendOrder
 }
 
-// size is what a send takes while it waits, roughly.
+// size estimates the memory of a queued send.
 func (d *draft) size() int {
-	n := heldSendOverhead + len(d.envelope.Payload)
-	if d.acting != nil {
-		n += heldActing
+	n := queuedSendOverhead + len(d.envelope.Payload)
+	if d.grant != nil {
+		n += pendingGrantOverhead
 	}
 	for k, v := range d.envelope.Metadata {
-		n += heldPairOverhead + len(k) + len(v)
+		n += metadataOverhead + len(k) + len(v)
 	}
 	return n
 }
 
-type lineKey struct {
+type queueKey struct {
 	sender  *Sender
 	address string
 }
 
-// line is what waits of one sender to one address, oldest first; never empty
-// while it is in its partition's list.
-type line struct {
-	key   lineKey
-	sends []heldSend
-	at    *gate // that the first waits for
+// sendQueue holds the waiting sends of one sender to one address, oldest first. The partition keeps
+// no empty queue.
+type sendQueue struct {
+	key       queueKey
+	sends     []queuedSend
+	blockedBy *precondition // of the first send
 }
 
-type heldSend struct {
+type queuedSend struct {
 	draft
 	since time.Time
 }
 
-// lines is all that waits in a partition. Guarded by its lock.
-type lines struct {
-	byKey map[lineKey]*line
+// sendQueues are the queues of a partition. Its lock guards them.
+type sendQueues struct {
+	byKey map[queueKey]*sendQueue
 	bytes int
 }
 
-// submit numbers a send and appends it, or has it wait. The lock is held.
+// submit accepts a send or queues it. The lock is held.
 func (p *partition) submit(s *Sender, d *draft) *wireerr.Error {
 	if s.dropped.Load() {
 		return errDropped()
@@ -111,157 +106,154 @@ func (p *partition) submit(s *Sender, d *draft) *wireerr.Error {
 		return err
 	}
 	d.poolLookups = p.pools.lookups
-	if len(p.lines.byKey) > 0 {
-		if l := p.lines.byKey[lineKey{s, d.envelope.Topic}]; l != nil {
-			return p.hold(l, d)
+	if len(p.queues.byKey) > 0 {
+		if q := p.queues.byKey[queueKey{s, d.envelope.Topic}]; q != nil {
+			return p.enqueue(q, d)
 		}
 	}
-	if err := p.checkNames(d.envelope.Topic, d.envelope.Workspace); err != nil {
+	if err := p.checkAddressQuota(d.envelope.Topic, d.envelope.Workspace); err != nil {
 		return err
 	}
-	if g := p.gate(s, d); g != nil {
-		l := &line{key: lineKey{s, d.envelope.Topic}}
-		if err := p.hold(l, d); err != nil {
+	if pre := p.nextPrecondition(s, d); pre != nil {
+		q := &sendQueue{key: queueKey{s, d.envelope.Topic}}
+		if err := p.enqueue(q, d); err != nil {
 			return err
 		}
-		if p.lines.byKey == nil {
-			p.lines.byKey = map[lineKey]*line{}
+		if p.queues.byKey == nil {
+			p.queues.byKey = map[queueKey]*sendQueue{}
 		}
-		p.lines.byKey[l.key] = l
-		l.wait(g)
+		p.queues.byKey[q.key] = q
+		q.wait(pre)
 		return nil
 	}
 	return p.accept(s, d)
 }
 
-// gate returns what a send has to wait for next, nil if nothing. The lock is
-// held.
-func (p *partition) gate(s *Sender, d *draft) *gate {
-	if d.acting != nil {
-		if g := d.acting.look.gate(p); g != nil {
-			return g
+// nextPrecondition returns what a send must wait for, or nil. The lock is held.
+func (p *partition) nextPrecondition(s *Sender, d *draft) *precondition {
+	if d.grant != nil {
+		if pre := d.grant.lookup.precondition(p); pre != nil {
+			return pre
 		}
 	}
 	if d.byClient {
-		if g := p.returnGate(s); g != nil {
-			return g
+		if pre := p.tailPrecondition(s); pre != nil {
+			return pre
 		}
 	}
 	if address.IsPool(d.envelope.Topic) {
-		return p.poolGate(d)
+		return p.poolPrecondition(d)
 	}
 	return nil
 }
 
-// hold puts a send at the end of a line.
-func (p *partition) hold(l *line, d *draft) *wireerr.Error {
-	s, size := l.key.sender, d.size()
-	sends, bytes := s.heldSends.Load(), s.heldBytes.Load()
-	if sends >= maxHeldSends || sends > 0 && bytes+int64(size) > maxHeldSendBytes || p.lines.bytes+size > maxHeldPartBytes {
+// enqueue appends a send to a queue.
+func (p *partition) enqueue(q *sendQueue, d *draft) *wireerr.Error {
+	s, size := q.key.sender, d.size()
+	sends, bytes := s.queuedSends.Load(), s.queuedBytes.Load()
+	if sends >= maxQueuedSends || sends > 0 && bytes+int64(size) > maxQueuedSenderBytes || p.queues.bytes+size > maxQueuedPartitionBytes {
 		return wireerr.New(wireerr.Unavailable, "the publish queue is full; the message is not stored").Because(streams.ErrFull)
 	}
-	s.heldSends.Add(1)
-	s.heldBytes.Add(int64(size))
-	p.lines.bytes += size
-	s.waiting.Add(1)
-	held := heldSend{*d, p.r.now()}
-	held.envelope.Payload = slices.Clone(d.envelope.Payload) // the sender's is valid only now
-	l.sends = append(l.sends, held)
+	s.queuedSends.Add(1)
+	s.queuedBytes.Add(int64(size))
+	p.queues.bytes += size
+	s.unanswered.Add(1)
+	queued := queuedSend{*d, p.r.now()}
+	queued.envelope.Payload = slices.Clone(d.envelope.Payload) // the caller reuses its buffer
+	q.sends = append(q.sends, queued)
 	return nil
 }
 
-func (l *line) wait(g *gate) {
-	if g.lines == nil {
-		g.lines = map[*line]struct{}{}
+func (q *sendQueue) wait(pre *precondition) {
+	if pre.queues == nil {
+		pre.queues = map[*sendQueue]struct{}{}
 	}
-	g.lines[l] = struct{}{}
-	l.at = g
+	pre.queues[q] = struct{}{}
+	q.blockedBy = pre
 }
 
-// leave takes a line away from the gate at which it waits.
-func (l *line) leave() {
-	if l.at != nil {
-		delete(l.at.lines, l)
-		l.at = nil
+// leave detaches a queue from its precondition.
+func (q *sendQueue) leave() {
+	if q.blockedBy != nil {
+		delete(q.blockedBy.queues, q)
+		q.blockedBy = nil
 	}
 }
 
-// pop takes the first send of a line. Its sender is to be told
-// [Sender.answered] when the send has been taken further.
-func (p *partition) pop(l *line) draft {
-	d := l.sends[0].draft
-	l.sends[0] = heldSend{}
-	l.sends = l.sends[1:]
+// pop removes the first send of a queue. The caller calls [Sender.finishSend] after it has accepted
+// or failed the send.
+func (p *partition) pop(q *sendQueue) draft {
+	d := q.sends[0].draft
+	q.sends[0] = queuedSend{}
+	q.sends = q.sends[1:]
 	size := d.size()
-	l.key.sender.heldSends.Add(-1)
-	l.key.sender.heldBytes.Add(-int64(size))
-	p.lines.bytes -= size
+	q.key.sender.queuedSends.Add(-1)
+	q.key.sender.queuedBytes.Add(-int64(size))
+	p.queues.bytes -= size
 	return d
 }
 
-// open lets the lines go on that wait at a gate, until their next one. The
-// lock is held.
-func (p *partition) open(g *gate) {
-	waiting := g.lines
-	g.lines = nil
-	for l := range waiting {
-		l.at = nil
-		p.advance(l)
+// satisfy continues the queues that wait for a precondition. The lock is held.
+func (p *partition) satisfy(pre *precondition) {
+	waiting := pre.queues
+	pre.queues = nil
+	for q := range waiting {
+		q.blockedBy = nil
+		p.advance(q)
 	}
 }
 
-// advance publishes what a line has up to the next gate.
-func (p *partition) advance(l *line) {
-	s := l.key.sender
-	for len(l.sends) > 0 {
-		if g := p.gate(s, &l.sends[0].draft); g != nil {
-			l.wait(g)
+// advance accepts the sends of a queue until one must wait.
+func (p *partition) advance(q *sendQueue) {
+	s := q.key.sender
+	for len(q.sends) > 0 {
+		if pre := p.nextPrecondition(s, &q.sends[0].draft); pre != nil {
+			q.wait(pre)
 			return
 		}
-		d := p.pop(l)
+		d := p.pop(q)
 		err := p.accept(s, &d)
 		if err != nil {
-			s.refuseHeld(&d, err)
+			s.failQueued(&d, err)
 		}
-		s.answered() // it waits as a published one now, or has its answer
+		s.finishSend() // accept counts it again if it is still unanswered
 		if err != nil && (err.Code == wireerr.Unavailable || d.order.sequence != 0 && throttles(err)) {
-			p.refuseLine(l, err) // nothing may overtake it (P4)
+			p.failQueue(q, err) // no later send may overtake it (delivery rule P4)
 			return
 		}
 	}
-	delete(p.lines.byKey, l.key)
+	delete(p.queues.byKey, q.key)
 }
 
-// refuse ends the lines that wait at a gate: all their sends are answered with
-// err. The lock is held.
-func (p *partition) refuse(g *gate, err *wireerr.Error) {
-	waiting := g.lines
-	g.lines = nil
-	for l := range waiting {
-		l.at = nil
-		p.refuseLine(l, err)
+// failWaiting fails the queues that wait for a precondition. The lock is held.
+func (p *partition) failWaiting(pre *precondition, err *wireerr.Error) {
+	waiting := pre.queues
+	pre.queues = nil
+	for q := range waiting {
+		q.blockedBy = nil
+		p.failQueue(q, err)
 	}
 }
 
-func (p *partition) refuseLine(l *line, err *wireerr.Error) {
-	l.leave()
-	for len(l.sends) > 0 {
-		d := p.pop(l)
-		l.key.sender.refuseHeld(&d, err)
-		l.key.sender.answered()
+func (p *partition) failQueue(q *sendQueue, err *wireerr.Error) {
+	q.leave()
+	for len(q.sends) > 0 {
+		d := p.pop(q)
+		q.key.sender.failQueued(&d, err)
+		q.key.sender.finishSend()
 	}
-	delete(p.lines.byKey, l.key)
+	delete(p.queues.byKey, q.key)
 }
 
-func (s *Sender) refuseHeld(d *draft, err *wireerr.Error) {
+func (s *Sender) failQueued(d *draft, err *wireerr.Error) {
 	d.span.End(string(err.Code))
 	s.r.stats.Failed.Add(1)
 	s.tracking.Release(d.track)
-	a := d.answer()
-	s.refuse(a, a.name(s.throttle(d.order, err)))
+	a := d.receiptRef()
+	s.fail(a, a.annotate(s.throttle(d.order, err)))
 }
 
-func errHeld() *wireerr.Error {
+func errNotStored() *wireerr.Error {
 	return wireerr.New(wireerr.Unavailable, "the log was unavailable; the message is not stored")
 }
 
@@ -269,73 +261,71 @@ func errDropped() *wireerr.Error {
 	return wireerr.New(wireerr.Unavailable, "the session has ended; the message is not stored")
 }
 
-// refuseFollowers ends the lines behind sends that failed (delivery rule P4).
-// The lock is held.
-func (p *partition) refuseFollowers(items []pending) {
-	if len(p.lines.byKey) == 0 {
+// failFollowers fails the queues behind sends that failed (delivery rule P4). The lock is held.
+func (p *partition) failFollowers(items []pending) {
+	if len(p.queues.byKey) == 0 {
 		return
 	}
 	for i := range items {
-		if l := p.lines.byKey[lineKey{items[i].sender, items[i].key.address}]; l != nil {
-			p.refuseLine(l, errHeld())
+		if q := p.queues.byKey[queueKey{items[i].sender, items[i].key.address}]; q != nil {
+			p.failQueue(q, errNotStored())
 		}
 	}
 }
 
-// refuseOverdue ends the lines whose first send has waited too long.
-func (p *partition) refuseOverdue(now time.Time) {
+// failOverdue fails the queues whose first send has waited for the publish timeout.
+func (p *partition) failOverdue(now time.Time) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	for _, l := range p.lines.byKey {
-		if now.Sub(l.sends[0].since) >= p.r.opts.PublishTimeout {
-			p.refuseLine(l, errHeld())
+	for _, q := range p.queues.byKey {
+		if now.Sub(q.sends[0].since) >= p.r.opts.PublishTimeout {
+			p.failQueue(q, errNotStored())
 		}
 	}
 }
 
-// refuseAll ends the lines of a sender, or all of them. The lock is held.
-func (p *partition) refuseAll(s *Sender) {
-	for _, l := range p.lines.byKey {
-		if s == nil || l.key.sender == s {
-			p.refuseLine(l, errHeld())
+// failQueues fails the queues of a sender, or all queues if s is nil. The lock is held.
+func (p *partition) failQueues(s *Sender) {
+	for _, q := range p.queues.byKey {
+		if s == nil || q.key.sender == s {
+			p.failQueue(q, errNotStored())
 		}
 	}
 }
 
-// returning is how sends wait until something that this gateway accepted after
-// their session began has come back on the tail (delivery rule M2). One marker
-// serves all who wait; while it is on its way no second one is written.
-type returning struct {
-	gate gate
-	upTo uint64 // the origin_seq that is waited for; 0: nobody waits
+// tailWait is the precondition that the tail has read an envelope which was numbered after a
+// session began (delivery rule M2). One barrier record serves all waiting senders.
+type tailWait struct {
+	precondition precondition
+	upTo         uint64 // the awaited sequence number; 0: no sender waits
 }
 
-// returnGate returns the gate of a sender that the log has not come back for,
-// nil if it has. The lock is held.
-func (p *partition) returnGate(s *Sender) *gate {
+// tailPrecondition returns the precondition of a sender whose session the tail has not reached, or
+// nil. The lock is held.
+func (p *partition) tailPrecondition(s *Sender) *precondition {
 	base := s.parts[p.id].base
-	if p.seen > base {
+	if p.tailSeq > base {
 		return nil
 	}
-	if p.returning.upTo == 0 {
-		// Nothing of this session's time is on its way: only a marker is sure
-		// to come back. If the log takes none now, the clock tries again, once.
+	if p.tailWait.upTo == 0 {
+		// If nothing was numbered since the session began, the tail needs a barrier record. If the
+		// writer rejects it, the router's clock tries once more.
 		if p.seq == base {
-			p.mark()
+			p.writeBarrier()
 		}
-		p.returning.upTo = max(p.seq, base+1)
+		p.tailWait.upTo = max(p.seq, base+1)
 	}
-	return &p.returning.gate
+	return &p.tailWait.precondition
 }
 
-// comeBack lets those go on for whom the log has come back. The lock is held.
-func (p *partition) comeBack() {
-	if p.returning.upTo != 0 && p.seen >= p.returning.upTo {
-		p.returning.upTo = 0
-		p.open(&p.returning.gate)
+// checkTailWait continues the senders whose session the tail has reached. The lock is held.
+func (p *partition) checkTailWait() {
+	if p.tailWait.upTo != 0 && p.tailSeq >= p.tailWait.upTo {
+		p.tailWait.upTo = 0
+		p.satisfy(&p.tailWait.precondition)
 	}
 }
 
-func (d *draft) answer() answer {
-	return answer{d.requestID, d.envelope.MessageID, d.envelope.Topic, d.to}
+func (d *draft) receiptRef() receiptRef {
+	return receiptRef{d.requestID, d.envelope.MessageID, d.envelope.Topic, d.to}
 }

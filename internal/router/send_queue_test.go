@@ -141,7 +141,7 @@ func waitingIsBounded(t *testing.T) {
 	w := setup(t)
 	a := w.agent("a", client(0))
 	w.log.Stall(true)
-	for i := range maxHeldSends {
+	for i := range maxQueuedSends {
 		a.sendAs(fmt.Sprint("ag::w::i::b", i%3), fmt.Sprint(i), fmt.Sprint(i))
 	}
 	err := a.sender.Send(&aetherv1.SendMessage{TargetTopic: "ag::w::i::b0", MessageId: "one more"})
@@ -149,7 +149,7 @@ func waitingIsBounded(t *testing.T) {
 		t.Fatalf("got %v", err)
 	}
 	w.log.Stall(false)
-	a.receipts(maxHeldSends)
+	a.receipts(maxQueuedSends)
 	w.settled()
 	// Metadata counts, also that of a send without contents.
 	b := w.agent("many", client(0))
@@ -160,21 +160,21 @@ func waitingIsBounded(t *testing.T) {
 			break
 		}
 	}
-	if held > maxHeldSendBytes/validate.MaxMetadataBytes {
+	if held > maxQueuedSenderBytes/validate.MaxMetadataBytes {
 		t.Errorf("%d sends with %d bytes of metadata wait", held, validate.MaxMetadataBytes)
 	}
 	w.log.Stall(false)
 	b.receipts(held)
 	for _, s := range []*Sender{a.sender, b.sender} {
-		if s.heldSends.Load() != 0 || s.heldBytes.Load() != 0 {
+		if s.queuedSends.Load() != 0 || s.queuedBytes.Load() != 0 {
 			t.Fatal("the bounds do not count down")
 		}
 	}
 	p := w.r.parts[0]
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	if len(p.lines.byKey) != 0 || p.lines.bytes != 0 {
-		t.Fatalf("%d lines, %d bytes are left", len(p.lines.byKey), p.lines.bytes)
+	if len(p.queues.byKey) != 0 || p.queues.bytes != 0 {
+		t.Fatalf("%d lines, %d bytes are left", len(p.queues.byKey), p.queues.bytes)
 	}
 }
 

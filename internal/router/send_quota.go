@@ -11,31 +11,30 @@ import (
 	"github.com/aether-gateway/gateway/internal/wireerr"
 )
 
-// namesEvery is how often it is counted for how many addresses the store keeps
-// a backlog or a session.
-const namesEvery = 30 * time.Second
+// recountInterval is how often the router counts the addresses of each workspace.
+const recountInterval = 30 * time.Second
 
-// quotas are what a workspace may keep: bytes in the log, and
-// addresses in the store, which anybody can make up.
+// quotas bound a workspace's bytes in the log and its addresses in the store. A client can invent
+// any number of addresses.
 type quotas struct {
-	usage *usage.Usage // nil: bytes are not limited
-	names int          // backlogs, sessions and durable pools of a workspace; 0: no limit
-	// crowded are the workspaces that have more.
-	crowded atomic.Pointer[map[string]struct{}]
+	usage     *usage.Usage // nil: no byte quota
+	addresses int          // backlogs, sessions and durable pools of a workspace; 0: no limit
+	// full holds the workspaces that have reached their address quota.
+	full atomic.Pointer[map[string]struct{}]
 }
 
-func (q *quotas) isCrowded(workspace string) bool {
-	crowded := q.crowded.Load()
-	if crowded == nil {
+func (q *quotas) isFull(workspace string) bool {
+	full := q.full.Load()
+	if full == nil {
 		return false
 	}
-	_, is := (*crowded)[workspace]
+	_, is := (*full)[workspace]
 	return is
 }
 
-// openQuotas reads what was stored before this process.
+// openQuotas loads the stored byte counts.
 func (r *Router) openQuotas(o Options) {
-	r.quotas.names = o.AddressQuota
+	r.quotas.addresses = o.AddressQuota
 	if o.ByteQuota <= 0 {
 		return
 	}
@@ -51,7 +50,7 @@ func (r *Router) openQuotas(o Options) {
 	}
 }
 
-// checkQuota refuses a send of a workspace that has its bytes.
+// checkQuota rejects a send of a workspace that has reached its byte quota.
 func (r *Router) checkQuota(workspace string) *wireerr.Error {
 	u := r.quotas.usage
 	if u == nil || workspace == "" || !u.Over(workspace) {
@@ -61,32 +60,32 @@ func (r *Router) checkQuota(workspace string) *wireerr.Error {
 		With("limit", strconv.FormatInt(u.Quota(), 10)).With("unit", "bytes")
 }
 
-// checkNames refuses a send to an address that nobody holds, for which a backlog
-// would be kept, if its workspace has too many. The lock is held.
-func (p *partition) checkNames(topic, workspace string) *wireerr.Error {
-	if !p.r.quotas.isCrowded(workspace) || p.findString(topic) != nil || !isMailbox(topic) || p.r.heldElsewhere(topic) {
+// checkAddressQuota rejects a send to an offline address if the workspace has reached its address
+// quota. The lock is held.
+func (p *partition) checkAddressQuota(topic, workspace string) *wireerr.Error {
+	if !p.r.quotas.isFull(workspace) || p.findString(topic) != nil || !isExclusive(topic) || p.r.heldElsewhere(topic) {
 		return nil
 	}
 	return wireerr.New(wireerr.QuotaExceeded, "the address is offline, and the workspace has reached its address limit; the message is not stored").
-		With("limit", strconv.Itoa(p.r.quotas.names)).With("unit", "addresses")
+		With("limit", strconv.Itoa(p.r.quotas.addresses)).With("unit", "addresses")
 }
 
-// countNames keeps crowded up to date. What it does not know it does not limit.
-func (r *Router) countNames(ctx context.Context) {
-	if r.quotas.names <= 0 {
+// countAddresses keeps quotas.full up to date. No workspace is limited before the first count.
+func (r *Router) countAddresses(ctx context.Context) {
+	if r.quotas.addresses <= 0 {
 		return
 	}
 	for {
-		if err := r.recountNames(ctx); err != nil && ctx.Err() == nil {
+		if err := r.recountAddresses(ctx); err != nil && ctx.Err() == nil {
 			r.log.Warn("counting addresses failed; retrying", "error", err)
 		}
-		if !delay.Sleep(ctx, namesEvery) {
+		if !delay.Sleep(ctx, recountInterval) {
 			return
 		}
 	}
 }
 
-func (r *Router) recountNames(ctx context.Context) error {
+func (r *Router) recountAddresses(ctx context.Context) error {
 	bounded, cancel := context.WithTimeout(ctx, commitTimeout)
 	defer cancel()
 	backlogs, err := r.store.CountBacklogs(bounded)
@@ -101,18 +100,18 @@ func (r *Router) recountNames(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	crowded := map[string]struct{}{}
+	full := map[string]struct{}{}
 	for _, counts := range []map[string]int64{backlogs, sessions, pools} {
 		for workspace := range counts {
-			if backlogs[workspace]+sessions[workspace]+pools[workspace] >= int64(r.quotas.names) {
-				crowded[workspace] = struct{}{}
+			if backlogs[workspace]+sessions[workspace]+pools[workspace] >= int64(r.quotas.addresses) {
+				full[workspace] = struct{}{}
 			}
 		}
 	}
-	if len(crowded) == 0 {
-		r.quotas.crowded.Store(nil)
+	if len(full) == 0 {
+		r.quotas.full.Store(nil)
 		return nil
 	}
-	r.quotas.crowded.Store(&crowded)
+	r.quotas.full.Store(&full)
 	return nil
 }

@@ -72,12 +72,12 @@ func TestAddressQuota(t *testing.T) {
 	w := setup(t, func(o *Options) { o.AddressQuota = 10 })
 	a, b := w.agent("a", client(0)), w.agent("b", client(0))
 	w.store.set(func() { w.store.counted = map[string]int64{"w": 9, "v": 100} })
-	if err := w.r.recountNames(t.Context()); err != nil {
+	if err := w.r.recountAddresses(t.Context()); err != nil {
 		t.Fatal(err)
 	}
 	a.send(absent, "1", "1")
 	w.store.set(func() { w.store.counted = map[string]int64{"w": 10} })
-	if err := w.r.recountNames(t.Context()); err != nil {
+	if err := w.r.recountAddresses(t.Context()); err != nil {
 		t.Fatal(err)
 	}
 	e := a.refused("ag::w::i::another", "2", wireerr.QuotaExceeded)
@@ -88,7 +88,7 @@ func TestAddressQuota(t *testing.T) {
 	b.wants("3")
 	a.send("ga::w", "4", "4")
 	w.store.set(func() { w.store.counted = nil })
-	if err := w.r.recountNames(t.Context()); err != nil {
+	if err := w.r.recountAddresses(t.Context()); err != nil {
 		t.Fatal(err)
 	}
 	a.send("ag::w::i::another", "5", "5")
@@ -141,7 +141,7 @@ func BenchmarkRefused(b *testing.B) {
 	b.ReportAllocs()
 	for b.Loop() {
 		if err := s.checkRates(e); err != nil {
-			ErrorFrame("r", answer{topic: "ag::w::i::b"}.name(err))
+			ErrorFrame("r", receiptRef{topic: "ag::w::i::b"}.annotate(err))
 		}
 	}
 }

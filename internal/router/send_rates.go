@@ -8,13 +8,12 @@ import (
 	"github.com/aether-gateway/gateway/internal/wireerr"
 )
 
-// Limit makes the sender's rates those of an account. It is called before the
-// first Send; without it there are no limits. The account stays the caller's.
+// Limit charges the sender's messages to an account, which the caller owns. It is called before the
+// first Send. Without it, the sender has no rate limit.
 func (s *Sender) Limit(a *limits.Account) { s.account = a }
 
-// checkRates takes a send from the rates under which it comes,
-// or refuses it. The sizes have been checked: what can never pass is not told to
-// come again.
+// checkRates charges a send to the sender's rates, or throttles it. The sizes are checked first, so
+// that a message which can never pass gets no retry delay.
 func (s *Sender) checkRates(e *envelope.Envelope) *wireerr.Error {
 	if s.account == nil {
 		return nil
@@ -26,8 +25,8 @@ func (s *Sender) checkRates(e *envelope.Envelope) *wireerr.Error {
 	return s.Spend(e.Workspace, size)
 }
 
-// Spend takes a request of so many bytes from the rates of messages, as if it
-// were one, or refuses it. It is called where Send is.
+// Spend charges a request of a size in bytes as if it were a message, or throttles it. Only the
+// goroutine that calls Send may call it.
 func (s *Sender) Spend(workspace string, size int) *wireerr.Error {
 	if s.account == nil {
 		return nil

@@ -9,13 +9,13 @@ import (
 	"github.com/aether-gateway/gateway/internal/wireerr"
 )
 
-// answer says what an answer belongs to.
-type answer struct {
+// receiptRef identifies the send that a receipt or an error answers.
+type receiptRef struct {
 	requestID, messageID, topic string
-	to                          func(frame []byte) // where it goes; nil: into the mailbox
+	to                          func(frame []byte) // nil: the mailbox
 }
 
-func (a answer) name(e *wireerr.Error) *wireerr.Error {
+func (a receiptRef) annotate(e *wireerr.Error) *wireerr.Error {
 	if a.messageID != "" {
 		e = e.With("message_id", a.messageID)
 	}
@@ -23,7 +23,7 @@ func (a answer) name(e *wireerr.Error) *wireerr.Error {
 }
 
 // settle answers a send whose outcome is known.
-func (s *Sender) settle(a answer, outcome streams.Outcome, duplicate, silent bool) {
+func (s *Sender) settle(a receiptRef, outcome streams.Outcome, duplicate, silent bool) {
 	switch outcome {
 	case streams.Stored:
 		s.r.stats.Stored.Add(1)
@@ -36,27 +36,27 @@ func (s *Sender) settle(a answer, outcome streams.Outcome, duplicate, silent boo
 				a.to(appendReceipt(nil, a.requestID, a.messageID, duplicate))
 				return
 			}
-			var frame [receiptSize]byte // of most; it stays on the stack
+			var frame [receiptSize]byte // fits most receipts, and stays on the stack
 			s.reply(appendReceipt(frame[:0], a.requestID, a.messageID, duplicate))
 		}
 	case streams.NotStored:
 		s.r.stats.Failed.Add(1)
-		s.refuse(a, a.name(wireerr.New(wireerr.Unavailable, "the log was unavailable; the message is not stored")))
+		s.fail(a, a.annotate(wireerr.New(wireerr.Unavailable, "the log was unavailable; the message is not stored")))
 	case streams.Unknown:
 		s.r.stats.Failed.Add(1)
-		s.refuse(a, a.name(wireerr.New(wireerr.PublishFailed,
+		s.fail(a, a.annotate(wireerr.New(wireerr.PublishFailed,
 			"the log did not confirm the message in time; retry with the same message_id")))
 	}
 }
 
 // storedWithoutConsumers answers a send that no worker will receive. No lock is held.
-func (s *Sender) storedWithoutConsumers(a answer) {
+func (s *Sender) storedWithoutConsumers(a receiptRef) {
 	s.r.stats.Stored.Add(1)
 	if s.onResult != nil {
 		s.onResult(a, Result{NoConsumers: true})
 		return
 	}
-	s.giveReceipt(a, &aetherv1.SendReceipt{Status: aetherv1.SendReceipt_STATUS_STORED, NoConsumers: true})
+	s.sendReceipt(a, &aetherv1.SendReceipt{Status: aetherv1.SendReceipt_STATUS_STORED, NoConsumers: true})
 }
 
 func (s *Sender) reply(frame []byte) {
@@ -65,8 +65,8 @@ func (s *Sender) reply(frame []byte) {
 	}
 }
 
-// give hands an answer to whoever it is for.
-func (s *Sender) give(a answer, frame []byte) {
+// sendFrame passes a receipt or an error to its destination.
+func (s *Sender) sendFrame(a receiptRef, frame []byte) {
 	if a.to != nil {
 		a.to(frame)
 		return
@@ -74,31 +74,31 @@ func (s *Sender) give(a answer, frame []byte) {
 	s.reply(frame)
 }
 
-// giveReceipt completes a receipt with the ids of its send, and passes it to the sender.
-func (s *Sender) giveReceipt(a answer, r *aetherv1.SendReceipt) {
+// sendReceipt completes a receipt with the ids of its send, and passes it to the sender.
+func (s *Sender) sendReceipt(a receiptRef, r *aetherv1.SendReceipt) {
 	r.RequestId, r.MessageId = a.requestID, a.messageID
 	frame, err := proto.Marshal(&aetherv1.DownstreamMessage{Payload: &aetherv1.DownstreamMessage_Receipt{Receipt: r}})
 	if err == nil { // only invalid UTF-8 fails, and every text has been validated
-		s.give(a, frame)
+		s.sendFrame(a, frame)
 	}
 }
 
-func (s *Sender) refuse(a answer, e *wireerr.Error) {
+func (s *Sender) fail(a receiptRef, e *wireerr.Error) {
 	if s.onResult != nil {
 		s.onResult(a, Result{Err: e})
 		return
 	}
-	s.give(a, ErrorFrame(a.requestID, e))
+	s.sendFrame(a, ErrorFrame(a.requestID, e))
 }
 
-// ErrorFrame encodes the frame that tells a client of an error.
+// ErrorFrame encodes an error for a client.
 func ErrorFrame(requestID string, e *wireerr.Error) []byte {
 	frame, err := proto.Marshal(&aetherv1.DownstreamMessage{Payload: &aetherv1.DownstreamMessage_Error{Error: &aetherv1.ErrorResponse{
 		Code: string(e.Code), Message: e.Message, Retryable: e.Retryable, RetryAfterMs: e.RetryAfterMillis(),
 		RequestId: requestID, Details: e.Details,
 	}}})
 	if err != nil {
-		// Only invalid UTF-8 can fail, and every text in it has been checked.
+		// Only invalid UTF-8 fails, and every text has been validated.
 		return nil
 	}
 	return frame
@@ -115,8 +115,8 @@ const (
 
 const receiptSize = 192
 
-// appendReceipt encodes a DownstreamMessage with a STORED receipt; there is
-// one for nearly every message.
+// appendReceipt encodes a DownstreamMessage with a STORED receipt. It avoids proto.Marshal, because
+// nearly every message has one.
 func appendReceipt(dst []byte, requestID, messageID string, duplicate bool) []byte {
 	size := 2 + protowire.SizeBytes(len(requestID)) + protowire.SizeBytes(len(messageID)) + 2
 	if duplicate {

@@ -47,7 +47,7 @@ type Republisher struct {
 // NewRepublisher returns a republisher. It needs no closing.
 func (r *Router) NewRepublisher(o RepublisherOptions) *Republisher {
 	s := r.NewSender(nil, o.Source, o.Lease, nil, nil)
-	s.onResult = func(a answer, res Result) {
+	s.onResult = func(a receiptRef, res Result) {
 		if res.Err != nil && res.Err.Retryable {
 			s.blocks.add(republishOrder(a.topic).address, block{from: 1, code: wireerr.Unavailable}, r.now())
 		}
@@ -63,7 +63,7 @@ func republishOrder(topic string) sendOrder { return sendOrder{maphash.String(ha
 // OnResult under id, possibly before Republish returns. The limits on a client's frames and rates
 // do not apply: the original passed them.
 func (x *Republisher) Republish(id uint64, p *acl.Principal, to address.Address, e *envelope.Envelope) {
-	s, a := x.s, answer{requestID: strconv.FormatUint(id, 10), topic: to.String()}
+	s, a := x.s, receiptRef{requestID: strconv.FormatUint(id, 10), topic: to.String()}
 	e.Source, e.Topic, e.Origin, e.TimestampMS = s.source, a.topic, s.r.origin, s.r.nowMS()
 	s.principal, s.order = p, republishOrder(a.topic)
 	_, err := s.admit(to, e, nil)
@@ -72,10 +72,10 @@ func (x *Republisher) Republish(id uint64, p *acl.Principal, to address.Address,
 			s.span = s.r.opts.Tracer.Start(x.span, e.Metadata)
 		}
 		err = s.publish(a.requestID, e, nil, nil)
-		s.traced(err)
+		s.endSpan(err)
 	}
 	if err != nil {
-		s.refuse(a, err)
+		s.fail(a, err)
 	}
 }
 

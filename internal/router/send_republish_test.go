@@ -37,7 +37,7 @@ func (x *republisher) send(to string, e envelope.Envelope) Result {
 	select {
 	case r := <-x.results:
 		return r
-	case <-time.After(patience):
+	case <-time.After(hangGuard):
 		x.w.t.Fatal("no result")
 		return Result{}
 	}
@@ -45,7 +45,7 @@ func (x *republisher) send(to string, e envelope.Envelope) Result {
 
 func TestRepublishMakesTheSendChecks(t *testing.T) {
 	t.Parallel()
-	w, _ := spaced(t)
+	w, _ := withWorkspaces(t)
 	x, b := w.republisher(), w.agent("b", client(0))
 	want := func(r Result, code wireerr.Code) {
 		t.Helper()

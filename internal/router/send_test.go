@@ -49,7 +49,7 @@ func TestP4Timeout(t *testing.T) {
 		c.wants("x")
 		w.settled()
 		c.pump()
-		c.quiet()
+		c.wantsNothing()
 	})
 }
 
@@ -164,5 +164,5 @@ func TestP6Idempotency(t *testing.T) {
 	}
 	b.wants("x", "from b")
 	w.settled()
-	b.quiet()
+	b.wantsNothing()
 }

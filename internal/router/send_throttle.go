@@ -74,7 +74,7 @@ func (s *Sender) sendInOrder(msg *aetherv1.SendMessage) *wireerr.Error {
 // Reject returns the error for a send that the caller rejects instead of calling
 // [Sender.Send]. An error that throttles the send also blocks its address.
 func (s *Sender) Reject(msg *aetherv1.SendMessage, err *wireerr.Error) *wireerr.Error {
-	return answer{messageID: msg.GetMessageId(), topic: msg.GetTargetTopic()}.name(s.throttle(orderOf(msg), err))
+	return receiptRef{messageID: msg.GetMessageId(), topic: msg.GetTargetTopic()}.annotate(s.throttle(orderOf(msg), err))
 }
 
 // resume unblocks an address if the throttled send has returned or was abandoned.

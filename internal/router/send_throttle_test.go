@@ -78,7 +78,7 @@ func TestFullSendQueueThrottlesInOrder(t *testing.T) {
 
 func TestQueuedSendThatMeetsAFullLogBlocksItsAddress(t *testing.T) {
 	t.Parallel()
-	w := setup(t, func(o *Options) { o.PublishTimeout = patience })
+	w := setup(t, func(o *Options) { o.PublishTimeout = hangGuard })
 	flooder, b := w.agent("flooder", client(16)), w.agent("b", client(16))
 	w.warm(flooder, b)
 	a := w.agent("a", client(16))

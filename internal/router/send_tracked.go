@@ -25,10 +25,10 @@ func (s *Sender) Concluded() <-chan struct{} { return s.tracking.Concluded() }
 // outcomeWaiter implements [outcome.Waiter]: it turns an outcome into the sender's receipt.
 type outcomeWaiter struct {
 	sender *Sender
-	answer
+	receiptRef
 }
 
-func (w *outcomeWaiter) Settle(o streams.Outcome) { w.sender.settle(w.answer, o, true, false) }
+func (w *outcomeWaiter) Settle(o streams.Outcome) { w.sender.settle(w.receiptRef, o, true, false) }
 
 func (w *outcomeWaiter) Conclude(o tracker.Outcome, duplicate bool) {
 	status := aetherv1.SendReceipt_STATUS_TIMED_OUT
@@ -38,7 +38,7 @@ func (w *outcomeWaiter) Conclude(o tracker.Outcome, duplicate bool) {
 	case tracker.Nacked:
 		status = aetherv1.SendReceipt_STATUS_NACKED
 	}
-	w.sender.giveReceipt(w.answer, &aetherv1.SendReceipt{
+	w.sender.sendReceipt(w.receiptRef, &aetherv1.SendReceipt{
 		Status: status, Reason: o.Reason, Duplicate: duplicate, Acked: o.Acked, Eligible: o.Eligible,
 		NoConsumers: address.IsPool(w.topic) && o.Reason == tracker.NoEligible && o.Eligible == 0,
 	})
@@ -47,7 +47,7 @@ func (w *outcomeWaiter) Conclude(o tracker.Outcome, duplicate bool) {
 // joinOutcome makes a tracked retry wait for the outcome of its original. It reports false if the
 // original has none. The lock is held.
 func (p *partition) joinOutcome(s *Sender, r *dedup.Record, d *draft) (joined bool, _ *wireerr.Error) {
-	w := &outcomeWaiter{s, d.answer()}
+	w := &outcomeWaiter{s, d.receiptRef()}
 	if r.Seq != 0 {
 		return p.r.outcomes.Join(outcome.Key{Partition: p.id, Seq: r.Seq}, s.tracking, w.topic, w)
 	}

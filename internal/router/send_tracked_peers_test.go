@@ -9,7 +9,7 @@ import (
 )
 
 // polling lets gateways tell each other votes.
-func (ps *peers) polling() {
+func (ps *peers) connectOutcomes() {
 	for _, g := range ps.list {
 		p := rpc.NewPeers(g.presence, nil)
 		g.r.outcomes.Connect(p)
@@ -33,10 +33,10 @@ func (g *gateway) heard(other *gateway) {
 	at := q.tailAt
 	q.mu.Unlock()
 	g.until(func() (bool, <-chan struct{}) {
-		shown := p.nextEntry()
+		entryRead := p.nextEntry()
 		p.mu.Lock()
 		defer p.mu.Unlock()
-		return p.tailAt >= at, shown
+		return p.tailAt >= at, entryRead
 	})
 }
 
@@ -46,7 +46,7 @@ func (g *gateway) heard(other *gateway) {
 func TestR1VotesOfOtherGateways(t *testing.T) {
 	t.Parallel()
 	ps := together(t, 2)
-	ps.polling()
+	ps.connectOutcomes()
 	a, b := ps.list[0], ps.list[1]
 	from := a.agent("from", client(100))
 	one, two, three := a.agent("1", client(100)), b.agent("2", client(100)), b.agent("3", client(100))

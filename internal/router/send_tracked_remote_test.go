@@ -13,7 +13,7 @@ import (
 func TestTrackedRepeatsElsewhere(t *testing.T) {
 	t.Parallel()
 	ps := together(t, 2)
-	ps.polling()
+	ps.connectOutcomes()
 	a, b := ps.list[0], ps.list[1]
 	send := func(s *session, text string, tracked bool) {
 		t.Helper()

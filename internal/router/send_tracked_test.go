@@ -151,7 +151,7 @@ func TestBroadcasts(t *testing.T) {
 	late := w.agent("late", client(100))
 	each("late", func(_ int, s *session, id uint64) { s.ack(id) })
 	from.outcome("late ACKED 3/3 ")
-	late.quiet()
+	late.wantsNothing()
 	late.leave()
 
 	from.tracked("ga::w", "left", all, long)
@@ -304,7 +304,7 @@ func TestTrackedRepeats(t *testing.T) {
 	if r := a.answer().GetReceipt(); r.GetStatus() != aetherv1.SendReceipt_STATUS_ACKED || !r.GetDuplicate() {
 		t.Errorf("afterwards: %v", r)
 	}
-	b.quiet()
+	b.wantsNothing()
 	if n := a.sender.tracking.Available(); n != outcome.DefaultMaxInFlight {
 		t.Errorf("%d permits are left", n)
 	}

@@ -73,10 +73,10 @@ func TestTTL(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			clock := newClock()
-			w := setup(t, func(o *Options) { o.Now, o.RingBytes = clock.now, 100_000 })
+			w := setup(t, func(o *Options) { o.Now, o.CacheBytes = clock.now, 100_000 })
 			if name == "from the reader" {
 				w.r.parts[0].mu.Lock()
-				w.r.parts[0].recent.Limit = 500
+				w.r.parts[0].cache.Limit = 500
 				w.r.parts[0].mu.Unlock()
 			}
 			run(w, clock)
@@ -112,5 +112,5 @@ func TestTTLOfWorkers(t *testing.T) {
 	one.wants("waits")
 	one.ack(2)
 	w.eventually(func() bool { return w.r.stats.Expired.Load() == 2 })
-	one.quiet()
+	one.wantsNothing()
 }

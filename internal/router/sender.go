@@ -13,7 +13,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/wireerr"
 )
 
-// Sender is a session as far as it sends. Send is called by one goroutine.
+// Sender is the sending half of a session. Only one goroutine may call Send.
 type Sender struct {
 	r         *Router
 	principal *acl.Principal
@@ -21,20 +21,20 @@ type Sender struct {
 	box       *delivery.Mailbox
 	overflow  func()
 	lease     presence.Lease
-	parts     []senderPart    // by partition, under the partition's lock
-	account   *limits.Account // nil: no rate is limited
+	parts     []senderPart    // by partition; the partition's lock guards each
+	account   *limits.Account // nil: no rate limit
 
-	heldSends, heldBytes atomic.Int64 // what waits in lines
-	dropped              atomic.Bool  // nothing is taken any more
+	queuedSends, queuedBytes atomic.Int64
+	dropped                  atomic.Bool // it accepts no more sends
 
-	looking      looking // for grants
-	refusedLater func(target string, err *wireerr.Error)
+	lookups  grantLookups
+	onDenied func(target string, err *wireerr.Error)
 	// onResult, if set, receives the results in place of the mailbox. It must not take the
 	// router's locks.
-	onResult func(answer, Result)
-	// to is that of the send that is on, see SendTo; nil: the mailbox.
+	onResult func(receiptRef, Result)
+	// to is the destination of the current send's receipt; see SendTo.
 	to func(frame []byte)
-	// span is that of the send that is on; nil: it is not traced.
+	// span is the span of the current send. It may be nil.
 	span *tracing.Span
 	// order is that of the current send; blocks are the throttled addresses.
 	order  sendOrder
@@ -42,23 +42,21 @@ type Sender struct {
 
 	tracking *outcome.Session
 
-	waiting atomic.Int64 // sends that will be answered
-	mu      sync.Mutex
-	settled chan struct{} // closed when none waits; nil if nobody asked
+	unanswered atomic.Int64 // sends that will be answered
+	mu         sync.Mutex
+	settled    chan struct{} // closed when unanswered is 0; nil until Settled is called
 }
 
-// senderPart is a sender's standing in a partition (delivery rule M2).
+// senderPart is a sender's state in a partition (delivery rule M2).
 type senderPart struct {
-	base     uint64 // the last origin_seq given when the session began
-	eligible bool
-	fence    uint64 // the last origin_seq given when it became eligible
+	base      uint64 // the partition's seq when the session began
+	eligible  bool
+	liveAfter uint64 // the partition's seq when it became eligible for live delivery
 }
 
-// NewSender returns the sending half of a session. source is its identity
-// string; its lease must be held, and what it sent by an earlier session must
-// be stored by now or never be. What it sends when the lease is lost is refused
-// (delivery rule L2). overflow is called when the mailbox does not take an
-// answer any more, because the client reads none; it must not block.
+// NewSender returns the sending half of a session with the identity source. The session holds the
+// lease, and the sends of its predecessor are settled. Sends fail once the lease is lost (delivery
+// rule L2). overflow is called when the mailbox has no room for a receipt; it must not block.
 func (r *Router) NewSender(p *acl.Principal, source string, lease presence.Lease, box *delivery.Mailbox, overflow func()) *Sender {
 	s := &Sender{
 		r: r, principal: p, source: source, lease: lease, box: box, overflow: overflow,
@@ -72,37 +70,36 @@ func (r *Router) NewSender(p *acl.Principal, source string, lease presence.Lease
 	return s
 }
 
-// eligible reports whether what this sender sends may be handed over live,
-// and from which fence on (delivery rule M2). It becomes so once something
-// that this gateway accepted after the session began has come back on the
-// tail: then nothing of an earlier life on another gateway is still on its
-// way. The partition's lock is held; the present envelope is numbered.
-func (s *Sender) eligible(p *partition) (fence uint64, ok bool) {
+// liveEligible reports whether the sender's messages may be delivered live, and which sequence
+// number the tail must read first (delivery rule M2). A sender becomes eligible when the tail has
+// read an envelope that was numbered after its session began. No send of its predecessor is then in
+// flight. The partition's lock is held, and the current envelope is numbered.
+func (s *Sender) liveEligible(p *partition) (liveAfter uint64, ok bool) {
 	part := &s.parts[p.id]
 	if !part.eligible {
-		if p.seen <= part.base {
+		if p.tailSeq <= part.base {
 			return 0, false
 		}
-		part.eligible, part.fence = true, p.seq-1
+		part.eligible, part.liveAfter = true, p.seq-1
 	}
-	return part.fence, true
+	return part.liveAfter, true
 }
 
-// Settled returns a channel that is closed when no send waits for its answer.
-// It is for a session that sends nothing more.
+// Settled returns a channel that is closed when every send is answered. The session must have
+// stopped sending.
 func (s *Sender) Settled() <-chan struct{} {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if s.settled == nil {
 		s.settled = make(chan struct{})
-		s.announce()
+		s.closeIfSettled()
 	}
 	return s.settled
 }
 
-// announce closes settled if it is time. The lock is held.
-func (s *Sender) announce() {
-	if s.settled == nil || s.waiting.Load() > 0 {
+// closeIfSettled is called with s.mu held.
+func (s *Sender) closeIfSettled() {
+	if s.settled == nil || s.unanswered.Load() > 0 {
 		return
 	}
 	select {
@@ -112,11 +109,11 @@ func (s *Sender) announce() {
 	}
 }
 
-// answered counts a send that was answered.
-func (s *Sender) answered() {
-	if s.waiting.Add(-1) == 0 {
+// finishSend counts a send as answered.
+func (s *Sender) finishSend() {
+	if s.unanswered.Add(-1) == 0 {
 		s.mu.Lock()
-		s.announce()
+		s.closeIfSettled()
 		s.mu.Unlock()
 	}
 }

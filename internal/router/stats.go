@@ -4,31 +4,29 @@ import "sync/atomic"
 
 // Stats are the router's counters since it started.
 type Stats struct {
-	// Sends counts sends that arrived, Refused those that were refused at
-	// once, Stored and Failed the outcomes of the rest, Duplicates repeats.
-	Sends, Refused, Stored, Failed, Duplicates atomic.Uint64
-	// Reports counts reports of progress that arrived, Notices updates that the
-	// gateway itself made. What becomes of reports is counted as of sends.
+	// Sends counts the clients' sends, and Rejected those that Send rejected. Stored and Failed
+	// count the outcomes of the others, and Duplicates the retries of known message ids.
+	Sends, Rejected, Stored, Failed, Duplicates atomic.Uint64
+	// Reports counts the clients' progress reports, and Notices the gateway's own updates. The
+	// outcomes of reports count with those of sends.
 	Reports, Notices atomic.Uint64
-	// Live counts messages handed over before they were stored, Shared
-	// deliveries of shared addresses, Redelivered those made again, Expired
-	// messages that came too late, GivenUp those that nobody would take after
-	// the last attempt.
-	Live, Shared, Redelivered, Expired, GivenUp atomic.Uint64
-	// QueueDropped counts messages for workers that a full queue dropped, as is
-	// declared of their addresses.
+	// Live counts live deliveries, Shared the deliveries of shared addresses, and Redelivered the
+	// redeliveries. Expired counts the messages that expired undelivered, and Exhausted those whose
+	// last attempt failed.
+	Live, Shared, Redelivered, Expired, Exhausted atomic.Uint64
+	// QueueDropped counts the jobs that a full queue dropped, as their topic declares.
 	QueueDropped atomic.Uint64
-	// Copies counts messages that the log has a second time under one id.
-	Copies atomic.Uint64
-	// DeadLetters counts messages that were put into the dead-letter log.
+	// StoredDuplicates counts the duplicates that the tail found in the log.
+	StoredDuplicates atomic.Uint64
+	// DeadLetters counts the messages stored in the dead-letter queue.
 	DeadLetters atomic.Uint64
-	// CatchUps counts passes over the log for readers that were behind.
+	// CatchUps counts the passes of the catch-up readers.
 	CatchUps atomic.Uint64
-	// Commits counts positions stored, CommitFailures statements that failed.
+	// Commits counts committed positions, and CommitFailures failed statements.
 	Commits, CommitFailures atomic.Uint64
 	// Segments counts the segments of the backlog index that this gateway stored,
 	// IndexFailures the runs of its indexers that failed.
 	Segments, IndexFailures atomic.Uint64
-	// DamagedEnvelopes and DamagedEntries count what could not be read.
+	// DamagedEnvelopes and DamagedEntries count unreadable data in the log.
 	DamagedEnvelopes, DamagedEntries atomic.Uint64
 }

@@ -20,11 +20,11 @@ func TestStoreHangs(t *testing.T) {
 	<-gated // the clock's commit
 	p := w.r.parts[0]
 	p.mu.Lock()
-	p.handover, p.marker = false, 0 // as if the marker had been refused
+	p.liveAllowed, p.openingBarrier = false, 0 // as if the marker had been refused
 	p.mu.Unlock()
 	w.eventually(func() bool {
 		p.mu.Lock()
 		defer p.mu.Unlock()
-		return p.handover
+		return p.liveAllowed
 	})
 }

@@ -28,7 +28,7 @@ const (
 	GapDamaged   GapReason = 4
 )
 
-// Gap is a hole in what a session gets of an address.
+// Gap reports that a session may have missed messages of an address.
 type Gap struct {
 	Topic        string
 	Reason       GapReason
@@ -36,14 +36,13 @@ type Gap struct {
 	HasFirst     bool
 }
 
-// Reads is what a session is subscribed to.
+// Reads describes what a session subscribes to.
 type Reads struct {
-	// Exclusive addresses belong to this session alone; each has a position
-	// that is kept under its own name.
+	// Exclusive addresses belong to this session alone. Each has a committed position.
 	Exclusive []string
-	// Shared addresses reach it from now on.
+	// Shared addresses deliver the messages that arrive from now on.
 	Shared []string
-	// Workers is the address whose messages it competes for; may be empty.
+	// Workers is the pool in which the session is a worker. It may be empty.
 	Workers string
 	// Prefetch is the worker's first prefetch; nil means none. Durable makes its pool
 	// durable.
@@ -55,53 +54,52 @@ type Reads struct {
 	Resumed  bool
 	// DeadLetters asks for a notice of each of its messages that is dead-lettered.
 	DeadLetters bool
-	// Events are the workspaces whose event addresses it reads.
+	// Events are the workspaces whose event addresses the session reads.
 	Events acl.WorkspaceSet
-	// Identity is the session's identity string; its own broadcasts are
-	// recognised by it.
+	// Identity is the session's identity. It recognises the session's own broadcasts.
 	Identity string
-	// Workspace is whose quota counts what is kept of the session, and where the
-	// session is: progress of other workspaces is not for it. Anywhere says that
-	// it is in none, and may get what is addressed to it from all.
+	// Workspace is the session's workspace. Its quota counts the session's rows, and only its
+	// progress updates reach the session. Anywhere lets the updates of every workspace name the
+	// session as their recipient.
 	Workspace string
 	Anywhere  bool
-	// Echo asks for its own broadcasts.
+	// Echo asks for the session's own broadcasts.
 	Echo bool
-	// Filters are what it takes of all that; [Subscription.Filter] changes them.
+	// Filters are the first filters; [Subscription.Filter] changes them.
 	Filters *filter.Set
-	// Observer is who observes, if the filters ask for that.
+	// Observer is the principal that watches pools, if the filters ask for that.
 	Observer acl.Principal
-	// Lease is what it acts under: what is lost commits nothing more.
+	// Lease fences the session's commits.
 	Lease presence.Lease
-	// Watermark is what its predecessor left, if it took the lease over; Exact
-	// says that the predecessor had stopped before that (delivery rule L4).
+	// Watermark comes from the predecessor whose lease the session took over. Exact reports that
+	// the predecessor had stopped when it was saved (delivery rule L4).
 	Watermark []byte
 	Exact     bool
-	// Gap is told what is missing. It must not block.
+	// Gap receives the gaps. It must not block.
 	Gap func(Gap)
 }
 
 // Subscription is the receiving half of a session.
 type Subscription struct {
-	r         *Router
-	box       *delivery.Mailbox
-	reads     Reads
-	left      watermark // by the predecessor
-	inboxes   []*inbox
-	listens   []listening
-	worker    *pool.Worker         // nil: it is in no pool
-	jobs      *delivery.Inbox      // of worker
-	watchers  []*broadcast.Watcher // by partition; nil if it watches no pools
-	recipient *broadcast.Recipient
-	again     *delay.Queue // delivers and dead-letters the retries of the inboxes
-	saves     *delay.Queue // stores them
-	dying     atomic.Int32 // retries on their way to the dead-letter log
+	r             *Router
+	box           *delivery.Mailbox
+	reads         Reads
+	inherited     watermark // from the predecessor
+	inboxes       []*inbox
+	listens       []listening
+	worker        *pool.Worker         // nil outside a pool
+	jobs          *delivery.Inbox      // of worker
+	watchers      []*broadcast.Watcher // by partition; nil if it watches no pools
+	recipient     *broadcast.Recipient
+	retryQueue    *delay.Queue // delivers and dead-letters the retries of the inboxes
+	saveQueue     *delay.Queue // stores them
+	deadLettering atomic.Int32 // retries that are being dead-lettered
 }
 
-// Subscribe makes all subscriptions or none. Deliveries go to box from now
-// on. The caller must call [Subscription.Leave].
+// Subscribe subscribes a session to all its addresses, or to none. Deliveries go to box. After a
+// success, the caller must call [Subscription.Leave].
 func (r *Router) Subscribe(ctx context.Context, box *delivery.Mailbox, reads Reads) (*Subscription, error) {
-	s := &Subscription{r: r, box: box, reads: reads, again: delay.NewQueue(r.spawn), saves: delay.NewQueue(r.spawn)}
+	s := &Subscription{r: r, box: box, reads: reads, retryQueue: delay.NewQueue(r.spawn), saveQueue: delay.NewQueue(r.spawn)}
 	s.inherit()
 	for _, address := range reads.Exclusive {
 		if err := s.open(ctx, address); err != nil {
@@ -118,8 +116,8 @@ func (r *Router) Subscribe(ctx context.Context, box *delivery.Mailbox, reads Rea
 		}
 	}
 	if err := s.prepare(ctx); err != nil {
-		s.again.Close()
-		s.saves.Close()
+		s.retryQueue.Close()
+		s.saveQueue.Close()
 		s.detach()
 		return nil, err
 	}
@@ -161,24 +159,23 @@ func (s *Subscription) open(ctx context.Context, address string) error {
 	return nil
 }
 
-func (s *Subscription) add(p *partition, topic, key string, o origin) *inbox {
-	in := &inbox{Inbox: s.box.NewInbox(key, key, o.position, backlog.ConsumedUpTo(o.position, o.known, o.generation) != none), p: p, sub: s, topic: topic, hash: history.Hash(topic), origin: o, marked: none}
+func (s *Subscription) add(p *partition, topic, key string, o startPoint) *inbox {
+	in := &inbox{Inbox: s.box.NewInbox(key, key, o.position, backlog.ConsumedUpTo(o.position, o.known, o.generation) != none), p: p, sub: s, topic: topic, hash: history.Hash(topic), start: o, savedDelivered: none}
 	in.Owner, in.key = in, key
 	in.Now, in.Expired = s.r.nowMS, p.expired
 	in.Void = s.r.workspaces.Obsolete(topic)
 	in.Ballot = p.ballot
 	in.Done, in.Paused, in.fetcher = in.retryDone, in.retries.Full, p.history.NewFetcher()
 	in.Narrow(p.excluded(s.reads.Filters.Of(topic)))
-	earlier := s.r.repeats.get(key)
+	earlier := s.r.redeliveries.get(key)
 	in.Repeats, in.RepeatsSeq = earlier.position, earlier.seq
 	in.target = target{inbox: in}
 	s.inboxes = append(s.inboxes, in)
 	return in
 }
 
-// ErrTaken is returned by [Router.Subscribe] while another session of this
-// gateway reads an exclusive address: one that has lost its lease and is about
-// to end.
+// ErrTaken reports that another session of this gateway still reads an exclusive address. That
+// session has lost its lease and is about to end.
 var ErrTaken = errors.New("router: the address is read by another session")
 
 // attach makes the inbox known to senders and to the tail.
@@ -186,15 +183,15 @@ func (p *partition) attach(in *inbox) error {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	switch {
-	case in.topic == address.AllEvents && p.wild == nil:
-		p.wild = in
+	case in.topic == address.AllEvents && p.allEvents == nil:
+		p.allEvents = in
 	case in.topic != address.AllEvents && p.targets[in.topic] == nil:
 		p.targets[in.topic] = &in.target
 	default:
 		return ErrTaken
 	}
 	if in.At() > p.tailAt {
-		p.suspectEnd(in)
+		p.addSuspect(in)
 	}
 	return nil
 }
@@ -203,8 +200,8 @@ func (p *partition) detach(in *inbox) {
 	p.mu.Lock()
 	// A periodic commit may still hold the subscription.
 	in.Detach(p.tailAt)
-	if p.wild == in {
-		p.wild = nil
+	if p.allEvents == in {
+		p.allEvents = nil
 	}
 	if t := p.targets[in.topic]; t != nil && t.inbox == in {
 		delete(p.targets, in.topic)

@@ -28,14 +28,14 @@ func TestS1ReaderAheadOfTheTail(t *testing.T) {
 			ahead = append(ahead, e)
 		}
 	}
-	for _, rd := range []reading{b.sub.inboxes[0], w.poolReader()} {
-		rd.claim(delivery.FedByReader)
+	for _, rd := range []follower{b.sub.inboxes[0], w.poolReader()} {
+		rd.setFeeder(delivery.FedByReader)
 		for _, e := range ahead {
-			if _, ok := p.handOn(rd, e, nil); !ok {
+			if _, ok := p.offerEntry(rd, e, nil); !ok {
 				t.Fatal("there is no room")
 			}
 		}
-		rd.starve(rd.at())
+		rd.fallBehind(rd.at())
 	}
 	b.wants("x")
 	worker.wants("y")
@@ -49,8 +49,8 @@ func TestS1ReaderAheadOfTheTail(t *testing.T) {
 		t.Fatalf("the watermark is %d before the tail has come so far", at)
 	}
 	for _, e := range ahead {
-		p.handle(e)
+		p.onEntry(e)
 	}
-	b.quiet()
-	worker.quiet()
+	b.wantsNothing()
+	worker.wantsNothing()
 }

@@ -8,43 +8,43 @@ import (
 	"github.com/aether-gateway/gateway/internal/store"
 )
 
-// origin is what the store knows of where an inbox has to begin.
-type origin struct {
+// startPoint is the stored state from which an inbox starts.
+type startPoint struct {
 	position   uint64        // committed
-	known      bool          // there is one
+	known      bool          // a position is committed
 	own        bool          // the position is stored under this key
 	generation int64         // of the log that the position refers to
 	retries    []store.Retry // until the inbox has taken them
 }
 
-// begin records that a session has begun on an address, and returns its position.
-func (s *Subscription) begin(ctx context.Context, key string, p *partition) (origin, error) {
+// begin records in the store that a session has begun on an address, and returns its start point.
+func (s *Subscription) begin(ctx context.Context, key string, p *partition) (startPoint, error) {
 	// First: verifying may lower the position.
 	mark, err := p.index.Verify(ctx)
 	if err != nil {
-		return origin{}, fmt.Errorf("backlog index of %s: %w", key, err)
+		return startPoint{}, fmt.Errorf("backlog index of %s: %w", key, err)
 	}
 	err = s.r.store.BeginSession(ctx, store.Session{
 		Identity: key, Address: key, Workspace: s.reads.Workspace, Epoch: s.reads.Lease.Epoch,
 	})
 	if err != nil {
-		return origin{}, fmt.Errorf("begin a session on %s: %w", key, err)
+		return startPoint{}, fmt.Errorf("begin a session on %s: %w", key, err)
 	}
 	// Before the position: if the store loses commits in between, it returns an older position.
 	retries, err := s.r.store.Retries(ctx, key)
 	if err != nil {
-		return origin{}, fmt.Errorf("retries of %s: %w", key, err)
+		return startPoint{}, fmt.Errorf("retries of %s: %w", key, err)
 	}
-	position, known, err := s.goOn(ctx, key, mark)
+	position, known, err := s.resumePosition(ctx, key, mark)
 	if err != nil {
-		return origin{}, fmt.Errorf("position of %s: %w", key, err)
+		return startPoint{}, fmt.Errorf("position of %s: %w", key, err)
 	}
-	return origin{position: position, known: known, own: known, generation: mark.Generation, retries: retries}, nil
+	return startPoint{position: position, known: known, own: known, generation: mark.Generation, retries: retries}, nil
 }
 
 // locate moves an inbox to its first pending message, or to the tail if it has none.
 func (s *Subscription) locate(ctx context.Context, in *inbox) error {
-	p, o := in.p, &in.origin
+	p, o := in.p, &in.start
 	page, err := p.index.Lookup(ctx, in.Address, in.At())
 	if mark, _ := p.index.Mark(); err == nil && mark.Generation != o.generation {
 		err = backlog.ErrUnverified

@@ -47,7 +47,7 @@ func TestC2TheTailIsMerelyBehind(t *testing.T) {
 		gate <- struct{}{}
 	}
 	c.wants("open")
-	if told := c.told(); len(told) != 0 {
+	if told := c.reportedGaps(); len(told) != 0 {
 		t.Fatalf("told %v", told)
 	}
 }
@@ -65,7 +65,7 @@ func TestC2Recreated(t *testing.T) {
 	c := w.agent("absent", client(0))
 	a.send(absent, "new", "")
 	c.wants("pending", "new")
-	if told := c.told(); len(told) != 1 || told[0].Reason != GapRecreated {
+	if told := c.reportedGaps(); len(told) != 1 || told[0].Reason != GapRecreated {
 		t.Fatalf("told %v", told)
 	}
 }
@@ -89,5 +89,5 @@ func TestC4Engines(t *testing.T) {
 	all = w.engine(acl.All())
 	w.settled()
 	all.pump()
-	all.quiet()
+	all.wantsNothing()
 }

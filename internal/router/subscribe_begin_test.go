@@ -38,7 +38,7 @@ func (s *session) live() bool { return s.sub.inboxes[0].Fed() == delivery.FedByT
 // begins at the end at once, whatever is in the partition.
 func TestC4NewIdentitiesStartAtOnce(t *testing.T) {
 	t.Parallel()
-	w := setup(t, func(o *Options) { o.RingBytes = 1000 })
+	w := setup(t, func(o *Options) { o.CacheBytes = 1000 })
 	a, b := w.agent("a", client(0)), w.agent("b", client(0))
 	w.traffic(a, b, 100)
 	before := w.r.stats.CatchUps.Load()
@@ -67,7 +67,7 @@ func TestC4NewIdentitiesWithMail(t *testing.T) {
 	t.Parallel()
 	counted := &countingDriver{}
 	w := setup(t, func(o *Options) {
-		o.RingBytes = 1000
+		o.CacheBytes = 1000
 		counted.Driver = o.Driver
 		o.Driver = counted
 	})
@@ -94,7 +94,7 @@ func TestC4NewIdentitiesWithMail(t *testing.T) {
 	w.settled()
 	for _, s := range list {
 		s.pump()
-		s.quiet()
+		s.wantsNothing()
 	}
 }
 
@@ -148,7 +148,7 @@ func (c *countedConsumer) Close() error {
 // exactly what was sent to it before, and nothing of it again.
 func TestC4TheFirstMail(t *testing.T) {
 	t.Parallel()
-	w := setup(t, func(o *Options) { o.RingBytes = 500 })
+	w := setup(t, func(o *Options) { o.CacheBytes = 500 })
 	a, b := w.agent("a", client(0)), w.agent("b", client(0))
 	w.traffic(a, b, 20)
 	var texts []string
@@ -162,13 +162,13 @@ func TestC4TheFirstMail(t *testing.T) {
 	c.wants(texts...)
 	c.ack(10)
 	w.settled()
-	c.quiet()
+	c.wantsNothing()
 	c.leave()
 	c = w.agent("absent", client(0))
 	w.settled()
 	c.pump()
-	c.quiet()
-	if told := c.told(); len(told) != 0 {
+	c.wantsNothing()
+	if told := c.reportedGaps(); len(told) != 0 {
 		t.Errorf("told %v", told)
 	}
 }
@@ -198,7 +198,7 @@ func TestC5IdleReconnects(t *testing.T) {
 	a.receipts(1)
 	b = w.agent("b", client(0))
 	b.wants("3")
-	b.quiet()
+	b.wantsNothing()
 }
 
 // A message that an identity's first session did not acknowledge survives its gateway.

@@ -13,8 +13,8 @@ const (
 	commitTimeout = 5 * time.Second
 )
 
-// commitAll commits positions about once a second. It has a goroutine of its
-// own, so that a store that hangs delays positions only.
+// commitAll commits positions about once a second. It has a goroutine of its own, so that a stalled
+// store delays only commits.
 func (r *Router) commitAll(ctx context.Context) {
 	tick := time.NewTicker(commitInterval)
 	defer tick.Stop()
@@ -36,8 +36,8 @@ func (r *Router) commit(ctx context.Context) {
 	for _, s := range subs {
 		due := s.commits()
 		list = append(list, due...)
-		if len(due) > 0 || s.handedMore() {
-			s.keepMark()
+		if len(due) > 0 || s.deliveredMore() {
+			s.saveWatermark()
 		}
 	}
 	ctx, cancel := context.WithTimeout(ctx, commitTimeout)
@@ -72,9 +72,8 @@ func (s *Subscription) uncommitted() {
 	}
 }
 
-// commits returns the positions worth committing: those that moved by a
-// delivery of their own.
-// None of a lost lease (delivery rule L2).
+// commits returns the positions that a finished delivery has moved. A lost lease commits nothing
+// (delivery rule L2).
 func (s *Subscription) commits() []store.Commit {
 	if s.reads.Lease.Lost() {
 		return nil

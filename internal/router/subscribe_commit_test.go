@@ -30,7 +30,7 @@ func TestS7LeaveWhileCommitting(t *testing.T) {
 	b.leave()
 	b = w.agent("b", client(0))
 	b.pump()
-	b.quiet()
+	b.wantsNothing()
 	close(gate)
 	<-committed
 }
@@ -49,7 +49,7 @@ func TestLateCommitOfAnEndedSessionSkipsNoMessage(t *testing.T) {
 	a.send("ag::w::i::b", "x", "x")
 	a.answer()
 	w.settled()
-	if got := ended.done()["ag::w::i::b"].position; got > int64(final) {
+	if got := ended.watermark()["ag::w::i::b"].position; got > int64(final) {
 		t.Errorf("the watermark moved from %d to %d", final, got)
 	}
 	if err := w.store.Commit(t.Context(), ended.commits()); err != nil {

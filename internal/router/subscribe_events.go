@@ -8,9 +8,9 @@ import (
 	"github.com/aether-gateway/gateway/internal/backlog"
 )
 
-// openEvents adds the workflow engine's inboxes. Positions belong to the
-// event addresses. An engine for all workspaces reads each partition as a
-// whole and keeps one position in it; both kinds heed each other's.
+// openEvents adds the inboxes of a workflow engine. Positions belong to the event addresses. An
+// engine for all workspaces keeps one position per partition instead. Each kind skips what the
+// other has consumed.
 func (s *Subscription) openEvents(ctx context.Context) error {
 	set := s.reads.Events
 	if set.IsEmpty() {

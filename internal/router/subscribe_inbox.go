@@ -12,8 +12,8 @@ import (
 	"github.com/aether-gateway/gateway/internal/streams"
 )
 
-// inbox is a session's place in the log of one exclusive address, or, for the
-// workflow engine, of all event addresses of a partition.
+// inbox follows one exclusive address for a session. For a workflow engine, it may follow all event
+// addresses of a partition.
 type inbox struct {
 	*delivery.Inbox
 	cursor
@@ -24,27 +24,27 @@ type inbox struct {
 	target target
 
 	retries retries
-	fetcher history.Fetcher // of the subscription's queue of retries
+	fetcher history.Fetcher // owned by the subscription's retryQueue
 
 	replies *Replies // nil until the first request; under the partition's lock
 
-	fence   uint64 // the last origin_seq given when it joined (S2); under the partition's lock
-	holding bool   // is in the partition's list; under its lock
+	liveAfter uint64 // the partition's seq when it joined the tail (delivery rule S2); under its lock
+	holding   bool   // it is in the partition's holding list; under its lock
 
-	origin origin // as the store had it
-	marked int64  // up to where the lease's record says it was given messages; of the router's clock
+	start          startPoint
+	savedDelivered int64 // the last delivery in the saved watermark; owned by commitAll
 
 	// gap is the partition's gap that needs no more report. Under the partition's lock.
 	gap store.IndexGap
-	// Whether it may be fed (C2).
+	// An inbox is fed once it has begun and is not suspected (delivery rule C2).
 	begun, suspected, recreated bool
-	// The committed position is to fall to lowerTo: it belongs to a log that is
-	// gone. Under the partition's lock.
+	// The committed position belongs to another log, and must be lowered to lowerTo. Under the
+	// partition's lock.
 	lowered bool
 	lowerTo int64
 }
 
-var _ reading = (*inbox)(nil)
+var _ follower = (*inbox)(nil)
 
 func (in *inbox) at() int64 { return in.At() }
 
@@ -59,19 +59,19 @@ func (in *inbox) take(v *envelope.View, position uint64, own bool) bool {
 	return in.Stored(v, position, own)
 }
 
-func (in *inbox) advance(position int64)         { in.Advance(position) }
-func (in *inbox) starve(position int64)          { in.Starve(position) }
-func (in *inbox) claim(who delivery.Feeder) bool { return in.Feed(who) }
+func (in *inbox) advance(position int64)             { in.Advance(position) }
+func (in *inbox) fallBehind(position int64)          { in.Starve(position) }
+func (in *inbox) setFeeder(who delivery.Feeder) bool { return in.Feed(who) }
 
-func (in *inbox) join() { in.fence = in.p.seq }
+func (in *inbox) join() { in.liveAfter = in.p.seq }
 
-func (in *inbox) tellDamaged(offset uint64) {
+func (in *inbox) reportDamage(offset uint64) {
 	in.sub.gap(Gap{Topic: in.Address, Reason: GapDamaged, FirstMissing: uint64(streams.At(offset, 0)), HasFirst: true})
 }
 
-// copied is passOver for an inbox, when it is known what is special about the
-// message.
-func (in *inbox) copied(v *envelope.View, position int64, own bool, found dedup.Verdict) bool {
+// applyVerdict reports whether the inbox skips a message as a duplicate or as the twin of a live
+// delivery.
+func (in *inbox) applyVerdict(v *envelope.View, position int64, own bool, found dedup.Verdict) bool {
 	switch {
 	case found.Duplicate:
 		if own {
@@ -84,4 +84,4 @@ func (in *inbox) copied(v *envelope.View, position int64, own bool, found dedup.
 	return false
 }
 
-func (in *inbox) skims() (hash uint64, ok bool) { return in.hash, in.topic != address.AllEvents }
+func (in *inbox) addressHash() (hash uint64, ok bool) { return in.hash, in.topic != address.AllEvents }

@@ -10,31 +10,28 @@ import (
 	"github.com/aether-gateway/gateway/internal/store"
 )
 
-// leaveTimeout is how long a session that ends waits for the tail to show
-// what it was given live (delivery rule S7); hurriedTimeout if another waits
-// for its place.
+// leaveTimeout is how long an ending session waits for the tail to read its live deliveries
+// (delivery rule S7). hurriedTimeout applies if a successor waits.
 const (
 	leaveTimeout   = time.Second
 	hurriedTimeout = 200 * time.Millisecond
 )
 
-// Leaving is how a session leaves.
+// Leaving describes the end of a session.
 type Leaving struct {
 	// End says whether the client closed its stream, was lost, or may reconnect.
 	End retry.End
-	// Settle is called when the mailbox takes nothing more and before positions
-	// are read; it may be nil.
+	// Settle, if set, is called after the mailbox is closed and before the positions are read.
 	Settle func()
-	// Hurry says that another waits for its place.
+	// Hurry reports that a successor waits.
 	Hurry bool
-	// Left, if set, is told what the session was done with, before that is
-	// committed. It is not told of one that has lost its lease: that is nobody's
-	// business any more.
+	// Left, if set, receives the session's watermark before the commit. It is not called if the
+	// lease is lost.
 	Left func(watermark []byte)
 }
 
-// Leave ends the subscription: nothing more is delivered, what is done is
-// committed, unless the lease is lost. The lease may be freed afterwards.
+// Leave stops the deliveries and commits the positions, unless the lease is lost. The caller may
+// release the lease afterwards.
 func (s *Subscription) Leave(ctx context.Context, how Leaving) {
 	s.r.subs.remove(s)
 	s.leaveShared()
@@ -46,8 +43,8 @@ func (s *Subscription) Leave(ctx context.Context, how Leaving) {
 		s.awaitTail(ctx, how.Hurry)
 	}
 	s.box.Close()
-	s.again.Close()
-	s.saves.Close()
+	s.retryQueue.Close()
+	s.saveQueue.Close()
 	if how.Settle != nil {
 		how.Settle()
 	}
@@ -66,17 +63,17 @@ func (s *Subscription) Leave(ctx context.Context, how Leaving) {
 			s.r.log.Warn("storing the retries of an ended session failed; its messages will be redelivered", "address", in.Address, "error", err)
 		}
 	}
-	again := make([]handed, len(s.inboxes))
+	again := make([]deliveredUpTo, len(s.inboxes))
 	for i, in := range s.inboxes {
-		// Until the commit all may come again. What does so after it is asked for
-		// before it: the watermark may rise in between.
-		s.r.repeats.set(in.Address, in.handed(none))
-		again[i] = in.handed(in.watermark())
+		// Until the commit succeeds, every delivery may be repeated. Read the range that remains
+		// after it now, because the watermark may rise meanwhile.
+		s.r.redeliveries.set(in.Address, in.deliveredUpTo(none))
+		again[i] = in.deliveredUpTo(in.watermark())
 	}
 	s.r.lowerPositions(ctx, s)
-	finals, apart, err := s.finals(ctx)
+	finals, apart, err := s.finalCommits(ctx)
 	if how.Left != nil && !s.reads.Lease.Lost() {
-		how.Left(s.done().encode())
+		how.Left(s.watermark().encode())
 	}
 	s.detach()
 	if len(finals)+apart == 0 {
@@ -91,18 +88,17 @@ func (s *Subscription) Leave(ctx context.Context, how Leaving) {
 		return
 	}
 	if s.reads.Lease.Lost() {
-		return // nothing was committed, or not for certain
+		return // the commit may have been fenced
 	}
 	for i, in := range s.inboxes {
-		s.r.repeats.set(in.Address, again[i])
+		s.r.redeliveries.set(in.Address, again[i])
 	}
 	s.r.stats.Commits.Add(uint64(len(finals) + apart))
 }
 
-// awaitTail waits until the log has shown every live delivery, so that those
-// that are done have a position that can be committed, and until the dead-letter
-// log has what was refused for the last time. Who fell back while they
-// were on their way reads on to find them; it takes nothing else any more.
+// awaitTail waits until every live delivery has a position that can be committed, and until the
+// pending dead letters are stored. An inbox that has fallen behind catches up to learn those
+// positions, but takes no new messages.
 func (s *Subscription) awaitTail(ctx context.Context, hurry bool) {
 	limit := leaveTimeout
 	if hurry {
@@ -110,22 +106,22 @@ func (s *Subscription) awaitTail(ctx context.Context, hurry bool) {
 	}
 	deadline := time.NewTimer(limit)
 	defer deadline.Stop()
-	again := time.NewTicker(leaveTimeout / 50) // a reader may let go of it
+	again := time.NewTicker(leaveTimeout / 50) // the catch-up reader may drop the inbox
 	defer again.Stop()
 	for _, in := range s.inboxes {
 		for {
 			if in.Behind() {
-				in.p.feed(in)
+				in.p.startCatchUp(in)
 			}
-			shown := in.p.nextEntry()
-			if !in.p.expecting(in) && s.dying.Load() == 0 {
+			entryRead := in.p.nextEntry()
+			if !in.p.expecting(in) && s.deadLettering.Load() == 0 {
 				break
 			}
 			if s.reads.Lease.Lost() {
 				return
 			}
 			select {
-			case <-shown:
+			case <-entryRead:
 			case <-again.C:
 			case <-deadline.C:
 				return
@@ -139,24 +135,23 @@ func (s *Subscription) awaitTail(ctx context.Context, hurry bool) {
 func (p *partition) expecting(in *inbox) bool {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	return in.Expecting(p.seen)
+	return in.Expecting(p.tailSeq)
 }
 
-// handed says up to where messages come again, if what is done up to the
-// watermark does not.
-func (in *inbox) handed(watermark int64) handed {
+// deliveredUpTo returns how far messages will be redelivered if the watermark is committed.
+func (in *inbox) deliveredUpTo(watermark int64) deliveredUpTo {
 	in.p.mu.Lock()
-	seen := in.p.seen
+	seen := in.p.tailSeq
 	in.p.mu.Unlock()
-	return handed{in.Handed(watermark), in.HandedLive(seen)}
+	return deliveredUpTo{in.Handed(watermark), in.HandedLive(seen)}
 }
 
-// finals returns what a session that ends commits. That includes unchanged positions, because
+// finalCommits returns what an ending session commits. That includes unchanged positions, because
 // the store may have lost them. A lost lease commits nothing (delivery rule L2).
 //
-// A successor finds a position that passes retries only in the store, so finals commits those
+// A successor finds a position that passes retries only in the store, so finalCommits commits those
 // itself. apart is their number.
-func (s *Subscription) finals(ctx context.Context) (list []store.Commit, apart int, err error) {
+func (s *Subscription) finalCommits(ctx context.Context) (list []store.Commit, apart int, err error) {
 	if s.reads.Lease.Lost() {
 		return nil, 0, nil
 	}

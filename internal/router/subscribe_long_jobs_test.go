@@ -380,7 +380,7 @@ func TestDurablePoolKeepsJobsUntilItIsDeleted(t *testing.T) {
 		a := w.agent("a", client(0))
 		w.consumer(workersTopic, "one", durable).end(retry.Closed)
 		needsWorker := func() bool {
-			unread, _, err := w.r.Unread(t.Context(), []string{workersTopic})
+			unread, _, err := w.r.NeedConsumers(t.Context(), []string{workersTopic})
 			return err == nil && unread[workersTopic]
 		}
 		if time.Sleep(time.Hour); needsWorker() || a.sendsJob(workersTopic, "1").GetNoConsumers() || !needsWorker() {
@@ -436,9 +436,9 @@ func TestRetryLaunchesItsConsumerOnlyWhenItIsNearlyDue(t *testing.T) {
 		c.nackWith(c.gets(time.Second, "x")[0], retry.Nack{After: 5 * time.Second})
 		c.end(retry.Closed)
 		var reports launchReports
-		w.r.SetStarter(&reports)
+		w.r.SetLauncher(&reports)
 		for _, want := range []bool{false, true} {
-			if unread, _, err := w.r.Unread(t.Context(), []string{to}); err != nil || unread[to] != want {
+			if unread, _, err := w.r.NeedConsumers(t.Context(), []string{to}); err != nil || unread[to] != want {
 				t.Errorf("unread is %v, want %v: %v", unread[to], want, err)
 			}
 			time.Sleep(6 * time.Second)

@@ -6,36 +6,35 @@ import (
 	"github.com/aether-gateway/gateway/internal/delivery"
 )
 
-// maxRepeats bounds how many addresses are remembered; past it any is
-// forgotten, and its repeats come without their flag.
-const maxRepeats = 1 << 16
+// maxRedeliveries bounds the remembered addresses. Beyond it a random one is evicted, and its
+// redeliveries lack their flag.
+const maxRedeliveries = 1 << 16
 
-// repeats remembers how far sessions that ended were handed messages that they
-// did not finish, so that those are flagged when they come again. It does not
-// outlive the process.
-type repeats struct {
+// redeliveries remembers how far ended sessions had received unfinished messages, so that their
+// redeliveries are flagged. It is kept in memory only.
+type redeliveries struct {
 	mu sync.Mutex
-	at map[string]handed // by address
+	at map[string]deliveredUpTo // by address
 }
 
-// handed is how far: up to a position in the log, and, of what was delivered
-// live and had none yet, up to a seq of this gateway.
-type handed struct {
+// deliveredUpTo is the last delivered position, and the last sequence number of a live delivery
+// that had no position yet.
+type deliveredUpTo struct {
 	position int64
 	seq      uint64
 }
 
-func (r *repeats) set(address string, h handed) {
+func (r *redeliveries) set(address string, h deliveredUpTo) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	if h == (handed{position: delivery.NoPosition}) {
+	if h == (deliveredUpTo{position: delivery.NoPosition}) {
 		delete(r.at, address)
 		return
 	}
 	if r.at == nil {
-		r.at = map[string]handed{}
+		r.at = map[string]deliveredUpTo{}
 	}
-	if len(r.at) >= maxRepeats {
+	if len(r.at) >= maxRedeliveries {
 		for other := range r.at {
 			delete(r.at, other)
 			break
@@ -44,11 +43,11 @@ func (r *repeats) set(address string, h handed) {
 	r.at[address] = h
 }
 
-func (r *repeats) get(address string) handed {
+func (r *redeliveries) get(address string) deliveredUpTo {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	if h, ok := r.at[address]; ok {
 		return h
 	}
-	return handed{position: delivery.NoPosition}
+	return deliveredUpTo{position: delivery.NoPosition}
 }

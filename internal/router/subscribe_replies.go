@@ -23,15 +23,15 @@ import (
 const (
 	maxAwaited       = 16_384 // registrations of one session
 	maxCorrelationID = 64     // bytes
-	// maxUnreadReplies is the size of the mailbox's answers at which copying pauses. It
-	// leaves room for receipts, whose overflow ends the session.
+	// maxUnreadReplies is the size of the mailbox's receipt lane at which copying pauses. It leaves
+	// room for receipts, whose overflow ends the session.
 	maxUnreadReplies = 2 << 20
 	// searchMargin covers the clock skew between gateways, the time from accepting a
 	// message to storing it, and the transit time of the client's frame.
 	searchMargin = time.Minute
 	// maxRequestAge keeps the age of a request from overflowing a time.Duration.
 	maxRequestAge = 365 * 24 * time.Hour
-	// The pauses of a search after a full mailbox and after a read error.
+	// The delays of a search after a full mailbox and after a read error.
 	searchFullPause  = 10 * time.Millisecond
 	searchErrorPause = time.Second
 
@@ -115,8 +115,8 @@ func (w *Replies) Resume(ids []string, ageMS int64) *wireerr.Error {
 		w.awaited[id] = true
 	}
 	var first int64
-	if w.in.origin.known {
-		first = int64(w.in.origin.position) + 1
+	if w.in.start.known {
+		first = int64(w.in.start.position) + 1
 	}
 	age := time.Duration(min(ageMS, maxRequestAge.Milliseconds())) * time.Millisecond
 	w.since = p.r.now().Add(-age - searchMargin)
@@ -144,9 +144,9 @@ func checkCorrelationID(id string) *wireerr.Error {
 	return nil
 }
 
-// show offers a message of the session's address from the tail. w may be nil. The
-// partition's lock is held.
-func (w *Replies) show(v *envelope.View, position int64) {
+// offer takes a message of the session's address from the tail. w may be nil. The partition's lock
+// is held.
+func (w *Replies) offer(v *envelope.View, position int64) {
 	if w == nil || len(w.awaited) == 0 {
 		return
 	}
@@ -234,9 +234,9 @@ func (w *Replies) nextSearch() (from int64, since time.Time, ok bool) {
 		return 0, since, false
 	}
 	if !since.IsZero() {
-		from = max(from, p.recent.EndBefore(since)+1)
+		from = max(from, p.cache.EndBefore(since)+1)
 	}
-	if p.recent.Covers(from - 1) {
+	if p.cache.Covers(from - 1) {
 		since = time.Time{}
 	}
 	return from, since, true

@@ -75,8 +75,8 @@ func TestResumeFindsRepliesInTheBacklog(t *testing.T) {
 	for name, cache := range map[string]int{"in memory": 0, "in the log": 1} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			w := setup(t, func(o *Options) { o.RingBytes = cache })
-			w.left("a")
+			w := setup(t, func(o *Options) { o.CacheBytes = cache })
+			w.hasPosition("a")
 			b := w.agent("b", client(16))
 			for _, text := range []string{"first", "second", "third"} {
 				b.replies("ag::w::i::a", "x", text)
@@ -98,7 +98,7 @@ func TestResumeFindsRepliesInTheBacklog(t *testing.T) {
 
 func TestLargeRepliesWaitForRoomInTheMailbox(t *testing.T) {
 	t.Parallel()
-	w := setup(t, func(o *Options) { o.RingBytes = 4 << 20 })
+	w := setup(t, func(o *Options) { o.CacheBytes = 4 << 20 })
 	a, b := w.agent("a", client(1)), w.agent("b", client(16))
 	const count = 12 // more than the mailbox takes
 	large := strings.Repeat("x", 900_000)

@@ -37,7 +37,7 @@ func TestC1Resume(t *testing.T) {
 	b = w.agent("b", client(0))
 	w.settled()
 	b.pump()
-	b.quiet()
+	b.wantsNothing()
 }
 
 // What a session was handed and did not finish is flagged when it comes again,
@@ -161,7 +161,7 @@ func TestPositionZero(t *testing.T) {
 	w := &world{t: t, log: streamstest.NewMemory(1), store: newMemoryStore()}
 	w.stamped("ag::w::i::b", "done", time.Now())
 	w.stamped("ag::w::i::b", "pending", time.Now())
-	w.left("b")
+	w.hasPosition("b")
 	w.start()
 	w.agent("b", client(0)).catchesUp("pending")
 }
@@ -172,8 +172,8 @@ func TestC2BeyondTheEnd(t *testing.T) {
 	w := setup(t)
 	_ = w.store.Commit(context.Background(), []store.Commit{{Identity: "ag::w::i::b", Address: "ag::w::i::b", Position: 1 << 40, Epoch: 1}})
 	b := w.agent("b", client(0))
-	w.eventually(func() bool { return len(b.told()) > 0 })
-	if told := b.told(); len(told) != 1 || told[0].Reason != GapRecreated {
+	w.eventually(func() bool { return len(b.reportedGaps()) > 0 })
+	if told := b.reportedGaps(); len(told) != 1 || told[0].Reason != GapRecreated {
 		t.Fatalf("told %v", told)
 	}
 	b.pump()
@@ -208,7 +208,7 @@ func TestEventPositions(t *testing.T) {
 	all.wants("3")
 	all.ack(1)
 	w.settled()
-	all.quiet()
+	all.wantsNothing()
 }
 
 // Delivery rule S7: a session that ends waits for the tail, so that what it

@@ -38,13 +38,13 @@ type retries struct {
 	retry.Set
 	saving     atomic.Bool // a save is scheduled
 	committing atomic.Bool // a commit is scheduled
-	void       atomic.Bool // the log has changed since the retries were loaded
+	outdated   atomic.Bool // the log has changed since the retries were loaded
 	// due are the positions that wait for room in the mailbox. Only the subscription's
 	// queue of retries uses it.
 	due []uint64
 }
 
-// Nacked handles a delivery that its consumer wants again.
+// Nacked handles a nack that asks for a redelivery.
 func (r *Router) Nacked(n delivery.Nacked, nack retry.Nack) {
 	box := n.Inbox.Mailbox()
 	nack.Error = cmp.Or(nack.Error, "nacked")
@@ -56,7 +56,7 @@ func (r *Router) Nacked(n delivery.Nacked, nack retry.Nack) {
 		}
 	case *inbox:
 		if after := owner.nacked(n.ID, nack); after > 0 {
-			owner.sub.again.Add(after, func() time.Duration { return owner.nacked(n.ID, nack) })
+			owner.sub.retryQueue.Add(after, func() time.Duration { return owner.nacked(n.ID, nack) })
 		}
 	}
 }
@@ -71,7 +71,7 @@ func (in *inbox) nacked(id uint64, nack retry.Nack) time.Duration {
 		return 0
 	case !known && in.p.neverStored(in, id):
 		box.Finish(id)
-		r.stats.GivenUp.Add(1)
+		r.stats.Exhausted.Add(1)
 		return 0
 	case !known:
 		return retryPoll / 10
@@ -93,21 +93,21 @@ func (in *inbox) nacked(id uint64, nack retry.Nack) time.Duration {
 // ends first, the next session delivers the message again.
 func (in *inbox) deadLetter(row *store.Retry, lastError string, done func()) {
 	position := row.Position
-	in.sub.dying.Add(1)
+	in.sub.deadLettering.Add(1)
 	finish := sync.OnceFunc(func() {
 		in.retryDone(position)
 		done()
-		in.sub.dying.Add(-1)
+		in.sub.deadLettering.Add(-1)
 	})
-	in.p.deadLetter(in.topic, row, deadletter.Rejected, lastError, in.sub.again, finish)
+	in.p.deadLetter(in.topic, row, deadletter.Rejected, lastError, in.sub.retryQueue, finish)
 }
 
 // scheduleRetry queues a retry for delivery when it is due.
 func (in *inbox) scheduleRetry(row *store.Retry) {
 	position := row.Position
-	in.sub.again.Add(time.Until(time.UnixMilli(row.DueMS)), func() time.Duration {
+	in.sub.retryQueue.Add(time.Until(time.UnixMilli(row.DueMS)), func() time.Duration {
 		if in.retries.due = append(in.retries.due, position); len(in.retries.due) == 1 {
-			in.sub.again.Add(0, in.deliverDue)
+			in.sub.retryQueue.Add(0, in.deliverDue)
 		}
 		return 0
 	})
@@ -158,7 +158,7 @@ func (in *inbox) saveRetries() {
 		return
 	}
 	r, failures := in.p.r, 0
-	in.sub.saves.Add(0, func() time.Duration {
+	in.sub.saveQueue.Add(0, func() time.Duration {
 		in.retries.saving.Store(false)
 		ctx, cancel := context.WithTimeout(r.ctx, commitTimeout)
 		defer cancel()
@@ -187,7 +187,7 @@ func (in *inbox) commitPastRetries() {
 		return
 	}
 	r := in.p.r
-	in.sub.saves.Add(0, func() time.Duration {
+	in.sub.saveQueue.Add(0, func() time.Duration {
 		in.retries.committing.Store(false)
 		generation, ok := in.generation()
 		position := in.watermark()
@@ -211,8 +211,8 @@ func (in *inbox) commitPastRetries() {
 // resumeRetries continues the retries of earlier sessions. A message that was not nacked
 // and lies ahead in the log comes in its turn. All others come by their due time.
 func (in *inbox) resumeRetries() {
-	rows := in.origin.retries
-	in.origin.retries = nil
+	rows := in.start.retries
+	in.start.retries = nil
 	if len(rows) == 0 {
 		return
 	}
@@ -241,7 +241,7 @@ func (in *inbox) resumeRetries() {
 	}
 	in.Earlier = func(position uint64) (h delivery.History, skip bool) {
 		turn, listed := inTurn[position]
-		if !listed || in.retries.void.Load() {
+		if !listed || in.retries.outdated.Load() {
 			return h, false
 		}
 		row, _ := in.retries.Get(position)
@@ -251,7 +251,7 @@ func (in *inbox) resumeRetries() {
 
 // dropRetries removes the retries that refer to a log that is gone.
 func (in *inbox) dropRetries(above int64) {
-	in.retries.void.Store(true)
+	in.retries.outdated.Store(true)
 	in.retries.RemoveAbove(above)
 	in.saveRetries()
 }
@@ -290,5 +290,5 @@ func (in *inbox) leaveRetries(ctx context.Context, how Leaving) error {
 func (p *partition) neverStored(in *inbox, id uint64) bool {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	return in.NeverStored(id, p.seen)
+	return in.NeverStored(id, p.tailSeq)
 }

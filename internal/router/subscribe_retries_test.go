@@ -76,7 +76,7 @@ func nacksAreBounded(t *testing.T) {
 		}
 		w.r.Nacked(nacked, retry.Nack{})
 	}
-	if got := b.sub.again.Len(); got == 0 || got > n {
+	if got := b.sub.retryQueue.Len(); got == 0 || got > n {
 		t.Fatalf("%d wait", got)
 	}
 	for range n {
@@ -87,7 +87,7 @@ func nacksAreBounded(t *testing.T) {
 	nacked, _ := b.box.Nack(n+1, true, "")
 	w.r.Nacked(nacked, retry.Nack{})
 	b.leave()
-	if n := b.sub.again.Len(); n != 0 {
+	if n := b.sub.retryQueue.Len(); n != 0 {
 		t.Errorf("%d tasks outlive the session", n)
 	}
 }
@@ -102,7 +102,7 @@ func TestP4UnknownIsForgotten(t *testing.T) {
 		w.log.HoldConfirms(true)
 		p := w.r.parts[0]
 		p.mu.Lock()
-		p.mark()
+		p.writeBarrier()
 		p.mu.Unlock()
 		a.send("ag::w::i::b", "x", "r")
 		if e := a.answer().GetError(); e.GetCode() != "ERR_PUBLISH_FAILED" {
@@ -112,7 +112,7 @@ func TestP4UnknownIsForgotten(t *testing.T) {
 		w.eventually(func() bool {
 			p.mu.Lock()
 			defer p.mu.Unlock()
-			return p.stored == p.seq && len(p.unknown) == 0
+			return p.storedSeq == p.seq && len(p.unknown) == 0
 		})
 	})
 }

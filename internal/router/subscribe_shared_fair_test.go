@@ -29,10 +29,10 @@ func TestFairSubscription(t *testing.T) {
 	got, lost := map[string]int{}, uint64(0)
 	for range 30 {
 		for range 90 {
-			noisy.says("ga::w", "", text)
+			noisy.sendSubject("ga::w", "", text)
 		}
 		for _, q := range quiet {
-			q.says("ga::w", "", text[:100])
+			q.sendSubject("ga::w", "", text[:100])
 		}
 		w.settled()
 		if slow.pump() { // less than comes
@@ -91,11 +91,11 @@ func TestChangeKeepsWhatWaits(t *testing.T) {
 		} else {
 			l.sub.Filter(nil)
 		}
-		from.says("ga::w", "a.b", fmt.Sprint(i))
+		from.sendSubject("ga::w", "a.b", fmt.Sprint(i))
 		w.settled()
 	}
 	l.wants("0", "1", "2", "3", "4", "5")
-	l.quiet()
+	l.wantsNothing()
 }
 
 // Filters beyond the classes of a ring are matched one by one, with the same
@@ -109,9 +109,9 @@ func TestMoreFiltersThanClasses(t *testing.T) {
 	for i := range classes + 10 {
 		list = append(list, w.listener(fmt.Sprint(i), only("ga", fmt.Sprint("s.", i), "all.#")))
 	}
-	from.says("ga::w", "s.3", "three")
-	from.says("ga::w", fmt.Sprint("s.", classes+5), "beyond")
-	from.says("ga::w", "all.x", "all")
+	from.sendSubject("ga::w", "s.3", "three")
+	from.sendSubject("ga::w", fmt.Sprint("s.", classes+5), "beyond")
+	from.sendSubject("ga::w", "all.x", "all")
 	w.settled()
 	for i, l := range list {
 		switch i {
@@ -122,6 +122,6 @@ func TestMoreFiltersThanClasses(t *testing.T) {
 		default:
 			l.wants("all")
 		}
-		l.quiet()
+		l.wantsNothing()
 	}
 }

@@ -23,7 +23,7 @@ func only(prefix string, subjects ...string) *aetherv1.TopicFilter {
 	return &aetherv1.TopicFilter{TopicPrefix: prefix, Subjects: subjects}
 }
 
-func (s *session) says(to, subject, text string) {
+func (s *session) sendSubject(to, subject, text string) {
 	s.w.t.Helper()
 	m := &aetherv1.SendMessage{TargetTopic: to, Payload: []byte(text), Subject: subject}
 	if strings.HasPrefix(to, "event::") {
@@ -54,30 +54,30 @@ func TestFiltersOfSharedAddresses(t *testing.T) {
 		for l.pump() { // to the end: it sleeps
 		}
 	}
-	from.says("ga::w", "orders.v1.created", "1")
-	from.says("ga::w", "", "2")
-	from.says("ga::w", "bill.v1", "3")
+	from.sendSubject("ga::w", "orders.v1.created", "1")
+	from.sendSubject("ga::w", "", "2")
+	from.sendSubject("ga::w", "bill.v1", "3")
 	w.settled()
 	select {
 	case <-others.box.Wake():
 		t.Error("somebody was woken for what no filter takes")
 	default:
 	}
-	others.quiet()
+	others.wantsNothing()
 	m := orders.message()
 	if string(m.GetPayload()) != "1" || m.GetSubject() != "orders.v1.created" {
 		t.Errorf("got %v", m)
 	}
-	orders.quiet()
+	orders.wantsNothing()
 	all.wants("1", "2", "3")
 
 	orders.sub.Filter(takes(t, only("ga", "bill.*")))
 	others.sub.Filter(nil)
-	from.says("ga::w", "orders.v1.created", "4")
-	from.says("ga::w", "bill.v2", "5")
+	from.sendSubject("ga::w", "orders.v1.created", "4")
+	from.sendSubject("ga::w", "bill.v2", "5")
 	w.settled()
 	orders.wants("5")
-	orders.quiet()
+	orders.wantsNothing()
 	others.wants("4", "5")
 	all.wants("4", "5")
 }
@@ -91,8 +91,8 @@ func TestFilteredLossesCountMatchesOnly(t *testing.T) {
 	slow := w.join(p, "ag::w::i::slow", delivery.Options{}, Reads{Shared: []string{"ga::w"}, Filters: takes(t, only("ga", "mine.#"))})
 	text := strings.Repeat("x", 1000)
 	for range 20 {
-		from.says("ga::w", "mine.v1", text)
-		from.says("ga::w", "foreign.v1", text)
+		from.sendSubject("ga::w", "mine.v1", text)
+		from.sendSubject("ga::w", "foreign.v1", text)
 	}
 	w.settled()
 	lost, got := uint64(0), 0
@@ -131,40 +131,40 @@ func TestFiltersOfEvents(t *testing.T) {
 				e.ack(m.GetDeliveryId())
 			}
 			e := engine(only("event", "order.#"))
-			from.says("event::w", "order.v1", "1")
-			from.says("event::w", "bill.v1", "2")
-			from.says("event::w", "", "3")
-			from.says("event::w", "order.v2", "4")
-			from.says("event::w", "bill.v1", "5")
+			from.sendSubject("event::w", "order.v1", "1")
+			from.sendSubject("event::w", "bill.v1", "2")
+			from.sendSubject("event::w", "", "3")
+			from.sendSubject("event::w", "order.v2", "4")
+			from.sendSubject("event::w", "bill.v1", "5")
 			w.settled()
 			next(e, "1")
 			e.wants("4") // and is not acknowledged
-			e.quiet()
+			e.wantsNothing()
 			w.settled()
 			e.leave()
 			e = engine() // takes everything: what was left out and lies behind 4 comes
 			next(e, "4")
 			next(e, "5")
 			e.sub.Filter(takes(t, only("event", "order.#")))
-			from.says("event::w", "bill.v1", "6")
-			from.says("event::w", "order.v1", "7")
+			from.sendSubject("event::w", "bill.v1", "6")
+			from.sendSubject("event::w", "order.v1", "7")
 			w.settled()
 			next(e, "7")
-			from.says("event::w", "bill.v1", "8")
+			from.sendSubject("event::w", "bill.v1", "8")
 			w.settled()
 			e.leave()
-			from.says("event::w", "bill.v1", "9") // while nobody reads
-			from.says("event::w", "order.v1", "10")
-			from.says("event::w", "bill.v1", "11")
+			from.sendSubject("event::w", "bill.v1", "9") // while nobody reads
+			from.sendSubject("event::w", "order.v1", "10")
+			from.sendSubject("event::w", "bill.v1", "11")
 			w.settled()
 			e = engine(only("event", "order.#"))
 			next(e, "10")
 			w.settled()
-			e.quiet()
+			e.wantsNothing()
 			e.leave()
 			e = engine()
-			e.quiet()
-			from.says("event::w", "bill.v1", "12")
+			e.wantsNothing()
+			from.sendSubject("event::w", "bill.v1", "12")
 			next(e, "12")
 		})
 	}

@@ -7,33 +7,32 @@ import (
 	"github.com/aether-gateway/gateway/internal/presence"
 )
 
-// watermark is what a session was done with, address by address, as one
-// gateway leaves it to another in the lease's record (delivery rule L4): by
-// the key of its committed position.
+// watermark is a session's progress, by the key of each committed position. A gateway leaves it to
+// the session's successor in the lease (delivery rule L4).
 //
-// Its form is a version, and for each address its length, its bytes, and two
-// numbers, each one more than the position that it means, 0 for none.
-type watermark map[string]mark
+// Its encoding is a version, and for each address its length, its bytes and two positions. Each
+// position is stored plus one, so 0 means none.
+type watermark map[string]addressProgress
 
-// mark is a session's place in one address.
-type mark struct {
-	position int64 // everything up to here is done; none: nothing
-	handed   int64 // the last that was handed out; none if that was done
+// addressProgress is a session's progress in one address.
+type addressProgress struct {
+	position  int64 // every message up to here is done
+	delivered int64 // the last delivery; none if that is done
 }
 
 const watermarkVersion = 1
 
 var errWatermark = errors.New("router: a watermark is malformed")
 
-// encode returns nil if it is larger than a lease may keep: then the store
-// alone knows.
+// encode returns nil if the watermark is too large for a lease. The successor then uses the
+// committed positions.
 func (w watermark) encode() []byte {
 	b := []byte{watermarkVersion}
 	for key, m := range w {
 		b = binary.AppendUvarint(b, uint64(len(key)))
 		b = append(b, key...)
 		b = binary.AppendUvarint(b, uint64(m.position+1))
-		b = binary.AppendUvarint(b, uint64(m.handed+1))
+		b = binary.AppendUvarint(b, uint64(m.delivered+1))
 	}
 	if len(b) > presence.MaxWatermark {
 		return nil
@@ -41,8 +40,7 @@ func (w watermark) encode() []byte {
 	return b
 }
 
-// parseWatermark reads what encode wrote. Nothing at all is a watermark
-// without addresses.
+// parseWatermark decodes a watermark. Empty input has no addresses.
 func parseWatermark(b []byte) (watermark, error) {
 	if len(b) == 0 {
 		return nil, nil
@@ -61,12 +59,12 @@ func parseWatermark(b []byte) (watermark, error) {
 		if _, twice := w[key]; twice {
 			return nil, errWatermark
 		}
-		var m mark
+		var m addressProgress
 		var ok bool
 		if m.position, b, ok = cutPosition(b); !ok {
 			return nil, errWatermark
 		}
-		if m.handed, b, ok = cutPosition(b); !ok {
+		if m.delivered, b, ok = cutPosition(b); !ok {
 			return nil, errWatermark
 		}
 		w[key] = m

@@ -40,7 +40,7 @@ func FuzzWatermark(f *testing.F) {
 			return
 		}
 		for key, m := range w {
-			if key == "" || m.position < none || m.handed < none {
+			if key == "" || m.position < none || m.delivered < none {
 				t.Fatalf("%q: %v", key, m)
 			}
 		}

@@ -18,11 +18,11 @@ const (
 	clockSkew = 2 * time.Second
 )
 
-// run looks after the partitions.
-func (r *Router) run(ctx context.Context) {
-	tick := time.NewTicker(markInterval)
+// runClock runs the periodic work of the partitions.
+func (r *Router) runClock(ctx context.Context) {
+	tick := time.NewTicker(barrierInterval)
 	defer tick.Stop()
-	overdue := time.NewTicker(lineCheckInterval)
+	overdue := time.NewTicker(queueCheckInterval)
 	defer overdue.Stop()
 	for n := 1; ; {
 		select {
@@ -30,7 +30,7 @@ func (r *Router) run(ctx context.Context) {
 			return
 		case <-overdue.C:
 			for _, p := range r.parts {
-				p.refuseOverdue(r.now())
+				p.failOverdue(r.now())
 			}
 			continue
 		case <-tick.C:
@@ -48,9 +48,8 @@ func (r *Router) run(ctx context.Context) {
 	}
 }
 
-// lookAfterStore keeps what the store knows of sessions and addresses from
-// growing old or piling up.
-func (r *Router) lookAfterStore(ctx context.Context) {
+// runUpkeep refreshes and expires the store's rows.
+func (r *Router) runUpkeep(ctx context.Context) {
 	for n := 1; delay.Sleep(ctx, upkeepInterval); n++ {
 		for _, p := range r.parts {
 			_, _ = p.history.FindFirst(ctx) // for the counts of backlogs; the next round retries
@@ -63,7 +62,7 @@ func (r *Router) lookAfterStore(ctx context.Context) {
 	}
 }
 
-// touch makes the rows of sessions that go on as new as now.
+// touch refreshes the rows of the running sessions.
 func (r *Router) touch(ctx context.Context) {
 	var list []store.Session
 	for _, s := range r.subs.list() {
@@ -83,9 +82,9 @@ func (r *Router) touch(ctx context.Context) {
 	}
 }
 
-// expire removes backlogs, sessions and positions that are older than everything that
-// any partition holds. The age alone would not do: a broker removes whole
-// segments, and keeps one that is not full for as long as it likes.
+// expire removes the backlogs, sessions and positions that are older than every entry in the log.
+// The retention age alone is not enough: the broker removes only whole segments, and may keep an
+// open one indefinitely.
 func (r *Router) expire(ctx context.Context) {
 	if r.opts.Retention <= 0 {
 		return
@@ -96,14 +95,13 @@ func (r *Router) expire(ctx context.Context) {
 		e, err := r.opts.Driver.First(bounded, p.id)
 		cancel()
 		if err != nil {
-			return // the next round
+			return // the next round retries
 		}
 		if stamp := history.OldestTimestamp(e); e.Data != nil && time.UnixMilli(stamp).Before(before) {
 			before = time.UnixMilli(stamp)
 		}
 	}
-	// Rows of a session that goes on are as old as the last touch, or the one
-	// before if that failed.
+	// A running session's row is as old as the last touch, or the one before if that failed.
 	before = before.Add(-2*touchInterval - clockSkew)
 	bounded, cancel := context.WithTimeout(ctx, upkeepInterval)
 	defer cancel()

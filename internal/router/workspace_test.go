@@ -15,7 +15,7 @@ import (
 )
 
 // spaced is a router with workspaces in a store with a clock.
-func spaced(t *testing.T) (*world, *sqlite.Store) {
+func withWorkspaces(t *testing.T) (*world, *sqlite.Store) {
 	t.Helper()
 	kept := openStore(t)
 	w := setup(t, func(o *Options) { o.Members, o.Workspaces, o.Feed = kept, kept, kept })
@@ -29,7 +29,7 @@ func spaced(t *testing.T) (*world, *sqlite.Store) {
 // was deleted reaches nobody in the next one of the name.
 func Test42OldEraReachesNobody(t *testing.T) {
 	t.Parallel()
-	w, _ := spaced(t)
+	w, _ := withWorkspaces(t)
 	sender := w.agent("sender", client(0))
 	worker := w.worker("1", client(1))
 	for i := range 3 {
@@ -55,7 +55,7 @@ func Test42OldEraReachesNobody(t *testing.T) {
 // So it is with an engine that reads the events of every workspace.
 func Test42OldEraOfEvents(t *testing.T) {
 	t.Parallel()
-	w, _ := spaced(t)
+	w, _ := withWorkspaces(t)
 	sender := w.agent("sender", client(0))
 	event := func(text string) {
 		t.Helper()

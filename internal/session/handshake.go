@@ -227,7 +227,7 @@ func (m *Manager) open(st Stream, init *aetherv1.InitConnection) (*Session, erro
 	s.box = delivery.NewMailbox(mailbox)
 	s.sender = m.o.Router.NewSender(&s.principal, s.identity, s.lease, s.box, s.slow)
 	s.sender.Limit(s.account)
-	s.sender.OnRefused(func(target string, err *wireerr.Error) { s.record("send", target, err) })
+	s.sender.OnDenied(func(target string, err *wireerr.Error) { s.record("send", target, err) })
 	if err := m.admit(ctx, &principal, id, credential.ExpiresAt); err != nil {
 		m.release(s)
 		return nil, err

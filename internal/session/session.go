@@ -493,7 +493,7 @@ func (s *Session) send(b *delivery.Batch, flushing bool) error {
 	}
 	if !flushing {
 		for _, in := range b.Feed {
-			s.m.o.Router.Feed(in)
+			s.m.o.Router.CatchUp(in)
 		}
 	}
 	return nil

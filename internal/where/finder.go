@@ -139,7 +139,7 @@ func (f *Finder) status(ctx context.Context, m inspect.Found) Status {
 		s.Reason = "the consumer of this address is unknown"
 		return s
 	}
-	if m.Void { // positions pass such a message without a delivery
+	if m.Obsolete { // positions pass such a message without a delivery
 		s.State, s.Reason = inspect.StateExpired, "its workspace was deleted or its receiver was removed from it; whether it was delivered before is not kept"
 		return s
 	}

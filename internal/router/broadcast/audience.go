@@ -11,21 +11,20 @@ import (
 	"github.com/aether-gateway/gateway/internal/subject"
 )
 
-// maxFilterSets is how many classes a ring has.
+// maxFilterSets is the number of classes in a ring.
 const maxFilterSets = 64
 
-// audience is who listens to a topic, by what they take. Those who take the same
-// are one class of the topic's ring, so that a message costs what its distinct
-// filters cost, however many listen.
+// audience groups a topic's listeners by filter. Listeners with the same filter form one class of
+// the ring, so the cost of a message depends on the distinct filters, not on the listeners.
 type audience struct {
-	classes subject.Classes
-	every   int         // readers of the ring that take everything
-	sets    []filterSet // by class of the ring; at most maxFilterSets
-	loose   int         // readers for whom no class was free
-	fair    []*Listener // have routes
+	classes    subject.Classes
+	unfiltered int         // readers of the ring without a filter
+	sets       []filterSet // by class of the ring; at most maxFilterSets
+	unclassed  int         // readers for which no class was free
+	fair       []*Listener // listeners with a fair queue
 }
 
-// filterSet is the readers who have the same filter. Without readers it is free.
+// filterSet counts the readers with one filter. A set without readers is free.
 type filterSet struct {
 	key      string
 	interest subject.Interest
@@ -40,7 +39,7 @@ func (a *audience) join(l *Listener) {
 	case l.fair:
 		a.fair = append(a.fair, l)
 	case l.filter == nil:
-		a.every++
+		a.unfiltered++
 	default:
 		l.class = a.enter(filterKey(l.filter), l.interest)
 	}
@@ -64,26 +63,26 @@ func (a *audience) enter(key string, interest subject.Interest) int {
 		a.sets = append(a.sets, filterSet{})
 	}
 	if free < 0 {
-		a.loose++
+		a.unclassed++
 		return ring.Own
 	}
 	a.sets[free] = filterSet{key, interest, 1}
 	return free
 }
 
-// leave takes out a listener as it was; of those who have a route, who is.
+// leave removes a listener. was is its state when it joined, and who its identity in a.fair.
 func (a *audience) leave(was, who *Listener) {
 	a.classes.Leave(was.interest)
 	switch {
 	case was.fair:
-		// The first is the one that left: a changed one stands at the end.
+		// After a change of filter the listener is listed twice, and the first is the old entry.
 		if i := slices.Index(a.fair, who); i >= 0 {
 			a.fair = slices.Delete(a.fair, i, i+1)
 		}
 	case was.class == ring.Every:
-		a.every--
+		a.unfiltered--
 	case was.class == ring.Own:
-		a.loose--
+		a.unclassed--
 	default:
 		s := &a.sets[was.class]
 		if s.readers--; s.readers == 0 {
@@ -92,10 +91,10 @@ func (a *audience) leave(was, who *Listener) {
 	}
 }
 
-// matching returns the classes of the ring that take a message, and how many
-// readers those have; those of no class count as if they took it.
+// matching returns the classes of the ring that match a message, and the number of their readers.
+// Readers without a class count as matching.
 func (a *audience) matching(m subject.Matched) (classes uint64, readers int) {
-	readers = a.every + a.loose
+	readers = a.unfiltered + a.unclassed
 	for class := range a.sets {
 		if s := &a.sets[class]; s.readers > 0 && s.interest.Takes(m) {
 			classes |= 1 << class
@@ -105,16 +104,15 @@ func (a *audience) matching(m subject.Matched) (classes uint64, readers int) {
 	return classes, readers
 }
 
-// subjectOf is what readers of no class match by: a copy, as they may do so
-// later.
+// subjectOf returns a copy of the subject for the readers without a class, which match it later.
 func (a *audience) subjectOf(v *envelope.View) []byte {
-	if a.loose == 0 {
+	if a.unclassed == 0 {
 		return nil
 	}
 	return bytes.Clone(v.Subject)
 }
 
-// filterKey is the same for filters that are.
+// filterKey is equal for equal filters.
 func filterKey(f *subject.Filter) string {
 	var b strings.Builder
 	for _, p := range f.Patterns() {

@@ -38,7 +38,7 @@ func wantEmpty(t *testing.T, a *audience) {
 			t.Errorf("a pattern still matches %s", subject)
 		}
 	}
-	if a.every != 0 || a.loose != 0 || len(a.fair) != 0 || slices.ContainsFunc(a.sets, func(s filterSet) bool { return s.readers > 0 }) {
+	if a.unfiltered != 0 || a.unclassed != 0 || len(a.fair) != 0 || slices.ContainsFunc(a.sets, func(s filterSet) bool { return s.readers > 0 }) {
 		t.Errorf("left: %+v", a)
 	}
 }
@@ -50,8 +50,8 @@ func TestListenersBeyondTheClassesLeaveNothingBehind(t *testing.T) {
 	for i := range maxFilterSets + 10 {
 		list = append(list, join(topic, fmt.Sprint(i), set(t, false, fmt.Sprint("s.", i), "all.#")))
 	}
-	if a := &topic.audience; len(a.sets) != maxFilterSets || a.loose != 10 {
-		t.Errorf("%d classes, %d listeners without one", len(a.sets), a.loose)
+	if a := &topic.audience; len(a.sets) != maxFilterSets || a.unclassed != 10 {
+		t.Errorf("%d classes, %d listeners without one", len(a.sets), a.unclassed)
 	}
 	for i, l := range list {
 		if empty := topic.Leave(l); empty != (i == len(list)-1) {
@@ -76,7 +76,7 @@ func TestMetricsAreAlwaysQueuedFairly(t *testing.T) {
 	t.Parallel()
 	topic := newTopic(address.MetricReceiver().String())
 	topic.SetFilter(join(topic, "mb::1", nil), nil)
-	if a := &topic.audience; len(a.fair) != 1 || a.every != 0 {
+	if a := &topic.audience; len(a.fair) != 1 || a.unfiltered != 0 {
 		t.Errorf("got %+v", a)
 	}
 }

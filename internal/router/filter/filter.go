@@ -19,12 +19,11 @@ const (
 	// those of a session.
 	maxFilters    = 32
 	maxAllFilters = 256
-	// maxSubscriptions bounds the entries of a request; each kind of address may
-	// stand in several.
+	// maxSubscriptions bounds the entries of a request. Several may name one kind of address.
 	maxSubscriptions = 256
 )
 
-// filterable are the kinds of addresses of which a session may take a part.
+// filterable are the kinds of addresses that accept filters.
 var filterable = map[string]address.Prefix{}
 
 func init() {
@@ -36,22 +35,19 @@ func init() {
 	}
 }
 
-// Set is what a session takes of what it is subscribed to, by kind of
-// address (runtime rule 2). Nil takes everything and observes nothing. It is
-// immutable.
+// Set holds a session's filters, by kind of address. A nil set matches everything and watches no
+// pools. It is immutable.
 type Set struct {
 	kinds map[address.Prefix]kindFilter
 }
 
 type kindFilter struct {
 	filter *subject.Filter
-	fair   bool // turns between senders
+	fair   bool // fair queuing between senders
 }
 
-// Parse checks what a client asks for. It is wanted as a whole or not at
-// all; what stands twice counts once. Several entries for one kind of address
-// take what any of them takes. The errors are ERR_INVALID_FILTER and, for what
-// this gateway cannot do, ERR_NOT_IMPLEMENTED.
+// Parse validates a client's filters, and accepts all or none. Repeated filters count once. Several
+// entries for one kind of address match what any of them matches. The error is ERR_INVALID_FILTER.
 func Parse(list []*aetherv1.TopicFilter) (*Set, *wireerr.Error) {
 	if len(list) == 0 {
 		return nil, nil
@@ -76,7 +72,7 @@ func Parse(list []*aetherv1.TopicFilter) (*Set, *wireerr.Error) {
 	return f, nil
 }
 
-// filterDraft collects what a client asks for.
+// filterDraft collects the entries of a request.
 type filterDraft struct {
 	kinds map[address.Prefix]*kindDraft
 	all   int // distinct filters
@@ -127,7 +123,7 @@ func (d *filterDraft) add(entry *aetherv1.TopicFilter) *wireerr.Error {
 	return nil
 }
 
-// everySubject is what an entry without subjects takes.
+// everySubject stands for an entry without subjects.
 var everySubject = []string{""}
 
 func checkFair(kind address.Prefix, fair bool) *wireerr.Error {
@@ -152,7 +148,7 @@ func invalidPattern(err error) *wireerr.Error {
 	return e
 }
 
-// of returns what is taken of an address.
+// Of returns the filter for an address. A nil filter matches everything.
 func (f *Set) Of(topic string) *subject.Filter {
 	if f == nil {
 		return nil
@@ -167,10 +163,10 @@ func (f *Set) Of(topic string) *subject.Filter {
 	return f.kinds[a.Prefix()].filter
 }
 
-// Fair reports whether turns between senders are asked for at a kind of address.
+// Fair reports whether the session asks for fair queuing on a kind of address.
 func (f *Set) Fair(kind address.Prefix) bool { return f != nil && f.kinds[kind].fair }
 
-// Watches reports whether the session wants to see what workers compete for.
+// Watches reports whether the session asks to watch the jobs of pools.
 func (f *Set) Watches() bool {
 	if f == nil {
 		return false

@@ -30,7 +30,7 @@ type Found struct {
 	Origin, Seq uint64
 	// Void reports that it is no longer delivered: its workspace was deleted, or its receiver was
 	// removed from that.
-	Void bool
+	Obsolete bool
 }
 
 // FindRecent searches the cached entries of every partition for a message id. Searches run one at a
@@ -87,7 +87,7 @@ func (x *Inspector) appendMatch(list []Found, id string, p *Partition, v *envelo
 	obsolete := x.o.Workspaces.Obsolete(string(v.Topic))
 	return append(list, Found{
 		MessageID: id, Source: string(v.Source), Topic: string(v.Topic), Workspace: string(v.Workspace), Position: uint64(position),
-		TimestampMS: v.TimestampMS, ExpiresAtMS: v.ExpiresAtMS, Origin: v.Origin, Seq: v.Seq, Void: obsolete != nil && obsolete(v),
+		TimestampMS: v.TimestampMS, ExpiresAtMS: v.ExpiresAtMS, Origin: v.Origin, Seq: v.Seq, Obsolete: obsolete != nil && obsolete(v),
 	})
 }
 

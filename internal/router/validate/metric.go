@@ -45,7 +45,8 @@ func stampMetric(payload []byte, workspace string) ([]byte, *wireerr.Error) {
 		m.Metadata = map[string]string{}
 	}
 	m.Metadata[metricWorkspace] = workspace
-	// The same metric is the same bytes: retries are compared (P6).
+	// Encode deterministically, because deduplication compares the payloads of retries (delivery
+	// rule P6).
 	out, err := proto.MarshalOptions{Deterministic: true}.Marshal(&m)
 	if err != nil {
 		return nil, wireerr.New(wireerr.MetricInvalid, "the metric cannot be encoded")

@@ -7,14 +7,13 @@ import (
 	"github.com/aether-gateway/gateway/internal/wireerr"
 )
 
-// Bounds of a report's fields; what a report has in all is bounded as a payload
-// is.
+// Bounds on a report's fields. The payload limit bounds the whole report.
 const (
 	maxTaskID = 128
 	maxState  = 256
 )
 
-// Report refuses a report of progress that nobody could make.
+// Report checks the fields of a progress report.
 func Report(p *aetherv1.ProgressReport) *wireerr.Error {
 	if n := len(p.GetRequestId()); n > maxRequestID {
 		return wireerr.New(wireerr.InvalidArgument, "request_id has %d bytes; the limit is %d", n, maxRequestID)
