@@ -62,7 +62,7 @@ func eventually(t *testing.T, what string, so func() bool) {
 // Ten refreshes while 500 messages a second go from one agent to another: none is
 // lost or doubled, no session ends, each is preceded by its warning. Without a
 // new token the stream ends at the expiry.
-func TestRow10TenRefreshesUnderLoad(t *testing.T) {
+func TestTenTokenRefreshesUnderLoad(t *testing.T) {
 	t.Parallel()
 	clock := &gatewaytest.Clock{}
 	g := gatewaytest.Start(t, gatewaytest.WithClock(clock))

@@ -19,8 +19,8 @@ type barring struct {
 
 func (b barring) Barred(user, ws string) bool { return user == b.user && ws == b.ws }
 
-// Spec clause 4.3: a denial wins over everything, also over the matrix.
-func Test43DenyWins(t *testing.T) {
+// A denial wins over everything, also over the matrix.
+func TestDenyRuleWins(t *testing.T) {
 	t.Parallel()
 	who := members{"u": {"own"}}
 	for _, p := range []*Principal{
@@ -34,7 +34,7 @@ func Test43DenyWins(t *testing.T) {
 	}
 }
 
-func Test43AllowOpens(t *testing.T) {
+func TestAllowRuleOpens(t *testing.T) {
 	t.Parallel()
 	who := barring{members{"here": {"own"}, "there": {"other"}, "barred": {"other"}}, "barred", "own"}
 	agent := &Principal{Kind: Agent, Workspace: "own"}

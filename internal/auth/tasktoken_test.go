@@ -23,9 +23,9 @@ func (o oneRun) Find(_ context.Context, hash string) (TaskRun, Claims, error) {
 	return o.run, o.claims, nil
 }
 
-// Test33TaskToken: a task token proves one identity and no other; without tasks
+// A task token proves one identity and no other; without tasks
 // there are none, and no part of one is in what is printed.
-func Test33TaskToken(t *testing.T) {
+func TestTaskTokenProvesOneIdentity(t *testing.T) {
 	text, hash := NewTaskToken()
 	if other, _ := NewTaskToken(); other == text || !strings.HasPrefix(text, TaskTokenPrefix) {
 		t.Fatal("the tokens are not drawn")

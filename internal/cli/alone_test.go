@@ -23,7 +23,8 @@ func (s *storedPlacement) ReplacePlacement(context.Context, string, string) (boo
 
 // A deployment whose number of partitions was changed once started and did not
 // find the messages that were stored before.
-func TestC9Placement(t *testing.T) {
+// Delivery rule C9.
+func TestChangedPlacementStopsTheStart(t *testing.T) {
 	t.Parallel()
 	var s storedPlacement
 	cfg := &config.Config{}

@@ -5,8 +5,7 @@ import (
 	"testing"
 )
 
-// Spans say of each position what a table of all positions says, and lie in
-// order without touching.
+// The spans agree with a table of all positions, and stay sorted and disjoint.
 func TestSpansModel(t *testing.T) {
 	t.Parallel()
 	for seed := range uint64(300) {
@@ -51,7 +50,7 @@ func TestSpansModel(t *testing.T) {
 	}
 }
 
-// Records are read as they are written, and nothing else is taken for one.
+// A tombstone round-trips, and invalid metadata is no tombstone.
 func TestSpanRecord(t *testing.T) {
 	t.Parallel()
 	for _, s := range []span{{1, 1, true}, {0, 1 << 60, false}} {
@@ -66,8 +65,7 @@ func TestSpanRecord(t *testing.T) {
 	}
 }
 
-// FuzzSpanOf: whatever a record says, it is read as a span in order, which is
-// written as it was read, or as none.
+// Any metadata decodes to no span, or to a valid one that round-trips.
 func FuzzSpanOf(f *testing.F) {
 	f.Add("1", "2", whyReplayed)
 	f.Add("0", "18446744073709551615", "")

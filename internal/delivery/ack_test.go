@@ -32,7 +32,7 @@ func TestWindow(t *testing.T) {
 }
 
 // Delivery rule S6: beyond an open hole delivery goes on for 16 windows only.
-func TestS6HoleStopsDelivery(t *testing.T) {
+func TestHoleStopsDelivery(t *testing.T) {
 	t.Parallel()
 	b := setup(t, delivery.Options{Mode: delivery.Client, MaxUnacked: 2})
 	n := 0

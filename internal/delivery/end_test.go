@@ -9,7 +9,8 @@ import (
 
 // The tail went past a message that came between the end of the mailbox and
 // the last commit: the position passed it and it was never delivered.
-func TestS5WatermarkAfterClose(t *testing.T) {
+// Delivery rule S5.
+func TestWatermarkAfterClose(t *testing.T) {
 	t.Parallel()
 	b := setup(t, delivery.Options{Mode: delivery.Client})
 	b.in.Stop()
@@ -22,7 +23,8 @@ func TestS5WatermarkAfterClose(t *testing.T) {
 
 // A live delivery that the tail showed after the end of the mailbox, not
 // acknowledged, got no position: the watermark passed it.
-func TestS5LiveShownAfterClose(t *testing.T) {
+// Delivery rule S5.
+func TestLiveShownAfterClose(t *testing.T) {
 	t.Parallel()
 	b := setup(t, delivery.Options{Mode: delivery.Client})
 	b.live("m", 5, 0, 4)
@@ -35,7 +37,7 @@ func TestS5LiveShownAfterClose(t *testing.T) {
 
 // Delivery rule S7: a session that ends waits for what the log will show, and
 // for nothing else.
-func TestS7Expecting(t *testing.T) {
+func TestEndingInboxWaitsOnlyForLiveDeliveries(t *testing.T) {
 	t.Parallel()
 	b := setup(t, delivery.Options{Mode: delivery.Client})
 	b.live("never stored", 5, 0, 4)

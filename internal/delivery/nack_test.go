@@ -10,7 +10,7 @@ import (
 
 // A nacked delivery was the open hole that stops delivery, and its own
 // redelivery was stopped by it: the session stood still for ever (S6, S8).
-func TestS6RedeliveryClosesTheHole(t *testing.T) {
+func TestRedeliveryClosesTheHole(t *testing.T) {
 	t.Parallel()
 	b := setup(t, delivery.Options{Mode: delivery.Client, MaxUnacked: 2})
 	b.stored("0", 0)
@@ -47,7 +47,8 @@ func TestS6RedeliveryClosesTheHole(t *testing.T) {
 
 // A cumulative acknowledgement passed over a delivery that had been nacked
 // and was to come again: it was taken for done and never came.
-func TestS8AckLeavesNacked(t *testing.T) {
+// Delivery rule S8.
+func TestAckLeavesNacked(t *testing.T) {
 	t.Parallel()
 	b := setup(t, delivery.Options{Mode: delivery.Client})
 	for i := range 3 {

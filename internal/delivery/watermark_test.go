@@ -10,7 +10,7 @@ import (
 
 // Delivery rule S5: the watermark passes what is done and what is foreign,
 // never an unfinished delivery; position 0 is a position.
-func TestS5Watermark(t *testing.T) {
+func TestWatermarkNeverPassesAnOpenDelivery(t *testing.T) {
 	t.Parallel()
 	b := setup(t, delivery.Options{Mode: delivery.Client})
 	b.watermark(-1, -1)
@@ -30,7 +30,8 @@ func TestS5Watermark(t *testing.T) {
 
 // Deliveries of one session may have positions that do not rise with their
 // ids, because different senders' messages come by different ways.
-func TestS5WatermarkOutOfOrder(t *testing.T) {
+// Delivery rule S5.
+func TestWatermarkOutOfOrder(t *testing.T) {
 	t.Parallel()
 	b := setup(t, delivery.Options{Mode: delivery.Client})
 	b.live("first", 11, 0, 20)
@@ -47,7 +48,7 @@ func TestS5WatermarkOutOfOrder(t *testing.T) {
 // Delivery rule S3: a live delivery is recognised in the log, gets its
 // position, and is not delivered again; one that was never stored is
 // forgotten when a later one of the same origin shows.
-func TestS3Expected(t *testing.T) {
+func TestLiveDeliveryIsRecognisedInTheLog(t *testing.T) {
 	t.Parallel()
 	b := setup(t, delivery.Options{Mode: delivery.Client})
 	for seq := uint64(1); seq <= 3; seq++ {
@@ -67,7 +68,7 @@ func TestS3Expected(t *testing.T) {
 }
 
 // Delivery rule S3: the set survives a fall back to reading the log.
-func TestS3ExpectedSurvivesFallBack(t *testing.T) {
+func TestExpectedSurvivesFallBack(t *testing.T) {
 	t.Parallel()
 	b := setup(t, delivery.Options{Mode: delivery.Client})
 	b.live("1", 1, 0, 0)
@@ -80,7 +81,7 @@ func TestS3ExpectedSurvivesFallBack(t *testing.T) {
 
 // Delivery rule S2: what is handed over before the fence has shown waits for
 // it, in order.
-func TestS2Fence(t *testing.T) {
+func TestLiveMessagesWaitForOlderOnes(t *testing.T) {
 	t.Parallel()
 	b := setup(t, delivery.Options{Mode: delivery.Client})
 	b.live("6", 6, 5, 3)
@@ -100,7 +101,8 @@ func TestS2Fence(t *testing.T) {
 	b.want(b.take(), "")
 }
 
-func TestS2HeldIsBounded(t *testing.T) {
+// Delivery rule S2.
+func TestHeldIsBounded(t *testing.T) {
 	t.Parallel()
 	b := setup(t, delivery.Options{Mode: delivery.Client})
 	n := 0
@@ -146,7 +148,7 @@ func TestStarveAndFeed(t *testing.T) {
 
 // Delivery rule S7: an inbox that is stopped takes nothing new, gives live
 // deliveries their positions, and does not pass what it left.
-func TestS7Stop(t *testing.T) {
+func TestStoppedInboxTakesNothingNew(t *testing.T) {
 	t.Parallel()
 	b := setup(t, delivery.Options{Mode: delivery.Client})
 	b.live("1", 1, 0, 0)

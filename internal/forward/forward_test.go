@@ -15,7 +15,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/wiring"
 )
 
-// path makes a route of sv::router::main.
+// path returns a route of sv::router::main.
 func path(t *testing.T, name, from, filter, to string) wiring.Route {
 	t.Helper()
 	r := wiring.Route{Name: name}
@@ -38,9 +38,9 @@ func path(t *testing.T, name, from, filter, to string) wiring.Route {
 	return r
 }
 
-// A route forwards what its filter takes, in order, as its principal; the first
-// source, the hops and the route stand in the metadata.
-func TestRuntime7RouteForwards(t *testing.T) {
+// A route forwards the matching messages in order, as its principal. The metadata names the first
+// sender, the hops and the route.
+func TestRouteForwards(t *testing.T) {
 	t.Parallel()
 	route := path(t, "orders", "ag::w::i::in", "order.*", "ag::w::i::out")
 	w := setup(t, route)
@@ -70,21 +70,21 @@ func TestRuntime7RouteForwards(t *testing.T) {
 	w.settled()
 	out.quiet()
 	w.count(&w.f.stats.Forwarded, 2)
-	// An answer is for the first source; the principal takes none.
+	// A reply goes to the first sender, not to the principal.
 	if err := out.sender.Send(&aetherv1.SendMessage{TargetTopic: m.GetSourceTopic()}); err == nil || err.Code != wireerr.PermissionDenied {
 		t.Errorf("a reply to the route's principal: %v", err)
 	}
 	out.send(m.GetMetadata()["aether-source"], "answer", "")
 	a.wants("answer")
-	// What a client says of itself does not stand there.
+	// A client cannot set this metadata.
 	err := a.sender.Send(&aetherv1.SendMessage{TargetTopic: "ag::w::i::in", Metadata: map[string]string{"aether-hops": "0"}})
 	if err == nil || err.Code != "ERR_INVALID_ARGUMENT" {
 		t.Errorf("a client sets reserved metadata: %v", err)
 	}
 }
 
-// All addresses of a prefix in a workspace are a source; each route has its copy.
-func TestRuntime7RouteFromWorkspace(t *testing.T) {
+// A source may be all addresses with a prefix in a workspace. Each route forwards the message once.
+func TestRouteFromWorkspace(t *testing.T) {
 	t.Parallel()
 	all := path(t, "all", "tb::w", "", "ag::w::i::out")
 	one := path(t, "one", "tb::w::j", "", "ag::w::i::other")
@@ -97,8 +97,7 @@ func TestRuntime7RouteFromWorkspace(t *testing.T) {
 	other.wants("2")
 }
 
-// A message is forwarded eight times at most, whatever is declared.
-func TestRuntime7HopsEnd(t *testing.T) {
+func TestHopsAreBounded(t *testing.T) {
 	t.Parallel()
 	var routes []wiring.Route
 	at := func(n int) string { return fmt.Sprint("ag::w::i::", n) }
@@ -118,9 +117,8 @@ func TestRuntime7HopsEnd(t *testing.T) {
 	beyond.quiet()
 }
 
-// Permission is asked for each message; what is refused is counted and passed
-// over, and the others go on.
-func TestRuntime7RoutesAskForPermission(t *testing.T) {
+// Each message needs permission. A denied one is counted and skipped.
+func TestRoutesNeedPermission(t *testing.T) {
 	t.Parallel()
 	closed := path(t, "closed", "ag::w::i::in", "secret.*", "sv::vault::1")
 	open := path(t, "open", "ag::w::i::in", "", "ag::w::i::out")
@@ -135,8 +133,8 @@ func TestRuntime7RoutesAskForPermission(t *testing.T) {
 	w.count(&w.f.stats.Rejected, 3)
 }
 
-// The log is away for a while: nothing is lost, nothing comes twice, order holds.
-func TestRuntime7RoutesOverAnOutage(t *testing.T) {
+// An outage of the log causes no loss, no duplicate and no reordering.
+func TestRoutesSurviveAnOutage(t *testing.T) {
 	t.Parallel()
 	route := path(t, "r", "ag::w::i::in", "", "ag::w::i::out")
 	w := setup(t, route)
@@ -162,9 +160,8 @@ func TestRuntime7RoutesOverAnOutage(t *testing.T) {
 	out.quiet()
 }
 
-// What cannot be stored now is forwarded later, in order: here the store, which
-// knows whether a pool keeps jobs, is away for a while.
-func TestRuntime7RoutesTryAgain(t *testing.T) {
+// The store, which knows whether a pool keeps jobs, is unavailable for a while.
+func TestRoutesRetryInOrder(t *testing.T) {
 	t.Parallel()
 	route := path(t, "r", "ag::w::i::in", "", "tb::w::i")
 	w := setup(t, route)
@@ -188,10 +185,9 @@ func TestRuntime7RoutesTryAgain(t *testing.T) {
 	w.worker("2").wants(want...)
 }
 
-// A gateway dies after it has forwarded and before that was committed. The next
-// one forwards again, and nothing comes twice. What was sent while nobody
-// forwarded is not lost.
-func TestRuntime7NextForwarderGoesOn(t *testing.T) {
+// A gateway dies before it commits what it has forwarded. The next one forwards that again, and the
+// messages sent in between. Each arrives once.
+func TestNextForwarderResumesWithoutDuplicates(t *testing.T) {
 	t.Parallel()
 	route := path(t, "r", "ag::w::i::in", "", "ag::w::i::out")
 	w1 := setup(t, route)
@@ -234,8 +230,8 @@ func TestRuntime7NextForwarderGoesOn(t *testing.T) {
 	}
 }
 
-// More than the window waits for commits, which the store takes late.
-func TestRuntime7RoutesWaitForCommits(t *testing.T) {
+// While commits fail, a route forwards at most one window.
+func TestRoutesWaitForCommits(t *testing.T) {
 	t.Parallel()
 	route := path(t, "r", "ga::w", "", "tb::w::i")
 	w := setup(t, route)

@@ -15,7 +15,8 @@ import (
 
 // An id that no session ever had takes nothing from a holder, and keeps nobody from
 // a free identity.
-func TestL5MalformedResumeIDs(t *testing.T) {
+// Delivery rule L5.
+func TestMalformedResumeIDs(t *testing.T) {
 	t.Parallel()
 	c := newCluster(t)
 	for _, id := range []string{"nonsense", "\x00", "*", "5:a\r\n", strings.Repeat("x", 100_000)} {

@@ -35,7 +35,7 @@ func refusalOf(t *testing.T, reply *aetherv1.BrowserReply, err error) string {
 
 // What a frame is answered is in its reply; what must not come by
 // such a call is refused there, and the session goes on.
-func Test11RepliesOfFrames(t *testing.T) {
+func TestBrowserFramesGetTheirReplies(t *testing.T) {
 	t.Parallel()
 	g := gatewaytest.Start(t)
 	url, token := g.Web(nil, server.WebOptions{}), g.UserToken("u", "w", "v")
@@ -117,10 +117,10 @@ func switchUp(workspace string) *aetherv1.UpstreamMessage {
 	return &aetherv1.UpstreamMessage{Payload: &aetherv1.UpstreamMessage_SwitchWorkspace{SwitchWorkspace: &aetherv1.SwitchWorkspace{NewWorkspaceId: workspace}}}
 }
 
-// Row 14: a session id is worth nothing without its user's
+// A session id is worth nothing without its user's
 // credential, nor is that of a session that came otherwise; frames cannot be
 // played again.
-func TestRow14SessionsOfOthers(t *testing.T) {
+func TestBrowserCannotUseAnotherUsersSession(t *testing.T) {
 	t.Parallel()
 	g := gatewaytest.Start(t)
 	url := g.Web(nil, server.WebOptions{})
@@ -186,9 +186,9 @@ func refusalOf2(reply *aetherv1.BrowserReply, err error) string {
 	return reply.GetReplies()[0].GetError().GetCode()
 }
 
-// Row 13: a browser whose stream was cut resumes its session elsewhere, and gets
+// A browser whose stream was cut resumes its session elsewhere, and gets
 // what it has not acknowledged; one whose gateway shuts down is told.
-func TestRow13BrowserResumes(t *testing.T) {
+func TestBrowserResumes(t *testing.T) {
 	t.Parallel()
 	g := gatewaytest.Start(t)
 	url, token := g.Web(nil, server.WebOptions{}), g.UserToken("u", "w")
@@ -223,7 +223,7 @@ func TestRow13BrowserResumes(t *testing.T) {
 
 // Operators' calls come from browsers as well, by an operator's
 // credential only.
-func Test20OperatorsInBrowsers(t *testing.T) {
+func TestOperatorsInBrowsers(t *testing.T) {
 	t.Parallel()
 	g := gatewaytest.Start(t)
 	url := g.Web(nil, server.WebOptions{})

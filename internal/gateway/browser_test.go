@@ -21,7 +21,7 @@ import (
 )
 
 // A browser does what others do.
-func Test11BrowserTalks(t *testing.T) {
+func TestBrowserSendsAndReceives(t *testing.T) {
 	t.Parallel()
 	g := gatewaytest.Start(t)
 	web := g.Web(nil, server.WebOptions{})
@@ -57,7 +57,7 @@ func Test11BrowserTalks(t *testing.T) {
 
 // What a browser sends reaches its session, at whatever gateway it
 // arrives, of whatever size; a session id is worth nothing to others, anywhere.
-func Test11SendAtAnotherGateway(t *testing.T) {
+func TestSendAtAnotherGateway(t *testing.T) {
 	t.Parallel()
 	c := newCluster(t)
 	a, b := c.a.Web(nil, server.WebOptions{}), c.b.Web(nil, server.WebOptions{})

@@ -109,7 +109,7 @@ func TestIdentityIsHeldElsewhere(t *testing.T) {
 // A reader that has acknowledged 500 of 2,000 and comes back on another gateway
 // while the first still takes its connection for alive goes on with 501 at
 // once; what it had been given is flagged (delivery rules L4, L5, S7).
-func TestL4ResumeElsewhere(t *testing.T) {
+func TestResumeElsewhere(t *testing.T) {
 	t.Parallel()
 	c := newCluster(t)
 	old := c.agent(t, c.a, nil)

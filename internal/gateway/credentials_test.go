@@ -244,11 +244,11 @@ func from(host string) grpc.DialOption {
 	return grpc.WithContextDialer(func(ctx context.Context, addr string) (net.Conn, error) { return d.DialContext(ctx, "tcp", addr) })
 }
 
-// Test35TenThousandFailedLogins: one address fails 10,000 times, also in the name of
+// One address fails 10,000 times, also in the name of
 // somebody else. It is told to come back later; others, that somebody among them,
 // and good credentials from the address that a load balancer shares get in
 // throughout. Unless AETHER_TEST_LONG=1 it fails 2,500 times.
-func Test35TenThousandFailedLogins(t *testing.T) {
+func TestTenThousandFailedLogins(t *testing.T) {
 	testtier.SkipShort(t)
 	t.Parallel()
 	const crowd = 8

@@ -24,7 +24,7 @@ func refusesAll(agent *gatewaytest.Peer, messages int) {
 // What a receiver at one gateway refuses an operator at the other one lists,
 // sends again once, whichever gateway is asked, and lets go; not what its sender
 // may not send any more (delivery rule S8).
-func TestS8OperatorsOnTwoGateways(t *testing.T) {
+func TestDeadLettersOnTwoGateways(t *testing.T) {
 	t.Parallel()
 	c := newCluster(t)
 	agent, user := c.agent(t, c.a, nil), c.user(t, c.b)

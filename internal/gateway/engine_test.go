@@ -27,7 +27,7 @@ func engine(t *testing.T, g *gatewaytest.Gateway, instance string, workspaces ..
 // An engine gets the events of workspaces that appear while it is
 // connected, whether its credential covers all or names them; each event address
 // has one engine, whatever that is called, and the next one goes on where it was.
-func Test6EventsOfLaterWorkspaces(t *testing.T) {
+func TestEventsOfLaterWorkspaces(t *testing.T) {
 	t.Parallel()
 	g := gatewaytest.Start(t, func(o *gateway.Options) { o.AutoCreate = false })
 	create := func(name string) {

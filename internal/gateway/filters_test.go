@@ -63,7 +63,7 @@ func gets(t *testing.T, p *gatewaytest.Peer, texts ...string) {
 	}
 }
 
-// Runtime rule 2: filters at connect and by update are all accepted or all
+// Filters at connect and by update are all accepted or all
 // refused; who has none, or does not know of them, gets everything; a session
 // that goes on has what it asks for itself.
 func TestFilters(t *testing.T) {

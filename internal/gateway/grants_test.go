@@ -94,7 +94,7 @@ func userOf(t *testing.T, g *gatewaytest.Gateway, user string) *grantor {
 
 // A user lets an agent act for it: who gets the agent's message sees for whom it
 // was sent, and never more than both may is done.
-func Test17ActingOnBehalf(t *testing.T) {
+func TestActingOnBehalf(t *testing.T) {
 	t.Parallel()
 	g := gatewaytest.Start(t)
 	user, agent, other := userOf(t, g, "u"), agentOf(t, g, "1"), agentOf(t, g, "2")
@@ -168,7 +168,7 @@ func event(m *aetherv1.SendMessage) *aetherv1.SendMessage {
 // Grants are shared through PostgreSQL: one of a moment ago counts at the other
 // gateway, in the order of the sends, and what is revoked at one, with all that
 // derives from it, counts nowhere within two seconds.
-func Test17TwoGateways(t *testing.T) {
+func TestGrantsOnTwoGateways(t *testing.T) {
 	t.Parallel()
 	ctx := context.Background()
 	database := testservices.PostgresLike(t, migrateUp)
@@ -257,7 +257,7 @@ func Test17TwoGateways(t *testing.T) {
 }
 
 // A grant for a session ends with it, and all that derives from it.
-func Test17AudienceIsGone(t *testing.T) {
+func TestGrantEndsWithItsSession(t *testing.T) {
 	t.Parallel()
 	g := gatewaytest.Start(t)
 	user, first, second := userOf(t, g, "u"), agentOf(t, g, "1"), agentOf(t, g, "2")
@@ -293,7 +293,7 @@ func Test17AudienceIsGone(t *testing.T) {
 }
 
 // A rule can forbid to issue grants, and ends nothing that was issued.
-func Test17RuleForbids(t *testing.T) {
+func TestRuleDeniesIssuingGrants(t *testing.T) {
 	t.Parallel()
 	g := gatewaytest.Start(t)
 	user := userOf(t, g, "u")
@@ -324,7 +324,7 @@ func Test17RuleForbids(t *testing.T) {
 
 // An agent keeps what it keeps of a user in the user's name, as far as the grant
 // goes, which does not make the agents' own keys the user's.
-func Test17KeysOnBehalf(t *testing.T) {
+func TestKeysOnBehalf(t *testing.T) {
 	t.Parallel()
 	g := gatewaytest.Start(t)
 	user, agent := userOf(t, g, "u"), agentOf(t, g, "1")
@@ -354,7 +354,7 @@ func Test17KeysOnBehalf(t *testing.T) {
 
 // A task that an agent creates for a user carries a grant, by which whoever gets
 // the task acts for the user, until it ends.
-func Test17TaskActsForItsSubject(t *testing.T) {
+func TestTaskActsForItsSubject(t *testing.T) {
 	t.Parallel()
 	g := gatewaytest.Start(t)
 	user, agent, other := userOf(t, g, "u"), agentOf(t, g, "1"), agentOf(t, g, "2")

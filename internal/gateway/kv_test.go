@@ -58,7 +58,7 @@ func snapshotOf(t *testing.T, g *gatewaytest.Gateway, spec string) (*gatewaytest
 
 // What one agent writes, another finds when it connects; users have no keys and
 // get no snapshot; answers come in the order of the requests, refusals too.
-func Test15KeysOfAgents(t *testing.T) {
+func TestKeysOfAgents(t *testing.T) {
 	t.Parallel()
 	g := gatewaytest.Start(t)
 	a, first := snapshotOf(t, g, "1")
@@ -110,7 +110,7 @@ func checkpointFrame(op *aetherv1.CheckpointOperation) *aetherv1.UpstreamMessage
 
 // A checkpoint survives the session and the gateway; a failure is told by the
 // typed reply alone.
-func Test15CheckpointsOutliveTheGateway(t *testing.T) {
+func TestCheckpointsOutliveTheGateway(t *testing.T) {
 	t.Parallel()
 	dir := t.TempDir()
 	ask := func(p *gatewaytest.Peer, op *aetherv1.CheckpointOperation) *aetherv1.CheckpointResponse {
@@ -155,7 +155,7 @@ func TestKeysBeforeTheEnd(t *testing.T) {
 
 // Fifty at a time over two gateways on PostgreSQL: a guarded counter comes to
 // its guard and not past it, a set has each member once, one of many makes a key.
-func Test15AtomicOnTwoGateways(t *testing.T) {
+func TestKeysAreAtomicOnTwoGateways(t *testing.T) {
 	testtier.SkipShort(t)
 	t.Parallel()
 	redis, shared := redistest.Aged(t), gatewaytest.Shared(t)
@@ -226,9 +226,9 @@ func (s *slowKeys) ChangeKV(ctx context.Context, _ store.KVSpace, _ string, _ st
 	}
 }
 
-// A slow request about keys holds up no sends (5.2), and the requests behind it
+// A slow request about keys holds up no sends, and the requests behind it
 // wait, up to a bound.
-func Test52SlowKeysHoldUpNothing(t *testing.T) {
+func TestSlowKeysDelayNoSends(t *testing.T) {
 	t.Parallel()
 	slow := &slowKeys{begun: make(chan struct{}), release: make(chan struct{})}
 	g := gatewaytest.Start(t, gatewaytest.Shared(t), func(o *gateway.Options) { slow.Store, o.Store = o.Store, slow })
@@ -259,7 +259,7 @@ func Test52SlowKeysHoldUpNothing(t *testing.T) {
 
 // A rule of operators denies keys by their names, also to sessions that are
 // connected.
-func Test43KeysByRule(t *testing.T) {
+func TestRuleDeniesKeys(t *testing.T) {
 	t.Parallel()
 	g := gatewaytest.Start(t)
 	a, _ := snapshotOf(t, g, "1")

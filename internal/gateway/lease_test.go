@@ -46,7 +46,8 @@ func hinted(err error) error {
 
 // Redis loses all its state: who holds an identity goes on holding it, others
 // are kept waiting until that is known, and epochs go on rising.
-func TestL1EmptiedRedis(t *testing.T) {
+// Delivery rule L1.
+func TestLeasesSurviveAnEmptiedRedis(t *testing.T) {
 	t.Parallel()
 	c := newCluster(t)
 	user := c.user(t, c.b)
@@ -71,7 +72,8 @@ func TestL1EmptiedRedis(t *testing.T) {
 
 // A gateway that cannot renew ends its streams before another one gives their
 // identities away, and what is sent meanwhile arrives there, once.
-func TestL2FenceBeforeTakeover(t *testing.T) {
+// Delivery rule L2.
+func TestFenceBeforeTakeover(t *testing.T) {
 	t.Parallel()
 	var proxy *faultproxy.Proxy
 	c := newCluster(t, func(o *redis.Options) {
@@ -117,7 +119,8 @@ func TestL2FenceBeforeTakeover(t *testing.T) {
 
 // The id of a predecessor counts until its successor's first frame, and no
 // longer.
-func TestL5PredecessorUntilFirstFrame(t *testing.T) {
+// Delivery rule L5.
+func TestPredecessorUntilFirstFrame(t *testing.T) {
 	t.Parallel()
 	c := newCluster(t)
 	first := c.agent(t, c.a, nil)

@@ -54,7 +54,7 @@ func expiring(p *gatewaytest.Peer) int64 {
 // A client is warned after three quarters of its token's life, once and not
 // before; when it is over, nothing that it sends is acted on, nothing is
 // delivered to it, and the stream ends.
-func TestRow10WarningAndExpiry(t *testing.T) {
+func TestTokenWarningAndExpiry(t *testing.T) {
 	t.Parallel()
 	m := newMortal(t)
 	agent := m.agent(t, "1", m.token("1", life))
@@ -108,7 +108,7 @@ func TestRow10WarningAndExpiry(t *testing.T) {
 }
 
 // Clients that do not know the extension are not warned, and end all the same.
-func TestRow10ClientsWithoutTheExtension(t *testing.T) {
+func TestTokenExpiresWithoutTheExtension(t *testing.T) {
 	t.Parallel()
 	m := newMortal(t)
 	init := gatewaytest.AgentInit("w", "echo", "1")
@@ -127,7 +127,7 @@ func TestRow10ClientsWithoutTheExtension(t *testing.T) {
 
 // A session goes on with a new token of the same identity. One that is bad, or of
 // another identity, is refused, and the session goes on with the old one.
-func TestRow10Reauthenticate(t *testing.T) {
+func TestSessionContinuesWithANewToken(t *testing.T) {
 	t.Parallel()
 	m := newMortal(t)
 	agent := m.agent(t, "1", m.token("1", life))

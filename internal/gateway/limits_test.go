@@ -60,10 +60,10 @@ func sendSome(p *gatewaytest.Peer, to string, n int) []outcome {
 	return list
 }
 
-// Row 19 of what others are complained of: the limit holds over two gateways,
+// The limit holds over two gateways,
 // only the offender is refused, with a code and a time, and nothing that was
 // refused is stored.
-func TestRow19LimitOverTwoGateways(t *testing.T) {
+func TestLimitOverTwoGateways(t *testing.T) {
 	t.Parallel()
 	const rate = 100
 	a, b := limitedPair(t, limits.Options{Source: limits.Rate{Messages: rate}})

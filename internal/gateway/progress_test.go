@@ -26,7 +26,7 @@ func update(peer *gatewaytest.Peer) *aetherv1.ProgressUpdate {
 // Progress reaches who listens on every gateway, but its reporter; what has a
 // recipient only that one. A client that knows nothing of the extension gets it
 // and reports it.
-func Test14ProgressOverTwoGateways(t *testing.T) {
+func TestProgressOverTwoGateways(t *testing.T) {
 	t.Parallel()
 	c := newCluster(t)
 	worker := gatewaytest.MustDial(t, c.a.Addr, c.token, &aetherv1.InitConnection{
@@ -139,7 +139,7 @@ func (o *owners) Beat(task, _ string) {
 // Reports on a task are its worker's; those on others' tasks look as if there
 // were none. Reports keep their order, also while whose the task is has yet to
 // be said, and sends do not wait for that.
-func Test14ReportsOnTasks(t *testing.T) {
+func TestReportsOnTasks(t *testing.T) {
 	t.Parallel()
 	o := &owners{of: map[string]string{"mine": "ag::w::echo::1", "theirs": "ag::w::echo::2"}}
 	clock := &gatewaytest.Clock{}

@@ -150,10 +150,10 @@ func askers(t *testing.T, g *gatewaytest.Gateway, own string) (list []asker) {
 	return list
 }
 
-// Row 18: senders of each kind on two gateways × prefixes × workspaces ×
+// Senders of each kind on two gateways × prefixes × workspaces ×
 // malformed addresses × rules, each asked by a send through Connect: all
 // answers are those of an oracle, and what was refused was not stored.
-func TestRow18MatrixOfTwoGateways(t *testing.T) {
+func TestPermissionMatrixOnTwoGateways(t *testing.T) {
 	testtier.SkipShort(t)
 	t.Parallel()
 	c := newCluster(t)
@@ -250,9 +250,9 @@ func TestRow18MatrixOfTwoGateways(t *testing.T) {
 	}
 }
 
-// Spec clause 4.3: a rule change reaches every gateway within 2 s, in the midst
+// A rule change reaches every gateway within 2 s, in the midst
 // of a session.
-func Test43RulesReachEveryGateway(t *testing.T) {
+func TestRulesReachEveryGateway(t *testing.T) {
 	t.Parallel()
 	c := newCluster(t)
 	here, there := c.user(t, c.a), gatewaytest.MustDial(t, c.b.Addr, c.token, gatewaytest.AgentInit("w", "echo", "2"))
@@ -298,9 +298,9 @@ func Test43RulesReachEveryGateway(t *testing.T) {
 	}
 }
 
-// Row 18: who calls itself by a wildcard is not let in, and a rule for an
+// Who calls itself by a wildcard is not let in, and a rule for an
 // address is none for another that begins like it.
-func TestRow18WildcardsAtConnect(t *testing.T) {
+func TestWildcardsAtConnect(t *testing.T) {
 	t.Parallel()
 	g := gatewaytest.Start(t)
 	token := g.AgentToken("w", "echo")
@@ -331,7 +331,7 @@ func TestRow18WildcardsAtConnect(t *testing.T) {
 }
 
 // A rule about status:read decides who learns where a message is.
-func Test43StatusReadOfMessages(t *testing.T) {
+func TestRuleGuardsMessageStatus(t *testing.T) {
 	t.Parallel()
 	g := gatewaytest.Start(t)
 	token := g.AgentToken("w", "echo")
@@ -349,7 +349,7 @@ func Test43StatusReadOfMessages(t *testing.T) {
 }
 
 // A rule about status:read decides who learns whether somebody is connected.
-func Test43StatusRead(t *testing.T) {
+func TestRuleGuardsConnectionStatus(t *testing.T) {
 	t.Parallel()
 	g := gatewaytest.Start(t)
 	asker := gatewaytest.MustDial(t, g.Addr, g.AgentToken("w", "echo"), gatewaytest.AgentInit("w", "echo", "1"))

@@ -41,7 +41,7 @@ func onPostgres(t *testing.T) func(*gateway.Options, func() time.Time) {
 // A database that hangs or dies costs operators a retry and newcomers a
 // moment; who is connected goes on, and tasks with them. Nothing is half-done, and what was changed
 // behind a gateway's back is known when the database answers again.
-func Test42DatabaseAway(t *testing.T) {
+func TestSessionsSurviveADatabaseOutage(t *testing.T) {
 	t.Parallel()
 	ctx := context.Background()
 	db := testservices.NewPostgres(t)

@@ -132,7 +132,7 @@ func answers(peer *gatewaytest.Peer, m *aetherv1.SendMessage) string {
 
 // Nobody connects into a workspace that does not exist, or sends to one, and
 // who tries is told what to do.
-func Test42WorkspacesAreCreated(t *testing.T) {
+func TestUnknownWorkspaceIsRejected(t *testing.T) {
 	t.Parallel()
 	r := newRealm(t, "w")
 	for _, name := range []string{"nowhere", "';drop_table_workspaces;--", "../../etc", "W"} {
@@ -163,7 +163,7 @@ func Test42WorkspacesAreCreated(t *testing.T) {
 // A member who is removed gets nothing more from the workspace, on either
 // gateway: not on the streams that are open, not on new ones, not what was sent
 // to them before and waits.
-func Test42RemovedMemberGetsNothingMore(t *testing.T) {
+func TestRemovedMemberGetsNothingMore(t *testing.T) {
 	t.Parallel()
 	t.Run("embedded", func(t *testing.T) {
 		t.Parallel()
@@ -239,7 +239,7 @@ func removeMember(t *testing.T, r *realm) {
 
 // A deleted workspace ends for everybody, and its name does not bring back what
 // was sent to it.
-func Test42DeletedWorkspace(t *testing.T) {
+func TestDeletedWorkspace(t *testing.T) {
 	t.Parallel()
 	t.Run("embedded", func(t *testing.T) {
 		t.Parallel()

@@ -136,7 +136,7 @@ func (s *site) starts(t *testing.T, identity string) []store.Task {
 // is stored and its start is not yet: that is made up for, by one start. A gateway vanishes that holds a start: it is assigned again by the
 // other one, as a second attempt, and the first token is worth nothing. With the
 // broker down a send is refused, and starts nobody.
-func TestRow20StartOnServices(t *testing.T) {
+func TestLaunchOnRealServices(t *testing.T) {
 	t.Parallel()
 	s := newSite(t)
 	register(t, s.a, "echo", "process")

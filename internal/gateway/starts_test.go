@@ -51,11 +51,11 @@ func worker(t *testing.T, g *gatewaytest.Gateway, a *aetherv1.TaskAssignment) (*
 	return gatewaytest.Dial(t, g.Addr, "", init)
 }
 
-// TestRow20OneStart: 200 senders on two gateways write to one agent that is not
+// 200 senders on two gateways write to one agent that is not
 // there: one start, at an orchestrator on one of them; the agent gets all of it.
 // When the orchestrator is gone before the agent has come, another one gets the
 // start at once, as a second attempt, and the first token is worth nothing.
-func TestRow20OneStart(t *testing.T) {
+func TestManySendersCauseOneLaunch(t *testing.T) {
 	t.Parallel()
 	c := newCluster(t)
 	register(t, c.a, "echo", "process")

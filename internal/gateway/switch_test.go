@@ -94,13 +94,13 @@ func hears(t *testing.T, peer *gatewaytest.Peer, workspace, text string) {
 }
 
 // A change of workspace, on two gateways.
-func Test16Switch(t *testing.T) {
+func TestWorkspaceSwitch(t *testing.T) {
 	testtier.SkipShort(t)
 	t.Parallel()
 	r := newRealm(t, "w", "v", "x")
 	t.Run("a user changes workspaces", r.changes)
 	t.Run("what waits for a slow reader is dropped", r.slow)
-	t.Run("row 18: nothing of the old workspace", r.canaries)
+	t.Run("nothing of the old workspace", r.canaries)
 	t.Run("what an operator rules counts in the workspace in which the user is by now", r.rulings)
 }
 

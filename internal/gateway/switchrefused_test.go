@@ -13,7 +13,7 @@ import (
 )
 
 // A token of a user says where that token lets them, whatever others say.
-func Test16NarrowToken(t *testing.T) {
+func TestSwitchNeedsACoveringToken(t *testing.T) {
 	t.Parallel()
 	g := gatewaytest.Start(t)
 	window(t, g, "1", "w", "w", "v")
@@ -25,7 +25,7 @@ func Test16NarrowToken(t *testing.T) {
 
 // A user that names no workspace and has several is in none until the first
 // switch; a client without the extension is told nothing of it.
-func Test16LegacyUser(t *testing.T) {
+func TestUserWithoutAWorkspaceSwitches(t *testing.T) {
 	t.Parallel()
 	g := gatewaytest.Start(t)
 	user := gatewaytest.MustDial(t, g.Addr, g.UserToken("u", "w", "v"), &aetherv1.InitConnection{
@@ -51,7 +51,7 @@ func Test16LegacyUser(t *testing.T) {
 }
 
 // Where there is no room the user does not come in, and counts where they are.
-func Test16NoRoom(t *testing.T) {
+func TestSwitchIntoAFullWorkspaceFails(t *testing.T) {
 	t.Parallel()
 	g := gatewaytest.Start(t, func(o *gateway.Options) { o.Limits = limits.Options{WorkspaceSessions: 1} })
 	user := window(t, g, "1", "w", "w", "v", "x")
@@ -70,7 +70,7 @@ func Test16NoRoom(t *testing.T) {
 }
 
 // Changes beyond the rate are refused with a time, and change nothing.
-func Test16Rate(t *testing.T) {
+func TestSwitchesAreRateLimited(t *testing.T) {
 	t.Parallel()
 	g := gatewaytest.Start(t)
 	user := window(t, g, "1", "w", "w", "v")
@@ -99,7 +99,7 @@ func Test16Rate(t *testing.T) {
 
 // Users who are changing when the gateway drains are sent away as all others
 // are, and nobody is left behind.
-func Test16Drain(t *testing.T) {
+func TestSwitchDuringADrain(t *testing.T) {
 	t.Parallel()
 	g := gatewaytest.Start(t)
 	var users sync.WaitGroup

@@ -9,10 +9,10 @@ import (
 	"github.com/aether-gateway/gateway/internal/gateway/gatewaytest"
 )
 
-// Rows 21 and 22 with two gateways: tasks created at one are handed to workers
+// With two gateways: tasks created at one are handed to workers
 // of the other, over again if one vanishes; of many who claim and complete from
 // both one wins.
-func TestRow21TasksAcrossGateways(t *testing.T) {
+func TestTasksAcrossGateways(t *testing.T) {
 	t.Parallel()
 	c := newCluster(t)
 	boss := agentHand(t, c.a, "boss", "1")

@@ -31,7 +31,7 @@ func (h *hand) report(r *aetherv1.ProgressReport) {
 // What a worker creates while it works on one task belongs to that task, and who
 // follows that sees it, and how far the worker is; what it reports to one alone
 // is not seen.
-func Test13FollowsAWorker(t *testing.T) {
+func TestSubscriberFollowsAWorkersTasks(t *testing.T) {
 	t.Parallel()
 	g := gatewaytest.Start(t)
 	boss, worker := agentHand(t, g, "boss", "1"), workerHand(t, g, "worker")

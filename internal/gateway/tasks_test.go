@@ -107,7 +107,7 @@ func refusedOp(t *testing.T, r *aetherv1.TaskOperationResponse, code string) {
 
 // A task for an agent that is connected is handed to it; its creator hears how
 // it goes, and nobody else sees it.
-func Test13TargetedTask(t *testing.T) {
+func TestTargetedTask(t *testing.T) {
 	t.Parallel()
 	g := gatewaytest.Start(t)
 	boss, worker, stranger := agentHand(t, g, "boss", "1"), agentHand(t, g, "worker", "1"), agentHand(t, g, "boss", "2")
@@ -166,7 +166,7 @@ func Test13TargetedTask(t *testing.T) {
 
 // What is created for somebody who is not there waits, and is handed over when
 // they come.
-func Test13TargetedTaskWaits(t *testing.T) {
+func TestTargetedTaskWaits(t *testing.T) {
 	t.Parallel()
 	g := gatewaytest.Start(t)
 	boss := agentHand(t, g, "boss", "1")
@@ -193,7 +193,7 @@ func Test13TargetedTaskWaits(t *testing.T) {
 
 // A task of a pool has one worker; one that refuses it, or goes, is followed by
 // another.
-func TestRow21PoolHandsOver(t *testing.T) {
+func TestPoolHandsOver(t *testing.T) {
 	t.Parallel()
 	g := gatewaytest.Start(t)
 	boss := agentHand(t, g, "boss", "1")
@@ -221,9 +221,9 @@ func TestRow21PoolHandsOver(t *testing.T) {
 	boss.told(id, "completed")
 }
 
-// Row 22: of many who claim a task at the same time one has it, and of many who
+// Of many who claim a task at the same time one has it, and of many who
 // complete it one does.
-func TestRow22OneWinner(t *testing.T) {
+func TestConcurrentTaskOperationsHaveOneWinner(t *testing.T) {
 	t.Parallel()
 	g := gatewaytest.Start(t)
 	boss := agentHand(t, g, "boss", "1")

@@ -10,7 +10,7 @@ import (
 
 // A task that waits for another one goes on when that has ended; who subscribes
 // sees it.
-func Test13TaskWaitsForAnother(t *testing.T) {
+func TestTaskWaitsForAnother(t *testing.T) {
 	t.Parallel()
 	g := gatewaytest.Start(t)
 	boss := agentHand(t, g, "boss", "1")

@@ -36,7 +36,7 @@ func (c *spanCollector) Export(_ context.Context, r *collector.ExportTraceServic
 
 // A message is sent, stored, and delivered later out of the log: one trace, whose
 // context the receiver gets in the metadata. Without a tracer it gets none.
-func Test20TracesGoThroughTheLog(t *testing.T) {
+func TestTracesGoThroughTheLog(t *testing.T) {
 	t.Parallel()
 	lis, err := net.Listen("tcp", "127.0.0.1:0")
 	if err != nil {

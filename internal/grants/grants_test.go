@@ -13,7 +13,7 @@ import (
 )
 
 // What clients ask for and must not get, with the code of the refusal.
-func Test17BadExchanges(t *testing.T) {
+func TestInvalidGrantRequestsAreRejected(t *testing.T) {
 	t.Parallel()
 	w := newWorld()
 	s, u := w.service(t, nil), w.caller(t, userU, "w", "v")
@@ -79,7 +79,7 @@ func Test17BadExchanges(t *testing.T) {
 }
 
 // A derived grant is never wider than its parent, in no dimension.
-func Test17WiderThanTheParent(t *testing.T) {
+func TestDerivedGrantIsNeverWider(t *testing.T) {
 	t.Parallel()
 	w := newWorld()
 	s, u, a, b := w.service(t, nil), w.caller(t, userU, "w"), w.caller(t, agentA), w.caller(t, agentB)
@@ -149,7 +149,7 @@ func Test17WiderThanTheParent(t *testing.T) {
 }
 
 // One subject has so many grants and no more; what others have is theirs.
-func Test17ManyGrants(t *testing.T) {
+func TestGrantsPerSubjectAreBounded(t *testing.T) {
 	t.Parallel()
 	w := newWorld()
 	s := w.service(t, func(o *Options) { o.MaxPerSubject = 20 })
@@ -190,7 +190,7 @@ func Test17ManyGrants(t *testing.T) {
 
 // A task that is made for somebody carries a grant of its own, which follows the
 // task: to who does it, and to its end.
-func Test17GrantsOfTasks(t *testing.T) {
+func TestGrantsOfTasks(t *testing.T) {
 	t.Parallel()
 	ctx := context.Background()
 	w := newWorld()
@@ -236,7 +236,7 @@ func Test17GrantsOfTasks(t *testing.T) {
 }
 
 // Who may act for whom is resolved for those whom it concerns.
-func Test17Resolve(t *testing.T) {
+func TestResolveGrants(t *testing.T) {
 	t.Parallel()
 	w := newWorld()
 	s, u, a, b := w.service(t, nil), w.caller(t, userU, "w"), w.caller(t, agentA), w.caller(t, agentB)
@@ -272,7 +272,7 @@ func Test17Resolve(t *testing.T) {
 
 // Operators issue grants for who need not be there, and never more than those
 // may.
-func Test17OperatorsIssue(t *testing.T) {
+func TestOperatorsIssue(t *testing.T) {
 	t.Parallel()
 	ctx := context.Background()
 	w := newWorld()

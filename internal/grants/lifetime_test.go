@@ -11,7 +11,7 @@ import (
 )
 
 // Renewals: by those whom the grant concerns, until it may be no longer.
-func Test17Renewals(t *testing.T) {
+func TestGrantRenewals(t *testing.T) {
 	t.Parallel()
 	w := newWorld()
 	s, u, a, b := w.service(t, nil), w.caller(t, userU, "w"), w.caller(t, agentA), w.caller(t, agentB)
@@ -56,7 +56,7 @@ func Test17Renewals(t *testing.T) {
 
 // What a grant was made with is revoked: so is the grant, for ever once that is
 // sure, and not merely because something is not known yet.
-func Test17ProofIsRevoked(t *testing.T) {
+func TestProofIsRevoked(t *testing.T) {
 	t.Parallel()
 	w := newWorld()
 	s, u, a := w.service(t, nil), w.caller(t, userU, "w"), w.caller(t, agentA)
@@ -124,7 +124,7 @@ func TestNames(t *testing.T) {
 
 // While the store is away grants that are known count, others are refused so
 // that they can be tried again, and none is made.
-func Test17StoreAway(t *testing.T) {
+func TestGrantsDuringAStoreOutage(t *testing.T) {
 	t.Parallel()
 	w := newWorld()
 	away := &awayStore{}
@@ -149,7 +149,7 @@ func Test17StoreAway(t *testing.T) {
 }
 
 // What nobody has told of the end of tasks and sessions is made up for.
-func Test17Sweep(t *testing.T) {
+func TestSweepEndsOrphanedGrants(t *testing.T) {
 	t.Parallel()
 	ctx := context.Background()
 	w := newWorld()

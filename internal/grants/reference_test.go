@@ -86,7 +86,7 @@ func drawAsked(t *rapid.T, now time.Time) *asked {
 
 // A derived grant never allows what its parent or its subject does not, whatever
 // is asked for; and what all of them allow is allowed.
-func Test17DerivedIsNeverMore(t *testing.T) {
+func TestDerivedGrantNeverAllowsMore(t *testing.T) {
 	t.Parallel()
 	targets := []string{"ag::w::i::a", "ag::w::i::x", "ag::w::j::x", "ag::v::i::x", "ga::w", "ga::v", "gu::w", "event::w", "tb::w::i", "us::x::1", "metric::*", "sv::i::s", "pg::w"}
 	rapid.Check(t, func(t *rapid.T) {

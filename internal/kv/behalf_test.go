@@ -35,9 +35,9 @@ func userWindow(id string) acl.Principal {
 	return acl.Principal{Kind: acl.User, Address: a, Workspace: "w", Workspaces: acl.Workspaces("w")}
 }
 
-// Test17Keys: under a grant a caller reads and writes what both it and the
+// Under a grant a caller reads and writes what both it and the
 // subject may; whoever names somebody else without one is refused.
-func Test17Keys(t *testing.T) {
+func TestKeysUnderAGrant(t *testing.T) {
 	t.Parallel()
 	c := agent("w", "i", "1")
 	c.Session = "s"

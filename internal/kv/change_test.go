@@ -24,7 +24,7 @@ func (b *bench) counts(kind aetherv1.KVOperation_OpType, delta, guard, want int6
 	}
 }
 
-func Test15Counters(t *testing.T) {
+func TestCounters(t *testing.T) {
 	t.Parallel()
 	const up, down, upIf, downIf = aetherv1.KVOperation_OP_TYPE_INCREMENT, aetherv1.KVOperation_OP_TYPE_DECREMENT,
 		aetherv1.KVOperation_OP_TYPE_INCREMENT_IF, aetherv1.KVOperation_OP_TYPE_DECREMENT_IF
@@ -60,7 +60,7 @@ func Test15Counters(t *testing.T) {
 	}
 }
 
-func Test15Compare(t *testing.T) {
+func TestCompareAndSwap(t *testing.T) {
 	t.Parallel()
 	b := newBench(t, nil)
 	cas := func(expected, value, stored string, applied bool) {
@@ -96,7 +96,7 @@ func Test15Compare(t *testing.T) {
 	b.value(a, "k", "first")
 }
 
-func Test15Sets(t *testing.T) {
+func TestSets(t *testing.T) {
 	t.Parallel()
 	b := newBench(t, nil)
 	added := func(member string, card int64, want bool) {
@@ -145,7 +145,7 @@ func Test15Sets(t *testing.T) {
 	card("s", maxMembers)
 }
 
-func Test15PurgeIdentity(t *testing.T) {
+func TestPurgeIdentity(t *testing.T) {
 	t.Parallel()
 	b := newBench(t, nil)
 	twin := agent("w", "i", "2")
@@ -196,7 +196,7 @@ func (b *bench) save(c *Caller, key, data string, ttl int64) *aetherv1.Checkpoin
 	return b.checkpoint(c, &aetherv1.CheckpointOperation{Op: aetherv1.CheckpointOperation_OP_TYPE_SAVE, Key: key, Data: []byte(data), Ttl: ttl})
 }
 
-func Test15Checkpoints(t *testing.T) {
+func TestCheckpoints(t *testing.T) {
 	t.Parallel()
 	b := newBench(t, nil)
 	load := func(c *Caller, key, want string) *aetherv1.CheckpointResponse {
@@ -242,7 +242,7 @@ func Test15Checkpoints(t *testing.T) {
 	}
 }
 
-func Test15Snapshot(t *testing.T) {
+func TestSnapshot(t *testing.T) {
 	t.Parallel()
 	b := newBench(t, nil)
 	if s := b.s.Snapshot(context.Background(), a); s.GetTruncated() || len(s.GetWorkspaceExclusiveKv())+len(s.GetGlobalExclusiveKv()) > 0 {
@@ -266,7 +266,7 @@ func Test15Snapshot(t *testing.T) {
 }
 
 // A store that is away keeps nobody out.
-func Test15SnapshotWithoutStore(t *testing.T) {
+func TestSnapshotWithoutStore(t *testing.T) {
 	t.Parallel()
 	b := newBench(t, nil)
 	b.do(a, put("k", "v"))
@@ -277,7 +277,7 @@ func Test15SnapshotWithoutStore(t *testing.T) {
 	}
 }
 
-func Test18KeysAreBounded(t *testing.T) {
+func TestKeysAreBounded(t *testing.T) {
 	t.Parallel()
 	b := newBench(t, func(o *Options) { o.Keys, o.Bytes = 3, 1<<20+2<<10 })
 	for i := range 3 {

@@ -139,7 +139,7 @@ func op(kind aetherv1.KVOperation_OpType, key string) *aetherv1.KVOperation {
 
 var a = agent("w", "i", "1")
 
-func Test15PutGetDelete(t *testing.T) {
+func TestPutGetDelete(t *testing.T) {
 	t.Parallel()
 	b := newBench(t, nil)
 	if r := b.do(a, get("k")); r.GetValue() != nil {
@@ -159,7 +159,7 @@ func Test15PutGetDelete(t *testing.T) {
 
 // Who shares what, scope by scope: the same implementation, workspace, user and
 // identity, and nobody else.
-func Test15Scopes(t *testing.T) {
+func TestScopes(t *testing.T) {
 	t.Parallel()
 	b := newBench(t, nil)
 	type view struct {
@@ -208,7 +208,7 @@ func Test15Scopes(t *testing.T) {
 	}
 }
 
-func Test15WhoMay(t *testing.T) {
+func TestKeyPermissions(t *testing.T) {
 	t.Parallel()
 	b := newBench(t, nil)
 	for _, kind := range acl.Kinds() {
@@ -248,7 +248,7 @@ func Test15WhoMay(t *testing.T) {
 	b.refused(service("i", acl.Workspaces("x")), shared("u"), wireerr.PermissionDenied, "not a member")
 }
 
-func Test15BadInput(t *testing.T) {
+func TestBadInput(t *testing.T) {
 	t.Parallel()
 	b := newBench(t, nil)
 	long := strings.Repeat("é", MaxKey/2)
@@ -279,7 +279,7 @@ func Test15BadInput(t *testing.T) {
 	b.value(a, "k", "")
 }
 
-func Test15Rules(t *testing.T) {
+func TestRulesDenyKeys(t *testing.T) {
 	t.Parallel()
 	b := newBench(t, nil)
 	b.do(a, put("k", "v"))

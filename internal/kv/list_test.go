@@ -12,7 +12,7 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 )
 
-func Test15Expiry(t *testing.T) {
+func TestExpiry(t *testing.T) {
 	t.Parallel()
 	b := newBench(t, nil)
 	o := put("k", "v")
@@ -57,7 +57,7 @@ func (b *bench) list(c *Caller, o *aetherv1.KVOperation) (keys []string, pages i
 	}
 }
 
-func Test15ListPages(t *testing.T) {
+func TestListPages(t *testing.T) {
 	t.Parallel()
 	b := newBench(t, nil)
 	var want []string

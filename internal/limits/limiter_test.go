@@ -47,9 +47,9 @@ func TestBytes(t *testing.T) {
 	}
 }
 
-// Row 19 of what others are complained of: only the offender is refused, and
+// Only the offender is refused, and
 // takes nothing from those with whom it shares a limit.
-func TestRow19OnlyTheOffender(t *testing.T) {
+func TestOnlyTheNoisyClientIsThrottled(t *testing.T) {
 	t.Parallel()
 	w := setup(t, 1, Options{Identity: Rate{Messages: 100}, Source: Rate{Messages: 300}, Workspace: Rate{Messages: 500}})
 	noisy := &flow{a: w.open(0, Party{Identity: "a", Source: "s", Workspace: "w"}), in: "w", rate: 20_000}

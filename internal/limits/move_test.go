@@ -9,7 +9,7 @@ import (
 
 // A session that changes its workspace counts in the new one and no more in the
 // old one, on all gateways; one that is refused, or gives up, counts as before.
-func Test16Sessions(t *testing.T) {
+func TestSessionCountFollowsASwitch(t *testing.T) {
 	t.Parallel()
 	w := setup(t, 2, Options{Workspace: Rate{Messages: 10}, WorkspaceSessions: 2})
 	var open []*Account

@@ -10,10 +10,10 @@ import (
 	"github.com/aether-gateway/gateway/internal/store"
 )
 
-// TestRow20OrchestratorKilledAtEachStep: whenever an orchestrator dies, there is
+// Whenever an orchestrator dies, there is
 // one start, one worker, and no attempt is spent that was not begun. The deadline
 // is an hour: nothing here waits for it.
-func TestRow20OrchestratorKilledAtEachStep(t *testing.T) {
+func TestOrchestratorKilledAtEachStep(t *testing.T) {
 	t.Parallel()
 	// second is the orchestrator that has the start after the first one has died.
 	second := func(t *testing.T, w *world, s *Service, first *aetherv1.TaskAssignment, attempt int32) {

@@ -14,9 +14,9 @@ import (
 
 const echo = "ag::w::echo::1"
 
-// Test132OneStart: whatever many gateways are told of at the same time is one
+// Whatever many gateways are told of at the same time is one
 // start; who cannot be started, or is there, is not.
-func Test132OneStart(t *testing.T) {
+func TestConcurrentTriggersCauseOneLaunch(t *testing.T) {
 	t.Parallel()
 	w, a, b := pair(t)
 	w.hold("ag::w::echo::there", true)
@@ -43,10 +43,10 @@ func Test132OneStart(t *testing.T) {
 	}
 }
 
-// TestRow20OrchestratorGone: whoever has a start in hand and goes, another one has
+// Whoever has a start in hand and goes, another one has
 // it at once, as a new attempt whose token alone is good. One that comes back at
 // once keeps what it has.
-func TestRow20OrchestratorGone(t *testing.T) {
+func TestLaunchMovesToAnotherOrchestrator(t *testing.T) {
 	t.Parallel()
 	w, a, b := pair(t)
 	first := w.orchestrator(a, "1", "process")
@@ -78,10 +78,10 @@ func TestRow20OrchestratorGone(t *testing.T) {
 	w.state(echo, store.TaskRunning, 2)
 }
 
-// Test133TakesAndStartsNothing: an orchestrator that takes everything and starts
+// An orchestrator that takes everything and starts
 // nothing has so many attempts, each until the deadline; then the start has
 // failed. Old mail alone does not start it again at once; a new message does.
-func Test133TakesAndStartsNothing(t *testing.T) {
+func TestIdleOrchestratorExhaustsTheAttempts(t *testing.T) {
 	t.Parallel()
 	w, s, orc := alone(t, func(o *Options) { o.StartDeadline, o.MaxAttempts = 20*time.Millisecond, 2 })
 	s.Waits(echo, "us::u::1", "w")
@@ -103,10 +103,10 @@ func Test133TakesAndStartsNothing(t *testing.T) {
 	}
 }
 
-// Test133RestsInVain: who was started three times and has read nothing of its mail
+// Who was started three times and has read nothing of its mail
 // rests; who has read some, and left while more came, is started at once, however
 // often. What rests does so no longer when a session has read.
-func Test133RestsInVain(t *testing.T) {
+func TestFruitlessLaunchesCauseACooldown(t *testing.T) {
 	t.Parallel()
 	w, s, orc := alone(t, nil)
 	w.mail(echo, true)
@@ -151,10 +151,10 @@ func Test133RestsInVain(t *testing.T) {
 	session(21, true)
 }
 
-// Test134Grace: a worker that connects makes its start run; one that has gone may
+// A worker that connects makes its start run; one that has gone may
 // come back within the grace window; a clean end completes it, after which the
 // token is worth nothing.
-func Test134Grace(t *testing.T) {
+func TestWorkerReconnectsWithinTheGraceWindow(t *testing.T) {
 	t.Parallel()
 	w, s, orc := alone(t, nil)
 	s.Waits(echo, "us::u::1", "w")
@@ -180,8 +180,8 @@ func Test134Grace(t *testing.T) {
 	}
 }
 
-// Test134GraceIsOver: who does not come back is tried anew, with another token.
-func Test134GraceIsOver(t *testing.T) {
+// Who does not come back is tried anew, with another token.
+func TestWorkerIsRelaunchedAfterTheGraceWindow(t *testing.T) {
 	t.Parallel()
 	w, s, orc := alone(t, func(o *Options) { o.GraceWindow = 100 * time.Millisecond })
 	s.Waits(echo, "us::u::1", "w")
@@ -203,7 +203,7 @@ func Test134GraceIsOver(t *testing.T) {
 
 // A task that is cancelled ends its worker's session within two seconds, on
 // whatever gateway.
-func Test34CancelledEndsItsWorker(t *testing.T) {
+func TestCancelledEndsItsWorker(t *testing.T) {
 	t.Parallel()
 	w, s, orc := alone(t, nil)
 	s.Waits(echo, "us::u::1", "w")
@@ -225,9 +225,10 @@ func Test34CancelledEndsItsWorker(t *testing.T) {
 	}
 }
 
-// TestL6: mail that was stored while its reader was still taken for there is found
+// Mail that was stored while its reader was still taken for there is found
 // when the session has ended; of one without mail nothing is started.
-func TestL6EndedSessionIsLookedAt(t *testing.T) {
+// Delivery rule L6.
+func TestBacklogOfAnEndedSessionLaunches(t *testing.T) {
 	t.Parallel()
 	w, s, orc := alone(t, nil)
 	w.hold(echo, true)
@@ -244,7 +245,8 @@ func TestL6EndedSessionIsLookedAt(t *testing.T) {
 }
 
 // What was to be started by a gateway that is dead is found by another one.
-func TestL6DeadGateway(t *testing.T) {
+// Delivery rule L6.
+func TestBacklogOfADeadGatewayLaunches(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)
 	s := w.gateway("a", nil)
@@ -292,7 +294,7 @@ func TestStoreAwayIsMadeUpFor(t *testing.T) {
 }
 
 // Starts that are beyond a budget wait.
-func Test133Budgets(t *testing.T) {
+func TestLaunchesBeyondABudgetWait(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)
 	for i, b := range []Budgets{{Sender: 3}, {Workspace: 3}, {Implementation: 3}} {

@@ -106,7 +106,7 @@ func decide(p *acl.Principal, to, app string, m acl.Members, s *Set) string {
 }
 
 // Senders × prefixes × workspaces × malformed × rules, against an oracle.
-func TestRow18MatrixWithRules(t *testing.T) {
+func TestMatrixWithRules(t *testing.T) {
 	t.Parallel()
 	good := policytest.Addresses(testWorkspaces, testUsers)
 	all := append(policytest.Malformed("own"), good...)
@@ -197,8 +197,8 @@ func TestSetFailsClosed(t *testing.T) {
 	}
 }
 
-// Row 18: the name of a client is never a pattern.
-func TestRow18WildcardsInNames(t *testing.T) {
+// The name of a client is never a pattern.
+func TestWildcardsInNames(t *testing.T) {
 	t.Parallel()
 	s := setOf(t, []policytest.Rule{
 		{Effect: "allow", Principal: "sv::impl::1", Action: "send", Address: "sv::i::s", Grammar: "strict"},

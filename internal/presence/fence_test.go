@@ -16,7 +16,8 @@ type clock struct {
 func (c *clock) set(t time.Time) { c.at.Store(&t) }
 func (c *clock) now() time.Time  { return *c.at.Load() }
 
-func TestL2Fence(t *testing.T) {
+// Delivery rule L2.
+func TestFenceFallsWithoutHeartbeats(t *testing.T) {
 	t.Parallel()
 	start := time.Now() // with both readings
 	c := &clock{}
@@ -51,9 +52,10 @@ func TestL2Fence(t *testing.T) {
 	f.Fall()
 }
 
-// TestL2SuspendedMachine: the monotonic clock stood still, the wall clock did
+// The monotonic clock stood still, the wall clock did
 // not.
-func TestL2SuspendedMachine(t *testing.T) {
+// Delivery rule L2.
+func TestSuspendedMachine(t *testing.T) {
 	t.Parallel()
 	start := time.Now()
 	c := &clock{}
@@ -64,8 +66,9 @@ func TestL2SuspendedMachine(t *testing.T) {
 	}
 }
 
-// TestL2WallClockSetBack: the monotonic clock counts.
-func TestL2WallClockSetBack(t *testing.T) {
+// The monotonic clock counts.
+// Delivery rule L2.
+func TestWallClockSetBack(t *testing.T) {
 	t.Parallel()
 	wall := time.Unix(1_800_000_000, 0)
 	if got := Elapsed(wall, wall.Add(-time.Hour)); got != 0 {

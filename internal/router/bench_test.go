@@ -15,9 +15,8 @@ import (
 	"github.com/aether-gateway/gateway/internal/streams/streamstest"
 )
 
-// BenchmarkPair is the way of a message through the router on a log in memory:
-// decided, stamped, stored, handed over, receipted, acknowledged. Frames are
-// not sent.
+// BenchmarkPair measures a message from the send to the ack, on a log in memory. It writes no
+// frames.
 func BenchmarkPair(b *testing.B) {
 	log := streamstest.NewMemory(1)
 	r := New(Options{Driver: log.Driver(), Placement: streams.Placement{Partitions: 1}, Store: newMemoryStore()})

@@ -9,8 +9,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/envelope"
 )
 
-// sipping is a reading that has room for a few messages at a time, and whose pump asks
-// for more from elsewhere each time.
+// sipping is a follower with room for a few messages at a time. Another goroutine resumes it.
 type sipping struct {
 	eager
 	room, got int
@@ -39,9 +38,9 @@ func (r *sipping) fallBehind(position int64) {
 	})
 }
 
-// Who is full again and again is served by one pass as long as nobody else
-// wants one: to open a consumer costs more than to read.
-func TestC8FullQueuesCostNoConsumers(t *testing.T) {
+// One pass serves a follower that is often full, because opening a consumer costs more than reading
+// (delivery rule C8).
+func TestFullQueuesCostNoConsumers(t *testing.T) {
 	t.Parallel()
 	w := setup(t, func(o *Options) { o.CacheBytes = 1 })
 	w.r.opts.readerLinger = time.Minute
@@ -62,15 +61,14 @@ func TestC8FullQueuesCostNoConsumers(t *testing.T) {
 	if got := rd.got; got < messages {
 		t.Errorf("%d of %d messages came", got, messages)
 	}
-	// The ring of recent entries has the last one, and its rest takes another.
+	// The cache has the last entry, and its rest takes another pass.
 	if n := w.r.stats.CatchUps.Load() - before; n > 2 {
 		t.Errorf("%d passes", n)
 	}
 }
 
-// A pass that waits for a full reader makes way for who waits elsewhere in the
-// log.
-func TestC8LingeringMakesWay(t *testing.T) {
+// A pass that waits for a full follower yields to one elsewhere in the log (delivery rule C8).
+func TestLingeringPassMakesWay(t *testing.T) {
 	t.Parallel()
 	w := setup(t, func(o *Options) { o.CacheBytes = 1 })
 	w.r.opts.readerLinger = time.Hour
@@ -82,7 +80,7 @@ func TestC8LingeringMakesWay(t *testing.T) {
 	w.settled()
 	at := w.inLog("ag::w::i::b")
 	reader := &w.r.parts[0].reader
-	// Two that are full and never come back hold both passes.
+	// Two followers that stay full hold both passes.
 	for i := range readerPasses {
 		reader.add(&stuck{eager{p: w.r.parts[0], position: int64(at[6*i])}})
 		w.eventually(func() bool {
@@ -97,7 +95,7 @@ func TestC8LingeringMakesWay(t *testing.T) {
 	<-rd.fed
 }
 
-// stuck is a reading that is full and stays so.
+// stuck is a follower that stays full.
 type stuck struct{ eager }
 
 func (*stuck) take(*envelope.View, uint64, bool) bool { return false }

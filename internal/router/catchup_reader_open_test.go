@@ -10,8 +10,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/streams"
 )
 
-// jointly is a driver where a question about the first entry is answered when a
-// consumer is being opened, and the other way round.
+// jointly is a driver whose First and OpenConsumer each wait for the other.
 type jointly struct {
 	streams.Driver
 	on               atomic.Bool
@@ -48,8 +47,7 @@ func (d *jointly) OpenConsumer(ctx context.Context, partition int, from streams.
 	return d.Driver.OpenConsumer(ctx, partition, from, handle)
 }
 
-// Who comes back waited for a whole question to the broker, what is left of the
-// log, before the log was even opened for them.
+// The retention check must not delay the opening of the consumer.
 func TestReaderOpensWhileItLooks(t *testing.T) {
 	t.Parallel()
 	driver := &jointly{asked: make(chan struct{}), opened: make(chan struct{})}

@@ -9,8 +9,8 @@ import (
 	"github.com/aether-gateway/gateway/internal/envelope"
 )
 
-// eager is a reading that is full at first, and whose pump has read everything
-// and asks for more before the reader has finished with it.
+// eager is a follower that is full at first, and asks for more before the reader has finished with
+// it.
 type eager struct {
 	p *partition
 
@@ -68,9 +68,8 @@ func (r *eager) join()                              { close(r.fed) }
 func (r *eager) reportDamage(uint64)                {}
 func (r *eager) skipRemoved(int64)                  {}
 
-// A reading that was full was let go before the reader had taken it off its
-// list: its pump was so quick that the reader then forgot it for ever.
-func TestC8FullAndBackAtOnce(t *testing.T) {
+// A full follower may return at once. The reader must not remove it afterwards (delivery rule C8).
+func TestFollowerReturnsBeforeItIsRemoved(t *testing.T) {
 	t.Parallel()
 	w := setup(t, func(o *Options) { o.CacheBytes = 1 })
 	a := w.agent("a", client(0))
@@ -94,10 +93,9 @@ func TestC8FullAndBackAtOnce(t *testing.T) {
 	}
 }
 
-// Who had caught up waited for its own pump to join the tail, and that pump
-// may be stuck with a client that does not read: its mail came after all
-// broadcasts.
-func TestC8JoinsWithoutItsPump(t *testing.T) {
+// A follower that has caught up joins the tail without its pump, which a slow client may block
+// (delivery rule C8).
+func TestJoinsWithoutItsPump(t *testing.T) {
 	t.Parallel()
 	w := setup(t, func(o *Options) { o.CacheBytes = 2000 })
 	a := w.agent("a", client(0))

@@ -20,9 +20,8 @@ func (s *session) toldOnce(reason GapReason, topic string) {
 	}
 }
 
-// Row 2 of what others get wrong, delivery rule C6: what retention removed
-// before it was delivered is told, once, before the next message.
-func TestC6RetentionIsTold(t *testing.T) {
+// Messages that retention removed are reported once, before the next message (delivery rule C6).
+func TestRetentionGapIsReported(t *testing.T) {
 	t.Parallel()
 	w := setup(t, func(o *Options) { o.CacheBytes = 500 })
 	a, b := w.agent("a", client(0)), w.agent("b", client(0))
@@ -47,8 +46,8 @@ func TestC6RetentionIsTold(t *testing.T) {
 	}
 }
 
-// All its mail is gone: it is told, too, and gets what comes.
-func TestC6RetentionOfEverything(t *testing.T) {
+// Delivery rule C6.
+func TestGapCoversTheWholeBacklog(t *testing.T) {
 	t.Parallel()
 	w := setup(t, func(o *Options) { o.CacheBytes = 500 })
 	a, b := w.agent("a", client(0)), w.agent("b", client(0))
@@ -64,8 +63,8 @@ func TestC6RetentionOfEverything(t *testing.T) {
 	c.wants("new")
 }
 
-// A position that was not done and is gone.
-func TestC6RetentionOfTheUnfinished(t *testing.T) {
+// Delivery rule C6.
+func TestGapCoversAnUnfinishedMessage(t *testing.T) {
 	t.Parallel()
 	w := setup(t, func(o *Options) { o.CacheBytes = 500 })
 	a, b, c := w.agent("a", client(0)), w.agent("b", client(0)), w.agent("absent", client(0))
@@ -84,9 +83,9 @@ func TestC6RetentionOfTheUnfinished(t *testing.T) {
 	c.toldOnce(GapRetention, absent)
 }
 
-// Row 2: nobody is told of a gap who missed nothing: after hours without mail,
-// whether it was away, or connected and its gateway died.
-func TestC6NoFalseAlarm(t *testing.T) {
+// An identity that missed nothing gets no gap, whether it was offline or its gateway died (delivery
+// rule C6).
+func TestNoGapWithoutALoss(t *testing.T) {
 	t.Parallel()
 	for name, idle := range map[string]func(w *world, c *session){
 		"away":         func(_ *world, c *session) { c.leave() },
@@ -128,8 +127,7 @@ func TestC6NoFalseAlarm(t *testing.T) {
 	}
 }
 
-// Rows are removed when everything that the log holds is newer, and never
-// without a bound on age.
+// Rows expire only when the whole log is newer, and never without a retention age.
 func TestExpiry(t *testing.T) {
 	t.Parallel()
 	clock := newClock()
@@ -161,7 +159,7 @@ func TestExpiry(t *testing.T) {
 	}
 }
 
-// Sessions that go on keep their rows.
+// Running sessions keep their rows.
 func TestTouch(t *testing.T) {
 	t.Parallel()
 	w := setup(t)

@@ -8,9 +8,8 @@ import (
 	"github.com/aether-gateway/gateway/internal/delivery"
 )
 
-// Many who were away at once get their own mail from among that of others, from
-// the ring and from the log (delivery rule C8).
-func TestC8ManyAmongOthers(t *testing.T) {
+// Each follower gets its own backlog, from the cache and from the log (delivery rule C8).
+func TestManyFollowersCatchUpAmongOtherTraffic(t *testing.T) {
 	t.Parallel()
 	for name, limit := range map[string]int{"ring": 1 << 20, "log": 1000} {
 		t.Run(name, func(t *testing.T) {

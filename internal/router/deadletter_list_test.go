@@ -8,9 +8,8 @@ import (
 	"github.com/aether-gateway/gateway/internal/deadletter"
 )
 
-// Looking for dead letters costs a record in their log when the end of it is
-// found, not at each look.
-func TestS8LooksWriteFewRecords(t *testing.T) {
+// Only a listing that needs the current end writes a barrier record.
+func TestListingDeadLettersWritesFewBarriers(t *testing.T) {
 	t.Parallel()
 	w := withDeadLetters(t)
 	ctx, cancel := context.WithTimeout(context.Background(), hangGuard)

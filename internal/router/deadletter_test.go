@@ -16,7 +16,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/streams/streamstest"
 )
 
-// withDeadLetters is setup with a log for them.
+// withDeadLetters is setup with a dead-letter queue.
 func withDeadLetters(t *testing.T, change ...func(*Options)) *world {
 	t.Helper()
 	w := &world{t: t, log: streamstest.NewMemory(2), store: newMemoryStore()}
@@ -57,9 +57,8 @@ func (w *world) deadLetters(from uint64, limit int) ([]deadletter.Record, uint64
 	return list, next
 }
 
-// Delivery rule S8: after its last attempt a message is in the dead-letter log,
-// with its reason, and the position goes on; not before.
-func TestS8DeadLetter(t *testing.T) {
+// The position passes a message only once it is in the dead-letter queue (delivery rule S8).
+func TestLastAttemptDeadLetters(t *testing.T) {
 	t.Parallel()
 	w := withDeadLetters(t)
 	a, b := w.agent("a", client(0)), w.agent("b", client(0))
@@ -96,16 +95,16 @@ func TestS8DeadLetter(t *testing.T) {
 	}
 }
 
-// Delivery rule S8: the dead-letter log is away: the delivery stays open, and
-// comes again to the next session.
-func TestS8LogAway(t *testing.T) {
+// While the dead-letter queue is unavailable, the next session gets the message again (delivery
+// rule S8).
+func TestDeliveryStaysOpenUntilItsDeadLetterIsStored(t *testing.T) {
 	t.Parallel()
 	w := withDeadLetters(t)
 	a, b := w.agent("a", client(0)), w.agent("b", client(0))
 	a.send(b.name, "bad", "r")
 	a.receipts(1)
 	w.settled()
-	// The last attempt is refused while nothing can be stored.
+	// Nack the last attempt while nothing is confirmed.
 	for range maxAttempts - 1 {
 		b.nack(b.message().GetDeliveryId())
 	}
@@ -122,8 +121,8 @@ func TestS8LogAway(t *testing.T) {
 	b.wants("bad")
 }
 
-// Delivery rule S8: what workers do not finish goes there, too.
-func TestS8DeadLetterOfWorkers(t *testing.T) {
+// Delivery rule S8.
+func TestDeadLetterOfWorkers(t *testing.T) {
 	t.Parallel()
 	w := withDeadLetters(t)
 	a, one := w.agent("a", client(0)), w.worker("1", client(0))
@@ -137,8 +136,7 @@ func TestS8DeadLetterOfWorkers(t *testing.T) {
 	}
 }
 
-// Operators list dead letters in pages, replay one, and purge.
-func TestS8Operators(t *testing.T) {
+func TestListReplayAndPurgeDeadLetters(t *testing.T) {
 	t.Parallel()
 	w := withDeadLetters(t)
 	a, b := w.agent("a", client(0)), w.agent("b", client(0))
@@ -146,7 +144,7 @@ func TestS8Operators(t *testing.T) {
 	for i := range n {
 		a.send(b.name, fmt.Sprint(i), "")
 	}
-	for range n * maxAttempts { // together: the pauses between attempts are long
+	for range n * maxAttempts { // all together, because the backoff is long
 		b.nack(b.message().GetDeliveryId())
 	}
 	w.eventually(func() bool { return w.r.stats.DeadLetters.Load() == n })
@@ -167,7 +165,7 @@ func TestS8Operators(t *testing.T) {
 	ctx, cancel := context.WithTimeout(context.Background(), hangGuard)
 	defer cancel()
 
-	// Replayed to somebody who is away: it joins the backlog like any other.
+	// A replay to an offline address joins its backlog.
 	b.leave()
 	if id, err := w.r.dead.Replay(ctx, all[3].Position); err != nil || id == "" {
 		t.Fatal(err)
@@ -199,8 +197,7 @@ func TestS8Operators(t *testing.T) {
 		t.Errorf("beyond the end: %v, %d, %v", list, next, err)
 	}
 
-	// What is refused again after a replay is a dead letter anew, and names the
-	// first message still.
+	// A replay that fails becomes a new dead letter, and still names the first message.
 	for attempt := range maxAttempts {
 		if attempt > 0 {
 			m = b.message()
@@ -219,7 +216,7 @@ func TestS8Operators(t *testing.T) {
 		t.Errorf("got %v", again)
 	}
 
-	// What is given up after a purge of everything stays; the filter.
+	// A purge of everything does not affect later dead letters.
 	if n, err := w.r.dead.Purge(ctx, 0, math.MaxUint64); err != nil || n != 3 {
 		t.Errorf("purged %d: %v", n, err)
 	}
@@ -243,9 +240,9 @@ func payloads(list []deadletter.Record) string {
 	return fmt.Sprint(texts)
 }
 
-// Two gateways replay one letter at a time: it is sent once (delivery rule P6).
-// Another one that comes to know of it later lists it no more.
-func TestS8ReplayOnTwoGateways(t *testing.T) {
+// Two concurrent replays store one message (delivery rule P6). Neither gateway lists the dead
+// letter afterwards.
+func TestReplayOnTwoGateways(t *testing.T) {
 	t.Parallel()
 	w := withDeadLetters(t)
 	other := w.second()
@@ -282,8 +279,8 @@ func TestS8ReplayOnTwoGateways(t *testing.T) {
 	}
 }
 
-// A log that was made without dead letters goes on as before.
-func TestS8NoDeadLetterLog(t *testing.T) {
+// Without a dead-letter queue, an exhausted message still counts as done.
+func TestNoDeadLetterLog(t *testing.T) {
 	t.Parallel()
 	w := setup(t)
 	a, b := w.agent("a", client(0)), w.agent("b", client(0))

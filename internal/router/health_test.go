@@ -8,7 +8,6 @@ import (
 	"time"
 )
 
-// Readiness names the partition and what is wrong with it.
 func TestHealthNamesThePartition(t *testing.T) {
 	t.Parallel()
 	w := setup(t)

@@ -8,7 +8,7 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 )
 
-// asked notes who is to be started.
+// asked records the calls of a launcher.
 type asked struct {
 	mu  sync.Mutex
 	who []string
@@ -28,10 +28,8 @@ func (a *asked) list() []string {
 	return slices.Compact(slices.Clone(a.who))
 }
 
-// TestRow20OnlyStoredMailStarts: who is not there is to be started when a message
-// for them has been stored, not before, and not if it was refused; who is there
-// is not, and an address that is nobody's mailbox neither.
-func TestRow20OnlyStoredMailStarts(t *testing.T) {
+// Only a stored message for an offline, launchable address causes a launch.
+func TestOnlyStoredMessagesLaunch(t *testing.T) {
 	t.Parallel()
 	w := setup(t)
 	var starter asked

@@ -27,9 +27,8 @@ func (w *world) under(spec string, o delivery.Options, reads Reads) *session {
 	return w.join(p, a.String(), o, reads)
 }
 
-// A session that has lost its lease stores nothing and commits nothing,
-// although it may not know yet (delivery rules L2, C1).
-func TestL2LostLease(t *testing.T) {
+// The session need not know yet that its lease is lost (delivery rules L2, C1).
+func TestLostLeaseStoresAndCommitsNothing(t *testing.T) {
 	t.Parallel()
 	w := setup(t)
 	const a, b = "ag::w::i::a", "ag::w::i::b"
@@ -61,10 +60,9 @@ func TestL2LostLease(t *testing.T) {
 	two.wants("own")
 }
 
-// What the predecessor left decides where a session goes on: an exact watermark
-// alone, another one if it is above what is stored; and what it was handed
-// beyond that is flagged (delivery rule L4).
-func TestL4Watermark(t *testing.T) {
+// An exact watermark decides alone. Another one counts if it is above the committed position.
+// Messages delivered beyond it are flagged (delivery rule L4).
+func TestSessionResumesAtTheInheritedWatermark(t *testing.T) {
 	t.Parallel()
 	for _, c := range []struct {
 		name                string
@@ -113,7 +111,7 @@ func TestL4Watermark(t *testing.T) {
 			if c.unreadable {
 				b[0] = 99
 			}
-			// As a gateway that has never had the session.
+			// Simulate a gateway that never had the session.
 			w.r.redeliveries.set(a, deliveredUpTo{position: none})
 			if err := w.store.ChangeRetries(t.Context(), a, nil, []uint64{uint64(at[len(at)-1])}); err != nil {
 				t.Fatal(err)
@@ -135,9 +133,8 @@ func TestL4Watermark(t *testing.T) {
 	}
 }
 
-// A session that leaves says what it was done with, so that its successor
-// repeats only the rest.
-func TestL4HandOver(t *testing.T) {
+// The successor gets only the unfinished messages again (delivery rule L4).
+func TestLeavingSessionPassesOnItsWatermark(t *testing.T) {
 	t.Parallel()
 	w := setup(t)
 	const a = "ag::w::i::a"
@@ -163,7 +160,7 @@ func TestL4HandOver(t *testing.T) {
 	}
 }
 
-// marks is presence that shows what is left in leases.
+// marks is a presence that records the saved watermarks.
 type marks struct {
 	presence.Gateway
 	last atomic.Pointer[[]byte]
@@ -174,10 +171,9 @@ func (m *marks) Mark(_ presence.Lease, watermark []byte) error {
 	return nil
 }
 
-// A gateway that dies commits nothing more. What its lease's record was last
-// told tells a successor elsewhere what has been delivered before (delivery rule
-// L4), also what was never acknowledged.
-func TestL4RepeatsAfterACrashAreFlagged(t *testing.T) {
+// A dead gateway commits nothing. The watermark in the lease lets a successor flag its redeliveries
+// (delivery rule L4).
+func TestRedeliveriesAfterACrashAreFlagged(t *testing.T) {
 	t.Parallel()
 	m := &marks{Gateway: local.New(nil)}
 	w := setup(t, func(o *Options) { o.Presence = m })

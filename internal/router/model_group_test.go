@@ -20,13 +20,12 @@ import (
 	"github.com/aether-gateway/gateway/internal/retry"
 )
 
-var groupSteps = flag.Int("group.steps", 1500, "how many messages each schedule of TestT3Model sends")
+var groupSteps = flag.Int("group.steps", 1500, "how many messages each schedule of TestPoolModel sends")
 
-// Delivery rule T3: whatever workers do, a message is given out without its flag
-// once; to another worker only when the first has refused it or is leaving;
-// and none is lost. The schedule runs on a clock of its own, so that pauses
-// cost nothing; what happens at one time happens at once.
-func TestT3Model(t *testing.T) {
+// Whatever the workers do, no job is lost, and each is delivered once without the redelivered flag.
+// Another worker gets it only after a nack or a departure (delivery rule T3). The schedule runs in
+// virtual time.
+func TestPoolModel(t *testing.T) {
 	t.Parallel()
 	seed := *modelSeed
 	if seed == 0 {
@@ -43,17 +42,17 @@ func TestT3Model(t *testing.T) {
 	}
 }
 
-// crew is workers of one address, and what they have had.
+// crew holds the workers of one pool and their deliveries.
 type crew struct {
 	t    *testing.T
 	w    *world
 	seed uint64
 
 	mu      sync.Mutex
-	given   map[string]int   // to how many workers
-	fresh   map[string]int   // of these, not flagged
-	holder  map[string]*hand // who has it and has neither refused it nor begun to leave
-	over    map[string]bool  // acknowledged, or refused for good
+	given   map[string]int   // deliveries
+	fresh   map[string]int   // deliveries without the flag
+	holder  map[string]*hand // the worker that has it, until it nacks or begins to leave
+	over    map[string]bool  // acked, or nacked for the last time
 	workers int
 }
 
@@ -137,7 +136,7 @@ func (c *crew) weather(r *rand.Rand, stop <-chan struct{}) {
 	}
 }
 
-// work has one worker after the other, with pauses, if they leave at all.
+// work runs one worker after another.
 func (c *crew) work(r *rand.Rand, leaves bool, stop <-chan struct{}) {
 	for {
 		c.mu.Lock()
@@ -170,7 +169,7 @@ func (c *crew) hire(name string, o delivery.Options) *hand {
 	}
 }
 
-// leave ends a worker's session, while what it said last is still on its way.
+// leave ends a worker's session while its last frames are in flight.
 func (c *crew) leave(h *hand) {
 	c.mu.Lock()
 	for text, who := range c.holder {
@@ -182,7 +181,7 @@ func (c *crew) leave(h *hand) {
 	h.sub.Leave(context.Background(), Leaving{})
 }
 
-// shift is a worker's life. It reports whether stop has ended it.
+// shift runs one worker. It reports whether stop ended it.
 func (c *crew) shift(h *hand, r *rand.Rand, leaves bool, stop <-chan struct{}) (over bool) {
 	var batch delivery.Batch
 	var has []*aetherv1.IncomingMessage
@@ -221,7 +220,7 @@ func (c *crew) shift(h *hand, r *rand.Rand, leaves bool, stop <-chan struct{}) (
 	}
 }
 
-// passes lets up to so many milliseconds of the schedule's clock pass.
+// passes sleeps for a random time of up to the given milliseconds.
 func passes(r *rand.Rand, ms int) { <-time.After(time.Duration(r.IntN(ms)) * time.Millisecond) }
 
 func (c *crew) read(frame []byte) *aetherv1.IncomingMessage {
@@ -246,7 +245,7 @@ func (c *crew) got(h *hand, m *aetherv1.IncomingMessage) {
 	c.holder[text] = h
 }
 
-// answer acknowledges or refuses some of what a worker has.
+// answer acks or nacks some of a worker's jobs.
 func (c *crew) answer(h *hand, r *rand.Rand, has []*aetherv1.IncomingMessage, moody bool) (left []*aetherv1.IncomingMessage) {
 	for _, m := range has {
 		switch x := r.IntN(12); {
@@ -283,7 +282,7 @@ func (c *crew) refuse(h *hand, m *aetherv1.IncomingMessage) {
 	}
 }
 
-// late refuses all that a worker has, while its session ends.
+// late nacks all of a worker's jobs while its session ends.
 func (c *crew) late(h *hand, has []*aetherv1.IncomingMessage) {
 	for _, m := range has {
 		go c.refuse(h, m)

@@ -20,11 +20,9 @@ import (
 	"github.com/aether-gateway/gateway/internal/streams"
 )
 
-// TestMoves has senders and receivers that move between two gateways on one
-// log, whose tails, confirms and writes are slow at times, and checks what is
-// promised to each pair of them: nothing lost, nothing twice, nothing overtaken
-// (delivery rules M2, M3, P6, S2, S3), and a repeat of what was stored before
-// the move answered as such.
+// Senders and receivers move between two gateways whose tails, confirmations and writes are
+// sometimes slow. No message may be lost, duplicated or reordered (delivery rules M2, M3, P6, S2,
+// S3). A retry after a move must be answered as a duplicate.
 func TestMoves(t *testing.T) {
 	t.Parallel()
 	seed := *modelSeed
@@ -61,11 +59,11 @@ type moves struct {
 
 	mu       sync.Mutex
 	given    map[string][]given // by receiver, in the order of delivery
-	receipts map[moved]bool     // messages that were told to be stored
-	repeats  map[attempt]bool   // attempts that were told to be duplicates of those
+	receipts map[moved]bool     // messages with a receipt
+	repeats  map[attempt]bool   // attempts that were answered as duplicates
 }
 
-// moved is a message, attempt one way that it was sent.
+// moved is a message, and attempt one send of it.
 type moved struct {
 	from, to string
 	n        int
@@ -81,7 +79,7 @@ type given struct {
 	session int64
 }
 
-// lagging is a gateway's way to the log, slow at times.
+// lagging is a driver that is sometimes slow.
 type lagging struct {
 	streams.Driver
 	tail, write atomic.Int64 // how long an entry takes
@@ -156,7 +154,7 @@ func (m *moves) run(d time.Duration) {
 	others.Wait()
 }
 
-// weather changes what is slow.
+// weather changes the delays.
 func (m *moves) weather() {
 	r := m.random("weather", 0)
 	for {
@@ -203,7 +201,7 @@ func (m *moves) connect(gate int, name string, window int) (*mover, int64) {
 	return s, n
 }
 
-// frames takes what waits, for a while.
+// frames reads the mailbox for a while.
 func (s *mover) frames(t *testing.T, patience time.Duration, each func(*aetherv1.DownstreamMessage)) bool {
 	if !s.box.Take(&s.batch) {
 		select {
@@ -236,9 +234,9 @@ type outgoing struct {
 	told bool
 }
 
-// sender sends in order, moves, and sends again what has no receipt, in order
-// and under the same ids. In a calm session it waits for all receipts before
-// it moves; only there may a message be without an id.
+// sender sends in order and moves between gateways. It resends the messages without a receipt, in
+// order and under the same ids. A calm session waits for all receipts before it moves; only its
+// messages may lack an id.
 func (m *moves) sender(i int) {
 	r := m.random("sender", i)
 	name := fmt.Sprint("ag::w::i::s", i)
@@ -273,7 +271,7 @@ func (m *moves) sender(i int) {
 			try := d.GetReceipt().GetRequestId() + d.GetError().GetRequestId()
 			o := waiting[try]
 			if o == nil {
-				return // what was sent to the sender itself: nothing
+				return // the sender receives nothing
 			}
 			delete(waiting, try)
 			if d.GetError() != nil {
@@ -300,7 +298,7 @@ func (m *moves) sender(i int) {
 			send(o)
 		}
 		if !calm && r.IntN(2) == 0 {
-			// What comes now is numbered, and stored late.
+			// The next send is numbered, and stored late.
 			for deadline := time.Now().Add(time.Second); len(waiting) > 0 && time.Now().Before(deadline); {
 				s.frames(m.t, 5*time.Millisecond, answer)
 			}
@@ -333,8 +331,7 @@ func (m *moves) sender(i int) {
 		if calm || r.IntN(3) > 0 {
 			s.sender.Leave(limit)
 		} else {
-			// What the log was given is stored late, as that of a gateway that
-			// was fenced.
+			// The log stores the entry late, as it may for a fenced gateway.
 			p := s.r.parts[0]
 			p.mu.Lock()
 			p.failQueues(s.sender)
@@ -435,14 +432,14 @@ func (m *moves) check() {
 		}
 		return false
 	}
-	// In a session everything rises. In a later one what was acknowledged behind
-	// a hole may come again, and what is new comes in order.
+	// Within a session the numbers rise. A later session may repeat what was acked behind an open
+	// message, and gets new messages in order.
 	times, repeats := map[moved]int{}, 0
 	for name, list := range m.given {
 		first, inSession, session := map[string]int{}, map[string]int{}, int64(0)
 		for _, g := range list {
 			if !isStored(g.attempt) {
-				continue // handed over live, and taken back
+				continue // delivered live, and then dropped
 			}
 			if g.session != session {
 				clear(inSession)
@@ -483,7 +480,7 @@ func (m *moves) check() {
 	}
 }
 
-// crowd is the presence of a gateway that knows of no session elsewhere.
+// crowd is a presence that knows no remote session.
 type crowd struct{ presence.Gateway }
 
 func (*crowd) Fence() *presence.Fence                             { return nil }

@@ -41,13 +41,13 @@ func (m *model) connect(p *acl.Principal, o delivery.Options, reads Reads) *peer
 			s.sub = sub
 			return s
 		}
-		<-soon() // the store is away
+		<-soon() // the store is unavailable
 	}
 }
 
 func (s *peer) leave() { s.sub.Leave(context.Background(), Leaving{}) }
 
-// frames takes what waits, for a while.
+// frames reads the mailbox for a while.
 func (s *peer) frames(patience time.Duration, each func(*aetherv1.DownstreamMessage)) bool {
 	if !s.box.Take(&s.batch) {
 		select {
@@ -75,8 +75,7 @@ func (s *peer) frames(patience time.Duration, each func(*aetherv1.DownstreamMess
 	return true
 }
 
-// sender sends to everybody, and again what failed, in order and with the same
-// message id.
+// sender sends to every address, and retries failed sends in order under the same message id.
 func (m *model) sender(i int) {
 	r := m.random("sender", i)
 	a, _ := address.Agent("w", "i", fmt.Sprintf("s%d", i))
@@ -153,7 +152,7 @@ func (m *model) sender(i int) {
 	s.leave()
 }
 
-// saw notes a delivery.
+// saw records a delivery.
 func (s *peer) saw(msg *aetherv1.IncomingMessage) (name string, attempt int) {
 	s.m.mu.Lock()
 	defer s.m.mu.Unlock()
@@ -172,9 +171,8 @@ func (m *model) finish(name string) {
 	m.mu.Unlock()
 }
 
-// consume reads, acknowledges and nacks until the schedule is over and nothing
-// comes any more, or until it is time to leave. It returns what it is not done
-// with.
+// consume reads, acks and nacks until the schedule ends or it is time to leave. It returns its
+// unfinished messages.
 func (s *peer) consume(r *rand.Rand, order, stay bool) (unfinished map[string]bool) {
 	m := s.m
 	unfinished = map[string]bool{}

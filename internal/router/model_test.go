@@ -25,9 +25,8 @@ var (
 	modelSeed = flag.Uint64("model.seed", 0, "the schedule of TestModel; 0 draws some")
 )
 
-// TestModel runs senders and receivers that come, go, acknowledge, nack, read
-// slowly and retry at random, on a log that fails at random, and compares what
-// they saw with what the log holds.
+// TestModel runs random senders and receivers on a log that fails at random, and compares their
+// deliveries with the log.
 func TestModel(t *testing.T) {
 	t.Parallel()
 	seeds := []uint64{*modelSeed}
@@ -55,17 +54,17 @@ const (
 	workersTopic   = "tb::w::i"
 )
 
-// attemptKey is the metadata that tells the attempts to send a message apart.
+// attemptKey is the metadata that distinguishes the sends of a message.
 const attemptKey = "attempt"
 
-// sighting is a message as a receiver was given it.
+// sighting is one delivery.
 type sighting struct {
 	session     int
 	redelivered bool
 }
 
-// model is what is known of all messages. They are named by address, payload
-// and attempt: one that was handed over live and then not stored is sent again.
+// model records all messages by address, payload and attempt. A message that was delivered live and
+// then not stored is sent again.
 type model struct {
 	t     *testing.T
 	w     *world
@@ -82,15 +81,15 @@ type model struct {
 	stored   map[string]bool   // by receipt
 	commits  []commitSeen
 	sessions int
-	before   map[int]ending // by a receiver's session: the end of the one before it
-	hurried  map[int]bool   // sessions that left before the log had shown what they had
+	before   map[int]ending // by receiving session: how its predecessor ended
+	hurried  map[int]bool   // sessions that left before the tail had read their live deliveries
 }
 
 // ending is how a receiver's session ended.
 type ending struct {
 	session int
-	from    int64           // the position behind which it began
-	open    map[string]bool // what it had been given and was not done with
+	from    int64           // the position after which it began
+	open    map[string]bool // its unfinished messages
 }
 
 type commitSeen struct {
@@ -99,7 +98,7 @@ type commitSeen struct {
 	retries map[uint64]bool // the positions of the nacked messages that the store had
 }
 
-// modelKind says how the log fails.
+// modelKind selects how the log fails.
 type modelKind uint64
 
 const (
@@ -122,7 +121,7 @@ func newModel(t *testing.T, seed uint64) *model {
 	return m
 }
 
-// watchedStore notes what is committed when.
+// watchedStore records each commit with its time.
 type watchedStore struct {
 	*memoryStore
 	m *model
@@ -162,7 +161,7 @@ func (m *model) random(name string, n int) *rand.Rand {
 	return rand.New(rand.NewPCG(m.seed, uint64(len(name))<<32|uint64(n)))
 }
 
-// pause waits a little; it reports false when the schedule is over.
+// pause waits briefly. It reports false when the schedule has ended.
 func (m *model) pause(d time.Duration) bool {
 	select {
 	case <-time.After(d):
@@ -206,7 +205,7 @@ func (m *model) run(d time.Duration) {
 	others.Wait()
 }
 
-// delays makes the log silent for a moment, again and again.
+// delays stalls the log repeatedly.
 func (m *model) delays() {
 	r, log := m.random("delays", 0), m.w.log
 	for on := true; m.pause(time.Duration(5+r.IntN(30)) * time.Millisecond); on = !on {
@@ -218,7 +217,7 @@ func (m *model) delays() {
 	log.HoldConfirms(false)
 }
 
-// faults makes the log fail, and mends it at the end.
+// faults makes the log fail, and repairs it at the end.
 func (m *model) faults() {
 	r, log, store := m.random("faults", 0), m.w.log, m.w.store
 	for m.pause(time.Duration(r.IntN(40)) * time.Millisecond) {
@@ -249,8 +248,7 @@ func (m *model) faults() {
 	store.fail(false)
 }
 
-// finished reports whether a session was given everything up to a message, and
-// was done with it.
+// finished reports whether a session had finished everything up to a message.
 func (m *model) finished(position map[string]uint64, name string, end ending) bool {
 	topic, _, _ := strings.Cut(name, " ")
 	for other, p := range position {
@@ -264,7 +262,7 @@ func (m *model) finished(position map[string]uint64, name string, end ending) bo
 	return int64(position[name]) > end.from
 }
 
-// check compares what was seen with the log.
+// check compares the deliveries with the log.
 func (m *model) check() {
 	t := m.t
 	position, stored := map[string]uint64{}, map[string]bool{}
@@ -303,7 +301,7 @@ func (m *model) check() {
 			continue
 		}
 		if m.done[name] == 0 {
-			// Workers that left without finishing it may have used it up.
+			// Workers that left may have used up its attempts.
 			if notDone++; !workers || notDone > int(m.w.r.stats.Exhausted.Load()) {
 				t.Errorf("%s is not done", name)
 			}
@@ -325,7 +323,7 @@ func (m *model) check() {
 			repeats++
 		}
 		if !sure || workers {
-			continue // what was done may not have been committed
+			continue // finished messages may not have been committed
 		}
 		for session := range fresh {
 			if last := m.before[session]; session != 0 && m.finished(position, name, last) {

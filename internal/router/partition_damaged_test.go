@@ -24,8 +24,7 @@ func (w *world) foreign(entry []byte) {
 	_ = d.Close()
 }
 
-// A damaged envelope among good ones was counted and nobody was told: a silent
-// hole. Its neighbours are delivered.
+// A damaged envelope is reported as a gap. Its neighbours are delivered.
 func TestDamagedEnvelopeIsTold(t *testing.T) {
 	t.Parallel()
 	for name, spoil := range map[string]func(entry []byte, at int) []byte{
@@ -53,7 +52,7 @@ func TestDamagedEnvelopeIsTold(t *testing.T) {
 			for last := ""; last != "after"; last = string(b.message().GetPayload()) {
 			}
 			p := w.r.parts[0]
-			p.mu.Lock() // the gaps are told under it, or by c's pump above
+			p.mu.Lock() // gaps are reported under this lock, or by c's pump above
 			defer p.mu.Unlock()
 			for _, s := range []*session{b, c} {
 				if told := s.reportedGaps(); len(told) != 1 || told[0].Reason != GapDamaged {

@@ -23,7 +23,7 @@ const absent = "ag::w::i::absent"
 
 func smallRing(o *Options) { o.CacheBytes = 500 }
 
-// inLog returns where the messages to an address lie.
+// inLog returns the positions of an address's messages.
 func (w *world) inLog(address string) (positions []uint64) {
 	for _, e := range w.log.Entries(0) {
 		history.ScanEntry(e, 0, func(v *envelope.View, position int64) bool {
@@ -115,7 +115,7 @@ func TestSendToAnOfflineAddressNeedsNoStore(t *testing.T) {
 	w.agent("absent", client(0)).catchesUp("1", "2")
 }
 
-// shown counts the entries that a reading is offered.
+// shown counts the entries that a follower is offered.
 type shown struct {
 	follower
 	entries atomic.Int64
@@ -316,7 +316,7 @@ func TestReplayBelowTheIndex(t *testing.T) {
 	w.agent("absent", client(0)).catchesUp("1", "2", "3")
 }
 
-// A consumer that seeks does not pass the first copy and the duplicate in one run.
+// A follower that seeks may not read both the original and its duplicate.
 func TestIndexRemembersDuplicates(t *testing.T) {
 	t.Parallel()
 	w := setup(t, smallRing)
@@ -469,7 +469,7 @@ func TestDamageConcernsOnlyAddressesThatWereInUse(t *testing.T) {
 func (w *world) expectNoGapForNewcomers() {
 	w.t.Helper()
 	w.stamped("ag::w::i::later", "first", time.Now().Add(time.Second))
-	w.agent("sender", client(0)).stores("ag::w::i::other", "x") // the tail has shown both
+	w.agent("sender", client(0)).stores("ag::w::i::other", "x") // the tail has read both
 	w.flush()
 	for spec, texts := range map[string][]string{"later": {"first"}, "unaddressed": nil} {
 		for _, texts := range [][]string{texts, nil} {

@@ -24,9 +24,9 @@ func TestBacklogThenLive(t *testing.T) {
 	b.wantsNothing()
 }
 
-// A backlog that has left the ring is read from the log, by one reader for
-// all, while live traffic goes on, without overtaking (delivery rules C8, S1).
-func TestC8CatchUpBesideTraffic(t *testing.T) {
+// One reader serves a backlog that has left the cache, and live traffic does not overtake it
+// (delivery rules C8, S1).
+func TestCatchUpBesideTraffic(t *testing.T) {
 	t.Parallel()
 	w := setup(t, func(o *Options) { o.CacheBytes = 20_000 })
 	a := w.agent("a", client(0))
@@ -63,9 +63,8 @@ func TestC8CatchUpBesideTraffic(t *testing.T) {
 	}
 }
 
-// Delivery rule S3: a live delivery does not wait for the confirm, the receipt
-// does.
-func TestS3LiveBeforeConfirm(t *testing.T) {
+// A live delivery does not wait for the confirmation, but the receipt does (delivery rule S3).
+func TestLiveBeforeConfirm(t *testing.T) {
 	t.Parallel()
 	w := setup(t)
 	a, b := w.agent("a", client(0)), w.agent("b", client(0))
@@ -88,9 +87,8 @@ func TestS3LiveBeforeConfirm(t *testing.T) {
 	b.wantsNothing()
 }
 
-// Delivery rule S2: a session that joins while messages are on their way gets
-// those by the tail first.
-func TestS2JoinFence(t *testing.T) {
+// The tail delivers the messages in flight before any live one (delivery rule S2).
+func TestJoiningSessionGetsOlderMessagesFirst(t *testing.T) {
 	t.Parallel()
 	w := setup(t)
 	a := w.agent("a", client(0))
@@ -110,9 +108,8 @@ func TestS2JoinFence(t *testing.T) {
 	b.wantsNothing()
 }
 
-// Delivery rule M2: the first message of a sender's session goes by the tail,
-// later ones wait for it.
-func TestM2Eligible(t *testing.T) {
+// The tail delivers a session's first send, and later sends wait for it (delivery rule M2).
+func TestFirstSendOfASessionIsNotLive(t *testing.T) {
 	t.Parallel()
 	w := setup(t)
 	b := w.agent("b", client(0))
@@ -133,9 +130,8 @@ func TestM2Eligible(t *testing.T) {
 	b.wants("third")
 }
 
-// Delivery rule M3: while the tail is down nobody is handed anything live, and
-// nothing is lost, repeated or overtaken.
-func TestM3TailDown(t *testing.T) {
+// No message is lost, duplicated or reordered, and live delivery resumes (delivery rule M3).
+func TestOrderSurvivesTailRestarts(t *testing.T) {
 	t.Parallel()
 	w := setup(t)
 	a, b := w.agent("a", client(0)), w.agent("b", client(10_000))
@@ -170,9 +166,8 @@ func TestM3TailDown(t *testing.T) {
 	}
 }
 
-// Delivery rule P3: a stored copy is recognised by its origin and number, never
-// by a client's message id, which others may have used too.
-func TestP3StoredCopy(t *testing.T) {
+// Another sender may use the same message id (delivery rule P3).
+func TestOwnEnvelopeIsRecognisedByOriginAndSeq(t *testing.T) {
 	t.Parallel()
 	w := setup(t)
 	a, b, c := w.agent("a", client(0)), w.agent("b", client(0)), w.agent("c", client(0))
@@ -180,7 +175,7 @@ func TestP3StoredCopy(t *testing.T) {
 	w.warm(c, b)
 	w.log.Stall(true)
 	a.sendAs(b.name, "of a", "id")
-	b.wants("of a") // live: its copy is still to come
+	b.wants("of a") // live; the tail has not read it yet
 	c.sendAs(b.name, "of c", "id")
 	b.wants("of c")
 	w.log.Stall(false)
@@ -190,9 +185,8 @@ func TestP3StoredCopy(t *testing.T) {
 	b.wantsNothing()
 }
 
-// Delivery rule S4: order is kept for each sender and address, and the positions
-// that a session is told rise, from the log and from the tail.
-func TestS4Order(t *testing.T) {
+// Positions rise too, both during the catch-up and at the tail (delivery rule S4).
+func TestOrderHoldsPerSenderAndAddress(t *testing.T) {
 	t.Parallel()
 	w := setup(t, func(o *Options) { o.CacheBytes = 5000 })
 	senders := []*session{w.agent("a", client(0)), w.agent("c", client(0)), w.agent("d", client(0))}
@@ -205,7 +199,7 @@ func TestS4Order(t *testing.T) {
 		}
 	}
 	say(0, n/2)
-	w.settled() // more than one entry, so that the ring cannot hold them all
+	w.settled() // several entries, so that the cache cannot hold them all
 	say(n/2, n)
 	w.settled()
 	b := w.agent("b", client(20))

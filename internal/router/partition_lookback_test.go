@@ -11,9 +11,8 @@ import (
 	"github.com/aether-gateway/gateway/internal/streams"
 )
 
-// A gateway that starts knows what was stored before: a repeat is answered, not
-// stored.
-func TestP6RestartRemembers(t *testing.T) {
+// A retry after a restart is answered as a duplicate (delivery rule P6).
+func TestMessageIDsSurviveARestart(t *testing.T) {
 	t.Parallel()
 	w1 := setup(t)
 	a := w1.agent("a", client(0))
@@ -46,7 +45,7 @@ func TestP6RestartRemembers(t *testing.T) {
 	b.wants("new")
 }
 
-// slowPast is a log whose past is read very slowly.
+// slowPast is a driver that reads old entries very slowly.
 type slowPast struct {
 	streams.Driver
 	mu     sync.Mutex
@@ -83,8 +82,8 @@ func (d *slowPast) OpenConsumer(ctx context.Context, n int, from streams.Start, 
 	return &closing{Consumer: c, closed: closed}, nil
 }
 
-// Where the past is too much to read, the gateway starts all the same.
-func TestP6LookbackIsBounded(t *testing.T) {
+// The gateway starts even if the lookback cannot finish.
+func TestLookbackIsBounded(t *testing.T) {
 	t.Parallel()
 	w1 := setup(t)
 	a := w1.agent("a", client(0))
@@ -107,7 +106,7 @@ func TestP6LookbackIsBounded(t *testing.T) {
 	if len(since) != 2 || since[0] < dedup.Window || since[1] != time.Minute || !last.IsNext() {
 		t.Fatalf("the tail began %v ago, and at last: at the end %v", since, last.IsNext())
 	}
-	// What it does not know it takes for new.
+	// It treats an id that it has not read as new.
 	a.leave()
 	a = w2.agent("a", client(0))
 	a.sendAs("ag::w::i::b", "x", "id")

@@ -80,7 +80,7 @@ func (ps *peers) noGrace() {
 // open returns the number of claims and retries of the pool in the store.
 func (ps *peers) open() int { return ps.list[0].openJobs() }
 
-// tally is what workers were given.
+// tally counts the deliveries to workers.
 type tally struct {
 	mu    sync.Mutex
 	times map[string]int  // delivered
@@ -99,7 +99,7 @@ func (y *tally) count() int {
 	return len(y.acked)
 }
 
-// crew hires a worker on each gateway, which all claim messages then.
+// crew starts a worker on each gateway.
 func (ps *peers) crew(window int) *tally {
 	ps.t.Helper()
 	y := newTally()
@@ -109,7 +109,7 @@ func (ps *peers) crew(window int) *tally {
 	return y
 }
 
-// labour is a worker with a goroutine, which acknowledges what it gets.
+// labour is a worker with a goroutine that acks its jobs.
 type labour struct {
 	g    *gateway
 	box  *delivery.Mailbox
@@ -119,8 +119,7 @@ type labour struct {
 	once sync.Once
 }
 
-// hire starts a worker. work, if set, is called for each delivery and says
-// whether it is acknowledged.
+// hire starts a worker. work, if set, decides for each job whether it is acked.
 func (g *gateway) hire(id string, window int, y *tally, work func(m *aetherv1.IncomingMessage) bool) *labour {
 	g.t.Helper()
 	a, err := address.Task("w", "i", id)

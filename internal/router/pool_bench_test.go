@@ -142,7 +142,7 @@ func benchmarkWorkers(b *testing.B, shared int) {
 		}
 	}
 	send(-1)
-	<-got // the workers are there
+	<-got // the workers have joined
 	b.ReportAllocs()
 	b.ResetTimer()
 	began := time.Now()

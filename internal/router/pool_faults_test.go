@@ -6,13 +6,13 @@ import (
 	"github.com/aether-gateway/gateway/internal/store"
 )
 
-// apart makes a gateway lose Redis, or find it again.
+// apart cuts or restores a gateway's link to Redis.
 func (g *gateway) apart(on bool) {
 	g.link.Refuse(on)
 	g.link.Cut()
 }
 
-// dead waits until the other gateways take this one for dead.
+// dead waits until the other gateways consider this one dead.
 func (ps *peers) dead(g *gateway) {
 	ps.t.Helper()
 	g.eventually(func() bool {
@@ -31,9 +31,9 @@ func (ps *peers) dead(g *gateway) {
 	})
 }
 
-// Delivery rule T2: what a dead gateway's workers have not acknowledged comes
-// again on another, flagged; its own late acknowledgements change nothing.
-func TestT2GatewayDies(t *testing.T) {
+// Another gateway redelivers the jobs with the flag. Late acks on the dead gateway have no effect
+// (delivery rule T2).
+func TestJobsOfADeadGatewayAreRedelivered(t *testing.T) {
 	t.Parallel()
 	ps := together(t, 2)
 	a, b := ps.list[0], ps.list[1]
@@ -64,8 +64,8 @@ func TestT2GatewayDies(t *testing.T) {
 	}
 }
 
-// check says that everything was acknowledged, and that only flagged ones
-// came twice. It returns how many did.
+// check verifies that every job was acked, and that every redelivery was flagged. It returns their
+// number.
 func (y *tally) check(t *testing.T, n int) (again int) {
 	t.Helper()
 	y.mu.Lock()
@@ -82,9 +82,8 @@ func (y *tally) check(t *testing.T, n int) (again int) {
 	return again
 }
 
-// Delivery rule T3: after a loss of Redis nothing is lost, and what comes
-// again is flagged.
-func TestT3RedisLosesItsState(t *testing.T) {
+// No job is lost, and redeliveries are flagged (delivery rule T3).
+func TestRedisLosesItsState(t *testing.T) {
 	for name, lose := range map[string]func(ps *peers){
 		"flushed":   func(ps *peers) { ps.raw.FlushAll(ps.t.Context()) },
 		"restarted": func(ps *peers) { ps.server.Kill(); ps.server.Start() },
@@ -110,8 +109,8 @@ func TestT3RedisLosesItsState(t *testing.T) {
 	}
 }
 
-// Two gateways notice a recreated log at different times.
-func TestT1LogMadeAnewUnderTwoGateways(t *testing.T) {
+// The two gateways notice the new log at different times.
+func TestPoolSurvivesARecreatedLogOnTwoGateways(t *testing.T) {
 	t.Parallel()
 	ps := together(t, 2)
 	a := ps.list[0]

@@ -10,7 +10,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/streams"
 )
 
-// askingLog lets a test decide when, and whether, the log is opened.
+// askingLog lets a test delay or fail the opening of consumers.
 type askingLog struct {
 	streams.Driver
 	asks    atomic.Bool
@@ -37,8 +37,8 @@ func (l *askingLog) OpenConsumer(ctx context.Context, p int, from streams.Start,
 	return l.Driver.OpenConsumer(ctx, p, from, h)
 }
 
-// whileLeftIsRead has a worker leave the message "left", and "new" come while that
-// is read from the log for the worker who is returned.
+// whileLeftIsRead makes a worker abandon the job "left", and sends "new" while that is fetched from
+// the log. It returns the second worker.
 func whileLeftIsRead(t *testing.T) (*askingLog, *session) {
 	t.Helper()
 	log := &askingLog{asked: make(chan struct{}), answers: make(chan error, 1)}
@@ -46,7 +46,7 @@ func whileLeftIsRead(t *testing.T) (*askingLog, *session) {
 	a, one := w.agent("a", client(0)), w.worker("1", client(1))
 	a.send(workersTopic, "left", "")
 	one.wants("left")
-	for range 4 { // until it is not in memory any more
+	for range 4 { // until it has left the cache
 		a.send("ga::w", strings.Repeat("x", 1000), "")
 		w.settled()
 	}
@@ -59,8 +59,7 @@ func whileLeftIsRead(t *testing.T) (*askingLog, *session) {
 	return log, two
 }
 
-// Runtime rule 5.3 holds for what comes while the log is read, too.
-func TestRuntime53NewDoesNotPassWhatIsRead(t *testing.T) {
+func TestNewJobsDoNotOvertakeTheCatchUp(t *testing.T) {
 	t.Parallel()
 	log, worker := whileLeftIsRead(t)
 	log.answers <- nil
@@ -69,7 +68,7 @@ func TestRuntime53NewDoesNotPassWhatIsRead(t *testing.T) {
 	worker.wantsNothing()
 }
 
-// Workers are not kept idle for a job that cannot be read.
+// A job that cannot be read must not keep workers idle.
 func TestQueueGoesOnWhileTheLogIsAway(t *testing.T) {
 	t.Parallel()
 	log, worker := whileLeftIsRead(t)

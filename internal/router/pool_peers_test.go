@@ -8,9 +8,8 @@ import (
 	"github.com/aether-gateway/gateway/internal/retry"
 )
 
-// Delivery rule T1: each message goes to exactly one worker of all gateways,
-// and all gateways have their share.
-func TestT1OneWorkerOfAllGateways(t *testing.T) {
+// Each job goes to exactly one worker, and every gateway gets a share (delivery rule T1).
+func TestOneWorkerOfAllGateways(t *testing.T) {
 	t.Parallel()
 	ps := together(t, 2)
 	a, b := ps.list[0], ps.list[1]
@@ -39,9 +38,8 @@ func TestT1OneWorkerOfAllGateways(t *testing.T) {
 	a.eventually(func() bool { return ps.open() == 0 })
 }
 
-// Nobody listening means on no gateway: what is sent then is not kept, and a
-// worker that comes later, anywhere, does not get it.
-func TestT1NobodyListensOnAnyGateway(t *testing.T) {
+// A job that is sent while no gateway has a worker never reaches a later one (delivery rule T1).
+func TestJobWithoutWorkersIsNotKept(t *testing.T) {
 	t.Parallel()
 	ps := together(t, 2)
 	a, b := ps.list[0], ps.list[1]
@@ -82,9 +80,9 @@ func TestT1NobodyListensOnAnyGateway(t *testing.T) {
 	}
 }
 
-// What the workers of one gateway have no credit for goes to those of another,
-// also what was sent before they came.
-func TestT1BacklogOfAnotherGateway(t *testing.T) {
+// The jobs that one gateway's workers have no credit for go to later workers of another (delivery
+// rule T1).
+func TestBacklogOfAnotherGateway(t *testing.T) {
 	t.Parallel()
 	ps := together(t, 2)
 	a, b := ps.list[0], ps.list[1]
@@ -109,9 +107,8 @@ func TestT1BacklogOfAnotherGateway(t *testing.T) {
 	}
 }
 
-// A gateway whose workers are idle is not slower than one whose workers have
-// much to do: of few messages both get some.
-func TestT1LeastLoadedGateway(t *testing.T) {
+// Gateways share even a few jobs (delivery rule T1).
+func TestLeastLoadedGateway(t *testing.T) {
 	t.Parallel()
 	ps := together(t, 2)
 	a, b := ps.list[0], ps.list[1]
@@ -137,8 +134,8 @@ func TestT1LeastLoadedGateway(t *testing.T) {
 	}
 }
 
-// Delivery rule T3: a nack gives the message back to any gateway.
-func TestT3NackGoesToAnyGateway(t *testing.T) {
+// Delivery rule T3.
+func TestNackGoesToAnyGateway(t *testing.T) {
 	t.Parallel()
 	ps := together(t, 2)
 	a, b := ps.list[0], ps.list[1]
@@ -165,9 +162,8 @@ func TestT3NackGoesToAnyGateway(t *testing.T) {
 	}
 }
 
-// Delivery rule T3: what a worker left unfinished goes to another gateway at
-// once.
-func TestT3WorkerOfAnotherGatewayEnds(t *testing.T) {
+// An abandoned job goes to another gateway at once (delivery rule T3).
+func TestWorkerOfAnotherGatewayEnds(t *testing.T) {
 	t.Parallel()
 	ps := together(t, 2)
 	a, b := ps.list[0], ps.list[1]

@@ -43,9 +43,8 @@ func declareWorkers(t *testing.T, change func(*wiring.Topic)) func(*Options) {
 	return func(o *Options) { o.Topics = wiring.NewTable([]wiring.Topic{d}) }
 }
 
-// Runtime rule 5.1: what no worker has room for waits in a queue of so many
-// messages, what is more in the log; nothing is lost, and the order stays.
-func TestRuntime51QueueIsBounded(t *testing.T) {
+// Jobs beyond the queue's bound wait in the log, in order.
+func TestQueueIsBounded(t *testing.T) {
 	t.Parallel()
 	w := setup(t, func(o *Options) { o.Pools.Messages, o.CacheBytes = 3, 2000 })
 	a, one := w.agent("a", client(0)), w.worker("1", client(1))
@@ -67,9 +66,9 @@ func TestRuntime51QueueIsBounded(t *testing.T) {
 	one.wantsNothing()
 }
 
-// With `queue_on_full: drop_newest` what finds no room is dropped and counted, and
-// who tracks it is told at once.
-func TestRuntime7QueueDropsNewest(t *testing.T) {
+// With `queue_on_full: drop_newest`, a job without room is dropped and counted. A tracked one is
+// nacked at once.
+func TestQueueDropsNewest(t *testing.T) {
 	t.Parallel()
 	w := setup(t, declareWorkers(t, func(d *wiring.Topic) { d.Queue, d.OnFull = 2, wiring.DropNewest }))
 	a, one := w.agent("a", client(0)), w.worker("1", client(1))
@@ -89,8 +88,7 @@ func TestRuntime7QueueDropsNewest(t *testing.T) {
 	one.wantsNothing()
 }
 
-// The same among gateways.
-func TestRuntime7QueueDropsNewestAmongGateways(t *testing.T) {
+func TestQueueDropsNewestAmongGateways(t *testing.T) {
 	t.Parallel()
 	ps := together(t, 2, declareWorkers(t, func(d *wiring.Topic) { d.Queue, d.OnFull = 2, wiring.DropNewest }))
 	w := ps.list[0]
@@ -115,7 +113,7 @@ func TestRuntime7QueueDropsNewestAmongGateways(t *testing.T) {
 	}
 	one.wantsNothing()
 
-	// It does not come back for a worker who comes later, elsewhere.
+	// A later worker on another gateway does not get it.
 	w.eventually(func() bool { return w.openJobs() == 0 })
 	two := ps.list[1].worker("2", client(0))
 	one.leave()
@@ -123,8 +121,7 @@ func TestRuntime7QueueDropsNewestAmongGateways(t *testing.T) {
 	two.wants("new")
 }
 
-// Runtime rule 5.3: what a worker leaves behind goes before what waits.
-func TestRuntime53LeftBehindGoesFirst(t *testing.T) {
+func TestAbandonedJobsGoFirst(t *testing.T) {
 	t.Parallel()
 	w := setup(t)
 	a, one := w.agent("a", client(0)), w.worker("1", client(2))
@@ -146,8 +143,8 @@ func TestRuntime53LeftBehindGoesFirst(t *testing.T) {
 	}
 }
 
-// `runtime.group.max_attempts` says how often a message is given to workers.
-func TestRuntime53MaxAttempts(t *testing.T) {
+// `runtime.group.max_attempts` bounds the deliveries of a job.
+func TestMaxAttempts(t *testing.T) {
 	t.Parallel()
 	w := setup(t, func(o *Options) { o.Pools.MaxAttempts = 1 })
 	a, one := w.agent("a", client(0)), w.worker("1", client(0))

@@ -9,7 +9,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/streams"
 )
 
-// heldReads is a driver whose consumers hand nothing on while hold is locked.
+// heldReads is a driver whose consumers deliver nothing while hold is locked.
 type heldReads struct {
 	streams.Driver
 	hold *sync.RWMutex
@@ -23,9 +23,9 @@ func (d heldReads) OpenConsumer(ctx context.Context, n int, from streams.Start, 
 	})
 }
 
-// The period without consumers once began where the tail was when the last
-// worker left. Jobs that were stored by then and not yet read reached no worker.
-func TestT1LastWorkerLeavesWhileTheTailLags(t *testing.T) {
+// Jobs that were stored before the last worker left are kept, even if the tail had not read them
+// (delivery rule T1).
+func TestLastWorkerLeavesWhileTheTailLags(t *testing.T) {
 	t.Parallel()
 	var hold sync.RWMutex
 	w := setup(t, func(o *Options) { o.Driver = heldReads{o.Driver, &hold} })

@@ -9,10 +9,10 @@ import (
 	"github.com/aether-gateway/gateway/internal/retry"
 )
 
-// soon is for a condition that no event announces.
+// soon returns a channel that fires shortly, for polling.
 func soon() <-chan time.Time { return time.After(5 * time.Millisecond) }
 
-// eventually waits for a condition that no event announces.
+// eventually polls a condition.
 func (w *world) eventually(cond func() bool) {
 	w.t.Helper()
 	for deadline := time.Now().Add(hangGuard); !cond(); <-soon() {
@@ -22,9 +22,8 @@ func (w *world) eventually(cond func() bool) {
 	}
 }
 
-// The last worker left a message unfinished; its group was forgotten with it,
-// and the next worker never got the message.
-func TestT3LastWorkerLeaves(t *testing.T) {
+// The next worker gets the job that the last one left unfinished (delivery rule T3).
+func TestLastWorkerLeaves(t *testing.T) {
 	t.Parallel()
 	w := setup(t)
 	a, one := w.agent("a", client(0)), w.worker("1", client(0))
@@ -46,9 +45,8 @@ func TestT3LastWorkerLeaves(t *testing.T) {
 	})
 }
 
-// What waited for credit when the last worker left was lost with its group.
-// What comes while nobody listens is not kept.
-func TestT1BacklogOutlivesWorkers(t *testing.T) {
+// Jobs that were queued when the last worker left are kept. Later ones are not (delivery rule T1).
+func TestBacklogOutlivesWorkers(t *testing.T) {
 	t.Parallel()
 	w := setup(t)
 	a, one := w.agent("a", client(0)), w.worker("1", client(1))
@@ -77,9 +75,8 @@ func TestT1BacklogOutlivesWorkers(t *testing.T) {
 	two.wantsNothing()
 }
 
-// A worker that was leaving was the least loaded and took nothing: the group
-// offered it everything, again and again, until it had left.
-func TestT1LeavingWorkerStopsNobody(t *testing.T) {
+// A leaving worker has the lowest load, but must not be offered jobs (delivery rule T1).
+func TestLeavingWorkerBlocksNoOther(t *testing.T) {
 	t.Parallel()
 	w := setup(t)
 	a, one, two := w.agent("a", client(0)), w.worker("1", client(3)), w.worker("2", client(3))
@@ -90,9 +87,8 @@ func TestT1LeavingWorkerStopsNobody(t *testing.T) {
 	two.wants("1", "2", "3")
 }
 
-// Workers that left before they were sent a message used up its attempts: it
-// was given up without ever having been delivered.
-func TestT3UnsentIsNoAttempt(t *testing.T) {
+// A job that was claimed for a worker but never sent costs no attempt (delivery rule T3).
+func TestUnsentIsNoAttempt(t *testing.T) {
 	t.Parallel()
 	w := setup(t)
 	a := w.agent("a", client(0))
@@ -112,9 +108,8 @@ func TestT3UnsentIsNoAttempt(t *testing.T) {
 	}
 }
 
-// Delivery rule T3: a nack that meets the end of its session gives the message
-// back once. It was lost: the one took it for given back by the other.
-func TestT3NackMeetsTheEnd(t *testing.T) {
+// The job is requeued exactly once (delivery rule T3).
+func TestNackDuringTheEndOfASession(t *testing.T) {
 	t.Parallel()
 	for name, nacked := range map[string]func(w *world, one *session, n delivery.Nacked){
 		"before": func(w *world, one *session, n delivery.Nacked) {

@@ -7,9 +7,9 @@ import (
 	"github.com/aether-gateway/gateway/internal/retry"
 )
 
-// Delivery rule S8: what is nacked comes again, flagged, at most five times,
-// and then counts as done.
-func TestS8Attempts(t *testing.T) {
+// A nacked job is redelivered with the flag until its last attempt, and then counts as done
+// (delivery rule S8).
+func TestAttemptsAreBounded(t *testing.T) {
 	t.Parallel()
 	w := setup(t)
 	a, b := w.agent("a", client(0)), w.agent("b", client(0))
@@ -44,9 +44,8 @@ func TestS8Attempts(t *testing.T) {
 	b.wantsNothing()
 }
 
-// Delivery rule T1: each message goes to one worker, within its credit; what a
-// worker leaves unfinished goes to another.
-func TestT1Workers(t *testing.T) {
+// A worker gets jobs within its credit, and another gets those that it abandons (delivery rule T1).
+func TestEachJobGoesToOneWorker(t *testing.T) {
 	t.Parallel()
 	w := setup(t)
 	a := w.agent("a", client(0))

@@ -14,7 +14,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/streams/streamstest"
 )
 
-// logged collects what is logged.
+// logged collects log output.
 type logged struct {
 	mu   sync.Mutex
 	text strings.Builder
@@ -48,10 +48,9 @@ func (w *world) strange() *Router {
 	return r
 }
 
-// Delivery rules M1 and C9: whose placement differs from that of the log does
-// not serve; those that do, go on and say so; and what it has written does not
-// keep others from starting.
-func TestM1AnotherPlacement(t *testing.T) {
+// Running gateways log the mismatch and continue. The newcomer's barrier records do not keep others
+// from starting (delivery rules M1, C9).
+func TestGatewayWithAnotherPlacementDoesNotServe(t *testing.T) {
 	t.Parallel()
 	var log logged
 	w := setup(t, func(o *Options) { o.Logger = slog.New(slog.NewTextHandler(&log, nil)) })
@@ -73,8 +72,9 @@ func TestM1AnotherPlacement(t *testing.T) {
 	w.second().agent("b", client(0)).wants("x")
 }
 
-// After a time without gateways the first marker of the log is what there is.
-func TestM1FirstMarker(t *testing.T) {
+// After a long downtime, only the log's first barrier record shows the placement (delivery rule
+// M1).
+func TestFirstBarrierDecidesThePlacement(t *testing.T) {
 	t.Parallel()
 	w := setup(t)
 	driver := w.log.Driver()
@@ -91,8 +91,7 @@ func TestM1FirstMarker(t *testing.T) {
 	}
 }
 
-// A marker says how its gateway places addresses; without an answer it is of a
-// gateway that did not say.
+// A barrier record without a fingerprint comes from an older version.
 func TestMarkerCarriesPlacement(t *testing.T) {
 	t.Parallel()
 	e := envelope.Envelope{Kind: envelope.Marker, Metadata: map[string]string{"other": "x", placementKey: "p"}}

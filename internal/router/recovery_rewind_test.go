@@ -11,7 +11,7 @@ import (
 // entries returns how many entries the log holds.
 func (w *world) entries() int { return len(w.log.Entries(0)) }
 
-// recreated waits until a session was told that its log is another one.
+// recreated waits until a session gets the gap of a recreated log.
 func (s *session) recreated() {
 	s.w.t.Helper()
 	s.w.until(func() (bool, <-chan struct{}) {
@@ -28,11 +28,9 @@ func (s *session) recreated() {
 	})
 }
 
-// Delivery rule C2: a log that is deleted and made anew under a running gateway.
-// Its offsets begin again far below where the tail waits, which showed nothing
-// any more, for ever. Readers are told, get what is stored from then on, once,
-// and what they acknowledge counts.
-func TestC2LogMadeAnew(t *testing.T) {
+// The new offsets lie far below the tail. Sessions get a gap and then each new message once, and
+// their acks count (delivery rule C2).
+func TestLogIsRecreatedUnderARunningGateway(t *testing.T) {
 	t.Parallel()
 	w := setup(t)
 	a, b := w.agent("a", client(100)), w.agent("b", client(100))
@@ -99,9 +97,9 @@ func TestBacklogInARecreatedLog(t *testing.T) {
 	w.agent("absent", client(0)).wants("kept", "later")
 }
 
-// Delivery rule C2: a broker that comes back without what it had not written to
-// its disk gives those offsets out again. The tail passed over what came there.
-func TestC2LogLostItsEnd(t *testing.T) {
+// A broker that lost its last entries reuses their offsets. The tail must not skip the new entries
+// (delivery rule C2).
+func TestLogLostItsEnd(t *testing.T) {
 	t.Parallel()
 	w := setup(t)
 	a, b := w.agent("a", client(100)), w.agent("b", client(100))

@@ -23,20 +23,19 @@ import (
 	"github.com/aether-gateway/gateway/internal/testtier"
 )
 
-// A pool that could not reach Redis tries once a second, and notices then that
-// it is closed.
+// A Redis pool that failed to dial notices its closing only at its next attempt, a second later.
 func TestMain(m *testing.M) {
 	testtier.Parallel(8)
 	goleak.VerifyTestMain(m, goleak.IgnoreAnyFunction("github.com/redis/go-redis/v9/internal/pool.(*ConnPool).tryDial"))
 }
 
-// patience is how long a test waits for what must come.
+// hangGuard bounds the wait for an event that must occur.
 const hangGuard = testtier.HangGuard
 
 // maxAttempts is the limit of the tests' retry policy, which has short delays.
 const maxAttempts = 5
 
-// world is a router on a log in memory, with a store that remembers.
+// world is a router with a log and a store in memory.
 type world struct {
 	t     *testing.T
 	log   *streamstest.Memory
@@ -52,7 +51,7 @@ func setup(t *testing.T, change ...func(*Options)) *world {
 	return w
 }
 
-// start starts a router on the log that is there.
+// start starts a router on the existing log.
 func (w *world) start(change ...func(*Options)) {
 	w.t.Helper()
 	driver := w.log.Driver()
@@ -82,14 +81,13 @@ func (w *world) start(change ...func(*Options)) {
 	}
 }
 
-// left makes it known that an agent has been here, and has read up to the first
-// message of the log.
+// hasPosition commits position 0 for an agent.
 func (w *world) hasPosition(spec string) {
 	address := "ag::w::i::" + spec
 	_ = w.store.Commit(context.Background(), []store.Commit{{Identity: address, Address: address, Position: 0, Epoch: 1}})
 }
 
-// session is a sender and reader without a stream.
+// session is a client without a stream.
 type session struct {
 	w      *world
 	name   string
@@ -104,7 +102,6 @@ type session struct {
 	gaps []Gap
 }
 
-// told returns the gaps that it was told.
 func (s *session) reportedGaps() []Gap {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -172,7 +169,7 @@ func (s *session) send(to, text, request string) {
 	}
 }
 
-// pump takes what is there, feeding inboxes as a session's pump does.
+// pump empties the mailbox and continues inboxes, as a session's pump does.
 func (s *session) pump() bool {
 	if !s.box.Take(&s.batch) {
 		return false
@@ -198,7 +195,7 @@ func (s *session) pump() bool {
 	return true
 }
 
-// next returns the next frame that want takes; others are passed over.
+// next returns the next frame that want accepts, and drops the others.
 func (s *session) next(want func(*aetherv1.DownstreamMessage) bool) *aetherv1.DownstreamMessage {
 	s.w.t.Helper()
 	timeout := time.After(hangGuard)
@@ -240,7 +237,7 @@ func (s *session) answer() *aetherv1.DownstreamMessage {
 	return s.next(func(m *aetherv1.DownstreamMessage) bool { return m.GetReceipt() != nil || m.GetError() != nil })
 }
 
-// quiet says that no message is there now.
+// wantsNothing fails if a message is queued.
 func (s *session) wantsNothing() {
 	s.w.t.Helper()
 	for s.pump() {
@@ -259,8 +256,7 @@ func (s *session) ack(upTo uint64) {
 	}
 }
 
-// warm makes the session live and eligible: a first message to it and from it
-// has gone through the log.
+// warm makes two sessions eligible for live delivery, by sending a first message between them.
 func (w *world) warm(from *session, to *session) {
 	w.t.Helper()
 	from.send(to.name, "warm", "warm")
@@ -269,7 +265,7 @@ func (w *world) warm(from *session, to *session) {
 	w.settled()
 }
 
-// settled waits until the tail has shown everything that was appended.
+// settled waits until the tail has read everything that was appended.
 func (w *world) settled() {
 	w.t.Helper()
 	p := w.r.parts[0]

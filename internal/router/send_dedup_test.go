@@ -9,9 +9,8 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 )
 
-// The metadata of a metric is stamped, and was encoded in a different order
-// each time: the retry of a metric was taken for another message.
-func TestP6MetricRetry(t *testing.T) {
+// The stamped metric must be encoded deterministically (delivery rule P6).
+func TestRetriedMetricIsADuplicate(t *testing.T) {
 	t.Parallel()
 	w := setup(t)
 	a := w.agent("a", client(0))

@@ -9,9 +9,8 @@ import (
 	"github.com/aether-gateway/gateway/internal/router/dedup"
 )
 
-// BenchmarkForeign is what a message costs at the tail that concerns nobody on
-// this gateway: with an id that the gateway drew, with a client's, and with a
-// client's when the memory is full.
+// BenchmarkForeign measures the tail's cost for a message without a local receiver: with a
+// generated id, with a client's id, and with a full table.
 func BenchmarkForeign(b *testing.B) {
 	for _, c := range []struct {
 		name  string
@@ -42,7 +41,7 @@ func BenchmarkForeign(b *testing.B) {
 	}
 }
 
-// second is another gateway on the same log.
+// second starts another gateway on the same log.
 func (w *world) second(change ...func(*Options)) *world {
 	w.t.Helper()
 	other := &world{t: w.t, log: w.log, store: w.store}
@@ -50,9 +49,8 @@ func (w *world) second(change ...func(*Options)) *world {
 	return other
 }
 
-// Two gateways take the same message at the same time, and both store it. It is
-// delivered once, to a receiver of either, however that reads.
-func TestP6SecondCopyIsNotDelivered(t *testing.T) {
+// Two gateways store the same message concurrently. Every receiver gets it once (delivery rule P6).
+func TestStoredDuplicateIsNotDelivered(t *testing.T) {
 	t.Parallel()
 	w1 := setup(t, func(o *Options) { o.CacheBytes = 3000 })
 	w2 := w1.second(func(o *Options) { o.CacheBytes = 3000 })
@@ -78,7 +76,7 @@ func TestP6SecondCopyIsNotDelivered(t *testing.T) {
 		both("tb::w::i", text)
 		both("ga::w", text)
 	}
-	// Each gateway has to have numbered its own before one sees the other's.
+	// Each gateway must number its send before it reads the other's.
 	for _, a := range []*session{a1, a2} {
 		w1.until(func() (bool, <-chan struct{}) {
 			return a.sender.unanswered.Load() == 25 && a.sender.queuedSends.Load() == 0, tick()
@@ -109,8 +107,7 @@ func TestP6SecondCopyIsNotDelivered(t *testing.T) {
 	if w1.r.stats.StoredDuplicates.Load() != 25 || w2.r.stats.StoredDuplicates.Load() != 25 {
 		t.Fatalf("%d and %d copies were found: the test shows nothing", w1.r.stats.StoredDuplicates.Load(), w2.r.stats.StoredDuplicates.Load())
 	}
-	// What has left the ring, for one that comes later, and for a gateway that
-	// starts later.
+	// The same holds beyond the cache, for a later session and for a later gateway.
 	for i := range 50 {
 		a1.send("ag::w::i::nobody", fmt.Sprint(i), "")
 	}
@@ -126,7 +123,7 @@ func TestP6SecondCopyIsNotDelivered(t *testing.T) {
 	w3.agent("late", client(0)).expectOnce("ag::w::i::late")
 }
 
-// tick is for conditions that nothing tells of.
+// tick returns a channel that fires shortly, for polling.
 func tick() <-chan struct{} {
 	c := make(chan struct{})
 	time.AfterFunc(time.Millisecond, func() { close(c) })

@@ -9,8 +9,8 @@ import (
 	"github.com/aether-gateway/gateway/internal/delivery"
 )
 
-// Of a thousand who read an address one stops. The others get everything, and
-// are told of no loss; the one is told exactly what it has missed.
+// One of a thousand listeners stops. The others lose nothing, and it learns exactly what it has
+// missed.
 func TestStoppedReader(t *testing.T) {
 	t.Parallel()
 	const readers, messages, together = 1000, 200, 10

@@ -6,7 +6,7 @@ import (
 	"github.com/google/uuid"
 )
 
-// Ids are UUIDs of version 7, which says their time.
+// An id is a version 7 UUID with its time.
 func TestNewID(t *testing.T) {
 	t.Parallel()
 	const ms = 1_700_000_000_123

@@ -7,10 +7,8 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 )
 
-// What a session that ends has sent and the log has not been given must not be
-// stored later, when the identity's next session has sent more (delivery rules
-// P5, M2).
-func TestM2LeaveDropsWhatWaits(t *testing.T) {
+// Otherwise they could be stored after the sends of the next session (delivery rules P5, M2).
+func TestLeaveDropsQueuedSends(t *testing.T) {
 	t.Parallel()
 	w := setup(t)
 	a := w.agent("a", client(0))
@@ -45,8 +43,8 @@ func TestM2LeaveDropsWhatWaits(t *testing.T) {
 	c.wantsNothing()
 }
 
-// A session that ends waits for what is on its way.
-func TestM2LeaveWaitsForOutcomes(t *testing.T) {
+// Delivery rule M2.
+func TestLeaveWaitsForOutcomes(t *testing.T) {
 	t.Parallel()
 	w := setup(t)
 	a := w.agent("a", client(0))

@@ -20,7 +20,7 @@ func keepingAnHour(t *testing.T, name string) (*world, *clock) {
 	return setup(t, func(o *Options) { o.Now, o.Topics = c.now, wiring.NewTable([]wiring.Topic{d}) }), c
 }
 
-func TestRuntime7RetentionOfATopic(t *testing.T) {
+func TestRetentionOfATopic(t *testing.T) {
 	t.Parallel()
 	w, c := keepingAnHour(t, absent)
 	a := w.agent("a", client(0))
@@ -40,7 +40,7 @@ func TestRuntime7RetentionOfATopic(t *testing.T) {
 	b.toldOnce(GapRetention, absent)
 }
 
-// Nobody is started for mail that would not be delivered.
+// An expired backlog launches no consumer.
 func TestExpiredMailIsNotUnread(t *testing.T) {
 	t.Parallel()
 	w, c := keepingAnHour(t, absent)
@@ -56,7 +56,7 @@ func TestExpiredMailIsNotUnread(t *testing.T) {
 	}
 }
 
-func TestRuntime7RetentionIsToldOnce(t *testing.T) {
+func TestTopicRetentionIsReportedOnce(t *testing.T) {
 	t.Parallel()
 	w, c := keepingAnHour(t, absent)
 	a := w.agent("a", client(0))
@@ -77,7 +77,7 @@ func TestRuntime7RetentionIsToldOnce(t *testing.T) {
 	}
 }
 
-func TestRuntime7RetentionOfWork(t *testing.T) {
+func TestRetentionOfJobs(t *testing.T) {
 	t.Parallel()
 	w, c := keepingAnHour(t, workersTopic)
 	a, one := w.agent("a", client(0)), w.worker("1", client(1))

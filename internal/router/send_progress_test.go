@@ -16,7 +16,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/wireerr"
 )
 
-// reader joins as a principal that reads what is shared in w.
+// reader connects a principal that listens to the shared addresses of w.
 func (w *world) reader(kind acl.Kind, name string, set acl.WorkspaceSet, shared ...string) *session {
 	w.t.Helper()
 	a, err := address.Parse(name)
@@ -30,7 +30,7 @@ func (w *world) reader(kind acl.Kind, name string, set acl.WorkspaceSet, shared 
 	return w.join(p, name, delivery.Options{}, Reads{Exclusive: []string{name}, Shared: shared, Anywhere: !kind.WorkspaceScoped()})
 }
 
-// progress returns the updates that are there when the log has been read.
+// progress returns the updates that have arrived once the tail has caught up.
 func (s *session) progress() (summaries string) {
 	s.w.t.Helper()
 	s.w.settled()
@@ -56,9 +56,8 @@ func (s *session) report(r *aetherv1.ProgressReport) {
 	}
 }
 
-// A report reaches who listens, but its reporter; with a
-// recipient only that one, or all windows of a user.
-func Test14Progress(t *testing.T) {
+// The reporter does not get its own report. A recipient may be all windows of a user.
+func TestProgressReachesListenersOrItsRecipient(t *testing.T) {
 	t.Parallel()
 	w := setup(t)
 	w.member("u", "w")
@@ -103,8 +102,7 @@ func Test14Progress(t *testing.T) {
 	}
 }
 
-// What a recipient gets is stamped by the gateway.
-func Test14Stamp(t *testing.T) {
+func TestProgressIsStamped(t *testing.T) {
 	t.Parallel()
 	w := setup(t)
 	a := w.reader(acl.Agent, "ag::w::i::a", acl.WorkspaceSet{})
@@ -125,15 +123,15 @@ func Test14Stamp(t *testing.T) {
 	if !proto.Equal(u, want) {
 		t.Errorf("got %v, want %v", u, want)
 	}
-	a.box.Reply(nil) // nothing came before it: no receipt, although there is a request id
+	a.box.Reply(nil) // no receipt precedes it, although the report has a request id
 	if got := a.next(func(*aetherv1.DownstreamMessage) bool { return true }); got.GetPayload() != nil {
 		t.Errorf("the reporter was told %v", got)
 	}
 }
 
-// The gateway's own updates reach their recipient whatever their source says,
-// and principals without a workspace as well, but nobody of another workspace.
-func Test136Notices(t *testing.T) {
+// They also reach their own source and principals without a workspace, but no session in another
+// workspace.
+func TestGatewayUpdatesReachTheirRecipient(t *testing.T) {
 	t.Parallel()
 	w := setup(t)
 	a := w.reader(acl.Agent, "ag::w::i::a", acl.WorkspaceSet{}, "pg::w")
@@ -164,7 +162,7 @@ func Test136Notices(t *testing.T) {
 	}
 }
 
-func Test14Refused(t *testing.T) {
+func TestInvalidProgressIsRejected(t *testing.T) {
 	t.Parallel()
 	w := setup(t)
 	w.member("u", "w")
@@ -202,7 +200,7 @@ func Test14Refused(t *testing.T) {
 	}
 }
 
-// member puts a user into a workspace.
+// member adds a user to a workspace.
 func (w *world) member(user, workspace string) {
 	w.t.Helper()
 	if err := w.r.Members().Learn(context.Background(), user, []string{workspace}, time.Now().Add(time.Hour)); err != nil {

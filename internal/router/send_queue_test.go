@@ -34,7 +34,7 @@ func (s *session) receipts(n int) string {
 	return strings.Join(ids, " ")
 }
 
-// sequence returns the last origin_seq given.
+// sequence returns the last sequence number assigned.
 func (w *world) sequence() uint64 {
 	p := w.r.parts[0]
 	p.mu.Lock()
@@ -42,9 +42,8 @@ func (w *world) sequence() uint64 {
 	return p.seq
 }
 
-// A send that waits for the log to come back holds up what its sender sends to
-// the same address, and nothing else.
-func TestM2SendsWaitInOrder(t *testing.T) {
+// A queued send delays only its sender's later sends to the same address (delivery rule M2).
+func TestSendsWaitInOrder(t *testing.T) {
 	t.Parallel()
 	w := setup(t)
 	a, b, c := w.agent("a", client(0)), w.agent("b", client(0)), w.agent("c", client(0))
@@ -65,7 +64,7 @@ func TestM2SendsWaitInOrder(t *testing.T) {
 	b.wants("1", "2", "3")
 	c.wants("other")
 	w.settled()
-	// From now on nothing waits.
+	// From now on no send is queued.
 	w.log.Stall(true)
 	before = w.sequence()
 	a.sendAs(b.name, "4", "id4")
@@ -76,8 +75,8 @@ func TestM2SendsWaitInOrder(t *testing.T) {
 	a.receipts(1)
 }
 
-// One marker serves all who wait.
-func TestM2OneMarkerForAll(t *testing.T) {
+// Delivery rule M2.
+func TestOneBarrierServesAllQueuedSends(t *testing.T) {
 	t.Parallel()
 	w := setup(t)
 	const n = 20
@@ -96,15 +95,14 @@ func TestM2OneMarkerForAll(t *testing.T) {
 	for _, s := range list {
 		s.receipts(1)
 	}
-	// Whoever came after the first marker was written needed another, once.
+	// The sessions that began after the first barrier record need one more.
 	if got := w.sequence() - before; got > n+2 {
 		t.Fatalf("%d markers for %d sessions that wait", got-n, n)
 	}
 }
 
-// What waits too long was never stored, and says so; what stands behind it
-// must not overtake it.
-func TestM2TimeoutIsUnavailable(t *testing.T) {
+// An overdue send is not stored, and the sends behind it must not overtake it (delivery rule M2).
+func TestOverdueSendsFailAsUnavailable(t *testing.T) {
 	t.Parallel()
 	synctest.Test(t, func(t *testing.T) {
 		w := setup(t, func(o *Options) { o.PublishTimeout = 200 * time.Millisecond })
@@ -120,8 +118,7 @@ func TestM2TimeoutIsUnavailable(t *testing.T) {
 		<-a.sender.Settled()
 		w.log.Stall(false)
 		w.eventually(func() bool { return w.r.Check(t.Context()) == nil })
-		// It may be repeated until the log takes it: a busy machine may need longer
-		// than the time-out of this test.
+		// Retry until the log takes it: a busy machine may need longer than this test's timeout.
 		for a.sendAs("ag::w::i::b", "3", "id"); a.answer().GetReceipt() == nil; {
 			a.sendAs("ag::w::i::b", "3", "id")
 		}
@@ -130,8 +127,7 @@ func TestM2TimeoutIsUnavailable(t *testing.T) {
 	})
 }
 
-// What waits is bounded.
-func TestM2WaitingIsBounded(t *testing.T) {
+func TestQueuedSendsAreBounded(t *testing.T) {
 	t.Parallel()
 	// With the real clock, the stalled log would time out before a slow machine reaches the bound.
 	synctest.Test(t, waitingIsBounded)
@@ -151,7 +147,7 @@ func waitingIsBounded(t *testing.T) {
 	w.log.Stall(false)
 	a.receipts(maxQueuedSends)
 	w.settled()
-	// Metadata counts, also that of a send without contents.
+	// Metadata counts too, also without a payload.
 	b := w.agent("many", client(0))
 	w.log.Stall(true)
 	metadata, held := map[string]string{"k": strings.Repeat("x", validate.MaxMetadataBytes-1)}, 0
@@ -178,9 +174,8 @@ func waitingIsBounded(t *testing.T) {
 	}
 }
 
-// The payload of a send that waits is its own: it is a part of what the
-// transport received, which is used again for what comes next.
-func TestM2WaitingPayload(t *testing.T) {
+// The transport reuses the buffer of a payload.
+func TestQueuedSendOwnsItsPayload(t *testing.T) {
 	t.Parallel()
 	w := setup(t)
 	a, b := w.agent("a", client(0)), w.agent("b", client(0))

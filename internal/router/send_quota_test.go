@@ -22,8 +22,7 @@ func (s *session) refused(to, text string, code wireerr.Code) *wireerr.Error {
 	return err
 }
 
-// A workspace that has its bytes stores nothing more, and others do not notice;
-// when retention has removed some, it goes on. What is refused is not stored.
+// A full workspace stores nothing until retention frees space. Other workspaces are not affected.
 func TestByteQuota(t *testing.T) {
 	t.Parallel()
 	w := setup(t, func(o *Options) { o.ByteQuota = 10_000 })
@@ -65,8 +64,7 @@ func TestByteQuota(t *testing.T) {
 	a.send(b.name, "again", "r")
 }
 
-// A workspace for which the store keeps too many addresses may write to those
-// who are connected, and to no others.
+// A workspace at its address quota can send only to connected addresses.
 func TestAddressQuota(t *testing.T) {
 	t.Parallel()
 	w := setup(t, func(o *Options) { o.AddressQuota = 10 })
@@ -97,9 +95,8 @@ func TestAddressQuota(t *testing.T) {
 	}
 }
 
-// What is refused by rate is neither stamped nor stored, and says whose limit it
-// is and when to come again; what can never pass is not told to come again.
-func TestRow19Refusals(t *testing.T) {
+// The error names the limit and the retry delay. A message that can never pass gets no delay.
+func TestThrottledSendHasNoEffect(t *testing.T) {
 	t.Parallel()
 	w := setup(t)
 	now := time.Now()
@@ -127,8 +124,7 @@ func TestRow19Refusals(t *testing.T) {
 	}
 }
 
-// BenchmarkRefused is what the refusal of a message by rate costs, with its
-// answer.
+// BenchmarkRefused measures a throttled send with its error frame.
 func BenchmarkRefused(b *testing.B) {
 	l := limits.New(limits.Options{Identity: limits.Rate{Messages: 1}})
 	defer l.Close()

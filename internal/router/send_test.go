@@ -13,9 +13,9 @@ import (
 	"github.com/aether-gateway/gateway/internal/streams"
 )
 
-// Delivery rule P4: an entry that is not confirmed in time fails its sends,
-// each with one answer, and is stored all the same when the log comes back.
-func TestP4Timeout(t *testing.T) {
+// Each send of an unconfirmed entry gets one error. The entry is still stored when the log recovers
+// (delivery rule P4).
+func TestUnconfirmedSendFailsOnce(t *testing.T) {
 	t.Parallel()
 	synctest.Test(t, func(t *testing.T) {
 		w := setup(t, func(o *Options) { o.PublishTimeout = 200 * time.Millisecond })
@@ -69,9 +69,8 @@ func (d *readOnly) OpenProducer(ctx context.Context, partition int, name string,
 	return p, err
 }
 
-// What was delivered live and then not stored, because the publish failed, is no
-// copy to the log when its sender sends it again under its id. Its receiver has
-// had it: the repeat was not flagged.
+// The retry of a send that was delivered live and not stored is new to the log, but a redelivery to
+// its receiver.
 func TestRepeatsOfFailedSendsAreFlagged(t *testing.T) {
 	t.Parallel()
 	synctest.Test(t, func(t *testing.T) {
@@ -86,14 +85,14 @@ func TestRepeatsOfFailedSendsAreFlagged(t *testing.T) {
 			t.Helper()
 			if err := a.sender.Send(&aetherv1.SendMessage{TargetTopic: "ag::w::i::b", Payload: []byte(id), RequestId: "r", MessageId: id}); err != nil {
 				<-soon()
-				return nil // refused at once: the log is still away
+				return nil // rejected at once: the log is still unavailable
 			}
 			return a.answer()
 		}
 		driver.on.Store(true)
 		_ = (*driver.producer.Load()).Close()
-		// A writer that has not noticed yet makes an entry of the send and stores it
-		// when the log is back: then there is rightly no repeat.
+		// A writer that has not noticed the fault would store the send later, and there would be no
+		// redelivery.
 		w.eventually(func() bool { return w.r.parts[0].writer.Trouble() != nil })
 		if e := once("id").GetError(); !e.GetRetryable() {
 			t.Fatalf("got %v", e)
@@ -121,9 +120,9 @@ func TestRepeatsOfFailedSendsAreFlagged(t *testing.T) {
 	})
 }
 
-// Delivery rule P6: a repeated message id is delivered once; with another
-// payload it is refused; other senders and addresses have ids of their own.
-func TestP6Idempotency(t *testing.T) {
+// The same id with another payload is rejected. Each sender and address has its own ids (delivery
+// rule P6).
+func TestRepeatedMessageIDIsDeliveredOnce(t *testing.T) {
 	t.Parallel()
 	w := setup(t)
 	a, b := w.agent("a", client(0)), w.agent("b", client(0))

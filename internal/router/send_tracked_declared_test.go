@@ -10,9 +10,8 @@ import (
 	"github.com/aether-gateway/gateway/internal/wiring"
 )
 
-// Past what is declared of an address, more tracked sends to it are refused before
-// they are stored; others are not, and each outcome lets one more in.
-func TestRuntime62DeclaredInFlight(t *testing.T) {
+// Tracked sends beyond an address's declared bound are throttled. Each outcome admits one more.
+func TestDeclaredInFlight(t *testing.T) {
 	t.Parallel()
 	declared := wiring.Defaults()
 	declared.Ack.MaxInFlight = 2

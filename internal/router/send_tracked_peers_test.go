@@ -8,14 +8,14 @@ import (
 	"github.com/aether-gateway/gateway/internal/cluster/rpc"
 )
 
-// polling lets gateways tell each other votes.
+// connectOutcomes lets the gateways exchange reports.
 func (ps *peers) connectOutcomes() {
 	for _, g := range ps.list {
 		p := rpc.NewPeers(g.presence, nil)
 		g.r.outcomes.Connect(p)
 		g.t.Cleanup(p.Close)
 	}
-	// Each knows of the others before anything is sent.
+	// Each must know the others before the first send.
 	for _, g := range ps.list {
 		g.eventually(func() bool {
 			list, certain := g.presence.Instances()
@@ -24,7 +24,7 @@ func (ps *peers) connectOutcomes() {
 	}
 }
 
-// heard waits until a gateway's tail has shown what another has appended.
+// heard waits until a gateway's tail has read what another has appended.
 func (g *gateway) heard(other *gateway) {
 	g.t.Helper()
 	other.settled()
@@ -40,10 +40,9 @@ func (g *gateway) heard(other *gateway) {
 	})
 }
 
-// Delivery rule R1: the set of a broadcast is on all gateways, and so are the
-// votes; a worker's and a receiver's vote come from whichever gateway they are
-// on; a gateway that dies is a nack.
-func TestR1VotesOfOtherGateways(t *testing.T) {
+// The receivers of broadcasts, jobs and direct messages may be on any gateway. A gateway that dies
+// counts as a nack (delivery rule R1).
+func TestOutcomeCountsAcksOnOtherGateways(t *testing.T) {
 	t.Parallel()
 	ps := together(t, 2)
 	ps.connectOutcomes()
@@ -105,7 +104,7 @@ func TestR1VotesOfOtherGateways(t *testing.T) {
 		}
 	}
 	_ = b.presence.Close(t.Context())
-	// What its gateway has not told yet is not counted.
+	// An ack that its gateway has not reported yet does not count.
 	from.outcomes("killed NACKED 2/3 gateway_lost", "killed NACKED 1/3 gateway_lost", "killed NACKED 1/1 gateway_lost")
 
 	one.leave()
@@ -116,8 +115,7 @@ func TestR1VotesOfOtherGateways(t *testing.T) {
 	}
 }
 
-// outcomes is outcome where several are right: counts are as far as they are
-// known.
+// outcomes is outcome with several acceptable results.
 func (s *session) outcomes(want ...string) {
 	s.w.t.Helper()
 	r := s.answer().GetReceipt()

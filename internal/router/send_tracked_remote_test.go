@@ -7,9 +7,8 @@ import (
 	"github.com/aether-gateway/gateway/internal/router/outcome"
 )
 
-// A tracked send that is repeated at another gateway has the outcome that the first
-// one has, when it has one; a gateway that is gone has taken it with it, and what was
-// not tracked is stored.
+// A retry on another gateway gets the original's outcome. It times out if the origin has died, and
+// is only stored if the original was not tracked.
 func TestTrackedRepeatsElsewhere(t *testing.T) {
 	t.Parallel()
 	ps := together(t, 2)

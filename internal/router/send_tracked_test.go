@@ -36,7 +36,7 @@ func (s *session) tracked(to, request string, mode aetherv1.TrackingMode, timeou
 	}
 }
 
-// outcome wants the next answer to be a receipt, as text.
+// outcome expects a receipt, given as text.
 func (s *session) outcome(want string) {
 	s.w.t.Helper()
 	a := s.answer()
@@ -71,8 +71,7 @@ func (s *session) refuse(id uint64, requeue bool, reason string) {
 	}
 }
 
-// For an address of its own the receiver decides: live, later, by a nack, or not
-// at all.
+// The receiver of a direct message decides: live, later, by a nack, or by its silence.
 func TestFirstExclusive(t *testing.T) {
 	t.Parallel()
 	w := setup(t)
@@ -87,7 +86,7 @@ func TestFirstExclusive(t *testing.T) {
 	a.tracked(b.name, "3", first, long)
 	b.refuse(b.id("3"), true, "later")
 	a.outcome("3 NACKED 0/1 later")
-	b.ack(b.id("3")) // it comes again, and the vote is over
+	b.ack(b.id("3")) // it is redelivered after the outcome
 	a.tracked(b.name, "4", first, time.Millisecond)
 	a.outcome("4 TIMED_OUT 0/1 ")
 	a.tracked("ag::w::i::away", "5", first, long)
@@ -101,7 +100,7 @@ func TestFirstExclusive(t *testing.T) {
 	}
 }
 
-// Broadcasts: whoever listened when the message came by is in the set.
+// The receivers are the listeners at the message's position.
 func TestBroadcasts(t *testing.T) {
 	t.Parallel()
 	w := setup(t)
@@ -178,8 +177,7 @@ func TestBroadcasts(t *testing.T) {
 	}
 }
 
-// A client that acknowledges nothing votes when a frame is written; one that lags
-// out is a nack.
+// In AUTO mode a written frame counts as an ack. A listener that lags out counts as a nack.
 func TestAutoReceiversVote(t *testing.T) {
 	t.Parallel()
 	w := setup(t, func(o *Options) { o.Shared.RingBytes = 200 })
@@ -200,8 +198,7 @@ func TestAutoReceiversVote(t *testing.T) {
 	from.outcome("lost NACKED 0/1 lagged")
 }
 
-// Workers: the one that does it decides; a nack that leaves it to others only at
-// the last attempt.
+// The worker that finishes a job decides. A nack counts only at the last attempt.
 func TestFirstWorkers(t *testing.T) {
 	t.Parallel()
 	w := setup(t)
@@ -226,8 +223,8 @@ func TestFirstWorkers(t *testing.T) {
 	from.outcome("given up NACKED 0/1 unfinished")
 }
 
-// Refusals cost no permit, and say why; past the permits a send is refused, and
-// the permit comes back with the outcome.
+// A rejected send costs no permit. A send without a free permit is throttled, and each outcome
+// returns one.
 func TestTrackingRefusals(t *testing.T) {
 	t.Parallel()
 	w := setup(t, func(o *Options) { o.Tracked.MaxInFlight = 2 })
@@ -259,21 +256,20 @@ func TestTrackingRefusals(t *testing.T) {
 	if err == nil || err.Code != wireerr.RateLimited || !err.Retryable {
 		t.Fatalf("past the permits: %v", err)
 	}
-	a.send("ag::w::i::away", "untracked", "4") // takes none
+	a.send("ag::w::i::away", "untracked", "4") // needs no permit
 	a.answer()
 	a.outcome("2 TIMED_OUT 0/1 ")
 	a.tracked("ag::w::i::away", "5", first, 0)
 	if n := w.r.outcomes.Len(); n != 2 {
 		t.Errorf("%d polls are open", n)
 	}
-	a.sender.Drop() // its session is over
+	a.sender.Drop() // its session has ended
 	if n := w.r.outcomes.Len(); n != 0 {
 		t.Errorf("%d polls are left", n)
 	}
 }
 
-// A repeat under the same message id gets the same outcome, while it is open and
-// afterwards, also in the sender's next session.
+// A retry gets its original's outcome, before and after that is decided, and in a later session.
 func TestTrackedRepeats(t *testing.T) {
 	t.Parallel()
 	w := setup(t)
@@ -310,7 +306,7 @@ func TestTrackedRepeats(t *testing.T) {
 	}
 }
 
-// What is not stored has no outcome but the error.
+// A send that is not stored gets only its error.
 func TestTrackedNotStored(t *testing.T) {
 	t.Parallel()
 	w := setup(t)

@@ -17,13 +17,12 @@ func (s *session) sendFor(to, text string, ttl time.Duration) {
 	}
 }
 
-// A message that is older than its time to live is not
-// delivered on any way, and counts as done.
+// An expired message is not delivered on any path, and counts as done.
 func TestTTL(t *testing.T) {
 	t.Parallel()
 	const ttl = time.Minute
 	for name, run := range map[string]func(w *world, c *clock){
-		"from the log": func(w *world, c *clock) { // before its receiver comes
+		"from the log": func(w *world, c *clock) { // before its receiver connects
 			a := w.agent("a", client(0))
 			a.sendFor("ag::w::i::b", "old", ttl)
 			a.sendFor("ag::w::i::b", "new", 10*ttl)
@@ -33,7 +32,7 @@ func TestTTL(t *testing.T) {
 			b.wants("new")
 			b.ack(1)
 		},
-		"from the reader": func(w *world, c *clock) { // beyond the ring
+		"from the reader": func(w *world, c *clock) { // beyond the cache
 			a, other := w.agent("a", client(0)), w.agent("other", client(0))
 			a.sendFor("ag::w::i::b", "old", ttl)
 			a.receipts(1)
@@ -46,9 +45,9 @@ func TestTTL(t *testing.T) {
 			b.wants("new")
 			b.ack(1)
 		},
-		"from the tail": func(w *world, c *clock) { // while it is on its way
+		"from the tail": func(w *world, c *clock) { // while it is in flight
 			a, b := w.agent("a", client(0)), w.agent("b", client(0))
-			w.log.Stall(true) // nothing has come back from the log: it is not live
+			w.log.Stall(true) // the tail has read nothing, so it is not live
 			a.sendFor(b.name, "old", ttl)
 			a.sendFor(b.name, "new", 10*ttl)
 			c.add(2 * ttl)
@@ -56,7 +55,7 @@ func TestTTL(t *testing.T) {
 			b.wants("new")
 			b.ack(1)
 		},
-		"again": func(w *world, c *clock) { // nacked in time, due again too late
+		"again": func(w *world, c *clock) { // nacked in time, but due after its expiry
 			a, b := w.agent("a", client(0)), w.agent("b", client(0))
 			a.sendFor(b.name, "old", ttl)
 			a.receipts(1)
@@ -94,7 +93,7 @@ func TestTTL(t *testing.T) {
 	}
 }
 
-// The same for workers: at once, when one has room again, and given back.
+// A job may expire before its claim, in the queue, or after a nack.
 func TestTTLOfWorkers(t *testing.T) {
 	t.Parallel()
 	const ttl = time.Minute
@@ -108,7 +107,7 @@ func TestTTLOfWorkers(t *testing.T) {
 	a.receipts(3)
 	w.settled()
 	clock.add(2 * ttl)
-	one.nack(m.GetDeliveryId()) // too old to come again
+	one.nack(m.GetDeliveryId()) // too old for a redelivery
 	one.wants("waits")
 	one.ack(2)
 	w.eventually(func() bool { return w.r.stats.Expired.Load() == 2 })

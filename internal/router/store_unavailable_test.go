@@ -4,8 +4,7 @@ import (
 	"testing"
 )
 
-// A store that hung held up what looks after the log: a tail that had to be
-// marked or opened anew waited for it.
+// A stalled store must not delay barrier records or the reopening of a tail.
 func TestStoreHangs(t *testing.T) {
 	t.Parallel()
 	w := setup(t)
@@ -20,7 +19,7 @@ func TestStoreHangs(t *testing.T) {
 	<-gated // the clock's commit
 	p := w.r.parts[0]
 	p.mu.Lock()
-	p.liveAllowed, p.openingBarrier = false, 0 // as if the marker had been refused
+	p.liveAllowed, p.openingBarrier = false, 0 // as if the barrier record had been rejected
 	p.mu.Unlock()
 	w.eventually(func() bool {
 		p.mu.Lock()

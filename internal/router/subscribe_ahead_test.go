@@ -8,9 +8,9 @@ import (
 	"github.com/aether-gateway/gateway/internal/streams"
 )
 
-// Delivery rule S1: who joins the tail at L gets what lies above L from it, also
-// if its reader was ahead of the tail.
-func TestS1ReaderAheadOfTheTail(t *testing.T) {
+// An inbox that joins the tail gets every later message, even if it had read ahead of the tail
+// (delivery rule S1).
+func TestReaderAheadOfTheTail(t *testing.T) {
 	t.Parallel()
 	w := setup(t)
 	a, b, worker := w.agent("a", client(0)), w.agent("b", client(0)), w.worker("1", client(0))

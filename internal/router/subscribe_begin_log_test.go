@@ -26,12 +26,12 @@ func (d *gatedDriver) OpenConsumer(ctx context.Context, n int, from streams.Star
 	})
 }
 
-// Delivery rule C2: a position that another gateway's tail has reached is not
-// beyond the log's end because ours is slower.
-func TestC2TheTailIsMerelyBehind(t *testing.T) {
+// A position that another gateway's faster tail has reached is not beyond the log (delivery rule
+// C2).
+func TestTheTailIsMerelyBehind(t *testing.T) {
 	t.Parallel()
 	gate := make(chan struct{}, 1000)
-	gate <- struct{}{} // the first marker
+	gate <- struct{}{} // the first barrier record
 	w := setup(t, func(o *Options) { o.Driver = &gatedDriver{o.Driver, gate} })
 	t.Cleanup(func() { close(gate) })
 	w.stamped(absent, "done", time.Now())
@@ -52,9 +52,8 @@ func TestC2TheTailIsMerelyBehind(t *testing.T) {
 	}
 }
 
-// Delivery rule C2: in a log that was made anew nothing of what comes after the
-// session began is passed over, and neither is the backlog.
-func TestC2Recreated(t *testing.T) {
+// The session skips neither its backlog nor later messages (delivery rule C2).
+func TestSessionBeginsInARecreatedLog(t *testing.T) {
 	t.Parallel()
 	w := setup(t)
 	a := w.agent("a", client(0))
@@ -70,16 +69,15 @@ func TestC2Recreated(t *testing.T) {
 	}
 }
 
-// The two kinds of engines heed each other: what one of them was handed and did
-// not acknowledge is not passed over by the other.
-func TestC4Engines(t *testing.T) {
+// Neither kind of engine skips what the other received but did not ack.
+func TestEnginesSkipWhatTheOtherKindConsumed(t *testing.T) {
 	t.Parallel()
 	w := setup(t)
 	a := w.agent("a", client(0))
 	all := w.engine(acl.All())
 	w.stamped("event::w", "1", time.Now())
 	all.wants("1")
-	all.left = true // its gateway is gone, nothing was committed but the beginning
+	all.left = true // its gateway died after the first commit
 	a.leave()
 	w.start()
 	some := w.engine(acl.Workspaces("w"))

@@ -12,7 +12,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/streams"
 )
 
-// traffic stores messages for others, more than the ring has room for.
+// traffic stores more messages for other addresses than the cache holds.
 func (w *world) traffic(from, to *session, n int) {
 	w.t.Helper()
 	for i := range n {
@@ -34,9 +34,9 @@ func (w *world) stamped(to, text string, at time.Time) {
 
 func (s *session) live() bool { return s.sub.inboxes[0].Fed() == delivery.FedByTail }
 
-// Delivery rule C4: an identity without a backlog
-// begins at the end at once, whatever is in the partition.
-func TestC4NewIdentitiesStartAtOnce(t *testing.T) {
+// An identity without a backlog starts at the tail, however long the partition is (delivery rule
+// C4).
+func TestNewIdentitiesStartAtOnce(t *testing.T) {
 	t.Parallel()
 	w := setup(t, func(o *Options) { o.CacheBytes = 1000 })
 	a, b := w.agent("a", client(0)), w.agent("b", client(0))
@@ -61,9 +61,8 @@ func TestC4NewIdentitiesStartAtOnce(t *testing.T) {
 	}
 }
 
-// The same with mail for each: they share at most two readers of the partition
-// (delivery rule C8), and begin at their first messages.
-func TestC4NewIdentitiesWithMail(t *testing.T) {
+// They share at most two passes, and start at their first messages (delivery rules C4, C8).
+func TestNewIdentitiesWithBacklogs(t *testing.T) {
 	t.Parallel()
 	counted := &countingDriver{}
 	w := setup(t, func(o *Options) {
@@ -98,7 +97,7 @@ func TestC4NewIdentitiesWithMail(t *testing.T) {
 	}
 }
 
-// countingDriver counts the consumers that are open at a time.
+// countingDriver counts the consumers that are open concurrently.
 type countingDriver struct {
 	streams.Driver
 	mu         sync.Mutex
@@ -144,9 +143,8 @@ func (c *countedConsumer) Close() error {
 	return c.Consumer.Close()
 }
 
-// Row 4 of what others get wrong: an identity that was never connected gets
-// exactly what was sent to it before, and nothing of it again.
-func TestC4TheFirstMail(t *testing.T) {
+// An identity that never connected gets exactly its backlog, once (delivery rule C4).
+func TestFirstSessionGetsItsBacklog(t *testing.T) {
 	t.Parallel()
 	w := setup(t, func(o *Options) { o.CacheBytes = 500 })
 	a, b := w.agent("a", client(0)), w.agent("b", client(0))
@@ -173,8 +171,8 @@ func TestC4TheFirstMail(t *testing.T) {
 	}
 }
 
-// Row 5: connect, receive 1, leave; connect, leave; connect, send 1: it arrives.
-func TestC5IdleReconnects(t *testing.T) {
+// A message arrives after reconnects without traffic (delivery rule C5).
+func TestIdleReconnects(t *testing.T) {
 	t.Parallel()
 	w := setup(t)
 	a := w.agent("a", client(0))
@@ -202,7 +200,8 @@ func TestC5IdleReconnects(t *testing.T) {
 }
 
 // A message that an identity's first session did not acknowledge survives its gateway.
-func TestC4FirstPositionIsKept(t *testing.T) {
+// Delivery rule C4.
+func TestFirstPositionIsKept(t *testing.T) {
 	t.Parallel()
 	w := setup(t)
 	a, b := w.agent("a", client(0)), w.agent("b", client(0))
@@ -211,7 +210,7 @@ func TestC4FirstPositionIsKept(t *testing.T) {
 	a.receipts(1)
 	b.wants("1")
 	a.leave()
-	b.left = true // its gateway is gone
+	b.left = true // its gateway has died
 	w.start()
 	b = w.agent("b", client(0))
 	b.wants("1")

@@ -8,10 +8,9 @@ import (
 	"github.com/aether-gateway/gateway/internal/delivery"
 )
 
-// A session that left while the store was busy with its position took that for
-// done: when the store failed, the position was lost and its messages came
-// again to a client that had acknowledged them.
-func TestS7LeaveWhileCommitting(t *testing.T) {
+// A session that leaves during a periodic commit must commit itself, because that commit may fail
+// (delivery rule S7).
+func TestLeaveWhileCommitting(t *testing.T) {
 	t.Parallel()
 	w := setup(t)
 	a, b := w.agent("a", client(0)), w.agent("b", client(0))
@@ -58,8 +57,7 @@ func TestLateCommitOfAnEndedSessionSkipsNoMessage(t *testing.T) {
 	w.agent("b", client(0)).wants("x")
 }
 
-// A message that was acknowledged before the log showed it was not committed
-// until the next one came.
+// A message that is acked before the tail reads it is committed without waiting for the next one.
 func TestCommitAfterAnEarlyAck(t *testing.T) {
 	t.Parallel()
 	w := setup(t)
@@ -79,9 +77,9 @@ func TestCommitAfterAnEarlyAck(t *testing.T) {
 	}
 }
 
-// A session that had fallen back to reading the log when it left did not learn
-// where its live deliveries stand: what it had acknowledged came again (S7).
-func TestS7LeaveWhileBehind(t *testing.T) {
+// A session that has fallen behind must still learn the positions of its acked live deliveries
+// (delivery rule S7).
+func TestLeaveWhileBehind(t *testing.T) {
 	t.Parallel()
 	w := setup(t)
 	a, b := w.agent("a", client(0)), w.agent("b", delivery.Options{Mode: delivery.Client, QueueBytes: 400})

@@ -10,8 +10,8 @@ import (
 	"github.com/aether-gateway/gateway/internal/presence"
 )
 
-// An engine for all workspaces once came and went under the eyes of sessions
-// that read the ring without the partition's lock, and asked who it was there.
+// Catch-up reads the cache without the partition's lock, so it must not look at the engine's inbox.
+// The race detector checks this.
 func TestEngineComesBesideCatchUp(t *testing.T) {
 	t.Parallel()
 	w := setup(t)

@@ -412,7 +412,7 @@ func TestPoolWaitsForAnUnavailableStore(t *testing.T) {
 	})
 }
 
-// The window and the ledger are full of live deliveries before the log shows any of them.
+// The window and the ledger are full of live deliveries before the tail reads any of them.
 func TestNackOfALiveDeliveryFreesAFullLedger(t *testing.T) {
 	inVirtualTime(t, func(t *testing.T, w *world) {
 		a, b := w.agent("a", client(0)), w.agent("b", client(1))

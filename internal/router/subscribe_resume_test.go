@@ -13,9 +13,8 @@ import (
 	"github.com/aether-gateway/gateway/internal/streams/streamstest"
 )
 
-// Delivery rules C1, S5: a session resumes after what is done, and gets what
-// is not done again.
-func TestC1Resume(t *testing.T) {
+// It gets the unfinished messages again (delivery rules C1, S5).
+func TestSessionResumesAfterItsCommittedPosition(t *testing.T) {
 	t.Parallel()
 	w := setup(t)
 	a, b := w.agent("a", client(0)), w.agent("b", client(0))
@@ -40,8 +39,7 @@ func TestC1Resume(t *testing.T) {
 	b.wantsNothing()
 }
 
-// What a session was handed and did not finish is flagged when it comes again,
-// what it never had is not.
+// Unfinished messages are flagged when they are redelivered. Undelivered ones are not.
 func TestRepeatsAreFlagged(t *testing.T) {
 	t.Parallel()
 	w := setup(t)
@@ -65,8 +63,8 @@ func TestRepeatsAreFlagged(t *testing.T) {
 	}
 }
 
-// So is what was delivered live to a session that ended before the log had shown
-// it, and nothing that was sent later.
+// A live delivery is flagged even if its session ended before the tail read it. Later messages are
+// not.
 func TestLiveRepeatsAreFlagged(t *testing.T) {
 	t.Parallel()
 	w := setup(t)
@@ -94,8 +92,7 @@ func TestLiveRepeatsAreFlagged(t *testing.T) {
 	}
 }
 
-// So is what was acknowledged, if the store would not take that, or may not be
-// asked because the lease is lost.
+// Acked messages are flagged if their commit failed or the lease was lost.
 func TestUncommittedRepeatsAreFlagged(t *testing.T) {
 	t.Parallel()
 	for name, spoil := range map[string]func(*world, *session, bool){
@@ -130,7 +127,7 @@ func TestUncommittedRepeatsAreFlagged(t *testing.T) {
 	}
 }
 
-// A restart of the gateway loses nothing that is not done.
+// A restart loses no unfinished message.
 func TestRestart(t *testing.T) {
 	t.Parallel()
 	w := setup(t)
@@ -155,7 +152,7 @@ func TestRestart(t *testing.T) {
 	}
 }
 
-// Position 0 is a position: after it was acknowledged, nothing is repeated.
+// An acked message at position 0 is not redelivered.
 func TestPositionZero(t *testing.T) {
 	t.Parallel()
 	w := &world{t: t, log: streamstest.NewMemory(1), store: newMemoryStore()}
@@ -166,8 +163,8 @@ func TestPositionZero(t *testing.T) {
 	w.agent("b", client(0)).catchesUp("pending")
 }
 
-// Delivery rule C2: a position beyond the log's end is clamped and told.
-func TestC2BeyondTheEnd(t *testing.T) {
+// Delivery rule C2.
+func TestPositionBeyondTheEndIsAGap(t *testing.T) {
 	t.Parallel()
 	w := setup(t)
 	_ = w.store.Commit(context.Background(), []store.Commit{{Identity: "ag::w::i::b", Address: "ag::w::i::b", Position: 1 << 40, Epoch: 1}})
@@ -182,7 +179,7 @@ func TestC2BeyondTheEnd(t *testing.T) {
 	b.wants("new")
 }
 
-// An engine for all workspaces and one for some heed each other's positions.
+// An engine for all workspaces and one for some respect each other's positions.
 func TestEventPositions(t *testing.T) {
 	t.Parallel()
 	w := setup(t)
@@ -211,9 +208,9 @@ func TestEventPositions(t *testing.T) {
 	all.wantsNothing()
 }
 
-// Delivery rule S7: a session that ends waits for the tail, so that what it
-// was given live and acknowledged is committed, and comes no second time.
-func TestS7Leave(t *testing.T) {
+// An ending session waits for the tail, so that its acked live deliveries are committed (delivery
+// rule S7).
+func TestLeaveCommitsLiveDeliveries(t *testing.T) {
 	t.Parallel()
 	w := setup(t)
 	a := w.agent("a", client(0))
@@ -233,7 +230,7 @@ func TestS7Leave(t *testing.T) {
 	}
 }
 
-// A committed position never falls and is not committed without need.
+// A committed position never falls, and an unchanged one is not committed.
 func TestCommit(t *testing.T) {
 	t.Parallel()
 	w := setup(t)

@@ -9,13 +9,11 @@ import (
 	"github.com/aether-gateway/gateway/internal/retry"
 )
 
-// A live delivery that was never stored and that its receiver wanted again had
-// no position to read it at: it was tried for ever, and its hole in the ledger
-// stopped the session in the end (S3, S6).
-func TestS8NackedNeverStored(t *testing.T) {
+// A nacked live delivery that was never stored cannot be redelivered. It must not block the ledger
+// (delivery rules S3, S6, S8).
+func TestNackedNeverStored(t *testing.T) {
 	t.Parallel()
-	// In virtual time: however busy the machine is, the publish time-out comes
-	// after everything that is tried before it.
+	// In virtual time, the publish timeout follows all earlier steps on any machine.
 	synctest.Test(t, func(t *testing.T) {
 		w := setup(t, func(o *Options) { o.PublishTimeout = 300 * time.Millisecond })
 		a, b := w.agent("a", client(0)), w.agent("b", client(0))
@@ -43,7 +41,7 @@ func TestS8NackedNeverStored(t *testing.T) {
 		w.r.Nacked(n, retry.Nack{})
 		w.log.HoldConfirms(false)
 		w.eventually(func() bool {
-			// Something later must be stored, which may be refused at first.
+			// A later message must be stored. Its first attempts may be rejected.
 			_ = a.sender.Send(&aetherv1.SendMessage{TargetTopic: "ag::w::i::c", Payload: []byte("later")})
 			_, _, open := b.box.PositionOf(m.GetDeliveryId())
 			return !open
@@ -51,7 +49,7 @@ func TestS8NackedNeverStored(t *testing.T) {
 	})
 }
 
-// Who nacks much costs one goroutine, and nothing once it has left.
+// A session's retries share one queue, which ends with the session.
 func TestNacksAreBounded(t *testing.T) {
 	t.Parallel()
 	// With the real clock, the first retries could be due before the last nack.
@@ -92,9 +90,8 @@ func nacksAreBounded(t *testing.T) {
 	}
 }
 
-// Markers that were not confirmed in time were remembered for ever, and every
-// later confirm looked each message up.
-func TestP4UnknownIsForgotten(t *testing.T) {
+// Barrier records with an unknown outcome must not accumulate (delivery rule P4).
+func TestUnknownOutcomesAreForgotten(t *testing.T) {
 	t.Parallel()
 	synctest.Test(t, func(t *testing.T) {
 		w := setup(t, func(o *Options) { o.PublishTimeout = 100 * time.Millisecond })

@@ -8,14 +8,13 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 )
 
-// fair asks for turns between senders.
+// fair returns a filter that asks for fair queuing.
 func fair(kind string) *aetherv1.TopicFilter {
 	return &aetherv1.TopicFilter{TopicPrefix: kind, Fair: true}
 }
 
-// Runtime rule 3: one sender floods, ten send a little; a slow reader that asked
-// for turns gets all of the ten, and of the one what is left, and is told exactly
-// how much it missed. Who asked for nothing gets it in order.
+// One sender floods, and ten send little. A slow listener with fair queuing gets all messages of
+// the ten, and an exact count of its loss. A listener without it gets them in order.
 func TestFairSubscription(t *testing.T) {
 	t.Parallel()
 	w := setup(t, func(o *Options) { o.Shared.RouteBytes, o.MaxPayload = 64<<10, 2000 })
@@ -35,7 +34,7 @@ func TestFairSubscription(t *testing.T) {
 			q.sendSubject("ga::w", "", text[:100])
 		}
 		w.settled()
-		if slow.pump() { // less than comes
+		if slow.pump() { // slower than they arrive
 			for _, g := range slow.batch.Gaps {
 				lost += g.Dropped
 			}
@@ -78,9 +77,8 @@ func TestFairSubscription(t *testing.T) {
 	}
 }
 
-// What waits when a subscription asks for turns, or for none any more, or takes
-// something else, comes all the same, once, and before what is new.
-func TestChangeKeepsWhatWaits(t *testing.T) {
+// Queued messages arrive once, and before new ones.
+func TestFilterChangeKeepsQueuedMessages(t *testing.T) {
 	t.Parallel()
 	w := setup(t)
 	from := w.agent("from", client(0))

@@ -41,8 +41,8 @@ func (w *world) listener(spec string, filters ...*aetherv1.TopicFilter) *session
 	return w.join(p, name, delivery.Options{}, Reads{Exclusive: []string{name}, Shared: []string{"ga::w"}, Filters: takes(w.t, filters...)})
 }
 
-// Runtime rule 2: who has filters gets what they take, once, and nothing else,
-// not even a wake-up; who has none gets everything, as before.
+// A listener with filters gets each matching message once, and no other wakes it. One without
+// filters gets everything.
 func TestFiltersOfSharedAddresses(t *testing.T) {
 	t.Parallel()
 	w := setup(t)
@@ -51,7 +51,7 @@ func TestFiltersOfSharedAddresses(t *testing.T) {
 	orders := w.listener("orders", only("ga", "orders.*.created", "orders.#"))
 	others := w.listener("others", only("ga", "bills.#"), only("pg", "x"))
 	for _, l := range []*session{all, orders, others} {
-		for l.pump() { // to the end: it sleeps
+		for l.pump() { // until it sleeps
 		}
 	}
 	from.sendSubject("ga::w", "orders.v1.created", "1")
@@ -82,7 +82,6 @@ func TestFiltersOfSharedAddresses(t *testing.T) {
 	all.wants("4", "5")
 }
 
-// What a slow reader lost is counted by its own filters (runtime rule 4.2).
 func TestFilteredLossesCountMatchesOnly(t *testing.T) {
 	t.Parallel()
 	w := setup(t, func(o *Options) { o.Shared.RingBytes = 8 << 10 })
@@ -107,10 +106,8 @@ func TestFilteredLossesCountMatchesOnly(t *testing.T) {
 	}
 }
 
-// A position moves past what the filter leaves out, without an acknowledgement
-// and not past what is not done; what was left out does not come back, whatever
-// the next session asks for. On the way through the log, live, and in catching
-// up.
+// The position passes filtered messages without an ack, but never an open one. A later filter does
+// not bring them back. This holds live, at the tail and during a catch-up.
 func TestFiltersOfEvents(t *testing.T) {
 	t.Parallel()
 	for name, set := range map[string]acl.WorkspaceSet{"one": acl.Workspaces("w"), "all": acl.All()} {
@@ -142,7 +139,7 @@ func TestFiltersOfEvents(t *testing.T) {
 			e.wantsNothing()
 			w.settled()
 			e.leave()
-			e = engine() // takes everything: what was left out and lies behind 4 comes
+			e = engine() // without a filter, it gets the filtered messages after 4
 			next(e, "4")
 			next(e, "5")
 			e.sub.Filter(takes(t, only("event", "order.#")))
@@ -153,7 +150,7 @@ func TestFiltersOfEvents(t *testing.T) {
 			from.sendSubject("event::w", "bill.v1", "8")
 			w.settled()
 			e.leave()
-			from.sendSubject("event::w", "bill.v1", "9") // while nobody reads
+			from.sendSubject("event::w", "bill.v1", "9") // while no engine is connected
 			from.sendSubject("event::w", "order.v1", "10")
 			from.sendSubject("event::w", "bill.v1", "11")
 			w.settled()

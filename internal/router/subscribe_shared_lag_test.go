@@ -13,8 +13,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/wiring"
 )
 
-// A declared topic may be smaller than others, and may end who is too slow for
-// it: the one that does not read, and nobody else.
+// A declared topic may disconnect a slow listener. The others are not affected.
 func TestDeclaredTopicEndsSlowReaders(t *testing.T) {
 	t.Parallel()
 	t.Run("in order", func(t *testing.T) { endsSlowReaders(t, nil, "capacity") })

@@ -13,10 +13,9 @@ import (
 	"github.com/aether-gateway/gateway/internal/streams"
 )
 
-// What waits of the old workspace is dropped with what is told
-// of it, nothing of it comes after the move, and everything of the new one does;
-// the window itself is not touched.
-func Test16Move(t *testing.T) {
+// The old workspace's queued messages are dropped, and only the new one's arrive after the move.
+// The user's own address is not affected.
+func TestMoveSeparatesTheWorkspaces(t *testing.T) {
 	t.Parallel()
 	w := setup(t, func(o *Options) { o.Placement = streams.Placement{Partitions: 1} })
 	w.member("u", "w")
@@ -72,7 +71,7 @@ func Test16Move(t *testing.T) {
 	if list := got(); fmt.Sprint(list) != fmt.Sprint(want) {
 		t.Errorf("got  %q\nwant %q", list, want)
 	}
-	// Back, without a frame, and out at the end: nothing is left behind.
+	// Move back without a frame and leave: nothing remains.
 	user.sub.Move("w", []string{"gu::w", "uw::u::w", "pg::w"}, nil)
 	everywhere("3")
 	if list := got(); len(list) != 7 || !slices.Contains(list, "3 gu::w") {

@@ -14,7 +14,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/store/sqlite/sqlitetest"
 )
 
-// spaced is a router with workspaces in a store with a clock.
+// withWorkspaces returns a router with the workspace w in a store.
 func withWorkspaces(t *testing.T) (*world, *sqlite.Store) {
 	t.Helper()
 	kept := openStore(t)
@@ -25,9 +25,8 @@ func withWorkspaces(t *testing.T) (*world, *sqlite.Store) {
 	return w, kept
 }
 
-// What waits for workers, or comes to a shared address, from before a workspace
-// was deleted reaches nobody in the next one of the name.
-func Test42OldEraReachesNobody(t *testing.T) {
+// Jobs and broadcasts of a deleted workspace do not reach the next workspace of its name.
+func TestOldGenerationIsNotDelivered(t *testing.T) {
 	t.Parallel()
 	w, _ := withWorkspaces(t)
 	sender := w.agent("sender", client(0))
@@ -52,8 +51,8 @@ func Test42OldEraReachesNobody(t *testing.T) {
 	}
 }
 
-// So it is with an engine that reads the events of every workspace.
-func Test42OldEraOfEvents(t *testing.T) {
+// The engine reads the events of every workspace.
+func TestEventsOfAnOldGenerationAreNotDelivered(t *testing.T) {
 	t.Parallel()
 	w, _ := withWorkspaces(t)
 	sender := w.agent("sender", client(0))

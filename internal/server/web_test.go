@@ -88,10 +88,10 @@ func downFrame(t *testing.T, n int) []byte {
 	return b
 }
 
-// Row 13: each message is there before the next is sent, the first one too, over
+// Each message is there before the next is sent, the first one too, over
 // HTTP/1.1, as base64, and over HTTP/2; a stream that has ended says so, with its
 // status, and one that was cut does not.
-func TestRow13EachMessageAtOnceAndHowItEnded(t *testing.T) {
+func TestStreamFlushesEachMessageAndItsStatus(t *testing.T) {
 	t.Parallel()
 	authority := tlstest.New(t, "authority")
 	cert, key := authority.Issue("server", x509.ExtKeyUsageServerAuth)
@@ -359,9 +359,9 @@ func TestSlowClients(t *testing.T) {
 	}
 }
 
-// Row 14: a stream too many gets a clear answer, counted for each user and
+// A stream too many gets a clear answer, counted for each user and
 // address; what a proxy passes on is not counted so.
-func TestRow14StreamsAreAnswered(t *testing.T) {
+func TestStreamBeyondTheLimitIsRejected(t *testing.T) {
 	t.Parallel()
 	f := &fakeSessions{serve: func(st session.Stream) error {
 		if err := st.(session.Downlink).Enter(auth.Identity{UserID: st.Authorization()[0]}); err != nil {

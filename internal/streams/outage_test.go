@@ -10,9 +10,10 @@ import (
 	"github.com/aether-gateway/gateway/internal/streams"
 )
 
-// TestP4TimesOut: an entry fails as a whole and stays; what follows one
+// An entry fails as a whole and stays; what follows one
 // of its items fails too; others are left alone; a late confirm is told.
-func TestP4TimesOut(t *testing.T) {
+// Delivery rule P4.
+func TestEntryTimesOutAsAWhole(t *testing.T) {
 	t.Parallel()
 	synctest.Test(t, func(t *testing.T) {
 		for _, withKey := range []bool{true, false} {
@@ -45,8 +46,9 @@ func TestP4TimesOut(t *testing.T) {
 	})
 }
 
-// TestP4OrderOnly: without Follows nobody else fails.
-func TestP4OrderOnly(t *testing.T) {
+// Without Follows nobody else fails.
+// Delivery rule P4.
+func TestOnlyFollowersFailWithAnEntry(t *testing.T) {
 	t.Parallel()
 	synctest.Test(t, func(t *testing.T) {
 		f := setup(t, func(o *streams.WriterOptions[send]) {

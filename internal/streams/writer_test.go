@@ -150,9 +150,10 @@ func TestWriterBoundsUnconfirmed(t *testing.T) {
 	})
 }
 
-// TestP2ResendsSuffix: after a reconnect the whole unconfirmed suffix
+// After a reconnect the whole unconfirmed suffix
 // goes again, in order, under the same ids, byte for byte.
-func TestP2ResendsSuffix(t *testing.T) {
+// Delivery rule P2.
+func TestResendsSuffix(t *testing.T) {
 	t.Parallel()
 	synctest.Test(t, func(t *testing.T) {
 		for _, lost := range []bool{false, true} { // the first copies, or their confirms
@@ -201,8 +202,9 @@ func equal[T comparable](a, b []T) bool {
 	return true
 }
 
-// TestP1NameUsed: somebody else stores under our name while we are away.
-func TestP1NameUsed(t *testing.T) {
+// Somebody else stores under our name while we are away.
+// Delivery rule P1.
+func TestProducerNameIsUsedByAnother(t *testing.T) {
 	t.Parallel()
 	synctest.Test(t, func(t *testing.T) {
 		f := setup(t, nil).connected()
@@ -236,9 +238,10 @@ func TestP1NameUsed(t *testing.T) {
 	})
 }
 
-// TestP5Removes: pending envelopes are dropped, those in formed entries
+// Pending envelopes are dropped, those in formed entries
 // replaced before a resend.
-func TestP5Removes(t *testing.T) {
+// Delivery rule P5.
+func TestRemoveDropsPendingEnvelopes(t *testing.T) {
 	t.Parallel()
 	ofA := func(s *send) bool { return (*s)[0] == 'a' }
 

@@ -158,9 +158,9 @@ func TestRelations(t *testing.T) {
 	}
 }
 
-// Row 18: a rule for an address is not one for what lies below it, and a
+// A rule for an address is not one for what lies below it, and a
 // wildcard in what is matched widens nothing.
-func TestRow18AddressPatterns(t *testing.T) {
+func TestAddressPatterns(t *testing.T) {
 	t.Parallel()
 	cases := []struct {
 		g             Grammar

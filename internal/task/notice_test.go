@@ -71,10 +71,10 @@ func still(t *testing.T) (*Service, *slowLog) {
 	return s, l
 }
 
-// Test136ToldWhenStored: a gateway whose log had stalled took a notice for told
+// A gateway whose log had stalled took a notice for told
 // when it was handed over, and died or gave it up; nobody told the creator again.
 // What follows and is not worth telling does not hide it either.
-func Test136ToldWhenStored(t *testing.T) {
+func TestNoticeCountsOnceStored(t *testing.T) {
 	t.Parallel()
 	s, log := still(t)
 	ctx := context.Background()

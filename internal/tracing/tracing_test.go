@@ -40,7 +40,7 @@ func frameOf(t testing.TB, metadata map[string]string) []byte {
 }
 
 // What is sent, stored and delivered is one trace, which the metadata carry.
-func Test20SpansAreLinked(t *testing.T) {
+func TestSpansAreLinked(t *testing.T) {
 	t.Parallel()
 	tracer, kept := setup(t, 1)
 	given := map[string]string{"correlation-id": "7"}
@@ -71,7 +71,7 @@ func Test20SpansAreLinked(t *testing.T) {
 }
 
 // A message of a trace that the client began is traced as the client says.
-func Test20TraceOfTheClient(t *testing.T) {
+func TestTraceOfTheClient(t *testing.T) {
 	t.Parallel()
 	tracer, kept := setup(t, 1<<40) // none of its own
 	const id = "0af7651916cd43dd8448eb211c80319c"
@@ -91,7 +91,7 @@ func Test20TraceOfTheClient(t *testing.T) {
 }
 
 // Without tracing nothing is allocated.
-func Test20OffCostsNothing(t *testing.T) {
+func TestDisabledTracingAllocatesNothing(t *testing.T) {
 	var tracer *Tracer
 	metadata := map[string]string{"traceparent": "00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01"}
 	frame := frameOf(t, metadata)

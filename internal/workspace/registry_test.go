@@ -12,7 +12,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/store"
 )
 
-// losses notes what a copy of workspaces says of losses.
+// losses records the losses that a registry reports.
 func losses(s *Registry) *[]string {
 	var events []string
 	s.OnLoss(func(l Loss) {
@@ -25,7 +25,7 @@ func losses(s *Registry) *[]string {
 	return &events
 }
 
-func TestSpaces(t *testing.T) {
+func TestRegistryFollowsTheStore(t *testing.T) {
 	t.Parallel()
 	ctx := context.Background()
 	kept := openStore(t)
@@ -63,7 +63,7 @@ func TestSpaces(t *testing.T) {
 	}
 	refresh()
 	check(s, "w", 0, false)
-	check(auto, "w", 0, false) // also where names exist by themselves
+	check(auto, "w", 0, false) // also with AutoCreate
 	if !s.Deleted([]byte("w"), 0) || s.Deleted([]byte("w"), 1) {
 		t.Error("what was sent to a deleted workspace is not over, or what may come is")
 	}
@@ -76,9 +76,8 @@ func TestSpaces(t *testing.T) {
 	}
 }
 
-// A deletion and a creation that are learnt together are a loss first; what is
-// known does not go back.
-func TestSpacesLearnInOrder(t *testing.T) {
+// A row that replaces a generation reports its loss first. An older row changes nothing.
+func TestLossIsReportedBeforeTheNextGeneration(t *testing.T) {
 	t.Parallel()
 	s := New(Options{Workspaces: openStore(t), AutoCreate: false})
 	events := losses(s)
@@ -95,14 +94,14 @@ func TestSpacesLearnInOrder(t *testing.T) {
 	if generation, exists := s.Check("w"); generation != 1 || exists {
 		t.Errorf("a deleted workspace: generation %d, exists %v", generation, exists)
 	}
-	// One of a later generation that is new here is no loss.
+	// The first row of a later generation is no loss.
 	s.Apply(store.Workspace{Name: "v", Era: 2, CreatedAt: at})
 	if want := []string{"lost w false", "lost w false"}; !slices.Equal(*events, want) {
 		t.Errorf("%q, want %q", *events, want)
 	}
 }
 
-// listedSpaces and listedMembers are stores that only tell of changes.
+// listedSpaces and listedMembers are stores that only list changes.
 type (
 	spaceStore  = store.Workspaces
 	memberStore = store.Members
@@ -137,8 +136,7 @@ func after[T any](all []T, cursor store.Cursor, limit int) ([]T, store.Cursor, e
 	return page, cursor + store.Cursor(len(page)), nil
 }
 
-// Another database, or an older state of it, is taken over as a whole. While it was
-// read, no workspace existed, so that all sessions ended, and nobody was put out.
+// A replaced or restored database is loaded as a whole. The old cache stays in force meanwhile.
 func TestAnotherDatabase(t *testing.T) {
 	t.Parallel()
 	ctx, at := context.Background(), time.UnixMilli(1)
@@ -179,7 +177,7 @@ func TestAnotherDatabase(t *testing.T) {
 		refresh()
 		slices.Sort(*events)
 		want := []string{"lost gone false", "lost older true", "out later kept"}
-		if auto { // names that nobody has used exist, and this one was never anything else
+		if auto { // with AutoCreate, the unknown name exists in the same generation
 			want = []string{"lost older true", "out later kept"}
 		}
 		if !slices.Equal(*events, want) {
@@ -196,8 +194,7 @@ func TestAnotherDatabase(t *testing.T) {
 	}
 }
 
-// Asking costs nothing that adds up: nothing is allocated.
-func TestSpacesAllocateNothing(t *testing.T) {
+func TestChecksAllocateNothing(t *testing.T) {
 	kept := openStore(t)
 	s := New(Options{Workspaces: kept, AutoCreate: false})
 	s.Apply(store.Workspace{Name: "workspace", CreatedAt: time.UnixMilli(1)})
@@ -214,8 +211,7 @@ func TestSpacesAllocateNothing(t *testing.T) {
 	}
 }
 
-// What operators ask for that cannot be is refused before anything happens.
-func TestOperatorsAreRefused(t *testing.T) {
+func TestInvalidChangesAreRejected(t *testing.T) {
 	t.Parallel()
 	ctx := context.Background()
 	kept := openStore(t)

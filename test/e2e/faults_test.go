@@ -51,7 +51,7 @@ func (f *faults) play(t *testing.T) {
 		run  func(*testing.T, *faults)
 	}{
 		{"every workspace's events", testAllEvents},
-		{"row 7 hundred sends", testRow7HundredSends},
+		{"hundred sends", testHundredSends},
 		{"gateway killed", testGatewayKilled},
 		{"gateway terminated", testGatewayTerminated},
 	} {

@@ -129,7 +129,7 @@ func (k *killing) running(attempt int32) {
 // agent is there in the end, by one start, and no attempt is lost that nobody has
 // begun. All steps take a minute: without AETHER_TEST_LONG=1 only the last is
 // taken. The same steps are those of a test of package orchestrator.
-func TestRow20OrchestratorProcessKilled(t *testing.T) {
+func TestOrchestratorProcessKilled(t *testing.T) {
 	t.Parallel()
 	bin := t.TempDir()
 	for _, example := range []string{"process-orchestrator", "lazy"} {

@@ -173,7 +173,7 @@ func TestBrokerRefusesOnePartition(t *testing.T) {
 // Delivery rule C2: the stream of a running gateway is deleted and made anew.
 // What it held is lost, also with a receipt. As long as it is away readiness
 // says so; then sessions are told, and everything goes on in the new one.
-func TestC2StreamRecreated(t *testing.T) {
+func TestStreamRecreated(t *testing.T) {
 	t.Parallel()
 	const ws, stream = "recreated", "aether.p0000"
 	f, host := newHosted(t, "AETHER_STREAMS_PARTITIONS=1")

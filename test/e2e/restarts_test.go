@@ -74,11 +74,11 @@ func (s *subscribers) once() {
 	}
 }
 
-// Row 16: a broker that is killed and comes back, again and again, under load:
+// A broker that is killed and comes back, again and again, under load:
 // all subscriptions are back soon, nothing with a receipt is lost, nothing comes
 // twice, readiness is honest, and nothing piles up. AETHER_TEST_LONG=1 makes it
 // 20 times.
-func TestRow16BrokerRestarts(t *testing.T) {
+func TestBrokerRestarts(t *testing.T) {
 	alone(t)
 	rounds := testtier.Size(1, 20)
 	const ws = "restarts"

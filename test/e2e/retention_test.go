@@ -15,7 +15,7 @@ var small = []string{
 	"AETHER_STREAMS_RETENTION_MAX_BYTES=2MiB", "AETHER_STREAMS_SEGMENT_BYTES=512KiB",
 }
 
-func TestRow2DevRetention(t *testing.T) {
+func TestDevRetention(t *testing.T) {
 	t.Parallel()
 	g := &gateway{
 		mode: "dev", env: append([]string{"AETHER_JWT_KEY_FILE=" + keyFile}, append(common, small[:3]...)...),
@@ -25,12 +25,12 @@ func TestRow2DevRetention(t *testing.T) {
 	testRetention(t, g)
 }
 
-func TestRow2ServeRetention(t *testing.T) {
+func TestServeRetention(t *testing.T) {
 	t.Parallel()
 	testRetention(t, startServe(t, testservices.NewVirtualHost(t).URL(), testservices.Postgres(t).URL(), small...))
 }
 
-// Row 2: mail that retention removed before it was delivered is told by one
+// Mail that retention removed before it was delivered is told by one
 // HistoryGap before the next message. Who missed nothing is told of none: not
 // who was away, not who was there all the time, and not who is new.
 func testRetention(t *testing.T, g *gateway) {

@@ -107,10 +107,10 @@ func (p *peer) askAll(to []string, app string) ([]string, error) {
 	return got, nil
 }
 
-// TestServeRow18Rules: what senders of each kind on two gateways may do with
+// What senders of each kind on two gateways may do with
 // rules, on the real broker, database and Redis, is what an oracle says, and a
 // change of rules on either reaches both in time.
-func TestServeRow18Rules(t *testing.T) {
+func TestServeRules(t *testing.T) {
 	t.Parallel()
 	broker, database := testservices.NewVirtualHost(t).URL(), testservices.Postgres(t).URL()
 	redis := "AETHER_REDIS_URL=" + testservices.Redis(t).URL()

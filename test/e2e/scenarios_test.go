@@ -17,10 +17,10 @@ var scenarios = []struct {
 	// The longest first: a minute of waiting, beside all others.
 	{"rule A reader killed", testAutoReaderKilled},
 	{"rule A reader gone", testAutoEnds},
-	{"row 4 never connected", testNeverConnected},
-	{"row 5 idle reconnects", testIdleReconnects},
+	{"never connected", testNeverConnected},
+	{"idle reconnects", testIdleReconnects},
 	{"slow reader of its own mail", testSlowReader},
-	{"row 6 two thousand waiting", testTwoThousandWaiting},
+	{"two thousand waiting", testTwoThousandWaiting},
 	{"rule A half-close", testTwoThousandWaitingAuto},
 	{"backlog and live traffic", testBacklogAndLive},
 	{"many senders", testManySenders},

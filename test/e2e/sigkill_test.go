@@ -103,10 +103,10 @@ func (s *stubborn) dial(ctx context.Context) (*wire, error) {
 	return nil, nil
 }
 
-// Row 17: gateway and broker are killed at random under load: everything that
+// Gateway and broker are killed at random under load: everything that
 // has a receipt can be read afterwards, once, although most of it was sent
 // several times.
-func TestRow17RandomKills(t *testing.T) {
+func TestReceiptsSurviveRandomKills(t *testing.T) {
 	t.Parallel()
 	rounds := testtier.Size(2, 20)
 	seed := uint64(time.Now().UnixNano())

@@ -12,9 +12,9 @@ import (
 	"github.com/aether-gateway/gateway/internal/testtier"
 )
 
-// Row 8: of many readers of a broadcast one stops. What the others get is
+// Of many readers of a broadcast one stops. What the others get is
 // complete, in order, and about as soon as without it.
-func TestRow8OneSlowReader(t *testing.T) {
+func TestOneSlowReader(t *testing.T) {
 	t.Parallel()
 	const (
 		ws   = "row8"
@@ -93,9 +93,9 @@ func TestRow8OneSlowReader(t *testing.T) {
 	}
 }
 
-// Row 9: agents that do not read, with much waiting for each: the gateway keeps
+// Agents that do not read, with much waiting for each: the gateway keeps
 // what the configuration allows for each of them, and the log the rest.
-func TestRow9UnreadSessions(t *testing.T) {
+func TestUnreadSessions(t *testing.T) {
 	t.Parallel()
 	const (
 		ws   = "row9"

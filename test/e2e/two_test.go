@@ -47,15 +47,15 @@ func TestTwoGateways(t *testing.T) {
 		name string
 		run  func(*testing.T, *two)
 	}{
-		{"row 1 resume elsewhere", testResumeElsewhere},
-		{"row 11 race over gateways", testRace},
+		{"resume elsewhere", testResumeElsewhere},
+		{"race over gateways", testRace},
 		{"tracked sends", testTracked},
 		{"floods", testFloods},
 		{"short tokens", testShortTokens},
 		{"key revoked", testKeyRevoked},
-		{"row 11 stopped gateway (L3)", testStoppedGateway},
-		{"row 3 holder killed", testHolderKilled},
-		{"row 15 many streams terminated", testManyTerminated},
+		{"stopped gateway", testStoppedGateway},
+		{"holder killed", testHolderKilled},
+		{"many streams terminated", testManyTerminated},
 		{"command line", testTwoByHand},
 	} {
 		t.Run(c.name, func(t *testing.T) { c.run(t, d) })
@@ -300,7 +300,7 @@ func testTwoByHand(t *testing.T, d *two) {
 }
 
 // A client may ping every ten seconds, with a stream and without one.
-func TestRow12ClientPings(t *testing.T) {
+func TestClientPings(t *testing.T) {
 	t.Parallel()
 	g := startDev(t)
 	for _, every := range []time.Duration{10 * time.Second, 20 * time.Second, 30 * time.Second} {
@@ -330,7 +330,7 @@ func TestRow12ClientPings(t *testing.T) {
 // A stream that carries nothing outlives a middle-box that cuts what is idle, by
 // the defaults of heartbeats and keepalive, and also if its client knows of no
 // heartbeats. Such boxes have 60 s; this one has less, to be quicker.
-func TestRow12MiddleBox(t *testing.T) {
+func TestIdleStreamOutlivesAMiddleBox(t *testing.T) {
 	t.Parallel()
 	g := &gateway{
 		mode: "dev", env: append([]string{"AETHER_JWT_KEY_FILE=" + keyFile}, append(common, "AETHER_SESSION_HEARTBEAT_INTERVAL=15s")...),
@@ -354,7 +354,7 @@ func TestRow12MiddleBox(t *testing.T) {
 }
 
 // A peer that has gone without a word is found within half a minute.
-func TestRow12SilentPeer(t *testing.T) {
+func TestSilentPeer(t *testing.T) {
 	t.Parallel()
 	g := startDev(t)
 	proxy := faultproxy.New(t, g.grpc)

@@ -9,7 +9,8 @@ import (
 
 // That a session has begun reaches Redis with a heartbeat if it
 // could not be told at once, and again when Redis has lost its state.
-func TestC3ActiveIsToldAgain(t *testing.T) {
+// Delivery rule C3.
+func TestActivationIsResent(t *testing.T) {
 	t.Parallel()
 	w := setup(t)
 	a := w.start("a")

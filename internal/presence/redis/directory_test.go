@@ -35,9 +35,10 @@ func (d *directory) wants(t *testing.T, name string, wantHeld, wantCertain bool)
 	}
 }
 
-// TestC7Certainty: versions become time by heartbeats; what is older than F
+// Versions become time by heartbeats; what is older than F
 // counts for nothing.
-func TestC7Certainty(t *testing.T) {
+// Delivery rule C7.
+func TestDirectoryCertaintyExpires(t *testing.T) {
 	t.Parallel()
 	d, now := copyOf(t)
 	d.wants(t, "x", false, false) // nothing was read
@@ -72,9 +73,10 @@ func TestC7Certainty(t *testing.T) {
 	d.wants(t, "z", false, false)
 }
 
-// TestC7Gap: a missing change costs certainty, at the latest after F, until a
+// A missing change costs certainty, at the latest after F, until a
 // scan has closed the gap.
-func TestC7Gap(t *testing.T) {
+// Delivery rule C7.
+func TestMissedChangeCostsCertainty(t *testing.T) {
 	t.Parallel()
 	d, now := copyOf(t)
 	peers := []presence.Instance{{ID: "b"}}
@@ -112,9 +114,10 @@ func TestC7Gap(t *testing.T) {
 	}
 }
 
-// TestC7AnyOrder: changes are made and told while scans read piece by piece;
+// Changes are made and told while scans read piece by piece;
 // the copy is the same as the original whenever it is complete.
-func TestC7AnyOrder(t *testing.T) {
+// Delivery rule C7.
+func TestDirectoryConvergesInAnyOrder(t *testing.T) {
 	t.Parallel()
 	for seed := range uint64(300) {
 		r := rand.New(rand.NewPCG(seed, 1))
@@ -219,9 +222,10 @@ func TestC7AnyOrder(t *testing.T) {
 	}
 }
 
-// TestC7Reconnect: the connection that listens breaks and hangs; what was
+// The connection that listens breaks and hangs; what was
 // missed is seen all the same.
-func TestC7Reconnect(t *testing.T) {
+// Delivery rule C7.
+func TestDirectoryRecoversAfterAReconnect(t *testing.T) {
 	t.Parallel()
 	w := setup(t)
 	proxy := faultproxy.New(t, w.server.Addr())
@@ -265,8 +269,9 @@ func TestC7Reconnect(t *testing.T) {
 	}
 }
 
-// TestC7LargeScan: many pieces, while names come and go.
-func TestC7LargeScan(t *testing.T) {
+// Many pieces, while names come and go.
+// Delivery rule C7.
+func TestLargeScan(t *testing.T) {
 	t.Parallel()
 	w, m := settled(t, 2)
 	a, b := m[0], m[1]

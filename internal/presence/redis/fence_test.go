@@ -11,9 +11,10 @@ import (
 	"github.com/aether-gateway/gateway/internal/presence/presencetest"
 )
 
-// TestL2Stopped: a process is stopped and goes on ten seconds later; others
+// A process is stopped and goes on ten seconds later; others
 // have taken its lease meanwhile. Whatever it does first, nothing has an effect.
-func TestL2Stopped(t *testing.T) {
+// Delivery rule L2.
+func TestSuspendedGatewayIsFenced(t *testing.T) {
 	t.Parallel()
 	w, m := settled(t, 2)
 	a, b := m[0], m[1]
@@ -72,9 +73,10 @@ func TestL2Stopped(t *testing.T) {
 	presencetest.Refused(t, a, claim("seven", "agent::x"))
 }
 
-// TestL2Gap: a heartbeat that is confirmed after the fence has fallen does not
+// A heartbeat that is confirmed after the fence has fallen does not
 // raise it again for what it covered.
-func TestL2Gap(t *testing.T) {
+// Delivery rule L2.
+func TestLateHeartbeatDoesNotRaiseTheFence(t *testing.T) {
 	t.Parallel()
 	w, m := settled(t, 1)
 	a := m[0]
@@ -88,9 +90,10 @@ func TestL2Gap(t *testing.T) {
 	presencetest.Take(t, a, claim("two", "agent::x"))
 }
 
-// TestL2DeadInstance: what a crashed gateway held is free five seconds after
+// What a crashed gateway held is free five seconds after
 // its last heartbeat, and cleared away.
-func TestL2DeadInstance(t *testing.T) {
+// Delivery rule L2.
+func TestLeasesOfADeadGatewayExpire(t *testing.T) {
 	t.Parallel()
 	w, m := settled(t, 3)
 	a, b, c := m[0], m[1], m[2]
@@ -137,9 +140,10 @@ func TestL2DeadInstance(t *testing.T) {
 	}
 }
 
-// TestL4DeadInstance: with its id a session comes back at once, while its dead
+// With its id a session comes back at once, while its dead
 // gateway still counts as alive.
-func TestL4DeadInstance(t *testing.T) {
+// Delivery rule L4.
+func TestSessionResumesFromADeadGateway(t *testing.T) {
 	t.Parallel()
 	w, m := settled(t, 2)
 	a, b := m[0], m[1]

@@ -24,8 +24,9 @@ func unavailable(t *testing.T, m *member, session string, names ...string) *pres
 	return u
 }
 
-// TestL1FirstStart: an empty Redis may be one that has lost everything.
-func TestL1FirstStart(t *testing.T) {
+// An empty Redis may be one that has lost everything.
+// Delivery rule L1.
+func TestFirstStart(t *testing.T) {
 	t.Parallel()
 	w := setup(t)
 	a := w.start("a")
@@ -73,7 +74,8 @@ func (m *member) beats(t *testing.T) {
 	presencetest.Eventually(t, "a heartbeat", func() bool { return m.p.beat(t.Context()) == nil })
 }
 
-func TestL1IncarnationChange(t *testing.T) {
+// Delivery rule L1.
+func TestIncarnationChange(t *testing.T) {
 	t.Parallel()
 	for name, lose := range lostStates() {
 		t.Run(name, func(t *testing.T) {
@@ -123,9 +125,10 @@ func TestL1IncarnationChange(t *testing.T) {
 	}
 }
 
-// TestL1EpochsAboveTheClock: an emptied Redis learns the highest epoch from
+// An emptied Redis learns the highest epoch from
 // those who register.
-func TestL1EpochsAboveTheClock(t *testing.T) {
+// Delivery rule L1.
+func TestEpochsAboveTheClock(t *testing.T) {
 	t.Parallel()
 	w, m := settled(t, 1)
 	a := m[0]
@@ -146,8 +149,9 @@ func TestL1EpochsAboveTheClock(t *testing.T) {
 	}
 }
 
-// TestL1RegisterMany: more leases than one call takes, with predecessors.
-func TestL1RegisterMany(t *testing.T) {
+// More leases than one call takes, with predecessors.
+// Delivery rule L1.
+func TestRegisterMany(t *testing.T) {
 	t.Parallel()
 	w, m := settled(t, 2)
 	a, b := m[0], m[1]
@@ -173,9 +177,10 @@ func TestL1RegisterMany(t *testing.T) {
 	presencetest.Take(t, b, presence.Claim{SessionID: "again", Names: []string{"agent::0"}, Resume: "s0"})
 }
 
-// TestL1OlderHolderLoses: two gateways register the same name; the one with
+// Two gateways register the same name; the one with
 // the older epoch had lost it already.
-func TestL1OlderHolderLoses(t *testing.T) {
+// Delivery rule L1.
+func TestOlderHolderLoses(t *testing.T) {
 	t.Parallel()
 	for _, oldFirst := range []bool{true, false} {
 		t.Run(fmt.Sprint(oldFirst), func(t *testing.T) {
@@ -218,7 +223,8 @@ func TestL1OlderHolderLoses(t *testing.T) {
 
 // A heartbeat that acknowledged a lost lease and found Redis emptied cut what it had
 // told off a list that was cleared by then, and the gateway panicked.
-func TestL1EmptiedWhileALossIsAcknowledged(t *testing.T) {
+// Delivery rule L1.
+func TestEmptiedWhileALossIsAcknowledged(t *testing.T) {
 	t.Parallel()
 	w := setup(t)
 	a := w.start("a")

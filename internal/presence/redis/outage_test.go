@@ -96,9 +96,10 @@ func TestOutage(t *testing.T) {
 	}
 }
 
-// TestL2Outage: an outage that is too long ends the leases, and nothing of them
+// An outage that is too long ends the leases, and nothing of them
 // is left behind.
-func TestL2Outage(t *testing.T) {
+// Delivery rule L2.
+func TestLongOutageEndsTheLeases(t *testing.T) {
 	t.Parallel()
 	w := setup(t)
 	proxy := faultproxy.New(t, w.server.Addr())

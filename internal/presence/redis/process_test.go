@@ -83,10 +83,11 @@ func (w *world) skipGrace() {
 	}
 }
 
-// TestL2ProcessStopped: a real process is stopped past the TTL. Another gateway
+// A real process is stopped past the TTL. Another gateway
 // gets its lease in time, and the process knows that it has lost it before it
 // does anything else; peer fault 11.
-func TestL2ProcessStopped(t *testing.T) {
+// Delivery rule L2.
+func TestProcessStopped(t *testing.T) {
 	t.Parallel()
 	w := setup(t)
 	b, _ := w.realtime("b")

@@ -170,9 +170,10 @@ func TestMarkAfterHandOver(t *testing.T) {
 	}
 }
 
-// TestC7SilentConnection: changes do not come any more, and the connection
+// Changes do not come any more, and the connection
 // looks well.
-func TestC7SilentConnection(t *testing.T) {
+// Delivery rule C7.
+func TestSilentConnection(t *testing.T) {
 	t.Parallel()
 	w := setup(t)
 	a := w.start("a", func(o *Options) { o.Beat = 100 * time.Millisecond })

@@ -9,9 +9,8 @@ import (
 	"github.com/aether-gateway/gateway/internal/streams"
 )
 
-// Every id of a new address cost a look at all addresses once the memory was
-// full, under the lock of the partition: one sender could stop all.
-func TestP6FullMemoryIsCheap(t *testing.T) {
+// Eviction runs under the partition's lock, so it must not scan the table.
+func TestFullTableStaysCheap(t *testing.T) {
 	t.Parallel()
 	const limit, n = 20_000, 5000
 	d := Table[int]{Limit: limit}
@@ -42,8 +41,8 @@ func TestP6FullMemoryIsCheap(t *testing.T) {
 	}
 }
 
-// Sends that the log refused at once pushed the ids of stored ones out.
-func TestP6RefusedIsForgotten(t *testing.T) {
+// Failed sends must not evict the ids of stored ones.
+func TestUnstoredIDIsForgotten(t *testing.T) {
 	t.Parallel()
 	d := NewTable[int](1)
 	add := func(id string, seq uint64, outcome streams.Outcome) {
@@ -64,8 +63,8 @@ func TestP6RefusedIsForgotten(t *testing.T) {
 	}
 }
 
-// The memory of each pair holds its newest ids, for ten minutes.
-func TestP6MemoryIsBounded(t *testing.T) {
+// Each sender and address keeps its newest ids for ten minutes (delivery rule P6).
+func TestTableIsBounded(t *testing.T) {
 	t.Parallel()
 	d := NewTable[int](1)
 	for s := range 70 {

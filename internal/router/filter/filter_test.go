@@ -17,9 +17,7 @@ func numbered(n int, format string) []string {
 	return list
 }
 
-// Runtime rule 2.3: what is refused, before anything is registered, and what
-// counts once.
-func TestFilterRefusals(t *testing.T) {
+func TestInvalidFiltersAreRejected(t *testing.T) {
 	t.Parallel()
 	var eight []*aetherv1.TopicFilter
 	for i := range 8 {

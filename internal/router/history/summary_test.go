@@ -9,7 +9,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/streams"
 )
 
-// entryFor makes an entry with a message for each address.
+// entryFor returns an entry with a message for each address.
 func entryFor(offset uint64, addresses ...string) streams.Entry {
 	data := streams.BeginEntry(nil)
 	for i, a := range addresses {
@@ -19,8 +19,7 @@ func entryFor(offset uint64, addresses ...string) streams.Entry {
 	return streams.Entry{Offset: offset, Data: data}
 }
 
-// An entry never lacks what it has; what it has not it lacks nearly always; and
-// one that cannot be read whole lacks nothing.
+// A summary has no false negatives and few false positives. That of a damaged entry lacks nothing.
 func TestContents(t *testing.T) {
 	t.Parallel()
 	r := rand.New(rand.NewPCG(1, 2))
@@ -52,9 +51,8 @@ func TestContents(t *testing.T) {
 	}
 }
 
-// What two have read is passed over by others in one step, up to the first entry
-// that has something for them.
-func TestRingSkips(t *testing.T) {
+// After two reads, a follower skips to the first entry with one of its messages.
+func TestCacheSkipsSummarisedEntries(t *testing.T) {
 	t.Parallel()
 	r := Cache{Limit: 1 << 20}
 	for offset := range uint64(10) {

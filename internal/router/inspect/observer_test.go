@@ -10,8 +10,8 @@ import (
 	"github.com/aether-gateway/gateway/internal/streams"
 )
 
-// An observer that does not keep up loses the oldest, is told how many, and
-// costs a bounded amount; who sends little is seen beside one who floods.
+// A slow observer loses its oldest messages and learns their number. A flood does not hide a quiet
+// sender.
 func TestObserverDropsOldest(t *testing.T) {
 	t.Parallel()
 	o := newObserver(0)
@@ -44,7 +44,6 @@ func TestObserverDropsOldest(t *testing.T) {
 	}
 }
 
-// Observers are bounded, and an end gives the place back.
 func TestObserversAreBounded(t *testing.T) {
 	t.Parallel()
 	p := &Partition{Lock: new(sync.Mutex)}

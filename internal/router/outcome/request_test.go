@@ -9,9 +9,8 @@ import (
 	"github.com/aether-gateway/gateway/internal/wiring"
 )
 
-// Who asks for tracking without a mode gets what is declared of the address, also
-// its time-out; who names one gets that.
-func TestRuntime7DeclaredTracking(t *testing.T) {
+// A request without a mode gets the declared mode and timeout. An explicit mode takes precedence.
+func TestDeclaredTracking(t *testing.T) {
 	t.Parallel()
 	declared := wiring.Defaults()
 	declared.OnLag, declared.Ack = wiring.Disconnect, wiring.Ack{Mode: wiring.All, Tracking: wiring.Auto, MaxInFlight: 1, Timeout: 7 * time.Second}

@@ -22,7 +22,7 @@ var taskTests = []test{
 	{"OneStart", oneStart},
 	{"RaceOfStarts", raceOfStarts},
 	{"UpdateTask", updateTask},
-	{"Row22RaceOfUpdates", raceOfUpdates},
+	{"RaceOfUpdates", raceOfUpdates},
 	{"TaskTokens", taskTokens},
 	{"TaskPages", taskPages},
 	{"TaskFilters", taskFilters},
