@@ -2,6 +2,7 @@ package router
 
 import (
 	"fmt"
+	"sync"
 	"testing"
 )
 
@@ -227,4 +228,31 @@ func TestOrderHoldsPerSenderAndAddress(t *testing.T) {
 	if told < n || w.r.stats.CatchUps.Load() == 0 {
 		t.Fatalf("%d had a position, %d were read from the log: the test shows nothing", told, w.r.stats.CatchUps.Load())
 	}
+}
+
+// Delivery rule M3: after the tail reopens, the log may hold messages that it has yet to read. A
+// live delivery would overtake them.
+func TestNoLiveDeliveryUntilTheReopenedTailHasCaughtUp(t *testing.T) {
+	t.Parallel()
+	var hold sync.RWMutex
+	w := setup(t, func(o *Options) { o.Driver = heldReads{o.Driver, &hold} })
+	a, b := w.agent("a", client(0)), w.agent("b", client(0))
+	w.warm(a, b)
+	p := w.r.parts[0]
+	hold.Lock()
+	release := sync.OnceFunc(hold.Unlock)
+	defer release()
+	p.tail.Reset()
+	w.eventually(func() (down bool) {
+		p.locked(func() { down = !p.liveAllowed })
+		return down
+	})
+	live := w.r.stats.Live.Load()
+	a.send(b.name, "while down", "r")
+	a.receipts(1)
+	if b.wantsNothing(); w.r.stats.Live.Load() != live {
+		t.Fatal("a message was delivered live")
+	}
+	release()
+	b.wants("while down")
 }
