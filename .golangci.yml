@@ -66,13 +66,13 @@ linters:
         # Who may import whom. The most specific prefix decides; test files are free.
         tests-only:
           list-mode: lax
-          files: ["$all", "!$test", "!**/internal/testservices/**", "!**/internal/testtier/**", "!**/internal/faultproxy/**", "!**/*test/*.go", "!**/test/**", "!**/bench/**"]
+          files: ["$all", "!$test", "!**/internal/testutil/testservices/**", "!**/internal/testutil/testtier/**", "!**/internal/testutil/faultproxy/**", "!**/*test/*.go", "!**/test/**", "!**/bench/**"]
           deny:
-            - pkg: github.com/aether-gateway/gateway/internal/testservices
+            - pkg: github.com/aether-gateway/gateway/internal/testutil/testservices
               desc: servers for tests, not for the product
-            - pkg: github.com/aether-gateway/gateway/internal/testtier
+            - pkg: github.com/aether-gateway/gateway/internal/testutil/testtier
               desc: for tests
-            - pkg: github.com/aether-gateway/gateway/internal/faultproxy
+            - pkg: github.com/aether-gateway/gateway/internal/testutil/faultproxy
               desc: faults for tests, not for the product
             - pkg: testing
               desc: the product does not test itself
@@ -90,8 +90,8 @@ linters:
             - "**/internal/wireerr/*.go"
             - "**/internal/version/*.go"
             - "**/internal/sqlitefile/*.go"
-            - "**/internal/tlsfile/*.go"
-            - "**/internal/tracing/*.go"
+            - "**/internal/auth/tlsfile/*.go"
+            - "**/internal/telemetry/tracing/*.go"
             - "!$test"
           deny:
             - pkg: github.com/aether-gateway/gateway
@@ -117,7 +117,7 @@ linters:
               desc: knows rules, not who asks
         wiring:
           list-mode: lax
-          files: ["**/internal/wiring/**", "!$test"]
+          files: ["**/internal/topology/**", "!$test"]
           allow:
             - github.com/aether-gateway/gateway/internal/acl
             - github.com/aether-gateway/gateway/internal/address
@@ -148,14 +148,14 @@ linters:
           allow:
             - github.com/aether-gateway/gateway/internal/address
             - github.com/aether-gateway/gateway/internal/subject
-            - github.com/aether-gateway/gateway/internal/wiring
+            - github.com/aether-gateway/gateway/internal/topology
             - github.com/aether-gateway/gateway/internal/streams$
           deny:
             - pkg: github.com/aether-gateway/gateway
               desc: reads settings
         metrics:
           list-mode: lax
-          files: ["**/internal/metrics/**", "!$test"]
+          files: ["**/internal/telemetry/metrics/**", "!$test"]
           allow:
             - github.com/aether-gateway/gateway/internal/acl
             - github.com/aether-gateway/gateway/internal/address
@@ -165,9 +165,9 @@ linters:
               desc: counts, and knows no one who is counted
         ops:
           list-mode: lax
-          files: ["**/internal/ops/**", "!$test"]
+          files: ["**/internal/telemetry/ops/**", "!$test"]
           allow:
-            - github.com/aether-gateway/gateway/internal/metrics
+            - github.com/aether-gateway/gateway/internal/telemetry/metrics
             - github.com/aether-gateway/gateway/internal/version
           deny:
             - pkg: github.com/aether-gateway/gateway
@@ -177,7 +177,7 @@ linters:
           files: ["**/internal/console/**", "!$test"]
           allow:
             - github.com/aether-gateway/gateway/internal/auth
-            - github.com/aether-gateway/gateway/internal/peers
+            - github.com/aether-gateway/gateway/internal/cluster/rpc
           deny:
             - pkg: github.com/aether-gateway/gateway
               desc: serves a page, and knows no sessions
@@ -189,7 +189,7 @@ linters:
             - github.com/aether-gateway/gateway/internal/sqlitefile
             - github.com/aether-gateway/gateway/internal/envelope
             - github.com/aether-gateway/gateway/gen
-            - github.com/aether-gateway/gateway/internal/testtier # for the conformance suite
+            - github.com/aether-gateway/gateway/internal/testutil/testtier # for the conformance suite
           deny:
             - pkg: github.com/aether-gateway/gateway
               desc: knows the log only
@@ -200,13 +200,13 @@ linters:
             - github.com/aether-gateway/gateway/internal/store
             - github.com/aether-gateway/gateway/internal/sqlitefile
             - github.com/aether-gateway/gateway/migrations
-            - github.com/aether-gateway/gateway/internal/testtier # for the conformance suite
+            - github.com/aether-gateway/gateway/internal/testutil/testtier # for the conformance suite
           deny:
             - pkg: github.com/aether-gateway/gateway
               desc: knows the database only
         mirror:
           list-mode: lax
-          files: ["**/internal/mirror/**", "!$test"]
+          files: ["**/internal/store/cache/**", "!$test"]
           allow:
             - github.com/aether-gateway/gateway/internal/store$
           deny:
@@ -214,10 +214,10 @@ linters:
               desc: copies whatever it is told to
         trust:
           list-mode: lax
-          files: ["**/internal/trust/**", "!$test"]
+          files: ["**/internal/auth/trust/**", "!$test"]
           allow:
             - github.com/aether-gateway/gateway/internal/auth
-            - github.com/aether-gateway/gateway/internal/mirror
+            - github.com/aether-gateway/gateway/internal/store/cache
             - github.com/aether-gateway/gateway/internal/store$
           deny:
             - pkg: github.com/aether-gateway/gateway
@@ -229,9 +229,9 @@ linters:
             - github.com/aether-gateway/gateway/internal/acl
             - github.com/aether-gateway/gateway/internal/address
             - github.com/aether-gateway/gateway/internal/audit
-            - github.com/aether-gateway/gateway/internal/mirror
+            - github.com/aether-gateway/gateway/internal/store/cache
             - github.com/aether-gateway/gateway/internal/policy$
-            - github.com/aether-gateway/gateway/internal/presence$
+            - github.com/aether-gateway/gateway/internal/cluster/presence$
             - github.com/aether-gateway/gateway/internal/store$
             - github.com/aether-gateway/gateway/internal/subject
             - github.com/aether-gateway/gateway/internal/wireerr
@@ -246,9 +246,9 @@ linters:
             - github.com/aether-gateway/gateway/internal/address
             - github.com/aether-gateway/gateway/internal/audit
             - github.com/aether-gateway/gateway/internal/auth
-            - github.com/aether-gateway/gateway/internal/mirror
-            - github.com/aether-gateway/gateway/internal/peers
-            - github.com/aether-gateway/gateway/internal/presence$
+            - github.com/aether-gateway/gateway/internal/store/cache
+            - github.com/aether-gateway/gateway/internal/cluster/rpc
+            - github.com/aether-gateway/gateway/internal/cluster/presence$
             - github.com/aether-gateway/gateway/internal/store$
             - github.com/aether-gateway/gateway/internal/task
             - github.com/aether-gateway/gateway/internal/wireerr
@@ -263,8 +263,8 @@ linters:
             - github.com/aether-gateway/gateway/internal/acl
             - github.com/aether-gateway/gateway/internal/address
             - github.com/aether-gateway/gateway/internal/audit
-            - github.com/aether-gateway/gateway/internal/peers
-            - github.com/aether-gateway/gateway/internal/presence$
+            - github.com/aether-gateway/gateway/internal/cluster/rpc
+            - github.com/aether-gateway/gateway/internal/cluster/presence$
             - github.com/aether-gateway/gateway/internal/store$
             - github.com/aether-gateway/gateway/internal/wireerr
             - github.com/aether-gateway/gateway/gen
@@ -274,10 +274,10 @@ linters:
               desc: knows no sessions, and starts nobody
         presence:
           list-mode: lax
-          files: ["**/internal/presence/**", "!$test", "!**/internal/presence/redis/redistest/**"]
+          files: ["**/internal/cluster/presence/**", "!$test", "!**/internal/cluster/presence/redis/redistest/**"]
           allow:
-            - github.com/aether-gateway/gateway/internal/presence
-            - github.com/aether-gateway/gateway/internal/testtier # for the conformance suite
+            - github.com/aether-gateway/gateway/internal/cluster/presence
+            - github.com/aether-gateway/gateway/internal/testutil/testtier # for the conformance suite
           deny:
             - pkg: github.com/aether-gateway/gateway
               desc: knows leases only
@@ -285,13 +285,13 @@ linters:
           list-mode: lax
           files: ["**/internal/limits/**", "!$test"]
           allow:
-            - github.com/aether-gateway/gateway/internal/presence$
+            - github.com/aether-gateway/gateway/internal/cluster/presence$
           deny:
             - pkg: github.com/aether-gateway/gateway
               desc: knows numbers and keys
         usage:
           list-mode: lax
-          files: ["**/internal/usage/**", "!$test"]
+          files: ["**/internal/limits/usage/**", "!$test"]
           allow:
             - github.com/aether-gateway/gateway/internal/store$
           deny:
@@ -347,31 +347,31 @@ linters:
             - github.com/aether-gateway/gateway/internal/backlog
             - github.com/aether-gateway/gateway/internal/pool
             - github.com/aether-gateway/gateway/internal/retry
-            - github.com/aether-gateway/gateway/internal/mirror
+            - github.com/aether-gateway/gateway/internal/store/cache
             - github.com/aether-gateway/gateway/internal/delivery
             - github.com/aether-gateway/gateway/internal/envelope
             - github.com/aether-gateway/gateway/internal/limits
-            - github.com/aether-gateway/gateway/internal/metrics
+            - github.com/aether-gateway/gateway/internal/telemetry/metrics
             - github.com/aether-gateway/gateway/internal/policy$
-            - github.com/aether-gateway/gateway/internal/presence$
+            - github.com/aether-gateway/gateway/internal/cluster/presence$
             - github.com/aether-gateway/gateway/internal/store$
             - github.com/aether-gateway/gateway/internal/streams$
             - github.com/aether-gateway/gateway/internal/subject
-            - github.com/aether-gateway/gateway/internal/usage
-            - github.com/aether-gateway/gateway/internal/tracing
+            - github.com/aether-gateway/gateway/internal/limits/usage
+            - github.com/aether-gateway/gateway/internal/telemetry/tracing
             - github.com/aether-gateway/gateway/internal/wireerr
-            - github.com/aether-gateway/gateway/internal/wiring
+            - github.com/aether-gateway/gateway/internal/topology
             - github.com/aether-gateway/gateway/gen
           deny:
             - pkg: github.com/aether-gateway/gateway
               desc: takes its drivers from internal/cli
         where:
           list-mode: lax
-          files: ["**/internal/where/**", "!$test"]
+          files: ["**/internal/locate/**", "!$test"]
           allow:
             - github.com/aether-gateway/gateway/internal/address
-            - github.com/aether-gateway/gateway/internal/peers
-            - github.com/aether-gateway/gateway/internal/presence$
+            - github.com/aether-gateway/gateway/internal/cluster/rpc
+            - github.com/aether-gateway/gateway/internal/cluster/presence$
             - github.com/aether-gateway/gateway/internal/router
           deny:
             - pkg: github.com/aether-gateway/gateway
@@ -410,14 +410,14 @@ linters:
             - github.com/aether-gateway/gateway/internal/grants
             - github.com/aether-gateway/gateway/internal/kv
             - github.com/aether-gateway/gateway/internal/limits
-            - github.com/aether-gateway/gateway/internal/metrics
+            - github.com/aether-gateway/gateway/internal/telemetry/metrics
             - github.com/aether-gateway/gateway/internal/orchestrator
-            - github.com/aether-gateway/gateway/internal/presence$
+            - github.com/aether-gateway/gateway/internal/cluster/presence$
             - github.com/aether-gateway/gateway/internal/router
             - github.com/aether-gateway/gateway/internal/store$
             - github.com/aether-gateway/gateway/internal/task
-            - github.com/aether-gateway/gateway/internal/where
-            - github.com/aether-gateway/gateway/internal/tracing
+            - github.com/aether-gateway/gateway/internal/locate
+            - github.com/aether-gateway/gateway/internal/telemetry/tracing
             - github.com/aether-gateway/gateway/internal/wireerr
             - github.com/aether-gateway/gateway/internal/version
             - github.com/aether-gateway/gateway/gen
@@ -429,17 +429,17 @@ linters:
               desc: is below the server
         relay:
           list-mode: lax
-          files: ["**/internal/relay/**", "!$test"]
+          files: ["**/internal/cluster/rpc/**", "!$test"]
           allow:
-            - github.com/aether-gateway/gateway/internal/presence$
+            - github.com/aether-gateway/gateway/internal/cluster/presence$
           deny:
             - pkg: github.com/aether-gateway/gateway
               desc: carries questions, and knows none
         peers:
           list-mode: lax
-          files: ["**/internal/peers/**", "!$test"]
+          files: ["**/internal/cluster/rpc/**", "!$test"]
           allow:
-            - github.com/aether-gateway/gateway/internal/presence$
+            - github.com/aether-gateway/gateway/internal/cluster/presence$
           deny:
             - pkg: github.com/aether-gateway/gateway
               desc: carries questions, and knows none
@@ -455,15 +455,15 @@ linters:
             - github.com/aether-gateway/gateway/internal/envelope
             - github.com/aether-gateway/gateway/internal/grants
             - github.com/aether-gateway/gateway/internal/orchestrator
-            - github.com/aether-gateway/gateway/internal/peers
+            - github.com/aether-gateway/gateway/internal/cluster/rpc
             - github.com/aether-gateway/gateway/internal/policy
-            - github.com/aether-gateway/gateway/internal/presence$
+            - github.com/aether-gateway/gateway/internal/cluster/presence$
             - github.com/aether-gateway/gateway/internal/router
             - github.com/aether-gateway/gateway/internal/session
             - github.com/aether-gateway/gateway/internal/store$
             - github.com/aether-gateway/gateway/internal/task
-            - github.com/aether-gateway/gateway/internal/where
-            - github.com/aether-gateway/gateway/internal/trust
+            - github.com/aether-gateway/gateway/internal/locate
+            - github.com/aether-gateway/gateway/internal/auth/trust
             - github.com/aether-gateway/gateway/internal/wireerr
             - github.com/aether-gateway/gateway/gen
           deny:
@@ -479,9 +479,9 @@ linters:
             - github.com/aether-gateway/gateway/internal/auth
             - github.com/aether-gateway/gateway/internal/delivery
             - github.com/aether-gateway/gateway/internal/envelope
-            - github.com/aether-gateway/gateway/internal/metrics
-            - github.com/aether-gateway/gateway/internal/ops
-            - github.com/aether-gateway/gateway/internal/presence$
+            - github.com/aether-gateway/gateway/internal/telemetry/metrics
+            - github.com/aether-gateway/gateway/internal/telemetry/ops
+            - github.com/aether-gateway/gateway/internal/cluster/presence$
             - github.com/aether-gateway/gateway/internal/router
             - github.com/aether-gateway/gateway/internal/session
             - github.com/aether-gateway/gateway/internal/wireerr

@@ -9,7 +9,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/aether-gateway/gateway/internal/ops"
+	"github.com/aether-gateway/gateway/internal/telemetry/ops"
 )
 
 func TestSampleCPU(t *testing.T) {

@@ -5,7 +5,7 @@ import (
 	"os"
 	"testing"
 
-	"github.com/aether-gateway/gateway/internal/testservices"
+	"github.com/aether-gateway/gateway/internal/testutil/testservices"
 )
 
 // broker is the RabbitMQ node of a run. It starts on first use. Each set of services has a

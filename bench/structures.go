@@ -27,7 +27,7 @@ type suite struct {
 var suites = []suite{
 	{"subject", "^BenchmarkMatch$", ""},
 	{"policy", "^BenchmarkParseDecideMatch$", ""},
-	{"delivery/route", "^Benchmark(PushPop|Push|Fairness)$", ""},
+	{"delivery/fairqueue", "^Benchmark(PushPop|Push|Fairness)$", ""},
 	{"delivery/ring", "^BenchmarkPublish$", ""},
 	{"delivery/tracker", "^BenchmarkFirst$", ""},
 	{"delivery/tracker", "^BenchmarkLeave$", "10x"},
@@ -153,12 +153,12 @@ func inside(found map[string]benchmark) []row {
 	none(slowest)
 	compared("parse an address, decide, match a subject", "policy.ParseDecideMatch", "", "", goal{})
 	none("policy.ParseDecideMatch")
-	compared("route: push and pop, 5,000 principals", "delivery/route.PushPop/principals=5000", "1 principal", "delivery/route.PushPop/principals=1", atMost(3))
-	none("delivery/route.PushPop/principals=5000")
-	compared("route: push that evicts, 5,000 principals", "delivery/route.Push/evicting/principals=5000", "one that does not", "delivery/route.Push/roomy/principals=5000", atMost(3))
-	none("delivery/route.Push/evicting/principals=5000")
-	if b, ok := found["delivery/route.Fairness"]; ok {
-		rows = append(rows, row{Measure: "route: Jain index by bytes, 100 principals, 1 KiB and 64 KiB mixed", Value: b["jain"], Target: goal{AtLeast: 0.99, Own: true}, Cell: cellInside, System: "delivery/route.Fairness"})
+	compared("route: push and pop, 5,000 principals", "delivery/fairqueue.PushPop/principals=5000", "1 principal", "delivery/fairqueue.PushPop/principals=1", atMost(3))
+	none("delivery/fairqueue.PushPop/principals=5000")
+	compared("route: push that evicts, 5,000 principals", "delivery/fairqueue.Push/evicting/principals=5000", "one that does not", "delivery/fairqueue.Push/roomy/principals=5000", atMost(3))
+	none("delivery/fairqueue.Push/evicting/principals=5000")
+	if b, ok := found["delivery/fairqueue.Fairness"]; ok {
+		rows = append(rows, row{Measure: "route: Jain index by bytes, 100 principals, 1 KiB and 64 KiB mixed", Value: b["jain"], Target: goal{AtLeast: 0.99, Own: true}, Cell: cellInside, System: "delivery/fairqueue.Fairness"})
 	}
 	compared("ring: a message to 1,000 readers", "delivery/ring.Publish/ring", "a channel each", "delivery/ring.Publish/channels", atMost(1./50))
 	compared("tracked sends: register and acknowledge, FIRST", "delivery/tracker.First", "", "", goal{})

@@ -21,7 +21,7 @@ func TestBenchmarks(t *testing.T) {
 	for name, b := range found {
 		all["subject."+name] = b
 	}
-	all["delivery/route.Fairness"] = found["Fairness"]
+	all["delivery/fairqueue.Fairness"] = found["Fairness"]
 	r := report{Structures: inside(all)}
 	expectRows(t, &r, []wantedRow{
 		{"matching a filter of six segments, the slowest of four", 40, 10, 4, met},

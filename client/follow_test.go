@@ -6,8 +6,8 @@ import (
 	"time"
 
 	"github.com/aether-gateway/gateway/client"
-	"github.com/aether-gateway/gateway/internal/faultproxy"
 	"github.com/aether-gateway/gateway/internal/gateway/gatewaytest"
+	"github.com/aether-gateway/gateway/internal/testutil/faultproxy"
 )
 
 // Who follows a task is told of its states and its progress, until it does not.

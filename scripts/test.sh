@@ -17,8 +17,8 @@ for name in $(env | sed -n 's/^\(AETHER_[A-Za-z0-9_]*\)=.*/\1/p'); do
 done
 
 # The slow suites, longest first. Only the long tier runs them with the race detector.
-slow="./test/e2e ./test/browser ./internal/streams/rabbitmq ./test/work ./internal/cli ./internal/testservices
-	./test/... ./internal/gateway ./scripts ./internal/store/... ./internal/presence/redis
+slow="./test/e2e ./test/browser ./internal/streams/rabbitmq ./test/work ./internal/cli ./internal/testutil/testservices
+	./test/... ./internal/gateway ./scripts ./internal/store/... ./internal/cluster/presence/redis
 	./internal/streams/embedded ./internal/limits ./docs"
 
 # Prints all other packages.

@@ -13,14 +13,14 @@ import (
 	adminv1 "github.com/aether-gateway/gateway/gen/aether/admin/v1"
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/deadletter"
+	"github.com/aether-gateway/gateway/internal/locate"
 	"github.com/aether-gateway/gateway/internal/router/inspect"
-	"github.com/aether-gateway/gateway/internal/where"
 )
 
 // FindMessage implements the service.
 func (s *Service) FindMessage(ctx context.Context, r *adminv1.FindMessageRequest) (*adminv1.FindMessageResponse, error) {
-	if id := r.GetMessageId(); id == "" || len(id) > where.MaxMessageID {
-		return nil, status.Errorf(codes.InvalidArgument, "the message id must have 1 to %d bytes", where.MaxMessageID)
+	if id := r.GetMessageId(); id == "" || len(id) > locate.MaxMessageID {
+		return nil, status.Errorf(codes.InvalidArgument, "the message id must have 1 to %d bytes", locate.MaxMessageID)
 	}
 	var since time.Time
 	if ms := r.GetSinceMs(); ms > 0 {
@@ -55,7 +55,7 @@ const deadPatience = 2 * time.Second
 
 // givenUp reports whether a message that is done is a dead letter, and which; if
 // that is not known, why says so.
-func (s *Service) givenUp(ctx context.Context, x *where.Status) (yes bool, why string) {
+func (s *Service) givenUp(ctx context.Context, x *locate.Status) (yes bool, why string) {
 	if x.State != inspect.StateAcked && x.Fate != inspect.DeadLettered {
 		return false, ""
 	}
@@ -74,7 +74,7 @@ func (s *Service) givenUp(ctx context.Context, x *where.Status) (yes bool, why s
 	return false, ""
 }
 
-func stateName(x where.Status) string {
+func stateName(x locate.Status) string {
 	if x.Passed {
 		return "skipped"
 	}

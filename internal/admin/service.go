@@ -12,14 +12,14 @@ import (
 	"github.com/aether-gateway/gateway/internal/acl"
 	"github.com/aether-gateway/gateway/internal/audit"
 	"github.com/aether-gateway/gateway/internal/auth"
+	"github.com/aether-gateway/gateway/internal/cluster/presence"
 	"github.com/aether-gateway/gateway/internal/cluster/rpc"
 	"github.com/aether-gateway/gateway/internal/deadletter"
-	"github.com/aether-gateway/gateway/internal/presence"
+	"github.com/aether-gateway/gateway/internal/locate"
 	"github.com/aether-gateway/gateway/internal/router"
 	"github.com/aether-gateway/gateway/internal/router/inspect"
 	"github.com/aether-gateway/gateway/internal/session"
 	"github.com/aether-gateway/gateway/internal/store"
-	"github.com/aether-gateway/gateway/internal/where"
 )
 
 // Sessions are those of this gateway.
@@ -75,7 +75,7 @@ type Options struct {
 	// Implementations is the registry of what can be started; nil: this gateway
 	// starts nothing.
 	Implementations Implementations
-	Finder          *where.Finder
+	Finder          *locate.Finder
 	// State says whether this gateway takes clients, and how what it depends on was
 	// when it was looked at last; nil: it is ready and depends on nothing.
 	State func() (ready bool, parts []*adminv1.Dependency)

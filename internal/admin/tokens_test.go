@@ -4,8 +4,8 @@ import (
 	"testing"
 	"time"
 
+	"github.com/aether-gateway/gateway/internal/auth/trust"
 	"github.com/aether-gateway/gateway/internal/store"
-	"github.com/aether-gateway/gateway/internal/trust"
 )
 
 // FuzzPageTokens: whatever is sent as the token of a page, it is read as what it

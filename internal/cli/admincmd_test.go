@@ -9,7 +9,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/aether-gateway/gateway/internal/testtier"
+	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 )
 
 // rowsOf runs an operator's command with --output json and returns its rows.

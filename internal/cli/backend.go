@@ -9,10 +9,9 @@ import (
 	"path/filepath"
 	"time"
 
+	"github.com/aether-gateway/gateway/internal/cluster/presence"
+	"github.com/aether-gateway/gateway/internal/cluster/presence/redis"
 	"github.com/aether-gateway/gateway/internal/config"
-	"github.com/aether-gateway/gateway/internal/ops"
-	"github.com/aether-gateway/gateway/internal/presence"
-	"github.com/aether-gateway/gateway/internal/presence/redis"
 	"github.com/aether-gateway/gateway/internal/router"
 	"github.com/aether-gateway/gateway/internal/sqlitefile"
 	"github.com/aether-gateway/gateway/internal/store"
@@ -22,6 +21,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/streams"
 	"github.com/aether-gateway/gateway/internal/streams/embedded"
 	"github.com/aether-gateway/gateway/internal/streams/rabbitmq"
+	"github.com/aether-gateway/gateway/internal/telemetry/ops"
 )
 
 // startTimeout is how long a gateway that starts waits for another one to make

@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/aether-gateway/gateway/internal/testservices"
+	"github.com/aether-gateway/gateway/internal/testutil/testservices"
 )
 
 // The log says how it was written, whatever the database knows.

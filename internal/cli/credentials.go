@@ -9,9 +9,9 @@ import (
 	"strings"
 
 	"github.com/aether-gateway/gateway/internal/auth"
+	"github.com/aether-gateway/gateway/internal/auth/tlsfile"
 	"github.com/aether-gateway/gateway/internal/config"
-	"github.com/aether-gateway/gateway/internal/ops"
-	"github.com/aether-gateway/gateway/internal/tlsfile"
+	"github.com/aether-gateway/gateway/internal/telemetry/ops"
 )
 
 // credentials tell who connects.

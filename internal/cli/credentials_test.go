@@ -19,9 +19,9 @@ import (
 	"testing"
 	"time"
 
+	"github.com/aether-gateway/gateway/internal/auth/tlsfile/tlstest"
 	"github.com/aether-gateway/gateway/internal/config"
-	"github.com/aether-gateway/gateway/internal/testtier"
-	"github.com/aether-gateway/gateway/internal/tlsfile/tlstest"
+	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 )
 
 func write(t *testing.T, path, content string) string {

@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"github.com/aether-gateway/gateway/internal/config"
-	"github.com/aether-gateway/gateway/internal/ops"
+	"github.com/aether-gateway/gateway/internal/telemetry/ops"
 )
 
 // logCheck is what the checks of the log's partitions are called, and the

@@ -14,8 +14,8 @@ import (
 	"syscall"
 	"testing"
 
+	"github.com/aether-gateway/gateway/internal/auth/tlsfile"
 	"github.com/aether-gateway/gateway/internal/config"
-	"github.com/aether-gateway/gateway/internal/tlsfile"
 )
 
 // get asks an HTTP port without keeping a connection.

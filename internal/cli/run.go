@@ -10,8 +10,8 @@ import (
 	"sync"
 	"time"
 
+	"github.com/aether-gateway/gateway/internal/auth/tlsfile"
 	"github.com/aether-gateway/gateway/internal/config"
-	"github.com/aether-gateway/gateway/internal/tlsfile"
 )
 
 // startup is how a mode opens what it needs.

@@ -14,23 +14,23 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/aether-gateway/gateway/internal/auth/tlsfile"
+	"github.com/aether-gateway/gateway/internal/cluster/presence"
 	"github.com/aether-gateway/gateway/internal/config"
 	"github.com/aether-gateway/gateway/internal/console"
-	"github.com/aether-gateway/gateway/internal/delivery/route"
+	"github.com/aether-gateway/gateway/internal/delivery/fairqueue"
 	"github.com/aether-gateway/gateway/internal/gateway"
 	"github.com/aether-gateway/gateway/internal/kv"
 	"github.com/aether-gateway/gateway/internal/limits"
-	"github.com/aether-gateway/gateway/internal/metrics"
-	"github.com/aether-gateway/gateway/internal/ops"
 	"github.com/aether-gateway/gateway/internal/orchestrator"
-	"github.com/aether-gateway/gateway/internal/presence"
 	"github.com/aether-gateway/gateway/internal/retry"
 	"github.com/aether-gateway/gateway/internal/router"
 	"github.com/aether-gateway/gateway/internal/router/broadcast"
 	"github.com/aether-gateway/gateway/internal/router/outcome"
 	"github.com/aether-gateway/gateway/internal/server"
-	"github.com/aether-gateway/gateway/internal/tlsfile"
-	"github.com/aether-gateway/gateway/internal/tracing"
+	"github.com/aether-gateway/gateway/internal/telemetry/metrics"
+	"github.com/aether-gateway/gateway/internal/telemetry/ops"
+	"github.com/aether-gateway/gateway/internal/telemetry/tracing"
 	"github.com/aether-gateway/gateway/internal/version"
 )
 
@@ -338,7 +338,7 @@ func loaded(list ...*atomic.Uint64) []uint64 {
 	return all
 }
 
-func byClass(counters *[route.Classes]atomic.Uint64) []uint64 {
+func byClass(counters *[fairqueue.Classes]atomic.Uint64) []uint64 {
 	list := make([]uint64, len(counters))
 	for class := range counters {
 		list[class] = counters[class].Load()

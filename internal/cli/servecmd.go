@@ -3,8 +3,8 @@ package cli
 import (
 	"context"
 
+	"github.com/aether-gateway/gateway/internal/auth/tlsfile"
 	"github.com/aether-gateway/gateway/internal/config"
-	"github.com/aether-gateway/gateway/internal/tlsfile"
 )
 
 // listenFlags set the ports of dev and serve.

@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"github.com/aether-gateway/gateway/internal/config"
-	"github.com/aether-gateway/gateway/internal/ops"
+	"github.com/aether-gateway/gateway/internal/telemetry/ops"
 )
 
 const (

@@ -12,7 +12,7 @@ import (
 
 	yamlv3 "go.yaml.in/yaml/v3"
 
-	"github.com/aether-gateway/gateway/internal/wiring"
+	"github.com/aether-gateway/gateway/internal/topology"
 )
 
 // assign parses raw, which is text from the environment or a flag or a value
@@ -67,11 +67,11 @@ func assign(k *Key, field, raw any) error {
 		}
 		*to = entries
 		return nil
-	case *[]wiring.Topic:
+	case *[]topology.Topic:
 		topics, err := parseTopics(raw)
 		*to = topics // as far as they could be read, to be shown
 		return err
-	case *[]wiring.Route:
+	case *[]topology.Route:
 		routes, err := parseRoutes(raw)
 		*to = routes
 		return err

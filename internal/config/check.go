@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"strings"
 
-	"github.com/aether-gateway/gateway/internal/wiring"
+	"github.com/aether-gateway/gateway/internal/topology"
 )
 
 // maxStreams bounds the connections that a gateway keeps to the log.
@@ -74,16 +74,16 @@ func (c *Config) check(found Problems) Problems {
 // be read, the others are judged all the same: their numbers are those of the
 // list.
 func (c *Config) checkWiring(found Problems) (ps Problems) {
-	add := func(key string, fs []wiring.Fault) {
+	add := func(key string, fs []topology.Fault) {
 		for _, f := range fs {
 			if path := key + f.Path; !found.about(path) {
 				ps = append(ps, Problem{Key: path, Source: c.sources[key], Text: f.Text})
 			}
 		}
 	}
-	add("topics", wiring.JudgeTopics(c.Topics, int64(c.Runtime.MaxBytes)))
-	add("topics", wiring.JudgeRetention(c.Topics, c.Streams.Retention.MaxAge))
-	add("routes", wiring.JudgeRoutes(c.Routes))
+	add("topics", topology.JudgeTopics(c.Topics, int64(c.Runtime.MaxBytes)))
+	add("topics", topology.JudgeRetention(c.Topics, c.Streams.Retention.MaxAge))
+	add("routes", topology.JudgeRoutes(c.Routes))
 	return ps
 }
 

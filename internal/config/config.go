@@ -3,7 +3,7 @@ package config
 import (
 	"time"
 
-	"github.com/aether-gateway/gateway/internal/wiring"
+	"github.com/aether-gateway/gateway/internal/topology"
 )
 
 // Mode is the way in which the gateway runs.
@@ -146,8 +146,8 @@ type Config struct {
 		Endpoint string
 		OneIn    int64
 	}
-	Topics []wiring.Topic
-	Routes []wiring.Route
+	Topics []topology.Topic
+	Routes []topology.Route
 	Tasks  struct {
 		StartDeadline, GraceWindow, Retention                                       time.Duration
 		StartAttempts, StartsPerSender, StartsPerWorkspace, StartsPerImplementation int64

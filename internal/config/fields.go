@@ -11,14 +11,14 @@ import (
 
 	yamlv3 "go.yaml.in/yaml/v3"
 
-	"github.com/aether-gateway/gateway/internal/wiring"
+	"github.com/aether-gateway/gateway/internal/topology"
 )
 
 // maxEntries bounds the entries of a list of topics or routes.
 const maxEntries = 10_000
 
 // faults is the error of a value in which several options are wrong.
-type faults []wiring.Fault
+type faults []topology.Fault
 
 func (fs faults) Error() string {
 	lines := make([]string, len(fs))
@@ -46,7 +46,7 @@ type fields struct {
 func entries(raw any, example string, take func(*fields)) faults {
 	var fs faults
 	fault := func(path string, format string, args ...any) {
-		fs = append(fs, wiring.Fault{Path: path, Code: wiring.WrongType, Text: fmt.Sprintf(format, args...)})
+		fs = append(fs, topology.Fault{Path: path, Code: topology.WrongType, Text: fmt.Sprintf(format, args...)})
 	}
 	if text, ok := raw.(string); ok {
 		raw = nil
@@ -96,8 +96,8 @@ func shown(v any) string {
 	return printable(fmt.Sprint(v))
 }
 
-func (f *fields) fault(name string, code wiring.Code, format string, args ...any) {
-	*f.faults = append(*f.faults, wiring.Fault{Path: f.path + "." + name, Code: code, Text: fmt.Sprintf(format, args...)})
+func (f *fields) fault(name string, code topology.Code, format string, args ...any) {
+	*f.faults = append(*f.faults, topology.Fault{Path: f.path + "." + name, Code: code, Text: fmt.Sprintf(format, args...)})
 }
 
 // get returns the value of an option; ok is false if it is not set.
@@ -121,7 +121,7 @@ func (f *fields) end() {
 		if near := suggest(name, f.known); near != "" {
 			text += "; did you mean " + near + "?"
 		}
-		f.fault(printable(name), wiring.UnknownField, "is set to %s, but %s; expected one of %s", shown(f.values[name]), text, strings.Join(f.known, ", "))
+		f.fault(printable(name), topology.UnknownField, "is set to %s, but %s; expected one of %s", shown(f.values[name]), text, strings.Join(f.known, ", "))
 	}
 }
 
@@ -132,7 +132,7 @@ func (f *fields) text(name, accepted string) (string, bool) {
 	}
 	s, ok := v.(string)
 	if !ok {
-		f.fault(name, wiring.WrongType, "is %s; expected %s", shown(v), accepted)
+		f.fault(name, topology.WrongType, "is %s; expected %s", shown(v), accepted)
 	}
 	return s, ok
 }
@@ -148,7 +148,7 @@ func oneOf[T ~string](f *fields, name string, to *T, accepted ...T) {
 	switch {
 	case !ok:
 	case !slices.Contains(accepted, T(s)):
-		f.fault(name, wiring.UnknownValue, "is %s; expected one of %s", shown(s), list)
+		f.fault(name, topology.UnknownValue, "is %s; expected one of %s", shown(s), list)
 	default:
 		*to = T(s)
 	}
@@ -178,7 +178,7 @@ func (f *fields) count(name string, to *int) {
 	}
 	n, ok := whole(v)
 	if !ok {
-		f.fault(name, wiring.WrongType, "is %s; expected a number of messages", shown(v))
+		f.fault(name, topology.WrongType, "is %s; expected a number of messages", shown(v))
 		return
 	}
 	*to = int(n)
@@ -191,7 +191,7 @@ func (f *fields) duration(name string, to *time.Duration) {
 	}
 	d, err := ParseDuration(s)
 	if err != nil {
-		f.fault(name, wiring.WrongType, "is %s; expected a duration such as 30s", shown(s))
+		f.fault(name, topology.WrongType, "is %s; expected a duration such as 30s", shown(s))
 		return
 	}
 	*to = d
@@ -209,7 +209,7 @@ func (f *fields) size(name string, to *int64) {
 	s, _ := v.(string)
 	size, err := ParseSize(s)
 	if err != nil {
-		f.fault(name, wiring.WrongType, "is %s; expected a size such as 4MiB", shown(v))
+		f.fault(name, topology.WrongType, "is %s; expected a size such as 4MiB", shown(v))
 		return
 	}
 	*to = int64(size)
@@ -222,7 +222,7 @@ func (f *fields) flag(name string, to *bool) {
 	}
 	b, ok := v.(bool)
 	if !ok {
-		f.fault(name, wiring.WrongType, "is %s; expected true or false", shown(v))
+		f.fault(name, topology.WrongType, "is %s; expected true or false", shown(v))
 		return
 	}
 	*to = b
@@ -237,7 +237,7 @@ func (f *fields) section(name, accepted string) *fields {
 	}
 	values, ok := v.(map[string]any)
 	if !ok {
-		f.fault(name, wiring.WrongType, "is %s; expected nested options: %s", shown(v), accepted)
+		f.fault(name, topology.WrongType, "is %s; expected nested options: %s", shown(v), accepted)
 		return nil
 	}
 	return &fields{path: f.path + "." + name, values: values, faults: f.faults, given: f.given, below: f.below + name + "."}
@@ -260,7 +260,7 @@ func (f *fields) list(name, accepted string) []string {
 		texts = append(texts, s)
 	}
 	if !ok {
-		f.fault(name, wiring.WrongType, "is %s; expected %s", shown(v), accepted)
+		f.fault(name, topology.WrongType, "is %s; expected %s", shown(v), accepted)
 		return nil
 	}
 	return texts

@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/aether-gateway/gateway/internal/wiring"
+	"github.com/aether-gateway/gateway/internal/topology"
 )
 
 // FuzzFile: whatever a file holds, reading it ends, with a configuration or
@@ -32,8 +32,8 @@ func FuzzFile(f *testing.F) {
 			if err := assign(k, k.field(&c), v.value); err != nil {
 				ps = append(ps, keyProblems(k.Name, Source{}, err)...)
 			}
-			wiring.JudgeTopics(c.Topics, 1<<20)
-			wiring.JudgeRoutes(c.Routes)
+			topology.JudgeTopics(c.Topics, 1<<20)
+			topology.JudgeRoutes(c.Routes)
 		}
 		for _, p := range ps {
 			if strings.ContainsAny(p.String(), "\n\x00\x1b") {

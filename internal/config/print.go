@@ -6,7 +6,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/aether-gateway/gateway/internal/wiring"
+	"github.com/aether-gateway/gateway/internal/topology"
 )
 
 // Entry is one key with its value, ready to be shown.
@@ -62,9 +62,9 @@ func (c *Config) text(k *Key) string {
 		return placementText(*v)
 	case *[]CertificateEntry:
 		return certificatesText(*v)
-	case *[]wiring.Topic:
+	case *[]topology.Topic:
 		return topicsText(*v)
-	case *[]wiring.Route:
+	case *[]topology.Route:
 		return routesText(*v)
 	case *bool:
 		return strconv.FormatBool(*v)

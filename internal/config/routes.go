@@ -8,7 +8,7 @@ import (
 
 	"github.com/aether-gateway/gateway/internal/address"
 	"github.com/aether-gateway/gateway/internal/subject"
-	"github.com/aether-gateway/gateway/internal/wiring"
+	"github.com/aether-gateway/gateway/internal/topology"
 )
 
 const routeExample = "[{from: 'ga::shop', filter: 'order.*', to: 'tb::shop::billing', principal: 'sv::router::main'}]"
@@ -17,8 +17,8 @@ const routeExample = "[{from: 'ga::shop', filter: 'order.*', to: 'tb::shop::bill
 const maxRouteName = 128
 
 // parseRoutes reads the entries of routes.
-func parseRoutes(raw any) ([]wiring.Route, error) {
-	var routes []wiring.Route
+func parseRoutes(raw any) ([]topology.Route, error) {
+	var routes []topology.Route
 	fs := entries(raw, routeExample, func(f *fields) { routes = append(routes, parseRoute(f)) })
 	if len(fs) > 0 {
 		return routes, fs
@@ -28,19 +28,19 @@ func parseRoutes(raw any) ([]wiring.Route, error) {
 
 const sourceForm = "an address other than a progress address, or ag, tu, ta or tb with a workspace, such as ag::acme"
 
-func parseRoute(f *fields) wiring.Route {
-	var r wiring.Route
+func parseRoute(f *fields) topology.Route {
+	var r topology.Route
 	if s, ok := f.text("name", "a name of up to 128 bytes"); ok {
 		if s == "" || len(s) > maxRouteName || printable(s) != s && len(s) <= 80 || strings.TrimSpace(s) != s {
-			f.fault("name", wiring.NameEmpty, "is %s; expected a name of up to %d bytes", shown(s), maxRouteName)
+			f.fault("name", topology.NameEmpty, "is %s; expected a name of up to %d bytes", shown(s), maxRouteName)
 		} else {
 			r.Name = s
 		}
 	}
 	if s, ok := f.required("from", sourceForm); ok {
-		from, why := wiring.ParseSource(s)
+		from, why := topology.ParseSource(s)
 		if why != "" {
-			f.fault("from", wiring.UnknownValue, "%s %s; expected %s", shown(s), why, sourceForm)
+			f.fault("from", topology.UnknownValue, "%s %s; expected %s", shown(s), why, sourceForm)
 		}
 		r.From = from
 	}
@@ -49,14 +49,14 @@ func parseRoute(f *fields) wiring.Route {
 	if s, ok := f.required("to", target); ok {
 		a, err := address.Parse(s)
 		if err != nil {
-			f.fault("to", wiring.UnknownValue, "is %s: %v; expected %s", shown(s), err, target)
+			f.fault("to", topology.UnknownValue, "is %s: %v; expected %s", shown(s), err, target)
 		}
 		r.To = a
 	}
 	if s, ok := f.required("principal", service); ok {
 		a, err := address.Parse(s)
 		if err != nil || a.Prefix() != address.PrefixService {
-			f.fault("principal", wiring.UnknownValue, "is %s; expected %s", shown(s), service)
+			f.fault("principal", topology.UnknownValue, "is %s; expected %s", shown(s), service)
 		} else {
 			r.Principal = a
 		}
@@ -64,7 +64,7 @@ func parseRoute(f *fields) wiring.Route {
 	r.Workspaces = f.list("workspaces", "a list of workspaces, or \"*\"")
 	for _, ws := range r.Workspaces {
 		if err := address.ValidWorkspace(ws); err != nil && (ws != "*" || len(r.Workspaces) > 1) {
-			f.fault("workspaces", wiring.UnknownValue, `has %s; expected workspace names, or only "*"`, shown(ws))
+			f.fault("workspaces", topology.UnknownValue, `has %s; expected workspace names, or only "*"`, shown(ws))
 			r.Workspaces = nil
 			break
 		}
@@ -82,7 +82,7 @@ func parseRoute(f *fields) wiring.Route {
 func (f *fields) required(name, accepted string) (string, bool) {
 	s, ok := f.text(name, accepted)
 	if !ok && f.values[name] == nil {
-		f.fault(name, wiring.Missing, "is not set; expected %s", accepted)
+		f.fault(name, topology.Missing, "is not set; expected %s", accepted)
 	}
 	return s, ok
 }
@@ -99,23 +99,23 @@ func parseFilter(f *fields) *subject.Pattern {
 	p, err := subject.Compile(grammar, s)
 	var broken *subject.Error
 	if errors.As(err, &broken) {
-		f.fault("filter", wiring.UnknownValue, "is %s: in the grammar %s %v; expected a pattern such as order.*.created", shown(s), name, err)
+		f.fault("filter", topology.UnknownValue, "is %s: in the grammar %s %v; expected a pattern such as order.*.created", shown(s), name, err)
 		return nil
 	}
 	// It would be compared as text, and the route would forward nothing, in silence.
 	if slices.Contains(p.Segments(), subject.Segment{Text: "#"}) {
-		f.fault("filter", wiring.UnknownValue, "is %s: in the grammar %s # is not a wildcard; expected a final # with grammar: segmented", shown(s), name)
+		f.fault("filter", topology.UnknownValue, "is %s: in the grammar %s # is not a wildcard; expected a final # with grammar: segmented", shown(s), name)
 		return nil
 	}
 	if slices.ContainsFunc(p.Segments(), func(s subject.Segment) bool { return strings.ContainsAny(s.Text, "*#") }) {
-		f.fault("filter", wiring.UnknownValue, "is %s: a wildcard must be a whole segment; expected a * between dots, such as order.*.created", shown(s))
+		f.fault("filter", topology.UnknownValue, "is %s: a wildcard must be a whole segment; expected a * between dots, such as order.*.created", shown(s))
 		return nil
 	}
 	return p
 }
 
 // filterNotes says where a filter looks as if more was meant.
-func filterNotes(routes []wiring.Route, source Source) (notes Problems) {
+func filterNotes(routes []topology.Route, source Source) (notes Problems) {
 	for i := range routes {
 		if p := routes[i].Filter; p != nil && p.MeantAsSubtree() {
 			notes = append(notes, Problem{Key: fmt.Sprintf("routes[%d].filter", i), Source: source, Text: fmt.Sprintf(
@@ -126,7 +126,7 @@ func filterNotes(routes []wiring.Route, source Source) (notes Problems) {
 }
 
 // routesText is the routes in YAML's flow form, which can be set again.
-func routesText(routes []wiring.Route) string {
+func routesText(routes []topology.Route) string {
 	if len(routes) == 0 {
 		return ""
 	}

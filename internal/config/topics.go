@@ -6,14 +6,14 @@ import (
 	"strings"
 
 	"github.com/aether-gateway/gateway/internal/address"
-	"github.com/aether-gateway/gateway/internal/wiring"
+	"github.com/aether-gateway/gateway/internal/topology"
 )
 
 const topicExample = "[{prefix: ga, capacity: 256}, {address: 'tb::w::impl', queue_on_full: drop_newest}]"
 
 // parseTopics reads the entries of topics.
-func parseTopics(raw any) ([]wiring.Topic, error) {
-	var topics []wiring.Topic
+func parseTopics(raw any) ([]topology.Topic, error) {
+	var topics []topology.Topic
 	fs := entries(raw, topicExample, func(f *fields) { topics = append(topics, parseTopic(f)) })
 	if len(fs) > 0 {
 		return topics, fs
@@ -21,17 +21,17 @@ func parseTopics(raw any) ([]wiring.Topic, error) {
 	return topics, nil
 }
 
-func parseTopic(f *fields) wiring.Topic {
-	t := wiring.Topic{Settings: wiring.Defaults(), Given: f.given}
+func parseTopic(f *fields) topology.Topic {
+	t := topology.Topic{Settings: topology.Defaults(), Given: f.given}
 	before := len(*f.faults)
 	parseScope(f, &t)
 	if before == len(*f.faults) && t.Address.IsZero() && t.Prefix == 0 && t.Workspace == "" {
-		*f.faults = append(*f.faults, wiring.Fault{Path: f.path, Code: wiring.NameEmpty, Text: "names no topic; expected an address, or a prefix, a workspace or both"})
+		*f.faults = append(*f.faults, topology.Fault{Path: f.path, Code: topology.NameEmpty, Text: "names no topic; expected an address, or a prefix, a workspace or both"})
 	}
 	parseCapacity(f, &t.Settings)
 	f.size("max_bytes", &t.Bytes)
-	oneOf(f, "on_lag", &t.OnLag, wiring.DropOldest, wiring.Disconnect)
-	oneOf(f, "queue_on_full", &t.OnFull, wiring.Block, wiring.DropNewest)
+	oneOf(f, "on_lag", &t.OnLag, topology.DropOldest, topology.Disconnect)
+	oneOf(f, "queue_on_full", &t.OnFull, topology.Block, topology.DropNewest)
 	f.flag("observers", &t.Observers)
 	f.flag("durable", &t.Durable)
 	if r := f.section("retry", "max_attempts, max_crashes, initial_delay, max_delay"); r != nil {
@@ -45,13 +45,13 @@ func parseTopic(f *fields) wiring.Topic {
 		r.duration("max_age", &t.MaxAge)
 		if v, ok := r.values["max_bytes"]; ok {
 			delete(r.values, "max_bytes")
-			r.fault("max_bytes", wiring.NotCapable, "is set to %s, but addresses share streams; use max_age here, limits.stored_bytes_per_workspace or streams.retention.max_bytes", shown(v))
+			r.fault("max_bytes", topology.NotCapable, "is set to %s, but addresses share streams; use max_age here, limits.stored_bytes_per_workspace or streams.retention.max_bytes", shown(v))
 		}
 		r.end()
 	}
 	if a := f.section("ack", "mode, tracking, max_in_flight, timeout"); a != nil {
-		oneOf(a, "mode", &t.Ack.Mode, wiring.First, wiring.All)
-		oneOf(a, "tracking", &t.Ack.Tracking, wiring.Disabled, wiring.Auto)
+		oneOf(a, "mode", &t.Ack.Mode, topology.First, topology.All)
+		oneOf(a, "tracking", &t.Ack.Tracking, topology.Disabled, topology.Auto)
 		a.count("max_in_flight", &t.Ack.MaxInFlight)
 		a.duration("timeout", &t.Ack.Timeout)
 		a.end()
@@ -60,14 +60,14 @@ func parseTopic(f *fields) wiring.Topic {
 }
 
 // parseScope reads of which addresses an entry is.
-func parseScope(f *fields, t *wiring.Topic) {
+func parseScope(f *fields, t *topology.Topic) {
 	if s, ok := f.text("address", "an address"); ok {
 		a, err := address.Parse(s)
 		switch {
 		case strings.TrimSpace(s) == "":
-			f.fault("address", wiring.NameEmpty, "is %s; expected an address such as ga::acme", shown(s))
+			f.fault("address", topology.NameEmpty, "is %s; expected an address such as ga::acme", shown(s))
 		case err != nil:
-			f.fault("address", wiring.UnknownValue, "is %s: %v; expected an address such as ga::acme", shown(s), err)
+			f.fault("address", topology.UnknownValue, "is %s: %v; expected an address such as ga::acme", shown(s), err)
 		default:
 			t.Address = a
 		}
@@ -79,18 +79,18 @@ func parseScope(f *fields, t *wiring.Topic) {
 			}
 		}
 		if t.Prefix == 0 {
-			f.fault("prefix", wiring.UnknownValue, "is %s; expected one of %s", shown(s), prefixList())
+			f.fault("prefix", topology.UnknownValue, "is %s; expected one of %s", shown(s), prefixList())
 		}
 	}
 	if s, ok := f.text("workspace", "the name of a workspace"); ok {
 		if err := address.ValidWorkspace(s); err != nil {
-			f.fault("workspace", wiring.UnknownValue, "is %s: %v; expected the name of a workspace", shown(s), err)
+			f.fault("workspace", topology.UnknownValue, "is %s: %v; expected the name of a workspace", shown(s), err)
 		} else {
 			t.Workspace = s
 		}
 	}
 	if !t.Address.IsZero() && (t.Prefix != 0 || t.Workspace != "") {
-		f.fault("address", wiring.UnknownValue, "is %s together with a prefix or a workspace; expected only the address", shown(t.Address.String()))
+		f.fault("address", topology.UnknownValue, "is %s together with a prefix or a workspace; expected only the address", shown(t.Address.String()))
 		t.Prefix, t.Workspace = 0, ""
 	}
 }
@@ -105,7 +105,7 @@ func prefixList() string {
 
 // parseCapacity reads how many messages may wait: one number for all, or those
 // of queues and rings.
-func parseCapacity(f *fields, s *wiring.Settings) {
+func parseCapacity(f *fields, s *topology.Settings) {
 	v, ok := f.get("capacity")
 	if !ok {
 		return
@@ -116,7 +116,7 @@ func parseCapacity(f *fields, s *wiring.Settings) {
 	}
 	values, ok := v.(map[string]any)
 	if !ok {
-		f.fault("capacity", wiring.WrongType, "is %s; expected a number of messages, or {queue: …, ring: …}", shown(v))
+		f.fault("capacity", topology.WrongType, "is %s; expected a number of messages, or {queue: …, ring: …}", shown(v))
 		return
 	}
 	delete(f.given, "capacity")
@@ -127,7 +127,7 @@ func parseCapacity(f *fields, s *wiring.Settings) {
 }
 
 // topicsText is the topics in YAML's flow form, which can be set again.
-func topicsText(topics []wiring.Topic) string {
+func topicsText(topics []topology.Topic) string {
 	if len(topics) == 0 {
 		return ""
 	}
@@ -168,7 +168,7 @@ func topicsText(topics []wiring.Topic) string {
 }
 
 // retryText is the declared options of a topic's retry policy.
-func retryText(t *wiring.Topic) string {
+func retryText(t *topology.Topic) string {
 	var parts []string
 	for _, option := range [][2]string{
 		{"max_attempts", strconv.Itoa(t.Retry.MaxAttempts)},

@@ -13,7 +13,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"github.com/aether-gateway/gateway/internal/wiring"
+	"github.com/aether-gateway/gateway/internal/topology"
 )
 
 // scenario is one of the vectors about declarations.
@@ -67,8 +67,8 @@ func TestTopicNameVectors(t *testing.T) {
 		if v.System != "topic-name" {
 			continue
 		}
-		found := entries([]any{map[string]any{"address": v.Pattern}}, topicExample, func(f *fields) { parseScope(f, new(wiring.Topic)) })
-		empty := slices.ContainsFunc(found, func(f wiring.Fault) bool { return f.Code == wiring.NameEmpty })
+		found := entries([]any{map[string]any{"address": v.Pattern}}, topicExample, func(f *fields) { parseScope(f, new(topology.Topic)) })
+		empty := slices.ContainsFunc(found, func(f topology.Fault) bool { return f.Code == topology.NameEmpty })
 		if empty != (v.Expect == "empty") {
 			t.Errorf("%s: %q has the faults %v, want %v", v.ID, v.Pattern, found, v.Expect)
 		}
@@ -139,9 +139,9 @@ func entryOf(policies map[string]any) map[string]any {
 }
 
 // order is that in which the vectors check.
-var order = []wiring.Code{
-	wiring.NameEmpty, wiring.UnknownField, wiring.WrongType, wiring.UnknownValue, wiring.QueueCapacityZero, wiring.RingCapacityZero,
-	wiring.MaxInFlightZero, wiring.TimeoutZero, "unsupported_backend", wiring.AllRequiresBroadcast, wiring.AllRequiresDisconnect, wiring.AllRequiresTracking,
+var order = []topology.Code{
+	topology.NameEmpty, topology.UnknownField, topology.WrongType, topology.UnknownValue, topology.QueueCapacityZero, topology.RingCapacityZero,
+	topology.MaxInFlightZero, topology.TimeoutZero, "unsupported_backend", topology.AllRequiresBroadcast, topology.AllRequiresDisconnect, topology.AllRequiresTracking,
 }
 
 func (s *scenario) validate() map[string]any {
@@ -153,20 +153,20 @@ func (s *scenario) validate() map[string]any {
 	topics, err := parseTopics([]any{entry})
 	var found faults
 	errors.As(err, &found)
-	var readers []wiring.Reader
+	var readers []topology.Reader
 	for _, r := range s.Config.Receivers {
-		readers = append(readers, wiring.Reader{Mode: wiring.Mode(r.Mode), Group: r.Group})
+		readers = append(readers, topology.Reader{Mode: topology.Mode(r.Mode), Group: r.Group})
 	}
-	mode := wiring.Infer(readers)
+	mode := topology.Infer(readers)
 	if s.Config.ImplSelection == "force_mixed" {
-		mode = wiring.Mixed
+		mode = topology.Mixed
 	}
 	found = append(found, topics[0].Judge("", mode)...)
 	if s.Config.Backend != "" && !slices.Contains([]string{"memory", "in_memory", "inmemory", "in-memory", "local"}, s.Config.Backend) {
-		found = append(found, wiring.Fault{Code: "unsupported_backend"})
+		found = append(found, topology.Fault{Code: "unsupported_backend"})
 	}
 	for _, code := range order {
-		if slices.ContainsFunc(found, func(f wiring.Fault) bool { return f.Code == code }) {
+		if slices.ContainsFunc(found, func(f topology.Fault) bool { return f.Code == code }) {
 			return map[string]any{"error": string(code)}
 		}
 	}
@@ -207,11 +207,11 @@ func TestConfigVectors(t *testing.T) {
 func TestWiringVectors(t *testing.T) {
 	t.Parallel()
 	for _, s := range scenarios(t, "wiring") {
-		var list []wiring.Pipeline
+		var list []topology.Pipeline
 		for _, p := range s.Config.Pipelines {
-			list = append(list, wiring.Pipeline(p))
+			list = append(list, topology.Pipeline(p))
 		}
-		cycles := wiring.FindCycles(list, nil)
+		cycles := topology.FindCycles(list, nil)
 		got := map[string]any{"ok": true}
 		var nodes []string
 		if len(cycles) > 0 {
@@ -323,7 +323,7 @@ routes:
 	if err != nil {
 		t.Fatal(err)
 	}
-	compare := cmp.Comparer(func(a, b wiring.Route) bool {
+	compare := cmp.Comparer(func(a, b topology.Route) bool {
 		return a.Name == b.Name && a.From == b.From && a.To == b.To && a.Principal == b.Principal && a.Filter.String() == b.Filter.String() &&
 			slices.Equal(a.Workspaces, b.Workspaces)
 	})

@@ -4,8 +4,8 @@ import (
 	"math"
 	"sync"
 
+	"github.com/aether-gateway/gateway/internal/delivery/fairqueue"
 	"github.com/aether-gateway/gateway/internal/delivery/ring"
-	"github.com/aether-gateway/gateway/internal/delivery/route"
 )
 
 // Shared is an encoded frame on its way to many sessions. It is the same for
@@ -41,7 +41,7 @@ type Cursor struct {
 	// mu lies above the locks of rings and routes, those above the mailbox's.
 	mu     sync.Mutex
 	reader *ring.Reader[Shared]
-	route  *route.Route[Shared]
+	route  *fairqueue.Queue[Shared]
 	// disconnect says that the route's first loss ends the session.
 	disconnect bool
 	// What was waiting when the cursor changed; lost came before it. It is
@@ -89,10 +89,10 @@ func (c *Cursor) Follow(r *Ring, j ring.Join) {
 
 // Queue gives the cursor a route of its own, behind what waits for it. With
 // disconnect its first loss is told to [Options.Lagged], and it takes no more.
-func (c *Cursor) Queue(o route.Options, disconnect bool) {
+func (c *Cursor) Queue(o fairqueue.Options, disconnect bool) {
 	o.Wake = c.wake
 	c.change(func() {
-		c.route = route.New(o, func(s Shared) { s.gone(c) })
+		c.route = fairqueue.New(o, func(s Shared) { s.gone(c) })
 		c.disconnect = disconnect && c.box.opts.Lagged != nil
 	})
 }
@@ -150,8 +150,8 @@ func (c *Cursor) Push(principal []byte, subject int, s Shared) {
 	if c.route == nil {
 		return
 	}
-	res := c.route.Push(principal, route.Cost(len(s.Frame), subject), s)
-	if res.Reject != route.Taken {
+	res := c.route.Push(principal, fairqueue.Cost(len(s.Frame), subject), s)
+	if res.Reject != fairqueue.Taken {
 		s.gone(c)
 	}
 	if c.disconnect && res.Evicted > 0 {
@@ -192,7 +192,7 @@ func (c *Cursor) take(dst []Shared, n, bytes int) (_ []Shared, gap Gap, more boo
 		gap.Dropped, gap.Bytes = lag.Missed, lag.Bytes
 	case c.route != nil:
 		g := c.route.Gap()
-		gap.Dropped, gap.Bytes = g.Count, g.Bytes-route.Overhead*g.Count
+		gap.Dropped, gap.Bytes = g.Count, g.Bytes-fairqueue.Overhead*g.Count
 		dst, more = c.route.Take(dst, n, bytes)
 	}
 	return dst, gap, more

@@ -3,7 +3,7 @@ package delivery_test
 import (
 	"testing"
 
-	"github.com/aether-gateway/gateway/internal/delivery/route"
+	"github.com/aether-gateway/gateway/internal/delivery/fairqueue"
 	"github.com/aether-gateway/gateway/internal/subject"
 )
 
@@ -19,7 +19,7 @@ type routes struct {
 }
 
 type openRoute struct {
-	*route.Route[routed]
+	*fairqueue.Queue[routed]
 	pattern *subject.Pattern
 	gate    string
 }
@@ -76,7 +76,7 @@ func (m *routes) do(t *testing.T, op string, s step) map[string]any {
 	case "state":
 		return state(r)
 	case "classify":
-		return map[string]any{"class": route.ClassOf([]byte(s.str("principal"))).String()}
+		return map[string]any{"class": fairqueue.ClassOf([]byte(s.str("principal"))).String()}
 	default:
 		t.Fatalf("unknown operation %q", op)
 	}
@@ -88,16 +88,16 @@ func (m *routes) openRoute(t *testing.T, s step) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	o := route.Options{
+	o := fairqueue.Options{
 		Budget: m.config.num("budget", 0), PerPrincipal: m.config.num("count_cap", 0), Quantum: m.config.num("quantum", 0),
 		Principals: 1 << 20, Fattest: m.config.str("evict") == "fattest", Shut: s["gate"] != nil,
 	}
 	if scope, ok := s["scope"].(map[string]any); ok {
 		for kind, p := range scope {
-			o.Scope = route.Scope{Principal: []byte(p.(string)), AndSystem: kind == "principal_or_system"}
+			o.Scope = fairqueue.Scope{Principal: []byte(p.(string)), AndSystem: kind == "principal_or_system"}
 		}
 	}
-	r := &openRoute{Route: route.New[routed](o, nil), pattern: pattern, gate: s.str("gate")}
+	r := &openRoute{Queue: fairqueue.New[routed](o, nil), pattern: pattern, gate: s.str("gate")}
 	m.open[s.str("route")] = r
 }
 
@@ -116,8 +116,8 @@ func (m *routes) publish(s step) map[string]any {
 			before = r.waiting()
 		}
 		got := r.Push([]byte(item.principal), item.cost, item)
-		res["accepted"], res["woke"] = got.Reject == route.Taken, got.Woke
-		res["reject"] = [...]any{route.Taken: nil, route.Oversize: "oversize", route.Foreign: "scope", route.AtGate: "gate"}[got.Reject]
+		res["accepted"], res["woke"] = got.Reject == fairqueue.Taken, got.Woke
+		res["reject"] = [...]any{fairqueue.Taken: nil, fairqueue.Oversize: "oversize", fairqueue.Foreign: "scope", fairqueue.AtGate: "gate"}[got.Reject]
 		left := map[routed]bool{}
 		if before != nil {
 			for _, x := range r.waiting() {

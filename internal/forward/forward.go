@@ -19,13 +19,13 @@ import (
 	"github.com/google/uuid"
 
 	"github.com/aether-gateway/gateway/internal/acl"
+	"github.com/aether-gateway/gateway/internal/cluster/presence"
 	"github.com/aether-gateway/gateway/internal/delay"
-	"github.com/aether-gateway/gateway/internal/presence"
 	"github.com/aether-gateway/gateway/internal/router"
 	"github.com/aether-gateway/gateway/internal/router/dedup"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/streams"
-	"github.com/aether-gateway/gateway/internal/wiring"
+	"github.com/aether-gateway/gateway/internal/topology"
 )
 
 const (
@@ -50,8 +50,8 @@ type Leases interface {
 
 // Options configure a [Forwarder]. Only Logger is optional.
 type Options struct {
-	// Routes have passed [wiring.JudgeRoutes].
-	Routes    []wiring.Route
+	// Routes have passed [topology.JudgeRoutes].
+	Routes    []topology.Route
 	Router    *router.Router
 	Driver    streams.Driver
 	Placement streams.Placement

@@ -11,16 +11,16 @@ import (
 	"github.com/aether-gateway/gateway/internal/address"
 	"github.com/aether-gateway/gateway/internal/envelope"
 	"github.com/aether-gateway/gateway/internal/subject"
+	"github.com/aether-gateway/gateway/internal/topology"
 	"github.com/aether-gateway/gateway/internal/wireerr"
-	"github.com/aether-gateway/gateway/internal/wiring"
 )
 
 // path returns a route of sv::router::main.
-func path(t *testing.T, name, from, filter, to string) wiring.Route {
+func path(t *testing.T, name, from, filter, to string) topology.Route {
 	t.Helper()
-	r := wiring.Route{Name: name}
+	r := topology.Route{Name: name}
 	var why string
-	if r.From, why = wiring.ParseSource(from); why != "" {
+	if r.From, why = topology.ParseSource(from); why != "" {
 		t.Fatal(why)
 	}
 	var err error
@@ -99,9 +99,9 @@ func TestRouteFromWorkspace(t *testing.T) {
 
 func TestHopsAreBounded(t *testing.T) {
 	t.Parallel()
-	var routes []wiring.Route
+	var routes []topology.Route
 	at := func(n int) string { return fmt.Sprint("ag::w::i::", n) }
-	for i := range wiring.MaxHops + 1 {
+	for i := range topology.MaxHops + 1 {
 		routes = append(routes, path(t, fmt.Sprint(i), at(i), "", at(i+1)))
 	}
 	w := setup(t, routes...)

@@ -14,8 +14,8 @@ import (
 	"github.com/aether-gateway/gateway/internal/delay"
 	"github.com/aether-gateway/gateway/internal/envelope"
 	"github.com/aether-gateway/gateway/internal/router"
+	"github.com/aether-gateway/gateway/internal/topology"
 	"github.com/aether-gateway/gateway/internal/wireerr"
-	"github.com/aether-gateway/gateway/internal/wiring"
 )
 
 // The metadata of a forwarded message: its first sender, its number of hops and its last route.
@@ -124,7 +124,7 @@ func (r *reader) republisher(source string) *router.Republisher {
 
 // derive returns the envelope that a route makes of a message. It returns neither an envelope nor
 // an error for a message that has expired or whose workspace was deleted.
-func (f *Forwarder) derive(route *wiring.Route, principal *acl.Principal, v *envelope.View) (*envelope.Envelope, *wireerr.Error) {
+func (f *Forwarder) derive(route *topology.Route, principal *acl.Principal, v *envelope.View) (*envelope.Envelope, *wireerr.Error) {
 	if v.Expired(time.Now().UnixMilli()) || len(v.Workspace) > 0 && f.o.Router.Workspaces().Deleted(v.Workspace, v.Era) {
 		return nil, nil
 	}
@@ -134,7 +134,7 @@ func (f *Forwarder) derive(route *wiring.Route, principal *acl.Principal, v *env
 		source = first
 		hops, _ = strconv.Atoi(metadata[metaHops])
 	}
-	if hops >= wiring.MaxHops {
+	if hops >= topology.MaxHops {
 		return nil, wireerr.New(wireerr.PermissionDenied, "the message has been forwarded %d times, which is the limit", hops)
 	}
 	from, err := address.Parse(string(v.Topic))

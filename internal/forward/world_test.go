@@ -16,9 +16,9 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/acl"
 	"github.com/aether-gateway/gateway/internal/address"
+	"github.com/aether-gateway/gateway/internal/cluster/presence"
+	"github.com/aether-gateway/gateway/internal/cluster/presence/local"
 	"github.com/aether-gateway/gateway/internal/delivery"
-	"github.com/aether-gateway/gateway/internal/presence"
-	"github.com/aether-gateway/gateway/internal/presence/local"
 	"github.com/aether-gateway/gateway/internal/retry"
 	"github.com/aether-gateway/gateway/internal/router"
 	"github.com/aether-gateway/gateway/internal/store"
@@ -26,8 +26,8 @@ import (
 	"github.com/aether-gateway/gateway/internal/store/sqlite/sqlitetest"
 	"github.com/aether-gateway/gateway/internal/streams"
 	"github.com/aether-gateway/gateway/internal/streams/streamstest"
-	"github.com/aether-gateway/gateway/internal/testtier"
-	"github.com/aether-gateway/gateway/internal/wiring"
+	"github.com/aether-gateway/gateway/internal/testutil/testtier"
+	"github.com/aether-gateway/gateway/internal/topology"
 )
 
 func TestMain(m *testing.M) {
@@ -76,7 +76,7 @@ func must(t *testing.T, err error) {
 }
 
 // setup returns a gateway whose routes forward everything that is sent from now on.
-func setup(t *testing.T, routes ...wiring.Route) *world {
+func setup(t *testing.T, routes ...topology.Route) *world {
 	t.Helper()
 	file := sqlitetest.Open(t, filepath.Join(t.TempDir(), "gateway.db"))
 	t.Cleanup(func() { _ = file.Close() })
@@ -90,7 +90,7 @@ func setup(t *testing.T, routes ...wiring.Route) *world {
 }
 
 // second starts another gateway on the same log, store and leases.
-func (w world) second(routes ...wiring.Route) *world {
+func (w world) second(routes ...topology.Route) *world {
 	driver, placement := w.log.Driver(), streams.Placement{Partitions: 1}
 	logger := slog.New(slog.NewTextHandler(w.t.Output(), nil))
 	w.r = router.New(router.Options{Driver: driver, Placement: placement, Store: w.store, Logger: logger})
@@ -107,7 +107,7 @@ func (w world) second(routes ...wiring.Route) *world {
 }
 
 // position returns the committed position of a route, or 0.
-func (w *world) position(route wiring.Route) uint64 {
+func (w *world) position(route topology.Route) uint64 {
 	position, _, err := w.store.Position(w.t.Context(), identity, "route::0::"+route.Name)
 	must(w.t, err)
 	return position

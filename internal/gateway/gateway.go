@@ -17,15 +17,17 @@ import (
 	"github.com/aether-gateway/gateway/internal/admin"
 	"github.com/aether-gateway/gateway/internal/audit"
 	"github.com/aether-gateway/gateway/internal/auth"
+	"github.com/aether-gateway/gateway/internal/auth/trust"
+	"github.com/aether-gateway/gateway/internal/cluster/presence"
+	"github.com/aether-gateway/gateway/internal/cluster/presence/local"
 	"github.com/aether-gateway/gateway/internal/cluster/rpc"
 	"github.com/aether-gateway/gateway/internal/delivery"
 	"github.com/aether-gateway/gateway/internal/forward"
 	"github.com/aether-gateway/gateway/internal/grants"
 	"github.com/aether-gateway/gateway/internal/kv"
 	"github.com/aether-gateway/gateway/internal/limits"
+	"github.com/aether-gateway/gateway/internal/locate"
 	"github.com/aether-gateway/gateway/internal/orchestrator"
-	"github.com/aether-gateway/gateway/internal/presence"
-	"github.com/aether-gateway/gateway/internal/presence/local"
 	"github.com/aether-gateway/gateway/internal/retry"
 	"github.com/aether-gateway/gateway/internal/router"
 	"github.com/aether-gateway/gateway/internal/router/broadcast"
@@ -35,10 +37,8 @@ import (
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/streams"
 	"github.com/aether-gateway/gateway/internal/task"
-	"github.com/aether-gateway/gateway/internal/tracing"
-	"github.com/aether-gateway/gateway/internal/trust"
-	"github.com/aether-gateway/gateway/internal/where"
-	"github.com/aether-gateway/gateway/internal/wiring"
+	"github.com/aether-gateway/gateway/internal/telemetry/tracing"
+	"github.com/aether-gateway/gateway/internal/topology"
 )
 
 // Options configure a [Gateway]. Driver, Placement, Store and Verifier are required. Other zero
@@ -96,8 +96,8 @@ type Options struct {
 	// Tracer traces messages. It may be nil. The caller closes it.
 	Tracer *tracing.Tracer
 	// Routes and Topics are the declarations of the configuration.
-	Routes []wiring.Route
-	Topics []wiring.Topic
+	Routes []topology.Route
+	Topics []topology.Topic
 
 	// Keys holds the limits of the key-value service. New fills in its dependencies.
 	Keys kv.Options
@@ -182,14 +182,14 @@ func New(o Options) *Gateway {
 		Presence: o.Presence, Boot: o.Boot,
 		MaxPayload: o.MaxPayload, CacheBytes: o.CacheBytes, Shared: o.Shared, Pools: o.Pools, Tracked: o.Tracked, PublishTimeout: o.PublishTimeout,
 		Retention: o.Retention, ByteQuota: o.ByteQuota, AddressQuota: o.AddressQuota, Stored: o.Store,
-		Tracer: o.Tracer, Topics: wiring.NewTable(o.Topics), Retry: o.Retry, OnDurable: g.poolMadeDurable,
+		Tracer: o.Tracer, Topics: topology.NewTable(o.Topics), Retry: o.Retry, OnDurable: g.poolMadeDurable,
 	})
 	g.Forwarder = forward.Start(forward.Options{
 		Routes: o.Routes, Router: g.Router, Driver: o.Driver, Placement: o.Placement, Positions: o.Store, Leases: o.Presence, Logger: o.Logger,
 	})
 	g.Peers = rpc.NewPeers(o.Presence, o.Logger)
 	g.Router.Outcomes().Connect(g.Peers)
-	finder := where.New(g.Router.Inspector(), o.Presence, g.Peers, audit.Moves{Store: o.Store}, nil)
+	finder := locate.New(g.Router.Inspector(), o.Presence, g.Peers, audit.Moves{Store: o.Store}, nil)
 	g.startGrants(o)
 	o.Keys.Store, o.Keys.Grants, o.Keys.Logger = o.Store, g.Grants, o.Logger
 	o.Keys.Rules, o.Keys.Members, o.Keys.Spaces = g.Router.Rules(), g.Router.Members(), g.Router.Workspaces()

@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"github.com/aether-gateway/gateway/internal/gateway/gatewaytest"
-	"github.com/aether-gateway/gateway/internal/testtier"
+	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 )
 
 // pumps counts the goroutines of the process that send for a session.

@@ -9,7 +9,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/gateway"
 	"github.com/aether-gateway/gateway/internal/gateway/gatewaytest"
 	"github.com/aether-gateway/gateway/internal/policy/policytest"
-	"github.com/aether-gateway/gateway/internal/wiring"
+	"github.com/aether-gateway/gateway/internal/topology"
 )
 
 // A worker that observes sees the work of others, and its own once; what is
@@ -21,7 +21,7 @@ func TestObserversThatWork(t *testing.T) {
 		t.Fatal(err)
 	}
 	g := gatewaytest.Start(t, func(o *gateway.Options) {
-		o.Topics = []wiring.Topic{{Address: secret, Settings: wiring.Defaults(), Given: map[string]bool{"observers": true}}}
+		o.Topics = []topology.Topic{{Address: secret, Settings: topology.Defaults(), Given: map[string]bool{"observers": true}}}
 	})
 	addRule(t, g, policytest.Rule{Effect: "allow", Principal: "tu::w::i::1", Action: "observe", Address: "tb::w::*", Grammar: "strict"})
 	worker := gatewaytest.MustDial(t, g.Addr, g.Token(auth.Claims{Kind: auth.KindTask, Workspaces: []string{"w"}, Impl: "i", Spec: "*"}), &aetherv1.InitConnection{

@@ -9,10 +9,10 @@ import (
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/auth"
+	"github.com/aether-gateway/gateway/internal/auth/trust"
 	"github.com/aether-gateway/gateway/internal/gateway/gatewaytest"
 	"github.com/aether-gateway/gateway/internal/store"
-	"github.com/aether-gateway/gateway/internal/testtier"
-	"github.com/aether-gateway/gateway/internal/trust"
+	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 )
 
 // effect is within which a revocation takes effect on every gateway.

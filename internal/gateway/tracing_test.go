@@ -13,7 +13,7 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/gateway"
 	"github.com/aether-gateway/gateway/internal/gateway/gatewaytest"
-	"github.com/aether-gateway/gateway/internal/tracing"
+	"github.com/aether-gateway/gateway/internal/telemetry/tracing"
 )
 
 // spanCollector keeps the spans that it is sent.

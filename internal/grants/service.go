@@ -12,9 +12,9 @@ import (
 	"github.com/aether-gateway/gateway/internal/acl"
 	"github.com/aether-gateway/gateway/internal/address"
 	"github.com/aether-gateway/gateway/internal/audit"
-	"github.com/aether-gateway/gateway/internal/mirror"
-	"github.com/aether-gateway/gateway/internal/presence"
+	"github.com/aether-gateway/gateway/internal/cluster/presence"
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/store/cache"
 )
 
 // Presence says who is connected.
@@ -60,9 +60,9 @@ type Options struct {
 // use. It must be closed.
 type Service struct {
 	o     Options
-	copy  *mirror.Copy
+	copy  *cache.Copy
 	book  book
-	looks *mirror.Looks
+	looks *cache.Looks
 
 	ctx    context.Context // ends with Close
 	cancel context.CancelFunc
@@ -95,8 +95,8 @@ func New(o Options) *Service {
 	}
 	s := &Service{o: o, wake: make(chan struct{}, 1)}
 	s.ctx, s.cancel = context.WithCancel(context.Background())
-	s.looks = mirror.NewLooks(lookPause, s.refresh)
-	s.copy = mirror.Keep(mirror.Options{
+	s.looks = cache.NewLooks(lookPause, s.refresh)
+	s.copy = cache.Keep(cache.Options{
 		Name: "grants", Feed: o.Feed, Subjects: []store.Subject{store.SubjectGrants}, Refresh: s.refresh, Logger: o.Logger,
 	})
 	s.wg.Go(s.run)

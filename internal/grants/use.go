@@ -7,7 +7,7 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/acl"
 	"github.com/aether-gateway/gateway/internal/address"
-	"github.com/aether-gateway/gateway/internal/mirror"
+	"github.com/aether-gateway/gateway/internal/store/cache"
 	"github.com/aether-gateway/gateway/internal/wireerr"
 )
 
@@ -113,7 +113,7 @@ func (s *Service) useSure(ctx context.Context, u *Use) (*held, *wireerr.Error) {
 }
 
 func unavailable(cause error) *wireerr.Error {
-	return wireerr.New(wireerr.Unavailable, "grant lookup is temporarily unavailable").After(mirror.LookTimeout).Because(cause)
+	return wireerr.New(wireerr.Unavailable, "grant lookup is temporarily unavailable").After(cache.LookTimeout).Because(cause)
 }
 
 func (h *held) isSubject(r *aetherv1.PrincipalRef) bool {

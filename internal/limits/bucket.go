@@ -4,7 +4,7 @@ import (
 	"sync"
 	"time"
 
-	"github.com/aether-gateway/gateway/internal/presence"
+	"github.com/aether-gateway/gateway/internal/cluster/presence"
 )
 
 // meter is one measure of a bucket.

@@ -4,7 +4,7 @@ import (
 	"context"
 	"time"
 
-	"github.com/aether-gateway/gateway/internal/presence"
+	"github.com/aether-gateway/gateway/internal/cluster/presence"
 )
 
 // touch puts a bucket on the list of those that others are to be told of. It is

@@ -3,7 +3,7 @@ package limits
 import (
 	"slices"
 
-	"github.com/aether-gateway/gateway/internal/presence"
+	"github.com/aether-gateway/gateway/internal/cluster/presence"
 )
 
 // share returns the part of a rate that one gateway may use, 0 to 1, if it and

@@ -7,15 +7,15 @@ import (
 	"sync"
 	"sync/atomic"
 
-	"github.com/aether-gateway/gateway/internal/mirror"
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/store/cache"
 )
 
 // Registry knows which implementations can be started: a copy in memory of what
 // the store keeps. It is safe for concurrent use, and must be closed.
 type Registry struct {
 	store store.Implementations
-	copy  *mirror.Copy
+	copy  *cache.Copy
 	known atomic.Pointer[table] // nil until the first copy
 	looks int                   // of the copy's goroutine
 
@@ -39,7 +39,7 @@ const reloadEvery = 20
 // NewRegistry begins to keep the copy. feed may be nil.
 func NewRegistry(s store.Implementations, feed store.Feed, log *slog.Logger) *Registry {
 	r := &Registry{store: s}
-	r.copy = mirror.Keep(mirror.Options{
+	r.copy = cache.Keep(cache.Options{
 		Name: "implementations", Feed: feed, Subjects: []store.Subject{store.SubjectImplementations}, Refresh: r.refresh, Logger: log,
 	})
 	return r

@@ -5,14 +5,14 @@ import (
 	"log/slog"
 	"time"
 
-	"github.com/aether-gateway/gateway/internal/presence"
+	"github.com/aether-gateway/gateway/internal/cluster/presence"
 	"github.com/aether-gateway/gateway/internal/retry"
 	"github.com/aether-gateway/gateway/internal/router/broadcast"
 	"github.com/aether-gateway/gateway/internal/router/outcome"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/streams"
-	"github.com/aether-gateway/gateway/internal/tracing"
-	"github.com/aether-gateway/gateway/internal/wiring"
+	"github.com/aether-gateway/gateway/internal/telemetry/tracing"
+	"github.com/aether-gateway/gateway/internal/topology"
 )
 
 // Store is the part of the store that every router needs.
@@ -66,7 +66,7 @@ type Options struct {
 	// Tracer traces messages. It may be nil.
 	Tracer *tracing.Tracer
 	// Topics holds the declared topics. It may be nil.
-	Topics *wiring.Table
+	Topics *topology.Table
 	// Stored stores the byte counts. If it is nil, counting begins at the start.
 	Stored store.Stored
 

@@ -9,11 +9,11 @@ import (
 	"github.com/aether-gateway/gateway/internal/pool"
 	"github.com/aether-gateway/gateway/internal/retry"
 	"github.com/aether-gateway/gateway/internal/store"
-	"github.com/aether-gateway/gateway/internal/wiring"
+	"github.com/aether-gateway/gateway/internal/topology"
 )
 
 func declareDurable(t *testing.T, durable bool) func(*Options) {
-	return declareWorkers(t, func(d *wiring.Topic) { d.Durable, d.Given["durable"] = durable, true })
+	return declareWorkers(t, func(d *topology.Topic) { d.Durable, d.Given["durable"] = durable, true })
 }
 
 func (w *world) joinDurably(address string) error {
@@ -66,7 +66,7 @@ func TestDurablePoolsCountAgainstTheAddressQuota(t *testing.T) {
 
 func TestRetryOptionsComeFromTheMostSpecificSetting(t *testing.T) {
 	t.Parallel()
-	w := setup(t, declareWorkers(t, func(d *wiring.Topic) { d.Retry.MaxDelay = time.Minute }), func(o *Options) {
+	w := setup(t, declareWorkers(t, func(d *topology.Topic) { d.Retry.MaxDelay = time.Minute }), func(o *Options) {
 		o.Retry, o.Pools.MaxAttempts = retry.Policy{MaxAttempts: 7, MaxCrashes: 2}, 4
 	})
 	for address, want := range map[string]retry.Policy{

@@ -7,7 +7,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/address"
 	"github.com/aether-gateway/gateway/internal/delivery"
 	"github.com/aether-gateway/gateway/internal/pool"
-	"github.com/aether-gateway/gateway/internal/wiring"
+	"github.com/aether-gateway/gateway/internal/topology"
 )
 
 func (w *world) poolReader() *poolReader {
@@ -32,15 +32,15 @@ func (w *world) openJobs() int {
 	return pool.InFlight(&state) + len(w.store.retries[workersTopic])
 }
 
-func declareWorkers(t *testing.T, change func(*wiring.Topic)) func(*Options) {
+func declareWorkers(t *testing.T, change func(*topology.Topic)) func(*Options) {
 	t.Helper()
 	a, err := address.Parse(workersTopic)
 	if err != nil {
 		t.Fatal(err)
 	}
-	d := wiring.Topic{Address: a, Settings: wiring.Defaults(), Given: map[string]bool{}}
+	d := topology.Topic{Address: a, Settings: topology.Defaults(), Given: map[string]bool{}}
 	change(&d)
-	return func(o *Options) { o.Topics = wiring.NewTable([]wiring.Topic{d}) }
+	return func(o *Options) { o.Topics = topology.NewTable([]topology.Topic{d}) }
 }
 
 // Jobs beyond the queue's bound wait in the log, in order.
@@ -70,7 +70,7 @@ func TestQueueIsBounded(t *testing.T) {
 // nacked at once.
 func TestQueueDropsNewest(t *testing.T) {
 	t.Parallel()
-	w := setup(t, declareWorkers(t, func(d *wiring.Topic) { d.Queue, d.OnFull = 2, wiring.DropNewest }))
+	w := setup(t, declareWorkers(t, func(d *topology.Topic) { d.Queue, d.OnFull = 2, topology.DropNewest }))
 	a, one := w.agent("a", client(0)), w.worker("1", client(1))
 	for _, text := range []string{"1", "2", "3", "4", "5"} {
 		a.send(workersTopic, text, "")
@@ -90,7 +90,7 @@ func TestQueueDropsNewest(t *testing.T) {
 
 func TestQueueDropsNewestAmongGateways(t *testing.T) {
 	t.Parallel()
-	ps := together(t, 2, declareWorkers(t, func(d *wiring.Topic) { d.Queue, d.OnFull = 2, wiring.DropNewest }))
+	ps := together(t, 2, declareWorkers(t, func(d *topology.Topic) { d.Queue, d.OnFull = 2, topology.DropNewest }))
 	w := ps.list[0]
 	a, one := w.agent("a", client(0)), w.worker("1", client(1))
 	a.send(workersTopic, "1", "")

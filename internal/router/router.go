@@ -7,16 +7,16 @@ import (
 	"sync"
 	"time"
 
+	"github.com/aether-gateway/gateway/internal/cluster/presence"
 	"github.com/aether-gateway/gateway/internal/deadletter"
 	"github.com/aether-gateway/gateway/internal/delay"
-	"github.com/aether-gateway/gateway/internal/mirror"
 	"github.com/aether-gateway/gateway/internal/policy"
 	"github.com/aether-gateway/gateway/internal/pool"
-	"github.com/aether-gateway/gateway/internal/presence"
 	"github.com/aether-gateway/gateway/internal/router/broadcast"
 	"github.com/aether-gateway/gateway/internal/router/history"
 	"github.com/aether-gateway/gateway/internal/router/inspect"
 	"github.com/aether-gateway/gateway/internal/router/outcome"
+	"github.com/aether-gateway/gateway/internal/store/cache"
 	"github.com/aether-gateway/gateway/internal/workspace"
 )
 
@@ -34,8 +34,8 @@ type Router struct {
 	// The send path.
 	workspaces  *workspace.Registry
 	rules       *policy.Book
-	caches      []*mirror.Copy // refresh the two above
-	authorities Authorities    // nil: grants are not supported
+	caches      []*cache.Copy // refresh the two above
+	authorities Authorities   // nil: grants are not supported
 	quotas      quotas
 	fencing     fencing
 	outcomes    *outcome.Table

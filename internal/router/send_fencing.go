@@ -4,7 +4,7 @@ import (
 	"sync"
 	"time"
 
-	"github.com/aether-gateway/gateway/internal/presence"
+	"github.com/aether-gateway/gateway/internal/cluster/presence"
 )
 
 // fenceCheckPeriod is how long after the gateway has fenced itself the writers check each send's

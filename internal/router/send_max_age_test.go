@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"github.com/aether-gateway/gateway/internal/address"
-	"github.com/aether-gateway/gateway/internal/wiring"
+	"github.com/aether-gateway/gateway/internal/topology"
 )
 
 // keepingAnHour is a world in which addresses of a prefix have that retention.
@@ -15,9 +15,9 @@ func keepingAnHour(t *testing.T, name string) (*world, *clock) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	d, c := wiring.Topic{Prefix: a.Prefix(), Settings: wiring.Defaults()}, newClock()
+	d, c := topology.Topic{Prefix: a.Prefix(), Settings: topology.Defaults()}, newClock()
 	d.MaxAge = time.Hour
-	return setup(t, func(o *Options) { o.Now, o.Topics = c.now, wiring.NewTable([]wiring.Topic{d}) }), c
+	return setup(t, func(o *Options) { o.Now, o.Topics = c.now, topology.NewTable([]topology.Topic{d}) }), c
 }
 
 func TestRetentionOfATopic(t *testing.T) {

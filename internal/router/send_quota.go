@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"github.com/aether-gateway/gateway/internal/delay"
-	"github.com/aether-gateway/gateway/internal/usage"
+	"github.com/aether-gateway/gateway/internal/limits/usage"
 	"github.com/aether-gateway/gateway/internal/wireerr"
 )
 

@@ -6,20 +6,20 @@ import (
 
 	"github.com/aether-gateway/gateway/internal/address"
 	"github.com/aether-gateway/gateway/internal/router/outcome"
+	"github.com/aether-gateway/gateway/internal/topology"
 	"github.com/aether-gateway/gateway/internal/wireerr"
-	"github.com/aether-gateway/gateway/internal/wiring"
 )
 
 // Tracked sends beyond an address's declared bound are throttled. Each outcome admits one more.
 func TestDeclaredInFlight(t *testing.T) {
 	t.Parallel()
-	declared := wiring.Defaults()
+	declared := topology.Defaults()
 	declared.Ack.MaxInFlight = 2
 	to, err := address.Parse("ag::w::i::away")
 	if err != nil {
 		t.Fatal(err)
 	}
-	w := setup(t, func(o *Options) { o.Topics = wiring.NewTable([]wiring.Topic{{Address: to, Settings: declared}}) })
+	w := setup(t, func(o *Options) { o.Topics = topology.NewTable([]topology.Topic{{Address: to, Settings: declared}}) })
 	a := w.agent("a", client(100))
 	a.tracked("ag::w::i::away", "1", first, time.Hour)
 	a.tracked("ag::w::i::away", "2", first, time.Hour)

@@ -10,7 +10,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/address"
 	"github.com/aether-gateway/gateway/internal/delivery"
 	"github.com/aether-gateway/gateway/internal/router/filter"
-	"github.com/aether-gateway/gateway/internal/wiring"
+	"github.com/aether-gateway/gateway/internal/topology"
 )
 
 // A declared topic may disconnect a slow listener. The others are not affected.
@@ -25,8 +25,8 @@ func TestDeclaredTopicEndsSlowReaders(t *testing.T) {
 func endsSlowReaders(t *testing.T, filters *filter.Set, bound string) {
 	t.Helper()
 	const size = 30 << 10
-	s := wiring.Defaults()
-	s.OnLag = wiring.Disconnect
+	s := topology.Defaults()
+	s.OnLag = topology.Disconnect
 	if bound == "capacity" {
 		s.Ring = 4
 	} else {
@@ -38,7 +38,7 @@ func endsSlowReaders(t *testing.T, filters *filter.Set, bound string) {
 	}
 	w := setup(t, func(o *Options) {
 		o.MaxPayload = size // the largest message always has room
-		o.Topics = wiring.NewTable([]wiring.Topic{{Address: to, Settings: s, Given: map[string]bool{bound: true}}})
+		o.Topics = topology.NewTable([]topology.Topic{{Address: to, Settings: s, Given: map[string]bool{bound: true}}})
 	})
 	var mu sync.Mutex
 	var ended []string

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/aether-gateway/gateway/internal/presence"
+	"github.com/aether-gateway/gateway/internal/cluster/presence"
 )
 
 func TestWatermarkRoundTrip(t *testing.T) {

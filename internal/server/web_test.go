@@ -25,10 +25,10 @@ import (
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/auth"
-	"github.com/aether-gateway/gateway/internal/ops"
+	"github.com/aether-gateway/gateway/internal/auth/tlsfile/tlstest"
 	"github.com/aether-gateway/gateway/internal/session"
-	"github.com/aether-gateway/gateway/internal/testtier"
-	"github.com/aether-gateway/gateway/internal/tlsfile/tlstest"
+	"github.com/aether-gateway/gateway/internal/telemetry/ops"
+	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 	"github.com/aether-gateway/gateway/test/grpcweb"
 )
 

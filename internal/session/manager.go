@@ -11,13 +11,13 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/audit"
 	"github.com/aether-gateway/gateway/internal/auth"
+	"github.com/aether-gateway/gateway/internal/cluster/presence"
 	"github.com/aether-gateway/gateway/internal/delivery"
 	"github.com/aether-gateway/gateway/internal/kv"
 	"github.com/aether-gateway/gateway/internal/limits"
-	"github.com/aether-gateway/gateway/internal/presence"
+	"github.com/aether-gateway/gateway/internal/locate"
 	"github.com/aether-gateway/gateway/internal/router"
-	"github.com/aether-gateway/gateway/internal/tracing"
-	"github.com/aether-gateway/gateway/internal/where"
+	"github.com/aether-gateway/gateway/internal/telemetry/tracing"
 )
 
 // Stream is a client's connection. Recv is called by one goroutine, Send by
@@ -86,7 +86,7 @@ type Options struct {
 	// Tracer makes spans of messages; nil: none are made.
 	Tracer *tracing.Tracer
 	// Finder answers where a message is; nil: that is not supported.
-	Finder *where.Finder
+	Finder *locate.Finder
 	// Grants keeps who may act for whom; nil: nobody does.
 	Grants Grants
 	// Relay reaches the sessions of other gateways; nil: there are no others.

@@ -9,8 +9,8 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/acl"
 	"github.com/aether-gateway/gateway/internal/address"
+	"github.com/aether-gateway/gateway/internal/locate"
 	"github.com/aether-gateway/gateway/internal/router/inspect"
-	"github.com/aether-gateway/gateway/internal/where"
 	"github.com/aether-gateway/gateway/internal/wireerr"
 )
 
@@ -35,8 +35,8 @@ func (s *exchange) whereIs(r *aetherv1.MessageStatusRequest) {
 	switch {
 	case len(r.GetRequestId()) > maxRequestText:
 		s.refuse("", wireerr.New(wireerr.InvalidArgument, "request_id has %d bytes; the limit is %d", len(r.GetRequestId()), maxRequestText))
-	case r.GetMessageId() == "" || len(r.GetMessageId()) > where.MaxMessageID:
-		s.refuse(r.GetRequestId(), wireerr.New(wireerr.InvalidArgument, "message_id must have 1 to %d bytes", where.MaxMessageID))
+	case r.GetMessageId() == "" || len(r.GetMessageId()) > locate.MaxMessageID:
+		s.refuse(r.GetRequestId(), wireerr.New(wireerr.InvalidArgument, "message_id must have 1 to %d bytes", locate.MaxMessageID))
 	case s.m.o.Finder == nil:
 		s.refuse(r.GetRequestId(), wireerr.New(wireerr.NotImplemented, "where_is is not supported"))
 	case !s.looking.CompareAndSwap(false, true):
@@ -73,7 +73,7 @@ func (s *exchange) look(r *aetherv1.MessageStatusRequest) {
 	}()
 	answer := &aetherv1.MessageStatus{RequestId: r.GetRequestId(), MessageId: r.GetMessageId()}
 	if list := s.m.o.Finder.Recent(ctx, r.GetMessageId(), s.mayKnow); len(list) > 0 {
-		latest := slices.MaxFunc(list, func(a, b where.Status) int { return int(a.TimestampMS - b.TimestampMS) })
+		latest := slices.MaxFunc(list, func(a, b locate.Status) int { return int(a.TimestampMS - b.TimestampMS) })
 		answer.State, answer.Deliveries, answer.Reason = aetherv1.MessageStatus_State(latest.State), latest.Deliveries, latest.Reason
 		answer.Topic = latest.Topic
 		if latest.State != inspect.StateRefused {

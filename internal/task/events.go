@@ -3,7 +3,7 @@ package task
 import (
 	"encoding/json"
 
-	"github.com/aether-gateway/gateway/internal/presence"
+	"github.com/aether-gateway/gateway/internal/cluster/presence"
 	"github.com/aether-gateway/gateway/internal/store"
 )
 

@@ -4,7 +4,7 @@ import (
 	"os"
 	"testing"
 
-	"github.com/aether-gateway/gateway/internal/testservices"
+	"github.com/aether-gateway/gateway/internal/testutil/testservices"
 )
 
 func TestMain(m *testing.M) { os.Exit(testservices.Main(m)) }

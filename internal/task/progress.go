@@ -7,8 +7,8 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/cluster/presence"
 	"github.com/aether-gateway/gateway/internal/diagnostic"
-	"github.com/aether-gateway/gateway/internal/presence"
 )
 
 // kindReported is the notice of a report, for other gateways. It may be lost.

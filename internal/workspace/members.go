@@ -7,8 +7,8 @@ import (
 	"time"
 
 	"github.com/aether-gateway/gateway/internal/acl"
-	"github.com/aether-gateway/gateway/internal/mirror"
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/store/cache"
 )
 
 // Members caches the memberships. A membership comes from a verified token and lasts as long as
@@ -66,7 +66,7 @@ func (m *Members) Refresh(ctx context.Context) error {
 		m.mu.RLock()
 		cursor := m.cursor
 		m.mu.RUnlock()
-		changes, next, err := m.store.MembershipChanges(ctx, cursor, mirror.PageSize)
+		changes, next, err := m.store.MembershipChanges(ctx, cursor, cache.PageSize)
 		if errors.Is(err, store.ErrCursor) && cursor != 0 {
 			return m.reload(ctx)
 		}
@@ -74,7 +74,7 @@ func (m *Members) Refresh(ctx context.Context) error {
 			return err
 		}
 		m.apply(m.users, changes, next)
-		if len(changes) < mirror.PageSize {
+		if len(changes) < cache.PageSize {
 			return nil
 		}
 	}
@@ -83,7 +83,7 @@ func (m *Members) Refresh(ctx context.Context) error {
 // reload replaces the cache after the database was replaced or restored. Removed users stay
 // removed until the new cache is complete.
 func (m *Members) reload(ctx context.Context) error {
-	all, next, err := mirror.Pages(ctx, 0, m.store.MembershipChanges)
+	all, next, err := cache.Pages(ctx, 0, m.store.MembershipChanges)
 	if err == nil {
 		m.apply(memberships{}, all, next)
 	}

@@ -16,8 +16,8 @@ import (
 	"time"
 
 	"github.com/aether-gateway/gateway/internal/address"
-	"github.com/aether-gateway/gateway/internal/mirror"
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/store/cache"
 )
 
 // ErrNotFound reports that a workspace does not exist.
@@ -158,7 +158,7 @@ func (r *Registry) Refresh(ctx context.Context) error {
 		r.mu.RLock()
 		cursor := r.cursor
 		r.mu.RUnlock()
-		changes, next, err := r.store.WorkspaceChanges(ctx, cursor, mirror.PageSize)
+		changes, next, err := r.store.WorkspaceChanges(ctx, cursor, cache.PageSize)
 		if errors.Is(err, store.ErrCursor) && cursor != 0 {
 			return r.reload(ctx)
 		}
@@ -171,7 +171,7 @@ func (r *Registry) Refresh(ctx context.Context) error {
 		r.mu.Lock()
 		r.cursor = next
 		r.mu.Unlock()
-		if len(changes) < mirror.PageSize {
+		if len(changes) < cache.PageSize {
 			return nil
 		}
 	}
@@ -180,7 +180,7 @@ func (r *Registry) Refresh(ctx context.Context) error {
 // reload replaces the cache after the database was replaced or restored. The old cache stays in
 // force until the new one is complete.
 func (r *Registry) reload(ctx context.Context) error {
-	all, next, err := mirror.Pages(ctx, 0, r.store.WorkspaceChanges)
+	all, next, err := cache.Pages(ctx, 0, r.store.WorkspaceChanges)
 	if err != nil {
 		return err
 	}

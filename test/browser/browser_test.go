@@ -15,8 +15,8 @@ import (
 	"syscall"
 	"testing"
 
-	"github.com/aether-gateway/gateway/internal/testservices"
-	"github.com/aether-gateway/gateway/internal/tlsfile/tlstest"
+	"github.com/aether-gateway/gateway/internal/auth/tlsfile/tlstest"
+	"github.com/aether-gateway/gateway/internal/testutil/testservices"
 )
 
 const (

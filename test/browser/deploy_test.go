@@ -9,8 +9,8 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/aether-gateway/gateway/internal/testservices"
-	"github.com/aether-gateway/gateway/internal/tlsfile/tlstest"
+	"github.com/aether-gateway/gateway/internal/auth/tlsfile/tlstest"
+	"github.com/aether-gateway/gateway/internal/testutil/testservices"
 )
 
 // prepareTwo prepares two gateways of one deployment, "a" and "b", with TLS and so

@@ -7,7 +7,7 @@ import (
 	"syscall"
 	"time"
 
-	"github.com/aether-gateway/gateway/internal/faultproxy"
+	"github.com/aether-gateway/gateway/internal/testutil/faultproxy"
 	"github.com/aether-gateway/gateway/test/chaos/check"
 )
 

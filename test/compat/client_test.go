@@ -3,7 +3,7 @@ package compat
 import (
 	"testing"
 
-	"github.com/aether-gateway/gateway/internal/testservices"
+	"github.com/aether-gateway/gateway/internal/testutil/testservices"
 )
 
 // The checks are in testdata/oldclient/exercise.go.

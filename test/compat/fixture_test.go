@@ -9,7 +9,7 @@ import (
 	"testing"
 
 	"github.com/aether-gateway/gateway/client"
-	"github.com/aether-gateway/gateway/internal/testservices"
+	"github.com/aether-gateway/gateway/internal/testutil/testservices"
 )
 
 func TestReleasedDevDirectoryOpensWhole(t *testing.T) {

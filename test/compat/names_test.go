@@ -12,8 +12,8 @@ import (
 	"sync"
 	"testing"
 
-	"github.com/aether-gateway/gateway/internal/testservices"
-	"github.com/aether-gateway/gateway/internal/tlsfile/tlstest"
+	"github.com/aether-gateway/gateway/internal/auth/tlsfile/tlstest"
+	"github.com/aether-gateway/gateway/internal/testutil/testservices"
 )
 
 // version is what names are read from: the release or the working tree.

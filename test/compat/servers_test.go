@@ -5,7 +5,7 @@ import (
 	"path/filepath"
 	"testing"
 
-	"github.com/aether-gateway/gateway/internal/testservices"
+	"github.com/aether-gateway/gateway/internal/testutil/testservices"
 )
 
 // servers are an empty PostgreSQL database, RabbitMQ virtual host and Redis.

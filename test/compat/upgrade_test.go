@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/aether-gateway/gateway/internal/testservices"
+	"github.com/aether-gateway/gateway/internal/testutil/testservices"
 )
 
 // expectMigrationRefused checks that both ways to migrate fail with an explanation

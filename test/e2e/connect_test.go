@@ -9,7 +9,7 @@ import (
 	"google.golang.org/grpc/status"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
-	"github.com/aether-gateway/gateway/internal/testtier"
+	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 )
 
 // One identity has one session; the second claimant is told, and the first

@@ -10,7 +10,7 @@ import (
 	"google.golang.org/grpc/codes"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
-	"github.com/aether-gateway/gateway/internal/testtier"
+	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 )
 
 // An engine for all workspaces reads also those that appear later, shares the

@@ -6,7 +6,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/aether-gateway/gateway/internal/testservices"
+	"github.com/aether-gateway/gateway/internal/testutil/testservices"
 )
 
 // TestServeLimits: the rate of one user, whose windows are on two gateways,

@@ -9,7 +9,7 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
-	"github.com/aether-gateway/gateway/internal/testtier"
+	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 )
 
 // load is senders that send numbered texts at a pace, each on a connection of

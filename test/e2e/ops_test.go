@@ -11,9 +11,9 @@ import (
 	"testing"
 	"time"
 
-	"github.com/aether-gateway/gateway/internal/faultproxy"
-	"github.com/aether-gateway/gateway/internal/testservices"
-	"github.com/aether-gateway/gateway/internal/testtier"
+	"github.com/aether-gateway/gateway/internal/testutil/faultproxy"
+	"github.com/aether-gateway/gateway/internal/testutil/testservices"
+	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 )
 
 // withOps opens the operators' port.

@@ -5,7 +5,7 @@ import (
 	"sync"
 	"testing"
 
-	"github.com/aether-gateway/gateway/internal/testservices"
+	"github.com/aether-gateway/gateway/internal/testutil/testservices"
 )
 
 // scenarios run on one gateway of each mode, side by side, each in workspaces

@@ -9,7 +9,7 @@ import (
 	"google.golang.org/grpc/codes"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
-	"github.com/aether-gateway/gateway/internal/testtier"
+	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 )
 
 // Tokens of a few seconds, each replaced in place after its warning while a user

@@ -9,8 +9,8 @@ import (
 	"syscall"
 	"testing"
 
-	"github.com/aether-gateway/gateway/internal/testservices"
-	"github.com/aether-gateway/gateway/internal/testtier"
+	"github.com/aether-gateway/gateway/internal/testutil/testservices"
+	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 )
 
 // The kinds of deployment, which name the subtests.

@@ -10,7 +10,7 @@ import (
 
 	"github.com/aether-gateway/gateway/client"
 	"github.com/aether-gateway/gateway/internal/auth"
-	"github.com/aether-gateway/gateway/internal/faultproxy"
+	"github.com/aether-gateway/gateway/internal/testutil/faultproxy"
 )
 
 // peer is an SDK client that reaches every gateway through a proxy of its own.

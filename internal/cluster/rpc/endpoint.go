@@ -15,7 +15,7 @@ import (
 	"sync"
 	"time"
 
-	"github.com/aether-gateway/gateway/internal/presence"
+	"github.com/aether-gateway/gateway/internal/cluster/presence"
 )
 
 var (

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/aether-gateway/gateway/internal/presence"
+	"github.com/aether-gateway/gateway/internal/cluster/presence"
 )
 
 // MaxRelayed bounds the requests and responses of a [Relay], in bytes. It is slightly more than a

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/aether-gateway/gateway/internal/presence"
+	"github.com/aether-gateway/gateway/internal/cluster/presence"
 )
 
 // Bounds on the requests of other gateways. A request beyond them is dropped, and its caller

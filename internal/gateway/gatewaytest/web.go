@@ -7,8 +7,8 @@ import (
 	"net/http"
 	"time"
 
-	"github.com/aether-gateway/gateway/internal/ops"
 	"github.com/aether-gateway/gateway/internal/server"
+	"github.com/aether-gateway/gateway/internal/telemetry/ops"
 )
 
 // Web serves the gateway to browsers and returns the URL: a [Peer] that is opened

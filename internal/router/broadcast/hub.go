@@ -13,12 +13,12 @@ import (
 
 	"github.com/aether-gateway/gateway/internal/address"
 	"github.com/aether-gateway/gateway/internal/delivery"
+	"github.com/aether-gateway/gateway/internal/delivery/fairqueue"
 	"github.com/aether-gateway/gateway/internal/delivery/ring"
-	"github.com/aether-gateway/gateway/internal/delivery/route"
 	"github.com/aether-gateway/gateway/internal/envelope"
 	"github.com/aether-gateway/gateway/internal/policy"
 	"github.com/aether-gateway/gateway/internal/router/outcome"
-	"github.com/aether-gateway/gateway/internal/wiring"
+	"github.com/aether-gateway/gateway/internal/topology"
 	"github.com/aether-gateway/gateway/internal/workspace"
 )
 
@@ -37,7 +37,7 @@ type Limits struct {
 // Options configure a [Hub]. Only Limits and Topics are optional.
 type Options struct {
 	Limits     Limits
-	Topics     *wiring.Table
+	Topics     *topology.Table
 	MaxPayload int
 	Workspaces *workspace.Registry
 	Rules      *policy.Book
@@ -51,7 +51,7 @@ type Options struct {
 type Hub struct {
 	o          Options
 	rings      ring.Counters
-	fairQueues route.Counters
+	fairQueues fairqueue.Counters
 
 	mu         sync.RWMutex
 	recipients map[string]*Recipient // by identity
@@ -64,27 +64,27 @@ func New(o Options) *Hub { return &Hub{o: o, recipients: map[string]*Recipient{}
 func (h *Hub) Rings() *ring.Counters { return &h.rings }
 
 // FairQueues returns the counters of the fair queues.
-func (h *Hub) FairQueues() *route.Counters { return &h.fairQueues }
+func (h *Hub) FairQueues() *fairqueue.Counters { return &h.fairQueues }
 
 // newRing returns a ring for an address. disconnect reports that a listener that lags is disconnected.
 func (h *Hub) newRing(name string) (_ *delivery.Ring, disconnect bool) {
 	if a, err := address.Parse(name); err == nil {
 		if s := h.o.Topics.Of(a); s != nil {
-			return delivery.NewRing(s.Ring, int(s.Bytes), &h.rings), s.OnLag == wiring.Disconnect
+			return delivery.NewRing(s.Ring, int(s.Bytes), &h.rings), s.OnLag == topology.Disconnect
 		}
 	}
 	return delivery.NewRing(h.o.Limits.RingMessages, h.o.Limits.RingBytes, &h.rings), false
 }
 
 // fairQueueOptions returns the bounds of a fair queue for an address. The largest message fits.
-func (h *Hub) fairQueueOptions(name string) route.Options {
+func (h *Hub) fairQueueOptions(name string) fairqueue.Options {
 	var messages, bytes int
 	if a, err := address.Parse(name); err == nil {
 		messages, bytes = h.o.Topics.FairBounds(a)
 	}
 	limits := &h.o.Limits
-	return route.Options{
-		Budget:       max(cmp.Or(bytes, limits.RouteBytes, route.DefaultBudget), h.o.MaxPayload+maxFrameOverhead),
+	return fairqueue.Options{
+		Budget:       max(cmp.Or(bytes, limits.RouteBytes, fairqueue.DefaultBudget), h.o.MaxPayload+maxFrameOverhead),
 		PerPrincipal: cmp.Or(messages, limits.RouteMessages), Principals: limits.RoutePrincipals, Counters: &h.fairQueues,
 	}
 }

@@ -8,7 +8,7 @@ import (
 	"sync"
 
 	"github.com/aether-gateway/gateway/internal/address"
-	"github.com/aether-gateway/gateway/internal/delivery/route"
+	"github.com/aether-gateway/gateway/internal/delivery/fairqueue"
 	"github.com/aether-gateway/gateway/internal/envelope"
 	"github.com/aether-gateway/gateway/internal/subject"
 )
@@ -41,7 +41,7 @@ type Observer struct {
 	wake   chan struct{} // capacity 1
 	filter *subject.Filter
 	scope  Scope
-	queue  *route.Route[Observed]
+	queue  *fairqueue.Queue[Observed]
 }
 
 // Scope narrows [Inspector.ObserveAll]. The zero value selects everything.
@@ -66,7 +66,7 @@ func (s *Scope) includes(v *envelope.View) bool {
 
 func newObserver(maxPayload int) *Observer {
 	o := &Observer{wake: make(chan struct{}, 1)}
-	o.queue = route.New[Observed](route.Options{
+	o.queue = fairqueue.New[Observed](fairqueue.Options{
 		Budget: max(maxObservedBytes, 2*maxPayload), PerPrincipal: maxObserved,
 		Wake: func() {
 			select {
@@ -140,7 +140,7 @@ func (o *Observer) offer(v *envelope.View, position int64) {
 }
 
 func (o *Observer) put(source []byte, m Observed) {
-	o.queue.Push(source, route.Cost(len(m.Envelope), 0), m)
+	o.queue.Push(source, fairqueue.Cost(len(m.Envelope), 0), m)
 }
 
 // Next waits for the next message. dropped counts the messages that are missing before it. Only

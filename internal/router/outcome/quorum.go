@@ -5,8 +5,8 @@ import (
 	"slices"
 
 	"github.com/aether-gateway/gateway/internal/address"
+	"github.com/aether-gateway/gateway/internal/cluster/presence"
 	"github.com/aether-gateway/gateway/internal/delivery/tracker"
-	"github.com/aether-gateway/gateway/internal/presence"
 )
 
 // The participants of a broadcast or a job are the gateways that are live when the origin's tail

@@ -8,8 +8,8 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/address"
 	"github.com/aether-gateway/gateway/internal/delivery/tracker"
+	"github.com/aether-gateway/gateway/internal/topology"
 	"github.com/aether-gateway/gateway/internal/wireerr"
-	"github.com/aether-gateway/gateway/internal/wiring"
 )
 
 const (
@@ -51,9 +51,9 @@ func (t *Table) Parse(msg *aetherv1.SendMessage, to address.Address) (*Request, 
 	req := &Request{kind: to.Mode(), topic: to.String(), timeout: t.o.Limits.Timeout}
 	if d := t.o.Topics.Of(to); d != nil {
 		req.timeout, req.bound = d.Ack.Timeout, d.Ack.MaxInFlight
-		if mode == aetherv1.TrackingMode_TRACKING_MODE_UNSPECIFIED && d.Ack.Tracking == wiring.Auto {
+		if mode == aetherv1.TrackingMode_TRACKING_MODE_UNSPECIFIED && d.Ack.Tracking == topology.Auto {
 			mode = aetherv1.TrackingMode_TRACKING_MODE_FIRST
-			if d.Ack.Mode == wiring.All {
+			if d.Ack.Mode == topology.All {
 				mode = aetherv1.TrackingMode_TRACKING_MODE_ALL
 			}
 		}

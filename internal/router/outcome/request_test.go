@@ -6,17 +6,17 @@ import (
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/address"
-	"github.com/aether-gateway/gateway/internal/wiring"
+	"github.com/aether-gateway/gateway/internal/topology"
 )
 
 // A request without a mode gets the declared mode and timeout. An explicit mode takes precedence.
 func TestDeclaredTracking(t *testing.T) {
 	t.Parallel()
-	declared := wiring.Defaults()
-	declared.OnLag, declared.Ack = wiring.Disconnect, wiring.Ack{Mode: wiring.All, Tracking: wiring.Auto, MaxInFlight: 1, Timeout: 7 * time.Second}
-	off := wiring.Defaults()
+	declared := topology.Defaults()
+	declared.OnLag, declared.Ack = topology.Disconnect, topology.Ack{Mode: topology.All, Tracking: topology.Auto, MaxInFlight: 1, Timeout: 7 * time.Second}
+	off := topology.Defaults()
 	off.Ack.Timeout = 9 * time.Second
-	table := New(Options{Topics: wiring.NewTable([]wiring.Topic{
+	table := New(Options{Topics: topology.NewTable([]topology.Topic{
 		{Prefix: address.PrefixAllAgents, Workspace: "w", Settings: declared}, {Prefix: address.PrefixAllAgents, Settings: off},
 	})})
 	for _, test := range []struct {

@@ -13,13 +13,13 @@ import (
 	"time"
 
 	"github.com/aether-gateway/gateway/internal/address"
+	"github.com/aether-gateway/gateway/internal/cluster/presence"
 	"github.com/aether-gateway/gateway/internal/delivery/tracker"
 	"github.com/aether-gateway/gateway/internal/envelope"
 	"github.com/aether-gateway/gateway/internal/fifo"
-	"github.com/aether-gateway/gateway/internal/presence"
 	"github.com/aether-gateway/gateway/internal/streams"
+	"github.com/aether-gateway/gateway/internal/topology"
 	"github.com/aether-gateway/gateway/internal/wireerr"
-	"github.com/aether-gateway/gateway/internal/wiring"
 )
 
 const (
@@ -63,7 +63,7 @@ type Options struct {
 	// InstanceOf returns the instance id of the gateway with an origin.
 	InstanceOf func(origin uint64) string
 	Limits     Limits
-	Topics     *wiring.Table // may be nil
+	Topics     *topology.Table // may be nil
 	Now        func() time.Time
 	// Spawn runs a function in the background. It reports false during shutdown.
 	Spawn func(func(context.Context)) bool

@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"github.com/aether-gateway/gateway/internal/store/postgres"
-	"github.com/aether-gateway/gateway/internal/testservices"
+	"github.com/aether-gateway/gateway/internal/testutil/testservices"
 )
 
 // One gateway serves on a database; another may when it has gone, and the first

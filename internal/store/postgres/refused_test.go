@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"github.com/aether-gateway/gateway/internal/store/postgres"
-	"github.com/aether-gateway/gateway/internal/testservices"
+	"github.com/aether-gateway/gateway/internal/testutil/testservices"
 )
 
 // TestPasses: what waiting may mend, and what it does not.

@@ -13,7 +13,7 @@ import (
 	"time"
 
 	"github.com/aether-gateway/gateway/internal/streams"
-	"github.com/aether-gateway/gateway/internal/testservices"
+	"github.com/aether-gateway/gateway/internal/testutil/testservices"
 )
 
 // The responses in which a node tells addresses.

@@ -11,7 +11,7 @@ import (
 	"time"
 
 	"github.com/aether-gateway/gateway/internal/streams"
-	"github.com/aether-gateway/gateway/internal/testtier"
+	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 )
 
 // runFaults runs the cases that hit the broker, as far as the driver has such

@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"github.com/aether-gateway/gateway/internal/streams"
-	"github.com/aether-gateway/gateway/internal/testtier"
+	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 )
 
 // item is one send of a flow: the n-th of a sender, from 1.

@@ -1,0 +1,58 @@
+package redis
+
+import (
+	"context"
+	"slices"
+
+	goredis "github.com/redis/go-redis/v9"
+
+	"github.com/aether-gateway/gateway/internal/cluster/presence"
+)
+
+// Activate implements [presence.Registry].
+func (p *Presence) Activate(ctx context.Context, lease presence.Lease) {
+	p.mu.Lock()
+	h := p.own[lease.SessionID]
+	if h == nil || h.lease.Epoch != lease.Epoch {
+		p.mu.Unlock()
+		return
+	}
+	h.active = true
+	incarnation := h.in
+	p.mu.Unlock()
+	p.activate(ctx, p.client, incarnation, h)
+}
+
+// flushActive tells Redis of active leases that it does not know as such: the
+// first call has failed, or they were registered anew.
+func (p *Presence) flushActive(ctx context.Context, incarnation string) {
+	p.mu.RLock()
+	var due []*held
+	for _, h := range p.own {
+		if h.active && h.in == incarnation && h.activeIn != incarnation {
+			due = append(due, h)
+		}
+	}
+	p.mu.RUnlock()
+	for part := range slices.Chunk(due, chunk) {
+		if !p.activate(ctx, p.pulse, incarnation, part...) {
+			return
+		}
+	}
+}
+
+func (p *Presence) activate(ctx context.Context, client *goredis.Client, incarnation string, list ...*held) bool {
+	args := make([]any, 0, 2*len(list))
+	for _, h := range list {
+		args = append(args, h.lease.SessionID, decimal(h.lease.Epoch))
+	}
+	if r, err := p.runOn(ctx, client, activateScript, incarnation, args...); err != nil || r.status != statusOK {
+		return false
+	}
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	for _, h := range list {
+		h.activeIn = incarnation
+	}
+	return true
+}
