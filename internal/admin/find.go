@@ -33,8 +33,8 @@ func (s *Service) FindMessage(ctx context.Context, r *adminv1.FindMessageRequest
 	response := &adminv1.FindMessageResponse{Incomplete: !whole}
 	for _, x := range list {
 		givenUp, why := s.givenUp(ctx, &x)
-		if x.Passed {
-			x.Reason = fmt.Sprintf("%s skipped it at %s: it was not delivered", x.PassedBy, x.PassedAt.UTC().Format(time.RFC3339))
+		if x.Skipped {
+			x.Reason = fmt.Sprintf("%s skipped it at %s: it was not delivered", x.SkippedBy, x.SkippedAt.UTC().Format(time.RFC3339))
 		}
 		state := stateName(x)
 		if givenUp {
@@ -56,7 +56,7 @@ const deadPatience = 2 * time.Second
 // givenUp reports whether a message that is done is a dead letter, and which; if
 // that is not known, why says so.
 func (s *Service) givenUp(ctx context.Context, x *locate.Status) (yes bool, why string) {
-	if x.State != inspect.StateAcked && x.Fate != inspect.DeadLettered {
+	if x.State != inspect.StateAcked && x.Disposition != inspect.DeadLettered {
 		return false, ""
 	}
 	within, cancel := context.WithTimeout(ctx, deadPatience)
@@ -75,7 +75,7 @@ func (s *Service) givenUp(ctx context.Context, x *locate.Status) (yes bool, why 
 }
 
 func stateName(x locate.Status) string {
-	if x.Passed {
+	if x.Skipped {
 		return "skipped"
 	}
 	return strings.ToLower(strings.TrimPrefix(aetherv1.MessageStatus_State(x.State).String(), "STATE_"))

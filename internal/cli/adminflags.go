@@ -22,8 +22,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/version"
 )
 
-// adminFlags say where the gateway is and by which operator credential to talk
-// to it.
+// adminFlags select the gateway and the operator's credential.
 type adminFlags struct {
 	Addr    string `placeholder:"HOST:PORT" help:"gRPC address of any gateway in the deployment, or a comma-separated list to try in order (default: AETHER_ADDR, AETHER_GRPC_ADDR, the data directory's gateway, 127.0.0.1:50051)."`
 	Token   string `placeholder:"JWT" help:"An operator token (default: AETHER_TOKEN, else the token in the data directory)."`
@@ -32,22 +31,22 @@ type adminFlags struct {
 	tlsFlags
 }
 
-// outputFlag chooses the form of what a command prints.
+// outputFlag selects the output format.
 type outputFlag struct {
 	Output string `default:"table" enum:"table,json" help:"Output format: table, or json (an array of objects)."`
 }
 
-// operator is a connection to a gateway's operators' service.
+// operator is a connection to a gateway's admin service.
 type operator struct {
 	adminv1.AdminClient
 	p    *program
 	conn *grpc.ClientConn
 	to   *target
-	// patience bounds each call.
-	patience time.Duration
+	// timeout bounds each call.
+	timeout time.Duration
 }
 
-// operate connects to the first gateway that answers.
+// operate connects to the first gateway that responds.
 func (f *adminFlags) operate(ctx context.Context, p *program) (*operator, error) {
 	as := clientFlags{Addr: f.Addr, Timeout: f.Timeout, keyFlags: keyFlags{DataDir: f.DataDir}}
 	t := &target{name: p.name(), keyFrom: as.source(p)}
@@ -55,7 +54,7 @@ func (f *adminFlags) operate(ctx context.Context, p *program) (*operator, error)
 	if t.addr, t.from, err = as.address(p); err != nil {
 		return nil, err
 	}
-	patience, err := as.patience(reachTimeout)
+	timeout, err := as.timeoutOr(reachTimeout)
 	if err != nil {
 		return nil, err
 	}
@@ -67,12 +66,12 @@ func (f *adminFlags) operate(ctx context.Context, p *program) (*operator, error)
 	if err != nil {
 		return nil, err
 	}
-	ctx, cancel := context.WithTimeout(ctx, patience)
+	ctx, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()
 	addrs := strings.Split(t.addr, ",")
 	for i := 0; ; i++ {
-		o := &operator{p: p, to: t, patience: patience}
-		err := o.dial(ctx, addrs[i%len(addrs)], token, client.Transport(addrs[i%len(addrs)], config, f.Plaintext), patience/time.Duration(len(addrs)))
+		o := &operator{p: p, to: t, timeout: timeout}
+		err := o.dial(ctx, addrs[i%len(addrs)], token, client.Transport(addrs[i%len(addrs)], config, f.Plaintext), timeout/time.Duration(len(addrs)))
 		if err == nil {
 			return o, nil
 		}
@@ -82,7 +81,7 @@ func (f *adminFlags) operate(ctx context.Context, p *program) (*operator, error)
 	}
 }
 
-// redialPause is between two attempts to reach a gateway.
+// redialPause is the delay between two attempts to reach a gateway.
 const redialPause = 200 * time.Millisecond
 
 func waitFor(ctx context.Context, d time.Duration) bool {
@@ -96,7 +95,7 @@ func waitFor(ctx context.Context, d time.Duration) bool {
 	}
 }
 
-// credential is the operator's token; "" if a certificate takes its place.
+// credential returns the operator's token, or "" if a certificate replaces it.
 func (f *adminFlags) credential(p *program, t *target, certificate bool) (string, error) {
 	var token string
 	switch env := p.getenv("AETHER_TOKEN"); {
@@ -118,8 +117,8 @@ func (f *adminFlags) credential(p *program, t *target, certificate bool) (string
 	return strings.TrimPrefix(strings.TrimSpace(token), "Bearer "), nil
 }
 
-// dial connects to one gateway and sees whether it takes the credential.
-func (o *operator) dial(ctx context.Context, addr, token string, transport grpccredentials.TransportCredentials, patience time.Duration) error {
+// dial connects to one gateway and checks that it accepts the credential.
+func (o *operator) dial(ctx context.Context, addr, token string, transport grpccredentials.TransportCredentials, timeout time.Duration) error {
 	identified := func(ctx context.Context) context.Context {
 		if token == "" {
 			return ctx
@@ -139,7 +138,7 @@ func (o *operator) dial(ctx context.Context, addr, token string, transport grpcc
 	if err != nil {
 		return err
 	}
-	ctx, cancel := context.WithTimeout(ctx, patience)
+	ctx, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()
 	c := adminv1.NewAdminClient(conn)
 	if _, err := c.ServerInfo(ctx, &adminv1.ServerInfoRequest{}); err != nil {
@@ -152,7 +151,7 @@ func (o *operator) dial(ctx context.Context, addr, token string, transport grpcc
 
 func (o *operator) close() { _ = o.conn.Close() }
 
-// explain says what to do about a call that failed.
+// explain adds advice to the error of a call.
 func (o *operator) explain(err error) error {
 	st, ok := status.FromError(err)
 	if !ok {
@@ -169,7 +168,7 @@ func (o *operator) explain(err error) error {
 		}
 	case codes.Unavailable:
 		if answer, ok := strings.CutPrefix(text, "unexpected HTTP status code received from server: "); ok {
-			// A balancer's own answer; its page follows, for a browser.
+			// This is a load balancer's response. Its HTML page follows the semicolon.
 			answer, _, _ = strings.Cut(answer, ";")
 			text = "the load balancer at " + o.to.place() + " has no ready gateway: " + answer
 			todo = "check /readyz on a gateway's ops port, and its log; to bypass the load balancer, pass a gateway's address with --addr"
@@ -179,7 +178,7 @@ func (o *operator) explain(err error) error {
 			todo = "is a gateway running at " + o.to.place() + "? " + o.to.howToStart() + ", or set another address with --addr or AETHER_ADDR"
 		}
 	case codes.DeadlineExceeded:
-		todo = "the gateway at " + o.to.place() + " did not respond within " + o.patience.String() + "; raise --timeout to wait longer"
+		todo = "the gateway at " + o.to.place() + " did not respond within " + o.timeout.String() + "; raise --timeout to wait longer"
 	case codes.Unimplemented:
 		todo = "the gateway at " + o.to.place() + " does not support this command: its version differs from this program's"
 	}
@@ -192,7 +191,7 @@ func (o *operator) explain(err error) error {
 	return errors.New(text)
 }
 
-// unset is the usual way out of a variable that was set for another command.
+// unset returns advice for an environment variable that was meant for another command.
 func (o *operator) unset() string {
 	if o.to.token != "AETHER_TOKEN" {
 		return ""
@@ -200,9 +199,9 @@ func (o *operator) unset() string {
 	return ", or `unset AETHER_TOKEN` to use the token in the data directory"
 }
 
-// once makes a call within the time that it may take.
+// once makes one call within the timeout.
 func once[Q, R any](ctx context.Context, o *operator, call func(context.Context, Q, ...grpc.CallOption) (R, error), request Q) (R, error) {
-	ctx, cancel := context.WithTimeout(ctx, o.patience)
+	ctx, cancel := context.WithTimeout(ctx, o.timeout)
 	defer cancel()
 	response, err := call(ctx, request)
 	if err != nil {
@@ -211,8 +210,7 @@ func once[Q, R any](ctx context.Context, o *operator, call func(context.Context,
 	return response, nil
 }
 
-// with runs an operator's command, until it has done or a signal comes: do gets
-// a connection to the first gateway that answers.
+// with connects to a gateway and runs do until it returns or a signal arrives.
 func (f *adminFlags) with(p *program, do func(context.Context, *operator) error) error {
 	ctx, cancel := p.untilSignal()
 	defer cancel()
@@ -224,7 +222,7 @@ func (f *adminFlags) with(p *program, do func(context.Context, *operator) error)
 	return do(ctx, o)
 }
 
-// lister asks for a page of a list.
+// lister is the request for a page of a list.
 type lister interface {
 	proto.Message
 	GetPageSize() int32
@@ -233,12 +231,11 @@ type lister interface {
 // page is a page of a list.
 type page interface{ GetNextPageToken() string }
 
-// everything is the extent of a list without an end.
+// everything is the limit that means all rows.
 const everything = 0
 
-// gather makes a call for one page after the other and returns their rows: at
-// most limit, or everything. The request's own page size, if it has one, bounds
-// the pages; it is left with the token of the page that would come next.
+// gather fetches pages and returns up to limit rows. The request's own page size, if set, bounds
+// each page. The request keeps the token of the next page.
 func gather[Q lister, R page, M any](
 	ctx context.Context, o *operator, call func(context.Context, Q, ...grpc.CallOption) (R, error), request Q, limit int, rows func(R) []M,
 ) (all []M, err error) {
@@ -264,11 +261,10 @@ func gather[Q lister, R page, M any](
 	}
 }
 
-// maxPage is the most rows that a gateway gives at once.
+// maxPage is the largest page that a gateway returns.
 const maxPage = 500
 
-// ended is the error of a command whose stream has ended: none if that is what
-// whoever called it wished.
+// ended returns the error of a command whose stream has ended, or nil if the user ended it.
 func (o *operator) ended(ctx context.Context, err error) error {
 	switch {
 	case errors.Is(context.Cause(ctx), errInterrupted):
@@ -279,8 +275,8 @@ func (o *operator) ended(ctx context.Context, err error) error {
 	return o.explain(err)
 }
 
-// incomplete warns of gateways that did not answer, and fails the command: what
-// it printed is not all.
+// incomplete warns about the gateways that did not respond. It fails the command, because the
+// output is partial.
 func (o *operator) incomplete(unanswered []string) error {
 	if len(unanswered) == 0 {
 		return nil

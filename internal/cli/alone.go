@@ -12,16 +12,14 @@ import (
 	"github.com/aether-gateway/gateway/internal/store/postgres"
 )
 
-// aloneRetry is how often a gateway that starts looks whether its predecessor
-// has gone.
+// aloneRetry is how often a starting gateway checks whether its predecessor has stopped.
 const aloneRetry = 500 * time.Millisecond
 
-// errReplaced ends a gateway whose place another one has taken.
+// errReplaced stops a gateway that another one has replaced.
 var errReplaced = errors.New("another gateway started on the same database while this one was disconnected from it")
 
-// serveOn takes the right to serve on the database. Without Redis leases are
-// kept in the memory of one process, so that two would both deliver: then it is
-// the only gateway, and one that is about to end is waited for.
+// serveOn takes the right to serve on the database. Without Redis, leases live in one process, so
+// only one gateway may serve. serveOn then waits for a predecessor that is stopping.
 func serveOn(ctx context.Context, log *slog.Logger, s *postgres.Store, shared bool) (*postgres.Right, error) {
 	take, told := s.BeAlone, false
 	if shared {
@@ -31,7 +29,7 @@ func serveOn(ctx context.Context, log *slog.Logger, s *postgres.Store, shared bo
 		right, err := take(ctx)
 		switch {
 		case told && err != nil && ctx.Err() != nil:
-			// The time ran out in the middle of a try; what it had found says more.
+			// The timeout interrupted an attempt. The previous error says more.
 		case !errors.Is(err, postgres.ErrNotAlone):
 			return right, err
 		}
@@ -52,8 +50,8 @@ func serveOn(ctx context.Context, log *slog.Logger, s *postgres.Store, shared bo
 	}
 }
 
-// settlePlacement refuses to serve with another placement than the one that
-// the messages were stored with (delivery rule C9): they would not be found.
+// settlePlacement rejects a placement that differs from the one of the stored messages (delivery
+// rule C9).
 func settlePlacement(ctx context.Context, cfg *config.Config, s store.Placement) error {
 	own := placement(cfg).Fingerprint()
 	stored, err := s.SettlePlacement(ctx, own)
@@ -70,7 +68,7 @@ func errPlacement(stored, own string) error {
 	return fmt.Errorf("the messages were stored with %s, not with %s: restore streams.partitions and streams.placement, which cannot change after the first start", describe(stored), describe(own))
 }
 
-// describe says what a placement's fingerprint begins with.
+// describe returns the readable beginning of a placement's fingerprint.
 func describe(fingerprint string) string {
 	var partitions, rules int
 	if _, err := fmt.Sscanf(fingerprint, "p%d-r%d-", &partitions, &rules); err != nil {

@@ -24,22 +24,21 @@ import (
 	"github.com/aether-gateway/gateway/internal/telemetry/ops"
 )
 
-// startTimeout is how long a gateway that starts waits for another one to make
-// room for it.
+// startTimeout is how long a starting gateway waits for its predecessor to stop.
 const startTimeout = 30 * time.Second
 
-// backend is where a gateway keeps what must last.
+// backend holds a gateway's log, store and presence.
 type backend struct {
 	driver   streams.Driver
 	store    store.Store
-	presence presence.Gateway // nil: the gateway is alone
+	presence presence.Gateway // nil: no peers
 	boot     router.Boot
 	checks   map[string]ops.Check
-	lost     <-chan struct{} // closed when another gateway has taken over; nil: cannot happen
+	lost     <-chan struct{} // closed when another gateway takes over; may be nil
 	closers  []func() error  // in the order of opening
 }
 
-// close closes what was opened, last first.
+// close closes the backends in reverse order.
 func (b *backend) close() error {
 	var errs []error
 	for i := len(b.closers) - 1; i >= 0; i-- {
@@ -48,7 +47,7 @@ func (b *backend) close() error {
 	return errors.Join(errs...)
 }
 
-// placement is the configured placement as the log takes it.
+// placement returns the configured placement.
 func placement(cfg *config.Config) streams.Placement {
 	p := streams.Placement{Partitions: int(cfg.Streams.Partitions)}
 	for _, rule := range cfg.Streams.Placement {
@@ -98,8 +97,7 @@ func openEmbedded(ctx context.Context, cfg *config.Config) (_ *backend, err erro
 	return b, nil
 }
 
-// openServices connects to PostgreSQL and RabbitMQ, however long they take to
-// answer.
+// openServices connects to PostgreSQL and RabbitMQ. It waits for them without a limit.
 func openServices(ctx context.Context, cfg *config.Config, log *slog.Logger, w *waits) (_ *backend, err error) {
 	b := &backend{boot: router.NewBoot()}
 	defer func() {
@@ -149,7 +147,7 @@ func openServices(ctx context.Context, cfg *config.Config, log *slog.Logger, w *
 		MaxAge:       orUnlimited(cfg.Streams.Retention.MaxAge, unlimitedAge),
 		MaxBytes:     int64(orUnlimited(cfg.Streams.Retention.MaxBytes, unlimitedBytes)),
 		SegmentBytes: int64(cfg.Streams.SegmentBytes),
-		Waiting:      func(err error) { w.tell(onLog, err) },
+		Waiting:      func(err error) { w.report(onLog, err) },
 	})
 	if err != nil {
 		return nil, err
@@ -164,8 +162,7 @@ func openServices(ctx context.Context, cfg *config.Config, log *slog.Logger, w *
 	return b, nil
 }
 
-// openDatabase opens the database, with tables that are up to date if that is
-// configured.
+// openDatabase opens the database, and migrates it if that is configured.
 func openDatabase(ctx context.Context, cfg *config.Config) (*postgres.Store, error) {
 	if cfg.Postgres.Migrate {
 		if err := migrateUp(ctx, cfg.Postgres.URL); err != nil {
@@ -179,7 +176,7 @@ func migrateUp(ctx context.Context, url string) error {
 	return postgres.WithDB(ctx, url, func(ctx context.Context, db *sql.DB) error { return migrate.Up(ctx, migrate.Postgres, db) })
 }
 
-// The broker has no word for "no limit".
+// The broker has no value for "no limit".
 const (
 	unlimitedAge   = 100 * 365 * 24 * time.Hour
 	unlimitedBytes = config.Size(1 << 60)

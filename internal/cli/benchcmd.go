@@ -30,7 +30,7 @@ type benchCmd struct {
 	keyFlags
 }
 
-// Help says what the figures are.
+// Help explains the figures.
 func (*benchCmd) Help() string {
 	return "The gateway stores benchmark messages like any others, so they use disk space and quota. A message counts once it is stored, " +
 		"confirmed and delivered. One-way latency runs from the send call to the receiver's handler; receipt latency runs to the " +
@@ -53,7 +53,7 @@ func (c *benchCmd) Run(p *program) error {
 		*x.to = d
 	}
 	if o.Warmup == 0 {
-		o.Warmup = -1 // none, where 0 is the default
+		o.Warmup = -1 // 0 would select the default
 	}
 	for _, x := range []struct {
 		flag            string
@@ -131,7 +131,7 @@ func (c *benchCmd) print(p *program, r *load.Result) error {
 	return nil
 }
 
-// fine is a duration with three digits or so.
+// fine formats a duration with about three digits.
 func fine(d time.Duration) string {
 	switch {
 	case d >= time.Second:

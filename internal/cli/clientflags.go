@@ -16,8 +16,7 @@ import (
 
 const defaultAddr = "127.0.0.1:50051"
 
-// clientFlags say where the gateway is, as whom to connect and by which
-// credential.
+// clientFlags select the gateway, the identity and the credential.
 type clientFlags struct {
 	Addr  string `placeholder:"HOST:PORT" help:"gRPC address of the gateway, or a comma-separated list to try in order (default: AETHER_ADDR, AETHER_GRPC_ADDR, the data directory's gateway, 127.0.0.1:50051)."`
 	Token string `placeholder:"JWT" help:"The credential (default: AETHER_TOKEN, else a token signed with the data directory's key)."`
@@ -29,15 +28,15 @@ type clientFlags struct {
 	keyFlags
 }
 
-// principal is who a client command is, in the two forms that it needs.
+// principal is the identity of a client command, in both of its forms.
 type principal struct {
 	identity  client.Identity
-	workspace string // where a user starts
+	workspace string // a user's first workspace
 	claims    auth.Claims
 }
 
-// connect connects as the flags say. near is an address that tells a user's
-// workspace where the flags do not.
+// connect connects as the flags say. If they name no workspace for a user, it uses that of the
+// address near.
 func (f *clientFlags) connect(ctx context.Context, p *program, near string, o client.Options) (*client.Client, *target, error) {
 	t := &target{name: p.name(), keyFrom: f.source(p)}
 	var err error
@@ -81,7 +80,7 @@ func (f *clientFlags) connect(ctx context.Context, p *program, near string, o cl
 	return c, t, nil
 }
 
-// mint makes a credential with the key of a data directory or a file.
+// mint signs a token with the key of a data directory or a file.
 func (f *clientFlags) mint(p *program, c auth.Claims) (string, error) {
 	keys, err := f.load(p)
 	if err != nil {
@@ -99,7 +98,7 @@ func (f *clientFlags) mint(p *program, c auth.Claims) (string, error) {
 	return auth.Mint(key, c)
 }
 
-// principal is who the flags name, or, without any, whom the token is for.
+// principal returns the principal of the flags, or else that of the token.
 func (f *clientFlags) principal(token, near string) (principal, error) {
 	switch {
 	case f.As != "" && f.Kind != "":
@@ -126,7 +125,7 @@ func (f *clientFlags) principal(token, near string) (principal, error) {
 	return f.fromFlags()
 }
 
-// fromAddress is the principal with that address.
+// fromAddress returns the principal with an address.
 func (f *clientFlags) fromAddress(near, token string) (principal, error) {
 	a, err := address.Parse(f.As)
 	if err != nil {
@@ -167,7 +166,7 @@ func (f *clientFlags) fromAddress(near, token string) (principal, error) {
 	return f.fromFlags()
 }
 
-// fromFlags is the principal of --kind and its companions.
+// fromFlags returns the principal of --kind and the related flags.
 func (f *clientFlags) fromFlags() (principal, error) {
 	if f.Kind == auth.KindOperator {
 		return principal{}, usagef("an operator cannot connect as a principal; use --as with another identity")

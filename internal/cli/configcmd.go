@@ -15,7 +15,7 @@ type configCmd struct {
 	Print configPrintCmd `cmd:"" help:"Print every value and its source, with passwords redacted."`
 }
 
-// configFlags say which configuration is meant.
+// configFlags select the configuration.
 type configFlags struct {
 	Mode   string `default:"serve" enum:"serve,dev" help:"Check for this mode: serve or dev."`
 	Config string `placeholder:"FILE" help:"A YAML file; same as the argument."`
@@ -130,7 +130,7 @@ func yamlScalar(s string) string {
 	return string(quoted)
 }
 
-// keyFiles are the configured key files as package auth takes them.
+// keyFiles converts the configured key files for package auth.
 func keyFiles(cfg *config.Config) []auth.KeyFile {
 	files := make([]auth.KeyFile, len(cfg.JWT.KeyFiles))
 	for i, f := range cfg.JWT.KeyFiles {

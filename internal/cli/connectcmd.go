@@ -93,7 +93,7 @@ func printMessage(p *program, m *client.Message, output string) error {
 	return err
 }
 
-// payloadText is a payload on one line, as text if it is text.
+// payloadText formats a payload on one line, as text if it is text.
 func payloadText(b []byte) string {
 	if !utf8.Valid(b) {
 		return fmt.Sprintf("(%d bytes)", len(b))
@@ -101,9 +101,8 @@ func payloadText(b []byte) string {
 	return printable(string(b))
 }
 
-// printable keeps what others have written from steering the terminal: what
-// cannot be seen is shown as it would be written in a program, so that two names
-// that differ look different.
+// printable escapes invisible characters, so that untrusted text cannot control the terminal and
+// different names look different.
 func printable(s string) string {
 	if !strings.ContainsFunc(s, unseen) {
 		return s
@@ -126,7 +125,7 @@ func printable(s string) string {
 
 func unseen(r rune) bool { return !unicode.IsPrint(r) }
 
-// lines is printable of a text that may have several lines.
+// lines is printable for a text with several lines.
 func lines(s string) string {
 	all := strings.Split(s, "\n")
 	for i, line := range all {
@@ -135,7 +134,7 @@ func lines(s string) string {
 	return strings.Join(all, "\n")
 }
 
-// notice tells on standard error what happens to the connection.
+// notice prints a connection event to standard error.
 func (p *program) notice(n client.Notice) {
 	switch n := n.(type) {
 	case client.Connected:
@@ -160,7 +159,7 @@ func (p *program) notice(n client.Notice) {
 	}
 }
 
-// progressLine is a progress on one line.
+// progressLine formats a progress update on one line.
 func progressLine(u *client.Progress) string {
 	line := "progress of " + printable(u.Source)
 	if u.TaskID != "" {
@@ -179,7 +178,7 @@ func progressLine(u *client.Progress) string {
 	return line
 }
 
-// untilSignal is a context that ends with the first signal.
+// untilSignal returns a context that ends with the first signal.
 func (p *program) untilSignal() (context.Context, context.CancelFunc) {
 	ctx, cancel := context.WithCancelCause(context.Background())
 	go func() {

@@ -60,7 +60,7 @@ func (c *consoleCmd) Run(p *program) error {
 	})
 }
 
-// userCredential makes a credential for the user who chats.
+// userCredential returns a token for the console's chat user.
 func (c *consoleCmd) userCredential(p *program) (string, error) {
 	if len(c.Workspace) == 0 {
 		c.Workspace = []string{demo.Workspace}
@@ -69,15 +69,15 @@ func (c *consoleCmd) userCredential(p *program) (string, error) {
 	return as.mint(p, auth.Claims{Kind: auth.KindUser, Workspaces: c.Workspace, User: c.User})
 }
 
-// demoUser is who chats where nobody said who.
+// demoUser is the default chat user.
 const demoUser = "alice"
 
-// consoleLink is the address that opens the console with a code. What follows the # is
-// not sent to any server, so it is in no log.
+// consoleLink returns the URL that opens the console with a code. The code is in the fragment, so
+// no server receives or logs it.
 func consoleLink(base, code string) string { return base + "/#code=" + code }
 
-// webURL is where a browser finds a gateway that listens at httpAddr, for whoever
-// reached it at addr.
+// webURL returns the URL of a gateway that listens at httpAddr, for a client that reached it at
+// addr.
 func webURL(httpAddr, addr string, tls bool) string {
 	scheme := "http"
 	if tls {
@@ -96,7 +96,7 @@ func webURL(httpAddr, addr string, tls bool) string {
 	return scheme + "://" + net.JoinHostPort(host, port)
 }
 
-// consoleAccess is what package admin needs of the console.
+// consoleAccess implements [admin.Console].
 type consoleAccess struct {
 	codes *console.Codes
 	addr  net.Addr
@@ -110,8 +110,8 @@ func (c *consoleAccess) Keep(operator, user string) (code string, expiresAt int6
 
 func (c *consoleAccess) Addr() (addr string, tls bool) { return c.addr.String(), c.tls }
 
-// openConsole makes the first link to the console of gateway dev: an operator's and a
-// user's credential under a code.
+// openConsole returns the first console link of gateway dev. Its code holds an operator's and a
+// user's token.
 func (d *devMode) openConsole(g *running) (link string, err error) {
 	operator, err := d.mint(auth.Claims{Kind: auth.KindOperator, Workspaces: []string{auth.AllWorkspaces}}, exampleLife)
 	if err != nil {

@@ -14,20 +14,19 @@ import (
 	"github.com/aether-gateway/gateway/internal/telemetry/ops"
 )
 
-// credentials tell who connects.
+// credentials are the sources that authenticate clients.
 type credentials struct {
 	verifier *auth.Verifier
-	files    *auth.FileKeys // nil: no key comes from a file
-	// follow takes over what changes, until its context ends.
+	files    *auth.FileKeys // nil without key files
+	// follow are the loops that reload the sources until their context ends.
 	follow []func(context.Context)
-	// onChange has a function called when a key is no longer a good one.
+	// onChange register a callback for the removal of a key.
 	onChange []func(func())
-	// check says whether any key is there; nil: there always is.
+	// check fails while no key is available. It may be nil.
 	check ops.Check
 }
 
-// openCredentials opens the keys of files and those that the configuration
-// names. t is the server's TLS, nil without.
+// openCredentials opens the configured keys. t is the server's TLS, or nil.
 func openCredentials(cfg *config.Config, log *slog.Logger, t *tlsfile.Server, files []auth.KeyFile) (*credentials, error) {
 	c := &credentials{}
 	var sources auth.Sources
@@ -64,7 +63,7 @@ func openCredentials(cfg *config.Config, log *slog.Logger, t *tlsfile.Server, fi
 	}
 	leeway := cfg.Auth.Leeway
 	if leeway == 0 {
-		leeway = -1 // none; 0 would be the default
+		leeway = -1 // 0 would select the default
 	}
 	c.verifier, err = auth.NewVerifier(auth.Options{
 		Keys: sources, Certificates: certificates, Anonymous: cfg.Auth.Anonymous,
@@ -79,7 +78,7 @@ func jwksOptions(cfg *config.Config, log *slog.Logger) auth.JWKSOptions {
 	}
 }
 
-// certificateEntries are the configured ones as package auth takes them.
+// certificateEntries converts the configured certificates for package auth.
 func certificateEntries(cfg *config.Config) []auth.CertificateEntry {
 	entries := make([]auth.CertificateEntry, len(cfg.Auth.Certificates))
 	for i, e := range cfg.Auth.Certificates {
@@ -91,7 +90,7 @@ func certificateEntries(cfg *config.Config) []auth.CertificateEntry {
 	return entries
 }
 
-// openTLS opens the configured certificate; nil without one.
+// openTLS opens the configured certificate, or returns nil.
 func openTLS(cfg *config.Config, log *slog.Logger) (*tlsfile.Server, error) {
 	if cfg.TLS.CertFile == "" {
 		return nil, nil
@@ -103,7 +102,7 @@ func openTLS(cfg *config.Config, log *slog.Logger) (*tlsfile.Server, error) {
 	return t, nil
 }
 
-// failures slow addresses as configured; nil if they are not to be slowed.
+// failures returns the login throttle, or nil if it is disabled.
 func failures(cfg *config.Config) *auth.Failures {
 	if cfg.Auth.FailureRate == 0 {
 		return nil
@@ -111,8 +110,7 @@ func failures(cfg *config.Config) *auth.Failures {
 	return auth.NewFailures(auth.FailuresOptions{Rate: float64(cfg.Auth.FailureRate)})
 }
 
-// withCredentialProblems adds what is wrong with the configured keys, TLS files
-// and certificates to the problems that loading has found.
+// withCredentialProblems adds the problems of the configured keys, TLS files and certificates.
 func withCredentialProblems(cfg *config.Config, err error) error {
 	var problems config.Problems
 	if err != nil && !errors.As(err, &problems) {
@@ -146,7 +144,7 @@ func withCredentialProblems(cfg *config.Config, err error) error {
 	return problems
 }
 
-// warnOfOpenDoors says what an operator may not have meant.
+// warnOfOpenDoors warns about insecure settings that may be unintended.
 func warnOfOpenDoors(cfg *config.Config, log *slog.Logger, grpc net.Addr, encrypted bool) {
 	if tcp, ok := grpc.(*net.TCPAddr); ok && !encrypted && !tcp.IP.IsLoopback() {
 		log.Warn("remote clients connect without TLS, which exposes credentials and messages on the network; set tls.cert_file and tls.key_file, or terminate TLS at a proxy",

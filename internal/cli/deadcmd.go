@@ -44,7 +44,7 @@ func (c *deadListCmd) Run(p *program) error {
 		return err
 	}
 	return c.with(p, func(ctx context.Context, o *operator) error {
-		o.patience = max(o.patience, logPatience)
+		o.timeout = max(o.timeout, logTimeout)
 		all, err := gather(ctx, o, o.ListDeadLetters, request, c.Limit, (*adminv1.ListDeadLettersResponse).GetDeadLetters)
 		if err != nil {
 			return err
@@ -91,7 +91,7 @@ func (c *deadPurgeCmd) Run(p *program) error {
 		return usagef("specify exactly one of a position, --to POSITION and --all")
 	}
 	return c.with(p, func(ctx context.Context, o *operator) error {
-		o.patience = max(o.patience, logPatience)
+		o.timeout = max(o.timeout, logTimeout)
 		done, err := once(ctx, o, o.PurgeDeadLetters, request)
 		if err != nil {
 			return err
@@ -104,7 +104,7 @@ func (c *deadPurgeCmd) Run(p *program) error {
 	})
 }
 
-// counted is a number of things for people.
+// counted formats a number with its noun.
 func counted(n int64, one, many string) string {
 	if n == 1 {
 		return "1 " + one

@@ -33,7 +33,7 @@ func (c *deadReplayCmd) Run(p *program) error {
 		return err
 	}
 	return c.with(p, func(ctx context.Context, o *operator) error {
-		o.patience = max(o.patience, logPatience)
+		o.timeout = max(o.timeout, logTimeout)
 		positions := c.Positions
 		if byFilter {
 			if positions, err = deadPositions(ctx, o, request); err != nil {
@@ -74,7 +74,7 @@ func deadPositions(ctx context.Context, o *operator, request *adminv1.ListDeadLe
 func (c *deadReplayCmd) replay(ctx context.Context, o *operator, positions []uint64, skip bool) (done []*adminv1.ReplayDeadLetterResponse, err error) {
 	var rejected int64
 	for _, position := range positions {
-		call, cancel := context.WithTimeout(ctx, o.patience)
+		call, cancel := context.WithTimeout(ctx, o.timeout)
 		sent, err := o.ReplayDeadLetter(call, &adminv1.ReplayDeadLetterRequest{Position: position})
 		cancel()
 		switch code := status.Code(err); {

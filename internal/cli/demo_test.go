@@ -33,7 +33,7 @@ func playDemo(t *testing.T, g *process, dir string, tamper *tamperer) ([]demo.Ev
 		return auth.Mint(keys.First(), c)
 	}
 	o := demo.Options{
-		Addr: g.grpc, Out: io.Discard, Patience: testtier.HangGuard,
+		Addr: g.grpc, Out: io.Discard, Timeout: testtier.HangGuard,
 		AgentToken: func(w, i, s string) (string, error) {
 			return mint(auth.Claims{Kind: auth.KindAgent, Workspaces: []string{w}, Impl: i, Spec: s})
 		},
@@ -43,7 +43,7 @@ func playDemo(t *testing.T, g *process, dir string, tamper *tamperer) ([]demo.Ev
 	}
 	if tamper != nil {
 		if tamper.keep != nil { // the demo may have to wait in vain
-			o.Patience = 5 * time.Second
+			o.Timeout = 5 * time.Second
 		}
 		o.DialOptions = []grpc.DialOption{grpc.WithStreamInterceptor(tamper.intercept)}
 	}

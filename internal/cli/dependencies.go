@@ -9,13 +9,12 @@ import (
 	"github.com/aether-gateway/gateway/internal/telemetry/ops"
 )
 
-// logCheck is what the checks of the log's partitions are called, and the
-// dependency that they belong to; other checks bear their dependency's name.
+// logCheck names the log as a dependency, and begins the names of its partitions' checks.
 const logCheck = "log"
 
 func partitionCheck(n int) string { return fmt.Sprintf("%s partition %d", logCheck, n) }
 
-// upNow says of each dependency whether all its checks pass.
+// upNow reports for each dependency whether all its checks pass.
 func upNow(results []ops.Result) map[string]bool {
 	up := map[string]bool{}
 	for _, r := range results {
@@ -26,8 +25,7 @@ func upNow(results []ops.Result) map[string]bool {
 	return up
 }
 
-// secrets are the passwords of the configuration's URLs, as they are and as
-// they are written there.
+// secrets returns the passwords in the configured URLs, both decoded and as written.
 func secrets(cfg *config.Config) []string {
 	var list []string
 	for _, text := range append([]string{cfg.Postgres.URL, cfg.Redis.URL}, cfg.RabbitMQ.StreamURLs...) {
@@ -37,7 +35,7 @@ func secrets(cfg *config.Config) []string {
 		}
 		password, _ := u.User.Password()
 		_, written, _ := strings.Cut(u.User.String(), ":")
-		if password != "guest" { // RabbitMQ's own, which is no secret
+		if password != "guest" { // RabbitMQ's default, which is no secret
 			list = append(list, password, written)
 		}
 	}

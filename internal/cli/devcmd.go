@@ -35,7 +35,7 @@ func (c *devCmd) Run(p *program) error {
 		return usagef("--demo connects without TLS; unset tls.cert_file to use it")
 	}
 	if c.Demo && !cfg.IsSet("log.level") {
-		cfg.Log.Level = "warn" // the demo tells what happens
+		cfg.Log.Level = "warn" // the demo prints its own output
 	}
 	log := newLogger(p.stderr, cfg.Log.Level, cfg.Log.Format)
 	d := &devMode{p: p, cfg: cfg, log: log}
@@ -51,7 +51,7 @@ func (c *devCmd) Run(p *program) error {
 	return err
 }
 
-// devMode is what dev does beyond serving.
+// devMode is the part of gateway dev that goes beyond serving.
 type devMode struct {
 	p        *program
 	cfg      *config.Config
@@ -60,7 +60,7 @@ type devMode struct {
 	operator string // the file with the operator's token
 }
 
-// open opens the data directory, and with it, once it is ours, the keys.
+// open locks the data directory, and then opens its keys.
 func (d *devMode) open(ctx context.Context, t *tlsfile.Server) (*backend, *credentials, error) {
 	b, err := openEmbedded(ctx, d.cfg)
 	if err != nil {
@@ -92,8 +92,8 @@ const (
 	operatorRenew = 30 * 24 * time.Hour
 )
 
-// operatorToken keeps a token for operator commands in the data directory,
-// readable by its owner only, and renews it long before it expires.
+// operatorToken keeps a token for operator commands in the data directory. Only its owner can read
+// it. It is renewed long before it expires.
 func (d *devMode) operatorToken(v *auth.Verifier) (path string, err error) {
 	path = filepath.Join(d.cfg.DataDir, devOperatorFile)
 	if old, err := readToken(path); err == nil {
@@ -113,7 +113,7 @@ func (d *devMode) mint(c auth.Claims, life time.Duration) (string, error) {
 	return auth.Mint(d.key, c)
 }
 
-// begin tells client commands where the gateway is.
+// begin records the gateway's address for client commands.
 func (d *devMode) begin(g *running) (end func()) {
 	file := filepath.Join(d.cfg.DataDir, devAddressFile)
 	if err := writePrivate(file, dialable(g.grpcAddr)+"\n"); err != nil {
@@ -122,7 +122,7 @@ func (d *devMode) begin(g *running) (end func()) {
 	return func() { _ = os.Remove(file) }
 }
 
-// serving shows the demo, if that is wanted, and what else can be done.
+// serving runs the demo, if it is asked for, and prints the next steps.
 func (d *devMode) serving(ctx context.Context, g *running, withDemo bool) {
 	addr := dialable(g.grpcAddr)
 	if withDemo {
@@ -141,12 +141,12 @@ func (d *devMode) serving(ctx context.Context, g *running, withDemo bool) {
 	}
 }
 
-// cast is what the demo's clients need.
+// cast returns the options of the demo.
 func (d *devMode) cast(addr string) demo.Options {
 	return demo.Options{Addr: addr, Out: d.p.stderr, AgentToken: d.agentToken, UserToken: d.userToken}
 }
 
-// demo plays the demo. Whatever it shows, the gateway goes on.
+// demo runs the demo. The gateway continues whatever the result.
 func (d *devMode) demo(ctx context.Context, addr string) {
 	_, err := demo.Run(ctx, d.cast(addr))
 	if err != nil && ctx.Err() == nil {
@@ -164,7 +164,7 @@ func (d *devMode) userToken(user, workspace string) (string, error) {
 
 const exampleLife = 24 * time.Hour
 
-// welcome prints where the gateway is and the first things to try.
+// welcome prints the gateway's addresses and the first things to try.
 func (d *devMode) welcome(g *running, addr string, withGo bool) error {
 	agent, err := d.agentToken(demo.Workspace, "echo", "*")
 	if err != nil {

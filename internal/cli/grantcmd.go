@@ -96,18 +96,18 @@ type grantIssueCmd struct {
 	adminFlags
 }
 
-// identityTypes are the types of principals by the first segment of an identity.
+// identityTypes maps the first segment of an identity to its principal type.
 var identityTypes = map[string]string{
 	"ag": "agent", "tu": "unique_task", "ta": "non_unique_task", "us": "user", "sv": "service", "br": "bridge", "orc": "orchestrator", "wfe": "workflow_engine",
 }
 
-// grantFlags are the flags for the gateway's names of what they say.
+// grantFlags replaces the gateway's field names with the flags.
 var grantFlags = strings.NewReplacer(
 	"workspace_scope", "--workspace", "resource_scope", "--address", "operation_scope", "--operation", "max_access_level", "--level",
 	"remaining_hops", "--hops", "expires_at", "--ttl", "audience_type", "--delegate", "audience_id", "--delegate",
 )
 
-// byFlags has an error about what was typed name the flags.
+// byFlags rewrites an error to name the flags.
 func byFlags(err error) error {
 	if usage, ok := errors.AsType[usageError](err); ok {
 		return usageError{grantFlags.Replace(usage.text)}
@@ -115,7 +115,7 @@ func byFlags(err error) error {
 	return err
 }
 
-// kindOf is the type of who is named: without "::" it is a user's id.
+// kindOf returns the principal type of a name. A name without "::" is a user id.
 func kindOf(who string) string {
 	prefix, _, identity := strings.Cut(who, "::")
 	if !identity {

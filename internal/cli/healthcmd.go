@@ -11,8 +11,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/config"
 )
 
-// healthCmd is for the health checks of containers, which have no other program
-// to ask with.
+// healthCmd serves the health checks of containers, which contain no other program.
 type healthCmd struct {
 	HTTPAddr string `name:"http-addr" placeholder:"HOST:PORT" help:"The gateway's HTTP address (default: AETHER_HTTP_ADDR, else 127.0.0.1:8080)."`
 	TLS      bool   `name:"tls" help:"Use TLS (the default if AETHER_TLS_CERT_FILE is set)."`
@@ -51,8 +50,8 @@ func (c *healthCmd) Run(p *program) error {
 	if err != nil {
 		return err
 	}
-	// Not the default transport: a proxy of the environment is not asked. Nothing secret is sent, and
-	// the certificate is for the name by which others know the gateway.
+	// The default transport would use the environment's proxy. The request carries no secret, and
+	// the certificate is for the gateway's public name.
 	transport := &http.Transport{TLSClientConfig: &tls.Config{InsecureSkipVerify: true, MinVersion: tls.VersionTLS12}}
 	defer transport.CloseIdleConnections()
 	response, err := transport.RoundTrip(request)

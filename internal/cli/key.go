@@ -12,7 +12,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/config"
 )
 
-// What dev keeps in its data directory.
+// The files in the data directory of dev.
 const (
 	devKeyFile      = "aether-dev.hs256"
 	devOperatorFile = "operator.jwt"
@@ -20,7 +20,7 @@ const (
 	devAddressFile  = "address"
 )
 
-// keyFlags say which key signs or checks a credential.
+// keyFlags select the key that signs or verifies a token.
 type keyFlags struct {
 	DataDir  string `placeholder:"DIR" help:"The data directory of gateway dev (default: .aether)."`
 	KeyFile  string `placeholder:"FILE" help:"A key file to use instead of the data directory's key: *.hs256, HS256:PATH, or a PEM private key."`
@@ -28,7 +28,7 @@ type keyFlags struct {
 	Audience string `placeholder:"AUD" help:"The aud claim (default: aether)."`
 }
 
-// dataDir is the directory that the flags or the environment name.
+// dataDir returns the directory that the flags or the environment name.
 func (f *keyFlags) dataDir(p *program) string {
 	return first(f.DataDir, p.getenv("AETHER_DATA_DIR"), ".aether")
 }
@@ -41,7 +41,7 @@ func (f *keyFlags) audience(p *program) string {
 	return first(f.Audience, p.getenv("AETHER_AUTH_AUDIENCE"), auth.DefaultAudience)
 }
 
-// source says where load takes the key from.
+// source names where load reads the key.
 func (f *keyFlags) source(p *program) string {
 	switch {
 	case f.KeyFile != "":
@@ -52,8 +52,8 @@ func (f *keyFlags) source(p *program) string {
 	return "the key in the data directory " + f.dataDir(p)
 }
 
-// load reads the key: of --key-file, of --data-dir, of AETHER_JWT_KEY_FILE,
-// else of the default data directory.
+// load reads the key from the first of: --key-file, --data-dir, AETHER_JWT_KEY_FILE, the default
+// data directory.
 func (f *keyFlags) load(p *program) (*auth.Keys, error) {
 	if f.KeyFile != "" && f.DataDir != "" {
 		return nil, usagef("--key-file and --data-dir are mutually exclusive")
@@ -84,7 +84,7 @@ func (f *keyFlags) load(p *program) (*auth.Keys, error) {
 	return keys, err
 }
 
-// exposed lists the key files that others on this machine may read or write.
+// exposed lists the key files that other users can read or write.
 func exposed(files []auth.KeyFile) (paths []string) {
 	for _, f := range files {
 		if exposedFile(f.Path) {
@@ -98,7 +98,7 @@ func exposedText(path string) string {
 	return fmt.Sprintf("every user of this machine can read or change the signing key %s: chmod 600 %s", path, path)
 }
 
-// devKey is the data directory's own key, which is made if there is none.
+// devKey returns the key of a data directory. It creates a missing one.
 func devKey(dir string) (auth.KeyFile, error) {
 	path := filepath.Join(dir, devKeyFile)
 	if err := auth.CreateKeyFile(path); err != nil && !errors.Is(err, fs.ErrExist) {
@@ -107,13 +107,13 @@ func devKey(dir string) (auth.KeyFile, error) {
 	return auth.KeyFile{Path: path}, nil
 }
 
-// readToken reads a file that holds a token and nothing else.
+// readToken reads a file that holds only a token.
 func readToken(path string) (string, error) {
 	data, err := os.ReadFile(path)
 	return strings.TrimSpace(string(data)), err
 }
 
-// writePrivate replaces a file as a whole, readable by its owner only.
+// writePrivate replaces a file atomically. Only its owner can read it.
 func writePrivate(path, content string) error {
 	f, err := os.CreateTemp(filepath.Dir(path), ".new-*")
 	if err != nil {

@@ -62,7 +62,7 @@ type keyListCmd struct {
 	adminFlags
 }
 
-// Help says what the columns mean.
+// Help explains the columns.
 func (*keyListCmd) Help() string {
 	return "FOR is the implementation and specifier, or the user. USED is when a client last presented the key; it lags by a few " +
 		"seconds. STATE is good (valid, with its expiry if any), expired or revoked. Expired and revoked keys stay in the list for 30 days."
@@ -104,7 +104,7 @@ func printKeys(p *program, output string, list []*adminv1.Key) error {
 	})
 }
 
-// keyState is good, expired or revoked.
+// keyState returns good, expired or revoked.
 func keyState(k *adminv1.Key) string {
 	switch {
 	case k.GetRevokedAt() > 0:
@@ -148,7 +148,7 @@ type tokenRevokeCmd struct {
 	adminFlags
 }
 
-// Run takes credentials back.
+// Run revokes credentials.
 func (c *tokenRevokeCmd) Run(p *program) error {
 	given := 0
 	request := &adminv1.RevokeRequest{Reason: c.Reason}
@@ -174,13 +174,13 @@ func (c *tokenRevokeCmd) Run(p *program) error {
 		if request.GetWhat() == "token" {
 			what = "any token with the id " + printable(request.GetId())
 		}
-		// Tokens are not kept: whether there is one, nobody knows.
+		// Tokens are not stored, so the gateway cannot know whether any matches.
 		_, err := fmt.Fprintf(p.stdout, "revoked %s; the affected sessions end\n", what)
 		return err
 	})
 }
 
-// token makes an id of what may be the token itself, which stays here.
+// token returns the id of an argument that may be the token itself. The token is not sent.
 func (c *tokenRevokeCmd) token(p *program, request *adminv1.RevokeRequest) error {
 	text, err := tokenText(p, c.ID)
 	if err != nil {

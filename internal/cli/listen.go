@@ -14,7 +14,7 @@ import (
 // listeners are the open ports of a gateway.
 type listeners struct {
 	grpc, http net.Listener
-	ops        net.Listener // nil if it is off
+	ops        net.Listener // nil if it is disabled
 }
 
 func (l *listeners) close() {
@@ -25,7 +25,7 @@ func (l *listeners) close() {
 	}
 }
 
-// listen opens every port, or none and says which one cannot be had.
+// listen opens every port or none. Its error names the port that failed.
 func listen(cfg *config.Config, log *slog.Logger) (*listeners, error) {
 	l := &listeners{}
 	var errs []error
@@ -53,9 +53,8 @@ func listen(cfg *config.Config, log *slog.Logger) (*listeners, error) {
 	return l, nil
 }
 
-// openDefault opens the operators' port where nobody has chosen one. A second
-// gateway on the same host gets a free one: it must not fail for a port that
-// its operator never asked for.
+// openDefault opens the default ops port. A second gateway on the same host gets a free port
+// instead, because it must not fail for a port that was never configured.
 func (l *listeners) openDefault(addr string, log *slog.Logger, errs *[]error) net.Listener {
 	lis, err := net.Listen("tcp", addr)
 	if errors.Is(err, syscall.EADDRINUSE) {
@@ -70,7 +69,7 @@ func (l *listeners) openDefault(addr string, log *slog.Logger, errs *[]error) ne
 	return lis
 }
 
-// listenError says which port it is and what to change.
+// listenError names the port and the setting to change.
 func listenError(key, flag, addr string, err error) error {
 	change := config.EnvName(key)
 	if flag != "" {

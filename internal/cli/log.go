@@ -13,8 +13,8 @@ import (
 	"github.com/aether-gateway/gateway/internal/config"
 )
 
-// newLogger logs to w: as text on a terminal and as JSON elsewhere, unless the
-// configuration says which. Warnings that repeat are logged now and then.
+// newLogger returns a logger that writes text to a terminal and JSON elsewhere, unless the format
+// is configured. It suppresses repeated warnings.
 func newLogger(w io.Writer, level, format string) *slog.Logger {
 	var min slog.Level
 	if err := min.UnmarshalText([]byte(level)); err != nil {
@@ -40,8 +40,7 @@ func isTerminal(w io.Writer) bool {
 	return ok && isatty.IsTerminal(f.Fd())
 }
 
-// logNotes tells of keys that were set and do nothing, and of signing keys that
-// others can read.
+// logNotes logs the settings that have no effect, and the signing keys that other users can read.
 func logNotes(log *slog.Logger, cfg *config.Config) {
 	for _, n := range append(cfg.Notes(), exposedPasswords(cfg)...) {
 		log.LogAttrs(context.Background(), slog.LevelWarn, "configuration: "+n.Text, slog.String("key", n.Key), slog.String("source", n.Source.String()))

@@ -16,7 +16,7 @@ type mailCmd struct {
 	Replay mailReplayCmd `cmd:"" help:"Rewind an offline identity, so that its messages are redelivered."`
 }
 
-// mailOf names whose mail is meant.
+// mailOf selects the address of a backlog.
 type mailOf struct {
 	Identity string `arg:"" help:"The identity, such as ag::w::i::s; for a workflow engine, event::w."`
 	outputFlag
@@ -43,7 +43,7 @@ func (c *mailPeekCmd) Run(p *program) error {
 		return usagef("--limit must be at least 1")
 	}
 	return c.with(p, func(ctx context.Context, o *operator) error {
-		o.patience = max(o.patience, logPatience)
+		o.timeout = max(o.timeout, logTimeout)
 		request := &adminv1.PeekMailRequest{Address: c.Identity}
 		incomplete := false
 		all, err := gather(ctx, o, o.PeekMail, request, c.Limit, func(page *adminv1.PeekMailResponse) []*adminv1.StoredMessage {
@@ -72,7 +72,7 @@ func (c *mailPeekCmd) Run(p *program) error {
 	})
 }
 
-// short is a text that fits into a table.
+// short cuts a text to fit a table.
 func short(s string) string {
 	const most = 60
 	if r := []rune(s); len(r) > most {
@@ -103,7 +103,7 @@ func (c *mailSkipCmd) Run(p *program) error {
 
 func (m *mailOf) skip(p *program, request *adminv1.SkipMailRequest) error {
 	return m.with(p, func(ctx context.Context, o *operator) error {
-		o.patience = max(o.patience, logPatience)
+		o.timeout = max(o.timeout, logTimeout)
 		done, err := once(ctx, o, o.SkipMail, request)
 		if err != nil {
 			return err
@@ -162,7 +162,7 @@ func (c *mailReplayCmd) Run(p *program) error {
 		request.Start = &adminv1.ReplayMailRequest_SinceMs{SinceMs: since}
 	}
 	return c.with(p, func(ctx context.Context, o *operator) error {
-		o.patience = max(o.patience, logPatience)
+		o.timeout = max(o.timeout, logTimeout)
 		done, err := once(ctx, o, o.ReplayMail, request)
 		if err != nil {
 			return err

@@ -20,13 +20,12 @@ type migrateCmd struct {
 	Status migrateStatusCmd `cmd:"" help:"List the migrations and their status."`
 }
 
-// databaseFlags say which database is meant.
+// databaseFlags select the database.
 type databaseFlags struct {
 	Config string `placeholder:"FILE" help:"A YAML file; the environment (AETHER_POSTGRES_URL) overrides it."`
 }
 
-// url is the database's URL. Nothing else of the configuration has to be right
-// for a migration.
+// url returns the database's URL. A migration needs no other valid setting.
 func (f *databaseFlags) url(p *program) (string, error) {
 	cfg, err := config.Load(config.Options{Mode: config.Serve, File: f.Config, Environ: p.environ})
 	var problems, about config.Problems

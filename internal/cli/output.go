@@ -34,8 +34,8 @@ func table[M proto.Message](p *program, output string, rows []M, header []string
 	return w.Flush()
 }
 
-// object is a message with the wire's field names: all fields, also those that
-// are empty; numbers as numbers, enums by their short names in lower case.
+// object converts a message for JSON output. It keeps empty fields, uses the proto field names, and
+// writes enums as lower-case short names.
 func object(m proto.Message) map[string]any {
 	fields := m.ProtoReflect().Descriptor().Fields()
 	o := make(map[string]any, fields.Len())
@@ -81,7 +81,7 @@ func single(f protoreflect.FieldDescriptor, v protoreflect.Value) any {
 	return v.Interface()
 }
 
-// ago is a time for people.
+// ago formats a time relative to now.
 func ago(unix int64) string {
 	if unix == 0 {
 		return ""
@@ -89,7 +89,7 @@ func ago(unix int64) string {
 	return age(time.Since(time.Unix(unix, 0))) + " ago"
 }
 
-// age is a duration by its two largest units.
+// age formats a duration by its two largest units.
 func age(d time.Duration) string {
 	switch d = max(d, 0).Round(time.Second); {
 	case d >= 48*time.Hour:
@@ -100,7 +100,7 @@ func age(d time.Duration) string {
 	return d.String()
 }
 
-// clock is a time in a table.
+// clock formats a time for a table.
 func clock(ms int64) string {
 	if ms == 0 {
 		return ""

@@ -22,7 +22,7 @@ type poolsListCmd struct {
 
 func (c *poolsListCmd) Run(p *program) error {
 	return c.with(p, func(ctx context.Context, o *operator) error {
-		o.patience = max(o.patience, logPatience)
+		o.timeout = max(o.timeout, logTimeout)
 		all, err := gather(ctx, o, o.ListPools, &adminv1.ListPoolsRequest{Prefix: c.Prefix}, everything, (*adminv1.ListPoolsResponse).GetPools)
 		if err != nil {
 			return err
@@ -52,7 +52,7 @@ func (c *poolsDeleteCmd) Run(p *program) error {
 		return usagef("%v", err)
 	}
 	return c.with(p, func(ctx context.Context, o *operator) error {
-		o.patience = max(o.patience, logPatience)
+		o.timeout = max(o.timeout, logTimeout)
 		deleted, err := once(ctx, o, o.DeletePool, &adminv1.DeletePoolRequest{Address: c.Address})
 		if err != nil {
 			return err

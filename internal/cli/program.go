@@ -20,8 +20,7 @@ const (
 	exitUsage  = 2
 )
 
-// program is what a process has from outside, so that tests can stand in for
-// it.
+// program holds a process's inputs and outputs, so that tests can replace them.
 type program struct {
 	stdin          io.Reader
 	stdout, stderr io.Writer
@@ -31,7 +30,7 @@ type program struct {
 	path string
 }
 
-// name is what to type to call the program again.
+// name returns the command by which the user calls the program.
 func (p *program) name() string {
 	if strings.ContainsRune(p.path, os.PathSeparator) {
 		return p.path
@@ -71,14 +70,14 @@ type commands struct {
 	Version versionCmd `cmd:"" help:"Print the version."`
 }
 
-// usageError is a command line that makes no sense: exit code 2.
+// usageError reports an invalid command line; the exit code is 2.
 type usageError struct{ text string }
 
 func (e usageError) Error() string { return e.text }
 
 func usagef(format string, args ...any) error { return usageError{fmt.Sprintf(format, args...)} }
 
-// exited carries kong's wish to exit, for --help, out of its parser.
+// exited carries kong's exit request, for --help, out of its parser.
 type exited struct{ code int }
 
 // run is the whole program; it returns the exit code.
@@ -117,8 +116,7 @@ func run(args []string, p *program) (code int) {
 	return exitOK
 }
 
-// commandOf is the command in whose arguments the parser found a mistake, nil
-// if it knows none.
+// commandOf returns the command whose arguments failed to parse, or nil.
 func commandOf(err error) *kong.Node {
 	var parse *kong.ParseError
 	if !errors.As(err, &parse) || parse.Context == nil {
@@ -133,8 +131,7 @@ func commandOf(err error) *kong.Node {
 	return node
 }
 
-// fail prints an error of a command, nil for the program's, and returns its
-// exit code.
+// fail prints an error and returns its exit code. command may be nil.
 func (p *program) fail(err error, command *kong.Node) int {
 	var (
 		usage    usageError
@@ -163,12 +160,12 @@ func (p *program) fail(err error, command *kong.Node) int {
 	return exitFailed
 }
 
-// silentError fails a command that has said why already.
+// silentError fails a command that has already printed the reason.
 type silentError struct{}
 
 func (silentError) Error() string { return "failed" }
 
-// getenv is a variable of the program's environment, "" if it is not set.
+// getenv returns an environment variable, or "".
 func (p *program) getenv(name string) string {
 	value := ""
 	for _, entry := range p.environ {
@@ -179,7 +176,7 @@ func (p *program) getenv(name string) string {
 	return value
 }
 
-// first is the first of the texts that is not empty.
+// first returns the first text that is not empty.
 func first(texts ...string) string {
 	for _, t := range texts {
 		if t != "" {

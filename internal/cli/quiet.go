@@ -9,24 +9,22 @@ import (
 )
 
 const (
-	// sayAgain is how often a warning that comes again and again, word for word,
-	// is logged.
+	// sayAgain is the shortest time between two identical warnings in the log.
 	sayAgain = 10 * time.Second
-	// maxSaid bounds how many warnings are remembered; when there are more, all
-	// are forgotten, which costs a few lines.
+	// maxSaid bounds the remembered warnings. Beyond it all are forgotten, which costs a few
+	// repeated lines.
 	maxSaid = 256
 )
 
-// quiet is a log handler that leaves out warnings and errors that are equal, in
-// all that they say, to one of the last ten seconds. The next one that is logged
-// says how many were left out.
+// quiet is a log handler that suppresses warnings and errors which are identical to one of the last
+// ten seconds. The next one that it logs carries the number suppressed.
 type quiet struct {
 	slog.Handler
 	context string // attributes and groups of the logger
 	said    *said
 }
 
-// said is what was logged lately. Safe for concurrent use.
+// said holds the recent warnings. It is safe for concurrent use.
 type said struct {
 	mu    sync.Mutex
 	texts map[string]*saying
@@ -55,7 +53,7 @@ func (q *quiet) Handle(ctx context.Context, r slog.Record) error {
 	return q.Handler.Handle(ctx, r)
 }
 
-// text is all that a record says, but for its time.
+// text returns a record's contents without its time.
 func (q *quiet) text(r slog.Record) string {
 	var b strings.Builder
 	b.WriteString(q.context + "\x00" + r.Level.String() + "\x00" + r.Message)

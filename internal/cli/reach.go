@@ -16,32 +16,31 @@ import (
 )
 
 const (
-	// reachTimeout is how long a client command waits for a gateway, if
-	// --timeout does not say.
+	// reachTimeout is how long a client command waits for a gateway without --timeout.
 	reachTimeout = 5 * time.Second
-	// waitingAfter is when it says that it waits.
+	// waitingAfter is when it prints that it is waiting.
 	waitingAfter = time.Second
-	// attemptTimeout bounds one attempt of several gateways' clients, so that a
-	// gateway that hangs leaves time for the next.
+	// attemptTimeout bounds one attempt if there are several gateways, so that one that hangs
+	// leaves time for the next.
 	attemptTimeout = 2 * time.Second
 )
 
-// target is what a client command connects to and how, for messages.
+// target describes a client command's connection, for error messages.
 type target struct {
 	addr string
 	// from is the flag or the variable that gave the address, "" for a default.
 	from string
 	who  string
-	// token is the flag or the variable that gave the credential; "" if it was
-	// made with the key of keyFrom.
+	// token is the flag or the variable that gave the credential. It is "" if the command signed
+	// one with the key from keyFrom.
 	token, keyFrom string
-	// apiKey: that credential is an API key.
+	// apiKey reports that the credential is an API key.
 	apiKey bool
-	// name is what to type to call this program.
+	// name is the command by which the user calls the program.
 	name string
 }
 
-// place is the address and, if somebody has chosen it, where.
+// place returns the address, and its source if it was configured.
 func (t *target) place() string {
 	if t.from == "" {
 		return t.addr
@@ -49,8 +48,8 @@ func (t *target) place() string {
 	return t.addr + " (" + t.from + ")"
 }
 
-// address is where the gateway is: as --addr or AETHER_ADDR say, or as a gateway
-// on this machine is known to be.
+// address returns the gateway's address: from --addr or AETHER_ADDR, or else that of a local
+// gateway.
 func (f *clientFlags) address(p *program) (addr, from string, err error) {
 	switch env := p.getenv("AETHER_ADDR"); {
 	case f.Addr != "":
@@ -72,8 +71,8 @@ func (f *clientFlags) address(p *program) (addr, from string, err error) {
 	return addr, from, nil
 }
 
-// localAddress is that of the gateway of a data directory, or of one that the
-// same environment configures.
+// localAddress returns the address of a data directory's gateway, or of one that the environment
+// configures.
 func (f *clientFlags) localAddress(p *program) (addr, from string) {
 	if f.DataDir == "" {
 		host, port, err := net.SplitHostPort(p.getenv("AETHER_GRPC_ADDR"))
@@ -90,7 +89,7 @@ func (f *clientFlags) localAddress(p *program) (addr, from string) {
 	return defaultAddr, ""
 }
 
-// checkTarget refuses what gRPC would take for something else.
+// checkTarget rejects an address that gRPC would misread.
 func checkTarget(addr, from string) error {
 	if strings.Contains(addr, ":///") || strings.HasPrefix(addr, "unix:") || strings.HasPrefix(addr, "unix-abstract:") {
 		return nil // a gRPC target
@@ -104,8 +103,8 @@ func checkTarget(addr, from string) error {
 	return nil
 }
 
-// patience is --timeout, or def if it was not given.
-func (f *clientFlags) patience(def time.Duration) (time.Duration, error) {
+// timeoutOr returns --timeout, or def without it.
+func (f *clientFlags) timeoutOr(def time.Duration) (time.Duration, error) {
 	if f.Timeout == "" {
 		return def, nil
 	}
@@ -116,17 +115,17 @@ func (f *clientFlags) patience(def time.Duration) (time.Duration, error) {
 	return d, nil
 }
 
-// reach connects, and says that it waits when that takes a while.
+// reach connects, and prints a note if that takes a while.
 func (f *clientFlags) reach(ctx context.Context, p *program, t *target, o client.Options) (*client.Client, error) {
-	patience, err := f.patience(reachTimeout)
+	timeout, err := f.timeoutOr(reachTimeout)
 	if err != nil {
 		return nil, err
 	}
 	if n := len(o.Others); n > 0 {
-		// The pauses between the attempts need a share, too.
-		o.ConnectTimeout = min(attemptTimeout, patience/time.Duration(n+2))
+		// Leave time for the delays between the attempts.
+		o.ConnectTimeout = min(attemptTimeout, timeout/time.Duration(n+2))
 	}
-	limited, cancel := context.WithTimeout(ctx, patience)
+	limited, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()
 	connected := make(chan struct{})
 	var teller sync.WaitGroup
@@ -152,7 +151,7 @@ func (f *clientFlags) reach(ctx context.Context, p *program, t *target, o client
 	return nil, t.explain(err)
 }
 
-// explain adds to what the client says what to do about it.
+// explain adds advice to an error of the SDK.
 func (t *target) explain(err error) error {
 	todo := ""
 	switch code := client.CodeOf(err); {
@@ -173,8 +172,8 @@ func (t *target) explain(err error) error {
 	return fmt.Errorf("%w\n%s", err, todo)
 }
 
-// howToStart says how to get a gateway there: an address that the environment
-// of serve has given is not where dev would be.
+// howToStart returns advice for starting a gateway at the target. An address from the environment
+// of serve is not where dev listens.
 func (t *target) howToStart() string {
 	switch t.from {
 	case "--addr", "AETHER_ADDR":
@@ -185,8 +184,7 @@ func (t *target) howToStart() string {
 	return "start one with `" + t.name + " dev`"
 }
 
-// explainClaim is explain for a connection: what is refused there is the
-// identity, not a message.
+// explainClaim is explain for a connect, where a denial concerns the identity.
 func (t *target) explainClaim(err error) error {
 	switch {
 	case !client.IsPermission(err):
@@ -197,8 +195,7 @@ func (t *target) explainClaim(err error) error {
 	return fmt.Errorf("%w\nthe credential must cover %s; %s", err, t.who, t.otherCredential())
 }
 
-// credentialRefused says what to do about a credential that is no good, by what
-// the gateway says of it.
+// credentialRefused returns advice for a rejected credential.
 func (t *target) credentialRefused(why string) string {
 	switch {
 	case t.apiKey:
@@ -220,7 +217,7 @@ func (t *target) credentialRefused(why string) string {
 		" token create` with its --data-dir or --key-file creates one" + t.unset()
 }
 
-// otherCredential says how to get one that covers the principal.
+// otherCredential returns advice for getting a credential that covers the principal.
 func (t *target) otherCredential() string {
 	if t.token == "" {
 		return "it was signed with " + t.keyFrom
@@ -228,7 +225,7 @@ func (t *target) otherCredential() string {
 	return "this one came from " + t.token + ": create another with `" + t.name + " token create`" + t.unset()
 }
 
-// unset is the usual way out of a variable that was set for another command.
+// unset returns advice for an environment variable that was meant for another command.
 func (t *target) unset() string {
 	if t.token != "AETHER_TOKEN" {
 		return ""
@@ -244,8 +241,7 @@ func closedInHandshake(text string) bool {
 		strings.Contains(text, "write: broken pipe") || strings.Contains(text, "write: connection reset")
 }
 
-// unreachable reports whether nothing answered, as opposed to a gateway that
-// said no.
+// unreachable reports whether no gateway responded, as opposed to one that rejected the client.
 func unreachable(err error, code client.Code) bool {
 	if code == client.CodeConnection {
 		return true

@@ -14,25 +14,25 @@ import (
 	"github.com/aether-gateway/gateway/internal/config"
 )
 
-// startup is how a mode opens what it needs.
+// startup holds the steps in which dev and serve differ.
 type startup struct {
 	cfg   *config.Config
 	log   *slog.Logger
 	waits *waits
-	// open opens the backend and the keys. t is the ports' TLS, nil without.
+	// open opens the backend and the keys. t is the ports' TLS, or nil.
 	open func(ctx context.Context, t *tlsfile.Server) (*backend, *credentials, error)
-	// begin is called before the ready line is printed, and what it returns when
-	// serving ends. It may be nil.
+	// begin is called before the ready line is printed, and its result when serving ends. It may be
+	// nil.
 	begin func(g *running) (end func())
 	// serving runs while the gateway serves, until its context ends. It may be
 	// nil.
 	serving func(ctx context.Context, g *running)
 }
 
-// errSecondSignal ends the process without waiting for anything.
+// errSecondSignal ends the process at once.
 var errSecondSignal = errors.New("second signal received; exiting immediately")
 
-// serve runs a gateway until a signal comes.
+// serve runs a gateway until a signal arrives.
 func (p *program) serve(s startup) error {
 	ctx, cancel := context.WithCancel(context.Background())
 	defer cancel()
@@ -62,8 +62,8 @@ func (p *program) serve(s startup) error {
 	}
 }
 
-// sameSignal is within which two signals are one: a wrapper that passes on what
-// the terminal has sent already makes two of it.
+// sameSignal is the time within which two signals count as one. A wrapper may forward a signal that
+// the terminal has already sent.
 const sameSignal = 100 * time.Millisecond
 
 // run serves until ctx ends.
@@ -72,7 +72,7 @@ func (s *startup) run(ctx context.Context, p *program) error {
 	if err != nil {
 		return err
 	}
-	// Ports first: whoever cannot have them must have changed nothing.
+	// Open the ports first, so that a gateway that cannot have them changes nothing.
 	l, err := listen(s.cfg, s.log)
 	if err != nil {
 		return err
@@ -112,7 +112,7 @@ func (s *startup) run(ctx context.Context, p *program) error {
 		return fmt.Errorf("writing the ready line: %w", err)
 	}
 
-	// What runs beside must have ended before the gateway stops.
+	// The background work must end before the gateway stops.
 	beside, cancel := context.WithCancel(ctx)
 	var wg sync.WaitGroup
 	wg.Go(func() { g.watch(beside) })
@@ -131,7 +131,7 @@ func (s *startup) run(ctx context.Context, p *program) error {
 	}
 }
 
-// instanceID is the gateway's name in logs.
+// instanceID returns the gateway's name in logs.
 func instanceID(cfg *config.Config) string {
 	if cfg.InstanceID != "" {
 		return cfg.InstanceID
@@ -143,7 +143,7 @@ func instanceID(cfg *config.Config) string {
 	return fmt.Sprintf("%s-%d", host, os.Getpid())
 }
 
-// dialable is an address at which a listener on this machine can be reached.
+// dialable returns an address at which a local listener can be reached.
 func dialable(addr net.Addr) string {
 	tcp, ok := addr.(*net.TCPAddr)
 	if !ok || !tcp.IP.IsUnspecified() {

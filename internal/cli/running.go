@@ -46,21 +46,21 @@ type running struct {
 
 	tls      *tls.Config // of the gRPC port; nil: plain text
 	backend  *backend
-	core     atomic.Pointer[gateway.Gateway] // nil before the backend is there
-	tracer   *tracing.Tracer                 // nil: nothing is traced
+	core     atomic.Pointer[gateway.Gateway] // nil until the backend is open
+	tracer   *tracing.Tracer                 // nil without tracing
 	servers  []*ops.Server
 	web      *server.Web
 	codes    *console.Codes
 	grpcAddr net.Addr
 	httpAddr net.Addr
-	opsAddr  net.Addr // nil if that port is off
+	opsAddr  net.Addr // nil if that port is disabled
 
-	failed   chan error // ports that stopped serving; one each
+	failed   chan error // one error for each port that stops serving
 	watchers sync.WaitGroup
 }
 
-// appear answers on the HTTP ports, so that whoever watches a start sees "not
-// ready", also while the backend is waited for. It must be stopped.
+// appear starts the HTTP ports, so that they report "not ready" while the gateway waits for its
+// backend. The caller must stop the result.
 func appear(cfg *config.Config, log *slog.Logger, w *waits, l *listeners, t *tlsfile.Server) *running {
 	g := &running{
 		cfg: cfg, log: log, waits: w, health: &ops.Health{}, failed: make(chan error, 3),
@@ -89,8 +89,8 @@ func appear(cfg *config.Config, log *slog.Logger, w *waits, l *listeners, t *tls
 	return g
 }
 
-// start wires a gateway to its backend and waits until it can serve. Clients
-// that come before are told to come again.
+// start builds a gateway on its backend and waits until it can serve. Earlier clients get a
+// retryable error.
 func (g *running) start(ctx context.Context, b *backend, lis net.Listener, c *credentials) error {
 	cfg, log := g.cfg, g.log
 	g.backend = b
@@ -162,7 +162,7 @@ func (g *running) start(ctx context.Context, b *backend, lis net.Listener, c *cr
 	return nil
 }
 
-// webOf is what browsers call.
+// webOf returns the gRPC-Web server.
 func webOf(cfg *config.Config) *server.Web {
 	o := server.WebOptions{LocalOrigins: cfg.Mode == config.Dev, WriteTimeout: cfg.Session.WriteTimeout}
 	for _, origin := range cfg.HTTP.Origins {
@@ -171,13 +171,13 @@ func webOf(cfg *config.Config) *server.Web {
 	return server.NewWeb(o)
 }
 
-// graceWindow is how long a worker may be gone. None is next to nothing, as 0 is
-// the default there.
+// graceWindow returns how long a worker may be disconnected. It is at least 1 ms, because 0 would
+// select the default.
 func graceWindow(cfg *config.Config) time.Duration {
 	return max(cfg.Tasks.GraceWindow, time.Millisecond)
 }
 
-// limitsOf is the configured limits.
+// limitsOf returns the configured limits.
 func limitsOf(cfg *config.Config) limits.Options {
 	rate := func(messages int64, bytes config.Size) limits.Rate {
 		return limits.Rate{Messages: messages, Bytes: int64(bytes)}
@@ -189,7 +189,7 @@ func limitsOf(cfg *config.Config) limits.Options {
 	}
 }
 
-// join makes the gateway one of several, if it has others.
+// join announces the gateway to its peers.
 func (g *running) join(ctx context.Context) error {
 	ctx, cancel := context.WithTimeout(ctx, startTimeout)
 	defer cancel()
@@ -200,9 +200,8 @@ func (g *running) join(ctx context.Context) error {
 	return err
 }
 
-// awaitParts waits until the log is there and leases can be had, however long
-// that takes: so a gateway that is started while they are away serves when they
-// are back. A Redis that refuses it ends it.
+// awaitParts waits without a limit for the log and the leases, so that a gateway that starts during
+// an outage serves after it. It fails if Redis rejects the gateway.
 func (g *running) awaitParts(ctx context.Context) error {
 	core := g.core.Load()
 	for {
@@ -211,9 +210,9 @@ func (g *running) awaitParts(ctx context.Context) error {
 			return fmt.Errorf("%s: %w", onRedis.key, status)
 		}
 		if status != nil {
-			g.waits.tell(onRedis, status)
+			g.waits.report(onRedis, status)
 		}
-		attempt, cancel := context.WithTimeout(ctx, waitingTold)
+		attempt, cancel := context.WithTimeout(ctx, waitingLogInterval)
 		err := core.Ready(attempt)
 		cancel()
 		var misplaced *router.PlacementError
@@ -227,13 +226,12 @@ func (g *running) awaitParts(ctx context.Context) error {
 		case ctx.Err() != nil:
 			return err
 		case errors.Is(err, router.ErrUnready):
-			g.waits.tell(g.waits.partitions, logTrouble(core.Router))
+			g.waits.report(g.waits.partitions, logTrouble(core.Router))
 		}
 	}
 }
 
-// logTrouble says why a log that has been opened cannot be used yet: by itself,
-// or because it is not known who may use it.
+// logTrouble returns why the router is not ready: a partition, the rules or the lookback.
 func logTrouble(r *router.Router) error {
 	for i := range r.Partitions() {
 		if err := r.CheckPartition(i); err != nil {
@@ -246,7 +244,7 @@ func logTrouble(r *router.Router) error {
 	return errors.New("recent entries are still being read")
 }
 
-// refused reports whether leases will not be had by waiting.
+// refused reports whether waiting cannot make the leases available.
 func refused(err error) bool {
 	var away *presence.UnavailableError
 	return errors.As(err, &away) && away.Refused
@@ -276,14 +274,14 @@ func (g *running) readyChanged(ready bool) {
 	}
 }
 
-// recheck ends the sessions whose credentials are no longer good ones.
+// recheck ends the sessions whose credentials are no longer valid.
 func (g *running) recheck() {
 	if core := g.core.Load(); core != nil {
 		core.Sessions.Recheck()
 	}
 }
 
-// counts reads everything that the parts have counted.
+// counts reads the counters of all parts.
 func (g *running) counts() metrics.Counts {
 	core := g.core.Load()
 	if core == nil {
@@ -346,8 +344,8 @@ func byClass(counters *[fairqueue.Classes]atomic.Uint64) []uint64 {
 	return list
 }
 
-// watch asks the checks often enough for the log, the metrics and the gRPC
-// health service to be honest when nobody else asks.
+// watch runs the checks periodically, so that the log, the metrics and the gRPC health service stay
+// current without probes.
 func (g *running) watch(ctx context.Context) {
 	tick := time.NewTicker(2 * time.Second)
 	defer tick.Stop()

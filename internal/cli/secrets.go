@@ -13,9 +13,8 @@ import (
 	"github.com/aether-gateway/gateway/internal/streams/rabbitmq"
 )
 
-// withURLProblems adds to the problems that loading has found what the parts
-// themselves would refuse about their URLs. Keys with a problem are not judged
-// again.
+// withURLProblems adds the problems that the drivers find in their URLs. It skips keys that already
+// have one.
 func withURLProblems(cfg *config.Config, err error) error {
 	var problems config.Problems
 	if cfg.Mode != config.Serve || err != nil && !errors.As(err, &problems) {
@@ -43,12 +42,12 @@ func withURLProblems(cfg *config.Config, err error) error {
 	return problems
 }
 
-// containerSecrets is where container engines put secrets. Whoever can read
-// there is in the container, whatever the files' modes are.
+// containerSecrets is where container engines put secrets. Only the container can read there,
+// whatever the files' modes are.
 const containerSecrets = "/run/secrets/"
 
-// exposedFile reports whether others on this machine may read or write a file
-// with a secret. They may not if they cannot enter its directory.
+// exposedFile reports whether other users can read or write a secret file. They cannot if its
+// directory excludes them.
 func exposedFile(path string) bool {
 	path = filepath.Clean(path)
 	if strings.HasPrefix(path, containerSecrets) {
@@ -62,7 +61,7 @@ func exposedFile(path string) bool {
 	return err != nil || dir.Mode().Perm()&0o001 != 0
 }
 
-// exposedPasswords notes the password files that others may read or write.
+// exposedPasswords returns notes on the password files that other users can read or write.
 func exposedPasswords(cfg *config.Config) (notes config.Problems) {
 	for _, f := range []struct{ key, path string }{
 		{"postgres.password_file", cfg.Postgres.PasswordFile},

@@ -42,7 +42,7 @@ func (c *sendCmd) Run(p *program) error {
 	if err != nil {
 		return err
 	}
-	timeout, err := c.patience(sendTimeout)
+	timeout, err := c.timeoutOr(sendTimeout)
 	if err != nil {
 		return err
 	}
@@ -63,8 +63,8 @@ func (c *sendCmd) Run(p *program) error {
 		defer cancelTimeout()
 	}
 
-	// A sender takes nothing: what waits for it stays where it is. An answer may
-	// come behind that, so a wide window is asked for when one is awaited.
+	// A sender must not consume its backlog. A reply may arrive behind that, so a command that
+	// waits for one asks for a wide window.
 	o := client.Options{ExplicitAcks: true, Handler: leaveAlone, MaxUnacked: 1}
 	var cancelWait context.CancelCauseFunc
 	if c.Wait {
@@ -117,14 +117,13 @@ func (c *sendCmd) Run(p *program) error {
 	return err
 }
 
-// sendTimeout is how long a send waits for its outcome, or for an answer, if
-// --timeout does not say.
+// sendTimeout is how long a send waits for its outcome or reply without --timeout.
 const sendTimeout = 30 * time.Second
 
-// waitWindow is the most that a gateway grants by default.
+// waitWindow is the largest window that a gateway grants by default.
 const waitWindow = 10_000
 
-// request sends, and prints the answer.
+// request sends a request and prints the reply.
 func (c *sendCmd) request(ctx context.Context, p *program, conn *client.Client, to *target, payload []byte, options []client.SendOption) error {
 	answer, err := conn.Request(ctx, c.To, payload, options...)
 	if failed, ok := errors.AsType[*startError](context.Cause(ctx)); ok && err != nil {
@@ -142,15 +141,15 @@ func (c *sendCmd) request(ctx context.Context, p *program, conn *client.Client, 
 	return printMessage(p, answer, c.Output)
 }
 
-// startError says that the receiver of a message could not be started.
+// startError reports that the receiver of a message could not be launched.
 type startError struct{ who, why string }
 
 func (e *startError) Error() string {
 	return fmt.Sprintf("%s is offline and could not be launched: %s", printable(e.who), printable(e.why))
 }
 
-// notStarted returns an error if a notice says that the start of an identity has
-// failed for good.
+// notStarted returns an error if a notice reports that the launch of an identity has finally
+// failed.
 func notStarted(n client.Notice, identity string) error {
 	p, ok := n.(client.Progressed)
 	if !ok || p.Progress.Kind != client.TaskProgress || p.Progress.Metadata["task_type"] != task.TypeStart ||
@@ -160,7 +159,7 @@ func notStarted(n client.Notice, identity string) error {
 	return &startError{identity, p.Progress.Summary}
 }
 
-// leaveAlone neither acknowledges nor refuses.
+// leaveAlone neither acks nor nacks a message.
 func leaveAlone(context.Context, *client.Message) error { return nil }
 
 func (c *sendCmd) options() ([]client.SendOption, error) {

@@ -4,8 +4,8 @@ import (
 	adminv1 "github.com/aether-gateway/gateway/gen/aether/admin/v1"
 )
 
-// state says, for the overview of operators, whether the gateway takes clients, and how
-// what it depends on was when it was looked at last.
+// state returns the gateway's readiness and the last state of each dependency, for the operators'
+// overview.
 func (g *running) state() (ready bool, parts []*adminv1.Dependency) {
 	for _, r := range g.health.Last() {
 		d := &adminv1.Dependency{Name: r.Name, Ok: r.Err == nil}

@@ -20,7 +20,7 @@ type tailCmd struct {
 	adminFlags
 }
 
-// Run shows what is stored for an address, and takes nothing.
+// Run prints the messages of an address without consuming them.
 func (c *tailCmd) Run(p *program) error {
 	if c.Count < 0 {
 		return usagef("--count must not be negative")
@@ -54,7 +54,7 @@ func (c *tailCmd) Run(p *program) error {
 	})
 }
 
-// narrowed says which subjects are shown.
+// narrowed describes the subject filter.
 func (c *tailCmd) narrowed() string {
 	if len(c.Subject) == 0 {
 		return ""
@@ -81,8 +81,7 @@ func printStored(p *program, m *adminv1.StoredMessage, output string) error {
 	return err
 }
 
-// progressText is progress as one line: how far, what of, what is said of it, and
-// for whom if not for all.
+// progressText formats a progress update on one line.
 func progressText(u *adminv1.StoredProgress) string {
 	parts := []string{fmt.Sprintf("%3.0f %%", 100*u.GetCompletion())}
 	add := func(format string, set bool, args ...any) {
@@ -99,7 +98,7 @@ func progressText(u *adminv1.StoredProgress) string {
 	return strings.Join(parts, "  ")
 }
 
-// storedObject is a message with its payload as text as well, if it is text.
+// storedObject converts a message for JSON output. It adds the payload as text, if it is text.
 func storedObject(m *adminv1.StoredMessage) map[string]any {
 	o := object(m)
 	if m.GetProgress() == nil && utf8.Valid(m.GetPayload()) {

@@ -36,7 +36,7 @@ func (c *tasksCreateCmd) Run(p *program) error {
 			return usagef("--for: %v", err)
 		}
 	}
-	timeout, err := c.patience(sendTimeout)
+	timeout, err := c.timeoutOr(sendTimeout)
 	if err != nil {
 		return err
 	}
@@ -44,7 +44,7 @@ func (c *tasksCreateCmd) Run(p *program) error {
 	defer cancel()
 	ctx, cancelTimeout := context.WithTimeout(ctx, timeout)
 	defer cancelTimeout()
-	// What waits for the creator stays where it is.
+	// The creator must not consume its backlog.
 	conn, to, err := c.connect(ctx, p, c.For, client.Options{ExplicitAcks: true, Handler: leaveAlone, MaxUnacked: 1})
 	if err != nil {
 		return err

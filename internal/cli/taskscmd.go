@@ -79,14 +79,14 @@ type tasksRetryCmd struct {
 	moveTask
 }
 
-// Run has a task done again.
+// Run retries a task.
 func (c *tasksRetryCmd) Run(p *program) error { return c.move(p, "retry") }
 
 type tasksCancelCmd struct {
 	moveTask
 }
 
-// Run ends a task.
+// Run cancels a task.
 func (c *tasksCancelCmd) Run(p *program) error { return c.move(p, "cancel") }
 
 type moveTask struct {
@@ -156,7 +156,7 @@ func printWatched(p *program, r *adminv1.WatchTaskResponse, output string) error
 // barWidth is in characters.
 const barWidth = 30
 
-// bar draws how much of something is done, from 0 to 1.
+// bar draws a completion from 0 to 1.
 func bar(part float64) string {
 	full := min(max(int(part*barWidth), 0), barWidth)
 	return "[" + strings.Repeat("#", full) + strings.Repeat("-", barWidth-full) + "]"

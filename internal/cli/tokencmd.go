@@ -14,7 +14,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/config"
 )
 
-// noContext is for calls that neither wait nor reach anything.
+// noContext is for calls that do not block.
 var noContext = context.Background()
 
 type tokenCmd struct {
@@ -32,7 +32,7 @@ type identityFlags struct {
 	User      string   `placeholder:"U" help:"The user id."`
 }
 
-// needs says which flags a kind takes: r required, o optional, absent refused.
+// needs lists the flags of each kind: r is required, o is optional, and any other is rejected.
 var needs = map[string]map[string]byte{
 	auth.KindAgent:          {"workspace": 'r', "impl": 'r', "spec": 'r'},
 	auth.KindTask:           {"workspace": 'r', "impl": 'r', "spec": 'o'},
@@ -50,7 +50,7 @@ var kinds = []string{
 	auth.KindBridge, auth.KindOperator,
 }
 
-// check reports every flag that the kind misses or does not take.
+// check reports every flag that is missing or does not apply.
 func (f *identityFlags) check() error {
 	need, ok := needs[f.Kind]
 	if !ok {
@@ -75,7 +75,7 @@ func (f *identityFlags) check() error {
 	return nil
 }
 
-// claims are the claims of a credential for this principal.
+// claims returns the token claims for the principal.
 func (f *identityFlags) claims() auth.Claims {
 	c := auth.Claims{Kind: f.Kind, Workspaces: slices.Clone(f.Workspace), Impl: f.Impl, Spec: f.Spec, User: f.User}
 	if len(c.Workspaces) == 0 {
@@ -123,8 +123,7 @@ func (c *tokenCreateCmd) Run(p *program) error {
 	return err
 }
 
-// tokenText is a token as a command got it; - and nothing read it from standard
-// input.
+// tokenText returns a token argument. For "-" or no argument, it reads standard input.
 func tokenText(p *program, token string) (string, error) {
 	if token == "" || token == "-" {
 		data, err := io.ReadAll(io.LimitReader(p.stdin, 2*auth.MaxToken))
@@ -150,7 +149,7 @@ func (c *tokenInspectCmd) Run(p *program) error {
 	if err != nil {
 		return err
 	}
-	// Without any key there is still something to show.
+	// The claims can be shown without a key.
 	keys, keyErr := c.load(p)
 	if keyErr != nil && (c.KeyFile != "" || c.DataDir != "") {
 		return keyErr

@@ -24,8 +24,8 @@ func (c *topicsListCmd) Run(p *program) error {
 		return usagef("--limit must be at least 1")
 	}
 	return c.with(p, func(ctx context.Context, o *operator) error {
-		o.patience = max(o.patience, logPatience)
-		request := &adminv1.ListTopicsRequest{Prefix: c.Prefix, PageSize: 100} // counting what waits takes its time
+		o.timeout = max(o.timeout, logTimeout)
+		request := &adminv1.ListTopicsRequest{Prefix: c.Prefix, PageSize: 100} // counting backlogs is slow
 		all, err := gather(ctx, o, o.ListTopics, request, c.Limit, (*adminv1.ListTopicsResponse).GetTopics)
 		if err != nil {
 			return err

@@ -10,8 +10,8 @@ import (
 	"github.com/aether-gateway/gateway/internal/version"
 )
 
-// openTracer returns what makes spans, nil if nobody wants them. It never keeps
-// the gateway from serving.
+// openTracer returns the tracer, or nil if tracing is off. A failure never keeps the gateway from
+// serving.
 func openTracer(ctx context.Context, cfg *config.Config, log *slog.Logger) *tracing.Tracer {
 	if cfg.Tracing.Endpoint == "" {
 		return nil

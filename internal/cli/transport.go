@@ -7,11 +7,10 @@ import (
 	"os"
 )
 
-// certificateFlag is where the credential of a command comes from that connects
-// by a certificate.
+// certificateFlag is the credential's source for a command that connects with a certificate.
 const certificateFlag = "--cert"
 
-// tlsFlags say how a command encrypts.
+// tlsFlags configure a command's TLS.
 type tlsFlags struct {
 	CA        string `name:"ca" placeholder:"FILE" help:"CA certificate (PEM) for verifying the gateway (default: AETHER_CA, else the system roots)."`
 	Cert      string `placeholder:"FILE" help:"Client certificate (PEM) to authenticate with instead of a token (default: AETHER_CERT)."`
@@ -19,9 +18,9 @@ type tlsFlags struct {
 	Plaintext bool   `help:"Allow sending the credential unencrypted to a remote host."`
 }
 
-// transport sets up TLS as the flags and the environment say, and reports
-// whether the client shows a certificate of its own. Without any of them it is
-// nil, and the client chooses: plain text to this machine, TLS to others.
+// transport returns the TLS settings of the flags and the environment, and reports whether the
+// client presents a certificate. Without any, it returns nil and the SDK chooses: plain text to
+// this machine, TLS to others.
 func (f *tlsFlags) transport(p *program) (config *tls.Config, own bool, err error) {
 	ca := first(f.CA, p.getenv("AETHER_CA"))
 	cert, key := first(f.Cert, p.getenv("AETHER_CERT")), first(f.Key, p.getenv("AETHER_KEY"))

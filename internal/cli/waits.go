@@ -12,17 +12,17 @@ import (
 )
 
 const (
-	// waitingTold is how often the log says what a gateway that starts waits for.
-	waitingTold = 5 * time.Second
-	// retryPause is between two tries to reach what does not answer yet.
+	// waitingLogInterval is how often a starting gateway logs what it waits for.
+	waitingLogInterval = 5 * time.Second
+	// retryPause is the delay between two attempts to reach a dependency.
 	retryPause = time.Second
 )
 
-// dependency is something that a gateway waits for when it starts.
+// dependency is a service that a starting gateway waits for.
 type dependency struct {
 	check string // the name of its line in /readyz
 	title string
-	key   string // what configures it
+	key   string // its configuration key
 }
 
 var (
@@ -34,15 +34,15 @@ var (
 
 var errNotTried = errors.New("not checked yet")
 
-// waits tells the log and /readyz what a gateway that starts waits for. It is
-// safe for concurrent use.
+// waits reports the dependencies that a starting gateway waits for, in the log and in /readyz. It
+// is safe for concurrent use.
 type waits struct {
 	log *slog.Logger
-	// partitions is what the log is called: it is another thing in dev.
+	// partitions is the log, which has another name in dev.
 	partitions dependency
 
 	mu    sync.Mutex
-	state map[dependency]error // nil: it is there
+	state map[dependency]error // nil: available
 	since map[dependency]time.Time
 	told  map[dependency]time.Time
 }
@@ -60,8 +60,7 @@ func newWaits(cfg *config.Config, log *slog.Logger) *waits {
 	return w
 }
 
-// show gives each dependency its line in /readyz. When the gateway has its
-// parts, their own checks take the places, and that of the log is taken out.
+// show gives each dependency a line in /readyz. The parts' own checks replace those later.
 func (w *waits) show(h *ops.Health) {
 	for _, d := range []dependency{onPostgres, onLog, onRedis} {
 		if _, needed := w.state[d]; needed {
@@ -74,7 +73,7 @@ func (w *waits) show(h *ops.Health) {
 	}
 }
 
-// until repeats try as long as it fails with what may pass, and says so.
+// until calls try until it succeeds or fails permanently, and reports the wait.
 func (w *waits) until(ctx context.Context, d dependency, try func() error, passes func(error) bool) error {
 	for {
 		err := try()
@@ -85,7 +84,7 @@ func (w *waits) until(ctx context.Context, d dependency, try func() error, passe
 		if !passes(err) || ctx.Err() != nil {
 			return err
 		}
-		w.tell(d, err)
+		w.report(d, err)
 		pause := time.NewTimer(retryPause)
 		select {
 		case <-pause.C:
@@ -96,8 +95,8 @@ func (w *waits) until(ctx context.Context, d dependency, try func() error, passe
 	}
 }
 
-// tell says, now and then, that something is waited for.
-func (w *waits) tell(d dependency, reason error) {
+// report records that a dependency is unavailable, and logs that periodically.
+func (w *waits) report(d dependency, reason error) {
 	w.mu.Lock()
 	now := time.Now()
 	w.state[d] = reason
@@ -106,18 +105,18 @@ func (w *waits) tell(d dependency, reason error) {
 		began = now
 		w.since[d] = now
 	}
-	due := now.Sub(w.told[d]) >= waitingTold
+	due := now.Sub(w.told[d]) >= waitingLogInterval
 	if due {
 		w.told[d] = now
 	}
 	w.mu.Unlock()
 	if due {
-		// The time makes each line another one: repeated ones would be left out.
+		// The elapsed time makes each line unique, so that none is suppressed.
 		w.log.Warn("waiting for "+d.title, "key", d.key, "waited", now.Sub(began).Round(time.Second), "reason", reason)
 	}
 }
 
-// have says that something that was waited for is there.
+// have records that a dependency is available.
 func (w *waits) have(d dependency) {
 	w.mu.Lock()
 	w.state[d] = nil

@@ -17,19 +17,19 @@ type whereCmd struct {
 	adminFlags
 }
 
-// Help says what the columns mean.
+// Help explains the columns.
 func (*whereCmd) Help() string {
 	return "DELIVERIES is the delivery count of a message that is in flight. It is - for other messages, because the gateway does not keep their count."
 }
 
-// Run says where a message is.
+// Run prints the status of a message.
 func (c *whereCmd) Run(p *program) error {
 	since, err := sinceFlag(c.Since)
 	if err != nil {
 		return err
 	}
 	return c.with(p, func(ctx context.Context, o *operator) error {
-		o.patience = max(o.patience, logPatience)
+		o.timeout = max(o.timeout, logTimeout)
 		found, err := once(ctx, o, o.FindMessage, &adminv1.FindMessageRequest{MessageId: c.MessageID, SinceMs: since})
 		if err != nil {
 			return err
@@ -37,7 +37,7 @@ func (c *whereCmd) Run(p *program) error {
 		list := found.GetMessages()
 		if len(list) > 0 || c.Output == "json" {
 			err = table(p, c.Output, list, []string{"STATE", "SOURCE", "TOPIC", "AT", "POSITION", "DELIVERIES", "REASON"}, func(m *adminv1.MessagePlace) []string {
-				deliveries := "" // is known only while it is open
+				deliveries := "" // known only while the delivery is open
 				if n := m.GetDeliveries(); n > 0 {
 					deliveries = strconv.FormatUint(uint64(n), 10)
 				}
@@ -57,11 +57,10 @@ func (c *whereCmd) Run(p *program) error {
 	})
 }
 
-// logPatience is how long a command that reads the log may take, if --timeout
-// does not say more.
-const logPatience = 60 * time.Second
+// logTimeout is the minimum timeout of a command that reads the log.
+const logTimeout = 60 * time.Second
 
-// sinceFlag is the time of a --since in Unix milliseconds, 0 for none.
+// sinceFlag converts --since to Unix milliseconds; 0 means none.
 func sinceFlag(text string) (int64, error) {
 	if text == "" {
 		return 0, nil

@@ -87,14 +87,14 @@ type workspaceMembersCmd struct {
 	adminFlags
 }
 
-// Help says what the columns mean.
+// Help explains the columns.
 func (*workspaceMembersCmd) Help() string {
 	return "RULING is the membership override that an operator set with --add (in) or --remove (out). It applies until --clear-override " +
 		"removes it. Without an override (none), a user who connected with a credential for the workspace is a member until that " +
 		"credential expires (CREDENTIAL UNTIL)."
 }
 
-// check refuses what says two things of one user.
+// check rejects contradictory flags for one user.
 func (c *workspaceMembersCmd) check() error {
 	said := map[string]string{}
 	for _, x := range []struct {

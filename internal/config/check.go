@@ -81,9 +81,9 @@ func (c *Config) checkWiring(found Problems) (ps Problems) {
 			}
 		}
 	}
-	add("topics", topology.JudgeTopics(c.Topics, int64(c.Runtime.MaxBytes)))
-	add("topics", topology.JudgeRetention(c.Topics, c.Streams.Retention.MaxAge))
-	add("routes", topology.JudgeRoutes(c.Routes))
+	add("topics", topology.CheckTopics(c.Topics, int64(c.Runtime.MaxBytes)))
+	add("topics", topology.CheckRetention(c.Topics, c.Streams.Retention.MaxAge))
+	add("routes", topology.CheckRoutes(c.Routes))
 	return ps
 }
 

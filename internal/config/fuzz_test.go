@@ -32,8 +32,8 @@ func FuzzFile(f *testing.F) {
 			if err := assign(k, k.field(&c), v.value); err != nil {
 				ps = append(ps, keyProblems(k.Name, Source{}, err)...)
 			}
-			topology.JudgeTopics(c.Topics, 1<<20)
-			topology.JudgeRoutes(c.Routes)
+			topology.CheckTopics(c.Topics, 1<<20)
+			topology.CheckRoutes(c.Routes)
 		}
 		for _, p := range ps {
 			if strings.ContainsAny(p.String(), "\n\x00\x1b") {

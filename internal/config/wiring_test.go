@@ -161,7 +161,7 @@ func (s *scenario) validate() map[string]any {
 	if s.Config.ImplSelection == "force_mixed" {
 		mode = topology.Mixed
 	}
-	found = append(found, topics[0].Judge("", mode)...)
+	found = append(found, topics[0].Check("", mode)...)
 	if s.Config.Backend != "" && !slices.Contains([]string{"memory", "in_memory", "inmemory", "in-memory", "local"}, s.Config.Backend) {
 		found = append(found, topology.Fault{Code: "unsupported_backend"})
 	}

@@ -50,7 +50,7 @@ type Leases interface {
 
 // Options configure a [Forwarder]. Only Logger is optional.
 type Options struct {
-	// Routes have passed [topology.JudgeRoutes].
+	// Routes have passed [topology.CheckRoutes].
 	Routes    []topology.Route
 	Router    *router.Router
 	Driver    streams.Driver

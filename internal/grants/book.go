@@ -213,4 +213,4 @@ const lookPause = 50 * time.Millisecond
 
 // Look refreshes the copy, and returns nil when it is as new as the call: what it
 // does not have then does not exist.
-func (s *Service) Look(ctx context.Context) error { return s.looks.Look(ctx) }
+func (s *Service) Look(ctx context.Context) error { return s.looks.Lookup(ctx) }

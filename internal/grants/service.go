@@ -60,9 +60,9 @@ type Options struct {
 // use. It must be closed.
 type Service struct {
 	o     Options
-	copy  *cache.Copy
+	copy  *cache.Cache
 	book  book
-	looks *cache.Looks
+	looks *cache.Lookups
 
 	ctx    context.Context // ends with Close
 	cancel context.CancelFunc
@@ -95,8 +95,8 @@ func New(o Options) *Service {
 	}
 	s := &Service{o: o, wake: make(chan struct{}, 1)}
 	s.ctx, s.cancel = context.WithCancel(context.Background())
-	s.looks = cache.NewLooks(lookPause, s.refresh)
-	s.copy = cache.Keep(cache.Options{
+	s.looks = cache.NewLookups(lookPause, s.refresh)
+	s.copy = cache.Start(cache.Options{
 		Name: "grants", Feed: o.Feed, Subjects: []store.Subject{store.SubjectGrants}, Refresh: s.refresh, Logger: o.Logger,
 	})
 	s.wg.Go(s.run)

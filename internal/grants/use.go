@@ -113,7 +113,7 @@ func (s *Service) useSure(ctx context.Context, u *Use) (*held, *wireerr.Error) {
 }
 
 func unavailable(cause error) *wireerr.Error {
-	return wireerr.New(wireerr.Unavailable, "grant lookup is temporarily unavailable").After(cache.LookTimeout).Because(cause)
+	return wireerr.New(wireerr.Unavailable, "grant lookup is temporarily unavailable").After(cache.LookupTimeout).Because(cause)
 }
 
 func (h *held) isSubject(r *aetherv1.PrincipalRef) bool {

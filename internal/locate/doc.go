@@ -1,7 +1,6 @@
-// Package locate answers where a message is: stored, delivered, acknowledged,
-// expired or refused, on whichever gateway.
+// Package locate finds the status of a message on any gateway: stored, delivered, acknowledged,
+// expired or rejected.
 //
-// It puts together what the log shows, what the store has committed and what
-// the gateway remembers that holds the receiver; it keeps nothing itself, and
-// leaves to those who ask who may know.
+// It combines the log, the committed positions and the memory of the receiver's gateway. It keeps
+// no state, and its callers check permissions.
 package locate

@@ -11,35 +11,32 @@ import (
 	"github.com/aether-gateway/gateway/internal/router/inspect"
 )
 
-// MaxMessageID bounds what is looked for, in bytes.
+// MaxMessageID bounds a searched id, in bytes.
 const MaxMessageID = 64
 
-// Status is where one message is.
+// Status is the status of one message.
 type Status struct {
 	inspect.Found
 	State inspect.State
-	// Deliveries is how often the receiver that has it open was given it; 0 if
-	// that is not known, or not any more.
+	// Deliveries counts the deliveries of a message that is still open. It is 0 otherwise.
 	Deliveries uint32
-	// Reason says why, or what is not known, for people.
+	// Reason explains the state to people.
 	Reason string
-	// Fate is how it was done with, if a gateway remembers that nobody has
-	// acknowledged it.
-	Fate inspect.Disposition
-	// Passed says that an operator has passed over it, who is By, at a time: it was
-	// not delivered, and its state is that of one that is expired.
-	Passed   bool
-	PassedBy string
-	PassedAt time.Time
+	// Disposition says why the message is done without an ack, if a gateway remembers that.
+	Disposition inspect.Disposition
+	// Skipped reports that an operator skipped the message. Its state is then expired.
+	Skipped   bool
+	SkippedBy string
+	SkippedAt time.Time
 }
 
-// Moves says what operators did to mail.
+// Moves lists the operators' moves of positions.
 type Moves interface {
-	// PassedOver reports whether one has passed over a message.
+	// PassedOver reports whether an operator skipped a message.
 	PassedOver(ctx context.Context, address string, position uint64, sent time.Time) (by string, at time.Time, ok bool, err error)
 }
 
-// Router is what a gateway knows of messages.
+// Router is the part of [inspect.Inspector] that a finder uses.
 type Router interface {
 	FindRecent(id string) []inspect.Found
 	FindStored(ctx context.Context, id string, since time.Time) (list []inspect.Found, whole bool, err error)
@@ -50,7 +47,7 @@ type Router interface {
 	Rejections(id string) []inspect.Rejection
 }
 
-// Directory says who holds an address.
+// Directory finds the gateway that holds an address.
 type Directory interface {
 	Lookup(name string) (presence.Entry, bool)
 	Self() presence.Instance
@@ -65,27 +62,26 @@ type Finder struct {
 	now    func() time.Time
 }
 
-// What gateways ask each other.
+// The kinds of RPC requests.
 const (
-	askProgress = "where.progress"
-	askRefusals = "where.refusals"
+	kindProgress   = "where.progress"
+	kindRejections = "where.refusals"
 )
 
-// New returns a finder, and makes this gateway answer others' questions. Without
-// moves what operators passed over looks acknowledged.
+// New returns a finder and registers its RPC handlers. Without moves, a skipped message looks
+// acknowledged.
 func New(r Router, dir Directory, p *rpc.Peers, moves Moves, now func() time.Time) *Finder {
 	if now == nil {
 		now = time.Now
 	}
 	f := &Finder{router: r, dir: dir, peers: p, moves: moves, now: now}
-	p.Handle(askProgress, f.answerProgress)
-	p.Handle(askRefusals, f.answerRefusals)
+	p.Handle(kindProgress, f.answerProgress)
+	p.Handle(kindRejections, f.serveRejections)
 	return f
 }
 
-// Recent looks for a message in what this gateway remembers of the log, and
-// for refusals of it on all gateways. wanted chooses whose messages count; nil
-// takes all.
+// Recent searches this gateway's cache of the log for a message, and all gateways for its
+// rejections. wanted, if set, selects the messages.
 func (f *Finder) Recent(ctx context.Context, id string, wanted func(source, topic string) bool) []Status {
 	if id == "" || len(id) > MaxMessageID {
 		return nil
@@ -93,9 +89,8 @@ func (f *Finder) Recent(ctx context.Context, id string, wanted func(source, topi
 	return f.describe(ctx, id, f.router.FindRecent(id), wanted)
 }
 
-// Stored is Recent that reads the log where memory does not reach: from a time
-// on, or, without one, around the time in an id that a gateway drew. whole is
-// false if not all of that could be read, or there was no time to begin at.
+// Stored is Recent that also reads the log: from a time on, or around the time in a generated id.
+// whole is false if the search was partial, or had no time to begin at.
 func (f *Finder) Stored(ctx context.Context, id string, since time.Time) (list []Status, whole bool, err error) {
 	if id == "" || len(id) > MaxMessageID {
 		return nil, true, nil
@@ -118,9 +113,9 @@ func (f *Finder) describe(ctx context.Context, id string, found []inspect.Found,
 		}
 	}
 	if len(list) > 0 {
-		return list // a refusal before it was accepted is over
+		return list // earlier rejections no longer matter
 	}
-	for _, r := range f.refusals(ctx, id) {
+	for _, r := range f.rejections(ctx, id) {
 		if wanted == nil || wanted(r.Source, "") {
 			list = append(list, Status{
 				Found: inspect.Found{MessageID: id, Source: r.Source, Topic: r.Topic, TimestampMS: r.At.UnixMilli()},
@@ -131,7 +126,7 @@ func (f *Finder) describe(ctx context.Context, id string, found []inspect.Found,
 	return list
 }
 
-// status says what became of a message that is stored.
+// status returns the status of a stored message.
 func (f *Finder) status(ctx context.Context, m inspect.Found) Status {
 	s := Status{Found: m, State: inspect.StateStored}
 	a, err := address.Parse(m.Topic)
@@ -148,20 +143,20 @@ func (f *Finder) status(ctx context.Context, m inspect.Found) Status {
 	case address.Exclusive:
 		f.exclusive(ctx, a, &s)
 		if s.State == inspect.StateAcked {
-			f.fate(ctx, &s)
+			f.disposition(ctx, &s)
 		}
 		switch {
-		case s.Fate != inspect.NoDisposition:
+		case s.Disposition != inspect.NoDisposition:
 		case s.State == inspect.StateStored && over:
 			s.State, s.Reason = inspect.StateExpired, "it expired before delivery or redelivery"
-		case s.State == inspect.StateAcked && f.passed(ctx, &s):
+		case s.State == inspect.StateAcked && f.checkSkipped(ctx, &s):
 		case s.State == inspect.StateAcked && over:
 			s.Reason = "acknowledged or expired; the gateway remembers expiries only briefly"
 		}
 	case address.Workers:
 		f.workers(ctx, &s)
 		if s.State == inspect.StateStored {
-			f.fate(ctx, &s)
+			f.disposition(ctx, &s)
 		}
 		if s.State == inspect.StateStored {
 			s.Reason = "no worker has it in flight; the gateway does not record which messages workers acknowledged"
@@ -172,8 +167,8 @@ func (f *Finder) status(ctx context.Context, m inspect.Found) Status {
 	return s
 }
 
-// passed finds out whether a message that is done was passed over.
-func (f *Finder) passed(ctx context.Context, s *Status) bool {
+// checkSkipped checks whether an operator skipped a message that is done.
+func (f *Finder) checkSkipped(ctx context.Context, s *Status) bool {
 	if f.moves == nil {
 		return false
 	}
@@ -182,13 +177,13 @@ func (f *Finder) passed(ctx context.Context, s *Status) bool {
 	case err != nil:
 		s.Reason = "acknowledged or skipped by an operator; the record of skips is temporarily unavailable"
 	case ok:
-		s.State, s.Passed, s.PassedBy, s.PassedAt = inspect.StateExpired, true, by, at
+		s.State, s.Skipped, s.SkippedBy, s.SkippedAt = inspect.StateExpired, true, by, at
 		s.Reason = "an operator skipped it: it was not delivered"
 	}
 	return ok || err != nil
 }
 
-// exclusive asks the gateway that holds the receiver, or the store.
+// exclusive asks the receiver's gateway, or else the store.
 func (f *Finder) exclusive(ctx context.Context, a address.Address, s *Status) {
 	state, deliveries, held := f.router.Progress(s.Topic, s.Position)
 	if !held {
@@ -220,9 +215,9 @@ func (f *Finder) exclusive(ctx context.Context, a address.Address, s *Status) {
 	}
 }
 
-// workers asks all gateways, whose workers compete.
+// workers asks all gateways about a job.
 func (f *Finder) workers(ctx context.Context, s *Status) {
-	answers, _ := f.peers.CallAll(ctx, askProgress, question(s))
+	answers, _ := f.peers.CallAll(ctx, kindProgress, question(s))
 	for _, a := range answers {
 		if p, ok := readProgress(a.Payload, a.Err); ok && p.State == inspect.StateDelivered {
 			s.State, s.Deliveries = p.State, p.Deliveries
@@ -230,18 +225,18 @@ func (f *Finder) workers(ctx context.Context, s *Status) {
 	}
 }
 
-// fate asks all gateways how a message was done with that looks acknowledged.
-func (f *Finder) fate(ctx context.Context, s *Status) {
-	if s.Fate = f.router.Disposition(s.Topic, s.Origin, s.Seq); s.Fate == inspect.NoDisposition {
-		answers, _ := f.peers.CallAll(ctx, askProgress, question(s))
+// disposition asks all gateways why a message that looks acknowledged is done.
+func (f *Finder) disposition(ctx context.Context, s *Status) {
+	if s.Disposition = f.router.Disposition(s.Topic, s.Origin, s.Seq); s.Disposition == inspect.NoDisposition {
+		answers, _ := f.peers.CallAll(ctx, kindProgress, question(s))
 		for _, a := range answers {
 			var p progress
-			if a.Err == nil && json.Unmarshal(a.Payload, &p) == nil && p.Fate != inspect.NoDisposition {
-				s.Fate = p.Fate
+			if a.Err == nil && json.Unmarshal(a.Payload, &p) == nil && p.Disposition != inspect.NoDisposition {
+				s.Disposition = p.Disposition
 			}
 		}
 	}
-	switch s.Fate {
+	switch s.Disposition {
 	case inspect.Expired:
 		s.State, s.Reason = inspect.StateExpired, "it expired before delivery or redelivery"
 	case inspect.Filtered:
@@ -251,15 +246,15 @@ func (f *Finder) fate(ctx context.Context, s *Status) {
 	}
 }
 
-// progress is what a gateway says of a message.
+// progress is a gateway's response about a message.
 type progress struct {
-	Held       bool                `json:"held"`
-	State      inspect.State       `json:"state"`
-	Deliveries uint32              `json:"deliveries"`
-	Fate       inspect.Disposition `json:"fate,omitempty"`
+	Held        bool                `json:"held"`
+	State       inspect.State       `json:"state"`
+	Deliveries  uint32              `json:"deliveries"`
+	Disposition inspect.Disposition `json:"fate,omitempty"`
 }
 
-// place is what a gateway is asked about.
+// place is the request that identifies a message.
 type place struct {
 	Topic    string `json:"topic"`
 	Position uint64 `json:"position"`
@@ -278,7 +273,7 @@ func readProgress(payload []byte, err error) (p progress, ok bool) {
 }
 
 func (f *Finder) ask(ctx context.Context, instance string, s *Status) (inspect.State, uint32, bool) {
-	payload, err := f.peers.Call(ctx, instance, askProgress, question(s))
+	payload, err := f.peers.Call(ctx, instance, kindProgress, question(s))
 	p, ok := readProgress(payload, err)
 	return p.State, p.Deliveries, ok
 }
@@ -288,15 +283,15 @@ func (f *Finder) answerProgress(_ context.Context, b []byte) []byte {
 	var p progress
 	if json.Unmarshal(b, &at) == nil {
 		p.State, p.Deliveries, p.Held = f.router.Progress(at.Topic, at.Position)
-		p.Fate = f.router.Disposition(at.Topic, at.Origin, at.Seq)
+		p.Disposition = f.router.Disposition(at.Topic, at.Origin, at.Seq)
 	}
 	answer, _ := json.Marshal(p)
 	return answer
 }
 
-// refusals asks all gateways.
-func (f *Finder) refusals(ctx context.Context, id string) (all []inspect.Rejection) {
-	answers, _ := f.peers.CallAll(ctx, askRefusals, []byte(id))
+// rejections asks all gateways for their rejections of an id.
+func (f *Finder) rejections(ctx context.Context, id string) (all []inspect.Rejection) {
+	answers, _ := f.peers.CallAll(ctx, kindRejections, []byte(id))
 	for _, a := range answers {
 		var list []inspect.Rejection
 		if a.Err == nil && json.Unmarshal(a.Payload, &list) == nil {
@@ -306,12 +301,12 @@ func (f *Finder) refusals(ctx context.Context, id string) (all []inspect.Rejecti
 	return all
 }
 
-// maxTold bounds the refusals of one id that a gateway tells, the latest ones.
-const maxTold = 20
+// maxReported bounds the rejections in a response. The newest are kept.
+const maxReported = 20
 
-func (f *Finder) answerRefusals(_ context.Context, b []byte) []byte {
+func (f *Finder) serveRejections(_ context.Context, b []byte) []byte {
 	list := f.router.Rejections(string(b))
-	answer, err := json.Marshal(list[max(0, len(list)-maxTold):])
+	answer, err := json.Marshal(list[max(0, len(list)-maxReported):])
 	if err != nil {
 		return nil
 	}

@@ -15,7 +15,7 @@ import (
 // the store keeps. It is safe for concurrent use, and must be closed.
 type Registry struct {
 	store store.Implementations
-	copy  *cache.Copy
+	copy  *cache.Cache
 	known atomic.Pointer[table] // nil until the first copy
 	looks int                   // of the copy's goroutine
 
@@ -39,7 +39,7 @@ const reloadEvery = 20
 // NewRegistry begins to keep the copy. feed may be nil.
 func NewRegistry(s store.Implementations, feed store.Feed, log *slog.Logger) *Registry {
 	r := &Registry{store: s}
-	r.copy = cache.Keep(cache.Options{
+	r.copy = cache.Start(cache.Options{
 		Name: "implementations", Feed: feed, Subjects: []store.Subject{store.SubjectImplementations}, Refresh: r.refresh, Logger: log,
 	})
 	return r

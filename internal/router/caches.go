@@ -12,7 +12,7 @@ import (
 // startCaches starts to refresh the caches of the store. Each is a step of the router's readiness.
 func (r *Router) startCaches(o Options) {
 	keep := func(name string, refresh func(context.Context) error, subjects ...store.Subject) {
-		c := cache.Keep(cache.Options{Name: name, Feed: o.Feed, Subjects: subjects, Refresh: refresh, Logger: r.log})
+		c := cache.Start(cache.Options{Name: name, Feed: o.Feed, Subjects: subjects, Refresh: refresh, Logger: r.log})
 		r.caches = append(r.caches, c)
 		r.readiness.add(1)
 		r.spawn(func(ctx context.Context) {

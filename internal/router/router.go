@@ -34,8 +34,8 @@ type Router struct {
 	// The send path.
 	workspaces  *workspace.Registry
 	rules       *policy.Book
-	caches      []*cache.Copy // refresh the two above
-	authorities Authorities   // nil: grants are not supported
+	caches      []*cache.Cache // refresh the two above
+	authorities Authorities    // nil: grants are not supported
 	quotas      quotas
 	fencing     fencing
 	outcomes    *outcome.Table

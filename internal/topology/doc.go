@@ -1,9 +1,7 @@
-// Package topology is what an operator declares of topics and routes: how much of
-// a topic's messages may wait and what happens then, and which messages are
-// forwarded from where to where.
+// Package topology holds the declared topics and routes: the bounds and policies of each topic's
+// queues, and which messages are forwarded where.
 //
-// It checks declarations and answers what was declared for an address. A mode is
-// inferred from who reads ([Infer]), a policy that its mode cannot keep is a
-// [Fault], and so are routes that make a cycle. It reads no file, which package
-// config does, and forwards nothing, which package router does.
+// It checks the declarations and looks them up by address. [Infer] derives a topic's mode from its
+// readers. A policy that the mode cannot keep is a [Fault], and so is a cycle of routes. Package
+// config reads the declarations, and package forward runs the routes.
 package topology

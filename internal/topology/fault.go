@@ -27,12 +27,12 @@ const (
 	NotPermitted          Code = "not_permitted"
 )
 
-// Fault is one thing that is wrong with what was declared.
+// Fault is one problem in the declarations.
 type Fault struct {
-	// Path is the option, below the whole of topics or routes: "[2].ack.mode".
+	// Path is the option, relative to the list of topics or routes: "[2].ack.mode".
 	Path string
 	Code Code
-	// Text holds the value, what is wrong with it, and what is accepted.
+	// Text names the value, its problem and the accepted values.
 	Text string
 }
 

@@ -6,8 +6,8 @@ import (
 	"github.com/aether-gateway/gateway/internal/address"
 )
 
-// Mode is how the messages of a topic reach those who read it. The zero value is
-// Exclusive: one reader, from the log.
+// Mode is how a topic's messages reach its readers. The zero value is Exclusive: one reader with a
+// position in the log.
 type Mode string
 
 // The modes.
@@ -18,16 +18,14 @@ const (
 	Mixed     Mode = "mixed"
 )
 
-// Reader is one that may read a topic: by Broadcast, or by Balanced as one of a
-// Group.
+// Reader describes a reader of a topic: Broadcast, or Balanced within a Group.
 type Reader struct {
 	Mode  Mode
 	Group string
 }
 
-// Infer returns the mode of a topic from its readers: only broadcast ones make
-// it Broadcast, those of one group only Balanced, anything else Mixed, which
-// serves all.
+// Infer returns the mode of a topic. It is Broadcast if all readers are, Balanced if all are in one
+// group, and Mixed otherwise.
 func Infer(readers []Reader) Mode {
 	broadcast, other := 0, false
 	groups := map[string]bool{}
@@ -52,8 +50,8 @@ func Infer(readers []Reader) Mode {
 	return Mixed
 }
 
-// ModeOf is the mode of the addresses of a prefix, with or without observers,
-// which read beside those whom an address is for.
+// ModeOf returns the mode of the addresses with a prefix. Observers read them beside their
+// receivers.
 func ModeOf(p address.Prefix, observers bool) Mode {
 	var readers []Reader
 	switch p.Mode() {
@@ -70,9 +68,9 @@ func ModeOf(p address.Prefix, observers bool) Mode {
 	return Infer(readers)
 }
 
-// Judge reports what is wrong with settings in a mode, in the order in which the
-// codes stand in [Fault]. path is the topic's.
-func (s *Settings) Judge(path string, mode Mode) []Fault {
+// Check returns the faults of the settings in a mode, in the order of their codes. path is the
+// topic's.
+func (s *Settings) Check(path string, mode Mode) []Fault {
 	var faults []Fault
 	add := func(field string, code Code, format string, args ...any) {
 		faults = append(faults, faultf(path+field, code, format, args...))

@@ -2,24 +2,20 @@ package topology
 
 import "slices"
 
-// Pipeline is something that takes messages from topics and puts messages into
-// topics.
+// Pipeline consumes from topics and publishes to topics.
 type Pipeline struct {
 	ID                  string
 	Consumes, Publishes []string
 }
 
-// FindCycles returns the ways by which a message could come back to a topic that
-// it has been in: one for each set of pipelines that lie in circles together. A
-// way begins and ends with the same node; topics are written "topic:NAME".
-//
-// takes says whether what is published to one topic is consumed under the name of
-// another; nil compares the names.
+// FindCycles returns one cycle for each set of pipelines that feed each other. A cycle begins and
+// ends with the same node, and writes topics as "topic:NAME". takes reports whether a consumer of
+// one name receives what is published under another; nil compares the names.
 func FindCycles(pipelines []Pipeline, takes func(consumed, published string) bool) [][]string {
 	if takes == nil {
 		takes = func(consumed, published string) bool { return consumed == published }
 	}
-	// next[i] are the pipelines that pipeline i feeds, via by which topic.
+	// next[i] are the pipelines that pipeline i feeds, and via holds the connecting topics.
 	next := make([][]int, len(pipelines))
 	via := map[[2]int]string{}
 	for i, p := range pipelines {
@@ -34,7 +30,7 @@ func FindCycles(pipelines []Pipeline, takes func(consumed, published string) boo
 		}
 	}
 	var cycles [][]string
-	done := make([]bool, len(pipelines)) // lies in a cycle that was found
+	done := make([]bool, len(pipelines)) // part of a cycle that was found
 	for start := range pipelines {
 		if done[start] {
 			continue
@@ -57,7 +53,7 @@ func FindCycles(pipelines []Pipeline, takes func(consumed, published string) boo
 	return cycles
 }
 
-// shortest returns the shortest way from start back to it, nil if there is none.
+// shortest returns the shortest cycle through start, or nil.
 func shortest(next [][]int, start int) []int {
 	from := map[int]int{}
 	queue := []int{start}

@@ -6,8 +6,8 @@ import (
 	"github.com/aether-gateway/gateway/internal/address"
 )
 
-// judgeRetry reports the declared retry options that are out of range.
-func (t *Topic) judgeRetry(path string) (faults []Fault) {
+// checkRetry reports the declared retry options that are out of range.
+func (t *Topic) checkRetry(path string) (faults []Fault) {
 	count := func(name string, n int) {
 		if t.Given[name] && (n < 1 || n > MaxAttempts) {
 			faults = append(faults, faultf(path+"."+name, OutOfRange, "is %d; expected 1 to %d", n, MaxAttempts))

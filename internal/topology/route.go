@@ -8,23 +8,21 @@ import (
 	"github.com/aether-gateway/gateway/internal/subject"
 )
 
-// MaxRoutes bounds how many routes may be declared: each is asked about every
-// message of where it takes from.
+// MaxRoutes bounds the routes, because each is matched against every message of its source's
+// partitions.
 const MaxRoutes = 256
 
 // MaxHops is how often a message may be forwarded.
 const MaxHops = 8
 
-// Source is where a route takes messages from: one address, or all with a prefix
-// in a workspace.
+// Source is the source of a route: one address, or all with a prefix in a workspace.
 type Source struct {
 	text string
-	// begins is what addresses begin with, "" if it is one address.
+	// begins is the common prefix of its addresses; "" for a single address.
 	begins string
 }
 
-// ParseSource reads an address, or PREFIX::WORKSPACE. why says what is wrong with
-// it, "" if nothing is.
+// ParseSource parses an address, or PREFIX::WORKSPACE. why describes the problem, or is "".
 func ParseSource(text string) (s Source, why string) {
 	if a, err := address.Parse(text); err == nil {
 		switch {
@@ -48,13 +46,13 @@ func ParseSource(text string) (s Source, why string) {
 	return s, "is neither an address nor one of ag, tu, ta, tb with a workspace"
 }
 
-// String is the source as it is declared.
+// String returns the source as it is declared.
 func (s Source) String() string { return s.text }
 
-// Address returns the one address that it is; ok is false if it is several.
+// Address returns the source's only address. ok is false if it has several.
 func (s Source) Address() (name string, ok bool) { return s.text, s.begins == "" }
 
-// Takes reports whether an address is one of the source.
+// Takes reports whether an address belongs to the source.
 func (s Source) Takes(topic string) bool {
 	if s.begins == "" {
 		return topic == s.text
@@ -73,15 +71,14 @@ func (s Source) TakesBytes(topic []byte) bool {
 // Route forwards messages from a source to an address, under the permissions of
 // a service.
 type Route struct {
-	// Name identifies the route, also over restarts and among gateways: where
-	// it stands in the log is kept under it.
+	// Name identifies the route across restarts and gateways. Its positions are stored under it.
 	Name string
 	From Source
-	// Filter is compared with the subject; nil takes all, also without one.
+	// Filter matches the subject. Nil matches every message.
 	Filter    *subject.Pattern
 	To        address.Address
 	Principal address.Address
-	// Workspaces are those that the principal acts in; empty: of From and To.
+	// Workspaces are those that the principal acts in; default: those of From and To.
 	Workspaces []string
 }
 
@@ -91,7 +88,7 @@ func (r *Route) Takes(topic, subject []byte) bool {
 	return r.From.TakesBytes(topic) && (r.Filter == nil || r.Filter.Match(string(subject)))
 }
 
-// Covers is the set of workspaces that the principal acts in.
+// Covers returns the workspaces that the principal acts in.
 func (r *Route) Covers() acl.WorkspaceSet {
 	if len(r.Workspaces) > 0 {
 		if len(r.Workspaces) == 1 && r.Workspaces[0] == "*" {
@@ -110,10 +107,9 @@ func (s Source) workspace() string {
 	return ws
 }
 
-// JudgeRoutes reports what is wrong with declared routes: of one that its
-// principal may never take, of two with one name, and cycles. Filters are not
-// looked at for the latter.
-func JudgeRoutes(routes []Route) []Fault {
+// CheckRoutes returns the faults of declared routes: a target that the principal can never send to,
+// a repeated name, or a cycle. The search for cycles ignores filters.
+func CheckRoutes(routes []Route) []Fault {
 	var faults []Fault
 	if len(routes) > MaxRoutes {
 		faults = append(faults, faultf("", OutOfRange, "%d routes are too many; expected at most %d", len(routes), MaxRoutes))
@@ -129,7 +125,7 @@ func JudgeRoutes(routes []Route) []Fault {
 			seen[r.Name] = i
 		}
 		if !r.Principal.IsZero() && !r.To.IsZero() {
-			faults = append(faults, r.judge(at(i))...)
+			faults = append(faults, r.check(at(i))...)
 		}
 		if r.To.IsZero() || r.From.text == "" {
 			continue
@@ -148,7 +144,7 @@ func JudgeRoutes(routes []Route) []Fault {
 	return faults
 }
 
-// steps are the pipelines of a way.
+// steps returns the pipelines of a cycle.
 func steps(way []string) (ids []string) {
 	for i := 1; i < len(way); i += 2 {
 		ids = append(ids, way[i])
@@ -156,8 +152,8 @@ func steps(way []string) (ids []string) {
 	return ids
 }
 
-// judge reports what the route's principal may never do, whatever rules say.
-func (r *Route) judge(path string) []Fault {
+// check reports what no rule can allow the route's principal.
+func (r *Route) check(path string) []Fault {
 	if !acl.CanOpen(acl.Service, r.To.Prefix()) {
 		return []Fault{faultf(path+".to", NotPermitted, "%q is not an address that a service may send to; expected prefix ag, ga, tu, ta or tb, or sv or br with a rule", r.To)}
 	}

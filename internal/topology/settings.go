@@ -2,7 +2,7 @@ package topology
 
 import "time"
 
-// OnLag is what happens to a reader of a ring that falls off its tail.
+// OnLag is the policy for a reader that falls off the end of a ring.
 type OnLag string
 
 // The values; the first is the default.
@@ -11,8 +11,7 @@ const (
 	Disconnect OnLag = "disconnect"
 )
 
-// OnFull is what happens to a message for a group of workers whose queue is
-// full.
+// OnFull is the policy for a job whose pool's queue is full.
 type OnFull string
 
 // The values; the first is the default.
@@ -21,7 +20,7 @@ const (
 	DropNewest OnFull = "drop_newest"
 )
 
-// AckMode is whose acknowledgements decide on a tracked message.
+// AckMode selects whose acks decide a tracked send.
 type AckMode string
 
 // The values; the first is the default.
@@ -30,8 +29,7 @@ const (
 	All   AckMode = "all"
 )
 
-// Tracking is whether messages of a topic are tracked by its AckMode if the
-// sender asks for tracking and names no mode.
+// Tracking selects whether AckMode applies to a send that asks for tracking without a mode.
 type Tracking string
 
 // The values; the first is the default.
@@ -40,27 +38,26 @@ const (
 	Auto     Tracking = "auto"
 )
 
-// Ack is how the receipts of a topic's tracked messages come about.
+// Ack configures a topic's tracked sends.
 type Ack struct {
 	Mode     AckMode
 	Tracking Tracking
-	// MaxInFlight is how many tracked messages of one sender may wait for their
-	// outcome.
+	// MaxInFlight bounds one sender's tracked sends without an outcome.
 	MaxInFlight int
-	// Timeout is how long an outcome may take that the sender gives no time.
+	// Timeout applies to a send that sets none.
 	Timeout time.Duration
 }
 
-// Settings are what is declared of a topic; see [Defaults].
+// Settings are the options of a topic; see [Defaults].
 type Settings struct {
-	// Queue is how many messages wait for a group of workers, Ring how many are
-	// kept for readers that share a topic, Bytes what either may take at most.
+	// Queue bounds the queued jobs of a pool, Ring the buffered messages of a shared address, and
+	// Bytes the size of either.
 	Queue, Ring int
 	Bytes       int64
 	OnLag       OnLag
 	OnFull      OnFull
 	Ack         Ack
-	// MaxAge is how long a message can be delivered; 0 is as long as the log has it.
+	// MaxAge is how long a message can be delivered; 0 means as long as the log has it.
 	MaxAge time.Duration
 	// Durable makes a pool keep its jobs without workers.
 	Durable bool
@@ -76,7 +73,7 @@ type Retry struct {
 	InitialDelay, MaxDelay  time.Duration
 }
 
-// The defaults of a declared topic, and the bounds of what may be declared.
+// The defaults and the bounds of a declared topic.
 const (
 	DefaultMessages    = 128
 	DefaultBytes       = 4 << 20
@@ -93,7 +90,7 @@ const (
 	MaxRetryDelay = time.Hour
 )
 
-// Defaults are the settings of a declared topic that says nothing more.
+// Defaults returns the settings of a declared topic without options.
 func Defaults() Settings {
 	return Settings{
 		Queue: DefaultMessages, Ring: DefaultMessages, Bytes: DefaultBytes, OnLag: DropOldest, OnFull: Block,

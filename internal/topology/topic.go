@@ -16,14 +16,14 @@ type Topic struct {
 	Prefix    address.Prefix // 0: all
 	Workspace string         // "": all
 	Address   address.Address
-	// Observers says that others than workers read the addresses as well.
+	// Observers reports that sessions may watch the pool.
 	Observers bool
 	Settings
-	// Given are the options that were set, below the topic: "ack.mode".
+	// Given holds the options that were set, such as "ack.mode".
 	Given map[string]bool
 }
 
-// String names what the topic is declared for.
+// String names the addresses of the topic.
 func (t *Topic) String() string {
 	var parts []string
 	if !t.Address.IsZero() {
@@ -38,7 +38,7 @@ func (t *Topic) String() string {
 	return strings.Join(parts, ", ")
 }
 
-// prefixes are those of the addresses that the topic may be of.
+// prefixes returns the prefixes that the topic may match.
 func (t *Topic) prefixes() []address.Prefix {
 	switch {
 	case !t.Address.IsZero():
@@ -55,15 +55,15 @@ func (t *Topic) prefixes() []address.Prefix {
 	return list
 }
 
-// hasWorkspace reports whether addresses of the prefix name a workspace under
-// which their messages are found: those of metrics are stored without one.
+// hasWorkspace reports whether the stored addresses with a prefix contain a workspace. Those of
+// metrics do not.
 func hasWorkspace(p address.Prefix) bool {
 	return strings.Contains(p.Format(), "{workspace}") && p != address.PrefixMetric
 }
 
-// JudgeTopics reports what is wrong with declared topics: each by itself, two of
-// the same, and buffers that take more than maxBytes together.
-func JudgeTopics(topics []Topic, maxBytes int64) []Fault {
+// CheckTopics returns the faults of declared topics: those of each topic, repeated declarations,
+// and buffers that exceed maxBytes together.
+func CheckTopics(topics []Topic, maxBytes int64) []Fault {
 	var faults []Fault
 	seen := map[string]int{}
 	var sum int64
@@ -71,14 +71,14 @@ func JudgeTopics(topics []Topic, maxBytes int64) []Fault {
 		t := &topics[i]
 		path := at(i)
 		if t.String() == "" {
-			continue // its name could not be read, which is told already
+			continue // its invalid name is already reported
 		}
 		if j, twice := seen[t.String()]; twice {
 			faults = append(faults, faultf(path, Twice, "%s is already declared by %s; expected only one declaration", t, at(j)))
 		} else {
 			seen[t.String()] = i
 		}
-		own, bytes := t.judge(path)
+		own, bytes := t.check(path)
 		faults = append(faults, own...)
 		sum += bytes
 	}
@@ -91,9 +91,9 @@ func JudgeTopics(topics []Topic, maxBytes int64) []Fault {
 
 func at(i int) string { return fmt.Sprintf("[%d]", i) }
 
-// judge reports what is wrong with one topic, and the bytes that its buffers may
-// take: those of one address for each prefix that it is of.
-func (t *Topic) judge(path string) (faults []Fault, bytes int64) {
+// check returns the faults of one topic, and the size of its buffers for one address of each
+// prefix.
+func (t *Topic) check(path string) (faults []Fault, bytes int64) {
 	if t.Workspace != "" && t.Prefix != 0 && !hasWorkspace(t.Prefix) {
 		return []Fault{faultf(path+".workspace", NotCapable, "%q cannot be used with prefix %s, whose messages are not separated by workspace; expected only the prefix", t.Workspace, t.Prefix)}, 0
 	}
@@ -116,13 +116,13 @@ func (t *Topic) judge(path string) (faults []Fault, bytes int64) {
 		}
 	}
 	if modes[Exclusive] {
-		worst = Exclusive // of several, the one that can least
+		worst = Exclusive // the most restrictive of several
 	}
-	faults = t.Judge(path, worst)
-	if worst != Broadcast { // what else all would need is no remedy here
+	faults = t.Check(path, worst)
+	if worst != Broadcast { // the other requirements of ALL would not help here
 		faults = slices.DeleteFunc(faults, func(f Fault) bool { return f.Code == AllRequiresDisconnect || f.Code == AllRequiresTracking })
 	}
-	if t.Given["capacity"] { // one number for both
+	if t.Given["capacity"] { // it sets both
 		faults = slices.DeleteFunc(faults, func(f Fault) bool { return f.Path == path+".capacity.ring" })
 		for i := range faults {
 			if faults[i].Path == path+".capacity.queue" {
@@ -153,12 +153,12 @@ func (t *Topic) judge(path string) (faults []Fault, bytes int64) {
 	capable("retention.max_age", queue || modes[Exclusive], "which keep no backlog for later subscribers", "addresses with prefix ag, tu, ta, tb, us, sv, br or event")
 	capable("durable", queue, "which are not worker pools", queues)
 	capable("retry", queue || modes[Exclusive], "whose messages are not retried", "addresses with prefix ag, tu, ta, tb, us, sv, br or event")
-	return append(faults, t.judgeRetry(path)...), bytes
+	return append(faults, t.checkRetry(path)...), bytes
 }
 
-// JudgeRetention reports the topics whose retention is too short, or longer than
-// that of the log, which is 0 if it has no end.
-func JudgeRetention(topics []Topic, log time.Duration) []Fault {
+// CheckRetention reports the topics whose retention is too short, or longer than the log's. 0 means
+// that the log has no limit.
+func CheckRetention(topics []Topic, log time.Duration) []Fault {
 	var faults []Fault
 	for i := range topics {
 		path := at(i) + ".retention.max_age"
@@ -172,8 +172,8 @@ func JudgeRetention(topics []Topic, log time.Duration) []Fault {
 	return faults
 }
 
-// Table answers what is declared of an address. It is immutable and safe for
-// concurrent use; nil and the zero value declare nothing.
+// Table looks up the declarations of an address. It is immutable. Nil and the zero value declare
+// nothing.
 type Table struct {
 	addresses  map[string]*Topic
 	prefixed   map[place]*Topic
@@ -186,7 +186,7 @@ type place struct {
 	workspace string
 }
 
-// NewTable makes a table of topics without faults.
+// NewTable returns a table of topics that have no faults.
 func NewTable(topics []Topic) *Table {
 	t := &Table{
 		addresses: map[string]*Topic{}, prefixed: map[place]*Topic{},
@@ -207,9 +207,8 @@ func NewTable(topics []Topic) *Table {
 	return t
 }
 
-// Of returns what is declared of an address: by its own name, else for its
-// prefix in its workspace, else for its prefix, else for its workspace. It is nil
-// if nothing is: then the bounds of the runtime hold.
+// Of returns the settings of an address, or nil. It prefers a declaration by name, then by prefix
+// and workspace, then by prefix, then by workspace.
 func (t *Table) Of(a address.Address) *Settings {
 	if d := t.find(a); d != nil {
 		return &d.Settings
@@ -217,15 +216,15 @@ func (t *Table) Of(a address.Address) *Settings {
 	return nil
 }
 
-// Observable reports whether an address of workers may have observers: unless it
-// is declared that it has none.
+// Observable reports whether sessions may watch a pool. They may unless its declaration excludes
+// it.
 func (t *Table) Observable(a address.Address) bool {
 	d := t.find(a)
 	return d == nil || d.Observers || !d.Given["observers"]
 }
 
-// FairBounds are how many messages of each sender, and how many bytes in all, wait
-// for a reader of an address who takes senders in turn; 0 where it was not set.
+// FairBounds returns the declared bounds of an address's fair queues: messages per sender, and
+// bytes in total. 0 means not set.
 func (t *Table) FairBounds(a address.Address) (messages, bytes int) {
 	d := t.find(a)
 	if d == nil {
@@ -240,8 +239,8 @@ func (t *Table) FairBounds(a address.Address) (messages, bytes int) {
 	return messages, bytes
 }
 
-// MaxAge is the retention of an address, by the first declaration that has one in
-// the order of [Table.Of]; 0 if none has.
+// MaxAge returns the retention of an address, from the first declaration that has one in the order
+// of [Table.Of], or 0.
 func (t *Table) MaxAge(a address.Address) time.Duration {
 	for _, d := range t.matching(a) {
 		if d != nil && d.MaxAge > 0 {
@@ -256,8 +255,7 @@ func (t *Table) find(a address.Address) *Topic {
 	return cmp.Or(all[:]...)
 }
 
-// matching returns the declarations of an address, the most particular first; nil
-// stands for one that was not made.
+// matching returns the declarations of an address, the most specific first. A missing one is nil.
 func (t *Table) matching(a address.Address) (all [4]*Topic) {
 	if t == nil || len(t.addresses)+len(t.prefixed)+len(t.prefixes)+len(t.workspaces) == 0 {
 		return all

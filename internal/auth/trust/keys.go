@@ -49,7 +49,7 @@ func (c *Credentials) Find(ctx context.Context, text string) (id string, claims 
 	}
 	k := c.key(id)
 	if k == nil {
-		if err := c.looks.Look(ctx); err != nil {
+		if err := c.looks.Lookup(ctx); err != nil {
 			return "", claims, auth.ErrKeysAway
 		}
 		k = c.key(id)

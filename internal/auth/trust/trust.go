@@ -32,7 +32,7 @@ type Options struct {
 // concurrent use.
 type Credentials struct {
 	o    Options
-	copy *cache.Copy
+	copy *cache.Cache
 
 	ctx    context.Context // ends with Close
 	cancel context.CancelFunc
@@ -47,7 +47,7 @@ type Credentials struct {
 	cursors  cursors
 	onChange func()
 
-	looks *cache.Looks
+	looks *cache.Lookups
 	uses  uses
 }
 
@@ -72,8 +72,8 @@ func Keep(o Options) *Credentials {
 	}
 	c := &Credentials{o: o, keys: map[string]*key{}, revoked: map[mark]store.Revocation{}}
 	c.ctx, c.cancel = context.WithCancel(context.Background())
-	c.looks = cache.NewLooks(lookPause, c.refresh)
-	c.copy = cache.Keep(cache.Options{
+	c.looks = cache.NewLookups(lookPause, c.refresh)
+	c.copy = cache.Start(cache.Options{
 		Name: "API keys and revocations", Feed: o.Feed, Subjects: []store.Subject{store.SubjectKeys}, Refresh: c.refresh, Logger: o.Logger,
 	})
 	c.wg.Go(c.lookAfterStore)

@@ -6,20 +6,20 @@ import (
 	"unicode"
 )
 
-// Kind is what was observed.
+// Kind is the type of an event.
 type Kind string
 
 // The kinds.
 const (
 	Scene     Kind = "scene"     // a scene begins; Text is its title
-	Connected Kind = "connected" // Who has a session
-	Left      Kind = "left"      // Who has gone
+	Connected Kind = "connected" // Who has connected
+	Left      Kind = "left"      // Who has disconnected
 	Stored    Kind = "stored"    // Who's message Text to To got its receipt
 	Received  Kind = "received"  // Who got Text from From
-	Waited    Kind = "waited"    // the same, and it was there before Who connected
-	Refused   Kind = "refused"   // Who's message to To was refused; Text is code and reason
-	Good      Kind = "good"      // the scene's verdict: as promised
-	Bad       Kind = "bad"       // the scene's verdict: not as promised
+	Waited    Kind = "waited"    // Received, from the backlog
+	Refused   Kind = "refused"   // Who's message to To was rejected; Text is the code and the reason
+	Good      Kind = "good"      // the scene passed
+	Bad       Kind = "bad"       // the scene failed
 )
 
 // Event is one observation.
@@ -27,12 +27,12 @@ type Event struct {
 	Kind           Kind
 	Who, From, To  string
 	Text           string
-	Took           string // how long it took, "" if that is of no interest
-	Position       uint64 // in the log; 0 if the message came before it had one
+	Took           string // its duration; may be empty
+	Position       uint64 // in the log; 0 for a live delivery
 	RedeliveryFlag bool
 }
 
-// Line is the event as it is told.
+// Line formats the event.
 func (e Event) Line() string {
 	took := ""
 	if e.Took != "" {
@@ -76,7 +76,7 @@ func mention(s string) string {
 	return "  (" + strings.TrimPrefix(s, ", ") + ")"
 }
 
-// clean keeps what others have written from steering the terminal.
+// clean keeps untrusted text from controlling the terminal.
 func clean(s string) string {
 	return strings.Map(func(r rune) rune {
 		if r != ' ' && !unicode.IsPrint(r) {

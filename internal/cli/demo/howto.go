@@ -6,7 +6,7 @@ import (
 	"strings"
 )
 
-// DefaultAddr is where gateway dev serves unless it is told otherwise.
+// DefaultAddr is the default address of gateway dev.
 const DefaultAddr = "127.0.0.1:50051"
 
 // Example is the body of main in examples/echo, which a test compares.
@@ -26,9 +26,8 @@ const Example = `	c, err := client.Connect(context.Background(), client.Options{
 	log.Fatal(c.Err())
 `
 
-// HowTo prints the Go program that connects to the gateway at addr. create is
-// the command that makes its credential, ask the one that writes to it and waits
-// for the answer.
+// HowTo prints a Go program that connects to the gateway at addr. create is the command that
+// creates its credential, and ask the one that sends it a request.
 func HowTo(w io.Writer, addr, create, ask string) error {
 	_, err := fmt.Fprintf(w, `  An echo agent in Go (examples/echo/main.go):
 
@@ -42,7 +41,7 @@ func HowTo(w io.Writer, addr, create, ask string) error {
 	return err
 }
 
-// indent sets the example off, with spaces: terminals take tabs too wide.
+// indent indents the example with spaces, because terminals show tabs too wide.
 func indent(s string) string {
 	return strings.ReplaceAll("  "+strings.ReplaceAll(s, "\n", "\n  "), "\t", "    ")
 }

@@ -10,17 +10,17 @@ import (
 	"github.com/aether-gateway/gateway/client"
 )
 
-// The cast.
+// The names in the demo.
 const (
 	Workspace = "demo"
 	Greeter   = "ag::demo::greeter::1"
 	Archivist = "ag::demo::archivist::1"
 	Alice     = "us::alice::demo"
-	// Forbidden is where no user may send.
+	// Forbidden is an address that no user may send to.
 	Forbidden = "event::demo"
 )
 
-// scene is one thing that is shown. Its error ends the demo.
+// scene is one step of the demo. Its error ends the demo.
 type scene struct {
 	title string
 	play  func(context.Context, *stage) error
@@ -36,11 +36,11 @@ var scenes = []scene{
 	{"Messages stay queued for an offline agent", mailForNextTime},
 }
 
-// Run plays all scenes and returns what was observed. The error says why it
-// ended early; it was told as well.
+// Run plays all scenes and returns the observed events. It has already printed the error that it
+// returns.
 func Run(ctx context.Context, o Options) ([]Event, error) {
-	if o.Patience <= 0 {
-		o.Patience = 10 * time.Second
+	if o.Timeout <= 0 {
+		o.Timeout = 10 * time.Second
 	}
 	s := &stage{o: o}
 	defer s.clear()
@@ -114,7 +114,7 @@ func conversation(ctx context.Context, s *stage) error {
 	return nil
 }
 
-// mustSend sends what is allowed.
+// mustSend sends a message that must be accepted.
 func (s *stage) mustSend(ctx context.Context, a *actor, to, text string) error {
 	refused, err := s.send(ctx, a, to, text)
 	if refused != nil {
@@ -173,7 +173,7 @@ func forbiddenSend(ctx context.Context, s *stage) error {
 		s.bad("the send failed, but not with a permission error")
 		return nil
 	}
-	// The stream has to stay open: the same user goes on.
+	// The denial must leave the stream open.
 	if err := s.mustSend(ctx, s.user, s.agent.name, "Still here."); err != nil {
 		return err
 	}

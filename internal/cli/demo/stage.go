@@ -12,34 +12,34 @@ import (
 	"github.com/aether-gateway/gateway/client"
 )
 
-// Options say where the gateway is and how to get credentials for it.
+// Options locate the gateway and provide credentials.
 type Options struct {
 	// Addr is the gateway's gRPC address.
 	Addr string
-	// AgentToken and UserToken make credentials.
+	// AgentToken and UserToken return tokens.
 	AgentToken func(workspace, impl, spec string) (string, error)
 	UserToken  func(user, workspace string) (string, error)
-	// Out is told what happens, line by line.
+	// Out receives the output, line by line.
 	Out io.Writer
-	// Patience bounds each wait; default 10 s.
-	Patience time.Duration
+	// Timeout bounds each wait; default 10 s.
+	Timeout time.Duration
 	// Pace is how long a step of the greeter's work takes; default 600 ms.
 	Pace time.Duration
 	// DialOptions are added to those of the SDK.
 	DialOptions []grpc.DialOption
 }
 
-// stage is where the scenes play. It is used by one goroutine.
+// stage holds the clients of the scenes. One goroutine uses it.
 type stage struct {
 	o      Options
 	events []Event
-	actors []*actor // who is connected
+	actors []*actor // connected clients
 	user   *actor
 	agent  *actor
-	unread []string // what was sent to the agent while it was away
+	unread []string // the backlog of the offline agent
 }
 
-// actor is somebody who is connected.
+// actor is a connected client.
 type actor struct {
 	c    *client.Client
 	name string
@@ -58,13 +58,10 @@ func (s *stage) bad(format string, args ...any) {
 	s.tell(Event{Kind: Bad, Text: fmt.Sprintf(format, args...)})
 }
 
-// enter connects somebody and returns what had been waiting for them, which is
-// acknowledged.
-//
-// That nothing more waits is known when a message to oneself, sent after
-// connecting, has come back: what was stored before it is delivered before it.
+// enter connects a client, and returns and acknowledges its backlog. The client sends a message to
+// itself; when that arrives, the backlog is complete.
 func (s *stage) enter(ctx context.Context, id client.Identity, workspace, token string) (*actor, []*client.Message, error) {
-	ctx, cancel := context.WithTimeout(ctx, s.o.Patience)
+	ctx, cancel := context.WithTimeout(ctx, s.o.Timeout)
 	defer cancel()
 	c, err := client.Connect(ctx, client.Options{
 		Addr: s.o.Addr, Identity: id, Workspace: workspace, Token: token, DialOptions: s.o.DialOptions, Name: "gateway-demo",
@@ -90,7 +87,7 @@ func (s *stage) enter(ctx context.Context, id client.Identity, workspace, token 
 			return a, waiting, nil
 		}
 		if m.Source == a.name && m.Type == client.Control {
-			continue // an earlier look that was interrupted
+			continue // from an earlier, interrupted run
 		}
 		waiting = append(waiting, m)
 		position, _ := m.Position()
@@ -98,9 +95,9 @@ func (s *stage) enter(ctx context.Context, id client.Identity, workspace, token 
 	}
 }
 
-// leave disconnects somebody.
+// leave disconnects a client.
 func (s *stage) leave(ctx context.Context, a *actor) error {
-	ctx, cancel := context.WithTimeout(ctx, s.o.Patience)
+	ctx, cancel := context.WithTimeout(ctx, s.o.Timeout)
 	defer cancel()
 	if err := a.c.Close(ctx); err != nil {
 		return fmt.Errorf("%s could not disconnect: %w", a.name, err)
@@ -115,15 +112,15 @@ func (s *stage) leave(ctx context.Context, a *actor) error {
 	return nil
 }
 
-// send sends a text and tells what became of it. refused is the gateway's
-// refusal, err any other failure.
+// send sends a text and prints the result. refused is the gateway's error, and err any other
+// failure.
 func (s *stage) send(ctx context.Context, a *actor, to, text string) (refused *client.Error, err error) {
-	ctx, cancel := context.WithTimeout(ctx, s.o.Patience)
+	ctx, cancel := context.WithTimeout(ctx, s.o.Timeout)
 	defer cancel()
 	begin := time.Now()
 	kind := client.Chat
 	if to == Forbidden {
-		kind = client.Event // the right type, so that only the right is missing
+		kind = client.Event // a valid type, so that only the permission is missing
 	}
 	receipt, err := a.c.Send(ctx, to, []byte(text), client.WithType(kind))
 	var e *client.Error
@@ -142,7 +139,7 @@ func (s *stage) send(ctx context.Context, a *actor, to, text string) (refused *c
 
 // receive waits for the next message and acknowledges it.
 func (s *stage) receive(ctx context.Context, a *actor) (*client.Message, error) {
-	ctx, cancel := context.WithTimeout(ctx, s.o.Patience)
+	ctx, cancel := context.WithTimeout(ctx, s.o.Timeout)
 	defer cancel()
 	m, err := a.c.Receive(ctx)
 	if err != nil {
@@ -154,7 +151,7 @@ func (s *stage) receive(ctx context.Context, a *actor) (*client.Message, error) 
 	return m, nil
 }
 
-// clear disconnects everybody who is left.
+// clear disconnects the remaining clients.
 func (s *stage) clear() {
 	ctx, cancel := context.WithTimeout(context.Background(), 2*time.Second)
 	defer cancel()

@@ -12,19 +12,18 @@ import (
 )
 
 const (
-	// workSteps is how many steps the greeter's work has, and workPace how long each
-	// takes if [Options.Pace] does not say.
+	// workSteps is the number of steps in the greeter's work, and workPace the default of
+	// [Options.Pace].
 	workSteps = 12
 	workPace  = 600 * time.Millisecond
-	// maxWorks bounds what the greeter does at a time; it says no to more.
+	// maxWorks bounds the greeter's concurrent jobs. It declines further ones.
 	maxWorks = 8
-	// maxQuoted bounds what it repeats of what it was told, in bytes.
+	// maxQuoted bounds the text that it quotes, in bytes.
 	maxQuoted = 500
 )
 
-// Stay keeps the greeter connected after the story, for whoever wants to talk to it:
-// it answers, and who asks it to work sees the work's progress. It returns when ctx
-// ends, or with the error that ended the session.
+// Stay keeps the greeter connected after the demo. It replies to messages, and reports progress
+// when it is asked to work. Stay returns when ctx or the session ends.
 func Stay(ctx context.Context, o Options) error {
 	if o.Pace <= 0 {
 		o.Pace = workPace
@@ -54,15 +53,15 @@ func Stay(ctx context.Context, o Options) error {
 	}
 }
 
-// greeter is the agent that stays.
+// greeter is the agent that stays connected.
 type greeter struct {
 	o     Options
 	c     *client.Client
-	free  chan struct{} // one for each work under way
+	free  chan struct{} // a semaphore for its jobs
 	works sync.WaitGroup
 }
 
-// answer answers a message. It does not wait for the work that it begins.
+// answer replies to a message. It does not wait for a job that it starts.
 func (g *greeter) answer(ctx context.Context, m *client.Message) {
 	said := strings.ToValidUTF8(string(m.Payload), "�")
 	switch {
@@ -89,12 +88,12 @@ func (g *greeter) answer(ctx context.Context, m *client.Message) {
 	})
 }
 
-// say answers as far as that is possible; whoever asked may ask again.
+// say sends a reply, on a best-effort basis.
 func (g *greeter) say(ctx context.Context, m *client.Message, text string) {
 	_, _ = m.Reply(ctx, []byte(text), client.WithType(client.Chat))
 }
 
-// work does something that takes a while, as a task, and reports on it.
+// work runs a slow job as a task, and reports its progress.
 func (g *greeter) work(ctx context.Context, m *client.Message) error {
 	id, err := g.c.CreateTask(ctx, client.TaskSpec{Type: "demo", Metadata: map[string]string{"asked-by": m.Source}})
 	if err != nil {
@@ -102,7 +101,7 @@ func (g *greeter) work(ctx context.Context, m *client.Message) error {
 	}
 	g.say(ctx, m, "Working on it. The task is "+id+".")
 	for step := range workSteps {
-		// A report that is lost is made good by the next one.
+		// The next report replaces a lost one.
 		_ = g.c.Report(ctx, client.Progress{
 			TaskID: id, State: "counting", Completion: float64(step) / workSteps, Summary: fmt.Sprintf("counted to %d of %d", step, workSteps),
 			Step: client.Step{Name: "count", Number: step + 1, Of: workSteps},

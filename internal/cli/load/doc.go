@@ -1,7 +1,5 @@
-// Package load measures a running gateway from outside, with the SDK that
-// everybody uses: pairs of agents, one of which sends and the other receives.
+// Package load measures a running gateway through the public SDK, with pairs of a sending and a
+// receiving agent.
 //
-// It finds out what a deployment does on its machines, and compares nothing:
-// baselines, and what the gateway is held to, are the business of the program
-// in bench/.
+// It measures one deployment and compares nothing. The baselines and targets are in bench/.
 package load

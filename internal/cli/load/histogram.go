@@ -5,30 +5,30 @@ import (
 	"time"
 )
 
-// Delays are how long something took.
+// Delays summarise latencies.
 type Delays struct {
 	Samples uint64
 	// P50 and P99 are at most 3 % too large.
 	P50, P99, Max time.Duration
 }
 
-// histogram counts durations in buckets that are a 32nd of their value wide, so
-// that its size does not depend on how many there are. The zero value is empty.
+// histogram counts durations in buckets that are 1/32 of their value wide, so its size is constant.
+// The zero value is empty.
 type histogram struct {
 	buckets [59*32 + 32]uint64
 	n       uint64
 	max     time.Duration
 }
 
-// bucket is where a duration is counted: below 64 ns each has its own, above
-// them 32 have each power of two.
+// bucket returns the bucket of a duration. Below 64 ns each value has its own; above, each power of
+// two has 32.
 func bucket(d time.Duration) int {
 	v := uint64(max(d, 0))
 	shift := max(bits.Len64(v)-6, 0)
 	return shift*32 + int(v>>shift)
 }
 
-// upper is the largest duration of a bucket.
+// upper returns the largest duration of a bucket.
 func upper(i int) time.Duration {
 	shift := max(i/32-1, 0)
 	return time.Duration(uint64(i-shift*32+1)<<shift - 1)
@@ -48,9 +48,9 @@ func (h *histogram) merge(o *histogram) {
 	h.max = max(h.max, o.max)
 }
 
-// quantile is the smallest duration that is not below a share of all, 0 of none.
+// quantile returns the duration at a share of the samples, or 0 if there are none.
 func (h *histogram) quantile(share float64) time.Duration {
-	rank := min(uint64(share*float64(h.n)+0.999999), h.n) // up, but not by what a float is off
+	rank := min(uint64(share*float64(h.n)+0.999999), h.n) // round up, but ignore floating-point error
 	seen := uint64(0)
 	for i, n := range h.buckets {
 		if seen += n; n > 0 && seen >= rank {

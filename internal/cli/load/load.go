@@ -20,29 +20,24 @@ const (
 	MaxRate    = 1_000_000
 )
 
-// Options say what to measure. Connect is required; the zero value of every
-// other field is a good choice.
+// Options describe the load. Only Connect is required.
 type Options struct {
-	// Connect connects an agent by its specifier. The options have what the measurement needs: a handler, and how
-	// much may be under way.
+	// Connect connects the agent with a specifier. It must use the given options, which hold the
+	// handler and the window.
 	Connect func(ctx context.Context, specifier string, o client.Options) (*client.Client, error)
-	// Name is what specifiers begin with; default "bench". They are the same in
-	// each run, so that it leaves no more behind than the first; of two at a time
-	// each needs a name of its own.
+	// Name begins the specifiers; default "bench". Runs reuse the same identities, so concurrent
+	// runs need different names.
 	Name string
-	// Pairs are how many senders there are, each with a receiver of its own; 1 to
-	// 256, default 1.
+	// Pairs is the number of senders, each with its own receiver; 1 to 256, default 1.
 	Pairs int
 	// Payload is the size of a message, in bytes: 24 to 1 MiB, default 256.
 	Payload int
-	// Window is how many sends of a pair may be without a receipt; 1 to 4096,
-	// default 256.
+	// Window bounds a pair's sends without a receipt; 1 to 4096, default 256.
 	Window int
-	// Rate is in messages per second and pair; 0 is as many as the window lets
-	// out.
+	// Rate is in messages per second and pair; 0 sends as fast as the window allows.
 	Rate int
-	// Warmup comes before Duration and is not counted; default 1 s, negative is
-	// none. Duration's default is 10 s.
+	// Warmup precedes Duration and is not counted; default 1 s, negative for none. Duration
+	// defaults to 10 s.
 	Warmup, Duration time.Duration
 }
 
@@ -80,27 +75,24 @@ func (o *Options) check() error {
 	return nil
 }
 
-// Result is what was measured. All figures but the last four are of the time
-// after the warm-up.
+// Result is the measurement. All fields but the last four exclude the warm-up.
 type Result struct {
-	// Elapsed is how long was measured.
+	// Elapsed is the measured time.
 	Elapsed time.Duration
 	// Messages were stored, receipted and delivered in that time.
 	Messages uint64
-	// OneWay is from the call that sends to the handler that has the message,
-	// Receipt to the answer that it is stored. Without a rate both are mostly
-	// the time that a message waits behind those of the window.
+	// OneWay is the latency from the send to the handler, and Receipt that to the receipt. Without
+	// a rate, both are mostly queueing in the window.
 	OneWay, Receipt Delays
-	// Limited are sends that a limit of the deployment refused, Refused those
-	// that were refused otherwise, Refusal is the last reason.
+	// Limited counts throttled sends, and Refused the other failed ones. Refusal is the last error.
 	Limited, Refused uint64
 	Refusal          string
-	// Lost are messages that were receipted and did not come, Overtaken those
-	// that came after a later one.
+	// Lost counts the messages that got a receipt but never arrived, and Overtaken those that
+	// arrived out of order.
 	Lost, Overtaken uint64
 }
 
-// PerSecond is the throughput.
+// PerSecond returns the throughput.
 func (r *Result) PerSecond() float64 {
 	if r.Elapsed <= 0 {
 		return 0
@@ -108,16 +100,15 @@ func (r *Result) PerSecond() float64 {
 	return float64(r.Messages) / r.Elapsed.Seconds()
 }
 
-// Faulty reports whether messages were lost, overtaken or refused other than by
-// a limit.
+// Faulty reports whether a message was lost, was reordered, or failed for another reason than a
+// limit.
 func (r *Result) Faulty() bool { return r.Lost+r.Overtaken+r.Refused > 0 }
 
-// patience is how long messages may still come when all were sent.
-const patience = 10 * time.Second
+// drainTimeout is how long messages may still arrive after the last send.
+const drainTimeout = 10 * time.Second
 
-// Run connects, sends, and returns what it measured. When ctx ends it measures
-// no longer, and what it has measured by then is returned. The error is one of
-// the options', of a connect, or of a session that ended.
+// Run connects, sends and returns the measurement. If ctx ends, it returns the measurement so far.
+// It fails for invalid options, a failed connect or an ended session.
 func Run(ctx context.Context, o Options) (r Result, err error) {
 	if err := o.check(); err != nil {
 		return r, err
@@ -131,7 +122,7 @@ func Run(ctx context.Context, o Options) (r Result, err error) {
 	}
 	stop, end := context.WithCancel(ctx)
 	defer end()
-	// What an answer that comes late says is still wanted when ctx has ended.
+	// Late receipts still count after ctx has ended.
 	sends, giveUp := context.WithCancel(context.WithoutCancel(ctx))
 	defer giveUp()
 	var sending sync.WaitGroup
@@ -144,7 +135,7 @@ func Run(ctx context.Context, o Options) (r Result, err error) {
 	after := b.measure(false)
 	r.Elapsed, r.Messages = time.Since(begin), min(after.stored-before.stored, after.delivered-before.delivered)
 	end()
-	late := time.AfterFunc(patience, giveUp)
+	late := time.AfterFunc(drainTimeout, giveUp)
 	sending.Wait()
 	late.Stop()
 	for _, p := range b.pairs {
@@ -166,20 +157,20 @@ func wait(ctx context.Context, d time.Duration) {
 	}
 }
 
-// drawn marks the messages of a run: those that an earlier one has left do not count.
+// drawn returns a random id for the run, so that the messages of earlier runs do not count.
 func drawn() uint64 {
 	var b [6]byte
 	rand.Read(b[:]) //nolint:errcheck // it never fails
 	return uint64(b[0])<<40 | uint64(b[1])<<32 | uint64(b[2])<<24 | uint64(b[3])<<16 | uint64(b[4])<<8 | uint64(b[5])
 }
 
-// bench is a run.
+// bench is one run.
 type bench struct {
 	o     *Options
 	run   uint64
 	fail  context.CancelCauseFunc
 	pairs []*pair
-	// watching waits for sessions that end by themselves.
+	// watching waits for the goroutines that detect ended sessions.
 	watching sync.WaitGroup
 }
 
@@ -216,7 +207,7 @@ func (b *bench) connect(ctx context.Context) error {
 	return nil
 }
 
-// endedError is of a session that ended while it was measured.
+// endedError reports a session that ended during the measurement.
 type endedError struct{ err error }
 
 func (e *endedError) Error() string { return "a session has ended: " + e.err.Error() }
@@ -224,7 +215,7 @@ func (e *endedError) Unwrap() error { return e.err }
 
 // close ends all sessions.
 func (b *bench) close(ctx context.Context) {
-	ctx, cancel := context.WithTimeout(ctx, patience)
+	ctx, cancel := context.WithTimeout(ctx, drainTimeout)
 	defer cancel()
 	var all sync.WaitGroup
 	for _, p := range b.pairs {
@@ -235,10 +226,10 @@ func (b *bench) close(ctx context.Context) {
 	b.watching.Wait()
 }
 
-// counts are of all pairs.
+// counts are the totals of all pairs.
 type counts struct{ stored, delivered uint64 }
 
-// measure begins or ends the measurement of delays, and counts.
+// measure starts or stops the recording of latencies, and returns the counts.
 func (b *bench) measure(on bool) (c counts) {
 	for _, p := range b.pairs {
 		p.measuring.Store(on)
@@ -248,7 +239,7 @@ func (b *bench) measure(on bool) (c counts) {
 	return c
 }
 
-// sum adds what the pairs have seen, who do nothing any more.
+// sum adds up the results of the stopped pairs.
 func (b *bench) sum(r *Result) {
 	var oneWay, receipt histogram
 	for _, p := range b.pairs {

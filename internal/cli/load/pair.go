@@ -21,9 +21,9 @@ type pair struct {
 
 	measuring         atomic.Bool
 	stored, delivered atomic.Uint64
-	came              chan struct{} // a signal; buffered
+	came              chan struct{} // a buffered signal
 
-	last uint64 // number; of the handler alone
+	last uint64 // the last number received; owned by the handler
 
 	mu              sync.Mutex
 	oneWay, receipt histogram
@@ -31,7 +31,7 @@ type pair struct {
 	refused         uint64
 	refusal         string
 	overtaken       uint64
-	resume          time.Time // not before it the next send
+	resume          time.Time // the earliest time of the next send
 }
 
 func newPair(ctx context.Context, o *Options, run uint64, i int) (_ *pair, err error) {
@@ -45,7 +45,7 @@ func newPair(ctx context.Context, o *Options, run uint64, i int) (_ *pair, err e
 	}
 	p.to = p.in.Address()
 	if p.out, err = o.Connect(ctx, name("sender"), client.Options{MaxPending: o.Window, PendingBytes: o.Window * (o.Payload + 1024)}); err != nil {
-		closing, cancel := context.WithTimeout(context.WithoutCancel(ctx), patience)
+		closing, cancel := context.WithTimeout(context.WithoutCancel(ctx), drainTimeout)
 		defer cancel()
 		_ = p.in.Close(closing)
 		return nil, err
@@ -55,8 +55,8 @@ func newPair(ctx context.Context, o *Options, run uint64, i int) (_ *pair, err e
 
 var epoch = time.Now()
 
-// stampSize is what a message begins with: its run, its number, and when it was
-// sent, in nanoseconds of this process.
+// stampSize is the size of a message's header: its run, its number and its send time in
+// nanoseconds.
 const stampSize = 24
 
 func fill(payload []byte, run, number uint64, at time.Duration) {
@@ -69,7 +69,7 @@ func fill(payload []byte, run, number uint64, at time.Duration) {
 func (p *pair) handle(_ context.Context, m *client.Message) error {
 	at := time.Since(epoch)
 	if len(m.Payload) < stampSize || binary.BigEndian.Uint64(m.Payload) != p.run {
-		return nil // of an earlier run, or somebody else's
+		return nil // from an earlier run or another sender
 	}
 	number, sent := binary.BigEndian.Uint64(m.Payload[8:]), time.Duration(binary.BigEndian.Uint64(m.Payload[16:]))
 	p.mu.Lock()
@@ -89,16 +89,15 @@ func (p *pair) handle(_ context.Context, m *client.Message) error {
 	return nil
 }
 
-// sent is a send that waits for its answer.
+// sent is a send that waits for its receipt.
 type sent struct {
 	*client.Pending
 	at time.Duration
 }
 
-// send sends until stop ends, and returns when all is answered, or sends has
-// ended.
+// send sends until stop ends. It returns when every send is answered, or when sends ends.
 func (p *pair) send(stop, sends context.Context) {
-	open := make(chan sent, p.o.Window) // full: the window is
+	open := make(chan sent, p.o.Window) // its capacity is the window
 	var answers sync.WaitGroup
 	answers.Go(func() {
 		for s := range open {
@@ -125,9 +124,8 @@ func (p *pair) send(stop, sends context.Context) {
 	}
 }
 
-// turn waits until a message may be sent, and reports false if none may any
-// more. At a rate a deployment that is slow for a moment gets no fewer messages
-// for it, as long as the window allows.
+// turn waits until the next send is due, and reports false at the end. With a rate, the sender
+// makes up for a stall as far as the window allows.
 func (p *pair) turn(stop context.Context, begin time.Time, number uint64) bool {
 	p.mu.Lock()
 	due := p.resume
@@ -144,11 +142,10 @@ func (p *pair) turn(stop context.Context, begin time.Time, number uint64) bool {
 	return stop.Err() == nil
 }
 
-// pauseIfLimited is how long a sender waits that a limit has refused, if the
-// gateway does not say.
+// pauseIfLimited is the delay after a throttled send whose error names none.
 const pauseIfLimited = 100 * time.Millisecond
 
-// answered takes the outcome of a send.
+// answered records the outcome of a send.
 func (p *pair) answered(at time.Duration, err error) {
 	if err == nil {
 		p.stored.Add(1)
@@ -174,9 +171,9 @@ func (p *pair) answered(at time.Duration, err error) {
 	}
 }
 
-// settle waits for what was stored and has not come yet.
+// settle waits for the stored messages that have not arrived.
 func (p *pair) settle() {
-	timeout := time.NewTimer(patience)
+	timeout := time.NewTimer(drainTimeout)
 	defer timeout.Stop()
 	for p.delivered.Load() < p.stored.Load() {
 		select {

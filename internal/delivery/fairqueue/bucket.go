@@ -7,8 +7,7 @@ import (
 
 const minTable = 8
 
-// bucket finds that of a principal, or makes it. Past the bound it is that of
-// the system.
+// bucket finds or creates the bucket of a principal. Beyond the bound, it returns the system's.
 func (r *Queue[T]) bucket(principal []byte) *bucket {
 	h := maphash.Bytes(r.seed, principal)
 	if b := r.find(h, principal); b != nil {
@@ -38,8 +37,7 @@ func (r *Queue[T]) find(h uint64, principal []byte) *bucket {
 	return b
 }
 
-// enter puts a bucket that has a message into the table, and at the end of the
-// rotation.
+// enter adds a bucket to the table and to the end of the rotation.
 func (r *Queue[T]) enter(b *bucket) {
 	if r.buckets >= len(r.table) {
 		r.grow()
@@ -56,7 +54,7 @@ func (r *Queue[T]) enter(b *bucket) {
 	b.prev.next, b.next.prev = b, b
 }
 
-// exit takes an emptied bucket out of both. What it had saved is forfeited.
+// exit removes an empty bucket from both. It loses its deficit.
 func (r *Queue[T]) exit(b *bucket) {
 	at := &r.table[b.hash&uint64(len(r.table)-1)]
 	for *at != b {
@@ -75,12 +73,12 @@ func (r *Queue[T]) exit(b *bucket) {
 	b.next, b.prev = nil, nil
 	b.chain, r.spare = r.spare, b
 	if r.buckets == 0 && len(r.table) > maxIdleTable {
-		// One burst must not keep its size for ever.
+		// Release the memory of a burst.
 		r.table, r.spare = nil, nil
 	}
 }
 
-// maxIdleTable and maxIdleNodes are what an empty route keeps of its memory.
+// maxIdleTable and maxIdleNodes bound the memory that an empty queue keeps.
 const (
 	maxIdleTable = 64
 	maxIdleNodes = 64
@@ -130,7 +128,7 @@ func (r *Queue[T]) append(b *bucket, cost int, item T) {
 	}
 }
 
-// remove takes the oldest message of a bucket out.
+// remove removes the oldest message of a bucket.
 func (r *Queue[T]) remove(b *bucket) T {
 	i := b.first
 	n := &r.nodes[i]

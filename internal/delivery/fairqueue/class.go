@@ -2,8 +2,7 @@ package fairqueue
 
 import "bytes"
 
-// Class is what kind of principal one is: a label that takes few values,
-// whoever sends.
+// Class is the kind of a principal. It is a metric label with few values.
 type Class uint8
 
 // The classes.
@@ -17,7 +16,7 @@ const (
 
 var classNames = [Classes]string{System: "system", User: "user", Agent: "agent"}
 
-// String is the class as metrics name it.
+// String returns the label of the class.
 func (c Class) String() string {
 	if c < Classes {
 		return classNames[c]
@@ -30,8 +29,8 @@ var (
 	systems = [][]byte{[]byte("sv::"), []byte("br::"), []byte("event::"), []byte("metric::")}
 )
 
-// ClassOf returns the class of a principal; none is the system. Tasks count as
-// agents, services and bridges as the system.
+// ClassOf returns the class of a principal. Tasks count as agents. Services, bridges and an empty
+// principal count as the system.
 func ClassOf(principal []byte) Class {
 	if len(principal) == 0 {
 		return System
@@ -49,11 +48,11 @@ func ClassOf(principal []byte) Class {
 	return User
 }
 
-// Scope says whose messages a route takes. The zero value takes all.
+// Scope selects the senders that a queue accepts. The zero value accepts all.
 type Scope struct {
-	// Principal, if not nil, is the only one; empty is the system.
+	// Principal, if not nil, is the only sender. An empty one is the system.
 	Principal []byte
-	// AndSystem takes those of the system, too.
+	// AndSystem also accepts the system.
 	AndSystem bool
 }
 

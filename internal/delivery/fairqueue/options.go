@@ -9,50 +9,43 @@ const (
 	DefaultPerPrincipal = 16384
 	DefaultPrincipals   = 4096
 
-	// Overhead is what a queued message costs beside its bytes.
+	// Overhead is the cost of a queued message beside its bytes.
 	Overhead = 128
 )
 
-// Cost is what a message counts against the budget of a route.
+// Cost returns what a message counts against the budget.
 func Cost(frame, subject int) int { return frame + subject + Overhead }
 
-// Options bounds a route. The zero value has the defaults.
+// Options bound a queue. Zero values select the defaults.
 type Options struct {
-	// Budget is the cost of all that waits, at most; a message above it is
-	// refused. Default 1 MiB.
+	// Budget bounds the cost of all queued messages. A larger message is rejected. Default 1 MiB.
 	Budget int
-	// Quantum is what a bucket may spend more each time that it is visited.
-	// Default 4 KiB.
+	// Quantum is added to a bucket's deficit at each visit. Default 4 KiB.
 	Quantum int
-	// PerPrincipal is how many messages of one principal may wait: past it their
-	// oldest goes. Default 16,384.
+	// PerPrincipal bounds one sender's messages. Beyond it, its oldest is evicted. Default 16,384.
 	PerPrincipal int
-	// Principals is how many principals have a bucket of their own at a time;
-	// others share that of the system. Default 4,096.
+	// Principals bounds the senders with a bucket of their own. Others share the system's. Default
+	// 4,096.
 	Principals int
-	// Scope says whose messages are taken.
+	// Scope selects the accepted senders.
 	Scope Scope
-	// Fattest pushes out the oldest message of the bucket that holds the most
-	// bytes, and not that of the route: a flood then costs the one who floods.
-	// Finding it takes a walk over the buckets.
+	// Fattest evicts from the bucket with the most bytes, not the oldest message of the queue. A
+	// flood then costs only its sender. Each eviction walks over the buckets.
 	Fattest bool
-	// Shut refuses everything until [Queue.Open].
+	// Shut rejects every message until [Queue.Open].
 	Shut bool
-	// Wake is called when there is something for a reader that had read
-	// everything, and not again before it has. It may be nil; it is called with
-	// the route's lock held and must not call the route.
+	// Wake, if set, is called once when a message arrives for a reader that had emptied the queue.
+	// It runs with the queue's lock held and must not call the queue.
 	Wake func()
-	// Counters, if set, are counted in, beside those of other routes.
+	// Counters, if set, may be shared with other queues.
 	Counters *Counters
 }
 
-// Counters are what several routes have done together, and hold now. The zero
-// value is ready; it must not be copied.
+// Counters are the totals of several queues. The zero value is ready. It must not be copied.
 type Counters struct {
-	// Evicted and Oversize are by class of the principal.
+	// Evicted and Oversize are indexed by the sender's class.
 	Evicted, Oversize [Classes]atomic.Uint64
-	// Starved is how many visits did not serve a bucket, because its next message
-	// was too large for what it had saved.
+	// Starved counts the visits at which a bucket's next message exceeded its deficit.
 	Starved           atomic.Uint64
 	Principals, Bytes atomic.Int64
 }

@@ -1,14 +1,8 @@
-// Package cache keeps copies in memory of what the store keeps, so that
-// deciding costs no round trip: who is a member, which workspaces there are,
-// which rules and which keys.
+// Package cache keeps in-memory copies of the store up to date, so that checks of members,
+// workspaces, rules and keys cost no round trip.
 //
-// A copy is made anew when the store's feed says that something has changed.
-// How old a copy may be:
-//
-//   - as long as the database answers: 2 s after a change at most, on every
-//     gateway, and mostly some milliseconds;
-//   - while it does not: the copy stays as it was, so that who is connected
-//     goes on;
-//   - when it answers again: 2 s later, plus what a call that hung takes to end
-//     (the store's limit of time).
+// A cache is refreshed when the store's feed signals a change. It is at most 2 s behind while the
+// database responds, and usually milliseconds. During an outage it keeps its contents, so that
+// connected clients continue. It is current again 2 s after the outage, plus the timeout of a call
+// that hung.
 package cache

@@ -6,11 +6,10 @@ import (
 	"github.com/aether-gateway/gateway/internal/store"
 )
 
-// PageSize is how many changes are asked for at once.
+// PageSize is the number of changes in one read.
 const PageSize = 1000
 
-// Pages reads all changes after a cursor by a function that gives up to so many
-// at once.
+// Pages reads all changes after a cursor, page by page.
 func Pages[T any](ctx context.Context, after store.Cursor, read func(context.Context, store.Cursor, int) ([]T, store.Cursor, error)) (all []T, next store.Cursor, err error) {
 	for next = after; ; {
 		var page []T

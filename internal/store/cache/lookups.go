@@ -7,16 +7,15 @@ import (
 	"time"
 )
 
-// LookTimeout bounds one look.
-const LookTimeout = 2 * time.Second
+// LookupTimeout bounds one lookup.
+const LookupTimeout = 2 * time.Second
 
 var errStopped = errors.New("the gateway is shutting down")
 
-// Looks are refreshes of a copy because of rows that it does not have and that
-// may be new. Whoever asks for such a row waits for a look that begins after
-// that; there is one at a time, and a pause between two, however many rows are
-// asked for. Looks are safe for concurrent use.
-type Looks struct {
+// Lookups refresh a cache after a miss, because the row may be new. A caller waits for a refresh
+// that begins after its call. One refresh runs at a time, with a delay between two, however many
+// callers miss. Lookups is safe for concurrent use.
+type Lookups struct {
 	refresh func(context.Context) error
 	pause   time.Duration
 	ctx     context.Context // ends with Close
@@ -24,7 +23,7 @@ type Looks struct {
 	wg      sync.WaitGroup
 
 	mu   sync.Mutex
-	next *look // joined by all who come before it begins
+	next *look // has not begun; may be nil
 	last time.Time
 }
 
@@ -33,16 +32,15 @@ type look struct {
 	err  error
 }
 
-// NewLooks returns looks made by refresh, with at least a pause between two.
-func NewLooks(pause time.Duration, refresh func(context.Context) error) *Looks {
-	l := &Looks{refresh: refresh, pause: pause}
+// NewLookups returns lookups that call refresh, at least pause apart.
+func NewLookups(pause time.Duration, refresh func(context.Context) error) *Lookups {
+	l := &Lookups{refresh: refresh, pause: pause}
 	l.ctx, l.cancel = context.WithCancel(context.Background())
 	return l
 }
 
-// Look refreshes the copy, and returns nil when it is as new as the call: what it
-// does not have then does not exist.
-func (l *Looks) Look(ctx context.Context) error {
+// Lookup refreshes the cache. If it returns nil, a row that the cache lacks does not exist.
+func (l *Lookups) Lookup(ctx context.Context) error {
 	l.mu.Lock()
 	if l.ctx.Err() != nil {
 		l.mu.Unlock()
@@ -64,7 +62,7 @@ func (l *Looks) Look(ctx context.Context) error {
 	}
 }
 
-func (l *Looks) run(k *look, after time.Duration) {
+func (l *Lookups) run(k *look, after time.Duration) {
 	defer close(k.done)
 	pause := time.NewTimer(after)
 	defer pause.Stop()
@@ -77,14 +75,14 @@ func (l *Looks) run(k *look, after time.Duration) {
 	l.mu.Lock()
 	l.next, l.last = nil, time.Now()
 	l.mu.Unlock()
-	ctx, cancel := context.WithTimeout(l.ctx, LookTimeout)
+	ctx, cancel := context.WithTimeout(l.ctx, LookupTimeout)
 	defer cancel()
 	k.err = l.refresh(ctx)
 }
 
-// Close ends a look that is under way and waits for its end; no other begins.
-func (l *Looks) Close() {
-	l.mu.Lock() // no look begins from here on
+// Close cancels a running lookup and waits for it. No other begins.
+func (l *Lookups) Close() {
+	l.mu.Lock() // no lookup begins after this
 	l.cancel()
 	l.mu.Unlock()
 	l.wg.Wait()

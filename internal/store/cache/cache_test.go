@@ -24,7 +24,7 @@ func TestCopyFollows(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		var hub feed.Hub
 		var refreshed atomic.Int64
-		c := cache.Keep(cache.Options{Name: "rules", Feed: &hub, Subjects: []store.Subject{store.SubjectRules}, Refresh: func(context.Context) error {
+		c := cache.Start(cache.Options{Name: "rules", Feed: &hub, Subjects: []store.Subject{store.SubjectRules}, Refresh: func(context.Context) error {
 			refreshed.Add(1)
 			return nil
 		}})
@@ -59,7 +59,7 @@ func TestCopyRetries(t *testing.T) {
 		var hub feed.Hub
 		var away atomic.Bool
 		away.Store(true)
-		c := cache.Keep(cache.Options{Feed: &hub, Refresh: func(context.Context) error {
+		c := cache.Start(cache.Options{Feed: &hub, Refresh: func(context.Context) error {
 			if away.Load() {
 				return errors.New("away")
 			}
@@ -88,7 +88,7 @@ func TestCopyWithoutFeed(t *testing.T) {
 	t.Parallel()
 	synctest.Test(t, func(t *testing.T) {
 		calls := 0
-		c := cache.Keep(cache.Options{Refresh: func(ctx context.Context) error {
+		c := cache.Start(cache.Options{Refresh: func(ctx context.Context) error {
 			if calls++; calls == 1 {
 				<-ctx.Done()
 				return ctx.Err()

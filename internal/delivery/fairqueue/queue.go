@@ -6,42 +6,40 @@ import (
 	"sync/atomic"
 )
 
-// Reject says why a message was not taken.
+// Reject is the reason why a message was not queued.
 type Reject uint8
 
 // The reasons.
 const (
 	Taken    Reject = iota
 	Oversize        // it costs more than the whole budget
-	Foreign         // it is out of the route's scope
-	AtGate          // the route is shut
+	Foreign         // its sender is out of scope
+	AtGate          // the queue is shut
 )
 
-// Result is what became of a message that was pushed.
+// Result is the result of [Queue.Push].
 type Result struct {
 	Reject Reject
-	// Evicted is how many others went for it.
+	// Evicted counts the messages that made room for it.
 	Evicted int
-	// Woke says that the reader was woken.
+	// Woke reports that the reader was woken.
 	Woke bool
 }
 
-// Gap is what the reader has lost and was not told.
+// Gap is the reader's unreported loss.
 type Gap struct {
-	// Count and Bytes are messages that were pushed out, or refused because they
-	// are above the whole budget, and what they cost.
+	// Count and Bytes are the number and the cost of the evicted and oversize messages.
 	Count, Bytes uint64
-	// Oversize is how many of them were refused.
+	// Oversize counts the oversize messages among them.
 	Oversize uint64
 }
 
-// Stats is what a route holds and has done.
+// Stats are the contents and the totals of a queue.
 type Stats struct {
 	Messages, Bytes, Principals int
-	// Evicted and Oversize are by class of the principal.
+	// Evicted and Oversize are indexed by the sender's class.
 	Evicted, Oversize [Classes]uint64
-	// Starved is how many visits did not serve a bucket, because its next message
-	// was too large for what it had saved.
+	// Starved counts the visits at which a bucket's next message exceeded its deficit.
 	Starved uint64
 }
 
@@ -49,44 +47,43 @@ type Stats struct {
 type Queue[T any] struct {
 	opts    Options
 	seed    maphash.Seed
-	evicted func(T) // nil: nobody is told
+	evicted func(T) // may be nil
 
 	mu     sync.Mutex
 	shut   bool
-	asleep bool // the reader has read everything
+	asleep bool // the reader has emptied the queue
 	nodes  []node[T]
 	free   int32 // first unused node
-	// The messages of the route by age.
+	// The ends of the list of all messages.
 	oldest, newest int32
 	messages       int
 	bytes          int
 
 	table   []*bucket // by hash, chained; a power of two
-	buckets int       // those with messages
-	spare   *bucket   // emptied ones, for the next principals; as many as there ever were at a time
-	// current is the bucket that is visited; granted says that it had its quantum.
+	buckets int       // the number of buckets with messages
+	spare   *bucket   // empty buckets for reuse
+	// current is the visited bucket. granted reports that it has received its quantum.
 	current *bucket
 	granted bool
 
 	gap     Gap
-	stats   Stats // what it has done
-	counted Stats // what of it and of what is held Counters know
+	stats   Stats
+	counted Stats // the part of stats and of the contents that Counters include
 }
 
 const none int32 = -1
 
-// node is a queued message. Nodes are kept in one slice, so that they cost
-// nothing to make and little to collect.
+// node is a queued message. Nodes live in one slice, which saves allocations and garbage
+// collection.
 type node[T any] struct {
 	item         T
 	cost         int
 	of           *bucket
-	behind       int32 // next of its bucket, or of the unused
+	behind       int32 // the next node of its bucket, or the next unused one
 	older, newer int32
 }
 
-// bucket is what waits of one principal. It is in the rotation as long as that
-// is anything.
+// bucket holds the messages of one sender. It is in the rotation while it has any.
 type bucket struct {
 	name        []byte
 	hash        uint64
@@ -99,9 +96,8 @@ type bucket struct {
 	next, prev  *bucket // the rotation
 }
 
-// New returns an empty route. evicted, if set, is told of each message that is
-// pushed out or forgotten; it is called with the route's lock held and must not
-// call the route.
+// New returns an empty queue. evicted, if set, receives each evicted or cleared message. It runs
+// with the queue's lock held and must not call the queue.
 func New[T any](o Options, evicted func(T)) *Queue[T] {
 	return &Queue[T]{
 		opts: o.withDefaults(), seed: maphash.MakeSeed(), evicted: evicted, shut: o.Shut, asleep: true,
@@ -109,7 +105,7 @@ func New[T any](o Options, evicted func(T)) *Queue[T] {
 	}
 }
 
-// Open lets messages in. It reports whether it was shut.
+// Open makes the queue accept messages. It reports whether the queue was shut.
 func (r *Queue[T]) Open() bool {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -118,14 +114,14 @@ func (r *Queue[T]) Open() bool {
 	return was
 }
 
-// Shut lets no more messages in; what waits stays.
+// Shut makes the queue reject messages. Queued messages stay.
 func (r *Queue[T]) Shut() {
 	r.mu.Lock()
 	r.shut = true
 	r.mu.Unlock()
 }
 
-// Push queues a message of a principal, none being the system. It never waits.
+// Push queues a message. An empty principal is the system. Push never blocks.
 func (r *Queue[T]) Push(principal []byte, cost int, item T) (res Result) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -169,7 +165,7 @@ func (r *Queue[T]) wake() bool {
 	return true
 }
 
-// victim is the bucket whose oldest message goes.
+// victim returns the bucket to evict from.
 func (r *Queue[T]) victim() *bucket {
 	if !r.opts.Fattest {
 		return r.nodes[r.oldest].of
@@ -192,7 +188,7 @@ func (r *Queue[T]) evict(b *bucket) {
 	}
 }
 
-// report brings the common counters up to date.
+// report updates the shared counters.
 func (r *Queue[T]) report() {
 	c := r.opts.Counters
 	if c == nil {
@@ -220,8 +216,7 @@ func add(to *atomic.Uint64, is uint64, was *uint64) {
 	}
 }
 
-// Pop takes the message whose turn it is. Without one the reader is woken when
-// there is.
+// Pop returns the next message. If there is none, the next Push wakes the reader.
 func (r *Queue[T]) Pop() (item T, ok bool) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -235,8 +230,8 @@ func (r *Queue[T]) Pop() (item T, ok bool) {
 	return item, true
 }
 
-// Take appends to dst the messages whose turn it is: n at most, and no more once
-// they cost so many bytes. Without more the reader is woken when there is.
+// Take appends up to n messages to dst, and stops once they cost the given bytes. If more is false,
+// the next Push wakes the reader.
 func (r *Queue[T]) Take(dst []T, n, bytes int) (_ []T, more bool) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -253,9 +248,8 @@ func (r *Queue[T]) Take(dst []T, n, bytes int) (_ []T, more bool) {
 	return dst, !r.asleep
 }
 
-// Drain appends to dst what is to be read next, as far as it costs no more than
-// budget: heads above what is left of it are passed over, and stay. more says
-// that something is left; without it the reader is woken when there is.
+// Drain appends up to n messages to dst that cost at most budget together. It skips the buckets
+// whose first message does not fit. If more is false, the next Push wakes the reader.
 func (r *Queue[T]) Drain(dst []T, n, budget int) (_ []T, bytes int, more bool) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -272,14 +266,14 @@ func (r *Queue[T]) Drain(dst []T, n, budget int) (_ []T, bytes int, more bool) {
 	return dst, bytes, !r.asleep
 }
 
-// turn moves on to the bucket whose head is served next: within its deficit, and
-// within limit. It is nil if no head is.
+// turn advances to the next bucket whose first message fits both its deficit and limit. It returns
+// nil if there is none.
 func (r *Queue[T]) turn(limit int) *bucket {
 	if r.current == nil {
 		return nil
 	}
 	began, granted := r.current, r.granted
-	// passed counts buckets in a row that limit passes over.
+	// passed counts the consecutive buckets that limit excludes.
 	for passed := 0; passed < r.buckets; {
 		b := r.current
 		head := r.nodes[b.first].cost
@@ -299,7 +293,7 @@ func (r *Queue[T]) turn(limit int) *bucket {
 		}
 		r.current, r.granted = b.next, false
 	}
-	r.current, r.granted = began, granted // nobody had a turn
+	r.current, r.granted = began, granted // no bucket was served
 	return nil
 }
 
@@ -308,7 +302,7 @@ func (r *Queue[T]) serve(b *bucket) T {
 	return r.remove(b)
 }
 
-// Gap returns what was lost since the last call.
+// Gap returns the loss since the last call.
 func (r *Queue[T]) Gap() Gap {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -317,7 +311,7 @@ func (r *Queue[T]) Gap() Gap {
 	return g
 }
 
-// Stats returns what the route holds now, and has done.
+// Stats returns the queue's contents and totals.
 func (r *Queue[T]) Stats() Stats {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -326,7 +320,7 @@ func (r *Queue[T]) Stats() Stats {
 	return s
 }
 
-// Clear forgets what waits, and what was lost.
+// Clear drops the queued messages and the unreported loss.
 func (r *Queue[T]) Clear() {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -340,7 +334,7 @@ func (r *Queue[T]) Clear() {
 	r.report()
 }
 
-// Each calls f for what waits, the oldest first. f must not call the route.
+// Each calls f for the queued messages, oldest first. f must not call the queue.
 func (r *Queue[T]) Each(f func(item T)) {
 	r.mu.Lock()
 	defer r.mu.Unlock()

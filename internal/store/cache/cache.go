@@ -10,45 +10,41 @@ import (
 )
 
 const (
-	// retryInterval is how long after a failure the next attempt is made, and
-	// how often a copy without a feed is refreshed.
+	// retryInterval is the delay after a failed refresh, and the period of a cache without a feed.
 	retryInterval = time.Second
 	// refreshTimeout bounds one refresh.
 	refreshTimeout = 5 * time.Second
 )
 
-// Options say what a copy is of. Refresh is required.
+// Options configure a [Cache]. Refresh is required.
 type Options struct {
-	// Name says what it is a copy of, for logs.
+	// Name identifies the cache in logs.
 	Name string
-	// Feed says when something has changed; nil: the copy is refreshed once a
-	// second.
+	// Feed signals changes. If it is nil, the cache polls once a second.
 	Feed store.Feed
-	// Subjects are those of which the copy is made.
+	// Subjects are the changes that trigger a refresh.
 	Subjects []store.Subject
-	// Refresh takes over what has changed in the store, and returns nil when
-	// the copy is as the store was after the call began. It is called from one
-	// goroutine, and is not called again before it has returned.
+	// Refresh loads the changes from the store. If it returns nil, the cache is at least as new as
+	// the call. Only one call runs at a time.
 	Refresh func(context.Context) error
 	Logger  *slog.Logger
 }
 
-// Copy is kept up to date until it is closed. Its methods are safe for
-// concurrent use.
-type Copy struct {
+// Cache refreshes its owner's data until it is closed. It is safe for concurrent use.
+type Cache struct {
 	o      Options
 	known  chan struct{}
 	cancel context.CancelFunc
 	wg     sync.WaitGroup
 }
 
-// Keep begins to keep a copy up to date. It must be closed.
-func Keep(o Options) *Copy {
+// Start starts to refresh a cache. The caller must close it.
+func Start(o Options) *Cache {
 	if o.Logger == nil {
 		o.Logger = slog.New(slog.DiscardHandler)
 	}
 	ctx, cancel := context.WithCancel(context.Background())
-	c := &Copy{o: o, known: make(chan struct{}), cancel: cancel}
+	c := &Cache{o: o, known: make(chan struct{}), cancel: cancel}
 	changed, stop := (<-chan struct{})(nil), func() {}
 	if o.Feed != nil {
 		changed, stop = o.Feed.Follow(o.Subjects...)
@@ -60,21 +56,21 @@ func Keep(o Options) *Copy {
 	return c
 }
 
-// Known is closed when the copy has been made for the first time. Before that
-// it knows nothing, and whoever asks it must be refused.
-func (c *Copy) Known() <-chan struct{} { return c.known }
+// Known is closed after the first successful refresh. Before that, its owner must deny every
+// request.
+func (c *Cache) Known() <-chan struct{} { return c.known }
 
-// Close ends the upkeep.
-func (c *Copy) Close() {
+// Close stops the refreshes.
+func (c *Cache) Close() {
 	c.cancel()
 	c.wg.Wait()
 }
 
-func (c *Copy) run(ctx context.Context, changed <-chan struct{}) {
+func (c *Cache) run(ctx context.Context, changed <-chan struct{}) {
 	retry := time.NewTimer(0)
 	defer retry.Stop()
 	if changed != nil {
-		retry.Stop() // a feed begins by itself
+		retry.Stop() // a feed sends a first signal by itself
 	}
 	known, failing := false, false
 	for {
@@ -105,7 +101,7 @@ func (c *Copy) run(ctx context.Context, changed <-chan struct{}) {
 	}
 }
 
-func (c *Copy) refresh(ctx context.Context) error {
+func (c *Cache) refresh(ctx context.Context) error {
 	ctx, cancel := context.WithTimeout(ctx, refreshTimeout)
 	defer cancel()
 	return c.o.Refresh(ctx)
