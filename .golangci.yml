@@ -66,20 +66,24 @@ linters:
         # Who may import whom. The most specific prefix decides; test files are free.
         tests-only:
           list-mode: lax
-          files: ["$all", "!$test", "!**/internal/testutil/testservices/**", "!**/internal/testutil/testtier/**", "!**/internal/testutil/faultproxy/**", "!**/*test/*.go", "!**/test/**", "!**/bench/**"]
+          files: ["$all", "!$test", "!**/internal/testutil/**", "!**/*test/*.go", "!**/test/**", "!**/bench/**"]
           deny:
-            - pkg: github.com/aether-gateway/gateway/internal/testutil/testservices
-              desc: servers for tests, not for the product
-            - pkg: github.com/aether-gateway/gateway/internal/testutil/testtier
+            - pkg: github.com/aether-gateway/gateway/internal/testutil
               desc: for tests
-            - pkg: github.com/aether-gateway/gateway/internal/testutil/faultproxy
-              desc: faults for tests, not for the product
             - pkg: testing
               desc: the product does not test itself
             - pkg: go.uber.org/goleak
               desc: for tests
             - pkg: pgregory.net/rapid
               desc: for tests
+        main:
+          list-mode: lax
+          files: ["**/cmd/gateway/**", "!$test"]
+          allow:
+            - github.com/aether-gateway/gateway/internal/cli$
+          deny:
+            - pkg: github.com/aether-gateway/gateway
+              desc: is only main
         leaves:
           files:
             - "**/internal/address/*.go"
@@ -92,6 +96,8 @@ linters:
             - "**/internal/sqlitefile/*.go"
             - "**/internal/auth/tlsfile/*.go"
             - "**/internal/telemetry/tracing/*.go"
+            - "**/internal/delay/*.go"
+            - "**/internal/fifo/*.go"
             - "!$test"
           deny:
             - pkg: github.com/aether-gateway/gateway
@@ -114,8 +120,8 @@ linters:
             - github.com/aether-gateway/gateway/internal/subject
           deny:
             - pkg: github.com/aether-gateway/gateway
-              desc: knows rules, not who asks
-        wiring:
+              desc: knows rules, not sessions
+        topology:
           list-mode: lax
           files: ["**/internal/topology/**", "!$test"]
           allow:
@@ -127,16 +133,16 @@ linters:
               desc: knows declarations, not messages
         auth:
           list-mode: lax
-          files: ["**/internal/auth/**", "!$test"]
+          files: ["**/internal/auth/*.go", "!$test"]
           allow:
             - github.com/aether-gateway/gateway/internal/address
             - github.com/aether-gateway/gateway/internal/acl
           deny:
             - pkg: github.com/aether-gateway/gateway
               desc: knows principals, not what they do
-        load:
+        load-and-demo:
           list-mode: lax
-          files: ["**/internal/cli/load/**", "!$test"]
+          files: ["**/internal/cli/load/**", "**/internal/cli/demo/**", "!$test"]
           allow:
             - github.com/aether-gateway/gateway/client$
           deny:
@@ -162,7 +168,7 @@ linters:
             - github.com/aether-gateway/gateway/internal/wireerr
           deny:
             - pkg: github.com/aether-gateway/gateway
-              desc: counts, and knows no one who is counted
+              desc: knows nothing of what it counts
         ops:
           list-mode: lax
           files: ["**/internal/telemetry/ops/**", "!$test"]
@@ -176,7 +182,7 @@ linters:
           list-mode: lax
           files: ["**/internal/console/**", "!$test"]
           allow:
-            - github.com/aether-gateway/gateway/internal/auth
+            - github.com/aether-gateway/gateway/internal/auth$
             - github.com/aether-gateway/gateway/internal/cluster/rpc
           deny:
             - pkg: github.com/aether-gateway/gateway
@@ -195,7 +201,7 @@ linters:
               desc: knows the log only
         store:
           list-mode: lax
-          files: ["**/internal/store/**", "!$test"]
+          files: ["**/internal/store/**", "!$test", "!**/internal/store/cache/**"]
           allow:
             - github.com/aether-gateway/gateway/internal/store
             - github.com/aether-gateway/gateway/internal/sqlitefile
@@ -204,19 +210,19 @@ linters:
           deny:
             - pkg: github.com/aether-gateway/gateway
               desc: knows the database only
-        mirror:
+        cache:
           list-mode: lax
           files: ["**/internal/store/cache/**", "!$test"]
           allow:
             - github.com/aether-gateway/gateway/internal/store$
           deny:
             - pkg: github.com/aether-gateway/gateway
-              desc: copies whatever it is told to
+              desc: knows no table
         trust:
           list-mode: lax
           files: ["**/internal/auth/trust/**", "!$test"]
           allow:
-            - github.com/aether-gateway/gateway/internal/auth
+            - github.com/aether-gateway/gateway/internal/auth$
             - github.com/aether-gateway/gateway/internal/store/cache
             - github.com/aether-gateway/gateway/internal/store$
           deny:
@@ -245,7 +251,7 @@ linters:
           allow:
             - github.com/aether-gateway/gateway/internal/address
             - github.com/aether-gateway/gateway/internal/audit
-            - github.com/aether-gateway/gateway/internal/auth
+            - github.com/aether-gateway/gateway/internal/auth$
             - github.com/aether-gateway/gateway/internal/store/cache
             - github.com/aether-gateway/gateway/internal/cluster/rpc
             - github.com/aether-gateway/gateway/internal/cluster/presence$
@@ -255,7 +261,7 @@ linters:
             - github.com/aether-gateway/gateway/gen
           deny:
             - pkg: github.com/aether-gateway/gateway
-              desc: starts what others carry
+              desc: knows no sessions and no log
         task:
           list-mode: lax
           files: ["**/internal/task/**", "!$test"]
@@ -271,7 +277,7 @@ linters:
             - github.com/aether-gateway/gateway/internal/diagnostic
           deny:
             - pkg: github.com/aether-gateway/gateway
-              desc: knows no sessions, and starts nobody
+              desc: knows no sessions, and launches nothing
         presence:
           list-mode: lax
           files: ["**/internal/cluster/presence/**", "!$test", "!**/internal/cluster/presence/redis/redistest/**"]
@@ -283,7 +289,7 @@ linters:
               desc: knows leases only
         limits:
           list-mode: lax
-          files: ["**/internal/limits/**", "!$test"]
+          files: ["**/internal/limits/*.go", "!$test"]
           allow:
             - github.com/aether-gateway/gateway/internal/cluster/presence$
           deny:
@@ -335,37 +341,187 @@ linters:
             - github.com/aether-gateway/gateway/internal/envelope
             - github.com/aether-gateway/gateway/internal/store$
             - github.com/aether-gateway/gateway/internal/streams$
+            - github.com/aether-gateway/gateway/internal/address
           deny:
             - pkg: github.com/aether-gateway/gateway
               desc: indexes the log and delivers nothing
         router:
           list-mode: lax
-          files: ["**/internal/router/**", "!$test"]
+          files: ["**/internal/router/*.go", "!$test"]
           allow:
             - github.com/aether-gateway/gateway/internal/acl
             - github.com/aether-gateway/gateway/internal/address
             - github.com/aether-gateway/gateway/internal/backlog
-            - github.com/aether-gateway/gateway/internal/pool
-            - github.com/aether-gateway/gateway/internal/retry
-            - github.com/aether-gateway/gateway/internal/store/cache
+            - github.com/aether-gateway/gateway/internal/cluster/presence$
+            - github.com/aether-gateway/gateway/internal/deadletter
+            - github.com/aether-gateway/gateway/internal/delay
             - github.com/aether-gateway/gateway/internal/delivery
             - github.com/aether-gateway/gateway/internal/envelope
+            - github.com/aether-gateway/gateway/internal/fifo
             - github.com/aether-gateway/gateway/internal/limits
-            - github.com/aether-gateway/gateway/internal/telemetry/metrics
             - github.com/aether-gateway/gateway/internal/policy$
-            - github.com/aether-gateway/gateway/internal/cluster/presence$
+            - github.com/aether-gateway/gateway/internal/pool
+            - github.com/aether-gateway/gateway/internal/retry
+            - github.com/aether-gateway/gateway/internal/router/
             - github.com/aether-gateway/gateway/internal/store$
+            - github.com/aether-gateway/gateway/internal/store/cache
             - github.com/aether-gateway/gateway/internal/streams$
             - github.com/aether-gateway/gateway/internal/subject
-            - github.com/aether-gateway/gateway/internal/limits/usage
             - github.com/aether-gateway/gateway/internal/telemetry/tracing
-            - github.com/aether-gateway/gateway/internal/wireerr
             - github.com/aether-gateway/gateway/internal/topology
+            - github.com/aether-gateway/gateway/internal/wireerr
+            - github.com/aether-gateway/gateway/internal/workspace
             - github.com/aether-gateway/gateway/gen
           deny:
             - pkg: github.com/aether-gateway/gateway
-              desc: takes its drivers from internal/cli
-        where:
+              desc: takes its drivers from package cli
+        broadcast:
+          list-mode: lax
+          files: ["**/internal/router/broadcast/**", "!$test"]
+          allow:
+            - github.com/aether-gateway/gateway/internal/acl
+            - github.com/aether-gateway/gateway/internal/address
+            - github.com/aether-gateway/gateway/internal/delivery
+            - github.com/aether-gateway/gateway/internal/envelope
+            - github.com/aether-gateway/gateway/internal/policy$
+            - github.com/aether-gateway/gateway/internal/router/filter
+            - github.com/aether-gateway/gateway/internal/router/outcome
+            - github.com/aether-gateway/gateway/internal/subject
+            - github.com/aether-gateway/gateway/internal/topology
+            - github.com/aether-gateway/gateway/internal/workspace
+          deny:
+            - pkg: github.com/aether-gateway/gateway
+              desc: reads no log
+        dedup:
+          list-mode: lax
+          files: ["**/internal/router/dedup/**", "!$test"]
+          allow:
+            - github.com/aether-gateway/gateway/internal/envelope
+            - github.com/aether-gateway/gateway/internal/fifo
+            - github.com/aether-gateway/gateway/internal/streams$
+          deny:
+            - pkg: github.com/aether-gateway/gateway
+              desc: knows message ids, not senders
+        filter:
+          list-mode: lax
+          files: ["**/internal/router/filter/**", "!$test"]
+          allow:
+            - github.com/aether-gateway/gateway/internal/address
+            - github.com/aether-gateway/gateway/internal/subject
+            - github.com/aether-gateway/gateway/internal/wireerr
+            - github.com/aether-gateway/gateway/gen
+          deny:
+            - pkg: github.com/aether-gateway/gateway
+              desc: parses filters
+        history:
+          list-mode: lax
+          files: ["**/internal/router/history/**", "!$test"]
+          allow:
+            - github.com/aether-gateway/gateway/internal/address
+            - github.com/aether-gateway/gateway/internal/envelope
+            - github.com/aether-gateway/gateway/internal/streams$
+          deny:
+            - pkg: github.com/aether-gateway/gateway
+              desc: reads the log, and delivers nothing
+        inspect:
+          list-mode: lax
+          files: ["**/internal/router/inspect/**", "!$test"]
+          allow:
+            - github.com/aether-gateway/gateway/internal/address
+            - github.com/aether-gateway/gateway/internal/backlog
+            - github.com/aether-gateway/gateway/internal/cluster/presence$
+            - github.com/aether-gateway/gateway/internal/delivery/fairqueue
+            - github.com/aether-gateway/gateway/internal/envelope
+            - github.com/aether-gateway/gateway/internal/fifo
+            - github.com/aether-gateway/gateway/internal/pool
+            - github.com/aether-gateway/gateway/internal/router/dedup
+            - github.com/aether-gateway/gateway/internal/router/history
+            - github.com/aether-gateway/gateway/internal/router/validate
+            - github.com/aether-gateway/gateway/internal/store$
+            - github.com/aether-gateway/gateway/internal/streams$
+            - github.com/aether-gateway/gateway/internal/subject
+            - github.com/aether-gateway/gateway/internal/wireerr
+            - github.com/aether-gateway/gateway/internal/workspace
+            - github.com/aether-gateway/gateway/gen
+          deny:
+            - pkg: github.com/aether-gateway/gateway
+              desc: knows no sessions
+        outcome:
+          list-mode: lax
+          files: ["**/internal/router/outcome/**", "!$test"]
+          allow:
+            - github.com/aether-gateway/gateway/internal/address
+            - github.com/aether-gateway/gateway/internal/cluster/presence$
+            - github.com/aether-gateway/gateway/internal/cluster/rpc
+            - github.com/aether-gateway/gateway/internal/delay
+            - github.com/aether-gateway/gateway/internal/delivery
+            - github.com/aether-gateway/gateway/internal/envelope
+            - github.com/aether-gateway/gateway/internal/fifo
+            - github.com/aether-gateway/gateway/internal/streams$
+            - github.com/aether-gateway/gateway/internal/topology
+            - github.com/aether-gateway/gateway/internal/wireerr
+            - github.com/aether-gateway/gateway/gen
+          deny:
+            - pkg: github.com/aether-gateway/gateway
+              desc: knows waiters, not senders
+        validate:
+          list-mode: lax
+          files: ["**/internal/router/validate/**", "!$test"]
+          allow:
+            - github.com/aether-gateway/gateway/internal/address
+            - github.com/aether-gateway/gateway/internal/envelope
+            - github.com/aether-gateway/gateway/internal/wireerr
+            - github.com/aether-gateway/gateway/gen
+          deny:
+            - pkg: github.com/aether-gateway/gateway
+              desc: has no state
+        workspace:
+          list-mode: lax
+          files: ["**/internal/workspace/**", "!$test"]
+          allow:
+            - github.com/aether-gateway/gateway/internal/acl
+            - github.com/aether-gateway/gateway/internal/address
+            - github.com/aether-gateway/gateway/internal/envelope
+            - github.com/aether-gateway/gateway/internal/store$
+            - github.com/aether-gateway/gateway/internal/store/cache
+          deny:
+            - pkg: github.com/aether-gateway/gateway
+              desc: knows no sessions
+        deadletter:
+          list-mode: lax
+          files: ["**/internal/deadletter/**", "!$test"]
+          allow:
+            - github.com/aether-gateway/gateway/internal/acl
+            - github.com/aether-gateway/gateway/internal/address
+            - github.com/aether-gateway/gateway/internal/envelope
+            - github.com/aether-gateway/gateway/internal/policy$
+            - github.com/aether-gateway/gateway/internal/streams$
+            - github.com/aether-gateway/gateway/internal/wireerr
+            - github.com/aether-gateway/gateway/internal/workspace
+            - github.com/aether-gateway/gateway/gen
+          deny:
+            - pkg: github.com/aether-gateway/gateway
+              desc: publishes through its Republisher
+        forward:
+          list-mode: lax
+          files: ["**/internal/forward/**", "!$test"]
+          allow:
+            - github.com/aether-gateway/gateway/internal/acl
+            - github.com/aether-gateway/gateway/internal/address
+            - github.com/aether-gateway/gateway/internal/cluster/presence$
+            - github.com/aether-gateway/gateway/internal/delay
+            - github.com/aether-gateway/gateway/internal/envelope
+            - github.com/aether-gateway/gateway/internal/router$
+            - github.com/aether-gateway/gateway/internal/router/dedup
+            - github.com/aether-gateway/gateway/internal/router/history
+            - github.com/aether-gateway/gateway/internal/store$
+            - github.com/aether-gateway/gateway/internal/streams$
+            - github.com/aether-gateway/gateway/internal/topology
+            - github.com/aether-gateway/gateway/internal/wireerr
+          deny:
+            - pkg: github.com/aether-gateway/gateway
+              desc: publishes through the router
+        locate:
           list-mode: lax
           files: ["**/internal/locate/**", "!$test"]
           allow:
@@ -375,7 +531,7 @@ linters:
             - github.com/aether-gateway/gateway/internal/router
           deny:
             - pkg: github.com/aether-gateway/gateway
-              desc: puts together what others know
+              desc: only queries
         audit:
           list-mode: lax
           files: ["**/internal/audit/**", "!$test"]
@@ -404,7 +560,7 @@ linters:
             - github.com/aether-gateway/gateway/internal/acl
             - github.com/aether-gateway/gateway/internal/address
             - github.com/aether-gateway/gateway/internal/audit
-            - github.com/aether-gateway/gateway/internal/auth
+            - github.com/aether-gateway/gateway/internal/auth$
             - github.com/aether-gateway/gateway/internal/delivery
             - github.com/aether-gateway/gateway/internal/envelope
             - github.com/aether-gateway/gateway/internal/grants
@@ -424,25 +580,19 @@ linters:
             - github.com/aether-gateway/gateway/internal/diagnostic
             - github.com/aether-gateway/gateway/internal/pool
             - github.com/aether-gateway/gateway/internal/retry
+            - github.com/aether-gateway/gateway/internal/workspace
           deny:
             - pkg: github.com/aether-gateway/gateway
               desc: is below the server
-        relay:
+        rpc:
           list-mode: lax
           files: ["**/internal/cluster/rpc/**", "!$test"]
           allow:
             - github.com/aether-gateway/gateway/internal/cluster/presence$
+            - github.com/aether-gateway/gateway/internal/fifo
           deny:
             - pkg: github.com/aether-gateway/gateway
-              desc: carries questions, and knows none
-        peers:
-          list-mode: lax
-          files: ["**/internal/cluster/rpc/**", "!$test"]
-          allow:
-            - github.com/aether-gateway/gateway/internal/cluster/presence$
-          deny:
-            - pkg: github.com/aether-gateway/gateway
-              desc: carries questions, and knows none
+              desc: carries requests without interpreting them
         admin:
           list-mode: lax
           files: ["**/internal/admin/**", "!$test"]
@@ -466,9 +616,11 @@ linters:
             - github.com/aether-gateway/gateway/internal/auth/trust
             - github.com/aether-gateway/gateway/internal/wireerr
             - github.com/aether-gateway/gateway/gen
+            - github.com/aether-gateway/gateway/internal/deadletter
+            - github.com/aether-gateway/gateway/internal/workspace
           deny:
             - pkg: github.com/aether-gateway/gateway
-              desc: shows and steers what others keep
+              desc: keeps no state of its own
         server:
           list-mode: lax
           files: ["**/internal/server/**", "!$test"]
@@ -476,7 +628,7 @@ linters:
             - github.com/aether-gateway/gateway/internal/bufpool
             - github.com/aether-gateway/gateway/internal/acl
             - github.com/aether-gateway/gateway/internal/address
-            - github.com/aether-gateway/gateway/internal/auth
+            - github.com/aether-gateway/gateway/internal/auth$
             - github.com/aether-gateway/gateway/internal/delivery
             - github.com/aether-gateway/gateway/internal/envelope
             - github.com/aether-gateway/gateway/internal/telemetry/metrics

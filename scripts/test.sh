@@ -18,7 +18,8 @@ done
 
 # The slow suites, longest first. Only the long tier runs them with the race detector.
 slow="./test/e2e ./test/browser ./internal/streams/rabbitmq ./test/work ./internal/cli ./internal/testutil/testservices
-	./test/... ./internal/gateway ./scripts ./internal/store/... ./internal/cluster/presence/redis
+	./test/... ./internal/gateway ./scripts ./internal/store/postgres ./internal/store/sqlite
+	./internal/store/migrate ./internal/store/tables ./internal/store/feed ./internal/cluster/presence/redis
 	./internal/streams/embedded ./internal/limits ./docs"
 
 # Prints all other packages.
