@@ -95,16 +95,18 @@ func TestLookbackIsBounded(t *testing.T) {
 		o.Driver, o.lookbackTime = past, time.Millisecond
 	})
 	past.mu.Lock()
+	// The indexer reads the log too, from an offset or from the first entry.
 	var since []time.Duration
 	for _, s := range past.starts {
 		if at, ok := s.Time(); ok {
 			since = append(since, time.Since(at).Round(time.Minute/2))
+		} else if s.IsNext() {
+			since = append(since, 0)
 		}
 	}
-	last := past.starts[len(past.starts)-1]
 	past.mu.Unlock()
-	if len(since) != 2 || since[0] < dedup.Window || since[1] != time.Minute || !last.IsNext() {
-		t.Fatalf("the tail began %v ago, and at last: at the end %v", since, last.IsNext())
+	if len(since) != 3 || since[0] < dedup.Window || since[1] != time.Minute || since[2] != 0 {
+		t.Fatalf("the tail began %v ago, want the whole window, then a minute, then at the end", since)
 	}
 	// It treats an id that it has not read as new.
 	a.leave()

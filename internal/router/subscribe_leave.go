@@ -41,6 +41,7 @@ func (s *Subscription) Leave(ctx context.Context, how Leaving) {
 	s.SetPrefetch(pool.Prefetch{})
 	if !s.reads.Lease.Lost() {
 		s.awaitTail(ctx, how.Hurry)
+		s.awaitIndex(ctx)
 	}
 	s.box.Close()
 	s.retryQueue.Close()
@@ -128,6 +129,17 @@ func (s *Subscription) awaitTail(ctx context.Context, hurry bool) {
 			case <-ctx.Done():
 				return
 			}
+		}
+	}
+}
+
+// awaitIndex waits for the generation under which the positions are committed. It is unknown only
+// for a moment after the log has changed. Without it the session commits nothing, and its successor
+// gets the messages again.
+func (s *Subscription) awaitIndex(ctx context.Context) {
+	for _, in := range s.inboxes {
+		if _, err := in.p.index.Verify(ctx); err != nil {
+			s.r.log.Warn("the backlog index is not verified; the last messages of an ended session will be redelivered", "address", in.Address, "error", err)
 		}
 	}
 }
