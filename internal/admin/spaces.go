@@ -19,7 +19,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/workspace"
 )
 
-// Spaces are the workspaces and who is in them: a [router.Router].
+// Spaces manages the workspaces and their members: a [workspace.Registry].
 type Spaces interface {
 	Create(ctx context.Context, name, by string) (w store.Workspace, created bool, err error)
 	Delete(ctx context.Context, name string) error

@@ -160,13 +160,13 @@ func TestLeavingSessionPassesOnItsWatermark(t *testing.T) {
 	}
 }
 
-// marks is a presence that records the saved watermarks.
-type marks struct {
+// savedWatermarks is a presence that records the saved watermarks.
+type savedWatermarks struct {
 	presence.Gateway
 	last atomic.Pointer[[]byte]
 }
 
-func (m *marks) Mark(_ presence.Lease, watermark []byte) error {
+func (m *savedWatermarks) SaveWatermark(_ presence.Lease, watermark []byte) error {
 	m.last.Store(&watermark)
 	return nil
 }
@@ -175,7 +175,7 @@ func (m *marks) Mark(_ presence.Lease, watermark []byte) error {
 // (delivery rule L4).
 func TestRedeliveriesAfterACrashAreFlagged(t *testing.T) {
 	t.Parallel()
-	m := &marks{Gateway: local.New(nil)}
+	m := &savedWatermarks{Gateway: local.New(nil)}
 	w := setup(t, func(o *Options) { o.Presence = m })
 	const a = "ag::w::i::a"
 	held := presence.Lease{SessionID: "a", Names: []string{a}, Hold: presence.NewHold(presence.NewFence(time.Now, time.Hour, time.Now()))}

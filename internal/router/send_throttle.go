@@ -124,9 +124,9 @@ func (s *Sender) throttle(o sendOrder, err *wireerr.Error) *wireerr.Error {
 	if !ok {
 		return err
 	}
-	marked := *err
-	marked.Details = maps.Clone(err.Details)
-	return marked.With(throttledFrom, strconv.FormatUint(from, 10))
+	annotated := *err
+	annotated.Details = maps.Clone(err.Details)
+	return annotated.With(throttledFrom, strconv.FormatUint(from, 10))
 }
 
 // add blocks an address and returns the sequence of its earliest throttled send. It

@@ -80,7 +80,7 @@ func (s *Subscription) saveWatermark() {
 		in.savedDelivered = in.Handed(none)
 	}
 	if b := s.watermark().encode(); b != nil {
-		_ = s.r.presence.Mark(s.reads.Lease, b) // fails only if it is too large
+		_ = s.r.presence.SaveWatermark(s.reads.Lease, b) // fails only if it is too large
 	}
 }
 

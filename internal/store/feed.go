@@ -32,7 +32,7 @@ type Feed interface {
 	// channel is never closed; stop ends the following.
 	//
 	// As long as the database answers, a change is told of within 1.6 s on
-	// every gateway, and mostly at once; see package mirror for what is made of
+	// every gateway, and mostly at once; see package cache for what is made of
 	// that.
 	Follow(subjects ...Subject) (changed <-chan struct{}, stop func())
 }

@@ -127,12 +127,12 @@ type Registry interface {
 	// now on its predecessors' ids are worth nothing (delivery rule L5). It
 	// never blocks, and costs nothing for a session that did not resume.
 	Confirm(lease Lease)
-	// Mark keeps the watermark that is written into the lease's record with
+	// SaveWatermark keeps the watermark that is written into the lease's record with
 	// the next renewal (delivery rule L4). It never blocks. The watermark is
 	// the caller's own format, at most [MaxWatermark] bytes, not to be
 	// changed any more; a longer one is [ErrInvalid]. The caller takes care
 	// that it never falls.
-	Mark(lease Lease, watermark []byte) error
+	SaveWatermark(lease Lease, watermark []byte) error
 	// Find returns what a session holds, or held until [Remembered] ago;
 	// [ErrNotFound] if it is not known. Whoever asks for a client must check
 	// that the names are the client's to use.

@@ -179,8 +179,8 @@ func (l *Leases) current(lease presence.Lease) *record {
 	return nil
 }
 
-// Mark implements [presence.Registry].
-func (l *Leases) Mark(lease presence.Lease, watermark []byte) error {
+// SaveWatermark implements [presence.Registry].
+func (l *Leases) SaveWatermark(lease presence.Lease, watermark []byte) error {
 	if len(watermark) > presence.MaxWatermark {
 		return presence.ErrInvalid
 	}

@@ -131,7 +131,7 @@ func invalidClaims(t *testing.T, _ World, a, _ *Member) {
 		}
 	}
 	lease := Take(t, a, named("ok", "agent::x")).Lease
-	if err := a.Mark(lease, make([]byte, presence.MaxWatermark+1)); !errors.Is(err, presence.ErrInvalid) {
+	if err := a.SaveWatermark(lease, make([]byte, presence.MaxWatermark+1)); !errors.Is(err, presence.ErrInvalid) {
 		t.Errorf("a long watermark: got %v", err)
 	}
 }

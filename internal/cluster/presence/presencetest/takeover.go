@@ -18,7 +18,7 @@ import (
 // handOver: the old session stops and hands over its exact watermark.
 func handOver(t *testing.T, w World, a, b *Member) {
 	old := Take(t, a, named("one", "agent::x", "agent::y")).Lease
-	if err := a.Mark(old, []byte("old mark")); err != nil {
+	if err := a.SaveWatermark(old, []byte("old mark")); err != nil {
 		t.Fatal(err)
 	}
 	w.Advance(time.Second)
@@ -35,7 +35,7 @@ func handOver(t *testing.T, w World, a, b *Member) {
 	if err := a.LostSession("one"); err != nil {
 		t.Errorf("a session that handed over was told that it is lost: %v", err)
 	}
-	if err := a.Mark(old, []byte("late")); err != nil {
+	if err := a.SaveWatermark(old, []byte("late")); err != nil {
 		t.Fatal(err)
 	}
 	release(t, a, old)
@@ -55,7 +55,7 @@ func handOver(t *testing.T, w World, a, b *Member) {
 func recordedWatermark(t *testing.T, w World, a, b *Member) {
 	old := Take(t, a, named("one", "agent::x")).Lease
 	for i := range 3 {
-		if err := a.Mark(old, fmt.Append(nil, "mark ", i)); err != nil {
+		if err := a.SaveWatermark(old, fmt.Append(nil, "mark ", i)); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -197,7 +197,7 @@ func claimBeforeFrame(t *testing.T, w World, a, b *Member) {
 
 func resumeAfterEnd(t *testing.T, _ World, a, b *Member) {
 	lease := Take(t, a, named("one", "ta::w::i::7", "agent::y")).Lease
-	if err := a.Mark(lease, []byte("mark")); err != nil {
+	if err := a.SaveWatermark(lease, []byte("mark")); err != nil {
 		t.Fatal(err)
 	}
 	release(t, a, lease)

@@ -269,8 +269,8 @@ func (p *Presence) Confirm(lease presence.Lease) {
 	p.hurry()
 }
 
-// Mark implements [presence.Registry].
-func (p *Presence) Mark(lease presence.Lease, watermark []byte) error {
+// SaveWatermark implements [presence.Registry].
+func (p *Presence) SaveWatermark(lease presence.Lease, watermark []byte) error {
 	if len(watermark) > presence.MaxWatermark {
 		return fmt.Errorf("%w: a watermark of %d bytes; the limit is %d", presence.ErrInvalid, len(watermark), presence.MaxWatermark)
 	}

@@ -20,7 +20,7 @@ func TestSuspendedGatewayIsFenced(t *testing.T) {
 	a, b := m[0], m[1]
 	x := presencetest.Take(t, a, claim("one", "agent::x")).Lease
 	y := presencetest.Take(t, a, claim("two", "agent::y")).Lease
-	if err := a.Mark(y, []byte("before the stop")); err != nil {
+	if err := a.SaveWatermark(y, []byte("before the stop")); err != nil {
 		t.Fatal(err)
 	}
 	w.Advance(time.Second)
@@ -38,7 +38,7 @@ func TestSuspendedGatewayIsFenced(t *testing.T) {
 	if !x.Lost() || !y.Lost() || !a.Fence().Fenced() {
 		t.Fatal("the first look at a lease does not see that it is lost")
 	}
-	if err := a.Mark(y, []byte("after the stop")); err != nil {
+	if err := a.SaveWatermark(y, []byte("after the stop")); err != nil {
 		t.Fatal(err)
 	}
 	unavailable(t, a, "four", "agent::z")
@@ -102,7 +102,7 @@ func TestLeasesOfADeadGatewayExpire(t *testing.T) {
 		presencetest.Take(t, a, claim(fmt.Sprint("s", i), fmt.Sprint("agent::", i)))
 	}
 	wild := presencetest.Take(t, a, claim("w", "wf::1", "event::*")).Lease
-	if err := a.Mark(wild, []byte("mark")); err != nil {
+	if err := a.SaveWatermark(wild, []byte("mark")); err != nil {
 		t.Fatal(err)
 	}
 	w.Advance(time.Second)
@@ -148,7 +148,7 @@ func TestSessionResumesFromADeadGateway(t *testing.T) {
 	w, m := settled(t, 2)
 	a, b := m[0], m[1]
 	x := presencetest.Take(t, a, claim("one", "agent::x")).Lease
-	if err := a.Mark(x, []byte("mark")); err != nil {
+	if err := a.SaveWatermark(x, []byte("mark")); err != nil {
 		t.Fatal(err)
 	}
 	w.Advance(time.Second)

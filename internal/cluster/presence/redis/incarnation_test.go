@@ -83,7 +83,7 @@ func TestIncarnationChange(t *testing.T) {
 			w, m := settled(t, 2)
 			a, b := m[0], m[1]
 			x := presencetest.Take(t, a, claim("one", "agent::x")).Lease
-			if err := a.Mark(x, []byte("mark")); err != nil {
+			if err := a.SaveWatermark(x, []byte("mark")); err != nil {
 				t.Fatal(err)
 			}
 			lose(w)

@@ -98,7 +98,7 @@ func same(t *testing.T, r *rand.Rand, m []*member, model *local.Leases, h *prese
 		case op == 8 && len(pairs) > 0:
 			p := pairs[r.IntN(len(pairs))]
 			mark := fmt.Append(nil, "mark ", step)
-			if err := errors.Join(model.Mark(p.model, mark), p.at.Mark(p.real, mark)); err != nil {
+			if err := errors.Join(model.SaveWatermark(p.model, mark), p.at.SaveWatermark(p.real, mark)); err != nil {
 				t.Fatal(err)
 			}
 			beats()

@@ -176,7 +176,7 @@ func TestRealTime(t *testing.T) {
 		return ca && cb
 	})
 	x := presencetest.Take(t, a, claim("one", "agent::x")).Lease
-	if err := a.Mark(x, []byte("mark")); err != nil {
+	if err := a.SaveWatermark(x, []byte("mark")); err != nil {
 		t.Fatal(err)
 	}
 	ha.OnYield("one", func(context.Context) ([]byte, bool) { return []byte("exact"), true })
@@ -193,7 +193,7 @@ func TestRealTime(t *testing.T) {
 		_, err := a.Find(t.Context(), "one")
 		return errors.Is(err, presence.ErrNotFound)
 	})
-	if err := b.Mark(g.Lease, []byte("renewed")); err != nil {
+	if err := b.SaveWatermark(g.Lease, []byte("renewed")); err != nil {
 		t.Fatal(err)
 	}
 	beats := b.Stats().Beats
