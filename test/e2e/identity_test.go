@@ -157,7 +157,7 @@ func (id identity) frame(options ...option) (*aetherv1.InitConnection, error) {
 		o(init)
 	}
 	if init.Credentials == nil {
-		token, err := createToken(id.flags...)
+		token, err := identityToken(id.flags)
 		if err != nil {
 			return nil, err
 		}

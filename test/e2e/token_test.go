@@ -6,6 +6,7 @@ import (
 	"encoding/base64"
 	"encoding/json"
 	"fmt"
+	"slices"
 	"strings"
 	"sync"
 	"time"
@@ -49,6 +50,35 @@ func createToken(flags ...string) (string, error) {
 	}
 	tokens.Unlock()
 	return get()
+}
+
+// firstOfKind holds the kinds for which [identityToken] has run the command.
+var firstOfKind sync.Map
+
+// identityToken returns a token for the flags of an [identity]. Starting the
+// program for every identity would cost more than most scenarios. So the
+// first token of each kind comes from `gateway token create`, and the others are
+// signed here with the same claims.
+func identityToken(flags []string) (string, error) {
+	kind, name := flags[1], strings.Join(flags, " ")
+	if first, _ := firstOfKind.LoadOrStore(kind, name); first == name {
+		return createToken(flags...)
+	}
+	now := time.Now()
+	claims := map[string]any{
+		"workspaces": "*", "iss": "aether", "aud": "aether", "iat": now.Unix(), "exp": now.Add(24 * time.Hour).Unix(),
+	}
+	var subject, workspaces []string
+	for pair := range slices.Chunk(flags, 2) {
+		if claim := strings.TrimPrefix(pair[0], "--"); claim != "workspace" {
+			claims[claim], subject = pair[1], append(subject, pair[1])
+		} else if pair[1] != "*" {
+			workspaces = append(workspaces, pair[1])
+			claims["workspaces"] = workspaces
+		}
+	}
+	claims["sub"], claims["jti"] = strings.Join(subject, "/"), fmt.Sprintf("%x", sha256.Sum256([]byte(name)))[:32]
+	return forged{header: map[string]any{"alg": "HS256", "typ": "JWT"}, claims: claims, key: secret}.sign(), nil
 }
 
 // forged is a token as an attacker, or a clock, may make it.
