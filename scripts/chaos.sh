@@ -23,6 +23,6 @@ scripts/go.sh build "$race" -ldflags=-w -o "$AETHER_TEST_GATEWAY" ./cmd/gateway
 minutes=${MINUTES:-1.25}
 seconds=$(awk "BEGIN { print int($minutes * 60) }")
 scripts/go.sh test -vet=off -ldflags=-w -v -count=1 -timeout "$((3 * seconds + 1200))s" ./test/chaos \
-	-run '^(TestRound|TestDatabaseLosesItsLastSeconds)$' \
+	-run '^(TestRound|TestDatabaseLosesItsLastSeconds|TestDefects)$' \
 	-chaos.length "${seconds}s" -chaos.seed "${SEED:-1}" -chaos.gateways "${GATEWAYS:-2}" \
 	-chaos.nodes "${NODES:-1}" -chaos.only "${ONLY:-}" "$@"

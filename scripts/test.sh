@@ -28,10 +28,12 @@ quick() {
 	scripts/go.sh list ./... | grep -vxF "$(scripts/go.sh list $slow)"
 }
 
-# Linking takes half as long without debug information. The linter vets, and scripts/chaos.sh
-# runs the two skipped tests.
+# scripts/chaos.sh runs these tests.
+skipped='TestRound|TestDatabaseLosesItsLastSeconds|TestDefects'
+
+# Linking takes half as long without debug information. The linter vets.
 go_test() {
-	scripts/go.sh test -vet=off -ldflags=-w -timeout 20m -skip '^(TestRound|TestDatabaseLosesItsLastSeconds)$' "$@"
+	scripts/go.sh test -vet=off -ldflags=-w -timeout 20m -skip "^($skipped)\$" "$@"
 }
 
 # The benchmark is a module of its own, which ./... leaves out.
@@ -73,6 +75,7 @@ all)
 	;;
 long)
 	export AETHER_TEST_LONG=1
+	skipped=${skipped%|TestDefects} # it has a long form
 	build_gateway -race
 	scripts/web.sh || failed=1
 	go_test -race -count=1 -p 1 -parallel 4 -timeout 2h $(scripts/go.sh list ./... | grep -v /test/e2e) || failed=1
