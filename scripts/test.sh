@@ -66,10 +66,9 @@ all)
 	scripts/go.sh list -race -test -export -deps $(quick) >/dev/null
 	# The slow suites fill two processors, so the other tests run after them.
 	go_test -count=1 -p 3 $slow || failed=1
-	bench_test -count=1 || failed=1
-	scripts/web.sh >"$temp/output" 2>&1 &
+	{ scripts/web.sh && bench_test -count=1; } >"$temp/output" 2>&1 &
 	beside=$!
-	go_test -race -p 2 $(quick) || failed=1
+	go_test -race -p 3 $(quick) || failed=1
 	wait "$beside" || failed=1
 	cat "$temp/output"
 	;;
