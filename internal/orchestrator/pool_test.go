@@ -40,10 +40,25 @@ func TestDurablePoolLaunchesOneWorker(t *testing.T) {
 		t.Fatal(err)
 	}
 	w.state(echoPool, store.TaskRunning, 1)
+	// A check that began before the launch existed may launch again once it has ended.
+	eventually(t, func() bool { return a.looks.size()+b.looks.size() == 0 }, "both gateways have checked the pools")
 	w.mail(echoPool, false)
 	w.disconnect(a, worker, true)
 	w.state(echoPool, store.TaskCompleted, 1)
 	orc.nothing(200 * time.Millisecond)
+}
+
+// The budget shows an attempt to launch, because the first launch has spent it.
+func TestLaunchInProgressIsNotAttemptedAgain(t *testing.T) {
+	t.Parallel()
+	w, s, orc := alone(t, func(o *Options) { o.Budgets.Sender = 1 })
+	w.mail(echoPool, true)
+	s.Waits(echoPool, "us::u::1", "w")
+	orc.next()
+	backlog := found{asOf: time.Now(), unread: map[string]bool{echoPool: true}}
+	if later := s.consider(look{identity: echoPool, sender: "us::u::1"}, backlog); later != 0 || s.stats.OverBudget.Load() != 0 {
+		t.Errorf("a second launch was attempted, and put off by %v", later)
+	}
 }
 
 // launchAndClose runs one launch whose worker closes at once.

@@ -189,9 +189,12 @@ func (s *Service) consider(k look, mail found) time.Duration {
 		case !mail.unread[k.identity] && !mail.unknown[k.identity]:
 			return 0
 		}
-		if rest, err := s.rest(ctx, k, read, mail.asOf); err != nil {
+		switch rest, err := s.rest(ctx, k, read, mail.asOf); {
+		case errors.Is(err, errLaunched):
+			return 0
+		case err != nil:
 			return backoff(k.tries)
-		} else if rest > 0 {
+		case rest > 0:
 			return rest
 		}
 	}
@@ -221,6 +224,10 @@ func (s *Service) readAt(ctx context.Context, identity string) (*uint64, error) 
 	return &position, nil
 }
 
+// errLaunched reports that a launch is in progress. A second one must not be tried: the
+// first may consume the backlog and end before the second is stored.
+var errLaunched = errors.New("orchestrator: a launch is in progress")
+
 // rest is how long an identity that has read so far, and whose mail was looked
 // for at a time, is not yet started for old mail.
 func (s *Service) rest(ctx context.Context, k look, read *uint64, asOf time.Time) (time.Duration, error) {
@@ -231,6 +238,8 @@ func (s *Service) rest(ctx context.Context, k look, read *uint64, asOf time.Time
 	}
 	last := list[0]
 	switch {
+	case !last.State.Over() && last.Launch == k.identity:
+		return 0, errLaunched
 	case !last.State.Over():
 		return 0, nil
 	case !last.ChangedAt.Before(asOf.Truncate(time.Millisecond)): // as the store keeps times
