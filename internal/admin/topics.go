@@ -49,15 +49,19 @@ func (s *Service) ListTopics(ctx context.Context, r *adminv1.ListTopicsRequest) 
 		page.NextPageToken = names[n-1]
 	}
 	var exclusive []address.Address
+	pools := map[string]*adminv1.Topic{}
 	for _, name := range names {
 		a, err := address.Parse(name)
 		if err != nil {
 			continue // the keys of engines that read every event address
 		}
 		x := &adminv1.Topic{Topic: name, Rate: rates[name], BacklogExact: true}
-		if a.Prefix().Mode() == address.Exclusive {
+		switch {
+		case a.Prefix().Mode() == address.Exclusive:
 			exclusive = append(exclusive, a)
 			_, x.Connected = s.o.Leases.Holder(name)
+		case a.Prefix() == address.PrefixTaskBroadcast:
+			pools[name] = x
 		}
 		page.Topics = append(page.Topics, x)
 	}
@@ -73,5 +77,22 @@ func (s *Service) ListTopics(ctx context.Context, r *adminv1.ListTopicsRequest) 
 			}
 		}
 	}
+	if err := s.countPoolBacklogs(ctx, pools); err != nil {
+		return nil, s.storeAway("list the pools", err)
+	}
 	return page, nil
+}
+
+// countPoolBacklogs sets the backlog of topics that are pools, as ListPools counts it.
+func (s *Service) countPoolBacklogs(ctx context.Context, topics map[string]*adminv1.Topic) error {
+	if len(topics) == 0 {
+		return nil
+	}
+	pools, err := s.o.Inspector.Pools(ctx)
+	for _, p := range pools {
+		if x := topics[p.Address]; x != nil {
+			x.Backlog, x.BacklogExact = uint64(p.Backlog), p.Exact
+		}
+	}
+	return err
 }

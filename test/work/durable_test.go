@@ -122,6 +122,10 @@ func TestDurablePoolKeepsJobsWithoutAWorker(t *testing.T) {
 		d.restart(syscall.SIGKILL)
 		d.connect(client.Options{Identity: d.agent("second")}).submit(t, d.pool(), jobNames("after", 10)...)
 		eventually(t, "a backlog of 20", func() bool { return d.poolInfo().GetBacklog() == 20 })
+		topics, err := d.admin().ListTopics(bounded(d.t), &adminv1.ListTopicsRequest{Prefix: d.pool()})
+		if list := topics.GetTopics(); err != nil || len(list) != 1 || list[0].GetBacklog() != 20 {
+			t.Errorf("topics list gives %v, %v; want the pool with a backlog of 20", list, err)
+		}
 		if row := strings.Fields(strings.Split(d.cli("pools", "list"), "\n")[1]); strings.Join(row, " ") != d.pool()+" yes 0 0 0 20" {
 			t.Errorf("gateway pools list: %v", row)
 		}
