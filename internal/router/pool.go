@@ -95,21 +95,6 @@ func (r *Router) importPools(ctx context.Context, from presence.FirstRelease, m 
 	return nil
 }
 
-// retryPolicy returns the policy of an address: its declarations first, then the
-// gateway's settings.
-func (r *Router) retryPolicy(name string) retry.Policy {
-	var policy retry.Policy
-	if a, err := address.Parse(name); err == nil {
-		for _, declared := range r.opts.Topics.Retries(a) {
-			policy = policy.Or(retry.Policy(declared))
-		}
-		if a.Mode() == address.Workers {
-			policy = policy.Or(retry.Policy{MaxAttempts: r.opts.Pools.MaxAttempts})
-		}
-	}
-	return policy.Or(r.opts.Retry).Or(retry.Default)
-}
-
 func (r *Router) poolSettings(name string) pool.Settings {
 	s := pool.Settings{Retry: r.retryPolicy(name), Capacity: r.opts.Pools.Messages, Bytes: r.opts.Pools.Bytes}
 	a, err := address.Parse(name)

@@ -8,6 +8,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/aether-gateway/gateway/internal/address"
 	"github.com/aether-gateway/gateway/internal/deadletter"
 	"github.com/aether-gateway/gateway/internal/delay"
 	"github.com/aether-gateway/gateway/internal/delivery"
@@ -291,4 +292,19 @@ func (p *partition) neverStored(in *inbox, id uint64) bool {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	return in.NeverStored(id, p.tailSeq)
+}
+
+// retryPolicy returns the policy of an address: its declarations first, then the
+// gateway's settings.
+func (r *Router) retryPolicy(name string) retry.Policy {
+	var policy retry.Policy
+	if a, err := address.Parse(name); err == nil {
+		for _, declared := range r.opts.Topics.Retries(a) {
+			policy = policy.Or(retry.Policy(declared))
+		}
+		if a.Mode() == address.Workers {
+			policy = policy.Or(retry.Policy{MaxAttempts: r.opts.Pools.MaxAttempts})
+		}
+	}
+	return policy.Or(r.opts.Retry).Or(retry.Default)
 }
