@@ -124,6 +124,7 @@ func flow(t *testing.T, d *Driver, n int, fault func(progress func(int))) {
 
 func TestBrokerFaults(t *testing.T) {
 	t.Parallel()
+	testtier.OnlyLong(t, "TestConformance and TestBlackHole")
 	b := testservices.NewBroker(t)
 	d := openDriver(t, Options{URLs: []string{b.URL()}, Streams: newStreams(1)})
 	flow(t, d, 4000, func(progress func(int)) {
