@@ -6,7 +6,9 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"strconv"
 	"strings"
+	"syscall"
 	"testing"
 	"time"
 
@@ -61,6 +63,19 @@ func (k *killing) orchestrator(mode string) *exec.Cmd {
 func (k *killing) kill(cmd *exec.Cmd) {
 	_ = cmd.Process.Kill()
 	_, _ = cmd.Process.Wait()
+}
+
+// killWorkers ends the workers, which outlive a killed orchestrator.
+func (k *killing) killWorkers() {
+	started, _ := filepath.Glob(filepath.Join(k.dir, "started.*"))
+	for _, file := range started {
+		pid, err := strconv.Atoi(strings.TrimPrefix(filepath.Ext(file), "."))
+		check(k.t, err)
+		// The id of a worker that has exited may belong to another process.
+		if args, _ := os.ReadFile(fmt.Sprintf("/proc/%d/cmdline", pid)); strings.Contains(string(args), k.bin) {
+			_ = syscall.Kill(pid, syscall.SIGKILL)
+		}
+	}
 }
 
 func (k *killing) until(what string, is func() bool) {
@@ -145,7 +160,9 @@ func TestOrchestratorProcessKilled(t *testing.T) {
 	user := connect(t, g, user("u", "w", "killed"))
 	begin := func(t *testing.T, name string) *killing {
 		t.Helper()
-		return &killing{t: t, g: g, admin: admin, bin: bin, dir: t.TempDir(), name: name}
+		k := &killing{t: t, g: g, admin: admin, bin: bin, dir: t.TempDir(), name: name}
+		t.Cleanup(k.killWorkers)
+		return k
 	}
 	write := func(k *killing) { user.stored(k.address(), "hello") }
 
