@@ -77,21 +77,21 @@ func (s *Service) ListTopics(ctx context.Context, r *adminv1.ListTopicsRequest) 
 			}
 		}
 	}
-	if err := s.countPoolBacklogs(ctx, pools); err != nil {
+	if err := s.describePools(ctx, pools); err != nil {
 		return nil, s.storeAway("list the pools", err)
 	}
 	return page, nil
 }
 
-// countPoolBacklogs sets the backlog of topics that are pools, as ListPools counts it.
-func (s *Service) countPoolBacklogs(ctx context.Context, topics map[string]*adminv1.Topic) error {
+// describePools sets the backlog of topics that are pools, and whether they have a worker.
+func (s *Service) describePools(ctx context.Context, topics map[string]*adminv1.Topic) error {
 	if len(topics) == 0 {
 		return nil
 	}
 	pools, err := s.o.Inspector.Pools(ctx)
 	for _, p := range pools {
 		if x := topics[p.Address]; x != nil {
-			x.Backlog, x.BacklogExact = uint64(p.Backlog), p.Exact
+			x.Backlog, x.BacklogExact, x.Connected = uint64(p.Backlog), p.Exact, p.Workers > 0
 		}
 	}
 	return err
