@@ -118,6 +118,7 @@ func subscribe(env *environment, part *partition, o *stream.ConsumerOptions, han
 	op, host := "open consumer on stream "+part.name, env.endpoint.address()
 	lib, err := env.NewConsumer(part.name, handle, o)
 	if err != nil {
+		env.dropDataConnections()
 		return nil, nil, explain(op, host, err)
 	}
 	closes := lib.NotifyClose()

@@ -123,6 +123,7 @@ func (d *Driver) producerAt(env *environment, part *partition, name string) (*pr
 	op, host := "open producer on stream "+part.name, env.endpoint.address()
 	lib, err := env.NewProducer(part.name, o)
 	if err != nil {
+		env.dropDataConnections()
 		return nil, explain(op, host, err)
 	}
 	p := &producer{
