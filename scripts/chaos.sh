@@ -20,9 +20,15 @@ race=-race
 [ "${RACE:-1}" != 0 ] || race=-race=false
 scripts/go.sh build "$race" -ldflags=-w -o "$AETHER_TEST_GATEWAY" ./cmd/gateway
 
+# The embedded mode has no database to fail over, and ONLY may select other faults.
+tests='TestRound|TestDefects'
+if [ "${NODES:-1}" != 0 ] && echo 'rollback postgres' | grep -qE -- "${ONLY:-}"; then
+	tests="$tests|TestDatabaseLosesItsLastSeconds"
+fi
+
 minutes=${MINUTES:-1.25}
 seconds=$(awk "BEGIN { print int($minutes * 60) }")
 scripts/go.sh test -vet=off -ldflags=-w -v -count=1 -timeout "$((3 * seconds + 1200))s" ./test/chaos \
-	-run '^(TestRound|TestDatabaseLosesItsLastSeconds|TestDefects)$' \
+	-run "^($tests)\$" \
 	-chaos.length "${seconds}s" -chaos.seed "${SEED:-1}" -chaos.gateways "${GATEWAYS:-2}" \
 	-chaos.nodes "${NODES:-1}" -chaos.only "${ONLY:-}" "$@"

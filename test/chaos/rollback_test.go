@@ -3,7 +3,6 @@ package chaos
 import (
 	"math/rand/v2"
 	"path/filepath"
-	"regexp"
 	"syscall"
 	"testing"
 	"time"
@@ -19,10 +18,7 @@ const rollback = "rollback postgres"
 // It is a run of its own because tasks exist only in the database, so the workload has none.
 func TestDatabaseLosesItsLastSeconds(t *testing.T) {
 	if *nodesFlag == 0 {
-		t.Skip("the embedded mode has one file for the log and the store")
-	}
-	if !regexp.MustCompile(*onlyFlag).MatchString(rollback) {
-		t.Skip("-chaos.only selects other faults")
+		t.Fatal("this test needs PostgreSQL; run it with -chaos.nodes 1 or 3")
 	}
 	dir, rec := logs(t), newRecorder()
 	d := deploy(t, rec, dir, *gatewaysFlag, *nodesFlag)
