@@ -20,7 +20,7 @@ const notTested = "not tested"
 var (
 	code = regexp.MustCompile("`[^`]+`")
 	// A test function is written `internal/router.TestShared`, one of several
-	// cases of a package, by its name in the source, `test/e2e "nobody listens"`.
+	// cases of a package, by its name in the source, `test/e2e "no consumers"`.
 	function = regexp.MustCompile(`^([\w/]+)\.(Test\w+)$`)
 	scenario = regexp.MustCompile(`^([\w/]+) "([^"]+)"$`)
 	mention  = regexp.MustCompile(`\bTest[A-Z]\w*`)
@@ -95,7 +95,7 @@ func TestMissingTestsAreReported(t *testing.T) {
 	s := newSources("..")
 	for line, want := range map[string]int{
 		"| a | `docs.TestNamedTestsExist` |":                0,
-		"| a | `test/e2e \"nobody listens\"` |":             0,
+		"| a | `test/e2e \"no consumers\"` |":               0,
 		"| a | " + notTested + " |":                         0,
 		"no row":                                            0,
 		"| a | b |":                                         1,

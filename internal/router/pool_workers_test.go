@@ -75,7 +75,7 @@ func TestEachJobGoesToOneWorker(t *testing.T) {
 	}
 }
 
-func TestWorkersNobodyListens(t *testing.T) {
+func TestWorkersNoConsumers(t *testing.T) {
 	t.Parallel()
 	w := setup(t)
 	a := w.agent("a", client(0))

@@ -28,7 +28,7 @@ var scenarios = []struct {
 	{"source claims", testSourceClaims},
 	{"matrix", testMatrix},
 	{"broadcasts", testBroadcasts},
-	{"nobody listens", testNobodyListens},
+	{"no consumers", testNoConsumers},
 	{"events", testEvents},
 	{"metrics", testMetrics},
 	{"workers", testWorkers},

@@ -93,7 +93,7 @@ func testBroadcasts(t *testing.T, g *gateway) {
 
 // A receipt says stored, not that somebody listens; and what nobody listened
 // to is not replayed.
-func testNobodyListens(t *testing.T, g *gateway) {
+func testNoConsumers(t *testing.T, g *gateway) {
 	ws := workspace(t)
 	sender := connect(t, g, agent(ws, "i", "sender"))
 	addresses := []string{"ga::" + ws, "gu::" + ws, "uw::" + ws + "::" + ws, "tb::" + ws + "::w"}
