@@ -932,6 +932,7 @@ func (x *BuildInfo) GetOs() string {
 //	                  isolation of poison messages, dead-letter notices
 //	urn:aether:flow   replies outside the acknowledgement window, ordered throttling
 //	urn:aether:tasks  stable worker addresses, idempotent task operations
+//	urn:aether:calls  calls, stored task events, conversations
 type ExtensionDeclaration struct {
 	state   protoimpl.MessageState `protogen:"open.v1"`
 	Uri     string                 `protobuf:"bytes,1,opt,name=uri,proto3" json:"uri,omitempty"`

@@ -71,6 +71,11 @@ type UpstreamMessage struct {
 	//	*UpstreamMessage_Heartbeat
 	//	*UpstreamMessage_WhereIs
 	//	*UpstreamMessage_AwaitReplies
+	//	*UpstreamMessage_ServeCalls
+	//	*UpstreamMessage_AppendTaskEvents
+	//	*UpstreamMessage_SubscribeTaskEvents
+	//	*UpstreamMessage_UnsubscribeTaskEvents
+	//	*UpstreamMessage_ConversationQuery
 	Payload          isUpstreamMessage_Payload `protobuf_oneof:"payload"`
 	ActiveExtensions []string                  `protobuf:"bytes,32,rep,name=active_extensions,json=activeExtensions,proto3" json:"active_extensions,omitempty"`
 	// Up to 64 frames, or 32 KB (a larger frame goes alone), handled in order as if sent
@@ -450,6 +455,51 @@ func (x *UpstreamMessage) GetAwaitReplies() *AwaitReplies {
 	return nil
 }
 
+func (x *UpstreamMessage) GetServeCalls() *ServeCalls {
+	if x != nil {
+		if x, ok := x.Payload.(*UpstreamMessage_ServeCalls); ok {
+			return x.ServeCalls
+		}
+	}
+	return nil
+}
+
+func (x *UpstreamMessage) GetAppendTaskEvents() *AppendTaskEvents {
+	if x != nil {
+		if x, ok := x.Payload.(*UpstreamMessage_AppendTaskEvents); ok {
+			return x.AppendTaskEvents
+		}
+	}
+	return nil
+}
+
+func (x *UpstreamMessage) GetSubscribeTaskEvents() *SubscribeTaskEvents {
+	if x != nil {
+		if x, ok := x.Payload.(*UpstreamMessage_SubscribeTaskEvents); ok {
+			return x.SubscribeTaskEvents
+		}
+	}
+	return nil
+}
+
+func (x *UpstreamMessage) GetUnsubscribeTaskEvents() *UnsubscribeTaskEvents {
+	if x != nil {
+		if x, ok := x.Payload.(*UpstreamMessage_UnsubscribeTaskEvents); ok {
+			return x.UnsubscribeTaskEvents
+		}
+	}
+	return nil
+}
+
+func (x *UpstreamMessage) GetConversationQuery() *ConversationQuery {
+	if x != nil {
+		if x, ok := x.Payload.(*UpstreamMessage_ConversationQuery); ok {
+			return x.ConversationQuery
+		}
+	}
+	return nil
+}
+
 func (x *UpstreamMessage) GetActiveExtensions() []string {
 	if x != nil {
 		return x.ActiveExtensions
@@ -617,6 +667,27 @@ type UpstreamMessage_AwaitReplies struct {
 	AwaitReplies *AwaitReplies `protobuf:"bytes,105,opt,name=await_replies,json=awaitReplies,proto3,oneof"`
 }
 
+type UpstreamMessage_ServeCalls struct {
+	// Extension urn:aether:calls.
+	ServeCalls *ServeCalls `protobuf:"bytes,120,opt,name=serve_calls,json=serveCalls,proto3,oneof"`
+}
+
+type UpstreamMessage_AppendTaskEvents struct {
+	AppendTaskEvents *AppendTaskEvents `protobuf:"bytes,121,opt,name=append_task_events,json=appendTaskEvents,proto3,oneof"`
+}
+
+type UpstreamMessage_SubscribeTaskEvents struct {
+	SubscribeTaskEvents *SubscribeTaskEvents `protobuf:"bytes,122,opt,name=subscribe_task_events,json=subscribeTaskEvents,proto3,oneof"`
+}
+
+type UpstreamMessage_UnsubscribeTaskEvents struct {
+	UnsubscribeTaskEvents *UnsubscribeTaskEvents `protobuf:"bytes,123,opt,name=unsubscribe_task_events,json=unsubscribeTaskEvents,proto3,oneof"`
+}
+
+type UpstreamMessage_ConversationQuery struct {
+	ConversationQuery *ConversationQuery `protobuf:"bytes,124,opt,name=conversation_query,json=conversationQuery,proto3,oneof"`
+}
+
 func (*UpstreamMessage_Init) isUpstreamMessage_Payload() {}
 
 func (*UpstreamMessage_Send) isUpstreamMessage_Payload() {}
@@ -691,6 +762,16 @@ func (*UpstreamMessage_WhereIs) isUpstreamMessage_Payload() {}
 
 func (*UpstreamMessage_AwaitReplies) isUpstreamMessage_Payload() {}
 
+func (*UpstreamMessage_ServeCalls) isUpstreamMessage_Payload() {}
+
+func (*UpstreamMessage_AppendTaskEvents) isUpstreamMessage_Payload() {}
+
+func (*UpstreamMessage_SubscribeTaskEvents) isUpstreamMessage_Payload() {}
+
+func (*UpstreamMessage_UnsubscribeTaskEvents) isUpstreamMessage_Payload() {}
+
+func (*UpstreamMessage_ConversationQuery) isUpstreamMessage_Payload() {}
+
 // DownstreamMessage is a frame from the gateway.
 type DownstreamMessage struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
@@ -744,6 +825,12 @@ type DownstreamMessage struct {
 	//	*DownstreamMessage_Reauthenticated
 	//	*DownstreamMessage_DeadLetter
 	//	*DownstreamMessage_Reply
+	//	*DownstreamMessage_ServeCalls
+	//	*DownstreamMessage_AppendTaskEvents
+	//	*DownstreamMessage_SubscribeTaskEvents
+	//	*DownstreamMessage_TaskEventBatch
+	//	*DownstreamMessage_Conversation
+	//	*DownstreamMessage_TurnEnded
 	Payload          isDownstreamMessage_Payload `protobuf_oneof:"payload"`
 	ActiveExtensions []string                    `protobuf:"bytes,38,rep,name=active_extensions,json=activeExtensions,proto3" json:"active_extensions,omitempty"`
 	// As UpstreamMessage.batch; only to sessions with DeliveryOptions.batch.
@@ -1203,6 +1290,60 @@ func (x *DownstreamMessage) GetReply() *IncomingMessage {
 	return nil
 }
 
+func (x *DownstreamMessage) GetServeCalls() *ServeCallsResponse {
+	if x != nil {
+		if x, ok := x.Payload.(*DownstreamMessage_ServeCalls); ok {
+			return x.ServeCalls
+		}
+	}
+	return nil
+}
+
+func (x *DownstreamMessage) GetAppendTaskEvents() *AppendTaskEventsResponse {
+	if x != nil {
+		if x, ok := x.Payload.(*DownstreamMessage_AppendTaskEvents); ok {
+			return x.AppendTaskEvents
+		}
+	}
+	return nil
+}
+
+func (x *DownstreamMessage) GetSubscribeTaskEvents() *SubscribeTaskEventsResponse {
+	if x != nil {
+		if x, ok := x.Payload.(*DownstreamMessage_SubscribeTaskEvents); ok {
+			return x.SubscribeTaskEvents
+		}
+	}
+	return nil
+}
+
+func (x *DownstreamMessage) GetTaskEventBatch() *TaskEventBatch {
+	if x != nil {
+		if x, ok := x.Payload.(*DownstreamMessage_TaskEventBatch); ok {
+			return x.TaskEventBatch
+		}
+	}
+	return nil
+}
+
+func (x *DownstreamMessage) GetConversation() *ConversationResponse {
+	if x != nil {
+		if x, ok := x.Payload.(*DownstreamMessage_Conversation); ok {
+			return x.Conversation
+		}
+	}
+	return nil
+}
+
+func (x *DownstreamMessage) GetTurnEnded() *TurnEnded {
+	if x != nil {
+		if x, ok := x.Payload.(*DownstreamMessage_TurnEnded); ok {
+			return x.TurnEnded
+		}
+	}
+	return nil
+}
+
 func (x *DownstreamMessage) GetActiveExtensions() []string {
 	if x != nil {
 		return x.ActiveExtensions
@@ -1409,6 +1550,31 @@ type DownstreamMessage_Reply struct {
 	Reply *IncomingMessage `protobuf:"bytes,108,opt,name=reply,proto3,oneof"`
 }
 
+type DownstreamMessage_ServeCalls struct {
+	// Extension urn:aether:calls.
+	ServeCalls *ServeCallsResponse `protobuf:"bytes,120,opt,name=serve_calls,json=serveCalls,proto3,oneof"`
+}
+
+type DownstreamMessage_AppendTaskEvents struct {
+	AppendTaskEvents *AppendTaskEventsResponse `protobuf:"bytes,121,opt,name=append_task_events,json=appendTaskEvents,proto3,oneof"`
+}
+
+type DownstreamMessage_SubscribeTaskEvents struct {
+	SubscribeTaskEvents *SubscribeTaskEventsResponse `protobuf:"bytes,122,opt,name=subscribe_task_events,json=subscribeTaskEvents,proto3,oneof"`
+}
+
+type DownstreamMessage_TaskEventBatch struct {
+	TaskEventBatch *TaskEventBatch `protobuf:"bytes,123,opt,name=task_event_batch,json=taskEventBatch,proto3,oneof"`
+}
+
+type DownstreamMessage_Conversation struct {
+	Conversation *ConversationResponse `protobuf:"bytes,124,opt,name=conversation,proto3,oneof"`
+}
+
+type DownstreamMessage_TurnEnded struct {
+	TurnEnded *TurnEnded `protobuf:"bytes,125,opt,name=turn_ended,json=turnEnded,proto3,oneof"`
+}
+
 func (*DownstreamMessage_Msg) isDownstreamMessage_Payload() {}
 
 func (*DownstreamMessage_Config) isDownstreamMessage_Payload() {}
@@ -1500,6 +1666,18 @@ func (*DownstreamMessage_Reauthenticated) isDownstreamMessage_Payload() {}
 func (*DownstreamMessage_DeadLetter) isDownstreamMessage_Payload() {}
 
 func (*DownstreamMessage_Reply) isDownstreamMessage_Payload() {}
+
+func (*DownstreamMessage_ServeCalls) isDownstreamMessage_Payload() {}
+
+func (*DownstreamMessage_AppendTaskEvents) isDownstreamMessage_Payload() {}
+
+func (*DownstreamMessage_SubscribeTaskEvents) isDownstreamMessage_Payload() {}
+
+func (*DownstreamMessage_TaskEventBatch) isDownstreamMessage_Payload() {}
+
+func (*DownstreamMessage_Conversation) isDownstreamMessage_Payload() {}
+
+func (*DownstreamMessage_TurnEnded) isDownstreamMessage_Payload() {}
 
 // ProxyHttpRequest is reserved in both directions; the gateway rejects it with ERR_NOT_IMPLEMENTED.
 // Its fields are not defined yet and are kept as unknown fields.
@@ -1771,7 +1949,7 @@ var File_aether_v1_gateway_proto protoreflect.FileDescriptor
 
 const file_aether_v1_gateway_proto_rawDesc = "" +
 	"\n" +
-	"\x17aether/v1/gateway.proto\x12\taether.v1\x1a\x15aether/v1/admin.proto\x1a\x19aether/v1/authority.proto\x1a\x1aaether/v1/connection.proto\x1a\x12aether/v1/kv.proto\x1a\x19aether/v1/messaging.proto\x1a\x18aether/v1/progress.proto\x1a\x14aether/v1/task.proto\"\x87\x14\n" +
+	"\x17aether/v1/gateway.proto\x12\taether.v1\x1a\x15aether/v1/admin.proto\x1a\x19aether/v1/authority.proto\x1a\x14aether/v1/call.proto\x1a\x1aaether/v1/connection.proto\x1a\x12aether/v1/kv.proto\x1a\x19aether/v1/messaging.proto\x1a\x18aether/v1/progress.proto\x1a\x14aether/v1/task.proto\"\x8f\x17\n" +
 	"\x0fUpstreamMessage\x12/\n" +
 	"\x04init\x18\x01 \x01(\v2\x19.aether.v1.InitConnectionH\x00R\x04init\x12,\n" +
 	"\x04send\x18\x02 \x01(\v2\x16.aether.v1.SendMessageH\x00R\x04send\x12G\n" +
@@ -1819,10 +1997,16 @@ const file_aether_v1_gateway_proto_rawDesc = "" +
 	"\x0eupdate_filters\x18f \x01(\v2\x1a.aether.v1.DeliveryOptionsH\x00R\rupdateFilters\x124\n" +
 	"\theartbeat\x18g \x01(\v2\x14.aether.v1.HeartbeatH\x00R\theartbeat\x12<\n" +
 	"\bwhere_is\x18h \x01(\v2\x1f.aether.v1.MessageStatusRequestH\x00R\awhereIs\x12>\n" +
-	"\rawait_replies\x18i \x01(\v2\x17.aether.v1.AwaitRepliesH\x00R\fawaitReplies\x12+\n" +
+	"\rawait_replies\x18i \x01(\v2\x17.aether.v1.AwaitRepliesH\x00R\fawaitReplies\x128\n" +
+	"\vserve_calls\x18x \x01(\v2\x15.aether.v1.ServeCallsH\x00R\n" +
+	"serveCalls\x12K\n" +
+	"\x12append_task_events\x18y \x01(\v2\x1b.aether.v1.AppendTaskEventsH\x00R\x10appendTaskEvents\x12T\n" +
+	"\x15subscribe_task_events\x18z \x01(\v2\x1e.aether.v1.SubscribeTaskEventsH\x00R\x13subscribeTaskEvents\x12Z\n" +
+	"\x17unsubscribe_task_events\x18{ \x01(\v2 .aether.v1.UnsubscribeTaskEventsH\x00R\x15unsubscribeTaskEvents\x12M\n" +
+	"\x12conversation_query\x18| \x01(\v2\x1c.aether.v1.ConversationQueryH\x00R\x11conversationQuery\x12+\n" +
 	"\x11active_extensions\x18  \x03(\tR\x10activeExtensions\x120\n" +
 	"\x05batch\x18n \x03(\v2\x1a.aether.v1.UpstreamMessageR\x05batchB\t\n" +
-	"\apayload\"\xcd\x19\n" +
+	"\apayload\"\x87\x1d\n" +
 	"\x11DownstreamMessage\x12.\n" +
 	"\x03msg\x18\x01 \x01(\v2\x1a.aether.v1.IncomingMessageH\x00R\x03msg\x123\n" +
 	"\x06config\x18\x02 \x01(\v2\x19.aether.v1.ConfigSnapshotH\x00R\x06config\x12+\n" +
@@ -1879,7 +2063,15 @@ const file_aether_v1_gateway_proto_rawDesc = "" +
 	"\x0freauthenticated\x18j \x01(\v2\x1a.aether.v1.ReauthenticatedH\x00R\x0freauthenticated\x12>\n" +
 	"\vdead_letter\x18k \x01(\v2\x1b.aether.v1.DeadLetterNoticeH\x00R\n" +
 	"deadLetter\x122\n" +
-	"\x05reply\x18l \x01(\v2\x1a.aether.v1.IncomingMessageH\x00R\x05reply\x12+\n" +
+	"\x05reply\x18l \x01(\v2\x1a.aether.v1.IncomingMessageH\x00R\x05reply\x12@\n" +
+	"\vserve_calls\x18x \x01(\v2\x1d.aether.v1.ServeCallsResponseH\x00R\n" +
+	"serveCalls\x12S\n" +
+	"\x12append_task_events\x18y \x01(\v2#.aether.v1.AppendTaskEventsResponseH\x00R\x10appendTaskEvents\x12\\\n" +
+	"\x15subscribe_task_events\x18z \x01(\v2&.aether.v1.SubscribeTaskEventsResponseH\x00R\x13subscribeTaskEvents\x12E\n" +
+	"\x10task_event_batch\x18{ \x01(\v2\x19.aether.v1.TaskEventBatchH\x00R\x0etaskEventBatch\x12E\n" +
+	"\fconversation\x18| \x01(\v2\x1f.aether.v1.ConversationResponseH\x00R\fconversation\x125\n" +
+	"\n" +
+	"turn_ended\x18} \x01(\v2\x14.aether.v1.TurnEndedH\x00R\tturnEnded\x12+\n" +
 	"\x11active_extensions\x18& \x03(\tR\x10activeExtensions\x122\n" +
 	"\x05batch\x18n \x03(\v2\x1c.aether.v1.DownstreamMessageR\x05batchB\t\n" +
 	"\apayload\"\x12\n" +
@@ -1948,42 +2140,53 @@ var file_aether_v1_gateway_proto_goTypes = []any{
 	(*Heartbeat)(nil),                         // 36: aether.v1.Heartbeat
 	(*MessageStatusRequest)(nil),              // 37: aether.v1.MessageStatusRequest
 	(*AwaitReplies)(nil),                      // 38: aether.v1.AwaitReplies
-	(*IncomingMessage)(nil),                   // 39: aether.v1.IncomingMessage
-	(*ConfigSnapshot)(nil),                    // 40: aether.v1.ConfigSnapshot
-	(*Signal)(nil),                            // 41: aether.v1.Signal
-	(*ErrorResponse)(nil),                     // 42: aether.v1.ErrorResponse
-	(*KVResponse)(nil),                        // 43: aether.v1.KVResponse
-	(*TaskAssignment)(nil),                    // 44: aether.v1.TaskAssignment
-	(*ConnectionAck)(nil),                     // 45: aether.v1.ConnectionAck
-	(*CheckpointResponse)(nil),                // 46: aether.v1.CheckpointResponse
-	(*AdminResponse)(nil),                     // 47: aether.v1.AdminResponse
-	(*SessionOperationResponse)(nil),          // 48: aether.v1.SessionOperationResponse
-	(*TaskQueryResponse)(nil),                 // 49: aether.v1.TaskQueryResponse
-	(*TaskOperationResponse)(nil),             // 50: aether.v1.TaskOperationResponse
-	(*WorkspaceResponse)(nil),                 // 51: aether.v1.WorkspaceResponse
-	(*AgentResponse)(nil),                     // 52: aether.v1.AgentResponse
-	(*ACLResponse)(nil),                       // 53: aether.v1.ACLResponse
-	(*ProgressUpdate)(nil),                    // 54: aether.v1.ProgressUpdate
-	(*TokenResponse)(nil),                     // 55: aether.v1.TokenResponse
-	(*AuditQueryResponse)(nil),                // 56: aether.v1.AuditQueryResponse
-	(*AuthorityGrantResponse)(nil),            // 57: aether.v1.AuthorityGrantResponse
-	(*CreateTaskResponse)(nil),                // 58: aether.v1.CreateTaskResponse
-	(*ResolveAuthorityResponse)(nil),          // 59: aether.v1.ResolveAuthorityResponse
-	(*ConnectionStatusResponse)(nil),          // 60: aether.v1.ConnectionStatusResponse
-	(*AuthorityGrantRevocation)(nil),          // 61: aether.v1.AuthorityGrantRevocation
-	(*SubmitAuditEventResponse)(nil),          // 62: aether.v1.SubmitAuditEventResponse
-	(*AuthorityRequestOperationResponse)(nil), // 63: aether.v1.AuthorityRequestOperationResponse
-	(*AuthorityRequestEvent)(nil),             // 64: aether.v1.AuthorityRequestEvent
-	(*TaskHibernated)(nil),                    // 65: aether.v1.TaskHibernated
-	(*TaskSubscriptionOperationResponse)(nil), // 66: aether.v1.TaskSubscriptionOperationResponse
-	(*TaskEvent)(nil),                         // 67: aether.v1.TaskEvent
-	(*SendReceipt)(nil),                       // 68: aether.v1.SendReceipt
-	(*HistoryGap)(nil),                        // 69: aether.v1.HistoryGap
-	(*CredentialExpiring)(nil),                // 70: aether.v1.CredentialExpiring
-	(*WorkspaceSwitched)(nil),                 // 71: aether.v1.WorkspaceSwitched
-	(*MessageStatus)(nil),                     // 72: aether.v1.MessageStatus
-	(*Reauthenticated)(nil),                   // 73: aether.v1.Reauthenticated
-	(*DeadLetterNotice)(nil),                  // 74: aether.v1.DeadLetterNotice
+	(*ServeCalls)(nil),                        // 39: aether.v1.ServeCalls
+	(*AppendTaskEvents)(nil),                  // 40: aether.v1.AppendTaskEvents
+	(*SubscribeTaskEvents)(nil),               // 41: aether.v1.SubscribeTaskEvents
+	(*UnsubscribeTaskEvents)(nil),             // 42: aether.v1.UnsubscribeTaskEvents
+	(*ConversationQuery)(nil),                 // 43: aether.v1.ConversationQuery
+	(*IncomingMessage)(nil),                   // 44: aether.v1.IncomingMessage
+	(*ConfigSnapshot)(nil),                    // 45: aether.v1.ConfigSnapshot
+	(*Signal)(nil),                            // 46: aether.v1.Signal
+	(*ErrorResponse)(nil),                     // 47: aether.v1.ErrorResponse
+	(*KVResponse)(nil),                        // 48: aether.v1.KVResponse
+	(*TaskAssignment)(nil),                    // 49: aether.v1.TaskAssignment
+	(*ConnectionAck)(nil),                     // 50: aether.v1.ConnectionAck
+	(*CheckpointResponse)(nil),                // 51: aether.v1.CheckpointResponse
+	(*AdminResponse)(nil),                     // 52: aether.v1.AdminResponse
+	(*SessionOperationResponse)(nil),          // 53: aether.v1.SessionOperationResponse
+	(*TaskQueryResponse)(nil),                 // 54: aether.v1.TaskQueryResponse
+	(*TaskOperationResponse)(nil),             // 55: aether.v1.TaskOperationResponse
+	(*WorkspaceResponse)(nil),                 // 56: aether.v1.WorkspaceResponse
+	(*AgentResponse)(nil),                     // 57: aether.v1.AgentResponse
+	(*ACLResponse)(nil),                       // 58: aether.v1.ACLResponse
+	(*ProgressUpdate)(nil),                    // 59: aether.v1.ProgressUpdate
+	(*TokenResponse)(nil),                     // 60: aether.v1.TokenResponse
+	(*AuditQueryResponse)(nil),                // 61: aether.v1.AuditQueryResponse
+	(*AuthorityGrantResponse)(nil),            // 62: aether.v1.AuthorityGrantResponse
+	(*CreateTaskResponse)(nil),                // 63: aether.v1.CreateTaskResponse
+	(*ResolveAuthorityResponse)(nil),          // 64: aether.v1.ResolveAuthorityResponse
+	(*ConnectionStatusResponse)(nil),          // 65: aether.v1.ConnectionStatusResponse
+	(*AuthorityGrantRevocation)(nil),          // 66: aether.v1.AuthorityGrantRevocation
+	(*SubmitAuditEventResponse)(nil),          // 67: aether.v1.SubmitAuditEventResponse
+	(*AuthorityRequestOperationResponse)(nil), // 68: aether.v1.AuthorityRequestOperationResponse
+	(*AuthorityRequestEvent)(nil),             // 69: aether.v1.AuthorityRequestEvent
+	(*TaskHibernated)(nil),                    // 70: aether.v1.TaskHibernated
+	(*TaskSubscriptionOperationResponse)(nil), // 71: aether.v1.TaskSubscriptionOperationResponse
+	(*TaskEvent)(nil),                         // 72: aether.v1.TaskEvent
+	(*SendReceipt)(nil),                       // 73: aether.v1.SendReceipt
+	(*HistoryGap)(nil),                        // 74: aether.v1.HistoryGap
+	(*CredentialExpiring)(nil),                // 75: aether.v1.CredentialExpiring
+	(*WorkspaceSwitched)(nil),                 // 76: aether.v1.WorkspaceSwitched
+	(*MessageStatus)(nil),                     // 77: aether.v1.MessageStatus
+	(*Reauthenticated)(nil),                   // 78: aether.v1.Reauthenticated
+	(*DeadLetterNotice)(nil),                  // 79: aether.v1.DeadLetterNotice
+	(*ServeCallsResponse)(nil),                // 80: aether.v1.ServeCallsResponse
+	(*AppendTaskEventsResponse)(nil),          // 81: aether.v1.AppendTaskEventsResponse
+	(*SubscribeTaskEventsResponse)(nil),       // 82: aether.v1.SubscribeTaskEventsResponse
+	(*TaskEventBatch)(nil),                    // 83: aether.v1.TaskEventBatch
+	(*ConversationResponse)(nil),              // 84: aether.v1.ConversationResponse
+	(*TurnEnded)(nil),                         // 85: aether.v1.TurnEnded
 }
 var file_aether_v1_gateway_proto_depIdxs = []int32{
 	9,  // 0: aether.v1.UpstreamMessage.init:type_name -> aether.v1.InitConnection
@@ -2023,61 +2226,72 @@ var file_aether_v1_gateway_proto_depIdxs = []int32{
 	36, // 34: aether.v1.UpstreamMessage.heartbeat:type_name -> aether.v1.Heartbeat
 	37, // 35: aether.v1.UpstreamMessage.where_is:type_name -> aether.v1.MessageStatusRequest
 	38, // 36: aether.v1.UpstreamMessage.await_replies:type_name -> aether.v1.AwaitReplies
-	0,  // 37: aether.v1.UpstreamMessage.batch:type_name -> aether.v1.UpstreamMessage
-	39, // 38: aether.v1.DownstreamMessage.msg:type_name -> aether.v1.IncomingMessage
-	40, // 39: aether.v1.DownstreamMessage.config:type_name -> aether.v1.ConfigSnapshot
-	41, // 40: aether.v1.DownstreamMessage.signal:type_name -> aether.v1.Signal
-	42, // 41: aether.v1.DownstreamMessage.error:type_name -> aether.v1.ErrorResponse
-	43, // 42: aether.v1.DownstreamMessage.kv:type_name -> aether.v1.KVResponse
-	44, // 43: aether.v1.DownstreamMessage.task_assignment:type_name -> aether.v1.TaskAssignment
-	45, // 44: aether.v1.DownstreamMessage.connection_ack:type_name -> aether.v1.ConnectionAck
-	46, // 45: aether.v1.DownstreamMessage.checkpoint:type_name -> aether.v1.CheckpointResponse
-	47, // 46: aether.v1.DownstreamMessage.admin:type_name -> aether.v1.AdminResponse
-	48, // 47: aether.v1.DownstreamMessage.session_response:type_name -> aether.v1.SessionOperationResponse
-	49, // 48: aether.v1.DownstreamMessage.task_query:type_name -> aether.v1.TaskQueryResponse
-	50, // 49: aether.v1.DownstreamMessage.task_op:type_name -> aether.v1.TaskOperationResponse
-	51, // 50: aether.v1.DownstreamMessage.workspace:type_name -> aether.v1.WorkspaceResponse
-	52, // 51: aether.v1.DownstreamMessage.agent:type_name -> aether.v1.AgentResponse
-	53, // 52: aether.v1.DownstreamMessage.acl:type_name -> aether.v1.ACLResponse
-	54, // 53: aether.v1.DownstreamMessage.progress_update:type_name -> aether.v1.ProgressUpdate
-	24, // 54: aether.v1.DownstreamMessage.workflow_response:type_name -> aether.v1.WorkflowResponse
-	23, // 55: aether.v1.DownstreamMessage.workflow_op:type_name -> aether.v1.WorkflowOperation
-	55, // 56: aether.v1.DownstreamMessage.token:type_name -> aether.v1.TokenResponse
-	56, // 57: aether.v1.DownstreamMessage.audit_response:type_name -> aether.v1.AuditQueryResponse
-	57, // 58: aether.v1.DownstreamMessage.authority_grant:type_name -> aether.v1.AuthorityGrantResponse
-	58, // 59: aether.v1.DownstreamMessage.create_task:type_name -> aether.v1.CreateTaskResponse
-	4,  // 60: aether.v1.DownstreamMessage.proxy_http_response:type_name -> aether.v1.ProxyHttpResponse
-	3,  // 61: aether.v1.DownstreamMessage.proxy_http_body_chunk:type_name -> aether.v1.ProxyHttpBodyChunk
-	8,  // 62: aether.v1.DownstreamMessage.tunnel_ack:type_name -> aether.v1.TunnelAck
-	7,  // 63: aether.v1.DownstreamMessage.tunnel_close:type_name -> aether.v1.TunnelClose
-	6,  // 64: aether.v1.DownstreamMessage.tunnel_data:type_name -> aether.v1.TunnelData
-	2,  // 65: aether.v1.DownstreamMessage.proxy_http_request:type_name -> aether.v1.ProxyHttpRequest
-	59, // 66: aether.v1.DownstreamMessage.resolve_authority_response:type_name -> aether.v1.ResolveAuthorityResponse
-	60, // 67: aether.v1.DownstreamMessage.connection_status_response:type_name -> aether.v1.ConnectionStatusResponse
-	61, // 68: aether.v1.DownstreamMessage.authority_grant_revocation:type_name -> aether.v1.AuthorityGrantRevocation
-	62, // 69: aether.v1.DownstreamMessage.submit_audit_event_response:type_name -> aether.v1.SubmitAuditEventResponse
-	63, // 70: aether.v1.DownstreamMessage.authority_request_response:type_name -> aether.v1.AuthorityRequestOperationResponse
-	64, // 71: aether.v1.DownstreamMessage.authority_request_event:type_name -> aether.v1.AuthorityRequestEvent
-	65, // 72: aether.v1.DownstreamMessage.task_hibernated:type_name -> aether.v1.TaskHibernated
-	66, // 73: aether.v1.DownstreamMessage.task_subscription_response:type_name -> aether.v1.TaskSubscriptionOperationResponse
-	67, // 74: aether.v1.DownstreamMessage.task_event:type_name -> aether.v1.TaskEvent
-	68, // 75: aether.v1.DownstreamMessage.receipt:type_name -> aether.v1.SendReceipt
-	69, // 76: aether.v1.DownstreamMessage.gap:type_name -> aether.v1.HistoryGap
-	36, // 77: aether.v1.DownstreamMessage.heartbeat:type_name -> aether.v1.Heartbeat
-	70, // 78: aether.v1.DownstreamMessage.credential_expiring:type_name -> aether.v1.CredentialExpiring
-	71, // 79: aether.v1.DownstreamMessage.workspace_switched:type_name -> aether.v1.WorkspaceSwitched
-	72, // 80: aether.v1.DownstreamMessage.message_status:type_name -> aether.v1.MessageStatus
-	73, // 81: aether.v1.DownstreamMessage.reauthenticated:type_name -> aether.v1.Reauthenticated
-	74, // 82: aether.v1.DownstreamMessage.dead_letter:type_name -> aether.v1.DeadLetterNotice
-	39, // 83: aether.v1.DownstreamMessage.reply:type_name -> aether.v1.IncomingMessage
-	1,  // 84: aether.v1.DownstreamMessage.batch:type_name -> aether.v1.DownstreamMessage
-	0,  // 85: aether.v1.AetherGateway.Connect:input_type -> aether.v1.UpstreamMessage
-	1,  // 86: aether.v1.AetherGateway.Connect:output_type -> aether.v1.DownstreamMessage
-	86, // [86:87] is the sub-list for method output_type
-	85, // [85:86] is the sub-list for method input_type
-	85, // [85:85] is the sub-list for extension type_name
-	85, // [85:85] is the sub-list for extension extendee
-	0,  // [0:85] is the sub-list for field type_name
+	39, // 37: aether.v1.UpstreamMessage.serve_calls:type_name -> aether.v1.ServeCalls
+	40, // 38: aether.v1.UpstreamMessage.append_task_events:type_name -> aether.v1.AppendTaskEvents
+	41, // 39: aether.v1.UpstreamMessage.subscribe_task_events:type_name -> aether.v1.SubscribeTaskEvents
+	42, // 40: aether.v1.UpstreamMessage.unsubscribe_task_events:type_name -> aether.v1.UnsubscribeTaskEvents
+	43, // 41: aether.v1.UpstreamMessage.conversation_query:type_name -> aether.v1.ConversationQuery
+	0,  // 42: aether.v1.UpstreamMessage.batch:type_name -> aether.v1.UpstreamMessage
+	44, // 43: aether.v1.DownstreamMessage.msg:type_name -> aether.v1.IncomingMessage
+	45, // 44: aether.v1.DownstreamMessage.config:type_name -> aether.v1.ConfigSnapshot
+	46, // 45: aether.v1.DownstreamMessage.signal:type_name -> aether.v1.Signal
+	47, // 46: aether.v1.DownstreamMessage.error:type_name -> aether.v1.ErrorResponse
+	48, // 47: aether.v1.DownstreamMessage.kv:type_name -> aether.v1.KVResponse
+	49, // 48: aether.v1.DownstreamMessage.task_assignment:type_name -> aether.v1.TaskAssignment
+	50, // 49: aether.v1.DownstreamMessage.connection_ack:type_name -> aether.v1.ConnectionAck
+	51, // 50: aether.v1.DownstreamMessage.checkpoint:type_name -> aether.v1.CheckpointResponse
+	52, // 51: aether.v1.DownstreamMessage.admin:type_name -> aether.v1.AdminResponse
+	53, // 52: aether.v1.DownstreamMessage.session_response:type_name -> aether.v1.SessionOperationResponse
+	54, // 53: aether.v1.DownstreamMessage.task_query:type_name -> aether.v1.TaskQueryResponse
+	55, // 54: aether.v1.DownstreamMessage.task_op:type_name -> aether.v1.TaskOperationResponse
+	56, // 55: aether.v1.DownstreamMessage.workspace:type_name -> aether.v1.WorkspaceResponse
+	57, // 56: aether.v1.DownstreamMessage.agent:type_name -> aether.v1.AgentResponse
+	58, // 57: aether.v1.DownstreamMessage.acl:type_name -> aether.v1.ACLResponse
+	59, // 58: aether.v1.DownstreamMessage.progress_update:type_name -> aether.v1.ProgressUpdate
+	24, // 59: aether.v1.DownstreamMessage.workflow_response:type_name -> aether.v1.WorkflowResponse
+	23, // 60: aether.v1.DownstreamMessage.workflow_op:type_name -> aether.v1.WorkflowOperation
+	60, // 61: aether.v1.DownstreamMessage.token:type_name -> aether.v1.TokenResponse
+	61, // 62: aether.v1.DownstreamMessage.audit_response:type_name -> aether.v1.AuditQueryResponse
+	62, // 63: aether.v1.DownstreamMessage.authority_grant:type_name -> aether.v1.AuthorityGrantResponse
+	63, // 64: aether.v1.DownstreamMessage.create_task:type_name -> aether.v1.CreateTaskResponse
+	4,  // 65: aether.v1.DownstreamMessage.proxy_http_response:type_name -> aether.v1.ProxyHttpResponse
+	3,  // 66: aether.v1.DownstreamMessage.proxy_http_body_chunk:type_name -> aether.v1.ProxyHttpBodyChunk
+	8,  // 67: aether.v1.DownstreamMessage.tunnel_ack:type_name -> aether.v1.TunnelAck
+	7,  // 68: aether.v1.DownstreamMessage.tunnel_close:type_name -> aether.v1.TunnelClose
+	6,  // 69: aether.v1.DownstreamMessage.tunnel_data:type_name -> aether.v1.TunnelData
+	2,  // 70: aether.v1.DownstreamMessage.proxy_http_request:type_name -> aether.v1.ProxyHttpRequest
+	64, // 71: aether.v1.DownstreamMessage.resolve_authority_response:type_name -> aether.v1.ResolveAuthorityResponse
+	65, // 72: aether.v1.DownstreamMessage.connection_status_response:type_name -> aether.v1.ConnectionStatusResponse
+	66, // 73: aether.v1.DownstreamMessage.authority_grant_revocation:type_name -> aether.v1.AuthorityGrantRevocation
+	67, // 74: aether.v1.DownstreamMessage.submit_audit_event_response:type_name -> aether.v1.SubmitAuditEventResponse
+	68, // 75: aether.v1.DownstreamMessage.authority_request_response:type_name -> aether.v1.AuthorityRequestOperationResponse
+	69, // 76: aether.v1.DownstreamMessage.authority_request_event:type_name -> aether.v1.AuthorityRequestEvent
+	70, // 77: aether.v1.DownstreamMessage.task_hibernated:type_name -> aether.v1.TaskHibernated
+	71, // 78: aether.v1.DownstreamMessage.task_subscription_response:type_name -> aether.v1.TaskSubscriptionOperationResponse
+	72, // 79: aether.v1.DownstreamMessage.task_event:type_name -> aether.v1.TaskEvent
+	73, // 80: aether.v1.DownstreamMessage.receipt:type_name -> aether.v1.SendReceipt
+	74, // 81: aether.v1.DownstreamMessage.gap:type_name -> aether.v1.HistoryGap
+	36, // 82: aether.v1.DownstreamMessage.heartbeat:type_name -> aether.v1.Heartbeat
+	75, // 83: aether.v1.DownstreamMessage.credential_expiring:type_name -> aether.v1.CredentialExpiring
+	76, // 84: aether.v1.DownstreamMessage.workspace_switched:type_name -> aether.v1.WorkspaceSwitched
+	77, // 85: aether.v1.DownstreamMessage.message_status:type_name -> aether.v1.MessageStatus
+	78, // 86: aether.v1.DownstreamMessage.reauthenticated:type_name -> aether.v1.Reauthenticated
+	79, // 87: aether.v1.DownstreamMessage.dead_letter:type_name -> aether.v1.DeadLetterNotice
+	44, // 88: aether.v1.DownstreamMessage.reply:type_name -> aether.v1.IncomingMessage
+	80, // 89: aether.v1.DownstreamMessage.serve_calls:type_name -> aether.v1.ServeCallsResponse
+	81, // 90: aether.v1.DownstreamMessage.append_task_events:type_name -> aether.v1.AppendTaskEventsResponse
+	82, // 91: aether.v1.DownstreamMessage.subscribe_task_events:type_name -> aether.v1.SubscribeTaskEventsResponse
+	83, // 92: aether.v1.DownstreamMessage.task_event_batch:type_name -> aether.v1.TaskEventBatch
+	84, // 93: aether.v1.DownstreamMessage.conversation:type_name -> aether.v1.ConversationResponse
+	85, // 94: aether.v1.DownstreamMessage.turn_ended:type_name -> aether.v1.TurnEnded
+	1,  // 95: aether.v1.DownstreamMessage.batch:type_name -> aether.v1.DownstreamMessage
+	0,  // 96: aether.v1.AetherGateway.Connect:input_type -> aether.v1.UpstreamMessage
+	1,  // 97: aether.v1.AetherGateway.Connect:output_type -> aether.v1.DownstreamMessage
+	97, // [97:98] is the sub-list for method output_type
+	96, // [96:97] is the sub-list for method input_type
+	96, // [96:96] is the sub-list for extension type_name
+	96, // [96:96] is the sub-list for extension extendee
+	0,  // [0:96] is the sub-list for field type_name
 }
 
 func init() { file_aether_v1_gateway_proto_init() }
@@ -2087,6 +2301,7 @@ func file_aether_v1_gateway_proto_init() {
 	}
 	file_aether_v1_admin_proto_init()
 	file_aether_v1_authority_proto_init()
+	file_aether_v1_call_proto_init()
 	file_aether_v1_connection_proto_init()
 	file_aether_v1_kv_proto_init()
 	file_aether_v1_messaging_proto_init()
@@ -2130,6 +2345,11 @@ func file_aether_v1_gateway_proto_init() {
 		(*UpstreamMessage_Heartbeat)(nil),
 		(*UpstreamMessage_WhereIs)(nil),
 		(*UpstreamMessage_AwaitReplies)(nil),
+		(*UpstreamMessage_ServeCalls)(nil),
+		(*UpstreamMessage_AppendTaskEvents)(nil),
+		(*UpstreamMessage_SubscribeTaskEvents)(nil),
+		(*UpstreamMessage_UnsubscribeTaskEvents)(nil),
+		(*UpstreamMessage_ConversationQuery)(nil),
 	}
 	file_aether_v1_gateway_proto_msgTypes[1].OneofWrappers = []any{
 		(*DownstreamMessage_Msg)(nil),
@@ -2178,6 +2398,12 @@ func file_aether_v1_gateway_proto_init() {
 		(*DownstreamMessage_Reauthenticated)(nil),
 		(*DownstreamMessage_DeadLetter)(nil),
 		(*DownstreamMessage_Reply)(nil),
+		(*DownstreamMessage_ServeCalls)(nil),
+		(*DownstreamMessage_AppendTaskEvents)(nil),
+		(*DownstreamMessage_SubscribeTaskEvents)(nil),
+		(*DownstreamMessage_TaskEventBatch)(nil),
+		(*DownstreamMessage_Conversation)(nil),
+		(*DownstreamMessage_TurnEnded)(nil),
 	}
 	type x struct{}
 	out := protoimpl.TypeBuilder{

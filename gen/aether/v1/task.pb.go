@@ -16,6 +16,8 @@
 //     an unanswered CreateTaskRequest with the same idempotency_key.
 //   - After a reconnect it lists its open tasks with TaskFilter.task_ids, because the
 //     gateway does not store notices for an offline client.
+//
+// Fields from 110 on belong to the extension urn:aether:calls; see call.proto.
 
 package aetherv1
 
@@ -387,6 +389,72 @@ func (WaitReason) EnumDescriptor() ([]byte, []int) {
 	return file_aether_v1_task_proto_rawDescGZIP(), []int{5}
 }
 
+// Kind says who wrote the event and what it means. Readers skip unknown kinds.
+type StoredEvent_Kind int32
+
+const (
+	StoredEvent_KIND_UNSPECIFIED StoredEvent_Kind = 0
+	// By the gateway: the task has a new status. data is the reason, such as the error or the
+	// worker's question.
+	StoredEvent_KIND_STATUS StoredEvent_Kind = 1
+	// By the worker: data is appended to the output called name. It must be valid UTF-8 by
+	// itself, so a writer holds back the start of a split character.
+	StoredEvent_KIND_TEXT StoredEvent_Kind = 2
+	// By the worker: data is a whole part of the output called name.
+	StoredEvent_KIND_DATA StoredEvent_Kind = 3
+	// By the caller: data answers the worker's question.
+	StoredEvent_KIND_INPUT StoredEvent_Kind = 4
+	// By the gateway: a new attempt began, and all earlier TEXT and DATA events are void.
+	StoredEvent_KIND_RESET StoredEvent_Kind = 5
+)
+
+// Enum value maps for StoredEvent_Kind.
+var (
+	StoredEvent_Kind_name = map[int32]string{
+		0: "KIND_UNSPECIFIED",
+		1: "KIND_STATUS",
+		2: "KIND_TEXT",
+		3: "KIND_DATA",
+		4: "KIND_INPUT",
+		5: "KIND_RESET",
+	}
+	StoredEvent_Kind_value = map[string]int32{
+		"KIND_UNSPECIFIED": 0,
+		"KIND_STATUS":      1,
+		"KIND_TEXT":        2,
+		"KIND_DATA":        3,
+		"KIND_INPUT":       4,
+		"KIND_RESET":       5,
+	}
+)
+
+func (x StoredEvent_Kind) Enum() *StoredEvent_Kind {
+	p := new(StoredEvent_Kind)
+	*p = x
+	return p
+}
+
+func (x StoredEvent_Kind) String() string {
+	return protoimpl.X.EnumStringOf(x.Descriptor(), protoreflect.EnumNumber(x))
+}
+
+func (StoredEvent_Kind) Descriptor() protoreflect.EnumDescriptor {
+	return file_aether_v1_task_proto_enumTypes[6].Descriptor()
+}
+
+func (StoredEvent_Kind) Type() protoreflect.EnumType {
+	return &file_aether_v1_task_proto_enumTypes[6]
+}
+
+func (x StoredEvent_Kind) Number() protoreflect.EnumNumber {
+	return protoreflect.EnumNumber(x)
+}
+
+// Deprecated: Use StoredEvent_Kind.Descriptor instead.
+func (StoredEvent_Kind) EnumDescriptor() ([]byte, []int) {
+	return file_aether_v1_task_proto_rawDescGZIP(), []int{3, 0}
+}
+
 // OpType selects the query.
 //
 // Zero is a valid operation, because older clients send it.
@@ -421,11 +489,11 @@ func (x TaskQuery_OpType) String() string {
 }
 
 func (TaskQuery_OpType) Descriptor() protoreflect.EnumDescriptor {
-	return file_aether_v1_task_proto_enumTypes[6].Descriptor()
+	return file_aether_v1_task_proto_enumTypes[7].Descriptor()
 }
 
 func (TaskQuery_OpType) Type() protoreflect.EnumType {
-	return &file_aether_v1_task_proto_enumTypes[6]
+	return &file_aether_v1_task_proto_enumTypes[7]
 }
 
 func (x TaskQuery_OpType) Number() protoreflect.EnumNumber {
@@ -434,7 +502,7 @@ func (x TaskQuery_OpType) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use TaskQuery_OpType.Descriptor instead.
 func (TaskQuery_OpType) EnumDescriptor() ([]byte, []int) {
-	return file_aether_v1_task_proto_rawDescGZIP(), []int{5, 0}
+	return file_aether_v1_task_proto_rawDescGZIP(), []int{8, 0}
 }
 
 // OpType selects the transition.
@@ -492,11 +560,11 @@ func (x TaskOperation_OpType) String() string {
 }
 
 func (TaskOperation_OpType) Descriptor() protoreflect.EnumDescriptor {
-	return file_aether_v1_task_proto_enumTypes[7].Descriptor()
+	return file_aether_v1_task_proto_enumTypes[8].Descriptor()
 }
 
 func (TaskOperation_OpType) Type() protoreflect.EnumType {
-	return &file_aether_v1_task_proto_enumTypes[7]
+	return &file_aether_v1_task_proto_enumTypes[8]
 }
 
 func (x TaskOperation_OpType) Number() protoreflect.EnumNumber {
@@ -505,7 +573,7 @@ func (x TaskOperation_OpType) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use TaskOperation_OpType.Descriptor instead.
 func (TaskOperation_OpType) EnumDescriptor() ([]byte, []int) {
-	return file_aether_v1_task_proto_rawDescGZIP(), []int{8, 0}
+	return file_aether_v1_task_proto_rawDescGZIP(), []int{11, 0}
 }
 
 // OpType selects the operation.
@@ -542,11 +610,11 @@ func (x TaskSubscriptionOperation_OpType) String() string {
 }
 
 func (TaskSubscriptionOperation_OpType) Descriptor() protoreflect.EnumDescriptor {
-	return file_aether_v1_task_proto_enumTypes[8].Descriptor()
+	return file_aether_v1_task_proto_enumTypes[9].Descriptor()
 }
 
 func (TaskSubscriptionOperation_OpType) Type() protoreflect.EnumType {
-	return &file_aether_v1_task_proto_enumTypes[8]
+	return &file_aether_v1_task_proto_enumTypes[9]
 }
 
 func (x TaskSubscriptionOperation_OpType) Number() protoreflect.EnumNumber {
@@ -555,7 +623,7 @@ func (x TaskSubscriptionOperation_OpType) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use TaskSubscriptionOperation_OpType.Descriptor instead.
 func (TaskSubscriptionOperation_OpType) EnumDescriptor() ([]byte, []int) {
-	return file_aether_v1_task_proto_rawDescGZIP(), []int{14, 0}
+	return file_aether_v1_task_proto_rawDescGZIP(), []int{17, 0}
 }
 
 // CreateTaskRequest creates a task. The gateway responds if request_id is set.
@@ -590,8 +658,12 @@ type CreateTaskRequest struct {
 	// session open, and a clean close of that session does not complete this task.
 	// If false, this task is the launch. It cannot be combined with target_identity.
 	SeparateLaunch bool `protobuf:"varint,100,opt,name=separate_launch,json=separateLaunch,proto3" json:"separate_launch,omitempty"`
-	unknownFields  protoimpl.UnknownFields
-	sizeCache      protoimpl.SizeCache
+	// Makes the task a call, which implies separate_launch. The target must be an agent, a unique
+	// task or a pool. The idempotency keys of a user's calls count per user, not per window. A key
+	// that was used with another target, payload, media type or context_id is ERR_KEY_REUSED.
+	Call          *CallRequest `protobuf:"bytes,110,opt,name=call,proto3" json:"call,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
 }
 
 func (x *CreateTaskRequest) Reset() {
@@ -764,6 +836,249 @@ func (x *CreateTaskRequest) GetSeparateLaunch() bool {
 	return false
 }
 
+func (x *CreateTaskRequest) GetCall() *CallRequest {
+	if x != nil {
+		return x.Call
+	}
+	return nil
+}
+
+// CallRequest describes the payload of a call.
+type CallRequest struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// As StoredEvent.media_type. Empty means text, which must be valid UTF-8.
+	MediaType     string `protobuf:"bytes,1,opt,name=media_type,json=mediaType,proto3" json:"media_type,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *CallRequest) Reset() {
+	*x = CallRequest{}
+	mi := &file_aether_v1_task_proto_msgTypes[1]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *CallRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*CallRequest) ProtoMessage() {}
+
+func (x *CallRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_aether_v1_task_proto_msgTypes[1]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use CallRequest.ProtoReflect.Descriptor instead.
+func (*CallRequest) Descriptor() ([]byte, []int) {
+	return file_aether_v1_task_proto_rawDescGZIP(), []int{1}
+}
+
+func (x *CallRequest) GetMediaType() string {
+	if x != nil {
+		return x.MediaType
+	}
+	return ""
+}
+
+// CallAssignment is what a worker needs to know about a call, beside its payload.
+type CallAssignment struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// The identity that made the call.
+	Caller    string `protobuf:"bytes,1,opt,name=caller,proto3" json:"caller,omitempty"`
+	ContextId string `protobuf:"bytes,2,opt,name=context_id,json=contextId,proto3" json:"context_id,omitempty"`
+	// CallRequest.media_type.
+	MediaType string `protobuf:"bytes,3,opt,name=media_type,json=mediaType,proto3" json:"media_type,omitempty"`
+	// The caller's latest answer; absent if there is none. The handler then works on it instead of
+	// the payload. ConversationQuery with the task_id returns the history.
+	Input         *StoredEvent `protobuf:"bytes,4,opt,name=input,proto3" json:"input,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *CallAssignment) Reset() {
+	*x = CallAssignment{}
+	mi := &file_aether_v1_task_proto_msgTypes[2]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *CallAssignment) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*CallAssignment) ProtoMessage() {}
+
+func (x *CallAssignment) ProtoReflect() protoreflect.Message {
+	mi := &file_aether_v1_task_proto_msgTypes[2]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use CallAssignment.ProtoReflect.Descriptor instead.
+func (*CallAssignment) Descriptor() ([]byte, []int) {
+	return file_aether_v1_task_proto_rawDescGZIP(), []int{2}
+}
+
+func (x *CallAssignment) GetCaller() string {
+	if x != nil {
+		return x.Caller
+	}
+	return ""
+}
+
+func (x *CallAssignment) GetContextId() string {
+	if x != nil {
+		return x.ContextId
+	}
+	return ""
+}
+
+func (x *CallAssignment) GetMediaType() string {
+	if x != nil {
+		return x.MediaType
+	}
+	return ""
+}
+
+func (x *CallAssignment) GetInput() *StoredEvent {
+	if x != nil {
+		return x.Input
+	}
+	return nil
+}
+
+// StoredEvent is an event in the stored history of a task. Every task has such a history. A client
+// that writes an event sets only kind, name, media_type and data.
+type StoredEvent struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// Counts from 1, without holes.
+	Seq     uint64           `protobuf:"varint,1,opt,name=seq,proto3" json:"seq,omitempty"`
+	Attempt int32            `protobuf:"varint,2,opt,name=attempt,proto3" json:"attempt,omitempty"`
+	Kind    StoredEvent_Kind `protobuf:"varint,3,opt,name=kind,proto3,enum=aether.v1.StoredEvent_Kind" json:"kind,omitempty"`
+	// At most 256 bytes, without NUL. Empty is the main output: the text of an answer is the TEXT
+	// events without a name.
+	Name string `protobuf:"bytes,4,opt,name=name,proto3" json:"name,omitempty"`
+	// At most 256 bytes, without NUL. DATA requires it. If it is empty, data must be valid UTF-8.
+	// Data of application/json must be valid JSON. A URL has the type text/uri-list.
+	MediaType string `protobuf:"bytes,5,opt,name=media_type,json=mediaType,proto3" json:"media_type,omitempty"`
+	Data      []byte `protobuf:"bytes,6,opt,name=data,proto3" json:"data,omitempty"`
+	AtMs      int64  `protobuf:"varint,7,opt,name=at_ms,json=atMs,proto3" json:"at_ms,omitempty"`
+	// Of a STATUS event.
+	Status TaskStatus `protobuf:"varint,8,opt,name=status,proto3,enum=aether.v1.TaskStatus" json:"status,omitempty"`
+	// Of a STATUS event with WAITING_INPUT: the task was paused, and its worker asked nothing.
+	Paused        bool `protobuf:"varint,9,opt,name=paused,proto3" json:"paused,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *StoredEvent) Reset() {
+	*x = StoredEvent{}
+	mi := &file_aether_v1_task_proto_msgTypes[3]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *StoredEvent) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*StoredEvent) ProtoMessage() {}
+
+func (x *StoredEvent) ProtoReflect() protoreflect.Message {
+	mi := &file_aether_v1_task_proto_msgTypes[3]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use StoredEvent.ProtoReflect.Descriptor instead.
+func (*StoredEvent) Descriptor() ([]byte, []int) {
+	return file_aether_v1_task_proto_rawDescGZIP(), []int{3}
+}
+
+func (x *StoredEvent) GetSeq() uint64 {
+	if x != nil {
+		return x.Seq
+	}
+	return 0
+}
+
+func (x *StoredEvent) GetAttempt() int32 {
+	if x != nil {
+		return x.Attempt
+	}
+	return 0
+}
+
+func (x *StoredEvent) GetKind() StoredEvent_Kind {
+	if x != nil {
+		return x.Kind
+	}
+	return StoredEvent_KIND_UNSPECIFIED
+}
+
+func (x *StoredEvent) GetName() string {
+	if x != nil {
+		return x.Name
+	}
+	return ""
+}
+
+func (x *StoredEvent) GetMediaType() string {
+	if x != nil {
+		return x.MediaType
+	}
+	return ""
+}
+
+func (x *StoredEvent) GetData() []byte {
+	if x != nil {
+		return x.Data
+	}
+	return nil
+}
+
+func (x *StoredEvent) GetAtMs() int64 {
+	if x != nil {
+		return x.AtMs
+	}
+	return 0
+}
+
+func (x *StoredEvent) GetStatus() TaskStatus {
+	if x != nil {
+		return x.Status
+	}
+	return TaskStatus_TASK_STATUS_UNSPECIFIED
+}
+
+func (x *StoredEvent) GetPaused() bool {
+	if x != nil {
+		return x.Paused
+	}
+	return false
+}
+
 // CreateTaskResponse answers a CreateTaskRequest.
 type CreateTaskResponse struct {
 	state   protoimpl.MessageState `protogen:"open.v1"`
@@ -784,7 +1099,7 @@ type CreateTaskResponse struct {
 
 func (x *CreateTaskResponse) Reset() {
 	*x = CreateTaskResponse{}
-	mi := &file_aether_v1_task_proto_msgTypes[1]
+	mi := &file_aether_v1_task_proto_msgTypes[4]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -796,7 +1111,7 @@ func (x *CreateTaskResponse) String() string {
 func (*CreateTaskResponse) ProtoMessage() {}
 
 func (x *CreateTaskResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_task_proto_msgTypes[1]
+	mi := &file_aether_v1_task_proto_msgTypes[4]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -809,7 +1124,7 @@ func (x *CreateTaskResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CreateTaskResponse.ProtoReflect.Descriptor instead.
 func (*CreateTaskResponse) Descriptor() ([]byte, []int) {
-	return file_aether_v1_task_proto_rawDescGZIP(), []int{1}
+	return file_aether_v1_task_proto_rawDescGZIP(), []int{4}
 }
 
 func (x *CreateTaskResponse) GetSuccess() bool {
@@ -894,7 +1209,7 @@ type RetryPolicy struct {
 
 func (x *RetryPolicy) Reset() {
 	*x = RetryPolicy{}
-	mi := &file_aether_v1_task_proto_msgTypes[2]
+	mi := &file_aether_v1_task_proto_msgTypes[5]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -906,7 +1221,7 @@ func (x *RetryPolicy) String() string {
 func (*RetryPolicy) ProtoMessage() {}
 
 func (x *RetryPolicy) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_task_proto_msgTypes[2]
+	mi := &file_aether_v1_task_proto_msgTypes[5]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -919,7 +1234,7 @@ func (x *RetryPolicy) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RetryPolicy.ProtoReflect.Descriptor instead.
 func (*RetryPolicy) Descriptor() ([]byte, []int) {
-	return file_aether_v1_task_proto_rawDescGZIP(), []int{2}
+	return file_aether_v1_task_proto_rawDescGZIP(), []int{5}
 }
 
 func (x *RetryPolicy) GetMaxAttempts() int32 {
@@ -991,7 +1306,7 @@ type TaskCompletionEvent struct {
 
 func (x *TaskCompletionEvent) Reset() {
 	*x = TaskCompletionEvent{}
-	mi := &file_aether_v1_task_proto_msgTypes[3]
+	mi := &file_aether_v1_task_proto_msgTypes[6]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1003,7 +1318,7 @@ func (x *TaskCompletionEvent) String() string {
 func (*TaskCompletionEvent) ProtoMessage() {}
 
 func (x *TaskCompletionEvent) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_task_proto_msgTypes[3]
+	mi := &file_aether_v1_task_proto_msgTypes[6]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1016,7 +1331,7 @@ func (x *TaskCompletionEvent) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TaskCompletionEvent.ProtoReflect.Descriptor instead.
 func (*TaskCompletionEvent) Descriptor() ([]byte, []int) {
-	return file_aether_v1_task_proto_rawDescGZIP(), []int{3}
+	return file_aether_v1_task_proto_rawDescGZIP(), []int{6}
 }
 
 func (x *TaskCompletionEvent) GetEnabled() bool {
@@ -1067,14 +1382,19 @@ type TaskAssignment struct {
 	// QUEUED for a new assignment. RUNNING for the task that launched the worker. Any
 	// status that is not final for an inherited task. A client drops an assignment that is
 	// inherited or not QUEUED if it already holds that attempt.
-	Status        TaskStatus `protobuf:"varint,102,opt,name=status,proto3,enum=aether.v1.TaskStatus" json:"status,omitempty"`
+	Status TaskStatus `protobuf:"varint,102,opt,name=status,proto3,enum=aether.v1.TaskStatus" json:"status,omitempty"`
+	// A fencing token, which rises with each assignment of the task. One run of a call's handler is
+	// one turn. A new turn after an answer costs no attempt.
+	Turn uint64 `protobuf:"varint,110,opt,name=turn,proto3" json:"turn,omitempty"`
+	// Set if the task is a call.
+	Call          *CallAssignment `protobuf:"bytes,111,opt,name=call,proto3" json:"call,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *TaskAssignment) Reset() {
 	*x = TaskAssignment{}
-	mi := &file_aether_v1_task_proto_msgTypes[4]
+	mi := &file_aether_v1_task_proto_msgTypes[7]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1086,7 +1406,7 @@ func (x *TaskAssignment) String() string {
 func (*TaskAssignment) ProtoMessage() {}
 
 func (x *TaskAssignment) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_task_proto_msgTypes[4]
+	mi := &file_aether_v1_task_proto_msgTypes[7]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1099,7 +1419,7 @@ func (x *TaskAssignment) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TaskAssignment.ProtoReflect.Descriptor instead.
 func (*TaskAssignment) Descriptor() ([]byte, []int) {
-	return file_aether_v1_task_proto_rawDescGZIP(), []int{4}
+	return file_aether_v1_task_proto_rawDescGZIP(), []int{7}
 }
 
 func (x *TaskAssignment) GetTaskId() string {
@@ -1221,6 +1541,20 @@ func (x *TaskAssignment) GetStatus() TaskStatus {
 	return TaskStatus_TASK_STATUS_UNSPECIFIED
 }
 
+func (x *TaskAssignment) GetTurn() uint64 {
+	if x != nil {
+		return x.Turn
+	}
+	return 0
+}
+
+func (x *TaskAssignment) GetCall() *CallAssignment {
+	if x != nil {
+		return x.Call
+	}
+	return nil
+}
+
 // TaskQuery reads one task or lists some.
 type TaskQuery struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -1234,7 +1568,7 @@ type TaskQuery struct {
 
 func (x *TaskQuery) Reset() {
 	*x = TaskQuery{}
-	mi := &file_aether_v1_task_proto_msgTypes[5]
+	mi := &file_aether_v1_task_proto_msgTypes[8]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1246,7 +1580,7 @@ func (x *TaskQuery) String() string {
 func (*TaskQuery) ProtoMessage() {}
 
 func (x *TaskQuery) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_task_proto_msgTypes[5]
+	mi := &file_aether_v1_task_proto_msgTypes[8]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1259,7 +1593,7 @@ func (x *TaskQuery) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TaskQuery.ProtoReflect.Descriptor instead.
 func (*TaskQuery) Descriptor() ([]byte, []int) {
-	return file_aether_v1_task_proto_rawDescGZIP(), []int{5}
+	return file_aether_v1_task_proto_rawDescGZIP(), []int{8}
 }
 
 func (x *TaskQuery) GetOp() TaskQuery_OpType {
@@ -1328,7 +1662,7 @@ type TaskFilter struct {
 
 func (x *TaskFilter) Reset() {
 	*x = TaskFilter{}
-	mi := &file_aether_v1_task_proto_msgTypes[6]
+	mi := &file_aether_v1_task_proto_msgTypes[9]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1340,7 +1674,7 @@ func (x *TaskFilter) String() string {
 func (*TaskFilter) ProtoMessage() {}
 
 func (x *TaskFilter) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_task_proto_msgTypes[6]
+	mi := &file_aether_v1_task_proto_msgTypes[9]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1353,7 +1687,7 @@ func (x *TaskFilter) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TaskFilter.ProtoReflect.Descriptor instead.
 func (*TaskFilter) Descriptor() ([]byte, []int) {
-	return file_aether_v1_task_proto_rawDescGZIP(), []int{6}
+	return file_aether_v1_task_proto_rawDescGZIP(), []int{9}
 }
 
 func (x *TaskFilter) GetStatus() TaskStatus {
@@ -1548,7 +1882,7 @@ type TaskQueryResponse struct {
 
 func (x *TaskQueryResponse) Reset() {
 	*x = TaskQueryResponse{}
-	mi := &file_aether_v1_task_proto_msgTypes[7]
+	mi := &file_aether_v1_task_proto_msgTypes[10]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1560,7 +1894,7 @@ func (x *TaskQueryResponse) String() string {
 func (*TaskQueryResponse) ProtoMessage() {}
 
 func (x *TaskQueryResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_task_proto_msgTypes[7]
+	mi := &file_aether_v1_task_proto_msgTypes[10]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1573,7 +1907,7 @@ func (x *TaskQueryResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TaskQueryResponse.ProtoReflect.Descriptor instead.
 func (*TaskQueryResponse) Descriptor() ([]byte, []int) {
-	return file_aether_v1_task_proto_rawDescGZIP(), []int{7}
+	return file_aether_v1_task_proto_rawDescGZIP(), []int{10}
 }
 
 func (x *TaskQueryResponse) GetSuccess() bool {
@@ -1641,14 +1975,29 @@ type TaskOperation struct {
 	OperationId string `protobuf:"bytes,100,opt,name=operation_id,json=operationId,proto3" json:"operation_id,omitempty"`
 	// The attempt that the operation is for; 0 means the current one. The gateway rejects
 	// an operation for another attempt with ERR_INVALID_ARGUMENT.
-	Attempt       int32 `protobuf:"varint,101,opt,name=attempt,proto3" json:"attempt,omitempty"`
+	Attempt int32 `protobuf:"varint,101,opt,name=attempt,proto3" json:"attempt,omitempty"`
+	// The turn that the operation is for; 0 means any. The gateway rejects an operation for another
+	// turn, or for a task that has ended, with ERR_TURN_ENDED.
+	//
+	// WAIT_FOR ends the turn of a call and releases its worker; RESUME queues the call for a new
+	// turn. A running call cannot be paused.
+	Turn uint64 `protobuf:"varint,110,opt,name=turn,proto3" json:"turn,omitempty"`
+	// Stored atomically with the transition, before its STATUS event. COMPLETE, FAIL and WAIT_FOR
+	// take the worker's last output and then require turn; the rules and errors are those of
+	// AppendTaskEvents. RESUME takes one INPUT event from the task's creator or subject.
+	Events []*StoredEvent `protobuf:"bytes,111,rep,name=events,proto3" json:"events,omitempty"`
+	// As AppendTaskEvents.offset. RESUME ignores it.
+	Offset uint64 `protobuf:"varint,112,opt,name=offset,proto3" json:"offset,omitempty"`
+	// With RESUME: if the task is queued or running, the gateway stores the input without a
+	// transition instead of rejecting it. A running worker reads it with a subscription.
+	Interject     bool `protobuf:"varint,113,opt,name=interject,proto3" json:"interject,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *TaskOperation) Reset() {
 	*x = TaskOperation{}
-	mi := &file_aether_v1_task_proto_msgTypes[8]
+	mi := &file_aether_v1_task_proto_msgTypes[11]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1660,7 +2009,7 @@ func (x *TaskOperation) String() string {
 func (*TaskOperation) ProtoMessage() {}
 
 func (x *TaskOperation) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_task_proto_msgTypes[8]
+	mi := &file_aether_v1_task_proto_msgTypes[11]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1673,7 +2022,7 @@ func (x *TaskOperation) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TaskOperation.ProtoReflect.Descriptor instead.
 func (*TaskOperation) Descriptor() ([]byte, []int) {
-	return file_aether_v1_task_proto_rawDescGZIP(), []int{8}
+	return file_aether_v1_task_proto_rawDescGZIP(), []int{11}
 }
 
 func (x *TaskOperation) GetOp() TaskOperation_OpType {
@@ -1725,6 +2074,34 @@ func (x *TaskOperation) GetAttempt() int32 {
 	return 0
 }
 
+func (x *TaskOperation) GetTurn() uint64 {
+	if x != nil {
+		return x.Turn
+	}
+	return 0
+}
+
+func (x *TaskOperation) GetEvents() []*StoredEvent {
+	if x != nil {
+		return x.Events
+	}
+	return nil
+}
+
+func (x *TaskOperation) GetOffset() uint64 {
+	if x != nil {
+		return x.Offset
+	}
+	return 0
+}
+
+func (x *TaskOperation) GetInterject() bool {
+	if x != nil {
+		return x.Interject
+	}
+	return false
+}
+
 // TaskOperationResponse answers a TaskOperation.
 type TaskOperationResponse struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -1739,7 +2116,7 @@ type TaskOperationResponse struct {
 
 func (x *TaskOperationResponse) Reset() {
 	*x = TaskOperationResponse{}
-	mi := &file_aether_v1_task_proto_msgTypes[9]
+	mi := &file_aether_v1_task_proto_msgTypes[12]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1751,7 +2128,7 @@ func (x *TaskOperationResponse) String() string {
 func (*TaskOperationResponse) ProtoMessage() {}
 
 func (x *TaskOperationResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_task_proto_msgTypes[9]
+	mi := &file_aether_v1_task_proto_msgTypes[12]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1764,7 +2141,7 @@ func (x *TaskOperationResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TaskOperationResponse.ProtoReflect.Descriptor instead.
 func (*TaskOperationResponse) Descriptor() ([]byte, []int) {
-	return file_aether_v1_task_proto_rawDescGZIP(), []int{9}
+	return file_aether_v1_task_proto_rawDescGZIP(), []int{12}
 }
 
 func (x *TaskOperationResponse) GetSuccess() bool {
@@ -1841,13 +2218,17 @@ type TaskInfo struct {
 	CorrelationId   string               `protobuf:"bytes,32,opt,name=correlation_id,json=correlationId,proto3" json:"correlation_id,omitempty"`
 	RootTaskId      string               `protobuf:"bytes,33,opt,name=root_task_id,json=rootTaskId,proto3" json:"root_task_id,omitempty"`
 	CompletionEvent *TaskCompletionEvent `protobuf:"bytes,34,opt,name=completion_event,json=completionEvent,proto3" json:"completion_event,omitempty"`
-	unknownFields   protoimpl.UnknownFields
-	sizeCache       protoimpl.SizeCache
+	// The latest turn; see TaskAssignment.turn. 0 before the first assignment.
+	Turn uint64 `protobuf:"varint,110,opt,name=turn,proto3" json:"turn,omitempty"`
+	// The task is a call.
+	Call          bool `protobuf:"varint,111,opt,name=call,proto3" json:"call,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
 }
 
 func (x *TaskInfo) Reset() {
 	*x = TaskInfo{}
-	mi := &file_aether_v1_task_proto_msgTypes[10]
+	mi := &file_aether_v1_task_proto_msgTypes[13]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1859,7 +2240,7 @@ func (x *TaskInfo) String() string {
 func (*TaskInfo) ProtoMessage() {}
 
 func (x *TaskInfo) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_task_proto_msgTypes[10]
+	mi := &file_aether_v1_task_proto_msgTypes[13]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1872,7 +2253,7 @@ func (x *TaskInfo) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TaskInfo.ProtoReflect.Descriptor instead.
 func (*TaskInfo) Descriptor() ([]byte, []int) {
-	return file_aether_v1_task_proto_rawDescGZIP(), []int{10}
+	return file_aether_v1_task_proto_rawDescGZIP(), []int{13}
 }
 
 func (x *TaskInfo) GetTaskId() string {
@@ -2113,6 +2494,20 @@ func (x *TaskInfo) GetCompletionEvent() *TaskCompletionEvent {
 	return nil
 }
 
+func (x *TaskInfo) GetTurn() uint64 {
+	if x != nil {
+		return x.Turn
+	}
+	return 0
+}
+
+func (x *TaskInfo) GetCall() bool {
+	if x != nil {
+		return x.Call
+	}
+	return false
+}
+
 // WaitSpec is what a task waits for, and for how long.
 type WaitSpec struct {
 	state              protoimpl.MessageState `protogen:"open.v1"`
@@ -2132,7 +2527,7 @@ type WaitSpec struct {
 
 func (x *WaitSpec) Reset() {
 	*x = WaitSpec{}
-	mi := &file_aether_v1_task_proto_msgTypes[11]
+	mi := &file_aether_v1_task_proto_msgTypes[14]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2144,7 +2539,7 @@ func (x *WaitSpec) String() string {
 func (*WaitSpec) ProtoMessage() {}
 
 func (x *WaitSpec) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_task_proto_msgTypes[11]
+	mi := &file_aether_v1_task_proto_msgTypes[14]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2157,7 +2552,7 @@ func (x *WaitSpec) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WaitSpec.ProtoReflect.Descriptor instead.
 func (*WaitSpec) Descriptor() ([]byte, []int) {
-	return file_aether_v1_task_proto_rawDescGZIP(), []int{11}
+	return file_aether_v1_task_proto_rawDescGZIP(), []int{14}
 }
 
 func (x *WaitSpec) GetReason() WaitReason {
@@ -2236,7 +2631,7 @@ type HibernationDescriptor struct {
 
 func (x *HibernationDescriptor) Reset() {
 	*x = HibernationDescriptor{}
-	mi := &file_aether_v1_task_proto_msgTypes[12]
+	mi := &file_aether_v1_task_proto_msgTypes[15]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2248,7 +2643,7 @@ func (x *HibernationDescriptor) String() string {
 func (*HibernationDescriptor) ProtoMessage() {}
 
 func (x *HibernationDescriptor) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_task_proto_msgTypes[12]
+	mi := &file_aether_v1_task_proto_msgTypes[15]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2261,7 +2656,7 @@ func (x *HibernationDescriptor) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HibernationDescriptor.ProtoReflect.Descriptor instead.
 func (*HibernationDescriptor) Descriptor() ([]byte, []int) {
-	return file_aether_v1_task_proto_rawDescGZIP(), []int{12}
+	return file_aether_v1_task_proto_rawDescGZIP(), []int{15}
 }
 
 func (x *HibernationDescriptor) GetCheckpointKey() string {
@@ -2303,7 +2698,7 @@ type TaskHibernated struct {
 
 func (x *TaskHibernated) Reset() {
 	*x = TaskHibernated{}
-	mi := &file_aether_v1_task_proto_msgTypes[13]
+	mi := &file_aether_v1_task_proto_msgTypes[16]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2315,7 +2710,7 @@ func (x *TaskHibernated) String() string {
 func (*TaskHibernated) ProtoMessage() {}
 
 func (x *TaskHibernated) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_task_proto_msgTypes[13]
+	mi := &file_aether_v1_task_proto_msgTypes[16]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2328,7 +2723,7 @@ func (x *TaskHibernated) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TaskHibernated.ProtoReflect.Descriptor instead.
 func (*TaskHibernated) Descriptor() ([]byte, []int) {
-	return file_aether_v1_task_proto_rawDescGZIP(), []int{13}
+	return file_aether_v1_task_proto_rawDescGZIP(), []int{16}
 }
 
 func (x *TaskHibernated) GetTaskId() string {
@@ -2361,7 +2756,7 @@ type TaskSubscriptionOperation struct {
 
 func (x *TaskSubscriptionOperation) Reset() {
 	*x = TaskSubscriptionOperation{}
-	mi := &file_aether_v1_task_proto_msgTypes[14]
+	mi := &file_aether_v1_task_proto_msgTypes[17]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2373,7 +2768,7 @@ func (x *TaskSubscriptionOperation) String() string {
 func (*TaskSubscriptionOperation) ProtoMessage() {}
 
 func (x *TaskSubscriptionOperation) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_task_proto_msgTypes[14]
+	mi := &file_aether_v1_task_proto_msgTypes[17]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2386,7 +2781,7 @@ func (x *TaskSubscriptionOperation) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TaskSubscriptionOperation.ProtoReflect.Descriptor instead.
 func (*TaskSubscriptionOperation) Descriptor() ([]byte, []int) {
-	return file_aether_v1_task_proto_rawDescGZIP(), []int{14}
+	return file_aether_v1_task_proto_rawDescGZIP(), []int{17}
 }
 
 func (x *TaskSubscriptionOperation) GetOp() TaskSubscriptionOperation_OpType {
@@ -2445,7 +2840,7 @@ type TaskSubscriptionOperationResponse struct {
 
 func (x *TaskSubscriptionOperationResponse) Reset() {
 	*x = TaskSubscriptionOperationResponse{}
-	mi := &file_aether_v1_task_proto_msgTypes[15]
+	mi := &file_aether_v1_task_proto_msgTypes[18]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2457,7 +2852,7 @@ func (x *TaskSubscriptionOperationResponse) String() string {
 func (*TaskSubscriptionOperationResponse) ProtoMessage() {}
 
 func (x *TaskSubscriptionOperationResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_task_proto_msgTypes[15]
+	mi := &file_aether_v1_task_proto_msgTypes[18]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2470,7 +2865,7 @@ func (x *TaskSubscriptionOperationResponse) ProtoReflect() protoreflect.Message 
 
 // Deprecated: Use TaskSubscriptionOperationResponse.ProtoReflect.Descriptor instead.
 func (*TaskSubscriptionOperationResponse) Descriptor() ([]byte, []int) {
-	return file_aether_v1_task_proto_rawDescGZIP(), []int{15}
+	return file_aether_v1_task_proto_rawDescGZIP(), []int{18}
 }
 
 func (x *TaskSubscriptionOperationResponse) GetSuccess() bool {
@@ -2531,7 +2926,7 @@ type TaskEvent struct {
 
 func (x *TaskEvent) Reset() {
 	*x = TaskEvent{}
-	mi := &file_aether_v1_task_proto_msgTypes[16]
+	mi := &file_aether_v1_task_proto_msgTypes[19]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2543,7 +2938,7 @@ func (x *TaskEvent) String() string {
 func (*TaskEvent) ProtoMessage() {}
 
 func (x *TaskEvent) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_task_proto_msgTypes[16]
+	mi := &file_aether_v1_task_proto_msgTypes[19]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2556,7 +2951,7 @@ func (x *TaskEvent) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TaskEvent.ProtoReflect.Descriptor instead.
 func (*TaskEvent) Descriptor() ([]byte, []int) {
-	return file_aether_v1_task_proto_rawDescGZIP(), []int{16}
+	return file_aether_v1_task_proto_rawDescGZIP(), []int{19}
 }
 
 func (x *TaskEvent) GetTaskId() string {
@@ -2677,7 +3072,7 @@ type TaskStatusChangedEvent struct {
 
 func (x *TaskStatusChangedEvent) Reset() {
 	*x = TaskStatusChangedEvent{}
-	mi := &file_aether_v1_task_proto_msgTypes[17]
+	mi := &file_aether_v1_task_proto_msgTypes[20]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2689,7 +3084,7 @@ func (x *TaskStatusChangedEvent) String() string {
 func (*TaskStatusChangedEvent) ProtoMessage() {}
 
 func (x *TaskStatusChangedEvent) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_task_proto_msgTypes[17]
+	mi := &file_aether_v1_task_proto_msgTypes[20]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2702,7 +3097,7 @@ func (x *TaskStatusChangedEvent) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TaskStatusChangedEvent.ProtoReflect.Descriptor instead.
 func (*TaskStatusChangedEvent) Descriptor() ([]byte, []int) {
-	return file_aether_v1_task_proto_rawDescGZIP(), []int{17}
+	return file_aether_v1_task_proto_rawDescGZIP(), []int{20}
 }
 
 func (x *TaskStatusChangedEvent) GetFromStatus() TaskStatus {
@@ -2740,7 +3135,7 @@ type TaskProgressEvent struct {
 
 func (x *TaskProgressEvent) Reset() {
 	*x = TaskProgressEvent{}
-	mi := &file_aether_v1_task_proto_msgTypes[18]
+	mi := &file_aether_v1_task_proto_msgTypes[21]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2752,7 +3147,7 @@ func (x *TaskProgressEvent) String() string {
 func (*TaskProgressEvent) ProtoMessage() {}
 
 func (x *TaskProgressEvent) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_task_proto_msgTypes[18]
+	mi := &file_aether_v1_task_proto_msgTypes[21]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2765,7 +3160,7 @@ func (x *TaskProgressEvent) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TaskProgressEvent.ProtoReflect.Descriptor instead.
 func (*TaskProgressEvent) Descriptor() ([]byte, []int) {
-	return file_aether_v1_task_proto_rawDescGZIP(), []int{18}
+	return file_aether_v1_task_proto_rawDescGZIP(), []int{21}
 }
 
 func (x *TaskProgressEvent) GetState() string {
@@ -2808,7 +3203,7 @@ type TaskChildLifecycleEvent struct {
 
 func (x *TaskChildLifecycleEvent) Reset() {
 	*x = TaskChildLifecycleEvent{}
-	mi := &file_aether_v1_task_proto_msgTypes[19]
+	mi := &file_aether_v1_task_proto_msgTypes[22]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2820,7 +3215,7 @@ func (x *TaskChildLifecycleEvent) String() string {
 func (*TaskChildLifecycleEvent) ProtoMessage() {}
 
 func (x *TaskChildLifecycleEvent) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_task_proto_msgTypes[19]
+	mi := &file_aether_v1_task_proto_msgTypes[22]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2833,7 +3228,7 @@ func (x *TaskChildLifecycleEvent) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TaskChildLifecycleEvent.ProtoReflect.Descriptor instead.
 func (*TaskChildLifecycleEvent) Descriptor() ([]byte, []int) {
-	return file_aether_v1_task_proto_rawDescGZIP(), []int{19}
+	return file_aether_v1_task_proto_rawDescGZIP(), []int{22}
 }
 
 func (x *TaskChildLifecycleEvent) GetChildTaskId() string {
@@ -2867,7 +3262,7 @@ type TaskAuthorityRequestEventRelay struct {
 
 func (x *TaskAuthorityRequestEventRelay) Reset() {
 	*x = TaskAuthorityRequestEventRelay{}
-	mi := &file_aether_v1_task_proto_msgTypes[20]
+	mi := &file_aether_v1_task_proto_msgTypes[23]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2879,7 +3274,7 @@ func (x *TaskAuthorityRequestEventRelay) String() string {
 func (*TaskAuthorityRequestEventRelay) ProtoMessage() {}
 
 func (x *TaskAuthorityRequestEventRelay) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_task_proto_msgTypes[20]
+	mi := &file_aether_v1_task_proto_msgTypes[23]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2892,7 +3287,7 @@ func (x *TaskAuthorityRequestEventRelay) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TaskAuthorityRequestEventRelay.ProtoReflect.Descriptor instead.
 func (*TaskAuthorityRequestEventRelay) Descriptor() ([]byte, []int) {
-	return file_aether_v1_task_proto_rawDescGZIP(), []int{20}
+	return file_aether_v1_task_proto_rawDescGZIP(), []int{23}
 }
 
 func (x *TaskAuthorityRequestEventRelay) GetEvent() *AuthorityRequestEvent {
@@ -2912,7 +3307,7 @@ type WorkflowOperation struct {
 
 func (x *WorkflowOperation) Reset() {
 	*x = WorkflowOperation{}
-	mi := &file_aether_v1_task_proto_msgTypes[21]
+	mi := &file_aether_v1_task_proto_msgTypes[24]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2924,7 +3319,7 @@ func (x *WorkflowOperation) String() string {
 func (*WorkflowOperation) ProtoMessage() {}
 
 func (x *WorkflowOperation) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_task_proto_msgTypes[21]
+	mi := &file_aether_v1_task_proto_msgTypes[24]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2937,7 +3332,7 @@ func (x *WorkflowOperation) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WorkflowOperation.ProtoReflect.Descriptor instead.
 func (*WorkflowOperation) Descriptor() ([]byte, []int) {
-	return file_aether_v1_task_proto_rawDescGZIP(), []int{21}
+	return file_aether_v1_task_proto_rawDescGZIP(), []int{24}
 }
 
 // WorkflowResponse is reserved in both directions; the gateway rejects it with ERR_NOT_IMPLEMENTED.
@@ -2950,7 +3345,7 @@ type WorkflowResponse struct {
 
 func (x *WorkflowResponse) Reset() {
 	*x = WorkflowResponse{}
-	mi := &file_aether_v1_task_proto_msgTypes[22]
+	mi := &file_aether_v1_task_proto_msgTypes[25]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2962,7 +3357,7 @@ func (x *WorkflowResponse) String() string {
 func (*WorkflowResponse) ProtoMessage() {}
 
 func (x *WorkflowResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_task_proto_msgTypes[22]
+	mi := &file_aether_v1_task_proto_msgTypes[25]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2975,14 +3370,14 @@ func (x *WorkflowResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WorkflowResponse.ProtoReflect.Descriptor instead.
 func (*WorkflowResponse) Descriptor() ([]byte, []int) {
-	return file_aether_v1_task_proto_rawDescGZIP(), []int{22}
+	return file_aether_v1_task_proto_rawDescGZIP(), []int{25}
 }
 
 var File_aether_v1_task_proto protoreflect.FileDescriptor
 
 const file_aether_v1_task_proto_rawDesc = "" +
 	"\n" +
-	"\x14aether/v1/task.proto\x12\taether.v1\x1a\x19aether/v1/authority.proto\"\x82\t\n" +
+	"\x14aether/v1/task.proto\x12\taether.v1\x1a\x19aether/v1/authority.proto\"\xae\t\n" +
 	"\x11CreateTaskRequest\x12\x1b\n" +
 	"\ttask_type\x18\x01 \x01(\tR\btaskType\x12\x1c\n" +
 	"\tworkspace\x18\x02 \x01(\tR\tworkspace\x12F\n" +
@@ -3008,13 +3403,44 @@ const file_aether_v1_task_proto_rawDesc = "" +
 	"\froot_task_id\x18\x12 \x01(\tR\n" +
 	"rootTaskId\x12I\n" +
 	"\x10completion_event\x18\x13 \x01(\v2\x1e.aether.v1.TaskCompletionEventR\x0fcompletionEvent\x12'\n" +
-	"\x0fseparate_launch\x18d \x01(\bR\x0eseparateLaunch\x1aG\n" +
+	"\x0fseparate_launch\x18d \x01(\bR\x0eseparateLaunch\x12*\n" +
+	"\x04call\x18n \x01(\v2\x16.aether.v1.CallRequestR\x04call\x1aG\n" +
 	"\x19LaunchParamOverridesEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
 	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\x1a;\n" +
 	"\rMetadataEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
-	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\"\xb0\x02\n" +
+	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\",\n" +
+	"\vCallRequest\x12\x1d\n" +
+	"\n" +
+	"media_type\x18\x01 \x01(\tR\tmediaType\"\x94\x01\n" +
+	"\x0eCallAssignment\x12\x16\n" +
+	"\x06caller\x18\x01 \x01(\tR\x06caller\x12\x1d\n" +
+	"\n" +
+	"context_id\x18\x02 \x01(\tR\tcontextId\x12\x1d\n" +
+	"\n" +
+	"media_type\x18\x03 \x01(\tR\tmediaType\x12,\n" +
+	"\x05input\x18\x04 \x01(\v2\x16.aether.v1.StoredEventR\x05input\"\xfa\x02\n" +
+	"\vStoredEvent\x12\x10\n" +
+	"\x03seq\x18\x01 \x01(\x04R\x03seq\x12\x18\n" +
+	"\aattempt\x18\x02 \x01(\x05R\aattempt\x12/\n" +
+	"\x04kind\x18\x03 \x01(\x0e2\x1b.aether.v1.StoredEvent.KindR\x04kind\x12\x12\n" +
+	"\x04name\x18\x04 \x01(\tR\x04name\x12\x1d\n" +
+	"\n" +
+	"media_type\x18\x05 \x01(\tR\tmediaType\x12\x12\n" +
+	"\x04data\x18\x06 \x01(\fR\x04data\x12\x13\n" +
+	"\x05at_ms\x18\a \x01(\x03R\x04atMs\x12-\n" +
+	"\x06status\x18\b \x01(\x0e2\x15.aether.v1.TaskStatusR\x06status\x12\x16\n" +
+	"\x06paused\x18\t \x01(\bR\x06paused\"k\n" +
+	"\x04Kind\x12\x14\n" +
+	"\x10KIND_UNSPECIFIED\x10\x00\x12\x0f\n" +
+	"\vKIND_STATUS\x10\x01\x12\r\n" +
+	"\tKIND_TEXT\x10\x02\x12\r\n" +
+	"\tKIND_DATA\x10\x03\x12\x0e\n" +
+	"\n" +
+	"KIND_INPUT\x10\x04\x12\x0e\n" +
+	"\n" +
+	"KIND_RESET\x10\x05\"\xb0\x02\n" +
 	"\x12CreateTaskResponse\x12\x18\n" +
 	"\asuccess\x18\x01 \x01(\bR\asuccess\x12\x17\n" +
 	"\atask_id\x18\x02 \x01(\tR\x06taskId\x12\x16\n" +
@@ -3045,7 +3471,7 @@ const file_aether_v1_task_proto_rawDesc = "" +
 	"\n" +
 	"event_name\x18\x02 \x01(\tR\teventName\x126\n" +
 	"\von_statuses\x18\x03 \x03(\x0e2\x15.aether.v1.TaskStatusR\n" +
-	"onStatuses\"\xb1\x06\n" +
+	"onStatuses\"\xf4\x06\n" +
 	"\x0eTaskAssignment\x12\x17\n" +
 	"\atask_id\x18\x01 \x01(\tR\x06taskId\x12\x1b\n" +
 	"\ttask_type\x18\x02 \x01(\tR\btaskType\x12\x1f\n" +
@@ -3067,7 +3493,9 @@ const file_aether_v1_task_proto_rawDesc = "" +
 	"\x11resume_session_id\x18\x0e \x01(\tR\x0fresumeSessionId\x12\x18\n" +
 	"\aattempt\x18d \x01(\x05R\aattempt\x12\x1c\n" +
 	"\tinherited\x18e \x01(\bR\tinherited\x12-\n" +
-	"\x06status\x18f \x01(\x0e2\x15.aether.v1.TaskStatusR\x06status\x1a;\n" +
+	"\x06status\x18f \x01(\x0e2\x15.aether.v1.TaskStatusR\x06status\x12\x12\n" +
+	"\x04turn\x18n \x01(\x04R\x04turn\x12-\n" +
+	"\x04call\x18o \x01(\v2\x19.aether.v1.CallAssignmentR\x04call\x1a;\n" +
 	"\rMetadataEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
 	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\x1a?\n" +
@@ -3125,7 +3553,7 @@ const file_aether_v1_task_proto_rawDesc = "" +
 	"totalCount\x12\x1d\n" +
 	"\n" +
 	"request_id\x18\x06 \x01(\tR\trequestId\x12&\n" +
-	"\x0fnext_page_token\x18\a \x01(\tR\rnextPageToken\"\xbd\x03\n" +
+	"\x0fnext_page_token\x18\a \x01(\tR\rnextPageToken\"\xb7\x04\n" +
 	"\rTaskOperation\x12/\n" +
 	"\x02op\x18\x01 \x01(\x0e2\x1f.aether.v1.TaskOperation.OpTypeR\x02op\x12\x17\n" +
 	"\atask_id\x18\x02 \x01(\tR\x06taskId\x12\x16\n" +
@@ -3134,7 +3562,11 @@ const file_aether_v1_task_proto_rawDesc = "" +
 	"request_id\x18\x04 \x01(\tR\trequestId\x120\n" +
 	"\twait_spec\x18\x05 \x01(\v2\x13.aether.v1.WaitSpecR\bwaitSpec\x12!\n" +
 	"\foperation_id\x18d \x01(\tR\voperationId\x12\x18\n" +
-	"\aattempt\x18e \x01(\x05R\aattempt\"\xbb\x01\n" +
+	"\aattempt\x18e \x01(\x05R\aattempt\x12\x12\n" +
+	"\x04turn\x18n \x01(\x04R\x04turn\x12.\n" +
+	"\x06events\x18o \x03(\v2\x16.aether.v1.StoredEventR\x06events\x12\x16\n" +
+	"\x06offset\x18p \x01(\x04R\x06offset\x12\x1c\n" +
+	"\tinterject\x18q \x01(\bR\tinterject\"\xbb\x01\n" +
 	"\x06OpType\x12\x11\n" +
 	"\rOP_TYPE_RETRY\x10\x00\x12\x12\n" +
 	"\x0eOP_TYPE_CANCEL\x10\x01\x12\x14\n" +
@@ -3151,7 +3583,7 @@ const file_aether_v1_task_proto_rawDesc = "" +
 	"\x05error\x18\x03 \x01(\tR\x05error\x12'\n" +
 	"\x04task\x18\x04 \x01(\v2\x13.aether.v1.TaskInfoR\x04task\x12\x1d\n" +
 	"\n" +
-	"request_id\x18\x05 \x01(\tR\trequestId\"\x8a\v\n" +
+	"request_id\x18\x05 \x01(\tR\trequestId\"\xb2\v\n" +
 	"\bTaskInfo\x12\x17\n" +
 	"\atask_id\x18\x01 \x01(\tR\x06taskId\x12\x1b\n" +
 	"\ttask_type\x18\x02 \x01(\tR\btaskType\x12-\n" +
@@ -3195,7 +3627,9 @@ const file_aether_v1_task_proto_rawDesc = "" +
 	"\x0ecorrelation_id\x18  \x01(\tR\rcorrelationId\x12 \n" +
 	"\froot_task_id\x18! \x01(\tR\n" +
 	"rootTaskId\x12I\n" +
-	"\x10completion_event\x18\" \x01(\v2\x1e.aether.v1.TaskCompletionEventR\x0fcompletionEvent\x1a;\n" +
+	"\x10completion_event\x18\" \x01(\v2\x1e.aether.v1.TaskCompletionEventR\x0fcompletionEvent\x12\x12\n" +
+	"\x04turn\x18n \x01(\x04R\x04turn\x12\x12\n" +
+	"\x04call\x18o \x01(\bR\x04call\x1a;\n" +
 	"\rMetadataEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
 	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\"\xf6\x03\n" +
@@ -3331,8 +3765,8 @@ func file_aether_v1_task_proto_rawDescGZIP() []byte {
 	return file_aether_v1_task_proto_rawDescData
 }
 
-var file_aether_v1_task_proto_enumTypes = make([]protoimpl.EnumInfo, 9)
-var file_aether_v1_task_proto_msgTypes = make([]protoimpl.MessageInfo, 30)
+var file_aether_v1_task_proto_enumTypes = make([]protoimpl.EnumInfo, 10)
+var file_aether_v1_task_proto_msgTypes = make([]protoimpl.MessageInfo, 33)
 var file_aether_v1_task_proto_goTypes = []any{
 	(TaskAssignmentMode)(0),                   // 0: aether.v1.TaskAssignmentMode
 	(TaskClass)(0),                            // 1: aether.v1.TaskClass
@@ -3340,98 +3774,108 @@ var file_aether_v1_task_proto_goTypes = []any{
 	(TaskStatus)(0),                           // 3: aether.v1.TaskStatus
 	(BackoffStrategy)(0),                      // 4: aether.v1.BackoffStrategy
 	(WaitReason)(0),                           // 5: aether.v1.WaitReason
-	(TaskQuery_OpType)(0),                     // 6: aether.v1.TaskQuery.OpType
-	(TaskOperation_OpType)(0),                 // 7: aether.v1.TaskOperation.OpType
-	(TaskSubscriptionOperation_OpType)(0),     // 8: aether.v1.TaskSubscriptionOperation.OpType
-	(*CreateTaskRequest)(nil),                 // 9: aether.v1.CreateTaskRequest
-	(*CreateTaskResponse)(nil),                // 10: aether.v1.CreateTaskResponse
-	(*RetryPolicy)(nil),                       // 11: aether.v1.RetryPolicy
-	(*TaskCompletionEvent)(nil),               // 12: aether.v1.TaskCompletionEvent
-	(*TaskAssignment)(nil),                    // 13: aether.v1.TaskAssignment
-	(*TaskQuery)(nil),                         // 14: aether.v1.TaskQuery
-	(*TaskFilter)(nil),                        // 15: aether.v1.TaskFilter
-	(*TaskQueryResponse)(nil),                 // 16: aether.v1.TaskQueryResponse
-	(*TaskOperation)(nil),                     // 17: aether.v1.TaskOperation
-	(*TaskOperationResponse)(nil),             // 18: aether.v1.TaskOperationResponse
-	(*TaskInfo)(nil),                          // 19: aether.v1.TaskInfo
-	(*WaitSpec)(nil),                          // 20: aether.v1.WaitSpec
-	(*HibernationDescriptor)(nil),             // 21: aether.v1.HibernationDescriptor
-	(*TaskHibernated)(nil),                    // 22: aether.v1.TaskHibernated
-	(*TaskSubscriptionOperation)(nil),         // 23: aether.v1.TaskSubscriptionOperation
-	(*TaskSubscriptionOperationResponse)(nil), // 24: aether.v1.TaskSubscriptionOperationResponse
-	(*TaskEvent)(nil),                         // 25: aether.v1.TaskEvent
-	(*TaskStatusChangedEvent)(nil),            // 26: aether.v1.TaskStatusChangedEvent
-	(*TaskProgressEvent)(nil),                 // 27: aether.v1.TaskProgressEvent
-	(*TaskChildLifecycleEvent)(nil),           // 28: aether.v1.TaskChildLifecycleEvent
-	(*TaskAuthorityRequestEventRelay)(nil),    // 29: aether.v1.TaskAuthorityRequestEventRelay
-	(*WorkflowOperation)(nil),                 // 30: aether.v1.WorkflowOperation
-	(*WorkflowResponse)(nil),                  // 31: aether.v1.WorkflowResponse
-	nil,                                       // 32: aether.v1.CreateTaskRequest.LaunchParamOverridesEntry
-	nil,                                       // 33: aether.v1.CreateTaskRequest.MetadataEntry
-	nil,                                       // 34: aether.v1.TaskAssignment.MetadataEntry
-	nil,                                       // 35: aether.v1.TaskAssignment.LaunchParamsEntry
-	nil,                                       // 36: aether.v1.TaskInfo.MetadataEntry
-	nil,                                       // 37: aether.v1.WaitSpec.InputMatchEntry
-	nil,                                       // 38: aether.v1.TaskProgressEvent.MetadataEntry
-	(*AuthorizationContext)(nil),              // 39: aether.v1.AuthorizationContext
-	(*PrincipalRef)(nil),                      // 40: aether.v1.PrincipalRef
-	(*AuthorityRequestEvent)(nil),             // 41: aether.v1.AuthorityRequestEvent
+	(StoredEvent_Kind)(0),                     // 6: aether.v1.StoredEvent.Kind
+	(TaskQuery_OpType)(0),                     // 7: aether.v1.TaskQuery.OpType
+	(TaskOperation_OpType)(0),                 // 8: aether.v1.TaskOperation.OpType
+	(TaskSubscriptionOperation_OpType)(0),     // 9: aether.v1.TaskSubscriptionOperation.OpType
+	(*CreateTaskRequest)(nil),                 // 10: aether.v1.CreateTaskRequest
+	(*CallRequest)(nil),                       // 11: aether.v1.CallRequest
+	(*CallAssignment)(nil),                    // 12: aether.v1.CallAssignment
+	(*StoredEvent)(nil),                       // 13: aether.v1.StoredEvent
+	(*CreateTaskResponse)(nil),                // 14: aether.v1.CreateTaskResponse
+	(*RetryPolicy)(nil),                       // 15: aether.v1.RetryPolicy
+	(*TaskCompletionEvent)(nil),               // 16: aether.v1.TaskCompletionEvent
+	(*TaskAssignment)(nil),                    // 17: aether.v1.TaskAssignment
+	(*TaskQuery)(nil),                         // 18: aether.v1.TaskQuery
+	(*TaskFilter)(nil),                        // 19: aether.v1.TaskFilter
+	(*TaskQueryResponse)(nil),                 // 20: aether.v1.TaskQueryResponse
+	(*TaskOperation)(nil),                     // 21: aether.v1.TaskOperation
+	(*TaskOperationResponse)(nil),             // 22: aether.v1.TaskOperationResponse
+	(*TaskInfo)(nil),                          // 23: aether.v1.TaskInfo
+	(*WaitSpec)(nil),                          // 24: aether.v1.WaitSpec
+	(*HibernationDescriptor)(nil),             // 25: aether.v1.HibernationDescriptor
+	(*TaskHibernated)(nil),                    // 26: aether.v1.TaskHibernated
+	(*TaskSubscriptionOperation)(nil),         // 27: aether.v1.TaskSubscriptionOperation
+	(*TaskSubscriptionOperationResponse)(nil), // 28: aether.v1.TaskSubscriptionOperationResponse
+	(*TaskEvent)(nil),                         // 29: aether.v1.TaskEvent
+	(*TaskStatusChangedEvent)(nil),            // 30: aether.v1.TaskStatusChangedEvent
+	(*TaskProgressEvent)(nil),                 // 31: aether.v1.TaskProgressEvent
+	(*TaskChildLifecycleEvent)(nil),           // 32: aether.v1.TaskChildLifecycleEvent
+	(*TaskAuthorityRequestEventRelay)(nil),    // 33: aether.v1.TaskAuthorityRequestEventRelay
+	(*WorkflowOperation)(nil),                 // 34: aether.v1.WorkflowOperation
+	(*WorkflowResponse)(nil),                  // 35: aether.v1.WorkflowResponse
+	nil,                                       // 36: aether.v1.CreateTaskRequest.LaunchParamOverridesEntry
+	nil,                                       // 37: aether.v1.CreateTaskRequest.MetadataEntry
+	nil,                                       // 38: aether.v1.TaskAssignment.MetadataEntry
+	nil,                                       // 39: aether.v1.TaskAssignment.LaunchParamsEntry
+	nil,                                       // 40: aether.v1.TaskInfo.MetadataEntry
+	nil,                                       // 41: aether.v1.WaitSpec.InputMatchEntry
+	nil,                                       // 42: aether.v1.TaskProgressEvent.MetadataEntry
+	(*AuthorizationContext)(nil),              // 43: aether.v1.AuthorizationContext
+	(*PrincipalRef)(nil),                      // 44: aether.v1.PrincipalRef
+	(*AuthorityRequestEvent)(nil),             // 45: aether.v1.AuthorityRequestEvent
 }
 var file_aether_v1_task_proto_depIdxs = []int32{
 	0,  // 0: aether.v1.CreateTaskRequest.assignment_mode:type_name -> aether.v1.TaskAssignmentMode
-	32, // 1: aether.v1.CreateTaskRequest.launch_param_overrides:type_name -> aether.v1.CreateTaskRequest.LaunchParamOverridesEntry
-	33, // 2: aether.v1.CreateTaskRequest.metadata:type_name -> aether.v1.CreateTaskRequest.MetadataEntry
-	39, // 3: aether.v1.CreateTaskRequest.authorization:type_name -> aether.v1.AuthorizationContext
+	36, // 1: aether.v1.CreateTaskRequest.launch_param_overrides:type_name -> aether.v1.CreateTaskRequest.LaunchParamOverridesEntry
+	37, // 2: aether.v1.CreateTaskRequest.metadata:type_name -> aether.v1.CreateTaskRequest.MetadataEntry
+	43, // 3: aether.v1.CreateTaskRequest.authorization:type_name -> aether.v1.AuthorizationContext
 	1,  // 4: aether.v1.CreateTaskRequest.task_class:type_name -> aether.v1.TaskClass
-	11, // 5: aether.v1.CreateTaskRequest.retry_policy:type_name -> aether.v1.RetryPolicy
+	15, // 5: aether.v1.CreateTaskRequest.retry_policy:type_name -> aether.v1.RetryPolicy
 	2,  // 6: aether.v1.CreateTaskRequest.priority:type_name -> aether.v1.TaskPriority
-	12, // 7: aether.v1.CreateTaskRequest.completion_event:type_name -> aether.v1.TaskCompletionEvent
-	4,  // 8: aether.v1.RetryPolicy.backoff:type_name -> aether.v1.BackoffStrategy
-	3,  // 9: aether.v1.TaskCompletionEvent.on_statuses:type_name -> aether.v1.TaskStatus
-	34, // 10: aether.v1.TaskAssignment.metadata:type_name -> aether.v1.TaskAssignment.MetadataEntry
-	35, // 11: aether.v1.TaskAssignment.launch_params:type_name -> aether.v1.TaskAssignment.LaunchParamsEntry
-	1,  // 12: aether.v1.TaskAssignment.task_class:type_name -> aether.v1.TaskClass
-	3,  // 13: aether.v1.TaskAssignment.status:type_name -> aether.v1.TaskStatus
-	6,  // 14: aether.v1.TaskQuery.op:type_name -> aether.v1.TaskQuery.OpType
-	15, // 15: aether.v1.TaskQuery.filter:type_name -> aether.v1.TaskFilter
-	3,  // 16: aether.v1.TaskFilter.status:type_name -> aether.v1.TaskStatus
-	3,  // 17: aether.v1.TaskFilter.statuses:type_name -> aether.v1.TaskStatus
-	1,  // 18: aether.v1.TaskFilter.task_class:type_name -> aether.v1.TaskClass
-	1,  // 19: aether.v1.TaskFilter.exclude_task_classes:type_name -> aether.v1.TaskClass
-	3,  // 20: aether.v1.TaskFilter.exclude_statuses:type_name -> aether.v1.TaskStatus
-	40, // 21: aether.v1.TaskFilter.creator_actor:type_name -> aether.v1.PrincipalRef
-	2,  // 22: aether.v1.TaskFilter.priority:type_name -> aether.v1.TaskPriority
-	2,  // 23: aether.v1.TaskFilter.min_priority:type_name -> aether.v1.TaskPriority
-	19, // 24: aether.v1.TaskQueryResponse.task:type_name -> aether.v1.TaskInfo
-	19, // 25: aether.v1.TaskQueryResponse.tasks:type_name -> aether.v1.TaskInfo
-	7,  // 26: aether.v1.TaskOperation.op:type_name -> aether.v1.TaskOperation.OpType
-	20, // 27: aether.v1.TaskOperation.wait_spec:type_name -> aether.v1.WaitSpec
-	19, // 28: aether.v1.TaskOperationResponse.task:type_name -> aether.v1.TaskInfo
-	3,  // 29: aether.v1.TaskInfo.status:type_name -> aether.v1.TaskStatus
-	36, // 30: aether.v1.TaskInfo.metadata:type_name -> aether.v1.TaskInfo.MetadataEntry
-	1,  // 31: aether.v1.TaskInfo.task_class:type_name -> aether.v1.TaskClass
-	20, // 32: aether.v1.TaskInfo.wait_spec:type_name -> aether.v1.WaitSpec
-	2,  // 33: aether.v1.TaskInfo.priority:type_name -> aether.v1.TaskPriority
-	12, // 34: aether.v1.TaskInfo.completion_event:type_name -> aether.v1.TaskCompletionEvent
-	5,  // 35: aether.v1.WaitSpec.reason:type_name -> aether.v1.WaitReason
-	37, // 36: aether.v1.WaitSpec.input_match:type_name -> aether.v1.WaitSpec.InputMatchEntry
-	21, // 37: aether.v1.WaitSpec.hibernation:type_name -> aether.v1.HibernationDescriptor
-	21, // 38: aether.v1.TaskHibernated.descriptor:type_name -> aether.v1.HibernationDescriptor
-	8,  // 39: aether.v1.TaskSubscriptionOperation.op:type_name -> aether.v1.TaskSubscriptionOperation.OpType
-	26, // 40: aether.v1.TaskEvent.status_changed:type_name -> aether.v1.TaskStatusChangedEvent
-	27, // 41: aether.v1.TaskEvent.progress:type_name -> aether.v1.TaskProgressEvent
-	28, // 42: aether.v1.TaskEvent.child_lifecycle:type_name -> aether.v1.TaskChildLifecycleEvent
-	29, // 43: aether.v1.TaskEvent.authority_request:type_name -> aether.v1.TaskAuthorityRequestEventRelay
-	3,  // 44: aether.v1.TaskStatusChangedEvent.from_status:type_name -> aether.v1.TaskStatus
-	3,  // 45: aether.v1.TaskStatusChangedEvent.to_status:type_name -> aether.v1.TaskStatus
-	38, // 46: aether.v1.TaskProgressEvent.metadata:type_name -> aether.v1.TaskProgressEvent.MetadataEntry
-	3,  // 47: aether.v1.TaskChildLifecycleEvent.child_status:type_name -> aether.v1.TaskStatus
-	41, // 48: aether.v1.TaskAuthorityRequestEventRelay.event:type_name -> aether.v1.AuthorityRequestEvent
-	49, // [49:49] is the sub-list for method output_type
-	49, // [49:49] is the sub-list for method input_type
-	49, // [49:49] is the sub-list for extension type_name
-	49, // [49:49] is the sub-list for extension extendee
-	0,  // [0:49] is the sub-list for field type_name
+	16, // 7: aether.v1.CreateTaskRequest.completion_event:type_name -> aether.v1.TaskCompletionEvent
+	11, // 8: aether.v1.CreateTaskRequest.call:type_name -> aether.v1.CallRequest
+	13, // 9: aether.v1.CallAssignment.input:type_name -> aether.v1.StoredEvent
+	6,  // 10: aether.v1.StoredEvent.kind:type_name -> aether.v1.StoredEvent.Kind
+	3,  // 11: aether.v1.StoredEvent.status:type_name -> aether.v1.TaskStatus
+	4,  // 12: aether.v1.RetryPolicy.backoff:type_name -> aether.v1.BackoffStrategy
+	3,  // 13: aether.v1.TaskCompletionEvent.on_statuses:type_name -> aether.v1.TaskStatus
+	38, // 14: aether.v1.TaskAssignment.metadata:type_name -> aether.v1.TaskAssignment.MetadataEntry
+	39, // 15: aether.v1.TaskAssignment.launch_params:type_name -> aether.v1.TaskAssignment.LaunchParamsEntry
+	1,  // 16: aether.v1.TaskAssignment.task_class:type_name -> aether.v1.TaskClass
+	3,  // 17: aether.v1.TaskAssignment.status:type_name -> aether.v1.TaskStatus
+	12, // 18: aether.v1.TaskAssignment.call:type_name -> aether.v1.CallAssignment
+	7,  // 19: aether.v1.TaskQuery.op:type_name -> aether.v1.TaskQuery.OpType
+	19, // 20: aether.v1.TaskQuery.filter:type_name -> aether.v1.TaskFilter
+	3,  // 21: aether.v1.TaskFilter.status:type_name -> aether.v1.TaskStatus
+	3,  // 22: aether.v1.TaskFilter.statuses:type_name -> aether.v1.TaskStatus
+	1,  // 23: aether.v1.TaskFilter.task_class:type_name -> aether.v1.TaskClass
+	1,  // 24: aether.v1.TaskFilter.exclude_task_classes:type_name -> aether.v1.TaskClass
+	3,  // 25: aether.v1.TaskFilter.exclude_statuses:type_name -> aether.v1.TaskStatus
+	44, // 26: aether.v1.TaskFilter.creator_actor:type_name -> aether.v1.PrincipalRef
+	2,  // 27: aether.v1.TaskFilter.priority:type_name -> aether.v1.TaskPriority
+	2,  // 28: aether.v1.TaskFilter.min_priority:type_name -> aether.v1.TaskPriority
+	23, // 29: aether.v1.TaskQueryResponse.task:type_name -> aether.v1.TaskInfo
+	23, // 30: aether.v1.TaskQueryResponse.tasks:type_name -> aether.v1.TaskInfo
+	8,  // 31: aether.v1.TaskOperation.op:type_name -> aether.v1.TaskOperation.OpType
+	24, // 32: aether.v1.TaskOperation.wait_spec:type_name -> aether.v1.WaitSpec
+	13, // 33: aether.v1.TaskOperation.events:type_name -> aether.v1.StoredEvent
+	23, // 34: aether.v1.TaskOperationResponse.task:type_name -> aether.v1.TaskInfo
+	3,  // 35: aether.v1.TaskInfo.status:type_name -> aether.v1.TaskStatus
+	40, // 36: aether.v1.TaskInfo.metadata:type_name -> aether.v1.TaskInfo.MetadataEntry
+	1,  // 37: aether.v1.TaskInfo.task_class:type_name -> aether.v1.TaskClass
+	24, // 38: aether.v1.TaskInfo.wait_spec:type_name -> aether.v1.WaitSpec
+	2,  // 39: aether.v1.TaskInfo.priority:type_name -> aether.v1.TaskPriority
+	16, // 40: aether.v1.TaskInfo.completion_event:type_name -> aether.v1.TaskCompletionEvent
+	5,  // 41: aether.v1.WaitSpec.reason:type_name -> aether.v1.WaitReason
+	41, // 42: aether.v1.WaitSpec.input_match:type_name -> aether.v1.WaitSpec.InputMatchEntry
+	25, // 43: aether.v1.WaitSpec.hibernation:type_name -> aether.v1.HibernationDescriptor
+	25, // 44: aether.v1.TaskHibernated.descriptor:type_name -> aether.v1.HibernationDescriptor
+	9,  // 45: aether.v1.TaskSubscriptionOperation.op:type_name -> aether.v1.TaskSubscriptionOperation.OpType
+	30, // 46: aether.v1.TaskEvent.status_changed:type_name -> aether.v1.TaskStatusChangedEvent
+	31, // 47: aether.v1.TaskEvent.progress:type_name -> aether.v1.TaskProgressEvent
+	32, // 48: aether.v1.TaskEvent.child_lifecycle:type_name -> aether.v1.TaskChildLifecycleEvent
+	33, // 49: aether.v1.TaskEvent.authority_request:type_name -> aether.v1.TaskAuthorityRequestEventRelay
+	3,  // 50: aether.v1.TaskStatusChangedEvent.from_status:type_name -> aether.v1.TaskStatus
+	3,  // 51: aether.v1.TaskStatusChangedEvent.to_status:type_name -> aether.v1.TaskStatus
+	42, // 52: aether.v1.TaskProgressEvent.metadata:type_name -> aether.v1.TaskProgressEvent.MetadataEntry
+	3,  // 53: aether.v1.TaskChildLifecycleEvent.child_status:type_name -> aether.v1.TaskStatus
+	45, // 54: aether.v1.TaskAuthorityRequestEventRelay.event:type_name -> aether.v1.AuthorityRequestEvent
+	55, // [55:55] is the sub-list for method output_type
+	55, // [55:55] is the sub-list for method input_type
+	55, // [55:55] is the sub-list for extension type_name
+	55, // [55:55] is the sub-list for extension extendee
+	0,  // [0:55] is the sub-list for field type_name
 }
 
 func init() { file_aether_v1_task_proto_init() }
@@ -3440,7 +3884,7 @@ func file_aether_v1_task_proto_init() {
 		return
 	}
 	file_aether_v1_authority_proto_init()
-	file_aether_v1_task_proto_msgTypes[16].OneofWrappers = []any{
+	file_aether_v1_task_proto_msgTypes[19].OneofWrappers = []any{
 		(*TaskEvent_StatusChanged)(nil),
 		(*TaskEvent_Progress)(nil),
 		(*TaskEvent_ChildLifecycle)(nil),
@@ -3451,8 +3895,8 @@ func file_aether_v1_task_proto_init() {
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_aether_v1_task_proto_rawDesc), len(file_aether_v1_task_proto_rawDesc)),
-			NumEnums:      9,
-			NumMessages:   30,
+			NumEnums:      10,
+			NumMessages:   33,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

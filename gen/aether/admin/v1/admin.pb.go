@@ -4733,8 +4733,11 @@ func (x *ListTasksResponse) GetNextPageToken() string {
 
 // GetTaskRequest names a task.
 type GetTaskRequest struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	TaskId        string                 `protobuf:"bytes,1,opt,name=task_id,json=taskId,proto3" json:"task_id,omitempty"`
+	state  protoimpl.MessageState `protogen:"open.v1"`
+	TaskId string                 `protobuf:"bytes,1,opt,name=task_id,json=taskId,proto3" json:"task_id,omitempty"`
+	// Also return a page of the task's stored events, those after after_seq.
+	IncludeEvents bool   `protobuf:"varint,2,opt,name=include_events,json=includeEvents,proto3" json:"include_events,omitempty"`
+	AfterSeq      uint64 `protobuf:"varint,3,opt,name=after_seq,json=afterSeq,proto3" json:"after_seq,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -4776,10 +4779,27 @@ func (x *GetTaskRequest) GetTaskId() string {
 	return ""
 }
 
+func (x *GetTaskRequest) GetIncludeEvents() bool {
+	if x != nil {
+		return x.IncludeEvents
+	}
+	return false
+}
+
+func (x *GetTaskRequest) GetAfterSeq() uint64 {
+	if x != nil {
+		return x.AfterSeq
+	}
+	return 0
+}
+
 // GetTaskResponse is the task.
 type GetTaskResponse struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	Task          *Task                  `protobuf:"bytes,1,opt,name=task,proto3" json:"task,omitempty"`
+	state  protoimpl.MessageState `protogen:"open.v1"`
+	Task   *Task                  `protobuf:"bytes,1,opt,name=task,proto3" json:"task,omitempty"`
+	Events []*StoredEvent         `protobuf:"bytes,2,rep,name=events,proto3" json:"events,omitempty"`
+	// Further events follow this page.
+	MoreEvents    bool `protobuf:"varint,3,opt,name=more_events,json=moreEvents,proto3" json:"more_events,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -4821,6 +4841,115 @@ func (x *GetTaskResponse) GetTask() *Task {
 	return nil
 }
 
+func (x *GetTaskResponse) GetEvents() []*StoredEvent {
+	if x != nil {
+		return x.Events
+	}
+	return nil
+}
+
+func (x *GetTaskResponse) GetMoreEvents() bool {
+	if x != nil {
+		return x.MoreEvents
+	}
+	return false
+}
+
+// StoredEvent is an event in the stored history of a task; see aether.v1.StoredEvent.
+type StoredEvent struct {
+	state   protoimpl.MessageState `protogen:"open.v1"`
+	Seq     uint64                 `protobuf:"varint,1,opt,name=seq,proto3" json:"seq,omitempty"`
+	Attempt int32                  `protobuf:"varint,2,opt,name=attempt,proto3" json:"attempt,omitempty"`
+	// status, text, data, input or reset.
+	Kind string `protobuf:"bytes,3,opt,name=kind,proto3" json:"kind,omitempty"`
+	// The name of the output. For a status event, the status or "paused".
+	Name          string `protobuf:"bytes,4,opt,name=name,proto3" json:"name,omitempty"`
+	MediaType     string `protobuf:"bytes,5,opt,name=media_type,json=mediaType,proto3" json:"media_type,omitempty"`
+	Data          []byte `protobuf:"bytes,6,opt,name=data,proto3" json:"data,omitempty"`
+	AtMs          int64  `protobuf:"varint,7,opt,name=at_ms,json=atMs,proto3" json:"at_ms,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *StoredEvent) Reset() {
+	*x = StoredEvent{}
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[69]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *StoredEvent) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*StoredEvent) ProtoMessage() {}
+
+func (x *StoredEvent) ProtoReflect() protoreflect.Message {
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[69]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use StoredEvent.ProtoReflect.Descriptor instead.
+func (*StoredEvent) Descriptor() ([]byte, []int) {
+	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{69}
+}
+
+func (x *StoredEvent) GetSeq() uint64 {
+	if x != nil {
+		return x.Seq
+	}
+	return 0
+}
+
+func (x *StoredEvent) GetAttempt() int32 {
+	if x != nil {
+		return x.Attempt
+	}
+	return 0
+}
+
+func (x *StoredEvent) GetKind() string {
+	if x != nil {
+		return x.Kind
+	}
+	return ""
+}
+
+func (x *StoredEvent) GetName() string {
+	if x != nil {
+		return x.Name
+	}
+	return ""
+}
+
+func (x *StoredEvent) GetMediaType() string {
+	if x != nil {
+		return x.MediaType
+	}
+	return ""
+}
+
+func (x *StoredEvent) GetData() []byte {
+	if x != nil {
+		return x.Data
+	}
+	return nil
+}
+
+func (x *StoredEvent) GetAtMs() int64 {
+	if x != nil {
+		return x.AtMs
+	}
+	return 0
+}
+
 // MoveTaskRequest retries or cancels a task.
 type MoveTaskRequest struct {
 	state  protoimpl.MessageState `protogen:"open.v1"`
@@ -4834,7 +4963,7 @@ type MoveTaskRequest struct {
 
 func (x *MoveTaskRequest) Reset() {
 	*x = MoveTaskRequest{}
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[69]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[70]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4846,7 +4975,7 @@ func (x *MoveTaskRequest) String() string {
 func (*MoveTaskRequest) ProtoMessage() {}
 
 func (x *MoveTaskRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[69]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[70]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4859,7 +4988,7 @@ func (x *MoveTaskRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MoveTaskRequest.ProtoReflect.Descriptor instead.
 func (*MoveTaskRequest) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{69}
+	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{70}
 }
 
 func (x *MoveTaskRequest) GetTaskId() string {
@@ -4893,7 +5022,7 @@ type MoveTaskResponse struct {
 
 func (x *MoveTaskResponse) Reset() {
 	*x = MoveTaskResponse{}
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[70]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[71]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4905,7 +5034,7 @@ func (x *MoveTaskResponse) String() string {
 func (*MoveTaskResponse) ProtoMessage() {}
 
 func (x *MoveTaskResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[70]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[71]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4918,7 +5047,7 @@ func (x *MoveTaskResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MoveTaskResponse.ProtoReflect.Descriptor instead.
 func (*MoveTaskResponse) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{70}
+	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{71}
 }
 
 func (x *MoveTaskResponse) GetTask() *Task {
@@ -4938,7 +5067,7 @@ type WatchTaskRequest struct {
 
 func (x *WatchTaskRequest) Reset() {
 	*x = WatchTaskRequest{}
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[71]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[72]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4950,7 +5079,7 @@ func (x *WatchTaskRequest) String() string {
 func (*WatchTaskRequest) ProtoMessage() {}
 
 func (x *WatchTaskRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[71]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[72]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4963,7 +5092,7 @@ func (x *WatchTaskRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WatchTaskRequest.ProtoReflect.Descriptor instead.
 func (*WatchTaskRequest) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{71}
+	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{72}
 }
 
 func (x *WatchTaskRequest) GetTaskId() string {
@@ -4984,7 +5113,7 @@ type WatchTaskResponse struct {
 
 func (x *WatchTaskResponse) Reset() {
 	*x = WatchTaskResponse{}
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[72]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[73]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4996,7 +5125,7 @@ func (x *WatchTaskResponse) String() string {
 func (*WatchTaskResponse) ProtoMessage() {}
 
 func (x *WatchTaskResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[72]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[73]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5009,7 +5138,7 @@ func (x *WatchTaskResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WatchTaskResponse.ProtoReflect.Descriptor instead.
 func (*WatchTaskResponse) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{72}
+	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{73}
 }
 
 func (x *WatchTaskResponse) GetTask() *Task {
@@ -5042,7 +5171,7 @@ type TaskProgress struct {
 
 func (x *TaskProgress) Reset() {
 	*x = TaskProgress{}
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[73]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[74]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5054,7 +5183,7 @@ func (x *TaskProgress) String() string {
 func (*TaskProgress) ProtoMessage() {}
 
 func (x *TaskProgress) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[73]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[74]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5067,7 +5196,7 @@ func (x *TaskProgress) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TaskProgress.ProtoReflect.Descriptor instead.
 func (*TaskProgress) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{73}
+	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{74}
 }
 
 func (x *TaskProgress) GetSource() string {
@@ -5501,11 +5630,25 @@ const file_aether_admin_v1_admin_proto_rawDesc = "" +
 	"page_token\x18\x06 \x01(\tR\tpageToken\"h\n" +
 	"\x11ListTasksResponse\x12+\n" +
 	"\x05tasks\x18\x01 \x03(\v2\x15.aether.admin.v1.TaskR\x05tasks\x12&\n" +
-	"\x0fnext_page_token\x18\x02 \x01(\tR\rnextPageToken\")\n" +
+	"\x0fnext_page_token\x18\x02 \x01(\tR\rnextPageToken\"m\n" +
 	"\x0eGetTaskRequest\x12\x17\n" +
-	"\atask_id\x18\x01 \x01(\tR\x06taskId\"<\n" +
+	"\atask_id\x18\x01 \x01(\tR\x06taskId\x12%\n" +
+	"\x0einclude_events\x18\x02 \x01(\bR\rincludeEvents\x12\x1b\n" +
+	"\tafter_seq\x18\x03 \x01(\x04R\bafterSeq\"\x93\x01\n" +
 	"\x0fGetTaskResponse\x12)\n" +
-	"\x04task\x18\x01 \x01(\v2\x15.aether.admin.v1.TaskR\x04task\"Z\n" +
+	"\x04task\x18\x01 \x01(\v2\x15.aether.admin.v1.TaskR\x04task\x124\n" +
+	"\x06events\x18\x02 \x03(\v2\x1c.aether.admin.v1.StoredEventR\x06events\x12\x1f\n" +
+	"\vmore_events\x18\x03 \x01(\bR\n" +
+	"moreEvents\"\xa9\x01\n" +
+	"\vStoredEvent\x12\x10\n" +
+	"\x03seq\x18\x01 \x01(\x04R\x03seq\x12\x18\n" +
+	"\aattempt\x18\x02 \x01(\x05R\aattempt\x12\x12\n" +
+	"\x04kind\x18\x03 \x01(\tR\x04kind\x12\x12\n" +
+	"\x04name\x18\x04 \x01(\tR\x04name\x12\x1d\n" +
+	"\n" +
+	"media_type\x18\x05 \x01(\tR\tmediaType\x12\x12\n" +
+	"\x04data\x18\x06 \x01(\fR\x04data\x12\x13\n" +
+	"\x05at_ms\x18\a \x01(\x03R\x04atMs\"Z\n" +
 	"\x0fMoveTaskRequest\x12\x17\n" +
 	"\atask_id\x18\x01 \x01(\tR\x06taskId\x12\x16\n" +
 	"\x06action\x18\x02 \x01(\tR\x06action\x12\x16\n" +
@@ -5588,7 +5731,7 @@ func file_aether_admin_v1_admin_proto_rawDescGZIP() []byte {
 	return file_aether_admin_v1_admin_proto_rawDescData
 }
 
-var file_aether_admin_v1_admin_proto_msgTypes = make([]protoimpl.MessageInfo, 76)
+var file_aether_admin_v1_admin_proto_msgTypes = make([]protoimpl.MessageInfo, 77)
 var file_aether_admin_v1_admin_proto_goTypes = []any{
 	(*ServerInfoRequest)(nil),              // 0: aether.admin.v1.ServerInfoRequest
 	(*ServerInfoResponse)(nil),             // 1: aether.admin.v1.ServerInfoResponse
@@ -5659,39 +5802,40 @@ var file_aether_admin_v1_admin_proto_goTypes = []any{
 	(*ListTasksResponse)(nil),              // 66: aether.admin.v1.ListTasksResponse
 	(*GetTaskRequest)(nil),                 // 67: aether.admin.v1.GetTaskRequest
 	(*GetTaskResponse)(nil),                // 68: aether.admin.v1.GetTaskResponse
-	(*MoveTaskRequest)(nil),                // 69: aether.admin.v1.MoveTaskRequest
-	(*MoveTaskResponse)(nil),               // 70: aether.admin.v1.MoveTaskResponse
-	(*WatchTaskRequest)(nil),               // 71: aether.admin.v1.WatchTaskRequest
-	(*WatchTaskResponse)(nil),              // 72: aether.admin.v1.WatchTaskResponse
-	(*TaskProgress)(nil),                   // 73: aether.admin.v1.TaskProgress
-	nil,                                    // 74: aether.admin.v1.StoredMessage.MetadataEntry
-	nil,                                    // 75: aether.admin.v1.Task.MetadataEntry
-	(*ListPoolsRequest)(nil),               // 76: aether.admin.v1.ListPoolsRequest
-	(*DeletePoolRequest)(nil),              // 77: aether.admin.v1.DeletePoolRequest
-	(*RegisterImplementationRequest)(nil),  // 78: aether.admin.v1.RegisterImplementationRequest
-	(*ListImplementationsRequest)(nil),     // 79: aether.admin.v1.ListImplementationsRequest
-	(*RemoveImplementationRequest)(nil),    // 80: aether.admin.v1.RemoveImplementationRequest
-	(*ListGrantsRequest)(nil),              // 81: aether.admin.v1.ListGrantsRequest
-	(*RevokeGrantRequest)(nil),             // 82: aether.admin.v1.RevokeGrantRequest
-	(*IssueGrantRequest)(nil),              // 83: aether.admin.v1.IssueGrantRequest
-	(*OverviewRequest)(nil),                // 84: aether.admin.v1.OverviewRequest
-	(*OpenConsoleRequest)(nil),             // 85: aether.admin.v1.OpenConsoleRequest
-	(*ListPoolsResponse)(nil),              // 86: aether.admin.v1.ListPoolsResponse
-	(*DeletePoolResponse)(nil),             // 87: aether.admin.v1.DeletePoolResponse
-	(*RegisterImplementationResponse)(nil), // 88: aether.admin.v1.RegisterImplementationResponse
-	(*ListImplementationsResponse)(nil),    // 89: aether.admin.v1.ListImplementationsResponse
-	(*RemoveImplementationResponse)(nil),   // 90: aether.admin.v1.RemoveImplementationResponse
-	(*ListGrantsResponse)(nil),             // 91: aether.admin.v1.ListGrantsResponse
-	(*RevokeGrantResponse)(nil),            // 92: aether.admin.v1.RevokeGrantResponse
-	(*IssueGrantResponse)(nil),             // 93: aether.admin.v1.IssueGrantResponse
-	(*OverviewResponse)(nil),               // 94: aether.admin.v1.OverviewResponse
-	(*OpenConsoleResponse)(nil),            // 95: aether.admin.v1.OpenConsoleResponse
+	(*StoredEvent)(nil),                    // 69: aether.admin.v1.StoredEvent
+	(*MoveTaskRequest)(nil),                // 70: aether.admin.v1.MoveTaskRequest
+	(*MoveTaskResponse)(nil),               // 71: aether.admin.v1.MoveTaskResponse
+	(*WatchTaskRequest)(nil),               // 72: aether.admin.v1.WatchTaskRequest
+	(*WatchTaskResponse)(nil),              // 73: aether.admin.v1.WatchTaskResponse
+	(*TaskProgress)(nil),                   // 74: aether.admin.v1.TaskProgress
+	nil,                                    // 75: aether.admin.v1.StoredMessage.MetadataEntry
+	nil,                                    // 76: aether.admin.v1.Task.MetadataEntry
+	(*ListPoolsRequest)(nil),               // 77: aether.admin.v1.ListPoolsRequest
+	(*DeletePoolRequest)(nil),              // 78: aether.admin.v1.DeletePoolRequest
+	(*RegisterImplementationRequest)(nil),  // 79: aether.admin.v1.RegisterImplementationRequest
+	(*ListImplementationsRequest)(nil),     // 80: aether.admin.v1.ListImplementationsRequest
+	(*RemoveImplementationRequest)(nil),    // 81: aether.admin.v1.RemoveImplementationRequest
+	(*ListGrantsRequest)(nil),              // 82: aether.admin.v1.ListGrantsRequest
+	(*RevokeGrantRequest)(nil),             // 83: aether.admin.v1.RevokeGrantRequest
+	(*IssueGrantRequest)(nil),              // 84: aether.admin.v1.IssueGrantRequest
+	(*OverviewRequest)(nil),                // 85: aether.admin.v1.OverviewRequest
+	(*OpenConsoleRequest)(nil),             // 86: aether.admin.v1.OpenConsoleRequest
+	(*ListPoolsResponse)(nil),              // 87: aether.admin.v1.ListPoolsResponse
+	(*DeletePoolResponse)(nil),             // 88: aether.admin.v1.DeletePoolResponse
+	(*RegisterImplementationResponse)(nil), // 89: aether.admin.v1.RegisterImplementationResponse
+	(*ListImplementationsResponse)(nil),    // 90: aether.admin.v1.ListImplementationsResponse
+	(*RemoveImplementationResponse)(nil),   // 91: aether.admin.v1.RemoveImplementationResponse
+	(*ListGrantsResponse)(nil),             // 92: aether.admin.v1.ListGrantsResponse
+	(*RevokeGrantResponse)(nil),            // 93: aether.admin.v1.RevokeGrantResponse
+	(*IssueGrantResponse)(nil),             // 94: aether.admin.v1.IssueGrantResponse
+	(*OverviewResponse)(nil),               // 95: aether.admin.v1.OverviewResponse
+	(*OpenConsoleResponse)(nil),            // 96: aether.admin.v1.OpenConsoleResponse
 }
 var file_aether_admin_v1_admin_proto_depIdxs = []int32{
 	2,  // 0: aether.admin.v1.ListSessionsResponse.sessions:type_name -> aether.admin.v1.Session
 	2,  // 1: aether.admin.v1.KickSessionResponse.sessions:type_name -> aether.admin.v1.Session
 	9,  // 2: aether.admin.v1.TailResponse.message:type_name -> aether.admin.v1.StoredMessage
-	74, // 3: aether.admin.v1.StoredMessage.metadata:type_name -> aether.admin.v1.StoredMessage.MetadataEntry
+	75, // 3: aether.admin.v1.StoredMessage.metadata:type_name -> aether.admin.v1.StoredMessage.MetadataEntry
 	10, // 4: aether.admin.v1.StoredMessage.progress:type_name -> aether.admin.v1.StoredProgress
 	13, // 5: aether.admin.v1.ListTopicsResponse.topics:type_name -> aether.admin.v1.Topic
 	16, // 6: aether.admin.v1.FindMessageResponse.messages:type_name -> aether.admin.v1.MessagePlace
@@ -5712,97 +5856,98 @@ var file_aether_admin_v1_admin_proto_depIdxs = []int32{
 	51, // 21: aether.admin.v1.RemoveRuleResponse.rule:type_name -> aether.admin.v1.Rule
 	51, // 22: aether.admin.v1.ExplainSendResponse.rules:type_name -> aether.admin.v1.Rule
 	63, // 23: aether.admin.v1.ListAuditResponse.records:type_name -> aether.admin.v1.AuditRecord
-	75, // 24: aether.admin.v1.Task.metadata:type_name -> aether.admin.v1.Task.MetadataEntry
+	76, // 24: aether.admin.v1.Task.metadata:type_name -> aether.admin.v1.Task.MetadataEntry
 	64, // 25: aether.admin.v1.ListTasksResponse.tasks:type_name -> aether.admin.v1.Task
 	64, // 26: aether.admin.v1.GetTaskResponse.task:type_name -> aether.admin.v1.Task
-	64, // 27: aether.admin.v1.MoveTaskResponse.task:type_name -> aether.admin.v1.Task
-	64, // 28: aether.admin.v1.WatchTaskResponse.task:type_name -> aether.admin.v1.Task
-	73, // 29: aether.admin.v1.WatchTaskResponse.progress:type_name -> aether.admin.v1.TaskProgress
-	0,  // 30: aether.admin.v1.Admin.ServerInfo:input_type -> aether.admin.v1.ServerInfoRequest
-	3,  // 31: aether.admin.v1.Admin.ListSessions:input_type -> aether.admin.v1.ListSessionsRequest
-	5,  // 32: aether.admin.v1.Admin.KickSession:input_type -> aether.admin.v1.KickSessionRequest
-	7,  // 33: aether.admin.v1.Admin.Tail:input_type -> aether.admin.v1.TailRequest
-	11, // 34: aether.admin.v1.Admin.ListTopics:input_type -> aether.admin.v1.ListTopicsRequest
-	14, // 35: aether.admin.v1.Admin.FindMessage:input_type -> aether.admin.v1.FindMessageRequest
-	17, // 36: aether.admin.v1.Admin.PeekMail:input_type -> aether.admin.v1.PeekMailRequest
-	19, // 37: aether.admin.v1.Admin.SkipMail:input_type -> aether.admin.v1.SkipMailRequest
-	21, // 38: aether.admin.v1.Admin.ReplayMail:input_type -> aether.admin.v1.ReplayMailRequest
-	24, // 39: aether.admin.v1.Admin.ListDeadLetters:input_type -> aether.admin.v1.ListDeadLettersRequest
-	26, // 40: aether.admin.v1.Admin.ReplayDeadLetter:input_type -> aether.admin.v1.ReplayDeadLetterRequest
-	28, // 41: aether.admin.v1.Admin.PurgeDeadLetters:input_type -> aether.admin.v1.PurgeDeadLettersRequest
-	76, // 42: aether.admin.v1.Admin.ListPools:input_type -> aether.admin.v1.ListPoolsRequest
-	77, // 43: aether.admin.v1.Admin.DeletePool:input_type -> aether.admin.v1.DeletePoolRequest
-	31, // 44: aether.admin.v1.Admin.CreateKey:input_type -> aether.admin.v1.CreateKeyRequest
-	33, // 45: aether.admin.v1.Admin.ListKeys:input_type -> aether.admin.v1.ListKeysRequest
-	35, // 46: aether.admin.v1.Admin.RevokeKey:input_type -> aether.admin.v1.RevokeKeyRequest
-	37, // 47: aether.admin.v1.Admin.Revoke:input_type -> aether.admin.v1.RevokeRequest
-	40, // 48: aether.admin.v1.Admin.CreateWorkspace:input_type -> aether.admin.v1.CreateWorkspaceRequest
-	42, // 49: aether.admin.v1.Admin.ListWorkspaces:input_type -> aether.admin.v1.ListWorkspacesRequest
-	44, // 50: aether.admin.v1.Admin.DeleteWorkspace:input_type -> aether.admin.v1.DeleteWorkspaceRequest
-	47, // 51: aether.admin.v1.Admin.ListMembers:input_type -> aether.admin.v1.ListMembersRequest
-	49, // 52: aether.admin.v1.Admin.RuleMember:input_type -> aether.admin.v1.RuleMemberRequest
-	52, // 53: aether.admin.v1.Admin.AddRule:input_type -> aether.admin.v1.AddRuleRequest
-	55, // 54: aether.admin.v1.Admin.ListRules:input_type -> aether.admin.v1.ListRulesRequest
-	57, // 55: aether.admin.v1.Admin.RemoveRule:input_type -> aether.admin.v1.RemoveRuleRequest
-	59, // 56: aether.admin.v1.Admin.ExplainSend:input_type -> aether.admin.v1.ExplainSendRequest
-	78, // 57: aether.admin.v1.Admin.RegisterImplementation:input_type -> aether.admin.v1.RegisterImplementationRequest
-	79, // 58: aether.admin.v1.Admin.ListImplementations:input_type -> aether.admin.v1.ListImplementationsRequest
-	80, // 59: aether.admin.v1.Admin.RemoveImplementation:input_type -> aether.admin.v1.RemoveImplementationRequest
-	61, // 60: aether.admin.v1.Admin.ListAudit:input_type -> aether.admin.v1.ListAuditRequest
-	81, // 61: aether.admin.v1.Admin.ListGrants:input_type -> aether.admin.v1.ListGrantsRequest
-	82, // 62: aether.admin.v1.Admin.RevokeGrant:input_type -> aether.admin.v1.RevokeGrantRequest
-	83, // 63: aether.admin.v1.Admin.IssueGrant:input_type -> aether.admin.v1.IssueGrantRequest
-	65, // 64: aether.admin.v1.Admin.ListTasks:input_type -> aether.admin.v1.ListTasksRequest
-	67, // 65: aether.admin.v1.Admin.GetTask:input_type -> aether.admin.v1.GetTaskRequest
-	69, // 66: aether.admin.v1.Admin.MoveTask:input_type -> aether.admin.v1.MoveTaskRequest
-	71, // 67: aether.admin.v1.Admin.WatchTask:input_type -> aether.admin.v1.WatchTaskRequest
-	84, // 68: aether.admin.v1.Admin.Overview:input_type -> aether.admin.v1.OverviewRequest
-	85, // 69: aether.admin.v1.Admin.OpenConsole:input_type -> aether.admin.v1.OpenConsoleRequest
-	1,  // 70: aether.admin.v1.Admin.ServerInfo:output_type -> aether.admin.v1.ServerInfoResponse
-	4,  // 71: aether.admin.v1.Admin.ListSessions:output_type -> aether.admin.v1.ListSessionsResponse
-	6,  // 72: aether.admin.v1.Admin.KickSession:output_type -> aether.admin.v1.KickSessionResponse
-	8,  // 73: aether.admin.v1.Admin.Tail:output_type -> aether.admin.v1.TailResponse
-	12, // 74: aether.admin.v1.Admin.ListTopics:output_type -> aether.admin.v1.ListTopicsResponse
-	15, // 75: aether.admin.v1.Admin.FindMessage:output_type -> aether.admin.v1.FindMessageResponse
-	18, // 76: aether.admin.v1.Admin.PeekMail:output_type -> aether.admin.v1.PeekMailResponse
-	20, // 77: aether.admin.v1.Admin.SkipMail:output_type -> aether.admin.v1.SkipMailResponse
-	22, // 78: aether.admin.v1.Admin.ReplayMail:output_type -> aether.admin.v1.ReplayMailResponse
-	25, // 79: aether.admin.v1.Admin.ListDeadLetters:output_type -> aether.admin.v1.ListDeadLettersResponse
-	27, // 80: aether.admin.v1.Admin.ReplayDeadLetter:output_type -> aether.admin.v1.ReplayDeadLetterResponse
-	29, // 81: aether.admin.v1.Admin.PurgeDeadLetters:output_type -> aether.admin.v1.PurgeDeadLettersResponse
-	86, // 82: aether.admin.v1.Admin.ListPools:output_type -> aether.admin.v1.ListPoolsResponse
-	87, // 83: aether.admin.v1.Admin.DeletePool:output_type -> aether.admin.v1.DeletePoolResponse
-	32, // 84: aether.admin.v1.Admin.CreateKey:output_type -> aether.admin.v1.CreateKeyResponse
-	34, // 85: aether.admin.v1.Admin.ListKeys:output_type -> aether.admin.v1.ListKeysResponse
-	36, // 86: aether.admin.v1.Admin.RevokeKey:output_type -> aether.admin.v1.RevokeKeyResponse
-	38, // 87: aether.admin.v1.Admin.Revoke:output_type -> aether.admin.v1.RevokeResponse
-	41, // 88: aether.admin.v1.Admin.CreateWorkspace:output_type -> aether.admin.v1.CreateWorkspaceResponse
-	43, // 89: aether.admin.v1.Admin.ListWorkspaces:output_type -> aether.admin.v1.ListWorkspacesResponse
-	45, // 90: aether.admin.v1.Admin.DeleteWorkspace:output_type -> aether.admin.v1.DeleteWorkspaceResponse
-	48, // 91: aether.admin.v1.Admin.ListMembers:output_type -> aether.admin.v1.ListMembersResponse
-	50, // 92: aether.admin.v1.Admin.RuleMember:output_type -> aether.admin.v1.RuleMemberResponse
-	53, // 93: aether.admin.v1.Admin.AddRule:output_type -> aether.admin.v1.AddRuleResponse
-	56, // 94: aether.admin.v1.Admin.ListRules:output_type -> aether.admin.v1.ListRulesResponse
-	58, // 95: aether.admin.v1.Admin.RemoveRule:output_type -> aether.admin.v1.RemoveRuleResponse
-	60, // 96: aether.admin.v1.Admin.ExplainSend:output_type -> aether.admin.v1.ExplainSendResponse
-	88, // 97: aether.admin.v1.Admin.RegisterImplementation:output_type -> aether.admin.v1.RegisterImplementationResponse
-	89, // 98: aether.admin.v1.Admin.ListImplementations:output_type -> aether.admin.v1.ListImplementationsResponse
-	90, // 99: aether.admin.v1.Admin.RemoveImplementation:output_type -> aether.admin.v1.RemoveImplementationResponse
-	62, // 100: aether.admin.v1.Admin.ListAudit:output_type -> aether.admin.v1.ListAuditResponse
-	91, // 101: aether.admin.v1.Admin.ListGrants:output_type -> aether.admin.v1.ListGrantsResponse
-	92, // 102: aether.admin.v1.Admin.RevokeGrant:output_type -> aether.admin.v1.RevokeGrantResponse
-	93, // 103: aether.admin.v1.Admin.IssueGrant:output_type -> aether.admin.v1.IssueGrantResponse
-	66, // 104: aether.admin.v1.Admin.ListTasks:output_type -> aether.admin.v1.ListTasksResponse
-	68, // 105: aether.admin.v1.Admin.GetTask:output_type -> aether.admin.v1.GetTaskResponse
-	70, // 106: aether.admin.v1.Admin.MoveTask:output_type -> aether.admin.v1.MoveTaskResponse
-	72, // 107: aether.admin.v1.Admin.WatchTask:output_type -> aether.admin.v1.WatchTaskResponse
-	94, // 108: aether.admin.v1.Admin.Overview:output_type -> aether.admin.v1.OverviewResponse
-	95, // 109: aether.admin.v1.Admin.OpenConsole:output_type -> aether.admin.v1.OpenConsoleResponse
-	70, // [70:110] is the sub-list for method output_type
-	30, // [30:70] is the sub-list for method input_type
-	30, // [30:30] is the sub-list for extension type_name
-	30, // [30:30] is the sub-list for extension extendee
-	0,  // [0:30] is the sub-list for field type_name
+	69, // 27: aether.admin.v1.GetTaskResponse.events:type_name -> aether.admin.v1.StoredEvent
+	64, // 28: aether.admin.v1.MoveTaskResponse.task:type_name -> aether.admin.v1.Task
+	64, // 29: aether.admin.v1.WatchTaskResponse.task:type_name -> aether.admin.v1.Task
+	74, // 30: aether.admin.v1.WatchTaskResponse.progress:type_name -> aether.admin.v1.TaskProgress
+	0,  // 31: aether.admin.v1.Admin.ServerInfo:input_type -> aether.admin.v1.ServerInfoRequest
+	3,  // 32: aether.admin.v1.Admin.ListSessions:input_type -> aether.admin.v1.ListSessionsRequest
+	5,  // 33: aether.admin.v1.Admin.KickSession:input_type -> aether.admin.v1.KickSessionRequest
+	7,  // 34: aether.admin.v1.Admin.Tail:input_type -> aether.admin.v1.TailRequest
+	11, // 35: aether.admin.v1.Admin.ListTopics:input_type -> aether.admin.v1.ListTopicsRequest
+	14, // 36: aether.admin.v1.Admin.FindMessage:input_type -> aether.admin.v1.FindMessageRequest
+	17, // 37: aether.admin.v1.Admin.PeekMail:input_type -> aether.admin.v1.PeekMailRequest
+	19, // 38: aether.admin.v1.Admin.SkipMail:input_type -> aether.admin.v1.SkipMailRequest
+	21, // 39: aether.admin.v1.Admin.ReplayMail:input_type -> aether.admin.v1.ReplayMailRequest
+	24, // 40: aether.admin.v1.Admin.ListDeadLetters:input_type -> aether.admin.v1.ListDeadLettersRequest
+	26, // 41: aether.admin.v1.Admin.ReplayDeadLetter:input_type -> aether.admin.v1.ReplayDeadLetterRequest
+	28, // 42: aether.admin.v1.Admin.PurgeDeadLetters:input_type -> aether.admin.v1.PurgeDeadLettersRequest
+	77, // 43: aether.admin.v1.Admin.ListPools:input_type -> aether.admin.v1.ListPoolsRequest
+	78, // 44: aether.admin.v1.Admin.DeletePool:input_type -> aether.admin.v1.DeletePoolRequest
+	31, // 45: aether.admin.v1.Admin.CreateKey:input_type -> aether.admin.v1.CreateKeyRequest
+	33, // 46: aether.admin.v1.Admin.ListKeys:input_type -> aether.admin.v1.ListKeysRequest
+	35, // 47: aether.admin.v1.Admin.RevokeKey:input_type -> aether.admin.v1.RevokeKeyRequest
+	37, // 48: aether.admin.v1.Admin.Revoke:input_type -> aether.admin.v1.RevokeRequest
+	40, // 49: aether.admin.v1.Admin.CreateWorkspace:input_type -> aether.admin.v1.CreateWorkspaceRequest
+	42, // 50: aether.admin.v1.Admin.ListWorkspaces:input_type -> aether.admin.v1.ListWorkspacesRequest
+	44, // 51: aether.admin.v1.Admin.DeleteWorkspace:input_type -> aether.admin.v1.DeleteWorkspaceRequest
+	47, // 52: aether.admin.v1.Admin.ListMembers:input_type -> aether.admin.v1.ListMembersRequest
+	49, // 53: aether.admin.v1.Admin.RuleMember:input_type -> aether.admin.v1.RuleMemberRequest
+	52, // 54: aether.admin.v1.Admin.AddRule:input_type -> aether.admin.v1.AddRuleRequest
+	55, // 55: aether.admin.v1.Admin.ListRules:input_type -> aether.admin.v1.ListRulesRequest
+	57, // 56: aether.admin.v1.Admin.RemoveRule:input_type -> aether.admin.v1.RemoveRuleRequest
+	59, // 57: aether.admin.v1.Admin.ExplainSend:input_type -> aether.admin.v1.ExplainSendRequest
+	79, // 58: aether.admin.v1.Admin.RegisterImplementation:input_type -> aether.admin.v1.RegisterImplementationRequest
+	80, // 59: aether.admin.v1.Admin.ListImplementations:input_type -> aether.admin.v1.ListImplementationsRequest
+	81, // 60: aether.admin.v1.Admin.RemoveImplementation:input_type -> aether.admin.v1.RemoveImplementationRequest
+	61, // 61: aether.admin.v1.Admin.ListAudit:input_type -> aether.admin.v1.ListAuditRequest
+	82, // 62: aether.admin.v1.Admin.ListGrants:input_type -> aether.admin.v1.ListGrantsRequest
+	83, // 63: aether.admin.v1.Admin.RevokeGrant:input_type -> aether.admin.v1.RevokeGrantRequest
+	84, // 64: aether.admin.v1.Admin.IssueGrant:input_type -> aether.admin.v1.IssueGrantRequest
+	65, // 65: aether.admin.v1.Admin.ListTasks:input_type -> aether.admin.v1.ListTasksRequest
+	67, // 66: aether.admin.v1.Admin.GetTask:input_type -> aether.admin.v1.GetTaskRequest
+	70, // 67: aether.admin.v1.Admin.MoveTask:input_type -> aether.admin.v1.MoveTaskRequest
+	72, // 68: aether.admin.v1.Admin.WatchTask:input_type -> aether.admin.v1.WatchTaskRequest
+	85, // 69: aether.admin.v1.Admin.Overview:input_type -> aether.admin.v1.OverviewRequest
+	86, // 70: aether.admin.v1.Admin.OpenConsole:input_type -> aether.admin.v1.OpenConsoleRequest
+	1,  // 71: aether.admin.v1.Admin.ServerInfo:output_type -> aether.admin.v1.ServerInfoResponse
+	4,  // 72: aether.admin.v1.Admin.ListSessions:output_type -> aether.admin.v1.ListSessionsResponse
+	6,  // 73: aether.admin.v1.Admin.KickSession:output_type -> aether.admin.v1.KickSessionResponse
+	8,  // 74: aether.admin.v1.Admin.Tail:output_type -> aether.admin.v1.TailResponse
+	12, // 75: aether.admin.v1.Admin.ListTopics:output_type -> aether.admin.v1.ListTopicsResponse
+	15, // 76: aether.admin.v1.Admin.FindMessage:output_type -> aether.admin.v1.FindMessageResponse
+	18, // 77: aether.admin.v1.Admin.PeekMail:output_type -> aether.admin.v1.PeekMailResponse
+	20, // 78: aether.admin.v1.Admin.SkipMail:output_type -> aether.admin.v1.SkipMailResponse
+	22, // 79: aether.admin.v1.Admin.ReplayMail:output_type -> aether.admin.v1.ReplayMailResponse
+	25, // 80: aether.admin.v1.Admin.ListDeadLetters:output_type -> aether.admin.v1.ListDeadLettersResponse
+	27, // 81: aether.admin.v1.Admin.ReplayDeadLetter:output_type -> aether.admin.v1.ReplayDeadLetterResponse
+	29, // 82: aether.admin.v1.Admin.PurgeDeadLetters:output_type -> aether.admin.v1.PurgeDeadLettersResponse
+	87, // 83: aether.admin.v1.Admin.ListPools:output_type -> aether.admin.v1.ListPoolsResponse
+	88, // 84: aether.admin.v1.Admin.DeletePool:output_type -> aether.admin.v1.DeletePoolResponse
+	32, // 85: aether.admin.v1.Admin.CreateKey:output_type -> aether.admin.v1.CreateKeyResponse
+	34, // 86: aether.admin.v1.Admin.ListKeys:output_type -> aether.admin.v1.ListKeysResponse
+	36, // 87: aether.admin.v1.Admin.RevokeKey:output_type -> aether.admin.v1.RevokeKeyResponse
+	38, // 88: aether.admin.v1.Admin.Revoke:output_type -> aether.admin.v1.RevokeResponse
+	41, // 89: aether.admin.v1.Admin.CreateWorkspace:output_type -> aether.admin.v1.CreateWorkspaceResponse
+	43, // 90: aether.admin.v1.Admin.ListWorkspaces:output_type -> aether.admin.v1.ListWorkspacesResponse
+	45, // 91: aether.admin.v1.Admin.DeleteWorkspace:output_type -> aether.admin.v1.DeleteWorkspaceResponse
+	48, // 92: aether.admin.v1.Admin.ListMembers:output_type -> aether.admin.v1.ListMembersResponse
+	50, // 93: aether.admin.v1.Admin.RuleMember:output_type -> aether.admin.v1.RuleMemberResponse
+	53, // 94: aether.admin.v1.Admin.AddRule:output_type -> aether.admin.v1.AddRuleResponse
+	56, // 95: aether.admin.v1.Admin.ListRules:output_type -> aether.admin.v1.ListRulesResponse
+	58, // 96: aether.admin.v1.Admin.RemoveRule:output_type -> aether.admin.v1.RemoveRuleResponse
+	60, // 97: aether.admin.v1.Admin.ExplainSend:output_type -> aether.admin.v1.ExplainSendResponse
+	89, // 98: aether.admin.v1.Admin.RegisterImplementation:output_type -> aether.admin.v1.RegisterImplementationResponse
+	90, // 99: aether.admin.v1.Admin.ListImplementations:output_type -> aether.admin.v1.ListImplementationsResponse
+	91, // 100: aether.admin.v1.Admin.RemoveImplementation:output_type -> aether.admin.v1.RemoveImplementationResponse
+	62, // 101: aether.admin.v1.Admin.ListAudit:output_type -> aether.admin.v1.ListAuditResponse
+	92, // 102: aether.admin.v1.Admin.ListGrants:output_type -> aether.admin.v1.ListGrantsResponse
+	93, // 103: aether.admin.v1.Admin.RevokeGrant:output_type -> aether.admin.v1.RevokeGrantResponse
+	94, // 104: aether.admin.v1.Admin.IssueGrant:output_type -> aether.admin.v1.IssueGrantResponse
+	66, // 105: aether.admin.v1.Admin.ListTasks:output_type -> aether.admin.v1.ListTasksResponse
+	68, // 106: aether.admin.v1.Admin.GetTask:output_type -> aether.admin.v1.GetTaskResponse
+	71, // 107: aether.admin.v1.Admin.MoveTask:output_type -> aether.admin.v1.MoveTaskResponse
+	73, // 108: aether.admin.v1.Admin.WatchTask:output_type -> aether.admin.v1.WatchTaskResponse
+	95, // 109: aether.admin.v1.Admin.Overview:output_type -> aether.admin.v1.OverviewResponse
+	96, // 110: aether.admin.v1.Admin.OpenConsole:output_type -> aether.admin.v1.OpenConsoleResponse
+	71, // [71:111] is the sub-list for method output_type
+	31, // [31:71] is the sub-list for method input_type
+	31, // [31:31] is the sub-list for extension type_name
+	31, // [31:31] is the sub-list for extension extendee
+	0,  // [0:31] is the sub-list for field type_name
 }
 
 func init() { file_aether_admin_v1_admin_proto_init() }
@@ -5834,7 +5979,7 @@ func file_aether_admin_v1_admin_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_aether_admin_v1_admin_proto_rawDesc), len(file_aether_admin_v1_admin_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   76,
+			NumMessages:   77,
 			NumExtensions: 0,
 			NumServices:   1,
 		},

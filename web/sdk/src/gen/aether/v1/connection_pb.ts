@@ -411,6 +411,7 @@ export const BuildInfoSchema: GenMessage<BuildInfo> = /*@__PURE__*/
  *                     isolation of poison messages, dead-letter notices
  *   urn:aether:flow   replies outside the acknowledgement window, ordered throttling
  *   urn:aether:tasks  stable worker addresses, idempotent task operations
+ *   urn:aether:calls  calls, stored task events, conversations
  *
  * @generated from message aether.v1.ExtensionDeclaration
  */

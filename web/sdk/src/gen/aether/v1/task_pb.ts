@@ -14,6 +14,8 @@
 //     an unanswered CreateTaskRequest with the same idempotency_key.
 //   - After a reconnect it lists its open tasks with TaskFilter.task_ids, because the
 //     gateway does not store notices for an offline client.
+//
+// Fields from 110 on belong to the extension urn:aether:calls; see call.proto.
 
 import type { GenEnum, GenFile, GenMessage } from "@bufbuild/protobuf/codegenv2";
 import { enumDesc, fileDesc, messageDesc } from "@bufbuild/protobuf/codegenv2";
@@ -25,7 +27,7 @@ import type { Message } from "@bufbuild/protobuf";
  * Describes the file aether/v1/task.proto.
  */
 export const file_aether_v1_task: GenFile = /*@__PURE__*/
-  fileDesc("ChRhZXRoZXIvdjEvdGFzay5wcm90bxIJYWV0aGVyLnYxItQGChFDcmVhdGVUYXNrUmVxdWVzdBIRCgl0YXNrX3R5cGUYASABKAkSEQoJd29ya3NwYWNlGAIgASgJEjYKD2Fzc2lnbm1lbnRfbW9kZRgDIAEoDjIdLmFldGhlci52MS5UYXNrQXNzaWdubWVudE1vZGUSFwoPdGFyZ2V0X2FnZW50X2lkGAQgASgJElYKFmxhdW5jaF9wYXJhbV9vdmVycmlkZXMYBSADKAsyNi5hZXRoZXIudjEuQ3JlYXRlVGFza1JlcXVlc3QuTGF1bmNoUGFyYW1PdmVycmlkZXNFbnRyeRI8CghtZXRhZGF0YRgGIAMoCzIqLmFldGhlci52MS5DcmVhdGVUYXNrUmVxdWVzdC5NZXRhZGF0YUVudHJ5Eg8KB3BheWxvYWQYByABKAwSHQoVdGFyZ2V0X2ltcGxlbWVudGF0aW9uGAggASgJEjYKDWF1dGhvcml6YXRpb24YCSABKAsyHy5hZXRoZXIudjEuQXV0aG9yaXphdGlvbkNvbnRleHQSEgoKcmVxdWVzdF9pZBgKIAEoCRIXCg90YXJnZXRfaWRlbnRpdHkYCyABKAkSKAoKdGFza19jbGFzcxgMIAEoDjIULmFldGhlci52MS5UYXNrQ2xhc3MSEgoKY29udGV4dF9pZBgNIAEoCRIsCgxyZXRyeV9wb2xpY3kYDiABKAsyFi5hZXRoZXIudjEuUmV0cnlQb2xpY3kSKQoIcHJpb3JpdHkYDyABKA4yFy5hZXRoZXIudjEuVGFza1ByaW9yaXR5EhcKD2lkZW1wb3RlbmN5X2tleRgQIAEoCRIWCg5jb3JyZWxhdGlvbl9pZBgRIAEoCRIUCgxyb290X3Rhc2tfaWQYEiABKAkSOAoQY29tcGxldGlvbl9ldmVudBgTIAEoCzIeLmFldGhlci52MS5UYXNrQ29tcGxldGlvbkV2ZW50EhcKD3NlcGFyYXRlX2xhdW5jaBhkIAEoCBo7ChlMYXVuY2hQYXJhbU92ZXJyaWRlc0VudHJ5EgsKA2tleRgBIAEoCRINCgV2YWx1ZRgCIAEoCToCOAEaLwoNTWV0YWRhdGFFbnRyeRILCgNrZXkYASABKAkSDQoFdmFsdWUYAiABKAk6AjgBIsoBChJDcmVhdGVUYXNrUmVzcG9uc2USDwoHc3VjY2VzcxgBIAEoCBIPCgd0YXNrX2lkGAIgASgJEg4KBnN0YXR1cxgDIAEoCRISCgplcnJvcl9jb2RlGAQgASgJEhUKDWVycm9yX21lc3NhZ2UYBSABKAkSEgoKcmVxdWVzdF9pZBgGIAEoCRITCgthc3NpZ25lZF90bxgHIAEoCRISCgp0YXNrX3Rva2VuGAggASgJEhoKEmF1dGhvcml0eV9ncmFudF9pZBgJIAEoCSLnAQoLUmV0cnlQb2xpY3kSFAoMbWF4X2F0dGVtcHRzGAEgASgFEisKB2JhY2tvZmYYAiABKA4yGi5hZXRoZXIudjEuQmFja29mZlN0cmF0ZWd5EhgKEGluaXRpYWxfZGVsYXlfbXMYAyABKAMSFAoMbWF4X2RlbGF5X21zGAQgASgDEhUKDWppdHRlcl9mYWN0b3IYBSABKAESEwoLc2NoZWR1bGVfbXMYBiADKAMSHgoWcmV0cnlhYmxlX3N0YXR1c19jb2RlcxgHIAMoBRIZChFob25vcl9yZXRyeV9hZnRlchgIIAEoCCJmChNUYXNrQ29tcGxldGlvbkV2ZW50Eg8KB2VuYWJsZWQYASABKAgSEgoKZXZlbnRfbmFtZRgCIAEoCRIqCgtvbl9zdGF0dXNlcxgDIAMoDjIVLmFldGhlci52MS5UYXNrU3RhdHVzItIECg5UYXNrQXNzaWdubWVudBIPCgd0YXNrX2lkGAEgASgJEhEKCXRhc2tfdHlwZRgCIAEoCRITCgthc3NpZ25lZF90bxgDIAEoCRI5CghtZXRhZGF0YRgEIAMoCzInLmFldGhlci52MS5UYXNrQXNzaWdubWVudC5NZXRhZGF0YUVudHJ5EhMKC2Fzc2lnbmVkX2F0GAUgASgDEg8KB3Byb2ZpbGUYBiABKAkSQgoNbGF1bmNoX3BhcmFtcxgHIAMoCzIrLmFldGhlci52MS5UYXNrQXNzaWdubWVudC5MYXVuY2hQYXJhbXNFbnRyeRIdChV0YXJnZXRfaW1wbGVtZW50YXRpb24YCCABKAkSEQoJd29ya3NwYWNlGAkgASgJEhEKCXNwZWNpZmllchgKIAEoCRIPCgdwYXlsb2FkGAsgASgMEigKCnRhc2tfY2xhc3MYDCABKA4yFC5hZXRoZXIudjEuVGFza0NsYXNzEhYKDmNoZWNrcG9pbnRfa2V5GA0gASgJEhkKEXJlc3VtZV9zZXNzaW9uX2lkGA4gASgJEg8KB2F0dGVtcHQYZCABKAUSEQoJaW5oZXJpdGVkGGUgASgIEiUKBnN0YXR1cxhmIAEoDjIVLmFldGhlci52MS5UYXNrU3RhdHVzGi8KDU1ldGFkYXRhRW50cnkSCwoDa2V5GAEgASgJEg0KBXZhbHVlGAIgASgJOgI4ARozChFMYXVuY2hQYXJhbXNFbnRyeRILCgNrZXkYASABKAkSDQoFdmFsdWUYAiABKAk6AjgBIq0BCglUYXNrUXVlcnkSJwoCb3AYASABKA4yGy5hZXRoZXIudjEuVGFza1F1ZXJ5Lk9wVHlwZRIPCgd0YXNrX2lkGAIgASgJEiUKBmZpbHRlchgDIAEoCzIVLmFldGhlci52MS5UYXNrRmlsdGVyEhIKCnJlcXVlc3RfaWQYBCABKAkiKwoGT3BUeXBlEhAKDE9QX1RZUEVfTElTVBAAEg8KC09QX1RZUEVfR0VUEAEi/gUKClRhc2tGaWx0ZXISJQoGc3RhdHVzGAEgASgOMhUuYWV0aGVyLnYxLlRhc2tTdGF0dXMSEQoJd29ya3NwYWNlGAIgASgJEhEKCXRhc2tfdHlwZRgDIAEoCRINCgVsaW1pdBgEIAEoBRIOCgZvZmZzZXQYBSABKAUSJwoIc3RhdHVzZXMYBiADKA4yFS5hZXRoZXIudjEuVGFza1N0YXR1cxIUCgxzdWJqZWN0X3R5cGUYByABKAkSEgoKc3ViamVjdF9pZBgIIAEoCRIWCg5hdXRob3JpdHlfbW9kZRgJIAEoCRIaChJhdXRob3JpdHlfZ3JhbnRfaWQYCiABKAkSHwoXcm9vdF9hdXRob3JpdHlfZ3JhbnRfaWQYCyABKAkSFgoOcGFyZW50X3Rhc2tfaWQYDCABKAkSKAoKdGFza19jbGFzcxgNIAEoDjIULmFldGhlci52MS5UYXNrQ2xhc3MSMgoUZXhjbHVkZV90YXNrX2NsYXNzZXMYDiADKA4yFC5hZXRoZXIudjEuVGFza0NsYXNzEhIKCmNvbnRleHRfaWQYDyABKAkSLwoQZXhjbHVkZV9zdGF0dXNlcxgQIAMoDjIVLmFldGhlci52MS5UYXNrU3RhdHVzEi4KDWNyZWF0b3JfYWN0b3IYESABKAsyFy5hZXRoZXIudjEuUHJpbmNpcGFsUmVmEiYKHnN0YXR1c190aW1lc3RhbXBfYWZ0ZXJfdW5peF9tcxgSIAEoAxISCgpwYWdlX3Rva2VuGBMgASgJEhsKE2luY2x1ZGVfZGVzY2VuZGFudHMYFCABKAgSKQoIcHJpb3JpdHkYFSABKA4yFy5hZXRoZXIudjEuVGFza1ByaW9yaXR5Ei0KDG1pbl9wcmlvcml0eRgWIAEoDjIXLmFldGhlci52MS5UYXNrUHJpb3JpdHkSFgoOY29ycmVsYXRpb25faWQYFyABKAkSFAoMcm9vdF90YXNrX2lkGBggASgJEhAKCHRhc2tfaWRzGGQgAygJIrwBChFUYXNrUXVlcnlSZXNwb25zZRIPCgdzdWNjZXNzGAEgASgIEg0KBWVycm9yGAIgASgJEiEKBHRhc2sYAyABKAsyEy5hZXRoZXIudjEuVGFza0luZm8SIgoFdGFza3MYBCADKAsyEy5hZXRoZXIudjEuVGFza0luZm8SEwoLdG90YWxfY291bnQYBSABKAUSEgoKcmVxdWVzdF9pZBgGIAEoCRIXCg9uZXh0X3BhZ2VfdG9rZW4YByABKAki/gIKDVRhc2tPcGVyYXRpb24SKwoCb3AYASABKA4yHy5hZXRoZXIudjEuVGFza09wZXJhdGlvbi5PcFR5cGUSDwoHdGFza19pZBgCIAEoCRIOCgZyZWFzb24YAyABKAkSEgoKcmVxdWVzdF9pZBgEIAEoCRImCgl3YWl0X3NwZWMYBSABKAsyEy5hZXRoZXIudjEuV2FpdFNwZWMSFAoMb3BlcmF0aW9uX2lkGGQgASgJEg8KB2F0dGVtcHQYZSABKAUiuwEKBk9wVHlwZRIRCg1PUF9UWVBFX1JFVFJZEAASEgoOT1BfVFlQRV9DQU5DRUwQARIUChBPUF9UWVBFX0NPTVBMRVRFEAISEAoMT1BfVFlQRV9GQUlMEAMSEQoNT1BfVFlQRV9QQVVTRRAEEhQKEE9QX1RZUEVfV0FJVF9GT1IQBRISCg5PUF9UWVBFX1JFU1VNRRAGEhIKDk9QX1RZUEVfUkVKRUNUEAcSEQoNT1BfVFlQRV9DTEFJTRAIIn8KFVRhc2tPcGVyYXRpb25SZXNwb25zZRIPCgdzdWNjZXNzGAEgASgIEg8KB21lc3NhZ2UYAiABKAkSDQoFZXJyb3IYAyABKAkSIQoEdGFzaxgEIAEoCzITLmFldGhlci52MS5UYXNrSW5mbxISCgpyZXF1ZXN0X2lkGAUgASgJIscHCghUYXNrSW5mbxIPCgd0YXNrX2lkGAEgASgJEhEKCXRhc2tfdHlwZRgCIAEoCRIlCgZzdGF0dXMYAyABKA4yFS5hZXRoZXIudjEuVGFza1N0YXR1cxIRCgl3b3Jrc3BhY2UYBCABKAkSFAoMdGFyZ2V0X3RvcGljGAUgASgJEhMKC2Fzc2lnbmVkX3RvGAYgASgJEhIKCmNyZWF0ZWRfYXQYByABKAMSEgoKc3RhcnRlZF9hdBgIIAEoAxIUCgxjb21wbGV0ZWRfYXQYCSABKAMSDwoHYXR0ZW1wdBgKIAEoBRIUCgxtYXhfYXR0ZW1wdHMYCyABKAUSDQoFZXJyb3IYDCABKAkSMwoIbWV0YWRhdGEYDSADKAsyIS5hZXRoZXIudjEuVGFza0luZm8uTWV0YWRhdGFFbnRyeRIWCg5hdXRob3JpdHlfbW9kZRgOIAEoCRIUCgxzdWJqZWN0X3R5cGUYDyABKAkSEgoKc3ViamVjdF9pZBgQIAEoCRIZChFyb290X3N1YmplY3RfdHlwZRgRIAEoCRIXCg9yb290X3N1YmplY3RfaWQYEiABKAkSGgoSYXV0aG9yaXR5X2dyYW50X2lkGBMgASgJEh8KF3Jvb3RfYXV0aG9yaXR5X2dyYW50X2lkGBQgASgJEiEKGXBhcmVudF9hdXRob3JpdHlfZ3JhbnRfaWQYFSABKAkSGAoQY3JlYXRvcl9hY3Rvcl9pZBgWIAEoCRIWCg5wYXJlbnRfdGFza19pZBgXIAEoCRIoCgp0YXNrX2NsYXNzGBggASgOMhQuYWV0aGVyLnYxLlRhc2tDbGFzcxIXCg9kaXNjb25uZWN0ZWRfYXQYGSABKAMSFwoPZ3JhY2Vfd2luZG93X21zGBogASgDEiYKCXdhaXRfc3BlYxgbIAEoCzITLmFldGhlci52MS5XYWl0U3BlYxISCgpkZXBlbmRzX29uGBwgAygJEhIKCmNvbnRleHRfaWQYHSABKAkSEQoJcGF1c2VkX2F0GB4gASgDEikKCHByaW9yaXR5GB8gASgOMhcuYWV0aGVyLnYxLlRhc2tQcmlvcml0eRIWCg5jb3JyZWxhdGlvbl9pZBggIAEoCRIUCgxyb290X3Rhc2tfaWQYISABKAkSOAoQY29tcGxldGlvbl9ldmVudBgiIAEoCzIeLmFldGhlci52MS5UYXNrQ29tcGxldGlvbkV2ZW50Gi8KDU1ldGFkYXRhRW50cnkSCwoDa2V5GAEgASgJEg0KBXZhbHVlGAIgASgJOgI4ASLsAgoIV2FpdFNwZWMSJQoGcmVhc29uGAEgASgOMhUuYWV0aGVyLnYxLldhaXRSZWFzb24SGgoSZXhwZWN0ZWRfcHJpbmNpcGFsGAIgASgJEjgKC2lucHV0X21hdGNoGAMgAygLMiMuYWV0aGVyLnYxLldhaXRTcGVjLklucHV0TWF0Y2hFbnRyeRIcChRhdXRob3JpdHlfcmVxdWVzdF9pZBgEIAEoCRISCgpkZXBlbmRzX29uGAUgAygJEhMKC3dha2Vfb25fYW55GAYgASgIEhIKCnRpbWVvdXRfbXMYByABKAMSHgoWc2NoZWR1bGVkX3dha2VfdW5peF9tcxgIIAEoAxI1CgtoaWJlcm5hdGlvbhgJIAEoCzIgLmFldGhlci52MS5IaWJlcm5hdGlvbkRlc2NyaXB0b3IaMQoPSW5wdXRNYXRjaEVudHJ5EgsKA2tleRgBIAEoCRINCgV2YWx1ZRgCIAEoCToCOAEifwoVSGliZXJuYXRpb25EZXNjcmlwdG9yEhYKDmNoZWNrcG9pbnRfa2V5GAEgASgJEhkKEXJlc3VtZV9zZXNzaW9uX2lkGAIgASgJEhgKEHdha2VfZXZlbnRfdHlwZXMYAyADKAkSGQoRZXNjYWxhdGlvbl9wb2xpY3kYBCABKAkiVwoOVGFza0hpYmVybmF0ZWQSDwoHdGFza19pZBgBIAEoCRI0CgpkZXNjcmlwdG9yGAIgASgLMiAuYWV0aGVyLnYxLkhpYmVybmF0aW9uRGVzY3JpcHRvciKgAgoZVGFza1N1YnNjcmlwdGlvbk9wZXJhdGlvbhI3CgJvcBgBIAEoDjIrLmFldGhlci52MS5UYXNrU3Vic2NyaXB0aW9uT3BlcmF0aW9uLk9wVHlwZRIPCgd0YXNrX2lkGAIgASgJEhEKCXJlY3Vyc2l2ZRgDIAEoCBIZChFjbGllbnRfcmVxdWVzdF9pZBgEIAEoCRIfChdzdGFydF90aW1lc3RhbXBfdW5peF9tcxgFIAEoAxIXCg9zdWJzY3JpcHRpb25faWQYBiABKAkiUQoGT3BUeXBlEhcKE09QX1RZUEVfVU5TUEVDSUZJRUQQABIVChFPUF9UWVBFX1NVQlNDUklCRRABEhcKE09QX1RZUEVfVU5TVUJTQ1JJQkUQAiKIAQohVGFza1N1YnNjcmlwdGlvbk9wZXJhdGlvblJlc3BvbnNlEg8KB3N1Y2Nlc3MYASABKAgSDQoFZXJyb3IYAiABKAkSGQoRY2xpZW50X3JlcXVlc3RfaWQYAyABKAkSDwoHdGFza19pZBgEIAEoCRIXCg9zdWJzY3JpcHRpb25faWQYBSABKAki+wIKCVRhc2tFdmVudBIPCgd0YXNrX2lkGAEgASgJEhoKEmVtaXR0ZWRfYXRfdW5peF9tcxgCIAEoAxIRCgl3b3Jrc3BhY2UYAyABKAkSFgoOcGFyZW50X3Rhc2tfaWQYBCABKAkSFwoPc3Vic2NyaXB0aW9uX2lkGAUgASgJEjsKDnN0YXR1c19jaGFuZ2VkGAogASgLMiEuYWV0aGVyLnYxLlRhc2tTdGF0dXNDaGFuZ2VkRXZlbnRIABIwCghwcm9ncmVzcxgLIAEoCzIcLmFldGhlci52MS5UYXNrUHJvZ3Jlc3NFdmVudEgAEj0KD2NoaWxkX2xpZmVjeWNsZRgMIAEoCzIiLmFldGhlci52MS5UYXNrQ2hpbGRMaWZlY3ljbGVFdmVudEgAEkYKEWF1dGhvcml0eV9yZXF1ZXN0GA0gASgLMikuYWV0aGVyLnYxLlRhc2tBdXRob3JpdHlSZXF1ZXN0RXZlbnRSZWxheUgAQgcKBWV2ZW50In4KFlRhc2tTdGF0dXNDaGFuZ2VkRXZlbnQSKgoLZnJvbV9zdGF0dXMYASABKA4yFS5hZXRoZXIudjEuVGFza1N0YXR1cxIoCgl0b19zdGF0dXMYAiABKA4yFS5hZXRoZXIudjEuVGFza1N0YXR1cxIOCgZyZWFzb24YAyABKAkitAEKEVRhc2tQcm9ncmVzc0V2ZW50Eg0KBXN0YXRlGAEgASgJEhAKCHByb2dyZXNzGAIgASgBEg8KB21lc3NhZ2UYAyABKAkSPAoIbWV0YWRhdGEYBCADKAsyKi5hZXRoZXIudjEuVGFza1Byb2dyZXNzRXZlbnQuTWV0YWRhdGFFbnRyeRovCg1NZXRhZGF0YUVudHJ5EgsKA2tleRgBIAEoCRINCgV2YWx1ZRgCIAEoCToCOAEicAoXVGFza0NoaWxkTGlmZWN5Y2xlRXZlbnQSFQoNY2hpbGRfdGFza19pZBgBIAEoCRIrCgxjaGlsZF9zdGF0dXMYAiABKA4yFS5hZXRoZXIudjEuVGFza1N0YXR1cxIRCglsaWZlY3ljbGUYAyABKAkiUQoeVGFza0F1dGhvcml0eVJlcXVlc3RFdmVudFJlbGF5Ei8KBWV2ZW50GAEgASgLMiAuYWV0aGVyLnYxLkF1dGhvcml0eVJlcXVlc3RFdmVudCITChFXb3JrZmxvd09wZXJhdGlvbiISChBXb3JrZmxvd1Jlc3BvbnNlKnwKElRhc2tBc3NpZ25tZW50TW9kZRIkCiBUQVNLX0FTU0lHTk1FTlRfTU9ERV9TRUxGX0FTU0lHThAAEiEKHVRBU0tfQVNTSUdOTUVOVF9NT0RFX1RBUkdFVEVEEAESHQoZVEFTS19BU1NJR05NRU5UX01PREVfUE9PTBACKnQKCVRhc2tDbGFzcxIaChZUQVNLX0NMQVNTX1VOU1BFQ0lGSUVEEAASGgoWVEFTS19DTEFTU19JTlRFUkFDVElWRRABEhkKFVRBU0tfQ0xBU1NfQkFDS0dST1VORBACEhQKEFRBU0tfQ0xBU1NfQkFUQ0gQAyqpAQoMVGFza1ByaW9yaXR5Eh0KGVRBU0tfUFJJT1JJVFlfVU5TUEVDSUZJRUQQABIWChJUQVNLX1BSSU9SSVRZX1hMT1cQChIVChFUQVNLX1BSSU9SSVRZX0xPVxAUEhgKFFRBU0tfUFJJT1JJVFlfTk9STUFMEB4SFgoSVEFTS19QUklPUklUWV9ISUdIECgSGQoVVEFTS19QUklPUklUWV9QUkVFTVBUEDIqxAIKClRhc2tTdGF0dXMSGwoXVEFTS19TVEFUVVNfVU5TUEVDSUZJRUQQABIWChJUQVNLX1NUQVRVU19RVUVVRUQQARIXChNUQVNLX1NUQVRVU19SVU5OSU5HEAISGQoVVEFTS19TVEFUVVNfQ09NUExFVEVEEAMSFgoSVEFTS19TVEFUVVNfRkFJTEVEEAQSGQoVVEFTS19TVEFUVVNfQ0FOQ0VMTEVEEAUSHQoZVEFTS19TVEFUVVNfV0FJVElOR19JTlBVVBAGEiEKHVRBU0tfU1RBVFVTX1dBSVRJTkdfQVVUSE9SSVRZEAcSIgoeVEFTS19TVEFUVVNfV0FJVElOR19ERVBFTkRFTkNZEAgSGgoWVEFTS19TVEFUVVNfSElCRVJOQVRFRBAJEhgKFFRBU0tfU1RBVFVTX1JFSkVDVEVEEAoqmQEKD0JhY2tvZmZTdHJhdGVneRIgChxCQUNLT0ZGX1NUUkFURUdZX1VOU1BFQ0lGSUVEEAASGgoWQkFDS09GRl9TVFJBVEVHWV9GSVhFRBABEiAKHEJBQ0tPRkZfU1RSQVRFR1lfRVhQT05FTlRJQUwQAhImCiJCQUNLT0ZGX1NUUkFURUdZX0VYUExJQ0lUX1NDSEVEVUxFEAMqlAEKCldhaXRSZWFzb24SGwoXV0FJVF9SRUFTT05fVU5TUEVDSUZJRUQQABIVChFXQUlUX1JFQVNPTl9JTlBVVBABEhkKFVdBSVRfUkVBU09OX0FVVEhPUklUWRACEhoKFldBSVRfUkVBU09OX0RFUEVOREVOQ1kQAxIbChdXQUlUX1JFQVNPTl9ISUJFUk5BVElPThAEQjpaOGdpdGh1Yi5jb20vYWV0aGVyLWdhdGV3YXkvZ2F0ZXdheS9nZW4vYWV0aGVyL3YxO2FldGhlcnYxYgZwcm90bzM", [file_aether_v1_authority]);
+  fileDesc("ChRhZXRoZXIvdjEvdGFzay5wcm90bxIJYWV0aGVyLnYxIvoGChFDcmVhdGVUYXNrUmVxdWVzdBIRCgl0YXNrX3R5cGUYASABKAkSEQoJd29ya3NwYWNlGAIgASgJEjYKD2Fzc2lnbm1lbnRfbW9kZRgDIAEoDjIdLmFldGhlci52MS5UYXNrQXNzaWdubWVudE1vZGUSFwoPdGFyZ2V0X2FnZW50X2lkGAQgASgJElYKFmxhdW5jaF9wYXJhbV9vdmVycmlkZXMYBSADKAsyNi5hZXRoZXIudjEuQ3JlYXRlVGFza1JlcXVlc3QuTGF1bmNoUGFyYW1PdmVycmlkZXNFbnRyeRI8CghtZXRhZGF0YRgGIAMoCzIqLmFldGhlci52MS5DcmVhdGVUYXNrUmVxdWVzdC5NZXRhZGF0YUVudHJ5Eg8KB3BheWxvYWQYByABKAwSHQoVdGFyZ2V0X2ltcGxlbWVudGF0aW9uGAggASgJEjYKDWF1dGhvcml6YXRpb24YCSABKAsyHy5hZXRoZXIudjEuQXV0aG9yaXphdGlvbkNvbnRleHQSEgoKcmVxdWVzdF9pZBgKIAEoCRIXCg90YXJnZXRfaWRlbnRpdHkYCyABKAkSKAoKdGFza19jbGFzcxgMIAEoDjIULmFldGhlci52MS5UYXNrQ2xhc3MSEgoKY29udGV4dF9pZBgNIAEoCRIsCgxyZXRyeV9wb2xpY3kYDiABKAsyFi5hZXRoZXIudjEuUmV0cnlQb2xpY3kSKQoIcHJpb3JpdHkYDyABKA4yFy5hZXRoZXIudjEuVGFza1ByaW9yaXR5EhcKD2lkZW1wb3RlbmN5X2tleRgQIAEoCRIWCg5jb3JyZWxhdGlvbl9pZBgRIAEoCRIUCgxyb290X3Rhc2tfaWQYEiABKAkSOAoQY29tcGxldGlvbl9ldmVudBgTIAEoCzIeLmFldGhlci52MS5UYXNrQ29tcGxldGlvbkV2ZW50EhcKD3NlcGFyYXRlX2xhdW5jaBhkIAEoCBIkCgRjYWxsGG4gASgLMhYuYWV0aGVyLnYxLkNhbGxSZXF1ZXN0GjsKGUxhdW5jaFBhcmFtT3ZlcnJpZGVzRW50cnkSCwoDa2V5GAEgASgJEg0KBXZhbHVlGAIgASgJOgI4ARovCg1NZXRhZGF0YUVudHJ5EgsKA2tleRgBIAEoCRINCgV2YWx1ZRgCIAEoCToCOAEiIQoLQ2FsbFJlcXVlc3QSEgoKbWVkaWFfdHlwZRgBIAEoCSJvCg5DYWxsQXNzaWdubWVudBIOCgZjYWxsZXIYASABKAkSEgoKY29udGV4dF9pZBgCIAEoCRISCgptZWRpYV90eXBlGAMgASgJEiUKBWlucHV0GAQgASgLMhYuYWV0aGVyLnYxLlN0b3JlZEV2ZW50IrkCCgtTdG9yZWRFdmVudBILCgNzZXEYASABKAQSDwoHYXR0ZW1wdBgCIAEoBRIpCgRraW5kGAMgASgOMhsuYWV0aGVyLnYxLlN0b3JlZEV2ZW50LktpbmQSDAoEbmFtZRgEIAEoCRISCgptZWRpYV90eXBlGAUgASgJEgwKBGRhdGEYBiABKAwSDQoFYXRfbXMYByABKAMSJQoGc3RhdHVzGAggASgOMhUuYWV0aGVyLnYxLlRhc2tTdGF0dXMSDgoGcGF1c2VkGAkgASgIImsKBEtpbmQSFAoQS0lORF9VTlNQRUNJRklFRBAAEg8KC0tJTkRfU1RBVFVTEAESDQoJS0lORF9URVhUEAISDQoJS0lORF9EQVRBEAMSDgoKS0lORF9JTlBVVBAEEg4KCktJTkRfUkVTRVQQBSLKAQoSQ3JlYXRlVGFza1Jlc3BvbnNlEg8KB3N1Y2Nlc3MYASABKAgSDwoHdGFza19pZBgCIAEoCRIOCgZzdGF0dXMYAyABKAkSEgoKZXJyb3JfY29kZRgEIAEoCRIVCg1lcnJvcl9tZXNzYWdlGAUgASgJEhIKCnJlcXVlc3RfaWQYBiABKAkSEwoLYXNzaWduZWRfdG8YByABKAkSEgoKdGFza190b2tlbhgIIAEoCRIaChJhdXRob3JpdHlfZ3JhbnRfaWQYCSABKAki5wEKC1JldHJ5UG9saWN5EhQKDG1heF9hdHRlbXB0cxgBIAEoBRIrCgdiYWNrb2ZmGAIgASgOMhouYWV0aGVyLnYxLkJhY2tvZmZTdHJhdGVneRIYChBpbml0aWFsX2RlbGF5X21zGAMgASgDEhQKDG1heF9kZWxheV9tcxgEIAEoAxIVCg1qaXR0ZXJfZmFjdG9yGAUgASgBEhMKC3NjaGVkdWxlX21zGAYgAygDEh4KFnJldHJ5YWJsZV9zdGF0dXNfY29kZXMYByADKAUSGQoRaG9ub3JfcmV0cnlfYWZ0ZXIYCCABKAgiZgoTVGFza0NvbXBsZXRpb25FdmVudBIPCgdlbmFibGVkGAEgASgIEhIKCmV2ZW50X25hbWUYAiABKAkSKgoLb25fc3RhdHVzZXMYAyADKA4yFS5hZXRoZXIudjEuVGFza1N0YXR1cyKJBQoOVGFza0Fzc2lnbm1lbnQSDwoHdGFza19pZBgBIAEoCRIRCgl0YXNrX3R5cGUYAiABKAkSEwoLYXNzaWduZWRfdG8YAyABKAkSOQoIbWV0YWRhdGEYBCADKAsyJy5hZXRoZXIudjEuVGFza0Fzc2lnbm1lbnQuTWV0YWRhdGFFbnRyeRITCgthc3NpZ25lZF9hdBgFIAEoAxIPCgdwcm9maWxlGAYgASgJEkIKDWxhdW5jaF9wYXJhbXMYByADKAsyKy5hZXRoZXIudjEuVGFza0Fzc2lnbm1lbnQuTGF1bmNoUGFyYW1zRW50cnkSHQoVdGFyZ2V0X2ltcGxlbWVudGF0aW9uGAggASgJEhEKCXdvcmtzcGFjZRgJIAEoCRIRCglzcGVjaWZpZXIYCiABKAkSDwoHcGF5bG9hZBgLIAEoDBIoCgp0YXNrX2NsYXNzGAwgASgOMhQuYWV0aGVyLnYxLlRhc2tDbGFzcxIWCg5jaGVja3BvaW50X2tleRgNIAEoCRIZChFyZXN1bWVfc2Vzc2lvbl9pZBgOIAEoCRIPCgdhdHRlbXB0GGQgASgFEhEKCWluaGVyaXRlZBhlIAEoCBIlCgZzdGF0dXMYZiABKA4yFS5hZXRoZXIudjEuVGFza1N0YXR1cxIMCgR0dXJuGG4gASgEEicKBGNhbGwYbyABKAsyGS5hZXRoZXIudjEuQ2FsbEFzc2lnbm1lbnQaLwoNTWV0YWRhdGFFbnRyeRILCgNrZXkYASABKAkSDQoFdmFsdWUYAiABKAk6AjgBGjMKEUxhdW5jaFBhcmFtc0VudHJ5EgsKA2tleRgBIAEoCRINCgV2YWx1ZRgCIAEoCToCOAEirQEKCVRhc2tRdWVyeRInCgJvcBgBIAEoDjIbLmFldGhlci52MS5UYXNrUXVlcnkuT3BUeXBlEg8KB3Rhc2tfaWQYAiABKAkSJQoGZmlsdGVyGAMgASgLMhUuYWV0aGVyLnYxLlRhc2tGaWx0ZXISEgoKcmVxdWVzdF9pZBgEIAEoCSIrCgZPcFR5cGUSEAoMT1BfVFlQRV9MSVNUEAASDwoLT1BfVFlQRV9HRVQQASL+BQoKVGFza0ZpbHRlchIlCgZzdGF0dXMYASABKA4yFS5hZXRoZXIudjEuVGFza1N0YXR1cxIRCgl3b3Jrc3BhY2UYAiABKAkSEQoJdGFza190eXBlGAMgASgJEg0KBWxpbWl0GAQgASgFEg4KBm9mZnNldBgFIAEoBRInCghzdGF0dXNlcxgGIAMoDjIVLmFldGhlci52MS5UYXNrU3RhdHVzEhQKDHN1YmplY3RfdHlwZRgHIAEoCRISCgpzdWJqZWN0X2lkGAggASgJEhYKDmF1dGhvcml0eV9tb2RlGAkgASgJEhoKEmF1dGhvcml0eV9ncmFudF9pZBgKIAEoCRIfChdyb290X2F1dGhvcml0eV9ncmFudF9pZBgLIAEoCRIWCg5wYXJlbnRfdGFza19pZBgMIAEoCRIoCgp0YXNrX2NsYXNzGA0gASgOMhQuYWV0aGVyLnYxLlRhc2tDbGFzcxIyChRleGNsdWRlX3Rhc2tfY2xhc3NlcxgOIAMoDjIULmFldGhlci52MS5UYXNrQ2xhc3MSEgoKY29udGV4dF9pZBgPIAEoCRIvChBleGNsdWRlX3N0YXR1c2VzGBAgAygOMhUuYWV0aGVyLnYxLlRhc2tTdGF0dXMSLgoNY3JlYXRvcl9hY3RvchgRIAEoCzIXLmFldGhlci52MS5QcmluY2lwYWxSZWYSJgoec3RhdHVzX3RpbWVzdGFtcF9hZnRlcl91bml4X21zGBIgASgDEhIKCnBhZ2VfdG9rZW4YEyABKAkSGwoTaW5jbHVkZV9kZXNjZW5kYW50cxgUIAEoCBIpCghwcmlvcml0eRgVIAEoDjIXLmFldGhlci52MS5UYXNrUHJpb3JpdHkSLQoMbWluX3ByaW9yaXR5GBYgASgOMhcuYWV0aGVyLnYxLlRhc2tQcmlvcml0eRIWCg5jb3JyZWxhdGlvbl9pZBgXIAEoCRIUCgxyb290X3Rhc2tfaWQYGCABKAkSEAoIdGFza19pZHMYZCADKAkivAEKEVRhc2tRdWVyeVJlc3BvbnNlEg8KB3N1Y2Nlc3MYASABKAgSDQoFZXJyb3IYAiABKAkSIQoEdGFzaxgDIAEoCzITLmFldGhlci52MS5UYXNrSW5mbxIiCgV0YXNrcxgEIAMoCzITLmFldGhlci52MS5UYXNrSW5mbxITCgt0b3RhbF9jb3VudBgFIAEoBRISCgpyZXF1ZXN0X2lkGAYgASgJEhcKD25leHRfcGFnZV90b2tlbhgHIAEoCSLXAwoNVGFza09wZXJhdGlvbhIrCgJvcBgBIAEoDjIfLmFldGhlci52MS5UYXNrT3BlcmF0aW9uLk9wVHlwZRIPCgd0YXNrX2lkGAIgASgJEg4KBnJlYXNvbhgDIAEoCRISCgpyZXF1ZXN0X2lkGAQgASgJEiYKCXdhaXRfc3BlYxgFIAEoCzITLmFldGhlci52MS5XYWl0U3BlYxIUCgxvcGVyYXRpb25faWQYZCABKAkSDwoHYXR0ZW1wdBhlIAEoBRIMCgR0dXJuGG4gASgEEiYKBmV2ZW50cxhvIAMoCzIWLmFldGhlci52MS5TdG9yZWRFdmVudBIOCgZvZmZzZXQYcCABKAQSEQoJaW50ZXJqZWN0GHEgASgIIrsBCgZPcFR5cGUSEQoNT1BfVFlQRV9SRVRSWRAAEhIKDk9QX1RZUEVfQ0FOQ0VMEAESFAoQT1BfVFlQRV9DT01QTEVURRACEhAKDE9QX1RZUEVfRkFJTBADEhEKDU9QX1RZUEVfUEFVU0UQBBIUChBPUF9UWVBFX1dBSVRfRk9SEAUSEgoOT1BfVFlQRV9SRVNVTUUQBhISCg5PUF9UWVBFX1JFSkVDVBAHEhEKDU9QX1RZUEVfQ0xBSU0QCCJ/ChVUYXNrT3BlcmF0aW9uUmVzcG9uc2USDwoHc3VjY2VzcxgBIAEoCBIPCgdtZXNzYWdlGAIgASgJEg0KBWVycm9yGAMgASgJEiEKBHRhc2sYBCABKAsyEy5hZXRoZXIudjEuVGFza0luZm8SEgoKcmVxdWVzdF9pZBgFIAEoCSLjBwoIVGFza0luZm8SDwoHdGFza19pZBgBIAEoCRIRCgl0YXNrX3R5cGUYAiABKAkSJQoGc3RhdHVzGAMgASgOMhUuYWV0aGVyLnYxLlRhc2tTdGF0dXMSEQoJd29ya3NwYWNlGAQgASgJEhQKDHRhcmdldF90b3BpYxgFIAEoCRITCgthc3NpZ25lZF90bxgGIAEoCRISCgpjcmVhdGVkX2F0GAcgASgDEhIKCnN0YXJ0ZWRfYXQYCCABKAMSFAoMY29tcGxldGVkX2F0GAkgASgDEg8KB2F0dGVtcHQYCiABKAUSFAoMbWF4X2F0dGVtcHRzGAsgASgFEg0KBWVycm9yGAwgASgJEjMKCG1ldGFkYXRhGA0gAygLMiEuYWV0aGVyLnYxLlRhc2tJbmZvLk1ldGFkYXRhRW50cnkSFgoOYXV0aG9yaXR5X21vZGUYDiABKAkSFAoMc3ViamVjdF90eXBlGA8gASgJEhIKCnN1YmplY3RfaWQYECABKAkSGQoRcm9vdF9zdWJqZWN0X3R5cGUYESABKAkSFwoPcm9vdF9zdWJqZWN0X2lkGBIgASgJEhoKEmF1dGhvcml0eV9ncmFudF9pZBgTIAEoCRIfChdyb290X2F1dGhvcml0eV9ncmFudF9pZBgUIAEoCRIhChlwYXJlbnRfYXV0aG9yaXR5X2dyYW50X2lkGBUgASgJEhgKEGNyZWF0b3JfYWN0b3JfaWQYFiABKAkSFgoOcGFyZW50X3Rhc2tfaWQYFyABKAkSKAoKdGFza19jbGFzcxgYIAEoDjIULmFldGhlci52MS5UYXNrQ2xhc3MSFwoPZGlzY29ubmVjdGVkX2F0GBkgASgDEhcKD2dyYWNlX3dpbmRvd19tcxgaIAEoAxImCgl3YWl0X3NwZWMYGyABKAsyEy5hZXRoZXIudjEuV2FpdFNwZWMSEgoKZGVwZW5kc19vbhgcIAMoCRISCgpjb250ZXh0X2lkGB0gASgJEhEKCXBhdXNlZF9hdBgeIAEoAxIpCghwcmlvcml0eRgfIAEoDjIXLmFldGhlci52MS5UYXNrUHJpb3JpdHkSFgoOY29ycmVsYXRpb25faWQYICABKAkSFAoMcm9vdF90YXNrX2lkGCEgASgJEjgKEGNvbXBsZXRpb25fZXZlbnQYIiABKAsyHi5hZXRoZXIudjEuVGFza0NvbXBsZXRpb25FdmVudBIMCgR0dXJuGG4gASgEEgwKBGNhbGwYbyABKAgaLwoNTWV0YWRhdGFFbnRyeRILCgNrZXkYASABKAkSDQoFdmFsdWUYAiABKAk6AjgBIuwCCghXYWl0U3BlYxIlCgZyZWFzb24YASABKA4yFS5hZXRoZXIudjEuV2FpdFJlYXNvbhIaChJleHBlY3RlZF9wcmluY2lwYWwYAiABKAkSOAoLaW5wdXRfbWF0Y2gYAyADKAsyIy5hZXRoZXIudjEuV2FpdFNwZWMuSW5wdXRNYXRjaEVudHJ5EhwKFGF1dGhvcml0eV9yZXF1ZXN0X2lkGAQgASgJEhIKCmRlcGVuZHNfb24YBSADKAkSEwoLd2FrZV9vbl9hbnkYBiABKAgSEgoKdGltZW91dF9tcxgHIAEoAxIeChZzY2hlZHVsZWRfd2FrZV91bml4X21zGAggASgDEjUKC2hpYmVybmF0aW9uGAkgASgLMiAuYWV0aGVyLnYxLkhpYmVybmF0aW9uRGVzY3JpcHRvchoxCg9JbnB1dE1hdGNoRW50cnkSCwoDa2V5GAEgASgJEg0KBXZhbHVlGAIgASgJOgI4ASJ/ChVIaWJlcm5hdGlvbkRlc2NyaXB0b3ISFgoOY2hlY2twb2ludF9rZXkYASABKAkSGQoRcmVzdW1lX3Nlc3Npb25faWQYAiABKAkSGAoQd2FrZV9ldmVudF90eXBlcxgDIAMoCRIZChFlc2NhbGF0aW9uX3BvbGljeRgEIAEoCSJXCg5UYXNrSGliZXJuYXRlZBIPCgd0YXNrX2lkGAEgASgJEjQKCmRlc2NyaXB0b3IYAiABKAsyIC5hZXRoZXIudjEuSGliZXJuYXRpb25EZXNjcmlwdG9yIqACChlUYXNrU3Vic2NyaXB0aW9uT3BlcmF0aW9uEjcKAm9wGAEgASgOMisuYWV0aGVyLnYxLlRhc2tTdWJzY3JpcHRpb25PcGVyYXRpb24uT3BUeXBlEg8KB3Rhc2tfaWQYAiABKAkSEQoJcmVjdXJzaXZlGAMgASgIEhkKEWNsaWVudF9yZXF1ZXN0X2lkGAQgASgJEh8KF3N0YXJ0X3RpbWVzdGFtcF91bml4X21zGAUgASgDEhcKD3N1YnNjcmlwdGlvbl9pZBgGIAEoCSJRCgZPcFR5cGUSFwoTT1BfVFlQRV9VTlNQRUNJRklFRBAAEhUKEU9QX1RZUEVfU1VCU0NSSUJFEAESFwoTT1BfVFlQRV9VTlNVQlNDUklCRRACIogBCiFUYXNrU3Vic2NyaXB0aW9uT3BlcmF0aW9uUmVzcG9uc2USDwoHc3VjY2VzcxgBIAEoCBINCgVlcnJvchgCIAEoCRIZChFjbGllbnRfcmVxdWVzdF9pZBgDIAEoCRIPCgd0YXNrX2lkGAQgASgJEhcKD3N1YnNjcmlwdGlvbl9pZBgFIAEoCSL7AgoJVGFza0V2ZW50Eg8KB3Rhc2tfaWQYASABKAkSGgoSZW1pdHRlZF9hdF91bml4X21zGAIgASgDEhEKCXdvcmtzcGFjZRgDIAEoCRIWCg5wYXJlbnRfdGFza19pZBgEIAEoCRIXCg9zdWJzY3JpcHRpb25faWQYBSABKAkSOwoOc3RhdHVzX2NoYW5nZWQYCiABKAsyIS5hZXRoZXIudjEuVGFza1N0YXR1c0NoYW5nZWRFdmVudEgAEjAKCHByb2dyZXNzGAsgASgLMhwuYWV0aGVyLnYxLlRhc2tQcm9ncmVzc0V2ZW50SAASPQoPY2hpbGRfbGlmZWN5Y2xlGAwgASgLMiIuYWV0aGVyLnYxLlRhc2tDaGlsZExpZmVjeWNsZUV2ZW50SAASRgoRYXV0aG9yaXR5X3JlcXVlc3QYDSABKAsyKS5hZXRoZXIudjEuVGFza0F1dGhvcml0eVJlcXVlc3RFdmVudFJlbGF5SABCBwoFZXZlbnQifgoWVGFza1N0YXR1c0NoYW5nZWRFdmVudBIqCgtmcm9tX3N0YXR1cxgBIAEoDjIVLmFldGhlci52MS5UYXNrU3RhdHVzEigKCXRvX3N0YXR1cxgCIAEoDjIVLmFldGhlci52MS5UYXNrU3RhdHVzEg4KBnJlYXNvbhgDIAEoCSK0AQoRVGFza1Byb2dyZXNzRXZlbnQSDQoFc3RhdGUYASABKAkSEAoIcHJvZ3Jlc3MYAiABKAESDwoHbWVzc2FnZRgDIAEoCRI8CghtZXRhZGF0YRgEIAMoCzIqLmFldGhlci52MS5UYXNrUHJvZ3Jlc3NFdmVudC5NZXRhZGF0YUVudHJ5Gi8KDU1ldGFkYXRhRW50cnkSCwoDa2V5GAEgASgJEg0KBXZhbHVlGAIgASgJOgI4ASJwChdUYXNrQ2hpbGRMaWZlY3ljbGVFdmVudBIVCg1jaGlsZF90YXNrX2lkGAEgASgJEisKDGNoaWxkX3N0YXR1cxgCIAEoDjIVLmFldGhlci52MS5UYXNrU3RhdHVzEhEKCWxpZmVjeWNsZRgDIAEoCSJRCh5UYXNrQXV0aG9yaXR5UmVxdWVzdEV2ZW50UmVsYXkSLwoFZXZlbnQYASABKAsyIC5hZXRoZXIudjEuQXV0aG9yaXR5UmVxdWVzdEV2ZW50IhMKEVdvcmtmbG93T3BlcmF0aW9uIhIKEFdvcmtmbG93UmVzcG9uc2UqfAoSVGFza0Fzc2lnbm1lbnRNb2RlEiQKIFRBU0tfQVNTSUdOTUVOVF9NT0RFX1NFTEZfQVNTSUdOEAASIQodVEFTS19BU1NJR05NRU5UX01PREVfVEFSR0VURUQQARIdChlUQVNLX0FTU0lHTk1FTlRfTU9ERV9QT09MEAIqdAoJVGFza0NsYXNzEhoKFlRBU0tfQ0xBU1NfVU5TUEVDSUZJRUQQABIaChZUQVNLX0NMQVNTX0lOVEVSQUNUSVZFEAESGQoVVEFTS19DTEFTU19CQUNLR1JPVU5EEAISFAoQVEFTS19DTEFTU19CQVRDSBADKqkBCgxUYXNrUHJpb3JpdHkSHQoZVEFTS19QUklPUklUWV9VTlNQRUNJRklFRBAAEhYKElRBU0tfUFJJT1JJVFlfWExPVxAKEhUKEVRBU0tfUFJJT1JJVFlfTE9XEBQSGAoUVEFTS19QUklPUklUWV9OT1JNQUwQHhIWChJUQVNLX1BSSU9SSVRZX0hJR0gQKBIZChVUQVNLX1BSSU9SSVRZX1BSRUVNUFQQMirEAgoKVGFza1N0YXR1cxIbChdUQVNLX1NUQVRVU19VTlNQRUNJRklFRBAAEhYKElRBU0tfU1RBVFVTX1FVRVVFRBABEhcKE1RBU0tfU1RBVFVTX1JVTk5JTkcQAhIZChVUQVNLX1NUQVRVU19DT01QTEVURUQQAxIWChJUQVNLX1NUQVRVU19GQUlMRUQQBBIZChVUQVNLX1NUQVRVU19DQU5DRUxMRUQQBRIdChlUQVNLX1NUQVRVU19XQUlUSU5HX0lOUFVUEAYSIQodVEFTS19TVEFUVVNfV0FJVElOR19BVVRIT1JJVFkQBxIiCh5UQVNLX1NUQVRVU19XQUlUSU5HX0RFUEVOREVOQ1kQCBIaChZUQVNLX1NUQVRVU19ISUJFUk5BVEVEEAkSGAoUVEFTS19TVEFUVVNfUkVKRUNURUQQCiqZAQoPQmFja29mZlN0cmF0ZWd5EiAKHEJBQ0tPRkZfU1RSQVRFR1lfVU5TUEVDSUZJRUQQABIaChZCQUNLT0ZGX1NUUkFURUdZX0ZJWEVEEAESIAocQkFDS09GRl9TVFJBVEVHWV9FWFBPTkVOVElBTBACEiYKIkJBQ0tPRkZfU1RSQVRFR1lfRVhQTElDSVRfU0NIRURVTEUQAyqUAQoKV2FpdFJlYXNvbhIbChdXQUlUX1JFQVNPTl9VTlNQRUNJRklFRBAAEhUKEVdBSVRfUkVBU09OX0lOUFVUEAESGQoVV0FJVF9SRUFTT05fQVVUSE9SSVRZEAISGgoWV0FJVF9SRUFTT05fREVQRU5ERU5DWRADEhsKF1dBSVRfUkVBU09OX0hJQkVSTkFUSU9OEARCOlo4Z2l0aHViLmNvbS9hZXRoZXItZ2F0ZXdheS9nYXRld2F5L2dlbi9hZXRoZXIvdjE7YWV0aGVydjFiBnByb3RvMw", [file_aether_v1_authority]);
 
 /**
  * CreateTaskRequest creates a task. The gateway responds if request_id is set.
@@ -147,6 +149,15 @@ export type CreateTaskRequest = Message<"aether.v1.CreateTaskRequest"> & {
    * @generated from field: bool separate_launch = 100;
    */
   separateLaunch: boolean;
+
+  /**
+   * Makes the task a call, which implies separate_launch. The target must be an agent, a unique
+   * task or a pool. The idempotency keys of a user's calls count per user, not per window. A key
+   * that was used with another target, payload, media type or context_id is ERR_KEY_REUSED.
+   *
+   * @generated from field: aether.v1.CallRequest call = 110;
+   */
+  call?: CallRequest | undefined;
 };
 
 /**
@@ -155,6 +166,195 @@ export type CreateTaskRequest = Message<"aether.v1.CreateTaskRequest"> & {
  */
 export const CreateTaskRequestSchema: GenMessage<CreateTaskRequest> = /*@__PURE__*/
   messageDesc(file_aether_v1_task, 0);
+
+/**
+ * CallRequest describes the payload of a call.
+ *
+ * @generated from message aether.v1.CallRequest
+ */
+export type CallRequest = Message<"aether.v1.CallRequest"> & {
+  /**
+   * As StoredEvent.media_type. Empty means text, which must be valid UTF-8.
+   *
+   * @generated from field: string media_type = 1;
+   */
+  mediaType: string;
+};
+
+/**
+ * Describes the message aether.v1.CallRequest.
+ * Use `create(CallRequestSchema)` to create a new message.
+ */
+export const CallRequestSchema: GenMessage<CallRequest> = /*@__PURE__*/
+  messageDesc(file_aether_v1_task, 1);
+
+/**
+ * CallAssignment is what a worker needs to know about a call, beside its payload.
+ *
+ * @generated from message aether.v1.CallAssignment
+ */
+export type CallAssignment = Message<"aether.v1.CallAssignment"> & {
+  /**
+   * The identity that made the call.
+   *
+   * @generated from field: string caller = 1;
+   */
+  caller: string;
+
+  /**
+   * @generated from field: string context_id = 2;
+   */
+  contextId: string;
+
+  /**
+   * CallRequest.media_type.
+   *
+   * @generated from field: string media_type = 3;
+   */
+  mediaType: string;
+
+  /**
+   * The caller's latest answer; absent if there is none. The handler then works on it instead of
+   * the payload. ConversationQuery with the task_id returns the history.
+   *
+   * @generated from field: aether.v1.StoredEvent input = 4;
+   */
+  input?: StoredEvent | undefined;
+};
+
+/**
+ * Describes the message aether.v1.CallAssignment.
+ * Use `create(CallAssignmentSchema)` to create a new message.
+ */
+export const CallAssignmentSchema: GenMessage<CallAssignment> = /*@__PURE__*/
+  messageDesc(file_aether_v1_task, 2);
+
+/**
+ * StoredEvent is an event in the stored history of a task. Every task has such a history. A client
+ * that writes an event sets only kind, name, media_type and data.
+ *
+ * @generated from message aether.v1.StoredEvent
+ */
+export type StoredEvent = Message<"aether.v1.StoredEvent"> & {
+  /**
+   * Counts from 1, without holes.
+   *
+   * @generated from field: uint64 seq = 1;
+   */
+  seq: bigint;
+
+  /**
+   * @generated from field: int32 attempt = 2;
+   */
+  attempt: number;
+
+  /**
+   * @generated from field: aether.v1.StoredEvent.Kind kind = 3;
+   */
+  kind: StoredEvent_Kind;
+
+  /**
+   * At most 256 bytes, without NUL. Empty is the main output: the text of an answer is the TEXT
+   * events without a name.
+   *
+   * @generated from field: string name = 4;
+   */
+  name: string;
+
+  /**
+   * At most 256 bytes, without NUL. DATA requires it. If it is empty, data must be valid UTF-8.
+   * Data of application/json must be valid JSON. A URL has the type text/uri-list.
+   *
+   * @generated from field: string media_type = 5;
+   */
+  mediaType: string;
+
+  /**
+   * @generated from field: bytes data = 6;
+   */
+  data: Uint8Array;
+
+  /**
+   * @generated from field: int64 at_ms = 7;
+   */
+  atMs: bigint;
+
+  /**
+   * Of a STATUS event.
+   *
+   * @generated from field: aether.v1.TaskStatus status = 8;
+   */
+  status: TaskStatus;
+
+  /**
+   * Of a STATUS event with WAITING_INPUT: the task was paused, and its worker asked nothing.
+   *
+   * @generated from field: bool paused = 9;
+   */
+  paused: boolean;
+};
+
+/**
+ * Describes the message aether.v1.StoredEvent.
+ * Use `create(StoredEventSchema)` to create a new message.
+ */
+export const StoredEventSchema: GenMessage<StoredEvent> = /*@__PURE__*/
+  messageDesc(file_aether_v1_task, 3);
+
+/**
+ * Kind says who wrote the event and what it means. Readers skip unknown kinds.
+ *
+ * @generated from enum aether.v1.StoredEvent.Kind
+ */
+export enum StoredEvent_Kind {
+  /**
+   * @generated from enum value: KIND_UNSPECIFIED = 0;
+   */
+  UNSPECIFIED = 0,
+
+  /**
+   * By the gateway: the task has a new status. data is the reason, such as the error or the
+   * worker's question.
+   *
+   * @generated from enum value: KIND_STATUS = 1;
+   */
+  STATUS = 1,
+
+  /**
+   * By the worker: data is appended to the output called name. It must be valid UTF-8 by
+   * itself, so a writer holds back the start of a split character.
+   *
+   * @generated from enum value: KIND_TEXT = 2;
+   */
+  TEXT = 2,
+
+  /**
+   * By the worker: data is a whole part of the output called name.
+   *
+   * @generated from enum value: KIND_DATA = 3;
+   */
+  DATA = 3,
+
+  /**
+   * By the caller: data answers the worker's question.
+   *
+   * @generated from enum value: KIND_INPUT = 4;
+   */
+  INPUT = 4,
+
+  /**
+   * By the gateway: a new attempt began, and all earlier TEXT and DATA events are void.
+   *
+   * @generated from enum value: KIND_RESET = 5;
+   */
+  RESET = 5,
+}
+
+/**
+ * Describes the enum aether.v1.StoredEvent.Kind.
+ */
+export const StoredEvent_KindSchema: GenEnum<StoredEvent_Kind> = /*@__PURE__*/
+  enumDesc(file_aether_v1_task, 3, 0);
 
 /**
  * CreateTaskResponse answers a CreateTaskRequest.
@@ -217,7 +417,7 @@ export type CreateTaskResponse = Message<"aether.v1.CreateTaskResponse"> & {
  * Use `create(CreateTaskResponseSchema)` to create a new message.
  */
 export const CreateTaskResponseSchema: GenMessage<CreateTaskResponse> = /*@__PURE__*/
-  messageDesc(file_aether_v1_task, 1);
+  messageDesc(file_aether_v1_task, 4);
 
 /**
  * RetryPolicy controls the retries of a failed task.
@@ -275,7 +475,7 @@ export type RetryPolicy = Message<"aether.v1.RetryPolicy"> & {
  * Use `create(RetryPolicySchema)` to create a new message.
  */
 export const RetryPolicySchema: GenMessage<RetryPolicy> = /*@__PURE__*/
-  messageDesc(file_aether_v1_task, 2);
+  messageDesc(file_aether_v1_task, 5);
 
 /**
  * TaskCompletionEvent asks for an event when the task ends.
@@ -306,7 +506,7 @@ export type TaskCompletionEvent = Message<"aether.v1.TaskCompletionEvent"> & {
  * Use `create(TaskCompletionEventSchema)` to create a new message.
  */
 export const TaskCompletionEventSchema: GenMessage<TaskCompletionEvent> = /*@__PURE__*/
-  messageDesc(file_aether_v1_task, 3);
+  messageDesc(file_aether_v1_task, 6);
 
 /**
  * TaskAssignment assigns a task to a worker, or to an orchestrator that must launch one.
@@ -410,6 +610,21 @@ export type TaskAssignment = Message<"aether.v1.TaskAssignment"> & {
    * @generated from field: aether.v1.TaskStatus status = 102;
    */
   status: TaskStatus;
+
+  /**
+   * A fencing token, which rises with each assignment of the task. One run of a call's handler is
+   * one turn. A new turn after an answer costs no attempt.
+   *
+   * @generated from field: uint64 turn = 110;
+   */
+  turn: bigint;
+
+  /**
+   * Set if the task is a call.
+   *
+   * @generated from field: aether.v1.CallAssignment call = 111;
+   */
+  call?: CallAssignment | undefined;
 };
 
 /**
@@ -417,7 +632,7 @@ export type TaskAssignment = Message<"aether.v1.TaskAssignment"> & {
  * Use `create(TaskAssignmentSchema)` to create a new message.
  */
 export const TaskAssignmentSchema: GenMessage<TaskAssignment> = /*@__PURE__*/
-  messageDesc(file_aether_v1_task, 4);
+  messageDesc(file_aether_v1_task, 7);
 
 /**
  * TaskQuery reads one task or lists some.
@@ -451,7 +666,7 @@ export type TaskQuery = Message<"aether.v1.TaskQuery"> & {
  * Use `create(TaskQuerySchema)` to create a new message.
  */
 export const TaskQuerySchema: GenMessage<TaskQuery> = /*@__PURE__*/
-  messageDesc(file_aether_v1_task, 5);
+  messageDesc(file_aether_v1_task, 8);
 
 /**
  * OpType selects the query.
@@ -477,7 +692,7 @@ export enum TaskQuery_OpType {
  * Describes the enum aether.v1.TaskQuery.OpType.
  */
 export const TaskQuery_OpTypeSchema: GenEnum<TaskQuery_OpType> = /*@__PURE__*/
-  enumDesc(file_aether_v1_task, 5, 0);
+  enumDesc(file_aether_v1_task, 8, 0);
 
 /**
  * TaskFilter narrows a list; unset fields match all.
@@ -623,7 +838,7 @@ export type TaskFilter = Message<"aether.v1.TaskFilter"> & {
  * Use `create(TaskFilterSchema)` to create a new message.
  */
 export const TaskFilterSchema: GenMessage<TaskFilter> = /*@__PURE__*/
-  messageDesc(file_aether_v1_task, 6);
+  messageDesc(file_aether_v1_task, 9);
 
 /**
  * TaskQueryResponse answers a TaskQuery.
@@ -674,7 +889,7 @@ export type TaskQueryResponse = Message<"aether.v1.TaskQueryResponse"> & {
  * Use `create(TaskQueryResponseSchema)` to create a new message.
  */
 export const TaskQueryResponseSchema: GenMessage<TaskQueryResponse> = /*@__PURE__*/
-  messageDesc(file_aether_v1_task, 7);
+  messageDesc(file_aether_v1_task, 10);
 
 /**
  * TaskOperation moves a task through its life cycle.
@@ -727,6 +942,41 @@ export type TaskOperation = Message<"aether.v1.TaskOperation"> & {
    * @generated from field: int32 attempt = 101;
    */
   attempt: number;
+
+  /**
+   * The turn that the operation is for; 0 means any. The gateway rejects an operation for another
+   * turn, or for a task that has ended, with ERR_TURN_ENDED.
+   *
+   * WAIT_FOR ends the turn of a call and releases its worker; RESUME queues the call for a new
+   * turn. A running call cannot be paused.
+   *
+   * @generated from field: uint64 turn = 110;
+   */
+  turn: bigint;
+
+  /**
+   * Stored atomically with the transition, before its STATUS event. COMPLETE, FAIL and WAIT_FOR
+   * take the worker's last output and then require turn; the rules and errors are those of
+   * AppendTaskEvents. RESUME takes one INPUT event from the task's creator or subject.
+   *
+   * @generated from field: repeated aether.v1.StoredEvent events = 111;
+   */
+  events: StoredEvent[];
+
+  /**
+   * As AppendTaskEvents.offset. RESUME ignores it.
+   *
+   * @generated from field: uint64 offset = 112;
+   */
+  offset: bigint;
+
+  /**
+   * With RESUME: if the task is queued or running, the gateway stores the input without a
+   * transition instead of rejecting it. A running worker reads it with a subscription.
+   *
+   * @generated from field: bool interject = 113;
+   */
+  interject: boolean;
 };
 
 /**
@@ -734,7 +984,7 @@ export type TaskOperation = Message<"aether.v1.TaskOperation"> & {
  * Use `create(TaskOperationSchema)` to create a new message.
  */
 export const TaskOperationSchema: GenMessage<TaskOperation> = /*@__PURE__*/
-  messageDesc(file_aether_v1_task, 8);
+  messageDesc(file_aether_v1_task, 11);
 
 /**
  * OpType selects the transition.
@@ -795,7 +1045,7 @@ export enum TaskOperation_OpType {
  * Describes the enum aether.v1.TaskOperation.OpType.
  */
 export const TaskOperation_OpTypeSchema: GenEnum<TaskOperation_OpType> = /*@__PURE__*/
-  enumDesc(file_aether_v1_task, 8, 0);
+  enumDesc(file_aether_v1_task, 11, 0);
 
 /**
  * TaskOperationResponse answers a TaskOperation.
@@ -834,7 +1084,7 @@ export type TaskOperationResponse = Message<"aether.v1.TaskOperationResponse"> &
  * Use `create(TaskOperationResponseSchema)` to create a new message.
  */
 export const TaskOperationResponseSchema: GenMessage<TaskOperationResponse> = /*@__PURE__*/
-  messageDesc(file_aether_v1_task, 9);
+  messageDesc(file_aether_v1_task, 12);
 
 /**
  * TaskInfo is a task as it is shown; tokens and secrets are redacted.
@@ -1015,6 +1265,20 @@ export type TaskInfo = Message<"aether.v1.TaskInfo"> & {
    * @generated from field: aether.v1.TaskCompletionEvent completion_event = 34;
    */
   completionEvent?: TaskCompletionEvent | undefined;
+
+  /**
+   * The latest turn; see TaskAssignment.turn. 0 before the first assignment.
+   *
+   * @generated from field: uint64 turn = 110;
+   */
+  turn: bigint;
+
+  /**
+   * The task is a call.
+   *
+   * @generated from field: bool call = 111;
+   */
+  call: boolean;
 };
 
 /**
@@ -1022,7 +1286,7 @@ export type TaskInfo = Message<"aether.v1.TaskInfo"> & {
  * Use `create(TaskInfoSchema)` to create a new message.
  */
 export const TaskInfoSchema: GenMessage<TaskInfo> = /*@__PURE__*/
-  messageDesc(file_aether_v1_task, 10);
+  messageDesc(file_aether_v1_task, 13);
 
 /**
  * WaitSpec is what a task waits for, and for how long.
@@ -1083,7 +1347,7 @@ export type WaitSpec = Message<"aether.v1.WaitSpec"> & {
  * Use `create(WaitSpecSchema)` to create a new message.
  */
 export const WaitSpecSchema: GenMessage<WaitSpec> = /*@__PURE__*/
-  messageDesc(file_aether_v1_task, 11);
+  messageDesc(file_aether_v1_task, 14);
 
 /**
  * HibernationDescriptor is what a task needs to wake up again.
@@ -1117,7 +1381,7 @@ export type HibernationDescriptor = Message<"aether.v1.HibernationDescriptor"> &
  * Use `create(HibernationDescriptorSchema)` to create a new message.
  */
 export const HibernationDescriptorSchema: GenMessage<HibernationDescriptor> = /*@__PURE__*/
-  messageDesc(file_aether_v1_task, 12);
+  messageDesc(file_aether_v1_task, 15);
 
 /**
  * TaskHibernated notifies a worker that its task is hibernated.
@@ -1141,7 +1405,7 @@ export type TaskHibernated = Message<"aether.v1.TaskHibernated"> & {
  * Use `create(TaskHibernatedSchema)` to create a new message.
  */
 export const TaskHibernatedSchema: GenMessage<TaskHibernated> = /*@__PURE__*/
-  messageDesc(file_aether_v1_task, 13);
+  messageDesc(file_aether_v1_task, 16);
 
 /**
  * TaskSubscriptionOperation starts or ends a subscription to the events of a task.
@@ -1187,7 +1451,7 @@ export type TaskSubscriptionOperation = Message<"aether.v1.TaskSubscriptionOpera
  * Use `create(TaskSubscriptionOperationSchema)` to create a new message.
  */
 export const TaskSubscriptionOperationSchema: GenMessage<TaskSubscriptionOperation> = /*@__PURE__*/
-  messageDesc(file_aether_v1_task, 14);
+  messageDesc(file_aether_v1_task, 17);
 
 /**
  * OpType selects the operation.
@@ -1215,7 +1479,7 @@ export enum TaskSubscriptionOperation_OpType {
  * Describes the enum aether.v1.TaskSubscriptionOperation.OpType.
  */
 export const TaskSubscriptionOperation_OpTypeSchema: GenEnum<TaskSubscriptionOperation_OpType> = /*@__PURE__*/
-  enumDesc(file_aether_v1_task, 14, 0);
+  enumDesc(file_aether_v1_task, 17, 0);
 
 /**
  * TaskSubscriptionOperationResponse answers a TaskSubscriptionOperation.
@@ -1254,7 +1518,7 @@ export type TaskSubscriptionOperationResponse = Message<"aether.v1.TaskSubscript
  * Use `create(TaskSubscriptionOperationResponseSchema)` to create a new message.
  */
 export const TaskSubscriptionOperationResponseSchema: GenMessage<TaskSubscriptionOperationResponse> = /*@__PURE__*/
-  messageDesc(file_aether_v1_task, 15);
+  messageDesc(file_aether_v1_task, 18);
 
 /**
  * TaskEvent is one event of a subscription.
@@ -1324,7 +1588,7 @@ export type TaskEvent = Message<"aether.v1.TaskEvent"> & {
  * Use `create(TaskEventSchema)` to create a new message.
  */
 export const TaskEventSchema: GenMessage<TaskEvent> = /*@__PURE__*/
-  messageDesc(file_aether_v1_task, 16);
+  messageDesc(file_aether_v1_task, 19);
 
 /**
  * TaskStatusChangedEvent is a transition.
@@ -1353,7 +1617,7 @@ export type TaskStatusChangedEvent = Message<"aether.v1.TaskStatusChangedEvent">
  * Use `create(TaskStatusChangedEventSchema)` to create a new message.
  */
 export const TaskStatusChangedEventSchema: GenMessage<TaskStatusChangedEvent> = /*@__PURE__*/
-  messageDesc(file_aether_v1_task, 17);
+  messageDesc(file_aether_v1_task, 20);
 
 /**
  * TaskProgressEvent is a progress report on the task.
@@ -1389,7 +1653,7 @@ export type TaskProgressEvent = Message<"aether.v1.TaskProgressEvent"> & {
  * Use `create(TaskProgressEventSchema)` to create a new message.
  */
 export const TaskProgressEventSchema: GenMessage<TaskProgressEvent> = /*@__PURE__*/
-  messageDesc(file_aether_v1_task, 18);
+  messageDesc(file_aether_v1_task, 21);
 
 /**
  * TaskChildLifecycleEvent is a change of a child.
@@ -1418,7 +1682,7 @@ export type TaskChildLifecycleEvent = Message<"aether.v1.TaskChildLifecycleEvent
  * Use `create(TaskChildLifecycleEventSchema)` to create a new message.
  */
 export const TaskChildLifecycleEventSchema: GenMessage<TaskChildLifecycleEvent> = /*@__PURE__*/
-  messageDesc(file_aether_v1_task, 19);
+  messageDesc(file_aether_v1_task, 22);
 
 /**
  * TaskAuthorityRequestEventRelay passes on an event about an authority request of the task.
@@ -1437,7 +1701,7 @@ export type TaskAuthorityRequestEventRelay = Message<"aether.v1.TaskAuthorityReq
  * Use `create(TaskAuthorityRequestEventRelaySchema)` to create a new message.
  */
 export const TaskAuthorityRequestEventRelaySchema: GenMessage<TaskAuthorityRequestEventRelay> = /*@__PURE__*/
-  messageDesc(file_aether_v1_task, 20);
+  messageDesc(file_aether_v1_task, 23);
 
 /**
  * WorkflowOperation is reserved in both directions; the gateway rejects it with
@@ -1453,7 +1717,7 @@ export type WorkflowOperation = Message<"aether.v1.WorkflowOperation"> & {
  * Use `create(WorkflowOperationSchema)` to create a new message.
  */
 export const WorkflowOperationSchema: GenMessage<WorkflowOperation> = /*@__PURE__*/
-  messageDesc(file_aether_v1_task, 21);
+  messageDesc(file_aether_v1_task, 24);
 
 /**
  * WorkflowResponse is reserved in both directions; the gateway rejects it with ERR_NOT_IMPLEMENTED.
@@ -1469,7 +1733,7 @@ export type WorkflowResponse = Message<"aether.v1.WorkflowResponse"> & {
  * Use `create(WorkflowResponseSchema)` to create a new message.
  */
 export const WorkflowResponseSchema: GenMessage<WorkflowResponse> = /*@__PURE__*/
-  messageDesc(file_aether_v1_task, 22);
+  messageDesc(file_aether_v1_task, 25);
 
 /**
  * TaskAssignmentMode says how a worker is found.
