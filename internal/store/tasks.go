@@ -74,9 +74,10 @@ type Task struct {
 	// empty: there may be any number.
 	IdempotencyKey  string
 	Class, Priority int32
-	// MaxAttempts is at least 1.
-	MaxAttempts int32
-	Grant       TaskGrant
+	// Owner is set only for a call. It is the creator, without the window of a
+	// user, and it scopes the call's conversation and idempotency key.
+	Owner string
+	Grant TaskGrant
 	// Spec is what else was asked for, as a JSON object of package task.
 	Spec      string
 	Payload   []byte
@@ -85,8 +86,10 @@ type Task struct {
 	// What follows changes with UpdateTask.
 
 	State TaskState
-	// Attempt counts from 1.
-	Attempt int32
+	// Attempt counts from 1. MaxAttempts is at least 1.
+	Attempt, MaxAttempts int32
+	// Turn counts the assignments of the task.
+	Turn int64
 	// AssignedTo is the identity that works, or is to work, on it.
 	AssignedTo string
 	// Holder is who was handed the task, HolderSession its session and
@@ -124,6 +127,9 @@ type Task struct {
 	// HeartbeatAt changes with BeatTasks.
 	HeartbeatAt time.Time
 }
+
+// IsCall reports whether the task is a call.
+func (t *Task) IsCall() bool { return t.Owner != "" }
 
 // TaskFilter chooses tasks. Empty fields choose all.
 type TaskFilter struct {
@@ -164,6 +170,9 @@ type TaskFilter struct {
 	AuthorityMode  string
 	GrantID        string
 	RootGrantID    string
+	Owner          string
+	// Calls leaves only calls, and NoCalls only other tasks.
+	Calls, NoCalls bool
 	// Launches leaves those that are to start somebody.
 	Launches bool
 	// Active leaves out what has ended, CreatedBefore what is younger and
@@ -198,7 +207,9 @@ type TaskBeat struct {
 // several gateways; a method that returned nil has made its change durable, and
 // one that failed can be repeated. [ErrText] refuses a text.
 type Tasks interface {
-	// CreateTask stores a new task with revision 1. If its creator has one with
+	TaskEvents
+
+	// CreateTask stores a new task with revision 1. If its creator or owner has one with
 	// the same idempotency key in the workspace, or, of a launch, there is one
 	// of the identity that has not ended, that one is returned, nothing is
 	// stored, and created is false.

@@ -99,9 +99,24 @@ func (w *writer) Changed(subject store.Subject) error {
 	return nil
 }
 
-// Bulk implements [tables.Writer], a row at a time: arrays, which SQLite would
-// have to take as JSON, were not faster.
+// Bulk implements [tables.Writer].
 func (w *writer) Bulk(b *tables.Bulk, n int, row func(tables.Scan) error, args ...any) (int64, error) {
+	return byRow(n, args, func(values []any) (int64, error) {
+		if row != nil {
+			return 0, w.Query(b.Row, values, row)
+		}
+		return w.Exec(b.Row, values...)
+	})
+}
+
+// Bulk implements [tables.Reader].
+func (r reader) Bulk(b *tables.Bulk, n int, row func(tables.Scan) error, args ...any) (int64, error) {
+	return byRow(n, args, func(values []any) (int64, error) { return 0, r.Query(b.Row, values, row) })
+}
+
+// byRow runs a bulk statement a row at a time: arrays, which SQLite would have to
+// take as JSON, were not faster.
+func byRow(n int, args []any, run func(values []any) (int64, error)) (int64, error) {
 	var total int64
 	values := make([]any, len(args))
 	for i := range n {
@@ -117,13 +132,7 @@ func (w *writer) Bulk(b *tables.Bulk, n int, row func(tables.Scan) error, args .
 				values[k] = arg
 			}
 		}
-		if row != nil {
-			if err := w.Query(b.Row, values, row); err != nil {
-				return 0, err
-			}
-			continue
-		}
-		changed, err := w.Exec(b.Row, values...)
+		changed, err := run(values)
 		if err != nil {
 			return 0, err
 		}

@@ -30,6 +30,11 @@ type Scan func(dest ...any) error
 type Reader interface {
 	// Query calls row for each row of the answer.
 	Query(query string, args []any, row func(Scan) error) error
+	// Bulk runs a statement for n rows. Each argument is a column, a []string,
+	// []int64 or [][]byte of length n, or one value for all rows. If row is not nil, it
+	// is called for each row of the answer. Bulk returns how many rows were
+	// changed if row is nil, which only a [Writer] allows.
+	Bulk(b *Bulk, n int, row func(Scan) error, args ...any) (int64, error)
 }
 
 // Writer runs statements.
@@ -37,11 +42,6 @@ type Writer interface {
 	Reader
 	// Exec returns how many rows the statement changed.
 	Exec(query string, args ...any) (int64, error)
-	// Bulk runs a statement for n rows. Each argument is a column, a []string,
-	// []int64 or [][]byte of length n, or one value for all rows. If row is not nil, it
-	// is called for each row of the answer. Bulk returns how many rows were
-	// changed if row is nil.
-	Bulk(b *Bulk, n int, row func(Scan) error, args ...any) (int64, error)
 	// Changed has those who follow the subject told, when the transaction is
 	// visible and only if it becomes so. It is for [DB.Transact].
 	Changed(subject store.Subject) error

@@ -117,6 +117,7 @@ func newTaskQuery(f *store.TaskFilter) (*taskQuery, error) {
 	for _, column := range [...][2]string{ // in one order, so that texts repeat
 		{"task_type", f.Type},
 		{"creator", f.Creator},
+		{"owner", f.Owner},
 		{"target", f.Target},
 		{"assigned_to", f.AssignedTo},
 		{"holder", f.Holder},
@@ -149,6 +150,15 @@ func newTaskQuery(f *store.TaskFilter) (*taskQuery, error) {
 	}
 	if f.HolderGateway != "" {
 		q.where = append(q.where, "holder_gateway <> ''")
+	}
+	if f.Calls || f.Owner != "" {
+		q.where = append(q.where, "owner <> ''")
+	}
+	if f.NoCalls {
+		q.where = append(q.where, "owner = ''")
+	}
+	if f.ContextID != "" {
+		q.where = append(q.where, "context_id <> ''")
 	}
 	if f.Active {
 		q.where = append(q.where, "ended_at = 0")

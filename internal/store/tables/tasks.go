@@ -3,6 +3,7 @@ package tables
 import (
 	"context"
 	"maps"
+	"math"
 	"slices"
 	"time"
 
@@ -17,10 +18,10 @@ const (
 	fixedColumns = `id, task_type, workspace, creator, target, implementation, mode,
 		parent_id, root_id, context_id, correlation_id, idempotency_key, class, priority, max_attempts,
 		authority_mode, subject_type, subject_id, root_subject_type, root_subject_id, grant_id, root_grant_id, parent_grant_id,
-		spec, created_at`
+		spec, created_at, owner`
 	movingColumns = `state, attempt, assigned_to, holder, holder_session, holder_gateway, launch, token_hash, profile, reason,
 		wait, resume_to, missed,
-		changed_at, started_at, ended_at, disconnected_at, paused_at, due_at, holder_instance, operations, rev, told, step`
+		changed_at, started_at, ended_at, disconnected_at, paused_at, due_at, holder_instance, operations, turn, rev, told, step`
 
 	// Lists are read without the payloads, which may be large.
 	selectTasks   = `select ` + fixedColumns + `, ` + movingColumns + `, heartbeat_at from tasks `
@@ -28,19 +29,20 @@ const (
 	selectTask    = selectTasks + `where id = $1`
 	selectByToken = selectTasks + `where token_hash = $1 and token_hash <> ''`
 	selectByKey   = selectTasks + `where creator = $1 and workspace = $2 and idempotency_key = $3 and idempotency_key <> ''`
+	selectByOwner = selectTasks + `where owner = $1 and workspace = $2 and idempotency_key = $3 and owner <> '' and idempotency_key <> ''`
 	selectLaunch  = selectTasks + `where launch = $1 and launch <> '' and ended_at = 0`
 
 	insertTask = `insert into tasks (` + fixedColumns + `, ` + movingColumns + `, heartbeat_at, payload)
 		values ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14, $15, $16, $17, $18, $19, $20, $21, $22, $23, $24, $25,
-			$26, $27, $28, $29, $30, $31, $32, $33, $34, $35, $36, $37, $38, $39, $40, $41, $42, $43, $44, $45, $46, $47, $48, $49, 0, $50)
+			$26, $27, $28, $29, $30, $31, $32, $33, $34, $35, $36, $37, $38, $39, $40, $41, $42, $43, $44, $45, $46, $47, $48, $49, $50, $51, 0, $52)
 		on conflict do nothing`
 	// updateTask is guarded by the revision; the same change, again after its
 	// answer was lost, finds itself.
 	updateTask = `update tasks set state = $3, attempt = $4, assigned_to = $5, holder = $6, holder_session = $7, holder_gateway = $8,
 			launch = $9, token_hash = $10, profile = $11, reason = $12, wait = $13, resume_to = $14, missed = $15,
 			changed_at = $16, started_at = $17, ended_at = $18, disconnected_at = $19, paused_at = $20, due_at = $21,
-			holder_instance = $22, operations = $23, rev = $2 + 1, told = $24, step = $25
-		where id = $1 and (rev = $2 or rev = $2 + 1 and step = $25)`
+			holder_instance = $22, operations = $23, turn = $24, rev = $2 + 1, told = $25, step = $26, max_attempts = $27
+		where id = $1 and (rev = $2 or rev = $2 + 1 and step = $26)`
 	// onlyLaunch keeps a launch that comes back from being the second one.
 	onlyLaunch = ` and not exists (select 1 from tasks o where o.launch = $9 and o.launch <> '' and o.ended_at = 0 and o.id <> $1)`
 	tellTask   = `update tasks set told = $2 where id = $1 and told < $2`
@@ -81,9 +83,9 @@ func readTasks(r Reader, query string, args ...any) (all []store.Task, err error
 		err := scan(&t.ID, &t.Type, &t.Workspace, &t.Creator, &t.Target, &t.Implementation, &mode,
 			&t.ParentID, &t.RootID, &t.ContextID, &t.CorrelationID, &t.IdempotencyKey, &t.Class, &t.Priority, &t.MaxAttempts,
 			&t.Grant.Mode, &t.Grant.SubjectType, &t.Grant.SubjectID, &t.Grant.RootSubjectType, &t.Grant.RootSubjectID,
-			&t.Grant.GrantID, &t.Grant.RootGrantID, &t.Grant.ParentGrantID, &t.Spec, &created,
+			&t.Grant.GrantID, &t.Grant.RootGrantID, &t.Grant.ParentGrantID, &t.Spec, &created, &t.Owner,
 			&state, &t.Attempt, &t.AssignedTo, &t.Holder, &t.HolderSession, &t.HolderGateway, &t.Launch, &t.TokenHash, &t.Profile, &t.Reason, &t.Wait, &resume, &t.Missed,
-			&changed, &started, &ended, &lost, &paused, &due, &t.HolderInstance, &t.Operations, &t.Rev, &t.Told, &step, &beat)
+			&changed, &started, &ended, &lost, &paused, &due, &t.HolderInstance, &t.Operations, &t.Turn, &t.Rev, &t.Told, &step, &beat)
 		t.Mode, t.State, t.ResumeTo = store.TaskMode(mode), store.TaskState(state), store.TaskState(resume)
 		t.CreatedAt, t.ChangedAt, t.StartedAt, t.EndedAt = timeOf(created), timeOf(changed), timeOf(started), timeOf(ended)
 		t.DisconnectedAt, t.PausedAt, t.DueAt, t.HeartbeatAt = timeOf(lost), timeOf(paused), timeOf(due), timeOf(beat)
@@ -110,7 +112,7 @@ func checkTask(t *store.Task) error {
 	return checkTexts(t.ID, t.Type, t.Workspace, t.Creator, t.Target, t.Implementation, t.ParentID, t.RootID, t.ContextID,
 		t.CorrelationID, t.IdempotencyKey, g.Mode, g.SubjectType, g.SubjectID, g.RootSubjectType, g.RootSubjectID, g.GrantID,
 		g.RootGrantID, g.ParentGrantID, t.Spec, t.AssignedTo, t.Holder, t.HolderSession, t.HolderGateway,
-		t.Launch, t.TokenHash, t.Profile, t.Reason, t.Wait, t.Missed, t.HolderInstance, t.Operations)
+		t.Launch, t.TokenHash, t.Profile, t.Reason, t.Wait, t.Missed, t.HolderInstance, t.Operations, t.Owner)
 }
 
 // rounded is a task with times as they are stored.
@@ -129,8 +131,13 @@ func moving(t *store.Task) []any {
 		string(t.State), t.Attempt, t.AssignedTo, t.Holder, t.HolderSession, t.HolderGateway, t.Launch, t.TokenHash, t.Profile,
 		t.Reason, t.Wait, string(t.ResumeTo), t.Missed,
 		millis(t.ChangedAt), millis(t.StartedAt), millis(t.EndedAt), millis(t.DisconnectedAt), millis(t.PausedAt), millis(t.DueAt),
-		t.HolderInstance, t.Operations,
+		t.HolderInstance, t.Operations, t.Turn,
 	}
+}
+
+// updateArgs are the arguments of updateTask.
+func updateArgs(t *store.Task, step string) []any {
+	return slices.Concat([]any{t.ID, t.Rev}, moving(t), []any{t.Told, step, t.MaxAttempts})
 }
 
 // CreateTask implements [store.Tasks].
@@ -149,7 +156,7 @@ func (t *Tables) CreateTask(ctx context.Context, task store.Task) (stored store.
 		task.ID, task.Type, task.Workspace, task.Creator, task.Target, task.Implementation, string(task.Mode),
 		task.ParentID, task.RootID, task.ContextID, task.CorrelationID, task.IdempotencyKey, task.Class, task.Priority, task.MaxAttempts,
 		g.Mode, g.SubjectType, g.SubjectID, g.RootSubjectType, g.RootSubjectID, g.GrantID, g.RootGrantID, g.ParentGrantID,
-		task.Spec, millis(task.CreatedAt),
+		task.Spec, millis(task.CreatedAt), task.Owner,
 	}, moving(&task), []any{task.Rev, task.Told, step, task.Payload})
 	// What was there before may end meanwhile; then there is room.
 	for range 3 {
@@ -180,6 +187,9 @@ func (t *Tables) standsFor(ctx context.Context, task *store.Task) (found store.T
 			return err
 		}
 		if found, ok, err = readTask(r, selectByKey, task.Creator, task.Workspace, task.IdempotencyKey); err != nil || ok {
+			return err
+		}
+		if found, ok, err = readTask(r, selectByOwner, task.Owner, task.Workspace, task.IdempotencyKey); err != nil || ok {
 			return err
 		}
 		found, ok, err = readTask(r, selectLaunch, task.Launch)
@@ -232,7 +242,7 @@ func (t *Tables) UpdateTask(ctx context.Context, task store.Task) (store.Task, b
 	if launch {
 		query += onlyLaunch
 	}
-	args := slices.Concat([]any{task.ID, task.Rev}, moving(&task), []any{task.Told, uuid.NewString()})
+	args := updateArgs(&task, uuid.NewString())
 	var changed int64
 	err := t.db.Write(ctx, "change a task", func(w Writer) (err error) {
 		changed, err = w.Exec(query, args...)
@@ -350,6 +360,9 @@ func (t *Tables) purgeTasks(ctx context.Context, workspace string) (int64, error
 			return total, err
 		}
 		if removed < expireBatch {
+			if _, err := t.PurgeTaskEvents(ctx, math.MaxInt64); err != nil {
+				return total, err
+			}
 			return total, t.db.Write(ctx, "purge a workspace", func(w Writer) error {
 				_, err := w.Exec(purgedTaskCounts, workspace)
 				return err

@@ -1,0 +1,179 @@
+package storetest
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/aether-gateway/gateway/internal/store"
+)
+
+var taskEventTests = []test{
+	{"TransitionsStoreStatusEvents", transitionsStoreStatusEvents},
+	{"AppendFollowsTheLastEvent", appendFollowsTheLastEvent},
+	{"AppendsRaceWithTransitions", appendsRaceWithTransitions},
+	{"UpdateWithEventsIsAtomic", updateWithEventsIsAtomic},
+	{"EventPagesAreBounded", eventPagesAreBounded},
+	{"EventsExpireWithTheirTask", eventsExpireWithTheirTask},
+	{"CallKeysCountPerOwner", callKeysCountPerOwner},
+}
+
+// following makes the text events that follow a task's last event.
+func (b *bench) following(id string, texts ...string) (events []store.TaskEvent) {
+	b.t.Helper()
+	e, ok, err := b.s.LastTaskEvent(context.Background(), id, "")
+	if err != nil || !ok {
+		b.t.Error(ok, err)
+	}
+	for _, text := range texts {
+		e.Seq, e.Kind, e.Name, e.Data, e.Bytes = e.Seq+1, store.EventText, "", []byte(text), e.Bytes+int64(store.TaskEventOverhead+len(text))
+		events = append(events, e)
+	}
+	return events
+}
+
+func (b *bench) appendEvents(batches ...[]store.TaskEvent) []bool {
+	b.t.Helper()
+	stored, err := b.s.AppendTaskEvents(context.Background(), batches)
+	if err != nil {
+		b.t.Error(err)
+	}
+	return stored
+}
+
+// history returns a task's events as "attempt kind name data", and checks their seqs.
+func (b *bench) history(id string) (lines []string) {
+	b.t.Helper()
+	pages, err := b.s.ReadTaskEvents(context.Background(), []store.TaskCursor{{TaskID: id}}, 1000, 1<<20)
+	if err != nil {
+		b.t.Fatal(err)
+	}
+	for i, e := range pages[0].Events {
+		if e.Seq != int64(i+1) {
+			b.t.Errorf("event %d has seq %d", i+1, e.Seq)
+		}
+		lines = append(lines, strings.Join(strings.Fields(fmt.Sprintf("%d %s %s %s", e.Attempt, e.Kind, e.Name, e.Data)), " "))
+	}
+	return lines
+}
+
+func (b *bench) wantHistory(id string, want ...string) {
+	b.t.Helper()
+	if got := b.history(id); !slices.Equal(got, want) {
+		b.t.Errorf("the events of %s are %q, want %q", id, got, want)
+	}
+}
+
+func transitionsStoreStatusEvents(_ *testing.T, b *bench) {
+	b.createTask(task(0, "a"))
+	b.change("a", func(t *store.Task) { t.State = store.TaskAssigned })
+	b.change("a", func(t *store.Task) { t.State = store.TaskRunning })
+	b.change("a", func(t *store.Task) { t.Holder = "another" })
+	b.change("a", func(t *store.Task) { t.State, t.Attempt, t.Reason = store.TaskQueued, 2, `bröken\x` })
+	b.change("a", func(t *store.Task) { t.State, t.PausedAt, t.Reason = store.TaskWaitingInput, sec(1), "" })
+	b.wantHistory("a", "1 status queued", "1 status running", "2 reset", `2 status queued bröken\x`, "2 status paused")
+}
+
+func appendFollowsTheLastEvent(t *testing.T, b *bench) {
+	b.createTask(task(0, "a"), task(1, "b"))
+	fresh, stale := b.following("a", "x", "\x00"), b.following("b", "1", "2", "3")
+	b.change("b", func(t *store.Task) { t.State = store.TaskCancelled })
+	if stored := b.appendEvents(stale, fresh); !slices.Equal(stored, []bool{false, true}) {
+		t.Errorf("stored: %v", stored)
+	}
+	if stored := b.appendEvents(fresh); !slices.Equal(stored, []bool{false}) {
+		t.Errorf("stored again: %v", stored)
+	}
+	b.wantHistory("a", "1 status queued", "1 text x", "1 text \x00")
+	b.wantHistory("b", "1 status queued", "1 status cancelled")
+}
+
+func appendsRaceWithTransitions(t *testing.T, b *bench) {
+	const rounds = 30
+	b.createTask(task(0, "a"))
+	appended := 0
+	atOnce(func() {
+		for range rounds {
+			if slices.Contains(b.appendEvents(b.following("a", "x", "y")), true) {
+				appended += 2
+			}
+		}
+	}, func() {
+		for range rounds {
+			b.change("a", func(t *store.Task) { t.Attempt++ })
+		}
+	})
+	if got, want := len(b.history("a")), 1+2*rounds+appended; got != want {
+		t.Errorf("%d events, want %d", got, want)
+	}
+}
+
+func updateWithEventsIsAtomic(t *testing.T, b *bench) {
+	b.createTask(task(0, "a"))
+	update := func(x store.Task, events []store.TaskEvent, want bool) {
+		t.Helper()
+		x.State = store.TaskCompleted
+		if _, done, err := b.s.UpdateTaskWithEvents(context.Background(), x, events); done != want || err != nil {
+			t.Errorf("done: %v, %v", done, err)
+		}
+	}
+	old, stale := b.task("a"), b.following("a", "stale", "too")
+	b.appendEvents(b.following("a", "first"))
+	update(old, stale, false)
+	b.change("a", func(t *store.Task) { t.Holder = "another" })
+	update(old, b.following("a", "of an old revision"), false)
+	update(b.task("a"), b.following("a", "second", "last"), true)
+	b.wantHistory("a", "1 status queued", "1 text first", "1 text second", "1 text last", "1 status completed")
+}
+
+func eventPagesAreBounded(t *testing.T, b *bench) {
+	b.createTask(task(0, "a"))
+	b.appendEvents(b.following("a", "2", "3", "4", strings.Repeat("5", 5000), "6", "7"))
+	cursors := []store.TaskCursor{{TaskID: "a"}, {TaskID: "a", After: 3}, {TaskID: "none"}, {TaskID: "a", After: 4}, {TaskID: "a", After: 7}}
+	pages, err := b.s.ReadTaskEvents(context.Background(), cursors, 3, 1000)
+	var got []string
+	for _, page := range pages {
+		got = append(got, fmt.Sprint(len(page.Events), page.More))
+	}
+	if want := []string{"3 true", "1 true", "0 false", "3 false", "0 false"}; err != nil || !slices.Equal(got, want) {
+		t.Errorf("the pages are %q, want %q: %v", got, want, err)
+	}
+}
+
+func eventsExpireWithTheirTask(t *testing.T, b *bench) {
+	ctx := context.Background()
+	wantBytes := func(least, most int64) {
+		t.Helper()
+		if n, err := b.s.TaskEventBytes(ctx, "w"); n < least || n > most || err != nil {
+			t.Errorf("the workspace has %d bytes, want %d to %d: %v", n, least, most, err)
+		}
+	}
+	b.createTask(task(0, "a"), task(1, "b"))
+	b.change("a", func(t *store.Task) { t.State = store.TaskRunning })
+	b.appendEvents(b.following("a", strings.Repeat("x", 5000)))
+	wantBytes(5000, 5500)
+	b.change("a", func(t *store.Task) { t.State, t.EndedAt = store.TaskCompleted, sec(1) })
+	wantBytes(5000, 5500)
+	if _, err := b.s.ExpireTasks(ctx, sec(1).Add(time.Hour)); err != nil {
+		t.Fatal(err)
+	}
+	wantBytes(0, 0)
+	if n, err := b.s.PurgeTaskEvents(ctx, 100); n != 4 || err != nil {
+		t.Errorf("purged %d events: %v", n, err)
+	}
+	b.wantHistory("a")
+	b.wantHistory("b", "1 status queued")
+}
+
+func callKeysCountPerOwner(t *testing.T, b *bench) {
+	for _, c := range [][4]string{{"a", "us::u::1", "us::u::", "a"}, {"b", "us::u::2", "us::u::", "a"}, {"c", "us::u::2", "", "c"}, {"d", "us::v::1", "us::v::", "d"}} {
+		x := task(0, c[0])
+		x.Creator, x.Owner, x.IdempotencyKey = c[1], c[2], "key"
+		if stored, _, err := b.s.CreateTask(context.Background(), x); stored.ID != c[3] || err != nil {
+			t.Errorf("creating %s gave %s: %v", c[0], stored.ID, err)
+		}
+	}
+}

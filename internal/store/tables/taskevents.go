@@ -1,0 +1,265 @@
+package tables
+
+import (
+	"context"
+	"errors"
+	"slices"
+	"strings"
+
+	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/google/uuid"
+)
+
+const (
+	eventColumns = `task_id, seq, attempt, kind, name, media_type, data, at, turn, written, bytes, counted`
+	insertEvent  = `insert into task_events (` + eventColumns + `) `
+	unlessTaken  = ` on conflict do nothing returning task_id`
+
+	lastEvent       = `select ` + eventColumns + ` from task_events where task_id = $1 order by seq desc limit 1`
+	lastEventOfKind = `select ` + eventColumns + ` from task_events where task_id = $1 and kind = $2 order by seq desc limit 1`
+	lockTask        = `select rev, step from tasks where id = $1`
+
+	// The concatenation keeps the engines from reading all tasks of the workspace.
+	eventBytes = `select cast((select coalesce(sum(event_bytes), 0) from task_counts where workspace = $1)
+		+ (select coalesce(sum((select bytes - counted from task_events where task_id = t.id order by seq desc limit 1)), 0)
+			from tasks t where ended_at = 0 and state <> 'queued' and state = 'running' and workspace || '' = $1) as bigint)`
+
+	trashHead   = `select task_id from task_event_trash order by task_id limit $1`
+	purgeEvents = `delete from task_events where (task_id, seq) in
+		(select task_id, seq from task_events where task_id in (` + trashHead + `) limit $1)`
+	purgeTrash = `delete from task_event_trash where task_id in (` + trashHead + `)
+		and not exists (select 1 from task_events e where e.task_id = task_event_trash.task_id)`
+)
+
+var insertEvents = &Bulk{
+	Row: insertEvent + `values ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12)` + unlessTaken,
+	Rows: insertEvent + `select * from unnest($1::text[], $2::bigint[], $3::bigint[], $4::text[], $5::text[], $6::text[],
+		$7::bytea[], $8::bigint[], $9::bigint[], $10::bigint[], $11::bigint[], $12::bigint[])` + unlessTaken,
+}
+
+// selectEvents returns the cursor's index, the task's last seq, and an event.
+var selectEvents = &Bulk{
+	Row: `select $1, (select max(seq) from task_events where task_id = $2), ` + eventColumns + ` from task_events
+		where task_id = $2 and seq > $3 and seq <= $3 + $4
+			and bytes < (select bytes from task_events where task_id = $2 and seq = $3 + 1) + $5
+		order by seq`,
+	Rows: `select c.i, e.* from unnest($1::bigint[], $2::text[], $3::bigint[]) as c (i, id, after), lateral (
+		select (select max(seq) from task_events where task_id = c.id), ` + eventColumns + ` from task_events
+		where task_id = c.id and seq > c.after and seq <= c.after + $4::bigint
+			and bytes < (select bytes from task_events where task_id = c.id and seq = c.after + 1) + $5::bigint
+		order by seq offset 0) as e`,
+}
+
+// scanEvent reads eventColumns, which follow the columns for before.
+func scanEvent(scan Scan, before ...any) (e store.TaskEvent, err error) {
+	var kind string
+	var at int64
+	err = scan(append(before, &e.TaskID, &e.Seq, &e.Attempt, &kind, &e.Name, &e.MediaType, &e.Data, &at, &e.Turn, &e.Written, &e.Bytes, &e.Counted)...)
+	e.Kind, e.At = store.TaskEventKind(kind), timeOf(at)
+	return e, err
+}
+
+func checkEvents(events []store.TaskEvent) error {
+	if len(events) == 0 {
+		return store.ErrRange
+	}
+	for i := range events {
+		e := &events[i]
+		if e.TaskID != events[0].TaskID || e.Seq != events[0].Seq+int64(i) {
+			return store.ErrRange
+		}
+		if err := checkTexts(e.TaskID, e.Name, e.MediaType); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// insert stores the events whose seq is free, and returns their tasks.
+func insert(w Writer, events []store.TaskEvent) (map[string]bool, error) {
+	n := len(events)
+	if n == 0 {
+		return nil, nil
+	}
+	var texts [4][]string
+	var numbers [7][]int64
+	data := make([][]byte, n)
+	for i := range events {
+		e := &events[i]
+		for k, v := range [...]string{e.TaskID, string(e.Kind), e.Name, e.MediaType} {
+			texts[k] = append(slices.Grow(texts[k], n-i), v)
+		}
+		for k, v := range [...]int64{e.Seq, int64(e.Attempt), millis(e.At), e.Turn, e.Written, e.Bytes, e.Counted} {
+			numbers[k] = append(slices.Grow(numbers[k], n-i), v)
+		}
+		if data[i] = e.Data; e.Data == nil {
+			data[i] = []byte{}
+		}
+	}
+	stored := make(map[string]bool, n)
+	_, err := w.Bulk(insertEvents, n, func(scan Scan) error {
+		var id string
+		err := scan(&id)
+		stored[id] = true
+		return err
+	}, texts[0], numbers[0], numbers[1], texts[1], texts[2], texts[3], data, numbers[2], numbers[3], numbers[4], numbers[5], numbers[6])
+	return stored, err
+}
+
+// insertBatches stores the first event of each batch, and the rest of those whose
+// first seq was free. No other writer can reach the later seqs before the commit.
+func insertBatches(w Writer, batches [][]store.TaskEvent) (map[string]bool, error) {
+	first := make([]store.TaskEvent, len(batches))
+	for i, b := range batches {
+		first[i] = b[0]
+	}
+	// Concurrent statements lock in one order.
+	slices.SortFunc(first, func(a, b store.TaskEvent) int { return strings.Compare(a.TaskID, b.TaskID) })
+	stored, err := insert(w, first)
+	if err != nil {
+		return nil, err
+	}
+	var rest []store.TaskEvent
+	for _, b := range batches {
+		if stored[b[0].TaskID] {
+			rest = append(rest, b[1:]...)
+		}
+	}
+	_, err = insert(w, rest)
+	return stored, err
+}
+
+// AppendTaskEvents implements [store.TaskEvents].
+func (t *Tables) AppendTaskEvents(ctx context.Context, batches [][]store.TaskEvent) ([]bool, error) {
+	write := t.db.Write
+	for _, b := range batches {
+		if err := checkEvents(b); err != nil {
+			return nil, err
+		}
+		if len(b) > 1 {
+			write = t.db.Transact
+		}
+	}
+	var tasks map[string]bool
+	err := write(ctx, "append task events", func(w Writer) (err error) {
+		tasks, err = insertBatches(w, batches)
+		return err
+	})
+	if err != nil {
+		return nil, err
+	}
+	stored := make([]bool, len(batches))
+	for i, b := range batches {
+		stored[i] = tasks[b[0].TaskID]
+	}
+	return stored, nil
+}
+
+// UpdateTaskWithEvents implements [store.TaskEvents].
+func (t *Tables) UpdateTaskWithEvents(ctx context.Context, task store.Task, events []store.TaskEvent) (store.Task, bool, error) {
+	if err := errors.Join(checkTask(&task), checkEvents(events)); err != nil {
+		return store.Task{}, false, err
+	}
+	task = rounded(task)
+	step, done := uuid.NewString(), false
+	err := t.db.Transact(ctx, "change a task", func(w Writer) error {
+		// The task is locked before its events, as by the trigger of a transition.
+		var rev int64
+		var last string
+		found, err := one(w, lockTask+t.o.ForUpdate, []any{task.ID}, &rev, &last)
+		if done = last == step; err != nil || !found || rev != task.Rev {
+			return err
+		}
+		stored, err := insertBatches(w, [][]store.TaskEvent{events})
+		if done = stored[task.ID]; err != nil || !done {
+			return err
+		}
+		_, err = w.Exec(updateTask, updateArgs(&task, step)...)
+		return err
+	})
+	if err != nil || !done {
+		return store.Task{}, false, err
+	}
+	task.Rev++
+	return task, true, nil
+}
+
+// LastTaskEvent implements [store.TaskEvents].
+func (t *Tables) LastTaskEvent(ctx context.Context, id string, kind store.TaskEventKind) (e store.TaskEvent, ok bool, err error) {
+	if err := checkTexts(id); err != nil {
+		return e, false, err
+	}
+	query, args := lastEvent, []any{id}
+	if kind != "" {
+		query, args = lastEventOfKind, append(args, string(kind))
+	}
+	err = t.db.Read(ctx, "read a task's last event", func(r Reader) error {
+		return r.Query(query, args, func(scan Scan) (err error) {
+			e, err = scanEvent(scan)
+			ok = true
+			return err
+		})
+	})
+	return e, ok && err == nil, err
+}
+
+// ReadTaskEvents implements [store.TaskEvents].
+func (t *Tables) ReadTaskEvents(ctx context.Context, cursors []store.TaskCursor, limit, maxBytes int) ([]store.TaskEventPage, error) {
+	n := len(cursors)
+	indexes, ids, after := make([]int64, n), make([]string, n), make([]int64, n)
+	for i, c := range cursors {
+		indexes[i], ids[i], after[i] = int64(i), c.TaskID, c.After
+	}
+	if err := checkTexts(ids...); err != nil {
+		return nil, err
+	}
+	var pages []store.TaskEventPage
+	err := t.db.Read(ctx, "read task events", func(r Reader) error {
+		pages = make([]store.TaskEventPage, n)
+		_, err := r.Bulk(selectEvents, n, func(scan Scan) error {
+			var i, last int64
+			e, err := scanEvent(scan, &i, &last)
+			pages[i] = store.TaskEventPage{Events: append(pages[i].Events, e), More: e.Seq < last}
+			return err
+		}, indexes, ids, after, int64(max(limit, 1)), int64(max(maxBytes, 1)))
+		return err
+	})
+	if err != nil {
+		return nil, err
+	}
+	return pages, nil
+}
+
+// TaskEventBytes implements [store.TaskEvents].
+func (t *Tables) TaskEventBytes(ctx context.Context, workspace string) (n int64, err error) {
+	if err := checkTexts(workspace); err != nil {
+		return 0, err
+	}
+	err = t.db.Read(ctx, "count the bytes of task events", func(r Reader) error {
+		_, err := one(r, eventBytes, []any{workspace}, &n)
+		return err
+	})
+	return n, err
+}
+
+// PurgeTaskEvents implements [store.TaskEvents].
+func (t *Tables) PurgeTaskEvents(ctx context.Context, most int64) (total int64, err error) {
+	const what = "delete the events of deleted tasks"
+	for total < most {
+		if left, err := t.texts(ctx, what, trashHead, 1); err != nil || len(left) == 0 {
+			return total, err
+		}
+		var removed int64
+		err := t.db.Transact(ctx, what, func(w Writer) (err error) {
+			if removed, err = w.Exec(purgeEvents, expireBatch); err == nil {
+				_, err = w.Exec(purgeTrash, expireBatch)
+			}
+			return err
+		})
+		if err != nil {
+			return total, err
+		}
+		total += removed
+	}
+	return total, nil
+}

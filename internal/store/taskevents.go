@@ -1,0 +1,90 @@
+package store
+
+import (
+	"context"
+	"time"
+)
+
+// TaskEventKind says who wrote a task event and what it means.
+type TaskEventKind string
+
+// The kinds. The store itself writes status and reset events, in the transaction
+// that creates or changes the task.
+const (
+	// EventStatus has the status as its name and the reason as its data. The status
+	// is the task's state, "queued" for assigned and starting, or [StatusPaused].
+	EventStatus TaskEventKind = "status"
+	// EventReset begins a new attempt.
+	EventReset TaskEventKind = "reset"
+	EventText  TaskEventKind = "text"
+	EventData  TaskEventKind = "data"
+	EventInput TaskEventKind = "input"
+)
+
+// StatusPaused is the name of the status event of a paused task.
+const StatusPaused = "paused"
+
+// TaskEventOverhead is what each event adds to [TaskEvent.Bytes] beside its content.
+const TaskEventOverhead = 64
+
+// TaskEvent is one event in the history of a task. Every task has at least one.
+type TaskEvent struct {
+	TaskID string
+	// Seq counts from 1, without holes.
+	Seq             int64
+	Attempt         int32
+	Kind            TaskEventKind
+	Name, MediaType string
+	Data            []byte
+	At              time.Time
+
+	// The remaining fields are running totals, so the last event is all that a
+	// writer needs to know.
+
+	// Turn is the latest turn in which a worker wrote, and Written the number of
+	// its events in that turn.
+	Turn, Written int64
+	// Bytes is the size of the task's events. Counted is the part of it that the
+	// store has added to the workspace's total; writers copy it.
+	Bytes, Counted int64
+}
+
+// TaskCursor names the events of a task after a seq.
+type TaskCursor struct {
+	TaskID string
+	After  int64
+}
+
+// TaskEventPage is a run of a task's events.
+type TaskEventPage struct {
+	Events []TaskEvent
+	// More reports that further events are stored.
+	More bool
+}
+
+// TaskEvents keeps the histories of tasks, with the duties of [Tasks].
+//
+// A writer numbers its events from the last one that it has read. The store
+// rejects them if that event has a successor, so a writer that has missed a
+// transition stores nothing.
+type TaskEvents interface {
+	// AppendTaskEvents stores batches of consecutive events, each all or nothing.
+	// The batches are not empty and belong to different tasks. stored is false for
+	// a batch whose first seq is taken, also by an earlier try of the same call.
+	AppendTaskEvents(ctx context.Context, batches [][]TaskEvent) (stored []bool, err error)
+	// UpdateTaskWithEvents is [Tasks.UpdateTask], with events stored first in the
+	// same transaction. done is also false if their first seq is taken.
+	UpdateTaskWithEvents(ctx context.Context, t Task, events []TaskEvent) (stored Task, done bool, err error)
+	// LastTaskEvent returns a task's last event of a kind, or of any kind if that is
+	// empty. ok is false if there is none.
+	LastTaskEvent(ctx context.Context, id string, kind TaskEventKind) (e TaskEvent, ok bool, err error)
+	// ReadTaskEvents returns one page for each cursor. A page has up to limit events,
+	// and those after its first one have less than maxBytes.
+	ReadTaskEvents(ctx context.Context, cursors []TaskCursor, limit, maxBytes int) ([]TaskEventPage, error)
+	// TaskEventBytes returns the size of a workspace's events. It omits up to 1 KiB
+	// and the last status event of each task that is not running.
+	TaskEventBytes(ctx context.Context, workspace string) (int64, error)
+	// PurgeTaskEvents deletes events of deleted tasks until none is left or it has
+	// deleted at least most, and returns their number.
+	PurgeTaskEvents(ctx context.Context, most int64) (int64, error)
+}
