@@ -26,6 +26,7 @@ import (
 type Tasks interface {
 	Page(ctx context.Context, f store.TaskFilter, token string, offset, limit int) (*task.Page, *wireerr.Error)
 	Find(ctx context.Context, id string) (*aetherv1.TaskInfo, *wireerr.Error)
+	Events(ctx context.Context, id string, after uint64) (store.TaskEventPage, *wireerr.Error)
 	Steer(ctx context.Context, id string, e task.Event, reason string) (*aetherv1.TaskInfo, *wireerr.Error)
 }
 
@@ -106,7 +107,21 @@ func (s *Service) GetTask(ctx context.Context, r *adminv1.GetTaskRequest) (*admi
 	if refusal != nil {
 		return nil, refusedTask(refusal)
 	}
-	return &adminv1.GetTaskResponse{Task: taskMessage(info)}, nil
+	answer := &adminv1.GetTaskResponse{Task: taskMessage(info)}
+	if !r.GetIncludeEvents() {
+		return answer, nil
+	}
+	page, refusal := t.Events(ctx, r.GetTaskId(), r.GetAfterSeq())
+	if refusal != nil {
+		return nil, refusedTask(refusal)
+	}
+	answer.MoreEvents = page.More
+	for _, e := range page.Events {
+		answer.Events = append(answer.Events, &adminv1.StoredEvent{
+			Seq: uint64(e.Seq), Attempt: e.Attempt, Kind: string(e.Kind), Name: e.Name, MediaType: e.MediaType, Data: e.Data, AtMs: e.At.UnixMilli(),
+		})
+	}
+	return answer, nil
 }
 
 // MoveTask implements the service.

@@ -60,6 +60,16 @@ func (r *Router) checkQuota(workspace string) *wireerr.Error {
 		With("limit", strconv.FormatInt(u.Quota(), 10)).With("unit", "bytes")
 }
 
+// StorageLeft returns how many bytes of a workspace's storage quota its messages
+// leave. limited is false if there is no quota.
+func (r *Router) StorageLeft(workspace string) (left int64, limited bool) {
+	u := r.quotas.usage
+	if u == nil {
+		return 0, false
+	}
+	return u.Quota() - u.Of(workspace), true
+}
+
 // checkAddressQuota rejects a send to an offline address if the workspace has reached its address
 // quota. The lock is held.
 func (p *partition) checkAddressQuota(topic, workspace string) *wireerr.Error {

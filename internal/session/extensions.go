@@ -14,9 +14,10 @@ const (
 	extensionJobs  = "urn:aether:jobs"
 	extensionFlow  = "urn:aether:flow"
 	extensionTasks = "urn:aether:tasks"
+	extensionCalls = "urn:aether:calls"
 )
 
-var supportedExtensions = []string{extensionJobs, extensionFlow, extensionTasks}
+var supportedExtensions = []string{extensionJobs, extensionFlow, extensionTasks, extensionCalls}
 
 // negotiated reports whether the client declared a supported extension.
 func (s *Session) negotiated(uri string) bool {

@@ -43,6 +43,16 @@ func (s *exchange) handle(frame *aetherv1.UpstreamMessage) {
 		s.task(p.TaskOp, p.TaskOp.GetRequestId())
 	case *aetherv1.UpstreamMessage_TaskSubscriptionOp:
 		s.task(p.TaskSubscriptionOp, p.TaskSubscriptionOp.GetClientRequestId())
+	case *aetherv1.UpstreamMessage_ServeCalls:
+		s.call(p.ServeCalls)
+	case *aetherv1.UpstreamMessage_AppendTaskEvents:
+		s.call(p.AppendTaskEvents)
+	case *aetherv1.UpstreamMessage_SubscribeTaskEvents:
+		s.call(p.SubscribeTaskEvents)
+	case *aetherv1.UpstreamMessage_UnsubscribeTaskEvents:
+		s.unsubscribeEvents(p.UnsubscribeTaskEvents)
+	case *aetherv1.UpstreamMessage_ConversationQuery:
+		s.call(p.ConversationQuery)
 	case *aetherv1.UpstreamMessage_Progress:
 		s.progress(p.Progress)
 	case *aetherv1.UpstreamMessage_AuthorityGrantOp:

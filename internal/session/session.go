@@ -49,6 +49,7 @@ type Session struct {
 	uploads   *uploads // nil: what the client sends comes by the stream
 	downlink  Downlink // the stream, if there are uploads
 
+	concurrent concurrent // requests of the extension urn:aether:calls
 	extensions []*aetherv1.NegotiatedExtension
 	instance   string // InitConnection.client_instance; may be empty
 
@@ -267,7 +268,7 @@ func (s *Session) flushed(hurry bool) bool {
 func (s *Session) awaitReceipts() {
 	ctx, cancel := context.WithTimeout(s.st.Context(), receiptTimeout)
 	defer cancel()
-	for _, answered := range []<-chan struct{}{s.work.settled(), s.sender.Settled()} {
+	for _, answered := range []<-chan struct{}{s.work.settled(), s.concurrent.settled(), s.sender.Settled()} {
 		select {
 		case <-answered:
 		case <-ctx.Done():

@@ -11,6 +11,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/acl"
 	"github.com/aether-gateway/gateway/internal/router"
 	"github.com/aether-gateway/gateway/internal/task"
+	"github.com/aether-gateway/gateway/internal/taskevent"
 	"github.com/aether-gateway/gateway/internal/wireerr"
 )
 
@@ -22,6 +23,11 @@ type Tasks interface {
 	Query(ctx context.Context, c *task.Caller, q *aetherv1.TaskQuery) *aetherv1.TaskQueryResponse
 	Operate(ctx context.Context, c *task.Caller, op *aetherv1.TaskOperation) *aetherv1.TaskOperationResponse
 	Subscribe(ctx context.Context, c *task.Caller, op *aetherv1.TaskSubscriptionOperation, give func(*aetherv1.TaskEvent)) *aetherv1.TaskSubscriptionOperationResponse
+	ServeCalls(c *task.Caller, r *aetherv1.ServeCalls) *wireerr.Error
+	Append(ctx context.Context, c *task.Caller, r *aetherv1.AppendTaskEvents) (uint64, *wireerr.Error)
+	SubscribeEvents(ctx context.Context, c *task.Caller, r *aetherv1.SubscribeTaskEvents, sink taskevent.Sink) (*aetherv1.SubscribeTaskEventsResponse, *wireerr.Error)
+	UnsubscribeEvents(session, id string)
+	Conversation(ctx context.Context, c *task.Caller, q *aetherv1.ConversationQuery) (*aetherv1.ConversationResponse, *wireerr.Error)
 	Reported(p *aetherv1.ProgressReport, workspace string)
 	Forget(session string)
 	Drain()
@@ -34,7 +40,7 @@ func (s *Session) joinTasks(init *aetherv1.InitConnection) {
 	if s.m.o.Tasks == nil || s.kind == acl.MetricsBridge {
 		return
 	}
-	w := &task.Worker{Identity: s.identity, Session: s.id, Principal: s.principal, Instance: s.taskInstance(), Deliver: s.handed}
+	w := &task.Worker{Identity: s.identity, Session: s.id, Principal: s.principal, Instance: s.taskInstance(), Deliver: s.handed, Notify: s.notify}
 	if s.negotiated(extensionTasks) {
 		w.MaxTasks = int(min(cmp.Or(init.GetMaxTasks(), task.DefaultMaxTasks), task.MaxTasks))
 	}
@@ -92,28 +98,44 @@ func (s *Session) taskCaller() *task.Caller {
 	}
 }
 
+// admitTask reports whether a request about tasks may run, and rejects it otherwise.
+func (s *exchange) admitTask(m proto.Message, requestID string, size int) bool {
+	var err *wireerr.Error
+	switch {
+	case len(requestID) > maxRequestText:
+		requestID, err = "", wireerr.New(wireerr.InvalidArgument, "a request id has %d bytes; the limit is %d", len(requestID), maxRequestText)
+	case s.m.o.Tasks == nil:
+		err = wireerr.New(wireerr.NotImplemented, "this gateway does not support tasks")
+	case needsCalls(m) && (!s.negotiated(extensionCalls) || !s.negotiated(extensionTasks)):
+		err = wireerr.New(wireerr.NotImplemented, "the request needs the extensions %s and %s", extensionCalls, extensionTasks)
+	default:
+		err = s.sender.Spend(s.principal.Workspace, size)
+	}
+	if err != nil {
+		s.refuse(requestID, err)
+	}
+	return err == nil
+}
+
 // task acts on a frame about tasks; each is answered when the store has.
 func (s *exchange) task(m proto.Message, requestID string) {
-	if len(requestID) > maxRequestText {
-		s.refuse("", wireerr.New(wireerr.InvalidArgument, "a request id has %d bytes; the limit is %d", len(requestID), maxRequestText))
-		return
-	}
-	tasks, size := s.m.o.Tasks, proto.Size(m)
-	if tasks == nil {
-		s.refuse(requestID, wireerr.New(wireerr.NotImplemented, "this gateway does not support tasks"))
-		return
-	}
-	if err := s.sender.Spend(s.principal.Workspace, size); err != nil {
-		s.refuse(requestID, err)
+	size := proto.Size(m)
+	if !s.admitTask(m, requestID, size) {
 		return
 	}
 	c := s.taskCaller()
-	err := s.later(size, func(ctx context.Context) {
+	do := func(ctx context.Context) {
 		answer := s.doTask(ctx, c, m)
 		if answer != nil && !s.over() {
 			s.urgent(frame(answer))
 		}
-	})
+	}
+	var err *wireerr.Error
+	if needsCalls(m) {
+		err = s.concurrently(size, true, do)
+	} else {
+		err = s.later(size, do)
+	}
 	if err != nil {
 		s.refuse(requestID, err)
 	}

@@ -222,8 +222,11 @@ func (m *Manager) runJob(ctx context.Context, do func(context.Context)) {
 func (s *Session) endWork(limit time.Duration) {
 	timeout := time.NewTimer(limit)
 	defer timeout.Stop()
-	select {
-	case <-s.work.end():
-	case <-timeout.C:
+	for _, ended := range []<-chan struct{}{s.work.end(), s.concurrent.end()} {
+		select {
+		case <-ended:
+		case <-timeout.C:
+			return
+		}
 	}
 }

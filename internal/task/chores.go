@@ -20,6 +20,7 @@ const (
 	choreHello                         // workers have come: give them what is theirs
 	choreLeft                          // the session that held a task has ended
 	choreGrant                         // the grant of a task is for another one, or for nobody
+	choreTurn                          // a worker's turn of a call may have ended
 )
 
 // chore is one thing to do. Equal ones that wait are done once.
@@ -29,6 +30,8 @@ type chore struct {
 	pool   store.Pool
 	worker *Worker
 	why    string
+	calls  bool // of chorePool and choreTarget: the queue of calls, not that of other tasks
+	turn   int64
 }
 
 const (
@@ -73,6 +76,13 @@ func (c *chores) add(x chore) {
 	}
 }
 
+// addQueues adds a chorePool or choreTarget for calls and for other tasks.
+func (c *chores) addQueues(x chore) {
+	c.add(x)
+	x.calls = true
+	c.add(x)
+}
+
 func (c *chores) next() (chore, bool) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -111,9 +121,9 @@ func (c *chores) close() {
 func (s *Service) do(ctx context.Context, x chore) {
 	switch x.kind {
 	case chorePool:
-		s.servePool(ctx, x.pool)
+		s.servePool(ctx, x.pool, x.calls)
 	case choreTarget:
-		s.serveTarget(ctx, x.id)
+		s.serveTarget(ctx, x.id, x.calls)
 	case choreSelf:
 		s.takeSelf(ctx, x.id)
 	case choreWake:
@@ -126,6 +136,8 @@ func (s *Service) do(ctx context.Context, x chore) {
 		s.welcome(ctx)
 	case choreGrant:
 		s.moveGrant(ctx, x.id)
+	case choreTurn:
+		s.checkTurn(ctx, x.worker, x.id, x.turn)
 	case choreLeft:
 		s.release(ctx, x.id, x.worker.Session, false)
 	}

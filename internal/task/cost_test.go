@@ -214,7 +214,7 @@ func TestQueriesUseTheQueueIndexesOnSQLite(t *testing.T) {
 	defer func() { _ = file.Close() }()
 	table := regexp.MustCompile(`^(SCAN|SEARCH) (tasks|p)\b`)
 	bounded := regexp.MustCompile(`INDEX (sqlite_autoindex_tasks_1 \(id=|tasks_(assigned|held_at|due|untold|starts|one_launch|queued_since|self_queue|launch_queue)\b)`)
-	queue := regexp.MustCompile(`^SEARCH .*INDEX tasks_(pool|target)_queue\b`)
+	queue := regexp.MustCompile(`^SEARCH .*INDEX tasks_(pool|target)_(queue|calls)\b`)
 	err := file.Exclusive(context.Background(), func(db *sql.DB) error {
 		m := &meter{db: db, inspect: func(query string, args []any) {
 			var steps []string

@@ -78,6 +78,11 @@ func (s *Service) createFor(ctx context.Context, c *Caller, r *aetherv1.CreateTa
 	if failed != nil {
 		return s.away(failed)
 	}
+	if !created && t.IsCall() {
+		if err := s.sameCall(ctx, &stored, t); err != nil {
+			return err
+		}
+	}
 	if created {
 		s.o.Audit.Record(audit.Event{
 			Kind: audit.Task, Actor: c.Identity, Action: "create task", Target: stored.ID, Outcome: audit.OK,
@@ -113,7 +118,7 @@ func statusOf(t *store.Task) string {
 func (s *Service) place(c *Caller, t *store.Task) {
 	switch t.Mode {
 	case store.TaskSelf:
-		t.State, t.AssignedTo = store.TaskAssigned, c.Identity
+		t.State, t.AssignedTo, t.Turn = store.TaskAssigned, c.Identity, 1
 		s.hold(t, c)
 	case store.TaskTargeted:
 		held, certain := s.o.Presence.Held(t.Target)
@@ -235,9 +240,12 @@ func (s *Service) draft(c *Caller, r *aetherv1.CreateTaskRequest) (*store.Task, 
 	if err := s.checkOverrides(t, r.GetLaunchParamOverrides()); err != nil {
 		return nil, address.Address{}, err
 	}
+	if err := s.draftCall(c, r, t, to); err != nil {
+		return nil, address.Address{}, err
+	}
 	t.Spec = (&Spec{
 		Metadata: r.GetMetadata(), Overrides: r.GetLaunchParamOverrides(), Retry: retry, TokenFor: r.GetTargetIdentity(),
-		SeparateLaunch: r.GetSeparateLaunch(),
+		SeparateLaunch: r.GetSeparateLaunch(), MediaType: r.GetCall().GetMediaType(),
 	}).Encode()
 	return t, to, nil
 }

@@ -37,7 +37,7 @@ func (s *Service) publish(before, after *store.Task) {
 			return
 		}
 	}
-	s.subs.dispatch(&c)
+	s.dispatch(&c)
 	if list, certain := s.o.Presence.Instances(); certain && len(list) < 2 {
 		return
 	}
@@ -50,6 +50,14 @@ func (s *Service) heard(n presence.Notice) {
 	var c change
 	if json.Unmarshal(n.Payload, &c) == nil && c.ID != "" {
 		s.workers.heard(&c)
-		s.subs.dispatch(&c)
+		s.dispatch(&c)
+	}
+}
+
+// dispatch passes a change to this gateway's subscribers.
+func (s *Service) dispatch(c *change) {
+	s.subs.dispatch(c)
+	if c.To != store.TaskAssigned && c.To != store.TaskStarting { // these store no event
+		s.events.Wake(c.ID)
 	}
 }

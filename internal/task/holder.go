@@ -36,7 +36,7 @@ func (s *Service) welcome(ctx context.Context) {
 	targets, err := s.o.Store.TargetsWithQueue(ctx, identitiesOf(fresh))
 	s.troubled("reading the queues of new workers failed", err)
 	for _, target := range targets {
-		s.chores.add(chore{kind: choreTarget, id: target})
+		s.chores.addQueues(chore{kind: choreTarget, id: target})
 	}
 	for _, w := range fresh {
 		if w.Implementation != "" && w.Principal.Workspace != "" {
@@ -120,8 +120,10 @@ func (s *Service) takeOver(t *store.Task, w *Worker) error {
 	switch {
 	case !assignedTo(t, w), t.Launch != "" && t.HolderSession != w.Session:
 		return ErrUnchanged
-	case t.State == store.TaskRunning && t.HolderInstance != w.Instance && specOf(t).Call:
+	case t.IsCall() && t.HolderInstance != w.Instance && t.State == store.TaskRunning:
 		return s.fail(t, "a new process took over the worker's identity")
+	case t.IsCall() && t.HolderInstance != w.Instance: // the new process may not serve calls
+		return Move(t, Back, "its worker disconnected", s.o.Now())
 	case t.HolderSession == w.Session && t.HolderGateway != "":
 		return ErrUnchanged
 	case t.State == store.TaskAssigned && t.Mode != store.TaskSelf:
@@ -166,7 +168,7 @@ func (s *Service) recall(ctx context.Context, t *store.Task) bool {
 	if !ok || entry.Instance == s.o.Presence.Self().ID {
 		return false
 	}
-	answer, err := s.o.Peers.Call(ctx, entry.Instance, kindRecall, encode(handQuestion{ID: t.ID, Identity: t.AssignedTo}))
+	answer, err := s.o.Peers.Call(ctx, entry.Instance, kindRecall, encode(handQuestion{offer{ID: t.ID}, t.AssignedTo}))
 	return err == nil && len(answer) > 0
 }
 

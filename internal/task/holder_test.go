@@ -66,8 +66,9 @@ func wantState(t *testing.T, s *Service, id string, state store.TaskState, attem
 func TestNewProcessFailsTheAttemptOfACallAndInheritsOtherTasks(t *testing.T) {
 	t.Parallel()
 	s, _ := still(t)
-	last, retried, plain := queueFor(t, s, 1, Spec{Call: true}), queueFor(t, s, 2, Spec{Call: true}), queueFor(t, s, 1, Spec{})
+	last, retried, plain := queueCall(t, s, 1), queueCall(t, s, 2), queueFor(t, s, 1, Spec{})
 	first := join(s, "s1", "process 1")
+	first.serve(t, 2)
 	for _, id := range []string{last, retried, plain} {
 		first.do(&aetherv1.TaskOperation{Op: aetherv1.TaskOperation_OP_TYPE_CLAIM, TaskId: id})
 	}

@@ -48,6 +48,7 @@ func (s *Service) Info(t *store.Task) *aetherv1.TaskInfo {
 		CreatorActorId: t.Creator, ParentTaskId: t.ParentID, TaskClass: aetherv1.TaskClass(t.Class),
 		DisconnectedAt: seconds(t.DisconnectedAt), GraceWindowMs: s.o.Grace.Milliseconds(), ContextId: t.ContextID,
 		PausedAt: seconds(t.PausedAt), Priority: aetherv1.TaskPriority(t.Priority), CorrelationId: t.CorrelationID, RootTaskId: t.RootID,
+		Turn: uint64(t.Turn), Call: t.IsCall(),
 	}
 	if t.Mode == store.TaskPool {
 		info.TargetTopic = pooled(t)

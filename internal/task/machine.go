@@ -163,6 +163,8 @@ func Move(t *store.Task, e Event, why string, now time.Time) error {
 	}
 	t.State, t.ChangedAt, t.DueAt, t.Reason = to, now, time.Time{}, why
 	switch e {
+	case Assign:
+		t.Turn++
 	case Run:
 		t.DisconnectedAt = time.Time{}
 	case Pause:
@@ -170,6 +172,10 @@ func Move(t *store.Task, e Event, why string, now time.Time) error {
 	case AwaitInput, AwaitAuthority, AwaitDependency, Hibernate:
 		t.ResumeTo = store.TaskRunning
 		begin(t, now)
+		if t.IsCall() { // any process may run its next turn
+			letGo(t)
+			t.AssignedTo, t.ResumeTo = "", store.TaskQueued
+		}
 	case Resume:
 		t.ResumeTo, t.PausedAt, t.Wait = "", time.Time{}, ""
 	case Again, Retry:

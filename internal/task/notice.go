@@ -16,9 +16,10 @@ func worthTelling(before, after *store.Task) bool {
 	return (before.State != after.State || before.Attempt != after.Attempt) && tellable(after)
 }
 
-// tellable reports whether a task is as creators are told of.
+// tellable reports whether a task is as creators are told of. The caller of a call
+// reads its events instead.
 func tellable(after *store.Task) bool {
-	return after.Creator != "" && (after.State == store.TaskRunning || after.State == store.TaskQueued || after.State.Over())
+	return after.Creator != "" && !after.IsCall() && (after.State == store.TaskRunning || after.State == store.TaskQueued || after.State.Over())
 }
 
 // noticeOf is what a creator is told: the state of the task.
@@ -76,7 +77,7 @@ const maxMessageID = 64
 // ended or paused it.
 func (s *Service) tellWorker(before, after *store.Task) {
 	worker := before.AssignedTo
-	if worker == "" || worker == after.Creator || before.Launch != "" && before.State != store.TaskRunning {
+	if worker == "" || after.IsCall() || worker == after.Creator || before.Launch != "" && before.State != store.TaskRunning {
 		return
 	}
 	if after.State != store.TaskCancelled && (after.PausedAt.IsZero() || !before.PausedAt.IsZero()) {
@@ -89,7 +90,7 @@ func (s *Service) tellWorker(before, after *store.Task) {
 // ended the attempt.
 func (s *Service) stopWorker(before, after *store.Task) {
 	worker := before.AssignedTo
-	if worker == "" || before.State == after.State && before.Attempt == after.Attempt || before.Launch != "" && before.State != store.TaskRunning {
+	if worker == "" || after.IsCall() || before.State == after.State && before.Attempt == after.Attempt || before.Launch != "" && before.State != store.TaskRunning {
 		return
 	}
 	if after.State == store.TaskCompleted || after.State == store.TaskFailed || after.Attempt != before.Attempt {

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/address"
 	"github.com/aether-gateway/gateway/internal/store"
 )
 
@@ -20,14 +21,29 @@ const (
 // maxServed is how many queued tasks are handed out at a time; more follow.
 const maxServed = 64
 
+// offer is a queued task, as far as a worker's capacity depends on it.
+type offer struct {
+	ID   string         `json:"id"`
+	Mode store.TaskMode `json:"mode,omitempty"`
+	Call bool           `json:"call,omitempty"`
+}
+
+func offerOf(t *store.Task) offer { return offer{t.ID, t.Mode, t.IsCall()} }
+
+func poolQueue(pool store.Pool, calls bool) store.TaskFilter {
+	return store.TaskFilter{
+		Workspaces: []string{pool.Workspace}, Implementation: pool.Implementation, Modes: []store.TaskMode{store.TaskPool}, Calls: calls, NoCalls: !calls,
+	}
+}
+
 // hand gives a queued task to a worker of this gateway, and reports whether it
 // has it: of several who do so at once one wins.
-func (s *Service) hand(ctx context.Context, t store.Task, w *Worker) bool {
+func (s *Service) hand(ctx context.Context, t offer, w *Worker) bool {
 	// The limit includes the tasks of the identity's earlier sessions.
-	if adopted, _ := s.workers.state(w, t.Mode); !adopted && !s.adoptAll(ctx, []*Worker{w}) {
+	if adopted, _ := s.workers.state(w, t.Mode, t.Call); !adopted && !s.adoptAll(ctx, []*Worker{w}) {
 		return false
 	}
-	x := s.workers.reserve(w, &t)
+	x := s.workers.reserve(w, t)
 	if x == nil {
 		return false
 	}
@@ -41,6 +57,7 @@ func (s *Service) hand(ctx context.Context, t store.Task, w *Worker) bool {
 			return err
 		}
 		t.Launch, t.AssignedTo, t.HolderInstance = "", w.Identity, w.Instance
+		w.allowAttempts(t)
 		Adopt(t, w.Identity, w.Session, s.o.Presence.Self().ID, s.o.Now())
 		return nil
 	})
@@ -70,6 +87,10 @@ func (s *Service) deliver(ctx context.Context, t *store.Task, w *Worker, inherit
 	}
 	a := Assignment(t, payload)
 	a.Inherited = inherited
+	if a.Call, err = s.callAssignment(ctx, t); err != nil {
+		s.troubled("reading the input of a call failed", err)
+		return false
+	}
 	return w.Deliver != nil && w.Deliver(&aetherv1.DownstreamMessage{Payload: &aetherv1.DownstreamMessage_TaskAssignment{TaskAssignment: a}})
 }
 
@@ -79,7 +100,7 @@ func Assignment(t *store.Task, payload []byte) *aetherv1.TaskAssignment {
 	a := &aetherv1.TaskAssignment{
 		TaskId: t.ID, TaskType: t.Type, AssignedTo: t.AssignedTo, AssignedAt: seconds(t.ChangedAt), Profile: t.Profile,
 		TargetImplementation: t.Implementation, Workspace: t.Workspace, Payload: payload, TaskClass: aetherv1.TaskClass(t.Class),
-		Attempt: t.Attempt, Status: Status(t.State),
+		Attempt: t.Attempt, Status: Status(t.State), Turn: uint64(t.Turn),
 	}
 	if spec, err := DecodeSpec(t.Spec); err == nil {
 		a.Metadata = spec.Metadata
@@ -93,7 +114,8 @@ func Assignment(t *store.Task, payload []byte) *aetherv1.TaskAssignment {
 	return a
 }
 
-// candidate is who of a gateway would take a task of a pool.
+// candidate is who of a gateway would take a task of a pool. Identity is empty if
+// the gateway has workers of the pool, but none with room.
 type candidate struct {
 	Identity string `json:"identity"`
 	Rank     int    `json:"rank"`
@@ -103,12 +125,12 @@ type candidate struct {
 type poolQuestion struct {
 	Pool   store.Pool `json:"pool"`
 	Missed []string   `json:"missed,omitempty"`
+	Calls  bool       `json:"calls,omitempty"`
 }
 
 type handQuestion struct {
-	ID       string         `json:"id"`
-	Identity string         `json:"identity"`
-	Mode     store.TaskMode `json:"mode,omitempty"`
+	offer
+	Identity string `json:"identity"`
 }
 
 func encode(v any) []byte {
@@ -125,11 +147,13 @@ func (s *Service) answerWilling(_ context.Context, question []byte) []byte {
 	if json.Unmarshal(question, &q) != nil {
 		return nil
 	}
-	w, rank := s.workers.willing(q.Pool, q.Missed)
-	if w == nil {
-		return nil
+	switch w, rank, present := s.workers.willing(q.Pool, q.Calls, q.Missed); {
+	case w != nil:
+		return encode(candidate{Identity: w.Identity, Rank: rank})
+	case present:
+		return encode(candidate{})
 	}
-	return encode(candidate{Identity: w.Identity, Rank: rank})
+	return nil
 }
 
 // answerHand hands a task to a worker for another gateway.
@@ -138,7 +162,7 @@ func (s *Service) answerHand(ctx context.Context, question []byte) []byte {
 	if json.Unmarshal(question, &q) != nil {
 		return nil
 	}
-	if w := s.workers.find(q.Identity); w != nil && s.hand(ctx, store.Task{ID: q.ID, Mode: q.Mode}, w) {
+	if w := s.workers.find(q.Identity); w != nil && s.hand(ctx, q.offer, w) {
 		return []byte("ok")
 	}
 	return nil
@@ -158,21 +182,24 @@ func (s *Service) answerRecall(ctx context.Context, question []byte) []byte {
 	return []byte("ok")
 }
 
-// candidates are the best of each gateway, the best of all first.
-func (s *Service) candidates(ctx context.Context, pool store.Pool, missed []string) []candidate {
-	var all []candidate
+// candidates are the best of each gateway, the best of all first. absent reports
+// that the pool certainly has no worker.
+func (s *Service) candidates(ctx context.Context, pool store.Pool, calls bool, missed []string) (all []candidate, absent bool) {
 	self := s.o.Presence.Self().ID
-	if w, rank := s.workers.willing(pool, missed); w != nil {
+	w, rank, present := s.workers.willing(pool, calls, missed)
+	if w != nil {
 		if rank == 0 { // nobody can be better
-			return []candidate{{w.Identity, rank, self}}
+			return []candidate{{w.Identity, rank, self}}, false
 		}
 		all = append(all, candidate{w.Identity, rank, self})
 	}
-	if list, _ := s.o.Presence.Instances(); len(list) > 1 {
-		answers, _ := s.o.Peers.CallAll(ctx, kindWilling, encode(poolQuestion{pool, missed}))
+	list, certain := s.o.Presence.Instances()
+	if len(list) > 1 {
+		answers, _ := s.o.Peers.CallAll(ctx, kindWilling, encode(poolQuestion{pool, missed, calls}))
 		for _, a := range answers {
 			var c candidate
-			if a.Err == nil && a.From.ID != self && len(a.Payload) > 0 && json.Unmarshal(a.Payload, &c) == nil {
+			present = present || a.Err != nil || len(a.Payload) > 0
+			if a.Err == nil && a.From.ID != self && len(a.Payload) > 0 && json.Unmarshal(a.Payload, &c) == nil && c.Identity != "" {
 				c.instance = a.From.ID
 				all = append(all, c)
 			}
@@ -184,18 +211,19 @@ func (s *Service) candidates(ctx context.Context, pool store.Pool, missed []stri
 		}
 		return strings.Compare(a.Identity, b.Identity)
 	})
-	return all
+	return all, certain && !present
 }
 
 // servePool hands queued tasks of a pool to workers, as long as there are both.
-func (s *Service) servePool(ctx context.Context, pool store.Pool) {
-	all := s.candidates(ctx, pool, nil)
+func (s *Service) servePool(ctx context.Context, pool store.Pool, calls bool) {
+	all, absent := s.candidates(ctx, pool, calls, nil)
+	if absent && calls {
+		s.launchPool(ctx, pool)
+	}
 	if len(all) == 0 {
 		return // no worker has room, so the queue is not read
 	}
-	tasks, err := s.o.Store.QueuedTasks(ctx, store.TaskFilter{
-		Workspaces: []string{pool.Workspace}, Implementation: pool.Implementation, Modes: []store.TaskMode{store.TaskPool},
-	}, maxServed)
+	tasks, err := s.o.Store.QueuedTasks(ctx, poolQueue(pool, calls), maxServed)
 	if err != nil {
 		s.troubled("the queue of a pool could not be read", err)
 		return
@@ -205,7 +233,7 @@ func (s *Service) servePool(ctx context.Context, pool store.Pool) {
 		t := &tasks[i]
 		missed := strings.Fields(t.Missed)
 		if i > 0 || len(missed) > 0 {
-			all = s.candidates(ctx, pool, missed)
+			all, _ = s.candidates(ctx, pool, calls, missed)
 		}
 		if len(all) == 0 && len(missed) == 0 {
 			return // nobody has room
@@ -218,7 +246,7 @@ func (s *Service) servePool(ctx context.Context, pool store.Pool) {
 		}
 	}
 	if len(tasks) == maxServed && handed > 0 {
-		s.chores.add(chore{kind: chorePool, pool: pool})
+		s.chores.add(chore{kind: chorePool, pool: pool, calls: calls})
 	}
 }
 
@@ -226,24 +254,24 @@ func (s *Service) servePool(ctx context.Context, pool store.Pool) {
 func (s *Service) handTo(ctx context.Context, t *store.Task, c candidate) bool {
 	if c.instance == s.o.Presence.Self().ID {
 		w := s.workers.find(c.Identity)
-		return w != nil && s.hand(ctx, *t, w)
+		return w != nil && s.hand(ctx, offerOf(t), w)
 	}
-	answer, err := s.o.Peers.Call(ctx, c.instance, kindHand, encode(handQuestion{t.ID, c.Identity, t.Mode}))
+	answer, err := s.o.Peers.Call(ctx, c.instance, kindHand, encode(handQuestion{offerOf(t), c.Identity}))
 	return err == nil && len(answer) > 0
 }
 
 // serveTarget hands queued tasks to the identity that they are for, or has it
 // started.
-func (s *Service) serveTarget(ctx context.Context, identity string) {
+func (s *Service) serveTarget(ctx context.Context, identity string, calls bool) {
 	limit := maxServed
 	if w := s.workers.find(identity); w != nil {
-		if _, full := s.workers.state(w, store.TaskTargeted); full {
+		if _, full := s.workers.state(w, store.TaskTargeted, calls); full {
 			return
 		}
 	} else if held, _ := s.o.Presence.Held(identity); !held {
 		limit = 1 // the first task launches the identity
 	}
-	tasks, err := s.o.Store.QueuedTasks(ctx, store.TaskFilter{Target: identity, Modes: []store.TaskMode{store.TaskTargeted}}, limit)
+	tasks, err := s.o.Store.QueuedTasks(ctx, store.TaskFilter{Target: identity, Modes: []store.TaskMode{store.TaskTargeted}, Calls: calls, NoCalls: !calls}, limit)
 	if err != nil {
 		s.troubled("the queue of an identity could not be read", err)
 		return
@@ -257,7 +285,7 @@ func (s *Service) serveTarget(ctx context.Context, identity string) {
 		}
 	}
 	if len(tasks) == limit {
-		s.chores.add(chore{kind: choreTarget, id: identity})
+		s.chores.add(chore{kind: choreTarget, id: identity, calls: calls})
 	}
 }
 
@@ -265,7 +293,7 @@ func (s *Service) serveTarget(ctx context.Context, identity string) {
 // may be.
 func (s *Service) handTarget(ctx context.Context, t *store.Task) (handed, held bool) {
 	if w := s.workers.find(t.Target); w != nil {
-		return s.hand(ctx, *t, w), true
+		return s.hand(ctx, offerOf(t), w), true
 	}
 	held, certain := s.o.Presence.Held(t.Target)
 	if !held {
@@ -306,7 +334,15 @@ func (s *Service) launch(ctx context.Context, t *store.Task) {
 
 // strand fails the tasks that wait for an identity that cannot be started.
 func (s *Service) strand(ctx context.Context, identity, why string) {
-	tasks, err := s.o.Store.QueuedTasks(ctx, store.TaskFilter{Target: identity, Modes: []store.TaskMode{store.TaskTargeted}}, maxServed)
+	queue := store.TaskFilter{Target: identity, Modes: []store.TaskMode{store.TaskTargeted}}
+	if to, ok := addressOf(identity); ok && to.Prefix() == address.PrefixTaskBroadcast {
+		pool := store.Pool{Workspace: to.Workspace(), Implementation: to.Implementation()}
+		if _, absent := s.candidates(ctx, pool, true, nil); !absent {
+			return
+		}
+		queue = poolQueue(pool, true)
+	}
+	tasks, err := s.o.Store.QueuedTasks(ctx, queue, maxServed)
 	s.troubled("the queue of an identity could not be read", err)
 	for i := range tasks {
 		_, err := s.Change(ctx, tasks[i].ID, func(t *store.Task) error {

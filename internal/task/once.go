@@ -47,6 +47,8 @@ func (s *Service) once(c *Caller, op *aetherv1.TaskOperation, decide func(*store
 		switch {
 		case applied(t, digest) && (op.GetOp() != aetherv1.TaskOperation_OP_TYPE_CLAIM || claimHolds(c, t)):
 			return ErrUnchanged
+		case !inTurn(t, op):
+			return s.turnEnded(c, t, op.GetTurn())
 		case op.GetAttempt() == 0 || op.GetAttempt() == t.Attempt:
 		case s.roles(c, t) == 0:
 			return noTask()

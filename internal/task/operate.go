@@ -70,6 +70,9 @@ func (s *Service) operate(ctx context.Context, c *Caller, op *aetherv1.TaskOpera
 	case op.GetAttempt() < 0:
 		return nil, wireerr.New(wireerr.InvalidArgument, "attempt is negative")
 	}
+	if err := s.checkEvents(op); err != nil {
+		return nil, err
+	}
 	if op.GetOp() == aetherv1.TaskOperation_OP_TYPE_CLAIM {
 		return s.claim(ctx, c, op)
 	}
@@ -85,7 +88,7 @@ func (s *Service) operate(ctx context.Context, c *Caller, op *aetherv1.TaskOpera
 		}
 	}
 	var before store.Task
-	after, err := s.change(ctx, op.GetTaskId(), s.once(c, op, func(t *store.Task) error {
+	decide := s.once(c, op, func(t *store.Task) error {
 		before = *t
 		has := s.roles(c, t)
 		switch {
@@ -95,11 +98,15 @@ func (s *Service) operate(ctx context.Context, c *Caller, op *aetherv1.TaskOpera
 			return wireerr.New(wireerr.PermissionDenied, "%s", notAllowed(op.GetOp()))
 		}
 		return s.apply(t, op, has, c, wait)
-	}))
-	if err == nil && !c.is(before.AssignedTo) && !c.is(before.Holder) {
-		s.stopWorker(&before, after)
+	})
+	after, err := s.changeWith(ctx, op.GetTaskId(), decide, func(t *store.Task) ([]store.TaskEvent, error) { return s.eventsOf(ctx, c, op, t) })
+	if err != nil {
+		return nil, s.rejection(err)
 	}
-	return after, err
+	if !c.is(before.AssignedTo) && !c.is(before.Holder) {
+		s.stopWorker(&before, &after)
+	}
+	return &after, nil
 }
 
 // notAllowed says who may do an operation, to somebody who sees the task and may
@@ -114,20 +121,26 @@ func notAllowed(op aetherv1.TaskOperation_OpType) string {
 // change is Change with errors for clients.
 func (s *Service) change(ctx context.Context, id string, decide func(*store.Task) error) (*store.Task, *wireerr.Error) {
 	t, err := s.Change(ctx, id, decide)
+	if err != nil {
+		return nil, s.rejection(err)
+	}
+	return &t, nil
+}
+
+// rejection is the error that a client gets; nil stays nil.
+func (s *Service) rejection(err error) *wireerr.Error {
 	refusal, refused := errors.AsType[*wireerr.Error](err)
 	switch {
-	case err == nil:
-		return &t, nil
-	case refused:
-		return nil, refusal
+	case err == nil, refused:
+		return refusal
 	case errors.Is(err, store.ErrNotFound):
-		return nil, noTask()
+		return noTask()
 	case errors.Is(err, ErrImpossible):
-		return nil, wireerr.New(wireerr.InvalidArgument, "%s", strings.TrimPrefix(err.Error(), ErrImpossible.Error()+": ")).Because(err)
+		return wireerr.New(wireerr.InvalidArgument, "%s", strings.TrimPrefix(err.Error(), ErrImpossible.Error()+": ")).Because(err)
 	case errors.Is(err, store.ErrActive):
-		return nil, wireerr.New(wireerr.InvalidArgument, "another launch of the identity is active")
+		return wireerr.New(wireerr.InvalidArgument, "another launch of the identity is active")
 	}
-	return nil, s.away(err)
+	return s.away(err)
 }
 
 // apply makes the transition of an operation.
@@ -146,12 +159,21 @@ func (s *Service) apply(t *store.Task, op *aetherv1.TaskOperation, has role, c *
 		if t.Launch != "" && t.State == store.TaskAssigned {
 			return impossible(Pause, t.State) // an orchestrator is at it
 		}
+		if t.IsCall() && t.AssignedTo != "" && !t.State.Over() {
+			return wireerr.New(wireerr.InvalidArgument, "a call that has a worker cannot be paused")
+		}
 		return Move(t, Pause, why, now)
 	case aetherv1.TaskOperation_OP_TYPE_RESUME:
+		if interjects(t, op) {
+			return nil
+		}
 		return resume(t, why, now)
 	case aetherv1.TaskOperation_OP_TYPE_WAIT_FOR:
 		return s.await(t, wait, why, now)
 	case aetherv1.TaskOperation_OP_TYPE_REJECT:
+		if t.IsCall() && op.GetTurn() != 0 {
+			return Move(t, Back, why, now)
+		}
 		return s.reject(t, has, c, why, now)
 	}
 	return impossible(0, t.State)
@@ -217,7 +239,7 @@ func (s *Service) claim(ctx context.Context, c *Caller, op *aetherv1.TaskOperati
 			if t.Launch != "" {
 				return impossible(Run, t.State) // it says so by connecting
 			}
-		case t.State == store.TaskRunning && t.AssignedTo == c.Identity && c.instance() != "" && (t.Launch != "" || t.HolderInstance != c.instance()):
+		case t.State == store.TaskRunning && !t.IsCall() && t.AssignedTo == c.Identity && c.instance() != "" && (t.Launch != "" || t.HolderInstance != c.instance()):
 			// The task launched the caller, or the caller inherited it.
 			s.hold(t, c)
 			return nil

@@ -18,6 +18,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/cluster/presence"
 	"github.com/aether-gateway/gateway/internal/cluster/rpc"
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/taskevent"
 	"github.com/aether-gateway/gateway/internal/wireerr"
 )
 
@@ -88,6 +89,8 @@ type Options struct {
 	// Accepting reports whether the gateway can accept connections; nil: always.
 	// Deadlines do not expire while it cannot. It does not block.
 	Accepting func() bool
+	// StorageLeft is [taskevent.Options.StorageLeft].
+	StorageLeft func(workspace string) (left int64, limited bool)
 	// Starter starts who is not connected; nil: nobody is started.
 	Starter Starter
 	// Grants checks authority; nil: nobody acts for another.
@@ -144,6 +147,7 @@ type Service struct {
 	stops  []func()
 	parts  atomic.Pointer[parts]
 
+	events  *taskevent.Log
 	workers workers
 	chores  chores
 	beats   beats
@@ -161,6 +165,7 @@ func New(o Options) *Service {
 	s.ctx, s.cancel = context.WithCancel(context.Background())
 	s.parts.Store(&parts{s.o.Starter, s.o.Grants})
 	s.uptime.since = s.o.Now()
+	s.events = taskevent.New(taskevent.Options{Store: o.Store, Presence: o.Presence, StorageLeft: o.StorageLeft, Logger: s.o.Logger, Now: s.o.Now})
 	s.workers.init()
 	s.chores.init(s)
 	s.subs.init()
@@ -204,6 +209,7 @@ func (s *Service) Close() {
 	}
 	s.cancel()
 	s.chores.close()
+	s.events.Close()
 	s.wg.Wait()
 	ctx, cancel := context.WithTimeout(context.Background(), storeTimeout)
 	defer cancel()
@@ -223,6 +229,12 @@ const maxRaces = 12
 // change is stored, its creator is told, subscribers are, and what waits for the
 // task goes on. [store.ErrNotFound]: there is no such task.
 func (s *Service) Change(ctx context.Context, id string, decide func(t *store.Task) error) (store.Task, error) {
+	return s.changeWith(ctx, id, decide, nil)
+}
+
+// changeWith is Change, with events that are stored in the same transaction.
+// events, which may be nil, gets the task as it was before decide.
+func (s *Service) changeWith(ctx context.Context, id string, decide func(*store.Task) error, events func(*store.Task) ([]store.TaskEvent, error)) (store.Task, error) {
 	for range maxRaces {
 		before, ok, err := s.o.Store.Task(ctx, id)
 		if err != nil {
@@ -238,12 +250,21 @@ func (s *Service) Change(ctx context.Context, id string, decide func(t *store.Ta
 		case err != nil:
 			return before, err
 		}
+		var rows []store.TaskEvent
+		if events != nil {
+			if rows, err = events(&before); err != nil {
+				return before, err
+			}
+		}
 		s.timeouts().secure(&after, s.o.Now())
-		stored, done, err := s.update(ctx, &before, after)
+		stored, done, err := s.update(ctx, &before, after, rows)
 		if err != nil {
 			return before, err
 		}
 		if done {
+			if len(rows) > 0 && before.State == stored.State {
+				s.events.Announce(id)
+			}
 			s.changed(&before, &stored)
 			return stored, nil
 		}
@@ -254,7 +275,7 @@ func (s *Service) Change(ctx context.Context, id string, decide func(t *store.Ta
 
 // update stores a change. A launch that gave up its identity while it waited
 // takes it again when it is queued, unless another launch has replaced it.
-func (s *Service) update(ctx context.Context, before *store.Task, after store.Task) (store.Task, bool, error) {
+func (s *Service) update(ctx context.Context, before *store.Task, after store.Task, events []store.TaskEvent) (store.Task, bool, error) {
 	relaunch := after.Mode == store.TaskStart && after.State == store.TaskQueued && after.Launch == ""
 	if relaunch {
 		after.Launch = after.Target
@@ -263,6 +284,9 @@ func (s *Service) update(ctx context.Context, before *store.Task, after store.Ta
 	if !worthTelling(before, &after) && s.knows(before) {
 		after.Told = before.Rev + 1
 	}
+	if len(events) > 0 {
+		return s.o.Store.UpdateTaskWithEvents(ctx, after, events)
+	}
 	stored, done, err := s.o.Store.UpdateTask(ctx, after)
 	if !relaunch || !errors.Is(err, store.ErrActive) {
 		return stored, done, err
@@ -270,7 +294,7 @@ func (s *Service) update(ctx context.Context, before *store.Task, after store.Ta
 	if err := Move(&after, Cancel, "another launch of the identity is active", s.o.Now()); err != nil {
 		return store.Task{}, false, err
 	}
-	return s.update(ctx, before, after)
+	return s.update(ctx, before, after, nil)
 }
 
 // errBusy is the end of a change that always came second.
@@ -334,7 +358,7 @@ func (s *Service) changed(before, after *store.Task) {
 			s.chores.add(chore{kind: choreStranded, id: after.Target, why: after.Reason})
 		}
 		if after.Launch != "" { // others of the identity may have waited for it
-			s.chores.add(chore{kind: choreTarget, id: after.Target})
+			s.chores.addQueues(chore{kind: choreTarget, id: after.Target})
 		}
 	case after.State == store.TaskQueued && after.DueAt.IsZero():
 		s.queue(after)
@@ -349,9 +373,9 @@ func (s *Service) queue(t *store.Task) {
 			s.starter().Launch(*t)
 		}
 	case t.Mode == store.TaskPool:
-		s.chores.add(chore{kind: chorePool, pool: store.Pool{Workspace: t.Workspace, Implementation: t.Implementation}})
+		s.chores.add(chore{kind: chorePool, pool: store.Pool{Workspace: t.Workspace, Implementation: t.Implementation}, calls: t.IsCall()})
 	case t.Mode == store.TaskTargeted:
-		s.chores.add(chore{kind: choreTarget, id: t.Target})
+		s.chores.add(chore{kind: choreTarget, id: t.Target, calls: t.IsCall()})
 	case t.Mode == store.TaskSelf:
 		s.chores.add(chore{kind: choreSelf, id: t.ID})
 	}

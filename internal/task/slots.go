@@ -1,16 +1,20 @@
 package task
 
-import "github.com/aether-gateway/gateway/internal/store"
+import (
+	"cmp"
+
+	"github.com/aether-gateway/gateway/internal/store"
+)
 
 // reserve takes a slot for a queued task. It returns nil if the worker is full,
 // has left, or has a slot for the task.
-func (ws *workers) reserve(w *Worker, t *store.Task) *slot {
+func (ws *workers) reserve(w *Worker, o offer) *slot {
 	ws.mu.Lock()
 	defer ws.mu.Unlock()
-	if w.slots[t.ID] != nil || w.left || w.full(t.Mode) {
+	if w.slots[o.ID] != nil || w.left || w.full(o.Mode, o.Call) {
 		return nil
 	}
-	x := w.add(t.ID, t.Workspace)
+	x := w.add(o.ID, "", o.Call)
 	x.busy = true
 	return x
 }
@@ -25,7 +29,7 @@ func (ws *workers) reclaim(w *Worker, id string) *slot {
 	case w.left, x != nil && (x.busy || x.announced):
 		return nil
 	case x == nil:
-		x = w.add(id, "")
+		x = w.add(id, "", false)
 	}
 	x.busy = true
 	return x
@@ -49,6 +53,9 @@ func (ws *workers) observe(t *store.Task) {
 		ws.confirm(w, t)
 		return
 	}
+	if t.State.Over() || t.AssignedTo == "" {
+		ws.endTurn(t.ID, t.Rev)
+	}
 	ws.vacate(t.ID, t.Rev)
 }
 
@@ -66,6 +73,7 @@ func (ws *workers) heard(c *change) {
 	ws.mu.Lock()
 	defer ws.mu.Unlock()
 	if c.To.Over() || c.To == store.TaskQueued {
+		ws.endTurn(c.ID, c.Rev)
 		ws.vacate(c.ID, c.Rev)
 	}
 }
@@ -79,19 +87,21 @@ func (ws *workers) confirm(w *Worker, t *store.Task) {
 	}
 	x := w.slots[t.ID]
 	if x == nil {
-		x = w.add(t.ID, t.Workspace)
+		x = w.add(t.ID, t.Workspace, t.IsCall())
 	}
 	ws.clock++
-	x.workspace, x.rev, x.stamp, ws.holders[t.ID] = t.Workspace, t.Rev, ws.clock, w
+	x.workspace, x.rev, x.turn, x.stamp, ws.holders[t.ID] = t.Workspace, t.Rev, t.Turn, ws.clock, w
 	// The limit is for assigned work, and a hibernated task occupies no worker.
-	switch counts := (t.Mode == store.TaskPool || t.Mode == store.TaskTargeted) && t.State != store.TaskHibernated; {
-	case counts && !x.counts:
-		x.counts = true
-		w.used++
-	case !counts && x.counts:
-		w.refill(x.workspace)
-		x.counts = false
-		w.used--
+	counts := (t.Mode == store.TaskPool || t.Mode == store.TaskTargeted) && t.State != store.TaskHibernated
+	if x.counts == counts && x.call == t.IsCall() {
+		return
+	}
+	if x.counts {
+		w.refill(x)
+		w.capacity(x.call).used--
+	}
+	if x.counts, x.call = counts, t.IsCall(); counts {
+		w.capacity(x.call).used++
 	}
 }
 
@@ -104,14 +114,14 @@ func (ws *workers) vacate(id string, rev int64) {
 	x := w.slots[id]
 	ws.remove(w, x)
 	if x.counts {
-		w.refill(x.workspace)
+		w.refill(x)
 	}
 }
 
-func (w *Worker) add(id, workspace string) *slot {
-	x := &slot{id: id, workspace: workspace, counts: true}
+func (w *Worker) add(id, workspace string, call bool) *slot {
+	x := &slot{id: id, workspace: workspace, call: call, counts: true}
 	w.slots[id] = x
-	w.used++
+	w.capacity(call).used++
 	return x
 }
 
@@ -121,22 +131,21 @@ func (ws *workers) remove(w *Worker, x *slot) {
 		delete(ws.holders, x.id)
 	}
 	if x.counts {
-		w.used--
+		w.capacity(x.call).used--
 	}
 }
 
 // refill serves the queues of a worker that was full until a slot became free.
-func (w *Worker) refill(workspace string) {
-	limit := w.MaxTasks
-	if limit == 0 {
-		limit = maxPooled
+func (w *Worker) refill(x *slot) {
+	if c := w.capacity(x.call); !w.left && c.used+1 >= cmp.Or(c.limit, maxPooled) {
+		w.serveQueues(x.workspace, x.call)
 	}
-	if w.left || w.used+1 < limit {
-		return
-	}
-	w.s.chores.add(chore{kind: choreTarget, id: w.Identity})
+}
+
+func (w *Worker) serveQueues(workspace string, calls bool) {
+	w.s.chores.add(chore{kind: choreTarget, id: w.Identity, calls: calls})
 	if w.Implementation != "" {
-		w.s.chores.add(chore{kind: chorePool, pool: store.Pool{Workspace: workspace, Implementation: w.Implementation}})
+		w.s.chores.add(chore{kind: chorePool, pool: store.Pool{Workspace: workspace, Implementation: w.Implementation}, calls: calls})
 	}
 }
 
@@ -167,6 +176,9 @@ func (ws *workers) compare(holds []store.TaskHold, asOf uint64) (adopt map[strin
 	for id, w := range ws.holders {
 		if x := w.slots[id]; stored[id] != w.Session && x.stamp <= asOf {
 			ws.vacate(id, x.rev)
+			if x.call {
+				w.s.chores.add(chore{kind: choreTurn, id: id, worker: w, turn: x.turn})
+			}
 		}
 	}
 	return adopt, unknown

@@ -25,9 +25,8 @@ type Spec struct {
 	ReadAt *uint64 `json:"read_at,omitempty"`
 	// SeparateLaunch keeps the task from being the launch of its target.
 	SeparateLaunch bool `json:"separate_launch,omitempty"`
-	// Call marks a task that cannot outlive its worker's process: the attempt
-	// fails when a new process takes over the identity. No request sets it yet.
-	Call bool `json:"call,omitempty"`
+	// MediaType is that of a call's payload.
+	MediaType string `json:"media_type,omitempty"`
 	// For names the task and attempt that a separate launch was made for.
 	For string `json:"for,omitempty"`
 }
@@ -69,8 +68,7 @@ func specOf(t *store.Task) *Spec {
 
 // launchesSeparately reports whether another task launches the target of t.
 func launchesSeparately(t *store.Task) bool {
-	spec := specOf(t)
-	return spec.SeparateLaunch || spec.Call
+	return t.IsCall() || specOf(t).SeparateLaunch
 }
 
 // Wait is what a task waits for.

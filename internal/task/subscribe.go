@@ -237,6 +237,7 @@ func (l *subscriptions) remove(key string, x *Subscription) {
 
 // Forget ends the subscriptions of a session.
 func (s *Service) Forget(session string) {
+	s.events.Forget(session)
 	l := &s.subs
 	l.mu.Lock()
 	defer l.mu.Unlock()

@@ -10,6 +10,8 @@ import (
 const (
 	// maxDue is how many due tasks one round handles.
 	maxDue = 200
+	// maxPurged is how many events of expired tasks one round deletes.
+	maxPurged = 30_000
 	// serveEvery, gatewaysEvery and expireEvery are in sweeps.
 	serveEvery    = 3
 	gatewaysEvery = 3
@@ -89,6 +91,9 @@ func (s *Service) sweep(ctx context.Context, n int) {
 	}
 	if n%serveEvery == 0 {
 		s.makeUp(ctx)
+		s.launchPools(ctx)
+		_, err := s.o.Store.PurgeTaskEvents(ctx, maxPurged)
+		s.troubled("deleting the events of expired tasks failed", err)
 	}
 	if n%expireEvery == 1 {
 		_, err := s.o.Store.ExpireTasks(ctx, s.o.Now().Add(-s.o.Retention))
@@ -216,6 +221,17 @@ func (s *Service) serve(ctx context.Context) {
 	if idle {
 		return
 	}
+	s.eachQueuedPool(ctx, func(p store.Pool) {
+		for _, calls := range []bool{false, true} {
+			if w, _, _ := s.workers.willing(p, calls, nil); w != nil {
+				s.chores.add(chore{kind: chorePool, pool: p, calls: calls})
+			}
+		}
+	})
+}
+
+// eachQueuedPool calls f for the pools that have queued tasks.
+func (s *Service) eachQueuedPool(ctx context.Context, f func(store.Pool)) {
 	var after store.Pool
 	for range maxRounds {
 		pools, err := s.o.Store.QueuedPools(ctx, after, maxDue)
@@ -224,9 +240,7 @@ func (s *Service) serve(ctx context.Context) {
 			return
 		}
 		for _, p := range pools {
-			if w, _ := s.workers.willing(p, nil); w != nil {
-				s.chores.add(chore{kind: chorePool, pool: p})
-			}
+			f(p)
 			after = p
 		}
 		if len(pools) < maxDue {
@@ -253,7 +267,7 @@ func (s *Service) makeUp(ctx context.Context) {
 			held, certain := s.o.Presence.Held(target)
 			to, ok := addressOf(target)
 			if held || ok && certain && s.starter() != nil && s.starter().Launchable(to.Workspace(), to.Implementation()) {
-				s.chores.add(chore{kind: choreTarget, id: target})
+				s.chores.addQueues(chore{kind: choreTarget, id: target})
 			}
 		}
 		if len(targets) < maxDue {

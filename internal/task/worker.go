@@ -5,6 +5,7 @@ import (
 	"maps"
 	"slices"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
@@ -37,13 +38,28 @@ type Worker struct {
 	// Deliver gives the session a frame, unless too much waits for it or it is
 	// about to end. It does not block. Nil: the session gets no assignments.
 	Deliver func(*aetherv1.DownstreamMessage) bool
+	// Notify gives the session a small frame. It does not block, and may be nil.
+	Notify func(*aetherv1.DownstreamMessage)
 
-	s *Service
+	s            *Service
+	callAttempts atomic.Int32 // ServeCalls.max_attempts
 	// The workers' lock guards the rest.
 	slots   map[string]*slot // by task id; bounded by the open tasks of workspaces
-	used    int              // slots that count against the limit
+	tasks   capacity         // its limit is MaxTasks
+	calls   capacity         // its limit is ServeCalls.concurrency
 	adopted bool             // slots include the tasks of the identity's earlier sessions
 	left    bool
+}
+
+// capacity is how many slots of one kind count against a worker's limit. Calls
+// and other tasks have separate capacities and queues.
+type capacity struct{ used, limit int }
+
+func (w *Worker) capacity(calls bool) *capacity {
+	if calls {
+		return &w.calls
+	}
+	return &w.tasks
 }
 
 // slot is a task that a worker holds or is about to hold. The store is the
@@ -52,13 +68,15 @@ type slot struct {
 	id, workspace string
 	rev           int64  // the last revision seen; 0: reserved, not yet stored
 	stamp         uint64 // workers.clock when rev was set
+	turn          int64  // of the last revision seen
+	call          bool   // the task is a call
 	counts        bool   // against the worker's limit
 	busy          bool   // a goroutine is assigning or adopting the task
 	announced     bool   // the session got the assignment, or needs none
 }
 
-// workers are those of this gateway. Only the chores' lock is taken below its
-// lock.
+// workers are those of this gateway. Only the locks of the chores and of a
+// session's mailbox are taken below its lock.
 type workers struct {
 	mu       sync.Mutex
 	by       map[string]*Worker              // by identity, until Leave
@@ -76,7 +94,7 @@ func (ws *workers) init() {
 
 // Join makes a worker known. It is called when its session can take frames.
 func (s *Service) Join(w *Worker) {
-	w.s, w.slots = s, map[string]*slot{}
+	w.s, w.slots, w.tasks.limit = s, map[string]*slot{}, w.MaxTasks
 	s.workers.mu.Lock()
 	s.workers.by[w.Identity], s.workers.sessions[w.Session] = w, w
 	if w.Implementation != "" {
@@ -152,28 +170,27 @@ func (ws *workers) find(identity string) *Worker {
 
 // willing returns the worker of a pool that has the least to do; nil if there is
 // none. Those whose id is their own come first: to be handed work is all they
-// are for.
-func (ws *workers) willing(pool store.Pool, missed []string) (best *Worker, rank int) {
+// are for. present reports whether the pool has any worker here, with room or not.
+func (ws *workers) willing(pool store.Pool, calls bool, missed []string) (best *Worker, rank int, present bool) {
 	ws.mu.Lock()
 	defer ws.mu.Unlock()
 	for c := range ws.pools[pool.Implementation] {
-		r, ok := c.rank(pool.Workspace)
-		if !ok || slices.Contains(missed, c.Identity) {
+		if !acl.CoversWorkspace(&c.Principal, pool.Workspace) {
 			continue
 		}
-		if best == nil || r < rank || r == rank && c.Identity < best.Identity {
+		if present = true; c.full(store.TaskPool, calls) || slices.Contains(missed, c.Identity) {
+			continue
+		}
+		if r := c.rank(calls); best == nil || r < rank || r == rank && c.Identity < best.Identity {
 			best, rank = c, r
 		}
 	}
-	return best, rank
+	return best, rank, present
 }
 
 // rank orders the workers of a pool. The lock is held.
-func (w *Worker) rank(workspace string) (rank int, ok bool) {
-	if w.full(store.TaskPool) || !acl.CoversWorkspace(&w.Principal, workspace) {
-		return 0, false
-	}
-	rank = w.used * 4
+func (w *Worker) rank(calls bool) int {
+	rank := w.capacity(calls).used * 4
 	switch w.Principal.Kind {
 	case acl.Task:
 	case acl.Service:
@@ -183,24 +200,25 @@ func (w *Worker) rank(workspace string) (rank int, ok bool) {
 	default:
 		rank += 3
 	}
-	return rank, true
+	return rank
 }
 
 // full reports whether the worker takes no further task of a mode. The lock is
 // held.
-func (w *Worker) full(mode store.TaskMode) bool {
+func (w *Worker) full(mode store.TaskMode, calls bool) bool {
+	c := w.capacity(calls)
 	switch {
-	case w.MaxTasks > 0:
-		return w.used >= w.MaxTasks
+	case calls || c.limit > 0:
+		return c.used >= c.limit
 	case mode == store.TaskPool:
-		return w.used >= maxPooled
+		return c.used >= maxPooled
 	}
-	return w.used >= maxHanded
+	return c.used >= maxHanded
 }
 
 // state reports whether a worker's slots are complete, and whether it is full.
-func (ws *workers) state(w *Worker, mode store.TaskMode) (adopted, full bool) {
+func (ws *workers) state(w *Worker, mode store.TaskMode, calls bool) (adopted, full bool) {
 	ws.mu.Lock()
 	defer ws.mu.Unlock()
-	return w.adopted, w.full(mode)
+	return w.adopted, w.full(mode, calls)
 }

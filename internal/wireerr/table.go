@@ -33,6 +33,10 @@ const (
 	Unauthenticated       Code = "ERR_UNAUTHENTICATED"
 	Internal              Code = "ERR_INTERNAL"
 	KVError               Code = "KV_ERROR"
+	TurnEnded             Code = "ERR_TURN_ENDED"
+	OutputTooLarge        Code = "ERR_OUTPUT_TOO_LARGE"
+	OutOfRange            Code = "ERR_OUT_OF_RANGE"
+	KeyReused             Code = "ERR_KEY_REUSED"
 )
 
 // Fault says who has to change something for the request to succeed.
@@ -166,6 +170,22 @@ var table = []Entry{
 	{
 		KVError, false, false, Client, codes.FailedPrecondition,
 		"The key-value operation failed. The message gives the reason, and `details` has its `code`. The error is retryable if that code is.",
+	},
+	{
+		TurnEnded, false, false, Client, codes.FailedPrecondition,
+		"The worker no longer holds the task: it has ended, waits, or was assigned again. The gateway stored nothing. Stop the handler.",
+	},
+	{
+		OutputTooLarge, false, false, Client, codes.ResourceExhausted,
+		"The events of the task would exceed 16 MiB. The gateway stored none of the request's events; the task can still end.",
+	},
+	{
+		OutOfRange, false, false, Client, codes.OutOfRange,
+		"The cursor is beyond the task's last event; `details` has `last_seq`.",
+	},
+	{
+		KeyReused, false, false, Client, codes.AlreadyExists,
+		"The idempotency key of the call was used with another target, payload or conversation.",
 	},
 }
 

@@ -1,0 +1,110 @@
+package session
+
+import (
+	"context"
+
+	"google.golang.org/protobuf/proto"
+
+	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/task"
+	"github.com/aether-gateway/gateway/internal/wireerr"
+)
+
+// callRequest is a request of the extension urn:aether:calls.
+type callRequest interface {
+	proto.Message
+	GetRequestId() string
+}
+
+// call acts on a request of the extension urn:aether:calls.
+func (s *exchange) call(r callRequest) {
+	id, size := r.GetRequestId(), proto.Size(r)
+	if !s.admitTask(r, id, size) {
+		return
+	}
+	c := s.taskCaller()
+	do := func(ctx context.Context) {
+		switch answer, err := s.doCall(ctx, c, r); {
+		case s.over():
+			s.m.o.Tasks.Forget(s.id) // a subscription may have followed the session's end
+		case err != nil:
+			s.refuse(id, err)
+		default:
+			s.urgent(frame(answer))
+		}
+	}
+	var err *wireerr.Error
+	switch r.(type) {
+	case *aetherv1.ServeCalls:
+		do(s.st.Context()) // it does not block
+	case *aetherv1.ConversationQuery:
+		err = s.later(size, do) // that queue waits until the client has read large responses
+	case *aetherv1.AppendTaskEvents:
+		err = s.concurrently(size, false, do)
+	default:
+		err = s.concurrently(size, true, do)
+	}
+	if err != nil {
+		s.refuse(id, err)
+	}
+}
+
+func (s *exchange) doCall(ctx context.Context, c *task.Caller, request callRequest) (*aetherv1.DownstreamMessage, *wireerr.Error) {
+	tasks, answer := s.m.o.Tasks, &aetherv1.DownstreamMessage{}
+	var err *wireerr.Error
+	switch r := request.(type) {
+	case *aetherv1.ServeCalls:
+		err = tasks.ServeCalls(c, r)
+		answer.Payload = &aetherv1.DownstreamMessage_ServeCalls{ServeCalls: &aetherv1.ServeCallsResponse{RequestId: r.GetRequestId()}}
+	case *aetherv1.AppendTaskEvents:
+		response := &aetherv1.AppendTaskEventsResponse{RequestId: r.GetRequestId()}
+		response.LastSeq, err = tasks.Append(ctx, c, r)
+		answer.Payload = &aetherv1.DownstreamMessage_AppendTaskEvents{AppendTaskEvents: response}
+	case *aetherv1.SubscribeTaskEvents:
+		p := &aetherv1.DownstreamMessage_SubscribeTaskEvents{}
+		p.SubscribeTaskEvents, err = tasks.SubscribeEvents(ctx, c, r, eventSink{s.Session})
+		answer.Payload = p
+	case *aetherv1.ConversationQuery:
+		p := &aetherv1.DownstreamMessage_Conversation{}
+		p.Conversation, err = tasks.Conversation(ctx, c, r)
+		answer.Payload = p
+	}
+	return answer, err
+}
+
+// needsCalls reports whether a request about tasks uses the extension urn:aether:calls.
+// Such requests run concurrently.
+func needsCalls(m proto.Message) bool {
+	switch r := m.(type) {
+	case *aetherv1.CreateTaskRequest:
+		return r.GetCall() != nil
+	case *aetherv1.TaskOperation:
+		return r.GetTurn() != 0 || len(r.GetEvents()) > 0
+	case *aetherv1.TaskQuery, *aetherv1.TaskSubscriptionOperation:
+		return false
+	}
+	return true
+}
+
+func (s *exchange) unsubscribeEvents(r *aetherv1.UnsubscribeTaskEvents) {
+	if s.m.o.Tasks != nil {
+		s.m.o.Tasks.UnsubscribeEvents(s.id, r.GetSubscriptionId())
+	}
+}
+
+// notify sends a small frame that the client has not asked for.
+func (s *Session) notify(m *aetherv1.DownstreamMessage) {
+	if !s.over() {
+		s.urgent(frame(m))
+	}
+}
+
+// eventSink sends task events on a session's stream.
+type eventSink struct{ s *Session }
+
+// Ready leaves half of maxUnread to assignments and responses.
+func (k eventSink) Ready() bool { return k.s.box.Unread() <= maxUnread/2 }
+
+func (k eventSink) Send(b *aetherv1.TaskEventBatch) {
+	k.s.notify(&aetherv1.DownstreamMessage{Payload: &aetherv1.DownstreamMessage_TaskEventBatch{TaskEventBatch: b}})
+}

@@ -1,0 +1,110 @@
+package session
+
+import (
+	"context"
+	"sync"
+
+	"github.com/aether-gateway/gateway/internal/wireerr"
+)
+
+const (
+	// maxConcurrent and maxConcurrentBytes bound a session's concurrent requests;
+	// further ones are throttled. A worker has one append in flight for each call.
+	maxConcurrent      = 2048
+	maxConcurrentBytes = 8 << 20
+	// maxConcurrentJobs is how many of them compete with other sessions for the store.
+	maxConcurrentJobs = 4
+)
+
+// concurrent are the requests of a session that need no order. The zero value is idle.
+type concurrent struct {
+	mu     sync.Mutex
+	ctx    context.Context // ends with end; nil until the first request
+	cancel context.CancelFunc
+	jobs   chan struct{} // a semaphore of maxConcurrentJobs
+	n      int
+	bytes  int
+	idle   chan struct{} // closed when n becomes 0; nil while it is 0
+}
+
+// enter counts a request, and reports false if there are too many.
+func (c *concurrent) enter(parent context.Context, size int) bool {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if c.n >= maxConcurrent || c.n > 0 && c.bytes+size > maxConcurrentBytes {
+		return false
+	}
+	if c.ctx == nil {
+		c.ctx, c.cancel = context.WithCancel(parent)
+		c.jobs = make(chan struct{}, maxConcurrentJobs)
+	}
+	if c.n == 0 {
+		c.idle = make(chan struct{})
+	}
+	c.n++
+	c.bytes += size
+	return true
+}
+
+func (c *concurrent) leave(size int) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	c.bytes -= size
+	if c.n--; c.n == 0 {
+		close(c.idle)
+		c.idle = nil
+	}
+}
+
+// settled is closed when no request runs.
+func (c *concurrent) settled() <-chan struct{} {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if c.idle != nil {
+		return c.idle
+	}
+	done := make(chan struct{})
+	close(done)
+	return done
+}
+
+// end cancels the requests, and returns settled. No request follows it.
+func (c *concurrent) end() <-chan struct{} {
+	c.mu.Lock()
+	if c.cancel != nil {
+		c.cancel()
+	}
+	c.mu.Unlock()
+	return c.settled()
+}
+
+// concurrently is [exchange.later] for a request that needs no order. A request
+// that is not a job does not wait for the store's permits: appends share one
+// statement instead.
+func (s *exchange) concurrently(size int, isJob bool, do func(context.Context)) *wireerr.Error {
+	c := &s.concurrent
+	if !c.enter(s.st.Context(), size) {
+		return wireerr.New(wireerr.RateLimited, "too many requests in flight; the limit is %d requests and %d bytes", maxConcurrent, maxConcurrentBytes).After(jobRetry)
+	}
+	s.to.hold()
+	s.m.wg.Go(func() {
+		defer c.leave(size)
+		defer s.to.release()
+		if !isJob {
+			ctx, cancel := context.WithTimeout(c.ctx, jobTimeout)
+			defer cancel()
+			s.guard(func() { do(ctx) })
+			return
+		}
+		select {
+		case c.jobs <- struct{}{}:
+			defer func() { <-c.jobs }()
+		case <-c.ctx.Done():
+			return
+		}
+		if !s.expired(s.m.o.Now()) && !s.lost() {
+			s.guard(func() { s.m.runJob(c.ctx, do) })
+		}
+	})
+	return nil
+}

@@ -1,0 +1,138 @@
+package task
+
+import (
+	"bytes"
+	"context"
+
+	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/acl"
+	"github.com/aether-gateway/gateway/internal/address"
+	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/taskevent"
+	"github.com/aether-gateway/gateway/internal/wireerr"
+)
+
+// owner is the caller's [store.Task.Owner].
+func (c *Caller) owner() string { return c.seenBy()[0] }
+
+// draftCall makes a drafted task a call, if the request asks for that.
+func (s *Service) draftCall(c *Caller, r *aetherv1.CreateTaskRequest, t *store.Task, to address.Address) *wireerr.Error {
+	if r.GetCall() == nil {
+		return nil
+	}
+	if r.GetTargetIdentity() != "" {
+		return wireerr.New(wireerr.InvalidArgument, "call and target_identity are mutually exclusive")
+	}
+	if p := to.Prefix(); p != address.PrefixAgent && p != address.PrefixUniqueTask && p != address.PrefixTaskBroadcast {
+		return wireerr.New(wireerr.InvalidArgument, "a call goes to an agent, a unique task or a pool")
+	}
+	t.Owner = c.owner()
+	return taskevent.CheckContent(&aetherv1.StoredEvent{MediaType: r.GetCall().GetMediaType(), Data: r.GetPayload()}, s.o.Router.MaxPayload())
+}
+
+// sameCall rejects a call whose idempotency key belongs to a different request.
+func (s *Service) sameCall(ctx context.Context, first, t *store.Task) *wireerr.Error {
+	payload, err := s.o.Store.TaskPayload(ctx, first.ID)
+	if err != nil {
+		return s.away(err)
+	}
+	if !first.IsCall() || first.Target != t.Target || first.Implementation != t.Implementation || first.ContextID != t.ContextID ||
+		specOf(first).MediaType != specOf(t).MediaType || !bytes.Equal(payload, t.Payload) {
+		return wireerr.New(wireerr.KeyReused, "the idempotency key was used with another target, payload or conversation")
+	}
+	return nil
+}
+
+// callAssignment is the part of an assignment that only a call has; nil for other tasks.
+func (s *Service) callAssignment(ctx context.Context, t *store.Task) (*aetherv1.CallAssignment, error) {
+	if !t.IsCall() {
+		return nil, nil
+	}
+	a := &aetherv1.CallAssignment{Caller: t.Creator, ContextId: t.ContextID, MediaType: specOf(t).MediaType}
+	if t.Turn == 1 {
+		return a, nil
+	}
+	input, ok, err := s.o.Store.LastTaskEvent(ctx, t.ID, store.EventInput)
+	if ok {
+		a.Input = taskevent.Wire(&input)
+	}
+	return a, err
+}
+
+// ServeCalls sets how many calls a worker takes at once. It does not block.
+func (s *Service) ServeCalls(c *Caller, r *aetherv1.ServeCalls) *wireerr.Error {
+	w := c.Worker
+	switch kind := c.Principal.Kind; {
+	case w == nil || kind != acl.Agent && kind != acl.UniqueTask && kind != acl.Task:
+		return wireerr.New(wireerr.InvalidPrincipal, "only agents and tasks can serve calls")
+	case r.GetConcurrency() > MaxTasks:
+		return wireerr.New(wireerr.InvalidArgument, "concurrency must be 0 to %d", MaxTasks)
+	case r.GetMaxAttempts() > MaxAttempts:
+		return wireerr.New(wireerr.InvalidArgument, "max_attempts must be 0 to %d", MaxAttempts)
+	}
+	w.callAttempts.Store(int32(r.GetMaxAttempts()))
+	s.workers.mu.Lock()
+	defer s.workers.mu.Unlock()
+	if w.calls.limit = int(r.GetConcurrency()); w.calls.limit > 0 {
+		w.serveQueues(w.Principal.Workspace, true)
+	}
+	return nil
+}
+
+// allowAttempts applies a worker's default to a call whose caller set no policy.
+func (w *Worker) allowAttempts(t *store.Task) {
+	if n := w.callAttempts.Load(); t.IsCall() && n > t.MaxAttempts && specOf(t).Retry == nil {
+		t.MaxAttempts = n
+	}
+}
+
+// endTurn notifies the worker that has a call's slot, if the call has left it at a
+// revision. The lock is held.
+func (ws *workers) endTurn(id string, rev int64) {
+	if w := ws.holders[id]; w != nil && !w.left && w.slots[id].rev <= rev && w.slots[id].call {
+		w.turnEnded(id, w.slots[id].turn)
+	}
+}
+
+func (w *Worker) turnEnded(id string, turn int64) {
+	if w.Notify != nil {
+		w.Notify(&aetherv1.DownstreamMessage{Payload: &aetherv1.DownstreamMessage_TurnEnded{
+			TurnEnded: &aetherv1.TurnEnded{TaskId: id, Turn: uint64(turn)},
+		}})
+	}
+}
+
+// checkTurn notifies a worker if its turn of a call has ended. It replaces a lost
+// notice of another gateway.
+func (s *Service) checkTurn(ctx context.Context, w *Worker, id string, turn int64) {
+	t, ok, err := s.o.Store.Task(ctx, id)
+	s.troubled("reading a call failed", err)
+	if err == nil && (!ok || t.Turn != turn || !assignedTo(&t, w)) {
+		w.turnEnded(id, turn)
+	}
+}
+
+// launchPool launches a worker for a pool that has none and has queued calls.
+func (s *Service) launchPool(ctx context.Context, pool store.Pool) {
+	if s.starter() == nil || !s.starter().Launchable(pool.Workspace, pool.Implementation) {
+		return
+	}
+	calls, err := s.o.Store.QueuedTasks(ctx, poolQueue(pool, true), 1)
+	if err == nil && len(calls) > 0 {
+		calls[0].Target = pooled(&calls[0])
+		err = s.starter().LaunchFor(ctx, calls[0])
+	}
+	s.troubled("launching a worker for a pool failed; retrying", err)
+}
+
+// launchPools repeats the launches of pools with queued calls.
+func (s *Service) launchPools(ctx context.Context) {
+	if s.starter() == nil {
+		return
+	}
+	s.eachQueuedPool(ctx, func(p store.Pool) {
+		if s.starter().Launchable(p.Workspace, p.Implementation) {
+			s.chores.add(chore{kind: chorePool, pool: p, calls: true})
+		}
+	})
+}

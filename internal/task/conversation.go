@@ -1,0 +1,106 @@
+package task
+
+import (
+	"cmp"
+	"context"
+
+	"google.golang.org/protobuf/proto"
+
+	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/address"
+	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/wireerr"
+)
+
+// The default and the largest number of calls in a page of a conversation.
+const defaultCalls, maxCalls = 20, 100
+
+// Conversation returns a page of a conversation, newest call first.
+func (s *Service) Conversation(ctx context.Context, c *Caller, q *aetherv1.ConversationQuery) (*aetherv1.ConversationResponse, *wireerr.Error) {
+	f, newest, rejected := s.conversationOf(ctx, c, q)
+	if rejected != nil {
+		return nil, rejected
+	}
+	key := listing(&f)
+	after, rejected := decodePage(q.GetPageToken(), key)
+	if rejected != nil {
+		return nil, rejected
+	}
+	if newest != nil {
+		// No token may reach the calls after the named one.
+		bound := store.TaskPage{CreatedAt: newest.CreatedAt, ID: newest.ID + "\x01"}
+		if after.ID == "" || cmp.Or(after.CreatedAt.Compare(bound.CreatedAt), cmp.Compare(after.ID, bound.ID)) > 0 {
+			after = bound
+		}
+	}
+	limit := int(min(cmp.Or(q.GetLimit(), defaultCalls), maxCalls))
+	calls, err := s.o.Store.Tasks(ctx, f, after, limit+1)
+	if err != nil {
+		return nil, s.away(err)
+	}
+	page, room := &aetherv1.ConversationResponse{RequestId: q.GetRequestId()}, maxAnswer
+	for i := range calls {
+		t := &calls[i]
+		var entry *aetherv1.ConversationEntry
+		if i < limit {
+			if t.Owner == c.owner() && s.roles(c, t) == 0 {
+				continue // a rule hides it
+			}
+			if entry, err = s.entry(ctx, t, room); err != nil {
+				return nil, s.away(err)
+			}
+			room -= proto.Size(entry)
+		}
+		// Only the first entry of a page may be truncated.
+		if entry == nil || len(page.Entries) > 0 && (entry.GetTruncated() || room < 0) {
+			page.NextPageToken = encodePage(store.TaskPage{CreatedAt: calls[i-1].CreatedAt, ID: calls[i-1].ID}, key)
+			break
+		}
+		page.Entries = append(page.Entries, entry)
+	}
+	return page, nil
+}
+
+// conversationOf returns the filter of the conversation that a query names, and
+// the call by which it names it, if any.
+func (s *Service) conversationOf(ctx context.Context, c *Caller, q *aetherv1.ConversationQuery) (f store.TaskFilter, newest *store.Task, err *wireerr.Error) {
+	switch {
+	case (q.GetContextId() == "") == (q.GetTaskId() == ""):
+		return f, nil, wireerr.New(wireerr.InvalidArgument, "set either context_id or task_id")
+	case len(q.GetContextId()) > maxText:
+		return f, nil, wireerr.New(wireerr.InvalidArgument, "context_id has %d bytes; the limit is %d", len(q.GetContextId()), maxText)
+	case q.GetTaskId() == "":
+		workspace, err := s.workspace(c, q.GetWorkspace(), address.Address{})
+		return store.TaskFilter{Owner: c.owner(), Workspaces: []string{workspace}, ContextID: q.GetContextId()}, nil, err
+	}
+	t, err := s.visible(ctx, c, q.GetTaskId())
+	if err != nil {
+		return f, nil, err
+	}
+	has := s.roles(c, t)
+	if !t.IsCall() || has&creator == 0 && (has&assignee == 0 || t.State.Over()) {
+		return f, nil, noTask()
+	}
+	if t.ContextID == "" {
+		return store.TaskFilter{IDs: []string{t.ID}}, t, nil
+	}
+	return store.TaskFilter{Owner: t.Owner, Workspaces: []string{t.Workspace}, ContextID: t.ContextID}, t, nil
+}
+
+// entry folds a call into about room bytes. The request is never cut.
+func (s *Service) entry(ctx context.Context, t *store.Task, room int) (*aetherv1.ConversationEntry, error) {
+	payload, err := s.o.Store.TaskPayload(ctx, t.ID)
+	if err != nil {
+		return nil, err
+	}
+	folded, err := s.events.Fold(ctx, t, room-len(payload))
+	if err != nil {
+		return nil, err
+	}
+	return &aetherv1.ConversationEntry{
+		Task: s.Info(t), Events: folded.Events, LastSeq: uint64(folded.LastSeq), Truncated: folded.Truncated,
+		Request: &aetherv1.StoredEvent{
+			Kind: aetherv1.StoredEvent_KIND_INPUT, Attempt: 1, MediaType: specOf(t).MediaType, Data: payload, AtMs: t.CreatedAt.UnixMilli(),
+		},
+	}, nil
+}

@@ -1,0 +1,128 @@
+package task
+
+import (
+	"context"
+
+	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/taskevent"
+	"github.com/aether-gateway/gateway/internal/wireerr"
+)
+
+// Append stores output of a task that the caller holds, and returns its last seq.
+func (s *Service) Append(ctx context.Context, c *Caller, r *aetherv1.AppendTaskEvents) (uint64, *wireerr.Error) {
+	switch {
+	case r.GetTaskId() == "" || len(r.GetTaskId()) > maxID:
+		return 0, noTask()
+	case r.GetTurn() == 0:
+		return 0, wireerr.New(wireerr.InvalidArgument, "turn is 0")
+	}
+	if err := taskevent.CheckOutput(r.GetEvents(), s.o.Router.MaxPayload()); err != nil {
+		return 0, err
+	}
+	w := taskevent.Write{Turn: r.GetTurn(), Offset: r.GetOffset(), Events: r.GetEvents()}
+	last, err := s.events.Append(ctx, r.GetTaskId(), c.Session, w, func(t *store.Task) error { return s.mayWrite(c, t, r.GetTurn()) })
+	return uint64(last), s.rejection(err)
+}
+
+// mayWrite rejects output from any process but the one that runs the turn.
+func (s *Service) mayWrite(c *Caller, t *store.Task, turn uint64) error {
+	if s.roles(c, t)&assignee != 0 && t.State == store.TaskRunning && uint64(t.Turn) == turn &&
+		t.AssignedTo == c.Identity && t.HolderInstance == c.instance() {
+		return nil
+	}
+	return s.turnEnded(c, t, turn)
+}
+
+func (s *Service) turnEnded(c *Caller, t *store.Task, turn uint64) error {
+	if s.roles(c, t) == 0 && !s.claimable(c, t) {
+		return noTask()
+	}
+	return wireerr.New(wireerr.TurnEnded, "the sender does not hold turn %d: the task is %s in turn %d", turn, words(t.State), t.Turn)
+}
+
+// inTurn reports whether a task is in the turn that an operation names.
+func inTurn(t *store.Task, op *aetherv1.TaskOperation) bool {
+	switch kind := op.GetOp(); {
+	case op.GetTurn() == 0:
+		return true
+	case op.GetTurn() != uint64(t.Turn):
+		return false
+	case kind == aetherv1.TaskOperation_OP_TYPE_RETRY:
+		return true
+	case kind == aetherv1.TaskOperation_OP_TYPE_RESUME, kind == aetherv1.TaskOperation_OP_TYPE_CANCEL:
+		return !t.State.Over()
+	}
+	return !t.State.Over() && t.AssignedTo != ""
+}
+
+// checkEvents validates the events of an operation.
+func (s *Service) checkEvents(op *aetherv1.TaskOperation) *wireerr.Error {
+	if len(op.GetEvents()) == 0 {
+		return nil
+	}
+	switch op.GetOp() {
+	case aetherv1.TaskOperation_OP_TYPE_RESUME:
+		return taskevent.CheckInput(op.GetEvents(), s.o.Router.MaxPayload())
+	case aetherv1.TaskOperation_OP_TYPE_COMPLETE, aetherv1.TaskOperation_OP_TYPE_FAIL, aetherv1.TaskOperation_OP_TYPE_WAIT_FOR:
+		if op.GetTurn() == 0 {
+			return wireerr.New(wireerr.InvalidArgument, "an operation with output needs its turn")
+		}
+		return taskevent.CheckOutput(op.GetEvents(), s.o.Router.MaxPayload())
+	}
+	return wireerr.New(wireerr.InvalidArgument, "%s takes no events", opName(op.GetOp()))
+}
+
+// interjects reports whether an operation stores an input without a transition.
+func interjects(t *store.Task, op *aetherv1.TaskOperation) bool {
+	return op.GetInterject() && len(op.GetEvents()) > 0 && !t.State.Over() && !Suspended(t.State)
+}
+
+// eventsOf returns the rows that an operation adds to a task, which it takes as it
+// was before the transition.
+func (s *Service) eventsOf(ctx context.Context, c *Caller, op *aetherv1.TaskOperation, t *store.Task) ([]store.TaskEvent, error) {
+	w := taskevent.Write{Events: op.GetEvents()}
+	switch kind := op.GetOp(); {
+	case len(w.Events) == 0:
+		// A client can repeat only these without limit, and each adds a status event.
+		if kind != aetherv1.TaskOperation_OP_TYPE_RETRY && kind != aetherv1.TaskOperation_OP_TYPE_PAUSE && kind != aetherv1.TaskOperation_OP_TYPE_WAIT_FOR {
+			return nil, nil
+		}
+	case kind == aetherv1.TaskOperation_OP_TYPE_RESUME:
+		if s.roles(c, t)&(creator|subject) == 0 {
+			return nil, wireerr.New(wireerr.PermissionDenied, "only the task's creator or subject may give it input")
+		}
+	default:
+		if err := s.mayWrite(c, t, op.GetTurn()); err != nil {
+			return nil, err
+		}
+		w.Turn, w.Offset = op.GetTurn(), op.GetOffset()
+	}
+	return s.events.Prepare(ctx, t, w)
+}
+
+// SubscribeEvents streams the stored events of a task that the caller may see,
+// until [Service.UnsubscribeEvents] or [Service.Forget].
+func (s *Service) SubscribeEvents(ctx context.Context, c *Caller, r *aetherv1.SubscribeTaskEvents, sink taskevent.Sink) (*aetherv1.SubscribeTaskEventsResponse, *wireerr.Error) {
+	t, rejected := s.visible(ctx, c, r.GetTaskId())
+	if rejected != nil {
+		return nil, rejected
+	}
+	last, err := s.events.Last(ctx, t.ID)
+	if err != nil {
+		return nil, s.rejection(err)
+	}
+	if err := s.events.Subscribe(c.Session, r, last, sink, func(t *store.Task) bool { return s.roles(c, t) != 0 }); err != nil {
+		return nil, err
+	}
+	return &aetherv1.SubscribeTaskEventsResponse{RequestId: r.GetRequestId(), Task: s.Info(t), LastSeq: uint64(last.Seq)}, nil
+}
+
+// UnsubscribeEvents ends a subscription of [Service.SubscribeEvents].
+func (s *Service) UnsubscribeEvents(session, id string) { s.events.Unsubscribe(session, id) }
+
+// Events returns a page of a task's events to an operator.
+func (s *Service) Events(ctx context.Context, id string, after uint64) (store.TaskEventPage, *wireerr.Error) {
+	page, err := s.events.Read(ctx, id, int64(min(after, 1<<60)))
+	return page, s.rejection(err)
+}

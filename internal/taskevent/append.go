@@ -1,0 +1,217 @@
+package taskevent
+
+import (
+	"context"
+	"errors"
+	"strconv"
+	"sync"
+
+	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/wireerr"
+)
+
+// Write is a request to add events to a task. Its events have passed [CheckOutput]
+// or [CheckInput].
+type Write struct {
+	// Turn is the worker's turn, and Offset the number of its earlier events in that
+	// turn. Both are 0 for a caller's input.
+	Turn, Offset uint64
+	Events       []*aetherv1.StoredEvent
+}
+
+const (
+	// maxRaces is how often an append is numbered again because its seq was taken.
+	maxRaces = 12
+	// maxLoading is how many appends read the store at once.
+	maxLoading = 2
+)
+
+var errRaces = errors.New("taskevent: too many concurrent writes")
+
+// tail caches the end of a task's history for one session. A stale tail does no
+// harm: every transition takes the next seq, so the store rejects the append.
+type tail struct {
+	lock chan struct{} // held during an append, and guards session, task and last
+
+	session string // empty: nothing is cached
+	task    store.Task
+	last    store.TaskEvent
+
+	users int  // guarded by tails.mu
+	used  bool // since the last eviction; guarded by tails.mu
+}
+
+// tails are those of recent appends. The request rates bound their number.
+type tails struct {
+	mu      sync.Mutex
+	by      map[string]*tail
+	loading chan struct{}
+}
+
+func (ts *tails) init() { ts.by, ts.loading = map[string]*tail{}, make(chan struct{}, maxLoading) }
+
+func (ts *tails) acquire(id string) *tail {
+	ts.mu.Lock()
+	defer ts.mu.Unlock()
+	t := ts.by[id]
+	if t == nil {
+		t = &tail{lock: make(chan struct{}, 1)}
+		ts.by[id] = t
+	}
+	t.users++
+	t.used = true
+	return t
+}
+
+func (ts *tails) release(t *tail) {
+	ts.mu.Lock()
+	defer ts.mu.Unlock()
+	t.users--
+}
+
+// evict drops the tails that no append has used since the last call.
+func (ts *tails) evict() {
+	ts.mu.Lock()
+	defer ts.mu.Unlock()
+	for id, t := range ts.by {
+		if t.users == 0 && !t.used {
+			delete(ts.by, id)
+		}
+		t.used = false
+	}
+}
+
+// Append stores a worker's output and returns the task's last seq. holds returns
+// an error unless the session holds the task in w's turn. Append calls it for the
+// first write and after each transition, so a steady writer costs no read.
+//
+// The error is one of holds, a [*wireerr.Error], [store.ErrNotFound], or a failure
+// of the store that leaves the outcome open.
+func (l *Log) Append(ctx context.Context, id, session string, w Write, holds func(*store.Task) error) (int64, error) {
+	t := l.tails.acquire(id)
+	defer l.tails.release(t)
+	select {
+	case t.lock <- struct{}{}:
+		defer func() { <-t.lock }()
+	case <-ctx.Done():
+		return 0, ctx.Err()
+	}
+	for range maxRaces {
+		cached := t.session == session && uint64(t.task.Turn) == w.Turn
+		if !cached {
+			if err := l.load(ctx, t, id, holds); err != nil {
+				return 0, err
+			}
+		}
+		t.session = ""
+		events, err := l.number(ctx, &t.task, &t.last, w)
+		switch {
+		case cached && len(events) == 0:
+			continue // only a write proves that the cache is current
+		case err != nil:
+			return 0, err
+		case len(events) > 0:
+			stored, err := l.commit(ctx, events)
+			if err != nil {
+				return 0, err
+			}
+			if !stored {
+				continue
+			}
+			t.last = events[len(events)-1]
+		}
+		t.session, t.last.Data = session, nil
+		return t.last.Seq, nil
+	}
+	return 0, errRaces
+}
+
+// load fills a tail. It reads the task after the event, so a transition that the
+// task does not show takes the seq after that event.
+func (l *Log) load(ctx context.Context, t *tail, id string, holds func(*store.Task) error) (err error) {
+	select {
+	case l.tails.loading <- struct{}{}:
+		defer func() { <-l.tails.loading }()
+	case <-ctx.Done():
+		return ctx.Err()
+	}
+	t.session = ""
+	if t.last, err = l.Last(ctx, id); err != nil {
+		return err
+	}
+	var found bool
+	if t.task, found, err = l.o.Store.Task(ctx, id); err != nil {
+		return err
+	}
+	if !found {
+		return store.ErrNotFound
+	}
+	return holds(&t.task)
+}
+
+// Last returns a task's last event, or [store.ErrNotFound].
+func (l *Log) Last(ctx context.Context, id string) (store.TaskEvent, error) {
+	e, found, err := l.o.Store.LastTaskEvent(ctx, id, "")
+	if err == nil && !found || errors.Is(err, store.ErrText) {
+		err = store.ErrNotFound
+	}
+	return e, err
+}
+
+// Prepare returns the rows of w for [store.TaskEvents.UpdateTaskWithEvents],
+// without those that are already stored. It fails if the task's history is full,
+// even if w has no events. The errors are those of [Log.Append].
+func (l *Log) Prepare(ctx context.Context, t *store.Task, w Write) ([]store.TaskEvent, error) {
+	last, err := l.Last(ctx, t.ID)
+	if err != nil {
+		return nil, err
+	}
+	if len(w.Events) == 0 {
+		return nil, fits(last.Bytes)
+	}
+	return l.number(ctx, t, &last, w)
+}
+
+// number makes the rows that follow last, and applies the limits.
+func (l *Log) number(ctx context.Context, t *store.Task, last *store.TaskEvent, w Write) ([]store.TaskEvent, error) {
+	next, events := *last, w.Events
+	if w.Turn != 0 {
+		if uint64(next.Turn) != w.Turn {
+			next.Turn, next.Written = int64(w.Turn), 0
+		}
+		if w.Offset > uint64(next.Written) {
+			return nil, wireerr.New(wireerr.InvalidArgument, "offset is %d, but the turn has %d events", w.Offset, next.Written)
+		}
+		events = events[min(uint64(next.Written)-w.Offset, uint64(len(events))):]
+	}
+	if len(events) == 0 {
+		return nil, nil
+	}
+	next.Attempt, next.At = t.Attempt, l.o.Now()
+	rows := make([]store.TaskEvent, len(events))
+	for i, e := range events {
+		next.Kind, next.Name, next.MediaType, next.Data = writableKinds[e.GetKind()], e.GetName(), e.GetMediaType(), e.GetData()
+		next.Seq++
+		next.Bytes += int64(size(&next))
+		if w.Turn != 0 {
+			next.Written++
+		}
+		rows[i] = next
+	}
+	if err := fits(next.Bytes); err != nil {
+		return nil, err
+	}
+	if err := l.spend(ctx, t.Workspace, next.Bytes-last.Bytes); err != nil {
+		return nil, err
+	}
+	return rows, nil
+}
+
+func fits(bytes int64) error {
+	if bytes <= MaxBytes {
+		return nil
+	}
+	return wireerr.New(wireerr.OutputTooLarge, "the task's events would have %d bytes; the limit is %d", bytes, MaxBytes).
+		With("size", strconv.FormatInt(bytes, 10)).With("limit", strconv.Itoa(MaxBytes))
+}

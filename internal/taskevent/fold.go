@@ -1,0 +1,81 @@
+package taskevent
+
+import (
+	"context"
+	"slices"
+
+	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/store"
+)
+
+// Folded is the history of a task without the detail of its streaming.
+type Folded struct {
+	// Events are the output of the current attempt with adjacent text joined, the
+	// questions and the inputs.
+	Events []*aetherv1.StoredEvent
+	// LastSeq is the last event that was folded.
+	LastSeq int64
+	// Bytes is the size of Events.
+	Bytes int
+	// Truncated reports that further events did not fit.
+	Truncated bool
+}
+
+// Read returns the page of a task's events that follows a seq.
+func (l *Log) Read(ctx context.Context, id string, after int64) (store.TaskEventPage, error) {
+	pages, err := l.o.Store.ReadTaskEvents(ctx, []store.TaskCursor{{TaskID: id, After: after}}, pageEvents, pageBytes)
+	if err != nil {
+		return store.TaskEventPage{}, err
+	}
+	return pages[0], nil
+}
+
+// Fold folds the events of a task into at most maxBytes. It omits the output of
+// attempts before t.Attempt, and stops before a later attempt.
+func (l *Log) Fold(ctx context.Context, t *store.Task, maxBytes int) (*Folded, error) {
+	f := &Folded{}
+	for more := true; more; {
+		page, err := l.Read(ctx, t.ID, f.LastSeq)
+		if err != nil {
+			return nil, err
+		}
+		for i := range page.Events {
+			e := &page.Events[i]
+			if e.Attempt > t.Attempt {
+				return f, nil
+			}
+			keep := e.Kind == store.EventInput || asks(e) || isOutput(e) && e.Attempt == t.Attempt
+			if f.Truncated = keep && !f.add(e, maxBytes); f.Truncated {
+				return f, nil
+			}
+			f.LastSeq = e.Seq
+		}
+		more = page.More
+	}
+	return f, nil
+}
+
+// add appends an event or joins it to the previous one, and reports whether it fits.
+func (f *Folded) add(e *store.TaskEvent, maxBytes int) bool {
+	var previous *aetherv1.StoredEvent
+	if n := len(f.Events); n > 0 {
+		previous = f.Events[n-1]
+	}
+	joins := e.Kind == store.EventText && previous.GetKind() == aetherv1.StoredEvent_KIND_TEXT &&
+		previous.GetName() == e.Name && previous.GetMediaType() == e.MediaType
+	cost := size(e)
+	if joins {
+		cost = len(e.Data)
+	}
+	if f.Bytes+cost > maxBytes {
+		return false
+	}
+	f.Bytes += cost
+	if joins {
+		previous.Seq, previous.Data = uint64(e.Seq), append(previous.Data, e.Data...)
+	} else {
+		e.Data = slices.Clip(e.Data)
+		f.Events = append(f.Events, Wire(e))
+	}
+	return true
+}

@@ -1,0 +1,113 @@
+// Package taskevent writes the stored events of tasks and streams them to
+// subscribers on any gateway.
+//
+// The stored rows are the truth. Notices between gateways only wake subscribers,
+// and a poll replaces the lost ones. The package decides neither permissions nor
+// transitions; package task does.
+package taskevent
+
+import (
+	"context"
+	"log/slog"
+	"strings"
+	"sync"
+	"time"
+
+	"github.com/aether-gateway/gateway/internal/cluster/presence"
+	"github.com/aether-gateway/gateway/internal/store"
+)
+
+// Presence reaches the other gateways.
+type Presence interface {
+	presence.Directory
+	presence.Notices
+}
+
+// Options configure a [Log]. All but StorageLeft are required.
+type Options struct {
+	Store    store.Tasks
+	Presence Presence
+	// StorageLeft returns how many bytes a workspace's events may have. If it is nil
+	// or limited is false, there is no quota.
+	StorageLeft func(workspace string) (left int64, limited bool)
+	Logger      *slog.Logger
+	Now         func() time.Time
+}
+
+// Log is the task events of one gateway. Its methods are safe for concurrent use.
+// It must be closed.
+type Log struct {
+	o      Options
+	ctx    context.Context
+	cancel context.CancelFunc
+	wg     sync.WaitGroup
+	stop   func()
+
+	tails   tails
+	commits commits
+	quota   quota
+	hub     hub
+}
+
+const (
+	// kindAppended is the notice of new events. Its payload is task ids, separated
+	// by spaces.
+	kindAppended = "task.appended"
+	// storeTimeout bounds a store call that no request owns.
+	storeTimeout = 5 * time.Second
+	// pollEvery is how often idle subscriptions read the store and all are
+	// authorised again.
+	pollEvery = 2 * time.Second
+)
+
+// New returns a log that runs until it is closed.
+func New(o Options) *Log {
+	l := &Log{o: o}
+	l.ctx, l.cancel = context.WithCancel(context.Background())
+	l.tails.init()
+	l.hub.init()
+	l.stop = o.Presence.Listen(kindAppended, func(n presence.Notice) { l.Wake(strings.Fields(string(n.Payload))...) })
+	l.wg.Go(l.serve)
+	l.wg.Go(l.tick)
+	return l
+}
+
+// Close stops the log and waits for its goroutines. Requests have ended.
+func (l *Log) Close() {
+	l.stop()
+	l.cancel()
+	l.wg.Wait()
+}
+
+func (l *Log) tick() {
+	tick := time.NewTicker(pollEvery)
+	defer tick.Stop()
+	for {
+		select {
+		case <-l.ctx.Done():
+			return
+		case <-tick.C:
+			l.tails.evict()
+			l.Poll()
+		}
+	}
+}
+
+// Announce wakes a task's subscribers on all gateways. It does not block.
+func (l *Log) Announce(id string) {
+	l.Wake(id)
+	l.notify([]string{id})
+}
+
+// notify wakes subscribers on the other gateways. The poll replaces a lost notice.
+func (l *Log) notify(ids []string) {
+	if list, certain := l.o.Presence.Instances(); len(ids) > 0 && (!certain || len(list) > 1) {
+		_ = l.o.Presence.Send("", kindAppended, []byte(strings.Join(ids, " ")))
+	}
+}
+
+func (l *Log) warn(what string, err error) {
+	if l.ctx.Err() == nil {
+		l.o.Logger.Warn(what, "error", err)
+	}
+}

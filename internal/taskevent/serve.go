@@ -1,0 +1,219 @@
+package taskevent
+
+import (
+	"context"
+	"maps"
+	"slices"
+	"time"
+
+	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/wireerr"
+)
+
+const (
+	// One statement reads maxCursors pages, each of up to pageEvents events and
+	// pageBytes beyond its first event.
+	maxCursors = 64
+	pageEvents = 1024
+	pageBytes  = 128 << 10
+	// sinkBackoff is how long a subscription waits for a sink without room, and
+	// storeBackoff how long after a failed read.
+	sinkBackoff  = 10 * time.Millisecond
+	storeBackoff = 500 * time.Millisecond
+	// maxAuthorised is how many tasks one statement of the poll reads.
+	maxAuthorised = 200
+)
+
+// job is what a subscription had to do when it left the queue.
+type job struct {
+	*subscription
+	events []store.TaskEvent // nil: read the store
+	deny   bool
+}
+
+// serve is the one goroutine that moves cursors and calls sinks.
+func (l *Log) serve() {
+	var delayed []*subscription // each at most once, because it stays marked as queued
+	var retry <-chan time.Time
+	for {
+		select {
+		case <-l.ctx.Done():
+			return
+		case <-l.hub.work:
+		case <-retry:
+			l.hub.resume(delayed)
+			delayed, retry = nil, nil
+		}
+		later, backoff := l.round(l.hub.take())
+		if delayed = append(delayed, l.hub.suspend(later)...); len(delayed) > 0 && retry == nil {
+			retry = time.After(backoff)
+		}
+	}
+}
+
+// take empties the queue.
+func (h *hub) take() []job {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	jobs := make([]job, 0, len(h.queue))
+	for _, x := range h.queue {
+		if !x.removed {
+			jobs = append(jobs, job{x, x.fresh, x.denied})
+		}
+		x.queued, x.stale, x.fresh, x.idle = false, false, nil, false
+	}
+	h.queue = nil
+	return jobs
+}
+
+// suspend keeps subscriptions out of the queue until resume. It returns those
+// that are not queued already.
+func (h *hub) suspend(subs []*subscription) (suspended []*subscription) {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	for _, x := range subs {
+		if x.stale, x.fresh = true, nil; !x.queued {
+			x.queued = true
+			suspended = append(suspended, x)
+		}
+	}
+	return suspended
+}
+
+func (h *hub) resume(subs []*subscription) {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	h.queue = append(h.queue, subs...)
+}
+
+// round serves each job once. It returns the subscriptions to retry after a backoff.
+func (l *Log) round(jobs []job) (later []*subscription, backoff time.Duration) {
+	var cursors []store.TaskCursor
+	readers := map[store.TaskCursor][]*subscription{}
+	for _, j := range jobs {
+		x := j.subscription
+		switch {
+		case j.deny:
+			l.finish(x, &aetherv1.TaskEventBatch{
+				End: aetherv1.TaskEventBatch_END_ERROR, ErrorCode: string(wireerr.NotFound), ErrorMessage: "there is no such task",
+			})
+		case !x.sink.Ready():
+			later = append(later, x)
+		case j.events != nil && j.events[0].Seq == x.last.Seq+1:
+			l.deliver(x, store.TaskEventPage{Events: j.events})
+		default:
+			c := store.TaskCursor{TaskID: x.request.GetTaskId(), After: x.last.Seq}
+			if readers[c] = append(readers[c], x); len(readers[c]) == 1 {
+				cursors = append(cursors, c)
+			}
+		}
+	}
+	var err error
+	for part := range slices.Chunk(cursors, maxCursors) {
+		var pages []store.TaskEventPage
+		if err == nil {
+			ctx, cancel := context.WithTimeout(l.ctx, storeTimeout)
+			pages, err = l.o.Store.ReadTaskEvents(ctx, part, pageEvents, pageBytes)
+			cancel()
+		}
+		for i, c := range part {
+			for _, x := range readers[c] {
+				if err == nil && x.sink.Ready() {
+					l.deliver(x, pages[i])
+				} else {
+					later = append(later, x)
+				}
+			}
+		}
+	}
+	if err != nil {
+		l.warn("reading task events failed; retrying", err)
+		return later, storeBackoff
+	}
+	return later, sinkBackoff
+}
+
+// deliver sends the page that follows a subscription's cursor.
+func (l *Log) deliver(x *subscription, page store.TaskEventPage) {
+	r, b := x.request, &aetherv1.TaskEventBatch{}
+	full := func() bool { return r.GetMaxBytes() > 0 && x.sent >= r.GetMaxBytes() }
+	for i, bytes := 0, 0; i < len(page.Events); i++ {
+		e := &page.Events[i]
+		if full() || i > 0 && bytes+size(e) > pageBytes {
+			page.More = true
+			break
+		}
+		if x.last = *e; e.Kind != store.EventStatus {
+			x.last.Data = nil
+		}
+		if !r.GetSkipOutput() || !isOutput(e) {
+			b.Events = append(b.Events, Wire(e))
+			bytes += size(e)
+			x.sent += uint64(size(e))
+		}
+	}
+	switch {
+	case !page.More && ends(&x.last):
+		b.End, b.Status = aetherv1.TaskEventBatch_END_TERMINAL, Wire(&x.last)
+	case !page.More && asks(&x.last) && r.GetUntil() != aetherv1.SubscribeTaskEvents_UNTIL_UNSPECIFIED:
+		b.End, b.Status = aetherv1.TaskEventBatch_END_WAITING, Wire(&x.last)
+	case !page.More && r.GetUntil() == aetherv1.SubscribeTaskEvents_UNTIL_STORED:
+		b.End = aetherv1.TaskEventBatch_END_STORED
+	case full():
+		b.End = aetherv1.TaskEventBatch_END_LIMIT
+	case page.More:
+		l.hub.mu.Lock()
+		l.hub.wake(x)
+		l.hub.mu.Unlock()
+	}
+	if b.GetEnd() != aetherv1.TaskEventBatch_END_UNSPECIFIED {
+		l.finish(x, b)
+	} else if len(b.GetEvents()) > 0 {
+		x.send(b)
+	}
+}
+
+// finish sends the last batch. The subscription's id is free before the client has it.
+func (l *Log) finish(x *subscription, b *aetherv1.TaskEventBatch) {
+	l.hub.mu.Lock()
+	l.hub.remove(x)
+	l.hub.mu.Unlock()
+	x.send(b)
+}
+
+func (x *subscription) send(b *aetherv1.TaskEventBatch) {
+	b.SubscriptionId, b.TaskId = x.request.GetSubscriptionId(), x.request.GetTaskId()
+	x.sink.Send(b)
+}
+
+// Poll authorises all subscriptions again, and makes those that were idle since
+// the last poll read the store. The log calls it periodically.
+func (l *Log) Poll() {
+	all := l.hub.subscribers()
+	for ids := range slices.Chunk(slices.Collect(maps.Keys(all)), maxAuthorised) {
+		ctx, cancel := context.WithTimeout(l.ctx, storeTimeout)
+		tasks, err := l.o.Store.Tasks(ctx, store.TaskFilter{IDs: ids}, store.TaskPage{}, len(ids))
+		cancel()
+		if err != nil {
+			l.warn("reading subscribed tasks failed; retrying", err)
+			return
+		}
+		allowed := map[*subscription]bool{}
+		for i := range tasks {
+			for _, x := range all[tasks[i].ID] {
+				allowed[x] = x.allowed(&tasks[i])
+			}
+		}
+		l.hub.mu.Lock()
+		for _, id := range ids {
+			for _, x := range all[id] {
+				if x.denied = !allowed[x]; x.denied || x.idle {
+					l.hub.wake(x)
+				}
+				x.idle = true
+			}
+		}
+		l.hub.mu.Unlock()
+	}
+}
