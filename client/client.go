@@ -24,6 +24,8 @@ type Client struct {
 	requests *requests
 	calls    *calls
 	follows  follows
+	feeds    feeds
+	serving  *serving
 	tasks    *taskTracker
 	notices  *notices
 	filters  *filterList
@@ -98,6 +100,7 @@ func newClient(opts Options) (*Client, error) {
 	c.requests = newRequests(c.notices, c.Address)
 	c.calls = newCalls()
 	c.tasks = newTaskTracker()
+	c.serving = newServing()
 	c.recv = newReceiver(c)
 	return c, nil
 }
@@ -244,10 +247,12 @@ func (c *Client) Close(ctx context.Context) error {
 // finishWork waits for handlers and for the answers to sends.
 func (c *Client) finishWork(ctx context.Context) error {
 	c.recv.stop(closedError())
+	answered := c.drainCalls()
 	handled := make(chan struct{})
 	go func() { c.handlers.Wait(); close(handled) }()
 	for _, step := range []func() <-chan struct{}{
 		func() <-chan struct{} { return handled },
+		func() <-chan struct{} { return answered },
 		func() <-chan struct{} { return c.sends.close(closedError()) },
 	} {
 		select {

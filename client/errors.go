@@ -36,6 +36,9 @@ const (
 	CodeInternal         Code = "ERR_INTERNAL"
 	CodeNotFound         Code = "ERR_NOT_FOUND"
 	CodeSwitchFailed     Code = "ERR_WORKSPACE_SWITCH_FAILED"
+	CodeTurnEnded        Code = "ERR_TURN_ENDED"
+	CodeOutputTooLarge   Code = "ERR_OUTPUT_TOO_LARGE"
+	CodeKeyReused        Code = "ERR_KEY_REUSED"
 
 	codeKV             Code = "KV_ERROR"
 	codeNotImplemented Code = "ERR_NOT_IMPLEMENTED"
@@ -61,6 +64,12 @@ const (
 	CodeGaveUp Code = "CLIENT_GAVE_UP"
 	// CodeClosed: the client was closed by [Client.Close].
 	CodeClosed Code = "CLIENT_CLOSED"
+	// CodeCallFailed and CodeCallCancelled: a call ended without completing. Message is
+	// the reason.
+	CodeCallFailed    Code = "CLIENT_CALL_FAILED"
+	CodeCallCancelled Code = "CLIENT_CALL_CANCELLED"
+	// CodeNeedsInput: a call waits for [Answer.Reply]. Message is the question.
+	CodeNeedsInput Code = "CLIENT_NEEDS_INPUT"
 )
 
 // ErrClosed is in the chain of errors of calls on a closed client.

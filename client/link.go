@@ -154,6 +154,7 @@ func (l *link) run(leave <-chan struct{}) error {
 	if l.supports(extensionTasks) && l.c.opts.OnNotice != nil {
 		l.tasks.Go(l.reconcileTasks)
 	}
+	l.resumeServing()
 	err := l.read()
 	select {
 	case <-leave:
@@ -254,6 +255,18 @@ func (l *link) dispatch(frame *aetherv1.DownstreamMessage) error {
 		l.answer(f.TaskSubscriptionResponse.GetClientRequestId(), frame)
 	case *aetherv1.DownstreamMessage_ConnectionStatusResponse:
 		l.answer(f.ConnectionStatusResponse.GetRequestId(), frame)
+	case *aetherv1.DownstreamMessage_ServeCalls:
+		l.answer(f.ServeCalls.GetRequestId(), frame)
+	case *aetherv1.DownstreamMessage_AppendTaskEvents:
+		l.answer(f.AppendTaskEvents.GetRequestId(), frame)
+	case *aetherv1.DownstreamMessage_SubscribeTaskEvents:
+		l.answer(f.SubscribeTaskEvents.GetRequestId(), frame)
+	case *aetherv1.DownstreamMessage_Conversation:
+		l.answer(f.Conversation.GetRequestId(), frame)
+	case *aetherv1.DownstreamMessage_TaskEventBatch:
+		l.eventBatch(f.TaskEventBatch, frame)
+	case *aetherv1.DownstreamMessage_TurnEnded:
+		c.serving.turnEnded(f.TurnEnded)
 	case *aetherv1.DownstreamMessage_TaskEvent:
 		l.taskEvent(f.TaskEvent, frame)
 	case *aetherv1.DownstreamMessage_TaskAssignment:

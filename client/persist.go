@@ -21,6 +21,10 @@ type query struct {
 	// final: the gateway's rejections are not retried, even if the request is
 	// idempotent.
 	final bool
+	// patient: throttling is retried even with [Options.FailFast].
+	patient bool
+	// trying is called with the session of each try; it may be nil.
+	trying func(*link)
 	// extension is one that the gateway must support; it may be empty.
 	extension string
 }
@@ -49,6 +53,9 @@ func (c *Client) persist(ctx context.Context, q query) (*aetherv1.DownstreamMess
 		if q.extension != "" && !l.supports(q.extension) {
 			return nil, refused(codeNotImplemented, "the gateway does not support %s", q.extension)
 		}
+		if q.trying != nil {
+			q.trying(l)
+		}
 		answer, e := l.call(ctx, q.frame, q.failed)
 		if e == nil && q.rejection != nil {
 			e = q.rejection(answer)
@@ -61,7 +68,7 @@ func (c *Client) persist(ctx context.Context, q query) (*aetherv1.DownstreamMess
 		case q.idempotent == nil || !q.idempotent(l) || ctx.Err() != nil:
 			return nil, e
 		case e.Code == CodeUnknownOutcome:
-		case q.final || !transient(e.Code) || c.opts.FailFast && e.Code != CodeUnavailable:
+		case q.final || !transient(e.Code) || c.opts.FailFast && !q.patient && e.Code != CodeUnavailable:
 			return nil, e
 		default:
 			pause(ctx, pauses.next(e.RetryAfter)) // awaitLink reports the end of ctx

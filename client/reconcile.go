@@ -18,6 +18,8 @@ func (l *link) taskAssignment(a *aetherv1.TaskAssignment) {
 	switch c := l.c; {
 	case c.opts.Identity.kind == kindOrchestrator:
 		c.notices.put(Assigned{Assignment: newAssignment(a)})
+	case a.GetCall() != nil:
+		c.callAssigned(a)
 	case !c.tasks.assigned(a):
 	case a.GetInherited():
 		c.notices.put(TaskInherited{Task: newTaskAssigned(a), Status: statusOf(a.GetStatus())})

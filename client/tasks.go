@@ -25,6 +25,8 @@ const (
 	TaskFailed    TaskStatus = "failed"
 	TaskCancelled TaskStatus = "cancelled"
 	TaskRejected  TaskStatus = "rejected"
+
+	TaskWaitingInput TaskStatus = "waiting_input"
 )
 
 // Over reports whether the status is terminal. Only a retry reopens such a task.

@@ -1,0 +1,223 @@
+package client
+
+import (
+	"cmp"
+	"context"
+	"iter"
+	"strings"
+
+	"github.com/google/uuid"
+	"google.golang.org/protobuf/proto"
+
+	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+)
+
+// CallOption changes a call.
+type CallOption func(*aetherv1.CreateTaskRequest)
+
+// InConversation adds the call to the caller's conversation with that id. The
+// handler can then read the earlier calls with [Call.History].
+func InConversation(contextID string) CallOption {
+	return func(r *aetherv1.CreateTaskRequest) { r.ContextId = contextID }
+}
+
+// WithCallKey sets an idempotency key. A repeated call returns the first call's
+// answer. A different call with the same key fails with CodeKeyReused.
+func WithCallKey(key string) CallOption {
+	return func(r *aetherv1.CreateTaskRequest) { r.IdempotencyKey = key }
+}
+
+// WithCallAttempts sets the maximum number of attempts, 1 to 100. The default is
+// that of the agent, usually 1.
+func WithCallAttempts(n int) CallOption {
+	return func(r *aetherv1.CreateTaskRequest) {
+		r.RetryPolicy = &aetherv1.RetryPolicy{MaxAttempts: int32(min(max(n, -1), maxAttempts+1))}
+	}
+}
+
+// WithCallData sends data of a media type instead of text.
+func WithCallData(mediaType string, data []byte) CallOption {
+	return func(r *aetherv1.CreateTaskRequest) { r.Call.MediaType, r.Payload = mediaType, data }
+}
+
+// WithCallMetadata passes metadata to the handler.
+func WithCallMetadata(metadata map[string]string) CallOption {
+	return func(r *aetherv1.CreateTaskRequest) { r.Metadata = metadata }
+}
+
+const maxAttempts = 100
+
+// Call asks an agent (ag), a unique task (tu) or a pool (tb), and returns when the
+// gateway has stored the call. The call waits for an offline target, and launches it
+// if its implementation is registered. The end of ctx does not cancel a stored call;
+// [Answer.Cancel] does.
+//
+// Call waits for a connection and retries idempotently until ctx ends.
+func (c *Client) Call(ctx context.Context, to, text string, opts ...CallOption) (*Answer, error) {
+	r := &aetherv1.CreateTaskRequest{Payload: []byte(text), Call: &aetherv1.CallRequest{}}
+	for _, opt := range opts {
+		opt(r)
+	}
+	if e := cmp.Or(
+		checkText("the address", to, maxAddress), c.checkContent(r.GetCall().GetMediaType(), r.GetPayload()), checkMap("the metadata", r.GetMetadata()),
+		checkText("the context id", r.GetContextId(), maxTaskText), checkText("the key", r.GetIdempotencyKey(), maxTaskText),
+	); e != nil {
+		return nil, e
+	}
+	switch part := strings.Split(to, "::"); {
+	case len(part) == 3 && part[0] == "tb":
+		r.AssignmentMode, r.Workspace, r.TargetImplementation = aetherv1.TaskAssignmentMode_TASK_ASSIGNMENT_MODE_POOL, part[1], part[2]
+	case len(part) == 4 && (part[0] == "ag" || part[0] == "tu"):
+		r.AssignmentMode, r.Workspace, r.TargetAgentId = aetherv1.TaskAssignmentMode_TASK_ASSIGNMENT_MODE_TARGETED, part[1], to
+	default:
+		return nil, refused(CodeInvalidArgument, "a call goes to an address such as ag::workspace::implementation::specifier or tb::workspace::implementation, not %q", to)
+	}
+	r.IdempotencyKey = cmp.Or(r.GetIdempotencyKey(), uuid.NewString())
+	frame, err := c.persist(ctx, query{
+		frame: func(id string) *aetherv1.UpstreamMessage {
+			r := proto.CloneOf(r)
+			r.RequestId = id
+			return &aetherv1.UpstreamMessage{Payload: &aetherv1.UpstreamMessage_CreateTask{CreateTask: r}}
+		},
+		rejection: func(f *aetherv1.DownstreamMessage) *Error {
+			answer := f.GetCreateTask()
+			return rejectionOf(answer.GetSuccess(), answer.GetErrorCode()+": "+answer.GetErrorMessage())
+		},
+		idempotent: always, extension: extensionCalls,
+	})
+	if err != nil {
+		return nil, err
+	}
+	return &Answer{ID: frame.GetCreateTask().GetTaskId(), c: c}, nil
+}
+
+// Attach returns the answer of an earlier call, from its first event. It works in any
+// process and at any gateway, until the task expires. CodeNotFound: the call does not
+// exist or belongs to another principal.
+func (c *Client) Attach(ctx context.Context, id string) (*Answer, error) {
+	if _, err := c.Task(ctx, id); err != nil {
+		return nil, err
+	}
+	return &Answer{ID: id, c: c}, nil
+}
+
+// Answer reads the stored output of a call. It holds no resources between reads.
+// Cancel and Reply are safe for concurrent use; the other methods belong to one
+// goroutine at a time.
+type Answer struct {
+	// ID is the call's task id.
+	ID string
+
+	c      *Client
+	seq    uint64 // of the last event that was yielded
+	status TaskStatus
+	text   strings.Builder
+}
+
+// Status returns the status as of the last event that was read; "" before the first.
+func (a *Answer) Status() TaskStatus { return a.status }
+
+// Task returns the call's current state.
+func (a *Answer) Task(ctx context.Context) (*TaskInfo, error) { return a.c.Task(ctx, a.ID) }
+
+// Events yields each event once and in order, across reconnects, until the call ends
+// or asks a question. A later iteration continues after the last yielded event.
+//
+// Unless the call completes, the last pair has an error: CodeCallFailed or
+// CodeCallCancelled with the reason as its Message, CodeNeedsInput with the question,
+// or the error that stopped the reading.
+func (a *Answer) Events(ctx context.Context) iter.Seq2[AnswerEvent, error] {
+	return func(yield func(AnswerEvent, error) bool) {
+		stopped := false
+		last, err := a.c.readEvents(ctx, a.ID, a.seq, func(e AnswerEvent) bool {
+			a.note(&e)
+			stopped = !yield(e, nil)
+			return !stopped
+		})
+		if stopped {
+			return
+		}
+		if err == nil {
+			err = outcomeError(newEvent(last))
+		}
+		if err != nil {
+			yield(AnswerEvent{}, err)
+		}
+	}
+}
+
+func (a *Answer) note(e *AnswerEvent) {
+	a.seq, a.status = e.Seq, cmp.Or(e.Status, a.status)
+	if e.Kind == EventReset {
+		a.text.Reset()
+	}
+	a.text.WriteString(e.Text)
+}
+
+// outcomeError is the error of a call's last status; nil if it completed.
+func outcomeError(last AnswerEvent) error {
+	switch last.Status {
+	case TaskCompleted:
+		return nil
+	case TaskCancelled:
+		return &Error{Code: CodeCallCancelled, Message: last.Reason}
+	case TaskFailed, TaskRejected:
+		return &Error{Code: CodeCallFailed, Message: last.Reason}
+	}
+	return &Error{Code: CodeNeedsInput, Message: last.Reason}
+}
+
+// Text reads the remaining events and returns the whole main output of the last
+// attempt. The error is that of [Answer.Events]; the text is then the output so far.
+func (a *Answer) Text(ctx context.Context) (string, error) {
+	for _, err := range a.Events(ctx) {
+		if err != nil {
+			return a.text.String(), err
+		}
+	}
+	return a.text.String(), nil
+}
+
+// Reply answers the call's question, and the call continues. CodeInvalidArgument: the
+// call does not wait for input, for example because another window has replied.
+func (a *Answer) Reply(ctx context.Context, text string) error {
+	return a.ReplyData(ctx, "", []byte(text))
+}
+
+// ReplyData is [Answer.Reply] with data of a media type.
+func (a *Answer) ReplyData(ctx context.Context, mediaType string, data []byte) error {
+	if e := a.c.checkContent(mediaType, data); e != nil {
+		return e
+	}
+	return a.c.operateCall(ctx, false, &aetherv1.TaskOperation{
+		Op: aetherv1.TaskOperation_OP_TYPE_RESUME, TaskId: a.ID,
+		Events: []*aetherv1.StoredEvent{{Kind: aetherv1.StoredEvent_KIND_INPUT, MediaType: mediaType, Data: data}},
+	})
+}
+
+// Cancel cancels the call and the context of its handler. The output so far stays
+// readable. Cancelling a call that has ended has no effect.
+func (a *Answer) Cancel(ctx context.Context) error {
+	err := a.c.operateCall(ctx, false, &aetherv1.TaskOperation{Op: aetherv1.TaskOperation_OP_TYPE_CANCEL, TaskId: a.ID})
+	if CodeOf(err) == CodeInvalidArgument { // only an ended task cannot be cancelled
+		return nil
+	}
+	return err
+}
+
+// operateCall applies an operation once. patient is as in [query].
+func (c *Client) operateCall(ctx context.Context, patient bool, op *aetherv1.TaskOperation) error {
+	op.OperationId = uuid.NewString()
+	_, err := c.persist(ctx, query{
+		frame: func(id string) *aetherv1.UpstreamMessage {
+			op := proto.CloneOf(op)
+			op.RequestId = id
+			return &aetherv1.UpstreamMessage{Payload: &aetherv1.UpstreamMessage_TaskOp{TaskOp: op}}
+		},
+		rejection: func(f *aetherv1.DownstreamMessage) *Error {
+			return rejectionOf(f.GetTaskOp().GetSuccess(), f.GetTaskOp().GetError())
+		},
+		idempotent: always, patient: patient, extension: extensionCalls,
+	})
+	return err
+}

@@ -1,0 +1,136 @@
+package client
+
+import (
+	"cmp"
+	"context"
+	"slices"
+
+	"google.golang.org/protobuf/proto"
+
+	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+)
+
+// Role is the author of a [ChatMessage].
+type Role string
+
+// The roles.
+const (
+	RoleCaller Role = "caller"
+	RoleAgent  Role = "agent"
+)
+
+// ChatMessage is a request or reply of the caller, or the output or a question of the agent.
+type ChatMessage struct {
+	CallID string
+	Role   Role
+	Text   string
+	// Question reports that Text is a question from [Call.NeedsInput].
+	Question bool
+	// Parts are the data events and named outputs, or the caller's data.
+	Parts []AnswerEvent
+}
+
+// CallRecord is one call of a conversation.
+type CallRecord struct {
+	Task *TaskInfo
+	// Messages begin with the request. They have the output of the last attempt only.
+	Messages []ChatMessage
+	// Truncated reports that the call exceeds about 2 MiB. [Client.Attach] reads all of it.
+	Truncated bool
+}
+
+// ConversationFilter names a page of a conversation.
+type ConversationFilter struct {
+	// ContextID is the id given to [InConversation].
+	ContextID string
+	// Workspace is required if the client has no workspace.
+	Workspace string
+	// Limit is the page size, at most 100; 0 means 20. Page is the next token from the
+	// previous page.
+	Limit int
+	Page  string
+}
+
+// maxHistory is the largest page of a conversation, and the length of a history, in calls.
+const maxHistory = 100
+
+// Conversation lists this principal's calls in a conversation, newest first. All windows
+// of a user share their conversations. next is the token of the following page, or ""
+// after the last.
+func (c *Client) Conversation(ctx context.Context, f ConversationFilter) (calls []CallRecord, next string, err error) {
+	if e := cmp.Or(
+		checkText("ContextID", f.ContextID, maxTaskText), checkText("Workspace", f.Workspace, maxAddress), checkText("Page", f.Page, maxTaskText),
+	); e != nil {
+		return nil, "", e
+	}
+	return c.conversation(ctx, &aetherv1.ConversationQuery{
+		ContextId: f.ContextID, Workspace: f.Workspace, Limit: uint32(min(max(f.Limit, 0), maxHistory)), PageToken: f.Page,
+	})
+}
+
+// History returns the messages before the one that the handler is answering, oldest
+// first. They come from the conversation's last 100 calls, and include this call's
+// earlier turns.
+func (call *Call) History(ctx context.Context) ([]ChatMessage, error) {
+	var calls []CallRecord
+	for page := ""; len(calls) < maxHistory; {
+		more, next, err := call.c.conversation(ctx, &aetherv1.ConversationQuery{TaskId: call.ID, Limit: uint32(maxHistory - len(calls)), PageToken: page})
+		if err != nil {
+			return nil, err
+		}
+		if calls, page = append(calls, more...), next; page == "" {
+			break
+		}
+	}
+	var history []ChatMessage
+	current := 0
+	for _, r := range slices.Backward(calls) {
+		for _, m := range r.Messages {
+			if m.Role == RoleCaller {
+				current = len(history)
+			}
+			history = append(history, m)
+		}
+	}
+	return history[:current], nil
+}
+
+func (c *Client) conversation(ctx context.Context, q *aetherv1.ConversationQuery) (calls []CallRecord, next string, err error) {
+	frame, err := c.persist(ctx, query{
+		frame: func(id string) *aetherv1.UpstreamMessage {
+			q := proto.CloneOf(q)
+			q.RequestId = id
+			return &aetherv1.UpstreamMessage{Payload: &aetherv1.UpstreamMessage_ConversationQuery{ConversationQuery: q}}
+		},
+		idempotent: always, extension: extensionCalls,
+	})
+	for _, entry := range frame.GetConversation().GetEntries() {
+		calls = append(calls, newCallRecord(entry))
+	}
+	return calls, frame.GetConversation().GetNextPageToken(), err
+}
+
+func newCallRecord(entry *aetherv1.ConversationEntry) CallRecord {
+	r := CallRecord{Task: newTask(entry.GetTask()), Truncated: entry.GetTruncated()}
+	for _, w := range append([]*aetherv1.StoredEvent{entry.GetRequest()}, entry.GetEvents()...) {
+		e, m := newEvent(w), ChatMessage{CallID: r.Task.ID, Role: RoleAgent}
+		switch n := len(r.Messages); {
+		case e.Kind == EventInput:
+			m.Role, m.Text = RoleCaller, textOf(e.MediaType, e.Data)
+			if e.MediaType != "" {
+				m.Parts = []AnswerEvent{e}
+			}
+		case e.Kind == EventStatus:
+			m.Text, m.Question = e.Reason, true
+		default:
+			if n > 0 && r.Messages[n-1].Role == RoleAgent && !r.Messages[n-1].Question {
+				m, r.Messages = r.Messages[n-1], r.Messages[:n-1]
+			}
+			if m.Text += e.Text; e.Kind != EventText || e.Name != "" {
+				m.Parts = append(m.Parts, e)
+			}
+		}
+		r.Messages = append(r.Messages, m)
+	}
+	return r
+}

@@ -1,0 +1,76 @@
+package client
+
+import (
+	"cmp"
+	"strings"
+	"time"
+	"unicode/utf8"
+
+	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+)
+
+// EventKind says who wrote an [AnswerEvent] and what it means.
+type EventKind string
+
+// The kinds of events. A later gateway may add others.
+const (
+	// EventText is the next piece of a text output.
+	EventText EventKind = "text"
+	// EventData is a whole part of an output, such as JSON, an image or a URL.
+	EventData EventKind = "data"
+	// EventStatus is a change of the call's status.
+	EventStatus EventKind = "status"
+	// EventInput is the caller's reply to a question.
+	EventInput EventKind = "input"
+	// EventReset begins a new attempt. Discard the earlier output.
+	EventReset EventKind = "reset"
+)
+
+// AnswerEvent is one stored event of a call.
+type AnswerEvent struct {
+	// Seq counts from 1, without holes.
+	Seq     uint64
+	Attempt int
+	Kind    EventKind
+	// Text is the next piece of the main output. It is empty for all other events, so a
+	// reader can print it without checking Kind.
+	Text string
+	// Name is the output that the event belongs to; empty for the main output.
+	Name, MediaType string
+	// Data is the content of a text, data or input event.
+	Data []byte
+	// Status and Reason are set for a status event. Reason is the error or the question.
+	Status TaskStatus
+	Reason string
+	Time   time.Time
+}
+
+func newEvent(w *aetherv1.StoredEvent) AnswerEvent {
+	e := AnswerEvent{
+		Seq: w.GetSeq(), Attempt: int(w.GetAttempt()), Kind: EventKind(strings.ToLower(strings.TrimPrefix(w.GetKind().String(), "KIND_"))),
+		Name: w.GetName(), MediaType: w.GetMediaType(), Data: w.GetData(), Time: time.UnixMilli(w.GetAtMs()),
+	}
+	switch {
+	case e.Kind == EventStatus:
+		e.Status, e.Reason, e.Data = statusOf(w.GetStatus()), string(e.Data), nil
+	case e.Kind == EventText && e.Name == "":
+		e.Text = string(e.Data)
+	}
+	return e
+}
+
+// textOf is content as text; empty unless its media type is empty or text/*.
+func textOf(mediaType string, data []byte) string {
+	if mediaType == "" || strings.HasPrefix(mediaType, "text/") && utf8.Valid(data) {
+		return string(data)
+	}
+	return ""
+}
+
+// checkContent rejects a request, reply or part that the gateway cannot accept.
+func (c *Client) checkContent(mediaType string, data []byte) *Error {
+	if mediaType == "" && !utf8.Valid(data) {
+		return refused(CodeInvalidArgument, "the text is not valid UTF-8")
+	}
+	return cmp.Or(checkText("the media type", mediaType, maxTaskText), checkSize("the content", len(data), c.payloadLimit()))
+}

@@ -1,0 +1,155 @@
+package client
+
+import (
+	"context"
+	"strconv"
+	"strings"
+	"sync"
+
+	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+)
+
+const (
+	// feedBytes is how much a subscription may send before the program has read it.
+	feedBytes = 1 << 20
+	// feedPrefix tells the SDK's subscriptions from those made with [Client.SendFrame].
+	feedPrefix = "sdk-"
+)
+
+// feed buffers the batches of one subscription to task events. The gateway ends the
+// subscription after feedBytes, which bounds the buffer.
+type feed struct {
+	batches []*aetherv1.TaskEventBatch // guarded by feeds.mu
+	ready   chan struct{}              // capacity 1
+}
+
+// feeds are a client's subscriptions to task events, by id.
+type feeds struct {
+	mu sync.Mutex
+	by map[string]*feed
+}
+
+func (fs *feeds) open(id string) *feed {
+	fs.mu.Lock()
+	defer fs.mu.Unlock()
+	if fs.by == nil {
+		fs.by = map[string]*feed{}
+	}
+	fs.by[id] = &feed{ready: make(chan struct{}, 1)}
+	return fs.by[id]
+}
+
+func (fs *feeds) close(id string) {
+	fs.mu.Lock()
+	defer fs.mu.Unlock()
+	delete(fs.by, id)
+}
+
+// put buffers a batch, and reports false if its subscription is unknown.
+func (fs *feeds) put(b *aetherv1.TaskEventBatch) bool {
+	fs.mu.Lock()
+	defer fs.mu.Unlock()
+	f := fs.by[b.GetSubscriptionId()]
+	if f != nil {
+		f.batches = append(f.batches, b)
+		signalOnce(f.ready)
+	}
+	return f != nil
+}
+
+func (fs *feeds) take(f *feed) []*aetherv1.TaskEventBatch {
+	fs.mu.Lock()
+	defer fs.mu.Unlock()
+	batches := f.batches
+	f.batches = nil
+	return batches
+}
+
+// signalOnce fills a channel of capacity 1, unless it is full.
+func signalOnce(c chan<- struct{}) {
+	select {
+	case c <- struct{}{}:
+	default:
+	}
+}
+
+// eventBatch passes a batch to its reader. It does not block.
+func (l *link) eventBatch(b *aetherv1.TaskEventBatch, frame *aetherv1.DownstreamMessage) {
+	switch id := b.GetSubscriptionId(); {
+	case l.c.feeds.put(b):
+	case !strings.HasPrefix(id, feedPrefix):
+		l.c.notices.put(Frame{Frame: frame})
+	case b.GetEnd() == aetherv1.TaskEventBatch_END_UNSPECIFIED: // its reader left before the response
+		go l.unsubscribe(id)
+	}
+}
+
+// unsubscribe returns when the frame is written or the session has ended.
+func (l *link) unsubscribe(id string) {
+	_ = l.sendFrame(l.ctx, &aetherv1.UpstreamMessage{Payload: &aetherv1.UpstreamMessage_UnsubscribeTaskEvents{ // subscriptions end with the session
+		UnsubscribeTaskEvents: &aetherv1.UnsubscribeTaskEvents{SubscriptionId: id},
+	}})
+}
+
+// readEvents yields the events of a task after a seq, and returns the status with which
+// the task ended or waits. Both results are nil if yield stopped it.
+func (c *Client) readEvents(ctx context.Context, task string, after uint64, yield func(AnswerEvent) bool) (*aetherv1.StoredEvent, error) {
+	for stopped := false; !stopped; {
+		end, err := c.subscribe(ctx, task, after, func(e *aetherv1.StoredEvent) bool {
+			if e.GetSeq() > after { // a retried subscription repeats events
+				after, stopped = e.GetSeq(), !yield(newEvent(e))
+			}
+			return !stopped
+		})
+		switch {
+		case err != nil:
+			return nil, err
+		case end.GetStatus() != nil:
+			return end.GetStatus(), nil
+		case end.GetEnd() == aetherv1.TaskEventBatch_END_ERROR:
+			return nil, &Error{Code: Code(end.GetErrorCode()), Message: end.GetErrorMessage()}
+		}
+	}
+	return nil, nil
+}
+
+// subscribe reads one subscription and returns its last batch. That is nil if the
+// session ended or yield stopped it.
+func (c *Client) subscribe(ctx context.Context, task string, after uint64, yield func(*aetherv1.StoredEvent) bool) (end *aetherv1.TaskEventBatch, err error) {
+	id := feedPrefix + strconv.FormatUint(c.requestSeq.Add(1), 36)
+	f := c.feeds.open(id)
+	var l *link
+	defer func() {
+		if c.feeds.close(id); end == nil && l != nil {
+			go l.unsubscribe(id)
+		}
+	}()
+	_, err = c.persist(ctx, query{
+		frame: func(request string) *aetherv1.UpstreamMessage {
+			return &aetherv1.UpstreamMessage{Payload: &aetherv1.UpstreamMessage_SubscribeTaskEvents{SubscribeTaskEvents: &aetherv1.SubscribeTaskEvents{
+				RequestId: request, SubscriptionId: id, TaskId: task, AfterSeq: after, Until: aetherv1.SubscribeTaskEvents_UNTIL_WAITING, MaxBytes: feedBytes,
+			}}}
+		},
+		trying: func(on *link) { l = on }, idempotent: always, patient: true, extension: extensionCalls,
+	})
+	for err == nil {
+		select {
+		case <-f.ready:
+		case <-l.ctx.Done():
+			return nil, nil
+		case <-ctx.Done():
+			return nil, gaveUp("the answer has not ended", ctx.Err())
+		}
+		for _, b := range c.feeds.take(f) {
+			for _, e := range b.GetEvents() {
+				if !yield(e) {
+					return nil, nil
+				}
+			}
+			if b.GetEnd() != aetherv1.TaskEventBatch_END_UNSPECIFIED {
+				return b, nil
+			}
+		}
+	}
+	return nil, err
+}

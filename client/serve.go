@@ -1,0 +1,269 @@
+package client
+
+import (
+	"cmp"
+	"context"
+	"maps"
+	"slices"
+	"sync"
+	"time"
+
+	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+)
+
+// ServeOption changes how [Client.Serve] takes calls.
+type ServeOption func(*callServer)
+
+// ServeConcurrency sets how many handlers run at once, 1 to 1,024. The default is 16.
+// Further calls stay queued at the gateway, where other workers of a pool can take them.
+func ServeConcurrency(n int) ServeOption { return func(s *callServer) { s.concurrency = n } }
+
+// ServeAttempts sets the maximum number of attempts of calls whose caller set none,
+// 1 to 100. The default is 1. Allow more only if the handler is safe to repeat.
+func ServeAttempts(n int) ServeOption { return func(s *callServer) { s.attempts = n } }
+
+const (
+	defaultCallConcurrency, maxCallConcurrency = 16, 1024
+	// reportFor is how long Serve waits for the gateway to take the last outcomes.
+	reportFor = 5 * time.Second
+)
+
+// callServer is one call of [Client.Serve].
+type callServer struct {
+	handler               CallHandler
+	concurrency, attempts int
+	ctx                   context.Context // the parent of the handlers' contexts
+	slots                 chan struct{}   // a semaphore of concurrency
+	stopped               chan struct{}   // closed when it takes no more calls
+}
+
+// serving is a client's part as a worker for calls.
+type serving struct {
+	announcing chan struct{} // a lock, so that no announcement overtakes a newer one
+
+	mu     sync.Mutex
+	server *callServer          // nil: the client takes no calls
+	turns  map[*callTurn]bool   // all that have not finished
+	latest map[string]*callTurn // of them, by task id
+}
+
+func newServing() *serving {
+	return &serving{announcing: make(chan struct{}, 1), turns: map[*callTurn]bool{}, latest: map[string]*callTurn{}}
+}
+
+// Serve answers calls to this agent or task, and to its pool. The gateway assigns calls
+// only while Serve runs. Serve continues across reconnects.
+//
+// [Client.Close] stops it gracefully: running handlers finish first. The end of ctx
+// cancels the handlers' contexts, and Serve waits until they return. In both cases it
+// returns nil. Otherwise it returns the error that prevents serving or ended the client.
+func (c *Client) Serve(ctx context.Context, handler CallHandler, opts ...ServeOption) error {
+	s := &callServer{handler: handler, concurrency: defaultCallConcurrency, attempts: 1, stopped: make(chan struct{})}
+	for _, opt := range opts {
+		opt(s)
+	}
+	switch {
+	case handler == nil:
+		return refused(CodeInvalidArgument, "the handler is nil")
+	case s.concurrency < 1 || s.concurrency > maxCallConcurrency:
+		return refused(CodeInvalidArgument, "the concurrency must be 1 to %d", maxCallConcurrency)
+	case s.attempts < 1 || s.attempts > maxAttempts:
+		return refused(CodeInvalidArgument, "the attempts must be 1 to %d", maxAttempts)
+	}
+	var cancel context.CancelFunc
+	s.ctx, cancel = context.WithCancel(ctx)
+	defer cancel()
+	defer context.AfterFunc(c.handlerCtx, cancel)()
+	s.slots = make(chan struct{}, s.concurrency)
+	if e := c.serving.start(c, s); e != nil {
+		return e
+	}
+	err := c.announceCalls(s.ctx)
+	if err == nil {
+		select {
+		case <-s.ctx.Done():
+		case <-s.stopped:
+		case <-c.done:
+		}
+	}
+	s.await(c.stopServing(s))
+	if ctx.Err() != nil || c.closing.Load() {
+		return nil
+	}
+	return cmp.Or(c.Err(), err)
+}
+
+// await waits for the server's handlers, and briefly for their outcomes.
+func (s *callServer) await(turns []*callTurn) {
+	turns = slices.DeleteFunc(turns, func(t *callTurn) bool { return t.server != s })
+	for _, t := range turns {
+		if t.started.Load() {
+			<-t.handled
+		}
+	}
+	timeout := time.NewTimer(reportFor)
+	defer timeout.Stop()
+	for _, t := range turns {
+		select {
+		case <-t.done:
+		case <-timeout.C:
+			return
+		}
+	}
+}
+
+func (sv *serving) start(c *Client, s *callServer) *Error {
+	sv.mu.Lock()
+	defer sv.mu.Unlock()
+	switch {
+	case c.closing.Load():
+		return closedError()
+	case sv.server != nil:
+		return refused(CodeInvalidArgument, "Serve is already running")
+	}
+	sv.server = s
+	return nil
+}
+
+// stopServing stops a server, or the current one if s is nil, and returns the turns
+// that have not finished.
+func (c *Client) stopServing(s *callServer) []*callTurn {
+	sv := c.serving
+	sv.mu.Lock()
+	defer sv.mu.Unlock()
+	if sv.server != nil && (s == nil || s == sv.server) {
+		close(sv.server.stopped)
+		sv.server = nil
+		go c.announceCalls(c.ctx) //nolint:errcheck // the next assignment repeats it
+	}
+	return slices.Collect(maps.Keys(sv.turns))
+}
+
+// drainCalls stops taking calls. The channel is closed when the running ones have ended.
+func (c *Client) drainCalls() <-chan struct{} {
+	turns, drained := c.stopServing(nil), make(chan struct{})
+	go func() {
+		defer close(drained)
+		for _, t := range turns {
+			<-t.done
+		}
+	}()
+	return drained
+}
+
+// announceCalls gives the gateway the current concurrency.
+func (c *Client) announceCalls(ctx context.Context) error {
+	select {
+	case c.serving.announcing <- struct{}{}:
+		defer func() { <-c.serving.announcing }()
+	case <-ctx.Done():
+		return gaveUp("the request was not written", ctx.Err())
+	}
+	_, err := c.persist(ctx, query{
+		frame: func(id string) *aetherv1.UpstreamMessage {
+			r := &aetherv1.ServeCalls{RequestId: id}
+			if s := c.serving.current(); s != nil {
+				r.Concurrency, r.MaxAttempts = uint32(s.concurrency), uint32(s.attempts)
+			}
+			return &aetherv1.UpstreamMessage{Payload: &aetherv1.UpstreamMessage_ServeCalls{ServeCalls: r}}
+		},
+		idempotent: always, patient: true, extension: extensionCalls,
+	})
+	return err
+}
+
+func (sv *serving) current() *callServer {
+	sv.mu.Lock()
+	defer sv.mu.Unlock()
+	return sv.server
+}
+
+// resumeServing continues serving in a new session. A call may have ended meanwhile, so
+// each running turn checks itself.
+func (l *link) resumeServing() {
+	sv := l.c.serving
+	sv.mu.Lock()
+	defer sv.mu.Unlock()
+	for t := range sv.turns {
+		t.call.out.recheck()
+	}
+	if sv.server != nil {
+		l.tasks.Go(func() {
+			if err := l.c.announceCalls(l.ctx); err != nil && l.ctx.Err() == nil {
+				l.c.opts.Logger.Warn("serving calls after a reconnect failed", "error", err)
+			}
+		})
+	}
+}
+
+// callAssigned starts the turn of an assignment. It does not block.
+func (c *Client) callAssigned(a *aetherv1.TaskAssignment) {
+	sv := c.serving
+	sv.mu.Lock()
+	defer sv.mu.Unlock()
+	if old := sv.latest[a.GetTaskId()]; old != nil {
+		if old.call.out.turn >= a.GetTurn() {
+			return
+		}
+		old.end(errTurnEnded())
+	}
+	t := &callTurn{call: newCall(c, a), server: sv.server, handled: make(chan struct{}), done: make(chan struct{})}
+	t.ctx, t.end = context.WithCancelCause(c.ctx)
+	sv.turns[t], sv.latest[t.call.ID] = true, t
+	go func() {
+		defer sv.finished(t)
+		t.serve()
+	}()
+}
+
+func (sv *serving) finished(t *callTurn) {
+	sv.mu.Lock()
+	defer sv.mu.Unlock()
+	if delete(sv.turns, t); sv.latest[t.call.ID] == t {
+		delete(sv.latest, t.call.ID)
+	}
+	t.end(errTurnEnded())
+	close(t.done)
+}
+
+func (sv *serving) turnEnded(e *aetherv1.TurnEnded) {
+	sv.mu.Lock()
+	defer sv.mu.Unlock()
+	if t := sv.latest[e.GetTaskId()]; t != nil && t.call.out.turn <= e.GetTurn() {
+		t.end(errTurnEnded())
+	}
+}
+
+// serve claims and runs a turn, or returns it to the queue if the server has stopped.
+func (t *callTurn) serve() {
+	s := t.server
+	if s == nil || !s.acquire(t.ctx) {
+		// Without this the gateway could assign the call here again.
+		t.report("stopping calls failed", t.call.c.announceCalls(t.ctx))
+		t.report("returning a call failed", t.operate(&aetherv1.TaskOperation{Op: aetherv1.TaskOperation_OP_TYPE_REJECT}))
+		return
+	}
+	release := sync.OnceFunc(func() { <-s.slots })
+	defer release()
+	if err := t.operate(&aetherv1.TaskOperation{Op: aetherv1.TaskOperation_OP_TYPE_CLAIM}); err != nil {
+		t.report("claiming a call failed", err)
+		return
+	}
+	op := t.run(s)
+	release()
+	t.finish(op)
+}
+
+// acquire waits for a slot. The handler of a cancelled call keeps its slot until it returns.
+func (s *callServer) acquire(ctx context.Context) bool {
+	if s.ctx.Err() != nil || isClosed(s.stopped) {
+		return false
+	}
+	select {
+	case s.slots <- struct{}{}:
+		return true
+	case <-s.stopped:
+	case <-ctx.Done():
+	}
+	return false
+}
