@@ -23,7 +23,7 @@ type clientFlags struct {
 	As    string `placeholder:"ADDRESS" help:"The identity to connect as: ag::w::i::s, tu::w::i::s, tb::w::i (a worker), us::user::window, sv::i::s, br::i::s."`
 	identityFlags
 	Window  string `placeholder:"WINDOW" help:"For --kind user: the window (default: cli)."`
-	Timeout string `placeholder:"DURATION" help:"How long to wait for the gateway (default: 5s); for send, the limit for the whole command (default: 30s more)."`
+	Timeout string `placeholder:"DURATION" help:"How long to wait for the gateway (default: 5s); for send and call, the limit for the whole command (default: 30s more for send, none for call)."`
 	tlsFlags
 	keyFlags
 }

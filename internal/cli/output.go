@@ -20,10 +20,18 @@ func table[M proto.Message](p *program, output string, rows []M, header []string
 		}
 		return json.NewEncoder(p.stdout).Encode(list)
 	}
+	texts := make([][]string, len(rows))
+	for i, row := range rows {
+		texts[i] = cells(row)
+	}
+	return printRows(p, header, texts)
+}
+
+// printRows prints aligned columns with a header.
+func printRows(p *program, header []string, rows [][]string) error {
 	w := tabwriter.NewWriter(p.stdout, 0, 0, 2, ' ', 0)
 	fmt.Fprintln(w, strings.Join(header, "\t"))
-	for _, row := range rows {
-		texts := cells(row)
+	for _, texts := range rows {
 		for i, text := range texts {
 			if texts[i] = printable(text); texts[i] == "" {
 				texts[i] = "-"

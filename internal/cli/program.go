@@ -47,6 +47,7 @@ type commands struct {
 	Config  configCmd  `cmd:"" help:"Validate or print a configuration without starting a gateway."`
 	Health  healthCmd  `cmd:"" help:"Check whether a local gateway is ready. Exits 0 if it is."`
 	Send    sendCmd    `cmd:"" help:"Send one message."`
+	Call    callCmd    `cmd:"" help:"Call an agent and stream its answer. Exits 0 only if the call completes."`
 	Connect connectCmd `cmd:"" help:"Connect as a principal, then print and acknowledge each message that arrives."`
 
 	Console   consoleCmd   `cmd:"" help:"Print a single-use link to the web console, valid for five minutes."`

@@ -15,7 +15,7 @@ import (
 type tasksCmd struct {
 	Create tasksCreateCmd `cmd:"" help:"Create a task for an identity or a worker pool, and print its id."`
 	List   tasksListCmd   `cmd:"" help:"List tasks, newest first."`
-	Show   tasksShowCmd   `cmd:"" help:"Show the details of a task."`
+	Show   tasksShowCmd   `cmd:"" help:"Show a task with its attempts and output."`
 	Watch  tasksWatchCmd  `cmd:"" help:"Show a task's progress until it ends."`
 	Retry  tasksRetryCmd  `cmd:"" help:"Retry an ended task as a new attempt."`
 	Cancel tasksCancelCmd `cmd:"" help:"Cancel a task."`
@@ -56,22 +56,6 @@ func printTasks(p *program, output string, list []*adminv1.Task) error {
 			t.GetTaskId(), t.GetTaskType(), t.GetStatus(), t.GetWorkspace(), t.GetTargetTopic(), t.GetAssignedTo(), t.GetCreatorActorId(),
 			fmt.Sprintf("%d/%d", t.GetAttempt(), t.GetMaxAttempts()), time.Unix(t.GetCreatedAt(), 0).UTC().Format(time.RFC3339), t.GetError(),
 		}
-	})
-}
-
-type tasksShowCmd struct {
-	Task string `arg:"" help:"The id of the task."`
-	outputFlag
-	adminFlags
-}
-
-func (c *tasksShowCmd) Run(p *program) error {
-	return c.with(p, func(ctx context.Context, o *operator) error {
-		r, err := once(ctx, o, o.GetTask, &adminv1.GetTaskRequest{TaskId: c.Task})
-		if err != nil {
-			return err
-		}
-		return printTasks(p, c.Output, []*adminv1.Task{r.GetTask()})
 	})
 }
 

@@ -1,0 +1,185 @@
+package cli
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"strings"
+	"time"
+	"unicode"
+
+	"github.com/aether-gateway/gateway/client"
+	adminv1 "github.com/aether-gateway/gateway/gen/aether/admin/v1"
+	"github.com/aether-gateway/gateway/internal/address"
+	"github.com/aether-gateway/gateway/internal/config"
+)
+
+type callCmd struct {
+	To           string `placeholder:"ADDRESS" help:"The agent (ag), unique task (tu) or pool (tb) to call."`
+	Attach       string `placeholder:"TASK" help:"Print the answer of an earlier call instead. With --text or --stdin, first reply to its question."`
+	Text         string `help:"The request, as text."`
+	Stdin        bool   `help:"Read the request from standard input."`
+	Conversation string `placeholder:"ID" help:"Add the call to this conversation, whose history the agent can read."`
+	Once         string `placeholder:"KEY" help:"An idempotency key: a repeated command prints the first call's answer."`
+	Attempts     int    `placeholder:"N" help:"The maximum number of attempts (default: that of the agent, usually 1)."`
+	clientFlags
+}
+
+func (c *callCmd) check() error {
+	switch given := c.Text != "" || c.Stdin; {
+	case (c.To == "") == (c.Attach == ""):
+		return usagef("specify exactly one of --to ADDRESS and --attach TASK")
+	case c.Text != "" && c.Stdin, c.To != "" && !given:
+		return usagef("specify exactly one of --text TEXT and --stdin")
+	case c.Attach != "" && (c.Conversation != "" || c.Once != "" || c.Attempts != 0):
+		return usagef("--conversation, --once and --attempts require --to")
+	case c.Attempts < 0 || c.Attempts > 100:
+		return usagef("--attempts must be 1 to 100")
+	}
+	if _, err := address.Parse(c.To); c.To != "" && err != nil {
+		return usagef("--to: %v", err)
+	}
+	return nil
+}
+
+// Run streams an answer to standard output. It fails unless the call completes.
+func (c *callCmd) Run(p *program) error {
+	if err := c.check(); err != nil {
+		return err
+	}
+	timeout, err := c.timeoutOr(0)
+	if err != nil {
+		return err
+	}
+	if c.Stdin {
+		text, err := io.ReadAll(io.LimitReader(p.stdin, config.MaxPayloadLimit+1))
+		if err != nil {
+			return err
+		}
+		c.Text = string(text)
+	}
+	if err := c.findWorkspace(p); err != nil {
+		return err
+	}
+	ctx, cancel := p.untilSignal()
+	defer cancel()
+	if c.Timeout != "" {
+		var cancelTimeout context.CancelFunc
+		ctx, cancelTimeout = context.WithTimeout(ctx, timeout)
+		defer cancelTimeout()
+	}
+	conn, to, err := c.connect(ctx, p, c.To, client.Options{ExplicitAcks: true, Handler: leaveAlone, MaxUnacked: 1})
+	if err != nil {
+		return err
+	}
+	defer func() {
+		closing, cancelClosing := context.WithTimeout(context.WithoutCancel(ctx), 2*time.Second)
+		defer cancelClosing()
+		_ = conn.Close(closing)
+	}()
+	answer, err := c.begin(ctx, conn)
+	if err != nil {
+		return to.explain(err)
+	}
+	fmt.Fprintln(p.stderr, printable(answer.ID))
+	err = printAnswer(ctx, p, answer)
+	e, _ := errors.AsType[*client.Error](err)
+	switch client.CodeOf(err) {
+	case "":
+		return err
+	case client.CodeCallFailed:
+		return fmt.Errorf("the call failed: %s", printable(e.Message))
+	case client.CodeCallCancelled:
+		return errors.New("the call was cancelled")
+	case client.CodeNeedsInput:
+		return fmt.Errorf("the agent asks: %s\nreply with `%s call --as %s --attach %s --text REPLY`", printable(e.Message), to.name, to.who, answer.ID)
+	}
+	if ctx.Err() != nil {
+		return fmt.Errorf("stopped reading; the call continues, and `%s call --as %s --attach %s` prints its answer", to.name, to.who, answer.ID)
+	}
+	return to.explain(err)
+}
+
+// findWorkspace looks up the workspace of the attached call for a user whose token
+// comes from a data directory, which also has an operator's token for the lookup.
+func (c *callCmd) findWorkspace(p *program) error {
+	if c.Attach == "" || !strings.HasPrefix(c.As, "us::") || len(c.Workspace) > 0 || c.KeyFile != "" || c.Token != "" || p.getenv("AETHER_TOKEN") != "" {
+		return nil
+	}
+	admin := adminFlags{Addr: c.Addr, DataDir: c.DataDir, Timeout: c.Timeout, tlsFlags: c.tlsFlags}
+	return admin.with(p, func(ctx context.Context, o *operator) error {
+		r, err := once(ctx, o, o.GetTask, &adminv1.GetTaskRequest{TaskId: c.Attach})
+		c.Workspace = []string{r.GetTask().GetWorkspace()}
+		return err
+	})
+}
+
+func (c *callCmd) begin(ctx context.Context, conn *client.Client) (*client.Answer, error) {
+	if c.Attach != "" {
+		answer, err := conn.Attach(ctx, c.Attach)
+		if err == nil && (c.Text != "" || c.Stdin) {
+			err = answer.Reply(ctx, c.Text)
+		}
+		return answer, err
+	}
+	options := []client.CallOption{client.InConversation(c.Conversation), client.WithCallKey(c.Once)}
+	if c.Attempts > 0 {
+		options = append(options, client.WithCallAttempts(c.Attempts))
+	}
+	return conn.Call(ctx, c.To, c.Text, options...)
+}
+
+// printAnswer copies the main output to standard output. A terminal gets no control
+// characters and a final newline; a pipe gets the exact text.
+func printAnswer(ctx context.Context, p *program, answer *client.Answer) error {
+	first := 1 // the attempt whose output is printed first; earlier ones are void
+	if task, err := answer.Task(ctx); err == nil {
+		first = task.Attempt
+	}
+	terminal, open := isCharDevice(p.stdout), false
+	endLine := func() {
+		if open && terminal {
+			fmt.Fprintln(p.stdout)
+		}
+		open = false
+	}
+	defer endLine()
+	for e, err := range answer.Events(ctx) {
+		switch {
+		case err != nil:
+			return err
+		case e.Kind == client.EventReset && e.Attempt > first:
+			endLine()
+			fmt.Fprintf(p.stderr, "gateway: attempt %d begins; the earlier output is void\n", e.Attempt)
+		case e.Text != "" && e.Attempt >= first:
+			if open = !strings.HasSuffix(e.Text, "\n"); terminal {
+				e.Text = withoutControls(e.Text)
+			}
+			if _, err := io.WriteString(p.stdout, e.Text); err != nil {
+				return err
+			}
+		}
+	}
+	return nil
+}
+
+func isCharDevice(w io.Writer) bool {
+	f, ok := w.(*os.File)
+	if !ok {
+		return false
+	}
+	info, err := f.Stat()
+	return err == nil && info.Mode()&os.ModeCharDevice != 0
+}
+
+// withoutControls replaces the control characters of a text, except newlines and tabs.
+func withoutControls(text string) string {
+	return strings.Map(func(r rune) rune {
+		if unicode.IsControl(r) && r != '\n' && r != '\t' {
+			return unicode.ReplacementChar
+		}
+		return r
+	}, text)
+}

@@ -1,0 +1,119 @@
+package cli
+
+import (
+	"context"
+	"encoding/json"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+	"unicode/utf8"
+
+	adminv1 "github.com/aether-gateway/gateway/gen/aether/admin/v1"
+)
+
+type tasksShowCmd struct {
+	Task string `arg:"" help:"The id of the task."`
+	outputFlag
+	adminFlags
+}
+
+// Run prints a task with its attempts and the output of the last one.
+func (c *tasksShowCmd) Run(p *program) error {
+	return c.with(p, func(ctx context.Context, o *operator) error {
+		var h taskHistory
+		for request := (&adminv1.GetTaskRequest{TaskId: c.Task, IncludeEvents: true}); ; {
+			r, err := once(ctx, o, o.GetTask, request)
+			if err != nil {
+				return err
+			}
+			for _, e := range r.GetEvents() {
+				h.add(e)
+				request.AfterSeq = e.GetSeq()
+			}
+			if !r.GetMoreEvents() {
+				return h.print(p, c.Output, r.GetTask())
+			}
+		}
+	})
+}
+
+// taskAttempt summarises the status events of one attempt.
+type taskAttempt struct {
+	Attempt   int32  `json:"attempt"`
+	Status    string `json:"status"`
+	StartedMS int64  `json:"started_at_ms"`
+	ChangedMS int64  `json:"changed_at_ms"`
+	Reason    string `json:"reason"`
+}
+
+// taskHistory folds the events of a task.
+type taskHistory struct {
+	attempts []taskAttempt
+	parts    []*adminv1.StoredEvent // inputs and valid output, with adjacent text joined
+}
+
+func (h *taskHistory) add(e *adminv1.StoredEvent) {
+	switch n := len(h.parts); {
+	case e.GetKind() == "status":
+		h.status(e)
+	case e.GetKind() == "reset":
+		h.parts = slices.DeleteFunc(h.parts, func(part *adminv1.StoredEvent) bool { return part.GetKind() != "input" })
+	case e.GetKind() == "text" && n > 0 && h.parts[n-1].GetKind() == "text" && h.parts[n-1].GetName() == e.GetName():
+		h.parts[n-1].Data = append(h.parts[n-1].Data, e.GetData()...)
+	default:
+		h.parts = append(h.parts, e)
+	}
+}
+
+func (h *taskHistory) status(e *adminv1.StoredEvent) {
+	reason := string(e.GetData())
+	if n := len(h.attempts); n == 0 || h.attempts[n-1].Attempt != e.GetAttempt() {
+		// The gateway queues a failed attempt again without a status of its own.
+		if n > 0 && !slices.Contains([]string{"completed", "failed", "cancelled", "rejected"}, h.attempts[n-1].Status) {
+			last := &h.attempts[n-1]
+			last.Status, last.Reason, last.ChangedMS, reason = "failed", reason, e.GetAtMs(), ""
+		}
+		h.attempts = append(h.attempts, taskAttempt{Attempt: e.GetAttempt()})
+	}
+	a := &h.attempts[len(h.attempts)-1]
+	if a.Status, a.Reason, a.ChangedMS = e.GetName(), reason, e.GetAtMs(); a.Status == "running" && a.StartedMS == 0 {
+		a.StartedMS = e.GetAtMs()
+	}
+}
+
+func (h *taskHistory) print(p *program, output string, task *adminv1.Task) error {
+	if output == "json" {
+		o, text, parts := object(task), "", []map[string]any{}
+		for _, e := range h.parts {
+			if e.GetKind() == "text" && e.GetName() == "" {
+				text += string(e.GetData())
+			} else {
+				parts = append(parts, object(e))
+			}
+		}
+		o["attempts"], o["output"], o["parts"] = h.attempts, text, parts
+		return json.NewEncoder(p.stdout).Encode([]map[string]any{o})
+	}
+	if err := printTasks(p, output, []*adminv1.Task{task}); err != nil {
+		return err
+	}
+	fmt.Fprintln(p.stdout)
+	var rows [][]string
+	for _, a := range h.attempts {
+		rows = append(rows, []string{strconv.Itoa(int(a.Attempt)), a.Status, clock(a.StartedMS), clock(a.ChangedMS), a.Reason})
+	}
+	err := printRows(p, []string{"ATTEMPT", "STATUS", "STARTED", "CHANGED", "REASON"}, rows)
+	for _, e := range h.parts {
+		title, content := "OUTPUT", fmt.Sprintf("(%d bytes)", len(e.GetData()))
+		if e.GetKind() == "input" {
+			title = "INPUT"
+		}
+		if utf8.Valid(e.GetData()) {
+			content = strings.TrimSuffix(withoutControls(string(e.GetData())), "\n")
+		}
+		title = strings.Join(strings.Fields(title+" "+e.GetName()+" "+e.GetMediaType()), " ")
+		fmt.Fprintf(p.stdout, "\n%s\n%s\n", printable(title), content)
+	}
+	return err
+}
