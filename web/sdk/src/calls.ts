@@ -45,6 +45,11 @@ export class Calls {
     private readonly failFast: boolean,
   ) {}
 
+  /** Whether the client has ended. */
+  get closed(): boolean {
+    return this.#closed !== undefined;
+  }
+
   /** A session has begun. */
   begin(link: Link): void {
     this.#flow = link.supports(flowExtension);

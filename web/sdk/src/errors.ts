@@ -20,6 +20,12 @@ export type ClientCode =
   | "CLIENT_UNKNOWN_OUTCOME"
   /** A request got no reply; the request itself may have been processed. */
   | "CLIENT_NO_REPLY"
+  /** A call to an agent failed; the message is the reason. */
+  | "CLIENT_CALL_FAILED"
+  /** A call to an agent was cancelled. */
+  | "CLIENT_CALL_CANCELLED"
+  /** A call to an agent waits for a reply; the message is the question. */
+  | "CLIENT_NEEDS_INPUT"
   /** Too many calls or sends are in flight. */
   | "CLIENT_TOO_MANY_PENDING"
   /** Too many tabs of this browser are connected to this origin over HTTP/1.1. */

@@ -52,3 +52,15 @@ export function deferred<T>(): Deferred<T> {
   promise.catch(() => undefined);
   return { promise, resolve, reject };
 }
+
+/** Wakes a loop that waits for a change. A wake without a waiter is dropped, so the loop checks its state first. */
+export class Waker {
+  #waiting: (() => void) | undefined;
+
+  readonly wake = (): void => this.#waiting?.();
+
+  /** Resolves at the next wake. One loop may wait at a time. */
+  next(): Promise<void> {
+    return new Promise((resolve) => (this.#waiting = resolve));
+  }
+}

@@ -1,8 +1,9 @@
 /** The wire extensions that the SDK declares; aether.v1.ExtensionDeclaration describes them. */
-export type Extension = "urn:aether:jobs" | "urn:aether:flow" | "urn:aether:tasks";
+export type Extension = "urn:aether:jobs" | "urn:aether:flow" | "urn:aether:tasks" | "urn:aether:calls";
 
 export const jobsExtension: Extension = "urn:aether:jobs";
 export const flowExtension: Extension = "urn:aether:flow";
 export const tasksExtension: Extension = "urn:aether:tasks";
+export const callsExtension: Extension = "urn:aether:calls";
 
-export const extensions: readonly Extension[] = [jobsExtension, flowExtension, tasksExtension];
+export const extensions: readonly Extension[] = [jobsExtension, flowExtension, tasksExtension, callsExtension];

@@ -36,6 +36,12 @@ import type { CallOptions } from "./calls.js";
 import { Calls } from "./calls.js";
 import { idempotent, prepare } from "./operations.js";
 import { TaskTracker } from "./tasks.js";
+import type { AskOptions, Content, ConversationPage } from "./answer.js";
+import { Answer, createCall, readConversation } from "./answer.js";
+import { Feeds } from "./feeds.js";
+import { Rpc } from "./rpc.js";
+import type { CallHandler, CallServer, ServeOptions } from "./serve.js";
+import { Serving } from "./serve.js";
 
 /** The events of a session, other than messages. */
 export interface SessionEvents {
@@ -103,6 +109,9 @@ export class Session {
   readonly #requests: Requests;
   readonly #calls: Calls;
   readonly #tasks: TaskTracker;
+  readonly #rpc: Rpc;
+  readonly #feeds: Feeds;
+  readonly #serving: Serving;
   #closing = false;
   #keepalive = false;
   #warnedOfLateReply = false;
@@ -149,10 +158,13 @@ export class Session {
         this.#outbox.begin(link);
         this.#calls.begin(link);
         this.#tasks.begin(link);
+        this.#rpc.begin(link);
+        this.#serving.begin();
       },
       ended: (link) => {
         this.#outbox.end(link);
         this.#calls.end();
+        this.#feeds.end();
       },
       frame: (link, frame) => this.frame(link, frame),
       state: (change) => this.#emitter.emit("state", change),
@@ -162,6 +174,7 @@ export class Session {
         this.#outbox.close(e);
         this.#requests.close(e);
         this.#calls.close(e);
+        this.#serving.close(e);
         void this.#inbox.close();
         ends.forEach((end) => end());
         place();
@@ -169,6 +182,9 @@ export class Session {
       },
     });
     this.#calls = new Calls(env.clock, this.#connection, s.failFast);
+    this.#rpc = new Rpc(env.clock, this.#calls);
+    this.#feeds = new Feeds(this.#rpc, this.#calls);
+    this.#serving = new Serving(this.#rpc, failed);
     this.#tasks = new TaskTracker({
       clock: env.clock,
       self: this.address,
@@ -305,12 +321,44 @@ export class Session {
   }
 
   /**
+   * Answers calls to this agent and to its pool, across reconnects. It resolves when the gateway has accepted that.
+   * Errors of the handler also go to `onListenerError`. {@link close} waits for running handlers.
+   */
+  async serve(handler: CallHandler, options: ServeOptions = {}): Promise<CallServer> {
+    if (this.#closing) throw closed();
+    return this.#serving.serve(handler, options);
+  }
+
+  /** Returns the answer of an earlier call, from its first event. ERR_NOT_FOUND if it does not exist or belongs to another principal. */
+  async attach(taskId: string): Promise<Answer> {
+    await this.task(taskId);
+    return new Answer(taskId, this.#rpc, this.#feeds);
+  }
+
+  /** Lists this principal's calls in a conversation, newest first. All windows of a user share their conversations. `limit` is at most 100; default 20. */
+  conversation(contextId: string, options: CallOptions & { limit?: number; pageToken?: string } = {}): Promise<ConversationPage> {
+    const { limit = 0, pageToken = "" } = options;
+    return readConversation(this.#rpc, { contextId, limit, pageToken }, options);
+  }
+
+  /**
+   * Calls an agent (ag), a unique task (tu) or a pool (tb), and resolves when the gateway has stored the call. The call
+   * waits for an offline target. `timeoutMs` and `signal` cover only the storing; {@link Answer.cancel} cancels the call.
+   */
+  call(to: string, content: Content, options?: AskOptions): Promise<Answer>;
+  /**
    * Executes a frame for which this class has no method, and returns its typed responses; an error frame is thrown.
    * Task operations and reads are retried idempotently across reconnects. Other frames are not retried after a lost
    * connection; the outcome is then unknown. Failure reasons and progress texts are repaired and truncated, never
    * rejected.
    */
-  async call(frame: Frame, options: CallOptions = {}): Promise<DownstreamMessage[]> {
+  call(frame: Frame, options?: CallOptions): Promise<DownstreamMessage[]>;
+  async call(first: string | Frame, second?: Content | CallOptions, options: AskOptions = {}): Promise<Answer | DownstreamMessage[]> {
+    if (typeof first !== "string") return this.execute(first, second as CallOptions | undefined);
+    return new Answer(await createCall(this.#rpc, first, second as Content, options), this.#rpc, this.#feeds);
+  }
+
+  private execute(frame: Frame, options: CallOptions = {}): Promise<DownstreamMessage[]> {
     if (frame?.case === "init" || frame?.case === "ack" || frame?.case === "send" || frame?.case === "awaitReplies") {
       throw invalid(`call does not accept a frame of kind ${frame.case}`);
     }
@@ -331,7 +379,7 @@ export class Session {
     const cancel = this.env.clock.after(options.timeoutMs ?? 5000, () => late.abort());
     const patience = sleep(this.env.clock, options.timeoutMs ?? 5000, late.signal);
     this.#outbox.refuse(closed());
-    await Promise.race([Promise.all([this.#outbox.drained(), this.#inbox.close()]), patience]);
+    await Promise.race([Promise.all([this.#outbox.drained(), this.#inbox.close(), this.#serving.stop()]), patience]);
     await Promise.race([this.#connection.link?.flush(), patience]);
     cancel();
     late.abort();
@@ -359,7 +407,13 @@ export class Session {
         if (this.#tasks.heard(payload.value)) this.#emitter.emit("progress", progressOf(payload.value));
         return;
       case "taskAssignment":
+        if (payload.value.call) return this.#serving.assigned(payload.value);
         if (this.#tasks.assigned(payload.value)) this.#emitter.emit("frame", frame);
+        return;
+      case "turnEnded":
+        return this.#serving.turnEnded(payload.value);
+      case "taskEventBatch":
+        if (!this.#feeds.deliver(link, payload.value)) this.#emitter.emit("frame", frame);
         return;
       case "gap":
         return this.#emitter.emit("gap", gapOf(payload.value));
@@ -389,12 +443,13 @@ export class Session {
     return createGrpcWebTransport({
       baseUrl: url,
       // No cookies: the token is all that counts.
-      fetch: (input, init) =>
-        globalThis.fetch(input, {
-          ...init,
-          credentials: "omit",
-          keepalive: this.#keepalive && String(input).endsWith("/Send"),
-        }),
+      fetch: async (input, init) => {
+        const unary: boolean = String(input).endsWith("/Send");
+        const response: Response = await globalThis.fetch(input, { ...init, credentials: "omit", keepalive: this.#keepalive && unary });
+        if (unary || !response.body || !init?.signal) return response;
+        // After a garbage collection, Node 20 no longer passes an abort on to the body. The stream would keep the identity.
+        return new Response(response.body.pipeThrough(new TransformStream(), { signal: init.signal }), response);
+      },
     });
   }
 }

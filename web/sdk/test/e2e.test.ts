@@ -1,5 +1,7 @@
 import assert from "node:assert/strict";
 import { after, before, describe, test } from "node:test";
+import { setFlagsFromString } from "node:v8";
+import { runInNewContext } from "node:vm";
 import { systemClock } from "../src/clock.js";
 import { AetherError, connect } from "../src/index.js";
 import type { ConnectOptions, Message, Session } from "../src/index.js";
@@ -65,6 +67,15 @@ describe("one gateway", { concurrency: 16, timeout: 60_000 }, () => {
     assert.equal(r.status, "acked");
     await alice.close();
     await echo.close();
+  });
+
+  test("close frees the identity also after a garbage collection", async () => {
+    const first = await agent("collected");
+    setFlagsFromString("--expose-gc");
+    await first.tasks(); // a weak reference lasts until the end of its turn
+    runInNewContext("gc()");
+    await first.close();
+    await (await agent("collected")).close();
   });
 
   test("a send may wait as is declared of its address", async () => {

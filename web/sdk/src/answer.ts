@@ -1,0 +1,242 @@
+import type { CallOptions } from "./calls.js";
+import { AetherError } from "./errors.js";
+import type { Feeds } from "./feeds.js";
+import type { ConversationEntry } from "./gen/aether/v1/call_pb.js";
+import type { StoredEvent, TaskInfo } from "./gen/aether/v1/task_pb.js";
+import { StoredEvent_Kind as Kind, TaskAssignmentMode, TaskOperation_OpType as Op, TaskStatus } from "./gen/aether/v1/task_pb.js";
+import { randomId } from "./ids.js";
+import { invalid } from "./options.js";
+import type { Rpc } from "./rpc.js";
+import { wellFormed } from "./text.js";
+
+/** One stored event of a call. */
+export interface AnswerEvent {
+  /** Counts from 1, without holes. */
+  readonly seq: number;
+  readonly attempt: number;
+  /** After "reset" a new attempt begins: discard the earlier output. A later gateway may add kinds. */
+  readonly kind: "text" | "data" | "status" | "input" | "reset" | (string & {});
+  /** The next piece of the main output; "" for all other events. */
+  readonly text: string;
+  /** The output that the event belongs to; "" for the main output. */
+  readonly name: string;
+  readonly mediaType: string;
+  /** The content of a text, data or input event. */
+  readonly data: Uint8Array;
+  /** Of a status event, such as "running" or "completed"; otherwise "". */
+  readonly status: string;
+  /** Of a status event: the error or the question. */
+  readonly reason: string;
+  readonly timestamp: Date;
+}
+
+/** Text, or bytes of a media type. */
+export type Content = string | { mediaType: string; data: Uint8Array };
+
+/** The options of a call to an agent. */
+export interface AskOptions extends CallOptions {
+  /** Adds the call to this conversation, whose history the handler can read. */
+  contextId?: string;
+  /** An idempotency key. A repeated call returns the first call's answer; a different one is ERR_KEY_REUSED. */
+  key?: string;
+  /** The maximum number of attempts, 1 to 100. The default is that of the agent, usually 1. */
+  attempts?: number;
+  metadata?: Readonly<Record<string, string>>;
+}
+
+/** A request or reply of the caller, or the output or a question of the agent. */
+export interface ChatMessage {
+  callId: string;
+  role: "caller" | "agent";
+  text: string;
+  /** The text is a question from `needsInput`. */
+  question: boolean;
+  /** The data events and named outputs, or the caller's data. */
+  parts: AnswerEvent[];
+}
+
+/** One call of a conversation. */
+export interface CallRecord {
+  task: TaskInfo;
+  /** They begin with the request, and have the output of the last attempt only. */
+  messages: ChatMessage[];
+  /** The call exceeds about 2 MiB; `attach` reads all of it. */
+  truncated: boolean;
+}
+
+/** A page of a conversation, newest call first. */
+export interface ConversationPage {
+  calls: CallRecord[];
+  /** "" on the last page. */
+  nextPageToken: string;
+}
+
+// A byte order mark at the start of an event is part of the text.
+const decoder: TextDecoder = new TextDecoder("utf-8", { ignoreBOM: true });
+
+function eventOf(e: StoredEvent): AnswerEvent {
+  const status: boolean = e.kind === Kind.STATUS;
+  return {
+    seq: Number(e.seq),
+    attempt: e.attempt,
+    kind: (Kind[e.kind] ?? String(e.kind)).toLowerCase(),
+    text: e.kind === Kind.TEXT && e.name === "" ? decoder.decode(e.data) : "",
+    name: e.name,
+    mediaType: e.mediaType,
+    data: status ? new Uint8Array() : e.data,
+    status: status ? (TaskStatus[e.status] ?? "").toLowerCase() : "",
+    reason: status ? decoder.decode(e.data) : "",
+    timestamp: new Date(Number(e.atMs)),
+  };
+}
+
+/** Content as text; "" unless its media type is empty or text/*. */
+export function textOf(mediaType: string, data: Uint8Array): string {
+  return mediaType === "" || mediaType.startsWith("text/") ? decoder.decode(data) : "";
+}
+
+/** Validates content, and returns a copy of its bytes. */
+export function encodeContent(content: Content, maxPayload: number): { mediaType: string; data: Uint8Array } {
+  if (typeof content === "string") {
+    if (!wellFormed(content)) throw invalid("the text has a lone surrogate, which UTF-8 cannot encode");
+    content = { mediaType: "", data: new TextEncoder().encode(content) };
+  }
+  if (typeof content?.mediaType !== "string" || !(content.data instanceof Uint8Array)) throw invalid("the content is neither a string nor { mediaType, data }");
+  const size: number = content.data.length;
+  if (size > maxPayload) {
+    throw new AetherError("ERR_PAYLOAD_TOO_LARGE", `the content has ${size} bytes; the limit is ${maxPayload}`, {
+      details: { limit: String(maxPayload), size: String(size) },
+    });
+  }
+  return { mediaType: content.mediaType, data: new Uint8Array(content.data) };
+}
+
+/** Stores a call, and returns its task id. */
+export async function createCall(rpc: Rpc, to: string, content: Content, o: AskOptions): Promise<string> {
+  const [prefix, workspace = "", implementation = "", ...rest] = to.split("::");
+  const pool: boolean = prefix === "tb" && implementation !== "" && rest.length === 0;
+  if (!pool && !((prefix === "ag" || prefix === "tu") && rest.length === 1)) {
+    throw invalid("a call goes to an address such as ag::workspace::implementation::specifier or tb::workspace::implementation");
+  }
+  if (o.attempts !== undefined && !(Number.isInteger(o.attempts) && o.attempts >= 1 && o.attempts <= 100)) throw invalid("attempts must be 1 to 100");
+  const { mediaType, data } = encodeContent(content, rpc.maxPayload);
+  const value = {
+    workspace,
+    ...(pool ? { assignmentMode: TaskAssignmentMode.POOL, targetImplementation: implementation } : { assignmentMode: TaskAssignmentMode.TARGETED, targetAgentId: to }),
+    ...(o.attempts !== undefined && { retryPolicy: { maxAttempts: o.attempts } }),
+    payload: data,
+    call: { mediaType },
+    contextId: o.contextId ?? "",
+    idempotencyKey: o.key || randomId(),
+    metadata: { ...o.metadata },
+  };
+  const answer = await rpc.request({ case: "createTask", value }, "createTask", o);
+  if (!answer.success) throw new AetherError(answer.errorCode, answer.errorMessage);
+  return answer.taskId;
+}
+
+/**
+ * Reads the stored output of a call. It holds no resources between reads. Iterate over it, or call {@link text}, in
+ * one place at a time; `attach` makes further readers.
+ */
+export class Answer implements AsyncIterable<AnswerEvent> {
+  #seq: bigint = 0n;
+  #status: string = "";
+  #text: string = "";
+
+  /** @internal */
+  constructor(
+    /** The call's task id. */
+    readonly id: string,
+    private readonly rpc: Rpc,
+    private readonly feeds: Feeds,
+  ) {}
+
+  /** The status as of the last event that was read; "" before the first. */
+  get status(): string {
+    return this.#status;
+  }
+
+  [Symbol.asyncIterator](): AsyncIterator<AnswerEvent> {
+    return this.events();
+  }
+
+  /**
+   * Yields each event once and in order, across reconnects, until the call ends or asks a question. A later iteration
+   * continues after the last yielded event. Unless the call completes, it throws CLIENT_CALL_FAILED or
+   * CLIENT_CALL_CANCELLED with the reason as the message, or CLIENT_NEEDS_INPUT with the question. `signal` stops the
+   * reading with its reason; the call continues.
+   */
+  async *events(options: { signal?: AbortSignal } = {}): AsyncGenerator<AnswerEvent, void> {
+    for await (const batch of this.feeds.read(this.id, () => this.#seq, options.signal)) {
+      for (const stored of batch.events) {
+        options.signal?.throwIfAborted();
+        const e: AnswerEvent = eventOf(stored);
+        this.#seq = stored.seq;
+        this.#status = e.status || this.#status;
+        this.#text = e.kind === "reset" ? "" : this.#text + e.text;
+        yield e;
+      }
+      if (!batch.status) continue;
+      const { status, reason } = eventOf(batch.status);
+      if (status === "completed") return;
+      throw new AetherError(status === "cancelled" ? "CLIENT_CALL_CANCELLED" : status.startsWith("waiting") ? "CLIENT_NEEDS_INPUT" : "CLIENT_CALL_FAILED", reason);
+    }
+  }
+
+  /** Reads the remaining events, and returns the whole main output of the last attempt. It throws as {@link events}. */
+  async text(options: { signal?: AbortSignal } = {}): Promise<string> {
+    const events: AsyncGenerator<AnswerEvent, void> = this.events(options);
+    while (!(await events.next()).done);
+    return this.#text;
+  }
+
+  /** Answers the call's question. ERR_INVALID_ARGUMENT: the call does not wait for input, for example because another window has replied. */
+  async reply(content: Content, options: CallOptions = {}): Promise<void> {
+    await this.rpc.operate({ op: Op.RESUME, taskId: this.id, events: [{ kind: Kind.INPUT, ...encodeContent(content, this.rpc.maxPayload) }] }, options);
+  }
+
+  /** Cancels the call and aborts its handler's signal. The output so far stays readable. Cancelling a call that has ended has no effect. */
+  async cancel(options: CallOptions = {}): Promise<void> {
+    try {
+      await this.rpc.operate({ op: Op.CANCEL, taskId: this.id }, options);
+    } catch (e) {
+      // The gateway rejects only the cancellation of an ended task in this way.
+      if (!(e instanceof AetherError && e.code === "ERR_INVALID_ARGUMENT" && e.details["rejected"])) throw e;
+    }
+  }
+}
+
+/** Reads a page of a conversation. */
+export async function readConversation(
+  rpc: Rpc,
+  query: { contextId?: string; taskId?: string; limit?: number; pageToken?: string },
+  options: CallOptions,
+): Promise<ConversationPage> {
+  const { entries, nextPageToken } = await rpc.request({ case: "conversationQuery", value: query }, "conversation", options);
+  return { calls: entries.map(recordOf), nextPageToken };
+}
+
+function recordOf(entry: ConversationEntry): CallRecord {
+  const task = entry.task as TaskInfo;
+  const messages: ChatMessage[] = [];
+  const add = (role: ChatMessage["role"], text: string, question: boolean): ChatMessage => {
+    const m: ChatMessage = { callId: task.taskId, role, text, question, parts: [] };
+    messages.push(m);
+    return m;
+  };
+  for (const e of [entry.request as StoredEvent, ...entry.events].map(eventOf)) {
+    if (e.kind === "input") {
+      const m: ChatMessage = add("caller", textOf(e.mediaType, e.data), false);
+      if (e.mediaType !== "") m.parts.push(e);
+    } else if (e.kind === "status") {
+      add("agent", e.reason, true);
+    } else {
+      const last: ChatMessage | undefined = messages.at(-1);
+      const m: ChatMessage = last?.role === "agent" && !last.question ? last : add("agent", "", false);
+      m.text += e.text;
+      if (e.kind !== "text" || e.name !== "") m.parts.push(e);
+    }
+  }
+  return { task, messages, truncated: entry.truncated };
+}

@@ -1,0 +1,83 @@
+import type { MessageInitShape } from "@bufbuild/protobuf";
+import type { CallOptions, Calls } from "./calls.js";
+import type { Clock } from "./clock.js";
+import { Backoff, sleep } from "./clock.js";
+import { AetherError } from "./errors.js";
+import { callsExtension } from "./extensions.js";
+import type { DownstreamMessage } from "./gen/aether/v1/gateway_pb.js";
+import type { TaskOperationSchema } from "./gen/aether/v1/task_pb.js";
+import { randomId } from "./ids.js";
+import type { Link } from "./link.js";
+import { diagnostic } from "./text.js";
+import type { Frame } from "./uplink.js";
+
+type Payload = DownstreamMessage["payload"];
+type Response<K extends Payload["case"]> = Extract<Payload, { case: K }>["value"];
+
+/** The fields of a task operation. */
+export type Operation = Exclude<MessageInitShape<typeof TaskOperationSchema>, { $typeName: string }>;
+
+/** The options of a request. */
+export interface RpcOptions extends CallOptions {
+  /** Retries until `signal` aborts or the session closes, whatever the timeout and `failFast`. */
+  patient?: boolean;
+  /** Is called with the session of each try, and returns whether the request may be sent again; default true. */
+  repeat?: (link: Link) => boolean;
+}
+
+/** Sends the requests of the extension urn:aether:calls. All of them are idempotent. */
+export class Rpc {
+  /** The largest payload of the last session. */
+  maxPayload: number = 1_000_000;
+
+  constructor(
+    readonly clock: Clock,
+    private readonly calls: Calls,
+  ) {}
+
+  /** A session has begun. */
+  begin(link: Link): void {
+    this.maxPayload = Number(link.ack.maxPayloadBytes) || this.maxPayload;
+  }
+
+  /** Sends a frame with a new request id, and returns its response. */
+  async request<K extends Payload["case"]>(frame: Frame, response: K, o: RpcOptions): Promise<Response<K>> {
+    const repeat = (link: Link): boolean => {
+      if (!link.supports(callsExtension)) throw new AetherError("ERR_NOT_IMPLEMENTED", `the gateway does not support ${callsExtension}`);
+      return o.repeat?.(link) ?? true;
+    };
+    const send = async (options: CallOptions): Promise<Response<K>> => {
+      const replies = await this.calls.execute({ ...frame, value: { ...frame.value, requestId: randomId() } } as Frame, { ...options, repeat });
+      const found: DownstreamMessage | undefined = replies.find((r: DownstreamMessage): boolean => r.payload.case === response);
+      if (!found) throw new AetherError("ERR_INTERNAL", "the gateway returned no response");
+      return found.payload.value as Response<K>;
+    };
+    return o.patient ? this.persist(send, o.signal) : send(o);
+  }
+
+  /** Applies a task operation once. A rejection by the gateway has the detail `rejected`. */
+  async operate(operation: Operation, o: RpcOptions): Promise<void> {
+    const frame: Frame = { case: "taskOp", value: { ...operation, operationId: randomId(), reason: diagnostic(operation.reason ?? "") } };
+    const send = async (options: CallOptions): Promise<void> => {
+      const { success, error } = await this.request(frame, "taskOp", options);
+      const [, code = "ERR_INTERNAL", text = error] = /^(ERR_\w+): (.*)$/s.exec(error) ?? [];
+      if (!success) throw new AetherError(code, text, { details: { rejected: "true" } });
+    };
+    return o.patient ? this.persist(send, o.signal) : send(o);
+  }
+
+  /** Repeats `send` after each retryable error, until `signal` aborts. */
+  async persist<T>(send: (options: CallOptions) => Promise<T>, signal: AbortSignal | undefined): Promise<T> {
+    const pauses: Backoff = new Backoff(this.clock, 100, 2000);
+    for (;;) {
+      signal?.throwIfAborted();
+      try {
+        return await send(signal ? { signal } : {});
+      } catch (e) {
+        signal?.throwIfAborted();
+        if (!(e instanceof AetherError && e.retryable) || this.calls.closed) throw e;
+        await sleep(this.clock, pauses.next(e.retryAfterMs), signal);
+      }
+    }
+  }
+}

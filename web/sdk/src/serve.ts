@@ -1,0 +1,277 @@
+import type { ChatMessage, CallRecord } from "./answer.js";
+import { encodeContent, readConversation, textOf } from "./answer.js";
+import { AetherError, messageOf } from "./errors.js";
+import type { TurnEnded } from "./gen/aether/v1/call_pb.js";
+import type { TaskAssignment } from "./gen/aether/v1/task_pb.js";
+import { TaskOperation_OpType as Op, WaitReason } from "./gen/aether/v1/task_pb.js";
+import { invalid } from "./options.js";
+import type { Part } from "./output.js";
+import { Output } from "./output.js";
+import type { Operation, Rpc } from "./rpc.js";
+
+/** How many calls of a conversation a history has. */
+const maxHistory: number = 100;
+
+/**
+ * Answers a call. Returning completes the call, and throwing fails the attempt; the caller sees the error's message.
+ * To ask a question, throw the result of {@link Call.needsInput}.
+ */
+export type CallHandler = (call: Call) => unknown;
+
+/** The options of `serve`. */
+export interface ServeOptions {
+  /** How many calls the gateway assigns at once; default 16, at most 1024. Further calls stay queued. */
+  concurrency?: number;
+  /** The maximum number of attempts of calls whose caller set none; default 1, at most 100. Allow more only if the handler is safe to repeat. */
+  attempts?: number;
+}
+
+/** The result of `serve`. */
+export interface CallServer {
+  /** Takes no further calls, and resolves when the running ones have ended. */
+  stop(): Promise<void>;
+}
+
+class NeedsInput extends Error {
+  override readonly name: string = "NeedsInput";
+}
+
+/**
+ * A call as its handler sees it.
+ *
+ * Writes are buffered. The first goes out at once, and later ones within 50 ms. Await them: the promise is pending
+ * while 1 MiB is buffered, and rejects once the call is cancelled or the gateway has rejected output.
+ */
+export class Call {
+  /** The task id. */
+  readonly id: string;
+  /** The identity that made the call. */
+  readonly caller: string;
+  /** The caller's conversation; may be "". */
+  readonly contextId: string;
+  /** Counts from 1. */
+  readonly attempt: number;
+  readonly metadata: Readonly<Record<string, string>>;
+  /** `text` and `data` are the reply to a question, not the request. */
+  readonly resumed: boolean;
+  /** The request or reply, if it is text. */
+  readonly text: string;
+  readonly data: Uint8Array;
+  /** "" for plain text. */
+  readonly mediaType: string;
+
+  /** @internal */
+  constructor(
+    a: TaskAssignment,
+    /** Aborts when the call is cancelled, when this worker loses it, or when its output is rejected. */
+    readonly signal: AbortSignal,
+    private readonly rpc: Rpc,
+    private readonly output: Output,
+  ) {
+    this.id = a.taskId;
+    this.caller = a.call?.caller ?? "";
+    this.contextId = a.call?.contextId ?? "";
+    this.attempt = a.attempt;
+    this.metadata = a.metadata;
+    this.resumed = a.call?.input !== undefined;
+    this.data = a.call?.input?.data ?? a.payload;
+    this.mediaType = (a.call?.input ?? a.call)?.mediaType ?? "";
+    this.text = textOf(this.mediaType, this.data);
+  }
+
+  /** Appends text to the main output, or to a named one such as "reasoning". A surrogate pair may be split across writes. */
+  write(text: string, options: { name?: string } = {}): Promise<void> {
+    return this.output.text(options.name ?? "", text);
+  }
+
+  /** Adds a whole part, such as JSON or an image. A URL has the media type text/uri-list. */
+  writeData(mediaType: string, data: Uint8Array | string, options: { name?: string } = {}): Promise<void> {
+    const content = encodeContent(typeof data === "string" ? data : { mediaType, data }, this.rpc.maxPayload);
+    return this.output.data(options.name ?? "", mediaType, content.data);
+  }
+
+  /**
+   * Returns what a handler throws to ask the caller a question. After the reply, a handler runs again, possibly in
+   * another process, and that costs no attempt.
+   */
+  needsInput(question: string): Error {
+    return new NeedsInput(question);
+  }
+
+  /** The messages before the one that the handler is answering, oldest first. They come from the conversation's last 100 calls. */
+  async history(): Promise<ChatMessage[]> {
+    const calls: CallRecord[] = [];
+    let pageToken: string = "";
+    do {
+      const page = await readConversation(this.rpc, { taskId: this.id, limit: maxHistory - calls.length, pageToken }, { signal: this.signal });
+      calls.push(...page.calls);
+      pageToken = page.nextPageToken;
+    } while (pageToken !== "" && calls.length < maxHistory);
+    const messages: ChatMessage[] = calls.reverse().flatMap((c: CallRecord): ChatMessage[] => c.messages);
+    return messages.slice(0, Math.max(messages.map((m: ChatMessage): string => m.role).lastIndexOf("caller"), 0));
+  }
+}
+
+function turnEnded(): AetherError {
+  return new AetherError("ERR_TURN_ENDED", "the call was cancelled, or this worker no longer holds it");
+}
+
+function lostTurn(e: unknown): boolean {
+  return e instanceof AetherError && (e.code === "ERR_TURN_ENDED" || e.code === "ERR_NOT_FOUND");
+}
+
+function reasonOf(e: unknown): string {
+  return e instanceof AetherError ? `${e.code}: ${e.message}` : messageOf(e);
+}
+
+/** One run of a handler. */
+class Turn {
+  readonly output: Output;
+  readonly #life: AbortController = new AbortController(); // aborts when the gateway has ended the turn
+  readonly #handler: AbortController = new AbortController();
+
+  constructor(
+    private readonly rpc: Rpc,
+    readonly assignment: TaskAssignment,
+  ) {
+    this.output = new Output(rpc, assignment.taskId, assignment.turn);
+  }
+
+  get ended(): boolean {
+    return this.#life.signal.aborted;
+  }
+
+  end(reason: AetherError): void {
+    this.#life.abort(reason);
+    this.interrupt(reason);
+  }
+
+  operate(operation: Operation): Promise<void> {
+    const { taskId, turn } = this.assignment;
+    return this.rpc.operate({ ...operation, taskId, turn }, { patient: true, signal: this.#life.signal });
+  }
+
+  /** Claims the turn, runs the handler and reports the outcome. `failed` gets the errors that fail the attempt. */
+  async run(handler: CallHandler, failed: (reason: unknown) => void): Promise<void> {
+    await this.operate({ op: Op.CLAIM });
+    let rejected: { error: unknown } | undefined;
+    const sent: Promise<Part[]> = this.output.send(this.#life.signal).catch((error: unknown): Part[] => {
+      rejected = { error };
+      if (lostTurn(error)) this.end(turnEnded());
+      else this.interrupt(error);
+      return [];
+    });
+    let thrown: { error: unknown } | undefined;
+    try {
+      await handler(new Call(this.assignment, this.#handler.signal, this.rpc, this.output));
+    } catch (error) {
+      thrown = { error };
+    }
+    this.output.close(new AetherError("ERR_TURN_ENDED", "the handler has returned"));
+    const last = { events: await sent, offset: this.output.offset };
+    if (this.ended) return;
+    const question: string | undefined = thrown?.error instanceof NeedsInput ? thrown.error.message : undefined;
+    let failure: { error: unknown } | undefined = rejected ?? (question === undefined ? thrown : undefined);
+    if (this.output.incomplete) failure ??= { error: invalid("the output ends inside a surrogate pair") };
+    try {
+      if (failure) await this.operate({ ...last, op: Op.FAIL, reason: reasonOf(failure.error) });
+      else if (question === undefined) await this.operate({ ...last, op: Op.COMPLETE });
+      else await this.operate({ ...last, op: Op.WAIT_FOR, reason: question, waitSpec: { reason: WaitReason.INPUT } });
+    } catch (error) {
+      if (lostTurn(error) || this.ended) throw error;
+      failed(error);
+      await this.operate({ op: Op.FAIL, reason: reasonOf(error) });
+    } finally {
+      if (failure) failed(failure.error);
+    }
+  }
+
+  private interrupt(reason: unknown): void {
+    this.output.close(reason);
+    this.#handler.abort(reason);
+  }
+}
+
+/** A session's part as a worker for calls. */
+export class Serving {
+  #server: { handler: CallHandler; concurrency: number; maxAttempts: number } | undefined;
+  readonly #latest = new Map<string, Turn>(); // by task id
+  readonly #running = new Set<Promise<void>>();
+  #announcing: Promise<unknown> = Promise.resolve();
+
+  constructor(
+    private readonly rpc: Rpc,
+    private readonly failed: (reason: unknown) => void,
+  ) {}
+
+  async serve(handler: CallHandler, { concurrency = 16, attempts = 1 }: ServeOptions): Promise<CallServer> {
+    if (typeof handler !== "function") throw invalid("the handler is not a function");
+    if (!(Number.isInteger(concurrency) && concurrency >= 1 && concurrency <= 1024)) throw invalid("concurrency must be 1 to 1024");
+    if (!(Number.isInteger(attempts) && attempts >= 1 && attempts <= 100)) throw invalid("attempts must be 1 to 100");
+    if (this.#server) throw invalid("the session already serves calls");
+    const server = (this.#server = { handler, concurrency, maxAttempts: attempts });
+    try {
+      await this.announce();
+    } catch (e) {
+      if (this.#server === server) this.#server = undefined;
+      throw e;
+    }
+    return { stop: (): Promise<void> => (this.#server === server ? this.stop() : Promise.resolve()) };
+  }
+
+  /** Takes no further calls, and resolves when the running ones have ended. */
+  async stop(): Promise<void> {
+    if (this.#server) {
+      this.#server = undefined;
+      this.announce().catch((): undefined => undefined); // the next assignment repeats it
+    }
+    await Promise.all(this.#running);
+  }
+
+  /** A session has begun. A call may have ended meanwhile, so each running turn checks itself. */
+  begin(): void {
+    for (const turn of this.#latest.values()) turn.output.recheck();
+    if (this.#server) this.announce().catch((e: unknown): void => this.report(e));
+  }
+
+  /** The client has ended. */
+  close(why: AetherError): void {
+    this.#server = undefined;
+    for (const turn of this.#latest.values()) turn.end(why);
+  }
+
+  assigned(a: TaskAssignment): void {
+    const old: Turn | undefined = this.#latest.get(a.taskId);
+    if (old && old.assignment.turn >= a.turn) return;
+    old?.end(turnEnded());
+    const turn: Turn = new Turn(this.rpc, a);
+    this.#latest.set(a.taskId, turn);
+    // Without the announcement the gateway could assign a returned call here again.
+    const work: Promise<void> = this.#server ? turn.run(this.#server.handler, this.failed) : this.announce().then(() => turn.operate({ op: Op.REJECT }));
+    const running: Promise<void> = work
+      .catch((e: unknown): void => (turn.ended ? undefined : this.report(e)))
+      .finally((): void => {
+        this.#running.delete(running);
+        if (this.#latest.get(a.taskId) === turn) this.#latest.delete(a.taskId);
+      });
+    this.#running.add(running);
+  }
+
+  turnEnded({ taskId, turn }: TurnEnded): void {
+    const held: Turn | undefined = this.#latest.get(taskId);
+    if (held && held.assignment.turn <= turn) held.end(turnEnded());
+  }
+
+  /** Gives the gateway the current concurrency. Announcements run in order, so none overtakes a newer one. */
+  private announce(): Promise<unknown> {
+    const send = (): Promise<unknown> => {
+      const value = { concurrency: this.#server?.concurrency ?? 0, maxAttempts: this.#server?.maxAttempts ?? 0 };
+      return this.rpc.request({ case: "serveCalls", value }, "serveCalls", { patient: true });
+    };
+    return (this.#announcing = this.#announcing.then(send, send));
+  }
+
+  private report(e: unknown): void {
+    if (!lostTurn(e) && !(e instanceof AetherError && e.terminal)) this.failed(e);
+  }
+}

@@ -1,0 +1,163 @@
+import assert from "node:assert/strict";
+import { once } from "node:events";
+import { after, before, describe, test } from "node:test";
+import { connect } from "../src/index.js";
+import type { Answer, Call, ChatMessage, ConnectOptions, Session } from "../src/index.js";
+import { Condition, Gateway, Network } from "./server.js";
+
+// Against the gateway's own program, over gRPC-Web.
+
+let gateway: Gateway;
+const sessions: Session[] = [];
+
+before(async () => void (gateway = await Gateway.start()));
+after(async () => {
+  await Promise.all(sessions.map((s) => s.close({ timeoutMs: 1 })));
+  await gateway.close();
+});
+
+async function open(options: ConnectOptions): Promise<Session> {
+  const s = await connect({ connectTimeoutMs: 50_000, maxBackoffMs: 500, onListenerError: () => undefined, ...options });
+  sessions.push(s);
+  return s;
+}
+
+function user(name: string, g: Gateway = gateway, url: string = g.url): Promise<Session> {
+  return open({ url, token: g.user(name), user: name, workspace: "demo" });
+}
+
+function agent(implementation: string, g: Gateway = gateway, url: string = g.url): Promise<Session> {
+  return open({ url, token: g.agent(implementation), agent: { workspace: "demo", implementation, specifier: "1" } });
+}
+
+async function firstText(answer: Answer): Promise<string> {
+  for await (const event of answer) if (event.text) return event.text;
+  return assert.fail("the answer has no text");
+}
+
+const transcript = (messages: ChatMessage[]): string => messages.map((m) => `${m.role}:${m.text}`).join("|");
+
+describe("calls", { concurrency: 8, timeout: 120_000 }, () => {
+  test("an answer is exact across reconnects, a killed gateway and a second reading", async (t) => {
+    const own = await Gateway.start();
+    const [near, far] = [await Network.to(own.address), await Network.to(own.address)];
+    t.after(async () => {
+      near.close();
+      far.close();
+      await own.close();
+    });
+    const tokens = Array.from({ length: 2000 }, (_, i) => `\uFEFFtök${i}𝄞 `);
+    const read = new Condition();
+    let got = "";
+    let runs = 0;
+    const writer = await agent("writer", own, far.url);
+    await writer.serve(async (call) => {
+      runs++;
+      for (const [i, token] of tokens.entries()) {
+        // The handler stays ahead of the reader, so each fault meets output in flight.
+        if (i % 100 === 0) await read.until(() => got.length >= tokens.slice(0, Math.max(i - 100, 0)).join("").length);
+        await call.write(token);
+      }
+    });
+    const faults = [() => near.cut(), () => far.cut(), () => own.stop("SIGKILL").then(() => own.start()), () => far.cut()];
+    const answer = await (await user("alice", own, near.url)).call(writer.address, "count");
+    let seq = 0;
+    for await (const event of answer) {
+      assert.equal(event.seq, ++seq);
+      got += event.text;
+      read.poke();
+      if (got.length > 4000 * (5 - faults.length)) await faults.shift()?.();
+    }
+    assert.deepEqual([got, runs, faults.length, answer.status], [tokens.join(""), 1, 0, "completed"]);
+    assert.equal(await (await (await user("alice", own)).attach(answer.id)).text(), got);
+  });
+
+  test("cancel from another window aborts the handler, also one that was offline", async (t) => {
+    const network = await Network.to(gateway.address);
+    t.after(() => network.close());
+    const slow = await agent("slow", gateway, network.url);
+    let aborted: Promise<unknown> = Promise.resolve();
+    await slow.serve(async (call) => {
+      aborted = once(call.signal, "abort").then(() => call.signal.reason.code);
+      await call.write("so far");
+      await aborted;
+    });
+    const [first, second] = [await user("bob"), await user("bob")];
+    for (const offline of [false, true]) {
+      const answer = await first.call(slow.address, "");
+      assert.equal(await firstText(answer), "so far");
+      if (offline) network.down();
+      await (await second.attach(answer.id)).cancel();
+      network.up();
+      assert.equal(await aborted, "ERR_TURN_ENDED");
+      await assert.rejects(answer.text(), { code: "CLIENT_CALL_CANCELLED" });
+      await answer.cancel();
+    }
+  });
+
+  test("a question is continued by a new process, with the conversation's history", async () => {
+    const handler = async (call: Call): Promise<void> => {
+      if (call.text === "ask") throw call.needsInput("Which?");
+      await call.write(`${call.text} after [${transcript(await call.history())}]`);
+    };
+    const [carol, dave, old] = [await user("carol"), await user("dave"), await agent("asker")];
+    await old.serve(handler);
+    assert.equal(await (await dave.call(old.address, "x", { contextId: "chat" })).text(), "x after []");
+    assert.equal(await (await carol.call(old.address, "a", { contextId: "chat", key: "k" })).text(), "a after []");
+    const answer = await carol.call(old.address, "ask", { contextId: "chat" });
+    await assert.rejects(answer.text(), { code: "CLIENT_NEEDS_INPUT", message: "Which?" });
+    await old.close();
+    await answer.reply("this");
+    await (await agent("asker")).serve(handler);
+    assert.equal(await answer.text(), "this after [caller:a|agent:a after []|caller:ask|agent:Which?]");
+
+    const page = await carol.conversation("chat", { limit: 1 });
+    assert.deepEqual(page.calls.map((c) => c.task.taskId), [answer.id]);
+    const next = await carol.conversation("chat", { pageToken: page.nextPageToken });
+    assert.deepEqual([next.calls.map((c) => transcript(c.messages)), next.nextPageToken], [["caller:a|agent:a after []"], ""]);
+    await assert.rejects(dave.attach(answer.id), { code: "ERR_NOT_FOUND" });
+    await assert.rejects(carol.call(old.address, "b", { contextId: "chat", key: "k" }), { code: "ERR_KEY_REUSED" });
+  });
+
+  test("a retry voids earlier output, and a signal stops only the reading", async () => {
+    const [erin, flaky] = [await user("erin"), await agent("flaky")];
+    const answer = await erin.call("tb::demo::flaky", "");
+    await assert.rejects(answer.text({ signal: AbortSignal.timeout(50) }), { name: "TimeoutError" });
+    await flaky.serve(
+      async (call) => {
+        await call.write(`attempt ${call.attempt}`);
+        if (call.attempt === 1) throw new Error("the model is down");
+      },
+      { attempts: 2 },
+    );
+    assert.equal(await answer.text(), "attempt 2");
+    await assert.rejects((await erin.call(flaky.address, "", { attempts: 1 })).text(), { code: "CLIENT_CALL_FAILED", message: "the model is down" });
+  });
+
+  test("bad output gets an error and breaks no session", async () => {
+    const large = "𝄞€".repeat(400_000);
+    const handlers: Record<string, (call: Call) => unknown> = {
+      split: (call) => Promise.all("a𝄞".split("").map((unit) => call.write(unit))),
+      large: (call) => call.write(large),
+      lone: (call) => call.write("a\uDC00"),
+      incomplete: (call) => call.write("a\uD834"),
+      json: (call) => call.writeData("application/json", "{"),
+      part: (call) => call.writeData("image/png", new Uint8Array(2 << 20)),
+      endless: async (call) => {
+        for (;;) await call.write(large, { name: "log" });
+      },
+    };
+    const [frank, worker] = [await user("frank"), await agent("bad")];
+    const ids = [frank.sessionId, worker.sessionId];
+    await worker.serve((call) => handlers[call.text]?.(call));
+    const ask = async (text: string): Promise<string> => (await frank.call(worker.address, text)).text();
+    assert.equal(await ask("split"), "a𝄞");
+    assert.ok((await ask("large")) === large);
+    const failures = { lone: /lone surrogate/, incomplete: /inside a surrogate pair/, json: /not valid JSON/, part: /ERR_PAYLOAD_TOO_LARGE/, endless: /ERR_OUTPUT_TOO_LARGE/ };
+    for (const [text, message] of Object.entries(failures)) await assert.rejects(ask(text), { code: "CLIENT_CALL_FAILED", message });
+    await assert.rejects(ask("\uD834"), { code: "ERR_INVALID_ARGUMENT" });
+    await assert.rejects(frank.call(frank.address, ""), { code: "ERR_INVALID_ARGUMENT" });
+    await assert.rejects(frank.serve(() => undefined), { code: "ERR_INVALID_PRINCIPAL" });
+    assert.deepEqual([frank.sessionId, worker.sessionId], ids);
+  });
+});
