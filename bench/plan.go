@@ -88,6 +88,8 @@ const (
 	cellProgress  = "progress"
 	cellGrants    = "grants"
 	cellTasks     = "tasks"
+	cellCalls     = "calls"
+	cellAnswers   = "answers"
 	cellStarts    = "starts"
 	cellConnects  = "connects"
 	cellStopped   = "stopped"
@@ -116,7 +118,7 @@ var versusNames = []string{cellSmall, cellLarge, cellDialogue, cellFleet, cellRe
 
 // every is all of them.
 var every = slices.Concat(versusNames, []string{cellOffline, cellOffline10x}, usual, []string{
-	cellSDK, cellFast, cellFanout, cellTwo, cellForeign, cellReconnect, cellConnects, cellStopped, cellGateways, cellSessions, cellStrangers, cellProgress, cellGrants, cellTasks, cellStarts, cellKeys, cellAddresses,
+	cellSDK, cellFast, cellFanout, cellTwo, cellForeign, cellReconnect, cellConnects, cellStopped, cellGateways, cellSessions, cellStrangers, cellProgress, cellGrants, cellTasks, cellCalls, cellAnswers, cellStarts, cellKeys, cellAddresses,
 }, memoryNames)
 
 // memoryNames are the cells that judge only memory. They run last, because they need no idle
@@ -154,7 +156,7 @@ func plan(o options) []cell {
 		reconnectCell(o, saturated), connectsCell(saturated), stoppedCell(paced), gatewaysCell(saturated), sessionsCell(o, saturated),
 		strangersCell(o, saturated), progressCell(), grantsCell(),
 		// They leave many rows in the database, which others would meet.
-		tasksCell(), startsCell(), keysCell(), addressesCell(o, saturated),
+		tasksCell(), callsCell(), answersCell(), startsCell(), keysCell(), addressesCell(o, saturated),
 	}
 	// The timed isolated cells run first, while no shared server competes with them.
 	cells = slices.Concat(versusCells(o), offlineCells(o), cells, stalledCells(o), []cell{muteCell(o, saturated), churnCell(o, saturated)})
@@ -213,6 +215,8 @@ func (o *outcome) brief() string {
 			micros(percentile(o.Beside, 0.5)), micros(percentile(o.Beside, 0.99)))
 	case o.ManyRules > 0:
 		return fmt.Sprintf("%.0f ns with %d rules, %.0f ns with %d", o.FewRules, fewRules, o.ManyRules, manyRules)
+	case len(o.Tokens) > 0:
+		return fmt.Sprintf("token p50 %v, p99 %v", micros(percentile(o.Tokens, 0.5)), micros(percentile(o.Tokens, 0.99)))
 	case o.Tasks > 0:
 		return fmt.Sprintf("%.0f tasks/s", o.Tasks)
 	case o.Reports > 0:

@@ -55,7 +55,7 @@ func (r *report) sections() []section {
 		{"What a message costs", "CPU time and allocations for each message of the saturated pair.", r.costs()},
 		{"Coming back", "An agent was away, and its messages wait.", append(r.returns(), r.arrivals()...)},
 		{"Sessions", "", slices.Concat(r.memories(), r.stalledMemory(), r.connected(), r.remains())},
-		{"Rules, keys, progress, grants, tasks, starts", "", slices.Concat(r.decisions(), r.snapshots(), r.reported(), r.onBehalf(), r.tasked(), r.begun())},
+		{"Rules, keys, progress, grants, tasks, starts", "", slices.Concat(r.decisions(), r.snapshots(), r.reported(), r.onBehalf(), r.tasked(), r.called(), r.begun())},
 		{"Inside", "Go benchmarks of the packages; a ratio is that of two benchmarks of the same run. That delivered and missed add up to matched for every reader over a million random steps, under the race detector, `make model` sees.", r.Structures},
 	}
 	for i := range all {

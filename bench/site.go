@@ -33,7 +33,7 @@ const (
 // systemNames are all systems.
 var systemNames = []string{
 	nameRelay, nameRaw, nameRabbitMQ, nameBatches, nameSDK, nameEmbedded, nameEmbeddedBatches, nameEmbeddedSDK,
-	namePrepared, nameJetStream, nameJetStreamSync,
+	namePrepared, nameJetStream, nameJetStreamSync, nameRiver,
 }
 
 // batchedNames are the systems of clients with batches, by gateway.

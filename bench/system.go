@@ -70,6 +70,8 @@ type outcome struct {
 	Granted, Ungranted float64
 	// Tasks were created, assigned, run and completed in a second.
 	Tasks float64
+	// Tokens are the latencies of streamed tokens, from the write to the reader.
+	Tokens []time.Duration
 	// Starts are agents that were started in a second, StartedAgain starts of
 	// those who had nothing to read any more.
 	Starts, StartedAgain float64
