@@ -43,6 +43,42 @@ func (s *Service) sameCall(ctx context.Context, first, t *store.Task) *wireerr.E
 	return nil
 }
 
+// createAssigned stores a new call as assigned and delivers it, which saves a write.
+// tried is false unless the target is connected to this gateway and has room.
+func (s *Service) createAssigned(ctx context.Context, t store.Task) (stored store.Task, created, tried bool, err error) {
+	w := s.workers.find(t.Target)
+	if w == nil || !t.IsCall() || t.Grant.GrantID != "" {
+		return stored, false, false, nil
+	}
+	if adopted, _ := s.workers.state(w, t.Mode, true); !adopted {
+		return stored, false, false, nil
+	}
+	x := s.workers.reserve(w, offerOf(&t))
+	if x == nil {
+		return stored, false, false, nil
+	}
+	t.State = store.TaskQueued
+	if err = s.assign(&t, w); err == nil {
+		stored, created, err = s.Create(ctx, t)
+	}
+	if created {
+		s.stats.Assigned.Add(1)
+	}
+	s.workers.finish(w, x, created && s.deliverOrRequeue(ctx, &stored, w))
+	return stored, created, true, err
+}
+
+// row returns the last revision that this gateway saw of a call that one of its
+// workers holds, or nil.
+func (ws *workers) row(id string) *store.Task {
+	ws.mu.Lock()
+	defer ws.mu.Unlock()
+	if w := ws.holders[id]; w != nil {
+		return w.slots[id].row
+	}
+	return nil
+}
+
 // callAssignment is the part of an assignment that only a call has; nil for other tasks.
 func (s *Service) callAssignment(ctx context.Context, t *store.Task) (*aetherv1.CallAssignment, error) {
 	if !t.IsCall() {
@@ -90,7 +126,7 @@ func (w *Worker) allowAttempts(t *store.Task) {
 // revision. The lock is held.
 func (ws *workers) endTurn(id string, rev int64) {
 	if w := ws.holders[id]; w != nil && !w.left && w.slots[id].rev <= rev && w.slots[id].call {
-		w.turnEnded(id, w.slots[id].turn)
+		w.turnEnded(id, w.slots[id].row.Turn)
 	}
 }
 

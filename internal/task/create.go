@@ -66,7 +66,10 @@ func (s *Service) createFor(ctx context.Context, c *Caller, r *aetherv1.CreateTa
 		}
 	}
 	s.place(c, t)
-	stored, created, failed := s.Create(ctx, *t)
+	stored, created, assigned, failed := s.createAssigned(ctx, *t)
+	if !assigned {
+		stored, created, failed = s.Create(ctx, *t)
+	}
 	if failed == nil && !created && t.Launch != "" && !sameRequest(&stored, t) || errors.Is(failed, store.ErrActive) {
 		// Its identity is being started: it waits until that has come.
 		t.Launch = ""
@@ -88,6 +91,8 @@ func (s *Service) createFor(ctx context.Context, c *Caller, r *aetherv1.CreateTa
 			Kind: audit.Task, Actor: c.Identity, Action: "create task", Target: stored.ID, Outcome: audit.OK,
 			Detail: string(stored.Mode) + " " + cmpOr(stored.Target, stored.Implementation),
 		})
+	}
+	if created && !assigned {
 		s.handFirst(ctx, c, r, &stored, answer)
 	}
 	answer.TaskId, answer.AssignedTo, answer.AuthorityGrantId = stored.ID, stored.AssignedTo, stored.Grant.GrantID

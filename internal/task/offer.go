@@ -47,28 +47,33 @@ func (s *Service) hand(ctx context.Context, t offer, w *Worker) bool {
 	if x == nil {
 		return false
 	}
-	delivered := false
-	defer func() { s.workers.finish(w, x, delivered) }()
-	stored, err := s.Change(ctx, t.ID, func(t *store.Task) error {
-		if t.State != store.TaskQueued || !t.DueAt.IsZero() || t.Mode == store.TaskStart {
-			return impossible(Assign, t.State)
-		}
-		if err := Move(t, Assign, "", s.o.Now()); err != nil {
-			return err
-		}
-		t.Launch, t.AssignedTo, t.HolderInstance = "", w.Identity, w.Instance
-		w.allowAttempts(t)
-		Adopt(t, w.Identity, w.Session, s.o.Presence.Self().ID, s.o.Now())
-		return nil
-	})
-	if err != nil {
-		s.troubled("assigning a task failed", err)
-		return false
+	stored, err := s.Change(ctx, t.ID, func(t *store.Task) error { return s.assign(t, w) })
+	s.troubled("assigning a task failed", err)
+	delivered := err == nil && s.deliverOrRequeue(ctx, &stored, w)
+	s.workers.finish(w, x, delivered)
+	return delivered
+}
+
+// assign is the change that gives a queued task to a worker.
+func (s *Service) assign(t *store.Task, w *Worker) error {
+	if t.State != store.TaskQueued || !t.DueAt.IsZero() || t.Mode == store.TaskStart {
+		return impossible(Assign, t.State)
 	}
-	if delivered = s.deliver(ctx, &stored, w, false); delivered {
+	if err := Move(t, Assign, "", s.o.Now()); err != nil {
+		return err
+	}
+	t.Launch, t.AssignedTo, t.HolderInstance = "", w.Identity, w.Instance
+	w.allowAttempts(t)
+	Adopt(t, w.Identity, w.Session, s.o.Presence.Self().ID, s.o.Now())
+	return nil
+}
+
+// deliverOrRequeue sends a new assignment, or else returns the task to its queue.
+func (s *Service) deliverOrRequeue(ctx context.Context, t *store.Task, w *Worker) bool {
+	if s.deliver(ctx, t, w, false) {
 		return true
 	}
-	_, err = s.Change(ctx, t.ID, func(t *store.Task) error {
+	_, err := s.Change(ctx, t.ID, func(t *store.Task) error {
 		if t.HolderSession != w.Session || t.State != store.TaskAssigned {
 			return ErrUnchanged
 		}
@@ -80,12 +85,14 @@ func (s *Service) hand(ctx context.Context, t offer, w *Worker) bool {
 
 // deliver sends a worker the assignment of a task, and reports whether it could.
 func (s *Service) deliver(ctx context.Context, t *store.Task, w *Worker, inherited bool) bool {
-	payload, err := s.o.Store.TaskPayload(ctx, t.ID)
-	if err != nil {
-		s.troubled("the payload of a task could not be read", err)
-		return false
+	a := Assignment(t, t.Payload)
+	var err error
+	if t.Payload == nil { // only a task that was just created has it
+		if a.Payload, err = s.o.Store.TaskPayload(ctx, t.ID); err != nil {
+			s.troubled("the payload of a task could not be read", err)
+			return false
+		}
 	}
-	a := Assignment(t, payload)
 	a.Inherited = inherited
 	if a.Call, err = s.callAssignment(ctx, t); err != nil {
 		s.troubled("reading the input of a call failed", err)

@@ -215,6 +215,20 @@ func TestSubscriptionsEndAsRequested(t *testing.T) {
 	}
 }
 
+func TestChangeByAnotherGatewayOverridesTheCachedCall(t *testing.T) {
+	t.Parallel()
+	x, id := runningCall(t)
+	task := wantState(t, x.s, id, store.TaskRunning, 1)
+	if err := Move(&task, Cancel, "", x.s.o.Now()); err != nil {
+		t.Fatal(err)
+	}
+	if _, _, err := x.s.o.Store.UpdateTask(context.Background(), task); err != nil {
+		t.Fatal(err)
+	}
+	wantOp(t, x.do(&aetherv1.TaskOperation{Op: aetherv1.TaskOperation_OP_TYPE_COMPLETE, TaskId: id, Turn: 1}), wireerr.TurnEnded)
+	wantOp(t, x.s.Operate(context.Background(), boss, &aetherv1.TaskOperation{Op: aetherv1.TaskOperation_OP_TYPE_RETRY, TaskId: id}), "")
+}
+
 func TestPollReplacesALostNotice(t *testing.T) {
 	t.Parallel()
 	x, id := runningCall(t)

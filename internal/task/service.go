@@ -235,37 +235,44 @@ func (s *Service) Change(ctx context.Context, id string, decide func(t *store.Ta
 // changeWith is Change, with events that are stored in the same transaction.
 // events, which may be nil, gets the task as it was before decide.
 func (s *Service) changeWith(ctx context.Context, id string, decide func(*store.Task) error, events func(*store.Task) ([]store.TaskEvent, error)) (store.Task, error) {
+	// The revision guards a change of the cached row. Only a rejection needs the current one.
+	cached := s.workers.row(id)
 	for range maxRaces {
-		before, ok, err := s.o.Store.Task(ctx, id)
-		if err != nil {
-			return store.Task{}, err
-		}
-		if !ok {
-			return store.Task{}, store.ErrNotFound
-		}
-		after := before
-		switch err := decide(&after); {
-		case errors.Is(err, ErrUnchanged):
-			return before, nil
-		case err != nil:
-			return before, err
-		}
-		var rows []store.TaskEvent
-		if events != nil {
-			if rows, err = events(&before); err != nil {
-				return before, err
+		before, current := cached, cached == nil
+		if cached = nil; current {
+			t, ok, err := s.o.Store.Task(ctx, id)
+			if err != nil {
+				return store.Task{}, err
 			}
+			if !ok {
+				return store.Task{}, store.ErrNotFound
+			}
+			before = &t
+		}
+		after := *before
+		var rows []store.TaskEvent
+		err := decide(&after)
+		if err == nil && events != nil {
+			rows, err = events(before)
+		}
+		switch {
+		case err != nil && !current:
+			continue
+		case errors.Is(err, ErrUnchanged):
+			return *before, nil
+		case err != nil:
+			return *before, err
 		}
 		s.timeouts().secure(&after, s.o.Now())
-		stored, done, err := s.update(ctx, &before, after, rows)
+		stored, done, err := s.update(ctx, before, after, rows)
 		if err != nil {
-			return before, err
+			return *before, err
 		}
 		if done {
 			if len(rows) > 0 && before.State == stored.State {
 				s.events.Announce(id)
 			}
-			s.changed(&before, &stored)
+			s.changed(before, &stored)
 			return stored, nil
 		}
 		s.stats.Races.Add(1)

@@ -90,7 +90,11 @@ func (ws *workers) confirm(w *Worker, t *store.Task) {
 		x = w.add(t.ID, t.Workspace, t.IsCall())
 	}
 	ws.clock++
-	x.workspace, x.rev, x.turn, x.stamp, ws.holders[t.ID] = t.Workspace, t.Rev, t.Turn, ws.clock, w
+	x.workspace, x.rev, x.stamp, ws.holders[t.ID] = t.Workspace, t.Rev, ws.clock, w
+	if t.IsCall() {
+		x.row = new(*t)
+		x.row.Payload = nil
+	}
 	// The limit is for assigned work, and a hibernated task occupies no worker.
 	counts := (t.Mode == store.TaskPool || t.Mode == store.TaskTargeted) && t.State != store.TaskHibernated
 	if x.counts == counts && x.call == t.IsCall() {
@@ -177,7 +181,7 @@ func (ws *workers) compare(holds []store.TaskHold, asOf uint64) (adopt map[strin
 		if x := w.slots[id]; stored[id] != w.Session && x.stamp <= asOf {
 			ws.vacate(id, x.rev)
 			if x.call {
-				w.s.chores.add(chore{kind: choreTurn, id: id, worker: w, turn: x.turn})
+				w.s.chores.add(chore{kind: choreTurn, id: id, worker: w, turn: x.row.Turn})
 			}
 		}
 	}

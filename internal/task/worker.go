@@ -66,13 +66,13 @@ func (w *Worker) capacity(calls bool) *capacity {
 // authority; [Service.reconcile] repairs slots that differ from it.
 type slot struct {
 	id, workspace string
-	rev           int64  // the last revision seen; 0: reserved, not yet stored
-	stamp         uint64 // workers.clock when rev was set
-	turn          int64  // of the last revision seen
-	call          bool   // the task is a call
-	counts        bool   // against the worker's limit
-	busy          bool   // a goroutine is assigning or adopting the task
-	announced     bool   // the session got the assignment, or needs none
+	rev           int64       // the last revision seen; 0: reserved, not yet stored
+	stamp         uint64      // workers.clock when rev was set
+	row           *store.Task // of a call: the last revision seen, without payload; read-only
+	call          bool        // the task is a call
+	counts        bool        // against the worker's limit
+	busy          bool        // a goroutine is assigning or adopting the task
+	announced     bool        // the session got the assignment, or needs none
 }
 
 // workers are those of this gateway. Only the locks of the chores and of a
