@@ -272,12 +272,24 @@ linters:
             - github.com/aether-gateway/gateway/internal/cluster/rpc
             - github.com/aether-gateway/gateway/internal/cluster/presence$
             - github.com/aether-gateway/gateway/internal/store$
+            - github.com/aether-gateway/gateway/internal/taskevent
             - github.com/aether-gateway/gateway/internal/wireerr
             - github.com/aether-gateway/gateway/gen
             - github.com/aether-gateway/gateway/internal/diagnostic
           deny:
             - pkg: github.com/aether-gateway/gateway
               desc: knows no sessions, and launches nothing
+        taskevent:
+          list-mode: lax
+          files: ["**/internal/taskevent/**", "!$test"]
+          allow:
+            - github.com/aether-gateway/gateway/internal/cluster/presence$
+            - github.com/aether-gateway/gateway/internal/store$
+            - github.com/aether-gateway/gateway/internal/wireerr
+            - github.com/aether-gateway/gateway/gen
+          deny:
+            - pkg: github.com/aether-gateway/gateway
+              desc: decides neither permissions nor transitions
         presence:
           list-mode: lax
           files: ["**/internal/cluster/presence/**", "!$test", "!**/internal/cluster/presence/redis/redistest/**"]

@@ -39,6 +39,11 @@
 // lost connection, by its source, address and id, and acknowledges it without calling
 // the handler; see [Options.DedupeWindow].
 //
+// # Calls
+//
+// [Client.Call] asks an agent, which answers in the handler of [Client.Serve]. The gateway
+// streams and stores the answer; [Client.Attach] reads it again from any process.
+//
 // # Staying connected
 //
 // The client detects an unresponsive gateway and reconnects with exponential backoff

@@ -128,7 +128,7 @@ func (r *requests) late(m *Message) {
 		if logger.Handler() == slog.DiscardHandler {
 			logger = slog.Default()
 		}
-		logger.Warn("dropped a reply to a request that has ended; a request takes one reply, so stream with Send, or set OnNotice to get each LateReply",
+		logger.Warn("dropped a reply to a request that has ended; a request takes one reply, so stream with Call, or set OnNotice to get each LateReply",
 			"source", m.Source, "message_id", m.ID)
 	})
 }

@@ -74,7 +74,7 @@ func (c *Client) Request(ctx context.Context, to string, payload []byte, opts ..
 // does. The sender chooses ReplyTo; to reach only the verified sender, Send to
 // m.Source instead.
 //
-// A [Client.Request] accepts one reply. To stream, Send the parts to m.Source.
+// A [Client.Request] accepts one reply. To stream an answer, use [Client.Call].
 func (m *Message) Reply(ctx context.Context, payload []byte, opts ...SendOption) (Receipt, error) {
 	to, id := m.Metadata[ReplyTo], m.Metadata[CorrelationID]
 	if to == "" {

@@ -219,6 +219,7 @@ var table = []Key{
 	{
 		Name: "limits.stored_bytes_per_workspace", Type: TypeSize, Default: "8GiB", DevDefault: "0", Min: 0, Max: 1024 * tib,
 		Doc: "Storage quota per workspace in the log. Above it, the gateway rejects the workspace's sends until retention frees space. " +
+			"It rejects task output when messages and task events together exceed the quota. " +
 			"Keep it well below `streams.retention.max_bytes`, so that one workspace cannot evict another's backlog. 0 is no limit.",
 		field: func(c *Config) any { return &c.Limits.StoredBytesPerWorkspace },
 	},

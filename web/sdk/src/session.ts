@@ -435,7 +435,7 @@ export class Session {
     if (this.#warnedOfLateReply) return;
     this.#warnedOfLateReply = true;
     console.warn(
-      `aether: dropped a reply from ${reply.source} to a request that has ended; a request takes one reply, so stream with send, or listen to "lateReply"`,
+      `aether: dropped a reply from ${reply.source} to a request that has ended; a request takes one reply, so stream with call, or listen to "lateReply"`,
     );
   }
 
