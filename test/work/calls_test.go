@@ -355,7 +355,7 @@ func TestBadOutputGetsAnErrorAndBreaksNoSession(t *testing.T) {
 			"endless": func(call *client.Call) error {
 				for {
 					if _, err := io.WriteString(call.Output("log"), large); err != nil {
-						return nil // the attempt fails even so
+						return nil //nolint:nilerr // the attempt must fail even so
 					}
 				}
 			},
