@@ -1,0 +1,423 @@
+"""The client, which joins the parts of the SDK."""
+
+import asyncio
+import logging
+from collections.abc import AsyncIterator, Awaitable, Callable, Generator, Iterable
+from types import TracebackType
+from typing import Any, TypeAlias, TypeVar, Unpack, overload
+
+from . import _bridge, _keys, _threads
+from . import _checks as check
+from . import proto as pb
+from ._answer import Answer, CallOptions, create_call
+from ._call import Call
+from ._checkpoints import Checkpoints
+from ._connection import Connection
+from ._consumer import Consumer, Handler
+from ._conversation import CallRecord, read_conversation
+from ._event import Content
+from ._feeds import Feeds
+from ._follows import Follows
+from ._grants import Grants
+from ._keys import Keys, KeyScope
+from ._link import Link
+from ._message import Message
+from ._options import Filter, Options
+from ._outgoing import Receipt, SendOptions
+from ._progress import Report, build_report
+from ._receiver import Receiver
+from ._renewal import Renewal
+from ._requests import Requests
+from ._scope import Scope
+from ._sender import Sender
+from ._server import Server, Service
+from ._session import Config, Session
+from ._shutdown import Shutdown, on_sigterm
+from ._tasknotices import TaskNotices
+from ._tasks import MAX_ATTEMPTS, Tasks
+from .errors import Closed, InvalidArgument
+from .notices import Notice
+
+log = logging.getLogger("aether")
+
+_MessageHandler: TypeAlias = (
+    Callable[[Message], Awaitable[object]] | Callable[[_bridge.Message], object]
+)
+_CallHandler: TypeAlias = Callable[[Call], Awaitable[object]] | Callable[[_bridge.Call], object]
+
+M = TypeVar("M", bound=_MessageHandler)
+C = TypeVar("C", bound=_CallHandler)
+N = TypeVar("N", bound=Callable[[Notice], object])
+
+_MAX_CONCURRENCY = 1024
+
+
+class Client:
+    """One connected principal, from `aether.connect`. It belongs to one event loop.
+
+    Between two sessions its operations wait for the next one; `asyncio.timeout` bounds that.
+    Cancelling an operation never affects the session or other operations.
+    """
+
+    def __init__(self, options: Options) -> None:
+        self._loop = asyncio.get_running_loop()
+        self._connection = connection = Connection(options)
+        self._sender = Sender(connection)
+        self._requests = Requests(connection, self._sender)
+        receiver = Receiver(connection, self._sender, self._requests)
+        self._consumer = Consumer(connection, receiver)
+        self._scope = Scope(connection, receiver)
+        self._server = Server(connection)
+        self._feeds = Feeds(connection)
+        task_notices = TaskNotices(connection, self._server.on_assignment)
+        follows = Follows(connection)
+        self._shutdown = Shutdown(connection, self._sender, receiver, self._consumer, self._server)
+        self._config: Config | None = None
+        self._configured = asyncio.Event()
+        self._listener: asyncio.Task[None] | None = None
+
+        self.tasks = Tasks(connection, task_notices, follows)
+        self.checkpoints = Checkpoints(connection)
+        self.grants = Grants(connection)
+
+        # The first three write in this order: acks, reply registrations, sends.
+        connection.parts += [receiver, self._requests, self._sender, self._consumer, self._scope]
+        connection.parts += [self._server, self._feeds, task_notices, follows, Renewal(connection)]
+        connection.routes["kv"] = _keys.route_response
+        connection.routes["config"] = self._on_config
+
+    def __repr__(self) -> str:
+        return f"<Client {self._connection.identity}>"
+
+    @property
+    def session(self) -> Session:
+        """The current session, or the last one while the client reconnects."""
+        return self._connection.session
+
+    @property
+    def address(self) -> str:
+        """This principal's address, or "" if it has none."""
+        return self._connection.session.address
+
+    @property
+    def workspace(self) -> str:
+        """The workspace of an agent or a task, or the one that a user selected."""
+        return self._connection.workspace
+
+    @property
+    def closed(self) -> bool:
+        """Whether the client has ended, by `close` or by a permanent failure."""
+        return self._connection.done.is_set()
+
+    # Calls
+
+    @overload
+    def serve(self, handler: C, /, *, concurrency: int = 16, attempts: int = 1) -> C: ...
+    @overload
+    def serve(self, /, *, concurrency: int = 16, attempts: int = 1) -> Callable[[C], C]: ...
+    def serve(
+        self, handler: C | None = None, /, *, concurrency: int = 16, attempts: int = 1
+    ) -> C | Callable[[C], C]:
+        """Registers the handler that answers calls to this agent or task, and to its pool.
+
+        A returned str is the end of the output. A plain function runs in a thread and gets an
+        `aether.blocking.Call`.
+
+        Args:
+            concurrency: The number of handlers at once. Further calls stay at the gateway.
+            attempts: For calls whose caller set none. Raise it only if a retry is safe.
+        """
+        check.integer("concurrency", concurrency, 1, _MAX_CONCURRENCY)
+        check.integer("attempts", attempts, 1, MAX_ATTEMPTS)
+
+        def register(handler: C) -> C:
+            self._server.serve(Service(self._adapt(handler, _bridge.Call), concurrency, attempts))
+            return handler
+
+        return register if handler is None else register(handler)
+
+    async def call(self, to: str, content: Content, **options: Unpack[CallOptions]) -> Answer:
+        """Asks an agent (`ag`), a unique task (`tu`) or a pool (`tb`).
+
+        It returns when the gateway has stored the call. The call waits for an offline target, and
+        launches it if its implementation is registered. Only `Answer.cancel` stops it.
+        """
+        call_id = await create_call(self._connection, to, content, options)
+        return Answer(self._connection, self._feeds, call_id)
+
+    async def attach(self, call_id: str, *, after: int = 0) -> Answer:
+        """Returns the answer of an earlier call, from the event after the `seq` in `after`."""
+        check.integer("after", after, 0, check.MAX_INT64)
+        await self.tasks.get(call_id)
+        return Answer(self._connection, self._feeds, call_id, after)
+
+    def conversation(self, context_id: str, *, workspace: str = "") -> AsyncIterator[CallRecord]:
+        """Iterates over this principal's calls in a conversation, newest first."""
+        request = pb.ConversationQuery(
+            context_id=check.text("context_id", context_id, check.MAX_NAME, required=True),
+            workspace=check.text("workspace", workspace, check.MAX_ADDRESS),
+        )
+        return read_conversation(self._connection, request)
+
+    # Sending
+
+    async def send(
+        self, to: str, payload: check.Payload, **options: Unpack[SendOptions]
+    ) -> Receipt:
+        """Sends a message, and waits until the gateway has stored it.
+
+        The client retries it across reconnects and waits out throttling, in order with the other
+        sends to that address.
+        """
+        return await self._sender.send(to, payload, options)
+
+    async def submit(
+        self, to: str, payload: check.Payload, **options: Unpack[SendOptions]
+    ) -> asyncio.Future[Receipt]:
+        """Queues a message, and returns the future of its receipt. It waits only for room."""
+        return (await self._sender.submit(to, payload, options)).result
+
+    async def post(self, to: str, payload: check.Payload, **options: Unpack[SendOptions]) -> str:
+        """Queues a message, and returns its id. A failure arrives as a `Rejected` notice."""
+        return await self._sender.post(to, payload, options)
+
+    async def request(
+        self, to: str, payload: check.Payload, **options: Unpack[SendOptions]
+    ) -> Message:
+        """Sends a message, and returns the first reply, or raises `NoReply` after `timeout`.
+
+        A handler may call it. Any principal that saw the request can reply, so check the reply's
+        `source` if that matters.
+        """
+        return await self._requests.request(to, payload, options)
+
+    async def report(self, **report: Unpack[Report]) -> None:
+        """Sends a progress report. It is not retried, and raises between two sessions."""
+        frame = build_report(report, self.session.max_payload)
+        await self._connection.connected().write(frame)
+
+    async def send_frame(self, frame: pb.UpstreamMessage) -> None:
+        """Writes a raw frame once. Responses arrive as `Frame` or `Rejected` notices."""
+        managed = (None, "init", "send", "ack")
+        if (
+            not isinstance(frame, pb.UpstreamMessage)
+            or frame.WhichOneof("payload") in managed
+            or frame.batch
+        ):
+            raise InvalidArgument("send_frame does not accept this kind of frame")
+        await self._connection.connected().write(frame)
+
+    # Receiving
+
+    @overload
+    def on_message(
+        self,
+        handler: M,
+        /,
+        *,
+        concurrency: int = 1,
+        unordered: bool = False,
+        explicit_acks: bool = False,
+    ) -> M: ...
+    @overload
+    def on_message(
+        self, /, *, concurrency: int = 1, unordered: bool = False, explicit_acks: bool = False
+    ) -> Callable[[M], M]: ...
+    def on_message(
+        self,
+        handler: M | None = None,
+        /,
+        *,
+        concurrency: int = 1,
+        unordered: bool = False,
+        explicit_acks: bool = False,
+    ) -> M | Callable[[M], M]:
+        """Registers the message handler. Returning acks the message, and an exception nacks it.
+
+        `RetryAfter` names the delay, and `Drop` prevents a retry. A plain function runs in a thread
+        and gets an `aether.blocking.Message`.
+
+        Args:
+            concurrency: The number of handlers at once. One sender's messages run in order.
+            unordered: Run one sender's messages in parallel, too.
+            explicit_acks: Returning does not ack; the program calls `Message.ack`.
+        """
+        check.integer("concurrency", concurrency, 1, _MAX_CONCURRENCY)
+        ordered = concurrency > 1 and not unordered
+
+        def register(handler: M) -> M:
+            function = self._adapt(handler, _bridge.Message)
+            self._consumer.set_handler(Handler(function, concurrency, ordered, explicit_acks))
+            return handler
+
+        return register if handler is None else register(handler)
+
+    async def receive(self) -> Message:
+        """Returns the next message, which the program must ack, nack or drop."""
+        return await self._consumer.receive()
+
+    async def messages(self) -> AsyncIterator[Message]:
+        """Iterates over `receive` until the client is closed. It raises a permanent failure."""
+        while True:
+            try:
+                message = await self._consumer.receive()
+            except Closed:
+                if self._connection.error is not None:
+                    raise
+                return
+            yield message
+
+    async def notices(self) -> AsyncIterator[Notice]:
+        """Iterates over the notices since the client connected. Each goes to one reader."""
+        notifier = self._connection.notifier
+        notifier.observed = True
+        while (notice := await notifier.get()) is not None:
+            yield notice
+
+    def on_notice(self, handler: N) -> N:
+        """Registers a function that gets each of `notices`, one at a time."""
+        _threads.is_async(handler)
+        if self._listener is not None:
+            raise InvalidArgument("the client already has a notice handler")
+        self._connection.notifier.observed = True
+        self._listener = asyncio.create_task(self._listen(handler))
+        return handler
+
+    async def set_filters(self, filters: Iterable[Filter]) -> None:
+        """Replaces all filters, also for later sessions. After an error the old ones stay."""
+        await self._scope.set_filters(filters)
+
+    async def switch_workspace(self, workspace: str) -> None:
+        """Moves a user's window to another workspace. After an error it stays in the old one."""
+        await self._scope.switch_workspace(workspace)
+
+    # State
+
+    def keys(
+        self, scope: KeyScope = "workspace", *, workspace: str = "", user: str = "", grant: str = ""
+    ) -> Keys:
+        """Returns the keys of a scope.
+
+        Args:
+            workspace: For a principal that has no workspace.
+            user: For the scopes of one user.
+            grant: The id of a grant, to access the keys on behalf of its subject.
+        """
+        return Keys(self._connection, scope, workspace, user, grant)
+
+    async def purge_identity(self, identity: str = "") -> int:
+        """Deletes the private keys and checkpoints of an identity, by default this client's."""
+        return await self.keys()._purge(identity)
+
+    async def config(self) -> Config:
+        """Returns the configuration that an agent or a task receives when it connects."""
+        connection = self._connection
+        if not connection.identity.is_worker:
+            raise InvalidArgument(
+                f"{connection.identity} gets no configuration", code="ERR_INVALID_PRINCIPAL"
+            )
+        events = [asyncio.create_task(e.wait()) for e in (self._configured, connection.done)]
+        try:
+            await asyncio.wait(events, return_when=asyncio.FIRST_COMPLETED)
+        finally:
+            for event in events:
+                event.cancel()
+        if self._config is None:
+            raise connection.end_reason()
+        return self._config
+
+    # Life cycle
+
+    async def run(self) -> None:
+        """Waits until the client is closed, or raises the permanent failure that ended it.
+
+        In the main thread, SIGTERM closes the client unless the program handles that signal.
+        """
+        with on_sigterm(self._close_soon):
+            await self._connection.done.wait()
+        if self._connection.error is not None:
+            raise self._connection.end_reason()
+
+    async def close(self, timeout: float | None = None) -> bool:
+        """Waits for running handlers and pending sends, then disconnects cleanly.
+
+        After `timeout`, by default `close_timeout`, or when it is cancelled, it cancels the
+        handlers. Their messages lose no attempt, and their calls fail. It returns whether all work
+        finished. In a handler it only begins to close, and returns False.
+        """
+        if timeout is not None:
+            check.number("timeout", timeout, check.MAX_SECONDS)
+        return await self._close(timeout, clean=True)
+
+    async def _close(self, timeout: float | None, *, clean: bool) -> bool:
+        if timeout is None:
+            timeout = self._connection.options.close_timeout
+        closing = self._shutdown.begin(timeout, clean=clean)
+        if _threads.handling.get() is self._connection:
+            return False
+        try:
+            return await asyncio.shield(closing)
+        except asyncio.CancelledError:
+            self._shutdown.force()
+            await asyncio.wait([closing])
+            raise
+
+    async def _exit(self, error: BaseException | None) -> bool:
+        # A clean disconnect would complete the launch of a worker that has failed.
+        failed = isinstance(error, Exception) and self._connection.identity.is_worker
+        return await self._close(None, clean=not failed)
+
+    def _close_soon(self) -> None:
+        self._loop.call_soon_threadsafe(
+            self._shutdown.begin, self._connection.options.close_timeout
+        )
+
+    def _adapt(
+        self, handler: Callable[[Any], Any], view: Callable[[Any, _bridge.Bridge], object]
+    ) -> Callable[[Any], Awaitable[object]]:
+        if _threads.is_async(handler):
+            return handler
+        bridge = _bridge.Bridge(self._loop)
+        return lambda argument: _threads.run_handler(handler, view(argument, bridge))
+
+    async def _listen(self, handler: Callable[[Notice], object]) -> None:
+        async for notice in self.notices():
+            try:
+                await _threads.invoke(handler, notice)
+            except Exception:
+                log.exception("the notice handler failed")
+
+    def _on_config(self, link: Link, snapshot: pb.ConfigSnapshot) -> None:
+        self._config = Config._decode(snapshot)
+        self._configured.set()
+
+
+class connect(Options):  # noqa: N801 - it is used like a function
+    """Connects to a gateway. Use it with `async with`, or await it and call `Client.close`.
+
+    It retries temporary failures for `connect_timeout`. It raises permanent ones at once: an
+    invalid option, a rejected credential, or an identity in use.
+    """
+
+    _client: Client
+
+    def __await__(self) -> Generator[Any, None, Client]:
+        return open_client(self).__await__()
+
+    async def __aenter__(self) -> Client:
+        self._client = await self
+        return self._client
+
+    async def __aexit__(
+        self,
+        kind: type[BaseException] | None,
+        error: BaseException | None,
+        traceback: TracebackType | None,
+    ) -> None:
+        await self._client._exit(error)
+
+
+async def open_client(options: Options) -> Client:
+    client = Client(options)
+    await client._connection.start()
+    return client

@@ -1,0 +1,102 @@
+"""The stored events of a call, and the content that they carry."""
+
+import json
+from dataclasses import dataclass
+from datetime import datetime
+from typing import Any, Literal, Self, TypeAlias
+
+from . import _checks as check
+from . import proto as pb
+from ._taskinfo import TaskStatus, status_of
+from ._time import from_milliseconds
+from .errors import InvalidArgument
+
+EventKind: TypeAlias = Literal["text", "data", "status", "input", "reset", "unknown"]
+
+Content: TypeAlias = check.Payload | dict[str, Any] | list[Any]
+"""Text, bytes, or a dict or list that the SDK encodes as JSON."""
+
+_JSON = "application/json"
+_KINDS: dict[int, EventKind] = {
+    pb.StoredEvent.KIND_TEXT: "text",
+    pb.StoredEvent.KIND_DATA: "data",
+    pb.StoredEvent.KIND_STATUS: "status",
+    pb.StoredEvent.KIND_INPUT: "input",
+    pb.StoredEvent.KIND_RESET: "reset",
+}
+
+
+@dataclass(frozen=True, slots=True)
+class Event:
+    """One stored event of a call.
+
+    Attributes:
+        seq: Counts from 1, without holes.
+        kind: `reset` begins a new attempt, and voids the earlier output.
+        text: The next piece of the main output. It is empty for all other events.
+        name: The output that the event belongs to; empty for the main output.
+        data: The content of a `text`, `data` or `input` event.
+        status: The new status, in a `status` event.
+        reason: The error or the question, in a `status` event.
+    """
+
+    seq: int
+    attempt: int
+    kind: EventKind
+    text: str
+    name: str
+    media_type: str
+    data: bytes
+    status: TaskStatus | None
+    reason: str
+    time: datetime | None
+
+    def json(self) -> Any:
+        """Parses `data` as JSON."""
+        return json.loads(self.data)
+
+    @classmethod
+    def _decode(cls, event: pb.StoredEvent) -> Self:
+        kind, data = _KINDS.get(event.kind, "unknown"), event.data
+        is_status = kind == "status"
+        return cls(
+            seq=event.seq,
+            attempt=event.attempt,
+            kind=kind,
+            text=data.decode(errors="replace") if kind == "text" and not event.name else "",
+            name=event.name,
+            media_type=event.media_type,
+            data=b"" if is_status else data,
+            status=status_of(event.status) if is_status else None,
+            reason=data.decode(errors="replace") if is_status else "",
+            time=from_milliseconds(event.at_ms),
+        )
+
+
+def encode_content(content: Content, media_type: str, limit: int) -> tuple[str, bytes]:
+    """Returns the media type and the bytes of content. Plain text has no media type."""
+    check.text("media_type", media_type, check.MAX_NAME)
+    if isinstance(content, dict | list):
+        try:
+            encoded = json.dumps(
+                content, ensure_ascii=False, allow_nan=False, separators=(",", ":")
+            )
+        except (TypeError, ValueError, RecursionError) as error:
+            raise InvalidArgument(f"the content cannot be encoded as JSON: {error}") from None
+        return media_type or _JSON, check.payload("the content", encoded, limit)
+    data = check.payload("the content", content, limit)
+    if media_type.partition(";")[0].strip().lower() == _JSON:
+        try:
+            json.loads(data.decode(), parse_constant=_reject_constant)
+        except (ValueError, RecursionError):
+            raise InvalidArgument("the content is not valid JSON") from None
+    return media_type or ("" if isinstance(content, str) else "application/octet-stream"), data
+
+
+def text_of(media_type: str, data: bytes) -> str:
+    """Returns content as text, or "" if its media type is not a text type."""
+    return data.decode(errors="replace") if not media_type or media_type.startswith("text/") else ""
+
+
+def _reject_constant(name: str) -> None:
+    raise ValueError(name)

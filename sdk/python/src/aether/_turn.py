@@ -1,0 +1,139 @@
+"""One run of a call's handler, from the claim to the outcome."""
+
+import asyncio
+import logging
+from collections.abc import Awaitable, Callable
+from typing import TypeAlias
+
+from . import _checks as check
+from . import proto as pb
+from ._answer import operate
+from ._call import Call, NeedsInput
+from ._connection import Connection
+from ._output import Output
+from ._threads import handling
+from .errors import AetherError, InvalidArgument, NotFound, TurnEnded
+
+log = logging.getLogger("aether")
+
+CallHandler: TypeAlias = Callable[[Call], Awaitable[object]]
+
+_Operation = pb.TaskOperation
+
+
+class Turn:
+    """The worker's side of one assignment."""
+
+    def __init__(self, connection: Connection, assignment: pb.TaskAssignment) -> None:
+        self.number: int = assignment.turn
+        self.output = Output(connection, assignment.task_id, assignment.turn)
+        self.call = Call(assignment, connection, self.output)
+        self.claimed = False
+        self._connection = connection
+        self._handling: asyncio.Task[pb.TaskOperation] | None = None
+
+    def end(self) -> None:
+        """Cancels the handler, because this worker no longer holds the call."""
+        if not self.call.cancelled:
+            self.call.cancelled = True
+            self.output.close(
+                TurnEnded("the call was cancelled, or this worker no longer holds it")
+            )
+            if self._handling is not None:
+                self._handling.cancel()
+
+    async def claim(self) -> bool:
+        self.claimed = await self._operate(_Operation(op=_Operation.OP_TYPE_CLAIM))
+        return self.claimed and not self.call.cancelled
+
+    async def give_back(self) -> None:
+        """Returns a call that has not started to its queue, at no cost."""
+        await self._operate(_Operation(op=_Operation.OP_TYPE_REJECT))
+
+    async def interrupt(self) -> None:
+        """Fails the attempt at once, so that the caller does not wait for the grace window."""
+        self.end()
+        await self._operate(_failure("the worker stopped"))
+
+    async def run(self, handler: CallHandler, handled: Callable[[], None]) -> None:
+        """Runs the handler of a claimed turn, calls `handled`, and reports the outcome."""
+        pump = asyncio.create_task(self._pump())
+        self._handling = asyncio.create_task(self._handle(handler))
+        try:
+            await asyncio.wait([self._handling])
+            handled()
+            self.output.close()
+            if self.call.cancelled:
+                return
+            rest = await pump
+            if isinstance(rest, AetherError):
+                await self._operate(_failure(rest))
+            elif not self.call.cancelled:
+                await self._finish(self._handling.result(), rest)
+        finally:
+            pump.cancel()
+            self._handling.cancel()
+
+    async def _pump(self) -> list[pb.StoredEvent] | AetherError:
+        try:
+            return await self.output.pump()
+        except (TurnEnded, NotFound):
+            self.end()
+            return []
+        except AetherError as error:
+            # The output now has a hole, so the attempt fails even if the handler continues.
+            self.output.close(error)
+            if self._handling is not None and not self._handling.cancelling():
+                self._handling.cancel(str(error))
+            return error
+
+    async def _handle(self, handler: CallHandler) -> pb.TaskOperation:
+        handling.set(self._connection)
+        try:
+            result = await handler(self.call)
+            if isinstance(result, str):
+                await self.call.write(result)
+            outcome = _Operation(op=_Operation.OP_TYPE_COMPLETE)
+        except (Exception, asyncio.CancelledError) as error:
+            question = _question(error)
+            if question is None:
+                if not self.call.cancelled:
+                    log.warning("%r failed", self.call, exc_info=error)
+                return _failure(check.describe(error))
+            outcome = _Operation(
+                op=_Operation.OP_TYPE_WAIT_FOR,
+                reason=check.diagnostic(question),
+                wait_spec=pb.WaitSpec(reason=pb.WAIT_REASON_INPUT),
+            )
+        if self.output.characters.incomplete:
+            return _failure(InvalidArgument("the output ends inside a character"))
+        return outcome
+
+    async def _finish(self, outcome: pb.TaskOperation, rest: list[pb.StoredEvent]) -> None:
+        outcome.events.extend(rest)
+        outcome.offset = self.output.offset
+        try:
+            await self._operate(outcome)
+        except AetherError as error:
+            await self._operate(_failure(error))
+
+    async def _operate(self, operation: pb.TaskOperation) -> bool:
+        """Returns False if the turn has ended."""
+        operation.task_id, operation.turn = self.call.id, self.number
+        try:
+            await operate(self._connection, operation, patient=True)
+        except (TurnEnded, NotFound):
+            return False
+        return True
+
+
+def _failure(reason: object) -> pb.TaskOperation:
+    return _Operation(op=_Operation.OP_TYPE_FAIL, reason=check.diagnostic(reason))
+
+
+def _question(error: BaseException) -> NeedsInput | None:
+    """Finds the question in an exception, also in one that a task group has wrapped."""
+    if isinstance(error, BaseExceptionGroup):
+        questions = [_question(inner) for inner in error.exceptions]
+        return questions[0] if all(questions) else None
+    return error if isinstance(error, NeedsInput) else None

@@ -1,0 +1,159 @@
+from aether.proto import task_pb2 as _task_pb2
+from google.protobuf.internal import containers as _containers
+from google.protobuf.internal import enum_type_wrapper as _enum_type_wrapper
+from google.protobuf import descriptor as _descriptor
+from google.protobuf import message as _message
+from typing import ClassVar as _ClassVar, Iterable as _Iterable, Mapping as _Mapping, Optional as _Optional, Union as _Union
+
+DESCRIPTOR: _descriptor.FileDescriptor
+
+class AppendTaskEvents(_message.Message):
+    __slots__ = ["events", "offset", "request_id", "task_id", "turn"]
+    EVENTS_FIELD_NUMBER: _ClassVar[int]
+    OFFSET_FIELD_NUMBER: _ClassVar[int]
+    REQUEST_ID_FIELD_NUMBER: _ClassVar[int]
+    TASK_ID_FIELD_NUMBER: _ClassVar[int]
+    TURN_FIELD_NUMBER: _ClassVar[int]
+    events: _containers.RepeatedCompositeFieldContainer[_task_pb2.StoredEvent]
+    offset: int
+    request_id: str
+    task_id: str
+    turn: int
+    def __init__(self, request_id: _Optional[str] = ..., task_id: _Optional[str] = ..., turn: _Optional[int] = ..., offset: _Optional[int] = ..., events: _Optional[_Iterable[_Union[_task_pb2.StoredEvent, _Mapping]]] = ...) -> None: ...
+
+class AppendTaskEventsResponse(_message.Message):
+    __slots__ = ["last_seq", "request_id"]
+    LAST_SEQ_FIELD_NUMBER: _ClassVar[int]
+    REQUEST_ID_FIELD_NUMBER: _ClassVar[int]
+    last_seq: int
+    request_id: str
+    def __init__(self, request_id: _Optional[str] = ..., last_seq: _Optional[int] = ...) -> None: ...
+
+class ConversationEntry(_message.Message):
+    __slots__ = ["events", "last_seq", "request", "task", "truncated"]
+    EVENTS_FIELD_NUMBER: _ClassVar[int]
+    LAST_SEQ_FIELD_NUMBER: _ClassVar[int]
+    REQUEST_FIELD_NUMBER: _ClassVar[int]
+    TASK_FIELD_NUMBER: _ClassVar[int]
+    TRUNCATED_FIELD_NUMBER: _ClassVar[int]
+    events: _containers.RepeatedCompositeFieldContainer[_task_pb2.StoredEvent]
+    last_seq: int
+    request: _task_pb2.StoredEvent
+    task: _task_pb2.TaskInfo
+    truncated: bool
+    def __init__(self, task: _Optional[_Union[_task_pb2.TaskInfo, _Mapping]] = ..., request: _Optional[_Union[_task_pb2.StoredEvent, _Mapping]] = ..., events: _Optional[_Iterable[_Union[_task_pb2.StoredEvent, _Mapping]]] = ..., last_seq: _Optional[int] = ..., truncated: bool = ...) -> None: ...
+
+class ConversationQuery(_message.Message):
+    __slots__ = ["context_id", "limit", "page_token", "request_id", "task_id", "workspace"]
+    CONTEXT_ID_FIELD_NUMBER: _ClassVar[int]
+    LIMIT_FIELD_NUMBER: _ClassVar[int]
+    PAGE_TOKEN_FIELD_NUMBER: _ClassVar[int]
+    REQUEST_ID_FIELD_NUMBER: _ClassVar[int]
+    TASK_ID_FIELD_NUMBER: _ClassVar[int]
+    WORKSPACE_FIELD_NUMBER: _ClassVar[int]
+    context_id: str
+    limit: int
+    page_token: str
+    request_id: str
+    task_id: str
+    workspace: str
+    def __init__(self, request_id: _Optional[str] = ..., context_id: _Optional[str] = ..., workspace: _Optional[str] = ..., task_id: _Optional[str] = ..., limit: _Optional[int] = ..., page_token: _Optional[str] = ...) -> None: ...
+
+class ConversationResponse(_message.Message):
+    __slots__ = ["entries", "next_page_token", "request_id"]
+    ENTRIES_FIELD_NUMBER: _ClassVar[int]
+    NEXT_PAGE_TOKEN_FIELD_NUMBER: _ClassVar[int]
+    REQUEST_ID_FIELD_NUMBER: _ClassVar[int]
+    entries: _containers.RepeatedCompositeFieldContainer[ConversationEntry]
+    next_page_token: str
+    request_id: str
+    def __init__(self, request_id: _Optional[str] = ..., entries: _Optional[_Iterable[_Union[ConversationEntry, _Mapping]]] = ..., next_page_token: _Optional[str] = ...) -> None: ...
+
+class ServeCalls(_message.Message):
+    __slots__ = ["concurrency", "max_attempts", "request_id"]
+    CONCURRENCY_FIELD_NUMBER: _ClassVar[int]
+    MAX_ATTEMPTS_FIELD_NUMBER: _ClassVar[int]
+    REQUEST_ID_FIELD_NUMBER: _ClassVar[int]
+    concurrency: int
+    max_attempts: int
+    request_id: str
+    def __init__(self, request_id: _Optional[str] = ..., concurrency: _Optional[int] = ..., max_attempts: _Optional[int] = ...) -> None: ...
+
+class ServeCallsResponse(_message.Message):
+    __slots__ = ["request_id"]
+    REQUEST_ID_FIELD_NUMBER: _ClassVar[int]
+    request_id: str
+    def __init__(self, request_id: _Optional[str] = ...) -> None: ...
+
+class SubscribeTaskEvents(_message.Message):
+    __slots__ = ["after_seq", "max_bytes", "request_id", "skip_output", "subscription_id", "task_id", "until"]
+    class Until(int, metaclass=_enum_type_wrapper.EnumTypeWrapper):
+        __slots__ = []
+    AFTER_SEQ_FIELD_NUMBER: _ClassVar[int]
+    MAX_BYTES_FIELD_NUMBER: _ClassVar[int]
+    REQUEST_ID_FIELD_NUMBER: _ClassVar[int]
+    SKIP_OUTPUT_FIELD_NUMBER: _ClassVar[int]
+    SUBSCRIPTION_ID_FIELD_NUMBER: _ClassVar[int]
+    TASK_ID_FIELD_NUMBER: _ClassVar[int]
+    UNTIL_FIELD_NUMBER: _ClassVar[int]
+    UNTIL_STORED: SubscribeTaskEvents.Until
+    UNTIL_UNSPECIFIED: SubscribeTaskEvents.Until
+    UNTIL_WAITING: SubscribeTaskEvents.Until
+    after_seq: int
+    max_bytes: int
+    request_id: str
+    skip_output: bool
+    subscription_id: str
+    task_id: str
+    until: SubscribeTaskEvents.Until
+    def __init__(self, request_id: _Optional[str] = ..., subscription_id: _Optional[str] = ..., task_id: _Optional[str] = ..., after_seq: _Optional[int] = ..., until: _Optional[_Union[SubscribeTaskEvents.Until, str]] = ..., max_bytes: _Optional[int] = ..., skip_output: bool = ...) -> None: ...
+
+class SubscribeTaskEventsResponse(_message.Message):
+    __slots__ = ["last_seq", "request_id", "task"]
+    LAST_SEQ_FIELD_NUMBER: _ClassVar[int]
+    REQUEST_ID_FIELD_NUMBER: _ClassVar[int]
+    TASK_FIELD_NUMBER: _ClassVar[int]
+    last_seq: int
+    request_id: str
+    task: _task_pb2.TaskInfo
+    def __init__(self, request_id: _Optional[str] = ..., task: _Optional[_Union[_task_pb2.TaskInfo, _Mapping]] = ..., last_seq: _Optional[int] = ...) -> None: ...
+
+class TaskEventBatch(_message.Message):
+    __slots__ = ["end", "error_code", "error_message", "events", "status", "subscription_id", "task_id"]
+    class End(int, metaclass=_enum_type_wrapper.EnumTypeWrapper):
+        __slots__ = []
+    END_ERROR: TaskEventBatch.End
+    END_FIELD_NUMBER: _ClassVar[int]
+    END_LIMIT: TaskEventBatch.End
+    END_STORED: TaskEventBatch.End
+    END_TERMINAL: TaskEventBatch.End
+    END_UNSPECIFIED: TaskEventBatch.End
+    END_WAITING: TaskEventBatch.End
+    ERROR_CODE_FIELD_NUMBER: _ClassVar[int]
+    ERROR_MESSAGE_FIELD_NUMBER: _ClassVar[int]
+    EVENTS_FIELD_NUMBER: _ClassVar[int]
+    STATUS_FIELD_NUMBER: _ClassVar[int]
+    SUBSCRIPTION_ID_FIELD_NUMBER: _ClassVar[int]
+    TASK_ID_FIELD_NUMBER: _ClassVar[int]
+    end: TaskEventBatch.End
+    error_code: str
+    error_message: str
+    events: _containers.RepeatedCompositeFieldContainer[_task_pb2.StoredEvent]
+    status: _task_pb2.StoredEvent
+    subscription_id: str
+    task_id: str
+    def __init__(self, subscription_id: _Optional[str] = ..., task_id: _Optional[str] = ..., events: _Optional[_Iterable[_Union[_task_pb2.StoredEvent, _Mapping]]] = ..., end: _Optional[_Union[TaskEventBatch.End, str]] = ..., status: _Optional[_Union[_task_pb2.StoredEvent, _Mapping]] = ..., error_code: _Optional[str] = ..., error_message: _Optional[str] = ...) -> None: ...
+
+class TurnEnded(_message.Message):
+    __slots__ = ["task_id", "turn"]
+    TASK_ID_FIELD_NUMBER: _ClassVar[int]
+    TURN_FIELD_NUMBER: _ClassVar[int]
+    task_id: str
+    turn: int
+    def __init__(self, task_id: _Optional[str] = ..., turn: _Optional[int] = ...) -> None: ...
+
+class UnsubscribeTaskEvents(_message.Message):
+    __slots__ = ["subscription_id"]
+    SUBSCRIPTION_ID_FIELD_NUMBER: _ClassVar[int]
+    subscription_id: str
+    def __init__(self, subscription_id: _Optional[str] = ...) -> None: ...

@@ -1,0 +1,246 @@
+from aether.proto import admin_pb2 as _admin_pb2
+from aether.proto import authority_pb2 as _authority_pb2
+from aether.proto import call_pb2 as _call_pb2
+from aether.proto import connection_pb2 as _connection_pb2
+from aether.proto import kv_pb2 as _kv_pb2
+from aether.proto import messaging_pb2 as _messaging_pb2
+from aether.proto import progress_pb2 as _progress_pb2
+from aether.proto import task_pb2 as _task_pb2
+from google.protobuf.internal import containers as _containers
+from google.protobuf import descriptor as _descriptor
+from google.protobuf import message as _message
+from typing import ClassVar as _ClassVar, Iterable as _Iterable, Mapping as _Mapping, Optional as _Optional, Union as _Union
+
+DESCRIPTOR: _descriptor.FileDescriptor
+
+class DownstreamMessage(_message.Message):
+    __slots__ = ["acl", "active_extensions", "admin", "agent", "append_task_events", "audit_response", "authority_grant", "authority_grant_revocation", "authority_request_event", "authority_request_response", "batch", "checkpoint", "config", "connection_ack", "connection_status_response", "conversation", "create_task", "credential_expiring", "dead_letter", "error", "gap", "heartbeat", "kv", "message_status", "msg", "progress_update", "proxy_http_body_chunk", "proxy_http_request", "proxy_http_response", "reauthenticated", "receipt", "reply", "resolve_authority_response", "serve_calls", "session_response", "signal", "submit_audit_event_response", "subscribe_task_events", "task_assignment", "task_event", "task_event_batch", "task_hibernated", "task_op", "task_query", "task_subscription_response", "token", "tunnel_ack", "tunnel_close", "tunnel_data", "turn_ended", "workflow_op", "workflow_response", "workspace", "workspace_switched"]
+    ACL_FIELD_NUMBER: _ClassVar[int]
+    ACTIVE_EXTENSIONS_FIELD_NUMBER: _ClassVar[int]
+    ADMIN_FIELD_NUMBER: _ClassVar[int]
+    AGENT_FIELD_NUMBER: _ClassVar[int]
+    APPEND_TASK_EVENTS_FIELD_NUMBER: _ClassVar[int]
+    AUDIT_RESPONSE_FIELD_NUMBER: _ClassVar[int]
+    AUTHORITY_GRANT_FIELD_NUMBER: _ClassVar[int]
+    AUTHORITY_GRANT_REVOCATION_FIELD_NUMBER: _ClassVar[int]
+    AUTHORITY_REQUEST_EVENT_FIELD_NUMBER: _ClassVar[int]
+    AUTHORITY_REQUEST_RESPONSE_FIELD_NUMBER: _ClassVar[int]
+    BATCH_FIELD_NUMBER: _ClassVar[int]
+    CHECKPOINT_FIELD_NUMBER: _ClassVar[int]
+    CONFIG_FIELD_NUMBER: _ClassVar[int]
+    CONNECTION_ACK_FIELD_NUMBER: _ClassVar[int]
+    CONNECTION_STATUS_RESPONSE_FIELD_NUMBER: _ClassVar[int]
+    CONVERSATION_FIELD_NUMBER: _ClassVar[int]
+    CREATE_TASK_FIELD_NUMBER: _ClassVar[int]
+    CREDENTIAL_EXPIRING_FIELD_NUMBER: _ClassVar[int]
+    DEAD_LETTER_FIELD_NUMBER: _ClassVar[int]
+    ERROR_FIELD_NUMBER: _ClassVar[int]
+    GAP_FIELD_NUMBER: _ClassVar[int]
+    HEARTBEAT_FIELD_NUMBER: _ClassVar[int]
+    KV_FIELD_NUMBER: _ClassVar[int]
+    MESSAGE_STATUS_FIELD_NUMBER: _ClassVar[int]
+    MSG_FIELD_NUMBER: _ClassVar[int]
+    PROGRESS_UPDATE_FIELD_NUMBER: _ClassVar[int]
+    PROXY_HTTP_BODY_CHUNK_FIELD_NUMBER: _ClassVar[int]
+    PROXY_HTTP_REQUEST_FIELD_NUMBER: _ClassVar[int]
+    PROXY_HTTP_RESPONSE_FIELD_NUMBER: _ClassVar[int]
+    REAUTHENTICATED_FIELD_NUMBER: _ClassVar[int]
+    RECEIPT_FIELD_NUMBER: _ClassVar[int]
+    REPLY_FIELD_NUMBER: _ClassVar[int]
+    RESOLVE_AUTHORITY_RESPONSE_FIELD_NUMBER: _ClassVar[int]
+    SERVE_CALLS_FIELD_NUMBER: _ClassVar[int]
+    SESSION_RESPONSE_FIELD_NUMBER: _ClassVar[int]
+    SIGNAL_FIELD_NUMBER: _ClassVar[int]
+    SUBMIT_AUDIT_EVENT_RESPONSE_FIELD_NUMBER: _ClassVar[int]
+    SUBSCRIBE_TASK_EVENTS_FIELD_NUMBER: _ClassVar[int]
+    TASK_ASSIGNMENT_FIELD_NUMBER: _ClassVar[int]
+    TASK_EVENT_BATCH_FIELD_NUMBER: _ClassVar[int]
+    TASK_EVENT_FIELD_NUMBER: _ClassVar[int]
+    TASK_HIBERNATED_FIELD_NUMBER: _ClassVar[int]
+    TASK_OP_FIELD_NUMBER: _ClassVar[int]
+    TASK_QUERY_FIELD_NUMBER: _ClassVar[int]
+    TASK_SUBSCRIPTION_RESPONSE_FIELD_NUMBER: _ClassVar[int]
+    TOKEN_FIELD_NUMBER: _ClassVar[int]
+    TUNNEL_ACK_FIELD_NUMBER: _ClassVar[int]
+    TUNNEL_CLOSE_FIELD_NUMBER: _ClassVar[int]
+    TUNNEL_DATA_FIELD_NUMBER: _ClassVar[int]
+    TURN_ENDED_FIELD_NUMBER: _ClassVar[int]
+    WORKFLOW_OP_FIELD_NUMBER: _ClassVar[int]
+    WORKFLOW_RESPONSE_FIELD_NUMBER: _ClassVar[int]
+    WORKSPACE_FIELD_NUMBER: _ClassVar[int]
+    WORKSPACE_SWITCHED_FIELD_NUMBER: _ClassVar[int]
+    acl: _admin_pb2.ACLResponse
+    active_extensions: _containers.RepeatedScalarFieldContainer[str]
+    admin: _admin_pb2.AdminResponse
+    agent: _admin_pb2.AgentResponse
+    append_task_events: _call_pb2.AppendTaskEventsResponse
+    audit_response: _admin_pb2.AuditQueryResponse
+    authority_grant: _authority_pb2.AuthorityGrantResponse
+    authority_grant_revocation: _authority_pb2.AuthorityGrantRevocation
+    authority_request_event: _authority_pb2.AuthorityRequestEvent
+    authority_request_response: _authority_pb2.AuthorityRequestOperationResponse
+    batch: _containers.RepeatedCompositeFieldContainer[DownstreamMessage]
+    checkpoint: _kv_pb2.CheckpointResponse
+    config: _connection_pb2.ConfigSnapshot
+    connection_ack: _connection_pb2.ConnectionAck
+    connection_status_response: _connection_pb2.ConnectionStatusResponse
+    conversation: _call_pb2.ConversationResponse
+    create_task: _task_pb2.CreateTaskResponse
+    credential_expiring: _connection_pb2.CredentialExpiring
+    dead_letter: _messaging_pb2.DeadLetterNotice
+    error: _connection_pb2.ErrorResponse
+    gap: _messaging_pb2.HistoryGap
+    heartbeat: _connection_pb2.Heartbeat
+    kv: _kv_pb2.KVResponse
+    message_status: _messaging_pb2.MessageStatus
+    msg: _messaging_pb2.IncomingMessage
+    progress_update: _progress_pb2.ProgressUpdate
+    proxy_http_body_chunk: ProxyHttpBodyChunk
+    proxy_http_request: ProxyHttpRequest
+    proxy_http_response: ProxyHttpResponse
+    reauthenticated: _connection_pb2.Reauthenticated
+    receipt: _messaging_pb2.SendReceipt
+    reply: _messaging_pb2.IncomingMessage
+    resolve_authority_response: _authority_pb2.ResolveAuthorityResponse
+    serve_calls: _call_pb2.ServeCallsResponse
+    session_response: _admin_pb2.SessionOperationResponse
+    signal: _connection_pb2.Signal
+    submit_audit_event_response: _admin_pb2.SubmitAuditEventResponse
+    subscribe_task_events: _call_pb2.SubscribeTaskEventsResponse
+    task_assignment: _task_pb2.TaskAssignment
+    task_event: _task_pb2.TaskEvent
+    task_event_batch: _call_pb2.TaskEventBatch
+    task_hibernated: _task_pb2.TaskHibernated
+    task_op: _task_pb2.TaskOperationResponse
+    task_query: _task_pb2.TaskQueryResponse
+    task_subscription_response: _task_pb2.TaskSubscriptionOperationResponse
+    token: _admin_pb2.TokenResponse
+    tunnel_ack: TunnelAck
+    tunnel_close: TunnelClose
+    tunnel_data: TunnelData
+    turn_ended: _call_pb2.TurnEnded
+    workflow_op: _task_pb2.WorkflowOperation
+    workflow_response: _task_pb2.WorkflowResponse
+    workspace: _admin_pb2.WorkspaceResponse
+    workspace_switched: _connection_pb2.WorkspaceSwitched
+    def __init__(self, msg: _Optional[_Union[_messaging_pb2.IncomingMessage, _Mapping]] = ..., config: _Optional[_Union[_connection_pb2.ConfigSnapshot, _Mapping]] = ..., signal: _Optional[_Union[_connection_pb2.Signal, _Mapping]] = ..., error: _Optional[_Union[_connection_pb2.ErrorResponse, _Mapping]] = ..., kv: _Optional[_Union[_kv_pb2.KVResponse, _Mapping]] = ..., task_assignment: _Optional[_Union[_task_pb2.TaskAssignment, _Mapping]] = ..., connection_ack: _Optional[_Union[_connection_pb2.ConnectionAck, _Mapping]] = ..., checkpoint: _Optional[_Union[_kv_pb2.CheckpointResponse, _Mapping]] = ..., admin: _Optional[_Union[_admin_pb2.AdminResponse, _Mapping]] = ..., session_response: _Optional[_Union[_admin_pb2.SessionOperationResponse, _Mapping]] = ..., task_query: _Optional[_Union[_task_pb2.TaskQueryResponse, _Mapping]] = ..., task_op: _Optional[_Union[_task_pb2.TaskOperationResponse, _Mapping]] = ..., workspace: _Optional[_Union[_admin_pb2.WorkspaceResponse, _Mapping]] = ..., agent: _Optional[_Union[_admin_pb2.AgentResponse, _Mapping]] = ..., acl: _Optional[_Union[_admin_pb2.ACLResponse, _Mapping]] = ..., progress_update: _Optional[_Union[_progress_pb2.ProgressUpdate, _Mapping]] = ..., workflow_response: _Optional[_Union[_task_pb2.WorkflowResponse, _Mapping]] = ..., workflow_op: _Optional[_Union[_task_pb2.WorkflowOperation, _Mapping]] = ..., token: _Optional[_Union[_admin_pb2.TokenResponse, _Mapping]] = ..., audit_response: _Optional[_Union[_admin_pb2.AuditQueryResponse, _Mapping]] = ..., authority_grant: _Optional[_Union[_authority_pb2.AuthorityGrantResponse, _Mapping]] = ..., create_task: _Optional[_Union[_task_pb2.CreateTaskResponse, _Mapping]] = ..., proxy_http_response: _Optional[_Union[ProxyHttpResponse, _Mapping]] = ..., proxy_http_body_chunk: _Optional[_Union[ProxyHttpBodyChunk, _Mapping]] = ..., tunnel_ack: _Optional[_Union[TunnelAck, _Mapping]] = ..., tunnel_close: _Optional[_Union[TunnelClose, _Mapping]] = ..., tunnel_data: _Optional[_Union[TunnelData, _Mapping]] = ..., proxy_http_request: _Optional[_Union[ProxyHttpRequest, _Mapping]] = ..., resolve_authority_response: _Optional[_Union[_authority_pb2.ResolveAuthorityResponse, _Mapping]] = ..., connection_status_response: _Optional[_Union[_connection_pb2.ConnectionStatusResponse, _Mapping]] = ..., authority_grant_revocation: _Optional[_Union[_authority_pb2.AuthorityGrantRevocation, _Mapping]] = ..., submit_audit_event_response: _Optional[_Union[_admin_pb2.SubmitAuditEventResponse, _Mapping]] = ..., authority_request_response: _Optional[_Union[_authority_pb2.AuthorityRequestOperationResponse, _Mapping]] = ..., authority_request_event: _Optional[_Union[_authority_pb2.AuthorityRequestEvent, _Mapping]] = ..., task_hibernated: _Optional[_Union[_task_pb2.TaskHibernated, _Mapping]] = ..., task_subscription_response: _Optional[_Union[_task_pb2.TaskSubscriptionOperationResponse, _Mapping]] = ..., task_event: _Optional[_Union[_task_pb2.TaskEvent, _Mapping]] = ..., receipt: _Optional[_Union[_messaging_pb2.SendReceipt, _Mapping]] = ..., gap: _Optional[_Union[_messaging_pb2.HistoryGap, _Mapping]] = ..., heartbeat: _Optional[_Union[_connection_pb2.Heartbeat, _Mapping]] = ..., credential_expiring: _Optional[_Union[_connection_pb2.CredentialExpiring, _Mapping]] = ..., workspace_switched: _Optional[_Union[_connection_pb2.WorkspaceSwitched, _Mapping]] = ..., message_status: _Optional[_Union[_messaging_pb2.MessageStatus, _Mapping]] = ..., reauthenticated: _Optional[_Union[_connection_pb2.Reauthenticated, _Mapping]] = ..., dead_letter: _Optional[_Union[_messaging_pb2.DeadLetterNotice, _Mapping]] = ..., reply: _Optional[_Union[_messaging_pb2.IncomingMessage, _Mapping]] = ..., serve_calls: _Optional[_Union[_call_pb2.ServeCallsResponse, _Mapping]] = ..., append_task_events: _Optional[_Union[_call_pb2.AppendTaskEventsResponse, _Mapping]] = ..., subscribe_task_events: _Optional[_Union[_call_pb2.SubscribeTaskEventsResponse, _Mapping]] = ..., task_event_batch: _Optional[_Union[_call_pb2.TaskEventBatch, _Mapping]] = ..., conversation: _Optional[_Union[_call_pb2.ConversationResponse, _Mapping]] = ..., turn_ended: _Optional[_Union[_call_pb2.TurnEnded, _Mapping]] = ..., active_extensions: _Optional[_Iterable[str]] = ..., batch: _Optional[_Iterable[_Union[DownstreamMessage, _Mapping]]] = ...) -> None: ...
+
+class ProxyHttpBodyChunk(_message.Message):
+    __slots__ = []
+    def __init__(self) -> None: ...
+
+class ProxyHttpRequest(_message.Message):
+    __slots__ = []
+    def __init__(self) -> None: ...
+
+class ProxyHttpResponse(_message.Message):
+    __slots__ = []
+    def __init__(self) -> None: ...
+
+class TunnelAck(_message.Message):
+    __slots__ = []
+    def __init__(self) -> None: ...
+
+class TunnelClose(_message.Message):
+    __slots__ = []
+    def __init__(self) -> None: ...
+
+class TunnelData(_message.Message):
+    __slots__ = []
+    def __init__(self) -> None: ...
+
+class TunnelOpen(_message.Message):
+    __slots__ = []
+    def __init__(self) -> None: ...
+
+class UpstreamMessage(_message.Message):
+    __slots__ = ["ack", "acl_op", "active_extensions", "admin_query", "agent_op", "append_task_events", "audit_query", "authority_grant_op", "authority_request_op", "await_replies", "batch", "checkpoint_op", "connection_status_request", "conversation_query", "create_task", "heartbeat", "init", "kv_op", "progress", "proxy_http_body_chunk", "proxy_http_request", "proxy_http_response", "reauthenticate", "resolve_authority_request", "send", "serve_calls", "session_op", "submit_audit_event", "subscribe_task_events", "switch_workspace", "task_op", "task_query", "task_subscription_op", "token_op", "tunnel_ack", "tunnel_close", "tunnel_data", "tunnel_open", "unsubscribe_task_events", "update_filters", "where_is", "workflow_op", "workflow_response", "workspace_op"]
+    ACK_FIELD_NUMBER: _ClassVar[int]
+    ACL_OP_FIELD_NUMBER: _ClassVar[int]
+    ACTIVE_EXTENSIONS_FIELD_NUMBER: _ClassVar[int]
+    ADMIN_QUERY_FIELD_NUMBER: _ClassVar[int]
+    AGENT_OP_FIELD_NUMBER: _ClassVar[int]
+    APPEND_TASK_EVENTS_FIELD_NUMBER: _ClassVar[int]
+    AUDIT_QUERY_FIELD_NUMBER: _ClassVar[int]
+    AUTHORITY_GRANT_OP_FIELD_NUMBER: _ClassVar[int]
+    AUTHORITY_REQUEST_OP_FIELD_NUMBER: _ClassVar[int]
+    AWAIT_REPLIES_FIELD_NUMBER: _ClassVar[int]
+    BATCH_FIELD_NUMBER: _ClassVar[int]
+    CHECKPOINT_OP_FIELD_NUMBER: _ClassVar[int]
+    CONNECTION_STATUS_REQUEST_FIELD_NUMBER: _ClassVar[int]
+    CONVERSATION_QUERY_FIELD_NUMBER: _ClassVar[int]
+    CREATE_TASK_FIELD_NUMBER: _ClassVar[int]
+    HEARTBEAT_FIELD_NUMBER: _ClassVar[int]
+    INIT_FIELD_NUMBER: _ClassVar[int]
+    KV_OP_FIELD_NUMBER: _ClassVar[int]
+    PROGRESS_FIELD_NUMBER: _ClassVar[int]
+    PROXY_HTTP_BODY_CHUNK_FIELD_NUMBER: _ClassVar[int]
+    PROXY_HTTP_REQUEST_FIELD_NUMBER: _ClassVar[int]
+    PROXY_HTTP_RESPONSE_FIELD_NUMBER: _ClassVar[int]
+    REAUTHENTICATE_FIELD_NUMBER: _ClassVar[int]
+    RESOLVE_AUTHORITY_REQUEST_FIELD_NUMBER: _ClassVar[int]
+    SEND_FIELD_NUMBER: _ClassVar[int]
+    SERVE_CALLS_FIELD_NUMBER: _ClassVar[int]
+    SESSION_OP_FIELD_NUMBER: _ClassVar[int]
+    SUBMIT_AUDIT_EVENT_FIELD_NUMBER: _ClassVar[int]
+    SUBSCRIBE_TASK_EVENTS_FIELD_NUMBER: _ClassVar[int]
+    SWITCH_WORKSPACE_FIELD_NUMBER: _ClassVar[int]
+    TASK_OP_FIELD_NUMBER: _ClassVar[int]
+    TASK_QUERY_FIELD_NUMBER: _ClassVar[int]
+    TASK_SUBSCRIPTION_OP_FIELD_NUMBER: _ClassVar[int]
+    TOKEN_OP_FIELD_NUMBER: _ClassVar[int]
+    TUNNEL_ACK_FIELD_NUMBER: _ClassVar[int]
+    TUNNEL_CLOSE_FIELD_NUMBER: _ClassVar[int]
+    TUNNEL_DATA_FIELD_NUMBER: _ClassVar[int]
+    TUNNEL_OPEN_FIELD_NUMBER: _ClassVar[int]
+    UNSUBSCRIBE_TASK_EVENTS_FIELD_NUMBER: _ClassVar[int]
+    UPDATE_FILTERS_FIELD_NUMBER: _ClassVar[int]
+    WHERE_IS_FIELD_NUMBER: _ClassVar[int]
+    WORKFLOW_OP_FIELD_NUMBER: _ClassVar[int]
+    WORKFLOW_RESPONSE_FIELD_NUMBER: _ClassVar[int]
+    WORKSPACE_OP_FIELD_NUMBER: _ClassVar[int]
+    ack: _messaging_pb2.DeliveryAck
+    acl_op: _admin_pb2.ACLOperation
+    active_extensions: _containers.RepeatedScalarFieldContainer[str]
+    admin_query: _admin_pb2.AdminQuery
+    agent_op: _admin_pb2.AgentOperation
+    append_task_events: _call_pb2.AppendTaskEvents
+    audit_query: _admin_pb2.AuditQuery
+    authority_grant_op: _authority_pb2.AuthorityGrantOperation
+    authority_request_op: _authority_pb2.AuthorityRequestOperation
+    await_replies: _messaging_pb2.AwaitReplies
+    batch: _containers.RepeatedCompositeFieldContainer[UpstreamMessage]
+    checkpoint_op: _kv_pb2.CheckpointOperation
+    connection_status_request: _connection_pb2.ConnectionStatusRequest
+    conversation_query: _call_pb2.ConversationQuery
+    create_task: _task_pb2.CreateTaskRequest
+    heartbeat: _connection_pb2.Heartbeat
+    init: _connection_pb2.InitConnection
+    kv_op: _kv_pb2.KVOperation
+    progress: _progress_pb2.ProgressReport
+    proxy_http_body_chunk: ProxyHttpBodyChunk
+    proxy_http_request: ProxyHttpRequest
+    proxy_http_response: ProxyHttpResponse
+    reauthenticate: _connection_pb2.Reauthenticate
+    resolve_authority_request: _authority_pb2.ResolveAuthorityRequest
+    send: _messaging_pb2.SendMessage
+    serve_calls: _call_pb2.ServeCalls
+    session_op: _admin_pb2.SessionOperation
+    submit_audit_event: _admin_pb2.SubmitAuditEventRequest
+    subscribe_task_events: _call_pb2.SubscribeTaskEvents
+    switch_workspace: _connection_pb2.SwitchWorkspace
+    task_op: _task_pb2.TaskOperation
+    task_query: _task_pb2.TaskQuery
+    task_subscription_op: _task_pb2.TaskSubscriptionOperation
+    token_op: _admin_pb2.TokenOperation
+    tunnel_ack: TunnelAck
+    tunnel_close: TunnelClose
+    tunnel_data: TunnelData
+    tunnel_open: TunnelOpen
+    unsubscribe_task_events: _call_pb2.UnsubscribeTaskEvents
+    update_filters: _connection_pb2.DeliveryOptions
+    where_is: _messaging_pb2.MessageStatusRequest
+    workflow_op: _task_pb2.WorkflowOperation
+    workflow_response: _task_pb2.WorkflowResponse
+    workspace_op: _admin_pb2.WorkspaceOperation
+    def __init__(self, init: _Optional[_Union[_connection_pb2.InitConnection, _Mapping]] = ..., send: _Optional[_Union[_messaging_pb2.SendMessage, _Mapping]] = ..., switch_workspace: _Optional[_Union[_connection_pb2.SwitchWorkspace, _Mapping]] = ..., kv_op: _Optional[_Union[_kv_pb2.KVOperation, _Mapping]] = ..., create_task: _Optional[_Union[_task_pb2.CreateTaskRequest, _Mapping]] = ..., checkpoint_op: _Optional[_Union[_kv_pb2.CheckpointOperation, _Mapping]] = ..., admin_query: _Optional[_Union[_admin_pb2.AdminQuery, _Mapping]] = ..., session_op: _Optional[_Union[_admin_pb2.SessionOperation, _Mapping]] = ..., task_query: _Optional[_Union[_task_pb2.TaskQuery, _Mapping]] = ..., task_op: _Optional[_Union[_task_pb2.TaskOperation, _Mapping]] = ..., workspace_op: _Optional[_Union[_admin_pb2.WorkspaceOperation, _Mapping]] = ..., agent_op: _Optional[_Union[_admin_pb2.AgentOperation, _Mapping]] = ..., acl_op: _Optional[_Union[_admin_pb2.ACLOperation, _Mapping]] = ..., progress: _Optional[_Union[_progress_pb2.ProgressReport, _Mapping]] = ..., workflow_op: _Optional[_Union[_task_pb2.WorkflowOperation, _Mapping]] = ..., workflow_response: _Optional[_Union[_task_pb2.WorkflowResponse, _Mapping]] = ..., token_op: _Optional[_Union[_admin_pb2.TokenOperation, _Mapping]] = ..., audit_query: _Optional[_Union[_admin_pb2.AuditQuery, _Mapping]] = ..., authority_grant_op: _Optional[_Union[_authority_pb2.AuthorityGrantOperation, _Mapping]] = ..., proxy_http_request: _Optional[_Union[ProxyHttpRequest, _Mapping]] = ..., proxy_http_body_chunk: _Optional[_Union[ProxyHttpBodyChunk, _Mapping]] = ..., tunnel_open: _Optional[_Union[TunnelOpen, _Mapping]] = ..., tunnel_data: _Optional[_Union[TunnelData, _Mapping]] = ..., tunnel_close: _Optional[_Union[TunnelClose, _Mapping]] = ..., proxy_http_response: _Optional[_Union[ProxyHttpResponse, _Mapping]] = ..., tunnel_ack: _Optional[_Union[TunnelAck, _Mapping]] = ..., resolve_authority_request: _Optional[_Union[_authority_pb2.ResolveAuthorityRequest, _Mapping]] = ..., connection_status_request: _Optional[_Union[_connection_pb2.ConnectionStatusRequest, _Mapping]] = ..., submit_audit_event: _Optional[_Union[_admin_pb2.SubmitAuditEventRequest, _Mapping]] = ..., authority_request_op: _Optional[_Union[_authority_pb2.AuthorityRequestOperation, _Mapping]] = ..., task_subscription_op: _Optional[_Union[_task_pb2.TaskSubscriptionOperation, _Mapping]] = ..., ack: _Optional[_Union[_messaging_pb2.DeliveryAck, _Mapping]] = ..., reauthenticate: _Optional[_Union[_connection_pb2.Reauthenticate, _Mapping]] = ..., update_filters: _Optional[_Union[_connection_pb2.DeliveryOptions, _Mapping]] = ..., heartbeat: _Optional[_Union[_connection_pb2.Heartbeat, _Mapping]] = ..., where_is: _Optional[_Union[_messaging_pb2.MessageStatusRequest, _Mapping]] = ..., await_replies: _Optional[_Union[_messaging_pb2.AwaitReplies, _Mapping]] = ..., serve_calls: _Optional[_Union[_call_pb2.ServeCalls, _Mapping]] = ..., append_task_events: _Optional[_Union[_call_pb2.AppendTaskEvents, _Mapping]] = ..., subscribe_task_events: _Optional[_Union[_call_pb2.SubscribeTaskEvents, _Mapping]] = ..., unsubscribe_task_events: _Optional[_Union[_call_pb2.UnsubscribeTaskEvents, _Mapping]] = ..., conversation_query: _Optional[_Union[_call_pb2.ConversationQuery, _Mapping]] = ..., active_extensions: _Optional[_Iterable[str]] = ..., batch: _Optional[_Iterable[_Union[UpstreamMessage, _Mapping]]] = ...) -> None: ...

@@ -1,0 +1,65 @@
+import asyncio
+import gc
+import os
+
+import pytest
+
+from gateway import Gateway
+from world import World
+
+
+@pytest.fixture(scope="session")
+def program():
+    path = os.environ.get("AETHER_TEST_GATEWAY")
+    if not path:
+        pytest.exit("AETHER_TEST_GATEWAY must name the gateway; scripts/python.sh sets it", 1)
+    gc.freeze()  # Each test ends with a collection, which need not scan the imported modules.
+    return path
+
+
+@pytest.fixture(scope="session")
+def gateway(program, tmp_path_factory):
+    """The gateway that most tests share. Each has a workspace of its own."""
+    running = Gateway(
+        program,
+        tmp_path_factory.mktemp("gateway"),
+        AETHER_RETRY_INITIAL_DELAY="10ms",
+        AETHER_RETRY_MAX_ATTEMPTS="3",
+    ).start()
+    yield running
+    running.stop()
+
+
+@pytest.fixture
+async def no_leaks():
+    """Fails a test that leaves a task behind, or whose loop reports an error."""
+    problems = []
+    asyncio.get_running_loop().set_exception_handler(lambda _, context: problems.append(context))
+    yield
+    if tasks := asyncio.all_tasks() - {asyncio.current_task()}:
+        _, leaked = await asyncio.wait(tasks, timeout=30)
+        assert not leaked
+    gc.collect()
+    assert not problems
+
+
+@pytest.fixture
+async def world(gateway, no_leaks):
+    world = World(gateway)
+    yield world
+    await world.close()
+
+
+@pytest.fixture
+async def own_world(program, tmp_path, no_leaks):
+    """Returns a function that starts a gateway with settings, for this test alone."""
+    worlds = []
+
+    async def start(**settings):
+        worlds.append(World(await asyncio.to_thread(Gateway(program, tmp_path, **settings).start)))
+        return worlds[-1]
+
+    yield start
+    for world in worlds:
+        await world.close()
+        world.gateway.stop()

@@ -1,0 +1,106 @@
+"""The parts that need no gateway."""
+
+import pytest
+
+from aether import InvalidArgument, _batch, _notifier, notices, proto
+from aether._acks import ACK, AckLog, Settlement, Verdict
+from aether._delivery import DedupeWindow, Delivery
+from aether._inbox import Inbox
+from aether._output import Characters
+from aether._prefetch import Demand, Prefetch, Prefetcher
+from aether._transport import is_local
+
+
+def test_batches_keep_order_within_their_bounds():
+    sizes = [0, 1, 127, 128, 16_384, 40_000, *[1] * 200, *[9000] * 9]
+    frames = [proto.UpstreamMessage(send=proto.SendMessage(payload=b"x" * n)) for n in sizes]
+    unpacked = []
+    for encoded in _batch.pack(map(_batch.encode, frames)):
+        message = proto.UpstreamMessage.FromString(encoded)
+        assert len(message.batch) <= _batch.MAX_FRAMES
+        assert not message.batch or len(encoded) <= _batch.MAX_BYTES
+        unpacked += message.batch or [message]
+    assert unpacked == frames
+
+
+def test_cumulative_ack_follows_nacks_and_stops_at_an_open_delivery():
+    log = AckLog()
+    for delivery_id in range(1, 6):
+        log.received(delivery_id, True)
+    for delivery_id, settlement in {5: ACK, 3: ACK, 2: Settlement.drop("no"), 1: ACK}.items():
+        log.settle(delivery_id, settlement)
+    assert log.flush() == [
+        proto.DeliveryAck(nack=[proto.Nack(delivery_id=2, reason="no")]),
+        proto.DeliveryAck(up_to=3),
+        proto.DeliveryAck(ids=[5]),
+    ]
+    assert (log.flush(), log.windowed) == ([], 1)
+
+
+def test_longest_nacks_fit_their_frames():
+    log = AckLog()
+    for delivery_id in range(1, 301):
+        log.received(delivery_id, True)
+        log.settle(delivery_id, Settlement.retry("x" * 20_000))
+    frames = log.flush()
+    assert sum(len(frame.nack) for frame in frames) == 300
+    assert max(frame.ByteSize() for frame in frames) < 4 << 20
+
+
+def test_dedupe_window_forgets_the_oldest():
+    window = DedupeWindow(2)
+    for key in (b"a", b"b", b"c"):
+        window.add(key, Verdict.ACKED)
+    assert [window.get(key) for key in (b"a", b"b")] == [None, Verdict.ACKED]
+
+
+def test_fair_senders_take_turns_and_the_busiest_loses():
+    inbox = Inbox()
+    for name in ("a1", "a2", "a3", "a4", "b1", "b2"):
+        frame = proto.IncomingMessage(source_topic=name[0], topic="ga::w", message_id=name)
+        inbox.put(Delivery(frame, None, 0), fair=True)
+    assert inbox.shed().id == "a2"
+    assert [m.id for m in iter(inbox.take, None)] == ["a1", "b1", "a3", "b2", "a4"]
+    assert inbox.shared == 0
+
+
+def test_only_fast_successes_deepen_the_prefetch():
+    prefetcher, demand = Prefetcher(256), Demand(free=1, lanes=2)
+    prefetcher.running = 1
+    for _ in range(20):
+        prefetcher.measure(0.001, failed=True)
+    assert prefetcher.wanted(demand) == Prefetch(2, one_per_sender=True)
+    for _ in range(20):
+        prefetcher.measure(0.001, failed=False)
+    assert prefetcher.wanted(demand) == Prefetch(20, one_per_sender=False)
+    assert [prefetcher.review(0, now) for now in (0.25, 0.5, 1)] == [0.25, 0.5, 0]
+    assert prefetcher.wanted(demand).jobs == 2
+
+
+async def test_full_notice_queue_reports_the_loss():
+    notifier = _notifier.Notifier()
+    for dropped in range(_notifier.CAPACITY + 2):
+        notifier.put(notices.Gap("", "lagged", dropped))
+    assert await notifier.get() == notices.Missed(2)
+    assert (await notifier.get()).dropped == 2
+
+
+def test_invalid_text_does_not_disturb_a_split_character():
+    characters = Characters()
+    assert characters.complete("", b"a\xc3") == b"a"
+    for invalid in (b"\xff", "text"):
+        with pytest.raises(InvalidArgument):
+            characters.complete("", invalid)
+    assert characters.complete("", b"\xa9") == "é".encode()
+    with pytest.raises(InvalidArgument):
+        characters.complete("", "\ude00")
+    assert not characters.incomplete
+
+
+def test_only_local_addresses_get_plaintext():
+    assert all(
+        map(is_local, ["localhost:1", "127.0.0.2:1", "[::1]:1", "dns:///localhost:1", "unix:s"])
+    )
+    assert not any(
+        map(is_local, ["localhost.example:1", "192.0.2.1:1", "dns://192.0.2.1/localhost:1"])
+    )
