@@ -47,7 +47,7 @@ test-rabbitmq4: ## Test the RabbitMQ driver against RabbitMQ 4, in a Debian 13 c
 	@scripts/rabbitmq4.sh
 
 .PHONY: check
-check: format-check vet lint generate-check console-check tidy-check test ## Everything that a change has to pass
+check: format-check vet lint python-check generate-check console-check tidy-check test ## Everything that a change has to pass
 
 .PHONY: fmt
 fmt: ## Format the Go files
@@ -68,8 +68,12 @@ lint: ## Run the linter (its first build takes some minutes)
 	$(LINT) run
 	$(LINT_BENCH) run
 
+.PHONY: python-check
+python-check: ## Check the Python code with ruff and mypy, and its generated modules
+	scripts/python.sh lint
+
 .PHONY: generate
-generate: ## Make gen/ from proto/ (needs Node)
+generate: ## Make gen/ from proto/ (needs Node and protoc)
 	scripts/generate.sh
 
 .PHONY: generate-check

@@ -1,5 +1,5 @@
 #!/bin/sh
-# Compiles proto/ into gen/ and web/sdk/src/gen/ and moves the baseline of the compatibility check forward.
+# Compiles proto/ into gen/, web/sdk/src/gen/ and sdk/python, and moves the baseline of the compatibility check forward.
 # A change that would break an existing client is refused before anything is written.
 #
 # To take back a change that the baseline holds already and that was never published,
@@ -14,4 +14,5 @@ if [ -f "$baseline" ]; then
 	scripts/buf.sh breaking --against "$baseline"
 fi
 scripts/buf.sh generate
+scripts/python.sh generate
 scripts/buf.sh build --exclude-source-info -o "$baseline"

@@ -68,15 +68,19 @@ all)
 	go_test -count=1 -p 3 $slow || failed=1
 	{ scripts/web.sh && bench_test -count=1; } >"$temp/output" 2>&1 &
 	beside=$!
+	scripts/python.sh test >"$temp/python" 2>&1 &
+	python=$!
 	go_test -race -p 3 $(quick) || failed=1
 	wait "$beside" || failed=1
-	cat "$temp/output"
+	wait "$python" || failed=1
+	cat "$temp/output" "$temp/python"
 	;;
 long)
 	export AETHER_TEST_LONG=1
 	skipped=${skipped%|TestDefects} # it has a long form
 	build_gateway -race
 	scripts/web.sh || failed=1
+	scripts/python.sh test || failed=1
 	go_test -race -count=1 -p 1 -parallel 4 -timeout 2h $(scripts/go.sh list ./... | grep -v /test/e2e) || failed=1
 	bench_test -race -count=1 || failed=1
 	# The gateway has the race detector; the clients of these tests need none.
