@@ -29,7 +29,7 @@ func block(t *testing.T, page, language string) string {
 	return code
 }
 
-// The program of python.md, with stubs made as it says, answers, keeps its
+// The program of protocol-example.md, with stubs made as it says, answers, keeps its
 // messages acknowledged and its counter, and finds that when it comes again.
 func TestPythonQuickStart(t *testing.T) {
 	t.Parallel()
@@ -43,7 +43,7 @@ func TestPythonQuickStart(t *testing.T) {
 		t.Fatalf("the stubs could not be made (scripts/deps.sh installs what that needs): %v\n%s", err, out)
 	}
 	program := filepath.Join(dir, "hello.py")
-	if err := os.WriteFile(program, []byte(block(t, "python.md", "python")), 0o600); err != nil {
+	if err := os.WriteFile(program, []byte(block(t, "protocol-example.md", "python")), 0o600); err != nil {
 		t.Fatal(err)
 	}
 	g := gatewaytest.Start(t)
