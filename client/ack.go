@@ -10,27 +10,26 @@ import (
 )
 
 const (
-	// ackDelay is how long an acknowledgement may wait for others to travel with.
+	// ackDelay is how long an ack may wait to be batched with others.
 	ackDelay = 5 * time.Millisecond
-	// ackBatch are enough to travel at once, if the window is that large.
+	// ackBatch is the number of acks that triggers a flush, if the window is that large.
 	ackBatch = 64
-	// ackFrame is how many single ones a frame carries.
+	// ackFrame bounds the individual acks in one frame.
 	ackFrame = 1000
 	// nackFrame is how many nacks a frame carries: with the longest reasons they
 	// fill half of maxFrame.
 	nackFrame = maxFrame / 2 / diagnostic.MaxReason
 )
 
-// ackLog is what one session was given to acknowledge and how far it is. Not safe
-// for concurrent use.
+// ackLog tracks the deliveries of one session and their acks. Not safe for concurrent use.
 //
-// It acknowledges cumulatively up to the oldest open delivery and singly beyond
-// it. Gaps in the ids do not hold it up: only what came can be open.
+// It acknowledges cumulatively up to the oldest open delivery, and individually beyond it. Gaps in
+// the ids do not block it: only a received delivery can be open.
 type ackLog struct {
 	entries  []ackEntry // rising ids, from head on
 	head     int
-	open     int    // entries that are not settled and come under the window
-	last     uint64 // the highest id that came
+	open     int    // unsettled entries that count against the window
+	last     uint64 // the highest id received
 	singles  []uint64
 	nacks    []*aetherv1.Nack
 	released []uint64
@@ -43,11 +42,11 @@ type ackLog struct {
 type ackEntry struct {
 	id      uint64
 	settled bool
-	voted   bool // it does not come under the window
+	voted   bool // it does not count against the window
 }
 
-// received notes a delivery; voted says that it is shared, for which the gateway
-// does not wait. It reports false if the id does not rise.
+// received records a delivery. voted marks a tracked broadcast, which does not count against the
+// window. It reports false if the id does not increase.
 func (a *ackLog) received(id uint64, voted bool) bool {
 	if id <= a.last {
 		return false
@@ -64,8 +63,8 @@ func (a *ackLog) received(id uint64, voted bool) bool {
 	return true
 }
 
-// settle ends a delivery. It reports whether the writer should look: for the
-// first since the last flush, for a nack, and when a batch is complete.
+// settle ends a delivery. It reports whether to wake the writer: for the first since the last
+// flush, for a nack, and when a batch is complete.
 func (a *ackLog) settle(id uint64, s settlement, batch int, now time.Time) bool {
 	live := a.entries[a.head:]
 	i := sort.Search(len(live), func(i int) bool { return live[i].id >= id })
@@ -110,9 +109,9 @@ func (a *ackLog) due(batch int, now time.Time) (bool, time.Duration) {
 	return wait <= 0, max(wait, 0)
 }
 
-// flush returns the frames that tell the gateway what is settled. Nacks and
-// released jobs go first and in frames of their own, so that a cumulative
-// acknowledgement never covers a delivery that was not processed.
+// flush returns the frames that report the settled deliveries. Nacks and released jobs go first and
+// in frames of their own, so that a cumulative acknowledgement never covers a delivery that was not
+// processed.
 func (a *ackLog) flush() []*aetherv1.DeliveryAck {
 	var frames []*aetherv1.DeliveryAck
 	for some := range slices.Chunk(a.nacks, nackFrame) {

@@ -10,10 +10,9 @@ import (
 	"google.golang.org/grpc/resolver"
 )
 
-// checkAddr refuses an address that could never be connected to, or only to
-// where nobody meant: gRPC takes port 443 where none is given. What names a gRPC
-// resolver is left to that resolver, and with own an unknown scheme, too: the
-// caller's dial options may know it.
+// checkAddr rejects an address that is malformed or has no port, for which gRPC would silently use
+// 443. It leaves a gRPC resolver's target to that resolver. With own, it also accepts an unknown
+// scheme, because the caller's dial options may register it.
 func checkAddr(addr string, own bool) error {
 	if addr == "" {
 		return errors.New("Addr is empty: expected host:port, such as 127.0.0.1:50051")
@@ -55,7 +54,7 @@ func number(port string) bool {
 	return err == nil && n > 0
 }
 
-// example makes host:port of what may be only a host.
+// example turns a bare host into host:port, for an error message.
 func example(s string) string {
 	if host, port, err := net.SplitHostPort(s); err == nil && host != "" && number(port) {
 		return s

@@ -6,9 +6,9 @@ import (
 	"time"
 )
 
-// backoff gives the pauses between attempts: random between 0 and a limit that
-// doubles from least to most, so that clients that lost the same gateway do not
-// come back together. Not safe for concurrent use.
+// backoff is exponential backoff with full jitter: each delay is random between 0 and a limit that
+// doubles from least to most. The jitter keeps the clients of a failed gateway from reconnecting
+// together. Not safe for concurrent use.
 type backoff struct {
 	least, most time.Duration
 	limit       time.Duration
@@ -16,7 +16,7 @@ type backoff struct {
 
 func (b *backoff) reset() { b.limit = 0 }
 
-// next returns the next pause, at least as long as the gateway asked for.
+// next returns the next delay, which is at least the gateway's hint.
 func (b *backoff) next(hint time.Duration) time.Duration {
 	if b.limit == 0 {
 		b.limit = b.least

@@ -12,8 +12,7 @@ const (
 	batchBytes  = 32 << 10
 )
 
-// packet is what goes out in one message: what waits to be written at a time, as
-// far as it fits. It belongs to the writer.
+// packet collects the pending frames that fit into one gRPC message. It belongs to the writer.
 type packet struct {
 	most   int // frames; 1 with a gateway that takes no batches
 	frames []*aetherv1.UpstreamMessage
@@ -38,7 +37,7 @@ func (p *packet) add(frame *aetherv1.UpstreamMessage, size int) {
 	p.bytes += size
 }
 
-// put adds a frame, behind those that are in the way, which are sent.
+// put adds a frame. If it does not fit, put first sends the collected frames.
 func (l *link) put(p *packet, frame *aetherv1.UpstreamMessage, o *outgoing) error {
 	size := 0
 	if p.most > 1 {
@@ -56,7 +55,7 @@ func (l *link) put(p *packet, frame *aetherv1.UpstreamMessage, o *outgoing) erro
 	return nil
 }
 
-// ship sends what has been put together.
+// ship sends the collected frames.
 func (l *link) ship(p *packet) error {
 	if len(p.frames) == 0 {
 		return nil

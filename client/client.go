@@ -17,7 +17,7 @@ import (
 type Client struct {
 	opts     Options
 	instance string          // identifies this client across its sessions
-	ctx      context.Context // ends when nothing is to go on: handlers, streams
+	ctx      context.Context // its end stops handlers and streams
 	cancel   context.CancelFunc
 	sends    *sendQueue
 	recv     *receiver
@@ -149,7 +149,7 @@ func (c *Client) Err() error {
 	return c.end
 }
 
-// endError is Err for calls that come too late, never nil.
+// endError is the error of a call on a client that has ended; never nil.
 func (c *Client) endError() *Error {
 	c.mu.Lock()
 	defer c.mu.Unlock()

@@ -5,10 +5,9 @@ import (
 	"encoding/binary"
 )
 
-// messageKey names a message by source, address and id: ids are chosen by
-// senders, and one sender may use an id once per address (delivery rule P6). It
-// is half a SHA-256 of them, so that remembering many costs little and no sender
-// can make a message that passes for another's.
+// messageKey names a message by source, address and id: ids are chosen by senders, and one sender
+// may use an id once per address (delivery rule P6). It is half a SHA-256 of them, so that
+// remembering many costs little and no sender can forge another sender's key.
 type messageKey [16]byte
 
 func newKey(source, topic, id string) messageKey {
@@ -22,12 +21,11 @@ func newKey(source, topic, id string) messageKey {
 	return messageKey(sum[:16])
 }
 
-// window remembers what is being processed and the last so many that are done.
-// What failed is forgotten at once, because it is to be processed again. Not
-// safe for concurrent use.
+// window remembers the messages in progress and the most recent finished ones. It forgets a failed
+// message at once, because that must be processed again. Not safe for concurrent use.
 //
-// Memory: the done ones are bounded by limit, the oldest go first, some 90 bytes
-// each; those in progress are bounded by what may be unacknowledged.
+// It keeps at most limit finished messages, at about 90 bytes each, and evicts the oldest.
+// MaxUnacked bounds those in progress.
 type window struct {
 	limit   int
 	working map[messageKey]*Message

@@ -94,8 +94,8 @@ type Error struct {
 	To string
 
 	notStored  bool // a send: surely not stored
-	idempotent bool // a send: a repeat with the same id is stored once
-	terminal   bool // a connection: there is no point in trying again
+	idempotent bool // a send: a retry with the same id is deduplicated
+	terminal   bool // a connection: the failure is permanent
 	cause      error
 }
 
@@ -155,16 +155,16 @@ func IsUnauthenticated(err error) bool { return CodeOf(err) == CodeUnauthenticat
 // IsDuplicateIdentity reports whether another session holds the identity.
 func IsDuplicateIdentity(err error) bool { return CodeOf(err) == CodeDuplicateIdentity }
 
-// unknownIfSeen are refusals after which a message may be stored all the same.
+// unknownIfSeen are rejections after which the message may still be stored.
 var unknownIfSeen = []Code{CodePublishFailed, CodeInternal}
 
-// fromResponse is the gateway's refusal of one frame.
+// fromResponse converts the gateway's rejection of one frame.
 func fromResponse(r *aetherv1.ErrorResponse) *Error {
 	e := &Error{
 		Code: Code(r.GetCode()), Message: r.GetMessage(), Retryable: r.GetRetryable(),
 		RetryAfter: milliseconds(r.GetRetryAfterMs()), Details: r.GetDetails(),
 	}
-	// A failure about keys has the code that says why among its details.
+	// A key-value failure has its specific code in the details.
 	if why := r.GetDetails()["code"]; e.Code == codeKV && why != "" {
 		e.Code = Code(why)
 	}
@@ -215,8 +215,8 @@ func fromStatus(err error) *Error {
 	return e
 }
 
-// transportFailed reports whether gRPC itself found an Unavailable, so that no
-// gateway said so. gRPC has no other mark for it than its texts.
+// transportFailed reports whether an Unavailable status comes from gRPC itself and not from a
+// gateway. Only the status text shows that.
 func transportFailed(text string) bool {
 	for _, prefix := range []string{"connection error: ", "error reading from server: ", "name resolver error: "} {
 		if strings.HasPrefix(text, prefix) {
@@ -226,12 +226,12 @@ func transportFailed(text string) bool {
 	return false
 }
 
-// broken is a connection that this side gave up.
+// broken is the error of a connection that the client abandoned.
 func broken(format string, args ...any) *Error {
 	return &Error{Code: CodeConnection, Message: fmt.Sprintf(format, args...), Retryable: true}
 }
 
-// refused is a send that this package turned down as the gateway would have.
+// refused is the error of a send that the client rejects as the gateway would.
 func refused(code Code, format string, args ...any) *Error {
 	return &Error{Code: code, Message: fmt.Sprintf(format, args...), notStored: true}
 }
@@ -240,7 +240,7 @@ func closedError() *Error {
 	return &Error{Code: CodeClosed, Message: ErrClosed.Error(), cause: ErrClosed}
 }
 
-// gaveUp is a call that ended with its context; what says what it waited for.
+// gaveUp is the error of a call whose context ended; what names the awaited event.
 func gaveUp(what string, cause error) *Error {
 	return &Error{Code: CodeGaveUp, Message: what + ": " + cause.Error(), Retryable: true, cause: cause}
 }

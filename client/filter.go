@@ -50,7 +50,7 @@ func cloneFilters(list []Filter) []Filter {
 	return list
 }
 
-// checkFilters refuses what would break the stream; the grammar is the gateway's.
+// checkFilters rejects filters that would break the stream. The gateway checks the grammar.
 func checkFilters(list []Filter) *Error {
 	for _, f := range list {
 		if !utf8.ValidString(f.Kind) || !utf8.ValidString(strings.Join(f.Subjects, "")) {
@@ -92,8 +92,8 @@ func (c *Client) SetFilters(ctx context.Context, filters ...Filter) error {
 	if err != nil {
 		return err
 	}
-	// An update has no answer unless it is refused. The answer to what is asked
-	// after it comes behind the refusal.
+	// The gateway responds to an update only to reject it. The response to a later request arrives
+	// after any rejection.
 	_, err = c.call(ctx, func(id string) *aetherv1.UpstreamMessage {
 		return &aetherv1.UpstreamMessage{Payload: &aetherv1.UpstreamMessage_ConnectionStatusRequest{
 			ConnectionStatusRequest: &aetherv1.ConnectionStatusRequest{RequestId: id, Principal: &aetherv1.PrincipalRef{PrincipalId: c.opts.Identity.String()}},
@@ -116,7 +116,7 @@ func noFilters() *Error {
 	return &Error{Code: CodeInvalidFilter, Message: "this gateway does not support filters", terminal: true}
 }
 
-// filterList is what a client has asked for. Safe for concurrent use.
+// filterList holds a client's filters. Safe for concurrent use.
 type filterList struct {
 	turn chan struct{} // capacity 1: one change at a time
 
@@ -136,7 +136,7 @@ func (f *filterList) proto() []*aetherv1.TopicFilter {
 	return protoFilters(f.list)
 }
 
-// fair reports whether senders take turns at an address.
+// fair reports whether an address uses fair queuing.
 func (f *filterList) fair(topic string) bool {
 	kind, _, _ := strings.Cut(topic, "::")
 	f.mu.Lock()
@@ -162,7 +162,7 @@ func (f *filterList) refusal() *Error {
 	return f.refused
 }
 
-// take takes the refusal of a change, which has no request id.
+// take consumes the rejection of an update, which has no request id.
 func (f *filterList) take(l *link, e *Error) bool {
 	if e.Details["frame"] != "update_filters" {
 		return false

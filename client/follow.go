@@ -43,7 +43,7 @@ func statusOf(s aetherv1.TaskStatus) TaskStatus {
 	return TaskStatus(strings.ToLower(strings.TrimPrefix(s.String(), "TASK_STATUS_")))
 }
 
-// taskEvent tells of an event; of one that is not known as of any frame.
+// taskEvent turns a task event into a notice, or into a [Frame] if its kind is unknown.
 func (l *link) taskEvent(e *aetherv1.TaskEvent, frame *aetherv1.DownstreamMessage) {
 	n := TaskChanged{ID: e.GetTaskId(), Subscription: e.GetSubscriptionId(), At: time.UnixMilli(e.GetEmittedAtUnixMs())}
 	switch x := e.GetEvent().(type) {
@@ -78,7 +78,7 @@ func (c *Client) FollowTask(ctx context.Context, id string, descendants bool) (s
 	for again := false; ; again = true {
 		session := c.Session().ID
 		err := c.subscription(ctx, op)
-		if err != nil && (!again || CodeOf(err) != CodeInvalidArgument) { // it was asked for again already
+		if err != nil && (!again || CodeOf(err) != CodeInvalidArgument) { // it was already resubscribed
 			c.follows.drop(subscription, "")
 			return "", err
 		}
@@ -99,10 +99,10 @@ type follows struct {
 type followed struct {
 	task        string
 	descendants bool
-	last        time.Time // when its last change was that was told; zero: none was
+	last        time.Time // the time of the last reported change; zero if there was none
 }
 
-// op asks for it. What has changed since the last that was told is told.
+// op returns the subscribe request, which asks for the changes after the last reported one.
 func (f *followed) op(subscription string) *aetherv1.TaskSubscriptionOperation {
 	op := &aetherv1.TaskSubscriptionOperation{
 		Op: aetherv1.TaskSubscriptionOperation_OP_TYPE_SUBSCRIBE, TaskId: f.task, Recursive: f.descendants, SubscriptionId: subscription,
@@ -129,7 +129,7 @@ func (fs *follows) drop(subscription, task string) {
 	maps.DeleteFunc(fs.by, func(id string, f *followed) bool { return id == subscription || subscription == "" && f.task == task })
 }
 
-// heard notes until when somebody knows of a task.
+// heard records the time of a subscription's latest change.
 func (fs *follows) heard(n TaskChanged) {
 	fs.mu.Lock()
 	defer fs.mu.Unlock()
@@ -138,8 +138,8 @@ func (fs *follows) heard(n TaskChanged) {
 	}
 }
 
-// asked are the requests for all of them in a later session. One of which nothing
-// was told yet asks for the state, which may have changed between the two.
+// asked returns the requests that renew all subscriptions in a new session. A subscription without
+// a reported change asks for the state, which may have changed between the sessions.
 func (fs *follows) asked() (all []*aetherv1.TaskSubscriptionOperation) {
 	fs.mu.Lock()
 	defer fs.mu.Unlock()
@@ -151,7 +151,7 @@ func (fs *follows) asked() (all []*aetherv1.TaskSubscriptionOperation) {
 	return all
 }
 
-// refollow goes on with what was followed in the session before this one.
+// refollow renews the subscriptions of the previous session.
 func (l *link) refollow(all []*aetherv1.TaskSubscriptionOperation) {
 	for _, op := range all {
 		for {

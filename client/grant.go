@@ -94,7 +94,7 @@ var identityTypes = map[string]string{
 	"ag": "agent", "tu": "unique_task", "ta": "non_unique_task", "us": "user", "sv": "service", "br": "bridge", "orc": "orchestrator", "wfe": "workflow_engine",
 }
 
-// typeOf is the type of who is named: without "::" it is a user's id.
+// typeOf returns the principal type of a name. A name without "::" is a user id.
 func typeOf(who string) string {
 	prefix, _, identity := strings.Cut(who, "::")
 	if !identity {

@@ -25,8 +25,8 @@ func (c *Client) serve() {
 	}
 }
 
-// handle calls the handler and turns a panic into an error. What was thrown may
-// hold anything, so it is logged here and not sent to the gateway.
+// handle calls the handler and turns a panic into an error. The panic value may be sensitive, so it
+// is logged here and not sent to the gateway.
 func (c *Client) handle(m *Message) (err error) {
 	defer func() {
 		if x := recover(); x != nil {

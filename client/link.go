@@ -14,12 +14,12 @@ import (
 )
 
 const (
-	// silences is how many heartbeat intervals without a frame make a dead gateway.
+	// silences is the number of heartbeat intervals without a frame after which the gateway counts as
+	// dead.
 	silences = 3
 	// leaveFor bounds the wait for the gateway's end of the stream after ours.
 	leaveFor = 10 * time.Second
-	// drainFor is how long a gateway that is going is listened to, if it did not
-	// say when to leave.
+	// drainFor is how long the client stays with a draining gateway that gave no deadline.
 	drainFor = 30 * time.Second
 )
 
@@ -41,7 +41,7 @@ type link struct {
 	heard      atomic.Int64  // when the last frame came, as a duration since began
 	tasks      sync.WaitGroup
 
-	draining   atomic.Bool // the gateway is going: write no new sends
+	draining   atomic.Bool // the gateway is draining: write no new sends
 	renewals   *renewals
 	switches   *switches
 	comeBackAt atomic.Int64 // the gateway's hint, as a duration since began
@@ -91,7 +91,7 @@ func (l *link) handshake(ctx context.Context, init *aetherv1.InitConnection) err
 	if err != nil && !errors.Is(err, io.EOF) { // after EOF, Recv has the reason
 		return l.failure(err)
 	}
-	var told *Error // a refusal that comes before the status says more
+	var told *Error // a rejection frame before the status is more specific
 	for {
 		frame, err := l.stream.Recv()
 		if err != nil {
@@ -111,7 +111,7 @@ func (l *link) handshake(ctx context.Context, init *aetherv1.InitConnection) err
 			}
 			l.session, l.accepted = newSession(l.c.opts.Identity, f.ConnectionAck), f.ConnectionAck
 			if !l.session.Extended && len(init.GetDelivery().GetFilters()) > 0 {
-				return noFilters() // it would deliver what is not wanted
+				return noFilters() // it would ignore the filters
 			}
 			l.began = time.Now()
 			return nil
@@ -181,8 +181,8 @@ func (l *link) run(leave <-chan struct{}) error {
 	return &told
 }
 
-// read is the receive loop. It never waits for handlers, callers or the writer,
-// but for room when the gateway knows no acknowledgements.
+// read is the receive loop. It never waits for handlers, callers or the writer. It waits for room
+// only if the gateway does not support acknowledgements.
 func (l *link) read() error {
 	for {
 		frame, err := l.stream.Recv()
@@ -216,14 +216,14 @@ func (l *link) dispatch(frame *aetherv1.DownstreamMessage) error {
 	case *aetherv1.DownstreamMessage_Error:
 		e := fromResponse(f.Error)
 		if id := f.Error.GetRequestId(); !c.sends.refuse(id, e) && !c.calls.refused(id, e) && !l.renewals.refused(e) && !l.switches.refused(e) && !l.c.filters.take(l, e) {
-			// It has no request id; what names it is in the details, if anything.
+			// It has no request id; only the details may identify the request.
 			e.To, e.MessageID = e.Details["topic"], e.Details["message_id"]
 			c.notices.put(Refused{Err: e})
 		}
 	case *aetherv1.DownstreamMessage_Signal:
 		return l.signal(f.Signal)
 	case *aetherv1.DownstreamMessage_Heartbeat:
-		// It has been heard; an answer would be answered.
+		// Do not reply: the gateway would reply in turn.
 		select {
 		case l.heartbeats <- struct{}{}:
 		default:
@@ -294,8 +294,8 @@ func (l *link) dispatch(frame *aetherv1.DownstreamMessage) error {
 	return nil
 }
 
-// answer hands an answer to who waits for it; others are told of it as of any
-// frame.
+// answer passes a response to its waiting caller. Without one, the response becomes a [Frame]
+// notice.
 func (l *link) answer(id string, frame *aetherv1.DownstreamMessage) {
 	if !l.c.calls.answered(id, frame) {
 		l.c.notices.put(Frame{Frame: frame})
@@ -316,10 +316,10 @@ func gapReason(r aetherv1.HistoryGap_Reason) string {
 	return "unknown"
 }
 
-// signal obeys the gateway. One that is going is listened to until it ends the
-// stream or the time it gave is over, so that sends under way get their answers;
-// new ones wait for the next session. The stream is not half-closed: that would
-// say that this principal has finished its work.
+// signal handles a signal of the gateway. The client stays with a draining gateway until the stream
+// or the announced time ends, so that sends in flight get their responses. New sends wait for the
+// next session. The client does not half-close the stream, because that would report its work as
+// finished.
 func (l *link) signal(s *aetherv1.Signal) error {
 	if s.GetType() == aetherv1.Signal_SIGNAL_TYPE_FORCE_DISCONNECT {
 		e := &Error{Code: CodeDisconnected, Message: "the gateway ended the session", terminal: true}

@@ -99,7 +99,7 @@ const (
 // reported it. The positions of one address increase but are not consecutive.
 func (m *Message) Position() (position uint64, known bool) { return m.position, m.placed }
 
-// shared reports whether the message came to many, and does not come again.
+// shared reports whether the message is a broadcast, which is never redelivered.
 func (m *Message) shared() bool { return !m.tracked || m.voted }
 
 // Ack acknowledges the message, so that the gateway does not redeliver it. Only the
@@ -143,8 +143,7 @@ func isDrop(err error) bool {
 	return ok
 }
 
-// newMessage makes a Message of a delivery. It shares the frame's memory, which
-// is nobody else's.
+// newMessage converts a delivery. The message takes over the frame's memory.
 func newMessage(c *Client, in *aetherv1.IncomingMessage) *Message {
 	m := &Message{
 		Source: in.GetSourceTopic(), Topic: in.GetTopic(), ID: in.GetMessageId(),
@@ -171,7 +170,7 @@ func newMessage(c *Client, in *aetherv1.IncomingMessage) *Message {
 	return m
 }
 
-// toMany reports whether whoever listens to an address gets what is sent to it.
+// toMany reports whether an address delivers to all its subscribers.
 func toMany(topic string) bool {
 	kind, _, _ := strings.Cut(topic, "::")
 	switch kind {

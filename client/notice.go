@@ -127,7 +127,7 @@ func (n *notices) put(x Notice) {
 	}
 }
 
-// run calls until stop is closed and everything before it was handed on.
+// run calls OnNotice until stop is closed and all earlier notices are delivered.
 func (n *notices) run(stop <-chan struct{}) {
 	for {
 		select {

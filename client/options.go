@@ -33,8 +33,8 @@ const (
 )
 
 const (
-	// The gateway remembers this many ids of one sender and address; more sends
-	// under way could not all be repeated safely.
+	// The gateway remembers this many ids of one sender and address; more sends in flight could not
+	// all be retried safely.
 	maxMaxPending = 4096
 	maxConcurrent = 1024
 	maxMaxUnacked = 1 << 20
@@ -183,7 +183,7 @@ type Options struct {
 	Name string
 }
 
-// fill checks the options, all at once, and puts the defaults in.
+// fill validates the options, reports all problems together, and applies the defaults.
 func (o *Options) fill() error {
 	var errs []error
 	bad := func(format string, args ...any) { errs = append(errs, fmt.Errorf(format, args...)) }
@@ -253,8 +253,8 @@ func (o *Options) fill() error {
 		bad("MinBackoff is above MaxBackoff")
 	}
 	if o.DedupeWindow == 0 {
-		// What may come again after a break: the unacknowledged ones, and those
-		// that were acknowledged beyond a hole (delivery rule S6).
+		// After a break the gateway may redeliver the unacknowledged messages, and those acknowledged
+		// beyond an open one (delivery rule S6).
 		o.DedupeWindow = max(DefaultDedupeWindow, 17*o.MaxUnacked)
 	}
 	if o.Logger == nil {

@@ -10,8 +10,8 @@ import (
 )
 
 const (
-	// repeatFor is how long after its first writing a send is repeated; the
-	// gateway remembers ids for ten minutes (delivery rule P6).
+	// repeatFor is how long after its first write a send may be retried; the gateway remembers ids
+	// for ten minutes (delivery rule P6).
 	repeatFor = 9 * time.Minute
 	// maxWrites bounds how often one send is written: if the connection broke each
 	// time, the send may well be the reason.
@@ -75,8 +75,7 @@ type outgoing struct {
 // writer takes them one by one; what is written stays until it is answered, and
 // a new session begins again at the oldest. Safe for concurrent use.
 //
-// Bounded by messages and bytes: callers wait their turn, first come first
-// served, until there is room.
+// It is bounded by messages and bytes: callers wait for room, in arrival order.
 type sendQueue struct {
 	maxCount, maxBytes int
 	notices            *notices
@@ -90,7 +89,7 @@ type sendQueue struct {
 	waiting    list.List // of *turn
 	link       *link     // nil between sessions
 	idempotent bool      // the last session's gateway knows message ids
-	closed     *Error    // nothing is taken any more
+	closed     *Error    // it accepts no more sends
 	emptied    chan struct{}
 	lastWatch  *contextWatch // of the newest send that has one, while it has sends
 
@@ -159,7 +158,7 @@ func (q *sendQueue) add(ctx context.Context, o *outgoing) error {
 	return nil
 }
 
-// fits: one send always does when nothing else is under way.
+// fits reports whether a send has room. One always has when no other is in flight.
 func (q *sendQueue) fits(o *outgoing) bool {
 	return q.count == 0 || q.count < q.maxCount && q.bytes+o.size <= q.maxBytes
 }
@@ -185,7 +184,7 @@ func (q *sendQueue) append(o *outgoing) {
 	}
 }
 
-// admit lets in who waits, in order, as far as there is room.
+// admit admits waiting callers in order, while there is room.
 func (q *sendQueue) admit() {
 	for e := q.waiting.Front(); e != nil; e = q.waiting.Front() {
 		t := e.Value.(*turn)
@@ -242,8 +241,8 @@ func (q *sendQueue) end(o *outgoing, r Receipt, err *Error) {
 	}
 }
 
-// attach begins a session: everything unanswered is to be written, in order.
-// What may have been stored is repeated only where that is safe.
+// attach begins a session, which writes all unanswered sends again, in order. A send that may have
+// been stored is retried only if the gateway can deduplicate it.
 func (q *sendQueue) attach(l *link) {
 	flow := l.supports(extensionFlow)
 	l.c.requests.attach(flow)
@@ -318,7 +317,7 @@ func (q *sendQueue) nextUnwritten() *outgoing {
 	return nil
 }
 
-// written ends what gets no answer.
+// written completes a send that gets no response.
 func (q *sendQueue) written(l *link, o *outgoing) {
 	if o.msg == nil || o.msg.GetRequestId() != "" && l.session.Extended {
 		return
@@ -341,7 +340,7 @@ func (q *sendQueue) stored(r *aetherv1.SendReceipt) {
 	}
 }
 
-// refuse hands a refusal to its send. It reports false if nobody waits for it.
+// refuse passes a rejection to its send. It reports false if no such send is pending.
 func (q *sendQueue) refuse(id string, e *Error) bool {
 	q.mu.Lock()
 	defer q.mu.Unlock()
@@ -369,8 +368,8 @@ func (q *sendQueue) giveUp(o *outgoing, cause error) {
 	q.end(o, Receipt{}, unknownOutcome(o, q.idempotent, "no response yet: "+cause.Error(), cause))
 }
 
-// close refuses new sends; the first reason counts. The channel is closed when
-// no send is under way any more.
+// close rejects new sends; the first reason counts. The channel is closed when no send is in
+// flight.
 func (q *sendQueue) close(reason *Error) <-chan struct{} {
 	q.mu.Lock()
 	defer q.mu.Unlock()
@@ -410,8 +409,8 @@ func (q *sendQueue) abort(reason *Error) {
 	}
 }
 
-// elapsed is the time since then by the wall clock, if that says more: the other
-// one stands still while a machine sleeps, and the gateway's does not.
+// elapsed is the larger of the monotonic and the wall-clock time since then. The monotonic clock
+// stops while the machine sleeps, but the gateway's clock does not.
 func elapsed(since time.Time) time.Duration {
 	now := time.Now()
 	return max(now.Sub(since), now.Round(0).Sub(since.Round(0)))

@@ -11,13 +11,13 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 )
 
-// receiver holds what has come and is not processed yet, recognises repeats and
-// keeps the acknowledgements of the current session. Safe for concurrent use.
+// receiver holds the received messages until they are processed, recognises duplicates and keeps
+// the acks of the current session. Safe for concurrent use.
 //
-// Bounds: messages that are acknowledged are bounded by the gateway, which stops
-// at MaxUnacked; one that does not stop is hung up on at twice that. Shared ones
-// drop the oldest, and refuse it if it may be acknowledged. From a gateway without acknowledgements nothing may be
-// dropped, so there the receive loop waits for room.
+// The gateway bounds the messages that need an ack at MaxUnacked; the client disconnects from a
+// gateway that exceeds twice that. A full buffer of shared messages drops the oldest, and nacks it
+// if it is tracked. If the gateway does not support acknowledgements, nothing may be dropped, so
+// the receive loop waits for room.
 type receiver struct {
 	client *Client
 	keyed  bool // several handlers: one at a time per sender
@@ -28,7 +28,7 @@ type receiver struct {
 	room    sync.Cond // the queue may have room, or the end
 	queue   messageList
 	turns   turns
-	shared  int    // messages in queue and turns that came to many
+	shared  int    // shared messages in queue and turns
 	lost    uint64 // of those, dropped since one was taken
 	busy    map[string]struct{}
 	own     window // messages that come again
@@ -66,7 +66,7 @@ func (r *receiver) window(m *Message) *window {
 	return &r.own
 }
 
-// attach begins a session: its delivery ids start anew.
+// attach begins a session, whose delivery ids start again at 1.
 func (r *receiver) attach(l *link) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -78,9 +78,8 @@ func (r *receiver) attach(l *link) {
 	}
 }
 
-// detach ends a session. What waits and would have been acknowledged is
-// forgotten: it could not be any more, and the gateway sends it again. What is
-// in a handler's hands stays known, so that the repeat is recognised.
+// detach ends a session. It forgets the queued messages that need an ack, because the gateway
+// redelivers them. It remembers those in a running handler, to recognise their redelivery.
 func (r *receiver) detach(l *link) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -102,7 +101,7 @@ func (r *receiver) detach(l *link) {
 	r.room.Broadcast()
 }
 
-// put takes what the receive loop read. Only without acknowledgements it waits.
+// put queues a received message. It blocks only if the gateway does not support acknowledgements.
 func (r *receiver) put(l *link, in *aetherv1.IncomingMessage) error {
 	m, id := newMessage(r.client, in), in.GetDeliveryId()
 	r.mu.Lock()
@@ -175,9 +174,8 @@ func (r *receiver) waiting() bool {
 	return r.queue.head != nil
 }
 
-// repeated reports whether the message is known, after taking note of its new
-// delivery id: a done one is acknowledged again, one in a handler's hands is
-// acknowledged when the handler is done.
+// repeated reports whether the message is a duplicate, and records its new delivery id. A finished
+// message is acknowledged again; one in a running handler is acknowledged when that returns.
 func (r *receiver) repeated(l *link, m *Message, id uint64) bool {
 	w := r.window(m)
 	first, v := w.find(m.key)
@@ -217,8 +215,8 @@ func (r *receiver) claimed(m *Message, id uint64) bool {
 	return true
 }
 
-// dropOldest makes room for a shared message. If most of them wait for their
-// turn, it is at the cost of the sender who has the most.
+// dropOldest makes room for a shared message. If fair queuing holds most of them, it drops from the
+// sender that has the most.
 func (r *receiver) dropOldest() {
 	if r.shared < r.client.opts.SharedBuffer {
 		return

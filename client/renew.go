@@ -9,29 +9,29 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 )
 
-// renewals are a link's requests to go on with a new credential: one at a time.
+// renewals are a link's credential renewals, one at a time.
 type renewals struct {
 	running atomic.Bool
 	asked   atomic.Bool       // a request has no answer yet
 	answers chan error        // capacity 1
-	current map[string]string // what the session goes on; of the one that renews
+	current map[string]string // the session's current credential; owned by the renewing goroutine
 }
 
 func newRenewals(current map[string]string) *renewals {
 	return &renewals{answers: make(chan error, 1), current: current}
 }
 
-// begin reports whether nobody renews yet; then the caller does.
+// begin reports whether the caller may renew, because no renewal is in flight.
 func (r *renewals) begin() bool { return r.running.CompareAndSwap(false, true) }
 
-// answer hands on what the gateway said to the request, if there is one.
+// answer passes the gateway's response to the pending renewal, if there is one.
 func (r *renewals) answer(err error) {
 	if r.asked.Swap(false) {
 		r.answers <- err
 	}
 }
 
-// refused takes the refusal of a new credential, which has no request id.
+// refused consumes the rejection of a new credential, which has no request id.
 func (r *renewals) refused(e *Error) bool {
 	about := e.Details["frame"] == "reauthenticate" || len(e.Details) == 0 && e.Code == CodeUnauthenticated
 	if !about || !r.asked.Load() {
@@ -45,8 +45,8 @@ func (r *renewals) refused(e *Error) bool {
 const (
 	// renewalAnswer is how long the gateway may take to check a credential.
 	renewalAnswer = 15 * time.Second
-	// leastRenewal and mostRenewal bound the pauses between attempts, of which
-	// some must fit into what is left of the old credential.
+	// leastRenewal and mostRenewal bound the backoff. Several attempts must fit into the old
+	// credential's remaining lifetime.
 	leastRenewal = 50 * time.Millisecond
 	mostRenewal  = time.Minute
 	renewalShare = 8
@@ -54,8 +54,8 @@ const (
 
 var errSameToken = errors.New("the TokenSource returned the token that is about to expire")
 
-// renew fetches a new credential and hands it to the gateway, again and again
-// until the gateway has taken one or the session ends.
+// renew fetches a new credential and sends it to the gateway. It retries until the gateway accepts
+// one or the session ends.
 func (l *link) renew(before time.Time) {
 	defer l.renewals.running.Store(false)
 	pauses := backoff{least: min(max(time.Until(before)/renewalShare, leastRenewal), time.Second)}

@@ -78,8 +78,7 @@ func WithMessageID(id string) SendOption {
 	return func(s *aetherv1.SendMessage) { s.MessageId = id }
 }
 
-// noMessageID stands for an id that was given and is empty: it is no UTF-8, so
-// nobody can mean it.
+// noMessageID stands for an explicitly empty id. It is invalid UTF-8, so it equals no real id.
 const noMessageID = "\xff none"
 
 // WithSubject sets a dotted subject. Receivers find it in [Message.Subject] and can
@@ -249,8 +248,8 @@ func (c *Client) enqueue(ctx context.Context, to string, payload []byte, post bo
 	return o.pending, nil
 }
 
-// checkSend refuses what the gateway would, as far as that needs no grammar, and
-// what would break the stream. It returns the send's size.
+// checkSend makes the gateway's checks that need no grammar, and rejects a send that would break
+// the stream. It returns the send's size.
 func (c *Client) checkSend(msg *aetherv1.SendMessage, payload []byte) (int, *Error) {
 	limit := c.Session().MaxPayload
 	if limit == 0 {
@@ -322,7 +321,7 @@ func (c *Client) checkSend(msg *aetherv1.SendMessage, payload []byte) (int, *Err
 	return size + len(payload) + len(msg.TargetTopic), nil
 }
 
-// at says which send an error is of.
+// at adds the send's address and id to an error.
 func (e *Error) at(msg *aetherv1.SendMessage) *Error {
 	e.To, e.MessageID = msg.GetTargetTopic(), msg.GetMessageId()
 	return e

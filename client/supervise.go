@@ -8,7 +8,7 @@ import (
 	"unicode/utf8"
 )
 
-// maxUnauthenticated is how many tokens of a TokenSource may be refused in a row.
+// maxUnauthenticated is how many tokens of a TokenSource may be rejected in a row.
 const maxUnauthenticated = 3
 
 // renewAfter is how long a session must have lasted for its expired token to be
@@ -29,7 +29,7 @@ func (c *Client) connectFirst(ctx context.Context) (*link, error) {
 		if err == nil {
 			return l, nil
 		}
-		if e == nil || ctx.Err() == nil { // the end of ctx says less than what was before
+		if e == nil || ctx.Err() == nil { // the earlier error is more useful than the end of ctx
 			e = asError(err)
 		}
 		if !p.again(e) {
@@ -57,8 +57,7 @@ func (c *Client) begin(l *link) {
 	c.notices.put(Connected{Session: l.session})
 }
 
-// supervise runs one session after the other, until Close or until there is no
-// point in another one.
+// supervise runs one session after the other, until Close or a permanent failure.
 func (c *Client) supervise(l *link) {
 	p := c.newPolicy(false)
 	for {
@@ -171,15 +170,15 @@ type policy struct {
 	first     bool // nothing has been held yet
 	pauses    backoff
 	refusals  int       // credentials refused in a row
-	heldSince time.Time // since when somebody else is said to hold the identity
+	heldSince time.Time // since when another session has held the identity
 }
 
 func (c *Client) newPolicy(first bool) *policy {
 	return &policy{c: c, first: first, pauses: backoff{least: c.opts.MinBackoff, most: c.opts.MaxBackoff}}
 }
 
-// lost notes the end of a session. One that was short does not reset the pauses,
-// so that a gateway that accepts and drops is not hammered.
+// lost records the end of a session. A short session does not reset the backoff, which protects a
+// gateway that accepts and then drops connections.
 func (p *policy) lost(after time.Duration) {
 	if after > p.c.opts.MaxBackoff {
 		p.pauses.reset()

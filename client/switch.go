@@ -56,7 +56,7 @@ type switches struct {
 
 func newSwitches() *switches { return &switches{turn: make(chan struct{}, 1)} }
 
-// ask says that an answer is waited for.
+// ask records that a response is awaited.
 func (s *switches) ask(to string) <-chan error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -64,8 +64,7 @@ func (s *switches) ask(to string) <-chan error {
 	return s.answer
 }
 
-// switched hands on what the gateway said to the change that was asked for, if
-// it is one.
+// switched passes the gateway's response to the pending switch, if there is one.
 func (s *switches) switched(err error) (asked bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -77,7 +76,7 @@ func (s *switches) switched(err error) (asked bool) {
 	return true
 }
 
-// refused takes the refusal of a change, which has no request id.
+// refused consumes the rejection of a switch, which has no request id.
 func (s *switches) refused(e *Error) bool {
 	return e.Details["frame"] == "switch_workspace" && s.switched(e)
 }
@@ -97,7 +96,7 @@ func (l *link) switchTo(ctx context.Context, workspace string) error {
 		SwitchWorkspace: &aetherv1.SwitchWorkspace{NewWorkspaceId: workspace},
 	}})
 	if err != nil {
-		s.switched(err) // nobody waits for the answer
+		s.switched(err) // no caller waits for the response
 		return err
 	}
 	if !l.session.Extended {
@@ -115,7 +114,7 @@ func (l *link) switchTo(ctx context.Context, workspace string) error {
 	if !s.switched(nil) {
 		return <-answer
 	}
-	// The gateway may make the change yet: a session of its own is where it was.
+	// The gateway may still apply the switch. A new session starts in the old workspace.
 	e := gaveUp("the workspace was not changed", ctx.Err())
 	l.cancel(broken("reconnecting: no response to a workspace switch"))
 	return e
@@ -128,8 +127,7 @@ func (c *Client) startIn() string {
 	return c.workspace
 }
 
-// moved notes that the client is in another workspace, before anything of it is
-// handed out.
+// moved records the new workspace, before any of its messages is delivered.
 func (c *Client) moved(workspace string) {
 	c.mu.Lock()
 	c.workspace = workspace
@@ -137,7 +135,7 @@ func (c *Client) moved(workspace string) {
 	c.recv.forgetShared()
 }
 
-// forgetShared drops what waits of shared addresses.
+// forgetShared drops the queued messages of shared addresses.
 func (r *receiver) forgetShared() {
 	r.mu.Lock()
 	defer r.mu.Unlock()

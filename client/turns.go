@@ -1,8 +1,7 @@
 package client
 
-// turns lets senders take turns at the handler. The gateway's turns alone would
-// not reach it: the receive loop reads on while the handler is busy, so a flood
-// piles up here.
+// turns is fair queuing of senders in front of the handler. The gateway's fair queuing alone is not
+// enough: the receive loop keeps reading while the handler is busy, so a flood accumulates here.
 //
 // Each flow has one message in the receiver's queue; its others are held back, and
 // the next joins the end of the queue when that one leaves it. What is held counts
@@ -40,7 +39,7 @@ func (t *turns) hold(m *Message, fair bool) bool {
 	return l != nil
 }
 
-// after returns what joins the queue now that m has left it; nil: nothing.
+// after returns the message that joins the queue now that m has left it, or nil.
 func (t *turns) after(m *Message) *Message {
 	l := t.lines[flow{m.Source, m.Topic}]
 	if l == nil || l.first != m {

@@ -43,8 +43,8 @@ func (l *link) kick() {
 	}
 }
 
-// write is the stream's only writer. Acknowledgements go before sends. After
-// leave it says the last ones and half-closes.
+// write is the stream's only writer. Acknowledgements go before sends. After leave it writes the
+// last acks and half-closes.
 func (l *link) write(leave <-chan struct{}) {
 	timer := time.NewTimer(time.Hour)
 	defer timer.Stop()
@@ -71,8 +71,8 @@ func (l *link) write(leave <-chan struct{}) {
 	}
 }
 
-// writeAll writes what there is and says when there will be more. It waits for
-// nothing to fill a batch.
+// writeAll writes all pending frames and returns the time until more are due. It never waits to
+// fill a batch.
 func (l *link) writeAll(p *packet, last bool) (time.Duration, error) {
 	for {
 		select {
@@ -131,8 +131,8 @@ func (l *link) leave(p *packet) {
 		return
 	}
 	if !l.session.Extended && l.c.recv.waiting() {
-		// Without acknowledgements an orderly end would say that these were
-		// received (delivery table A).
+		// Without acknowledgements, a clean end would mark these messages as received (delivery rule
+		// A).
 		l.cancel(broken("closed with messages unread"))
 		return
 	}
