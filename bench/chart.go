@@ -171,9 +171,9 @@ func (r *report) charts() map[string]chart {
 	add("sessions-throughput.svg", cellSessions, "1 → 1, saturated, beside idle sessions", "sessions", "msg/s", perSecond)
 	add("sessions-delay.svg", cellSessions, fmt.Sprintf("one way at %d/s, median, beside idle sessions", delayRate), "sessions", "µs", delay)
 	add("sessions-memory.svg", cellSessions, "memory of an idle session", "sessions", "KiB", func(p point) float64 { return p.Memory / 1024 })
-	add("addresses-throughput.svg", cellAddresses, "stored, to so many addresses of who is away", "addresses", "msg/s", perSecond)
-	add("gateways-throughput.svg", cellGateways, "4 → 4, saturated, on so many gateways in all", "gateways", "msg/s", perSecond)
-	add("gateways-cpu.svg", cellGateways, "CPU time of all gateways for a message", "gateways", "µs", cpu)
-	add("gateways-delay.svg", cellGateways, fmt.Sprintf("one way at %d/s, median, on one of so many gateways", delayRate), "gateways", "µs", delay)
+	add("addresses-throughput.svg", cellAddresses, "stored messages, by number of offline addresses", "addresses", "msg/s", perSecond)
+	add("gateways-throughput.svg", cellGateways, "4 → 4, saturated, by number of gateways", "gateways", "msg/s", perSecond)
+	add("gateways-cpu.svg", cellGateways, "CPU time per message, all gateways together", "gateways", "µs", cpu)
+	add("gateways-delay.svg", cellGateways, fmt.Sprintf("one way at %d/s, median, by number of gateways", delayRate), "gateways", "µs", delay)
 	return charts
 }

@@ -92,7 +92,7 @@ func awaitReady(ctx context.Context, c *child) error {
 			return nil
 		}
 	}
-	return fmt.Errorf("it says %q instead of where it serves", line)
+	return fmt.Errorf("it printed %q instead of its ready line", line)
 }
 
 // say returns the child's next line.
@@ -103,9 +103,9 @@ func (c *child) say(ctx context.Context, limit time.Duration) (string, error) {
 	case line := <-c.lines:
 		return line, nil
 	case <-c.done:
-		return "", fmt.Errorf("it has ended: %w", orEnd(c.err))
+		return "", fmt.Errorf("it exited: %w", orEnd(c.err))
 	case <-timeout.C:
-		return "", fmt.Errorf("it has said nothing for %s", limit)
+		return "", fmt.Errorf("it printed no ready line within %s", limit)
 	case <-ctx.Done():
 		return "", context.Cause(ctx)
 	}

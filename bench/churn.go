@@ -20,7 +20,7 @@ func churnCell(o options, l load) cell {
 	const perSecond = 300 // visitors, at least
 	seconds := func(n int) time.Duration { return time.Duration(n/perSecond+5) * time.Second }
 	return cell{
-		Name: cellChurn, Title: fmt.Sprintf("%d identities come and go", o.churn), Load: l,
+		Name: cellChurn, Title: fmt.Sprintf("%d identities connect and disconnect", o.churn), Load: l,
 		Systems: []string{nameRabbitMQ}, rounds: 1, setup: seconds(min(warmVisitors, o.churn)), takes: seconds(o.churn),
 		open: func(_ context.Context, s *site, c cell, _ int) (stage, error) {
 			ch := &churn{site: s, load: c.Load, visitors: o.churn, run1: runs.Add(1)}
@@ -173,9 +173,9 @@ func (r *report) remains() []row {
 		measure, unit string
 		of            func(footprint) float64
 	}{
-		{"gateway, memory after identities came and went", "MiB", func(f footprint) float64 { return float64(f.Memory) / (1 << 20) }},
+		{"gateway, memory after identity churn", "MiB", func(f footprint) float64 { return float64(f.Memory) / (1 << 20) }},
 		{"  goroutines", "", func(f footprint) float64 { return f.Goroutines }},
-		{"  series of metrics", "", func(f footprint) float64 { return f.Series }},
+		{"  metric series", "", func(f footprint) float64 { return f.Series }},
 	} {
 		w := compare(x.measure, x.unit, r.rounds(cellChurn, nameRabbitMQ, func(o *outcome) float64 { return x.of(o.After) }),
 			"before", r.rounds(cellChurn, nameRabbitMQ, func(o *outcome) float64 { return x.of(o.Before) }))
@@ -183,7 +183,7 @@ func (r *report) remains() []row {
 		rows = append(rows, w)
 	}
 	again := r.rounds(cellChurn, nameRabbitMQ, func(o *outcome) float64 { return o.Repeated })
-	repeats := compare("  connects that were told to come again", "", again, "", nil)
+	repeats := compare("  connects throttled and retried", "", again, "", nil)
 	repeats.known = len(again) > 0
-	return append(rows, compare("  identities that came and went", "a second", r.rounds(cellChurn, nameRabbitMQ, throughput), "", nil), repeats)
+	return append(rows, compare("  identities connected and disconnected", "/s", r.rounds(cellChurn, nameRabbitMQ, throughput), "", nil), repeats)
 }

@@ -14,7 +14,7 @@ import (
 // relay's streams.
 func connectsCell(l load) cell {
 	return cell{
-		Name: cellConnects, Title: "agents connect and leave", Load: l, rounds: 2,
+		Name: cellConnects, Title: "agents connect and disconnect", Load: l, rounds: 2,
 		Systems: []string{nameRelay, nameRabbitMQ, nameEmbedded}, takes: l.Warmup + l.Duration + betweenRuns,
 		open: func(_ context.Context, s *site, c cell, _ int) (stage, error) { return &connects{s, c.Load}, nil },
 	}
@@ -99,10 +99,10 @@ const floorConnects = 0.3
 // connected are the figures of the cell.
 func (r *report) connected() []row {
 	relay := r.rounds(cellConnects, nameRelay, throughput)
-	gateway := compare("gateway, sessions begun and ended", "/s", r.rounds(cellConnects, nameRabbitMQ, throughput), "relay", relay)
+	gateway := compare("gateway, sessions opened and closed", "/s", r.rounds(cellConnects, nameRabbitMQ, throughput), "relay", relay)
 	gateway.Target, gateway.Cell, gateway.System = atLeast(floorConnects), cellConnects, nameRabbitMQ
 	return []row{
-		compare("relay, streams begun and ended", "/s", relay, "", nil), gateway,
-		compare("embedded, sessions begun and ended", "/s", r.rounds(cellConnects, nameEmbedded, throughput), "relay", relay),
+		compare("relay, streams opened and closed", "/s", relay, "", nil), gateway,
+		compare("embedded, sessions opened and closed", "/s", r.rounds(cellConnects, nameEmbedded, throughput), "relay", relay),
 	}
 }

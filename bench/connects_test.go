@@ -14,7 +14,7 @@ func TestConnects(t *testing.T) {
 		}
 	}
 	r := report{Results: []result{{Cell: cell{Name: cellConnects}, Rounds: map[string][]outcome{nameRelay: {rated(1000, 0)}, nameRabbitMQ: {rated(290, 0)}}}}}
-	expectRows(t, &r, []wantedRow{{"gateway, sessions begun and ended", 290, 1000, 0.29, missed}})
+	expectRows(t, &r, []wantedRow{{"gateway, sessions opened and closed", 290, 1000, 0.29, missed}})
 }
 
 // Clients without batches and with them are held to the same.

@@ -45,7 +45,7 @@ func (f *feeder) answer(n *notice) error {
 		f.refusal = n.text
 	case noticeReceipt:
 		if !n.stored {
-			return errors.New("a receipt does not say STORED")
+			return errors.New("a receipt's status is not STORED")
 		}
 		f.answers.see(n.number)
 	default:
@@ -87,7 +87,7 @@ func (f *feeder) await(ctx context.Context, open uint64) error {
 		case <-f.ended:
 			return f.err
 		case <-timeout.C:
-			return fmt.Errorf("%d sends have had no answer for %s", f.sent.Load()-f.answered.Load(), patience)
+			return fmt.Errorf("%d sends got no response within %s", f.sent.Load()-f.answered.Load(), patience)
 		case <-ctx.Done():
 			return context.Cause(ctx)
 		}

@@ -242,7 +242,7 @@ func (s stamp) write(b []byte) {
 
 func (s *stamp) read(b []byte) error {
 	if len(b) < stampSize {
-		return fmt.Errorf("bench: a payload of %d bytes is none of ours", len(b))
+		return fmt.Errorf("bench: a payload of %d bytes is not from this benchmark", len(b))
 	}
 	s.run = binary.BigEndian.Uint64(b)
 	s.number = binary.BigEndian.Uint64(b[8:])
@@ -262,7 +262,7 @@ func writeID(b []byte, n uint64) {
 
 func readID(b []byte) (n uint64, err error) {
 	if len(b) != idSize {
-		return 0, fmt.Errorf("bench: id %q is none of ours", b)
+		return 0, fmt.Errorf("bench: id %q is not from this benchmark", b)
 	}
 	for _, c := range b {
 		switch {
@@ -271,7 +271,7 @@ func readID(b []byte) (n uint64, err error) {
 		case c >= 'a' && c <= 'f':
 			n = n<<4 | uint64(c-'a'+10)
 		default:
-			return 0, fmt.Errorf("bench: id %q is none of ours", b)
+			return 0, fmt.Errorf("bench: id %q is not from this benchmark", b)
 		}
 	}
 	return n, nil

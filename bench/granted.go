@@ -13,7 +13,7 @@ import (
 // against as many without, both by the Go SDK and with as many under way.
 func grantsCell() cell {
 	return cell{
-		Name: cellGrants, Title: "1 → 1, on behalf of another", Systems: []string{nameRabbitMQ, nameEmbedded}, Aside: []string{nameEmbedded}, rounds: 1,
+		Name: cellGrants, Title: "1 → 1, under a grant", Systems: []string{nameRabbitMQ, nameEmbedded}, Aside: []string{nameEmbedded}, rounds: 1,
 		setup: time.Second, takes: 2*grantedFor + time.Second,
 		open: func(_ context.Context, s *site, _ cell, _ int) (stage, error) { return &granted{site: s}, nil },
 	}
@@ -125,9 +125,9 @@ func (g *granted) close() error { return nil }
 func (r *report) onBehalf() []row {
 	var rows []row
 	for _, x := range []struct{ name, system string }{{"gateway", nameRabbitMQ}, {"embedded", nameEmbedded}} {
-		rows = append(rows, compare(x.name+", messages under a grant by the SDK", "/s",
+		rows = append(rows, compare(x.name+", messages under a grant, Go SDK", "/s",
 			r.rounds(cellGrants, x.system, func(o *outcome) float64 { return o.Granted }),
-			"without one", r.rounds(cellGrants, x.system, func(o *outcome) float64 { return o.Ungranted })))
+			"no grant", r.rounds(cellGrants, x.system, func(o *outcome) float64 { return o.Ungranted })))
 	}
 	return rows
 }

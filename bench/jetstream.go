@@ -158,7 +158,7 @@ func (a *jetStreamAgent) close(ctx context.Context) error {
 // publishedOnce fails unless the acknowledgement confirms a new message.
 func publishedOnce(ack *jetstream.PubAck) error {
 	if ack.Duplicate {
-		return errors.New("JetStream took a new message for a duplicate")
+		return errors.New("JetStream reported a new message as a duplicate")
 	}
 	return nil
 }

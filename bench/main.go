@@ -40,28 +40,28 @@ func (o *options) wants(chosen []string, name string) bool {
 func parseFlags(args []string) (options, error) {
 	var o options
 	set := flag.NewFlagSet("bench", flag.ContinueOnError)
-	set.BoolVar(&o.full, "full", false, "measure everything, long enough for a p99: about 30 minutes")
-	set.BoolVar(&o.quick, "quick", false, "measure everything, for a look: about 6 minutes")
-	set.StringVar(&o.report, "report", "", "measure everything, and write the report to this file, with its curves beside it")
-	set.IntVar(&o.rounds, "rounds", 0, "how often each system takes its turn (default 2, with -full 3, with -quick 1; at least 3 against JetStream at full size)")
-	set.DurationVar(&o.throughput, "throughput", 0, "how long a saturated run is measured (default 2s, with -quick 1s)")
-	set.DurationVar(&o.latency, "latency", 0, "how long a run at a rate is measured in each round (default 4s, with -full 8.5s, with -quick 2s)")
-	set.DurationVar(&o.warmup, "warmup", 500*time.Millisecond, "what is not measured at the start of a run")
-	set.IntVar(&o.rate, "rate", 200, "messages per second in runs at a rate")
-	set.IntVar(&o.window, "window", 1000, "sends of a pair that may be without a receipt")
-	set.IntVar(&o.payload, "payload", 256, "bytes of a payload")
-	systems := set.String("systems", "", "only these, of "+strings.Join(systemNames, ","))
-	set.IntVar(&o.waiting, "waiting", 0, "messages that wait for an agent that comes back (default 100000, with -quick 20000)")
-	set.IntVar(&o.foreign, "foreign", 0, "messages of others that lie in the log when new identities come (default 200000, with -full 3600000)")
-	set.IntVar(&o.strangers, "strangers", 200, "new identities that come at once")
+	set.BoolVar(&o.full, "full", false, "run all cells, with enough samples for a p99: about 30 minutes")
+	set.BoolVar(&o.quick, "quick", false, "run all cells, with few samples: about 6 minutes")
+	set.StringVar(&o.report, "report", "", "run all cells, and write the report to this file and its charts to the same directory")
+	set.IntVar(&o.rounds, "rounds", 0, "rounds per system (default 2, with -full 3, with -quick 1; at least 3 against JetStream at full size)")
+	set.DurationVar(&o.throughput, "throughput", 0, "duration of a saturated run (default 2s, with -quick 1s)")
+	set.DurationVar(&o.latency, "latency", 0, "duration of a fixed-rate run, per round (default 4s, with -full 8.5s, with -quick 2s)")
+	set.DurationVar(&o.warmup, "warmup", 500*time.Millisecond, "warm-up time before each measurement")
+	set.IntVar(&o.rate, "rate", 200, "messages per second in fixed-rate runs")
+	set.IntVar(&o.window, "window", 1000, "maximum sends in flight per pair")
+	set.IntVar(&o.payload, "payload", 256, "payload size in bytes")
+	systems := set.String("systems", "", "a comma-separated subset of "+strings.Join(systemNames, ","))
+	set.IntVar(&o.waiting, "waiting", 0, "backlog of the agent that reconnects, in messages (default 100000, with -quick 20000)")
+	set.IntVar(&o.foreign, "foreign", 0, "unrelated messages in the log when first-time clients connect (default 200000, with -full 3600000)")
+	set.IntVar(&o.strangers, "strangers", 200, "first-time clients that connect simultaneously")
 	set.IntVar(&o.mute, "mute", 0, "sessions that do not read (default 100, with -full 500, with -quick 20)")
-	set.IntVar(&o.churn, "churn", 0, "identities that come and go (default 5000, with -full 100000, with -quick 500)")
+	set.IntVar(&o.churn, "churn", 0, "identities that connect and disconnect (default 5000, with -full 100000, with -quick 500)")
 	set.IntVar(&o.shrink, "shrink", 0, "divide the sizes of the JetStream, stalled and offline cells by this; only full size has targets (default 1, with -quick 50)")
-	cells := set.String("cells", "", "only these, of "+strings.Join(every, ",")+" (default "+strings.Join(usual, ",")+", with -full all); "+versusJetStream+" selects the six comparisons with NATS JetStream")
+	cells := set.String("cells", "", "a comma-separated subset of "+strings.Join(every, ",")+" (default "+strings.Join(usual, ",")+", with -full all); "+versusJetStream+" selects the six comparisons with NATS JetStream")
 	set.StringVar(&o.binary, "gateway", "", "a gateway binary to measure, instead of building one")
 	set.StringVar(&o.profile, "cpuprofile-gateway", "", "write CPU and heap profiles of the gateways, and CPU profiles of the clients, to this directory")
 	set.StringVar(&o.json, "json", "", "also write the report to this file, as JSON")
-	set.StringVar(&o.role, "role", "", "for the program's own children")
+	set.StringVar(&o.role, "role", "", "internal: the role of a child process")
 	if err := set.Parse(args); err != nil {
 		return o, err
 	}
@@ -72,7 +72,7 @@ func parseFlags(args []string) (options, error) {
 	sizes := &usualSizes
 	switch {
 	case o.full && o.quick:
-		return o, errors.New("-full and -quick are two ways of measuring everything: choose one")
+		return o, errors.New("-full and -quick are mutually exclusive")
 	case o.full:
 		sizes = &fullSizes
 	case o.quick:
@@ -81,7 +81,7 @@ func parseFlags(args []string) (options, error) {
 	o.fill(sizes)
 	for _, n := range []int{o.rounds, o.rate, o.window, o.payload, o.waiting, o.foreign, o.strangers, o.mute, o.churn, o.shrink} {
 		if n < 1 {
-			return o, errors.New("rounds, rate, window, payload, shrink and numbers of messages, sessions and identities are at least 1")
+			return o, errors.New("rounds, rate, window, payload, shrink and numbers of messages, sessions and identities must be at least 1")
 		}
 	}
 	var err error
@@ -135,7 +135,7 @@ func list(text string, known ...string) ([]string, error) {
 	names := strings.Split(text, ",")
 	for _, name := range names {
 		if !slices.Contains(known, name) {
-			return nil, fmt.Errorf("%q is none of %s", name, strings.Join(known, ", "))
+			return nil, fmt.Errorf("%q is not one of %s", name, strings.Join(known, ", "))
 		}
 	}
 	return names, nil
@@ -240,7 +240,7 @@ func bench(ctx context.Context, o options) (err error) {
 		return fmt.Errorf("%d cells failed", len(r.Failed))
 	}
 	if r.faulty() {
-		return errors.New("messages were lost, repeated, overtaken or refused: see the report")
+		return errors.New("messages were lost, duplicated, reordered or rejected: see the report")
 	}
 	return nil
 }

@@ -23,12 +23,12 @@ func (r *report) write(path string) error {
 // markdown is the report as it is kept.
 func (r *report) markdown() string {
 	var b strings.Builder
-	b.WriteString("# What was measured\n\nWritten by `make bench`, of one run. How it is measured, and how to read it, says [docs/performance.md](../docs/performance.md).\n")
+	b.WriteString("# Benchmark report\n\n`make bench` generated this report from one run. [docs/performance.md](../docs/performance.md) describes the method and how to read the results.\n")
 	if r.Unfinished {
 		b.WriteString("\n**The run did not finish.** Cells or profiles are missing.\n")
 	}
 	if r.Quick {
-		b.WriteString("\nThis was a quick run, with few samples, few rounds and small sizes: for a look, not to judge by.\n")
+		b.WriteString("\nThis was a quick run, with few samples, few rounds and small sizes. Do not use it to judge the targets.\n")
 	}
 	fmt.Fprintf(&b, "\n%s\n%s\n", strings.ReplaceAll(strings.TrimSpace(r.Facts.String()), "\n", "  \n"), r.verdicts())
 	fmt.Fprintf(&b, "\n\n%s", r.notes())
@@ -44,7 +44,7 @@ func (r *report) markdown() string {
 		fmt.Fprintf(&b, "\n\\* from fewer than %d samples: too few for a p99.\n", enough)
 	}
 	if charts := r.charts(); len(charts) > 0 {
-		b.WriteString("\n## Growth\n")
+		b.WriteString("\n## Scaling\n")
 		for _, name := range slices.Sorted(maps.Keys(charts)) {
 			fmt.Fprintf(&b, "\n![%s](%s)\n", charts[name].Title, name)
 		}
@@ -140,7 +140,7 @@ func (r *row) cells(few *bool) string {
 // points are the figures of the curves.
 func (r *report) points() string {
 	var b strings.Builder
-	b.WriteString("| what grows | system | | msg/s | one way, p50 | CPU per message | memory of a session |\n| --- | --- | ---: | ---: | ---: | ---: | ---: |\n")
+	b.WriteString("| cell | system | size | msg/s | one way, p50 | CPU per message | memory per session |\n| --- | --- | ---: | ---: | ---: | ---: | ---: |\n")
 	figure := func(v float64, unit string) string {
 		if v == 0 {
 			return ""

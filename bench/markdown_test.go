@@ -39,9 +39,9 @@ func TestWrite(t *testing.T) {
 		t.Fatal(err)
 	}
 	for _, want := range []string{
-		"# What was measured", "targets met. Missed:\n\n- gateway, 1 → 1\n",
+		"# Benchmark report", "targets met. Missed:\n\n- gateway, 1 → 1\n",
 		"| gateway, 1 → 1 | bound 50 k msg/s | 20 k msg/s | 0.80 | ≥ 1.10 | **MISSED** | 200 k msg/s | 4.00 | ≥ 2.50 | met |",
-		"| &nbsp;&nbsp;the same, beside relay | relay 100 k msg/s | 20 k msg/s | 0.40 |  |  | 200 k msg/s | 2.00 | ≥ 1.00 | met |",
+		"| &nbsp;&nbsp;the same, against relay | relay 100 k msg/s | 20 k msg/s | 0.40 |  |  | 200 k msg/s | 2.00 | ≥ 1.00 | met |",
 		"\\* from fewer than 5000 samples", "![memory of an idle session](sessions-memory.svg)", "| sessions | gateway | 1000 | 899 | 110 µs |",
 	} {
 		if !strings.Contains(string(b), want) {

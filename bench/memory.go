@@ -30,7 +30,7 @@ func parseStatus(b []byte) (uint64, error) {
 		}
 		words := strings.Fields(rest)
 		if len(words) != 2 || words[1] != "kB" {
-			return 0, fmt.Errorf("bench: a status file says RssAnon:%q", strings.TrimSpace(rest))
+			return 0, fmt.Errorf("bench: malformed RssAnon in a status file: %q", strings.TrimSpace(rest))
 		}
 		n, err := strconv.ParseUint(words[0], 10, 53)
 		return n << 10, err

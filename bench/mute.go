@@ -218,7 +218,7 @@ func (r *report) memories() []row {
 	gateway := compare("gateway, memory of an idle session", "KiB", r.rounds(cellMute, nameRabbitMQ, idle), "relay", relay)
 	gateway.Target, gateway.Cell, gateway.System = atMost(ceilingIdle), cellMute, nameRabbitMQ
 	full := r.rounds(cellMute, nameRabbitMQ, func(o *outcome) float64 { return o.Full / 1024 })
-	mute := compare("  of one that does not read, in addition", "KiB", full, "session.queue_bytes", repeated(muteQueue/1024, len(full)))
+	mute := compare("  additional memory of a stalled session", "KiB", full, "session.queue_bytes", repeated(muteQueue/1024, len(full)))
 	mute.Target, mute.Cell, mute.System = atMost(ceilingMute), cellMute, nameRabbitMQ
 	return []row{compare("relay, memory of an idle stream", "KiB", relay, "", nil), gateway, mute}
 }

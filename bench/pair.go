@@ -154,7 +154,7 @@ func (p *pair) answer(n *notice) error {
 		p.refusal = n.text
 	case noticeReceipt:
 		if !n.stored {
-			return errors.New("a receipt does not say STORED")
+			return errors.New("a receipt's status is not STORED")
 		}
 		if p.load.Rate > 0 && p.measure.Load() && n.number <= p.sent.Load() {
 			p.receipt = append(p.receipt, time.Duration(now()-p.sentAt[n.number]))
@@ -250,7 +250,7 @@ func (p *pair) emit(number uint64, at int64) error {
 func (p *pair) sendPaced() error {
 	return paced(p.load.Rate, p.stop, &p.overslept, func(number uint64) error {
 		if number >= uint64(len(p.sentAt)) {
-			return errors.New("a run at a rate takes much longer than it should")
+			return errors.New("a fixed-rate run is far behind its schedule")
 		}
 		at := now()
 		p.sentAt[number] = at
@@ -345,7 +345,7 @@ func (p *pair) faults() faults {
 	answers := p.answers.until(sent)
 	if unanswered := answers.Lost - min(answers.Lost, p.refused); unanswered > 0 {
 		f.Refused += unanswered
-		f.Refusal = "sends without any answer"
+		f.Refusal = "some sends got no response"
 	}
 	f.Duplicates += answers.Duplicates
 	return f

@@ -93,10 +93,10 @@ func (p *peer) open(ctx context.Context, t target, name string, unacked int) (er
 		return err
 	}
 	if len(n.list) != 1 || n.list[0].kind != noticeAck {
-		return errors.New("the first frame is no ConnectionAck")
+		return errors.New("the first frame is not a ConnectionAck")
 	}
 	if p.batch = n.list[0].batch; p.batch != t.batch {
-		return errors.New("the server does not take batches")
+		return errors.New("the server does not support batches")
 	}
 	return nil
 }

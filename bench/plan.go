@@ -211,7 +211,7 @@ func (o *outcome) brief() string {
 		}
 		return strings.Join(points, ", ")
 	case len(o.Beside) > 0:
-		return fmt.Sprintf("one way p50 %v, p99 %v; when all read %v, %v", micros(percentile(o.OneWay, 0.5)), micros(percentile(o.OneWay, 0.99)),
+		return fmt.Sprintf("one way p50 %v, p99 %v; with no stalled reader %v, %v", micros(percentile(o.OneWay, 0.5)), micros(percentile(o.OneWay, 0.99)),
 			micros(percentile(o.Beside, 0.5)), micros(percentile(o.Beside, 0.99)))
 	case o.ManyRules > 0:
 		return fmt.Sprintf("%.0f ns with %d rules, %.0f ns with %d", o.FewRules, fewRules, o.ManyRules, manyRules)
@@ -224,19 +224,19 @@ func (o *outcome) brief() string {
 	case o.Granted > 0:
 		return fmt.Sprintf("%.0f msg/s under a grant, %.0f without", o.Granted, o.Ungranted)
 	case o.Starts > 0:
-		return fmt.Sprintf("%.0f starts/s", o.Starts)
+		return fmt.Sprintf("%.0f launches/s", o.Starts)
 	case len(o.Keyed) > 0:
 		return fmt.Sprintf("p50 %v with %d keys, %v without any", micros(percentile(o.Keyed, 0.5)), manyKeys, micros(percentile(o.Keyless, 0.5)))
 	case o.Before.Memory > 0:
-		return fmt.Sprintf("%s before, %s after; %.0f a second", kibibytes(float64(o.Before.Memory)), kibibytes(float64(o.After.Memory)), o.perSecond())
+		return fmt.Sprintf("%s before, %s after; %.0f identities/s", kibibytes(float64(o.Before.Memory)), kibibytes(float64(o.After.Memory)), o.perSecond())
 	case o.Took > 0:
 		text = micros(o.Took).String()
 	case o.Grown > 0:
 		text = fmt.Sprintf("memory grew by %.0f MiB", grownMiB(o))
 	case o.Idle > 0:
-		text = fmt.Sprintf("%s a session, %s more with messages that it does not read", kibibytes(o.Idle), kibibytes(o.Full))
+		text = fmt.Sprintf("%s per session, %s more when stalled", kibibytes(o.Idle), kibibytes(o.Full))
 	case len(o.First) > 0:
-		text = fmt.Sprintf("first after p50 %v, at most %v", micros(percentile(o.First, 0.5)), micros(percentile(o.First, 1)))
+		text = fmt.Sprintf("first message p50 %v, max %v", micros(percentile(o.First, 0.5)), micros(percentile(o.First, 1)))
 		if o.Elapsed > 0 {
 			text += fmt.Sprintf("; %.0f msg/s", o.perSecond())
 		}

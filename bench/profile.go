@@ -197,7 +197,7 @@ func groupOf(name string) string {
 	case has("runtimeNow", "nanotime", "time.now", "time.Now", "vdso"):
 		return "reading the clock"
 	case has("crc32"):
-		return "check sums of entries"
+		return "entry checksums"
 	case has("memmove", "memequal", "aeshash", "internal/runtime/maps", "runtime.map", "cmpbody", "strhash"):
 		return "copying, comparing, maps"
 	case strings.HasPrefix(name, "runtime") || strings.HasPrefix(name, "internal/runtime") || strings.HasPrefix(name, "sync"):

@@ -82,7 +82,7 @@ func (p *reporting) flow(ctx context.Context, system string, emit func(context.C
 			select {
 			case <-came:
 			case <-ctx.Done():
-				return 0, errors.Join(fmt.Errorf("%d did not come", open), ctx.Err())
+				return 0, errors.Join(fmt.Errorf("%d messages did not arrive", open), ctx.Err())
 			}
 		}
 		open--
@@ -106,7 +106,7 @@ func (p *reporting) close() error { return nil }
 func (r *report) reported() []row {
 	var rows []row
 	for _, x := range []struct{ name, system string }{{"gateway", nameRabbitMQ}, {"embedded", nameEmbedded}} {
-		rows = append(rows, compare(x.name+", progress reports by the SDK", "/s",
+		rows = append(rows, compare(x.name+", progress reports, Go SDK", "/s",
 			r.rounds(cellProgress, x.system, func(o *outcome) float64 { return o.Reports }),
 			"broadcasts", r.rounds(cellProgress, x.system, func(o *outcome) float64 { return o.Broadcasts })))
 	}

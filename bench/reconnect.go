@@ -15,7 +15,7 @@ import (
 // of its own, against the stream client that reads as many.
 func reconnectCell(o options, l load) cell {
 	return cell{
-		Name: cellReconnect, Title: fmt.Sprintf("%d waiting", o.waiting), Load: l, rounds: 2,
+		Name: cellReconnect, Title: fmt.Sprintf("backlog of %d messages", o.waiting), Load: l, rounds: 2,
 		Systems: []string{nameRaw, nameRabbitMQ, nameBatches, nameEmbedded, nameEmbeddedBatches}, takes: 4 * time.Second,
 		open: func(_ context.Context, s *site, c cell, _ int) (stage, error) {
 			return &reconnect{s, c.Load, uint64(o.waiting)}, nil
@@ -237,12 +237,12 @@ func (r *report) returns() []row {
 			r.both(embeddeds, cellReconnect, "embedded, "+measure, unit, of, "raw", base, [2]goal{}))
 	}
 	return slices.Concat(
-		[]row{compare("raw, reads what waits", "msg/s", raw, "", nil)},
-		of("reads what waits", "msg/s", throughput, raw, atLeast(floorReconnect)),
-		[]row{r.passes(cellReconnect, "  passes over the log for it"), compare("CPU per message that waits: reader with raw", "µs", reader, "", nil)},
-		of("CPU per message that waits", "µs", perMessage("server"), reader, goal{}),
-		[]row{compare("raw, first of what waits", "ms", first, "", nil)},
-		of("first of what waits", "ms", firstAfter(1), first, goal{}),
+		[]row{compare("raw, backlog drain", "msg/s", raw, "", nil)},
+		of("backlog drain", "msg/s", throughput, raw, atLeast(floorReconnect)),
+		[]row{r.passes(cellReconnect, "  log scans"), compare("CPU per backlog message: reader with raw", "µs", reader, "", nil)},
+		of("CPU per backlog message", "µs", perMessage("server"), reader, goal{}),
+		[]row{compare("raw, first backlog message", "ms", first, "", nil)},
+		of("first backlog message", "ms", firstAfter(1), first, goal{}),
 	)
 }
 

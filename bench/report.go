@@ -47,16 +47,16 @@ func (r *report) sections() []section {
 	all := []section{
 		{"Against NATS JetStream", aboutVersus, r.againstJetStream()},
 		{"Ten times the size", aboutTenfold, r.tenfold()},
-		{"Throughput", "Messages that are stored, delivered and receipted, of 256 bytes, as many as go. What `raw` and `relay` would give together is the bound, 1/(1/relay + 1/raw).", r.throughputs()},
+		{"Throughput", "Messages of 256 bytes at saturation. A message counts once it is stored, delivered and confirmed. `bound` is the throughput of `relay` and `raw` in series: 1/(1/relay + 1/raw).", r.throughputs()},
 		{"Go SDK", "The saturated pair through the Go SDK, which gives every message an id, against the benchmark's batching client, which does not.", r.throughSDK()},
-		{"Delay", "One sender, one receiver, at a rate. p50 is the median of the rounds, p99 that of the samples of all rounds.", r.delays()},
-		{"Two gateways", "Two processes with one Redis, one database, one broker.", r.across()},
-		{"Fan-out", "One agent sends to all agents of its workspace. `prepared` is a relay that makes one PreparedMsg of a message and sends it to all in a loop.", r.fanouts()},
-		{"What a message costs", "CPU time and allocations for each message of the saturated pair.", r.costs()},
-		{"Coming back", "An agent was away, and its messages wait.", append(r.returns(), r.arrivals()...)},
+		{"Latency", "One sender and one receiver at a fixed rate. p50 is the median of the rounds' medians; p99 is taken over the samples of all rounds.", r.delays()},
+		{"Two gateways", "Two gateway processes share one Redis, one database and one broker.", r.across()},
+		{"Fan-out", "One agent sends to all agents of its workspace. `prepared` is a relay that encodes each message once, as a gRPC PreparedMsg, and sends it to every receiver in a loop.", r.fanouts()},
+		{"Cost per message", "CPU time and allocations for each message of the saturated pair.", r.costs()},
+		{"Reconnecting", "An offline agent reconnects and receives its backlog. First-time clients connect to a log full of unrelated messages.", append(r.returns(), r.arrivals()...)},
 		{"Sessions", "", slices.Concat(r.memories(), r.stalledMemory(), r.connected(), r.remains())},
-		{"Rules, keys, progress, grants, tasks, starts", "", slices.Concat(r.decisions(), r.snapshots(), r.reported(), r.onBehalf(), r.tasked(), r.called(), r.begun())},
-		{"Inside", "Go benchmarks of the packages; a ratio is that of two benchmarks of the same run. That delivered and missed add up to matched for every reader over a million random steps, under the race detector, `make model` sees.", r.Structures},
+		{"Rules, keys, progress, grants, tasks, launches", "", slices.Concat(r.decisions(), r.snapshots(), r.reported(), r.onBehalf(), r.tasked(), r.called(), r.begun())},
+		{"Microbenchmarks", "Go benchmarks of single packages. Each ratio compares two benchmarks of the same run. `make model` checks the correctness of the rings, fair queues and trackers.", r.Structures},
 	}
 	for i := range all {
 		all[i].Rows = shown(all[i].Rows)
@@ -85,12 +85,12 @@ func (r *report) throughputs() []row {
 	return slices.Concat(
 		[]row{compare("relay, 1 → 1", unit, relay, "", nil), compare("raw, 1 → 1", unit, raw, "", nil), compare("bound, 1 → 1", unit, limit, "", nil)},
 		of(gateways, cellOne, "gateway, 1 → 1", "bound", limit, atLeast(1.1), atLeast(2.5)),
-		of(gateways, cellOne, "  the same, beside relay", "relay", relay, goal{}, atLeast(1)),
+		of(gateways, cellOne, "  the same, against relay", "relay", relay, goal{}, atLeast(1)),
 		of(gateways, cellDefault, "  with 256 unacknowledged", "bound", limit, goal{}, goal{}),
 		of(gateways, cellIDs, "  with message ids", "bound", limit, goal{}, goal{}),
 		[]row{compare("relay, 8 → 8", unit, many, "", nil)},
 		of(gateways, cellMany, "gateway, 8 → 8", "bound", bounds(many, raw), atLeast(1.5), atLeast(3.5)),
-		of(gateways, cellMany, "  the same, beside relay", "relay", many, goal{}, atLeast(1)),
+		of(gateways, cellMany, "  the same, against relay", "relay", many, goal{}, atLeast(1)),
 		of(embeddeds, cellOne, "embedded, 1 → 1", "relay", relay, atLeast(0.6), atLeast(1.5)),
 		of(embeddeds, cellDefault, "  with 256 unacknowledged", "relay", relay, goal{}, goal{}),
 		of(embeddeds, cellIDs, "  with message ids", "relay", relay, goal{}, goal{}),
@@ -246,10 +246,10 @@ func (r *report) notes() string {
 		fmt.Fprintf(&b, "NOT MEASURED: %s\n", strings.ReplaceAll(failure, "\n", "; "))
 	}
 	if b.Len() == 0 {
-		fmt.Fprintf(&b, "%d messages checked: none lost, repeated, out of order or refused\n", messages)
+		fmt.Fprintf(&b, "%d messages checked: none lost, duplicated, reordered or rejected\n", messages)
 	}
 	if overslept > 0 {
-		fmt.Fprintf(&b, "%d of %d timed sends went more than 5 ms too late: the machine is busy with something else\n", overslept, sends)
+		fmt.Fprintf(&b, "%d of %d timed sends were more than 5 ms late: other work is loading the machine\n", overslept, sends)
 	}
 	return b.String()
 }

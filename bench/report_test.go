@@ -64,19 +64,19 @@ func TestRowsOfWhatWaits(t *testing.T) {
 		}},
 	}}
 	expectRows(t, &r, []wantedRow{
-		{"gateway, reads what waits", 100_000, 200_000, 0.5, missed},
-		{"gateway, first of what waits", 20, 10, 2, ""},
+		{"gateway, backlog drain", 100_000, 200_000, 0.5, missed},
+		{"gateway, first backlog message", 20, 10, 2, ""},
 		{"relay, streams opened at once, p50", 60, 0, 0, ""},
-		{"gateway, first message of new identities, p50", 600, 60, 10, ""},
-		{"gateway, first message of new identities, max", 1200, 100, 12, ""},
+		{"gateway, first message of a first-time client, p50", 600, 60, 10, ""},
+		{"gateway, first message of a first-time client, max", 1200, 100, 12, ""},
 		{"  the slowest", 1200, 1000, 1.2, missed},
-		{"  all 10 of the slowest", 2400, 0, 0, ""},
-		{"  passes over the log for them", 0, 0, 0, ""},
+		{"  all 10 messages, slowest agent", 2400, 0, 0, ""},
+		{"  log scans for these agents", 0, 0, 0, ""},
 		{"gateway, memory of an idle session", 50, 40, 1.25, met},
-		{"  of one that does not read, in addition", 5120, 1024, 5, missed},
-		{"gateway, memory after identities came and went", 130, 100, 1.3, missed},
+		{"  additional memory of a stalled session", 5120, 1024, 5, missed},
+		{"gateway, memory after identity churn", 130, 100, 1.3, missed},
 		{"  goroutines", 81, 80, 1.0125, met},
-		{"  series of metrics", 240, 240, 1, met},
+		{"  metric series", 240, 240, 1, met},
 	})
 	r = sample() // without them
 	for _, w := range r.rows() {

@@ -56,7 +56,7 @@ func (s *site) beginProfile(ctx context.Context, system, cell string) (end func(
 		}
 		heap, ok := s.get(ctx, system, "/debug/heap")
 		if !ok {
-			return fmt.Errorf("%s does not tell of its heap", system)
+			return fmt.Errorf("%s does not serve a heap profile", system)
 		}
 		file := s.profileFile(system, cell)
 		return errors.Join(os.WriteFile(file+".cpu", cpu, 0o644), os.WriteFile(file+".heap", heap, 0o644), os.WriteFile(file+".clients", clients.Bytes(), 0o644))

@@ -30,7 +30,7 @@ func (s *site) mallocs(ctx context.Context, system string) (uint64, error) {
 	name := gatewayOf(system)
 	text, ok := s.scrape(ctx, name)
 	if !ok {
-		return 0, fmt.Errorf("%s does not tell its metrics", name)
+		return 0, fmt.Errorf("%s does not serve metrics", name)
 	}
 	n, err := metric(text, "go_memstats_mallocs_total")
 	return uint64(n), err

@@ -78,7 +78,7 @@ func (f faults) String() string {
 	if !f.any() {
 		return "none"
 	}
-	text := fmt.Sprintf("lost %d, duplicated %d, out of order %d, of an earlier run %d, refused %d", f.Lost, f.Duplicates, f.Late, f.Stale, f.Refused)
+	text := fmt.Sprintf("lost %d, duplicated %d, out of order %d, from an earlier run %d, rejected %d", f.Lost, f.Duplicates, f.Late, f.Stale, f.Refused)
 	if f.Refusal != "" {
 		text += " (" + f.Refusal + ")"
 	}

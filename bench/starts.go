@@ -21,7 +21,7 @@ import (
 // processes.
 func startsCell() cell {
 	return cell{
-		Name: cellStarts, Title: fmt.Sprintf("%d messages to as many agents that are not there", startedAgents),
+		Name: cellStarts, Title: fmt.Sprintf("one message to each of %d offline agents", startedAgents),
 		Systems: []string{nameRabbitMQ, nameEmbedded}, Aside: []string{nameEmbedded}, rounds: 1, setup: time.Second, takes: 15 * time.Second,
 		open: func(ctx context.Context, s *site, c cell, _ int) (stage, error) {
 			return openStarting(ctx, s, c.Systems)
@@ -202,11 +202,11 @@ func (w *wave) check() (again float64, err error) {
 	defer w.mu.Unlock()
 	for identity, n := range w.started {
 		if again += float64(n - 1); w.read[identity] != 1 {
-			return again, fmt.Errorf("%s was started %d times, and read %d messages", identity, n, w.read[identity])
+			return again, fmt.Errorf("%s was launched %d times, and read %d messages", identity, n, w.read[identity])
 		}
 	}
 	if len(w.started) != startedAgents {
-		return again, fmt.Errorf("%d were started", len(w.started))
+		return again, fmt.Errorf("%d agents were launched", len(w.started))
 	}
 	return again, nil
 }
@@ -217,10 +217,10 @@ func (t *starting) close() error { return nil }
 func (r *report) begun() []row {
 	var rows []row
 	for _, x := range []struct{ name, system string }{{"gateway", nameRabbitMQ}, {"embedded", nameEmbedded}} {
-		again := compare("  started once more, although they had read it", "",
+		again := compare("  launched again after reading the message", "",
 			r.rounds(cellStarts, x.system, func(o *outcome) float64 { return o.StartedAgain }), "", nil)
 		again.known = again.Value > 0
-		rows = append(rows, compare(x.name+", agents started by a message each", "/s",
+		rows = append(rows, compare(x.name+", on-demand launches", "/s",
 			r.rounds(cellStarts, x.system, func(o *outcome) float64 { return o.Starts }), "", nil), again)
 	}
 	return rows

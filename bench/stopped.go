@@ -16,7 +16,7 @@ import (
 func stoppedCell(l load) cell {
 	l.Rate, l.Duration = stoppedRate, min(max(l.Duration, 2*time.Second), 5*time.Second)
 	return cell{
-		Name: cellStopped, Title: fmt.Sprintf("one of %d on two gateways has stopped", crowdSize), Load: l,
+		Name: cellStopped, Title: fmt.Sprintf("one stalled reader among %d on two gateways", crowdSize), Load: l,
 		Systems: []string{nameRabbitMQ, nameBatches}, setup: secondStart, takes: 16*time.Second + 4*l.Duration,
 		open: func(ctx context.Context, s *site, c cell, _ int) (stage, error) {
 			t, err := openTwo(ctx, s, c.Load, true)
@@ -139,7 +139,7 @@ func (c *audience) await(ctx context.Context, sent, open uint64) error {
 				}
 				errs = append(errs, l.err)
 			}
-			return fmt.Errorf("%d broadcasts have not come to all for %s; to %d of the listeners: %s; %w", sent-c.done.Load(), patience, short, wrong, errors.Join(errs...))
+			return fmt.Errorf("%d broadcasts did not reach all listeners within %s; %d listeners are short: %s; %w", sent-c.done.Load(), patience, short, wrong, errors.Join(errs...))
 		case <-ctx.Done():
 			return context.Cause(ctx)
 		}
@@ -187,7 +187,7 @@ func (st *stopped) run(ctx context.Context, system string, _ int) (o outcome, er
 	c.listeners[0].proceed()
 	measure(&o.Beside)
 	if err == nil && !c.listeners[0].lost.Load() {
-		err = errors.New("the reader that stopped has lost nothing: the gateway never saw it fall behind")
+		err = errors.New("the stalled reader missed no message: the gateway never saw it fall behind")
 	}
 	sends, leaveErr := f.leave(ctx)
 	o.Faults.add(sends)
@@ -262,7 +262,7 @@ func (r *report) fanouts() []row {
 		for i, system := range gateways {
 			values, n := r.pooled(cellStopped, system, oneWays, p.p)
 			base, _ := r.pooled(cellStopped, system, func(o *outcome) []time.Duration { return o.Beside }, p.p)
-			w := compare(fmt.Sprintf("one of %d on two gateways has stopped, one way to the others at %d/s, %s", crowdSize, stoppedRate, p.name), "µs", values, "all read", base)
+			w := compare(fmt.Sprintf("one stalled reader among %d on two gateways, one way to the others at %d/s, %s", crowdSize, stoppedRate, p.name), "µs", values, "no stalled reader", base)
 			w.Batches, w.Target, w.Samples, w.Cell, w.System = i == 1, p.target, n, cellStopped, system
 			rows = append(rows, w)
 		}

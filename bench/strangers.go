@@ -14,7 +14,7 @@ import (
 func strangersCell(o options, l load) cell {
 	const storing = 40_000 // messages per second, at least
 	return cell{
-		Name: cellStrangers, Title: fmt.Sprintf("%d new among %d of others", o.strangers, o.foreign), Load: l,
+		Name: cellStrangers, Title: fmt.Sprintf("%d first-time clients, %d unrelated messages", o.strangers, o.foreign), Load: l,
 		Systems: []string{nameRelay, nameRabbitMQ}, rounds: 2, takes: 3 * time.Second,
 		setup: time.Duration(o.foreign/storing+1) * time.Second, Foreign: o.foreign,
 		open: func(ctx context.Context, s *site, c cell, rounds int) (stage, error) {
@@ -91,7 +91,7 @@ func (st *strangers) comeBack(ctx context.Context, t target, round int, o *outco
 func (st *strangers) fill(ctx context.Context, foreign uint64, rounds int) error {
 	system, ok := st.site.systems[nameRabbitMQ].(*server)
 	if !ok {
-		return errors.New("strangers come to a gateway")
+		return errors.New("this cell needs a gateway")
 	}
 	away := make([]*template, others)
 	err := st.known(ctx, system.target, returners*rounds)
@@ -223,17 +223,17 @@ func (r *report) arrivals() []row {
 	}{{"p50", 0.5}, {"max", 1}} {
 		relay := r.rounds(cellStrangers, nameRelay, firstAfter(p.p))
 		rows = append(rows, compare("relay, streams opened at once, "+p.name, "ms", relay, "", nil),
-			compare("gateway, first message of new identities, "+p.name, "ms", r.rounds(cellStrangers, nameRabbitMQ, firstAfter(p.p)), "relay", relay))
+			compare("gateway, first message of a first-time client, "+p.name, "ms", r.rounds(cellStrangers, nameRabbitMQ, firstAfter(p.p)), "relay", relay))
 	}
 	slowest := r.rounds(cellStrangers, nameRabbitMQ, firstAfter(1))
 	w := compare("  the slowest", "ms", slowest, "aim", repeated(float64(aimStranger)/1e6, len(slowest)))
 	w.Target, w.Cell, w.System = atMost(1), cellStrangers, nameRabbitMQ
 	back := r.rounds(cellStrangers, nameRabbitMQ, func(o *outcome) float64 { return float64(percentile(o.Back, 1)) / 1e6 })
-	hour := compare(fmt.Sprintf("gateway, first of %d own after %d of others, the slowest of %d", ownMessages, r.foreign(), returners), "ms", back, "aim", repeated(float64(aimStranger)/1e6, len(back)))
+	hour := compare(fmt.Sprintf("gateway, first of %d pending messages among %d unrelated ones, slowest of %d agents", ownMessages, r.foreign(), returners), "ms", back, "aim", repeated(float64(aimStranger)/1e6, len(back)))
 	hour.Target, hour.Cell, hour.System = atMost(1), cellStrangers, nameRabbitMQ
 	rows = append([]row{hour}, rows...)
-	return append(rows, w, compare(fmt.Sprintf("  all %d of the slowest", ownMessages), "ms", r.rounds(cellStrangers, nameRabbitMQ, lastAfter(1)), "", nil),
-		r.passes(cellStrangers, "  passes over the log for them"))
+	return append(rows, w, compare(fmt.Sprintf("  all %d messages, slowest agent", ownMessages), "ms", r.rounds(cellStrangers, nameRabbitMQ, lastAfter(1)), "", nil),
+		r.passes(cellStrangers, "  log scans for these agents"))
 }
 
 // foreign is how many messages of others the strangers came to.

@@ -153,16 +153,16 @@ func inside(found map[string]benchmark) []row {
 	none(slowest)
 	compared("parse an address, decide, match a subject", "policy.ParseDecideMatch", "", "", goal{})
 	none("policy.ParseDecideMatch")
-	compared("route: push and pop, 5,000 principals", "delivery/fairqueue.PushPop/principals=5000", "1 principal", "delivery/fairqueue.PushPop/principals=1", atMost(3))
+	compared("fair queue: push and pop, 5,000 principals", "delivery/fairqueue.PushPop/principals=5000", "1 principal", "delivery/fairqueue.PushPop/principals=1", atMost(3))
 	none("delivery/fairqueue.PushPop/principals=5000")
-	compared("route: push that evicts, 5,000 principals", "delivery/fairqueue.Push/evicting/principals=5000", "one that does not", "delivery/fairqueue.Push/roomy/principals=5000", atMost(3))
+	compared("fair queue: push with eviction, 5,000 principals", "delivery/fairqueue.Push/evicting/principals=5000", "no eviction", "delivery/fairqueue.Push/roomy/principals=5000", atMost(3))
 	none("delivery/fairqueue.Push/evicting/principals=5000")
 	if b, ok := found["delivery/fairqueue.Fairness"]; ok {
-		rows = append(rows, row{Measure: "route: Jain index by bytes, 100 principals, 1 KiB and 64 KiB mixed", Value: b["jain"], Target: goal{AtLeast: 0.99, Own: true}, Cell: cellInside, System: "delivery/fairqueue.Fairness"})
+		rows = append(rows, row{Measure: "fair queue: Jain index by bytes, 100 principals, 1 KiB and 64 KiB mixed", Value: b["jain"], Target: goal{AtLeast: 0.99, Own: true}, Cell: cellInside, System: "delivery/fairqueue.Fairness"})
 	}
-	compared("ring: a message to 1,000 readers", "delivery/ring.Publish/ring", "a channel each", "delivery/ring.Publish/channels", atMost(1./50))
+	compared("ring: a message to 1,000 readers", "delivery/ring.Publish/ring", "a channel per reader", "delivery/ring.Publish/channels", atMost(1./50))
 	compared("tracked sends: register and acknowledge, FIRST", "delivery/tracker.First", "", "", goal{})
 	none("delivery/tracker.First")
-	compared("tracked sends: one leaves who owes 1,000 of 100,000", "delivery/tracker.Leave/leave", "a look at all", "delivery/tracker.Leave/scan", atMost(1./20))
+	compared("tracked sends: a receiver leaves with 1,000 of 100,000 open", "delivery/tracker.Leave/leave", "full scan", "delivery/tracker.Leave/scan", atMost(1./20))
 	return shown(rows)
 }

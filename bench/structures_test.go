@@ -26,7 +26,7 @@ func TestBenchmarks(t *testing.T) {
 	expectRows(t, &r, []wantedRow{
 		{"matching a filter of six segments, the slowest of four", 40, 10, 4, met},
 		{"  allocations", 0, 0, 0, met},
-		{"route: Jain index by bytes, 100 principals, 1 KiB and 64 KiB mixed", 0.999, 0, 0, met},
+		{"fair queue: Jain index by bytes, 100 principals, 1 KiB and 64 KiB mixed", 0.999, 0, 0, met},
 	})
 }
 

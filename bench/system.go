@@ -197,7 +197,7 @@ func (s *server) count(l load, pairs []*pair, wait func(time.Duration) error) (o
 	}
 	for begin := time.Now(); idle(pairs); {
 		if time.Since(begin) > patience {
-			return outcome{}, errors.New("a pair has moved no message")
+			return outcome{}, errors.New("a pair delivered no message")
 		}
 		if err := wait(10 * time.Millisecond); err != nil {
 			return outcome{}, err

@@ -60,7 +60,7 @@ func (k *taker) take(limit time.Duration) (faults, error) {
 	defer cut.Stop()
 	err := k.read(k.notice)
 	if err == nil && k.end != 0 && !cut.Stop() {
-		err = errors.New("the server has not ended a session that its client has left")
+		err = errors.New("the server did not end a session after its client closed it")
 	}
 	k.cut()
 	f := k.sequence.until(k.last)

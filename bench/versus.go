@@ -111,7 +111,7 @@ func (s *site) stopwatch(ctx context.Context, system, cell string) stopwatch {
 	}
 }
 
-const aboutVersus = "Both systems run through their public Go SDKs, in turns, each round on empty storage. " +
+const aboutVersus = "Both systems run through their public Go SDKs, alternately, each round on empty storage. " +
 	"The rounds of a returning agent share one run of the foreign traffic, and each has its own agent. Only the first follows the traffic directly. " +
 	"The ratio is JetStream's time divided by the gateway's: above 1 the gateway is faster. " +
 	"JetStream has one file stream, a durable filtered consumer for each agent, message ids and explicit acks. " +
