@@ -36,8 +36,6 @@ type Sessions interface {
 // Router shows what passes.
 type Router interface {
 	Stats() *router.Stats
-	// FlushIndex stores the backlog index, so that the store lists every address with a backlog.
-	FlushIndex(ctx context.Context) error
 }
 
 // Leases are taken while an operator moves somebody's mail.

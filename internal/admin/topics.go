@@ -2,44 +2,34 @@ package admin
 
 import (
 	"context"
+	"maps"
 	"slices"
 	"strings"
-	"time"
 
 	adminv1 "github.com/aether-gateway/gateway/gen/aether/admin/v1"
 	"github.com/aether-gateway/gateway/internal/address"
 )
 
-// maxTopics bounds a page of addresses: each costs some questions to the store.
+// maxTopics bounds a page of addresses: each costs a few store queries.
 const maxTopics = 100
 
-// flushTimeout bounds how long a listing waits for the backlog index.
-const flushTimeout = 3 * time.Second
-
-// ListTopics implements the service.
+// ListTopics implements the service. It writes nothing, because the console polls it.
 func (s *Service) ListTopics(ctx context.Context, r *adminv1.ListTopicsRequest) (*adminv1.ListTopicsResponse, error) {
 	n := maxTopics
 	if asked := int(r.GetPageSize()); asked > 0 {
 		n = min(asked, maxTopics)
 	}
-	var names []string
+	// Memory comes first: the indexer may move an address from there to the store meanwhile.
+	rates := s.o.Inspector.Rates()
+	names := slices.DeleteFunc(slices.AppendSeq(s.o.Inspector.Unstored(), maps.Keys(rates)), func(name string) bool {
+		return !strings.HasPrefix(name, r.GetPrefix()) || name <= r.GetPageToken()
+	})
 	if s.o.Mailboxes != nil {
-		if r.GetPageToken() == "" {
-			// Without it, the list only lacks the newest backlogs, or those that are being rebuilt.
-			flushing, cancel := context.WithTimeout(ctx, flushTimeout)
-			_ = s.o.Router.FlushIndex(flushing)
-			cancel()
-		}
-		var err error
-		if names, err = s.o.Mailboxes.MailAddresses(ctx, r.GetPrefix(), r.GetPageToken(), n+1); err != nil {
+		stored, err := s.o.Mailboxes.MailAddresses(ctx, r.GetPrefix(), r.GetPageToken(), n+1)
+		if err != nil {
 			return nil, s.storeAway("list the mailboxes", err)
 		}
-	}
-	rates := s.o.Inspector.Rates()
-	for name := range rates {
-		if strings.HasPrefix(name, r.GetPrefix()) && name > r.GetPageToken() {
-			names = append(names, name)
-		}
+		names = append(names, stored...)
 	}
 	slices.Sort(names)
 	names = slices.Compact(names)

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"log/slog"
+	"maps"
 	"slices"
 	"sync"
 	"sync/atomic"
@@ -146,6 +147,28 @@ func (x *Index) Mark() (mark store.IndexMark, ok bool) {
 	x.mu.Lock()
 	defer x.mu.Unlock()
 	return x.mark, x.mark.Generation != 0 && !x.rewound
+}
+
+// Lag returns how many entries of the log lie between the stored mark and the tail. It is 0
+// before the first verification.
+func (x *Index) Lag() uint64 {
+	x.mu.Lock()
+	defer x.mu.Unlock()
+	if x.mark.Generation == 0 || x.tail <= x.mark.Position {
+		return 0
+	}
+	return offsetOf(x.tail+1) - offsetOf(x.mark.Position+1)
+}
+
+// AppendUnstored appends the addresses that have messages in the part of the index that is only
+// in memory. An address may occur more than once.
+func (x *Index) AppendUnstored(addresses []string) []string {
+	x.mu.Lock()
+	defer x.mu.Unlock()
+	for _, b := range x.batches {
+		addresses = slices.AppendSeq(addresses, maps.Keys(b.newest))
+	}
+	return addresses
 }
 
 func (x *Index) signal() {

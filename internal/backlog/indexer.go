@@ -128,6 +128,9 @@ func (x *Index) advance(ctx context.Context, at *verified, upTo int64, standby b
 	}
 	if at.mark = to; missing {
 		x.o.Recovered(slices.Compact(stored))
+		if to.Position >= after {
+			x.o.Logger.Info("backlog index rebuilt from the log", "mark", to.Position)
+		}
 	}
 	return true, x.adopt(*at)
 }

@@ -80,3 +80,23 @@ func TestTopics(t *testing.T) {
 		t.Errorf("a prefix that is no text: %v", err)
 	}
 }
+
+// Each listing once stored the backlog index, so an open console caused a write per poll.
+func TestListingTopicsStoresNothing(t *testing.T) {
+	t.Parallel()
+	g := gatewaytest.Start(t, func(o *gateway.Options) { o.Placement.Partitions = 1 })
+	op := gatewaytest.Operator(t, g.Addr, g.OperatorToken("ops"))
+	user := gatewaytest.MustDial(t, g.Addr, g.UserToken("u", "w"), gatewaytest.UserInit("u", "1"))
+	const polls = 30
+	for sent := uint64(1); sent <= polls; sent++ {
+		user.Send(send(echo, "x", fmt.Sprint(sent)))
+		user.Receipt()
+		eventually(t, "the listing counts the message", func() bool {
+			page, err := op.ListTopics(within(t, patience), &adminv1.ListTopicsRequest{Prefix: echo})
+			return err == nil && len(page.GetTopics()) == 1 && page.GetTopics()[0].GetBacklog() == sent
+		})
+	}
+	if n := g.Router.Stats().Segments.Load(); n > polls/2 { // the indexer stores one every 2 s
+		t.Errorf("%d listings stored %d segments", polls, n)
+	}
+}

@@ -2,9 +2,12 @@ package router
 
 import (
 	"fmt"
+	"log/slog"
+	"slices"
 	"sync"
 	"sync/atomic"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
@@ -235,6 +238,40 @@ func TestRebuiltIndexLaunchesConsumers(t *testing.T) {
 	if _, ok := starter.Load(absent); !ok {
 		t.Error("the starter was not notified")
 	}
+}
+
+func TestRebuildReportsItsEnd(t *testing.T) {
+	t.Parallel()
+	var rebuilt atomic.Int32
+	count := func(_ []string, a slog.Attr) slog.Attr {
+		if a.Key == slog.MessageKey && a.Value.String() == "backlog index rebuilt from the log" {
+			rebuilt.Add(1)
+		}
+		return a
+	}
+	synctest.Test(t, func(t *testing.T) {
+		w := setup(t, func(o *Options) {
+			o.Logger = slog.New(slog.NewTextHandler(t.Output(), &slog.HandlerOptions{ReplaceAttr: count}))
+		})
+		a, x := w.agent("a", client(0)), w.r.Inspector()
+		w.flush()
+		restore := w.store.backUp()
+		a.stores(absent, "1", "2", "3")
+		w.settled()
+		if lag, unstored := x.IndexLag(), x.Unstored(); lag < 3 || !slices.Contains(unstored, absent) {
+			t.Errorf("before the flush: lag %d, unstored %q", lag, unstored)
+		}
+		w.flush()
+		before := rebuilt.Load()
+		restore()
+		w.flush()
+		if lag, unstored := x.IndexLag(), x.Unstored(); lag != 0 || len(unstored) > 0 {
+			t.Errorf("after the rebuild: lag %d, unstored %q", lag, unstored)
+		}
+		if n := rebuilt.Load() - before; n != 1 {
+			t.Errorf("the end of the rebuild was logged %d times", n)
+		}
+	})
 }
 
 type launches struct{ sync.Map }

@@ -151,3 +151,20 @@ func (x *Inspector) PositionSince(ctx context.Context, a address.Address, since 
 	}
 	return position, ok, err
 }
+
+// Unstored returns the addresses of the newest messages, which the stored backlog index does not
+// list yet. An address may occur more than once.
+func (x *Inspector) Unstored() (addresses []string) {
+	for _, p := range x.o.Partitions {
+		addresses = p.Index.AppendUnstored(addresses)
+	}
+	return addresses
+}
+
+// IndexLag returns how many entries of the log the stored backlog index does not cover yet.
+func (x *Inspector) IndexLag() (entries uint64) {
+	for _, p := range x.o.Partitions {
+		entries += p.Index.Lag()
+	}
+	return entries
+}
