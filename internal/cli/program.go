@@ -53,7 +53,7 @@ type commands struct {
 	Console   consoleCmd   `cmd:"" help:"Print a single-use link to the web console, valid for five minutes."`
 	Sessions  sessionsCmd  `cmd:"" help:"List and disconnect sessions."`
 	Tail      tailCmd      `cmd:"" help:"Watch the messages sent to an address, without consuming them."`
-	Where     whereCmd     `cmd:"" name:"message-status" aliases:"where" help:"Show the status of a message: stored, delivered, acked, expired, refused, given up (dead-lettered) or skipped."`
+	Where     whereCmd     `cmd:"" name:"message-status" aliases:"where" help:"Show the status of a message: stored, delivered, acked, dropped (nacked without requeue), expired, refused, given up (dead-lettered) or skipped."`
 	Topics    topicsCmd    `cmd:"" help:"List addresses with their message rate and backlog."`
 	Mail      mailCmd      `cmd:"" name:"backlog" aliases:"mail" help:"Inspect, skip or replay an identity's backlog of pending messages."`
 	Dead      deadCmd      `cmd:"" name:"dead-letters" help:"List, replay or purge dead letters."`
@@ -93,13 +93,13 @@ func run(args []string, p *program) (code int) {
 		}
 	}()
 	var c commands
-	parser, err := kong.New(&c,
+	parser, err := kong.New(&c, append(numberMappers(),
 		kong.Name("gateway"),
 		kong.Description("Aether Gateway: durable, authorised messaging between agents, tasks, users and services over gRPC."),
 		kong.Writers(p.stdout, p.stderr),
 		kong.Exit(func(code int) { panic(exited{code}) }),
 		kong.ConfigureHelp(kong.HelpOptions{Compact: true}),
-	)
+	)...)
 	if err != nil {
 		panic("gateway: command table: " + err.Error())
 	}
@@ -108,7 +108,9 @@ func run(args []string, p *program) (code int) {
 	}
 	parsed, err := parser.Parse(args)
 	if err != nil {
-		return p.fail(usageError{err.Error()}, commandOf(err))
+		usage := usageError{err.Error()}
+		errors.As(err, &usage) // a mapper's own text, without the parser's prefix
+		return p.fail(usage, commandOf(err))
 	}
 	parsed.BindTo(context.Background(), (*context.Context)(nil))
 	if err := parsed.Run(p); err != nil {
