@@ -310,6 +310,7 @@ func (g *running) counts() metrics.Counts {
 		CatchUps: r.CatchUps.Load(), PositionsCommitted: r.Commits.Load(), CommitFailures: r.CommitFailures.Load() + forwarded.CommitFailures.Load(),
 		DamagedEntries: r.DamagedEntries.Load(), DamagedEnvelopes: r.DamagedEnvelopes.Load(),
 		Segments: r.Segments.Load(), IndexFailures: r.IndexFailures.Load(), DeadLetters: r.DeadLetters.Load(),
+		IndexLag: core.Router.Inspector().IndexLag(), BufferBytes: core.Buffers.Used(), BufferLimit: core.Buffers.Limit(),
 		Forwarded: forwarded.Forwarded.Load(), ForwardsRefused: forwarded.Rejected.Load(),
 	}
 	if t := core.Tasks; t != nil {

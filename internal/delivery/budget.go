@@ -36,6 +36,14 @@ func (b *Budget) Used() int64 {
 	return b.used.Load()
 }
 
+// Limit returns the size of the budget in bytes; 0 if there is none.
+func (b *Budget) Limit() int64 {
+	if b == nil {
+		return 0
+	}
+	return b.limit
+}
+
 // allow reduces the limit of one queue to its share of the free budget.
 func (b *Budget) allow(limit int) int {
 	if b == nil {

@@ -144,7 +144,8 @@ type Gateway struct {
 	Admin     *admin.Service
 	Audit     *audit.Recorder
 	Tasks     *task.Service
-	Limits    *limits.Limiter // nil: nothing is limited
+	Limits    *limits.Limiter  // nil: nothing is limited
+	Buffers   *delivery.Budget // of all sessions; nil: no limit
 	// Registry holds the implementations that Orchestration launches.
 	Registry      *orchestrator.Registry
 	Orchestration *orchestrator.Service
@@ -164,7 +165,7 @@ func New(o Options) *Gateway {
 	if o.KeepaliveTimeout <= 0 {
 		o.KeepaliveTimeout = defaultKeepalive
 	}
-	g := &Gateway{Presence: o.Presence, Limits: limits.New(withPeers(o))}
+	g := &Gateway{Presence: o.Presence, Limits: limits.New(withPeers(o)), Buffers: delivery.NewBudget(o.BufferBytes)}
 	if o.Name == "" {
 		o.Name = o.Presence.Self().Name
 	}
@@ -205,7 +206,7 @@ func New(o Options) *Gateway {
 		Router: g.Router, Presence: o.Presence, Verifier: o.Verifier, Revocations: g.Trust, Failures: o.Failures, Limits: g.Limits, Logger: o.Logger, Version: o.Version, Now: o.Now,
 		AdmissionRate: o.AdmissionRate, InitTimeout: o.InitTimeout, WriteTimeout: o.WriteTimeout, HeartbeatInterval: o.HeartbeatInterval,
 		Keepalive: o.KeepaliveTime + o.KeepaliveTimeout, MaxUnacked: o.MaxUnacked, MaxWindow: o.MaxWindow,
-		QueueBytes: o.QueueBytes, Budget: delivery.NewBudget(o.BufferBytes), Relay: g.relayed(o), Tracer: o.Tracer, Audit: g.Audit, Finder: finder, KV: g.KV,
+		QueueBytes: o.QueueBytes, Budget: g.Buffers, Relay: g.relayed(o), Tracer: o.Tracer, Audit: g.Audit, Finder: finder, KV: g.KV,
 	})
 	g.Admin = admin.New(admin.Options{
 		Grants: g.Grants, Tasks: g.Tasks, Mailboxes: o.Store, Implementations: g.Registry,

@@ -6,62 +6,60 @@ import (
 	"github.com/aether-gateway/gateway/internal/wireerr"
 )
 
-// Counts are what the parts of the gateway have counted since it started. They
-// count by themselves, in plain atomics, and are read when Prometheus asks.
+// Counts is a snapshot of the gateway's counters. Each part counts in its own atomics, which are
+// read at each scrape.
 type Counts struct {
 	Ready bool
-	// Refusals are the requests of clients that were refused, by code; the keys
-	// are those of package wireerr.
+	// Refusals counts rejected client requests by their wireerr code.
 	Refusals map[string]uint64
 	// ActionsDone and ActionsFailed count what operators did, or tried to.
 	ActionsDone, ActionsFailed uint64
-	// AuditEvents were taken for the audit, AuditOverflowed found no record of
-	// their own, AuditFailures are writes that failed.
+	// AuditEvents counts all audit events, AuditOverflowed those without a record of their own, and
+	// AuditFailures failed writes.
 	AuditEvents, AuditOverflowed, AuditFailures uint64
 
 	Sessions int // connected now
-	// BrowserStreams are streams of browsers that are open now, BrowserSends the
-	// frames that browsers sent, by whether the answer was one of the session.
+	// BufferBytes is the memory that session buffers hold now, and BufferLimit their budget.
+	BufferBytes, BufferLimit int64
+	// BrowserStreams counts open browser streams. BrowserSends counts the frames that browsers sent,
+	// and BrowserSendsFailed those that did not reach their session.
 	BrowserStreams                   int
 	BrowserSends, BrowserSendsFailed uint64
-	// Up says of each dependency in use whether it works; its keys are those
-	// of [Dependencies].
+	// Up is the health of each dependency in use; its keys are those of [Dependencies].
 	Up map[string]bool
-	// Unwritable and Unreadable are partitions of the log in trouble.
+	// Unwritable and Unreadable count failing partitions of the log.
 	Unwritable, Unreadable int
 
 	Connects, Refused, Ended, SlowReaders  uint64 // sessions
 	TurnedAway, Slowed, Crowded            uint64 // connections
-	Resumed, TakenOver, Superseded, Fenced uint64 // sessions, by what became of their leases
-	// Sessions, by what became of their credentials.
+	Resumed, TakenOver, Superseded, Fenced uint64 // sessions, by lease event
+	// Sessions, by credential event.
 	Reauthenticated, ReauthenticationsRefused, CredentialsExpired, CredentialsRevoked uint64
 
-	// RateLimited are sends that were refused by rate, by the scope of the
-	// limit in the order of [RateScopes]; nil if none is limited.
+	// RateLimited counts throttled sends, in the order of [RateScopes]; nil without rate limits.
 	RateLimited []uint64
 
 	Stored, Duplicates, RefusedSends, Failed uint64 // sends, by outcome
-	Live, Shared                             uint64 // deliveries, by the way they took
-	Redelivered, Expired, GivenUp            uint64 // deliveries, by what became of them
-	QueueDropped                             uint64 // messages for workers
+	Live, Shared                             uint64 // deliveries, by path
+	Redelivered, Expired, GivenUp            uint64 // deliveries, by outcome
+	QueueDropped                             uint64 // pool jobs
 	Polls                                    int    // tracked sends without an outcome, now
 	CatchUps                                 uint64
 	PositionsCommitted, CommitFailures       uint64
 	Segments, IndexFailures, DeadLetters     uint64
-	Forwarded, ForwardsRefused               uint64 // what routes take, by outcome
+	IndexLag                                 uint64 // entries of the log, now
+	Forwarded, ForwardsRefused               uint64 // forwards, by outcome
 	DamagedEntries, DamagedEnvelopes         uint64
 
-	// RouteEvicted and RouteOversize are messages that fair queues dropped, or had
-	// no room for at all, by the class of their sender in the order of
-	// [SenderClasses].
+	// RouteEvicted and RouteOversize count the messages that fair queues dropped or could never hold,
+	// in the order of [SenderClasses].
 	RouteEvicted, RouteOversize                          []uint64
 	RouteStarved                                         uint64
 	RoutePrincipals, RouteBytes, RingMessages, RingBytes int64 // now
 	RingLagged                                           uint64
 
-	// Tasks, Starts and Keys are what became of tasks, of starts, and of operations
-	// on keys and checkpoints, in the order of [TaskEvents], [StartEvents] and
-	// [KeyOutcomes]; nil where the gateway has none.
+	// Tasks, Starts and Keys count task events, launch events and key-value outcomes, in the order of
+	// [TaskEvents], [StartEvents] and [KeyOutcomes]; nil if the gateway lacks that part.
 	Tasks, Starts, Keys []uint64
 }
 
@@ -97,6 +95,14 @@ var table = []metric{
 	{
 		Family{Name: "aether_sessions", Type: "gauge", Help: "Connected sessions."},
 		[]func(*Counts) float64{func(c *Counts) float64 { return float64(c.Sessions) }},
+	},
+	{
+		Family{Name: "aether_session_buffer_bytes", Type: "gauge", Help: "Bytes that the buffers of all sessions hold, as counted against session.buffer_bytes."},
+		gauge(func(c *Counts) int64 { return c.BufferBytes }),
+	},
+	{
+		Family{Name: "aether_session_buffer_limit_bytes", Type: "gauge", Help: "The memory budget of session buffers (session.buffer_bytes)."},
+		gauge(func(c *Counts) int64 { return c.BufferLimit }),
 	},
 	{
 		Family{
@@ -253,6 +259,13 @@ var table = []metric{
 	},
 	{
 		Family{
+			Name: "aether_backlog_index_lag_entries", Type: "gauge",
+			Help: "Log entries that the stored backlog index does not cover yet. Normally a few seconds of traffic; more during a database outage or a rebuild.",
+		},
+		numbers(func(c *Counts) uint64 { return c.IndexLag }),
+	},
+	{
+		Family{
 			Name: "aether_forwards_total", Type: "counter", Help: "Messages matched by routes: forwarded, or rejected by permissions, limits or the hop limit.",
 			Label: "outcome", Values: []string{"stored", "refused"},
 		},
@@ -336,10 +349,10 @@ var table = []metric{
 // SenderClasses are the kinds of senders that fair queues tell apart.
 var SenderClasses = []string{"system", "user", "agent"}
 
-// RateScopes are those who have rates.
+// RateScopes are the scopes of rate limits.
 var RateScopes = []string{"identity", "credential", "workspace"}
 
-// The events of tasks and starts, and what becomes of operations on keys.
+// The events of tasks and launches, and the outcomes of key-value operations.
 var (
 	TaskEvents  = []string{"created", "assigned", "completed", "failed", "cancelled", "rejected", "retried"}
 	StartEvents = []string{"triggered", "started", "over_budget", "assigned", "arrived", "retried", "failed"}
@@ -360,7 +373,7 @@ func each(values []string, numbers func(*Counts) []uint64) []func(*Counts) float
 	return all
 }
 
-// codes are all codes of refusals.
+// codes returns all error codes.
 func codes() (list []string) {
 	for _, e := range wireerr.Table() {
 		list = append(list, string(e.Code))
@@ -376,7 +389,7 @@ func byCode() []func(*Counts) float64 {
 	return all
 }
 
-// Dependencies are all that a gateway may stand on.
+// Dependencies are the services that a gateway may depend on.
 var Dependencies = []string{"log", "postgres", "redis", "disk", "jwks"}
 
 // dependencies reads each one; NaN is no series.

@@ -23,7 +23,7 @@ func Handler(version string, read func() Counts) http.Handler {
 	return promhttp.HandlerFor(registry, promhttp.HandlerOpts{MaxRequestsInFlight: 4, Timeout: 10 * time.Second})
 }
 
-// collector makes metrics of the counts whenever it is asked.
+// collector turns the counts into metrics at each scrape.
 type collector struct {
 	read  func() Counts
 	descs []*prometheus.Desc // parallel to table

@@ -27,7 +27,7 @@ func TestHandler(t *testing.T) {
 	got := scrape(t, Counts{
 		Ready: true, Sessions: 2, Connects: 3, Refused: 1, Ended: 10, SlowReaders: 11, Stored: 5, Duplicates: 12, RefusedSends: 2, Failed: 13,
 		Live: 3, Shared: 14, Redelivered: 15, Expired: 16, GivenUp: 1, QueueDropped: 61, Polls: 62, CatchUps: 4, PositionsCommitted: 17, CommitFailures: 18,
-		DamagedEntries: 9, DamagedEnvelopes: 19, Segments: 22, IndexFailures: 23, DeadLetters: 24,
+		DamagedEntries: 9, DamagedEnvelopes: 19, Segments: 22, IndexFailures: 23, DeadLetters: 24, IndexLag: 63, BufferBytes: 64, BufferLimit: 65,
 		Refusals: map[string]uint64{"ERR_PERMISSION_DENIED": 25, "us::mallory::1": 1}, ActionsDone: 26, ActionsFailed: 27,
 		AuditEvents: 28, AuditOverflowed: 29, AuditFailures: 30,
 		Tasks: []uint64{31, 32, 33, 34, 35, 36, 37}, Starts: []uint64{41, 42, 43, 44, 45, 46, 47}, Keys: []uint64{51, 52, 53, 54, 55, 56, 57},
@@ -59,6 +59,9 @@ aether_positions_committed_total 17
 aether_position_commit_failures_total 18
 aether_notes_total 22
 aether_note_failures_total 23
+aether_backlog_index_lag_entries 63
+aether_session_buffer_bytes 64
+aether_session_buffer_limit_bytes 65
 aether_dead_letters_total 24
 aether_damaged_total{what="entry"} 9
 aether_damaged_total{what="envelope"} 19
