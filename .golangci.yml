@@ -541,6 +541,7 @@ linters:
             - github.com/aether-gateway/gateway/internal/cluster/rpc
             - github.com/aether-gateway/gateway/internal/cluster/presence$
             - github.com/aether-gateway/gateway/internal/router
+            - github.com/aether-gateway/gateway/internal/store$
           deny:
             - pkg: github.com/aether-gateway/gateway
               desc: only queries

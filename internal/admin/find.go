@@ -32,12 +32,12 @@ func (s *Service) FindMessage(ctx context.Context, r *adminv1.FindMessageRequest
 	}
 	response := &adminv1.FindMessageResponse{Incomplete: !whole}
 	for _, x := range list {
-		givenUp, why := s.givenUp(ctx, &x)
+		deadLettered, why := s.deadLettered(ctx, &x)
 		if x.Skipped {
 			x.Reason = fmt.Sprintf("%s skipped it at %s: it was not delivered", x.SkippedBy, x.SkippedAt.UTC().Format(time.RFC3339))
 		}
 		state := stateName(x)
-		if givenUp {
+		if deadLettered {
 			state, x.Reason = "given_up", why
 		} else if why != "" && x.Reason == "" {
 			x.Reason = why
@@ -50,16 +50,16 @@ func (s *Service) FindMessage(ctx context.Context, r *adminv1.FindMessageRequest
 	return response, nil
 }
 
-// deadPatience bounds how long is looked for a message among the dead letters.
-const deadPatience = 2 * time.Second
+// deadSearchTimeout bounds the search for a message among the dead letters.
+const deadSearchTimeout = 2 * time.Second
 
-// givenUp reports whether a message that is done is a dead letter, and which; if
-// that is not known, why says so.
-func (s *Service) givenUp(ctx context.Context, x *locate.Status) (yes bool, why string) {
+// deadLettered reports whether a message that is done is a dead letter. why names the dead letter,
+// or says that the search was inconclusive.
+func (s *Service) deadLettered(ctx context.Context, x *locate.Status) (yes bool, why string) {
 	if x.State != inspect.StateAcked && x.Disposition != inspect.DeadLettered {
 		return false, ""
 	}
-	within, cancel := context.WithTimeout(ctx, deadPatience)
+	within, cancel := context.WithTimeout(ctx, deadSearchTimeout)
 	defer cancel()
 	list, next, err := s.o.DeadLetters.List(within, 0, 1, deadletter.Filter{Prefix: x.Topic, Original: &x.Position, Stale: deadLookups})
 	switch {
@@ -75,8 +75,11 @@ func (s *Service) givenUp(ctx context.Context, x *locate.Status) (yes bool, why 
 }
 
 func stateName(x locate.Status) string {
-	if x.Skipped {
+	switch {
+	case x.Skipped:
 		return "skipped"
+	case x.Disposition == inspect.Dropped:
+		return "dropped"
 	}
 	return strings.ToLower(strings.TrimPrefix(aetherv1.MessageStatus_State(x.State).String(), "STATE_"))
 }

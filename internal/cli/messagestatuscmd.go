@@ -19,7 +19,8 @@ type whereCmd struct {
 
 // Help explains the columns.
 func (*whereCmd) Help() string {
-	return "DELIVERIES is the delivery count of a message that is in flight. It is - for other messages, because the gateway does not keep their count."
+	return "DELIVERIES is the delivery count of a message that is in flight. It is - for other messages, because the gateway does not keep their count. " +
+		"For a message that was nacked and will be retried, REASON counts the nacks and gives the time of the next attempt."
 }
 
 // Run prints the status of a message.

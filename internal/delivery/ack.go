@@ -87,17 +87,20 @@ func (m *Mailbox) AckOne(id uint64) error {
 	return nil
 }
 
-// Nacked is a delivery that is to be made again.
+// Nacked is a delivery that its client has nacked.
 type Nacked struct {
-	Inbox *Inbox // nil: nothing is to be made again
+	Inbox *Inbox // nil for a broadcast
 	// ID is the mailbox's own, not the one on the wire.
 	ID uint64
+	// Position identifies the message after a nack without requeue. For a live delivery that the
+	// tail has not read yet it is [NoPosition], and Seq identifies the message.
+	Position int64
+	Seq      uint64
 }
 
-// Nack refuses a delivery. With requeue it stays undone, and whoever feeds
-// the inbox delivers it again (see [Inbox.Deliver]); otherwise it is done. It
-// is a vote against a tracked send, but of a worker only without requeue: another
-// may do what it could not. What is shared is not delivered again.
+// Nack fails a delivery. With requeue it stays open, and the inbox's owner redelivers it (see
+// [Inbox.Deliver]); otherwise it is done. The nack counts against a tracked send, except for a
+// requeued job, which another worker may still finish. A broadcast is never redelivered.
 func (m *Mailbox) Nack(id uint64, requeue bool, reason string) (Nacked, error) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
@@ -121,6 +124,9 @@ func (m *Mailbox) Nack(id uint64, requeue bool, reason string) (Nacked, error) {
 		r.flags |= recordNacked
 		m.unacked--
 	} else {
+		if n.Position = r.position; r.inbox != nil && r.position == none {
+			n.Seq = r.inbox.liveSeq(record)
+		}
 		m.done(record)
 		m.trim()
 	}

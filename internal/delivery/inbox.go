@@ -308,12 +308,18 @@ func (in *Inbox) NeverStored(id, seen uint64) bool {
 	if id < m.ledger.first || m.ledger.at(id).position != none {
 		return false
 	}
+	return in.liveSeq(id) <= seen
+}
+
+// liveSeq returns the sequence number of a live delivery that waits for its position, or 0. The
+// lock is held.
+func (in *Inbox) liveSeq(id uint64) uint64 {
 	for i := range in.expected.len() {
 		if e := in.expected.at(i); e.id == id {
-			return e.seq <= seen
+			return e.seq
 		}
 	}
-	return true
+	return 0
 }
 
 // over reports whether a message is not to be delivered any more: it counts as

@@ -2,6 +2,7 @@ package gateway_test
 
 import (
 	"fmt"
+	"strings"
 	"testing"
 	"time"
 
@@ -167,4 +168,56 @@ func TestWhereIsWhatAFilterLeftOut(t *testing.T) {
 	if s := where(t, from, "bill", aetherv1.MessageStatus_STATE_STORED); s.GetReason() == "" {
 		t.Errorf("got %v", s)
 	}
+}
+
+// A nacked message once looked like one in flight, and a dropped one like an acked one.
+func TestStatusShowsNacks(t *testing.T) {
+	t.Parallel()
+	c := newCluster(t)
+	op := gatewaytest.Operator(t, c.b.Addr, c.b.OperatorToken("ops"))
+	shows := func(id, state, reason string) {
+		t.Helper()
+		eventually(t, fmt.Sprintf("%s is %s: %s", id, state, reason), func() bool {
+			found, _ := op.FindMessage(within(t, patience), &adminv1.FindMessageRequest{MessageId: id})
+			list := found.GetMessages()
+			return len(list) == 1 && list[0].GetState() == state && strings.Contains(list[0].GetReason(), reason)
+		})
+	}
+	user := c.user(t, c.a)
+	sends := func(to, id string) {
+		user.Send(withID(send(to, id, id), id))
+		user.Receipt()
+	}
+	nacks := func(p *gatewaytest.Peer, requeue bool) {
+		p.Acknowledge(&aetherv1.DeliveryAck{Nack: []*aetherv1.Nack{
+			{DeliveryId: p.Message().GetDeliveryId(), Requeue: requeue, RetryAfterMs: time.Hour.Milliseconds()},
+		}})
+	}
+	const retried, dropped = "(nacks: 1, crashes: 0); the next attempt is due at", "nacked it without requeue"
+
+	sends(echo, "from the log")
+	agent := c.agent(t, c.a, nil)
+	nacks(agent, false)
+	shows("from the log", "dropped", dropped)
+	user.Send(withID(send(echo, "live", "live"), "live"))
+	nacks(agent, false)
+	user.Receipt()
+	shows("live", "dropped", dropped)
+	where(t, user, "live", aetherv1.MessageStatus_STATE_ACKED) // clients keep the state of the first release
+	sends(echo, "requeued")
+	nacks(agent, true)
+	shows("requeued", "delivered", retried)
+	_ = agent.Leave()
+	shows("requeued", "stored", retried)
+
+	worker := gatewaytest.MustDial(t, c.a.Addr, c.a.Token(auth.Claims{Kind: auth.KindTask, Workspaces: []string{"w"}, Impl: "job", Spec: "*"}), &aetherv1.InitConnection{
+		Identity: &aetherv1.InitConnection_Task{Task: &aetherv1.TaskIdentity{Workspace: "w", Implementation: "job"}},
+		Delivery: &aetherv1.DeliveryOptions{AckMode: aetherv1.AckMode_ACK_MODE_CLIENT},
+	})
+	sends("tb::w::job", "dropped job")
+	nacks(worker, false)
+	shows("dropped job", "dropped", dropped)
+	sends("tb::w::job", "requeued job")
+	nacks(worker, true)
+	shows("requeued job", "stored", retried)
 }

@@ -1,18 +1,24 @@
 package locate
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
+	"fmt"
 	"time"
 
 	"github.com/aether-gateway/gateway/internal/address"
 	"github.com/aether-gateway/gateway/internal/cluster/presence"
 	"github.com/aether-gateway/gateway/internal/cluster/rpc"
 	"github.com/aether-gateway/gateway/internal/router/inspect"
+	"github.com/aether-gateway/gateway/internal/store"
 )
 
 // MaxMessageID bounds a searched id, in bytes.
 const MaxMessageID = 64
+
+// retryTimeout bounds the store lookup that only adds a reason to a known state.
+const retryTimeout = time.Second
 
 // Status is the status of one message.
 type Status struct {
@@ -41,9 +47,9 @@ type Router interface {
 	FindRecent(id string) []inspect.Found
 	FindStored(ctx context.Context, id string, since time.Time) (list []inspect.Found, whole bool, err error)
 	Progress(topic string, position uint64) (s inspect.State, deliveries uint32, held bool)
-	Disposition(topic string, origin, seq uint64) inspect.Disposition
+	Disposition(topic string, origin, seq, position uint64) inspect.Disposition
 	CommittedUpTo(ctx context.Context, a address.Address) (position uint64, ok bool, err error)
-	Retrying(ctx context.Context, a address.Address, position uint64) (bool, error)
+	Retry(ctx context.Context, a address.Address, position uint64) (*store.Retry, error)
 	Rejections(id string) []inspect.Rejection
 }
 
@@ -158,8 +164,11 @@ func (f *Finder) status(ctx context.Context, m inspect.Found) Status {
 		if s.State == inspect.StateStored {
 			f.disposition(ctx, &s)
 		}
+		if s.Disposition == inspect.NoDisposition {
+			f.describeRetry(ctx, a, &s)
+		}
 		if s.State == inspect.StateStored {
-			s.Reason = "no worker has it in flight; the gateway does not record which messages workers acknowledged"
+			s.Reason = cmp.Or(s.Reason, "no worker has it in flight; the gateway does not record which messages workers acknowledged")
 		}
 	default:
 		s.Reason = "the gateway does not record the receivers of a broadcast"
@@ -195,24 +204,45 @@ func (f *Finder) exclusive(ctx context.Context, a address.Address, s *Status) {
 		}
 	}
 	if held {
-		s.State, s.Deliveries = state, deliveries
+		if s.State, s.Deliveries = state, deliveries; state == inspect.StateDelivered {
+			f.describeRetry(ctx, a, s)
+		}
 		return
 	}
 	position, ok, err := f.router.CommittedUpTo(ctx, a)
-	passed, retrying := ok && position >= s.Position, false
-	if err == nil && passed {
-		retrying, err = f.router.Retrying(ctx, a, s.Position)
+	var row *store.Retry
+	if err == nil {
+		row, err = f.router.Retry(ctx, a, s.Position)
 	}
+	passed := ok && position >= s.Position
 	switch {
 	case err != nil:
 		s.Reason = "it is stored; its acknowledgement status is temporarily unavailable"
-	case retrying:
-		s.Reason = "it failed and is waiting for its next attempt"
+	case row != nil && (passed || row.Nacks > 0):
+		s.Reason = f.retryReason(row)
 	case passed:
 		s.State = inspect.StateAcked
 	case s.Reason == "":
 		s.Reason = "its receiver is not connected"
 	}
+}
+
+// describeRetry sets the reason of a message whose earlier attempts have failed. If the store is
+// unavailable, the status goes without it.
+func (f *Finder) describeRetry(ctx context.Context, a address.Address, s *Status) {
+	ctx, cancel := context.WithTimeout(ctx, retryTimeout)
+	defer cancel()
+	if row, _ := f.router.Retry(ctx, a, s.Position); row != nil && row.Nacks+row.Crashes > 0 {
+		s.Reason = f.retryReason(row)
+	}
+}
+
+func (f *Finder) retryReason(row *store.Retry) string {
+	reason := fmt.Sprintf("it is being retried (nacks: %d, crashes: %d)", row.Nacks, row.Crashes)
+	if due := time.UnixMilli(row.DueMS); due.After(f.now()) {
+		reason += "; the next attempt is due at " + due.UTC().Format(time.RFC3339)
+	}
+	return reason
 }
 
 // workers asks all gateways about a job.
@@ -227,7 +257,7 @@ func (f *Finder) workers(ctx context.Context, s *Status) {
 
 // disposition asks all gateways why a message that looks acknowledged is done.
 func (f *Finder) disposition(ctx context.Context, s *Status) {
-	if s.Disposition = f.router.Disposition(s.Topic, s.Origin, s.Seq); s.Disposition == inspect.NoDisposition {
+	if s.Disposition = f.router.Disposition(s.Topic, s.Origin, s.Seq, s.Position); s.Disposition == inspect.NoDisposition {
 		answers, _ := f.peers.CallAll(ctx, kindProgress, question(s))
 		for _, a := range answers {
 			var p progress
@@ -243,6 +273,8 @@ func (f *Finder) disposition(ctx context.Context, s *Status) {
 		s.State, s.Reason = inspect.StateStored, "its receiver's filter excluded it: it was not delivered"
 	case inspect.DeadLettered:
 		s.State, s.Reason = inspect.StateRefused, "its last delivery attempt failed: it was dead-lettered"
+	case inspect.Dropped: // the protocol has no state for it
+		s.Reason = "its receiver nacked it without requeue: it is not redelivered"
 	}
 }
 
@@ -283,7 +315,7 @@ func (f *Finder) answerProgress(_ context.Context, b []byte) []byte {
 	var p progress
 	if json.Unmarshal(b, &at) == nil {
 		p.State, p.Deliveries, p.Held = f.router.Progress(at.Topic, at.Position)
-		p.Disposition = f.router.Disposition(at.Topic, at.Origin, at.Seq)
+		p.Disposition = f.router.Disposition(at.Topic, at.Origin, at.Seq, at.Position)
 	}
 	answer, _ := json.Marshal(p)
 	return answer

@@ -90,6 +90,19 @@ func (p *partition) expired(v *envelope.View) {
 	p.r.outcomes.Nack(p.id, v, "expired")
 }
 
+// Dropped records a nack without requeue, for status lookups.
+func (r *Router) Dropped(n delivery.Nacked) {
+	p := r.partitionOf(n.Inbox.Address)
+	if in, ok := n.Inbox.Owner.(*inbox); ok {
+		p = in.p
+	}
+	if n.Position != none {
+		p.inspect.DisposeAt(uint64(n.Position), inspect.Dropped)
+	} else {
+		p.inspect.Dispose(&envelope.View{Origin: r.origin, Seq: n.Seq}, inspect.Dropped)
+	}
+}
+
 // excluded returns the test for [delivery.Inbox.Narrow], or nil if the filter excludes nothing.
 func (p *partition) excluded(f *subject.Filter) func(*envelope.View) bool {
 	if f == nil {

@@ -51,7 +51,11 @@ func (s *Session) acks(a *aetherv1.DeliveryAck) error {
 	for _, n := range a.GetNack() {
 		nacked, err := s.box.Nack(n.GetDeliveryId(), n.GetRequeue(), diagnostic.Clean(n.GetReason(), maxOutcomeReason))
 		note(err)
-		if err == nil && n.GetRequeue() && nacked.Inbox != nil {
+		switch {
+		case err != nil || nacked.Inbox == nil:
+		case !n.GetRequeue():
+			s.m.o.Router.Dropped(nacked)
+		default:
 			s.m.o.Router.Nacked(nacked, retry.Nack{
 				Consumer: s.identity, Error: diagnostic.Clean(n.GetReason(), diagnostic.MaxReason),
 				After: time.Duration(min(max(n.GetRetryAfterMs(), 0), retry.MaxDelay.Milliseconds())) * time.Millisecond,

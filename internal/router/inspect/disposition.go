@@ -30,24 +30,36 @@ const (
 	Filtered
 	// DeadLettered: its last attempt failed.
 	DeadLettered
+	// Dropped: its receiver nacked it without requeue.
+	Dropped
 )
 
-// messageKey identifies a message that may have no position yet.
-type messageKey struct{ origin, seq uint64 }
+// messageKey identifies a message by its origin and sequence number, or else by its position.
+type messageKey struct{ origin, seq, position uint64 }
 
 // Dispose records the disposition of a message. The caller may hold any lock.
 func (p *Partition) Dispose(v *envelope.View, d Disposition) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	p.dispositions.Put(messageKey{v.Origin, v.Seq}, d)
+	p.dispositions.Put(messageKey{origin: v.Origin, seq: v.Seq}, d)
+}
+
+// DisposeAt is Dispose for a caller that knows only the message's position.
+func (p *Partition) DisposeAt(position uint64, d Disposition) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	p.dispositions.Put(messageKey{position: position}, d)
 }
 
 // Disposition returns what this gateway has recorded for a message.
-func (x *Inspector) Disposition(topic string, origin, seq uint64) Disposition {
+func (x *Inspector) Disposition(topic string, origin, seq, position uint64) Disposition {
 	p := x.partitionOf(topic)
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	d, _ := p.dispositions.Get(messageKey{origin, seq})
+	d, found := p.dispositions.Get(messageKey{origin: origin, seq: seq})
+	if !found {
+		d, _ = p.dispositions.Get(messageKey{position: position})
+	}
 	return d
 }
 

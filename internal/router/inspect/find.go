@@ -28,7 +28,7 @@ type Found struct {
 	TimestampMS, ExpiresAtMS int64
 	// Origin and Seq identify it among gateways.
 	Origin, Seq uint64
-	// Void reports that it is no longer delivered: its workspace was deleted, or its receiver was
+	// Obsolete reports that it is no longer delivered: its workspace was deleted, or its receiver was
 	// removed from that.
 	Obsolete bool
 }

@@ -43,10 +43,13 @@ func (x *Inspector) CommittedUpTo(ctx context.Context, a address.Address) (posit
 	return max(position, all), ok || known, err
 }
 
-// Retrying reports whether the message at a position has a stored retry.
-func (x *Inspector) Retrying(ctx context.Context, a address.Address, position uint64) (bool, error) {
+// Retry returns the stored retry of the message at a position, or nil.
+func (x *Inspector) Retry(ctx context.Context, a address.Address, position uint64) (*store.Retry, error) {
 	rows, err := x.o.Store.Retries(ctx, a.String())
-	return slices.ContainsFunc(rows, func(row store.Retry) bool { return row.Position == position }), err
+	if i := slices.IndexFunc(rows, func(row store.Retry) bool { return row.Position == position }); i >= 0 {
+		return &rows[i], err
+	}
+	return nil, err
 }
 
 // ProgressOf returns a number that changes when the consumers of an address make progress. ok is
