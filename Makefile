@@ -15,7 +15,7 @@ help: ## List the targets
 	@awk -F ':.*## ' '/^[a-z0-9-]+:.*## / { printf "  %-16s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
 
 .PHONY: run
-run: build ## Build the gateway and see it at work: dev mode with the demo
+run: build ## Build the gateway and run it in dev mode with the demo
 	@exec bin/gateway dev --demo
 
 .PHONY: build
@@ -35,11 +35,11 @@ test-long: ## Run all tests at full size with the race detector
 	@scripts/test.sh long
 
 .PHONY: chaos
-chaos: ## Break a deployment under load: MINUTES=1.25 SEED=1 GATEWAYS=2 NODES=1 (3; 0: embedded) ONLY=regexp
+chaos: ## Run the chaos test: MINUTES=1.25 SEED=1 GATEWAYS=2 NODES=1 (3; 0: embedded) ONLY=regexp
 	@MINUTES='$(MINUTES)' SEED='$(SEED)' GATEWAYS='$(GATEWAYS)' NODES='$(NODES)' ONLY='$(ONLY)' scripts/chaos.sh
 
 .PHONY: screenshots
-screenshots: ## Take the pictures of the console in docs/images, of a gateway at work
+screenshots: ## Retake the console screenshots in docs/images
 	@BROWSER_PICTURES='$(CURDIR)/docs/images' scripts/test.sh -count=1 -run TestScenarios ./test/browser
 
 .PHONY: test-rabbitmq4
@@ -47,7 +47,7 @@ test-rabbitmq4: ## Test the RabbitMQ driver against RabbitMQ 4, in a Debian 13 c
 	@scripts/rabbitmq4.sh
 
 .PHONY: check
-check: format-check vet lint python-check generate-check console-check tidy-check test ## Everything that a change has to pass
+check: format-check vet lint python-check generate-check console-check tidy-check test ## Run all checks that a change must pass
 
 .PHONY: fmt
 fmt: ## Format the Go files
@@ -73,19 +73,19 @@ python-check: ## Check the Python code with ruff and mypy, and its generated mod
 	scripts/python.sh lint
 
 .PHONY: generate
-generate: ## Make gen/ from proto/ (needs Node and protoc)
+generate: ## Generate the Go, TypeScript and Python code from proto/ (needs Node and protoc)
 	scripts/generate.sh
 
 .PHONY: generate-check
-generate-check: ## See whether gen/ is what proto/ says (needs Node)
+generate-check: ## Check that the generated code matches proto/ (needs Node)
 	scripts/generate-check.sh
 
 .PHONY: console
-console: ## Make the console's page in internal/console/assets from web/console and web/sdk (needs Node)
+console: ## Build internal/console/assets from web/console and web/sdk (needs Node)
 	scripts/console.sh
 
 .PHONY: console-check
-console-check: ## See whether the console's page is what its sources say (needs Node)
+console-check: ## Check that the built console matches its sources (needs Node)
 	scripts/console.sh check
 
 .PHONY: tidy-check
@@ -99,7 +99,7 @@ fuzz: ## Run each fuzz test for FUZZTIME (10s)
 	@scripts/fuzz.sh $(FUZZTIME)
 
 .PHONY: model
-model: ## Test rings, routes and tracked sends against their models: 5 seeds, a million steps each
+model: ## Test rings, fair queues and tracked sends against their models: 5 seeds, a million steps each
 	@AETHER_TEST_LONG=1 scripts/test.sh -count=1 -run '^TestModel$$' ./internal/delivery/...
 
 .PHONY: bench
@@ -112,9 +112,9 @@ bench-bounds: ## Check the promised time limits, such as recovery after a fault 
 	@scripts/test.sh bounds
 
 .PHONY: deps
-deps: ## Install what the tests need: C compiler, RabbitMQ, PostgreSQL, Redis, HAProxy, Python with gRPC, Chromium
+deps: ## Install the test dependencies: C compiler, RabbitMQ, PostgreSQL, Redis, HAProxy, Python with gRPC, Chromium
 	@scripts/deps.sh
 
 .PHONY: clean
-clean: ## Remove what was built
+clean: ## Remove build output
 	rm -rf bin dist web/*/dist

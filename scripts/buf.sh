@@ -1,5 +1,5 @@
 #!/bin/sh
-# Runs the pinned buf; installs it from the lock file first, if it is not there.
+# Runs the pinned buf; installs it from the lock file if it is missing.
 #
 #   scripts/buf.sh ARGUMENTS...
 set -eu

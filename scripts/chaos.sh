@@ -1,12 +1,12 @@
 #!/bin/sh
-# Breaks a whole deployment under load and judges what clients saw; docs/chaos.md explains it.
-# `make chaos` gives it MINUTES, SEED, GATEWAYS, NODES and ONLY by the environment. Arguments go
+# Injects faults into a deployment under load and checks the clients' history; see docs/chaos.md.
+# `make chaos` passes MINUTES, SEED, GATEWAYS, NODES and ONLY in the environment. Arguments go
 # to the test, such as -chaos.keep.
 set -eu
 cd "$(dirname "$0")/.."
 scripts/deps.sh
 
-# A developer's gateway settings are not the tests'.
+# A developer's gateway settings must not reach the tests.
 for name in $(env | sed -n 's/^\(AETHER_[A-Za-z0-9_]*\)=.*/\1/p'); do
 	unset "$name"
 done

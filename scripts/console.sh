@@ -1,6 +1,6 @@
 #!/bin/sh
 # Builds the console's page into internal/console/assets, which is committed, so that the gateway
-# builds without Node. With "check": fails if what is there is not what web/console gives.
+# builds without Node. With "check": fails if the committed assets differ from a new build.
 set -eu
 cd "$(dirname "$0")/.."
 scripts/npm.sh
@@ -16,7 +16,7 @@ check)
 	node_modules/.bin/tsc --noEmit -p web/console
 	node web/console/build.mjs "$temp/assets"
 	diff -r internal/console/assets "$temp/assets" || {
-		echo "scripts/console.sh: internal/console/assets is not what web/console says: run make console" >&2
+		echo "scripts/console.sh: internal/console/assets does not match web/console: run make console" >&2
 		exit 1
 	}
 	;;

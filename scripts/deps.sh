@@ -1,7 +1,7 @@
 #!/bin/sh
-# Brings what the tests need beside Go: a C compiler for the race detector, and the servers
-# that they start for themselves. Installs Debian packages if it may, else says which.
-# Starts no service, and does nothing where everything is there.
+# Installs the test dependencies other than Go: a C compiler for the race detector, and the servers
+# that the tests start. Without the rights to install Debian packages, it lists them.
+# Starts no service, and does nothing if all are installed.
 set -eu
 
 # Sets packages to those that are missing. What counts is the program, not what the package
@@ -84,7 +84,7 @@ apt() {
 }
 
 echo "scripts/deps.sh: installing$packages" >&2
-apt update >&2 || echo "scripts/deps.sh: the package lists could not be renewed; trying the old ones" >&2
+apt update >&2 || echo "scripts/deps.sh: the package lists could not be updated; trying the old ones" >&2
 # shellcheck disable=SC2086 # a list
 apt install --no-install-recommends $packages >&2 || refuse "they could not be installed:"
 

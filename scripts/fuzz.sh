@@ -1,5 +1,5 @@
 #!/bin/sh
-# Runs each fuzz test for a while, 10 s unless an argument says otherwise, and says in the end which failed:
+# Runs each fuzz test for the given time (default 10 s), and lists those that failed:
 #   scripts/fuzz.sh 2m
 set -eu
 cd "$(dirname "$0")/.."

@@ -1,6 +1,6 @@
 #!/bin/sh
 # Fails if the protocol files are not formatted, break a rule or an existing client, or if
-# generated code or the baseline is not what scripts/generate.sh makes of them. Changes nothing.
+# generated code or the baseline differs from the output of scripts/generate.sh. Changes nothing.
 set -eu
 cd "$(dirname "$0")/.."
 baseline=proto/baseline.binpb
@@ -23,11 +23,11 @@ scripts/buf.sh lint || fail "proto/ breaks a lint rule"
 scripts/buf.sh breaking --against "$baseline" || fail "proto/ breaks existing clients"
 
 scripts/buf.sh build --exclude-source-info -o "$temp/baseline.binpb"
-cmp "$baseline" "$temp/baseline.binpb" || fail "$baseline does not hold what proto/ says: run scripts/generate.sh"
+cmp "$baseline" "$temp/baseline.binpb" || fail "$baseline does not match proto/: run scripts/generate.sh"
 
 scripts/buf.sh generate -o "$temp"
 for dir in gen web/sdk/src/gen; do
-	diff -r "$dir" "$temp/$dir" || fail "$dir is not what proto/ says: run scripts/generate.sh"
+	diff -r "$dir" "$temp/$dir" || fail "$dir does not match proto/: run scripts/generate.sh"
 done
 
 exit "$failed"

@@ -1,6 +1,6 @@
 #!/bin/sh
 # Compiles proto/ into gen/, web/sdk/src/gen/ and sdk/python, and moves the baseline of the compatibility check forward.
-# A change that would break an existing client is refused before anything is written.
+# It rejects a change that would break an existing client before it writes anything.
 #
 # To take back a change that the baseline holds already and that was never published,
 # restore the baseline from version control first.

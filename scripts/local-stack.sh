@@ -1,18 +1,18 @@
 #!/bin/sh
-# The deployment of docker-compose.yml as plain processes of this machine, for trying and testing:
+# The deployment of docker-compose.yml as local processes, for trials and tests:
 # two gateways behind a load balancer, with RabbitMQ, PostgreSQL and Redis of their own.
 #
-#   scripts/local-stack.sh up [PART...]      starts what does not run; without parts, everything
-#   scripts/local-stack.sh status            lists the parts; exits 1 if one does not run
-#   scripts/local-stack.sh down [PART...]    ends what up has started, and nothing else
+#   scripts/local-stack.sh up [PART...]      starts the given parts, or all
+#   scripts/local-stack.sh status            lists the parts; exits 1 if one is not running
+#   scripts/local-stack.sh down [PART...]    stops the given parts, or all
 #
-# Parts: postgres redis rabbitmq migrate gateway-1 gateway-2 balancer. By the environment:
-#   STACK_DIR      the one directory for everything (.stack); remove it when the stack is down
+# Parts: postgres redis rabbitmq migrate gateway-1 gateway-2 balancer. Environment variables:
+#   STACK_DIR      the directory for all data and logs (.stack); remove it when the stack is down
 #   STACK_PORT     the first of its 13 ports, all of them on 127.0.0.1 (15050)
 #   STACK_GATEWAY  the program to run; otherwise bin/gateway is built
 #   STACK_AETHER_...
-#                  is AETHER_... for the gateways, and wins over what is set here; AETHER_... itself,
-#                  which a terminal may have set for other commands, does not reach them
+#                  sets AETHER_... for the gateways and overrides this script's value; the gateways
+#                  ignore the terminal's own AETHER_... variables
 set -eu
 dir=${STACK_DIR:-}
 case $dir in
@@ -51,7 +51,7 @@ settings() {
 		unset "$name"
 		theirs="$theirs $name"
 	done
-	[ -z "$theirs" ] || echo "scripts/local-stack.sh: not for these gateways, left out:$theirs (STACK_AETHER_... is for them)" >&2
+	[ -z "$theirs" ] || echo "scripts/local-stack.sh: ignoring$theirs; use STACK_AETHER_... to configure these gateways" >&2
 	for name in $(env | sed -n 's/^STACK_\(AETHER_[A-Za-z0-9_]*\)=.*/\1/p' | sort -u); do
 		eval "export $name=\"\${STACK_$name}\""
 	done
@@ -97,7 +97,7 @@ finish() {
 			tenths=$((tenths - 1))
 		done
 		if [ -n "$(pid_of "$1")" ]; then
-			echo "scripts/local-stack.sh: $1 does not end; killing it" >&2
+			echo "scripts/local-stack.sh: $1 did not stop; killing it" >&2
 			kill -s KILL "$pid" 2>/dev/null || true
 		fi
 	fi
@@ -275,7 +275,7 @@ start_migrate() {
 		"$(gateway)" migrate up >>"$dir/log/migrate.log" 2>&1
 	) || {
 		tail -n 5 "$dir/log/migrate.log" >&2
-		fail "the tables could not be made"
+		fail "the migration failed"
 	}
 }
 

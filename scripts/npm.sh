@@ -1,5 +1,5 @@
 #!/bin/sh
-# Installs the packages that package-lock.json names into node_modules, if others are there or none.
+# Installs the packages of package-lock.json into node_modules, unless they are up to date.
 set -eu
 cd "$(dirname "$0")/.."
 

@@ -1,8 +1,8 @@
 #!/bin/sh
-# Makes the key and the passwords of a deployment in a directory, those that are not there yet:
+# Creates the missing signing key and passwords of a deployment in a directory:
 #   scripts/secrets.sh deploy/secrets
-# None is ever replaced, and none is printed. Others are kept out by the directory; the files
-# themselves are readable, since in a container they are read by users of all kinds.
+# It never replaces or prints a secret. The directory is private. The files are world-readable,
+# because each container reads them as another user.
 set -eu
 [ "$#" = 1 ] || { echo "usage: scripts/secrets.sh DIRECTORY" >&2; exit 2; }
 dir=$1
@@ -25,7 +25,7 @@ keep() {
 	fi
 	temp=$(mktemp "$dir/.new-XXXXXX")
 	"$@" >"$temp"
-	[ -s "$temp" ] || { echo "scripts/secrets.sh: $file could not be made" >&2; exit 1; }
+	[ -s "$temp" ] || { echo "scripts/secrets.sh: $file could not be created" >&2; exit 1; }
 	chmod 444 "$temp"
 	mv -f "$temp" "$file"
 	temp=
