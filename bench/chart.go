@@ -32,8 +32,7 @@ const (
 	chartDot                float64 = 3
 )
 
-// chartStyle has colours that can be told apart, also by who sees few, on a
-// light page and on a dark one.
+// chartStyle has colours that differ for colour-blind readers, on light and dark pages.
 const chartStyle = `
 text { font: 12px sans-serif; fill: #1f2328 }
 .title { font-weight: bold; font-size: 14px }

@@ -18,7 +18,7 @@ import (
 type child struct {
 	addr  string
 	pid   int
-	lines chan string // what it says
+	lines chan string // its output
 	done  chan struct{}
 	err   error // valid after done
 	log   string
@@ -32,7 +32,7 @@ const (
 // readiness waits until a child serves, and sets its address.
 type readiness func(context.Context, *child) error
 
-// startChild starts a program. What it logs goes to a file.
+// startChild starts a program that logs to a file.
 func startChild(ctx context.Context, ready readiness, log string, environ []string, path string, args ...string) (*child, error) {
 	out, err := os.Create(log)
 	if err != nil {
@@ -74,7 +74,7 @@ func (c *child) run(cmd *exec.Cmd, stdout io.Reader, begun chan<- error) {
 	for scanner.Scan() {
 		select {
 		case c.lines <- scanner.Text():
-		default: // nobody asked for so much
+		default: // discard further output
 		}
 	}
 	c.err = cmd.Wait()

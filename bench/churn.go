@@ -13,9 +13,8 @@ import (
 	grpcstatus "google.golang.org/grpc/status"
 )
 
-// churnCell measures what identities leave in a gateway that come once, send a
-// message to all agents and go: it must be nothing, in memory, in goroutines
-// and in series of metrics.
+// churnCell checks that one-time identities leak no memory, goroutines or metric series. Each
+// connects, broadcasts one message and disconnects.
 func churnCell(o options, l load) cell {
 	const perSecond = 300 // visitors, at least
 	seconds := func(n int) time.Duration { return time.Duration(n/perSecond+5) * time.Second }
@@ -30,9 +29,8 @@ func churnCell(o options, l load) cell {
 }
 
 const (
-	// warmVisitors come before anything is measured, or as many as come then if
-	// those are fewer: what a gateway keeps of a
-	// bounded number is full by then.
+	// warmVisitors connect before the measurement, to fill the gateway's bounded caches. A smaller
+	// run uses as many as it measures.
 	warmVisitors = 5000
 	// crowd is how many visitors there are at a time.
 	crowd = 16
@@ -58,7 +56,7 @@ func (ch *churn) close() error {
 	return ch.site.restart(context.Background(), nameRabbitMQ)
 }
 
-// footprint is what a process has.
+// footprint is a process's resource use.
 type footprint struct {
 	Memory             uint64 // bytes
 	Goroutines, Series float64
@@ -110,7 +108,7 @@ func series(text []byte) (n int) {
 	return n
 }
 
-// visit lets so many identities come that never came before.
+// visit connects and disconnects a number of new identities.
 func (ch *churn) visit(ctx context.Context, system string, n int, o *outcome) error {
 	ctx, cancel := context.WithCancelCause(ctx)
 	defer cancel(nil)
@@ -162,11 +160,11 @@ func (ch *churn) visitor(ctx context.Context, t target, message *template) (faul
 	return sends, errors.Join(err, leaveErr)
 }
 
-// ceilingChurn is times what was there before. Memory at rest still holds what
-// the collector has not collected, which may be as much as is alive.
+// ceilingChurn is a multiple of the footprint before the churn. Idle memory includes garbage, which
+// may equal the live heap.
 const ceilingChurn = 1.25
 
-// remains are the figures of what identities leave.
+// remains are the figures of the churn cell.
 func (r *report) remains() []row {
 	var rows []row
 	for _, x := range []struct {

@@ -21,7 +21,7 @@ func connectsCell(l load) cell {
 }
 
 const (
-	// connectLines are lines of agents, who come one after the other.
+	// connectLines is the number of concurrent sequences of connects.
 	connectLines = 16
 	// connectAgents take turns in a line.
 	connectAgents = 16

@@ -9,7 +9,7 @@ import (
 	"time"
 )
 
-// point is what a system showed at one size of what grows.
+// point is a system's result at one size.
 type point struct {
 	Size int
 	// PerSecond is the throughput, Delay the median one way in µs, CPU that of
@@ -119,8 +119,7 @@ func (s *site) fresh(ctx context.Context, name string) (system *server, end func
 	return system, func() { s.end(c) }, nil
 }
 
-// addressesCell measures how fast messages are stored that go to more and more
-// addresses, in turn, of agents who are away.
+// addressesCell measures the throughput to a growing number of offline addresses, round-robin.
 func addressesCell(o options, l load) cell {
 	sizes := []int{10, 100, 1000, 10_000}
 	if o.quick {
@@ -154,7 +153,7 @@ func (s *site) toAddresses(ctx context.Context, name string, l load, sizes []int
 	send := func(i int) error { return f.send(ctx, templates[i], 1) }
 	err = func() error {
 		for _, size := range sizes {
-			for ; known < size; known++ { // that somebody is away is noted once
+			for ; known < size; known++ { // the first message to an address is not measured
 				if err := send(known); err != nil {
 					return err
 				}

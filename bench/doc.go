@@ -6,11 +6,9 @@
 //	go run -C bench . -report report.md   the same, written to bench/report.md, with curves
 //	go run -C bench . -cells jetstream    only the comparison with NATS JetStream; -shrink 10 makes it smaller
 //
-// Two baselines are a bare gRPC relay, which moves the same messages and does
-// nothing else, and the stream client alone between a producer and a consumer.
-// What both works give when they share the machine is the bound,
-// 1/(1/relay + 1/raw). Figures of one machine say little; their ratios are
-// what is reported and judged.
+// Two baselines are a bare gRPC relay, which only forwards the same messages, and the stream client
+// alone between a producer and a consumer. The bound is their throughput in series on shared cores,
+// 1/(1/relay + 1/raw). Absolute figures depend on the machine, so the targets are ratios.
 //
 // The third baseline is NATS JetStream. Both systems run the same workloads
 // through their public Go SDKs, each round on empty storage.

@@ -9,7 +9,7 @@ import (
 	"time"
 )
 
-// facts are what a reader needs to know of where figures come from.
+// facts describe the machine and the software of a run.
 type facts struct {
 	Time       time.Time
 	Command    string

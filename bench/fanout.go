@@ -19,8 +19,8 @@ func fanoutCell(l load) cell {
 	}
 }
 
-// fanoutWindow is how many broadcasts may be on their way: several whole batches, or
-// the window would be measured, and well below what a ring keeps.
+// fanoutWindow bounds the broadcasts in flight. It holds several batches, so that it does not limit
+// the result, and is well below a ring's capacity.
 const fanoutWindow = 4 * behindWindow
 
 type fanout struct {

@@ -8,8 +8,7 @@ import (
 	"time"
 )
 
-// feeder sends to receivers that are away, or do not read: what only waits. One
-// goroutine sends.
+// feeder builds backlogs for offline or stalled receivers. One goroutine sends.
 type feeder struct {
 	*peer
 	window   uint64
@@ -72,7 +71,7 @@ func (f *feeder) send(ctx context.Context, t *template, number uint64) error {
 	return nil
 }
 
-// await waits until at most so many sends are without an answer.
+// await waits until at most the given number of sends are in flight.
 func (f *feeder) await(ctx context.Context, open uint64) error {
 	if f.sent.Load()-f.answered.Load() <= open {
 		return nil
@@ -95,8 +94,7 @@ func (f *feeder) await(ctx context.Context, open uint64) error {
 	return nil
 }
 
-// leave waits for all answers and ends the session. It returns what went wrong
-// with the sends.
+// leave waits for all responses and ends the session. It returns the faults of the sends.
 func (f *feeder) leave(ctx context.Context) (faults, error) {
 	err := f.await(ctx, 0)
 	if err == nil {

@@ -19,9 +19,8 @@ import (
 // SendMsg has returned.
 type frame struct{ b []byte }
 
-// codec is what keeps the clients from being what is measured: they send bytes
-// that are encoded already, and read only what they need. To servers it is
-// protobuf.
+// codec keeps the clients from being the bottleneck: they send pre-encoded bytes and decode only
+// the fields that they need. Servers see ordinary protobuf.
 type codec struct{ small *pool }
 
 var _ encoding.CodecV2 = codec{}

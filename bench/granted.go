@@ -8,9 +8,8 @@ import (
 	"github.com/aether-gateway/gateway/client"
 )
 
-// grantsCell measures how many messages go from one agent to another a second
-// when each is sent in a third one's name, under the last of a chain of grants,
-// against as many without, both by the Go SDK and with as many under way.
+// grantsCell compares the throughput of a pair under the last grant of a chain with that without a
+// grant. Both use the Go SDK and the same window.
 func grantsCell() cell {
 	return cell{
 		Name: cellGrants, Title: "1 → 1, under a grant", Systems: []string{nameRabbitMQ, nameEmbedded}, Aside: []string{nameEmbedded}, rounds: 1,

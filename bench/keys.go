@@ -26,8 +26,7 @@ const (
 	manyKeys = 10_000
 	// newcomers connect one after the other in each round.
 	newcomers = 50
-	// keepers are the sessions that put the keys, hands the requests that each
-	// has under way.
+	// keepers are the sessions that put the keys, hands the requests in flight per session.
 	keepers = 4
 	hands   = 8
 )
@@ -72,7 +71,7 @@ func (k *keys) fill(ctx context.Context, system string) error {
 		if err != nil {
 			return err
 		}
-		defer c.Close(ctx) //nolint:errcheck // nothing of it is under way
+		defer c.Close(ctx) //nolint:errcheck // no request is in flight
 		space := c.Keys(client.KeySpace{})
 		for range hands {
 			all.Go(func() {
@@ -89,8 +88,7 @@ func (k *keys) fill(ctx context.Context, system string) error {
 	return context.Cause(ctx)
 }
 
-// come lets agents connect and wait for their snapshots, which must have so many
-// keys.
+// come connects agents and waits for their snapshots, which must have the given number of keys.
 func (k *keys) come(ctx context.Context, system string, want int) ([]time.Duration, error) {
 	var took []time.Duration
 	for range newcomers {
@@ -132,7 +130,7 @@ func (k *keys) empty(ctx context.Context, system string) error {
 	if err != nil {
 		return err
 	}
-	defer c.Close(ctx) //nolint:errcheck // nothing of it is under way
+	defer c.Close(ctx) //nolint:errcheck // no request is in flight
 	space := c.Keys(client.KeySpace{})
 	var names []string
 	for kv, err := range space.List(ctx, "settings/") {

@@ -16,7 +16,7 @@ import (
 	"time"
 )
 
-// options are what the flags say.
+// options are the command-line flags.
 type options struct {
 	full, quick                 bool
 	rounds                      int
@@ -104,7 +104,7 @@ var (
 	quickSizes = options{rounds: 1, throughput: time.Second, latency: 2 * time.Second, waiting: 20_000, foreign: 200_000, mute: 20, churn: 500, shrink: 50}
 )
 
-// fill sets what no flag has set.
+// fill applies the defaults.
 func (o *options) fill(sizes *options) {
 	o.rounds = cmp.Or(o.rounds, sizes.rounds)
 	o.throughput = cmp.Or(o.throughput, sizes.throughput)
@@ -164,8 +164,7 @@ func dispatch(o options) error {
 	return bench(ctx, o)
 }
 
-// clientGC spares the clients some of the cores; what is measured has the
-// settings that it comes with.
+// clientGC lowers the clients' CPU use. The measured servers keep their default settings.
 const clientGC = 400
 
 func bench(ctx context.Context, o options) (err error) {

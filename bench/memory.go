@@ -10,9 +10,8 @@ import (
 	"time"
 )
 
-// memoryOf returns the memory in bytes that is resident and not of a file: what
-// a process has allocated, without the pages of its program that it happens to
-// have touched.
+// memoryOf returns a process's anonymous resident memory in bytes, which excludes the pages of its
+// program.
 func memoryOf(pid int) (uint64, error) {
 	b, err := os.ReadFile(fmt.Sprintf("/proc/%d/status", pid))
 	if err != nil {
@@ -44,8 +43,8 @@ const (
 	settleMost  = 75 // looks
 )
 
-// settledMemory waits until a process's memory does not change any more, and
-// returns it. One that never rests is taken as it is after a while.
+// settledMemory waits until a process's memory is stable, and returns it. After a timeout it
+// returns the current value.
 func settledMemory(ctx context.Context, pid int) (uint64, error) {
 	tick := time.NewTicker(settleEvery)
 	defer tick.Stop()
@@ -79,8 +78,7 @@ func (s *settling) see(n uint64) bool {
 	return s.same >= settleSame || s.seen >= settleMost
 }
 
-// perSession is the growth of a process's memory by so many sessions. What
-// shrinks has grown by nothing.
+// perSession is the growth of a process's memory per session; 0 if it shrank.
 func perSession(before, after uint64, sessions int) float64 {
 	return ratio(float64(after-min(before, after)), float64(sessions))
 }

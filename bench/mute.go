@@ -9,9 +9,8 @@ import (
 	"time"
 )
 
-// muteCell measures the memory that sessions take which do not read, against
-// what the gateway is allowed to keep for each, and of idle ones, against idle
-// streams of the relay.
+// muteCell compares the memory of stalled sessions with their queue limit, and that of idle
+// sessions with idle streams of the relay.
 func muteCell(o options, l load) cell {
 	l.Payload, l.Unacked = mutePayload, 512 // so that bytes are the limit, not messages
 	return cell{
@@ -24,11 +23,10 @@ func muteCell(o options, l load) cell {
 }
 
 const (
-	// idleSessions are enough that what a process has to spare when they come
-	// makes no difference.
+	// idleSessions is large enough that a process's spare memory does not affect the result.
 	idleSessions = 1000
 	mutePayload  = 4096
-	// muteBytes is what waits for each session.
+	// muteBytes is the backlog of each session.
 	muteBytes = 2_000_000
 	// muteQueue is what the gateway may keep of it in memory.
 	muteQueue = 1 << 20
@@ -50,7 +48,7 @@ func (m *mute) close() error {
 	return m.site.restart(context.Background(), nameRabbitMQ)
 }
 
-// run measures fresh processes, so that nothing of before hides what is taken.
+// run measures fresh processes, so that memory from earlier runs cannot hide the growth.
 func (m *mute) run(ctx context.Context, system string, round int) (outcome, error) {
 	if system == nameRelay {
 		c, err := m.site.relay(ctx, "relay-"+strconv.Itoa(round))
@@ -134,8 +132,8 @@ func (m *mute) measureIdle(ctx context.Context, t target, pid int) (float64, err
 	return perSession(bare, idle, m.idle), err
 }
 
-// measureMute measures what messages take that wait for who does not read, and
-// then lets them read: all must be there. The sends run under timed.
+// measureMute measures the memory of stalled readers' backlogs. Then it lets them read, and checks
+// that all messages arrive. The sends run under timed.
 func (m *mute) measureMute(ctx context.Context, t target, pid int, timed stopwatch) (o outcome, err error) {
 	run, each := runs.Add(1), uint64(m.bytes/m.load.Payload)
 	takers, err := m.connect(ctx, t, run, m.mute, each)
@@ -202,10 +200,9 @@ func (m *mute) listen(o *outcome, takers []*taker, each uint64) error {
 	return errors.Join(errs...)
 }
 
-// Ceilings of memory: times what the gateway is allowed to keep, and times an
-// idle stream of the relay. To the first come what the transport keeps for a
-// stream, the buffers' unused ends, and as much again as is alive, which the
-// collector allows itself. Who kept all that waits would be at five.
+// The memory targets, as multiples of the queue limit and of an idle stream of the relay. The first
+// allows for the transport's buffers, unused buffer capacity, and garbage equal to the live heap. A
+// gateway that buffered the whole backlog would be at five.
 const (
 	ceilingMute = 4
 	ceilingIdle = 1.5

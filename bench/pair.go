@@ -9,7 +9,7 @@ import (
 	"time"
 )
 
-// load is what a run asks of the clients.
+// load is the workload of a run.
 type load struct {
 	Pairs   int // each a sender and a receiver
 	First   int // the number of the first pair
@@ -28,7 +28,7 @@ type load struct {
 
 var runs atomic.Uint64
 
-// patience is how long a run waits for what is still on its way.
+// patience is how long a run waits for messages in flight.
 const patience = 15 * time.Second
 
 // pair is a sender and a receiver.
@@ -133,8 +133,8 @@ func (p *pair) deliver(n *notice) error {
 	return nil
 }
 
-// acknowledge tells the server of all deliveries up to an id, if that are at
-// least some. A server without acknowledgements gives no ids.
+// acknowledge acks all deliveries up to an id, once enough have accumulated. A server without
+// acknowledgements gives no ids.
 func (p *pair) acknowledge(upTo, least uint64) error {
 	p.acking.Lock()
 	defer p.acking.Unlock()
@@ -171,7 +171,7 @@ func (p *pair) answer(n *notice) error {
 	return nil
 }
 
-// look tells who waits for the end of the run that something came.
+// look wakes the goroutine that waits for the end of the run.
 func (p *pair) look() {
 	select {
 	case <-p.stop:
@@ -283,7 +283,7 @@ func paced(rate int, stop <-chan struct{}, late *uint64, send func(number uint64
 	}
 }
 
-// signal wakes whoever waits on a channel that holds one signal.
+// signal wakes the waiter of a channel that holds one signal.
 func signal(c chan struct{}) {
 	select {
 	case c <- struct{}{}:
@@ -297,7 +297,7 @@ func (p *pair) done() bool {
 	return p.delivered.Load() >= sent && p.receipts.Load() >= sent
 }
 
-// drain waits, after stop, for what is on its way.
+// drain waits, after stop, for the messages in flight.
 func (p *pair) drain(failed <-chan error) error {
 	timeout := time.NewTimer(patience)
 	defer timeout.Stop()

@@ -22,9 +22,8 @@ type cell struct {
 	Isolated bool
 	// Shrunk says that the cell runs below the size that its targets apply to.
 	Shrunk bool
-	// open prepares what the cell needs beside its systems, and how it
-	// measures them; nil: the load on each system is all. Setup and takes are
-	// about how long that takes, and a round of one system.
+	// open prepares the cell's resources and its measurement; nil runs the load on each system. Setup
+	// and takes estimate the duration of that preparation and of one round of one system.
 	open         func(ctx context.Context, s *site, c cell, rounds int) (stage, error)
 	setup, takes time.Duration
 	// rounds is how often each system takes its turn at most; 0: as often as in
@@ -34,7 +33,7 @@ type cell struct {
 	leastRounds int
 }
 
-// turns is how often each system takes its turn, in a run of so many rounds.
+// turns is the cell's number of rounds in a run with the given default.
 func (c *cell) turns(rounds int) int {
 	if c.rounds > 0 {
 		return min(c.rounds, rounds)
@@ -61,7 +60,7 @@ type stage interface {
 	close() error
 }
 
-// result is what the rounds of a cell showed, by system.
+// result holds the rounds of a cell, by system.
 type result struct {
 	Cell   cell
 	Rounds map[string][]outcome

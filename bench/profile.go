@@ -16,8 +16,7 @@ import (
 	"time"
 )
 
-// profile tells what the CPU time of a gateway went into while a cell was
-// measured once more.
+// profile is a gateway's CPU profile from one more run of a cell.
 type profile struct {
 	Cell, System string
 	Rows         []string // figures that it is to explain
@@ -158,8 +157,7 @@ func (p *profile) read(out []byte) {
 	p.Top = p.Top[:min(len(p.Top), top)]
 }
 
-// runtimeGroups are parts of the Go runtime, by what its functions' names hold.
-// The first that fits counts.
+// runtimeGroups classify the Go runtime's functions by name. The first match counts.
 var runtimeGroups = []struct {
 	group string
 	words []string
@@ -169,7 +167,7 @@ var runtimeGroups = []struct {
 	{"scheduling goroutines", []string{"schedule", "findRunnable", "futex", "park", "ready", "wake", "sleep", "runq", "steal", "lock", "note", "mcall", "gogo", "chan", "select", "sema", "netpoll", "epoll", "stopm", "startm", "usleep", "yield", "timer", "nanotime", "execute", "casgstatus", "ready", "sudog", "pidle", "goexit"}},
 }
 
-// groupOf tells which part a function belongs to.
+// groupOf returns the component of a function.
 func groupOf(name string) string {
 	has := func(words ...string) bool {
 		return slices.ContainsFunc(words, func(w string) bool { return strings.Contains(name, w) })

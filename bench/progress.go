@@ -9,9 +9,8 @@ import (
 	"github.com/aether-gateway/gateway/client"
 )
 
-// progressCell measures how many reports of progress go from one agent to
-// another a second, against as many broadcasts, both by the Go SDK and with as
-// many under way.
+// progressCell compares the rate of progress reports between two agents with that of broadcasts.
+// Both use the Go SDK and the same window.
 func progressCell() cell {
 	return cell{
 		Name: cellProgress, Title: "progress reports, 1 → 1", Systems: []string{nameRabbitMQ, nameEmbedded}, Aside: []string{nameEmbedded}, rounds: 1,
@@ -22,7 +21,7 @@ func progressCell() cell {
 
 const (
 	progressFor    = 2 * time.Second
-	progressWindow = 256 // under way; fewer than the SDK keeps of notices
+	progressWindow = 256 // in flight; fewer than the SDK's queue of notices
 )
 
 type reporting struct {
@@ -44,7 +43,7 @@ func (p *reporting) run(ctx context.Context, system string, _ int) (outcome, err
 	return outcome{Reports: reports, Broadcasts: broadcasts}, err
 }
 
-// flow returns how many a second of what emit sends came.
+// flow returns how many of emit's messages arrived per second.
 func (p *reporting) flow(ctx context.Context, system string, emit func(context.Context, *client.Client) error) (float64, error) {
 	ctx, cancel := context.WithTimeout(ctx, progressFor+patience)
 	defer cancel()
@@ -60,7 +59,7 @@ func (p *reporting) flow(ctx context.Context, system string, emit func(context.C
 	if err != nil {
 		return 0, err
 	}
-	defer watcher.Close(ctx) //nolint:errcheck // nothing of it is under way
+	defer watcher.Close(ctx) //nolint:errcheck // no request is in flight
 	reporter, err := p.connect(ctx, system, nil, nil)
 	if err != nil {
 		return 0, err

@@ -264,8 +264,7 @@ func (f *flow) take(_ stream.ConsumerContext, m *amqp.Message) {
 	}
 }
 
-// drain waits for what is on its way; what is missing then shows in the
-// faults.
+// drain waits for the messages in flight. Missing ones then count as faults.
 func (f *flow) drain() {
 	timeout := time.NewTimer(patience)
 	defer timeout.Stop()

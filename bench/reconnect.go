@@ -11,8 +11,8 @@ import (
 	"github.com/rabbitmq/rabbitmq-stream-go-client/pkg/stream"
 )
 
-// reconnectCell measures an agent that was away and comes back to many messages
-// of its own, against the stream client that reads as many.
+// reconnectCell compares an agent that reconnects to a large backlog with the stream client that
+// reads as many messages.
 func reconnectCell(o options, l load) cell {
 	return cell{
 		Name: cellReconnect, Title: fmt.Sprintf("backlog of %d messages", o.waiting), Load: l, rounds: 2,
@@ -43,14 +43,13 @@ func (r *reconnect) run(ctx context.Context, system string, _ int) (outcome, err
 	return o, err
 }
 
-// readLimit is how long reading may take, at a tenth of what is slow.
+// readLimit is the timeout for reading, at a tenth of a slow rate.
 func readLimit(messages uint64) time.Duration {
 	return patience + time.Duration(messages/2000)*time.Second
 }
 
-// comeBack lets an agent be known, go, and come back to n messages. Then it is
-// sent one more, which must be all that comes the next time: what it has
-// acknowledged is done.
+// comeBack lets an agent connect, disconnect and return to n messages. It then sends one more,
+// which must be the only message of the next session.
 func (r *reconnect) comeBack(ctx context.Context, system string) (outcome, error) {
 	const name = "returner"
 	server := r.site.systems[system].(*server)
@@ -246,5 +245,5 @@ func (r *report) returns() []row {
 	)
 }
 
-// floorReconnect is what reading what waits is held to, times raw's.
+// floorReconnect is the target for draining a backlog, as a multiple of raw's rate.
 const floorReconnect = 1

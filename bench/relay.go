@@ -20,7 +20,7 @@ type relay struct {
 	aetherv1.UnimplementedAetherGatewayServer
 	mu    sync.RWMutex
 	peers map[string]*relayed
-	all   []*relayed // the same; never changed, but made anew
+	all   []*relayed // the same; never changed, but replaced
 }
 
 type relayed struct {
@@ -40,8 +40,7 @@ func (r *relayed) send(m *aetherv1.DownstreamMessage) error {
 	return r.st.Send(m)
 }
 
-// broadcast encodes a message once and sends it to all others. Who has gone
-// meanwhile is passed over.
+// broadcast encodes a message once and sends it to all others. It skips closed streams.
 func (r *relayed) broadcast(all []*relayed, m *aetherv1.DownstreamMessage) error {
 	var prepared grpc.PreparedMsg
 	if err := prepared.Encode(r.st, m); err != nil {

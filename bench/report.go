@@ -8,7 +8,7 @@ import (
 	"time"
 )
 
-// report is what a run of this program found.
+// report holds the results of a run.
 type report struct {
 	Facts facts
 	Quick bool
@@ -19,7 +19,7 @@ type report struct {
 	Failed []string
 	// Structures are the figures of Go benchmarks.
 	Structures []row
-	// Profiles tell what the CPU time of missed figures went into.
+	// Profiles are the CPU profiles of the missed targets.
 	Profiles []profile
 }
 
@@ -98,7 +98,7 @@ func (r *report) throughputs() []row {
 	)
 }
 
-// What runs at a rate are held to.
+// The targets of fixed-rate runs.
 const (
 	ceilingP50     = 1.2 // times the relay's
 	ceilingP99     = 1.5
@@ -150,7 +150,7 @@ func (r *report) rate(cell string) string {
 	return ""
 }
 
-// ceilings of what a message costs the gateway, times the relay's; and of its
+// The targets for the gateway's CPU time per message, as multiples of the relay's, and for its
 // allocations.
 const (
 	ceilingCPU           = 1.2
@@ -224,7 +224,7 @@ func (r *report) text() string {
 	return b.String()
 }
 
-// notes tell what was checked beside the figures.
+// notes returns the results of the correctness checks.
 func (r *report) notes() string {
 	var b strings.Builder
 	var messages, overslept, sends uint64

@@ -42,7 +42,7 @@ func waited(perSecond uint64, first ...time.Duration) outcome {
 	return outcome{Messages: perSecond, Elapsed: time.Second, First: first, Last: []time.Duration{2 * first[len(first)-1]}}
 }
 
-func TestRowsOfWhatWaits(t *testing.T) {
+func TestRowsOfBacklogs(t *testing.T) {
 	t.Parallel()
 	counted := waited(10, 100*time.Millisecond, 600*time.Millisecond, 1200*time.Millisecond)
 	counted.Counted = true // and none

@@ -25,7 +25,7 @@ type row struct {
 	Against string // the baseline
 	Base    float64
 	Ratio   float64
-	// Target is what the figure is held to.
+	// Target bounds the figure.
 	Target  goal
 	Spread  float64
 	Samples int // of a percentile
@@ -65,7 +65,7 @@ const (
 	missed = "MISSED"
 )
 
-// verdict is "met", "MISSED", or "" for what is only shown.
+// verdict is "met", "MISSED", or "" for a figure without a target.
 func (r *row) verdict() string {
 	t := r.Target
 	var ok bool
@@ -161,7 +161,7 @@ func (r *report) both(systems [2]string, cell, measure, unit string, of func(*ou
 // same are two equal targets.
 func same(t goal) [2]goal { return [2]goal{t, t} }
 
-// shown are rows without those of what was not measured.
+// shown removes the rows that were not measured.
 func shown(rows []row) []row {
 	return slices.DeleteFunc(rows, func(w row) bool { return w.Value == 0 && !w.known })
 }

@@ -11,9 +11,9 @@ import (
 	"github.com/aether-gateway/gateway/internal/store"
 )
 
-// rulesCell measures what a decision takes with many rules of operators,
-// against what it takes with few. It happens in this process: a decision is a
-// thousandth of what a message costs, and would not be seen from outside.
+// rulesCell compares the time of a permission decision with many rules and with few. It runs in
+// this process, because a decision is a thousandth of a message's cost and cannot be measured from
+// outside.
 func rulesCell() cell {
 	return cell{
 		Name: cellRules, Title: fmt.Sprintf("decisions with %d rules and with %d", fewRules, manyRules),

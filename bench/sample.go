@@ -22,7 +22,7 @@ func (s *site) profiling(ctx context.Context, system string, c cell, turn func()
 	switch c.Name {
 	case cellReconnect, cellFanout: // take their own, without what prepares them
 		return turn()
-	case cellMute, cellChurn, cellSessions: // start the gateway anew
+	case cellMute, cellChurn, cellSessions: // restart the gateway
 		return turn()
 	}
 	end, err := s.beginProfile(ctx, system, c.Name)
@@ -33,8 +33,8 @@ func (s *site) profiling(ctx context.Context, system string, c cell, turn func()
 	return o, errors.Join(err, end())
 }
 
-// beginProfile begins a CPU profile of the gateway of a system and of its clients in a
-// cell, if one is wanted, and returns what ends it and writes its files.
+// beginProfile begins a CPU profile of the gateway of a system and of its clients in a cell, if one
+// is wanted, and returns a function that ends it and writes its files.
 func (s *site) beginProfile(ctx context.Context, system, cell string) (end func() error, err error) {
 	if s.options.profile == "" || s.gateways[gatewayOf(system)] == nil {
 		return func() error { return nil }, nil

@@ -14,8 +14,8 @@ import (
 	"time"
 )
 
-// passes returns how often a gateway has opened the log for who was behind. It
-// reports false if the gateway cannot be asked: a baseline.
+// passes returns the number of a gateway's catch-up reads of the log. It reports false for a
+// baseline.
 func (s *site) passes(ctx context.Context, system string) (uint64, bool) {
 	text, ok := s.scrape(ctx, system)
 	if !ok {
@@ -76,8 +76,7 @@ func (s *site) get(ctx context.Context, system, path string) ([]byte, bool) {
 	return body, err == nil && response.StatusCode == http.StatusOK
 }
 
-// counting runs f, and then tells the outcome how often the gateway has opened
-// the log meanwhile, if it can be asked.
+// counting runs f, and records the gateway's catch-up reads during it in the outcome.
 func (s *site) counting(ctx context.Context, system string, o *outcome, f func() error) error {
 	before, counted := s.passes(ctx, system)
 	if err := f(); err != nil || !counted {

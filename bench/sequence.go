@@ -12,7 +12,7 @@ type sequence struct {
 	late       uint64 // came after a higher one
 }
 
-// maxMissing bounds what is remembered of a stream that loses much.
+// maxMissing bounds the remembered holes of one stream.
 const maxMissing = 1 << 16
 
 // see takes the next number.
@@ -42,7 +42,7 @@ func (s *sequence) see(n uint64) {
 	}
 }
 
-// faults is what went wrong with a number of messages.
+// faults counts the delivery errors of a run.
 type faults struct {
 	Lost, Duplicates, Late uint64
 	// Stale are messages of an earlier run, which had acknowledged them.

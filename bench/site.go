@@ -151,8 +151,8 @@ func (s *site) setCommands(settings []string) {
 
 var clients = process{"clients", os.Getpid}
 
-// retention is how many bytes each stream keeps: what some seconds of a
-// saturated run store, and what must not be removed before it is read.
+// retention is the bytes that each stream keeps. It covers some seconds of a saturated run, so that
+// nothing is removed unread.
 func retention(o options) int64 {
 	const usual, envelope = 500 << 20, 128
 	return usual + int64(o.foreign)*int64(o.payload+envelope) + int64(o.mute)*muteBytes

@@ -44,7 +44,7 @@ type starting struct {
 	keys auth.Key
 }
 
-// openStarting registers what is started.
+// openStarting registers the implementation for on-demand launch.
 func openStarting(ctx context.Context, s *site, systems []string) (*starting, error) {
 	keys, err := auth.LoadKeyFiles(s.key)
 	if err != nil {
@@ -73,7 +73,7 @@ func (t *starting) register(ctx context.Context, system, token string) error {
 	if err != nil {
 		return err
 	}
-	defer conn.Close() //nolint:errcheck // nothing of it is under way
+	defer conn.Close() //nolint:errcheck // no request is in flight
 	_, err = adminv1.NewAdminClient(conn).RegisterImplementation(metadata.AppendToOutgoingContext(ctx, "authorization", "Bearer "+token),
 		&adminv1.RegisterImplementationRequest{Implementation: &adminv1.Implementation{Implementation: startedImpl, Profile: startedProfile}})
 	return err

@@ -5,8 +5,8 @@ import (
 	"time"
 )
 
-// bound is what two works give when they share the cores: each message costs
-// what it costs in the one and in the other.
+// bound is the throughput of two stages that share the cores, so that their costs per message add
+// up.
 func bound(relay, raw float64) float64 {
 	if relay <= 0 || raw <= 0 {
 		return 0
@@ -51,7 +51,7 @@ func percentile(samples []time.Duration, p float64) time.Duration {
 		return 0
 	}
 	slices.Sort(samples)
-	rank := int(p*float64(len(samples)) + 0.999999) // up, but not by what a float is off
+	rank := int(p*float64(len(samples)) + 0.999999) // round up, ignoring floating-point error
 	return samples[min(max(rank, 1), len(samples))-1]
 }
 

@@ -9,10 +9,9 @@ import (
 	"time"
 )
 
-// stoppedCell measures how long broadcasts take to those who read when one of a
-// thousand has stopped to, and is so far behind that it loses messages, against
-// the same when all read. Those who read must get everything. Every other one is
-// on a second gateway.
+// stoppedCell compares the broadcast latency to 1,000 subscribers with and without one that has
+// stalled and is losing messages. The others must get every message. Half of them are on a second
+// gateway.
 func stoppedCell(l load) cell {
 	l.Rate, l.Duration = stoppedRate, min(max(l.Duration, 2*time.Second), 5*time.Second)
 	return cell{
@@ -40,8 +39,7 @@ const (
 
 type stopped struct{ *two }
 
-// audience is the thousand who listen. The first of them may stop, and is not
-// waited for.
+// audience is the 1,000 subscribers. The first may stall, and the run does not wait for it.
 type audience struct {
 	run       uint64
 	listeners []*listener
@@ -121,7 +119,7 @@ func (c *audience) take(l *listener, n *notice, counts bool) error {
 	return nil
 }
 
-// await waits until at most so many of the messages so far are on their way.
+// await waits until at most the given number of messages are in flight.
 func (c *audience) await(ctx context.Context, sent, open uint64) error {
 	timeout := time.NewTimer(patience)
 	defer timeout.Stop()
@@ -179,7 +177,7 @@ func (st *stopped) run(ctx context.Context, system string, _ int) (o outcome, er
 			*into = append(*into, delays...)
 		}
 	}
-	// The baseline is taken before and after, so that what drifts hits both alike.
+	// The baseline is taken before and after, so that drift affects both alike.
 	measure(&o.Beside)
 	c.listeners[0].stops.Store(true)
 	measure(&o.OneWay)
@@ -198,8 +196,7 @@ func (st *stopped) run(ctx context.Context, system string, _ int) (o outcome, er
 	return o, errors.Join(err, leaveErr)
 }
 
-// flood sends more than is kept for who does not read, and waits until the others
-// have it.
+// flood overflows the stalled reader's buffer, and waits until the others have all messages.
 func (c *audience) flood(ctx context.Context, f *feeder, sent *uint64) error {
 	message, err := newTemplate("ga::"+workspace, behindPayload, c.run, false)
 	if err != nil {

@@ -25,7 +25,7 @@ func strangersCell(o options, l load) cell {
 }
 
 const (
-	// ownMessages are what was sent to a stranger before it came.
+	// ownMessages is the backlog of a first-time client.
 	ownMessages = 10
 	// returners have been there before in each round; they come one by one.
 	returners = 5
@@ -39,16 +39,16 @@ type strangers struct {
 	load load
 	run1 uint64
 	each int // how many come in a round
-	// faults of the sends, told by the first round.
+	// faults of the sends, reported by the first round.
 	sends faults
 }
 
 func (st *strangers) close() error { return nil }
 
-// name is that of a stranger, who comes in one round only.
+// name is that of a first-time client, which connects in one round only.
 func (st *strangers) name(i int) string { return fmt.Sprintf("stranger-%d-%d", st.run1, i) }
 
-// returner is the name of one who was there before the others' messages.
+// returner is the name of an agent that connected before the unrelated messages.
 func (st *strangers) returner(i int) string { return fmt.Sprintf("returner-%d-%d", st.run1, i) }
 
 // known lets the returners of all rounds come and go.
@@ -144,7 +144,7 @@ func (st *strangers) fill(ctx context.Context, foreign uint64, rounds int) error
 func (st *strangers) run(ctx context.Context, system string, round int) (outcome, error) {
 	s := st.site.systems[system].(*server)
 	var o, back outcome
-	if system != nameRelay { // first: what the strangers read makes it easier
+	if system != nameRelay { // first, because the first-time clients' reads would warm the cache
 		if err := st.comeBack(ctx, s.target, round, &back); err != nil {
 			return o, fmt.Errorf("%s: %w", system, err)
 		}
@@ -211,7 +211,7 @@ func (st *strangers) come(ctx context.Context, t target, round int, mail bool) (
 	return o, nil
 }
 
-// aimStranger is within what the first message of all strangers should come.
+// aimStranger is the target for the slowest first-time client's first message.
 const aimStranger = time.Second
 
 // arrivals are the figures of identities that come for the first time.

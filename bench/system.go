@@ -18,7 +18,7 @@ type system interface {
 	run(ctx context.Context, l load) (outcome, error)
 }
 
-// outcome is what one run showed.
+// outcome is the result of one run.
 type outcome struct {
 	// Messages were sent, delivered and receipted in Elapsed.
 	Messages uint64
@@ -32,10 +32,10 @@ type outcome struct {
 	OneWay, Receipt []time.Duration
 	// Beside are the same of a run in which something else is as it should be.
 	Beside []time.Duration
-	// Back are how long agents waited for their first message that were there
-	// before what others sent.
+	// Back are the times to the first message of agents that had connected before the unrelated
+	// messages.
 	Back []time.Duration
-	// Curve is what a run of growing loads showed.
+	// Curve holds the results of a run at growing sizes.
 	Curve []point
 	// Overslept counts sends of a run at a rate that went more than 5 ms too
 	// late, because the machine was busy.
@@ -49,20 +49,17 @@ type outcome struct {
 	// connect, for the first and the last of the messages that were there
 	// before them.
 	First, Last []time.Duration
-	// Passes is how often the gateway opened the log for who was behind.
-	// Counted says whether it was asked.
+	// Passes counts the gateway's catch-up reads of the log. Counted reports whether it is known.
 	Passes  uint64
 	Counted bool
-	// Idle is the memory of a session without messages, in bytes; Full what it
-	// takes in addition when it does not read what is there for it.
+	// Idle is the memory of a session without messages, in bytes; Full is its additional memory when
+	// stalled.
 	Idle, Full float64
-	// Before and After are what the gateway had around identities that came and
-	// went.
+	// Before and After are the gateway's footprint around the churn.
 	Before, After footprint
-	// Repeated counts connects of theirs that were made anew, because the gateway
-	// could not take them at that moment.
+	// Repeated counts the connects that the gateway throttled.
 	Repeated float64
-	// FewRules and ManyRules are what a decision takes, in nanoseconds.
+	// FewRules and ManyRules are the time of a decision, in nanoseconds.
 	FewRules, ManyRules float64
 	// Reports and Broadcasts came in a second.
 	Reports, Broadcasts float64
@@ -72,8 +69,7 @@ type outcome struct {
 	Tasks float64
 	// Tokens are the latencies of streamed tokens, from the write to the reader.
 	Tokens []time.Duration
-	// Starts are agents that were started in a second, StartedAgain starts of
-	// those who had nothing to read any more.
+	// Starts is launches per second. StartedAgain counts launches of agents without a backlog.
 	Starts, StartedAgain float64
 	// Keyed and Keyless are how long agents waited for their snapshots.
 	Keyed, Keyless []time.Duration
@@ -96,7 +92,7 @@ type server struct {
 	measured func(begin bool) error
 }
 
-// process is one whose CPU time is told.
+// process is one whose CPU time is reported.
 type process struct {
 	role string
 	pid  func() int

@@ -53,8 +53,8 @@ func (t target) taker(ctx context.Context, name string, run, after, last uint64,
 	return k, nil
 }
 
-// take takes the messages, for at most a time: what has not come by then is
-// lost. It returns when the server has ended the session.
+// take receives the messages until a timeout; missing ones count as lost. It returns when the
+// server has ended the session.
 func (k *taker) take(limit time.Duration) (faults, error) {
 	cut := time.AfterFunc(limit, k.cut)
 	defer cut.Stop()
@@ -89,7 +89,7 @@ func (k *taker) notice(n *notice) error {
 	k.seen = max(k.seen, n.deliveryID)
 	switch {
 	case k.end != 0:
-		return nil // it has left; what comes now comes twice, and is counted
+		return nil // it has left; a further message is counted as a duplicate
 	case mine && n.load.number >= k.last:
 		if err := k.acknowledge(); err != nil {
 			return err
@@ -102,7 +102,7 @@ func (k *taker) notice(n *notice) error {
 	return nil
 }
 
-// acknowledge tells the server of all deliveries so far.
+// acknowledge acks all deliveries so far.
 func (k *taker) acknowledge() error {
 	k.acked = k.seen
 	return k.st.SendMsg(&frame{appendAck(nil, k.acked)})

@@ -10,9 +10,8 @@ import (
 	"github.com/aether-gateway/gateway/client"
 )
 
-// tasksCell measures how many tasks a second are created by one agent, handed
-// to another one, claimed and completed by it, and told of to the first, by the
-// Go SDK. There is nothing to compare it with.
+// tasksCell measures tasks per second through the Go SDK: one agent creates them, another claims
+// and completes them, and the first gets the notice. It has no baseline.
 func tasksCell() cell {
 	return cell{
 		Name: cellTasks, Title: "create → assign → run → complete", Systems: []string{nameRabbitMQ, nameEmbedded}, Aside: []string{nameEmbedded}, rounds: 1,
@@ -23,7 +22,7 @@ func tasksCell() cell {
 
 const (
 	tasksFor = 2 * time.Second
-	// tasksWindow are under way: fewer than a worker may have been handed.
+	// tasksWindow bounds the tasks in flight, below a worker's limit.
 	tasksWindow = 32
 )
 
@@ -44,7 +43,7 @@ func (k *tasking) run(ctx context.Context, system string, _ int) (o outcome, err
 	if err != nil {
 		return o, err
 	}
-	defer worker.Close(ctx) //nolint:errcheck // nothing of it is under way
+	defer worker.Close(ctx) //nolint:errcheck // no request is in flight
 	ended := make(chan struct{}, 2*tasksWindow)
 	boss, err := k.connect(ctx, system, func(n client.Notice) {
 		if p, ok := n.(client.Progressed); ok && client.TaskStatus(p.Progress.State).Over() {

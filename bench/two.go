@@ -19,8 +19,8 @@ func twoCell(o options, l load) cell {
 	}
 }
 
-// foreignCell measures what a gateway pays for messages that concern none of
-// its sessions: it has none, while a pair on another gateway is saturated.
+// foreignCell measures the cost of other gateways' messages: this gateway has no sessions, while a
+// pair on another one is saturated.
 func foreignCell(l load) cell {
 	l.Duration *= 2 // the kernel counts CPU time in ticks
 	return cell{
@@ -80,9 +80,9 @@ func (t *two) pair(first server) *server {
 
 const roleSecond = "second"
 
-// What two gateways are held to.
+// The targets for two gateways.
 const (
-	ceilingTwo = 1.2 // times what relay and raw take, one after the other
+	ceilingTwo = 1.2 // a multiple of relay and raw in series
 	// budgetForeign is the CPU time of a foreign message, in µs: with it
 	// 100,000 messages per second take 0.15 of a core on every other gateway.
 	budgetForeign = 1.5

@@ -78,7 +78,7 @@ func TestTakeSeesFaults(t *testing.T) {
 	}
 }
 
-// TestTakeEnds sees that who waits for what does not come says so.
+// A receiver that waits in vain reports an error.
 func TestTakeEnds(t *testing.T) {
 	t.Parallel()
 	s := startRelay(t)
@@ -105,7 +105,7 @@ func TestFeederWithoutServer(t *testing.T) {
 	if err := f.send(t.Context(), tmpl, 1); err != nil {
 		t.Fatal(err)
 	}
-	f.peer.stop() // the relay answers nothing to a send for nobody
+	f.peer.stop() // the relay does not respond to a send without a receiver
 	if err := f.send(t.Context(), tmpl, 2); err == nil {
 		t.Error("a send is taken when the stream has ended")
 	}
