@@ -102,7 +102,7 @@ func TestDeliveriesOverABreak(t *testing.T) {
 }
 
 // Delivery ids belong to a session: what an old one was may be another message now.
-func TestDeliveryIDsStartAnew(t *testing.T) {
+func TestDeliveryIDsRestartWithEachSession(t *testing.T) {
 	bubble(t, func(t *testing.T, g *gateway) {
 		c, p := g.connect(g.options(), g.welcome)
 		take := func() *Message {

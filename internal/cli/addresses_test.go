@@ -9,12 +9,12 @@ import (
 	"github.com/aether-gateway/gateway/internal/address"
 )
 
-// everybody answers that each user is everywhere.
-type everybody struct{}
+// allMembers makes every user a member of every workspace.
+type allMembers struct{}
 
-func (everybody) InWorkspace(string, string) bool     { return true }
-func (everybody) InAny(string, acl.WorkspaceSet) bool { return true }
-func (everybody) Barred(string, string) bool          { return false }
+func (allMembers) InWorkspace(string, string) bool     { return true }
+func (allMembers) InAny(string, acl.WorkspaceSet) bool { return true }
+func (allMembers) Barred(string, string) bool          { return false }
 
 // example is an address of a format.
 func example(t *testing.T, p address.Prefix) address.Address {
@@ -63,7 +63,7 @@ func TestAddressesPage(t *testing.T) {
 		}
 		for i, p := range address.Prefixes() {
 			want := "–"
-			if acl.Decide(&sender, example(t, p), everybody{}).Allowed {
+			if acl.Decide(&sender, example(t, p), allMembers{}).Allowed {
 				want = "yes"
 			}
 			if header[i] != "`"+p.String()+"`" || row[i] != want {

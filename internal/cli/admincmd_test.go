@@ -58,7 +58,7 @@ func TestOperatorCommands(t *testing.T) {
 	g.stderr.wait(t, "Try these, each in its own terminal")
 	in := []string{"--data-dir", dir}
 	if rows := rowsOf(t, dir, "sessions", "list"); len(rows) != 0 {
-		t.Errorf("nobody is there: %v", rows)
+		t.Errorf("without sessions: %v", rows)
 	}
 	agent := begin(t, nil, "connect", "--data-dir", dir, "--as", "ag::demo::echo::1")
 	agent.stderr.wait(t, "connected as ag::demo::echo::1")
@@ -286,7 +286,7 @@ func TestOperatorCommands(t *testing.T) {
 		{"key", "create", "--name", "x", "--kind", "operator", "--ttl", "soon"},
 		{"token", "revoke", "--user", "u", "--subject", "s"},
 		{"sessions", "list", "--output", "xml"},
-		{"sessions", "list", "--addr", "http://127.0.0.1:1"},
+		{"sessions", "list", "--addr", "http://" + closedAddr(t)},
 		{"sessions", "list", "--timeout", "soon"},
 	} {
 		failing(t, 2, "Try `", append(args, in...)...)
@@ -335,7 +335,7 @@ func TestOperatorCommandsSayWhatToDo(t *testing.T) {
 	}
 	operator := strings.TrimSpace(succeed(t, nil, "token", "create", "--data-dir", dir, "--kind", "operator"))
 	succeed(t, []string{"AETHER_TOKEN=" + operator, "AETHER_ADDR=" + g.grpc}, "sessions", "list")
-	succeed(t, nil, "sessions", "list", "--token", operator, "--addr", "127.0.0.1:1,"+g.grpc) // the first one is not there
+	succeed(t, nil, "sessions", "list", "--token", operator, "--addr", closedAddr(t)+","+g.grpc)
 	g.stop(t)
 	expires(t, nil, time.Second, "is a gateway running at "+g.grpc, "sessions", "list", "--token", operator, "--addr", g.grpc)
 }

@@ -11,14 +11,15 @@ import (
 	"github.com/aether-gateway/gateway/internal/auth"
 )
 
-func TestWhoToBe(t *testing.T) {
+func TestIdentityFlags(t *testing.T) {
 	t.Parallel()
 	key := keyFile(t, "k.hs256")
 	token := func(args ...string) string {
 		return "--token=" + strings.TrimSpace(succeed(t, nil, append([]string{"token", "create", "--key-file", key}, args...)...))
 	}
-	// Nothing listens there: who gets so far was told apart well.
-	const nobody = "is a gateway running at 127.0.0.1:1 (--addr)?"
+	// A command that tries to connect has accepted its identity.
+	addr := closedAddr(t)
+	connects := "is a gateway running at " + addr + " (--addr)?"
 	agent := token("--kind", "agent", "--workspace", "w", "--impl", "i", "--spec", "s")
 	glob := token("--kind", "agent", "--workspace", "w", "--impl", "i", "--spec", "*")
 	tests := []struct {
@@ -26,15 +27,15 @@ func TestWhoToBe(t *testing.T) {
 		code int
 		says string
 	}{
-		{[]string{"--as", "ag::w::i::s"}, 1, nobody},
-		{[]string{"--as", "tb::w::i"}, 1, nobody},
-		{[]string{"--as", "us::alice::cli"}, 1, nobody}, // in the workspace of the address
-		{[]string{"--kind", "workflow_engine", "--spec", "e1"}, 1, nobody},
-		{[]string{"--kind", "metrics_bridge", "--spec", "b1"}, 1, nobody},
-		{[]string{"--kind", "orchestrator", "--impl", "i", "--spec", "s"}, 1, nobody},
-		{[]string{"--as", "sv::i::s"}, 1, nobody},
-		{[]string{"--as", "br::i::s"}, 1, nobody},
-		{[]string{agent}, 1, nobody},
+		{[]string{"--as", "ag::w::i::s"}, 1, connects},
+		{[]string{"--as", "tb::w::i"}, 1, connects},
+		{[]string{"--as", "us::alice::cli"}, 1, connects}, // in the workspace of the address
+		{[]string{"--kind", "workflow_engine", "--spec", "e1"}, 1, connects},
+		{[]string{"--kind", "metrics_bridge", "--spec", "b1"}, 1, connects},
+		{[]string{"--kind", "orchestrator", "--impl", "i", "--spec", "s"}, 1, connects},
+		{[]string{"--as", "sv::i::s"}, 1, connects},
+		{[]string{"--as", "br::i::s"}, 1, connects},
+		{[]string{agent}, 1, connects},
 		{nil, 2, "specify an identity with --as"},
 		{[]string{glob}, 2, "does not name a single identity"},
 		{[]string{"--as", "nonsense"}, 2, "--as: invalid address"},
@@ -50,8 +51,8 @@ func TestWhoToBe(t *testing.T) {
 	for _, tt := range tests {
 		t.Run(strings.Join(tt.args, " "), func(t *testing.T) {
 			t.Parallel()
-			args := append([]string{"send", "--key-file", key, "--addr", "127.0.0.1:1", "--to", "ag::w::i::t", "--text", "x"}, tt.args...)
-			if tt.says == nobody {
+			args := append([]string{"send", "--key-file", key, "--addr", addr, "--to", "ag::w::i::t", "--text", "x"}, tt.args...)
+			if tt.says == connects {
 				expires(t, nil, 300*time.Millisecond, tt.says, args...)
 				return
 			}
@@ -63,13 +64,15 @@ func TestWhoToBe(t *testing.T) {
 	}
 }
 
-// Where it connects is said when nothing answers, and from where that was taken.
+// If no gateway responds, the error names the address and its source.
 func TestWhereToConnect(t *testing.T) {
 	t.Parallel()
 	key := keyFile(t, "k.hs256")
 	send := func(args ...string) []string {
 		return append([]string{"send", "--as", "us::a::b", "--key-file", key, "--to", "ag::w::i::s", "--text", "x"}, args...)
 	}
+	addr, other := closedAddr(t), closedAddr(t)
+	port := strings.TrimPrefix(addr, "127.0.0.1")
 	tests := []struct {
 		environ []string
 		args    []string
@@ -78,9 +81,9 @@ func TestWhereToConnect(t *testing.T) {
 	}{
 		{nil, []string{"--addr", "localhost"}, 2, "--addr localhost: expected HOST:PORT, such as localhost:50051"},
 		{nil, []string{"--addr", "::1"}, 2, "such as [::1]:50051"},
-		{[]string{"AETHER_ADDR=http://127.0.0.1:1/"}, nil, 2, "AETHER_ADDR http://127.0.0.1:1/: expected HOST:PORT, without http://, such as 127.0.0.1:1\n"},
-		{[]string{"AETHER_GRPC_ADDR=0.0.0.0:1"}, nil, 1, "is a gateway running at 127.0.0.1:1 (AETHER_GRPC_ADDR)? start it with `gateway serve`"},
-		{[]string{"AETHER_ADDR=127.0.0.1:1", "AETHER_GRPC_ADDR=:2"}, nil, 1, "is a gateway running at 127.0.0.1:1 (AETHER_ADDR)?"},
+		{[]string{"AETHER_ADDR=http://" + addr + "/"}, nil, 2, "AETHER_ADDR http://" + addr + "/: expected HOST:PORT, without http://, such as " + addr + "\n"},
+		{[]string{"AETHER_GRPC_ADDR=0.0.0.0" + port}, nil, 1, "is a gateway running at " + addr + " (AETHER_GRPC_ADDR)? start it with `gateway serve`"},
+		{[]string{"AETHER_ADDR=" + addr, "AETHER_GRPC_ADDR=" + other}, nil, 1, "is a gateway running at " + addr + " (AETHER_ADDR)?"},
 	}
 	for _, tt := range tests {
 		if tt.code == 1 {
@@ -89,8 +92,8 @@ func TestWhereToConnect(t *testing.T) {
 			t.Errorf("%v %v: exit %d, want %d and %q:\n%s", tt.environ, tt.args, code, tt.code, tt.says, stderr)
 		}
 	}
-	const waiting = "waiting for the gateway at 127.0.0.1:1 (--addr)\n"
-	if stderr := expires(t, nil, 1500*time.Millisecond, waiting, send("--addr", "127.0.0.1:1")...); !strings.HasPrefix(stderr, waiting) {
+	waiting := "waiting for the gateway at " + addr + " (--addr)\n"
+	if stderr := expires(t, nil, 1500*time.Millisecond, waiting, send("--addr", addr)...); !strings.HasPrefix(stderr, waiting) {
 		t.Errorf("the output does not begin with %q:\n%s", waiting, stderr)
 	}
 }
@@ -150,14 +153,14 @@ func TestSendAndConnect(t *testing.T) {
 		!strings.Contains(stderr, "ERR_PERMISSION_DENIED") {
 		t.Errorf("a forbidden send: exit %d: %s", code, stderr)
 	}
-	// What others have written does not steer the terminal.
+	// A payload cannot inject terminal escapes.
 	if out := succeed(t, nil, at("connect", "--as", "ag::w::i::s", "--count", "1")...); !strings.HasPrefix(out, "us::alice::cli → ag::w::i::s  chat @") ||
 		!strings.HasSuffix(out, "  a\\x1b[31mb⏎\n") {
 		t.Errorf("got %q", out)
 	}
 }
 
-// expiredToken is one of alice's that is signed well and too old.
+// expiredToken returns a correctly signed token of alice that has expired.
 func expiredToken(t *testing.T, dir string) string {
 	t.Helper()
 	keys, err := auth.LoadKeyFiles(filepath.Join(dir, devKeyFile))
@@ -174,7 +177,7 @@ func expiredToken(t *testing.T, dir string) string {
 	return token
 }
 
-// An answer is waited for and printed; other mail stays where it is.
+// send --wait prints the reply and leaves other pending messages in the backlog.
 func TestSendAndWait(t *testing.T) {
 	t.Parallel()
 	dir := t.TempDir()

@@ -226,7 +226,7 @@ func TestComposeIsUnderstood(t *testing.T) {
 				t.Errorf("%s: there is no service %s with the port %s", name, u.Hostname(), u.Port())
 			}
 			if _, has := u.User.Password(); !has {
-				t.Errorf("%s: nobody needs a password at %s", name, u.Hostname())
+				t.Errorf("%s: no service needs a password at %s", name, u.Hostname())
 			}
 		}
 	}
@@ -248,7 +248,7 @@ func TestComposeIsSafe(t *testing.T) {
 			if c.Services[to] == nil {
 				t.Errorf("%s waits for %s, which does not exist", name, to)
 			} else if s.DependsOn[to] == "service_healthy" && len(c.Services[to].Healthcheck.Test) == 0 {
-				t.Errorf("%s waits for the health of %s, which nobody checks", name, to)
+				t.Errorf("%s waits for the health of %s, which has no health check", name, to)
 			}
 		}
 		if _, tag, _ := strings.Cut(s.Image, ":"); tag == "" || tag == "latest" {

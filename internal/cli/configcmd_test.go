@@ -73,7 +73,7 @@ func TestConfigCheck(t *testing.T) {
 	if code != 1 || !strings.Contains(stderr, "/nowhere.hs256") || !strings.Contains(stderr, "log.level") {
 		t.Errorf("exit %d\n%s", code, stderr)
 	}
-	// A key for everybody is worth a word.
+	// A world-readable key causes a warning.
 	if err := os.Chmod(key, 0o644); err != nil {
 		t.Fatal(err)
 	}

@@ -137,7 +137,8 @@ func TestPublishedKeys(t *testing.T) {
 	if code, stderr := sendAs(g, strings.TrimSpace(succeed(t, nil, args...))); code != 1 || !strings.Contains(stderr, "another issuer") {
 		t.Errorf("in the name of the gateway: exit %d: %s", code, stderr)
 	}
-	for _, url := range []string{"http://192.0.2.1/keys", "https://u:p-hidden@idp.example/keys"} {
+	closed := closedAddr(t)
+	for _, url := range []string{"ftp://" + closed + "/keys", "https://u:p-hidden@" + closed + "/keys"} {
 		code, stdout, stderr := command([]string{"AETHER_AUTH_JWKS_URL=" + url}, "", "config", "check", "--mode", "dev")
 		if code != 1 || !strings.Contains(stdout, "auth.jwks_url") || strings.Contains(stdout+stderr, "p-hidden") {
 			t.Errorf("%s: exit %d: %s%s", url, code, stdout, stderr)
@@ -240,7 +241,7 @@ func TestCredentialProblems(t *testing.T) {
 	}
 }
 
-// Whoever leaves a door open is told.
+// An insecure setting causes a warning.
 func TestOpenDoors(t *testing.T) {
 	t.Parallel()
 	g := launch(t, []string{"AETHER_AUTH_ANONYMOUS=true"}, "dev", "--data-dir", t.TempDir(), "--grpc-addr", "0.0.0.0:0", "--http-addr", "127.0.0.1:0")

@@ -283,7 +283,7 @@ func TestDemoTellsWhatHappens(t *testing.T) {
 			}
 		})
 	}
-	t.Run("nobody gets an answer", func(t *testing.T) {
+	t.Run("no client gets an answer", func(t *testing.T) {
 		events, err := playDemo(t, g, dir, &tamperer{keep: func(m *aetherv1.IncomingMessage) bool {
 			return strings.HasPrefix(string(m.GetPayload()), "Good morning, ")
 		}})

@@ -45,6 +45,9 @@ func TestDev(t *testing.T) {
 			t.Errorf("%s: %d %s", path, status, body)
 		}
 	}
+	if _, body := get(t, "http://"+g.http+"/metrics"); !strings.Contains(body, "aether_session_buffer_limit_bytes 8.388608e+06\n") {
+		t.Errorf("the metrics lack the buffer budget of 8 MiB:\n%s", body)
+	}
 	g.stderr.wait(t, "Try these, each in its own terminal")
 
 	// What it prints works as it stands.
@@ -81,7 +84,7 @@ func TestDev(t *testing.T) {
 		t.Errorf("it has left its address behind: %v", err)
 	}
 
-	// The next one takes the same keys and has the same mail.
+	// The next gateway accepts the same keys and has the same backlog.
 	launchDev(t, dir)
 	if again, err := readToken(filepath.Join(dir, devOperatorFile)); err != nil || again != operator {
 		t.Error("the operator's token is another one")
@@ -104,15 +107,22 @@ func TestTakenPorts(t *testing.T) {
 	if code != 1 || stdout != "" || !strings.Contains(stderr, addr+" is in use by another process") || !strings.Contains(stderr, "--grpc-addr or AETHER_GRPC_ADDR") {
 		t.Errorf("exit %d\n%s%s", code, stdout, stderr)
 	}
-	environ := []string{"AETHER_OPS_ADDR=" + addr, "AETHER_HTTP_ADDR=192.0.2.1:80"}
+	second, err := net.Listen("tcp", "127.0.0.1:0")
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer second.Close()
+	environ := []string{"AETHER_OPS_ADDR=" + addr, "AETHER_HTTP_ADDR=" + second.Addr().String()}
 	code, _, stderr = command(environ, "", "dev", "--data-dir", t.TempDir(), "--grpc-addr", "127.0.0.1:0")
-	if code != 1 || !strings.Contains(stderr, "AETHER_OPS_ADDR") || !strings.Contains(stderr, "is not an address of this machine") {
+	if code != 1 || !strings.Contains(stderr, "AETHER_OPS_ADDR") || !strings.Contains(stderr, "AETHER_HTTP_ADDR") {
 		t.Errorf("exit %d\n%s", code, stderr)
+	}
+	if err := listenError("http_addr", "", addr, syscall.EADDRNOTAVAIL); !strings.Contains(err.Error(), "is not an address of this machine") {
+		t.Errorf("a foreign address: %v", err)
 	}
 }
 
-// A default port that nobody asked for must not keep a second gateway on the
-// same machine from starting.
+// The default ops port must not prevent a second gateway on the same machine from starting.
 func TestDefaultOpsPortGivesWay(t *testing.T) {
 	t.Parallel()
 	lis, err := net.Listen("tcp", "127.0.0.1:0")

@@ -12,9 +12,8 @@ import (
 	"google.golang.org/grpc/status"
 )
 
-// TestLogHoldsNoSecrets: whatever is logged, at the finest level, what clients send
-// and by what they prove who they are is not in it: not when it is stored, refused
-// or given up, nor what is wrong with a credential.
+// The debug log contains no payloads or credentials, whether a message is stored, rejected or
+// dead-lettered, and whether a credential is valid or not.
 func TestLogHoldsNoSecrets(t *testing.T) {
 	t.Parallel()
 	dir := t.TempDir()

@@ -3,16 +3,25 @@ package cli
 import (
 	"errors"
 	"net"
+	"strconv"
 	"strings"
 	"testing"
+
+	"github.com/aether-gateway/gateway/internal/testutil/testservices"
 )
 
-// A gateway that takes connections and says nothing leaves time for the next.
+// closedAddr returns an address that is reserved for the test and refuses connections.
+func closedAddr(t *testing.T) string {
+	t.Helper()
+	return net.JoinHostPort("127.0.0.1", strconv.Itoa(testservices.FreePort(t)))
+}
+
+// A gateway that accepts connections but never responds leaves time for the next one.
 func TestSendPassesAHangingGateway(t *testing.T) {
 	t.Parallel()
 	dir := t.TempDir()
 	g := launchDev(t, dir)
-	hangs, err := net.Listen("tcp", "127.0.0.1:0") // nobody accepts
+	hangs, err := net.Listen("tcp", "127.0.0.1:0") // never accepts
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -87,14 +87,14 @@ func TestServe(t *testing.T) {
 	g.stop(t)
 }
 
-// What cannot work by waiting is told at once, without a password.
+// serve exits on errors that waiting cannot fix, and prints no password.
 func TestServeRefuses(t *testing.T) {
 	t.Parallel()
 	key := keyFile(t, "k.hs256")
 	db := testservices.Postgres(t)
 	environ := []string{
 		"AETHER_GRPC_ADDR=127.0.0.1:0", "AETHER_HTTP_ADDR=127.0.0.1:0", "AETHER_OPS_ADDR=off",
-		"AETHER_RABBITMQ_STREAM_URL=rabbitmq-stream://u:pw-hidden@127.0.0.1:1", "AETHER_JWT_KEY_FILE=" + key,
+		"AETHER_RABBITMQ_STREAM_URL=rabbitmq-stream://u:pw-hidden@" + closedAddr(t), "AETHER_JWT_KEY_FILE=" + key,
 	}
 	nowhere := regexp.MustCompile(`/[^/?]+(\?|$)`).ReplaceAllString(db.URL(), "/no_such_database$1")
 	code, stdout, stderr := command(append(environ, "AETHER_POSTGRES_URL="+nowhere), "", "serve", "--migrate")
@@ -113,7 +113,7 @@ func TestServeRefuses(t *testing.T) {
 	}
 }
 
-// Who cannot have the ports has not touched the database.
+// A gateway that cannot open its ports does not migrate the database.
 func TestServePortsFirst(t *testing.T) {
 	t.Parallel()
 	key, db := keyFile(t, "k.hs256"), testservices.Postgres(t)
@@ -124,7 +124,7 @@ func TestServePortsFirst(t *testing.T) {
 	defer taken.Close()
 	environ := []string{
 		"AETHER_GRPC_ADDR=" + taken.Addr().String(), "AETHER_HTTP_ADDR=127.0.0.1:0", "AETHER_OPS_ADDR=off", "AETHER_POSTGRES_URL=" + db.URL(),
-		"AETHER_RABBITMQ_STREAM_URL=rabbitmq-stream://guest:guest@127.0.0.1:1", "AETHER_JWT_KEY_FILE=" + key,
+		"AETHER_RABBITMQ_STREAM_URL=rabbitmq-stream://guest:guest@" + closedAddr(t), "AETHER_JWT_KEY_FILE=" + key,
 	}
 	if code, _, stderr := command(environ, "", "serve", "--migrate"); code != 1 || !strings.Contains(stderr, "is in use by another process") {
 		t.Errorf("exit %d\n%s", code, stderr)
@@ -159,7 +159,7 @@ func TestServeTwo(t *testing.T) {
 	if code, _, stderr := command(alone, "", "serve"); code != 1 || !strings.Contains(stderr, "another gateway is using this database") {
 		t.Errorf("without Redis: exit %d\n%s", code, stderr)
 	}
-	// Without Redis nobody is given a lease, and operators see why.
+	// Without Redis no client gets a lease, and operators see why.
 	mem.Kill()
 	ops := regexp.MustCompile(`"ops":"([^"]+)"`).FindStringSubmatch(a.stderr.String())
 	a.stderr.wait(t, `"msg":"not ready`)

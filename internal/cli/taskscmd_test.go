@@ -17,7 +17,7 @@ func taskCommands(t *testing.T, dir, addr string) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	defer boss.Close(t.Context()) //nolint:errcheck // nothing of it is under way
+	defer boss.Close(t.Context()) //nolint:errcheck // no request is in flight
 	id, err := boss.CreateTask(t.Context(), client.TaskSpec{Pool: "nobody", Type: "review"})
 	if err != nil {
 		t.Fatal(err)

@@ -13,9 +13,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/gateway/gatewaytest"
 )
 
-// An id that no session ever had takes nothing from a holder, and keeps nobody from
-// a free identity.
-// Delivery rule L5.
+// An unknown session id neither displaces a holder nor blocks a free identity (delivery rule L5).
 func TestMalformedResumeIDs(t *testing.T) {
 	t.Parallel()
 	c := newCluster(t)

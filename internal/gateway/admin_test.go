@@ -26,8 +26,7 @@ func within(t *testing.T, d time.Duration) context.Context {
 	return ctx
 }
 
-// Nobody but an operator gets anything from the operators' service, by any of
-// its methods.
+// Every method of the admin service denies callers that are not operators.
 func TestOperatorsOnly(t *testing.T) {
 	t.Parallel()
 	g := gatewaytest.Start(t)

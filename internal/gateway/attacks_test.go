@@ -136,8 +136,8 @@ func TestForgedCredentials(t *testing.T) {
 	}
 }
 
-// Metadata that no client needs is refused before anything is kept of it: a
-// stream could bring 16 MiB before anybody had asked who its client was.
+// The gateway rejects oversized metadata before it buffers it. An unauthenticated stream could once
+// bring 16 MiB.
 func TestHugeMetadata(t *testing.T) {
 	t.Parallel()
 	g := gatewaytest.Start(t)

@@ -99,7 +99,7 @@ func TestIdentityIsHeldElsewhere(t *testing.T) {
 	stale := gatewaytest.AgentInit("w", "echo", "1")
 	stale.ResumeSessionId = user.SessionID()
 	if _, err := gatewaytest.Dial(t, c.b.Addr, c.token, stale); status.Code(err) != codes.AlreadyExists {
-		t.Fatalf("with somebody else's session: %v", err)
+		t.Fatalf("with another client's session: %v", err)
 	}
 	// A message from the other gateway reaches it all the same.
 	sendAll(user, 1, 1)
@@ -142,8 +142,7 @@ func TestResumeElsewhere(t *testing.T) {
 	}
 }
 
-// Whether somebody is connected is answered on every gateway, and only to who
-// may write to them.
+// Every gateway reports an identity's connection status, but only to callers that may send to it.
 func TestConnectionStatus(t *testing.T) {
 	t.Parallel()
 	c := newCluster(t)

@@ -244,10 +244,9 @@ func from(host string) grpc.DialOption {
 	return grpc.WithContextDialer(func(ctx context.Context, addr string) (net.Conn, error) { return d.DialContext(ctx, "tcp", addr) })
 }
 
-// One address fails 10,000 times, also in the name of
-// somebody else. It is told to come back later; others, that somebody among them,
-// and good credentials from the address that a load balancer shares get in
-// throughout. Unless AETHER_TEST_LONG=1 it fails 2,500 times.
+// One IP address fails 10,000 logins, also under another client's identity, and is throttled. Other
+// addresses, that client, and valid credentials from the same address still connect. Unless
+// AETHER_TEST_LONG=1 it fails 2,500 times.
 func TestTenThousandFailedLogins(t *testing.T) {
 	testtier.SkipShort(t)
 	t.Parallel()
@@ -316,7 +315,7 @@ func TestTenThousandFailedLogins(t *testing.T) {
 		t.Errorf("%d counted", slowed)
 	}
 
-	// Behind one address with the attack, somebody who succeeds once goes on.
+	// A client behind the attacker's IP address continues after one success.
 	shared := dialAs(t, g.Addr, insecure.NewCredentials(), from("127.0.0.2"))
 	deadline := time.Now().Add(time.Minute)
 	for login(ctx, shared, good, gatewaytest.AgentInit("w", "echo", "behind")) != nil {

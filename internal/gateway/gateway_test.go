@@ -15,9 +15,8 @@ import (
 	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 )
 
-// The broker's library waits for ever when its connection ends within a login (see
-// package rabbitmq), and sleeps for seconds, whoever closes it, when a broker is
-// away that a producer was to be made at.
+// The broker's library waits forever when its connection ends during a login (see package
+// rabbitmq). It also sleeps for seconds, even when closed, if a producer's broker is unavailable.
 func TestMain(m *testing.M) {
 	testtier.Parallel(8)
 	const library = "github.com/rabbitmq/rabbitmq-stream-go-client/pkg/stream."
@@ -30,8 +29,7 @@ func send(to, text, request string) *aetherv1.SendMessage {
 	return &aetherv1.SendMessage{TargetTopic: to, Payload: []byte(text), MessageType: aetherv1.MessageType_MESSAGE_TYPE_CHAT, RequestId: request}
 }
 
-// TestTalk is the main job: a user writes to an agent that is there, to one
-// that is away, and where it must not.
+// A user sends to an online agent, to an offline one, and to a forbidden address.
 func TestTalk(t *testing.T) {
 	t.Parallel()
 	g := gatewaytest.Start(t)

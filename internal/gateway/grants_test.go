@@ -130,7 +130,7 @@ func TestActingOnBehalf(t *testing.T) {
 		"what the patterns do not":  {agent, under(grant.GetGrantId(), "ga::w", "x"), "ERR_GRANT_INVALID"},
 		"what the agent may not":    {agent, under(grant.GetGrantId(), "sv::i::s", "x"), "ERR_PERMISSION_DENIED"},
 		"another workspace":         {agent, under(grant.GetGrantId(), "ag::v::echo::2", "x"), "ERR_PERMISSION_DENIED"},
-		"somebody else's grant":     {other, under(grant.GetGrantId(), echo, "x"), "ERR_GRANT_INVALID"},
+		"another principal's grant": {other, under(grant.GetGrantId(), echo, "x"), "ERR_GRANT_INVALID"},
 		"no such grant":             {agent, under("gr_none", echo, "x"), "ERR_GRANT_INVALID"},
 		"another subject":           {agent, forged, "ERR_GRANT_INVALID"},
 		"for itself":                {agent, direct, "ERR_INVALID_ARGUMENT"},
@@ -308,7 +308,7 @@ func TestRuleDeniesIssuingGrants(t *testing.T) {
 	stolen := exchange("ag::w::other::1")
 	stolen.ExchangeRequest.SourceSessionId = userOf(t, g, "v").SessionID()
 	if answer := user.ask(stolen); answer.GetError() != "ERR_PERMISSION_DENIED" {
-		t.Errorf("somebody else's session: %v", answer)
+		t.Errorf("another client's session: %v", answer)
 	}
 	batch := &aetherv1.AuthorityGrantOperation{Op: aetherv1.AuthorityGrantOperation_OP_TYPE_BATCH_EXCHANGE, BatchExchangeRequest: &aetherv1.AuthorityGrantBatchExchangeRequest{
 		Requests: []*aetherv1.AuthorityGrantExchangeRequest{exchange("ag::w::other::1").GetExchangeRequest(), exchange(echo).GetExchangeRequest(), exchange("ag::w::other::2").GetExchangeRequest()},
@@ -352,8 +352,8 @@ func TestKeysOnBehalf(t *testing.T) {
 	}
 }
 
-// A task that an agent creates for a user carries a grant, by which whoever gets
-// the task acts for the user, until it ends.
+// A task that an agent creates for a user carries a grant, under which its worker acts for the
+// user, until it ends.
 func TestTaskActsForItsSubject(t *testing.T) {
 	t.Parallel()
 	g := gatewaytest.Start(t)

@@ -284,8 +284,7 @@ func (s *slowMembers) LearnMembership(ctx context.Context, user string, workspac
 	return s.Store.LearnMembership(ctx, user, workspaces, until)
 }
 
-// A credential that takes its time does not hold up what the client sends, and
-// there are never more than a few under way.
+// A slow credential check does not delay the client's sends, and only a few checks are in flight.
 func TestReauthenticateDoesNotStallReceive(t *testing.T) {
 	t.Parallel()
 	slow := &slowMembers{hang: make(chan struct{}), release: make(chan struct{})}
@@ -326,6 +325,6 @@ func TestReauthenticateDoesNotStallReceive(t *testing.T) {
 		return false
 	})
 	if done == 0 || done > 6 {
-		t.Errorf("%d of %d were under way", done, asked)
+		t.Errorf("%d of %d were in flight", done, asked)
 	}
 }

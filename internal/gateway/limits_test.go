@@ -119,7 +119,7 @@ func TestLimitOverTwoGateways(t *testing.T) {
 	for n := 0; time.Now().Before(settled); n++ {
 		if n < rate {
 			if o := sendSome(quiet, sink, 1)[0]; !o.stored {
-				t.Errorf("somebody else is refused: %v", o.err)
+				t.Errorf("another client is throttled: %v", o.err)
 			}
 			mu.Lock()
 			stored++

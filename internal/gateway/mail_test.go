@@ -15,7 +15,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/gateway/gatewaytest"
 )
 
-// mailbox is somebody who is away, and an operator.
+// mailbox is an offline agent and an operator.
 type mailbox struct {
 	t    *testing.T
 	g    *gatewaytest.Gateway
@@ -37,7 +37,7 @@ func (m *mailbox) agent() *gatewaytest.Peer {
 	return gatewaytest.MustDial(m.t, m.g.Addr, m.g.AgentToken("w", "echo"), gatewaytest.AgentInit("w", "echo", "1"))
 }
 
-// peek wants the payloads of what waits, read in pages.
+// peek expects the payloads of the backlog, read in pages.
 func (m *mailbox) peek(from, to int) (all []*adminv1.StoredMessage) {
 	m.t.Helper()
 	for r := (&adminv1.PeekMailRequest{Address: echo, PageSize: 3}); ; {
@@ -91,9 +91,8 @@ func (m *mailbox) reads(from, to int) {
 	m.user.Receipt()
 }
 
-// Mail can be looked at without taking it, passed over one by one, up to a
-// position and as a whole; what was not passed over is delivered. It is so
-// whether the reader was never there, or has been.
+// An operator can peek at a backlog, and skip messages by count, up to a position or all. The
+// others are delivered. This holds whether or not the consumer has connected before.
 func TestMail(t *testing.T) {
 	t.Parallel()
 	for _, before := range []string{"never there", "has left"} {
@@ -162,7 +161,7 @@ func TestMailReplay(t *testing.T) {
 		Address: "ag::w::echo::nobody", Start: &adminv1.ReplayMailRequest_SinceMs{SinceMs: time.Now().Add(-time.Hour).UnixMilli()},
 	})
 	if status.Code(err) != codes.NotFound {
-		t.Errorf("of nobody: %v", err)
+		t.Errorf("of an unused address: %v", err)
 	}
 }
 

@@ -12,8 +12,8 @@ import (
 	"github.com/aether-gateway/gateway/internal/topology"
 )
 
-// A worker that observes sees the work of others, and its own once; what is
-// declared to have no observers is shown to nobody.
+// An observing worker sees the jobs of others, and its own once. A pool declared without observers
+// has none.
 func TestObserversThatWork(t *testing.T) {
 	t.Parallel()
 	secret, err := address.Parse("tb::w::secret")
@@ -49,8 +49,7 @@ func TestObserversThatWork(t *testing.T) {
 	}
 }
 
-// A user who changes workspaces goes on observing what a rule allows, without a
-// gap: what waits stays.
+// A user who switches workspaces keeps observing what a rule allows, without a gap.
 func TestObserversThatMove(t *testing.T) {
 	t.Parallel()
 	g := gatewaytest.Start(t)

@@ -93,8 +93,7 @@ func TestOperatorsStory(t *testing.T) {
 		t.Errorf("the revoked key: %v", err)
 	}
 
-	// A canary: what is sent to everybody in the workspace after alice was put
-	// out reaches bob, and not her.
+	// A canary: a broadcast after alice's removal reaches bob and not her.
 	bob := gatewaytest.MustDial(t, a.Addr, a.UserToken("bob", "team"), gatewaytest.UserInit("bob", "1"))
 	put, err := op.RuleMember(ctx, &adminv1.RuleMemberRequest{Workspace: "team", User: "alice", Ruling: "out"})
 	must(err)

@@ -170,7 +170,7 @@ func (k *keeper) Keep(operator, user string) (string, int64, error) {
 
 func (k *keeper) Addr() (string, bool) { return "127.0.0.1:8080", true }
 
-// An operator hands credentials to a browser; others cannot, and nobody more than fits.
+// Only an operator can pass credentials to a browser, and only up to the limit.
 func TestOpenConsole(t *testing.T) {
 	t.Parallel()
 	k := &keeper{}

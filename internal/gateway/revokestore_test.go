@@ -20,10 +20,9 @@ import (
 	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 )
 
-// Two gateways with a connection of their own each to one PostgreSQL: a
-// revocation at one takes effect at the other. While the database is away, or
-// hangs, known keys connect as before, unknown ones may come again, and a gateway
-// that starts lets nobody in. When it is back, what is revoked takes effect again.
+// Two gateways share one PostgreSQL, and a revocation at one takes effect at the other. While the
+// database is down or hangs, known keys connect, unknown ones get a retryable error, and a starting
+// gateway admits no client. Revocations apply again when it is back.
 func TestRevocationThroughPostgres(t *testing.T) {
 	t.Parallel()
 	ctx := context.Background()
@@ -100,7 +99,7 @@ func TestRevocationThroughPostgres(t *testing.T) {
 	revokedSession(t, stays, time.Now(), 20*time.Second)
 }
 
-// notReady wants a gateway that cannot know what is revoked to serve nobody.
+// notReady expects a gateway that has not loaded the revocations to serve no client.
 func notReady(t *testing.T, away *postgres.Store) {
 	t.Helper()
 	key, err := auth.NewKey("test", []byte(gatewaytest.Secret))

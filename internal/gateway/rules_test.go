@@ -348,7 +348,7 @@ func TestRuleGuardsMessageStatus(t *testing.T) {
 	where(t, sender, "m1", aetherv1.MessageStatus_STATE_UNKNOWN)
 }
 
-// A rule about status:read decides who learns whether somebody is connected.
+// A status:read rule decides who may query a connection status.
 func TestRuleGuardsConnectionStatus(t *testing.T) {
 	t.Parallel()
 	g := gatewaytest.Start(t)

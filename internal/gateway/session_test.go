@@ -167,7 +167,7 @@ func TestResume(t *testing.T) {
 	wrong := gatewaytest.AgentInit("w", "echo", "1")
 	wrong.ResumeSessionId = p.user.Ack.GetSessionId()
 	if _, err := gatewaytest.Dial(t, p.g.Addr, p.token, wrong); status.Code(err) != codes.AlreadyExists {
-		t.Fatalf("somebody else's session id: %v", err)
+		t.Fatalf("another client's session id: %v", err)
 	}
 	init := gatewaytest.AgentInit("w", "echo", "1")
 	init.ResumeSessionId = old.Ack.GetSessionId()

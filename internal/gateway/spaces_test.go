@@ -130,8 +130,7 @@ func answers(peer *gatewaytest.Peer, m *aetherv1.SendMessage) string {
 	return frame.GetError().GetCode()
 }
 
-// Nobody connects into a workspace that does not exist, or sends to one, and
-// who tries is told what to do.
+// Connecting or sending to an unknown workspace fails with advice.
 func TestUnknownWorkspaceIsRejected(t *testing.T) {
 	t.Parallel()
 	r := newRealm(t, "w")
@@ -186,7 +185,7 @@ func removeMember(t *testing.T, r *realm) {
 	elsewhere, err := r.user(t, r.b, "3", "v", "w")
 	check(t, err)
 	here.Heartbeat()
-	// To a window that is away; it is the last thing that may be sent.
+	// To an offline window; it is the last permitted send.
 	eventually(t, "the agent's gateway knows the member", func() bool {
 		return answers(agent, send("us::u::4", "canary", fmt.Sprint("w", time.Now().UnixNano()))) == ""
 	})
@@ -209,7 +208,7 @@ func removeMember(t *testing.T, r *realm) {
 			t.Errorf("the user connects again: %v", err)
 		}
 	}
-	// The other workspace is not touched, and the mail of this one is gone.
+	// The other workspace is not affected, and this one's backlog is gone.
 	away, err := r.user(t, r.a, "4", "v", "w")
 	check(t, err)
 	colleague := r.agent(t, r.a, "v", "1")
@@ -237,8 +236,7 @@ func removeMember(t *testing.T, r *realm) {
 	})
 }
 
-// A deleted workspace ends for everybody, and its name does not bring back what
-// was sent to it.
+// Deleting a workspace ends all its sessions, and reusing its name does not restore its messages.
 func TestDeletedWorkspace(t *testing.T) {
 	t.Parallel()
 	t.Run("embedded", func(t *testing.T) {

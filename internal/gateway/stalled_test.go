@@ -241,12 +241,13 @@ func TestEndWhileBusy(t *testing.T) {
 	}
 }
 
-// Delivery rule A: what a cancelled stream is done with does not depend on who
-// notices first that it is.
+// In AUTO mode, the messages that count as done on a cancelled stream do not depend on whether
+// the pump or the receive loop notices the cancellation first.
 func TestAutoCancelWhileSending(t *testing.T) {
 	t.Parallel()
 	p := newPair(t)
-	p.send(t, "1")
+	p.user.Send(withID(send(echo, "1", "1"), "first"))
+	p.user.Receipt()
 	s := script(t, p.g)
 	ctx, cancel := context.WithCancel(s.ctx)
 	s.ctx = ctx
@@ -273,7 +274,7 @@ func TestAutoCancelWhileSending(t *testing.T) {
 	served := make(chan error, 1)
 	go func() { served <- p.g.Sessions.Serve(s) }()
 	<-wrote
-	<-time.After(5 * time.Second) // a second of the gateway's time, and its ticks
+	where(t, p.user, "first", aetherv1.MessageStatus_STATE_ACKED)
 	p.user.Send(send("ag::w::echo::1", "2", ""))
 	if err := <-served; status.Code(err) != codes.Canceled {
 		t.Fatalf("got %v", err)

@@ -132,10 +132,10 @@ func (s *site) starts(t *testing.T, identity string) []store.Task {
 	return list
 }
 
-// A start over its whole life on real services. PostgreSQL dies when the message
-// is stored and its start is not yet: that is made up for, by one start. A gateway vanishes that holds a start: it is assigned again by the
-// other one, as a second attempt, and the first token is worth nothing. With the
-// broker down a send is refused, and starts nobody.
+// A launch on real services. PostgreSQL dies after the message is stored and before its launch is;
+// one launch follows later. The gateway that holds the launch vanishes; the other reassigns it as a
+// second attempt, and the first token is invalid. With the broker down, a send is rejected and
+// launches nothing.
 func TestLaunchOnRealServices(t *testing.T) {
 	t.Parallel()
 	s := newSite(t)

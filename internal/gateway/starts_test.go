@@ -130,9 +130,8 @@ func proxyOf(a *aetherv1.TaskAssignment) *aetherv1.TaskAssignment {
 	}
 }
 
-// A worker that ends its stream has done its work; mail that comes afterwards
-// starts it anew.
-func TestStartEndsAndBeginsAnew(t *testing.T) {
+// A worker that ends its stream completes its launch; a later message launches it again.
+func TestCompletedLaunchIsFollowedByAnother(t *testing.T) {
 	t.Parallel()
 	g := gatewaytest.Start(t)
 	register(t, g, "echo", "process")
@@ -174,8 +173,8 @@ func TestStartEndsAndBeginsAnew(t *testing.T) {
 	}
 }
 
-// What waits for nobody who can be started stays where it is; when its
-// implementation is registered, it is started.
+// The backlog of an unregistered implementation stays, and launches the agent once it is
+// registered.
 func TestStartWhenRegistered(t *testing.T) {
 	t.Parallel()
 	g := gatewaytest.Start(t)

@@ -99,7 +99,7 @@ func TestWorkspaceSwitch(t *testing.T) {
 	t.Parallel()
 	r := newRealm(t, "w", "v", "x")
 	t.Run("a user changes workspaces", r.changes)
-	t.Run("what waits for a slow reader is dropped", r.slow)
+	t.Run("a slow reader's queue is dropped", r.slow)
 	t.Run("nothing of the old workspace", r.canaries)
 	t.Run("what an operator rules counts in the workspace in which the user is by now", r.rulings)
 }
@@ -169,8 +169,7 @@ func (r *realm) changes(t *testing.T) {
 	}
 }
 
-// slow: what waits of the old workspace when the user changes does not come
-// after the change, nor does word of what was dropped of it before.
+// slow: queued messages and gap notices of the old workspace do not arrive after the switch.
 func (r *realm) slow(t *testing.T) {
 	user := window(t, r.a, "slow", "w", "w", "v")
 	other := bridgeCalled(t, r.b, "fast")

@@ -97,8 +97,7 @@ func TestSwitchesAreRateLimited(t *testing.T) {
 	}
 }
 
-// Users who are changing when the gateway drains are sent away as all others
-// are, and nobody is left behind.
+// A drain also disconnects the users that are switching workspaces.
 func TestSwitchDuringADrain(t *testing.T) {
 	t.Parallel()
 	g := gatewaytest.Start(t)

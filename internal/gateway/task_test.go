@@ -11,8 +11,8 @@ import (
 	"github.com/aether-gateway/gateway/internal/gateway/gatewaytest"
 )
 
-// A task without a specifier whose connection had gone got another id when it
-// resumed, and its mail stayed where nobody reads.
+// A non-unique task once got another id when it resumed after a lost connection, which stranded its
+// backlog.
 func TestTaskResumesItsId(t *testing.T) {
 	t.Parallel()
 	p := newPair(t)

@@ -54,8 +54,8 @@ func TestSubscriberFollowsAWorkersTasks(t *testing.T) {
 	if c := e.GetChildLifecycle(); e.GetTaskId() != id || c.GetChildTaskId() != child || c.GetLifecycle() != "created" {
 		t.Errorf("%v", e)
 	}
-	// It works on two now: of which of them a third one is, nobody knows. Nor is
-	// what an agent does beside a task part of it.
+	// The agent now works on two tasks, so a third has no parent. Nor does an agent's other work
+	// belong to a task.
 	other := worker.create(&aetherv1.CreateTaskRequest{AssignmentMode: selfAssign}).GetTaskId()
 	if info := worker.get(other); info.GetParentTaskId() != "" {
 		t.Errorf("one of two: %v", info)

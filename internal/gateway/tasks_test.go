@@ -105,8 +105,8 @@ func refusedOp(t *testing.T, r *aetherv1.TaskOperationResponse, code string) {
 	}
 }
 
-// A task for an agent that is connected is handed to it; its creator hears how
-// it goes, and nobody else sees it.
+// A connected agent gets its task at once. The creator gets notices, and other principals cannot
+// see the task.
 func TestTargetedTask(t *testing.T) {
 	t.Parallel()
 	g := gatewaytest.Start(t)
@@ -164,8 +164,7 @@ func TestTargetedTask(t *testing.T) {
 	}
 }
 
-// What is created for somebody who is not there waits, and is handed over when
-// they come.
+// A task for an offline identity stays queued and is assigned when it connects.
 func TestTargetedTaskWaits(t *testing.T) {
 	t.Parallel()
 	g := gatewaytest.Start(t)

@@ -29,7 +29,7 @@ func TestInvalidGrantRequestsAreRejected(t *testing.T) {
 		change func(*request)
 		code   string
 	}{
-		"somebody else's session":   {func(r *request) { r.SourceSessionId = "session of somebody" }, "ERR_PERMISSION_DENIED"},
+		"another client's session":  {func(r *request) { r.SourceSessionId = "session of somebody" }, "ERR_PERMISSION_DENIED"},
 		"no such workspace":         {func(r *request) { r.WorkspaceScope = []string{"x"} }, "ERR_GRANT_INVALID"},
 		"a workspace that is lost":  {func(r *request) { r.WorkspaceScope = []string{"w", "v"} }, "ERR_GRANT_INVALID"},
 		"all workspaces":            {func(r *request) { r.WorkspaceScope = []string{"*"} }, "ERR_GRANT_INVALID"},
@@ -123,7 +123,7 @@ func TestDerivedGrantIsNeverWider(t *testing.T) {
 		}
 	}
 	if answer := s.asks(t, b, deriveOp(parent, agentC, nil)); answer.GetError() != "ERR_GRANT_INVALID" || !strings.Contains(answer.GetMessage(), "no such grant") {
-		t.Errorf("of somebody else's grant: %v", answer)
+		t.Errorf("of another principal's grant: %v", answer)
 	}
 	// What is as wide is allowed, and what is not said is the parent's.
 	child := s.makes(t, a, deriveOp(parent, agentB, func(r *request) {

@@ -34,7 +34,7 @@ func TestLastWorkerLeavesWhileTheTailLags(t *testing.T) {
 	a.send(tasks, "in its time", "r")
 	a.receipts(1)
 	one.end(retry.Closed)
-	a.send(tasks, "nobody listens", "r")
+	a.send(tasks, "no listener", "r")
 	a.receipts(1)
 	hold.Unlock()
 	two := w.worker("2", client(5))

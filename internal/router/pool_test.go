@@ -57,7 +57,7 @@ func TestBacklogOutlivesWorkers(t *testing.T) {
 	one.wants("1")
 	w.settled()
 	one.end(retry.Closed)
-	a.send("tb::w::i", "nobody listens", "r")
+	a.send("tb::w::i", "no listener", "r")
 	a.answer()
 	w.settled()
 	two := w.worker("2", client(10))

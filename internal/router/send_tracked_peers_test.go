@@ -90,8 +90,8 @@ func TestOutcomeCountsAcksOnOtherGateways(t *testing.T) {
 	three.ack(three.id("own"))
 	from.outcome("own ACKED 1/1 ")
 
-	from.tracked(tasks, "nobody works", first, long)
-	from.outcome("nobody works NACKED 0/0 no_eligible_subscribers")
+	from.tracked(tasks, "no workers", first, long)
+	from.outcome("no workers NACKED 0/0 no_eligible_subscribers")
 	worker := b.worker("w", client(100))
 	from.tracked(tasks, "work", first, long)
 	worker.ack(worker.id("work"))

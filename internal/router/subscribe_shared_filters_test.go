@@ -60,7 +60,7 @@ func TestFiltersOfSharedAddresses(t *testing.T) {
 	w.settled()
 	select {
 	case <-others.box.Wake():
-		t.Error("somebody was woken for what no filter takes")
+		t.Error("a message that matches no filter woke a subscriber")
 	default:
 	}
 	others.wantsNothing()

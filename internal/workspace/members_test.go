@@ -33,7 +33,7 @@ func TestMembers(t *testing.T) {
 	here, there := New(o).Members(), New(o).Members()
 
 	if here.InWorkspace("u", "w") || here.InAny("u", acl.All()) {
-		t.Fatal("a user is a member of what nobody said")
+		t.Fatal("a user is a member of an unexpected workspace")
 	}
 	if err := here.Learn(ctx, "u", []string{"w", "v"}, now.Add(time.Minute)); err != nil {
 		t.Fatal(err)

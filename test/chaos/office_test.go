@@ -189,8 +189,8 @@ func (o *office) note(t *adminv1.Task) (ended bool) {
 	return ended
 }
 
-// settled reports whether all tasks have ended, and writes to those whose mail
-// waits: who has been started in vain is not, for old mail alone.
+// settled reports whether all tasks have ended. It sends to agents with a backlog, because only a
+// new message ends a cooldown.
 func (o *office) settled(round int) bool {
 	if o == nil {
 		return true

@@ -10,7 +10,7 @@ import (
 	"github.com/aether-gateway/gateway/test/chaos/check"
 )
 
-// settleLimit is how long what waits may take to arrive when all is whole.
+// settleLimit is how long the backlogs may take to arrive after the last fault.
 const settleLimit = 60 * time.Second
 
 // TestRound breaks a deployment for as long as the flags say.

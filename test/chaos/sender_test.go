@@ -17,10 +17,10 @@ const (
 	// patient sends one message after the other and repeats each under its id
 	// until it has a receipt.
 	patient habit = iota
-	// hasty has many under way. After a failure it waits for all answers, and
-	// repeats what failed, in order.
+	// hasty has many sends in flight. After a failure it waits for all responses and retries the
+	// failed sends, in order.
 	hasty
-	// careless has many under way and repeats nothing.
+	// careless has many sends in flight and retries none.
 	careless
 )
 
@@ -51,7 +51,7 @@ type sent struct {
 	pending *client.Pending
 }
 
-// run sends until stop is closed; then it finishes what is under way.
+// run sends until stop is closed, and then finishes the sends in flight.
 func (s *sender) run(ctx context.Context, stop <-chan struct{}) {
 	s.seq = map[string]int{}
 	for i := s.rng.IntN(len(s.to)); ; i++ {

@@ -104,8 +104,7 @@ func (s *starter) start(ctx context.Context, settle, stop <-chan struct{}, self 
 	s.workers.Go(func() { serve(ctx, settle, stop, r, a) })
 }
 
-// serve is the process that was started: it reads its mail, does what it is
-// handed, and leaves when there is nothing to do any more.
+// serve is the launched process. It reads its backlog, runs its tasks and exits when it is idle.
 func serve(ctx context.Context, settle, stop <-chan struct{}, r *receiver, a *client.Assignment) {
 	w := newWorker(ctx, r.wire.rec, a.Identity, settle)
 	defer w.end()
@@ -128,7 +127,7 @@ func serve(ctx context.Context, settle, stop <-chan struct{}, r *receiver, a *cl
 	if err != nil {
 		return // it was too late, or cannot come: the start is tried again
 	}
-	// Nobody takes its place soon, which would tell that its session is over.
+	// No successor comes soon, which would show that its session has ended.
 	defer func() { r.wire.rec.note(check.Event{Kind: check.Left, Who: r.Name, Session: c.Session().ID}) }()
 	w.use(c)
 	w.touch()

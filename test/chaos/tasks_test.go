@@ -228,7 +228,7 @@ func (w *worker) do(id string) {
 	})
 }
 
-// begin claims a task; it reports false if it is somebody else's.
+// begin claims a task; it reports false if another worker has it.
 func (w *worker) begin(c *client.Client, id string) (attempt int, ok bool) {
 	err := w.insist(func(ctx context.Context) error {
 		i, err := c.ClaimTask(ctx, id)

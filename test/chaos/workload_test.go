@@ -14,8 +14,7 @@ import (
 	"github.com/aether-gateway/gateway/test/chaos/check"
 )
 
-// ws is where everybody works, and away the workspace that must see nothing of
-// it.
+// ws is the workspace of all clients, and away one that must see none of their traffic.
 const (
 	ws   = "town"
 	away = "away"
@@ -36,7 +35,7 @@ type workload struct {
 	office    *office // nil: no tasks
 	ctx       context.Context
 	cancel    context.CancelFunc
-	settle    chan struct{} // closed: nobody leaves any more
+	settle    chan struct{} // closed: no more clients leave
 	stop      chan struct{} // closed: receivers end
 	sent      chan struct{} // closed: senders end
 	sending   sync.WaitGroup

@@ -149,7 +149,7 @@ func testBadFrames(t *testing.T, g *gateway) {
 		t.Errorf("got %v", m)
 	}
 
-	// A frame beyond the transport's limit ends its stream, and nobody else's.
+	// A frame beyond the transport's limit ends its stream, and no other.
 	w := connect(t, g, agent(ws, "i", "large"))
 	check(t, w.send(chat(p.name(), strings.Repeat("x", 4<<20))))
 	wantStatus(t, "a frame of more than 4 MiB", w.end(), codes.ResourceExhausted)

@@ -195,8 +195,8 @@ func testBrokerKilled(t *testing.T, f *faults) {
 	t.Logf("%d stored, %v failed, the slowest answer after %v, %d delivered", l.storedCount(), l.errors, l.slowest, len(got))
 }
 
-// Connections to the broker that break under load are made anew: the same
-// promises, without a broker's start to wait for.
+// The gateway reopens broker connections that break under load, with the same guarantees as after a
+// restart.
 func testBrokerCut(t *testing.T, f *faults) {
 	const cuts = 5
 	ws := workspace(t)

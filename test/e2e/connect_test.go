@@ -52,8 +52,8 @@ func testDuplicateIdentity(t *testing.T, g *gateway) {
 	}
 }
 
-// Whoever has the session's id takes it over; the old stream is told, and
-// nothing is lost or comes twice that was acknowledged.
+// A client with the session's id takes it over. The old stream is notified, and no acknowledged
+// message is lost or duplicated.
 func testResume(t *testing.T, g *gateway) {
 	ws := workspace(t)
 	to := agent(ws, "i", "s")

@@ -10,9 +10,8 @@ import (
 	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 )
 
-// While the database is away sessions go on, new ones are refused, for nobody
-// is connected and deaf; when it is back, what was acknowledged meanwhile
-// counts.
+// While the database is unavailable, sessions continue and new ones are rejected, because they
+// could not receive. Acks from that time are committed when it is back.
 func TestDatabaseKilled(t *testing.T) {
 	t.Parallel()
 	database := testservices.NewPostgres(t)

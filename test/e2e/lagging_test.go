@@ -8,8 +8,8 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 )
 
-// A reader of broadcasts that stops loses the oldest, is told exactly how many,
-// loses no mail of its own, and nobody else notices.
+// A stalled broadcast subscriber loses the oldest messages and gets their exact number. It loses no
+// direct message and delays no other subscriber.
 func testLagging(t *testing.T, g *gateway) {
 	const rounds, each = 60, 50
 	ws := workspace(t)

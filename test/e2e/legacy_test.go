@@ -150,7 +150,7 @@ func testLegacy(t *testing.T, g *gateway) {
 	const flood = 300
 	fill := strings.Repeat("x", 20_000)
 	modern.stored("ga::"+ws, numbered(fill, 1, flood)...)
-	// Refused while nobody knows it yet.
+	// Rejected while it is unknown.
 	if _, err := dial(t, g, agent(ws, "i", "a")); statusOf(err).Code() != codes.AlreadyExists {
 		t.Errorf("a second %s: %v", agentName, err)
 	}
@@ -163,7 +163,7 @@ func testLegacy(t *testing.T, g *gateway) {
 		}
 	}
 
-	// Away and back: what waits comes, what was read before a half-close not.
+	// After a reconnect the backlog arrives, without the messages read before the half-close.
 	check(t, a.stream.CloseSend())
 	for {
 		_, _, err := a.stream.Recv()
@@ -182,7 +182,7 @@ func testLegacy(t *testing.T, g *gateway) {
 	for _, o := range []*old{a, u} {
 		for _, frame := range o.kept {
 			if m, _ := legacy.Payload(frame); m != "config" {
-				t.Errorf("a frame that nobody expected: %v", frame)
+				t.Errorf("an unexpected frame: %v", frame)
 			}
 		}
 	}

@@ -157,6 +157,6 @@ func testLegacySwitch(t *testing.T, g *gateway) {
 	check(t, u.stream.Send(legacy.SendFrame("ag::"+one+"::i::a", []byte("from one"), 1)))
 	u.wantError("ERR_PERMISSION_DENIED")
 	if len(u.kept) > 0 {
-		t.Errorf("frames that nobody expected: %v", u.kept)
+		t.Errorf("unexpected frames: %v", u.kept)
 	}
 }

@@ -54,7 +54,7 @@ func TestServeLimits(t *testing.T) {
 		t.Errorf("%d messages were stored in %.1f s, and %d were refused", stored, passed, refusals)
 	}
 	reader := connect(t, b, sink, client(10_000))
-	connect(t, a, agent(ws, "i", "other")).stored(sink.name, "last") // somebody else is not limited
+	connect(t, a, agent(ws, "i", "other")).stored(sink.name, "last") // another client is not limited
 	if got := len(reader.until("last")); got != stored {
 		t.Errorf("%d messages arrived, %d were stored", got, stored)
 	}

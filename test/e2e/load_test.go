@@ -73,8 +73,8 @@ func (l *load) send(w *wire, to, name string, pace time.Duration) (n int, err er
 	}
 }
 
-// over is the request id of the last send, which is refused: whoever waits for
-// answers learns that there are no more sends.
+// over is the request id of the last send, which is rejected; it shows the reader of the responses
+// that there are no more sends.
 const over = "over"
 
 // read notes answers until all sends have one, once the sender has stopped.

@@ -70,7 +70,7 @@ func testIdleReconnects(t *testing.T, g *gateway) {
 				for range 2 {
 					connect(t, g, to, mode).leaves()
 				}
-				// Sent while nobody is there.
+				// Sent while the receiver is offline.
 				sender.stored(to.name, text+" absent")
 				receiver = connect(t, g, to, mode)
 				m = receiver.read()
@@ -86,9 +86,8 @@ func testIdleReconnects(t *testing.T, g *gateway) {
 	}
 }
 
-// A client that reads slowly loses nothing: 4 MB are more than what waits for
-// it in memory, twice: once while it was away, once while it is connected and
-// reads nothing.
+// A slow reader loses nothing, although 4 MB exceed its queue: once while it is offline, and once
+// while it is connected and stalled.
 func testSlowReader(t *testing.T, g *gateway) {
 	ws := workspace(t)
 	sender := connect(t, g, user(ws, "w", ws))
@@ -169,8 +168,8 @@ func testTwoThousandWaitingAuto(t *testing.T, g *gateway) {
 	}
 }
 
-// Whoever catches up with a long backlog under live traffic gets everything of
-// each sender once and in order.
+// A receiver that catches up with a long backlog under live traffic gets everything of each sender
+// once and in order.
 func testBacklogAndLive(t *testing.T, g *gateway) {
 	const (
 		backlog = 20_000

@@ -51,8 +51,8 @@ func testMatrix(t *testing.T, g *gateway) {
 		connect(t, g, metricsBridge(own+"-reader"), auto),
 	}
 	tasks := []*peer{connect(t, g, task(own, "reader"), auto), connect(t, g, task(other, "reader"), auto)}
-	// Everybody else gets the mail at the end, from the log. Users are members
-	// of their workspace since they connected.
+	// The others get their backlog at the end, from the log. Users are members of their workspace
+	// since they connected.
 	mail := []identity{
 		agent(own, "reader", "r"), uniqueTask(own, "reader", "r"), user(own+"-own", "w", own),
 		agent(other, "reader", "r"), uniqueTask(other, "reader", "r"), user(own+"-other", "w", other),
@@ -133,7 +133,7 @@ func testMatrix(t *testing.T, g *gateway) {
 			topic := m.GetTopic()
 			switch {
 			case topic == "metric::receiver0" && m.GetSourceTopic() != last.name() && !slices.Contains(want[topic], m.GetSourceTopic()):
-				// Metrics of other tests: this address is everybody's.
+				// Metrics of other tests: all share this address.
 			case m.GetSourceTopic() == last.name():
 				left--
 			case !slices.Contains(reads, topic):
@@ -163,7 +163,7 @@ func testMatrix(t *testing.T, g *gateway) {
 		collect(connect(t, g, id, auto), id.name)
 	}
 	collect(connect(t, g, engine(own, own, other), auto), "event::"+own, "event::"+other)
-	delete(want, "us::"+own+"-unknown::w") // nobody reads it
+	delete(want, "us::"+own+"-unknown::w") // it has no reader
 
 	for _, topic := range slices.Sorted(maps.Keys(want)) {
 		if !slices.Equal(got[topic], want[topic]) {

@@ -140,10 +140,9 @@ func (k *killing) running(attempt int32) {
 	}
 }
 
-// The example's orchestrator is killed, as a process, at each step of a start: the
-// agent is there in the end, by one start, and no attempt is lost that nobody has
-// begun. All steps take a minute: without AETHER_TEST_LONG=1 only the last is
-// taken. The same steps are those of a test of package orchestrator.
+// The example's orchestrator is killed at each step of a launch. The agent connects in the end,
+// through one launch, and an attempt that never began costs nothing. All steps take a minute, so
+// only the last runs without AETHER_TEST_LONG=1. A test of package orchestrator has the same steps.
 func TestOrchestratorProcessKilled(t *testing.T) {
 	t.Parallel()
 	bin := t.TempDir()

@@ -170,9 +170,9 @@ func TestBrokerRefusesOnePartition(t *testing.T) {
 	f.awaitFootprint(t, was, 5)
 }
 
-// Delivery rule C2: the stream of a running gateway is deleted and made anew.
-// What it held is lost, also with a receipt. As long as it is away readiness
-// says so; then sessions are told, and everything goes on in the new one.
+// A running gateway's stream is deleted and recreated (delivery rule C2). Its messages are lost,
+// even those with a receipt. The gateway is unready meanwhile. Then sessions get a gap notice and
+// continue in the new stream.
 func TestStreamRecreated(t *testing.T) {
 	t.Parallel()
 	const ws, stream = "recreated", "aether.p0000"

@@ -35,8 +35,7 @@ type process struct {
 	first chan string
 }
 
-// launch starts the program and waits for its ready line. Whoever launches it
-// must see to it that finish is called.
+// launch starts the program and waits for its ready line. The caller must call finish.
 func launch(tb testing.TB, env []string, args ...string) *process {
 	tb.Helper()
 	p := begin(tb, env, args...)

@@ -179,7 +179,7 @@ func testAutoReaderKilled(t *testing.T, g *gateway) {
 		text = strings.TrimSuffix(text, fill)
 		if !came[text] && !reported[text] {
 			if missing++; missing <= 3 {
-				t.Errorf("%s was read by nobody and does not come again", text)
+				t.Errorf("%s was never read and is not redelivered", text)
 			}
 		}
 	}

@@ -14,8 +14,7 @@ import (
 // docs/guarantees.md promises. A broker's start ends when it serves its streams.
 const recovery = 15 * time.Second
 
-// subscribers are readers of every kind, spread over the partitions, and
-// somebody who writes to them.
+// subscribers are readers of every kind, spread over the partitions, and one sender.
 type subscribers struct {
 	tb     testing.TB
 	ws     string

@@ -30,9 +30,8 @@ func TestServeRetention(t *testing.T) {
 	testRetention(t, startServe(t, testservices.NewVirtualHost(t).URL(), testservices.Postgres(t).URL(), small...))
 }
 
-// Mail that retention removed before it was delivered is told by one
-// HistoryGap before the next message. Who missed nothing is told of none: not
-// who was away, not who was there all the time, and not who is new.
+// One HistoryGap precedes the next message if retention removed undelivered ones. A receiver that
+// missed nothing gets none, whether it was offline, connected or new.
 func testRetention(t *testing.T, g *gateway) {
 	const ws = "retention"
 	sender, filler := connect(t, g, user(ws, "w", ws)), connect(t, g, user(ws, "filler", ws))

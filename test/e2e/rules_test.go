@@ -217,9 +217,8 @@ func TestServeRules(t *testing.T) {
 	t.Logf("%d decisions, %d stored", asked, stored)
 }
 
-// TestServeRulesWithoutDatabase: while the database is away the rules that are
-// known stay in force, a change fails and changes nothing; when it is back,
-// changes come again.
+// While the database is unavailable, the cached rules stay in force and a change fails without
+// effect. Changes apply again when it is back.
 func TestServeRulesWithoutDatabase(t *testing.T) {
 	t.Parallel()
 	database := testservices.NewPostgres(t)

@@ -15,13 +15,13 @@ var scenarios = []struct {
 	run  func(*testing.T, *gateway)
 }{
 	// The longest first: a minute of waiting, beside all others.
-	{"rule A reader killed", testAutoReaderKilled},
-	{"rule A reader gone", testAutoEnds},
+	{"AUTO reader killed", testAutoReaderKilled},
+	{"AUTO reader gone", testAutoEnds},
 	{"never connected", testNeverConnected},
 	{"idle reconnects", testIdleReconnects},
 	{"slow reader of its own mail", testSlowReader},
 	{"two thousand waiting", testTwoThousandWaiting},
-	{"rule A half-close", testTwoThousandWaitingAuto},
+	{"AUTO half-close", testTwoThousandWaitingAuto},
 	{"backlog and live traffic", testBacklogAndLive},
 	{"many senders", testManySenders},
 	{"source", testSource},
@@ -64,8 +64,7 @@ func TestDev(t *testing.T) {
 	play(t, startDev(t))
 }
 
-// What users do they may do in browsers. These are the same
-// scenarios, but that users who acknowledge by themselves come as browsers do.
+// The same scenarios, with the users in CLIENT mode connected as browsers.
 func TestDevBrowsers(t *testing.T) {
 	t.Parallel()
 	g := startDev(t)
@@ -83,7 +82,7 @@ func TestDevBrowsers(t *testing.T) {
 					return !came
 				})
 				if !came {
-					t.Error("nobody came as a browser")
+					t.Error("no client connected as a browser")
 				}
 			})
 			s.run(t, g)
@@ -91,7 +90,7 @@ func TestDevBrowsers(t *testing.T) {
 	}
 }
 
-// withoutBrowsers are the scenarios in which no user acknowledges by itself.
+// withoutBrowsers are the scenarios that have no user in CLIENT mode.
 var withoutBrowsers = map[string]bool{
 	"source claims": true, "events": true, "metrics": true, "workers": true, "worker window": true, "filters": true, "bad beginnings": true, "credentials": true,
 	"expiry": true, "bad sends": true, "bad frames": true, "not UTF-8": true, "legacy": true, "legacy keys": true, "legacy tasks": true,

@@ -91,8 +91,7 @@ func testBroadcasts(t *testing.T, g *gateway) {
 	}
 }
 
-// A receipt says stored, not that somebody listens; and what nobody listened
-// to is not replayed.
+// A receipt does not imply a subscriber, and a broadcast without one is not replayed.
 func testNoConsumers(t *testing.T, g *gateway) {
 	ws := workspace(t)
 	sender := connect(t, g, agent(ws, "i", "sender"))

@@ -108,7 +108,7 @@ func testSource(t *testing.T, g *gateway) {
 	}
 }
 
-// What would speak for somebody else is refused, not ignored.
+// A frame that claims another source is rejected, not ignored.
 func testSourceClaims(t *testing.T, g *gateway) {
 	ws := workspace(t)
 	to := agent(ws, "i", "s")

@@ -88,7 +88,7 @@ func testTracked(t *testing.T, d *two) {
 	wantOutcome(t, outcome(), aetherv1.SendReceipt_STATUS_ACKED, "", 1, 1)
 }
 
-// asks sends a message and returns what waits for its only answer, a receipt.
+// asks sends a message and returns a function that waits for its only response, a receipt.
 func (p *peer) asks(m *aetherv1.SendMessage) (outcome func() *aetherv1.SendReceipt) {
 	p.tb.Helper()
 	m.RequestId = p.request()

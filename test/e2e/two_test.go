@@ -140,7 +140,7 @@ func testStoppedGateway(t *testing.T, d *two) {
 		stale.read()
 	}
 	testservices.Freeze(t, d.a.pid)
-	// It gets these when it goes on, and then it is nobody any more.
+	// It gets these when it continues, and then its session ends.
 	check(t, stale.send(chat(target.name, "from the past")))
 	check(t, stale.acknowledge(20))
 	next := reconnect(t, d.b, held, client(1000))
@@ -327,23 +327,28 @@ func TestClientPings(t *testing.T) {
 	}
 }
 
-// A stream that carries nothing outlives a middle-box that cuts what is idle, by
-// the defaults of heartbeats and keepalive, and also if its client knows of no
-// heartbeats. Such boxes have 60 s; this one has less, to be quicker.
+// Heartbeats and keepalive pings keep an idle stream open through a proxy that closes idle
+// connections, also for a client that does not know heartbeats. The long tier uses the default
+// intervals; the others use shorter ones.
 func TestIdleStreamOutlivesAMiddleBox(t *testing.T) {
 	t.Parallel()
+	idle := testtier.Size(5*time.Second, 20*time.Second)
+	intervals := testtier.Size(
+		[]string{"AETHER_SESSION_HEARTBEAT_INTERVAL=3s", "AETHER_SESSION_KEEPALIVE_TIME=2s"},
+		[]string{"AETHER_SESSION_HEARTBEAT_INTERVAL=15s"},
+	)
 	g := &gateway{
-		mode: "dev", env: append([]string{"AETHER_JWT_KEY_FILE=" + keyFile}, append(common, "AETHER_SESSION_HEARTBEAT_INTERVAL=15s")...),
+		mode: "dev", env: slices.Concat([]string{"AETHER_JWT_KEY_FILE=" + keyFile}, common, intervals),
 		args: []string{"dev", "--data-dir", t.TempDir(), "--grpc-addr", "127.0.0.1:0", "--http-addr", "127.0.0.1:0"},
 	}
 	g.begin(t)
 	proxy := faultproxy.New(t, g.grpc)
-	proxy.Idle(20 * time.Second)
+	proxy.Idle(idle)
 	far := &gateway{process: &process{grpc: proxy.Addr()}}
 	const ws = "middle-box"
 	readers := []*peer{connect(t, far, agent(ws, "i", "old"), auto), connect(t, far, agent(ws, "i", "new"), client(0))}
 	sender := connect(t, g, user(ws, "w", ws))
-	<-time.After(42 * time.Second)
+	time.Sleep(2*idle + idle/10) // the absence of traffic is what the test needs
 	for _, r := range readers {
 		sender.stored(r.name(), "still there")
 		wantTexts(t, r.until("still there"), nil)
@@ -353,7 +358,7 @@ func TestIdleStreamOutlivesAMiddleBox(t *testing.T) {
 	}
 }
 
-// A peer that has gone without a word is found within half a minute.
+// The gateway detects a silent peer within half a minute.
 func TestSilentPeer(t *testing.T) {
 	t.Parallel()
 	g := startDev(t)

@@ -28,8 +28,7 @@ func TestServeWorkersOfTwoGateways(t *testing.T) {
 	to := "tb::" + ws + "::w"
 	sender := connect(t, b, agent(ws, "i", "s"))
 
-	// Nobody acknowledges, and both windows together have room for all: each
-	// gets its half.
+	// No worker acknowledges, and both windows together have room for all: each gets its half.
 	const n, half = 60, 30
 	one, two := connect(t, a, task(ws, "w"), client(half)), connect(t, b, task(ws, "w"), client(half))
 	sender.stored(to, numbered("m", 1, n)...)

@@ -26,8 +26,7 @@ func testWorkers(t *testing.T, g *gateway) {
 	half := n / 2
 	for i, p := range []*peer{one, two} {
 		work.Go(func() error {
-			// The least loaded gets the next: nobody acknowledges, so each gets
-			// its half.
+			// The least loaded gets the next: none acknowledges, so each gets its half.
 			for range half {
 				m, err := p.message()
 				if err != nil {
@@ -72,7 +71,7 @@ func testWorkers(t *testing.T, g *gateway) {
 	}
 	two.acks(uint64(half + len(left)))
 
-	// A nack gives a message back, to whoever is willing.
+	// A nack returns a job to the pool.
 	three := connect(t, g, task(ws, "w"))
 	sender.stored(to, "nacked")
 	var holder *peer

@@ -35,8 +35,7 @@ func TestServeWorkspaces(t *testing.T) {
 	const ws = "office"
 	clerk := agent(ws, "clerk", "1")
 
-	// Nobody is in a workspace that does not exist, and the refusal says what to
-	// do.
+	// An unknown workspace admits no client, and the error gives advice.
 	_, err = dial(t, b, clerk)
 	if s := statusOf(err); s.Code() != codes.FailedPrecondition || !strings.Contains(s.Message(), "gateway workspace create "+ws) {
 		t.Errorf("an agent in no workspace: %v", err)

@@ -78,6 +78,6 @@ func TestActingForAnother(t *testing.T) {
 	}
 	_, err = receiver.GetGrant(ctx, grant.ID)
 	if e, ok := errors.AsType[*client.Error](err); !ok || e.Code != client.CodeNotFound {
-		t.Errorf("somebody else's grant: %v", err)
+		t.Errorf("another principal's grant: %v", err)
 	}
 }

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/aether-gateway/gateway/client"
+	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 )
 
 func createTask(t *testing.T, creator *peer, spec client.TaskSpec) string {
@@ -247,16 +248,18 @@ func TestNewProcessGetsANoticeOfEachInheritedTask(t *testing.T) {
 }
 
 func TestRunningTasksOutlastARedisOutage(t *testing.T) {
+	grace := testtier.Size(10*time.Second, 30*time.Second) // the default in the long tier
 	onOwnCluster(t, func(t *testing.T, d *deployment) {
-		boss, worker := d.connect(client.Options{Identity: d.agent("boss")}), d.connect(client.Options{Identity: d.worker()})
+		boss := d.connect(client.Options{Identity: d.agent("boss"), MaxBackoff: time.Second})
+		worker := d.connect(client.Options{Identity: d.worker(), MaxBackoff: grace / 10})
 		id := startTask(t, boss, worker, client.TaskSpec{Pool: "worker"})
 		d.redis.Kill()
-		time.Sleep(40 * time.Second) // longer than a lease and the grace window together
+		time.Sleep(grace + 10*time.Second) // longer than a lease and the grace window together
 		d.redis.Start()
 		wantTask(t, worker, id, client.TaskRunning, 1)
 		completeTask(t, worker, id)
 		wantTask(t, boss, id, client.TaskCompleted, 1)
-	})
+	}, "AETHER_TASKS_GRACE_WINDOW="+grace.String())
 }
 
 func TestGraceWindowDoesNotRunWhileAllGatewaysAreDown(t *testing.T) {

@@ -190,8 +190,8 @@ func TestWatch(t *testing.T) {
 	wg.Wait()
 }
 
-// TestClients: who shows a certificate must have one of an authority; who shows
-// none gets in, too, and is somebody else's business.
+// A client certificate must come from a trusted authority. A client without one passes the
+// handshake and authenticates later.
 func TestClients(t *testing.T) {
 	t.Parallel()
 	good, other := tlstest.New(t, "clients"), tlstest.New(t, "others")

@@ -162,7 +162,7 @@ func TestKeysThatCannotBeMade(t *testing.T) {
 	k := agentKey("k")
 	k.Claims.Workspaces = []string{"*"}
 	if _, _, err := c.CreateKey(ctx, k); !errors.Is(err, auth.ErrClaims) {
-		t.Errorf("claims of nobody: %v", err)
+		t.Errorf("empty claims: %v", err)
 	}
 	k = agentKey("k")
 	k.Claims.Roles = []string{strings.Repeat("r", auth.MaxToken)}
@@ -268,8 +268,8 @@ func TestUnknownKeysCostLittle(t *testing.T) {
 	}
 }
 
-// While the database is away known credentials count as before, unknown ones may
-// be tried again, and a gateway that has never had the copy lets nobody in.
+// While the database is unavailable, known credentials stay valid and unknown ones get a retryable
+// error. A gateway that has never loaded its cache admits no client.
 func TestStoreAway(t *testing.T) {
 	t.Parallel()
 	ctx := context.Background()
@@ -342,7 +342,7 @@ func TestRevoked(t *testing.T) {
 		{"the user, after", auth.Credential{Claims: issued(auth.Claims{User: "alice"}, 1)}, "us::alice::1", false},
 		{"the identity", auth.Credential{Claims: issued(auth.Claims{}, -1)}, "ag::w::i::s", true},
 		{"another identity", auth.Credential{Claims: issued(auth.Claims{}, -1)}, "ag::w::i::ss", false},
-		{"a key that nobody knows", auth.Credential{Type: auth.TypeAPIKey, KeyID: "k"}, "", true},
+		{"an unknown key", auth.Credential{Type: auth.TypeAPIKey, KeyID: "k"}, "", true},
 	} {
 		if err := c.Revoked(&x.c, x.identity); errors.Is(err, auth.ErrRevoked) != x.revoked {
 			t.Errorf("%s: %v", x.what, err)

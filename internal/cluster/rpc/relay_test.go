@@ -104,7 +104,7 @@ func TestRelayReportsImpossibleCalls(t *testing.T) {
 			t.Errorf("request: %v", err)
 		}
 		if _, err := a.Call(t.Context(), "c", nil); !errors.Is(err, ErrGone) {
-			t.Errorf("nobody: %v", err)
+			t.Errorf("an unknown gateway: %v", err)
 		}
 		b.Close()
 		if _, err := b.Call(t.Context(), "a", nil); !errors.Is(err, presence.ErrClosed) {

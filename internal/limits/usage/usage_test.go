@@ -137,10 +137,10 @@ func TestCounts(t *testing.T) {
 		t.Error("over the quota below it")
 	}
 	w.add("a", 400, u)
-	w.show(u, "a", 400, w.last, false) // shown again by a tail that was opened anew
+	w.show(u, "a", 400, w.last, false) // repeated by a reopened tail
 	w.want(u, "a", 1000)
 	if !u.Over("a") || u.Over("b") {
-		t.Error("who has its quota is over it, nobody else")
+		t.Error("only the workspace at its quota must be over it")
 	}
 }
 
@@ -170,8 +170,8 @@ func TestRetention(t *testing.T) {
 	}
 }
 
-// A gateway that starts knows what was stored before, whoever saved it, and
-// counts nothing twice; several count alike.
+// A starting gateway loads the counts that any gateway saved, and counts nothing twice. All
+// gateways count alike.
 func TestRestart(t *testing.T) {
 	t.Parallel()
 	w := setup(t)
@@ -201,9 +201,8 @@ func TestRestart(t *testing.T) {
 	w.want(three, "b", 3)
 }
 
-// A log that was made anew is found out by what the process itself has written,
-// or told; what was counted of the old one goes.
-func TestLogMadeAnew(t *testing.T) {
+// A gateway detects a recreated log from its own writes or from a report, and drops the old counts.
+func TestRecreatedLogResetsTheCounts(t *testing.T) {
 	t.Parallel()
 	w := setup(t)
 	u := w.gateway()

@@ -70,7 +70,7 @@ func endListeners(t *testing.T, url string) {
 			}
 		}
 		if ended == 0 {
-			return fmt.Errorf("nobody listens")
+			return fmt.Errorf("no listener")
 		}
 		return nil
 	})

@@ -1,6 +1,7 @@
 package postgres_test
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 
@@ -8,7 +9,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
 )
 
-// TestPasses: what waiting may mend, and what it does not.
+// Passes distinguishes transient connection errors from permanent ones.
 func TestPasses(t *testing.T) {
 	t.Parallel()
 	db := testservices.Postgres(t)
@@ -16,6 +17,7 @@ func TestPasses(t *testing.T) {
 	server, _, _ := strings.Cut(db.URL(), parameters)
 	server = server[:strings.LastIndexByte(server, '/')]
 	_, hostPort, _ := strings.Cut(server, "@")
+	closed := fmt.Sprintf("postgres://u@127.0.0.1:%d/d", testservices.FreePort(t))
 	for name, tt := range map[string]struct {
 		url    string
 		passes bool
@@ -25,8 +27,8 @@ func TestPasses(t *testing.T) {
 		"no such user":         {"postgres://nobody@" + hostPort + "/postgres" + parameters, false},
 		"no TLS":               {server + "/postgres?sslmode=require", false},
 		"not a URL":            {"postgres://h/d?pool_max_conns=x", false},
-		"nothing there":        {"postgres://u@127.0.0.1:1/d" + parameters, true},
-		"nothing there, TLS":   {"postgres://u@127.0.0.1:1/d?sslmode=require", true},
+		"nothing there":        {closed + parameters, true},
+		"nothing there, TLS":   {closed + "?sslmode=require", true},
 		"no such name":         {"postgres://u@host.invalid/d" + parameters, true},
 		"no such name, either": {"postgres://u@host.invalid/d", true},
 	} {

@@ -215,7 +215,7 @@ var mutations = []mutation{
 		return ok
 	}},
 	{"deliver to a session whose place was taken", Stale, func(rng *rand.Rand, h *History) bool {
-		// Of the messages that came in an old session, one comes in it anew.
+		// A message of an old session arrives in it again.
 		session := map[string]string{}
 		for _, e := range h.Events {
 			if e.Kind == Joined {

@@ -12,7 +12,7 @@ func (j *judge) delivered(i int, e Event) {
 	row.Delivered++
 	switch {
 	case m == nil:
-		j.violate(Foreign, e.Message(), e.Who, i, "nobody has sent it")
+		j.violate(Foreign, e.Message(), e.Who, i, "it was never sent")
 		return
 	case r == nil || a == nil || !slices.Contains(a.receivers, r):
 		j.violate(Foreign, m.Message, e.Who, i, "it is not addressed to this receiver")

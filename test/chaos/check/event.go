@@ -39,8 +39,8 @@ const (
 	// Crashed: a worker dies without closing its connection. Who, and Sender, To
 	// and Seq if a poison job killed it.
 	Crashed Kind = "crashed"
-	// Dead: an operator finds a message among the dead letters. Sender, To, Seq,
-	// Text: why it was given up, Until: when, Attempt: after how many.
+	// Dead: an operator finds a message among the dead letters. Sender, To, Seq, Text: the reason,
+	// Until: when, Attempt: after how many.
 	Dead Kind = "dead"
 	// Gap: a receiver was told of a loss. Who, Session, Text: the address, "" for
 	// several.

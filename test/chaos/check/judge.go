@@ -23,7 +23,7 @@ const (
 	Duplicated Rule = "duplicated"
 	// Reordered: it came after a later one of its sender to its address.
 	Reordered Rule = "reordered"
-	// Foreign: somebody got what was not for it, or what nobody has sent.
+	// Foreign: a receiver got a message that was not for it, or was never sent.
 	Foreign Rule = "foreign"
 	// Unflagged: the process that delivered it before did not call it a repeat.
 	Unflagged Rule = "unflagged"
@@ -45,7 +45,7 @@ const (
 	Revived Rule = "revived"
 	// Attempts: a task was tried, or a start handed out, more often than it may be.
 	Attempts Rule = "attempts"
-	// TwoStarts: somebody was started while being started.
+	// TwoStarts: an identity had two concurrent launches.
 	TwoStarts Rule = "two starts"
 	// Untold: a creator that was there was not told how its task ended.
 	Untold Rule = "untold"

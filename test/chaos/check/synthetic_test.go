@@ -195,7 +195,7 @@ func (s *synthetic) task() {
 	note(Told, creator, "completed")
 }
 
-// start makes a start of somebody, one after the other.
+// start makes one launch of an identity, step by step.
 func (s *synthetic) start() {
 	s.tasks++
 	e := Event{Kind: Is, Task: fmt.Sprintf("t%d", s.tasks), Most: 3, Attempt: 1 + s.rng.IntN(3), Text: "ag::w::lazy", Since: s.now.Truncate(time.Second), Status: "completed"}

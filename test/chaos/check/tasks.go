@@ -14,9 +14,8 @@ var over = []string{"completed", "failed", "cancelled", "rejected"}
 // TaskCounts are counts of tasks and starts. The last seven are of violations.
 type TaskCounts struct {
 	Created, Completed, Failed, Cancelled int
-	// Repeated are attempts after the first; Starts the tasks that somebody was
-	// started by; Handed what orchestrators were given; Excused creators that were
-	// not surely there to be told.
+	// Repeated counts attempts after the first, Starts the launches, Handed the assignments to
+	// orchestrators, and Excused the creators that may have been offline for their notice.
 	Repeated, Starts, Handed, Excused int
 
 	Stranded, Unfinished, TwoHolders, Revived, Attempts, TwoStarts, Untold int
@@ -38,9 +37,9 @@ type taskStory struct {
 	id, creator string
 	created     int                 // index of the event; -1: it is none of the creators'
 	holders     map[int]string      // by attempt
-	latest      int                 // the highest attempt that somebody has begun
+	latest      int                 // the highest attempt that a worker has begun
 	completed   int                 // index of the confirmation; -1: none
-	ends        map[string][]string // the statuses of an end that somebody was told of
+	ends        map[string][]string // the terminal statuses that clients were notified of
 	handed      int                 // how often orchestrators were given it
 	is          Event               // how it stood last
 	isAt        int

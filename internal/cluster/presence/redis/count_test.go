@@ -46,7 +46,7 @@ func TestCountersOfTheDead(t *testing.T) {
 	}
 }
 
-// What nobody has open goes from Redis when it is full again.
+// Redis drops a bucket that no gateway has open once it is full again.
 func TestCountersExpire(t *testing.T) {
 	t.Parallel()
 	w, m := settled(t, 1)

@@ -321,8 +321,7 @@ func TestLargeScan(t *testing.T) {
 	}
 }
 
-// TestForgottenLeases: what Redis gives to this gateway and nobody here knows
-// of is given back.
+// The gateway releases leases that Redis assigns to it and that it does not know.
 func TestForgottenLeases(t *testing.T) {
 	t.Parallel()
 	w, m := settled(t, 2)
@@ -373,8 +372,7 @@ func TestMissingLeases(t *testing.T) {
 	}
 }
 
-// TestMalformedMessages: nobody but gateways writes on the channels; rubbish
-// is ignored.
+// The gateway ignores malformed messages on its channels.
 func TestMalformedMessages(t *testing.T) {
 	t.Parallel()
 	w, m := settled(t, 2)
@@ -389,7 +387,7 @@ func TestMalformedMessages(t *testing.T) {
 			string(frame(b.Self().ID, "presence.yielded", []byte("rubbish"))),
 			string(frame(b.Self().ID, "presence.yielded", []byte("1:x4:true0:"))),
 			string(frame(b.Self().ID, "presence.unknown", nil)),
-			string(frame(b.Self().ID, "nobody listens", nil)),
+			string(frame(b.Self().ID, "no listener", nil)),
 		} {
 			if err := w.raw.Publish(t.Context(), "{aether}:0:"+channel, text).Err(); err != nil {
 				t.Fatal(err)

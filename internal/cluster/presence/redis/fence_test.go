@@ -83,7 +83,7 @@ func TestLateHeartbeatDoesNotRaiseTheFence(t *testing.T) {
 	x := presencetest.Take(t, a, claim("one", "agent::x")).Lease
 	a.frozen.Store(true)
 	w.Advance(presence.FenceAfter)
-	a.beats(t) // nobody has looked at the fence
+	a.beats(t) // the fence has not been checked
 	if !x.Lost() {
 		t.Fatal("the lease has survived")
 	}
@@ -167,8 +167,7 @@ func TestSessionResumesFromADeadGateway(t *testing.T) {
 	}
 }
 
-// TestServerClock: a step of the server's clock kills nobody and keeps nobody
-// alive.
+// A step of the server's clock neither expires nor prolongs a lease.
 func TestServerClock(t *testing.T) {
 	t.Parallel()
 	for _, step := range []time.Duration{time.Hour, -time.Hour} {
@@ -186,7 +185,7 @@ func TestServerClock(t *testing.T) {
 				m.skew.Add(int64(-step))
 			}
 			w.mu.Unlock()
-			// Before its next heartbeat nobody hands out anything of others.
+			// Before its next heartbeat, no gateway grants another's leases.
 			if _, err := b.Acquire(t.Context(), "thief", "agent::x"); err == nil {
 				t.Fatal("taken from a live gateway")
 			}

@@ -83,8 +83,7 @@ func TestInstanceAfterCrash(t *testing.T) {
 	w.Advance(time.Second)
 	presencetest.Take(t, b, claim("two", "agent::x"))
 
-	// The old one was only stopped, and goes on: it is refused, and harms
-	// nobody.
+	// The old gateway was only frozen and continues. It is rejected and has no effect.
 	a.frozen.Store(false)
 	a.p.beat(t.Context())
 	if err := a.Status(); !errors.Is(err, presence.ErrInstanceInUse) || !errors.Is(err, presence.ErrUnavailable) {

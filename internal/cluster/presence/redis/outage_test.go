@@ -21,9 +21,8 @@ func through(p *faultproxy.Proxy) func(*Options) {
 	return func(o *Options) { o.URL = "redis://" + p.Addr() + "/0" }
 }
 
-// TestOutage: while Redis is away leases go on until they could expire, new
-// ones are refused at once, and everything recovers by itself (architecture:
-// state and presence).
+// While Redis is unavailable, leases continue until they could expire and new ones are rejected at
+// once. Everything recovers automatically.
 func TestOutage(t *testing.T) {
 	t.Parallel()
 	for name, fault := range map[string]struct {
@@ -139,8 +138,7 @@ func TestLongOutageEndsTheLeases(t *testing.T) {
 	}
 }
 
-// TestAbandonedClaim: a claim was given up, and the server runs it when it
-// finds the time. Nobody must hold the name because of it.
+// A claim that the caller abandoned and that the server runs late must not hold the name.
 func TestAbandonedClaim(t *testing.T) {
 	t.Parallel()
 	w, m := settled(t, 2)

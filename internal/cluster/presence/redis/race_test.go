@@ -13,8 +13,7 @@ import (
 
 // Things that happen while others are on their way.
 
-// TestTomb: a session that was given up gets nothing, however late its claim
-// is run.
+// An abandoned session gets no lease, however late its claim runs.
 func TestTomb(t *testing.T) {
 	t.Parallel()
 	_, m := settled(t, 2)
