@@ -1,4 +1,4 @@
-// Command hello is an agent that answers whoever writes to it.
+// Command hello is an agent that replies to every message.
 //
 //	AETHER_TOKEN=$(bin/gateway token create --kind agent --workspace demo --impl hello --spec 1) go run ./examples/hello
 //	bin/gateway send --as us::alice::cli --to ag::demo::hello::1 --text world --wait

@@ -1,6 +1,5 @@
-// Command kv is an agent that keeps a counter which all agents of its
-// implementation share, and its own progress, which it finds again when it is
-// started anew.
+// Command kv is an agent that keeps a counter shared by all agents of its implementation, and a
+// checkpoint that it loads again after a restart.
 //
 //	AETHER_TOKEN=$(bin/gateway token create --kind agent --workspace demo --impl counter --spec 1) go run ./examples/kv
 package main

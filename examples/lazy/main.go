@@ -1,8 +1,7 @@
-// Command lazy is an agent that somebody starts when mail waits for it: it
-// answers, and stops when it has had nothing to do for a while. To close cleanly
-// completes the task that it was started for. What it has not acknowledged then
-// starts it again; after three starts within ten minutes that waits for up to ten
-// minutes, or for the next message, so that an agent of your own should stay longer.
+// Command lazy is an agent that an orchestrator launches on demand. It replies to its backlog and
+// exits when it is idle. Its clean close completes the launch, and unacknowledged messages launch
+// it again. Three launches without progress in ten minutes cause a ten-minute cooldown, so a real
+// agent should idle for longer.
 //
 //	see docs/launch.md
 package main

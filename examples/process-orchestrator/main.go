@@ -1,7 +1,5 @@
-// Command process-orchestrator starts agents as processes of this machine when
-// mail waits for them. Which command an implementation is comes from its own
-// command line, not from the gateway: nobody who can write to an agent chooses
-// what is run here.
+// Command process-orchestrator launches agents on demand, as local processes. Its own command line
+// maps implementations to commands, so a sender cannot choose what runs here.
 //
 //	bin/gateway impl register --impl lazy --profile process
 //	AETHER_TOKEN=$(bin/gateway token create --kind orchestrator --impl local --spec 1) \
@@ -119,7 +117,7 @@ func (o *orchestrator) start(a *client.Assignment) {
 	o.reject(a, reason)
 }
 
-// reject says that a worker was not started: it is tried again, or given up.
+// reject reports a failed launch. The gateway retries it while attempts remain.
 func (o *orchestrator) reject(a *client.Assignment, reason string) {
 	log.Printf("cannot start %s: %s", a.Identity, reason)
 	ctx, cancel := context.WithTimeout(o.ctx, stopping)
@@ -172,8 +170,8 @@ func (o *orchestrator) run(a *client.Assignment, command []string) {
 	log.Printf("%s has ended: %s", a.Identity, how)
 }
 
-// claim says that the start is under way; it reports false if it is not this
-// orchestrator's any more. Where nobody knows, the token decides.
+// claim reports that the launch is in progress. It returns false if the launch was reassigned. If
+// the outcome is unknown, the task token decides.
 func (o *orchestrator) claim(a *client.Assignment) bool {
 	ctx, cancel := context.WithTimeout(o.ctx, stopping)
 	defer cancel()

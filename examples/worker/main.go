@@ -81,7 +81,7 @@ const pace = 300 * time.Millisecond
 // it, as its attempts say.
 func count(ctx context.Context, c *client.Client, t client.TaskAssigned) error {
 	if _, err := c.ClaimTask(ctx, t.ID); err != nil {
-		return err // somebody else's by now
+		return err // it was reassigned
 	}
 	words := bytes.Fields(t.Payload)
 	if len(words) == 0 {
@@ -130,7 +130,7 @@ func ask(ctx context.Context, o client.Options, text string) error {
 		select {
 		case p := <-progress:
 			if p.TaskID != id {
-				continue // somebody else's work in the workspace
+				continue // progress of another task in the workspace
 			}
 			if p.Kind != client.TaskProgress {
 				words = p.Metadata["words"]

@@ -84,8 +84,8 @@ func parseAuditToken(token string) (store.AuditKey, error) {
 	return store.AuditKey{At: time.UnixMilli(k.At), Origin: k.Origin, Seq: k.Seq}, err
 }
 
-// storeAway is the status of a call for which the store did not do its part.
-// What it said is for the log.
+// storeAway is the status of a call that failed in the store. The store's error goes only to the
+// log.
 func (s *Service) storeAway(what string, err error) error {
 	if errors.Is(err, store.ErrText) || errors.Is(err, store.ErrRange) {
 		return status.Error(codes.InvalidArgument, "a string or number in the request cannot be stored")

@@ -21,8 +21,8 @@ import (
 // their log.
 const deadTimeout = 30 * time.Second
 
-// How old the end of the log may be: of the pages behind the first, which show
-// what there was when the list began, and of what is asked message by message.
+// How stale the known end of the dead-letter log may be: for pages after the first, which show the
+// state at the start of the listing, and for lookups of single messages.
 const (
 	deadPages   = 10 * time.Second
 	deadLookups = time.Second
@@ -74,8 +74,7 @@ func (s *Service) ListDeadLetters(ctx context.Context, r *adminv1.ListDeadLetter
 	return page, nil
 }
 
-// deadTime is the time for a call, of which some stays to answer what was found
-// by then.
+// deadTime is the time limit of a search. It leaves time to return a partial result.
 func deadTime(ctx context.Context) (context.Context, context.CancelFunc) {
 	wait := deadTimeout
 	if end, ok := ctx.Deadline(); ok {

@@ -1,7 +1,6 @@
-// Package admin is the operators' service, aether.admin.v1.Admin: it shows and
-// steers a deployment, through whichever gateway it is asked at.
+// Package admin implements aether.admin.v1.Admin, with which operators inspect and manage a whole
+// deployment through any gateway.
 //
-// [Gate] lets operators in and nobody else. [Service] asks the other gateways
-// where only they know, and records what operators did. It decides nothing about
-// messages: that is done by those whose state it shows.
+// [Gate] admits only operators. [Service] queries the other gateways for their local state, and
+// audits the operators' actions. It makes no decisions about messages.
 package admin

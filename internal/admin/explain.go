@@ -17,7 +17,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/workspace"
 )
 
-// Where it is known from in which workspace somebody is.
+// The sources of a principal's workspace.
 const (
 	fromIdentity = "identity"
 	fromRequest  = "request"
@@ -68,7 +68,7 @@ func (s *Service) ExplainSend(ctx context.Context, r *adminv1.ExplainSendRequest
 	return response, nil
 }
 
-// reason is the text of a decision for an operator, who can say what was not said.
+// reason is the text of a decision for an operator, with a hint about missing input.
 func reason(p *acl.Principal, d acl.Decision, text string) string {
 	switch {
 	case d.Reason != acl.ReasonNoWorkspace:
@@ -79,14 +79,13 @@ func reason(p *acl.Principal, d acl.Decision, text string) string {
 	return "the result depends on the credential's workspaces; specify them with --workspace"
 }
 
-// place finds out in which workspace a user is of whom nothing is said: where
-// its session is, else where what it would send to is. It returns how that is
-// known, "" if it is not.
+// place finds the workspace of a user for whom the request names none: that of the user's session,
+// or else of the target address. It returns the source, or "" if there is none.
 func (s *Service) place(ctx context.Context, p *acl.Principal, to address.Address) string {
 	identity := p.Address.String()
 	ws, from := to.Workspace(), fromAddress
-	// A gateway that does not answer is as one without the session: this is an
-	// assumption, and the answer says which.
+	// A gateway that does not respond counts as not having the session. The response names the source
+	// of the assumed workspace.
 	if list, err := s.ListSessions(ctx, &adminv1.ListSessionsRequest{IdentityPrefix: identity, Kind: auth.KindUser}); err == nil {
 		if i := slices.IndexFunc(list.GetSessions(), func(x *adminv1.Session) bool { return x.GetIdentity() == identity && x.GetWorkspace() != "" }); i >= 0 {
 			ws, from = list.GetSessions()[i].GetWorkspace(), fromSession

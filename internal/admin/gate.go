@@ -20,11 +20,11 @@ type Verifier interface {
 	Shown(ctx context.Context, shown auth.Shown) (*auth.Credential, error)
 }
 
-// Operator is who calls.
+// Operator is the caller.
 type Operator struct {
 	// Name is the subject of the credential, or its id, for the audit.
 	Name string
-	// ExpiresAt is when the credential does; zero is never.
+	// ExpiresAt is the credential's expiry; zero means never.
 	ExpiresAt time.Time
 
 	credential *auth.Credential
@@ -32,7 +32,7 @@ type Operator struct {
 
 type operatorKey struct{}
 
-// operatorOf returns who calls. Without a [Gate] before it there is nobody.
+// operatorOf returns the caller. It is empty if the call did not pass a [Gate].
 func operatorOf(ctx context.Context) Operator {
 	o, _ := ctx.Value(operatorKey{}).(Operator)
 	return o
@@ -41,16 +41,15 @@ func operatorOf(ctx context.Context) Operator {
 // Gate lets calls with an operator's credential through.
 type Gate struct {
 	Verifier Verifier
-	// Failures slows addresses whose credentials fail; nil slows none.
+	// Failures throttles IP addresses whose credentials fail; nil throttles none.
 	Failures *auth.Failures
-	// Refused records who was not let in; nil records nothing.
+	// Refused records denied calls; nil records nothing.
 	Refused *audit.Recorder
 }
 
-// Open returns the context for a call that shows this, or the status with which
-// it is refused. The context ends when the credential expires, with
-// [auth.ErrExpired] as its cause. Whatever is not an
-// operator's credential beyond doubt is refused, and counts against the address.
+// Open returns the context for a call with this credential, or the status that denies it. The
+// context ends when the credential expires, with [auth.ErrExpired] as its cause. Anything but a
+// valid operator credential is denied, and counts against the caller's IP address.
 func (g *Gate) Open(ctx context.Context, shown auth.Shown) (context.Context, context.CancelFunc, error) {
 	if g == nil || g.Verifier == nil {
 		return nil, nil, status.Error(codes.PermissionDenied, "this gateway has no admin API")
@@ -78,7 +77,7 @@ func (g *Gate) Open(ctx context.Context, shown auth.Shown) (context.Context, con
 	return nil, nil, err
 }
 
-// host is the caller's, who has proved nothing.
+// host is the host of an unauthenticated caller.
 func host(ctx context.Context) string {
 	p, ok := peer.FromContext(ctx)
 	if !ok {
@@ -98,8 +97,8 @@ func (g *Gate) open(ctx context.Context, shown auth.Shown) (context.Context, con
 	if !credential.IsOperator() {
 		return nil, nil, status.Errorf(codes.PermissionDenied, "the credential is of kind %s; operator commands need one of kind operator", credential.Kind)
 	}
-	// The leeway is for connecting: a call must end when the credential does, so
-	// one that has ended is no good here.
+	// The leeway applies only to connecting. A call must end with its credential, so an expired one
+	// is rejected here.
 	if !credential.ExpiresAt.IsZero() && !time.Now().Before(credential.ExpiresAt) {
 		return nil, nil, status.Error(auth.Code(auth.ErrExpired), auth.ErrExpired.Error())
 	}
@@ -116,8 +115,8 @@ func (g *Gate) open(ctx context.Context, shown auth.Shown) (context.Context, con
 	return ctx, cancel, nil
 }
 
-// ended is the status of a call that failed: that the credential has expired
-// meanwhile, if that is why, else the one it had.
+// ended is the status of a failed call: the expiry of the credential if that caused it, or else the
+// call's own status.
 func ended(ctx context.Context, err error) error {
 	if err == nil || !errors.Is(context.Cause(ctx), auth.ErrExpired) {
 		return err

@@ -16,7 +16,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/wireerr"
 )
 
-// Grants are who may act for whom: a [grants.Service].
+// Grants manages authority grants: a [grants.Service].
 type Grants interface {
 	List(ctx context.Context, f store.GrantFilter, offset, limit int) ([]store.Grant, int, error)
 	Revoke(ctx context.Context, id, by, reason string) (g store.Grant, n int, err error)
@@ -52,8 +52,8 @@ func (s *Service) ListGrants(ctx context.Context, r *adminv1.ListGrantsRequest) 
 	if err != nil {
 		return nil, err
 	}
-	// The token is how many were listed and when the listing began: what is made
-	// meanwhile comes before, and may show one twice.
+	// The token holds the number of listed grants and the start time of the listing. A grant that is
+	// issued meanwhile sorts first, so a later page may repeat an entry.
 	from := 0
 	if token := r.GetPageToken(); token != "" {
 		if from, err = strconv.Atoi(token); err != nil || from < 0 {
@@ -127,11 +127,11 @@ func (s *Service) IssueGrant(ctx context.Context, r *adminv1.IssueGrantRequest) 
 	return &adminv1.IssueGrantResponse{Grant: grantMessage(&g)}, nil
 }
 
-// refusedGrant is the status of a grant that was not made.
+// refusedGrant is the status of a rejected grant.
 func refusedGrant(e *wireerr.Error) error {
 	code := e.GRPC()
 	if e.Code == wireerr.GrantInvalid {
-		code = codes.FailedPrecondition // the operator may; it is the subject that may not
+		code = codes.FailedPrecondition // the subject lacks the permission, not the operator
 	}
 	return status.Error(code, e.Message)
 }

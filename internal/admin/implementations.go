@@ -17,7 +17,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/store"
 )
 
-// Implementations is the registry of what can be started: an
+// Implementations is the registry of implementations for on-demand launch: an
 // [orchestrator.Registry].
 type Implementations interface {
 	Put(ctx context.Context, i store.Implementation) (store.Implementation, error)
@@ -80,8 +80,7 @@ func (s *Service) ListImplementations(ctx context.Context, r *adminv1.ListImplem
 	return page, nil
 }
 
-// pageSeparator is below everything that a name can have, so that keys are in
-// the order of the list.
+// pageSeparator sorts before every character of a name, so that keys keep the order of the list.
 const pageSeparator = " "
 
 // RemoveImplementation implements the service.
@@ -117,8 +116,7 @@ func named(implementation, workspace string) string {
 	return implementation + " in workspace " + workspace
 }
 
-// implementationError is the status of a call about the registry; of nil it is
-// nil.
+// implementationError is the status of a failed registry call; nil for nil.
 func (s *Service) implementationError(what string, err error) error {
 	switch {
 	case err == nil:

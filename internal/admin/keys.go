@@ -35,11 +35,10 @@ func unix(t time.Time) int64 {
 	return t.Unix()
 }
 
-// lastSecond is that of the year 9999: what is later is a mistake, and does not
-// fit everywhere.
+// lastSecond is the end of the year 9999. Not every format can hold a later time.
 const lastSecond = 253402300799
 
-// instant is unix the other way round, for a field of a request.
+// instant is the inverse of unix, for a field of a request.
 func instant(field string, seconds int64) (time.Time, error) {
 	switch {
 	case seconds == 0:
@@ -59,8 +58,7 @@ func keyMessage(k trust.Key) *adminv1.Key {
 	}
 }
 
-// credentials returns what keeps credentials, or the status of a gateway that
-// does not.
+// credentials returns the credential store, or the status of a gateway that has none.
 func (s *Service) credentials() (Credentials, error) {
 	if s.o.Credentials == nil {
 		return nil, status.Error(codes.FailedPrecondition, "this gateway does not support API keys or revocations")
@@ -100,12 +98,12 @@ func (s *Service) CreateKey(ctx context.Context, r *adminv1.CreateKeyRequest) (*
 	return &adminv1.CreateKeyResponse{ApiKey: text, Key: keyMessage(made), Warnings: s.missing(ctx, made.Claims.Workspaces)}, nil
 }
 
-// missing warns of workspaces that do not exist. A key for one is no mistake:
-// it may be made before the workspace is.
+// missing warns about workspaces that do not exist. That is no error, because a key may be created
+// before its workspace.
 func (s *Service) missing(ctx context.Context, named []string) (warnings []string) {
 	all, err := s.o.Spaces.List(ctx)
 	if err != nil {
-		return nil // what is not known is not warned of
+		return nil // no warning if the lookup failed
 	}
 	for _, name := range named {
 		if name != auth.AllWorkspaces && !slices.ContainsFunc(all, func(w store.Workspace) bool { return w.Name == name }) {
@@ -147,7 +145,7 @@ func keyToken(k *trust.Key) string {
 	return strconv.FormatInt(k.CreatedAt.UnixMilli(), 10) + "." + k.ID
 }
 
-// parseKeyToken reads what keyToken gave; empty is before all keys.
+// parseKeyToken is the inverse of keyToken. An empty token sorts before all keys.
 func parseKeyToken(token string) (p store.KeyPlace, err error) {
 	if token == "" {
 		return p, nil
@@ -157,9 +155,9 @@ func parseKeyToken(token string) (p store.KeyPlace, err error) {
 	return store.KeyPlace{CreatedAt: time.UnixMilli(ms), ID: id}, err
 }
 
-// revokeKeysOf revokes the keys that are good in a workspace alone, which is
-// deleted: with them somebody would be in the next one of its name. It returns
-// their ids, and warns of what it could not do, and of keys that reach further.
+// revokeKeysOf revokes the keys that are scoped only to a deleted workspace, because they would be
+// valid in a new one of the same name. It returns their ids, and warns about failures and about
+// keys that also cover other workspaces.
 func (s *Service) revokeKeysOf(ctx context.Context, workspace string) (revoked, warnings []string) {
 	c := s.o.Credentials
 	if c == nil {
@@ -211,8 +209,8 @@ func (s *Service) RevokeKey(ctx context.Context, r *adminv1.RevokeKeyRequest) (*
 	return &adminv1.RevokeKeyResponse{Key: keyMessage(k), WasRevoked: was}, nil
 }
 
-// shownName is what a record may hold of what was typed as a key's id or name:
-// nothing if it may be the key itself.
+// shownName is the key id or name for an audit record. It is empty if the input may be the secret
+// itself.
 func shownName(typed string) string {
 	if len(typed) > 48 || strings.HasPrefix(typed, auth.APIKeyPrefix) || strings.HasPrefix(typed, "eyJ") {
 		return "" // a key's secret alone has 52 bytes
@@ -220,7 +218,7 @@ func shownName(typed string) string {
 	return typed
 }
 
-// maxRevoked bounds what is revoked by name, in bytes: a token's id, a subject.
+// maxRevoked bounds a revoked token id or subject, in bytes.
 const maxRevoked = 1024
 
 // Revoke implements the service.

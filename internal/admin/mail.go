@@ -18,7 +18,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/store"
 )
 
-// mailAddress parses the address of somebody's mail.
+// mailAddress parses an address that has a backlog.
 func mailAddress(text string) (address.Address, error) {
 	a, err := address.Parse(text)
 	if err != nil {
@@ -166,13 +166,12 @@ func (s *Service) replay(ctx context.Context, a address.Address, r *adminv1.Repl
 }
 
 const (
-	// holdTimeout bounds how long an operator holds somebody's address.
+	// holdTimeout bounds how long an operator holds the lease on an address.
 	holdTimeout    = 20 * time.Second
 	releaseTimeout = 2 * time.Second
 )
 
-// holding calls f with the lease on an address, so that nobody reads it
-// meanwhile and nothing of an earlier reader counts any more.
+// holding calls f with the lease on an address. That keeps consumers out and fences earlier ones.
 func (s *Service) holding(ctx context.Context, a address.Address, f func(presence.Lease) error) error {
 	ctx, cancel := context.WithTimeout(ctx, holdTimeout)
 	defer cancel()
@@ -193,8 +192,7 @@ func (s *Service) holding(ctx context.Context, a address.Address, f func(presenc
 	return f(lease)
 }
 
-// mailAway is the status of a call that did not get what it needed, unless err
-// has one already.
+// mailAway is the status of a call whose dependency failed, unless err already has a status.
 func (s *Service) mailAway(what string, err error) error {
 	if _, ok := status.FromError(err); ok {
 		return err

@@ -8,11 +8,9 @@ import (
 	"google.golang.org/grpc/status"
 )
 
-// plain refuses a text that an operator gives a name of something that will be
-// looked for, if it holds what cannot be seen: characters of control and format,
-// such as those that turn the direction of a line. Two such names look alike.
-// Texts are field and value in turn. What exists already can be named all the
-// same, to be removed.
+// plain rejects new names that contain control or format characters, such as direction overrides,
+// because two such names can look alike. Its arguments alternate between field and value. Existing
+// names are not checked, so that an operator can remove them.
 func plain(texts ...string) error {
 	for i := 0; i+1 < len(texts); i += 2 {
 		for _, r := range texts[i+1] {
@@ -24,7 +22,7 @@ func plain(texts ...string) error {
 	return nil
 }
 
-// plainAll is plain of a list.
+// plainAll is plain for a list.
 func plainAll(field string, list []string) error {
 	for _, text := range list {
 		if err := plain(field, text); err != nil {

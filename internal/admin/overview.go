@@ -20,9 +20,8 @@ import (
 const askState = "admin.state"
 
 const (
-	// maxBusiest bounds the addresses of an overview, maxTallied the kinds and
-	// workspaces that a gateway counts apart, and maxParts what it says it depends
-	// on: an answer must fit a notice.
+	// maxBusiest bounds the addresses of an overview, maxTallied a gateway's session counts by kind
+	// and workspace, and maxParts its dependencies. A response must fit into one notice.
 	maxBusiest = 20
 	maxTallied = 200
 	maxParts   = 100
@@ -34,7 +33,7 @@ const (
 func (s *Service) Overview(ctx context.Context, _ *adminv1.OverviewRequest) (*adminv1.OverviewResponse, error) {
 	answers, certain := s.o.Peers.CallAll(ctx, askState, nil)
 	if err := ctx.Err(); err != nil {
-		return nil, status.FromContextError(err).Err() // it is not they who were silent
+		return nil, status.FromContextError(err).Err() // the call ended; the other gateways did not time out
 	}
 	all := &adminv1.OverviewResponse{AtMs: s.o.Now().UnixMilli()}
 	for _, a := range answers {
@@ -49,7 +48,7 @@ func (s *Service) Overview(ctx context.Context, _ *adminv1.OverviewRequest) (*ad
 		all.Unanswered = append(all.Unanswered, "(the list of gateways is unavailable)")
 	}
 	slices.SortFunc(all.Gateways, func(a, b *adminv1.GatewayState) int { return cmp.Compare(a.GetInstance(), b.GetInstance()) })
-	// Every gateway reads all that is stored, so that one knows the rates of all.
+	// Every gateway reads the whole log, so each knows all rates.
 	rates := s.o.Inspector.Rates()
 	names := slices.SortedFunc(maps.Keys(rates), func(a, b string) int {
 		return cmp.Or(cmp.Compare(rates[b], rates[a]), cmp.Compare(a, b))
@@ -63,7 +62,7 @@ func (s *Service) Overview(ctx context.Context, _ *adminv1.OverviewRequest) (*ad
 	return all, nil
 }
 
-// answerState says how this gateway is.
+// answerState returns this gateway's state.
 func (s *Service) answerState(context.Context, []byte) []byte {
 	n := s.o.Router.Stats()
 	g := &adminv1.GatewayState{
@@ -92,7 +91,7 @@ func (s *Service) answerState(context.Context, []byte) []byte {
 	return encode(g)
 }
 
-// shortened is the beginning of a text, whole characters only.
+// shortened truncates a text at a character boundary.
 func shortened(text string, most int) string {
 	if len(text) <= most {
 		return text
@@ -109,8 +108,8 @@ func shortened(text string, most int) string {
 
 // Console hands credentials to browsers.
 type Console interface {
-	// Keep keeps credentials under a new code, until it is used or expires.
-	// An error says that too many are kept.
+	// Keep stores credentials under a new code, until it is used or expires. It fails if there are
+	// too many codes.
 	Keep(operator, user string) (code string, expiresAt int64, err error)
 	// Addr is where this gateway listens for HTTP, and whether with TLS.
 	Addr() (addr string, tls bool)

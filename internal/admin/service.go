@@ -33,12 +33,12 @@ type Sessions interface {
 	Kick(target, reason string) []session.Info
 }
 
-// Router shows what passes.
+// Router provides the message counters.
 type Router interface {
 	Stats() *router.Stats
 }
 
-// Leases are taken while an operator moves somebody's mail.
+// Leases are held while an operator moves an address's position.
 type Leases interface {
 	Acquire(ctx context.Context, sessionID string, names ...string) (presence.Lease, error)
 	Release(ctx context.Context, lease presence.Lease) error
@@ -54,28 +54,25 @@ type Options struct {
 	Inspector   *inspect.Inspector
 	DeadLetters *deadletter.Log
 	Leases      Leases
-	// Mailboxes lists whose mail is kept; nil: only what was sent to lately is
-	// listed.
+	// Mailboxes lists the addresses in the store; nil: only those with recent traffic are listed.
 	Mailboxes store.Mailboxes
 	Rules     Rules
 	Spaces    Spaces
 	// Tasks are those of all clients; nil: there are none.
 	Tasks Tasks
-	// Grants keeps who may act for whom; nil: nobody does.
+	// Grants manages authority grants; nil: there are none.
 	Grants Grants
 	// Credentials makes and revokes API keys and revokes tokens; nil: this
 	// gateway keeps none.
 	Credentials Credentials
-	// Revoked says whether an operator's credential counts no more; nil: all
-	// count until they expire.
+	// Revoked checks an operator's credential for revocation; nil: all are valid until they expire.
 	Revoked func(*auth.Credential) error
 	Members acl.Members
-	// Implementations is the registry of what can be started; nil: this gateway
-	// starts nothing.
+	// Implementations is the registry for on-demand launch; nil: this gateway launches nothing.
 	Implementations Implementations
 	Finder          *locate.Finder
-	// State says whether this gateway takes clients, and how what it depends on was
-	// when it was looked at last; nil: it is ready and depends on nothing.
+	// State returns this gateway's readiness and the last known state of its dependencies; nil: it is
+	// ready and has none.
 	State func() (ready bool, parts []*adminv1.Dependency)
 	// Console keeps credentials for browsers; nil: there is no console here.
 	Console Console
@@ -105,7 +102,7 @@ type Service struct {
 
 var _ adminv1.AdminServer = (*Service)(nil)
 
-// New returns the service, and makes this gateway answer others' questions.
+// New returns the service and registers its RPC handlers.
 func New(o Options) *Service {
 	if o.Logger == nil {
 		o.Logger = slog.New(slog.DiscardHandler)
@@ -124,7 +121,7 @@ func New(o Options) *Service {
 	return s
 }
 
-// Close ends the streams of operators. Calls that run go on.
+// Close ends the operators' streams. Unary calls continue.
 func (s *Service) Close() { s.close() }
 
 // ServerInfo implements the service.
@@ -142,7 +139,7 @@ func (s *Service) acted(ctx context.Context, kind audit.Kind, action, target str
 	s.actedOn(ctx, kind, action, target, "", err)
 }
 
-// actedOn is acted with a detail of what was done.
+// actedOn is acted with a detail for the audit record.
 func (s *Service) actedOn(ctx context.Context, kind audit.Kind, action, target, detail string, err error) {
 	e := audit.Event{Kind: kind, Actor: operatorOf(ctx).Name, Action: action, Target: target, Outcome: audit.OK, Detail: detail}
 	if err == nil {

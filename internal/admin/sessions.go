@@ -18,7 +18,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/session"
 )
 
-// What gateways ask each other, with the requests and responses of the service.
+// The kinds of RPC requests between gateways. They carry the service's own messages.
 const (
 	askSessions = "admin.sessions"
 	askKick     = "admin.kick"
@@ -27,7 +27,7 @@ const (
 const (
 	// maxPage bounds a page of any list.
 	maxPage = 500
-	// maxReason bounds what a kicked client is told, in bytes.
+	// maxReason bounds the reason that a disconnected client receives, in bytes.
 	maxReason = 256
 )
 
@@ -38,9 +38,8 @@ func pageSize(asked int32) int {
 	return int(asked)
 }
 
-// ListSessions implements the service: every gateway gives its first sessions
-// after the token, and what lies beyond the end of the shortest of their
-// answers is left for the next page.
+// ListSessions implements the service. Every gateway returns its first sessions after the token.
+// The page ends where the shortest truncated response ends.
 func (s *Service) ListSessions(ctx context.Context, r *adminv1.ListSessionsRequest) (*adminv1.ListSessionsResponse, error) {
 	if err := checkKind(r.GetKind()); err != nil {
 		return nil, err
@@ -51,7 +50,7 @@ func (s *Service) ListSessions(ctx context.Context, r *adminv1.ListSessionsReque
 	}
 	answers, certain := s.o.Peers.CallAll(ctx, askSessions, question)
 	if err := ctx.Err(); err != nil {
-		return nil, status.FromContextError(err).Err() // it is not they who were silent
+		return nil, status.FromContextError(err).Err() // the call ended; the other gateways did not time out
 	}
 	all, end := &adminv1.ListSessionsResponse{}, ""
 	for _, a := range answers {
@@ -80,7 +79,7 @@ func (s *Service) ListSessions(ctx context.Context, r *adminv1.ListSessionsReque
 	return all, nil
 }
 
-// checkKind refuses the name of a kind of principal that there is none of.
+// checkKind rejects an unknown kind of principal.
 func checkKind(name string) error {
 	var names []string
 	for k := acl.KindUnknown + 1; k.Known(); k++ {
@@ -123,7 +122,7 @@ func (s *Service) answerSessions(_ context.Context, question []byte) []byte {
 	return encode(part)
 }
 
-// maxPageToken is more than a session's key takes.
+// maxPageToken exceeds the length of any session's key.
 const maxPageToken = 4 << 10
 
 // encode encodes what this gateway itself made, which cannot fail: its texts
@@ -190,7 +189,7 @@ func (s *Service) kick(ctx context.Context, r *adminv1.KickSessionRequest) (*adm
 	return nil, status.Errorf(codes.NotFound, "no session has the id or the identity %.256q", r.GetTarget())
 }
 
-// answerKick ends this gateway's sessions that are meant.
+// answerKick ends the matching sessions of this gateway.
 func (s *Service) answerKick(_ context.Context, question []byte) []byte {
 	var r adminv1.KickSessionRequest
 	if proto.Unmarshal(question, &r) != nil {

@@ -34,7 +34,7 @@ func workspaceOf(w store.Workspace) *adminv1.Workspace {
 	return &adminv1.Workspace{Name: w.Name, CreatedAt: w.CreatedAt.Unix(), CreatedBy: w.CreatedBy}
 }
 
-// checkName refuses what cannot be a workspace, before anything is done.
+// checkName rejects an invalid workspace name.
 func checkName(name string) error {
 	if err := address.ValidWorkspace(name); err != nil {
 		return status.Errorf(codes.InvalidArgument, "the workspace: %v", err)

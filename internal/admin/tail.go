@@ -21,8 +21,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/subject"
 )
 
-// recheckEvery is how often a stream looks whether its operator's credential
-// still counts.
+// recheckEvery is how often a stream checks its operator's credential for revocation.
 const recheckEvery = time.Second
 
 // maxSubjects bounds the filters of one observer.
@@ -70,7 +69,7 @@ func (s *Service) Tail(r *adminv1.TailRequest, st grpc.ServerStreamingServer[adm
 		}
 		stored, err := storedMessage(m.Envelope, m.Position)
 		if err != nil {
-			continue // the tail has complained of it
+			continue // the partition's tail has logged it
 		}
 		if err := st.Send(&adminv1.TailResponse{Message: stored, Dropped: dropped}); err != nil {
 			return err
@@ -94,7 +93,7 @@ func (s *Service) observer(r *adminv1.TailRequest, filter *subject.Filter) (o *i
 		return nil, "", nil, status.Error(codes.InvalidArgument, "specify an address or a workspace")
 	default:
 		if r.GetWorkspace() != "" {
-			// Its address of progress, since that is how a workspace is checked.
+			// A workspace name is valid if its progress address is.
 			if _, err := address.Progress(r.GetWorkspace()); err != nil {
 				return nil, "", nil, status.Errorf(codes.InvalidArgument, "the workspace: %v", err)
 			}
@@ -108,8 +107,7 @@ func (s *Service) observer(r *adminv1.TailRequest, filter *subject.Filter) (o *i
 	return o, target, stop, err
 }
 
-// counts returns an error if the credential of an operator at work counts no
-// more.
+// counts returns an error if an operator's credential has been revoked.
 func (s *Service) counts(c *auth.Credential) error {
 	if c.Withdrawn() {
 		return auth.ErrRevoked

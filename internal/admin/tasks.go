@@ -53,7 +53,7 @@ func (s *Service) tasks() (Tasks, error) {
 	return s.o.Tasks, nil
 }
 
-// refusedTask is the status of a refusal; of nil it is nil.
+// refusedTask is the status of a rejection; nil for nil.
 func refusedTask(err *wireerr.Error) error {
 	if err == nil {
 		return nil
@@ -148,9 +148,8 @@ func (s *Service) MoveTask(ctx context.Context, r *adminv1.MoveTaskRequest) (*ad
 	return &adminv1.MoveTaskResponse{Task: taskMessage(info)}, nil
 }
 
-// WatchTask implements the service. Progress is seen in what is stored, of which
-// every gateway reads all; the task itself is looked at once a second, and after
-// each report.
+// WatchTask implements the service. It takes progress reports from the log, which every gateway
+// reads. It polls the task once a second and after each report.
 func (s *Service) WatchTask(r *adminv1.WatchTaskRequest, st grpc.ServerStreamingServer[adminv1.WatchTaskResponse]) error {
 	t, err := s.tasks()
 	if err != nil {
@@ -198,7 +197,7 @@ func (s *Service) WatchTask(r *adminv1.WatchTaskRequest, st grpc.ServerStreaming
 	}
 }
 
-// nextProgress waits a moment for progress of a task, nil if none comes.
+// nextProgress waits briefly for a progress report of a task; nil if none arrives.
 func (s *Service) nextProgress(ctx context.Context, o *inspect.Observer, id string) (*adminv1.TaskProgress, error) {
 	waiting, cancel := context.WithTimeout(ctx, recheckEvery)
 	defer cancel()
@@ -212,7 +211,7 @@ func (s *Service) nextProgress(ctx context.Context, o *inspect.Observer, id stri
 		case ctx.Err() != nil:
 			return nil, status.FromContextError(ctx.Err()).Err()
 		case err != nil:
-			return nil, nil //nolint:nilerr // the moment is over
+			return nil, nil //nolint:nilerr // the wait has timed out
 		}
 		var e aetherv1.MessageEnvelope
 		var u aetherv1.ProgressUpdate

@@ -55,7 +55,7 @@ func (s *Session) dismissed() bool {
 	case !exists || era != at.era:
 		s.putOut(codes.PermissionDenied, signalWorkspace, fmt.Sprintf("workspace %q was deleted", ws))
 	case s.kind == acl.User && !r.Members().MayEnter(s.claim.UserID, ws, s.life.held.Load().credential.Scope()):
-		s.putOut(codes.PermissionDenied, signalMembership, fmt.Sprintf("the user has no membership in workspace %q any more", ws))
+		s.putOut(codes.PermissionDenied, signalMembership, fmt.Sprintf("the user has no membership in workspace %q", ws))
 	default:
 		return false
 	}

@@ -58,8 +58,8 @@ type loaded struct {
 	clients *x509.CertPool       // nil: they are asked for none
 }
 
-// Open reads the files. An error names the file that cannot be used and shows
-// nothing of a key. A nil log tells nobody.
+// Open reads the files. An error names the file that cannot be used and shows nothing of a key. A
+// nil log logs nothing.
 func Open(log *slog.Logger, files Files) (*Server, error) {
 	if log == nil {
 		log = slog.New(slog.DiscardHandler)

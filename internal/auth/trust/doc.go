@@ -1,11 +1,9 @@
 // Package trust knows which credentials count at present: it keeps API keys, and
 // what was revoked, as a copy in memory of what the store has.
 //
-// It answers from memory, so that connecting goes on while the database is away
-// or slow: with what was known last. What it does not know yet, such as a key that was
-// made a moment ago, it looks for once more, a few times a second at most
-// whatever clients show.
+// It answers from a cache, so that clients can connect while the database is unavailable or slow.
+// It reloads for an unknown key, such as one just created, at most a few times a second.
 //
-// Everything here fails closed: before the first copy is there nobody is
-// let in; a key that the copy does not have, or no longer has, is none.
+// It fails closed: it admits no client before the first load, and rejects a key that the cache
+// lacks.
 package trust

@@ -38,7 +38,7 @@ func (k *key) over() time.Time {
 	return k.stored.ExpiresAt
 }
 
-// nobody is compared with if there is no such key, which so takes as long.
+// nobody stands in for an unknown key, so that the comparison takes the same time.
 var nobody = store.APIKey{Salt: make([]byte, saltBytes), Hash: make([]byte, 32)}
 
 // Find implements [auth.APIKeys].

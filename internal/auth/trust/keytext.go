@@ -14,8 +14,7 @@ import (
 // survives whatever it is copied through.
 var encoding = base32.NewEncoding("abcdefghijklmnopqrstuvwxyz234567").WithPadding(base32.NoPadding)
 
-// Sizes in bytes. A secret is drawn, not chosen, so that one round of a fast
-// hash is enough: nobody can try 2^256 of them.
+// Sizes in bytes. A secret is 256 random bits, so one round of a fast hash is enough.
 const (
 	idBytes     = 10
 	secretBytes = 32

@@ -38,7 +38,7 @@ func (d *Dispatcher) Listen(kind string, f func(Notice)) (stop func()) {
 	}
 }
 
-// Put takes a notice. What nobody listens to is dropped.
+// Put queues a notice. It drops one that has no listener.
 func (d *Dispatcher) Put(n Notice) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
@@ -85,7 +85,7 @@ func (d *Dispatcher) Dropped() uint64 {
 	return d.dropped
 }
 
-// Close drops what waits and returns when no listener is called any more.
+// Close drops the queued notices and returns when no listener is running.
 func (d *Dispatcher) Close() {
 	d.mu.Lock()
 	d.closed, d.queue, d.listeners = true, nil, nil

@@ -7,8 +7,8 @@ import (
 )
 
 var (
-	// ErrHeld is returned when somebody else holds a lease that is asked for.
-	// The error may be a [*HeldError].
+	// ErrHeld is returned when another session holds a requested lease. The error may be a
+	// [*HeldError].
 	ErrHeld = errors.New("presence: identity is held by another session")
 	// ErrUnavailable is returned when leases cannot be handed out now. The
 	// error may be an [*UnavailableError].
@@ -48,8 +48,8 @@ type UnavailableError struct {
 	Reason string
 	// RetryAfter is when it may be better, 0 if that is not known.
 	RetryAfter time.Duration
-	// Refused says that whoever keeps the leases does not let this gateway in,
-	// a wrong password for example, and will not by being waited for.
+	// Refused reports that the lease server rejects this gateway permanently, for example for a wrong
+	// password.
 	Refused bool
 }
 

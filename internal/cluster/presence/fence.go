@@ -95,8 +95,8 @@ func (f *Fence) Fall() {
 	}
 }
 
-// Done is closed when somebody has noticed that the fence has fallen; the
-// gateway that raised it looks several times per second.
+// Done is closed once a check has found that the fence has fallen. Its gateway checks several times
+// per second.
 func (f *Fence) Done() <-chan struct{} {
 	if f == nil {
 		return nil

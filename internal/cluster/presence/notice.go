@@ -19,7 +19,7 @@ type Notice struct {
 // of that gateway's leases by at most [Beat] and what the network takes.
 const KindGone = "presence.gone"
 
-// reserved begins the kinds that nobody may send.
+// reserved is the prefix of the kinds that callers may not send.
 const reserved = "presence."
 
 // CheckNotice returns [ErrInvalid] if a notice cannot be sent.

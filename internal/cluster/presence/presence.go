@@ -110,11 +110,10 @@ type Holding struct {
 // use.
 type Registry interface {
 	Leases
-	// Claim takes all names or none, like Acquire; with the id of their
-	// holder it takes them over: it asks the holder's gateway to stop that
-	// session (see [Handler]), waits for it at most [HandOver], and moves the
-	// lease to the new session with a higher epoch, so that nobody else can
-	// come between (delivery rules L4, L5). With a wrong Resume it returns
+	// Claim takes all names or none, like Acquire; with the id of their holder it takes them over: it
+	// asks the holder's gateway to stop that session (see [Handler]), waits for it at most
+	// [HandOver], and moves the lease to the new session with a higher epoch, so that no other
+	// session can take it in between (delivery rules L4, L5). With a wrong Resume it returns
 	// [ErrHeld], like Acquire.
 	Claim(ctx context.Context, claim Claim) (Grant, error)
 	// Activate says that the store knows from where the lease's session reads:
@@ -133,9 +132,8 @@ type Registry interface {
 	// changed any more; a longer one is [ErrInvalid]. The caller takes care
 	// that it never falls.
 	SaveWatermark(lease Lease, watermark []byte) error
-	// Find returns what a session holds, or held until [Remembered] ago;
-	// [ErrNotFound] if it is not known. Whoever asks for a client must check
-	// that the names are the client's to use.
+	// Find returns what a session holds, or held until [Remembered] ago; [ErrNotFound] if it is not
+	// known. A caller that acts for a client must check that the names are the client's to use.
 	Find(ctx context.Context, sessionID string) (Holding, error)
 }
 

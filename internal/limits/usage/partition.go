@@ -25,7 +25,7 @@ type Partition struct {
 	loaded int64   // what that was when this gateway began
 	slots  []*slot // in the order of their numbers; at most slots + 2, then the oldest are one
 	cells  int
-	reset  bool // the log was made anew, and the store does not know
+	reset  bool // the log was recreated, and the store does not know
 }
 
 // slot is what was sent within a stretch of time.
@@ -153,8 +153,8 @@ func (p *Partition) load(saved store.StoredUsage) {
 	}
 }
 
-// trim forgets what lies before an offset. Of a slot that is removed in part, as
-// large a part of everybody's bytes goes as of its entries.
+// trim forgets everything before an offset. In a partly removed slot, each workspace loses bytes in
+// proportion to the removed entries.
 func (p *Partition) trim(first uint64) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -179,9 +179,8 @@ func (p *Partition) drop(s *slot) {
 	}
 }
 
-// Rewind is called when the log is another one behind a position, -1 for all of
-// it. What comes there is counted; what was there stays counted, but for a log
-// that was made anew.
+// Rewind reports that the log differs after a position; -1 means all of it. New entries there are
+// counted. The old ones stay counted, unless the log was recreated.
 func (p *Partition) Rewind(to int64) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -195,7 +194,7 @@ func (p *Partition) Rewind(to int64) {
 	}
 }
 
-// forget begins anew. The mutex is held.
+// forget resets the counts. The mutex is held.
 func (p *Partition) forget() {
 	for _, s := range p.slots {
 		p.drop(s)

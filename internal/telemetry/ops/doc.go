@@ -1,7 +1,5 @@
-// Package ops tells operators and their machinery how a gateway is: alive,
-// ready or not and why, and its metrics.
+// Package ops serves a gateway's liveness, readiness, metrics and profiles.
 //
-// It asks named checks that its user registers and knows nothing of what they
-// ask. What it says on the public HTTP port is yes or no; reasons, which name
-// hosts, are for the operators' listener only.
+// It runs the named checks that its caller registers. The public HTTP port reports only the result.
+// Reasons may name hosts, so only the operations port has them.
 package ops

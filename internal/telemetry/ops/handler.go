@@ -47,9 +47,9 @@ func text(w http.ResponseWriter, status int, body string) {
 	_, _ = w.Write([]byte(body))
 }
 
-// Public is the HTTP port: /healthz and /readyz without reasons, and what belongs
-// to others by the beginnings of their paths. With dev set it has /readyz with
-// reasons and the metrics as well, since under dev there is no other listener.
+// Public is the handler of the HTTP port: /healthz and /readyz without reasons, and other handlers
+// by path prefix. With dev it also serves the reasons and the metrics, because dev has no
+// operations port by default.
 func Public(h *Health, metrics http.Handler, dev bool, others map[string]http.Handler) http.Handler {
 	mux := http.NewServeMux()
 	for path, handler := range others {
@@ -75,9 +75,7 @@ func Operators(h *Health, metrics http.Handler) http.Handler {
 	return mux
 }
 
-// goroutines lists what the gateway is busy with or waits for, those with the
-// same stack together: what has piled up, if anything has. It names functions
-// and lines, never data.
+// goroutines lists the goroutines, grouped by stack. It shows functions and lines, never data.
 func goroutines(w http.ResponseWriter, _ *http.Request) {
 	var b strings.Builder
 	_ = pprof.Lookup("goroutine").WriteTo(&b, 1)

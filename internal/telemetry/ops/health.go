@@ -17,8 +17,8 @@ type Check func(context.Context) error
 const (
 	// checkTimeout bounds one check. One that takes longer has failed.
 	checkTimeout = 2 * time.Second
-	// checkAge is how long a result is used again, so that asking often, which
-	// anybody may do, costs the dependencies nothing.
+	// checkAge is how long a result is cached, so that frequent unauthenticated probes do not load
+	// the dependencies.
 	checkAge = 500 * time.Millisecond
 )
 
@@ -38,15 +38,15 @@ type Result struct {
 // passes, and it is not shutting down. It is safe for concurrent use; the zero
 // value is ready to use and has not started.
 type Health struct {
-	// OnChange, if set before use, is told of each change of readiness, from
-	// the goroutine that noticed it.
+	// OnChange, if set before use, is called at each change of readiness, on the goroutine that
+	// noticed it.
 	OnChange func(ready bool)
 
 	mu      sync.Mutex
 	names   []string
 	checks  map[string]Check
 	secrets []string
-	phase   error // why not ready whatever the checks say; nil when serving
+	phase   error // overrides the checks; nil when serving
 	serving bool
 	was     bool
 
@@ -77,9 +77,8 @@ func (h *Health) Unregister(name string) {
 	h.names = slices.DeleteFunc(h.names, func(n string) bool { return n == name })
 }
 
-// Hide sets texts, passwords say, that must not appear in a reason. It is for
-// before the first use; an empty one is ignored. What cannot be excluded in what
-// a dependency's client words is left out here.
+// Hide sets secrets to redact from reasons, because a dependency's client library may include them
+// in its errors. Call it before the first use. It ignores empty texts.
 func (h *Health) Hide(secrets ...string) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
@@ -106,8 +105,7 @@ func (h *Health) hide(err error) error {
 	return errors.New(hidden)
 }
 
-// Last returns what the checks said when they were asked last, without asking
-// them; nothing before that.
+// Last returns the latest results without running the checks; nil before the first run.
 func (h *Health) Last() []Result {
 	h.asking.Lock()
 	defer h.asking.Unlock()
@@ -121,8 +119,7 @@ func (h *Health) Serving() {
 	h.serving = true
 }
 
-// Drain says that the gateway is shutting down. It is not ready any more, at
-// once and for good.
+// Drain marks the gateway as shutting down. It is unready from then on.
 func (h *Health) Drain() {
 	h.mu.Lock()
 	h.phase = ErrDraining
@@ -139,8 +136,8 @@ func (h *Health) state() error {
 	return h.phase
 }
 
-// Ready reports whether the gateway is ready, and what each check said. While
-// it drains the checks are not asked.
+// Ready reports whether the gateway is ready, and the result of each check. A draining gateway runs
+// no checks.
 func (h *Health) Ready(ctx context.Context) (bool, []Result) {
 	switch err := h.state(); {
 	case errors.Is(err, ErrStarting):
@@ -175,7 +172,7 @@ func (h *Health) changed(ready bool) {
 	}
 }
 
-// ask runs all checks at once, or returns what they said a moment ago.
+// ask runs all checks concurrently, or returns their cached results.
 func (h *Health) ask(ctx context.Context) []Result {
 	h.asking.Lock()
 	defer h.asking.Unlock()
@@ -194,7 +191,7 @@ func (h *Health) ask(ctx context.Context) []Result {
 	}
 	h.mu.Unlock()
 
-	// The asker may leave; the answer is for others, too.
+	// The caller may cancel, but other callers share the result.
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), checkTimeout)
 	defer cancel()
 	var wg sync.WaitGroup

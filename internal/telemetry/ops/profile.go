@@ -13,12 +13,11 @@ import (
 // maxProfileSeconds bounds a CPU profile, and so the memory it takes.
 const maxProfileSeconds = 300
 
-// cpuProfile answers with where the CPU time of the next `seconds` (default 10)
-// goes, for `go tool pprof`. It names functions and lines, never data.
+// cpuProfile serves a CPU profile of the next `seconds` (default 10), for `go tool pprof`. It shows
+// functions and lines, never data.
 //
-// Unlike net/http/pprof it sends the header as soon as sampling has begun, and
-// a client that closes its sending half gets the profile at once: so a program
-// can have that of exactly one piece of work.
+// Unlike net/http/pprof, it sends the header as soon as sampling begins, and ends the profile when
+// the client half-closes. A program can thus profile exactly one piece of work.
 func cpuProfile(w http.ResponseWriter, r *http.Request) {
 	seconds, err := strconv.Atoi(cmp.Or(r.URL.Query().Get("seconds"), "10"))
 	if err != nil || seconds < 1 || seconds > maxProfileSeconds {
@@ -43,8 +42,7 @@ func cpuProfile(w http.ResponseWriter, r *http.Request) {
 	_, _ = profile.WriteTo(w)
 }
 
-// heapProfile answers with who has allocated memory and who holds it, for
-// `go tool pprof`. It tells nothing of what is in that memory.
+// heapProfile serves a heap profile, for `go tool pprof`. It does not show the memory's content.
 func heapProfile(w http.ResponseWriter, _ *http.Request) {
 	w.Header().Set("Content-Type", "application/octet-stream")
 	_ = pprof.Lookup("heap").WriteTo(w, 0)

@@ -32,8 +32,8 @@ func Serve(lis net.Listener, h http.Handler) *Server {
 			WriteTimeout:      writeTimeout,
 			IdleTimeout:       2 * time.Minute,
 			MaxHeaderBytes:    32 << 10,
-			// A client that is gone without a word is found within 15 s; a browser
-			// that has more streams than these waits for one to end.
+			// The server detects a silent client within 15 s. A browser's streams beyond the limit wait
+			// for another to end.
 			HTTP2:    &http.HTTP2Config{SendPingTimeout: 10 * time.Second, PingTimeout: 5 * time.Second, MaxConcurrentStreams: 250},
 			ErrorLog: log.New(quiet{os.Stderr}, "", 0),
 		},
@@ -48,8 +48,7 @@ func Serve(lis net.Listener, h http.Handler) *Server {
 	return s
 }
 
-// quiet keeps handshakes that fail out of the log: anybody who looks for open
-// ports makes them.
+// quiet keeps failed TLS handshakes out of the log, because every port scan causes them.
 type quiet struct{ io.Writer }
 
 func (q quiet) Write(line []byte) (int, error) {
@@ -59,7 +58,7 @@ func (q quiet) Write(line []byte) (int, error) {
 	return q.Writer.Write(line)
 }
 
-// Done is closed when the server serves no more.
+// Done is closed when the server has stopped.
 func (s *Server) Done() <-chan struct{} { return s.done }
 
 // Err is why it ended, nil if it was closed. It is valid after Done.

@@ -10,7 +10,7 @@ import (
 	"google.golang.org/protobuf/encoding/protowire"
 )
 
-// Field numbers of a downstream frame, as far as they tell of a delivery.
+// The field numbers that identify a delivery in a downstream frame.
 const (
 	fieldMessage     = 1   // DownstreamMessage.msg
 	fieldMessageID   = 100 // IncomingMessage

@@ -17,18 +17,17 @@ import (
 type Options struct {
 	// Endpoint is where spans go by OTLP over gRPC: http://HOST:PORT, or https://.
 	Endpoint string
-	// OneIn is of how many messages that belong to no trace yet one is traced; at
-	// least 1. A message of a trace is traced if that is.
+	// OneIn samples one in this many messages without a trace context; at least 1. A message with one
+	// follows its sampling decision.
 	OneIn int64
 	// Instance and Version name the gateway.
 	Instance, Version string
-	// Failed is told why spans are lost; nil: nobody is.
+	// Failed receives the reason when spans are lost; it may be nil.
 	Failed func(error)
 }
 
-// Tracer makes spans and sends them away, in batches, beside everything else;
-// what waits is bounded, and spans beyond that are dropped. Methods are safe for
-// concurrent use.
+// Tracer creates spans and exports them in batches in the background. Its queue is bounded and
+// drops further spans. Methods are safe for concurrent use.
 type Tracer struct {
 	provider *sdk.TracerProvider
 	tracer   trace.Tracer
@@ -43,7 +42,7 @@ func Open(ctx context.Context, o Options) (*Tracer, error) {
 	return open(sdk.WithBatcher(telling{exporter, o.Failed}), o), nil
 }
 
-// telling is an exporter whose failures are told.
+// telling is an exporter that reports its failures.
 type telling struct {
 	sdk.SpanExporter
 	failed func(error)
@@ -54,7 +53,7 @@ func (e telling) ExportSpans(ctx context.Context, spans []sdk.ReadOnlySpan) erro
 	if err := e.SpanExporter.ExportSpans(ctx, spans); err != nil && e.failed != nil {
 		e.failed(err)
 	}
-	return nil // it has been told, and is not logged again by the library
+	return nil // it is reported; the library must not log it again
 }
 
 func open(to sdk.TracerProviderOption, o Options) *Tracer {
@@ -67,7 +66,7 @@ func open(to sdk.TracerProviderOption, o Options) *Tracer {
 	return &Tracer{provider: provider, tracer: provider.Tracer("github.com/aether-gateway/gateway")}
 }
 
-// Close sends what waits, as far as ctx allows, and stops.
+// Close exports the queued spans until ctx ends, and stops.
 func (t *Tracer) Close(ctx context.Context) error {
 	if t == nil {
 		return nil
@@ -112,8 +111,8 @@ func (s *Span) Child(name string) *Span {
 	return s.t.start(s.ctx, name)
 }
 
-// Inject returns metadata that name this span as what comes before whatever
-// happens to the message next. The given ones are not changed.
+// Inject returns a copy of the metadata that names this span as the parent of the message's next
+// step.
 func (s *Span) Inject(metadata map[string]string) map[string]string {
 	if s == nil {
 		return metadata
@@ -126,7 +125,7 @@ func (s *Span) Inject(metadata map[string]string) map[string]string {
 	return own
 }
 
-// Of says which message it is, and of which kind its address is.
+// Of records the message id and the kind of its address.
 func (s *Span) Of(messageID, prefix string) {
 	if s != nil {
 		s.span.SetAttributes(attribute.String("messaging.message.id", messageID), attribute.String("aether.prefix", prefix))

@@ -8,9 +8,8 @@ import (
 	"github.com/aether-gateway/gateway/internal/cluster/presence"
 )
 
-// Counters are [presence.Counters] in memory, for the gateways of one process.
-// What it keeps of a key goes when nobody has it open and its bucket is full
-// again.
+// Counters are [presence.Counters] in memory, for the gateways of one process. It forgets a key
+// when no gateway has it open and its bucket is full again.
 type Counters struct {
 	now func() time.Time
 

@@ -39,7 +39,7 @@ type record struct {
 	exact     bool
 	active    bool
 	yielding  int  // how many sessions wait to take over
-	released  bool // to be dropped when nobody does
+	released  bool // dropped at zero
 }
 
 type departed struct {

@@ -133,7 +133,7 @@ func beginAnew(t *testing.T, _ CountersWorld, a, b presence.Counters) {
 	count(t, a, "key").spend(100)
 	x := count(t, a, "key")
 	x.spend(30)
-	x.left("counted anew", 70)
+	x.left("counted again", 70)
 	y := count(t, b, "key")
 	y.Measures[0].Used, y.Measures[0].Told = 1000, 1000
 	y.Measures[1].Used, y.Measures[1].Told = 10_000, 10_000

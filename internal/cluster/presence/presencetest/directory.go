@@ -79,7 +79,7 @@ func notices(t *testing.T, _ World, a, b *Member) {
 			return err == nil
 		})
 	}
-	// Nobody says when the other side listens; the first to arrive does.
+	// Only the first notice that arrives shows that the other side is listening.
 	Eventually(t, "a notice comes", func() bool {
 		send(b.Self().ID, "hello")
 		return len(got) > 0
@@ -128,6 +128,6 @@ func notices(t *testing.T, _ World, a, b *Member) {
 		}
 	}
 	if err := a.Send("nobody", "test", nil); err != nil {
-		t.Errorf("to nobody: %v", err)
+		t.Errorf("to an unknown gateway: %v", err)
 	}
 }

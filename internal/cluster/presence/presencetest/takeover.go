@@ -98,7 +98,7 @@ func nobodyBetween(t *testing.T, _ World, a, b *Member) {
 	}
 }
 
-// takerVanishes: a session that has yielded to nobody frees its names.
+// takerVanishes: a session that has yielded to a vanished successor frees its names.
 func takerVanishes(t *testing.T, w World, a, b *Member) {
 	old := Take(t, a, named("one", "agent::x")).Lease
 	ctx, cancel := context.WithCancel(t.Context())

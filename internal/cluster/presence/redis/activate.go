@@ -23,8 +23,8 @@ func (p *Presence) Activate(ctx context.Context, lease presence.Lease) {
 	p.activate(ctx, p.client, incarnation, h)
 }
 
-// flushActive tells Redis of active leases that it does not know as such: the
-// first call has failed, or they were registered anew.
+// flushActive marks leases as active in Redis: the first call has failed, or they were registered
+// again.
 func (p *Presence) flushActive(ctx context.Context, incarnation string) {
 	p.mu.RLock()
 	var due []*held

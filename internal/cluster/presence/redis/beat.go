@@ -175,7 +175,7 @@ func (p *Presence) renew(ctx context.Context) error {
 	return nil
 }
 
-// changeIncarnation begins anew with an emptied Redis (delivery rule L1).
+// changeIncarnation starts over with an emptied Redis (delivery rule L1).
 func (p *Presence) changeIncarnation(is string) {
 	p.mu.Lock()
 	first := p.incarnation == ""
@@ -283,8 +283,8 @@ func (p *Presence) place(name string) (map[string]*held, string) {
 	return p.names, name
 }
 
-// flush writes what waits: watermarks, confirmations, leases to give back,
-// activations. What fails waits for the next time.
+// flush writes the pending watermarks, confirmations, releases and activations. It retries failures
+// at the next flush.
 func (p *Presence) flush(ctx context.Context) {
 	now := p.o.now()
 	p.mu.Lock()
@@ -335,8 +335,8 @@ func (p *Presence) flushMarks(ctx context.Context, incarnation string) bool {
 	return true
 }
 
-// flushConfirms leaves out sessions that somebody is about to take: that claim
-// came before their first frame (delivery rule L5).
+// flushConfirms leaves out sessions that a successor is about to take over: that claim came before
+// their first frame (delivery rule L5).
 func (p *Presence) flushConfirms(ctx context.Context, incarnation string) {
 	now := p.o.now()
 	for {

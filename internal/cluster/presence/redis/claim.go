@@ -152,7 +152,7 @@ func (p *Presence) adopt(a *attempt, epoch uint64, preds []string, g presence.Gr
 	}
 	if p.pending[a.SessionID] {
 		p.drops[a.SessionID] = ""
-		return presence.Grant{}, presence.ErrHeld // somebody has resumed this very session
+		return presence.Grant{}, presence.ErrHeld // a successor has resumed this session
 	}
 	g.Lease = presence.Lease{SessionID: a.SessionID, Names: a.Names, Epoch: epoch, Hold: presence.NewHold(a.fence)}
 	// If the incarnation has changed meanwhile, the next heartbeat registers
@@ -219,7 +219,7 @@ func (p *Presence) Release(ctx context.Context, lease presence.Lease) error {
 	}
 	h.lease.Hold.Drop()
 	if h.yielding(p.o.now()) {
-		// Somebody is about to take it; nobody else shall come between.
+		// A successor is about to take it over; no other session may take it first.
 		h.released = true
 		p.mu.Unlock()
 		return nil
@@ -237,7 +237,7 @@ func (p *Presence) Release(ctx context.Context, lease presence.Lease) error {
 
 	var err error
 	if dirty {
-		// Whoever resumes the ended session gets its last watermark.
+		// The session that resumes the ended session gets its last watermark.
 		_, err = p.run(ctx, markScript, incarnation, lease.SessionID, epoch, watermark)
 	}
 	if err == nil {

@@ -82,10 +82,9 @@ func (d *directory) enter(incarnation string) {
 	}
 }
 
-// beat takes what a heartbeat said that was sent at: who lives, and which
-// version there is. It returns who has died since the last one. During the
-// grace after a change of incarnation nobody has: others may not have been
-// there yet.
+// beat applies the response to a heartbeat that was sent at: the live gateways and the version. It
+// returns the gateways that have died since the last one. It returns none during the grace after a
+// new incarnation, because the others may not have registered yet.
 func (d *directory) beat(incarnation string, version uint64, peers []presence.Instance, at time.Time, grace bool) (died []presence.Instance) {
 	d.mu.Lock()
 	defer d.mu.Unlock()

@@ -10,9 +10,8 @@ import (
 	goredis "github.com/redis/go-redis/v9"
 )
 
-// listen is the goroutine of the one connection on which changes and notices
-// come. Whatever is wrong with it, it is opened anew and the directory scanned:
-// what was missed cannot be asked for.
+// listen runs the connection that receives changes and notices. After any failure it reconnects and
+// scans the directory, because missed changes cannot be requested.
 func (p *Presence) listen() {
 	backoff := p.o.Beat / 10
 	for p.ctx.Err() == nil {
@@ -181,9 +180,8 @@ func (p *Presence) scan() bool {
 	return true
 }
 
-// restoreMissing registers leases again that were there before a scan and did
-// not appear in it: somebody has deleted keys, or Redis has evicted them. If
-// another session has the names by now, that shows then.
+// restoreMissing registers again the leases that a scan did not find, because Redis evicted their
+// keys or an operator deleted them. That also detects another session that holds the names now.
 func (p *Presence) restoreMissing(before []*held) {
 	missing := 0
 	for _, h := range before {
@@ -204,8 +202,8 @@ func (p *Presence) restoreMissing(before []*held) {
 	}
 }
 
-// dropForgotten gives back what the directory gives to this gateway and nobody
-// here knows of. There should be nothing.
+// dropForgotten releases leases that the directory assigns to this gateway and that it does not
+// know. There should be none.
 func (p *Presence) dropForgotten() {
 	sessions := p.dir.sessionsOf(p.self.ID)
 	p.mu.Lock()

@@ -109,7 +109,7 @@ type held struct {
 	released   bool
 }
 
-// yielding reports whether somebody is about to take the lease.
+// yielding reports whether a successor is about to take the lease over.
 func (h *held) yielding(now time.Time) bool { return now.Before(h.yieldUntil) }
 
 var _ presence.Gateway = (*Presence)(nil)
@@ -322,8 +322,7 @@ func (p *Presence) Close(ctx context.Context) error {
 	return errors.Join(err, p.client.Close(), p.pulse.Close())
 }
 
-// leave takes this instance out of Redis, so that nobody has to wait for it to
-// be dead.
+// leave removes this instance from Redis, so that other gateways need not wait for its expiry.
 func (p *Presence) leave(ctx context.Context, incarnation string, leases []any) error {
 	for len(leases) > 0 {
 		n := min(len(leases), 2*chunk)

@@ -63,7 +63,7 @@ const (
 	statusOther  = "INC"   // another incarnation
 	statusDead   = "DEAD"  // this instance has no heartbeat there
 	statusWait   = "WAIT"  // leases are not handed out yet
-	statusTomb   = "TOMB"  // the session was given up
+	statusTomb   = "TOMB"  // the session was abandoned
 	statusUsed   = "USED"  // the session has a lease
 	statusHeld   = "HELD"  // another one holds a name
 	statusTake   = "TAKE"  // the holder may be taken over from
