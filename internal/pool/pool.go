@@ -240,6 +240,11 @@ func (p *Pool) removeWorker(w *Worker, how retry.End) {
 			out, history = append(out, w.take(u.Position)), append(history, &j.Retry)
 		}
 	}
+	for position, j := range w.jobs {
+		if j.adopted {
+			out, history = append(out, w.take(position)), append(history, &j.Retry)
+		}
+	}
 	if how == retry.Lost {
 		retry.Lose(history, w.o.Client)
 	}

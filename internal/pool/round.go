@@ -225,6 +225,7 @@ func (r *round) claimRetry(row store.Retry, local *job, due bool) bool {
 	j := &job{Retry: row}
 	if s := r.plan.holder(&row); s != nil {
 		retry.Resolve(&j.Retry, true)
+		j.adopted = true
 		r.plan.give(s, j)
 		return true
 	}

@@ -58,6 +58,9 @@ type job struct {
 	claimed time.Time
 	// evicted reports that another gateway has turned the claim into a retry.
 	evicted bool
+	// adopted reports that an earlier session of the worker received the job, so its handler
+	// may be running before this session delivers it.
+	adopted bool
 }
 
 // SetPrefetch replaces the worker's prefetch.

@@ -275,6 +275,23 @@ func TestHeldJobWaitsForItsWorker(t *testing.T) {
 	})
 }
 
+func TestHeldJobStaysHeldIfItsWorkerIsLostBeforeTheRedelivery(t *testing.T) {
+	inVirtualTime(t, func(t *testing.T, w *world) {
+		a, one := w.agent("a", client(0)), w.consumer(workersTopic, "one")
+		a.sendsJob(workersTopic, "long")
+		one.gets(time.Minute, "long")
+		two := w.consumer(workersTopic, "two")
+		one.end(retry.Lost)
+		one = w.consumer(workersTopic, "one", prefetch(pool.Prefetch{}))
+		two.gets(time.Second)
+		one.end(retry.Lost)
+		two.gets(4 * time.Second)
+		if m := w.consumer(workersTopic, "one", prefetch(pool.Prefetch{})).gets(0, "long")[0]; m.GetFailedAttempts() != 0 || !m.GetRedelivered() {
+			t.Errorf("got %v", m)
+		}
+	})
+}
+
 func TestPoolSurvivesAKilledGateway(t *testing.T) {
 	inVirtualTime(t, func(t *testing.T, w *world) {
 		a, one := w.agent("a", client(0)), w.consumer(workersTopic, "one", prefetch(pool.Prefetch{Jobs: 1}))
