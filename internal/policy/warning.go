@@ -75,7 +75,7 @@ func Warnings(r *Rule, others []*Rule) (list []Warning) {
 		list = append(list, Warning{Contradicts, contradiction(r.effect, n), firstIDs(against)})
 	}
 	if n := len(covered); n > 0 {
-		list = append(list, Warning{Covered, fmt.Sprintf("%s the same effect already, for all that this rule is about", rulesHave(n)), firstIDs(covered)})
+		list = append(list, Warning{Covered, fmt.Sprintf("%s the same effect already, for everything that this rule matches", rulesHave(n)), firstIDs(covered)})
 	}
 	return list
 }
