@@ -979,19 +979,22 @@ func (x *ListTopicsResponse) GetNextPageToken() string {
 	return ""
 }
 
-// Topic is an address with its backlog.
+// Topic is an address with its backlog: that of a single consumer, or of a worker pool.
 type Topic struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	Topic string                 `protobuf:"bytes,1,opt,name=topic,proto3" json:"topic,omitempty"`
 	// Messages per second, over the last ten seconds.
 	Rate float64 `protobuf:"fixed64,2,opt,name=rate,proto3" json:"rate,omitempty"`
-	// Whether its consumer is connected; false for shared addresses.
+	// Whether its consumer is connected. For a pool, whether it has a worker. False for broadcast
+	// addresses.
 	Connected bool `protobuf:"varint,3,opt,name=connected,proto3" json:"connected,omitempty"`
-	// The number of messages pending for its single consumer; a lower bound if it is not exact. It is
-	// 0 and exact for addresses that keep no backlog.
+	// The number of messages pending for its single consumer, or of a pool's jobs that wait for a
+	// worker. It is a lower bound if it is not exact, and 0 and exact for addresses that keep no
+	// backlog.
 	Backlog      uint64 `protobuf:"varint,4,opt,name=backlog,proto3" json:"backlog,omitempty"`
 	BacklogExact bool   `protobuf:"varint,5,opt,name=backlog_exact,json=backlogExact,proto3" json:"backlog_exact,omitempty"`
-	// When the oldest pending message was sent; 0 if there is none or the search timed out.
+	// When the oldest pending message was sent; 0 if there is none, if the search timed out, and for
+	// a pool.
 	OldestUnreadMs int64 `protobuf:"varint,6,opt,name=oldest_unread_ms,json=oldestUnreadMs,proto3" json:"oldest_unread_ms,omitempty"`
 	unknownFields  protoimpl.UnknownFields
 	sizeCache      protoimpl.SizeCache
@@ -1184,12 +1187,13 @@ type MessagePlace struct {
 	MessageId string                 `protobuf:"bytes,1,opt,name=message_id,json=messageId,proto3" json:"message_id,omitempty"`
 	Source    string                 `protobuf:"bytes,2,opt,name=source,proto3" json:"source,omitempty"`
 	Topic     string                 `protobuf:"bytes,3,opt,name=topic,proto3" json:"topic,omitempty"`
-	// stored, delivered, acked, expired, refused, skipped (by an operator's mail skip or mail purge)
-	// or given_up (dead-lettered).
+	// stored, delivered, acked, dropped (nacked without requeue), expired, refused, skipped (by an
+	// operator's backlog skip or backlog purge) or given_up (dead-lettered).
 	State string `protobuf:"bytes,4,opt,name=state,proto3" json:"state,omitempty"`
 	// The delivery count, while the message is in flight.
 	Deliveries uint32 `protobuf:"varint,5,opt,name=deliveries,proto3" json:"deliveries,omitempty"`
-	// The reason for the state, or why it is uncertain.
+	// The reason for the state, or why it is uncertain. For a message that is being retried, the
+	// number of its nacks and the time of its next attempt.
 	Reason string `protobuf:"bytes,6,opt,name=reason,proto3" json:"reason,omitempty"`
 	// When the gateway accepted or rejected it.
 	TimestampMs   int64  `protobuf:"varint,7,opt,name=timestamp_ms,json=timestampMs,proto3" json:"timestamp_ms,omitempty"`
@@ -4113,7 +4117,7 @@ func (x *ExplainSendResponse) GetWorkspaceFrom() string {
 // ListAuditRequest selects records; empty fields match all.
 type ListAuditRequest struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
-	// connect, refusal, grant, rule, operator or audit.
+	// connect, refusal, grant, rule, operator, task or audit.
 	Kind string `protobuf:"bytes,1,opt,name=kind,proto3" json:"kind,omitempty"`
 	// The actor: an identity, or the subject of an operator credential.
 	Actor string `protobuf:"bytes,2,opt,name=actor,proto3" json:"actor,omitempty"`

@@ -88,8 +88,7 @@ type AdminClient interface {
 	// ListTopics lists the addresses that have or had a backlog, or recent traffic, with the backlog
 	// of each.
 	ListTopics(ctx context.Context, in *ListTopicsRequest, opts ...grpc.CallOption) (*ListTopicsResponse, error)
-	// FindMessage returns the status of a message: stored, delivered, acknowledged, expired or
-	// rejected.
+	// FindMessage returns the status of a message; see MessagePlace.state.
 	FindMessage(ctx context.Context, in *FindMessageRequest, opts ...grpc.CallOption) (*FindMessageResponse, error)
 	// PeekMail lists the pending messages of an address, oldest first, without consuming them.
 	PeekMail(ctx context.Context, in *PeekMailRequest, opts ...grpc.CallOption) (*PeekMailResponse, error)
@@ -620,8 +619,7 @@ type AdminServer interface {
 	// ListTopics lists the addresses that have or had a backlog, or recent traffic, with the backlog
 	// of each.
 	ListTopics(context.Context, *ListTopicsRequest) (*ListTopicsResponse, error)
-	// FindMessage returns the status of a message: stored, delivered, acknowledged, expired or
-	// rejected.
+	// FindMessage returns the status of a message; see MessagePlace.state.
 	FindMessage(context.Context, *FindMessageRequest) (*FindMessageResponse, error)
 	// PeekMail lists the pending messages of an address, oldest first, without consuming them.
 	PeekMail(context.Context, *PeekMailRequest) (*PeekMailResponse, error)

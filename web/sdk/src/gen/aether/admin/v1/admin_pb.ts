@@ -543,7 +543,7 @@ export const ListTopicsResponseSchema: GenMessage<ListTopicsResponse> = /*@__PUR
   messageDesc(file_aether_admin_v1_admin, 12);
 
 /**
- * Topic is an address with its backlog.
+ * Topic is an address with its backlog: that of a single consumer, or of a worker pool.
  *
  * @generated from message aether.admin.v1.Topic
  */
@@ -561,15 +561,17 @@ export type Topic = Message<"aether.admin.v1.Topic"> & {
   rate: number;
 
   /**
-   * Whether its consumer is connected; false for shared addresses.
+   * Whether its consumer is connected. For a pool, whether it has a worker. False for broadcast
+   * addresses.
    *
    * @generated from field: bool connected = 3;
    */
   connected: boolean;
 
   /**
-   * The number of messages pending for its single consumer; a lower bound if it is not exact. It is
-   * 0 and exact for addresses that keep no backlog.
+   * The number of messages pending for its single consumer, or of a pool's jobs that wait for a
+   * worker. It is a lower bound if it is not exact, and 0 and exact for addresses that keep no
+   * backlog.
    *
    * @generated from field: uint64 backlog = 4;
    */
@@ -581,7 +583,8 @@ export type Topic = Message<"aether.admin.v1.Topic"> & {
   backlogExact: boolean;
 
   /**
-   * When the oldest pending message was sent; 0 if there is none or the search timed out.
+   * When the oldest pending message was sent; 0 if there is none, if the search timed out, and for
+   * a pool.
    *
    * @generated from field: int64 oldest_unread_ms = 6;
    */
@@ -670,8 +673,8 @@ export type MessagePlace = Message<"aether.admin.v1.MessagePlace"> & {
   topic: string;
 
   /**
-   * stored, delivered, acked, expired, refused, skipped (by an operator's mail skip or mail purge)
-   * or given_up (dead-lettered).
+   * stored, delivered, acked, dropped (nacked without requeue), expired, refused, skipped (by an
+   * operator's backlog skip or backlog purge) or given_up (dead-lettered).
    *
    * @generated from field: string state = 4;
    */
@@ -685,7 +688,8 @@ export type MessagePlace = Message<"aether.admin.v1.MessagePlace"> & {
   deliveries: number;
 
   /**
-   * The reason for the state, or why it is uncertain.
+   * The reason for the state, or why it is uncertain. For a message that is being retried, the
+   * number of its nacks and the time of its next attempt.
    *
    * @generated from field: string reason = 6;
    */
@@ -2134,7 +2138,7 @@ export const ExplainSendResponseSchema: GenMessage<ExplainSendResponse> = /*@__P
  */
 export type ListAuditRequest = Message<"aether.admin.v1.ListAuditRequest"> & {
   /**
-   * connect, refusal, grant, rule, operator or audit.
+   * connect, refusal, grant, rule, operator, task or audit.
    *
    * @generated from field: string kind = 1;
    */
@@ -2795,8 +2799,7 @@ export const Admin: GenService<{
     output: typeof ListTopicsResponseSchema;
   },
   /**
-   * FindMessage returns the status of a message: stored, delivered, acknowledged, expired or
-   * rejected.
+   * FindMessage returns the status of a message; see MessagePlace.state.
    *
    * @generated from rpc aether.admin.v1.Admin.FindMessage
    */
