@@ -4,6 +4,7 @@
 #   scripts/python.sh             lint, then test
 #   scripts/python.sh lint        the generated modules, ruff and mypy
 #   scripts/python.sh test [ARG]  pytest, against the gateway that AETHER_TEST_GATEWAY names or a new build
+#   scripts/python.sh install     only create the environment, and print the path of its interpreter
 #   scripts/python.sh fmt         format the code
 #   scripts/python.sh generate    compile proto/ into sdk/python/src/aether/proto
 set -eu
@@ -82,6 +83,10 @@ all)
 	;;
 lint) lint ;;
 test) run_tests "$@" ;;
+install)
+	environment
+	echo "$venv/bin/python"
+	;;
 fmt)
 	environment
 	"$venv/bin/ruff" check --quiet --fix-only .
@@ -92,5 +97,5 @@ generate)
 	rm -f "$modules"/*_pb2.py "$modules"/*_pb2.pyi
 	cp "$temp"/aether/v1/* "$modules"
 	;;
-*) fail "unknown command $command; use lint, test, fmt or generate" ;;
+*) fail "unknown command $command; use lint, test, install, fmt or generate" ;;
 esac

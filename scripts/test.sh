@@ -60,6 +60,7 @@ short)
 	bench_test -short || failed=1
 	;;
 all)
+	scripts/python.sh install >/dev/null
 	build_gateway
 	# Compile first, so that the servers of the tests do not compete with the compiler.
 	scripts/go.sh list -test -export -deps $slow >/dev/null
