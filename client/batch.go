@@ -1,10 +1,6 @@
 package client
 
-import (
-	"google.golang.org/protobuf/proto"
-
-	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
-)
+import aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 
 // Bounds of a batch; a single larger frame goes alone.
 const (
@@ -41,7 +37,7 @@ func (p *packet) add(frame *aetherv1.UpstreamMessage, size int) {
 func (l *link) put(p *packet, frame *aetherv1.UpstreamMessage, o *outgoing) error {
 	size := 0
 	if p.most > 1 {
-		size = proto.Size(frame)
+		size = frameSize(frame)
 	}
 	if !p.fits(size) {
 		if err := l.ship(p); err != nil {

@@ -16,12 +16,19 @@ type codec struct{}
 func (codec) Name() string { return "proto" }
 
 func (codec) Marshal(v any) (mem.BufferSlice, error) {
-	m, ok := v.(proto.Message)
-	if !ok {
+	var buf *[]byte
+	var encoded []byte
+	var err error
+	switch m := v.(type) {
+	case *aetherv1.UpstreamMessage:
+		buf = bufpool.Frames.Get(frameSize(m))
+		encoded, err = appendFrame((*buf)[:0], m)
+	case proto.Message:
+		buf = bufpool.Frames.Get(proto.Size(m))
+		encoded, err = proto.MarshalOptions{UseCachedSize: true}.MarshalAppend((*buf)[:0], m)
+	default:
 		return nil, fmt.Errorf("client: cannot encode a %T", v)
 	}
-	buf := bufpool.Frames.Get(proto.Size(m))
-	encoded, err := proto.MarshalOptions{UseCachedSize: true}.MarshalAppend((*buf)[:0], m)
 	if err != nil {
 		bufpool.Frames.Put(buf)
 		return nil, err
@@ -37,7 +44,7 @@ func (codec) Unmarshal(data mem.BufferSlice, v any) error {
 	}
 	buf := data.MaterializeToBuffer(bufpool.Frames)
 	defer buf.Free()
-	if frame, ok := m.(*aetherv1.DownstreamMessage); ok && decodeBatch(buf.ReadOnlyData(), frame) {
+	if frame, ok := m.(*aetherv1.DownstreamMessage); ok && decodeFrame(buf.ReadOnlyData(), frame) {
 		return nil
 	}
 	return proto.Unmarshal(buf.ReadOnlyData(), m)

@@ -11,8 +11,11 @@ type contextWatch struct {
 	sends int
 }
 
-// watch ties a queued send to a context that can end.
+// watch ties a queued send to its context, if that can end. A Post outlives its context.
 func (q *sendQueue) watch(ctx context.Context, o *outgoing) {
+	if o.post || !o.queued || ctx.Done() == nil {
+		return
+	}
 	if q.lastWatch == nil || q.lastWatch.done != ctx.Done() {
 		w := &contextWatch{done: ctx.Done()}
 		w.stop = context.AfterFunc(ctx, func() { q.abandon(w, ctx.Err()) })

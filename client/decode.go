@@ -35,10 +35,14 @@ const (
 	receiptStatus    = 3
 )
 
-// decodeBatch decodes a batch as protobuf does, with half the allocations for plain
-// deliveries and receipts. It reports false, and leaves frame unchanged, if b is anything
-// else than a valid batch.
-func decodeBatch(b []byte, frame *aetherv1.DownstreamMessage) bool {
+// decodeFrame decodes a batch, a plain delivery or a plain receipt as protobuf does, with
+// half the allocations. It reports false, and leaves frame unchanged, if b is anything else.
+func decodeFrame(b []byte, frame *aetherv1.DownstreamMessage) bool {
+	if one := decodePlain(b, nil); one != nil {
+		frame.Reset()
+		frame.Payload = one.Payload
+		return true
+	}
 	var batch []*aetherv1.DownstreamMessage
 	var last *aetherv1.IncomingMessage
 	for f := (field{rest: b}); len(f.rest) > 0; {

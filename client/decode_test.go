@@ -34,12 +34,12 @@ func encodedBatch(tb testing.TB) []byte {
 	return b
 }
 
-// decodesLikeProtobuf reports whether decodeBatch takes b, and checks the result.
+// decodesLikeProtobuf reports whether decodeFrame takes b, and checks the result.
 func decodesLikeProtobuf(t *testing.T, b []byte) bool {
 	t.Helper()
 	var got, want aetherv1.DownstreamMessage
 	recycled := bytes.Clone(b)
-	if !decodeBatch(recycled, &got) {
+	if !decodeFrame(recycled, &got) {
 		return false
 	}
 	clear(recycled)
@@ -65,7 +65,20 @@ func TestBatchDecodesLikeProtobufWithAnyByteChanged(t *testing.T) {
 	}
 }
 
-func FuzzDecodeBatch(f *testing.F) {
+func TestLoneFramesDecodeLikeProtobuf(t *testing.T) {
+	t.Parallel()
+	taken := 0
+	for f := (field{rest: encodedBatch(t)}); len(f.rest) > 0 && f.next(); {
+		if decodesLikeProtobuf(t, f.bytes) {
+			taken++
+		}
+	}
+	if taken != 3 {
+		t.Errorf("%d frames were decoded without protobuf, want the 3 plain ones", taken)
+	}
+}
+
+func FuzzDecodeFrame(f *testing.F) {
 	f.Add(encodedBatch(f))
 	f.Fuzz(func(t *testing.T, b []byte) { decodesLikeProtobuf(t, b) })
 }

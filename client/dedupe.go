@@ -1,24 +1,27 @@
 package client
 
 import (
-	"crypto/sha256"
 	"encoding/binary"
+	"hash/maphash"
 )
 
-// messageKey names a message by source, address and id: ids are chosen by senders, and one sender
-// may use an id once per address (delivery rule P6). It is half a SHA-256 of them, so that
-// remembering many costs little and no sender can forge another sender's key.
-type messageKey [16]byte
+// messageKey identifies a message by source, address and id: senders choose the ids,
+// and may use an id once per address (delivery rule P6). It is a hash of 128 bits, so
+// that remembering many costs little.
+type messageKey [2]uint64
+
+// keySeeds differ in each process, and no key leaves it. A sender therefore cannot
+// search for a message that collides with another's.
+var keySeeds = [2]maphash.Seed{maphash.MakeSeed(), maphash.MakeSeed()}
 
 func newKey(source, topic, id string) messageKey {
-	var room [512]byte
+	var room [192]byte
 	b := room[:0]
 	for _, s := range [...]string{source, topic, id} {
 		b = binary.AppendUvarint(b, uint64(len(s)))
 		b = append(b, s...)
 	}
-	sum := sha256.Sum256(b)
-	return messageKey(sum[:16])
+	return messageKey{maphash.Bytes(keySeeds[0], b), maphash.Bytes(keySeeds[1], b)}
 }
 
 // window remembers the messages in progress and the most recent finished ones. It forgets a failed

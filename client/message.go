@@ -74,8 +74,9 @@ type Message struct {
 
 	// Guarded by receiver.mu.
 	prev, next *Message
-	link       *link    // the session that the delivery ids below belong to
-	deliveries []uint64 // those of all copies that arrived on link
+	link       *link     // the session that the delivery ids below belong to
+	deliveries []uint64  // those of all copies that arrived on link
+	first      [1]uint64 // backs deliveries until a second copy arrives
 	verdict    verdict
 	started    bool      // the program has taken this job
 	since      time.Time // when this job arrived or, once started, began

@@ -125,36 +125,30 @@ func (q *sendQueue) add(ctx context.Context, o *outgoing) error {
 	}
 	if q.waiting.Len() == 0 && q.fits(o) {
 		q.append(o)
+		q.watch(ctx, o)
 		q.mu.Unlock()
-	} else {
-		t := &turn{o: o, ready: make(chan struct{})}
-		place := q.waiting.PushBack(t)
-		q.mu.Unlock()
-		select {
-		case <-t.ready:
-		case <-ctx.Done():
-			q.mu.Lock()
-			select {
-			case <-t.ready: // meanwhile
-			default:
-				q.waiting.Remove(place)
-				q.admit() // a smaller one behind it may fit
-				q.mu.Unlock()
-				return notSent(o, ctx.Err())
-			}
-			q.mu.Unlock()
-		}
-		if t.err != nil {
-			return t.err
-		}
+		return nil
 	}
-	if !o.post && ctx.Done() != nil {
-		q.mu.Lock()
-		defer q.mu.Unlock()
-		if o.queued {
-			q.watch(ctx, o)
-		}
+	t := &turn{o: o, ready: make(chan struct{})}
+	place := q.waiting.PushBack(t)
+	q.mu.Unlock()
+	select {
+	case <-t.ready:
+	case <-ctx.Done():
 	}
+	q.mu.Lock()
+	defer q.mu.Unlock()
+	select {
+	case <-t.ready:
+	default:
+		q.waiting.Remove(place)
+		q.admit() // a smaller one behind it may fit
+		return notSent(o, ctx.Err())
+	}
+	if t.err != nil {
+		return t.err
+	}
+	q.watch(ctx, o)
 	return nil
 }
 

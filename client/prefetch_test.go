@@ -393,7 +393,8 @@ func TestGatewayWithoutTheJobsExtensionGetsNoPrefetchOrRelease(t *testing.T) {
 	})
 }
 
-func TestOnlyOpenDeliveryIsAcknowledgedAtOnce(t *testing.T) {
+// It may be a suspect, behind which the gateway delivers nothing.
+func TestOnlyOpenRedeliveryIsAcknowledgedAtOnce(t *testing.T) {
 	bubble(t, func(t *testing.T, g *gateway) {
 		w, o := newScriptedWorker(g)
 		o.Identity = Agent("demo", "echo", "1")
@@ -404,7 +405,12 @@ func TestOnlyOpenDeliveryIsAcknowledgedAtOnce(t *testing.T) {
 		w.results <- nil
 		p.wantAck(ackDelay, &aetherv1.DeliveryAck{UpTo: 1})
 		w.results <- nil
-		p.wantAck(0, &aetherv1.DeliveryAck{UpTo: 2})
+		p.wantAck(ackDelay, &aetherv1.DeliveryAck{UpTo: 2})
+		p.send(&aetherv1.DownstreamMessage{Payload: &aetherv1.DownstreamMessage_Msg{Msg: &aetherv1.IncomingMessage{
+			SourceTopic: "ag::demo::other::1", Topic: "ag::demo::echo::1", MessageId: "c", DeliveryId: 3, Redelivered: true,
+		}}})
+		w.results <- nil
+		p.wantAck(0, &aetherv1.DeliveryAck{UpTo: 3})
 		g.close(c, p)
 	})
 }

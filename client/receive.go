@@ -116,7 +116,7 @@ func (r *receiver) put(l *link, in *aetherv1.IncomingMessage) error {
 		if r.acks.open > 2*r.client.opts.MaxUnacked+ackBatch {
 			return broken("the gateway sent %d messages beyond max_unacked %d", r.acks.open, r.client.opts.MaxUnacked)
 		}
-		m.link, m.deliveries = l, []uint64{id}
+		m.link, m.deliveries = l, append(m.first[:0], id)
 		m.job = r.prefetch.enabled && strings.HasPrefix(m.Topic, "tb::")
 	}
 	if m.ID != "" && r.repeated(l, m, id) {
@@ -373,13 +373,13 @@ func (r *receiver) endOne(m *Message, id uint64, s settlement) {
 }
 
 // gatewayWaitsFor reports whether the gateway may send nothing more until it has
-// the acknowledgement of m. It delivers a suspect alone, and it assigns jobs only
-// up to the prefetch.
+// the acknowledgement of m. It delivers a suspect alone, as a redelivery, and it
+// assigns jobs only up to the prefetch.
 func (r *receiver) gatewayWaitsFor(m *Message) bool {
 	if !r.jobsExtension || m.shared() {
 		return false
 	}
-	alone := r.acks.open == 0 && r.acks.fresh == 1
+	alone := r.acks.open == 0 && r.acks.fresh == 1 && (m.Redelivered || r.prefetch.enabled)
 	return alone || m.job && r.acks.fresh >= r.prefetch.depth/4
 }
 

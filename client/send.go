@@ -8,7 +8,6 @@ import (
 	"time"
 	"unicode/utf8"
 
-	"github.com/google/uuid"
 	"google.golang.org/protobuf/proto"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
@@ -217,11 +216,7 @@ func (c *Client) enqueue(ctx context.Context, to string, payload []byte, post bo
 		msg.MessageType = aetherv1.MessageType(defaultType(to))
 	}
 	if msg.MessageId == "" {
-		id, err := uuid.NewV7()
-		if err != nil {
-			return nil, refused(CodeInternal, "cannot generate a message id: %v", err).at(msg)
-		}
-		msg.MessageId = id.String()
+		msg.MessageId = newMessageID()
 	}
 	size, err := c.checkSend(msg, payload)
 	if err == nil && post && msg.GetTracking() != nil {
@@ -237,7 +232,7 @@ func (c *Client) enqueue(ctx context.Context, to string, payload []byte, post bo
 	all.outgoing = outgoing{
 		frame: &all.frame, msg: msg, size: size, post: post,
 		failFast: c.opts.FailFast || msg.GetSequence() == 0, awaitReply: msg.GetAwaitReply(),
-		requestID: "s" + strconv.FormatUint(c.requestSeq.Add(1), 36),
+		requestID: string(strconv.AppendUint(append(make([]byte, 0, 16), 's'), c.requestSeq.Add(1), 36)),
 		pending:   &Pending{MessageID: msg.GetMessageId(), done: make(chan struct{})},
 	}
 	o := &all.outgoing
@@ -251,7 +246,9 @@ func (c *Client) enqueue(ctx context.Context, to string, payload []byte, post bo
 // checkSend makes the gateway's checks that need no grammar, and rejects a send that would break
 // the stream. It returns the send's size.
 func (c *Client) checkSend(msg *aetherv1.SendMessage, payload []byte) (int, *Error) {
-	limit := c.Session().MaxPayload
+	c.mu.Lock()
+	limit := c.session.MaxPayload
+	c.mu.Unlock()
 	if limit == 0 {
 		limit = maxFrame - frameRoom
 	}
