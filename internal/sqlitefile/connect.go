@@ -42,10 +42,10 @@ func newPool(path string, readOnly bool, conns int) (*sql.DB, error) {
 		// Measured with entries of 100 KB and of 300 B: larger pages make the
 		// former twice as fast, and cost the latter nothing. They are fixed
 		// when the file is created. The write-ahead log is folded into the
-		// file at 16 MB. The writer's cache holds a few transactions: the log
+		// file at 4 MB, which stalls writes only briefly. The writer's cache holds a few transactions: the log
 		// never reads its pages again, and the driver maps 64 KiB for each.
 		query.Add("_pragma", "page_size(16384)")
-		query.Add("_pragma", "wal_autocheckpoint(1000)")
+		query.Add("_pragma", "wal_autocheckpoint(256)")
 		query.Add("_pragma", "cache_size(-2048)")
 	}
 	dsn := (&url.URL{Scheme: "file", Path: path, RawQuery: query.Encode()}).String()

@@ -2,8 +2,8 @@ package sqlitefile
 
 import "os"
 
-// foldStep bounds the write-ahead log, in bytes. SQLite folds it in at a
-// quarter of that by itself, but begins it anew only at a moment in which
+// foldStep bounds the write-ahead log, in bytes. SQLite folds it in much
+// earlier by itself, but begins it anew only at a moment in which
 // nobody reads from it; overlapping readers can put that off for ever.
 const foldStep = 64 << 20
 

@@ -117,7 +117,7 @@ func partitionsOf(tx *sqlitefile.Tx, file *sqlitefile.File, count int) ([]*parti
 		partitions := make([]*partition, count)
 		for n := range partitions {
 			partitions[n] = newPartition(file, n)
-			if err := tx.Get(selectPartition, []any{n}, &partitions[n].next, new(int64)); err != nil {
+			if err := tx.Get(partitions[n].sql.totals, []any{n}, new(int64), &partitions[n].next, new(int64)); err != nil {
 				return nil, err
 			}
 		}

@@ -1,8 +1,6 @@
 package embedded
 
 import (
-	"database/sql"
-	"errors"
 	"fmt"
 	"sync"
 
@@ -26,8 +24,7 @@ type item struct {
 }
 
 // partition is the state of one partition in memory, shared by all drivers on
-// the file. What is durable is read from the file by each job: after a failed one there
-// is nothing here to be put right.
+// the file.
 type partition struct {
 	file *sqlitefile.File
 	n    int
@@ -48,6 +45,7 @@ type partition struct {
 	taken  []item
 	stored []streams.Entry // those of taken that were no repeats
 	after  uint64          // next, once committed
+	cursor cursor
 }
 
 func newPartition(file *sqlitefile.File, n int) *partition {
@@ -102,68 +100,47 @@ func (p *partition) write(tx *sqlitefile.Tx) error {
 	if len(p.taken) == 0 {
 		return nil // their producers have failed
 	}
-	var next, bytes int64
-	if err := tx.Get(selectPartition, []any{p.n}, &next, &bytes); err != nil {
-		return err
+	err := p.insert(tx)
+	if err != nil {
+		p.cursor = cursor{}
 	}
-	for i := 0; i < len(p.taken); {
-		n := 1 // entries under one name in a row
-		for i+n < len(p.taken) && p.taken[i+n].from.name == p.taken[i].from.name {
-			n++
-		}
-		if err := p.writeRun(tx, p.taken[i:i+n], &next, &bytes); err != nil {
-			return err
-		}
-		i += n
-	}
-	p.after = uint64(next)
-	if len(p.stored) == 0 {
-		return nil
-	}
-	_, err := tx.Exec(updatePartition, p.n, next, bytes)
 	return err
 }
 
-// writeRun stores entries of one name. Those whose id is not above the last
-// one stored under it are repeats and are passed over (delivery rule P2).
-func (p *partition) writeRun(tx *sqlitefile.Tx, items []item, next, bytes *int64) error {
-	name := items[0].from.name
-	last, err := lastID(tx, p.n, name)
-	if err != nil {
-		return err
+// insert stores the taken entries. One whose id is not above the last id of its producer is
+// a repeat, and is skipped (delivery rule P2).
+func (p *partition) insert(tx *sqlitefile.Tx) error {
+	c := &p.cursor
+	if !c.known() || c.lags() {
+		if err := p.refresh(tx); err != nil {
+			return err
+		}
 	}
-	before := last
-	for _, it := range items {
+	for _, it := range p.taken {
+		last, err := p.lastID(tx, it.from.name)
+		if err != nil {
+			return err
+		}
 		if it.id <= last {
 			continue
 		}
-		if _, err := tx.Exec(p.sql.insert, *next, it.at, it.data); err != nil {
-			return fmt.Errorf("store entry %d of partition %d: %w", *next, p.n, err)
+		if _, err := tx.Exec(p.sql.insert, c.next, it.at, it.data, it.from.name, toRow(it.id)); err != nil {
+			return fmt.Errorf("store entry %d of partition %d: %w", c.next, p.n, err)
 		}
-		p.stored = append(p.stored, streams.Entry{Offset: uint64(*next), Data: it.data})
-		last = it.id
-		*next++
-		*bytes += int64(len(it.data))
+		p.stored = append(p.stored, streams.Entry{Offset: uint64(c.next), Data: it.data})
+		c.lastIDs[it.from.name] = it.id
+		c.next++
+		c.entries++
+		c.bytes += len(it.data)
 	}
-	if last == before {
-		return nil
-	}
-	_, err = tx.Exec(upsertProducer, p.n, name, toRow(last), *next-1)
-	return err
-}
-
-func lastID(tx *sqlitefile.Tx, partition int, name string) (uint64, error) {
-	var last int64
-	err := tx.Get(selectLastID, []any{partition, name}, &last)
-	if err != nil && !errors.Is(err, sql.ErrNoRows) {
-		return 0, err
-	}
-	return uint64(last), nil
+	p.after = uint64(c.next)
+	return nil
 }
 
 // written is told the outcome of write, before the next write.
 func (p *partition) written(err error) {
 	if err != nil {
+		p.cursor = cursor{}
 		p.failProducers(p.taken)
 	} else {
 		p.publish()

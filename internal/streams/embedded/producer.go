@@ -38,8 +38,10 @@ func (p *producer) open(ctx context.Context) error {
 	p.part.producers[p] = struct{}{}
 	p.part.mu.Unlock()
 	err := p.part.file.Write(ctx, func(tx *sqlitefile.Tx) error {
-		var err error
-		p.lastID, err = lastID(tx, p.part.n, p.name)
+		_, _, err := p.part.updateTotals(tx)
+		if err == nil {
+			p.lastID, err = p.part.lastID(tx, p.name)
+		}
 		return err
 	})
 	if err != nil {

@@ -74,8 +74,8 @@ func (p *partition) trim(ctx context.Context, excessOf func(bytes int64) excess)
 	}
 	var first uint64
 	err = p.file.Write(ctx, func(tx *sqlitefile.Tx) error {
-		var next, bytes int64
-		if err := tx.Get(selectPartition, []any{p.n}, &next, &bytes); err != nil {
+		next, bytes, err := p.updateTotals(tx)
+		if err != nil {
 			return err
 		}
 		end, freed, err := p.trimEnd(tx, next, excessOf(bytes))
@@ -106,9 +106,9 @@ func (p *partition) trim(ctx context.Context, excessOf func(bytes int64) excess)
 
 // needsTrim looks without the writer whether there is anything to do.
 func (p *partition) needsTrim(ctx context.Context, excessOf func(bytes int64) excess) (bool, error) {
-	var next, bytes, oldest int64
+	var bytes, oldest int64
 	db := p.file.Read()
-	if err := db.QueryRowContext(ctx, selectPartition, p.n).Scan(&next, &bytes); err != nil {
+	if err := db.QueryRowContext(ctx, p.sql.totals, p.n).Scan(new(int64), new(int64), &bytes); err != nil {
 		return false, err
 	}
 	err := db.QueryRowContext(ctx, p.sql.oldest).Scan(&oldest)

@@ -8,8 +8,9 @@ import (
 	"github.com/aether-gateway/gateway/internal/sqlitefile"
 )
 
-// format is the version of the tables below.
-const format = 1
+// format is the version of the tables below. Format 1 has no producer in an entry, and its
+// totals never lag.
+const format = 2
 
 // FormatError says that the file's log was not written by a driver like this
 // one, or not with this number of partitions, which is fixed when a log is
@@ -40,12 +41,31 @@ func create(tx *sqlitefile.Tx, partitions int) error {
 		return createNew(tx, partitions)
 	case err != nil:
 		return err
-	case haveFormat != format:
+	case haveFormat != format && haveFormat != 1:
 		return &FormatError{What: "format", Have: haveFormat, Want: format}
 	case havePartitions != partitions:
 		return &FormatError{What: "number of partitions", Have: havePartitions, Want: partitions}
+	case haveFormat == 1:
+		return upgrade(tx)
 	}
 	return nil
+}
+
+// upgrade converts a log of format 1. Its totals cover all its entries, so those need no producer.
+func upgrade(tx *sqlitefile.Tx) error {
+	var count int
+	if err := tx.Get("select count(*) from log_partition", nil, &count); err != nil {
+		return err
+	}
+	for n := range count {
+		for _, column := range []string{"producer text", "producer_id integer"} {
+			if _, err := tx.Exec(fmt.Sprintf("alter table log_entry_%d add column %s", n, column)); err != nil {
+				return err
+			}
+		}
+	}
+	_, err := tx.Exec("update log_meta set format = $1", format)
+	return err
 }
 
 func createNew(tx *sqlitefile.Tx, partitions int) error {
@@ -74,7 +94,8 @@ func createNew(tx *sqlitefile.Tx, partitions int) error {
 func createPartitions(tx *sqlitefile.Tx, from, to int) error {
 	for n := from; n < to; n++ {
 		if _, err := tx.Exec(fmt.Sprintf(`create table if not exists log_entry_%d (
-			entry_offset integer primary key, stored_at integer not null, data blob not null) strict`, n)); err != nil {
+			entry_offset integer primary key, stored_at integer not null, data blob not null,
+			producer text, producer_id integer) strict`, n)); err != nil {
 			return err
 		}
 		if _, err := tx.Exec(`insert into log_partition (partition, next_offset, bytes) values ($1, 0, 0)
@@ -87,24 +108,29 @@ func createPartitions(tx *sqlitefile.Tx, from, to int) error {
 
 // The texts that are the same for all partitions.
 const (
-	selectPartition = "select next_offset, bytes from log_partition where partition = $1"
 	updatePartition = "update log_partition set next_offset = $2, bytes = $3 where partition = $1"
 	selectLastID    = "select last_id from log_producer where partition = $1 and name = $2"
-	upsertProducer  = `insert into log_producer (partition, name, last_id, last_offset) values ($1, $2, $3, $4)
-		on conflict (partition, name) do update set last_id = excluded.last_id, last_offset = excluded.last_offset`
-	selectIdle     = "select name from log_producer where partition = $1 and last_offset < $2"
-	deleteProducer = "delete from log_producer where partition = $1 and name = $2"
+	selectIdle      = "select name from log_producer where partition = $1 and last_offset < $2"
+	deleteProducer  = "delete from log_producer where partition = $1 and name = $2"
 )
 
 // texts are those of one partition's entries.
 type texts struct {
 	insert, read, at, first, oldest, trimmable, trim string
+	// totals returns the offset up to which the stored totals cover the entries, and the
+	// true next offset and size.
+	totals, updateProducers string
 }
 
 func textsOf(partition int) texts {
 	table := fmt.Sprintf("log_entry_%d", partition)
 	return texts{
-		insert: "insert into " + table + " (entry_offset, stored_at, data) values ($1, $2, $3)",
+		insert: "insert into " + table + " (entry_offset, stored_at, data, producer, producer_id) values ($1, $2, $3, $4, $5)",
+		totals: "select p.next_offset, coalesce(max(e.entry_offset) + 1, p.next_offset), p.bytes + coalesce(sum(length(e.data)), 0)" +
+			" from log_partition p left join " + table + " e on e.entry_offset >= p.next_offset where p.partition = $1",
+		updateProducers: "insert into log_producer (partition, name, last_id, last_offset)" +
+			" select $1, producer, max(producer_id), max(entry_offset) from " + table + " where entry_offset >= $2 group by producer" +
+			" on conflict (partition, name) do update set last_id = excluded.last_id, last_offset = excluded.last_offset",
 		read: "select entry_offset, data from " + table +
 			" where entry_offset >= $1 and entry_offset < $2 order by entry_offset limit $3",
 		at:        "select stored_at from " + table + " where entry_offset >= $1 order by entry_offset limit 1",
