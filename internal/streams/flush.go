@@ -177,7 +177,7 @@ func (w *Writer[T]) send(s *session, p Producer) {
 			case <-s.stop:
 				return
 			}
-			if idle && w.lingers() {
+			if idle && pace.paused(w.o.Clock.Now()) && w.lingers() {
 				nap(w.o.Linger)
 			}
 		}
@@ -229,7 +229,7 @@ func (w *Writer[T]) next(s *session, pace *pacer) (id uint64, data []byte, due t
 	now := w.o.Clock.Now()
 	// The pace makes entries fuller. One that has another behind it cannot
 	// become so: it does not wait.
-	if due := pace.due(len(w.suffix) > 0); due.After(now) && len(w.pending) == 1 {
+	if due := pace.due(len(w.suffix)); due.After(now) && len(w.pending) == 1 {
 		w.wantRoom = len(w.suffix) > 0
 		return 0, nil, due, false
 	}

@@ -32,3 +32,15 @@ func TestLingers(t *testing.T) {
 		}
 	}
 }
+
+func TestOnlyAnEntryAfterAPauseLingers(t *testing.T) {
+	t.Parallel()
+	pace, began := pacer{most: 2 * time.Millisecond}, time.Now()
+	if !pace.paused(began) {
+		t.Error("the first entry does not follow a pause")
+	}
+	pace.sent(began, 1)
+	if pace.paused(began.Add(3*time.Millisecond)) || !pace.paused(began.Add(4*time.Millisecond)) {
+		t.Error("a pause does not begin after two paces")
+	}
+}

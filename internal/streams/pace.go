@@ -11,14 +11,19 @@ type pacer struct {
 	envelopes int       // in that entry
 }
 
-// due returns the time from which the next entry may be sent. While an entry is
-// unconfirmed, the next one gathers envelopes for the whole pace. Otherwise the delay is
-// proportional to the size of the last entry, and zero after a single envelope.
-func (p *pacer) due(unconfirmed bool) time.Time {
-	if unconfirmed || p.envelopes >= p.busy {
+// due returns the time from which the next entry may be sent. Behind unconfirmed entries,
+// the next one gathers envelopes for the whole pace, unless only a single envelope is
+// unconfirmed: the reply to a message need not wait for that message to be stored. Otherwise
+// the delay is proportional to the size of the last entry, and zero after a single envelope.
+func (p *pacer) due(unconfirmed int) time.Time {
+	if unconfirmed*p.envelopes > 1 || p.envelopes >= p.busy {
 		return p.last.Add(p.most)
 	}
 	return p.last.Add(p.most * time.Duration(max(p.envelopes-1, 0)) / time.Duration(p.busy))
 }
+
+// paused reports whether the last entry is two paces old. Senders that take turns faster are
+// waiting for their receipts.
+func (p *pacer) paused(now time.Time) bool { return now.Sub(p.last) >= 2*p.most }
 
 func (p *pacer) sent(at time.Time, envelopes int) { p.last, p.envelopes = at, envelopes }

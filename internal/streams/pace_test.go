@@ -43,15 +43,17 @@ func TestEntryGathersUntilTheLastIsConfirmedOrThePaceEnds(t *testing.T) {
 		f.m.HoldConfirms(true)
 		f.append("a1")
 		f.wantSends(1)
+		f.append("reply") // it follows a single envelope at once
+		f.wantSends(2)
 		f.append("a2")
-		f.wantSends(1)
+		f.wantSends(2)
 		f.clock.Advance(2 * time.Millisecond)
-		f.wantSends(2)
-		f.append("a3", "b3")
-		f.wantSends(2)
-		f.m.HoldConfirms(false)
 		f.wantSends(3)
-		f.checkLog("0:a1", "0:a2", "0:a3 1:b3")
+		f.append("a3", "b3")
+		f.wantSends(3)
+		f.m.HoldConfirms(false)
+		f.wantSends(4)
+		f.checkLog("0:a1", "0:reply", "0:a2", "0:a3 1:b3")
 	})
 }
 

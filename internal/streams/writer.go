@@ -81,7 +81,7 @@ type WriterOptions[T any] struct {
 	// PaceEnvelopes is the number of envelopes in an entry from which the next
 	// entry waits for the whole of Pace. 1 fixes the pace. Default 20.
 	PaceEnvelopes int
-	// Linger is how long the first entry after a pause waits, so that what else
+	// Linger is how long the first entry after a pause of twice Pace waits, so that what else
 	// its envelopes have set off, above all their live delivery, does not have
 	// to share the cores with a broker that has just been woken. On two cores a
 	// message is at its receiver 80 µs earlier for it. Default none.
