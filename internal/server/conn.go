@@ -14,7 +14,7 @@ func (l listener) Accept() (net.Conn, error) {
 	if err != nil {
 		return nil, err
 	}
-	return &conn{Conn: c, remote: &remote{Addr: c.RemoteAddr()}}, nil
+	return withPooledReads(&conn{Conn: c, remote: &remote{Addr: c.RemoteAddr()}}), nil
 }
 
 // conn notes its own end before the transport can tell the streams of it.

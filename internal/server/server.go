@@ -51,9 +51,12 @@ type Options struct {
 // its stream.
 const maxReceive = 4 << 20
 
-// readBuffer is what a connection keeps for reading, idle or not: a quarter of
-// what is usual. It holds some twenty small frames, and large ones pass it by.
-const readBuffer = 8 << 10
+// ioBuffer is the most that one system call reads or writes. Connections share these buffers.
+const ioBuffer = 128 << 10
+
+// keptReadBuffer is the read buffer of a connection that keeps it while idle, as one with TLS
+// does. It holds some twenty small frames, and large ones bypass it.
+const keptReadBuffer = 8 << 10
 
 // receiveWindow bounds the bytes that a client may send ahead of the receive loop. A fixed
 // window also turns off gRPC's bandwidth probe, which answers each lone frame with a ping.
@@ -104,6 +107,10 @@ func New(o Options) *Server {
 	if o.TLS != nil {
 		transport = credentials.NewTLS(o.TLS)
 	}
+	readBuffer := keptReadBuffer
+	if pooledReads && o.TLS == nil {
+		readBuffer = ioBuffer
+	}
 	s.grpc = grpc.NewServer(
 		grpc.Creds(transport),
 		grpc.ConnectionTimeout(maxHandshake),
@@ -112,6 +119,7 @@ func New(o Options) *Server {
 		grpc.MaxRecvMsgSize(maxReceive),
 		grpc.MaxHeaderListSize(maxHeaders),
 		grpc.ReadBufferSize(readBuffer),
+		grpc.WriteBufferSize(ioBuffer),
 		grpc.StaticStreamWindowSize(receiveWindow),
 		grpc.StaticConnWindowSize(receiveWindow),
 		grpc.MaxConcurrentStreams(maxStreams),
