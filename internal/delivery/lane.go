@@ -7,9 +7,13 @@ import (
 	"github.com/aether-gateway/gateway/internal/bufpool"
 )
 
-// chunkSize is what a lane allocates at once. A larger frame gets a chunk of
-// its own.
-const chunkSize = 32 << 10
+const (
+	// chunkSize is what a lane allocates at once. A larger frame gets a chunk of its own.
+	chunkSize = 32 << 10
+	// firstChunkSize is what an empty lane allocates for a small frame. Most sessions have one
+	// frame waiting at most.
+	firstChunkSize = 2 << 10
+)
 
 // chunk holds frames one behind the other, each after its length in four
 // bytes.
@@ -19,7 +23,10 @@ type chunk struct {
 	large *[]byte // the buffer behind b, if it is from bufpool
 }
 
-var chunks = sync.Pool{New: func() any { return &chunk{b: make([]byte, 0, chunkSize)} }}
+var (
+	chunks      = sync.Pool{New: func() any { return &chunk{b: make([]byte, 0, chunkSize)} }}
+	firstChunks = sync.Pool{New: func() any { return &chunk{b: make([]byte, 0, firstChunkSize)} }}
+)
 
 func (c *chunk) release() {
 	if c.large != nil {
@@ -27,7 +34,11 @@ func (c *chunk) release() {
 		return
 	}
 	c.b, c.r = c.b[:0], 0
-	chunks.Put(c)
+	if cap(c.b) == firstChunkSize {
+		firstChunks.Put(c)
+	} else {
+		chunks.Put(c)
+	}
 }
 
 // lane is a first-in, first-out queue of encoded frames. The mailbox that
@@ -65,10 +76,13 @@ func (l *lane) room(size int) *chunk {
 		}
 	}
 	var c *chunk
-	if need > chunkSize {
+	switch {
+	case need > chunkSize:
 		large := bufpool.Frames.Get(need)
 		c = &chunk{b: (*large)[:0], large: large}
-	} else {
+	case need <= firstChunkSize && l.frames == 0:
+		c = firstChunks.Get().(*chunk)
+	default:
 		c = chunks.Get().(*chunk)
 	}
 	l.chain.push(c)

@@ -205,9 +205,13 @@ func newID(ms int64) string {
 }
 
 func (s *Sender) send(msg *aetherv1.SendMessage) *wireerr.Error {
-	to, bad := address.Parse(msg.GetTargetTopic())
-	if bad != nil {
-		return wireerr.New(wireerr.InvalidTopic, "%v", bad)
+	to := s.lastTarget
+	if to.IsZero() || to.String() != msg.GetTargetTopic() {
+		var bad error
+		if to, bad = address.Parse(msg.GetTargetTopic()); bad != nil {
+			return wireerr.New(wireerr.InvalidTopic, "%v", bad)
+		}
+		s.lastTarget = to
 	}
 	e := envelope.Envelope{
 		Source: s.source, Payload: msg.GetPayload(), Type: int32(msg.GetMessageType()),

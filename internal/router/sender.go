@@ -5,6 +5,7 @@ import (
 	"sync/atomic"
 
 	"github.com/aether-gateway/gateway/internal/acl"
+	"github.com/aether-gateway/gateway/internal/address"
 	"github.com/aether-gateway/gateway/internal/cluster/presence"
 	"github.com/aether-gateway/gateway/internal/delivery"
 	"github.com/aether-gateway/gateway/internal/limits"
@@ -32,6 +33,8 @@ type Sender struct {
 	// onResult, if set, receives the results in place of the mailbox. It must not take the
 	// router's locks.
 	onResult func(receiptRef, Result)
+	// lastTarget saves parsing the address of a run of sends.
+	lastTarget address.Address
 	// to is the destination of the current send's receipt; see SendTo.
 	to func(frame []byte)
 	// span is the span of the current send. It may be nil.
