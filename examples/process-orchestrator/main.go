@@ -137,7 +137,7 @@ func (o *orchestrator) run(a *client.Assignment, command []string) {
 	cmd.WaitDelay = stopping
 	cmd.Stdout, cmd.Stderr = os.Stdout, os.Stderr
 	cmd.Env = append(os.Environ(),
-		"AETHER_TOKEN=", "AETHER_ADDR="+o.addr, "AETHER_TASK_TOKEN="+a.Token,
+		"AETHER_TOKEN=", "AETHER_ADDR="+o.addr, "AETHER_TASK_TOKEN="+a.Token, "AETHER_IDENTITY="+a.Identity,
 		"AETHER_WORKSPACE="+a.Workspace, "AETHER_IMPLEMENTATION="+a.Implementation, "AETHER_SPECIFIER="+a.Specifier)
 	if !o.claim(a) {
 		log.Printf("the launch of %s was cancelled", a.Identity)

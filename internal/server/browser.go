@@ -14,6 +14,7 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/acl"
 	"github.com/aether-gateway/gateway/internal/auth"
 	"github.com/aether-gateway/gateway/internal/session"
 )
@@ -184,6 +185,9 @@ func (d *downlink) Decode(b []byte) (*aetherv1.UpstreamMessage, error) {
 }
 
 func (d *downlink) Enter(id auth.Identity) error {
+	if id.Kind == acl.Task {
+		return nil // each pool worker becomes an identity of its own, with one stream
+	}
 	who := id.UserID
 	if who == "" {
 		who = id.String()

@@ -132,11 +132,13 @@ func (s *Session) taskOver(reason string) {
 // finished tells tasks and orchestration that the session has ended and its lease
 // is free.
 func (s *Session) finished(why cause) {
-	s.worker.Release(why.closed)
+	// A gRPC-Web client cannot half-close its stream, so it announces a clean close.
+	clean := why.closed || s.downlink != nil && s.closing.Load()
+	s.worker.Release(clean)
 	switch {
 	case s.started.leave != nil:
-		s.started.leave(why.closed)
+		s.started.leave(clean)
 	case s.started.worker != nil:
-		s.m.o.Orchestration.Went(*s.started.worker, why.closed)
+		s.m.o.Orchestration.Went(*s.started.worker, clean)
 	}
 }
