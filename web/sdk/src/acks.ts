@@ -1,12 +1,13 @@
 import type { MessageInitShape } from "@bufbuild/protobuf";
 import { clampMs } from "./errors.js";
 import type { DeliveryAckSchema } from "./gen/aether/v1/messaging_pb.js";
+import type { Prefetch } from "./prefetch.js";
 import { diagnostic } from "./text.js";
 
 type Ack = MessageInitShape<typeof DeliveryAckSchema>;
 
-/** What becomes of a delivery. */
-export type Verdict = "acked" | "requeued" | "dropped";
+/** What becomes of a delivery. A released job returns to its pool and costs no attempt. */
+export type Verdict = "acked" | "requeued" | "dropped" | "released";
 
 const perFrame = 1000;
 /** Bounds the characters of the reasons in one frame; each takes up to three bytes. */
@@ -22,6 +23,9 @@ export class AckLog {
   #told = 0n;
   #singles: bigint[] = [];
   #nacks: { deliveryId: bigint; reason: string; requeue: boolean; retryAfterMs?: bigint }[] = [];
+  #released: bigint[] = [];
+  #wanted: Prefetch | undefined;
+  #sent: Prefetch | undefined;
 
   /** Notes a delivery; false if its id does not rise. */
   received(id: bigint): boolean {
@@ -34,8 +38,8 @@ export class AckLog {
   /** Ends a delivery; false if it was not open. */
   settle(id: bigint, verdict: Verdict, reason = "", retryAfterMs = 0): boolean {
     if (!this.#open.delete(id)) return false;
-    if (verdict === "acked") {
-      this.#singles.push(id);
+    if (verdict === "acked" || verdict === "released") {
+      (verdict === "acked" ? this.#singles : this.#released).push(id);
       return true;
     }
     const requeue = verdict === "requeued";
@@ -44,24 +48,34 @@ export class AckLog {
     return true;
   }
 
+  /** Sets a pool worker's prefetch. The next flush sends it if it has changed. */
+  prefetch(wanted: Prefetch): void {
+    this.#wanted = wanted;
+  }
+
   /** How much there is to tell. */
   get settled(): number {
-    return this.#singles.length + this.#nacks.length;
+    return this.#singles.length + this.#nacks.length + this.#released.length;
   }
 
   /** Whether there is something to tell. */
   get due(): boolean {
-    return this.settled > 0;
+    return this.settled > 0 || this.prefetchChanged();
+  }
+
+  private prefetchChanged(): boolean {
+    return this.#wanted?.jobs !== this.#sent?.jobs || this.#wanted?.onePerSender !== this.#sent?.onePerSender;
   }
 
   /**
-   * The frames that tell what is settled. Nacks go first, in frames of their own, so that
+   * The frames that tell what is settled. Nacks and released jobs go first, in frames of their own, so that
    * a cumulative acknowledgement never passes over a delivery whose failure the gateway
    * does not know yet.
    */
   flush(): Ack[] {
     const frames: Ack[] = [];
     for (const nack of chunks(this.#nacks, (n) => n.reason.length)) frames.push({ nack });
+    for (const released of chunks(this.#released)) frames.push({ released });
     let upTo = this.#last;
     for (const oldest of this.#open) {
       upTo = oldest - 1n;
@@ -73,7 +87,11 @@ export class AckLog {
       frames.push({ upTo });
     }
     for (const ids of chunks(beyond)) frames.push({ ids });
+    // It goes first, so that the gateway does not refill the slots that these frames free.
+    if (this.#wanted && this.prefetchChanged()) frames[0] = { ...frames[0], prefetch: this.#wanted } as Ack;
+    this.#sent = this.#wanted;
     this.#nacks = [];
+    this.#released = [];
     this.#singles = [];
     return frames;
   }

@@ -1,4 +1,5 @@
 import type { CallOptions } from "./calls.js";
+import { bytesOf } from "./content.js";
 import { AetherError } from "./errors.js";
 import type { Feeds } from "./feeds.js";
 import type { ConversationEntry } from "./gen/aether/v1/call_pb.js";
@@ -6,8 +7,8 @@ import type { StoredEvent, TaskInfo } from "./gen/aether/v1/task_pb.js";
 import { StoredEvent_Kind as Kind, TaskAssignmentMode, TaskOperation_OpType as Op, TaskStatus } from "./gen/aether/v1/task_pb.js";
 import { randomId } from "./ids.js";
 import { invalid } from "./options.js";
+import { rejection } from "./responses.js";
 import type { Rpc } from "./rpc.js";
-import { wellFormed } from "./text.js";
 
 /** One stored event of a call. */
 export interface AnswerEvent {
@@ -97,18 +98,9 @@ export function textOf(mediaType: string, data: Uint8Array): string {
 
 /** Validates content, and returns a copy of its bytes. */
 export function encodeContent(content: Content, maxPayload: number): { mediaType: string; data: Uint8Array } {
-  if (typeof content === "string") {
-    if (!wellFormed(content)) throw invalid("the text has a lone surrogate, which UTF-8 cannot encode");
-    content = { mediaType: "", data: new TextEncoder().encode(content) };
-  }
+  if (typeof content === "string") return { mediaType: "", data: bytesOf("the text", content, maxPayload) };
   if (typeof content?.mediaType !== "string" || !(content.data instanceof Uint8Array)) throw invalid("the content is neither a string nor { mediaType, data }");
-  const size: number = content.data.length;
-  if (size > maxPayload) {
-    throw new AetherError("ERR_PAYLOAD_TOO_LARGE", `the content has ${size} bytes; the limit is ${maxPayload}`, {
-      details: { limit: String(maxPayload), size: String(size) },
-    });
-  }
-  return { mediaType: content.mediaType, data: new Uint8Array(content.data) };
+  return { mediaType: content.mediaType, data: bytesOf("the content", content.data, maxPayload) };
 }
 
 /** Stores a call, and returns its task id. */
@@ -131,7 +123,7 @@ export async function createCall(rpc: Rpc, to: string, content: Content, o: AskO
     metadata: { ...o.metadata },
   };
   const answer = await rpc.request({ case: "createTask", value }, "createTask", o);
-  if (!answer.success) throw new AetherError(answer.errorCode, answer.errorMessage);
+  if (!answer.success) throw rejection(`${answer.errorCode}: ${answer.errorMessage}`);
   return answer.taskId;
 }
 
@@ -140,7 +132,7 @@ export async function createCall(rpc: Rpc, to: string, content: Content, o: AskO
  * one place at a time; `attach` makes further readers.
  */
 export class Answer implements AsyncIterable<AnswerEvent> {
-  #seq: bigint = 0n;
+  #seq: bigint;
   #status: string = "";
   #text: string = "";
 
@@ -150,7 +142,11 @@ export class Answer implements AsyncIterable<AnswerEvent> {
     readonly id: string,
     private readonly rpc: Rpc,
     private readonly feeds: Feeds,
-  ) {}
+    afterSeq: number = 0,
+  ) {
+    if (!(Number.isSafeInteger(afterSeq) && afterSeq >= 0)) throw invalid(`afterSeq is ${afterSeq}`);
+    this.#seq = BigInt(afterSeq);
+  }
 
   /** The status as of the last event that was read; "" before the first. */
   get status(): string {
@@ -179,6 +175,7 @@ export class Answer implements AsyncIterable<AnswerEvent> {
       }
       if (!batch.status) continue;
       const { status, reason } = eventOf(batch.status);
+      this.#status = status;
       if (status === "completed") return;
       throw new AetherError(status === "cancelled" ? "CLIENT_CALL_CANCELLED" : status.startsWith("waiting") ? "CLIENT_NEEDS_INPUT" : "CLIENT_CALL_FAILED", reason);
     }
@@ -210,7 +207,7 @@ export class Answer implements AsyncIterable<AnswerEvent> {
 /** Reads a page of a conversation. */
 export async function readConversation(
   rpc: Rpc,
-  query: { contextId?: string; taskId?: string; limit?: number; pageToken?: string },
+  query: { contextId?: string; workspace?: string; taskId?: string; limit?: number; pageToken?: string },
   options: CallOptions,
 ): Promise<ConversationPage> {
   const { entries, nextPageToken } = await rpc.request({ case: "conversationQuery", value: query }, "conversation", options);

@@ -104,6 +104,8 @@ export class Calls {
   answer(frame: DownstreamMessage): boolean {
     const waiting = this.#waiting.get(requestIdOf(frame.payload));
     if (!waiting) return false;
+    // An error frame with the cause follows a failed KVResponse.
+    if (frame.payload.case === "kv" && !frame.payload.value.success) return true;
     if (frame.payload.case === "error") waiting.reject(refusal(frame.payload.value));
     else waiting.resolve([frame]);
     return true;

@@ -14,6 +14,7 @@ import type { DownstreamMessage } from "./gen/aether/v1/gateway_pb.js";
 import { randomId } from "./ids.js";
 import { Link } from "./link.js";
 import type { Settings, TokenReason } from "./options.js";
+import type { Prefetch } from "./prefetch.js";
 import type { Tab } from "./tab.js";
 import type { Frame } from "./uplink.js";
 import { version } from "./version.js";
@@ -53,6 +54,8 @@ export interface CredentialChange {
 
 /** Who is told of what a connection does. */
 export interface ConnectionEvents {
+  /** Returns a pool worker's prefetch for the next handshake. */
+  prefetch(): Prefetch;
   begun(link: Link): void;
   ended(link: Link): void;
   frame(link: Link, frame: DownstreamMessage): void;
@@ -71,6 +74,8 @@ export class Connection {
   readonly credential: Credential;
   readonly #instance: string = randomId(); // identifies this client across its sessions
   #sessionId: string;
+  #assignedId = ""; // of a pool worker
+  #resumeSecret = ""; // proves the assigned id at a reconnect
   #place = 0;
   #forced: AetherError | undefined;
   #comeBack = 0; // when a gateway that ends wants its clients back, by the clock
@@ -97,15 +102,24 @@ export class Connection {
         this.link?.wake();
         this.#hurry.abort();
       }),
-      env.onLeave(() => {
+      env.onLeave((frozen) => {
         void this.link?.flushNow();
-        if ("agent" in s.identity) void this.link?.announceClose();
+        // An announced close gives up the session's tasks, and a frozen page may continue them.
+        if (!frozen && !("user" in s.identity)) void this.link?.announceClose();
       }),
     ];
   }
 
   get sessionId(): string {
     return this.#sessionId;
+  }
+
+  /** The principal's address. */
+  get address(): string {
+    const id = this.s.identity;
+    if ("user" in id) return `us::${id.user}::${this.tab?.windowId ?? ""}`;
+    const [prefix, { workspace, implementation, specifier }] = "agent" in id ? ["ag", id.agent] : [this.s.pooled ? "ta" : "tu", id.worker];
+    return `${prefix}::${workspace}::${implementation}::${specifier || this.#assignedId}`;
   }
 
   /** Why it is over, or undefined. */
@@ -276,6 +290,8 @@ export class Connection {
   private begin(link: Link): void {
     this.link = link;
     this.#sessionId = link.ack.sessionId;
+    this.#assignedId = link.ack.assignedId;
+    this.#resumeSecret = link.ack.resumeSecret;
     this.tab?.remember(this.#sessionId);
     const next = this.#next;
     this.#next = deferred();
@@ -290,7 +306,10 @@ export class Connection {
       identity:
         "agent" in id
           ? { case: "agent", value: id.agent }
-          : { case: "user", value: { userId: id.user, windowId: this.tab?.windowId ?? this.s.windowId } },
+          : "worker" in id
+            ? { case: "task", value: { workspace: id.worker.workspace, implementation: id.worker.implementation, uniqueSpecifier: id.worker.specifier ?? "" } }
+            : { case: "user", value: { userId: id.user, windowId: this.tab?.windowId ?? this.s.windowId } },
+      resumeSecret: this.#resumeSecret,
       resumeSessionId: this.#sessionId,
       workspace: this.workspace,
       clientInstance: this.#instance,
@@ -303,6 +322,7 @@ export class Connection {
         maxUnacked: this.s.maxUnacked,
         filters: wireFilters(this.filters),
         echo: this.s.echo,
+        ...(this.s.pooled && { prefetch: this.events.prefetch(), durable: this.s.durable }),
       },
     };
   }

@@ -13,7 +13,7 @@ export interface Environment {
   /** Calls f when the page may have slept or been without network, and is back. Returns what ends it. */
   onWake(f: () => void): () => void;
   /** Calls f when the page is about to go or to be frozen. Returns what ends it. */
-  onLeave(f: () => void): () => void;
+  onLeave(f: (frozen?: boolean) => void): () => void;
 }
 
 /** That of the browser or process in which this runs. */
@@ -41,8 +41,8 @@ export function platform(): Environment {
     onLeave(f) {
       if (!page) return () => undefined;
       return listen([
-        [window, "pagehide", f],
-        [document, "freeze", f],
+        [window, "pagehide", () => f(false)],
+        [document, "freeze", () => f(true)],
       ]);
     },
   };

@@ -7,6 +7,8 @@ import type { Link } from "./link.js";
 import type { MessageHome } from "./message.js";
 import { correlationId, Message, replyTo } from "./message.js";
 import { clampMs, messageOf } from "./errors.js";
+import type { Prefetch } from "./prefetch.js";
+import { Prefetcher } from "./prefetch.js";
 import { delayOf } from "./retry.js";
 import { diagnostic } from "./text.js";
 import { Turns } from "./turns.js";
@@ -25,6 +27,8 @@ interface Entry {
   /** Where it is to be acknowledged: a repeat, in a later session too, joins the one under way. */
   deliveries: { link: Link; id: bigint }[];
   settled: boolean;
+  /** A pool job, which this worker returns if it cannot start it. */
+  job: boolean;
 }
 
 /** A nack that a broken connection may have lost. */
@@ -46,6 +50,10 @@ export interface InboxParts {
   maxUnacked: number;
   sharedBuffer: number;
   manual: boolean;
+  concurrency: number;
+  unordered: boolean;
+  /** This principal is a pool worker. */
+  pooled: boolean;
   /** Whether senders take turns at an address. */
   fair(topic: string): boolean;
   /** Takes a message that answers a request. */
@@ -58,7 +66,7 @@ export interface InboxParts {
 }
 
 /**
- * What has come and is not processed: one after the other, in order. Messages that are to
+ * Queues messages and runs their handlers, up to `concurrency` at once. Messages that are to
  * be acknowledged are bounded by maxUnacked; broadcasts by sharedBuffer, and the oldest are
  * dropped with a notice.
  */
@@ -73,12 +81,27 @@ export class Inbox {
   readonly #seen = new Remembered(sharedWindow);
   readonly #handlers = new Set<{ handler: Handler }>();
   readonly #home: MessageHome;
-  #running = false;
+  readonly #ordered: boolean; // several handlers, but one at a time for each sender
+  readonly #busy = new Set<string>(); // the senders whose messages are being handled
+  readonly #prefetcher: Prefetcher<Entry>;
+  #pool: Link | undefined; // the current session, if it takes a prefetch
+  #handling = 0;
+  #scheduled = false;
   #closed = false;
   #idle: (() => void)[] = [];
 
   constructor(private readonly parts: InboxParts) {
     this.#done = new Remembered(Math.max(leastWindow, 17 * parts.maxUnacked));
+    this.#ordered = parts.concurrency > 1 && !parts.unordered;
+    this.#prefetcher = new Prefetcher({
+      clock: parts.clock,
+      concurrency: parts.concurrency,
+      maxUnacked: parts.maxUnacked,
+      ordered: this.#ordered,
+      deliveries: (job) => job.deliveries.filter(({ link }) => link === this.#pool).length,
+      shrunk: () => this.adapt(),
+      overdue: () => this.releaseUnstarted(),
+    });
     this.#home = {
       settle: (m, verdict, reason, retryAfterMs) => this.settle(m, verdict, reason, retryAfterMs),
       send: (topic, payload, options) => parts.home.send(topic, payload, options),
@@ -89,8 +112,29 @@ export class Inbox {
   handle(handler: Handler): () => void {
     const own = { handler };
     this.#handlers.add(own);
-    void this.run();
-    return () => this.#handlers.delete(own);
+    this.schedule();
+    return () => {
+      this.#handlers.delete(own);
+      this.adapt();
+    };
+  }
+
+  /** The prefetch that fits a pool worker's present state. */
+  get prefetch(): Prefetch {
+    if (this.#closed || this.#handlers.size === 0) return { jobs: 0, onePerSender: false };
+    return this.#prefetcher.wanted(this.#handling, this.parts.concurrency - this.#handling);
+  }
+
+  /** A session has begun. */
+  begin(link: Link): void {
+    if (this.parts.pooled && link.supports(jobsExtension)) this.#pool = link;
+    this.adapt();
+  }
+
+  /** The session has ended. The gateway delivers its unstarted jobs again, possibly to another worker. */
+  end(): void {
+    this.#pool = undefined;
+    this.releaseUnstarted();
   }
 
   /** Wraps a message of the gateway. Unless {@link deliver} has queued it, its ack and nack do nothing. */
@@ -107,6 +151,7 @@ export class Inbox {
     const open = this.#open.get(key);
     if (acked && open) {
       open.deliveries.push({ link, id });
+      this.adapt();
       return;
     }
     if (m.messageId !== "" && (acked ? this.#done : this.#seen).has(key)) {
@@ -125,7 +170,9 @@ export class Inbox {
       }
       return;
     }
-    const entry: Entry = { message, key, deliveries: acked ? [{ link, id }] : [], settled: false };
+    const job = acked && link === this.#pool && m.topic.startsWith("tb::");
+    if (job && this.#closed) return this.tell(link, id, "released", "");
+    const entry: Entry = { message, key, deliveries: acked ? [{ link, id }] : [], settled: false, job };
     this.#entries.set(message, entry);
     if (acked) {
       this.#open.set(key, entry);
@@ -134,15 +181,31 @@ export class Inbox {
       if (this.#shared >= this.parts.sharedBuffer) this.dropOldest();
       this.#shared++;
     }
-    if (this.#turns.hold(lineOf(entry), entry, this.parts.fair(m.topic))) return;
+    if (job) this.#prefetcher.queued(entry);
+    else if (this.#turns.hold(lineOf(entry), entry, this.parts.fair(m.topic))) return;
     this.#queue.push(entry);
-    void this.run();
+    this.schedule();
   }
 
-  /** Begins no further handler; resolves when the running one has ended. */
+  /** Begins no further handler, and returns the unstarted jobs; resolves when the running handlers have ended. */
   async close(): Promise<void> {
     this.#closed = true;
-    if (this.#running) await new Promise<void>((resolve) => this.#idle.push(resolve));
+    this.releaseUnstarted();
+    if (this.#handling > 0) await new Promise<void>((resolve) => this.#idle.push(resolve));
+  }
+
+  private releaseUnstarted(): void {
+    const jobs = this.#queue.filter((e) => e.job);
+    this.#queue = this.#queue.filter((e) => !e.job);
+    this.#prefetcher.reset();
+    for (const { message } of jobs) this.settle(message, "released", "");
+    this.adapt();
+  }
+
+  /** Sends the gateway a pool worker's prefetch if it has changed. */
+  private adapt(): void {
+    this.#pool?.acks.prefetch(this.prefetch);
+    this.#pool?.ackNext();
   }
 
   private settle(m: Message, verdict: Verdict, reason: string, retryAfterMs = 0): void {
@@ -152,9 +215,11 @@ export class Inbox {
     if (entry.deliveries.length === 0) return;
     this.#open.delete(entry.key);
     // What failed is forgotten, because it is to be processed again.
-    if (verdict !== "requeued") this.#done.add(entry.key);
-    else this.rememberNack(entry, reason, clampMs(retryAfterMs));
+    if (verdict === "requeued") this.rememberNack(entry, reason, clampMs(retryAfterMs));
+    else if (verdict !== "released") this.#done.add(entry.key);
     entry.deliveries.forEach(({ link, id }) => this.tell(link, id, verdict, reason, retryAfterMs));
+    this.#prefetcher.settled(entry, verdict === "requeued");
+    this.adapt();
   }
 
   private rememberNack({ key, message, deliveries }: Entry, reason: string, retryAfterMs: number): void {
@@ -175,7 +240,9 @@ export class Inbox {
   }
 
   private tell(link: Link, id: bigint, verdict: Verdict, reason: string, retryAfterMs = 0): void {
-    if (link.acks.settle(id, verdict, reason, retryAfterMs)) link.ackSoon();
+    if (!link.acks.settle(id, verdict, reason, retryAfterMs)) return;
+    if (link === this.#pool) link.ackNext();
+    else link.ackSoon();
   }
 
   /** If most wait for their turn, it is at the cost of the sender who has the most. */
@@ -199,24 +266,44 @@ export class Inbox {
     return entry;
   }
 
-  private async run(): Promise<void> {
-    if (this.#running) return;
-    this.#running = true;
-    // Not within the loop that reads the stream.
-    await Promise.resolve();
-    while (!this.#closed && this.#handlers.size > 0) {
-      const entry = this.remove(0);
+  /** Dispatches soon, but not within the loop that reads the stream. */
+  private schedule(): void {
+    if (this.#scheduled) return;
+    this.#scheduled = true;
+    queueMicrotask(() => {
+      this.#scheduled = false;
+      this.dispatch();
+    });
+  }
+
+  /** Starts handlers while there is room, each on the oldest message whose sender is free. */
+  private dispatch(): void {
+    while (!this.#closed && this.#handlers.size > 0 && this.#handling < this.parts.concurrency) {
+      const entry = this.remove(this.#queue.findIndex((e) => !this.#busy.has(e.message.source)));
       if (!entry) break;
-      if (entry.deliveries.length === 0) this.#shared--;
-      try {
-        for (const { handler } of [...this.#handlers]) await handler(entry.message);
-        if (!this.parts.manual) this.settle(entry.message, "acked", "");
-      } catch (reason) {
-        this.settle(entry.message, "requeued", messageOf(reason), delayOf(reason));
-        if (delayOf(reason) === 0) this.parts.failed(reason); // a retry that the handler scheduled is no surprise
-      }
+      void this.run(entry);
     }
-    this.#running = false;
-    this.#idle.splice(0).forEach((f) => f());
+    this.adapt();
+  }
+
+  private async run(entry: Entry): Promise<void> {
+    const { message } = entry;
+    this.#handling++;
+    if (this.#ordered) this.#busy.add(message.source);
+    if (entry.deliveries.length === 0) this.#shared--;
+    if (entry.job) this.#prefetcher.started(entry);
+    let failure: { reason: unknown } | undefined;
+    try {
+      for (const { handler } of [...this.#handlers]) await handler(message);
+    } catch (reason) {
+      failure = { reason };
+    }
+    this.#handling--;
+    this.#busy.delete(message.source);
+    this.schedule();
+    if (failure) this.settle(message, "requeued", messageOf(failure.reason), delayOf(failure.reason));
+    else if (!this.parts.manual) this.settle(message, "acked", "");
+    if (this.#handling === 0) this.#idle.splice(0).forEach((f) => f());
+    if (failure && delayOf(failure.reason) === 0) this.parts.failed(failure.reason); // a retry that the handler scheduled is no surprise
   }
 }

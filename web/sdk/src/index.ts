@@ -5,13 +5,20 @@
  */
 export { connect, Session } from "./session.js";
 export type { CloseOptions, SessionEvents } from "./session.js";
-export type { AgentIdentity, ConnectOptions, TokenProvider, TokenReason } from "./options.js";
+export type { AgentIdentity, ConnectOptions, TokenProvider, TokenReason, WorkerIdentity } from "./options.js";
 export { AetherError } from "./errors.js";
 export type { AetherErrorInit, ClientCode } from "./errors.js";
 export { Answer } from "./answer.js";
 export type { AnswerEvent, AskOptions, CallRecord, ChatMessage, Content, ConversationPage } from "./answer.js";
 export { Call } from "./serve.js";
 export type { CallHandler, CallServer, ServeOptions } from "./serve.js";
+export { launchOptions } from "./launch.js";
+export { Keys } from "./keys.js";
+export type { Comparison, KeySpace, Scope, WriteOptions } from "./keys.js";
+export { Checkpoints } from "./checkpoints.js";
+export type { Checkpoint } from "./checkpoints.js";
+export type { AssignedTask, TaskSpec } from "./taskops.js";
+export type { Report } from "./progress.js";
 export type { CallOptions } from "./calls.js";
 export type { CredentialChange, State, StateChange } from "./connection.js";
 export type { Filter } from "./filters.js";

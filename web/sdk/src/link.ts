@@ -67,6 +67,7 @@ export class Link {
   #cancelWatch: () => void = () => undefined;
   #flushing: Promise<void> | undefined;
   #cancelFlush: (() => void) | undefined;
+  #ackingNext = false;
 
   private constructor(private readonly parts: LinkParts) {
     this.#client = createClient(AetherBrowser, parts.transport);
@@ -141,6 +142,16 @@ export class Link {
     if (this.acks.settled >= ackBatch) void this.flush();
     if (this.#cancelFlush) return;
     this.#cancelFlush = this.parts.clock.after(ackDelayMs, () => void this.flush());
+  }
+
+  /** Flushes {@link acks} after the current microtasks, because the gateway assigns pool jobs only up to the prefetch. */
+  ackNext(): void {
+    if (this.#ackingNext || !this.acks.due) return;
+    this.#ackingNext = true;
+    void (this.#flushing ?? Promise.resolve()).then(() => {
+      this.#ackingNext = false;
+      return this.flush();
+    });
   }
 
   /** Tells it now. Resolves when the gateway has heard of all, or the link has ended. */

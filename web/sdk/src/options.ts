@@ -26,11 +26,18 @@ export interface AgentIdentity {
   specifier: string;
 }
 
-/** The options of `connect`. `url`, a token and `user` (or `agent`) are required. */
+/** A worker in the pool of an implementation (`ta`) or, with a specifier, a unique task (`tu`). */
+export interface WorkerIdentity {
+  workspace: string;
+  implementation: string;
+  specifier?: string;
+}
+
+/** The options of `connect`. `url`, a token and one of `user`, `agent` and `worker` are required. */
 export interface ConnectOptions {
   /** The gateway's HTTP URL, for example `https://gateway.example.com`, or a list of failover URLs of one deployment. */
   url: string | readonly string[];
-  /** The credential. When it expires the session ends, unless {@link Session.reauthenticate} provides a new one. */
+  /** The credential: a JWT, an API key or a launch's task token. When it expires the session ends, unless {@link Session.reauthenticate} provides a new one. */
   token?: string;
   /** Fetches tokens, at connect and for renewals. */
   tokenProvider?: TokenProvider;
@@ -38,6 +45,17 @@ export interface ConnectOptions {
   user?: string;
   /** Connect as an agent instead of a user, typically in Node. */
   agent?: AgentIdentity;
+  /** Connect as a task. Pool workers compete for the messages to `tb::WORKSPACE::IMPLEMENTATION`. */
+  worker?: WorkerIdentity;
+  /** Makes a pool worker's pool durable: from then on it keeps its jobs while it has no worker. */
+  durable?: boolean;
+  /**
+   * How many messages the handlers process at once; default 1, at most 1024. Each sender's messages run in order, and
+   * different senders run in parallel.
+   */
+  concurrency?: number;
+  /** Lets the messages of one sender run in parallel. It has no effect unless `concurrency` is above 1. */
+  unordered?: boolean;
   /**
    * The user's window, whose address is `us::USER::WINDOW`. By default each tab has its own id in sessionStorage, so
    * that a reloaded page gets its backlog. Outside a browser the default is a new id each time.
@@ -51,7 +69,7 @@ export interface ConnectOptions {
   echo?: boolean;
   /** "auto": a message is acknowledged when its handlers have returned. "manual": by {@link Message.ack}. */
   ack?: "auto" | "manual";
-  /** The maximum number of unacknowledged messages in flight; default 64. */
+  /** The maximum number of unacknowledged messages in flight; default 64, or `concurrency` if that is more. */
   maxUnacked?: number;
   /**
    * The number of broadcasts buffered for the handlers; default 1024. A full buffer drops the oldest and reports a
@@ -89,7 +107,12 @@ export interface ConnectOptions {
 /** The options with their defaults, and checked. */
 export interface Settings {
   urls: string[];
-  identity: { user: string } | { agent: AgentIdentity };
+  identity: { user: string } | { agent: AgentIdentity } | { worker: WorkerIdentity };
+  /** The identity is a pool worker. */
+  pooled: boolean;
+  durable: boolean;
+  concurrency: number;
+  unordered: boolean;
   windowId: string;
   workspace: string;
   filters: readonly Filter[];
@@ -124,24 +147,33 @@ export function settle(o: ConnectOptions): Settings {
   if (urls.length === 0) wrong.push("url is missing");
   if ((o.token === undefined) === (o.tokenProvider === undefined)) wrong.push("either token or tokenProvider is needed");
   if (o.token === "") wrong.push("token is empty");
-  if ((o.user === undefined) === (o.agent === undefined)) wrong.push("either user or agent is needed");
+  if ([o.user, o.agent, o.worker].filter((id) => id !== undefined).length !== 1) wrong.push("exactly one of user, agent and worker is needed");
   if (o.user === "") wrong.push("user is empty");
   if (o.agent && (!o.agent.workspace || !o.agent.implementation || !o.agent.specifier)) {
     wrong.push("agent needs workspace, implementation and specifier");
   }
-  if (o.agent && (o.windowId !== undefined || o.workspace !== undefined)) wrong.push("windowId and workspace are for users");
+  if (o.worker && (!o.worker.workspace || !o.worker.implementation)) wrong.push("worker needs workspace and implementation");
+  const pooled = !!o.worker && !o.worker.specifier;
+  if (o.durable && !pooled) wrong.push("durable is for pool workers");
+  const concurrency = number("concurrency", 1, 1024);
+  if (concurrency % 1 > 0) wrong.push("concurrency must be a whole number");
+  if ((o.agent || o.worker) && (o.windowId !== undefined || o.workspace !== undefined)) wrong.push("windowId and workspace are for users");
   if (o.windowId === "") wrong.push("windowId is empty");
   if (o.ack !== undefined && o.ack !== "auto" && o.ack !== "manual") wrong.push(`ack is ${String(o.ack)}`);
   wrong.push(...checkFilters(o.filters ?? []));
   const settings: Settings = {
     urls,
-    identity: o.agent ? { agent: { ...o.agent } } : { user: o.user ?? "" },
+    identity: o.agent ? { agent: { ...o.agent } } : o.worker ? { worker: { ...o.worker } } : { user: o.user ?? "" },
+    pooled,
+    durable: o.durable ?? false,
+    concurrency,
+    unordered: o.unordered ?? false,
     windowId: o.windowId ?? "",
     workspace: o.workspace ?? "",
     filters: [...(o.filters ?? [])],
     echo: o.echo ?? false,
     manual: o.ack === "manual",
-    maxUnacked: number("maxUnacked", 64, 4096),
+    maxUnacked: number("maxUnacked", Math.max(64, concurrency), 4096),
     maxTasks: number("maxTasks", 16, 1024),
     failFast: o.failFast ?? false,
     sharedBuffer: number("sharedBuffer", 1024, 1 << 20),

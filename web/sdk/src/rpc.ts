@@ -4,15 +4,13 @@ import type { Clock } from "./clock.js";
 import { Backoff, sleep } from "./clock.js";
 import { AetherError } from "./errors.js";
 import { callsExtension } from "./extensions.js";
-import type { DownstreamMessage } from "./gen/aether/v1/gateway_pb.js";
 import type { TaskOperationSchema } from "./gen/aether/v1/task_pb.js";
 import { randomId } from "./ids.js";
 import type { Link } from "./link.js";
+import type { ResponseKind, ResponseOf } from "./responses.js";
+import { rejection, responseOf } from "./responses.js";
 import { diagnostic } from "./text.js";
 import type { Frame } from "./uplink.js";
-
-type Payload = DownstreamMessage["payload"];
-type Response<K extends Payload["case"]> = Extract<Payload, { case: K }>["value"];
 
 /** The fields of a task operation. */
 export type Operation = Exclude<MessageInitShape<typeof TaskOperationSchema>, { $typeName: string }>;
@@ -41,16 +39,14 @@ export class Rpc {
   }
 
   /** Sends a frame with a new request id, and returns its response. */
-  async request<K extends Payload["case"]>(frame: Frame, response: K, o: RpcOptions): Promise<Response<K>> {
+  async request<K extends ResponseKind>(frame: Frame, response: K, o: RpcOptions): Promise<ResponseOf<K>> {
     const repeat = (link: Link): boolean => {
       if (!link.supports(callsExtension)) throw new AetherError("ERR_NOT_IMPLEMENTED", `the gateway does not support ${callsExtension}`);
       return o.repeat?.(link) ?? true;
     };
-    const send = async (options: CallOptions): Promise<Response<K>> => {
+    const send = async (options: CallOptions): Promise<ResponseOf<K>> => {
       const replies = await this.calls.execute({ ...frame, value: { ...frame.value, requestId: randomId() } } as Frame, { ...options, repeat });
-      const found: DownstreamMessage | undefined = replies.find((r: DownstreamMessage): boolean => r.payload.case === response);
-      if (!found) throw new AetherError("ERR_INTERNAL", "the gateway returned no response");
-      return found.payload.value as Response<K>;
+      return responseOf(replies, response);
     };
     return o.patient ? this.persist(send, o.signal) : send(o);
   }
@@ -60,8 +56,7 @@ export class Rpc {
     const frame: Frame = { case: "taskOp", value: { ...operation, operationId: randomId(), reason: diagnostic(operation.reason ?? "") } };
     const send = async (options: CallOptions): Promise<void> => {
       const { success, error } = await this.request(frame, "taskOp", options);
-      const [, code = "ERR_INTERNAL", text = error] = /^(ERR_\w+): (.*)$/s.exec(error) ?? [];
-      if (!success) throw new AetherError(code, text, { details: { rejected: "true" } });
+      if (!success) throw rejection(error);
     };
     return o.patient ? this.persist(send, o.signal) : send(o);
   }

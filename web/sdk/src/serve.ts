@@ -8,6 +8,7 @@ import { invalid } from "./options.js";
 import type { Part } from "./output.js";
 import { Output } from "./output.js";
 import type { Operation, Rpc } from "./rpc.js";
+import { Slots } from "./slots.js";
 
 /** How many calls of a conversation a history has. */
 const maxHistory: number = 100;
@@ -20,7 +21,7 @@ export type CallHandler = (call: Call) => unknown;
 
 /** The options of `serve`. */
 export interface ServeOptions {
-  /** How many calls the gateway assigns at once; default 16, at most 1024. Further calls stay queued. */
+  /** How many handlers run at once; default 16, at most 1024. Further calls stay queued at the gateway. */
   concurrency?: number;
   /** The maximum number of attempts of calls whose caller set none; default 1, at most 100. Allow more only if the handler is safe to repeat. */
   attempts?: number;
@@ -127,7 +128,7 @@ function reasonOf(e: unknown): string {
 /** One run of a handler. */
 class Turn {
   readonly output: Output;
-  readonly #life: AbortController = new AbortController(); // aborts when the gateway has ended the turn
+  readonly #life: AbortController = new AbortController();
   readonly #handler: AbortController = new AbortController();
 
   constructor(
@@ -135,6 +136,11 @@ class Turn {
     readonly assignment: TaskAssignment,
   ) {
     this.output = new Output(rpc, assignment.taskId, assignment.turn);
+  }
+
+  /** Aborts when the gateway has ended the turn. */
+  get signal(): AbortSignal {
+    return this.#life.signal;
   }
 
   get ended(): boolean {
@@ -192,9 +198,17 @@ class Turn {
   }
 }
 
+/** One call of `serve`. */
+interface Server {
+  handler: CallHandler;
+  concurrency: number;
+  maxAttempts: number;
+  slots: Slots;
+}
+
 /** A session's part as a worker for calls. */
 export class Serving {
-  #server: { handler: CallHandler; concurrency: number; maxAttempts: number } | undefined;
+  #server: Server | undefined;
   readonly #latest = new Map<string, Turn>(); // by task id
   readonly #running = new Set<Promise<void>>();
   #announcing: Promise<unknown> = Promise.resolve();
@@ -209,7 +223,8 @@ export class Serving {
     if (!(Number.isInteger(concurrency) && concurrency >= 1 && concurrency <= 1024)) throw invalid("concurrency must be 1 to 1024");
     if (!(Number.isInteger(attempts) && attempts >= 1 && attempts <= 100)) throw invalid("attempts must be 1 to 100");
     if (this.#server) throw invalid("the session already serves calls");
-    const server = (this.#server = { handler, concurrency, maxAttempts: attempts });
+    const server: Server = { handler, concurrency, maxAttempts: attempts, slots: new Slots(concurrency) };
+    this.#server = server;
     try {
       await this.announce();
     } catch (e) {
@@ -222,6 +237,7 @@ export class Serving {
   /** Takes no further calls, and resolves when the running ones have ended. */
   async stop(): Promise<void> {
     if (this.#server) {
+      this.#server.slots.close();
       this.#server = undefined;
       this.announce().catch((): undefined => undefined); // the next assignment repeats it
     }
@@ -246,9 +262,7 @@ export class Serving {
     old?.end(turnEnded());
     const turn: Turn = new Turn(this.rpc, a);
     this.#latest.set(a.taskId, turn);
-    // Without the announcement the gateway could assign a returned call here again.
-    const work: Promise<void> = this.#server ? turn.run(this.#server.handler, this.failed) : this.announce().then(() => turn.operate({ op: Op.REJECT }));
-    const running: Promise<void> = work
+    const running: Promise<void> = this.work(turn)
       .catch((e: unknown): void => (turn.ended ? undefined : this.report(e)))
       .finally((): void => {
         this.#running.delete(running);
@@ -262,13 +276,23 @@ export class Serving {
     if (held && held.assignment.turn <= turn) held.end(turnEnded());
   }
 
+  /** Runs a turn, or returns it to the queue if the server has stopped. The handler of a cancelled call keeps its slot until it returns. */
+  private async work(turn: Turn): Promise<void> {
+    const server: Server | undefined = this.#server;
+    if (server && (await server.slots.acquire(turn.signal))) return turn.run(server.handler, this.failed).finally((): void => server.slots.release());
+    if (turn.ended) return;
+    await this.announce(); // without it the gateway could assign the returned call here again
+    await turn.operate({ op: Op.REJECT });
+  }
+
   /** Gives the gateway the current concurrency. Announcements run in order, so none overtakes a newer one. */
   private announce(): Promise<unknown> {
     const send = (): Promise<unknown> => {
       const value = { concurrency: this.#server?.concurrency ?? 0, maxAttempts: this.#server?.maxAttempts ?? 0 };
       return this.rpc.request({ case: "serveCalls", value }, "serveCalls", { patient: true });
     };
-    return (this.#announcing = this.#announcing.then(send, send));
+    this.#announcing = this.#announcing.then(send, send);
+    return this.#announcing;
   }
 
   private report(e: unknown): void {

@@ -15,7 +15,7 @@ import { checkFilters, wireFilters } from "./filters.js";
 import type { DownstreamMessage } from "./gen/aether/v1/gateway_pb.js";
 import type { MessageStatus } from "./gen/aether/v1/messaging_pb.js";
 import type { TaskFilterSchema, TaskInfo, TaskQueryResponse, TaskQuerySchema } from "./gen/aether/v1/task_pb.js";
-import { TaskQuery_OpType } from "./gen/aether/v1/task_pb.js";
+import { TaskOperation_OpType as Op, TaskQuery_OpType } from "./gen/aether/v1/task_pb.js";
 import { randomId } from "./ids.js";
 import type { Handler } from "./inbox.js";
 import { Inbox } from "./inbox.js";
@@ -42,6 +42,15 @@ import { Feeds } from "./feeds.js";
 import { Rpc } from "./rpc.js";
 import type { CallHandler, CallServer, ServeOptions } from "./serve.js";
 import { Serving } from "./serve.js";
+import { Checkpoints } from "./checkpoints.js";
+import type { KeySpace } from "./keys.js";
+import { Keys } from "./keys.js";
+import type { Report } from "./progress.js";
+import { reportFrame } from "./progress.js";
+import type { Execute } from "./responses.js";
+import { rejection, responseOf } from "./responses.js";
+import type { AssignedTask, TaskSpec } from "./taskops.js";
+import { assignedTaskOf, createTask, operateTask } from "./taskops.js";
 
 /** The events of a session, other than messages. */
 export interface SessionEvents {
@@ -52,6 +61,8 @@ export interface SessionEvents {
   credential: CredentialChange;
   workspace: { workspace: string };
   deadLetter: DeadLetter;
+  /** The gateway assigned a task to this worker. Tasks that arrive before the first listener wait for it. */
+  task: AssignedTask;
   /** A further or late reply to a request that has ended. It is acknowledged, and no handler gets it. */
   lateReply: Message;
   /** Any other frame from the gateway that no call was waiting for. */
@@ -96,8 +107,8 @@ export async function connectIn(env: Environment, options: ConnectOptions): Prom
 
 /** One connected principal, which reconnects automatically. Create it with {@link connect}. */
 export class Session {
-  /** This principal's address. */
-  readonly address: string;
+  /** The state that this identity saves for its next session. Users have none. */
+  readonly checkpoints: Checkpoints;
   /** The user's window; "" for agents. */
   readonly windowId: string;
   /** Resolves when the session has ended, with the error if it failed permanently. */
@@ -112,6 +123,8 @@ export class Session {
   readonly #rpc: Rpc;
   readonly #feeds: Feeds;
   readonly #serving: Serving;
+  readonly #execute: Execute = (frame, options) => this.execute(frame, options);
+  #unheard: AssignedTask[] = []; // assigned before the first listener; only held tasks stay
   #closing = false;
   #keepalive = false;
   #warnedOfLateReply = false;
@@ -124,12 +137,8 @@ export class Session {
     tab: Tab | undefined,
     place: () => void,
   ) {
-    const id = s.identity;
     this.windowId = tab?.windowId ?? "";
-    this.address =
-      "agent" in id
-        ? `ag::${id.agent.workspace}::${id.agent.implementation}::${id.agent.specifier}`
-        : `us::${id.user}::${this.windowId}`;
+    this.checkpoints = new Checkpoints(this.#execute);
     const failed = options.onListenerError ?? ((reason: unknown) => console.error("aether: a listener failed:", reason));
     this.#emitter = new Emitter(failed);
     this.#outbox = new Outbox(env.clock, s.maxPending, s.pendingBytes);
@@ -142,6 +151,9 @@ export class Session {
       fair: (topic) =>
         topic.startsWith("metric::") || this.#connection.filters.some((f) => f.fair && topic.startsWith(`${f.prefix}::`)),
       manual: s.manual,
+      concurrency: s.concurrency,
+      unordered: s.unordered,
+      pooled: s.pooled,
       answered: (correlation, m) => this.#requests.answered(correlation, m),
       self: () => this.address,
       dropped: (topic, dropped) => this.#emitter.emit("gap", { topic, reason: "lagged", dropped, firstMissing: undefined, firstAvailable: undefined }),
@@ -153,7 +165,9 @@ export class Session {
     let over!: (why: AetherError | undefined) => void;
     this.ended = new Promise((resolve) => (over = resolve));
     this.#connection = new Connection(s, env, new Credential(options), tab, options.transport ?? ((url) => this.transport(url)), {
+      prefetch: () => this.#inbox.prefetch,
       begun: (link) => {
+        this.#inbox.begin(link);
         this.#requests.begin(link);
         this.#outbox.begin(link);
         this.#calls.begin(link);
@@ -162,6 +176,7 @@ export class Session {
         this.#serving.begin();
       },
       ended: (link) => {
+        this.#inbox.end();
         this.#outbox.end(link);
         this.#calls.end();
         this.#feeds.end();
@@ -187,7 +202,7 @@ export class Session {
     this.#serving = new Serving(this.#rpc, failed);
     this.#tasks = new TaskTracker({
       clock: env.clock,
-      self: this.address,
+      self: () => this.address,
       list: (filter) => this.taskQuery({ op: TaskQuery_OpType.LIST, filter }),
       missed: (progress) => this.#emitter.emit("progress", progress),
     });
@@ -196,6 +211,11 @@ export class Session {
   /** @internal */
   start(signal?: AbortSignal): Promise<void> {
     return this.#connection.start(this.s.connectTimeoutMs, signal);
+  }
+
+  /** This principal's address. The gateway assigns that of a pool worker, which keeps it across reconnects. */
+  get address(): string {
+    return this.#connection.address;
   }
 
   get state(): State {
@@ -218,14 +238,15 @@ export class Session {
   }
 
   /**
-   * Adds a listener. "message" handlers get the messages one at a time, in order. The SDK acknowledges a message when
-   * the handlers return or their promises resolve; if one throws, the gateway retries the message with backoff.
-   * Messages stay queued until there is a handler.
+   * Adds a listener. "message" handlers get the messages in order, `concurrency` at a time. The SDK acknowledges a
+   * message when the handlers return or their promises resolve; if one throws, the gateway retries the message with
+   * backoff. Messages stay queued until there is a handler.
    */
   on(name: "message", handler: Handler): Unsubscribe;
   on<K extends keyof SessionEvents>(name: K, listener: (event: SessionEvents[K]) => void): Unsubscribe;
   on(name: string, listener: (event: never) => unknown): Unsubscribe {
     if (name === "message") return this.#inbox.handle(listener as Handler);
+    if (name === "task") queueMicrotask(() => this.offerTasks());
     return this.#emitter.on(name as keyof SessionEvents, listener as (event: unknown) => void);
   }
 
@@ -309,15 +330,69 @@ export class Session {
     return task;
   }
 
-  private async taskQuery(query: MessageInitShape<typeof TaskQuerySchema>): Promise<TaskQueryResponse> {
-    const replies = await this.#calls.execute({ case: "taskQuery", value: { ...query, requestId: randomId() } }, { repeat: true });
-    for (const r of replies) {
-      if (r.payload.case !== "taskQuery") continue;
-      if (r.payload.value.success) return r.payload.value;
-      const [, code, text] = /^(ERR_\w+): (.*)$/s.exec(r.payload.value.error) ?? [];
-      throw new AetherError(code ?? "ERR_INTERNAL", text ?? r.payload.value.error);
-    }
-    throw new AetherError("ERR_INTERNAL", "the gateway returned no tasks");
+  private async taskQuery(query: MessageInitShape<typeof TaskQuerySchema>, options: CallOptions = {}): Promise<TaskQueryResponse> {
+    const replies = await this.#calls.execute({ case: "taskQuery", value: { ...query, requestId: randomId() } }, { ...options, repeat: true });
+    const response = responseOf(replies, "taskQuery");
+    if (!response.success) throw rejection(response.error);
+    return response;
+  }
+
+  /**
+   * Creates a task, and returns its id. The creator gets `progress` events about it. The SDK retries this and the other
+   * task operations across reconnects, without a second effect.
+   */
+  createTask(spec: TaskSpec, options: CallOptions = {}): Promise<string> {
+    return createTask(this.#execute, spec, this.#rpc.maxPayload, options);
+  }
+
+  /** Reports that this worker has started an assigned task, or takes a task that is queued for it or its pool. */
+  claimTask(id: string, options: CallOptions = {}): Promise<TaskInfo> {
+    return operateTask(this.#execute, Op.CLAIM, id, "", options);
+  }
+
+  /** Marks a task as completed. */
+  completeTask(id: string, options: CallOptions = {}): Promise<TaskInfo> {
+    return operateTask(this.#execute, Op.COMPLETE, id, "", options);
+  }
+
+  /** Reports a failed attempt; a task with attempts left is queued again. Every reason is repaired and truncated to 16 KiB. */
+  failTask(id: string, reason: string, options: CallOptions = {}): Promise<TaskInfo> {
+    return operateTask(this.#execute, Op.FAIL, id, reason, options);
+  }
+
+  /** Declines an assigned task. A pool task goes to another worker. */
+  rejectTask(id: string, reason = "", options: CallOptions = {}): Promise<TaskInfo> {
+    return operateTask(this.#execute, Op.REJECT, id, reason, options);
+  }
+
+  /** Cancels a task. Its worker gets a `progress` event. */
+  cancelTask(id: string, reason = "", options: CallOptions = {}): Promise<TaskInfo> {
+    return operateTask(this.#execute, Op.CANCEL, id, reason, options);
+  }
+
+  /** Starts a new attempt of an ended task. Only its creator may. */
+  retryTask(id: string, options: CallOptions = {}): Promise<TaskInfo> {
+    return operateTask(this.#execute, Op.RETRY, id, "", options);
+  }
+
+  /** Pauses a task until {@link resumeTask}. */
+  pauseTask(id: string, reason = "", options: CallOptions = {}): Promise<TaskInfo> {
+    return operateTask(this.#execute, Op.PAUSE, id, reason, options);
+  }
+
+  /** Resumes a paused or waiting task. */
+  resumeTask(id: string, options: CallOptions = {}): Promise<TaskInfo> {
+    return operateTask(this.#execute, Op.RESUME, id, "", options);
+  }
+
+  /** Sends a progress report, which the gateway does not store. The SDK does not retry it. Users cannot report. */
+  async report(report: Report, options: CallOptions = {}): Promise<void> {
+    await this.execute(reportFrame(report), options);
+  }
+
+  /** Returns a key space of the key-value store. Users have no keys. */
+  keys(space: KeySpace = {}): Keys {
+    return new Keys(this.#execute, space);
   }
 
   /**
@@ -329,16 +404,23 @@ export class Session {
     return this.#serving.serve(handler, options);
   }
 
-  /** Returns the answer of an earlier call, from its first event. ERR_NOT_FOUND if it does not exist or belongs to another principal. */
-  async attach(taskId: string): Promise<Answer> {
-    await this.task(taskId);
-    return new Answer(taskId, this.#rpc, this.#feeds);
+  /**
+   * Returns the answer of an earlier call. ERR_NOT_FOUND if it does not exist or belongs to another principal. The answer
+   * begins with its first event, or after the event `afterSeq`; reading throws ERR_OUT_OF_RANGE if that is beyond the end.
+   */
+  async attach(taskId: string, options: CallOptions & { afterSeq?: number } = {}): Promise<Answer> {
+    const answer = new Answer(taskId, this.#rpc, this.#feeds, options.afterSeq);
+    await this.taskQuery({ op: TaskQuery_OpType.GET, taskId }, options);
+    return answer;
   }
 
-  /** Lists this principal's calls in a conversation, newest first. All windows of a user share their conversations. `limit` is at most 100; default 20. */
-  conversation(contextId: string, options: CallOptions & { limit?: number; pageToken?: string } = {}): Promise<ConversationPage> {
-    const { limit = 0, pageToken = "" } = options;
-    return readConversation(this.#rpc, { contextId, limit, pageToken }, options);
+  /**
+   * Lists this principal's calls in a conversation, newest first. All windows of a user share their conversations.
+   * `limit` is at most 100; default 20. `workspace` is that of the called agents, and defaults to this principal's.
+   */
+  conversation(contextId: string, options: CallOptions & { limit?: number; pageToken?: string; workspace?: string } = {}): Promise<ConversationPage> {
+    const { limit = 0, pageToken = "", workspace = "" } = options;
+    return readConversation(this.#rpc, { contextId, limit, pageToken, workspace }, options);
   }
 
   /**
@@ -368,9 +450,9 @@ export class Session {
   }
 
   /**
-   * Closes the session gracefully within `timeoutMs`: it starts no further handler, waits for the running handler and
-   * pending sends, and sends the acknowledgements. Do not await it in a handler. An agent then takes up to 2 s to
-   * announce the close, so that its unfinished messages lose no attempt.
+   * Closes the session gracefully within `timeoutMs`: it starts no further handler, returns unstarted pool jobs, waits
+   * for the running handlers and pending sends, and sends the acknowledgements. Do not await it in a handler. An agent or
+   * worker then takes up to 2 s to announce the close, so that its unfinished messages lose no attempt and its launch completes.
    */
   async close(options: CloseOptions = {}): Promise<void> {
     if (this.#closing || this.state === "closed") return;
@@ -383,7 +465,7 @@ export class Session {
     await Promise.race([this.#connection.link?.flush(), patience]);
     cancel();
     late.abort();
-    if ("agent" in this.s.identity) {
+    if (!("user" in this.s.identity)) {
       // Also when the time is over: an interrupted handler has not crashed. A user's window never counts as crashed.
       const announced = new AbortController();
       await Promise.race([this.#connection.link?.announceClose(), sleep(this.env.clock, announceMs, announced.signal)]);
@@ -408,8 +490,9 @@ export class Session {
         return;
       case "taskAssignment":
         if (payload.value.call) return this.#serving.assigned(payload.value);
-        if (this.#tasks.assigned(payload.value)) this.#emitter.emit("frame", frame);
-        return;
+        if (!this.#tasks.assigned(payload.value)) return;
+        this.offerTasks(assignedTaskOf(payload.value));
+        return this.#emitter.emit("frame", frame);
       case "turnEnded":
         return this.#serving.turnEnded(payload.value);
       case "taskEventBatch":
@@ -428,6 +511,13 @@ export class Session {
       default:
         if (!this.#outbox.answer(frame) && !this.#calls.answer(frame)) this.#emitter.emit("frame", frame);
     }
+  }
+
+  /** Emits the assignments, or keeps them until there is a listener. */
+  private offerTasks(...assigned: AssignedTask[]): void {
+    const earlier = this.#unheard.filter((t) => this.#tasks.holds(t.id, t.attempt) && t.id !== assigned[0]?.id);
+    this.#unheard = [...earlier, ...assigned];
+    if (this.#emitter.has("task")) for (const task of this.#unheard.splice(0)) this.#emitter.emit("task", task);
   }
 
   private lateReply(reply: Message): void {

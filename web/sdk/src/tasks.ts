@@ -36,7 +36,7 @@ interface Known {
 export interface TaskParts {
   clock: Clock;
   /** This principal's address. */
-  self: string;
+  self(): string;
   list(filter: { taskIds: string[]; limit: number; pageToken: string }): Promise<TaskQueryResponse>;
   /** Gives the program a notice that it missed. */
   missed(progress: Progress): void;
@@ -68,6 +68,12 @@ export class TaskTracker {
     if (known?.held && known.attempt === a.attempt && (a.inherited || a.status !== TaskStatus.QUEUED)) return false;
     this.record(a.taskId, a.attempt, stateOf(a.status), { held: true });
     return true;
+  }
+
+  /** Whether the program still holds this attempt of a task. */
+  holds(id: string, attempt: number): boolean {
+    const known: Known | undefined = this.#open.get(id);
+    return known?.held === true && known.attempt === attempt;
   }
 
   /** Records the gateway's notice about a task; false if a reconciliation has reported it. */
@@ -113,10 +119,10 @@ export class TaskTracker {
   /** Records the answer to an operation. `ended` is the attempt that the operation named. */
   private operated(op: Op, ended: number, task: TaskInfo): void {
     const known: Known | undefined = this.#open.get(task.taskId);
-    let role: Partial<Known> = { held: task.assignedTo === this.parts.self };
+    let role: Partial<Known> = { held: task.assignedTo === this.parts.self() };
     if (op === Op.RETRY) role = { created: true };
     // The assignment of the next attempt may have overtaken this answer.
-    if (attemptEnds.includes(op)) role = { held: known !== undefined && known.held && known.attempt > ended };
+    if (attemptEnds.includes(op)) role = { held: known?.held === true && known.attempt > ended };
     this.record(task.taskId, task.attempt, stateOf(task.status), role);
   }
 
@@ -175,7 +181,7 @@ export class TaskTracker {
       return;
     }
     const state: string = stateOf(task.status);
-    const held: boolean = known.held && known.attempt === task.attempt && task.assignedTo === this.parts.self;
+    const held: boolean = known.held && known.attempt === task.attempt && task.assignedTo === this.parts.self();
     this.record(id, task.attempt, state, { held });
     if (finalStates.includes(state)) this.#reported.add(`${id} ${task.attempt}`);
     if (state !== known.state || task.attempt !== known.attempt || held !== known.held) this.parts.missed(missedNotice(id, task));

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { once } from "node:events";
 import { after, before, describe, test } from "node:test";
-import { connect } from "../src/index.js";
+import { connect, TaskStatus } from "../src/index.js";
 import type { Answer, Call, ChatMessage, ConnectOptions, Session } from "../src/index.js";
 import { Condition, Gateway, Network } from "./server.js";
 
@@ -10,7 +10,9 @@ import { Condition, Gateway, Network } from "./server.js";
 let gateway: Gateway;
 const sessions: Session[] = [];
 
-before(async () => void (gateway = await Gateway.start()));
+before(async () => {
+  gateway = await Gateway.start();
+});
 after(async () => {
   await Promise.all(sessions.map((s) => s.close({ timeoutMs: 1 })));
   await gateway.close();
@@ -132,6 +134,49 @@ describe("calls", { concurrency: 8, timeout: 120_000 }, () => {
     );
     assert.equal(await answer.text(), "attempt 2");
     await assert.rejects((await erin.call(flaky.address, "", { attempts: 1 })).text(), { code: "CLIENT_CALL_FAILED", message: "the model is down" });
+  });
+
+  test("a reader continues after a cursor, and one beyond the end is an error", async () => {
+    const [gina, worker] = [await user("gina"), await agent("cursor")];
+    await worker.serve((call) => Promise.all([call.write("a"), call.write("x", { name: "log" }), call.write("b")]));
+    const answer = await gina.call(worker.address, "");
+    const events = [];
+    for await (const event of answer) events.push(event);
+    const after = (afterSeq: number): Promise<Answer> => gina.attach(answer.id, { afterSeq });
+    assert.equal(await (await after(events.find((e) => e.text === "a")?.seq ?? 0)).text(), "b");
+    const atEnd = await after(events.length);
+    assert.deepEqual([await atEnd.text(), atEnd.status], ["", "completed"]);
+    await assert.rejects((await after(events.length + 1)).text(), { code: "ERR_OUT_OF_RANGE" });
+    for (const bad of [-1, 0.5, Number.NaN]) await assert.rejects(after(bad), { code: "ERR_INVALID_ARGUMENT" });
+  });
+
+  test("a cancelled handler keeps its slot until it returns, and its late output is rejected", async () => {
+    const [hugo, worker] = [await user("hugo"), await agent("stubborn")];
+    const gate = new AbortController();
+    const log: string[] = [];
+    await worker.serve(
+      async (call) => {
+        log.push(call.text);
+        await call.write("started");
+        if (call.text !== "first") return;
+        await once(gate.signal, "abort");
+        await call.write("late").catch((e) => log.push(e.code));
+      },
+      { concurrency: 1 },
+    );
+    const first = await hugo.call(worker.address, "first");
+    await firstText(first);
+    await first.cancel();
+    const second = await hugo.call(worker.address, "second");
+    while ((await hugo.task(second.id)).assignedTo === "");
+    // This message follows the assignment on the worker's stream, and the query follows a claim.
+    const heard = new Promise((resolve) => worker.on("message", resolve));
+    await hugo.send(worker.address, "");
+    await heard;
+    assert.equal((await worker.task(second.id)).status, TaskStatus.QUEUED);
+    gate.abort();
+    assert.equal(await second.text(), "started");
+    assert.deepEqual(log, ["first", "ERR_TURN_ENDED", "second"]);
   });
 
   test("bad output gets an error and breaks no session", async () => {

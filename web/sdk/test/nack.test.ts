@@ -43,7 +43,7 @@ test("a handler names the retry delay, and may throw anything", async () => {
   s.on("message", (m: Message): void => {
     throw thrown[Number(m.id)];
   });
-  thrown.forEach((_: unknown, i: number) => b.gateway.stream.message(String(i)));
+  for (const i of thrown.keys()) b.gateway.stream.message(String(i));
   await b.clock.advance(100);
   assert.deepEqual(nacks(b.gateway.stream), [["429", 1n], ["wrapped", 3_600_000n], ["no delay", 0n], ["the thrown value has no text", 0n]]);
   await s.close();

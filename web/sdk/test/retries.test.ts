@@ -11,7 +11,9 @@ import { Condition, Gateway, Network } from "./server.js";
 
 let gateway: Gateway;
 
-before(async (): Promise<void> => void (gateway = await Gateway.start()));
+before(async (): Promise<void> => {
+  gateway = await Gateway.start();
+});
 after(() => gateway.close());
 
 async function agent(t: TestContext, implementation: string): Promise<Session> {

@@ -102,6 +102,16 @@ export class Gateway {
     return this.token({ kind: "agent", impl: implementation, spec: "1", workspaces: ["demo"] });
   }
 
+  /** A token of a pool worker of demo or, with a specifier, of a unique task. */
+  worker(implementation: string, specifier?: string): string {
+    return this.token({ kind: "task", impl: implementation, spec: specifier, workspaces: ["demo"] });
+  }
+
+  /** A token of the orchestrator local/1. */
+  orchestrator(): string {
+    return this.token({ kind: "orchestrator", impl: "local", spec: "1", workspaces: ["demo"] });
+  }
+
   // As `gateway token create` makes them; that takes a process for each, and these tests need many.
   private token(claims: Record<string, unknown>, seconds = 3600): string {
     const now = Math.floor(Date.now() / 1000);

@@ -50,7 +50,9 @@ test("many task operations wait out an outage of the store and throttling", asyn
 
 describe("tasks on the gateway's own program", { concurrency: 8, timeout: 120_000 }, () => {
   let gateway: Gateway;
-  before(async (): Promise<void> => void (gateway = await Gateway.start()));
+  before(async (): Promise<void> => {
+    gateway = await Gateway.start();
+  });
   after(() => gateway.close());
 
   /** An agent behind a network of its own, with the events that it has had. */

@@ -17,7 +17,9 @@ function throttle(b: Bench): () => void {
     from ??= sequence;
     return [{ case: "error", value: { requestId, code: "ERR_RATE_LIMITED", retryable: true, retryAfterMs: 700n, details: { throttled_from: String(from) } } }];
   };
-  return (): void => void (open = true);
+  return (): void => {
+    open = true;
+  };
 }
 
 function stored(b: Bench): string[] {

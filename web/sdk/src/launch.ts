@@ -1,0 +1,28 @@
+import type { ConnectOptions } from "./options.js";
+import { invalid } from "./options.js";
+
+/** The default addresses of a local gateway. */
+const local = { grpc: "127.0.0.1:50051", http: "http://127.0.0.1:8080" };
+
+/**
+ * Returns the options for `connect` that an orchestrator put into a worker's environment, usually `process.env`.
+ *
+ * - AETHER_URL is the gateway's HTTP URL, or a comma-separated list. It is required unless the gateway has the default
+ *   local addresses, because AETHER_ADDR names the gRPC port.
+ * - AETHER_TASK_TOKEN, or else AETHER_TOKEN, is the credential.
+ * - AETHER_WORKSPACE, AETHER_IMPLEMENTATION and AETHER_SPECIFIER name an agent. Without a specifier they name a pool
+ *   worker. If AETHER_IDENTITY is a `tu` address, they name that unique task.
+ */
+export function launchOptions(env: Readonly<Record<string, string | undefined>>): Pick<ConnectOptions, "url" | "token" | "agent" | "worker"> {
+  const required = (name: string, fallback?: string): string => {
+    const value: string | undefined = env[name] || fallback;
+    if (!value) throw invalid(`${name} is not set`);
+    return value;
+  };
+  const urls: string = required("AETHER_URL", (env["AETHER_ADDR"] || local.grpc) === local.grpc ? local.http : undefined);
+  const access = { url: urls.split(","), token: env["AETHER_TASK_TOKEN"] || required("AETHER_TOKEN") };
+  const pool = { workspace: required("AETHER_WORKSPACE"), implementation: required("AETHER_IMPLEMENTATION") };
+  const specifier: string | undefined = env["AETHER_SPECIFIER"];
+  if (!specifier) return { ...access, worker: pool };
+  return env["AETHER_IDENTITY"]?.startsWith("tu::") ? { ...access, worker: { ...pool, specifier } } : { ...access, agent: { ...pool, specifier } };
+}

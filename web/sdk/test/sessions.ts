@@ -1,0 +1,55 @@
+import type { ConnectOptions, Session } from "../src/index.js";
+import { connect } from "../src/index.js";
+import { Gateway } from "./server.js";
+
+/** A gateway in development mode, and the sessions that end with it. */
+export class Site {
+  readonly #sessions: Session[] = [];
+
+  private constructor(readonly gateway: Gateway) {}
+
+  static async start(): Promise<Site> {
+    return new Site(await Gateway.start());
+  }
+
+  async open(options: Partial<ConnectOptions>): Promise<Session> {
+    const defaults = { url: this.gateway.url, connectTimeoutMs: 50_000, maxBackoffMs: 500, onListenerError: (): void => undefined };
+    const session: Session = await connect({ ...defaults, ...options });
+    this.#sessions.push(session);
+    return session;
+  }
+
+  user(user: string): Promise<Session> {
+    return this.open({ token: this.gateway.user(user), user, workspace: "demo" });
+  }
+
+  agent(implementation: string, options: Partial<ConnectOptions> = {}): Promise<Session> {
+    return this.open({ token: this.gateway.agent(implementation), agent: { workspace: "demo", implementation, specifier: "1" }, ...options });
+  }
+
+  worker(implementation: string, options: Partial<ConnectOptions> = {}): Promise<Session> {
+    return this.open({ token: this.gateway.worker(implementation), worker: { workspace: "demo", implementation }, ...options });
+  }
+
+  async close(): Promise<void> {
+    await Promise.all(this.#sessions.map((s: Session) => s.close({ timeoutMs: 1 })));
+    await this.gateway.close();
+  }
+}
+
+/** A list whose length a test can wait for. */
+export class Log<T> {
+  readonly items: T[] = [];
+  readonly #waiting: { length: number; resolve(items: T[]): void }[] = [];
+
+  readonly add = (item: T): void => {
+    this.items.push(item);
+    for (const w of this.#waiting) if (w.length === this.items.length) w.resolve([...this.items]);
+  };
+
+  /** Resolves with the first `length` items. */
+  first(length: number): Promise<T[]> {
+    if (this.items.length >= length) return Promise.resolve(this.items.slice(0, length));
+    return new Promise((resolve) => this.#waiting.push({ length, resolve }));
+  }
+}
