@@ -64,9 +64,14 @@ vet:
 	scripts/go.sh vet -C bench ./...
 
 .PHONY: lint
-lint: ## Run the linter (its first build takes some minutes)
+lint: lint-ts ## Run the Go and TypeScript linters (the first build takes some minutes)
 	$(LINT) run
 	$(LINT_BENCH) run
+
+.PHONY: lint-ts
+lint-ts: ## Run only the TypeScript linter
+	scripts/npm.sh
+	node_modules/.bin/biome lint --error-on-warnings
 
 .PHONY: python-check
 python-check: ## Check the Python code with ruff and mypy, and its generated modules
