@@ -114,7 +114,8 @@ func (g *running) start(ctx context.Context, b *backend, lis net.Listener, c *cr
 		Presence: b.presence, Boot: b.boot,
 		State: g.state, Console: &consoleAccess{codes: g.codes, addr: g.httpAddr, tls: g.tls != nil},
 		Name: instanceID(cfg), AuditRetention: cfg.Audit.Retention,
-		MaxPayload: int(cfg.MaxPayload), CacheBytes: int(cfg.Streams.RecentBytes), Retention: cfg.Streams.Retention.MaxAge,
+		MaxPayload: int(cfg.MaxPayload), CacheBytes: int(cfg.Streams.RecentBytes),
+		Retention: cfg.Streams.Retention.MaxAge, RetentionBytes: int64(cfg.Streams.Retention.MaxBytes),
 		Shared: broadcast.Limits{
 			RingMessages: int(cfg.Runtime.Ring.Messages), RingBytes: int(cfg.Runtime.Ring.Bytes),
 			RouteMessages: int(cfg.Runtime.Route.Messages), RouteBytes: int(cfg.Runtime.Route.Bytes), RoutePrincipals: int(cfg.Runtime.Route.Principals),

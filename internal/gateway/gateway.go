@@ -90,6 +90,7 @@ type Options struct {
 	Tracked        outcome.Limits
 	PublishTimeout time.Duration
 	Retention      time.Duration
+	RetentionBytes int64
 	// ByteQuota and AddressQuota bound each workspace; 0 means no limit.
 	ByteQuota    int64
 	AddressQuota int
@@ -182,7 +183,7 @@ func New(o Options) *Gateway {
 		Workspaces: o.Store, AutoCreate: o.AutoCreate,
 		Presence: o.Presence, Boot: o.Boot,
 		MaxPayload: o.MaxPayload, CacheBytes: o.CacheBytes, Shared: o.Shared, Pools: o.Pools, Tracked: o.Tracked, PublishTimeout: o.PublishTimeout,
-		Retention: o.Retention, ByteQuota: o.ByteQuota, AddressQuota: o.AddressQuota, Stored: o.Store,
+		Retention: o.Retention, RetentionBytes: o.RetentionBytes, ByteQuota: o.ByteQuota, AddressQuota: o.AddressQuota, Stored: o.Store,
 		Tracer: o.Tracer, Topics: topology.NewTable(o.Topics), Retry: o.Retry, OnDurable: g.poolMadeDurable,
 	})
 	g.Forwarder = forward.Start(forward.Options{

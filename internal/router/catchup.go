@@ -50,7 +50,7 @@ func (r *Router) CatchUp(in *delivery.Inbox) {
 	}
 }
 
-// startCatchUp offers a follower the cached entries until it is full, joins the tail, or needs the
+// startCatchUp offers a follower the cached messages until it is full, joins the tail, or needs the
 // catch-up reader.
 func (p *partition) startCatchUp(f follower) {
 	if f.setFeeder(delivery.FedByPump) {
@@ -64,7 +64,16 @@ func (p *partition) catchUp(f follower) {
 		p.mu.Lock()
 		at, planned := p.skipAhead(f)
 		if !p.cache.Covers(at) {
+			raw, position, cached := p.offline.Next(f.indexed().key, at, p.r.nowMS())
 			p.mu.Unlock()
+			// An operator's policy on the broker may keep less than the configured retention.
+			if cached && planned && at+1 >= p.history.First() {
+				if p.offerCached(f, raw, position) {
+					continue
+				}
+				f.fallBehind(position - 1)
+				return
+			}
 			switch {
 			case !f.setFeeder(delivery.FedByReader):
 			case planned:
@@ -96,6 +105,18 @@ func (p *partition) catchUp(f follower) {
 			return
 		}
 	}
+}
+
+// offerCached offers a follower a message from the offline cache. It reports false if the follower
+// is full.
+func (p *partition) offerCached(f follower, raw []byte, position int64) bool {
+	var v envelope.View
+	_ = v.Parse(raw) // the tail has parsed it
+	if !f.take(&v, uint64(position), v.Origin == p.r.origin) {
+		return false
+	}
+	f.advance(position)
+	return true
 }
 
 // offerEntry offers a follower its messages in an entry. If it reports false, the follower is full

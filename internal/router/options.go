@@ -50,11 +50,14 @@ type Options struct {
 	Now func() time.Time
 	// MaxPayload is the largest payload in bytes; default 1,000,000.
 	MaxPayload int
-	// CacheBytes bounds each partition's cache of recent entries; default 16 MiB.
+	// CacheBytes bounds each partition's cache of recent entries; default 16 MiB. The cache of
+	// messages for offline addresses takes up to a quarter of that in addition.
 	CacheBytes int
 	// Retention is the maximum age of the log; 0 means no limit. The rows of addresses and sessions
 	// expire with it.
 	Retention time.Duration
+	// RetentionBytes is the maximum size of each partition; 0 means no limit.
+	RetentionBytes int64
 	// Tracked bounds tracked sends.
 	Tracked outcome.Limits
 	// PublishTimeout bounds a send's wait in a queue, and then for its confirmation; default 5 s.

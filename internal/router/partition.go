@@ -30,6 +30,8 @@ const (
 	tailTimeout = 5 * time.Second
 	// lagTolerance is how long it may lag before the partition counts as unreadable.
 	lagTolerance = 2 * time.Second
+	// offlineShare is the size of the entry cache divided by that of the offline cache.
+	offlineShare = 4
 )
 
 // none is the position before the first.
@@ -54,6 +56,7 @@ type partition struct {
 	tailAt    int64  // the position that the tail has reached
 	startAt   int64  // the position of this gateway's first barrier record
 	cache     history.Cache
+	offline   *history.Offline
 	// liveAllowed reports that live delivery is possible (delivery rule M3). liveAfter is seq at
 	// the moment when it became so.
 	liveAllowed    bool
@@ -175,6 +178,9 @@ func (p *partition) locked(f func()) {
 func (r *Router) newPartition(id int, name string, slots history.Slots, o Options) *partition {
 	p := &partition{r: r, id: id, tailAt: none, targets: map[string]*target{}, unknown: map[uint64]struct{}{}}
 	p.cache.Limit = o.CacheBytes
+	p.offline = history.NewOffline(history.OfflineOptions{
+		Limit: o.CacheBytes / offlineShare, MaxAge: o.Retention, MaxBytes: o.RetentionBytes, Elsewhere: r.heldElsewhere,
+	})
 	p.ids = dedup.NewTable[waitingRetry](o.Placement.Count())
 	p.verdicts, p.deliveredUnstored = p.ids.Verdicts(), fifo.New[dedup.Key, struct{}](maxUnstored)
 	p.reader.p = p

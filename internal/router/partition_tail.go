@@ -30,6 +30,7 @@ func (p *partition) onTailUp() {
 	if !p.ready {
 		p.cache.Truncate(0) // a new lookback may start elsewhere
 	}
+	p.offline.Clear() // retention may have overtaken the tail
 	p.index.Reopened(!p.ready)
 	p.writeBarrier()
 }
@@ -63,6 +64,7 @@ func (p *partition) onEntry(e streams.Entry) {
 	p.r.stats.DamagedEnvelopes.Add(uint64(malformed))
 	p.tailAt = history.EndOf(e.Offset)
 	p.cache.Add(e)
+	p.offline.Grow(len(e.Data))
 	damaged := it.Damaged() || malformed > 0
 	p.contents.Damaged = damaged
 	p.index.Append(e, &p.contents)
@@ -72,6 +74,7 @@ func (p *partition) onEntry(e streams.Entry) {
 		p.entryRead = nil
 	}
 	if damaged {
+		p.offline.Clear() // only a read of the log reports the damage
 		p.reportDamage(e.Offset)
 	}
 }
@@ -116,10 +119,13 @@ func (p *partition) dispatch(v *envelope.View, position int64) {
 				p.r.stats.StoredDuplicates.Add(1)
 			}
 		}
+		t := p.find(v.Topic)
+		if t == nil && p.ready && !found.Duplicate {
+			p.offline.Add(v, position)
+		}
 		if v.Kind == envelope.Progress {
 			p.r.hub.DeliverProgress(v, p.topicOf(string(v.Topic)))
 		} else {
-			t := p.find(v.Topic)
 			if t != nil {
 				p.deliverStored(t, v, position, own, found)
 			}

@@ -120,6 +120,7 @@ func (p *partition) rewind(ctx context.Context) error {
 	p.r.log.Error("the log lost confirmed entries or was recreated; resuming at the first difference",
 		"partition", p.id, "position", at+1, "was", p.tailAt)
 	p.cache.Truncate(same)
+	p.offline.Clear()
 	p.startAt = min(p.startAt, at)
 	p.tailAt, p.liveAllowed, p.openingBarrier, p.lagSince = at, false, 0, time.Time{}
 	for _, t := range p.targets {

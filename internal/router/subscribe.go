@@ -205,6 +205,7 @@ func (p *partition) detach(in *inbox) {
 	}
 	if t := p.targets[in.topic]; t != nil && t.inbox == in {
 		delete(p.targets, in.topic)
+		p.offline.Drop(in.topic) // it lacks the messages that arrived during the session
 	}
 	p.forgetSuspect(in)
 	for i, other := range p.holding {

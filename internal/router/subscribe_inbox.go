@@ -63,7 +63,10 @@ func (in *inbox) advance(position int64)             { in.Advance(position) }
 func (in *inbox) fallBehind(position int64)          { in.Starve(position) }
 func (in *inbox) setFeeder(who delivery.Feeder) bool { return in.Feed(who) }
 
-func (in *inbox) join() { in.liveAfter = in.p.seq }
+func (in *inbox) join() {
+	in.liveAfter = in.p.seq
+	in.p.offline.Drop(in.topic)
+}
 
 func (in *inbox) reportDamage(offset uint64) {
 	in.sub.gap(Gap{Topic: in.Address, Reason: GapDamaged, FirstMissing: uint64(streams.At(offset, 0)), HasFirst: true})
