@@ -64,7 +64,9 @@ func (forgetful) Commit(context.Context, []store.Commit) error { return nil }
 
 func (forgetful) TouchSessions(context.Context, []store.Session) error { return nil }
 
-func (forgetful) BeginSession(context.Context, store.Session) error { return nil }
+func (forgetful) ResumeSession(context.Context, store.Session) (store.Resumption, error) {
+	return store.Resumption{}, nil
+}
 
 func (f forgetful) IndexMark(context.Context, int) (store.IndexMark, error) {
 	return *f.mark.Load(), nil

@@ -142,6 +142,16 @@ func (m *memoryStore) BeginSession(_ context.Context, s store.Session) error {
 	})
 }
 
+func (m *memoryStore) ResumeSession(ctx context.Context, s store.Session) (from store.Resumption, err error) {
+	if err := m.BeginSession(ctx, s); err != nil {
+		return from, err
+	}
+	if from.Retries, err = m.Retries(ctx, s.Address); err == nil {
+		from.Position, from.Known, err = m.Position(ctx, s.Identity, s.Address)
+	}
+	return from, err
+}
+
 func (m *memoryStore) TouchSessions(_ context.Context, sessions []store.Session) error {
 	m.mu.Lock()
 	defer m.mu.Unlock()

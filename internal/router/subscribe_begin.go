@@ -24,22 +24,17 @@ func (s *Subscription) begin(ctx context.Context, key string, p *partition) (sta
 	if err != nil {
 		return startPoint{}, fmt.Errorf("backlog index of %s: %w", key, err)
 	}
-	err = s.r.store.BeginSession(ctx, store.Session{
+	from, err := s.r.store.ResumeSession(ctx, store.Session{
 		Identity: key, Address: key, Workspace: s.reads.Workspace, Epoch: s.reads.Lease.Epoch,
 	})
 	if err != nil {
 		return startPoint{}, fmt.Errorf("begin a session on %s: %w", key, err)
 	}
-	// Before the position: if the store loses commits in between, it returns an older position.
-	retries, err := s.r.store.Retries(ctx, key)
-	if err != nil {
-		return startPoint{}, fmt.Errorf("retries of %s: %w", key, err)
-	}
-	position, known, err := s.resumePosition(ctx, key, mark)
+	position, known, err := s.resumePosition(ctx, key, from, mark)
 	if err != nil {
 		return startPoint{}, fmt.Errorf("position of %s: %w", key, err)
 	}
-	return startPoint{position: position, known: known, own: known, generation: mark.Generation, retries: retries}, nil
+	return startPoint{position: position, known: known, own: known, generation: mark.Generation, retries: from.Retries}, nil
 }
 
 // locate moves an inbox to its first pending message, or to the tail if it has none.

@@ -31,11 +31,8 @@ func (s *Subscription) inherit() {
 // inherited one if that is exact, and otherwise the higher of the inherited and the committed one.
 // It commits an inherited position that the store lacks. The session has already begun in the
 // store, which fences the predecessor (C1).
-func (s *Subscription) resumePosition(ctx context.Context, key string, index store.IndexMark) (position uint64, known bool, err error) {
-	position, known, err = s.r.store.Position(ctx, key, key)
-	if err != nil {
-		return 0, false, err
-	}
+func (s *Subscription) resumePosition(ctx context.Context, key string, from store.Resumption, index store.IndexMark) (position uint64, known bool, err error) {
+	position, known = from.Position, from.Known
 	if known && index.Gap.Reason == backlog.GapRecreated && int64(position) < index.Gap.Last {
 		return position, known, nil // the predecessor may have read another log
 	}

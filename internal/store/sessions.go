@@ -14,6 +14,15 @@ type Session struct {
 	Epoch uint64
 }
 
+// Resumption is the stored state from which a session reads its address.
+type Resumption struct {
+	// Position is the committed position, if Known.
+	Position uint64
+	Known    bool
+	// Retries are ordered by position. They include those that Position has passed.
+	Retries []Retry
+}
+
 // Sessions records the newest session on each address, in the table marks.
 // Implementations are safe for concurrent use, also by several gateways; a method
 // that returned nil has made its change durable.
@@ -22,6 +31,8 @@ type Sessions interface {
 	// committed position. It returns [ErrFenced] if a newer epoch has begun. It may be
 	// retried.
 	BeginSession(ctx context.Context, s Session) error
+	// ResumeSession is BeginSession that also returns the state after the session has begun.
+	ResumeSession(ctx context.Context, s Session) (Resumption, error)
 	// TouchSessions renews the records and committed positions of running sessions, so
 	// that those of an idle one do not expire. It skips a session that has a successor.
 	TouchSessions(ctx context.Context, sessions []Session) error

@@ -113,6 +113,28 @@ func TestBeginningsWait(t *testing.T) {
 	})
 }
 
+// A session that waits for its predecessor's last commit gets that position, and the retries that
+// it has passed.
+func TestResumeSeesTheCommitThatItWaitedFor(t *testing.T) {
+	t.Parallel()
+	ctx := context.Background()
+	url := withTables(t).URL()
+	s := open(t, url, postgres.Options{})
+	if err := s.Commit(ctx, []store.Commit{{Identity: "i", Address: "a", Position: 3, Epoch: 1}}); err != nil {
+		t.Fatal(err)
+	}
+	if err := s.ChangeRetries(ctx, "other", []store.Retry{{Position: 5}}, nil); err != nil {
+		t.Fatal(err)
+	}
+	interleave(t, url, "with r as (update retries set address = 'a') update positions set position = 9", func() error {
+		from, err := s.ResumeSession(ctx, store.Session{Identity: "i", Address: "a", Epoch: 2})
+		if from.Position != 9 || len(from.Retries) != 1 {
+			t.Errorf("got %+v", from)
+		}
+		return err
+	})
+}
+
 // What is renewed while its expiry waits for it stays.
 func TestExpiryLooksAgain(t *testing.T) {
 	t.Parallel()

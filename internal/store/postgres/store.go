@@ -79,7 +79,7 @@ func Open(ctx context.Context, url string, o Options) (*Store, error) {
 
 	s := &Store{secret: newSecret(c), o: o}
 	s.listener.s = s
-	s.Tables = tables.New(database{s}, tables.Options{Now: o.Now, ForUpdate: " for update"})
+	s.Tables = tables.New(database{s}, tables.Options{Now: o.Now, ForUpdate: " for update", WritableWith: true})
 	if s.pool, err = pgxpool.NewWithConfig(ctx, config); err != nil {
 		return nil, s.secret.wrap("open", err)
 	}

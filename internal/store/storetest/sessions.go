@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"math"
+	"reflect"
 	"testing"
 	"time"
 
@@ -14,6 +15,7 @@ import (
 
 var sessionTests = []test{
 	{"BeginFences", beginFences},
+	{"ResumeReturnsTheState", resumeReturnsTheState},
 	{"SessionRefusals", sessionRefusals},
 	{"ManySessions", manySessions},
 	{"CountSessions", countSessions},
@@ -38,6 +40,29 @@ func (b *bench) touch(sessions ...store.Session) {
 	b.t.Helper()
 	if err := b.s.TouchSessions(context.Background(), sessions); err != nil {
 		b.t.Fatal(err)
+	}
+}
+
+func resumeReturnsTheState(t *testing.T, b *bench) {
+	resumes := func(epoch uint64, want store.Resumption) {
+		t.Helper()
+		if got, err := b.s.ResumeSession(t.Context(), session("i", "a", epoch)); err != nil || !reflect.DeepEqual(got, want) {
+			t.Fatalf("got %+v, %v; want %+v", got, err, want)
+		}
+	}
+	resumes(1, store.Resumption{})
+	b.commit(at("i", "a", 0, 1))
+	resumes(2, store.Resumption{Known: true})
+	b.commit(at("i", "a", 7, 2))
+	resumes(3, store.Resumption{Position: 7, Known: true})
+	b.commit(at("i", "a", 9, 2)) // fenced
+	retries := []store.Retry{{Position: 3, Nacks: 1}, {Position: 5, Nacks: 2}}
+	if err := b.s.ChangeRetries(t.Context(), "a", retries, nil); err != nil {
+		t.Fatal(err)
+	}
+	resumes(4, store.Resumption{Position: 7, Known: true, Retries: retries})
+	if _, err := b.s.ResumeSession(t.Context(), session("i", "a", 3)); !errors.Is(err, store.ErrFenced) {
+		t.Errorf("%v, want ErrFenced", err)
 	}
 }
 

@@ -66,6 +66,8 @@ type Options struct {
 	// ForUpdate ends a select that keeps others from changing the row until the
 	// transaction has ended; empty where transactions follow one another.
 	ForUpdate string
+	// WritableWith says that the clauses of a "with" statement may change rows.
+	WritableWith bool
 }
 
 // Tables implements the interfaces of package store on a [DB]. It is safe for

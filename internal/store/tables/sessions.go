@@ -53,29 +53,6 @@ func touch(table, column string) *Bulk {
 // Transactions change marks before positions, so that two of them cannot lock
 // each other out.
 
-// BeginSession implements [store.Sessions].
-func (t *Tables) BeginSession(ctx context.Context, s store.Session) error {
-	if s.Epoch > math.MaxInt64 {
-		return store.ErrRange
-	}
-	if err := checkTexts(s.Identity, s.Address, s.Workspace); err != nil {
-		return err
-	}
-	epoch, now := int64(s.Epoch), t.now()
-	var begun int64
-	err := t.db.Transact(ctx, "begin a session", func(w Writer) (err error) {
-		if begun, err = w.Exec(beginSession, s.Identity, s.Address, s.Workspace, epoch, now); err != nil || begun == 0 {
-			return err
-		}
-		_, err = w.Exec(fencePosition, s.Identity, s.Address, epoch, now)
-		return err
-	})
-	if err == nil && begun == 0 {
-		return store.ErrFenced
-	}
-	return err
-}
-
 // TouchSessions implements [store.Sessions].
 func (t *Tables) TouchSessions(ctx context.Context, sessions []store.Session) error {
 	for i := range sessions {
