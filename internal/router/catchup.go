@@ -77,7 +77,7 @@ func (p *partition) catchUp(f follower) {
 			switch {
 			case !f.setFeeder(delivery.FedByReader):
 			case planned:
-				p.reader.add(f)
+				p.readLog(f)
 			default:
 				p.r.spawn(func(ctx context.Context) { p.replan(ctx, f) })
 			}

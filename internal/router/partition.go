@@ -75,6 +75,7 @@ type partition struct {
 	lagMoved          time.Time // when that last changed
 
 	comparing atomic.Bool // checkForRewind is running
+	picking   atomic.Bool // pick is running
 
 	entryRead chan struct{} // closed at the next entry; nil without a waiter
 

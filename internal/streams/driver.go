@@ -12,6 +12,8 @@ var (
 	// ErrNameUsed is returned by [Driver.OpenProducer] when a producer name
 	// that was announced as new is already known to the log (delivery rule P1).
 	ErrNameUsed = errors.New("streams: producer name has been used before")
+	// ErrNoEntry is returned by [Driver.Pick] for an offset without an entry.
+	ErrNoEntry = errors.New("streams: no entry at this offset")
 )
 
 // Entry is what a partition stores under one offset: the encoded form of one
@@ -87,6 +89,11 @@ type Driver interface {
 	// consumer down and nothing else.
 	OpenConsumer(ctx context.Context, partition int, from Start, handle func(Entry)) (Consumer, error)
 
+	// Pick reads single entries, which is cheaper than a consumer for each. It passes the entry at
+	// offset to visit, on the caller's goroutine, and continues at the offset that visit returns. It
+	// returns [ErrNoEntry] if the partition has no entry at one of these offsets.
+	Pick(ctx context.Context, partition int, offset uint64, visit Picker) error
+
 	// First returns the first entry that the partition still has. Everything
 	// below its offset was never there or has been removed. If there is none,
 	// Data is nil and the offset is the one below which nothing is left, as far
@@ -96,6 +103,9 @@ type Driver interface {
 	// Close closes the driver and all that was opened with it.
 	Close() error
 }
+
+// Picker receives an entry from [Driver.Pick], and returns the offset of the next one to read.
+type Picker func(Entry) (next uint64, more bool)
 
 // Producer appends entries to one partition. Send and Close may be called
 // concurrently with each other, Send by one goroutine at a time.

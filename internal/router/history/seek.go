@@ -32,3 +32,16 @@ func (c *SeekCost) Measure(entries int64, first, others time.Duration) {
 		c.entries.Store(min(max(int64(first)*entries/int64(others), minSeekCost), MaxSeekCost))
 	}
 }
+
+// pickBytes is about what a consumer reads in the time that picking one entry takes.
+const pickBytes = 128 << 10
+
+// WorthPicking reports whether picking entries that lie a number of positions apart is cheaper than
+// reading them with consumers. It assumes that they are as large as the cached ones.
+func (l *Log) WorthPicking(distance int64) bool {
+	l.o.Lock.Lock()
+	mean := l.o.Cache.bytes / max(len(l.o.Cache.entries), 1)
+	l.o.Lock.Unlock()
+	between := int64(streams.Position(distance).Offset()) - 1
+	return !l.Seek.Near(0, distance) || between*int64(mean) >= pickBytes
+}

@@ -169,7 +169,7 @@ func begins(env *environment, part *partition, from streams.Start) (begin stream
 	}
 	// After the last entry, or less if entries are being stored just now, or 0
 	// if there is none.
-	end, look, err := peek(env, part, begin.Last(), func(cc stream.ConsumerContext, _ *amqp.Message) uint64 {
+	end, look, err := peek(env, part, begin.Last(), emptyWait, func(cc stream.ConsumerContext, _ *amqp.Message) uint64 {
 		// The first entry of the last chunk.
 		return uint64(cc.Consumer.GetOffset()) + uint64(cc.GetEntriesCount())
 	})
@@ -190,9 +190,7 @@ func (d *Driver) First(ctx context.Context, n int) (streams.Entry, error) {
 	}
 	return patiently(ctx, d, "find the first entry of stream "+part.name, func() (streams.Entry, error) {
 		return anywhere(ctx, d, func(env *environment) (streams.Entry, error) {
-			first, _, err := peek(env, part, stream.OffsetSpecification{}.First(), func(cc stream.ConsumerContext, m *amqp.Message) streams.Entry {
-				return streams.Entry{Offset: uint64(cc.Consumer.GetOffset()), Data: m.GetData()}
-			})
+			first, _, err := peek(env, part, stream.OffsetSpecification{}.First(), emptyWait, entryOf)
 			if err == nil {
 				env.release()
 			}
@@ -201,9 +199,13 @@ func (d *Driver) First(ctx context.Context, n int) (streams.Entry, error) {
 	}, nil)
 }
 
+func entryOf(cc stream.ConsumerContext, m *amqp.Message) streams.Entry {
+	return streams.Entry{Offset: uint64(cc.Consumer.GetOffset()), Data: m.GetData()}
+}
+
 // peek reads a single entry and returns what look makes of it, or zero if none
-// comes soon. Its consumer gets one chunk and no more.
-func peek[T any](env *environment, part *partition, begin stream.OffsetSpecification, look func(stream.ConsumerContext, *amqp.Message) T) (value T, c *stream.Consumer, err error) {
+// comes within wait. Its consumer gets one chunk and no more.
+func peek[T any](env *environment, part *partition, begin stream.OffsetSpecification, wait time.Duration, look func(stream.ConsumerContext, *amqp.Message) T) (value T, c *stream.Consumer, err error) {
 	found := make(chan T, 1) // only the first is of interest
 	o := consumerOptions(begin).SetInitialCredits(1).SetCreditStrategy(stream.ManualCreditStrategy)
 	c, _, err = subscribe(env, part, o, func(cc stream.ConsumerContext, m *amqp.Message) {
@@ -215,7 +217,7 @@ func peek[T any](env *environment, part *partition, begin stream.OffsetSpecifica
 	if err != nil {
 		return value, nil, err
 	}
-	timer := time.NewTimer(emptyWait)
+	timer := time.NewTimer(wait)
 	defer timer.Stop()
 	select {
 	case value = <-found:

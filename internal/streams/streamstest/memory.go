@@ -233,6 +233,29 @@ func (d *memoryDriver) OpenConsumer(ctx context.Context, partition int, from str
 	return c, nil
 }
 
+// Pick implements [streams.Driver].
+func (d *memoryDriver) Pick(ctx context.Context, partition int, offset uint64, visit streams.Picker) error {
+	l, err := d.connect(ctx, partition)
+	if err != nil {
+		return err
+	}
+	close(l.ended)
+	defer func() { _ = l.Close() }()
+	for more := true; more; {
+		l.m.mu.Lock()
+		entries := l.partition.entries
+		i := sort.Search(len(entries), func(i int) bool { return entries[i].Offset >= offset })
+		if i == len(entries) || entries[i].Offset != offset {
+			l.m.mu.Unlock()
+			return streams.ErrNoEntry
+		}
+		e := entries[i]
+		l.m.mu.Unlock()
+		offset, more = visit(e)
+	}
+	return nil
+}
+
 // First implements [streams.Driver].
 func (d *memoryDriver) First(ctx context.Context, partition int) (streams.Entry, error) {
 	l, err := d.connect(ctx, partition)

@@ -1,6 +1,8 @@
 package streamstest
 
 import (
+	"context"
+	"errors"
 	"fmt"
 	"slices"
 	"testing"
@@ -17,6 +19,7 @@ var readCases = []testCase{
 	{"ReadsFromPastTheEnd", readsFromPastTheEnd},
 	{"ReadsTheEmpty", readsTheEmpty},
 	{"ReadsSince", readsSince},
+	{"PicksEntries", picksEntries},
 	{"KnowsItsFirst", knowsFirst},
 	{"ResumesInsideAnEntry", resumesInside},
 	{"SlowHandlerHurtsNobodyElse", slowHandler},
@@ -59,6 +62,38 @@ func readsFrom(t *testing.T, h Harness) {
 		got := r.entries.awaitLen(t, fmt.Sprintf("entries from %d", offset), count-first)
 		checkTexts(t, fmt.Sprintf("from %d", offset), got[:count-first], texts(all[first:]))
 		_ = r.Close()
+	}
+}
+
+func picksEntries(t *testing.T, h Harness) {
+	d := open(t, h.New(t, 1))
+	fill(t, d, 0, 60)
+	all := readAll(t, d, 0)
+	want := []streams.Entry{all[0], all[1], all[17], all[59], all[30], all[30]}
+	var got []streams.Entry
+	err := d.Pick(t.Context(), 0, want[0].Offset, func(e streams.Entry) (uint64, bool) {
+		if e.Offset != want[len(got)].Offset {
+			t.Errorf("picked offset %d, want %d", e.Offset, want[len(got)].Offset)
+		}
+		got = append(got, e)
+		return want[len(got)%len(want)].Offset, len(got) < len(want)
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
+	checkTexts(t, "picked", got, texts(want))
+
+	// A driver may wait for an entry beyond the end, but not longer than the context lasts.
+	ctx, cancel := context.WithCancel(t.Context())
+	defer cancel()
+	visits := 0
+	err = d.Pick(ctx, 0, all[59].Offset, func(streams.Entry) (uint64, bool) {
+		visits++
+		time.AfterFunc(100*time.Millisecond, cancel)
+		return all[59].Offset + 1000, visits == 1
+	})
+	if visits != 1 || !errors.Is(err, streams.ErrNoEntry) && !errors.Is(err, context.Canceled) {
+		t.Errorf("beyond the end: %d visits, error %v", visits, err)
 	}
 }
 
