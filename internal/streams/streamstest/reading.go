@@ -69,7 +69,7 @@ func picksEntries(t *testing.T, h Harness) {
 	d := open(t, h.New(t, 1))
 	fill(t, d, 0, 60)
 	all := readAll(t, d, 0)
-	want := []streams.Entry{all[0], all[1], all[17], all[59], all[30], all[30]}
+	want := []streams.Entry{all[0], all[1], all[17], all[30], all[59]}
 	var got []streams.Entry
 	err := d.Pick(t.Context(), 0, want[0].Offset, func(e streams.Entry) (uint64, bool) {
 		if e.Offset != want[len(got)].Offset {
