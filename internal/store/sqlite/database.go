@@ -13,8 +13,9 @@ import (
 // database is the [tables.DB] of a store. All that it writes at once is a job
 // of the file's one writer, and so a transaction.
 type database struct {
-	file *sqlitefile.File
-	hub  *feed.Hub
+	file  *sqlitefile.File
+	hub   *feed.Hub
+	reads *statements
 }
 
 // batch rows take the writer some 5 ms, so that it does not keep the log
@@ -23,7 +24,7 @@ const batch = 500
 
 // Read implements [tables.DB].
 func (d database) Read(ctx context.Context, what string, fn func(tables.Reader) error) error {
-	return failed(what, fn(reader{ctx, d.file.Read()}))
+	return failed(what, fn(reader{ctx, d.reads}))
 }
 
 // Write implements [tables.DB].
@@ -46,13 +47,13 @@ func (d database) Transact(ctx context.Context, what string, fn func(tables.Writ
 
 // reader is a [tables.Reader] for one call.
 type reader struct {
-	ctx context.Context
-	db  *sql.DB
+	ctx   context.Context
+	reads *statements
 }
 
 // Query implements [tables.Reader].
 func (r reader) Query(query string, args []any, row func(tables.Scan) error) error {
-	rows, err := r.db.QueryContext(r.ctx, query, args...)
+	rows, err := r.reads.query(r.ctx, query, args)
 	if err != nil {
 		return err
 	}

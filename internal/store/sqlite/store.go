@@ -63,7 +63,8 @@ func Open(ctx context.Context, file *sqlitefile.File, o Options) (*Store, error)
 	if !ok {
 		return nil, failed("open", errors.New("the file's shared state has an unexpected type"))
 	}
-	return &Store{Tables: tables.New(database{file, hub}, tables.Options{Now: o.Now, Batch: batch}), hub: hub, file: file}, nil
+	db := database{file, hub, newStatements(file.Read())}
+	return &Store{Tables: tables.New(db, tables.Options{Now: o.Now, Batch: batch}), hub: hub, file: file}, nil
 }
 
 // Follow implements [store.Feed]. All that writes is in this process, so that
