@@ -35,8 +35,8 @@ const (
 )
 
 var commitPositions = &Bulk{
-	Row: insertPosition + `select $1, $2, $3, $4, $5
-		where not exists (select 1 from index_marks m where m.part = $6 and $7 between 1 and m.generation - 1)` + guardPosition,
+	Row: insertPosition + `select cast($1 as text), cast($2 as text), cast($3 as bigint), cast($4 as bigint), cast($5 as bigint)
+		where not exists (select 1 from index_marks m where m.part = cast($6 as bigint) and cast($7 as bigint) between 1 and m.generation - 1)` + guardPosition,
 	Rows: insertPosition + `select c.i, c.a, c.p, c.e, $5::bigint
 		from unnest($1::text[], $2::text[], $3::bigint[], $4::bigint[], $6::bigint[], $7::bigint[]) as c (i, a, p, e, part, g)
 		where not exists (select 1 from index_marks m where m.part = c.part and c.g between 1 and m.generation - 1)
@@ -118,6 +118,10 @@ func (t *Tables) Commit(ctx context.Context, commits []store.Commit) error {
 func (t *Tables) commit(batch []store.Commit) func(Writer) error {
 	c, now := columnsOf(batch), t.now()
 	return func(w Writer) error {
+		if len(batch) == 1 { // as at the end of a session; PostgreSQL plans the other text for each call
+			_, err := w.Exec(commitPositions.Row, c.identities[0], c.addresses[0], c.positions[0], c.epochs[0], now, c.partitions[0], c.generations[0])
+			return err
+		}
 		_, err := w.Bulk(commitPositions, len(batch), nil, c.identities, c.addresses, c.positions, c.epochs, now, c.partitions, c.generations)
 		return err
 	}
