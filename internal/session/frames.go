@@ -88,7 +88,7 @@ func (s *Session) greet() error {
 	if err := s.write(frame(&aetherv1.DownstreamMessage{Payload: &aetherv1.DownstreamMessage_ConnectionAck{ConnectionAck: ack}})); err != nil {
 		return err
 	}
-	if snapshot := s.snapshot(); snapshot != nil {
+	if snapshot := <-s.config; snapshot != nil {
 		snapshot.TaskContext = s.started.context
 		return s.write(frame(&aetherv1.DownstreamMessage{Payload: &aetherv1.DownstreamMessage_Config{Config: snapshot}}))
 	}

@@ -232,6 +232,12 @@ func (m *Manager) open(st Stream, init *aetherv1.InitConnection) (*Session, erro
 		m.release(s)
 		return nil, err
 	}
+	// The store reads the keys while it begins the session.
+	s.config = make(chan *aetherv1.ConfigSnapshot, 1)
+	m.wg.Go(func() {
+		defer close(s.config)
+		s.guard(func() { s.config <- s.snapshot() })
+	})
 	if err := m.startReading(ctx, s, init, taken, grant); err != nil {
 		s.box.Close() // returns its buffers to the budget
 		m.release(s)

@@ -45,6 +45,7 @@ type Session struct {
 	renewals  renewals
 	switches  pace // of the receiver
 	started   started
+	config    chan *aetherv1.ConfigSnapshot // receives the result of snapshot, for the greeting
 	work      work
 	uploads   *uploads // nil: what the client sends comes by the stream
 	downlink  Downlink // the stream, if there are uploads
