@@ -3,6 +3,7 @@ package backlog
 import (
 	"encoding/binary"
 	"errors"
+	"slices"
 
 	"github.com/aether-gateway/gateway/internal/store"
 )
@@ -61,6 +62,10 @@ func (s *segment) add(m Message) {
 
 // decode appends the messages of a segment that lie above after and not above upTo.
 func decode(list []Message, data []byte, after, upTo int64) ([]Message, error) {
+	// A page has up to 65,536 messages, and append would grow it by only a quarter at a time.
+	if most := len(data) / 3; cap(list)-len(list) < most {
+		list = slices.Grow(list, max(most, len(list)))
+	}
 	malformed := false
 	next := func() int64 {
 		v, n := binary.Varint(data)
