@@ -280,7 +280,7 @@ var table = []Key{
 
 	{
 		Name: "streams.recent_bytes", Type: TypeSize, Default: "16MiB", Min: 1 * mib, Max: 4 * gib,
-		Doc:   "The size of each stream's in-memory cache of recent entries, for consumers that lag slightly.",
+		Doc:   "The size of each stream's in-memory cache of recent entries, for consumers that lag slightly. A quarter as much again caches the messages for offline addresses.",
 		field: func(c *Config) any { return &c.Streams.RecentBytes },
 	},
 
