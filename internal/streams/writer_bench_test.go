@@ -15,6 +15,10 @@ type nullDriver struct{}
 
 func (nullDriver) Partitions() int { return 1 }
 
+func (nullDriver) Pick(context.Context, int, uint64, streams.Picker) error {
+	return streams.ErrNoEntry
+}
+
 func (nullDriver) First(context.Context, int) (streams.Entry, error) { return streams.Entry{}, nil }
 func (nullDriver) Close() error                                      { return nil }
 
