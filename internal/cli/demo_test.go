@@ -53,6 +53,8 @@ func playDemo(t *testing.T, g *process, dir string, tamper *tamperer) ([]demo.Ev
 type tamperer struct {
 	send func(*aetherv1.SendMessage)
 	keep func(*aetherv1.IncomingMessage) bool
+	// output changes the events that an agent appends to a call.
+	output func(*aetherv1.StoredEvent)
 }
 
 func (tp *tamperer) intercept(
@@ -68,11 +70,16 @@ type tampered struct {
 }
 
 func (s *tampered) SendMsg(m any) error {
-	if up, ok := m.(*aetherv1.UpstreamMessage); ok && s.tp.send != nil {
+	if up, ok := m.(*aetherv1.UpstreamMessage); ok {
 		// A send may follow an acknowledgement in one frame.
 		for _, frame := range append([]*aetherv1.UpstreamMessage{up}, up.GetBatch()...) {
-			if frame.GetSend() != nil {
+			if frame.GetSend() != nil && s.tp.send != nil {
 				s.tp.send(frame.GetSend())
+			}
+			if s.tp.output != nil {
+				for _, e := range frame.GetAppendTaskEvents().GetEvents() {
+					s.tp.output(e)
+				}
 			}
 		}
 	}
@@ -128,10 +135,21 @@ func TestDemo(t *testing.T) {
 		"connected | ag::demo::archivist::1",
 		"good | no backlog for ag::demo::archivist::1",
 		"left | ag::demo::archivist::1",
-		"scene | An agent connects",
-		"connected | ag::demo::greeter::1",
-		"scene | A user sends it a message and gets a reply",
+		"scene | A user connects",
 		"connected | us::alice::demo",
+		"scene | The user calls an agent, and reconnects in mid-answer",
+		"connected | ag::demo::narrator::1",
+		"called | us::alice::demo | ag::demo::narrator::1 | What is a call?",
+		"read | us::alice::demo | A call streams its answer. ",
+		"read | us::alice::demo | The gateway stores each piece, ",
+		"left | us::alice::demo",
+		"connected | us::alice::demo",
+		"read | us::alice::demo | A call streams its answer. The gateway stores each piece, so a reload loses nothing.",
+		"good | the stored answer is complete, although its reader disconnected",
+		"left | ag::demo::narrator::1",
+		"scene | Another agent connects",
+		"connected | ag::demo::greeter::1",
+		"scene | The user sends it a message and gets a reply",
 		"stored | us::alice::demo | ag::demo::greeter::1 | Good morning!",
 		"received | ag::demo::greeter::1 | us::alice::demo | Good morning!",
 		"stored | ag::demo::greeter::1 | us::alice::demo | Good morning, us::alice::demo!",
@@ -211,6 +229,15 @@ func TestDemoAgentWorks(t *testing.T) {
 	if out := succeed(t, nil, "tasks", "list", "--data-dir", dir); !strings.Contains(out, "completed") || !strings.Contains(out, demo.Greeter) {
 		t.Errorf("%s", out)
 	}
+	call := func(args ...string) string {
+		return succeed(t, nil, append([]string{"call", "--data-dir", dir, "--as", "us::bob::cli"}, args...)...)
+	}
+	if out := call("--to", demo.Greeter, "--text", "please work"); !strings.HasPrefix(out, "1. counted\n") || !strings.Contains(out, "12. counted\n") {
+		t.Errorf("a call that works: %q", out)
+	}
+	if out := call("--to", demo.Greeter, "--text", "how are\nyou?"); !strings.Contains(out, "Hello, **bob**! You wrote:\n\n> how are you?\n") {
+		t.Errorf("another call: %q", out)
+	}
 	leave()
 	if err := <-left; err != nil {
 		t.Error(err)
@@ -253,6 +280,12 @@ func TestDemoTellsWhatHappens(t *testing.T) {
 			tamper: tamperer{keep: func(m *aetherv1.IncomingMessage) bool { return string(m.GetPayload()) == "Second, the weather." }},
 			want:   "bad | 3 were sent and 2 arrived",
 			not:    "good | all 3",
+		},
+		{
+			name:   "an answer is changed on the way",
+			tamper: tamperer{output: func(e *aetherv1.StoredEvent) { e.Data = []byte("something else") }},
+			want:   "bad | the stored answer differs from the agent's output",
+			not:    "good | the stored answer",
 		},
 		{
 			name: "messages change places",

@@ -185,7 +185,7 @@ func (d *devMode) welcome(g *running, addr string, withGo bool) error {
 	create := fmt.Sprintf("%s token create%s --kind agent --workspace demo --impl echo --spec 1", name, dir)
 	chat := ""
 	if withGo {
-		chat = "\n            in Chat, " + demo.Greeter + " replies; send it “work”, then open Tasks"
+		chat = "\n            in Chat, " + demo.Greeter + " streams its answers; reload the page during one"
 	}
 	link, err := d.openConsole(g)
 	if err != nil {

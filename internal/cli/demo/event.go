@@ -18,6 +18,8 @@ const (
 	Received  Kind = "received"  // Who got Text from From
 	Waited    Kind = "waited"    // Received, from the backlog
 	Refused   Kind = "refused"   // Who's message to To was rejected; Text is the code and the reason
+	Called    Kind = "called"    // Who's call Text to To was stored
+	Read      Kind = "read"      // Who read Text of an answer
 	Good      Kind = "good"      // the scene passed
 	Bad       Kind = "bad"       // the scene failed
 )
@@ -54,6 +56,10 @@ func (e Event) Line() string {
 		return fmt.Sprintf("   %s disconnected", clean(e.Who))
 	case Stored:
 		return fmt.Sprintf("   %s → %s  %q  (stored%s)", clean(e.Who), clean(e.To), clean(e.Text), took)
+	case Called:
+		return fmt.Sprintf("   %s → %s  %q  (call stored%s)", clean(e.Who), clean(e.To), clean(e.Text), took)
+	case Read:
+		return fmt.Sprintf("   %s read %q", clean(e.Who), clean(e.Text))
 	case Received:
 		return fmt.Sprintf("   %s got %q from %s%s", clean(e.Who), clean(e.Text), clean(e.From), mention(took+where))
 	case Waited:

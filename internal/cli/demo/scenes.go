@@ -28,8 +28,10 @@ type scene struct {
 
 var scenes = []scene{
 	{"Check for a backlog from an earlier run", mailFromLastTime},
-	{"An agent connects", agentConnects},
-	{"A user sends it a message and gets a reply", conversation},
+	{"A user connects", func(ctx context.Context, s *stage) error { return s.enterUser(ctx) }},
+	{"The user calls an agent, and reconnects in mid-answer", streamedCall},
+	{"Another agent connects", agentConnects},
+	{"The user sends it a message and gets a reply", conversation},
 	{"The agent goes offline, and its messages are queued", agentGoesAway},
 	{"It reconnects and receives them in order", agentComesBack},
 	{"A send without permission is denied", forbiddenSend},
@@ -83,14 +85,16 @@ func agentConnects(ctx context.Context, s *stage) (err error) {
 	return err
 }
 
-func conversation(ctx context.Context, s *stage) error {
+func (s *stage) enterUser(ctx context.Context) error {
 	token, err := s.o.UserToken("alice", Workspace)
 	if err != nil {
 		return err
 	}
-	if s.user, _, err = s.enter(ctx, client.User("alice", "demo"), Workspace, token); err != nil {
-		return err
-	}
+	s.user, _, err = s.enter(ctx, client.User("alice", "demo"), Workspace, token)
+	return err
+}
+
+func conversation(ctx context.Context, s *stage) error {
 	begin := time.Now()
 	if err := s.mustSend(ctx, s.user, s.agent.name, "Good morning!"); err != nil {
 		return err

@@ -22,8 +22,8 @@ const (
 	maxQuoted = 500
 )
 
-// Stay keeps the greeter connected after the demo. It replies to messages, and reports progress
-// when it is asked to work. Stay returns when ctx or the session ends.
+// Stay keeps the greeter connected after the demo. It answers calls, replies to messages, and
+// reports progress when it is asked to work. Stay returns when ctx or the session ends.
 func Stay(ctx context.Context, o Options) error {
 	if o.Pace <= 0 {
 		o.Pace = workPace
@@ -36,9 +36,14 @@ func Stay(ctx context.Context, o Options) error {
 		return fmt.Errorf("%s could not connect: %w", Greeter, err)
 	}
 	g := &greeter{o: o, c: c, free: make(chan struct{}, maxWorks)}
+	serving, stop := context.WithCancel(ctx)
+	defer stop()
+	var served error
+	g.works.Go(func() { served = c.Serve(serving, g.serve) })
 	for {
 		m, err := c.Receive(ctx)
 		if err != nil {
+			stop()
 			g.works.Wait()
 			leaving, cancel := context.WithTimeout(context.WithoutCancel(ctx), 2*time.Second)
 			defer cancel()
@@ -46,7 +51,7 @@ func Stay(ctx context.Context, o Options) error {
 			if ctx.Err() != nil {
 				return nil
 			}
-			return errors.Join(err, closed)
+			return errors.Join(err, served, closed)
 		}
 		g.answer(ctx, m)
 		m.Ack()
@@ -68,10 +73,7 @@ func (g *greeter) answer(ctx context.Context, m *client.Message) {
 	case m.Type != client.Chat:
 		return
 	case !strings.Contains(strings.ToLower(said), "work"):
-		if len(said) > maxQuoted {
-			said = strings.ToValidUTF8(said[:maxQuoted], "") + "…"
-		}
-		g.say(ctx, m, fmt.Sprintf("Hello, %s! You wrote: %s\nWrite “work” to see a task report its progress.", m.Source, said))
+		g.say(ctx, m, fmt.Sprintf("Hello, %s! You wrote: %s\nWrite “work” to see a task report its progress.", m.Source, shorten(said)))
 		return
 	}
 	select {
@@ -100,24 +102,51 @@ func (g *greeter) work(ctx context.Context, m *client.Message) error {
 		return err
 	}
 	g.say(ctx, m, "Working on it. The task is "+id+".")
+	if err := g.count(ctx, id, func(int) error { return nil }); err != nil {
+		return err
+	}
+	if _, err := g.c.CompleteTask(ctx, id); err != nil {
+		return err
+	}
+	g.say(ctx, m, fmt.Sprintf("Done: I have counted to %d.", workSteps))
+	return nil
+}
+
+// count runs the steps of a slow job, reports the progress of its task, and calls counted after each step.
+func (g *greeter) count(ctx context.Context, id string, counted func(n int) error) error {
 	for step := range workSteps {
 		// The next report replaces a lost one.
 		_ = g.c.Report(ctx, client.Progress{
 			TaskID: id, State: "counting", Completion: float64(step) / workSteps, Summary: fmt.Sprintf("counted to %d of %d", step, workSteps),
 			Step: client.Step{Name: "count", Number: step + 1, Of: workSteps},
 		})
-		pause := time.NewTimer(g.o.Pace)
-		select {
-		case <-pause.C:
-		case <-ctx.Done():
-			pause.Stop()
-			return ctx.Err()
+		if err := pause(ctx, g.o.Pace); err != nil {
+			return err
+		}
+		if err := counted(step + 1); err != nil {
+			return err
 		}
 	}
 	_ = g.c.Report(ctx, client.Progress{TaskID: id, State: "done", Completion: 1, Summary: fmt.Sprintf("counted to %d", workSteps)})
-	if _, err := g.c.CompleteTask(ctx, id); err != nil {
-		return err
-	}
-	g.say(ctx, m, fmt.Sprintf("Done: I have counted to %d.", workSteps))
 	return nil
+}
+
+// pause waits for d, or until ctx ends.
+func pause(ctx context.Context, d time.Duration) error {
+	timer := time.NewTimer(d)
+	defer timer.Stop()
+	select {
+	case <-timer.C:
+		return nil
+	case <-ctx.Done():
+		return ctx.Err()
+	}
+}
+
+// shorten truncates a text to maxQuoted bytes.
+func shorten(text string) string {
+	if len(text) <= maxQuoted {
+		return text
+	}
+	return strings.ToValidUTF8(text[:maxQuoted], "") + "…"
 }
