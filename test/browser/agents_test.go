@@ -19,7 +19,10 @@ type stage struct {
 
 // actor is one of them, connected by the Go SDK.
 type actor struct {
-	c *client.Client
+	c       *client.Client
+	stop    context.CancelFunc // ends its serving; nil if it serves no calls
+	serving sync.WaitGroup
+	cues    sync.Map // a chan cue for each call id
 
 	mu   sync.Mutex
 	got  []received
@@ -41,7 +44,9 @@ type part struct {
 	// As is the address of an agent, a pool's worker, a unique task or a service.
 	As string `json:"as"`
 	// Does is "echo" (answers with the text), "work" (does the tasks that it is
-	// handed as it is told to by [stage.report]), or "" (keeps what it gets).
+	// handed as it is told to by [stage.report]), or "" (keeps what it gets). For calls
+	// it is "serve" (follows cues), "serve twice" (with two attempts) or "repeat"
+	// (answers with the request).
 	Does string `json:"does"`
 }
 
@@ -79,6 +84,7 @@ func (s *stage) enter(ctx context.Context, g *gateway, ca *tls.Config, p part) (
 	if a.c, err = client.Connect(ctx, o); err != nil {
 		return "", fmt.Errorf("%s: %w", p.As, err)
 	}
+	a.serve(ctx, p.Does)
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if s.actors == nil {
@@ -121,7 +127,7 @@ func (s *stage) leave(ctx context.Context, name string) error {
 	s.mu.Lock()
 	delete(s.actors, name)
 	s.mu.Unlock()
-	return a.c.Close(ctx)
+	return a.close(ctx)
 }
 
 // clear disconnects all.
@@ -131,7 +137,7 @@ func (s *stage) clear() {
 	ctx, cancel := context.WithTimeout(context.Background(), 10*time.Second)
 	defer cancel()
 	for _, a := range s.actors {
-		_ = a.c.Close(ctx) // its gateway may be gone
+		_ = a.close(ctx) // its gateway may be gone
 	}
 	clear(s.actors)
 }

@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { alone, operatorToken, userToken } from './control.mjs';
-import { patience } from './scenario.mjs';
+import { eventually, patience } from './scenario.mjs';
 
 export class Console {
   constructor(page, gateway = alone) {
@@ -67,13 +67,58 @@ export class Console {
     return /us::\S+/.exec(await this.get('chat-state').textContent())[0];
   }
 
-  async say(to, text) {
-    const chat = this.get('view-chat');
-    const address = chat.getByLabel('To', { exact: true });
+  button(name) {
+    return this.get('view-chat').getByRole('button', { name, exact: true });
+  }
+
+  /** The chat's text area. */
+  get box() {
+    return this.get('view-chat').getByRole('textbox', { name: 'Message' });
+  }
+
+  async to(other) {
+    const address = this.get('view-chat').getByLabel('To', { exact: true });
     // The page may just then put in whom it knows to be there.
-    while ((await address.inputValue()) !== to) await address.fill(to);
-    await chat.getByLabel('Message').fill(text);
-    await chat.getByRole('button', { name: 'Send' }).click();
+    while ((await address.inputValue()) !== other) await address.fill(other);
+  }
+
+  type(text) {
+    return this.box.fill(text);
+  }
+
+  async #send(mode, to, text) {
+    await this.to(to);
+    const button = this.get('view-chat').getByRole('button', { name: mode });
+    if ((await button.getAttribute('aria-pressed')) !== 'true') await button.click();
+    await this.type(text);
+    await this.button('Send').click();
+  }
+
+  /** Sends a plain message. */
+  say(to, text) {
+    return this.#send(/^Messages/, to, text);
+  }
+
+  /** Makes a call. */
+  ask(to, text) {
+    return this.#send(/^Calls/, to, text);
+  }
+
+  call({ id }) {
+    return this.page.locator(`[data-testid=call][data-id="${id}"]`);
+  }
+
+  status(call) {
+    return this.call(call).getByTestId('call-status').textContent();
+  }
+
+  /** Waits until a call has this status and exactly these texts. */
+  async shows(call, status, texts) {
+    await eventually('the call', async () => {
+      const shown = await this.call(call).evaluate((e) => [e.dataset.status, ...[...e.querySelectorAll('.bubble > :is(.bubble-text, .markdown)')].map((t) => t.textContent)]);
+      assert.deepEqual(shown, [status, ...texts]);
+      return true;
+    });
   }
 
   /** Shows what was said with somebody. */

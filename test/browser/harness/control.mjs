@@ -69,7 +69,7 @@ export class Gateway {
     return this.#ask('connections');
   }
 
-  /** Connects an agent, task or worker; does: "echo", "work" or "". Returns its address. */
+  /** Connects an agent, task or worker; does: "echo", "work", "serve", "serve twice", "repeat" or "". Returns its address. */
   enter(as, does = '') {
     return this.#ask('enter', { as, does });
   }
@@ -126,4 +126,9 @@ export function createTask(as, options) {
 /** Reports on a task as who works on it: {completion, summary, recipient}, or {does: "claim" | "complete" | "fail"}. */
 export function report(as, task, options) {
   return ask('report', { as, task, ...options });
+}
+
+/** Gives a cue to the handler of a call: {does, text, name, mediaType}. See agent.mjs. */
+export function cue(as, call, options) {
+  return ask('cue', { as, call, ...options });
 }

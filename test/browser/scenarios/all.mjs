@@ -2,6 +2,8 @@
 
 import './harness.mjs';
 import './console.mjs';
+import './calls.mjs';
+import './markdown.mjs';
 import './inert.mjs';
 import './keyboard.mjs';
 import './everybody.mjs';

@@ -11,14 +11,23 @@ scenario('console: the link that the demo prints leads to a chat with its agent'
   await c.view('live');
   await c.go('Chat');
   await c.chatSays(/^connected/);
-  await c.say('ag::demo::greeter::1', 'Hello, is anybody there?');
+  const greeter = 'ag::demo::greeter::1';
+  await c.ask(greeter, 'Please ask me something');
+  await c.get('question').waitFor();
+  await c.type('Alice');
+  await c.button('Reply').click();
+  await c.get('output').filter({ hasText: 'Nice to meet you, Alice!' }).waitFor();
+  // It works when it is asked to, and reports its progress.
+  await c.ask(greeter, 'work');
+  await c.get('output').getByRole('listitem').first().waitFor();
+  await c.get('call').getByRole('progressbar').waitFor();
+  await c.button('Stop').click();
+  await page.locator('[data-testid=call][data-status=cancelled]').waitFor();
+  // Plain messages work, too.
+  await c.say(greeter, 'work');
   await c.stored();
-  await page.locator('[data-testid=bubble][data-dir=in]').first().waitFor();
-  // It works when it is asked to, and tells how far it is.
-  await c.say('ag::demo::greeter::1', 'work');
-  const bar = c.get('chat-progress').getByRole('progressbar');
-  await bar.waitFor();
-  await page.waitForFunction(() => Number(document.querySelector('[data-testid=chat-progress] [role=progressbar]')?.ariaValueNow) >= 50);
+  await c.bubble('in', 'Working on it.').waitFor();
+  await page.waitForFunction(() => Number(document.querySelector('[data-testid=chat-progress] [role=progressbar]')?.ariaValueNow) >= 25);
   await c.go('Tasks');
   const task = c.get('task').first();
   await task.waitFor();

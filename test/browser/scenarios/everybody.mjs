@@ -2,6 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { alone, createTask, operatorToken, say, userToken } from '../harness/control.mjs';
+import { Agent } from '../harness/agent.mjs';
 import { Console } from '../harness/console.mjs';
 import { scenario } from '../harness/scenario.mjs';
 import { contrasts, unnamed } from '../harness/access.mjs';
@@ -43,6 +44,14 @@ for (const theme of ['light', 'dark']) {
     await c.say(`ag::${name}-elsewhere::echo::1`, 'psst');
     await page.locator('[data-testid=bubble][data-state=refused]').waitFor();
     await problems('chat');
+    const server = await Agent.enter(name);
+    await c.ask(server.address, 'hello');
+    const call = await server.turn();
+    await call.write('# a\n\n[b](mailto:b@example.com) `c`\n\n> d\n\n```\ne\n```\n\n| f |\n| - |\n| g |');
+    await call.data('{}', { mediaType: 'application/json' });
+    await call.ask('h?');
+    await c.get('question').waitFor();
+    await problems('calls');
     // The other theme is a press away, and is remembered.
     const scheme = () => page.evaluate(() => getComputedStyle(document.documentElement).colorScheme + getComputedStyle(document.body).backgroundColor);
     const before = await scheme();

@@ -81,6 +81,7 @@ scenario('console: its pages are strict', async ({ page }) => {
   assert.match(policy, /frame-ancestors 'none'/);
   assert.doesNotMatch(policy, /unsafe-|\*|data:|https?:/);
   assert.equal(response.headers()['x-content-type-options'], 'nosniff');
+  assert.equal(response.headers()['x-dns-prefetch-control'], 'off');
   assert.ok(response.headers()['referrer-policy']);
   assert.equal((await page.request.get(`${origin}/assets/nothing.js`)).status(), 404);
   assert.equal((await page.request.get(`${origin}/nothing`)).status(), 404);

@@ -2,6 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { alone, operatorToken, say, userToken } from '../harness/control.mjs';
+import { Agent } from '../harness/agent.mjs';
 import { Console } from '../harness/console.mjs';
 import { scenario } from '../harness/scenario.mjs';
 import { focused } from '../harness/access.mjs';
@@ -57,8 +58,27 @@ scenario('console: by the keyboard alone', async ({ page, name }) => {
     await press('Control+A');
     await type(agent);
   }
-  await tabTo(page, /Message/);
+  await tabTo(page, /^Messages$/);
+  await press('Enter');
+  await tabTo(page, /^Message$/);
   await type('by hand');
   await press('Enter');
   await c.bubble('in', 'by hand').waitFor();
+
+  const server = await Agent.enter(name);
+  await tabTo(page, /^To\b/);
+  await press('Control+A');
+  await type(server.address);
+  await page.getByText('No calls yet.').waitFor();
+  await tabTo(page, /^Message$/);
+  await type('a call');
+  await press('Enter');
+  const call = await server.turn();
+  await call.write('```\ncode\n```');
+  await c.shows(call, 'running', ['a call', 'code\n']);
+  await tabTo(page, /^Code$/);
+  await tabTo(page, /^Stop$/);
+  await press('Enter');
+  await call.cancelled();
+  assert.equal((await page.evaluate(focused)).name, 'Message');
 });

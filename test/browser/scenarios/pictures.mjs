@@ -4,6 +4,7 @@
 import { mkdirSync } from 'node:fs';
 import path from 'node:path';
 import { alone, createTask, leave, received, report, say, userToken } from '../harness/control.mjs';
+import { Agent } from '../harness/agent.mjs';
 import { Console } from '../harness/console.mjs';
 import { scenario } from '../harness/scenario.mjs';
 
@@ -53,7 +54,7 @@ async function tasks() {
 }
 
 scenario('pictures', { test: { timeout: 600_000 }, context: { viewport: { width: 1280, height: 720 } } }, async ({ page }) => {
-  for (const name of [...agents, 'ag::shop::greeter::1']) await alone.enter(name, name.includes('greeter') ? 'echo' : '');
+  for (const name of agents) await alone.enter(name);
   await alone.enter(worker, 'work');
   await alone.enter(asleep);
   await leave(asleep);
@@ -70,21 +71,12 @@ async function take(page) {
   await c.go('Chat');
   await c.signIn(await userToken('alice', 'shop'));
   await c.chatSays(/^connected/);
-  for (const line of ['Good morning! Is the shop open?', 'I am looking for a blue kettle.', 'And a lid that fits it, please.']) {
-    await c.say('ag::shop::greeter::1', line);
-    await c.bubble('in', line).waitFor();
-  }
-  await c.say('ag::lab::planner::1', 'What are you planning?');
-  await page.locator('[data-testid=bubble][data-state=refused]').waitFor();
-  await c.turnTo('ag::shop::greeter::1');
-  await c.say('ag::shop::greeter::1', 'I will come in at noon.');
-  await c.bubble('in', 'I will come in at noon.').waitFor();
   await c.go('Tail');
   const tail = c.get('view-tail');
   await tail.getByLabel('Address or workspace').fill('shop');
   await tail.getByRole('button', { name: 'Start' }).click();
   await c.get('message').nth(15).waitFor();
-  for (const view of ['Live', 'Tasks', 'Tail', 'Chat']) {
+  for (const view of ['Live', 'Tasks', 'Tail']) {
     await c.go(view);
     switch (view) {
       case 'Live':
@@ -103,9 +95,41 @@ async function take(page) {
         await c.get('message').nth(2).getByRole('button').click();
         await c.get('message-detail').waitFor();
     }
-    for (const theme of ['light', 'dark']) {
-      await page.emulateMedia({ colorScheme: theme });
-      await page.screenshot({ path: path.join(dir, `console-${view.toLowerCase()}-${theme}.png`) });
-    }
+    await shoot(page, view.toLowerCase());
   }
 }
+
+async function shoot(page, view) {
+  for (const theme of ['light', 'dark']) {
+    await page.emulateMedia({ colorScheme: theme });
+    await page.screenshot({ path: path.join(dir, `console-${view}-${theme}.png`) });
+  }
+}
+
+const answer = `Two kettles are **blue** and in stock:
+
+| model | volume | price | in stock |
+| --- | --- | ---: | ---: |
+| Harbour | 1.2 l | 34.00 | 7 |
+| Lagoon | 1.7 l | 49.50 | 2 |
+
+To reserve one from a terminal, call the clerk:
+
+\`\`\`sh
+gateway call --as us::alice::cli --to ag::shop::clerk::1 \\
+  --text 'Reserve one Lagoon'
+\`\`\`
+
+The clerk holds a reservation until`;
+
+scenario('pictures of the chat', { context: { viewport: { width: 1280, height: 800 } } }, async ({ page }) => {
+  const agent = await Agent.enter('shop', 'serve', 'advisor');
+  const c = await Console.asUser(page, 'alice', 'shop');
+  await c.ask(agent.address, 'I am looking for a kettle.');
+  await (await agent.turn()).ask('Which colour would you like?');
+  await c.type('Blue, please.');
+  await c.button('Reply').click();
+  await (await agent.turn()).write(answer);
+  await c.get('output').getByRole('table').waitFor();
+  await shoot(page, 'chat');
+});

@@ -1,12 +1,13 @@
 import { AetherError } from "@aether-gateway/sdk";
-import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
+import { useEffect, useState } from "preact/hooks";
 import type { Operator } from "./admin.ts";
-import type { Entry, State } from "./conversation.ts";
-import { line, plain } from "./format.ts";
+import { line } from "./format.ts";
+import { Pane } from "./pane.tsx";
 import { usePoll } from "./poll.ts";
 import type { Talk } from "./talk.ts";
 import { signIn, signOut } from "./credentials.ts";
-import { Address, Badge, Empty, Field, Name, Time, Trouble, useKept } from "./ui.tsx";
+import { Address, Badge, Field, Name, Trouble, useKept } from "./ui.tsx";
+import { useDirectory } from "./usecalls.ts";
 
 /** Redraws whenever the talk changes. */
 function useTalk(talk: Talk): void {
@@ -20,35 +21,17 @@ const said: Record<Talk["link"]["state"], string> = { connecting: "connecting", 
 export function Chat({ talk, admin }: { talk: Talk; admin: Operator | undefined }) {
   useTalk(talk);
   const [to, setTo] = useKept(`chat.to.${talk.credential.user}`, "");
-  const [text, setText] = useState("");
   const agents = useAgents(admin, talk.workspace);
-  const log = useRef<HTMLDivElement>(null);
-  const box = useRef<HTMLTextAreaElement>(null);
+  const { directory, announce } = useDirectory(talk.session, talk.workspace);
   const other = to.trim();
-  const entries = talk.history.entries.filter((e) => e.with === other);
-  const others = [...new Set([...talk.history.others(), ...agents])];
+  const others = [...new Set([...(directory?.conversations.map((c) => c.address) ?? []), ...talk.history.others(), ...agents])];
   const { link } = talk;
 
   useEffect(() => {
-    talk.turnTo(other);
-    return () => talk.turnTo("");
-  }, [talk, other]);
-  useEffect(() => {
-    // Somebody to begin with: the one who is there.
-    if (to === "" && others[0] !== undefined) setTo(others[0]);
-  }, [others[0]]);
-  useLayoutEffect(() => {
-    log.current?.scrollTo({ top: log.current.scrollHeight });
-  }, [other, entries.length, entries.at(-1)?.state]);
+    // Begin with the newest conversation, or else with a connected agent.
+    if (to === "" && directory?.ready && others[0] !== undefined) setTo(others[0]);
+  }, [others[0], directory?.ready]);
 
-  const send = (e?: Event) => {
-    e?.preventDefault();
-    if (other === "" || text.trim() === "" || link.state === "closed") return;
-    setText("");
-    box.current?.focus();
-    void talk.send(other, text);
-  };
-  const progress = talk.progress.get(other);
   return (
     <div class="view chat" data-testid="view-chat">
       <h1 class="sr">Chat</h1>
@@ -82,44 +65,7 @@ export function Chat({ talk, admin }: { talk: Talk; admin: Operator | undefined 
             ))}
           </ul>
         </nav>
-        <div class="talking">
-          <div class="chat-log" role="log" aria-label={other ? `Conversation with ${other}` : "Conversation"} data-testid="chat-log" tabIndex={0} ref={log}>
-            {entries.length === 0 ? (
-              <Empty title={other === "" ? "Choose a recipient." : "No messages yet."}>
-                {other === "" ? <p>Enter an agent’s address in “To”, such as <code>ag::demo::greeter::1</code>.</p> : <p>Your messages are stored until <Name text={other} /> receives them.</p>}
-              </Empty>
-            ) : null}
-            {entries.map((e) => <Bubble key={`${e.state === "in" ? "<" : ">"}${e.id}`} entry={e} />)}
-            {progress ? (
-              <div class="working" data-testid="chat-progress">
-                <p><Name text={line(progress.summary || progress.state || "working")} /> <span class="note">{Math.round(progress.completion * 100)} %</span></p>
-                <div class="progress" role="progressbar" aria-label="Progress" aria-valuemin={0} aria-valuemax={100} aria-valuenow={Math.round(progress.completion * 100)}>
-                  <div class="progress-fill" style={{ width: `${Math.round(Math.min(1, Math.max(0, progress.completion)) * 100)}%` }} />
-                </div>
-              </div>
-            ) : null}
-          </div>
-          <form class="compose" onSubmit={send}>
-            <div class="compose-to">
-              <Field label="To" value={to} maxLength={256} placeholder="ag::demo::greeter::1" list="agents" onInput={(e) => setTo(e.currentTarget.value)} />
-              <datalist id="agents">{others.map((a) => <option key={a} value={a} />)}</datalist>
-              {entries.length > 0 ? <button type="button" class="small quiet" onClick={() => talk.forget(other)}>Clear conversation</button> : null}
-            </div>
-            <div class="compose-text">
-              <label class="field grow">
-                <span class="label">Message</span>
-                <textarea
-                  ref={box} rows={2} value={text} placeholder="Enter to send, Shift+Enter for a new line"
-                  onInput={(e) => setText(e.currentTarget.value)}
-                  onKeyDown={(e) => {
-                    if (e.key === "Enter" && !e.shiftKey && !e.isComposing) send(e);
-                  }}
-                />
-              </label>
-              <button type="submit" class="primary" disabled={other === "" || text.trim() === "" || link.state === "closed"}>Send</button>
-            </div>
-          </form>
-        </div>
+        <Pane talk={talk} directory={directory} announce={announce} to={to} setTo={setTo} suggestions={others} />
       </div>
     </div>
   );
@@ -137,31 +83,6 @@ function useAgents(admin: Operator | undefined, workspace: string): readonly str
     [admin, workspace],
   );
   return value ?? [];
-}
-
-const marks: Record<State, string> = {
-  in: "", sending: "sending…", stored: "stored ✓", delivered: "delivered ✓", acked: "read ✓✓", expired: "expired", refused: "rejected", unknown: "outcome unknown",
-};
-
-/** How many characters of a refused message are shown. */
-const maxRefused = 300;
-
-function Bubble({ entry: e }: { entry: Entry }) {
-  const out = e.state !== "in";
-  // What was too large must not hide why it was refused.
-  const text = e.state === "refused" && e.text.length > maxRefused ? Array.from(e.text.slice(0, maxRefused * 2)).slice(0, maxRefused).join("") : e.text;
-  return (
-    <div class={`bubble ${out ? "out" : "in"} state-${e.state}`} data-testid="bubble" data-dir={out ? "out" : "in"} data-state={e.state} data-id={e.id}>
-      <p class={e.binary ? "bubble-text binary" : "bubble-text"}><bdi class="text">{plain(text)}</bdi>{e.cut || text !== e.text ? <span class="note"> (truncated)</span> : null}</p>
-      {e.reason ? (
-        <p class="refusal"><code>{plain(e.code)}</code> {plain(e.reason)}{e.hint ? <span class="hint"> {e.hint}</span> : null}</p>
-      ) : null}
-      <p class="bubble-foot">
-        {e.via ? <><Address text={e.via} /> · </> : null}
-        <Time ms={e.at} />{out ? <span class="mark"> · {marks[e.state]}</span> : null}
-      </p>
-    </div>
-  );
 }
 
 /** What is said where no workspace is. */

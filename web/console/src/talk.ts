@@ -1,6 +1,7 @@
 import { AetherError, connect, type ConnectOptions, type Progress, type Session } from "@aether-gateway/sdk";
 import { credentialOf, kept, type Credential } from "./credentials.ts";
 import { hintOf, History, type State } from "./conversation.ts";
+import { randomId } from "./directory.ts";
 import { payload } from "./format.ts";
 import { unhurried } from "./unhurried.ts";
 
@@ -55,6 +56,11 @@ export class Talk {
 
   get address(): string {
     return this.#session?.address ?? "";
+  }
+
+  /** The current session; undefined before the first connection. */
+  get session(): Session | undefined {
+    return this.#session;
   }
 
   listen(f: () => void): () => void {
@@ -149,7 +155,7 @@ export class Talk {
   async send(to: string, text: string): Promise<void> {
     const session = this.#session;
     if (!session) return;
-    const id = crypto.randomUUID?.() ?? Array.from(crypto.getRandomValues(new Uint8Array(16)), (b) => b.toString(16).padStart(2, "0")).join("");
+    const id = crypto.randomUUID?.() ?? randomId();
     this.history.add({ id, with: to, text, binary: false, cut: false, at: Date.now(), state: "sending", via: "", code: "", reason: "", hint: "" });
     this.#save();
     this.#changed();

@@ -2,7 +2,7 @@
  * Draws soon, but no more often than the machine has time for: a flood must leave room for
  * what whoever looks at it does.
  */
-export function unhurried(draw: () => void): { soon: () => void; stop: () => void } {
+export function unhurried(draw: () => void, minPauseMs = 200): { soon: () => void; stop: () => void } {
   let timer: ReturnType<typeof setTimeout> | undefined;
   let wanted = false;
   const run = () => {
@@ -14,7 +14,7 @@ export function unhurried(draw: () => void): { soon: () => void; stop: () => voi
       timer = setTimeout(() => {
         timer = undefined;
         if (wanted) run();
-      }, Math.min(2000, Math.max(200, 4 * (performance.now() - began))));
+      }, Math.min(2000, Math.max(minPauseMs, 4 * (performance.now() - began))));
     }, 0);
   };
   return {

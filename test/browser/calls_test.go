@@ -1,0 +1,106 @@
+package browser
+
+import (
+	"context"
+	"errors"
+	"fmt"
+
+	"github.com/aether-gateway/gateway/client"
+)
+
+// cue is the next action of a running handler. The scenario paces the agent with them.
+type cue struct {
+	As   string `json:"as"`
+	Call string `json:"call"`
+	// Does is "write", "data", "ask", "fail" or "complete".
+	Does      string `json:"does"`
+	Text      string `json:"text"`
+	Name      string `json:"name"`
+	MediaType string `json:"mediaType"`
+}
+
+// serve starts to serve calls, if the part does that. Closing the client ends it.
+func (a *actor) serve(ctx context.Context, does string) {
+	handler, attempts := a.followCues, 1
+	switch does {
+	case "serve":
+	case "serve twice":
+		attempts = 2
+	case "repeat":
+		handler = func(_ context.Context, call *client.Call) error {
+			_, err := call.WriteString(call.Text)
+			return err
+		}
+	default:
+		return
+	}
+	ctx, a.stop = context.WithCancel(context.WithoutCancel(ctx))
+	a.serving.Go(func() {
+		if err := a.c.Serve(ctx, handler, client.ServeAttempts(attempts)); err != nil {
+			a.note(received{Subject: "serving failed", Text: err.Error()})
+		}
+	})
+}
+
+// close cancels the actor's handlers and disconnects it.
+func (a *actor) close(ctx context.Context) error {
+	if a.stop != nil {
+		a.stop()
+	}
+	err := a.c.Close(ctx)
+	a.serving.Wait()
+	return err
+}
+
+// followCues records the start of a turn with the subject "call", and its cancellation with "cancelled".
+func (a *actor) followCues(ctx context.Context, call *client.Call) error {
+	history, err := call.History(ctx)
+	if err != nil {
+		return err
+	}
+	cues := make(chan cue)
+	a.cues.Store(call.ID, cues)
+	a.note(received{From: call.Caller, ID: call.ID, Text: call.Text, Subject: "call", Metadata: map[string]string{"history": fmt.Sprint(len(history))}})
+	for err == nil {
+		select {
+		case <-ctx.Done():
+			a.note(received{ID: call.ID, Subject: "cancelled"})
+			return ctx.Err()
+		case c := <-cues:
+			switch c.Does {
+			case "write":
+				_, err = call.Output(c.Name).Write([]byte(c.Text))
+			case "data":
+				err = call.WriteData(c.Name, c.MediaType, []byte(c.Text))
+			case "ask":
+				err = call.NeedsInput(c.Text)
+			case "fail":
+				err = errors.New(c.Text)
+			case "complete":
+				return nil
+			default:
+				err = fmt.Errorf("unknown cue %q", c.Does)
+			}
+		}
+	}
+	return err
+}
+
+// cue returns when the handler of the call's latest turn has taken the cue.
+func (s *stage) cue(ctx context.Context, c cue) error {
+	a, err := s.actor(c.As)
+	if err != nil {
+		return err
+	}
+	stored, _ := a.cues.Load(c.Call)
+	cues, ok := stored.(chan cue)
+	if !ok {
+		return fmt.Errorf("%s has no call %s", c.As, c.Call)
+	}
+	select {
+	case cues <- c:
+		return nil
+	case <-ctx.Done():
+		return fmt.Errorf("the handler of %s is not running: %w", c.Call, ctx.Err())
+	}
+}

@@ -1,0 +1,159 @@
+// The console's chat with agents that serve calls.
+
+import assert from 'node:assert/strict';
+import { Agent } from '../harness/agent.mjs';
+import { alone, received, report } from '../harness/control.mjs';
+import { Console } from '../harness/console.mjs';
+import { eventually, scenario } from '../harness/scenario.mjs';
+import { numbered } from '../harness/visit.mjs';
+
+scenario('calls: an answer continues after a reload and a broken connection', async ({ page, name }) => {
+  const agent = await Agent.enter(name);
+  const c = await Console.asUser(page, name, name);
+  await c.ask(agent.address, 'Count to five');
+  const call = await agent.turn();
+  assert.equal(call.text, 'Count to five');
+  await call.write('one **two');
+  await c.shows(call, 'running', ['Count to five', 'one **two']);
+  await Promise.all([page.reload(), call.write('** three')]);
+  await c.shows(call, 'running', ['Count to five', 'one two three']);
+  await report(agent.address, call.id, { completion: 0.6, summary: 'at three' });
+  await c.call(call).locator('[role=progressbar][aria-valuenow="60"]').waitFor();
+  await alone.network('break');
+  await call.write(' four');
+  await c.shows(call, 'running', ['Count to five', 'one two three four']);
+  await call.write(' five');
+  await call.complete();
+  await c.shows(call, 'completed', ['Count to five', 'one two three four five']);
+  assert.equal(await c.get('call').count(), 1);
+  assert.equal(await c.button('Stop').count(), 0);
+});
+
+scenario('calls: a second tab shows the running answer, and either tab stops it', async ({ context, page, name }) => {
+  const agent = await Agent.enter(name);
+  const first = await Console.asUser(page, name, name);
+  await first.ask(agent.address, 'first');
+  const early = await agent.turn();
+  await early.write('before');
+  const second = await Console.asUser(await context.newPage(), name, name);
+  await second.shows(early, 'running', ['first', 'before']);
+  await early.write(' and after');
+  for (const tab of [first, second]) await tab.shows(early, 'running', ['first', 'before and after']);
+  await second.button('Stop').click();
+  await early.cancelled();
+  for (const tab of [first, second]) {
+    await tab.shows(early, 'cancelled', ['first', 'before and after']);
+    assert.match(await tab.status(early), /^Stopped/);
+  }
+
+  // The second tab is already open when this call begins, and the first stops it by keyboard.
+  await first.ask(agent.address, 'second');
+  const late = await agent.turn();
+  await late.write('partial');
+  for (const tab of [first, second]) await tab.shows(late, 'running', ['second', 'partial']);
+  await page.keyboard.press('Escape');
+  await late.cancelled();
+  for (const tab of [first, second]) await tab.shows(late, 'cancelled', ['second', 'partial']);
+});
+
+scenario('calls: the history returns in another browser, in pages, and only to its user', async ({ context, page, name, watch }) => {
+  const agent = `tb::${name}::pool`;
+  await alone.enter(agent, 'repeat');
+  const before = await Console.asUser(page, name, name);
+  const requests = numbered(1, 23);
+  await before.ask(agent, requests[0]);
+  for (const text of requests.slice(1)) {
+    await page.keyboard.insertText(text);
+    await page.keyboard.press('Enter');
+  }
+  await page.locator('[data-testid=call][data-status=completed]').nth(22).waitFor();
+
+  const elsewhere = await context.browser().newContext();
+  watch.follow(elsewhere);
+  try {
+    const c = await Console.asUser(await elsewhere.newPage(), name, name);
+    await c.get('output').nth(19).waitFor();
+    assert.deepEqual(await c.get('output').allTextContents(), requests.slice(3));
+    await c.button('Show earlier calls').click();
+    await c.get('output').nth(22).waitFor();
+    assert.deepEqual(await c.get('output').allTextContents(), requests);
+    assert.equal(await c.button('Show earlier calls').count(), 0);
+
+    // No tab of this browser announces the call.
+    await before.ask(agent, 'm24');
+    await c.get('output').nth(23).waitFor();
+    assert.deepEqual(await c.get('output').allTextContents(), numbered(1, 24));
+  } finally {
+    await elsewhere.close();
+  }
+
+  await before.get('signout').click();
+  const other = await Console.asUser(page, `${name}-other`, name);
+  await other.to(agent);
+  await page.getByText('No calls yet.').waitFor();
+});
+
+scenario('calls: a question is answered from another tab, and a new conversation has no history', async ({ context, page, name }) => {
+  const agent = await Agent.enter(name);
+  const first = await Console.asUser(page, name, name);
+  await first.ask(agent.address, 'What do I owe?');
+  const call = await agent.turn();
+  await call.write('Let me look.');
+  await call.ask('Which account?');
+  const asked = ['What do I owe?', 'Let me look.', 'Which account?'];
+  await first.shows(call, 'waiting_input', asked);
+  const second = await Console.asUser(await context.newPage(), name, name);
+  await second.shows(call, 'waiting_input', asked);
+  await second.type('Savings');
+  await second.button('Reply').click();
+  const resumed = await agent.turn();
+  assert.deepEqual([resumed.id, resumed.text, resumed.history], [call.id, 'Savings', 3]);
+  await resumed.write('Nothing.');
+  await resumed.complete();
+  for (const tab of [first, second]) await tab.shows(call, 'completed', [...asked, 'Savings', 'Nothing.']);
+
+  await first.button('New conversation').click();
+  await first.ask(agent.address, 'Who am I?');
+  const fresh = await agent.turn();
+  assert.equal(fresh.history, 0);
+  await first.shows(fresh, 'running', ['Who am I?']);
+  assert.equal(await first.get('call').count(), 1);
+  await page.getByLabel('History').selectOption(`console:${agent.address}`);
+  await first.shows(call, 'completed', [...asked, 'Savings', 'Nothing.']);
+});
+
+scenario('calls: an offline agent, a new attempt, a failure and a denial are shown', async ({ page, name }) => {
+  const c = await Console.asUser(page, name, name);
+  await c.ask(`ag::${name}::agent::1`, 'Are you there?');
+  await c.get('call-status').filter({ hasText: 'offline, starting or busy' }).waitFor();
+  const agent = await Agent.enter(name, 'serve twice');
+  const call = await agent.turn();
+  await call.write('a wrong start');
+  await c.shows(call, 'running', ['Are you there?', 'a wrong start']);
+  await call.fail('the model is overloaded');
+  const again = await agent.turn();
+  await again.write('a better start');
+  await c.shows(call, 'running', ['Are you there?', 'a better start']);
+  assert.match(await c.status(call), /attempt 2/);
+  await again.fail('the model is still overloaded');
+  for (const reload of [false, true]) {
+    if (reload) await page.reload();
+    await c.shows(call, 'failed', ['Are you there?', 'a better start']);
+    assert.equal(await c.status(call), 'Failed: the model is still overloaded');
+  }
+
+  await c.ask(`ag::${name}-elsewhere::agent::1`, 'psst');
+  await c.get('call-error').filter({ hasText: 'ERR_PERMISSION_DENIED' }).waitFor();
+  await eventually('the text returns to the form', async () => (await c.box.inputValue()) === 'psst');
+});
+
+scenario('calls: a call to an agent that handles only messages becomes a message', async ({ page, name }) => {
+  const agent = await alone.enter(`ag::${name}::echo::1`, 'echo');
+  const c = await Console.asUser(page, name, name);
+  await c.ask(agent, 'Are you there?');
+  await c.button('Use a message instead').click();
+  await c.bubble('in', 'Are you there?').waitFor();
+  assert.equal((await received(agent, 1)).length, 1);
+  await c.button('Calls').click();
+  await page.locator('[data-testid=call][data-status=cancelled]').waitFor();
+});

@@ -1,0 +1,118 @@
+import type { Progress } from "@aether-gateway/sdk";
+import type { ComponentChildren } from "preact";
+import { plain } from "./format.ts";
+import { Markdown, Scrollable } from "./markdown.tsx";
+import { ProgressReport } from "./messagelog.tsx";
+import type { FollowedCall, Thread } from "./thread.ts";
+import type { Passage } from "./transcript.ts";
+import { Empty, Name, Time } from "./ui.tsx";
+
+interface Props {
+  thread: Thread;
+  /** The last progress report of each source. */
+  progress: readonly Progress[];
+  loadEarlier: () => void;
+  /** Replaces a queued call with a message. */
+  sendAsMessage: (call: FollowedCall) => void;
+}
+
+/** Shows the calls of a conversation. */
+export function CallLog({ thread, progress, loadEarlier, sendAsMessage }: Props) {
+  if (thread.calls.length === 0 && thread.sending.length === 0) {
+    return (
+      <Empty title="No calls yet.">
+        <p>Ask <Name text={thread.address} /> something. The gateway stores the answer, so you can return to it from any tab.</p>
+        <p>If this agent does not serve calls, choose Messages.</p>
+      </Empty>
+    );
+  }
+  return (
+    <>
+      {thread.hasEarlier ? <button type="button" class="small earlier" onClick={loadEarlier}>Show earlier calls</button> : null}
+      {thread.calls.map((call) => (
+        <Call key={call.id} call={call} progress={progress.find((p) => p.taskId === call.id)} sendAsMessage={() => sendAsMessage(call)} />
+      ))}
+      {thread.sending.map(({ key, text }) => (
+        <div key={key} class="bubble out state-sending">
+          <p class="bubble-text"><bdi>{plain(text)}</bdi></p>
+          <p class="bubble-foot">sending…</p>
+        </div>
+      ))}
+    </>
+  );
+}
+
+function Call({ call, progress, sendAsMessage }: { call: FollowedCall; progress: Progress | undefined; sendAsMessage: () => void }) {
+  const t = call.transcript;
+  const running = t.status === "running";
+  return (
+    // aria-busy keeps a screen reader from reading each token.
+    <div class="call" data-testid="call" data-id={t.id} data-status={t.status} aria-busy={running}>
+      {t.passages.map((p, i) => (
+        <Bubble key={`${i}${p.kind}`} passage={p}>{i === 0 ? <p class="bubble-foot"><Time ms={t.at} /></p> : null}</Bubble>
+      ))}
+      {running && progress ? <ProgressReport progress={progress} /> : null}
+      {t.truncated ? (
+        <p class="call-status">This answer is long, and its end is not loaded. <button type="button" class="small" onClick={() => void call.follow()}>Show all</button></p>
+      ) : null}
+      <Status call={call} sendAsMessage={sendAsMessage} />
+    </div>
+  );
+}
+
+function Bubble({ passage: p, children }: { passage: Passage; children: ComponentChildren }) {
+  const input = p.kind === "input";
+  return (
+    <div class={input ? "bubble out" : `bubble in ${p.kind}`} data-testid={p.kind}>
+      {p.kind === "question" ? <p class="label">Question</p> : null}
+      {input ? <p class="bubble-text"><bdi>{plain(p.text)}</bdi></p> : <Markdown text={p.text} />}
+      {p.attachments.map((a, i) => (
+        <details key={`${i}${a.name}`} class="attachment">
+          <summary><Name text={[a.name, a.mediaType].filter(Boolean).join(" · ")} />{a.cut ? " (truncated)" : ""}</summary>
+          <Scrollable label="Content"><pre>{plain(a.text)}</pre></Scrollable>
+        </details>
+      ))}
+      {p.omitted > 0 ? <p class="note">Further parts are not shown: {p.omitted}.</p> : null}
+      {children}
+    </div>
+  );
+}
+
+/** Returns the colour and the words for the status of a call. A completed call with output needs none. */
+function statusOf({ transcript: t, disconnected, error }: FollowedCall): readonly [tone: string, text: string] | undefined {
+  if (error !== "") return ["red", error];
+  switch (t.status) {
+    case "queued":
+      return ["amber pulse", t.attempt > 1 ? "The last attempt failed. Waiting for the next one." : "Waiting for the agent. It is offline, starting or busy."];
+    case "running":
+      if (disconnected) return ["amber pulse", "The agent lost its connection. Waiting for it to reconnect."];
+      return ["accent pulse", t.attempt > 1 ? `Answering again (attempt ${t.attempt})…` : "Answering…"];
+    case "completed":
+      return t.passages.at(-1)?.kind === "output" || t.truncated ? undefined : ["grey", "The agent finished without an answer."];
+    case "cancelled":
+      return ["grey", t.reason === "" ? "Stopped." : `Stopped: ${t.reason}`];
+    case "failed":
+    case "rejected":
+      return ["red", `Failed: ${t.reason || "the agent gave no reason"}`];
+    case "waiting_input":
+      return ["amber", t.question === undefined ? "Paused." : "Waiting for your reply."];
+    default:
+      return ["amber", `The call’s status is “${t.status.replaceAll("_", " ")}”.`];
+  }
+}
+
+function Status({ call, sendAsMessage }: { call: FollowedCall; sendAsMessage: () => void }) {
+  const status = statusOf(call);
+  if (!status) return null;
+  const [tone, text] = status;
+  const t = call.transcript;
+  const queued = t.status === "queued";
+  return (
+    <div class={`call-status${queued ? " delayed" : ""}${tone === "red" ? " bad-text" : ""}`} data-testid="call-status">
+      <p><i class={`dot tone-${tone}`} /><bdi>{plain(text)}</bdi></p>
+      {queued && t.attempt === 1 && t.passages.length === 1 ? (
+        <p class="note">An agent that serves no calls never answers. <button type="button" class="small" onClick={sendAsMessage}>Use a message instead</button></p>
+      ) : null}
+    </div>
+  );
+}

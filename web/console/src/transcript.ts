@@ -1,0 +1,130 @@
+import { type AnswerEvent, type CallRecord, type ChatMessage, TaskStatus } from "@aether-gateway/sdk";
+import { payload } from "./format.ts";
+
+/** A data event, or a named text output such as "reasoning". */
+export interface Attachment {
+  name: string;
+  /** "" for a named text output. */
+  mediaType: string;
+  text: string;
+  /** The text is only the beginning of the data. */
+  cut: boolean;
+}
+
+/** A request or reply of the user, or the output or a question of the agent. */
+export interface Passage {
+  kind: "input" | "output" | "question";
+  text: string;
+  attachments: Attachment[];
+  /** The number of attachment events beyond {@link maxAttachments}, which are dropped. */
+  omitted: number;
+}
+
+export const maxAttachments = 50;
+
+const endedStatuses: ReadonlySet<string> = new Set(["completed", "failed", "cancelled", "rejected"]);
+const decoder = new TextDecoder();
+
+const passage = (kind: Passage["kind"], text: string): Passage => ({ kind, text, attachments: [], omitted: 0 });
+
+function attach(to: Passage, e: AnswerEvent): void {
+  const named = e.kind === "text" ? to.attachments.find((a) => a.mediaType === "" && a.name === e.name) : undefined;
+  if (named) {
+    named.text += decoder.decode(e.data);
+  } else if (to.attachments.length >= maxAttachments) {
+    to.omitted++;
+  } else if (e.kind === "text") {
+    to.attachments.push({ name: e.name, mediaType: "", text: decoder.decode(e.data), cut: false });
+  } else {
+    const { text, cut } = payload(e.data);
+    to.attachments.push({ name: e.name, mediaType: e.mediaType, text, cut });
+  }
+}
+
+function passageOf(m: ChatMessage): Passage {
+  const output = m.question ? "question" : "output";
+  const p = passage(m.role === "caller" ? "input" : output, m.text);
+  for (const part of m.parts) attach(p, part);
+  return p;
+}
+
+/** The content and the status of one call. */
+export class Transcript {
+  /** They begin with the request. */
+  passages: Passage[];
+  status = "queued";
+  /** The reason of the status, such as the error. */
+  reason = "";
+  attempt = 1;
+  /** The stored conversation had only the beginning of the output. */
+  truncated = false;
+
+  /** `at` is the time of the request, in milliseconds. */
+  constructor(readonly id: string, readonly at: number, request: string) {
+    this.passages = [passage("input", request)];
+  }
+
+  /** Returns the transcript of a call in a stored conversation. */
+  static of({ task, messages, truncated }: CallRecord): Transcript {
+    const t = new Transcript(task.taskId, Number(task.createdAt) * 1000, "");
+    t.passages = messages.map(passageOf);
+    t.status = (TaskStatus[task.status] ?? "").toLowerCase();
+    t.reason = task.error;
+    t.attempt = Math.max(1, task.attempt);
+    t.truncated = truncated;
+    return t;
+  }
+
+  get ended(): boolean {
+    return endedStatuses.has(this.status);
+  }
+
+  /** The question that waits for a reply. A paused call has the same status, but no question. */
+  get question(): string | undefined {
+    const last = this.passages.at(-1);
+    return this.status === "waiting_input" && last?.kind === "question" ? last.text : undefined;
+  }
+
+  /** Returns an empty transcript of the same request, to which all events can be applied. */
+  rewound(): Transcript {
+    const t = new Transcript(this.id, this.at, "");
+    t.passages = this.passages.slice(0, 1);
+    return t;
+  }
+
+  /** Applies the call's next event. It skips unknown kinds. */
+  apply(e: AnswerEvent): void {
+    this.attempt = Math.max(this.attempt, e.attempt);
+    switch (e.kind) {
+      case "status":
+        // Only a running call asks; any other is being paused.
+        if (e.status === "waiting_input" && this.status === "running") this.passages.push(passage("question", e.reason));
+        this.status = e.status;
+        this.reason = e.reason;
+        break;
+      case "reset":
+        this.passages = this.passages.filter((p) => p.kind !== "output");
+        break;
+      case "input": {
+        const reply = passage("input", e.mediaType === "" ? decoder.decode(e.data) : "");
+        if (e.mediaType !== "") attach(reply, e);
+        this.passages.push(reply);
+        break;
+      }
+      case "text":
+      case "data":
+        if (e.kind === "text" && e.name === "") this.#output().text += e.text;
+        else attach(this.#output(), e);
+        break;
+      default:
+    }
+  }
+
+  #output(): Passage {
+    const last = this.passages.at(-1);
+    if (last?.kind === "output") return last;
+    const next = passage("output", "");
+    this.passages.push(next);
+    return next;
+  }
+}

@@ -1,0 +1,41 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import type { AnswerEvent } from "@aether-gateway/sdk";
+import { firstContext } from "../src/directory.ts";
+import { maxAttachments, Transcript } from "../src/transcript.ts";
+
+function transcriptOf(...events: Partial<AnswerEvent>[]): Transcript {
+  const t = new Transcript("id", 0, "request");
+  for (const [i, e] of events.entries()) {
+    t.apply({ seq: i + 1, attempt: 1, kind: "text", text: "", name: "", mediaType: "", data: new Uint8Array(), status: "", reason: "", timestamp: new Date(0), ...e });
+  }
+  return t;
+}
+
+const status = (name: string, reason = ""): Partial<AnswerEvent> => ({ kind: "status", status: name, reason });
+const bytes = (text: string): Uint8Array => new TextEncoder().encode(text);
+
+test("a reset discards the output, and keeps questions and replies", () => {
+  const t = transcriptOf(
+    status("running"), { text: "a" }, status("waiting_input", "which?"), { kind: "input", data: bytes("this") }, status("running"), { text: "b" },
+    { kind: "reset", attempt: 2 }, { kind: "unknown", attempt: 2 }, { text: "c", attempt: 2 }, { text: "d", attempt: 2 },
+  );
+  assert.deepEqual(t.passages.map((p) => `${p.kind} ${p.text}`), ["input request", "question which?", "input this", "output cd"]);
+  assert.equal(t.attempt, 2);
+});
+
+test("a paused call has no question", () => {
+  assert.equal(transcriptOf(status("running"), status("waiting_input", "which?")).question, "which?");
+  assert.equal(transcriptOf(status("queued"), status("waiting_input", "maintenance")).question, undefined);
+});
+
+test("named outputs are joined, and attachments are bounded", () => {
+  const data = Array.from({ length: maxAttachments + 1 }, () => ({ kind: "data", mediaType: "application/json", data: bytes("{}") }));
+  const output = transcriptOf({ name: "reasoning", data: bytes("a") }, ...data, { name: "reasoning", data: bytes("b") }).passages[1];
+  assert.deepEqual([output?.attachments[0]?.text, output?.attachments.length, output?.omitted], ["ab", maxAttachments, 2]);
+});
+
+test("the context id of a long address fits the gateway's limit", () => {
+  assert.equal(firstContext("ag::w::i::s"), firstContext("ag::w::i::s"));
+  assert.ok(bytes(firstContext(`ag::w::${"é".repeat(64)}::${"é".repeat(64)}`)).length <= 256);
+});
