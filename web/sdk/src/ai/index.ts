@@ -1,0 +1,8 @@
+/**
+ * Connects the chat classes of the Vercel AI SDK to an agent. Only the types come from the package `ai`.
+ *
+ * @packageDocumentation
+ */
+export type { CallMessage, CallMetadata } from "./parts.js";
+export type { ChatTransportOptions } from "./transport.js";
+export { AetherChatTransport } from "./transport.js";

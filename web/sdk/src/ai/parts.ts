@@ -1,0 +1,82 @@
+import type { DataUIPart, FileUIPart, SourceUrlUIPart, UIDataTypes, UIMessage } from "ai";
+import type { AnswerEvent, CallRecord, ChatMessage } from "../answer.js";
+import { textOf } from "../answer.js";
+import { TaskStatus } from "../gen/aether/v1/task_pb.js";
+
+/** The metadata of an assistant message. */
+export interface CallMetadata {
+  /** The call's task id. */
+  callId: string;
+  /**
+   * The call's status at the end of this message: "completed", "failed", "cancelled" or "waiting_input". It is
+   * "running" before that.
+   */
+  status: string;
+}
+
+/** A chat message with the metadata that the transport sets. */
+export type CallMessage = UIMessage<CallMetadata>;
+
+/** The named output that becomes reasoning parts. */
+export const reasoning: string = "reasoning";
+
+/** The id of an assistant message. A call has one for each turn, and each reply to a question begins a turn. */
+export function messageId(callId: string, turn: number): string {
+  return `${callId}:${turn}`;
+}
+
+/** The index of a call's last turn. */
+export function lastTurn(call: CallRecord): number {
+  return call.messages.filter((m: ChatMessage): boolean => m.role === "caller").length - 1;
+}
+
+/** The part of a data event, or of a request that is not plain text. */
+export function dataPart({ name, mediaType, data, seq }: AnswerEvent): DataUIPart<UIDataTypes> | SourceUrlUIPart | Omit<FileUIPart, "filename"> {
+  if (mediaType === "application/json") return { type: `data-${name || "json"}`, data: JSON.parse(textOf("", data)) };
+  if (mediaType === "text/uri-list") return { type: "source-url", sourceId: String(seq), url: textOf("", data).trim() };
+  let binary: string = "";
+  for (const byte of data) binary += String.fromCharCode(byte);
+  return { type: "file", mediaType, url: `data:${mediaType};base64,${btoa(binary)}` };
+}
+
+/** Collects the named text outputs of one message, other than reasoning. Each is one data part that grows. */
+export class NamedOutputs {
+  readonly #texts = new Map<string, string>();
+
+  add({ name, data }: AnswerEvent): DataUIPart<UIDataTypes> {
+    const text: string = (this.#texts.get(name) ?? "") + textOf("", data);
+    this.#texts.set(name, text);
+    return { type: `data-${name}`, id: name, data: text };
+  }
+}
+
+function partsOf(message: ChatMessage): CallMessage["parts"] {
+  const named: NamedOutputs = new NamedOutputs();
+  const parts = new Map<string | number, CallMessage["parts"][number]>(); // by output name or seq
+  for (const e of message.parts) {
+    if (e.kind !== "text") parts.set(e.seq, dataPart(e));
+    else if (e.name === reasoning) parts.set(e.seq, { type: "reasoning", text: textOf("", e.data) });
+    else parts.set(e.name, named.add(e));
+  }
+  return message.text === "" ? [...parts.values()] : [...parts.values(), { type: "text", text: message.text }];
+}
+
+/** A user message and an assistant message for each turn of a stored call. */
+export function messagesOf(call: CallRecord): CallMessage[] {
+  const callId: string = call.task.taskId;
+  const last: number = lastTurn(call);
+  const current: string = call.task.status === TaskStatus.QUEUED ? "running" : (TaskStatus[call.task.status] ?? "").toLowerCase();
+  const messages: CallMessage[] = [];
+  for (const message of call.messages) {
+    if (message.role === "agent") {
+      messages.at(-1)?.parts.push(...partsOf(message));
+      continue;
+    }
+    const turn: number = messages.length / 2;
+    messages.push(
+      { id: `${messageId(callId, turn)}:user`, role: "user", parts: partsOf(message) },
+      { id: messageId(callId, turn), role: "assistant", parts: [], metadata: { callId, status: turn < last ? "waiting_input" : current } },
+    );
+  }
+  return messages;
+}

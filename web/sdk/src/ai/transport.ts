@@ -1,0 +1,96 @@
+import type { ChatTransport, UIMessage, UIMessageChunk } from "ai";
+import type { AskOptions, CallRecord, Content } from "../answer.js";
+import type { CallOptions } from "../calls.js";
+import { TaskStatus } from "../gen/aether/v1/task_pb.js";
+import { invalid } from "../options.js";
+import type { Session } from "../session.js";
+import type { Turn } from "./chunks.js";
+import { streamOf } from "./chunks.js";
+import type { CallMessage, CallMetadata } from "./parts.js";
+import { lastTurn, messagesOf } from "./parts.js";
+
+/** The options of {@link AetherChatTransport}. `attempts` and `metadata` apply to each call. */
+export interface ChatTransportOptions<M extends UIMessage = CallMessage> extends Pick<AskOptions, "attempts" | "metadata"> {
+  /** The user's session. The transport never closes it. */
+  session: Session;
+  /** The address of the agent, unique task or pool. */
+  to: string;
+  /** Converts a user message into the content of a call. The default joins its text parts, and rejects other parts. */
+  content?: (message: M) => Content;
+}
+
+function plainText({ parts }: UIMessage): string {
+  const texts: string[] = parts.map((part: UIMessage["parts"][number]): string => {
+    if (part.type !== "text") throw invalid(`a call cannot carry a ${part.type} part; set the transport's content option`);
+    return part.text;
+  });
+  return texts.join("\n\n");
+}
+
+/**
+ * A transport for `useChat` and the other chat classes of the Vercel AI SDK. A chat is a conversation, and the chat's id
+ * is its context id. The transport sends only the last user message; the handler reads the rest with `call.history()`.
+ */
+export class AetherChatTransport<M extends UIMessage = CallMessage> implements ChatTransport<M> {
+  readonly resumeStreamIsReplay: boolean = true;
+  readonly #sending = new Set<Promise<unknown>>(); // calls and replies that the gateway has not confirmed
+
+  constructor(private readonly options: ChatTransportOptions<M>) {}
+
+  /** Makes a call, or replies if the previous message is a question that is still open. The chat's `stop()` ends only the reading. */
+  async sendMessages({ chatId, messages, abortSignal }: Parameters<ChatTransport<M>["sendMessages"]>[0]): Promise<ReadableStream<UIMessageChunk>> {
+    const last: M | undefined = messages.at(-1);
+    if (last?.role !== "user") throw invalid("the last message is not a user message");
+    const turn: Promise<Turn> = this.send(chatId, (this.options.content ?? plainText)(last), messages.at(-2)?.metadata as CallMetadata | undefined);
+    const forget = (): boolean => this.#sending.delete(turn);
+    this.#sending.add(turn);
+    turn.then(forget, forget); // the stream reports its error
+    return streamOf(turn, abortSignal);
+  }
+
+  /** Replays the chat's last answer from its start, also if it has ended, and follows it. Returns null for a chat without calls. */
+  async reconnectToStream({ chatId, abortSignal }: Parameters<ChatTransport<M>["reconnectToStream"]>[0]): Promise<ReadableStream<UIMessageChunk> | null> {
+    const options: CallOptions = abortSignal ? { signal: abortSignal } : {};
+    await Promise.allSettled(this.#sending);
+    const [call] = await this.calls(chatId, 1, options);
+    if (!call) return null;
+    return streamOf(Promise.resolve({ answer: await this.options.session.attach(call.task.taskId, options), index: lastTurn(call) }), abortSignal);
+  }
+
+  /** Cancels the chat's last call, from any window. Its handler's signal aborts, and its streams end with the status "cancelled". */
+  async cancel(chatId: string): Promise<void> {
+    await Promise.allSettled(this.#sending);
+    const [call] = await this.calls(chatId, 1, {});
+    if (call) await (await this.options.session.attach(call.task.taskId)).cancel();
+  }
+
+  /** The stored messages of the chat's last `limit` calls, oldest first, for the chat's `messages` option. */
+  async history(chatId: string, { limit = 20, ...options }: CallOptions & { limit?: number } = {}): Promise<CallMessage[]> {
+    if (!(Number.isInteger(limit) && limit >= 1)) throw invalid(`the limit is ${limit}`);
+    return (await this.calls(chatId, limit, options)).reverse().flatMap(messagesOf);
+  }
+
+  private async send(chatId: string, content: Content, previous: CallMetadata | undefined): Promise<Turn> {
+    const { session, to, attempts, metadata = {} } = this.options;
+    const [call] = previous?.status === "waiting_input" ? await this.calls(chatId, 1, {}) : [];
+    if (call && call.task.taskId === previous?.callId && call.task.status === TaskStatus.WAITING_INPUT) {
+      const answer = await session.attach(previous.callId);
+      await answer.reply(content);
+      return { answer, index: lastTurn(call) + 1 };
+    }
+    return { answer: await session.call(to, content, { contextId: chatId, metadata, ...(attempts !== undefined && { attempts }) }), index: 0 };
+  }
+
+  /** The chat's last calls, newest first. */
+  private async calls(chatId: string, limit: number, options: CallOptions): Promise<CallRecord[]> {
+    const [, workspace = ""] = this.options.to.split("::");
+    const calls: CallRecord[] = [];
+    let pageToken: string = "";
+    do {
+      const page = await this.options.session.conversation(chatId, { ...options, workspace, pageToken, limit: Math.min(limit - calls.length, 100) });
+      calls.push(...page.calls);
+      pageToken = page.nextPageToken;
+    } while (pageToken !== "" && calls.length < limit);
+    return calls;
+  }
+}

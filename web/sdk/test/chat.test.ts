@@ -1,0 +1,164 @@
+import assert from "node:assert/strict";
+import { once } from "node:events";
+import { after, before, describe, test } from "node:test";
+import type { ChatState } from "ai";
+import { AbstractChat } from "ai";
+import type { CallMessage } from "../src/ai/index.js";
+import { AetherChatTransport } from "../src/ai/index.js";
+import { deferred } from "../src/events.js";
+import type { AetherError, CallHandler } from "../src/index.js";
+import { Condition } from "./server.js";
+import { Site } from "./sessions.js";
+
+/** The AI SDK's chat class, with its state in memory as a UI framework keeps it. */
+class Chat extends AbstractChat<CallMessage> {
+  readonly #changed: Condition;
+
+  constructor(
+    readonly aether: AetherChatTransport,
+    messages: CallMessage[],
+  ) {
+    const changed = new Condition();
+    const set = (all: CallMessage[]): void => {
+      state.messages = structuredClone(all);
+      changed.poke();
+    };
+    const state: ChatState<CallMessage> = {
+      status: "ready",
+      error: undefined,
+      messages,
+      pushMessage: (m) => set([...state.messages, m]),
+      popMessage: () => set(state.messages.slice(0, -1)),
+      replaceMessage: (i, m) => set(state.messages.with(i, m)),
+      snapshot: structuredClone,
+    };
+    super({ id: "chat", transport: aether, state });
+    this.#changed = changed;
+  }
+
+  /** A line for each message: its texts, and the status of an answer. */
+  get lines(): string[] {
+    return this.messages.map((m) => m.parts.flatMap((p) => (p.type === "text" ? p.text : [])).join("|") + (m.metadata ? ` (${m.metadata.status})` : ""));
+  }
+
+  shows(line: string): Promise<void> {
+    return this.#changed.until(() => this.lines.at(-1) === line);
+  }
+}
+
+describe("the AI SDK's chat", { concurrency: 8, timeout: 120_000 }, () => {
+  let site: Site;
+  before(async () => {
+    site = await Site.start();
+  });
+  after(() => site.close());
+
+  /** Serves an agent, and returns a function that opens a window of its user with the stored history. */
+  async function serve(name: string, handler: CallHandler): Promise<() => Promise<Chat>> {
+    const agent = await site.agent(name);
+    await agent.serve(handler, { attempts: 2 });
+    return async (): Promise<Chat> => {
+      const transport = new AetherChatTransport({ session: await site.user(name), to: agent.address });
+      return new Chat(transport, await transport.history("chat"));
+    };
+  }
+
+  test("stop only disconnects, and a resume replays the answer once, also in a reloaded page", async () => {
+    const gate = deferred<void>();
+    const open = await serve("ann", async (call) => {
+      await call.write("one ");
+      await gate.promise;
+      await call.write("two");
+    });
+    const chat = await open();
+    await chat.resumeStream();
+    assert.deepEqual([chat.status, chat.lines], ["ready", []]);
+    const sent = chat.sendMessage({ text: "count" });
+    await chat.shows("one  (running)");
+    await chat.stop();
+    await sent;
+    const [reloaded, late] = [await open(), await open()];
+    assert.deepEqual(reloaded.lines, ["count", "one  (running)"]);
+    const resumed = Promise.all([chat.resumeStream(), reloaded.resumeStream()]);
+    gate.resolve();
+    await resumed;
+    await late.resumeStream();
+    for (const c of [chat, reloaded, late]) assert.deepEqual([c.status, c.lines], ["ready", ["count", "one two (completed)"]]);
+  });
+
+  test("cancel from another window aborts the handler and ends the stream", async () => {
+    const aborted = deferred<unknown>();
+    const open = await serve("bob", async (call) => {
+      await call.write("so far");
+      aborted.resolve(await once(call.signal, "abort"));
+    });
+    const chat = await open();
+    const sent = chat.sendMessage({ text: "go" });
+    await chat.shows("so far (running)");
+    await (await open()).aether.cancel("chat");
+    await Promise.all([sent, aborted.promise]);
+    assert.deepEqual([chat.status, chat.lines], ["ready", ["go", "so far (cancelled)"]]);
+  });
+
+  test("a new attempt replaces the output, and a failure is the chat's error", async () => {
+    const open = await serve("cat", async (call) => {
+      await call.write(`attempt ${call.attempt}`);
+      if (call.attempt === 1 || call.text === "fail") throw new Error("the model is down");
+    });
+    const chat = await open();
+    await chat.sendMessage({ text: "retry" });
+    assert.equal(chat.status, "ready");
+    await chat.sendMessage({ text: "fail" });
+    assert.deepEqual([chat.status, chat.error?.message], ["error", "the model is down"]);
+    assert.deepEqual(chat.lines, ["retry", "attempt 2 (completed)", "fail", "attempt 2 (failed)"]);
+  });
+
+  test("the message after a question is its reply, unless the call was cancelled", async () => {
+    const open = await serve("dan", async (call) => {
+      await call.write(call.resumed ? `${call.text} it is` : "Hm.");
+      if (!call.resumed) throw call.needsInput("Which?");
+    });
+    await (await open()).sendMessage({ text: "pay" });
+    const chat = await open();
+    await chat.sendMessage({ text: "Savings" });
+    const reloaded = await open();
+    await reloaded.resumeStream();
+    for (const c of [chat, reloaded]) assert.deepEqual(c.lines, ["pay", "Hm.|Which? (waiting_input)", "Savings", "Savings it is (completed)"]);
+    await chat.sendMessage({ text: "again" });
+    await chat.aether.cancel("chat");
+    await chat.sendMessage({ text: "new" });
+    assert.deepEqual(chat.lines.slice(4), ["again", "Hm.|Which? (waiting_input)", "new", "Hm.|Which? (waiting_input)"]);
+  });
+
+  test("named output and data become the same parts in the stream and in the history", async () => {
+    const open = await serve("eve", async (call) => {
+      await call.write("thinking", { name: "reasoning" });
+      await call.write("a", { name: "log" });
+      await call.writeData("application/json", '{"sum":2}', { name: "tool" });
+      await call.write("b", { name: "log" });
+      await call.writeData("image/png", Uint8Array.of(255, 0));
+      await call.writeData("text/uri-list", "https://example.com/a\r\n");
+      await call.write("done");
+    });
+    const chat = await open();
+    await chat.sendMessage({ text: "show" });
+    for (const c of [chat, await open()]) {
+      assert.deepEqual(
+        c.lastMessage?.parts.map((p) => [p.type, "text" in p ? p.text : "url" in p ? p.url : "data" in p && p.data]),
+        [["reasoning", "thinking"], ["data-log", "ab"], ["data-tool", { sum: 2 }], ["file", "data:image/png;base64,/wA="], ["source-url", "https://example.com/a"], ["text", "done"]],
+      );
+    }
+  });
+
+  test("a file, a lone surrogate and a foreign workspace are typed errors", async () => {
+    const chat = await (await serve("fay", () => undefined))();
+    const code = (c: Chat): string => (c.error as AetherError).code;
+    await chat.sendMessage({ files: [{ type: "file", mediaType: "image/png", url: "data:," }] });
+    assert.equal(code(chat), "ERR_INVALID_ARGUMENT");
+    await chat.sendMessage({ text: "\uD834" });
+    assert.match(chat.error?.message ?? "", /lone surrogate/);
+    const foreign = new Chat(new AetherChatTransport({ session: await site.user("fay"), to: "ag::other::fay::1" }), []);
+    await foreign.sendMessage({ text: "hi" });
+    assert.equal(code(foreign), "ERR_PERMISSION_DENIED");
+  });
+});
