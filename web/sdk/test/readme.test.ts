@@ -4,6 +4,7 @@ import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { test } from "node:test";
+import { connect } from "../src/index.js";
 import { Gateway, root } from "./server.js";
 
 // Beside the package: there it finds itself by its name.
@@ -27,11 +28,11 @@ function program(name: string, source: string, env: Record<string, string>, unti
   });
 }
 
-test("the programs of the README do what it shows", { timeout: 60_000 }, async () => {
+test("the programs of the README do what it shows", { timeout: 60_000 }, async (t) => {
   const page = readFileSync(join(root, "web/sdk/README.md"), "utf8");
-  const [ask, agent] = [...page.matchAll(/^```js\n(.*?)^```$/gms)].map((m) => m[1] as string);
+  const [ask, agent, worker] = [...page.matchAll(/^```js\n(.*?)^```$/gms)].map((m) => m[1] as string);
   const [shown] = [...page.matchAll(/^```console\n\$ [^\n]*\n(.*?)^```$/gms)].map((m) => m[1] as string);
-  assert.ok(ask && agent && shown);
+  assert.ok(ask && agent && worker && shown);
   const gateway = await Gateway.start();
   try {
     const echo = await program("agent.mjs", agent, { AETHER_URL: gateway.url, AETHER_TOKEN: gateway.agent("echo") }, /connected as/);
@@ -46,6 +47,14 @@ test("the programs of the README do what it shows", { timeout: 60_000 }, async (
         .map((line) => line.trim())
         .sort();
     assert.deepEqual(lines(output), lines(shown));
+
+    const env = { AETHER_URL: gateway.url, AETHER_TOKEN: gateway.worker("counter"), AETHER_WORKSPACE: "demo", AETHER_IMPLEMENTATION: "counter" };
+    const counter = await program("worker.mjs", worker, env, /connected as/);
+    t.after(counter.end);
+    const user = await connect({ url: gateway.url, token: gateway.user("alice"), user: "alice" });
+    t.after(() => user.close({ timeoutMs: 1 }));
+    assert.equal((await user.request("tb::demo::counter", "")).text(), "job 1");
+    assert.equal(await (await user.call("tb::demo::counter", "a bcd")).text(), "1 3 ");
   } finally {
     await gateway.close();
   }
