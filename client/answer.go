@@ -91,14 +91,25 @@ func (c *Client) Call(ctx context.Context, to, text string, opts ...CallOption) 
 	return &Answer{ID: frame.GetCreateTask().GetTaskId(), c: c}, nil
 }
 
+// AttachOption changes where [Client.Attach] begins.
+type AttachOption func(*Answer)
+
+// AfterEvent skips the events up to that [AnswerEvent.Seq], also for [Answer.Text].
+// If the call has no such event, reading fails with CodeOutOfRange.
+func AfterEvent(seq uint64) AttachOption { return func(a *Answer) { a.seq = seq } }
+
 // Attach returns the answer of an earlier call, from its first event. It works in any
 // process and at any gateway, until the task expires. CodeNotFound: the call does not
 // exist or belongs to another principal.
-func (c *Client) Attach(ctx context.Context, id string) (*Answer, error) {
+func (c *Client) Attach(ctx context.Context, id string, opts ...AttachOption) (*Answer, error) {
 	if _, err := c.Task(ctx, id); err != nil {
 		return nil, err
 	}
-	return &Answer{ID: id, c: c}, nil
+	a := &Answer{ID: id, c: c}
+	for _, opt := range opts {
+		opt(a)
+	}
+	return a, nil
 }
 
 // Answer reads the stored output of a call. It holds no resources between reads.

@@ -218,10 +218,10 @@ func (c *Client) SendFrame(ctx context.Context, frame *aetherv1.UpstreamMessage)
 // messages whose acknowledgements were not written.
 //
 // If ctx ends first, the error has CodeGaveUp, pending sends fail, and Close cancels
-// the handlers' contexts without waiting for them. Those handlers cost no attempt;
-// reporting that to the gateway takes up to one more second. Close may be called
-// repeatedly and concurrently. It waits for handlers, so a handler must call it in a
-// new goroutine.
+// the handlers' contexts without waiting for them. Message handlers then cost no
+// attempt, and running calls fail; reporting that to the gateway takes up to one more
+// second. Close may be called repeatedly and concurrently. It waits for handlers, so a
+// handler must call it in a new goroutine.
 func (c *Client) Close(ctx context.Context) error {
 	if c.closing.CompareAndSwap(false, true) {
 		err := c.finishWork(ctx)

@@ -2,6 +2,7 @@ package client
 
 import (
 	"context"
+	"sync"
 	"time"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
@@ -17,7 +18,13 @@ func (c *Client) cutOff() {
 	defer c.cancel()
 	l := c.recv.interrupt()
 	c.cancelHandlers()
-	if l == nil || c.leaving() {
+	if c.leaving() {
+		return
+	}
+	var calls sync.WaitGroup
+	defer calls.Wait()
+	calls.Go(c.abandonCalls)
+	if l == nil {
 		return
 	}
 	// Cancelling a stream discards its buffered frames. The gateway answers a

@@ -163,7 +163,7 @@ func (t *callTurn) run(s *callServer) *aetherv1.TaskOperation {
 	case rejected != nil:
 		op.Reason = rejected.Error()
 	case err != nil && !asks && s.ctx.Err() != nil && errors.Is(err, s.ctx.Err()):
-		op.Reason = "the worker stopped"
+		op.Reason = workerStopped
 	case err != nil && !asks:
 		op.Reason = err.Error()
 	case incomplete != nil:
@@ -182,7 +182,7 @@ func writeError(cause error) error {
 	if CodeOf(cause) != "" {
 		return cause
 	}
-	return gaveUp("the worker stopped", cause)
+	return gaveUp(workerStopped, cause)
 }
 
 // handle calls the handler. A panic's value may hold secrets, so only the log gets it.

@@ -26,6 +26,8 @@ const (
 	defaultCallConcurrency, maxCallConcurrency = 16, 1024
 	// reportFor is how long Serve waits for the gateway to take the last outcomes.
 	reportFor = 5 * time.Second
+	// workerStopped is the reason of a call whose handler was interrupted.
+	workerStopped = "the worker stopped"
 )
 
 // callServer is one call of [Client.Serve].
@@ -149,6 +151,32 @@ func (c *Client) drainCalls() <-chan struct{} {
 		}
 	}()
 	return drained
+}
+
+// abandonCalls fails the calls whose handlers still run, so that their callers do not
+// wait for the grace window. It waits up to handOverTimeout for all outcomes.
+func (c *Client) abandonCalls() {
+	l, err := c.connected()
+	if err != nil {
+		return
+	}
+	ctx, cancel := context.WithTimeout(l.ctx, handOverTimeout)
+	defer cancel()
+	var all sync.WaitGroup
+	for _, t := range c.stopServing(nil) {
+		all.Go(func() {
+			if t.started.Load() && !isClosed(t.handled) {
+				op := &aetherv1.TaskOperation{Op: aetherv1.TaskOperation_OP_TYPE_FAIL, TaskId: t.call.ID, Turn: t.call.out.turn, Reason: workerStopped}
+				_ = c.operateCall(ctx, true, op) // the grace window ends the call otherwise
+				return
+			}
+			select {
+			case <-t.done:
+			case <-ctx.Done():
+			}
+		})
+	}
+	all.Wait()
 }
 
 // announceCalls gives the gateway the current concurrency.

@@ -10,8 +10,10 @@ import (
 	"sync/atomic"
 	"syscall"
 	"testing"
+	"time"
 
 	"github.com/aether-gateway/gateway/client"
+	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 )
 
 // serve runs Serve until the client ends.
@@ -160,9 +162,13 @@ func TestCancelReachesTheHandlerAndKeepsTheOutput(t *testing.T) {
 			if offline {
 				agent.offline()
 			}
+			began := time.Now()
 			must(t, answer.Cancel(bounded(t)))
 			agent.online()
 			wantCode(t, "the handler's cause", await(t, "the cancellation", causes), client.CodeTurnEnded)
+			if !offline {
+				testtier.Within(t, time.Second, began, "the cancellation")
+			}
 			wantAnswer(t, answer, "so far", client.CodeCallCancelled, "")
 			must(t, answer.Cancel(bounded(t)))
 		}
@@ -310,6 +316,55 @@ func TestCloseFinishesRunningCallsAndLeavesTheOthersQueued(t *testing.T) {
 		wantAnswer(t, running, "old", "", "")
 		d.connect(client.Options{Identity: d.agent("a")}).serve(t, echoCall)
 		wantAnswer(t, queued, "new", "", "")
+	})
+}
+
+func TestTimedOutCloseFailsRunningCalls(t *testing.T) {
+	onShared(t, func(t *testing.T, d *deployment) {
+		agent := d.connect(client.Options{Identity: d.agent("a")}).serve(t, func(_ context.Context, call *client.Call) error {
+			fmt.Fprint(call, "so far")
+			<-t.Context().Done() // the handler ignores its own context
+			return nil
+		})
+		answer := call(t, d.connect(client.Options{Identity: d.user("ann")}), agent.Address(), "")
+		awaitText(t, answer)
+		ended, cancel := context.WithCancel(t.Context())
+		cancel()
+		wantCode(t, "Close", agent.Close(ended), client.CodeGaveUp)
+		wantAnswer(t, answer, "so far", client.CodeCallFailed, "the worker stopped")
+	})
+}
+
+func TestAttachContinuesAfterAnEvent(t *testing.T) {
+	onShared(t, func(t *testing.T, d *deployment) {
+		agent, caller := d.connect(client.Options{Identity: d.agent("a")}).serve(t, echoCall), d.connect(client.Options{Identity: d.user("ann")})
+		first := call(t, caller, agent.Address(), "text")
+		wantAnswer(t, first, "text", "", "") // the events are queued, running, the text, and completed
+		for seq, want := range map[uint64]struct {
+			text string
+			code client.Code
+		}{2: {"text", ""}, 3: {}, 4: {}, 5: {"", client.CodeOutOfRange}} {
+			again, err := caller.Attach(bounded(t), first.ID, client.AfterEvent(seq))
+			must(t, err)
+			wantAnswer(t, again, want.text, want.code, "")
+		}
+	})
+}
+
+func TestCallWaitsForAnOfflineAgent(t *testing.T) {
+	onShared(t, func(t *testing.T, d *deployment) {
+		caller := d.connect(client.Options{Identity: d.user("ann")})
+		var answers []*client.Answer
+		for i := range 20 {
+			answers = append(answers, call(t, caller, d.agent("late").Address(), fmt.Sprint(i)))
+		}
+		var started atomic.Int32
+		d.connect(client.Options{Identity: d.agent("late")}).serve(t, func(_ context.Context, call *client.Call) error {
+			return errorOf(fmt.Fprint(call, started.Add(1)-1))
+		}, client.ServeConcurrency(1))
+		for i, a := range answers {
+			wantAnswer(t, a, fmt.Sprint(i), "", "")
+		}
 	})
 }
 
