@@ -20,7 +20,10 @@ const maxVisited = 64
 // Take takes one message of so many bytes, sent in a workspace, which is empty
 // for a message without one. It takes from all limits or from none. It does not
 // wait, and does not allocate but for a workspace that is new to the session.
-func (a *Account) Take(workspace string, bytes int) Verdict {
+func (a *Account) Take(workspace string, bytes int) Verdict { return a.TakeShare(workspace, 1, bytes) }
+
+// TakeShare is Take for a request that counts as a share of a message, at most 1.
+func (a *Account) TakeShare(workspace string, share float64, bytes int) Verdict {
 	if a == nil {
 		return Verdict{}
 	}
@@ -28,7 +31,7 @@ func (a *Account) Take(workspace string, bytes int) Verdict {
 	if workspace != a.own {
 		in = a.visit(workspace)
 	}
-	c := cost{Messages: 1, Bytes: float64(bytes)}
+	c := cost{Messages: share, Bytes: float64(bytes)}
 	now := a.l.o.Now()
 	path := [scopes]*bucket{a.identity, a.source, in}
 	for i, b := range path {

@@ -30,6 +30,18 @@ func TestBurstThenRate(t *testing.T) {
 	}
 }
 
+func TestSharesOfAMessageAddUp(t *testing.T) {
+	t.Parallel()
+	a := setup(t, 1, Options{Identity: Rate{Messages: 10}}).open(0, Party{Identity: "a"})
+	passed := 0
+	for passed < 1000 && !a.TakeShare("", 0.25, 0).Refused {
+		passed++
+	}
+	if passed != 80 {
+		t.Errorf("%d quarters pass in a burst of 20 messages", passed)
+	}
+}
+
 func TestBytes(t *testing.T) {
 	t.Parallel()
 	w := setup(t, 1, Options{Identity: Rate{Bytes: 1 << 20}})

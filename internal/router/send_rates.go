@@ -22,16 +22,16 @@ func (s *Sender) checkRates(e *envelope.Envelope) *wireerr.Error {
 	for k, v := range e.Metadata {
 		size += len(k) + len(v)
 	}
-	return s.Spend(e.Workspace, size)
+	return s.Spend(e.Workspace, 1, size)
 }
 
-// Spend charges a request of a size in bytes as if it were a message, or throttles it. Only the
+// Spend charges a request of a size in bytes as a share of a message, or throttles it. Only the
 // goroutine that calls Send may call it.
-func (s *Sender) Spend(workspace string, size int) *wireerr.Error {
+func (s *Sender) Spend(workspace string, share float64, size int) *wireerr.Error {
 	if s.account == nil {
 		return nil
 	}
-	v := s.account.Take(workspace, size)
+	v := s.account.TakeShare(workspace, share, size)
 	if !v.Refused {
 		return nil
 	}

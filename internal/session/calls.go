@@ -72,6 +72,19 @@ func (s *exchange) doCall(ctx context.Context, c *task.Caller, request callReque
 	return answer, err
 }
 
+// appendShare is what an append counts against the message rates. A worker that
+// streams the maximum of 1,024 answers, each with 20 appends a second, then uses
+// about half of the default rate.
+const appendShare = 0.25
+
+// shareOf is what a request about tasks counts against the message rates.
+func shareOf(m proto.Message) float64 {
+	if _, ok := m.(*aetherv1.AppendTaskEvents); ok {
+		return appendShare
+	}
+	return 1
+}
+
 // needsCalls reports whether a request about tasks uses the extension urn:aether:calls.
 // Such requests run concurrently.
 func needsCalls(m proto.Message) bool {

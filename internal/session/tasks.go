@@ -109,7 +109,7 @@ func (s *exchange) admitTask(m proto.Message, requestID string, size int) bool {
 	case needsCalls(m) && (!s.negotiated(extensionCalls) || !s.negotiated(extensionTasks)):
 		err = wireerr.New(wireerr.NotImplemented, "the request needs the extensions %s and %s", extensionCalls, extensionTasks)
 	default:
-		err = s.sender.Spend(s.principal.Workspace, size)
+		err = s.sender.Spend(s.principal.Workspace, shareOf(m), size)
 	}
 	if err != nil {
 		s.refuse(requestID, err)
