@@ -89,6 +89,7 @@ linters:
             - "**/internal/address/*.go"
             - "**/internal/subject/*.go"
             - "**/internal/envelope/*.go"
+            - "**/internal/batch/*.go"
             - "**/internal/bufpool/*.go"
             - "**/internal/diagnostic/*.go"
             - "**/internal/wireerr/*.go"
@@ -266,6 +267,7 @@ linters:
           list-mode: lax
           files: ["**/internal/task/**", "!$test"]
           allow:
+            - github.com/aether-gateway/gateway/internal/batch
             - github.com/aether-gateway/gateway/internal/acl
             - github.com/aether-gateway/gateway/internal/address
             - github.com/aether-gateway/gateway/internal/audit
@@ -283,6 +285,7 @@ linters:
           list-mode: lax
           files: ["**/internal/taskevent/**", "!$test"]
           allow:
+            - github.com/aether-gateway/gateway/internal/batch
             - github.com/aether-gateway/gateway/internal/cluster/presence$
             - github.com/aether-gateway/gateway/internal/store$
             - github.com/aether-gateway/gateway/internal/wireerr

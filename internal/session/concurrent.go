@@ -4,6 +4,7 @@ import (
 	"context"
 	"sync"
 
+	"github.com/aether-gateway/gateway/internal/task"
 	"github.com/aether-gateway/gateway/internal/wireerr"
 )
 
@@ -96,15 +97,41 @@ func (s *exchange) concurrently(size int, isJob bool, do func(context.Context)) 
 			s.guard(func() { do(ctx) })
 			return
 		}
-		select {
-		case c.jobs <- struct{}{}:
-			defer func() { <-c.jobs }()
-		case <-c.ctx.Done():
+		p := &permits{of: []chan struct{}{c.jobs}}
+		defer p.release()
+		if !p.acquire(c.ctx) || s.expired(s.m.o.Now()) || s.lost() {
 			return
 		}
-		if !s.expired(s.m.o.Now()) && !s.lost() {
-			s.guard(func() { s.m.runJob(c.ctx, do) })
-		}
+		ctx, cancel := context.WithTimeout(c.ctx, jobTimeout)
+		defer cancel()
+		p.of = append(p.of, s.m.working)
+		resume := func() { p.acquire(ctx) } // without a permit the request runs with an ended context
+		resume()
+		s.guard(func() { do(task.WithYield(ctx, func() func() { p.release(); return resume })) })
 	})
 	return nil
+}
+
+// permits are those of one request, in the order in which all requests take them.
+type permits struct {
+	of   []chan struct{}
+	held int
+}
+
+// acquire takes the missing permits, and reports false if ctx ends first.
+func (p *permits) acquire(ctx context.Context) bool {
+	for ; p.held < len(p.of); p.held++ {
+		select {
+		case p.of[p.held] <- struct{}{}:
+		case <-ctx.Done():
+			return false
+		}
+	}
+	return true
+}
+
+func (p *permits) release() {
+	for ; p.held > 0; p.held-- {
+		<-p.of[p.held-1]
+	}
 }

@@ -228,6 +228,9 @@ type Tasks interface {
 	// the same time one succeeds. That is the only guard that transitions need.
 	// [ErrActive] refuses a second launch of an identity.
 	UpdateTask(ctx context.Context, t Task) (stored Task, done bool, err error)
+	// SaveTasks creates and updates tasks in one transaction, and sets the results of
+	// the writes. The tasks differ, and none is a launch.
+	SaveTasks(ctx context.Context, writes []*TaskWrite) error
 	// Tasks returns up to limit tasks behind a page, the newest first.
 	Tasks(ctx context.Context, f TaskFilter, after TaskPage, limit int) ([]Task, error)
 	// QueuedTasks returns up to limit tasks, those of the highest priority
@@ -271,10 +274,27 @@ type Tasks interface {
 	// limit behind an id, by id.
 	WaitTask(ctx context.Context, id string, on []string) error
 	TaskWaiters(ctx context.Context, on, after string, limit int) ([]string, error)
+	// AwaitedTasks returns those of the tasks for which another one waits.
+	AwaitedTasks(ctx context.Context, ids []string) ([]string, error)
 	// BeatTasks records signs of life. An earlier one than the recorded, and
 	// one of an unknown task, change nothing. Revisions stay.
 	BeatTasks(ctx context.Context, beats []TaskBeat) error
 	// ExpireTasks removes tasks that ended before the time, and returns how
 	// many.
 	ExpireTasks(ctx context.Context, before time.Time) (int64, error)
+}
+
+// TaskWrite is one write of [Tasks.SaveTasks].
+type TaskWrite struct {
+	// Task is as for CreateTask or UpdateTask. If Done, it becomes the stored task.
+	Task   Task
+	Create bool
+
+	// Done is false if the revision has changed, or if the id or the idempotency key
+	// of a new task exists, also from an earlier try of the same call.
+	Done bool
+	// Status is the task's last event after the write, if that is a status event.
+	Status TaskEvent
+	// Err is [ErrText] or [ErrRange] for an invalid task, which affects no other write.
+	Err error
 }

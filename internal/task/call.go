@@ -50,10 +50,10 @@ func (s *Service) createAssigned(ctx context.Context, t store.Task) (stored stor
 	if w == nil || !t.IsCall() || t.Grant.GrantID != "" {
 		return stored, false, false, nil
 	}
-	if adopted, _ := s.workers.state(w, t.Mode, true); !adopted {
+	if !s.workers.adopted(w) {
 		return stored, false, false, nil
 	}
-	x := s.workers.reserve(w, offerOf(&t))
+	x := s.workers.reserve(w, offer{ID: t.ID, Mode: t.Mode, Call: true, New: true})
 	if x == nil {
 		return stored, false, false, nil
 	}
@@ -65,6 +65,9 @@ func (s *Service) createAssigned(ctx context.Context, t store.Task) (stored stor
 		s.stats.Assigned.Add(1)
 	}
 	s.workers.finish(w, x, created && s.deliverOrRequeue(ctx, &stored, w))
+	if err == nil && !created {
+		s.workers.unused(w, x)
+	}
 	return stored, created, true, err
 }
 
@@ -110,6 +113,7 @@ func (s *Service) ServeCalls(c *Caller, r *aetherv1.ServeCalls) *wireerr.Error {
 	s.workers.mu.Lock()
 	defer s.workers.mu.Unlock()
 	if w.calls.limit = int(r.GetConcurrency()); w.calls.limit > 0 {
+		w.backlog = true
 		w.serveQueues(w.Principal.Workspace, true)
 	}
 	return nil

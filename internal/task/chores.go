@@ -15,6 +15,7 @@ const (
 	choreTarget                        // hand queued tasks of an identity out
 	choreSelf                          // give a task back to its creator
 	choreWake                          // a task has ended: look after those that wait for it
+	choreEnded                         // look up which ended tasks have dependents
 	choreCheck                         // look whether what a task waits for has ended
 	choreStranded                      // an identity could not be started: its tasks fail
 	choreHello                         // workers have come: give them what is theirs
@@ -57,16 +58,16 @@ type chores struct {
 
 func (c *chores) init(s *Service) { c.s, c.there = s, map[chore]struct{}{} }
 
-// add has something done soon. It does not block.
-func (c *chores) add(x chore) {
+// add has something done soon, and reports false if it was dropped. It does not block.
+func (c *chores) add(x chore) bool {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	if _, waits := c.there[x]; waits || c.closed {
-		return
+		return waits
 	}
 	if len(c.waiting) >= maxChores {
 		c.s.stats.Dropped.Add(1)
-		return
+		return false
 	}
 	c.there[x] = struct{}{}
 	c.waiting = append(c.waiting, x)
@@ -74,6 +75,7 @@ func (c *chores) add(x chore) {
 		c.running++
 		c.wg.Go(c.work)
 	}
+	return true
 }
 
 // addQueues adds a chorePool or choreTarget for calls and for other tasks.
@@ -128,6 +130,8 @@ func (s *Service) do(ctx context.Context, x chore) {
 		s.takeSelf(ctx, x.id)
 	case choreWake:
 		s.wakeWaiters(ctx, x.id)
+	case choreEnded:
+		s.findAwaited(ctx)
 	case choreCheck:
 		s.checkWait(ctx, x.id)
 	case choreStranded:

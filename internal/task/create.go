@@ -66,6 +66,9 @@ func (s *Service) createFor(ctx context.Context, c *Caller, r *aetherv1.CreateTa
 		}
 	}
 	s.place(c, t)
+	if t.IsCall() {
+		s.events.Expect(c.Session, t.ID)
+	}
 	stored, created, assigned, failed := s.createAssigned(ctx, *t)
 	if !assigned {
 		stored, created, failed = s.Create(ctx, *t)
@@ -143,7 +146,9 @@ func (s *Service) handFirst(ctx context.Context, c *Caller, r *aetherv1.CreateTa
 	case t.Launch != "":
 		s.starter().Launch(*t)
 	case t.Mode == store.TaskTargeted:
-		switch handed, held := s.handTarget(ctx, t); {
+		first := offerOf(t)
+		first.New = true
+		switch handed, held := s.handTarget(ctx, t.Target, first); {
 		case handed:
 			if now, ok, err := s.o.Store.Task(ctx, t.ID); err == nil && ok {
 				*t = now

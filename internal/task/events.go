@@ -26,7 +26,8 @@ type change struct {
 }
 
 // publish tells this gateway's subscribers of a change, and other gateways.
-func (s *Service) publish(before, after *store.Task) {
+func (s *Service) publish(before *store.Task, w *store.TaskWrite) {
+	after := &w.Task
 	c := change{
 		ID: after.ID, Workspace: after.Workspace, Parent: after.ParentID, Root: after.RootID, To: after.State, Attempt: after.Attempt,
 		Rev: after.Rev, AtMS: after.ChangedAt.UnixMilli(), Reason: after.Reason,
@@ -37,7 +38,16 @@ func (s *Service) publish(before, after *store.Task) {
 			return
 		}
 	}
-	s.dispatch(&c)
+	s.subs.dispatch(&c)
+	switch {
+	case before != nil && !c.storesEvent():
+	case w.Status.Seq > 0:
+		row := *after
+		row.Payload = nil
+		s.events.Changed(&row, w.Status)
+	default:
+		s.events.Wake(c.ID)
+	}
 	if list, certain := s.o.Presence.Instances(); certain && len(list) < 2 {
 		return
 	}
@@ -50,14 +60,12 @@ func (s *Service) heard(n presence.Notice) {
 	var c change
 	if json.Unmarshal(n.Payload, &c) == nil && c.ID != "" {
 		s.workers.heard(&c)
-		s.dispatch(&c)
+		s.subs.dispatch(&c)
+		if c.storesEvent() {
+			s.events.Wake(c.ID)
+		}
 	}
 }
 
-// dispatch passes a change to this gateway's subscribers.
-func (s *Service) dispatch(c *change) {
-	s.subs.dispatch(c)
-	if c.To != store.TaskAssigned && c.To != store.TaskStarting { // these store no event
-		s.events.Wake(c.ID)
-	}
-}
+// storesEvent is false for the transitions that leave the status "queued".
+func (c *change) storesEvent() bool { return c.To != store.TaskAssigned && c.To != store.TaskStarting }

@@ -5,6 +5,9 @@ import (
 	"encoding/json"
 	"slices"
 	"strings"
+	"sync/atomic"
+
+	"golang.org/x/sync/errgroup"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/address"
@@ -18,17 +21,25 @@ const (
 	kindRecall  = "task.recall"  // return a task to its worker, which is connected to you
 )
 
-// maxServed is how many queued tasks are handed out at a time; more follow.
-const maxServed = 64
+const (
+	// maxServed is how many queued tasks are handed out at a time; more follow.
+	maxServed = 64
+	// maxHanding is how many of them are handed to one worker concurrently.
+	maxHanding = 8
+)
 
 // offer is a queued task, as far as a worker's capacity depends on it.
 type offer struct {
 	ID   string         `json:"id"`
 	Mode store.TaskMode `json:"mode,omitempty"`
 	Call bool           `json:"call,omitempty"`
+	// New reports that the task was just created, not taken from the head of its queue.
+	New bool `json:"new,omitempty"`
+
+	row *store.Task // a recent revision, or nil
 }
 
-func offerOf(t *store.Task) offer { return offer{t.ID, t.Mode, t.IsCall()} }
+func offerOf(t *store.Task) offer { return offer{ID: t.ID, Mode: t.Mode, Call: t.IsCall(), row: t} }
 
 func poolQueue(pool store.Pool, calls bool) store.TaskFilter {
 	return store.TaskFilter{
@@ -40,17 +51,45 @@ func poolQueue(pool store.Pool, calls bool) store.TaskFilter {
 // has it: of several who do so at once one wins.
 func (s *Service) hand(ctx context.Context, t offer, w *Worker) bool {
 	// The limit includes the tasks of the identity's earlier sessions.
-	if adopted, _ := s.workers.state(w, t.Mode, t.Call); !adopted && !s.adoptAll(ctx, []*Worker{w}) {
+	if !s.workers.adopted(w) && !s.adoptAll(ctx, []*Worker{w}) {
 		return false
 	}
 	x := s.workers.reserve(w, t)
-	if x == nil {
-		return false
+	if x == nil && t.New && t.Call { // it takes its turn in the queue
+		s.chores.add(chore{kind: choreTarget, id: w.Identity, calls: true})
 	}
-	stored, err := s.Change(ctx, t.ID, func(t *store.Task) error { return s.assign(t, w) })
+	return x != nil && s.handReserved(ctx, t, w, x)
+}
+
+// handCalls gives a worker as many of its queued calls as it has room for. They
+// share a statement. all means that the queue has no others. It reports whether it
+// handed out any.
+func (s *Service) handCalls(ctx context.Context, calls []store.Task, w *Worker, all bool) bool {
+	var handed atomic.Bool
+	var group errgroup.Group
+	group.SetLimit(maxHanding)
+	for i, x := range s.workers.reserveCalls(w, calls, all) {
+		if x != nil {
+			group.Go(func() error {
+				if s.handReserved(ctx, offerOf(&calls[i]), w, x) {
+					handed.Store(true)
+				}
+				return nil
+			})
+		}
+	}
+	_ = group.Wait()
+	return handed.Load()
+}
+
+func (s *Service) handReserved(ctx context.Context, t offer, w *Worker, x *slot) bool {
+	stored, err := s.changeWith(ctx, t.ID, t.row, func(t *store.Task) error { return s.assign(t, w) }, nil)
 	s.troubled("assigning a task failed", err)
 	delivered := err == nil && s.deliverOrRequeue(ctx, &stored, w)
 	s.workers.finish(w, x, delivered)
+	if overtaken(err) {
+		s.workers.unused(w, x)
+	}
 	return delivered
 }
 
@@ -246,7 +285,7 @@ func (s *Service) servePool(ctx context.Context, pool store.Pool, calls bool) {
 			return // nobody has room
 		}
 		for _, c := range all {
-			if s.handTo(ctx, t, c) {
+			if s.handTo(ctx, offerOf(t), c) {
 				handed++
 				break
 			}
@@ -258,21 +297,21 @@ func (s *Service) servePool(ctx context.Context, pool store.Pool, calls bool) {
 }
 
 // handTo hands a task to a worker at whatever gateway.
-func (s *Service) handTo(ctx context.Context, t *store.Task, c candidate) bool {
+func (s *Service) handTo(ctx context.Context, t offer, c candidate) bool {
 	if c.instance == s.o.Presence.Self().ID {
 		w := s.workers.find(c.Identity)
-		return w != nil && s.hand(ctx, offerOf(t), w)
+		return w != nil && s.hand(ctx, t, w)
 	}
-	answer, err := s.o.Peers.Call(ctx, c.instance, kindHand, encode(handQuestion{offerOf(t), c.Identity}))
+	answer, err := s.o.Peers.Call(ctx, c.instance, kindHand, encode(handQuestion{t, c.Identity}))
 	return err == nil && len(answer) > 0
 }
 
 // serveTarget hands queued tasks to the identity that they are for, or has it
 // started.
 func (s *Service) serveTarget(ctx context.Context, identity string, calls bool) {
-	limit := maxServed
-	if w := s.workers.find(identity); w != nil {
-		if _, full := s.workers.state(w, store.TaskTargeted, calls); full {
+	limit, w := maxServed, s.workers.find(identity)
+	if w != nil {
+		if limit = s.workers.wanted(w, calls); limit == 0 {
 			return
 		}
 	} else if held, _ := s.o.Presence.Held(identity); !held {
@@ -283,34 +322,46 @@ func (s *Service) serveTarget(ctx context.Context, identity string, calls bool) 
 		s.troubled("the queue of an identity could not be read", err)
 		return
 	}
-	for i := range tasks {
-		if handed, held := s.handTarget(ctx, &tasks[i]); !handed {
-			if !held {
-				s.launch(ctx, &tasks[i])
-			}
-			return // it has no room, or is to be started: the others wait
-		}
+	var progress bool
+	if w != nil && calls && (s.workers.adopted(w) || s.adoptAll(ctx, []*Worker{w})) {
+		progress = s.handCalls(ctx, tasks, w, len(tasks) < limit)
+	} else {
+		progress = s.handInOrder(ctx, tasks)
 	}
-	if len(tasks) == limit {
+	if progress && len(tasks) == limit {
 		s.chores.add(chore{kind: choreTarget, id: identity, calls: calls})
 	}
 }
 
+// handInOrder hands out the tasks of one target. It reports false if the target has
+// no room or must be launched first.
+func (s *Service) handInOrder(ctx context.Context, tasks []store.Task) bool {
+	for i := range tasks {
+		if handed, held := s.handTarget(ctx, tasks[i].Target, offerOf(&tasks[i])); !handed {
+			if !held {
+				s.launch(ctx, &tasks[i])
+			}
+			return false
+		}
+	}
+	return true
+}
+
 // handTarget hands a task to its identity; held says that it is connected, or
 // may be.
-func (s *Service) handTarget(ctx context.Context, t *store.Task) (handed, held bool) {
-	if w := s.workers.find(t.Target); w != nil {
-		return s.hand(ctx, offerOf(t), w), true
+func (s *Service) handTarget(ctx context.Context, target string, t offer) (handed, held bool) {
+	if w := s.workers.find(target); w != nil {
+		return s.hand(ctx, t, w), true
 	}
-	held, certain := s.o.Presence.Held(t.Target)
+	held, certain := s.o.Presence.Held(target)
 	if !held {
 		return false, !certain
 	}
-	entry, ok := s.o.Presence.Lookup(t.Target)
+	entry, ok := s.o.Presence.Lookup(target)
 	if !ok || entry.Instance == s.o.Presence.Self().ID {
 		return false, true // it has just come: it will be welcomed
 	}
-	return s.handTo(ctx, t, candidate{Identity: t.Target, instance: entry.Instance}), true
+	return s.handTo(ctx, t, candidate{Identity: target, instance: entry.Instance}), true
 }
 
 // launch launches the target of a queued task, if it is registered and no launch

@@ -99,7 +99,7 @@ func (s *Service) operate(ctx context.Context, c *Caller, op *aetherv1.TaskOpera
 		}
 		return s.apply(t, op, has, c, wait)
 	})
-	after, err := s.changeWith(ctx, op.GetTaskId(), decide, func(t *store.Task) ([]store.TaskEvent, error) { return s.eventsOf(ctx, c, op, t) })
+	after, err := s.changeWith(ctx, op.GetTaskId(), s.workers.row(op.GetTaskId()), decide, func(t *store.Task) ([]store.TaskEvent, error) { return s.eventsOf(ctx, c, op, t) })
 	if err != nil {
 		return nil, s.rejection(err)
 	}

@@ -104,6 +104,10 @@ func (s *Service) eventsOf(ctx context.Context, c *Caller, op *aetherv1.TaskOper
 // SubscribeEvents streams the stored events of a task that the caller may see,
 // until [Service.UnsubscribeEvents] or [Service.Forget].
 func (s *Service) SubscribeEvents(ctx context.Context, c *Caller, r *aetherv1.SubscribeTaskEvents, sink taskevent.Sink) (*aetherv1.SubscribeTaskEventsResponse, *wireerr.Error) {
+	allowed := func(t *store.Task) bool { return s.roles(c, t) != 0 }
+	if t, last := s.events.SubscribeExpected(c.Session, r, sink, allowed); t != nil {
+		return &aetherv1.SubscribeTaskEventsResponse{RequestId: r.GetRequestId(), Task: s.Info(t), LastSeq: uint64(last)}, nil
+	}
 	t, rejected := s.visible(ctx, c, r.GetTaskId())
 	if rejected != nil {
 		return nil, rejected
@@ -112,7 +116,7 @@ func (s *Service) SubscribeEvents(ctx context.Context, c *Caller, r *aetherv1.Su
 	if err != nil {
 		return nil, s.rejection(err)
 	}
-	if err := s.events.Subscribe(c.Session, r, last, sink, func(t *store.Task) bool { return s.roles(c, t) != 0 }); err != nil {
+	if err := s.events.Subscribe(c.Session, r, last, sink, allowed); err != nil {
 		return nil, err
 	}
 	return &aetherv1.SubscribeTaskEventsResponse{RequestId: r.GetRequestId(), Task: s.Info(t), LastSeq: uint64(last.Seq)}, nil

@@ -15,6 +15,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/acl"
 	"github.com/aether-gateway/gateway/internal/address"
 	"github.com/aether-gateway/gateway/internal/audit"
+	"github.com/aether-gateway/gateway/internal/batch"
 	"github.com/aether-gateway/gateway/internal/cluster/presence"
 	"github.com/aether-gateway/gateway/internal/cluster/rpc"
 	"github.com/aether-gateway/gateway/internal/store"
@@ -148,6 +149,8 @@ type Service struct {
 	parts  atomic.Pointer[parts]
 
 	events  *taskevent.Log
+	saves   batch.Queue[*store.TaskWrite]
+	ended   ended
 	workers workers
 	chores  chores
 	beats   beats
@@ -166,6 +169,7 @@ func New(o Options) *Service {
 	s.parts.Store(&parts{s.o.Starter, s.o.Grants})
 	s.uptime.since = s.o.Now()
 	s.events = taskevent.New(taskevent.Options{Store: o.Store, Presence: o.Presence, StorageLeft: o.StorageLeft, Logger: s.o.Logger, Now: s.o.Now})
+	s.saves.Flush = s.flushSaves
 	s.workers.init()
 	s.chores.init(s)
 	s.subs.init()
@@ -211,6 +215,7 @@ func (s *Service) Close() {
 	s.chores.close()
 	s.events.Close()
 	s.wg.Wait()
+	s.saves.Wait()
 	ctx, cancel := context.WithTimeout(context.Background(), storeTimeout)
 	defer cancel()
 	s.writeBeats(ctx)
@@ -229,14 +234,14 @@ const maxRaces = 12
 // change is stored, its creator is told, subscribers are, and what waits for the
 // task goes on. [store.ErrNotFound]: there is no such task.
 func (s *Service) Change(ctx context.Context, id string, decide func(t *store.Task) error) (store.Task, error) {
-	return s.changeWith(ctx, id, decide, nil)
+	return s.changeWith(ctx, id, s.workers.row(id), decide, nil)
 }
 
 // changeWith is Change, with events that are stored in the same transaction.
-// events, which may be nil, gets the task as it was before decide.
-func (s *Service) changeWith(ctx context.Context, id string, decide func(*store.Task) error, events func(*store.Task) ([]store.TaskEvent, error)) (store.Task, error) {
+// events, which may be nil, gets the task as it was before decide. cached, which may
+// be nil, is a recent revision and saves a read.
+func (s *Service) changeWith(ctx context.Context, id string, cached *store.Task, decide func(*store.Task) error, events func(*store.Task) ([]store.TaskEvent, error)) (store.Task, error) {
 	// The revision guards a change of the cached row. Only a rejection needs the current one.
-	cached := s.workers.row(id)
 	for range maxRaces {
 		before, current := cached, cached == nil
 		if cached = nil; current {
@@ -264,16 +269,16 @@ func (s *Service) changeWith(ctx context.Context, id string, decide func(*store.
 			return *before, err
 		}
 		s.timeouts().secure(&after, s.o.Now())
-		stored, done, err := s.update(ctx, before, after, rows)
+		w, err := s.update(ctx, before, after, rows)
 		if err != nil {
 			return *before, err
 		}
-		if done {
-			if len(rows) > 0 && before.State == stored.State {
+		if w.Done {
+			if len(rows) > 0 && before.State == w.Task.State {
 				s.events.Announce(id)
 			}
-			s.changed(before, &stored)
-			return stored, nil
+			s.changed(before, w)
+			return w.Task, nil
 		}
 		s.stats.Races.Add(1)
 	}
@@ -282,7 +287,7 @@ func (s *Service) changeWith(ctx context.Context, id string, decide func(*store.
 
 // update stores a change. A launch that gave up its identity while it waited
 // takes it again when it is queued, unless another launch has replaced it.
-func (s *Service) update(ctx context.Context, before *store.Task, after store.Task, events []store.TaskEvent) (store.Task, bool, error) {
+func (s *Service) update(ctx context.Context, before *store.Task, after store.Task, events []store.TaskEvent) (*store.TaskWrite, error) {
 	relaunch := after.Mode == store.TaskStart && after.State == store.TaskQueued && after.Launch == ""
 	if relaunch {
 		after.Launch = after.Target
@@ -292,14 +297,15 @@ func (s *Service) update(ctx context.Context, before *store.Task, after store.Ta
 		after.Told = before.Rev + 1
 	}
 	if len(events) > 0 {
-		return s.o.Store.UpdateTaskWithEvents(ctx, after, events)
+		stored, done, err := s.o.Store.UpdateTaskWithEvents(ctx, after, events)
+		return &store.TaskWrite{Task: stored, Done: done}, err
 	}
-	stored, done, err := s.o.Store.UpdateTask(ctx, after)
+	w, err := s.save(ctx, after, false)
 	if !relaunch || !errors.Is(err, store.ErrActive) {
-		return stored, done, err
+		return w, err
 	}
 	if err := Move(&after, Cancel, "another launch of the identity is active", s.o.Now()); err != nil {
-		return store.Task{}, false, err
+		return nil, err
 	}
 	return s.update(ctx, before, after, nil)
 }
@@ -330,18 +336,19 @@ func (s *Service) Create(ctx context.Context, t store.Task) (store.Task, bool, e
 	}
 	t.MaxAttempts, t.Attempt = max(t.MaxAttempts, 1), max(t.Attempt, 1)
 	t.Told = 1 // a creator knows of the creation
-	stored, created, err := s.o.Store.CreateTask(ctx, t)
-	if err == nil && created {
+	w, err := s.save(ctx, t, true)
+	if err == nil && w.Done {
 		s.stats.Created.Add(1)
 		s.open.add(t.Workspace)
-		s.workers.observe(&stored)
-		s.publish(nil, &stored)
+		s.workers.observe(&w.Task)
+		s.publish(nil, w)
 	}
-	return stored, created, err
+	return w.Task, w.Done, err
 }
 
 // changed does what follows a stored change. It does not block.
-func (s *Service) changed(before, after *store.Task) {
+func (s *Service) changed(before *store.Task, w *store.TaskWrite) {
+	after := &w.Task
 	s.stats.count(before, after)
 	s.workers.observe(after)
 	s.passGrant(before, after)
@@ -349,7 +356,7 @@ func (s *Service) changed(before, after *store.Task) {
 		s.tell(before, after)
 	}
 	s.tellWorker(before, after)
-	s.publish(before, after)
+	s.publish(before, w)
 	if before.State == after.State && before.Attempt == after.Attempt {
 		return
 	}
@@ -360,7 +367,7 @@ func (s *Service) changed(before, after *store.Task) {
 			s.o.Logger.Warn("launch failed", "task", after.ID, "identity", before.Launch, "attempts", after.Attempt, "reason", after.Reason)
 		}
 		s.open.drop(after.Workspace)
-		s.chores.add(chore{kind: choreWake, id: after.ID})
+		s.noteEnded(after.ID)
 		if after.Mode == store.TaskStart && after.State == store.TaskFailed {
 			s.chores.add(chore{kind: choreStranded, id: after.Target, why: after.Reason})
 		}

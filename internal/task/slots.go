@@ -1,20 +1,38 @@
 package task
 
 import (
-	"cmp"
-
 	"github.com/aether-gateway/gateway/internal/store"
 )
 
 // reserve takes a slot for a queued task. It returns nil if the worker is full,
-// has left, or has a slot for the task.
+// has left, or has a slot for the task, and for a new call behind a backlog.
 func (ws *workers) reserve(w *Worker, o offer) *slot {
 	ws.mu.Lock()
 	defer ws.mu.Unlock()
-	if w.slots[o.ID] != nil || w.left || w.full(o.Mode, o.Call) {
+	if o.New && o.Call && w.backlog {
 		return nil
 	}
-	x := w.add(o.ID, "", o.Call)
+	return w.reserve(o)
+}
+
+// reserveCalls is reserve for the head of a worker's queue. all reports that the
+// queue has no other calls.
+func (ws *workers) reserveCalls(w *Worker, calls []store.Task, all bool) []*slot {
+	ws.mu.Lock()
+	defer ws.mu.Unlock()
+	w.backlog = !all
+	slots := make([]*slot, len(calls))
+	for i := range calls {
+		slots[i] = w.reserve(offerOf(&calls[i]))
+	}
+	return slots
+}
+
+func (w *Worker) reserve(o offer) *slot {
+	if w.slots[o.ID] != nil || w.left || w.declines(o.Mode, o.Call) {
+		return nil
+	}
+	x := w.add(o.ID, w.Principal.Workspace, o.Call)
 	x.busy = true
 	return x
 }
@@ -43,6 +61,13 @@ func (ws *workers) finish(w *Worker, x *slot, announced bool) {
 	if x.rev == 0 && w.slots[x.id] == x {
 		ws.remove(w, x)
 	}
+}
+
+// unused serves the queues of a worker whose reserved slot was not needed.
+func (ws *workers) unused(w *Worker, x *slot) {
+	ws.mu.Lock()
+	defer ws.mu.Unlock()
+	w.refill(x)
 }
 
 // observe updates the slots after a change of a task that this gateway stored.
@@ -139,9 +164,10 @@ func (ws *workers) remove(w *Worker, x *slot) {
 	}
 }
 
-// refill serves the queues of a worker that was full until a slot became free.
+// refill serves the queues of a worker that declined a task before a slot became free.
 func (w *Worker) refill(x *slot) {
-	if c := w.capacity(x.call); !w.left && c.used+1 >= cmp.Or(c.limit, maxPooled) {
+	if c := w.capacity(x.call); !w.left && c.declined {
+		c.declined = false
 		w.serveQueues(x.workspace, x.call)
 	}
 }

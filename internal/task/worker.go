@@ -48,12 +48,16 @@ type Worker struct {
 	tasks   capacity         // its limit is MaxTasks
 	calls   capacity         // its limit is ServeCalls.concurrency
 	adopted bool             // slots include the tasks of the identity's earlier sessions
+	backlog bool             // calls to its identity may be queued, and a new one must not overtake them
 	left    bool
 }
 
 // capacity is how many slots of one kind count against a worker's limit. Calls
 // and other tasks have separate capacities and queues.
-type capacity struct{ used, limit int }
+type capacity struct {
+	used, limit int
+	declined    bool // the worker was too full for a task, so the next free slot serves its queues
+}
 
 func (w *Worker) capacity(calls bool) *capacity {
 	if calls {
@@ -178,7 +182,7 @@ func (ws *workers) willing(pool store.Pool, calls bool, missed []string) (best *
 		if !acl.CoversWorkspace(&c.Principal, pool.Workspace) {
 			continue
 		}
-		if present = true; c.full(store.TaskPool, calls) || slices.Contains(missed, c.Identity) {
+		if present = true; c.declines(store.TaskPool, calls) || slices.Contains(missed, c.Identity) {
 			continue
 		}
 		if r := c.rank(calls); best == nil || r < rank || r == rank && c.Identity < best.Identity {
@@ -203,22 +207,49 @@ func (w *Worker) rank(calls bool) int {
 	return rank
 }
 
-// full reports whether the worker takes no further task of a mode. The lock is
-// held.
-func (w *Worker) full(mode store.TaskMode, calls bool) bool {
+// room is how many further tasks of a mode the worker takes. The lock is held.
+func (w *Worker) room(mode store.TaskMode, calls bool) int {
 	c := w.capacity(calls)
 	switch {
 	case calls || c.limit > 0:
-		return c.used >= c.limit
+		return c.limit - c.used
 	case mode == store.TaskPool:
-		return c.used >= maxPooled
+		return maxPooled - c.used
 	}
-	return c.used >= maxHanded
+	return maxHanded - c.used
 }
 
-// state reports whether a worker's slots are complete, and whether it is full.
-func (ws *workers) state(w *Worker, mode store.TaskMode, calls bool) (adopted, full bool) {
+// declines reports whether the worker has no room for a task that may be queued,
+// and remembers that. The lock is held.
+func (w *Worker) declines(mode store.TaskMode, calls bool) bool {
+	if w.room(mode, calls) > 0 {
+		return false
+	}
+	w.capacity(calls).declined = true
+	w.backlog = w.backlog || calls && mode == store.TaskTargeted
+	return true
+}
+
+// adopted reports whether a worker's slots are complete.
+func (ws *workers) adopted(w *Worker) bool {
 	ws.mu.Lock()
 	defer ws.mu.Unlock()
-	return w.adopted, w.full(mode, calls)
+	return w.adopted
+}
+
+// wanted is how many tasks of its identity's queue to read for a worker; 0 if it is
+// full. It includes those being assigned, and one more to find the end of the queue.
+func (ws *workers) wanted(w *Worker, calls bool) int {
+	ws.mu.Lock()
+	defer ws.mu.Unlock()
+	if w.declines(store.TaskTargeted, calls) {
+		return 0
+	}
+	n := w.room(store.TaskTargeted, calls) + 1
+	for _, x := range w.slots {
+		if x.rev == 0 && x.call == calls {
+			n++
+		}
+	}
+	return min(n, maxServed)
 }

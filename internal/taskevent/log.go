@@ -13,6 +13,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/aether-gateway/gateway/internal/batch"
 	"github.com/aether-gateway/gateway/internal/cluster/presence"
 	"github.com/aether-gateway/gateway/internal/store"
 )
@@ -44,7 +45,7 @@ type Log struct {
 	stop   func()
 
 	tails   tails
-	commits commits
+	commits batch.Queue[*pending]
 	quota   quota
 	hub     hub
 }
@@ -64,6 +65,7 @@ const (
 func New(o Options) *Log {
 	l := &Log{o: o}
 	l.ctx, l.cancel = context.WithCancel(context.Background())
+	l.commits.Flush = l.flush
 	l.tails.init()
 	l.hub.init()
 	l.stop = o.Presence.Listen(kindAppended, func(n presence.Notice) { l.Wake(strings.Fields(string(n.Payload))...) })
@@ -76,6 +78,7 @@ func New(o Options) *Log {
 func (l *Log) Close() {
 	l.stop()
 	l.cancel()
+	l.commits.Wait()
 	l.wg.Wait()
 }
 

@@ -190,6 +190,9 @@ func (x *subscription) send(b *aetherv1.TaskEventBatch) {
 // Poll authorises all subscriptions again, and makes those that were idle since
 // the last poll read the store. The log calls it periodically.
 func (l *Log) Poll() {
+	l.hub.mu.Lock()
+	clear(l.hub.expected)
+	l.hub.mu.Unlock()
 	all := l.hub.subscribers()
 	for ids := range slices.Chunk(slices.Collect(maps.Keys(all)), maxAuthorised) {
 		ctx, cancel := context.WithTimeout(l.ctx, storeTimeout)

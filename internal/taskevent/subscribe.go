@@ -15,6 +15,8 @@ const (
 	// maxSubscriptions bounds the subscriptions of a session; further ones are rejected.
 	maxSubscriptions = 1024
 	maxID            = 128
+	// maxFresh is how many events of different writes a subscription keeps in memory.
+	maxFresh = 8
 )
 
 // Sink takes the batches of a session. Its methods do not block.
@@ -39,7 +41,7 @@ type subscription struct {
 	// The hub's lock guards these.
 	queued  bool              // it is in hub.queue
 	stale   bool              // the store may have events beyond fresh
-	fresh   []store.TaskEvent // one batch that this gateway has just stored
+	fresh   []store.TaskEvent // consecutive events that this gateway has just stored
 	denied  bool              // the task is gone, or no longer visible
 	idle    bool              // it was not served since the last poll
 	removed bool
@@ -50,25 +52,20 @@ type hub struct {
 	mu       sync.Mutex
 	sessions map[string]map[string]*subscription   // by session and subscription id
 	tasks    map[string]map[*subscription]struct{} // by task id
+	expected map[string]*expected                  // by task id
 	queue    []*subscription                       // to be served; each at most once
 	work     chan struct{}                         // signals that queue is not empty
 }
 
 func (h *hub) init() {
 	h.sessions, h.tasks = map[string]map[string]*subscription{}, map[string]map[*subscription]struct{}{}
-	h.work = make(chan struct{}, 1)
+	h.expected, h.work = map[string]*expected{}, make(chan struct{}, 1)
 }
 
 // Subscribe streams a task's events to a sink. last is an event from [Log.Last].
 // allowed reports whether the session may still read the task; the poll calls it.
 func (l *Log) Subscribe(session string, r *aetherv1.SubscribeTaskEvents, last store.TaskEvent, sink Sink, allowed func(*store.Task) bool) *wireerr.Error {
-	id := r.GetSubscriptionId()
-	_, known := aetherv1.SubscribeTaskEvents_Until_name[int32(r.GetUntil())]
 	switch {
-	case id == "" || len(id) > maxID:
-		return wireerr.New(wireerr.InvalidArgument, "subscription_id must have 1 to %d bytes", maxID)
-	case !known:
-		return wireerr.New(wireerr.InvalidArgument, "until %d is unknown", r.GetUntil())
 	case r.GetAfterSeq() > uint64(last.Seq):
 		return wireerr.New(wireerr.OutOfRange, "after_seq is %d, but the task's last event is %d", r.GetAfterSeq(), last.Seq).
 			With("last_seq", strconv.FormatInt(last.Seq, 10))
@@ -78,7 +75,23 @@ func (l *Log) Subscribe(session string, r *aetherv1.SubscribeTaskEvents, last st
 	x, h := &subscription{session: session, request: r, sink: sink, allowed: allowed, last: last}, &l.hub
 	h.mu.Lock()
 	defer h.mu.Unlock()
+	err := h.add(x)
+	if err == nil {
+		h.wake(x)
+	}
+	return err
+}
+
+// add checks and registers a subscription. The lock is held.
+func (h *hub) add(x *subscription) *wireerr.Error {
+	session, r := x.session, x.request
+	id := r.GetSubscriptionId()
+	_, known := aetherv1.SubscribeTaskEvents_Until_name[int32(r.GetUntil())]
 	switch own := h.sessions[session]; {
+	case id == "" || len(id) > maxID:
+		return wireerr.New(wireerr.InvalidArgument, "subscription_id must have 1 to %d bytes", maxID)
+	case !known:
+		return wireerr.New(wireerr.InvalidArgument, "until %d is unknown", r.GetUntil())
 	case own[id] != nil:
 		return wireerr.New(wireerr.InvalidArgument, "a subscription with that id already exists")
 	case len(own) >= maxSubscriptions:
@@ -90,7 +103,6 @@ func (l *Log) Subscribe(session string, r *aetherv1.SubscribeTaskEvents, last st
 		h.tasks[r.GetTaskId()] = map[*subscription]struct{}{}
 	}
 	h.sessions[session][id], h.tasks[r.GetTaskId()][x] = x, struct{}{}
-	h.wake(x)
 	return nil
 }
 
@@ -120,6 +132,7 @@ func (l *Log) Wake(ids ...string) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	for _, id := range ids {
+		delete(h.expected, id)
 		for x := range h.tasks[id] {
 			h.wake(x)
 		}
@@ -130,17 +143,26 @@ func (l *Log) Wake(ids ...string) {
 func (h *hub) offer(events []store.TaskEvent) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
+	delete(h.expected, events[0].TaskID)
+	h.pass(events)
+}
+
+// pass is offer with the lock held, as it is below.
+func (h *hub) pass(events []store.TaskEvent) {
 	for x := range h.tasks[events[0].TaskID] {
-		if x.stale || x.fresh != nil {
+		switch n := len(x.fresh); {
+		case x.stale, n > 0 && (n+len(events) > maxFresh || x.fresh[n-1].Seq+1 != events[0].Seq):
 			h.wake(x)
-		} else {
+		case n > 0:
+			x.fresh = slices.Concat(x.fresh, events)
+		default:
 			x.fresh = events
 			h.enqueue(x)
 		}
 	}
 }
 
-// wake makes a subscription read the store. The lock is held, here and below.
+// wake makes a subscription read the store.
 func (h *hub) wake(x *subscription) {
 	x.stale, x.fresh = true, nil
 	h.enqueue(x)

@@ -38,16 +38,41 @@ create function task_status(state text, paused_at bigint) returns text language 
 insert into task_events
 	select id, 1, attempt, 'status', task_status(state, paused_at), '', convert_to(reason, 'UTF8'), changed_at, 0, 0, 0, 0 from tasks;
 
+-- Adds to a workspace's counts. It takes any row that is not locked, or makes one,
+-- so transactions that write many tasks cannot deadlock here. Only the sums have a meaning.
 -- +goose StatementBegin
-create function task_event_first() returns trigger language plpgsql as $$
+create function task_count(space text, more_tasks bigint, more_bytes bigint) returns void language plpgsql as $$
 begin
-	insert into task_events values (new.id, 1, new.attempt, 'status', task_status(new.state, new.paused_at), '',
-		convert_to(new.reason, 'UTF8'), new.changed_at, 0, 0, 64 + octet_length(new.reason), 0) on conflict do nothing;
+	update task_counts set tasks = tasks + more_tasks, event_bytes = event_bytes + more_bytes where workspace = space
+		and shard = (select shard from task_counts where workspace = space limit 1 for update skip locked);
+	if not found then
+		insert into task_counts values (space, 'x' || pg_current_xact_id(), more_tasks, more_bytes);
+	end if;
+end $$;
+-- +goose StatementEnd
+
+-- +goose StatementBegin
+create function tasks_inserted() returns trigger language plpgsql as $$
+begin
+	insert into task_events select id, 1, attempt, 'status', task_status(state, paused_at), '',
+		convert_to(reason, 'UTF8'), changed_at, 0, 0, 64 + octet_length(reason), 0 from new_tasks on conflict do nothing;
+	perform task_count(workspace, count(*), 0) from new_tasks where ended_at = 0 group by workspace;
+	return null;
+end $$;
+-- +goose StatementEnd
+
+-- +goose StatementBegin
+create function tasks_updated() returns trigger language plpgsql as $$
+begin
+	perform task_count(workspace, sum(n), 0) from (
+		select workspace, 1 as n from new_tasks where ended_at = 0 union all select workspace, -1 from old_tasks where ended_at = 0
+	) as changes group by workspace having sum(n) <> 0;
 	return null;
 end $$;
 -- +goose StatementEnd
 
 -- Adds the events of a transition, and charges the workspace once 1 KiB is uncounted.
+-- Each loop ends when no concurrent append takes the seq.
 -- +goose StatementBegin
 create function task_event_next() returns trigger language plpgsql as $$
 declare
@@ -60,7 +85,7 @@ begin
 			head.turn, head.written, head.bytes + 64, head.counted) on conflict do nothing;
 		exit when found;
 	end loop;
-	loop -- until no concurrent append takes the seq
+	loop
 		select seq, turn, written, bytes, counted into strict head from task_events where task_id = new.id order by seq desc limit 1;
 		charge := case when head.bytes - head.counted >= 1024 then head.bytes - head.counted else 0 end;
 		insert into task_events values (new.id, head.seq + 1, new.attempt, 'status', task_status(new.state, new.paused_at), '',
@@ -69,39 +94,55 @@ begin
 		exit when found;
 	end loop;
 	if charge > 0 then
-		update task_counts set event_bytes = event_bytes + charge where workspace = new.workspace and shard = right(new.id, 1);
+		perform task_count(new.workspace, 0, charge);
 	end if;
 	return null;
 end $$;
 -- +goose StatementEnd
 
 -- +goose StatementBegin
-create function task_event_discard() returns trigger language plpgsql as $$
-declare
-	charged bigint;
+create function tasks_removed() returns trigger language plpgsql as $$
 begin
-	select counted into charged from task_events where task_id = old.id order by seq desc limit 1;
-	if charged > 0 then
-		update task_counts set event_bytes = event_bytes - charged where workspace = old.workspace and shard = right(old.id, 1);
-	end if;
-	insert into task_event_trash values (old.id) on conflict do nothing;
+	perform task_count(workspace, count(*) filter (where ended_at = 0) * -1,
+		coalesce(-sum((select counted from task_events where task_id = t.id order by seq desc limit 1)), 0)::bigint)
+		from old_tasks t group by workspace;
+	insert into task_event_trash select id from old_tasks on conflict do nothing;
 	return null;
 end $$;
 -- +goose StatementEnd
 
-create trigger tasks_event_first after insert on tasks for each row execute function task_event_first();
+drop trigger tasks_created on tasks;
+drop trigger tasks_reopened on tasks;
+drop trigger tasks_closed on tasks;
+drop trigger tasks_deleted on tasks;
+create trigger tasks_inserted after insert on tasks referencing new table as new_tasks execute function tasks_inserted();
+create trigger tasks_updated after update on tasks referencing old table as old_tasks new table as new_tasks execute function tasks_updated();
+create trigger tasks_removed after delete on tasks referencing old table as old_tasks execute function tasks_removed();
 create trigger tasks_event_next after update of state, attempt on tasks for each row
 	when (old.attempt <> new.attempt or task_status(old.state, old.paused_at) <> task_status(new.state, new.paused_at))
 	execute function task_event_next();
-create trigger tasks_event_discard after delete on tasks for each row execute function task_event_discard();
 
 -- +goose Down
-drop trigger tasks_event_first on tasks;
+drop trigger tasks_inserted on tasks;
+drop trigger tasks_updated on tasks;
+drop trigger tasks_removed on tasks;
 drop trigger tasks_event_next on tasks;
-drop trigger tasks_event_discard on tasks;
-drop function task_event_first;
+drop function tasks_inserted;
+drop function tasks_updated;
+drop function tasks_removed;
 drop function task_event_next;
-drop function task_event_discard;
+drop function task_count;
+delete from task_counts;
+insert into task_counts (workspace, shard, tasks)
+	select workspace, right(id, 1), count(*) from tasks where ended_at = 0 group by 1, 2;
+create trigger tasks_created after insert on tasks for each row
+	when (new.ended_at = 0) execute function task_count_up();
+create trigger tasks_reopened after update of ended_at on tasks for each row
+	when (old.ended_at <> 0 and new.ended_at = 0) execute function task_count_up();
+create trigger tasks_closed after update of ended_at on tasks for each row
+	when (old.ended_at = 0 and new.ended_at <> 0) execute function task_count_down();
+create trigger tasks_deleted after delete on tasks for each row
+	when (old.ended_at = 0) execute function task_count_down();
 drop function task_status;
 drop table task_event_trash;
 drop table task_events;

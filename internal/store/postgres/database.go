@@ -35,6 +35,7 @@ func (d database) Transact(ctx context.Context, what string, fn func(tables.Writ
 type querier interface {
 	Exec(ctx context.Context, query string, args ...any) (pgconn.CommandTag, error)
 	Query(ctx context.Context, query string, args ...any) (pgx.Rows, error)
+	SendBatch(ctx context.Context, b *pgx.Batch) pgx.BatchResults
 }
 
 // conn is a [tables.Writer] for one call.
@@ -49,6 +50,10 @@ func (c conn) Query(query string, args []any, row func(tables.Scan) error) error
 	if err != nil {
 		return said(err)
 	}
+	return each(rows, row)
+}
+
+func each(rows pgx.Rows, row func(tables.Scan) error) error {
 	defer rows.Close()
 	for rows.Next() {
 		if err := row(rows.Scan); err != nil {
@@ -76,4 +81,22 @@ func (c conn) Bulk(b *tables.Bulk, _ int, row func(tables.Scan) error, args ...a
 		return c.Exec(b.Rows, args...)
 	}
 	return 0, c.Query(b.Rows, args, row)
+}
+
+// byKey makes the statements of a transaction look up each row in an index, with a
+// plan that is made once. Planning costs more than such a statement, and a plan
+// that scans a small table would be kept while the table grows.
+const byKey = `select set_config('plan_cache_mode', 'force_generic_plan', true), set_config('enable_seqscan', 'off', true),
+	set_config('enable_hashjoin', 'off', true), set_config('enable_mergejoin', 'off', true), set_config('jit', 'off', true)`
+
+// Pipeline implements [tables.Writer].
+func (c conn) Pipeline(steps ...tables.Step) error {
+	b := &pgx.Batch{}
+	b.Queue(byKey)
+	for _, s := range steps {
+		if s.N > 0 {
+			b.Queue(s.Bulk.Rows, s.Args...).Query(func(rows pgx.Rows) error { return each(rows, s.Row) })
+		}
+	}
+	return said(c.q.SendBatch(c.ctx, b).Close())
 }

@@ -110,6 +110,16 @@ func (w *writer) Bulk(b *tables.Bulk, n int, row func(tables.Scan) error, args .
 	})
 }
 
+// Pipeline implements [tables.Writer].
+func (w *writer) Pipeline(steps ...tables.Step) error {
+	for _, s := range steps {
+		if _, err := w.Bulk(s.Bulk, s.N, s.Row, s.Args...); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
 // Bulk implements [tables.Reader].
 func (r reader) Bulk(b *tables.Bulk, n int, row func(tables.Scan) error, args ...any) (int64, error) {
 	return byRow(n, args, func(values []any) (int64, error) { return 0, r.Query(b.Row, values, row) })

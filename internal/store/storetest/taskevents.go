@@ -2,11 +2,14 @@ package storetest
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
 	"testing"
 	"time"
+
+	"github.com/google/go-cmp/cmp"
 
 	"github.com/aether-gateway/gateway/internal/store"
 )
@@ -19,6 +22,9 @@ var taskEventTests = []test{
 	{"EventPagesAreBounded", eventPagesAreBounded},
 	{"EventsExpireWithTheirTask", eventsExpireWithTheirTask},
 	{"CallKeysCountPerOwner", callKeysCountPerOwner},
+	{"SavedTasksHaveTheirOwnResults", savedTasksHaveTheirOwnResults},
+	{"ConcurrentSavesKeepTheCounts", concurrentSavesKeepTheCounts},
+	{"AwaitedTasks", awaitedTasks},
 }
 
 // following makes the text events that follow a task's last event.
@@ -175,5 +181,94 @@ func callKeysCountPerOwner(t *testing.T, b *bench) {
 		if stored, _, err := b.s.CreateTask(context.Background(), x); stored.ID != c[3] || err != nil {
 			t.Errorf("creating %s gave %s: %v", c[0], stored.ID, err)
 		}
+	}
+}
+
+func savedTasksHaveTheirOwnResults(t *testing.T, b *bench) {
+	ctx := context.Background()
+	keyed := func(id string) store.Task {
+		x := task(0, id)
+		x.Owner, x.IdempotencyKey, x.Payload = "us::u::", "key", []byte("\x00payload")
+		return x
+	}
+	running := func(id string) store.Task {
+		x := b.task(id)
+		x.State, x.Reason, x.Holder, x.Turn, x.StartedAt = store.TaskRunning, "why", "holder", 2, sec(3)
+		return x
+	}
+	b.createTask(task(0, "current"), task(0, "stale"), task(0, "writing"))
+	stale, invalid := running("stale"), task(0, "invalid")
+	invalid.Type = "\x00"
+	b.change("stale", func(t *store.Task) { t.State = store.TaskCancelled })
+	b.appendEvents(b.following("writing", "text"))
+	writes := []*store.TaskWrite{
+		{Task: keyed("new"), Create: true},
+		{Task: keyed("repeated"), Create: true},
+		{Task: invalid, Create: true},
+		{Task: running("current")},
+		{Task: stale},
+		{Task: b.task("writing")},
+	}
+	if err := b.s.SaveTasks(ctx, writes); err != nil {
+		t.Fatal(err)
+	}
+	var got []string
+	for _, w := range writes {
+		if !w.Done {
+			got = append(got, fmt.Sprint("invalid: ", errors.Is(w.Err, store.ErrText)))
+			continue
+		}
+		got = append(got, fmt.Sprintf("%d %s %s", w.Status.Seq, w.Status.Name, w.Status.Data))
+		w.Task.Payload = nil
+		if diff := cmp.Diff(b.task(w.Task.ID), w.Task); diff != "" {
+			t.Error(diff)
+		}
+	}
+	if want := []string{"1 queued ", "invalid: false", "invalid: true", "2 running why", "invalid: false", "0  "}; !slices.Equal(got, want) {
+		t.Errorf("the results are %q, want %q", got, want)
+	}
+	if payload, err := b.s.TaskPayload(ctx, "new"); string(payload) != "\x00payload" || err != nil {
+		t.Errorf("the payload is %q: %v", payload, err)
+	}
+	b.wantHistory("stale", "1 status queued", "1 status cancelled")
+}
+
+// Each transaction creates tasks and ends those of the round before, in two workspaces.
+func concurrentSavesKeepTheCounts(t *testing.T, b *bench) {
+	const size = 6
+	ctx := context.Background()
+	gateway := func(name string) func() {
+		return func() {
+			var open []*store.TaskWrite
+			for round := range 10 {
+				var writes []*store.TaskWrite
+				for i := range size {
+					x := task(0, fmt.Sprint(name, round, "-", i))
+					x.Workspace = []string{"v", "w"}[i%2]
+					writes = append(writes, &store.TaskWrite{Task: x, Create: true})
+				}
+				for _, w := range open {
+					w.Task.State, w.Task.EndedAt = store.TaskCompleted, sec(1)
+					writes = append(writes, &store.TaskWrite{Task: w.Task})
+				}
+				if err := b.s.SaveTasks(ctx, writes); err != nil || slices.ContainsFunc(writes, func(w *store.TaskWrite) bool { return !w.Done }) {
+					t.Errorf("round %d of %s is incomplete: %v", round, name, err)
+				}
+				open = writes[:size]
+			}
+		}
+	}
+	atOnce(gateway("a"), gateway("b"), gateway("c"))
+	if n, err := b.s.OpenTasks(ctx, "w"); n != 3*size/2 || err != nil {
+		t.Errorf("%d open tasks, want %d: %v", n, 3*size/2, err)
+	}
+}
+
+func awaitedTasks(t *testing.T, b *bench) {
+	ctx := context.Background()
+	err := errors.Join(b.s.WaitTask(ctx, "first", []string{"a", "c"}), b.s.WaitTask(ctx, "second", []string{"a", "d"}))
+	got, readErr := b.s.AwaitedTasks(ctx, []string{"a", "b", "c"})
+	if slices.Sort(got); !slices.Equal(got, []string{"a", "c"}) || err != nil || readErr != nil {
+		t.Errorf("the awaited tasks are %q: %v, %v", got, err, readErr)
 	}
 }

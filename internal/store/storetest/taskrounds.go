@@ -214,6 +214,8 @@ func purgeTasks(t *testing.T, b *bench) {
 	other := task(0, "other")
 	other.Workspace = "v"
 	b.createTask(task(0, "a"), other)
+	b.appendEvents(b.following("a", string(make([]byte, 5000))))
+	b.change("a", func(t *store.Task) { t.State = store.TaskRunning })
 	if n, err := b.s.PurgeWorkspaces(ctx); n != 0 || err != nil {
 		t.Error(n, err)
 	}
@@ -229,6 +231,11 @@ func purgeTasks(t *testing.T, b *bench) {
 	if n, err := b.s.OpenTasks(ctx, "w"); n != 0 || err != nil {
 		t.Errorf("%d open tasks in the purged workspace, %v", n, err)
 	}
+	if n, err := b.s.TaskEventBytes(ctx, "w"); n != 0 || err != nil {
+		t.Errorf("%d bytes of events in the purged workspace, %v", n, err)
+	}
+	b.wantHistory("a")
+	b.wantHistory("other", "1 status queued")
 }
 
 func taskTexts(t *testing.T, b *bench) {

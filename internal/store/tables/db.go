@@ -42,6 +42,9 @@ type Writer interface {
 	Reader
 	// Exec returns how many rows the statement changed.
 	Exec(query string, args ...any) (int64, error)
+	// Pipeline runs bulk statements in order, in one transaction and one round trip.
+	// It is the one statement of [DB.Write]. The statements find their rows by key.
+	Pipeline(steps ...Step) error
 	// Changed has those who follow the subject told, when the transaction is
 	// visible and only if it becomes so. It is for [DB.Transact].
 	Changed(subject store.Subject) error
@@ -55,6 +58,14 @@ type Bulk struct {
 	// Rows has the columns of all rows, as arrays, so that a call of any size
 	// is one statement of one text.
 	Rows string
+}
+
+// Step is the arguments of [Reader.Bulk]. A step without rows is skipped.
+type Step struct {
+	Bulk *Bulk
+	N    int
+	Row  func(Scan) error
+	Args []any
 }
 
 // Options configure [Tables].

@@ -32,17 +32,18 @@ const (
 	selectByOwner = selectTasks + `where owner = $1 and workspace = $2 and idempotency_key = $3 and owner <> '' and idempotency_key <> ''`
 	selectLaunch  = selectTasks + `where launch = $1 and launch <> '' and ended_at = 0`
 
-	insertTask = `insert into tasks (` + fixedColumns + `, ` + movingColumns + `, heartbeat_at, payload)
-		values ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14, $15, $16, $17, $18, $19, $20, $21, $22, $23, $24, $25,
-			$26, $27, $28, $29, $30, $31, $32, $33, $34, $35, $36, $37, $38, $39, $40, $41, $42, $43, $44, $45, $46, $47, $48, $49, $50, $51, 0, $52)
-		on conflict do nothing`
+	insertTaskInto   = `insert into tasks (` + fixedColumns + `, ` + movingColumns + `, heartbeat_at, payload) `
+	insertTaskValues = `$1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14, $15, $16, $17, $18, $19, $20, $21, $22, $23, $24, $25,
+			$26, $27, $28, $29, $30, $31, $32, $33, $34, $35, $36, $37, $38, $39, $40, $41, $42, $43, $44, $45, $46, $47, $48, $49, $50, $51, 0, $52`
+	insertTask = insertTaskInto + `values (` + insertTaskValues + `) on conflict do nothing`
 	// updateTask is guarded by the revision; the same change, again after its
 	// answer was lost, finds itself.
-	updateTask = `update tasks set state = $3, attempt = $4, assigned_to = $5, holder = $6, holder_session = $7, holder_gateway = $8,
+	updateTask    = updateTaskSet + updateTaskWhere
+	updateTaskSet = `update tasks set state = $3, attempt = $4, assigned_to = $5, holder = $6, holder_session = $7, holder_gateway = $8,
 			launch = $9, token_hash = $10, profile = $11, reason = $12, wait = $13, resume_to = $14, missed = $15,
 			changed_at = $16, started_at = $17, ended_at = $18, disconnected_at = $19, paused_at = $20, due_at = $21,
-			holder_instance = $22, operations = $23, turn = $24, rev = $2 + 1, told = $25, step = $26, max_attempts = $27
-		where id = $1 and (rev = $2 or rev = $2 + 1 and step = $26)`
+			holder_instance = $22, operations = $23, turn = $24, rev = $2 + 1, told = $25, step = $26, max_attempts = $27`
+	updateTaskWhere = ` where id = $1 and (rev = $2 or rev = $2 + 1 and step = $26)`
 	// onlyLaunch keeps a launch that comes back from being the second one.
 	onlyLaunch = ` and not exists (select 1 from tasks o where o.launch = $9 and o.launch <> '' and o.ended_at = 0 and o.id <> $1)`
 	tellTask   = `update tasks set told = $2 where id = $1 and told < $2`
@@ -59,13 +60,18 @@ const (
 		(select w.task, w.awaited from task_waits w left join tasks t on t.id = w.task where t.id is null limit $1)`
 	purgedTasks = `delete from tasks where id in (select id from tasks where workspace = $1 limit $2)
 		and exists (select 1 from workspaces where name = $1 and deleted_at is not null)`
-	purgedTaskCounts = `delete from task_counts where workspace = $1 and tasks = 0`
+	purgedTaskCounts = `delete from task_counts where workspace = $1 and not exists (select 1 from tasks where workspace = $1)`
 )
 
 var tellTasks = &Bulk{
 	Row: `update tasks set told = $2 where id = $1 and told < $2`,
 	Rows: `update tasks t set told = u.rev from unnest($1::text[], $2::bigint[]) as u (id, rev)
 		where t.id = u.id and t.told < u.rev`,
+}
+
+var awaitedTasks = &Bulk{
+	Row:  `select awaited from task_waits where awaited = $1 limit 1`,
+	Rows: `select w.* from unnest($1::text[]) as t (id), lateral (select awaited from task_waits where awaited = t.id limit 1) as w`,
 }
 
 var beatTasks = &Bulk{
@@ -140,24 +146,34 @@ func updateArgs(t *store.Task, step string) []any {
 	return slices.Concat([]any{t.ID, t.Rev}, moving(t), []any{t.Told, step, t.MaxAttempts})
 }
 
-// CreateTask implements [store.Tasks].
-func (t *Tables) CreateTask(ctx context.Context, task store.Task) (stored store.Task, created bool, err error) {
-	if err := checkTask(&task); err != nil {
-		return store.Task{}, false, err
-	}
+// asCreated is a new task as it is stored.
+func asCreated(task store.Task) store.Task {
 	task = rounded(task)
 	task.Attempt, task.Rev, task.Told, task.HeartbeatAt = max(task.Attempt, 1), 1, max(min(task.Told, 1), 0), time.Time{}
 	if task.Payload == nil {
 		task.Payload = []byte{}
 	}
-	step := uuid.NewString()
+	return task
+}
+
+// insertArgs are the arguments of insertTask.
+func insertArgs(task *store.Task, step string) []any {
 	g := &task.Grant
-	args := slices.Concat([]any{
+	return slices.Concat([]any{
 		task.ID, task.Type, task.Workspace, task.Creator, task.Target, task.Implementation, string(task.Mode),
 		task.ParentID, task.RootID, task.ContextID, task.CorrelationID, task.IdempotencyKey, task.Class, task.Priority, task.MaxAttempts,
 		g.Mode, g.SubjectType, g.SubjectID, g.RootSubjectType, g.RootSubjectID, g.GrantID, g.RootGrantID, g.ParentGrantID,
 		task.Spec, millis(task.CreatedAt), task.Owner,
-	}, moving(&task), []any{task.Rev, task.Told, step, task.Payload})
+	}, moving(task), []any{task.Rev, task.Told, step, task.Payload})
+}
+
+// CreateTask implements [store.Tasks].
+func (t *Tables) CreateTask(ctx context.Context, task store.Task) (stored store.Task, created bool, err error) {
+	if err := checkTask(&task); err != nil {
+		return store.Task{}, false, err
+	}
+	task = asCreated(task)
+	args := insertArgs(&task, uuid.NewString())
 	// What was there before may end meanwhile; then there is room.
 	for range 3 {
 		var changed int64
@@ -324,6 +340,25 @@ func (t *Tables) TaskWaiters(ctx context.Context, on, after string, limit int) (
 		return nil, err
 	}
 	return all, nil
+}
+
+// AwaitedTasks implements [store.Tasks].
+func (t *Tables) AwaitedTasks(ctx context.Context, ids []string) (awaited []string, err error) {
+	if err := checkTexts(ids...); err != nil {
+		return nil, err
+	}
+	err = t.db.Read(ctx, "list tasks with dependents", func(r Reader) error {
+		awaited = nil
+		_, err := r.Bulk(awaitedTasks, len(ids), func(scan Scan) error {
+			awaited = append(awaited, "")
+			return scan(&awaited[len(awaited)-1])
+		}, ids)
+		return err
+	})
+	if err != nil {
+		return nil, err
+	}
+	return awaited, nil
 }
 
 // BeatTasks implements [store.Tasks].

@@ -1,0 +1,59 @@
+package task
+
+import (
+	"context"
+	"sync"
+	"time"
+)
+
+const (
+	// maxEnded is how many ended tasks one statement looks up.
+	maxEnded = 1000
+	// endedEvery is the time between two lookups while tasks keep ending.
+	endedEvery = 25 * time.Millisecond
+)
+
+// ended are the tasks whose dependents are yet to be looked up. Few tasks have
+// any, so one statement covers many.
+type ended struct {
+	mu        sync.Mutex
+	ids       []string // at most maxChores, with the policy of chores
+	scheduled bool     // a choreEnded is queued or running
+}
+
+// noteEnded wakes the dependents of a task soon. It does not block.
+func (s *Service) noteEnded(id string) {
+	e := &s.ended
+	e.mu.Lock()
+	defer e.mu.Unlock()
+	if len(e.ids) >= maxChores {
+		s.stats.Dropped.Add(1)
+		return
+	}
+	if e.ids = append(e.ids, id); !e.scheduled {
+		e.scheduled = s.chores.add(chore{kind: choreEnded})
+	}
+}
+
+func (s *Service) findAwaited(ctx context.Context) {
+	e := &s.ended
+	e.mu.Lock()
+	n := min(len(e.ids), maxEnded)
+	ids := e.ids[:n:n]
+	e.ids = e.ids[n:]
+	e.mu.Unlock()
+	awaited, err := s.o.Store.AwaitedTasks(ctx, ids)
+	s.troubled("reading the dependents of ended tasks failed", err)
+	for _, id := range awaited {
+		s.chores.add(chore{kind: choreWake, id: id})
+	}
+	if n > 1 && n < maxEnded {
+		select {
+		case <-time.After(endedEvery):
+		case <-ctx.Done():
+		}
+	}
+	e.mu.Lock()
+	defer e.mu.Unlock()
+	e.scheduled = len(e.ids) > 0 && s.chores.add(chore{kind: choreEnded})
+}

@@ -1,0 +1,55 @@
+package task
+
+import (
+	"context"
+
+	"github.com/aether-gateway/gateway/internal/store"
+)
+
+type yieldKey struct{}
+
+// WithYield returns a context for a request that holds a permit to use the store.
+// The service calls yield while the request only waits for a shared statement, and
+// resume before the request continues.
+func WithYield(ctx context.Context, yield func() (resume func())) context.Context {
+	return context.WithValue(ctx, yieldKey{}, yield)
+}
+
+// save creates or updates a task. Calls share a statement. Other tasks do not: their
+// requests run one at a time in a session, and they compete with the bulk updates
+// of heartbeats and notifications for row locks.
+func (s *Service) save(ctx context.Context, t store.Task, create bool) (w *store.TaskWrite, err error) {
+	w = &store.TaskWrite{Task: t, Create: create}
+	if t.IsCall() && t.Launch == "" {
+		if err := s.saveTogether(ctx, w); err != nil || w.Done || !create {
+			return w, err
+		}
+		w.Status = store.TaskEvent{} // CreateTask finds the task that has the key
+	}
+	if create {
+		w.Task, w.Done, err = s.o.Store.CreateTask(ctx, t)
+	} else {
+		w.Task, w.Done, err = s.o.Store.UpdateTask(ctx, t)
+	}
+	return w, err
+}
+
+func (s *Service) saveTogether(ctx context.Context, w *store.TaskWrite) error {
+	if yield, ok := ctx.Value(yieldKey{}).(func() func()); ok {
+		defer yield()()
+	}
+	if err := s.saves.Do(ctx, w.Task.ID, len(w.Task.Payload)+len(w.Task.Spec)+len(w.Task.Reason), w); err != nil {
+		return err
+	}
+	return w.Err
+}
+
+func (s *Service) flushSaves(group []*store.TaskWrite) {
+	ctx, cancel := context.WithTimeout(s.ctx, storeTimeout)
+	defer cancel()
+	if err := s.o.Store.SaveTasks(ctx, group); err != nil {
+		for _, w := range group {
+			w.Err = err
+		}
+	}
+}
