@@ -9,6 +9,8 @@ LDFLAGS  = -s -w -X $(MODULE)/internal/version.version=$(VERSION) -X $(MODULE)/i
 LINT     = scripts/go.sh tool -modfile=tools/lint.mod golangci-lint
 LINT_BENCH = scripts/go.sh tool -C bench -modfile=../tools/lint.mod golangci-lint
 FUZZTIME = 10s
+DIST     = dist
+PLATFORMS = linux/amd64 linux/arm64 darwin/amd64 darwin/arm64
 
 .PHONY: help
 help: ## List the targets
@@ -21,6 +23,10 @@ run: build ## Build the gateway and run it in dev mode with the demo
 .PHONY: build
 build: ## Build bin/gateway: static, with its version stamped
 	CGO_ENABLED=0 go build -trimpath -ldflags '$(LDFLAGS)' -o bin/gateway ./cmd/gateway
+
+.PHONY: dist
+dist: ## Build the archives for Linux and macOS, amd64 and arm64, with checksums, in dist/
+	VERSION='$(VERSION)' LDFLAGS='$(LDFLAGS)' scripts/dist.sh '$(DIST)' $(PLATFORMS)
 
 .PHONY: test
 test: ## Run all tests on real servers (installs what they need)

@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"log"
+	"os"
 	"strings"
 
 	"github.com/aether-gateway/gateway/client"
@@ -14,6 +15,7 @@ func ExampleConnect() {
 	ctx := context.Background()
 	agent, err := client.Connect(ctx, client.Options{
 		Addr:     "127.0.0.1:50051",
+		Token:    os.Getenv("AETHER_TOKEN"),
 		Identity: client.Agent("demo", "greeter", "1"),
 		Handler: func(ctx context.Context, m *client.Message) error {
 			_, err := m.Reply(ctx, fmt.Appendf(nil, "hello, %s", m.Payload))
@@ -29,7 +31,7 @@ func ExampleConnect() {
 // An agent streams an answer to each call.
 func ExampleClient_Serve() {
 	ctx := context.Background()
-	agent, err := client.Connect(ctx, client.Options{Addr: "127.0.0.1:50051", Identity: client.Agent("demo", "echo", "1")})
+	agent, err := client.Connect(ctx, client.Options{Addr: "127.0.0.1:50051", Token: os.Getenv("AETHER_TOKEN"), Identity: client.Agent("demo", "echo", "1")})
 	if err != nil {
 		log.Fatal(err)
 	}
@@ -46,7 +48,7 @@ func ExampleClient_Serve() {
 // A user calls an agent and prints the answer as it streams.
 func ExampleClient_Call() {
 	ctx := context.Background()
-	user, err := client.Connect(ctx, client.Options{Addr: "127.0.0.1:50051", Identity: client.User("ada", "window-1")})
+	user, err := client.Connect(ctx, client.Options{Addr: "127.0.0.1:50051", Token: os.Getenv("AETHER_TOKEN"), Identity: client.User("ada", "window-1")})
 	if err != nil {
 		log.Fatal(err)
 	}

@@ -1,0 +1,189 @@
+package packages
+
+import (
+	"bufio"
+	"context"
+	"fmt"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"runtime"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/aether-gateway/gateway/internal/testutil/testservices"
+	"github.com/aether-gateway/gateway/internal/testutil/testtier"
+)
+
+const (
+	root   = "../.."
+	module = "github.com/aether-gateway/gateway"
+	// tag names the snapshot of the checkout. It never changes, so the build cache applies.
+	tag = "v0.0.1"
+)
+
+func TestMain(m *testing.M) { os.Exit(testservices.Main(m)) }
+
+func must(t *testing.T, err error) {
+	t.Helper()
+	if err != nil {
+		t.Fatal(err)
+	}
+}
+
+func command(ctx context.Context, dir string, env []string, args ...string) *exec.Cmd {
+	cmd := exec.CommandContext(ctx, args[0], args[1:]...)
+	cmd.Dir, cmd.Env = dir, append(os.Environ(), env...)
+	return cmd
+}
+
+// run runs a command that must succeed.
+func run(t *testing.T, dir string, env []string, args ...string) (stdout, stderr string) {
+	t.Helper()
+	var out, errs strings.Builder
+	cmd := command(t.Context(), dir, env, args...)
+	cmd.Stdout, cmd.Stderr = &out, &errs
+	if err := cmd.Run(); err != nil {
+		t.Fatalf("%q: %v\n%s%s", args, err, &out, &errs)
+	}
+	return strings.TrimSpace(out.String()), strings.TrimSpace(errs.String())
+}
+
+// shareModules links the entries of the machine's module cache into another one, except
+// those on the way to a path. The snapshot thus never enters the machine's cache.
+func shareModules(t *testing.T, from, to string, private ...string) {
+	t.Helper()
+	must(t, os.MkdirAll(to, 0o700))
+	entries, _ := os.ReadDir(from) // it may not exist
+	for _, e := range entries {
+		var below []string
+		for _, path := range private {
+			if rest, ok := strings.CutPrefix(path, e.Name()+"/"); ok {
+				below = append(below, rest)
+			}
+		}
+		switch source, link := filepath.Join(from, e.Name()), filepath.Join(to, e.Name()); {
+		case len(below) > 0:
+			shareModules(t, source, link, below...)
+		case !slices.Contains(private, e.Name()):
+			must(t, os.Symlink(source, link))
+		}
+	}
+}
+
+// publish commits the working tree to a new repository. It returns the environment in
+// which the go command fetches the module from there.
+func publish(t *testing.T) []string {
+	t.Helper()
+	repo, cache := t.TempDir(), t.TempDir()
+	git := []string{"git", "--git-dir", repo, "--work-tree", ".", "-c", "user.name=test", "-c", "user.email=test@example.invalid"}
+	env := []string{"GIT_CONFIG_GLOBAL=" + os.DevNull}
+	run(t, repo, env, "git", "init", "--bare")
+	for _, args := range [][]string{{"add", "--all"}, {"commit", "--message", "snapshot"}, {"tag", tag}} {
+		run(t, root, env, slices.Concat(git, args)...)
+	}
+	shared, _ := run(t, root, nil, "go", "env", "GOMODCACHE")
+	owner := filepath.Dir(module)
+	shareModules(t, shared, cache, owner, "cache/vcs", "cache/download/"+owner)
+	return append(env, "GIT_CONFIG_COUNT=1", "GIT_CONFIG_KEY_0=url.file://"+repo+".insteadOf", "GIT_CONFIG_VALUE_0=https://"+module,
+		"GOPRIVATE="+module, "GONOPROXY="+module, "GOPROXY=off", "GOSUMDB=off", "GOMODCACHE="+cache, "GOTOOLCHAIN=local", "CGO_ENABLED=0",
+		// Only this module is compiled again, and that is faster without optimisation.
+		"GOFLAGS=-trimpath -modcacherw -ldflags=-w '-gcflags="+module+"/...=-N -l'")
+}
+
+// start runs a command until the test ends, and returns its standard output.
+func start(t *testing.T, dir string, env []string, args ...string) *bufio.Reader {
+	t.Helper()
+	ctx, cancel := context.WithTimeout(t.Context(), 2*testtier.HangGuard)
+	cmd := command(ctx, dir, env, args...)
+	cmd.Stderr = t.Output()
+	out, err := cmd.StdoutPipe()
+	must(t, err)
+	must(t, cmd.Start())
+	t.Cleanup(func() {
+		cancel()
+		_ = cmd.Wait() // it was killed
+	})
+	return bufio.NewReader(out)
+}
+
+// runCalls starts a gateway in dev mode, and calls an agent with the SDK and with the command line.
+func runCalls(t *testing.T, gateway, agent string) {
+	t.Helper()
+	dir, err := os.MkdirTemp("", "aether-packages-") //nolint:usetesting // a data directory needs a short path
+	must(t, err)
+	t.Cleanup(func() { os.RemoveAll(dir) })
+	addr := fmt.Sprint("127.0.0.1:", testservices.FreePort(t))
+	start(t, dir, []string{"AETHER_OPS_ADDR=off"}, gateway, "dev", "--grpc-addr", addr, "--http-addr", fmt.Sprint("127.0.0.1:", testservices.FreePort(t)))
+	env := []string{"AETHER_ADDR=" + addr}
+	for began := time.Now(); command(t.Context(), dir, env, gateway, "tasks", "list").Run() != nil; time.Sleep(50 * time.Millisecond) {
+		if time.Since(began) > testtier.HangGuard {
+			t.Fatal("the gateway did not start")
+		}
+	}
+	token, _ := run(t, dir, nil, gateway, "token", "create", "--kind", "agent", "--workspace", "demo", "--impl", "hello", "--spec", "1")
+	if line, err := start(t, dir, append(env, "AETHER_TOKEN="+token), agent).ReadString('\n'); line != "hello, SDK\n" {
+		t.Fatalf("the agent printed %q: %v", line, err)
+	}
+	call := []string{gateway, "call", "--as", "us::alice::cli"}
+	answer, id := run(t, dir, env, append(call, "--to", "ag::demo::hello::1", "--text", "CLI")...)
+	if again, _ := run(t, dir, env, append(call, "--attach", id)...); answer != "hello, CLI" || again != answer {
+		t.Errorf("the answer is %q, and the stored one %q", answer, again)
+	}
+}
+
+func TestInstalledPackagesRunACall(t *testing.T) {
+	testtier.SkipShort(t)
+	env, project := publish(t), t.TempDir()
+	must(t, os.CopyFS(project, os.DirFS("testdata/agent")))
+	run(t, project, env, "go", "mod", "init", "example.invalid/agent")
+	run(t, project, env, "go", "get", module+"/client@"+tag)
+	run(t, project, env, "go", "build")
+	agent := filepath.Join(project, "agent")
+
+	t.Run("go install", func(t *testing.T) {
+		bin := t.TempDir()
+		run(t, bin, append(env, "GOBIN="+bin), "go", "install", module+"/cmd/gateway@"+tag)
+		gateway := filepath.Join(bin, "gateway")
+		if version, _ := run(t, bin, nil, gateway, "version"); !strings.Contains(version, tag) {
+			t.Errorf("the version is %q", version)
+		}
+		runCalls(t, gateway, agent)
+	})
+
+	t.Run("make dist", func(t *testing.T) {
+		dist, host := t.TempDir(), runtime.GOOS+"/"+runtime.GOARCH
+		args, archives := []string{"make", "dist", "VERSION=" + tag, "DIST=" + dist}, 4
+		if !testtier.Long() { // each further platform compiles all dependencies
+			args, archives = append(args, "PLATFORMS="+host), 1
+		}
+		run(t, root, nil, args...)
+		if checked, _ := run(t, dist, nil, "sha256sum", "--check", "SHA256SUMS"); strings.Count(checked, ".tar.gz: OK") != archives {
+			t.Errorf("want %d archives:\n%s", archives, checked)
+		}
+		name := "aether-gateway_" + tag + "_" + strings.ReplaceAll(host, "/", "_")
+		run(t, dist, nil, "tar", "-xzf", name+".tar.gz")
+		gateway := filepath.Join(dist, name, "gateway")
+		if version, _ := run(t, dist, nil, gateway, "version"); !strings.Contains(version, tag) {
+			t.Errorf("the version is %q", version)
+		}
+		runCalls(t, gateway, agent)
+	})
+}
+
+// `go mod tidy` in a user's module downloads what the tests of its dependencies import.
+func TestSDKAndItsTestsNeedNoServerModules(t *testing.T) {
+	t.Parallel()
+	own, _ := run(t, root, nil, "go", "list", "-deps", "-f", "{{with .Module}}{{if .Main}}{{$.ImportPath}}{{end}}{{end}}", "./client")
+	modules, _ := run(t, root, nil, append([]string{"go", "list", "-deps", "-test", "-f", "{{with .Module}}{{.Path}}{{end}}"}, strings.Fields(own)...)...)
+	got := slices.Compact(slices.Sorted(strings.FieldsSeq(modules)))
+	want := []string{
+		module, "github.com/google/uuid", "go.uber.org/goleak", "golang.org/x/net", "golang.org/x/sys", "golang.org/x/text",
+		"google.golang.org/genproto/googleapis/rpc", "google.golang.org/grpc", "google.golang.org/protobuf", "pgregory.net/rapid",
+	}
+	if !slices.Equal(got, want) {
+		t.Errorf("the SDK and its tests need %q, want %q; a test that needs the server belongs in test/sdk", got, want)
+	}
+}
