@@ -78,6 +78,7 @@ lint: lint-ts ## Run the Go and TypeScript linters (the first build takes some m
 lint-ts: ## Run only the TypeScript linter
 	scripts/npm.sh
 	node_modules/.bin/biome lint --error-on-warnings
+	node_modules/.bin/tsc -p test/conformance/drivers/typescript
 
 .PHONY: python-check
 python-check: ## Check the Python code with ruff and mypy, and its generated modules

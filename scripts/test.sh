@@ -17,7 +17,7 @@ for name in $(env | sed -n 's/^\(AETHER_[A-Za-z0-9_]*\)=.*/\1/p'); do
 done
 
 # The slow suites, longest first. Only the long tier runs them with the race detector.
-slow="./test/e2e ./test/packages ./test/browser ./internal/streams/rabbitmq ./test/work ./internal/cli ./internal/testutil/testservices
+slow="./test/e2e ./test/packages ./test/browser ./test/conformance ./internal/streams/rabbitmq ./test/work ./internal/cli ./internal/testutil/testservices
 	./test/... ./internal/gateway ./scripts ./internal/store/postgres ./internal/store/sqlite
 	./internal/store/migrate ./internal/store/tables ./internal/store/feed ./internal/cluster/presence/redis
 	./internal/streams/embedded ./internal/limits ./docs"

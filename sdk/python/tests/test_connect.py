@@ -9,6 +9,7 @@ import pytest
 
 import aether
 from aether import notices
+from aether import proto as pb
 from world import notice, reconnected, texts
 
 
@@ -199,3 +200,22 @@ async def test_session_limit_comes_with_a_delay(own_world):
             await world.user(connect_timeout=0.5)
         rejection = raised.value
     assert rejection.retry_after > 0
+
+
+async def test_server_with_only_the_base_protocol_is_unsupported(no_leaks):
+    async def accept(frames, context):
+        await anext(frames)
+        yield pb.DownstreamMessage(connection_ack=pb.ConnectionAck(session_id="1"))
+
+    method = grpc.stream_stream_rpc_method_handler(
+        accept, response_serializer=pb.DownstreamMessage.SerializeToString
+    )
+    service = grpc.method_handlers_generic_handler("aether.v1.AetherGateway", {"Connect": method})
+    server = grpc.aio.server(handlers=[service])
+    port = server.add_insecure_port("127.0.0.1:0")
+    await server.start()
+    try:
+        with pytest.raises(aether.Unsupported):
+            await aether.connect(user="alice", addr=f"127.0.0.1:{port}", connect_timeout=60)
+    finally:
+        await server.stop(None)

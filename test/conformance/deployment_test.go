@@ -1,0 +1,118 @@
+package conformance
+
+import (
+	"fmt"
+	"net/http"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"syscall"
+	"testing"
+	"time"
+
+	"github.com/aether-gateway/gateway/internal/auth"
+	"github.com/aether-gateway/gateway/internal/testutil/testservices"
+)
+
+// deployment is one `gateway dev`, or two `gateway serve`.
+type deployment struct {
+	keyFile  string
+	env      []string
+	gateways []*gateway
+}
+
+type gateway struct {
+	*process
+	name, grpc, http string
+	env, args        []string
+}
+
+func newDeployment(t *testing.T, settings ...string) *deployment {
+	d := &deployment{keyFile: filepath.Join(t.TempDir(), "key.hs256")}
+	must(t, os.WriteFile(d.keyFile, []byte("a secret of tests, which protects nothing at all\n"), 0o600))
+	d.env = append([]string{"AETHER_JWT_KEY_FILE=" + d.keyFile, "AETHER_OPS_ADDR=off", "AETHER_LOG_LEVEL=warn", "AETHER_WORKSPACES_AUTO_CREATE=true"}, settings...)
+	return d
+}
+
+func startDev(t *testing.T, settings ...string) *deployment {
+	d := newDeployment(t, settings...)
+	d.startGateway(t, "dev", "dev", "--data-dir", t.TempDir())
+	return d
+}
+
+// startCluster starts two gateways on RabbitMQ, PostgreSQL and Redis.
+func startCluster(t *testing.T) *deployment {
+	d := newDeployment(t, "AETHER_STREAMS_PARTITIONS=2", "AETHER_RABBITMQ_STREAM_URL="+testservices.NewVirtualHost(t).URL(),
+		"AETHER_POSTGRES_URL="+testservices.Postgres(t).URL(), "AETHER_REDIS_URL="+testservices.Redis(t).URL())
+	runGateway(t, d.env, "migrate", "up")
+	d.startGateway(t, "a", "serve")
+	d.startGateway(t, "b", "serve")
+	return d
+}
+
+func (d *deployment) startGateway(t *testing.T, name string, args ...string) {
+	g := &gateway{name: name, env: append(slices.Clone(d.env), "AETHER_INSTANCE_ID="+name)}
+	g.grpc, g.http = fmt.Sprint("127.0.0.1:", testservices.FreePort(t)), fmt.Sprint("127.0.0.1:", testservices.FreePort(t))
+	g.args = slices.Concat([]string{testservices.Gateway(t)}, args, []string{"--grpc-addr", g.grpc, "--http-addr", g.http})
+	d.gateways = append(d.gateways, g)
+	g.start(t)
+}
+
+// restart sends SIGTERM, and starts a new process with the same ports and data.
+func (g *gateway) restart(t *testing.T) {
+	must(t, g.cmd.Process.Signal(syscall.SIGTERM))
+	eventually(t, "the gateway to exit", func() bool { return !g.running() })
+	g.start(t)
+}
+
+func (g *gateway) start(t *testing.T) {
+	g.process = start(t, "gateway "+g.name, command(t, g.env, g.args...))
+	probe := http.Client{Timeout: 5 * time.Second, Transport: &http.Transport{DisableKeepAlives: true}}
+	eventually(t, "the gateway to be ready", func() bool {
+		if !g.running() {
+			t.Fatal("the gateway ended during its start")
+		}
+		r, err := probe.Get("http://" + g.http + "/readyz")
+		return err == nil && r.Body.Close() == nil && r.StatusCode == http.StatusOK
+	})
+}
+
+func runGateway(t *testing.T, env []string, args ...string) {
+	t.Helper()
+	if out, err := command(t, env, append([]string{testservices.Gateway(t)}, args...)...).CombinedOutput(); err != nil {
+		t.Fatalf("gateway %s: %v\n%s", args[0], err, out)
+	}
+}
+
+// operate runs a command as an operator.
+func (d *deployment) operate(t *testing.T, args ...string) {
+	t.Helper()
+	token := d.mint(t, auth.Claims{Kind: auth.KindOperator, Workspaces: []string{auth.AllWorkspaces}, ExpiresAt: time.Now().Add(time.Hour)})
+	runGateway(t, []string{"AETHER_ADDR=" + d.gateways[0].grpc, "AETHER_TOKEN=" + token}, append(args, "--timeout", "1m")...)
+}
+
+// token returns a token for an identity in a workspace.
+func (d *deployment) token(t *testing.T, identity, workspace string, expires time.Time) string {
+	c := auth.Claims{Workspaces: []string{workspace}, IssuedAt: time.Now(), ExpiresAt: expires}
+	switch part := strings.Split(identity, "::"); part[0] {
+	case "ag":
+		c.Kind, c.Impl, c.Spec = auth.KindAgent, part[2], part[3]
+	case "ta":
+		c.Kind, c.Impl = auth.KindTask, part[2]
+	case "us":
+		c.Kind, c.User = auth.KindUser, part[1]
+	case "orc":
+		c.Kind, c.Impl, c.Spec = auth.KindOrchestrator, part[1], part[2]
+	}
+	return d.mint(t, c)
+}
+
+func (d *deployment) mint(t *testing.T, c auth.Claims) string {
+	t.Helper()
+	keys, err := auth.LoadKeyFiles(d.keyFile)
+	must(t, err)
+	token, err := auth.Mint(keys.First(), c)
+	must(t, err)
+	return token
+}

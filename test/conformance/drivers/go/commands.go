@@ -1,0 +1,229 @@
+package main
+
+import (
+	"context"
+	"fmt"
+	"log"
+
+	"github.com/aether-gateway/gateway/client"
+)
+
+func (p *peer) execute(ctx context.Context, f frame) (frame, error) {
+	if r, ok := p.runs.Load(f.Handle); ok {
+		return r.(*handlerRun).execute(ctx, f)
+	}
+	switch f.Op {
+	case "connect":
+		return p.connect(ctx, f)
+	case "close":
+		return frame{}, p.Close(ctx)
+	case "abort":
+		ended, cancel := context.WithCancel(ctx)
+		cancel()
+		_ = p.Close(ended) // it reports that it did not wait
+		return frame{}, nil
+
+	case "send":
+		return p.send(ctx, f)
+	case "sendAll":
+		return frame{}, p.sendAll(ctx, f)
+	case "request":
+		reply, err := p.Request(ctx, f.To, []byte(f.Text))
+		if err != nil {
+			return frame{}, err
+		}
+		return frame{Text: string(reply.Payload), Source: reply.Source}, nil
+	case "setFilter":
+		return frame{}, p.SetFilters(ctx, client.Filter{Kind: f.Kind, Subjects: f.Texts})
+
+	case "createTask":
+		id, err := p.CreateTask(ctx, client.TaskSpec{For: f.To, Pool: f.Pool, Payload: []byte(f.Text), Metadata: f.Metadata, Key: f.Key, Attempts: f.Attempt})
+		return frame{Task: id}, err
+	case "getTask":
+		return taskResult(p.Task(ctx, f.Task))
+	case "claimTask":
+		return taskResult(p.ClaimTask(ctx, f.Task))
+	case "completeTask":
+		return taskResult(p.CompleteTask(ctx, f.Task))
+	case "failTask":
+		return taskResult(p.FailTask(ctx, f.Task, f.Reason))
+	case "cancelTask":
+		return taskResult(p.CancelTask(ctx, f.Task, f.Reason))
+	case "report":
+		return frame{}, p.Report(ctx, client.Progress{TaskID: f.Task, State: f.Status, Summary: f.Text, Completion: f.Completion})
+
+	case "serve":
+		go func() {
+			if err := p.Serve(ctx, p.onCall, client.ServeConcurrency(f.Concurrency)); err != nil {
+				log.Print(err)
+			}
+		}()
+		return frame{}, nil
+	case "call":
+		opts := []client.CallOption{client.InConversation(f.Context), client.WithCallKey(f.Key)}
+		if f.Attempt > 0 {
+			opts = append(opts, client.WithCallAttempts(f.Attempt))
+		}
+		return p.keep(p.Call(ctx, f.To, f.Text, opts...))
+	case "attach":
+		return p.keep(p.Attach(ctx, f.Task, client.AfterEvent(uint64(f.Number))))
+	case "read":
+		return p.read(ctx, p.answer(f))
+	case "answer":
+		return frame{}, p.answer(f).Reply(ctx, f.Text)
+	case "cancelCall":
+		return frame{}, p.answer(f).Cancel(ctx)
+	case "conversation":
+		calls, _, err := p.Conversation(ctx, client.ConversationFilter{ContextID: f.Context})
+		var messages []client.ChatMessage
+		for _, call := range calls {
+			messages = append(messages, call.Messages...)
+		}
+		return transcript(messages, err)
+	}
+	return p.executeState(ctx, f)
+}
+
+func (p *peer) executeState(ctx context.Context, f frame) (result frame, err error) {
+	var value []byte
+	switch keys := p.Keys(client.KeySpace{}); f.Op {
+	case "get":
+		value, err = keys.Get(ctx, f.Key)
+	case "put":
+		err = keys.Put(ctx, f.Key, []byte(f.Text), 0)
+	case "putIfAbsent":
+		result.Applied, err = keys.PutNew(ctx, f.Key, []byte(f.Text), 0)
+	case "swap":
+		result.Applied, _, err = keys.Swap(ctx, f.Key, []byte(f.Old), []byte(f.Text), 0)
+	case "add":
+		result.Number, err = keys.Add(ctx, f.Key, f.Number, 0)
+	case "delete":
+		err = keys.Delete(ctx, f.Key)
+	case "list":
+		for item, err := range keys.List(ctx, f.Key) {
+			if err != nil {
+				return frame{}, err
+			}
+			result.Texts = append(result.Texts, fmt.Sprintf("%s=%s", item.Key, item.Value))
+		}
+	case "saveCheckpoint":
+		err = p.SaveCheckpoint(ctx, f.Key, []byte(f.Text), client.DefaultTTL)
+	case "loadCheckpoint":
+		var saved client.Checkpoint
+		saved, err = p.LoadCheckpoint(ctx, f.Key)
+		value, result.Applied = saved.Data, !saved.SavedAt.IsZero()
+	case "deleteCheckpoint":
+		err = p.DeleteCheckpoint(ctx, f.Key)
+	case "listCheckpoints":
+		result.Texts, err = p.Checkpoints(ctx, f.Key)
+	default:
+		err = fmt.Errorf("unknown command %q", f.Op)
+	}
+	result.Text = string(value)
+	return result, err
+}
+
+func (r *handlerRun) execute(ctx context.Context, f frame) (_ frame, err error) {
+	switch f.Op {
+	case "finish":
+		r.finish <- f
+	case "reply":
+		_, err = r.message.Reply(ctx, []byte(f.Text))
+	case "write":
+		err = r.write(f)
+	case "writeJSON":
+		err = r.call.WriteData(f.Name, "application/json", []byte(f.Data))
+	case "history":
+		return transcript(r.call.History(ctx))
+	default:
+		err = fmt.Errorf("unknown command %q", f.Op)
+	}
+	return frame{}, err
+}
+
+func (r *handlerRun) write(f frame) error {
+	pieces := f.Texts
+	for i := range min(f.Units, len(f.Text)) {
+		pieces = append(pieces, f.Text[i:i+1])
+	}
+	if pieces == nil {
+		pieces = []string{f.Text}
+	}
+	for _, piece := range pieces {
+		if _, err := r.call.Output(f.Name).Write([]byte(piece)); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func (p *peer) send(ctx context.Context, f frame) (frame, error) {
+	opts := []client.SendOption{client.WithSubject(f.Subject), client.WithMetadata(f.Metadata)}
+	if f.Key != "" {
+		opts = append(opts, client.WithMessageID(f.Key))
+	}
+	if f.Track {
+		opts = append(opts, client.WithFirst(0))
+	}
+	r, err := p.Send(ctx, f.To, []byte(f.Text), opts...)
+	return frame{Key: r.MessageID, Outcome: r.Outcome.String(), Duplicate: r.Duplicate, NoConsumers: r.NoConsumers}, err
+}
+
+func (p *peer) sendAll(ctx context.Context, f frame) error {
+	var sends []*client.Pending
+	for _, text := range f.Texts {
+		pending, err := p.SendAsync(ctx, f.To, []byte(text))
+		if err != nil {
+			return err
+		}
+		sends = append(sends, pending)
+	}
+	for _, pending := range sends {
+		if _, err := pending.Wait(ctx); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func taskResult(info *client.TaskInfo, err error) (frame, error) {
+	if err != nil {
+		return frame{}, err
+	}
+	return frame{Status: string(info.Status), Attempt: info.Attempt, Reason: info.Reason}, nil
+}
+
+func (p *peer) keep(a *client.Answer, err error) (frame, error) {
+	if err != nil {
+		return frame{}, err
+	}
+	p.answers.Store(a.ID, a)
+	return frame{Task: a.ID}, nil
+}
+
+func (p *peer) answer(f frame) *client.Answer {
+	a, _ := p.answers.Load(f.Task)
+	return a.(*client.Answer)
+}
+
+func (p *peer) read(ctx context.Context, a *client.Answer) (frame, error) {
+	for e, err := range a.Events(ctx) {
+		if err != nil {
+			return frame{}, err
+		}
+		event := frame{Event: "output", Task: a.ID, Number: int64(e.Seq), Kind: string(e.Kind), Name: e.Name, Text: e.Text}
+		if e.Text == "" {
+			event.Data = string(e.Data)
+		}
+		p.emit(event)
+	}
+	text, err := a.Text(ctx)
+	return frame{Text: text}, err
+}
+
+func transcript(messages []client.ChatMessage, err error) (result frame, _ error) {
+	for _, m := range messages {
+		result.Texts = append(result.Texts, string(m.Role)+":"+m.Text)
+	}
+	return result, err
+}

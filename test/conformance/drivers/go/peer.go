@@ -1,0 +1,128 @@
+package main
+
+import (
+	"context"
+	"errors"
+	"strings"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"github.com/aether-gateway/gateway/client"
+)
+
+// peer is one client with its handlers.
+type peer struct {
+	*client.Client
+	name    string
+	answers sync.Map // *client.Answer by task id
+	runs    sync.Map // *handlerRun by handle
+	handles atomic.Int32
+}
+
+// handlerRun is a run of a handler or token source.
+type handlerRun struct {
+	message *client.Message
+	call    *client.Call
+	finish  chan frame
+}
+
+func (p *peer) connect(ctx context.Context, f frame) (frame, error) {
+	opts := client.Options{
+		Addr: f.Addrs[0], Others: f.Addrs[1:], Workspace: f.Workspace, Token: f.Token, TaskToken: f.TaskToken, Durable: f.Durable,
+		Concurrency: f.Concurrency, Unordered: f.Unordered, MaxTasks: f.MaxTasks, Handler: p.onMessage, OnNotice: p.onNotice,
+	}
+	switch part := strings.Split(f.Identity, "::"); part[0] {
+	case "ag":
+		opts.Identity = client.Agent(part[1], part[2], part[3])
+	case "ta":
+		opts.Identity = client.Task(part[1], part[2])
+	case "us":
+		opts.Identity = client.User(part[1], part[2])
+	case "orc":
+		opts.Identity = client.Orchestrator(part[1], part[2], part[2])
+	}
+	if f.TokenSource {
+		opts.TokenSource = func(ctx context.Context) (string, error) {
+			end, err := p.await(ctx, &handlerRun{}, frame{Event: "token"})
+			return end.Text, err
+		}
+	}
+	var err error
+	if p.Client, err = client.Connect(ctx, opts); err != nil {
+		return frame{}, err
+	}
+	return frame{Source: p.Address()}, nil
+}
+
+func (p *peer) emit(f frame) {
+	f.Client = p.name
+	emit(f)
+}
+
+// await announces a run, and returns its "finish" command.
+func (p *peer) await(ctx context.Context, r *handlerRun, event frame) (frame, error) {
+	r.finish, event.Handle = make(chan frame, 1), int(p.handles.Add(1))
+	p.runs.Store(event.Handle, r)
+	p.emit(event)
+	select {
+	case end := <-r.finish:
+		return end, nil
+	case <-ctx.Done():
+		p.emit(frame{Event: "cancelled", Handle: event.Handle})
+		return frame{}, ctx.Err()
+	}
+}
+
+func (p *peer) onMessage(ctx context.Context, m *client.Message) error {
+	event := frame{Event: "message", Source: m.Source, To: m.Topic, Key: m.ID, Text: string(m.Payload), Subject: m.Subject, Metadata: m.Metadata, Attempt: m.Attempt}
+	if !strings.HasPrefix(event.Text, "hold") {
+		p.emit(event)
+		return nil
+	}
+	end, err := p.await(ctx, &handlerRun{message: m}, event)
+	switch {
+	case end.Outcome == "drop":
+		return client.Drop(errors.New(end.Reason))
+	case end.DelayMs > 0:
+		return client.RetryAfter(errors.New(end.Reason), time.Duration(end.DelayMs)*time.Millisecond)
+	case end.Outcome == "fail":
+		return errors.New(end.Reason)
+	}
+	return err
+}
+
+func (p *peer) onCall(ctx context.Context, call *client.Call) error {
+	end, err := p.await(ctx, &handlerRun{call: call}, frame{
+		Event: "call", Task: call.ID, Source: call.Caller, Text: call.Text, Context: call.ContextID, Attempt: call.Attempt, Resumed: call.Resumed,
+	})
+	switch end.Outcome {
+	case "ask":
+		return call.NeedsInput(end.Text)
+	case "fail":
+		return errors.New(end.Reason)
+	}
+	return err
+}
+
+func (p *peer) onNotice(notice client.Notice) {
+	switch n := notice.(type) {
+	case client.Connected:
+		if n.Session.Resumed {
+			p.emit(frame{Event: "resumed"})
+		}
+	case client.Disconnected:
+		p.emit(frame{Event: "disconnected"})
+	case client.DeadLettered:
+		p.emit(frame{Event: "deadLetter", Key: n.MessageID, To: n.Topic, Kind: n.Reason, Attempt: n.Attempts, Reason: n.LastError, Source: n.FailedBy})
+	case client.Progressed:
+		r := n.Progress
+		p.emit(frame{Event: "progress", Task: r.TaskID, Status: r.State, Text: r.Summary, Completion: r.Completion, Source: r.Source})
+	case client.TaskAssigned:
+		p.emit(frame{Event: "assigned", Task: n.ID, Text: string(n.Payload), Metadata: n.Metadata, Attempt: n.Attempt})
+	case client.TaskInherited:
+		p.emit(frame{Event: "inherited", Task: n.Task.ID, Status: string(n.Status)})
+	case client.Assigned:
+		p.emit(frame{Event: "launch", Identity: n.Assignment.Identity, TaskToken: n.Assignment.Token})
+	}
+}

@@ -1,0 +1,282 @@
+"""The conformance suite's driver of the Python SDK. frame.go describes the frames."""
+
+import asyncio
+import dataclasses
+import itertools
+import json
+import os
+import sys
+import traceback
+
+import aether
+from aether import notices
+
+
+class Frame(dict):
+    """A command. A missing field is an empty string."""
+
+    def __getattr__(self, name):
+        value = self.get(name, "")
+        return value.replace("\ufffd", "\udcff") if isinstance(value, str) else value
+
+    def options(self, **names):
+        """Returns keyword arguments for the fields that are set."""
+        return {option: getattr(self, field) for option, field in names.items() if field in self}
+
+
+def emit(**frame):
+    print(json.dumps(frame), flush=True)
+
+
+@dataclasses.dataclass
+class Run:
+    """A run of a handler or token source."""
+
+    subject: aether.Message | aether.Call | None
+    finish: asyncio.Future
+
+    async def execute(self, f):
+        match f.op:
+            case "finish":
+                if not self.finish.done():
+                    self.finish.set_result(f)
+            case "reply":
+                await self.subject.reply(f.text)
+            case "write":
+                units = [bytes([byte]) for byte in f.text.encode()[: f.units]] if f.units else []
+                for piece in f.texts or units or [f.text]:
+                    await self.subject.write(piece, name=f.name)
+            case "writeJSON":
+                await self.subject.write_data(f.data, name=f.name, media_type="application/json")
+            case "history":
+                return transcript(await self.subject.history())
+            case _:
+                raise NotImplementedError(f.op)
+        return None
+
+
+class Peer:
+    """One client with its handlers."""
+
+    def __init__(self, name):
+        self.name = name
+        self.answers = {}
+        self.runs = {}
+        self.handles = itertools.count(1)
+
+    async def connect(self, f):
+        options = f.options(
+            workspace="workspace",
+            token="token",
+            task_token="taskToken",
+            durable="durable",
+            max_tasks="maxTasks",
+        )
+        if f.tokenSource:
+            options["token"] = self.on_token
+        if f.identity.startswith("orc::"):
+            options["profiles"] = f.identity.split("::")[2:]
+        self.client = await aether.connect(identity=f.identity, addr=f.addrs, **options)
+        self.client.on_notice(self.on_notice)
+        handling = f.options(concurrency="concurrency", unordered="unordered")
+        self.client.on_message(self.on_message, **handling)
+        return {"source": self.client.address}
+
+    def emit(self, event, **fields):
+        emit(client=self.name, event=event, **fields)
+
+    async def wait(self, subject, event, /, **fields):
+        """Announces a run, and returns its `finish` command."""
+        handle = next(self.handles)
+        run = self.runs[handle] = Run(subject, asyncio.get_running_loop().create_future())
+        self.emit(event, handle=handle, **fields)
+        try:
+            return await run.finish
+        except asyncio.CancelledError:
+            self.emit("cancelled", handle=handle)
+            raise
+
+    async def on_token(self):
+        return (await self.wait(None, "token")).text
+
+    async def on_message(self, m):
+        fields = {"source": m.source, "to": m.topic, "key": m.id, "text": m.text}
+        fields |= {"subject": m.subject, "metadata": m.metadata, "attempt": m.attempt}
+        if not m.text.startswith("hold"):
+            self.emit("message", **fields)
+            return
+        end = await self.wait(m, "message", **fields)
+        if end.outcome == "drop":
+            raise aether.Drop(end.reason)
+        if end.delayMs:
+            raise aether.RetryAfter(end.delayMs / 1000, end.reason)
+        if end.outcome == "fail":
+            raise RuntimeError(end.reason)
+
+    async def on_call(self, call):
+        fields = {"task": call.id, "source": call.caller, "text": call.text}
+        fields |= {"context": call.context_id, "attempt": call.attempt, "resumed": call.resumed}
+        end = await self.wait(call, "call", **fields)
+        if end.outcome == "ask":
+            raise call.needs_input(end.text)
+        if end.outcome == "fail":
+            raise RuntimeError(end.reason)
+
+    async def on_notice(self, n):
+        match n:
+            case notices.Connected(session) if session.resumed:
+                self.emit("resumed")
+            case notices.Disconnected():
+                self.emit("disconnected")
+            case notices.DeadLettered():
+                fields = {"key": n.message_id, "to": n.topic, "kind": n.reason}
+                fields |= {"attempt": n.attempts, "reason": n.last_error, "source": n.failed_by}
+                self.emit("deadLetter", **fields)
+            case notices.Progressed(p):
+                fields = {"task": p.task_id, "status": p.state, "text": p.summary}
+                self.emit("progress", completion=p.completion, source=p.source, **fields)
+            case notices.TaskAssigned():
+                fields = {"task": n.id, "text": n.payload.decode(), "metadata": n.metadata}
+                self.emit("assigned", attempt=n.attempt, **fields)
+            case notices.TaskInherited(task, status):
+                self.emit("inherited", task=task.id, status=status)
+            case notices.LaunchAssigned():
+                self.emit("launch", identity=n.identity, taskToken=n.token)
+
+    async def execute(self, f):
+        if f.handle:
+            return await self.runs[f.handle].execute(f)
+        if f.op == "connect":
+            return await self.connect(f)
+        client = self.client
+        match f.op:
+            case "close":
+                await client.close(3600)  # The scenario bounds the wait.
+            case "abort":
+                await client.close(0)
+
+            case "send":
+                options = f.options(subject="subject", metadata="metadata", message_id="key")
+                r = await client.send(f.to, f.text, track="first" if f.track else None, **options)
+                result = {"key": r.message_id, "outcome": r.outcome, "duplicate": r.duplicate}
+                return result | {"noConsumers": r.no_consumers}
+            case "sendAll":
+                await asyncio.gather(*[await client.submit(f.to, text) for text in f.texts])
+            case "request":
+                reply = await client.request(f.to, f.text)
+                return {"text": reply.text, "source": reply.source}
+            case "setFilter":
+                await client.set_filters([aether.Filter(f.kind, f.texts)])
+
+            case "createTask":
+                options = f.options(
+                    target="to", pool="pool", metadata="metadata", key="key", attempts="attempt"
+                )
+                return {"task": await client.tasks.create(f.text, **options)}
+            case "getTask":
+                return task_result(await client.tasks.get(f.task))
+            case "claimTask":
+                return task_result(await client.tasks.claim(f.task))
+            case "completeTask":
+                return task_result(await client.tasks.complete(f.task))
+            case "failTask":
+                return task_result(await client.tasks.fail(f.task, f.reason))
+            case "cancelTask":
+                return task_result(await client.tasks.cancel(f.task, f.reason))
+            case "report":
+                options = f.options(state="status", summary="text", completion="completion")
+                await client.report(task_id=f.task, **options)
+
+            case "serve":
+                client.serve(self.on_call, concurrency=f.concurrency)
+            case "call":
+                options = f.options(context_id="context", key="key", attempts="attempt")
+                return self.keep(await client.call(f.to, f.text, **options))
+            case "attach":
+                return self.keep(await client.attach(f.task, **f.options(after="number")))
+            case "read":
+                return await self.read(self.answers[f.task])
+            case "answer":
+                await self.answers[f.task].reply(f.text)
+            case "cancelCall":
+                await self.answers[f.task].cancel()
+            case "conversation":
+                calls = client.conversation(f.context)
+                return transcript([message async for call in calls for message in call.messages])
+            case _:
+                return await self.execute_state(f)
+        return None
+
+    async def execute_state(self, f):
+        keys, checkpoints = self.client.keys(), self.client.checkpoints
+        match f.op:
+            case "get":
+                return {"text": (await keys.get(f.key)).decode()}
+            case "put":
+                await keys.put(f.key, f.text)
+            case "putIfAbsent":
+                return {"applied": await keys.put_if_absent(f.key, f.text)}
+            case "swap":
+                return {"applied": (await keys.compare_and_swap(f.key, f.old, f.text))[0]}
+            case "add":
+                return {"number": await keys.add(f.key, f.number)}
+            case "delete":
+                await keys.delete(f.key)
+            case "list":
+                return {"texts": [f"{k}={v.decode()}" async for k, v in keys.items(f.key)]}
+            case "saveCheckpoint":
+                await checkpoints.save(f.key, f.text)
+            case "loadCheckpoint":
+                saved = await checkpoints.load(f.key)
+                return saved and {"text": saved.data.decode(), "applied": True}
+            case "deleteCheckpoint":
+                await checkpoints.delete(f.key)
+            case "listCheckpoints":
+                return {"texts": await checkpoints.keys(f.key)}
+            case _:
+                raise NotImplementedError(f.op)
+        return None
+
+    def keep(self, answer):
+        self.answers[answer.id] = answer
+        return {"task": answer.id}
+
+    async def read(self, answer):
+        async for e in answer:
+            fields = {"task": answer.id, "number": e.seq, "kind": e.kind, "name": e.name}
+            self.emit("output", text=e.text, data="" if e.text else e.data.decode(), **fields)
+        return {"text": await answer.text()}
+
+
+def task_result(info):
+    return {"status": info.status, "attempt": info.attempt, "reason": info.reason}
+
+
+def transcript(messages):
+    return {"texts": [f"{message.role}:{message.text}" for message in messages]}
+
+
+async def run(peer, f):
+    try:
+        result = await peer.execute(f) or {}
+    except aether.AetherError as error:
+        result = {"code": error.code, "reason": error.message}
+    except Exception:
+        result = {"code": "untyped", "reason": traceback.format_exc()}
+    emit(id=f.id, **result)
+
+
+async def main():
+    lines = asyncio.StreamReader(limit=64 << 20)
+    loop = asyncio.get_running_loop()
+    await loop.connect_read_pipe(lambda: asyncio.StreamReaderProtocol(lines), sys.stdin)
+    peers = {}
+    async with asyncio.TaskGroup() as commands:
+        async for line in lines:
+            f = Frame(json.loads(line))
+            f["text"] = f.text * (f.repeat or 1)
+            commands.create_task(run(peers.setdefault(f.client, Peer(f.client)), f))
+        os._exit(0)  # Commands of a failed scenario may wait for ever.
+
+
+asyncio.run(main())

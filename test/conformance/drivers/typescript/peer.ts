@@ -1,0 +1,240 @@
+import { connect, retryAfter, TaskStatus } from "@aether-gateway/sdk";
+import type { Answer, Call, CallRecord, ChatMessage, ConnectOptions, Keys, Message, Receipt, Session, TaskInfo } from "@aether-gateway/sdk";
+import type { Command, Result } from "./frame.js";
+import { emit, given } from "./frame.js";
+
+/** A run of a handler or token source. */
+interface Run {
+  message?: Message;
+  call?: Call;
+  finish?: (command: Command) => void;
+}
+
+function decode(data: Uint8Array | undefined): string {
+  return new TextDecoder().decode(data);
+}
+
+function identityOf(identity: string): Partial<ConnectOptions> {
+  const [kind, first = "", second = "", third = ""] = identity.split("::");
+  if (kind === "us") return { user: first, windowId: second };
+  if (kind === "ta") return { worker: { workspace: first, implementation: second } };
+  return { agent: { workspace: first, implementation: second, specifier: third } };
+}
+
+function statusName(status: TaskStatus): string {
+  return TaskStatus[status].toLowerCase();
+}
+
+function taskResult(info: TaskInfo): Result {
+  return { status: statusName(info.status), attempt: info.attempt, reason: info.error };
+}
+
+function transcript(messages: ChatMessage[]): Result {
+  return { texts: messages.map((m: ChatMessage): string => `${m.role}:${m.text}`) };
+}
+
+/** One client with its handlers. */
+export class Peer {
+  #session!: Session;
+  readonly #answers: Map<string, Answer> = new Map();
+  readonly #runs: Run[] = [];
+
+  constructor(private readonly name: string) {}
+
+  /** Resolves with a Result, or with undefined if the command has none. */
+  async execute(c: Command): Promise<unknown> {
+    if (c.handle) return this.executeInRun(this.#runs[c.handle - 1] as Required<Run>, c);
+    const session: Session = this.#session;
+    const answer = this.#answers.get(c.task) as Answer;
+    switch (c.op) {
+      case "connect":
+        return this.connect(c);
+      case "close":
+        return session.close({ timeoutMs: 3_600_000 }); // the scenario bounds the wait
+      case "abort":
+        return session.close({ timeoutMs: 0 });
+
+      case "send": {
+        const options = given({ subject: c.subject, metadata: c.metadata, messageId: c.key, wait: c.track ? ("first" as const) : undefined });
+        const r: Receipt = await session.send(c.to, c.text, options);
+        return { key: r.messageId, outcome: r.status, duplicate: r.duplicate, noConsumers: r.noConsumers };
+      }
+      case "sendAll":
+        await Promise.all((c.texts ?? []).map((text: string): Promise<Receipt> => session.send(c.to, text)));
+        return;
+      case "request": {
+        const reply: Message = await session.request(c.to, c.text);
+        return { text: reply.text(), source: reply.source };
+      }
+      case "setFilter":
+        return session.setFilters([{ prefix: c.kind as "ga", subjects: c.texts ?? [] }]);
+
+      case "createTask":
+        return { task: await session.createTask(given({ to: c.to, pool: c.pool, payload: c.text, metadata: c.metadata, key: c.key, attempts: c.attempt })) };
+      case "getTask":
+        return taskResult(await session.task(c.task));
+      case "claimTask":
+        return taskResult(await session.claimTask(c.task));
+      case "completeTask":
+        return taskResult(await session.completeTask(c.task));
+      case "failTask":
+        return taskResult(await session.failTask(c.task, c.reason));
+      case "cancelTask":
+        return taskResult(await session.cancelTask(c.task, c.reason));
+      case "report":
+        return session.report(given({ taskId: c.task, state: c.status, summary: c.text, completion: c.completion }));
+
+      case "serve":
+        await session.serve((call: Call): Promise<void> => this.onCall(call), given({ concurrency: c.concurrency }));
+        return;
+      case "call":
+        return this.keep(await session.call(c.to, c.text, given({ contextId: c.context, key: c.key, attempts: c.attempt })));
+      case "attach":
+        return this.keep(await session.attach(c.task, given({ afterSeq: c.number })));
+      case "read":
+        return this.read(answer);
+      case "answer":
+        return answer.reply(c.text);
+      case "cancelCall":
+        return answer.cancel();
+      case "conversation":
+        return transcript((await session.conversation(c.context)).calls.flatMap((call: CallRecord): ChatMessage[] => call.messages));
+      default:
+        return this.executeState(c);
+    }
+  }
+
+  private async executeState(c: Command): Promise<unknown> {
+    const keys: Keys = this.#session.keys();
+    const { checkpoints } = this.#session;
+    switch (c.op) {
+      case "get":
+        return { text: decode(await keys.get(c.key)) };
+      case "put":
+        return keys.put(c.key, c.text);
+      case "putIfAbsent":
+        return { applied: await keys.putIfAbsent(c.key, c.text) };
+      case "swap":
+        return { applied: (await keys.compareAndSwap(c.key, c.old, c.text)).applied };
+      case "add":
+        return { number: Number(await keys.increment(c.key, c.number)) };
+      case "delete":
+        return keys.delete(c.key);
+      case "list": {
+        const texts: string[] = [];
+        for await (const { key, value } of keys.list(c.key)) texts.push(`${key}=${decode(value)}`);
+        return { texts };
+      }
+      case "saveCheckpoint":
+        return checkpoints.save(c.key, c.text);
+      case "loadCheckpoint": {
+        const saved = await checkpoints.load(c.key);
+        return { text: decode(saved?.data), applied: saved !== undefined };
+      }
+      case "deleteCheckpoint":
+        return checkpoints.delete(c.key);
+      case "listCheckpoints":
+        return { texts: await checkpoints.list(c.key) };
+      default:
+        throw new Error(`unknown command ${c.op}`);
+    }
+  }
+
+  private async executeInRun({ message, call, finish }: Required<Run>, c: Command): Promise<unknown> {
+    switch (c.op) {
+      case "finish":
+        return finish(c);
+      case "reply":
+        await message.reply(c.text);
+        return;
+      case "write":
+        for (const piece of c.texts ?? (c.units ? c.text.split("", c.units) : [c.text])) await call.write(piece, { name: c.name });
+        return;
+      case "writeJSON":
+        return call.writeData("application/json", c.data, { name: c.name });
+      case "history":
+        return transcript(await call.history());
+      default:
+        throw new Error(`unknown command ${c.op}`);
+    }
+  }
+
+  private async connect(c: Command): Promise<Result> {
+    const tokenProvider = async (): Promise<string> => (await this.wait({}, "token", {})).text;
+    const session: Session = await connect({
+      url: c.urls,
+      ...identityOf(c.identity),
+      ...(c.tokenSource ? { tokenProvider } : given({ token: c.token ?? c.taskToken })),
+      ...given({ workspace: c.workspace, durable: c.durable, concurrency: c.concurrency, unordered: c.unordered, maxTasks: c.maxTasks }),
+    });
+    this.#session = session;
+    let connected: boolean = true;
+    session.on("state", ({ state, resumed, error }): void => {
+      if (connected && error) this.emit("disconnected", {});
+      if (resumed) this.emit("resumed", {});
+      connected = state === "connected";
+    });
+    session.on("message", (m: Message): Promise<void> => this.onMessage(m));
+    session.on("deadLetter", (d): void => {
+      this.emit("deadLetter", { key: d.messageId, to: d.topic, kind: d.reason, attempt: d.attempts, reason: d.lastError, source: d.failedBy });
+    });
+    session.on("progress", (p): void => {
+      this.emit("progress", { task: p.taskId, status: p.state, text: p.summary, completion: p.completion, source: p.source });
+    });
+    session.on("task", (t): void => {
+      if (t.inherited) this.emit("inherited", { task: t.id, status: statusName(t.status) });
+      else this.emit("assigned", { task: t.id, text: decode(t.payload), metadata: t.metadata, attempt: t.attempt });
+    });
+    return { source: session.address };
+  }
+
+  private emit(event: string, fields: Result): void {
+    emit({ ...fields, event, client: this.name });
+  }
+
+  /** Announces a run, and returns its "finish" command. */
+  private wait(run: Run, event: string, fields: Result): Promise<Command> {
+    const handle: number = this.#runs.push(run);
+    const signal: AbortSignal | undefined = run.call?.signal;
+    return new Promise((resolve: (command: Command) => void, reject: (reason: unknown) => void): void => {
+      const cancelled = (): void => {
+        this.emit("cancelled", { handle });
+        reject(signal?.reason);
+      };
+      signal?.addEventListener("abort", cancelled);
+      run.finish = (command: Command): void => {
+        signal?.removeEventListener("abort", cancelled);
+        resolve(command);
+      };
+      this.emit(event, { ...fields, handle });
+    });
+  }
+
+  private async onMessage(m: Message): Promise<void> {
+    const fields: Result = { source: m.source, to: m.topic, key: m.id, text: m.text(), subject: m.subject, metadata: m.metadata, attempt: m.attempt };
+    if (!m.text().startsWith("hold")) return this.emit("message", fields);
+    const end: Command = await this.wait({ message: m }, "message", fields);
+    if (end.outcome === "drop") return m.nack({ reason: end.reason, requeue: false });
+    if (end.delayMs) throw retryAfter(new Error(end.reason), end.delayMs);
+    if (end.outcome === "fail") throw new Error(end.reason);
+  }
+
+  private async onCall(call: Call): Promise<void> {
+    const fields: Result = { task: call.id, source: call.caller, text: call.text, context: call.contextId, attempt: call.attempt, resumed: call.resumed };
+    const end: Command = await this.wait({ call }, "call", fields);
+    if (end.outcome === "ask") throw call.needsInput(end.text);
+    if (end.outcome === "fail") throw new Error(end.reason);
+  }
+
+  private keep(answer: Answer): Result {
+    this.#answers.set(answer.id, answer);
+    return { task: answer.id };
+  }
+
+  private async read(answer: Answer): Promise<Result> {
+    for await (const e of answer) {
+      this.emit("output", { task: answer.id, number: e.seq, kind: e.kind, name: e.name, text: e.text, data: e.text ? "" : decode(e.data) });
+    }
+    return { text: await answer.text() };
+  }
+}

@@ -1,0 +1,127 @@
+package conformance
+
+import (
+	"os"
+	"reflect"
+	"runtime"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/aether-gateway/gateway/internal/testutil/testtier"
+)
+
+// scenario is a row of the table in docs/sdks.md. One SDK plays all roles that it tests.
+type scenario struct {
+	run   func(*world)
+	shows string
+	// lacking are the SDKs without the API that the scenario needs.
+	lacking []string
+	// own gives each run a `gateway dev` of its own, with these settings.
+	own      bool
+	settings []string
+}
+
+var scenarios = []scenario{
+	{run: messageFields, shows: "Messages with subjects, metadata and ids; the backlog of an offline receiver"},
+	{run: trackedSends, shows: "Tracked sends"},
+	{run: filters, shows: "Broadcasts with subject filters"},
+	{run: reconnects, shows: "Reconnects without loss, duplicates or reordering"},
+	{run: failover, shows: "Failover to another gateway"},
+	{run: tokenRenewal, shows: "Token renewal"},
+	{run: throttling, shows: "Throttled sends wait and keep their order", own: true, settings: []string{"AETHER_RATE_MESSAGES=20"}},
+	{run: requestBehindABacklog, shows: "Request and reply, also in a handler with a full window"},
+
+	{run: concurrency, shows: "Concurrent handlers, ordered per sender or unordered"},
+	{run: retries, shows: "Retries with a chosen delay; dead-letter notices"},
+	{run: longJob, shows: "A long job survives connection cuts and loses no attempt"},
+	{run: poisonMessage, shows: "Only the message that crashes its receiver is dead-lettered"},
+	{run: gracefulClose, shows: "Graceful close waits for handlers"},
+	{run: poolSharesJobs, shows: "Pool workers: no job waits behind a long one"},
+	{run: poolKeepsItsJob, shows: "Pool workers keep a running job across cuts, and return the others on close"},
+	{run: durablePool, shows: "Durable pools"},
+
+	{run: taskAttempts, shows: "Tasks: create, claim, fail, retry and complete"},
+	{run: taskLimit, shows: "A limit on the tasks that a worker holds"},
+	{run: tasksAcrossABreak, shows: "Task operations and notices survive a network break"},
+	{run: gatewayRestart, shows: "A pool worker keeps its job, its task and its call while the gateway restarts", own: true},
+	{run: takeover, shows: "A new process inherits the tasks of a crashed one, whose calls fail"},
+	{run: progress, shows: "Progress reports"},
+	{run: keys, shows: "Key-value store"},
+	{run: checkpoints, shows: "Checkpoints"},
+	{run: orchestration, shows: "Orchestrators, which launch workers", lacking: []string{typescript}},
+
+	{run: callOutputs, shows: "Calls: streamed text, named outputs and data"},
+	{run: callAttempts, shows: "Failed calls; a retry voids the earlier output"},
+	{run: conversations, shows: "Conversations, history and idempotency keys, private to each user"},
+	{run: callsToAPool, shows: "Calls to a pool, with a concurrency limit"},
+	{run: closeFinishesCalls, shows: "Graceful close finishes running calls"},
+	{run: cursor, shows: "Attaching after a given event; a cursor beyond the end is an error"},
+
+	{run: badArguments, shows: "Invalid or oversized arguments get typed errors, and the session survives"},
+	{run: badOutput, shows: "Split characters are joined; invalid or oversized output gets typed errors"},
+	{run: lateOutput, shows: "Output for a call that the worker has lost gets a typed error"},
+}
+
+func (s scenario) name() string {
+	name := runtime.FuncForPC(reflect.ValueOf(s.run).Pointer()).Name()
+	return name[strings.LastIndex(name, ".")+1:]
+}
+
+// Select a scenario with -run TestConformance/cluster/NAME/SDK.
+func TestConformance(t *testing.T) {
+	testtier.SkipShort(t)
+	t.Parallel()
+	drivers := map[string]*driver{}
+	for sdk, program := range buildDrivers(t) {
+		drivers[sdk] = program.start(t)
+	}
+	cluster := startCluster(t)
+	t.Run("cluster", func(t *testing.T) { runScenarios(t, cluster, drivers) })
+	if testtier.Long() {
+		t.Run("dev", func(t *testing.T) { runScenarios(t, startDev(t), drivers) })
+	}
+	t.Run("pairs", func(t *testing.T) { runPairs(t, cluster, drivers) })
+}
+
+func runScenarios(t *testing.T, shared *deployment, drivers map[string]*driver) {
+	for _, s := range scenarios {
+		t.Run(s.name(), func(t *testing.T) {
+			t.Parallel()
+			for _, sdk := range sdks {
+				if !slices.Contains(s.lacking, sdk) {
+					t.Run(sdk, func(t *testing.T) {
+						t.Parallel()
+						d := shared
+						if s.own {
+							d = startDev(t, s.settings...)
+						}
+						s.run(newWorld(t, d, drivers, sdk))
+					})
+				}
+			}
+		})
+	}
+}
+
+func TestDocsListTheScenariosOfEachSDK(t *testing.T) {
+	t.Parallel()
+	var table strings.Builder
+	table.WriteString("\n| scenario | Go | Python | TypeScript |\n| --- | --- | --- | --- |\n")
+	for _, s := range scenarios {
+		table.WriteString("| " + s.shows + " |")
+		for _, sdk := range sdks {
+			if slices.Contains(s.lacking, sdk) {
+				table.WriteString(" no |")
+			} else {
+				table.WriteString(" yes |")
+			}
+		}
+		table.WriteString("\n")
+	}
+	page, err := os.ReadFile("../../docs/sdks.md")
+	must(t, err)
+	if !strings.Contains(string(page), table.String()+"\n") {
+		t.Errorf("docs/sdks.md must have this table:\n%s", &table)
+	}
+}

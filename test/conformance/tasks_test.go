@@ -1,0 +1,131 @@
+package conformance
+
+import (
+	"strings"
+)
+
+// awaitProgress skips progress events up to the one with a state of a task.
+func (p *peer) awaitProgress(task, state string) Frame {
+	p.t.Helper()
+	for {
+		if f := p.next("progress"); f.Task == task && f.Status == state {
+			return f
+		}
+	}
+}
+
+// startTask creates a task, and lets the worker claim it.
+func startTask(creator, worker *peer) Frame {
+	creator.t.Helper()
+	task := creator.do("createTask", Frame{To: worker.address})
+	equal(creator.t, "the assigned task", worker.next("assigned").Task, task.Task)
+	worker.do("claimTask", task)
+	return task
+}
+
+func taskAttempts(w *world) {
+	creator, worker := w.connect(w.agent("a")), w.connect(w.agent("b"))
+	spec := Frame{To: worker.address, Text: "render", Metadata: map[string]string{"size": "small"}, Key: "k", Attempt: 2}
+	task := creator.do("createTask", spec)
+	creator.want("createTask", spec, task)
+	for attempt := 1; attempt <= 2; attempt++ {
+		equal(w.T, "the assignment", worker.next("assigned"), Frame{Task: task.Task, Text: "render", Metadata: spec.Metadata, Attempt: attempt})
+		equal(w.T, "the claimed task", worker.do("claimTask", task).Status, "running")
+		worker.do("failTask", Frame{Task: task.Task, Reason: "trace " + Invalid + strings.Repeat("é", 10_000)})
+	}
+	failed := creator.do("getTask", task)
+	if failed.Status != "failed" || failed.Attempt != 2 || !strings.HasPrefix(failed.Reason, "trace ") || len(failed.Reason) > 16<<10 {
+		w.Errorf("the task is %s, with a reason of %d bytes", show(failed), len(failed.Reason))
+	}
+
+	task = startTask(creator, worker)
+	worker.want("completeTask", task, Frame{Status: "completed", Attempt: 1})
+	creator.awaitProgress(task.Task, "completed")
+	w.connect(w.user("eve", "tab")).reject("getTask", task, "ERR_NOT_FOUND")
+}
+
+func taskLimit(w *world) {
+	creator, worker := w.connect(w.agent("a")), w.connect(Frame{Identity: w.agent("b").Identity, MaxTasks: 1})
+	first := startTask(creator, worker)
+	second := creator.do("createTask", Frame{To: worker.address})
+	if within(settle, func() bool { return len(worker.all("assigned")) > 1 }) {
+		w.Fatal("the worker holds two tasks")
+	}
+	worker.do("completeTask", first)
+	equal(w.T, "the next task", worker.next("assigned").Task, second.Task)
+}
+
+func tasksAcrossABreak(w *world) {
+	creator, worker := w.connect(w.agent("a")), w.connect(w.agent("b"))
+	unconfirmed, late, cancelled := startTask(creator, worker), startTask(creator, worker), startTask(creator, worker)
+
+	worker.loseResponses()
+	results := []<-chan Frame{worker.submit("completeTask", unconfirmed)}
+	creator.awaitProgress(unconfirmed.Task, "completed")
+	worker.offline()
+	results = append(results, worker.submit("completeTask", late))
+	creator.do("cancelTask", cancelled)
+	creator.offline()
+
+	worker.online()
+	for _, result := range results {
+		equal(w.T, "the completed task", worker.wait(result), Frame{Status: "completed", Attempt: 1})
+	}
+	worker.awaitProgress(cancelled.Task, "cancelled")
+	creator.online()
+	creator.awaitProgress(late.Task, "completed")
+}
+
+func gatewayRestart(w *world) {
+	creator, worker := w.connect(w.agent("a")), w.connect(w.worker()).serve()
+	task, call := creator.do("createTask", Frame{Pool: "worker"}), creator.do("call", Frame{To: w.pool()})
+	jobs := append([]string{"hold"}, numbered("job", 20)...)
+	w.produce(w.pool(), jobs...)
+	worker.do("claimTask", Frame{Task: worker.next("assigned").Task})
+	answer, run, long := creator.submit("read", call), worker.next("call"), worker.next("message")
+	worker.do("write", Frame{Handle: run.Handle, Text: "before, "})
+
+	w.deployment.gateways[0].restart(w.T)
+	worker.want("completeTask", task, Frame{Status: "completed", Attempt: 1})
+	creator.awaitProgress(task.Task, "completed")
+	worker.answer(run, "after")
+	equal(w.T, "the answer", creator.wait(answer), Frame{Text: "before, after"})
+	worker.finish(long)
+	w.wantJobs(jobs, worker)
+}
+
+func takeover(w *world) {
+	creator, old := w.connect(w.user("ann", "tab")), w.connect(w.agent("a")).serve()
+	task, call := startTask(creator, old), creator.do("call", Frame{To: old.address})
+	old.next("call")
+	old.crash()
+
+	next := w.connect(w.agent("a"))
+	equal(w.T, "the notice", next.next("inherited"), Frame{Task: task.Task, Status: "running"})
+	next.want("completeTask", task, Frame{Status: "completed", Attempt: 1})
+	creator.wantFailure(call, "CLIENT_CALL_FAILED", "a new process")
+}
+
+func progress(w *world) {
+	creator, worker := w.connect(w.user("ann", "tab")), w.connect(w.agent("a"))
+	report := Frame{Task: startTask(creator, worker).Task, Status: "drawing", Text: "half döne", Completion: 0.5}
+	worker.do("report", report)
+	report.Source = worker.address
+	equal(w.T, "the report", creator.awaitProgress(report.Task, "drawing"), report)
+}
+
+func orchestration(w *world) {
+	orchestrator := w.orchestrator(w.driver)
+	w.connect(w.user("ann", "tab")).do("send", Frame{To: w.agent("lazy").Identity, Text: "wake up"})
+	launch := orchestrator.next("launch")
+	equal(w.T, "the identity", launch.Identity, w.agent("lazy").Identity)
+	w.connect(launch).wantMessages("wake up")
+}
+
+// orchestrator registers the agents' implementation, and connects its orchestrator. A
+// "launch" event has the options of the worker.
+func (w *world) orchestrator(d *driver) *peer {
+	w.Helper()
+	w.deployment.operate(w.T, "impl", "register", "--impl", "agent", "--workspace", w.ws, "--profile", w.ws)
+	return w.connectAt(d, 0, Frame{Identity: "orc::test::" + w.ws})
+}
