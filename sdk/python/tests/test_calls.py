@@ -170,6 +170,29 @@ async def test_bad_calls_are_typed(world):
             client.serve(echo)
 
 
+async def test_returned_value_is_never_dropped(world):
+    agent, user = await world.agent(), await world.user()
+
+    @agent.serve
+    async def handle(call):
+        return {"dict": {"a": 1}, "question": call.needs_input("Which?"), "number": 7}[call.text]
+
+    events = [event async for event in await user.call(agent.address, "dict")]
+    assert [event.json() for event in events if event.kind == "data"] == [{"a": 1}]
+    with pytest.raises(aether.InputRequired, match="Which"):
+        await (await user.call(agent.address, "question")).text()
+    with pytest.raises(aether.CallFailed, match="not int"):
+        await (await user.call(agent.address, "number")).text()
+
+
+async def test_cancellation_without_a_reason_has_a_message(world):
+    agent, user = await world.agent(), await world.user()
+    answer = await user.call(agent.address, "")
+    await answer.cancel()
+    with pytest.raises(aether.CallCancelled, match="the call was cancelled"):
+        await answer.text()
+
+
 async def test_failure_keeps_the_output_and_is_not_retried_by_default(world):
     agent, user = await world.agent(), await world.user()
 

@@ -90,7 +90,7 @@ async def test_question(world, shop, capsys):
         "input": {"Which account?": "savings"}.get,
     }
     await run(caller, names)
-    assert capsys.readouterr().out == "Nothing for: savings\n"
+    assert capsys.readouterr().out == "Nothing for: savings"
     assert await names["again"].text() == "Nothing for: savings"
     await agent.close()
     await serving

@@ -90,9 +90,7 @@ class Turn:
     async def _handle(self, handler: CallHandler) -> pb.TaskOperation:
         handling.set(self._connection)
         try:
-            result = await handler(self.call)
-            if isinstance(result, str):
-                await self.call.write(result)
+            await self._write_result(await handler(self.call))
             outcome = _Operation(op=_Operation.OP_TYPE_COMPLETE)
         except (Exception, asyncio.CancelledError) as error:
             question = _question(error)
@@ -108,6 +106,18 @@ class Turn:
         if self.output.characters.incomplete:
             return _failure(InvalidArgument("the output ends inside a character"))
         return outcome
+
+    async def _write_result(self, result: object) -> None:
+        if isinstance(result, NeedsInput):
+            raise result
+        if isinstance(result, str):
+            await self.call.write(result)
+        elif isinstance(result, dict | list | bytes):
+            await self.call.write_data(result)
+        elif result is not None:
+            raise InvalidArgument(
+                f"a handler returns a str, dict, list, bytes or None, not {type(result).__name__}"
+            )
 
     async def _finish(self, outcome: pb.TaskOperation, rest: list[pb.StoredEvent]) -> None:
         outcome.events.extend(rest)
