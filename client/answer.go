@@ -171,7 +171,7 @@ func outcomeError(last AnswerEvent) error {
 	case TaskCompleted:
 		return nil
 	case TaskCancelled:
-		return &Error{Code: CodeCallCancelled, Message: last.Reason}
+		return &Error{Code: CodeCallCancelled, Message: cmp.Or(last.Reason, "the call was cancelled")}
 	case TaskFailed, TaskRejected:
 		return &Error{Code: CodeCallFailed, Message: last.Reason}
 	}

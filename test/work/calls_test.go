@@ -169,7 +169,7 @@ func TestCancelReachesTheHandlerAndKeepsTheOutput(t *testing.T) {
 			if !offline {
 				testtier.Within(t, time.Second, began, "the cancellation")
 			}
-			wantAnswer(t, answer, "so far", client.CodeCallCancelled, "")
+			wantAnswer(t, answer, "so far", client.CodeCallCancelled, "the call was cancelled")
 			must(t, answer.Cancel(bounded(t)))
 		}
 	})

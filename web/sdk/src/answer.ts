@@ -177,7 +177,8 @@ export class Answer implements AsyncIterable<AnswerEvent> {
       const { status, reason } = eventOf(batch.status);
       this.#status = status;
       if (status === "completed") return;
-      throw new AetherError(status === "cancelled" ? "CLIENT_CALL_CANCELLED" : status.startsWith("waiting") ? "CLIENT_NEEDS_INPUT" : "CLIENT_CALL_FAILED", reason);
+      if (status === "cancelled") throw new AetherError("CLIENT_CALL_CANCELLED", reason || "the call was cancelled");
+      throw new AetherError(status.startsWith("waiting") ? "CLIENT_NEEDS_INPUT" : "CLIENT_CALL_FAILED", reason);
     }
   }
 

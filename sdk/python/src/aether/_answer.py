@@ -111,7 +111,7 @@ class Answer:
         last = Event._decode(batch.status)
         self.status = last.status
         if last.status == "cancelled":
-            raise CallCancelled(last.reason)
+            raise CallCancelled(last.reason or "the call was cancelled")
         if last.status in ("failed", "rejected"):
             raise CallFailed(last.reason)
         if last.status != "completed":
