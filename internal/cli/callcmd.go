@@ -146,7 +146,12 @@ func printAnswer(ctx context.Context, p *program, answer *client.Answer) error {
 		open = false
 	}
 	defer endLine()
+	started := hintWhileQueued(p.stderr)
+	defer started()
 	for e, err := range answer.Events(ctx) {
+		if e.Status != client.TaskQueued {
+			started()
+		}
 		switch {
 		case err != nil:
 			return err
