@@ -15,7 +15,7 @@ import (
 )
 
 type consoleCmd struct {
-	User      string   `placeholder:"U" help:"The user to chat as; the command signs a token with the gateway's key (default: alice with the data directory of gateway dev, else none)."`
+	User      string   `placeholder:"U" help:"The user to chat as, in addition to the operator's views; the command signs a token with the gateway's key (default: alice with the data directory of gateway dev, else none)."`
 	Workspace []string `sep:"none" placeholder:"W" help:"The user's workspaces (default: demo)."`
 	URL       string   `name:"url" placeholder:"URL" help:"The gateway's URL for browsers (default: the URL that the gateway reports)."`
 	adminFlags
@@ -54,7 +54,7 @@ func (c *consoleCmd) Run(p *program) error {
 		if base == "" {
 			base = webURL(answer.GetHttpAddr(), o.to.addr, answer.GetTls())
 		}
-		fmt.Fprintf(p.stderr, "single-use link, valid until %s\n", time.Unix(answer.GetExpiresAt(), 0).Format(time.TimeOnly))
+		fmt.Fprintf(p.stderr, "single-use link, valid until %s; it signs in as the operator\n", time.Unix(answer.GetExpiresAt(), 0).Format(time.TimeOnly))
 		_, err = fmt.Fprintln(p.stdout, consoleLink(base, answer.GetCode()))
 		return err
 	})

@@ -50,7 +50,7 @@ type commands struct {
 	Call    callCmd    `cmd:"" help:"Call an agent and stream its answer. Exits 0 only if the call completes."`
 	Connect connectCmd `cmd:"" help:"Connect as a principal, then print and acknowledge each message that arrives."`
 
-	Console   consoleCmd   `cmd:"" help:"Print a single-use link to the web console, valid for five minutes."`
+	Console   consoleCmd   `cmd:"" help:"Print a single-use link that signs in to the web console as the operator, valid for five minutes."`
 	Sessions  sessionsCmd  `cmd:"" help:"List and disconnect sessions."`
 	Tail      tailCmd      `cmd:"" help:"Watch the messages sent to an address, without consuming them."`
 	Where     whereCmd     `cmd:"" name:"message-status" aliases:"where" help:"Show the status of a message: stored, delivered, acked, dropped (nacked without requeue), expired, refused, given up (dead-lettered) or skipped."`
