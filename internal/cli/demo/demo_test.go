@@ -27,7 +27,7 @@ func TestExampleIsTheProgram(t *testing.T) {
 	if err := HowTo(&b, "127.0.0.1:4000", "make token", "ask it"); err != nil {
 		t.Fatal(err)
 	}
-	if !strings.Contains(b.String(), `"AETHER_ADDR"), "127.0.0.1:4000"`) || strings.Contains(b.String(), DefaultAddr) {
+	if !strings.Contains(b.String(), "AETHER_ADDR=127.0.0.1:4000 go run ./examples/echo") {
 		t.Errorf("the address is not the gateway's:\n%s", b.String())
 	}
 }

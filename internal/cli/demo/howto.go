@@ -29,15 +29,19 @@ const Example = `	c, err := client.Connect(context.Background(), client.Options{
 // HowTo prints a Go program that connects to the gateway at addr. create is the command that
 // creates its credential, and ask the one that sends it a request.
 func HowTo(w io.Writer, addr, create, ask string) error {
+	env := ""
+	if addr != DefaultAddr {
+		env = "AETHER_ADDR=" + addr + " "
+	}
 	_, err := fmt.Fprintf(w, `  An echo agent in Go (examples/echo/main.go):
 
 %s
   Run it, then send it a message from another terminal
             AETHER_TOKEN=$(%s) \
-              go run ./examples/echo
+              %sgo run ./examples/echo
             %s
 
-`, indent(strings.ReplaceAll(Example, DefaultAddr, addr)), create, ask)
+`, indent(Example), create, env, ask)
 	return err
 }
 
