@@ -65,8 +65,10 @@ func callOutputs(w *world) {
 		}
 	}
 	equal(w.T, "the events", events, []Frame{
-		{Kind: "text", Text: "\uFEFFYou owe\r\n"}, {Kind: "text", Name: "reasoning", Data: "add them"},
-		{Kind: "data", Name: "usage", Data: `{"tokens":2}`}, {Kind: "text", Text: "5 €"},
+		{Kind: "text", Text: "\uFEFFYou owe\r\n"},
+		{Kind: "text", Name: "reasoning", Data: "add them"},
+		{Kind: "data", Name: "usage", Data: `{"tokens":2}`},
+		{Kind: "text", Text: "5 €"},
 	})
 }
 

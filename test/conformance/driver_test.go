@@ -50,7 +50,8 @@ func buildDrivers(t *testing.T) map[string]program {
 		golang:     {golang, []string{testservices.Program(t, "test/conformance/drivers/go")}, nil},
 		typescript: {typescript, []string{"node", bundle}, nil},
 		python: {
-			python, []string{run("scripts/python.sh", "install"), filepath.Join(root, "test/conformance/drivers/python/driver.py")},
+			python,
+			[]string{run("scripts/python.sh", "install"), filepath.Join(root, "test/conformance/drivers/python/driver.py")},
 			[]string{"PYTHONPATH=" + filepath.Join(root, "sdk/python/src")},
 		},
 	}
