@@ -47,7 +47,11 @@ func TestSessionsSurviveADatabaseOutage(t *testing.T) {
 	db := testservices.NewPostgres(t)
 	check(t, migrateUp(db.URL()))
 	open := func() *postgres.Store {
+		// The timeout is short for the outage, but it also bounds the first login.
 		s, err := postgres.Open(ctx, db.URL(), postgres.Options{Timeout: time.Second})
+		for tries := 1; err != nil && postgres.Passes(err) && tries < 30; tries++ {
+			s, err = postgres.Open(ctx, db.URL(), postgres.Options{Timeout: time.Second})
+		}
 		check(t, err)
 		t.Cleanup(func() { _ = s.Close() })
 		return s
