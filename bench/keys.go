@@ -116,7 +116,8 @@ func (k *keys) run(ctx context.Context, system string, _ int) (outcome, error) {
 
 // close removes the keys: other cells connect as the same implementation.
 func (k *keys) close() error {
-	ctx, cancel := context.WithTimeout(context.Background(), time.Minute)
+	// One session deletes its keys one after the other.
+	ctx, cancel := context.WithTimeout(context.Background(), 4*time.Minute)
 	defer cancel()
 	var errs []error
 	for system := range k.none {
