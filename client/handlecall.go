@@ -154,7 +154,11 @@ func (t *callTurn) run(s *callServer) *aetherv1.TaskOperation {
 	if err == nil {
 		err = t.handle(ctx, s.handler)
 	}
-	incomplete := out.close(refused(CodeTurnEnded, "the handler has returned"))
+	var closed error = refused(CodeTurnEnded, "the handler has returned")
+	if ctx.Err() != nil { // the handler may have returned before the AfterFunc above has run
+		closed = writeError(context.Cause(ctx))
+	}
+	incomplete := out.close(closed)
 	close(t.handled)
 	<-sent
 
