@@ -35,7 +35,9 @@ func must(t *testing.T, err error) {
 
 func command(ctx context.Context, dir string, env []string, args ...string) *exec.Cmd {
 	cmd := exec.CommandContext(ctx, args[0], args[1:]...)
-	cmd.Dir, cmd.Env = dir, append(os.Environ(), env...)
+	// A gateway rejects the variables of the test harness as unknown settings.
+	inherited := slices.DeleteFunc(os.Environ(), func(v string) bool { return strings.HasPrefix(v, "AETHER_") })
+	cmd.Dir, cmd.Env = dir, append(inherited, env...)
 	return cmd
 }
 
