@@ -115,7 +115,7 @@ model: ## Test rings, fair queues and tracked sends against their models: 5 seed
 	@AETHER_TEST_LONG=1 scripts/test.sh -count=1 -run '^TestModel$$' ./internal/delivery/...
 
 .PHONY: bench
-bench: ## Write bench/report.md (30 minutes), then run bench-bounds; QUICK=1: only a 6-minute report
+bench: ## Write bench/report.md (30 to 60 minutes), then run bench-bounds; QUICK=1: only a 6-minute report
 	scripts/go.sh run -C bench . -report report.md $(if $(QUICK),-quick)
 	$(if $(QUICK),,@scripts/test.sh bounds)
 
