@@ -29,7 +29,7 @@ func TestInvalidGrantRequestsAreRejected(t *testing.T) {
 		change func(*request)
 		code   string
 	}{
-		"another client's session":  {func(r *request) { r.SourceSessionId = "session of somebody" }, "ERR_PERMISSION_DENIED"},
+		"another client's session":  {func(r *request) { r.SourceSessionId = "session of another" }, "ERR_PERMISSION_DENIED"},
 		"no such workspace":         {func(r *request) { r.WorkspaceScope = []string{"x"} }, "ERR_GRANT_INVALID"},
 		"a workspace that is lost":  {func(r *request) { r.WorkspaceScope = []string{"w", "v"} }, "ERR_GRANT_INVALID"},
 		"all workspaces":            {func(r *request) { r.WorkspaceScope = []string{"*"} }, "ERR_GRANT_INVALID"},

@@ -38,8 +38,8 @@ func (k *key) over() time.Time {
 	return k.stored.ExpiresAt
 }
 
-// nobody stands in for an unknown key, so that the comparison takes the same time.
-var nobody = store.APIKey{Salt: make([]byte, saltBytes), Hash: make([]byte, 32)}
+// decoyKey stands in for an unknown key, so that the comparison takes the same time.
+var decoyKey = store.APIKey{Salt: make([]byte, saltBytes), Hash: make([]byte, 32)}
 
 // Find implements [auth.APIKeys].
 func (c *Credentials) Find(ctx context.Context, text string) (id string, claims auth.Claims, err error) {
@@ -54,7 +54,7 @@ func (c *Credentials) Find(ctx context.Context, text string) (id string, claims 
 		}
 		k = c.key(id)
 	}
-	stored := &nobody
+	stored := &decoyKey
 	if k != nil {
 		stored = &k.stored
 	}

@@ -46,7 +46,7 @@ func TestRefused(t *testing.T) {
 		t.Fatal(err)
 	}
 	for name, tt := range map[string]struct{ url, says string }{
-		"a user that does not exist":     {"redis://nobody:pw-hidden@" + addr + "/0", "WRONGPASS"},
+		"a user that does not exist":     {"redis://absent:pw-hidden@" + addr + "/0", "WRONGPASS"},
 		"a database that does not exist": {"redis://" + addr + "/4000", "DB index"},
 		"TLS, which the server lacks":    {"rediss://" + addr + "/0", "does not use TLS"},
 		"an untrusted certificate":       {"rediss://" + secured(t) + "/0", "certificate"},
