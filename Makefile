@@ -40,6 +40,10 @@ test-short: ## Run the quick tests: no RabbitMQ, PostgreSQL or race detector
 test-long: ## Run all tests at full size with the race detector
 	@scripts/test.sh long
 
+.PHONY: test-infra
+test-infra: ## Test against proxies, failover setups and third-party software (installs more): ONLY=regexp
+	@scripts/test.sh infra $(if $(ONLY),-run '$(ONLY)')
+
 .PHONY: chaos
 chaos: ## Run the chaos test: MINUTES=1.25 SEED=1 GATEWAYS=2 NODES=1 (3; 0: embedded) ONLY=regexp
 	@MINUTES='$(MINUTES)' SEED='$(SEED)' GATEWAYS='$(GATEWAYS)' NODES='$(NODES)' ONLY='$(ONLY)' scripts/chaos.sh

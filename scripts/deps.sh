@@ -2,7 +2,12 @@
 # Installs the test dependencies other than Go: a C compiler for the race detector, and the servers
 # that the tests start. Without the rights to install Debian packages, it lists them.
 # Starts no service, and does nothing if all are installed.
+#
+#   scripts/deps.sh [infra]
+#
+# With "infra", it also installs the servers that only `make test-infra` needs.
 set -eu
+tier=${1:-}
 
 # Sets packages to those that are missing. What counts is the program, not what the package
 # manager believes: that is also what the tests look for.
@@ -30,6 +35,10 @@ look() {
 	/usr/bin/python3 -c "import grpc" 2>/dev/null || packages="$packages python3-grpcio"
 	# Chromium without its user interface, which takes most of the time of a new browser context.
 	command -v chromium-headless-shell >/dev/null || packages="$packages chromium-headless-shell"
+	[ "$tier" = infra ] || return 0
+	[ -x /usr/sbin/pgbouncer ] || packages="$packages pgbouncer"
+	[ -x /usr/sbin/nginx ] || packages="$packages nginx"
+	{ command -v prometheus && command -v promtool; } >/dev/null || packages="$packages prometheus"
 }
 
 refuse() {

@@ -1,19 +1,19 @@
 #!/bin/sh
 # Runs one tier of the tests on real servers; docs/testing.md describes the tiers.
 #
-#   scripts/test.sh [short|long|bounds]
+#   scripts/test.sh [short|long|bounds|infra]
 #
 # Other arguments go to `go test -race`:
 #
 #   scripts/test.sh -run Resume ./internal/router
 set -eu
 cd "$(dirname "$0")/.."
-scripts/deps.sh
+if [ "${1:-}" = infra ]; then scripts/deps.sh infra; else scripts/deps.sh; fi
 scripts/npm.sh
 
 # A developer's gateway settings must not reach the tests.
 for name in $(env | sed -n 's/^\(AETHER_[A-Za-z0-9_]*\)=.*/\1/p'); do
-	case "$name" in AETHER_TEST_LONG | AETHER_TEST_BOUNDS | AETHER_TEST_FSYNC | AETHER_VECTORS) ;; *) unset "$name" ;; esac
+	case "$name" in AETHER_TEST_LONG | AETHER_TEST_BOUNDS | AETHER_TEST_INFRA | AETHER_TEST_FSYNC | AETHER_VECTORS) ;; *) unset "$name" ;; esac
 done
 
 # The slow suites, longest first. Only the long tier runs them with the race detector.
@@ -92,6 +92,13 @@ bounds)
 	build_gateway
 	go_test -count=1 -p 1 -parallel 2 -timeout 1h \
 		$(git grep -lE 'testtier\.(Bounds|Limit|Within)\(' -- '*_test.go' | sed 's|^|./|; s|/[^/]*$||' | sort -u) || failed=1
+	;;
+infra)
+	export AETHER_TEST_INFRA=1
+	shift
+	build_gateway
+	go_test -count=1 -p 1 -parallel 2 -timeout 1h "$@" \
+		$(for suite in test/infra test/protocols; do [ ! -d $suite ] || echo "./$suite/..."; done) || failed=1
 	;;
 *)
 	scripts/go.sh test -race -p 2 -timeout 20m "$@" || failed=1

@@ -3,6 +3,7 @@
 //   - make test-short skips the tests that call [SkipShort].
 //   - make test runs every test at its normal size.
 //   - make test-long runs them at full size: see [Long] and [Size].
+//   - make test-infra runs the tests that call [Infra].
 //   - make bench-bounds enforces the promised time limits: see [Limit] and [Within].
 //
 // Outside make bench-bounds, a time limit only guards against a hang, so that no

@@ -11,6 +11,7 @@ import (
 const (
 	longVariable   = "AETHER_TEST_LONG"
 	boundsVariable = "AETHER_TEST_BOUNDS"
+	infraVariable  = "AETHER_TEST_INFRA"
 )
 
 // HangGuard is how long a test waits for an event that must happen. Only a
@@ -44,6 +45,15 @@ func OnlyLong(tb testing.TB, coveredBy string) {
 	tb.Helper()
 	if !Long() {
 		tb.Skipf("only in the long tier; see %s", coveredBy)
+	}
+}
+
+// Infra skips a test outside make test-infra (AETHER_TEST_INFRA=1). Call it first
+// in a test that is slow or needs software that make test does not install.
+func Infra(tb testing.TB) {
+	tb.Helper()
+	if os.Getenv(infraVariable) == "" {
+		tb.Skip("only in make test-infra")
 	}
 }
 
