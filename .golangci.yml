@@ -95,7 +95,7 @@ linters:
             - "**/internal/wireerr/*.go"
             - "**/internal/version/*.go"
             - "**/internal/sqlitefile/*.go"
-            - "**/internal/auth/tlsfile/*.go"
+            - "**/internal/input/*.go"
             - "**/internal/telemetry/tracing/*.go"
             - "**/internal/delay/*.go"
             - "**/internal/fifo/*.go"
@@ -103,6 +103,14 @@ linters:
           deny:
             - pkg: github.com/aether-gateway/gateway
               desc: imports nothing of ours
+        tlsfile:
+          list-mode: lax
+          files: ["**/internal/auth/tlsfile/*.go", "!$test"]
+          allow:
+            - github.com/aether-gateway/gateway/internal/input$
+          deny:
+            - pkg: github.com/aether-gateway/gateway
+              desc: knows only its files
         acl:
           list-mode: lax
           files: ["**/internal/acl/**", "!$test"]
@@ -138,6 +146,7 @@ linters:
           allow:
             - github.com/aether-gateway/gateway/internal/address
             - github.com/aether-gateway/gateway/internal/acl
+            - github.com/aether-gateway/gateway/internal/input$
           deny:
             - pkg: github.com/aether-gateway/gateway
               desc: knows principals, not what they do
@@ -157,6 +166,7 @@ linters:
             - github.com/aether-gateway/gateway/internal/subject
             - github.com/aether-gateway/gateway/internal/topology
             - github.com/aether-gateway/gateway/internal/streams$
+            - github.com/aether-gateway/gateway/internal/input$
           deny:
             - pkg: github.com/aether-gateway/gateway
               desc: reads settings
