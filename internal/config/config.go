@@ -122,6 +122,12 @@ type Config struct {
 		BufferBytes                 Size
 	}
 
+	Proxy struct {
+		MaxCalls    int64
+		BufferBytes Size
+		IdleTimeout time.Duration
+	}
+
 	Runtime struct {
 		MaxBytes Size
 		Ring     struct {

@@ -331,6 +331,22 @@ var table = []Key{
 		field: func(c *Config) any { return &c.Session.BufferBytes },
 	},
 	{
+		Name: "proxy.max_calls", Type: TypeInt, Default: "256", Min: 1, Max: 65_536,
+		Doc:   "The open HTTP proxy calls of one caller. A target takes four times as many. The gateway refuses further calls.",
+		field: func(c *Config) any { return &c.Proxy.MaxCalls },
+	},
+	{
+		Name: "proxy.buffer_bytes", Type: TypeSize, Default: "32MiB", Min: 8 * mib, Max: 4 * gib,
+		Doc: "The bytes of HTTP proxy calls buffered for one session; all sessions together get eight times as much. Above it, the " +
+			"gateway ends the call with the most buffered bytes.",
+		field: func(c *Config) any { return &c.Proxy.BufferBytes },
+	},
+	{
+		Name: "proxy.idle_timeout", Type: TypeDuration, Default: "5m", Min: seconds(1), Max: int64(day),
+		Doc:   "The gateway ends an HTTP proxy call that has had no frame in either direction for this long.",
+		field: func(c *Config) any { return &c.Proxy.IdleTimeout },
+	},
+	{
 		Name: "runtime.max_bytes", Type: TypeSize, Default: "1GiB", Min: 1 * mib, Max: 1 * tib,
 		Doc:   "The total memory for all buffers declared in `topics`. The gateway does not start if they need more.",
 		field: func(c *Config) any { return &c.Runtime.MaxBytes },

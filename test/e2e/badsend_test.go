@@ -143,7 +143,6 @@ func testBadFrames(t *testing.T, g *gateway) {
 	bad("ERR_INVALID_ARGUMENT", "", &up{Batch: []*up{{Payload: &aetherv1.UpstreamMessage_Send{Send: chat("ga::"+ws, "in a batch")}}}})
 	const unsupported = "ERR_NOT_IMPLEMENTED"
 	bad(unsupported, "", &up{Payload: &aetherv1.UpstreamMessage_TunnelOpen{TunnelOpen: &aetherv1.TunnelOpen{}}})
-	bad(unsupported, "", &up{Payload: &aetherv1.UpstreamMessage_ProxyHttpRequest{ProxyHttpRequest: &aetherv1.ProxyHttpRequest{}}})
 	p.stored(p.name(), "still here")
 	if m := p.read(); string(m.GetPayload()) != "still here" {
 		t.Errorf("got %v", m)

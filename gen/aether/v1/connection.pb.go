@@ -933,6 +933,8 @@ func (x *BuildInfo) GetOs() string {
 //	urn:aether:flow   replies outside the acknowledgement window, ordered throttling
 //	urn:aether:tasks  stable worker addresses, idempotent task operations
 //	urn:aether:calls  calls, stored task events, conversations
+//	urn:aether:http   flow control and cancellation of HTTP calls
+//	urn:aether:http:server  the client serves HTTP calls
 type ExtensionDeclaration struct {
 	state   protoimpl.MessageState `protogen:"open.v1"`
 	Uri     string                 `protobuf:"bytes,1,opt,name=uri,proto3" json:"uri,omitempty"`

@@ -27,6 +27,78 @@ const (
 	_ = protoimpl.EnforceVersion(protoimpl.MaxVersion - 20)
 )
 
+// Kind classifies the failure.
+//
+// The names are part of the wire contract.
+// buf:lint:ignore ENUM_ZERO_VALUE_SUFFIX
+type ProxyError_Kind int32
+
+const (
+	ProxyError_KIND_UNKNOWN ProxyError_Kind = 0
+	// The target could not reach its server.
+	ProxyError_KIND_DIAL_FAILED ProxyError_Kind = 1
+	ProxyError_KIND_TIMEOUT     ProxyError_Kind = 2
+	// The target or its server broke off the response.
+	ProxyError_KIND_UPSTREAM_RESET ProxyError_Kind = 3
+	ProxyError_KIND_ACL_DENIED     ProxyError_Kind = 4
+	// The target is offline, the other side has gone, or a limit on calls is reached.
+	ProxyError_KIND_SIDECAR_UNAVAILABLE ProxyError_Kind = 5
+	ProxyError_KIND_PAYLOAD_TOO_LARGE   ProxyError_Kind = 6
+	// A frame is invalid.
+	ProxyError_KIND_DECODE_FAILED ProxyError_Kind = 7
+)
+
+// Enum value maps for ProxyError_Kind.
+var (
+	ProxyError_Kind_name = map[int32]string{
+		0: "KIND_UNKNOWN",
+		1: "KIND_DIAL_FAILED",
+		2: "KIND_TIMEOUT",
+		3: "KIND_UPSTREAM_RESET",
+		4: "KIND_ACL_DENIED",
+		5: "KIND_SIDECAR_UNAVAILABLE",
+		6: "KIND_PAYLOAD_TOO_LARGE",
+		7: "KIND_DECODE_FAILED",
+	}
+	ProxyError_Kind_value = map[string]int32{
+		"KIND_UNKNOWN":             0,
+		"KIND_DIAL_FAILED":         1,
+		"KIND_TIMEOUT":             2,
+		"KIND_UPSTREAM_RESET":      3,
+		"KIND_ACL_DENIED":          4,
+		"KIND_SIDECAR_UNAVAILABLE": 5,
+		"KIND_PAYLOAD_TOO_LARGE":   6,
+		"KIND_DECODE_FAILED":       7,
+	}
+)
+
+func (x ProxyError_Kind) Enum() *ProxyError_Kind {
+	p := new(ProxyError_Kind)
+	*p = x
+	return p
+}
+
+func (x ProxyError_Kind) String() string {
+	return protoimpl.X.EnumStringOf(x.Descriptor(), protoreflect.EnumNumber(x))
+}
+
+func (ProxyError_Kind) Descriptor() protoreflect.EnumDescriptor {
+	return file_aether_v1_gateway_proto_enumTypes[0].Descriptor()
+}
+
+func (ProxyError_Kind) Type() protoreflect.EnumType {
+	return &file_aether_v1_gateway_proto_enumTypes[0]
+}
+
+func (x ProxyError_Kind) Number() protoreflect.EnumNumber {
+	return protoreflect.EnumNumber(x)
+}
+
+// Deprecated: Use ProxyError_Kind.Descriptor instead.
+func (ProxyError_Kind) EnumDescriptor() ([]byte, []int) {
+	return file_aether_v1_gateway_proto_rawDescGZIP(), []int{5, 0}
+}
+
 // UpstreamMessage is a frame from a principal.
 type UpstreamMessage struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
@@ -76,6 +148,7 @@ type UpstreamMessage struct {
 	//	*UpstreamMessage_SubscribeTaskEvents
 	//	*UpstreamMessage_UnsubscribeTaskEvents
 	//	*UpstreamMessage_ConversationQuery
+	//	*UpstreamMessage_ProxyHttpControl
 	Payload          isUpstreamMessage_Payload `protobuf_oneof:"payload"`
 	ActiveExtensions []string                  `protobuf:"bytes,32,rep,name=active_extensions,json=activeExtensions,proto3" json:"active_extensions,omitempty"`
 	// Up to 64 frames, or 32 KB (a larger frame goes alone), handled in order as if sent
@@ -500,6 +573,15 @@ func (x *UpstreamMessage) GetConversationQuery() *ConversationQuery {
 	return nil
 }
 
+func (x *UpstreamMessage) GetProxyHttpControl() *ProxyHttpControl {
+	if x != nil {
+		if x, ok := x.Payload.(*UpstreamMessage_ProxyHttpControl); ok {
+			return x.ProxyHttpControl
+		}
+	}
+	return nil
+}
+
 func (x *UpstreamMessage) GetActiveExtensions() []string {
 	if x != nil {
 		return x.ActiveExtensions
@@ -688,6 +770,11 @@ type UpstreamMessage_ConversationQuery struct {
 	ConversationQuery *ConversationQuery `protobuf:"bytes,124,opt,name=conversation_query,json=conversationQuery,proto3,oneof"`
 }
 
+type UpstreamMessage_ProxyHttpControl struct {
+	// Extension urn:aether:http.
+	ProxyHttpControl *ProxyHttpControl `protobuf:"bytes,140,opt,name=proxy_http_control,json=proxyHttpControl,proto3,oneof"`
+}
+
 func (*UpstreamMessage_Init) isUpstreamMessage_Payload() {}
 
 func (*UpstreamMessage_Send) isUpstreamMessage_Payload() {}
@@ -772,6 +859,8 @@ func (*UpstreamMessage_UnsubscribeTaskEvents) isUpstreamMessage_Payload() {}
 
 func (*UpstreamMessage_ConversationQuery) isUpstreamMessage_Payload() {}
 
+func (*UpstreamMessage_ProxyHttpControl) isUpstreamMessage_Payload() {}
+
 // DownstreamMessage is a frame from the gateway.
 type DownstreamMessage struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
@@ -831,6 +920,7 @@ type DownstreamMessage struct {
 	//	*DownstreamMessage_TaskEventBatch
 	//	*DownstreamMessage_Conversation
 	//	*DownstreamMessage_TurnEnded
+	//	*DownstreamMessage_ProxyHttpControl
 	Payload          isDownstreamMessage_Payload `protobuf_oneof:"payload"`
 	ActiveExtensions []string                    `protobuf:"bytes,38,rep,name=active_extensions,json=activeExtensions,proto3" json:"active_extensions,omitempty"`
 	// As UpstreamMessage.batch; only to sessions with DeliveryOptions.batch.
@@ -1344,6 +1434,15 @@ func (x *DownstreamMessage) GetTurnEnded() *TurnEnded {
 	return nil
 }
 
+func (x *DownstreamMessage) GetProxyHttpControl() *ProxyHttpControl {
+	if x != nil {
+		if x, ok := x.Payload.(*DownstreamMessage_ProxyHttpControl); ok {
+			return x.ProxyHttpControl
+		}
+	}
+	return nil
+}
+
 func (x *DownstreamMessage) GetActiveExtensions() []string {
 	if x != nil {
 		return x.ActiveExtensions
@@ -1575,6 +1674,11 @@ type DownstreamMessage_TurnEnded struct {
 	TurnEnded *TurnEnded `protobuf:"bytes,125,opt,name=turn_ended,json=turnEnded,proto3,oneof"`
 }
 
+type DownstreamMessage_ProxyHttpControl struct {
+	// Extension urn:aether:http.
+	ProxyHttpControl *ProxyHttpControl `protobuf:"bytes,140,opt,name=proxy_http_control,json=proxyHttpControl,proto3,oneof"`
+}
+
 func (*DownstreamMessage_Msg) isDownstreamMessage_Payload() {}
 
 func (*DownstreamMessage_Config) isDownstreamMessage_Payload() {}
@@ -1679,12 +1783,45 @@ func (*DownstreamMessage_Conversation) isDownstreamMessage_Payload() {}
 
 func (*DownstreamMessage_TurnEnded) isDownstreamMessage_Payload() {}
 
-// ProxyHttpRequest is reserved in both directions; the gateway rejects it with ERR_NOT_IMPLEMENTED.
-// Its fields are not defined yet and are kept as unknown fields.
+func (*DownstreamMessage_ProxyHttpControl) isDownstreamMessage_Payload() {}
+
+// ProxyHttpRequest starts an HTTP call to a connected principal. The gateway relays the frames of a
+// call; it never stores or retries them. It refuses a call with a ProxyHttpResponse that has an
+// error.
 type ProxyHttpRequest struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// Unique among the caller's open calls. The target sees an id of the gateway instead.
+	RequestId string `protobuf:"bytes,1,opt,name=request_id,json=requestId,proto3" json:"request_id,omitempty"`
+	// An sv, ag or tu address, or sv::IMPLEMENTATION for any connected instance. The target sees its
+	// own address.
+	TargetTopic string `protobuf:"bytes,2,opt,name=target_topic,json=targetTopic,proto3" json:"target_topic,omitempty"`
+	Method      string `protobuf:"bytes,3,opt,name=method,proto3" json:"method,omitempty"`
+	// The escaped path and the query.
+	Path string `protobuf:"bytes,4,opt,name=path,proto3" json:"path,omitempty"`
+	// The values of a repeated header are joined. The gateway replaces all x-auth-* and x-aether-*
+	// headers with the caller's identity.
+	Headers map[string]string `protobuf:"bytes,5,rep,name=headers,proto3" json:"headers,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"bytes,2,opt,name=value"`
+	Body    []byte            `protobuf:"bytes,6,opt,name=body,proto3" json:"body,omitempty"`
+	// The body follows in ProxyHttpBodyChunk frames.
+	BodyChunked   bool                  `protobuf:"varint,7,opt,name=body_chunked,json=bodyChunked,proto3" json:"body_chunked,omitempty"`
+	Authorization *AuthorizationContext `protobuf:"bytes,8,opt,name=authorization,proto3" json:"authorization,omitempty"`
+	AppWorkspace  string                `protobuf:"bytes,9,opt,name=app_workspace,json=appWorkspace,proto3" json:"app_workspace,omitempty"`
+	// Limits the wait for the ProxyHttpResponse; 0 means the gateway's idle timeout.
+	TimeoutMs int64 `protobuf:"varint,10,opt,name=timeout_ms,json=timeoutMs,proto3" json:"timeout_ms,omitempty"`
+	// Passed on to the target. The SDKs and `gateway join` follow no redirect.
+	FollowRedirects bool `protobuf:"varint,11,opt,name=follow_redirects,json=followRedirects,proto3" json:"follow_redirects,omitempty"`
+	// Passed on to the target.
+	BackendName string `protobuf:"bytes,12,opt,name=backend_name,json=backendName,proto3" json:"backend_name,omitempty"`
+	// Asks the target to send the body as it is produced.
+	StreamResponseIndefinitely bool `protobuf:"varint,13,opt,name=stream_response_indefinitely,json=streamResponseIndefinitely,proto3" json:"stream_response_indefinitely,omitempty"`
+	// Limits the silence after the ProxyHttpResponse; 0 means the gateway's idle timeout.
+	StreamIdleTimeoutMs int64 `protobuf:"varint,14,opt,name=stream_idle_timeout_ms,json=streamIdleTimeoutMs,proto3" json:"stream_idle_timeout_ms,omitempty"`
+	// 0 means no limit.
+	MaxResponseBodyBytes int64 `protobuf:"varint,15,opt,name=max_response_body_bytes,json=maxResponseBodyBytes,proto3" json:"max_response_body_bytes,omitempty"`
+	// The number of proxy calls that led to this one. The gateway adds one, and refuses 8 or more.
+	ProxyChainDepth uint32 `protobuf:"varint,16,opt,name=proxy_chain_depth,json=proxyChainDepth,proto3" json:"proxy_chain_depth,omitempty"`
+	unknownFields   protoimpl.UnknownFields
+	sizeCache       protoimpl.SizeCache
 }
 
 func (x *ProxyHttpRequest) Reset() {
@@ -1717,10 +1854,129 @@ func (*ProxyHttpRequest) Descriptor() ([]byte, []int) {
 	return file_aether_v1_gateway_proto_rawDescGZIP(), []int{2}
 }
 
-// ProxyHttpBodyChunk is reserved in both directions; the gateway rejects it with
-// ERR_NOT_IMPLEMENTED. Its fields are not defined yet and are kept as unknown fields.
+func (x *ProxyHttpRequest) GetRequestId() string {
+	if x != nil {
+		return x.RequestId
+	}
+	return ""
+}
+
+func (x *ProxyHttpRequest) GetTargetTopic() string {
+	if x != nil {
+		return x.TargetTopic
+	}
+	return ""
+}
+
+func (x *ProxyHttpRequest) GetMethod() string {
+	if x != nil {
+		return x.Method
+	}
+	return ""
+}
+
+func (x *ProxyHttpRequest) GetPath() string {
+	if x != nil {
+		return x.Path
+	}
+	return ""
+}
+
+func (x *ProxyHttpRequest) GetHeaders() map[string]string {
+	if x != nil {
+		return x.Headers
+	}
+	return nil
+}
+
+func (x *ProxyHttpRequest) GetBody() []byte {
+	if x != nil {
+		return x.Body
+	}
+	return nil
+}
+
+func (x *ProxyHttpRequest) GetBodyChunked() bool {
+	if x != nil {
+		return x.BodyChunked
+	}
+	return false
+}
+
+func (x *ProxyHttpRequest) GetAuthorization() *AuthorizationContext {
+	if x != nil {
+		return x.Authorization
+	}
+	return nil
+}
+
+func (x *ProxyHttpRequest) GetAppWorkspace() string {
+	if x != nil {
+		return x.AppWorkspace
+	}
+	return ""
+}
+
+func (x *ProxyHttpRequest) GetTimeoutMs() int64 {
+	if x != nil {
+		return x.TimeoutMs
+	}
+	return 0
+}
+
+func (x *ProxyHttpRequest) GetFollowRedirects() bool {
+	if x != nil {
+		return x.FollowRedirects
+	}
+	return false
+}
+
+func (x *ProxyHttpRequest) GetBackendName() string {
+	if x != nil {
+		return x.BackendName
+	}
+	return ""
+}
+
+func (x *ProxyHttpRequest) GetStreamResponseIndefinitely() bool {
+	if x != nil {
+		return x.StreamResponseIndefinitely
+	}
+	return false
+}
+
+func (x *ProxyHttpRequest) GetStreamIdleTimeoutMs() int64 {
+	if x != nil {
+		return x.StreamIdleTimeoutMs
+	}
+	return 0
+}
+
+func (x *ProxyHttpRequest) GetMaxResponseBodyBytes() int64 {
+	if x != nil {
+		return x.MaxResponseBodyBytes
+	}
+	return 0
+}
+
+func (x *ProxyHttpRequest) GetProxyChainDepth() uint32 {
+	if x != nil {
+		return x.ProxyChainDepth
+	}
+	return 0
+}
+
+// ProxyHttpBodyChunk is a part of a chunked body.
 type ProxyHttpBodyChunk struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
+	state     protoimpl.MessageState `protogen:"open.v1"`
+	RequestId string                 `protobuf:"bytes,1,opt,name=request_id,json=requestId,proto3" json:"request_id,omitempty"`
+	// True from the caller to the target.
+	IsRequest bool `protobuf:"varint,2,opt,name=is_request,json=isRequest,proto3" json:"is_request,omitempty"`
+	// Counts from 0 in each direction.
+	Seq  uint32 `protobuf:"varint,3,opt,name=seq,proto3" json:"seq,omitempty"`
+	Data []byte `protobuf:"bytes,4,opt,name=data,proto3" json:"data,omitempty"`
+	// The last chunk of the body.
+	Fin           bool `protobuf:"varint,5,opt,name=fin,proto3" json:"fin,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1755,10 +2011,55 @@ func (*ProxyHttpBodyChunk) Descriptor() ([]byte, []int) {
 	return file_aether_v1_gateway_proto_rawDescGZIP(), []int{3}
 }
 
-// ProxyHttpResponse is reserved in both directions; the gateway rejects it with
-// ERR_NOT_IMPLEMENTED. Its fields are not defined yet and are kept as unknown fields.
+func (x *ProxyHttpBodyChunk) GetRequestId() string {
+	if x != nil {
+		return x.RequestId
+	}
+	return ""
+}
+
+func (x *ProxyHttpBodyChunk) GetIsRequest() bool {
+	if x != nil {
+		return x.IsRequest
+	}
+	return false
+}
+
+func (x *ProxyHttpBodyChunk) GetSeq() uint32 {
+	if x != nil {
+		return x.Seq
+	}
+	return 0
+}
+
+func (x *ProxyHttpBodyChunk) GetData() []byte {
+	if x != nil {
+		return x.Data
+	}
+	return nil
+}
+
+func (x *ProxyHttpBodyChunk) GetFin() bool {
+	if x != nil {
+		return x.Fin
+	}
+	return false
+}
+
+// ProxyHttpResponse is the head of a response. With an error it ends the call, also after a head
+// and some chunks. A target receives one when the call has ended early.
 type ProxyHttpResponse struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
+	state      protoimpl.MessageState `protogen:"open.v1"`
+	RequestId  string                 `protobuf:"bytes,1,opt,name=request_id,json=requestId,proto3" json:"request_id,omitempty"`
+	StatusCode int32                  `protobuf:"varint,2,opt,name=status_code,json=statusCode,proto3" json:"status_code,omitempty"`
+	// The values of a repeated header are joined; Set-Cookie has only its first value here.
+	Headers map[string]string `protobuf:"bytes,3,rep,name=headers,proto3" json:"headers,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"bytes,2,opt,name=value"`
+	Body    []byte            `protobuf:"bytes,4,opt,name=body,proto3" json:"body,omitempty"`
+	// The body follows in ProxyHttpBodyChunk frames.
+	BodyChunked bool        `protobuf:"varint,5,opt,name=body_chunked,json=bodyChunked,proto3" json:"body_chunked,omitempty"`
+	Error       *ProxyError `protobuf:"bytes,6,opt,name=error,proto3" json:"error,omitempty"`
+	// The further values of Set-Cookie, which cannot be joined.
+	MoreCookies   []string `protobuf:"bytes,100,rep,name=more_cookies,json=moreCookies,proto3" json:"more_cookies,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1793,6 +2094,193 @@ func (*ProxyHttpResponse) Descriptor() ([]byte, []int) {
 	return file_aether_v1_gateway_proto_rawDescGZIP(), []int{4}
 }
 
+func (x *ProxyHttpResponse) GetRequestId() string {
+	if x != nil {
+		return x.RequestId
+	}
+	return ""
+}
+
+func (x *ProxyHttpResponse) GetStatusCode() int32 {
+	if x != nil {
+		return x.StatusCode
+	}
+	return 0
+}
+
+func (x *ProxyHttpResponse) GetHeaders() map[string]string {
+	if x != nil {
+		return x.Headers
+	}
+	return nil
+}
+
+func (x *ProxyHttpResponse) GetBody() []byte {
+	if x != nil {
+		return x.Body
+	}
+	return nil
+}
+
+func (x *ProxyHttpResponse) GetBodyChunked() bool {
+	if x != nil {
+		return x.BodyChunked
+	}
+	return false
+}
+
+func (x *ProxyHttpResponse) GetError() *ProxyError {
+	if x != nil {
+		return x.Error
+	}
+	return nil
+}
+
+func (x *ProxyHttpResponse) GetMoreCookies() []string {
+	if x != nil {
+		return x.MoreCookies
+	}
+	return nil
+}
+
+// ProxyError says why an HTTP call has no complete response.
+type ProxyError struct {
+	state   protoimpl.MessageState `protogen:"open.v1"`
+	Kind    ProxyError_Kind        `protobuf:"varint,1,opt,name=kind,proto3,enum=aether.v1.ProxyError_Kind" json:"kind,omitempty"`
+	Message string                 `protobuf:"bytes,2,opt,name=message,proto3" json:"message,omitempty"`
+	// Set if a limit refused the call: when to try again.
+	RetryAfterMs  int64 `protobuf:"varint,100,opt,name=retry_after_ms,json=retryAfterMs,proto3" json:"retry_after_ms,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *ProxyError) Reset() {
+	*x = ProxyError{}
+	mi := &file_aether_v1_gateway_proto_msgTypes[5]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ProxyError) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ProxyError) ProtoMessage() {}
+
+func (x *ProxyError) ProtoReflect() protoreflect.Message {
+	mi := &file_aether_v1_gateway_proto_msgTypes[5]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ProxyError.ProtoReflect.Descriptor instead.
+func (*ProxyError) Descriptor() ([]byte, []int) {
+	return file_aether_v1_gateway_proto_rawDescGZIP(), []int{5}
+}
+
+func (x *ProxyError) GetKind() ProxyError_Kind {
+	if x != nil {
+		return x.Kind
+	}
+	return ProxyError_KIND_UNKNOWN
+}
+
+func (x *ProxyError) GetMessage() string {
+	if x != nil {
+		return x.Message
+	}
+	return ""
+}
+
+func (x *ProxyError) GetRetryAfterMs() int64 {
+	if x != nil {
+		return x.RetryAfterMs
+	}
+	return 0
+}
+
+// ProxyHttpControl grants credit for a body, or cancels a call. Extension urn:aether:http.
+//
+// A client with the extension starts each chunked body with 65,536 bytes of credit, and sends no
+// more data than it has credit for. The receiver grants more as it reads. The gateway grants it for
+// a receiver without the extension.
+type ProxyHttpControl struct {
+	state     protoimpl.MessageState `protogen:"open.v1"`
+	RequestId string                 `protobuf:"bytes,1,opt,name=request_id,json=requestId,proto3" json:"request_id,omitempty"`
+	// True from the caller to the target.
+	IsRequest bool `protobuf:"varint,2,opt,name=is_request,json=isRequest,proto3" json:"is_request,omitempty"`
+	// Further bytes that the other side may send.
+	Credit uint32 `protobuf:"varint,3,opt,name=credit,proto3" json:"credit,omitempty"`
+	// The caller abandons the call.
+	Cancel        bool `protobuf:"varint,4,opt,name=cancel,proto3" json:"cancel,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *ProxyHttpControl) Reset() {
+	*x = ProxyHttpControl{}
+	mi := &file_aether_v1_gateway_proto_msgTypes[6]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ProxyHttpControl) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ProxyHttpControl) ProtoMessage() {}
+
+func (x *ProxyHttpControl) ProtoReflect() protoreflect.Message {
+	mi := &file_aether_v1_gateway_proto_msgTypes[6]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ProxyHttpControl.ProtoReflect.Descriptor instead.
+func (*ProxyHttpControl) Descriptor() ([]byte, []int) {
+	return file_aether_v1_gateway_proto_rawDescGZIP(), []int{6}
+}
+
+func (x *ProxyHttpControl) GetRequestId() string {
+	if x != nil {
+		return x.RequestId
+	}
+	return ""
+}
+
+func (x *ProxyHttpControl) GetIsRequest() bool {
+	if x != nil {
+		return x.IsRequest
+	}
+	return false
+}
+
+func (x *ProxyHttpControl) GetCredit() uint32 {
+	if x != nil {
+		return x.Credit
+	}
+	return 0
+}
+
+func (x *ProxyHttpControl) GetCancel() bool {
+	if x != nil {
+		return x.Cancel
+	}
+	return false
+}
+
 // TunnelOpen is reserved; the gateway rejects it with ERR_NOT_IMPLEMENTED. Its fields are not
 // defined yet and are kept as unknown fields.
 type TunnelOpen struct {
@@ -1803,7 +2291,7 @@ type TunnelOpen struct {
 
 func (x *TunnelOpen) Reset() {
 	*x = TunnelOpen{}
-	mi := &file_aether_v1_gateway_proto_msgTypes[5]
+	mi := &file_aether_v1_gateway_proto_msgTypes[7]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1815,7 +2303,7 @@ func (x *TunnelOpen) String() string {
 func (*TunnelOpen) ProtoMessage() {}
 
 func (x *TunnelOpen) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_gateway_proto_msgTypes[5]
+	mi := &file_aether_v1_gateway_proto_msgTypes[7]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1828,7 +2316,7 @@ func (x *TunnelOpen) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TunnelOpen.ProtoReflect.Descriptor instead.
 func (*TunnelOpen) Descriptor() ([]byte, []int) {
-	return file_aether_v1_gateway_proto_rawDescGZIP(), []int{5}
+	return file_aether_v1_gateway_proto_rawDescGZIP(), []int{7}
 }
 
 // TunnelData is reserved in both directions; the gateway rejects it with ERR_NOT_IMPLEMENTED. Its
@@ -1841,7 +2329,7 @@ type TunnelData struct {
 
 func (x *TunnelData) Reset() {
 	*x = TunnelData{}
-	mi := &file_aether_v1_gateway_proto_msgTypes[6]
+	mi := &file_aether_v1_gateway_proto_msgTypes[8]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1853,7 +2341,7 @@ func (x *TunnelData) String() string {
 func (*TunnelData) ProtoMessage() {}
 
 func (x *TunnelData) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_gateway_proto_msgTypes[6]
+	mi := &file_aether_v1_gateway_proto_msgTypes[8]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1866,7 +2354,7 @@ func (x *TunnelData) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TunnelData.ProtoReflect.Descriptor instead.
 func (*TunnelData) Descriptor() ([]byte, []int) {
-	return file_aether_v1_gateway_proto_rawDescGZIP(), []int{6}
+	return file_aether_v1_gateway_proto_rawDescGZIP(), []int{8}
 }
 
 // TunnelClose is reserved in both directions; the gateway rejects it with ERR_NOT_IMPLEMENTED. Its
@@ -1879,7 +2367,7 @@ type TunnelClose struct {
 
 func (x *TunnelClose) Reset() {
 	*x = TunnelClose{}
-	mi := &file_aether_v1_gateway_proto_msgTypes[7]
+	mi := &file_aether_v1_gateway_proto_msgTypes[9]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1891,7 +2379,7 @@ func (x *TunnelClose) String() string {
 func (*TunnelClose) ProtoMessage() {}
 
 func (x *TunnelClose) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_gateway_proto_msgTypes[7]
+	mi := &file_aether_v1_gateway_proto_msgTypes[9]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1904,7 +2392,7 @@ func (x *TunnelClose) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TunnelClose.ProtoReflect.Descriptor instead.
 func (*TunnelClose) Descriptor() ([]byte, []int) {
-	return file_aether_v1_gateway_proto_rawDescGZIP(), []int{7}
+	return file_aether_v1_gateway_proto_rawDescGZIP(), []int{9}
 }
 
 // TunnelAck is reserved in both directions; the gateway rejects it with ERR_NOT_IMPLEMENTED. Its
@@ -1917,7 +2405,7 @@ type TunnelAck struct {
 
 func (x *TunnelAck) Reset() {
 	*x = TunnelAck{}
-	mi := &file_aether_v1_gateway_proto_msgTypes[8]
+	mi := &file_aether_v1_gateway_proto_msgTypes[10]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1929,7 +2417,7 @@ func (x *TunnelAck) String() string {
 func (*TunnelAck) ProtoMessage() {}
 
 func (x *TunnelAck) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_gateway_proto_msgTypes[8]
+	mi := &file_aether_v1_gateway_proto_msgTypes[10]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1942,14 +2430,14 @@ func (x *TunnelAck) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TunnelAck.ProtoReflect.Descriptor instead.
 func (*TunnelAck) Descriptor() ([]byte, []int) {
-	return file_aether_v1_gateway_proto_rawDescGZIP(), []int{8}
+	return file_aether_v1_gateway_proto_rawDescGZIP(), []int{10}
 }
 
 var File_aether_v1_gateway_proto protoreflect.FileDescriptor
 
 const file_aether_v1_gateway_proto_rawDesc = "" +
 	"\n" +
-	"\x17aether/v1/gateway.proto\x12\taether.v1\x1a\x15aether/v1/admin.proto\x1a\x19aether/v1/authority.proto\x1a\x14aether/v1/call.proto\x1a\x1aaether/v1/connection.proto\x1a\x12aether/v1/kv.proto\x1a\x19aether/v1/messaging.proto\x1a\x18aether/v1/progress.proto\x1a\x14aether/v1/task.proto\"\x8f\x17\n" +
+	"\x17aether/v1/gateway.proto\x12\taether.v1\x1a\x15aether/v1/admin.proto\x1a\x19aether/v1/authority.proto\x1a\x14aether/v1/call.proto\x1a\x1aaether/v1/connection.proto\x1a\x12aether/v1/kv.proto\x1a\x19aether/v1/messaging.proto\x1a\x18aether/v1/progress.proto\x1a\x14aether/v1/task.proto\"\xdd\x17\n" +
 	"\x0fUpstreamMessage\x12/\n" +
 	"\x04init\x18\x01 \x01(\v2\x19.aether.v1.InitConnectionH\x00R\x04init\x12,\n" +
 	"\x04send\x18\x02 \x01(\v2\x16.aether.v1.SendMessageH\x00R\x04send\x12G\n" +
@@ -2003,10 +2491,11 @@ const file_aether_v1_gateway_proto_rawDesc = "" +
 	"\x12append_task_events\x18y \x01(\v2\x1b.aether.v1.AppendTaskEventsH\x00R\x10appendTaskEvents\x12T\n" +
 	"\x15subscribe_task_events\x18z \x01(\v2\x1e.aether.v1.SubscribeTaskEventsH\x00R\x13subscribeTaskEvents\x12Z\n" +
 	"\x17unsubscribe_task_events\x18{ \x01(\v2 .aether.v1.UnsubscribeTaskEventsH\x00R\x15unsubscribeTaskEvents\x12M\n" +
-	"\x12conversation_query\x18| \x01(\v2\x1c.aether.v1.ConversationQueryH\x00R\x11conversationQuery\x12+\n" +
+	"\x12conversation_query\x18| \x01(\v2\x1c.aether.v1.ConversationQueryH\x00R\x11conversationQuery\x12L\n" +
+	"\x12proxy_http_control\x18\x8c\x01 \x01(\v2\x1b.aether.v1.ProxyHttpControlH\x00R\x10proxyHttpControl\x12+\n" +
 	"\x11active_extensions\x18  \x03(\tR\x10activeExtensions\x120\n" +
 	"\x05batch\x18n \x03(\v2\x1a.aether.v1.UpstreamMessageR\x05batchB\t\n" +
-	"\apayload\"\x87\x1d\n" +
+	"\apayload\"\xd5\x1d\n" +
 	"\x11DownstreamMessage\x12.\n" +
 	"\x03msg\x18\x01 \x01(\v2\x1a.aether.v1.IncomingMessageH\x00R\x03msg\x123\n" +
 	"\x06config\x18\x02 \x01(\v2\x19.aether.v1.ConfigSnapshotH\x00R\x06config\x12+\n" +
@@ -2071,13 +2560,76 @@ const file_aether_v1_gateway_proto_rawDesc = "" +
 	"\x10task_event_batch\x18{ \x01(\v2\x19.aether.v1.TaskEventBatchH\x00R\x0etaskEventBatch\x12E\n" +
 	"\fconversation\x18| \x01(\v2\x1f.aether.v1.ConversationResponseH\x00R\fconversation\x125\n" +
 	"\n" +
-	"turn_ended\x18} \x01(\v2\x14.aether.v1.TurnEndedH\x00R\tturnEnded\x12+\n" +
+	"turn_ended\x18} \x01(\v2\x14.aether.v1.TurnEndedH\x00R\tturnEnded\x12L\n" +
+	"\x12proxy_http_control\x18\x8c\x01 \x01(\v2\x1b.aether.v1.ProxyHttpControlH\x00R\x10proxyHttpControl\x12+\n" +
 	"\x11active_extensions\x18& \x03(\tR\x10activeExtensions\x122\n" +
 	"\x05batch\x18n \x03(\v2\x1c.aether.v1.DownstreamMessageR\x05batchB\t\n" +
-	"\apayload\"\x12\n" +
-	"\x10ProxyHttpRequest\"\x14\n" +
-	"\x12ProxyHttpBodyChunk\"\x13\n" +
-	"\x11ProxyHttpResponse\"\f\n" +
+	"\apayload\"\xea\x05\n" +
+	"\x10ProxyHttpRequest\x12\x1d\n" +
+	"\n" +
+	"request_id\x18\x01 \x01(\tR\trequestId\x12!\n" +
+	"\ftarget_topic\x18\x02 \x01(\tR\vtargetTopic\x12\x16\n" +
+	"\x06method\x18\x03 \x01(\tR\x06method\x12\x12\n" +
+	"\x04path\x18\x04 \x01(\tR\x04path\x12B\n" +
+	"\aheaders\x18\x05 \x03(\v2(.aether.v1.ProxyHttpRequest.HeadersEntryR\aheaders\x12\x12\n" +
+	"\x04body\x18\x06 \x01(\fR\x04body\x12!\n" +
+	"\fbody_chunked\x18\a \x01(\bR\vbodyChunked\x12E\n" +
+	"\rauthorization\x18\b \x01(\v2\x1f.aether.v1.AuthorizationContextR\rauthorization\x12#\n" +
+	"\rapp_workspace\x18\t \x01(\tR\fappWorkspace\x12\x1d\n" +
+	"\n" +
+	"timeout_ms\x18\n" +
+	" \x01(\x03R\ttimeoutMs\x12)\n" +
+	"\x10follow_redirects\x18\v \x01(\bR\x0ffollowRedirects\x12!\n" +
+	"\fbackend_name\x18\f \x01(\tR\vbackendName\x12@\n" +
+	"\x1cstream_response_indefinitely\x18\r \x01(\bR\x1astreamResponseIndefinitely\x123\n" +
+	"\x16stream_idle_timeout_ms\x18\x0e \x01(\x03R\x13streamIdleTimeoutMs\x125\n" +
+	"\x17max_response_body_bytes\x18\x0f \x01(\x03R\x14maxResponseBodyBytes\x12*\n" +
+	"\x11proxy_chain_depth\x18\x10 \x01(\rR\x0fproxyChainDepth\x1a:\n" +
+	"\fHeadersEntry\x12\x10\n" +
+	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
+	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\"\x8a\x01\n" +
+	"\x12ProxyHttpBodyChunk\x12\x1d\n" +
+	"\n" +
+	"request_id\x18\x01 \x01(\tR\trequestId\x12\x1d\n" +
+	"\n" +
+	"is_request\x18\x02 \x01(\bR\tisRequest\x12\x10\n" +
+	"\x03seq\x18\x03 \x01(\rR\x03seq\x12\x12\n" +
+	"\x04data\x18\x04 \x01(\fR\x04data\x12\x10\n" +
+	"\x03fin\x18\x05 \x01(\bR\x03fin\"\xdb\x02\n" +
+	"\x11ProxyHttpResponse\x12\x1d\n" +
+	"\n" +
+	"request_id\x18\x01 \x01(\tR\trequestId\x12\x1f\n" +
+	"\vstatus_code\x18\x02 \x01(\x05R\n" +
+	"statusCode\x12C\n" +
+	"\aheaders\x18\x03 \x03(\v2).aether.v1.ProxyHttpResponse.HeadersEntryR\aheaders\x12\x12\n" +
+	"\x04body\x18\x04 \x01(\fR\x04body\x12!\n" +
+	"\fbody_chunked\x18\x05 \x01(\bR\vbodyChunked\x12+\n" +
+	"\x05error\x18\x06 \x01(\v2\x15.aether.v1.ProxyErrorR\x05error\x12!\n" +
+	"\fmore_cookies\x18d \x03(\tR\vmoreCookies\x1a:\n" +
+	"\fHeadersEntry\x12\x10\n" +
+	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
+	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\"\xbf\x02\n" +
+	"\n" +
+	"ProxyError\x12.\n" +
+	"\x04kind\x18\x01 \x01(\x0e2\x1a.aether.v1.ProxyError.KindR\x04kind\x12\x18\n" +
+	"\amessage\x18\x02 \x01(\tR\amessage\x12$\n" +
+	"\x0eretry_after_ms\x18d \x01(\x03R\fretryAfterMs\"\xc0\x01\n" +
+	"\x04Kind\x12\x10\n" +
+	"\fKIND_UNKNOWN\x10\x00\x12\x14\n" +
+	"\x10KIND_DIAL_FAILED\x10\x01\x12\x10\n" +
+	"\fKIND_TIMEOUT\x10\x02\x12\x17\n" +
+	"\x13KIND_UPSTREAM_RESET\x10\x03\x12\x13\n" +
+	"\x0fKIND_ACL_DENIED\x10\x04\x12\x1c\n" +
+	"\x18KIND_SIDECAR_UNAVAILABLE\x10\x05\x12\x1a\n" +
+	"\x16KIND_PAYLOAD_TOO_LARGE\x10\x06\x12\x16\n" +
+	"\x12KIND_DECODE_FAILED\x10\a\"\x80\x01\n" +
+	"\x10ProxyHttpControl\x12\x1d\n" +
+	"\n" +
+	"request_id\x18\x01 \x01(\tR\trequestId\x12\x1d\n" +
+	"\n" +
+	"is_request\x18\x02 \x01(\bR\tisRequest\x12\x16\n" +
+	"\x06credit\x18\x03 \x01(\rR\x06credit\x12\x16\n" +
+	"\x06cancel\x18\x04 \x01(\bR\x06cancel\"\f\n" +
 	"\n" +
 	"TunnelOpen\"\f\n" +
 	"\n" +
@@ -2099,199 +2651,213 @@ func file_aether_v1_gateway_proto_rawDescGZIP() []byte {
 	return file_aether_v1_gateway_proto_rawDescData
 }
 
-var file_aether_v1_gateway_proto_msgTypes = make([]protoimpl.MessageInfo, 9)
+var file_aether_v1_gateway_proto_enumTypes = make([]protoimpl.EnumInfo, 1)
+var file_aether_v1_gateway_proto_msgTypes = make([]protoimpl.MessageInfo, 13)
 var file_aether_v1_gateway_proto_goTypes = []any{
-	(*UpstreamMessage)(nil),                   // 0: aether.v1.UpstreamMessage
-	(*DownstreamMessage)(nil),                 // 1: aether.v1.DownstreamMessage
-	(*ProxyHttpRequest)(nil),                  // 2: aether.v1.ProxyHttpRequest
-	(*ProxyHttpBodyChunk)(nil),                // 3: aether.v1.ProxyHttpBodyChunk
-	(*ProxyHttpResponse)(nil),                 // 4: aether.v1.ProxyHttpResponse
-	(*TunnelOpen)(nil),                        // 5: aether.v1.TunnelOpen
-	(*TunnelData)(nil),                        // 6: aether.v1.TunnelData
-	(*TunnelClose)(nil),                       // 7: aether.v1.TunnelClose
-	(*TunnelAck)(nil),                         // 8: aether.v1.TunnelAck
-	(*InitConnection)(nil),                    // 9: aether.v1.InitConnection
-	(*SendMessage)(nil),                       // 10: aether.v1.SendMessage
-	(*SwitchWorkspace)(nil),                   // 11: aether.v1.SwitchWorkspace
-	(*KVOperation)(nil),                       // 12: aether.v1.KVOperation
-	(*CreateTaskRequest)(nil),                 // 13: aether.v1.CreateTaskRequest
-	(*CheckpointOperation)(nil),               // 14: aether.v1.CheckpointOperation
-	(*AdminQuery)(nil),                        // 15: aether.v1.AdminQuery
-	(*SessionOperation)(nil),                  // 16: aether.v1.SessionOperation
-	(*TaskQuery)(nil),                         // 17: aether.v1.TaskQuery
-	(*TaskOperation)(nil),                     // 18: aether.v1.TaskOperation
-	(*WorkspaceOperation)(nil),                // 19: aether.v1.WorkspaceOperation
-	(*AgentOperation)(nil),                    // 20: aether.v1.AgentOperation
-	(*ACLOperation)(nil),                      // 21: aether.v1.ACLOperation
-	(*ProgressReport)(nil),                    // 22: aether.v1.ProgressReport
-	(*WorkflowOperation)(nil),                 // 23: aether.v1.WorkflowOperation
-	(*WorkflowResponse)(nil),                  // 24: aether.v1.WorkflowResponse
-	(*TokenOperation)(nil),                    // 25: aether.v1.TokenOperation
-	(*AuditQuery)(nil),                        // 26: aether.v1.AuditQuery
-	(*AuthorityGrantOperation)(nil),           // 27: aether.v1.AuthorityGrantOperation
-	(*ResolveAuthorityRequest)(nil),           // 28: aether.v1.ResolveAuthorityRequest
-	(*ConnectionStatusRequest)(nil),           // 29: aether.v1.ConnectionStatusRequest
-	(*SubmitAuditEventRequest)(nil),           // 30: aether.v1.SubmitAuditEventRequest
-	(*AuthorityRequestOperation)(nil),         // 31: aether.v1.AuthorityRequestOperation
-	(*TaskSubscriptionOperation)(nil),         // 32: aether.v1.TaskSubscriptionOperation
-	(*DeliveryAck)(nil),                       // 33: aether.v1.DeliveryAck
-	(*Reauthenticate)(nil),                    // 34: aether.v1.Reauthenticate
-	(*DeliveryOptions)(nil),                   // 35: aether.v1.DeliveryOptions
-	(*Heartbeat)(nil),                         // 36: aether.v1.Heartbeat
-	(*MessageStatusRequest)(nil),              // 37: aether.v1.MessageStatusRequest
-	(*AwaitReplies)(nil),                      // 38: aether.v1.AwaitReplies
-	(*ServeCalls)(nil),                        // 39: aether.v1.ServeCalls
-	(*AppendTaskEvents)(nil),                  // 40: aether.v1.AppendTaskEvents
-	(*SubscribeTaskEvents)(nil),               // 41: aether.v1.SubscribeTaskEvents
-	(*UnsubscribeTaskEvents)(nil),             // 42: aether.v1.UnsubscribeTaskEvents
-	(*ConversationQuery)(nil),                 // 43: aether.v1.ConversationQuery
-	(*IncomingMessage)(nil),                   // 44: aether.v1.IncomingMessage
-	(*ConfigSnapshot)(nil),                    // 45: aether.v1.ConfigSnapshot
-	(*Signal)(nil),                            // 46: aether.v1.Signal
-	(*ErrorResponse)(nil),                     // 47: aether.v1.ErrorResponse
-	(*KVResponse)(nil),                        // 48: aether.v1.KVResponse
-	(*TaskAssignment)(nil),                    // 49: aether.v1.TaskAssignment
-	(*ConnectionAck)(nil),                     // 50: aether.v1.ConnectionAck
-	(*CheckpointResponse)(nil),                // 51: aether.v1.CheckpointResponse
-	(*AdminResponse)(nil),                     // 52: aether.v1.AdminResponse
-	(*SessionOperationResponse)(nil),          // 53: aether.v1.SessionOperationResponse
-	(*TaskQueryResponse)(nil),                 // 54: aether.v1.TaskQueryResponse
-	(*TaskOperationResponse)(nil),             // 55: aether.v1.TaskOperationResponse
-	(*WorkspaceResponse)(nil),                 // 56: aether.v1.WorkspaceResponse
-	(*AgentResponse)(nil),                     // 57: aether.v1.AgentResponse
-	(*ACLResponse)(nil),                       // 58: aether.v1.ACLResponse
-	(*ProgressUpdate)(nil),                    // 59: aether.v1.ProgressUpdate
-	(*TokenResponse)(nil),                     // 60: aether.v1.TokenResponse
-	(*AuditQueryResponse)(nil),                // 61: aether.v1.AuditQueryResponse
-	(*AuthorityGrantResponse)(nil),            // 62: aether.v1.AuthorityGrantResponse
-	(*CreateTaskResponse)(nil),                // 63: aether.v1.CreateTaskResponse
-	(*ResolveAuthorityResponse)(nil),          // 64: aether.v1.ResolveAuthorityResponse
-	(*ConnectionStatusResponse)(nil),          // 65: aether.v1.ConnectionStatusResponse
-	(*AuthorityGrantRevocation)(nil),          // 66: aether.v1.AuthorityGrantRevocation
-	(*SubmitAuditEventResponse)(nil),          // 67: aether.v1.SubmitAuditEventResponse
-	(*AuthorityRequestOperationResponse)(nil), // 68: aether.v1.AuthorityRequestOperationResponse
-	(*AuthorityRequestEvent)(nil),             // 69: aether.v1.AuthorityRequestEvent
-	(*TaskHibernated)(nil),                    // 70: aether.v1.TaskHibernated
-	(*TaskSubscriptionOperationResponse)(nil), // 71: aether.v1.TaskSubscriptionOperationResponse
-	(*TaskEvent)(nil),                         // 72: aether.v1.TaskEvent
-	(*SendReceipt)(nil),                       // 73: aether.v1.SendReceipt
-	(*HistoryGap)(nil),                        // 74: aether.v1.HistoryGap
-	(*CredentialExpiring)(nil),                // 75: aether.v1.CredentialExpiring
-	(*WorkspaceSwitched)(nil),                 // 76: aether.v1.WorkspaceSwitched
-	(*MessageStatus)(nil),                     // 77: aether.v1.MessageStatus
-	(*Reauthenticated)(nil),                   // 78: aether.v1.Reauthenticated
-	(*DeadLetterNotice)(nil),                  // 79: aether.v1.DeadLetterNotice
-	(*ServeCallsResponse)(nil),                // 80: aether.v1.ServeCallsResponse
-	(*AppendTaskEventsResponse)(nil),          // 81: aether.v1.AppendTaskEventsResponse
-	(*SubscribeTaskEventsResponse)(nil),       // 82: aether.v1.SubscribeTaskEventsResponse
-	(*TaskEventBatch)(nil),                    // 83: aether.v1.TaskEventBatch
-	(*ConversationResponse)(nil),              // 84: aether.v1.ConversationResponse
-	(*TurnEnded)(nil),                         // 85: aether.v1.TurnEnded
+	(ProxyError_Kind)(0),                      // 0: aether.v1.ProxyError.Kind
+	(*UpstreamMessage)(nil),                   // 1: aether.v1.UpstreamMessage
+	(*DownstreamMessage)(nil),                 // 2: aether.v1.DownstreamMessage
+	(*ProxyHttpRequest)(nil),                  // 3: aether.v1.ProxyHttpRequest
+	(*ProxyHttpBodyChunk)(nil),                // 4: aether.v1.ProxyHttpBodyChunk
+	(*ProxyHttpResponse)(nil),                 // 5: aether.v1.ProxyHttpResponse
+	(*ProxyError)(nil),                        // 6: aether.v1.ProxyError
+	(*ProxyHttpControl)(nil),                  // 7: aether.v1.ProxyHttpControl
+	(*TunnelOpen)(nil),                        // 8: aether.v1.TunnelOpen
+	(*TunnelData)(nil),                        // 9: aether.v1.TunnelData
+	(*TunnelClose)(nil),                       // 10: aether.v1.TunnelClose
+	(*TunnelAck)(nil),                         // 11: aether.v1.TunnelAck
+	nil,                                       // 12: aether.v1.ProxyHttpRequest.HeadersEntry
+	nil,                                       // 13: aether.v1.ProxyHttpResponse.HeadersEntry
+	(*InitConnection)(nil),                    // 14: aether.v1.InitConnection
+	(*SendMessage)(nil),                       // 15: aether.v1.SendMessage
+	(*SwitchWorkspace)(nil),                   // 16: aether.v1.SwitchWorkspace
+	(*KVOperation)(nil),                       // 17: aether.v1.KVOperation
+	(*CreateTaskRequest)(nil),                 // 18: aether.v1.CreateTaskRequest
+	(*CheckpointOperation)(nil),               // 19: aether.v1.CheckpointOperation
+	(*AdminQuery)(nil),                        // 20: aether.v1.AdminQuery
+	(*SessionOperation)(nil),                  // 21: aether.v1.SessionOperation
+	(*TaskQuery)(nil),                         // 22: aether.v1.TaskQuery
+	(*TaskOperation)(nil),                     // 23: aether.v1.TaskOperation
+	(*WorkspaceOperation)(nil),                // 24: aether.v1.WorkspaceOperation
+	(*AgentOperation)(nil),                    // 25: aether.v1.AgentOperation
+	(*ACLOperation)(nil),                      // 26: aether.v1.ACLOperation
+	(*ProgressReport)(nil),                    // 27: aether.v1.ProgressReport
+	(*WorkflowOperation)(nil),                 // 28: aether.v1.WorkflowOperation
+	(*WorkflowResponse)(nil),                  // 29: aether.v1.WorkflowResponse
+	(*TokenOperation)(nil),                    // 30: aether.v1.TokenOperation
+	(*AuditQuery)(nil),                        // 31: aether.v1.AuditQuery
+	(*AuthorityGrantOperation)(nil),           // 32: aether.v1.AuthorityGrantOperation
+	(*ResolveAuthorityRequest)(nil),           // 33: aether.v1.ResolveAuthorityRequest
+	(*ConnectionStatusRequest)(nil),           // 34: aether.v1.ConnectionStatusRequest
+	(*SubmitAuditEventRequest)(nil),           // 35: aether.v1.SubmitAuditEventRequest
+	(*AuthorityRequestOperation)(nil),         // 36: aether.v1.AuthorityRequestOperation
+	(*TaskSubscriptionOperation)(nil),         // 37: aether.v1.TaskSubscriptionOperation
+	(*DeliveryAck)(nil),                       // 38: aether.v1.DeliveryAck
+	(*Reauthenticate)(nil),                    // 39: aether.v1.Reauthenticate
+	(*DeliveryOptions)(nil),                   // 40: aether.v1.DeliveryOptions
+	(*Heartbeat)(nil),                         // 41: aether.v1.Heartbeat
+	(*MessageStatusRequest)(nil),              // 42: aether.v1.MessageStatusRequest
+	(*AwaitReplies)(nil),                      // 43: aether.v1.AwaitReplies
+	(*ServeCalls)(nil),                        // 44: aether.v1.ServeCalls
+	(*AppendTaskEvents)(nil),                  // 45: aether.v1.AppendTaskEvents
+	(*SubscribeTaskEvents)(nil),               // 46: aether.v1.SubscribeTaskEvents
+	(*UnsubscribeTaskEvents)(nil),             // 47: aether.v1.UnsubscribeTaskEvents
+	(*ConversationQuery)(nil),                 // 48: aether.v1.ConversationQuery
+	(*IncomingMessage)(nil),                   // 49: aether.v1.IncomingMessage
+	(*ConfigSnapshot)(nil),                    // 50: aether.v1.ConfigSnapshot
+	(*Signal)(nil),                            // 51: aether.v1.Signal
+	(*ErrorResponse)(nil),                     // 52: aether.v1.ErrorResponse
+	(*KVResponse)(nil),                        // 53: aether.v1.KVResponse
+	(*TaskAssignment)(nil),                    // 54: aether.v1.TaskAssignment
+	(*ConnectionAck)(nil),                     // 55: aether.v1.ConnectionAck
+	(*CheckpointResponse)(nil),                // 56: aether.v1.CheckpointResponse
+	(*AdminResponse)(nil),                     // 57: aether.v1.AdminResponse
+	(*SessionOperationResponse)(nil),          // 58: aether.v1.SessionOperationResponse
+	(*TaskQueryResponse)(nil),                 // 59: aether.v1.TaskQueryResponse
+	(*TaskOperationResponse)(nil),             // 60: aether.v1.TaskOperationResponse
+	(*WorkspaceResponse)(nil),                 // 61: aether.v1.WorkspaceResponse
+	(*AgentResponse)(nil),                     // 62: aether.v1.AgentResponse
+	(*ACLResponse)(nil),                       // 63: aether.v1.ACLResponse
+	(*ProgressUpdate)(nil),                    // 64: aether.v1.ProgressUpdate
+	(*TokenResponse)(nil),                     // 65: aether.v1.TokenResponse
+	(*AuditQueryResponse)(nil),                // 66: aether.v1.AuditQueryResponse
+	(*AuthorityGrantResponse)(nil),            // 67: aether.v1.AuthorityGrantResponse
+	(*CreateTaskResponse)(nil),                // 68: aether.v1.CreateTaskResponse
+	(*ResolveAuthorityResponse)(nil),          // 69: aether.v1.ResolveAuthorityResponse
+	(*ConnectionStatusResponse)(nil),          // 70: aether.v1.ConnectionStatusResponse
+	(*AuthorityGrantRevocation)(nil),          // 71: aether.v1.AuthorityGrantRevocation
+	(*SubmitAuditEventResponse)(nil),          // 72: aether.v1.SubmitAuditEventResponse
+	(*AuthorityRequestOperationResponse)(nil), // 73: aether.v1.AuthorityRequestOperationResponse
+	(*AuthorityRequestEvent)(nil),             // 74: aether.v1.AuthorityRequestEvent
+	(*TaskHibernated)(nil),                    // 75: aether.v1.TaskHibernated
+	(*TaskSubscriptionOperationResponse)(nil), // 76: aether.v1.TaskSubscriptionOperationResponse
+	(*TaskEvent)(nil),                         // 77: aether.v1.TaskEvent
+	(*SendReceipt)(nil),                       // 78: aether.v1.SendReceipt
+	(*HistoryGap)(nil),                        // 79: aether.v1.HistoryGap
+	(*CredentialExpiring)(nil),                // 80: aether.v1.CredentialExpiring
+	(*WorkspaceSwitched)(nil),                 // 81: aether.v1.WorkspaceSwitched
+	(*MessageStatus)(nil),                     // 82: aether.v1.MessageStatus
+	(*Reauthenticated)(nil),                   // 83: aether.v1.Reauthenticated
+	(*DeadLetterNotice)(nil),                  // 84: aether.v1.DeadLetterNotice
+	(*ServeCallsResponse)(nil),                // 85: aether.v1.ServeCallsResponse
+	(*AppendTaskEventsResponse)(nil),          // 86: aether.v1.AppendTaskEventsResponse
+	(*SubscribeTaskEventsResponse)(nil),       // 87: aether.v1.SubscribeTaskEventsResponse
+	(*TaskEventBatch)(nil),                    // 88: aether.v1.TaskEventBatch
+	(*ConversationResponse)(nil),              // 89: aether.v1.ConversationResponse
+	(*TurnEnded)(nil),                         // 90: aether.v1.TurnEnded
+	(*AuthorizationContext)(nil),              // 91: aether.v1.AuthorizationContext
 }
 var file_aether_v1_gateway_proto_depIdxs = []int32{
-	9,  // 0: aether.v1.UpstreamMessage.init:type_name -> aether.v1.InitConnection
-	10, // 1: aether.v1.UpstreamMessage.send:type_name -> aether.v1.SendMessage
-	11, // 2: aether.v1.UpstreamMessage.switch_workspace:type_name -> aether.v1.SwitchWorkspace
-	12, // 3: aether.v1.UpstreamMessage.kv_op:type_name -> aether.v1.KVOperation
-	13, // 4: aether.v1.UpstreamMessage.create_task:type_name -> aether.v1.CreateTaskRequest
-	14, // 5: aether.v1.UpstreamMessage.checkpoint_op:type_name -> aether.v1.CheckpointOperation
-	15, // 6: aether.v1.UpstreamMessage.admin_query:type_name -> aether.v1.AdminQuery
-	16, // 7: aether.v1.UpstreamMessage.session_op:type_name -> aether.v1.SessionOperation
-	17, // 8: aether.v1.UpstreamMessage.task_query:type_name -> aether.v1.TaskQuery
-	18, // 9: aether.v1.UpstreamMessage.task_op:type_name -> aether.v1.TaskOperation
-	19, // 10: aether.v1.UpstreamMessage.workspace_op:type_name -> aether.v1.WorkspaceOperation
-	20, // 11: aether.v1.UpstreamMessage.agent_op:type_name -> aether.v1.AgentOperation
-	21, // 12: aether.v1.UpstreamMessage.acl_op:type_name -> aether.v1.ACLOperation
-	22, // 13: aether.v1.UpstreamMessage.progress:type_name -> aether.v1.ProgressReport
-	23, // 14: aether.v1.UpstreamMessage.workflow_op:type_name -> aether.v1.WorkflowOperation
-	24, // 15: aether.v1.UpstreamMessage.workflow_response:type_name -> aether.v1.WorkflowResponse
-	25, // 16: aether.v1.UpstreamMessage.token_op:type_name -> aether.v1.TokenOperation
-	26, // 17: aether.v1.UpstreamMessage.audit_query:type_name -> aether.v1.AuditQuery
-	27, // 18: aether.v1.UpstreamMessage.authority_grant_op:type_name -> aether.v1.AuthorityGrantOperation
-	2,  // 19: aether.v1.UpstreamMessage.proxy_http_request:type_name -> aether.v1.ProxyHttpRequest
-	3,  // 20: aether.v1.UpstreamMessage.proxy_http_body_chunk:type_name -> aether.v1.ProxyHttpBodyChunk
-	5,  // 21: aether.v1.UpstreamMessage.tunnel_open:type_name -> aether.v1.TunnelOpen
-	6,  // 22: aether.v1.UpstreamMessage.tunnel_data:type_name -> aether.v1.TunnelData
-	7,  // 23: aether.v1.UpstreamMessage.tunnel_close:type_name -> aether.v1.TunnelClose
-	4,  // 24: aether.v1.UpstreamMessage.proxy_http_response:type_name -> aether.v1.ProxyHttpResponse
-	8,  // 25: aether.v1.UpstreamMessage.tunnel_ack:type_name -> aether.v1.TunnelAck
-	28, // 26: aether.v1.UpstreamMessage.resolve_authority_request:type_name -> aether.v1.ResolveAuthorityRequest
-	29, // 27: aether.v1.UpstreamMessage.connection_status_request:type_name -> aether.v1.ConnectionStatusRequest
-	30, // 28: aether.v1.UpstreamMessage.submit_audit_event:type_name -> aether.v1.SubmitAuditEventRequest
-	31, // 29: aether.v1.UpstreamMessage.authority_request_op:type_name -> aether.v1.AuthorityRequestOperation
-	32, // 30: aether.v1.UpstreamMessage.task_subscription_op:type_name -> aether.v1.TaskSubscriptionOperation
-	33, // 31: aether.v1.UpstreamMessage.ack:type_name -> aether.v1.DeliveryAck
-	34, // 32: aether.v1.UpstreamMessage.reauthenticate:type_name -> aether.v1.Reauthenticate
-	35, // 33: aether.v1.UpstreamMessage.update_filters:type_name -> aether.v1.DeliveryOptions
-	36, // 34: aether.v1.UpstreamMessage.heartbeat:type_name -> aether.v1.Heartbeat
-	37, // 35: aether.v1.UpstreamMessage.where_is:type_name -> aether.v1.MessageStatusRequest
-	38, // 36: aether.v1.UpstreamMessage.await_replies:type_name -> aether.v1.AwaitReplies
-	39, // 37: aether.v1.UpstreamMessage.serve_calls:type_name -> aether.v1.ServeCalls
-	40, // 38: aether.v1.UpstreamMessage.append_task_events:type_name -> aether.v1.AppendTaskEvents
-	41, // 39: aether.v1.UpstreamMessage.subscribe_task_events:type_name -> aether.v1.SubscribeTaskEvents
-	42, // 40: aether.v1.UpstreamMessage.unsubscribe_task_events:type_name -> aether.v1.UnsubscribeTaskEvents
-	43, // 41: aether.v1.UpstreamMessage.conversation_query:type_name -> aether.v1.ConversationQuery
-	0,  // 42: aether.v1.UpstreamMessage.batch:type_name -> aether.v1.UpstreamMessage
-	44, // 43: aether.v1.DownstreamMessage.msg:type_name -> aether.v1.IncomingMessage
-	45, // 44: aether.v1.DownstreamMessage.config:type_name -> aether.v1.ConfigSnapshot
-	46, // 45: aether.v1.DownstreamMessage.signal:type_name -> aether.v1.Signal
-	47, // 46: aether.v1.DownstreamMessage.error:type_name -> aether.v1.ErrorResponse
-	48, // 47: aether.v1.DownstreamMessage.kv:type_name -> aether.v1.KVResponse
-	49, // 48: aether.v1.DownstreamMessage.task_assignment:type_name -> aether.v1.TaskAssignment
-	50, // 49: aether.v1.DownstreamMessage.connection_ack:type_name -> aether.v1.ConnectionAck
-	51, // 50: aether.v1.DownstreamMessage.checkpoint:type_name -> aether.v1.CheckpointResponse
-	52, // 51: aether.v1.DownstreamMessage.admin:type_name -> aether.v1.AdminResponse
-	53, // 52: aether.v1.DownstreamMessage.session_response:type_name -> aether.v1.SessionOperationResponse
-	54, // 53: aether.v1.DownstreamMessage.task_query:type_name -> aether.v1.TaskQueryResponse
-	55, // 54: aether.v1.DownstreamMessage.task_op:type_name -> aether.v1.TaskOperationResponse
-	56, // 55: aether.v1.DownstreamMessage.workspace:type_name -> aether.v1.WorkspaceResponse
-	57, // 56: aether.v1.DownstreamMessage.agent:type_name -> aether.v1.AgentResponse
-	58, // 57: aether.v1.DownstreamMessage.acl:type_name -> aether.v1.ACLResponse
-	59, // 58: aether.v1.DownstreamMessage.progress_update:type_name -> aether.v1.ProgressUpdate
-	24, // 59: aether.v1.DownstreamMessage.workflow_response:type_name -> aether.v1.WorkflowResponse
-	23, // 60: aether.v1.DownstreamMessage.workflow_op:type_name -> aether.v1.WorkflowOperation
-	60, // 61: aether.v1.DownstreamMessage.token:type_name -> aether.v1.TokenResponse
-	61, // 62: aether.v1.DownstreamMessage.audit_response:type_name -> aether.v1.AuditQueryResponse
-	62, // 63: aether.v1.DownstreamMessage.authority_grant:type_name -> aether.v1.AuthorityGrantResponse
-	63, // 64: aether.v1.DownstreamMessage.create_task:type_name -> aether.v1.CreateTaskResponse
-	4,  // 65: aether.v1.DownstreamMessage.proxy_http_response:type_name -> aether.v1.ProxyHttpResponse
-	3,  // 66: aether.v1.DownstreamMessage.proxy_http_body_chunk:type_name -> aether.v1.ProxyHttpBodyChunk
-	8,  // 67: aether.v1.DownstreamMessage.tunnel_ack:type_name -> aether.v1.TunnelAck
-	7,  // 68: aether.v1.DownstreamMessage.tunnel_close:type_name -> aether.v1.TunnelClose
-	6,  // 69: aether.v1.DownstreamMessage.tunnel_data:type_name -> aether.v1.TunnelData
-	2,  // 70: aether.v1.DownstreamMessage.proxy_http_request:type_name -> aether.v1.ProxyHttpRequest
-	64, // 71: aether.v1.DownstreamMessage.resolve_authority_response:type_name -> aether.v1.ResolveAuthorityResponse
-	65, // 72: aether.v1.DownstreamMessage.connection_status_response:type_name -> aether.v1.ConnectionStatusResponse
-	66, // 73: aether.v1.DownstreamMessage.authority_grant_revocation:type_name -> aether.v1.AuthorityGrantRevocation
-	67, // 74: aether.v1.DownstreamMessage.submit_audit_event_response:type_name -> aether.v1.SubmitAuditEventResponse
-	68, // 75: aether.v1.DownstreamMessage.authority_request_response:type_name -> aether.v1.AuthorityRequestOperationResponse
-	69, // 76: aether.v1.DownstreamMessage.authority_request_event:type_name -> aether.v1.AuthorityRequestEvent
-	70, // 77: aether.v1.DownstreamMessage.task_hibernated:type_name -> aether.v1.TaskHibernated
-	71, // 78: aether.v1.DownstreamMessage.task_subscription_response:type_name -> aether.v1.TaskSubscriptionOperationResponse
-	72, // 79: aether.v1.DownstreamMessage.task_event:type_name -> aether.v1.TaskEvent
-	73, // 80: aether.v1.DownstreamMessage.receipt:type_name -> aether.v1.SendReceipt
-	74, // 81: aether.v1.DownstreamMessage.gap:type_name -> aether.v1.HistoryGap
-	36, // 82: aether.v1.DownstreamMessage.heartbeat:type_name -> aether.v1.Heartbeat
-	75, // 83: aether.v1.DownstreamMessage.credential_expiring:type_name -> aether.v1.CredentialExpiring
-	76, // 84: aether.v1.DownstreamMessage.workspace_switched:type_name -> aether.v1.WorkspaceSwitched
-	77, // 85: aether.v1.DownstreamMessage.message_status:type_name -> aether.v1.MessageStatus
-	78, // 86: aether.v1.DownstreamMessage.reauthenticated:type_name -> aether.v1.Reauthenticated
-	79, // 87: aether.v1.DownstreamMessage.dead_letter:type_name -> aether.v1.DeadLetterNotice
-	44, // 88: aether.v1.DownstreamMessage.reply:type_name -> aether.v1.IncomingMessage
-	80, // 89: aether.v1.DownstreamMessage.serve_calls:type_name -> aether.v1.ServeCallsResponse
-	81, // 90: aether.v1.DownstreamMessage.append_task_events:type_name -> aether.v1.AppendTaskEventsResponse
-	82, // 91: aether.v1.DownstreamMessage.subscribe_task_events:type_name -> aether.v1.SubscribeTaskEventsResponse
-	83, // 92: aether.v1.DownstreamMessage.task_event_batch:type_name -> aether.v1.TaskEventBatch
-	84, // 93: aether.v1.DownstreamMessage.conversation:type_name -> aether.v1.ConversationResponse
-	85, // 94: aether.v1.DownstreamMessage.turn_ended:type_name -> aether.v1.TurnEnded
-	1,  // 95: aether.v1.DownstreamMessage.batch:type_name -> aether.v1.DownstreamMessage
-	0,  // 96: aether.v1.AetherGateway.Connect:input_type -> aether.v1.UpstreamMessage
-	1,  // 97: aether.v1.AetherGateway.Connect:output_type -> aether.v1.DownstreamMessage
-	97, // [97:98] is the sub-list for method output_type
-	96, // [96:97] is the sub-list for method input_type
-	96, // [96:96] is the sub-list for extension type_name
-	96, // [96:96] is the sub-list for extension extendee
-	0,  // [0:96] is the sub-list for field type_name
+	14,  // 0: aether.v1.UpstreamMessage.init:type_name -> aether.v1.InitConnection
+	15,  // 1: aether.v1.UpstreamMessage.send:type_name -> aether.v1.SendMessage
+	16,  // 2: aether.v1.UpstreamMessage.switch_workspace:type_name -> aether.v1.SwitchWorkspace
+	17,  // 3: aether.v1.UpstreamMessage.kv_op:type_name -> aether.v1.KVOperation
+	18,  // 4: aether.v1.UpstreamMessage.create_task:type_name -> aether.v1.CreateTaskRequest
+	19,  // 5: aether.v1.UpstreamMessage.checkpoint_op:type_name -> aether.v1.CheckpointOperation
+	20,  // 6: aether.v1.UpstreamMessage.admin_query:type_name -> aether.v1.AdminQuery
+	21,  // 7: aether.v1.UpstreamMessage.session_op:type_name -> aether.v1.SessionOperation
+	22,  // 8: aether.v1.UpstreamMessage.task_query:type_name -> aether.v1.TaskQuery
+	23,  // 9: aether.v1.UpstreamMessage.task_op:type_name -> aether.v1.TaskOperation
+	24,  // 10: aether.v1.UpstreamMessage.workspace_op:type_name -> aether.v1.WorkspaceOperation
+	25,  // 11: aether.v1.UpstreamMessage.agent_op:type_name -> aether.v1.AgentOperation
+	26,  // 12: aether.v1.UpstreamMessage.acl_op:type_name -> aether.v1.ACLOperation
+	27,  // 13: aether.v1.UpstreamMessage.progress:type_name -> aether.v1.ProgressReport
+	28,  // 14: aether.v1.UpstreamMessage.workflow_op:type_name -> aether.v1.WorkflowOperation
+	29,  // 15: aether.v1.UpstreamMessage.workflow_response:type_name -> aether.v1.WorkflowResponse
+	30,  // 16: aether.v1.UpstreamMessage.token_op:type_name -> aether.v1.TokenOperation
+	31,  // 17: aether.v1.UpstreamMessage.audit_query:type_name -> aether.v1.AuditQuery
+	32,  // 18: aether.v1.UpstreamMessage.authority_grant_op:type_name -> aether.v1.AuthorityGrantOperation
+	3,   // 19: aether.v1.UpstreamMessage.proxy_http_request:type_name -> aether.v1.ProxyHttpRequest
+	4,   // 20: aether.v1.UpstreamMessage.proxy_http_body_chunk:type_name -> aether.v1.ProxyHttpBodyChunk
+	8,   // 21: aether.v1.UpstreamMessage.tunnel_open:type_name -> aether.v1.TunnelOpen
+	9,   // 22: aether.v1.UpstreamMessage.tunnel_data:type_name -> aether.v1.TunnelData
+	10,  // 23: aether.v1.UpstreamMessage.tunnel_close:type_name -> aether.v1.TunnelClose
+	5,   // 24: aether.v1.UpstreamMessage.proxy_http_response:type_name -> aether.v1.ProxyHttpResponse
+	11,  // 25: aether.v1.UpstreamMessage.tunnel_ack:type_name -> aether.v1.TunnelAck
+	33,  // 26: aether.v1.UpstreamMessage.resolve_authority_request:type_name -> aether.v1.ResolveAuthorityRequest
+	34,  // 27: aether.v1.UpstreamMessage.connection_status_request:type_name -> aether.v1.ConnectionStatusRequest
+	35,  // 28: aether.v1.UpstreamMessage.submit_audit_event:type_name -> aether.v1.SubmitAuditEventRequest
+	36,  // 29: aether.v1.UpstreamMessage.authority_request_op:type_name -> aether.v1.AuthorityRequestOperation
+	37,  // 30: aether.v1.UpstreamMessage.task_subscription_op:type_name -> aether.v1.TaskSubscriptionOperation
+	38,  // 31: aether.v1.UpstreamMessage.ack:type_name -> aether.v1.DeliveryAck
+	39,  // 32: aether.v1.UpstreamMessage.reauthenticate:type_name -> aether.v1.Reauthenticate
+	40,  // 33: aether.v1.UpstreamMessage.update_filters:type_name -> aether.v1.DeliveryOptions
+	41,  // 34: aether.v1.UpstreamMessage.heartbeat:type_name -> aether.v1.Heartbeat
+	42,  // 35: aether.v1.UpstreamMessage.where_is:type_name -> aether.v1.MessageStatusRequest
+	43,  // 36: aether.v1.UpstreamMessage.await_replies:type_name -> aether.v1.AwaitReplies
+	44,  // 37: aether.v1.UpstreamMessage.serve_calls:type_name -> aether.v1.ServeCalls
+	45,  // 38: aether.v1.UpstreamMessage.append_task_events:type_name -> aether.v1.AppendTaskEvents
+	46,  // 39: aether.v1.UpstreamMessage.subscribe_task_events:type_name -> aether.v1.SubscribeTaskEvents
+	47,  // 40: aether.v1.UpstreamMessage.unsubscribe_task_events:type_name -> aether.v1.UnsubscribeTaskEvents
+	48,  // 41: aether.v1.UpstreamMessage.conversation_query:type_name -> aether.v1.ConversationQuery
+	7,   // 42: aether.v1.UpstreamMessage.proxy_http_control:type_name -> aether.v1.ProxyHttpControl
+	1,   // 43: aether.v1.UpstreamMessage.batch:type_name -> aether.v1.UpstreamMessage
+	49,  // 44: aether.v1.DownstreamMessage.msg:type_name -> aether.v1.IncomingMessage
+	50,  // 45: aether.v1.DownstreamMessage.config:type_name -> aether.v1.ConfigSnapshot
+	51,  // 46: aether.v1.DownstreamMessage.signal:type_name -> aether.v1.Signal
+	52,  // 47: aether.v1.DownstreamMessage.error:type_name -> aether.v1.ErrorResponse
+	53,  // 48: aether.v1.DownstreamMessage.kv:type_name -> aether.v1.KVResponse
+	54,  // 49: aether.v1.DownstreamMessage.task_assignment:type_name -> aether.v1.TaskAssignment
+	55,  // 50: aether.v1.DownstreamMessage.connection_ack:type_name -> aether.v1.ConnectionAck
+	56,  // 51: aether.v1.DownstreamMessage.checkpoint:type_name -> aether.v1.CheckpointResponse
+	57,  // 52: aether.v1.DownstreamMessage.admin:type_name -> aether.v1.AdminResponse
+	58,  // 53: aether.v1.DownstreamMessage.session_response:type_name -> aether.v1.SessionOperationResponse
+	59,  // 54: aether.v1.DownstreamMessage.task_query:type_name -> aether.v1.TaskQueryResponse
+	60,  // 55: aether.v1.DownstreamMessage.task_op:type_name -> aether.v1.TaskOperationResponse
+	61,  // 56: aether.v1.DownstreamMessage.workspace:type_name -> aether.v1.WorkspaceResponse
+	62,  // 57: aether.v1.DownstreamMessage.agent:type_name -> aether.v1.AgentResponse
+	63,  // 58: aether.v1.DownstreamMessage.acl:type_name -> aether.v1.ACLResponse
+	64,  // 59: aether.v1.DownstreamMessage.progress_update:type_name -> aether.v1.ProgressUpdate
+	29,  // 60: aether.v1.DownstreamMessage.workflow_response:type_name -> aether.v1.WorkflowResponse
+	28,  // 61: aether.v1.DownstreamMessage.workflow_op:type_name -> aether.v1.WorkflowOperation
+	65,  // 62: aether.v1.DownstreamMessage.token:type_name -> aether.v1.TokenResponse
+	66,  // 63: aether.v1.DownstreamMessage.audit_response:type_name -> aether.v1.AuditQueryResponse
+	67,  // 64: aether.v1.DownstreamMessage.authority_grant:type_name -> aether.v1.AuthorityGrantResponse
+	68,  // 65: aether.v1.DownstreamMessage.create_task:type_name -> aether.v1.CreateTaskResponse
+	5,   // 66: aether.v1.DownstreamMessage.proxy_http_response:type_name -> aether.v1.ProxyHttpResponse
+	4,   // 67: aether.v1.DownstreamMessage.proxy_http_body_chunk:type_name -> aether.v1.ProxyHttpBodyChunk
+	11,  // 68: aether.v1.DownstreamMessage.tunnel_ack:type_name -> aether.v1.TunnelAck
+	10,  // 69: aether.v1.DownstreamMessage.tunnel_close:type_name -> aether.v1.TunnelClose
+	9,   // 70: aether.v1.DownstreamMessage.tunnel_data:type_name -> aether.v1.TunnelData
+	3,   // 71: aether.v1.DownstreamMessage.proxy_http_request:type_name -> aether.v1.ProxyHttpRequest
+	69,  // 72: aether.v1.DownstreamMessage.resolve_authority_response:type_name -> aether.v1.ResolveAuthorityResponse
+	70,  // 73: aether.v1.DownstreamMessage.connection_status_response:type_name -> aether.v1.ConnectionStatusResponse
+	71,  // 74: aether.v1.DownstreamMessage.authority_grant_revocation:type_name -> aether.v1.AuthorityGrantRevocation
+	72,  // 75: aether.v1.DownstreamMessage.submit_audit_event_response:type_name -> aether.v1.SubmitAuditEventResponse
+	73,  // 76: aether.v1.DownstreamMessage.authority_request_response:type_name -> aether.v1.AuthorityRequestOperationResponse
+	74,  // 77: aether.v1.DownstreamMessage.authority_request_event:type_name -> aether.v1.AuthorityRequestEvent
+	75,  // 78: aether.v1.DownstreamMessage.task_hibernated:type_name -> aether.v1.TaskHibernated
+	76,  // 79: aether.v1.DownstreamMessage.task_subscription_response:type_name -> aether.v1.TaskSubscriptionOperationResponse
+	77,  // 80: aether.v1.DownstreamMessage.task_event:type_name -> aether.v1.TaskEvent
+	78,  // 81: aether.v1.DownstreamMessage.receipt:type_name -> aether.v1.SendReceipt
+	79,  // 82: aether.v1.DownstreamMessage.gap:type_name -> aether.v1.HistoryGap
+	41,  // 83: aether.v1.DownstreamMessage.heartbeat:type_name -> aether.v1.Heartbeat
+	80,  // 84: aether.v1.DownstreamMessage.credential_expiring:type_name -> aether.v1.CredentialExpiring
+	81,  // 85: aether.v1.DownstreamMessage.workspace_switched:type_name -> aether.v1.WorkspaceSwitched
+	82,  // 86: aether.v1.DownstreamMessage.message_status:type_name -> aether.v1.MessageStatus
+	83,  // 87: aether.v1.DownstreamMessage.reauthenticated:type_name -> aether.v1.Reauthenticated
+	84,  // 88: aether.v1.DownstreamMessage.dead_letter:type_name -> aether.v1.DeadLetterNotice
+	49,  // 89: aether.v1.DownstreamMessage.reply:type_name -> aether.v1.IncomingMessage
+	85,  // 90: aether.v1.DownstreamMessage.serve_calls:type_name -> aether.v1.ServeCallsResponse
+	86,  // 91: aether.v1.DownstreamMessage.append_task_events:type_name -> aether.v1.AppendTaskEventsResponse
+	87,  // 92: aether.v1.DownstreamMessage.subscribe_task_events:type_name -> aether.v1.SubscribeTaskEventsResponse
+	88,  // 93: aether.v1.DownstreamMessage.task_event_batch:type_name -> aether.v1.TaskEventBatch
+	89,  // 94: aether.v1.DownstreamMessage.conversation:type_name -> aether.v1.ConversationResponse
+	90,  // 95: aether.v1.DownstreamMessage.turn_ended:type_name -> aether.v1.TurnEnded
+	7,   // 96: aether.v1.DownstreamMessage.proxy_http_control:type_name -> aether.v1.ProxyHttpControl
+	2,   // 97: aether.v1.DownstreamMessage.batch:type_name -> aether.v1.DownstreamMessage
+	12,  // 98: aether.v1.ProxyHttpRequest.headers:type_name -> aether.v1.ProxyHttpRequest.HeadersEntry
+	91,  // 99: aether.v1.ProxyHttpRequest.authorization:type_name -> aether.v1.AuthorizationContext
+	13,  // 100: aether.v1.ProxyHttpResponse.headers:type_name -> aether.v1.ProxyHttpResponse.HeadersEntry
+	6,   // 101: aether.v1.ProxyHttpResponse.error:type_name -> aether.v1.ProxyError
+	0,   // 102: aether.v1.ProxyError.kind:type_name -> aether.v1.ProxyError.Kind
+	1,   // 103: aether.v1.AetherGateway.Connect:input_type -> aether.v1.UpstreamMessage
+	2,   // 104: aether.v1.AetherGateway.Connect:output_type -> aether.v1.DownstreamMessage
+	104, // [104:105] is the sub-list for method output_type
+	103, // [103:104] is the sub-list for method input_type
+	103, // [103:103] is the sub-list for extension type_name
+	103, // [103:103] is the sub-list for extension extendee
+	0,   // [0:103] is the sub-list for field type_name
 }
 
 func init() { file_aether_v1_gateway_proto_init() }
@@ -2350,6 +2916,7 @@ func file_aether_v1_gateway_proto_init() {
 		(*UpstreamMessage_SubscribeTaskEvents)(nil),
 		(*UpstreamMessage_UnsubscribeTaskEvents)(nil),
 		(*UpstreamMessage_ConversationQuery)(nil),
+		(*UpstreamMessage_ProxyHttpControl)(nil),
 	}
 	file_aether_v1_gateway_proto_msgTypes[1].OneofWrappers = []any{
 		(*DownstreamMessage_Msg)(nil),
@@ -2404,19 +2971,21 @@ func file_aether_v1_gateway_proto_init() {
 		(*DownstreamMessage_TaskEventBatch)(nil),
 		(*DownstreamMessage_Conversation)(nil),
 		(*DownstreamMessage_TurnEnded)(nil),
+		(*DownstreamMessage_ProxyHttpControl)(nil),
 	}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_aether_v1_gateway_proto_rawDesc), len(file_aether_v1_gateway_proto_rawDesc)),
-			NumEnums:      0,
-			NumMessages:   9,
+			NumEnums:      1,
+			NumMessages:   13,
 			NumExtensions: 0,
 			NumServices:   1,
 		},
 		GoTypes:           file_aether_v1_gateway_proto_goTypes,
 		DependencyIndexes: file_aether_v1_gateway_proto_depIdxs,
+		EnumInfos:         file_aether_v1_gateway_proto_enumTypes,
 		MessageInfos:      file_aether_v1_gateway_proto_msgTypes,
 	}.Build()
 	File_aether_v1_gateway_proto = out.File

@@ -7,6 +7,7 @@ from aether.proto import messaging_pb2 as _messaging_pb2
 from aether.proto import progress_pb2 as _progress_pb2
 from aether.proto import task_pb2 as _task_pb2
 from google.protobuf.internal import containers as _containers
+from google.protobuf.internal import enum_type_wrapper as _enum_type_wrapper
 from google.protobuf import descriptor as _descriptor
 from google.protobuf import message as _message
 from typing import ClassVar as _ClassVar, Iterable as _Iterable, Mapping as _Mapping, Optional as _Optional, Union as _Union
@@ -14,7 +15,7 @@ from typing import ClassVar as _ClassVar, Iterable as _Iterable, Mapping as _Map
 DESCRIPTOR: _descriptor.FileDescriptor
 
 class DownstreamMessage(_message.Message):
-    __slots__ = ["acl", "active_extensions", "admin", "agent", "append_task_events", "audit_response", "authority_grant", "authority_grant_revocation", "authority_request_event", "authority_request_response", "batch", "checkpoint", "config", "connection_ack", "connection_status_response", "conversation", "create_task", "credential_expiring", "dead_letter", "error", "gap", "heartbeat", "kv", "message_status", "msg", "progress_update", "proxy_http_body_chunk", "proxy_http_request", "proxy_http_response", "reauthenticated", "receipt", "reply", "resolve_authority_response", "serve_calls", "session_response", "signal", "submit_audit_event_response", "subscribe_task_events", "task_assignment", "task_event", "task_event_batch", "task_hibernated", "task_op", "task_query", "task_subscription_response", "token", "tunnel_ack", "tunnel_close", "tunnel_data", "turn_ended", "workflow_op", "workflow_response", "workspace", "workspace_switched"]
+    __slots__ = ["acl", "active_extensions", "admin", "agent", "append_task_events", "audit_response", "authority_grant", "authority_grant_revocation", "authority_request_event", "authority_request_response", "batch", "checkpoint", "config", "connection_ack", "connection_status_response", "conversation", "create_task", "credential_expiring", "dead_letter", "error", "gap", "heartbeat", "kv", "message_status", "msg", "progress_update", "proxy_http_body_chunk", "proxy_http_control", "proxy_http_request", "proxy_http_response", "reauthenticated", "receipt", "reply", "resolve_authority_response", "serve_calls", "session_response", "signal", "submit_audit_event_response", "subscribe_task_events", "task_assignment", "task_event", "task_event_batch", "task_hibernated", "task_op", "task_query", "task_subscription_response", "token", "tunnel_ack", "tunnel_close", "tunnel_data", "turn_ended", "workflow_op", "workflow_response", "workspace", "workspace_switched"]
     ACL_FIELD_NUMBER: _ClassVar[int]
     ACTIVE_EXTENSIONS_FIELD_NUMBER: _ClassVar[int]
     ADMIN_FIELD_NUMBER: _ClassVar[int]
@@ -42,6 +43,7 @@ class DownstreamMessage(_message.Message):
     MSG_FIELD_NUMBER: _ClassVar[int]
     PROGRESS_UPDATE_FIELD_NUMBER: _ClassVar[int]
     PROXY_HTTP_BODY_CHUNK_FIELD_NUMBER: _ClassVar[int]
+    PROXY_HTTP_CONTROL_FIELD_NUMBER: _ClassVar[int]
     PROXY_HTTP_REQUEST_FIELD_NUMBER: _ClassVar[int]
     PROXY_HTTP_RESPONSE_FIELD_NUMBER: _ClassVar[int]
     REAUTHENTICATED_FIELD_NUMBER: _ClassVar[int]
@@ -96,6 +98,7 @@ class DownstreamMessage(_message.Message):
     msg: _messaging_pb2.IncomingMessage
     progress_update: _progress_pb2.ProgressUpdate
     proxy_http_body_chunk: ProxyHttpBodyChunk
+    proxy_http_control: ProxyHttpControl
     proxy_http_request: ProxyHttpRequest
     proxy_http_response: ProxyHttpResponse
     reauthenticated: _connection_pb2.Reauthenticated
@@ -123,19 +126,121 @@ class DownstreamMessage(_message.Message):
     workflow_response: _task_pb2.WorkflowResponse
     workspace: _admin_pb2.WorkspaceResponse
     workspace_switched: _connection_pb2.WorkspaceSwitched
-    def __init__(self, msg: _Optional[_Union[_messaging_pb2.IncomingMessage, _Mapping]] = ..., config: _Optional[_Union[_connection_pb2.ConfigSnapshot, _Mapping]] = ..., signal: _Optional[_Union[_connection_pb2.Signal, _Mapping]] = ..., error: _Optional[_Union[_connection_pb2.ErrorResponse, _Mapping]] = ..., kv: _Optional[_Union[_kv_pb2.KVResponse, _Mapping]] = ..., task_assignment: _Optional[_Union[_task_pb2.TaskAssignment, _Mapping]] = ..., connection_ack: _Optional[_Union[_connection_pb2.ConnectionAck, _Mapping]] = ..., checkpoint: _Optional[_Union[_kv_pb2.CheckpointResponse, _Mapping]] = ..., admin: _Optional[_Union[_admin_pb2.AdminResponse, _Mapping]] = ..., session_response: _Optional[_Union[_admin_pb2.SessionOperationResponse, _Mapping]] = ..., task_query: _Optional[_Union[_task_pb2.TaskQueryResponse, _Mapping]] = ..., task_op: _Optional[_Union[_task_pb2.TaskOperationResponse, _Mapping]] = ..., workspace: _Optional[_Union[_admin_pb2.WorkspaceResponse, _Mapping]] = ..., agent: _Optional[_Union[_admin_pb2.AgentResponse, _Mapping]] = ..., acl: _Optional[_Union[_admin_pb2.ACLResponse, _Mapping]] = ..., progress_update: _Optional[_Union[_progress_pb2.ProgressUpdate, _Mapping]] = ..., workflow_response: _Optional[_Union[_task_pb2.WorkflowResponse, _Mapping]] = ..., workflow_op: _Optional[_Union[_task_pb2.WorkflowOperation, _Mapping]] = ..., token: _Optional[_Union[_admin_pb2.TokenResponse, _Mapping]] = ..., audit_response: _Optional[_Union[_admin_pb2.AuditQueryResponse, _Mapping]] = ..., authority_grant: _Optional[_Union[_authority_pb2.AuthorityGrantResponse, _Mapping]] = ..., create_task: _Optional[_Union[_task_pb2.CreateTaskResponse, _Mapping]] = ..., proxy_http_response: _Optional[_Union[ProxyHttpResponse, _Mapping]] = ..., proxy_http_body_chunk: _Optional[_Union[ProxyHttpBodyChunk, _Mapping]] = ..., tunnel_ack: _Optional[_Union[TunnelAck, _Mapping]] = ..., tunnel_close: _Optional[_Union[TunnelClose, _Mapping]] = ..., tunnel_data: _Optional[_Union[TunnelData, _Mapping]] = ..., proxy_http_request: _Optional[_Union[ProxyHttpRequest, _Mapping]] = ..., resolve_authority_response: _Optional[_Union[_authority_pb2.ResolveAuthorityResponse, _Mapping]] = ..., connection_status_response: _Optional[_Union[_connection_pb2.ConnectionStatusResponse, _Mapping]] = ..., authority_grant_revocation: _Optional[_Union[_authority_pb2.AuthorityGrantRevocation, _Mapping]] = ..., submit_audit_event_response: _Optional[_Union[_admin_pb2.SubmitAuditEventResponse, _Mapping]] = ..., authority_request_response: _Optional[_Union[_authority_pb2.AuthorityRequestOperationResponse, _Mapping]] = ..., authority_request_event: _Optional[_Union[_authority_pb2.AuthorityRequestEvent, _Mapping]] = ..., task_hibernated: _Optional[_Union[_task_pb2.TaskHibernated, _Mapping]] = ..., task_subscription_response: _Optional[_Union[_task_pb2.TaskSubscriptionOperationResponse, _Mapping]] = ..., task_event: _Optional[_Union[_task_pb2.TaskEvent, _Mapping]] = ..., receipt: _Optional[_Union[_messaging_pb2.SendReceipt, _Mapping]] = ..., gap: _Optional[_Union[_messaging_pb2.HistoryGap, _Mapping]] = ..., heartbeat: _Optional[_Union[_connection_pb2.Heartbeat, _Mapping]] = ..., credential_expiring: _Optional[_Union[_connection_pb2.CredentialExpiring, _Mapping]] = ..., workspace_switched: _Optional[_Union[_connection_pb2.WorkspaceSwitched, _Mapping]] = ..., message_status: _Optional[_Union[_messaging_pb2.MessageStatus, _Mapping]] = ..., reauthenticated: _Optional[_Union[_connection_pb2.Reauthenticated, _Mapping]] = ..., dead_letter: _Optional[_Union[_messaging_pb2.DeadLetterNotice, _Mapping]] = ..., reply: _Optional[_Union[_messaging_pb2.IncomingMessage, _Mapping]] = ..., serve_calls: _Optional[_Union[_call_pb2.ServeCallsResponse, _Mapping]] = ..., append_task_events: _Optional[_Union[_call_pb2.AppendTaskEventsResponse, _Mapping]] = ..., subscribe_task_events: _Optional[_Union[_call_pb2.SubscribeTaskEventsResponse, _Mapping]] = ..., task_event_batch: _Optional[_Union[_call_pb2.TaskEventBatch, _Mapping]] = ..., conversation: _Optional[_Union[_call_pb2.ConversationResponse, _Mapping]] = ..., turn_ended: _Optional[_Union[_call_pb2.TurnEnded, _Mapping]] = ..., active_extensions: _Optional[_Iterable[str]] = ..., batch: _Optional[_Iterable[_Union[DownstreamMessage, _Mapping]]] = ...) -> None: ...
+    def __init__(self, msg: _Optional[_Union[_messaging_pb2.IncomingMessage, _Mapping]] = ..., config: _Optional[_Union[_connection_pb2.ConfigSnapshot, _Mapping]] = ..., signal: _Optional[_Union[_connection_pb2.Signal, _Mapping]] = ..., error: _Optional[_Union[_connection_pb2.ErrorResponse, _Mapping]] = ..., kv: _Optional[_Union[_kv_pb2.KVResponse, _Mapping]] = ..., task_assignment: _Optional[_Union[_task_pb2.TaskAssignment, _Mapping]] = ..., connection_ack: _Optional[_Union[_connection_pb2.ConnectionAck, _Mapping]] = ..., checkpoint: _Optional[_Union[_kv_pb2.CheckpointResponse, _Mapping]] = ..., admin: _Optional[_Union[_admin_pb2.AdminResponse, _Mapping]] = ..., session_response: _Optional[_Union[_admin_pb2.SessionOperationResponse, _Mapping]] = ..., task_query: _Optional[_Union[_task_pb2.TaskQueryResponse, _Mapping]] = ..., task_op: _Optional[_Union[_task_pb2.TaskOperationResponse, _Mapping]] = ..., workspace: _Optional[_Union[_admin_pb2.WorkspaceResponse, _Mapping]] = ..., agent: _Optional[_Union[_admin_pb2.AgentResponse, _Mapping]] = ..., acl: _Optional[_Union[_admin_pb2.ACLResponse, _Mapping]] = ..., progress_update: _Optional[_Union[_progress_pb2.ProgressUpdate, _Mapping]] = ..., workflow_response: _Optional[_Union[_task_pb2.WorkflowResponse, _Mapping]] = ..., workflow_op: _Optional[_Union[_task_pb2.WorkflowOperation, _Mapping]] = ..., token: _Optional[_Union[_admin_pb2.TokenResponse, _Mapping]] = ..., audit_response: _Optional[_Union[_admin_pb2.AuditQueryResponse, _Mapping]] = ..., authority_grant: _Optional[_Union[_authority_pb2.AuthorityGrantResponse, _Mapping]] = ..., create_task: _Optional[_Union[_task_pb2.CreateTaskResponse, _Mapping]] = ..., proxy_http_response: _Optional[_Union[ProxyHttpResponse, _Mapping]] = ..., proxy_http_body_chunk: _Optional[_Union[ProxyHttpBodyChunk, _Mapping]] = ..., tunnel_ack: _Optional[_Union[TunnelAck, _Mapping]] = ..., tunnel_close: _Optional[_Union[TunnelClose, _Mapping]] = ..., tunnel_data: _Optional[_Union[TunnelData, _Mapping]] = ..., proxy_http_request: _Optional[_Union[ProxyHttpRequest, _Mapping]] = ..., resolve_authority_response: _Optional[_Union[_authority_pb2.ResolveAuthorityResponse, _Mapping]] = ..., connection_status_response: _Optional[_Union[_connection_pb2.ConnectionStatusResponse, _Mapping]] = ..., authority_grant_revocation: _Optional[_Union[_authority_pb2.AuthorityGrantRevocation, _Mapping]] = ..., submit_audit_event_response: _Optional[_Union[_admin_pb2.SubmitAuditEventResponse, _Mapping]] = ..., authority_request_response: _Optional[_Union[_authority_pb2.AuthorityRequestOperationResponse, _Mapping]] = ..., authority_request_event: _Optional[_Union[_authority_pb2.AuthorityRequestEvent, _Mapping]] = ..., task_hibernated: _Optional[_Union[_task_pb2.TaskHibernated, _Mapping]] = ..., task_subscription_response: _Optional[_Union[_task_pb2.TaskSubscriptionOperationResponse, _Mapping]] = ..., task_event: _Optional[_Union[_task_pb2.TaskEvent, _Mapping]] = ..., receipt: _Optional[_Union[_messaging_pb2.SendReceipt, _Mapping]] = ..., gap: _Optional[_Union[_messaging_pb2.HistoryGap, _Mapping]] = ..., heartbeat: _Optional[_Union[_connection_pb2.Heartbeat, _Mapping]] = ..., credential_expiring: _Optional[_Union[_connection_pb2.CredentialExpiring, _Mapping]] = ..., workspace_switched: _Optional[_Union[_connection_pb2.WorkspaceSwitched, _Mapping]] = ..., message_status: _Optional[_Union[_messaging_pb2.MessageStatus, _Mapping]] = ..., reauthenticated: _Optional[_Union[_connection_pb2.Reauthenticated, _Mapping]] = ..., dead_letter: _Optional[_Union[_messaging_pb2.DeadLetterNotice, _Mapping]] = ..., reply: _Optional[_Union[_messaging_pb2.IncomingMessage, _Mapping]] = ..., serve_calls: _Optional[_Union[_call_pb2.ServeCallsResponse, _Mapping]] = ..., append_task_events: _Optional[_Union[_call_pb2.AppendTaskEventsResponse, _Mapping]] = ..., subscribe_task_events: _Optional[_Union[_call_pb2.SubscribeTaskEventsResponse, _Mapping]] = ..., task_event_batch: _Optional[_Union[_call_pb2.TaskEventBatch, _Mapping]] = ..., conversation: _Optional[_Union[_call_pb2.ConversationResponse, _Mapping]] = ..., turn_ended: _Optional[_Union[_call_pb2.TurnEnded, _Mapping]] = ..., proxy_http_control: _Optional[_Union[ProxyHttpControl, _Mapping]] = ..., active_extensions: _Optional[_Iterable[str]] = ..., batch: _Optional[_Iterable[_Union[DownstreamMessage, _Mapping]]] = ...) -> None: ...
+
+class ProxyError(_message.Message):
+    __slots__ = ["kind", "message", "retry_after_ms"]
+    class Kind(int, metaclass=_enum_type_wrapper.EnumTypeWrapper):
+        __slots__ = []
+    KIND_ACL_DENIED: ProxyError.Kind
+    KIND_DECODE_FAILED: ProxyError.Kind
+    KIND_DIAL_FAILED: ProxyError.Kind
+    KIND_FIELD_NUMBER: _ClassVar[int]
+    KIND_PAYLOAD_TOO_LARGE: ProxyError.Kind
+    KIND_SIDECAR_UNAVAILABLE: ProxyError.Kind
+    KIND_TIMEOUT: ProxyError.Kind
+    KIND_UNKNOWN: ProxyError.Kind
+    KIND_UPSTREAM_RESET: ProxyError.Kind
+    MESSAGE_FIELD_NUMBER: _ClassVar[int]
+    RETRY_AFTER_MS_FIELD_NUMBER: _ClassVar[int]
+    kind: ProxyError.Kind
+    message: str
+    retry_after_ms: int
+    def __init__(self, kind: _Optional[_Union[ProxyError.Kind, str]] = ..., message: _Optional[str] = ..., retry_after_ms: _Optional[int] = ...) -> None: ...
 
 class ProxyHttpBodyChunk(_message.Message):
-    __slots__ = []
-    def __init__(self) -> None: ...
+    __slots__ = ["data", "fin", "is_request", "request_id", "seq"]
+    DATA_FIELD_NUMBER: _ClassVar[int]
+    FIN_FIELD_NUMBER: _ClassVar[int]
+    IS_REQUEST_FIELD_NUMBER: _ClassVar[int]
+    REQUEST_ID_FIELD_NUMBER: _ClassVar[int]
+    SEQ_FIELD_NUMBER: _ClassVar[int]
+    data: bytes
+    fin: bool
+    is_request: bool
+    request_id: str
+    seq: int
+    def __init__(self, request_id: _Optional[str] = ..., is_request: bool = ..., seq: _Optional[int] = ..., data: _Optional[bytes] = ..., fin: bool = ...) -> None: ...
+
+class ProxyHttpControl(_message.Message):
+    __slots__ = ["cancel", "credit", "is_request", "request_id"]
+    CANCEL_FIELD_NUMBER: _ClassVar[int]
+    CREDIT_FIELD_NUMBER: _ClassVar[int]
+    IS_REQUEST_FIELD_NUMBER: _ClassVar[int]
+    REQUEST_ID_FIELD_NUMBER: _ClassVar[int]
+    cancel: bool
+    credit: int
+    is_request: bool
+    request_id: str
+    def __init__(self, request_id: _Optional[str] = ..., is_request: bool = ..., credit: _Optional[int] = ..., cancel: bool = ...) -> None: ...
 
 class ProxyHttpRequest(_message.Message):
-    __slots__ = []
-    def __init__(self) -> None: ...
+    __slots__ = ["app_workspace", "authorization", "backend_name", "body", "body_chunked", "follow_redirects", "headers", "max_response_body_bytes", "method", "path", "proxy_chain_depth", "request_id", "stream_idle_timeout_ms", "stream_response_indefinitely", "target_topic", "timeout_ms"]
+    class HeadersEntry(_message.Message):
+        __slots__ = ["key", "value"]
+        KEY_FIELD_NUMBER: _ClassVar[int]
+        VALUE_FIELD_NUMBER: _ClassVar[int]
+        key: str
+        value: str
+        def __init__(self, key: _Optional[str] = ..., value: _Optional[str] = ...) -> None: ...
+    APP_WORKSPACE_FIELD_NUMBER: _ClassVar[int]
+    AUTHORIZATION_FIELD_NUMBER: _ClassVar[int]
+    BACKEND_NAME_FIELD_NUMBER: _ClassVar[int]
+    BODY_CHUNKED_FIELD_NUMBER: _ClassVar[int]
+    BODY_FIELD_NUMBER: _ClassVar[int]
+    FOLLOW_REDIRECTS_FIELD_NUMBER: _ClassVar[int]
+    HEADERS_FIELD_NUMBER: _ClassVar[int]
+    MAX_RESPONSE_BODY_BYTES_FIELD_NUMBER: _ClassVar[int]
+    METHOD_FIELD_NUMBER: _ClassVar[int]
+    PATH_FIELD_NUMBER: _ClassVar[int]
+    PROXY_CHAIN_DEPTH_FIELD_NUMBER: _ClassVar[int]
+    REQUEST_ID_FIELD_NUMBER: _ClassVar[int]
+    STREAM_IDLE_TIMEOUT_MS_FIELD_NUMBER: _ClassVar[int]
+    STREAM_RESPONSE_INDEFINITELY_FIELD_NUMBER: _ClassVar[int]
+    TARGET_TOPIC_FIELD_NUMBER: _ClassVar[int]
+    TIMEOUT_MS_FIELD_NUMBER: _ClassVar[int]
+    app_workspace: str
+    authorization: _authority_pb2.AuthorizationContext
+    backend_name: str
+    body: bytes
+    body_chunked: bool
+    follow_redirects: bool
+    headers: _containers.ScalarMap[str, str]
+    max_response_body_bytes: int
+    method: str
+    path: str
+    proxy_chain_depth: int
+    request_id: str
+    stream_idle_timeout_ms: int
+    stream_response_indefinitely: bool
+    target_topic: str
+    timeout_ms: int
+    def __init__(self, request_id: _Optional[str] = ..., target_topic: _Optional[str] = ..., method: _Optional[str] = ..., path: _Optional[str] = ..., headers: _Optional[_Mapping[str, str]] = ..., body: _Optional[bytes] = ..., body_chunked: bool = ..., authorization: _Optional[_Union[_authority_pb2.AuthorizationContext, _Mapping]] = ..., app_workspace: _Optional[str] = ..., timeout_ms: _Optional[int] = ..., follow_redirects: bool = ..., backend_name: _Optional[str] = ..., stream_response_indefinitely: bool = ..., stream_idle_timeout_ms: _Optional[int] = ..., max_response_body_bytes: _Optional[int] = ..., proxy_chain_depth: _Optional[int] = ...) -> None: ...
 
 class ProxyHttpResponse(_message.Message):
-    __slots__ = []
-    def __init__(self) -> None: ...
+    __slots__ = ["body", "body_chunked", "error", "headers", "more_cookies", "request_id", "status_code"]
+    class HeadersEntry(_message.Message):
+        __slots__ = ["key", "value"]
+        KEY_FIELD_NUMBER: _ClassVar[int]
+        VALUE_FIELD_NUMBER: _ClassVar[int]
+        key: str
+        value: str
+        def __init__(self, key: _Optional[str] = ..., value: _Optional[str] = ...) -> None: ...
+    BODY_CHUNKED_FIELD_NUMBER: _ClassVar[int]
+    BODY_FIELD_NUMBER: _ClassVar[int]
+    ERROR_FIELD_NUMBER: _ClassVar[int]
+    HEADERS_FIELD_NUMBER: _ClassVar[int]
+    MORE_COOKIES_FIELD_NUMBER: _ClassVar[int]
+    REQUEST_ID_FIELD_NUMBER: _ClassVar[int]
+    STATUS_CODE_FIELD_NUMBER: _ClassVar[int]
+    body: bytes
+    body_chunked: bool
+    error: ProxyError
+    headers: _containers.ScalarMap[str, str]
+    more_cookies: _containers.RepeatedScalarFieldContainer[str]
+    request_id: str
+    status_code: int
+    def __init__(self, request_id: _Optional[str] = ..., status_code: _Optional[int] = ..., headers: _Optional[_Mapping[str, str]] = ..., body: _Optional[bytes] = ..., body_chunked: bool = ..., error: _Optional[_Union[ProxyError, _Mapping]] = ..., more_cookies: _Optional[_Iterable[str]] = ...) -> None: ...
 
 class TunnelAck(_message.Message):
     __slots__ = []
@@ -154,7 +259,7 @@ class TunnelOpen(_message.Message):
     def __init__(self) -> None: ...
 
 class UpstreamMessage(_message.Message):
-    __slots__ = ["ack", "acl_op", "active_extensions", "admin_query", "agent_op", "append_task_events", "audit_query", "authority_grant_op", "authority_request_op", "await_replies", "batch", "checkpoint_op", "connection_status_request", "conversation_query", "create_task", "heartbeat", "init", "kv_op", "progress", "proxy_http_body_chunk", "proxy_http_request", "proxy_http_response", "reauthenticate", "resolve_authority_request", "send", "serve_calls", "session_op", "submit_audit_event", "subscribe_task_events", "switch_workspace", "task_op", "task_query", "task_subscription_op", "token_op", "tunnel_ack", "tunnel_close", "tunnel_data", "tunnel_open", "unsubscribe_task_events", "update_filters", "where_is", "workflow_op", "workflow_response", "workspace_op"]
+    __slots__ = ["ack", "acl_op", "active_extensions", "admin_query", "agent_op", "append_task_events", "audit_query", "authority_grant_op", "authority_request_op", "await_replies", "batch", "checkpoint_op", "connection_status_request", "conversation_query", "create_task", "heartbeat", "init", "kv_op", "progress", "proxy_http_body_chunk", "proxy_http_control", "proxy_http_request", "proxy_http_response", "reauthenticate", "resolve_authority_request", "send", "serve_calls", "session_op", "submit_audit_event", "subscribe_task_events", "switch_workspace", "task_op", "task_query", "task_subscription_op", "token_op", "tunnel_ack", "tunnel_close", "tunnel_data", "tunnel_open", "unsubscribe_task_events", "update_filters", "where_is", "workflow_op", "workflow_response", "workspace_op"]
     ACK_FIELD_NUMBER: _ClassVar[int]
     ACL_OP_FIELD_NUMBER: _ClassVar[int]
     ACTIVE_EXTENSIONS_FIELD_NUMBER: _ClassVar[int]
@@ -175,6 +280,7 @@ class UpstreamMessage(_message.Message):
     KV_OP_FIELD_NUMBER: _ClassVar[int]
     PROGRESS_FIELD_NUMBER: _ClassVar[int]
     PROXY_HTTP_BODY_CHUNK_FIELD_NUMBER: _ClassVar[int]
+    PROXY_HTTP_CONTROL_FIELD_NUMBER: _ClassVar[int]
     PROXY_HTTP_REQUEST_FIELD_NUMBER: _ClassVar[int]
     PROXY_HTTP_RESPONSE_FIELD_NUMBER: _ClassVar[int]
     REAUTHENTICATE_FIELD_NUMBER: _ClassVar[int]
@@ -219,6 +325,7 @@ class UpstreamMessage(_message.Message):
     kv_op: _kv_pb2.KVOperation
     progress: _progress_pb2.ProgressReport
     proxy_http_body_chunk: ProxyHttpBodyChunk
+    proxy_http_control: ProxyHttpControl
     proxy_http_request: ProxyHttpRequest
     proxy_http_response: ProxyHttpResponse
     reauthenticate: _connection_pb2.Reauthenticate
@@ -243,4 +350,4 @@ class UpstreamMessage(_message.Message):
     workflow_op: _task_pb2.WorkflowOperation
     workflow_response: _task_pb2.WorkflowResponse
     workspace_op: _admin_pb2.WorkspaceOperation
-    def __init__(self, init: _Optional[_Union[_connection_pb2.InitConnection, _Mapping]] = ..., send: _Optional[_Union[_messaging_pb2.SendMessage, _Mapping]] = ..., switch_workspace: _Optional[_Union[_connection_pb2.SwitchWorkspace, _Mapping]] = ..., kv_op: _Optional[_Union[_kv_pb2.KVOperation, _Mapping]] = ..., create_task: _Optional[_Union[_task_pb2.CreateTaskRequest, _Mapping]] = ..., checkpoint_op: _Optional[_Union[_kv_pb2.CheckpointOperation, _Mapping]] = ..., admin_query: _Optional[_Union[_admin_pb2.AdminQuery, _Mapping]] = ..., session_op: _Optional[_Union[_admin_pb2.SessionOperation, _Mapping]] = ..., task_query: _Optional[_Union[_task_pb2.TaskQuery, _Mapping]] = ..., task_op: _Optional[_Union[_task_pb2.TaskOperation, _Mapping]] = ..., workspace_op: _Optional[_Union[_admin_pb2.WorkspaceOperation, _Mapping]] = ..., agent_op: _Optional[_Union[_admin_pb2.AgentOperation, _Mapping]] = ..., acl_op: _Optional[_Union[_admin_pb2.ACLOperation, _Mapping]] = ..., progress: _Optional[_Union[_progress_pb2.ProgressReport, _Mapping]] = ..., workflow_op: _Optional[_Union[_task_pb2.WorkflowOperation, _Mapping]] = ..., workflow_response: _Optional[_Union[_task_pb2.WorkflowResponse, _Mapping]] = ..., token_op: _Optional[_Union[_admin_pb2.TokenOperation, _Mapping]] = ..., audit_query: _Optional[_Union[_admin_pb2.AuditQuery, _Mapping]] = ..., authority_grant_op: _Optional[_Union[_authority_pb2.AuthorityGrantOperation, _Mapping]] = ..., proxy_http_request: _Optional[_Union[ProxyHttpRequest, _Mapping]] = ..., proxy_http_body_chunk: _Optional[_Union[ProxyHttpBodyChunk, _Mapping]] = ..., tunnel_open: _Optional[_Union[TunnelOpen, _Mapping]] = ..., tunnel_data: _Optional[_Union[TunnelData, _Mapping]] = ..., tunnel_close: _Optional[_Union[TunnelClose, _Mapping]] = ..., proxy_http_response: _Optional[_Union[ProxyHttpResponse, _Mapping]] = ..., tunnel_ack: _Optional[_Union[TunnelAck, _Mapping]] = ..., resolve_authority_request: _Optional[_Union[_authority_pb2.ResolveAuthorityRequest, _Mapping]] = ..., connection_status_request: _Optional[_Union[_connection_pb2.ConnectionStatusRequest, _Mapping]] = ..., submit_audit_event: _Optional[_Union[_admin_pb2.SubmitAuditEventRequest, _Mapping]] = ..., authority_request_op: _Optional[_Union[_authority_pb2.AuthorityRequestOperation, _Mapping]] = ..., task_subscription_op: _Optional[_Union[_task_pb2.TaskSubscriptionOperation, _Mapping]] = ..., ack: _Optional[_Union[_messaging_pb2.DeliveryAck, _Mapping]] = ..., reauthenticate: _Optional[_Union[_connection_pb2.Reauthenticate, _Mapping]] = ..., update_filters: _Optional[_Union[_connection_pb2.DeliveryOptions, _Mapping]] = ..., heartbeat: _Optional[_Union[_connection_pb2.Heartbeat, _Mapping]] = ..., where_is: _Optional[_Union[_messaging_pb2.MessageStatusRequest, _Mapping]] = ..., await_replies: _Optional[_Union[_messaging_pb2.AwaitReplies, _Mapping]] = ..., serve_calls: _Optional[_Union[_call_pb2.ServeCalls, _Mapping]] = ..., append_task_events: _Optional[_Union[_call_pb2.AppendTaskEvents, _Mapping]] = ..., subscribe_task_events: _Optional[_Union[_call_pb2.SubscribeTaskEvents, _Mapping]] = ..., unsubscribe_task_events: _Optional[_Union[_call_pb2.UnsubscribeTaskEvents, _Mapping]] = ..., conversation_query: _Optional[_Union[_call_pb2.ConversationQuery, _Mapping]] = ..., active_extensions: _Optional[_Iterable[str]] = ..., batch: _Optional[_Iterable[_Union[UpstreamMessage, _Mapping]]] = ...) -> None: ...
+    def __init__(self, init: _Optional[_Union[_connection_pb2.InitConnection, _Mapping]] = ..., send: _Optional[_Union[_messaging_pb2.SendMessage, _Mapping]] = ..., switch_workspace: _Optional[_Union[_connection_pb2.SwitchWorkspace, _Mapping]] = ..., kv_op: _Optional[_Union[_kv_pb2.KVOperation, _Mapping]] = ..., create_task: _Optional[_Union[_task_pb2.CreateTaskRequest, _Mapping]] = ..., checkpoint_op: _Optional[_Union[_kv_pb2.CheckpointOperation, _Mapping]] = ..., admin_query: _Optional[_Union[_admin_pb2.AdminQuery, _Mapping]] = ..., session_op: _Optional[_Union[_admin_pb2.SessionOperation, _Mapping]] = ..., task_query: _Optional[_Union[_task_pb2.TaskQuery, _Mapping]] = ..., task_op: _Optional[_Union[_task_pb2.TaskOperation, _Mapping]] = ..., workspace_op: _Optional[_Union[_admin_pb2.WorkspaceOperation, _Mapping]] = ..., agent_op: _Optional[_Union[_admin_pb2.AgentOperation, _Mapping]] = ..., acl_op: _Optional[_Union[_admin_pb2.ACLOperation, _Mapping]] = ..., progress: _Optional[_Union[_progress_pb2.ProgressReport, _Mapping]] = ..., workflow_op: _Optional[_Union[_task_pb2.WorkflowOperation, _Mapping]] = ..., workflow_response: _Optional[_Union[_task_pb2.WorkflowResponse, _Mapping]] = ..., token_op: _Optional[_Union[_admin_pb2.TokenOperation, _Mapping]] = ..., audit_query: _Optional[_Union[_admin_pb2.AuditQuery, _Mapping]] = ..., authority_grant_op: _Optional[_Union[_authority_pb2.AuthorityGrantOperation, _Mapping]] = ..., proxy_http_request: _Optional[_Union[ProxyHttpRequest, _Mapping]] = ..., proxy_http_body_chunk: _Optional[_Union[ProxyHttpBodyChunk, _Mapping]] = ..., tunnel_open: _Optional[_Union[TunnelOpen, _Mapping]] = ..., tunnel_data: _Optional[_Union[TunnelData, _Mapping]] = ..., tunnel_close: _Optional[_Union[TunnelClose, _Mapping]] = ..., proxy_http_response: _Optional[_Union[ProxyHttpResponse, _Mapping]] = ..., tunnel_ack: _Optional[_Union[TunnelAck, _Mapping]] = ..., resolve_authority_request: _Optional[_Union[_authority_pb2.ResolveAuthorityRequest, _Mapping]] = ..., connection_status_request: _Optional[_Union[_connection_pb2.ConnectionStatusRequest, _Mapping]] = ..., submit_audit_event: _Optional[_Union[_admin_pb2.SubmitAuditEventRequest, _Mapping]] = ..., authority_request_op: _Optional[_Union[_authority_pb2.AuthorityRequestOperation, _Mapping]] = ..., task_subscription_op: _Optional[_Union[_task_pb2.TaskSubscriptionOperation, _Mapping]] = ..., ack: _Optional[_Union[_messaging_pb2.DeliveryAck, _Mapping]] = ..., reauthenticate: _Optional[_Union[_connection_pb2.Reauthenticate, _Mapping]] = ..., update_filters: _Optional[_Union[_connection_pb2.DeliveryOptions, _Mapping]] = ..., heartbeat: _Optional[_Union[_connection_pb2.Heartbeat, _Mapping]] = ..., where_is: _Optional[_Union[_messaging_pb2.MessageStatusRequest, _Mapping]] = ..., await_replies: _Optional[_Union[_messaging_pb2.AwaitReplies, _Mapping]] = ..., serve_calls: _Optional[_Union[_call_pb2.ServeCalls, _Mapping]] = ..., append_task_events: _Optional[_Union[_call_pb2.AppendTaskEvents, _Mapping]] = ..., subscribe_task_events: _Optional[_Union[_call_pb2.SubscribeTaskEvents, _Mapping]] = ..., unsubscribe_task_events: _Optional[_Union[_call_pb2.UnsubscribeTaskEvents, _Mapping]] = ..., conversation_query: _Optional[_Union[_call_pb2.ConversationQuery, _Mapping]] = ..., proxy_http_control: _Optional[_Union[ProxyHttpControl, _Mapping]] = ..., active_extensions: _Optional[_Iterable[str]] = ..., batch: _Optional[_Iterable[_Union[UpstreamMessage, _Mapping]]] = ...) -> None: ...

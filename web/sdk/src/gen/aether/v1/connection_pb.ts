@@ -412,6 +412,8 @@ export const BuildInfoSchema: GenMessage<BuildInfo> = /*@__PURE__*/
  *   urn:aether:flow   replies outside the acknowledgement window, ordered throttling
  *   urn:aether:tasks  stable worker addresses, idempotent task operations
  *   urn:aether:calls  calls, stored task events, conversations
+ *   urn:aether:http   flow control and cancellation of HTTP calls
+ *   urn:aether:http:server  the client serves HTTP calls
  *
  * @generated from message aether.v1.ExtensionDeclaration
  */

@@ -8,11 +8,11 @@
 // Field numbers from 100 on are extensions; a client that ignores them still has the full base
 // protocol.
 
-import type { GenFile, GenMessage, GenService } from "@bufbuild/protobuf/codegenv2";
-import { fileDesc, messageDesc, serviceDesc } from "@bufbuild/protobuf/codegenv2";
+import type { GenEnum, GenFile, GenMessage, GenService } from "@bufbuild/protobuf/codegenv2";
+import { enumDesc, fileDesc, messageDesc, serviceDesc } from "@bufbuild/protobuf/codegenv2";
 import type { ACLOperation, ACLResponse, AdminQuery, AdminResponse, AgentOperation, AgentResponse, AuditQuery, AuditQueryResponse, SessionOperation, SessionOperationResponse, SubmitAuditEventRequest, SubmitAuditEventResponse, TokenOperation, TokenResponse, WorkspaceOperation, WorkspaceResponse } from "./admin_pb.js";
 import { file_aether_v1_admin } from "./admin_pb.js";
-import type { AuthorityGrantOperation, AuthorityGrantResponse, AuthorityGrantRevocation, AuthorityRequestEvent, AuthorityRequestOperation, AuthorityRequestOperationResponse, ResolveAuthorityRequest, ResolveAuthorityResponse } from "./authority_pb.js";
+import type { AuthorityGrantOperation, AuthorityGrantResponse, AuthorityGrantRevocation, AuthorityRequestEvent, AuthorityRequestOperation, AuthorityRequestOperationResponse, AuthorizationContext, ResolveAuthorityRequest, ResolveAuthorityResponse } from "./authority_pb.js";
 import { file_aether_v1_authority } from "./authority_pb.js";
 import type { AppendTaskEvents, AppendTaskEventsResponse, ConversationQuery, ConversationResponse, ServeCalls, ServeCallsResponse, SubscribeTaskEvents, SubscribeTaskEventsResponse, TaskEventBatch, TurnEnded, UnsubscribeTaskEvents } from "./call_pb.js";
 import { file_aether_v1_call } from "./call_pb.js";
@@ -32,7 +32,7 @@ import type { Message } from "@bufbuild/protobuf";
  * Describes the file aether/v1/gateway.proto.
  */
 export const file_aether_v1_gateway: GenFile = /*@__PURE__*/
-  fileDesc("ChdhZXRoZXIvdjEvZ2F0ZXdheS5wcm90bxIJYWV0aGVyLnYxIqsSCg9VcHN0cmVhbU1lc3NhZ2USKQoEaW5pdBgBIAEoCzIZLmFldGhlci52MS5Jbml0Q29ubmVjdGlvbkgAEiYKBHNlbmQYAiABKAsyFi5hZXRoZXIudjEuU2VuZE1lc3NhZ2VIABI2ChBzd2l0Y2hfd29ya3NwYWNlGAMgASgLMhouYWV0aGVyLnYxLlN3aXRjaFdvcmtzcGFjZUgAEicKBWt2X29wGAQgASgLMhYuYWV0aGVyLnYxLktWT3BlcmF0aW9uSAASMwoLY3JlYXRlX3Rhc2sYBSABKAsyHC5hZXRoZXIudjEuQ3JlYXRlVGFza1JlcXVlc3RIABI3Cg1jaGVja3BvaW50X29wGAYgASgLMh4uYWV0aGVyLnYxLkNoZWNrcG9pbnRPcGVyYXRpb25IABIsCgthZG1pbl9xdWVyeRgHIAEoCzIVLmFldGhlci52MS5BZG1pblF1ZXJ5SAASMQoKc2Vzc2lvbl9vcBgIIAEoCzIbLmFldGhlci52MS5TZXNzaW9uT3BlcmF0aW9uSAASKgoKdGFza19xdWVyeRgJIAEoCzIULmFldGhlci52MS5UYXNrUXVlcnlIABIrCgd0YXNrX29wGAogASgLMhguYWV0aGVyLnYxLlRhc2tPcGVyYXRpb25IABI1Cgx3b3Jrc3BhY2Vfb3AYCyABKAsyHS5hZXRoZXIudjEuV29ya3NwYWNlT3BlcmF0aW9uSAASLQoIYWdlbnRfb3AYDCABKAsyGS5hZXRoZXIudjEuQWdlbnRPcGVyYXRpb25IABIpCgZhY2xfb3AYDSABKAsyFy5hZXRoZXIudjEuQUNMT3BlcmF0aW9uSAASLQoIcHJvZ3Jlc3MYDiABKAsyGS5hZXRoZXIudjEuUHJvZ3Jlc3NSZXBvcnRIABIzCgt3b3JrZmxvd19vcBgPIAEoCzIcLmFldGhlci52MS5Xb3JrZmxvd09wZXJhdGlvbkgAEjgKEXdvcmtmbG93X3Jlc3BvbnNlGBAgASgLMhsuYWV0aGVyLnYxLldvcmtmbG93UmVzcG9uc2VIABItCgh0b2tlbl9vcBgRIAEoCzIZLmFldGhlci52MS5Ub2tlbk9wZXJhdGlvbkgAEiwKC2F1ZGl0X3F1ZXJ5GBIgASgLMhUuYWV0aGVyLnYxLkF1ZGl0UXVlcnlIABJAChJhdXRob3JpdHlfZ3JhbnRfb3AYEyABKAsyIi5hZXRoZXIudjEuQXV0aG9yaXR5R3JhbnRPcGVyYXRpb25IABI5ChJwcm94eV9odHRwX3JlcXVlc3QYFCABKAsyGy5hZXRoZXIudjEuUHJveHlIdHRwUmVxdWVzdEgAEj4KFXByb3h5X2h0dHBfYm9keV9jaHVuaxgVIAEoCzIdLmFldGhlci52MS5Qcm94eUh0dHBCb2R5Q2h1bmtIABIsCgt0dW5uZWxfb3BlbhgWIAEoCzIVLmFldGhlci52MS5UdW5uZWxPcGVuSAASLAoLdHVubmVsX2RhdGEYFyABKAsyFS5hZXRoZXIudjEuVHVubmVsRGF0YUgAEi4KDHR1bm5lbF9jbG9zZRgYIAEoCzIWLmFldGhlci52MS5UdW5uZWxDbG9zZUgAEjsKE3Byb3h5X2h0dHBfcmVzcG9uc2UYGSABKAsyHC5hZXRoZXIudjEuUHJveHlIdHRwUmVzcG9uc2VIABIqCgp0dW5uZWxfYWNrGBogASgLMhQuYWV0aGVyLnYxLlR1bm5lbEFja0gAEkcKGXJlc29sdmVfYXV0aG9yaXR5X3JlcXVlc3QYGyABKAsyIi5hZXRoZXIudjEuUmVzb2x2ZUF1dGhvcml0eVJlcXVlc3RIABJHChljb25uZWN0aW9uX3N0YXR1c19yZXF1ZXN0GBwgASgLMiIuYWV0aGVyLnYxLkNvbm5lY3Rpb25TdGF0dXNSZXF1ZXN0SAASQAoSc3VibWl0X2F1ZGl0X2V2ZW50GB0gASgLMiIuYWV0aGVyLnYxLlN1Ym1pdEF1ZGl0RXZlbnRSZXF1ZXN0SAASRAoUYXV0aG9yaXR5X3JlcXVlc3Rfb3AYHiABKAsyJC5hZXRoZXIudjEuQXV0aG9yaXR5UmVxdWVzdE9wZXJhdGlvbkgAEkQKFHRhc2tfc3Vic2NyaXB0aW9uX29wGB8gASgLMiQuYWV0aGVyLnYxLlRhc2tTdWJzY3JpcHRpb25PcGVyYXRpb25IABIlCgNhY2sYZCABKAsyFi5hZXRoZXIudjEuRGVsaXZlcnlBY2tIABIzCg5yZWF1dGhlbnRpY2F0ZRhlIAEoCzIZLmFldGhlci52MS5SZWF1dGhlbnRpY2F0ZUgAEjQKDnVwZGF0ZV9maWx0ZXJzGGYgASgLMhouYWV0aGVyLnYxLkRlbGl2ZXJ5T3B0aW9uc0gAEikKCWhlYXJ0YmVhdBhnIAEoCzIULmFldGhlci52MS5IZWFydGJlYXRIABIzCgh3aGVyZV9pcxhoIAEoCzIfLmFldGhlci52MS5NZXNzYWdlU3RhdHVzUmVxdWVzdEgAEjAKDWF3YWl0X3JlcGxpZXMYaSABKAsyFy5hZXRoZXIudjEuQXdhaXRSZXBsaWVzSAASLAoLc2VydmVfY2FsbHMYeCABKAsyFS5hZXRoZXIudjEuU2VydmVDYWxsc0gAEjkKEmFwcGVuZF90YXNrX2V2ZW50cxh5IAEoCzIbLmFldGhlci52MS5BcHBlbmRUYXNrRXZlbnRzSAASPwoVc3Vic2NyaWJlX3Rhc2tfZXZlbnRzGHogASgLMh4uYWV0aGVyLnYxLlN1YnNjcmliZVRhc2tFdmVudHNIABJDChd1bnN1YnNjcmliZV90YXNrX2V2ZW50cxh7IAEoCzIgLmFldGhlci52MS5VbnN1YnNjcmliZVRhc2tFdmVudHNIABI6ChJjb252ZXJzYXRpb25fcXVlcnkYfCABKAsyHC5hZXRoZXIudjEuQ29udmVyc2F0aW9uUXVlcnlIABIZChFhY3RpdmVfZXh0ZW5zaW9ucxggIAMoCRIpCgViYXRjaBhuIAMoCzIaLmFldGhlci52MS5VcHN0cmVhbU1lc3NhZ2VCCQoHcGF5bG9hZCKHFwoRRG93bnN0cmVhbU1lc3NhZ2USKQoDbXNnGAEgASgLMhouYWV0aGVyLnYxLkluY29taW5nTWVzc2FnZUgAEisKBmNvbmZpZxgCIAEoCzIZLmFldGhlci52MS5Db25maWdTbmFwc2hvdEgAEiMKBnNpZ25hbBgDIAEoCzIRLmFldGhlci52MS5TaWduYWxIABIpCgVlcnJvchgEIAEoCzIYLmFldGhlci52MS5FcnJvclJlc3BvbnNlSAASIwoCa3YYBSABKAsyFS5hZXRoZXIudjEuS1ZSZXNwb25zZUgAEjQKD3Rhc2tfYXNzaWdubWVudBgGIAEoCzIZLmFldGhlci52MS5UYXNrQXNzaWdubWVudEgAEjIKDmNvbm5lY3Rpb25fYWNrGAcgASgLMhguYWV0aGVyLnYxLkNvbm5lY3Rpb25BY2tIABIzCgpjaGVja3BvaW50GAggASgLMh0uYWV0aGVyLnYxLkNoZWNrcG9pbnRSZXNwb25zZUgAEikKBWFkbWluGAkgASgLMhguYWV0aGVyLnYxLkFkbWluUmVzcG9uc2VIABI/ChBzZXNzaW9uX3Jlc3BvbnNlGAogASgLMiMuYWV0aGVyLnYxLlNlc3Npb25PcGVyYXRpb25SZXNwb25zZUgAEjIKCnRhc2tfcXVlcnkYCyABKAsyHC5hZXRoZXIudjEuVGFza1F1ZXJ5UmVzcG9uc2VIABIzCgd0YXNrX29wGAwgASgLMiAuYWV0aGVyLnYxLlRhc2tPcGVyYXRpb25SZXNwb25zZUgAEjEKCXdvcmtzcGFjZRgNIAEoCzIcLmFldGhlci52MS5Xb3Jrc3BhY2VSZXNwb25zZUgAEikKBWFnZW50GA4gASgLMhguYWV0aGVyLnYxLkFnZW50UmVzcG9uc2VIABIlCgNhY2wYDyABKAsyFi5hZXRoZXIudjEuQUNMUmVzcG9uc2VIABI0Cg9wcm9ncmVzc191cGRhdGUYECABKAsyGS5hZXRoZXIudjEuUHJvZ3Jlc3NVcGRhdGVIABI4ChF3b3JrZmxvd19yZXNwb25zZRgRIAEoCzIbLmFldGhlci52MS5Xb3JrZmxvd1Jlc3BvbnNlSAASMwoLd29ya2Zsb3dfb3AYEiABKAsyHC5hZXRoZXIudjEuV29ya2Zsb3dPcGVyYXRpb25IABIpCgV0b2tlbhgTIAEoCzIYLmFldGhlci52MS5Ub2tlblJlc3BvbnNlSAASNwoOYXVkaXRfcmVzcG9uc2UYFCABKAsyHS5hZXRoZXIudjEuQXVkaXRRdWVyeVJlc3BvbnNlSAASPAoPYXV0aG9yaXR5X2dyYW50GBUgASgLMiEuYWV0aGVyLnYxLkF1dGhvcml0eUdyYW50UmVzcG9uc2VIABI0CgtjcmVhdGVfdGFzaxgWIAEoCzIdLmFldGhlci52MS5DcmVhdGVUYXNrUmVzcG9uc2VIABI7ChNwcm94eV9odHRwX3Jlc3BvbnNlGBcgASgLMhwuYWV0aGVyLnYxLlByb3h5SHR0cFJlc3BvbnNlSAASPgoVcHJveHlfaHR0cF9ib2R5X2NodW5rGBggASgLMh0uYWV0aGVyLnYxLlByb3h5SHR0cEJvZHlDaHVua0gAEioKCnR1bm5lbF9hY2sYGSABKAsyFC5hZXRoZXIudjEuVHVubmVsQWNrSAASLgoMdHVubmVsX2Nsb3NlGBogASgLMhYuYWV0aGVyLnYxLlR1bm5lbENsb3NlSAASLAoLdHVubmVsX2RhdGEYGyABKAsyFS5hZXRoZXIudjEuVHVubmVsRGF0YUgAEjkKEnByb3h5X2h0dHBfcmVxdWVzdBgcIAEoCzIbLmFldGhlci52MS5Qcm94eUh0dHBSZXF1ZXN0SAASSQoacmVzb2x2ZV9hdXRob3JpdHlfcmVzcG9uc2UYHSABKAsyIy5hZXRoZXIudjEuUmVzb2x2ZUF1dGhvcml0eVJlc3BvbnNlSAASSQoaY29ubmVjdGlvbl9zdGF0dXNfcmVzcG9uc2UYHiABKAsyIy5hZXRoZXIudjEuQ29ubmVjdGlvblN0YXR1c1Jlc3BvbnNlSAASSQoaYXV0aG9yaXR5X2dyYW50X3Jldm9jYXRpb24YHyABKAsyIy5hZXRoZXIudjEuQXV0aG9yaXR5R3JhbnRSZXZvY2F0aW9uSAASSgobc3VibWl0X2F1ZGl0X2V2ZW50X3Jlc3BvbnNlGCAgASgLMiMuYWV0aGVyLnYxLlN1Ym1pdEF1ZGl0RXZlbnRSZXNwb25zZUgAElIKGmF1dGhvcml0eV9yZXF1ZXN0X3Jlc3BvbnNlGCEgASgLMiwuYWV0aGVyLnYxLkF1dGhvcml0eVJlcXVlc3RPcGVyYXRpb25SZXNwb25zZUgAEkMKF2F1dGhvcml0eV9yZXF1ZXN0X2V2ZW50GCIgASgLMiAuYWV0aGVyLnYxLkF1dGhvcml0eVJlcXVlc3RFdmVudEgAEjQKD3Rhc2tfaGliZXJuYXRlZBgjIAEoCzIZLmFldGhlci52MS5UYXNrSGliZXJuYXRlZEgAElIKGnRhc2tfc3Vic2NyaXB0aW9uX3Jlc3BvbnNlGCQgASgLMiwuYWV0aGVyLnYxLlRhc2tTdWJzY3JpcHRpb25PcGVyYXRpb25SZXNwb25zZUgAEioKCnRhc2tfZXZlbnQYJSABKAsyFC5hZXRoZXIudjEuVGFza0V2ZW50SAASKQoHcmVjZWlwdBhkIAEoCzIWLmFldGhlci52MS5TZW5kUmVjZWlwdEgAEiQKA2dhcBhlIAEoCzIVLmFldGhlci52MS5IaXN0b3J5R2FwSAASKQoJaGVhcnRiZWF0GGYgASgLMhQuYWV0aGVyLnYxLkhlYXJ0YmVhdEgAEjwKE2NyZWRlbnRpYWxfZXhwaXJpbmcYZyABKAsyHS5hZXRoZXIudjEuQ3JlZGVudGlhbEV4cGlyaW5nSAASOgoSd29ya3NwYWNlX3N3aXRjaGVkGGggASgLMhwuYWV0aGVyLnYxLldvcmtzcGFjZVN3aXRjaGVkSAASMgoObWVzc2FnZV9zdGF0dXMYaSABKAsyGC5hZXRoZXIudjEuTWVzc2FnZVN0YXR1c0gAEjUKD3JlYXV0aGVudGljYXRlZBhqIAEoCzIaLmFldGhlci52MS5SZWF1dGhlbnRpY2F0ZWRIABIyCgtkZWFkX2xldHRlchhrIAEoCzIbLmFldGhlci52MS5EZWFkTGV0dGVyTm90aWNlSAASKwoFcmVwbHkYbCABKAsyGi5hZXRoZXIudjEuSW5jb21pbmdNZXNzYWdlSAASNAoLc2VydmVfY2FsbHMYeCABKAsyHS5hZXRoZXIudjEuU2VydmVDYWxsc1Jlc3BvbnNlSAASQQoSYXBwZW5kX3Rhc2tfZXZlbnRzGHkgASgLMiMuYWV0aGVyLnYxLkFwcGVuZFRhc2tFdmVudHNSZXNwb25zZUgAEkcKFXN1YnNjcmliZV90YXNrX2V2ZW50cxh6IAEoCzImLmFldGhlci52MS5TdWJzY3JpYmVUYXNrRXZlbnRzUmVzcG9uc2VIABI1ChB0YXNrX2V2ZW50X2JhdGNoGHsgASgLMhkuYWV0aGVyLnYxLlRhc2tFdmVudEJhdGNoSAASNwoMY29udmVyc2F0aW9uGHwgASgLMh8uYWV0aGVyLnYxLkNvbnZlcnNhdGlvblJlc3BvbnNlSAASKgoKdHVybl9lbmRlZBh9IAEoCzIULmFldGhlci52MS5UdXJuRW5kZWRIABIZChFhY3RpdmVfZXh0ZW5zaW9ucxgmIAMoCRIrCgViYXRjaBhuIAMoCzIcLmFldGhlci52MS5Eb3duc3RyZWFtTWVzc2FnZUIJCgdwYXlsb2FkIhIKEFByb3h5SHR0cFJlcXVlc3QiFAoSUHJveHlIdHRwQm9keUNodW5rIhMKEVByb3h5SHR0cFJlc3BvbnNlIgwKClR1bm5lbE9wZW4iDAoKVHVubmVsRGF0YSINCgtUdW5uZWxDbG9zZSILCglUdW5uZWxBY2syWAoNQWV0aGVyR2F0ZXdheRJHCgdDb25uZWN0EhouYWV0aGVyLnYxLlVwc3RyZWFtTWVzc2FnZRocLmFldGhlci52MS5Eb3duc3RyZWFtTWVzc2FnZSgBMAFCOlo4Z2l0aHViLmNvbS9hZXRoZXItZ2F0ZXdheS9nYXRld2F5L2dlbi9hZXRoZXIvdjE7YWV0aGVydjFiBnByb3RvMw", [file_aether_v1_admin, file_aether_v1_authority, file_aether_v1_call, file_aether_v1_connection, file_aether_v1_kv, file_aether_v1_messaging, file_aether_v1_progress, file_aether_v1_task]);
+  fileDesc("ChdhZXRoZXIvdjEvZ2F0ZXdheS5wcm90bxIJYWV0aGVyLnYxIucSCg9VcHN0cmVhbU1lc3NhZ2USKQoEaW5pdBgBIAEoCzIZLmFldGhlci52MS5Jbml0Q29ubmVjdGlvbkgAEiYKBHNlbmQYAiABKAsyFi5hZXRoZXIudjEuU2VuZE1lc3NhZ2VIABI2ChBzd2l0Y2hfd29ya3NwYWNlGAMgASgLMhouYWV0aGVyLnYxLlN3aXRjaFdvcmtzcGFjZUgAEicKBWt2X29wGAQgASgLMhYuYWV0aGVyLnYxLktWT3BlcmF0aW9uSAASMwoLY3JlYXRlX3Rhc2sYBSABKAsyHC5hZXRoZXIudjEuQ3JlYXRlVGFza1JlcXVlc3RIABI3Cg1jaGVja3BvaW50X29wGAYgASgLMh4uYWV0aGVyLnYxLkNoZWNrcG9pbnRPcGVyYXRpb25IABIsCgthZG1pbl9xdWVyeRgHIAEoCzIVLmFldGhlci52MS5BZG1pblF1ZXJ5SAASMQoKc2Vzc2lvbl9vcBgIIAEoCzIbLmFldGhlci52MS5TZXNzaW9uT3BlcmF0aW9uSAASKgoKdGFza19xdWVyeRgJIAEoCzIULmFldGhlci52MS5UYXNrUXVlcnlIABIrCgd0YXNrX29wGAogASgLMhguYWV0aGVyLnYxLlRhc2tPcGVyYXRpb25IABI1Cgx3b3Jrc3BhY2Vfb3AYCyABKAsyHS5hZXRoZXIudjEuV29ya3NwYWNlT3BlcmF0aW9uSAASLQoIYWdlbnRfb3AYDCABKAsyGS5hZXRoZXIudjEuQWdlbnRPcGVyYXRpb25IABIpCgZhY2xfb3AYDSABKAsyFy5hZXRoZXIudjEuQUNMT3BlcmF0aW9uSAASLQoIcHJvZ3Jlc3MYDiABKAsyGS5hZXRoZXIudjEuUHJvZ3Jlc3NSZXBvcnRIABIzCgt3b3JrZmxvd19vcBgPIAEoCzIcLmFldGhlci52MS5Xb3JrZmxvd09wZXJhdGlvbkgAEjgKEXdvcmtmbG93X3Jlc3BvbnNlGBAgASgLMhsuYWV0aGVyLnYxLldvcmtmbG93UmVzcG9uc2VIABItCgh0b2tlbl9vcBgRIAEoCzIZLmFldGhlci52MS5Ub2tlbk9wZXJhdGlvbkgAEiwKC2F1ZGl0X3F1ZXJ5GBIgASgLMhUuYWV0aGVyLnYxLkF1ZGl0UXVlcnlIABJAChJhdXRob3JpdHlfZ3JhbnRfb3AYEyABKAsyIi5hZXRoZXIudjEuQXV0aG9yaXR5R3JhbnRPcGVyYXRpb25IABI5ChJwcm94eV9odHRwX3JlcXVlc3QYFCABKAsyGy5hZXRoZXIudjEuUHJveHlIdHRwUmVxdWVzdEgAEj4KFXByb3h5X2h0dHBfYm9keV9jaHVuaxgVIAEoCzIdLmFldGhlci52MS5Qcm94eUh0dHBCb2R5Q2h1bmtIABIsCgt0dW5uZWxfb3BlbhgWIAEoCzIVLmFldGhlci52MS5UdW5uZWxPcGVuSAASLAoLdHVubmVsX2RhdGEYFyABKAsyFS5hZXRoZXIudjEuVHVubmVsRGF0YUgAEi4KDHR1bm5lbF9jbG9zZRgYIAEoCzIWLmFldGhlci52MS5UdW5uZWxDbG9zZUgAEjsKE3Byb3h5X2h0dHBfcmVzcG9uc2UYGSABKAsyHC5hZXRoZXIudjEuUHJveHlIdHRwUmVzcG9uc2VIABIqCgp0dW5uZWxfYWNrGBogASgLMhQuYWV0aGVyLnYxLlR1bm5lbEFja0gAEkcKGXJlc29sdmVfYXV0aG9yaXR5X3JlcXVlc3QYGyABKAsyIi5hZXRoZXIudjEuUmVzb2x2ZUF1dGhvcml0eVJlcXVlc3RIABJHChljb25uZWN0aW9uX3N0YXR1c19yZXF1ZXN0GBwgASgLMiIuYWV0aGVyLnYxLkNvbm5lY3Rpb25TdGF0dXNSZXF1ZXN0SAASQAoSc3VibWl0X2F1ZGl0X2V2ZW50GB0gASgLMiIuYWV0aGVyLnYxLlN1Ym1pdEF1ZGl0RXZlbnRSZXF1ZXN0SAASRAoUYXV0aG9yaXR5X3JlcXVlc3Rfb3AYHiABKAsyJC5hZXRoZXIudjEuQXV0aG9yaXR5UmVxdWVzdE9wZXJhdGlvbkgAEkQKFHRhc2tfc3Vic2NyaXB0aW9uX29wGB8gASgLMiQuYWV0aGVyLnYxLlRhc2tTdWJzY3JpcHRpb25PcGVyYXRpb25IABIlCgNhY2sYZCABKAsyFi5hZXRoZXIudjEuRGVsaXZlcnlBY2tIABIzCg5yZWF1dGhlbnRpY2F0ZRhlIAEoCzIZLmFldGhlci52MS5SZWF1dGhlbnRpY2F0ZUgAEjQKDnVwZGF0ZV9maWx0ZXJzGGYgASgLMhouYWV0aGVyLnYxLkRlbGl2ZXJ5T3B0aW9uc0gAEikKCWhlYXJ0YmVhdBhnIAEoCzIULmFldGhlci52MS5IZWFydGJlYXRIABIzCgh3aGVyZV9pcxhoIAEoCzIfLmFldGhlci52MS5NZXNzYWdlU3RhdHVzUmVxdWVzdEgAEjAKDWF3YWl0X3JlcGxpZXMYaSABKAsyFy5hZXRoZXIudjEuQXdhaXRSZXBsaWVzSAASLAoLc2VydmVfY2FsbHMYeCABKAsyFS5hZXRoZXIudjEuU2VydmVDYWxsc0gAEjkKEmFwcGVuZF90YXNrX2V2ZW50cxh5IAEoCzIbLmFldGhlci52MS5BcHBlbmRUYXNrRXZlbnRzSAASPwoVc3Vic2NyaWJlX3Rhc2tfZXZlbnRzGHogASgLMh4uYWV0aGVyLnYxLlN1YnNjcmliZVRhc2tFdmVudHNIABJDChd1bnN1YnNjcmliZV90YXNrX2V2ZW50cxh7IAEoCzIgLmFldGhlci52MS5VbnN1YnNjcmliZVRhc2tFdmVudHNIABI6ChJjb252ZXJzYXRpb25fcXVlcnkYfCABKAsyHC5hZXRoZXIudjEuQ29udmVyc2F0aW9uUXVlcnlIABI6ChJwcm94eV9odHRwX2NvbnRyb2wYjAEgASgLMhsuYWV0aGVyLnYxLlByb3h5SHR0cENvbnRyb2xIABIZChFhY3RpdmVfZXh0ZW5zaW9ucxggIAMoCRIpCgViYXRjaBhuIAMoCzIaLmFldGhlci52MS5VcHN0cmVhbU1lc3NhZ2VCCQoHcGF5bG9hZCLDFwoRRG93bnN0cmVhbU1lc3NhZ2USKQoDbXNnGAEgASgLMhouYWV0aGVyLnYxLkluY29taW5nTWVzc2FnZUgAEisKBmNvbmZpZxgCIAEoCzIZLmFldGhlci52MS5Db25maWdTbmFwc2hvdEgAEiMKBnNpZ25hbBgDIAEoCzIRLmFldGhlci52MS5TaWduYWxIABIpCgVlcnJvchgEIAEoCzIYLmFldGhlci52MS5FcnJvclJlc3BvbnNlSAASIwoCa3YYBSABKAsyFS5hZXRoZXIudjEuS1ZSZXNwb25zZUgAEjQKD3Rhc2tfYXNzaWdubWVudBgGIAEoCzIZLmFldGhlci52MS5UYXNrQXNzaWdubWVudEgAEjIKDmNvbm5lY3Rpb25fYWNrGAcgASgLMhguYWV0aGVyLnYxLkNvbm5lY3Rpb25BY2tIABIzCgpjaGVja3BvaW50GAggASgLMh0uYWV0aGVyLnYxLkNoZWNrcG9pbnRSZXNwb25zZUgAEikKBWFkbWluGAkgASgLMhguYWV0aGVyLnYxLkFkbWluUmVzcG9uc2VIABI/ChBzZXNzaW9uX3Jlc3BvbnNlGAogASgLMiMuYWV0aGVyLnYxLlNlc3Npb25PcGVyYXRpb25SZXNwb25zZUgAEjIKCnRhc2tfcXVlcnkYCyABKAsyHC5hZXRoZXIudjEuVGFza1F1ZXJ5UmVzcG9uc2VIABIzCgd0YXNrX29wGAwgASgLMiAuYWV0aGVyLnYxLlRhc2tPcGVyYXRpb25SZXNwb25zZUgAEjEKCXdvcmtzcGFjZRgNIAEoCzIcLmFldGhlci52MS5Xb3Jrc3BhY2VSZXNwb25zZUgAEikKBWFnZW50GA4gASgLMhguYWV0aGVyLnYxLkFnZW50UmVzcG9uc2VIABIlCgNhY2wYDyABKAsyFi5hZXRoZXIudjEuQUNMUmVzcG9uc2VIABI0Cg9wcm9ncmVzc191cGRhdGUYECABKAsyGS5hZXRoZXIudjEuUHJvZ3Jlc3NVcGRhdGVIABI4ChF3b3JrZmxvd19yZXNwb25zZRgRIAEoCzIbLmFldGhlci52MS5Xb3JrZmxvd1Jlc3BvbnNlSAASMwoLd29ya2Zsb3dfb3AYEiABKAsyHC5hZXRoZXIudjEuV29ya2Zsb3dPcGVyYXRpb25IABIpCgV0b2tlbhgTIAEoCzIYLmFldGhlci52MS5Ub2tlblJlc3BvbnNlSAASNwoOYXVkaXRfcmVzcG9uc2UYFCABKAsyHS5hZXRoZXIudjEuQXVkaXRRdWVyeVJlc3BvbnNlSAASPAoPYXV0aG9yaXR5X2dyYW50GBUgASgLMiEuYWV0aGVyLnYxLkF1dGhvcml0eUdyYW50UmVzcG9uc2VIABI0CgtjcmVhdGVfdGFzaxgWIAEoCzIdLmFldGhlci52MS5DcmVhdGVUYXNrUmVzcG9uc2VIABI7ChNwcm94eV9odHRwX3Jlc3BvbnNlGBcgASgLMhwuYWV0aGVyLnYxLlByb3h5SHR0cFJlc3BvbnNlSAASPgoVcHJveHlfaHR0cF9ib2R5X2NodW5rGBggASgLMh0uYWV0aGVyLnYxLlByb3h5SHR0cEJvZHlDaHVua0gAEioKCnR1bm5lbF9hY2sYGSABKAsyFC5hZXRoZXIudjEuVHVubmVsQWNrSAASLgoMdHVubmVsX2Nsb3NlGBogASgLMhYuYWV0aGVyLnYxLlR1bm5lbENsb3NlSAASLAoLdHVubmVsX2RhdGEYGyABKAsyFS5hZXRoZXIudjEuVHVubmVsRGF0YUgAEjkKEnByb3h5X2h0dHBfcmVxdWVzdBgcIAEoCzIbLmFldGhlci52MS5Qcm94eUh0dHBSZXF1ZXN0SAASSQoacmVzb2x2ZV9hdXRob3JpdHlfcmVzcG9uc2UYHSABKAsyIy5hZXRoZXIudjEuUmVzb2x2ZUF1dGhvcml0eVJlc3BvbnNlSAASSQoaY29ubmVjdGlvbl9zdGF0dXNfcmVzcG9uc2UYHiABKAsyIy5hZXRoZXIudjEuQ29ubmVjdGlvblN0YXR1c1Jlc3BvbnNlSAASSQoaYXV0aG9yaXR5X2dyYW50X3Jldm9jYXRpb24YHyABKAsyIy5hZXRoZXIudjEuQXV0aG9yaXR5R3JhbnRSZXZvY2F0aW9uSAASSgobc3VibWl0X2F1ZGl0X2V2ZW50X3Jlc3BvbnNlGCAgASgLMiMuYWV0aGVyLnYxLlN1Ym1pdEF1ZGl0RXZlbnRSZXNwb25zZUgAElIKGmF1dGhvcml0eV9yZXF1ZXN0X3Jlc3BvbnNlGCEgASgLMiwuYWV0aGVyLnYxLkF1dGhvcml0eVJlcXVlc3RPcGVyYXRpb25SZXNwb25zZUgAEkMKF2F1dGhvcml0eV9yZXF1ZXN0X2V2ZW50GCIgASgLMiAuYWV0aGVyLnYxLkF1dGhvcml0eVJlcXVlc3RFdmVudEgAEjQKD3Rhc2tfaGliZXJuYXRlZBgjIAEoCzIZLmFldGhlci52MS5UYXNrSGliZXJuYXRlZEgAElIKGnRhc2tfc3Vic2NyaXB0aW9uX3Jlc3BvbnNlGCQgASgLMiwuYWV0aGVyLnYxLlRhc2tTdWJzY3JpcHRpb25PcGVyYXRpb25SZXNwb25zZUgAEioKCnRhc2tfZXZlbnQYJSABKAsyFC5hZXRoZXIudjEuVGFza0V2ZW50SAASKQoHcmVjZWlwdBhkIAEoCzIWLmFldGhlci52MS5TZW5kUmVjZWlwdEgAEiQKA2dhcBhlIAEoCzIVLmFldGhlci52MS5IaXN0b3J5R2FwSAASKQoJaGVhcnRiZWF0GGYgASgLMhQuYWV0aGVyLnYxLkhlYXJ0YmVhdEgAEjwKE2NyZWRlbnRpYWxfZXhwaXJpbmcYZyABKAsyHS5hZXRoZXIudjEuQ3JlZGVudGlhbEV4cGlyaW5nSAASOgoSd29ya3NwYWNlX3N3aXRjaGVkGGggASgLMhwuYWV0aGVyLnYxLldvcmtzcGFjZVN3aXRjaGVkSAASMgoObWVzc2FnZV9zdGF0dXMYaSABKAsyGC5hZXRoZXIudjEuTWVzc2FnZVN0YXR1c0gAEjUKD3JlYXV0aGVudGljYXRlZBhqIAEoCzIaLmFldGhlci52MS5SZWF1dGhlbnRpY2F0ZWRIABIyCgtkZWFkX2xldHRlchhrIAEoCzIbLmFldGhlci52MS5EZWFkTGV0dGVyTm90aWNlSAASKwoFcmVwbHkYbCABKAsyGi5hZXRoZXIudjEuSW5jb21pbmdNZXNzYWdlSAASNAoLc2VydmVfY2FsbHMYeCABKAsyHS5hZXRoZXIudjEuU2VydmVDYWxsc1Jlc3BvbnNlSAASQQoSYXBwZW5kX3Rhc2tfZXZlbnRzGHkgASgLMiMuYWV0aGVyLnYxLkFwcGVuZFRhc2tFdmVudHNSZXNwb25zZUgAEkcKFXN1YnNjcmliZV90YXNrX2V2ZW50cxh6IAEoCzImLmFldGhlci52MS5TdWJzY3JpYmVUYXNrRXZlbnRzUmVzcG9uc2VIABI1ChB0YXNrX2V2ZW50X2JhdGNoGHsgASgLMhkuYWV0aGVyLnYxLlRhc2tFdmVudEJhdGNoSAASNwoMY29udmVyc2F0aW9uGHwgASgLMh8uYWV0aGVyLnYxLkNvbnZlcnNhdGlvblJlc3BvbnNlSAASKgoKdHVybl9lbmRlZBh9IAEoCzIULmFldGhlci52MS5UdXJuRW5kZWRIABI6ChJwcm94eV9odHRwX2NvbnRyb2wYjAEgASgLMhsuYWV0aGVyLnYxLlByb3h5SHR0cENvbnRyb2xIABIZChFhY3RpdmVfZXh0ZW5zaW9ucxgmIAMoCRIrCgViYXRjaBhuIAMoCzIcLmFldGhlci52MS5Eb3duc3RyZWFtTWVzc2FnZUIJCgdwYXlsb2FkIv4DChBQcm94eUh0dHBSZXF1ZXN0EhIKCnJlcXVlc3RfaWQYASABKAkSFAoMdGFyZ2V0X3RvcGljGAIgASgJEg4KBm1ldGhvZBgDIAEoCRIMCgRwYXRoGAQgASgJEjkKB2hlYWRlcnMYBSADKAsyKC5hZXRoZXIudjEuUHJveHlIdHRwUmVxdWVzdC5IZWFkZXJzRW50cnkSDAoEYm9keRgGIAEoDBIUCgxib2R5X2NodW5rZWQYByABKAgSNgoNYXV0aG9yaXphdGlvbhgIIAEoCzIfLmFldGhlci52MS5BdXRob3JpemF0aW9uQ29udGV4dBIVCg1hcHBfd29ya3NwYWNlGAkgASgJEhIKCnRpbWVvdXRfbXMYCiABKAMSGAoQZm9sbG93X3JlZGlyZWN0cxgLIAEoCBIUCgxiYWNrZW5kX25hbWUYDCABKAkSJAocc3RyZWFtX3Jlc3BvbnNlX2luZGVmaW5pdGVseRgNIAEoCBIeChZzdHJlYW1faWRsZV90aW1lb3V0X21zGA4gASgDEh8KF21heF9yZXNwb25zZV9ib2R5X2J5dGVzGA8gASgDEhkKEXByb3h5X2NoYWluX2RlcHRoGBAgASgNGi4KDEhlYWRlcnNFbnRyeRILCgNrZXkYASABKAkSDQoFdmFsdWUYAiABKAk6AjgBImQKElByb3h5SHR0cEJvZHlDaHVuaxISCgpyZXF1ZXN0X2lkGAEgASgJEhIKCmlzX3JlcXVlc3QYAiABKAgSCwoDc2VxGAMgASgNEgwKBGRhdGEYBCABKAwSCwoDZmluGAUgASgIIogCChFQcm94eUh0dHBSZXNwb25zZRISCgpyZXF1ZXN0X2lkGAEgASgJEhMKC3N0YXR1c19jb2RlGAIgASgFEjoKB2hlYWRlcnMYAyADKAsyKS5hZXRoZXIudjEuUHJveHlIdHRwUmVzcG9uc2UuSGVhZGVyc0VudHJ5EgwKBGJvZHkYBCABKAwSFAoMYm9keV9jaHVua2VkGAUgASgIEiQKBWVycm9yGAYgASgLMhUuYWV0aGVyLnYxLlByb3h5RXJyb3ISFAoMbW9yZV9jb29raWVzGGQgAygJGi4KDEhlYWRlcnNFbnRyeRILCgNrZXkYASABKAkSDQoFdmFsdWUYAiABKAk6AjgBIqICCgpQcm94eUVycm9yEigKBGtpbmQYASABKA4yGi5hZXRoZXIudjEuUHJveHlFcnJvci5LaW5kEg8KB21lc3NhZ2UYAiABKAkSFgoOcmV0cnlfYWZ0ZXJfbXMYZCABKAMiwAEKBEtpbmQSEAoMS0lORF9VTktOT1dOEAASFAoQS0lORF9ESUFMX0ZBSUxFRBABEhAKDEtJTkRfVElNRU9VVBACEhcKE0tJTkRfVVBTVFJFQU1fUkVTRVQQAxITCg9LSU5EX0FDTF9ERU5JRUQQBBIcChhLSU5EX1NJREVDQVJfVU5BVkFJTEFCTEUQBRIaChZLSU5EX1BBWUxPQURfVE9PX0xBUkdFEAYSFgoSS0lORF9ERUNPREVfRkFJTEVEEAciWgoQUHJveHlIdHRwQ29udHJvbBISCgpyZXF1ZXN0X2lkGAEgASgJEhIKCmlzX3JlcXVlc3QYAiABKAgSDgoGY3JlZGl0GAMgASgNEg4KBmNhbmNlbBgEIAEoCCIMCgpUdW5uZWxPcGVuIgwKClR1bm5lbERhdGEiDQoLVHVubmVsQ2xvc2UiCwoJVHVubmVsQWNrMlgKDUFldGhlckdhdGV3YXkSRwoHQ29ubmVjdBIaLmFldGhlci52MS5VcHN0cmVhbU1lc3NhZ2UaHC5hZXRoZXIudjEuRG93bnN0cmVhbU1lc3NhZ2UoATABQjpaOGdpdGh1Yi5jb20vYWV0aGVyLWdhdGV3YXkvZ2F0ZXdheS9nZW4vYWV0aGVyL3YxO2FldGhlcnYxYgZwcm90bzM", [file_aether_v1_admin, file_aether_v1_authority, file_aether_v1_call, file_aether_v1_connection, file_aether_v1_kv, file_aether_v1_messaging, file_aether_v1_progress, file_aether_v1_task]);
 
 /**
  * UpstreamMessage is a frame from a principal.
@@ -301,6 +301,14 @@ export type UpstreamMessage = Message<"aether.v1.UpstreamMessage"> & {
      */
     value: ConversationQuery;
     case: "conversationQuery";
+  } | {
+    /**
+     * Extension urn:aether:http.
+     *
+     * @generated from field: aether.v1.ProxyHttpControl proxy_http_control = 140;
+     */
+    value: ProxyHttpControl;
+    case: "proxyHttpControl";
   } | { case: undefined; value?: undefined };
 
   /**
@@ -655,6 +663,14 @@ export type DownstreamMessage = Message<"aether.v1.DownstreamMessage"> & {
      */
     value: TurnEnded;
     case: "turnEnded";
+  } | {
+    /**
+     * Extension urn:aether:http.
+     *
+     * @generated from field: aether.v1.ProxyHttpControl proxy_http_control = 140;
+     */
+    value: ProxyHttpControl;
+    case: "proxyHttpControl";
   } | { case: undefined; value?: undefined };
 
   /**
@@ -678,12 +694,118 @@ export const DownstreamMessageSchema: GenMessage<DownstreamMessage> = /*@__PURE_
   messageDesc(file_aether_v1_gateway, 1);
 
 /**
- * ProxyHttpRequest is reserved in both directions; the gateway rejects it with ERR_NOT_IMPLEMENTED.
- * Its fields are not defined yet and are kept as unknown fields.
+ * ProxyHttpRequest starts an HTTP call to a connected principal. The gateway relays the frames of a
+ * call; it never stores or retries them. It refuses a call with a ProxyHttpResponse that has an
+ * error.
  *
  * @generated from message aether.v1.ProxyHttpRequest
  */
 export type ProxyHttpRequest = Message<"aether.v1.ProxyHttpRequest"> & {
+  /**
+   * Unique among the caller's open calls. The target sees an id of the gateway instead.
+   *
+   * @generated from field: string request_id = 1;
+   */
+  requestId: string;
+
+  /**
+   * An sv, ag or tu address, or sv::IMPLEMENTATION for any connected instance. The target sees its
+   * own address.
+   *
+   * @generated from field: string target_topic = 2;
+   */
+  targetTopic: string;
+
+  /**
+   * @generated from field: string method = 3;
+   */
+  method: string;
+
+  /**
+   * The escaped path and the query.
+   *
+   * @generated from field: string path = 4;
+   */
+  path: string;
+
+  /**
+   * The values of a repeated header are joined. The gateway replaces all x-auth-* and x-aether-*
+   * headers with the caller's identity.
+   *
+   * @generated from field: map<string, string> headers = 5;
+   */
+  headers: { [key: string]: string };
+
+  /**
+   * @generated from field: bytes body = 6;
+   */
+  body: Uint8Array;
+
+  /**
+   * The body follows in ProxyHttpBodyChunk frames.
+   *
+   * @generated from field: bool body_chunked = 7;
+   */
+  bodyChunked: boolean;
+
+  /**
+   * @generated from field: aether.v1.AuthorizationContext authorization = 8;
+   */
+  authorization?: AuthorizationContext | undefined;
+
+  /**
+   * @generated from field: string app_workspace = 9;
+   */
+  appWorkspace: string;
+
+  /**
+   * Limits the wait for the ProxyHttpResponse; 0 means the gateway's idle timeout.
+   *
+   * @generated from field: int64 timeout_ms = 10;
+   */
+  timeoutMs: bigint;
+
+  /**
+   * Passed on to the target. The SDKs and `gateway join` follow no redirect.
+   *
+   * @generated from field: bool follow_redirects = 11;
+   */
+  followRedirects: boolean;
+
+  /**
+   * Passed on to the target.
+   *
+   * @generated from field: string backend_name = 12;
+   */
+  backendName: string;
+
+  /**
+   * Asks the target to send the body as it is produced.
+   *
+   * @generated from field: bool stream_response_indefinitely = 13;
+   */
+  streamResponseIndefinitely: boolean;
+
+  /**
+   * Limits the silence after the ProxyHttpResponse; 0 means the gateway's idle timeout.
+   *
+   * @generated from field: int64 stream_idle_timeout_ms = 14;
+   */
+  streamIdleTimeoutMs: bigint;
+
+  /**
+   * 0 means no limit.
+   *
+   * @generated from field: int64 max_response_body_bytes = 15;
+   */
+  maxResponseBodyBytes: bigint;
+
+  /**
+   * The number of proxy calls that led to this one. The gateway adds one, and refuses 8 or more.
+   *
+   * @generated from field: uint32 proxy_chain_depth = 16;
+   */
+  proxyChainDepth: number;
 };
 
 /**
@@ -694,12 +816,41 @@ export const ProxyHttpRequestSchema: GenMessage<ProxyHttpRequest> = /*@__PURE__*
   messageDesc(file_aether_v1_gateway, 2);
 
 /**
- * ProxyHttpBodyChunk is reserved in both directions; the gateway rejects it with
- * ERR_NOT_IMPLEMENTED. Its fields are not defined yet and are kept as unknown fields.
+ * ProxyHttpBodyChunk is a part of a chunked body.
  *
  * @generated from message aether.v1.ProxyHttpBodyChunk
  */
 export type ProxyHttpBodyChunk = Message<"aether.v1.ProxyHttpBodyChunk"> & {
+  /**
+   * @generated from field: string request_id = 1;
+   */
+  requestId: string;
+
+  /**
+   * True from the caller to the target.
+   *
+   * @generated from field: bool is_request = 2;
+   */
+  isRequest: boolean;
+
+  /**
+   * Counts from 0 in each direction.
+   *
+   * @generated from field: uint32 seq = 3;
+   */
+  seq: number;
+
+  /**
+   * @generated from field: bytes data = 4;
+   */
+  data: Uint8Array;
+
+  /**
+   * The last chunk of the body.
+   *
+   * @generated from field: bool fin = 5;
+   */
+  fin: boolean;
 };
 
 /**
@@ -710,12 +861,52 @@ export const ProxyHttpBodyChunkSchema: GenMessage<ProxyHttpBodyChunk> = /*@__PUR
   messageDesc(file_aether_v1_gateway, 3);
 
 /**
- * ProxyHttpResponse is reserved in both directions; the gateway rejects it with
- * ERR_NOT_IMPLEMENTED. Its fields are not defined yet and are kept as unknown fields.
+ * ProxyHttpResponse is the head of a response. With an error it ends the call, also after a head
+ * and some chunks. A target receives one when the call has ended early.
  *
  * @generated from message aether.v1.ProxyHttpResponse
  */
 export type ProxyHttpResponse = Message<"aether.v1.ProxyHttpResponse"> & {
+  /**
+   * @generated from field: string request_id = 1;
+   */
+  requestId: string;
+
+  /**
+   * @generated from field: int32 status_code = 2;
+   */
+  statusCode: number;
+
+  /**
+   * The values of a repeated header are joined; Set-Cookie has only its first value here.
+   *
+   * @generated from field: map<string, string> headers = 3;
+   */
+  headers: { [key: string]: string };
+
+  /**
+   * @generated from field: bytes body = 4;
+   */
+  body: Uint8Array;
+
+  /**
+   * The body follows in ProxyHttpBodyChunk frames.
+   *
+   * @generated from field: bool body_chunked = 5;
+   */
+  bodyChunked: boolean;
+
+  /**
+   * @generated from field: aether.v1.ProxyError error = 6;
+   */
+  error?: ProxyError | undefined;
+
+  /**
+   * The further values of Set-Cookie, which cannot be joined.
+   *
+   * @generated from field: repeated string more_cookies = 100;
+   */
+  moreCookies: string[];
 };
 
 /**
@@ -724,6 +915,145 @@ export type ProxyHttpResponse = Message<"aether.v1.ProxyHttpResponse"> & {
  */
 export const ProxyHttpResponseSchema: GenMessage<ProxyHttpResponse> = /*@__PURE__*/
   messageDesc(file_aether_v1_gateway, 4);
+
+/**
+ * ProxyError says why an HTTP call has no complete response.
+ *
+ * @generated from message aether.v1.ProxyError
+ */
+export type ProxyError = Message<"aether.v1.ProxyError"> & {
+  /**
+   * @generated from field: aether.v1.ProxyError.Kind kind = 1;
+   */
+  kind: ProxyError_Kind;
+
+  /**
+   * @generated from field: string message = 2;
+   */
+  message: string;
+
+  /**
+   * Set if a limit refused the call: when to try again.
+   *
+   * @generated from field: int64 retry_after_ms = 100;
+   */
+  retryAfterMs: bigint;
+};
+
+/**
+ * Describes the message aether.v1.ProxyError.
+ * Use `create(ProxyErrorSchema)` to create a new message.
+ */
+export const ProxyErrorSchema: GenMessage<ProxyError> = /*@__PURE__*/
+  messageDesc(file_aether_v1_gateway, 5);
+
+/**
+ * Kind classifies the failure.
+ *
+ * The names are part of the wire contract.
+ * buf:lint:ignore ENUM_ZERO_VALUE_SUFFIX
+ *
+ * @generated from enum aether.v1.ProxyError.Kind
+ */
+export enum ProxyError_Kind {
+  /**
+   * @generated from enum value: KIND_UNKNOWN = 0;
+   */
+  UNKNOWN = 0,
+
+  /**
+   * The target could not reach its server.
+   *
+   * @generated from enum value: KIND_DIAL_FAILED = 1;
+   */
+  DIAL_FAILED = 1,
+
+  /**
+   * @generated from enum value: KIND_TIMEOUT = 2;
+   */
+  TIMEOUT = 2,
+
+  /**
+   * The target or its server broke off the response.
+   *
+   * @generated from enum value: KIND_UPSTREAM_RESET = 3;
+   */
+  UPSTREAM_RESET = 3,
+
+  /**
+   * @generated from enum value: KIND_ACL_DENIED = 4;
+   */
+  ACL_DENIED = 4,
+
+  /**
+   * The target is offline, the other side has gone, or a limit on calls is reached.
+   *
+   * @generated from enum value: KIND_SIDECAR_UNAVAILABLE = 5;
+   */
+  SIDECAR_UNAVAILABLE = 5,
+
+  /**
+   * @generated from enum value: KIND_PAYLOAD_TOO_LARGE = 6;
+   */
+  PAYLOAD_TOO_LARGE = 6,
+
+  /**
+   * A frame is invalid.
+   *
+   * @generated from enum value: KIND_DECODE_FAILED = 7;
+   */
+  DECODE_FAILED = 7,
+}
+
+/**
+ * Describes the enum aether.v1.ProxyError.Kind.
+ */
+export const ProxyError_KindSchema: GenEnum<ProxyError_Kind> = /*@__PURE__*/
+  enumDesc(file_aether_v1_gateway, 5, 0);
+
+/**
+ * ProxyHttpControl grants credit for a body, or cancels a call. Extension urn:aether:http.
+ *
+ * A client with the extension starts each chunked body with 65,536 bytes of credit, and sends no
+ * more data than it has credit for. The receiver grants more as it reads. The gateway grants it for
+ * a receiver without the extension.
+ *
+ * @generated from message aether.v1.ProxyHttpControl
+ */
+export type ProxyHttpControl = Message<"aether.v1.ProxyHttpControl"> & {
+  /**
+   * @generated from field: string request_id = 1;
+   */
+  requestId: string;
+
+  /**
+   * True from the caller to the target.
+   *
+   * @generated from field: bool is_request = 2;
+   */
+  isRequest: boolean;
+
+  /**
+   * Further bytes that the other side may send.
+   *
+   * @generated from field: uint32 credit = 3;
+   */
+  credit: number;
+
+  /**
+   * The caller abandons the call.
+   *
+   * @generated from field: bool cancel = 4;
+   */
+  cancel: boolean;
+};
+
+/**
+ * Describes the message aether.v1.ProxyHttpControl.
+ * Use `create(ProxyHttpControlSchema)` to create a new message.
+ */
+export const ProxyHttpControlSchema: GenMessage<ProxyHttpControl> = /*@__PURE__*/
+  messageDesc(file_aether_v1_gateway, 6);
 
 /**
  * TunnelOpen is reserved; the gateway rejects it with ERR_NOT_IMPLEMENTED. Its fields are not
@@ -739,7 +1069,7 @@ export type TunnelOpen = Message<"aether.v1.TunnelOpen"> & {
  * Use `create(TunnelOpenSchema)` to create a new message.
  */
 export const TunnelOpenSchema: GenMessage<TunnelOpen> = /*@__PURE__*/
-  messageDesc(file_aether_v1_gateway, 5);
+  messageDesc(file_aether_v1_gateway, 7);
 
 /**
  * TunnelData is reserved in both directions; the gateway rejects it with ERR_NOT_IMPLEMENTED. Its
@@ -755,7 +1085,7 @@ export type TunnelData = Message<"aether.v1.TunnelData"> & {
  * Use `create(TunnelDataSchema)` to create a new message.
  */
 export const TunnelDataSchema: GenMessage<TunnelData> = /*@__PURE__*/
-  messageDesc(file_aether_v1_gateway, 6);
+  messageDesc(file_aether_v1_gateway, 8);
 
 /**
  * TunnelClose is reserved in both directions; the gateway rejects it with ERR_NOT_IMPLEMENTED. Its
@@ -771,7 +1101,7 @@ export type TunnelClose = Message<"aether.v1.TunnelClose"> & {
  * Use `create(TunnelCloseSchema)` to create a new message.
  */
 export const TunnelCloseSchema: GenMessage<TunnelClose> = /*@__PURE__*/
-  messageDesc(file_aether_v1_gateway, 7);
+  messageDesc(file_aether_v1_gateway, 9);
 
 /**
  * TunnelAck is reserved in both directions; the gateway rejects it with ERR_NOT_IMPLEMENTED. Its
@@ -787,7 +1117,7 @@ export type TunnelAck = Message<"aether.v1.TunnelAck"> & {
  * Use `create(TunnelAckSchema)` to create a new message.
  */
 export const TunnelAckSchema: GenMessage<TunnelAck> = /*@__PURE__*/
-  messageDesc(file_aether_v1_gateway, 8);
+  messageDesc(file_aether_v1_gateway, 10);
 
 /**
  * AetherGateway serves principals.
