@@ -2,7 +2,7 @@ package cli
 
 import (
 	"fmt"
-	"net/url"
+	"slices"
 	"strings"
 
 	"github.com/aether-gateway/gateway/internal/config"
@@ -28,8 +28,8 @@ func upNow(results []ops.Result) map[string]bool {
 // secrets returns the passwords in the configured URLs, both decoded and as written.
 func secrets(cfg *config.Config) []string {
 	var list []string
-	for _, text := range append([]string{cfg.Postgres.URL, cfg.Redis.URL}, cfg.RabbitMQ.StreamURLs...) {
-		u, err := url.Parse(text)
+	for _, text := range slices.Concat([]string{cfg.Postgres.URL, cfg.Postgres.DirectURL, cfg.Redis.URL}, cfg.Redis.SentinelURLs, cfg.RabbitMQ.StreamURLs) {
+		u, err := config.ParseURL(text)
 		if err != nil || u.User == nil {
 			continue
 		}

@@ -28,6 +28,7 @@ func (c *Config) check(found Problems) Problems {
 		add("jwt.key_file", "must be set for `gateway %s`: in the file, or by %s; or set auth.jwks_url instead", c.Mode, EnvName("jwt.key_file"))
 	}
 	c.checkTLS(add)
+	c.checkServers(bad, add)
 	if c.GRPCAddr != "" && c.GRPCAddr == c.HTTPAddr && !strings.HasSuffix(c.GRPCAddr, ":0") {
 		add("http_addr", "is the same as grpc_addr (%s); each needs its own port", c.GRPCAddr)
 	}

@@ -35,7 +35,9 @@ type Config struct {
 	// The URLs hold their passwords, also those from files.
 	Postgres struct {
 		URL, PasswordFile string
-		Migrate           bool
+		// DirectURL is empty unless URL names a transaction pooler.
+		DirectURL string
+		Migrate   bool
 	}
 	Retry struct {
 		MaxAttempts, MaxCrashes int64
@@ -43,10 +45,16 @@ type Config struct {
 	}
 	Redis struct {
 		URL, PasswordFile string
+		// With SentinelURLs, the host of URL is the name of the master.
+		SentinelURLs         []string
+		SentinelPasswordFile string
+		TLS                  ClientTLS
 	}
 	RabbitMQ struct {
-		StreamURLs   []string
-		PasswordFile string
+		StreamURLs        []string
+		PasswordFile      string
+		TLS               ClientTLS
+		RetentionByPolicy bool
 	}
 
 	JWT struct {

@@ -41,6 +41,9 @@ func (c *Config) readPasswords(found Problems) Problems {
 		if err == nil {
 			err = setPassword(target, target.field(c), password)
 		}
+		if err == nil && target.Name == "postgres.url" {
+			err = c.shareDatabasePassword(password)
+		}
 		if err != nil {
 			ps = append(ps, Problem{Key: k.Name, Source: c.sources[k.Name], Text: oneLine(err)})
 		}
@@ -93,7 +96,7 @@ func setPassword(k *Key, field any, password string) error {
 		}
 	}
 	for _, text := range list {
-		u, err := url.Parse(*text) // it has been parsed before
+		u, err := ParseURL(*text) // it has been parsed before
 		if err != nil {
 			return errors.New(k.Name + " is not a URL")
 		}

@@ -43,8 +43,14 @@ var table = []Key{
 
 	{
 		Name: "postgres.url", Type: TypeURL, Schemes: []string{"postgres", "postgresql"}, Only: Serve, Required: Serve,
-		Doc:   "The PostgreSQL database for positions and other state: `postgres://USER:PASSWORD@HOST:PORT/NAME`.",
+		Doc:   "The PostgreSQL database for positions and other state: `postgres://USER:PASSWORD@HOST:PORT/NAME`. List several hosts, separated by commas, to follow a failover.",
 		field: func(c *Config) any { return &c.Postgres.URL },
+	},
+	{
+		Name: "postgres.direct_url", Type: TypeURL, Schemes: []string{"postgres", "postgresql"}, Only: Serve,
+		Doc: "The same database without a transaction pooler, for notifications, locks and migrations. Set it if `postgres.url` names " +
+			"PgBouncer in transaction mode. Without a password of its own, it uses the one from `postgres.password_file`.",
+		field: func(c *Config) any { return &c.Postgres.DirectURL },
 	},
 	passwordFile("postgres.password_file", "postgres.url", func(c *Config) any { return &c.Postgres.PasswordFile }),
 	{
@@ -54,10 +60,19 @@ var table = []Key{
 	},
 	{
 		Name: "rabbitmq.stream_url", Type: TypeURLs, Schemes: []string{"rabbitmq-stream", "rabbitmq-stream+tls"}, Only: Serve, Required: Serve,
-		Doc:   "The stream protocol URLs of the RabbitMQ nodes: `rabbitmq-stream://USER:PASSWORD@HOST:5552/%2f`, or `rabbitmq-stream+tls://` for TLS. List several for a cluster.",
+		Doc:   "The stream protocol URLs of the RabbitMQ nodes: `rabbitmq-stream://USER:PASSWORD@HOST:5552/%2f`, or `rabbitmq-stream+tls://` for TLS (default port 5551). List several for a cluster.",
 		field: func(c *Config) any { return &c.RabbitMQ.StreamURLs },
 	},
 	passwordFile("rabbitmq.password_file", "rabbitmq.stream_url", func(c *Config) any { return &c.RabbitMQ.PasswordFile }),
+	caFile("rabbitmq", "RabbitMQ", func(c *Config) any { return &c.RabbitMQ.TLS.CAFile }),
+	certFile("rabbitmq", "RabbitMQ", func(c *Config) any { return &c.RabbitMQ.TLS.CertFile }),
+	keyFile("rabbitmq", func(c *Config) any { return &c.RabbitMQ.TLS.KeyFile }),
+	{
+		Name: "rabbitmq.retention_by_policy", Type: TypeBool, Default: "false", Only: Serve,
+		Doc: "Confirms that a RabbitMQ policy gives the streams the retention of `streams.retention`. The gateway cannot read policies; " +
+			"without this key it logs an error for streams that were declared with another retention.",
+		field: func(c *Config) any { return &c.RabbitMQ.RetentionByPolicy },
+	},
 	{
 		Name: "redis.url", Type: TypeURL, Schemes: []string{"redis", "rediss"}, Only: Serve,
 		Doc: "The Redis that the gateways share: `redis://[USER:PASSWORD@]HOST:PORT[/DB]`, or `rediss://` for TLS. It must not evict keys. " +
@@ -65,6 +80,16 @@ var table = []Key{
 		field: func(c *Config) any { return &c.Redis.URL },
 	},
 	passwordFile("redis.password_file", "redis.url", func(c *Config) any { return &c.Redis.PasswordFile }),
+	{
+		Name: "redis.sentinel_urls", Type: TypeURLs, Schemes: []string{"redis", "rediss"}, Only: Serve,
+		Doc: "The Redis Sentinels: `redis://[USER:PASSWORD@]HOST:26379`. With this key, the host in `redis.url` is the name of the " +
+			"monitored master, as in `redis://mymaster/0`.",
+		field: func(c *Config) any { return &c.Redis.SentinelURLs },
+	},
+	passwordFile("redis.sentinel_password_file", "redis.sentinel_urls", func(c *Config) any { return &c.Redis.SentinelPasswordFile }),
+	caFile("redis", "Redis and its Sentinels", func(c *Config) any { return &c.Redis.TLS.CAFile }),
+	certFile("redis", "Redis and its Sentinels", func(c *Config) any { return &c.Redis.TLS.CertFile }),
+	keyFile("redis", func(c *Config) any { return &c.Redis.TLS.KeyFile }),
 
 	{
 		Name: "jwt.key_file", Type: TypeKeyFiles,
@@ -493,7 +518,7 @@ var table = []Key{
 	{
 		Name: "tracing.endpoint", Type: TypeURL, Schemes: []string{"http", "https"},
 		Doc: "The OpenTelemetry endpoint (OTLP over gRPC) for message spans: `http://HOST:4317`, or `https://` for TLS. Without it, " +
-			"tracing is off. A message's trace continues from the `traceparent` in its metadata, and the delivered message carries it on.",
+			"the standard `OTEL_EXPORTER_OTLP_ENDPOINT` applies; without both, tracing is off. A message's trace continues from the `traceparent` in its metadata, and the delivered message carries it on.",
 		field: func(c *Config) any { return &c.Tracing.Endpoint },
 	},
 	{

@@ -20,10 +20,10 @@ const (
 func parseURL(s string, schemes []string) (string, error) {
 	s = strings.TrimSpace(s)
 	accepted := strings.Join(schemes, ":// or ")
-	if scheme, rest, ok := strings.Cut(s, "://"); ok && slices.Contains(schemes, scheme) && severalHosts(rest) {
+	if _, hosts, _ := cutHosts(s); strings.Contains(hosts, ",") && schemes[0] != schemePostgres {
 		return "", errors.New("has several hosts; specify one, such as a DNS name or load balancer that reaches the active server")
 	}
-	u, err := url.Parse(s)
+	u, err := ParseURL(s)
 	if err != nil {
 		return "", fmt.Errorf("is not a URL (not shown, it may contain a password); expected %s, with special characters in the password escaped with %%", urlForm(schemes[0]))
 	}
@@ -48,23 +48,48 @@ func parseURL(s string, schemes []string) (string, error) {
 	return s, nil
 }
 
-// severalHosts reports whether what follows the scheme begins with more than one
-// host. A comma in a password comes before the last @.
-func severalHosts(rest string) bool {
+// cutHosts splits a URL around its hosts. A comma in a password comes before the last @.
+func cutHosts(s string) (before, hosts, after string) {
+	_, rest, _ := strings.Cut(s, "://")
+	end := len(s)
 	if i := strings.IndexAny(rest, "/?#"); i >= 0 {
-		rest = rest[:i]
+		end -= len(rest) - i
 	}
-	return strings.Contains(rest[strings.LastIndexByte(rest, '@')+1:], ",")
+	begin := len(s) - len(rest)
+	begin += strings.LastIndexByte(s[begin:end], '@') + 1
+	return s[:begin], s[begin:end], s[end:]
+}
+
+// ParseURL is [url.Parse] for URLs that may list several hosts, as those of PostgreSQL do. The
+// result's Host holds the whole list.
+func ParseURL(s string) (u *url.URL, err error) {
+	before, hosts, after := cutHosts(s)
+	if !strings.Contains(hosts, ",") {
+		return url.Parse(s)
+	}
+	for host := range strings.SplitSeq(hosts, ",") {
+		if u, err = url.Parse(before + host + after); err != nil {
+			return nil, err
+		}
+	}
+	u.Host = hosts
+	return u, nil
 }
 
 func checkHost(u *url.URL) error {
-	switch {
-	case u.Opaque != "", u.Hostname() == "" && u.Query().Get("host") == "":
-		return errors.New("has no host")
-	case u.Fragment != "":
-		return errors.New("contains a #, which would cut off the rest; in a password write %23")
+	for host := range strings.SplitSeq(u.Host, ",") {
+		one := url.URL{Host: host}
+		switch {
+		case u.Opaque != "", one.Hostname() == "" && u.Query().Get("host") == "":
+			return errors.New("has no host")
+		case u.Fragment != "":
+			return errors.New("contains a #, which would cut off the rest; in a password write %23")
+		}
+		if err := checkPort(one.Port()); err != nil {
+			return err
+		}
 	}
-	return checkPort(u.Port())
+	return nil
 }
 
 func checkPort(port string) error {
@@ -89,10 +114,12 @@ func checkPostgres(u *url.URL) error {
 	if mode := query.Get("sslmode"); query.Has("sslmode") && !slices.Contains(sslModes, mode) {
 		return fmt.Errorf("has an unknown sslmode; expected one of %s", strings.Join(sslModes, ", "))
 	}
-	if strings.Contains(query.Get("host"), ",") {
-		return errors.New("has several hosts; specify one, such as a DNS name or load balancer that reaches the active server")
+	for port := range strings.SplitSeq(query.Get("port"), ",") {
+		if err := checkPort(port); err != nil {
+			return err
+		}
 	}
-	return checkPort(query.Get("port"))
+	return nil
 }
 
 // redisParameters are what a Redis URL may hold behind a question mark; others
@@ -136,7 +163,7 @@ func RedactURL(s string) string {
 	if s == "" {
 		return ""
 	}
-	u, err := url.Parse(s)
+	u, err := ParseURL(s)
 	if err != nil || u.Opaque != "" || u.Host == "" && u.User == nil && !strings.HasPrefix(u.Path, "/") {
 		return "(unreadable, not shown)"
 	}
@@ -155,7 +182,7 @@ func RedactURL(s string) string {
 		for _, pair := range strings.Split(u.RawQuery, "&") {
 			k, v, _ := strings.Cut(pair, "=")
 			switch k {
-			case "sslmode", "host", "port", "application_name", "connect_timeout", "search_path":
+			case "sslmode", "host", "port", "application_name", "connect_timeout", "search_path", "target_session_attrs", "pool_max_conns":
 			default:
 				v = redacted
 			}
