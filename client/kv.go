@@ -26,6 +26,7 @@ const (
 	ScopeWorkspaceExclusive  = Scope(aetherv1.KVOperation_SCOPE_WORKSPACE_EXCLUSIVE)   // this identity in one workspace
 	ScopeUserShared          = Scope(aetherv1.KVOperation_SCOPE_USER_SHARED)           // one user, across implementations
 	ScopeUserWorkspaceShared = Scope(aetherv1.KVOperation_SCOPE_USER_WORKSPACE_SHARED) // one user in one workspace, across implementations
+	ScopeWorkspaceShared     = Scope(aetherv1.KVOperation_SCOPE_WORKSPACE_SHARED)      // one workspace, across implementations
 )
 
 // KeySpace selects a namespace of keys. The zero value is the caller's implementation

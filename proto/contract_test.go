@@ -30,9 +30,9 @@ const firstExtension = 100
 
 // What the contract holds, counted once.
 const (
-	baseMessages    = 81
-	baseFields      = 603
-	extensionFields = 91
+	baseMessages    = 103
+	baseFields      = 669
+	extensionFields = 95
 )
 
 // element is a message, an enum or a service: its kind (base, opaque or ours), and its

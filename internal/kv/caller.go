@@ -33,6 +33,7 @@ const (
 	scopeWorkspaceExclusive  = uint8(aetherv1.KVOperation_SCOPE_WORKSPACE_EXCLUSIVE)
 	scopeUserShared          = uint8(aetherv1.KVOperation_SCOPE_USER_SHARED)
 	scopeUserWorkspaceShared = uint8(aetherv1.KVOperation_SCOPE_USER_WORKSPACE_SHARED)
+	scopeWorkspaceShared     = uint8(aetherv1.KVOperation_SCOPE_WORKSPACE_SHARED)
 	scopeCheckpoint          = uint8(100)
 )
 
@@ -111,7 +112,7 @@ func (s *Service) place(c *Caller, scope aetherv1.KVOperation_Scope, workspace, 
 	sp := &pl.space
 	sp.Scope = uint8(scope)
 	switch sp.Scope {
-	case scopeWorkspace, scopeUserWorkspace, scopeWorkspaceExclusive, scopeUserWorkspaceShared:
+	case scopeWorkspace, scopeUserWorkspace, scopeWorkspaceExclusive, scopeUserWorkspaceShared, scopeWorkspaceShared:
 		if sp.Workspace, err = s.workspace(c, workspace); err != nil {
 			return place{}, err
 		}
@@ -154,6 +155,7 @@ var scopeNames = map[aetherv1.KVOperation_Scope]string{
 	aetherv1.KVOperation_SCOPE_WORKSPACE_EXCLUSIVE:   "workspace_exclusive",
 	aetherv1.KVOperation_SCOPE_USER_SHARED:           "user_shared",
 	aetherv1.KVOperation_SCOPE_USER_WORKSPACE_SHARED: "user_workspace_shared",
+	aetherv1.KVOperation_SCOPE_WORKSPACE_SHARED:      "workspace_shared",
 }
 
 // checkpoints is where a caller's checkpoints are.

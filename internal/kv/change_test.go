@@ -228,13 +228,12 @@ func TestCheckpoints(t *testing.T) {
 	b.checkpoint(a, &aetherv1.CheckpointOperation{Op: aetherv1.CheckpointOperation_OP_TYPE_DELETE, Key: "k"})
 	load(a, "k", "")
 	for text, o := range map[string]*aetherv1.CheckpointOperation{
-		"op 9":           {Op: 9, Key: "k"},
-		"key is missing": {Op: aetherv1.CheckpointOperation_OP_TYPE_LOAD},
-		"513 bytes":      {Key: strings.Repeat("k", 513)},
-		"data has":       {Key: "k", Data: make([]byte, MaxValue+1)},
-		"negative":       {Key: "k", Ttl: -2},
-		"hundred years":  {Key: "k", Ttl: math.MaxInt64},
-		"zero byte":      {Key: "k\x00"},
+		"op 9":          {Op: 9, Key: "k"},
+		"513 bytes":     {Key: strings.Repeat("k", 513)},
+		"data has":      {Key: "k", Data: make([]byte, MaxValue+1)},
+		"negative":      {Key: "k", Ttl: -2},
+		"hundred years": {Key: "k", Ttl: math.MaxInt64},
+		"zero byte":     {Key: "k\x00"},
 	} {
 		if _, err := b.s.PrepareCheckpoint(a, o); err == nil || !strings.Contains(err.Message, text) {
 			t.Errorf("%s: %v", text, err)

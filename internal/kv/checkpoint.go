@@ -17,6 +17,8 @@ const (
 	maxCheckpoints = 10_000
 	// defaultCheckpointTTL says that the gateway decides how long one is kept.
 	defaultCheckpointTTL = -1
+	// defaultCheckpoint is the key of a checkpoint that names none.
+	defaultCheckpoint = "default"
 )
 
 // CheckpointOperation is a request about checkpoints that has been checked, and
@@ -51,6 +53,9 @@ func (s *Service) prepareCheckpoint(c *Caller, op *aetherv1.CheckpointOperation)
 		return nil, refusal(wireerr.InvalidArgument, "op %d is unknown", op.GetOp())
 	}
 	list := op.GetOp() == aetherv1.CheckpointOperation_OP_TYPE_LIST
+	if !list && op.GetKey() == "" {
+		op.Key = defaultCheckpoint
+	}
 	if err := checkKey(op.GetKey(), !list); err != nil {
 		return nil, err
 	}

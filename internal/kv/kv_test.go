@@ -183,6 +183,7 @@ func TestScopes(t *testing.T) {
 		aetherv1.KVOperation_SCOPE_WORKSPACE_EXCLUSIVE:   {nil, []view{in(twin, ""), in(away, ""), in(other, ""), sv}},
 		aetherv1.KVOperation_SCOPE_USER_SHARED:           {[]view{in(twin, "u"), in(other, "u"), sv, svx}, nil},
 		aetherv1.KVOperation_SCOPE_USER_WORKSPACE_SHARED: {[]view{in(twin, "u"), in(other, "u"), sv}, []view{in(twin, "v"), in(away, "u"), svx}},
+		aetherv1.KVOperation_SCOPE_WORKSPACE_SHARED:      {[]view{in(twin, ""), in(other, ""), sv}, []view{in(away, ""), svx}},
 	} {
 		ask := func(v view, kind aetherv1.KVOperation_OpType) *aetherv1.KVOperation {
 			return &aetherv1.KVOperation{Op: kind, Scope: scope, Key: "k", UserId: v.user, Workspace: v.ws, Value: []byte("of " + scope.String())}
@@ -319,6 +320,7 @@ func TestRulesDenyKeys(t *testing.T) {
 		aetherv1.KVOperation_SCOPE_WORKSPACE_EXCLUSIVE:   "workspace_exclusive::w::ag::w::i::1::k",
 		aetherv1.KVOperation_SCOPE_USER_SHARED:           "user_shared::u::k",
 		aetherv1.KVOperation_SCOPE_USER_WORKSPACE_SHARED: "user_workspace_shared::w::u::k",
+		aetherv1.KVOperation_SCOPE_WORKSPACE_SHARED:      "workspace_shared::w::k",
 	} {
 		b.rules["kv:read "+name] = acl.Deny
 		b.refused(a, &aetherv1.KVOperation{Key: "k", UserId: "u", Scope: scope}, wireerr.PermissionDenied, "kv:read")

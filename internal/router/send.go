@@ -10,7 +10,6 @@ import (
 	"github.com/google/uuid"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
-	"github.com/aether-gateway/gateway/internal/address"
 	"github.com/aether-gateway/gateway/internal/envelope"
 	"github.com/aether-gateway/gateway/internal/router/dedup"
 	"github.com/aether-gateway/gateway/internal/router/outcome"
@@ -207,9 +206,9 @@ func newID(ms int64) string {
 func (s *Sender) send(msg *aetherv1.SendMessage) *wireerr.Error {
 	to := s.lastTarget
 	if to.IsZero() || to.String() != msg.GetTargetTopic() {
-		var bad error
-		if to, bad = address.Parse(msg.GetTargetTopic()); bad != nil {
-			return wireerr.New(wireerr.InvalidTopic, "%v", bad)
+		var err *wireerr.Error
+		if to, err = s.target(msg); err != nil {
+			return err
 		}
 		s.lastTarget = to
 	}

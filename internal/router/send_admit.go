@@ -1,6 +1,8 @@
 package router
 
 import (
+	"cmp"
+
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/acl"
 	"github.com/aether-gateway/gateway/internal/address"
@@ -9,6 +11,28 @@ import (
 	"github.com/aether-gateway/gateway/internal/wireerr"
 	"github.com/aether-gateway/gateway/internal/workspace"
 )
+
+// ownEvents is how a sender addresses the events of its workspace.
+const ownEvents = "event::*"
+
+// target returns the address of a send. It resolves ownEvents first, so that the permissions and
+// the rules see the real address.
+func (s *Sender) target(msg *aetherv1.SendMessage) (address.Address, *wireerr.Error) {
+	topic := msg.GetTargetTopic()
+	if topic == ownEvents {
+		only, _ := s.principal.Workspaces.Only()
+		ws := cmp.Or(s.principal.Workspace, msg.GetAppWorkspace(), only)
+		if ws == "" {
+			return address.Address{}, wireerr.New(wireerr.InvalidTopic, "%s needs app_workspace: the sender has no single workspace", ownEvents)
+		}
+		topic = "event::" + ws
+	}
+	to, bad := address.Parse(topic)
+	if bad != nil {
+		return to, wireerr.New(wireerr.InvalidTopic, "%v", bad)
+	}
+	return to, nil
+}
 
 // admit makes the send checks and stamps the envelope with its workspace generation and its age
 // limit. Every message passes it: a client's, a forwarded one and a replayed one. msg is the

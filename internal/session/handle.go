@@ -76,7 +76,7 @@ func (s *exchange) handle(frame *aetherv1.UpstreamMessage) {
 	case nil:
 		s.refuse("", wireerr.New(wireerr.InvalidArgument, "the frame has no known payload"))
 	default:
-		s.refuse(requestID(frame), wireerr.New(wireerr.NotImplemented, "%s is not supported", member(frame)))
+		s.unsupported(frame)
 	}
 }
 

@@ -1,6 +1,7 @@
 package session
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"log/slog"
@@ -115,6 +116,9 @@ func (m *Manager) receiveInit(st Stream) (*aetherv1.InitConnection, error) {
 	}
 }
 
+// defaultInstance is the instance id of a workflow engine or metrics bridge that names none.
+const defaultInstance = "default"
+
 // claimed returns the identity that an init frame claims.
 func claimed(init *aetherv1.InitConnection) (auth.Identity, error) {
 	switch id := init.GetIdentity().(type) {
@@ -131,9 +135,9 @@ func claimed(init *aetherv1.InitConnection) (auth.Identity, error) {
 	case *aetherv1.InitConnection_Orchestrator:
 		return auth.Identity{Kind: acl.Orchestrator, Implementation: id.Orchestrator.GetImplementation(), Specifier: id.Orchestrator.GetSpecifier()}, nil
 	case *aetherv1.InitConnection_WorkflowEngine:
-		return auth.Identity{Kind: acl.WorkflowEngine, Specifier: id.WorkflowEngine.GetInstanceId()}, nil
+		return auth.Identity{Kind: acl.WorkflowEngine, Specifier: cmp.Or(id.WorkflowEngine.GetInstanceId(), defaultInstance)}, nil
 	case *aetherv1.InitConnection_MetricsBridge:
-		return auth.Identity{Kind: acl.MetricsBridge, Specifier: id.MetricsBridge.GetInstanceId()}, nil
+		return auth.Identity{Kind: acl.MetricsBridge, Specifier: cmp.Or(id.MetricsBridge.GetInstanceId(), defaultInstance)}, nil
 	case *aetherv1.InitConnection_Bridge:
 		return auth.Identity{Kind: acl.Bridge, Implementation: id.Bridge.GetImplementation(), Specifier: id.Bridge.GetSpecifier()}, nil
 	case *aetherv1.InitConnection_Service:

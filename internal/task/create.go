@@ -139,7 +139,7 @@ func (s *Service) place(c *Caller, t *store.Task) {
 // handFirst does what follows the creation of a task.
 func (s *Service) handFirst(ctx context.Context, c *Caller, r *aetherv1.CreateTaskRequest, t *store.Task, answer *aetherv1.CreateTaskResponse) {
 	if r.GetTargetIdentity() != "" {
-		s.issue(ctx, c, r.GetTargetIdentity(), t, answer)
+		s.issue(ctx, c, tokenIdentity(r), t, answer)
 		return
 	}
 	switch {
@@ -212,8 +212,6 @@ func (s *Service) draft(c *Caller, r *aetherv1.CreateTaskRequest) (*store.Task, 
 		return nil, address.Address{}, wireerr.New(wireerr.PayloadTooLarge, "the payload has %d bytes; the limit is %d", len(r.GetPayload()), s.o.Router.MaxPayload())
 	case r.GetSeparateLaunch() && r.GetTargetIdentity() != "":
 		return bad("separate_launch and target_identity are mutually exclusive")
-	case r.GetCompletionEvent().GetEnabled():
-		return nil, address.Address{}, wireerr.New(wireerr.NotImplemented, "completion_event is not supported: subscribe to the task, or read its notices")
 	}
 	if err := checkMap("metadata", r.GetMetadata()); err != nil {
 		return nil, address.Address{}, err
@@ -253,8 +251,12 @@ func (s *Service) draft(c *Caller, r *aetherv1.CreateTaskRequest) (*store.Task, 
 	if err := s.draftCall(c, r, t, to); err != nil {
 		return nil, address.Address{}, err
 	}
+	done, err := s.doneOf(c, r.GetCompletionEvent(), t.Workspace)
+	if err != nil {
+		return nil, address.Address{}, err
+	}
 	t.Spec = (&Spec{
-		Metadata: r.GetMetadata(), Overrides: r.GetLaunchParamOverrides(), Retry: retry, TokenFor: r.GetTargetIdentity(),
+		Metadata: r.GetMetadata(), Overrides: r.GetLaunchParamOverrides(), Retry: retry, TokenFor: tokenIdentity(r), Done: done,
 		SeparateLaunch: r.GetSeparateLaunch(), MediaType: r.GetCall().GetMediaType(),
 	}).Encode()
 	return t, to, nil
@@ -299,12 +301,26 @@ func (s *Service) address(c *Caller, r *aetherv1.CreateTaskRequest, t *store.Tas
 	return to, s.mayIssue(c, r, t)
 }
 
+// tokenIdentity is target_identity, in which workspace::implementation::specifier means an agent.
+func tokenIdentity(r *aetherv1.CreateTaskRequest) string {
+	identity := r.GetTargetIdentity()
+	if identity == "" {
+		return ""
+	}
+	if _, ok := addressOf(identity); !ok {
+		if agent, ok := addressOf("ag::" + identity); ok {
+			return agent.String()
+		}
+	}
+	return identity
+}
+
 // mayIssue refuses a token for an identity that the caller does not manage.
 func (s *Service) mayIssue(c *Caller, r *aetherv1.CreateTaskRequest, t *store.Task) *wireerr.Error {
 	if r.GetTargetIdentity() == "" {
 		return nil
 	}
-	who, bad := address.Parse(r.GetTargetIdentity())
+	who, bad := address.Parse(tokenIdentity(r))
 	switch {
 	case bad != nil:
 		return wireerr.New(wireerr.InvalidArgument, "target_identity: %v", bad)

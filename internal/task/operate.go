@@ -70,6 +70,10 @@ func (s *Service) operate(ctx context.Context, c *Caller, op *aetherv1.TaskOpera
 	case op.GetAttempt() < 0:
 		return nil, wireerr.New(wireerr.InvalidArgument, "attempt is negative")
 	}
+	op, unread := s.pauseAsWait(ctx, c, op)
+	if unread != nil {
+		return nil, unread
+	}
 	if err := s.checkEvents(op); err != nil {
 		return nil, err
 	}

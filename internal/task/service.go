@@ -96,6 +96,9 @@ type Options struct {
 	Starter Starter
 	// Grants checks authority; nil: nobody acts for another.
 	Grants Grants
+	// Emit sends an event to a workspace's workflow engine, in the name of source. It does not
+	// block. nil: tasks cannot ask for a completion event.
+	Emit func(to address.Address, source string, payload []byte)
 	// NewToken draws a task token and its hash; nil: there are none.
 	NewToken func() (token, hash string)
 	Audit    *audit.Recorder // nil records nothing
@@ -363,6 +366,7 @@ func (s *Service) changed(before *store.Task, w *store.TaskWrite) {
 	switch {
 	case after.State.Over():
 		s.recordEnd(before, after)
+		s.emitDone(after)
 		if after.State == store.TaskFailed && before.Launch != "" && (after.Mode == store.TaskStart || before.State != store.TaskRunning) {
 			s.o.Logger.Warn("launch failed", "task", after.ID, "identity", before.Launch, "attempts", after.Attempt, "reason", after.Reason)
 		}

@@ -5,6 +5,8 @@ import (
 	"math"
 	"time"
 
+	"google.golang.org/protobuf/proto"
+
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/wireerr"
@@ -24,6 +26,25 @@ var waits = map[aetherv1.WaitReason]Event{
 	aetherv1.WaitReason_WAIT_REASON_AUTHORITY:   AwaitAuthority,
 	aetherv1.WaitReason_WAIT_REASON_DEPENDENCY:  AwaitDependency,
 	aetherv1.WaitReason_WAIT_REASON_HIBERNATION: Hibernate,
+}
+
+// pauseAsWait returns the WAIT_FOR that a worker means by a PAUSE with a reason to wait. It returns
+// any other operation unchanged.
+func (s *Service) pauseAsWait(ctx context.Context, c *Caller, op *aetherv1.TaskOperation) (*aetherv1.TaskOperation, *wireerr.Error) {
+	if op.GetOp() != aetherv1.TaskOperation_OP_TYPE_PAUSE || op.GetWaitSpec().GetReason() == aetherv1.WaitReason_WAIT_REASON_UNSPECIFIED {
+		return op, nil
+	}
+	t, ok, err := s.o.Store.Task(ctx, op.GetTaskId())
+	if err != nil {
+		return nil, s.away(err)
+	}
+	wait := proto.CloneOf(op)
+	wait.Op = aetherv1.TaskOperation_OP_TYPE_WAIT_FOR
+	// A wait can release the worker, which may then retry it.
+	if ok && (s.roles(c, &t)&assignee != 0 || applied(&t, digestOf(c, wait))) {
+		return wait, nil
+	}
+	return op, nil
 }
 
 // prepareWait reads what a task is to wait for, and records for which others.

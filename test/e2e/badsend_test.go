@@ -24,7 +24,7 @@ func testBadSends(t *testing.T, g *gateway) {
 		"", ":", "::", "ag", "ag::", "ag::" + ws, "ag::" + ws + "::i", "ag::" + ws + "::i::s::t", "ag::::i::s", "::ag::" + ws + "::i::s", "ag:" + ws + ":i:s",
 		"ag::" + ws + "::i::", "AG::" + ws + "::i::s", " ag::" + ws + "::i::s", "ag::" + ws + "::i::s ", "ag::" + ws + "::i s::t", "ag::" + ws + "::i::a\tb",
 		"ag::" + ws + "::i::a\nb", "ag::" + ws + "::i::a\x00b", "ag::" + ws + "::i::\u00a0", "ag::" + ws + "::i::a\u2028b", "ag::" + ws + "::i::a\u0085b",
-		"ag::" + ws + "::i::*", "ag::*::i::s", "ga::*", "ga::#", "ga::>", "ga::a>b", "event::*", "metric", "metric::", "metric::*::x", "metric::**",
+		"ag::" + ws + "::i::*", "ag::*::i::s", "ga::*", "ga::#", "ga::>", "ga::a>b", "event::**", "metric", "metric::", "metric::*::x", "metric::**",
 		"ag::" + ws + "::i:::s", "ag::" + ws + ":::i::s", "ag::" + ws + "::i::s:", "ag::" + ws + "::i:::",
 		"ag::receiver0::i::s", "ga::receiver12", "metric::receiver1", "pg::receiver0", "xx::" + ws, "orc::i::s", "wfe::1", "metrics::1",
 		"us::u", "us::u::w::x", "uw::u", "tb::" + ws, "tb::" + ws + "::i::s", "sv::i", "br::i", "ga::" + ws + "::x", "ag." + ws + ".i.s",

@@ -971,10 +971,11 @@ func (x *ConnectionInfo) GetLastActivity() int64 {
 	return 0
 }
 
-// AdminQuery is reserved; the gateway rejects it with ERR_NOT_IMPLEMENTED. Its fields are not
-// defined yet and are kept as unknown fields.
+// AdminQuery is not supported: the gateway rejects it with ERR_NOT_IMPLEMENTED and a failed
+// response. Its other fields are kept as unknown fields.
 type AdminQuery struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
+	RequestId     string                 `protobuf:"bytes,4,opt,name=request_id,json=requestId,proto3" json:"request_id,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1009,9 +1010,19 @@ func (*AdminQuery) Descriptor() ([]byte, []int) {
 	return file_aether_v1_admin_proto_rawDescGZIP(), []int{9}
 }
 
-// AdminResponse is reserved; the gateway never sends it. Its fields are not defined yet.
+func (x *AdminQuery) GetRequestId() string {
+	if x != nil {
+		return x.RequestId
+	}
+	return ""
+}
+
+// AdminResponse rejects an AdminQuery. Its other fields are not defined.
 type AdminResponse struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
+	Success       bool                   `protobuf:"varint,1,opt,name=success,proto3" json:"success,omitempty"`
+	Error         string                 `protobuf:"bytes,2,opt,name=error,proto3" json:"error,omitempty"`
+	RequestId     string                 `protobuf:"bytes,9,opt,name=request_id,json=requestId,proto3" json:"request_id,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1046,10 +1057,32 @@ func (*AdminResponse) Descriptor() ([]byte, []int) {
 	return file_aether_v1_admin_proto_rawDescGZIP(), []int{10}
 }
 
-// WorkspaceOperation is reserved; the gateway rejects it with ERR_NOT_IMPLEMENTED. Its fields are
-// not defined yet and are kept as unknown fields.
+func (x *AdminResponse) GetSuccess() bool {
+	if x != nil {
+		return x.Success
+	}
+	return false
+}
+
+func (x *AdminResponse) GetError() string {
+	if x != nil {
+		return x.Error
+	}
+	return ""
+}
+
+func (x *AdminResponse) GetRequestId() string {
+	if x != nil {
+		return x.RequestId
+	}
+	return ""
+}
+
+// WorkspaceOperation is not supported: the gateway rejects it with ERR_NOT_IMPLEMENTED and a failed
+// response. Its other fields are kept as unknown fields.
 type WorkspaceOperation struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
+	RequestId     string                 `protobuf:"bytes,5,opt,name=request_id,json=requestId,proto3" json:"request_id,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1084,9 +1117,19 @@ func (*WorkspaceOperation) Descriptor() ([]byte, []int) {
 	return file_aether_v1_admin_proto_rawDescGZIP(), []int{11}
 }
 
-// WorkspaceResponse is reserved; the gateway never sends it. Its fields are not defined yet.
+func (x *WorkspaceOperation) GetRequestId() string {
+	if x != nil {
+		return x.RequestId
+	}
+	return ""
+}
+
+// WorkspaceResponse rejects a WorkspaceOperation. Its other fields are not defined.
 type WorkspaceResponse struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
+	Success       bool                   `protobuf:"varint,1,opt,name=success,proto3" json:"success,omitempty"`
+	Error         string                 `protobuf:"bytes,2,opt,name=error,proto3" json:"error,omitempty"`
+	RequestId     string                 `protobuf:"bytes,8,opt,name=request_id,json=requestId,proto3" json:"request_id,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1121,10 +1164,32 @@ func (*WorkspaceResponse) Descriptor() ([]byte, []int) {
 	return file_aether_v1_admin_proto_rawDescGZIP(), []int{12}
 }
 
-// AgentOperation is reserved; the gateway rejects it with ERR_NOT_IMPLEMENTED. Its fields are not
-// defined yet and are kept as unknown fields.
+func (x *WorkspaceResponse) GetSuccess() bool {
+	if x != nil {
+		return x.Success
+	}
+	return false
+}
+
+func (x *WorkspaceResponse) GetError() string {
+	if x != nil {
+		return x.Error
+	}
+	return ""
+}
+
+func (x *WorkspaceResponse) GetRequestId() string {
+	if x != nil {
+		return x.RequestId
+	}
+	return ""
+}
+
+// AgentOperation is not supported: the gateway rejects it with ERR_NOT_IMPLEMENTED and a failed
+// response. Its other fields are kept as unknown fields.
 type AgentOperation struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
+	RequestId     string                 `protobuf:"bytes,6,opt,name=request_id,json=requestId,proto3" json:"request_id,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1159,9 +1224,19 @@ func (*AgentOperation) Descriptor() ([]byte, []int) {
 	return file_aether_v1_admin_proto_rawDescGZIP(), []int{13}
 }
 
-// AgentResponse is reserved; the gateway never sends it. Its fields are not defined yet.
+func (x *AgentOperation) GetRequestId() string {
+	if x != nil {
+		return x.RequestId
+	}
+	return ""
+}
+
+// AgentResponse rejects an AgentOperation. Its other fields are not defined.
 type AgentResponse struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
+	Success       bool                   `protobuf:"varint,1,opt,name=success,proto3" json:"success,omitempty"`
+	Error         string                 `protobuf:"bytes,2,opt,name=error,proto3" json:"error,omitempty"`
+	RequestId     string                 `protobuf:"bytes,9,opt,name=request_id,json=requestId,proto3" json:"request_id,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1196,10 +1271,32 @@ func (*AgentResponse) Descriptor() ([]byte, []int) {
 	return file_aether_v1_admin_proto_rawDescGZIP(), []int{14}
 }
 
-// ACLOperation is reserved; the gateway rejects it with ERR_NOT_IMPLEMENTED. Its fields are not
-// defined yet and are kept as unknown fields.
+func (x *AgentResponse) GetSuccess() bool {
+	if x != nil {
+		return x.Success
+	}
+	return false
+}
+
+func (x *AgentResponse) GetError() string {
+	if x != nil {
+		return x.Error
+	}
+	return ""
+}
+
+func (x *AgentResponse) GetRequestId() string {
+	if x != nil {
+		return x.RequestId
+	}
+	return ""
+}
+
+// ACLOperation is not supported: the gateway rejects it with ERR_NOT_IMPLEMENTED and a failed
+// response. Its other fields are kept as unknown fields.
 type ACLOperation struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
+	RequestId     string                 `protobuf:"bytes,19,opt,name=request_id,json=requestId,proto3" json:"request_id,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1234,9 +1331,19 @@ func (*ACLOperation) Descriptor() ([]byte, []int) {
 	return file_aether_v1_admin_proto_rawDescGZIP(), []int{15}
 }
 
-// ACLResponse is reserved; the gateway never sends it. Its fields are not defined yet.
+func (x *ACLOperation) GetRequestId() string {
+	if x != nil {
+		return x.RequestId
+	}
+	return ""
+}
+
+// ACLResponse rejects an ACLOperation. Its other fields are not defined.
 type ACLResponse struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
+	Success       bool                   `protobuf:"varint,1,opt,name=success,proto3" json:"success,omitempty"`
+	Error         string                 `protobuf:"bytes,2,opt,name=error,proto3" json:"error,omitempty"`
+	RequestId     string                 `protobuf:"bytes,12,opt,name=request_id,json=requestId,proto3" json:"request_id,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1271,10 +1378,32 @@ func (*ACLResponse) Descriptor() ([]byte, []int) {
 	return file_aether_v1_admin_proto_rawDescGZIP(), []int{16}
 }
 
-// AuditQuery is reserved; the gateway rejects it with ERR_NOT_IMPLEMENTED. Its fields are not
-// defined yet and are kept as unknown fields.
+func (x *ACLResponse) GetSuccess() bool {
+	if x != nil {
+		return x.Success
+	}
+	return false
+}
+
+func (x *ACLResponse) GetError() string {
+	if x != nil {
+		return x.Error
+	}
+	return ""
+}
+
+func (x *ACLResponse) GetRequestId() string {
+	if x != nil {
+		return x.RequestId
+	}
+	return ""
+}
+
+// AuditQuery is not supported: the gateway rejects it with ERR_NOT_IMPLEMENTED and a failed
+// response. Its other fields are kept as unknown fields.
 type AuditQuery struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
+	RequestId     string                 `protobuf:"bytes,1,opt,name=request_id,json=requestId,proto3" json:"request_id,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1309,9 +1438,19 @@ func (*AuditQuery) Descriptor() ([]byte, []int) {
 	return file_aether_v1_admin_proto_rawDescGZIP(), []int{17}
 }
 
-// AuditQueryResponse is reserved; the gateway never sends it. Its fields are not defined yet.
+func (x *AuditQuery) GetRequestId() string {
+	if x != nil {
+		return x.RequestId
+	}
+	return ""
+}
+
+// AuditQueryResponse rejects an AuditQuery. Its other fields are not defined.
 type AuditQueryResponse struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
+	RequestId     string                 `protobuf:"bytes,1,opt,name=request_id,json=requestId,proto3" json:"request_id,omitempty"`
+	Success       bool                   `protobuf:"varint,2,opt,name=success,proto3" json:"success,omitempty"`
+	Error         string                 `protobuf:"bytes,3,opt,name=error,proto3" json:"error,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1346,10 +1485,32 @@ func (*AuditQueryResponse) Descriptor() ([]byte, []int) {
 	return file_aether_v1_admin_proto_rawDescGZIP(), []int{18}
 }
 
-// SubmitAuditEventRequest is reserved; the gateway rejects it with ERR_NOT_IMPLEMENTED. Its fields
-// are not defined yet and are kept as unknown fields.
+func (x *AuditQueryResponse) GetRequestId() string {
+	if x != nil {
+		return x.RequestId
+	}
+	return ""
+}
+
+func (x *AuditQueryResponse) GetSuccess() bool {
+	if x != nil {
+		return x.Success
+	}
+	return false
+}
+
+func (x *AuditQueryResponse) GetError() string {
+	if x != nil {
+		return x.Error
+	}
+	return ""
+}
+
+// SubmitAuditEventRequest is not supported: the gateway rejects it with ERR_NOT_IMPLEMENTED and a
+// failed response. Its other fields are kept as unknown fields.
 type SubmitAuditEventRequest struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
+	RequestId     string                 `protobuf:"bytes,9,opt,name=request_id,json=requestId,proto3" json:"request_id,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1384,9 +1545,20 @@ func (*SubmitAuditEventRequest) Descriptor() ([]byte, []int) {
 	return file_aether_v1_admin_proto_rawDescGZIP(), []int{19}
 }
 
-// SubmitAuditEventResponse is reserved; the gateway never sends it. Its fields are not defined yet.
+func (x *SubmitAuditEventRequest) GetRequestId() string {
+	if x != nil {
+		return x.RequestId
+	}
+	return ""
+}
+
+// SubmitAuditEventResponse rejects a SubmitAuditEventRequest. Its other fields are not defined.
 type SubmitAuditEventResponse struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
+	RequestId     string                 `protobuf:"bytes,1,opt,name=request_id,json=requestId,proto3" json:"request_id,omitempty"`
+	Success       bool                   `protobuf:"varint,2,opt,name=success,proto3" json:"success,omitempty"`
+	ErrorCode     string                 `protobuf:"bytes,3,opt,name=error_code,json=errorCode,proto3" json:"error_code,omitempty"`
+	Error         string                 `protobuf:"bytes,4,opt,name=error,proto3" json:"error,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1419,6 +1591,34 @@ func (x *SubmitAuditEventResponse) ProtoReflect() protoreflect.Message {
 // Deprecated: Use SubmitAuditEventResponse.ProtoReflect.Descriptor instead.
 func (*SubmitAuditEventResponse) Descriptor() ([]byte, []int) {
 	return file_aether_v1_admin_proto_rawDescGZIP(), []int{20}
+}
+
+func (x *SubmitAuditEventResponse) GetRequestId() string {
+	if x != nil {
+		return x.RequestId
+	}
+	return ""
+}
+
+func (x *SubmitAuditEventResponse) GetSuccess() bool {
+	if x != nil {
+		return x.Success
+	}
+	return false
+}
+
+func (x *SubmitAuditEventResponse) GetErrorCode() string {
+	if x != nil {
+		return x.ErrorCode
+	}
+	return ""
+}
+
+func (x *SubmitAuditEventResponse) GetError() string {
+	if x != nil {
+		return x.Error
+	}
+	return ""
 }
 
 var File_aether_v1_admin_proto protoreflect.FileDescriptor
@@ -1526,21 +1726,59 @@ const file_aether_v1_admin_proto_rawDesc = "" +
 	"\vremote_addr\x18\t \x01(\tR\n" +
 	"remoteAddr\x12#\n" +
 	"\rlast_activity\x18\n" +
-	" \x01(\x03R\flastActivity\"\f\n" +
+	" \x01(\x03R\flastActivity\"+\n" +
 	"\n" +
-	"AdminQuery\"\x0f\n" +
-	"\rAdminResponse\"\x14\n" +
-	"\x12WorkspaceOperation\"\x13\n" +
-	"\x11WorkspaceResponse\"\x10\n" +
-	"\x0eAgentOperation\"\x0f\n" +
-	"\rAgentResponse\"\x0e\n" +
-	"\fACLOperation\"\r\n" +
-	"\vACLResponse\"\f\n" +
+	"AdminQuery\x12\x1d\n" +
 	"\n" +
-	"AuditQuery\"\x14\n" +
-	"\x12AuditQueryResponse\"\x19\n" +
-	"\x17SubmitAuditEventRequest\"\x1a\n" +
-	"\x18SubmitAuditEventResponseB:Z8github.com/aether-gateway/gateway/gen/aether/v1;aetherv1b\x06proto3"
+	"request_id\x18\x04 \x01(\tR\trequestId\"^\n" +
+	"\rAdminResponse\x12\x18\n" +
+	"\asuccess\x18\x01 \x01(\bR\asuccess\x12\x14\n" +
+	"\x05error\x18\x02 \x01(\tR\x05error\x12\x1d\n" +
+	"\n" +
+	"request_id\x18\t \x01(\tR\trequestId\"3\n" +
+	"\x12WorkspaceOperation\x12\x1d\n" +
+	"\n" +
+	"request_id\x18\x05 \x01(\tR\trequestId\"b\n" +
+	"\x11WorkspaceResponse\x12\x18\n" +
+	"\asuccess\x18\x01 \x01(\bR\asuccess\x12\x14\n" +
+	"\x05error\x18\x02 \x01(\tR\x05error\x12\x1d\n" +
+	"\n" +
+	"request_id\x18\b \x01(\tR\trequestId\"/\n" +
+	"\x0eAgentOperation\x12\x1d\n" +
+	"\n" +
+	"request_id\x18\x06 \x01(\tR\trequestId\"^\n" +
+	"\rAgentResponse\x12\x18\n" +
+	"\asuccess\x18\x01 \x01(\bR\asuccess\x12\x14\n" +
+	"\x05error\x18\x02 \x01(\tR\x05error\x12\x1d\n" +
+	"\n" +
+	"request_id\x18\t \x01(\tR\trequestId\"-\n" +
+	"\fACLOperation\x12\x1d\n" +
+	"\n" +
+	"request_id\x18\x13 \x01(\tR\trequestId\"\\\n" +
+	"\vACLResponse\x12\x18\n" +
+	"\asuccess\x18\x01 \x01(\bR\asuccess\x12\x14\n" +
+	"\x05error\x18\x02 \x01(\tR\x05error\x12\x1d\n" +
+	"\n" +
+	"request_id\x18\f \x01(\tR\trequestId\"+\n" +
+	"\n" +
+	"AuditQuery\x12\x1d\n" +
+	"\n" +
+	"request_id\x18\x01 \x01(\tR\trequestId\"c\n" +
+	"\x12AuditQueryResponse\x12\x1d\n" +
+	"\n" +
+	"request_id\x18\x01 \x01(\tR\trequestId\x12\x18\n" +
+	"\asuccess\x18\x02 \x01(\bR\asuccess\x12\x14\n" +
+	"\x05error\x18\x03 \x01(\tR\x05error\"8\n" +
+	"\x17SubmitAuditEventRequest\x12\x1d\n" +
+	"\n" +
+	"request_id\x18\t \x01(\tR\trequestId\"\x88\x01\n" +
+	"\x18SubmitAuditEventResponse\x12\x1d\n" +
+	"\n" +
+	"request_id\x18\x01 \x01(\tR\trequestId\x12\x18\n" +
+	"\asuccess\x18\x02 \x01(\bR\asuccess\x12\x1d\n" +
+	"\n" +
+	"error_code\x18\x03 \x01(\tR\terrorCode\x12\x14\n" +
+	"\x05error\x18\x04 \x01(\tR\x05errorB:Z8github.com/aether-gateway/gateway/gen/aether/v1;aetherv1b\x06proto3"
 
 var (
 	file_aether_v1_admin_proto_rawDescOnce sync.Once

@@ -1931,10 +1931,11 @@ func (x *AuthorityGrantInfo) GetRevoked() bool {
 	return false
 }
 
-// AuthorityRequestOperation is reserved; the gateway rejects it with ERR_NOT_IMPLEMENTED. Its
-// fields are not defined yet and are kept as unknown fields.
+// AuthorityRequestOperation is not supported: the gateway rejects it with ERR_NOT_IMPLEMENTED and a
+// failed response. Its other fields are kept as unknown fields.
 type AuthorityRequestOperation struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
+	RequestId     string                 `protobuf:"bytes,6,opt,name=request_id,json=requestId,proto3" json:"request_id,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1969,10 +1970,20 @@ func (*AuthorityRequestOperation) Descriptor() ([]byte, []int) {
 	return file_aether_v1_authority_proto_rawDescGZIP(), []int{18}
 }
 
-// AuthorityRequestOperationResponse is reserved; the gateway never sends it. Its fields are not
-// defined yet.
+func (x *AuthorityRequestOperation) GetRequestId() string {
+	if x != nil {
+		return x.RequestId
+	}
+	return ""
+}
+
+// AuthorityRequestOperationResponse rejects an AuthorityRequestOperation. Its other fields are not
+// defined.
 type AuthorityRequestOperationResponse struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
+	Success       bool                   `protobuf:"varint,1,opt,name=success,proto3" json:"success,omitempty"`
+	Error         string                 `protobuf:"bytes,2,opt,name=error,proto3" json:"error,omitempty"`
+	RequestId     string                 `protobuf:"bytes,3,opt,name=request_id,json=requestId,proto3" json:"request_id,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -2005,6 +2016,27 @@ func (x *AuthorityRequestOperationResponse) ProtoReflect() protoreflect.Message 
 // Deprecated: Use AuthorityRequestOperationResponse.ProtoReflect.Descriptor instead.
 func (*AuthorityRequestOperationResponse) Descriptor() ([]byte, []int) {
 	return file_aether_v1_authority_proto_rawDescGZIP(), []int{19}
+}
+
+func (x *AuthorityRequestOperationResponse) GetSuccess() bool {
+	if x != nil {
+		return x.Success
+	}
+	return false
+}
+
+func (x *AuthorityRequestOperationResponse) GetError() string {
+	if x != nil {
+		return x.Error
+	}
+	return ""
+}
+
+func (x *AuthorityRequestOperationResponse) GetRequestId() string {
+	if x != nil {
+		return x.RequestId
+	}
+	return ""
 }
 
 // AuthorityRequestEvent is reserved; the gateway never sends it. Its fields are not defined yet.
@@ -2249,9 +2281,15 @@ const file_aether_v1_authority_proto_rawDesc = "" +
 	"\n" +
 	"expires_at\x18\n" +
 	" \x01(\x03R\texpiresAt\x12\x18\n" +
-	"\arevoked\x18\v \x01(\bR\arevoked\"\x1b\n" +
-	"\x19AuthorityRequestOperation\"#\n" +
-	"!AuthorityRequestOperationResponse\"\x17\n" +
+	"\arevoked\x18\v \x01(\bR\arevoked\":\n" +
+	"\x19AuthorityRequestOperation\x12\x1d\n" +
+	"\n" +
+	"request_id\x18\x06 \x01(\tR\trequestId\"r\n" +
+	"!AuthorityRequestOperationResponse\x12\x18\n" +
+	"\asuccess\x18\x01 \x01(\bR\asuccess\x12\x14\n" +
+	"\x05error\x18\x02 \x01(\tR\x05error\x12\x1d\n" +
+	"\n" +
+	"request_id\x18\x03 \x01(\tR\trequestId\"\x17\n" +
 	"\x15AuthorityRequestEvent*\x9a\x02\n" +
 	"\rPrincipalType\x12\x1e\n" +
 	"\x1aPRINCIPAL_TYPE_UNSPECIFIED\x10\x00\x12\x18\n" +

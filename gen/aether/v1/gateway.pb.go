@@ -99,6 +99,53 @@ func (ProxyError_Kind) EnumDescriptor() ([]byte, []int) {
 	return file_aether_v1_gateway_proto_rawDescGZIP(), []int{5, 0}
 }
 
+// Reason says why a tunnel has closed. Only the value that the gateway sends is defined.
+type TunnelClose_Reason int32
+
+const (
+	TunnelClose_REASON_UNSPECIFIED TunnelClose_Reason = 0
+	TunnelClose_REASON_ERROR       TunnelClose_Reason = 4
+)
+
+// Enum value maps for TunnelClose_Reason.
+var (
+	TunnelClose_Reason_name = map[int32]string{
+		0: "REASON_UNSPECIFIED",
+		4: "REASON_ERROR",
+	}
+	TunnelClose_Reason_value = map[string]int32{
+		"REASON_UNSPECIFIED": 0,
+		"REASON_ERROR":       4,
+	}
+)
+
+func (x TunnelClose_Reason) Enum() *TunnelClose_Reason {
+	p := new(TunnelClose_Reason)
+	*p = x
+	return p
+}
+
+func (x TunnelClose_Reason) String() string {
+	return protoimpl.X.EnumStringOf(x.Descriptor(), protoreflect.EnumNumber(x))
+}
+
+func (TunnelClose_Reason) Descriptor() protoreflect.EnumDescriptor {
+	return file_aether_v1_gateway_proto_enumTypes[1].Descriptor()
+}
+
+func (TunnelClose_Reason) Type() protoreflect.EnumType {
+	return &file_aether_v1_gateway_proto_enumTypes[1]
+}
+
+func (x TunnelClose_Reason) Number() protoreflect.EnumNumber {
+	return protoreflect.EnumNumber(x)
+}
+
+// Deprecated: Use TunnelClose_Reason.Descriptor instead.
+func (TunnelClose_Reason) EnumDescriptor() ([]byte, []int) {
+	return file_aether_v1_gateway_proto_rawDescGZIP(), []int{9, 0}
+}
+
 // UpstreamMessage is a frame from a principal.
 type UpstreamMessage struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
@@ -2281,10 +2328,11 @@ func (x *ProxyHttpControl) GetCancel() bool {
 	return false
 }
 
-// TunnelOpen is reserved; the gateway rejects it with ERR_NOT_IMPLEMENTED. Its fields are not
-// defined yet and are kept as unknown fields.
+// TunnelOpen is not supported: the gateway rejects it with ERR_NOT_IMPLEMENTED and a TunnelClose.
+// Its other fields are kept as unknown fields.
 type TunnelOpen struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
+	TunnelId      string                 `protobuf:"bytes,1,opt,name=tunnel_id,json=tunnelId,proto3" json:"tunnel_id,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -2317,6 +2365,13 @@ func (x *TunnelOpen) ProtoReflect() protoreflect.Message {
 // Deprecated: Use TunnelOpen.ProtoReflect.Descriptor instead.
 func (*TunnelOpen) Descriptor() ([]byte, []int) {
 	return file_aether_v1_gateway_proto_rawDescGZIP(), []int{7}
+}
+
+func (x *TunnelOpen) GetTunnelId() string {
+	if x != nil {
+		return x.TunnelId
+	}
+	return ""
 }
 
 // TunnelData is reserved in both directions; the gateway rejects it with ERR_NOT_IMPLEMENTED. Its
@@ -2357,10 +2412,12 @@ func (*TunnelData) Descriptor() ([]byte, []int) {
 	return file_aether_v1_gateway_proto_rawDescGZIP(), []int{8}
 }
 
-// TunnelClose is reserved in both directions; the gateway rejects it with ERR_NOT_IMPLEMENTED. Its
-// fields are not defined yet and are kept as unknown fields.
+// TunnelClose rejects a TunnelOpen. From a client, it is ERR_NOT_IMPLEMENTED.
 type TunnelClose struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
+	TunnelId      string                 `protobuf:"bytes,1,opt,name=tunnel_id,json=tunnelId,proto3" json:"tunnel_id,omitempty"`
+	Reason        TunnelClose_Reason     `protobuf:"varint,2,opt,name=reason,proto3,enum=aether.v1.TunnelClose_Reason" json:"reason,omitempty"`
+	Detail        string                 `protobuf:"bytes,3,opt,name=detail,proto3" json:"detail,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -2393,6 +2450,27 @@ func (x *TunnelClose) ProtoReflect() protoreflect.Message {
 // Deprecated: Use TunnelClose.ProtoReflect.Descriptor instead.
 func (*TunnelClose) Descriptor() ([]byte, []int) {
 	return file_aether_v1_gateway_proto_rawDescGZIP(), []int{9}
+}
+
+func (x *TunnelClose) GetTunnelId() string {
+	if x != nil {
+		return x.TunnelId
+	}
+	return ""
+}
+
+func (x *TunnelClose) GetReason() TunnelClose_Reason {
+	if x != nil {
+		return x.Reason
+	}
+	return TunnelClose_REASON_UNSPECIFIED
+}
+
+func (x *TunnelClose) GetDetail() string {
+	if x != nil {
+		return x.Detail
+	}
+	return ""
 }
 
 // TunnelAck is reserved in both directions; the gateway rejects it with ERR_NOT_IMPLEMENTED. Its
@@ -2629,12 +2707,19 @@ const file_aether_v1_gateway_proto_rawDesc = "" +
 	"\n" +
 	"is_request\x18\x02 \x01(\bR\tisRequest\x12\x16\n" +
 	"\x06credit\x18\x03 \x01(\rR\x06credit\x12\x16\n" +
-	"\x06cancel\x18\x04 \x01(\bR\x06cancel\"\f\n" +
+	"\x06cancel\x18\x04 \x01(\bR\x06cancel\")\n" +
 	"\n" +
-	"TunnelOpen\"\f\n" +
+	"TunnelOpen\x12\x1b\n" +
+	"\ttunnel_id\x18\x01 \x01(\tR\btunnelId\"\f\n" +
 	"\n" +
-	"TunnelData\"\r\n" +
-	"\vTunnelClose\"\v\n" +
+	"TunnelData\"\xad\x01\n" +
+	"\vTunnelClose\x12\x1b\n" +
+	"\ttunnel_id\x18\x01 \x01(\tR\btunnelId\x125\n" +
+	"\x06reason\x18\x02 \x01(\x0e2\x1d.aether.v1.TunnelClose.ReasonR\x06reason\x12\x16\n" +
+	"\x06detail\x18\x03 \x01(\tR\x06detail\"2\n" +
+	"\x06Reason\x12\x16\n" +
+	"\x12REASON_UNSPECIFIED\x10\x00\x12\x10\n" +
+	"\fREASON_ERROR\x10\x04\"\v\n" +
 	"\tTunnelAck2X\n" +
 	"\rAetherGateway\x12G\n" +
 	"\aConnect\x12\x1a.aether.v1.UpstreamMessage\x1a\x1c.aether.v1.DownstreamMessage(\x010\x01B:Z8github.com/aether-gateway/gateway/gen/aether/v1;aetherv1b\x06proto3"
@@ -2651,213 +2736,215 @@ func file_aether_v1_gateway_proto_rawDescGZIP() []byte {
 	return file_aether_v1_gateway_proto_rawDescData
 }
 
-var file_aether_v1_gateway_proto_enumTypes = make([]protoimpl.EnumInfo, 1)
+var file_aether_v1_gateway_proto_enumTypes = make([]protoimpl.EnumInfo, 2)
 var file_aether_v1_gateway_proto_msgTypes = make([]protoimpl.MessageInfo, 13)
 var file_aether_v1_gateway_proto_goTypes = []any{
 	(ProxyError_Kind)(0),                      // 0: aether.v1.ProxyError.Kind
-	(*UpstreamMessage)(nil),                   // 1: aether.v1.UpstreamMessage
-	(*DownstreamMessage)(nil),                 // 2: aether.v1.DownstreamMessage
-	(*ProxyHttpRequest)(nil),                  // 3: aether.v1.ProxyHttpRequest
-	(*ProxyHttpBodyChunk)(nil),                // 4: aether.v1.ProxyHttpBodyChunk
-	(*ProxyHttpResponse)(nil),                 // 5: aether.v1.ProxyHttpResponse
-	(*ProxyError)(nil),                        // 6: aether.v1.ProxyError
-	(*ProxyHttpControl)(nil),                  // 7: aether.v1.ProxyHttpControl
-	(*TunnelOpen)(nil),                        // 8: aether.v1.TunnelOpen
-	(*TunnelData)(nil),                        // 9: aether.v1.TunnelData
-	(*TunnelClose)(nil),                       // 10: aether.v1.TunnelClose
-	(*TunnelAck)(nil),                         // 11: aether.v1.TunnelAck
-	nil,                                       // 12: aether.v1.ProxyHttpRequest.HeadersEntry
-	nil,                                       // 13: aether.v1.ProxyHttpResponse.HeadersEntry
-	(*InitConnection)(nil),                    // 14: aether.v1.InitConnection
-	(*SendMessage)(nil),                       // 15: aether.v1.SendMessage
-	(*SwitchWorkspace)(nil),                   // 16: aether.v1.SwitchWorkspace
-	(*KVOperation)(nil),                       // 17: aether.v1.KVOperation
-	(*CreateTaskRequest)(nil),                 // 18: aether.v1.CreateTaskRequest
-	(*CheckpointOperation)(nil),               // 19: aether.v1.CheckpointOperation
-	(*AdminQuery)(nil),                        // 20: aether.v1.AdminQuery
-	(*SessionOperation)(nil),                  // 21: aether.v1.SessionOperation
-	(*TaskQuery)(nil),                         // 22: aether.v1.TaskQuery
-	(*TaskOperation)(nil),                     // 23: aether.v1.TaskOperation
-	(*WorkspaceOperation)(nil),                // 24: aether.v1.WorkspaceOperation
-	(*AgentOperation)(nil),                    // 25: aether.v1.AgentOperation
-	(*ACLOperation)(nil),                      // 26: aether.v1.ACLOperation
-	(*ProgressReport)(nil),                    // 27: aether.v1.ProgressReport
-	(*WorkflowOperation)(nil),                 // 28: aether.v1.WorkflowOperation
-	(*WorkflowResponse)(nil),                  // 29: aether.v1.WorkflowResponse
-	(*TokenOperation)(nil),                    // 30: aether.v1.TokenOperation
-	(*AuditQuery)(nil),                        // 31: aether.v1.AuditQuery
-	(*AuthorityGrantOperation)(nil),           // 32: aether.v1.AuthorityGrantOperation
-	(*ResolveAuthorityRequest)(nil),           // 33: aether.v1.ResolveAuthorityRequest
-	(*ConnectionStatusRequest)(nil),           // 34: aether.v1.ConnectionStatusRequest
-	(*SubmitAuditEventRequest)(nil),           // 35: aether.v1.SubmitAuditEventRequest
-	(*AuthorityRequestOperation)(nil),         // 36: aether.v1.AuthorityRequestOperation
-	(*TaskSubscriptionOperation)(nil),         // 37: aether.v1.TaskSubscriptionOperation
-	(*DeliveryAck)(nil),                       // 38: aether.v1.DeliveryAck
-	(*Reauthenticate)(nil),                    // 39: aether.v1.Reauthenticate
-	(*DeliveryOptions)(nil),                   // 40: aether.v1.DeliveryOptions
-	(*Heartbeat)(nil),                         // 41: aether.v1.Heartbeat
-	(*MessageStatusRequest)(nil),              // 42: aether.v1.MessageStatusRequest
-	(*AwaitReplies)(nil),                      // 43: aether.v1.AwaitReplies
-	(*ServeCalls)(nil),                        // 44: aether.v1.ServeCalls
-	(*AppendTaskEvents)(nil),                  // 45: aether.v1.AppendTaskEvents
-	(*SubscribeTaskEvents)(nil),               // 46: aether.v1.SubscribeTaskEvents
-	(*UnsubscribeTaskEvents)(nil),             // 47: aether.v1.UnsubscribeTaskEvents
-	(*ConversationQuery)(nil),                 // 48: aether.v1.ConversationQuery
-	(*IncomingMessage)(nil),                   // 49: aether.v1.IncomingMessage
-	(*ConfigSnapshot)(nil),                    // 50: aether.v1.ConfigSnapshot
-	(*Signal)(nil),                            // 51: aether.v1.Signal
-	(*ErrorResponse)(nil),                     // 52: aether.v1.ErrorResponse
-	(*KVResponse)(nil),                        // 53: aether.v1.KVResponse
-	(*TaskAssignment)(nil),                    // 54: aether.v1.TaskAssignment
-	(*ConnectionAck)(nil),                     // 55: aether.v1.ConnectionAck
-	(*CheckpointResponse)(nil),                // 56: aether.v1.CheckpointResponse
-	(*AdminResponse)(nil),                     // 57: aether.v1.AdminResponse
-	(*SessionOperationResponse)(nil),          // 58: aether.v1.SessionOperationResponse
-	(*TaskQueryResponse)(nil),                 // 59: aether.v1.TaskQueryResponse
-	(*TaskOperationResponse)(nil),             // 60: aether.v1.TaskOperationResponse
-	(*WorkspaceResponse)(nil),                 // 61: aether.v1.WorkspaceResponse
-	(*AgentResponse)(nil),                     // 62: aether.v1.AgentResponse
-	(*ACLResponse)(nil),                       // 63: aether.v1.ACLResponse
-	(*ProgressUpdate)(nil),                    // 64: aether.v1.ProgressUpdate
-	(*TokenResponse)(nil),                     // 65: aether.v1.TokenResponse
-	(*AuditQueryResponse)(nil),                // 66: aether.v1.AuditQueryResponse
-	(*AuthorityGrantResponse)(nil),            // 67: aether.v1.AuthorityGrantResponse
-	(*CreateTaskResponse)(nil),                // 68: aether.v1.CreateTaskResponse
-	(*ResolveAuthorityResponse)(nil),          // 69: aether.v1.ResolveAuthorityResponse
-	(*ConnectionStatusResponse)(nil),          // 70: aether.v1.ConnectionStatusResponse
-	(*AuthorityGrantRevocation)(nil),          // 71: aether.v1.AuthorityGrantRevocation
-	(*SubmitAuditEventResponse)(nil),          // 72: aether.v1.SubmitAuditEventResponse
-	(*AuthorityRequestOperationResponse)(nil), // 73: aether.v1.AuthorityRequestOperationResponse
-	(*AuthorityRequestEvent)(nil),             // 74: aether.v1.AuthorityRequestEvent
-	(*TaskHibernated)(nil),                    // 75: aether.v1.TaskHibernated
-	(*TaskSubscriptionOperationResponse)(nil), // 76: aether.v1.TaskSubscriptionOperationResponse
-	(*TaskEvent)(nil),                         // 77: aether.v1.TaskEvent
-	(*SendReceipt)(nil),                       // 78: aether.v1.SendReceipt
-	(*HistoryGap)(nil),                        // 79: aether.v1.HistoryGap
-	(*CredentialExpiring)(nil),                // 80: aether.v1.CredentialExpiring
-	(*WorkspaceSwitched)(nil),                 // 81: aether.v1.WorkspaceSwitched
-	(*MessageStatus)(nil),                     // 82: aether.v1.MessageStatus
-	(*Reauthenticated)(nil),                   // 83: aether.v1.Reauthenticated
-	(*DeadLetterNotice)(nil),                  // 84: aether.v1.DeadLetterNotice
-	(*ServeCallsResponse)(nil),                // 85: aether.v1.ServeCallsResponse
-	(*AppendTaskEventsResponse)(nil),          // 86: aether.v1.AppendTaskEventsResponse
-	(*SubscribeTaskEventsResponse)(nil),       // 87: aether.v1.SubscribeTaskEventsResponse
-	(*TaskEventBatch)(nil),                    // 88: aether.v1.TaskEventBatch
-	(*ConversationResponse)(nil),              // 89: aether.v1.ConversationResponse
-	(*TurnEnded)(nil),                         // 90: aether.v1.TurnEnded
-	(*AuthorizationContext)(nil),              // 91: aether.v1.AuthorizationContext
+	(TunnelClose_Reason)(0),                   // 1: aether.v1.TunnelClose.Reason
+	(*UpstreamMessage)(nil),                   // 2: aether.v1.UpstreamMessage
+	(*DownstreamMessage)(nil),                 // 3: aether.v1.DownstreamMessage
+	(*ProxyHttpRequest)(nil),                  // 4: aether.v1.ProxyHttpRequest
+	(*ProxyHttpBodyChunk)(nil),                // 5: aether.v1.ProxyHttpBodyChunk
+	(*ProxyHttpResponse)(nil),                 // 6: aether.v1.ProxyHttpResponse
+	(*ProxyError)(nil),                        // 7: aether.v1.ProxyError
+	(*ProxyHttpControl)(nil),                  // 8: aether.v1.ProxyHttpControl
+	(*TunnelOpen)(nil),                        // 9: aether.v1.TunnelOpen
+	(*TunnelData)(nil),                        // 10: aether.v1.TunnelData
+	(*TunnelClose)(nil),                       // 11: aether.v1.TunnelClose
+	(*TunnelAck)(nil),                         // 12: aether.v1.TunnelAck
+	nil,                                       // 13: aether.v1.ProxyHttpRequest.HeadersEntry
+	nil,                                       // 14: aether.v1.ProxyHttpResponse.HeadersEntry
+	(*InitConnection)(nil),                    // 15: aether.v1.InitConnection
+	(*SendMessage)(nil),                       // 16: aether.v1.SendMessage
+	(*SwitchWorkspace)(nil),                   // 17: aether.v1.SwitchWorkspace
+	(*KVOperation)(nil),                       // 18: aether.v1.KVOperation
+	(*CreateTaskRequest)(nil),                 // 19: aether.v1.CreateTaskRequest
+	(*CheckpointOperation)(nil),               // 20: aether.v1.CheckpointOperation
+	(*AdminQuery)(nil),                        // 21: aether.v1.AdminQuery
+	(*SessionOperation)(nil),                  // 22: aether.v1.SessionOperation
+	(*TaskQuery)(nil),                         // 23: aether.v1.TaskQuery
+	(*TaskOperation)(nil),                     // 24: aether.v1.TaskOperation
+	(*WorkspaceOperation)(nil),                // 25: aether.v1.WorkspaceOperation
+	(*AgentOperation)(nil),                    // 26: aether.v1.AgentOperation
+	(*ACLOperation)(nil),                      // 27: aether.v1.ACLOperation
+	(*ProgressReport)(nil),                    // 28: aether.v1.ProgressReport
+	(*WorkflowOperation)(nil),                 // 29: aether.v1.WorkflowOperation
+	(*WorkflowResponse)(nil),                  // 30: aether.v1.WorkflowResponse
+	(*TokenOperation)(nil),                    // 31: aether.v1.TokenOperation
+	(*AuditQuery)(nil),                        // 32: aether.v1.AuditQuery
+	(*AuthorityGrantOperation)(nil),           // 33: aether.v1.AuthorityGrantOperation
+	(*ResolveAuthorityRequest)(nil),           // 34: aether.v1.ResolveAuthorityRequest
+	(*ConnectionStatusRequest)(nil),           // 35: aether.v1.ConnectionStatusRequest
+	(*SubmitAuditEventRequest)(nil),           // 36: aether.v1.SubmitAuditEventRequest
+	(*AuthorityRequestOperation)(nil),         // 37: aether.v1.AuthorityRequestOperation
+	(*TaskSubscriptionOperation)(nil),         // 38: aether.v1.TaskSubscriptionOperation
+	(*DeliveryAck)(nil),                       // 39: aether.v1.DeliveryAck
+	(*Reauthenticate)(nil),                    // 40: aether.v1.Reauthenticate
+	(*DeliveryOptions)(nil),                   // 41: aether.v1.DeliveryOptions
+	(*Heartbeat)(nil),                         // 42: aether.v1.Heartbeat
+	(*MessageStatusRequest)(nil),              // 43: aether.v1.MessageStatusRequest
+	(*AwaitReplies)(nil),                      // 44: aether.v1.AwaitReplies
+	(*ServeCalls)(nil),                        // 45: aether.v1.ServeCalls
+	(*AppendTaskEvents)(nil),                  // 46: aether.v1.AppendTaskEvents
+	(*SubscribeTaskEvents)(nil),               // 47: aether.v1.SubscribeTaskEvents
+	(*UnsubscribeTaskEvents)(nil),             // 48: aether.v1.UnsubscribeTaskEvents
+	(*ConversationQuery)(nil),                 // 49: aether.v1.ConversationQuery
+	(*IncomingMessage)(nil),                   // 50: aether.v1.IncomingMessage
+	(*ConfigSnapshot)(nil),                    // 51: aether.v1.ConfigSnapshot
+	(*Signal)(nil),                            // 52: aether.v1.Signal
+	(*ErrorResponse)(nil),                     // 53: aether.v1.ErrorResponse
+	(*KVResponse)(nil),                        // 54: aether.v1.KVResponse
+	(*TaskAssignment)(nil),                    // 55: aether.v1.TaskAssignment
+	(*ConnectionAck)(nil),                     // 56: aether.v1.ConnectionAck
+	(*CheckpointResponse)(nil),                // 57: aether.v1.CheckpointResponse
+	(*AdminResponse)(nil),                     // 58: aether.v1.AdminResponse
+	(*SessionOperationResponse)(nil),          // 59: aether.v1.SessionOperationResponse
+	(*TaskQueryResponse)(nil),                 // 60: aether.v1.TaskQueryResponse
+	(*TaskOperationResponse)(nil),             // 61: aether.v1.TaskOperationResponse
+	(*WorkspaceResponse)(nil),                 // 62: aether.v1.WorkspaceResponse
+	(*AgentResponse)(nil),                     // 63: aether.v1.AgentResponse
+	(*ACLResponse)(nil),                       // 64: aether.v1.ACLResponse
+	(*ProgressUpdate)(nil),                    // 65: aether.v1.ProgressUpdate
+	(*TokenResponse)(nil),                     // 66: aether.v1.TokenResponse
+	(*AuditQueryResponse)(nil),                // 67: aether.v1.AuditQueryResponse
+	(*AuthorityGrantResponse)(nil),            // 68: aether.v1.AuthorityGrantResponse
+	(*CreateTaskResponse)(nil),                // 69: aether.v1.CreateTaskResponse
+	(*ResolveAuthorityResponse)(nil),          // 70: aether.v1.ResolveAuthorityResponse
+	(*ConnectionStatusResponse)(nil),          // 71: aether.v1.ConnectionStatusResponse
+	(*AuthorityGrantRevocation)(nil),          // 72: aether.v1.AuthorityGrantRevocation
+	(*SubmitAuditEventResponse)(nil),          // 73: aether.v1.SubmitAuditEventResponse
+	(*AuthorityRequestOperationResponse)(nil), // 74: aether.v1.AuthorityRequestOperationResponse
+	(*AuthorityRequestEvent)(nil),             // 75: aether.v1.AuthorityRequestEvent
+	(*TaskHibernated)(nil),                    // 76: aether.v1.TaskHibernated
+	(*TaskSubscriptionOperationResponse)(nil), // 77: aether.v1.TaskSubscriptionOperationResponse
+	(*TaskEvent)(nil),                         // 78: aether.v1.TaskEvent
+	(*SendReceipt)(nil),                       // 79: aether.v1.SendReceipt
+	(*HistoryGap)(nil),                        // 80: aether.v1.HistoryGap
+	(*CredentialExpiring)(nil),                // 81: aether.v1.CredentialExpiring
+	(*WorkspaceSwitched)(nil),                 // 82: aether.v1.WorkspaceSwitched
+	(*MessageStatus)(nil),                     // 83: aether.v1.MessageStatus
+	(*Reauthenticated)(nil),                   // 84: aether.v1.Reauthenticated
+	(*DeadLetterNotice)(nil),                  // 85: aether.v1.DeadLetterNotice
+	(*ServeCallsResponse)(nil),                // 86: aether.v1.ServeCallsResponse
+	(*AppendTaskEventsResponse)(nil),          // 87: aether.v1.AppendTaskEventsResponse
+	(*SubscribeTaskEventsResponse)(nil),       // 88: aether.v1.SubscribeTaskEventsResponse
+	(*TaskEventBatch)(nil),                    // 89: aether.v1.TaskEventBatch
+	(*ConversationResponse)(nil),              // 90: aether.v1.ConversationResponse
+	(*TurnEnded)(nil),                         // 91: aether.v1.TurnEnded
+	(*AuthorizationContext)(nil),              // 92: aether.v1.AuthorizationContext
 }
 var file_aether_v1_gateway_proto_depIdxs = []int32{
-	14,  // 0: aether.v1.UpstreamMessage.init:type_name -> aether.v1.InitConnection
-	15,  // 1: aether.v1.UpstreamMessage.send:type_name -> aether.v1.SendMessage
-	16,  // 2: aether.v1.UpstreamMessage.switch_workspace:type_name -> aether.v1.SwitchWorkspace
-	17,  // 3: aether.v1.UpstreamMessage.kv_op:type_name -> aether.v1.KVOperation
-	18,  // 4: aether.v1.UpstreamMessage.create_task:type_name -> aether.v1.CreateTaskRequest
-	19,  // 5: aether.v1.UpstreamMessage.checkpoint_op:type_name -> aether.v1.CheckpointOperation
-	20,  // 6: aether.v1.UpstreamMessage.admin_query:type_name -> aether.v1.AdminQuery
-	21,  // 7: aether.v1.UpstreamMessage.session_op:type_name -> aether.v1.SessionOperation
-	22,  // 8: aether.v1.UpstreamMessage.task_query:type_name -> aether.v1.TaskQuery
-	23,  // 9: aether.v1.UpstreamMessage.task_op:type_name -> aether.v1.TaskOperation
-	24,  // 10: aether.v1.UpstreamMessage.workspace_op:type_name -> aether.v1.WorkspaceOperation
-	25,  // 11: aether.v1.UpstreamMessage.agent_op:type_name -> aether.v1.AgentOperation
-	26,  // 12: aether.v1.UpstreamMessage.acl_op:type_name -> aether.v1.ACLOperation
-	27,  // 13: aether.v1.UpstreamMessage.progress:type_name -> aether.v1.ProgressReport
-	28,  // 14: aether.v1.UpstreamMessage.workflow_op:type_name -> aether.v1.WorkflowOperation
-	29,  // 15: aether.v1.UpstreamMessage.workflow_response:type_name -> aether.v1.WorkflowResponse
-	30,  // 16: aether.v1.UpstreamMessage.token_op:type_name -> aether.v1.TokenOperation
-	31,  // 17: aether.v1.UpstreamMessage.audit_query:type_name -> aether.v1.AuditQuery
-	32,  // 18: aether.v1.UpstreamMessage.authority_grant_op:type_name -> aether.v1.AuthorityGrantOperation
-	3,   // 19: aether.v1.UpstreamMessage.proxy_http_request:type_name -> aether.v1.ProxyHttpRequest
-	4,   // 20: aether.v1.UpstreamMessage.proxy_http_body_chunk:type_name -> aether.v1.ProxyHttpBodyChunk
-	8,   // 21: aether.v1.UpstreamMessage.tunnel_open:type_name -> aether.v1.TunnelOpen
-	9,   // 22: aether.v1.UpstreamMessage.tunnel_data:type_name -> aether.v1.TunnelData
-	10,  // 23: aether.v1.UpstreamMessage.tunnel_close:type_name -> aether.v1.TunnelClose
-	5,   // 24: aether.v1.UpstreamMessage.proxy_http_response:type_name -> aether.v1.ProxyHttpResponse
-	11,  // 25: aether.v1.UpstreamMessage.tunnel_ack:type_name -> aether.v1.TunnelAck
-	33,  // 26: aether.v1.UpstreamMessage.resolve_authority_request:type_name -> aether.v1.ResolveAuthorityRequest
-	34,  // 27: aether.v1.UpstreamMessage.connection_status_request:type_name -> aether.v1.ConnectionStatusRequest
-	35,  // 28: aether.v1.UpstreamMessage.submit_audit_event:type_name -> aether.v1.SubmitAuditEventRequest
-	36,  // 29: aether.v1.UpstreamMessage.authority_request_op:type_name -> aether.v1.AuthorityRequestOperation
-	37,  // 30: aether.v1.UpstreamMessage.task_subscription_op:type_name -> aether.v1.TaskSubscriptionOperation
-	38,  // 31: aether.v1.UpstreamMessage.ack:type_name -> aether.v1.DeliveryAck
-	39,  // 32: aether.v1.UpstreamMessage.reauthenticate:type_name -> aether.v1.Reauthenticate
-	40,  // 33: aether.v1.UpstreamMessage.update_filters:type_name -> aether.v1.DeliveryOptions
-	41,  // 34: aether.v1.UpstreamMessage.heartbeat:type_name -> aether.v1.Heartbeat
-	42,  // 35: aether.v1.UpstreamMessage.where_is:type_name -> aether.v1.MessageStatusRequest
-	43,  // 36: aether.v1.UpstreamMessage.await_replies:type_name -> aether.v1.AwaitReplies
-	44,  // 37: aether.v1.UpstreamMessage.serve_calls:type_name -> aether.v1.ServeCalls
-	45,  // 38: aether.v1.UpstreamMessage.append_task_events:type_name -> aether.v1.AppendTaskEvents
-	46,  // 39: aether.v1.UpstreamMessage.subscribe_task_events:type_name -> aether.v1.SubscribeTaskEvents
-	47,  // 40: aether.v1.UpstreamMessage.unsubscribe_task_events:type_name -> aether.v1.UnsubscribeTaskEvents
-	48,  // 41: aether.v1.UpstreamMessage.conversation_query:type_name -> aether.v1.ConversationQuery
-	7,   // 42: aether.v1.UpstreamMessage.proxy_http_control:type_name -> aether.v1.ProxyHttpControl
-	1,   // 43: aether.v1.UpstreamMessage.batch:type_name -> aether.v1.UpstreamMessage
-	49,  // 44: aether.v1.DownstreamMessage.msg:type_name -> aether.v1.IncomingMessage
-	50,  // 45: aether.v1.DownstreamMessage.config:type_name -> aether.v1.ConfigSnapshot
-	51,  // 46: aether.v1.DownstreamMessage.signal:type_name -> aether.v1.Signal
-	52,  // 47: aether.v1.DownstreamMessage.error:type_name -> aether.v1.ErrorResponse
-	53,  // 48: aether.v1.DownstreamMessage.kv:type_name -> aether.v1.KVResponse
-	54,  // 49: aether.v1.DownstreamMessage.task_assignment:type_name -> aether.v1.TaskAssignment
-	55,  // 50: aether.v1.DownstreamMessage.connection_ack:type_name -> aether.v1.ConnectionAck
-	56,  // 51: aether.v1.DownstreamMessage.checkpoint:type_name -> aether.v1.CheckpointResponse
-	57,  // 52: aether.v1.DownstreamMessage.admin:type_name -> aether.v1.AdminResponse
-	58,  // 53: aether.v1.DownstreamMessage.session_response:type_name -> aether.v1.SessionOperationResponse
-	59,  // 54: aether.v1.DownstreamMessage.task_query:type_name -> aether.v1.TaskQueryResponse
-	60,  // 55: aether.v1.DownstreamMessage.task_op:type_name -> aether.v1.TaskOperationResponse
-	61,  // 56: aether.v1.DownstreamMessage.workspace:type_name -> aether.v1.WorkspaceResponse
-	62,  // 57: aether.v1.DownstreamMessage.agent:type_name -> aether.v1.AgentResponse
-	63,  // 58: aether.v1.DownstreamMessage.acl:type_name -> aether.v1.ACLResponse
-	64,  // 59: aether.v1.DownstreamMessage.progress_update:type_name -> aether.v1.ProgressUpdate
-	29,  // 60: aether.v1.DownstreamMessage.workflow_response:type_name -> aether.v1.WorkflowResponse
-	28,  // 61: aether.v1.DownstreamMessage.workflow_op:type_name -> aether.v1.WorkflowOperation
-	65,  // 62: aether.v1.DownstreamMessage.token:type_name -> aether.v1.TokenResponse
-	66,  // 63: aether.v1.DownstreamMessage.audit_response:type_name -> aether.v1.AuditQueryResponse
-	67,  // 64: aether.v1.DownstreamMessage.authority_grant:type_name -> aether.v1.AuthorityGrantResponse
-	68,  // 65: aether.v1.DownstreamMessage.create_task:type_name -> aether.v1.CreateTaskResponse
-	5,   // 66: aether.v1.DownstreamMessage.proxy_http_response:type_name -> aether.v1.ProxyHttpResponse
-	4,   // 67: aether.v1.DownstreamMessage.proxy_http_body_chunk:type_name -> aether.v1.ProxyHttpBodyChunk
-	11,  // 68: aether.v1.DownstreamMessage.tunnel_ack:type_name -> aether.v1.TunnelAck
-	10,  // 69: aether.v1.DownstreamMessage.tunnel_close:type_name -> aether.v1.TunnelClose
-	9,   // 70: aether.v1.DownstreamMessage.tunnel_data:type_name -> aether.v1.TunnelData
-	3,   // 71: aether.v1.DownstreamMessage.proxy_http_request:type_name -> aether.v1.ProxyHttpRequest
-	69,  // 72: aether.v1.DownstreamMessage.resolve_authority_response:type_name -> aether.v1.ResolveAuthorityResponse
-	70,  // 73: aether.v1.DownstreamMessage.connection_status_response:type_name -> aether.v1.ConnectionStatusResponse
-	71,  // 74: aether.v1.DownstreamMessage.authority_grant_revocation:type_name -> aether.v1.AuthorityGrantRevocation
-	72,  // 75: aether.v1.DownstreamMessage.submit_audit_event_response:type_name -> aether.v1.SubmitAuditEventResponse
-	73,  // 76: aether.v1.DownstreamMessage.authority_request_response:type_name -> aether.v1.AuthorityRequestOperationResponse
-	74,  // 77: aether.v1.DownstreamMessage.authority_request_event:type_name -> aether.v1.AuthorityRequestEvent
-	75,  // 78: aether.v1.DownstreamMessage.task_hibernated:type_name -> aether.v1.TaskHibernated
-	76,  // 79: aether.v1.DownstreamMessage.task_subscription_response:type_name -> aether.v1.TaskSubscriptionOperationResponse
-	77,  // 80: aether.v1.DownstreamMessage.task_event:type_name -> aether.v1.TaskEvent
-	78,  // 81: aether.v1.DownstreamMessage.receipt:type_name -> aether.v1.SendReceipt
-	79,  // 82: aether.v1.DownstreamMessage.gap:type_name -> aether.v1.HistoryGap
-	41,  // 83: aether.v1.DownstreamMessage.heartbeat:type_name -> aether.v1.Heartbeat
-	80,  // 84: aether.v1.DownstreamMessage.credential_expiring:type_name -> aether.v1.CredentialExpiring
-	81,  // 85: aether.v1.DownstreamMessage.workspace_switched:type_name -> aether.v1.WorkspaceSwitched
-	82,  // 86: aether.v1.DownstreamMessage.message_status:type_name -> aether.v1.MessageStatus
-	83,  // 87: aether.v1.DownstreamMessage.reauthenticated:type_name -> aether.v1.Reauthenticated
-	84,  // 88: aether.v1.DownstreamMessage.dead_letter:type_name -> aether.v1.DeadLetterNotice
-	49,  // 89: aether.v1.DownstreamMessage.reply:type_name -> aether.v1.IncomingMessage
-	85,  // 90: aether.v1.DownstreamMessage.serve_calls:type_name -> aether.v1.ServeCallsResponse
-	86,  // 91: aether.v1.DownstreamMessage.append_task_events:type_name -> aether.v1.AppendTaskEventsResponse
-	87,  // 92: aether.v1.DownstreamMessage.subscribe_task_events:type_name -> aether.v1.SubscribeTaskEventsResponse
-	88,  // 93: aether.v1.DownstreamMessage.task_event_batch:type_name -> aether.v1.TaskEventBatch
-	89,  // 94: aether.v1.DownstreamMessage.conversation:type_name -> aether.v1.ConversationResponse
-	90,  // 95: aether.v1.DownstreamMessage.turn_ended:type_name -> aether.v1.TurnEnded
-	7,   // 96: aether.v1.DownstreamMessage.proxy_http_control:type_name -> aether.v1.ProxyHttpControl
-	2,   // 97: aether.v1.DownstreamMessage.batch:type_name -> aether.v1.DownstreamMessage
-	12,  // 98: aether.v1.ProxyHttpRequest.headers:type_name -> aether.v1.ProxyHttpRequest.HeadersEntry
-	91,  // 99: aether.v1.ProxyHttpRequest.authorization:type_name -> aether.v1.AuthorizationContext
-	13,  // 100: aether.v1.ProxyHttpResponse.headers:type_name -> aether.v1.ProxyHttpResponse.HeadersEntry
-	6,   // 101: aether.v1.ProxyHttpResponse.error:type_name -> aether.v1.ProxyError
+	15,  // 0: aether.v1.UpstreamMessage.init:type_name -> aether.v1.InitConnection
+	16,  // 1: aether.v1.UpstreamMessage.send:type_name -> aether.v1.SendMessage
+	17,  // 2: aether.v1.UpstreamMessage.switch_workspace:type_name -> aether.v1.SwitchWorkspace
+	18,  // 3: aether.v1.UpstreamMessage.kv_op:type_name -> aether.v1.KVOperation
+	19,  // 4: aether.v1.UpstreamMessage.create_task:type_name -> aether.v1.CreateTaskRequest
+	20,  // 5: aether.v1.UpstreamMessage.checkpoint_op:type_name -> aether.v1.CheckpointOperation
+	21,  // 6: aether.v1.UpstreamMessage.admin_query:type_name -> aether.v1.AdminQuery
+	22,  // 7: aether.v1.UpstreamMessage.session_op:type_name -> aether.v1.SessionOperation
+	23,  // 8: aether.v1.UpstreamMessage.task_query:type_name -> aether.v1.TaskQuery
+	24,  // 9: aether.v1.UpstreamMessage.task_op:type_name -> aether.v1.TaskOperation
+	25,  // 10: aether.v1.UpstreamMessage.workspace_op:type_name -> aether.v1.WorkspaceOperation
+	26,  // 11: aether.v1.UpstreamMessage.agent_op:type_name -> aether.v1.AgentOperation
+	27,  // 12: aether.v1.UpstreamMessage.acl_op:type_name -> aether.v1.ACLOperation
+	28,  // 13: aether.v1.UpstreamMessage.progress:type_name -> aether.v1.ProgressReport
+	29,  // 14: aether.v1.UpstreamMessage.workflow_op:type_name -> aether.v1.WorkflowOperation
+	30,  // 15: aether.v1.UpstreamMessage.workflow_response:type_name -> aether.v1.WorkflowResponse
+	31,  // 16: aether.v1.UpstreamMessage.token_op:type_name -> aether.v1.TokenOperation
+	32,  // 17: aether.v1.UpstreamMessage.audit_query:type_name -> aether.v1.AuditQuery
+	33,  // 18: aether.v1.UpstreamMessage.authority_grant_op:type_name -> aether.v1.AuthorityGrantOperation
+	4,   // 19: aether.v1.UpstreamMessage.proxy_http_request:type_name -> aether.v1.ProxyHttpRequest
+	5,   // 20: aether.v1.UpstreamMessage.proxy_http_body_chunk:type_name -> aether.v1.ProxyHttpBodyChunk
+	9,   // 21: aether.v1.UpstreamMessage.tunnel_open:type_name -> aether.v1.TunnelOpen
+	10,  // 22: aether.v1.UpstreamMessage.tunnel_data:type_name -> aether.v1.TunnelData
+	11,  // 23: aether.v1.UpstreamMessage.tunnel_close:type_name -> aether.v1.TunnelClose
+	6,   // 24: aether.v1.UpstreamMessage.proxy_http_response:type_name -> aether.v1.ProxyHttpResponse
+	12,  // 25: aether.v1.UpstreamMessage.tunnel_ack:type_name -> aether.v1.TunnelAck
+	34,  // 26: aether.v1.UpstreamMessage.resolve_authority_request:type_name -> aether.v1.ResolveAuthorityRequest
+	35,  // 27: aether.v1.UpstreamMessage.connection_status_request:type_name -> aether.v1.ConnectionStatusRequest
+	36,  // 28: aether.v1.UpstreamMessage.submit_audit_event:type_name -> aether.v1.SubmitAuditEventRequest
+	37,  // 29: aether.v1.UpstreamMessage.authority_request_op:type_name -> aether.v1.AuthorityRequestOperation
+	38,  // 30: aether.v1.UpstreamMessage.task_subscription_op:type_name -> aether.v1.TaskSubscriptionOperation
+	39,  // 31: aether.v1.UpstreamMessage.ack:type_name -> aether.v1.DeliveryAck
+	40,  // 32: aether.v1.UpstreamMessage.reauthenticate:type_name -> aether.v1.Reauthenticate
+	41,  // 33: aether.v1.UpstreamMessage.update_filters:type_name -> aether.v1.DeliveryOptions
+	42,  // 34: aether.v1.UpstreamMessage.heartbeat:type_name -> aether.v1.Heartbeat
+	43,  // 35: aether.v1.UpstreamMessage.where_is:type_name -> aether.v1.MessageStatusRequest
+	44,  // 36: aether.v1.UpstreamMessage.await_replies:type_name -> aether.v1.AwaitReplies
+	45,  // 37: aether.v1.UpstreamMessage.serve_calls:type_name -> aether.v1.ServeCalls
+	46,  // 38: aether.v1.UpstreamMessage.append_task_events:type_name -> aether.v1.AppendTaskEvents
+	47,  // 39: aether.v1.UpstreamMessage.subscribe_task_events:type_name -> aether.v1.SubscribeTaskEvents
+	48,  // 40: aether.v1.UpstreamMessage.unsubscribe_task_events:type_name -> aether.v1.UnsubscribeTaskEvents
+	49,  // 41: aether.v1.UpstreamMessage.conversation_query:type_name -> aether.v1.ConversationQuery
+	8,   // 42: aether.v1.UpstreamMessage.proxy_http_control:type_name -> aether.v1.ProxyHttpControl
+	2,   // 43: aether.v1.UpstreamMessage.batch:type_name -> aether.v1.UpstreamMessage
+	50,  // 44: aether.v1.DownstreamMessage.msg:type_name -> aether.v1.IncomingMessage
+	51,  // 45: aether.v1.DownstreamMessage.config:type_name -> aether.v1.ConfigSnapshot
+	52,  // 46: aether.v1.DownstreamMessage.signal:type_name -> aether.v1.Signal
+	53,  // 47: aether.v1.DownstreamMessage.error:type_name -> aether.v1.ErrorResponse
+	54,  // 48: aether.v1.DownstreamMessage.kv:type_name -> aether.v1.KVResponse
+	55,  // 49: aether.v1.DownstreamMessage.task_assignment:type_name -> aether.v1.TaskAssignment
+	56,  // 50: aether.v1.DownstreamMessage.connection_ack:type_name -> aether.v1.ConnectionAck
+	57,  // 51: aether.v1.DownstreamMessage.checkpoint:type_name -> aether.v1.CheckpointResponse
+	58,  // 52: aether.v1.DownstreamMessage.admin:type_name -> aether.v1.AdminResponse
+	59,  // 53: aether.v1.DownstreamMessage.session_response:type_name -> aether.v1.SessionOperationResponse
+	60,  // 54: aether.v1.DownstreamMessage.task_query:type_name -> aether.v1.TaskQueryResponse
+	61,  // 55: aether.v1.DownstreamMessage.task_op:type_name -> aether.v1.TaskOperationResponse
+	62,  // 56: aether.v1.DownstreamMessage.workspace:type_name -> aether.v1.WorkspaceResponse
+	63,  // 57: aether.v1.DownstreamMessage.agent:type_name -> aether.v1.AgentResponse
+	64,  // 58: aether.v1.DownstreamMessage.acl:type_name -> aether.v1.ACLResponse
+	65,  // 59: aether.v1.DownstreamMessage.progress_update:type_name -> aether.v1.ProgressUpdate
+	30,  // 60: aether.v1.DownstreamMessage.workflow_response:type_name -> aether.v1.WorkflowResponse
+	29,  // 61: aether.v1.DownstreamMessage.workflow_op:type_name -> aether.v1.WorkflowOperation
+	66,  // 62: aether.v1.DownstreamMessage.token:type_name -> aether.v1.TokenResponse
+	67,  // 63: aether.v1.DownstreamMessage.audit_response:type_name -> aether.v1.AuditQueryResponse
+	68,  // 64: aether.v1.DownstreamMessage.authority_grant:type_name -> aether.v1.AuthorityGrantResponse
+	69,  // 65: aether.v1.DownstreamMessage.create_task:type_name -> aether.v1.CreateTaskResponse
+	6,   // 66: aether.v1.DownstreamMessage.proxy_http_response:type_name -> aether.v1.ProxyHttpResponse
+	5,   // 67: aether.v1.DownstreamMessage.proxy_http_body_chunk:type_name -> aether.v1.ProxyHttpBodyChunk
+	12,  // 68: aether.v1.DownstreamMessage.tunnel_ack:type_name -> aether.v1.TunnelAck
+	11,  // 69: aether.v1.DownstreamMessage.tunnel_close:type_name -> aether.v1.TunnelClose
+	10,  // 70: aether.v1.DownstreamMessage.tunnel_data:type_name -> aether.v1.TunnelData
+	4,   // 71: aether.v1.DownstreamMessage.proxy_http_request:type_name -> aether.v1.ProxyHttpRequest
+	70,  // 72: aether.v1.DownstreamMessage.resolve_authority_response:type_name -> aether.v1.ResolveAuthorityResponse
+	71,  // 73: aether.v1.DownstreamMessage.connection_status_response:type_name -> aether.v1.ConnectionStatusResponse
+	72,  // 74: aether.v1.DownstreamMessage.authority_grant_revocation:type_name -> aether.v1.AuthorityGrantRevocation
+	73,  // 75: aether.v1.DownstreamMessage.submit_audit_event_response:type_name -> aether.v1.SubmitAuditEventResponse
+	74,  // 76: aether.v1.DownstreamMessage.authority_request_response:type_name -> aether.v1.AuthorityRequestOperationResponse
+	75,  // 77: aether.v1.DownstreamMessage.authority_request_event:type_name -> aether.v1.AuthorityRequestEvent
+	76,  // 78: aether.v1.DownstreamMessage.task_hibernated:type_name -> aether.v1.TaskHibernated
+	77,  // 79: aether.v1.DownstreamMessage.task_subscription_response:type_name -> aether.v1.TaskSubscriptionOperationResponse
+	78,  // 80: aether.v1.DownstreamMessage.task_event:type_name -> aether.v1.TaskEvent
+	79,  // 81: aether.v1.DownstreamMessage.receipt:type_name -> aether.v1.SendReceipt
+	80,  // 82: aether.v1.DownstreamMessage.gap:type_name -> aether.v1.HistoryGap
+	42,  // 83: aether.v1.DownstreamMessage.heartbeat:type_name -> aether.v1.Heartbeat
+	81,  // 84: aether.v1.DownstreamMessage.credential_expiring:type_name -> aether.v1.CredentialExpiring
+	82,  // 85: aether.v1.DownstreamMessage.workspace_switched:type_name -> aether.v1.WorkspaceSwitched
+	83,  // 86: aether.v1.DownstreamMessage.message_status:type_name -> aether.v1.MessageStatus
+	84,  // 87: aether.v1.DownstreamMessage.reauthenticated:type_name -> aether.v1.Reauthenticated
+	85,  // 88: aether.v1.DownstreamMessage.dead_letter:type_name -> aether.v1.DeadLetterNotice
+	50,  // 89: aether.v1.DownstreamMessage.reply:type_name -> aether.v1.IncomingMessage
+	86,  // 90: aether.v1.DownstreamMessage.serve_calls:type_name -> aether.v1.ServeCallsResponse
+	87,  // 91: aether.v1.DownstreamMessage.append_task_events:type_name -> aether.v1.AppendTaskEventsResponse
+	88,  // 92: aether.v1.DownstreamMessage.subscribe_task_events:type_name -> aether.v1.SubscribeTaskEventsResponse
+	89,  // 93: aether.v1.DownstreamMessage.task_event_batch:type_name -> aether.v1.TaskEventBatch
+	90,  // 94: aether.v1.DownstreamMessage.conversation:type_name -> aether.v1.ConversationResponse
+	91,  // 95: aether.v1.DownstreamMessage.turn_ended:type_name -> aether.v1.TurnEnded
+	8,   // 96: aether.v1.DownstreamMessage.proxy_http_control:type_name -> aether.v1.ProxyHttpControl
+	3,   // 97: aether.v1.DownstreamMessage.batch:type_name -> aether.v1.DownstreamMessage
+	13,  // 98: aether.v1.ProxyHttpRequest.headers:type_name -> aether.v1.ProxyHttpRequest.HeadersEntry
+	92,  // 99: aether.v1.ProxyHttpRequest.authorization:type_name -> aether.v1.AuthorizationContext
+	14,  // 100: aether.v1.ProxyHttpResponse.headers:type_name -> aether.v1.ProxyHttpResponse.HeadersEntry
+	7,   // 101: aether.v1.ProxyHttpResponse.error:type_name -> aether.v1.ProxyError
 	0,   // 102: aether.v1.ProxyError.kind:type_name -> aether.v1.ProxyError.Kind
-	1,   // 103: aether.v1.AetherGateway.Connect:input_type -> aether.v1.UpstreamMessage
-	2,   // 104: aether.v1.AetherGateway.Connect:output_type -> aether.v1.DownstreamMessage
-	104, // [104:105] is the sub-list for method output_type
-	103, // [103:104] is the sub-list for method input_type
-	103, // [103:103] is the sub-list for extension type_name
-	103, // [103:103] is the sub-list for extension extendee
-	0,   // [0:103] is the sub-list for field type_name
+	1,   // 103: aether.v1.TunnelClose.reason:type_name -> aether.v1.TunnelClose.Reason
+	2,   // 104: aether.v1.AetherGateway.Connect:input_type -> aether.v1.UpstreamMessage
+	3,   // 105: aether.v1.AetherGateway.Connect:output_type -> aether.v1.DownstreamMessage
+	105, // [105:106] is the sub-list for method output_type
+	104, // [104:105] is the sub-list for method input_type
+	104, // [104:104] is the sub-list for extension type_name
+	104, // [104:104] is the sub-list for extension extendee
+	0,   // [0:104] is the sub-list for field type_name
 }
 
 func init() { file_aether_v1_gateway_proto_init() }
@@ -2978,7 +3065,7 @@ func file_aether_v1_gateway_proto_init() {
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_aether_v1_gateway_proto_rawDesc), len(file_aether_v1_gateway_proto_rawDesc)),
-			NumEnums:      1,
+			NumEnums:      2,
 			NumMessages:   13,
 			NumExtensions: 0,
 			NumServices:   1,

@@ -136,20 +136,23 @@ const (
 	KVOperation_SCOPE_USER_SHARED KVOperation_Scope = 7
 	// One user in one workspace, across implementations.
 	KVOperation_SCOPE_USER_WORKSPACE_SHARED KVOperation_Scope = 8
+	// One workspace, across implementations. An extension; the store uses 100 for checkpoints.
+	KVOperation_SCOPE_WORKSPACE_SHARED KVOperation_Scope = 101
 )
 
 // Enum value maps for KVOperation_Scope.
 var (
 	KVOperation_Scope_name = map[int32]string{
-		0: "SCOPE_UNSPECIFIED",
-		1: "SCOPE_GLOBAL",
-		2: "SCOPE_WORKSPACE",
-		3: "SCOPE_USER",
-		4: "SCOPE_USER_WORKSPACE",
-		5: "SCOPE_GLOBAL_EXCLUSIVE",
-		6: "SCOPE_WORKSPACE_EXCLUSIVE",
-		7: "SCOPE_USER_SHARED",
-		8: "SCOPE_USER_WORKSPACE_SHARED",
+		0:   "SCOPE_UNSPECIFIED",
+		1:   "SCOPE_GLOBAL",
+		2:   "SCOPE_WORKSPACE",
+		3:   "SCOPE_USER",
+		4:   "SCOPE_USER_WORKSPACE",
+		5:   "SCOPE_GLOBAL_EXCLUSIVE",
+		6:   "SCOPE_WORKSPACE_EXCLUSIVE",
+		7:   "SCOPE_USER_SHARED",
+		8:   "SCOPE_USER_WORKSPACE_SHARED",
+		101: "SCOPE_WORKSPACE_SHARED",
 	}
 	KVOperation_Scope_value = map[string]int32{
 		"SCOPE_UNSPECIFIED":           0,
@@ -161,6 +164,7 @@ var (
 		"SCOPE_WORKSPACE_EXCLUSIVE":   6,
 		"SCOPE_USER_SHARED":           7,
 		"SCOPE_USER_WORKSPACE_SHARED": 8,
+		"SCOPE_WORKSPACE_SHARED":      101,
 	}
 )
 
@@ -524,8 +528,9 @@ func (x *KVResponse) GetHasMore() bool {
 type CheckpointOperation struct {
 	state protoimpl.MessageState     `protogen:"open.v1"`
 	Op    CheckpointOperation_OpType `protobuf:"varint,1,opt,name=op,proto3,enum=aether.v1.CheckpointOperation_OpType" json:"op,omitempty"`
-	Key   string                     `protobuf:"bytes,2,opt,name=key,proto3" json:"key,omitempty"`
-	Data  []byte                     `protobuf:"bytes,3,opt,name=data,proto3" json:"data,omitempty"`
+	// Empty means "default". For LIST it is a prefix, and empty lists all.
+	Key  string `protobuf:"bytes,2,opt,name=key,proto3" json:"key,omitempty"`
+	Data []byte `protobuf:"bytes,3,opt,name=data,proto3" json:"data,omitempty"`
 	// -1 the server's default, 0 no expiry, else seconds.
 	Ttl           int64  `protobuf:"varint,4,opt,name=ttl,proto3" json:"ttl,omitempty"`
 	RequestId     string `protobuf:"bytes,5,opt,name=request_id,json=requestId,proto3" json:"request_id,omitempty"`
@@ -688,7 +693,7 @@ var File_aether_v1_kv_proto protoreflect.FileDescriptor
 
 const file_aether_v1_kv_proto_rawDesc = "" +
 	"\n" +
-	"\x12aether/v1/kv.proto\x12\taether.v1\x1a\x19aether/v1/authority.proto\"\xb9\b\n" +
+	"\x12aether/v1/kv.proto\x12\taether.v1\x1a\x19aether/v1/authority.proto\"\xd5\b\n" +
 	"\vKVOperation\x12-\n" +
 	"\x02op\x18\x01 \x01(\x0e2\x1d.aether.v1.KVOperation.OpTypeR\x02op\x122\n" +
 	"\x05scope\x18\x02 \x01(\x0e2\x1c.aether.v1.KVOperation.ScopeR\x05scope\x12\x10\n" +
@@ -724,7 +729,7 @@ const file_aether_v1_kv_proto_rawDesc = "" +
 	"\x12\x1a\n" +
 	"\x16OP_TYPE_PURGE_IDENTITY\x10\v\x12\x13\n" +
 	"\x0fOP_TYPE_SET_ADD\x10\f\x12\x14\n" +
-	"\x10OP_TYPE_SET_CARD\x10\r\"\xe2\x01\n" +
+	"\x10OP_TYPE_SET_CARD\x10\r\"\xfe\x01\n" +
 	"\x05Scope\x12\x15\n" +
 	"\x11SCOPE_UNSPECIFIED\x10\x00\x12\x10\n" +
 	"\fSCOPE_GLOBAL\x10\x01\x12\x13\n" +
@@ -735,7 +740,8 @@ const file_aether_v1_kv_proto_rawDesc = "" +
 	"\x16SCOPE_GLOBAL_EXCLUSIVE\x10\x05\x12\x1d\n" +
 	"\x19SCOPE_WORKSPACE_EXCLUSIVE\x10\x06\x12\x15\n" +
 	"\x11SCOPE_USER_SHARED\x10\a\x12\x1f\n" +
-	"\x1bSCOPE_USER_WORKSPACE_SHARED\x10\b\"\xdd\x02\n" +
+	"\x1bSCOPE_USER_WORKSPACE_SHARED\x10\b\x12\x1a\n" +
+	"\x16SCOPE_WORKSPACE_SHARED\x10e\"\xdd\x02\n" +
 	"\n" +
 	"KVResponse\x12\x18\n" +
 	"\asuccess\x18\x01 \x01(\bR\asuccess\x12\x14\n" +

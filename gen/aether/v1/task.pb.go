@@ -643,6 +643,7 @@ type CreateTaskRequest struct {
 	Authorization        *AuthorizationContext `protobuf:"bytes,9,opt,name=authorization,proto3" json:"authorization,omitempty"`
 	RequestId            string                `protobuf:"bytes,10,opt,name=request_id,json=requestId,proto3" json:"request_id,omitempty"`
 	// Requests a task token for this identity; requires the manage permission on it.
+	// workspace::implementation::specifier means the agent of that name.
 	TargetIdentity string       `protobuf:"bytes,11,opt,name=target_identity,json=targetIdentity,proto3" json:"target_identity,omitempty"`
 	TaskClass      TaskClass    `protobuf:"varint,12,opt,name=task_class,json=taskClass,proto3,enum=aether.v1.TaskClass" json:"task_class,omitempty"`
 	ContextId      string       `protobuf:"bytes,13,opt,name=context_id,json=contextId,proto3" json:"context_id,omitempty"`
@@ -1293,7 +1294,7 @@ func (x *RetryPolicy) GetHonorRetryAfter() bool {
 	return false
 }
 
-// TaskCompletionEvent asks for an event when the task ends.
+// TaskCompletionEvent asks for an event to event::{workspace} when the task ends.
 type TaskCompletionEvent struct {
 	state     protoimpl.MessageState `protogen:"open.v1"`
 	Enabled   bool                   `protobuf:"varint,1,opt,name=enabled,proto3" json:"enabled,omitempty"`
@@ -1967,7 +1968,7 @@ type TaskOperation struct {
 	// The gateway replaces NUL characters and truncates the text to 16 KiB with a mark.
 	Reason    string `protobuf:"bytes,3,opt,name=reason,proto3" json:"reason,omitempty"`
 	RequestId string `protobuf:"bytes,4,opt,name=request_id,json=requestId,proto3" json:"request_id,omitempty"`
-	// What WAIT_FOR waits for.
+	// What WAIT_FOR waits for. From the task's worker, PAUSE with a reason to wait means WAIT_FOR.
 	WaitSpec *WaitSpec `protobuf:"bytes,5,opt,name=wait_spec,json=waitSpec,proto3" json:"wait_spec,omitempty"`
 	// A random id of at most 128 bytes that the client repeats when it retries this
 	// operation. If the gateway has applied the operation, it changes nothing and answers
@@ -3297,10 +3298,11 @@ func (x *TaskAuthorityRequestEventRelay) GetEvent() *AuthorityRequestEvent {
 	return nil
 }
 
-// WorkflowOperation is reserved in both directions; the gateway rejects it with
-// ERR_NOT_IMPLEMENTED. Its fields are not defined yet and are kept as unknown fields.
+// WorkflowOperation is not supported: the gateway rejects it with ERR_NOT_IMPLEMENTED and a failed
+// response. Its other fields are kept as unknown fields.
 type WorkflowOperation struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
+	RequestId     string                 `protobuf:"bytes,6,opt,name=request_id,json=requestId,proto3" json:"request_id,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -3335,10 +3337,19 @@ func (*WorkflowOperation) Descriptor() ([]byte, []int) {
 	return file_aether_v1_task_proto_rawDescGZIP(), []int{24}
 }
 
-// WorkflowResponse is reserved in both directions; the gateway rejects it with ERR_NOT_IMPLEMENTED.
-// Its fields are not defined yet and are kept as unknown fields.
+func (x *WorkflowOperation) GetRequestId() string {
+	if x != nil {
+		return x.RequestId
+	}
+	return ""
+}
+
+// WorkflowResponse rejects a WorkflowOperation. Its other fields are not defined.
 type WorkflowResponse struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
+	Success       bool                   `protobuf:"varint,1,opt,name=success,proto3" json:"success,omitempty"`
+	Error         string                 `protobuf:"bytes,2,opt,name=error,proto3" json:"error,omitempty"`
+	RequestId     string                 `protobuf:"bytes,6,opt,name=request_id,json=requestId,proto3" json:"request_id,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -3371,6 +3382,27 @@ func (x *WorkflowResponse) ProtoReflect() protoreflect.Message {
 // Deprecated: Use WorkflowResponse.ProtoReflect.Descriptor instead.
 func (*WorkflowResponse) Descriptor() ([]byte, []int) {
 	return file_aether_v1_task_proto_rawDescGZIP(), []int{25}
+}
+
+func (x *WorkflowResponse) GetSuccess() bool {
+	if x != nil {
+		return x.Success
+	}
+	return false
+}
+
+func (x *WorkflowResponse) GetError() string {
+	if x != nil {
+		return x.Error
+	}
+	return ""
+}
+
+func (x *WorkflowResponse) GetRequestId() string {
+	if x != nil {
+		return x.RequestId
+	}
+	return ""
 }
 
 var File_aether_v1_task_proto protoreflect.FileDescriptor
@@ -3706,9 +3738,15 @@ const file_aether_v1_task_proto_rawDesc = "" +
 	"\fchild_status\x18\x02 \x01(\x0e2\x15.aether.v1.TaskStatusR\vchildStatus\x12\x1c\n" +
 	"\tlifecycle\x18\x03 \x01(\tR\tlifecycle\"X\n" +
 	"\x1eTaskAuthorityRequestEventRelay\x126\n" +
-	"\x05event\x18\x01 \x01(\v2 .aether.v1.AuthorityRequestEventR\x05event\"\x13\n" +
-	"\x11WorkflowOperation\"\x12\n" +
-	"\x10WorkflowResponse*|\n" +
+	"\x05event\x18\x01 \x01(\v2 .aether.v1.AuthorityRequestEventR\x05event\"2\n" +
+	"\x11WorkflowOperation\x12\x1d\n" +
+	"\n" +
+	"request_id\x18\x06 \x01(\tR\trequestId\"a\n" +
+	"\x10WorkflowResponse\x12\x18\n" +
+	"\asuccess\x18\x01 \x01(\bR\asuccess\x12\x14\n" +
+	"\x05error\x18\x02 \x01(\tR\x05error\x12\x1d\n" +
+	"\n" +
+	"request_id\x18\x06 \x01(\tR\trequestId*|\n" +
 	"\x12TaskAssignmentMode\x12$\n" +
 	" TASK_ASSIGNMENT_MODE_SELF_ASSIGN\x10\x00\x12!\n" +
 	"\x1dTASK_ASSIGNMENT_MODE_TARGETED\x10\x01\x12\x1d\n" +

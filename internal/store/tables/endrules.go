@@ -11,7 +11,7 @@ import (
 // uw it stands at the end.
 var inWorkspace = []string{
 	"ag::", "tu::", "ta::", "tb::", "ga::", "gu::", "pg::", "event::", "metric::",
-	"workspace::", "user_workspace::", "workspace_exclusive::", "user_workspace_shared::",
+	"workspace::", "user_workspace::", "workspace_exclusive::", "user_workspace_shared::", "workspace_shared::",
 }
 
 // ofIdentity are the prefixes behind which names of keys have the identity whose

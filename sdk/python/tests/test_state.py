@@ -42,6 +42,13 @@ async def test_items_cover_all_pages_of_one_scope(world):
     assert await agent.purge_identity() == 131
 
 
+async def test_implementations_share_a_workspace_scope(world):
+    await (await world.agent("writer")).keys("workspace_shared").put("k", "v")
+    reader = await world.agent("reader")
+    assert await reader.keys("workspace_shared").get("k") == b"v"
+    assert await reader.keys().get("k") == b""
+
+
 async def test_key_errors_are_typed(world):
     keys = (await world.agent()).keys()
     await keys.put("text", "not a number")

@@ -26,7 +26,9 @@ export type Scope =
   /** One user, across implementations. */
   | "userShared"
   /** One user in one workspace, across implementations. */
-  | "userWorkspaceShared";
+  | "userWorkspaceShared"
+  /** One workspace, across implementations. */
+  | "workspaceShared";
 
 const scopes: Record<Scope, WireScope> = {
   workspace: WireScope.WORKSPACE,
@@ -37,6 +39,7 @@ const scopes: Record<Scope, WireScope> = {
   workspaceExclusive: WireScope.WORKSPACE_EXCLUSIVE,
   userShared: WireScope.USER_SHARED,
   userWorkspaceShared: WireScope.USER_WORKSPACE_SHARED,
+  workspaceShared: WireScope.WORKSPACE_SHARED,
 };
 
 /** A namespace of keys. The default is this implementation in its workspace. */

@@ -62,6 +62,8 @@ describe("tasks, keys and checkpoints", { concurrency: 8, timeout: 120_000 }, ()
     assert.deepEqual([await keys.increment("a"), await keys.increment("a", -6n)], [4n, -2n]);
     assert.deepEqual([await keys.incrementWithin("a", 3, 0), await keys.incrementWithin("a", -1, -3)], [{ applied: false, value: -2n }, { applied: true, value: -3n }]);
     assert.equal(await agent.keys({ scope: "exclusive" }).get("a"), undefined);
+    await agent.keys({ scope: "workspaceShared" }).put("shared", "v");
+    assert.equal(text(await (await site.agent("neighbour")).keys({ scope: "workspaceShared" }).get("shared")), "v");
     assert.equal((await keys.compareAndDelete("a", "-3")).applied, true);
     assert.deepEqual([await keys.addMember("s", "x"), await keys.addMember("s", "x"), await keys.countMembers("s")], [{ added: true, count: 1 }, { added: false, count: 1 }, 1]);
     await keys.delete("s");

@@ -20,6 +20,7 @@ KeyScope: TypeAlias = Literal[
     "workspace_exclusive",
     "user_shared",
     "user_workspace_shared",
+    "workspace_shared",
 ]
 
 _Op = pb.KVOperation
@@ -33,6 +34,7 @@ _SCOPES = {
     "workspace_exclusive": _Op.SCOPE_WORKSPACE_EXCLUSIVE,
     "user_shared": _Op.SCOPE_USER_SHARED,
     "user_workspace_shared": _Op.SCOPE_USER_WORKSPACE_SHARED,
+    "workspace_shared": _Op.SCOPE_WORKSPACE_SHARED,
 }
 _READS = (_Op.OP_TYPE_GET, _Op.OP_TYPE_LIST, _Op.OP_TYPE_SET_CARD)
 

@@ -14,7 +14,7 @@ _sym_db = _symbol_database.Default()
 from aether.proto import authority_pb2 as aether_dot_v1_dot_authority__pb2
 
 
-DESCRIPTOR = _descriptor_pool.Default().AddSerializedFile(b'\n\x15\x61\x65ther/v1/admin.proto\x12\taether.v1\x1a\x19\x61\x65ther/v1/authority.proto\"\xac\x02\n\x0eTokenOperation\x12,\n\x02op\x18\x01 \x01(\x0e\x32 .aether.v1.TokenOperation.OpType\x12\x10\n\x08token_id\x18\x02 \x01(\t\x12\x35\n\x0e\x63reate_request\x18\x03 \x01(\x0b\x32\x1d.aether.v1.TokenCreateRequest\x12&\n\x06\x66ilter\x18\x04 \x01(\x0b\x32\x16.aether.v1.TokenFilter\x12\x12\n\nrequest_id\x18\x05 \x01(\t\"g\n\x06OpType\x12\x10\n\x0cOP_TYPE_LIST\x10\x00\x12\x0f\n\x0bOP_TYPE_GET\x10\x01\x12\x12\n\x0eOP_TYPE_CREATE\x10\x02\x12\x12\n\x0eOP_TYPE_DELETE\x10\x03\x12\x12\n\x0eOP_TYPE_REVOKE\x10\x04\"\x94\x01\n\x12TokenCreateRequest\x12\x0c\n\x04name\x18\x01 \x01(\t\x12\x16\n\x0eprincipal_type\x18\x02 \x01(\t\x12\x1a\n\x12workspace_patterns\x18\x03 \x03(\t\x12\x0e\n\x06scopes\x18\x04 \x03(\t\x12\x18\n\x10\x65xpires_in_hours\x18\x05 \x01(\x05\x12\x12\n\ncreated_by\x18\x06 \x01(\t\"E\n\x0bTokenFilter\x12\r\n\x05limit\x18\x01 \x01(\x05\x12\x0e\n\x06offset\x18\x02 \x01(\x05\x12\x17\n\x0finclude_revoked\x18\x03 \x01(\x08\"\xf4\x01\n\tTokenInfo\x12\n\n\x02id\x18\x01 \x01(\t\x12\x0c\n\x04name\x18\x02 \x01(\t\x12\x16\n\x0eprincipal_type\x18\x03 \x01(\t\x12\x1a\n\x12workspace_patterns\x18\x04 \x03(\t\x12\x0e\n\x06scopes\x18\x05 \x03(\t\x12\x12\n\ncreated_by\x18\x06 \x01(\t\x12\x12\n\nexpires_at\x18\x07 \x01(\x03\x12\x14\n\x0clast_used_at\x18\x08 \x01(\x03\x12\x0f\n\x07revoked\x18\t \x01(\x08\x12\x12\n\nrevoked_at\x18\n \x01(\x03\x12\x12\n\ncreated_at\x18\x0b \x01(\x03\x12\x12\n\nupdated_at\x18\x0c \x01(\x03\"\xfa\x01\n\rTokenResponse\x12\x0f\n\x07success\x18\x01 \x01(\x08\x12\r\n\x05\x65rror\x18\x02 \x01(\t\x12\x0f\n\x07message\x18\x03 \x01(\t\x12#\n\x05token\x18\x04 \x01(\x0b\x32\x14.aether.v1.TokenInfo\x12$\n\x06tokens\x18\x05 \x03(\x0b\x32\x14.aether.v1.TokenInfo\x12\x13\n\x0btotal_count\x18\x06 \x01(\x05\x12\x17\n\x0fplaintext_token\x18\x07 \x01(\t\x12+\n\rcreated_token\x18\x08 \x01(\x0b\x32\x14.aether.v1.TokenInfo\x12\x12\n\nrequest_id\x18\t \x01(\t\"\xa4\x02\n\x10SessionOperation\x12.\n\x02op\x18\x01 \x01(\x0e\x32\".aether.v1.SessionOperation.OpType\x12\x12\n\nsession_id\x18\x02 \x01(\t\x12\x0e\n\x06reason\x18\x03 \x01(\t\x12\x12\n\nrequest_id\x18\x04 \x01(\t\x12+\n\x06\x66ilter\x18\x05 \x01(\x0b\x32\x1b.aether.v1.ConnectionFilter\x12\x36\n\rauthorization\x18\x06 \x01(\x0b\x32\x1f.aether.v1.AuthorizationContext\"C\n\x06OpType\x12\x16\n\x12OP_TYPE_DISCONNECT\x10\x00\x12\x10\n\x0cOP_TYPE_LIST\x10\x01\x12\x0f\n\x0bOP_TYPE_GET\x10\x02\"\xd3\x01\n\x18SessionOperationResponse\x12\x0f\n\x07success\x18\x01 \x01(\x08\x12\x0f\n\x07message\x18\x02 \x01(\t\x12\r\n\x05\x65rror\x18\x03 \x01(\t\x12\x12\n\nrequest_id\x18\x04 \x01(\t\x12-\n\nconnection\x18\x05 \x01(\x0b\x32\x19.aether.v1.ConnectionInfo\x12.\n\x0b\x63onnections\x18\x06 \x03(\x0b\x32\x19.aether.v1.ConnectionInfo\x12\x13\n\x0btotal_count\x18\x07 \x01(\x05\"l\n\x10\x43onnectionFilter\x12&\n\x04type\x18\x01 \x01(\x0e\x32\x18.aether.v1.PrincipalType\x12\x11\n\tworkspace\x18\x02 \x01(\t\x12\r\n\x05limit\x18\x03 \x01(\x05\x12\x0e\n\x06offset\x18\x04 \x01(\x05\"\xf0\x01\n\x0e\x43onnectionInfo\x12\x12\n\nsession_id\x18\x01 \x01(\t\x12&\n\x04type\x18\x02 \x01(\x0e\x32\x18.aether.v1.PrincipalType\x12\x10\n\x08identity\x18\x03 \x01(\t\x12\x11\n\tworkspace\x18\x04 \x01(\t\x12\x16\n\x0eimplementation\x18\x05 \x01(\t\x12\x11\n\tspecifier\x18\x06 \x01(\t\x12\x14\n\x0c\x63onnected_at\x18\x07 \x01(\x03\x12\x10\n\x08\x64uration\x18\x08 \x01(\t\x12\x13\n\x0bremote_addr\x18\t \x01(\t\x12\x15\n\rlast_activity\x18\n \x01(\x03\"\x0c\n\nAdminQuery\"\x0f\n\rAdminResponse\"\x14\n\x12WorkspaceOperation\"\x13\n\x11WorkspaceResponse\"\x10\n\x0e\x41gentOperation\"\x0f\n\rAgentResponse\"\x0e\n\x0c\x41\x43LOperation\"\r\n\x0b\x41\x43LResponse\"\x0c\n\nAuditQuery\"\x14\n\x12\x41uditQueryResponse\"\x19\n\x17SubmitAuditEventRequest\"\x1a\n\x18SubmitAuditEventResponseB:Z8github.com/aether-gateway/gateway/gen/aether/v1;aetherv1b\x06proto3')
+DESCRIPTOR = _descriptor_pool.Default().AddSerializedFile(b'\n\x15\x61\x65ther/v1/admin.proto\x12\taether.v1\x1a\x19\x61\x65ther/v1/authority.proto\"\xac\x02\n\x0eTokenOperation\x12,\n\x02op\x18\x01 \x01(\x0e\x32 .aether.v1.TokenOperation.OpType\x12\x10\n\x08token_id\x18\x02 \x01(\t\x12\x35\n\x0e\x63reate_request\x18\x03 \x01(\x0b\x32\x1d.aether.v1.TokenCreateRequest\x12&\n\x06\x66ilter\x18\x04 \x01(\x0b\x32\x16.aether.v1.TokenFilter\x12\x12\n\nrequest_id\x18\x05 \x01(\t\"g\n\x06OpType\x12\x10\n\x0cOP_TYPE_LIST\x10\x00\x12\x0f\n\x0bOP_TYPE_GET\x10\x01\x12\x12\n\x0eOP_TYPE_CREATE\x10\x02\x12\x12\n\x0eOP_TYPE_DELETE\x10\x03\x12\x12\n\x0eOP_TYPE_REVOKE\x10\x04\"\x94\x01\n\x12TokenCreateRequest\x12\x0c\n\x04name\x18\x01 \x01(\t\x12\x16\n\x0eprincipal_type\x18\x02 \x01(\t\x12\x1a\n\x12workspace_patterns\x18\x03 \x03(\t\x12\x0e\n\x06scopes\x18\x04 \x03(\t\x12\x18\n\x10\x65xpires_in_hours\x18\x05 \x01(\x05\x12\x12\n\ncreated_by\x18\x06 \x01(\t\"E\n\x0bTokenFilter\x12\r\n\x05limit\x18\x01 \x01(\x05\x12\x0e\n\x06offset\x18\x02 \x01(\x05\x12\x17\n\x0finclude_revoked\x18\x03 \x01(\x08\"\xf4\x01\n\tTokenInfo\x12\n\n\x02id\x18\x01 \x01(\t\x12\x0c\n\x04name\x18\x02 \x01(\t\x12\x16\n\x0eprincipal_type\x18\x03 \x01(\t\x12\x1a\n\x12workspace_patterns\x18\x04 \x03(\t\x12\x0e\n\x06scopes\x18\x05 \x03(\t\x12\x12\n\ncreated_by\x18\x06 \x01(\t\x12\x12\n\nexpires_at\x18\x07 \x01(\x03\x12\x14\n\x0clast_used_at\x18\x08 \x01(\x03\x12\x0f\n\x07revoked\x18\t \x01(\x08\x12\x12\n\nrevoked_at\x18\n \x01(\x03\x12\x12\n\ncreated_at\x18\x0b \x01(\x03\x12\x12\n\nupdated_at\x18\x0c \x01(\x03\"\xfa\x01\n\rTokenResponse\x12\x0f\n\x07success\x18\x01 \x01(\x08\x12\r\n\x05\x65rror\x18\x02 \x01(\t\x12\x0f\n\x07message\x18\x03 \x01(\t\x12#\n\x05token\x18\x04 \x01(\x0b\x32\x14.aether.v1.TokenInfo\x12$\n\x06tokens\x18\x05 \x03(\x0b\x32\x14.aether.v1.TokenInfo\x12\x13\n\x0btotal_count\x18\x06 \x01(\x05\x12\x17\n\x0fplaintext_token\x18\x07 \x01(\t\x12+\n\rcreated_token\x18\x08 \x01(\x0b\x32\x14.aether.v1.TokenInfo\x12\x12\n\nrequest_id\x18\t \x01(\t\"\xa4\x02\n\x10SessionOperation\x12.\n\x02op\x18\x01 \x01(\x0e\x32\".aether.v1.SessionOperation.OpType\x12\x12\n\nsession_id\x18\x02 \x01(\t\x12\x0e\n\x06reason\x18\x03 \x01(\t\x12\x12\n\nrequest_id\x18\x04 \x01(\t\x12+\n\x06\x66ilter\x18\x05 \x01(\x0b\x32\x1b.aether.v1.ConnectionFilter\x12\x36\n\rauthorization\x18\x06 \x01(\x0b\x32\x1f.aether.v1.AuthorizationContext\"C\n\x06OpType\x12\x16\n\x12OP_TYPE_DISCONNECT\x10\x00\x12\x10\n\x0cOP_TYPE_LIST\x10\x01\x12\x0f\n\x0bOP_TYPE_GET\x10\x02\"\xd3\x01\n\x18SessionOperationResponse\x12\x0f\n\x07success\x18\x01 \x01(\x08\x12\x0f\n\x07message\x18\x02 \x01(\t\x12\r\n\x05\x65rror\x18\x03 \x01(\t\x12\x12\n\nrequest_id\x18\x04 \x01(\t\x12-\n\nconnection\x18\x05 \x01(\x0b\x32\x19.aether.v1.ConnectionInfo\x12.\n\x0b\x63onnections\x18\x06 \x03(\x0b\x32\x19.aether.v1.ConnectionInfo\x12\x13\n\x0btotal_count\x18\x07 \x01(\x05\"l\n\x10\x43onnectionFilter\x12&\n\x04type\x18\x01 \x01(\x0e\x32\x18.aether.v1.PrincipalType\x12\x11\n\tworkspace\x18\x02 \x01(\t\x12\r\n\x05limit\x18\x03 \x01(\x05\x12\x0e\n\x06offset\x18\x04 \x01(\x05\"\xf0\x01\n\x0e\x43onnectionInfo\x12\x12\n\nsession_id\x18\x01 \x01(\t\x12&\n\x04type\x18\x02 \x01(\x0e\x32\x18.aether.v1.PrincipalType\x12\x10\n\x08identity\x18\x03 \x01(\t\x12\x11\n\tworkspace\x18\x04 \x01(\t\x12\x16\n\x0eimplementation\x18\x05 \x01(\t\x12\x11\n\tspecifier\x18\x06 \x01(\t\x12\x14\n\x0c\x63onnected_at\x18\x07 \x01(\x03\x12\x10\n\x08\x64uration\x18\x08 \x01(\t\x12\x13\n\x0bremote_addr\x18\t \x01(\t\x12\x15\n\rlast_activity\x18\n \x01(\x03\" \n\nAdminQuery\x12\x12\n\nrequest_id\x18\x04 \x01(\t\"C\n\rAdminResponse\x12\x0f\n\x07success\x18\x01 \x01(\x08\x12\r\n\x05\x65rror\x18\x02 \x01(\t\x12\x12\n\nrequest_id\x18\t \x01(\t\"(\n\x12WorkspaceOperation\x12\x12\n\nrequest_id\x18\x05 \x01(\t\"G\n\x11WorkspaceResponse\x12\x0f\n\x07success\x18\x01 \x01(\x08\x12\r\n\x05\x65rror\x18\x02 \x01(\t\x12\x12\n\nrequest_id\x18\x08 \x01(\t\"$\n\x0e\x41gentOperation\x12\x12\n\nrequest_id\x18\x06 \x01(\t\"C\n\rAgentResponse\x12\x0f\n\x07success\x18\x01 \x01(\x08\x12\r\n\x05\x65rror\x18\x02 \x01(\t\x12\x12\n\nrequest_id\x18\t \x01(\t\"\"\n\x0c\x41\x43LOperation\x12\x12\n\nrequest_id\x18\x13 \x01(\t\"A\n\x0b\x41\x43LResponse\x12\x0f\n\x07success\x18\x01 \x01(\x08\x12\r\n\x05\x65rror\x18\x02 \x01(\t\x12\x12\n\nrequest_id\x18\x0c \x01(\t\" \n\nAuditQuery\x12\x12\n\nrequest_id\x18\x01 \x01(\t\"H\n\x12\x41uditQueryResponse\x12\x12\n\nrequest_id\x18\x01 \x01(\t\x12\x0f\n\x07success\x18\x02 \x01(\x08\x12\r\n\x05\x65rror\x18\x03 \x01(\t\"-\n\x17SubmitAuditEventRequest\x12\x12\n\nrequest_id\x18\t \x01(\t\"b\n\x18SubmitAuditEventResponse\x12\x12\n\nrequest_id\x18\x01 \x01(\t\x12\x0f\n\x07success\x18\x02 \x01(\x08\x12\x12\n\nerror_code\x18\x03 \x01(\t\x12\r\n\x05\x65rror\x18\x04 \x01(\tB:Z8github.com/aether-gateway/gateway/gen/aether/v1;aetherv1b\x06proto3')
 
 _builder.BuildMessageAndEnumDescriptors(DESCRIPTOR, globals())
 _builder.BuildTopDescriptorsAndMessages(DESCRIPTOR, 'aether.proto.admin_pb2', globals())
@@ -45,27 +45,27 @@ if _descriptor._USE_C_DESCRIPTORS == False:
   _CONNECTIONINFO._serialized_start=1708
   _CONNECTIONINFO._serialized_end=1948
   _ADMINQUERY._serialized_start=1950
-  _ADMINQUERY._serialized_end=1962
-  _ADMINRESPONSE._serialized_start=1964
-  _ADMINRESPONSE._serialized_end=1979
-  _WORKSPACEOPERATION._serialized_start=1981
-  _WORKSPACEOPERATION._serialized_end=2001
-  _WORKSPACERESPONSE._serialized_start=2003
-  _WORKSPACERESPONSE._serialized_end=2022
-  _AGENTOPERATION._serialized_start=2024
-  _AGENTOPERATION._serialized_end=2040
-  _AGENTRESPONSE._serialized_start=2042
-  _AGENTRESPONSE._serialized_end=2057
-  _ACLOPERATION._serialized_start=2059
-  _ACLOPERATION._serialized_end=2073
-  _ACLRESPONSE._serialized_start=2075
-  _ACLRESPONSE._serialized_end=2088
-  _AUDITQUERY._serialized_start=2090
-  _AUDITQUERY._serialized_end=2102
-  _AUDITQUERYRESPONSE._serialized_start=2104
-  _AUDITQUERYRESPONSE._serialized_end=2124
-  _SUBMITAUDITEVENTREQUEST._serialized_start=2126
-  _SUBMITAUDITEVENTREQUEST._serialized_end=2151
-  _SUBMITAUDITEVENTRESPONSE._serialized_start=2153
-  _SUBMITAUDITEVENTRESPONSE._serialized_end=2179
+  _ADMINQUERY._serialized_end=1982
+  _ADMINRESPONSE._serialized_start=1984
+  _ADMINRESPONSE._serialized_end=2051
+  _WORKSPACEOPERATION._serialized_start=2053
+  _WORKSPACEOPERATION._serialized_end=2093
+  _WORKSPACERESPONSE._serialized_start=2095
+  _WORKSPACERESPONSE._serialized_end=2166
+  _AGENTOPERATION._serialized_start=2168
+  _AGENTOPERATION._serialized_end=2204
+  _AGENTRESPONSE._serialized_start=2206
+  _AGENTRESPONSE._serialized_end=2273
+  _ACLOPERATION._serialized_start=2275
+  _ACLOPERATION._serialized_end=2309
+  _ACLRESPONSE._serialized_start=2311
+  _ACLRESPONSE._serialized_end=2376
+  _AUDITQUERY._serialized_start=2378
+  _AUDITQUERY._serialized_end=2410
+  _AUDITQUERYRESPONSE._serialized_start=2412
+  _AUDITQUERYRESPONSE._serialized_end=2484
+  _SUBMITAUDITEVENTREQUEST._serialized_start=2486
+  _SUBMITAUDITEVENTREQUEST._serialized_end=2531
+  _SUBMITAUDITEVENTRESPONSE._serialized_start=2533
+  _SUBMITAUDITEVENTRESPONSE._serialized_end=2631
 # @@protoc_insertion_point(module_scope)

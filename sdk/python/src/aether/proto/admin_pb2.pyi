@@ -8,36 +8,68 @@ from typing import ClassVar as _ClassVar, Iterable as _Iterable, Mapping as _Map
 DESCRIPTOR: _descriptor.FileDescriptor
 
 class ACLOperation(_message.Message):
-    __slots__ = []
-    def __init__(self) -> None: ...
+    __slots__ = ["request_id"]
+    REQUEST_ID_FIELD_NUMBER: _ClassVar[int]
+    request_id: str
+    def __init__(self, request_id: _Optional[str] = ...) -> None: ...
 
 class ACLResponse(_message.Message):
-    __slots__ = []
-    def __init__(self) -> None: ...
+    __slots__ = ["error", "request_id", "success"]
+    ERROR_FIELD_NUMBER: _ClassVar[int]
+    REQUEST_ID_FIELD_NUMBER: _ClassVar[int]
+    SUCCESS_FIELD_NUMBER: _ClassVar[int]
+    error: str
+    request_id: str
+    success: bool
+    def __init__(self, success: bool = ..., error: _Optional[str] = ..., request_id: _Optional[str] = ...) -> None: ...
 
 class AdminQuery(_message.Message):
-    __slots__ = []
-    def __init__(self) -> None: ...
+    __slots__ = ["request_id"]
+    REQUEST_ID_FIELD_NUMBER: _ClassVar[int]
+    request_id: str
+    def __init__(self, request_id: _Optional[str] = ...) -> None: ...
 
 class AdminResponse(_message.Message):
-    __slots__ = []
-    def __init__(self) -> None: ...
+    __slots__ = ["error", "request_id", "success"]
+    ERROR_FIELD_NUMBER: _ClassVar[int]
+    REQUEST_ID_FIELD_NUMBER: _ClassVar[int]
+    SUCCESS_FIELD_NUMBER: _ClassVar[int]
+    error: str
+    request_id: str
+    success: bool
+    def __init__(self, success: bool = ..., error: _Optional[str] = ..., request_id: _Optional[str] = ...) -> None: ...
 
 class AgentOperation(_message.Message):
-    __slots__ = []
-    def __init__(self) -> None: ...
+    __slots__ = ["request_id"]
+    REQUEST_ID_FIELD_NUMBER: _ClassVar[int]
+    request_id: str
+    def __init__(self, request_id: _Optional[str] = ...) -> None: ...
 
 class AgentResponse(_message.Message):
-    __slots__ = []
-    def __init__(self) -> None: ...
+    __slots__ = ["error", "request_id", "success"]
+    ERROR_FIELD_NUMBER: _ClassVar[int]
+    REQUEST_ID_FIELD_NUMBER: _ClassVar[int]
+    SUCCESS_FIELD_NUMBER: _ClassVar[int]
+    error: str
+    request_id: str
+    success: bool
+    def __init__(self, success: bool = ..., error: _Optional[str] = ..., request_id: _Optional[str] = ...) -> None: ...
 
 class AuditQuery(_message.Message):
-    __slots__ = []
-    def __init__(self) -> None: ...
+    __slots__ = ["request_id"]
+    REQUEST_ID_FIELD_NUMBER: _ClassVar[int]
+    request_id: str
+    def __init__(self, request_id: _Optional[str] = ...) -> None: ...
 
 class AuditQueryResponse(_message.Message):
-    __slots__ = []
-    def __init__(self) -> None: ...
+    __slots__ = ["error", "request_id", "success"]
+    ERROR_FIELD_NUMBER: _ClassVar[int]
+    REQUEST_ID_FIELD_NUMBER: _ClassVar[int]
+    SUCCESS_FIELD_NUMBER: _ClassVar[int]
+    error: str
+    request_id: str
+    success: bool
+    def __init__(self, request_id: _Optional[str] = ..., success: bool = ..., error: _Optional[str] = ...) -> None: ...
 
 class ConnectionFilter(_message.Message):
     __slots__ = ["limit", "offset", "type", "workspace"]
@@ -115,12 +147,22 @@ class SessionOperationResponse(_message.Message):
     def __init__(self, success: bool = ..., message: _Optional[str] = ..., error: _Optional[str] = ..., request_id: _Optional[str] = ..., connection: _Optional[_Union[ConnectionInfo, _Mapping]] = ..., connections: _Optional[_Iterable[_Union[ConnectionInfo, _Mapping]]] = ..., total_count: _Optional[int] = ...) -> None: ...
 
 class SubmitAuditEventRequest(_message.Message):
-    __slots__ = []
-    def __init__(self) -> None: ...
+    __slots__ = ["request_id"]
+    REQUEST_ID_FIELD_NUMBER: _ClassVar[int]
+    request_id: str
+    def __init__(self, request_id: _Optional[str] = ...) -> None: ...
 
 class SubmitAuditEventResponse(_message.Message):
-    __slots__ = []
-    def __init__(self) -> None: ...
+    __slots__ = ["error", "error_code", "request_id", "success"]
+    ERROR_CODE_FIELD_NUMBER: _ClassVar[int]
+    ERROR_FIELD_NUMBER: _ClassVar[int]
+    REQUEST_ID_FIELD_NUMBER: _ClassVar[int]
+    SUCCESS_FIELD_NUMBER: _ClassVar[int]
+    error: str
+    error_code: str
+    request_id: str
+    success: bool
+    def __init__(self, request_id: _Optional[str] = ..., success: bool = ..., error_code: _Optional[str] = ..., error: _Optional[str] = ...) -> None: ...
 
 class TokenCreateRequest(_message.Message):
     __slots__ = ["created_by", "expires_in_hours", "name", "principal_type", "scopes", "workspace_patterns"]
@@ -220,9 +262,17 @@ class TokenResponse(_message.Message):
     def __init__(self, success: bool = ..., error: _Optional[str] = ..., message: _Optional[str] = ..., token: _Optional[_Union[TokenInfo, _Mapping]] = ..., tokens: _Optional[_Iterable[_Union[TokenInfo, _Mapping]]] = ..., total_count: _Optional[int] = ..., plaintext_token: _Optional[str] = ..., created_token: _Optional[_Union[TokenInfo, _Mapping]] = ..., request_id: _Optional[str] = ...) -> None: ...
 
 class WorkspaceOperation(_message.Message):
-    __slots__ = []
-    def __init__(self) -> None: ...
+    __slots__ = ["request_id"]
+    REQUEST_ID_FIELD_NUMBER: _ClassVar[int]
+    request_id: str
+    def __init__(self, request_id: _Optional[str] = ...) -> None: ...
 
 class WorkspaceResponse(_message.Message):
-    __slots__ = []
-    def __init__(self) -> None: ...
+    __slots__ = ["error", "request_id", "success"]
+    ERROR_FIELD_NUMBER: _ClassVar[int]
+    REQUEST_ID_FIELD_NUMBER: _ClassVar[int]
+    SUCCESS_FIELD_NUMBER: _ClassVar[int]
+    error: str
+    request_id: str
+    success: bool
+    def __init__(self, success: bool = ..., error: _Optional[str] = ..., request_id: _Optional[str] = ...) -> None: ...

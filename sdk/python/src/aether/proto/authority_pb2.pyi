@@ -320,12 +320,20 @@ class AuthorityRequestEvent(_message.Message):
     def __init__(self) -> None: ...
 
 class AuthorityRequestOperation(_message.Message):
-    __slots__ = []
-    def __init__(self) -> None: ...
+    __slots__ = ["request_id"]
+    REQUEST_ID_FIELD_NUMBER: _ClassVar[int]
+    request_id: str
+    def __init__(self, request_id: _Optional[str] = ...) -> None: ...
 
 class AuthorityRequestOperationResponse(_message.Message):
-    __slots__ = []
-    def __init__(self) -> None: ...
+    __slots__ = ["error", "request_id", "success"]
+    ERROR_FIELD_NUMBER: _ClassVar[int]
+    REQUEST_ID_FIELD_NUMBER: _ClassVar[int]
+    SUCCESS_FIELD_NUMBER: _ClassVar[int]
+    error: str
+    request_id: str
+    success: bool
+    def __init__(self, success: bool = ..., error: _Optional[str] = ..., request_id: _Optional[str] = ...) -> None: ...
 
 class AuthorizationContext(_message.Message):
     __slots__ = ["authority_mode", "grant_id", "resolved", "subject"]

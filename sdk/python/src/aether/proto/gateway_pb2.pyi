@@ -247,16 +247,28 @@ class TunnelAck(_message.Message):
     def __init__(self) -> None: ...
 
 class TunnelClose(_message.Message):
-    __slots__ = []
-    def __init__(self) -> None: ...
+    __slots__ = ["detail", "reason", "tunnel_id"]
+    class Reason(int, metaclass=_enum_type_wrapper.EnumTypeWrapper):
+        __slots__ = []
+    DETAIL_FIELD_NUMBER: _ClassVar[int]
+    REASON_ERROR: TunnelClose.Reason
+    REASON_FIELD_NUMBER: _ClassVar[int]
+    REASON_UNSPECIFIED: TunnelClose.Reason
+    TUNNEL_ID_FIELD_NUMBER: _ClassVar[int]
+    detail: str
+    reason: TunnelClose.Reason
+    tunnel_id: str
+    def __init__(self, tunnel_id: _Optional[str] = ..., reason: _Optional[_Union[TunnelClose.Reason, str]] = ..., detail: _Optional[str] = ...) -> None: ...
 
 class TunnelData(_message.Message):
     __slots__ = []
     def __init__(self) -> None: ...
 
 class TunnelOpen(_message.Message):
-    __slots__ = []
-    def __init__(self) -> None: ...
+    __slots__ = ["tunnel_id"]
+    TUNNEL_ID_FIELD_NUMBER: _ClassVar[int]
+    tunnel_id: str
+    def __init__(self, tunnel_id: _Optional[str] = ...) -> None: ...
 
 class UpstreamMessage(_message.Message):
     __slots__ = ["ack", "acl_op", "active_extensions", "admin_query", "agent_op", "append_task_events", "audit_query", "authority_grant_op", "authority_request_op", "await_replies", "batch", "checkpoint_op", "connection_status_request", "conversation_query", "create_task", "heartbeat", "init", "kv_op", "progress", "proxy_http_body_chunk", "proxy_http_control", "proxy_http_request", "proxy_http_response", "reauthenticate", "resolve_authority_request", "send", "serve_calls", "session_op", "submit_audit_event", "subscribe_task_events", "switch_workspace", "task_op", "task_query", "task_subscription_op", "token_op", "tunnel_ack", "tunnel_close", "tunnel_data", "tunnel_open", "unsubscribe_task_events", "update_filters", "where_is", "workflow_op", "workflow_response", "workspace_op"]

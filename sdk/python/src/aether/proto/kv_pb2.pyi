@@ -82,6 +82,7 @@ class KVOperation(_message.Message):
     SCOPE_USER_WORKSPACE_SHARED: KVOperation.Scope
     SCOPE_WORKSPACE: KVOperation.Scope
     SCOPE_WORKSPACE_EXCLUSIVE: KVOperation.Scope
+    SCOPE_WORKSPACE_SHARED: KVOperation.Scope
     TARGET_IDENTITY_FIELD_NUMBER: _ClassVar[int]
     TTL_FIELD_NUMBER: _ClassVar[int]
     USER_ID_FIELD_NUMBER: _ClassVar[int]

@@ -630,12 +630,20 @@ class WaitSpec(_message.Message):
     def __init__(self, reason: _Optional[_Union[WaitReason, str]] = ..., expected_principal: _Optional[str] = ..., input_match: _Optional[_Mapping[str, str]] = ..., authority_request_id: _Optional[str] = ..., depends_on: _Optional[_Iterable[str]] = ..., wake_on_any: bool = ..., timeout_ms: _Optional[int] = ..., scheduled_wake_unix_ms: _Optional[int] = ..., hibernation: _Optional[_Union[HibernationDescriptor, _Mapping]] = ...) -> None: ...
 
 class WorkflowOperation(_message.Message):
-    __slots__ = []
-    def __init__(self) -> None: ...
+    __slots__ = ["request_id"]
+    REQUEST_ID_FIELD_NUMBER: _ClassVar[int]
+    request_id: str
+    def __init__(self, request_id: _Optional[str] = ...) -> None: ...
 
 class WorkflowResponse(_message.Message):
-    __slots__ = []
-    def __init__(self) -> None: ...
+    __slots__ = ["error", "request_id", "success"]
+    ERROR_FIELD_NUMBER: _ClassVar[int]
+    REQUEST_ID_FIELD_NUMBER: _ClassVar[int]
+    SUCCESS_FIELD_NUMBER: _ClassVar[int]
+    error: str
+    request_id: str
+    success: bool
+    def __init__(self, success: bool = ..., error: _Optional[str] = ..., request_id: _Optional[str] = ...) -> None: ...
 
 class TaskAssignmentMode(int, metaclass=_enum_type_wrapper.EnumTypeWrapper):
     __slots__ = []

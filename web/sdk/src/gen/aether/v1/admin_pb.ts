@@ -17,7 +17,7 @@ import type { Message } from "@bufbuild/protobuf";
  * Describes the file aether/v1/admin.proto.
  */
 export const file_aether_v1_admin: GenFile = /*@__PURE__*/
-  fileDesc("ChVhZXRoZXIvdjEvYWRtaW4ucHJvdG8SCWFldGhlci52MSKsAgoOVG9rZW5PcGVyYXRpb24SLAoCb3AYASABKA4yIC5hZXRoZXIudjEuVG9rZW5PcGVyYXRpb24uT3BUeXBlEhAKCHRva2VuX2lkGAIgASgJEjUKDmNyZWF0ZV9yZXF1ZXN0GAMgASgLMh0uYWV0aGVyLnYxLlRva2VuQ3JlYXRlUmVxdWVzdBImCgZmaWx0ZXIYBCABKAsyFi5hZXRoZXIudjEuVG9rZW5GaWx0ZXISEgoKcmVxdWVzdF9pZBgFIAEoCSJnCgZPcFR5cGUSEAoMT1BfVFlQRV9MSVNUEAASDwoLT1BfVFlQRV9HRVQQARISCg5PUF9UWVBFX0NSRUFURRACEhIKDk9QX1RZUEVfREVMRVRFEAMSEgoOT1BfVFlQRV9SRVZPS0UQBCKUAQoSVG9rZW5DcmVhdGVSZXF1ZXN0EgwKBG5hbWUYASABKAkSFgoOcHJpbmNpcGFsX3R5cGUYAiABKAkSGgoSd29ya3NwYWNlX3BhdHRlcm5zGAMgAygJEg4KBnNjb3BlcxgEIAMoCRIYChBleHBpcmVzX2luX2hvdXJzGAUgASgFEhIKCmNyZWF0ZWRfYnkYBiABKAkiRQoLVG9rZW5GaWx0ZXISDQoFbGltaXQYASABKAUSDgoGb2Zmc2V0GAIgASgFEhcKD2luY2x1ZGVfcmV2b2tlZBgDIAEoCCL0AQoJVG9rZW5JbmZvEgoKAmlkGAEgASgJEgwKBG5hbWUYAiABKAkSFgoOcHJpbmNpcGFsX3R5cGUYAyABKAkSGgoSd29ya3NwYWNlX3BhdHRlcm5zGAQgAygJEg4KBnNjb3BlcxgFIAMoCRISCgpjcmVhdGVkX2J5GAYgASgJEhIKCmV4cGlyZXNfYXQYByABKAMSFAoMbGFzdF91c2VkX2F0GAggASgDEg8KB3Jldm9rZWQYCSABKAgSEgoKcmV2b2tlZF9hdBgKIAEoAxISCgpjcmVhdGVkX2F0GAsgASgDEhIKCnVwZGF0ZWRfYXQYDCABKAMi+gEKDVRva2VuUmVzcG9uc2USDwoHc3VjY2VzcxgBIAEoCBINCgVlcnJvchgCIAEoCRIPCgdtZXNzYWdlGAMgASgJEiMKBXRva2VuGAQgASgLMhQuYWV0aGVyLnYxLlRva2VuSW5mbxIkCgZ0b2tlbnMYBSADKAsyFC5hZXRoZXIudjEuVG9rZW5JbmZvEhMKC3RvdGFsX2NvdW50GAYgASgFEhcKD3BsYWludGV4dF90b2tlbhgHIAEoCRIrCg1jcmVhdGVkX3Rva2VuGAggASgLMhQuYWV0aGVyLnYxLlRva2VuSW5mbxISCgpyZXF1ZXN0X2lkGAkgASgJIqQCChBTZXNzaW9uT3BlcmF0aW9uEi4KAm9wGAEgASgOMiIuYWV0aGVyLnYxLlNlc3Npb25PcGVyYXRpb24uT3BUeXBlEhIKCnNlc3Npb25faWQYAiABKAkSDgoGcmVhc29uGAMgASgJEhIKCnJlcXVlc3RfaWQYBCABKAkSKwoGZmlsdGVyGAUgASgLMhsuYWV0aGVyLnYxLkNvbm5lY3Rpb25GaWx0ZXISNgoNYXV0aG9yaXphdGlvbhgGIAEoCzIfLmFldGhlci52MS5BdXRob3JpemF0aW9uQ29udGV4dCJDCgZPcFR5cGUSFgoST1BfVFlQRV9ESVNDT05ORUNUEAASEAoMT1BfVFlQRV9MSVNUEAESDwoLT1BfVFlQRV9HRVQQAiLTAQoYU2Vzc2lvbk9wZXJhdGlvblJlc3BvbnNlEg8KB3N1Y2Nlc3MYASABKAgSDwoHbWVzc2FnZRgCIAEoCRINCgVlcnJvchgDIAEoCRISCgpyZXF1ZXN0X2lkGAQgASgJEi0KCmNvbm5lY3Rpb24YBSABKAsyGS5hZXRoZXIudjEuQ29ubmVjdGlvbkluZm8SLgoLY29ubmVjdGlvbnMYBiADKAsyGS5hZXRoZXIudjEuQ29ubmVjdGlvbkluZm8SEwoLdG90YWxfY291bnQYByABKAUibAoQQ29ubmVjdGlvbkZpbHRlchImCgR0eXBlGAEgASgOMhguYWV0aGVyLnYxLlByaW5jaXBhbFR5cGUSEQoJd29ya3NwYWNlGAIgASgJEg0KBWxpbWl0GAMgASgFEg4KBm9mZnNldBgEIAEoBSLwAQoOQ29ubmVjdGlvbkluZm8SEgoKc2Vzc2lvbl9pZBgBIAEoCRImCgR0eXBlGAIgASgOMhguYWV0aGVyLnYxLlByaW5jaXBhbFR5cGUSEAoIaWRlbnRpdHkYAyABKAkSEQoJd29ya3NwYWNlGAQgASgJEhYKDmltcGxlbWVudGF0aW9uGAUgASgJEhEKCXNwZWNpZmllchgGIAEoCRIUCgxjb25uZWN0ZWRfYXQYByABKAMSEAoIZHVyYXRpb24YCCABKAkSEwoLcmVtb3RlX2FkZHIYCSABKAkSFQoNbGFzdF9hY3Rpdml0eRgKIAEoAyIMCgpBZG1pblF1ZXJ5Ig8KDUFkbWluUmVzcG9uc2UiFAoSV29ya3NwYWNlT3BlcmF0aW9uIhMKEVdvcmtzcGFjZVJlc3BvbnNlIhAKDkFnZW50T3BlcmF0aW9uIg8KDUFnZW50UmVzcG9uc2UiDgoMQUNMT3BlcmF0aW9uIg0KC0FDTFJlc3BvbnNlIgwKCkF1ZGl0UXVlcnkiFAoSQXVkaXRRdWVyeVJlc3BvbnNlIhkKF1N1Ym1pdEF1ZGl0RXZlbnRSZXF1ZXN0IhoKGFN1Ym1pdEF1ZGl0RXZlbnRSZXNwb25zZUI6WjhnaXRodWIuY29tL2FldGhlci1nYXRld2F5L2dhdGV3YXkvZ2VuL2FldGhlci92MTthZXRoZXJ2MWIGcHJvdG8z", [file_aether_v1_authority]);
+  fileDesc("ChVhZXRoZXIvdjEvYWRtaW4ucHJvdG8SCWFldGhlci52MSKsAgoOVG9rZW5PcGVyYXRpb24SLAoCb3AYASABKA4yIC5hZXRoZXIudjEuVG9rZW5PcGVyYXRpb24uT3BUeXBlEhAKCHRva2VuX2lkGAIgASgJEjUKDmNyZWF0ZV9yZXF1ZXN0GAMgASgLMh0uYWV0aGVyLnYxLlRva2VuQ3JlYXRlUmVxdWVzdBImCgZmaWx0ZXIYBCABKAsyFi5hZXRoZXIudjEuVG9rZW5GaWx0ZXISEgoKcmVxdWVzdF9pZBgFIAEoCSJnCgZPcFR5cGUSEAoMT1BfVFlQRV9MSVNUEAASDwoLT1BfVFlQRV9HRVQQARISCg5PUF9UWVBFX0NSRUFURRACEhIKDk9QX1RZUEVfREVMRVRFEAMSEgoOT1BfVFlQRV9SRVZPS0UQBCKUAQoSVG9rZW5DcmVhdGVSZXF1ZXN0EgwKBG5hbWUYASABKAkSFgoOcHJpbmNpcGFsX3R5cGUYAiABKAkSGgoSd29ya3NwYWNlX3BhdHRlcm5zGAMgAygJEg4KBnNjb3BlcxgEIAMoCRIYChBleHBpcmVzX2luX2hvdXJzGAUgASgFEhIKCmNyZWF0ZWRfYnkYBiABKAkiRQoLVG9rZW5GaWx0ZXISDQoFbGltaXQYASABKAUSDgoGb2Zmc2V0GAIgASgFEhcKD2luY2x1ZGVfcmV2b2tlZBgDIAEoCCL0AQoJVG9rZW5JbmZvEgoKAmlkGAEgASgJEgwKBG5hbWUYAiABKAkSFgoOcHJpbmNpcGFsX3R5cGUYAyABKAkSGgoSd29ya3NwYWNlX3BhdHRlcm5zGAQgAygJEg4KBnNjb3BlcxgFIAMoCRISCgpjcmVhdGVkX2J5GAYgASgJEhIKCmV4cGlyZXNfYXQYByABKAMSFAoMbGFzdF91c2VkX2F0GAggASgDEg8KB3Jldm9rZWQYCSABKAgSEgoKcmV2b2tlZF9hdBgKIAEoAxISCgpjcmVhdGVkX2F0GAsgASgDEhIKCnVwZGF0ZWRfYXQYDCABKAMi+gEKDVRva2VuUmVzcG9uc2USDwoHc3VjY2VzcxgBIAEoCBINCgVlcnJvchgCIAEoCRIPCgdtZXNzYWdlGAMgASgJEiMKBXRva2VuGAQgASgLMhQuYWV0aGVyLnYxLlRva2VuSW5mbxIkCgZ0b2tlbnMYBSADKAsyFC5hZXRoZXIudjEuVG9rZW5JbmZvEhMKC3RvdGFsX2NvdW50GAYgASgFEhcKD3BsYWludGV4dF90b2tlbhgHIAEoCRIrCg1jcmVhdGVkX3Rva2VuGAggASgLMhQuYWV0aGVyLnYxLlRva2VuSW5mbxISCgpyZXF1ZXN0X2lkGAkgASgJIqQCChBTZXNzaW9uT3BlcmF0aW9uEi4KAm9wGAEgASgOMiIuYWV0aGVyLnYxLlNlc3Npb25PcGVyYXRpb24uT3BUeXBlEhIKCnNlc3Npb25faWQYAiABKAkSDgoGcmVhc29uGAMgASgJEhIKCnJlcXVlc3RfaWQYBCABKAkSKwoGZmlsdGVyGAUgASgLMhsuYWV0aGVyLnYxLkNvbm5lY3Rpb25GaWx0ZXISNgoNYXV0aG9yaXphdGlvbhgGIAEoCzIfLmFldGhlci52MS5BdXRob3JpemF0aW9uQ29udGV4dCJDCgZPcFR5cGUSFgoST1BfVFlQRV9ESVNDT05ORUNUEAASEAoMT1BfVFlQRV9MSVNUEAESDwoLT1BfVFlQRV9HRVQQAiLTAQoYU2Vzc2lvbk9wZXJhdGlvblJlc3BvbnNlEg8KB3N1Y2Nlc3MYASABKAgSDwoHbWVzc2FnZRgCIAEoCRINCgVlcnJvchgDIAEoCRISCgpyZXF1ZXN0X2lkGAQgASgJEi0KCmNvbm5lY3Rpb24YBSABKAsyGS5hZXRoZXIudjEuQ29ubmVjdGlvbkluZm8SLgoLY29ubmVjdGlvbnMYBiADKAsyGS5hZXRoZXIudjEuQ29ubmVjdGlvbkluZm8SEwoLdG90YWxfY291bnQYByABKAUibAoQQ29ubmVjdGlvbkZpbHRlchImCgR0eXBlGAEgASgOMhguYWV0aGVyLnYxLlByaW5jaXBhbFR5cGUSEQoJd29ya3NwYWNlGAIgASgJEg0KBWxpbWl0GAMgASgFEg4KBm9mZnNldBgEIAEoBSLwAQoOQ29ubmVjdGlvbkluZm8SEgoKc2Vzc2lvbl9pZBgBIAEoCRImCgR0eXBlGAIgASgOMhguYWV0aGVyLnYxLlByaW5jaXBhbFR5cGUSEAoIaWRlbnRpdHkYAyABKAkSEQoJd29ya3NwYWNlGAQgASgJEhYKDmltcGxlbWVudGF0aW9uGAUgASgJEhEKCXNwZWNpZmllchgGIAEoCRIUCgxjb25uZWN0ZWRfYXQYByABKAMSEAoIZHVyYXRpb24YCCABKAkSEwoLcmVtb3RlX2FkZHIYCSABKAkSFQoNbGFzdF9hY3Rpdml0eRgKIAEoAyIgCgpBZG1pblF1ZXJ5EhIKCnJlcXVlc3RfaWQYBCABKAkiQwoNQWRtaW5SZXNwb25zZRIPCgdzdWNjZXNzGAEgASgIEg0KBWVycm9yGAIgASgJEhIKCnJlcXVlc3RfaWQYCSABKAkiKAoSV29ya3NwYWNlT3BlcmF0aW9uEhIKCnJlcXVlc3RfaWQYBSABKAkiRwoRV29ya3NwYWNlUmVzcG9uc2USDwoHc3VjY2VzcxgBIAEoCBINCgVlcnJvchgCIAEoCRISCgpyZXF1ZXN0X2lkGAggASgJIiQKDkFnZW50T3BlcmF0aW9uEhIKCnJlcXVlc3RfaWQYBiABKAkiQwoNQWdlbnRSZXNwb25zZRIPCgdzdWNjZXNzGAEgASgIEg0KBWVycm9yGAIgASgJEhIKCnJlcXVlc3RfaWQYCSABKAkiIgoMQUNMT3BlcmF0aW9uEhIKCnJlcXVlc3RfaWQYEyABKAkiQQoLQUNMUmVzcG9uc2USDwoHc3VjY2VzcxgBIAEoCBINCgVlcnJvchgCIAEoCRISCgpyZXF1ZXN0X2lkGAwgASgJIiAKCkF1ZGl0UXVlcnkSEgoKcmVxdWVzdF9pZBgBIAEoCSJIChJBdWRpdFF1ZXJ5UmVzcG9uc2USEgoKcmVxdWVzdF9pZBgBIAEoCRIPCgdzdWNjZXNzGAIgASgIEg0KBWVycm9yGAMgASgJIi0KF1N1Ym1pdEF1ZGl0RXZlbnRSZXF1ZXN0EhIKCnJlcXVlc3RfaWQYCSABKAkiYgoYU3VibWl0QXVkaXRFdmVudFJlc3BvbnNlEhIKCnJlcXVlc3RfaWQYASABKAkSDwoHc3VjY2VzcxgCIAEoCBISCgplcnJvcl9jb2RlGAMgASgJEg0KBWVycm9yGAQgASgJQjpaOGdpdGh1Yi5jb20vYWV0aGVyLWdhdGV3YXkvZ2F0ZXdheS9nZW4vYWV0aGVyL3YxO2FldGhlcnYxYgZwcm90bzM", [file_aether_v1_authority]);
 
 /**
  * TokenOperation manages tokens. The gateway rejects it with ERR_NOT_IMPLEMENTED: see
@@ -534,12 +534,16 @@ export const ConnectionInfoSchema: GenMessage<ConnectionInfo> = /*@__PURE__*/
   messageDesc(file_aether_v1_admin, 8);
 
 /**
- * AdminQuery is reserved; the gateway rejects it with ERR_NOT_IMPLEMENTED. Its fields are not
- * defined yet and are kept as unknown fields.
+ * AdminQuery is not supported: the gateway rejects it with ERR_NOT_IMPLEMENTED and a failed
+ * response. Its other fields are kept as unknown fields.
  *
  * @generated from message aether.v1.AdminQuery
  */
 export type AdminQuery = Message<"aether.v1.AdminQuery"> & {
+  /**
+   * @generated from field: string request_id = 4;
+   */
+  requestId: string;
 };
 
 /**
@@ -550,11 +554,25 @@ export const AdminQuerySchema: GenMessage<AdminQuery> = /*@__PURE__*/
   messageDesc(file_aether_v1_admin, 9);
 
 /**
- * AdminResponse is reserved; the gateway never sends it. Its fields are not defined yet.
+ * AdminResponse rejects an AdminQuery. Its other fields are not defined.
  *
  * @generated from message aether.v1.AdminResponse
  */
 export type AdminResponse = Message<"aether.v1.AdminResponse"> & {
+  /**
+   * @generated from field: bool success = 1;
+   */
+  success: boolean;
+
+  /**
+   * @generated from field: string error = 2;
+   */
+  error: string;
+
+  /**
+   * @generated from field: string request_id = 9;
+   */
+  requestId: string;
 };
 
 /**
@@ -565,12 +583,16 @@ export const AdminResponseSchema: GenMessage<AdminResponse> = /*@__PURE__*/
   messageDesc(file_aether_v1_admin, 10);
 
 /**
- * WorkspaceOperation is reserved; the gateway rejects it with ERR_NOT_IMPLEMENTED. Its fields are
- * not defined yet and are kept as unknown fields.
+ * WorkspaceOperation is not supported: the gateway rejects it with ERR_NOT_IMPLEMENTED and a failed
+ * response. Its other fields are kept as unknown fields.
  *
  * @generated from message aether.v1.WorkspaceOperation
  */
 export type WorkspaceOperation = Message<"aether.v1.WorkspaceOperation"> & {
+  /**
+   * @generated from field: string request_id = 5;
+   */
+  requestId: string;
 };
 
 /**
@@ -581,11 +603,25 @@ export const WorkspaceOperationSchema: GenMessage<WorkspaceOperation> = /*@__PUR
   messageDesc(file_aether_v1_admin, 11);
 
 /**
- * WorkspaceResponse is reserved; the gateway never sends it. Its fields are not defined yet.
+ * WorkspaceResponse rejects a WorkspaceOperation. Its other fields are not defined.
  *
  * @generated from message aether.v1.WorkspaceResponse
  */
 export type WorkspaceResponse = Message<"aether.v1.WorkspaceResponse"> & {
+  /**
+   * @generated from field: bool success = 1;
+   */
+  success: boolean;
+
+  /**
+   * @generated from field: string error = 2;
+   */
+  error: string;
+
+  /**
+   * @generated from field: string request_id = 8;
+   */
+  requestId: string;
 };
 
 /**
@@ -596,12 +632,16 @@ export const WorkspaceResponseSchema: GenMessage<WorkspaceResponse> = /*@__PURE_
   messageDesc(file_aether_v1_admin, 12);
 
 /**
- * AgentOperation is reserved; the gateway rejects it with ERR_NOT_IMPLEMENTED. Its fields are not
- * defined yet and are kept as unknown fields.
+ * AgentOperation is not supported: the gateway rejects it with ERR_NOT_IMPLEMENTED and a failed
+ * response. Its other fields are kept as unknown fields.
  *
  * @generated from message aether.v1.AgentOperation
  */
 export type AgentOperation = Message<"aether.v1.AgentOperation"> & {
+  /**
+   * @generated from field: string request_id = 6;
+   */
+  requestId: string;
 };
 
 /**
@@ -612,11 +652,25 @@ export const AgentOperationSchema: GenMessage<AgentOperation> = /*@__PURE__*/
   messageDesc(file_aether_v1_admin, 13);
 
 /**
- * AgentResponse is reserved; the gateway never sends it. Its fields are not defined yet.
+ * AgentResponse rejects an AgentOperation. Its other fields are not defined.
  *
  * @generated from message aether.v1.AgentResponse
  */
 export type AgentResponse = Message<"aether.v1.AgentResponse"> & {
+  /**
+   * @generated from field: bool success = 1;
+   */
+  success: boolean;
+
+  /**
+   * @generated from field: string error = 2;
+   */
+  error: string;
+
+  /**
+   * @generated from field: string request_id = 9;
+   */
+  requestId: string;
 };
 
 /**
@@ -627,12 +681,16 @@ export const AgentResponseSchema: GenMessage<AgentResponse> = /*@__PURE__*/
   messageDesc(file_aether_v1_admin, 14);
 
 /**
- * ACLOperation is reserved; the gateway rejects it with ERR_NOT_IMPLEMENTED. Its fields are not
- * defined yet and are kept as unknown fields.
+ * ACLOperation is not supported: the gateway rejects it with ERR_NOT_IMPLEMENTED and a failed
+ * response. Its other fields are kept as unknown fields.
  *
  * @generated from message aether.v1.ACLOperation
  */
 export type ACLOperation = Message<"aether.v1.ACLOperation"> & {
+  /**
+   * @generated from field: string request_id = 19;
+   */
+  requestId: string;
 };
 
 /**
@@ -643,11 +701,25 @@ export const ACLOperationSchema: GenMessage<ACLOperation> = /*@__PURE__*/
   messageDesc(file_aether_v1_admin, 15);
 
 /**
- * ACLResponse is reserved; the gateway never sends it. Its fields are not defined yet.
+ * ACLResponse rejects an ACLOperation. Its other fields are not defined.
  *
  * @generated from message aether.v1.ACLResponse
  */
 export type ACLResponse = Message<"aether.v1.ACLResponse"> & {
+  /**
+   * @generated from field: bool success = 1;
+   */
+  success: boolean;
+
+  /**
+   * @generated from field: string error = 2;
+   */
+  error: string;
+
+  /**
+   * @generated from field: string request_id = 12;
+   */
+  requestId: string;
 };
 
 /**
@@ -658,12 +730,16 @@ export const ACLResponseSchema: GenMessage<ACLResponse> = /*@__PURE__*/
   messageDesc(file_aether_v1_admin, 16);
 
 /**
- * AuditQuery is reserved; the gateway rejects it with ERR_NOT_IMPLEMENTED. Its fields are not
- * defined yet and are kept as unknown fields.
+ * AuditQuery is not supported: the gateway rejects it with ERR_NOT_IMPLEMENTED and a failed
+ * response. Its other fields are kept as unknown fields.
  *
  * @generated from message aether.v1.AuditQuery
  */
 export type AuditQuery = Message<"aether.v1.AuditQuery"> & {
+  /**
+   * @generated from field: string request_id = 1;
+   */
+  requestId: string;
 };
 
 /**
@@ -674,11 +750,25 @@ export const AuditQuerySchema: GenMessage<AuditQuery> = /*@__PURE__*/
   messageDesc(file_aether_v1_admin, 17);
 
 /**
- * AuditQueryResponse is reserved; the gateway never sends it. Its fields are not defined yet.
+ * AuditQueryResponse rejects an AuditQuery. Its other fields are not defined.
  *
  * @generated from message aether.v1.AuditQueryResponse
  */
 export type AuditQueryResponse = Message<"aether.v1.AuditQueryResponse"> & {
+  /**
+   * @generated from field: string request_id = 1;
+   */
+  requestId: string;
+
+  /**
+   * @generated from field: bool success = 2;
+   */
+  success: boolean;
+
+  /**
+   * @generated from field: string error = 3;
+   */
+  error: string;
 };
 
 /**
@@ -689,12 +779,16 @@ export const AuditQueryResponseSchema: GenMessage<AuditQueryResponse> = /*@__PUR
   messageDesc(file_aether_v1_admin, 18);
 
 /**
- * SubmitAuditEventRequest is reserved; the gateway rejects it with ERR_NOT_IMPLEMENTED. Its fields
- * are not defined yet and are kept as unknown fields.
+ * SubmitAuditEventRequest is not supported: the gateway rejects it with ERR_NOT_IMPLEMENTED and a
+ * failed response. Its other fields are kept as unknown fields.
  *
  * @generated from message aether.v1.SubmitAuditEventRequest
  */
 export type SubmitAuditEventRequest = Message<"aether.v1.SubmitAuditEventRequest"> & {
+  /**
+   * @generated from field: string request_id = 9;
+   */
+  requestId: string;
 };
 
 /**
@@ -705,11 +799,30 @@ export const SubmitAuditEventRequestSchema: GenMessage<SubmitAuditEventRequest> 
   messageDesc(file_aether_v1_admin, 19);
 
 /**
- * SubmitAuditEventResponse is reserved; the gateway never sends it. Its fields are not defined yet.
+ * SubmitAuditEventResponse rejects a SubmitAuditEventRequest. Its other fields are not defined.
  *
  * @generated from message aether.v1.SubmitAuditEventResponse
  */
 export type SubmitAuditEventResponse = Message<"aether.v1.SubmitAuditEventResponse"> & {
+  /**
+   * @generated from field: string request_id = 1;
+   */
+  requestId: string;
+
+  /**
+   * @generated from field: bool success = 2;
+   */
+  success: boolean;
+
+  /**
+   * @generated from field: string error_code = 3;
+   */
+  errorCode: string;
+
+  /**
+   * @generated from field: string error = 4;
+   */
+  error: string;
 };
 
 /**
