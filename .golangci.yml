@@ -546,6 +546,16 @@ linters:
           deny:
             - pkg: github.com/aether-gateway/gateway
               desc: publishes through the router
+        census:
+          list-mode: lax
+          files: ["**/internal/census/**", "!$test"]
+          allow:
+            - github.com/aether-gateway/gateway/internal/deadletter
+            - github.com/aether-gateway/gateway/internal/router/inspect
+            - github.com/aether-gateway/gateway/internal/store$
+          deny:
+            - pkg: github.com/aether-gateway/gateway
+              desc: only counts
         locate:
           list-mode: lax
           files: ["**/internal/locate/**", "!$test"]
@@ -644,6 +654,7 @@ linters:
             - github.com/aether-gateway/gateway/gen
             - github.com/aether-gateway/gateway/internal/deadletter
             - github.com/aether-gateway/gateway/internal/workspace
+            - github.com/aether-gateway/gateway/internal/census
           deny:
             - pkg: github.com/aether-gateway/gateway
               desc: keeps no state of its own

@@ -1,6 +1,7 @@
 package admin
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -50,9 +51,13 @@ func (s *Service) ListDeadLetters(ctx context.Context, r *adminv1.ListDeadLetter
 		return nil, status.Errorf(codes.InvalidArgument, "unknown reason %.32q; expected %s, %s, %s or %s",
 			f.Reason, deadletter.Rejected, deadletter.Unfinished, deadletter.Unclaimed, deadletter.Crashed)
 	}
-	within, cancel := deadTime(ctx)
+	within, cancel := partialTime(ctx, deadTimeout)
 	defer cancel()
-	list, next, err := s.o.DeadLetters.List(within, from, pageSize(r.GetPageSize()), f)
+	read := s.o.DeadLetters.List
+	if r.GetNewestFirst() {
+		read, from = s.o.DeadLetters.ListNewest, cmp.Or(from, math.MaxUint64)
+	}
+	list, next, err := read(within, from, pageSize(r.GetPageSize()), f)
 	if err != nil {
 		err = s.deadError("read the dead letters", err)
 	}
@@ -62,11 +67,7 @@ func (s *Service) ListDeadLetters(ctx context.Context, r *adminv1.ListDeadLetter
 	}
 	page := &adminv1.ListDeadLettersResponse{}
 	for i := range list {
-		d := &list[i]
-		page.DeadLetters = append(page.DeadLetters, &adminv1.DeadLetter{
-			Position: d.Position, Reason: d.Reason, Attempts: int32(min(d.Attempts, math.MaxInt32)), GivenUpAtMs: d.At.UnixMilli(),
-			Message: storedEnvelope(d.Message, d.Original), LastError: d.LastError, FailedBy: d.FailedBy,
-		})
+		page.DeadLetters = append(page.DeadLetters, deadLetter(&list[i]))
 	}
 	if next > 0 {
 		page.NextPageToken = strconv.FormatUint(next, 10)
@@ -74,9 +75,30 @@ func (s *Service) ListDeadLetters(ctx context.Context, r *adminv1.ListDeadLetter
 	return page, nil
 }
 
-// deadTime is the time limit of a search. It leaves time to return a partial result.
-func deadTime(ctx context.Context) (context.Context, context.CancelFunc) {
-	wait := deadTimeout
+func deadLetter(d *deadletter.Record) *adminv1.DeadLetter {
+	return &adminv1.DeadLetter{
+		Position: d.Position, Reason: d.Reason, Attempts: int32(min(d.Attempts, math.MaxInt32)), GivenUpAtMs: d.At.UnixMilli(),
+		Message: storedEnvelope(d.Message, d.Original), LastError: d.LastError, FailedBy: d.FailedBy,
+	}
+}
+
+// GetDeadLetter implements the service.
+func (s *Service) GetDeadLetter(ctx context.Context, r *adminv1.GetDeadLetterRequest) (*adminv1.GetDeadLetterResponse, error) {
+	within, cancel := partialTime(ctx, deadTimeout)
+	defer cancel()
+	d, err := s.o.DeadLetters.Get(within, r.GetPosition())
+	if err != nil {
+		err = s.deadError("read the dead letter", err)
+	}
+	s.acted(ctx, audit.Operate, "dead-letters show", strconv.FormatUint(r.GetPosition(), 10), err)
+	if err != nil {
+		return nil, err
+	}
+	return &adminv1.GetDeadLetterResponse{DeadLetter: deadLetter(&d)}, nil
+}
+
+// partialTime limits a search to wait. It leaves time to return a partial result.
+func partialTime(ctx context.Context, wait time.Duration) (context.Context, context.CancelFunc) {
 	if end, ok := ctx.Deadline(); ok {
 		wait = min(wait, time.Until(end)*3/4)
 	}
@@ -85,7 +107,7 @@ func deadTime(ctx context.Context) (context.Context, context.CancelFunc) {
 
 // ReplayDeadLetter implements the service.
 func (s *Service) ReplayDeadLetter(ctx context.Context, r *adminv1.ReplayDeadLetterRequest) (*adminv1.ReplayDeadLetterResponse, error) {
-	within, cancel := deadTime(ctx)
+	within, cancel := partialTime(ctx, deadTimeout)
 	defer cancel()
 	id, err := s.o.DeadLetters.Replay(within, r.GetPosition())
 	if err != nil {
@@ -115,7 +137,7 @@ func (s *Service) PurgeDeadLetters(ctx context.Context, r *adminv1.PurgeDeadLett
 	default:
 		return nil, status.Error(codes.InvalidArgument, "set one of position, to_position and all")
 	}
-	within, cancel := deadTime(ctx)
+	within, cancel := partialTime(ctx, deadTimeout)
 	defer cancel()
 	n, err := s.o.DeadLetters.Purge(within, from, to)
 	if err == nil && n == 0 && one {

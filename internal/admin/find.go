@@ -32,19 +32,19 @@ func (s *Service) FindMessage(ctx context.Context, r *adminv1.FindMessageRequest
 	}
 	response := &adminv1.FindMessageResponse{Incomplete: !whole}
 	for _, x := range list {
-		deadLettered, why := s.deadLettered(ctx, &x)
+		letter, why := s.deadLettered(ctx, &x)
 		if x.Skipped {
 			x.Reason = fmt.Sprintf("%s skipped it at %s: it was not delivered", x.SkippedBy, x.SkippedAt.UTC().Format(time.RFC3339))
 		}
 		state := stateName(x)
-		if deadLettered {
+		if letter != nil {
 			state, x.Reason = "given_up", why
 		} else if why != "" && x.Reason == "" {
 			x.Reason = why
 		}
 		response.Messages = append(response.Messages, &adminv1.MessagePlace{
 			MessageId: x.MessageID, Source: x.Source, Topic: x.Topic, State: state, Deliveries: x.Deliveries,
-			Reason: x.Reason, TimestampMs: x.TimestampMS, Position: x.Position,
+			Reason: x.Reason, TimestampMs: x.TimestampMS, Position: x.Position, DeadLetterPosition: letter.GetPosition(),
 		})
 	}
 	return response, nil
@@ -53,25 +53,25 @@ func (s *Service) FindMessage(ctx context.Context, r *adminv1.FindMessageRequest
 // deadSearchTimeout bounds the search for a message among the dead letters.
 const deadSearchTimeout = 2 * time.Second
 
-// deadLettered reports whether a message that is done is a dead letter. why names the dead letter,
+// deadLettered returns the dead letter of a message that is done, or nil. why names the dead letter,
 // or says that the search was inconclusive.
-func (s *Service) deadLettered(ctx context.Context, x *locate.Status) (yes bool, why string) {
+func (s *Service) deadLettered(ctx context.Context, x *locate.Status) (letter *adminv1.DeadLetter, why string) {
 	if x.State != inspect.StateAcked && x.Disposition != inspect.DeadLettered {
-		return false, ""
+		return nil, ""
 	}
 	within, cancel := context.WithTimeout(ctx, deadSearchTimeout)
 	defer cancel()
 	list, next, err := s.o.DeadLetters.List(within, 0, 1, deadletter.Filter{Prefix: x.Topic, Original: &x.Position, Stale: deadLookups})
 	switch {
 	case errors.Is(err, deadletter.ErrNoQueue):
-		return false, ""
+		return nil, ""
 	case err == nil && len(list) > 0 && list[0].Message.GetTopic() == x.Topic:
 		d := &list[0]
-		return true, fmt.Sprintf("dead-lettered after %d deliveries (%s): see dead letter %d", d.Attempts, d.Reason, d.Position)
+		return deadLetter(d), fmt.Sprintf("dead-lettered after %d deliveries (%s): see dead letter %d", d.Attempts, d.Reason, d.Position)
 	case err != nil || next > 0:
-		return false, "acknowledged or dead-lettered; the search of the dead letters timed out"
+		return nil, "acknowledged or dead-lettered; the search of the dead letters timed out"
 	}
-	return false, ""
+	return nil, ""
 }
 
 func stateName(x locate.Status) string {

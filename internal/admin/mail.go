@@ -91,6 +91,13 @@ func (s *Service) skip(ctx context.Context, a address.Address, r *adminv1.SkipMa
 		if !x.All {
 			return nil, "", status.Error(codes.InvalidArgument, "all must be true or unset")
 		}
+		known, err := s.o.Inspector.Known(ctx, a)
+		if err != nil {
+			return nil, "", s.mailAway("read the backlog", err)
+		}
+		if _, connected := s.o.Leases.Holder(a.String()); !known && !connected {
+			return &adminv1.SkipMailResponse{UnknownAddress: true}, "", nil
+		}
 	case *adminv1.SkipMailRequest_ToPosition:
 		response.Position = x.ToPosition
 	default:

@@ -3,8 +3,6 @@ package admin
 import (
 	"context"
 	"errors"
-	"slices"
-	"strings"
 
 	"google.golang.org/grpc/codes"
 	"google.golang.org/grpc/status"
@@ -12,22 +10,17 @@ import (
 	adminv1 "github.com/aether-gateway/gateway/gen/aether/admin/v1"
 	"github.com/aether-gateway/gateway/internal/address"
 	"github.com/aether-gateway/gateway/internal/audit"
-	"github.com/aether-gateway/gateway/internal/router/inspect"
 	"github.com/aether-gateway/gateway/internal/store"
 )
 
 // ListPools implements the service.
 func (s *Service) ListPools(ctx context.Context, r *adminv1.ListPoolsRequest) (*adminv1.ListPoolsResponse, error) {
-	all, err := s.o.Inspector.Pools(ctx)
+	page, size := &adminv1.ListPoolsResponse{}, pageSize(r.GetPageSize())
+	all, err := s.o.Inspector.Pools(ctx, r.GetPrefix(), r.GetPageToken(), size+1)
 	if err != nil {
 		return nil, s.storeAway("list the pools", err)
 	}
-	slices.SortFunc(all, func(a, b inspect.PoolInfo) int { return strings.Compare(a.Address, b.Address) })
-	page, size := &adminv1.ListPoolsResponse{}, pageSize(r.GetPageSize())
 	for _, p := range all {
-		if p.Address <= r.GetPageToken() || !strings.HasPrefix(p.Address, r.GetPrefix()) {
-			continue
-		}
 		if len(page.Pools) == size {
 			page.NextPageToken = page.Pools[size-1].GetAddress()
 			break

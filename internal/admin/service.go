@@ -12,6 +12,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/acl"
 	"github.com/aether-gateway/gateway/internal/audit"
 	"github.com/aether-gateway/gateway/internal/auth"
+	"github.com/aether-gateway/gateway/internal/census"
 	"github.com/aether-gateway/gateway/internal/cluster/presence"
 	"github.com/aether-gateway/gateway/internal/cluster/rpc"
 	"github.com/aether-gateway/gateway/internal/deadletter"
@@ -46,18 +47,24 @@ type Leases interface {
 	Holder(name string) (sessionID string, held bool)
 }
 
-// Options configure a [Service]. Sessions, Router, Leases, Rules, Spaces, Members, Finder
-// and Peers are required.
+// Mailboxes reads the addresses and their backlogs from the store.
+type Mailboxes interface {
+	store.Mailboxes
+	store.Census
+}
+
+// Options configure a [Service]. Sessions, Router, Leases, Mailboxes, Census, Rules, Spaces, Members,
+// Finder and Peers are required.
 type Options struct {
 	Sessions    Sessions
 	Router      Router
 	Inspector   *inspect.Inspector
 	DeadLetters *deadletter.Log
 	Leases      Leases
-	// Mailboxes lists the addresses in the store; nil: only those with recent traffic are listed.
-	Mailboxes store.Mailboxes
-	Rules     Rules
-	Spaces    Spaces
+	Mailboxes   Mailboxes
+	Census      *census.Census
+	Rules       Rules
+	Spaces      Spaces
 	// Tasks are those of all clients; nil: there are none.
 	Tasks Tasks
 	// Grants manages authority grants; nil: there are none.

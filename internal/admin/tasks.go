@@ -70,7 +70,7 @@ func (s *Service) ListTasks(ctx context.Context, r *adminv1.ListTasksRequest) (*
 	if err != nil {
 		return nil, err
 	}
-	f := store.TaskFilter{Type: r.GetTaskType(), Around: r.GetIdentity()}
+	f := store.TaskFilter{Type: r.GetTaskType(), Around: r.GetIdentity(), ParentID: r.GetParentTaskId(), ContextID: r.GetContextId(), Implementation: r.GetImplementation()}
 	if r.GetWorkspace() != "" {
 		f.Workspaces = []string{r.GetWorkspace()}
 	}
@@ -90,7 +90,7 @@ func (s *Service) ListTasks(ctx context.Context, r *adminv1.ListTasksRequest) (*
 	if refusal != nil {
 		return nil, refusedTask(refusal)
 	}
-	answer := &adminv1.ListTasksResponse{NextPageToken: page.Next}
+	answer := &adminv1.ListTasksResponse{NextPageToken: page.Next, Total: int64(page.Total), TotalExact: page.Total < task.MaxTotal}
 	for _, i := range page.Tasks {
 		answer.Tasks = append(answer.Tasks, taskMessage(i))
 	}

@@ -10,27 +10,25 @@ import (
 	"github.com/aether-gateway/gateway/internal/address"
 )
 
-// maxTopics bounds a page of addresses: each costs a few store queries.
-const maxTopics = 100
+// defaultTopics is the size of a page of addresses if the request names none.
+const defaultTopics = 100
 
 // ListTopics implements the service. It writes nothing, because the console polls it.
 func (s *Service) ListTopics(ctx context.Context, r *adminv1.ListTopicsRequest) (*adminv1.ListTopicsResponse, error) {
-	n := maxTopics
-	if asked := int(r.GetPageSize()); asked > 0 {
-		n = min(asked, maxTopics)
+	n := defaultTopics
+	if r.GetPageSize() > 0 {
+		n = pageSize(r.GetPageSize())
 	}
 	// Memory comes first: the indexer may move an address from there to the store meanwhile.
 	rates := s.o.Inspector.Rates()
 	names := slices.DeleteFunc(slices.AppendSeq(s.o.Inspector.Unstored(), maps.Keys(rates)), func(name string) bool {
 		return !strings.HasPrefix(name, r.GetPrefix()) || name <= r.GetPageToken()
 	})
-	if s.o.Mailboxes != nil {
-		stored, err := s.o.Mailboxes.MailAddresses(ctx, r.GetPrefix(), r.GetPageToken(), n+1)
-		if err != nil {
-			return nil, s.storeAway("list the mailboxes", err)
-		}
-		names = append(names, stored...)
+	stored, err := s.o.Mailboxes.MailAddresses(ctx, r.GetPrefix(), r.GetPageToken(), n+1)
+	if err != nil {
+		return nil, s.storeAway("list the mailboxes", err)
 	}
+	names = append(names, stored...)
 	slices.Sort(names)
 	names = slices.Compact(names)
 	page := &adminv1.ListTopicsResponse{}
@@ -55,7 +53,7 @@ func (s *Service) ListTopics(ctx context.Context, r *adminv1.ListTopicsRequest) 
 		}
 		page.Topics = append(page.Topics, x)
 	}
-	backlogs, err := s.o.Inspector.Backlogs(ctx, exclusive)
+	backlogs, err := s.o.Inspector.AdjacentBacklogs(ctx, s.o.Mailboxes, exclusive)
 	if err != nil {
 		return nil, s.storeAway("read the backlog", err)
 	}
@@ -75,14 +73,14 @@ func (s *Service) ListTopics(ctx context.Context, r *adminv1.ListTopicsRequest) 
 
 // describePools sets the backlog of topics that are pools, and whether they have a worker.
 func (s *Service) describePools(ctx context.Context, topics map[string]*adminv1.Topic) error {
-	if len(topics) == 0 {
-		return nil
-	}
-	pools, err := s.o.Inspector.Pools(ctx)
-	for _, p := range pools {
-		if x := topics[p.Address]; x != nil {
-			x.Backlog, x.BacklogExact, x.Connected = uint64(p.Backlog), p.Exact, p.Workers > 0
+	for name, x := range topics {
+		pools, err := s.o.Inspector.Pools(ctx, name, "", 1)
+		if err != nil {
+			return err
+		}
+		if len(pools) > 0 && pools[0].Address == name {
+			x.Backlog, x.BacklogExact, x.Connected = uint64(pools[0].Backlog), pools[0].Exact, pools[0].Workers > 0
 		}
 	}
-	return err
+	return nil
 }

@@ -160,6 +160,15 @@ func (x *Index) Lag() uint64 {
 	return offsetOf(x.tail+1) - offsetOf(x.mark.Position+1)
 }
 
+// Complete reports whether the stored index and the part in memory list every message of the log
+// between them. That is not so while the index is rebuilt, or after entries that it could not read.
+func (x *Index) Complete() bool {
+	x.mu.Lock()
+	defer x.mu.Unlock()
+	return x.mark.Generation != 0 && !x.rewound && x.mark.Position >= x.after &&
+		!slices.ContainsFunc(x.batches, func(b *batch) bool { return len(b.damaged)+len(b.skipped) > 0 })
+}
+
 // AppendUnstored appends the addresses that have messages in the part of the index that is only
 // in memory. An address may occur more than once.
 func (x *Index) AppendUnstored(addresses []string) []string {

@@ -3,6 +3,7 @@ package backlog
 import (
 	"encoding/binary"
 	"errors"
+	"math"
 	"slices"
 
 	"github.com/aether-gateway/gateway/internal/store"
@@ -58,6 +59,11 @@ func (s *segment) add(m Message) {
 		s.First = m.Position
 	}
 	s.Messages, s.Last, s.lastMS = s.Messages+1, m.Position, m.TimeMS
+}
+
+// AppendMessages appends the messages of a stored segment that lie above a position.
+func AppendMessages(list []Message, data []byte, after int64) ([]Message, error) {
+	return decode(list, data, after, math.MaxInt64)
 }
 
 // decode appends the messages of a segment that lie above after and not above upTo.

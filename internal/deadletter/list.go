@@ -2,6 +2,7 @@ package deadletter
 
 import (
 	"context"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -71,6 +72,14 @@ func (l *Log) List(ctx context.Context, from uint64, limit int, f Filter) (list 
 		return nil, 0, err
 	}
 	defer done()
+	if x := &l.index; from >= x.heldFrom { // skip to the first candidate
+		rest := x.held[x.search(from):]
+		i := slices.IndexFunc(rest, func(h held) bool { return l.candidate(h, &f) })
+		if i < 0 {
+			return nil, 0, nil
+		}
+		from = rest[i].position
+	}
 	size, last := 0, uint64(0)
 	err = l.read(ctx, from, end, func(position uint64, e *aetherv1.MessageEnvelope) bool {
 		if l.listed(position, e) {
@@ -92,9 +101,86 @@ func (l *Log) List(ctx context.Context, from uint64, limit int, f Filter) (list 
 	return list, next, err
 }
 
-// listed reports whether an envelope is a dead letter without a tombstone.
+// newestChunk bounds the dead letters that [Log.ListNewest] reads at once.
+const newestChunk = 2048
+
+// ListNewest is [Log.List] in reverse order, for the dead letters below a position.
+func (l *Log) ListNewest(ctx context.Context, below uint64, limit int, f Filter) (list []Record, next uint64, err error) {
+	end, done, err := l.begin(ctx, f.Stale)
+	if err != nil {
+		return nil, 0, err
+	}
+	defer done()
+	size, rest := 0, l.index.held[:l.index.search(below)]
+	for want := limit + 1; len(rest) > 0; want = min(4*want, newestChunk) {
+		// The log reads forward, so each chunk is read from its oldest record.
+		last, first, n, bytes := rest[len(rest)-1].position, uint64(0), 0, 0
+		for len(rest) > 0 && n < want && bytes < maxPageBytes {
+			h := rest[len(rest)-1]
+			if rest = rest[:len(rest)-1]; l.candidate(h, &f) {
+				first, n, bytes = h.position, n+1, bytes+int(h.size)
+			}
+		}
+		if n == 0 {
+			break
+		}
+		var chunk []Record
+		var sizes []int
+		err := l.read(ctx, first, end, func(position uint64, e *aetherv1.MessageEnvelope) bool {
+			if position <= last && l.listed(position, e) {
+				stored := proto.Size(e)
+				if r := recordOf(position, e); f.matches(&r) {
+					chunk, sizes = append(chunk, r), append(sizes, stored)
+				}
+			}
+			return position < last
+		})
+		if err != nil && want > limit+1 { // earlier chunks were read
+			return list, last + 1, nil
+		} else if err != nil {
+			return nil, 0, err
+		}
+		for i, r := range slices.Backward(chunk) {
+			if size += sizes[i]; len(list) >= limit || len(list) > 0 && size > maxPageBytes {
+				return list, r.Position + 1, nil
+			}
+			list = append(list, r)
+		}
+	}
+	return list, 0, nil
+}
+
+// Get returns the dead letter at a position. It fails with [ErrReplayed] or [ErrNotFound].
+func (l *Log) Get(ctx context.Context, position uint64) (Record, error) {
+	end, done, err := l.begin(ctx, 0)
+	if err != nil {
+		return Record{}, err
+	}
+	defer done()
+	return l.get(ctx, position, end)
+}
+
+func (l *Log) get(ctx context.Context, position, end uint64) (r Record, err error) {
+	if s, removed := l.index.removed.at(position); removed && s.replayed {
+		return r, ErrReplayed
+	}
+	err = l.read(ctx, position, end, func(at uint64, e *aetherv1.MessageEnvelope) bool {
+		if at == position && l.listed(at, e) {
+			r = recordOf(at, e)
+		}
+		return false
+	})
+	if err == nil && r.Message == nil {
+		err = ErrNotFound
+	}
+	return r, err
+}
+
+// listed reports whether an envelope is a dead letter that has no tombstone, and whose workspace
+// was not deleted.
 func (l *Log) listed(position uint64, e *aetherv1.MessageEnvelope) bool {
-	return e.GetKind() == aetherv1.MessageEnvelope_KIND_DEAD_LETTER && !l.index.removed.has(position)
+	return e.GetKind() == aetherv1.MessageEnvelope_KIND_DEAD_LETTER && !l.index.removed.has(position) &&
+		!l.deleted(workspaceOf(e), e.GetWorkspaceEra())
 }
 
 // Purge removes the dead letters at the positions from to to, inclusive, and returns their number.

@@ -63,11 +63,12 @@ type Options struct {
 	Origin   uint64
 	// Timeout bounds the wait for a confirmation.
 	Timeout time.Duration
-	// Workspaces and Republish serve [Log.Replay].
+	// Workspaces hides the dead letters of deleted workspaces.
 	Workspaces *workspace.Registry
-	Republish  Republisher
-	Now        func() time.Time
-	Logger     *slog.Logger
+	// Republish serves [Log.Replay].
+	Republish Republisher
+	Now       func() time.Time
+	Logger    *slog.Logger
 }
 
 // Log is this gateway's access to the dead-letter queue. It is safe for concurrent use, and must
@@ -75,14 +76,15 @@ type Options struct {
 type Log struct {
 	o Options
 
-	// operation is a semaphore that admits one List, Purge or Replay. It guards index.
+	// operation is a semaphore that admits one read or change of the queue. It guards index.
 	operation chan struct{}
 	index     index
 
-	mu     sync.Mutex
-	seq    uint64
-	writer *streams.Writer[func(streams.Outcome)] // opened on first use
-	closed bool
+	mu      sync.Mutex
+	seq     uint64
+	writer  *streams.Writer[func(streams.Outcome)] // opened on first use
+	watcher *watcher                               // opened by Count
+	closed  bool
 }
 
 // New returns a log. It connects on first use.
@@ -170,8 +172,11 @@ func control(metadata map[string]string) *aetherv1.MessageEnvelope {
 func (l *Log) Close(ctx context.Context) error {
 	l.mu.Lock()
 	l.closed = true
-	w := l.writer
+	w, watcher := l.writer, l.watcher
 	l.mu.Unlock()
+	if watcher != nil {
+		_ = watcher.Close()
+	}
 	if w == nil {
 		return nil
 	}

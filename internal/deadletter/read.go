@@ -11,25 +11,35 @@ import (
 	"github.com/aether-gateway/gateway/internal/streams"
 )
 
-// index holds the tombstones that this gateway has read.
+// index holds the tombstones and the dead letters that this gateway has read.
 type index struct {
 	read    uint64    // every record before this position has been read
 	readAt  time.Time // when that was the end; zero after this gateway wrote a tombstone
 	removed spans
+	// held lists the dead letters from heldFrom on, in order.
+	held     []held
+	heldFrom uint64
+}
+
+// admit waits for the running operation. Unless it fails, the caller calls done.
+func (l *Log) admit(ctx context.Context) (done func(), err error) {
+	if !l.exists() {
+		return nil, ErrNoQueue
+	}
+	select {
+	case l.operation <- struct{}{}:
+		return func() { <-l.operation }, nil
+	case <-ctx.Done():
+		return nil, ctx.Err()
+	}
 }
 
 // begin waits for the running operation, updates the index unless it is newer than stale, and
 // returns the end of the queue. Unless it fails, the caller calls done.
 func (l *Log) begin(ctx context.Context, stale time.Duration) (end uint64, done func(), err error) {
-	if !l.exists() {
-		return 0, nil, ErrNoQueue
+	if done, err = l.admit(ctx); err != nil {
+		return 0, nil, err
 	}
-	select {
-	case l.operation <- struct{}{}:
-	case <-ctx.Done():
-		return 0, nil, ctx.Err()
-	}
-	done = func() { <-l.operation }
 	if now := l.o.Now(); now.Sub(l.index.readAt) >= stale {
 		if err := l.refresh(ctx); err != nil {
 			done()
@@ -40,7 +50,7 @@ func (l *Log) begin(ctx context.Context, stale time.Duration) (end uint64, done 
 	return l.index.read, done, nil
 }
 
-// refresh reads the new tombstones.
+// refresh reads the new records.
 func (l *Log) refresh(ctx context.Context) error {
 	end, err := l.findEnd(ctx)
 	if err != nil {
@@ -59,6 +69,9 @@ func (l *Log) refresh(ctx context.Context) error {
 		if s, ok := spanOf(e); ok && position > 0 {
 			s.last = min(s.last, position-1) // a tombstone hides only earlier records
 			x.removed.add(s)
+			x.release(s.first, s.last+1)
+		} else if e.GetKind() == aetherv1.MessageEnvelope_KIND_DEAD_LETTER {
+			x.hold(position, e)
 		}
 		x.read = position + 1
 		return true

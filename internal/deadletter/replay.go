@@ -33,21 +33,9 @@ func (l *Log) Replay(ctx context.Context, position uint64) (messageID string, er
 		return "", err
 	}
 	defer done()
-	if s, removed := l.index.removed.at(position); removed && s.replayed {
-		return "", ErrReplayed
-	}
-	var r Record
-	err = l.read(ctx, position, end, func(at uint64, e *aetherv1.MessageEnvelope) bool {
-		if at == position && l.listed(at, e) {
-			r = recordOf(at, e)
-		}
-		return false
-	})
-	switch {
-	case err != nil:
+	r, err := l.get(ctx, position, end)
+	if err != nil {
 		return "", err
-	case r.Message == nil:
-		return "", ErrNotFound
 	}
 	id := fmt.Sprintf("replay-%d-%s", position, strconv.FormatInt(r.At.UnixMilli(), 36))
 	duplicate, err := l.resend(ctx, r.Message, id)
@@ -100,7 +88,7 @@ func (l *Log) resend(ctx context.Context, m *aetherv1.MessageEnvelope, id string
 func (l *Log) senderOf(m *aetherv1.MessageEnvelope, to address.Address) (*acl.Principal, *wireerr.Error) {
 	generation, name, exists := l.o.Workspaces.Stamp(to, m.GetWorkspace())
 	if !exists || name != "" && generation != m.GetWorkspaceEra() {
-		return nil, wireerr.New(wireerr.NotFound, "workspace %q has been deleted; the message can only be purged", name)
+		return nil, wireerr.New(wireerr.NotFound, "workspace %q has been deleted", name)
 	}
 	// The envelope does not record which workspaces the credential covered. The first send checked that.
 	p, err := policy.PrincipalOf(m.GetSource(), cmp.Or(m.GetWorkspace(), "*"))

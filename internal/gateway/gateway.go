@@ -18,6 +18,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/audit"
 	"github.com/aether-gateway/gateway/internal/auth"
 	"github.com/aether-gateway/gateway/internal/auth/trust"
+	"github.com/aether-gateway/gateway/internal/census"
 	"github.com/aether-gateway/gateway/internal/cluster/presence"
 	"github.com/aether-gateway/gateway/internal/cluster/presence/local"
 	"github.com/aether-gateway/gateway/internal/cluster/rpc"
@@ -143,6 +144,7 @@ type Gateway struct {
 	Peers     *rpc.Peers
 	Relay     *rpc.Relay
 	Admin     *admin.Service
+	Census    *census.Census
 	Audit     *audit.Recorder
 	Tasks     *task.Service
 	Limits    *limits.Limiter  // nil: nothing is limited
@@ -209,8 +211,9 @@ func New(o Options) *Gateway {
 		Keepalive: o.KeepaliveTime + o.KeepaliveTimeout, MaxUnacked: o.MaxUnacked, MaxWindow: o.MaxWindow,
 		QueueBytes: o.QueueBytes, Budget: g.Buffers, Relay: g.relayed(o), Tracer: o.Tracer, Audit: g.Audit, Finder: finder, KV: g.KV,
 	})
+	g.Census = census.New(census.Options{Store: o.Store, Inspector: g.Router.Inspector(), DeadLetters: g.Router.DeadLetters()})
 	g.Admin = admin.New(admin.Options{
-		Grants: g.Grants, Tasks: g.Tasks, Mailboxes: o.Store, Implementations: g.Registry,
+		Grants: g.Grants, Tasks: g.Tasks, Mailboxes: o.Store, Census: g.Census, Implementations: g.Registry,
 		Credentials: g.Trust, Revoked: func(c *auth.Credential) error { return g.Trust.Revoked(c, "") },
 		Sessions: g.Sessions, Router: g.Router, Inspector: g.Router.Inspector(), DeadLetters: g.Router.DeadLetters(), Name: o.Name, Peers: g.Peers, Logger: o.Logger, Version: o.Version,
 		Audit: g.Audit, Records: o.Store, Finder: finder, Leases: o.Presence, Rules: g.Router.Rules(), Spaces: g.Router.Workspaces(), Members: g.Router.Members(),
@@ -324,6 +327,7 @@ func (g *Gateway) Stop(ctx context.Context) error {
 	ends, cancelEnds := context.WithTimeout(clients, streamEnds)
 	defer cancelEnds()
 	g.Server.Stop(ends)
+	g.Census.Close()
 	g.Orchestration.Close()
 	g.Tasks.Close()
 	g.Peers.Close()

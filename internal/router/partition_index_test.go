@@ -321,15 +321,14 @@ func TestBacklogsAreCountedWithoutTheLog(t *testing.T) {
 	c.left = true
 
 	w.log.Refuse(true)
-	list, err := w.r.inspector.LargestBacklogs(t.Context(), 2)
-	if err != nil || len(list) != 2 {
-		t.Fatalf("got %+v, %v", list, err)
+	to, _ := address.Parse(absent)
+	found, err := w.r.inspector.Backlogs(t.Context(), []address.Address{to})
+	if got := found[absent]; err != nil || got.Count != 3 || !got.Exact || !got.Oldest.Equal(oldest) {
+		t.Errorf("the backlog is %+v, %v; want 3 messages since %v", got, err, oldest)
 	}
-	if got := list[0]; got.Address != absent || got.Count != 3 || !got.Exact || !got.Oldest.Equal(oldest) {
-		t.Errorf("the largest is %+v, want 3 messages since %v", got, oldest)
-	}
-	if got := list[1]; got.Address != "tb::w::i" || got.Count != 2 || !got.Exact {
-		t.Errorf("the second is %+v", got)
+	pools, err := w.r.inspector.Pools(t.Context(), "", "", 10)
+	if err != nil || len(pools) != 1 || pools[0].Address != "tb::w::i" || pools[0].Backlog != 2 || !pools[0].Exact {
+		t.Errorf("the pools are %+v, %v", pools, err)
 	}
 }
 

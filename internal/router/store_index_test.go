@@ -1,7 +1,6 @@
 package router
 
 import (
-	"cmp"
 	"context"
 	"maps"
 	"slices"
@@ -121,17 +120,6 @@ func (m *memoryStore) ReplayPosition(_ context.Context, to store.Commit, _ strin
 		}
 		return nil
 	})
-}
-
-func (m *memoryStore) LargestBacklogs(_ context.Context, limit int) (list []string, err error) {
-	sizes := map[string]int64{}
-	m.set(func() {
-		for _, s := range m.index.segments {
-			sizes[s.Address] += s.Messages
-		}
-	})
-	list = slices.SortedFunc(maps.Keys(sizes), func(a, b string) int { return cmp.Compare(sizes[b], sizes[a]) })
-	return list[:min(limit, len(list))], nil
 }
 
 func (m *memoryStore) CountBacklogs(context.Context) (counts map[string]int64, err error) {

@@ -363,7 +363,7 @@ func TestPoolKeepsJobsForTheGraceWindowOnly(t *testing.T) {
 		if state, _, _ := w.store.Pool(t.Context(), workersTopic); state.GraceUntilMS != 0 {
 			t.Errorf("an outage would reopen the grace window: %+v", state)
 		}
-		if got, err := w.r.inspector.Pools(t.Context()); len(got) != 1 || got[0].Backlog != 1 || err != nil {
+		if got, err := w.r.inspector.Pools(t.Context(), "", "", 10); len(got) != 1 || got[0].Backlog != 1 || err != nil {
 			t.Errorf("the index must list only the kept job: %+v, %v", got, err)
 		}
 		two := w.consumer(workersTopic, "two")
@@ -407,7 +407,7 @@ func TestDurablePoolKeepsJobsUntilItIsDeleted(t *testing.T) {
 		two.ack(two.gets(time.Second, "1")[0].GetDeliveryId())
 		two.end(retry.Closed)
 		a.sendsJob(workersTopic, "2")
-		list, err := w.r.inspector.Pools(t.Context())
+		list, err := w.r.inspector.Pools(t.Context(), "", "", 10)
 		if want := []inspect.PoolInfo{{Address: workersTopic, Durable: true, Backlog: 1, Exact: true}}; err != nil || !slices.Equal(list, want) {
 			t.Errorf("pools: %+v, %v", list, err)
 		}

@@ -93,9 +93,6 @@ type Backlogs interface {
 	// ReplayPosition is [Positions.RewindPositions] for one address of an unchanged log. In
 	// the same transaction it adds the positions that it passes to the address's range.
 	ReplayPosition(ctx context.Context, to Commit, workspace string) error
-	// LargestBacklogs returns the limit addresses whose segments list the most messages,
-	// the largest first.
-	LargestBacklogs(ctx context.Context, limit int) ([]string, error)
 	// CountBacklogs returns, by workspace, the number of exclusive addresses that have a
 	// segment or a range, and no record in [Sessions].
 	CountBacklogs(ctx context.Context) (map[string]int64, error)

@@ -80,6 +80,7 @@ type Store interface {
 	Feed
 	Audit
 	Mailboxes
+	Census
 	Stored
 	Tasks
 	KV

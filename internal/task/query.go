@@ -23,8 +23,8 @@ const (
 	DefaultPage, MaxPage = 50, 500
 	// maxOffset bounds offset, for which all before it is read.
 	maxOffset = 10_000
-	// maxTotal is up to where the tasks that match are counted.
-	maxTotal = 10_000
+	// MaxTotal is up to where the tasks that match are counted.
+	MaxTotal = 10_000
 	// maxAnswer bounds a page in bytes, below what clients take at once.
 	maxAnswer = 2 << 20
 	maxFilter = 64 // entries of a list of a filter
@@ -109,7 +109,7 @@ func (s *Service) Page(ctx context.Context, f store.TaskFilter, token string, of
 	if failed != nil {
 		return nil, s.unread(failed)
 	}
-	total, failed := s.o.Store.CountTasks(ctx, f, maxTotal)
+	total, failed := s.o.Store.CountTasks(ctx, f, MaxTotal)
 	if failed != nil {
 		return nil, s.unread(failed)
 	}

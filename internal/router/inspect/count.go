@@ -4,7 +4,6 @@ import (
 	"context"
 	"fmt"
 	"math"
-	"slices"
 	"time"
 
 	"github.com/aether-gateway/gateway/internal/address"
@@ -44,15 +43,7 @@ func (x *Inspector) Backlogs(ctx context.Context, list []address.Address) (map[s
 
 // BacklogsUpTo is Backlogs that stops counting a backlog once it has limit messages beside its retries.
 func (x *Inspector) BacklogsUpTo(ctx context.Context, list []address.Address, limit uint64) (map[string]Backlog, error) {
-	awaiting, cancel := context.WithTimeout(ctx, awaitTimeout)
-	defer cancel()
-	awaited := map[*Partition]bool{}
-	for _, a := range list {
-		if p := x.partitionOf(a.String()); !awaited[p] {
-			p.AwaitOwn(awaiting)
-			awaited[p] = true
-		}
-	}
+	x.awaitOwn(ctx, list)
 	found, deadline := map[string]Backlog{}, time.Now().Add(countTimeout)
 	for _, a := range list {
 		c, err := x.consumed(ctx, a)
@@ -68,45 +59,17 @@ func (x *Inspector) BacklogsUpTo(ctx context.Context, list []address.Address, li
 	return found, nil
 }
 
-// LargestBacklogs returns the n largest backlogs of exclusive addresses and pools, the largest
-// first. It chooses them by the stored index, which is a few seconds behind the log.
-func (x *Inspector) LargestBacklogs(ctx context.Context, n int) ([]Backlog, error) {
-	// The index also lists expired messages, and events under a second key.
-	keys, err := x.o.Store.LargestBacklogs(ctx, 2*n+len(x.o.Partitions))
-	if err != nil {
-		return nil, err
-	}
-	var list []Backlog
-	var exclusive []address.Address
-	for _, key := range keys {
-		if !address.IsPool(key) {
-			if a, err := address.Parse(key); err == nil {
-				exclusive = append(exclusive, a)
-			}
-			continue
-		}
-		state, found, err := x.o.Store.Pool(ctx, key)
-		if err != nil {
-			return nil, err
-		}
-		if found {
-			b, err := x.poolBacklog(ctx, &state, math.MaxUint64)
-			if err != nil {
-				return nil, err
-			}
-			list = append(list, b)
+// awaitOwn waits briefly until the tails of the addresses' partitions have read this gateway's sends.
+func (x *Inspector) awaitOwn(ctx context.Context, list []address.Address) {
+	ctx, cancel := context.WithTimeout(ctx, awaitTimeout)
+	defer cancel()
+	awaited := map[*Partition]bool{}
+	for _, a := range list {
+		if p := x.partitionOf(a.String()); !awaited[p] {
+			p.AwaitOwn(ctx)
+			awaited[p] = true
 		}
 	}
-	found, err := x.Backlogs(ctx, exclusive)
-	if err != nil {
-		return nil, err
-	}
-	for _, a := range exclusive {
-		list = append(list, found[a.String()])
-	}
-	list = slices.DeleteFunc(list, func(b Backlog) bool { return b.Count == 0 })
-	slices.SortStableFunc(list, func(a, b Backlog) int { return int(b.Count) - int(a.Count) })
-	return list[:min(n, len(list))], nil
 }
 
 // withRetries adds the retries of an address to its backlog. They precede the rest.
@@ -150,14 +113,10 @@ func holds(r store.Range, position int64) bool {
 	return r.Last > 0 && r.First <= position && position <= r.Last
 }
 
-// count counts the messages of an address above a position that a consumer would receive.
-func (x *Inspector) count(ctx context.Context, t *counter, after int64) error {
-	p := x.partitionOf(t.Address)
-	if _, err := p.Index.Verify(ctx); err != nil {
-		return fmt.Errorf("backlog index of %s: %w", t.Address, err)
-	}
+// adder returns a function that counts a message if a consumer would receive it.
+func (x *Inspector) adder(t *counter) func(backlog.Message) {
 	deleted, now := x.o.Deleted(t.Address), x.o.Now().UnixMilli()
-	add := func(m backlog.Message) {
+	return func(m backlog.Message) {
 		if m.Duplicate || m.ExpiresMS != 0 && now > m.ExpiresMS || deleted(m) || holds(t.omit, m.Position) {
 			return
 		}
@@ -165,6 +124,15 @@ func (x *Inspector) count(ctx context.Context, t *counter, after int64) error {
 			t.Oldest = time.UnixMilli(m.TimeMS)
 		}
 	}
+}
+
+// count counts the messages of an address above a position that a consumer would receive.
+func (x *Inspector) count(ctx context.Context, t *counter, after int64) error {
+	p := x.partitionOf(t.Address)
+	if _, err := p.Index.Verify(ctx); err != nil {
+		return fmt.Errorf("backlog index of %s: %w", t.Address, err)
+	}
+	add := x.adder(t)
 	scanning, cancel := context.WithDeadline(ctx, t.deadline)
 	defer cancel()
 	t.Exact = true

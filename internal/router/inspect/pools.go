@@ -3,7 +3,9 @@ package inspect
 import (
 	"context"
 	"math"
+	"strings"
 	"time"
+	"unicode/utf8"
 
 	"github.com/aether-gateway/gateway/internal/pool"
 	"github.com/aether-gateway/gateway/internal/store"
@@ -23,16 +25,39 @@ type PoolInfo struct {
 	NextRetry time.Time
 }
 
-// Pools returns the pools that are durable or have workers or jobs.
-func (x *Inspector) Pools(ctx context.Context) (list []PoolInfo, err error) {
-	err = x.o.Pools.Each(ctx, func(state *store.PoolState) error {
-		info, err := x.Pool(ctx, state, math.MaxUint64)
-		if info.Durable || info.Workers+info.InFlight+info.Retrying+info.Backlog > 0 {
-			list = append(list, info)
+// poolPage bounds the pools that one query of [Inspector.Pools] reads.
+const poolPage = 500
+
+// Pools returns up to limit pools that are durable or have workers or jobs, in the order of their
+// addresses. These begin with prefix and follow after.
+func (x *Inspector) Pools(ctx context.Context, prefix, after string, limit int) (list []PoolInfo, err error) {
+	if _, size := utf8.DecodeLastRuneInString(prefix); after < prefix {
+		after = max(after, prefix[:len(prefix)-size]) // the pool whose address is the prefix counts too
+	}
+	for size := min(limit+8, poolPage); ; size = min(4*size, poolPage) {
+		page, err := x.o.Store.ListPools(ctx, after, size)
+		if err != nil {
+			return nil, err
 		}
-		return err
-	})
-	return list, err
+		for i := range page {
+			if after = page[i].Address; after < prefix {
+				continue
+			}
+			if len(list) == limit || !strings.HasPrefix(after, prefix) {
+				return list, nil
+			}
+			info, err := x.Pool(ctx, &page[i], math.MaxUint64)
+			if err != nil {
+				return nil, err
+			}
+			if info.Durable || info.Workers+info.InFlight+info.Retrying+info.Backlog > 0 {
+				list = append(list, info)
+			}
+		}
+		if len(page) < size {
+			return list, nil
+		}
+	}
 }
 
 // Pool describes one pool. It stops counting the backlog at limit.

@@ -75,3 +75,12 @@ func (x *Inspector) ProgressOf(ctx context.Context, topic string) (progress uint
 	}
 	return progress, ok, err
 }
+
+// Known reports whether an exclusive address has a position or may have a backlog.
+func (x *Inspector) Known(ctx context.Context, a address.Address) (bool, error) {
+	if _, known, err := x.CommittedUpTo(ctx, a); known || err != nil {
+		return known, err
+	}
+	found, err := x.BacklogsUpTo(ctx, []address.Address{a}, 1)
+	return found[a.String()].Count > 0 || !found[a.String()].Exact, err
+}

@@ -295,9 +295,6 @@ func backlogTotals(t *testing.T, b *bench) {
 	b.begin("known", "known", 1)
 	b.commit(at("c", "c", 5, 1))
 	b.replay("c", 1, 1)
-	if got, err := b.s.LargestBacklogs(t.Context(), 3); err != nil || !slices.Equal(got, []string{"tb::w::i", "a", "b"}) {
-		t.Errorf("the largest are %q, %v", got, err)
-	}
 	got, err := b.s.CountBacklogs(t.Context())
 	if diff := cmp.Diff(map[string]int64{"w": 3, "v": 1}, got); diff != "" || err != nil {
 		t.Errorf("%v %s", err, diff)

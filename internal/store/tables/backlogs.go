@@ -26,8 +26,7 @@ const (
 		last_position = case when notes.last_position > excluded.last_position then notes.last_position else excluded.last_position end`
 	selectReplayed = `select position from positions where identity = $1 and address = $2 and epoch <= $4 and position > $3`
 
-	selectLargestBacklogs = `select address from segments group by address order by sum(messages) desc, address limit $1`
-	countBacklogs         = `select workspace, count(*) from
+	countBacklogs = `select workspace, count(*) from
 		(select address, workspace from segments where address not like 'tb::%' union select address, workspace from notes) b
 		where not exists (select 1 from marks m where m.identity = b.address and m.address = b.address) group by workspace`
 
@@ -94,15 +93,6 @@ func (t *Tables) ReplayPosition(ctx context.Context, to store.Commit, workspace 
 		_, err = w.Exec(insertRange+`values ($1, $2, $3, $4, $5)`+widenRange, to.Address, position+1, was, workspace, now)
 		return err
 	})
-}
-
-// LargestBacklogs implements [store.Backlogs].
-func (t *Tables) LargestBacklogs(ctx context.Context, limit int) (list []string, err error) {
-	err = t.db.Read(ctx, "list the largest backlogs", func(r Reader) error {
-		list = nil
-		return r.Query(selectLargestBacklogs, []any{max(limit, 1)}, appendText(&list))
-	})
-	return list, err
 }
 
 // appendText returns a row function that appends a row's only column to list.

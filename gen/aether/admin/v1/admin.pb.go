@@ -868,7 +868,7 @@ type ListTopicsRequest struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// Only addresses with this prefix; empty matches all.
 	Prefix string `protobuf:"bytes,1,opt,name=prefix,proto3" json:"prefix,omitempty"`
-	// At most 100, which is also the default.
+	// At most 500; the default is 100.
 	PageSize      int32  `protobuf:"varint,2,opt,name=page_size,json=pageSize,proto3" json:"page_size,omitempty"`
 	PageToken     string `protobuf:"bytes,3,opt,name=page_token,json=pageToken,proto3" json:"page_token,omitempty"`
 	unknownFields protoimpl.UnknownFields
@@ -1196,10 +1196,12 @@ type MessagePlace struct {
 	// number of its nacks and the time of its next attempt.
 	Reason string `protobuf:"bytes,6,opt,name=reason,proto3" json:"reason,omitempty"`
 	// When the gateway accepted or rejected it.
-	TimestampMs   int64  `protobuf:"varint,7,opt,name=timestamp_ms,json=timestampMs,proto3" json:"timestamp_ms,omitempty"`
-	Position      uint64 `protobuf:"varint,8,opt,name=position,proto3" json:"position,omitempty"`
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	TimestampMs int64  `protobuf:"varint,7,opt,name=timestamp_ms,json=timestampMs,proto3" json:"timestamp_ms,omitempty"`
+	Position    uint64 `protobuf:"varint,8,opt,name=position,proto3" json:"position,omitempty"`
+	// The position of its dead letter, if the state is given_up.
+	DeadLetterPosition uint64 `protobuf:"varint,9,opt,name=dead_letter_position,json=deadLetterPosition,proto3" json:"dead_letter_position,omitempty"`
+	unknownFields      protoimpl.UnknownFields
+	sizeCache          protoimpl.SizeCache
 }
 
 func (x *MessagePlace) Reset() {
@@ -1284,6 +1286,13 @@ func (x *MessagePlace) GetTimestampMs() int64 {
 func (x *MessagePlace) GetPosition() uint64 {
 	if x != nil {
 		return x.Position
+	}
+	return 0
+}
+
+func (x *MessagePlace) GetDeadLetterPosition() uint64 {
+	if x != nil {
+		return x.DeadLetterPosition
 	}
 	return 0
 }
@@ -1530,9 +1539,11 @@ type SkipMailResponse struct {
 	// The last skipped position; undefined if all was set.
 	Position uint64 `protobuf:"varint,1,opt,name=position,proto3" json:"position,omitempty"`
 	// The number of skipped messages; 0 if they were not counted.
-	Skipped       int32 `protobuf:"varint,2,opt,name=skipped,proto3" json:"skipped,omitempty"`
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	Skipped int32 `protobuf:"varint,2,opt,name=skipped,proto3" json:"skipped,omitempty"`
+	// All was set, and the address has neither a backlog nor a position. Nothing was changed.
+	UnknownAddress bool `protobuf:"varint,3,opt,name=unknown_address,json=unknownAddress,proto3" json:"unknown_address,omitempty"`
+	unknownFields  protoimpl.UnknownFields
+	sizeCache      protoimpl.SizeCache
 }
 
 func (x *SkipMailResponse) Reset() {
@@ -1577,6 +1588,13 @@ func (x *SkipMailResponse) GetSkipped() int32 {
 		return x.Skipped
 	}
 	return 0
+}
+
+func (x *SkipMailResponse) GetUnknownAddress() bool {
+	if x != nil {
+		return x.UnknownAddress
+	}
+	return false
 }
 
 // ReplayMailRequest selects the messages to redeliver.
@@ -1836,6 +1854,7 @@ type ListDeadLettersRequest struct {
 	ErrorContains string `protobuf:"bytes,6,opt,name=error_contains,json=errorContains,proto3" json:"error_contains,omitempty"`
 	// The earliest time at which they were dead-lettered.
 	SinceMs       int64 `protobuf:"varint,7,opt,name=since_ms,json=sinceMs,proto3" json:"since_ms,omitempty"`
+	NewestFirst   bool  `protobuf:"varint,8,opt,name=newest_first,json=newestFirst,proto3" json:"newest_first,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1919,7 +1938,14 @@ func (x *ListDeadLettersRequest) GetSinceMs() int64 {
 	return 0
 }
 
-// ListDeadLettersResponse is a page of dead letters, the oldest first. A page may be
+func (x *ListDeadLettersRequest) GetNewestFirst() bool {
+	if x != nil {
+		return x.NewestFirst
+	}
+	return false
+}
+
+// ListDeadLettersResponse is a page of dead letters, by default the oldest first. A page may be
 // empty and have a next one.
 type ListDeadLettersResponse struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -1973,6 +1999,96 @@ func (x *ListDeadLettersResponse) GetNextPageToken() string {
 	return ""
 }
 
+// GetDeadLetterRequest names a dead letter.
+type GetDeadLetterRequest struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Position      uint64                 `protobuf:"varint,1,opt,name=position,proto3" json:"position,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *GetDeadLetterRequest) Reset() {
+	*x = GetDeadLetterRequest{}
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[26]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *GetDeadLetterRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*GetDeadLetterRequest) ProtoMessage() {}
+
+func (x *GetDeadLetterRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[26]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use GetDeadLetterRequest.ProtoReflect.Descriptor instead.
+func (*GetDeadLetterRequest) Descriptor() ([]byte, []int) {
+	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{26}
+}
+
+func (x *GetDeadLetterRequest) GetPosition() uint64 {
+	if x != nil {
+		return x.Position
+	}
+	return 0
+}
+
+// GetDeadLetterResponse is the dead letter.
+type GetDeadLetterResponse struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	DeadLetter    *DeadLetter            `protobuf:"bytes,1,opt,name=dead_letter,json=deadLetter,proto3" json:"dead_letter,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *GetDeadLetterResponse) Reset() {
+	*x = GetDeadLetterResponse{}
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[27]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *GetDeadLetterResponse) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*GetDeadLetterResponse) ProtoMessage() {}
+
+func (x *GetDeadLetterResponse) ProtoReflect() protoreflect.Message {
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[27]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use GetDeadLetterResponse.ProtoReflect.Descriptor instead.
+func (*GetDeadLetterResponse) Descriptor() ([]byte, []int) {
+	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{27}
+}
+
+func (x *GetDeadLetterResponse) GetDeadLetter() *DeadLetter {
+	if x != nil {
+		return x.DeadLetter
+	}
+	return nil
+}
+
 // ReplayDeadLetterRequest names a dead letter.
 type ReplayDeadLetterRequest struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -1983,7 +2099,7 @@ type ReplayDeadLetterRequest struct {
 
 func (x *ReplayDeadLetterRequest) Reset() {
 	*x = ReplayDeadLetterRequest{}
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[26]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[28]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1995,7 +2111,7 @@ func (x *ReplayDeadLetterRequest) String() string {
 func (*ReplayDeadLetterRequest) ProtoMessage() {}
 
 func (x *ReplayDeadLetterRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[26]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[28]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2008,7 +2124,7 @@ func (x *ReplayDeadLetterRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReplayDeadLetterRequest.ProtoReflect.Descriptor instead.
 func (*ReplayDeadLetterRequest) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{26}
+	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{28}
 }
 
 func (x *ReplayDeadLetterRequest) GetPosition() uint64 {
@@ -2029,7 +2145,7 @@ type ReplayDeadLetterResponse struct {
 
 func (x *ReplayDeadLetterResponse) Reset() {
 	*x = ReplayDeadLetterResponse{}
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[27]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[29]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2041,7 +2157,7 @@ func (x *ReplayDeadLetterResponse) String() string {
 func (*ReplayDeadLetterResponse) ProtoMessage() {}
 
 func (x *ReplayDeadLetterResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[27]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[29]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2054,7 +2170,7 @@ func (x *ReplayDeadLetterResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReplayDeadLetterResponse.ProtoReflect.Descriptor instead.
 func (*ReplayDeadLetterResponse) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{27}
+	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{29}
 }
 
 func (x *ReplayDeadLetterResponse) GetMessageId() string {
@@ -2081,7 +2197,7 @@ type PurgeDeadLettersRequest struct {
 
 func (x *PurgeDeadLettersRequest) Reset() {
 	*x = PurgeDeadLettersRequest{}
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[28]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[30]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2093,7 +2209,7 @@ func (x *PurgeDeadLettersRequest) String() string {
 func (*PurgeDeadLettersRequest) ProtoMessage() {}
 
 func (x *PurgeDeadLettersRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[28]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[30]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2106,7 +2222,7 @@ func (x *PurgeDeadLettersRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PurgeDeadLettersRequest.ProtoReflect.Descriptor instead.
 func (*PurgeDeadLettersRequest) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{28}
+	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{30}
 }
 
 func (x *PurgeDeadLettersRequest) GetExtent() isPurgeDeadLettersRequest_Extent {
@@ -2178,7 +2294,7 @@ type PurgeDeadLettersResponse struct {
 
 func (x *PurgeDeadLettersResponse) Reset() {
 	*x = PurgeDeadLettersResponse{}
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[29]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[31]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2190,7 +2306,7 @@ func (x *PurgeDeadLettersResponse) String() string {
 func (*PurgeDeadLettersResponse) ProtoMessage() {}
 
 func (x *PurgeDeadLettersResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[29]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[31]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2203,7 +2319,7 @@ func (x *PurgeDeadLettersResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PurgeDeadLettersResponse.ProtoReflect.Descriptor instead.
 func (*PurgeDeadLettersResponse) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{29}
+	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{31}
 }
 
 func (x *PurgeDeadLettersResponse) GetPurged() int64 {
@@ -2242,7 +2358,7 @@ type Key struct {
 
 func (x *Key) Reset() {
 	*x = Key{}
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[30]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[32]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2254,7 +2370,7 @@ func (x *Key) String() string {
 func (*Key) ProtoMessage() {}
 
 func (x *Key) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[30]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[32]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2267,7 +2383,7 @@ func (x *Key) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Key.ProtoReflect.Descriptor instead.
 func (*Key) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{30}
+	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{32}
 }
 
 func (x *Key) GetKeyId() string {
@@ -2386,7 +2502,7 @@ type CreateKeyRequest struct {
 
 func (x *CreateKeyRequest) Reset() {
 	*x = CreateKeyRequest{}
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[31]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[33]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2398,7 +2514,7 @@ func (x *CreateKeyRequest) String() string {
 func (*CreateKeyRequest) ProtoMessage() {}
 
 func (x *CreateKeyRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[31]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[33]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2411,7 +2527,7 @@ func (x *CreateKeyRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CreateKeyRequest.ProtoReflect.Descriptor instead.
 func (*CreateKeyRequest) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{31}
+	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{33}
 }
 
 func (x *CreateKeyRequest) GetKey() *Key {
@@ -2434,7 +2550,7 @@ type CreateKeyResponse struct {
 
 func (x *CreateKeyResponse) Reset() {
 	*x = CreateKeyResponse{}
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[32]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[34]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2446,7 +2562,7 @@ func (x *CreateKeyResponse) String() string {
 func (*CreateKeyResponse) ProtoMessage() {}
 
 func (x *CreateKeyResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[32]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[34]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2459,7 +2575,7 @@ func (x *CreateKeyResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CreateKeyResponse.ProtoReflect.Descriptor instead.
 func (*CreateKeyResponse) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{32}
+	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{34}
 }
 
 func (x *CreateKeyResponse) GetApiKey() string {
@@ -2495,7 +2611,7 @@ type ListKeysRequest struct {
 
 func (x *ListKeysRequest) Reset() {
 	*x = ListKeysRequest{}
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[33]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[35]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2507,7 +2623,7 @@ func (x *ListKeysRequest) String() string {
 func (*ListKeysRequest) ProtoMessage() {}
 
 func (x *ListKeysRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[33]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[35]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2520,7 +2636,7 @@ func (x *ListKeysRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListKeysRequest.ProtoReflect.Descriptor instead.
 func (*ListKeysRequest) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{33}
+	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{35}
 }
 
 func (x *ListKeysRequest) GetPageSize() int32 {
@@ -2548,7 +2664,7 @@ type ListKeysResponse struct {
 
 func (x *ListKeysResponse) Reset() {
 	*x = ListKeysResponse{}
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[34]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[36]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2560,7 +2676,7 @@ func (x *ListKeysResponse) String() string {
 func (*ListKeysResponse) ProtoMessage() {}
 
 func (x *ListKeysResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[34]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[36]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2573,7 +2689,7 @@ func (x *ListKeysResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListKeysResponse.ProtoReflect.Descriptor instead.
 func (*ListKeysResponse) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{34}
+	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{36}
 }
 
 func (x *ListKeysResponse) GetKeys() []*Key {
@@ -2601,7 +2717,7 @@ type RevokeKeyRequest struct {
 
 func (x *RevokeKeyRequest) Reset() {
 	*x = RevokeKeyRequest{}
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[35]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[37]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2613,7 +2729,7 @@ func (x *RevokeKeyRequest) String() string {
 func (*RevokeKeyRequest) ProtoMessage() {}
 
 func (x *RevokeKeyRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[35]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[37]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2626,7 +2742,7 @@ func (x *RevokeKeyRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RevokeKeyRequest.ProtoReflect.Descriptor instead.
 func (*RevokeKeyRequest) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{35}
+	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{37}
 }
 
 func (x *RevokeKeyRequest) GetKey() string {
@@ -2648,7 +2764,7 @@ type RevokeKeyResponse struct {
 
 func (x *RevokeKeyResponse) Reset() {
 	*x = RevokeKeyResponse{}
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[36]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[38]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2660,7 +2776,7 @@ func (x *RevokeKeyResponse) String() string {
 func (*RevokeKeyResponse) ProtoMessage() {}
 
 func (x *RevokeKeyResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[36]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[38]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2673,7 +2789,7 @@ func (x *RevokeKeyResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RevokeKeyResponse.ProtoReflect.Descriptor instead.
 func (*RevokeKeyResponse) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{36}
+	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{38}
 }
 
 func (x *RevokeKeyResponse) GetKey() *Key {
@@ -2707,7 +2823,7 @@ type RevokeRequest struct {
 
 func (x *RevokeRequest) Reset() {
 	*x = RevokeRequest{}
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[37]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[39]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2719,7 +2835,7 @@ func (x *RevokeRequest) String() string {
 func (*RevokeRequest) ProtoMessage() {}
 
 func (x *RevokeRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[37]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[39]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2732,7 +2848,7 @@ func (x *RevokeRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RevokeRequest.ProtoReflect.Descriptor instead.
 func (*RevokeRequest) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{37}
+	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{39}
 }
 
 func (x *RevokeRequest) GetWhat() string {
@@ -2772,7 +2888,7 @@ type RevokeResponse struct {
 
 func (x *RevokeResponse) Reset() {
 	*x = RevokeResponse{}
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[38]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[40]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2784,7 +2900,7 @@ func (x *RevokeResponse) String() string {
 func (*RevokeResponse) ProtoMessage() {}
 
 func (x *RevokeResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[38]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[40]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2797,7 +2913,7 @@ func (x *RevokeResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RevokeResponse.ProtoReflect.Descriptor instead.
 func (*RevokeResponse) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{38}
+	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{40}
 }
 
 // Workspace describes an existing workspace.
@@ -2812,7 +2928,7 @@ type Workspace struct {
 
 func (x *Workspace) Reset() {
 	*x = Workspace{}
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[39]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[41]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2824,7 +2940,7 @@ func (x *Workspace) String() string {
 func (*Workspace) ProtoMessage() {}
 
 func (x *Workspace) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[39]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[41]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2837,7 +2953,7 @@ func (x *Workspace) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Workspace.ProtoReflect.Descriptor instead.
 func (*Workspace) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{39}
+	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{41}
 }
 
 func (x *Workspace) GetName() string {
@@ -2871,7 +2987,7 @@ type CreateWorkspaceRequest struct {
 
 func (x *CreateWorkspaceRequest) Reset() {
 	*x = CreateWorkspaceRequest{}
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[40]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[42]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2883,7 +2999,7 @@ func (x *CreateWorkspaceRequest) String() string {
 func (*CreateWorkspaceRequest) ProtoMessage() {}
 
 func (x *CreateWorkspaceRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[40]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[42]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2896,7 +3012,7 @@ func (x *CreateWorkspaceRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CreateWorkspaceRequest.ProtoReflect.Descriptor instead.
 func (*CreateWorkspaceRequest) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{40}
+	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{42}
 }
 
 func (x *CreateWorkspaceRequest) GetName() string {
@@ -2918,7 +3034,7 @@ type CreateWorkspaceResponse struct {
 
 func (x *CreateWorkspaceResponse) Reset() {
 	*x = CreateWorkspaceResponse{}
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[41]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[43]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2930,7 +3046,7 @@ func (x *CreateWorkspaceResponse) String() string {
 func (*CreateWorkspaceResponse) ProtoMessage() {}
 
 func (x *CreateWorkspaceResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[41]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[43]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2943,7 +3059,7 @@ func (x *CreateWorkspaceResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CreateWorkspaceResponse.ProtoReflect.Descriptor instead.
 func (*CreateWorkspaceResponse) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{41}
+	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{43}
 }
 
 func (x *CreateWorkspaceResponse) GetWorkspace() *Workspace {
@@ -2972,7 +3088,7 @@ type ListWorkspacesRequest struct {
 
 func (x *ListWorkspacesRequest) Reset() {
 	*x = ListWorkspacesRequest{}
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[42]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[44]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2984,7 +3100,7 @@ func (x *ListWorkspacesRequest) String() string {
 func (*ListWorkspacesRequest) ProtoMessage() {}
 
 func (x *ListWorkspacesRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[42]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[44]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2997,7 +3113,7 @@ func (x *ListWorkspacesRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListWorkspacesRequest.ProtoReflect.Descriptor instead.
 func (*ListWorkspacesRequest) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{42}
+	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{44}
 }
 
 func (x *ListWorkspacesRequest) GetPageSize() int32 {
@@ -3025,7 +3141,7 @@ type ListWorkspacesResponse struct {
 
 func (x *ListWorkspacesResponse) Reset() {
 	*x = ListWorkspacesResponse{}
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[43]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[45]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3037,7 +3153,7 @@ func (x *ListWorkspacesResponse) String() string {
 func (*ListWorkspacesResponse) ProtoMessage() {}
 
 func (x *ListWorkspacesResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[43]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[45]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3050,7 +3166,7 @@ func (x *ListWorkspacesResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListWorkspacesResponse.ProtoReflect.Descriptor instead.
 func (*ListWorkspacesResponse) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{43}
+	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{45}
 }
 
 func (x *ListWorkspacesResponse) GetWorkspaces() []*Workspace {
@@ -3077,7 +3193,7 @@ type DeleteWorkspaceRequest struct {
 
 func (x *DeleteWorkspaceRequest) Reset() {
 	*x = DeleteWorkspaceRequest{}
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[44]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[46]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3089,7 +3205,7 @@ func (x *DeleteWorkspaceRequest) String() string {
 func (*DeleteWorkspaceRequest) ProtoMessage() {}
 
 func (x *DeleteWorkspaceRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[44]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[46]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3102,7 +3218,7 @@ func (x *DeleteWorkspaceRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DeleteWorkspaceRequest.ProtoReflect.Descriptor instead.
 func (*DeleteWorkspaceRequest) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{44}
+	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{46}
 }
 
 func (x *DeleteWorkspaceRequest) GetName() string {
@@ -3125,7 +3241,7 @@ type DeleteWorkspaceResponse struct {
 
 func (x *DeleteWorkspaceResponse) Reset() {
 	*x = DeleteWorkspaceResponse{}
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[45]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[47]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3137,7 +3253,7 @@ func (x *DeleteWorkspaceResponse) String() string {
 func (*DeleteWorkspaceResponse) ProtoMessage() {}
 
 func (x *DeleteWorkspaceResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[45]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[47]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3150,7 +3266,7 @@ func (x *DeleteWorkspaceResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DeleteWorkspaceResponse.ProtoReflect.Descriptor instead.
 func (*DeleteWorkspaceResponse) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{45}
+	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{47}
 }
 
 func (x *DeleteWorkspaceResponse) GetRevokedKeys() []string {
@@ -3184,7 +3300,7 @@ type Member struct {
 
 func (x *Member) Reset() {
 	*x = Member{}
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[46]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[48]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3196,7 +3312,7 @@ func (x *Member) String() string {
 func (*Member) ProtoMessage() {}
 
 func (x *Member) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[46]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[48]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3209,7 +3325,7 @@ func (x *Member) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Member.ProtoReflect.Descriptor instead.
 func (*Member) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{46}
+	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{48}
 }
 
 func (x *Member) GetWorkspace() string {
@@ -3260,7 +3376,7 @@ type ListMembersRequest struct {
 
 func (x *ListMembersRequest) Reset() {
 	*x = ListMembersRequest{}
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[47]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[49]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3272,7 +3388,7 @@ func (x *ListMembersRequest) String() string {
 func (*ListMembersRequest) ProtoMessage() {}
 
 func (x *ListMembersRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[47]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[49]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3285,7 +3401,7 @@ func (x *ListMembersRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListMembersRequest.ProtoReflect.Descriptor instead.
 func (*ListMembersRequest) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{47}
+	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{49}
 }
 
 func (x *ListMembersRequest) GetWorkspace() string {
@@ -3320,7 +3436,7 @@ type ListMembersResponse struct {
 
 func (x *ListMembersResponse) Reset() {
 	*x = ListMembersResponse{}
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[48]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[50]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3332,7 +3448,7 @@ func (x *ListMembersResponse) String() string {
 func (*ListMembersResponse) ProtoMessage() {}
 
 func (x *ListMembersResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[48]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[50]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3345,7 +3461,7 @@ func (x *ListMembersResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListMembersResponse.ProtoReflect.Descriptor instead.
 func (*ListMembersResponse) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{48}
+	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{50}
 }
 
 func (x *ListMembersResponse) GetMembers() []*Member {
@@ -3375,7 +3491,7 @@ type RuleMemberRequest struct {
 
 func (x *RuleMemberRequest) Reset() {
 	*x = RuleMemberRequest{}
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[49]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[51]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3387,7 +3503,7 @@ func (x *RuleMemberRequest) String() string {
 func (*RuleMemberRequest) ProtoMessage() {}
 
 func (x *RuleMemberRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[49]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[51]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3400,7 +3516,7 @@ func (x *RuleMemberRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RuleMemberRequest.ProtoReflect.Descriptor instead.
 func (*RuleMemberRequest) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{49}
+	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{51}
 }
 
 func (x *RuleMemberRequest) GetWorkspace() string {
@@ -3435,7 +3551,7 @@ type RuleMemberResponse struct {
 
 func (x *RuleMemberResponse) Reset() {
 	*x = RuleMemberResponse{}
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[50]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[52]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3447,7 +3563,7 @@ func (x *RuleMemberResponse) String() string {
 func (*RuleMemberResponse) ProtoMessage() {}
 
 func (x *RuleMemberResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[50]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[52]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3460,7 +3576,7 @@ func (x *RuleMemberResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RuleMemberResponse.ProtoReflect.Descriptor instead.
 func (*RuleMemberResponse) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{50}
+	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{52}
 }
 
 func (x *RuleMemberResponse) GetWasMember() bool {
@@ -3493,7 +3609,7 @@ type Rule struct {
 
 func (x *Rule) Reset() {
 	*x = Rule{}
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[51]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[53]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3505,7 +3621,7 @@ func (x *Rule) String() string {
 func (*Rule) ProtoMessage() {}
 
 func (x *Rule) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[51]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[53]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3518,7 +3634,7 @@ func (x *Rule) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Rule.ProtoReflect.Descriptor instead.
 func (*Rule) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{51}
+	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{53}
 }
 
 func (x *Rule) GetId() int64 {
@@ -3594,7 +3710,7 @@ type AddRuleRequest struct {
 
 func (x *AddRuleRequest) Reset() {
 	*x = AddRuleRequest{}
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[52]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[54]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3606,7 +3722,7 @@ func (x *AddRuleRequest) String() string {
 func (*AddRuleRequest) ProtoMessage() {}
 
 func (x *AddRuleRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[52]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[54]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3619,7 +3735,7 @@ func (x *AddRuleRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AddRuleRequest.ProtoReflect.Descriptor instead.
 func (*AddRuleRequest) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{52}
+	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{54}
 }
 
 func (x *AddRuleRequest) GetRule() *Rule {
@@ -3642,7 +3758,7 @@ type AddRuleResponse struct {
 
 func (x *AddRuleResponse) Reset() {
 	*x = AddRuleResponse{}
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[53]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[55]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3654,7 +3770,7 @@ func (x *AddRuleResponse) String() string {
 func (*AddRuleResponse) ProtoMessage() {}
 
 func (x *AddRuleResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[53]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[55]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3667,7 +3783,7 @@ func (x *AddRuleResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AddRuleResponse.ProtoReflect.Descriptor instead.
 func (*AddRuleResponse) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{53}
+	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{55}
 }
 
 func (x *AddRuleResponse) GetRule() *Rule {
@@ -3705,7 +3821,7 @@ type RuleWarning struct {
 
 func (x *RuleWarning) Reset() {
 	*x = RuleWarning{}
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[54]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[56]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3717,7 +3833,7 @@ func (x *RuleWarning) String() string {
 func (*RuleWarning) ProtoMessage() {}
 
 func (x *RuleWarning) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[54]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[56]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3730,7 +3846,7 @@ func (x *RuleWarning) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RuleWarning.ProtoReflect.Descriptor instead.
 func (*RuleWarning) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{54}
+	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{56}
 }
 
 func (x *RuleWarning) GetCode() string {
@@ -3766,7 +3882,7 @@ type ListRulesRequest struct {
 
 func (x *ListRulesRequest) Reset() {
 	*x = ListRulesRequest{}
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[55]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[57]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3778,7 +3894,7 @@ func (x *ListRulesRequest) String() string {
 func (*ListRulesRequest) ProtoMessage() {}
 
 func (x *ListRulesRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[55]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[57]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3791,7 +3907,7 @@ func (x *ListRulesRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListRulesRequest.ProtoReflect.Descriptor instead.
 func (*ListRulesRequest) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{55}
+	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{57}
 }
 
 func (x *ListRulesRequest) GetPageSize() int32 {
@@ -3819,7 +3935,7 @@ type ListRulesResponse struct {
 
 func (x *ListRulesResponse) Reset() {
 	*x = ListRulesResponse{}
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[56]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[58]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3831,7 +3947,7 @@ func (x *ListRulesResponse) String() string {
 func (*ListRulesResponse) ProtoMessage() {}
 
 func (x *ListRulesResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[56]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[58]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3844,7 +3960,7 @@ func (x *ListRulesResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListRulesResponse.ProtoReflect.Descriptor instead.
 func (*ListRulesResponse) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{56}
+	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{58}
 }
 
 func (x *ListRulesResponse) GetRules() []*Rule {
@@ -3871,7 +3987,7 @@ type RemoveRuleRequest struct {
 
 func (x *RemoveRuleRequest) Reset() {
 	*x = RemoveRuleRequest{}
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[57]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[59]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3883,7 +3999,7 @@ func (x *RemoveRuleRequest) String() string {
 func (*RemoveRuleRequest) ProtoMessage() {}
 
 func (x *RemoveRuleRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[57]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[59]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3896,7 +4012,7 @@ func (x *RemoveRuleRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RemoveRuleRequest.ProtoReflect.Descriptor instead.
 func (*RemoveRuleRequest) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{57}
+	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{59}
 }
 
 func (x *RemoveRuleRequest) GetId() int64 {
@@ -3916,7 +4032,7 @@ type RemoveRuleResponse struct {
 
 func (x *RemoveRuleResponse) Reset() {
 	*x = RemoveRuleResponse{}
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[58]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[60]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3928,7 +4044,7 @@ func (x *RemoveRuleResponse) String() string {
 func (*RemoveRuleResponse) ProtoMessage() {}
 
 func (x *RemoveRuleResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[58]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[60]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3941,7 +4057,7 @@ func (x *RemoveRuleResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RemoveRuleResponse.ProtoReflect.Descriptor instead.
 func (*RemoveRuleResponse) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{58}
+	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{60}
 }
 
 func (x *RemoveRuleResponse) GetRule() *Rule {
@@ -3966,7 +4082,7 @@ type ExplainSendRequest struct {
 
 func (x *ExplainSendRequest) Reset() {
 	*x = ExplainSendRequest{}
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[59]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[61]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3978,7 +4094,7 @@ func (x *ExplainSendRequest) String() string {
 func (*ExplainSendRequest) ProtoMessage() {}
 
 func (x *ExplainSendRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[59]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[61]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3991,7 +4107,7 @@ func (x *ExplainSendRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ExplainSendRequest.ProtoReflect.Descriptor instead.
 func (*ExplainSendRequest) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{59}
+	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{61}
 }
 
 func (x *ExplainSendRequest) GetIdentity() string {
@@ -4037,7 +4153,7 @@ type ExplainSendResponse struct {
 
 func (x *ExplainSendResponse) Reset() {
 	*x = ExplainSendResponse{}
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[60]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[62]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4049,7 +4165,7 @@ func (x *ExplainSendResponse) String() string {
 func (*ExplainSendResponse) ProtoMessage() {}
 
 func (x *ExplainSendResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[60]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[62]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4062,7 +4178,7 @@ func (x *ExplainSendResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ExplainSendResponse.ProtoReflect.Descriptor instead.
 func (*ExplainSendResponse) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{60}
+	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{62}
 }
 
 func (x *ExplainSendResponse) GetAllowed() bool {
@@ -4132,7 +4248,7 @@ type ListAuditRequest struct {
 
 func (x *ListAuditRequest) Reset() {
 	*x = ListAuditRequest{}
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[61]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[63]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4144,7 +4260,7 @@ func (x *ListAuditRequest) String() string {
 func (*ListAuditRequest) ProtoMessage() {}
 
 func (x *ListAuditRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[61]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[63]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4157,7 +4273,7 @@ func (x *ListAuditRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListAuditRequest.ProtoReflect.Descriptor instead.
 func (*ListAuditRequest) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{61}
+	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{63}
 }
 
 func (x *ListAuditRequest) GetKind() string {
@@ -4206,7 +4322,7 @@ type ListAuditResponse struct {
 
 func (x *ListAuditResponse) Reset() {
 	*x = ListAuditResponse{}
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[62]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[64]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4218,7 +4334,7 @@ func (x *ListAuditResponse) String() string {
 func (*ListAuditResponse) ProtoMessage() {}
 
 func (x *ListAuditResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[62]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[64]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4231,7 +4347,7 @@ func (x *ListAuditResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListAuditResponse.ProtoReflect.Descriptor instead.
 func (*ListAuditResponse) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{62}
+	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{64}
 }
 
 func (x *ListAuditResponse) GetRecords() []*AuditRecord {
@@ -4273,7 +4389,7 @@ type AuditRecord struct {
 
 func (x *AuditRecord) Reset() {
 	*x = AuditRecord{}
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[63]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[65]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4285,7 +4401,7 @@ func (x *AuditRecord) String() string {
 func (*AuditRecord) ProtoMessage() {}
 
 func (x *AuditRecord) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[63]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[65]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4298,7 +4414,7 @@ func (x *AuditRecord) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AuditRecord.ProtoReflect.Descriptor instead.
 func (*AuditRecord) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{63}
+	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{65}
 }
 
 func (x *AuditRecord) GetAtMs() int64 {
@@ -4406,7 +4522,7 @@ type Task struct {
 
 func (x *Task) Reset() {
 	*x = Task{}
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[64]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[66]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4418,7 +4534,7 @@ func (x *Task) String() string {
 func (*Task) ProtoMessage() {}
 
 func (x *Task) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[64]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[66]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4431,7 +4547,7 @@ func (x *Task) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Task.ProtoReflect.Descriptor instead.
 func (*Task) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{64}
+	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{66}
 }
 
 func (x *Task) GetTaskId() string {
@@ -4604,15 +4720,20 @@ type ListTasksRequest struct {
 	Identity string `protobuf:"bytes,3,opt,name=identity,proto3" json:"identity,omitempty"`
 	TaskType string `protobuf:"bytes,4,opt,name=task_type,json=taskType,proto3" json:"task_type,omitempty"`
 	// At most 500, which is also the default.
-	PageSize      int32  `protobuf:"varint,5,opt,name=page_size,json=pageSize,proto3" json:"page_size,omitempty"`
-	PageToken     string `protobuf:"bytes,6,opt,name=page_token,json=pageToken,proto3" json:"page_token,omitempty"`
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	PageSize  int32  `protobuf:"varint,5,opt,name=page_size,json=pageSize,proto3" json:"page_size,omitempty"`
+	PageToken string `protobuf:"bytes,6,opt,name=page_token,json=pageToken,proto3" json:"page_token,omitempty"`
+	// Only the tasks that were created in this task.
+	ParentTaskId string `protobuf:"bytes,7,opt,name=parent_task_id,json=parentTaskId,proto3" json:"parent_task_id,omitempty"`
+	// Only the tasks of this conversation.
+	ContextId      string `protobuf:"bytes,8,opt,name=context_id,json=contextId,proto3" json:"context_id,omitempty"`
+	Implementation string `protobuf:"bytes,9,opt,name=implementation,proto3" json:"implementation,omitempty"`
+	unknownFields  protoimpl.UnknownFields
+	sizeCache      protoimpl.SizeCache
 }
 
 func (x *ListTasksRequest) Reset() {
 	*x = ListTasksRequest{}
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[65]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[67]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4624,7 +4745,7 @@ func (x *ListTasksRequest) String() string {
 func (*ListTasksRequest) ProtoMessage() {}
 
 func (x *ListTasksRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[65]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[67]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4637,7 +4758,7 @@ func (x *ListTasksRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListTasksRequest.ProtoReflect.Descriptor instead.
 func (*ListTasksRequest) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{65}
+	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{67}
 }
 
 func (x *ListTasksRequest) GetWorkspace() string {
@@ -4682,18 +4803,42 @@ func (x *ListTasksRequest) GetPageToken() string {
 	return ""
 }
 
+func (x *ListTasksRequest) GetParentTaskId() string {
+	if x != nil {
+		return x.ParentTaskId
+	}
+	return ""
+}
+
+func (x *ListTasksRequest) GetContextId() string {
+	if x != nil {
+		return x.ContextId
+	}
+	return ""
+}
+
+func (x *ListTasksRequest) GetImplementation() string {
+	if x != nil {
+		return x.Implementation
+	}
+	return ""
+}
+
 // ListTasksResponse is a page of tasks.
 type ListTasksResponse struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Tasks         []*Task                `protobuf:"bytes,1,rep,name=tasks,proto3" json:"tasks,omitempty"`
 	NextPageToken string                 `protobuf:"bytes,2,opt,name=next_page_token,json=nextPageToken,proto3" json:"next_page_token,omitempty"`
+	// The number of tasks on all pages. It is a lower bound if it is not exact.
+	Total         int64 `protobuf:"varint,3,opt,name=total,proto3" json:"total,omitempty"`
+	TotalExact    bool  `protobuf:"varint,4,opt,name=total_exact,json=totalExact,proto3" json:"total_exact,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *ListTasksResponse) Reset() {
 	*x = ListTasksResponse{}
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[66]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[68]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4705,7 +4850,7 @@ func (x *ListTasksResponse) String() string {
 func (*ListTasksResponse) ProtoMessage() {}
 
 func (x *ListTasksResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[66]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[68]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4718,7 +4863,7 @@ func (x *ListTasksResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListTasksResponse.ProtoReflect.Descriptor instead.
 func (*ListTasksResponse) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{66}
+	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{68}
 }
 
 func (x *ListTasksResponse) GetTasks() []*Task {
@@ -4735,6 +4880,20 @@ func (x *ListTasksResponse) GetNextPageToken() string {
 	return ""
 }
 
+func (x *ListTasksResponse) GetTotal() int64 {
+	if x != nil {
+		return x.Total
+	}
+	return 0
+}
+
+func (x *ListTasksResponse) GetTotalExact() bool {
+	if x != nil {
+		return x.TotalExact
+	}
+	return false
+}
+
 // GetTaskRequest names a task.
 type GetTaskRequest struct {
 	state  protoimpl.MessageState `protogen:"open.v1"`
@@ -4748,7 +4907,7 @@ type GetTaskRequest struct {
 
 func (x *GetTaskRequest) Reset() {
 	*x = GetTaskRequest{}
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[67]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[69]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4760,7 +4919,7 @@ func (x *GetTaskRequest) String() string {
 func (*GetTaskRequest) ProtoMessage() {}
 
 func (x *GetTaskRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[67]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[69]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4773,7 +4932,7 @@ func (x *GetTaskRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GetTaskRequest.ProtoReflect.Descriptor instead.
 func (*GetTaskRequest) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{67}
+	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{69}
 }
 
 func (x *GetTaskRequest) GetTaskId() string {
@@ -4810,7 +4969,7 @@ type GetTaskResponse struct {
 
 func (x *GetTaskResponse) Reset() {
 	*x = GetTaskResponse{}
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[68]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[70]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4822,7 +4981,7 @@ func (x *GetTaskResponse) String() string {
 func (*GetTaskResponse) ProtoMessage() {}
 
 func (x *GetTaskResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[68]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[70]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4835,7 +4994,7 @@ func (x *GetTaskResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GetTaskResponse.ProtoReflect.Descriptor instead.
 func (*GetTaskResponse) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{68}
+	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{70}
 }
 
 func (x *GetTaskResponse) GetTask() *Task {
@@ -4877,7 +5036,7 @@ type StoredEvent struct {
 
 func (x *StoredEvent) Reset() {
 	*x = StoredEvent{}
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[69]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[71]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4889,7 +5048,7 @@ func (x *StoredEvent) String() string {
 func (*StoredEvent) ProtoMessage() {}
 
 func (x *StoredEvent) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[69]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[71]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4902,7 +5061,7 @@ func (x *StoredEvent) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StoredEvent.ProtoReflect.Descriptor instead.
 func (*StoredEvent) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{69}
+	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{71}
 }
 
 func (x *StoredEvent) GetSeq() uint64 {
@@ -4967,7 +5126,7 @@ type MoveTaskRequest struct {
 
 func (x *MoveTaskRequest) Reset() {
 	*x = MoveTaskRequest{}
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[70]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[72]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4979,7 +5138,7 @@ func (x *MoveTaskRequest) String() string {
 func (*MoveTaskRequest) ProtoMessage() {}
 
 func (x *MoveTaskRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[70]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[72]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4992,7 +5151,7 @@ func (x *MoveTaskRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MoveTaskRequest.ProtoReflect.Descriptor instead.
 func (*MoveTaskRequest) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{70}
+	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{72}
 }
 
 func (x *MoveTaskRequest) GetTaskId() string {
@@ -5026,7 +5185,7 @@ type MoveTaskResponse struct {
 
 func (x *MoveTaskResponse) Reset() {
 	*x = MoveTaskResponse{}
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[71]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[73]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5038,7 +5197,7 @@ func (x *MoveTaskResponse) String() string {
 func (*MoveTaskResponse) ProtoMessage() {}
 
 func (x *MoveTaskResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[71]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[73]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5051,7 +5210,7 @@ func (x *MoveTaskResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MoveTaskResponse.ProtoReflect.Descriptor instead.
 func (*MoveTaskResponse) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{71}
+	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{73}
 }
 
 func (x *MoveTaskResponse) GetTask() *Task {
@@ -5071,7 +5230,7 @@ type WatchTaskRequest struct {
 
 func (x *WatchTaskRequest) Reset() {
 	*x = WatchTaskRequest{}
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[72]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[74]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5083,7 +5242,7 @@ func (x *WatchTaskRequest) String() string {
 func (*WatchTaskRequest) ProtoMessage() {}
 
 func (x *WatchTaskRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[72]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[74]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5096,7 +5255,7 @@ func (x *WatchTaskRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WatchTaskRequest.ProtoReflect.Descriptor instead.
 func (*WatchTaskRequest) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{72}
+	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{74}
 }
 
 func (x *WatchTaskRequest) GetTaskId() string {
@@ -5117,7 +5276,7 @@ type WatchTaskResponse struct {
 
 func (x *WatchTaskResponse) Reset() {
 	*x = WatchTaskResponse{}
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[73]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[75]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5129,7 +5288,7 @@ func (x *WatchTaskResponse) String() string {
 func (*WatchTaskResponse) ProtoMessage() {}
 
 func (x *WatchTaskResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[73]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[75]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5142,7 +5301,7 @@ func (x *WatchTaskResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WatchTaskResponse.ProtoReflect.Descriptor instead.
 func (*WatchTaskResponse) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{73}
+	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{75}
 }
 
 func (x *WatchTaskResponse) GetTask() *Task {
@@ -5175,7 +5334,7 @@ type TaskProgress struct {
 
 func (x *TaskProgress) Reset() {
 	*x = TaskProgress{}
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[74]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[76]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5187,7 +5346,7 @@ func (x *TaskProgress) String() string {
 func (*TaskProgress) ProtoMessage() {}
 
 func (x *TaskProgress) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[74]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[76]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5200,7 +5359,7 @@ func (x *TaskProgress) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TaskProgress.ProtoReflect.Descriptor instead.
 func (*TaskProgress) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{74}
+	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{76}
 }
 
 func (x *TaskProgress) GetSource() string {
@@ -5249,7 +5408,7 @@ var File_aether_admin_v1_admin_proto protoreflect.FileDescriptor
 
 const file_aether_admin_v1_admin_proto_rawDesc = "" +
 	"\n" +
-	"\x1baether/admin/v1/admin.proto\x12\x0faether.admin.v1\x1a\x1daether/admin/v1/console.proto\x1a\x1caether/admin/v1/grants.proto\x1a%aether/admin/v1/implementations.proto\x1a\x1baether/admin/v1/pools.proto\"\x13\n" +
+	"\x1baether/admin/v1/admin.proto\x12\x0faether.admin.v1\x1a\x1daether/admin/v1/console.proto\x1a\x1caether/admin/v1/grants.proto\x1a%aether/admin/v1/implementations.proto\x1a\x1baether/admin/v1/pools.proto\x1a\x1caether/admin/v1/totals.proto\"\x13\n" +
 	"\x11ServerInfoRequest\"g\n" +
 	"\x12ServerInfoResponse\x12\x18\n" +
 	"\aversion\x18\x01 \x01(\tR\aversion\x12\x1a\n" +
@@ -5350,7 +5509,7 @@ const file_aether_admin_v1_admin_proto_rawDesc = "" +
 	"\bmessages\x18\x01 \x03(\v2\x1d.aether.admin.v1.MessagePlaceR\bmessages\x12\x1e\n" +
 	"\n" +
 	"incomplete\x18\x02 \x01(\bR\n" +
-	"incomplete\"\xe8\x01\n" +
+	"incomplete\"\x9a\x02\n" +
 	"\fMessagePlace\x12\x1d\n" +
 	"\n" +
 	"message_id\x18\x01 \x01(\tR\tmessageId\x12\x16\n" +
@@ -5362,7 +5521,8 @@ const file_aether_admin_v1_admin_proto_rawDesc = "" +
 	"deliveries\x12\x16\n" +
 	"\x06reason\x18\x06 \x01(\tR\x06reason\x12!\n" +
 	"\ftimestamp_ms\x18\a \x01(\x03R\vtimestampMs\x12\x1a\n" +
-	"\bposition\x18\b \x01(\x04R\bposition\"g\n" +
+	"\bposition\x18\b \x01(\x04R\bposition\x120\n" +
+	"\x14dead_letter_position\x18\t \x01(\x04R\x12deadLetterPosition\"g\n" +
 	"\x0fPeekMailRequest\x12\x18\n" +
 	"\aaddress\x18\x01 \x01(\tR\aaddress\x12\x1b\n" +
 	"\tpage_size\x18\x02 \x01(\x05R\bpageSize\x12\x1d\n" +
@@ -5380,10 +5540,11 @@ const file_aether_admin_v1_admin_proto_rawDesc = "" +
 	"\vto_position\x18\x03 \x01(\x04H\x00R\n" +
 	"toPosition\x12\x12\n" +
 	"\x03all\x18\x04 \x01(\bH\x00R\x03allB\b\n" +
-	"\x06extent\"H\n" +
+	"\x06extent\"q\n" +
 	"\x10SkipMailResponse\x12\x1a\n" +
 	"\bposition\x18\x01 \x01(\x04R\bposition\x12\x18\n" +
-	"\askipped\x18\x02 \x01(\x05R\askipped\"z\n" +
+	"\askipped\x18\x02 \x01(\x05R\askipped\x12'\n" +
+	"\x0funknown_address\x18\x03 \x01(\bR\x0eunknownAddress\"z\n" +
 	"\x11ReplayMailRequest\x12\x18\n" +
 	"\aaddress\x18\x01 \x01(\tR\aaddress\x12%\n" +
 	"\rfrom_position\x18\x02 \x01(\x04H\x00R\ffromPosition\x12\x1b\n" +
@@ -5400,7 +5561,7 @@ const file_aether_admin_v1_admin_proto_rawDesc = "" +
 	"\amessage\x18\x05 \x01(\v2\x1e.aether.admin.v1.StoredMessageR\amessage\x12\x1d\n" +
 	"\n" +
 	"last_error\x18\x06 \x01(\tR\tlastError\x12\x1b\n" +
-	"\tfailed_by\x18\a \x01(\tR\bfailedBy\"\xde\x01\n" +
+	"\tfailed_by\x18\a \x01(\tR\bfailedBy\"\x81\x02\n" +
 	"\x16ListDeadLettersRequest\x12\x16\n" +
 	"\x06prefix\x18\x01 \x01(\tR\x06prefix\x12\x16\n" +
 	"\x06reason\x18\x02 \x01(\tR\x06reason\x12\x1b\n" +
@@ -5409,10 +5570,16 @@ const file_aether_admin_v1_admin_proto_rawDesc = "" +
 	"page_token\x18\x04 \x01(\tR\tpageToken\x12\x16\n" +
 	"\x06source\x18\x05 \x01(\tR\x06source\x12%\n" +
 	"\x0eerror_contains\x18\x06 \x01(\tR\rerrorContains\x12\x19\n" +
-	"\bsince_ms\x18\a \x01(\x03R\asinceMs\"\x81\x01\n" +
+	"\bsince_ms\x18\a \x01(\x03R\asinceMs\x12!\n" +
+	"\fnewest_first\x18\b \x01(\bR\vnewestFirst\"\x81\x01\n" +
 	"\x17ListDeadLettersResponse\x12>\n" +
 	"\fdead_letters\x18\x01 \x03(\v2\x1b.aether.admin.v1.DeadLetterR\vdeadLetters\x12&\n" +
-	"\x0fnext_page_token\x18\x02 \x01(\tR\rnextPageToken\"5\n" +
+	"\x0fnext_page_token\x18\x02 \x01(\tR\rnextPageToken\"2\n" +
+	"\x14GetDeadLetterRequest\x12\x1a\n" +
+	"\bposition\x18\x01 \x01(\x04R\bposition\"U\n" +
+	"\x15GetDeadLetterResponse\x12<\n" +
+	"\vdead_letter\x18\x01 \x01(\v2\x1b.aether.admin.v1.DeadLetterR\n" +
+	"deadLetter\"5\n" +
 	"\x17ReplayDeadLetterRequest\x12\x1a\n" +
 	"\bposition\x18\x01 \x01(\x04R\bposition\"9\n" +
 	"\x18ReplayDeadLetterResponse\x12\x1d\n" +
@@ -5623,7 +5790,7 @@ const file_aether_admin_v1_admin_proto_rawDesc = "" +
 	"\x0ecorrelation_id\x18\x17 \x01(\tR\rcorrelationId\x1a;\n" +
 	"\rMetadataEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
-	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\"\xc1\x01\n" +
+	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\"\xae\x02\n" +
 	"\x10ListTasksRequest\x12\x1c\n" +
 	"\tworkspace\x18\x01 \x01(\tR\tworkspace\x12\x1a\n" +
 	"\bstatuses\x18\x02 \x03(\tR\bstatuses\x12\x1a\n" +
@@ -5631,10 +5798,17 @@ const file_aether_admin_v1_admin_proto_rawDesc = "" +
 	"\ttask_type\x18\x04 \x01(\tR\btaskType\x12\x1b\n" +
 	"\tpage_size\x18\x05 \x01(\x05R\bpageSize\x12\x1d\n" +
 	"\n" +
-	"page_token\x18\x06 \x01(\tR\tpageToken\"h\n" +
+	"page_token\x18\x06 \x01(\tR\tpageToken\x12$\n" +
+	"\x0eparent_task_id\x18\a \x01(\tR\fparentTaskId\x12\x1d\n" +
+	"\n" +
+	"context_id\x18\b \x01(\tR\tcontextId\x12&\n" +
+	"\x0eimplementation\x18\t \x01(\tR\x0eimplementation\"\x9f\x01\n" +
 	"\x11ListTasksResponse\x12+\n" +
 	"\x05tasks\x18\x01 \x03(\v2\x15.aether.admin.v1.TaskR\x05tasks\x12&\n" +
-	"\x0fnext_page_token\x18\x02 \x01(\tR\rnextPageToken\"m\n" +
+	"\x0fnext_page_token\x18\x02 \x01(\tR\rnextPageToken\x12\x14\n" +
+	"\x05total\x18\x03 \x01(\x03R\x05total\x12\x1f\n" +
+	"\vtotal_exact\x18\x04 \x01(\bR\n" +
+	"totalExact\"m\n" +
 	"\x0eGetTaskRequest\x12\x17\n" +
 	"\atask_id\x18\x01 \x01(\tR\x06taskId\x12%\n" +
 	"\x0einclude_events\x18\x02 \x01(\bR\rincludeEvents\x12\x1b\n" +
@@ -5672,7 +5846,7 @@ const file_aether_admin_v1_admin_proto_rawDesc = "" +
 	"completion\x12\x18\n" +
 	"\asummary\x18\x04 \x01(\tR\asummary\x12\x12\n" +
 	"\x04step\x18\x05 \x01(\tR\x04step\x12!\n" +
-	"\ftimestamp_ms\x18\x06 \x01(\x03R\vtimestampMs2\x92\x1c\n" +
+	"\ftimestamp_ms\x18\x06 \x01(\x03R\vtimestampMs2\xfd\x1e\n" +
 	"\x05Admin\x12U\n" +
 	"\n" +
 	"ServerInfo\x12\".aether.admin.v1.ServerInfoRequest\x1a#.aether.admin.v1.ServerInfoResponse\x12[\n" +
@@ -5680,13 +5854,16 @@ const file_aether_admin_v1_admin_proto_rawDesc = "" +
 	"\vKickSession\x12#.aether.admin.v1.KickSessionRequest\x1a$.aether.admin.v1.KickSessionResponse\x12E\n" +
 	"\x04Tail\x12\x1c.aether.admin.v1.TailRequest\x1a\x1d.aether.admin.v1.TailResponse0\x01\x12U\n" +
 	"\n" +
-	"ListTopics\x12\".aether.admin.v1.ListTopicsRequest\x1a#.aether.admin.v1.ListTopicsResponse\x12X\n" +
+	"ListTopics\x12\".aether.admin.v1.ListTopicsRequest\x1a#.aether.admin.v1.ListTopicsResponse\x12[\n" +
+	"\fListBacklogs\x12$.aether.admin.v1.ListBacklogsRequest\x1a%.aether.admin.v1.ListBacklogsResponse\x12I\n" +
+	"\x06Totals\x12\x1e.aether.admin.v1.TotalsRequest\x1a\x1f.aether.admin.v1.TotalsResponse\x12X\n" +
 	"\vFindMessage\x12#.aether.admin.v1.FindMessageRequest\x1a$.aether.admin.v1.FindMessageResponse\x12O\n" +
 	"\bPeekMail\x12 .aether.admin.v1.PeekMailRequest\x1a!.aether.admin.v1.PeekMailResponse\x12O\n" +
 	"\bSkipMail\x12 .aether.admin.v1.SkipMailRequest\x1a!.aether.admin.v1.SkipMailResponse\x12U\n" +
 	"\n" +
 	"ReplayMail\x12\".aether.admin.v1.ReplayMailRequest\x1a#.aether.admin.v1.ReplayMailResponse\x12d\n" +
-	"\x0fListDeadLetters\x12'.aether.admin.v1.ListDeadLettersRequest\x1a(.aether.admin.v1.ListDeadLettersResponse\x12g\n" +
+	"\x0fListDeadLetters\x12'.aether.admin.v1.ListDeadLettersRequest\x1a(.aether.admin.v1.ListDeadLettersResponse\x12^\n" +
+	"\rGetDeadLetter\x12%.aether.admin.v1.GetDeadLetterRequest\x1a&.aether.admin.v1.GetDeadLetterResponse\x12g\n" +
 	"\x10ReplayDeadLetter\x12(.aether.admin.v1.ReplayDeadLetterRequest\x1a).aether.admin.v1.ReplayDeadLetterResponse\x12g\n" +
 	"\x10PurgeDeadLetters\x12(.aether.admin.v1.PurgeDeadLettersRequest\x1a).aether.admin.v1.PurgeDeadLettersResponse\x12R\n" +
 	"\tListPools\x12!.aether.admin.v1.ListPoolsRequest\x1a\".aether.admin.v1.ListPoolsResponse\x12U\n" +
@@ -5716,7 +5893,8 @@ const file_aether_admin_v1_admin_proto_rawDesc = "" +
 	"\vRevokeGrant\x12#.aether.admin.v1.RevokeGrantRequest\x1a$.aether.admin.v1.RevokeGrantResponse\x12U\n" +
 	"\n" +
 	"IssueGrant\x12\".aether.admin.v1.IssueGrantRequest\x1a#.aether.admin.v1.IssueGrantResponse\x12R\n" +
-	"\tListTasks\x12!.aether.admin.v1.ListTasksRequest\x1a\".aether.admin.v1.ListTasksResponse\x12L\n" +
+	"\tListTasks\x12!.aether.admin.v1.ListTasksRequest\x1a\".aether.admin.v1.ListTasksResponse\x12a\n" +
+	"\x0eListTaskQueues\x12&.aether.admin.v1.ListTaskQueuesRequest\x1a'.aether.admin.v1.ListTaskQueuesResponse\x12L\n" +
 	"\aGetTask\x12\x1f.aether.admin.v1.GetTaskRequest\x1a .aether.admin.v1.GetTaskResponse\x12O\n" +
 	"\bMoveTask\x12 .aether.admin.v1.MoveTaskRequest\x1a!.aether.admin.v1.MoveTaskResponse\x12T\n" +
 	"\tWatchTask\x12!.aether.admin.v1.WatchTaskRequest\x1a\".aether.admin.v1.WatchTaskResponse0\x01\x12O\n" +
@@ -5735,7 +5913,7 @@ func file_aether_admin_v1_admin_proto_rawDescGZIP() []byte {
 	return file_aether_admin_v1_admin_proto_rawDescData
 }
 
-var file_aether_admin_v1_admin_proto_msgTypes = make([]protoimpl.MessageInfo, 77)
+var file_aether_admin_v1_admin_proto_msgTypes = make([]protoimpl.MessageInfo, 79)
 var file_aether_admin_v1_admin_proto_goTypes = []any{
 	(*ServerInfoRequest)(nil),              // 0: aether.admin.v1.ServerInfoRequest
 	(*ServerInfoResponse)(nil),             // 1: aether.admin.v1.ServerInfoResponse
@@ -5763,195 +5941,212 @@ var file_aether_admin_v1_admin_proto_goTypes = []any{
 	(*DeadLetter)(nil),                     // 23: aether.admin.v1.DeadLetter
 	(*ListDeadLettersRequest)(nil),         // 24: aether.admin.v1.ListDeadLettersRequest
 	(*ListDeadLettersResponse)(nil),        // 25: aether.admin.v1.ListDeadLettersResponse
-	(*ReplayDeadLetterRequest)(nil),        // 26: aether.admin.v1.ReplayDeadLetterRequest
-	(*ReplayDeadLetterResponse)(nil),       // 27: aether.admin.v1.ReplayDeadLetterResponse
-	(*PurgeDeadLettersRequest)(nil),        // 28: aether.admin.v1.PurgeDeadLettersRequest
-	(*PurgeDeadLettersResponse)(nil),       // 29: aether.admin.v1.PurgeDeadLettersResponse
-	(*Key)(nil),                            // 30: aether.admin.v1.Key
-	(*CreateKeyRequest)(nil),               // 31: aether.admin.v1.CreateKeyRequest
-	(*CreateKeyResponse)(nil),              // 32: aether.admin.v1.CreateKeyResponse
-	(*ListKeysRequest)(nil),                // 33: aether.admin.v1.ListKeysRequest
-	(*ListKeysResponse)(nil),               // 34: aether.admin.v1.ListKeysResponse
-	(*RevokeKeyRequest)(nil),               // 35: aether.admin.v1.RevokeKeyRequest
-	(*RevokeKeyResponse)(nil),              // 36: aether.admin.v1.RevokeKeyResponse
-	(*RevokeRequest)(nil),                  // 37: aether.admin.v1.RevokeRequest
-	(*RevokeResponse)(nil),                 // 38: aether.admin.v1.RevokeResponse
-	(*Workspace)(nil),                      // 39: aether.admin.v1.Workspace
-	(*CreateWorkspaceRequest)(nil),         // 40: aether.admin.v1.CreateWorkspaceRequest
-	(*CreateWorkspaceResponse)(nil),        // 41: aether.admin.v1.CreateWorkspaceResponse
-	(*ListWorkspacesRequest)(nil),          // 42: aether.admin.v1.ListWorkspacesRequest
-	(*ListWorkspacesResponse)(nil),         // 43: aether.admin.v1.ListWorkspacesResponse
-	(*DeleteWorkspaceRequest)(nil),         // 44: aether.admin.v1.DeleteWorkspaceRequest
-	(*DeleteWorkspaceResponse)(nil),        // 45: aether.admin.v1.DeleteWorkspaceResponse
-	(*Member)(nil),                         // 46: aether.admin.v1.Member
-	(*ListMembersRequest)(nil),             // 47: aether.admin.v1.ListMembersRequest
-	(*ListMembersResponse)(nil),            // 48: aether.admin.v1.ListMembersResponse
-	(*RuleMemberRequest)(nil),              // 49: aether.admin.v1.RuleMemberRequest
-	(*RuleMemberResponse)(nil),             // 50: aether.admin.v1.RuleMemberResponse
-	(*Rule)(nil),                           // 51: aether.admin.v1.Rule
-	(*AddRuleRequest)(nil),                 // 52: aether.admin.v1.AddRuleRequest
-	(*AddRuleResponse)(nil),                // 53: aether.admin.v1.AddRuleResponse
-	(*RuleWarning)(nil),                    // 54: aether.admin.v1.RuleWarning
-	(*ListRulesRequest)(nil),               // 55: aether.admin.v1.ListRulesRequest
-	(*ListRulesResponse)(nil),              // 56: aether.admin.v1.ListRulesResponse
-	(*RemoveRuleRequest)(nil),              // 57: aether.admin.v1.RemoveRuleRequest
-	(*RemoveRuleResponse)(nil),             // 58: aether.admin.v1.RemoveRuleResponse
-	(*ExplainSendRequest)(nil),             // 59: aether.admin.v1.ExplainSendRequest
-	(*ExplainSendResponse)(nil),            // 60: aether.admin.v1.ExplainSendResponse
-	(*ListAuditRequest)(nil),               // 61: aether.admin.v1.ListAuditRequest
-	(*ListAuditResponse)(nil),              // 62: aether.admin.v1.ListAuditResponse
-	(*AuditRecord)(nil),                    // 63: aether.admin.v1.AuditRecord
-	(*Task)(nil),                           // 64: aether.admin.v1.Task
-	(*ListTasksRequest)(nil),               // 65: aether.admin.v1.ListTasksRequest
-	(*ListTasksResponse)(nil),              // 66: aether.admin.v1.ListTasksResponse
-	(*GetTaskRequest)(nil),                 // 67: aether.admin.v1.GetTaskRequest
-	(*GetTaskResponse)(nil),                // 68: aether.admin.v1.GetTaskResponse
-	(*StoredEvent)(nil),                    // 69: aether.admin.v1.StoredEvent
-	(*MoveTaskRequest)(nil),                // 70: aether.admin.v1.MoveTaskRequest
-	(*MoveTaskResponse)(nil),               // 71: aether.admin.v1.MoveTaskResponse
-	(*WatchTaskRequest)(nil),               // 72: aether.admin.v1.WatchTaskRequest
-	(*WatchTaskResponse)(nil),              // 73: aether.admin.v1.WatchTaskResponse
-	(*TaskProgress)(nil),                   // 74: aether.admin.v1.TaskProgress
-	nil,                                    // 75: aether.admin.v1.StoredMessage.MetadataEntry
-	nil,                                    // 76: aether.admin.v1.Task.MetadataEntry
-	(*ListPoolsRequest)(nil),               // 77: aether.admin.v1.ListPoolsRequest
-	(*DeletePoolRequest)(nil),              // 78: aether.admin.v1.DeletePoolRequest
-	(*RegisterImplementationRequest)(nil),  // 79: aether.admin.v1.RegisterImplementationRequest
-	(*ListImplementationsRequest)(nil),     // 80: aether.admin.v1.ListImplementationsRequest
-	(*RemoveImplementationRequest)(nil),    // 81: aether.admin.v1.RemoveImplementationRequest
-	(*ListGrantsRequest)(nil),              // 82: aether.admin.v1.ListGrantsRequest
-	(*RevokeGrantRequest)(nil),             // 83: aether.admin.v1.RevokeGrantRequest
-	(*IssueGrantRequest)(nil),              // 84: aether.admin.v1.IssueGrantRequest
-	(*OverviewRequest)(nil),                // 85: aether.admin.v1.OverviewRequest
-	(*OpenConsoleRequest)(nil),             // 86: aether.admin.v1.OpenConsoleRequest
-	(*ListPoolsResponse)(nil),              // 87: aether.admin.v1.ListPoolsResponse
-	(*DeletePoolResponse)(nil),             // 88: aether.admin.v1.DeletePoolResponse
-	(*RegisterImplementationResponse)(nil), // 89: aether.admin.v1.RegisterImplementationResponse
-	(*ListImplementationsResponse)(nil),    // 90: aether.admin.v1.ListImplementationsResponse
-	(*RemoveImplementationResponse)(nil),   // 91: aether.admin.v1.RemoveImplementationResponse
-	(*ListGrantsResponse)(nil),             // 92: aether.admin.v1.ListGrantsResponse
-	(*RevokeGrantResponse)(nil),            // 93: aether.admin.v1.RevokeGrantResponse
-	(*IssueGrantResponse)(nil),             // 94: aether.admin.v1.IssueGrantResponse
-	(*OverviewResponse)(nil),               // 95: aether.admin.v1.OverviewResponse
-	(*OpenConsoleResponse)(nil),            // 96: aether.admin.v1.OpenConsoleResponse
+	(*GetDeadLetterRequest)(nil),           // 26: aether.admin.v1.GetDeadLetterRequest
+	(*GetDeadLetterResponse)(nil),          // 27: aether.admin.v1.GetDeadLetterResponse
+	(*ReplayDeadLetterRequest)(nil),        // 28: aether.admin.v1.ReplayDeadLetterRequest
+	(*ReplayDeadLetterResponse)(nil),       // 29: aether.admin.v1.ReplayDeadLetterResponse
+	(*PurgeDeadLettersRequest)(nil),        // 30: aether.admin.v1.PurgeDeadLettersRequest
+	(*PurgeDeadLettersResponse)(nil),       // 31: aether.admin.v1.PurgeDeadLettersResponse
+	(*Key)(nil),                            // 32: aether.admin.v1.Key
+	(*CreateKeyRequest)(nil),               // 33: aether.admin.v1.CreateKeyRequest
+	(*CreateKeyResponse)(nil),              // 34: aether.admin.v1.CreateKeyResponse
+	(*ListKeysRequest)(nil),                // 35: aether.admin.v1.ListKeysRequest
+	(*ListKeysResponse)(nil),               // 36: aether.admin.v1.ListKeysResponse
+	(*RevokeKeyRequest)(nil),               // 37: aether.admin.v1.RevokeKeyRequest
+	(*RevokeKeyResponse)(nil),              // 38: aether.admin.v1.RevokeKeyResponse
+	(*RevokeRequest)(nil),                  // 39: aether.admin.v1.RevokeRequest
+	(*RevokeResponse)(nil),                 // 40: aether.admin.v1.RevokeResponse
+	(*Workspace)(nil),                      // 41: aether.admin.v1.Workspace
+	(*CreateWorkspaceRequest)(nil),         // 42: aether.admin.v1.CreateWorkspaceRequest
+	(*CreateWorkspaceResponse)(nil),        // 43: aether.admin.v1.CreateWorkspaceResponse
+	(*ListWorkspacesRequest)(nil),          // 44: aether.admin.v1.ListWorkspacesRequest
+	(*ListWorkspacesResponse)(nil),         // 45: aether.admin.v1.ListWorkspacesResponse
+	(*DeleteWorkspaceRequest)(nil),         // 46: aether.admin.v1.DeleteWorkspaceRequest
+	(*DeleteWorkspaceResponse)(nil),        // 47: aether.admin.v1.DeleteWorkspaceResponse
+	(*Member)(nil),                         // 48: aether.admin.v1.Member
+	(*ListMembersRequest)(nil),             // 49: aether.admin.v1.ListMembersRequest
+	(*ListMembersResponse)(nil),            // 50: aether.admin.v1.ListMembersResponse
+	(*RuleMemberRequest)(nil),              // 51: aether.admin.v1.RuleMemberRequest
+	(*RuleMemberResponse)(nil),             // 52: aether.admin.v1.RuleMemberResponse
+	(*Rule)(nil),                           // 53: aether.admin.v1.Rule
+	(*AddRuleRequest)(nil),                 // 54: aether.admin.v1.AddRuleRequest
+	(*AddRuleResponse)(nil),                // 55: aether.admin.v1.AddRuleResponse
+	(*RuleWarning)(nil),                    // 56: aether.admin.v1.RuleWarning
+	(*ListRulesRequest)(nil),               // 57: aether.admin.v1.ListRulesRequest
+	(*ListRulesResponse)(nil),              // 58: aether.admin.v1.ListRulesResponse
+	(*RemoveRuleRequest)(nil),              // 59: aether.admin.v1.RemoveRuleRequest
+	(*RemoveRuleResponse)(nil),             // 60: aether.admin.v1.RemoveRuleResponse
+	(*ExplainSendRequest)(nil),             // 61: aether.admin.v1.ExplainSendRequest
+	(*ExplainSendResponse)(nil),            // 62: aether.admin.v1.ExplainSendResponse
+	(*ListAuditRequest)(nil),               // 63: aether.admin.v1.ListAuditRequest
+	(*ListAuditResponse)(nil),              // 64: aether.admin.v1.ListAuditResponse
+	(*AuditRecord)(nil),                    // 65: aether.admin.v1.AuditRecord
+	(*Task)(nil),                           // 66: aether.admin.v1.Task
+	(*ListTasksRequest)(nil),               // 67: aether.admin.v1.ListTasksRequest
+	(*ListTasksResponse)(nil),              // 68: aether.admin.v1.ListTasksResponse
+	(*GetTaskRequest)(nil),                 // 69: aether.admin.v1.GetTaskRequest
+	(*GetTaskResponse)(nil),                // 70: aether.admin.v1.GetTaskResponse
+	(*StoredEvent)(nil),                    // 71: aether.admin.v1.StoredEvent
+	(*MoveTaskRequest)(nil),                // 72: aether.admin.v1.MoveTaskRequest
+	(*MoveTaskResponse)(nil),               // 73: aether.admin.v1.MoveTaskResponse
+	(*WatchTaskRequest)(nil),               // 74: aether.admin.v1.WatchTaskRequest
+	(*WatchTaskResponse)(nil),              // 75: aether.admin.v1.WatchTaskResponse
+	(*TaskProgress)(nil),                   // 76: aether.admin.v1.TaskProgress
+	nil,                                    // 77: aether.admin.v1.StoredMessage.MetadataEntry
+	nil,                                    // 78: aether.admin.v1.Task.MetadataEntry
+	(*ListBacklogsRequest)(nil),            // 79: aether.admin.v1.ListBacklogsRequest
+	(*TotalsRequest)(nil),                  // 80: aether.admin.v1.TotalsRequest
+	(*ListPoolsRequest)(nil),               // 81: aether.admin.v1.ListPoolsRequest
+	(*DeletePoolRequest)(nil),              // 82: aether.admin.v1.DeletePoolRequest
+	(*RegisterImplementationRequest)(nil),  // 83: aether.admin.v1.RegisterImplementationRequest
+	(*ListImplementationsRequest)(nil),     // 84: aether.admin.v1.ListImplementationsRequest
+	(*RemoveImplementationRequest)(nil),    // 85: aether.admin.v1.RemoveImplementationRequest
+	(*ListGrantsRequest)(nil),              // 86: aether.admin.v1.ListGrantsRequest
+	(*RevokeGrantRequest)(nil),             // 87: aether.admin.v1.RevokeGrantRequest
+	(*IssueGrantRequest)(nil),              // 88: aether.admin.v1.IssueGrantRequest
+	(*ListTaskQueuesRequest)(nil),          // 89: aether.admin.v1.ListTaskQueuesRequest
+	(*OverviewRequest)(nil),                // 90: aether.admin.v1.OverviewRequest
+	(*OpenConsoleRequest)(nil),             // 91: aether.admin.v1.OpenConsoleRequest
+	(*ListBacklogsResponse)(nil),           // 92: aether.admin.v1.ListBacklogsResponse
+	(*TotalsResponse)(nil),                 // 93: aether.admin.v1.TotalsResponse
+	(*ListPoolsResponse)(nil),              // 94: aether.admin.v1.ListPoolsResponse
+	(*DeletePoolResponse)(nil),             // 95: aether.admin.v1.DeletePoolResponse
+	(*RegisterImplementationResponse)(nil), // 96: aether.admin.v1.RegisterImplementationResponse
+	(*ListImplementationsResponse)(nil),    // 97: aether.admin.v1.ListImplementationsResponse
+	(*RemoveImplementationResponse)(nil),   // 98: aether.admin.v1.RemoveImplementationResponse
+	(*ListGrantsResponse)(nil),             // 99: aether.admin.v1.ListGrantsResponse
+	(*RevokeGrantResponse)(nil),            // 100: aether.admin.v1.RevokeGrantResponse
+	(*IssueGrantResponse)(nil),             // 101: aether.admin.v1.IssueGrantResponse
+	(*ListTaskQueuesResponse)(nil),         // 102: aether.admin.v1.ListTaskQueuesResponse
+	(*OverviewResponse)(nil),               // 103: aether.admin.v1.OverviewResponse
+	(*OpenConsoleResponse)(nil),            // 104: aether.admin.v1.OpenConsoleResponse
 }
 var file_aether_admin_v1_admin_proto_depIdxs = []int32{
-	2,  // 0: aether.admin.v1.ListSessionsResponse.sessions:type_name -> aether.admin.v1.Session
-	2,  // 1: aether.admin.v1.KickSessionResponse.sessions:type_name -> aether.admin.v1.Session
-	9,  // 2: aether.admin.v1.TailResponse.message:type_name -> aether.admin.v1.StoredMessage
-	75, // 3: aether.admin.v1.StoredMessage.metadata:type_name -> aether.admin.v1.StoredMessage.MetadataEntry
-	10, // 4: aether.admin.v1.StoredMessage.progress:type_name -> aether.admin.v1.StoredProgress
-	13, // 5: aether.admin.v1.ListTopicsResponse.topics:type_name -> aether.admin.v1.Topic
-	16, // 6: aether.admin.v1.FindMessageResponse.messages:type_name -> aether.admin.v1.MessagePlace
-	9,  // 7: aether.admin.v1.PeekMailResponse.messages:type_name -> aether.admin.v1.StoredMessage
-	9,  // 8: aether.admin.v1.DeadLetter.message:type_name -> aether.admin.v1.StoredMessage
-	23, // 9: aether.admin.v1.ListDeadLettersResponse.dead_letters:type_name -> aether.admin.v1.DeadLetter
-	30, // 10: aether.admin.v1.CreateKeyRequest.key:type_name -> aether.admin.v1.Key
-	30, // 11: aether.admin.v1.CreateKeyResponse.key:type_name -> aether.admin.v1.Key
-	30, // 12: aether.admin.v1.ListKeysResponse.keys:type_name -> aether.admin.v1.Key
-	30, // 13: aether.admin.v1.RevokeKeyResponse.key:type_name -> aether.admin.v1.Key
-	39, // 14: aether.admin.v1.CreateWorkspaceResponse.workspace:type_name -> aether.admin.v1.Workspace
-	39, // 15: aether.admin.v1.ListWorkspacesResponse.workspaces:type_name -> aether.admin.v1.Workspace
-	46, // 16: aether.admin.v1.ListMembersResponse.members:type_name -> aether.admin.v1.Member
-	51, // 17: aether.admin.v1.AddRuleRequest.rule:type_name -> aether.admin.v1.Rule
-	51, // 18: aether.admin.v1.AddRuleResponse.rule:type_name -> aether.admin.v1.Rule
-	54, // 19: aether.admin.v1.AddRuleResponse.warnings:type_name -> aether.admin.v1.RuleWarning
-	51, // 20: aether.admin.v1.ListRulesResponse.rules:type_name -> aether.admin.v1.Rule
-	51, // 21: aether.admin.v1.RemoveRuleResponse.rule:type_name -> aether.admin.v1.Rule
-	51, // 22: aether.admin.v1.ExplainSendResponse.rules:type_name -> aether.admin.v1.Rule
-	63, // 23: aether.admin.v1.ListAuditResponse.records:type_name -> aether.admin.v1.AuditRecord
-	76, // 24: aether.admin.v1.Task.metadata:type_name -> aether.admin.v1.Task.MetadataEntry
-	64, // 25: aether.admin.v1.ListTasksResponse.tasks:type_name -> aether.admin.v1.Task
-	64, // 26: aether.admin.v1.GetTaskResponse.task:type_name -> aether.admin.v1.Task
-	69, // 27: aether.admin.v1.GetTaskResponse.events:type_name -> aether.admin.v1.StoredEvent
-	64, // 28: aether.admin.v1.MoveTaskResponse.task:type_name -> aether.admin.v1.Task
-	64, // 29: aether.admin.v1.WatchTaskResponse.task:type_name -> aether.admin.v1.Task
-	74, // 30: aether.admin.v1.WatchTaskResponse.progress:type_name -> aether.admin.v1.TaskProgress
-	0,  // 31: aether.admin.v1.Admin.ServerInfo:input_type -> aether.admin.v1.ServerInfoRequest
-	3,  // 32: aether.admin.v1.Admin.ListSessions:input_type -> aether.admin.v1.ListSessionsRequest
-	5,  // 33: aether.admin.v1.Admin.KickSession:input_type -> aether.admin.v1.KickSessionRequest
-	7,  // 34: aether.admin.v1.Admin.Tail:input_type -> aether.admin.v1.TailRequest
-	11, // 35: aether.admin.v1.Admin.ListTopics:input_type -> aether.admin.v1.ListTopicsRequest
-	14, // 36: aether.admin.v1.Admin.FindMessage:input_type -> aether.admin.v1.FindMessageRequest
-	17, // 37: aether.admin.v1.Admin.PeekMail:input_type -> aether.admin.v1.PeekMailRequest
-	19, // 38: aether.admin.v1.Admin.SkipMail:input_type -> aether.admin.v1.SkipMailRequest
-	21, // 39: aether.admin.v1.Admin.ReplayMail:input_type -> aether.admin.v1.ReplayMailRequest
-	24, // 40: aether.admin.v1.Admin.ListDeadLetters:input_type -> aether.admin.v1.ListDeadLettersRequest
-	26, // 41: aether.admin.v1.Admin.ReplayDeadLetter:input_type -> aether.admin.v1.ReplayDeadLetterRequest
-	28, // 42: aether.admin.v1.Admin.PurgeDeadLetters:input_type -> aether.admin.v1.PurgeDeadLettersRequest
-	77, // 43: aether.admin.v1.Admin.ListPools:input_type -> aether.admin.v1.ListPoolsRequest
-	78, // 44: aether.admin.v1.Admin.DeletePool:input_type -> aether.admin.v1.DeletePoolRequest
-	31, // 45: aether.admin.v1.Admin.CreateKey:input_type -> aether.admin.v1.CreateKeyRequest
-	33, // 46: aether.admin.v1.Admin.ListKeys:input_type -> aether.admin.v1.ListKeysRequest
-	35, // 47: aether.admin.v1.Admin.RevokeKey:input_type -> aether.admin.v1.RevokeKeyRequest
-	37, // 48: aether.admin.v1.Admin.Revoke:input_type -> aether.admin.v1.RevokeRequest
-	40, // 49: aether.admin.v1.Admin.CreateWorkspace:input_type -> aether.admin.v1.CreateWorkspaceRequest
-	42, // 50: aether.admin.v1.Admin.ListWorkspaces:input_type -> aether.admin.v1.ListWorkspacesRequest
-	44, // 51: aether.admin.v1.Admin.DeleteWorkspace:input_type -> aether.admin.v1.DeleteWorkspaceRequest
-	47, // 52: aether.admin.v1.Admin.ListMembers:input_type -> aether.admin.v1.ListMembersRequest
-	49, // 53: aether.admin.v1.Admin.RuleMember:input_type -> aether.admin.v1.RuleMemberRequest
-	52, // 54: aether.admin.v1.Admin.AddRule:input_type -> aether.admin.v1.AddRuleRequest
-	55, // 55: aether.admin.v1.Admin.ListRules:input_type -> aether.admin.v1.ListRulesRequest
-	57, // 56: aether.admin.v1.Admin.RemoveRule:input_type -> aether.admin.v1.RemoveRuleRequest
-	59, // 57: aether.admin.v1.Admin.ExplainSend:input_type -> aether.admin.v1.ExplainSendRequest
-	79, // 58: aether.admin.v1.Admin.RegisterImplementation:input_type -> aether.admin.v1.RegisterImplementationRequest
-	80, // 59: aether.admin.v1.Admin.ListImplementations:input_type -> aether.admin.v1.ListImplementationsRequest
-	81, // 60: aether.admin.v1.Admin.RemoveImplementation:input_type -> aether.admin.v1.RemoveImplementationRequest
-	61, // 61: aether.admin.v1.Admin.ListAudit:input_type -> aether.admin.v1.ListAuditRequest
-	82, // 62: aether.admin.v1.Admin.ListGrants:input_type -> aether.admin.v1.ListGrantsRequest
-	83, // 63: aether.admin.v1.Admin.RevokeGrant:input_type -> aether.admin.v1.RevokeGrantRequest
-	84, // 64: aether.admin.v1.Admin.IssueGrant:input_type -> aether.admin.v1.IssueGrantRequest
-	65, // 65: aether.admin.v1.Admin.ListTasks:input_type -> aether.admin.v1.ListTasksRequest
-	67, // 66: aether.admin.v1.Admin.GetTask:input_type -> aether.admin.v1.GetTaskRequest
-	70, // 67: aether.admin.v1.Admin.MoveTask:input_type -> aether.admin.v1.MoveTaskRequest
-	72, // 68: aether.admin.v1.Admin.WatchTask:input_type -> aether.admin.v1.WatchTaskRequest
-	85, // 69: aether.admin.v1.Admin.Overview:input_type -> aether.admin.v1.OverviewRequest
-	86, // 70: aether.admin.v1.Admin.OpenConsole:input_type -> aether.admin.v1.OpenConsoleRequest
-	1,  // 71: aether.admin.v1.Admin.ServerInfo:output_type -> aether.admin.v1.ServerInfoResponse
-	4,  // 72: aether.admin.v1.Admin.ListSessions:output_type -> aether.admin.v1.ListSessionsResponse
-	6,  // 73: aether.admin.v1.Admin.KickSession:output_type -> aether.admin.v1.KickSessionResponse
-	8,  // 74: aether.admin.v1.Admin.Tail:output_type -> aether.admin.v1.TailResponse
-	12, // 75: aether.admin.v1.Admin.ListTopics:output_type -> aether.admin.v1.ListTopicsResponse
-	15, // 76: aether.admin.v1.Admin.FindMessage:output_type -> aether.admin.v1.FindMessageResponse
-	18, // 77: aether.admin.v1.Admin.PeekMail:output_type -> aether.admin.v1.PeekMailResponse
-	20, // 78: aether.admin.v1.Admin.SkipMail:output_type -> aether.admin.v1.SkipMailResponse
-	22, // 79: aether.admin.v1.Admin.ReplayMail:output_type -> aether.admin.v1.ReplayMailResponse
-	25, // 80: aether.admin.v1.Admin.ListDeadLetters:output_type -> aether.admin.v1.ListDeadLettersResponse
-	27, // 81: aether.admin.v1.Admin.ReplayDeadLetter:output_type -> aether.admin.v1.ReplayDeadLetterResponse
-	29, // 82: aether.admin.v1.Admin.PurgeDeadLetters:output_type -> aether.admin.v1.PurgeDeadLettersResponse
-	87, // 83: aether.admin.v1.Admin.ListPools:output_type -> aether.admin.v1.ListPoolsResponse
-	88, // 84: aether.admin.v1.Admin.DeletePool:output_type -> aether.admin.v1.DeletePoolResponse
-	32, // 85: aether.admin.v1.Admin.CreateKey:output_type -> aether.admin.v1.CreateKeyResponse
-	34, // 86: aether.admin.v1.Admin.ListKeys:output_type -> aether.admin.v1.ListKeysResponse
-	36, // 87: aether.admin.v1.Admin.RevokeKey:output_type -> aether.admin.v1.RevokeKeyResponse
-	38, // 88: aether.admin.v1.Admin.Revoke:output_type -> aether.admin.v1.RevokeResponse
-	41, // 89: aether.admin.v1.Admin.CreateWorkspace:output_type -> aether.admin.v1.CreateWorkspaceResponse
-	43, // 90: aether.admin.v1.Admin.ListWorkspaces:output_type -> aether.admin.v1.ListWorkspacesResponse
-	45, // 91: aether.admin.v1.Admin.DeleteWorkspace:output_type -> aether.admin.v1.DeleteWorkspaceResponse
-	48, // 92: aether.admin.v1.Admin.ListMembers:output_type -> aether.admin.v1.ListMembersResponse
-	50, // 93: aether.admin.v1.Admin.RuleMember:output_type -> aether.admin.v1.RuleMemberResponse
-	53, // 94: aether.admin.v1.Admin.AddRule:output_type -> aether.admin.v1.AddRuleResponse
-	56, // 95: aether.admin.v1.Admin.ListRules:output_type -> aether.admin.v1.ListRulesResponse
-	58, // 96: aether.admin.v1.Admin.RemoveRule:output_type -> aether.admin.v1.RemoveRuleResponse
-	60, // 97: aether.admin.v1.Admin.ExplainSend:output_type -> aether.admin.v1.ExplainSendResponse
-	89, // 98: aether.admin.v1.Admin.RegisterImplementation:output_type -> aether.admin.v1.RegisterImplementationResponse
-	90, // 99: aether.admin.v1.Admin.ListImplementations:output_type -> aether.admin.v1.ListImplementationsResponse
-	91, // 100: aether.admin.v1.Admin.RemoveImplementation:output_type -> aether.admin.v1.RemoveImplementationResponse
-	62, // 101: aether.admin.v1.Admin.ListAudit:output_type -> aether.admin.v1.ListAuditResponse
-	92, // 102: aether.admin.v1.Admin.ListGrants:output_type -> aether.admin.v1.ListGrantsResponse
-	93, // 103: aether.admin.v1.Admin.RevokeGrant:output_type -> aether.admin.v1.RevokeGrantResponse
-	94, // 104: aether.admin.v1.Admin.IssueGrant:output_type -> aether.admin.v1.IssueGrantResponse
-	66, // 105: aether.admin.v1.Admin.ListTasks:output_type -> aether.admin.v1.ListTasksResponse
-	68, // 106: aether.admin.v1.Admin.GetTask:output_type -> aether.admin.v1.GetTaskResponse
-	71, // 107: aether.admin.v1.Admin.MoveTask:output_type -> aether.admin.v1.MoveTaskResponse
-	73, // 108: aether.admin.v1.Admin.WatchTask:output_type -> aether.admin.v1.WatchTaskResponse
-	95, // 109: aether.admin.v1.Admin.Overview:output_type -> aether.admin.v1.OverviewResponse
-	96, // 110: aether.admin.v1.Admin.OpenConsole:output_type -> aether.admin.v1.OpenConsoleResponse
-	71, // [71:111] is the sub-list for method output_type
-	31, // [31:71] is the sub-list for method input_type
-	31, // [31:31] is the sub-list for extension type_name
-	31, // [31:31] is the sub-list for extension extendee
-	0,  // [0:31] is the sub-list for field type_name
+	2,   // 0: aether.admin.v1.ListSessionsResponse.sessions:type_name -> aether.admin.v1.Session
+	2,   // 1: aether.admin.v1.KickSessionResponse.sessions:type_name -> aether.admin.v1.Session
+	9,   // 2: aether.admin.v1.TailResponse.message:type_name -> aether.admin.v1.StoredMessage
+	77,  // 3: aether.admin.v1.StoredMessage.metadata:type_name -> aether.admin.v1.StoredMessage.MetadataEntry
+	10,  // 4: aether.admin.v1.StoredMessage.progress:type_name -> aether.admin.v1.StoredProgress
+	13,  // 5: aether.admin.v1.ListTopicsResponse.topics:type_name -> aether.admin.v1.Topic
+	16,  // 6: aether.admin.v1.FindMessageResponse.messages:type_name -> aether.admin.v1.MessagePlace
+	9,   // 7: aether.admin.v1.PeekMailResponse.messages:type_name -> aether.admin.v1.StoredMessage
+	9,   // 8: aether.admin.v1.DeadLetter.message:type_name -> aether.admin.v1.StoredMessage
+	23,  // 9: aether.admin.v1.ListDeadLettersResponse.dead_letters:type_name -> aether.admin.v1.DeadLetter
+	23,  // 10: aether.admin.v1.GetDeadLetterResponse.dead_letter:type_name -> aether.admin.v1.DeadLetter
+	32,  // 11: aether.admin.v1.CreateKeyRequest.key:type_name -> aether.admin.v1.Key
+	32,  // 12: aether.admin.v1.CreateKeyResponse.key:type_name -> aether.admin.v1.Key
+	32,  // 13: aether.admin.v1.ListKeysResponse.keys:type_name -> aether.admin.v1.Key
+	32,  // 14: aether.admin.v1.RevokeKeyResponse.key:type_name -> aether.admin.v1.Key
+	41,  // 15: aether.admin.v1.CreateWorkspaceResponse.workspace:type_name -> aether.admin.v1.Workspace
+	41,  // 16: aether.admin.v1.ListWorkspacesResponse.workspaces:type_name -> aether.admin.v1.Workspace
+	48,  // 17: aether.admin.v1.ListMembersResponse.members:type_name -> aether.admin.v1.Member
+	53,  // 18: aether.admin.v1.AddRuleRequest.rule:type_name -> aether.admin.v1.Rule
+	53,  // 19: aether.admin.v1.AddRuleResponse.rule:type_name -> aether.admin.v1.Rule
+	56,  // 20: aether.admin.v1.AddRuleResponse.warnings:type_name -> aether.admin.v1.RuleWarning
+	53,  // 21: aether.admin.v1.ListRulesResponse.rules:type_name -> aether.admin.v1.Rule
+	53,  // 22: aether.admin.v1.RemoveRuleResponse.rule:type_name -> aether.admin.v1.Rule
+	53,  // 23: aether.admin.v1.ExplainSendResponse.rules:type_name -> aether.admin.v1.Rule
+	65,  // 24: aether.admin.v1.ListAuditResponse.records:type_name -> aether.admin.v1.AuditRecord
+	78,  // 25: aether.admin.v1.Task.metadata:type_name -> aether.admin.v1.Task.MetadataEntry
+	66,  // 26: aether.admin.v1.ListTasksResponse.tasks:type_name -> aether.admin.v1.Task
+	66,  // 27: aether.admin.v1.GetTaskResponse.task:type_name -> aether.admin.v1.Task
+	71,  // 28: aether.admin.v1.GetTaskResponse.events:type_name -> aether.admin.v1.StoredEvent
+	66,  // 29: aether.admin.v1.MoveTaskResponse.task:type_name -> aether.admin.v1.Task
+	66,  // 30: aether.admin.v1.WatchTaskResponse.task:type_name -> aether.admin.v1.Task
+	76,  // 31: aether.admin.v1.WatchTaskResponse.progress:type_name -> aether.admin.v1.TaskProgress
+	0,   // 32: aether.admin.v1.Admin.ServerInfo:input_type -> aether.admin.v1.ServerInfoRequest
+	3,   // 33: aether.admin.v1.Admin.ListSessions:input_type -> aether.admin.v1.ListSessionsRequest
+	5,   // 34: aether.admin.v1.Admin.KickSession:input_type -> aether.admin.v1.KickSessionRequest
+	7,   // 35: aether.admin.v1.Admin.Tail:input_type -> aether.admin.v1.TailRequest
+	11,  // 36: aether.admin.v1.Admin.ListTopics:input_type -> aether.admin.v1.ListTopicsRequest
+	79,  // 37: aether.admin.v1.Admin.ListBacklogs:input_type -> aether.admin.v1.ListBacklogsRequest
+	80,  // 38: aether.admin.v1.Admin.Totals:input_type -> aether.admin.v1.TotalsRequest
+	14,  // 39: aether.admin.v1.Admin.FindMessage:input_type -> aether.admin.v1.FindMessageRequest
+	17,  // 40: aether.admin.v1.Admin.PeekMail:input_type -> aether.admin.v1.PeekMailRequest
+	19,  // 41: aether.admin.v1.Admin.SkipMail:input_type -> aether.admin.v1.SkipMailRequest
+	21,  // 42: aether.admin.v1.Admin.ReplayMail:input_type -> aether.admin.v1.ReplayMailRequest
+	24,  // 43: aether.admin.v1.Admin.ListDeadLetters:input_type -> aether.admin.v1.ListDeadLettersRequest
+	26,  // 44: aether.admin.v1.Admin.GetDeadLetter:input_type -> aether.admin.v1.GetDeadLetterRequest
+	28,  // 45: aether.admin.v1.Admin.ReplayDeadLetter:input_type -> aether.admin.v1.ReplayDeadLetterRequest
+	30,  // 46: aether.admin.v1.Admin.PurgeDeadLetters:input_type -> aether.admin.v1.PurgeDeadLettersRequest
+	81,  // 47: aether.admin.v1.Admin.ListPools:input_type -> aether.admin.v1.ListPoolsRequest
+	82,  // 48: aether.admin.v1.Admin.DeletePool:input_type -> aether.admin.v1.DeletePoolRequest
+	33,  // 49: aether.admin.v1.Admin.CreateKey:input_type -> aether.admin.v1.CreateKeyRequest
+	35,  // 50: aether.admin.v1.Admin.ListKeys:input_type -> aether.admin.v1.ListKeysRequest
+	37,  // 51: aether.admin.v1.Admin.RevokeKey:input_type -> aether.admin.v1.RevokeKeyRequest
+	39,  // 52: aether.admin.v1.Admin.Revoke:input_type -> aether.admin.v1.RevokeRequest
+	42,  // 53: aether.admin.v1.Admin.CreateWorkspace:input_type -> aether.admin.v1.CreateWorkspaceRequest
+	44,  // 54: aether.admin.v1.Admin.ListWorkspaces:input_type -> aether.admin.v1.ListWorkspacesRequest
+	46,  // 55: aether.admin.v1.Admin.DeleteWorkspace:input_type -> aether.admin.v1.DeleteWorkspaceRequest
+	49,  // 56: aether.admin.v1.Admin.ListMembers:input_type -> aether.admin.v1.ListMembersRequest
+	51,  // 57: aether.admin.v1.Admin.RuleMember:input_type -> aether.admin.v1.RuleMemberRequest
+	54,  // 58: aether.admin.v1.Admin.AddRule:input_type -> aether.admin.v1.AddRuleRequest
+	57,  // 59: aether.admin.v1.Admin.ListRules:input_type -> aether.admin.v1.ListRulesRequest
+	59,  // 60: aether.admin.v1.Admin.RemoveRule:input_type -> aether.admin.v1.RemoveRuleRequest
+	61,  // 61: aether.admin.v1.Admin.ExplainSend:input_type -> aether.admin.v1.ExplainSendRequest
+	83,  // 62: aether.admin.v1.Admin.RegisterImplementation:input_type -> aether.admin.v1.RegisterImplementationRequest
+	84,  // 63: aether.admin.v1.Admin.ListImplementations:input_type -> aether.admin.v1.ListImplementationsRequest
+	85,  // 64: aether.admin.v1.Admin.RemoveImplementation:input_type -> aether.admin.v1.RemoveImplementationRequest
+	63,  // 65: aether.admin.v1.Admin.ListAudit:input_type -> aether.admin.v1.ListAuditRequest
+	86,  // 66: aether.admin.v1.Admin.ListGrants:input_type -> aether.admin.v1.ListGrantsRequest
+	87,  // 67: aether.admin.v1.Admin.RevokeGrant:input_type -> aether.admin.v1.RevokeGrantRequest
+	88,  // 68: aether.admin.v1.Admin.IssueGrant:input_type -> aether.admin.v1.IssueGrantRequest
+	67,  // 69: aether.admin.v1.Admin.ListTasks:input_type -> aether.admin.v1.ListTasksRequest
+	89,  // 70: aether.admin.v1.Admin.ListTaskQueues:input_type -> aether.admin.v1.ListTaskQueuesRequest
+	69,  // 71: aether.admin.v1.Admin.GetTask:input_type -> aether.admin.v1.GetTaskRequest
+	72,  // 72: aether.admin.v1.Admin.MoveTask:input_type -> aether.admin.v1.MoveTaskRequest
+	74,  // 73: aether.admin.v1.Admin.WatchTask:input_type -> aether.admin.v1.WatchTaskRequest
+	90,  // 74: aether.admin.v1.Admin.Overview:input_type -> aether.admin.v1.OverviewRequest
+	91,  // 75: aether.admin.v1.Admin.OpenConsole:input_type -> aether.admin.v1.OpenConsoleRequest
+	1,   // 76: aether.admin.v1.Admin.ServerInfo:output_type -> aether.admin.v1.ServerInfoResponse
+	4,   // 77: aether.admin.v1.Admin.ListSessions:output_type -> aether.admin.v1.ListSessionsResponse
+	6,   // 78: aether.admin.v1.Admin.KickSession:output_type -> aether.admin.v1.KickSessionResponse
+	8,   // 79: aether.admin.v1.Admin.Tail:output_type -> aether.admin.v1.TailResponse
+	12,  // 80: aether.admin.v1.Admin.ListTopics:output_type -> aether.admin.v1.ListTopicsResponse
+	92,  // 81: aether.admin.v1.Admin.ListBacklogs:output_type -> aether.admin.v1.ListBacklogsResponse
+	93,  // 82: aether.admin.v1.Admin.Totals:output_type -> aether.admin.v1.TotalsResponse
+	15,  // 83: aether.admin.v1.Admin.FindMessage:output_type -> aether.admin.v1.FindMessageResponse
+	18,  // 84: aether.admin.v1.Admin.PeekMail:output_type -> aether.admin.v1.PeekMailResponse
+	20,  // 85: aether.admin.v1.Admin.SkipMail:output_type -> aether.admin.v1.SkipMailResponse
+	22,  // 86: aether.admin.v1.Admin.ReplayMail:output_type -> aether.admin.v1.ReplayMailResponse
+	25,  // 87: aether.admin.v1.Admin.ListDeadLetters:output_type -> aether.admin.v1.ListDeadLettersResponse
+	27,  // 88: aether.admin.v1.Admin.GetDeadLetter:output_type -> aether.admin.v1.GetDeadLetterResponse
+	29,  // 89: aether.admin.v1.Admin.ReplayDeadLetter:output_type -> aether.admin.v1.ReplayDeadLetterResponse
+	31,  // 90: aether.admin.v1.Admin.PurgeDeadLetters:output_type -> aether.admin.v1.PurgeDeadLettersResponse
+	94,  // 91: aether.admin.v1.Admin.ListPools:output_type -> aether.admin.v1.ListPoolsResponse
+	95,  // 92: aether.admin.v1.Admin.DeletePool:output_type -> aether.admin.v1.DeletePoolResponse
+	34,  // 93: aether.admin.v1.Admin.CreateKey:output_type -> aether.admin.v1.CreateKeyResponse
+	36,  // 94: aether.admin.v1.Admin.ListKeys:output_type -> aether.admin.v1.ListKeysResponse
+	38,  // 95: aether.admin.v1.Admin.RevokeKey:output_type -> aether.admin.v1.RevokeKeyResponse
+	40,  // 96: aether.admin.v1.Admin.Revoke:output_type -> aether.admin.v1.RevokeResponse
+	43,  // 97: aether.admin.v1.Admin.CreateWorkspace:output_type -> aether.admin.v1.CreateWorkspaceResponse
+	45,  // 98: aether.admin.v1.Admin.ListWorkspaces:output_type -> aether.admin.v1.ListWorkspacesResponse
+	47,  // 99: aether.admin.v1.Admin.DeleteWorkspace:output_type -> aether.admin.v1.DeleteWorkspaceResponse
+	50,  // 100: aether.admin.v1.Admin.ListMembers:output_type -> aether.admin.v1.ListMembersResponse
+	52,  // 101: aether.admin.v1.Admin.RuleMember:output_type -> aether.admin.v1.RuleMemberResponse
+	55,  // 102: aether.admin.v1.Admin.AddRule:output_type -> aether.admin.v1.AddRuleResponse
+	58,  // 103: aether.admin.v1.Admin.ListRules:output_type -> aether.admin.v1.ListRulesResponse
+	60,  // 104: aether.admin.v1.Admin.RemoveRule:output_type -> aether.admin.v1.RemoveRuleResponse
+	62,  // 105: aether.admin.v1.Admin.ExplainSend:output_type -> aether.admin.v1.ExplainSendResponse
+	96,  // 106: aether.admin.v1.Admin.RegisterImplementation:output_type -> aether.admin.v1.RegisterImplementationResponse
+	97,  // 107: aether.admin.v1.Admin.ListImplementations:output_type -> aether.admin.v1.ListImplementationsResponse
+	98,  // 108: aether.admin.v1.Admin.RemoveImplementation:output_type -> aether.admin.v1.RemoveImplementationResponse
+	64,  // 109: aether.admin.v1.Admin.ListAudit:output_type -> aether.admin.v1.ListAuditResponse
+	99,  // 110: aether.admin.v1.Admin.ListGrants:output_type -> aether.admin.v1.ListGrantsResponse
+	100, // 111: aether.admin.v1.Admin.RevokeGrant:output_type -> aether.admin.v1.RevokeGrantResponse
+	101, // 112: aether.admin.v1.Admin.IssueGrant:output_type -> aether.admin.v1.IssueGrantResponse
+	68,  // 113: aether.admin.v1.Admin.ListTasks:output_type -> aether.admin.v1.ListTasksResponse
+	102, // 114: aether.admin.v1.Admin.ListTaskQueues:output_type -> aether.admin.v1.ListTaskQueuesResponse
+	70,  // 115: aether.admin.v1.Admin.GetTask:output_type -> aether.admin.v1.GetTaskResponse
+	73,  // 116: aether.admin.v1.Admin.MoveTask:output_type -> aether.admin.v1.MoveTaskResponse
+	75,  // 117: aether.admin.v1.Admin.WatchTask:output_type -> aether.admin.v1.WatchTaskResponse
+	103, // 118: aether.admin.v1.Admin.Overview:output_type -> aether.admin.v1.OverviewResponse
+	104, // 119: aether.admin.v1.Admin.OpenConsole:output_type -> aether.admin.v1.OpenConsoleResponse
+	76,  // [76:120] is the sub-list for method output_type
+	32,  // [32:76] is the sub-list for method input_type
+	32,  // [32:32] is the sub-list for extension type_name
+	32,  // [32:32] is the sub-list for extension extendee
+	0,   // [0:32] is the sub-list for field type_name
 }
 
 func init() { file_aether_admin_v1_admin_proto_init() }
@@ -5963,6 +6158,7 @@ func file_aether_admin_v1_admin_proto_init() {
 	file_aether_admin_v1_grants_proto_init()
 	file_aether_admin_v1_implementations_proto_init()
 	file_aether_admin_v1_pools_proto_init()
+	file_aether_admin_v1_totals_proto_init()
 	file_aether_admin_v1_admin_proto_msgTypes[19].OneofWrappers = []any{
 		(*SkipMailRequest_Count)(nil),
 		(*SkipMailRequest_ToPosition)(nil),
@@ -5972,7 +6168,7 @@ func file_aether_admin_v1_admin_proto_init() {
 		(*ReplayMailRequest_FromPosition)(nil),
 		(*ReplayMailRequest_SinceMs)(nil),
 	}
-	file_aether_admin_v1_admin_proto_msgTypes[28].OneofWrappers = []any{
+	file_aether_admin_v1_admin_proto_msgTypes[30].OneofWrappers = []any{
 		(*PurgeDeadLettersRequest_Position)(nil),
 		(*PurgeDeadLettersRequest_ToPosition)(nil),
 		(*PurgeDeadLettersRequest_All)(nil),
@@ -5983,7 +6179,7 @@ func file_aether_admin_v1_admin_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_aether_admin_v1_admin_proto_rawDesc), len(file_aether_admin_v1_admin_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   77,
+			NumMessages:   79,
 			NumExtensions: 0,
 			NumServices:   1,
 		},

@@ -30,11 +30,14 @@ const (
 	Admin_KickSession_FullMethodName            = "/aether.admin.v1.Admin/KickSession"
 	Admin_Tail_FullMethodName                   = "/aether.admin.v1.Admin/Tail"
 	Admin_ListTopics_FullMethodName             = "/aether.admin.v1.Admin/ListTopics"
+	Admin_ListBacklogs_FullMethodName           = "/aether.admin.v1.Admin/ListBacklogs"
+	Admin_Totals_FullMethodName                 = "/aether.admin.v1.Admin/Totals"
 	Admin_FindMessage_FullMethodName            = "/aether.admin.v1.Admin/FindMessage"
 	Admin_PeekMail_FullMethodName               = "/aether.admin.v1.Admin/PeekMail"
 	Admin_SkipMail_FullMethodName               = "/aether.admin.v1.Admin/SkipMail"
 	Admin_ReplayMail_FullMethodName             = "/aether.admin.v1.Admin/ReplayMail"
 	Admin_ListDeadLetters_FullMethodName        = "/aether.admin.v1.Admin/ListDeadLetters"
+	Admin_GetDeadLetter_FullMethodName          = "/aether.admin.v1.Admin/GetDeadLetter"
 	Admin_ReplayDeadLetter_FullMethodName       = "/aether.admin.v1.Admin/ReplayDeadLetter"
 	Admin_PurgeDeadLetters_FullMethodName       = "/aether.admin.v1.Admin/PurgeDeadLetters"
 	Admin_ListPools_FullMethodName              = "/aether.admin.v1.Admin/ListPools"
@@ -60,6 +63,7 @@ const (
 	Admin_RevokeGrant_FullMethodName            = "/aether.admin.v1.Admin/RevokeGrant"
 	Admin_IssueGrant_FullMethodName             = "/aether.admin.v1.Admin/IssueGrant"
 	Admin_ListTasks_FullMethodName              = "/aether.admin.v1.Admin/ListTasks"
+	Admin_ListTaskQueues_FullMethodName         = "/aether.admin.v1.Admin/ListTaskQueues"
 	Admin_GetTask_FullMethodName                = "/aether.admin.v1.Admin/GetTask"
 	Admin_MoveTask_FullMethodName               = "/aether.admin.v1.Admin/MoveTask"
 	Admin_WatchTask_FullMethodName              = "/aether.admin.v1.Admin/WatchTask"
@@ -88,6 +92,10 @@ type AdminClient interface {
 	// ListTopics lists the addresses that have or had a backlog, or recent traffic, with the backlog
 	// of each.
 	ListTopics(ctx context.Context, in *ListTopicsRequest, opts ...grpc.CallOption) (*ListTopicsResponse, error)
+	// ListBacklogs ranks the addresses and pools that have pending messages, by size or by age.
+	ListBacklogs(ctx context.Context, in *ListBacklogsRequest, opts ...grpc.CallOption) (*ListBacklogsResponse, error)
+	// Totals counts the pending messages, the queued tasks and the dead letters.
+	Totals(ctx context.Context, in *TotalsRequest, opts ...grpc.CallOption) (*TotalsResponse, error)
 	// FindMessage returns the status of a message; see MessagePlace.state.
 	FindMessage(ctx context.Context, in *FindMessageRequest, opts ...grpc.CallOption) (*FindMessageResponse, error)
 	// PeekMail lists the pending messages of an address, oldest first, without consuming them.
@@ -100,6 +108,9 @@ type AdminClient interface {
 	ReplayMail(ctx context.Context, in *ReplayMailRequest, opts ...grpc.CallOption) (*ReplayMailResponse, error)
 	// ListDeadLetters lists the dead-letter queue without consuming it.
 	ListDeadLetters(ctx context.Context, in *ListDeadLettersRequest, opts ...grpc.CallOption) (*ListDeadLettersResponse, error)
+	// GetDeadLetter returns one dead letter. NOT_FOUND: no such dead letter; ALREADY_EXISTS: it was
+	// replayed.
+	GetDeadLetter(ctx context.Context, in *GetDeadLetterRequest, opts ...grpc.CallOption) (*GetDeadLetterResponse, error)
 	// ReplayDeadLetter resends a dead letter to its address. NOT_FOUND: no such dead letter;
 	// ALREADY_EXISTS: it was already replayed; FAILED_PRECONDITION: its sender is no longer allowed
 	// to send it, or its pool has no consumers.
@@ -159,6 +170,8 @@ type AdminClient interface {
 	IssueGrant(ctx context.Context, in *IssueGrantRequest, opts ...grpc.CallOption) (*IssueGrantResponse, error)
 	// ListTasks lists tasks, newest first.
 	ListTasks(ctx context.Context, in *ListTasksRequest, opts ...grpc.CallOption) (*ListTasksResponse, error)
+	// ListTaskQueues counts the queued tasks by the workers that they wait for.
+	ListTaskQueues(ctx context.Context, in *ListTaskQueuesRequest, opts ...grpc.CallOption) (*ListTaskQueuesResponse, error)
 	// GetTask returns a task. NOT_FOUND: no such task.
 	GetTask(ctx context.Context, in *GetTaskRequest, opts ...grpc.CallOption) (*GetTaskResponse, error)
 	// MoveTask retries or cancels a task. INVALID_ARGUMENT: the task's state does not allow it.
@@ -239,6 +252,26 @@ func (c *adminClient) ListTopics(ctx context.Context, in *ListTopicsRequest, opt
 	return out, nil
 }
 
+func (c *adminClient) ListBacklogs(ctx context.Context, in *ListBacklogsRequest, opts ...grpc.CallOption) (*ListBacklogsResponse, error) {
+	cOpts := append([]grpc.CallOption{grpc.StaticMethod()}, opts...)
+	out := new(ListBacklogsResponse)
+	err := c.cc.Invoke(ctx, Admin_ListBacklogs_FullMethodName, in, out, cOpts...)
+	if err != nil {
+		return nil, err
+	}
+	return out, nil
+}
+
+func (c *adminClient) Totals(ctx context.Context, in *TotalsRequest, opts ...grpc.CallOption) (*TotalsResponse, error) {
+	cOpts := append([]grpc.CallOption{grpc.StaticMethod()}, opts...)
+	out := new(TotalsResponse)
+	err := c.cc.Invoke(ctx, Admin_Totals_FullMethodName, in, out, cOpts...)
+	if err != nil {
+		return nil, err
+	}
+	return out, nil
+}
+
 func (c *adminClient) FindMessage(ctx context.Context, in *FindMessageRequest, opts ...grpc.CallOption) (*FindMessageResponse, error) {
 	cOpts := append([]grpc.CallOption{grpc.StaticMethod()}, opts...)
 	out := new(FindMessageResponse)
@@ -283,6 +316,16 @@ func (c *adminClient) ListDeadLetters(ctx context.Context, in *ListDeadLettersRe
 	cOpts := append([]grpc.CallOption{grpc.StaticMethod()}, opts...)
 	out := new(ListDeadLettersResponse)
 	err := c.cc.Invoke(ctx, Admin_ListDeadLetters_FullMethodName, in, out, cOpts...)
+	if err != nil {
+		return nil, err
+	}
+	return out, nil
+}
+
+func (c *adminClient) GetDeadLetter(ctx context.Context, in *GetDeadLetterRequest, opts ...grpc.CallOption) (*GetDeadLetterResponse, error) {
+	cOpts := append([]grpc.CallOption{grpc.StaticMethod()}, opts...)
+	out := new(GetDeadLetterResponse)
+	err := c.cc.Invoke(ctx, Admin_GetDeadLetter_FullMethodName, in, out, cOpts...)
 	if err != nil {
 		return nil, err
 	}
@@ -539,6 +582,16 @@ func (c *adminClient) ListTasks(ctx context.Context, in *ListTasksRequest, opts 
 	return out, nil
 }
 
+func (c *adminClient) ListTaskQueues(ctx context.Context, in *ListTaskQueuesRequest, opts ...grpc.CallOption) (*ListTaskQueuesResponse, error) {
+	cOpts := append([]grpc.CallOption{grpc.StaticMethod()}, opts...)
+	out := new(ListTaskQueuesResponse)
+	err := c.cc.Invoke(ctx, Admin_ListTaskQueues_FullMethodName, in, out, cOpts...)
+	if err != nil {
+		return nil, err
+	}
+	return out, nil
+}
+
 func (c *adminClient) GetTask(ctx context.Context, in *GetTaskRequest, opts ...grpc.CallOption) (*GetTaskResponse, error) {
 	cOpts := append([]grpc.CallOption{grpc.StaticMethod()}, opts...)
 	out := new(GetTaskResponse)
@@ -619,6 +672,10 @@ type AdminServer interface {
 	// ListTopics lists the addresses that have or had a backlog, or recent traffic, with the backlog
 	// of each.
 	ListTopics(context.Context, *ListTopicsRequest) (*ListTopicsResponse, error)
+	// ListBacklogs ranks the addresses and pools that have pending messages, by size or by age.
+	ListBacklogs(context.Context, *ListBacklogsRequest) (*ListBacklogsResponse, error)
+	// Totals counts the pending messages, the queued tasks and the dead letters.
+	Totals(context.Context, *TotalsRequest) (*TotalsResponse, error)
 	// FindMessage returns the status of a message; see MessagePlace.state.
 	FindMessage(context.Context, *FindMessageRequest) (*FindMessageResponse, error)
 	// PeekMail lists the pending messages of an address, oldest first, without consuming them.
@@ -631,6 +688,9 @@ type AdminServer interface {
 	ReplayMail(context.Context, *ReplayMailRequest) (*ReplayMailResponse, error)
 	// ListDeadLetters lists the dead-letter queue without consuming it.
 	ListDeadLetters(context.Context, *ListDeadLettersRequest) (*ListDeadLettersResponse, error)
+	// GetDeadLetter returns one dead letter. NOT_FOUND: no such dead letter; ALREADY_EXISTS: it was
+	// replayed.
+	GetDeadLetter(context.Context, *GetDeadLetterRequest) (*GetDeadLetterResponse, error)
 	// ReplayDeadLetter resends a dead letter to its address. NOT_FOUND: no such dead letter;
 	// ALREADY_EXISTS: it was already replayed; FAILED_PRECONDITION: its sender is no longer allowed
 	// to send it, or its pool has no consumers.
@@ -690,6 +750,8 @@ type AdminServer interface {
 	IssueGrant(context.Context, *IssueGrantRequest) (*IssueGrantResponse, error)
 	// ListTasks lists tasks, newest first.
 	ListTasks(context.Context, *ListTasksRequest) (*ListTasksResponse, error)
+	// ListTaskQueues counts the queued tasks by the workers that they wait for.
+	ListTaskQueues(context.Context, *ListTaskQueuesRequest) (*ListTaskQueuesResponse, error)
 	// GetTask returns a task. NOT_FOUND: no such task.
 	GetTask(context.Context, *GetTaskRequest) (*GetTaskResponse, error)
 	// MoveTask retries or cancels a task. INVALID_ARGUMENT: the task's state does not allow it.
@@ -726,6 +788,12 @@ func (UnimplementedAdminServer) Tail(*TailRequest, grpc.ServerStreamingServer[Ta
 func (UnimplementedAdminServer) ListTopics(context.Context, *ListTopicsRequest) (*ListTopicsResponse, error) {
 	return nil, status.Error(codes.Unimplemented, "method ListTopics not implemented")
 }
+func (UnimplementedAdminServer) ListBacklogs(context.Context, *ListBacklogsRequest) (*ListBacklogsResponse, error) {
+	return nil, status.Error(codes.Unimplemented, "method ListBacklogs not implemented")
+}
+func (UnimplementedAdminServer) Totals(context.Context, *TotalsRequest) (*TotalsResponse, error) {
+	return nil, status.Error(codes.Unimplemented, "method Totals not implemented")
+}
 func (UnimplementedAdminServer) FindMessage(context.Context, *FindMessageRequest) (*FindMessageResponse, error) {
 	return nil, status.Error(codes.Unimplemented, "method FindMessage not implemented")
 }
@@ -740,6 +808,9 @@ func (UnimplementedAdminServer) ReplayMail(context.Context, *ReplayMailRequest) 
 }
 func (UnimplementedAdminServer) ListDeadLetters(context.Context, *ListDeadLettersRequest) (*ListDeadLettersResponse, error) {
 	return nil, status.Error(codes.Unimplemented, "method ListDeadLetters not implemented")
+}
+func (UnimplementedAdminServer) GetDeadLetter(context.Context, *GetDeadLetterRequest) (*GetDeadLetterResponse, error) {
+	return nil, status.Error(codes.Unimplemented, "method GetDeadLetter not implemented")
 }
 func (UnimplementedAdminServer) ReplayDeadLetter(context.Context, *ReplayDeadLetterRequest) (*ReplayDeadLetterResponse, error) {
 	return nil, status.Error(codes.Unimplemented, "method ReplayDeadLetter not implemented")
@@ -815,6 +886,9 @@ func (UnimplementedAdminServer) IssueGrant(context.Context, *IssueGrantRequest) 
 }
 func (UnimplementedAdminServer) ListTasks(context.Context, *ListTasksRequest) (*ListTasksResponse, error) {
 	return nil, status.Error(codes.Unimplemented, "method ListTasks not implemented")
+}
+func (UnimplementedAdminServer) ListTaskQueues(context.Context, *ListTaskQueuesRequest) (*ListTaskQueuesResponse, error) {
+	return nil, status.Error(codes.Unimplemented, "method ListTaskQueues not implemented")
 }
 func (UnimplementedAdminServer) GetTask(context.Context, *GetTaskRequest) (*GetTaskResponse, error) {
 	return nil, status.Error(codes.Unimplemented, "method GetTask not implemented")
@@ -935,6 +1009,42 @@ func _Admin_ListTopics_Handler(srv interface{}, ctx context.Context, dec func(in
 	return interceptor(ctx, in, info, handler)
 }
 
+func _Admin_ListBacklogs_Handler(srv interface{}, ctx context.Context, dec func(interface{}) error, interceptor grpc.UnaryServerInterceptor) (interface{}, error) {
+	in := new(ListBacklogsRequest)
+	if err := dec(in); err != nil {
+		return nil, err
+	}
+	if interceptor == nil {
+		return srv.(AdminServer).ListBacklogs(ctx, in)
+	}
+	info := &grpc.UnaryServerInfo{
+		Server:     srv,
+		FullMethod: Admin_ListBacklogs_FullMethodName,
+	}
+	handler := func(ctx context.Context, req interface{}) (interface{}, error) {
+		return srv.(AdminServer).ListBacklogs(ctx, req.(*ListBacklogsRequest))
+	}
+	return interceptor(ctx, in, info, handler)
+}
+
+func _Admin_Totals_Handler(srv interface{}, ctx context.Context, dec func(interface{}) error, interceptor grpc.UnaryServerInterceptor) (interface{}, error) {
+	in := new(TotalsRequest)
+	if err := dec(in); err != nil {
+		return nil, err
+	}
+	if interceptor == nil {
+		return srv.(AdminServer).Totals(ctx, in)
+	}
+	info := &grpc.UnaryServerInfo{
+		Server:     srv,
+		FullMethod: Admin_Totals_FullMethodName,
+	}
+	handler := func(ctx context.Context, req interface{}) (interface{}, error) {
+		return srv.(AdminServer).Totals(ctx, req.(*TotalsRequest))
+	}
+	return interceptor(ctx, in, info, handler)
+}
+
 func _Admin_FindMessage_Handler(srv interface{}, ctx context.Context, dec func(interface{}) error, interceptor grpc.UnaryServerInterceptor) (interface{}, error) {
 	in := new(FindMessageRequest)
 	if err := dec(in); err != nil {
@@ -1021,6 +1131,24 @@ func _Admin_ListDeadLetters_Handler(srv interface{}, ctx context.Context, dec fu
 	}
 	handler := func(ctx context.Context, req interface{}) (interface{}, error) {
 		return srv.(AdminServer).ListDeadLetters(ctx, req.(*ListDeadLettersRequest))
+	}
+	return interceptor(ctx, in, info, handler)
+}
+
+func _Admin_GetDeadLetter_Handler(srv interface{}, ctx context.Context, dec func(interface{}) error, interceptor grpc.UnaryServerInterceptor) (interface{}, error) {
+	in := new(GetDeadLetterRequest)
+	if err := dec(in); err != nil {
+		return nil, err
+	}
+	if interceptor == nil {
+		return srv.(AdminServer).GetDeadLetter(ctx, in)
+	}
+	info := &grpc.UnaryServerInfo{
+		Server:     srv,
+		FullMethod: Admin_GetDeadLetter_FullMethodName,
+	}
+	handler := func(ctx context.Context, req interface{}) (interface{}, error) {
+		return srv.(AdminServer).GetDeadLetter(ctx, req.(*GetDeadLetterRequest))
 	}
 	return interceptor(ctx, in, info, handler)
 }
@@ -1475,6 +1603,24 @@ func _Admin_ListTasks_Handler(srv interface{}, ctx context.Context, dec func(int
 	return interceptor(ctx, in, info, handler)
 }
 
+func _Admin_ListTaskQueues_Handler(srv interface{}, ctx context.Context, dec func(interface{}) error, interceptor grpc.UnaryServerInterceptor) (interface{}, error) {
+	in := new(ListTaskQueuesRequest)
+	if err := dec(in); err != nil {
+		return nil, err
+	}
+	if interceptor == nil {
+		return srv.(AdminServer).ListTaskQueues(ctx, in)
+	}
+	info := &grpc.UnaryServerInfo{
+		Server:     srv,
+		FullMethod: Admin_ListTaskQueues_FullMethodName,
+	}
+	handler := func(ctx context.Context, req interface{}) (interface{}, error) {
+		return srv.(AdminServer).ListTaskQueues(ctx, req.(*ListTaskQueuesRequest))
+	}
+	return interceptor(ctx, in, info, handler)
+}
+
 func _Admin_GetTask_Handler(srv interface{}, ctx context.Context, dec func(interface{}) error, interceptor grpc.UnaryServerInterceptor) (interface{}, error) {
 	in := new(GetTaskRequest)
 	if err := dec(in); err != nil {
@@ -1582,6 +1728,14 @@ var Admin_ServiceDesc = grpc.ServiceDesc{
 			Handler:    _Admin_ListTopics_Handler,
 		},
 		{
+			MethodName: "ListBacklogs",
+			Handler:    _Admin_ListBacklogs_Handler,
+		},
+		{
+			MethodName: "Totals",
+			Handler:    _Admin_Totals_Handler,
+		},
+		{
 			MethodName: "FindMessage",
 			Handler:    _Admin_FindMessage_Handler,
 		},
@@ -1600,6 +1754,10 @@ var Admin_ServiceDesc = grpc.ServiceDesc{
 		{
 			MethodName: "ListDeadLetters",
 			Handler:    _Admin_ListDeadLetters_Handler,
+		},
+		{
+			MethodName: "GetDeadLetter",
+			Handler:    _Admin_GetDeadLetter_Handler,
 		},
 		{
 			MethodName: "ReplayDeadLetter",
@@ -1700,6 +1858,10 @@ var Admin_ServiceDesc = grpc.ServiceDesc{
 		{
 			MethodName: "ListTasks",
 			Handler:    _Admin_ListTasks_Handler,
+		},
+		{
+			MethodName: "ListTaskQueues",
+			Handler:    _Admin_ListTaskQueues_Handler,
 		},
 		{
 			MethodName: "GetTask",

@@ -1,0 +1,45 @@
+package store
+
+import "context"
+
+// PendingSegment is a [Segment] with the committed position of its address.
+type PendingSegment struct {
+	Address string
+	Last    int64
+	Data    []byte
+	// Committed is -1 if the address has no position.
+	Committed int64
+}
+
+// RetryCount describes the retries of one address or pool.
+type RetryCount struct {
+	Address string
+	Retries int64
+	// OldestMS is the earliest time at which one of them was written.
+	OldestMS int64
+}
+
+// TaskQueue describes the queued tasks that wait for the same workers.
+type TaskQueue struct {
+	Workspace, Target, Implementation string
+	Mode                              TaskMode
+	Tasks                             int64
+	// OldestMS is since when the oldest of them has been queued.
+	OldestMS int64
+}
+
+// Census reads what a count of all pending work needs. Its cost grows with that work, so
+// callers reuse their results. Implementations are safe for concurrent use.
+type Census interface {
+	// PendingSegments returns up to limit segments of all addresses, ordered by address and
+	// position. They follow the segment after; the zero value selects the first.
+	PendingSegments(ctx context.Context, after PendingSegment, limit int) ([]PendingSegment, error)
+	// RangeAddresses returns up to limit addresses that have a [Range] other than a pointer, in
+	// order, from the address first on.
+	RangeAddresses(ctx context.Context, first string, limit int) ([]string, error)
+	// CountRetries counts the retries of each pool, and those of each address that its committed
+	// position has passed. It covers the addresses from first to last, inclusive.
+	CountRetries(ctx context.Context, first, last string) ([]RetryCount, error)
+	// TaskQueues returns the queues that have a task, in no order.
+	TaskQueues(ctx context.Context) ([]TaskQueue, error)
+}

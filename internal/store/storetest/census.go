@@ -1,0 +1,79 @@
+package storetest
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+
+	"github.com/aether-gateway/gateway/internal/store"
+)
+
+var censusTests = []test{
+	{"PendingSegments", pendingSegments},
+	{"CountRetries", countRetries},
+	{"TaskQueues", taskQueues},
+}
+
+func pendingSegments(t *testing.T, b *bench) {
+	b.index(segment("a", 1, 2), segment("a", 3, 5), segment("a", 6, 8), segment("b", 1, 4))
+	b.commit(at("a", "a", 4, 1), at("c", "c", 5, 1))
+	b.replay("c", 1, 1)
+	var all []store.PendingSegment
+	for after := (store.PendingSegment{}); ; after = all[len(all)-1] {
+		page, err := b.s.PendingSegments(t.Context(), after, 1)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if len(page) == 0 {
+			break
+		}
+		all = append(all, page...)
+	}
+	want := []store.PendingSegment{
+		{Address: "a", Last: 5, Data: []byte{0, 5, 0xff}, Committed: 4},
+		{Address: "a", Last: 8, Data: []byte{0, 8, 0xff}, Committed: 4},
+		{Address: "b", Last: 4, Data: []byte{0, 4, 0xff}, Committed: -1},
+	}
+	if diff := cmp.Diff(want, all); diff != "" {
+		t.Error(diff)
+	}
+	if got, err := b.s.RangeAddresses(t.Context(), "c", 10); err != nil || !slices.Equal(got, []string{"c"}) {
+		t.Errorf("the addresses with a range are %q, %v", got, err)
+	}
+}
+
+func countRetries(t *testing.T, b *bench) {
+	b.commit(at("a", "a", 4, 1), at("z", "z", 4, 1))
+	for _, address := range []string{"a", "unread", "tb::w::i", "z"} {
+		if err := b.s.ChangeRetries(t.Context(), address, []store.Retry{{Position: 3}, {Position: 4}, {Position: 5}}, nil); err != nil {
+			t.Fatal(err)
+		}
+	}
+	counts, err := b.s.CountRetries(t.Context(), "a", "unread")
+	got := map[string]int64{}
+	for _, c := range counts {
+		if got[c.Address] = c.Retries; c.OldestMS <= 0 {
+			t.Errorf("%+v has no time", c)
+		}
+	}
+	if diff := cmp.Diff(map[string]int64{"a": 2, "tb::w::i": 3}, got); diff != "" || err != nil {
+		t.Errorf("%v %s", err, diff)
+	}
+}
+
+func taskQueues(t *testing.T, b *bench) {
+	running := task(0, "running")
+	running.State = store.TaskRunning
+	b.createTask(running, task(2, "second"), task(1, "first"), start(3, "launch", "ag::w::worker::1"))
+	got, err := b.s.TaskQueues(t.Context())
+	slices.SortFunc(got, func(a, b store.TaskQueue) int { return strings.Compare(a.Target, b.Target) })
+	want := []store.TaskQueue{
+		{Workspace: "w", Implementation: "worker", Mode: store.TaskPool, Tasks: 2, OldestMS: task(1, "").ChangedAt.UnixMilli()},
+		{Workspace: "w", Implementation: "worker", Target: "ag::w::worker::1", Mode: store.TaskStart, Tasks: 1, OldestMS: task(3, "").ChangedAt.UnixMilli()},
+	}
+	if diff := cmp.Diff(want, got); diff != "" || err != nil {
+		t.Errorf("%v %s", err, diff)
+	}
+}

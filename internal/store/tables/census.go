@@ -1,0 +1,75 @@
+package tables
+
+import (
+	"context"
+
+	"github.com/aether-gateway/gateway/internal/store"
+)
+
+var _ store.Census = (*Tables)(nil)
+
+const (
+	selectPendingSegments = `select address, last_position, data,
+			coalesce((select position from positions p where p.identity = s.address and p.address = s.address), -1)
+		from segments s where (address, last_position) > ($1, $2) order by address, last_position limit $3`
+	selectRangeAddresses = `select address from notes where last_position is not null and address >= $1 order by address limit $2`
+	countRetries         = `select address, count(*), min(written_at) from retries r
+		where address >= $1 and address <= $2 and (address like 'tb::%' or exists (select 1 from positions p
+			where p.identity = r.address and p.address = r.address and p.position >= r.position))
+		group by address`
+	// The condition on changed_at selects the index of queued tasks.
+	selectTaskQueues = `select workspace, target, implementation, mode, count(*), min(changed_at) from tasks
+		where state = 'queued' and changed_at > 0 group by workspace, target, implementation, mode`
+)
+
+// readRows returns the rows of a query. columns returns where the columns of a row go.
+func readRows[T any](ctx context.Context, t *Tables, what, query string, args []any, columns func(*T) []any) (list []T, err error) {
+	err = t.db.Read(ctx, what, func(r Reader) error {
+		list = nil
+		var row T
+		targets := columns(&row)
+		return r.Query(query, args, func(scan Scan) error {
+			row = *new(T)
+			err := scan(targets...)
+			list = append(list, row)
+			return err
+		})
+	})
+	if err != nil {
+		return nil, err
+	}
+	return list, nil
+}
+
+// PendingSegments implements [store.Census].
+func (t *Tables) PendingSegments(ctx context.Context, after store.PendingSegment, limit int) ([]store.PendingSegment, error) {
+	if err := checkTexts(after.Address); err != nil {
+		return nil, err
+	}
+	return readRows(ctx, t, "list segments", selectPendingSegments, []any{after.Address, after.Last, max(limit, 1)},
+		func(s *store.PendingSegment) []any { return []any{&s.Address, &s.Last, &s.Data, &s.Committed} })
+}
+
+// RangeAddresses implements [store.Census].
+func (t *Tables) RangeAddresses(ctx context.Context, first string, limit int) ([]string, error) {
+	if err := checkTexts(first); err != nil {
+		return nil, err
+	}
+	return t.texts(ctx, "list ranges", selectRangeAddresses, first, max(limit, 1))
+}
+
+// CountRetries implements [store.Census].
+func (t *Tables) CountRetries(ctx context.Context, first, last string) ([]store.RetryCount, error) {
+	if err := checkTexts(first, last); err != nil {
+		return nil, err
+	}
+	return readRows(ctx, t, "count retries", countRetries, []any{first, last},
+		func(c *store.RetryCount) []any { return []any{&c.Address, &c.Retries, &c.OldestMS} })
+}
+
+// TaskQueues implements [store.Census].
+func (t *Tables) TaskQueues(ctx context.Context) ([]store.TaskQueue, error) {
+	return readRows(ctx, t, "count queued tasks", selectTaskQueues, nil, func(q *store.TaskQueue) []any {
+		return []any{&q.Workspace, &q.Target, &q.Implementation, (*string)(&q.Mode), &q.Tasks, &q.OldestMS}
+	})
+}
