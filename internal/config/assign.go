@@ -10,13 +10,11 @@ import (
 	"time"
 	"unicode"
 
-	yamlv3 "go.yaml.in/yaml/v3"
-
 	"github.com/aether-gateway/gateway/internal/topology"
 )
 
 // assign parses raw, which is text from the environment or a flag or a value
-// that YAML has typed, by the key's type, checks its range and stores it.
+// from [valueOf], by the key's type, checks its range and stores it.
 func assign(k *Key, field, raw any) error {
 	switch to := field.(type) {
 	case *[]string:
@@ -46,6 +44,14 @@ func assign(k *Key, field, raw any) error {
 		}
 		*to = files
 		return nil
+	case *Names:
+		items, err := list(raw)
+		*to = items
+		return err
+	case *[]Provider:
+		providers, err := parseProviders(raw)
+		*to = providers
+		return err
 	case *[]Origin:
 		origins, err := parseOrigins(raw)
 		if err != nil {
@@ -75,6 +81,9 @@ func assign(k *Key, field, raw any) error {
 		routes, err := parseRoutes(raw)
 		*to = routes
 		return err
+	}
+	if _, isText := field.(*string); !isText {
+		raw = typed(raw)
 	}
 	text, err := scalar(raw)
 	if err != nil {
@@ -144,7 +153,7 @@ func parseText(k *Key, text string) (string, error) {
 		return Off, nil
 	case k.Type == TypeListen:
 		return parseListen(text)
-	case k.Type == TypeFile:
+	case k.Type == TypeFile, k.Type == TypeDirectory:
 		if len(text) > maxPath || strings.ContainsFunc(text, unicode.IsControl) {
 			return "", errors.New("is not a file path")
 		}
@@ -181,7 +190,7 @@ func scalar(raw any) (string, error) {
 	switch v := raw.(type) {
 	case string:
 		return v, nil
-	case bool, int, int64, uint64:
+	case literal, bool, int, int64, uint64:
 		return fmt.Sprint(v), nil
 	case float64:
 		if v == math.Trunc(v) && math.Abs(v) < 1<<53 {
@@ -198,6 +207,11 @@ func scalar(raw any) (string, error) {
 
 // list is a YAML list, or text with commas.
 func list(raw any) ([]string, error) {
+	if text, ok := raw.(string); ok && strings.HasPrefix(text, "[") {
+		if flow, err := flowValue(text); err == nil {
+			raw = flow
+		}
+	}
 	var items []string
 	switch v := raw.(type) {
 	case []any:
@@ -235,9 +249,9 @@ func at(i, n int, err error) error {
 }
 
 func parseKeyFile(s string) (KeyFile, error) {
-	if alg, path, ok := strings.Cut(s, ":"); ok && alg == "HS256" {
+	if alg, path, ok := strings.Cut(s, ":"); ok && (alg == "HS256" || alg == "PS256") {
 		if path == "" {
-			return KeyFile{}, errors.New("HS256: names no file")
+			return KeyFile{}, errors.New(alg + ": names no file")
 		}
 		return KeyFile{Path: path, Alg: alg}, nil
 	}
@@ -248,14 +262,9 @@ func parseKeyFile(s string) (KeyFile, error) {
 // form. what is one of them, forms how it may be written, example such a list.
 // All that is wrong is reported, by item.
 func eachMapping(raw any, what, forms, example string, take func(map[string]any) error) error {
-	if text, ok := raw.(string); ok {
-		raw = nil
-		if err := yamlv3.Unmarshal([]byte(text), &raw); err != nil {
-			return errors.New(yamlError(err))
-		}
-	}
+	raw, err := flowValue(raw)
 	if raw == nil {
-		return nil
+		return err
 	}
 	items, ok := raw.([]any)
 	if !ok {

@@ -24,10 +24,14 @@ func (c *Config) check(found Problems) Problems {
 			add(k.Name, "must be set for `gateway %s`: in the file, or by %s", c.Mode, k.Env())
 		}
 	}
-	if c.Mode == Serve && len(c.JWT.KeyFiles) == 0 && c.Auth.JWKSURL == "" && !bad("jwt.key_file") && !bad("auth.jwks_url") {
-		add("jwt.key_file", "must be set for `gateway %s`: in the file, or by %s; or set auth.jwks_url instead", c.Mode, EnvName("jwt.key_file"))
+	if c.Mode == Serve && len(c.JWT.KeyFiles) == 0 && c.Auth.JWKSURL == "" && len(c.Auth.Providers) == 0 &&
+		!bad("jwt.key_file") && !bad("auth.jwks_url") && !found.within("auth.providers") {
+		add("jwt.key_file", "must be set for `gateway %s`: in the file, or by %s; or set auth.providers or auth.jwks_url instead", c.Mode, EnvName("jwt.key_file"))
 	}
 	c.checkTLS(add)
+	if !found.within("auth.providers") {
+		c.checkProviders(add)
+	}
 	c.checkServers(bad, add)
 	if c.GRPCAddr != "" && c.GRPCAddr == c.HTTPAddr && !strings.HasSuffix(c.GRPCAddr, ":0") {
 		add("http_addr", "is the same as grpc_addr (%s); each needs its own port", c.GRPCAddr)

@@ -66,9 +66,12 @@ type Config struct {
 		Leeway           time.Duration
 		JWKSURL          string
 		JWKSIssuer       string
-		JWKSRefresh      time.Duration
-		JWKSMaxStale     time.Duration
-		Certificates     []CertificateEntry
+		// JWKSKinds is empty for all kinds.
+		JWKSKinds    Names
+		Providers    []Provider
+		JWKSRefresh  time.Duration
+		JWKSMaxStale time.Duration
+		Certificates []CertificateEntry
 		// FailureRate is per second and address, 0 for no limit.
 		FailureRate int64
 	}
@@ -190,13 +193,19 @@ type Config struct {
 	}
 
 	sources map[string]Source
+	// former holds the values that earlier releases read differently; see [Config.Former].
+	former          map[string]any
+	notes, warnings Problems
 }
+
+// Names is a list of plain words.
+type Names []string
 
 // KeyFile is one file with a key for credentials.
 type KeyFile struct {
 	Path string
-	// Alg is "HS256" if the operator said that the file is a secret, else "":
-	// the file's name and content tell.
+	// Alg is "HS256" if the operator said that the file is a secret, "PS256"
+	// for an RSA key with that padding, else "": the file's name and content tell.
 	Alg string
 }
 

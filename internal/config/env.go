@@ -4,6 +4,8 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+
+	"github.com/aether-gateway/gateway/internal/input"
 )
 
 // clientEnv are variables of the client commands. They configure no gateway.
@@ -22,16 +24,31 @@ func envLayer(o Options) (layer, Problems) {
 		}
 		k := byEnv[name]
 		switch {
-		case k != nil && value == "":
+		case k != nil && input.Unquote(value) == "":
 			// An empty variable is what scripts pass for "not set".
 		case k != nil:
-			l[k.Name] = sourced{value, Source{Kind: FromEnvironment, Name: name}}
+			l[k.Name] = sourced{value: value, source: Source{Kind: FromEnvironment, Name: name}}
 		case slices.Contains(clientEnv, name) || clusterEnv.MatchString(name):
 		default:
 			ps = append(ps, unknownEnv(name))
 		}
 	}
 	return l, ps
+}
+
+// markedNames warns of variables whose names begin with a byte order mark. They
+// stay without effect, because a deployment may depend on the default.
+func markedNames(environ []string) (warnings Problems) {
+	for _, entry := range environ {
+		name, _, _ := strings.Cut(entry, "=")
+		if name, marked := strings.CutPrefix(name, "\ufeff"); marked && strings.HasPrefix(name, envPrefix) {
+			warnings = append(warnings, Problem{
+				Key: printable(name), Source: Source{Kind: FromEnvironment},
+				Text: "is ignored, because its name begins with a byte order mark; save the environment file without one",
+			})
+		}
+	}
+	return warnings
 }
 
 func unknownEnv(name string) Problem {

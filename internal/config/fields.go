@@ -9,8 +9,6 @@ import (
 	"strings"
 	"time"
 
-	yamlv3 "go.yaml.in/yaml/v3"
-
 	"github.com/aether-gateway/gateway/internal/topology"
 )
 
@@ -48,15 +46,12 @@ func entries(raw any, example string, take func(*fields)) faults {
 	fault := func(path string, format string, args ...any) {
 		fs = append(fs, topology.Fault{Path: path, Code: topology.WrongType, Text: fmt.Sprintf(format, args...)})
 	}
-	if text, ok := raw.(string); ok {
-		raw = nil
-		if err := yamlv3.Unmarshal([]byte(text), &raw); err != nil {
-			fault("", "%s", yamlError(err))
-			return fs
-		}
+	raw, err := flowValue(raw)
+	if err != nil {
+		fault("", "%v", err)
 	}
 	if raw == nil {
-		return nil
+		return fs
 	}
 	items, ok := raw.([]any)
 	switch {
@@ -88,7 +83,7 @@ func shown(v any) string {
 		return strconv.Quote(printable(v))
 	case []any:
 		return "a list"
-	case map[string]any, map[any]any:
+	case map[string]any:
 		return "a mapping"
 	case nil:
 		return "nothing"
@@ -130,11 +125,17 @@ func (f *fields) text(name, accepted string) (string, bool) {
 	if !ok {
 		return "", false
 	}
-	s, ok := v.(string)
+	s, ok := written(v)
 	if !ok {
 		f.fault(name, topology.WrongType, "is %s; expected %s", shown(v), accepted)
 	}
 	return s, ok
+}
+
+// written returns a scalar as it is written.
+func written(v any) (string, bool) {
+	s, err := scalar(v)
+	return s, err == nil
 }
 
 // oneOf sets to, if the option is set, to one of the accepted values.
@@ -145,8 +146,10 @@ func oneOf[T ~string](f *fields, name string, to *T, accepted ...T) {
 	}
 	list := strings.Join(words, ", ")
 	s, ok := f.text(name, list)
-	switch {
+	switch _, isLiteral := f.values[name].(literal); {
 	case !ok:
+	case isLiteral:
+		f.fault(name, topology.WrongType, "is %s; expected %s", s, list)
 	case !slices.Contains(accepted, T(s)):
 		f.fault(name, topology.UnknownValue, "is %s; expected one of %s", shown(s), list)
 	default:
@@ -156,7 +159,10 @@ func oneOf[T ~string](f *fields, name string, to *T, accepted ...T) {
 
 // whole returns a value that is a whole number.
 func whole(v any) (int64, bool) {
-	switch v := v.(type) {
+	switch v := typed(v).(type) {
+	case string: // quoted, or from a variable
+		n, err := parseInt(v)
+		return n, err == nil
 	case int:
 		return int64(v), true
 	case int64:
@@ -191,7 +197,7 @@ func (f *fields) duration(name string, to *time.Duration) {
 	}
 	d, err := ParseDuration(s)
 	if err != nil {
-		f.fault(name, topology.WrongType, "is %s; expected a duration such as 30s", shown(s))
+		f.fault(name, topology.WrongType, "is %s; expected a duration such as 30s", shown(f.values[name]))
 		return
 	}
 	*to = d
@@ -220,8 +226,9 @@ func (f *fields) flag(name string, to *bool) {
 	if !ok {
 		return
 	}
-	b, ok := v.(bool)
-	if !ok {
+	s, _ := written(v)
+	b, err := parseBool(s)
+	if err != nil {
 		f.fault(name, topology.WrongType, "is %s; expected true or false", shown(v))
 		return
 	}
@@ -249,13 +256,13 @@ func (f *fields) list(name, accepted string) []string {
 	if !ok {
 		return nil
 	}
-	if s, ok := v.(string); ok {
+	if s, ok := written(v); ok {
 		return []string{s}
 	}
 	items, ok := v.([]any)
 	texts := make([]string, 0, len(items))
 	for _, item := range items {
-		s, isText := item.(string)
+		s, isText := written(item)
 		ok = ok && isText
 		texts = append(texts, s)
 	}

@@ -3,18 +3,14 @@ package config
 import (
 	"errors"
 	"fmt"
-	"io"
 	"io/fs"
-	"maps"
-	"os"
 	"slices"
 	"strings"
 	"unicode"
 
-	"github.com/knadh/koanf/parsers/yaml"
-	"github.com/knadh/koanf/providers/rawbytes"
-	"github.com/knadh/koanf/v2"
 	yamlv3 "go.yaml.in/yaml/v3"
+
+	"github.com/aether-gateway/gateway/internal/input"
 )
 
 // maxFile bounds a configuration file; a larger one is surely something else.
@@ -24,108 +20,86 @@ func fileLayer(o Options) (layer, Problems) {
 	if o.File == "" {
 		return nil, nil
 	}
-	f, err := os.Open(o.File)
-	if err != nil {
-		text := err.Error()
-		if errors.Is(err, fs.ErrNotExist) {
-			text = fmt.Sprintf("the configuration file %s does not exist", o.File)
-		}
-		return nil, Problems{{Text: text}}
+	// The limit is for the text, whose characters may take four bytes each.
+	raw, err := input.ReadFile(input.Env(o.Environ).Path(o.File), 4*maxFile)
+	switch _, large := errors.AsType[*input.TooLargeError](err); {
+	case large:
+		return nil, Problems{{Text: fmt.Sprintf("%s: is larger than %s", o.File, Size(maxFile))}}
+	case errors.Is(err, fs.ErrNotExist):
+		return nil, Problems{{Text: fmt.Sprintf("the configuration file %s does not exist", o.File)}}
+	case err != nil:
+		return nil, Problems{{Text: err.Error()}}
 	}
-	defer f.Close()
-	data, err := io.ReadAll(io.LimitReader(f, maxFile+1))
-	if err != nil {
-		return nil, Problems{{Text: fmt.Sprintf("reading %s: %v", o.File, err)}}
-	}
-	return parseFile(o.File, data)
+	return parseFile(o.File, raw)
 }
 
 // parseFile reads the content of a configuration file.
-func parseFile(name string, data []byte) (layer, Problems) {
-	source := Source{Kind: FromFile, Name: name}
-	refuse := func(format string, args ...any) (layer, Problems) {
+func parseFile(name string, raw []byte) (layer, Problems) {
+	reject := func(format string, args ...any) (layer, Problems) {
 		return nil, Problems{{Text: name + ": " + fmt.Sprintf(format, args...)}}
 	}
-	if len(data) > maxFile {
-		return refuse("is larger than %s", Size(maxFile))
+	text := input.Text(raw)
+	if len(text) > maxFile {
+		return reject("is larger than %s", Size(maxFile))
 	}
-	if err := oneMapping(data); err != nil {
-		return refuse("%v", err)
+	top, err := parseYAML(text)
+	switch {
+	case err != nil:
+		return reject("%v", err)
+	case top == nil:
+		return nil, nil
+	case top.Kind != yamlv3.MappingNode:
+		return reject("must contain a mapping (`key: value`)")
 	}
-	k := koanf.New(".")
-	if err := k.Load(rawbytes.Provider(data), yaml.Parser()); err != nil {
-		return refuse("%s", yamlError(err))
-	}
-	l, ps := layer{}, Problems(nil)
-	all := k.All()
-	for _, key := range slices.Sorted(maps.Keys(all)) {
-		switch value := all[key]; {
-		case byName[key] == nil && isSection(key) && isEmpty(value):
-			// A section whose keys are all commented out sets nothing.
-		case byName[key] == nil && isSection(key):
-			ps = append(ps, Problem{Key: key, Source: source, Text: "is a section; set the keys below it"})
-		case byName[key] == nil && above(key) != nil && above(key).example() != "":
-			k := above(key)
-			if !ps.about(k.Name) {
-				ps = append(ps, Problem{Key: k.Name, Source: source, Text: "has nested keys; expected a list such as " + k.example()})
-			}
-		case byName[key] == nil && byName[parent(key)] != nil:
-			ps = append(ps, Problem{Key: printable(key), Source: source, Text: parent(key) + " is a single value and has no nested keys"})
-		case byName[key] == nil:
-			ps = append(ps, unknown(key, source))
-		case value == nil:
-			// `key:` without a value leaves the default.
-		default:
-			l[key] = sourced{value, source}
-		}
-	}
-	return l, ps
+	f := fileKeys{source: Source{Kind: FromFile, Name: name}, layer: layer{}}
+	f.section("", top)
+	return f.layer, f.problems
 }
 
-// oneMapping checks that there is at most one document and that it is a
-// mapping without anchors of a size that only a machine would write.
-func oneMapping(data []byte) error {
-	dec := yamlv3.NewDecoder(strings.NewReader(string(data)))
-	var doc yamlv3.Node
-	switch err := dec.Decode(&doc); {
-	case errors.Is(err, io.EOF):
-		return nil
-	case err != nil:
-		return errors.New(yamlError(err))
-	}
-	if len(doc.Content) == 1 {
-		top := doc.Content[0]
-		if top.Kind != yamlv3.MappingNode && top.Tag != "!!null" {
-			return errors.New("must contain a mapping (`key: value`)")
-		}
-	}
-	var more yamlv3.Node
-	switch err := dec.Decode(&more); {
-	case errors.Is(err, io.EOF):
-		return nil
-	case err != nil:
-		return errors.New(yamlError(err))
-	}
-	return errors.New("contains more than one YAML document (`---`); only one is allowed")
+// fileKeys collects the keys of a file by their dotted names.
+type fileKeys struct {
+	source   Source
+	layer    layer
+	problems Problems
 }
 
-// yamlError takes the parser's name out of its message. A message of the YAML
-// parser quotes at most keys and single scalars that failed to decode; those
-// are cut off, since they may be secret.
-func yamlError(err error) string {
-	text := strings.TrimPrefix(err.Error(), "yaml: ")
-	text = strings.TrimPrefix(text, "unmarshal errors:\n  ")
-	// One line, as every problem: a key that is there twice has a line of its own.
-	const most = 3
-	lines := strings.Split(text, "\n  ")
-	if n := len(lines) - most; n > 0 {
-		lines = append(lines[:most], fmt.Sprintf("and %d more", n))
+func (f *fileKeys) section(prefix string, mapping *yamlv3.Node) {
+	for _, p := range pairs(mapping) {
+		if name := prefix + p.key.Value; p.value.Kind == yamlv3.MappingNode && len(p.value.Content) > 0 && len(name) <= maxName {
+			f.section(name+".", p.value)
+		} else {
+			f.key(name, p)
+		}
 	}
-	text = strings.Join(lines, "; ")
-	if i := strings.IndexByte(text, '`'); i >= 0 {
-		text = strings.TrimSpace(text[:i]) + " (value not shown)"
+}
+
+func (f *fileKeys) key(key string, p pair) {
+	problem := func(key, text string) {
+		f.problems = append(f.problems, Problem{Key: key, Source: f.source, Text: text})
 	}
-	return "is not valid YAML: " + text
+	switch earlier, repeated := f.layer[key]; {
+	case byName[key] == nil && isSection(key) && (isNull(p.value) || p.value.Kind == yamlv3.MappingNode):
+		// A section whose keys are all commented out sets nothing.
+	case byName[key] == nil && isSection(key):
+		problem(key, "is a section; set the keys below it")
+	case byName[key] == nil && above(key) != nil && above(key).example() != "":
+		if k := above(key); !f.problems.about(k.Name) {
+			problem(k.Name, "has nested keys; expected a list such as "+k.example())
+		}
+	case byName[key] == nil && byName[parent(key)] != nil:
+		problem(printable(key), parent(key)+" is a single value and has no nested keys")
+	case byName[key] == nil && strings.ContainsRune(key, '\u00a0'):
+		problem(printable(key), fmt.Sprintf("line %d contains a no-break space; use plain spaces", p.key.Line))
+	case byName[key] == nil:
+		f.problems = append(f.problems, unknown(key, f.source))
+	case isNull(p.value):
+		// `key:` without a value leaves the default.
+	case repeated:
+		earlier.warnings = append(earlier.warnings, fmt.Sprintf("is set on line %d and again on line %d; line %[1]d counts; remove one of them", earlier.line, p.key.Line))
+		f.layer[key] = earlier
+	default:
+		f.layer[key] = sourced{value: valueOf(p.value), source: f.source, line: p.key.Line}
+	}
 }
 
 func parent(key string) string {
@@ -148,11 +122,6 @@ func above(key string) *Key {
 
 func isSection(name string) bool {
 	return slices.ContainsFunc(names, func(n string) bool { return strings.HasPrefix(n, name+".") })
-}
-
-func isEmpty(v any) bool {
-	m, isMap := v.(map[string]any)
-	return v == nil || isMap && len(m) == 0
 }
 
 // printable keeps control characters of a key out of terminals and logs.

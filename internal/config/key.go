@@ -15,6 +15,9 @@ const (
 	TypeURL       Type = "URL"
 	TypeURLs      Type = "list of URLs"
 	TypeFile      Type = "file"
+	TypeDirectory Type = "directory"
+	TypeNames     Type = "list of names"
+	TypeProviders Type = "list of providers"
 	TypeKeyFiles  Type = "list of files"
 	TypeOrigins   Type = "list of origins"
 	TypeBool      Type = "true or false"
@@ -90,6 +93,8 @@ func (k *Key) example() string {
 		return topicExample
 	case TypeRoutes:
 		return routeExample
+	case TypeProviders:
+		return providerExample
 	}
 	return ""
 }

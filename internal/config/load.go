@@ -7,8 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/knadh/koanf/providers/confmap"
-	"github.com/knadh/koanf/v2"
+	"github.com/aether-gateway/gateway/internal/input"
 )
 
 // SourceKind says which layer a value came from.
@@ -52,46 +51,61 @@ type Options struct {
 // wrong. The configuration is returned with it, as far as it could be read, so
 // that it can be shown.
 func Load(o Options) (*Config, error) {
-	c := &Config{Mode: o.Mode, sources: map[string]Source{}}
-	var problems Problems
-
-	// Each layer is checked alone, so that a problem names its source; koanf
-	// then lays one over the other.
-	merged := koanf.New(".")
-	for _, layer := range []func(Options) (layer, Problems){fileLayer, envLayer, flagLayer} {
-		l, ps := layer(o)
-		problems = append(problems, ps...)
-		flat := map[string]any{}
-		for key, v := range l {
-			flat[key] = v.value
-			c.sources[key] = v.source
+	r := reader{mode: o.Mode, env: o.Environ, settings: layer{}, warnings: markedNames(o.Environ)}
+	// Each layer is checked alone, so that a problem names its source.
+	for _, read := range []func(Options) (layer, Problems){fileLayer, envLayer, flagLayer} {
+		l, ps := read(o)
+		r.problems = append(r.problems, ps...)
+		for _, key := range slices.Sorted(maps.Keys(l)) {
+			for _, text := range l[key].warnings {
+				r.warnings = append(r.warnings, Problem{Key: key, Source: l[key].source, Text: text})
+			}
 		}
-		if err := merged.Load(confmap.Provider(flat, "."), nil); err != nil {
-			problems = append(problems, Problem{Text: err.Error()})
+		maps.Copy(r.settings, l)
+	}
+	c, problems := r.build(func(string) bool { return false })
+	if len(problems) == 0 {
+		return c, nil
+	}
+	// A configuration that was valid in its former reading must still start.
+	for _, former := range []func(string) bool{problems.within, func(string) bool { return true }} {
+		if old, ps := r.build(former); len(ps) == 0 {
+			return old, nil
 		}
 	}
+	return c, problems.sorted()
+}
 
+// reader holds what the layers set, and what is wrong with them.
+type reader struct {
+	mode               Mode
+	env                input.Env
+	settings           layer
+	problems, warnings Problems
+}
+
+// build makes the configuration. The keys that former selects get their former
+// reading, if they have one.
+func (r *reader) build(former func(key string) bool) (*Config, Problems) {
+	c := &Config{Mode: r.mode, sources: map[string]Source{}, warnings: slices.Clone(r.warnings)}
+	problems := slices.Clone(r.problems)
 	for i := range table {
 		k := &table[i]
-		source, set := c.sources[k.Name]
+		s, set := r.settings[k.Name]
 		if !set {
-			source = Source{Kind: FromDefault}
-			c.sources[k.Name] = source
-			if err := assign(k, k.field(c), k.DefaultIn(o.Mode)); err != nil {
+			c.sources[k.Name] = Source{Kind: FromDefault}
+			if err := assign(k, k.field(c), k.DefaultIn(r.mode)); err != nil {
 				panic(fmt.Sprintf("config: default of %s: %v", k.Name, err))
 			}
 			continue
 		}
-		if err := assign(k, k.field(c), merged.Get(k.Name)); err != nil {
-			problems = append(problems, keyProblems(k.Name, source, err)...)
+		c.sources[k.Name] = s.source
+		if err := c.set(k, s, r.env, former(k.Name)); err != nil {
+			problems = append(problems, keyProblems(k.Name, s.source, err)...)
 		}
 	}
 	problems = append(problems, c.readPasswords(problems)...)
-	problems = append(problems, c.check(problems)...)
-	if len(problems) > 0 {
-		return c, problems.sorted()
-	}
-	return c, nil
+	return c, append(problems, c.check(problems)...)
 }
 
 // keyProblems are those of a key: one for each option in it that is wrong.
@@ -115,6 +129,9 @@ type layer map[string]sourced
 type sourced struct {
 	value  any
 	source Source
+	line   int // in a file
+	// warnings are faults of the source that do not prevent a start.
+	warnings []string
 }
 
 func flagLayer(o Options) (layer, Problems) {
@@ -126,7 +143,7 @@ func flagLayer(o Options) (layer, Problems) {
 			continue
 		}
 		source := Source{Kind: FromFlag, Name: k.Flag}
-		l[name] = sourced{o.Flags[name], source}
+		l[name] = sourced{value: o.Flags[name], source: source}
 	}
 	return l, ps
 }
@@ -151,9 +168,13 @@ func (c *Config) IsSet(key string) bool {
 	return ok && s.Kind != FromDefault
 }
 
-// Notes are keys that were set and have no effect, and why.
+// Warnings are mistakes with which a gateway still starts, because earlier
+// releases did. They fail `gateway config check`.
+func (c *Config) Warnings() Problems { return c.warnings }
+
+// Notes are keys that have no effect, or that earlier releases read differently.
 func (c *Config) Notes() Problems {
-	var notes Problems
+	notes := slices.Clone(c.notes)
 	for i := range table {
 		k := &table[i]
 		if !c.IsSet(k.Name) || k.hasEffect(c.Mode) {

@@ -25,11 +25,40 @@ func Markdown() string {
 		k := &table[i]
 		fmt.Fprintf(&b, "| `%s` | %s | %s | %s | %s |\n", k.Name, k.Type, k.defaultCell(), k.rangeCell(), k.docCell())
 	}
-	b.WriteString(bounds)
+	b.WriteString(reading + bounds)
 	b.WriteString("\n## Example file for `serve`\n\n" +
 		"```yaml\n" + Example + "```\n")
 	return b.String()
 }
+
+// reading says how files and values are read.
+var reading = strings.ReplaceAll(`
+## Files and values
+
+| input | reading |
+| --- | --- |
+| any text file: YAML, JSON, PEM, secrets, passwords, tokens | UTF-8, UTF-16 or UTF-32, with or without a byte order mark, with any line ends |
+| a secret, password or token file | White space around the value is not part of it. A binary secret is taken byte for byte, without one final newline. |
+| an unquoted YAML value | Text stays as written: ´007´ is ´007´. A number with a leading zero is decimal: ´010´ is 10. |
+| a boolean | ´true´, ´yes´, ´on´, ´1´, or ´false´, ´no´, ´off´, ´0´ |
+| an environment value | White space and one pair of quotes around it are removed. |
+| ´${NAME}´, ´${NAME:-default}´, a leading ´$NAME/´ | The environment variable. ´${HOSTNAME}´ defaults to the machine's name. Write ´$${´ for a literal ´${´. |
+| a path that begins with ´~´ | The home directory. |
+
+A key that the file sets twice, dotted and nested, takes its first value. A reference to an unset variable stays as written. In both cases the gateway
+warns, and ´gateway config check´ fails. An unset variable in a path is an error.
+
+The first release read some of this input differently. Where a deployment depends on that reading, the gateway keeps it and warns:
+
+| input | what the gateway keeps |
+| --- | --- |
+| a path that exists as written, such as a directory named ´~´ | that path |
+| a secret with a CR, a space, a byte order mark, or in UTF-16 | Tokens signed with the file's exact bytes stay valid. New tokens use the clean secret. |
+| a password with a byte order mark or spaces | the exact password, if the server accepts only that |
+| an issuer or audience such as ´0123´, or in quotes in a variable | Tokens with the former value stay valid. |
+| ´streams.partitions´ or ´streams.placement´ with a leading zero | the placement of the stored messages |
+| a value that is valid only in its former reading | that reading |
+`, "´", "`")
 
 // bounds are those of the protocol, which no key changes.
 const bounds = `
@@ -46,7 +75,8 @@ These limits are the same on every gateway and cannot be configured.
 | subject | 256 bytes, 20 segments |
 | metric | 1,024 entries, 64 metadata keys |
 | individual acknowledgements per frame | 10,000 |
-| token | 8 KiB |
+| token | 16 KiB |
+| configuration file | 1 MiB, nested 64 levels deep |
 | sends per session that wait for a pool lookup or for the log to be read back | 8,192, 8 MiB; further sends get a retryable error |
 `
 

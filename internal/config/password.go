@@ -1,15 +1,15 @@
 package config
 
 import (
-	"bytes"
 	"errors"
 	"fmt"
-	"io"
 	"net/url"
-	"os"
+	"slices"
 	"strings"
 	"unicode"
 	"unicode/utf8"
+
+	"github.com/aether-gateway/gateway/internal/input"
 )
 
 // maxPassword bounds a file that holds a password; a larger one is surely
@@ -37,51 +37,74 @@ func (c *Config) readPasswords(found Problems) Problems {
 			}
 			continue
 		}
-		password, err := readPassword(path)
-		if err == nil {
-			err = setPassword(target, target.field(c), password)
-		}
-		if err == nil && target.Name == "postgres.url" {
-			err = c.shareDatabasePassword(password)
-		}
-		if err != nil {
+		if err := c.readPassword(path, target); err != nil {
 			ps = append(ps, Problem{Key: k.Name, Source: c.sources[k.Name], Text: oneLine(err)})
 		}
 	}
 	return ps
 }
 
-// readPassword is the content of a file without the newline at its end.
-func readPassword(path string) (string, error) {
-	f, err := os.Open(path)
-	if err != nil {
-		return "", err
+// readPassword puts the password of a file into the URLs of a key.
+func (c *Config) readPassword(path string, k *Key) error {
+	raw, err := input.ReadFile(path, maxPassword)
+	if _, large := errors.AsType[*input.TooLargeError](err); large {
+		return fmt.Errorf("%s is larger than %d bytes, too large for a password", path, maxPassword)
+	} else if err != nil {
+		return err
 	}
-	defer f.Close()
-	data, err := io.ReadAll(io.LimitReader(f, maxPassword+1))
-	if err != nil {
-		return "", err
+	// Earlier releases removed only the line end. A server that was set up from the same file has that password.
+	exact := strings.TrimSuffix(strings.TrimSuffix(string(raw), "\n"), "\r")
+	password, err := parsePassword(raw)
+	switch {
+	case checkPassword(exact) != nil || exact == password:
+	case err != nil:
+		password, err = exact, nil
+	default:
+		c.rememberPassword(k, exact)
 	}
-	password, err := parsePassword(data)
 	if err != nil {
-		return "", fmt.Errorf("%s %w", path, err)
+		return fmt.Errorf("%s %w", path, err)
 	}
-	return password, nil
+	return c.usePassword(k, password)
 }
 
-// parsePassword does not repeat any of it in its errors.
-func parsePassword(data []byte) (string, error) {
-	if len(data) > maxPassword {
-		return "", fmt.Errorf("is larger than %d bytes, too large for a password", maxPassword)
+func (c *Config) usePassword(k *Key, password string) error {
+	err := setPassword(k, k.field(c), password)
+	if err == nil && k.Name == "postgres.url" {
+		err = c.shareDatabasePassword(password)
 	}
-	password := string(bytes.TrimSuffix(bytes.TrimSuffix(data, []byte("\n")), []byte("\r")))
+	return err
+}
+
+// rememberPassword records the URLs with another password as their former reading.
+func (c *Config) rememberPassword(k *Key, password string) {
+	old := *c
+	old.RabbitMQ.StreamURLs = slices.Clone(c.RabbitMQ.StreamURLs)
+	if old.usePassword(k, password) != nil {
+		return
+	}
+	c.remember(k, fieldOf(k, &old).Interface())
+	if old.Postgres.DirectURL != c.Postgres.DirectURL {
+		c.remember(byName["postgres.direct_url"], old.Postgres.DirectURL)
+	}
+}
+
+// parsePassword returns the password in a file. Its errors repeat none of it.
+func parsePassword(raw []byte) (string, error) {
+	password := input.Value(raw)
+	return password, checkPassword(password)
+}
+
+func checkPassword(password string) error {
 	switch {
 	case password == "":
-		return "", errors.New("is empty")
-	case !utf8.ValidString(password) || strings.ContainsFunc(password, unicode.IsControl):
-		return "", errors.New("contains more than one line, or control characters")
+		return errors.New("is empty")
+	case !utf8.ValidString(password):
+		return errors.New("is not UTF-8 or UTF-16")
+	case strings.ContainsFunc(password, unicode.IsControl):
+		return errors.New("contains more than one line, or control characters")
 	}
-	return password, nil
+	return nil
 }
 
 // setPassword gives a URL, or each of several, a password.

@@ -44,6 +44,10 @@ func (c *Config) text(k *Key) string {
 			shown[i] = RedactURL(s)
 		}
 		return strings.Join(shown, ",")
+	case *Names:
+		return strings.Join(*v, ",")
+	case *[]Provider:
+		return providersText(*v)
 	case *[]Origin:
 		shown := make([]string, len(*v))
 		for i, o := range *v {

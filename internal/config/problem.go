@@ -49,6 +49,11 @@ func (ps Problems) about(key string) bool {
 	return slices.ContainsFunc(ps, func(p Problem) bool { return p.Key == key })
 }
 
+// within reports whether one of the problems is of a key or of one of its entries.
+func (ps Problems) within(key string) bool {
+	return slices.ContainsFunc(ps, func(p Problem) bool { return p.Key == key || strings.HasPrefix(p.Key, key+"[") })
+}
+
 func (ps Problems) sorted() Problems {
 	slices.SortStableFunc(ps, func(a, b Problem) int { return cmp.Compare(a.Key, b.Key) })
 	return ps

@@ -36,7 +36,7 @@ var table = []Key{
 		field: func(c *Config) any { return &c.InstanceID },
 	},
 	{
-		Name: "data_dir", Type: TypeString, Default: ".aether", Only: Dev, Flag: "--data-dir",
+		Name: "data_dir", Type: TypeDirectory, Default: ".aether", Only: Dev, Flag: "--data-dir",
 		Doc:   "The directory for all data of `dev`: messages, positions and the signing key.",
 		field: func(c *Config) any { return &c.DataDir },
 	},
@@ -94,9 +94,9 @@ var table = []Key{
 	{
 		Name: "jwt.key_file", Type: TypeKeyFiles,
 		Doc: "Files with the keys that verify tokens, or directories of `*.pem` and `*.hs256` files. List several during key rotation. A " +
-			"PEM file holds a public or private key: RSA is RS256, P-256 is ES256, Ed25519 is EdDSA. An HS256 secret has at least 32 " +
+			"PEM file holds a public or private key: RSA is RS256 (or write `PS256:PATH`), P-256 is ES256, Ed25519 is EdDSA. An HS256 secret has at least 32 " +
 			"bytes; name its file `*.hs256` or write `HS256:PATH`. The file name without its extension is the `kid`. The gateway reloads " +
-			"changed files within a second. `serve` requires this key or `auth.jwks_url`; `dev` creates a key in its data directory and " +
+			"changed files within a second. `serve` requires this key, `auth.providers` or `auth.jwks_url`; `dev` creates a key in its data directory and " +
 			"also accepts these.",
 		field: func(c *Config) any { return &c.JWT.KeyFiles },
 	},
@@ -116,9 +116,15 @@ var table = []Key{
 		field: func(c *Config) any { return &c.Auth.Leeway },
 	},
 	{
+		Name: "auth.providers", Type: TypeProviders,
+		Doc: "OpenID Connect providers whose tokens the gateway accepts: a list of `{issuer: …, audiences: […]}`, with options that map claims " +
+			"and groups to users, workspaces and roles. See [identity-providers.md](identity-providers.md).",
+		field: func(c *Config) any { return &c.Auth.Providers },
+	},
+	{
 		Name: "auth.jwks_url", Type: TypeURL, Schemes: []string{"https", "http"},
 		Doc: "The URL of a JSON Web Key Set with keys that verify tokens: `https://HOST/PATH`, or `http://` for loopback only. The gateway " +
-			"uses its RSA (RS256), P-256 (ES256) and Ed25519 (EdDSA) keys.",
+			"uses its RSA (RS256, PS256), P-256 (ES256) and Ed25519 (EdDSA) keys. The tokens must have the gateway's own claims.",
 		field: func(c *Config) any { return &c.Auth.JWKSURL },
 	},
 	{
@@ -127,8 +133,13 @@ var table = []Key{
 		field: func(c *Config) any { return &c.Auth.JWKSIssuer },
 	},
 	{
+		Name: "auth.jwks_kinds", Type: TypeNames,
+		Doc:   "The values of the `kind` claim that tokens signed with the keys from `auth.jwks_url` may have, such as `[user]`. Without it, they may have any, including `operator`.",
+		field: func(c *Config) any { return &c.Auth.JWKSKinds },
+	},
+	{
 		Name: "auth.jwks_refresh", Type: TypeDuration, Default: "5m", Min: seconds(1), Max: int64(day),
-		Doc:   "The refresh interval of the key set, and so the longest time that a withdrawn key stays valid. An unknown `kid` triggers an immediate refresh, at most every 30 s.",
+		Doc:   "The refresh interval of the key sets of `auth.providers` and `auth.jwks_url`, and so the longest time that a withdrawn key stays valid. An unknown `kid` triggers an immediate refresh, at most every 3 s.",
 		field: func(c *Config) any { return &c.Auth.JWKSRefresh },
 	},
 	{

@@ -117,9 +117,9 @@ func (s Size) String() string {
 
 func parseBool(s string) (bool, error) {
 	switch strings.ToLower(strings.TrimSpace(s)) {
-	case "true", "1":
+	case "true", "1", "yes", "on":
 		return true, nil
-	case "false", "0":
+	case "false", "0", "no", "off":
 		return false, nil
 	}
 	return false, fmt.Errorf("%q is neither true nor false", s)

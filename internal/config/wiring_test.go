@@ -266,7 +266,7 @@ func TestTopicsAndRoutes(t *testing.T) {
 		{"runtime: {max_bytes: 1MiB}\ntopics: [{prefix: ga, max_bytes: 600KiB}, {prefix: tb, max_bytes: 600KiB}]", []string{"topics 2 topics declare buffers of 1228800 bytes in total"}},
 		{"routes: [{}]", []string{"routes[0].from is not set", "routes[0].principal is not set", "routes[0].to is not set"}},
 		{"routes: [{from: 'pg::w', to: 'tb::w::i', principal: 'ag::w::i::s'}]", []string{`routes[0].from "pg::w" is a progress address`, `routes[0].principal is "ag::w::i::s"; expected the address of a service`}},
-		{"routes: [{from: 'us::w', to: 'tb', principal: 'sv::a::b', filter: 'a..b', grammar: glob, workspaces: [1]}]", []string{
+		{"routes: [{from: 'us::w', to: 'tb', principal: 'sv::a::b', filter: 'a..b', grammar: glob, workspaces: [[1]]}]", []string{
 			`routes[0].filter is "a..b"`, "routes[0].from neither an address", `routes[0].grammar is "glob"; expected one of strict, subtree, segmented`, `routes[0].to is "tb"`, "routes[0].workspaces is a list",
 		}},
 		{"routes: [{from: 'ga::w', to: 'event::w', principal: 'sv::a::b'}]", []string{`routes[0].to "event::w" is not an address that a service may send to`}},

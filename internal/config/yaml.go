@@ -1,0 +1,281 @@
+package config
+
+import (
+	"bytes"
+	"errors"
+	"fmt"
+	"io"
+	"regexp"
+	"strconv"
+	"strings"
+	"unicode/utf8"
+
+	yamlv3 "go.yaml.in/yaml/v3"
+)
+
+const (
+	// maxDepth bounds the nesting of YAML.
+	maxDepth = 64
+	// maxNodes bounds the values of a document after its aliases are expanded.
+	maxNodes = 1 << 20
+)
+
+var (
+	errTooDeep  = fmt.Errorf("is nested more than %d levels deep, which is the limit", maxDepth)
+	errTooMany  = fmt.Errorf("has more than %d values after its aliases are expanded", maxNodes)
+	leadingZero = regexp.MustCompile(`^[+-]?0[0-9_]+$`)
+	errorLine   = regexp.MustCompile(`^yaml: line (\d+):`)
+)
+
+// literal is an unquoted scalar that YAML reads as a number, a boolean or a
+// date. The key's type decides which of the two counts.
+type literal struct {
+	text  string // as written
+	value any    // as YAML reads it
+}
+
+func (l literal) String() string { return l.text }
+
+// typed returns the value for a key that takes a number or a boolean. A leading
+// zero does not mean octal, as in the environment.
+func (l literal) typed() any {
+	if leadingZero.MatchString(l.text) {
+		if n, err := strconv.ParseInt(strings.ReplaceAll(l.text, "_", ""), 10, 64); err == nil {
+			return n
+		}
+	}
+	return l.value
+}
+
+// typed returns v, or the typed value of a literal.
+func typed(v any) any {
+	if l, ok := v.(literal); ok {
+		return l.typed()
+	}
+	return v
+}
+
+// parseYAML returns the only document of a UTF-8 text, or nil if it is empty.
+// It rejects a document that [valueOf] could not convert.
+func parseYAML(text []byte) (*yamlv3.Node, error) {
+	// A comment in a legacy code page does no harm.
+	check := checker{repaired: !utf8.Valid(text)}
+	text = bytes.ToValidUTF8(text, []byte(string(utf8.RuneError)))
+	decoder := yamlv3.NewDecoder(bytes.NewReader(text))
+	var top *yamlv3.Node
+	for {
+		var doc yamlv3.Node
+		switch err := decoder.Decode(&doc); {
+		case errors.Is(err, io.EOF):
+			return top, check.document(top)
+		case err != nil:
+			return nil, syntaxError(err, string(text))
+		case len(doc.Content) == 0 || isNull(doc.Content[0]):
+		case top != nil:
+			return nil, errors.New("contains more than one YAML document (`---`); only one is allowed")
+		default:
+			top = doc.Content[0]
+		}
+	}
+}
+
+// flowValue returns raw, or its value if it is YAML text, as a variable holds a list.
+func flowValue(raw any) (any, error) {
+	text, ok := raw.(string)
+	if !ok {
+		return raw, nil
+	}
+	top, err := parseYAML([]byte(text))
+	if top == nil || err != nil {
+		return nil, err
+	}
+	return valueOf(top), nil
+}
+
+// syntaxError names the cause of a parser's error. It quotes no value, which may be secret.
+func syntaxError(err error, text string) error {
+	if strings.Contains(err.Error(), "exceeded max depth") {
+		return errTooDeep
+	}
+	if m := errorLine.FindStringSubmatch(err.Error()); m != nil {
+		// The parser may name the line on which the preceding value began.
+		from, _ := strconv.Atoi(m[1])
+		for i, line := range strings.Split(text, "\n") {
+			indentation := line[:len(line)-len(strings.TrimLeft(line, " \t-\u00a0"))]
+			switch {
+			case i+1 < from:
+			case strings.Contains(indentation, "\t") && (i <= from || strings.Contains(err.Error(), " tab ")):
+				return fmt.Errorf("is not valid YAML: line %d is indented with a tab; use spaces", i+1)
+			case strings.Contains(indentation, "\u00a0") && i <= from:
+				return fmt.Errorf("is not valid YAML: line %d is indented with a no-break space; use plain spaces", i+1)
+			}
+		}
+	}
+	reason, _, cut := strings.Cut(strings.TrimPrefix(err.Error(), "yaml: "), "`")
+	if cut {
+		reason = strings.TrimSpace(reason) + " (value not shown)"
+	}
+	return errors.New("is not valid YAML: " + reason)
+}
+
+// checker bounds a document and finds its repeated keys.
+type checker struct {
+	// repaired reports that the text had bytes that are not UTF-8.
+	repaired bool
+	nodes    int
+	repeated []string
+}
+
+func (c *checker) document(top *yamlv3.Node) error {
+	if top == nil {
+		return nil
+	}
+	if err := c.node(top, 1); err != nil {
+		return err
+	}
+	const most = 3
+	if n := len(c.repeated) - most; n > 0 {
+		c.repeated = append(c.repeated[:most], fmt.Sprintf("and %d more", n))
+	}
+	if len(c.repeated) > 0 {
+		return errors.New("is not valid YAML: " + strings.Join(c.repeated, "; "))
+	}
+	return nil
+}
+
+func (c *checker) node(n *yamlv3.Node, depth int) error {
+	n = target(n)
+	switch c.nodes++; {
+	case c.nodes > maxNodes:
+		return errTooMany
+	case n.Kind != yamlv3.ScalarNode && depth > maxDepth: // also an alias that contains itself
+		return errTooDeep
+	case c.repaired && strings.ContainsRune(n.Value, utf8.RuneError):
+		return fmt.Errorf("line %d is not UTF-8; save the file as UTF-8", n.Line)
+	case n.Kind == yamlv3.MappingNode:
+		if err := c.keys(n); err != nil {
+			return err
+		}
+	}
+	for _, child := range n.Content {
+		if err := c.node(child, depth+1); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func (c *checker) keys(mapping *yamlv3.Node) error {
+	lines := map[string]int{}
+	for i := 0; i < len(mapping.Content); i += 2 {
+		key := target(mapping.Content[i])
+		if key.Kind != yamlv3.ScalarNode {
+			return fmt.Errorf("is not valid YAML: line %d: a key must be a name", key.Line)
+		}
+		for _, m := range merged(key, mapping.Content[i+1]) {
+			if target(m).Kind != yamlv3.MappingNode {
+				return fmt.Errorf("is not valid YAML: line %d: << takes a mapping or a list of mappings", key.Line)
+			}
+		}
+		if first, repeated := lines[key.Value]; repeated {
+			c.repeated = append(c.repeated, fmt.Sprintf("line %d: mapping key %q already defined at line %d", key.Line, printable(key.Value), first))
+		} else {
+			lines[key.Value] = key.Line
+		}
+	}
+	return nil
+}
+
+// target returns n, or the node that an alias names.
+func target(n *yamlv3.Node) *yamlv3.Node {
+	if n.Kind == yamlv3.AliasNode {
+		return n.Alias
+	}
+	return n
+}
+
+func isNull(n *yamlv3.Node) bool { return n.Kind == yamlv3.ScalarNode && n.ShortTag() == "!!null" }
+
+func isMerge(key *yamlv3.Node) bool { return key.ShortTag() == "!!merge" }
+
+// merged returns the nodes that a << key merges, and nil for any other key.
+func merged(key, value *yamlv3.Node) []*yamlv3.Node {
+	switch {
+	case !isMerge(key):
+		return nil
+	case target(value).Kind == yamlv3.SequenceNode:
+		return target(value).Content
+	}
+	return []*yamlv3.Node{value}
+}
+
+// pair is one entry of a mapping.
+type pair struct{ key, value *yamlv3.Node }
+
+// pairs returns the entries of a checked mapping: its own, then those that it
+// merges and does not override.
+func pairs(mapping *yamlv3.Node) []pair {
+	var own, inherited []pair
+	seen := map[string]bool{}
+	for i := 0; i < len(mapping.Content); i += 2 {
+		key, value := target(mapping.Content[i]), target(mapping.Content[i+1])
+		for _, m := range merged(key, value) {
+			inherited = append(inherited, pairs(target(m))...)
+		}
+		if !isMerge(key) {
+			own, seen[key.Value] = append(own, pair{key, value}), true
+		}
+	}
+	for _, p := range inherited {
+		if !seen[p.key.Value] {
+			own, seen[p.key.Value] = append(own, p), true
+		}
+	}
+	return own
+}
+
+// valueOf converts a checked node to nil, a string, a [literal], a []any or a map[string]any.
+func valueOf(n *yamlv3.Node) any {
+	switch n = target(n); n.Kind {
+	case yamlv3.MappingNode:
+		values := map[string]any{}
+		for _, p := range pairs(n) {
+			values[p.key.Value] = valueOf(p.value)
+		}
+		return values
+	case yamlv3.SequenceNode:
+		items := make([]any, len(n.Content))
+		for i, item := range n.Content {
+			items[i] = valueOf(item)
+		}
+		return items
+	}
+	var value any
+	if n.Decode(&value) != nil {
+		return n.Value
+	}
+	switch value.(type) {
+	case nil, string:
+		return value
+	}
+	return literal{n.Value, value}
+}
+
+// mapScalars returns a copy of a value in which change has replaced each scalar.
+func mapScalars(v any, change func(any) any) any {
+	switch v := v.(type) {
+	case map[string]any:
+		values := make(map[string]any, len(v))
+		for name, item := range v {
+			values[name] = mapScalars(item, change)
+		}
+		return values
+	case []any:
+		items := make([]any, len(v))
+		for i, item := range v {
+			items[i] = mapScalars(item, change)
+		}
+		return items
+	}
+	return change(v)
+}
