@@ -8,7 +8,6 @@ import (
 	"os"
 	"strings"
 	"time"
-	"unicode"
 
 	"github.com/aether-gateway/gateway/client"
 	adminv1 "github.com/aether-gateway/gateway/gen/aether/admin/v1"
@@ -177,14 +176,4 @@ func isCharDevice(w io.Writer) bool {
 	}
 	info, err := f.Stat()
 	return err == nil && info.Mode()&os.ModeCharDevice != 0
-}
-
-// withoutControls replaces the control characters of a text, except newlines and tabs.
-func withoutControls(text string) string {
-	return strings.Map(func(r rune) rune {
-		if unicode.IsControl(r) && r != '\n' && r != '\t' {
-			return unicode.ReplacementChar
-		}
-		return r
-	}, text)
 }

@@ -5,10 +5,8 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"strconv"
 	"strings"
 	"time"
-	"unicode"
 	"unicode/utf8"
 
 	"github.com/aether-gateway/gateway/client"
@@ -91,47 +89,6 @@ func printMessage(p *program, m *client.Message, output string) error {
 	}
 	_, err := fmt.Fprintf(p.stdout, "%s → %s  %s %s%s  %s\n", printable(m.Source), printable(m.Topic), strings.ToLower(m.Type.String()), place, again, payloadText(m.Payload))
 	return err
-}
-
-// payloadText formats a payload on one line, as text if it is text.
-func payloadText(b []byte) string {
-	if !utf8.Valid(b) {
-		return fmt.Sprintf("(%d bytes)", len(b))
-	}
-	return printable(string(b))
-}
-
-// printable escapes invisible characters, so that untrusted text cannot control the terminal and
-// different names look different.
-func printable(s string) string {
-	if !strings.ContainsFunc(s, unseen) {
-		return s
-	}
-	var b strings.Builder
-	for _, r := range s {
-		switch {
-		case r == '\n':
-			b.WriteRune('⏎')
-		case r == '\t':
-			b.WriteByte(' ')
-		case unseen(r):
-			b.WriteString(strings.Trim(strconv.QuoteRune(r), "'"))
-		default:
-			b.WriteRune(r)
-		}
-	}
-	return b.String()
-}
-
-func unseen(r rune) bool { return !unicode.IsPrint(r) }
-
-// lines is printable for a text with several lines.
-func lines(s string) string {
-	all := strings.Split(s, "\n")
-	for i, line := range all {
-		all[i] = printable(line)
-	}
-	return strings.Join(all, "\n")
 }
 
 // notice prints a connection event to standard error.

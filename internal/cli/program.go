@@ -68,7 +68,9 @@ type commands struct {
 
 	Bench benchCmd `cmd:"" help:"Measure the throughput and latency of a running gateway."`
 
-	Version versionCmd `cmd:"" help:"Print the version."`
+	Version    versionCmd    `cmd:"" help:"Print the version. Alias: --version."`
+	Help       helpCmd       `cmd:"" help:"Print the help of a command."`
+	Completion completionCmd `cmd:"" help:"Print the completion script for bash, zsh or fish."`
 }
 
 // usageError reports an invalid command line; the exit code is 2.
@@ -99,12 +101,19 @@ func run(args []string, p *program) (code int) {
 		kong.Writers(p.stdout, p.stderr),
 		kong.Exit(func(code int) { panic(exited{code}) }),
 		kong.ConfigureHelp(kong.HelpOptions{Compact: true}),
+		kong.PostBuild(shortOutput),
 	)...)
 	if err != nil {
 		panic("gateway: command table: " + err.Error())
 	}
-	if len(args) == 0 {
+	switch {
+	case len(args) == 0:
 		args = []string{"--help"}
+	case args[0] == "--version":
+		args = append([]string{"version"}, args[1:]...)
+	case args[0] == completeCommand:
+		fmt.Fprint(p.stdout, strings.Join(append(candidates(parser.Model.Node, args[1:]), ""), "\n"))
+		return exitOK
 	}
 	parsed, err := parser.Parse(args)
 	if err != nil {
@@ -117,6 +126,16 @@ func run(args []string, p *program) (code int) {
 		return p.fail(err, parsed.Selected())
 	}
 	return exitOK
+}
+
+// shortOutput gives every --output flag the short form -o.
+func shortOutput(k *kong.Kong) error {
+	return kong.Visit(k.Model, func(node kong.Visitable, next kong.Next) error {
+		if flag, ok := node.(*kong.Flag); ok && flag.Name == "output" {
+			flag.Short = 'o'
+		}
+		return next(nil)
+	})
 }
 
 // commandOf returns the command whose arguments failed to parse, or nil.

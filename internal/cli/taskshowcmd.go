@@ -4,6 +4,7 @@ import (
 	"context"
 	"encoding/json"
 	"fmt"
+	"maps"
 	"slices"
 	"strconv"
 	"strings"
@@ -18,7 +19,7 @@ type tasksShowCmd struct {
 	adminFlags
 }
 
-// Run prints a task with its attempts and the output of the last one.
+// Run prints a task with its metadata, its attempts and the output of the last one.
 func (c *tasksShowCmd) Run(p *program) error {
 	return c.with(p, func(ctx context.Context, o *operator) error {
 		var h taskHistory
@@ -98,6 +99,9 @@ func (h *taskHistory) print(p *program, output string, task *adminv1.Task) error
 	if err := printTasks(p, output, []*adminv1.Task{task}); err != nil {
 		return err
 	}
+	if err := printMetadata(p, task.GetMetadata()); err != nil {
+		return err
+	}
 	fmt.Fprintln(p.stdout)
 	var rows [][]string
 	for _, a := range h.attempts {
@@ -116,4 +120,17 @@ func (h *taskHistory) print(p *program, output string, task *adminv1.Task) error
 		fmt.Fprintf(p.stdout, "\n%s\n%s\n", printable(title), content)
 	}
 	return err
+}
+
+// printMetadata prints a blank line and the entries in the order of their keys, or nothing if there are none.
+func printMetadata(p *program, metadata map[string]string) error {
+	if len(metadata) == 0 {
+		return nil
+	}
+	var rows [][]string
+	for _, key := range slices.Sorted(maps.Keys(metadata)) {
+		rows = append(rows, []string{key, metadata[key]})
+	}
+	fmt.Fprintln(p.stdout)
+	return printRows(p, []string{"METADATA", "VALUE"}, rows)
 }

@@ -2,6 +2,7 @@ package cli
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"strings"
 	"time"
@@ -58,11 +59,16 @@ func (c *workspaceListCmd) Run(p *program) error {
 
 type workspaceDeleteCmd struct {
 	Name string `arg:"" help:"The workspace name."`
+	Yes  bool   `short:"y" help:"Do not ask for confirmation. The command asks only on a terminal."`
 	adminFlags
 }
 
 func (c *workspaceDeleteCmd) Run(p *program) error {
 	return c.with(p, func(ctx context.Context, o *operator) error {
+		question := fmt.Sprintf("Delete the workspace %s at %s, with its sessions, members and pending messages?", c.Name, o.to.addr)
+		if !c.Yes && !p.confirm(ctx, question) {
+			return errors.New("the workspace was not deleted")
+		}
 		done, err := once(ctx, o, o.DeleteWorkspace, &adminv1.DeleteWorkspaceRequest{Name: c.Name})
 		if err != nil {
 			return err

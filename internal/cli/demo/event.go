@@ -85,7 +85,7 @@ func mention(s string) string {
 // clean keeps untrusted text from controlling the terminal.
 func clean(s string) string {
 	return strings.Map(func(r rune) rune {
-		if r != ' ' && !unicode.IsPrint(r) {
+		if !unicode.IsGraphic(r) && !unicode.Is(unicode.Join_Control, r) {
 			return '�'
 		}
 		return r

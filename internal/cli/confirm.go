@@ -1,0 +1,31 @@
+package cli
+
+import (
+	"bufio"
+	"context"
+	"fmt"
+	"io"
+	"strings"
+)
+
+// confirm asks a question on the terminal and reports whether the answer is yes. Unless standard
+// input and standard error are terminals, it asks nothing and returns true. An interrupt means no.
+func (p *program) confirm(ctx context.Context, question string) bool {
+	if in, ok := p.stdin.(io.Writer); !ok || !isTerminal(in) || !isTerminal(p.stderr) {
+		return true
+	}
+	fmt.Fprintf(p.stderr, "%s [y/N] ", printable(question))
+	answer := make(chan string, 1)
+	// A read from a terminal cannot be cancelled. After an interrupt, the process's exit ends it.
+	go func() {
+		line, _ := bufio.NewReader(p.stdin).ReadString('\n')
+		answer <- strings.ToLower(strings.TrimSpace(line))
+	}()
+	select {
+	case line := <-answer:
+		return line == "y" || line == "yes"
+	case <-ctx.Done():
+		fmt.Fprintln(p.stderr)
+		return false
+	}
+}

@@ -1,0 +1,70 @@
+package cli
+
+import (
+	"fmt"
+	"io"
+	"os"
+	"strings"
+	"testing"
+
+	"golang.org/x/sys/unix"
+)
+
+// atTerminal runs the program on a pseudo-terminal at which typed is entered, and returns the screen's content.
+func atTerminal(t *testing.T, typed string, args ...string) (code int, screen string) {
+	t.Helper()
+	must := func(err error) {
+		t.Helper()
+		if err != nil {
+			t.Fatal(err)
+		}
+	}
+	keyboard, err := os.OpenFile("/dev/ptmx", os.O_RDWR|unix.O_NOCTTY, 0)
+	must(err)
+	defer keyboard.Close()
+	must(unix.IoctlSetPointerInt(int(keyboard.Fd()), unix.TIOCSPTLCK, 0))
+	number, err := unix.IoctlGetInt(int(keyboard.Fd()), unix.TIOCGPTN)
+	must(err)
+	terminal, err := os.OpenFile(fmt.Sprintf("/dev/pts/%d", number), os.O_RDWR|unix.O_NOCTTY, 0)
+	must(err)
+	_, err = keyboard.WriteString(typed)
+	must(err)
+	code = run(args, &program{stdin: terminal, stdout: terminal, stderr: terminal})
+	must(terminal.Close())
+	shown, _ := io.ReadAll(keyboard) // Linux reports the end as EIO
+	return code, string(shown)
+}
+
+func TestWorkspaceDeleteAsksOnlyOnATerminal(t *testing.T) {
+	t.Parallel()
+	dir := t.TempDir()
+	launchDev(t, dir).stderr.wait(t, "Try these, each in its own terminal")
+	// create returns the command that deletes the new workspace.
+	create := func(name string) []string {
+		succeed(t, nil, "workspace", "create", name, "--data-dir", dir)
+		return []string{"workspace", "delete", name, "--data-dir", dir}
+	}
+	exists := func(name string) bool {
+		return strings.Contains(succeed(t, nil, "workspace", "list", "--data-dir", dir), name)
+	}
+	for i, tt := range []struct {
+		typed       string
+		flags       []string
+		asks, stays bool
+	}{
+		{"\n", nil, true, true},
+		{"no\n", nil, true, true},
+		{"\x04", nil, true, true},
+		{"Y\n", nil, true, false},
+		{"no\n", []string{"--yes"}, false, false},
+	} {
+		name := fmt.Sprint("team-", i)
+		code, screen := atTerminal(t, tt.typed, append(create(name), tt.flags...)...)
+		if strings.Contains(screen, "[y/N]") != tt.asks || exists(name) != tt.stays || (code != exitOK) != tt.stays {
+			t.Errorf("%q %v: exit %d\n%s", tt.typed, tt.flags, code, screen)
+		}
+	}
+	if code, _, stderr := command(nil, "no\n", create("scripted")...); code != exitOK || stderr != "" || exists("scripted") {
+		t.Errorf("in a script: exit %d, %q", code, stderr)
+	}
+}
