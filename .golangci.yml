@@ -589,10 +589,39 @@ linters:
           deny:
             - pkg: github.com/aether-gateway/gateway
               desc: knows keys, not sessions
+        card:
+          list-mode: lax
+          files: ["**/internal/card/**", "!$test"]
+          allow:
+            - github.com/aether-gateway/gateway/internal/address
+            - github.com/aether-gateway/gateway/internal/store$
+            - github.com/aether-gateway/gateway/internal/wireerr
+            - github.com/aether-gateway/gateway/gen
+          deny:
+            - pkg: github.com/aether-gateway/gateway
+              desc: knows cards, not callers
+        front:
+          list-mode: lax
+          files: ["**/internal/front/**", "!$test"]
+          allow:
+            - github.com/aether-gateway/gateway/internal/acl
+            - github.com/aether-gateway/gateway/internal/address
+            - github.com/aether-gateway/gateway/internal/audit
+            - github.com/aether-gateway/gateway/internal/auth$
+            - github.com/aether-gateway/gateway/internal/card
+            - github.com/aether-gateway/gateway/internal/limits$
+            - github.com/aether-gateway/gateway/internal/router$
+            - github.com/aether-gateway/gateway/internal/task$
+            - github.com/aether-gateway/gateway/internal/wireerr
+            - github.com/aether-gateway/gateway/gen
+          deny:
+            - pkg: github.com/aether-gateway/gateway
+              desc: knows callers over HTTP, not their protocols
         session:
           list-mode: lax
           files: ["**/internal/session/**", "!$test"]
           allow:
+            - github.com/aether-gateway/gateway/internal/card
             - github.com/aether-gateway/gateway/internal/acl
             - github.com/aether-gateway/gateway/internal/address
             - github.com/aether-gateway/gateway/internal/audit
@@ -633,6 +662,7 @@ linters:
           list-mode: lax
           files: ["**/internal/admin/**", "!$test"]
           allow:
+            - github.com/aether-gateway/gateway/internal/card
             - github.com/aether-gateway/gateway/internal/subject
             - github.com/aether-gateway/gateway/internal/acl
             - github.com/aether-gateway/gateway/internal/address

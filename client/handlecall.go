@@ -106,6 +106,19 @@ type needsInput string
 
 func (q needsInput) Error() string { return "the call needs input: " + string(q) }
 
+// Fail returns the error with which a handler fails the call without a further attempt.
+func (call *Call) Fail(reason string) error { return &finalError{reason: reason} }
+
+// Reject returns the error with which a handler declines the call. It ends as rejected.
+func (call *Call) Reject(reason string) error { return &finalError{reason: reason, rejects: true} }
+
+type finalError struct {
+	reason  string
+	rejects bool
+}
+
+func (e *finalError) Error() string { return e.reason }
+
 // callTurn is one run of a handler.
 type callTurn struct {
 	call   *Call
@@ -170,6 +183,10 @@ func (t *callTurn) run(s *callServer) *aetherv1.TaskOperation {
 		op.Reason = workerStopped
 	case err != nil && !asks:
 		op.Reason = err.Error()
+		final, ok := errors.AsType[*finalError](err)
+		if op.Final = ok; ok && final.rejects {
+			op.Op = aetherv1.TaskOperation_OP_TYPE_REJECT
+		}
 	case incomplete != nil:
 		op.Reason = incomplete.Error()
 	case asks:

@@ -126,6 +126,9 @@ type Options struct {
 	// once, at most 1024; 0 means DefaultMaxTasks. Further tasks stay queued for the
 	// first worker that has room.
 	MaxTasks int
+	// Card is announced at each connect, if it is not nil. Only agents and tasks have one.
+	// It must not be changed afterwards.
+	Card *Card
 	// SharedBuffer is the number of broadcasts and other unacknowledged shared messages
 	// buffered for the handler; 0 means DefaultSharedBuffer. A full buffer drops its
 	// oldest messages (with [Filter.Fair], those of the busiest sender) and reports a

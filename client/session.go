@@ -34,11 +34,13 @@ type Session struct {
 	Epoch uint64
 	// ServerVersion is for display.
 	ServerVersion string
+	// PublicURL begins the gateway's A2A and MCP URLs. It is empty without [Options.Card].
+	PublicURL string
 }
 
 func newSession(id Identity, ack *aetherv1.ConnectionAck) Session {
 	s := Session{
-		ID: ack.GetSessionId(), Address: id.address(ack.GetAssignedId()), Resumed: ack.GetResumed(),
+		ID: ack.GetSessionId(), Address: id.address(ack.GetAssignedId()), Resumed: ack.GetResumed(), PublicURL: ack.GetPublicUrl(),
 		// Field 100 is what tells a gateway with the extension from one without.
 		Extended:      ack.GetMaxPayloadBytes() > 0,
 		Batches:       ack.GetBatch() && ack.GetMaxPayloadBytes() > 0,

@@ -12,6 +12,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/acl"
 	"github.com/aether-gateway/gateway/internal/audit"
 	"github.com/aether-gateway/gateway/internal/auth"
+	"github.com/aether-gateway/gateway/internal/card"
 	"github.com/aether-gateway/gateway/internal/census"
 	"github.com/aether-gateway/gateway/internal/cluster/presence"
 	"github.com/aether-gateway/gateway/internal/cluster/rpc"
@@ -77,7 +78,9 @@ type Options struct {
 	Members acl.Members
 	// Implementations is the registry for on-demand launch; nil: this gateway launches nothing.
 	Implementations Implementations
-	Finder          *locate.Finder
+	// Cards holds the cards of agents.
+	Cards  *card.Registry
+	Finder *locate.Finder
 	// State returns this gateway's readiness and the last known state of its dependencies; nil: it is
 	// ready and has none.
 	State func() (ready bool, parts []*adminv1.Dependency)

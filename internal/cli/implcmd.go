@@ -2,6 +2,7 @@ package cli
 
 import (
 	"context"
+	"errors"
 	"maps"
 	"slices"
 	"strings"
@@ -17,7 +18,8 @@ type implCmd struct {
 
 type implRegisterCmd struct {
 	Impl        string            `required:"" placeholder:"I" help:"The implementation: the third segment of ag::W::I::S and tu::W::I::S. The entry covers both."`
-	Profile     string            `required:"" placeholder:"P" help:"The profile that an orchestrator must announce to launch it."`
+	Profile     string            `placeholder:"P" help:"The profile that an orchestrator must announce to launch it. Required unless only --card is registered."`
+	Card        string            `placeholder:"FILE" help:"A JSON file with the card of the implementation. It overrides the cards that its agents announce."`
 	Workspace   string            `placeholder:"W" help:"The workspace of the entry (default: all workspaces without their own entry)."`
 	Param       map[string]string `mapsep:"none" placeholder:"K=V" help:"A launch parameter; repeatable."`
 	Overridable []string          `sep:"none" placeholder:"K" help:"A launch parameter that a task's creator may override; repeatable."`
@@ -25,8 +27,31 @@ type implRegisterCmd struct {
 	adminFlags
 }
 
-func (c *implRegisterCmd) Run(p *program) error {
+// Validate is called by the parser.
+func (c *implRegisterCmd) Validate() error {
+	if c.Profile == "" && (c.Card == "" || len(c.Param)+len(c.Overridable) > 0) {
+		return errors.New("missing flags: --profile=P")
+	}
+	return nil
+}
+
+func (c *implRegisterCmd) Run(p *program) (err error) {
+	put := &adminv1.PutCardRequest{Workspace: c.Workspace, Implementation: c.Impl}
+	if c.Card != "" {
+		if put.Card, err = readCard(c.Card); err != nil {
+			return err
+		}
+	}
 	return c.with(p, func(ctx context.Context, o *operator) error {
+		if put.GetCard() != nil {
+			stored, err := once(ctx, o, o.PutCard, put)
+			if err != nil {
+				return err
+			}
+			if c.Profile == "" {
+				return printAgents(p, c.Output, []*adminv1.Agent{stored.GetAgent()})
+			}
+		}
 		registered, err := once(ctx, o, o.RegisterImplementation, &adminv1.RegisterImplementationRequest{Implementation: &adminv1.Implementation{
 			Implementation: c.Impl, Workspace: c.Workspace, Profile: c.Profile, LaunchParams: c.Param, Overridable: c.Overridable,
 		}})

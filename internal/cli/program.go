@@ -63,6 +63,7 @@ type commands struct {
 	Rule      ruleCmd      `cmd:"" help:"Manage the access rules that refine the default permissions."`
 	Tasks     tasksCmd     `cmd:"" help:"Create, inspect, retry and cancel tasks."`
 	Grant     grantCmd     `cmd:"" help:"Manage authority grants, which let one principal act on behalf of another."`
+	Agents    agentsCmd    `cmd:"" help:"List the agents that can be called by A2A or MCP, or remove a card."`
 	Impl      implCmd      `cmd:"" help:"Manage the implementations that are launched on demand."`
 	Audit     auditCmd     `cmd:"" help:"Read the audit log: connections, denials and operator actions."`
 

@@ -19,6 +19,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/config"
 	"github.com/aether-gateway/gateway/internal/console"
 	"github.com/aether-gateway/gateway/internal/delivery/fairqueue"
+	"github.com/aether-gateway/gateway/internal/front"
 	"github.com/aether-gateway/gateway/internal/gateway"
 	"github.com/aether-gateway/gateway/internal/kv"
 	"github.com/aether-gateway/gateway/internal/limits"
@@ -50,6 +51,7 @@ type running struct {
 	tracer   *tracing.Tracer                 // nil without tracing
 	servers  []*ops.Server
 	web      *server.Web
+	front    *front.Front
 	codes    *console.Codes
 	grpcAddr net.Addr
 	httpAddr net.Addr
@@ -76,6 +78,7 @@ func appear(cfg *config.Config, log *slog.Logger, w *waits, l *listeners, t *tls
 	w.show(g.health)
 	handler := metrics.Handler(version.Version(), g.counts)
 	g.web = webOf(cfg)
+	g.front = frontOf(cfg, g.httpAddr, g.web)
 	g.codes = &console.Codes{}
 	services := map[string]http.Handler{"/": console.New(g.codes)}
 	for _, path := range server.WebPaths {
@@ -111,7 +114,7 @@ func (g *running) start(ctx context.Context, b *backend, lis net.Listener, c *cr
 		StartAttempts: int32(cfg.Tasks.StartAttempts), StartBudgets: orchestrator.Budgets{
 			Sender: int(cfg.Tasks.StartsPerSender), Workspace: int(cfg.Tasks.StartsPerWorkspace), Implementation: int(cfg.Tasks.StartsPerImplementation),
 		},
-		Presence: b.presence, Boot: b.boot,
+		Presence: b.presence, Boot: b.boot, Front: g.front, PublicCards: cfg.HTTP.PublicCards,
 		State: g.state, Console: &consoleAccess{codes: g.codes, addr: g.httpAddr, tls: g.tls != nil},
 		Name: instanceID(cfg), AuditRetention: cfg.Audit.Retention,
 		MaxPayload: int(cfg.MaxPayload), CacheBytes: int(cfg.Streams.RecentBytes),

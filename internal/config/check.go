@@ -108,6 +108,9 @@ func (c *Config) checkTLS(add func(key, format string, args ...any)) {
 	if c.Auth.JWKSIssuer != "" && c.Auth.JWKSURL == "" {
 		add("auth.jwks_issuer", "needs auth.jwks_url")
 	}
+	if strings.ContainsAny(c.HTTP.PublicURL, "@?#") {
+		add("http.public_url", "must not contain a user, a query or a fragment")
+	}
 }
 
 // isEmpty reports whether a key that must be set is not.

@@ -29,6 +29,9 @@ type Config struct {
 	HTTP                        struct {
 		// Origins are those whose pages may call, besides its own.
 		Origins []Origin
+		// PublicURL is empty for the listener's own address.
+		PublicURL   string
+		PublicCards bool
 	}
 	DataDir string
 

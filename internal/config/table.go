@@ -14,7 +14,7 @@ var table = []Key{
 	},
 	{
 		Name: "http_addr", Type: TypeListen, Default: "127.0.0.1:8080", Flag: "--http-addr",
-		Doc:   "The HTTP listen address, for the console, `/healthz`, `/readyz` and gRPC-Web; under `dev` also `/metrics`.",
+		Doc:   "The HTTP listen address, for the console, `/healthz`, `/readyz`, gRPC-Web, A2A and MCP; under `dev` also `/metrics`.",
 		field: func(c *Config) any { return &c.HTTPAddr },
 	},
 	{
@@ -22,6 +22,17 @@ var table = []Key{
 		Doc: "The CORS origins allowed to call the gateway, such as `https://app.example.com`: scheme, host and any non-default port; no " +
 			"patterns. The gateway's own origin is always allowed; under `dev`, so is every local port. All other origins are denied.",
 		field: func(c *Config) any { return &c.HTTP.Origins },
+	},
+	{
+		Name: "http.public_url", Type: TypeURL, Schemes: []string{"https", "http"},
+		Doc: "The URL at which clients reach the HTTP port, such as `https://agents.example.com`; by default, the listener's own address. " +
+			"Agent cards contain it. A2A and MCP requests must have its host, `localhost` or an IP address in their `Host` header.",
+		field: func(c *Config) any { return &c.HTTP.PublicURL },
+	},
+	{
+		Name: "http.public_cards", Type: TypeBool, Default: "false", DevDefault: "true",
+		Doc:   "Serve the agent cards that are marked as public without a credential. If false, every card needs one.",
+		field: func(c *Config) any { return &c.HTTP.PublicCards },
 	},
 	{
 		Name: "ops_addr", Type: TypeListen, Default: "127.0.0.1:9464", DevDefault: Off,

@@ -18,12 +18,14 @@ import (
 	"github.com/aether-gateway/gateway/internal/audit"
 	"github.com/aether-gateway/gateway/internal/auth"
 	"github.com/aether-gateway/gateway/internal/auth/trust"
+	"github.com/aether-gateway/gateway/internal/card"
 	"github.com/aether-gateway/gateway/internal/census"
 	"github.com/aether-gateway/gateway/internal/cluster/presence"
 	"github.com/aether-gateway/gateway/internal/cluster/presence/local"
 	"github.com/aether-gateway/gateway/internal/cluster/rpc"
 	"github.com/aether-gateway/gateway/internal/delivery"
 	"github.com/aether-gateway/gateway/internal/forward"
+	"github.com/aether-gateway/gateway/internal/front"
 	"github.com/aether-gateway/gateway/internal/grants"
 	"github.com/aether-gateway/gateway/internal/kv"
 	"github.com/aether-gateway/gateway/internal/limits"
@@ -72,6 +74,10 @@ type Options struct {
 	State func() (ready bool, parts []*adminv1.Dependency)
 	// Console issues the console's sign-in codes. Nil disables the console.
 	Console admin.Console
+	// Front serves callers over HTTP; nil means none. The gateway connects it when it is ready, and
+	// closes it. PublicCards permits public cards.
+	Front       *front.Front
+	PublicCards bool
 	// Presence connects this gateway to its peers; nil means none. The gateway starts it in
 	// [Gateway.Join] and closes it.
 	Presence presence.Gateway
@@ -155,6 +161,10 @@ type Gateway struct {
 	Grants        *grants.Service
 	KV            *kv.Service
 	Trust         *trust.Credentials
+	Cards         *card.Registry
+
+	front       *front.Front
+	behindFront front.Services
 }
 
 // New starts a gateway's parts. [Gateway.Serve] then accepts connections.
@@ -203,9 +213,10 @@ func New(o Options) *Gateway {
 		o.Workers = g.Tasks
 	}
 	g.startOrchestration(o)
+	g.startCards(o)
 	o.Verifier = o.Verifier.WithTaskTokens(g.Orchestration)
 	g.Sessions = session.NewManager(session.Options{
-		Grants: g.Grants, Tasks: g.Tasks, Workers: o.Workers, Orchestration: g.Orchestration,
+		Grants: g.Grants, Tasks: g.Tasks, Workers: o.Workers, Orchestration: g.Orchestration, Cards: g.Cards,
 		Router: g.Router, Presence: o.Presence, Verifier: o.Verifier, Revocations: g.Trust, Failures: o.Failures, Limits: g.Limits, Logger: o.Logger, Version: o.Version, Now: o.Now,
 		AdmissionRate: o.AdmissionRate, InitTimeout: o.InitTimeout, WriteTimeout: o.WriteTimeout, HeartbeatInterval: o.HeartbeatInterval,
 		Keepalive: o.KeepaliveTime + o.KeepaliveTimeout, MaxUnacked: o.MaxUnacked, MaxWindow: o.MaxWindow,
@@ -213,7 +224,7 @@ func New(o Options) *Gateway {
 	})
 	g.Census = census.New(census.Options{Store: o.Store, Inspector: g.Router.Inspector(), DeadLetters: g.Router.DeadLetters()})
 	g.Admin = admin.New(admin.Options{
-		Grants: g.Grants, Tasks: g.Tasks, Mailboxes: o.Store, Census: g.Census, Implementations: g.Registry,
+		Grants: g.Grants, Tasks: g.Tasks, Mailboxes: o.Store, Census: g.Census, Implementations: g.Registry, Cards: g.Cards,
 		Credentials: g.Trust, Revoked: func(c *auth.Credential) error { return g.Trust.Revoked(c, "") },
 		Sessions: g.Sessions, Router: g.Router, Inspector: g.Router.Inspector(), DeadLetters: g.Router.DeadLetters(), Name: o.Name, Peers: g.Peers, Logger: o.Logger, Version: o.Version,
 		Audit: g.Audit, Records: o.Store, Finder: finder, Leases: o.Presence, Rules: g.Router.Rules(), Spaces: g.Router.Workspaces(), Members: g.Router.Members(),
@@ -294,6 +305,7 @@ func (g *Gateway) Ready(ctx context.Context) error {
 	for {
 		err := g.Presence.Status()
 		if err == nil {
+			g.front.Use(g.behindFront)
 			g.Server.SetServing(true)
 			return nil
 		}
@@ -322,6 +334,7 @@ func (g *Gateway) Stop(ctx context.Context) error {
 		clients, cancel = context.WithDeadline(ctx, deadline.Add(-time.Until(deadline)/4))
 	}
 	defer cancel()
+	g.front.Close(clients)
 	drained := g.Sessions.Drain(clients)
 	// All sessions have ended. Do not wait for a client that does not read the end of its stream.
 	ends, cancelEnds := context.WithTimeout(clients, streamEnds)

@@ -31,7 +31,12 @@ func (s *Sender) Spend(workspace string, share float64, size int) *wireerr.Error
 	if s.account == nil {
 		return nil
 	}
-	v := s.account.TakeShare(workspace, share, size)
+	return Throttled(s.account.TakeShare(workspace, share, size))
+}
+
+// Throttled returns the client's error for a verdict of the rate limits, or nil if it allows the
+// request.
+func Throttled(v limits.Verdict) *wireerr.Error {
 	if !v.Refused {
 		return nil
 	}

@@ -19,7 +19,7 @@ const (
 func (w *Web) cors(rw http.ResponseWriter, r *http.Request) bool {
 	rw.Header().Add("Vary", "Origin")
 	origins := r.Header.Values("Origin")
-	if len(origins) > 1 || len(origins) == 1 && !w.letIn(origins[0], r.Host) {
+	if len(origins) > 1 || len(origins) == 1 && !w.AllowsOrigin(origins[0], r.Host) {
 		http.Error(rw, "this origin may not call the gateway: it is not listed in http.cors.origins", http.StatusForbidden)
 		return false
 	}
@@ -39,8 +39,8 @@ func (w *Web) cors(rw http.ResponseWriter, r *http.Request) bool {
 	return false
 }
 
-// letIn reports whether pages of an origin may call this host.
-func (w *Web) letIn(origin, host string) bool {
+// AllowsOrigin reports whether pages of an origin may call this host.
+func (w *Web) AllowsOrigin(origin, host string) bool {
 	if w.origins[strings.ToLower(origin)] {
 		return true
 	}

@@ -236,6 +236,10 @@ func (m *Manager) open(st Stream, init *aetherv1.InitConnection) (*Session, erro
 		m.release(s)
 		return nil, err
 	}
+	if err := m.announce(ctx, s, init.GetCard()); err != nil {
+		m.release(s)
+		return nil, err
+	}
 	// The store reads the keys while it begins the session.
 	s.config = make(chan *aetherv1.ConfigSnapshot, 1)
 	m.wg.Go(func() {

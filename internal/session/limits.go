@@ -20,7 +20,7 @@ const crowdedRetry = 5 * time.Second
 // many.
 func (m *Manager) account(ctx context.Context, s *Session, c *auth.Credential) (*limits.Account, error) {
 	a, err := m.o.Limits.Open(ctx, limits.Party{
-		Identity: s.identity, Source: source(s, c), Workspace: s.principal.Workspace, User: s.kind == acl.User, Resumed: s.resumed,
+		Identity: s.identity, Source: c.Source(&s.principal), Workspace: s.principal.Workspace, User: s.kind == acl.User, Resumed: s.resumed,
 	})
 	var crowd *limits.SessionsError
 	switch {
@@ -31,20 +31,4 @@ func (m *Manager) account(ctx context.Context, s *Session, c *auth.Credential) (
 		return nil, hinted(codes.ResourceExhausted, crowdedRetry, crowd.Error())
 	}
 	return nil, unavailable(time.Second, "cannot check the limits shared with other gateways; reconnect")
-}
-
-// source names what is limited as one, whatever identities it lets in: a user,
-// or a credential. Who needs none is limited by identity alone.
-func source(s *Session, c *auth.Credential) string {
-	switch {
-	case s.kind == acl.User:
-		return "user " + s.principal.Address.UserID()
-	case c.Type == auth.TypeAnonymous:
-		return ""
-	case c.Type == auth.TypeAPIKey:
-		return "key " + c.KeyID
-	case c.ID != "" && c.Type == auth.TypeToken:
-		return "token " + c.ID
-	}
-	return "credential " + c.Fingerprint
 }

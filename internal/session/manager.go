@@ -11,6 +11,7 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/audit"
 	"github.com/aether-gateway/gateway/internal/auth"
+	"github.com/aether-gateway/gateway/internal/card"
 	"github.com/aether-gateway/gateway/internal/cluster/presence"
 	"github.com/aether-gateway/gateway/internal/delivery"
 	"github.com/aether-gateway/gateway/internal/kv"
@@ -91,6 +92,8 @@ type Options struct {
 	Grants Grants
 	// Relay reaches the sessions of other gateways; nil: there are no others.
 	Relay Relay
+	// Cards stores the cards of agents; nil ignores them.
+	Cards *card.Registry
 	// KV keeps keys and checkpoints; nil: they are not supported.
 	KV *kv.Service
 	// Version is what ConnectionAck says.

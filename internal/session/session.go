@@ -52,6 +52,7 @@ type Session struct {
 
 	concurrent concurrent // requests of the extension urn:aether:calls
 	extensions []*aetherv1.NegotiatedExtension
+	publicURL  string // set if the client announced a card
 	instance   string // InitConnection.client_instance; may be empty
 
 	// hears are the addresses that it reads, events the workspaces whose event

@@ -75,6 +75,7 @@ type Store interface {
 	Grants
 	Rules
 	Implementations
+	Cards
 	Placement
 	Workspaces
 	Feed

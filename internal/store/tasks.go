@@ -179,6 +179,9 @@ type TaskFilter struct {
 	// CreatedAfter what is older.
 	Active                      bool
 	CreatedBefore, CreatedAfter time.Time
+	Phase                       TaskPhase
+	// ByChange orders [Tasks.Tasks] by ChangedAt, which is then the time of a [TaskPage].
+	ByChange bool
 }
 
 // TaskPage is where a page of a list begins: behind the task with that time and

@@ -104,6 +104,9 @@ func (s *Service) operate(ctx context.Context, c *Caller, op *aetherv1.TaskOpera
 		return s.apply(t, op, has, c, wait)
 	})
 	after, err := s.changeWith(ctx, op.GetTaskId(), s.workers.row(op.GetTaskId()), decide, func(t *store.Task) ([]store.TaskEvent, error) { return s.eventsOf(ctx, c, op, t) })
+	if errors.Is(err, errFinal) {
+		return s.succeed(ctx, op.GetTaskId())
+	}
 	if err != nil {
 		return nil, s.rejection(err)
 	}
@@ -158,6 +161,9 @@ func (s *Service) apply(t *store.Task, op *aetherv1.TaskOperation, has role, c *
 	case aetherv1.TaskOperation_OP_TYPE_COMPLETE:
 		return Move(t, Complete, why, now)
 	case aetherv1.TaskOperation_OP_TYPE_FAIL:
+		if op.GetFinal() {
+			return Move(t, Fail, cmpOr(why, "it failed"), now)
+		}
 		return s.fail(t, cmpOr(why, "it failed"))
 	case aetherv1.TaskOperation_OP_TYPE_PAUSE:
 		if t.Launch != "" && t.State == store.TaskAssigned {
@@ -175,6 +181,11 @@ func (s *Service) apply(t *store.Task, op *aetherv1.TaskOperation, has role, c *
 	case aetherv1.TaskOperation_OP_TYPE_WAIT_FOR:
 		return s.await(t, wait, why, now)
 	case aetherv1.TaskOperation_OP_TYPE_REJECT:
+		if t.IsCall() && op.GetFinal() && t.State == store.TaskRunning {
+			err := Move(t, Fail, why, now)
+			t.State = store.TaskRejected
+			return err
+		}
 		if t.IsCall() && op.GetTurn() != 0 {
 			return Move(t, Back, why, now)
 		}
@@ -189,7 +200,11 @@ func again(t *store.Task, why string, now time.Time) error {
 		return wireerr.New(wireerr.GrantInvalid, "the task ran under a grant that ended with it: create a new task under a grant")
 	}
 	t.Missed = ""
-	return Move(t, Retry, why, now)
+	final := t.State.Over() && t.IsCall() && t.Type == TypeA2A
+	if err := Move(t, Retry, why, now); err != nil || !final {
+		return err
+	}
+	return errFinal
 }
 
 // resume lets a task go on. It queues a task whose holder is absent.

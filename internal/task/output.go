@@ -64,7 +64,7 @@ func (s *Service) checkEvents(op *aetherv1.TaskOperation) *wireerr.Error {
 	switch op.GetOp() {
 	case aetherv1.TaskOperation_OP_TYPE_RESUME:
 		return taskevent.CheckInput(op.GetEvents(), s.o.Router.MaxPayload())
-	case aetherv1.TaskOperation_OP_TYPE_COMPLETE, aetherv1.TaskOperation_OP_TYPE_FAIL, aetherv1.TaskOperation_OP_TYPE_WAIT_FOR:
+	case aetherv1.TaskOperation_OP_TYPE_COMPLETE, aetherv1.TaskOperation_OP_TYPE_FAIL, aetherv1.TaskOperation_OP_TYPE_WAIT_FOR, aetherv1.TaskOperation_OP_TYPE_REJECT:
 		if op.GetTurn() == 0 {
 			return wireerr.New(wireerr.InvalidArgument, "an operation with output needs its turn")
 		}

@@ -37,7 +37,7 @@ func (s *Service) Query(ctx context.Context, c *Caller, q *aetherv1.TaskQuery) *
 	switch q.GetOp() {
 	case aetherv1.TaskQuery_OP_TYPE_GET:
 		var t *store.Task
-		if t, err = s.visible(ctx, c, q.GetTaskId()); err == nil {
+		if t, err = s.shown(ctx, c, q.GetTaskId()); err == nil {
 			answer.Task = s.Info(t)
 		}
 	case aetherv1.TaskQuery_OP_TYPE_LIST:
@@ -224,4 +224,18 @@ func filterOf(p *aetherv1.TaskFilter) (store.TaskFilter, *wireerr.Error) {
 	f.Class, f.Priority, f.MinPriority = int32(p.GetTaskClass()), int32(p.GetPriority()), int32(p.GetMinPriority())
 	f.Creator, f.CorrelationID, f.RootID = p.GetCreatorActor().GetPrincipalId(), p.GetCorrelationId(), p.GetRootTaskId()
 	return f, nil
+}
+
+// shown is visible, but also shows a call to its target while that does not hold it. The target can
+// so learn that a call which waited for input has ended.
+func (s *Service) shown(ctx context.Context, c *Caller, id string) (*store.Task, *wireerr.Error) {
+	t, rejected := s.visible(ctx, c, id)
+	if rejected == nil || rejected.Code != wireerr.NotFound || len(id) > maxID {
+		return t, rejected
+	}
+	call, ok, err := s.o.Store.Task(ctx, id)
+	if err == nil && ok && call.IsCall() && call.Mode == store.TaskTargeted && call.Turn > 0 && call.AssignedTo == "" && s.claimable(c, &call) {
+		return &call, nil
+	}
+	return nil, rejected
 }

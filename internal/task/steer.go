@@ -36,6 +36,9 @@ func (s *Service) Steer(ctx context.Context, id string, e Event, reason string) 
 		}
 		return Move(t, e, reason, s.o.Now())
 	})
+	if err == errFinal {
+		t, err = s.succeed(ctx, id)
+	}
 	if err != nil {
 		return nil, err
 	}

@@ -172,7 +172,10 @@ type InitConnection struct {
 	ResumeSecret string `protobuf:"bytes,103,opt,name=resume_secret,json=resumeSecret,proto3" json:"resume_secret,omitempty"`
 	// Extension urn:aether:tasks. The number of tasks that the worker takes at once;
 	// 0 means the default.
-	MaxTasks      uint32 `protobuf:"varint,104,opt,name=max_tasks,json=maxTasks,proto3" json:"max_tasks,omitempty"`
+	MaxTasks uint32 `protobuf:"varint,104,opt,name=max_tasks,json=maxTasks,proto3" json:"max_tasks,omitempty"`
+	// The card of an agent or a task. The gateway stores it before it confirms the connection, and
+	// keeps it when the session ends. Without a card, a stored one stays as it is.
+	Card          *AgentCard `protobuf:"bytes,110,opt,name=card,proto3" json:"card,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -361,6 +364,13 @@ func (x *InitConnection) GetMaxTasks() uint32 {
 		return x.MaxTasks
 	}
 	return 0
+}
+
+func (x *InitConnection) GetCard() *AgentCard {
+	if x != nil {
+		return x.Card
+	}
+	return nil
 }
 
 type isInitConnection_Identity interface {
@@ -1323,7 +1333,10 @@ type ConnectionAck struct {
 	Batch bool `protobuf:"varint,105,opt,name=batch,proto3" json:"batch,omitempty"`
 	// Extension urn:aether:tasks. Proves a non-unique task's address at a reconnect.
 	// Never logged.
-	ResumeSecret  string `protobuf:"bytes,106,opt,name=resume_secret,json=resumeSecret,proto3" json:"resume_secret,omitempty"`
+	ResumeSecret string `protobuf:"bytes,106,opt,name=resume_secret,json=resumeSecret,proto3" json:"resume_secret,omitempty"`
+	// The base of the gateway's A2A and MCP URLs, without a final slash. Set only if the init frame
+	// has a card.
+	PublicUrl     string `protobuf:"bytes,110,opt,name=public_url,json=publicUrl,proto3" json:"public_url,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1459,6 +1472,13 @@ func (x *ConnectionAck) GetBatch() bool {
 func (x *ConnectionAck) GetResumeSecret() string {
 	if x != nil {
 		return x.ResumeSecret
+	}
+	return ""
+}
+
+func (x *ConnectionAck) GetPublicUrl() string {
+	if x != nil {
+		return x.PublicUrl
 	}
 	return ""
 }
@@ -2123,7 +2143,7 @@ var File_aether_v1_connection_proto protoreflect.FileDescriptor
 
 const file_aether_v1_connection_proto_rawDesc = "" +
 	"\n" +
-	"\x1aaether/v1/connection.proto\x12\taether.v1\x1a\x19aether/v1/authority.proto\"\xbd\b\n" +
+	"\x1aaether/v1/connection.proto\x12\taether.v1\x1a\x19aether/v1/authority.proto\x1a\x14aether/v1/card.proto\"\xe7\b\n" +
 	"\x0eInitConnection\x120\n" +
 	"\x05agent\x18\x01 \x01(\v2\x18.aether.v1.AgentIdentityH\x00R\x05agent\x12-\n" +
 	"\x04task\x18\x02 \x01(\v2\x17.aether.v1.TaskIdentityH\x00R\x04task\x12-\n" +
@@ -2147,7 +2167,8 @@ const file_aether_v1_connection_proto_rawDesc = "" +
 	"\tworkspace\x18e \x01(\tR\tworkspace\x12'\n" +
 	"\x0fclient_instance\x18f \x01(\tR\x0eclientInstance\x12#\n" +
 	"\rresume_secret\x18g \x01(\tR\fresumeSecret\x12\x1b\n" +
-	"\tmax_tasks\x18h \x01(\rR\bmaxTasks\x1a>\n" +
+	"\tmax_tasks\x18h \x01(\rR\bmaxTasks\x12(\n" +
+	"\x04card\x18n \x01(\v2\x14.aether.v1.AgentCardR\x04card\x1a>\n" +
 	"\x10CredentialsEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
 	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01B\n" +
@@ -2212,7 +2233,7 @@ const file_aether_v1_connection_proto_rawDesc = "" +
 	"\vTopicFilter\x12!\n" +
 	"\ftopic_prefix\x18\x01 \x01(\tR\vtopicPrefix\x12\x1a\n" +
 	"\bsubjects\x18\x02 \x03(\tR\bsubjects\x12\x12\n" +
-	"\x04fair\x18\x03 \x01(\bR\x04fair\"\xc3\x05\n" +
+	"\x04fair\x18\x03 \x01(\bR\x04fair\"\xe2\x05\n" +
 	"\rConnectionAck\x12\x1d\n" +
 	"\n" +
 	"session_id\x18\x01 \x01(\tR\tsessionId\x12\x18\n" +
@@ -2230,7 +2251,9 @@ const file_aether_v1_connection_proto_rawDesc = "" +
 	"\x18credential_expires_at_ms\x18f \x01(\x03R\x15credentialExpiresAtMs\x12\x14\n" +
 	"\x05epoch\x18g \x01(\x04R\x05epoch\x12\x14\n" +
 	"\x05batch\x18i \x01(\bR\x05batch\x12#\n" +
-	"\rresume_secret\x18j \x01(\tR\fresumeSecretJ\x04\bh\x10i\"\x8e\x06\n" +
+	"\rresume_secret\x18j \x01(\tR\fresumeSecret\x12\x1d\n" +
+	"\n" +
+	"public_url\x18n \x01(\tR\tpublicUrlJ\x04\bh\x10i\"\x8e\x06\n" +
 	"\x0eConfigSnapshot\x125\n" +
 	"\x02kv\x18\x01 \x03(\v2!.aether.v1.ConfigSnapshot.KvEntryB\x02\x18\x01R\x02kv\x12H\n" +
 	"\tglobal_kv\x18\x02 \x03(\v2'.aether.v1.ConfigSnapshot.GlobalKvEntryB\x02\x18\x01R\bglobalKv\x12M\n" +
@@ -2358,7 +2381,8 @@ var file_aether_v1_connection_proto_goTypes = []any{
 	nil,                              // 34: aether.v1.ConfigSnapshot.GlobalExclusiveKvEntry
 	nil,                              // 35: aether.v1.ErrorResponse.DetailsEntry
 	nil,                              // 36: aether.v1.Reauthenticate.CredentialsEntry
-	(*PrincipalRef)(nil),             // 37: aether.v1.PrincipalRef
+	(*AgentCard)(nil),                // 37: aether.v1.AgentCard
+	(*PrincipalRef)(nil),             // 38: aether.v1.PrincipalRef
 }
 var file_aether_v1_connection_proto_depIdxs = []int32{
 	3,  // 0: aether.v1.InitConnection.agent:type_name -> aether.v1.AgentIdentity
@@ -2373,25 +2397,26 @@ var file_aether_v1_connection_proto_depIdxs = []int32{
 	12, // 9: aether.v1.InitConnection.extensions:type_name -> aether.v1.ExtensionDeclaration
 	11, // 10: aether.v1.InitConnection.client_build_info:type_name -> aether.v1.BuildInfo
 	14, // 11: aether.v1.InitConnection.delivery:type_name -> aether.v1.DeliveryOptions
-	0,  // 12: aether.v1.DeliveryOptions.ack_mode:type_name -> aether.v1.AckMode
-	16, // 13: aether.v1.DeliveryOptions.filters:type_name -> aether.v1.TopicFilter
-	15, // 14: aether.v1.DeliveryOptions.prefetch:type_name -> aether.v1.Prefetch
-	13, // 15: aether.v1.ConnectionAck.negotiated_extensions:type_name -> aether.v1.NegotiatedExtension
-	11, // 16: aether.v1.ConnectionAck.server_build_info:type_name -> aether.v1.BuildInfo
-	30, // 17: aether.v1.ConfigSnapshot.kv:type_name -> aether.v1.ConfigSnapshot.KvEntry
-	31, // 18: aether.v1.ConfigSnapshot.global_kv:type_name -> aether.v1.ConfigSnapshot.GlobalKvEntry
-	32, // 19: aether.v1.ConfigSnapshot.task_context:type_name -> aether.v1.ConfigSnapshot.TaskContextEntry
-	33, // 20: aether.v1.ConfigSnapshot.workspace_exclusive_kv:type_name -> aether.v1.ConfigSnapshot.WorkspaceExclusiveKvEntry
-	34, // 21: aether.v1.ConfigSnapshot.global_exclusive_kv:type_name -> aether.v1.ConfigSnapshot.GlobalExclusiveKvEntry
-	1,  // 22: aether.v1.Signal.type:type_name -> aether.v1.Signal.SignalType
-	35, // 23: aether.v1.ErrorResponse.details:type_name -> aether.v1.ErrorResponse.DetailsEntry
-	36, // 24: aether.v1.Reauthenticate.credentials:type_name -> aether.v1.Reauthenticate.CredentialsEntry
-	37, // 25: aether.v1.ConnectionStatusRequest.principal:type_name -> aether.v1.PrincipalRef
-	26, // [26:26] is the sub-list for method output_type
-	26, // [26:26] is the sub-list for method input_type
-	26, // [26:26] is the sub-list for extension type_name
-	26, // [26:26] is the sub-list for extension extendee
-	0,  // [0:26] is the sub-list for field type_name
+	37, // 12: aether.v1.InitConnection.card:type_name -> aether.v1.AgentCard
+	0,  // 13: aether.v1.DeliveryOptions.ack_mode:type_name -> aether.v1.AckMode
+	16, // 14: aether.v1.DeliveryOptions.filters:type_name -> aether.v1.TopicFilter
+	15, // 15: aether.v1.DeliveryOptions.prefetch:type_name -> aether.v1.Prefetch
+	13, // 16: aether.v1.ConnectionAck.negotiated_extensions:type_name -> aether.v1.NegotiatedExtension
+	11, // 17: aether.v1.ConnectionAck.server_build_info:type_name -> aether.v1.BuildInfo
+	30, // 18: aether.v1.ConfigSnapshot.kv:type_name -> aether.v1.ConfigSnapshot.KvEntry
+	31, // 19: aether.v1.ConfigSnapshot.global_kv:type_name -> aether.v1.ConfigSnapshot.GlobalKvEntry
+	32, // 20: aether.v1.ConfigSnapshot.task_context:type_name -> aether.v1.ConfigSnapshot.TaskContextEntry
+	33, // 21: aether.v1.ConfigSnapshot.workspace_exclusive_kv:type_name -> aether.v1.ConfigSnapshot.WorkspaceExclusiveKvEntry
+	34, // 22: aether.v1.ConfigSnapshot.global_exclusive_kv:type_name -> aether.v1.ConfigSnapshot.GlobalExclusiveKvEntry
+	1,  // 23: aether.v1.Signal.type:type_name -> aether.v1.Signal.SignalType
+	35, // 24: aether.v1.ErrorResponse.details:type_name -> aether.v1.ErrorResponse.DetailsEntry
+	36, // 25: aether.v1.Reauthenticate.credentials:type_name -> aether.v1.Reauthenticate.CredentialsEntry
+	38, // 26: aether.v1.ConnectionStatusRequest.principal:type_name -> aether.v1.PrincipalRef
+	27, // [27:27] is the sub-list for method output_type
+	27, // [27:27] is the sub-list for method input_type
+	27, // [27:27] is the sub-list for extension type_name
+	27, // [27:27] is the sub-list for extension extendee
+	0,  // [0:27] is the sub-list for field type_name
 }
 
 func init() { file_aether_v1_connection_proto_init() }
@@ -2400,6 +2425,7 @@ func file_aether_v1_connection_proto_init() {
 		return
 	}
 	file_aether_v1_authority_proto_init()
+	file_aether_v1_card_proto_init()
 	file_aether_v1_connection_proto_msgTypes[0].OneofWrappers = []any{
 		(*InitConnection_Agent)(nil),
 		(*InitConnection_Task)(nil),

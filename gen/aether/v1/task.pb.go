@@ -1983,15 +1983,17 @@ type TaskOperation struct {
 	// WAIT_FOR ends the turn of a call and releases its worker; RESUME queues the call for a new
 	// turn. A running call cannot be paused.
 	Turn uint64 `protobuf:"varint,110,opt,name=turn,proto3" json:"turn,omitempty"`
-	// Stored atomically with the transition, before its STATUS event. COMPLETE, FAIL and WAIT_FOR
-	// take the worker's last output and then require turn; the rules and errors are those of
+	// Stored atomically with the transition, before its STATUS event. COMPLETE, FAIL, REJECT and
+	// WAIT_FOR take the worker's last output and then require turn; the rules and errors are those of
 	// AppendTaskEvents. RESUME takes one INPUT event from the task's creator or subject.
 	Events []*StoredEvent `protobuf:"bytes,111,rep,name=events,proto3" json:"events,omitempty"`
 	// As AppendTaskEvents.offset. RESUME ignores it.
 	Offset uint64 `protobuf:"varint,112,opt,name=offset,proto3" json:"offset,omitempty"`
 	// With RESUME: if the task is queued or running, the gateway stores the input without a
 	// transition instead of rejecting it. A running worker reads it with a subscription.
-	Interject     bool `protobuf:"varint,113,opt,name=interject,proto3" json:"interject,omitempty"`
+	Interject bool `protobuf:"varint,113,opt,name=interject,proto3" json:"interject,omitempty"`
+	// With FAIL: no further attempt follows. With REJECT: a running call ends as REJECTED.
+	Final         bool `protobuf:"varint,120,opt,name=final,proto3" json:"final,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -2099,6 +2101,13 @@ func (x *TaskOperation) GetOffset() uint64 {
 func (x *TaskOperation) GetInterject() bool {
 	if x != nil {
 		return x.Interject
+	}
+	return false
+}
+
+func (x *TaskOperation) GetFinal() bool {
+	if x != nil {
+		return x.Final
 	}
 	return false
 }
@@ -3585,7 +3594,7 @@ const file_aether_v1_task_proto_rawDesc = "" +
 	"totalCount\x12\x1d\n" +
 	"\n" +
 	"request_id\x18\x06 \x01(\tR\trequestId\x12&\n" +
-	"\x0fnext_page_token\x18\a \x01(\tR\rnextPageToken\"\xb7\x04\n" +
+	"\x0fnext_page_token\x18\a \x01(\tR\rnextPageToken\"\xcd\x04\n" +
 	"\rTaskOperation\x12/\n" +
 	"\x02op\x18\x01 \x01(\x0e2\x1f.aether.v1.TaskOperation.OpTypeR\x02op\x12\x17\n" +
 	"\atask_id\x18\x02 \x01(\tR\x06taskId\x12\x16\n" +
@@ -3598,7 +3607,8 @@ const file_aether_v1_task_proto_rawDesc = "" +
 	"\x04turn\x18n \x01(\x04R\x04turn\x12.\n" +
 	"\x06events\x18o \x03(\v2\x16.aether.v1.StoredEventR\x06events\x12\x16\n" +
 	"\x06offset\x18p \x01(\x04R\x06offset\x12\x1c\n" +
-	"\tinterject\x18q \x01(\bR\tinterject\"\xbb\x01\n" +
+	"\tinterject\x18q \x01(\bR\tinterject\x12\x14\n" +
+	"\x05final\x18x \x01(\bR\x05final\"\xbb\x01\n" +
 	"\x06OpType\x12\x11\n" +
 	"\rOP_TYPE_RETRY\x10\x00\x12\x12\n" +
 	"\x0eOP_TYPE_CANCEL\x10\x01\x12\x14\n" +

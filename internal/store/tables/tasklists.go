@@ -163,7 +163,22 @@ func newTaskQuery(f *store.TaskFilter) (*taskQuery, error) {
 	if f.Active {
 		q.where = append(q.where, "ended_at = 0")
 	}
+	if f.Phase != "" {
+		q.where = append(q.where, "ended_at = 0", inPhase[f.Phase])
+	}
 	return q, checkTexts(q.texts...)
+}
+
+const (
+	isSubmitted = "(state in ('queued', 'assigned', 'starting') and attempt = 1 and started_at = 0)"
+	isAsking    = "(state = 'waiting_input' and paused_at = 0)"
+)
+
+// inPhase is [store.Task.Phase] of an open task.
+var inPhase = map[store.TaskPhase]string{
+	store.PhaseSubmitted: isSubmitted,
+	store.PhaseAsking:    isAsking,
+	store.PhaseWorking:   "state <> 'waiting_authority' and not " + isSubmitted + " and not " + isAsking,
 }
 
 // text makes the query of what is selected and what stands behind the
@@ -185,10 +200,14 @@ func (t *Tables) Tasks(ctx context.Context, f store.TaskFilter, after store.Task
 	if err != nil {
 		return nil, err
 	}
-	if after != (store.TaskPage{}) {
-		q.where = append(q.where, "(created_at, id) < ("+q.arg(millis(after.CreatedAt))+", "+q.arg(after.ID)+")")
+	order := "created_at"
+	if f.ByChange {
+		order = "changed_at"
 	}
-	return t.listTasks(ctx, q.text(selectTasks, " order by created_at desc, id desc limit "+q.arg(max(limit, 1))), q.args)
+	if after != (store.TaskPage{}) {
+		q.where = append(q.where, "("+order+", id) < ("+q.arg(millis(after.CreatedAt))+", "+q.arg(after.ID)+")")
+	}
+	return t.listTasks(ctx, q.text(selectTasks, " order by "+order+" desc, id desc limit "+q.arg(max(limit, 1))), q.args)
 }
 
 // QueuedTasks implements [store.Tasks].

@@ -159,6 +159,9 @@ func (t *Tables) DeleteWorkspace(ctx context.Context, name string) (deleted bool
 		if err := endImplementations(w, name); err != nil {
 			return err
 		}
+		if _, err := w.Exec(deleteCardsIn, name); err != nil {
+			return err
+		}
 		if _, err := w.Exec(deletePoolsIn, name); err != nil {
 			return err
 		}

@@ -1,5 +1,6 @@
 import type { MessageInitShape } from "@bufbuild/protobuf";
 import type { Transport } from "@connectrpc/connect";
+import { encodeCard } from "./card.js";
 import { Backoff, sleep } from "./clock.js";
 import { Credential, maxRefused } from "./credential.js";
 import type { Environment } from "./environment.js";
@@ -315,6 +316,7 @@ export class Connection {
       clientInstance: this.#instance,
       extensions: extensions.map((uri) => ({ uri })),
       maxTasks: this.s.maxTasks,
+      card: encodeCard(this.s.card),
       clientSdk: "aether-ts",
       clientVersion: this.s.name ? `${version} ${this.s.name}` : version,
       delivery: {

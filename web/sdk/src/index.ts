@@ -12,6 +12,7 @@ export { Answer } from "./answer.js";
 export type { AnswerEvent, AskOptions, CallRecord, ChatMessage, Content, ConversationPage } from "./answer.js";
 export { Call } from "./serve.js";
 export type { CallHandler, CallServer, ServeOptions } from "./serve.js";
+export type { Card, Skill } from "./card.js";
 export { launchOptions } from "./launch.js";
 export { Keys } from "./keys.js";
 export type { Comparison, KeySpace, Scope, WriteOptions } from "./keys.js";

@@ -1,4 +1,5 @@
 import type { Transport } from "@connectrpc/connect";
+import type { Card } from "./card.js";
 import { AetherError } from "./errors.js";
 import type { Filter } from "./filters.js";
 import { checkFilters } from "./filters.js";
@@ -78,6 +79,8 @@ export interface ConnectOptions {
   sharedBuffer?: number;
   /** How many tasks the gateway assigns to this agent at once; default 16, at most 1024. Further tasks stay queued. */
   maxTasks?: number;
+  /** The card of an agent or a worker, announced at each connect. */
+  card?: Card;
   /** The default of {@link SendOptions.failFast}. It also makes other throttled calls fail at once. */
   failFast?: boolean;
   /** The maximum number of sends in flight; default 1024. Further sends wait, or fail with `failFast`. */
@@ -120,6 +123,7 @@ export interface Settings {
   manual: boolean;
   maxUnacked: number;
   maxTasks: number;
+  card: Card | undefined;
   failFast: boolean;
   sharedBuffer: number;
   maxPending: number;
@@ -175,6 +179,7 @@ export function settle(o: ConnectOptions): Settings {
     manual: o.ack === "manual",
     maxUnacked: number("maxUnacked", Math.max(64, concurrency), 4096),
     maxTasks: number("maxTasks", 16, 1024),
+    card: o.card,
     failFast: o.failFast ?? false,
     sharedBuffer: number("sharedBuffer", 1024, 1 << 20),
     maxPending: number("maxPending", 1024, 4096),

@@ -5408,7 +5408,7 @@ var File_aether_admin_v1_admin_proto protoreflect.FileDescriptor
 
 const file_aether_admin_v1_admin_proto_rawDesc = "" +
 	"\n" +
-	"\x1baether/admin/v1/admin.proto\x12\x0faether.admin.v1\x1a\x1daether/admin/v1/console.proto\x1a\x1caether/admin/v1/grants.proto\x1a%aether/admin/v1/implementations.proto\x1a\x1baether/admin/v1/pools.proto\x1a\x1caether/admin/v1/totals.proto\"\x13\n" +
+	"\x1baether/admin/v1/admin.proto\x12\x0faether.admin.v1\x1a\x1caether/admin/v1/agents.proto\x1a\x1daether/admin/v1/console.proto\x1a\x1caether/admin/v1/grants.proto\x1a%aether/admin/v1/implementations.proto\x1a\x1baether/admin/v1/pools.proto\x1a\x1caether/admin/v1/totals.proto\"\x13\n" +
 	"\x11ServerInfoRequest\"g\n" +
 	"\x12ServerInfoResponse\x12\x18\n" +
 	"\aversion\x18\x01 \x01(\tR\aversion\x12\x1a\n" +
@@ -5846,7 +5846,7 @@ const file_aether_admin_v1_admin_proto_rawDesc = "" +
 	"completion\x12\x18\n" +
 	"\asummary\x18\x04 \x01(\tR\asummary\x12\x12\n" +
 	"\x04step\x18\x05 \x01(\tR\x04step\x12!\n" +
-	"\ftimestamp_ms\x18\x06 \x01(\x03R\vtimestampMs2\xfd\x1e\n" +
+	"\ftimestamp_ms\x18\x06 \x01(\x03R\vtimestampMs2\xf9 \n" +
 	"\x05Admin\x12U\n" +
 	"\n" +
 	"ServerInfo\x12\".aether.admin.v1.ServerInfoRequest\x1a#.aether.admin.v1.ServerInfoResponse\x12[\n" +
@@ -5886,7 +5886,12 @@ const file_aether_admin_v1_admin_proto_rawDesc = "" +
 	"\vExplainSend\x12#.aether.admin.v1.ExplainSendRequest\x1a$.aether.admin.v1.ExplainSendResponse\x12y\n" +
 	"\x16RegisterImplementation\x12..aether.admin.v1.RegisterImplementationRequest\x1a/.aether.admin.v1.RegisterImplementationResponse\x12p\n" +
 	"\x13ListImplementations\x12+.aether.admin.v1.ListImplementationsRequest\x1a,.aether.admin.v1.ListImplementationsResponse\x12s\n" +
-	"\x14RemoveImplementation\x12,.aether.admin.v1.RemoveImplementationRequest\x1a-.aether.admin.v1.RemoveImplementationResponse\x12R\n" +
+	"\x14RemoveImplementation\x12,.aether.admin.v1.RemoveImplementationRequest\x1a-.aether.admin.v1.RemoveImplementationResponse\x12U\n" +
+	"\n" +
+	"ListAgents\x12\".aether.admin.v1.ListAgentsRequest\x1a#.aether.admin.v1.ListAgentsResponse\x12L\n" +
+	"\aPutCard\x12\x1f.aether.admin.v1.PutCardRequest\x1a .aether.admin.v1.PutCardResponse\x12U\n" +
+	"\n" +
+	"RemoveCard\x12\".aether.admin.v1.RemoveCardRequest\x1a#.aether.admin.v1.RemoveCardResponse\x12R\n" +
 	"\tListAudit\x12!.aether.admin.v1.ListAuditRequest\x1a\".aether.admin.v1.ListAuditResponse\x12U\n" +
 	"\n" +
 	"ListGrants\x12\".aether.admin.v1.ListGrantsRequest\x1a#.aether.admin.v1.ListGrantsResponse\x12X\n" +
@@ -6001,25 +6006,31 @@ var file_aether_admin_v1_admin_proto_goTypes = []any{
 	(*RegisterImplementationRequest)(nil),  // 83: aether.admin.v1.RegisterImplementationRequest
 	(*ListImplementationsRequest)(nil),     // 84: aether.admin.v1.ListImplementationsRequest
 	(*RemoveImplementationRequest)(nil),    // 85: aether.admin.v1.RemoveImplementationRequest
-	(*ListGrantsRequest)(nil),              // 86: aether.admin.v1.ListGrantsRequest
-	(*RevokeGrantRequest)(nil),             // 87: aether.admin.v1.RevokeGrantRequest
-	(*IssueGrantRequest)(nil),              // 88: aether.admin.v1.IssueGrantRequest
-	(*ListTaskQueuesRequest)(nil),          // 89: aether.admin.v1.ListTaskQueuesRequest
-	(*OverviewRequest)(nil),                // 90: aether.admin.v1.OverviewRequest
-	(*OpenConsoleRequest)(nil),             // 91: aether.admin.v1.OpenConsoleRequest
-	(*ListBacklogsResponse)(nil),           // 92: aether.admin.v1.ListBacklogsResponse
-	(*TotalsResponse)(nil),                 // 93: aether.admin.v1.TotalsResponse
-	(*ListPoolsResponse)(nil),              // 94: aether.admin.v1.ListPoolsResponse
-	(*DeletePoolResponse)(nil),             // 95: aether.admin.v1.DeletePoolResponse
-	(*RegisterImplementationResponse)(nil), // 96: aether.admin.v1.RegisterImplementationResponse
-	(*ListImplementationsResponse)(nil),    // 97: aether.admin.v1.ListImplementationsResponse
-	(*RemoveImplementationResponse)(nil),   // 98: aether.admin.v1.RemoveImplementationResponse
-	(*ListGrantsResponse)(nil),             // 99: aether.admin.v1.ListGrantsResponse
-	(*RevokeGrantResponse)(nil),            // 100: aether.admin.v1.RevokeGrantResponse
-	(*IssueGrantResponse)(nil),             // 101: aether.admin.v1.IssueGrantResponse
-	(*ListTaskQueuesResponse)(nil),         // 102: aether.admin.v1.ListTaskQueuesResponse
-	(*OverviewResponse)(nil),               // 103: aether.admin.v1.OverviewResponse
-	(*OpenConsoleResponse)(nil),            // 104: aether.admin.v1.OpenConsoleResponse
+	(*ListAgentsRequest)(nil),              // 86: aether.admin.v1.ListAgentsRequest
+	(*PutCardRequest)(nil),                 // 87: aether.admin.v1.PutCardRequest
+	(*RemoveCardRequest)(nil),              // 88: aether.admin.v1.RemoveCardRequest
+	(*ListGrantsRequest)(nil),              // 89: aether.admin.v1.ListGrantsRequest
+	(*RevokeGrantRequest)(nil),             // 90: aether.admin.v1.RevokeGrantRequest
+	(*IssueGrantRequest)(nil),              // 91: aether.admin.v1.IssueGrantRequest
+	(*ListTaskQueuesRequest)(nil),          // 92: aether.admin.v1.ListTaskQueuesRequest
+	(*OverviewRequest)(nil),                // 93: aether.admin.v1.OverviewRequest
+	(*OpenConsoleRequest)(nil),             // 94: aether.admin.v1.OpenConsoleRequest
+	(*ListBacklogsResponse)(nil),           // 95: aether.admin.v1.ListBacklogsResponse
+	(*TotalsResponse)(nil),                 // 96: aether.admin.v1.TotalsResponse
+	(*ListPoolsResponse)(nil),              // 97: aether.admin.v1.ListPoolsResponse
+	(*DeletePoolResponse)(nil),             // 98: aether.admin.v1.DeletePoolResponse
+	(*RegisterImplementationResponse)(nil), // 99: aether.admin.v1.RegisterImplementationResponse
+	(*ListImplementationsResponse)(nil),    // 100: aether.admin.v1.ListImplementationsResponse
+	(*RemoveImplementationResponse)(nil),   // 101: aether.admin.v1.RemoveImplementationResponse
+	(*ListAgentsResponse)(nil),             // 102: aether.admin.v1.ListAgentsResponse
+	(*PutCardResponse)(nil),                // 103: aether.admin.v1.PutCardResponse
+	(*RemoveCardResponse)(nil),             // 104: aether.admin.v1.RemoveCardResponse
+	(*ListGrantsResponse)(nil),             // 105: aether.admin.v1.ListGrantsResponse
+	(*RevokeGrantResponse)(nil),            // 106: aether.admin.v1.RevokeGrantResponse
+	(*IssueGrantResponse)(nil),             // 107: aether.admin.v1.IssueGrantResponse
+	(*ListTaskQueuesResponse)(nil),         // 108: aether.admin.v1.ListTaskQueuesResponse
+	(*OverviewResponse)(nil),               // 109: aether.admin.v1.OverviewResponse
+	(*OpenConsoleResponse)(nil),            // 110: aether.admin.v1.OpenConsoleResponse
 }
 var file_aether_admin_v1_admin_proto_depIdxs = []int32{
 	2,   // 0: aether.admin.v1.ListSessionsResponse.sessions:type_name -> aether.admin.v1.Session
@@ -6087,63 +6098,69 @@ var file_aether_admin_v1_admin_proto_depIdxs = []int32{
 	83,  // 62: aether.admin.v1.Admin.RegisterImplementation:input_type -> aether.admin.v1.RegisterImplementationRequest
 	84,  // 63: aether.admin.v1.Admin.ListImplementations:input_type -> aether.admin.v1.ListImplementationsRequest
 	85,  // 64: aether.admin.v1.Admin.RemoveImplementation:input_type -> aether.admin.v1.RemoveImplementationRequest
-	63,  // 65: aether.admin.v1.Admin.ListAudit:input_type -> aether.admin.v1.ListAuditRequest
-	86,  // 66: aether.admin.v1.Admin.ListGrants:input_type -> aether.admin.v1.ListGrantsRequest
-	87,  // 67: aether.admin.v1.Admin.RevokeGrant:input_type -> aether.admin.v1.RevokeGrantRequest
-	88,  // 68: aether.admin.v1.Admin.IssueGrant:input_type -> aether.admin.v1.IssueGrantRequest
-	67,  // 69: aether.admin.v1.Admin.ListTasks:input_type -> aether.admin.v1.ListTasksRequest
-	89,  // 70: aether.admin.v1.Admin.ListTaskQueues:input_type -> aether.admin.v1.ListTaskQueuesRequest
-	69,  // 71: aether.admin.v1.Admin.GetTask:input_type -> aether.admin.v1.GetTaskRequest
-	72,  // 72: aether.admin.v1.Admin.MoveTask:input_type -> aether.admin.v1.MoveTaskRequest
-	74,  // 73: aether.admin.v1.Admin.WatchTask:input_type -> aether.admin.v1.WatchTaskRequest
-	90,  // 74: aether.admin.v1.Admin.Overview:input_type -> aether.admin.v1.OverviewRequest
-	91,  // 75: aether.admin.v1.Admin.OpenConsole:input_type -> aether.admin.v1.OpenConsoleRequest
-	1,   // 76: aether.admin.v1.Admin.ServerInfo:output_type -> aether.admin.v1.ServerInfoResponse
-	4,   // 77: aether.admin.v1.Admin.ListSessions:output_type -> aether.admin.v1.ListSessionsResponse
-	6,   // 78: aether.admin.v1.Admin.KickSession:output_type -> aether.admin.v1.KickSessionResponse
-	8,   // 79: aether.admin.v1.Admin.Tail:output_type -> aether.admin.v1.TailResponse
-	12,  // 80: aether.admin.v1.Admin.ListTopics:output_type -> aether.admin.v1.ListTopicsResponse
-	92,  // 81: aether.admin.v1.Admin.ListBacklogs:output_type -> aether.admin.v1.ListBacklogsResponse
-	93,  // 82: aether.admin.v1.Admin.Totals:output_type -> aether.admin.v1.TotalsResponse
-	15,  // 83: aether.admin.v1.Admin.FindMessage:output_type -> aether.admin.v1.FindMessageResponse
-	18,  // 84: aether.admin.v1.Admin.PeekMail:output_type -> aether.admin.v1.PeekMailResponse
-	20,  // 85: aether.admin.v1.Admin.SkipMail:output_type -> aether.admin.v1.SkipMailResponse
-	22,  // 86: aether.admin.v1.Admin.ReplayMail:output_type -> aether.admin.v1.ReplayMailResponse
-	25,  // 87: aether.admin.v1.Admin.ListDeadLetters:output_type -> aether.admin.v1.ListDeadLettersResponse
-	27,  // 88: aether.admin.v1.Admin.GetDeadLetter:output_type -> aether.admin.v1.GetDeadLetterResponse
-	29,  // 89: aether.admin.v1.Admin.ReplayDeadLetter:output_type -> aether.admin.v1.ReplayDeadLetterResponse
-	31,  // 90: aether.admin.v1.Admin.PurgeDeadLetters:output_type -> aether.admin.v1.PurgeDeadLettersResponse
-	94,  // 91: aether.admin.v1.Admin.ListPools:output_type -> aether.admin.v1.ListPoolsResponse
-	95,  // 92: aether.admin.v1.Admin.DeletePool:output_type -> aether.admin.v1.DeletePoolResponse
-	34,  // 93: aether.admin.v1.Admin.CreateKey:output_type -> aether.admin.v1.CreateKeyResponse
-	36,  // 94: aether.admin.v1.Admin.ListKeys:output_type -> aether.admin.v1.ListKeysResponse
-	38,  // 95: aether.admin.v1.Admin.RevokeKey:output_type -> aether.admin.v1.RevokeKeyResponse
-	40,  // 96: aether.admin.v1.Admin.Revoke:output_type -> aether.admin.v1.RevokeResponse
-	43,  // 97: aether.admin.v1.Admin.CreateWorkspace:output_type -> aether.admin.v1.CreateWorkspaceResponse
-	45,  // 98: aether.admin.v1.Admin.ListWorkspaces:output_type -> aether.admin.v1.ListWorkspacesResponse
-	47,  // 99: aether.admin.v1.Admin.DeleteWorkspace:output_type -> aether.admin.v1.DeleteWorkspaceResponse
-	50,  // 100: aether.admin.v1.Admin.ListMembers:output_type -> aether.admin.v1.ListMembersResponse
-	52,  // 101: aether.admin.v1.Admin.RuleMember:output_type -> aether.admin.v1.RuleMemberResponse
-	55,  // 102: aether.admin.v1.Admin.AddRule:output_type -> aether.admin.v1.AddRuleResponse
-	58,  // 103: aether.admin.v1.Admin.ListRules:output_type -> aether.admin.v1.ListRulesResponse
-	60,  // 104: aether.admin.v1.Admin.RemoveRule:output_type -> aether.admin.v1.RemoveRuleResponse
-	62,  // 105: aether.admin.v1.Admin.ExplainSend:output_type -> aether.admin.v1.ExplainSendResponse
-	96,  // 106: aether.admin.v1.Admin.RegisterImplementation:output_type -> aether.admin.v1.RegisterImplementationResponse
-	97,  // 107: aether.admin.v1.Admin.ListImplementations:output_type -> aether.admin.v1.ListImplementationsResponse
-	98,  // 108: aether.admin.v1.Admin.RemoveImplementation:output_type -> aether.admin.v1.RemoveImplementationResponse
-	64,  // 109: aether.admin.v1.Admin.ListAudit:output_type -> aether.admin.v1.ListAuditResponse
-	99,  // 110: aether.admin.v1.Admin.ListGrants:output_type -> aether.admin.v1.ListGrantsResponse
-	100, // 111: aether.admin.v1.Admin.RevokeGrant:output_type -> aether.admin.v1.RevokeGrantResponse
-	101, // 112: aether.admin.v1.Admin.IssueGrant:output_type -> aether.admin.v1.IssueGrantResponse
-	68,  // 113: aether.admin.v1.Admin.ListTasks:output_type -> aether.admin.v1.ListTasksResponse
-	102, // 114: aether.admin.v1.Admin.ListTaskQueues:output_type -> aether.admin.v1.ListTaskQueuesResponse
-	70,  // 115: aether.admin.v1.Admin.GetTask:output_type -> aether.admin.v1.GetTaskResponse
-	73,  // 116: aether.admin.v1.Admin.MoveTask:output_type -> aether.admin.v1.MoveTaskResponse
-	75,  // 117: aether.admin.v1.Admin.WatchTask:output_type -> aether.admin.v1.WatchTaskResponse
-	103, // 118: aether.admin.v1.Admin.Overview:output_type -> aether.admin.v1.OverviewResponse
-	104, // 119: aether.admin.v1.Admin.OpenConsole:output_type -> aether.admin.v1.OpenConsoleResponse
-	76,  // [76:120] is the sub-list for method output_type
-	32,  // [32:76] is the sub-list for method input_type
+	86,  // 65: aether.admin.v1.Admin.ListAgents:input_type -> aether.admin.v1.ListAgentsRequest
+	87,  // 66: aether.admin.v1.Admin.PutCard:input_type -> aether.admin.v1.PutCardRequest
+	88,  // 67: aether.admin.v1.Admin.RemoveCard:input_type -> aether.admin.v1.RemoveCardRequest
+	63,  // 68: aether.admin.v1.Admin.ListAudit:input_type -> aether.admin.v1.ListAuditRequest
+	89,  // 69: aether.admin.v1.Admin.ListGrants:input_type -> aether.admin.v1.ListGrantsRequest
+	90,  // 70: aether.admin.v1.Admin.RevokeGrant:input_type -> aether.admin.v1.RevokeGrantRequest
+	91,  // 71: aether.admin.v1.Admin.IssueGrant:input_type -> aether.admin.v1.IssueGrantRequest
+	67,  // 72: aether.admin.v1.Admin.ListTasks:input_type -> aether.admin.v1.ListTasksRequest
+	92,  // 73: aether.admin.v1.Admin.ListTaskQueues:input_type -> aether.admin.v1.ListTaskQueuesRequest
+	69,  // 74: aether.admin.v1.Admin.GetTask:input_type -> aether.admin.v1.GetTaskRequest
+	72,  // 75: aether.admin.v1.Admin.MoveTask:input_type -> aether.admin.v1.MoveTaskRequest
+	74,  // 76: aether.admin.v1.Admin.WatchTask:input_type -> aether.admin.v1.WatchTaskRequest
+	93,  // 77: aether.admin.v1.Admin.Overview:input_type -> aether.admin.v1.OverviewRequest
+	94,  // 78: aether.admin.v1.Admin.OpenConsole:input_type -> aether.admin.v1.OpenConsoleRequest
+	1,   // 79: aether.admin.v1.Admin.ServerInfo:output_type -> aether.admin.v1.ServerInfoResponse
+	4,   // 80: aether.admin.v1.Admin.ListSessions:output_type -> aether.admin.v1.ListSessionsResponse
+	6,   // 81: aether.admin.v1.Admin.KickSession:output_type -> aether.admin.v1.KickSessionResponse
+	8,   // 82: aether.admin.v1.Admin.Tail:output_type -> aether.admin.v1.TailResponse
+	12,  // 83: aether.admin.v1.Admin.ListTopics:output_type -> aether.admin.v1.ListTopicsResponse
+	95,  // 84: aether.admin.v1.Admin.ListBacklogs:output_type -> aether.admin.v1.ListBacklogsResponse
+	96,  // 85: aether.admin.v1.Admin.Totals:output_type -> aether.admin.v1.TotalsResponse
+	15,  // 86: aether.admin.v1.Admin.FindMessage:output_type -> aether.admin.v1.FindMessageResponse
+	18,  // 87: aether.admin.v1.Admin.PeekMail:output_type -> aether.admin.v1.PeekMailResponse
+	20,  // 88: aether.admin.v1.Admin.SkipMail:output_type -> aether.admin.v1.SkipMailResponse
+	22,  // 89: aether.admin.v1.Admin.ReplayMail:output_type -> aether.admin.v1.ReplayMailResponse
+	25,  // 90: aether.admin.v1.Admin.ListDeadLetters:output_type -> aether.admin.v1.ListDeadLettersResponse
+	27,  // 91: aether.admin.v1.Admin.GetDeadLetter:output_type -> aether.admin.v1.GetDeadLetterResponse
+	29,  // 92: aether.admin.v1.Admin.ReplayDeadLetter:output_type -> aether.admin.v1.ReplayDeadLetterResponse
+	31,  // 93: aether.admin.v1.Admin.PurgeDeadLetters:output_type -> aether.admin.v1.PurgeDeadLettersResponse
+	97,  // 94: aether.admin.v1.Admin.ListPools:output_type -> aether.admin.v1.ListPoolsResponse
+	98,  // 95: aether.admin.v1.Admin.DeletePool:output_type -> aether.admin.v1.DeletePoolResponse
+	34,  // 96: aether.admin.v1.Admin.CreateKey:output_type -> aether.admin.v1.CreateKeyResponse
+	36,  // 97: aether.admin.v1.Admin.ListKeys:output_type -> aether.admin.v1.ListKeysResponse
+	38,  // 98: aether.admin.v1.Admin.RevokeKey:output_type -> aether.admin.v1.RevokeKeyResponse
+	40,  // 99: aether.admin.v1.Admin.Revoke:output_type -> aether.admin.v1.RevokeResponse
+	43,  // 100: aether.admin.v1.Admin.CreateWorkspace:output_type -> aether.admin.v1.CreateWorkspaceResponse
+	45,  // 101: aether.admin.v1.Admin.ListWorkspaces:output_type -> aether.admin.v1.ListWorkspacesResponse
+	47,  // 102: aether.admin.v1.Admin.DeleteWorkspace:output_type -> aether.admin.v1.DeleteWorkspaceResponse
+	50,  // 103: aether.admin.v1.Admin.ListMembers:output_type -> aether.admin.v1.ListMembersResponse
+	52,  // 104: aether.admin.v1.Admin.RuleMember:output_type -> aether.admin.v1.RuleMemberResponse
+	55,  // 105: aether.admin.v1.Admin.AddRule:output_type -> aether.admin.v1.AddRuleResponse
+	58,  // 106: aether.admin.v1.Admin.ListRules:output_type -> aether.admin.v1.ListRulesResponse
+	60,  // 107: aether.admin.v1.Admin.RemoveRule:output_type -> aether.admin.v1.RemoveRuleResponse
+	62,  // 108: aether.admin.v1.Admin.ExplainSend:output_type -> aether.admin.v1.ExplainSendResponse
+	99,  // 109: aether.admin.v1.Admin.RegisterImplementation:output_type -> aether.admin.v1.RegisterImplementationResponse
+	100, // 110: aether.admin.v1.Admin.ListImplementations:output_type -> aether.admin.v1.ListImplementationsResponse
+	101, // 111: aether.admin.v1.Admin.RemoveImplementation:output_type -> aether.admin.v1.RemoveImplementationResponse
+	102, // 112: aether.admin.v1.Admin.ListAgents:output_type -> aether.admin.v1.ListAgentsResponse
+	103, // 113: aether.admin.v1.Admin.PutCard:output_type -> aether.admin.v1.PutCardResponse
+	104, // 114: aether.admin.v1.Admin.RemoveCard:output_type -> aether.admin.v1.RemoveCardResponse
+	64,  // 115: aether.admin.v1.Admin.ListAudit:output_type -> aether.admin.v1.ListAuditResponse
+	105, // 116: aether.admin.v1.Admin.ListGrants:output_type -> aether.admin.v1.ListGrantsResponse
+	106, // 117: aether.admin.v1.Admin.RevokeGrant:output_type -> aether.admin.v1.RevokeGrantResponse
+	107, // 118: aether.admin.v1.Admin.IssueGrant:output_type -> aether.admin.v1.IssueGrantResponse
+	68,  // 119: aether.admin.v1.Admin.ListTasks:output_type -> aether.admin.v1.ListTasksResponse
+	108, // 120: aether.admin.v1.Admin.ListTaskQueues:output_type -> aether.admin.v1.ListTaskQueuesResponse
+	70,  // 121: aether.admin.v1.Admin.GetTask:output_type -> aether.admin.v1.GetTaskResponse
+	73,  // 122: aether.admin.v1.Admin.MoveTask:output_type -> aether.admin.v1.MoveTaskResponse
+	75,  // 123: aether.admin.v1.Admin.WatchTask:output_type -> aether.admin.v1.WatchTaskResponse
+	109, // 124: aether.admin.v1.Admin.Overview:output_type -> aether.admin.v1.OverviewResponse
+	110, // 125: aether.admin.v1.Admin.OpenConsole:output_type -> aether.admin.v1.OpenConsoleResponse
+	79,  // [79:126] is the sub-list for method output_type
+	32,  // [32:79] is the sub-list for method input_type
 	32,  // [32:32] is the sub-list for extension type_name
 	32,  // [32:32] is the sub-list for extension extendee
 	0,   // [0:32] is the sub-list for field type_name
@@ -6154,6 +6171,7 @@ func file_aether_admin_v1_admin_proto_init() {
 	if File_aether_admin_v1_admin_proto != nil {
 		return
 	}
+	file_aether_admin_v1_agents_proto_init()
 	file_aether_admin_v1_console_proto_init()
 	file_aether_admin_v1_grants_proto_init()
 	file_aether_admin_v1_implementations_proto_init()

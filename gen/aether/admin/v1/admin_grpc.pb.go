@@ -58,6 +58,9 @@ const (
 	Admin_RegisterImplementation_FullMethodName = "/aether.admin.v1.Admin/RegisterImplementation"
 	Admin_ListImplementations_FullMethodName    = "/aether.admin.v1.Admin/ListImplementations"
 	Admin_RemoveImplementation_FullMethodName   = "/aether.admin.v1.Admin/RemoveImplementation"
+	Admin_ListAgents_FullMethodName             = "/aether.admin.v1.Admin/ListAgents"
+	Admin_PutCard_FullMethodName                = "/aether.admin.v1.Admin/PutCard"
+	Admin_RemoveCard_FullMethodName             = "/aether.admin.v1.Admin/RemoveCard"
 	Admin_ListAudit_FullMethodName              = "/aether.admin.v1.Admin/ListAudit"
 	Admin_ListGrants_FullMethodName             = "/aether.admin.v1.Admin/ListGrants"
 	Admin_RevokeGrant_FullMethodName            = "/aether.admin.v1.Admin/RevokeGrant"
@@ -160,6 +163,13 @@ type AdminClient interface {
 	// RemoveImplementation unregisters an implementation, so that it is no longer launched on demand.
 	// NOT_FOUND: there is no entry for that workspace.
 	RemoveImplementation(ctx context.Context, in *RemoveImplementationRequest, opts ...grpc.CallOption) (*RemoveImplementationResponse, error)
+	// ListAgents lists the cards of agents, with their URLs.
+	ListAgents(ctx context.Context, in *ListAgentsRequest, opts ...grpc.CallOption) (*ListAgentsResponse, error)
+	// PutCard stores an operator's card for an implementation. It overrides the announced cards.
+	PutCard(ctx context.Context, in *PutCardRequest, opts ...grpc.CallOption) (*PutCardResponse, error)
+	// RemoveCard removes cards. An agent announces its card again when it connects. NOT_FOUND: there
+	// is no such card.
+	RemoveCard(ctx context.Context, in *RemoveCardRequest, opts ...grpc.CallOption) (*RemoveCardResponse, error)
 	// ListAudit lists the audit log, newest first.
 	ListAudit(ctx context.Context, in *ListAuditRequest, opts ...grpc.CallOption) (*ListAuditResponse, error)
 	// ListGrants lists authority grants.
@@ -532,6 +542,36 @@ func (c *adminClient) RemoveImplementation(ctx context.Context, in *RemoveImplem
 	return out, nil
 }
 
+func (c *adminClient) ListAgents(ctx context.Context, in *ListAgentsRequest, opts ...grpc.CallOption) (*ListAgentsResponse, error) {
+	cOpts := append([]grpc.CallOption{grpc.StaticMethod()}, opts...)
+	out := new(ListAgentsResponse)
+	err := c.cc.Invoke(ctx, Admin_ListAgents_FullMethodName, in, out, cOpts...)
+	if err != nil {
+		return nil, err
+	}
+	return out, nil
+}
+
+func (c *adminClient) PutCard(ctx context.Context, in *PutCardRequest, opts ...grpc.CallOption) (*PutCardResponse, error) {
+	cOpts := append([]grpc.CallOption{grpc.StaticMethod()}, opts...)
+	out := new(PutCardResponse)
+	err := c.cc.Invoke(ctx, Admin_PutCard_FullMethodName, in, out, cOpts...)
+	if err != nil {
+		return nil, err
+	}
+	return out, nil
+}
+
+func (c *adminClient) RemoveCard(ctx context.Context, in *RemoveCardRequest, opts ...grpc.CallOption) (*RemoveCardResponse, error) {
+	cOpts := append([]grpc.CallOption{grpc.StaticMethod()}, opts...)
+	out := new(RemoveCardResponse)
+	err := c.cc.Invoke(ctx, Admin_RemoveCard_FullMethodName, in, out, cOpts...)
+	if err != nil {
+		return nil, err
+	}
+	return out, nil
+}
+
 func (c *adminClient) ListAudit(ctx context.Context, in *ListAuditRequest, opts ...grpc.CallOption) (*ListAuditResponse, error) {
 	cOpts := append([]grpc.CallOption{grpc.StaticMethod()}, opts...)
 	out := new(ListAuditResponse)
@@ -740,6 +780,13 @@ type AdminServer interface {
 	// RemoveImplementation unregisters an implementation, so that it is no longer launched on demand.
 	// NOT_FOUND: there is no entry for that workspace.
 	RemoveImplementation(context.Context, *RemoveImplementationRequest) (*RemoveImplementationResponse, error)
+	// ListAgents lists the cards of agents, with their URLs.
+	ListAgents(context.Context, *ListAgentsRequest) (*ListAgentsResponse, error)
+	// PutCard stores an operator's card for an implementation. It overrides the announced cards.
+	PutCard(context.Context, *PutCardRequest) (*PutCardResponse, error)
+	// RemoveCard removes cards. An agent announces its card again when it connects. NOT_FOUND: there
+	// is no such card.
+	RemoveCard(context.Context, *RemoveCardRequest) (*RemoveCardResponse, error)
 	// ListAudit lists the audit log, newest first.
 	ListAudit(context.Context, *ListAuditRequest) (*ListAuditResponse, error)
 	// ListGrants lists authority grants.
@@ -871,6 +918,15 @@ func (UnimplementedAdminServer) ListImplementations(context.Context, *ListImplem
 }
 func (UnimplementedAdminServer) RemoveImplementation(context.Context, *RemoveImplementationRequest) (*RemoveImplementationResponse, error) {
 	return nil, status.Error(codes.Unimplemented, "method RemoveImplementation not implemented")
+}
+func (UnimplementedAdminServer) ListAgents(context.Context, *ListAgentsRequest) (*ListAgentsResponse, error) {
+	return nil, status.Error(codes.Unimplemented, "method ListAgents not implemented")
+}
+func (UnimplementedAdminServer) PutCard(context.Context, *PutCardRequest) (*PutCardResponse, error) {
+	return nil, status.Error(codes.Unimplemented, "method PutCard not implemented")
+}
+func (UnimplementedAdminServer) RemoveCard(context.Context, *RemoveCardRequest) (*RemoveCardResponse, error) {
+	return nil, status.Error(codes.Unimplemented, "method RemoveCard not implemented")
 }
 func (UnimplementedAdminServer) ListAudit(context.Context, *ListAuditRequest) (*ListAuditResponse, error) {
 	return nil, status.Error(codes.Unimplemented, "method ListAudit not implemented")
@@ -1513,6 +1569,60 @@ func _Admin_RemoveImplementation_Handler(srv interface{}, ctx context.Context, d
 	return interceptor(ctx, in, info, handler)
 }
 
+func _Admin_ListAgents_Handler(srv interface{}, ctx context.Context, dec func(interface{}) error, interceptor grpc.UnaryServerInterceptor) (interface{}, error) {
+	in := new(ListAgentsRequest)
+	if err := dec(in); err != nil {
+		return nil, err
+	}
+	if interceptor == nil {
+		return srv.(AdminServer).ListAgents(ctx, in)
+	}
+	info := &grpc.UnaryServerInfo{
+		Server:     srv,
+		FullMethod: Admin_ListAgents_FullMethodName,
+	}
+	handler := func(ctx context.Context, req interface{}) (interface{}, error) {
+		return srv.(AdminServer).ListAgents(ctx, req.(*ListAgentsRequest))
+	}
+	return interceptor(ctx, in, info, handler)
+}
+
+func _Admin_PutCard_Handler(srv interface{}, ctx context.Context, dec func(interface{}) error, interceptor grpc.UnaryServerInterceptor) (interface{}, error) {
+	in := new(PutCardRequest)
+	if err := dec(in); err != nil {
+		return nil, err
+	}
+	if interceptor == nil {
+		return srv.(AdminServer).PutCard(ctx, in)
+	}
+	info := &grpc.UnaryServerInfo{
+		Server:     srv,
+		FullMethod: Admin_PutCard_FullMethodName,
+	}
+	handler := func(ctx context.Context, req interface{}) (interface{}, error) {
+		return srv.(AdminServer).PutCard(ctx, req.(*PutCardRequest))
+	}
+	return interceptor(ctx, in, info, handler)
+}
+
+func _Admin_RemoveCard_Handler(srv interface{}, ctx context.Context, dec func(interface{}) error, interceptor grpc.UnaryServerInterceptor) (interface{}, error) {
+	in := new(RemoveCardRequest)
+	if err := dec(in); err != nil {
+		return nil, err
+	}
+	if interceptor == nil {
+		return srv.(AdminServer).RemoveCard(ctx, in)
+	}
+	info := &grpc.UnaryServerInfo{
+		Server:     srv,
+		FullMethod: Admin_RemoveCard_FullMethodName,
+	}
+	handler := func(ctx context.Context, req interface{}) (interface{}, error) {
+		return srv.(AdminServer).RemoveCard(ctx, req.(*RemoveCardRequest))
+	}
+	return interceptor(ctx, in, info, handler)
+}
+
 func _Admin_ListAudit_Handler(srv interface{}, ctx context.Context, dec func(interface{}) error, interceptor grpc.UnaryServerInterceptor) (interface{}, error) {
 	in := new(ListAuditRequest)
 	if err := dec(in); err != nil {
@@ -1838,6 +1948,18 @@ var Admin_ServiceDesc = grpc.ServiceDesc{
 		{
 			MethodName: "RemoveImplementation",
 			Handler:    _Admin_RemoveImplementation_Handler,
+		},
+		{
+			MethodName: "ListAgents",
+			Handler:    _Admin_ListAgents_Handler,
+		},
+		{
+			MethodName: "PutCard",
+			Handler:    _Admin_PutCard_Handler,
+		},
+		{
+			MethodName: "RemoveCard",
+			Handler:    _Admin_RemoveCard_Handler,
 		},
 		{
 			MethodName: "ListAudit",

@@ -13,6 +13,7 @@ async with aether.connect(user="alice", workspace="shop") as client:
 from . import blocking, notices
 from ._answer import Answer, CallOptions
 from ._call import Call, NeedsInput
+from ._card import Card, Skill
 from ._checkpoints import Checkpoint, Checkpoints
 from ._checks import Payload
 from ._client import Client, connect
@@ -58,6 +59,7 @@ __all__ = [
     "CallFailed",
     "CallOptions",
     "CallRecord",
+    "Card",
     "ChatMessage",
     "Checkpoint",
     "Checkpoints",
@@ -95,6 +97,7 @@ __all__ = [
     "RetryAfter",
     "SendOptions",
     "Session",
+    "Skill",
     "Step",
     "TaskInfo",
     "TaskStatus",

@@ -12,6 +12,7 @@ from typing import Any, TypeAlias
 
 from . import _options, _status, notices
 from . import proto as pb
+from ._card import encode_card
 from ._credentials import Credentials
 from ._link import Link
 from ._notifier import Notifier
@@ -186,6 +187,7 @@ class Connection:
             client_instance=self._instance,
             extensions=[pb.ExtensionDeclaration(uri=uri) for uri in (JOBS, FLOW, TASKS, CALLS)],
             max_tasks=options.max_tasks,
+            card=encode_card(options.card),
         )
         if previous is not None:
             init.resume_session_id = previous.session.id

@@ -10,6 +10,7 @@ import grpc
 
 from . import _checks as check
 from . import proto as pb
+from ._card import Card, encode_card
 from ._identity import Identity
 from ._transport import check_address
 from .errors import InvalidArgument
@@ -89,6 +90,8 @@ class Options:
     """A user's first workspace. The default is the credential's only workspace."""
     profiles: Sequence[str] = ()
     """The profiles that an orchestrator can launch; `*` means all."""
+    card: Card | None = None
+    """The card of an agent or a task, announced at each connect."""
 
     addr: str | Sequence[str] | None = None
     """`host:port`, or several for failover. The default is AETHER_ADDR, then 127.0.0.1:50051."""
@@ -194,6 +197,7 @@ def validate(options: Options) -> None:
     check.text("workspace", options.workspace, check.MAX_ADDRESS)
     check.text("name", options.name, check.MAX_NAME)
     check.texts("profiles", options.profiles, check.MAX_NAME)
+    encode_card(options.card)
     check.integer("max_unacked", options.max_unacked, 1, 1 << 20)
     check.integer("max_tasks", options.max_tasks, 1, 1024)
     check.integer("shared_buffer", options.shared_buffer, 1, 1 << 20)

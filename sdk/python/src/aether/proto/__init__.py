@@ -6,6 +6,7 @@
 from .admin_pb2 import *
 from .authority_pb2 import *
 from .call_pb2 import *
+from .card_pb2 import *
 from .connection_pb2 import *
 from .gateway_pb2 import *
 from .kv_pb2 import *

@@ -1,4 +1,5 @@
 from aether.proto import authority_pb2 as _authority_pb2
+from aether.proto import card_pb2 as _card_pb2
 from google.protobuf.internal import containers as _containers
 from google.protobuf.internal import enum_type_wrapper as _enum_type_wrapper
 from google.protobuf import descriptor as _descriptor
@@ -92,7 +93,7 @@ class ConfigSnapshot(_message.Message):
     def __init__(self, kv: _Optional[_Mapping[str, bytes]] = ..., global_kv: _Optional[_Mapping[str, bytes]] = ..., task_context: _Optional[_Mapping[str, str]] = ..., workspace_exclusive_kv: _Optional[_Mapping[str, bytes]] = ..., global_exclusive_kv: _Optional[_Mapping[str, bytes]] = ..., truncated: bool = ...) -> None: ...
 
 class ConnectionAck(_message.Message):
-    __slots__ = ["assigned_id", "batch", "credential_expires_at_ms", "epoch", "heartbeat_interval_ms", "initial_connection_unix_ms", "max_payload_bytes", "negotiated_extensions", "reconnection_count", "resume_secret", "resumed", "server_build_info", "server_supported_extensions", "server_version", "session_id"]
+    __slots__ = ["assigned_id", "batch", "credential_expires_at_ms", "epoch", "heartbeat_interval_ms", "initial_connection_unix_ms", "max_payload_bytes", "negotiated_extensions", "public_url", "reconnection_count", "resume_secret", "resumed", "server_build_info", "server_supported_extensions", "server_version", "session_id"]
     ASSIGNED_ID_FIELD_NUMBER: _ClassVar[int]
     BATCH_FIELD_NUMBER: _ClassVar[int]
     CREDENTIAL_EXPIRES_AT_MS_FIELD_NUMBER: _ClassVar[int]
@@ -101,6 +102,7 @@ class ConnectionAck(_message.Message):
     INITIAL_CONNECTION_UNIX_MS_FIELD_NUMBER: _ClassVar[int]
     MAX_PAYLOAD_BYTES_FIELD_NUMBER: _ClassVar[int]
     NEGOTIATED_EXTENSIONS_FIELD_NUMBER: _ClassVar[int]
+    PUBLIC_URL_FIELD_NUMBER: _ClassVar[int]
     RECONNECTION_COUNT_FIELD_NUMBER: _ClassVar[int]
     RESUMED_FIELD_NUMBER: _ClassVar[int]
     RESUME_SECRET_FIELD_NUMBER: _ClassVar[int]
@@ -116,6 +118,7 @@ class ConnectionAck(_message.Message):
     initial_connection_unix_ms: int
     max_payload_bytes: int
     negotiated_extensions: _containers.RepeatedCompositeFieldContainer[NegotiatedExtension]
+    public_url: str
     reconnection_count: int
     resume_secret: str
     resumed: bool
@@ -123,7 +126,7 @@ class ConnectionAck(_message.Message):
     server_supported_extensions: _containers.RepeatedScalarFieldContainer[str]
     server_version: str
     session_id: str
-    def __init__(self, session_id: _Optional[str] = ..., resumed: bool = ..., assigned_id: _Optional[str] = ..., negotiated_extensions: _Optional[_Iterable[_Union[NegotiatedExtension, _Mapping]]] = ..., server_supported_extensions: _Optional[_Iterable[str]] = ..., server_version: _Optional[str] = ..., server_build_info: _Optional[_Union[BuildInfo, _Mapping]] = ..., initial_connection_unix_ms: _Optional[int] = ..., reconnection_count: _Optional[int] = ..., max_payload_bytes: _Optional[int] = ..., heartbeat_interval_ms: _Optional[int] = ..., credential_expires_at_ms: _Optional[int] = ..., epoch: _Optional[int] = ..., batch: bool = ..., resume_secret: _Optional[str] = ...) -> None: ...
+    def __init__(self, session_id: _Optional[str] = ..., resumed: bool = ..., assigned_id: _Optional[str] = ..., negotiated_extensions: _Optional[_Iterable[_Union[NegotiatedExtension, _Mapping]]] = ..., server_supported_extensions: _Optional[_Iterable[str]] = ..., server_version: _Optional[str] = ..., server_build_info: _Optional[_Union[BuildInfo, _Mapping]] = ..., initial_connection_unix_ms: _Optional[int] = ..., reconnection_count: _Optional[int] = ..., max_payload_bytes: _Optional[int] = ..., heartbeat_interval_ms: _Optional[int] = ..., credential_expires_at_ms: _Optional[int] = ..., epoch: _Optional[int] = ..., batch: bool = ..., resume_secret: _Optional[str] = ..., public_url: _Optional[str] = ...) -> None: ...
 
 class ConnectionStatusRequest(_message.Message):
     __slots__ = ["principal", "request_id"]
@@ -213,7 +216,7 @@ class Heartbeat(_message.Message):
     def __init__(self, sent_at_ms: _Optional[int] = ...) -> None: ...
 
 class InitConnection(_message.Message):
-    __slots__ = ["agent", "bridge", "client_build_info", "client_instance", "client_sdk", "client_version", "credentials", "delivery", "extensions", "max_tasks", "metrics_bridge", "orchestrator", "resume_secret", "resume_session_id", "service", "task", "user", "workflow_engine", "workspace"]
+    __slots__ = ["agent", "bridge", "card", "client_build_info", "client_instance", "client_sdk", "client_version", "credentials", "delivery", "extensions", "max_tasks", "metrics_bridge", "orchestrator", "resume_secret", "resume_session_id", "service", "task", "user", "workflow_engine", "workspace"]
     class CredentialsEntry(_message.Message):
         __slots__ = ["key", "value"]
         KEY_FIELD_NUMBER: _ClassVar[int]
@@ -223,6 +226,7 @@ class InitConnection(_message.Message):
         def __init__(self, key: _Optional[str] = ..., value: _Optional[str] = ...) -> None: ...
     AGENT_FIELD_NUMBER: _ClassVar[int]
     BRIDGE_FIELD_NUMBER: _ClassVar[int]
+    CARD_FIELD_NUMBER: _ClassVar[int]
     CLIENT_BUILD_INFO_FIELD_NUMBER: _ClassVar[int]
     CLIENT_INSTANCE_FIELD_NUMBER: _ClassVar[int]
     CLIENT_SDK_FIELD_NUMBER: _ClassVar[int]
@@ -242,6 +246,7 @@ class InitConnection(_message.Message):
     WORKSPACE_FIELD_NUMBER: _ClassVar[int]
     agent: AgentIdentity
     bridge: BridgeIdentity
+    card: _card_pb2.AgentCard
     client_build_info: BuildInfo
     client_instance: str
     client_sdk: str
@@ -259,7 +264,7 @@ class InitConnection(_message.Message):
     user: UserIdentity
     workflow_engine: WorkflowEngineIdentity
     workspace: str
-    def __init__(self, agent: _Optional[_Union[AgentIdentity, _Mapping]] = ..., task: _Optional[_Union[TaskIdentity, _Mapping]] = ..., user: _Optional[_Union[UserIdentity, _Mapping]] = ..., orchestrator: _Optional[_Union[OrchestratorIdentity, _Mapping]] = ..., workflow_engine: _Optional[_Union[WorkflowEngineIdentity, _Mapping]] = ..., metrics_bridge: _Optional[_Union[MetricsBridgeIdentity, _Mapping]] = ..., bridge: _Optional[_Union[BridgeIdentity, _Mapping]] = ..., service: _Optional[_Union[ServiceIdentity, _Mapping]] = ..., credentials: _Optional[_Mapping[str, str]] = ..., resume_session_id: _Optional[str] = ..., extensions: _Optional[_Iterable[_Union[ExtensionDeclaration, _Mapping]]] = ..., client_version: _Optional[str] = ..., client_sdk: _Optional[str] = ..., client_build_info: _Optional[_Union[BuildInfo, _Mapping]] = ..., delivery: _Optional[_Union[DeliveryOptions, _Mapping]] = ..., workspace: _Optional[str] = ..., client_instance: _Optional[str] = ..., resume_secret: _Optional[str] = ..., max_tasks: _Optional[int] = ...) -> None: ...
+    def __init__(self, agent: _Optional[_Union[AgentIdentity, _Mapping]] = ..., task: _Optional[_Union[TaskIdentity, _Mapping]] = ..., user: _Optional[_Union[UserIdentity, _Mapping]] = ..., orchestrator: _Optional[_Union[OrchestratorIdentity, _Mapping]] = ..., workflow_engine: _Optional[_Union[WorkflowEngineIdentity, _Mapping]] = ..., metrics_bridge: _Optional[_Union[MetricsBridgeIdentity, _Mapping]] = ..., bridge: _Optional[_Union[BridgeIdentity, _Mapping]] = ..., service: _Optional[_Union[ServiceIdentity, _Mapping]] = ..., credentials: _Optional[_Mapping[str, str]] = ..., resume_session_id: _Optional[str] = ..., extensions: _Optional[_Iterable[_Union[ExtensionDeclaration, _Mapping]]] = ..., client_version: _Optional[str] = ..., client_sdk: _Optional[str] = ..., client_build_info: _Optional[_Union[BuildInfo, _Mapping]] = ..., delivery: _Optional[_Union[DeliveryOptions, _Mapping]] = ..., workspace: _Optional[str] = ..., client_instance: _Optional[str] = ..., resume_secret: _Optional[str] = ..., max_tasks: _Optional[int] = ..., card: _Optional[_Union[_card_pb2.AgentCard, _Mapping]] = ...) -> None: ...
 
 class MetricsBridgeIdentity(_message.Message):
     __slots__ = ["instance_id"]

@@ -1,0 +1,10 @@
+package client
+
+import aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+
+// Card describes an agent to its callers. An agent that connects with [Options.Card] and runs
+// [Client.Serve] can be called by A2A and MCP. The gateway keeps the card while the agent is offline.
+type Card = aetherv1.AgentCard
+
+// Skill is one ability on a [Card]. Its Id is required.
+type Skill = aetherv1.AgentSkill

@@ -1,0 +1,103 @@
+package cli
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"fmt"
+	"strings"
+
+	"google.golang.org/protobuf/encoding/protojson"
+
+	adminv1 "github.com/aether-gateway/gateway/gen/aether/admin/v1"
+	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/address"
+	"github.com/aether-gateway/gateway/internal/input"
+)
+
+type agentsCmd struct {
+	List   agentsListCmd   `cmd:"" help:"List the agents that have a card, with their URLs."`
+	Remove agentsRemoveCmd `cmd:"" help:"Remove a card, so that the agent cannot be called over HTTP until it announces one again."`
+}
+
+type agentsListCmd struct {
+	Workspace string `placeholder:"W" help:"List only the cards that hold in this workspace."`
+	outputFlag
+	adminFlags
+}
+
+func (c *agentsListCmd) Run(p *program) error {
+	return c.with(p, func(ctx context.Context, o *operator) error {
+		all, err := gather(ctx, o, o.ListAgents, &adminv1.ListAgentsRequest{Workspace: c.Workspace}, everything, (*adminv1.ListAgentsResponse).GetAgents)
+		if err != nil {
+			return err
+		}
+		return printAgents(p, c.Output, all)
+	})
+}
+
+func printAgents(p *program, output string, list []*adminv1.Agent) error {
+	return table(p, output, list, []string{"ADDRESS", "NAME", "SKILLS", "CARD", "URL"}, func(a *adminv1.Agent) []string {
+		var skills []string
+		for _, skill := range a.GetCard().GetSkills() {
+			skills = append(skills, skill.GetId())
+		}
+		source := "announced"
+		if a.GetOperator() {
+			source = "operator"
+		}
+		if a.GetPublic() {
+			source += ", public"
+		}
+		return []string{cmp.Or(a.GetAddress(), "tb::*::"+a.GetImplementation()), a.GetCard().GetName(), strings.Join(skills, " "), source, a.GetUrl()}
+	})
+}
+
+type agentsRemoveCmd struct {
+	Address string `arg:"" help:"The address, as 'gateway agents list' shows it."`
+	outputFlag
+	adminFlags
+}
+
+func (c *agentsRemoveCmd) Run(p *program) error {
+	implementation, everywhere := strings.CutPrefix(c.Address, "tb::*::")
+	request := &adminv1.RemoveCardRequest{Implementation: implementation}
+	if !everywhere {
+		a, err := address.Parse(c.Address)
+		if err != nil {
+			return err
+		}
+		request = &adminv1.RemoveCardRequest{Workspace: a.Workspace(), Implementation: a.Implementation(), Specifier: a.Specifier()}
+	}
+	return c.with(p, func(ctx context.Context, o *operator) error {
+		if _, err := once(ctx, o, o.RemoveCard, request); err != nil {
+			return err
+		}
+		return table(p, c.Output, []*adminv1.RemoveCardRequest{request}, []string{"REMOVED"}, func(*adminv1.RemoveCardRequest) []string { return []string{c.Address} })
+	})
+}
+
+// readCard reads an operator's card from a JSON file. Its input schema may be an object.
+func readCard(path string) (*aetherv1.AgentCard, error) {
+	text, err := input.ReadText(path, 1<<20)
+	if err != nil {
+		return nil, fmt.Errorf("--card: %w", err)
+	}
+	var fields map[string]json.RawMessage
+	if err := json.Unmarshal(text, &fields); err != nil {
+		return nil, fmt.Errorf("--card: %s is not a JSON object: %w", path, err)
+	}
+	for _, name := range []string{"input_schema", "inputSchema"} {
+		if schema := string(fields[name]); strings.HasPrefix(schema, "{") {
+			fields[name], _ = json.Marshal(schema) // a string always encodes
+		}
+	}
+	card := &aetherv1.AgentCard{}
+	if text, err = json.Marshal(fields); err == nil {
+		err = protojson.Unmarshal(text, card)
+	}
+	if err != nil {
+		return nil, fmt.Errorf("--card: %s: %w", path, err)
+	}
+	return card, nil
+}

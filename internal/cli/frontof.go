@@ -1,0 +1,18 @@
+package cli
+
+import (
+	"cmp"
+	"net"
+
+	"github.com/aether-gateway/gateway/internal/config"
+	"github.com/aether-gateway/gateway/internal/front"
+	"github.com/aether-gateway/gateway/internal/server"
+)
+
+// frontOf returns the front for callers without a session. It allows the same origins as web.
+func frontOf(cfg *config.Config, listener net.Addr, web *server.Web) *front.Front {
+	return front.New(front.Options{
+		PublicURL:    cmp.Or(cfg.HTTP.PublicURL, webURL(dialable(listener), "", cfg.TLS.CertFile != "")),
+		AllowsOrigin: web.AllowsOrigin, WriteTimeout: cfg.Session.WriteTimeout,
+	})
+}

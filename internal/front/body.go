@@ -1,0 +1,114 @@
+package front
+
+import (
+	"bytes"
+	"context"
+	"errors"
+	"io"
+	"net/http"
+	"sync"
+	"time"
+
+	"github.com/aether-gateway/gateway/internal/wireerr"
+)
+
+const (
+	// A body may have twice the largest payload, for base64 and escapes, and bodyOverhead more.
+	bodyOverhead = 64 << 10
+	// maxReading bounds the bytes of all bodies that are still arriving; further ones are throttled.
+	maxReading = 64 << 20
+	// maxWrite is the most that one write deadline covers.
+	maxWrite = 64 << 10
+)
+
+var errSlowBody = errors.New("front: incomplete body")
+
+// readBody reads a request's whole body within the read timeout.
+func (f *Front) readBody(w *writer, r *http.Request, maxPayload int) ([]byte, error) {
+	limit := int64(2*maxPayload + bodyOverhead)
+	tooLarge := func() error {
+		return wireerr.New(wireerr.PayloadTooLarge, "the request body exceeds the limit of %d bytes", limit)
+	}
+	if r.ContentLength > limit {
+		return nil, tooLarge()
+	}
+	_ = w.control.SetReadDeadline(time.Now().Add(f.o.ReadTimeout))
+	var body bytes.Buffer
+	defer func() { f.reading.Add(-int64(body.Len())) }()
+	for {
+		n, err := io.CopyN(&body, r.Body, 32<<10)
+		switch total := f.reading.Add(n); {
+		case int64(body.Len()) > limit:
+			return nil, tooLarge()
+		case errors.Is(err, io.EOF):
+			_ = w.control.SetReadDeadline(time.Time{})
+			_ = w.control.SetWriteDeadline(time.Time{})
+			return body.Bytes(), nil
+		case err != nil:
+			return nil, wireerr.New(wireerr.InvalidArgument, "the request body did not arrive within %s", f.o.ReadTimeout).Because(errSlowBody)
+		case total > maxReading:
+			return nil, wireerr.New(wireerr.RateLimited, "too many request bodies are in flight; retry").After(time.Second)
+		}
+	}
+}
+
+// admitted returns the request that a protocol's handler gets.
+func admitted(ctx context.Context, r *http.Request, body []byte) *http.Request {
+	r = r.Clone(ctx)
+	for _, name := range []string{"Authorization", "Proxy-Authorization", "Cookie"} {
+		r.Header.Del(name)
+	}
+	r.Body, r.ContentLength, r.TransferEncoding = http.NoBody, int64(len(body)), nil
+	if len(body) > 0 {
+		r.Body = io.NopCloser(bytes.NewReader(body))
+	}
+	return r
+}
+
+// writer gives each write of a response its own deadline, and sets none between writes.
+type writer struct {
+	http.ResponseWriter
+	control *http.ResponseController
+	timeout time.Duration
+
+	mu    sync.Mutex
+	ended bool // the deadline is final
+}
+
+// limit sets the write deadline to d from now; 0 clears it.
+func (w *writer) limit(d time.Duration, final bool) {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	if w.ended {
+		return
+	}
+	var deadline time.Time
+	if w.ended = final; d > 0 {
+		deadline = time.Now().Add(d)
+	}
+	_ = w.control.SetWriteDeadline(deadline)
+}
+
+func (w *writer) Write(p []byte) (written int, err error) {
+	defer w.limit(0, false)
+	for first := true; err == nil && (first || written < len(p)); first = false {
+		w.limit(w.timeout, false)
+		var n int
+		n, err = w.ResponseWriter.Write(p[written:min(written+maxWrite, len(p))])
+		written += n
+	}
+	return written, err
+}
+
+// FlushError is used by [http.ResponseController].
+func (w *writer) FlushError() error {
+	w.limit(w.timeout, false)
+	defer w.limit(0, false)
+	return w.control.Flush()
+}
+
+// Flush implements [http.Flusher]. After an error, the next write fails.
+func (w *writer) Flush() { _ = w.FlushError() }
+
+// Unwrap is used by [http.ResponseController].
+func (w *writer) Unwrap() http.ResponseWriter { return w.ResponseWriter }

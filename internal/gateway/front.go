@@ -1,0 +1,20 @@
+package gateway
+
+import (
+	"github.com/aether-gateway/gateway/internal/card"
+	"github.com/aether-gateway/gateway/internal/front"
+)
+
+// startCards builds the registry of cards and the services of the HTTP front. o.Verifier does not
+// accept task tokens yet: only a session notices the end of their task.
+func (g *Gateway) startCards(o Options) {
+	g.Cards = &card.Registry{Store: o.Store, AllowPublic: o.PublicCards, Logger: o.Logger}
+	if g.front = o.Front; g.front == nil {
+		return
+	}
+	g.Cards.BaseURL = g.front.PublicURL()
+	g.behindFront = front.Services{
+		Verifier: o.Verifier, Revocations: g.Trust, Failures: o.Failures, Limits: g.Limits, Audit: g.Audit,
+		Router: g.Router, Tasks: g.Tasks, Cards: g.Cards, Now: o.Now,
+	}
+}

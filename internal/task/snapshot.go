@@ -1,0 +1,158 @@
+package task
+
+import (
+	"cmp"
+	"context"
+	"math"
+	"strings"
+	"time"
+
+	"google.golang.org/protobuf/proto"
+
+	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/address"
+	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/wireerr"
+)
+
+// Snapshot is a call as a caller without a session reads it.
+type Snapshot struct {
+	Task     store.Task
+	Target   address.Address
+	Phase    store.TaskPhase
+	Metadata map[string]string
+	// Offline reports that the one agent for which the call is queued is not connected. Launchable
+	// reports that the gateway launches it.
+	Offline, Launchable bool
+
+	// Request and Events are as in a ConversationEntry. The events are folded up to LastSeq.
+	Request *aetherv1.StoredEvent
+	Events  []*aetherv1.StoredEvent
+	LastSeq uint64
+}
+
+// Settled reports whether the call has ended or waits for its caller.
+func (s *Snapshot) Settled() bool {
+	return s.Phase != store.PhaseSubmitted && s.Phase != store.PhaseWorking
+}
+
+// Text returns the main output.
+func (s *Snapshot) Text() string {
+	var text strings.Builder
+	for _, e := range s.Events {
+		if e.GetKind() == aetherv1.StoredEvent_KIND_TEXT && e.GetName() == "" {
+			text.Write(e.GetData())
+		}
+	}
+	return text.String()
+}
+
+// Outline returns the snapshot of a call without its request and events.
+func (s *Service) Outline(ctx context.Context, c *Caller, id string) (*Snapshot, *wireerr.Error) {
+	t, err := s.visible(ctx, c, id)
+	if err != nil {
+		return nil, err
+	}
+	if !t.IsCall() {
+		return nil, noTask()
+	}
+	return s.outline(t), nil
+}
+
+func (s *Service) outline(t *store.Task) *Snapshot {
+	x := &Snapshot{Task: *t, Phase: t.Phase(), Metadata: specOf(t).Metadata}
+	x.Target, _ = s.at(t)
+	if t.State == store.TaskQueued && t.Mode == store.TaskTargeted {
+		held, certain := s.o.Presence.Held(t.Target)
+		x.Offline = certain && !held
+		x.Launchable = s.starter() != nil && s.starter().Launchable(t.Workspace, t.Implementation)
+	}
+	return x
+}
+
+// Fill adds the request and the events to an outline. They may be newer than its state.
+func (s *Service) Fill(ctx context.Context, x *Snapshot) *wireerr.Error {
+	entry, err := s.entry(ctx, &x.Task, math.MaxInt) // the events of a task are bounded
+	if err != nil {
+		return s.away(err)
+	}
+	x.Request, x.Events, x.LastSeq = entry.GetRequest(), entry.GetEvents(), entry.GetLastSeq()
+	return nil
+}
+
+// CallFilter selects a page of a caller's own calls to one target. Other zero fields select all.
+type CallFilter struct {
+	Target       address.Address
+	ContextID    string
+	Phase        store.TaskPhase
+	State        store.TaskState
+	ChangedAfter time.Time
+	// Events fills the snapshots. A page then also ends at about 2 MiB.
+	Events    bool
+	Limit     int // 0 means DefaultPage
+	PageToken string
+}
+
+// CallPage is a page of calls, the most recently changed first.
+type CallPage struct {
+	Calls []*Snapshot
+	// Next is the token of the next page; empty on the last one.
+	Next string
+	// Total counts the calls of all pages, up to a bound.
+	Total int
+}
+
+// Calls lists the calls that a caller has made.
+func (s *Service) Calls(ctx context.Context, c *Caller, q CallFilter) (*CallPage, *wireerr.Error) {
+	f := store.TaskFilter{
+		Owner: c.owner(), Workspaces: []string{q.Target.Workspace()}, ContextID: q.ContextID, Phase: q.Phase, ChangedAfter: q.ChangedAfter, ByChange: true,
+	}
+	if q.Target.Prefix() == address.PrefixTaskBroadcast {
+		f.Modes, f.Implementation = []store.TaskMode{store.TaskPool}, q.Target.Implementation()
+	} else {
+		f.Target = q.Target.String()
+	}
+	if q.State != "" {
+		f.States = []store.TaskState{q.State}
+	}
+	key, limit := listing(&f), min(cmp.Or(q.Limit, DefaultPage), MaxPage)
+	after, rejected := decodePage(q.PageToken, key)
+	if rejected != nil {
+		return nil, rejected
+	}
+	tasks, err := s.o.Store.Tasks(ctx, f, after, limit+1)
+	if err != nil {
+		return nil, s.unread(err)
+	}
+	page, size := &CallPage{}, 0
+	if len(tasks) > 0 && s.roles(c, &tasks[0]) == 0 {
+		return page, nil // a rule hides the target's tasks
+	}
+	if page.Total, err = s.o.Store.CountTasks(ctx, f, MaxTotal); err != nil {
+		return nil, s.unread(err)
+	}
+	for i := range tasks {
+		if i == limit || size > maxAnswer {
+			page.Next = encodePage(store.TaskPage{CreatedAt: tasks[i-1].ChangedAt, ID: tasks[i-1].ID}, key)
+			break
+		}
+		x := s.outline(&tasks[i])
+		if q.Events {
+			if err := s.Fill(ctx, x); err != nil {
+				return nil, err
+			}
+			size += proto.Size(&aetherv1.ConversationEntry{Request: x.Request, Events: x.Events})
+		}
+		page.Calls = append(page.Calls, x)
+	}
+	return page, nil
+}
+
+// Apply is [Service.Operate] with a typed error.
+func (s *Service) Apply(ctx context.Context, c *Caller, op *aetherv1.TaskOperation) *wireerr.Error {
+	_, err := s.operate(ctx, c, op)
+	if err != nil {
+		s.refused(c, "task "+opName(op.GetOp()), op.GetTaskId(), err)
+	}
+	return err
+}

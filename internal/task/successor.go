@@ -1,0 +1,45 @@
+package task
+
+import (
+	"context"
+
+	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/wireerr"
+)
+
+// TypeA2A is the type of the calls that came by A2A. Their end is final, so a retry creates a
+// successor.
+const TypeA2A = "a2a"
+
+// errFinal ends the change of a retry that must create a successor.
+var errFinal = wireerr.New(wireerr.InvalidArgument, "the end of an A2A task is final")
+
+// succeed creates a new call with the request of an ended one. A call has at most one successor, so
+// a repeated retry returns the same one.
+func (s *Service) succeed(ctx context.Context, id string) (*store.Task, *wireerr.Error) {
+	t, ok, err := s.o.Store.Task(ctx, id)
+	if err == nil && !ok {
+		return nil, noTask()
+	}
+	if err == nil {
+		t.Payload, err = s.o.Store.TaskPayload(ctx, id)
+	}
+	if err != nil {
+		return nil, s.away(err)
+	}
+	if err := s.room(ctx, t.Workspace); err != nil {
+		return nil, err
+	}
+	next, created, err := s.Create(ctx, store.Task{
+		Type: t.Type, Workspace: t.Workspace, Creator: t.Creator, Owner: t.Owner, Target: t.Target, Implementation: t.Implementation, Mode: t.Mode,
+		ParentID: t.ParentID, RootID: t.RootID, ContextID: t.ContextID, CorrelationID: t.CorrelationID, IdempotencyKey: "retry of " + id,
+		Class: t.Class, Priority: t.Priority, Spec: t.Spec, Payload: t.Payload, MaxAttempts: t.MaxAttempts,
+	})
+	if err != nil {
+		return nil, s.away(err)
+	}
+	if created {
+		s.queue(&next)
+	}
+	return &next, nil
+}
