@@ -617,10 +617,52 @@ linters:
           deny:
             - pkg: github.com/aether-gateway/gateway
               desc: knows callers over HTTP, not their protocols
+        httpcall:
+          list-mode: lax
+          files: ["**/internal/httpcall/*.go", "!$test"]
+          allow:
+            - github.com/aether-gateway/gateway/gen
+            - github.com/aether-gateway/gateway/internal/bufpool
+            - github.com/aether-gateway/gateway/internal/diagnostic
+          deny:
+            - pkg: github.com/aether-gateway/gateway
+              desc: is part of the Go SDK
+        proxy:
+          list-mode: lax
+          files: ["**/internal/proxy/*.go", "!$test"]
+          allow:
+            - github.com/aether-gateway/gateway/gen
+            - github.com/aether-gateway/gateway/internal/acl
+            - github.com/aether-gateway/gateway/internal/address
+            - github.com/aether-gateway/gateway/internal/audit
+            - github.com/aether-gateway/gateway/internal/bufpool
+            - github.com/aether-gateway/gateway/internal/cluster/presence$
+            - github.com/aether-gateway/gateway/internal/cluster/rpc
+            - github.com/aether-gateway/gateway/internal/diagnostic
+            - github.com/aether-gateway/gateway/internal/fifo
+            - github.com/aether-gateway/gateway/internal/httpcall
+            - github.com/aether-gateway/gateway/internal/limits
+            - github.com/aether-gateway/gateway/internal/wireerr
+          deny:
+            - pkg: github.com/aether-gateway/gateway
+              desc: relays between ports, and knows no session
+        join:
+          list-mode: lax
+          files: ["**/internal/join/*.go", "!$test"]
+          allow:
+            - github.com/aether-gateway/gateway/client
+            - github.com/aether-gateway/gateway/internal/bufpool
+            - github.com/aether-gateway/gateway/internal/delay
+            - github.com/aether-gateway/gateway/internal/httpcall
+          deny:
+            - pkg: github.com/aether-gateway/gateway
+              desc: is a client of the Go SDK
         session:
           list-mode: lax
           files: ["**/internal/session/**", "!$test"]
           allow:
+            - github.com/aether-gateway/gateway/internal/httpcall
+            - github.com/aether-gateway/gateway/internal/proxy
             - github.com/aether-gateway/gateway/internal/card
             - github.com/aether-gateway/gateway/internal/acl
             - github.com/aether-gateway/gateway/internal/address
@@ -692,6 +734,7 @@ linters:
           list-mode: lax
           files: ["**/internal/server/**", "!$test"]
           allow:
+            - github.com/aether-gateway/gateway/internal/httpcall
             - github.com/aether-gateway/gateway/internal/bufpool
             - github.com/aether-gateway/gateway/internal/acl
             - github.com/aether-gateway/gateway/internal/address
@@ -713,6 +756,7 @@ linters:
           list-mode: lax
           files: ["**/client/**", "!$test"]
           allow:
+            - github.com/aether-gateway/gateway/internal/httpcall
             - github.com/aether-gateway/gateway/client
             - github.com/aether-gateway/gateway/gen
             - github.com/aether-gateway/gateway/internal/bufpool

@@ -247,12 +247,13 @@ func (c *Client) Close(ctx context.Context) error {
 // finishWork waits for handlers and for the answers to sends.
 func (c *Client) finishWork(ctx context.Context) error {
 	c.recv.stop(closedError())
-	answered := c.drainCalls()
+	answered, served := c.drainCalls(), c.drainHTTP()
 	handled := make(chan struct{})
 	go func() { c.handlers.Wait(); close(handled) }()
 	for _, step := range []func() <-chan struct{}{
 		func() <-chan struct{} { return handled },
 		func() <-chan struct{} { return answered },
+		func() <-chan struct{} { return served },
 		func() <-chan struct{} { return c.sends.close(closedError()) },
 	} {
 		select {

@@ -8,6 +8,7 @@ import (
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/bufpool"
+	"github.com/aether-gateway/gateway/internal/httpcall"
 )
 
 // codec is the protobuf codec of gRPC with the buffers of [bufpool].
@@ -44,8 +45,16 @@ func (codec) Unmarshal(data mem.BufferSlice, v any) error {
 	}
 	buf := data.MaterializeToBuffer(bufpool.Frames)
 	defer buf.Free()
-	if frame, ok := m.(*aetherv1.DownstreamMessage); ok && decodeFrame(buf.ReadOnlyData(), frame) {
-		return nil
+	if frame, ok := m.(*aetherv1.DownstreamMessage); ok {
+		if chunk := httpcall.ParseChunk(buf.ReadOnlyData(), httpcall.DownChunk); chunk != nil {
+			chunk.Data = httpcall.Retain(chunk.Data)
+			frame.Reset()
+			frame.Payload = &aetherv1.DownstreamMessage_ProxyHttpBodyChunk{ProxyHttpBodyChunk: chunk}
+			return nil
+		}
+		if decodeFrame(buf.ReadOnlyData(), frame) {
+			return nil
+		}
 	}
 	return proto.Unmarshal(buf.ReadOnlyData(), m)
 }

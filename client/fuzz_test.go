@@ -54,6 +54,8 @@ func FuzzDispatch(f *testing.F) {
 		}
 		l := &link{renewals: newRenewals(nil), switches: newSwitches(), c: c, wakeup: make(chan struct{}, 1), session: Session{Extended: true}}
 		l.ctx, l.cancel = context.WithCancelCause(c.ctx)
+		defer l.cancel(nil)
+		l.http = l.newHTTP()
 		c.sends.attach(l)
 		c.recv.attach(l)
 		for _, frame := range frames.GetBatch() {

@@ -27,6 +27,7 @@ func (c *Client) init(credential map[string]string, resume string) *aetherv1.Ini
 			Filters: c.filters.proto(), Prefetch: c.recv.firstPrefetch(), Durable: c.opts.Durable,
 		},
 	}
+	init.Extensions = append(init.Extensions, c.httpExtensions()...)
 	c.opts.Identity.claim(init)
 	c.announceTasks(init)
 	return init

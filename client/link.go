@@ -11,6 +11,7 @@ import (
 	"google.golang.org/grpc"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/httpcall"
 )
 
 const (
@@ -41,6 +42,9 @@ type link struct {
 	heard      atomic.Int64  // when the last frame came, as a duration since began
 	tasks      sync.WaitGroup
 
+	http    *httpcall.Endpoint
+	httpOut chan httpFrame // unbuffered: senders wait for the writer
+
 	draining   atomic.Bool // the gateway is draining: write no new sends
 	renewals   *renewals
 	switches   *switches
@@ -60,6 +64,7 @@ func (c *Client) open(ctx context.Context, resume string) (*link, error) {
 	}
 	l := &link{c: c, conn: conn, wakeup: make(chan struct{}, 1), raw: make(chan *rawFrame), renewals: newRenewals(credential), switches: newSwitches()}
 	l.heartbeats = make(chan struct{}, 1)
+	l.http, l.httpOut = l.newHTTP(), make(chan httpFrame)
 	l.ctx, l.cancel = context.WithCancelCause(c.ctx)
 	if err := l.handshake(ctx, c.init(credential, resume)); err != nil {
 		l.cancel(err)
@@ -171,6 +176,7 @@ func (l *link) run(leave <-chan struct{}) error {
 	l.c.sends.detach(l)
 	l.c.recv.detach(l)
 	l.c.calls.detach(l)
+	l.http.Close(broken("the session ended during the HTTP call"))
 	l.tasks.Wait()
 	l.conn.Close() //nolint:errcheck // nothing depends on it any more
 	if end == nil {
@@ -289,7 +295,9 @@ func (l *link) dispatch(frame *aetherv1.DownstreamMessage) error {
 		c.renewed(f.Reauthenticated.GetExpiresAtMs())
 		l.renewals.answer(nil)
 	default:
-		c.notices.put(Frame{Frame: frame})
+		if !l.http.Dispatch(frame) {
+			c.notices.put(Frame{Frame: frame})
+		}
 	}
 	return nil
 }

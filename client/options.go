@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"log/slog"
 	"net"
+	"net/http"
 	"strings"
 	"time"
 	"unicode/utf8"
@@ -103,6 +104,10 @@ type Options struct {
 
 	// Handler processes the messages. If it is nil, use Receive or Messages.
 	Handler Handler
+	// HTTPHandler serves the HTTP calls to this service, agent or unique task, each in a
+	// goroutine of its own. [HTTPCallerHeader] names the caller. A request's context ends
+	// when the caller cancels or the connection breaks. Nil refuses all HTTP calls.
+	HTTPHandler http.Handler
 	// Concurrency is the number of handlers that run at once. 0 and 1 mean one, in
 	// arrival order. With more, each sender's messages still run in order, and different
 	// senders run in parallel.

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/bufpool"
 )
 
 // rawFrame is a frame of [Client.SendFrame]; the writer answers once.
@@ -62,6 +63,8 @@ func (l *link) write(leave <-chan struct{}) {
 		case <-timer.C:
 		case f := <-l.raw:
 			f.done <- l.writeRaw(p, f)
+		case f := <-l.httpOut:
+			l.writeHTTP(f)
 		case <-leave:
 			l.leave(p)
 			return
@@ -78,6 +81,8 @@ func (l *link) writeAll(p *packet, last bool) (time.Duration, error) {
 		select {
 		case f := <-l.raw:
 			f.done <- l.writeRaw(p, f)
+		case f := <-l.httpOut:
+			l.writeHTTP(f)
 		default:
 		}
 		wait, err := l.putAcks(p, last)
@@ -124,6 +129,13 @@ func (l *link) writeRaw(p *packet, f *rawFrame) error {
 		}
 	}
 	return l.stream.Send(f.frame)
+}
+
+func (l *link) writeHTTP(f httpFrame) {
+	_ = l.stream.Send(f.frame) // the receive loop learns the reason
+	if f.buf != nil {
+		bufpool.Frames.Put(f.buf)
+	}
 }
 
 func (l *link) leave(p *packet) {

@@ -24,6 +24,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/kv"
 	"github.com/aether-gateway/gateway/internal/limits"
 	"github.com/aether-gateway/gateway/internal/orchestrator"
+	"github.com/aether-gateway/gateway/internal/proxy"
 	"github.com/aether-gateway/gateway/internal/retry"
 	"github.com/aether-gateway/gateway/internal/router"
 	"github.com/aether-gateway/gateway/internal/router/broadcast"
@@ -137,6 +138,7 @@ func (g *running) start(ctx context.Context, b *backend, lis net.Listener, c *cr
 		},
 		AdmissionRate: int(cfg.Admission.Rate), InitTimeout: cfg.Session.InitTimeout, WriteTimeout: cfg.Session.WriteTimeout, HeartbeatInterval: cfg.Session.HeartbeatInterval,
 		KeepaliveTime: cfg.Session.KeepaliveTime, KeepaliveTimeout: cfg.Session.KeepaliveTimeout,
+		Proxy:      proxy.Limits{MaxCalls: int(cfg.Proxy.MaxCalls), BufferBytes: int(cfg.Proxy.BufferBytes), IdleTimeout: cfg.Proxy.IdleTimeout},
 		MaxUnacked: int(cfg.Session.MaxUnacked), MaxWindow: int(cfg.Session.MaxUnackedLimit), QueueBytes: int(cfg.Session.QueueBytes),
 		BufferBytes: int64(cfg.Session.BufferBytes),
 		Reflection:  cfg.GRPC.Reflection,

@@ -118,16 +118,21 @@ func (m *Mailbox) Mode() AckMode { return m.opts.Mode }
 // Wake is signalled when there is something to take. It serves the pump.
 func (m *Mailbox) Wake() <-chan struct{} { return m.wake }
 
+// Nudge wakes the pump for frames that are queued outside the mailbox.
+func (m *Mailbox) Nudge() {
+	select {
+	case m.wake <- struct{}{}:
+	default:
+	}
+}
+
 // signal wakes the pump if it sleeps. The lock is held.
 func (m *Mailbox) signal() {
 	if !m.asleep {
 		return
 	}
 	m.asleep = false
-	select {
-	case m.wake <- struct{}{}:
-	default:
-	}
+	m.Nudge()
 }
 
 // Urgent queues a frame that goes before all others. It reports false if the

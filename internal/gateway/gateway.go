@@ -31,6 +31,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/limits"
 	"github.com/aether-gateway/gateway/internal/locate"
 	"github.com/aether-gateway/gateway/internal/orchestrator"
+	"github.com/aether-gateway/gateway/internal/proxy"
 	"github.com/aether-gateway/gateway/internal/retry"
 	"github.com/aether-gateway/gateway/internal/router"
 	"github.com/aether-gateway/gateway/internal/router/broadcast"
@@ -114,6 +115,9 @@ type Options struct {
 	// nothing.
 	Limits limits.Options
 
+	// Proxy bounds the HTTP calls.
+	Proxy proxy.Limits
+
 	AdmissionRate     int // new sessions per second; 0: no limit
 	InitTimeout       time.Duration
 	WriteTimeout      time.Duration
@@ -149,6 +153,7 @@ type Gateway struct {
 	Presence  presence.Gateway
 	Peers     *rpc.Peers
 	Relay     *rpc.Relay
+	Proxy     *proxy.Relay
 	Admin     *admin.Service
 	Census    *census.Census
 	Audit     *audit.Recorder
@@ -215,8 +220,11 @@ func New(o Options) *Gateway {
 	g.startOrchestration(o)
 	g.startCards(o)
 	o.Verifier = o.Verifier.WithTaskTokens(g.Orchestration)
+	g.Proxy = proxy.New(proxy.Options{
+		Limits: o.Proxy, Network: o.Presence, Peers: g.Peers, Rules: g.Router.Rules(), Grants: g.Grants, Audit: g.Audit, Logger: o.Logger, Now: o.Now,
+	})
 	g.Sessions = session.NewManager(session.Options{
-		Grants: g.Grants, Tasks: g.Tasks, Workers: o.Workers, Orchestration: g.Orchestration, Cards: g.Cards,
+		Grants: g.Grants, Tasks: g.Tasks, Workers: o.Workers, Orchestration: g.Orchestration, Cards: g.Cards, Proxy: g.Proxy,
 		Router: g.Router, Presence: o.Presence, Verifier: o.Verifier, Revocations: g.Trust, Failures: o.Failures, Limits: g.Limits, Logger: o.Logger, Version: o.Version, Now: o.Now,
 		AdmissionRate: o.AdmissionRate, InitTimeout: o.InitTimeout, WriteTimeout: o.WriteTimeout, HeartbeatInterval: o.HeartbeatInterval,
 		Keepalive: o.KeepaliveTime + o.KeepaliveTimeout, MaxUnacked: o.MaxUnacked, MaxWindow: o.MaxWindow,
@@ -336,6 +344,7 @@ func (g *Gateway) Stop(ctx context.Context) error {
 	defer cancel()
 	g.front.Close(clients)
 	drained := g.Sessions.Drain(clients)
+	g.Proxy.Close()
 	// All sessions have ended. Do not wait for a client that does not read the end of its stream.
 	ends, cancelEnds := context.WithTimeout(clients, streamEnds)
 	defer cancelEnds()

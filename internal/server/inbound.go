@@ -8,6 +8,7 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/httpcall"
 	"github.com/aether-gateway/gateway/internal/session"
 )
 
@@ -90,6 +91,9 @@ func (in *inbound) parse(b []byte) (_ *aetherv1.UpstreamMessage, batch bool, _ e
 		if frame := in.hot.parse(b); frame != nil {
 			return frame, false, nil
 		}
+	}
+	if chunk := httpcall.ParseChunk(b, httpcall.UpChunk); chunk != nil {
+		return &aetherv1.UpstreamMessage{Payload: &aetherv1.UpstreamMessage_ProxyHttpBodyChunk{ProxyHttpBodyChunk: chunk}}, false, nil
 	}
 	if holdsBatch(b) {
 		return nil, true, nil

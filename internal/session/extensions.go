@@ -7,6 +7,7 @@ import (
 	"google.golang.org/grpc/status"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/httpcall"
 )
 
 // The wire extensions; aether.v1.ExtensionDeclaration describes them.
@@ -17,7 +18,7 @@ const (
 	extensionCalls = "urn:aether:calls"
 )
 
-var supportedExtensions = []string{extensionJobs, extensionFlow, extensionTasks, extensionCalls}
+var supportedExtensions = []string{extensionJobs, extensionFlow, extensionTasks, extensionCalls, httpcall.Extension, httpcall.ServerExtension}
 
 // negotiated reports whether the client declared a supported extension.
 func (s *Session) negotiated(uri string) bool {

@@ -53,6 +53,9 @@ func (s *exchange) handle(frame *aetherv1.UpstreamMessage) {
 		s.unsubscribeEvents(p.UnsubscribeTaskEvents)
 	case *aetherv1.UpstreamMessage_ConversationQuery:
 		s.call(p.ConversationQuery)
+	case *aetherv1.UpstreamMessage_ProxyHttpRequest, *aetherv1.UpstreamMessage_ProxyHttpResponse,
+		*aetherv1.UpstreamMessage_ProxyHttpBodyChunk, *aetherv1.UpstreamMessage_ProxyHttpControl:
+		s.relayHTTP(frame)
 	case *aetherv1.UpstreamMessage_Progress:
 		s.progress(p.Progress)
 	case *aetherv1.UpstreamMessage_AuthorityGrantOp:

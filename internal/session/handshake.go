@@ -251,6 +251,7 @@ func (m *Manager) open(st Stream, init *aetherv1.InitConnection) (*Session, erro
 		m.release(s)
 		return nil, err
 	}
+	s.attachHTTP()
 	if err := m.enlist(ctx, s, init, credential); err != nil {
 		s.leave(cause{})
 		return nil, err

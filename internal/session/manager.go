@@ -17,6 +17,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/kv"
 	"github.com/aether-gateway/gateway/internal/limits"
 	"github.com/aether-gateway/gateway/internal/locate"
+	"github.com/aether-gateway/gateway/internal/proxy"
 	"github.com/aether-gateway/gateway/internal/router"
 	"github.com/aether-gateway/gateway/internal/telemetry/tracing"
 )
@@ -26,7 +27,7 @@ import (
 type Stream interface {
 	Context() context.Context
 	// Recv returns the next frame, which is valid until the next call, as far as
-	// it is a send, an acknowledgement or a heartbeat; a [MalformedError] does not
+	// it is a send, an acknowledgement, a heartbeat or an HTTP chunk; a [MalformedError] does not
 	// end the stream.
 	Recv() (*aetherv1.UpstreamMessage, error)
 	// Send sends an encoded aether.v1.DownstreamMessage, which may be reused
@@ -62,11 +63,12 @@ type Sharing interface {
 	SendShared(frames [][]byte) error
 }
 
-// Options configure a [Manager]. Router, Presence and Verifier are required.
+// Options configure a [Manager]. Router, Presence, Verifier and Proxy are required.
 type Options struct {
 	Router   *router.Router
 	Presence presence.Gateway // to be started with the manager as its handler
 	Verifier *auth.Verifier
+	Proxy    *proxy.Relay
 	// Failures slows addresses whose credentials fail; nil slows none.
 	Failures *auth.Failures
 	// Revocations says which credentials count no more. Nil: none are revoked.

@@ -193,6 +193,7 @@ func (s *exchange) adopt(h *holding, p *acl.Principal) error {
 		return err
 	}
 	s.principal.Workspaces = p.Workspaces
+	s.http.SetWorkspaces(p.Workspaces)
 	s.life.held.Store(h)
 	// Who revoked it meanwhile has looked at the old one.
 	if s.isRevoked() {

@@ -19,6 +19,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/cluster/presence"
 	"github.com/aether-gateway/gateway/internal/delivery"
 	"github.com/aether-gateway/gateway/internal/limits"
+	"github.com/aether-gateway/gateway/internal/proxy"
 	"github.com/aether-gateway/gateway/internal/router"
 	"github.com/aether-gateway/gateway/internal/task"
 )
@@ -70,6 +71,7 @@ type Session struct {
 	account *limits.Account // nil: nothing is limited
 	worker  *task.Worker    // nil: no tasks are handed to it
 	sub     *router.Subscription
+	http    *proxy.Port
 
 	// unconfirmed says that predecessors' ids still count (delivery rule L5).
 	unconfirmed atomic.Bool
@@ -204,6 +206,7 @@ func (s *Session) leave(why cause) {
 	// What is being acted on is finished; nothing is acted on from here on.
 	s.handling.Lock()
 	s.handling.Unlock() //nolint:staticcheck // a barrier
+	s.http.Close()
 	switch {
 	case why.receipts:
 		s.awaitReceipts()
@@ -424,6 +427,7 @@ func (s *Session) pump() {
 		}
 	}
 	var batch delivery.Batch
+	var relayed proxy.Batch
 	flushing := false
 	rests := s.rests
 	for {
@@ -443,11 +447,17 @@ func (s *Session) pump() {
 		}
 		took := s.box.Take(&batch)
 		s.answering.Store(false) // before it is written: the next heartbeat may follow on it
-		if took {
-			if len(batch.Frames) > 0 {
+		if tookHTTP := s.http.Take(&relayed); took || tookHTTP {
+			if len(batch.Frames) > 0 || tookHTTP {
 				rests = nil // not before a lull: what comes now and then costs one wake-up
 			}
-			err := s.send(&batch, flushing)
+			var err error
+			if took {
+				err = s.send(&batch, flushing)
+			}
+			if err == nil {
+				err = s.deliverAll(relayed.Frames, 0, flushing)
+			}
 			if errors.Is(err, errPutOut) {
 				continue
 			}

@@ -1,0 +1,110 @@
+package proxy
+
+import (
+	"context"
+	"errors"
+	"io"
+	"net/http"
+
+	"google.golang.org/protobuf/proto"
+
+	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/bufpool"
+	"github.com/aether-gateway/gateway/internal/httpcall"
+)
+
+// RoundTrip makes a call for a caller without a session, with the same checks, limits and audit as
+// for a session. It has the duties of an [http.RoundTripper], and streams both bodies. It sends all
+// headers of req that the relay does not reserve, including credentials. The errors of the relay and
+// of the target are an [*httpcall.Error]. The end of the request's context, or closing the response's
+// body, cancels the call.
+func (r *Relay) RoundTrip(from Caller, target string, req *http.Request) (*http.Response, error) {
+	wake := make(chan struct{}, 1)
+	port := r.Attach(Party{Flow: true, Wake: func() {
+		select {
+		case wake <- struct{}{}:
+		default:
+		}
+	}})
+	endpoint := httpcall.New(httpcall.Options{Send: func(_ context.Context, frame *aetherv1.UpstreamMessage, buf *[]byte) error {
+		port.Handle(from, frame)
+		if buf != nil {
+			bufpool.Frames.Put(buf)
+		}
+		return nil
+	}})
+	ctx, finish := context.WithCancel(req.Context())
+	r.mu.Lock()
+	closed := r.closed
+	if !closed {
+		r.workers.Go(func() { r.pump(ctx, port, wake, endpoint) })
+	}
+	r.unlock()
+	if closed {
+		endpoint.Close(errShutdown())
+	}
+	response, err := endpoint.RoundTrip(target, nil, req)
+	if err != nil {
+		finish()
+		if e, ok := errors.AsType[*httpcall.Error](err); ok {
+			e.Offline = port.offline.Load()
+		}
+		return nil, err
+	}
+	response.Body = &finishingBody{response.Body, finish}
+	return response, nil
+}
+
+// Handle handles a frame of the port's party if it belongs to an HTTP call, and reports whether it
+// does. It does not block.
+func (p *Port) Handle(from Caller, frame *aetherv1.UpstreamMessage) bool {
+	switch f := frame.GetPayload().(type) {
+	case *aetherv1.UpstreamMessage_ProxyHttpRequest:
+		p.Request(from, f.ProxyHttpRequest)
+	case *aetherv1.UpstreamMessage_ProxyHttpResponse:
+		p.Response(f.ProxyHttpResponse)
+	case *aetherv1.UpstreamMessage_ProxyHttpBodyChunk:
+		p.Chunk(f.ProxyHttpBodyChunk)
+	case *aetherv1.UpstreamMessage_ProxyHttpControl:
+		p.Control(f.ProxyHttpControl)
+	default:
+		return false
+	}
+	return true
+}
+
+// pump passes a port's frames to an endpoint until ctx or the relay ends.
+func (r *Relay) pump(ctx context.Context, port *Port, wake <-chan struct{}, endpoint *httpcall.Endpoint) {
+	defer port.Close()
+	var batch Batch
+	for {
+		for port.Take(&batch) {
+			for _, b := range batch.Frames {
+				if frame := new(aetherv1.DownstreamMessage); proto.Unmarshal(b, frame) == nil {
+					endpoint.Dispatch(frame)
+				}
+			}
+		}
+		select {
+		case <-wake:
+		case <-ctx.Done():
+			endpoint.Close(context.Cause(ctx))
+			return
+		case <-r.ctx.Done():
+			endpoint.Close(errShutdown())
+			return
+		}
+	}
+}
+
+// finishingBody releases the port of a call when its body is closed.
+type finishingBody struct {
+	io.ReadCloser
+	finish func()
+}
+
+// Close implements [io.Closer].
+func (b *finishingBody) Close() error {
+	defer b.finish()
+	return b.ReadCloser.Close()
+}
