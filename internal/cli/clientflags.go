@@ -26,6 +26,8 @@ type clientFlags struct {
 	Timeout string `placeholder:"DURATION" help:"How long to wait for the gateway (default: 5s); for send and call, the limit for the whole command (default: 30s more for send, none for call)."`
 	tlsFlags
 	keyFlags
+	// renew signs a new token for each session, for a command that runs longer than one token.
+	renew bool
 }
 
 // principal is the identity of a client command, in both of its forms.
@@ -67,6 +69,9 @@ func (f *clientFlags) connect(ctx context.Context, p *program, near string, o cl
 	if o.Token == "" && !own {
 		if o.Token, err = f.mint(p, who.claims); err != nil {
 			return nil, nil, err
+		}
+		if f.renew {
+			o.Token, o.TokenSource = "", func(context.Context) (string, error) { return f.mint(p, who.claims) }
 		}
 	}
 	t.who = who.identity.String()

@@ -1,0 +1,144 @@
+package cli
+
+import (
+	"context"
+	"fmt"
+	"os/exec"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/aether-gateway/gateway/client"
+	"github.com/aether-gateway/gateway/internal/address"
+	"github.com/aether-gateway/gateway/internal/config"
+	"github.com/aether-gateway/gateway/internal/join"
+)
+
+type joinCmd struct {
+	HTTP string `name:"http" xor:"protocol" placeholder:"URL" help:"Join an HTTP server. Callers reach it through the HTTP proxy."`
+
+	Idle         string   `placeholder:"DURATION" help:"Stop the command after this long without work; 0 keeps it running (default: 5m). A launched connector exits as well."`
+	StartTimeout string   `default:"1m" placeholder:"DURATION" help:"How long the command may take to become ready (default: 1m)."`
+	Command      []string `arg:"" optional:"" help:"After --, the command that starts the server when work arrives."`
+	clientFlags
+}
+
+// joinProtocol is what a protocol's flag selects.
+type joinProtocol struct {
+	flag      string
+	connector join.Connector
+	// url is the flag's value. It is empty for a join.StdioConnector.
+	url string
+	// kinds are the kinds of address that can serve the protocol.
+	kinds []address.Prefix
+	// callURL returns the URL at which clients call the joined server. It is nil if there is none.
+	callURL func(c *client.Client) string
+}
+
+func (c *joinCmd) protocol() (joinProtocol, error) {
+	switch {
+	case c.HTTP != "":
+		kinds := []address.Prefix{address.PrefixService, address.PrefixAgent, address.PrefixUniqueTask}
+		return joinProtocol{flag: "--http", connector: join.HTTP{}, url: c.HTTP, kinds: kinds}, nil
+	}
+	return joinProtocol{}, usagef("specify the server's protocol, such as --http URL")
+}
+
+// defaultIdle is the value of --idle if it is not given.
+const defaultIdle = 5 * time.Minute
+
+func (c *joinCmd) Run(p *program) error {
+	protocol, err := c.protocol()
+	if err != nil {
+		return err
+	}
+	launched := c.adoptLaunch(p)
+	if err := c.checkKind(protocol); err != nil {
+		return err
+	}
+	server, err := c.server(p, protocol, launched)
+	if err != nil {
+		return err
+	}
+	ctx, cancel := p.untilSignal()
+	defer cancel()
+	c.renew = true
+	return join.Run(ctx, join.Options{
+		Connector: protocol.connector, Server: server, ExitWhenIdle: launched,
+		Connect: func(ctx context.Context, o client.Options) (*client.Client, error) {
+			o.Logger = server.Logger
+			conn, _, err := c.connect(ctx, p, "", o)
+			return conn, err
+		},
+		Ready: func(conn *client.Client) {
+			fmt.Fprintf(p.stdout, "joined as %s\n", printable(conn.Address()))
+			if protocol.callURL != nil {
+				fmt.Fprintln(p.stdout, printable(protocol.callURL(conn)))
+			} else {
+				fmt.Fprintf(p.stdout, "forwarding to %s\n", printable(protocol.url))
+			}
+		},
+	})
+}
+
+// adoptLaunch takes the credential and the identity from the environment that an orchestrator gives
+// its workers. It reports whether an orchestrator launched the connector.
+func (c *joinCmd) adoptLaunch(p *program) bool {
+	token := p.getenv("AETHER_TASK_TOKEN")
+	if token == "" || c.Token != "" {
+		return false
+	}
+	c.Token = token
+	if c.As == "" && c.Kind == "" {
+		c.As = p.getenv("AETHER_IDENTITY")
+	}
+	return true
+}
+
+// checkKind rejects an --as that cannot serve the protocol. Connecting reports an invalid one.
+func (c *joinCmd) checkKind(protocol joinProtocol) error {
+	a, _ := address.Parse(c.As)
+	if a.IsZero() || slices.Contains(protocol.kinds, a.Prefix()) {
+		return nil
+	}
+	var names []string
+	for _, kind := range protocol.kinds {
+		names = append(names, kind.String())
+	}
+	return usagef("--as %s: %s needs one of these kinds of address: %s", c.As, protocol.flag, strings.Join(names, ", "))
+}
+
+// server returns the description of the server, from the flags.
+func (c *joinCmd) server(p *program, protocol joinProtocol, launched bool) (join.ServerOptions, error) {
+	o := join.ServerOptions{Command: c.Command, Idle: defaultIdle, Output: p.stderr, Logger: newLogger(p.stderr, "info", "text")}
+	var err error
+	if _, stdio := protocol.connector.(join.StdioConnector); !stdio {
+		if o.URL, err = join.ParseURL(protocol.url); err != nil {
+			return o, usagef("%s: %v", protocol.flag, err)
+		}
+	} else if len(c.Command) == 0 {
+		return o, usagef("%s needs a command after --", protocol.flag)
+	}
+	if c.Idle != "" {
+		if o.Idle, err = config.ParseDuration(c.Idle); err != nil || o.Idle < 0 {
+			return o, usagef("--idle: %q is not a duration, such as 5m", c.Idle)
+		}
+		if len(c.Command) == 0 && !launched {
+			return o, usagef("--idle needs a command after --")
+		}
+	}
+	if o.StartTimeout, err = config.ParseDuration(c.StartTimeout); err != nil || o.StartTimeout <= 0 {
+		return o, usagef("--start-timeout: %q is not a positive duration", c.StartTimeout)
+	}
+	if len(c.Command) > 0 {
+		if _, err := exec.LookPath(c.Command[0]); err != nil {
+			return o, fmt.Errorf("cannot run the command: %w", err)
+		}
+	}
+	// The server does not get the connector's credential. The list is never nil, because that would
+	// select the whole environment.
+	o.Env = slices.DeleteFunc(append([]string{}, p.environ...), func(entry string) bool {
+		return strings.HasPrefix(entry, "AETHER_TOKEN=") || strings.HasPrefix(entry, "AETHER_TASK_TOKEN=")
+	})
+	return o, nil
+}

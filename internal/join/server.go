@@ -1,0 +1,199 @@
+package join
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"io"
+	"log/slog"
+	"net/http"
+	"net/url"
+	"sync"
+	"time"
+)
+
+// ServerOptions describe a joined server.
+type ServerOptions struct {
+	// URL is where the server listens; nil for a [StdioConnector].
+	URL *url.URL
+	// Command starts the server. If it is empty, the server runs by itself.
+	Command []string
+	// Env is the command's environment, and Output takes what it prints.
+	Env    []string
+	Output io.Writer
+	// Idle is the time without work after which the command is stopped; 0 keeps it running.
+	Idle time.Duration
+	// StartTimeout is how long the command may take to become ready; default one minute.
+	StartTimeout time.Duration
+	// StopTimeout is the time between SIGTERM and SIGKILL; default 10 seconds.
+	StopTimeout time.Duration
+	// Logger may be nil.
+	Logger *slog.Logger
+}
+
+// restartDelay is how long a failed start stands for further ones. It keeps callers from running a
+// broken command in a loop.
+const restartDelay = time.Second
+
+var errClosed = errors.New("the connector is shutting down")
+
+// Server is a joined server and the supervisor of its command. It is safe for concurrent use, and
+// must be closed.
+type Server struct {
+	o         ServerOptions
+	transport *http.Transport
+	attach    func(context.Context, io.WriteCloser, io.ReadCloser) error // nil: wait for the URL's port
+
+	mu      sync.Mutex
+	closed  bool
+	users   int
+	idleFor uint64 // counts the idle periods, so that a late timer of an earlier one has no effect
+	timer   *time.Timer
+	idled   func()   // may be nil
+	current *process // the last start; may be nil
+}
+
+// NewServer returns a server whose command is not running yet.
+func NewServer(o ServerOptions) *Server {
+	o.Logger = cmp.Or(o.Logger, slog.New(slog.DiscardHandler))
+	o.StartTimeout, o.StopTimeout = cmp.Or(o.StartTimeout, time.Minute), cmp.Or(o.StopTimeout, 10*time.Second)
+	return &Server{o: o, transport: newTransport()}
+}
+
+// URL returns a copy of the server's URL; nil for a [StdioConnector].
+func (s *Server) URL() *url.URL {
+	if s.o.URL == nil {
+		return nil
+	}
+	u := *s.o.URL
+	return &u
+}
+
+// Logger returns the connector's logger.
+func (s *Server) Logger() *slog.Logger { return s.o.Logger }
+
+// Running reports whether the command is running and ready. It is true if there is no command.
+func (s *Server) Running() bool {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	p := s.current
+	return len(s.o.Command) == 0 || p != nil && isClosed(p.ready) && p.ctx.Err() == nil
+}
+
+// Acquire starts the command if necessary, waits until it is ready, and keeps it running until
+// release is called. release may be called twice. Without a command Acquire returns at once.
+func (s *Server) Acquire(ctx context.Context) (release func(), err error) {
+	s.mu.Lock()
+	s.users++
+	s.idleFor++
+	s.mu.Unlock()
+	release = sync.OnceFunc(func() {
+		s.mu.Lock()
+		defer s.mu.Unlock()
+		s.users--
+		s.watchIdle()
+	})
+	if len(s.o.Command) > 0 {
+		err = s.awaitReady(ctx)
+	}
+	if err != nil {
+		release()
+		return nil, err
+	}
+	return release, nil
+}
+
+func (s *Server) awaitReady(ctx context.Context) error {
+	for {
+		p, stopping, err := s.process()
+		if err != nil {
+			return err
+		}
+		ready := p.ready
+		if stopping {
+			ready = nil // wait until it has exited, then start another
+		}
+		select {
+		case <-ready:
+			return nil
+		case <-p.done:
+			if !stopping && p.err != nil {
+				return p.err
+			}
+		case <-ctx.Done():
+			return context.Cause(ctx)
+		}
+	}
+}
+
+// process returns the current process, and starts one if there is none.
+func (s *Server) process() (p *process, stopping bool, err error) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	switch p = s.current; {
+	case s.closed:
+		return nil, false, errClosed
+	case p != nil && !isClosed(p.done):
+		return p, p.ctx.Err() != nil, nil
+	case p != nil && p.err != nil && time.Since(p.ended) < restartDelay:
+		return nil, false, p.err
+	}
+	s.current = s.start()
+	return s.current, false, nil
+}
+
+// watchIdle starts the idle period if the server has no user. The lock is held.
+func (s *Server) watchIdle() {
+	if s.users > 0 || s.o.Idle <= 0 || s.closed || s.current == nil && s.idled == nil {
+		return
+	}
+	if s.timer != nil {
+		s.timer.Stop()
+	}
+	s.idleFor++
+	period := s.idleFor
+	s.timer = time.AfterFunc(s.o.Idle, func() {
+		s.mu.Lock()
+		defer s.mu.Unlock()
+		switch {
+		case s.idleFor != period:
+		case s.idled != nil:
+			s.idled()
+		default:
+			s.current.stop(errIdle)
+		}
+	})
+}
+
+// onIdle makes the end of an idle period call f instead of stopping the command. f must not block.
+func (s *Server) onIdle(f func()) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.idled = f
+	s.watchIdle()
+}
+
+// Close stops the command and waits until it has exited.
+func (s *Server) Close() {
+	s.mu.Lock()
+	s.closed = true
+	if s.timer != nil {
+		s.timer.Stop()
+	}
+	p := s.current
+	s.mu.Unlock()
+	if p != nil {
+		p.stop(errClosed)
+		<-p.done
+	}
+	s.transport.CloseIdleConnections()
+}
+
+func isClosed(c <-chan struct{}) bool {
+	select {
+	case <-c:
+		return true
+	default:
+		return false
+	}
+}
