@@ -4,6 +4,8 @@ import (
 	"encoding/json"
 	"fmt"
 	"math"
+	"slices"
+	"strings"
 	"time"
 
 	"github.com/aether-gateway/gateway/internal/acl"
@@ -22,6 +24,29 @@ const (
 	KindBridge         = "bridge"
 	KindOperator       = "operator" // for operator commands; connects as no principal
 )
+
+// Kinds returns the values of the kind claim.
+func Kinds() []string {
+	return []string{KindAgent, KindTask, KindUser, KindWorkflowEngine, KindMetricsBridge, KindOrchestrator, KindService, KindBridge, KindOperator}
+}
+
+// CheckKinds rejects a list with a value that is not one of the [Kinds].
+func CheckKinds(kinds []string) error {
+	for _, kind := range kinds {
+		if !slices.Contains(Kinds(), kind) {
+			return fmt.Errorf("%.64q is not a kind; expected one of %s", kind, strings.Join(Kinds(), ", "))
+		}
+	}
+	return nil
+}
+
+// allowKind returns ErrKind unless allowed is empty or contains the kind.
+func allowKind(allowed []string, kind string) error {
+	if len(allowed) > 0 && !slices.Contains(allowed, kind) {
+		return fmt.Errorf("%w: it may assert %s, not %s", ErrKind, strings.Join(allowed, ", "), kind)
+	}
+	return nil
+}
 
 const (
 	// DefaultIssuer and DefaultAudience are written by Mint and expected by a

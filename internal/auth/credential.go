@@ -40,6 +40,8 @@ type Credential struct {
 	Fingerprint string
 
 	scope acl.WorkspaceSet
+	// mapped reports that a [Provider] has derived the claims.
+	mapped bool
 	// good says whether what has proved the credential is still a good one; nil
 	// is yes.
 	good func() bool
@@ -102,7 +104,8 @@ func (c *Credential) Bind(id Identity) (acl.Principal, error) {
 }
 
 // uncovered names the first part of the identity that the credential does not
-// prove, or "" if it proves all of it. It does not say what would be covered.
+// prove, or "" if it proves all of it. It does not say what would be covered,
+// apart from a mapped user id, which the holder cannot read from the token.
 func (c *Credential) uncovered(id *Identity) string {
 	const (
 		kind      = "it is for another kind of principal"
@@ -143,6 +146,8 @@ func (c *Credential) uncovered(id *Identity) string {
 		switch {
 		case c.Kind != KindUser:
 			return kind
+		case c.User != id.UserID && c.mapped:
+			return user + "; the token's user id is " + c.User
 		case c.User != id.UserID:
 			return user
 		case id.Workspace != "" && !c.scope.Covers(id.Workspace):

@@ -12,7 +12,8 @@
 // [KeySource]: a fixed set ([Keys]), files that may change ([FileKeys]), or
 // another server ([JWKS]). Each key is pinned to its algorithm, so that neither
 // `none` nor a token of another algorithm ever meets a key that was not meant
-// for it; a key file that could be a public key is never taken for a secret. The
+// for it; a key file that could be a public key is never taken for a secret. A
+// [Provider] has keys of its own, and maps its tokens' claims to [Claims]. The
 // store of API keys is behind [APIKeys]; [Certificates] is the table of client
 // certificates. [Failures] slows addresses whose credentials fail.
 //
@@ -20,7 +21,7 @@
 // [Code] gives the gRPC status. No error, and no String method, repeats a token
 // or a secret.
 //
-// The package imports addresses and acl, and nothing else of ours. It refuses to
+// The package imports address, acl and input, and nothing else of ours. It refuses to
 // decide who may send where, and to know who is connected: sessions watch the
 // expiry of the credentials that they were opened with.
 package auth

@@ -21,7 +21,7 @@ var (
 	ErrConflictingCredentials error = &refusal{codes.InvalidArgument, "the connection presented conflicting credentials"}
 	ErrUnsupportedCredential  error = &refusal{codes.Unauthenticated, "credentials of this type are not supported"}
 
-	ErrTokenTooLarge  error = &refusal{codes.Unauthenticated, "the token is larger than 8 KiB"}
+	ErrTokenTooLarge  error = &refusal{codes.Unauthenticated, "the token is larger than 16 KiB"}
 	ErrMalformedToken error = &refusal{codes.Unauthenticated, "the token is not a well-formed JWT"}
 	ErrAlgorithm      error = &refusal{codes.Unauthenticated, "the token's algorithm is not accepted"}
 	ErrUnknownKey     error = &refusal{codes.Unauthenticated, "the token is signed with a key that the gateway does not have"}
@@ -45,6 +45,13 @@ var (
 	// ErrKeysAway: whether the credential is good cannot be told now; try again.
 	ErrKeysAway error = &refusal{codes.Unavailable, "the keys to verify this credential are unavailable; reconnect"}
 
+	// ErrKeyPending: the issuer may have published the token's key since the last fetch.
+	ErrKeyPending error = &refusal{codes.Unavailable, "retry in a few seconds, after the gateway has fetched the issuer's keys again"}
+
+	// ErrKind: the token is genuine, but its issuer may not assert its kind.
+	ErrKind error = &refusal{codes.PermissionDenied, "the token's issuer may not assert this kind of principal"}
+	// ErrRequirement: the token is genuine, but lacks a claim that its provider's entry requires.
+	ErrRequirement error = &refusal{codes.PermissionDenied, "the token does not meet the gateway's requirements"}
 	// ErrNotCovered: the token is good, but the connection claims more than it
 	// proves.
 	ErrNotCovered error = &refusal{codes.PermissionDenied, "the credential does not cover this identity"}
@@ -55,7 +62,7 @@ var (
 	// and never reaches a client.
 	ErrKeyFile error = &refusal{codes.FailedPrecondition, "the key file cannot be used"}
 	// ErrKeyAlgorithm: a key of an algorithm that is not supported.
-	ErrKeyAlgorithm error = &refusal{codes.FailedPrecondition, "unsupported key type; expected RSA (RS256), P-256 (ES256), Ed25519 (EdDSA), or an HS256 secret"}
+	ErrKeyAlgorithm error = &refusal{codes.FailedPrecondition, "unsupported key type; expected RSA (RS256, PS256), P-256 (ES256), Ed25519 (EdDSA), or an HS256 secret"}
 	// ErrCannotSign: only public keys are there.
 	ErrCannotSign error = &refusal{codes.FailedPrecondition, "a public key cannot sign; specify the private key file"}
 	// ErrCertificates: the table of client certificates cannot be used.

@@ -162,6 +162,9 @@ func (f *FileKeys) lookAt(file KeyFile) (state keyFileState, there bool) {
 		if known {
 			f.log.Info("a key file has a new key", "file", file.Path)
 		}
+		if key.warning != "" {
+			f.log.Warn("configuration: "+key.warning, "file", file.Path)
+		}
 		return keyFileState{file: file, sum: sum, key: key, usable: true}, true
 	case known && was.usable && !was.late:
 		return keyFileState{file: file, sum: sum, key: was.key, usable: true, late: true}, true

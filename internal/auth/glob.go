@@ -9,8 +9,7 @@ import (
 
 // matchSpec reports whether a specifier fits the pattern of a `spec` claim. In a
 // pattern `*` stands for any run of characters, also an empty one; every other
-// character stands for itself. It takes at most len(pattern) × len(spec) steps,
-// both of which are at most 128 bytes.
+// character stands for itself. It takes at most len(pattern) × len(spec) steps.
 func matchSpec(pattern, spec string) bool {
 	p, s := 0, 0
 	star, resume := -1, 0 // the last '*', and where in spec to go on after it

@@ -14,6 +14,10 @@ type Inspection struct {
 	Claims  Claims          // the payload as this package understands it
 	// ClaimsErr says why Claims is empty or makes no identity; nil if it does.
 	ClaimsErr error
+	// Provider is the Verifier's provider for the token's issuer, or nil. Claims is
+	// then the result of Mapping, as far as that got.
+	Provider *Provider
+	Mapping  Mapping
 	// Checked tells whether there was a Verifier; Err is its verdict, nil if the
 	// token is good.
 	Checked bool
@@ -40,7 +44,13 @@ func Inspect(ctx context.Context, token string, v *Verifier) (*Inspection, error
 		}
 		*to = raw
 	}
-	if in.Claims, in.ClaimsErr = parseClaims(in.Payload); in.ClaimsErr == nil {
+	if v != nil {
+		in.Provider = v.providerOf(in.Payload)
+	}
+	if in.Provider != nil {
+		in.Mapping, in.ClaimsErr = in.Provider.Map(in.Payload)
+		in.Claims = in.Mapping.Claims
+	} else if in.Claims, in.ClaimsErr = parseClaims(in.Payload); in.ClaimsErr == nil {
 		in.ClaimsErr = in.Claims.check()
 	}
 	if v != nil {

@@ -36,7 +36,7 @@ type jwk struct {
 }
 
 // errForeign is an entry that is meant for something else.
-var errForeign = errors.New("it is not for RS256, ES256 or EdDSA signatures")
+var errForeign = errors.New("it is not for RS256, PS256, ES256 or EdDSA signatures")
 
 // parseJWKS reads a set of public keys. Entries for other purposes are left out
 // silently; problems tells of those that are left out for what is wrong with
@@ -101,7 +101,7 @@ func (j *jwk) key() (Key, error) {
 		err    error
 	)
 	switch {
-	case j.Type == "RSA" && (j.Algorithm == "" || j.Algorithm == RS256):
+	case j.Type == "RSA" && (j.Algorithm == "" || j.Algorithm == RS256 || j.Algorithm == PS256):
 		public, print, err = j.rsa()
 	case j.Type == "EC" && j.Curve == "P-256" && (j.Algorithm == "" || j.Algorithm == ES256):
 		public, print, err = j.ecdsa()
@@ -117,7 +117,11 @@ func (j *jwk) key() (Key, error) {
 	if id == "" {
 		id = print
 	}
-	return NewPublicKey(id, public)
+	k, err := NewPublicKey(id, public)
+	if k.anyPadding = k.alg == RS256 && j.Algorithm == ""; err == nil && j.Algorithm == PS256 {
+		k.alg = PS256
+	}
+	return k, err
 }
 
 var errMember = errors.New("its parameters are not valid for its key type")

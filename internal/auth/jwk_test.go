@@ -20,7 +20,8 @@ func TestJWKSEntries(t *testing.T) {
 		problem bool
 	}{
 		"alg":               {with(published("k", all[RS256]), "alg", RS256), RS256, false},
-		"for PS256":         {with(published("k", all[RS256]), "alg", "PS256"), "", false},
+		"for PS256":         {with(published("k", all[RS256]), "alg", "PS256"), PS256, false},
+		"for RS512":         {with(published("k", all[RS256]), "alg", "RS512"), "", false},
 		"for HS256":         {with(published("k", all[RS256]), "alg", HS256), "", false},
 		"Ed25519 by name":   {with(published("k", all[EdDSA]), "alg", "Ed25519"), EdDSA, false},
 		"for encryption":    {with(published("k", all[RS256]), "use", "enc"), "", false},

@@ -5,13 +5,9 @@ import (
 	"crypto/tls"
 	"errors"
 	"fmt"
-	"io"
 	"log/slog"
 	"math/rand/v2"
-	"net"
 	"net/http"
-	"net/netip"
-	"net/url"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -23,20 +19,30 @@ const (
 	DefaultJWKSRefresh  = 5 * time.Minute
 	DefaultJWKSMaxStale = time.Hour
 
-	// unknownEvery is how often an unknown kid may cause a fetch.
-	unknownEvery = 30 * time.Second
-	fetchTimeout = 5 * time.Second // of the whole answer
-	maxJWKS      = 256 << 10       // bytes of it, decompressed
-	maxPins      = 256             // kids whose algorithm is remembered
+	// unknownEvery is how often an unknown kid may cause a fetch, and so how long a
+	// token under a new key may have to wait.
+	unknownEvery = 3 * time.Second
+	longestPause = 30 * time.Second // between failed fetches
+	fetchTimeout = 5 * time.Second  // of the whole answer
+	maxJWKS      = 256 << 10        // bytes of it, decompressed
+	maxPins      = 256              // kids whose algorithm is remembered
 )
 
-// JWKSOptions configure a JWKS. URL is required.
+// JWKSOptions configure a JWKS. URL or Discover is required.
 type JWKSOptions struct {
 	// URL is where the keys are; https, or http on this machine.
 	URL string
+	// Discover takes the URL from the OpenID configuration of Issuer, at each fetch.
+	Discover bool
+	// TokenFile holds a bearer token for the requests; "" sends none.
+	TokenFile string
 	// Issuer is the only one whose tokens these keys are good for; "" is the
 	// verifier's.
 	Issuer string
+	// FormerIssuer is accepted as well; see [Options.FormerIssuer].
+	FormerIssuer string
+	// Kinds are those that the tokens may have; empty is all.
+	Kinds []string
 	// Refresh is how often the keys are fetched; 0 means DefaultJWKSRefresh.
 	// A key that is no longer published is accepted for so long at most.
 	Refresh time.Duration
@@ -88,14 +94,12 @@ var _ KeySource = (*JWKS)(nil)
 
 // NewJWKS checks the options. It fetches nothing yet.
 func NewJWKS(o JWKSOptions) (*JWKS, error) {
-	u, err := url.Parse(o.URL)
-	switch {
-	case err != nil || u.Host == "":
-		return nil, errors.New("it is not a URL such as https://idp.example/keys")
-	case u.User != nil:
-		return nil, errors.New("it must not contain a user or password")
-	case u.Scheme != "https" && !(u.Scheme == "http" && isLoopback(u.Hostname())):
-		return nil, errors.New("it must begin with https://; http:// is allowed only for loopback, because an attacker who alters the response can forge credentials")
+	if o.Discover {
+		o.URL = strings.TrimSuffix(o.Issuer, "/") + discoveryPath
+	}
+	u, err := parseKeysURL(o.URL)
+	if err != nil {
+		return nil, err
 	}
 	setDefault(&o.Refresh, DefaultJWKSRefresh, o.Refresh <= 0)
 	setDefault(&o.MaxStale, DefaultJWKSMaxStale, o.MaxStale <= 0)
@@ -118,21 +122,23 @@ func setDefault[T any](field *T, value T, unset bool) {
 	}
 }
 
-func isLoopback(host string) bool {
-	ip, err := netip.ParseAddr(host)
-	return host == "localhost" || err == nil && ip.Unmap().IsLoopback()
-}
-
 // Lookup implements KeySource. For a kid that it does not know, or without any
-// keys, it fetches them, or waits for a fetch under way, at most once in half a
-// minute and for some seconds.
+// keys, it fetches them, or waits for a fetch in flight. It starts at most one
+// fetch in three seconds. A kid is finally unknown only after a successful fetch
+// of its own; otherwise the error also wraps ErrKeyPending.
 func (j *JWKS) Lookup(ctx context.Context, kid string, named bool) ([]Key, error) {
+	if keys, err := j.known(ctx, kid, named); err == nil {
+		return keys, nil
+	}
+	fresh := j.ask(ctx)
 	keys, err := j.known(ctx, kid, named)
-	if err != nil && j.ask(ctx) {
-		keys, err = j.known(ctx, kid, named)
+	if errors.Is(err, ErrUnknownKey) && !fresh {
+		return nil, errKeyPending
 	}
 	return keys, err
 }
+
+var errKeyPending = fmt.Errorf("%w: %w", ErrKeyPending, ErrUnknownKey)
 
 func (j *JWKS) known(ctx context.Context, kid string, named bool) ([]Key, error) {
 	set := j.current()
@@ -179,12 +185,12 @@ func (j *JWKS) Err() error {
 // Watch fetches the keys, again and again, until the context ends: at the
 // refresh interval, and sooner while that fails.
 func (j *JWKS) Watch(ctx context.Context) {
-	pause := time.Second // after a failure; doubles up to unknownEvery
+	pause := time.Second // after a failure; doubles up to longestPause
 	for {
 		wait := j.o.Refresh
 		if err := j.Fetch(ctx); err != nil {
 			wait = min(pause, j.o.Refresh)
-			pause = min(2*pause, unknownEvery)
+			pause = min(2*pause, longestPause)
 		} else {
 			pause = time.Second
 		}
@@ -211,11 +217,12 @@ func (j *JWKS) Fetch(ctx context.Context) error {
 	return j.err
 }
 
-// ask is Fetch for a key that is missing. It reports whether there was one.
-func (j *JWKS) ask(ctx context.Context) bool {
+// ask is Fetch for a key that is missing. It reports whether the keys are now
+// newer than the call. A fetch that was already in flight does not prove that.
+func (j *JWKS) ask(ctx context.Context) (fresh bool) {
 	j.mu.Lock()
 	if j.join(ctx) {
-		return true
+		return false
 	}
 	now := j.o.Clock()
 	if !j.asked.IsZero() && now.Sub(j.asked) < unknownEvery {
@@ -224,8 +231,7 @@ func (j *JWKS) ask(ctx context.Context) bool {
 	}
 	j.asked = now
 	// Others wait for it, too: who has caused it must not end it by leaving.
-	j.fetch(context.WithoutCancel(ctx))
-	return true
+	return j.fetch(context.WithoutCancel(ctx))
 }
 
 // join waits for the fetch under way, if there is one; then it gives back the
@@ -243,8 +249,8 @@ func (j *JWKS) join(ctx context.Context) bool {
 	return true
 }
 
-// fetch gives back the lock, which it must be called with.
-func (j *JWKS) fetch(ctx context.Context) {
+// fetch gives back the lock, which it must be called with. It reports success.
+func (j *JWKS) fetch(ctx context.Context) bool {
 	flight := make(chan struct{})
 	j.flight = flight
 	j.mu.Unlock()
@@ -258,10 +264,11 @@ func (j *JWKS) fetch(ctx context.Context) {
 			j.o.Logger.Warn("fetching the JWKS failed", "host", j.host, "error", err)
 		}
 		j.err = fmt.Errorf("the keys of %s could not be fetched: %w", j.host, err)
-		return
+		return false
 	}
 	j.err = nil
 	j.take(keys, problems)
+	return true
 }
 
 // take makes keys the current ones, as far as they are what they were before.
@@ -274,7 +281,7 @@ func (j *JWKS) take(keys []Key, problems []string) {
 			continue
 		}
 		j.pins[k.id] = pin{k.alg, now}
-		k.issuer = j.o.Issuer
+		k.issuer, k.formerIssuer, k.kinds = j.o.Issuer, j.o.FormerIssuer, j.o.Kinds
 		fit = append(fit, k)
 	}
 	for len(j.pins) > maxPins { // those that have been away for longest
@@ -307,42 +314,4 @@ func (j *JWKS) take(keys []Key, problems []string) {
 	if j.changed != nil {
 		j.changed()
 	}
-}
-
-// load fetches and reads the document.
-func (j *JWKS) load(ctx context.Context) ([]Key, []string, error) {
-	ctx, cancel := context.WithTimeout(ctx, fetchTimeout)
-	defer cancel()
-	request, err := http.NewRequestWithContext(ctx, http.MethodGet, j.o.URL, nil)
-	if err != nil {
-		return nil, nil, errors.New("its URL is not usable")
-	}
-	request.Header.Set("Accept", "application/jwk-set+json, application/json")
-	answer, err := j.http.Do(request)
-	if err != nil {
-		return nil, nil, withoutURL(err)
-	}
-	defer answer.Body.Close()
-	if answer.StatusCode != http.StatusOK {
-		return nil, nil, fmt.Errorf("the response is %d %s", answer.StatusCode, http.StatusText(answer.StatusCode))
-	}
-	document, err := io.ReadAll(io.LimitReader(answer.Body, maxJWKS+1))
-	switch {
-	case err != nil:
-		return nil, nil, withoutURL(err)
-	case len(document) > maxJWKS:
-		return nil, nil, fmt.Errorf("the response is larger than %d KiB", maxJWKS>>10)
-	}
-	return parseJWKS(document)
-}
-
-// withoutURL leaves out what may hold a secret.
-func withoutURL(err error) error {
-	if e, ok := errors.AsType[*url.Error](err); ok {
-		err = e.Err
-	}
-	if e, ok := errors.AsType[net.Error](err); ok && e.Timeout() || errors.Is(err, context.DeadlineExceeded) {
-		return fmt.Errorf("no complete response within %s", fetchTimeout)
-	}
-	return err
 }

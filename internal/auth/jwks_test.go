@@ -24,6 +24,8 @@ import (
 	"sync/atomic"
 	"testing"
 	"time"
+
+	"google.golang.org/grpc/codes"
 )
 
 // eventually waits until something is so.
@@ -203,7 +205,7 @@ func TestJWKSRotation(t *testing.T) {
 	}
 }
 
-// TestJWKSUnknownKid: tokens with made-up kids cause one fetch in half a minute.
+// TestJWKSUnknownKid: tokens with made-up kids cause one fetch per interval.
 func TestJWKSUnknownKid(t *testing.T) {
 	t.Parallel()
 	pair := newPair(t, EdDSA)
@@ -225,6 +227,33 @@ func TestJWKSUnknownKid(t *testing.T) {
 	p.good(t, "known", p.token(t, "k", pair))
 	if n := p.fetches.Load(); n != 3 {
 		t.Errorf("%d fetches", n)
+	}
+}
+
+// A stale kid uses up the fetch. A token under a new key must then be retryable, and not for long.
+func TestJWKSNewKeyAfterAStaleKid(t *testing.T) {
+	t.Parallel()
+	old, fresh := newPair(t, EdDSA), newPair(t, EdDSA)
+	p := newPublisher(t, published("old", old))
+	code := func(id string, pair crypto.Signer) codes.Code {
+		_, err := p.v.Verify(context.Background(), p.token(t, id, pair))
+		return Code(err)
+	}
+	if got := code("stale", old); got != codes.Unauthenticated {
+		t.Errorf("a kid that a fresh key set lacks: %s", got)
+	}
+	p.publish(published("old", old), published("new", fresh))
+	if got := code("new", fresh); got != codes.Unavailable {
+		t.Errorf("a new kid before the next fetch: %s", got)
+	}
+	p.pass(5 * time.Second)
+	if got := code("new", fresh); got != codes.OK {
+		t.Errorf("a new kid after 5 s: %s", got)
+	}
+	p.pass(5 * time.Second)
+	p.says(func(w http.ResponseWriter, _ *http.Request) { w.WriteHeader(http.StatusBadGateway) })
+	if got := code("newer", fresh); got != codes.Unavailable {
+		t.Errorf("a new kid while fetches fail: %s", got)
 	}
 }
 

@@ -9,10 +9,11 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"io"
 	"os"
 	"path/filepath"
 	"strings"
+
+	"github.com/aether-gateway/gateway/internal/input"
 )
 
 // KeyFile names a key file, or a directory of them.
@@ -22,7 +23,7 @@ type KeyFile struct {
 	// has none.
 	ID string
 	// Algorithm is what the key must be of, "" for any. HS256 makes a file a
-	// secret whose name does not say so.
+	// secret whose name does not say so, and PS256 selects an RSA key's padding.
 	Algorithm string
 }
 
@@ -42,8 +43,8 @@ func LoadKeyFiles(paths ...string) (*Keys, error) {
 }
 
 // LoadKeys reads key files into a set, in their order. A file named *.hs256, or
-// with the option HS256, holds the bytes of a secret, at least 32; one trailing
-// newline is not part of it. A secret that contains BEGIN, or parses as DER or
+// with the option HS256, holds a secret of at least 32 bytes; see
+// [input.Secret]. A secret that contains BEGIN, or parses as DER or
 // JSON, is refused: who knows the public key of a pair must never thereby know
 // an HMAC secret. Any other file is PEM with one public or private key, whose
 // type is its algorithm: RSA is RS256, P-256 is ES256, Ed25519 is EdDSA.
@@ -133,29 +134,44 @@ func (f *KeyFile) parse(content []byte) (Key, error) {
 	case f.Algorithm != "" && !known:
 		return Key{}, ErrKeyAlgorithm
 	case f.Algorithm == HS256, f.Algorithm == "" && filepath.Ext(f.Path) == secretExt:
-		return NewKey(id, bytes.TrimSuffix(content, []byte("\n")))
+		return secretKey(id, content)
 	}
-	k, err := parsePEM(id, content)
+	k, err := parsePEM(id, input.PEM(content))
+	if k.alg == RS256 && f.Algorithm == PS256 {
+		k.alg = PS256
+	}
 	if err == nil && f.Algorithm != "" && k.alg != f.Algorithm {
 		return Key{}, fmt.Errorf("%w: it contains a key for %s, not for %s", ErrKeyFile, k.alg, f.Algorithm)
 	}
 	return k, err
 }
 
+// secretKey makes a key of a secret's file. Earlier releases took the file's
+// exact bytes, without one final newline. Tokens signed with those stay valid.
+func secretKey(id string, content []byte) (Key, error) {
+	exact := bytes.TrimSuffix(content, []byte("\n"))
+	old, oldErr := NewKey(id, exact)
+	clean, isText := input.Secret(content)
+	if !isText || clean == string(exact) {
+		return old, oldErr
+	}
+	const extra = "the secret has a CR, surrounding white space or a byte order mark, or is not UTF-8"
+	k, err := NewKey(id, []byte(clean))
+	switch {
+	case oldErr != nil:
+		return k, err
+	case err != nil:
+		old.warning = fmt.Sprintf("%s; its exact bytes stay in use, but replace it, because as text %v", extra, err)
+		return old, nil
+	}
+	k.exact = old.check
+	k.warning = extra + "; new tokens use the clean secret, and tokens signed with the exact bytes stay valid until you save the file as plain UTF-8"
+	return k, nil
+}
+
 func readKeyFile(path string) ([]byte, error) {
-	file, err := os.Open(path)
-	if err != nil {
-		return nil, withoutPath(err)
-	}
-	defer func() { _ = file.Close() }()
-	content, err := io.ReadAll(io.LimitReader(file, maxKeyFile+1))
-	if err != nil {
-		return nil, withoutPath(err)
-	}
-	if len(content) > maxKeyFile {
-		return nil, fmt.Errorf("it is larger than %d KiB", maxKeyFile>>10)
-	}
-	return content, nil
+	content, err := input.ReadFile(path, maxKeyFile)
+	return content, withoutPath(err)
 }
 
 // withoutPath is for where the path stands before the error already.

@@ -17,10 +17,11 @@ import (
 )
 
 // The algorithms of keys. HS256 is that of secrets, the others those of key
-// pairs: RSA, ECDSA on P-256 and Ed25519.
+// pairs: RSA with either padding, ECDSA on P-256 and Ed25519.
 const (
 	HS256 = "HS256"
 	RS256 = "RS256"
+	PS256 = "PS256"
 	ES256 = "ES256"
 	EdDSA = "EdDSA"
 )
@@ -29,6 +30,7 @@ const (
 // another one meets no key.
 var methods = map[string]jwt.SigningMethod{
 	HS256: jwt.SigningMethodHS256, RS256: jwt.SigningMethodRS256, ES256: jwt.SigningMethodES256, EdDSA: jwt.SigningMethodEdDSA,
+	PS256: jwt.SigningMethodPS256,
 }
 
 const (
@@ -48,6 +50,15 @@ type Key struct {
 	// issuer is the only one whose tokens the key is good for; "" is the
 	// verifier's.
 	issuer string
+	// formerIssuer and kinds are those of [JWKSOptions].
+	formerIssuer string
+	kinds        []string
+	// anyPadding marks an RSA key that was published without an algorithm.
+	anyPadding bool
+	// exact is the secret that earlier releases read from the key's file, if that
+	// differs. warning describes the difference.
+	exact   sealed[any]
+	warning string
 	// check is what a signature is checked with: a secret's bytes or a public
 	// key. sign is nil for a public key.
 	check, sign sealed[any]
@@ -127,6 +138,18 @@ func (k Key) ID() string { return k.id }
 
 // Algorithm is the one algorithm that the key is used with.
 func (k Key) Algorithm() string { return k.alg }
+
+// Warning is what an operator should change in the key's file, or "".
+func (k Key) Warning() string { return k.warning }
+
+// fits reports whether the key is for an algorithm.
+func (k Key) fits(alg string) bool { return alg == k.alg || alg == PS256 && k.anyPadding }
+
+// verifies reports whether the key has made a signature.
+func (k Key) verifies(method jwt.SigningMethod, signed string, signature []byte) bool {
+	return method.Verify(signed, signature, k.check.value()) == nil ||
+		k.exact.value() != nil && method.Verify(signed, signature, k.exact.value()) == nil
+}
 
 // Signs reports whether the key can sign tokens: a public key cannot.
 func (k Key) Signs() bool { return k.sign.value() != nil }
@@ -208,6 +231,9 @@ func (s *Keys) Holds(k Key) bool {
 func (s *Keys) same(other *Keys) bool {
 	return len(s.list) == len(other.list) && !slices.ContainsFunc(s.list, func(k Key) bool { return !other.Holds(k) })
 }
+
+// All returns the keys in their order.
+func (s *Keys) All() []Key { return slices.Clone(s.list) }
 
 // First is the key that was given first.
 func (s *Keys) First() Key { return s.list[0] }

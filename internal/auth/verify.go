@@ -1,6 +1,7 @@
 package auth
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -13,7 +14,7 @@ import (
 
 const (
 	// MaxToken is the most bytes that a token may have.
-	MaxToken = 8 << 10
+	MaxToken = 16 << 10
 
 	// DefaultLeeway and MaxLeeway bound how far the clocks of issuer and gateway
 	// may differ.
@@ -25,6 +26,8 @@ const (
 type Options struct {
 	// Keys are those that tokens may be signed with. Required.
 	Keys KeySource
+	// Providers verify the tokens of their issuers, in place of Keys.
+	Providers []*Provider
 	// APIKeys knows the API keys; nil refuses them all.
 	APIKeys APIKeys
 	// Certificates says which client certificates stand in for a credential;
@@ -37,6 +40,9 @@ type Options struct {
 	// "" means DefaultIssuer and DefaultAudience. Keys may have an issuer of
 	// their own.
 	Issuer, Audience string
+	// FormerIssuer and FormerAudience are accepted as well, unless they are "".
+	// They are what earlier releases read from the same configuration.
+	FormerIssuer, FormerAudience string
 	// Leeway is granted to exp and nbf when connecting; 0 means DefaultLeeway, a
 	// negative value none, and more than MaxLeeway is an error.
 	Leeway time.Duration
@@ -46,15 +52,17 @@ type Options struct {
 
 // Verifier checks credentials. It is immutable and safe for concurrent use.
 type Verifier struct {
-	keys             KeySource
-	apiKeys          APIKeys
-	taskTokens       TaskTokens // nil refuses them all
-	certificates     *Certificates
-	anonymous        bool
-	issuer, audience string
-	leeway           time.Duration
-	clock            func() time.Time
-	parser           *jwt.Parser
+	keys                         KeySource
+	apiKeys                      APIKeys
+	taskTokens                   TaskTokens // nil refuses them all
+	certificates                 *Certificates
+	anonymous                    bool
+	issuer, audience             string
+	formerIssuer, formerAudience string
+	providers                    map[string]*Provider // by issuer
+	leeway                       time.Duration
+	clock                        func() time.Time
+	parser                       *jwt.Parser
 }
 
 // NewVerifier checks the options and makes a Verifier of them.
@@ -68,8 +76,12 @@ func NewVerifier(o Options) (*Verifier, error) {
 	v := &Verifier{
 		keys: o.Keys, apiKeys: o.APIKeys, certificates: o.Certificates, anonymous: o.Anonymous,
 		issuer: o.Issuer, audience: o.Audience, leeway: max(o.Leeway, 0), clock: o.Clock,
+		formerIssuer: o.FormerIssuer, formerAudience: o.FormerAudience, providers: map[string]*Provider{},
 		// Claims are validated here, where each failure has an error of its own.
 		parser: jwt.NewParser(jwt.WithStrictDecoding(), jwt.WithoutClaimsValidation()),
+	}
+	for _, p := range o.Providers {
+		v.providers[p.Issuer()] = p
 	}
 	if v.issuer == "" {
 		v.issuer = DefaultIssuer
@@ -89,8 +101,8 @@ func NewVerifier(o Options) (*Verifier, error) {
 // Verify checks a credential that was shown: an API key if it begins with
 // APIKeyPrefix, a task token if with TaskTokenPrefix, else a token. Of a token it checks the size and form, algorithm
 // and key, signature, times, issuer and audience, and that its claims make an
-// identity, in this order. The claims are not looked at before the signature
-// holds.
+// identity, in this order. Before the signature holds, it reads only the issuer, to choose a
+// provider's keys.
 //
 // It may wait for a key that is looked for elsewhere, some seconds at most.
 func (v *Verifier) Verify(ctx context.Context, shown string) (*Credential, error) {
@@ -103,57 +115,91 @@ func (v *Verifier) Verify(ctx context.Context, shown string) (*Credential, error
 	if isTaskToken(shown) {
 		return v.verifyTaskToken(ctx, shown)
 	}
-	payload, key, err := v.open(ctx, shown)
+	t, err := v.open(ctx, shown)
 	if err != nil {
 		return nil, err
 	}
-	claims, err := parseClaims(payload)
-	if err != nil {
-		return nil, err
+	var claims Claims
+	if t.provider != nil {
+		claims, err = v.providerClaims(t)
+	} else {
+		claims, err = v.ownClaims(t)
 	}
-	if err := v.checkClaims(&claims, key); err != nil {
+	if err != nil {
 		return nil, err
 	}
 	c := claims.credential(TypeToken)
-	c.KeyID, c.Fingerprint = key.id, fingerprint(shown)
-	c.good = func() bool { return v.keys.Holds(key) }
+	c.KeyID, c.Fingerprint, c.mapped = t.key.id, fingerprint(shown), t.provider != nil
+	key, source := t.key, t.source // the credential must not keep the payload
+	c.good = func() bool { return source.Holds(key) }
 	return c, nil
 }
 
-// open verifies the signature and gives the payload and the key that fits.
-func (v *Verifier) open(ctx context.Context, token string) (json.RawMessage, Key, error) {
+// signedToken is a token whose signature holds.
+type signedToken struct {
+	payload  json.RawMessage
+	key      Key
+	source   KeySource
+	provider *Provider // nil if the token has the gateway's own claims
+}
+
+// open verifies the signature.
+func (v *Verifier) open(ctx context.Context, token string) (*signedToken, error) {
 	if err := checkForm(token); err != nil {
-		return nil, Key{}, err
+		return nil, err
 	}
 	var payload rawClaims
 	t, parts, err := v.parser.ParseUnverified(token, &payload)
 	if err != nil {
 		// The library's texts may repeat parts of the token, so none is passed on.
 		if errors.Is(err, jwt.ErrTokenUnverifiable) { // an algorithm nobody knows
-			return nil, Key{}, ErrAlgorithm
+			return nil, ErrAlgorithm
 		}
-		return nil, Key{}, ErrMalformedToken
+		return nil, ErrMalformedToken
 	}
 	signature, err := v.parser.DecodeSegment(parts[2])
 	if err != nil {
-		return nil, Key{}, ErrMalformedToken
+		return nil, ErrMalformedToken
 	}
-	keys, err := v.candidates(ctx, t)
+	opened := &signedToken{payload: payload.raw, source: v.keys}
+	if opened.provider = v.providerOf(payload.raw); opened.provider != nil {
+		opened.source = opened.provider.keys
+	}
+	keys, err := candidates(ctx, opened.source, t)
+	if errors.Is(err, ErrUnknownKey) && opened.provider == nil && len(v.providers) > 0 {
+		err = fmt.Errorf("%w, and its iss claim matches no identity provider", err)
+	}
 	if err != nil {
-		return nil, Key{}, err
+		return nil, err
 	}
 	signed := token[:len(parts[0])+1+len(parts[1])]
 	for _, k := range keys {
-		if t.Method.Verify(signed, signature, k.check.value()) == nil {
-			return payload.raw, k, nil
+		if k.verifies(t.Method, signed, signature) {
+			opened.key = k
+			return opened, nil
 		}
 	}
-	return nil, Key{}, ErrSignature
+	return nil, ErrSignature
+}
+
+// providerOf returns the provider that a payload names as its issuer, or nil.
+func (v *Verifier) providerOf(payload []byte) *Provider {
+	if len(v.providers) == 0 {
+		return nil
+	}
+	var (
+		claims map[string]json.RawMessage
+		issuer string
+	)
+	if json.Unmarshal(payload, &claims) != nil || json.Unmarshal(claims["iss"], &issuer) != nil {
+		return nil
+	}
+	return v.providers[issuer]
 }
 
 // candidates gives the keys that may have signed a token with this header. Each
 // is pinned to its algorithm: a key never meets a token of another one.
-func (v *Verifier) candidates(ctx context.Context, t *jwt.Token) ([]Key, error) {
+func candidates(ctx context.Context, source KeySource, t *jwt.Token) ([]Key, error) {
 	if _, critical := t.Header["crit"]; critical {
 		// It names header fields that must be understood; none are.
 		return nil, ErrMalformedToken
@@ -169,13 +215,13 @@ func (v *Verifier) candidates(ctx context.Context, t *jwt.Token) ([]Key, error) 
 	if len(kid) > maxKeyID {
 		return nil, ErrUnknownKey
 	}
-	from, err := v.keys.Lookup(ctx, kid, named)
+	from, err := source.Lookup(ctx, kid, named)
 	if err != nil {
 		return nil, err
 	}
 	var fit []Key
 	for _, k := range from {
-		if k.alg == t.Method.Alg() {
+		if k.fits(t.Method.Alg()) {
 			fit = append(fit, k)
 		}
 	}
@@ -185,24 +231,50 @@ func (v *Verifier) candidates(ctx context.Context, t *jwt.Token) ([]Key, error) 
 	return fit, nil
 }
 
-func (v *Verifier) checkClaims(c *Claims, key Key) error {
-	now, issuer := v.clock(), v.issuer
-	if key.issuer != "" {
-		issuer = key.issuer
+// ownClaims reads and checks a token that has the gateway's own claims.
+func (v *Verifier) ownClaims(t *signedToken) (Claims, error) {
+	c, err := parseClaims(t.payload)
+	if err != nil {
+		return c, err
+	}
+	if err := v.checkTimes(&c); err != nil {
+		return c, err
+	}
+	issuer, former := v.issuer, v.formerIssuer
+	if t.key.issuer != "" {
+		issuer, former = t.key.issuer, t.key.formerIssuer
 	}
 	switch {
+	case c.Issuer != issuer && c.Issuer != cmp.Or(former, issuer):
+		return c, ErrIssuer
+	case !slices.Contains(c.Audience, v.audience) && !slices.Contains(c.Audience, cmp.Or(v.formerAudience, v.audience)):
+		return c, ErrAudience
+	}
+	if err := c.check(); err != nil {
+		return c, err
+	}
+	return c, allowKind(t.key.kinds, c.Kind)
+}
+
+// providerClaims maps and checks a provider's token.
+func (v *Verifier) providerClaims(t *signedToken) (Claims, error) {
+	m, err := t.provider.Map(t.payload)
+	if err != nil {
+		return Claims{}, err
+	}
+	return m.Claims, v.checkTimes(&m.Claims)
+}
+
+func (v *Verifier) checkTimes(c *Claims) error {
+	switch now := v.clock(); {
 	case c.ExpiresAt.IsZero():
 		return ErrNoExpiry
 	case !now.Before(c.ExpiresAt.Add(v.leeway)):
 		return ErrExpired
 	case !c.NotBefore.IsZero() && now.Add(v.leeway).Before(c.NotBefore):
 		return ErrNotYetValid
-	case c.Issuer != issuer:
-		return ErrIssuer
-	case !slices.Contains(c.Audience, v.audience):
-		return ErrAudience
 	}
-	return c.check()
+	return nil
 }
 
 // checkForm bounds the token before anything parses it.

@@ -19,6 +19,7 @@ import (
 
 	"github.com/aether-gateway/gateway/client"
 	adminv1 "github.com/aether-gateway/gateway/gen/aether/admin/v1"
+	"github.com/aether-gateway/gateway/internal/telemetry/ops"
 	"github.com/aether-gateway/gateway/internal/version"
 )
 
@@ -114,7 +115,7 @@ func (f *adminFlags) credential(p *program, t *target, certificate bool) (string
 		}
 		t.token = filepath.Join(dir, devOperatorFile)
 	}
-	return strings.TrimPrefix(strings.TrimSpace(token), "Bearer "), nil
+	return bareToken(token), nil
 }
 
 // dial connects to one gateway and checks that it accepts the credential.
@@ -172,6 +173,8 @@ func (o *operator) explain(err error) error {
 			answer, _, _ = strings.Cut(answer, ";")
 			text = "the load balancer at " + o.to.place() + " has no ready gateway: " + answer
 			todo = "check /readyz on a gateway's ops port, and its log; to bypass the load balancer, pass a gateway's address with --addr"
+		} else if text == ops.NotGRPC {
+			todo = o.to.wrongPort()
 		} else if closedInHandshake(st.Message()) {
 			todo = "if the gateway at " + o.to.place() + " uses TLS, pass its CA certificate with --ca or AETHER_CA"
 		} else if strings.Contains(st.Message(), "connection error:") || strings.Contains(st.Message(), "name resolver error") {

@@ -51,17 +51,23 @@ func serveOn(ctx context.Context, log *slog.Logger, s *postgres.Store, shared bo
 }
 
 // settlePlacement rejects a placement that differs from the one of the stored messages (delivery
-// rule C9).
-func settlePlacement(ctx context.Context, cfg *config.Config, s store.Placement) error {
+// rule C9). If those depend on the former reading of the configuration, it adopts that.
+func settlePlacement(ctx context.Context, cfg *config.Config, log *slog.Logger, s store.Placement) error {
 	own := placement(cfg).Fingerprint()
 	stored, err := s.SettlePlacement(ctx, own)
 	if err != nil {
 		return err
 	}
-	if stored != own {
-		return errPlacement(stored, own)
+	if stored == own {
+		return nil
 	}
-	return nil
+	if old := cfg.Former("streams.partitions", "streams.placement"); old != nil && placement(old).Fingerprint() == stored {
+		log.Warn("configuration: the stored messages have the placement that earlier releases read, which stays in use: " + describe(stored) +
+			"; write streams.partitions and streams.placement with those values")
+		cfg.Streams.Partitions, cfg.Streams.Placement = old.Streams.Partitions, old.Streams.Placement
+		return nil
+	}
+	return errPlacement(stored, own)
 }
 
 func errPlacement(stored, own string) error {

@@ -58,7 +58,7 @@ func placement(cfg *config.Config) streams.Placement {
 }
 
 // openEmbedded opens the data directory of dev.
-func openEmbedded(ctx context.Context, cfg *config.Config) (_ *backend, err error) {
+func openEmbedded(ctx context.Context, cfg *config.Config, log *slog.Logger) (_ *backend, err error) {
 	b := &backend{}
 	defer func() {
 		if err != nil {
@@ -82,7 +82,7 @@ func openEmbedded(ctx context.Context, cfg *config.Config) (_ *backend, err erro
 	}
 	b.store = positions
 	b.closers = append(b.closers, positions.Close)
-	if err := settlePlacement(ctx, cfg, positions); err != nil {
+	if err := settlePlacement(ctx, cfg, log, positions); err != nil {
 		return nil, err
 	}
 	driver, err := embedded.Open(file, embedded.Options{
@@ -114,7 +114,7 @@ func openServices(ctx context.Context, cfg *config.Config, log *slog.Logger, w *
 			b.store = positions
 			b.closers = append(b.closers, positions.Close)
 		}
-		if err := settlePlacement(ctx, cfg, positions); err != nil {
+		if err := settlePlacement(ctx, cfg, log, positions); err != nil {
 			return err
 		}
 		limited, cancel := context.WithTimeout(ctx, startTimeout)

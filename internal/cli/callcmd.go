@@ -13,6 +13,7 @@ import (
 	adminv1 "github.com/aether-gateway/gateway/gen/aether/admin/v1"
 	"github.com/aether-gateway/gateway/internal/address"
 	"github.com/aether-gateway/gateway/internal/config"
+	"github.com/aether-gateway/gateway/internal/input"
 )
 
 type callCmd struct {
@@ -53,11 +54,11 @@ func (c *callCmd) Run(p *program) error {
 		return err
 	}
 	if c.Stdin {
-		text, err := io.ReadAll(io.LimitReader(p.stdin, config.MaxPayloadLimit+1))
+		text, err := io.ReadAll(io.LimitReader(p.stdin, 4*(config.MaxPayloadLimit+2))) // in any encoding
 		if err != nil {
 			return err
 		}
-		c.Text = string(text)
+		c.Text = string(input.Decode(text))
 	}
 	if err := c.findWorkspace(p); err != nil {
 		return err

@@ -53,7 +53,7 @@ func (f *clientFlags) connect(ctx context.Context, p *program, near string, o cl
 	case env != "":
 		o.Token, t.token = env, "AETHER_TOKEN"
 	}
-	o.Token = strings.TrimPrefix(o.Token, "Bearer ")
+	o.Token = bareToken(o.Token)
 	t.apiKey = strings.HasPrefix(o.Token, auth.APIKeyPrefix)
 	var own bool
 	if o.TLS, own, err = f.transport(p); err != nil {
@@ -120,6 +120,15 @@ func (f *clientFlags) principal(token, near string) (principal, error) {
 		return principal{}, fmt.Errorf("cannot parse the token: %w", err)
 	}
 	c := in.Claims
+	if c.Kind == "" && c.Subject != "" {
+		// An identity provider's token. If the gateway maps it to another user id, its error names that id.
+		c.Kind, c.User, c.Workspaces = auth.KindUser, auth.UserID("", c.Subject), nil
+		if to, err := address.Parse(near); err == nil && to.Workspace() != "" {
+			c.Workspaces = []string{to.Workspace()}
+		} else if len(f.Workspace) == 0 {
+			return principal{}, usagef("specify the workspace with --workspace W")
+		}
+	}
 	f.Kind, f.Impl, f.Spec, f.User = c.Kind, c.Impl, c.Spec, c.User
 	if len(f.Workspace) == 0 {
 		f.Workspace = slices.DeleteFunc(slices.Clone(c.Workspaces), func(w string) bool { return w == auth.AllWorkspaces })

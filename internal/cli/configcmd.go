@@ -46,7 +46,8 @@ func (c *configCheckCmd) Run(p *program) error {
 		return err
 	}
 	err = nil
-	notes := cfg.Notes()
+	problems = append(problems, cfg.Warnings()...)
+	notes := append(cfg.Notes(), keyNotes(cfg)...)
 	for _, path := range exposed(keyFiles(cfg)) {
 		notes = append(notes, config.Problem{Key: "jwt.key_file", Source: cfg.Source("jwt.key_file"), Text: exposedText(path)})
 	}

@@ -1,11 +1,13 @@
 package cli
 
 import (
+	"cmp"
 	"context"
 	"crypto/x509"
 	"errors"
 	"log/slog"
 	"net"
+	"slices"
 	"strings"
 
 	"github.com/aether-gateway/gateway/internal/auth"
@@ -18,6 +20,8 @@ import (
 type credentials struct {
 	verifier *auth.Verifier
 	files    *auth.FileKeys // nil without key files
+	// published are the key sets of the providers and of auth.jwks_url.
+	published []*auth.JWKS
 	// follow are the loops that reload the sources until their context ends.
 	follow []func(context.Context)
 	// onChange register a callback for the removal of a key.
@@ -39,17 +43,26 @@ func openCredentials(cfg *config.Config, log *slog.Logger, t *tlsfile.Server, fi
 		c.follow = append(c.follow, c.files.Watch)
 		c.onChange = append(c.onChange, c.files.OnChange)
 	}
+	providers, problems := openProviders(cfg, log)
+	if len(problems) > 0 {
+		return nil, problems
+	}
+	for _, p := range providers {
+		c.published = append(c.published, p.Keys())
+	}
 	if cfg.Auth.JWKSURL != "" {
-		published, err := auth.NewJWKS(jwksOptions(cfg, log))
+		keys, err := openJWKS(cfg, log)
 		if err != nil {
-			return nil, config.Problems{{Key: "auth.jwks_url", Source: cfg.Source("auth.jwks_url"), Text: err.Error()}}
+			return nil, err
 		}
-		sources = append(sources, published)
-		c.follow = append(c.follow, published.Watch)
-		c.onChange = append(c.onChange, published.OnChange)
-		if len(files) == 0 {
-			c.check = func(context.Context) error { return published.Err() }
-		}
+		sources, c.published = append(sources, keys), append(c.published, keys)
+	}
+	for _, keys := range c.published {
+		c.follow = append(c.follow, keys.Watch)
+		c.onChange = append(c.onChange, keys.OnChange)
+	}
+	if len(files) == 0 {
+		c.check = c.anyKeys
 	}
 	var verify func([]*x509.Certificate) error
 	if t != nil {
@@ -65,17 +78,24 @@ func openCredentials(cfg *config.Config, log *slog.Logger, t *tlsfile.Server, fi
 	if leeway == 0 {
 		leeway = -1 // 0 would select the default
 	}
+	old := cmp.Or(cfg.Former("auth.issuer", "auth.audience"), cfg)
 	c.verifier, err = auth.NewVerifier(auth.Options{
-		Keys: sources, Certificates: certificates, Anonymous: cfg.Auth.Anonymous,
+		Keys: sources, Providers: providers, Certificates: certificates, Anonymous: cfg.Auth.Anonymous,
 		Issuer: cfg.Auth.Issuer, Audience: cfg.Auth.Audience, Leeway: leeway,
+		FormerIssuer: old.Auth.Issuer, FormerAudience: old.Auth.Audience,
 	})
 	return c, err
 }
 
-func jwksOptions(cfg *config.Config, log *slog.Logger) auth.JWKSOptions {
-	return auth.JWKSOptions{
-		URL: cfg.Auth.JWKSURL, Issuer: cfg.Auth.JWKSIssuer, Refresh: cfg.Auth.JWKSRefresh, MaxStale: cfg.Auth.JWKSMaxStale, Logger: log,
+// anyKeys fails while no published key set is available. One provider's outage
+// must not take the gateway away from the users of another.
+func (c *credentials) anyKeys(context.Context) (err error) {
+	for _, keys := range c.published {
+		if err = keys.Err(); err == nil {
+			break
+		}
 	}
+	return err
 }
 
 // certificateEntries converts the configured certificates for package auth.
@@ -129,8 +149,13 @@ func withCredentialProblems(cfg *config.Config, err error) error {
 		add("jwt.key_file", err)
 	}
 	if cfg.Auth.JWKSURL != "" {
-		_, err := auth.NewJWKS(jwksOptions(cfg, nil))
-		add("auth.jwks_url", err)
+		_, err := openJWKS(cfg, nil)
+		found, _ := errors.AsType[config.Problems](err)
+		problems = append(problems, found...)
+	}
+	if !slices.ContainsFunc(problems, func(p config.Problem) bool { return strings.HasPrefix(p.Key, "auth.providers[") }) {
+		_, found := openProviders(cfg, nil)
+		problems = append(problems, found...)
 	}
 	if cfg.TLS.CertFile != "" && cfg.TLS.KeyFile != "" {
 		_, err := tlsfile.Open(nil, tlsfile.Files{Cert: cfg.TLS.CertFile, Key: cfg.TLS.KeyFile, ClientCA: cfg.TLS.ClientCA})
@@ -144,11 +169,28 @@ func withCredentialProblems(cfg *config.Config, err error) error {
 	return problems
 }
 
+// keyNotes returns what an operator should change in the key files.
+func keyNotes(cfg *config.Config) (notes config.Problems) {
+	keys, err := auth.LoadKeys(keyFiles(cfg)...)
+	if err != nil {
+		return nil // withCredentialProblems reports it
+	}
+	for _, k := range keys.All() {
+		if k.Warning() != "" {
+			notes = append(notes, config.Problem{Key: "jwt.key_file", Source: cfg.Source("jwt.key_file"), Text: k.String() + ": " + k.Warning()})
+		}
+	}
+	return notes
+}
+
 // warnOfOpenDoors warns about insecure settings that may be unintended.
 func warnOfOpenDoors(cfg *config.Config, log *slog.Logger, grpc net.Addr, encrypted bool) {
 	if tcp, ok := grpc.(*net.TCPAddr); ok && !encrypted && !tcp.IP.IsLoopback() {
 		log.Warn("remote clients connect without TLS, which exposes credentials and messages on the network; set tls.cert_file and tls.key_file, or terminate TLS at a proxy",
 			"grpc", grpc.String())
+	}
+	if cfg.Auth.JWKSURL != "" && len(cfg.Auth.JWKSKinds) == 0 {
+		log.Warn("the issuer behind auth.jwks_url can assert any kind of principal, including operator; set auth.jwks_kinds")
 	}
 	if cfg.Auth.Anonymous {
 		log.Warn("auth.anonymous is on: local agents, tasks and users, and all clients of a local proxy, can connect without a credential")

@@ -62,7 +62,7 @@ type devMode struct {
 
 // open locks the data directory, and then opens its keys.
 func (d *devMode) open(ctx context.Context, t *tlsfile.Server) (*backend, *credentials, error) {
-	b, err := openEmbedded(ctx, d.cfg)
+	b, err := openEmbedded(ctx, d.cfg, d.log)
 	if err != nil {
 		return nil, nil, err
 	}

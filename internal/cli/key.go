@@ -6,10 +6,10 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
-	"strings"
 
 	"github.com/aether-gateway/gateway/internal/auth"
 	"github.com/aether-gateway/gateway/internal/config"
+	"github.com/aether-gateway/gateway/internal/input"
 )
 
 // The files in the data directory of dev.
@@ -20,17 +20,20 @@ const (
 	devAddressFile  = "address"
 )
 
+// maxTokenFile bounds a token's file, in any encoding.
+const maxTokenFile = 8 * auth.MaxToken
+
 // keyFlags select the key that signs or verifies a token.
 type keyFlags struct {
 	DataDir  string `placeholder:"DIR" help:"The data directory of gateway dev (default: .aether)."`
-	KeyFile  string `placeholder:"FILE" help:"A key file to use instead of the data directory's key: *.hs256, HS256:PATH, or a PEM private key."`
+	KeyFile  string `placeholder:"FILE" help:"A key file to use instead of the data directory's key: *.hs256, HS256:PATH, a PEM private key, or PS256:PATH."`
 	Issuer   string `placeholder:"ISS" help:"The iss claim (default: aether)."`
 	Audience string `placeholder:"AUD" help:"The aud claim (default: aether)."`
 }
 
 // dataDir returns the directory that the flags or the environment name.
 func (f *keyFlags) dataDir(p *program) string {
-	return first(f.DataDir, p.getenv("AETHER_DATA_DIR"), ".aether")
+	return first(p.file(f.DataDir, "AETHER_DATA_DIR"), ".aether")
 }
 
 func (f *keyFlags) issuer(p *program) string {
@@ -69,7 +72,7 @@ func (f *keyFlags) load(p *program) (*auth.Keys, error) {
 		}
 		files := make([]auth.KeyFile, len(parsed))
 		for i, k := range parsed {
-			files[i] = auth.KeyFile{Path: k.Path, Algorithm: k.Alg}
+			files[i] = auth.KeyFile{Path: p.file(k.Path, ""), Algorithm: k.Alg}
 		}
 		for _, path := range exposed(files) {
 			fmt.Fprintf(p.stderr, "gateway: warning: %s\n", exposedText(path))
@@ -109,8 +112,7 @@ func devKey(dir string) (auth.KeyFile, error) {
 
 // readToken reads a file that holds only a token.
 func readToken(path string) (string, error) {
-	data, err := os.ReadFile(path)
-	return strings.TrimSpace(string(data)), err
+	return input.ReadValue(path, maxTokenFile)
 }
 
 // writePrivate replaces a file atomically. Only its owner can read it.

@@ -5,6 +5,7 @@ import (
 	"io"
 	"log/slog"
 	"os"
+	"slices"
 	"time"
 
 	"github.com/lmittmann/tint"
@@ -40,9 +41,9 @@ func isTerminal(w io.Writer) bool {
 	return ok && isatty.IsTerminal(f.Fd())
 }
 
-// logNotes logs the settings that have no effect, and the signing keys that other users can read.
+// logNotes logs the mistakes that do not prevent a start, and the signing keys that other users can read.
 func logNotes(log *slog.Logger, cfg *config.Config) {
-	for _, n := range append(cfg.Notes(), exposedPasswords(cfg)...) {
+	for _, n := range slices.Concat(cfg.Warnings(), cfg.Notes(), exposedPasswords(cfg)) {
 		log.LogAttrs(context.Background(), slog.LevelWarn, "configuration: "+n.Text, slog.String("key", n.Key), slog.String("source", n.Source.String()))
 	}
 	for _, path := range exposed(keyFiles(cfg)) {

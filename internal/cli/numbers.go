@@ -3,9 +3,12 @@ package cli
 import (
 	"fmt"
 	"reflect"
+	"regexp"
 
 	"github.com/alecthomas/kong"
 )
+
+var leadingZeros = regexp.MustCompile(`^([+-]?)0+([0-9]+)$`)
 
 // numberMappers make the parser report a malformed integer as a [usageError]. Its own error
 // names the Go type.
@@ -16,6 +19,11 @@ func numberMappers() (options []kong.Option) {
 		standard := defaults.ForType(kind)
 		options = append(options, kong.TypeMapper(kind, kong.MapperFunc(func(ctx *kong.DecodeContext, target reflect.Value) error {
 			name, token := ctx.Value.Name, ctx.Scan.Peek()
+			// The parser would read 010 as octal.
+			if m := leadingZeros.FindStringSubmatch(token.String()); m != nil && !token.IsEOL() {
+				ctx.Scan.Pop()
+				ctx.Scan.PushTyped(m[1]+m[2], token.Type)
+			}
 			if standard.Decode(ctx, target) == nil {
 				return nil
 			}

@@ -11,6 +11,7 @@ import (
 	"github.com/alecthomas/kong"
 
 	"github.com/aether-gateway/gateway/internal/config"
+	"github.com/aether-gateway/gateway/internal/input"
 )
 
 // The exit codes.
@@ -189,15 +190,20 @@ type silentError struct{}
 
 func (silentError) Error() string { return "failed" }
 
-// getenv returns an environment variable, or "".
+// getenv returns an environment variable as package config reads it, or "".
 func (p *program) getenv(name string) string {
-	value := ""
-	for _, entry := range p.environ {
-		if rest, ok := strings.CutPrefix(entry, name+"="); ok {
-			value = rest
-		}
-	}
+	env := input.Env(p.environ)
+	value, _ := env.Expand(env.Get(name)) // an unset reference stays as written
 	return value
+}
+
+// file returns the path that a flag names, or else the variable, or "".
+func (p *program) file(flag, variable string) string {
+	env := input.Env(p.environ)
+	if flag == "" && variable != "" && env.Get(variable) != "" {
+		flag = env.Raw(variable)
+	}
+	return env.Path(flag)
 }
 
 // first returns the first text that is not empty.

@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"net"
-	"os"
 	"path/filepath"
 	"strings"
 	"sync"
@@ -13,6 +12,8 @@ import (
 
 	"github.com/aether-gateway/gateway/client"
 	"github.com/aether-gateway/gateway/internal/config"
+	"github.com/aether-gateway/gateway/internal/input"
+	"github.com/aether-gateway/gateway/internal/telemetry/ops"
 )
 
 const (
@@ -60,6 +61,7 @@ func (f *clientFlags) address(p *program) (addr, from string, err error) {
 		addr, from = f.localAddress(p)
 		return addr, from, nil
 	}
+	addr = strings.ReplaceAll(input.Unquote(addr), ", ", ",")
 	for one := range strings.SplitSeq(addr, ",") {
 		if one == "" {
 			return addr, from, usagef("%s %s: an address is empty; separate addresses with commas, such as 10.0.0.1:50051,10.0.0.2:50051", from, addr)
@@ -83,8 +85,8 @@ func (f *clientFlags) localAddress(p *program) (addr, from string) {
 			return net.JoinHostPort(host, port), "AETHER_GRPC_ADDR"
 		}
 	}
-	if a, err := os.ReadFile(filepath.Join(f.dataDir(p), devAddressFile)); err == nil && len(a) < 256 {
-		return strings.TrimSpace(string(a)), ""
+	if a, err := input.ReadValue(filepath.Join(f.dataDir(p), devAddressFile), 256); err == nil {
+		return a, ""
 	}
 	return defaultAddr, ""
 }
@@ -159,6 +161,8 @@ func (t *target) explain(err error) error {
 		todo = t.credentialRefused(err.Error())
 	case client.IsDuplicateIdentity(err):
 		todo = "end the other session, or connect as another identity (for a user, another window); if its gateway just crashed, retry in 5 s"
+	case strings.Contains(err.Error(), ops.NotGRPC):
+		todo = t.wrongPort()
 	case closedInHandshake(err.Error()):
 		todo = "if the gateway at " + t.place() + " uses TLS, pass its CA certificate with --ca or AETHER_CA"
 	case unreachable(err, code):
@@ -170,6 +174,11 @@ func (t *target) explain(err error) error {
 		return err
 	}
 	return fmt.Errorf("%w\n%s", err, todo)
+}
+
+// wrongPort returns advice for a target that is a gateway's HTTP port.
+func (t *target) wrongPort() string {
+	return t.place() + " is the HTTP port; use the gateway's grpc_addr, which has port 50051 by default"
 }
 
 // howToStart returns advice for starting a gateway at the target. An address from the environment
@@ -205,6 +214,8 @@ func (t *target) credentialRefused(why string) string {
 		return "an operator just revoked the tokens signed with " + t.keyFrom + " for " + t.who + "; retry in a second to use a new token"
 	case strings.Contains(why, "revoked"):
 		return "an operator revoked the credential from " + t.token + ": `" + t.name + " token create` creates a new one" + t.unset()
+	case t.token != "" && strings.Contains(why, "identity provider"):
+		return "`" + t.name + " token inspect --config FILE` shows why the gateway's configuration rejects the credential from " + t.token
 	case t.token == certificateFlag:
 		return "the certificate from " + certificateFlag + " is accepted as a credential only if auth.certificates of the gateway at " + t.place() + " has an entry for it"
 	case t.token == "":

@@ -1,17 +1,15 @@
 package cli
 
 import (
-	"bytes"
 	"context"
-	"encoding/json"
 	"fmt"
-	"io"
 	"slices"
 	"strings"
 	"time"
 
 	"github.com/aether-gateway/gateway/internal/auth"
 	"github.com/aether-gateway/gateway/internal/config"
+	"github.com/aether-gateway/gateway/internal/input"
 )
 
 // noContext is for calls that do not block.
@@ -19,7 +17,7 @@ var noContext = context.Background()
 
 type tokenCmd struct {
 	Create  tokenCreateCmd  `cmd:"" help:"Create a token and print only the token to standard output."`
-	Inspect tokenInspectCmd `cmd:"" help:"Show a token's claims and whether it is valid."`
+	Inspect tokenInspectCmd `cmd:"" help:"Show a token's claims, the identity that it maps to, and whether it is valid."`
 	Revoke  tokenRevokeCmd  `cmd:"" help:"Revoke credentials and end their sessions on every gateway."`
 }
 
@@ -45,19 +43,14 @@ var needs = map[string]map[string]byte{
 	auth.KindOperator:       {},
 }
 
-var kinds = []string{
-	auth.KindAgent, auth.KindTask, auth.KindUser, auth.KindWorkflowEngine, auth.KindMetricsBridge, auth.KindOrchestrator, auth.KindService,
-	auth.KindBridge, auth.KindOperator,
-}
-
 // check reports every flag that is missing or does not apply.
 func (f *identityFlags) check() error {
 	need, ok := needs[f.Kind]
 	if !ok {
 		if f.Kind == "" {
-			return usagef("--kind is missing; expected one of %s", strings.Join(kinds, ", "))
+			return usagef("--kind is missing; expected one of %s", strings.Join(auth.Kinds(), ", "))
 		}
-		return usagef("unknown --kind %s; expected one of %s", f.Kind, strings.Join(kinds, ", "))
+		return usagef("unknown --kind %s; expected one of %s", f.Kind, strings.Join(auth.Kinds(), ", "))
 	}
 	given := map[string]bool{"workspace": len(f.Workspace) > 0, "impl": f.Impl != "", "spec": f.Spec != "", "user": f.User != ""}
 	var wrong []string
@@ -126,74 +119,22 @@ func (c *tokenCreateCmd) Run(p *program) error {
 // tokenText returns a token argument. For "-" or no argument, it reads standard input.
 func tokenText(p *program, token string) (string, error) {
 	if token == "" || token == "-" {
-		data, err := io.ReadAll(io.LimitReader(p.stdin, 2*auth.MaxToken))
+		data, err := input.ReadAll(p.stdin, maxTokenFile)
 		if err != nil {
-			return "", err
+			return "", fmt.Errorf("standard input: %w", err)
 		}
-		token = string(data)
+		token = input.Value(data)
 	}
-	token = strings.TrimPrefix(strings.TrimSpace(token), "Bearer ")
+	token = bareToken(token)
 	if token == "" {
 		return "", usagef("no token; pass it as an argument or on standard input")
 	}
 	return token, nil
 }
 
-type tokenInspectCmd struct {
-	Token string `arg:"" optional:"" help:"The token. Omit it or pass - to read standard input, which keeps it out of the process list."`
-	keyFlags
-}
-
-func (c *tokenInspectCmd) Run(p *program) error {
-	token, err := tokenText(p, c.Token)
-	if err != nil {
-		return err
-	}
-	// The claims can be shown without a key.
-	keys, keyErr := c.load(p)
-	if keyErr != nil && (c.KeyFile != "" || c.DataDir != "") {
-		return keyErr
-	}
-	var v *auth.Verifier
-	if keyErr == nil {
-		var err error
-		if v, err = auth.NewVerifier(auth.Options{Keys: keys, Issuer: c.issuer(p), Audience: c.audience(p)}); err != nil {
-			return err
-		}
-	}
-	in, err := auth.Inspect(noContext, token, v)
-	if err != nil {
-		return err
-	}
-	fmt.Fprintf(p.stdout, "header:  %s\npayload: %s\n", indent(in.Header), indent(in.Payload))
-	if in.ClaimsErr != nil {
-		fmt.Fprintf(p.stdout, "claims:  %v\n", in.ClaimsErr)
-	}
-	if !in.Claims.ExpiresAt.IsZero() {
-		fmt.Fprintf(p.stdout, "expires: %s (%s)\n", in.Claims.ExpiresAt.UTC().Format(time.RFC3339), fromNow(in.Claims.ExpiresAt))
-	}
-	over := !in.Claims.ExpiresAt.IsZero() && !time.Now().Before(in.Claims.ExpiresAt)
-	switch {
-	case over && in.Err == nil:
-		fmt.Fprintln(p.stdout, "checked: refused: the token has expired; a gateway accepts it for connecting until auth.leeway (default 10s) has passed, but not for operator calls")
-		return silentError{}
-	case !in.Checked:
-		fmt.Fprintln(p.stdout, "checked: no, a key is required (--key-file or --data-dir)")
-	case in.Err != nil:
-		fmt.Fprintf(p.stdout, "checked: refused: %v\n", in.Err)
-		return silentError{}
-	default:
-		fmt.Fprintln(p.stdout, "checked: good")
-	}
-	return nil
-}
-
-func indent(raw json.RawMessage) string {
-	var b bytes.Buffer
-	if json.Indent(&b, raw, "", "  ") != nil {
-		return "{}"
-	}
-	return b.String()
+// bareToken removes what surrounds a token that was pasted or read from a file.
+func bareToken(text string) string {
+	return strings.TrimSpace(strings.TrimPrefix(input.Unquote(text), "Bearer "))
 }
 
 func fromNow(t time.Time) string {

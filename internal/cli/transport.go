@@ -2,9 +2,9 @@ package cli
 
 import (
 	"crypto/tls"
-	"crypto/x509"
 	"fmt"
-	"os"
+
+	"github.com/aether-gateway/gateway/internal/input"
 )
 
 // certificateFlag is the credential's source for a command that connects with a certificate.
@@ -22,8 +22,8 @@ type tlsFlags struct {
 // client presents a certificate. Without any, it returns nil and the SDK chooses: plain text to
 // this machine, TLS to others.
 func (f *tlsFlags) transport(p *program) (config *tls.Config, own bool, err error) {
-	ca := first(f.CA, p.getenv("AETHER_CA"))
-	cert, key := first(f.Cert, p.getenv("AETHER_CERT")), first(f.Key, p.getenv("AETHER_KEY"))
+	ca := p.file(f.CA, "AETHER_CA")
+	cert, key := p.file(f.Cert, "AETHER_CERT"), p.file(f.Key, "AETHER_KEY")
 	switch {
 	case (cert == "") != (key == ""):
 		return nil, false, usagef("--cert and --key must be used together")
@@ -34,17 +34,12 @@ func (f *tlsFlags) transport(p *program) (config *tls.Config, own bool, err erro
 	}
 	config = &tls.Config{MinVersion: tls.VersionTLS12}
 	if ca != "" {
-		content, err := os.ReadFile(ca)
-		if err != nil {
+		if config.RootCAs, err = input.ReadCertPool(ca); err != nil {
 			return nil, false, fmt.Errorf("--ca: %w", err)
-		}
-		config.RootCAs = x509.NewCertPool()
-		if !config.RootCAs.AppendCertsFromPEM(content) {
-			return nil, false, fmt.Errorf("--ca: %s contains no PEM certificate", ca)
 		}
 	}
 	if cert != "" {
-		pair, err := tls.LoadX509KeyPair(cert, key)
+		pair, err := input.ReadKeyPair(cert, key)
 		if err != nil {
 			return nil, false, fmt.Errorf("--cert and --key: %w", err)
 		}

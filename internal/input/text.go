@@ -43,6 +43,9 @@ func Text(raw []byte) []byte {
 	return out
 }
 
+// Decode is [Text] for a text whose line ends must stay as they are.
+func Decode(raw []byte) []byte { return bytes.TrimPrefix(decode(raw), []byte(bom)) }
+
 // Value returns the single value that a file holds, such as a token: its [Text]
 // without surrounding white space.
 func Value(raw []byte) string { return trim(string(Text(raw))) }

@@ -72,7 +72,7 @@ const minPing = 5 * time.Second
 // too.
 const maxStreams = 1024
 
-// maxHeaders bounds the metadata of a call, of which a token has 8 KiB at most. It
+// maxHeaders bounds the metadata of a call, of which a token has 16 KiB at most. It
 // is kept as long as the stream, before anything is known of the client.
 const maxHeaders = 64 << 10
 

@@ -9,20 +9,16 @@ import (
 	"encoding/pem"
 	"errors"
 	"fmt"
-	"io"
 	"log/slog"
-	"os"
 	"sync"
 	"sync/atomic"
 	"time"
+
+	"github.com/aether-gateway/gateway/internal/input"
 )
 
-const (
-	// every is how often the files are looked at.
-	every = time.Second
-	// maxFile bounds a file; a larger one is none of these.
-	maxFile = 1 << 20 // bytes
-)
+// every is how often the files are looked at.
+const every = time.Second
 
 // Files name the PEM files of a server. Cert and Key are required.
 type Files struct {
@@ -177,26 +173,13 @@ func (s *Server) read() (contents [3][]byte, err error) {
 		if path == "" {
 			continue
 		}
-		b, err := readFile(path)
+		b, err := input.ReadPEM(path)
 		if err != nil {
 			errs = append(errs, err)
 		}
 		contents[i] = b
 	}
 	return contents, errors.Join(errs...)
-}
-
-func readFile(path string) ([]byte, error) {
-	f, err := os.Open(path)
-	if err != nil {
-		return nil, err
-	}
-	defer f.Close()
-	b, err := io.ReadAll(io.LimitReader(f, maxFile+1))
-	if err == nil && len(b) > maxFile {
-		return nil, fmt.Errorf("%s: it is larger than %d KiB", path, maxFile>>10)
-	}
-	return b, err
 }
 
 func sumsOf(contents [3][]byte) (sums [3][sha256.Size]byte) {

@@ -18,6 +18,7 @@ import (
 	"go.uber.org/goleak"
 
 	"github.com/aether-gateway/gateway/internal/auth/tlsfile/tlstest"
+	"github.com/aether-gateway/gateway/internal/input"
 )
 
 func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
@@ -136,7 +137,7 @@ func TestReload(t *testing.T) {
 		"half":            func() { cert, _ := f.ca.Issue("x", x509.ExtKeyUsageServerAuth); f.put(t, "cert.pem", cert[:100]) },
 		"empty":           func() { f.put(t, "key.pem", "") },
 		"gone":            func() { _ = os.Remove(filepath.Join(f.dir, "key.pem")) },
-		"larger than any": func() { f.put(t, "cert.pem", strings.Repeat("x", maxFile+1)) },
+		"larger than any": func() { f.put(t, "cert.pem", strings.Repeat("x", input.MaxPEM+1)) },
 	} {
 		f.renew(t, "two")
 		f.Look()

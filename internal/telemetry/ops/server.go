@@ -9,6 +9,7 @@ import (
 	"net"
 	"net/http"
 	"os"
+	"strings"
 	"time"
 )
 
@@ -24,9 +25,15 @@ type Server struct {
 
 // Serve starts to serve on the listener, which it then owns.
 func Serve(lis net.Listener, h http.Handler) *Server {
+	// Unencrypted HTTP/2 lets a gRPC client that has the wrong port read the reason.
+	var protocols http.Protocols
+	protocols.SetHTTP1(true)
+	protocols.SetHTTP2(true)
+	protocols.SetUnencryptedHTTP2(true)
 	s := &Server{
 		http: &http.Server{
-			Handler:           h,
+			Handler:           withoutGRPC(h),
+			Protocols:         &protocols,
 			ReadHeaderTimeout: 5 * time.Second,
 			ReadTimeout:       10 * time.Second,
 			WriteTimeout:      writeTimeout,
@@ -46,6 +53,23 @@ func Serve(lis net.Listener, h http.Handler) *Server {
 		}
 	}()
 	return s
+}
+
+// NotGRPC is the status message for a gRPC call to an HTTP port.
+const NotGRPC = "this is an HTTP port of the gateway, not its gRPC port"
+
+// withoutGRPC rejects gRPC calls. The status is UNAVAILABLE, so that a client
+// with several addresses tries the next one.
+func withoutGRPC(h http.Handler) http.Handler {
+	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if media, _, _ := strings.Cut(r.Header.Get("Content-Type"), "+"); r.ProtoMajor != 2 || media != "application/grpc" || !strings.HasPrefix(r.URL.Path, "/aether.") {
+			h.ServeHTTP(w, r)
+			return
+		}
+		w.Header().Set("Content-Type", "application/grpc")
+		w.Header().Set("Grpc-Status", "14")
+		w.Header().Set("Grpc-Message", NotGRPC)
+	})
 }
 
 // quiet keeps failed TLS handshakes out of the log, because every port scan causes them.

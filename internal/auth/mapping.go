@@ -1,0 +1,133 @@
+package auth
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+	"unicode/utf8"
+
+	"github.com/aether-gateway/gateway/internal/address"
+)
+
+// Mapping is the identity that a provider's token stands for, and how it came about.
+type Mapping struct {
+	Claims Claims
+	// Rules are the numbers of the rules that applied, from 1.
+	Rules []int
+	// Ignored are the values of the workspaces claim that name no workspace.
+	Ignored []string
+}
+
+// Map derives the claims from a token's payload. It checks the audience and the
+// provider's requirements, but neither the signature nor the times. With an
+// error, it returns the mapping as far as it got.
+func (p *Provider) Map(payload []byte) (m Mapping, err error) {
+	set, err := parseClaimSet(payload)
+	if err != nil {
+		return m, err
+	}
+	if m.Claims, err = p.registered(set); err != nil {
+		return m, err
+	}
+	c := &m.Claims
+	if !slices.ContainsFunc(c.Audience, func(a string) bool { return slices.Contains(p.o.Audiences, a) }) {
+		return m, fmt.Errorf("%w: expected one of %q", ErrAudience, p.o.Audiences)
+	}
+	if claim := p.o.Require.unmet(set); claim != "" {
+		return m, fmt.Errorf("%w: the claim %s is missing or has another value", ErrRequirement, claim)
+	}
+	all := p.applyRules(set, &m)
+	if c.Kind == "" {
+		// Another product's claim of the same name does not make a token invalid.
+		if c.Kind = set.value(p.o.Claims.Kind); p.o.Claims.Kind == "" || !slices.Contains(Kinds(), c.Kind) {
+			c.Kind = KindUser
+		}
+	}
+	if err := allowKind(p.o.Kinds, c.Kind); err != nil {
+		return m, err
+	}
+	p.addWorkspaces(set, &m)
+	if all || c.Kind == KindOperator {
+		c.Workspaces = []string{AllWorkspaces}
+	}
+	c.Roles = sortedSet(append(c.Roles, set.values(p.o.Claims.Roles)...))
+	switch c.Kind {
+	case KindUser:
+		if c.User, err = p.user(set); err != nil {
+			return m, err
+		}
+	case KindOperator:
+	default:
+		c.Impl, c.Spec = cmp.Or(c.Impl, set.value(p.o.Claims.Impl)), cmp.Or(c.Spec, set.value(p.o.Claims.Spec))
+	}
+	c.Subject = cmp.Or(c.Subject, c.defaultSubject())
+	return m, c.check()
+}
+
+// registered reads the claims that all JWTs share.
+func (p *Provider) registered(set claimSet) (c Claims, err error) {
+	c = Claims{Issuer: p.Issuer(), ID: set.value("jti"), Subject: set.value("sub"), Audience: set.values("aud")}
+	if c.Subject != "" && p.o.UserNamespace != "" {
+		c.Subject = p.o.UserNamespace + ":" + c.Subject
+	}
+	// A token with an audience is for that audience, whichever client asked for it.
+	if client := cmp.Or(set.value("client_id"), set.value("azp")); len(c.Audience) == 0 && client != "" {
+		c.Audience = []string{client}
+	}
+	var errs [3]error
+	c.IssuedAt, errs[0] = set.time("iat")
+	c.NotBefore, errs[1] = set.time("nbf")
+	c.ExpiresAt, errs[2] = set.time("exp")
+	return c, cmp.Or(errs[:]...)
+}
+
+// applyRules adds what the matching rules grant. It reports whether one grants all workspaces.
+func (p *Provider) applyRules(set claimSet, m *Mapping) (all bool) {
+	c := &m.Claims
+	for i := range p.o.Rules {
+		r := &p.o.Rules[i]
+		if r.Kind != "" && c.Kind != "" || r.When.unmet(set) != "" {
+			continue
+		}
+		if r.Kind != "" {
+			c.Kind, c.Impl, c.Spec = r.Kind, r.Impl, r.Spec
+		}
+		m.Rules = append(m.Rules, i+1)
+		c.Workspaces, c.Roles = append(c.Workspaces, r.Workspaces...), append(c.Roles, r.Roles...)
+	}
+	return slices.Contains(c.Workspaces, AllWorkspaces)
+}
+
+// addWorkspaces adds the provider's workspaces and those that the token names.
+func (p *Provider) addWorkspaces(set claimSet, m *Mapping) {
+	names := append(m.Claims.Workspaces, p.o.Workspaces...)
+	for _, value := range set.values(p.o.Claims.Workspaces) {
+		if name, ok := strings.CutPrefix(value, p.o.WorkspacePrefix); ok && address.ValidWorkspace(name) == nil {
+			names = append(names, name)
+		} else {
+			m.Ignored = append(m.Ignored, value)
+		}
+	}
+	m.Claims.Workspaces = sortedSet(names)
+}
+
+// user returns the user id of a token.
+func (p *Provider) user(set claimSet) (string, error) {
+	claim := p.o.Claims.User
+	switch name := set.value(claim); {
+	case name == "":
+		return "", fmt.Errorf("%w: the user claim %s is missing or is not one value", ErrClaims, claim)
+	case strings.ContainsRune(name, utf8.RuneError): // JSON decoding gives it for different invalid names
+		return "", fmt.Errorf("%w: the user claim %s is not valid Unicode", ErrClaims, claim)
+	case claim == "email" && set.value("email_verified") == "false":
+		return "", fmt.Errorf("%w: the provider has not verified the email address", ErrRequirement)
+	default:
+		return UserID(p.o.UserNamespace, name), nil
+	}
+}
+
+func sortedSet(names []string) []string {
+	slices.Sort(names)
+	return slices.Compact(names)
+}

@@ -1,0 +1,120 @@
+package cli
+
+import (
+	"crypto/x509"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/aether-gateway/gateway/internal/auth/tlsfile"
+	"github.com/aether-gateway/gateway/internal/auth/tlsfile/tlstest"
+	"github.com/aether-gateway/gateway/internal/input/inputtest"
+)
+
+func TestTLSFilesAndTokensInAnyForm(t *testing.T) {
+	t.Parallel()
+	authority, dir := tlstest.New(t, "ca"), t.TempDir()
+	cert, key := authority.Issue("one", x509.ExtKeyUsageServerAuth)
+	secret := keyFile(t, "k.hs256")
+	token := createToken(t, secret)
+	for form := range inputtest.Forms("") {
+		saved := func(text string) string { return string(inputtest.Forms(text)[form]) }
+		files := tlsfile.Files{
+			Cert: write(t, filepath.Join(dir, "cert"), saved(cert)), Key: write(t, filepath.Join(dir, "key"), saved(key)), ClientCA: write(t, filepath.Join(dir, "ca"), saved(authority.PEM())),
+		}
+		if _, err := tlsfile.Open(nil, files); err != nil {
+			t.Errorf("%s: the server: %v", form, err)
+		}
+		flags := tlsFlags{CA: "~/ca", Cert: files.Cert}
+		config, _, err := flags.transport(&program{environ: []string{"HOME=" + dir, "AETHER_KEY=\"~/key\"\r"}})
+		if err != nil || !config.RootCAs.Equal(authority.Pool()) || len(config.Certificates) != 1 {
+			t.Errorf("%s: the client: %v", form, err)
+		}
+		if got, err := readToken(write(t, filepath.Join(dir, "token"), saved(token+"\n"))); got != token {
+			t.Errorf("%s: the token file: %v", form, err)
+		}
+		if code, stdout, stderr := command(nil, saved(token+"\n"), "token", "inspect", "--key-file", secret); code != 0 {
+			t.Errorf("%s: standard input: %s%s", form, stdout, stderr)
+		}
+	}
+}
+
+func TestDevAndItsCommandsAgreeOnTheHomeDirectory(t *testing.T) {
+	t.Parallel()
+	home := t.TempDir()
+	environ := []string{"HOME=" + home, `AETHER_DATA_DIR="~/aether"`}
+	launch(t, environ, "dev", "--grpc-addr", "127.0.0.1:0", "--http-addr", "127.0.0.1:0")
+	if _, err := os.Stat(filepath.Join(home, "aether", devAddressFile)); err != nil {
+		t.Fatal(err)
+	}
+	succeed(t, environ, "sessions", "list", "--timeout", "60s")
+	token := succeed(t, environ[:1], "token", "create", "--kind", "operator", "--data-dir=~/aether")
+	succeed(t, append(environ, "AETHER_TOKEN='"+strings.TrimSpace(token)+"'\r"), "sessions", "list", "--timeout", "60s")
+}
+
+// The first configuration is what earlier releases read from the second.
+func TestDataAndTokensOfAFormerReadingStayInUse(t *testing.T) {
+	t.Parallel()
+	dir, file := t.TempDir(), filepath.Join(t.TempDir(), "gateway.yaml")
+	g := launchDev(t, dir, "--config", write(t, file, "auth.audience: 123456789\nstreams: {partitions: 8, placement: [{prefix: ag, workspace: 7}]}"))
+	succeed(t, nil, "send", "--data-dir", dir, "--audience", "123456789", "--as", "us::u::cli", "--to", "ag::7::i::s", "--text", "kept", "--timeout", "60s")
+	g.stop(t)
+
+	g = launchDev(t, dir, "--config", write(t, file, "auth.audience: 0123456789\nstreams: {partitions: 010, placement: [{prefix: ag, workspace: 007}]}"))
+	g.stderr.wait(t, "which stays in use: 8 partitions")
+	g.stderr.wait(t, "tokens with that value stay valid")
+	if out := succeed(t, nil, "backlog", "peek", "ag::7::i::s", "--data-dir", dir, "--timeout", "60s"); !strings.Contains(out, "kept") {
+		t.Errorf("the backlog: %s", out)
+	}
+	for audience, want := range map[string]int{"123456789": 0, "0123456789": 0, "aether": 1} {
+		if code, _, stderr := command(nil, "", "send", "--data-dir", dir, "--audience", audience, "--as", "us::u::"+audience, "--to", "gu::w", "--text", "x", "--timeout", "60s"); code != want {
+			t.Errorf("audience %s: exit %d: %s", audience, code, stderr)
+		}
+	}
+}
+
+func TestARepeatedKeyWarnsAndFailsTheCheck(t *testing.T) {
+	t.Parallel()
+	file := write(t, filepath.Join(t.TempDir(), "gateway.yaml"), "rate.messages: 5\nrate:\n  messages: 6\n")
+	const want = "is set on line 1 and again on line 3"
+	if code, stdout, _ := command(nil, "", "config", "check", "--mode", "dev", file); code != 1 || !strings.Contains(stdout, want) {
+		t.Errorf("exit %d: %s", code, stdout)
+	}
+	launchDev(t, t.TempDir(), "--config", file).stderr.wait(t, want)
+}
+
+func TestTheHTTPPortIsNamed(t *testing.T) {
+	t.Parallel()
+	authority, files := tlstest.New(t, "ca"), t.TempDir()
+	cert, key := authority.Issue("one", x509.ExtKeyUsageServerAuth)
+	file := func(name, content string) string { return write(t, filepath.Join(files, name), content) }
+	for name, tt := range map[string]struct{ server, client []string }{
+		"plaintext": {},
+		"TLS":       {[]string{"AETHER_TLS_CERT_FILE=" + file("cert", cert), "AETHER_TLS_KEY_FILE=" + file("key", key)}, []string{"AETHER_CA=" + file("ca", authority.PEM())}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			dir := t.TempDir()
+			g := launch(t, tt.server, "dev", "--data-dir", dir, "--grpc-addr", "127.0.0.1:0", "--http-addr", "127.0.0.1:0")
+			for _, args := range [][]string{{"sessions", "list"}, {"send", "--as", "us::u::cli", "--to", "gu::w", "--text", "x"}} {
+				stderr := expires(t, tt.client, 300*time.Millisecond, "(--addr) is the HTTP port", append(args, "--addr", g.http, "--data-dir", dir)...)
+				if strings.Contains(stderr, "--ca") {
+					t.Error(stderr)
+				}
+			}
+		})
+	}
+}
+
+func TestAFlagWithALeadingZeroIsDecimal(t *testing.T) {
+	t.Parallel()
+	// As an octal number, it would be within the range.
+	for _, flag := range [][]string{{"--attempts", "0101"}, {"--attempts=0101"}} {
+		args := append([]string{"call", "--to", "no address", "--text", "x"}, flag...)
+		if _, _, stderr := command(nil, "", args...); !strings.Contains(stderr, "--attempts must be 1 to 100") {
+			t.Errorf("%s: %s", flag, stderr)
+		}
+	}
+}

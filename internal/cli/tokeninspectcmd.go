@@ -1,0 +1,138 @@
+package cli
+
+import (
+	"bytes"
+	"cmp"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"path/filepath"
+	"strings"
+	"time"
+
+	"github.com/aether-gateway/gateway/internal/auth"
+	"github.com/aether-gateway/gateway/internal/config"
+	"github.com/aether-gateway/gateway/internal/input"
+)
+
+type tokenInspectCmd struct {
+	Token  string `arg:"" optional:"" help:"The token. Omit it or pass - to read standard input, which keeps it out of the process list."`
+	Config string `placeholder:"FILE" help:"Check the token as a gateway with this YAML file would, with its keys and identity providers."`
+	keyFlags
+}
+
+func (c *tokenInspectCmd) Run(p *program) error {
+	token, err := tokenText(p, c.Token)
+	if err != nil {
+		return err
+	}
+	keys, err := c.credentials(p)
+	if err != nil {
+		return err
+	}
+	in, err := auth.Inspect(noContext, token, keys.verifier)
+	if err != nil {
+		return err
+	}
+	fmt.Fprintf(p.stdout, "header:  %s\npayload: %s\n", lines(indent(in.Header)), lines(indent(in.Payload)))
+	printMapping(p, in)
+	if !in.Claims.ExpiresAt.IsZero() {
+		fmt.Fprintf(p.stdout, "expires: %s (%s)\n", in.Claims.ExpiresAt.UTC().Format(time.RFC3339), fromNow(in.Claims.ExpiresAt))
+	}
+	over := !in.Claims.ExpiresAt.IsZero() && !time.Now().Before(in.Claims.ExpiresAt)
+	switch {
+	case over && in.Err == nil:
+		fmt.Fprintln(p.stdout, "checked: refused: the token has expired; a gateway accepts it for connecting until auth.leeway (default 10s) has passed, but not for operator calls")
+		return silentError{}
+	case !in.Checked:
+		fmt.Fprintln(p.stdout, "checked: no, a key is required (--config, --key-file or --data-dir)")
+	case in.Err != nil:
+		fmt.Fprintf(p.stdout, "checked: refused: %s\n", printable(keys.cause(in).Error()))
+		return silentError{}
+	default:
+		fmt.Fprintln(p.stdout, "checked: good")
+	}
+	return nil
+}
+
+// credentials returns what verifies the token. The verifier is nil if there is no
+// key, because the claims can be shown without one.
+func (c *tokenInspectCmd) credentials(p *program) (*credentials, error) {
+	flags := c.keyFlags != keyFlags{DataDir: c.DataDir}
+	switch {
+	case c.Config != "" && flags:
+		return nil, usagef("--config cannot be used with --key-file, --issuer or --audience")
+	case c.Config != "" || !flags && first(p.getenv("AETHER_AUTH_PROVIDERS"), p.getenv("AETHER_AUTH_JWKS_URL")) != "":
+		return c.configured(p)
+	}
+	keys, err := c.load(p)
+	switch {
+	case err != nil && (c.KeyFile != "" || c.DataDir != ""):
+		return nil, err
+	case err != nil:
+		return &credentials{}, nil
+	}
+	v, err := auth.NewVerifier(auth.Options{Keys: keys, Issuer: c.issuer(p), Audience: c.audience(p)})
+	return &credentials{verifier: v}, err
+}
+
+// configured opens the keys of a configuration, for serve or for dev.
+func (c *tokenInspectCmd) configured(p *program) (*credentials, error) {
+	o := config.Options{Mode: config.Dev, File: c.Config, Environ: p.environ} // dev requires no servers
+	if c.DataDir != "" {
+		o.Flags = map[string]string{"data_dir": c.DataDir}
+	}
+	cfg, err := config.Load(o)
+	if err != nil {
+		return nil, err
+	}
+	files := keyFiles(cfg)
+	if own := filepath.Join(cfg.DataDir, devKeyFile); cfg.Postgres.URL == "" && input.Exists(own) {
+		files = append(files, auth.KeyFile{Path: own})
+	}
+	return openCredentials(cfg, nil, nil, files)
+}
+
+// cause returns why a token was rejected. It has the details that a gateway keeps from its clients.
+func (c *credentials) cause(in *auth.Inspection) error {
+	switch {
+	case !errors.Is(in.Err, auth.ErrKeysAway):
+		return in.Err
+	case in.Provider != nil:
+		return cmp.Or(in.Provider.Keys().Err(), in.Err)
+	}
+	return cmp.Or(c.published[len(c.published)-1].Err(), in.Err) // that of auth.jwks_url
+}
+
+// printMapping prints the identity that a token stands for, or why it has none.
+func printMapping(p *program, in *auth.Inspection) {
+	line := func(name string, values ...string) {
+		if text := strings.Join(values, ", "); text != "" {
+			fmt.Fprintf(p.stdout, "%-8s %s\n", name+":", printable(text))
+		}
+	}
+	if in.Provider != nil {
+		line("issuer", in.Provider.Issuer()+" (auth.providers)")
+		line("rules", strings.Trim(strings.ReplaceAll(fmt.Sprint(in.Mapping.Rules), " ", ", "), "[]"))
+	}
+	if in.ClaimsErr != nil {
+		line("claims", in.ClaimsErr.Error())
+		return
+	}
+	c := &in.Claims
+	line("kind", c.Kind)
+	line("user", c.User)
+	line("impl", c.Impl)
+	line("spec", c.Spec)
+	line("scope", "workspaces "+first(strings.Join(c.Workspaces, ", "), "(none)"))
+	line("roles", c.Roles...)
+	line("ignored", in.Mapping.Ignored...)
+}
+
+func indent(raw json.RawMessage) string {
+	var b bytes.Buffer
+	if json.Indent(&b, raw, "", "  ") != nil {
+		return "{}"
+	}
+	return b.String()
+}
