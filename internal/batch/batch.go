@@ -1,10 +1,11 @@
 // Package batch is a group commit: the writes that arrive during one flush form
-// the next one. It does not delay a write to wait for others.
+// the next one. It never delays a write that has the queue to itself.
 package batch
 
 import (
 	"context"
 	"sync"
+	"time"
 )
 
 // A group has up to MaxItems items, and no further one after maxBytes.
@@ -13,15 +14,33 @@ const (
 	maxBytes = 4 << 20
 )
 
+// maxPatience bounds the wait for a fuller group. A queue that was idle for
+// forgetAfter does not wait.
+const (
+	maxPatience = 5 * time.Millisecond
+	forgetAfter = 20 * time.Millisecond
+)
+
 // Queue groups items. Its methods are safe for concurrent use.
 type Queue[T any] struct {
 	// Flush writes a group. One call runs at a time.
 	Flush func([]T)
+	// Gather makes a group wait until it is as large as the last two were, up to this
+	// size. It waits at most as long as the last flush took. Without that, a burst
+	// splits into its first item and the rest. 0 disables it.
+	Gather int
 
 	mu      sync.Mutex
 	waiting []*entry[T] // one for each blocked caller
 	running bool
 	wg      sync.WaitGroup
+	want    int           // the size that full waits for
+	full    chan struct{} // closed when want items wait; nil unless run waits for it
+
+	// Only the running goroutine uses these.
+	sizes   [2]int // of the last groups
+	took    time.Duration
+	flushed time.Time
 }
 
 type entry[T any] struct {
@@ -43,6 +62,10 @@ func (q *Queue[T]) Do(ctx context.Context, key string, size int, item T) error {
 		q.running = true
 		q.wg.Go(q.run)
 	}
+	if q.full != nil && len(q.waiting) >= q.want {
+		close(q.full)
+		q.full = nil
+	}
 	q.mu.Unlock()
 	return <-e.done
 }
@@ -56,17 +79,41 @@ func (q *Queue[T]) run() {
 		for i, e := range group {
 			items[i] = e.item
 		}
+		began := time.Now()
 		q.Flush(items)
+		q.sizes, q.flushed = [2]int{len(group), q.sizes[0]}, time.Now()
+		q.took = q.flushed.Sub(began)
 		for _, e := range group {
 			e.done <- nil
 		}
 	}
 }
 
+// gather waits for a fuller group. It releases the lock meanwhile.
+func (q *Queue[T]) gather() {
+	if time.Since(q.flushed) > forgetAfter {
+		q.sizes = [2]int{}
+	}
+	if q.want = min(q.Gather, max(q.sizes[0], q.sizes[1])); len(q.waiting) == 0 || len(q.waiting) >= q.want {
+		return
+	}
+	full, timeout := make(chan struct{}), time.NewTimer(min(q.took, maxPatience))
+	defer timeout.Stop()
+	q.full = full
+	q.mu.Unlock()
+	select {
+	case <-full:
+	case <-timeout.C:
+	}
+	q.mu.Lock()
+	q.full = nil
+}
+
 // next takes the next group. After an empty one the goroutine must end.
 func (q *Queue[T]) next() (group []*entry[T]) {
 	q.mu.Lock()
 	defer q.mu.Unlock()
+	q.gather()
 	var later []*entry[T]
 	keys, bytes := make(map[string]bool, min(len(q.waiting), MaxItems)), 0
 	for _, e := range q.waiting {
