@@ -3,6 +3,7 @@ package session
 import (
 	"context"
 	"sync"
+	"time"
 
 	"github.com/aether-gateway/gateway/internal/task"
 	"github.com/aether-gateway/gateway/internal/wireerr"
@@ -88,7 +89,7 @@ func (s *exchange) concurrently(size int, isJob bool, do func(context.Context)) 
 		return wireerr.New(wireerr.RateLimited, "too many requests in flight; the limit is %d requests and %d bytes", maxConcurrent, maxConcurrentBytes).After(jobRetry)
 	}
 	s.to.hold()
-	s.m.wg.Go(func() {
+	s.m.spawn(func() {
 		defer c.leave(size)
 		defer s.to.release()
 		if !isJob {
@@ -110,6 +111,32 @@ func (s *exchange) concurrently(size int, isJob bool, do func(context.Context)) 
 		s.guard(func() { do(task.WithYield(ctx, func() func() { p.release(); return resume })) })
 	})
 	return nil
+}
+
+// spareFor is how long a goroutine waits for another request.
+const spareFor = 50 * time.Millisecond
+
+// spawn runs a request on a goroutine that has just finished one, or on a new one.
+// Growing the stack of a new goroutine takes a tenth of a call's CPU time.
+func (m *Manager) spawn(request func()) {
+	select {
+	case m.spare <- request:
+		return
+	default:
+	}
+	m.wg.Go(func() {
+		idle := time.NewTimer(spareFor)
+		defer idle.Stop()
+		for {
+			request()
+			idle.Reset(spareFor)
+			select {
+			case request = <-m.spare:
+			case <-idle.C:
+				return
+			}
+		}
+	})
 }
 
 // permits are those of one request, in the order in which all requests take them.
