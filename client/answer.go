@@ -218,7 +218,7 @@ func (a *Answer) Cancel(ctx context.Context) error {
 
 // operateCall applies an operation once. patient is as in [query].
 func (c *Client) operateCall(ctx context.Context, patient bool, op *aetherv1.TaskOperation) error {
-	op.OperationId = uuid.NewString()
+	op.OperationId, op.OmitTask = uuid.NewString(), true
 	_, err := c.persist(ctx, query{
 		frame: func(id string) *aetherv1.UpstreamMessage {
 			op := proto.CloneOf(op)

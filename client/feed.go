@@ -127,7 +127,8 @@ func (c *Client) subscribe(ctx context.Context, task string, after uint64, yield
 	_, err = c.persist(ctx, query{
 		frame: func(request string) *aetherv1.UpstreamMessage {
 			return &aetherv1.UpstreamMessage{Payload: &aetherv1.UpstreamMessage_SubscribeTaskEvents{SubscribeTaskEvents: &aetherv1.SubscribeTaskEvents{
-				RequestId: request, SubscriptionId: id, TaskId: task, AfterSeq: after, Until: aetherv1.SubscribeTaskEvents_UNTIL_WAITING, MaxBytes: feedBytes,
+				RequestId: request, SubscriptionId: id, TaskId: task, AfterSeq: after, Until: aetherv1.SubscribeTaskEvents_UNTIL_WAITING,
+				MaxBytes: feedBytes, OmitTask: true,
 			}}}
 		},
 		trying: func(on *link) { l = on }, idempotent: always, patient: true, extension: extensionCalls,

@@ -40,8 +40,10 @@ const minQueryBackoff, maxQueryBackoff = 100 * time.Millisecond, 2 * time.Second
 // an idempotent query after a lost connection, a store outage or throttling,
 // until ctx or the client ends.
 func (c *Client) persist(ctx context.Context, q query) (*aetherv1.DownstreamMessage, error) {
-	if e := checkFrame(q.frame("")); e != nil {
-		return nil, e
+	if _, down := c.connected(); down != nil { // a session checks the frame itself
+		if e := checkFrame(q.frame("")); e != nil {
+			return nil, e
+		}
 	}
 	pauses := backoff{least: minQueryBackoff, most: maxQueryBackoff}
 	var last *Error // of the try before

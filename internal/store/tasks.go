@@ -296,8 +296,9 @@ type TaskWrite struct {
 	// Done is false if the revision has changed, or if the id or the idempotency key
 	// of a new task exists, also from an earlier try of the same call.
 	Done bool
-	// Status is the task's last event after the write, if that is a status event.
-	Status TaskEvent
+	// Events are all events of a new task. After an update they are the last event, if
+	// that is a status event.
+	Events []TaskEvent
 	// Err is [ErrText] or [ErrRange] for an invalid task, which affects no other write.
 	Err error
 }

@@ -43,34 +43,6 @@ func (s *Service) sameCall(ctx context.Context, first, t *store.Task) *wireerr.E
 	return nil
 }
 
-// createAssigned stores a new call as assigned and delivers it, which saves a write.
-// tried is false unless the target is connected to this gateway and has room.
-func (s *Service) createAssigned(ctx context.Context, t store.Task) (stored store.Task, created, tried bool, err error) {
-	w := s.workers.find(t.Target)
-	if w == nil || !t.IsCall() || t.Grant.GrantID != "" {
-		return stored, false, false, nil
-	}
-	if !s.workers.adopted(w) {
-		return stored, false, false, nil
-	}
-	x := s.workers.reserve(w, offer{ID: t.ID, Mode: t.Mode, Call: true, New: true})
-	if x == nil {
-		return stored, false, false, nil
-	}
-	t.State = store.TaskQueued
-	if err = s.assign(&t, w); err == nil {
-		stored, created, err = s.Create(ctx, t)
-	}
-	if created {
-		s.stats.Assigned.Add(1)
-	}
-	s.workers.finish(w, x, created && s.deliverOrRequeue(ctx, &stored, w))
-	if err == nil && !created {
-		s.workers.unused(w, x)
-	}
-	return stored, created, true, err
-}
-
 // row returns the last revision that this gateway saw of a call that one of its
 // workers holds, or nil.
 func (ws *workers) row(id string) *store.Task {
@@ -129,8 +101,17 @@ func (w *Worker) allowAttempts(t *store.Task) {
 // endTurn notifies the worker that has a call's slot, if the call has left it at a
 // revision. The lock is held.
 func (ws *workers) endTurn(id string, rev int64) {
-	if w := ws.holders[id]; w != nil && !w.left && w.slots[id].rev <= rev && w.slots[id].call {
+	if w := ws.holders[id]; w != nil && !w.left && w.slots[id].rev <= rev && w.slots[id].call && !w.slots[id].reporting {
 		w.turnEnded(id, w.slots[id].row.Turn)
+	}
+}
+
+// report marks a worker's slot while the worker itself ends the call's turn.
+func (ws *workers) report(w *Worker, id string, reporting bool) {
+	ws.mu.Lock()
+	defer ws.mu.Unlock()
+	if x := w.slots[id]; x != nil {
+		x.reporting = reporting
 	}
 }
 

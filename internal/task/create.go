@@ -69,7 +69,7 @@ func (s *Service) createFor(ctx context.Context, c *Caller, r *aetherv1.CreateTa
 	if t.IsCall() {
 		s.events.Expect(c.Session, t.ID)
 	}
-	stored, created, assigned, failed := s.createAssigned(ctx, *t)
+	stored, created, assigned, failed := s.createAssigned(ctx, t)
 	if !assigned {
 		stored, created, failed = s.Create(ctx, *t)
 	}
@@ -191,11 +191,15 @@ func (s *Service) draft(c *Caller, r *aetherv1.CreateTaskRequest) (*store.Task, 
 	bad := func(format string, args ...any) (*store.Task, address.Address, *wireerr.Error) {
 		return nil, address.Address{}, wireerr.New(wireerr.InvalidArgument, format, args...)
 	}
-	for name, text := range map[string]string{
-		"task_type": r.GetTaskType(), "context_id": r.GetContextId(), "idempotency_key": r.GetIdempotencyKey(),
-		"correlation_id": r.GetCorrelationId(), "root_task_id": r.GetRootTaskId(), "target_implementation": r.GetTargetImplementation(),
+	for _, field := range [...][2]string{
+		{"task_type", r.GetTaskType()},
+		{"context_id", r.GetContextId()},
+		{"idempotency_key", r.GetIdempotencyKey()},
+		{"correlation_id", r.GetCorrelationId()},
+		{"root_task_id", r.GetRootTaskId()},
+		{"target_implementation", r.GetTargetImplementation()},
 	} {
-		if len(text) > maxText {
+		if name, text := field[0], field[1]; len(text) > maxText {
 			return bad("%s has %d bytes; the limit is %d", name, len(text), maxText)
 		}
 	}

@@ -41,10 +41,10 @@ func (s *Service) publish(before *store.Task, w *store.TaskWrite) {
 	s.subs.dispatch(&c)
 	switch {
 	case before != nil && !c.storesEvent():
-	case w.Status.Seq > 0:
+	case len(w.Events) > 0:
 		row := *after
 		row.Payload = nil
-		s.events.Changed(&row, w.Status)
+		s.events.Changed(&row, w.Events)
 	default:
 		s.events.Wake(c.ID)
 	}

@@ -137,6 +137,7 @@ func (s *Service) deliver(ctx context.Context, t *store.Task, w *Worker, inherit
 		s.troubled("reading the input of a call failed", err)
 		return false
 	}
+	s.workers.sending(w, t.ID)
 	return w.Deliver != nil && w.Deliver(&aetherv1.DownstreamMessage{Payload: &aetherv1.DownstreamMessage_TaskAssignment{TaskAssignment: a}})
 }
 

@@ -39,7 +39,9 @@ func (s *Service) Operate(ctx context.Context, c *Caller, op *aetherv1.TaskOpera
 		s.refused(c, "task "+opName(op.GetOp()), op.GetTaskId(), err)
 		return answer
 	}
-	answer.Success, answer.Task, answer.Message = true, s.Info(t), "the task is "+words(t.State)
+	if answer.Success = true; !op.GetOmitTask() {
+		answer.Task, answer.Message = s.Info(t), "the task is "+words(t.State)
+	}
 	return answer
 }
 
@@ -79,6 +81,11 @@ func (s *Service) operate(ctx context.Context, c *Caller, op *aetherv1.TaskOpera
 	}
 	if op.GetOp() == aetherv1.TaskOperation_OP_TYPE_CLAIM {
 		return s.claim(ctx, c, op)
+	}
+	s.awaitStored(ctx, c, op.GetTaskId(), nil)
+	if c.Worker != nil && op.GetTurn() != 0 && op.GetOp() == aetherv1.TaskOperation_OP_TYPE_COMPLETE {
+		s.workers.report(c.Worker, op.GetTaskId(), true)
+		defer s.workers.report(c.Worker, op.GetTaskId(), false)
 	}
 	var wait *Wait
 	if op.GetOp() == aetherv1.TaskOperation_OP_TYPE_WAIT_FOR {
@@ -241,7 +248,7 @@ func missed(list, identity string) string {
 // claim lets a worker take a task: one that waits in its pool or for it, or says
 // that it is at work on one that it was handed. Of several one wins.
 func (s *Service) claim(ctx context.Context, c *Caller, op *aetherv1.TaskOperation) (*store.Task, *wireerr.Error) {
-	return s.change(ctx, op.GetTaskId(), s.once(c, op, func(t *store.Task) error {
+	decide := s.once(c, op, func(t *store.Task) error {
 		if s.roles(c, t) == 0 && !s.claimable(c, t) {
 			return noTask()
 		}
@@ -271,7 +278,11 @@ func (s *Service) claim(ctx context.Context, c *Caller, op *aetherv1.TaskOperati
 		t.AssignedTo, t.Wait = c.Identity, ""
 		s.hold(t, c)
 		return nil
-	}))
+	})
+	if t := s.awaitStored(ctx, c, op.GetTaskId(), decide); t != nil {
+		return t, nil
+	}
+	return s.change(ctx, op.GetTaskId(), decide)
 }
 
 // hold makes the caller's session the holder of a task, and its process the one

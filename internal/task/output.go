@@ -106,7 +106,7 @@ func (s *Service) eventsOf(ctx context.Context, c *Caller, op *aetherv1.TaskOper
 func (s *Service) SubscribeEvents(ctx context.Context, c *Caller, r *aetherv1.SubscribeTaskEvents, sink taskevent.Sink) (*aetherv1.SubscribeTaskEventsResponse, *wireerr.Error) {
 	allowed := func(t *store.Task) bool { return s.roles(c, t) != 0 }
 	if t, last := s.events.SubscribeExpected(c.Session, r, sink, allowed); t != nil {
-		return &aetherv1.SubscribeTaskEventsResponse{RequestId: r.GetRequestId(), Task: s.Info(t), LastSeq: uint64(last)}, nil
+		return s.subscribed(r, t, last), nil
 	}
 	t, rejected := s.visible(ctx, c, r.GetTaskId())
 	if rejected != nil {
@@ -119,7 +119,15 @@ func (s *Service) SubscribeEvents(ctx context.Context, c *Caller, r *aetherv1.Su
 	if err := s.events.Subscribe(c.Session, r, last, sink, allowed); err != nil {
 		return nil, err
 	}
-	return &aetherv1.SubscribeTaskEventsResponse{RequestId: r.GetRequestId(), Task: s.Info(t), LastSeq: uint64(last.Seq)}, nil
+	return s.subscribed(r, t, last.Seq), nil
+}
+
+func (s *Service) subscribed(r *aetherv1.SubscribeTaskEvents, t *store.Task, last int64) *aetherv1.SubscribeTaskEventsResponse {
+	response := &aetherv1.SubscribeTaskEventsResponse{RequestId: r.GetRequestId(), LastSeq: uint64(last)}
+	if !r.GetOmitTask() {
+		response.Task = s.Info(t)
+	}
+	return response
 }
 
 // UnsubscribeEvents ends a subscription of [Service.SubscribeEvents].

@@ -6,6 +6,9 @@ import (
 	"github.com/aether-gateway/gateway/internal/store"
 )
 
+// gatherSaves is the group size beyond which a statement's fixed cost matters little.
+const gatherSaves = 12
+
 type yieldKey struct{}
 
 // WithYield returns a context for a request that holds a permit to use the store.
@@ -13,6 +16,14 @@ type yieldKey struct{}
 // resume before the request continues.
 func WithYield(ctx context.Context, yield func() (resume func())) context.Context {
 	return context.WithValue(ctx, yieldKey{}, yield)
+}
+
+// yield gives up the permit of a context from [WithYield], if it has one.
+func yield(ctx context.Context) (resume func()) {
+	if release, ok := ctx.Value(yieldKey{}).(func() func()); ok {
+		return release()
+	}
+	return func() {}
 }
 
 // save creates or updates a task. Calls share a statement. Other tasks do not: their
@@ -24,7 +35,7 @@ func (s *Service) save(ctx context.Context, t store.Task, create bool) (w *store
 		if err := s.saveTogether(ctx, w); err != nil || w.Done || !create {
 			return w, err
 		}
-		w.Status = store.TaskEvent{} // CreateTask finds the task that has the key
+		w.Events = nil // CreateTask finds the task that has the key
 	}
 	if create {
 		w.Task, w.Done, err = s.o.Store.CreateTask(ctx, t)
@@ -35,10 +46,12 @@ func (s *Service) save(ctx context.Context, t store.Task, create bool) (w *store
 }
 
 func (s *Service) saveTogether(ctx context.Context, w *store.TaskWrite) error {
-	if yield, ok := ctx.Value(yieldKey{}).(func() func()); ok {
-		defer yield()()
+	defer yield(ctx)()
+	q := &s.updates
+	if w.Create {
+		q = &s.creates
 	}
-	if err := s.saves.Do(ctx, w.Task.ID, len(w.Task.Payload)+len(w.Task.Spec)+len(w.Task.Reason), w); err != nil {
+	if err := q.Do(ctx, w.Task.ID, len(w.Task.Payload)+len(w.Task.Spec)+len(w.Task.Reason), w); err != nil {
 		return err
 	}
 	return w.Err

@@ -119,6 +119,9 @@ type Options struct {
 	MaxOpen int
 	// Sweep is how often one gateway looks for what is due; default 1 s.
 	Sweep time.Duration
+	// ClaimWait is how long a new call waits for the claim of a prompt worker, so that
+	// one write stores both; default 20 ms.
+	ClaimWait time.Duration
 }
 
 func (o Options) withDefaults() Options {
@@ -131,6 +134,7 @@ func (o Options) withDefaults() Options {
 	setDefault(&o.Retention, 7*24*time.Hour, o.Retention <= 0)
 	setDefault(&o.MaxOpen, 100_000, o.MaxOpen <= 0)
 	setDefault(&o.Sweep, time.Second, o.Sweep <= 0)
+	setDefault(&o.ClaimWait, 20*time.Millisecond, o.ClaimWait <= 0)
 	return o
 }
 
@@ -152,7 +156,8 @@ type Service struct {
 	parts  atomic.Pointer[parts]
 
 	events  *taskevent.Log
-	saves   batch.Queue[*store.TaskWrite]
+	creates batch.Queue[*store.TaskWrite]
+	updates batch.Queue[*store.TaskWrite]
 	ended   ended
 	workers workers
 	chores  chores
@@ -172,7 +177,8 @@ func New(o Options) *Service {
 	s.parts.Store(&parts{s.o.Starter, s.o.Grants})
 	s.uptime.since = s.o.Now()
 	s.events = taskevent.New(taskevent.Options{Store: o.Store, Presence: o.Presence, StorageLeft: o.StorageLeft, Logger: s.o.Logger, Now: s.o.Now})
-	s.saves.Flush = s.flushSaves
+	s.creates.Flush, s.creates.Gather = s.flushSaves, gatherSaves
+	s.updates.Flush, s.updates.Gather = s.flushSaves, gatherSaves
 	s.workers.init()
 	s.chores.init(s)
 	s.subs.init()
@@ -218,7 +224,8 @@ func (s *Service) Close() {
 	s.chores.close()
 	s.events.Close()
 	s.wg.Wait()
-	s.saves.Wait()
+	s.creates.Wait()
+	s.updates.Wait()
 	ctx, cancel := context.WithTimeout(context.Background(), storeTimeout)
 	defer cancel()
 	s.writeBeats(ctx)
@@ -316,13 +323,12 @@ func (s *Service) update(ctx context.Context, before *store.Task, after store.Ta
 // errBusy is the end of a change that always came second.
 var errBusy = errors.New("task: too many concurrent updates")
 
-// Create stores a task, with its id and times; of an idempotent one, or a launch
-// that is active, the one that is there is returned.
-func (s *Service) Create(ctx context.Context, t store.Task) (store.Task, bool, error) {
+// initialise gives a new task its id, times and defaults.
+func (s *Service) initialise(t *store.Task) error {
 	if t.ID == "" {
 		id, err := uuid.NewV7()
 		if err != nil {
-			return store.Task{}, false, err
+			return err
 		}
 		t.ID = id.String()
 	}
@@ -339,6 +345,15 @@ func (s *Service) Create(ctx context.Context, t store.Task) (store.Task, bool, e
 	}
 	t.MaxAttempts, t.Attempt = max(t.MaxAttempts, 1), max(t.Attempt, 1)
 	t.Told = 1 // a creator knows of the creation
+	return nil
+}
+
+// Create stores a task, with its id and times; of an idempotent one, or a launch
+// that is active, the one that is there is returned.
+func (s *Service) Create(ctx context.Context, t store.Task) (store.Task, bool, error) {
+	if err := s.initialise(&t); err != nil {
+		return store.Task{}, false, err
+	}
 	w, err := s.save(ctx, t, true)
 	if err == nil && w.Done {
 		s.stats.Created.Add(1)

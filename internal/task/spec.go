@@ -49,7 +49,7 @@ func (s *Spec) Encode() string {
 // DecodeSpec reads what Encode has written.
 func DecodeSpec(text string) (*Spec, error) {
 	s := &Spec{}
-	if text == "" {
+	if text == "" || text == "{}" {
 		return s, nil
 	}
 	if err := json.Unmarshal([]byte(text), s); err != nil {

@@ -43,6 +43,7 @@ type Worker struct {
 
 	s            *Service
 	callAttempts atomic.Int32 // ServeCalls.max_attempts
+	prompt       atomic.Bool  // its last claim of a call arrived within ClaimWait
 	// The workers' lock guards the rest.
 	slots   map[string]*slot // by task id; bounded by the open tasks of workspaces
 	tasks   capacity         // its limit is MaxTasks
@@ -73,7 +74,10 @@ type slot struct {
 	rev           int64       // the last revision seen; 0: reserved, not yet stored
 	stamp         uint64      // workers.clock when rev was set
 	row           *store.Task // of a call: the last revision seen, without payload; read-only
+	unstored      *unstored   // of a call that is delivered but not yet stored
+	sent          time.Time   // when the worker got the call's assignment
 	call          bool        // the task is a call
+	reporting     bool        // the worker is ending its turn, so the response replaces TurnEnded
 	counts        bool        // against the worker's limit
 	busy          bool        // a goroutine is assigning or adopting the task
 	announced     bool        // the session got the assignment, or needs none

@@ -29,18 +29,18 @@ func (l *Log) Expect(session, id string) {
 	}
 }
 
-// Changed passes the status event of a change that this gateway has stored to the
+// Changed passes the status events of a change that this gateway has stored to the
 // task's subscribers. It keeps t, which has no payload. It does not block.
-func (l *Log) Changed(t *store.Task, status store.TaskEvent) {
+func (l *Log) Changed(t *store.Task, events []store.TaskEvent) {
 	h := &l.hub
 	h.mu.Lock()
 	defer h.mu.Unlock()
-	if e := h.expected[t.ID]; e != nil && status.Seq == int64(len(e.events))+1 && status.Seq <= maxFresh {
-		e.task, e.events = t, append(e.events, status)
+	if e := h.expected[t.ID]; e != nil && events[0].Seq == int64(len(e.events))+1 && len(e.events)+len(events) <= maxFresh {
+		e.task, e.events = t, append(e.events, events...)
 	} else {
 		delete(h.expected, t.ID)
 	}
-	h.pass([]store.TaskEvent{status})
+	h.pass(events)
 }
 
 // SubscribeExpected is [Log.Subscribe] for the first subscription to a call that

@@ -32,7 +32,9 @@
 //  2. Gets a TaskAssignment with call and turn. It drops one whose task_id and turn it already
 //     holds. One with a higher turn replaces the turn that it holds.
 //  3. Sends TaskOperation CLAIM with the turn, and runs the handler only after a success. It
-//     returns an assignment that it will not run with REJECT and the turn, at no cost.
+//     returns an assignment that it will not run with REJECT and the turn, at no cost. An
+//     assignment can precede the call's first write. If that write fails, or finds the call's
+//     idempotency key, the CLAIM fails with ERR_NOT_FOUND.
 //  4. Sends output with AppendTaskEvents: the first at once, later output at most every 50 ms,
 //     with adjacent TEXT of one name joined. It keeps one request in flight per task.
 //  5. Waits for that request, and ends the turn with TaskOperation COMPLETE, FAIL or WAIT_FOR
@@ -515,7 +517,9 @@ type SubscribeTaskEvents struct {
 	// of events. The client subscribes again when it has consumed them. 0 means no limit.
 	MaxBytes uint64 `protobuf:"varint,6,opt,name=max_bytes,json=maxBytes,proto3" json:"max_bytes,omitempty"`
 	// Omits TEXT and DATA events, which leaves holes in seq.
-	SkipOutput    bool `protobuf:"varint,7,opt,name=skip_output,json=skipOutput,proto3" json:"skip_output,omitempty"`
+	SkipOutput bool `protobuf:"varint,7,opt,name=skip_output,json=skipOutput,proto3" json:"skip_output,omitempty"`
+	// The response has no task.
+	OmitTask      bool `protobuf:"varint,8,opt,name=omit_task,json=omitTask,proto3" json:"omit_task,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -595,6 +599,13 @@ func (x *SubscribeTaskEvents) GetMaxBytes() uint64 {
 func (x *SubscribeTaskEvents) GetSkipOutput() bool {
 	if x != nil {
 		return x.SkipOutput
+	}
+	return false
+}
+
+func (x *SubscribeTaskEvents) GetOmitTask() bool {
+	if x != nil {
+		return x.OmitTask
 	}
 	return false
 }
@@ -1069,7 +1080,7 @@ const file_aether_v1_call_proto_rawDesc = "" +
 	"\x18AppendTaskEventsResponse\x12\x1d\n" +
 	"\n" +
 	"request_id\x18\x01 \x01(\tR\trequestId\x12\x19\n" +
-	"\blast_seq\x18\x02 \x01(\x04R\alastSeq\"\xd2\x02\n" +
+	"\blast_seq\x18\x02 \x01(\x04R\alastSeq\"\xef\x02\n" +
 	"\x13SubscribeTaskEvents\x12\x1d\n" +
 	"\n" +
 	"request_id\x18\x01 \x01(\tR\trequestId\x12'\n" +
@@ -1079,7 +1090,8 @@ const file_aether_v1_call_proto_rawDesc = "" +
 	"\x05until\x18\x05 \x01(\x0e2$.aether.v1.SubscribeTaskEvents.UntilR\x05until\x12\x1b\n" +
 	"\tmax_bytes\x18\x06 \x01(\x04R\bmaxBytes\x12\x1f\n" +
 	"\vskip_output\x18\a \x01(\bR\n" +
-	"skipOutput\"C\n" +
+	"skipOutput\x12\x1b\n" +
+	"\tomit_task\x18\b \x01(\bR\bomitTask\"C\n" +
 	"\x05Until\x12\x15\n" +
 	"\x11UNTIL_UNSPECIFIED\x10\x00\x12\x11\n" +
 	"\rUNTIL_WAITING\x10\x01\x12\x10\n" +

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/google/go-cmp/cmp"
+	"github.com/google/go-cmp/cmp/cmpopts"
 
 	"github.com/aether-gateway/gateway/internal/store"
 )
@@ -199,6 +200,8 @@ func savedTasksHaveTheirOwnResults(t *testing.T, b *bench) {
 	b.createTask(task(0, "current"), task(0, "stale"), task(0, "writing"))
 	stale, invalid := running("stale"), task(0, "invalid")
 	invalid.Type = "\x00"
+	claimed := task(0, "claimed")
+	claimed.Owner, claimed.State = "owner", store.TaskRunning
 	b.change("stale", func(t *store.Task) { t.State = store.TaskCancelled })
 	b.appendEvents(b.following("writing", "text"))
 	writes := []*store.TaskWrite{
@@ -208,6 +211,7 @@ func savedTasksHaveTheirOwnResults(t *testing.T, b *bench) {
 		{Task: running("current")},
 		{Task: stale},
 		{Task: b.task("writing")},
+		{Task: claimed, Create: true},
 	}
 	if err := b.s.SaveTasks(ctx, writes); err != nil {
 		t.Fatal(err)
@@ -218,13 +222,26 @@ func savedTasksHaveTheirOwnResults(t *testing.T, b *bench) {
 			got = append(got, fmt.Sprint("invalid: ", errors.Is(w.Err, store.ErrText)))
 			continue
 		}
-		got = append(got, fmt.Sprintf("%d %s %s", w.Status.Seq, w.Status.Name, w.Status.Data))
+		var events []string
+		for _, e := range w.Events {
+			events = append(events, fmt.Sprintf("%d %s %s", e.Seq, e.Name, e.Data))
+		}
+		got = append(got, strings.Join(events, ", "))
+		if w.Create {
+			pages, err := b.s.ReadTaskEvents(ctx, []store.TaskCursor{{TaskID: w.Task.ID}}, 10, 1000)
+			if err != nil {
+				t.Fatal(err)
+			}
+			if diff := cmp.Diff(pages[0].Events, w.Events, cmpopts.EquateEmpty()); diff != "" {
+				t.Error(diff)
+			}
+		}
 		w.Task.Payload = nil
 		if diff := cmp.Diff(b.task(w.Task.ID), w.Task); diff != "" {
 			t.Error(diff)
 		}
 	}
-	if want := []string{"1 queued ", "invalid: false", "invalid: true", "2 running why", "invalid: false", "0  "}; !slices.Equal(got, want) {
+	if want := []string{"1 queued ", "invalid: false", "invalid: true", "2 running why", "invalid: false", "", "1 queued , 2 running "}; !slices.Equal(got, want) {
 		t.Errorf("the results are %q, want %q", got, want)
 	}
 	if payload, err := b.s.TaskPayload(ctx, "new"); string(payload) != "\x00payload" || err != nil {

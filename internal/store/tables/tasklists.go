@@ -157,6 +157,10 @@ func newTaskQuery(f *store.TaskFilter) (*taskQuery, error) {
 	if f.NoCalls {
 		q.where = append(q.where, "owner = ''")
 	}
+	if f.RootID != "" {
+		root := q.arg(f.RootID)
+		q.where = append(q.where, "(id = "+root+" or root_id = "+root+" and root_id <> id)")
+	}
 	if f.ContextID != "" {
 		q.where = append(q.where, "context_id <> ''")
 	}

@@ -1,6 +1,7 @@
 package tables
 
 import (
+	"cmp"
 	"context"
 	"maps"
 	"math"
@@ -28,9 +29,9 @@ const (
 	selectPayload = `select payload from tasks where id = $1`
 	selectTask    = selectTasks + `where id = $1`
 	selectByToken = selectTasks + `where token_hash = $1 and token_hash <> ''`
-	selectByKey   = selectTasks + `where creator = $1 and workspace = $2 and idempotency_key = $3 and idempotency_key <> ''`
-	selectByOwner = selectTasks + `where owner = $1 and workspace = $2 and idempotency_key = $3 and owner <> '' and idempotency_key <> ''`
-	selectLaunch  = selectTasks + `where launch = $1 and launch <> '' and ended_at = 0`
+	selectByKey   = selectTasks + `where (case when owner = '' then creator else owner end) = $1 and workspace = $2
+		and idempotency_key = $3 and idempotency_key <> ''`
+	selectLaunch = selectTasks + `where launch = $1 and launch <> '' and ended_at = 0`
 
 	insertTaskInto   = `insert into tasks (` + fixedColumns + `, ` + movingColumns + `, heartbeat_at, payload) `
 	insertTaskValues = `$1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14, $15, $16, $17, $18, $19, $20, $21, $22, $23, $24, $25,
@@ -202,10 +203,7 @@ func (t *Tables) standsFor(ctx context.Context, task *store.Task) (found store.T
 		if found, ok, err = readTask(r, selectTask, task.ID); err != nil || ok {
 			return err
 		}
-		if found, ok, err = readTask(r, selectByKey, task.Creator, task.Workspace, task.IdempotencyKey); err != nil || ok {
-			return err
-		}
-		if found, ok, err = readTask(r, selectByOwner, task.Owner, task.Workspace, task.IdempotencyKey); err != nil || ok {
+		if found, ok, err = readTask(r, selectByKey, cmp.Or(task.Owner, task.Creator), task.Workspace, task.IdempotencyKey); err != nil || ok {
 			return err
 		}
 		found, ok, err = readTask(r, selectLaunch, task.Launch)

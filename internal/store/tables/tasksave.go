@@ -87,7 +87,7 @@ func (t *Tables) SaveTasks(ctx context.Context, writes []*store.TaskWrite) error
 	writes = slices.SortedFunc(slices.Values(writes), func(a, b *store.TaskWrite) int { return strings.Compare(a.Task.ID, b.Task.ID) })
 	step, by := uuid.NewString(), make(map[string]*store.TaskWrite, len(writes))
 	var inserts, updates [][]any
-	var ids []string
+	var updated []string
 	for _, w := range writes {
 		if w.Err = checkTask(&w.Task); w.Err != nil {
 			continue
@@ -97,9 +97,9 @@ func (t *Tables) SaveTasks(ctx context.Context, writes []*store.TaskWrite) error
 			inserts = append(inserts, insertArgs(&w.Task, step))
 		} else {
 			w.Task = rounded(w.Task)
-			updates = append(updates, updateArgs(&w.Task, step))
+			updates, updated = append(updates, updateArgs(&w.Task, step)), append(updated, w.Task.ID)
 		}
-		by[w.Task.ID], ids = w, append(ids, w.Task.ID)
+		by[w.Task.ID] = w
 	}
 	done := func(scan Scan) error {
 		var id string
@@ -112,23 +112,46 @@ func (t *Tables) SaveTasks(ctx context.Context, writes []*store.TaskWrite) error
 	status := func(scan Scan) error {
 		e, err := scanEvent(scan)
 		if err == nil {
-			by[e.TaskID].Status = e
+			by[e.TaskID].Events = []store.TaskEvent{e}
 		}
 		return err
 	}
 	err := t.db.Write(ctx, "save tasks", func(w Writer) error {
 		for _, x := range by {
-			x.Done, x.Status = false, store.TaskEvent{}
+			x.Done, x.Events = false, nil
 		}
 		return w.Pipeline(
 			Step{insertTasks, len(inserts), done, transpose(inserts)},
 			Step{updateTasks, len(updates), done, transpose(updates)},
-			Step{lastStatuses, len(ids), status, []any{ids}})
+			Step{lastStatuses, len(updated), status, []any{updated}})
 	})
 	for _, w := range by {
-		if w.Done = w.Done && err == nil; w.Done && !w.Create {
+		switch w.Done = w.Done && err == nil; {
+		case w.Done && w.Create:
+			w.Events = firstEvents(&w.Task)
+		case w.Done:
 			w.Task.Rev++
 		}
 	}
 	return err
+}
+
+// firstEvents are the events that the schema's trigger stores for a new task. It returns
+// nil for the states in which no call is created.
+func firstEvents(t *store.Task) []store.TaskEvent {
+	const eventBytes = 64
+	queued := store.TaskEvent{
+		TaskID: t.ID, Seq: 1, Attempt: t.Attempt, Kind: store.EventStatus, Name: string(store.TaskQueued),
+		Data: []byte(t.Reason), At: t.ChangedAt, Bytes: int64(eventBytes + len(t.Reason)),
+	}
+	switch {
+	case !t.PausedAt.IsZero():
+	case t.State == store.TaskQueued, t.State == store.TaskAssigned:
+		return []store.TaskEvent{queued}
+	case t.State == store.TaskRunning && t.IsCall():
+		running := queued
+		running.Seq, running.Name, running.Data, running.Bytes = 2, string(t.State), []byte{}, queued.Bytes+eventBytes
+		return []store.TaskEvent{queued, running}
+	}
+	return nil
 }

@@ -14,7 +14,7 @@ _sym_db = _symbol_database.Default()
 from aether.proto import task_pb2 as aether_dot_v1_dot_task__pb2
 
 
-DESCRIPTOR = _descriptor_pool.Default().AddSerializedFile(b'\n\x14\x61\x65ther/v1/call.proto\x12\taether.v1\x1a\x14\x61\x65ther/v1/task.proto\"K\n\nServeCalls\x12\x12\n\nrequest_id\x18\x01 \x01(\t\x12\x13\n\x0b\x63oncurrency\x18\x02 \x01(\r\x12\x14\n\x0cmax_attempts\x18\x03 \x01(\r\"(\n\x12ServeCallsResponse\x12\x12\n\nrequest_id\x18\x01 \x01(\t\"*\n\tTurnEnded\x12\x0f\n\x07task_id\x18\x01 \x01(\t\x12\x0c\n\x04turn\x18\x02 \x01(\x04\"}\n\x10\x41ppendTaskEvents\x12\x12\n\nrequest_id\x18\x01 \x01(\t\x12\x0f\n\x07task_id\x18\x02 \x01(\t\x12\x0c\n\x04turn\x18\x03 \x01(\x04\x12\x0e\n\x06offset\x18\x04 \x01(\x04\x12&\n\x06\x65vents\x18\x05 \x03(\x0b\x32\x16.aether.v1.StoredEvent\"@\n\x18\x41ppendTaskEventsResponse\x12\x12\n\nrequest_id\x18\x01 \x01(\t\x12\x10\n\x08last_seq\x18\x02 \x01(\x04\"\x88\x02\n\x13SubscribeTaskEvents\x12\x12\n\nrequest_id\x18\x01 \x01(\t\x12\x17\n\x0fsubscription_id\x18\x02 \x01(\t\x12\x0f\n\x07task_id\x18\x03 \x01(\t\x12\x11\n\tafter_seq\x18\x04 \x01(\x04\x12\x33\n\x05until\x18\x05 \x01(\x0e\x32$.aether.v1.SubscribeTaskEvents.Until\x12\x11\n\tmax_bytes\x18\x06 \x01(\x04\x12\x13\n\x0bskip_output\x18\x07 \x01(\x08\"C\n\x05Until\x12\x15\n\x11UNTIL_UNSPECIFIED\x10\x00\x12\x11\n\rUNTIL_WAITING\x10\x01\x12\x10\n\x0cUNTIL_STORED\x10\x02\"f\n\x1bSubscribeTaskEventsResponse\x12\x12\n\nrequest_id\x18\x01 \x01(\t\x12!\n\x04task\x18\x02 \x01(\x0b\x32\x13.aether.v1.TaskInfo\x12\x10\n\x08last_seq\x18\x03 \x01(\x04\"0\n\x15UnsubscribeTaskEvents\x12\x17\n\x0fsubscription_id\x18\x01 \x01(\t\"\xce\x02\n\x0eTaskEventBatch\x12\x17\n\x0fsubscription_id\x18\x01 \x01(\t\x12\x0f\n\x07task_id\x18\x02 \x01(\t\x12&\n\x06\x65vents\x18\x03 \x03(\x0b\x32\x16.aether.v1.StoredEvent\x12*\n\x03\x65nd\x18\x04 \x01(\x0e\x32\x1d.aether.v1.TaskEventBatch.End\x12&\n\x06status\x18\x05 \x01(\x0b\x32\x16.aether.v1.StoredEvent\x12\x12\n\nerror_code\x18\x06 \x01(\t\x12\x15\n\rerror_message\x18\x07 \x01(\t\"k\n\x03\x45nd\x12\x13\n\x0f\x45ND_UNSPECIFIED\x10\x00\x12\x10\n\x0c\x45ND_TERMINAL\x10\x01\x12\x0f\n\x0b\x45ND_WAITING\x10\x02\x12\x0e\n\nEND_STORED\x10\x03\x12\r\n\tEND_LIMIT\x10\x04\x12\r\n\tEND_ERROR\x10\x05\"\x82\x01\n\x11\x43onversationQuery\x12\x12\n\nrequest_id\x18\x01 \x01(\t\x12\x12\n\ncontext_id\x18\x02 \x01(\t\x12\x11\n\tworkspace\x18\x03 \x01(\t\x12\x0f\n\x07task_id\x18\x04 \x01(\t\x12\r\n\x05limit\x18\x05 \x01(\r\x12\x12\n\npage_token\x18\x06 \x01(\t\"r\n\x14\x43onversationResponse\x12\x12\n\nrequest_id\x18\x01 \x01(\t\x12-\n\x07\x65ntries\x18\x02 \x03(\x0b\x32\x1c.aether.v1.ConversationEntry\x12\x17\n\x0fnext_page_token\x18\x03 \x01(\t\"\xac\x01\n\x11\x43onversationEntry\x12!\n\x04task\x18\x01 \x01(\x0b\x32\x13.aether.v1.TaskInfo\x12\'\n\x07request\x18\x02 \x01(\x0b\x32\x16.aether.v1.StoredEvent\x12&\n\x06\x65vents\x18\x03 \x03(\x0b\x32\x16.aether.v1.StoredEvent\x12\x10\n\x08last_seq\x18\x04 \x01(\x04\x12\x11\n\ttruncated\x18\x05 \x01(\x08\x42:Z8github.com/aether-gateway/gateway/gen/aether/v1;aetherv1b\x06proto3')
+DESCRIPTOR = _descriptor_pool.Default().AddSerializedFile(b'\n\x14\x61\x65ther/v1/call.proto\x12\taether.v1\x1a\x14\x61\x65ther/v1/task.proto\"K\n\nServeCalls\x12\x12\n\nrequest_id\x18\x01 \x01(\t\x12\x13\n\x0b\x63oncurrency\x18\x02 \x01(\r\x12\x14\n\x0cmax_attempts\x18\x03 \x01(\r\"(\n\x12ServeCallsResponse\x12\x12\n\nrequest_id\x18\x01 \x01(\t\"*\n\tTurnEnded\x12\x0f\n\x07task_id\x18\x01 \x01(\t\x12\x0c\n\x04turn\x18\x02 \x01(\x04\"}\n\x10\x41ppendTaskEvents\x12\x12\n\nrequest_id\x18\x01 \x01(\t\x12\x0f\n\x07task_id\x18\x02 \x01(\t\x12\x0c\n\x04turn\x18\x03 \x01(\x04\x12\x0e\n\x06offset\x18\x04 \x01(\x04\x12&\n\x06\x65vents\x18\x05 \x03(\x0b\x32\x16.aether.v1.StoredEvent\"@\n\x18\x41ppendTaskEventsResponse\x12\x12\n\nrequest_id\x18\x01 \x01(\t\x12\x10\n\x08last_seq\x18\x02 \x01(\x04\"\x9b\x02\n\x13SubscribeTaskEvents\x12\x12\n\nrequest_id\x18\x01 \x01(\t\x12\x17\n\x0fsubscription_id\x18\x02 \x01(\t\x12\x0f\n\x07task_id\x18\x03 \x01(\t\x12\x11\n\tafter_seq\x18\x04 \x01(\x04\x12\x33\n\x05until\x18\x05 \x01(\x0e\x32$.aether.v1.SubscribeTaskEvents.Until\x12\x11\n\tmax_bytes\x18\x06 \x01(\x04\x12\x13\n\x0bskip_output\x18\x07 \x01(\x08\x12\x11\n\tomit_task\x18\x08 \x01(\x08\"C\n\x05Until\x12\x15\n\x11UNTIL_UNSPECIFIED\x10\x00\x12\x11\n\rUNTIL_WAITING\x10\x01\x12\x10\n\x0cUNTIL_STORED\x10\x02\"f\n\x1bSubscribeTaskEventsResponse\x12\x12\n\nrequest_id\x18\x01 \x01(\t\x12!\n\x04task\x18\x02 \x01(\x0b\x32\x13.aether.v1.TaskInfo\x12\x10\n\x08last_seq\x18\x03 \x01(\x04\"0\n\x15UnsubscribeTaskEvents\x12\x17\n\x0fsubscription_id\x18\x01 \x01(\t\"\xce\x02\n\x0eTaskEventBatch\x12\x17\n\x0fsubscription_id\x18\x01 \x01(\t\x12\x0f\n\x07task_id\x18\x02 \x01(\t\x12&\n\x06\x65vents\x18\x03 \x03(\x0b\x32\x16.aether.v1.StoredEvent\x12*\n\x03\x65nd\x18\x04 \x01(\x0e\x32\x1d.aether.v1.TaskEventBatch.End\x12&\n\x06status\x18\x05 \x01(\x0b\x32\x16.aether.v1.StoredEvent\x12\x12\n\nerror_code\x18\x06 \x01(\t\x12\x15\n\rerror_message\x18\x07 \x01(\t\"k\n\x03\x45nd\x12\x13\n\x0f\x45ND_UNSPECIFIED\x10\x00\x12\x10\n\x0c\x45ND_TERMINAL\x10\x01\x12\x0f\n\x0b\x45ND_WAITING\x10\x02\x12\x0e\n\nEND_STORED\x10\x03\x12\r\n\tEND_LIMIT\x10\x04\x12\r\n\tEND_ERROR\x10\x05\"\x82\x01\n\x11\x43onversationQuery\x12\x12\n\nrequest_id\x18\x01 \x01(\t\x12\x12\n\ncontext_id\x18\x02 \x01(\t\x12\x11\n\tworkspace\x18\x03 \x01(\t\x12\x0f\n\x07task_id\x18\x04 \x01(\t\x12\r\n\x05limit\x18\x05 \x01(\r\x12\x12\n\npage_token\x18\x06 \x01(\t\"r\n\x14\x43onversationResponse\x12\x12\n\nrequest_id\x18\x01 \x01(\t\x12-\n\x07\x65ntries\x18\x02 \x03(\x0b\x32\x1c.aether.v1.ConversationEntry\x12\x17\n\x0fnext_page_token\x18\x03 \x01(\t\"\xac\x01\n\x11\x43onversationEntry\x12!\n\x04task\x18\x01 \x01(\x0b\x32\x13.aether.v1.TaskInfo\x12\'\n\x07request\x18\x02 \x01(\x0b\x32\x16.aether.v1.StoredEvent\x12&\n\x06\x65vents\x18\x03 \x03(\x0b\x32\x16.aether.v1.StoredEvent\x12\x10\n\x08last_seq\x18\x04 \x01(\x04\x12\x11\n\ttruncated\x18\x05 \x01(\x08\x42:Z8github.com/aether-gateway/gateway/gen/aether/v1;aetherv1b\x06proto3')
 
 _builder.BuildMessageAndEnumDescriptors(DESCRIPTOR, globals())
 _builder.BuildTopDescriptorsAndMessages(DESCRIPTOR, 'aether.proto.call_pb2', globals())
@@ -33,21 +33,21 @@ if _descriptor._USE_C_DESCRIPTORS == False:
   _APPENDTASKEVENTSRESPONSE._serialized_start=347
   _APPENDTASKEVENTSRESPONSE._serialized_end=411
   _SUBSCRIBETASKEVENTS._serialized_start=414
-  _SUBSCRIBETASKEVENTS._serialized_end=678
-  _SUBSCRIBETASKEVENTS_UNTIL._serialized_start=611
-  _SUBSCRIBETASKEVENTS_UNTIL._serialized_end=678
-  _SUBSCRIBETASKEVENTSRESPONSE._serialized_start=680
-  _SUBSCRIBETASKEVENTSRESPONSE._serialized_end=782
-  _UNSUBSCRIBETASKEVENTS._serialized_start=784
-  _UNSUBSCRIBETASKEVENTS._serialized_end=832
-  _TASKEVENTBATCH._serialized_start=835
-  _TASKEVENTBATCH._serialized_end=1169
-  _TASKEVENTBATCH_END._serialized_start=1062
-  _TASKEVENTBATCH_END._serialized_end=1169
-  _CONVERSATIONQUERY._serialized_start=1172
-  _CONVERSATIONQUERY._serialized_end=1302
-  _CONVERSATIONRESPONSE._serialized_start=1304
-  _CONVERSATIONRESPONSE._serialized_end=1418
-  _CONVERSATIONENTRY._serialized_start=1421
-  _CONVERSATIONENTRY._serialized_end=1593
+  _SUBSCRIBETASKEVENTS._serialized_end=697
+  _SUBSCRIBETASKEVENTS_UNTIL._serialized_start=630
+  _SUBSCRIBETASKEVENTS_UNTIL._serialized_end=697
+  _SUBSCRIBETASKEVENTSRESPONSE._serialized_start=699
+  _SUBSCRIBETASKEVENTSRESPONSE._serialized_end=801
+  _UNSUBSCRIBETASKEVENTS._serialized_start=803
+  _UNSUBSCRIBETASKEVENTS._serialized_end=851
+  _TASKEVENTBATCH._serialized_start=854
+  _TASKEVENTBATCH._serialized_end=1188
+  _TASKEVENTBATCH_END._serialized_start=1081
+  _TASKEVENTBATCH_END._serialized_end=1188
+  _CONVERSATIONQUERY._serialized_start=1191
+  _CONVERSATIONQUERY._serialized_end=1321
+  _CONVERSATIONRESPONSE._serialized_start=1323
+  _CONVERSATIONRESPONSE._serialized_end=1437
+  _CONVERSATIONENTRY._serialized_start=1440
+  _CONVERSATIONENTRY._serialized_end=1612
 # @@protoc_insertion_point(module_scope)

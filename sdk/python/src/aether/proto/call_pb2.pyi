@@ -86,11 +86,12 @@ class ServeCallsResponse(_message.Message):
     def __init__(self, request_id: _Optional[str] = ...) -> None: ...
 
 class SubscribeTaskEvents(_message.Message):
-    __slots__ = ["after_seq", "max_bytes", "request_id", "skip_output", "subscription_id", "task_id", "until"]
+    __slots__ = ["after_seq", "max_bytes", "omit_task", "request_id", "skip_output", "subscription_id", "task_id", "until"]
     class Until(int, metaclass=_enum_type_wrapper.EnumTypeWrapper):
         __slots__ = []
     AFTER_SEQ_FIELD_NUMBER: _ClassVar[int]
     MAX_BYTES_FIELD_NUMBER: _ClassVar[int]
+    OMIT_TASK_FIELD_NUMBER: _ClassVar[int]
     REQUEST_ID_FIELD_NUMBER: _ClassVar[int]
     SKIP_OUTPUT_FIELD_NUMBER: _ClassVar[int]
     SUBSCRIPTION_ID_FIELD_NUMBER: _ClassVar[int]
@@ -101,12 +102,13 @@ class SubscribeTaskEvents(_message.Message):
     UNTIL_WAITING: SubscribeTaskEvents.Until
     after_seq: int
     max_bytes: int
+    omit_task: bool
     request_id: str
     skip_output: bool
     subscription_id: str
     task_id: str
     until: SubscribeTaskEvents.Until
-    def __init__(self, request_id: _Optional[str] = ..., subscription_id: _Optional[str] = ..., task_id: _Optional[str] = ..., after_seq: _Optional[int] = ..., until: _Optional[_Union[SubscribeTaskEvents.Until, str]] = ..., max_bytes: _Optional[int] = ..., skip_output: bool = ...) -> None: ...
+    def __init__(self, request_id: _Optional[str] = ..., subscription_id: _Optional[str] = ..., task_id: _Optional[str] = ..., after_seq: _Optional[int] = ..., until: _Optional[_Union[SubscribeTaskEvents.Until, str]] = ..., max_bytes: _Optional[int] = ..., skip_output: bool = ..., omit_task: bool = ...) -> None: ...
 
 class SubscribeTaskEventsResponse(_message.Message):
     __slots__ = ["last_seq", "request_id", "task"]

@@ -1,0 +1,157 @@
+package task
+
+import (
+	"context"
+	"sync/atomic"
+	"time"
+
+	"github.com/aether-gateway/gateway/internal/store"
+)
+
+// A call to a worker of this gateway needs one write to start instead of three.
+// The gateway stores it as assigned. If the worker claims promptly, the gateway
+// sends the assignment ahead of that write and stores the claim with it. The
+// worker runs the handler only after the claim's response, so the guarantees do
+// not change: if the call is not created, the claim fails.
+
+// unstored is a call whose assignment went ahead of its first write.
+type unstored struct {
+	answered atomic.Bool                  // claims has got its one value
+	claims   chan func(*store.Task) error // capacity 1; nil only ends the wait
+	done     chan struct{}                // closed after the write
+	// running is the stored call, if it includes the claim. It is set before done is closed.
+	running *store.Task
+}
+
+// createAssigned stores a new call and gives it to its target. tried is false unless
+// the target is connected to this gateway and has room.
+func (s *Service) createAssigned(ctx context.Context, t *store.Task) (stored store.Task, created, tried bool, err error) {
+	w := s.workers.find(t.Target)
+	if w == nil || !t.IsCall() || t.Grant.GrantID != "" || !s.workers.adopted(w) {
+		return stored, false, false, nil
+	}
+	x := s.workers.reserve(w, offer{ID: t.ID, Mode: t.Mode, Call: true, New: true})
+	if x == nil {
+		return stored, false, false, nil
+	}
+	if stored = *t; stored.Payload == nil {
+		stored.Payload = []byte{} // deliver would read it from the store
+	}
+	var delivered bool
+	if err = s.initialise(&stored); err == nil {
+		err = s.assign(&stored, w)
+	}
+	if err == nil {
+		created, delivered, err = s.storeAssigned(ctx, &stored, w, x)
+	}
+	s.workers.finish(w, x, delivered)
+	if err == nil && !created {
+		s.workers.unused(w, x)
+	}
+	return stored, created, true, err
+}
+
+// storeAssigned stores and delivers an assigned call, and replaces t with the stored task.
+func (s *Service) storeAssigned(ctx context.Context, t *store.Task, w *Worker, x *slot) (created, delivered bool, err error) {
+	var u *unstored
+	if w.prompt.Load() {
+		u = &unstored{claims: make(chan func(*store.Task) error, 1), done: make(chan struct{})}
+		s.workers.setUnstored(x, u)
+		defer close(u.done)
+		defer s.workers.setUnstored(x, nil)
+		if delivered = s.deliver(ctx, t, w, false); delivered {
+			s.awaitClaim(ctx, t, w, u)
+		}
+	}
+	if *t, created, err = s.Create(ctx, *t); !created {
+		return false, false, err
+	}
+	s.stats.Assigned.Add(1)
+	if t.State == store.TaskRunning {
+		u.running = t
+	}
+	switch {
+	case !delivered:
+		delivered = s.deliverOrRequeue(ctx, t, w)
+	case s.workers.hasLeft(w): // its release may have preceded the write
+		s.release(ctx, t.ID, w.Session, true)
+	}
+	return true, delivered, nil
+}
+
+// awaitClaim applies the worker's claim to t, if it arrives within ClaimWait.
+func (s *Service) awaitClaim(ctx context.Context, t *store.Task, w *Worker, u *unstored) {
+	defer yield(ctx)()
+	timeout := time.NewTimer(s.o.ClaimWait)
+	defer timeout.Stop()
+	select {
+	case claim := <-u.claims:
+		if claimed := *t; claim != nil && claim(&claimed) == nil {
+			*t = claimed
+		}
+	case <-timeout.C:
+		w.prompt.Store(false)
+	case <-ctx.Done():
+	}
+}
+
+// awaitStored waits until a call that the caller was assigned is stored. claim, which
+// may be nil, is offered to that write; the result is the call if the write took it.
+func (s *Service) awaitStored(ctx context.Context, c *Caller, id string, claim func(*store.Task) error) *store.Task {
+	if c.Worker == nil {
+		return nil
+	}
+	u, sent := s.workers.assignment(c.Worker, id)
+	if claim != nil && !sent.IsZero() {
+		c.Worker.prompt.Store(time.Since(sent) < s.o.ClaimWait)
+	}
+	if u == nil {
+		return nil
+	}
+	if u.answered.CompareAndSwap(false, true) {
+		u.claims <- claim
+	} else {
+		claim = nil
+	}
+	defer yield(ctx)()
+	select {
+	case <-u.done:
+		if claim != nil {
+			return u.running
+		}
+	case <-ctx.Done():
+	}
+	return nil
+}
+
+func (ws *workers) setUnstored(x *slot, u *unstored) {
+	ws.mu.Lock()
+	defer ws.mu.Unlock()
+	x.unstored = u
+}
+
+// sending notes the time of a call's assignment.
+func (ws *workers) sending(w *Worker, id string) {
+	ws.mu.Lock()
+	defer ws.mu.Unlock()
+	if x := w.slots[id]; x != nil && x.call {
+		x.sent = time.Now()
+	}
+}
+
+// assignment returns the pending write of a worker's call, or nil, and the time of
+// its assignment, or zero.
+func (ws *workers) assignment(w *Worker, id string) (*unstored, time.Time) {
+	ws.mu.Lock()
+	defer ws.mu.Unlock()
+	if x := w.slots[id]; x != nil {
+		return x.unstored, x.sent
+	}
+	return nil, time.Time{}
+}
+
+func (ws *workers) hasLeft(w *Worker) bool {
+	ws.mu.Lock()
+	defer ws.mu.Unlock()
+	return w.left
+}
