@@ -600,6 +600,44 @@ linters:
           deny:
             - pkg: github.com/aether-gateway/gateway
               desc: knows cards, not callers
+        mcp:
+          list-mode: lax
+          files: ["**/internal/mcp/*.go", "!$test"]
+          allow:
+            - github.com/aether-gateway/gateway/internal/acl
+            - github.com/aether-gateway/gateway/internal/address
+            - github.com/aether-gateway/gateway/internal/card
+            - github.com/aether-gateway/gateway/internal/front
+            - github.com/aether-gateway/gateway/internal/httpcall
+            - github.com/aether-gateway/gateway/internal/mcp/catalog
+            - github.com/aether-gateway/gateway/internal/store$
+            - github.com/aether-gateway/gateway/internal/version
+            - github.com/aether-gateway/gateway/internal/wireerr
+            - github.com/aether-gateway/gateway/gen
+          deny:
+            - pkg: github.com/aether-gateway/gateway
+              desc: reaches the gateway through the front
+        mcp-catalog:
+          list-mode: lax
+          files: ["**/internal/mcp/catalog/**", "!$test"]
+          deny:
+            - pkg: github.com/aether-gateway/gateway
+              desc: knows only MCP
+        mcpjoin:
+          list-mode: lax
+          files: ["**/internal/join/mcpjoin/**", "!$test"]
+          allow:
+            - github.com/aether-gateway/gateway/client
+            - github.com/aether-gateway/gateway/gen
+            - github.com/aether-gateway/gateway/internal/diagnostic
+            - github.com/aether-gateway/gateway/internal/fifo
+            - github.com/aether-gateway/gateway/internal/httpcall
+            - github.com/aether-gateway/gateway/internal/join$
+            - github.com/aether-gateway/gateway/internal/mcp/catalog
+            - github.com/aether-gateway/gateway/internal/version
+          deny:
+            - pkg: github.com/aether-gateway/gateway
+              desc: is a client of the Go SDK
         front:
           list-mode: lax
           files: ["**/internal/front/**", "!$test"]

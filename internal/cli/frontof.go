@@ -11,8 +11,9 @@ import (
 
 // frontOf returns the front for callers without a session. It allows the same origins as web.
 func frontOf(cfg *config.Config, listener net.Addr, web *server.Web) *front.Front {
+	publicURL := cmp.Or(cfg.HTTP.PublicURL, webURL(dialable(listener), "", cfg.TLS.CertFile != ""))
 	return front.New(front.Options{
-		PublicURL:    cmp.Or(cfg.HTTP.PublicURL, webURL(dialable(listener), "", cfg.TLS.CertFile != "")),
+		PublicURL: publicURL, Challenge: metadataOf(cfg, publicURL).Challenge,
 		AllowsOrigin: web.AllowsOrigin, WriteTimeout: cfg.Session.WriteTimeout,
 	})
 }

@@ -12,10 +12,13 @@ import (
 	"github.com/aether-gateway/gateway/internal/address"
 	"github.com/aether-gateway/gateway/internal/config"
 	"github.com/aether-gateway/gateway/internal/join"
+	"github.com/aether-gateway/gateway/internal/join/mcpjoin"
 )
 
 type joinCmd struct {
-	HTTP string `name:"http" xor:"protocol" placeholder:"URL" help:"Join an HTTP server. Callers reach it through the HTTP proxy."`
+	HTTP     string `name:"http" xor:"protocol" placeholder:"URL" help:"Join an HTTP server. Callers reach it through the HTTP proxy."`
+	MCP      string `name:"mcp" xor:"protocol" placeholder:"URL" help:"Join an MCP server that speaks HTTP. Hosts reach it at the printed URL."`
+	MCPStdio bool   `name:"mcp-stdio" xor:"protocol" help:"Join an MCP server that speaks on the command's standard input and output."`
 
 	Idle         string   `placeholder:"DURATION" help:"Stop the command after this long without work; 0 keeps it running (default: 5m). A launched connector exits as well."`
 	StartTimeout string   `default:"1m" placeholder:"DURATION" help:"How long the command may take to become ready (default: 1m)."`
@@ -40,6 +43,10 @@ func (c *joinCmd) protocol() (joinProtocol, error) {
 	case c.HTTP != "":
 		kinds := []address.Prefix{address.PrefixService, address.PrefixAgent, address.PrefixUniqueTask}
 		return joinProtocol{flag: "--http", connector: join.HTTP{}, url: c.HTTP, kinds: kinds}, nil
+	case c.MCP != "":
+		return joinMCP("--mcp", mcpjoin.HTTP{}, c.MCP), nil
+	case c.MCPStdio:
+		return joinMCP("--mcp-stdio", &mcpjoin.Stdio{}, ""), nil
 	}
 	return joinProtocol{}, usagef("specify the server's protocol, such as --http URL")
 }

@@ -85,6 +85,7 @@ func appear(cfg *config.Config, log *slog.Logger, w *waits, l *listeners, t *tls
 	for _, path := range server.WebPaths {
 		services[path] = g.web
 	}
+	g.mountMCP(services)
 	g.serveHTTP(public, ops.Public(g.health, handler, cfg.Mode == config.Dev, services))
 	if l.ops != nil {
 		g.opsAddr = l.ops.Addr()

@@ -28,11 +28,14 @@ var _ http.Flusher = (*responseWriter)(nil)
 // Fail ends a response with an error of the proxy instead of a status. If w does not belong to an
 // [Endpoint], Fail writes the error's status.
 func Fail(w http.ResponseWriter, err *Error) {
-	if own, ok := w.(*responseWriter); ok {
-		own.fail(err)
-		return
+	switch w := w.(type) {
+	case *responseWriter:
+		w.fail(err)
+	case interface{ Unwrap() http.ResponseWriter }:
+		Fail(w.Unwrap(), err)
+	default:
+		http.Error(w, err.Message, err.Status())
 	}
-	http.Error(w, err.Message, err.Status())
 }
 
 // Header implements [http.ResponseWriter].

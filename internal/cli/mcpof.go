@@ -1,0 +1,51 @@
+package cli
+
+import (
+	"context"
+	"net/http"
+	"strings"
+
+	"github.com/aether-gateway/gateway/client"
+	"github.com/aether-gateway/gateway/internal/acl"
+	"github.com/aether-gateway/gateway/internal/address"
+	"github.com/aether-gateway/gateway/internal/card"
+	"github.com/aether-gateway/gateway/internal/config"
+	"github.com/aether-gateway/gateway/internal/join"
+	"github.com/aether-gateway/gateway/internal/mcp"
+	"github.com/aether-gateway/gateway/internal/proxy"
+)
+
+// mountMCP adds the MCP endpoints and their OAuth metadata to the services of the HTTP port.
+func (g *running) mountMCP(services map[string]http.Handler) {
+	metadata := metadataOf(g.cfg, g.front.PublicURL())
+	services[mcp.Path] = mcp.New(g.front, connectors{g})
+	services[mcp.MetadataPath], services[mcp.MetadataPath+"/"] = metadata, metadata
+}
+
+func metadataOf(cfg *config.Config, publicURL string) mcp.Metadata {
+	return mcp.Metadata{PublicURL: strings.TrimRight(publicURL, "/"), Issuers: cfg.AuthorizationServers()}
+}
+
+// joinMCP returns the protocol of `gateway join --mcp` or `--mcp-stdio`.
+func joinMCP(flag string, connector join.Connector, url string) joinProtocol {
+	return joinProtocol{
+		flag: flag, connector: connector, url: url, kinds: []address.Prefix{address.PrefixAgent, address.PrefixUniqueTask},
+		callURL: func(c *client.Client) string {
+			joined, _ := address.Parse(c.Address()) // the gateway has accepted it
+			return card.URL(c.Session().PublicURL, "mcp", joined)
+		},
+	}
+}
+
+// connectors adapts a gateway to [mcp.Connectors]. The front admits no request before the core exists.
+type connectors struct{ g *running }
+
+// RoundTrip implements [mcp.Connectors]. It charges no account, because the front has done so.
+func (c connectors) RoundTrip(from *acl.Principal, to address.Address, r *http.Request) (*http.Response, error) {
+	return c.g.core.Load().Proxy.RoundTrip(proxy.Caller{Principal: from}, to.String(), r)
+}
+
+// Summon implements [mcp.Connectors].
+func (c connectors) Summon(ctx context.Context, a address.Address, caller string) error {
+	return c.g.core.Load().Orchestration.Summon(ctx, a, caller)
+}

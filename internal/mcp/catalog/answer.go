@@ -1,0 +1,162 @@
+package catalog
+
+import (
+	"encoding/json"
+	"maps"
+	"net/http"
+	"slices"
+	"strings"
+)
+
+// JSON-RPC error codes.
+const (
+	codeInvalidRequest = -32600
+	// codeServer is for errors of the gateway and the connector.
+	codeServer = -32000
+)
+
+// message is a JSON-RPC message.
+type message struct {
+	Version string          `json:"jsonrpc"`
+	ID      json.RawMessage `json:"id,omitempty"`
+	Method  string          `json:"method,omitempty"`
+	Params  object          `json:"params,omitempty"`
+	Result  json.RawMessage `json:"result,omitempty"`
+	Error   *rpcError       `json:"error,omitempty"`
+}
+
+type rpcError struct {
+	Code    int             `json:"code"`
+	Message string          `json:"message"`
+	Data    json.RawMessage `json:"data,omitempty"`
+}
+
+func write(w http.ResponseWriter, status int, response []byte) {
+	w.Header().Set("Content-Type", "application/json")
+	w.WriteHeader(status)
+	_, _ = w.Write(response) // fails only if the caller has hung up
+}
+
+// Failure returns a JSON-RPC error in answer to a request body, which may be empty or malformed. cause
+// is the gateway's error code. isCall reports that the request has an id.
+func Failure(request []byte, cause, text string) (response []byte, isCall bool) {
+	var m struct {
+		ID     json.RawMessage `json:"id"`
+		Method string          `json:"method"`
+	}
+	if isCall = json.Unmarshal(request, &m) == nil && m.ID != nil && m.Method != ""; !isCall {
+		m.ID = encode(nil)
+	}
+	return encode(message{Version: "2.0", ID: m.ID, Error: &rpcError{Code: codeServer, Message: text, Data: encode(map[string]string{"code": cause})}}), isCall
+}
+
+// Fail writes a [Failure].
+func Fail(w http.ResponseWriter, request []byte, status int, cause, text string) {
+	response, _ := Failure(request, cause, text)
+	write(w, status, response)
+}
+
+// Answer answers a request that needs no running server, and reports whether it did.
+func (c *Catalog) Answer(w http.ResponseWriter, r *http.Request, body []byte) bool {
+	switch r.Method {
+	case http.MethodPost:
+	case http.MethodDelete:
+		w.WriteHeader(http.StatusNoContent)
+		return true
+	default:
+		RefuseStream(w)
+		return true
+	}
+	var m message
+	if json.Unmarshal(body, &m) != nil || m.Version != "2.0" || m.Method == "" {
+		return false
+	}
+	if m.ID == nil {
+		if !strings.HasPrefix(m.Method, "notifications/") {
+			return false
+		}
+		w.WriteHeader(http.StatusAccepted)
+		return true
+	}
+	var result object
+	switch version := r.Header.Get(versionHeader); {
+	case version < modern:
+		result = c.legacyResult(w.Header(), &m)
+	case len(c.Discover) == 0:
+		// Any error that the new revision does not define makes a client fall back to initialize.
+		failure := &rpcError{Code: codeInvalidRequest, Message: "the server needs initialize, of revision " + legacy + " or older"}
+		write(w, http.StatusBadRequest, encode(message{Version: "2.0", ID: m.ID, Error: failure}))
+		return true
+	case version == modern && r.Header.Get(methodHeader) == m.Method:
+		result = c.modernResult(&m)
+	}
+	if result == nil {
+		return false
+	}
+	write(w, http.StatusOK, encode(message{Version: "2.0", ID: m.ID, Result: encode(result)}))
+	return true
+}
+
+// RefuseStream tells a client that there is no stream of notifications.
+func RefuseStream(w http.ResponseWriter) {
+	w.Header().Set("Allow", "POST, DELETE")
+	w.WriteHeader(http.StatusMethodNotAllowed)
+}
+
+// olderRevisions are those that a server of a later revision is taken to speak too.
+var olderRevisions = []string{"2024-11-05", "2025-03-26", "2025-06-18"}
+
+func (c *Catalog) legacyResult(h http.Header, m *message) object {
+	switch {
+	case len(c.Initialize) == 0:
+		return nil
+	case m.Method == "ping":
+		return object{}
+	case m.Method != "initialize":
+		return c.listResult(m)
+	}
+	result := withoutStreams(c.Initialize)
+	if asked := member[string](m.Params, "protocolVersion"); slices.Contains(olderRevisions, asked) && asked < member[string](result, "protocolVersion") {
+		result["protocolVersion"] = encode(asked)
+	}
+	if c.Sessions {
+		h.Set(SessionHeader, deferredSession(m.Params))
+	}
+	return result
+}
+
+func (c *Catalog) modernResult(m *message) object {
+	result := c.listResult(m)
+	if m.Method == "server/discover" {
+		result = withoutStreams(c.Discover)
+	}
+	if result != nil {
+		result["resultType"], result["ttlMs"], result["cacheScope"] = encode("complete"), encode(0), encode("private")
+	}
+	return result
+}
+
+func (c *Catalog) listResult(m *message) object {
+	items, stored := c.Lists[m.Method]
+	i := slices.IndexFunc(lists, func(l list) bool { return l.method == m.Method })
+	if !stored || i < 0 || member[string](m.Params, "cursor") != "" {
+		return nil
+	}
+	return object{lists[i].field: encode(append([]json.RawMessage{}, items...))}
+}
+
+// withoutStreams returns a handshake without the capabilities that need a stream of notifications.
+// A client would use them at once, and so start the server.
+func withoutStreams(handshake object) object {
+	capabilities := member[map[string]object](handshake, "capabilities")
+	delete(capabilities, "logging")
+	for _, l := range lists {
+		delete(capabilities[l.capability], "listChanged")
+		delete(capabilities[l.capability], "subscribe")
+	}
+	result := maps.Clone(handshake)
+	if capabilities != nil {
+		result["capabilities"] = encode(capabilities)
+	}
+	return result
+}

@@ -1,0 +1,197 @@
+package catalog
+
+import (
+	"bytes"
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"maps"
+	"net/http"
+	"strings"
+)
+
+const (
+	metaPrefix        = "io.modelcontextprotocol/"
+	methodInitialized = "notifications/initialized"
+	// maxResponse bounds a response that the connector reads itself.
+	maxResponse = 4 << 20
+	// maxPages bounds the pages of one list.
+	maxPages = 100
+)
+
+var clientInfo = map[string]string{"name": "aether-gateway-join", "version": "1"}
+
+func initializeParams() object {
+	return object{"protocolVersion": encode(legacy), "capabilities": encode(object{}), "clientInfo": encode(clientInfo)}
+}
+
+// Read asks a server for its catalog, in both revisions. server handles requests for the path "/". The
+// catalog omits the lists that fail or do not fit into a card; omitted names them, with the reasons.
+func Read(ctx context.Context, server http.Handler) (c *Catalog, omitted []error, err error) {
+	old := &probe{server: server, header: http.Header{}}
+	current := &probe{server: server, header: http.Header{versionHeader: {modern}}}
+	c = &Catalog{Lists: map[string][]json.RawMessage{}}
+	var oldErr, currentErr error
+	c.Initialize, oldErr = old.initialize(ctx, initializeParams())
+	if c.Sessions = old.header.Get(SessionHeader) != ""; c.Sessions {
+		defer old.send(ctx, http.MethodDelete, "", nil)
+	}
+	c.Discover, currentErr = current.call(ctx, "server/discover", nil)
+	if !bytes.Contains(c.Discover["supportedVersions"], encode(modern)) {
+		c.Discover = nil
+	}
+	from, handshake := old, c.Initialize
+	switch {
+	case oldErr != nil && c.Discover == nil:
+		return nil, nil, errors.Join(oldErr, currentErr)
+	case len(c.Encode()) > maxBytes:
+		return nil, nil, fmt.Errorf("the handshake has more than %d bytes", maxBytes)
+	case oldErr != nil:
+		from, handshake = current, c.Discover
+	}
+	for _, l := range lists {
+		if member[object](handshake, "capabilities")[l.capability] == nil {
+			continue
+		}
+		items, err := from.list(ctx, l)
+		if c.Lists[l.method] = items; err == nil && len(c.Encode()) > maxBytes {
+			err = fmt.Errorf("%s: the catalog would have more than %d bytes", l.method, maxBytes)
+		}
+		if err != nil {
+			delete(c.Lists, l.method)
+			omitted = append(omitted, err)
+		}
+	}
+	return c, omitted, nil
+}
+
+// probe is a minimal client. The library's client decodes results, and would drop what it does not know.
+type probe struct {
+	server http.Handler
+	header http.Header // of each request
+	calls  int
+}
+
+func (p *probe) initialize(ctx context.Context, params object) (object, error) {
+	result, err := p.call(ctx, "initialize", params)
+	if err != nil {
+		return nil, err
+	}
+	version := member[string](result, "protocolVersion")
+	if version == "" {
+		return nil, errors.New("initialize: the result has no protocolVersion")
+	}
+	p.header.Set(versionHeader, version)
+	if r := p.send(ctx, http.MethodPost, methodInitialized, encode(message{Version: "2.0", Method: methodInitialized})); r.status/100 != 2 {
+		return nil, fmt.Errorf("%s: HTTP status %d", methodInitialized, r.status)
+	}
+	return result, nil
+}
+
+func (p *probe) list(ctx context.Context, l list) ([]json.RawMessage, error) {
+	items, params, size := []json.RawMessage{}, object{}, 0
+	for range maxPages {
+		page, err := p.call(ctx, l.method, params)
+		if err != nil {
+			return nil, err
+		}
+		items = append(items, member[[]json.RawMessage](page, l.field)...)
+		if size += len(page[l.field]); size > maxResponse {
+			break
+		}
+		if member[string](page, "nextCursor") == "" {
+			return items, nil
+		}
+		params["cursor"] = page["nextCursor"]
+	}
+	return nil, fmt.Errorf("%s: the list is too long", l.method)
+}
+
+func (p *probe) call(ctx context.Context, method string, params object) (object, error) {
+	p.calls++
+	request := message{Version: "2.0", ID: encode(fmt.Sprint("join-", p.calls)), Method: method, Params: object{}}
+	maps.Copy(request.Params, params)
+	if p.header.Get(versionHeader) == modern {
+		request.Params["_meta"] = encode(map[string]any{
+			metaPrefix + "protocolVersion": modern, metaPrefix + "clientInfo": clientInfo, metaPrefix + "clientCapabilities": object{},
+		})
+	}
+	r := p.send(ctx, http.MethodPost, method, encode(request))
+	if id := r.header.Get(SessionHeader); id != "" && method == "initialize" {
+		p.header.Set(SessionHeader, id)
+	}
+	for _, text := range r.messages() {
+		var m message
+		var result object
+		switch {
+		case json.Unmarshal([]byte(text), &m) != nil || m.Method != "":
+		case m.Error != nil:
+			return nil, fmt.Errorf("%s: %.300s", method, m.Error.Message)
+		case bytes.Equal(m.ID, request.ID) && json.Unmarshal(m.Result, &result) == nil && result != nil:
+			return result, nil
+		}
+	}
+	if ctx.Err() != nil {
+		return nil, fmt.Errorf("%s: %w", method, context.Cause(ctx))
+	}
+	return nil, fmt.Errorf("%s: HTTP status %d without a JSON-RPC response: %.200q", method, r.status, bytes.TrimSpace(r.body.Bytes()))
+}
+
+func (p *probe) send(ctx context.Context, verb, method string, body []byte) (w *recorder) {
+	w = &recorder{header: http.Header{}, status: http.StatusOK}
+	r, err := http.NewRequestWithContext(ctx, verb, "/", bytes.NewReader(body))
+	if err != nil {
+		panic("catalog: " + err.Error()) // the method and the path are constants
+	}
+	r.Header = p.header.Clone()
+	r.Header.Set("Content-Type", "application/json")
+	r.Header.Set("Accept", "application/json, text/event-stream")
+	if method != "" {
+		r.Header.Set(methodHeader, method)
+	}
+	defer func() {
+		if cause := recover(); cause != nil && cause != http.ErrAbortHandler { //nolint:errorlint // as net/http compares it
+			panic(cause)
+		}
+	}()
+	p.server.ServeHTTP(w, r)
+	return w
+}
+
+// recorder keeps a response of at most maxResponse bytes. A write beyond that fails.
+type recorder struct {
+	header http.Header
+	status int
+	body   bytes.Buffer
+}
+
+func (r *recorder) Header() http.Header    { return r.header }
+func (r *recorder) WriteHeader(status int) { r.status = status }
+func (r *recorder) Flush()                 {}
+
+func (r *recorder) Write(b []byte) (int, error) {
+	if r.body.Len()+len(b) > maxResponse {
+		return 0, errors.New("the response is too large")
+	}
+	return r.body.Write(b)
+}
+
+// messages returns the body, or the data of each event if the body is an event stream.
+func (r *recorder) messages() []string {
+	body := r.body.String()
+	if !strings.HasPrefix(r.header.Get("Content-Type"), "text/event-stream") {
+		return []string{body}
+	}
+	var all []string
+	for event := range strings.SplitSeq(strings.ReplaceAll(body, "\r\n", "\n"), "\n\n") {
+		var data strings.Builder
+		for line := range strings.Lines(event) {
+			if text, ok := strings.CutPrefix(line, "data:"); ok {
+				data.WriteString(text)
+			}
+		}
+		all = append(all, data.String())
+	}
+	return all
+}

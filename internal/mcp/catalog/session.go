@@ -1,0 +1,58 @@
+package catalog
+
+import (
+	"context"
+	"crypto/rand"
+	"encoding/base64"
+	"encoding/json"
+	"net/http"
+	"strings"
+)
+
+// A server with sessions rejects a request without one, but a stopped server cannot begin one. The
+// catalog therefore issues a deferred session, whose id holds the client's initialize parameters. The
+// connector begins the real session when a request needs the server.
+
+const (
+	deferredPrefix = "deferred."
+	// maxDeferredParams bounds the parameters in an id, which travels in a header.
+	maxDeferredParams = 2 << 10
+)
+
+func deferredSession(params object) string {
+	encoded := encode(params)
+	if len(encoded) > maxDeferredParams {
+		encoded = encode(initializeParams())
+	}
+	return deferredPrefix + rand.Text() + "." + base64.RawURLEncoding.EncodeToString(encoded)
+}
+
+// Deferred is a session that the server has not seen yet.
+type Deferred struct{ params object }
+
+// ParseDeferred reports whether a session id is one that [Catalog.Answer] issues.
+func ParseDeferred(id string) (Deferred, bool) {
+	rest, ok := strings.CutPrefix(id, deferredPrefix)
+	if !ok || len(rest) > 2*maxDeferredParams {
+		return Deferred{}, false
+	}
+	_, text, _ := strings.Cut(rest, ".")
+	var d Deferred
+	encoded, err := base64.RawURLEncoding.DecodeString(text)
+	ok = err == nil && json.Unmarshal(encoded, &d.params) == nil
+	return d, ok
+}
+
+// Begin makes the client's handshake with the server, and returns the id of the real session. header
+// is added to the requests.
+func (d Deferred) Begin(ctx context.Context, server http.Handler, header http.Header) (string, error) {
+	p := &probe{server: server, header: header.Clone()}
+	_, err := p.initialize(ctx, d.params)
+	return p.header.Get(SessionHeader), err
+}
+
+// IsInitialized reports whether a request body is the notification that ends the handshake.
+func IsInitialized(body []byte) bool {
+	var m message
+	return json.Unmarshal(body, &m) == nil && m.Method == methodInitialized
+}

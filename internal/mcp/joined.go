@@ -1,0 +1,130 @@
+package mcp
+
+import (
+	"bytes"
+	"context"
+	"errors"
+	"io"
+	"net/http"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/acl"
+	"github.com/aether-gateway/gateway/internal/address"
+	"github.com/aether-gateway/gateway/internal/front"
+	"github.com/aether-gateway/gateway/internal/httpcall"
+	"github.com/aether-gateway/gateway/internal/mcp/catalog"
+	"github.com/aether-gateway/gateway/internal/wireerr"
+)
+
+// Connectors reaches the connectors of joined servers. It is safe for concurrent use.
+type Connectors interface {
+	// RoundTrip makes one call over the HTTP proxy. Its own errors are [*httpcall.Error]s.
+	RoundTrip(from *acl.Principal, to address.Address, r *http.Request) (*http.Response, error)
+	// Summon launches a connector if it is offline, and waits until it has connected.
+	Summon(ctx context.Context, a address.Address, caller string) error
+}
+
+// maxSummons bounds the waits for a connector in one request. The directory can list a connector
+// shortly before it takes calls, and shortly after it has left.
+const maxSummons = 40
+
+// serveJoined passes a request to a joined server, or answers it from the stored catalog.
+func (h *Handler) serveJoined(w http.ResponseWriter, r *http.Request, to address.Address) {
+	body, _ := io.ReadAll(r.Body) // the front has read it into memory
+	if r.Method != http.MethodPost && r.Method != http.MethodGet && r.Method != http.MethodDelete {
+		w.Header().Set("Allow", "GET, POST, DELETE")
+		catalog.Fail(w, body, http.StatusMethodNotAllowed, string(wireerr.InvalidArgument), "the method must be GET, POST or DELETE")
+		return
+	}
+	ctx, c := r.Context(), front.CallerOf(r.Context())
+	entry, err := c.Card(ctx, to)
+	if err == nil && entry.Card.GetProtocol() != aetherv1.AgentCard_PROTOCOL_MCP {
+		err = wireerr.New(wireerr.NotFound, "%s is not an MCP server; the tool ask at %sws/%s calls it", to, Path, to.Workspace())
+	}
+	if err != nil {
+		h.front.Reject(w, r, front.Route{Reject: rejectFor(body)}, err)
+		return
+	}
+	response, err := h.send(r, body, to)
+	for summons := 0; offline(err) && summons < maxSummons; summons++ {
+		if summons == 0 {
+			if stored, bad := catalog.Decode(entry.Card.GetDocument()); bad == nil && stored.Answer(w, r, body) {
+				return
+			}
+		}
+		if err := h.connectors.Summon(ctx, to, c.Identity); err != nil {
+			failCall(w, body, err)
+			return
+		}
+		response, err = h.send(r, body, to) //nolint:bodyclose // closed below
+	}
+	if err != nil {
+		failCall(w, body, cause(ctx, err))
+		return
+	}
+	defer response.Body.Close()
+	respond(ctx, w, body, response)
+}
+
+// offline reports whether a call failed before the connector saw it, so that it may be sent again.
+func offline(err error) bool {
+	e, ok := errors.AsType[*httpcall.Error](err)
+	return ok && e.Offline
+}
+
+// send sends a request's method, its protocol headers and its body. The path and the query stay
+// behind, so that a caller cannot reach anything but the joined URL.
+func (h *Handler) send(r *http.Request, body []byte, to address.Address) (*http.Response, error) {
+	out, err := http.NewRequestWithContext(r.Context(), r.Method, "/", bytes.NewReader(body))
+	if err != nil {
+		return nil, err
+	}
+	c := front.CallerOf(r.Context())
+	copyHeaders(out.Header, r.Header, "Accept", "Content-Type", "Last-Event-Id")
+	for name, value := range c.Trace {
+		out.Header.Set(name, value)
+	}
+	return h.connectors.RoundTrip(&c.Principal, to, out)
+}
+
+// copyHeaders copies the Mcp-* headers and the named ones.
+func copyHeaders(to, from http.Header, names ...string) {
+	for name, values := range from {
+		if strings.HasPrefix(name, "Mcp-") || slices.Contains(names, name) {
+			to[name] = values
+		}
+	}
+}
+
+// cause prefers the reason for which the front has ended a request to the error that this caused.
+func cause(ctx context.Context, err error) error {
+	if ctx.Err() != nil {
+		return context.Cause(ctx)
+	}
+	return err
+}
+
+// failure returns the status, the code and the text for a call that has failed.
+func failure(err error) (status int, code, text string) {
+	if e, ok := errors.AsType[*httpcall.Error](err); ok {
+		return e.Status(), e.KindName(), e.Message
+	}
+	e := wireerr.From(err)
+	return http.StatusServiceUnavailable, string(e.Code), e.Message
+}
+
+// failCall reports that a request got no valid response from the joined server.
+func failCall(w http.ResponseWriter, request []byte, err error) {
+	if e, ok := errors.AsType[*httpcall.Error](err); ok && e.RetryAfter > 0 {
+		w.Header().Set("Retry-After", strconv.Itoa(int((e.RetryAfter+time.Second-1)/time.Second)))
+	}
+	status, code, text := failure(err)
+	if _, isCall := catalog.Failure(request, code, text); isCall && status >= http.StatusInternalServerError {
+		status = http.StatusOK // clients discard the body of a 5xx response, and the reason with it
+	}
+	catalog.Fail(w, request, status, code, text)
+}

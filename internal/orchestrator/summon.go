@@ -1,0 +1,82 @@
+package orchestrator
+
+import (
+	"context"
+	"errors"
+	"time"
+
+	"github.com/aether-gateway/gateway/internal/address"
+	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task"
+	"github.com/aether-gateway/gateway/internal/wireerr"
+)
+
+const (
+	// arrivalPoll is how often Summon reads the directory, which is in memory.
+	arrivalPoll = 25 * time.Millisecond
+	// launchPoll is how often it reads the launch from the store.
+	launchPoll = time.Second
+)
+
+// Summon launches an offline identity for a request that is not stored, and waits until it is
+// connected, for at most the start deadline. The caller has checked the permission to send. Like a
+// new message, it ignores the cooldown. The launch continues after ctx has ended. An error that is
+// meant for the caller is a [*wireerr.Error].
+func (s *Service) Summon(ctx context.Context, a address.Address, caller string) error {
+	if _, _, ok := s.startable(a.String()); !ok {
+		return wireerr.New(wireerr.Unavailable, "%s is offline, and its implementation is not registered for on-demand launch", a)
+	}
+	late := wireerr.New(wireerr.Unavailable, "%s was not launched within %s; `gateway tasks list` shows the launch", a, s.o.StartDeadline)
+	ctx, cancel := context.WithTimeoutCause(ctx, s.o.StartDeadline, late)
+	defer cancel()
+	poll := time.NewTicker(arrivalPoll)
+	defer poll.Stop()
+	var checked time.Time
+	for started := false; ; {
+		select {
+		case <-ctx.Done():
+			return context.Cause(ctx)
+		case <-poll.C:
+		}
+		held, certain := s.o.Presence.Held(a.String())
+		if held {
+			return nil
+		}
+		if !certain || time.Since(checked) < launchPoll {
+			continue
+		}
+		checked = time.Now()
+		var err error
+		if started, err = s.keepLaunching(ctx, a, caller, started); err != nil && ctx.Err() == nil {
+			return err
+		}
+	}
+}
+
+// keepLaunching starts a launch unless one is active, but only once. It reports whether it has started one.
+func (s *Service) keepLaunching(ctx context.Context, a address.Address, caller string, started bool) (bool, error) {
+	active, err := s.o.Rows.Tasks(ctx, store.TaskFilter{Launch: a.String(), Active: true}, store.TaskPage{}, 1)
+	if err != nil || len(active) > 0 {
+		return started, err
+	}
+	if started {
+		recent, err := s.recentLaunches(ctx, a.String(), s.o.Now())
+		if err != nil {
+			return true, err
+		}
+		reason := "it ended at once"
+		if len(recent) > 0 && recent[0].Reason != "" {
+			reason = recent[0].Reason
+		}
+		return true, wireerr.New(wireerr.Unavailable, "the launch of %s failed: %s", a, reason)
+	}
+	read, err := s.readAt(ctx, a.String())
+	if err != nil {
+		return false, err
+	}
+	if _, err = s.start(ctx, a, caller, task.Spec{ReadAt: read}); errors.Is(err, errBudget) {
+		s.stats.OverBudget.Add(1)
+		return false, wireerr.New(wireerr.RateLimited, "%s is offline, and the rate limit of launches is reached", a)
+	}
+	return true, err
+}
