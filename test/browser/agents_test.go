@@ -46,8 +46,11 @@ type part struct {
 	// Does is "echo" (answers with the text), "work" (does the tasks that it is
 	// handed as it is told to by [stage.report]), or "" (keeps what it gets). For calls
 	// it is "serve" (follows cues), "serve twice" (with two attempts) or "repeat"
-	// (answers with the request).
+	// (answers with the request). "fail" nacks every message that is not a replay, with the
+	// message's text as the reason.
 	Does string `json:"does"`
+	// Card is announced if it is set.
+	Card *client.Card `json:"card"`
 }
 
 // enter connects somebody to a gateway.
@@ -63,8 +66,11 @@ func (s *stage) enter(ctx context.Context, g *gateway, ca *tls.Config, p part) (
 	a := &actor{more: make(chan struct{})}
 	o := client.Options{
 		Addr: g.grpc, Identity: id, Token: token, TLS: ca, Name: "test/browser",
-		WaitForIdentity: patience,
+		WaitForIdentity: patience, Card: p.Card,
 		Handler: func(ctx context.Context, m *client.Message) error {
+			if p.Does == "fail" && m.Metadata["aether-replay-of"] == "" {
+				return fmt.Errorf("cannot process %s", m.Payload)
+			}
 			if p.Does == "echo" {
 				if _, err := m.Reply(ctx, m.Payload); err != nil {
 					return err
@@ -174,12 +180,15 @@ type line struct {
 	Text     string            `json:"text"`
 	Subject  string            `json:"subject"`
 	Metadata map[string]string `json:"metadata"`
+	// Times is the number of copies; the default is one.
+	Times int `json:"times"`
 }
 
-func (s *stage) say(ctx context.Context, l line) error {
+// say waits until all copies are stored, and returns the id of the last one.
+func (s *stage) say(ctx context.Context, l line) (id string, err error) {
 	a, err := s.actor(l.As)
 	if err != nil {
-		return err
+		return "", err
 	}
 	var how []client.SendOption
 	if l.Subject != "" {
@@ -188,8 +197,20 @@ func (s *stage) say(ctx context.Context, l line) error {
 	if l.Metadata != nil {
 		how = append(how, client.WithMetadata(l.Metadata))
 	}
-	_, err = a.c.Send(ctx, l.To, []byte(l.Text), how...)
-	return err
+	sends := make([]*client.Pending, max(l.Times, 1))
+	for i := range sends {
+		if sends[i], err = a.c.SendAsync(ctx, l.To, []byte(l.Text), how...); err != nil {
+			return "", err
+		}
+	}
+	for _, send := range sends {
+		receipt, err := send.Wait(ctx)
+		if err != nil {
+			return "", err
+		}
+		id = receipt.MessageID
+	}
+	return id, nil
 }
 
 // step is how far somebody is with a task.
@@ -230,6 +251,8 @@ type task struct {
 	Pool string `json:"pool"`
 	Type string `json:"type"`
 	Text string `json:"text"`
+
+	Metadata map[string]string `json:"metadata"`
 }
 
 func (s *stage) create(ctx context.Context, t task) (id string, err error) {
@@ -237,5 +260,5 @@ func (s *stage) create(ctx context.Context, t task) (id string, err error) {
 	if err != nil {
 		return "", err
 	}
-	return a.c.CreateTask(ctx, client.TaskSpec{For: t.For, Pool: t.Pool, Type: t.Type, Payload: []byte(t.Text)})
+	return a.c.CreateTask(ctx, client.TaskSpec{For: t.For, Pool: t.Pool, Type: t.Type, Payload: []byte(t.Text), Metadata: t.Metadata})
 }

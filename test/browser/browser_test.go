@@ -2,6 +2,7 @@ package browser
 
 import (
 	"bufio"
+	"cmp"
 	"crypto/tls"
 	"encoding/json"
 	"fmt"
@@ -24,6 +25,8 @@ const (
 	onlyVariable = "BROWSER_ONLY"
 	// picturesVariable is a directory: nothing is tested, pictures are taken.
 	picturesVariable = "BROWSER_PICTURES"
+	// loadedVariable is the data directory of an overloaded gateway. Only scenarios/loaded.mjs runs, on that data.
+	loadedVariable = "BROWSER_LOADED"
 )
 
 // outcome is what the reporter says of one scenario, a line each.
@@ -50,21 +53,27 @@ func TestScenarios(t *testing.T) {
 
 	alone := newGateway(t, "alone", []string{"AETHER_DATA_DIR=" + t.TempDir()}, "dev")
 	demo := newGateway(t, "demo", []string{"AETHER_DATA_DIR=" + t.TempDir()}, "dev", "--demo")
+	operated := newGateway(t, "operated", []string{
+		"AETHER_DATA_DIR=" + cmp.Or(os.Getenv(loadedVariable), t.TempDir()), "AETHER_RETRY_MAX_ATTEMPTS=2", "AETHER_RETRY_INITIAL_DELAY=1ms",
+	}, "dev")
 	two := prepareTwo(t, authority, "AETHER_HTTP_CORS_ORIGINS="+known)
-	for _, g := range append(two, alone, demo) {
+	for _, g := range append(two, alone, demo, operated) {
 		c.gateways[g.name] = g
 	}
 	t.Cleanup(alone.finish)
+	t.Cleanup(operated.finish)
 	t.Cleanup(c.stage.clear)
 	t.Cleanup(demo.finish)
 	check(t, alone.start())
+	check(t, operated.start())
 	close(alone.begun)
+	close(operated.begun)
 	close(demo.begun) // its scenario starts it
 	lines := scenarios(t, "CONTROL="+serve(c.handler()), "KNOWN="+known, "FOREIGN="+foreign)
 	// Meanwhile those that need one gateway only are under way. Who has chosen some of
 	// them, or takes pictures, may not need the others.
 	wanted := c.wanted
-	if os.Getenv(onlyVariable) == "" && os.Getenv(picturesVariable) == "" {
+	if os.Getenv(onlyVariable) == "" && os.Getenv(picturesVariable) == "" && os.Getenv(loadedVariable) == "" {
 		startTwo(t, two)
 		wanted = nil
 	}
@@ -126,6 +135,9 @@ func scenarios(tb testing.TB, env ...string) (lines <-chan string) {
 	which := "scenarios/all.mjs"
 	if pictures := os.Getenv(picturesVariable); pictures != "" {
 		which, env = "scenarios/pictures.mjs", append(env, "PICTURES="+pictures)
+	}
+	if os.Getenv(loadedVariable) != "" {
+		which = "scenarios/loaded.mjs"
 	}
 	cmd := exec.Command("node", "--test", "--test-reporter=./harness/report.mjs", "--test-name-pattern="+only, which)
 	cmd.Env = append(os.Environ(), append(env, "SHOTS="+shots(tb), fmt.Sprint("PATIENCE=", patience.Milliseconds()))...)

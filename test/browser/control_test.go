@@ -75,7 +75,7 @@ func (c *control) handler() http.Handler {
 		return c.stage.enter(ctx, g, c.trust(g), p)
 	})
 	handle(mux, c, "leave", func(ctx context.Context, _ *gateway, p part) (any, error) { return nil, c.stage.leave(ctx, p.As) })
-	handle(mux, c, "say", func(ctx context.Context, _ *gateway, l line) (any, error) { return nil, c.stage.say(ctx, l) })
+	handle(mux, c, "say", func(ctx context.Context, _ *gateway, l line) (any, error) { return c.stage.say(ctx, l) })
 	handle(mux, c, "cue", func(ctx context.Context, _ *gateway, q cue) (any, error) { return nil, c.stage.cue(ctx, q) })
 	handle(mux, c, "report", func(ctx context.Context, _ *gateway, s step) (any, error) { return nil, c.stage.report(ctx, s) })
 	handle(mux, c, "create", func(ctx context.Context, _ *gateway, t task) (any, error) { return c.stage.create(ctx, t) })

@@ -1,5 +1,7 @@
 // What people need who do not see a page as its makers do.
 
+import assert from 'node:assert/strict';
+
 /** In the page: what has the focus, and whether that can be seen. */
 export function focused() {
   const e = document.activeElement;
@@ -67,4 +69,12 @@ export function contrasts() {
     if (ratio < (large ? 3 : 4.5)) bad.push(`${ratio.toFixed(2)} "${text.slice(0, 40)}" ${style.color} on ${JSON.stringify(under)}`);
   }
   return [...new Set(bad)].slice(0, 10);
+}
+
+/** Fails if the page has a control without a name, a text of too little contrast, or content wider than the window. */
+export async function usable(page) {
+  const where = new URL(page.url()).hash;
+  assert.deepEqual(await unnamed(page), [], `${where}: without a name`);
+  assert.deepEqual(await page.evaluate(contrasts), [], `${where}: hard to read`);
+  assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth), `${where}: too wide`);
 }

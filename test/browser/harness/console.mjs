@@ -49,13 +49,55 @@ export class Console {
 
   async go(name) {
     await this.page.getByRole('navigation', { name: 'Views' }).getByRole('link', { name }).click();
-    const view = this.get(`view-${name.toLowerCase()}`);
+    const view = this.get(`view-${name.toLowerCase().replace(' ', '-')}`);
     await view.or(this.get(name === 'Chat' ? 'need-user' : 'need-operator')).waitFor();
   }
 
   /** The row of a table or list that is about this. */
   row(list, id) {
     return this.get(list).locator(`[data-id=${JSON.stringify(id)}]`);
+  }
+
+  /** The rows of a table. */
+  rows(list) {
+    return this.get(list).locator('tbody tr');
+  }
+
+  /** Presses a button, fills in its dialog by the fields' labels, and confirms. */
+  async act(button, fields = {}, within = this.page.getByRole('main')) {
+    await this.dialogClosed();
+    await within.getByRole('button', { name: button, exact: true }).click();
+    for (const [label, value] of Object.entries(fields)) {
+      const field = this.page.getByRole('dialog').getByLabel(label);
+      await ((await field.evaluate((e) => e.tagName)) === 'SELECT' ? field.selectOption(value) : field.fill(value));
+    }
+    await this.get('confirm').click();
+  }
+
+  /** Returns the text of a dialog's result, and closes the dialog. */
+  async result() {
+    const text = await this.get('result').textContent();
+    await this.get('result').getByRole('button', { name: 'Close' }).click();
+    await this.dialogClosed();
+    return text;
+  }
+
+  dialogClosed() {
+    return this.page.locator('dialog').waitFor({ state: 'detached' });
+  }
+
+  /** Waits until a part of the page has this text. */
+  async says(id, text) {
+    await this.get(id).filter({ hasText: text }).first().waitFor();
+  }
+
+  /** Refreshes a list until a part of the page has this text. */
+  async refreshUntil(id, text) {
+    await eventually(`${text}`, async () => {
+      if ((await this.get(id).filter({ hasText: text }).count()) > 0) return true;
+      await this.page.getByRole('button', { name: 'Refresh' }).click();
+      return false;
+    });
   }
 
   async chatSays(pattern) {

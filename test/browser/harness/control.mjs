@@ -10,7 +10,10 @@ async function ask(verb, body) {
   return JSON.parse(text);
 }
 
-/** A gateway: "alone" and "demo" (dev mode, HTTP/1.1; the second one plays the demo), or "a" and "b" of one deployment (TLS, HTTP/2). */
+/**
+ * A gateway: "alone", "demo" and "operated" (dev mode, HTTP/1.1), or "a" and "b" of one deployment (TLS, HTTP/2).
+ * "demo" plays the demo. "operated" dead-letters a message after two attempts.
+ */
 export class Gateway {
   constructor(name) {
     this.name = name;
@@ -69,9 +72,9 @@ export class Gateway {
     return this.#ask('connections');
   }
 
-  /** Connects an agent, task or worker; does: "echo", "work", "serve", "serve twice", "repeat" or "". Returns its address. */
-  enter(as, does = '') {
-    return this.#ask('enter', { as, does });
+  /** Connects an agent, task or worker; does: "echo", "work", "serve", "serve twice", "repeat", "fail" or "". Returns its address. */
+  enter(as, does = '', card = undefined) {
+    return this.#ask('enter', { as, does, card });
   }
 
   /** The addresses of who is connected, of those that begin so. */
@@ -82,6 +85,7 @@ export class Gateway {
 
 export const alone = new Gateway('alone');
 export const demo = new Gateway('demo');
+export const operated = new Gateway('operated');
 export const a = new Gateway('a');
 export const b = new Gateway('b');
 
@@ -103,7 +107,7 @@ export function leave(as) {
   return ask('leave', { as });
 }
 
-/** Sends as somebody; options: subject, metadata. Returns when it is stored. */
+/** Sends as somebody; options: subject, metadata, times. Returns the (last) id when it is stored. */
 export function say(as, to, text, options = {}) {
   return ask('say', { as, to, text, ...options });
 }

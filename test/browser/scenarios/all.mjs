@@ -2,6 +2,8 @@
 
 import './harness.mjs';
 import './console.mjs';
+import './operate.mjs';
+import './administer.mjs';
 import './calls.mjs';
 import './markdown.mjs';
 import './inert.mjs';

@@ -3,7 +3,7 @@
 
 import { mkdirSync } from 'node:fs';
 import path from 'node:path';
-import { alone, createTask, leave, received, report, say, userToken } from '../harness/control.mjs';
+import { alone, createTask, leave, operated, received, report, say, userToken } from '../harness/control.mjs';
 import { Agent } from '../harness/agent.mjs';
 import { Console } from '../harness/console.mjs';
 import { scenario } from '../harness/scenario.mjs';
@@ -76,35 +76,47 @@ async function take(page) {
   await tail.getByLabel('Address or workspace').fill('shop');
   await tail.getByRole('button', { name: 'Start' }).click();
   await c.get('message').nth(15).waitFor();
-  for (const view of ['Live', 'Tasks', 'Tail']) {
-    await c.go(view);
-    switch (view) {
-      case 'Live':
-        await page.waitForTimeout(30_000); // so that the curves have a shape
-        break;
-      case 'Tasks':
-        await page.locator('[role=progressbar][aria-valuenow="80"]').waitFor();
-        break;
-      case 'Tail':
-        if ((await c.get('message').count()) === 0) {
-          await tail.getByLabel('Address or workspace').fill('shop');
-          await tail.getByRole('button', { name: 'Start' }).click();
-        }
-        await c.get('message').nth(8).waitFor();
-        await tail.getByRole('button', { name: 'Pause' }).click();
-        await c.get('message').nth(2).getByRole('button').click();
-        await c.get('message-detail').waitFor();
-    }
-    await shoot(page, view.toLowerCase());
-  }
+  await tail.getByRole('button', { name: 'Pause' }).click();
+  await c.get('message').nth(2).getByRole('button').click();
+  await c.get('message-detail').waitFor();
+  await shoot(page, 'tail');
+  await c.go('Live');
+  await page.waitForTimeout(30_000); // so that the curves have a shape
+  await shoot(page, 'live');
+  await page.emulateMedia({ colorScheme: 'dark' });
+  await c.go('Tasks');
+  await page.locator('[role=progressbar][aria-valuenow="80"]').waitFor();
+  await shoot(page, 'tasks');
 }
 
 async function shoot(page, view) {
-  for (const theme of ['light', 'dark']) {
-    await page.emulateMedia({ colorScheme: theme });
-    await page.screenshot({ path: path.join(dir, `console-${view}-${theme}.png`) });
-  }
+  await page.mouse.move(0, 0);
+  await page.screenshot({ path: path.join(dir, `console-${view}.png`) });
 }
+
+scenario('pictures of a dead letter and a task', { gateways: [operated], context: { viewport: { width: 1280, height: 720 } } }, async ({ page }) => {
+  const [shop, invoices] = [await operated.enter('ag::shop::checkout::1'), await operated.enter('ag::shop::invoices::1', 'fail')];
+  await say(shop, invoices, '{"order": 1042}', { subject: 'order.paid', metadata: { region: 'eu' } });
+  const c = await Console.asOperator(page, 'dead-letters', operated);
+  await c.refreshUntil('dead-letters', invoices);
+  await c.rows('dead-letters').first().click();
+  await c.get('message-detail').waitFor();
+  await shoot(page, 'dead-letter');
+
+  const agent = new Agent(await operated.enter('ag::shop::buyer::1', 'serve twice'));
+  await (await Console.asUser(await page.context().newPage(), 'alice', 'shop', operated)).ask(agent.address, 'Order more kettles.');
+  const first = await agent.turn();
+  await page.waitForTimeout(1200);
+  await first.fail('the supplier did not respond');
+  const second = await agent.turn();
+  await page.waitForTimeout(700);
+  await second.write('Ordered 20 Lagoon kettles. They arrive on Tuesday.');
+  await second.complete();
+  await page.bringToFront();
+  await c.open(`tasks/${first.id}`);
+  await c.says('timeline', 'completed');
+  await shoot(page, 'task');
+});
 
 const answer = `Two kettles are **blue** and in stock:
 

@@ -1,24 +1,13 @@
-import { useEffect, useMemo, useRef, useState } from "preact/hooks";
+import { useEffect, useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
 import { operator } from "./admin.ts";
 import { Chat } from "./chat.tsx";
 import { exchange, forgetAll, takeLink, useCredential, type SignInLink } from "./credentials.ts";
 import { plain } from "./format.ts";
-import { Live } from "./live.tsx";
+import { Page } from "./page.tsx";
+import { href, replace, useRoute } from "./route.ts";
+import { sections } from "./sections.ts";
 import { Need, Welcome } from "./signin.tsx";
-import { Tail } from "./tail.tsx";
 import { Talk, type Connect } from "./talk.ts";
-import { Tasks } from "./tasks.tsx";
-
-const views = [
-  { name: "live", title: "Live", icon: "M3 13h4l3-8 4 14 3-6h4" },
-  { name: "tasks", title: "Tasks", icon: "M4 6h10M4 12h16M4 18h7M17 17l2 2 3-4" },
-  { name: "tail", title: "Tail", icon: "M4 5h16M4 10h16M4 15h10M18 14v6m-3-3 3 3 3-3" },
-  { name: "chat", title: "Chat", icon: "M4 5h16v11H10l-5 4v-4H4z" },
-] as const;
-
-type View = (typeof views)[number]["name"];
-
-const viewOf = (hash: string): View | undefined => views.find((v) => hash === `#/${v.name}`)?.name;
 
 /** What the page is made of; a preview puts others in their places. */
 export interface Parts {
@@ -27,7 +16,7 @@ export interface Parts {
 }
 
 /** The view of an address, or else the one that there is a credential for. */
-export const shownView = (chosen: View | undefined, operates: boolean): View => chosen ?? (operates ? "live" : "chat");
+export const shownView = (chosen: string | undefined, operates: boolean): string => chosen ?? (operates ? "live" : "chat");
 
 /** The page. link is the one that signs in, if it was opened by one. */
 export function App({ link, parts = { operator } }: { link: SignInLink | undefined; parts?: Parts }) {
@@ -35,8 +24,11 @@ export function App({ link, parts = { operator } }: { link: SignInLink | undefin
   const user = useCredential("user");
   const [exchanging, setExchanging] = useState((link?.code ?? "") !== "");
   const [error, setError] = useState(link?.error ?? "");
-  const [chosen, choose] = useState(viewOf(location.hash));
-  const view = shownView(chosen, ops !== undefined);
+  const route = useRoute();
+  const view = shownView(route.path[0], ops !== undefined);
+  const section = sections.find((s) => s.name === view);
+  const View = section?.views[Math.max(0, route.path.length - 1)];
+  const place = href(route.path);
   const main = useRef<HTMLElement>(null);
 
   useEffect(() => {
@@ -50,20 +42,20 @@ export function App({ link, parts = { operator } }: { link: SignInLink | undefin
     const turn = () => {
       // A link that is opened in a tab where the page is already changes the fragment only.
       const other = takeLink();
-      if (other) follow(other);
-      const next = viewOf(location.hash);
-      if (!next) return;
-      if (!other) setError("");
-      choose(next);
-      main.current?.focus({ preventScroll: true });
-      scrollTo(0, 0);
+      if (!other) return setError("");
+      replace(location.hash);
+      follow(other);
     };
     addEventListener("hashchange", turn);
     return () => removeEventListener("hashchange", turn);
   }, []);
-  useEffect(() => {
-    document.title = `${views.find((v) => v.name === view)?.title ?? ""} · Aether Gateway`;
-  }, [view]);
+  const opened = useRef(place);
+  useLayoutEffect(() => {
+    document.title = plain([...route.path.slice(1, 2), section?.title ?? "Not found", "Aether Gateway"].join(" · "));
+    if (opened.current !== place) main.current?.focus({ preventScroll: true });
+    opened.current = place;
+    scrollTo(0, 0);
+  }, [view, place, route.query["page"]]);
 
   const admin = useMemo(() => (ops ? parts.operator(ops.token) : undefined), [ops?.token]);
   const talk = useTalkOf(user, parts.connect);
@@ -72,9 +64,7 @@ export function App({ link, parts = { operator } }: { link: SignInLink | undefin
     talk?.close(true);
     forgetAll();
     // Whoever comes next begins at the view that their credential is for.
-    history.replaceState(null, "", location.pathname);
-    choose(undefined);
-    setError("");
+    replace("");
   };
 
   if (exchanging || (!ops && !user)) return <Welcome error={error} busy={exchanging} admin={parts.operator} />;
@@ -87,14 +77,6 @@ export function App({ link, parts = { operator } }: { link: SignInLink | undefin
           <svg class="logo" viewBox="0 0 32 32" aria-hidden="true"><rect width="32" height="32" rx="8" /><path d="M7 22.5 16 7l9 15.5" /><circle cx="16" cy="21.5" r="2.6" /></svg>
           <span>Aether<span class="brand-more"> Gateway</span></span>
         </p>
-        <nav aria-label="Views" class="views">
-          {views.map((v) => (
-            <a key={v.name} href={`#/${v.name}`} aria-current={view === v.name ? "page" : undefined}>
-              <svg viewBox="0 0 24 24" aria-hidden="true"><path d={v.icon} /></svg>{v.title}
-              {v.name === "chat" && view !== "chat" && talk ? <Unread talk={talk} /> : null}
-            </a>
-          ))}
-        </nav>
         <div class="who">
           <span class="who-name" title={[ops && `operator ${ops.subject}`, user && `user ${user.user}`].filter(Boolean).map((s) => plain(String(s))).join(", ")}>
             {ops ? <span><i class="dot tone-accent" /><bdi>{plain(ops.subject || "operator")}</bdi></span> : null}
@@ -104,12 +86,19 @@ export function App({ link, parts = { operator } }: { link: SignInLink | undefin
           <button type="button" class="small" data-testid="signout" onClick={leave}>Sign out</button>
         </div>
       </header>
-      {error ? <p class="trouble" role="alert">{plain(error)}</p> : null}
+      <nav aria-label="Views" class="views">
+        {sections.map((v) => (
+          <a key={v.name} href={href([v.name])} class={v.first ? "first" : undefined} aria-current={view === v.name ? "page" : undefined}>
+            <svg viewBox="0 0 24 24" aria-hidden="true"><path d={v.icon} /></svg>{v.title}
+            {v.name === "chat" && view !== "chat" && talk ? <Unread talk={talk} /> : null}
+          </a>
+        ))}
+      </nav>
       <main ref={main} tabIndex={-1}>
+        {error ? <p class="trouble" role="alert">{plain(error)}</p> : null}
         {needed ? <Need role={view === "chat" ? "user" : "operator"} admin={parts.operator} /> : null}
-        {!needed && view === "live" && admin && ops ? <Live admin={admin} token={ops.token} /> : null}
-        {!needed && view === "tasks" && admin && ops ? <Tasks admin={admin} token={ops.token} /> : null}
-        {!needed && view === "tail" && admin && ops ? <Tail admin={admin} token={ops.token} /> : null}
+        {admin && View ? <View key={`${place} ${ops?.token}`} admin={admin} route={route} /> : null}
+        {admin && !View && view !== "chat" ? <Page id="unknown" title="Not found" about="The console has no view at this URL.">{null}</Page> : null}
         {!needed && view === "chat" && talk ? <Chat talk={talk} admin={admin} /> : null}
       </main>
       <Offline />

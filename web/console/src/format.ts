@@ -9,6 +9,18 @@ export function count(n: number | bigint): string {
   return x < 100_000 ? whole.format(x) : short.format(x);
 }
 
+/** A count with all its digits. */
+export const exact = (n: number | bigint): string => whole.format(n);
+
+/** A count with its noun: 1 task, 1,200 tasks. */
+export const counted = (n: number | bigint, one: string, many = `${one}s`): string => `${exact(n)} ${Number(n) === 1 ? one : many}`;
+
+/** A duration that may be short: 12 ms, 1.5 s, 3 min. */
+export function elapsed(ms: number): string {
+  if (ms < 1000) return `${Math.max(0, Math.round(ms))} ms`;
+  return ms < 60_000 ? `${Math.floor(ms / 100) / 10} s` : span(ms);
+}
+
 /** A rate: 0, 0.3, 12. */
 export function rate(x: number): string {
   if (!(x > 0)) return "0";
@@ -36,9 +48,14 @@ export function time(ms: number, now = Date.now()): string {
 // direction, invisible joiners and tags.
 const steering = /[\u0000-\u0008\u000b-\u001f\u007f-\u009f\u061c\u200b-\u200f\u2028-\u202e\u2060-\u206f\ufeff\ufff9-\ufffb]|[\u{e0000}-\u{e007f}]/gu;
 
+// Ordinary text needs some of them: joiners next to a non-ASCII character, and the tags of a regional flag.
+const shaped = String.raw`[^\p{ASCII}\p{Cc}\p{Cf}\p{Z}]`;
+const joiner = String.raw`[\u200b-\u200d\u2060]`;
+const replaceable = new RegExp(String.raw`((?<=${shaped})${joiner}|${joiner}(?=${shaped})|\u{1f3f4}[\u{e0020}-\u{e007f}]{1,8})|${steering.source}`, "gu");
+
 /** Somebody else's text, so that it shows what it is and steers nothing. */
 export function plain(text: string): string {
-  return text.replaceAll("\r\n", "\n").replace(steering, "\u2423");
+  return text.replaceAll("\r\n", "\n").replace(replaceable, (_, needed: string | undefined) => needed ?? "\u2423");
 }
 
 /** The beginning of a text in one line. */

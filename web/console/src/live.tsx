@@ -1,91 +1,127 @@
 import type { GatewayState, OverviewResponse } from "@aether-gateway/sdk/gen/aether/admin/v1/console_pb";
-import type { ListSessionsResponse, ListTopicsResponse, Topic } from "@aether-gateway/sdk/gen/aether/admin/v1/admin_pb";
-import { useRef, useState } from "preact/hooks";
-import type { Operator } from "./admin.ts";
+import type { ListSessionsResponse } from "@aether-gateway/sdk/gen/aether/admin/v1/admin_pb";
+import type { TotalsResponse } from "@aether-gateway/sdk/gen/aether/admin/v1/totals_pb";
+import { useRef } from "preact/hooks";
 import { Bar, Spark, useTrail, type Part } from "./chart.tsx";
-import { count, rate, span } from "./format.ts";
+import { count, counted, exact, plain, rate, span } from "./format.ts";
+import { findings, type Finding } from "./health.ts";
+import { live, useLoad } from "./load.ts";
+import { Status, type ViewProps } from "./page.tsx";
 import { usePoll } from "./poll.ts";
+import { href } from "./route.ts";
+import { Table, type Layout } from "./table.tsx";
 import { Address, Badge, Empty, Name, Panel, Time, Trouble } from "./ui.tsx";
+import { backlogLayout } from "./views/addresses.tsx";
+import { kinds, sessionLayout, toneOf } from "./views/sessions.tsx";
+import { queueLayout } from "./views/tasks.tsx";
 
-/** How often the view is brought up to date, in milliseconds. */
-const every = 2000;
+/** The rows of a ranking. */
+const top = 5;
 
 interface Seen {
   overview: OverviewResponse;
-  topics: ListTopicsResponse;
+  totals: TotalsResponse;
   sessions: ListSessionsResponse;
 }
 
 /** The deployment as it is now. */
-export function Live({ admin, token }: { admin: Operator; token: string }) {
-  const [prefix, setPrefix] = useState("");
+export function Live({ admin }: ViewProps) {
   const { value, at, error } = usePoll<Seen>(
     async (signal) => {
-      const [overview, topics, sessions] = await Promise.all([
+      const [overview, totals, sessions] = await Promise.all([
         admin.overview({}, { signal }),
-        admin.listTopics({ prefix }, { signal }),
+        admin.totals({}, { signal }),
         admin.listSessions({ pageSize: 100 }, { signal }),
       ]);
-      return { overview, topics, sessions };
+      return { overview, totals, sessions };
     },
-    every,
-    [token, prefix],
+    live,
+    [],
   );
+  const found = value ? findings(value.overview, value.totals) : [];
   return (
     <div class={value && error !== "" ? "view stale" : "view"} data-testid="view-live">
       <h1 class="sr">Live</h1>
       <Trouble text={error} />
       {value && error !== "" ? <p class="as-of" data-testid="as-of">Last updated <Time ms={at} />. The data may be out of date.</p> : null}
       {value === undefined && error === "" ? <p class="loading">Loading…</p> : null}
-      {value ? <Tiles {...value} /> : null}
+      {value && error === "" ? <Health found={found} /> : null}
       {value ? (
-        <div class="columns">
-          <Crowd overview={value.overview} />
-          <Gateways overview={value.overview} />
-        </div>
+        <>
+          <Tiles {...value} found={found} />
+          <div class="columns even">
+            <Backlogs admin={admin} />
+            <Queues admin={admin} />
+          </div>
+          <div class="columns even">
+            <Gateways overview={value.overview} />
+            <div class="stack">
+              <Crowd overview={value.overview} />
+              <Busiest overview={value.overview} />
+            </div>
+          </div>
+          <Sessions sessions={value.sessions} all={sessionsOf(value.overview)} />
+        </>
       ) : null}
-      {value || prefix !== "" ? <Topics topics={value?.topics} overview={value?.overview} prefix={prefix} setPrefix={setPrefix} /> : null}
-      {value ? <Sessions sessions={value.sessions} all={sessionsOf(value.overview)} /> : null}
     </div>
+  );
+}
+
+function Health({ found }: { found: readonly Finding[] }) {
+  const tone = found[0]?.tone ?? "green";
+  return (
+    <p class={`banner tone-${tone}`} data-testid="health" data-tone={tone}>
+      <strong role="status">{found.length > 0 ? "Needs attention" : "Healthy"}</strong>
+      {found.length === 0 ? <span>All gateways are ready. There is no large backlog and no dead letter.</span> : null}
+      {found.map((f) => (f.link ? <a key={f.text} href={f.link}>{f.text}</a> : <span key={f.text}>{f.text}</span>))}
+    </p>
   );
 }
 
 const sessionsOf = (o: OverviewResponse) => o.gateways.reduce((n, g) => n + Number(g.sessionCount), 0);
 
-function Tile({ id, title, value, note, trail, tone }: { id: string; title: string; value: string; note: string; trail: readonly number[]; tone: string }) {
+function Tile({ id, title, value, note, trail, found, link }: { id: string; title: string; value: string; note: string; trail: readonly number[]; found: readonly Finding[]; link?: string }) {
+  const alarm = found.find((f) => f.about === id)?.tone;
   return (
-    <div class="tile" data-testid={`tile-${id}`}>
+    <div class={alarm ? `tile alarm tone-${alarm}` : "tile"} data-testid={`tile-${id}`}>
       <div class="tile-text">
-        <p class="tile-title">{title}</p>
+        <p class="tile-title">{link ? <a href={link}>{title}</a> : title}</p>
         <p class="value">{value}</p>
         <p class="note">{note}</p>
       </div>
-      <Spark values={trail} tone={tone} />
+      <Spark values={trail} tone={alarm ?? "accent"} />
     </div>
   );
 }
 
-function Tiles({ overview, topics }: Seen) {
+function Tiles({ overview, totals: t, found }: Seen & { found: readonly Finding[] }) {
   const at = Number(overview.atMs);
   const sessions = sessionsOf(overview);
-  const waiting = topics.topics.reduce((n, t) => n + Number(t.backlog), 0);
-  const oldest = topics.topics.reduce((ms, t) => (t.oldestUnreadMs > 0n && (ms === 0 || Number(t.oldestUnreadMs) < ms) ? Number(t.oldestUnreadMs) : ms), 0);
-  const exact = topics.nextPageToken === "" && topics.topics.every((t) => t.backlogExact);
   const ready = overview.gateways.filter((g) => g.ready).length;
   const broken = brokenParts(overview.gateways);
   const all = overview.gateways.length + overview.unanswered.length;
+  const oldest = (ms: bigint) => (ms > 0n ? `oldest ${span(at - Number(ms))}` : "");
+  const total = (name: string, n: bigint, note: string, zero: string) =>
+    t.unavailable.includes(name) ? { value: "?", note: "could not be counted" } : { value: exact(n), note: n > 0n ? note : zero };
   return (
     <div class="tiles">
-      <Tile id="sessions" title="Sessions" value={count(sessions)} note={kindsNote(overview)} trail={useTrail(sessions, at)} tone="blue" />
-      <Tile id="rate" title="Messages per second" value={rate(overview.rate)} note={busiest(overview)} trail={useTrail(overview.rate, at)} tone="accent" />
       <Tile
-        id="waiting" title="Backlog" value={`${count(waiting)}${exact ? "" : "+"}`}
-        note={oldest > 0 ? `oldest: ${span(at - oldest)}` : "no overdue messages"} trail={useTrail(waiting, at)} tone="amber"
+        id="waiting" title="Backlog" link={href(["addresses"])} trail={useTrail(Number(t.backlogMessages), at)} found={found}
+        {...total("backlog", t.backlogMessages, `${counted(t.backlogAddresses, "address", "addresses")}\n${oldest(t.oldestMessageMs)}`, "no pending messages")}
       />
       <Tile
-        id="gateways" title="Gateways ready" value={`${ready} of ${all}`}
-        note={broken > 0 ? `${broken} ${broken === 1 ? "dependency" : "dependencies"} unhealthy` : "all dependencies healthy"}
-        trail={useTrail(ready, at)} tone={ready < all || broken > 0 ? "red" : "green"}
+        id="dead" title="Dead letters" link={href(["dead-letters"])} trail={useTrail(Number(t.deadLetters), at)} found={found}
+        {...total("dead_letters", t.deadLetters, "held until replayed or purged", "none held")}
+      />
+      <Tile
+        id="queued" title="Queued tasks" link={href(["tasks"], { state: "queued" })} trail={useTrail(Number(t.queuedTasks), at)} found={found}
+        {...total("tasks", t.queuedTasks, oldest(t.oldestQueuedTaskMs), "none waiting")}
+      />
+      <Tile id="rate" title="Messages/s" value={rate(overview.rate)} note={busiest(overview)} trail={useTrail(overview.rate, at)} found={found} />
+      <Tile id="sessions" title="Sessions" link={href(["sessions"])} value={exact(sessions)} note={kindsNote(overview)} trail={useTrail(sessions, at)} found={found} />
+      <Tile
+        id="gateways" title="Gateways ready" value={`${ready} of ${all}`} trail={useTrail(ready, at)} found={found}
+        note={broken > 0 ? `${counted(broken, "dependency", "dependencies")} unhealthy` : "dependencies healthy"}
       />
     </div>
   );
@@ -97,21 +133,6 @@ function busiest(o: OverviewResponse): string {
   const n = o.busiest.length;
   return n === 0 ? "no recent messages" : `to ${n}${n === 20 ? " or more" : ""} ${n === 1 ? "address" : "addresses"}`;
 }
-
-/** How the kinds are shown, in the order in which they are. */
-const kinds: readonly (readonly [kind: string, label: string, tone: string])[] = [
-  ["agent", "agents", "accent"],
-  ["user", "users", "blue"],
-  ["unique_task", "unique tasks", "violet"],
-  ["non_unique_task", "tasks", "pink"],
-  ["service", "services", "amber"],
-  ["bridge", "bridges", "green"],
-  ["orchestrator", "orchestrators", "brown"],
-  ["workflow_engine", "workflow engines", "red"],
-  ["metrics_bridge", "metrics bridges", "grey"],
-];
-
-const toneOf = (kind: string) => kinds.find(([k]) => k === kind)?.[2] ?? "grey";
 
 function byKind(o: OverviewResponse): Map<string, Map<string, number>> {
   const spaces = new Map<string, Map<string, number>>();
@@ -131,7 +152,7 @@ function kindsNote(o: OverviewResponse): string {
   const others = present.slice(3).reduce((n, [k]) => n + (sums.get(k) ?? 0), 0);
   const said = present.slice(0, 3).map(([k, label]) => `${count(sums.get(k) ?? 0)} ${sums.get(k) === 1 ? label.replace(/s$/, "") : label}`);
   if (others > 0) said.push(`${count(others)} more`);
-  return said.length > 0 ? said.join(" · ") : "no clients connected";
+  return said.length > 0 ? said.map((part) => part.replaceAll(" ", "\u00a0")).join(", ") : "no clients connected";
 }
 
 /** Who is connected, by workspace and kind. */
@@ -149,7 +170,7 @@ function Crowd({ overview }: { overview: OverviewResponse }) {
       <ul class="crowd">
         {spaces.slice(0, 12).map((s) => (
           <li key={s.space} data-id={s.space}>
-            {s.space === "" ? <span class="faint">no workspace</span> : <Name text={s.space} />}
+            {s.space === "" ? <span class="faint">no workspace</span> : <a class="name" href={href(["sessions"], { workspace: s.space })}><Name text={s.space} /></a>}
             <Bar parts={s.parts} most={most} label={s.parts.map((p) => `${p.value} ${p.label}`).join(", ")} />
             <span class="number">{count(s.sum)}</span>
           </li>
@@ -206,8 +227,8 @@ function Gateways({ overview }: { overview: OverviewResponse }) {
               <span><b>{count(g.sessionCount)}</b> {Number(g.sessionCount) === 1 ? "session" : "sessions"}</span>
               <span><b>{rate(flow.get(g.instance) ?? 0)}</b>/s accepted</span>
               <span><b>{count(g.stored)}</b> stored</span>
-              <span><b>{count(g.refused)}</b> refused</span>
-              <span><b>{count(g.redelivered)}</b> again</span>
+              <span><b>{count(g.refused)}</b> rejected</span>
+              <span><b>{count(g.redelivered)}</b> redelivered</span>
             </p>
             <ul class="parts" data-testid="dependencies">
               {partsOf(g).map((d) => (
@@ -233,51 +254,45 @@ function Gateways({ overview }: { overview: OverviewResponse }) {
 
 const plainVersion = (v: string) => (v === "" ? "unknown version" : v.slice(0, 40));
 
-type Order = "waiting" | "rate" | "name";
+/** Says how much of a list is shown, and links to all of it. */
+const more = (shown: number, all: number | bigint, link: string) => <a class="more-link" href={link}>{shown < all ? `${exact(shown)} of ${exact(all)}: show all` : "Show all"}</a>;
 
-const orders: Record<Order, (a: Topic, b: Topic) => number> = {
-  waiting: (a, b) => Number(b.backlog - a.backlog) || b.rate - a.rate || (a.topic < b.topic ? -1 : 1),
-  rate: (a, b) => b.rate - a.rate || Number(b.backlog - a.backlog) || (a.topic < b.topic ? -1 : 1),
-  name: (a, b) => (a.topic < b.topic ? -1 : 1),
+/** The rankings load by themselves, so that an outage of the store does not hide the gateways. */
+function Backlogs({ admin }: Pick<ViewProps, "admin">) {
+  const loaded = useLoad((signal) => admin.listBacklogs({ pageSize: top }, { signal }), live);
+  const r = loaded.value;
+  return (
+    <Panel title="Largest backlogs" aside={r && more(r.backlogs.length, r.totalAddresses, href(["addresses"]))}>
+      {loaded.error ? <p class="note bad-text">{plain(loaded.error)}</p> : <Status of={loaded} />}
+      {r?.backlogs.length === 0 ? <Empty title="No address has a backlog." /> : r && <Table layout={backlogLayout} rows={r.backlogs} />}
+    </Panel>
+  );
+}
+
+function Queues({ admin }: Pick<ViewProps, "admin">) {
+  const loaded = useLoad((signal) => admin.listTaskQueues({ pageSize: top }, { signal }), live);
+  const r = loaded.value;
+  return (
+    <Panel title="Longest task queues" aside={r && more(r.queues.length, r.totalQueues, href(["tasks"], { show: "queues" }))}>
+      {loaded.error ? <p class="note bad-text">{plain(loaded.error)}</p> : <Status of={loaded} />}
+      {r?.queues.length === 0 ? <Empty title="No task is queued." /> : r && <Table layout={queueLayout} rows={r.queues} />}
+    </Panel>
+  );
+}
+
+const busyLayout: Layout<OverviewResponse["busiest"][number]> = {
+  id: "busiest", label: "Busiest addresses", keyOf: (t) => t.topic, linkOf: (t) => href(["addresses", t.topic]),
+  columns: [
+    { title: "Address", class: "wide", cell: (t) => <Address text={t.topic} /> },
+    { title: "Messages per second", class: "number", cell: (t) => rate(t.rate) },
+  ],
 };
 
-function Topics({ topics, overview, prefix, setPrefix }: { topics: ListTopicsResponse | undefined; overview: OverviewResponse | undefined; prefix: string; setPrefix: (p: string) => void }) {
-  const [order, setOrder] = useState<Order>("waiting");
-  const list = [...(topics?.topics ?? [])].sort(orders[order]);
-  const most = Math.max(1, ...list.map((t) => Number(t.backlog)));
-  const fastest = Math.max(0.1, ...list.map((t) => t.rate));
-  const at = Number(overview?.atMs ?? 0n);
-  const head = (o: Order, label: string, name = "") => (
-    <th scope="col" class={name} aria-sort={order === o ? (o === "name" ? "ascending" : "descending") : "none"}>
-      <button type="button" class="sort" onClick={() => setOrder(o)}>{label}<span aria-hidden="true">{order === o ? (o === "name" ? " ↑" : " ↓") : ""}</span></button>
-    </th>
-  );
+function Busiest({ overview }: { overview: OverviewResponse }) {
+  if (overview.busiest.length === 0) return null;
   return (
-    <Panel
-      title="Addresses"
-      aside={<label class="inline">Prefix <input value={prefix} maxLength={256} placeholder="ag::demo" spellcheck={false} autocomplete="off" onInput={(e) => setPrefix(e.currentTarget.value.trim())} /></label>}
-    >
-      {list.length === 0 ? <Empty title={prefix === "" ? "Nothing has been sent yet." : "No address has this prefix."} /> : (
-        <div class="scroll">
-          <table data-testid="topics" aria-label="Addresses">
-            <thead>
-              <tr>{head("name", "Address")}{head("rate", "Rate (msg/s)", "number")}{head("waiting", "Backlog", "number")}<th scope="col">Oldest</th><th scope="col">Consumer</th></tr>
-            </thead>
-            <tbody>
-              {list.map((t) => (
-                <tr key={t.topic} data-id={t.topic}>
-                  <td><Address text={t.topic} /></td>
-                  <td class="number meter"><span class="meter-fill tone-accent" style={{ width: `${(100 * t.rate) / fastest}%` }} /><span class="meter-text">{rate(t.rate)}</span></td>
-                  <td class="number meter"><span class="meter-fill tone-amber" style={{ width: `${(100 * Number(t.backlog)) / most}%` }} /><span class="meter-text">{count(t.backlog)}{t.backlogExact ? "" : "+"}</span></td>
-                  <td>{t.oldestUnreadMs > 0n ? span(at - Number(t.oldestUnreadMs)) : <span class="faint">–</span>}</td>
-                  <td>{t.connected ? <Badge tone="green">connected</Badge> : t.backlog > 0n ? <Badge tone="amber">offline</Badge> : <span class="faint">–</span>}</td>
-                </tr>
-              ))}
-            </tbody>
-          </table>
-        </div>
-      )}
-      {topics && topics.nextPageToken !== "" ? <p class="note">Showing the first {list.length} by name. Enter a prefix to find others.</p> : null}
+    <Panel title="Busiest addresses" aside={<a class="more-link" href={href(["addresses"], { order: "name" })}>All addresses</a>}>
+      <Table layout={busyLayout} rows={overview.busiest.slice(0, top)} />
     </Panel>
   );
 }
@@ -285,25 +300,5 @@ function Topics({ topics, overview, prefix, setPrefix }: { topics: ListTopicsRes
 function Sessions({ sessions, all }: { sessions: ListSessionsResponse; all: number }) {
   const list = sessions.sessions;
   if (list.length === 0) return null;
-  return (
-    <Panel title="Connected clients">
-      <div class="scroll">
-        <table data-testid="sessions" aria-label="Sessions">
-          <thead><tr><th scope="col">Identity</th><th scope="col">Kind</th><th scope="col">Workspace</th><th scope="col">Gateway</th><th scope="col">Since</th></tr></thead>
-          <tbody>
-            {list.map((s) => (
-              <tr key={s.sessionId} data-id={s.identity}>
-                <td><Address text={s.identity} /></td>
-                <td><Badge tone={toneOf(s.kind)}>{s.kind.replaceAll("_", " ")}</Badge></td>
-                <td>{s.workspace ? <Name text={s.workspace} /> : <span class="faint">–</span>}</td>
-                <td><Name text={s.gateway} /></td>
-                <td><Time ms={s.connectedAt * 1000n} /></td>
-              </tr>
-            ))}
-          </tbody>
-        </table>
-      </div>
-      {list.length < all ? <p class="note">The first {list.length} of {count(all)}; <code>gateway sessions list</code> shows all.</p> : null}
-    </Panel>
-  );
+  return <Panel title="Connected clients" aside={more(list.length, all, href(["sessions"]))}><Table layout={sessionLayout} rows={list} /></Panel>;
 }

@@ -1,4 +1,5 @@
 import "./style.css";
+import "./views.css";
 import { render } from "preact";
 import { App, applyTheme } from "./app.tsx";
 import { takeLink } from "./credentials.ts";

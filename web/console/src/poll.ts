@@ -50,7 +50,7 @@ export function usePoll<T>(ask: (signal: AbortSignal) => Promise<T>, every: numb
       } catch (e) {
         if (over.signal.aborted) return;
         setError(reasonOf(e));
-        pause = refused(e) ? Number.POSITIVE_INFINITY : Math.min(pause * 2, maxPause);
+        pause = refused(e) || (final(e) && !Number.isFinite(every)) ? Number.POSITIVE_INFINITY : Math.min(pause * 2, maxPause);
       } finally {
         asking = false;
       }

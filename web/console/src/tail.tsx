@@ -2,8 +2,11 @@ import type { StoredMessage } from "@aether-gateway/sdk/gen/aether/admin/v1/admi
 import { Component } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
 import type { Operator } from "./admin.ts";
+import { MessageDetail } from "./content.tsx";
 import { count, line, payload, plain } from "./format.ts";
+import { Page, type ViewProps } from "./page.tsx";
 import { follow } from "./poll.ts";
+import { filter } from "./route.ts";
 import { unhurried } from "./unhurried.ts";
 import { Address, Badge, Empty, Field, Name, Panel, Time, Trouble, useKept } from "./ui.tsx";
 
@@ -73,7 +76,7 @@ async function exists(admin: Operator, workspace: string, signal: AbortSignal): 
 }
 
 /** Messages of an address or a workspace, as they are stored. */
-export function Tail({ admin, token }: { admin: Operator; token: string }) {
+export function Tail({ admin, route }: ViewProps) {
   const [target, setTarget] = useKept("tail.target", "");
   const [subjects, setSubjects] = useKept("tail.subjects", "");
   const [watched, watch] = useState<Watched>();
@@ -88,6 +91,15 @@ export function Tail({ admin, token }: { admin: Operator; token: string }) {
   const waiting = useRef(new Shown());
   const still = useRef(false);
   still.current = paused;
+
+  const linked = watchedOf(route.query["target"] ?? "", route.query["subjects"] ?? "");
+  useEffect(() => {
+    if (!linked || !startable(linked, watched)) return;
+    setTarget(linked.target);
+    setSubjects(linked.subjects.join(" "));
+    clear();
+    watch(linked);
+  }, [JSON.stringify(linked)]);
 
   useEffect(() => {
     if (!watched) return undefined;
@@ -116,7 +128,7 @@ export function Tail({ admin, token }: { admin: Operator; token: string }) {
       stop();
       draw.stop();
     };
-  }, [watched, token]);
+  }, [watched, admin]);
 
   const wanted = watchedOf(target, subjects);
   // What cannot be watched is not.
@@ -140,11 +152,11 @@ export function Tail({ admin, token }: { admin: Operator; token: string }) {
     clear();
     pause(false);
     watch(wanted);
+    filter({ target: wanted?.target, subjects: wanted?.subjects.join(" ") });
   };
   const list = shown.current.list;
   return (
-    <div class="view" data-testid="view-tail">
-      <h1 class="sr">Tail</h1>
+    <Page id="tail" title="Tail">
       <Panel title="Live messages">
         <form class="bar-form" onSubmit={start}>
           <Field label="Address or workspace" value={target} maxLength={256} placeholder="demo or ag::demo::echo::1" onInput={(e) => setTarget(e.currentTarget.value)} required />
@@ -180,7 +192,7 @@ export function Tail({ admin, token }: { admin: Operator; token: string }) {
           </p>
         ) : null}
       </Panel>
-    </div>
+    </Page>
   );
 }
 
@@ -207,7 +219,7 @@ class Row extends Component<RowProps> {
           <span class="way"><Address text={m.source} /><span class="arrow" aria-label="to"> → </span><Address text={m.topic} /></span>
           <span class="preview">{m.subject ? <span class="subject"><Name text={m.subject} /></span> : null}<bdi>{preview(m)}</bdi></span>
         </button>
-        {open ? <Detail message={m} /> : null}
+        {open ? <MessageDetail message={m} /> : null}
       </li>
     );
   }
@@ -220,33 +232,4 @@ export function preview(m: StoredMessage): string {
   }
   const p = payload(m.payload.subarray(0, 1024));
   return p.binary ? `${count(m.payload.length)} bytes` : line(p.text);
-}
-
-function Detail({ message: m }: { message: StoredMessage }) {
-  const p = payload(m.payload);
-  const meta = Object.entries(m.metadata);
-  return (
-    <div class="detail" data-testid="message-detail">
-      <dl>
-        <dt>Message</dt><dd><Name text={m.messageId} /></dd>
-        <dt>From</dt><dd><Address text={m.source} /></dd>
-        <dt>To</dt><dd><Address text={m.topic} /></dd>
-        {m.subject ? <><dt>Subject</dt><dd><Name text={m.subject} /></dd></> : null}
-        <dt>Workspace</dt><dd><Name text={m.workspace || "–"} /></dd>
-        <dt>Position</dt><dd>{m.position.toString()}</dd>
-        <dt>Size</dt><dd>{count(m.payload.length)} bytes</dd>
-        {m.expiresAtMs > 0n ? <><dt>Expires</dt><dd><Time ms={m.expiresAtMs} /></dd></> : null}
-        {meta.map(([k, v]) => <><dt class="meta"><Name text={k} /></dt><dd><bdi>{plain(v)}</bdi></dd></>)}
-      </dl>
-      {m.progress ? (
-        <p>{Math.round(m.progress.completion * 100)} % <Name text={m.progress.state} /> <Name text={m.progress.summary} /> {m.progress.taskId ? <>task <Name text={m.progress.taskId} /></> : null}</p>
-      ) : (
-        <>
-          <pre tabIndex={0} aria-label="Payload"><bdi>{p.text}</bdi></pre>
-          {p.binary ? <p class="note">The payload is binary and is shown as bytes.</p> : null}
-          {p.cut ? <p class="note">The payload is truncated.</p> : null}
-        </>
-      )}
-    </div>
-  );
 }

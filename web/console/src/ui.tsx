@@ -28,10 +28,13 @@ export function Badge({ tone, children }: { tone: string; children: ComponentChi
   return <span class={`badge tone-${tone}`}>{children}</span>;
 }
 
+/** The last time that a Date can hold. */
+const lastTime = 8.64e15;
+
 /** A time of day. */
 export function Time({ ms }: { ms: number | bigint }) {
   const n = Number(ms);
-  return n > 0 ? <time dateTime={new Date(n).toISOString()} title={new Date(n).toISOString()}>{time(n)}</time> : <span class="faint">–</span>;
+  return n > 0 && n <= lastTime ? <time dateTime={new Date(n).toISOString()} title={new Date(n).toISOString()}>{time(n)}</time> : <span class="faint">–</span>;
 }
 
 /** What is not as it should be. */
@@ -72,30 +75,6 @@ export function Field({ label, hint, ...input }: { label: string; hint?: string 
       <input autocomplete="off" spellcheck={false} {...input} />
       {hint ? <span class="hint">{hint}</span> : null}
     </label>
-  );
-}
-
-/** A button that does what cannot be undone: the second press, soon after, does it. */
-export function Confirm({ label, question, act, disabled }: { label: string; question: string; act: () => void; disabled?: boolean }) {
-  const [asked, ask] = useState(false);
-  useEffect(() => {
-    if (!asked) return undefined;
-    const timer = setTimeout(() => ask(false), 5000);
-    return () => clearTimeout(timer);
-  }, [asked]);
-  return (
-    <button
-      type="button"
-      class={asked ? "small danger" : "small"}
-      data-testid={asked ? "confirm" : undefined}
-      disabled={disabled}
-      onClick={() => {
-        ask(!asked);
-        if (asked) act();
-      }}
-    >
-      {asked ? question : label}
-    </button>
   );
 }
 

@@ -6,7 +6,7 @@ import { StoredMessageSchema } from "@aether-gateway/sdk/gen/aether/admin/v1/adm
 import { maxPoints, points } from "../src/chart.tsx";
 import { follow } from "../src/poll.ts";
 import { maxBytes, maxMessages, preview, Shown, startable, watchedOf } from "../src/tail.tsx";
-import { completion } from "../src/tasks.tsx";
+import { completion } from "../src/reports.tsx";
 import { unhurried } from "../src/unhurried.ts";
 
 test("what is shown of a flood is bounded, the newest first", () => {

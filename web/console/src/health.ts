@@ -1,0 +1,43 @@
+// Decides what in a deployment needs an operator's attention.
+import type { OverviewResponse } from "@aether-gateway/sdk/gen/aether/admin/v1/console_pb";
+import type { TotalsResponse } from "@aether-gateway/sdk/gen/aether/admin/v1/totals_pb";
+import { counted, span } from "./format.ts";
+import { href } from "./route.ts";
+
+/** Pending messages or queued tasks need attention from this number on, or from this age on. */
+export const manyWaiting = 1000;
+export const longWaitMs = 15 * 60_000;
+
+/** One reason why the deployment is not healthy. */
+export interface Finding {
+  /** The id of the tile that it colours. */
+  about: "gateways" | "waiting" | "queued" | "dead";
+  tone: "amber" | "red";
+  text: string;
+  /** The view that has the details. */
+  link?: string;
+}
+
+/** Returns the findings, the most severe first. A count that failed is a finding, too. */
+export function findings(overview: OverviewResponse, totals: TotalsResponse): Finding[] {
+  const list: Finding[] = [];
+  const down = overview.gateways.filter((g) => !g.ready).length + overview.unanswered.length;
+  if (down > 0) list.push({ about: "gateways", tone: "red", text: `${counted(down, "gateway is", "gateways are")} not ready` });
+  const broken = new Set(overview.gateways.flatMap((g) => g.dependencies.filter((d) => !d.ok).map((d) => d.name))).size;
+  if (broken > 0) list.push({ about: "gateways", tone: "red", text: `${counted(broken, "dependency is", "dependencies are")} unhealthy` });
+  if (totals.deadLetters > 0n) list.push({ about: "dead", tone: "red", text: counted(totals.deadLetters, "dead letter"), link: href(["dead-letters"]) });
+
+  const waiting = (about: Finding["about"], noun: string, n: bigint, oldestMs: bigint, largest: string, oldest: string): void => {
+    const waited = oldestMs > 0n ? Number(overview.atMs - oldestMs) : 0;
+    if (n >= manyWaiting) list.push({ about, tone: "amber", text: counted(n, noun), link: largest });
+    else if (waited >= longWaitMs) list.push({ about, tone: "amber", text: `a ${noun} has waited for ${span(waited)}`, link: oldest });
+  };
+  const queues = href(["tasks"], { show: "queues" });
+  waiting("waiting", "pending message", totals.backlogMessages, totals.oldestMessageMs, href(["addresses"]), href(["addresses"], { order: "age" }));
+  waiting("queued", "queued task", totals.queuedTasks, totals.oldestQueuedTaskMs, queues, queues);
+
+  for (const [name, about, what] of [["backlog", "waiting", "backlog"], ["tasks", "queued", "queued tasks"], ["dead_letters", "dead", "dead letters"]] as const) {
+    if (totals.unavailable.includes(name)) list.push({ about, tone: "amber", text: `the ${what} could not be counted` });
+  }
+  return list;
+}

@@ -1,0 +1,49 @@
+import { Code, ConnectError } from "@connectrpc/connect";
+import { usePoll } from "./poll.ts";
+
+/** The refresh interval of live data, in milliseconds. */
+export const live = 2000;
+/** Loads data only on request. The gateway audits each read of a payload, so those must not be polled. */
+export const once = Number.POSITIVE_INFINITY;
+
+/** The state of a request. */
+export interface Loaded<T> {
+  /** The response for the current key. */
+  value: T | undefined;
+  /** While the current key loads, the response for the key before it. */
+  previous: T | undefined;
+  error: string;
+  again: () => void;
+}
+
+/** Loads a value, and loads it again when `key` changes and every `every` milliseconds. */
+export function useLoad<T>(load: (signal: AbortSignal) => Promise<T>, every: number, key = ""): Loaded<T> {
+  const { value, error, again } = usePoll(async (signal) => {
+    try {
+      return { key, data: await load(signal) };
+    } catch (e) {
+      // ConnectError.from would report a bad URL as an unknown failure of the gateway.
+      throw e instanceof RangeError ? new ConnectError(e.message, Code.InvalidArgument) : e;
+    }
+  }, every, [key]);
+  const current = value?.key === key;
+  return { value: current ? value.data : undefined, previous: current || error !== "" ? undefined : value?.data, error, again };
+}
+
+/** The pages that {@link find} reads at most, of 500 rows each. */
+const maxSearched = 100;
+
+/** Finds an item in a list whose API has no lookup. `what` begins the error, as in "The key k". */
+export async function find<R extends { nextPageToken: string }, T>(
+  what: string, page: (pageToken: string) => Promise<R>, pick: (response: R) => T | undefined, start = "",
+): Promise<T> {
+  let token = start;
+  for (let n = 0; n < maxSearched; n++) {
+    const response = await page(token);
+    const found = pick(response);
+    if (found !== undefined) return found;
+    token = response.nextPageToken;
+    if (token === "") throw new ConnectError(`${what} does not exist.`, Code.NotFound);
+  }
+  throw new ConnectError(`${what} is not among the first ${maxSearched} pages of its list.`, Code.NotFound);
+}

@@ -1,0 +1,120 @@
+import type { StoredMessage } from "@aether-gateway/sdk/gen/aether/admin/v1/admin_pb";
+import type { JSX } from "preact";
+import { useState } from "preact/hooks";
+import { Action } from "../action.tsx";
+import { MessageDetail } from "../content.tsx";
+import { counted, exact, rate } from "../format.ts";
+import { List, useRows } from "../list.tsx";
+import { live, once, useLoad } from "../load.ts";
+import { age, type Fact, Facts, Page, Related, Status, text, type ViewProps } from "../page.tsx";
+import { href, positionOf } from "../route.ts";
+import type { Layout } from "../table.tsx";
+import { preview } from "../tail.tsx";
+import { Address, Empty, Panel, Time } from "../ui.tsx";
+import { consumerBadge } from "./addresses.tsx";
+
+/** Matches the addresses that have a single consumer, and so a backlog of their own. */
+const exclusive = /^(ag|tu|ta|us|sv|br|event)::/;
+
+/** An address or a pool with its backlog. */
+export function AddressPage({ admin, route }: ViewProps): JSX.Element {
+  const address = route.path[1] ?? "";
+  const [purges, setPurges] = useState(0);
+  const loaded = useLoad(async (signal) => {
+    // An address sorts before all others that begin with it.
+    const first = { prefix: address, pageSize: 1 };
+    const [{ topics }, pools] = await Promise.all([admin.listTopics(first, { signal }), address.startsWith("tb::") ? admin.listPools(first, { signal }) : undefined]);
+    return { topic: topics.find((t) => t.topic === address), pool: pools?.pools.find((p) => p.address === address) };
+  }, live);
+  const { topic, pool } = loaded.value ?? {};
+  const facts: Fact[] = [["Messages per second", rate(topic?.rate ?? 0)]];
+  if (pool) {
+    facts.unshift(
+      ["Pending", `${exact(pool.backlog)}${pool.backlogExact ? "" : "+"}`], ["In flight", exact(pool.inFlight)], ["Retrying", exact(pool.retrying)],
+      ["Workers", exact(pool.workers)], ["Durable", pool.durable ? "yes" : "no"],
+    );
+  } else if (topic && exclusive.test(address)) {
+    facts.unshift(["Pending", `${exact(topic.backlog)}${topic.backlogExact ? "" : "+"}`], ["Oldest", age(topic.oldestUnreadMs)], ["Consumer", consumerBadge(topic.connected)]);
+  }
+  const purged = (): void => {
+    setPurges(purges + 1);
+    loaded.again();
+  };
+  const actions = pool ? (
+    <Action label="Delete pool" question={`Delete the pool ${address}?`} destructive done={loaded.again} run={async () => void (await admin.deletePool({ address }))}>
+      The gateway drops its {counted(pool.backlog, "pending job")}, and the pool is no longer durable.
+    </Action>
+  ) : topic && exclusive.test(address) && (
+    <Action
+      label="Purge backlog" question={`Purge the backlog of ${address}?`} destructive disabled={topic.backlog === 0n} done={purged}
+      run={async () => void (await admin.skipMail({ address, extent: { case: "all", value: true } }))}
+    >
+      Its {counted(topic.backlog, "pending message")} will not be delivered. Its consumer must be offline.
+    </Action>
+  );
+  return (
+    <Page id="address" parent={["Addresses", href(["addresses"])]} title={<Address text={address} />} actions={actions}>
+      <Status of={loaded} />
+      {loaded.value ? (
+        <section class="panel figures" aria-label="Summary" data-testid="summary">
+          {topic || pool ? <Facts facts={facts} /> : <p class="note">This address has no backlog and no recent messages.</p>}
+          <Related links={[
+            ["Dead letters", href(["dead-letters"], { prefix: address })], ["Tasks", href(["tasks"], tasksOf(address))],
+            ["Sessions", href(["sessions"], { prefix: address.replace(/^tb::(.*)/s, "ta::$1::") })], ["Watch new messages", href(["tail"], { target: address })],
+          ]} />
+        </section>
+      ) : null}
+      {exclusive.test(address) ? <Pending key={purges} admin={admin} route={route} /> : null}
+    </Page>
+  );
+}
+
+function tasksOf(address: string): Record<string, string | undefined> {
+  const [prefix, workspace, implementation] = address.split("::");
+  return prefix === "tb" ? { workspace, implementation } : { identity: address };
+}
+
+function Pending({ admin, route }: ViewProps): JSX.Element {
+  const address = route.path[1] ?? "";
+  const page = useRows(route, once, async (paging, signal) => {
+    const r = await admin.peekMail({ ...paging, address }, { signal });
+    return { rows: r.messages, next: r.nextPageToken, warning: r.incomplete ? "The gateway could not read the log to its end. Messages may be missing." : "" };
+  });
+  const layout: Layout<StoredMessage> = {
+    id: "pending", label: "Pending messages", keyOf: (m) => m.position.toString(), linkOf: (m) => href(["addresses", address, m.position.toString()]),
+    columns: [
+      { title: "Sent", cell: (m) => <Time ms={m.timestampMs} /> },
+      { title: "From", cell: (m) => <Address text={m.source} /> },
+      { title: "Subject", cell: (m) => text(m.subject) },
+      { title: "Payload", class: "wide", cell: (m) => text(preview(m)) },
+    ],
+  };
+  return <List route={route} page={page} layout={layout} empty="No message is pending."><h2>Pending messages, oldest first</h2></List>;
+}
+
+/** One pending message of an address. */
+export function PendingPage({ admin, route }: ViewProps): JSX.Element {
+  const [, address = "", position = ""] = route.path;
+  const loaded = useLoad(async (signal) => {
+    const at = positionOf(position);
+    const r = await admin.peekMail({ address, pageSize: 1, pageToken: at > 0n ? String(at - 1n) : "" }, { signal });
+    return { message: r.messages.find((m) => m.position === at), incomplete: r.incomplete };
+  }, once);
+  const message = loaded.value?.message;
+  const back = href(["addresses", address]);
+  const skip = message && (
+    <Action
+      label="Skip up to here" question="Skip this message and all older ones?" destructive done={() => { location.hash = back; }}
+      run={async () => void (await admin.skipMail({ address, extent: { case: "toPosition", value: message.position } }))}
+    >
+      <Address text={address} /> will not receive them. Its consumer must be offline.
+    </Action>
+  );
+  return (
+    <Page id="pending" parent={[address, back]} title="Pending message" actions={skip}>
+      <Status of={loaded} />
+      {message ? <Panel title="Message"><MessageDetail message={message} /></Panel> : null}
+      {loaded.value && !message ? <Empty title={loaded.value.incomplete ? "The gateway could not read the log up to this message." : "This message is not pending."} /> : null}
+    </Page>
+  );
+}

@@ -1,0 +1,64 @@
+import type { MessagePlace } from "@aether-gateway/sdk/gen/aether/admin/v1/admin_pb";
+import type { JSX } from "preact";
+import { Period, sinceMs } from "../list.tsx";
+import { once, useLoad } from "../load.ts";
+import { addressLink, Facts, type Link, Page, Related, Status, type ViewProps } from "../page.tsx";
+import { href } from "../route.ts";
+import { Badge, Empty, Field, Time } from "../ui.tsx";
+
+const states: Readonly<Record<string, readonly [label: string, tone: string, meaning: string]>> = {
+  stored: ["stored", "amber", "The log has it. Its consumer has not acknowledged it."],
+  delivered: ["delivered", "blue", "Its consumer has it and has not acknowledged it yet."],
+  acked: ["acknowledged", "green", "Its consumer has processed it."],
+  dropped: ["dropped", "grey", "Its consumer nacked it without a requeue."],
+  expired: ["expired", "grey", "It expired before it was delivered."],
+  refused: ["rejected", "red", "The gateway did not accept it."],
+  skipped: ["skipped", "grey", "An operator skipped it."],
+  given_up: ["dead-lettered", "red", "It failed its last attempt."],
+};
+
+function Place({ place: m }: { place: MessagePlace }): JSX.Element {
+  const [label, tone, meaning] = states[m.state] ?? [m.state, "grey", ""];
+  const links: Link[] = m.state === "given_up" ? [["Open the dead letter", href(["dead-letters", m.deadLetterPosition.toString()])]] : [];
+  return (
+    <section class="panel" aria-label="Status" data-testid="place" data-state={m.state}>
+      <p><Badge tone={tone}>{label}</Badge> {meaning}</p>
+      <Facts facts={[
+        ["Details", m.reason], ["From", addressLink(m.source)], ["To", addressLink(m.topic)], ["Sent", <Time key="sent" ms={m.timestampMs} />],
+        ["Deliveries", m.deliveries > 0 && String(m.deliveries)], ["Position", m.position > 0n && m.position.toString()],
+      ]} />
+      {links.length > 0 ? <Related links={links} /> : null}
+    </section>
+  );
+}
+
+/** Looks up the status of a message by its id. */
+export function Messages({ admin, route }: ViewProps): JSX.Element {
+  const messageId = route.path[1] ?? "";
+  const { hours } = route.query;
+  const found = useLoad(async (signal) => (messageId === "" ? null : await admin.findMessage({ messageId, sinceMs: sinceMs(route) }, { signal })), once, hours);
+  const submit = (e: JSX.TargetedSubmitEvent<HTMLFormElement>): void => {
+    e.preventDefault();
+    const id = String(new FormData(e.currentTarget).get("id")).trim();
+    if (id === messageId) found.again();
+    else location.hash = href(["messages", id], { hours });
+  };
+  const result = found.value;
+  return (
+    <Page id="messages" title="Messages" about="Find out what happened to a message. Its id is in the sender's receipt.">
+      <form class="panel toolbar" onSubmit={submit}>
+        <span class="grow"><Field label="Message id" name="id" defaultValue={messageId} required /></span>
+        <Period route={route} label="Search" unset="recent and generated ids" />
+        <button type="submit" class="primary">Look up</button>
+      </form>
+      {messageId === "" ? null : <Status of={{ ...found, previous: undefined }} />}
+      {result?.messages.map((m) => <Place key={`${m.source} ${m.topic} ${m.position} ${m.timestampMs}`} place={m} />)}
+      {result?.messages.length === 0 ? (
+        <Empty title="No message with this id was found.">
+          {hours ? null : <p>If the sender chose the id, select a period to search the log.</p>}
+        </Empty>
+      ) : null}
+      {result?.incomplete && hours ? <p class="banner tone-amber">The search did not cover the whole period. Select a shorter one.</p> : null}
+    </Page>
+  );
+}
