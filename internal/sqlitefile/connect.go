@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"io"
 	"net/url"
+	"os"
 
 	"modernc.org/sqlite"
 )
@@ -44,7 +45,12 @@ func newPool(path string, readOnly bool, conns int) (*sql.DB, error) {
 		// when the file is created. The write-ahead log is folded into the
 		// file at 4 MB, which stalls writes only briefly. The writer's cache holds a few transactions: the log
 		// never reads its pages again, and the driver maps 64 KiB for each.
-		query.Add("_pragma", "page_size(16384)")
+		layout := "page_size(16384)"
+		if info, err := os.Stat(path); err == nil && info.Size() == 0 {
+			// For [File.Shrink]. It fixes the page size, so it must follow that; the driver sorts separate pragmas.
+			layout += "; pragma auto_vacuum(incremental)"
+		}
+		query.Add("_pragma", layout)
 		query.Add("_pragma", "wal_autocheckpoint(256)")
 		query.Add("_pragma", "cache_size(-2048)")
 	}

@@ -7,6 +7,7 @@ import (
 	"os"
 	"path/filepath"
 	"sync"
+	"sync/atomic"
 )
 
 // readers is the size of the read pool. More would not read faster on the
@@ -19,6 +20,10 @@ type File struct {
 	lock  *os.File
 	write *sql.DB // one connection, the writer goroutine's
 	read  *sql.DB
+	// marked reports that the file may carry the mark of an open file.
+	marked bool
+	// rewritten reports that [File.Shrink] has tried to rewrite the file.
+	rewritten atomic.Bool
 
 	// queue holds the jobs that wait, [queueLen] at most; a Submit past that
 	// blocks until the writer has taken some.
@@ -43,7 +48,8 @@ type File struct {
 
 // Open opens the SQLite file at path, and creates it and its directory
 // (readable by the owner only) if missing. It returns [ErrInUse] while someone
-// else has it open, and a [PragmaError] if the file cannot be made durable.
+// else has it open, a [PragmaError] if the file cannot be made durable, and an
+// [IncompleteError] if it was copied without its write-ahead log.
 func Open(path string) (*File, error) {
 	abs, err := filepath.Abs(path)
 	if err != nil {
@@ -84,6 +90,9 @@ func (f *File) open() (*Tx, error) {
 	if err := created.Close(); err != nil {
 		return nil, err
 	}
+	if err := checkComplete(f.path); err != nil {
+		return nil, err
+	}
 	if f.write, err = newPool(f.path, false, 1); err != nil {
 		return nil, err
 	}
@@ -91,11 +100,12 @@ func (f *File) open() (*Tx, error) {
 	if err != nil {
 		return nil, err
 	}
+	f.markOpened(tx)
 	if f.read, err = newPool(f.path, true, readers); err == nil {
 		err = f.read.Ping()
 	}
 	if err == nil {
-		err = syncDir(dir) // the names of the files are durable too
+		err = SyncDir(dir) // the names of the files are durable too
 	}
 	if err != nil {
 		tx.close()
@@ -184,7 +194,7 @@ func (f *File) release() error {
 		keep(f.read.Close())
 	}
 	if f.write != nil {
-		keep(f.write.Close())
+		keep(f.closeWriter())
 	}
 	if f.lock != nil {
 		keep(unlockFile(f.lock))
@@ -207,7 +217,8 @@ func (f *File) breakBy(err error) {
 	}
 }
 
-func syncDir(dir string) error {
+// SyncDir makes the names of the files in a directory durable.
+func SyncDir(dir string) error {
 	d, err := os.Open(dir)
 	if err != nil {
 		return err

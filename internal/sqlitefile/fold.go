@@ -11,7 +11,7 @@ const foldStep = 64 << 20
 // write-ahead log can begin anew. A reader that does not come to an end costs
 // 100 ms once per foldStep.
 func (f *File) fold(tx *Tx) {
-	info, err := os.Stat(f.path + "-wal")
+	info, err := os.Stat(f.path + walSuffix)
 	if err != nil || info.Size() < f.foldAt {
 		return
 	}

@@ -35,7 +35,7 @@ func (d *Driver) trimOnTime(ctx context.Context) {
 // Trim deletes what retention does not keep: from the oldest entry on, those
 // older than MaxAge and those above MaxBytes. The driver does so by itself
 // every TrimInterval. Consumers that are behind go on at the first entry that
-// is left; offsets are not given again.
+// is left; offsets are not given again. The file then returns its free space.
 func (d *Driver) Trim(ctx context.Context) error {
 	for _, p := range d.partitions {
 		for more := true; more; {
@@ -44,6 +44,9 @@ func (d *Driver) Trim(ctx context.Context) error {
 				return fmt.Errorf("embedded: trim partition %d: %w", p.n, err)
 			}
 		}
+	}
+	if err := d.partitions[0].file.Shrink(ctx); err != nil {
+		return fmt.Errorf("embedded: shrink the file: %w", err)
 	}
 	return nil
 }
