@@ -546,6 +546,14 @@ linters:
           deny:
             - pkg: github.com/aether-gateway/gateway
               desc: publishes through the router
+        backup:
+          list-mode: lax
+          files: ["**/internal/backup/**", "!$test"]
+          allow:
+            - github.com/aether-gateway/gateway/internal/sqlitefile
+          deny:
+            - pkg: github.com/aether-gateway/gateway
+              desc: only copies files
         census:
           list-mode: lax
           files: ["**/internal/census/**", "!$test"]

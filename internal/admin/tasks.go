@@ -74,6 +74,7 @@ func (s *Service) ListTasks(ctx context.Context, r *adminv1.ListTasksRequest) (*
 	if r.GetWorkspace() != "" {
 		f.Workspaces = []string{r.GetWorkspace()}
 	}
+	f.ByID = len(f.Workspaces) == 0
 	var names []string
 	for _, state := range task.States() {
 		names = append(names, statusName(task.Status(state)))

@@ -14,8 +14,6 @@ import (
 	grpccredentials "google.golang.org/grpc/credentials"
 	"google.golang.org/grpc/metadata"
 	"google.golang.org/grpc/status"
-	"google.golang.org/protobuf/proto"
-	"google.golang.org/protobuf/reflect/protoreflect"
 
 	"github.com/aether-gateway/gateway/client"
 	adminv1 "github.com/aether-gateway/gateway/gen/aether/admin/v1"
@@ -45,6 +43,8 @@ type operator struct {
 	to   *target
 	// timeout bounds each call.
 	timeout time.Duration
+	// cut is the notice for a list that --limit has cut short.
+	cut string
 }
 
 // operate connects to the first gateway that responds.
@@ -222,50 +222,10 @@ func (f *adminFlags) with(p *program, do func(context.Context, *operator) error)
 		return err
 	}
 	defer o.close()
-	return do(ctx, o)
+	err = do(ctx, o)
+	fmt.Fprint(p.stderr, o.cut) // after the list, where it stays on the screen
+	return err
 }
-
-// lister is the request for a page of a list.
-type lister interface {
-	proto.Message
-	GetPageSize() int32
-}
-
-// page is a page of a list.
-type page interface{ GetNextPageToken() string }
-
-// everything is the limit that means all rows.
-const everything = 0
-
-// gather fetches pages and returns up to limit rows. The request's own page size, if set, bounds
-// each page. The request keeps the token of the next page.
-func gather[Q lister, R page, M any](
-	ctx context.Context, o *operator, call func(context.Context, Q, ...grpc.CallOption) (R, error), request Q, limit int, rows func(R) []M,
-) (all []M, err error) {
-	m, most := request.ProtoReflect(), int(request.GetPageSize())
-	token, size := m.Descriptor().Fields().ByName("page_token"), m.Descriptor().Fields().ByName("page_size")
-	for {
-		if limit != everything {
-			left := limit - len(all)
-			if most > 0 {
-				left = min(left, most)
-			}
-			m.Set(size, protoreflect.ValueOfInt32(int32(min(left, maxPage))))
-		}
-		page, err := once(ctx, o, call, request)
-		if err != nil {
-			return nil, err
-		}
-		all = append(all, rows(page)...)
-		m.Set(token, protoreflect.ValueOfString(page.GetNextPageToken()))
-		if page.GetNextPageToken() == "" || limit != everything && len(all) >= limit {
-			return all, nil
-		}
-	}
-}
-
-// maxPage is the largest page that a gateway returns.
-const maxPage = 500
 
 // ended returns the error of a command whose stream has ended, or nil if the user ended it.
 func (o *operator) ended(ctx context.Context, err error) error {

@@ -69,6 +69,9 @@ func openEmbedded(ctx context.Context, cfg *config.Config, log *slog.Logger) (_ 
 	if errors.Is(err, sqlitefile.ErrInUse) {
 		return nil, fmt.Errorf("another gateway is using %s: stop it, or choose another directory with --data-dir", cfg.DataDir)
 	}
+	if incomplete, ok := errors.AsType[*sqlitefile.IncompleteError](err); ok {
+		return nil, incomplete
+	}
 	if err != nil {
 		return nil, err
 	}

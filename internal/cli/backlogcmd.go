@@ -10,10 +10,11 @@ import (
 )
 
 type mailCmd struct {
-	Peek   mailPeekCmd   `cmd:"" help:"Show an identity's pending messages, oldest first, without consuming them."`
-	Skip   mailSkipCmd   `cmd:"" help:"Skip the oldest pending messages of an offline identity. They will not be delivered."`
-	Purge  mailPurgeCmd  `cmd:"" help:"Skip the whole backlog of an offline identity."`
-	Replay mailReplayCmd `cmd:"" help:"Rewind an offline identity, so that its messages are redelivered."`
+	List   backlogListCmd `cmd:"" help:"List the addresses and pools that have pending messages, the largest first."`
+	Peek   mailPeekCmd    `cmd:"" help:"Show an identity's pending messages, oldest first, without consuming them."`
+	Skip   mailSkipCmd    `cmd:"" help:"Skip the oldest pending messages of an offline identity. They will not be delivered."`
+	Purge  mailPurgeCmd   `cmd:"" help:"Skip the whole backlog of an offline identity."`
+	Replay mailReplayCmd  `cmd:"" help:"Rewind an offline identity, so that its messages are redelivered."`
 }
 
 // mailOf selects the address of a backlog.
@@ -28,6 +29,43 @@ func (m *mailOf) check() error {
 		return usagef("%v", err)
 	}
 	return nil
+}
+
+type backlogListCmd struct {
+	Prefix string `arg:"" optional:"" help:"Only addresses with this prefix, such as ag::w::."`
+	By     string `default:"size" enum:"size,age" help:"Order: size (the largest first), or age (the oldest message first)."`
+	Limit  int    `default:"20" placeholder:"N" help:"Maximum number of results; 0 means all."`
+	outputFlag
+	adminFlags
+}
+
+func (c *backlogListCmd) Run(p *program) error {
+	return c.with(p, func(ctx context.Context, o *operator) error {
+		o.timeout = max(o.timeout, logTimeout)
+		incomplete := false
+		request := &adminv1.ListBacklogsRequest{Prefix: c.Prefix, Order: c.By}
+		all, err := gather(ctx, o, o.ListBacklogs, request, c.Limit, func(page *adminv1.ListBacklogsResponse) []*adminv1.Backlog {
+			incomplete = page.GetIncomplete()
+			return page.GetBacklogs()
+		})
+		if err != nil {
+			return err
+		}
+		if incomplete {
+			o.cut += "the gateway ranks only the largest and the oldest backlogs; `" + p.name() + " topics list` shows every address\n"
+		}
+		return printBacklogs(p, c.Output, all)
+	})
+}
+
+func printBacklogs(p *program, output string, list []*adminv1.Backlog) error {
+	return table(p, output, list, []string{"ADDRESS", "MESSAGES", "RETRYING", "OLDEST", "CONNECTED"}, func(b *adminv1.Backlog) []string {
+		connected := ""
+		if b.GetConnected() {
+			connected = "yes"
+		}
+		return []string{b.GetAddress(), strconv.FormatInt(b.GetMessages(), 10), strconv.FormatInt(b.GetRetrying(), 10), ago(b.GetOldestMs() / 1000), connected}
+	})
 }
 
 type mailPeekCmd struct {
@@ -60,9 +98,6 @@ func (c *mailPeekCmd) Run(p *program) error {
 		})
 		if err != nil {
 			return err
-		}
-		if request.PageToken != "" {
-			fmt.Fprintf(p.stderr, "more messages are pending; raise --limit to see them\n")
 		}
 		if incomplete {
 			fmt.Fprintf(p.stderr, "gateway: incomplete result: could not read the log to its end\n")
@@ -112,6 +147,8 @@ func (m *mailOf) skip(p *program, request *adminv1.SkipMailRequest) error {
 			return table(p, m.Output, []*adminv1.SkipMailResponse{done}, nil, nil)
 		}
 		switch {
+		case done.GetUnknownAddress():
+			fmt.Fprintf(p.stdout, "nothing to purge: %s has no backlog and has never connected; check the address\n", m.Identity)
 		case request.GetAll():
 			fmt.Fprintf(p.stdout, "skipped the whole backlog of %s\n", m.Identity)
 		case done.GetSkipped() > 0:

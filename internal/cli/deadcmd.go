@@ -30,7 +30,8 @@ func (f *deadFilter) request(prefix string) (*adminv1.ListDeadLettersRequest, er
 type deadListCmd struct {
 	Prefix string `arg:"" optional:"" help:"Only addresses with this prefix, such as ag::w:: (default: all)."`
 	deadFilter
-	Limit int `default:"100" placeholder:"N" help:"Maximum number of results (default: 100)."`
+	Newest bool `help:"List the newest first."`
+	Limit  int  `default:"100" placeholder:"N" help:"Maximum number of results (default: 100)."`
 	outputFlag
 	adminFlags
 }
@@ -44,23 +45,19 @@ func (c *deadListCmd) Run(p *program) error {
 		return err
 	}
 	return c.with(p, func(ctx context.Context, o *operator) error {
-		o.timeout = max(o.timeout, logTimeout)
+		o.timeout, request.NewestFirst = max(o.timeout, logTimeout), c.Newest
 		all, err := gather(ctx, o, o.ListDeadLetters, request, c.Limit, (*adminv1.ListDeadLettersResponse).GetDeadLetters)
 		if err != nil {
 			return err
 		}
 		header := []string{"POSITION", "GIVEN UP", "REASON", "ATTEMPTS", "TOPIC", "SOURCE", "MESSAGE", "PAYLOAD", "FAILED BY", "LAST ERROR"}
-		err = table(p, c.Output, all, header, func(d *adminv1.DeadLetter) []string {
+		return table(p, c.Output, all, header, func(d *adminv1.DeadLetter) []string {
 			m := d.GetMessage()
 			return []string{
 				strconv.FormatUint(d.GetPosition(), 10), clock(d.GetGivenUpAtMs()), d.GetReason(), strconv.Itoa(int(d.GetAttempts())),
 				m.GetTopic(), m.GetSource(), m.GetMessageId(), short(payloadText(m.GetPayload())), d.GetFailedBy(), short(d.GetLastError()),
 			}
 		})
-		if err == nil && request.PageToken != "" {
-			fmt.Fprintf(p.stderr, "there may be more results; raise --limit to see them\n")
-		}
-		return err
 	})
 }
 

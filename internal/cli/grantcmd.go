@@ -20,13 +20,14 @@ type grantListCmd struct {
 	Subject  string `placeholder:"WHO" help:"Only grants whose subject is this identity or user id."`
 	Delegate string `placeholder:"WHO" help:"Only grants whose delegate is this identity or user id."`
 	Ended    bool   `help:"Include revoked and expired grants."`
+	limitFlag
 	outputFlag
 	adminFlags
 }
 
 func (c *grantListCmd) Run(p *program) error {
 	return c.with(p, func(ctx context.Context, o *operator) error {
-		all, err := gather(ctx, o, o.ListGrants, &adminv1.ListGrantsRequest{SubjectId: c.Subject, DelegateId: c.Delegate, IncludeEnded: c.Ended}, everything, (*adminv1.ListGrantsResponse).GetGrants)
+		all, err := gather(ctx, o, o.ListGrants, &adminv1.ListGrantsRequest{SubjectId: c.Subject, DelegateId: c.Delegate, IncludeEnded: c.Ended}, c.Limit, (*adminv1.ListGrantsResponse).GetGrants)
 		if err != nil {
 			return err
 		}

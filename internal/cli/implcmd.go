@@ -75,13 +75,14 @@ func printImplementations(p *program, output string, list []*adminv1.Implementat
 }
 
 type implListCmd struct {
+	limitFlag
 	outputFlag
 	adminFlags
 }
 
 func (c *implListCmd) Run(p *program) error {
 	return c.with(p, func(ctx context.Context, o *operator) error {
-		all, err := gather(ctx, o, o.ListImplementations, &adminv1.ListImplementationsRequest{}, everything, (*adminv1.ListImplementationsResponse).GetImplementations)
+		all, err := gather(ctx, o, o.ListImplementations, &adminv1.ListImplementationsRequest{}, c.Limit, (*adminv1.ListImplementationsResponse).GetImplementations)
 		if err != nil {
 			return err
 		}

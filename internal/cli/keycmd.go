@@ -58,6 +58,7 @@ func (c *keyCreateCmd) Run(p *program) error {
 }
 
 type keyListCmd struct {
+	limitFlag
 	outputFlag
 	adminFlags
 }
@@ -70,7 +71,7 @@ func (*keyListCmd) Help() string {
 
 func (c *keyListCmd) Run(p *program) error {
 	return c.with(p, func(ctx context.Context, o *operator) error {
-		all, err := gather(ctx, o, o.ListKeys, &adminv1.ListKeysRequest{}, everything, (*adminv1.ListKeysResponse).GetKeys)
+		all, err := gather(ctx, o, o.ListKeys, &adminv1.ListKeysRequest{}, c.Limit, (*adminv1.ListKeysResponse).GetKeys)
 		if err != nil {
 			return err
 		}

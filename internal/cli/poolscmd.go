@@ -16,6 +16,7 @@ type poolsCmd struct {
 
 type poolsListCmd struct {
 	Prefix string `arg:"" optional:"" help:"Only pools whose address begins with this, such as tb::w:: (default: all)."`
+	limitFlag
 	outputFlag
 	adminFlags
 }
@@ -23,7 +24,7 @@ type poolsListCmd struct {
 func (c *poolsListCmd) Run(p *program) error {
 	return c.with(p, func(ctx context.Context, o *operator) error {
 		o.timeout = max(o.timeout, logTimeout)
-		all, err := gather(ctx, o, o.ListPools, &adminv1.ListPoolsRequest{Prefix: c.Prefix}, everything, (*adminv1.ListPoolsResponse).GetPools)
+		all, err := gather(ctx, o, o.ListPools, &adminv1.ListPoolsRequest{Prefix: c.Prefix}, c.Limit, (*adminv1.ListPoolsResponse).GetPools)
 		if err != nil {
 			return err
 		}

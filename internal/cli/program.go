@@ -44,6 +44,8 @@ type commands struct {
 	Dev     devCmd     `cmd:"" help:"Run a standalone gateway that keeps all data in one directory and needs no configuration."`
 	Serve   serveCmd   `cmd:"" help:"Run a gateway on RabbitMQ and PostgreSQL."`
 	Migrate migrateCmd `cmd:"" help:"Apply or roll back database migrations."`
+	Backup  backupCmd  `cmd:"" help:"Save the data directory of gateway dev in one file, also while it runs."`
+	Restore restoreCmd `cmd:"" help:"Create a data directory of gateway dev from a backup."`
 	Token   tokenCmd   `cmd:"" help:"Create, inspect and revoke tokens."`
 	Config  configCmd  `cmd:"" help:"Validate or print a configuration without starting a gateway."`
 	Health  healthCmd  `cmd:"" help:"Check whether a local gateway is ready. Exits 0 if it is."`
@@ -53,11 +55,12 @@ type commands struct {
 	Join    joinCmd    `cmd:"" help:"Give an existing server an address, and optionally start it on demand."`
 
 	Console   consoleCmd   `cmd:"" help:"Print a single-use link that signs in to the web console as the operator, valid for five minutes."`
+	Status    statusCmd    `cmd:"" help:"Show the totals of backlogs, queued tasks and dead letters, and the largest backlogs."`
 	Sessions  sessionsCmd  `cmd:"" help:"List and disconnect sessions."`
 	Tail      tailCmd      `cmd:"" help:"Watch the messages sent to an address, without consuming them."`
 	Where     whereCmd     `cmd:"" name:"message-status" aliases:"where" help:"Show the status of a message: stored, delivered, acked, dropped (nacked without requeue), expired, refused, given up (dead-lettered) or skipped."`
 	Topics    topicsCmd    `cmd:"" help:"List addresses with their message rate and backlog."`
-	Mail      mailCmd      `cmd:"" name:"backlog" aliases:"mail" help:"Inspect, skip or replay an identity's backlog of pending messages."`
+	Mail      mailCmd      `cmd:"" name:"backlog" aliases:"mail" help:"Rank the backlogs of pending messages, or inspect, skip or replay one."`
 	Dead      deadCmd      `cmd:"" name:"dead-letters" help:"List, replay or purge dead letters."`
 	Pools     poolsCmd     `cmd:"" help:"List worker pools with their backlog, or delete a pool."`
 	Workspace workspaceCmd `cmd:"" help:"Manage workspaces and their members."`

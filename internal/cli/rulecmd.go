@@ -53,13 +53,14 @@ func printRules(p *program, output string, list []*adminv1.Rule) error {
 }
 
 type ruleListCmd struct {
+	limitFlag
 	outputFlag
 	adminFlags
 }
 
 func (c *ruleListCmd) Run(p *program) error {
 	return c.with(p, func(ctx context.Context, o *operator) error {
-		all, err := gather(ctx, o, o.ListRules, &adminv1.ListRulesRequest{}, everything, (*adminv1.ListRulesResponse).GetRules)
+		all, err := gather(ctx, o, o.ListRules, &adminv1.ListRulesRequest{}, c.Limit, (*adminv1.ListRulesResponse).GetRules)
 		if err != nil {
 			return err
 		}

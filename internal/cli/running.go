@@ -320,6 +320,7 @@ func (g *running) counts() metrics.Counts {
 		IndexLag: core.Router.Inspector().IndexLag(), BufferBytes: core.Buffers.Used(), BufferLimit: core.Buffers.Limit(),
 		Forwarded: forwarded.Forwarded.Load(), ForwardsRefused: forwarded.Rejected.Load(),
 	}
+	countWaiting(&c, core.Census)
 	if t := core.Tasks; t != nil {
 		x := t.Stats()
 		c.Tasks = loaded(&x.Created, &x.Assigned, &x.Completed, &x.Failed, &x.Cancelled, &x.Rejected, &x.Retried)

@@ -15,6 +15,7 @@ type sessionsListCmd struct {
 	Workspace string `placeholder:"W" help:"Only sessions in this workspace."`
 	Kind      string `placeholder:"KIND" help:"Only sessions of this kind: agent, unique_task, non_unique_task, user, workflow_engine, metrics_bridge, orchestrator, service, bridge."`
 	Identity  string `placeholder:"PREFIX" help:"Only identities with this prefix, such as ag::w::."`
+	limitFlag
 	outputFlag
 	adminFlags
 }
@@ -23,7 +24,7 @@ func (c *sessionsListCmd) Run(p *program) error {
 	return c.with(p, func(ctx context.Context, o *operator) error {
 		request := &adminv1.ListSessionsRequest{Workspace: c.Workspace, Kind: c.Kind, IdentityPrefix: c.Identity}
 		var unanswered []string
-		all, err := gather(ctx, o, o.ListSessions, request, everything, func(page *adminv1.ListSessionsResponse) []*adminv1.Session {
+		all, err := gather(ctx, o, o.ListSessions, request, c.Limit, func(page *adminv1.ListSessionsResponse) []*adminv1.Session {
 			unanswered = page.GetUnanswered()
 			return page.GetSessions()
 		})

@@ -1,7 +1,12 @@
 package cli
 
 import (
+	"context"
+	"time"
+
 	adminv1 "github.com/aether-gateway/gateway/gen/aether/admin/v1"
+	"github.com/aether-gateway/gateway/internal/census"
+	"github.com/aether-gateway/gateway/internal/telemetry/metrics"
 )
 
 // state returns the gateway's readiness and the last state of each dependency, for the operators'
@@ -15,4 +20,26 @@ func (g *running) state() (ready bool, parts []*adminv1.Dependency) {
 		parts = append(parts, d)
 	}
 	return g.ready.Load(), parts
+}
+
+// scrapePatience bounds how long a scrape waits for the counts of the deployment. A slower count
+// serves the next scrape.
+const scrapePatience = 2 * time.Second
+
+// countWaiting sets the gauges of the whole deployment.
+func countWaiting(c *metrics.Counts, from *census.Census) {
+	ctx, cancel := context.WithTimeout(context.Background(), scrapePatience)
+	defer cancel()
+	waiting := func(t census.Total) *metrics.Waiting {
+		if t.Err != nil {
+			return nil
+		}
+		w := &metrics.Waiting{Items: t.Items, Queues: t.Queues}
+		if t.OldestMS > 0 {
+			w.Age = max(t.At.Sub(time.UnixMilli(t.OldestMS)), 0)
+		}
+		return w
+	}
+	t := from.Totals(ctx)
+	c.Backlog, c.QueuedTasks, c.HeldDeadLetters = waiting(t.Backlog), waiting(t.Tasks), waiting(t.DeadLetters)
 }

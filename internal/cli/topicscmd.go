@@ -25,7 +25,7 @@ func (c *topicsListCmd) Run(p *program) error {
 	}
 	return c.with(p, func(ctx context.Context, o *operator) error {
 		o.timeout = max(o.timeout, logTimeout)
-		request := &adminv1.ListTopicsRequest{Prefix: c.Prefix, PageSize: 100} // counting backlogs is slow
+		request := &adminv1.ListTopicsRequest{Prefix: c.Prefix}
 		all, err := gather(ctx, o, o.ListTopics, request, c.Limit, (*adminv1.ListTopicsResponse).GetTopics)
 		if err != nil {
 			return err

@@ -43,13 +43,14 @@ func printWorkspaces(p *program, output string, list []*adminv1.Workspace) error
 }
 
 type workspaceListCmd struct {
+	limitFlag
 	outputFlag
 	adminFlags
 }
 
 func (c *workspaceListCmd) Run(p *program) error {
 	return c.with(p, func(ctx context.Context, o *operator) error {
-		all, err := gather(ctx, o, o.ListWorkspaces, &adminv1.ListWorkspacesRequest{}, everything, (*adminv1.ListWorkspacesResponse).GetWorkspaces)
+		all, err := gather(ctx, o, o.ListWorkspaces, &adminv1.ListWorkspacesRequest{}, c.Limit, (*adminv1.ListWorkspacesResponse).GetWorkspaces)
 		if err != nil {
 			return err
 		}
@@ -89,6 +90,7 @@ type workspaceMembersCmd struct {
 	Add       []string `sep:"none" placeholder:"USER" help:"Make this user a member, regardless of their credentials."`
 	Remove    []string `sep:"none" placeholder:"USER" help:"Exclude this user, regardless of their credentials, and end their sessions in the workspace."`
 	Clear     []string `name:"clear-override" aliases:"unrule" sep:"none" placeholder:"USER" help:"Clear this user's membership override, so that their credentials decide again. Alias: --unrule."`
+	limitFlag
 	outputFlag
 	adminFlags
 }
@@ -136,7 +138,7 @@ func (c *workspaceMembersCmd) Run(p *program) error {
 				}
 			}
 		}
-		all, err := gather(ctx, o, o.ListMembers, &adminv1.ListMembersRequest{Workspace: c.Workspace}, everything, (*adminv1.ListMembersResponse).GetMembers)
+		all, err := gather(ctx, o, o.ListMembers, &adminv1.ListMembersRequest{Workspace: c.Workspace}, c.Limit, (*adminv1.ListMembersResponse).GetMembers)
 		if err != nil {
 			return err
 		}

@@ -179,6 +179,9 @@ type TaskFilter struct {
 	// CreatedAfter what is older.
 	Active                      bool
 	CreatedBefore, CreatedAfter time.Time
+	// ByID has [Tasks.Tasks] order by id, which begins with the time of creation. A list across
+	// workspaces then reads the primary key, instead of sorting all tasks.
+	ByID bool `json:",omitempty"`
 	Phase                       TaskPhase
 	// ByChange orders [Tasks.Tasks] by ChangedAt, which is then the time of a [TaskPage].
 	ByChange bool

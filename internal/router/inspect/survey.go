@@ -38,6 +38,11 @@ type Surveyed struct {
 // count only for a limited number of addresses.
 func (x *Inspector) Survey(ctx context.Context, from store.Census, visit func(Surveyed)) error {
 	s := &survey{x: x, from: from, last: lastAddress, page: surveyPage, pools: map[string]*store.PoolState{}, visit: visit}
+	awaiting, cancel := context.WithTimeout(ctx, awaitTimeout)
+	defer cancel()
+	for _, p := range x.o.Partitions {
+		p.AwaitOwn(awaiting)
+	}
 	unstored := x.Unstored()
 	err := x.o.Pools.Each(ctx, func(state *store.PoolState) error {
 		s.pools[state.Address] = new(*state)

@@ -14,6 +14,7 @@ var censusTests = []test{
 	{"PendingSegments", pendingSegments},
 	{"CountRetries", countRetries},
 	{"TaskQueues", taskQueues},
+	{"TasksByID", tasksByID},
 }
 
 func pendingSegments(t *testing.T, b *bench) {
@@ -75,5 +76,15 @@ func taskQueues(t *testing.T, b *bench) {
 	}
 	if diff := cmp.Diff(want, got); diff != "" || err != nil {
 		t.Errorf("%v %s", err, diff)
+	}
+}
+
+func tasksByID(t *testing.T, b *bench) {
+	b.createTask(task(3, "a"), task(2, "b"), task(1, "c"))
+	for after, want := range map[string][]string{"": {"c", "b"}, "b": {"a"}} {
+		got, err := b.s.Tasks(t.Context(), store.TaskFilter{ByID: true}, store.TaskPage{ID: after}, 2)
+		if err != nil || !slices.Equal(ids(got), want) {
+			t.Errorf("after %q: %q, %v", after, ids(got), err)
+		}
 	}
 }

@@ -208,6 +208,12 @@ func (t *Tables) Tasks(ctx context.Context, f store.TaskFilter, after store.Task
 	if f.ByChange {
 		order = "changed_at"
 	}
+	if f.ByID {
+		if after.ID != "" {
+			q.where = append(q.where, "id < "+q.arg(after.ID))
+		}
+		return t.listTasks(ctx, q.text(selectTasks, " order by id desc limit "+q.arg(max(limit, 1))), q.args)
+	}
 	if after != (store.TaskPage{}) {
 		q.where = append(q.where, "("+order+", id) < ("+q.arg(millis(after.CreatedAt))+", "+q.arg(after.ID)+")")
 	}

@@ -2,6 +2,7 @@ package metrics
 
 import (
 	"math"
+	"slices"
 
 	"github.com/aether-gateway/gateway/internal/wireerr"
 )
@@ -58,6 +59,9 @@ type Counts struct {
 	RoutePrincipals, RouteBytes, RingMessages, RingBytes int64 // now
 	RingLagged                                           uint64
 
+	// Backlog, QueuedTasks and HeldDeadLetters describe the whole deployment; nil if the count failed.
+	Backlog, QueuedTasks, HeldDeadLetters *Waiting
+
 	// Tasks, Starts and Keys count task events, launch events and key-value outcomes, in the order of
 	// [TaskEvents], [StartEvents] and [KeyOutcomes]; nil if the gateway lacks that part.
 	Tasks, Starts, Keys []uint64
@@ -71,7 +75,10 @@ type metric struct {
 }
 
 // table is the one list of metrics.
-var table = []metric{
+var table = slices.Concat(deploymentTable, gatewayTable)
+
+// gatewayTable lists the metrics that describe one gateway.
+var gatewayTable = []metric{
 	{
 		Family{Name: "aether_ready", Type: "gauge", Help: "1 if the gateway is ready, else 0."},
 		read(func(c *Counts) bool { return c.Ready }),

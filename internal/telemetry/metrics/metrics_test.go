@@ -6,6 +6,7 @@ import (
 	"os"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/google/go-cmp/cmp"
 )
@@ -32,6 +33,7 @@ func TestHandler(t *testing.T) {
 		AuditEvents: 28, AuditOverflowed: 29, AuditFailures: 30,
 		Tasks: []uint64{31, 32, 33, 34, 35, 36, 37}, Starts: []uint64{41, 42, 43, 44, 45, 46, 47}, Keys: []uint64{51, 52, 53, 54, 55, 56, 57},
 		Up: map[string]bool{"log": true, "postgres": false}, Unwritable: 20, Unreadable: 21,
+		Backlog: &Waiting{Items: 70, Queues: 71, Age: 72 * time.Second}, QueuedTasks: &Waiting{Items: 73, Age: 74 * time.Second}, HeldDeadLetters: &Waiting{Items: 75},
 	})
 	for line := range strings.Lines(`aether_ready 1
 aether_dependency_up{dependency="log"} 1
@@ -39,6 +41,12 @@ aether_dependency_up{dependency="postgres"} 0
 aether_partitions_down{what="write"} 20
 aether_partitions_down{what="read"} 21
 aether_sessions 2
+aether_backlog_messages 70
+aether_backlog_addresses 71
+aether_backlog_oldest_age_seconds 72
+aether_tasks_queued 73
+aether_tasks_queued_oldest_age_seconds 74
+aether_dead_letters_held 75
 aether_connects_total{outcome="accepted"} 3
 aether_connects_total{outcome="refused"} 1
 aether_session_ends_total 10
@@ -94,6 +102,9 @@ aether_build_info{version="v1"} 1
 	}
 	if strings.Contains(got, `dependency="redis"`) {
 		t.Error("a dependency that is not used has a series")
+	}
+	if strings.Contains(scrape(t, Counts{}), "aether_backlog_messages") {
+		t.Error("a count that failed has a series")
 	}
 	if !strings.Contains(got, "go_goroutines") || !strings.Contains(scrape(t, Counts{}), "\naether_ready 0\n") {
 		t.Error("missing: Go's metrics, or readiness of a gateway that is not ready")

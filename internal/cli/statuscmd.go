@@ -1,0 +1,82 @@
+package cli
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	adminv1 "github.com/aether-gateway/gateway/gen/aether/admin/v1"
+)
+
+// statusBacklogs is how many backlogs the status shows.
+const statusBacklogs = 5
+
+type statusCmd struct {
+	outputFlag
+	adminFlags
+}
+
+func (c *statusCmd) Run(p *program) error {
+	return c.with(p, func(ctx context.Context, o *operator) error {
+		o.timeout = max(o.timeout, logTimeout)
+		t, err := once(ctx, o, o.Totals, &adminv1.TotalsRequest{})
+		if err != nil {
+			return err
+		}
+		if c.Output == "json" {
+			err = table(p, c.Output, []*adminv1.TotalsResponse{t}, nil, nil)
+		} else {
+			err = printStatus(ctx, o, t)
+		}
+		if failed := t.GetUnavailable(); err == nil && len(failed) > 0 {
+			return fmt.Errorf("incomplete result: the gateway could not count %s; its log has the reason", strings.Join(failed, ", "))
+		}
+		return err
+	})
+}
+
+func printStatus(ctx context.Context, o *operator, t *adminv1.TotalsResponse) error {
+	row := func(name, count string, n, oldestMS int64) []string {
+		if slices.Contains(t.GetUnavailable(), count) {
+			return []string{name, "unknown", ""}
+		}
+		return []string{name, strconv.FormatInt(n, 10), ago(oldestMS / 1000)}
+	}
+	err := printRows(o.p, []string{"WAITING", "COUNT", "OLDEST"}, [][]string{
+		row("pending messages", "backlog", t.GetBacklogMessages(), t.GetOldestMessageMs()),
+		row("addresses with a backlog", "backlog", t.GetBacklogAddresses(), 0),
+		row("queued tasks", "tasks", t.GetQueuedTasks(), t.GetOldestQueuedTaskMs()),
+		row("dead letters", "dead_letters", t.GetDeadLetters(), 0),
+	})
+	if err != nil || t.GetBacklogAddresses() == 0 {
+		return err
+	}
+	largest, err := once(ctx, o, o.ListBacklogs, &adminv1.ListBacklogsRequest{PageSize: statusBacklogs})
+	if err != nil {
+		return err
+	}
+	fmt.Fprintf(o.p.stdout, "\nThe largest backlogs (`%s backlog list` shows more):\n", o.p.name())
+	return printBacklogs(o.p, "table", largest.GetBacklogs())
+}
+
+type tasksQueuesCmd struct {
+	Workspace string `placeholder:"W" help:"Only queues in this workspace."`
+	Limit     int    `default:"20" placeholder:"N" help:"Maximum number of results; 0 means all."`
+	outputFlag
+	adminFlags
+}
+
+func (c *tasksQueuesCmd) Run(p *program) error {
+	return c.with(p, func(ctx context.Context, o *operator) error {
+		o.timeout = max(o.timeout, logTimeout)
+		all, err := gather(ctx, o, o.ListTaskQueues, &adminv1.ListTaskQueuesRequest{Workspace: c.Workspace}, c.Limit, (*adminv1.ListTaskQueuesResponse).GetQueues)
+		if err != nil {
+			return err
+		}
+		return table(p, c.Output, all, []string{"WORKSPACE", "MODE", "FOR", "TASKS", "OLDEST"}, func(q *adminv1.TaskQueue) []string {
+			return []string{q.GetWorkspace(), q.GetMode(), first(q.GetTarget(), q.GetImplementation()), strconv.FormatInt(q.GetTasks(), 10), ago(q.GetOldestMs() / 1000)}
+		})
+	})
+}

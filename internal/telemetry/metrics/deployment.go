@@ -1,0 +1,41 @@
+package metrics
+
+import (
+	"math"
+	"time"
+)
+
+// Waiting is the amount of one kind of work that waits in a deployment.
+type Waiting struct {
+	// Items counts the messages, tasks or dead letters, and Queues the addresses that hold them.
+	Items, Queues int64
+	// Age is how long the oldest item has waited; 0 if there is none.
+	Age time.Duration
+}
+
+const wholeDeployment = " Every gateway reports the whole deployment: aggregate with max."
+
+// deploymentTable lists the metrics that are the same on every gateway.
+var deploymentTable = []metric{
+	waiting("aether_backlog_messages", "Pending messages of all addresses and pools, including those that wait for a retry.", backlog, items),
+	waiting("aether_backlog_addresses", "Addresses and pools that have a pending message.", backlog, func(w *Waiting) float64 { return float64(w.Queues) }),
+	waiting("aether_backlog_oldest_age_seconds", "The age of the oldest pending message; 0 if there is none.", backlog, age),
+	waiting("aether_tasks_queued", "Tasks and calls that wait for a worker.", queuedTasks, items),
+	waiting("aether_tasks_queued_oldest_age_seconds", "How long the oldest queued task has waited; 0 if there is none.", queuedTasks, age),
+	waiting("aether_dead_letters_held", "Dead letters that were neither replayed, purged nor removed by retention.", func(c *Counts) *Waiting { return c.HeldDeadLetters }, items),
+}
+
+func backlog(c *Counts) *Waiting     { return c.Backlog }
+func queuedTasks(c *Counts) *Waiting { return c.QueuedTasks }
+func items(w *Waiting) float64       { return float64(w.Items) }
+func age(w *Waiting) float64         { return w.Age.Seconds() }
+
+// waiting returns a gauge that has no series while its count fails.
+func waiting(name, help string, work func(*Counts) *Waiting, value func(*Waiting) float64) metric {
+	return metric{Family{Name: name, Type: "gauge", Help: help + wholeDeployment}, []func(*Counts) float64{func(c *Counts) float64 {
+		if w := work(c); w != nil {
+			return value(w)
+		}
+		return math.NaN()
+	}}}
+}
