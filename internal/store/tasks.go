@@ -181,8 +181,8 @@ type TaskFilter struct {
 	CreatedBefore, CreatedAfter time.Time
 	// ByID has [Tasks.Tasks] order by id, which begins with the time of creation. A list across
 	// workspaces then reads the primary key, instead of sorting all tasks.
-	ByID bool `json:",omitempty"`
-	Phase                       TaskPhase
+	ByID  bool `json:",omitempty"`
+	Phase TaskPhase
 	// ByChange orders [Tasks.Tasks] by ChangedAt, which is then the time of a [TaskPage].
 	ByChange bool
 }

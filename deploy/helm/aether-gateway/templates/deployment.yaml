@@ -1,0 +1,121 @@
+{{- $redis := include "aether.config" (list . "redis" "url") }}
+{{- if and (not $redis) (gt (int .Values.replicas) 1) }}
+{{- fail "more than one gateway needs Redis: set config.redis.url, or replicas=1" }}
+{{- end }}
+{{- $secrets := "/run/secrets/aether" }}
+apiVersion: apps/v1
+kind: Deployment
+metadata:
+  {{- include "aether.metadata" . | nindent 2 }}
+spec:
+  replicas: {{ .Values.replicas }}
+  strategy:
+    {{- if and $redis (eq .Values.strategy "RollingUpdate") }}
+    type: RollingUpdate
+    rollingUpdate: {maxUnavailable: 0, maxSurge: 1}
+    {{- else }}
+    type: Recreate
+    {{- end }}
+  selector:
+    matchLabels:
+      {{- include "aether.selector" . | nindent 6 }}
+  template:
+    metadata:
+      labels:
+        {{- include "aether.selector" . | nindent 8 }}
+        {{- with .Values.podLabels }}{{ toYaml . | nindent 8 }}{{ end }}
+      annotations:
+        checksum/config: {{ toJson .Values.config | sha256sum | quote }}
+        {{- with .Values.podAnnotations }}{{ toYaml . | nindent 8 }}{{ end }}
+    spec:
+      automountServiceAccountToken: false
+      # The gateway rejects unknown AETHER_ variables, and the links of Services could add some.
+      enableServiceLinks: false
+      terminationGracePeriodSeconds: {{ add .Values.drain.delaySeconds .Values.drain.timeoutSeconds 5 }}
+      securityContext:
+        runAsNonRoot: true
+        runAsUser: 65532
+        runAsGroup: 65532
+        fsGroup: 65532
+        seccompProfile: {type: RuntimeDefault}
+      containers:
+        - name: gateway
+          image: {{ printf "%s:%s" (required "set image.repository" .Values.image.repository) (required "set image.tag" .Values.image.tag | toJson | trimAll "\"") | quote }}
+          imagePullPolicy: {{ .Values.image.pullPolicy }}
+          args: [serve, --config, /etc/aether/gateway.yaml{{ if .Values.migrate }}, --migrate{{ end }}]
+          env:
+            - name: AETHER_INSTANCE_ID
+              valueFrom:
+                fieldRef: {fieldPath: metadata.name}
+            - {name: AETHER_GRPC_ADDR, value: ":50051"}
+            - {name: AETHER_HTTP_ADDR, value: ":8080"}
+            - {name: AETHER_OPS_ADDR, value: ":9464"}
+            - {name: AETHER_SHUTDOWN_TIMEOUT, value: {{ .Values.drain.timeoutSeconds }}s}
+            {{- with .Values.secrets.signingKeys }}
+            - {name: AETHER_JWT_KEY_FILE, value: {{ printf "%s/%s" $secrets (join (printf ",%s/" $secrets) .) | quote }}}
+            {{- end }}
+            {{- range $server, $key := dict "POSTGRES" .Values.secrets.postgresPassword "RABBITMQ" .Values.secrets.rabbitmqPassword "REDIS" .Values.secrets.redisPassword }}
+            {{- if $key }}
+            - {name: AETHER_{{ $server }}_PASSWORD_FILE, value: {{ printf "%s/%s" $secrets $key | quote }}}
+            {{- end }}
+            {{- end }}
+            {{- if .Values.tls.existingSecret }}
+            - {name: AETHER_TLS_CERT_FILE, value: {{ $secrets }}-tls/tls.crt}
+            - {name: AETHER_TLS_KEY_FILE, value: {{ $secrets }}-tls/tls.key}
+            {{- end }}
+            {{- with .Values.extraEnv }}{{ toYaml . | nindent 12 }}{{ end }}
+          ports:
+            - {name: grpc, containerPort: 50051}
+            - {name: http, containerPort: 8080}
+            - {name: ops, containerPort: 9464}
+          # The gateway waits for its servers by itself, so a restart would not help while they are down.
+          livenessProbe:
+            httpGet: {path: /healthz, port: ops}
+            periodSeconds: 10
+            timeoutSeconds: 5
+            failureThreshold: 6
+          # Connected browsers keep working through a database outage only if the pod stays in the Service.
+          readinessProbe:
+            httpGet: {path: "/readyz?exclude=postgres", port: ops}
+            periodSeconds: 5
+            timeoutSeconds: 4
+            failureThreshold: 2
+          lifecycle:
+            preStop:
+              sleep: {seconds: {{ .Values.drain.delaySeconds }}}
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities: {drop: [ALL]}
+          resources:
+            {{- toYaml .Values.resources | nindent 12 }}
+          volumeMounts:
+            - {name: config, mountPath: /etc/aether, readOnly: true}
+            - {name: secrets, mountPath: {{ $secrets }}, readOnly: true}
+            {{- if .Values.tls.existingSecret }}
+            - {name: tls, mountPath: {{ $secrets }}-tls, readOnly: true}
+            {{- end }}
+            {{- with .Values.extraVolumeMounts }}{{ toYaml . | nindent 12 }}{{ end }}
+      volumes:
+        - name: config
+          configMap: {name: {{ .Release.Name }}}
+        # Mode 288 is 0440: only the gateway's user and group can read the files.
+        - name: secrets
+          secret: {secretName: {{ required "set secrets.existingSecret" .Values.secrets.existingSecret | quote }}, defaultMode: 288}
+        {{- with .Values.tls.existingSecret }}
+        - name: tls
+          secret: {secretName: {{ quote . }}, defaultMode: 288}
+        {{- end }}
+        {{- with .Values.extraVolumes }}{{ toYaml . | nindent 8 }}{{ end }}
+      topologySpreadConstraints:
+        - maxSkew: 1
+          topologyKey: kubernetes.io/hostname
+          whenUnsatisfiable: ScheduleAnyway
+          labelSelector:
+            matchLabels:
+              {{- include "aether.selector" . | nindent 14 }}
+      {{- range $name, $value := pick .Values "imagePullSecrets" "priorityClassName" "nodeSelector" "tolerations" "affinity" }}
+      {{- if $value }}
+      {{ $name }}: {{ toJson $value }}
+      {{- end }}
+      {{- end }}

@@ -1,0 +1,71 @@
+# docs/kubernetes.md has the installation steps.
+
+# Required. Build the repository's Dockerfile and push it to your registry.
+image:
+  repository: ""
+  tag: ""
+  pullPolicy: IfNotPresent
+imagePullSecrets: []
+
+# More than one gateway needs config.redis.url.
+replicas: 2
+
+# RollingUpdate, or Recreate for a release with database migrations. Without Redis, the chart uses Recreate.
+strategy: RollingUpdate
+
+# The gateway's configuration file; see docs/configuration.md. Leave the passwords out of the URLs.
+# The chart sets the listen addresses, instance_id, shutdown.timeout and the files of the secrets below.
+config: {}
+#  postgres: {url: "postgres://aether@postgres:5432/aether"}
+#  rabbitmq: {stream_url: "rabbitmq-stream://aether@rabbitmq:5552/%2f"}
+#  redis: {url: "redis://redis:6379"}
+
+# Apply pending database migrations at the start.
+migrate: true
+
+# The chart creates no secret. It mounts these in /run/secrets/aether and /run/secrets/aether-tls.
+secrets:
+  # Required: the name of a Secret. config may refer to its other keys, such as a CA certificate.
+  existingSecret: ""
+  # The keys of that Secret. An empty value means that there is none.
+  signingKeys: [signing.hs256]
+  postgresPassword: postgres-password
+  rabbitmqPassword: rabbitmq-password
+  redisPassword: ""
+tls:
+  # A Secret of type kubernetes.io/tls. Without it, the gRPC and HTTP ports serve plain text.
+  existingSecret: ""
+
+drain:
+  # How long a terminating pod keeps serving, until the Service has stopped sending it new clients.
+  delaySeconds: 5
+  # shutdown.timeout: how long the gateway then has to hand its clients over.
+  timeoutSeconds: 20
+
+disruptionBudget:
+  enabled: true
+  maxUnavailable: 1
+
+service:
+  type: ClusterIP
+  grpcPort: 50051
+  httpPort: 8080
+  annotations: {}
+
+# A PodMonitor for the Prometheus Operator.
+podMonitor:
+  enabled: false
+  labels: {}
+
+resources:
+  requests: {cpu: 250m, memory: 512Mi}
+
+extraEnv: []
+extraVolumes: []
+extraVolumeMounts: []
+podAnnotations: {}
+podLabels: {}
+priorityClassName: ""
+nodeSelector: {}
+tolerations: []
+affinity: {}

@@ -1,0 +1,95 @@
+# Prometheus alert rules for Aether Gateway. docs/monitoring.md says what to do about each alert.
+# A deployment is the gateways that share the labels job and namespace. Adjust the thresholds to your traffic.
+groups:
+  - name: aether-gateways
+    rules:
+      - alert: AetherNoGatewayReady
+        expr: max by (job, namespace) (aether_ready) == 0 or absent(aether_ready)
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: No gateway accepts clients.
+          description: Read /readyz on a gateway's ops port. It names the dependency that fails.
+      - alert: AetherGatewayDown
+        expr: up == 0 and on (job, instance) last_over_time(aether_build_info[1d])
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: Gateway {{ $labels.instance }} does not answer.
+          description: Check its process and its log.
+      - alert: AetherDependencyDown
+        expr: aether_dependency_up == 0
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: Gateway {{ $labels.instance }} cannot use {{ $labels.dependency }}.
+          description: Read /readyz on its ops port for the reason.
+      - alert: AetherSendsFailing
+        expr: |
+          sum by (job, namespace) (rate(aether_sends_total{outcome="failed"}[5m]))
+            / sum by (job, namespace) (rate(aether_sends_total[5m])) > 0.01
+        for: 5m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $value | humanizePercentage }} of the sends fail."
+          description: Check the broker's disk and memory alarms.
+      - alert: AetherLogDamaged
+        expr: sum by (job, namespace) (increase(aether_damaged_total[15m])) > 0
+        labels: {severity: critical}
+        annotations:
+          summary: The log has unreadable data.
+          description: Check the broker's disk. The gateway's log names the partition.
+      - alert: AetherSessionBuffersFull
+        expr: aether_session_buffer_bytes / (aether_session_buffer_limit_bytes > 0) > 0.9
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: Slow clients fill the buffers of gateway {{ $labels.instance }}.
+          description: Find them with `gateway backlog list`, or raise session.buffer_bytes.
+
+  - name: aether-work
+    rules:
+      - alert: AetherBacklogLarge
+        expr: max by (job, namespace) (aether_backlog_messages) > 50000
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $value | humanize }} messages are pending."
+          description: "`gateway backlog list` shows the largest backlogs."
+      - alert: AetherBacklogOld
+        expr: max by (job, namespace) (aether_backlog_oldest_age_seconds) > 24 * 3600
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: A message has been pending for {{ $value | humanizeDuration }}.
+          description: Retention will remove it unread. `gateway backlog list --by age` shows its address.
+      - alert: AetherTasksQueued
+        expr: max by (job, namespace) (aether_tasks_queued) > 10000
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $value | humanize }} tasks wait for a worker."
+          description: "`gateway tasks queues` shows which workers are missing."
+      - alert: AetherTaskQueueStalled
+        expr: max by (job, namespace) (aether_tasks_queued_oldest_age_seconds) > 3600
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: A task has waited {{ $value | humanizeDuration }} for a worker.
+          description: "`gateway tasks queues` shows which workers are missing."
+      - alert: AetherDeadLetters
+        expr: max by (job, namespace) (aether_dead_letters_held) > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: The dead-letter queue holds {{ $value | humanize }} messages.
+          description: "`gateway dead-letters list --newest` shows the reasons. Replay or purge them."
+      - alert: AetherCountsMissing
+        expr: |
+          max by (job, namespace) (aether_ready) == 1 unless on (job, namespace)
+            (aether_backlog_messages and aether_tasks_queued and aether_dead_letters_held)
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: No gateway can count the waiting work, so the alerts on it cannot fire.
+          description: "`gateway status` names the count that fails."

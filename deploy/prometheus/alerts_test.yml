@@ -1,0 +1,187 @@
+# Run with `promtool test rules alerts_test.yml`. Each alert is silent at first, and then fires once.
+rule_files: [alerts.yml]
+evaluation_interval: 1m
+tests:
+  - interval: 1m
+    input_series:
+      - {series: 'aether_ready{job="a", instance="1"}', values: 0x20}
+      - {series: 'aether_ready{job="a", instance="2"}', values: 1x4 0x15}
+      - {series: 'aether_ready{job="healthy", instance="3"}', values: 1x20}
+    alert_rule_test:
+      - {alertname: AetherNoGatewayReady, eval_time: 5m}
+      - alertname: AetherNoGatewayReady
+        eval_time: 7m
+        exp_alerts:
+          - exp_labels: {severity: critical, job: a}
+            exp_annotations:
+              summary: No gateway accepts clients.
+              description: Read /readyz on a gateway's ops port. It names the dependency that fails.
+  - interval: 1m
+    input_series:
+      - {series: 'aether_ready{job="a", instance="1"}', values: 1x4 stale}
+    alert_rule_test:
+      - {alertname: AetherNoGatewayReady, eval_time: 5m}
+      - alertname: AetherNoGatewayReady
+        eval_time: 7m
+        exp_alerts:
+          - exp_labels: {severity: critical}
+            exp_annotations:
+              summary: No gateway accepts clients.
+              description: Read /readyz on a gateway's ops port. It names the dependency that fails.
+  - interval: 1m
+    input_series:
+      - {series: 'up{job="a", instance="1"}', values: 1x4 0x15}
+      - {series: 'aether_build_info{job="a", instance="1", version="v"}', values: 1x4 stale}
+      - {series: 'up{job="other", instance="9"}', values: 0x20}
+    alert_rule_test:
+      - {alertname: AetherGatewayDown, eval_time: 6m}
+      - alertname: AetherGatewayDown
+        eval_time: 15m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: a, instance: "1"}
+            exp_annotations:
+              summary: Gateway 1 does not answer.
+              description: Check its process and its log.
+  - interval: 1m
+    input_series:
+      - {series: 'aether_dependency_up{job="a", instance="1", dependency="redis"}', values: 1x4 0x15}
+      - {series: 'aether_dependency_up{job="a", instance="1", dependency="log"}', values: 1x20}
+    alert_rule_test:
+      - {alertname: AetherDependencyDown, eval_time: 5m}
+      - alertname: AetherDependencyDown
+        eval_time: 7m
+        exp_alerts:
+          - exp_labels: {severity: critical, job: a, instance: "1", dependency: redis}
+            exp_annotations:
+              summary: Gateway 1 cannot use redis.
+              description: Read /readyz on its ops port for the reason.
+  - interval: 1m
+    input_series:
+      - {series: 'aether_sends_total{job="a", instance="1", outcome="failed"}', values: 0+60x20}
+      - {series: 'aether_sends_total{job="a", instance="1", outcome="stored"}', values: 0+180x20}
+      - {series: 'aether_sends_total{job="healthy", instance="3", outcome="failed"}', values: 0+1x20}
+      - {series: 'aether_sends_total{job="healthy", instance="3", outcome="stored"}', values: 0+1000x20}
+    alert_rule_test:
+      - {alertname: AetherSendsFailing, eval_time: 4m}
+      - alertname: AetherSendsFailing
+        eval_time: 10m
+        exp_alerts:
+          - exp_labels: {severity: critical, job: a}
+            exp_annotations:
+              summary: 25% of the sends fail.
+              description: Check the broker's disk and memory alarms.
+  - interval: 1m
+    input_series:
+      - {series: 'aether_damaged_total{job="a", instance="1", what="entry"}', values: 0x4 1x15}
+    alert_rule_test:
+      - {alertname: AetherLogDamaged, eval_time: 4m}
+      - alertname: AetherLogDamaged
+        eval_time: 6m
+        exp_alerts:
+          - exp_labels: {severity: critical, job: a}
+            exp_annotations:
+              summary: The log has unreadable data.
+              description: Check the broker's disk. The gateway's log names the partition.
+  - interval: 1m
+    input_series:
+      - {series: 'aether_session_buffer_bytes{job="a", instance="1"}', values: 95x20}
+      - {series: 'aether_session_buffer_limit_bytes{job="a", instance="1"}', values: 100x20}
+      - {series: 'aether_session_buffer_bytes{job="healthy", instance="3"}', values: 50x20}
+      - {series: 'aether_session_buffer_limit_bytes{job="healthy", instance="3"}', values: 100x20}
+    alert_rule_test:
+      - {alertname: AetherSessionBuffersFull, eval_time: 9m}
+      - alertname: AetherSessionBuffersFull
+        eval_time: 11m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: a, instance: "1"}
+            exp_annotations:
+              summary: Slow clients fill the buffers of gateway 1.
+              description: Find them with `gateway backlog list`, or raise session.buffer_bytes.
+  - interval: 1m
+    input_series:
+      - {series: 'aether_backlog_messages{job="a", instance="1"}', values: 100000x20}
+      - {series: 'aether_backlog_messages{job="a", instance="2"}', values: 100000x20}
+      - {series: 'aether_backlog_messages{job="healthy", instance="3"}', values: 50000x20}
+    alert_rule_test:
+      - {alertname: AetherBacklogLarge, eval_time: 4m}
+      - alertname: AetherBacklogLarge
+        eval_time: 6m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: a}
+            exp_annotations:
+              summary: 100k messages are pending.
+              description: "`gateway backlog list` shows the largest backlogs."
+  - interval: 1m
+    input_series:
+      - {series: 'aether_backlog_oldest_age_seconds{job="a", instance="1"}', values: 90000x20}
+      - {series: 'aether_backlog_oldest_age_seconds{job="a", instance="2"}', values: 90000x20}
+      - {series: 'aether_backlog_oldest_age_seconds{job="healthy", instance="3"}', values: 86400x20}
+    alert_rule_test:
+      - {alertname: AetherBacklogOld, eval_time: 4m}
+      - alertname: AetherBacklogOld
+        eval_time: 6m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: a}
+            exp_annotations:
+              summary: A message has been pending for 1d 1h 0m 0s.
+              description: Retention will remove it unread. `gateway backlog list --by age` shows its address.
+  - interval: 1m
+    input_series:
+      - {series: 'aether_tasks_queued{job="a", instance="1"}', values: 50000x20}
+      - {series: 'aether_tasks_queued{job="a", instance="2"}', values: 50000x20}
+      - {series: 'aether_tasks_queued{job="healthy", instance="3"}', values: 10000x20}
+    alert_rule_test:
+      - {alertname: AetherTasksQueued, eval_time: 4m}
+      - alertname: AetherTasksQueued
+        eval_time: 6m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: a}
+            exp_annotations:
+              summary: 50k tasks wait for a worker.
+              description: "`gateway tasks queues` shows which workers are missing."
+  - interval: 1m
+    input_series:
+      - {series: 'aether_tasks_queued_oldest_age_seconds{job="a", instance="1"}', values: 7200x20}
+      - {series: 'aether_tasks_queued_oldest_age_seconds{job="a", instance="2"}', values: 7200x20}
+      - {series: 'aether_tasks_queued_oldest_age_seconds{job="healthy", instance="3"}', values: 3600x20}
+    alert_rule_test:
+      - {alertname: AetherTaskQueueStalled, eval_time: 4m}
+      - alertname: AetherTaskQueueStalled
+        eval_time: 6m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: a}
+            exp_annotations:
+              summary: A task has waited 2h 0m 0s for a worker.
+              description: "`gateway tasks queues` shows which workers are missing."
+  - interval: 1m
+    input_series:
+      - {series: 'aether_dead_letters_held{job="a", instance="1"}', values: 3x20}
+      - {series: 'aether_dead_letters_held{job="a", instance="2"}', values: 3x20}
+      - {series: 'aether_dead_letters_held{job="healthy", instance="3"}', values: 0x20}
+    alert_rule_test:
+      - {alertname: AetherDeadLetters, eval_time: 4m}
+      - alertname: AetherDeadLetters
+        eval_time: 6m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: a}
+            exp_annotations:
+              summary: The dead-letter queue holds 3 messages.
+              description: "`gateway dead-letters list --newest` shows the reasons. Replay or purge them."
+  - interval: 1m
+    input_series:
+      - {series: 'aether_ready{job="a", instance="1"}', values: 1x20}
+      - {series: 'aether_backlog_messages{job="a", instance="1"}', values: 1x20}
+      - {series: 'aether_tasks_queued{job="a", instance="1"}', values: 1x20}
+      - {series: 'aether_ready{job="healthy", instance="3"}', values: 1x20}
+      - {series: 'aether_backlog_messages{job="healthy", instance="3"}', values: 1x20}
+      - {series: 'aether_tasks_queued{job="healthy", instance="3"}', values: 1x20}
+      - {series: 'aether_dead_letters_held{job="healthy", instance="3"}', values: 1x20}
+    alert_rule_test:
+      - {alertname: AetherCountsMissing, eval_time: 9m}
+      - alertname: AetherCountsMissing
+        eval_time: 11m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: a}
+            exp_annotations:
+              summary: No gateway can count the waiting work, so the alerts on it cannot fire.
+              description: "`gateway status` names the count that fails."

@@ -1,0 +1,135 @@
+package operations
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"io"
+	"net/http"
+	"net/url"
+	"os/exec"
+	"path/filepath"
+	"strings"
+	"syscall"
+	"testing"
+
+	"go.yaml.in/yaml/v3"
+
+	"github.com/aether-gateway/gateway/internal/testutil/testservices"
+	"github.com/aether-gateway/gateway/internal/testutil/testtier"
+)
+
+func helmTemplate(set string) *exec.Cmd {
+	return exec.Command(root+"/scripts/helm.sh", "template", "aether", "deploy/helm/aether-gateway", "--values", "deploy/helm/example-values.yaml", "--set", set)
+}
+
+func TestChartIsValid(t *testing.T) {
+	testtier.Infra(t)
+	output(t, exec.Command(root+"/scripts/helm.sh"))
+	for set, says := range map[string]string{
+		"config.redis=null": "needs Redis", "secrets.existingSecret=": "secrets.existingSecret", "image.tag=": "image.tag",
+		"config.postgres=null": "config.postgres.url", "replicaCount=3": "replicaCount",
+	} {
+		if out, err := helmTemplate(set).CombinedOutput(); err == nil || !strings.Contains(string(out), says) {
+			t.Errorf("--set %s: %v\n%.500s", set, err, out)
+		}
+	}
+}
+
+type probe struct {
+	HTTPGet struct{ Path, Port string } `yaml:"httpGet"`
+}
+
+// object has the fields of the chart's ConfigMap and Deployment that reach the gateway.
+type object struct {
+	Kind string
+	Data map[string]string
+	Spec struct {
+		Template struct {
+			Spec struct {
+				Containers []struct {
+					Args      []string
+					Env       []struct{ Name, Value string }
+					Liveness  probe `yaml:"livenessProbe"`
+					Readiness probe `yaml:"readinessProbe"`
+				}
+			}
+		}
+	}
+}
+
+// The chart's container runs as a process, with its files under a temporary root.
+func TestChartStartsAGateway(t *testing.T) {
+	testtier.Infra(t)
+	s, database := newSite(t), testservices.NewPostgres(t)
+	broker, err := url.Parse(testservices.NewVirtualHost(t).URL())
+	check(t, err)
+	password, _ := broker.User.Password()
+	broker.User = url.User(broker.User.Username())
+	rendered := output(t, helmTemplate(fmt.Sprintf("config.postgres.url=%s,config.rabbitmq.stream_url=%s,config.redis.url=%s,config.limits.addresses_per_workspace=2000000",
+		database.URL(), broker, testservices.Redis(t).URL())))
+	objects := map[string]object{}
+	for d := yaml.NewDecoder(strings.NewReader(rendered)); ; {
+		var o object
+		if err := d.Decode(&o); errors.Is(err, io.EOF) {
+			break
+		} else {
+			check(t, err)
+		}
+		objects[o.Kind] = o
+	}
+	write(t, filepath.Join(s.dir, "etc/aether/gateway.yaml"), objects["ConfigMap"].Data["gateway.yaml"])
+	for key, value := range map[string]string{"signing.hs256": strings.Repeat("secret", 8), "postgres-password": "trusted", "rabbitmq-password": password} {
+		write(t, filepath.Join(s.dir, "run/secrets/aether", key), value)
+	}
+	container := objects["Deployment"].Spec.Template.Spec.Containers[0]
+	rooted := strings.NewReplacer("/etc/", s.dir+"/etc/", "/run/", s.dir+"/run/").Replace
+	for _, arg := range container.Args {
+		s.args = append(s.args, rooted(arg))
+	}
+	var env []string
+	for _, v := range container.Env {
+		env = append(env, v.Name+"="+rooted(cmp.Or(v.Value, "pod-1")))
+	}
+	s.env = append(env, s.env...) // the site's ports replace the chart's
+	s.start()
+	answers := func(path string, want int) {
+		t.Helper()
+		eventually(t, func() error {
+			response, err := http.Get("http://" + s.ops + path)
+			if err != nil {
+				return err
+			}
+			if _ = response.Body.Close(); response.StatusCode != want {
+				return fmt.Errorf("%s answers %s", path, response.Status)
+			}
+			return nil
+		})
+	}
+	probes := func() {
+		t.Helper()
+		for _, p := range []probe{container.Liveness, container.Readiness} {
+			if answers(p.HTTPGet.Path, http.StatusOK); p.HTTPGet.Port != "ops" {
+				t.Errorf("a probe uses the port %s", p.HTTPGet.Port)
+			}
+		}
+	}
+	probes()
+	database.Kill()
+	answers("/readyz", http.StatusServiceUnavailable)
+	probes()
+	database.Start()
+	check(t, s.stop(syscall.SIGTERM))
+}
+
+func TestSystemdUnit(t *testing.T) {
+	testtier.Infra(t)
+	if _, err := exec.LookPath("systemd-analyze"); err != nil {
+		t.Skip("this platform has no systemd")
+	}
+	unit := strings.ReplaceAll(read(t, "deploy/systemd/aether-gateway.service"), "/usr/local/bin/gateway", testservices.Gateway(t))
+	out, err := exec.Command("systemd-analyze", "verify", write(t, filepath.Join(t.TempDir(), "aether-gateway.service"), unit)).CombinedOutput()
+	if err != nil || strings.Contains(string(out), "aether-gateway") {
+		t.Errorf("%v\n%s", err, out)
+	}
+}

@@ -1,0 +1,155 @@
+package operations
+
+import (
+	"bufio"
+	"bytes"
+	"context"
+	"fmt"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"slices"
+	"strings"
+	"syscall"
+	"testing"
+	"time"
+
+	"github.com/aether-gateway/gateway/internal/testutil/testservices"
+	"github.com/aether-gateway/gateway/internal/testutil/testtier"
+)
+
+const root = "../../.."
+
+func TestMain(m *testing.M) { os.Exit(testservices.Main(m)) }
+
+func check(t *testing.T, err error) {
+	t.Helper()
+	if err != nil {
+		t.Fatal(err)
+	}
+}
+
+func read(t *testing.T, path string) string {
+	t.Helper()
+	text, err := os.ReadFile(filepath.Join(root, path))
+	check(t, err)
+	return string(text)
+}
+
+func write(t *testing.T, path, text string) string {
+	t.Helper()
+	check(t, os.MkdirAll(filepath.Dir(path), 0o700))
+	check(t, os.WriteFile(path, []byte(text), 0o600))
+	return path
+}
+
+func guarded(t *testing.T) context.Context {
+	ctx, cancel := context.WithTimeout(context.Background(), 3*testtier.HangGuard)
+	t.Cleanup(cancel)
+	return ctx
+}
+
+// eventually waits until try returns nil.
+func eventually(t *testing.T, try func() error) {
+	t.Helper()
+	for deadline := time.Now().Add(testtier.HangGuard); ; time.Sleep(100 * time.Millisecond) {
+		if err := try(); err == nil {
+			return
+		} else if time.Now().After(deadline) {
+			t.Fatal(err)
+		}
+	}
+}
+
+// output runs a command that must succeed, and returns its standard output.
+func output(t *testing.T, cmd *exec.Cmd) string {
+	t.Helper()
+	var stderr bytes.Buffer
+	cmd.Stderr = &stderr
+	out, err := cmd.Output()
+	if err != nil {
+		t.Fatalf("%v: %v\n%s%s", cmd.Args, err, out, &stderr)
+	}
+	return strings.TrimSpace(string(out))
+}
+
+// background starts a command, and returns a function that signals it and waits for its end. The
+// end of the test kills it, and shows its log after a failure.
+func background(t *testing.T, cmd *exec.Cmd) (stop func(syscall.Signal) error) {
+	t.Helper()
+	log, err := os.Create(filepath.Join(t.TempDir(), "log"))
+	check(t, err)
+	cmd.Stderr = log
+	check(t, cmd.Start())
+	stop = func(s syscall.Signal) error {
+		_ = cmd.Process.Signal(s)
+		return cmd.Wait()
+	}
+	t.Cleanup(func() {
+		_ = stop(syscall.SIGKILL)
+		_ = log.Close()
+		if text, _ := os.ReadFile(log.Name()); t.Failed() {
+			t.Logf("%v:\n%s", cmd.Args, text[max(0, len(text)-4000):])
+		}
+	})
+	return stop
+}
+
+// site is an operator's shell with one gateway, which keeps its ports across restarts.
+type site struct {
+	t         *testing.T
+	dir       string
+	env, args []string
+	addr, ops string
+	stop      func(syscall.Signal) error
+}
+
+func newSite(t *testing.T, args ...string) *site {
+	port := func() string { return fmt.Sprint("127.0.0.1:", testservices.FreePort(t)) }
+	s := &site{t: t, dir: t.TempDir(), args: args, addr: port(), ops: port()}
+	bin := t.TempDir()
+	check(t, os.Symlink(testservices.Gateway(t), filepath.Join(bin, "gateway")))
+	s.env = []string{"PATH=" + bin + ":" + os.Getenv("PATH"), "AETHER_GRPC_ADDR=" + s.addr, "AETHER_HTTP_ADDR=" + port(), "AETHER_OPS_ADDR=" + s.ops}
+	return s
+}
+
+func devSite(t *testing.T) *site { return newSite(t, "dev") }
+
+func serveSite(t *testing.T, database, broker string) *site {
+	s := newSite(t, "serve", "--migrate")
+	s.env = append(s.env, "AETHER_POSTGRES_URL="+database, "AETHER_RABBITMQ_STREAM_URL="+broker, "AETHER_REDIS_URL="+testservices.Redis(t).URL(),
+		"AETHER_WORKSPACES_AUTO_CREATE=true", "AETHER_JWT_KEY_FILE="+write(t, filepath.Join(s.dir, "signing.hs256"), strings.Repeat("secret", 8)))
+	s.env = append(s.env, "AETHER_TOKEN="+s.gateway("token", "create", "--kind", "operator"))
+	return s
+}
+
+func (s *site) command(program string, args ...string) *exec.Cmd {
+	cmd := exec.Command(program, args...)
+	cmd.Dir, cmd.Env = s.dir, slices.Clone(s.env)
+	return cmd
+}
+
+// gateway runs a command of the program.
+func (s *site) gateway(args ...string) string {
+	s.t.Helper()
+	return output(s.t, s.command(testservices.Gateway(s.t), args...))
+}
+
+// agentToken returns a token for every agent of an implementation.
+func (s *site) agentToken(workspace, implementation string) string {
+	return s.gateway("token", "create", "--kind", "agent", "--workspace", workspace, "--impl", implementation, "--spec", "*")
+}
+
+// start starts the gateway and waits until it is ready.
+func (s *site) start() {
+	s.t.Helper()
+	cmd := s.command(testservices.Gateway(s.t), s.args...)
+	out, err := cmd.StdoutPipe()
+	check(s.t, err)
+	s.stop = background(s.t, cmd)
+	hung := time.AfterFunc(testtier.HangGuard, func() { _ = cmd.Process.Kill() })
+	defer hung.Stop()
+	if line, err := bufio.NewReader(out).ReadString('\n'); !strings.HasPrefix(line, "ready") {
+		s.t.Fatalf("the gateway printed %q: %v", line, err)
+	}
+}

@@ -1,0 +1,149 @@
+package operations
+
+import (
+	"encoding/json"
+	"fmt"
+	"net/http"
+	"net/url"
+	"os/exec"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"syscall"
+	"testing"
+
+	"github.com/aether-gateway/gateway/internal/telemetry/metrics"
+	"github.com/aether-gateway/gateway/internal/testutil/testservices"
+	"github.com/aether-gateway/gateway/internal/testutil/testtier"
+)
+
+const (
+	alertsFile    = "deploy/prometheus/alerts.yml"
+	dashboardFile = "deploy/grafana/aether-gateway.json"
+)
+
+var (
+	alertName  = regexp.MustCompile(`- alert: (\w+)`)
+	metricName = regexp.MustCompile(`aether_\w+`)
+)
+
+// A renamed metric would silence an alert without an error.
+func TestMonitoringFilesAgree(t *testing.T) {
+	t.Parallel()
+	for _, name := range metricName.FindAllString(read(t, alertsFile)+read(t, dashboardFile), -1) {
+		if !slices.ContainsFunc(metrics.Families(), func(f metrics.Family) bool { return f.Name == name }) {
+			t.Errorf("the gateway has no metric %s", name)
+		}
+	}
+	for _, alert := range alertName.FindAllStringSubmatch(read(t, alertsFile), -1) {
+		for _, file := range []string{"deploy/prometheus/alerts_test.yml", "docs/monitoring.md"} {
+			if !strings.Contains(read(t, file), alert[1]) {
+				t.Errorf("%s lacks %s", file, alert[1])
+			}
+		}
+	}
+}
+
+func TestAlertRules(t *testing.T) {
+	testtier.Infra(t)
+	output(t, exec.Command("promtool", "test", "rules", filepath.Join(root, "deploy/prometheus/alerts_test.yml")))
+}
+
+// checkPrometheus has a real Prometheus watch an overloaded site, and then stops the gateway.
+func checkPrometheus(t *testing.T, s *site) {
+	dir, addr := t.TempDir(), fmt.Sprint("127.0.0.1:", testservices.FreePort(t))
+	// TestAlertRules covers how long a condition must last.
+	rules := write(t, filepath.Join(dir, "alerts.yml"), regexp.MustCompile(`for: \d+m`).ReplaceAllString(read(t, alertsFile), "for: 5s"))
+	config := write(t, filepath.Join(dir, "prometheus.yml"), fmt.Sprintf(`global: {scrape_interval: 3s, evaluation_interval: 1s}
+rule_files: [%q]
+scrape_configs: [{job_name: aether, static_configs: [{targets: [%q]}]}]
+`, rules, s.ops))
+	background(t, exec.Command("prometheus", "--config.file", config, "--storage.tsdb.path", filepath.Join(dir, "data"), "--web.listen-address", addr))
+	query := func(expression string) (labels []map[string]string, err error) {
+		response, err := http.PostForm("http://"+addr+"/api/v1/query", url.Values{"query": {expression}})
+		if err != nil {
+			return nil, err
+		}
+		defer response.Body.Close()
+		var body struct {
+			Error string
+			Data  struct {
+				Result []struct{ Metric map[string]string }
+			}
+		}
+		if err := json.NewDecoder(response.Body).Decode(&body); err != nil || len(body.Data.Result) == 0 {
+			return nil, fmt.Errorf("%s has no result: %s %w", expression, body.Error, err)
+		}
+		for _, r := range body.Data.Result {
+			labels = append(labels, r.Metric)
+		}
+		return labels, nil
+	}
+	firing := func(want ...string) {
+		t.Helper()
+		eventually(t, func() error {
+			alerts, err := query(`ALERTS{alertstate="firing"}`)
+			var got []string
+			for _, a := range alerts {
+				got = append(got, a["alertname"])
+			}
+			if slices.Sort(got); !slices.Equal(got, want) {
+				return fmt.Errorf("%v fire, want %v: %w", got, want, err)
+			}
+			return nil
+		})
+		t.Logf("firing: %v", want)
+	}
+	firing("AetherBacklogLarge", "AetherDeadLetters", "AetherTasksQueued")
+
+	var dashboard struct {
+		Panels []struct{ Targets []struct{ Expr string } }
+	}
+	check(t, json.Unmarshal([]byte(read(t, dashboardFile)), &dashboard))
+	variables := strings.NewReplacer("$job", "aether", "$namespace", ".*", "$__rate_interval", "1m")
+	var queries []string
+	for _, p := range dashboard.Panels {
+		for _, target := range p.Targets {
+			queries = append(queries, variables.Replace(target.Expr))
+		}
+	}
+	for _, expression := range queries {
+		eventually(t, func() error { _, err := query(expression); return err })
+	}
+	if t.Logf("%d queries of the dashboard have a result", len(queries)); len(queries) == 0 {
+		t.Error("the dashboard has no query")
+	}
+	checkRuleHealth(t, addr)
+
+	check(t, s.stop(syscall.SIGTERM))
+	firing("AetherGatewayDown", "AetherNoGatewayReady")
+}
+
+// checkRuleHealth checks that Prometheus has evaluated every rule without an error.
+func checkRuleHealth(t *testing.T, addr string) {
+	response, err := http.Get("http://" + addr + "/api/v1/rules")
+	check(t, err)
+	defer response.Body.Close()
+	var body struct {
+		Data struct {
+			Groups []struct {
+				Rules []struct{ Name, Health, LastError string }
+			}
+		}
+	}
+	check(t, json.NewDecoder(response.Body).Decode(&body))
+	healthy := 0
+	for _, group := range body.Data.Groups {
+		for _, rule := range group.Rules {
+			if rule.Health == "ok" {
+				healthy++
+			} else {
+				t.Errorf("%s is %s: %s", rule.Name, rule.Health, rule.LastError)
+			}
+		}
+	}
+	if want := len(alertName.FindAllString(read(t, alertsFile), -1)); healthy != want {
+		t.Errorf("%d of %d rules are healthy", healthy, want)
+	}
+}
