@@ -55,7 +55,7 @@ func (l *link) run() {
 	if !l.passable(up) {
 		return
 	}
-	conn, err := new(net.Dialer).DialContext(l.ctx, "tcp", l.proxy.target)
+	conn, err := new(net.Dialer).DialContext(l.ctx, "tcp", *l.proxy.target.Load())
 	if err != nil {
 		return
 	}

@@ -4,6 +4,7 @@ import (
 	"errors"
 	"net"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"time"
 )
@@ -12,7 +13,7 @@ import (
 // goroutine. All faults are off at first.
 type Proxy struct {
 	listener net.Listener
-	target   string
+	target   atomic.Pointer[string]
 
 	mu       sync.Mutex
 	changed  *sync.Cond // broadcast when a fault is switched or a link ends
@@ -41,7 +42,8 @@ func New(tb testing.TB, target string) *Proxy {
 	if err != nil {
 		tb.Fatalf("faultproxy: %v", err)
 	}
-	p := &Proxy{listener: listener, target: target, links: make(map[*link]struct{})}
+	p := &Proxy{listener: listener, links: make(map[*link]struct{})}
+	p.Redirect(target)
 	p.changed = sync.NewCond(&p.mu)
 	p.running.Add(1)
 	go p.accept()
@@ -51,6 +53,9 @@ func New(tb testing.TB, target string) *Proxy {
 
 // Addr returns where clients connect to, "127.0.0.1:port".
 func (p *Proxy) Addr() string { return p.listener.Addr().String() }
+
+// Redirect sends new connections to another target, as a changed DNS name does.
+func (p *Proxy) Redirect(target string) { p.target.Store(&target) }
 
 // Port returns the port of Addr.
 func (p *Proxy) Port() int { return p.listener.Addr().(*net.TCPAddr).Port }

@@ -68,11 +68,11 @@ func RabbitMQ(tb testing.TB) *Broker {
 }
 
 // NewBroker starts a node for this test alone, which may kill, stop and start
-// it. It ends with the test.
-func NewBroker(tb testing.TB) *Broker {
+// it. settings are further lines of its rabbitmq.conf. It ends with the test.
+func NewBroker(tb testing.TB, settings ...string) *Broker {
 	tb.Helper()
 	testtier.SkipShort(tb)
-	b, err := newBroker()
+	b, err := newBroker(settings...)
 	if err != nil {
 		tb.Fatalf("testservices: RabbitMQ: %v", err)
 	}
@@ -193,14 +193,14 @@ func (b *Broker) own() testing.TB {
 	return b.tb
 }
 
-func newBroker() (*Broker, error) {
+func newBroker(settings ...string) (*Broker, error) {
 	script, epmd, err := findRabbitMQ()
 	if err != nil {
 		return nil, err
 	}
 	for try := 1; ; try++ {
 		b := &Broker{script: script, epmd: epmd}
-		err := b.create()
+		err := b.create(settings)
 		if err == nil {
 			return b, nil
 		}
@@ -233,7 +233,7 @@ func findRabbitMQ() (script, epmd string, err error) {
 }
 
 // create makes directory and configuration, and starts epmd and the node.
-func (b *Broker) create() error {
+func (b *Broker) create(settings []string) error {
 	dir, err := newDir("rabbitmq")
 	if err != nil {
 		return err
@@ -243,7 +243,7 @@ func (b *Broker) create() error {
 		return err
 	}
 	b.node = fmt.Sprintf("test%d@localhost", b.epmdPort)
-	if err := b.configure("testservices" + filepath.Base(b.dir)); err != nil {
+	if err := b.configure("testservices"+filepath.Base(b.dir), settings...); err != nil {
 		return err
 	}
 	if err := b.startNames(); err != nil {

@@ -1,7 +1,6 @@
 package testservices
 
 import (
-	"fmt"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -28,32 +27,18 @@ func (d *Database) LaggingReplica() (failOver func()) {
 	d.tb.Helper()
 	c := d.ownCluster()
 	defer c.mu.Unlock()
-	must := func(err error) {
-		d.tb.Helper()
-		if err != nil {
-			d.tb.Fatalf("testservices: PostgreSQL: replica: %v", err)
-		}
-	}
 	standby := filepath.Join(c.dir, "standby"+strconv.FormatInt(c.serial.Add(1), 10))
-	backup, err := start(command{
-		path: filepath.Join(c.bin, "pg_basebackup"),
-		args: []string{"--dbname", c.url("postgres"), "--pgdata", standby, "--checkpoint=fast", "--no-sync", "--no-manifest"},
-		env:  c.env(), dir: c.dir, log: c.logFile(), cred: c.cred,
-	})
-	must(err)
-	if <-backup.done; backup.err != nil {
-		must(fmt.Errorf("pg_basebackup: %w\n%s", backup.err, logTail(c.logFile())))
-	}
-	must(os.WriteFile(filepath.Join(standby, "standby.signal"), nil, 0o644))
+	d.must(c.backUp(standby))
+	d.must(os.WriteFile(filepath.Join(standby, "standby.signal"), nil, 0o644))
 	return func() {
 		d.tb.Helper()
 		d.Kill()
 		c.mu.Lock()
 		defer c.mu.Unlock()
 		releaseSharedMemory(c.data())
-		must(os.RemoveAll(c.data()))
-		must(os.Rename(standby, c.data()))
-		must(c.boot())
-		must(c.exec("SELECT pg_promote()"))
+		d.must(os.RemoveAll(c.data()))
+		d.must(os.Rename(standby, c.data()))
+		d.must(c.boot())
+		d.must(c.exec("SELECT pg_promote()"))
 	}
 }
