@@ -17,6 +17,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/router/inspect"
 	"github.com/aether-gateway/gateway/internal/router/outcome"
 	"github.com/aether-gateway/gateway/internal/store/cache"
+	"github.com/aether-gateway/gateway/internal/streams"
 	"github.com/aether-gateway/gateway/internal/workspace"
 )
 
@@ -122,8 +123,8 @@ func (r *Router) spawn(f func(context.Context)) bool {
 
 func (r *Router) nowMS() int64 { return r.now().UnixMilli() }
 
-// MaxPayload returns the largest payload in bytes.
-func (r *Router) MaxPayload() int { return r.opts.MaxPayload }
+// MaxPayload returns the largest payload in bytes: the configured one, or less if the log demands it.
+func (r *Router) MaxPayload() int { return min(r.opts.MaxPayload, streams.MaxPayload(r.opts.Driver)) }
 
 // Stats returns the router's counters.
 func (r *Router) Stats() *Stats { return &r.stats }

@@ -54,7 +54,7 @@ func (s *Sender) admit(to address.Address, e *envelope.Envelope, msg *aetherv1.S
 		if err := s.checkRates(e); err != nil {
 			return nil, err
 		}
-		if err := validate.Contents(msg, to, e, s.r.opts.MaxPayload); err != nil {
+		if err := validate.Contents(msg, to, e, s.r.MaxPayload()); err != nil {
 			return nil, err
 		}
 	}
@@ -75,7 +75,7 @@ func (s *Sender) checkFrame(to address.Address, e *envelope.Envelope, msg *aethe
 	if grant, err = s.authorize(msg, to, e); err != nil {
 		return nil, err
 	}
-	return grant, validate.Sizes(msg, s.r.opts.MaxPayload)
+	return grant, validate.Sizes(msg, s.r.MaxPayload())
 }
 
 // stampGeneration records the generation of a message's workspace, which must exist.

@@ -176,9 +176,9 @@ func (r *Router) progressEnvelope(to address.Address, u *aetherv1.ProgressUpdate
 	if err != nil {
 		return nil, wireerr.New(wireerr.InvalidArgument, "the progress cannot be encoded").Because(err)
 	}
-	if n := len(payload); n > r.opts.MaxPayload {
-		return nil, wireerr.New(wireerr.PayloadTooLarge, "the progress has %d bytes; the limit is %d", n, r.opts.MaxPayload).
-			With("size", strconv.Itoa(n)).With("limit", strconv.Itoa(r.opts.MaxPayload))
+	if n := len(payload); n > r.MaxPayload() {
+		return nil, wireerr.New(wireerr.PayloadTooLarge, "the progress has %d bytes; the limit is %d", n, r.MaxPayload()).
+			With("size", strconv.Itoa(n)).With("limit", strconv.Itoa(r.MaxPayload()))
 	}
 	e.Payload = payload
 	return e, nil

@@ -45,8 +45,8 @@ type batch[T any] struct {
 // size is what the batch counts towards MaxPendingBytes.
 func (b *batch[T]) size() int { return len(b.data) + itemOverhead*len(b.items) }
 
-func (b *batch[T]) takes(envelope int) bool {
-	return !b.sealed && len(b.items) < MaxEnvelopes && len(b.data)+encodedSize(envelope) <= MaxEntryBytes
+func (b *batch[T]) takes(envelope, limit int) bool {
+	return !b.sealed && len(b.items) < MaxEnvelopes && len(b.data)+encodedSize(envelope) <= min(MaxEntryBytes, limit)
 }
 
 func (b *batch[T]) add(envelope []byte, sum uint32, item T) {

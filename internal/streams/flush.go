@@ -249,6 +249,7 @@ func (w *Writer[T]) next(s *session, pace *pacer) (id uint64, data []byte, due t
 // void empties the envelopes of a batch that is about to be sent and may not be
 // stored (delivery rule P5).
 func (w *Writer[T]) void(b *batch[T]) {
+	w.discardOversized(b)
 	if w.o.Voided != nil {
 		if voided := w.o.Voided(); voided != nil {
 			for i := range b.items {

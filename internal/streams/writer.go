@@ -2,7 +2,6 @@ package streams
 
 import (
 	"errors"
-	"fmt"
 	"log/slog"
 	"sync"
 	"time"
@@ -20,8 +19,8 @@ var (
 	// reachable for longer than Timeout.
 	ErrUnavailable = errors.New("streams: the log cannot be reached")
 	// ErrTooLarge is returned by [Writer.Append] for an envelope of more than
-	// MaxEnvelopeBytes.
-	ErrTooLarge = fmt.Errorf("streams: an envelope is larger than %d bytes", MaxEnvelopeBytes)
+	// MaxEnvelopeBytes, or above the limit of a [Limited] driver.
+	ErrTooLarge = errors.New("streams: an envelope is too large for the log")
 	// ErrEmpty is returned by [Writer.Append] for an envelope of no bytes,
 	// which could not be read again.
 	ErrEmpty = errors.New("streams: an envelope is empty")
@@ -214,7 +213,7 @@ func (w *Writer[T]) Append(envelope []byte, item T) error {
 	if len(envelope) == 0 {
 		return ErrEmpty
 	}
-	if len(envelope) > MaxEnvelopeBytes {
+	if len(envelope) > min(MaxEnvelopeBytes, entryLimit(w.o.Driver)-entryHead) {
 		return ErrTooLarge
 	}
 	sum := checksum(envelope) // before the lock: it is the larger part of the work
@@ -263,7 +262,7 @@ func (w *Writer[T]) refusal() error {
 
 // growing returns the pending batch that an envelope of so many bytes goes to.
 func (w *Writer[T]) growing(envelope int) *batch[T] {
-	if n := len(w.pending); n > 0 && w.pending[n-1].takes(envelope) {
+	if n := len(w.pending); n > 0 && w.pending[n-1].takes(envelope, entryLimit(w.o.Driver)) {
 		return w.pending[n-1]
 	}
 	var b *batch[T]

@@ -83,7 +83,7 @@ func TestExistingStreamIsKept(t *testing.T) {
 	same := new(lockedBuffer)
 	o.Logger = slog.New(slog.NewTextHandler(same, nil))
 	openDriver(t, o)
-	if strings.Contains(same.String(), "WARN") {
+	if strings.Contains(same.String(), "WARN") || strings.Contains(same.String(), "ERROR") {
 		t.Errorf("opened with the same options: %s", same)
 	}
 
@@ -91,7 +91,7 @@ func TestExistingStreamIsKept(t *testing.T) {
 	o.Logger = slog.New(slog.NewTextHandler(other, nil))
 	o.MaxAge = 2 * time.Hour
 	d := openDriver(t, o)
-	if !strings.Contains(other.String(), "another retention") || !strings.Contains(other.String(), o.Streams[0]) {
+	if !strings.Contains(other.String(), "rabbitmqctl set_policy") || !strings.Contains(other.String(), "7200s") || !strings.Contains(other.String(), o.Streams[0]) {
 		t.Errorf("opened with other options: %s", other)
 	}
 	_, entries := openConsumer(t, d, streams.First())

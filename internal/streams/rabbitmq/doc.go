@@ -38,9 +38,9 @@
 // # Streams
 //
 // Open declares the streams with the retention of its options. A stream that
-// exists with other arguments is used as it is, with a warning in the log:
-// retention is the operator's to change, by a policy, and what is stored counts
-// more. Stored data is never deleted here.
+// exists with other arguments is used as it is, with an error in the log that
+// gives the policy command: the stream protocol cannot change retention.
+// Stored data is never deleted here.
 //
 // # What it does not do
 //

@@ -38,7 +38,7 @@ type Options struct {
 	// URLs are rabbitmq-stream://user:password@host:port/vhost, or with the
 	// scheme rabbitmq-stream+tls. One: every connection goes there. Several:
 	// the nodes of one cluster, dialled by the addresses that they advertise.
-	// Without user and password it is guest, without a port 5552.
+	// Without user and password it is guest, without a port 5552, or 5551 for TLS.
 	URLs []string
 	// Streams is the name of each partition's stream.
 	Streams []string
@@ -50,6 +50,8 @@ type Options struct {
 	MaxAge       time.Duration
 	MaxBytes     int64
 	SegmentBytes int64
+	// RetentionByPolicy suppresses the error that Open logs for streams that were declared otherwise.
+	RetentionByPolicy bool
 
 	// TLS is used with rabbitmq-stream+tls; nil trusts the system's roots. The
 	// certificate must be for one of the hosts in URLs unless ServerName is set.
@@ -82,6 +84,9 @@ type Driver struct {
 	calls  chan struct{} // see maxCalls
 	logins chan struct{} // see maxLogins
 	first  atomic.Uint32 // index of the endpoint to try first: the last that answered
+	frame  atomic.Int64  // the broker's frame size
+	// restarted is set when a producer has failed: the broker may have come back with another frame size.
+	restarted atomic.Bool
 
 	mu     sync.Mutex
 	closed bool
@@ -90,7 +95,10 @@ type Driver struct {
 	idle   chan struct{}          // closed when closed and no task is left
 }
 
-var _ streams.Driver = (*Driver)(nil)
+var (
+	_ streams.Driver  = (*Driver)(nil)
+	_ streams.Limited = (*Driver)(nil)
+)
 
 // Open connects to the broker and declares the streams that do not exist yet.
 // It tries again until ctx ends, except after an error that trying again does
@@ -104,6 +112,9 @@ func Open(ctx context.Context, opts Options) (*Driver, error) {
 	for {
 		attempt, cancel := context.WithTimeout(ctx, openLimit)
 		err := d.declare(attempt)
+		if err == nil {
+			err = d.measureFrame(attempt)
+		}
 		cancel()
 		if err == nil {
 			return d, nil
@@ -182,12 +193,16 @@ func newDriver(opts Options) (*Driver, error) {
 		d.parts = append(d.parts, &partition{name: name})
 	}
 	d.ctx, d.cancel = context.WithCancel(context.Background())
+	d.frame.Store(frameMax)
 	libraryLog.Store(d.log)
 	return d, nil
 }
 
 // Partitions implements [streams.Driver].
 func (d *Driver) Partitions() int { return len(d.parts) }
+
+// EntryLimit implements [streams.Limited].
+func (d *Driver) EntryLimit() int { return int(d.frame.Load()) - (frameMax - MaxEntry) }
 
 // partition returns the stream of a partition.
 func (d *Driver) partition(n int) (*partition, error) {

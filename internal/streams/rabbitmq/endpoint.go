@@ -17,6 +17,7 @@ import (
 const (
 	scheme    = "rabbitmq-stream"
 	schemeTLS = "rabbitmq-stream+tls"
+	portTLS   = "5551"
 )
 
 // endpoint is one address of a broker with what is needed to log in.
@@ -78,7 +79,11 @@ func parseEndpoint(text string) (endpoint, error) {
 	if u.RawQuery != "" || u.Fragment != "" {
 		return endpoint{}, fmt.Errorf("%w: %s: the URL takes no parameters", ErrConfig, e.host)
 	}
-	if e.port == "" {
+	switch {
+	case e.port != "":
+	case e.tls:
+		e.port = portTLS
+	default:
 		e.port = stream.StreamTcpPort
 	}
 	if n, err := strconv.Atoi(e.port); err != nil || n < 1 || n > 65535 {

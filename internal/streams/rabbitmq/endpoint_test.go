@@ -19,6 +19,7 @@ func TestParseEndpoint(t *testing.T) {
 	t.Parallel()
 	for text, want := range map[string]endpoint{
 		"rabbitmq-stream://host":                         {host: "host", port: "5552", user: "guest", password: "guest", vhost: "/"},
+		"rabbitmq-stream+tls://host":                     {host: "host", port: "5551", user: "guest", password: "guest", vhost: "/", tls: true},
 		"rabbitmq-stream://u:p@host:1/v":                 {host: "host", port: "1", user: "u", password: "p", vhost: "v"},
 		"rabbitmq-stream+tls://u:p%40%3a%2f@[::1]:2/%2f": {host: "::1", port: "2", user: "u", password: "p@:/", vhost: "/", tls: true},
 		"rabbitmq-stream://u:p@host/a%2fb%20c":           {host: "host", port: "5552", user: "u", password: "p", vhost: "a/b c"},

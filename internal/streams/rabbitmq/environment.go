@@ -32,7 +32,7 @@ func (d *Driver) connect(e endpoint) (*environment, error) {
 	o.SetMaxProducersPerClient(1)
 	o.SetMaxConsumersPerClient(2) // a consumer, and before it one that has looked where the log ends
 	if d.tls != nil {
-		o.SetTLSConfig(d.tls)
+		o.SetTLSConfig(d.tlsFor(e))
 	}
 	if len(d.endpoints) == 1 {
 		o.SetAddressResolver(e.resolver())
@@ -173,28 +173,19 @@ func advertised(err error) error {
 // declareOn declares every stream and returns, for a cluster, the endpoints of
 // the leaders.
 func (d *Driver) declareOn(ctx context.Context, env *environment) ([]endpoint, error) {
-	host := env.endpoint.address()
-	args := stream.NewStreamOptions().
-		SetMaxAge(d.opts.MaxAge).
-		SetMaxLengthBytes(stream.ByteCapacity{}.B(d.opts.MaxBytes)).
-		SetMaxSegmentSizeBytes(stream.ByteCapacity{}.B(d.opts.SegmentBytes))
+	var others []string
 	var leaders []endpoint
 	known := make(map[string]bool)
 	for _, p := range d.parts {
 		if ctx.Err() != nil {
 			return nil, context.Cause(ctx)
 		}
-		err := env.DeclareStream(p.name, args) // one that exists already is no error
-		if errors.Is(err, stream.PreconditionFailed) {
-			exists, lookup := env.StreamExists(p.name)
-			if lookup != nil || !exists {
-				return nil, explain("declare stream "+p.name, host, err)
-			}
-			d.log.Warn("the stream exists with another retention or segment size; using it unchanged", "stream", p.name)
-			err = nil
-		}
+		other, err := d.declareStream(env, p.name)
 		if err != nil {
-			return nil, explain("declare stream "+p.name, host, err)
+			return nil, err
+		}
+		if other {
+			others = append(others, p.name)
 		}
 		if len(d.endpoints) == 1 {
 			continue
@@ -208,6 +199,7 @@ func (d *Driver) declareOn(ctx context.Context, env *environment) ([]endpoint, e
 			leaders = append(leaders, leader)
 		}
 	}
+	d.reportRetention(others)
 	return leaders, nil
 }
 

@@ -23,9 +23,11 @@ var (
 	// ErrAccess: the user may not use the virtual host or the stream. Trying
 	// again is no use.
 	ErrAccess = errors.New("the broker denied access")
-	// ErrTLS: the broker does not speak TLS there, or shows a certificate that is
-	// not trusted. Trying again is no use.
+	// ErrTLS: the broker does not speak TLS there, shows a certificate that is
+	// not trusted, or rejects the client's. Trying again is no use.
 	ErrTLS = errors.New("the broker cannot be trusted")
+	// ErrAlarm: the broker accepts no producer, because it is short of disk space or memory.
+	ErrAlarm = errors.New("the broker has a disk or memory alarm")
 	// ErrStream: the stream does not exist or has no leader now.
 	ErrStream = errors.New("the stream is not available")
 	// ErrBroker: anything else that the broker or the client library reports.
@@ -47,11 +49,12 @@ type Error struct {
 
 // hints tell what to look at; they are for people who set up a broker.
 var hints = map[error]string{
-	ErrUnreachable: "check host and port (5552 by default) and that the plugin rabbitmq_stream is enabled",
+	ErrUnreachable: "check host and port (5552 by default, 5551 for TLS) and that the plugin rabbitmq_stream is enabled",
 	ErrAdvertisedHost: "set stream.advertised_host and stream.advertised_port on each node to an address that this machine can reach, or give the " +
 		"URL of one node or load balancer to use it for every connection; for a cluster without a load balancer give the URLs of all nodes",
 	ErrAuthentication: "check user and password; guest can log in only from the broker's own machine",
-	ErrTLS:            "check that this is the TLS port, the host name in the URL, and the trusted CAs on this machine",
+	ErrTLS:            "check that this is the TLS port, the host name in the URL, the trusted CAs (rabbitmq.ca_file), and rabbitmq.cert_file if the broker requires a client certificate",
+	ErrAlarm:          "rabbitmq-diagnostics alarms names the resource; free disk space, or shorten the retention",
 	ErrAccess:         "check the name of the virtual host and the user's permissions on it",
 }
 

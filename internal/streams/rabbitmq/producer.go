@@ -72,6 +72,10 @@ func (d *Driver) OpenProducer(ctx context.Context, n int, name string, confirmed
 	if err != nil {
 		return nil, err
 	}
+	// A failure leaves the old size, and the producer is of use with that too.
+	if d.restarted.Swap(false) && d.measureFrame(ctx) != nil {
+		d.restarted.Store(true)
+	}
 	p.confirmed = confirmed
 	if !d.begin() {
 		go p.env.release()
@@ -124,6 +128,9 @@ func (d *Driver) producerAt(env *environment, part *partition, name string) (*pr
 	lib, err := env.NewProducer(part.name, o)
 	if err != nil {
 		env.dropDataConnections()
+		if errors.Is(err, stream.PreconditionFailed) { // all that the broker says about an alarm
+			return nil, &Error{Op: op, Host: host, Kind: ErrAlarm, Err: err}
+		}
 		return nil, explain(op, host, err)
 	}
 	p := &producer{
@@ -151,11 +158,11 @@ func (p *producer) LastID() uint64 { return p.lastID }
 // Done implements [streams.Producer].
 func (p *producer) Done() <-chan struct{} { return p.done }
 
-// Send implements [streams.Producer]. An entry above [MaxEntry] is refused with
+// Send implements [streams.Producer]. An entry above [Driver.EntryLimit] is refused with
 // [ErrTooLarge] and changes nothing.
 func (p *producer) Send(id uint64, entry []byte) error {
-	if len(entry) > MaxEntry {
-		return fmt.Errorf("%w: %d bytes, at most %d", ErrTooLarge, len(entry), MaxEntry)
+	if limit := p.d.EntryLimit(); len(entry) > limit {
+		return fmt.Errorf("%w: %d bytes, at most %d", ErrTooLarge, len(entry), limit)
 	}
 	if err := p.enter(id); err != nil {
 		return err
@@ -322,6 +329,7 @@ func (p *producer) take(statuses []*stream.ConfirmationStatus) {
 func (p *producer) fail(reason error) {
 	if p.end() {
 		p.part.lost()
+		p.d.restarted.Store(true)
 		p.d.log.Warn("a producer has ended", "stream", p.part.name, "reason", reason)
 	}
 }

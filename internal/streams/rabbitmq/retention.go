@@ -1,0 +1,48 @@
+package rabbitmq
+
+import (
+	"errors"
+	"fmt"
+	"regexp"
+	"strings"
+	"time"
+
+	"github.com/rabbitmq/rabbitmq-stream-go-client/pkg/stream"
+)
+
+// declareStream creates a stream that does not exist. other reports that it exists with another
+// retention or segment size.
+func (d *Driver) declareStream(env *environment, name string) (other bool, err error) {
+	err = env.DeclareStream(name, stream.NewStreamOptions().
+		SetMaxAge(d.opts.MaxAge).
+		SetMaxLengthBytes(stream.ByteCapacity{}.B(d.opts.MaxBytes)).
+		SetMaxSegmentSizeBytes(stream.ByteCapacity{}.B(d.opts.SegmentBytes))) // an equal one is no error
+	if errors.Is(err, stream.PreconditionFailed) {
+		if exists, lookup := env.StreamExists(name); lookup == nil && exists {
+			return true, nil
+		}
+	}
+	return false, explain("declare stream "+name, env.endpoint.address(), err)
+}
+
+// policyCommand returns the shell command that gives the streams the configured retention. The
+// stream protocol cannot change it.
+func (d *Driver) policyCommand() string {
+	names := make([]string, len(d.parts))
+	for i, p := range d.parts {
+		names[i] = regexp.QuoteMeta(p.name)
+	}
+	return fmt.Sprintf(`rabbitmqctl set_policy --vhost %s --apply-to queues aether-retention %s '{"max-age":"%ds","max-length-bytes":%d}'`,
+		shellQuote(d.endpoints[0].vhost), shellQuote("^("+strings.Join(names, "|")+")$"), d.opts.MaxAge/time.Second, d.opts.MaxBytes)
+}
+
+func shellQuote(text string) string { return "'" + strings.ReplaceAll(text, "'", `'\''`) + "'" }
+
+// reportRetention logs that streams do not have the configured retention, unless a policy sets it.
+func (d *Driver) reportRetention(streams []string) {
+	if len(streams) > 0 && !d.opts.RetentionByPolicy {
+		d.log.Error("streams.retention is not in force: the streams exist with another retention or segment size; "+
+			"run the command on a RabbitMQ node, then set rabbitmq.retention_by_policy",
+			"streams", strings.Join(streams, ","), "command", d.policyCommand())
+	}
+}
