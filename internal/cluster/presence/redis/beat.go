@@ -123,11 +123,15 @@ func (p *Presence) renew(ctx context.Context) error {
 	seen := len(p.lostSeen)
 	p.mu.RUnlock()
 
+	var info serverInfo
+	var err error
+	if incarnation == "" {
+		if info, err = p.firstContact(ctx); err != nil {
+			return err
+		}
+	}
 	r, err := p.pulsed(ctx, beatScript, incarnation, args...)
 	if err != nil {
-		if elapsed < 0 && p.unencrypted(ctx) {
-			return errUnencrypted
-		}
 		return p.fault(err)
 	}
 	if r.status == statusDouble {
@@ -139,9 +143,16 @@ func (p *Presence) renew(ctx context.Context) error {
 		return errReply
 	}
 	if is != incarnation {
+		if info == "" { // another server may have other users
+			if info, err = p.vet(ctx); err != nil {
+				return err
+			}
+		}
 		p.changeIncarnation(is)
 		seen = 0 // that list went with the old incarnation
-		p.warnOfEviction(ctx)
+		if info.evicts() {
+			p.log.Warn("presence: Redis may evict leases when its memory is full; set its maxmemory-policy to noeviction", "maxmemory-policy", info.field("maxmemory_policy"))
+		}
 	}
 	p.checkFence() // before anything is renewed that is lost already
 	if err := p.register(ctx, is, known); err != nil {

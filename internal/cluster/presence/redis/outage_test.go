@@ -257,23 +257,6 @@ func TestPasswordsStaySecret(t *testing.T) {
 	presencetest.Take(t, a, claim("two", "agent::x"))
 }
 
-// TestWithoutInfo: a server that does not tell who it is does for a start.
-func TestWithoutInfo(t *testing.T) {
-	t.Parallel()
-	w := setup(t)
-	if err := w.raw.Do(t.Context(), "ACL", "SETUSER", "user", "on", ">p", "~*", "&*", "+@all", "-info").Err(); err != nil {
-		t.Fatal(err)
-	}
-	a := w.start("a", func(o *Options) { o.URL = "redis://user:p@" + w.server.Addr() + "/0" })
-	w.Advance(presence.TTL + time.Second)
-	presencetest.Take(t, a, claim("two", "agent::x"))
-	if err := w.raw.FlushAll(t.Context()).Err(); err != nil {
-		t.Fatal(err)
-	}
-	w.Advance(presence.TTL + time.Second)
-	presencetest.Refused(t, a, claim("three", "agent::x"))
-}
-
 // TestDatabases: two deployments on one server do not see each other.
 func TestDatabases(t *testing.T) {
 	t.Parallel()

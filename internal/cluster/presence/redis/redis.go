@@ -2,6 +2,7 @@ package redis
 
 import (
 	"context"
+	"crypto/tls"
 	"errors"
 	"fmt"
 	"io"
@@ -13,7 +14,6 @@ import (
 	"unicode"
 
 	goredis "github.com/redis/go-redis/v9"
-	"github.com/redis/go-redis/v9/maintnotifications"
 
 	"github.com/aether-gateway/gateway/internal/cluster/presence"
 )
@@ -22,6 +22,11 @@ import (
 type Options struct {
 	// URL is redis://[user:password@]host:port[/db], or rediss://.
 	URL string
+	// SentinelURLs, if set, list the Sentinels that find the master. The host in URL is then the
+	// master's name. The first one's user and password apply to all.
+	SentinelURLs []string
+	// TLS may supply RootCAs and GetClientCertificate for rediss://.
+	TLS *tls.Config
 	// Instance is the configured id of this gateway, which no other live one
 	// may have.
 	Instance string
@@ -56,6 +61,7 @@ const (
 // Presence is a [presence.Gateway] on Redis.
 type Presence struct {
 	o      Options
+	server *server
 	client *goredis.Client
 	pulse  *goredis.Client // of the heartbeat alone
 	base   string          // of all keys and channels
@@ -122,24 +128,9 @@ type silent struct{}
 
 func (silent) Printf(context.Context, string, ...any) {}
 
-// CheckURL returns why New would refuse a URL. The error does not repeat it.
-func CheckURL(url string) error {
-	_, err := parseURL(url)
-	return err
-}
-
-func parseURL(url string) (*goredis.Options, error) {
-	options, err := goredis.ParseURL(url)
-	if err != nil {
-		// The library's error repeats the URL, which may hold a password.
-		return nil, errors.New("presence: the Redis URL is not valid: it should be redis://[user:password@]host:port[/db]")
-	}
-	return options, nil
-}
-
 // New returns a presence that has not begun yet. It does not connect.
 func New(o Options) (*Presence, error) {
-	options, err := parseURL(o.URL)
+	server, err := newServer(o)
 	if err != nil {
 		return nil, err
 	}
@@ -157,30 +148,17 @@ func New(o Options) (*Presence, error) {
 	setDefault(&o.TTL, presence.TTL, o.TTL <= 0)
 	setDefault(&o.ScanInterval, defaultScan, o.ScanInterval <= 0)
 	setDefault(&o.now, time.Now, o.now == nil)
-	options.PoolSize, options.MaxActiveConns, options.MinIdleConns = o.PoolSize, o.PoolSize+2, 0
-	// A script that was cut off may have run: it is not for the library to
-	// run it again.
-	options.MaxRetries = -1
-	options.DialerRetries = 1
-	options.DialTimeout, options.ReadTimeout, options.WriteTimeout, options.PoolTimeout = callTimeout, callTimeout, callTimeout, callTimeout
-	options.ContextTimeoutEnabled = true
-	options.DisableIdentity = true
-	options.Protocol = 2
-	options.MaintNotificationsConfig = &maintnotifications.Config{Mode: maintnotifications.ModeDisabled}
 	p := &Presence{
-		o: o, client: goredis.NewClient(options), log: o.Logger,
+		o: o, server: server, client: server.client(o.PoolSize, o.PoolSize+2), pulse: server.client(1, 1), log: o.Logger,
 		// Channels are one for all databases of a server, so they are named
 		// after theirs.
-		base: "{aether}:" + strconv.Itoa(options.DB) + ":",
+		base: "{aether}:" + strconv.Itoa(server.options.DB) + ":",
 		self: presence.Instance{ID: o.ID, Name: o.Instance},
 		dir:  newDirectory(o.now),
 		kick: make(chan struct{}, 1), rescan: make(chan struct{}, 1), yields: make(chan struct{}, maxYields),
 		own: map[string]*held{}, names: map[string]*held{}, wild: map[string]*held{}, pending: map[string]bool{},
 		drops: map[string]string{}, confirms: map[string]uint64{}, asked: map[string]chan yielded{},
 	}
-	pulse := *options
-	pulse.PoolSize, pulse.MaxActiveConns = 1, 1
-	p.pulse = goredis.NewClient(&pulse)
 	p.out.p = p
 	p.ctx, p.cancel = context.WithCancel(context.Background())
 	return p, nil

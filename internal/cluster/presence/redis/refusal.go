@@ -24,9 +24,15 @@ func (e *faultError) Error() string { return "Redis: " + e.text }
 // fault makes an error that may be shown of one of the client library.
 func (p *Presence) fault(err error) error {
 	text := err.Error()
-	if password := p.client.Options().Password; password != "" {
-		text = strings.ReplaceAll(text, password, "***")
+	for _, o := range append([]*goredis.Options{p.server.options}, p.server.sentinels...) {
+		if o.Password != "" {
+			text = strings.ReplaceAll(text, o.Password, "***")
+		}
 	}
+	if rejectsCertificate(err) {
+		text += "; check redis.cert_file and redis.key_file"
+	}
+	text = strings.ReplaceAll(text, "\n", "; ")
 	if strings.HasPrefix(text, unauthenticated) {
 		text = "NOAUTH Authentication required"
 	}
@@ -45,7 +51,7 @@ var refusals = []string{
 
 func refused(err error) bool {
 	var certificate *tls.CertificateVerificationError
-	if errors.As(err, &certificate) {
+	if errors.As(err, &certificate) || rejectsCertificate(err) {
 		return true
 	}
 	var said goredis.Error
@@ -60,15 +66,21 @@ func refused(err error) bool {
 	return false
 }
 
+// rejectsCertificate reports whether the server ended a TLS handshake because of the client's certificate.
+func rejectsCertificate(err error) bool {
+	alert, ok := errors.AsType[*net.OpError](err)
+	return ok && alert.Op == "remote error" && strings.Contains(alert.Err.Error(), "certificate")
+}
+
 // unencrypted reports whether a server that should speak TLS answers without
 // it: to a TLS client such a Redis says nothing at all.
 func (p *Presence) unencrypted(ctx context.Context) bool {
-	if p.client.Options().TLSConfig == nil {
+	if p.server.options.TLSConfig == nil || len(p.server.sentinels) > 0 {
 		return false
 	}
 	ctx, cancel := context.WithTimeout(ctx, callTimeout)
 	defer cancel()
-	conn, err := new(net.Dialer).DialContext(ctx, "tcp", p.client.Options().Addr)
+	conn, err := new(net.Dialer).DialContext(ctx, "tcp", p.server.options.Addr)
 	if err != nil {
 		return false
 	}
@@ -86,17 +98,11 @@ func (p *Presence) unencrypted(ctx context.Context) bool {
 
 var errUnencrypted = &faultError{text: "the server does not use TLS on this port: use redis://, or its TLS port", refused: true}
 
-// warnOfEviction tells the log if the server would throw leases away.
-func (p *Presence) warnOfEviction(ctx context.Context) {
-	ctx, cancel := context.WithTimeout(ctx, callTimeout)
-	defer cancel()
-	info, err := p.pulse.Info(ctx, "memory").Result()
-	if err != nil {
-		return // not every user may ask
+// firstContact is vet for a server that has never answered.
+func (p *Presence) firstContact(ctx context.Context) (serverInfo, error) {
+	info, err := p.vet(ctx)
+	if err != nil && p.unencrypted(ctx) {
+		return "", errUnencrypted
 	}
-	_, policy, _ := strings.Cut(info, "maxmemory_policy:")
-	policy, _, _ = strings.Cut(policy, "\r\n")
-	if strings.HasPrefix(policy, "allkeys-") {
-		p.log.Warn("presence: Redis may evict leases when its memory is full; set its maxmemory-policy to noeviction", "maxmemory-policy", policy)
-	}
+	return info, err
 }

@@ -1,0 +1,114 @@
+package redis
+
+import (
+	"context"
+	"crypto/tls"
+	"errors"
+	"net"
+	"net/url"
+
+	goredis "github.com/redis/go-redis/v9"
+	"github.com/redis/go-redis/v9/maintnotifications"
+)
+
+const (
+	sentinelPort = "26379"
+	// lookupTimeout bounds a connection through Sentinels. The library leaves a silent Sentinel only
+	// if several calls can time out within it.
+	lookupTimeout = 5 * callTimeout
+)
+
+// CheckURL returns why New would refuse a URL. The error does not repeat it.
+func CheckURL(url string) error {
+	_, err := parseURL(url)
+	return err
+}
+
+func parseURL(url string) (*goredis.Options, error) {
+	options, err := goredis.ParseURL(url)
+	if err != nil {
+		// The library's error repeats the URL, which may hold a password.
+		return nil, errors.New("presence: the Redis URL is not valid: it should be redis://[user:password@]host:port[/db]")
+	}
+	return options, nil
+}
+
+// server says how to reach Redis: at one address, or through Sentinels.
+type server struct {
+	options   *goredis.Options
+	master    string             // its name at the Sentinels
+	sentinels []*goredis.Options // empty without Sentinel
+}
+
+func newServer(o Options) (*server, error) {
+	options, err := clientOptions(o.URL, o.TLS)
+	if err != nil {
+		return nil, err
+	}
+	s := &server{options: options}
+	s.master, _, _ = net.SplitHostPort(options.Addr)
+	for _, text := range o.SentinelURLs {
+		sentinel, err := clientOptions(text, o.TLS)
+		if err != nil {
+			return nil, err
+		}
+		if u, err := url.Parse(text); err == nil && u.Port() == "" {
+			sentinel.Addr = net.JoinHostPort(u.Hostname(), sentinelPort)
+		}
+		sentinel.DB = 0
+		s.sentinels = append(s.sentinels, sentinel)
+	}
+	return s, nil
+}
+
+func clientOptions(url string, certificates *tls.Config) (*goredis.Options, error) {
+	o, err := parseURL(url)
+	if err != nil {
+		return nil, err
+	}
+	if o.TLSConfig != nil && certificates != nil {
+		o.TLSConfig.RootCAs, o.TLSConfig.GetClientCertificate = certificates.RootCAs, certificates.GetClientCertificate
+	}
+	o.MinIdleConns = 0
+	// A script that was cut off may have run: it is not for the library to
+	// run it again.
+	o.MaxRetries = -1
+	o.DialerRetries = 1
+	o.DialTimeout, o.ReadTimeout, o.WriteTimeout, o.PoolTimeout = callTimeout, callTimeout, callTimeout, callTimeout
+	o.ContextTimeoutEnabled = true
+	o.DisableIdentity = true
+	o.Protocol = 2
+	o.MaintNotificationsConfig = &maintnotifications.Config{Mode: maintnotifications.ModeDisabled}
+	return o, nil
+}
+
+// client returns a client that keeps size connections, and opens at most limit. Through Sentinels,
+// it follows the master. A new master is a new incarnation, like a restarted server (delivery rule L1).
+func (s *server) client(size, limit int) *goredis.Client {
+	o := *s.options
+	if len(s.sentinels) == 0 {
+		o.PoolSize, o.MaxActiveConns = size, limit
+		return goredis.NewClient(&o)
+	}
+	f := &goredis.FailoverOptions{
+		MasterName: s.master, SentinelUsername: s.sentinels[0].Username, SentinelPassword: s.sentinels[0].Password,
+		Username: o.Username, Password: o.Password, DB: o.DB, Dialer: s.dial, PoolSize: size, MaxActiveConns: limit,
+		MaxRetries: o.MaxRetries, DialerRetries: o.DialerRetries, Protocol: o.Protocol, DisableIdentity: true, ContextTimeoutEnabled: true,
+		DialTimeout: lookupTimeout, ReadTimeout: o.ReadTimeout, WriteTimeout: o.WriteTimeout, PoolTimeout: o.PoolTimeout,
+	}
+	for _, sentinel := range s.sentinels {
+		f.SentinelAddrs = append(f.SentinelAddrs, sentinel.Addr)
+	}
+	return goredis.NewFailoverClient(f)
+}
+
+// dial connects to a Sentinel or to the master. It verifies each certificate for the dialled host.
+func (s *server) dial(ctx context.Context, network, addr string) (net.Conn, error) {
+	plain := &net.Dialer{Timeout: callTimeout}
+	if s.options.TLSConfig == nil {
+		return plain.DialContext(ctx, network, addr)
+	}
+	config := s.options.TLSConfig.Clone()
+	config.ServerName = ""
+	return (&tls.Dialer{NetDialer: plain, Config: config}).DialContext(ctx, network, addr)
+}

@@ -1,0 +1,114 @@
+package redis
+
+import (
+	"context"
+	_ "embed"
+	"errors"
+	"fmt"
+	"strings"
+
+	goredis "github.com/redis/go-redis/v9"
+)
+
+//go:embed lua/rights.lua
+var rightsSource string
+
+var rightsScript = goredis.NewScript(rightsSource)
+
+// ACL holds the rules that a Redis user needs, in the form of ACL SETUSER.
+const ACL = "~{aether}:* &{aether}:* +@read +@write +@scripting +@pubsub +@transaction -@dangerous +info +time +ping +select"
+
+func refusal(format string, args ...any) error {
+	return &faultError{text: fmt.Sprintf(format, args...), refused: true}
+}
+
+// vet checks that the server can hold leases, and that the user has all rights for that. Otherwise
+// the gateway would start and fail later. It returns the server's INFO.
+func (p *Presence) vet(ctx context.Context) (serverInfo, error) {
+	ctx, cancel := context.WithTimeout(ctx, 2*callTimeout)
+	defer cancel()
+	text, err := p.pulse.Info(ctx).Result()
+	if err != nil {
+		return "", p.denied(ctx, "run INFO, by which the gateway detects a restart or a failover", err)
+	}
+	info := serverInfo(text)
+	if err := p.vetMode(ctx, info); err != nil {
+		return "", err
+	}
+	missing, err := rightsScript.Run(ctx, p.pulse, []string{p.base}).StringSlice()
+	if err != nil {
+		return "", p.denied(ctx, "run scripts on the gateway's keys", err)
+	}
+	subscription := p.client.Subscribe(ctx)
+	defer subscription.Close()
+	if err = subscription.Subscribe(ctx, p.base+"probe"); err == nil {
+		_, err = subscription.Receive(ctx)
+	}
+	if err != nil {
+		return "", p.denied(ctx, "subscribe to the gateway's channels", err)
+	}
+	if len(missing) > 0 {
+		return "", lacking("run " + strings.Join(missing, ", ") + " on the gateway's keys and channels")
+	}
+	return info, nil
+}
+
+// vetMode rejects servers of another kind. A cluster with one shard has every slot, and works.
+func (p *Presence) vetMode(ctx context.Context, info serverInfo) error {
+	if info.field("redis_mode") == "sentinel" || info.field("server_mode") == "sentinel" {
+		return refusal("the server is a Sentinel: list it in redis.sentinel_urls, and put the master's name in redis.url")
+	}
+	if info.field("cluster_enabled") != "1" {
+		return nil
+	}
+	text, err := p.pulse.ClusterInfo(ctx).Result()
+	if err != nil && !refused(err) {
+		return p.fault(err)
+	}
+	if serverInfo(text).field("cluster_size") != "1" {
+		return refusal("Redis Cluster is not supported: use a single server, or Sentinel for failover (redis.sentinel_urls)")
+	}
+	return nil
+}
+
+func lacking(action string) error {
+	return refusal("the user may not %s; give it the ACL rules %s", action, ACL)
+}
+
+// denied explains why a step of vet failed.
+func (p *Presence) denied(ctx context.Context, action string, err error) error {
+	switch {
+	case goredis.HasErrorPrefix(err, "NOPERM"), goredis.HasErrorPrefix(err, "unknown command"):
+		return lacking(action)
+	case len(p.server.sentinels) > 0 && errors.Is(err, goredis.Nil):
+		return &faultError{text: fmt.Sprintf("the Sentinels monitor no master named %q: put its name in redis.url", p.server.master), refused: p.unknownMaster(ctx)}
+	}
+	return p.fault(err)
+}
+
+// unknownMaster reports whether every Sentinel answers, and none knows the master.
+func (p *Presence) unknownMaster(ctx context.Context) bool {
+	for _, o := range p.server.sentinels {
+		own := *o
+		sentinel := goredis.NewSentinelClient(&own)
+		err := sentinel.GetMasterAddrByName(ctx, p.server.master).Err()
+		_ = sentinel.Close()
+		if !errors.Is(err, goredis.Nil) {
+			return false
+		}
+	}
+	return true
+}
+
+// serverInfo is the answer to INFO.
+type serverInfo string
+
+// field returns one value, or "".
+func (i serverInfo) field(name string) string {
+	_, rest, _ := strings.Cut("\n"+string(i), "\n"+name+":")
+	value, _, _ := strings.Cut(rest, "\r\n")
+	return value
+}
+
+// evicts reports whether the server would discard leases when its memory is full.
+func (i serverInfo) evicts() bool { return strings.HasPrefix(i.field("maxmemory_policy"), "allkeys-") }
