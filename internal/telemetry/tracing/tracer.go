@@ -7,6 +7,7 @@ import (
 	"go.opentelemetry.io/otel/attribute"
 	"go.opentelemetry.io/otel/codes"
 	"go.opentelemetry.io/otel/exporters/otlp/otlptrace/otlptracegrpc"
+	"go.opentelemetry.io/otel/exporters/otlp/otlptrace/otlptracehttp"
 	"go.opentelemetry.io/otel/propagation"
 	"go.opentelemetry.io/otel/sdk/resource"
 	sdk "go.opentelemetry.io/otel/sdk/trace"
@@ -15,11 +16,14 @@ import (
 
 // Options configure a [Tracer]. Endpoint is required.
 type Options struct {
-	// Endpoint is where spans go by OTLP over gRPC: http://HOST:PORT, or https://.
+	// Endpoint and HTTP are those of a [Destination].
 	Endpoint string
+	HTTP     bool
 	// OneIn samples one in this many messages without a trace context; at least 1. A message with one
 	// follows its sampling decision.
 	OneIn int64
+	// StandardSampler leaves the sampling to OTEL_TRACES_SAMPLER, in place of OneIn.
+	StandardSampler bool
 	// Instance and Version name the gateway.
 	Instance, Version string
 	// Failed receives the reason when spans are lost; it may be nil.
@@ -33,9 +37,16 @@ type Tracer struct {
 	tracer   trace.Tracer
 }
 
-// Open returns a tracer. It connects in the background. It must be closed.
+// Open returns a tracer. It connects in the background. It must be closed. The library
+// applies further OTEL_ variables, such as headers and certificates.
 func Open(ctx context.Context, o Options) (*Tracer, error) {
-	exporter, err := otlptracegrpc.New(ctx, otlptracegrpc.WithEndpointURL(o.Endpoint))
+	var exporter sdk.SpanExporter
+	var err error
+	if o.HTTP {
+		exporter, err = otlptracehttp.New(ctx, otlptracehttp.WithEndpointURL(o.Endpoint))
+	} else {
+		exporter, err = otlptracegrpc.New(ctx, otlptracegrpc.WithEndpointURL(o.Endpoint))
+	}
 	if err != nil {
 		return nil, fmt.Errorf("tracing: %w", err)
 	}
@@ -57,12 +68,15 @@ func (e telling) ExportSpans(ctx context.Context, spans []sdk.ReadOnlySpan) erro
 }
 
 func open(to sdk.TracerProviderOption, o Options) *Tracer {
-	provider := sdk.NewTracerProvider(to,
-		sdk.WithSampler(sdk.ParentBased(sdk.TraceIDRatioBased(1/float64(max(o.OneIn, 1))))),
-		sdk.WithResource(resource.NewSchemaless(
-			attribute.String("service.name", "aether-gateway"), attribute.String("service.instance.id", o.Instance),
-			attribute.String("service.version", o.Version),
-		)))
+	// OTEL_SERVICE_NAME and OTEL_RESOURCE_ATTRIBUTES come last, and so override the defaults.
+	options := []sdk.TracerProviderOption{to, sdk.WithResource(resource.NewSchemaless(append([]attribute.KeyValue{
+		attribute.String("service.name", "aether-gateway"), attribute.String("service.instance.id", o.Instance),
+		attribute.String("service.version", o.Version),
+	}, resource.Environment().Attributes()...)...))}
+	if !o.StandardSampler {
+		options = append(options, sdk.WithSampler(sdk.ParentBased(sdk.TraceIDRatioBased(1/float64(max(o.OneIn, 1))))))
+	}
+	provider := sdk.NewTracerProvider(options...)
 	return &Tracer{provider: provider, tracer: provider.Tracer("github.com/aether-gateway/gateway")}
 }
 
