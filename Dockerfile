@@ -16,6 +16,8 @@ FROM scratch
 COPY --from=build /etc/ssl/certs/ca-certificates.crt /etc/ssl/certs/ca-certificates.crt
 COPY --from=build /out/gateway /gateway
 USER 65532:65532
+# Loopback, the default, would be reachable only from inside the container.
+ENV AETHER_LISTEN_HOST=0.0.0.0
 EXPOSE 50051 8080 9464
 HEALTHCHECK --interval=5s --timeout=5s --start-period=60s CMD ["/gateway", "health"]
 ENTRYPOINT ["/gateway"]

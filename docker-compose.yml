@@ -10,10 +10,6 @@ name: aether
 
 x-gateway: &gateway
   image: aether-gateway:${AETHER_VERSION:-devel}
-  build:
-    context: .
-    args:
-      VERSION: ${AETHER_VERSION:-devel}
   restart: unless-stopped
   user: "65532:65532"
   read_only: true
@@ -40,6 +36,8 @@ x-gateway-environment: &gateway-environment
 
 x-gateway-service: &gateway-service
   <<: *gateway
+  # The service migrate builds the image; no registry has it.
+  pull_policy: never
   command: ["serve"]
   # Longer than shutdown.timeout, so that every client is told.
   stop_grace_period: 30s
@@ -99,9 +97,14 @@ services:
       <<: *gateway-environment
       AETHER_INSTANCE_ID: gateway-2
 
-  # Brings the tables up to date and ends; the gateways start after it.
+  # Brings the tables up to date and ends; the gateways start after it. It alone builds the image,
+  # because Compose can fail if several services build one tag.
   migrate:
     <<: *gateway
+    build:
+      context: .
+      args:
+        VERSION: ${AETHER_VERSION:-devel}
     restart: on-failure
     command: ["migrate", "up"]
     environment: *postgres-environment

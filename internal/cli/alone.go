@@ -18,6 +18,14 @@ const aloneRetry = 500 * time.Millisecond
 // errReplaced stops a gateway that another one has replaced.
 var errReplaced = errors.New("another gateway started on the same database while this one was disconnected from it")
 
+// whyLost words the reason for which a gateway has lost its right to serve.
+func whyLost(reason error) error {
+	if errors.Is(reason, postgres.ErrNotAlone) {
+		return errReplaced
+	}
+	return reason
+}
+
 // serveOn takes the right to serve on the database. Without Redis, leases live in one process, so
 // only one gateway may serve. serveOn then waits for a predecessor that is stopping.
 func serveOn(ctx context.Context, log *slog.Logger, s *postgres.Store, shared bool) (*postgres.Right, error) {

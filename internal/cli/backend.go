@@ -2,7 +2,6 @@ package cli
 
 import (
 	"context"
-	"database/sql"
 	"errors"
 	"fmt"
 	"log/slog"
@@ -15,7 +14,6 @@ import (
 	"github.com/aether-gateway/gateway/internal/router"
 	"github.com/aether-gateway/gateway/internal/sqlitefile"
 	"github.com/aether-gateway/gateway/internal/store"
-	"github.com/aether-gateway/gateway/internal/store/migrate"
 	"github.com/aether-gateway/gateway/internal/store/postgres"
 	"github.com/aether-gateway/gateway/internal/store/sqlite"
 	"github.com/aether-gateway/gateway/internal/streams"
@@ -34,8 +32,8 @@ type backend struct {
 	presence presence.Gateway // nil: no peers
 	boot     router.Boot
 	checks   map[string]ops.Check
-	lost     <-chan struct{} // closed when another gateway takes over; may be nil
-	closers  []func() error  // in the order of opening
+	lost     <-chan error   // why the gateway has lost its right to the database; may be nil
+	closers  []func() error // in the order of opening
 }
 
 // close closes the backends in reverse order.
@@ -134,24 +132,22 @@ func openServices(ctx context.Context, cfg *config.Config, log *slog.Logger, w *
 		return nil, err
 	}
 	if cfg.Redis.URL != "" {
-		if b.presence, err = redis.New(redis.Options{URL: cfg.Redis.URL, Instance: instanceID(cfg), ID: b.boot.String(), Logger: log}); err != nil {
+		o, err := redisOptions(cfg, log)
+		if err != nil {
+			return nil, err
+		}
+		o.ID = b.boot.String()
+		if b.presence, err = redis.New(o); err != nil {
 			return nil, fmt.Errorf("redis.url: %w", err)
 		}
 	}
 
-	where := placement(cfg)
-	names := make([]string, where.Count())
-	for i := range names {
-		names[i] = where.StreamName(i)
+	o, err := rabbitOptions(cfg, log)
+	if err != nil {
+		return nil, err
 	}
-	names = append(names, streams.DeadLetterStream)
-	driver, err := rabbitmq.Open(ctx, rabbitmq.Options{
-		URLs: cfg.RabbitMQ.StreamURLs, Streams: names, Logger: log,
-		MaxAge:       orUnlimited(cfg.Streams.Retention.MaxAge, unlimitedAge),
-		MaxBytes:     int64(orUnlimited(cfg.Streams.Retention.MaxBytes, unlimitedBytes)),
-		SegmentBytes: int64(cfg.Streams.SegmentBytes),
-		Waiting:      func(err error) { w.report(onLog, err) },
-	})
+	o.Waiting = func(err error) { w.report(onLog, err) }
+	driver, err := rabbitmq.Open(ctx, o)
 	if err != nil {
 		return nil, err
 	}
@@ -168,26 +164,9 @@ func openServices(ctx context.Context, cfg *config.Config, log *slog.Logger, w *
 // openDatabase opens the database, and migrates it if that is configured.
 func openDatabase(ctx context.Context, cfg *config.Config) (*postgres.Store, error) {
 	if cfg.Postgres.Migrate {
-		if err := migrateUp(ctx, cfg.Postgres.URL); err != nil {
+		if err := postgres.Migrate(ctx, sessionURL(cfg)); err != nil {
 			return nil, err
 		}
 	}
-	return postgres.Open(ctx, cfg.Postgres.URL, postgres.Options{})
-}
-
-func migrateUp(ctx context.Context, url string) error {
-	return postgres.WithDB(ctx, url, func(ctx context.Context, db *sql.DB) error { return migrate.Up(ctx, migrate.Postgres, db) })
-}
-
-// The broker has no value for "no limit".
-const (
-	unlimitedAge   = 100 * 365 * 24 * time.Hour
-	unlimitedBytes = config.Size(1 << 60)
-)
-
-func orUnlimited[T ~int64](limit, unlimited T) T {
-	if limit == 0 {
-		return unlimited
-	}
-	return limit
+	return postgres.Open(ctx, cfg.Postgres.URL, postgresOptions(cfg))
 }

@@ -31,6 +31,7 @@ type compose struct {
 
 type service struct {
 	Image       string
+	PullPolicy  string `yaml:"pull_policy"`
 	Hostname    string
 	Command     []string
 	Environment map[string]string
@@ -301,8 +302,8 @@ func TestComposeIsSafe(t *testing.T) {
 		if uid == "" || uid == "0" || uid == "root" || !s.ReadOnly || !slices.Equal(s.CapDrop, []string{"ALL"}) || !slices.Contains(s.SecurityOpt, "no-new-privileges:true") {
 			t.Errorf("%s: may do more than it needs: user %q, read only %v, without %v, %v", name, s.User, s.ReadOnly, s.CapDrop, s.SecurityOpt)
 		}
-		if s.Build.Context != "." {
-			t.Errorf("%s: its image is not built from here", name)
+		if builds := name == "migrate"; builds != (s.Build.Context == ".") || builds == (s.PullPolicy == "never") {
+			t.Errorf("%s: build context %q, pull policy %q; only migrate builds, and the others must not pull", name, s.Build.Context, s.PullPolicy)
 		}
 	}
 	for name, s := range c.serving() {
@@ -439,7 +440,7 @@ func TestDockerfile(t *testing.T) {
 			t.Errorf("there is no variable %q", linked[0])
 		}
 	}
-	for arg := range c.Services["gateway-1"].Build.Args {
+	for arg := range c.Services["migrate"].Build.Args {
 		if !strings.Contains(strings.Join(build["ARG"], " "), arg+"=") {
 			t.Errorf("the Dockerfile takes no argument %s", arg)
 		}
@@ -459,6 +460,18 @@ func TestDockerfile(t *testing.T) {
 	}
 	if exposed := strings.Fields(image["EXPOSE"][0]); !slices.Equal(exposed, c.Services["gateway-1"].Expose) {
 		t.Errorf("it exposes %v", exposed)
+	}
+	options := config.Options{Mode: config.Serve, Environ: strings.Fields(strings.Join(image["ENV"], " "))}
+	cfg, _ := config.Load(options) // the servers' URLs are missing
+	if got, want := cfg.GRPCAddr+" "+cfg.HTTPAddr+" "+cfg.OpsAddr, "0.0.0.0:"+strings.ReplaceAll(image["EXPOSE"][0], " ", " 0.0.0.0:"); got != want {
+		t.Errorf("the bare image listens on %s, want %s", got, want)
+	}
+	options.File = filepath.Join(t.TempDir(), "gateway.yaml")
+	if err := os.WriteFile(options.File, []byte("grpc_addr: 127.0.0.1:6000\n"), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	if cfg, _ = config.Load(options); cfg.GRPCAddr != "127.0.0.1:6000" {
+		t.Errorf("the image overrides the address in a mounted file with %s", cfg.GRPCAddr)
 	}
 
 	// What the program is made of is let into the build.

@@ -40,7 +40,7 @@ func (f *databaseFlags) url(p *program) (string, error) {
 	if len(about) > 0 {
 		return "", about
 	}
-	return cfg.Postgres.URL, nil
+	return sessionURL(cfg), nil
 }
 
 func (f *databaseFlags) with(p *program, fn func(context.Context, *sql.DB) error) error {
@@ -56,12 +56,18 @@ func (f *databaseFlags) with(p *program, fn func(context.Context, *sql.DB) error
 type migrateUpCmd struct{ databaseFlags }
 
 func (c *migrateUpCmd) Run(p *program) error {
-	return c.with(p, func(ctx context.Context, db *sql.DB) error {
+	url, err := c.url(p)
+	if err != nil {
+		return err
+	}
+	ctx, cancel := p.untilSignal()
+	defer cancel()
+	return postgres.WithDB(ctx, url, func(ctx context.Context, db *sql.DB) error {
 		before, err := applied(ctx, db)
 		if err != nil {
 			return err
 		}
-		if err := migrate.Up(ctx, migrate.Postgres, db); err != nil {
+		if err := postgres.Migrate(ctx, url); err != nil {
 			return err
 		}
 		after, err := applied(ctx, db)

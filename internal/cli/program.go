@@ -48,6 +48,7 @@ type commands struct {
 	Restore restoreCmd `cmd:"" help:"Create a data directory of gateway dev from a backup."`
 	Token   tokenCmd   `cmd:"" help:"Create, inspect and revoke tokens."`
 	Config  configCmd  `cmd:"" help:"Validate or print a configuration without starting a gateway."`
+	Doctor  doctorCmd  `cmd:"" help:"Check a deployment's servers, proxies and settings, and say what to change. Exits 0 without problems."`
 	Health  healthCmd  `cmd:"" help:"Check whether a local gateway is ready. Exits 0 if it is."`
 	Send    sendCmd    `cmd:"" help:"Send one message."`
 	Call    callCmd    `cmd:"" help:"Call an agent and stream its answer. Exits 0 only if the call completes."`

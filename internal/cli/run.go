@@ -126,8 +126,8 @@ func (s *startup) run(ctx context.Context, p *program) error {
 		return nil
 	case err := <-g.failed:
 		return err
-	case <-b.lost:
-		return errReplaced
+	case reason := <-b.lost:
+		return whyLost(reason)
 	}
 }
 

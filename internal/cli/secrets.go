@@ -9,12 +9,13 @@ import (
 
 	"github.com/aether-gateway/gateway/internal/cluster/presence/redis"
 	"github.com/aether-gateway/gateway/internal/config"
+	"github.com/aether-gateway/gateway/internal/input"
 	"github.com/aether-gateway/gateway/internal/store/postgres"
 	"github.com/aether-gateway/gateway/internal/streams/rabbitmq"
 )
 
-// withURLProblems adds the problems that the drivers find in their URLs. It skips keys that already
-// have one.
+// withURLProblems adds the problems that the drivers find in their URLs and certificates. It skips
+// keys that already have one.
 func withURLProblems(cfg *config.Config, err error) error {
 	var problems config.Problems
 	if cfg.Mode != config.Serve || err != nil && !errors.As(err, &problems) {
@@ -34,8 +35,18 @@ func withURLProblems(cfg *config.Config, err error) error {
 		}
 	}
 	check(onPostgres.key, cfg.Postgres.URL != "", func() error { return postgres.CheckURL(cfg.Postgres.URL) })
+	check("postgres.direct_url", cfg.Postgres.DirectURL != "", func() error { return postgres.CheckURL(cfg.Postgres.DirectURL) })
 	check(onLog.key, len(cfg.RabbitMQ.StreamURLs) > 0, func() error { return rabbitmq.CheckURLs(cfg.RabbitMQ.StreamURLs) })
 	check(onRedis.key, cfg.Redis.URL != "", func() error { return redis.CheckURL(cfg.Redis.URL) })
+	checkTLS := func(section string, files config.ClientTLS) {
+		check(section+".ca_file", files.CAFile != "", func() error { _, err := input.ReadCertPool(files.CAFile); return err })
+		check(section+".cert_file", files.CertFile != "" && files.KeyFile != "", func() error {
+			_, err := input.ReadKeyPair(files.CertFile, files.KeyFile)
+			return err
+		})
+	}
+	checkTLS("rabbitmq", cfg.RabbitMQ.TLS)
+	checkTLS("redis", cfg.Redis.TLS)
 	if len(problems) == 0 {
 		return err
 	}
@@ -67,6 +78,7 @@ func exposedPasswords(cfg *config.Config) (notes config.Problems) {
 		{"postgres.password_file", cfg.Postgres.PasswordFile},
 		{"rabbitmq.password_file", cfg.RabbitMQ.PasswordFile},
 		{"redis.password_file", cfg.Redis.PasswordFile},
+		{"redis.sentinel_password_file", cfg.Redis.SentinelPasswordFile},
 	} {
 		if f.path != "" && cfg.Mode == config.Serve && exposedFile(f.path) {
 			notes = append(notes, config.Problem{

@@ -3,6 +3,7 @@ package cli
 import (
 	"context"
 	"log/slog"
+	"os"
 	"time"
 
 	"github.com/aether-gateway/gateway/internal/config"
@@ -13,18 +14,28 @@ import (
 // openTracer returns the tracer, or nil if tracing is off. A failure never keeps the gateway from
 // serving.
 func openTracer(ctx context.Context, cfg *config.Config, log *slog.Logger) *tracing.Tracer {
-	if cfg.Tracing.Endpoint == "" {
-		return nil
+	// The library reads the process's environment, so this function does too.
+	to, err := traceDestination(cfg, os.Getenv)
+	var t *tracing.Tracer
+	if to.Endpoint != "" {
+		t, err = tracing.Open(ctx, tracing.Options{
+			Endpoint: to.Endpoint, HTTP: to.HTTP, Instance: instanceID(cfg), Version: version.Version(), Failed: tracingFailed(log),
+			OneIn: cfg.Tracing.OneIn, StandardSampler: os.Getenv("OTEL_TRACES_SAMPLER") != "" && !cfg.IsSet("tracing.one_in"),
+		})
 	}
-	t, err := tracing.Open(ctx, tracing.Options{
-		Endpoint: cfg.Tracing.Endpoint, OneIn: cfg.Tracing.OneIn, Instance: instanceID(cfg), Version: version.Version(),
-		Failed: tracingFailed(log),
-	})
 	if err != nil {
 		log.Error("tracing is disabled", "error", err)
 		return nil
 	}
 	return t
+}
+
+// traceDestination returns the collector of tracing.endpoint, or else that of the OTEL_ variables.
+func traceDestination(cfg *config.Config, getenv func(string) string) (tracing.Destination, error) {
+	if cfg.Tracing.Endpoint != "" {
+		return tracing.Destination{Endpoint: cfg.Tracing.Endpoint}, nil
+	}
+	return tracing.FromEnvironment(getenv)
 }
 
 // tracingFailed logs that spans cannot be sent, at most once a minute.
@@ -35,7 +46,7 @@ func tracingFailed(log *slog.Logger) func(error) {
 		at := <-last
 		if now := time.Now(); now.Sub(at) > time.Minute {
 			at = now
-			log.Warn("dropping spans: cannot export to tracing.endpoint", "error", err)
+			log.Warn("dropping spans: cannot export to the collector", "error", err)
 		}
 		last <- at
 	}

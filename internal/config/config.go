@@ -25,8 +25,10 @@ type Config struct {
 	Mode Mode
 
 	GRPCAddr, HTTPAddr, OpsAddr string
-	InstanceID                  string
-	HTTP                        struct {
+	// ListenHost is already applied to the addresses.
+	ListenHost string
+	InstanceID string
+	HTTP       struct {
 		// Origins are those whose pages may call, besides its own.
 		Origins []Origin
 		// PublicURL is empty for the listener's own address.

@@ -104,6 +104,7 @@ func (r *reader) build(former func(key string) bool) (*Config, Problems) {
 			problems = append(problems, keyProblems(k.Name, s.source, err)...)
 		}
 	}
+	c.applyListenHost()
 	problems = append(problems, c.readPasswords(problems)...)
 	return c, append(problems, c.check(problems)...)
 }

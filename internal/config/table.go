@@ -41,6 +41,11 @@ var table = []Key{
 		field: func(c *Config) any { return &c.OpsAddr },
 	},
 	{
+		Name: "listen_host", Type: TypeString, Default: loopback, Values: []string{loopback, "0.0.0.0", "::"},
+		Doc:   "The host of those listen addresses that are not set. The container image sets `0.0.0.0`, for every interface.",
+		field: func(c *Config) any { return &c.ListenHost },
+	},
+	{
 		Name: "instance_id", Type: TypeString,
 		Doc: "The name of this gateway in logs and in the cluster. It must be unique among the gateways that share a Redis. Defaults to " +
 			"the host name and process id.",

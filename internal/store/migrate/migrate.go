@@ -30,8 +30,8 @@ const (
 	SQLite Engine = "sqlite"
 )
 
-// versions is the table that records the applied migrations.
-const versions = "gateway_schema_version"
+// VersionTable is the table that records the applied migrations.
+const VersionTable = "gateway_schema_version"
 
 // Migration is one step of the schema.
 type Migration struct {
@@ -104,16 +104,16 @@ func Check(ctx context.Context, engine Engine, get func(ctx context.Context, que
 	if err != nil {
 		return err
 	}
-	exists := "select count(*) from sqlite_schema where name = '" + versions + "'"
+	exists := "select count(*) from sqlite_schema where name = '" + VersionTable + "'"
 	if engine == Postgres {
-		exists = "select count(to_regclass('" + versions + "'))"
+		exists = "select count(to_regclass('" + VersionTable + "'))"
 	}
 	var tables, have int64
 	if err := get(ctx, exists, &tables); err != nil {
 		return err
 	}
 	if tables > 0 {
-		if err := get(ctx, "select coalesce(max(version_id), 0) from "+versions, &have); err != nil {
+		if err := get(ctx, "select coalesce(max(version_id), 0) from "+VersionTable, &have); err != nil {
 			return err
 		}
 	}
@@ -134,7 +134,7 @@ func latest(engine Engine) (int64, error) {
 
 func provider(engine Engine, db *sql.DB) (*goose.Provider, error) {
 	options := []goose.ProviderOption{
-		goose.WithTableName(versions),
+		goose.WithTableName(VersionTable),
 		goose.WithDisableGlobalRegistry(true),
 	}
 	dialect := goose.DialectSQLite3

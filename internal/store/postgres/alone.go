@@ -4,19 +4,25 @@ import (
 	"context"
 	"crypto/rand"
 	"errors"
+	"hash/crc32"
 	"sync"
 	"time"
 
 	"github.com/jackc/pgx/v5"
+
+	"github.com/aether-gateway/gateway/internal/store"
 )
 
 // ErrNotAlone is returned by [Store.BeAlone] while another gateway serves on
 // the database, and by [Store.BeAmong] while one does that must be alone.
 var ErrNotAlone = errors.New("postgres: another gateway is using this database")
 
-// aloneKey is the advisory lock of the one gateway that serves alone, which
-// those that share leases hold together.
-const aloneKey = 0x61657468_65720001
+// lockClass and [place.lockKey] name the advisory lock of a deployment. A gateway that serves alone
+// holds it exclusively, as does a migration. Gateways that share leases hold it together.
+const lockClass = 0x61657468
+
+// lockKey depends on the schema, because advisory locks apply to a whole database.
+func (p place) lockKey() int32 { return int32(crc32.ChecksumIEEE([]byte(p.schema)) >> 1) }
 
 // aloneCheck is how often the lock's connection is looked after.
 const aloneCheck = 2 * time.Second
@@ -30,23 +36,23 @@ type Right struct {
 	try    string // the statement that takes the lock
 	cancel context.CancelFunc
 	wg     sync.WaitGroup
-	lost   chan struct{}
+	lost   chan error // holds one
 }
 
 // BeAlone takes the right to be the only gateway, or returns [ErrNotAlone]. The
 // database gives it back by itself when the process ends.
 func (s *Store) BeAlone(ctx context.Context) (*Right, error) {
-	return s.serve(ctx, "SELECT pg_try_advisory_lock($1)")
+	return s.serve(ctx, "SELECT pg_try_advisory_lock($1, $2)")
 }
 
 // BeAmong takes the right to be one of several gateways, or returns
 // [ErrNotAlone]. The database gives it back by itself when the process ends.
 func (s *Store) BeAmong(ctx context.Context) (*Right, error) {
-	return s.serve(ctx, "SELECT pg_try_advisory_lock_shared($1)")
+	return s.serve(ctx, "SELECT pg_try_advisory_lock_shared($1, $2)")
 }
 
 func (s *Store) serve(ctx context.Context, try string) (*Right, error) {
-	a := &Right{s: s, name: "aether-gateway " + rand.Text(), try: try, lost: make(chan struct{})}
+	a := &Right{s: s, name: "aether-gateway " + rand.Text(), try: try, lost: make(chan error, 1)}
 	conn, err := a.take(ctx)
 	if err != nil {
 		return nil, err
@@ -57,9 +63,10 @@ func (s *Store) serve(ctx context.Context, try string) (*Right, error) {
 	return a, nil
 }
 
-// Lost is closed when a gateway has taken the right that this one's excludes,
-// which can happen only after the connection to the database was lost.
-func (a *Right) Lost() <-chan struct{} { return a.lost }
+// Lost receives the reason why this gateway must stop: [ErrNotAlone], or a [store.SchemaError] if a
+// newer gateway has migrated the tables. Either can happen only after the connection to the
+// database was lost.
+func (a *Right) Lost() <-chan error { return a.lost }
 
 // Close gives the right back.
 func (a *Right) Close() error {
@@ -72,14 +79,12 @@ func (a *Right) Close() error {
 func (a *Right) take(ctx context.Context) (*pgx.Conn, error) {
 	ctx, cancel := context.WithTimeout(ctx, a.s.o.Timeout)
 	defer cancel()
-	config := a.s.pool.Config().ConnConfig.Copy()
-	config.RuntimeParams["application_name"] = a.name
-	conn, err := pgx.ConnectConfig(ctx, config)
+	conn, err := a.s.direct.connect(ctx, a.name)
 	if err != nil {
 		return nil, a.s.secret.wrap("lock", err)
 	}
 	if err = a.lock(ctx, conn); err != nil {
-		_ = conn.Close(ctx)
+		release(conn)
 		return nil, a.s.secret.wrap("lock", err)
 	}
 	return conn, nil
@@ -94,13 +99,22 @@ func (a *Right) lock(ctx context.Context, conn *pgx.Conn) error {
 		return err
 	}
 	var taken bool
-	if err := conn.QueryRow(ctx, a.try, int64(aloneKey)).Scan(&taken); err != nil {
+	if err := conn.QueryRow(ctx, a.try, int32(lockClass), a.s.place.lockKey()).Scan(&taken); err != nil {
 		return err
 	}
 	if !taken {
 		return ErrNotAlone
 	}
-	return nil
+	return checkSchema(ctx, conn) // a migration may have held the lock
+}
+
+// release closes a connection. It first gives back the locks by a statement, so that they are free
+// even before the database notices the end of the connection.
+func release(conn *pgx.Conn) {
+	ctx, cancel := context.WithTimeout(context.Background(), time.Second)
+	defer cancel()
+	_, _ = conn.Exec(ctx, "SELECT pg_advisory_unlock_all()")
+	_ = conn.Close(ctx)
 }
 
 // keep holds the lock until ctx ends.
@@ -111,13 +125,7 @@ func (a *Right) keep(ctx context.Context, conn *pgx.Conn) {
 		select {
 		case <-ctx.Done():
 			if conn != nil {
-				closing, cancel := context.WithTimeout(context.Background(), time.Second)
-				defer cancel()
-				// By a statement, which is answered: whoever asks next has the
-				// right even if the database has not noticed yet that the
-				// connection is over.
-				_, _ = conn.Exec(closing, "SELECT pg_advisory_unlock_all()")
-				_ = conn.Close(closing)
+				release(conn)
 			}
 			return
 		case <-tick.C:
@@ -126,8 +134,10 @@ func (a *Right) keep(ctx context.Context, conn *pgx.Conn) {
 			continue
 		}
 		var err error
-		if conn, err = a.take(ctx); errors.Is(err, ErrNotAlone) {
-			close(a.lost)
+		conn, err = a.take(ctx)
+		schema, migrated := errors.AsType[*store.SchemaError](err)
+		if errors.Is(err, ErrNotAlone) || migrated && schema.Have > schema.Want {
+			a.lost <- err
 			<-ctx.Done()
 			return
 		}
@@ -137,7 +147,7 @@ func (a *Right) keep(ctx context.Context, conn *pgx.Conn) {
 func (a *Right) alive(ctx context.Context, conn *pgx.Conn) bool {
 	ctx, cancel := context.WithTimeout(ctx, a.s.o.Timeout)
 	defer cancel()
-	if conn.Ping(ctx) == nil {
+	if writable(ctx, conn) == nil {
 		return true
 	}
 	_ = conn.Close(ctx)

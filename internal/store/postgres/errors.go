@@ -32,10 +32,12 @@ func (e *Error) Unwrap() error { return e.err }
 // secret is a password that must not be seen.
 type secret struct{ forms []string }
 
-func newSecret(c *pgx.ConnConfig) secret {
+func newSecret(configs ...*pgx.ConnConfig) secret {
 	var s secret
-	if p := c.Password; p != "" {
-		s.forms = []string{p, url.QueryEscape(p), url.PathEscape(p), url.UserPassword("", p).String()[1:]}
+	for _, c := range configs {
+		if p := c.Password; p != "" {
+			s.forms = append(s.forms, p, url.QueryEscape(p), url.PathEscape(p), url.UserPassword("", p).String()[1:])
+		}
 	}
 	return s
 }
@@ -64,6 +66,8 @@ func describe(err error) string {
 	var refusal *pgconn.PgError
 	if errors.As(err, &refusal) {
 		said = refusal.Error()
+	} else if errors.Is(err, pgconn.ErrReadOnlyConnection) {
+		said = "only a standby or a read-only server answers; name the primary, or list all hosts in the URL (" + said + ")"
 	}
 	return fmt.Sprintf("no connection as user %q to database %q: %s",
 		connect.Config.User, connect.Config.Database, strings.ReplaceAll(said, "\n", "; "))
@@ -79,11 +83,17 @@ func (s *Store) late(caller, call context.Context, err error) error {
 	return err
 }
 
+// Error codes with a meaning of their own here.
+const (
+	readOnly    = "25006" // the server is not the primary any more
+	poolerError = "08P01" // PgBouncer's code for everything, including the loss of its server
+)
+
 // again reports whether a call that failed may work on another connection. All
 // calls of this package can be repeated without harm.
 func again(err error) bool {
 	var own ownError
-	if errors.As(err, &own) {
+	if errors.As(err, &own) || misconfigured(err) {
 		return false
 	}
 	var e *pgconn.PgError
@@ -92,6 +102,8 @@ func again(err error) bool {
 	}
 	switch e.Code {
 	case "40001", "40P01", // serialization failure, deadlock
+		readOnly,
+		poolerError,
 		"57P01", "57P02", "57P03": // shutdown, crash, starting up
 		return true
 	}

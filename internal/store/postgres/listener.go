@@ -141,9 +141,7 @@ func (l *listener) listen(ctx context.Context) (had bool) {
 func (l *listener) connect(ctx context.Context) (*pgx.Conn, error) {
 	ctx, cancel := context.WithTimeout(ctx, l.s.o.Timeout)
 	defer cancel()
-	config := l.s.pool.Config().ConnConfig.Copy()
-	config.RuntimeParams["application_name"] = "aether-gateway changes"
-	conn, err := pgx.ConnectConfig(ctx, config)
+	conn, err := l.s.direct.connect(ctx, "aether-gateway changes")
 	if err != nil {
 		return nil, err
 	}
@@ -169,5 +167,5 @@ func next(ctx context.Context, conn *pgx.Conn) (store.Subject, error) {
 	}
 	asking, cancel := context.WithTimeout(ctx, listenTimeout)
 	defer cancel()
-	return "", conn.Ping(asking)
+	return "", writable(asking, conn)
 }

@@ -3,6 +3,7 @@ package postgres
 import (
 	"crypto/tls"
 	"errors"
+	"slices"
 	"strings"
 
 	"github.com/jackc/pgx/v5/pgconn"
@@ -20,12 +21,12 @@ func Passes(err error) bool {
 		return false
 	}
 	var schema *store.SchemaError
-	if errors.As(err, &schema) || errors.Is(err, ErrURL) || errors.Is(err, ErrNotAlone) {
+	if errors.As(err, &schema) || errors.Is(err, ErrURL) || errors.Is(err, ErrNotAlone) || errors.Is(err, ErrEarlierRelease) || misconfigured(err) {
 		return false
 	}
 	var said *pgconn.PgError
 	if errors.As(err, &said) {
-		return passes(said.Code)
+		return said.Code == readOnly || passes(said.Code)
 	}
 	var certificate *tls.CertificateVerificationError
 	if errors.As(err, &certificate) {
@@ -33,6 +34,20 @@ func Passes(err error) bool {
 	}
 	var connect *pgconn.ConnectError
 	return !errors.As(err, &connect) || !encrypted(connect.Config) || !strings.Contains(err.Error(), "refused TLS")
+}
+
+// poolerRefusals are parts of the messages with which PgBouncer rejects a client permanently.
+var poolerRefusals = []string{
+	"authentication failed", "no such user", "no such database", "login rejected", "SSL required",
+	"unsupported startup parameter", "transaction blocks not allowed",
+}
+
+// misconfigured reports whether the URLs do not suit the pooler that they name.
+func misconfigured(err error) bool {
+	if said, ok := errors.AsType[*pgconn.PgError](err); ok && said.Code == poolerError {
+		return slices.ContainsFunc(poolerRefusals, func(text string) bool { return strings.Contains(said.Message, text) })
+	}
+	return errors.Is(err, ErrTransactionPooler) || errors.Is(err, ErrOtherDatabase)
 }
 
 // passes judges by the class of an error code: connection, resources, operator

@@ -1,24 +1,22 @@
 package postgres
 
 import (
+	"cmp"
 	"context"
-	"database/sql"
 	"errors"
 	"strconv"
 	"time"
 
 	"github.com/aether-gateway/gateway/internal/store"
-	"github.com/aether-gateway/gateway/internal/store/migrate"
 	"github.com/aether-gateway/gateway/internal/store/tables"
 	"github.com/jackc/pgx/v5"
 	"github.com/jackc/pgx/v5/pgxpool"
-	"github.com/jackc/pgx/v5/stdlib"
 )
 
 // Options configure a [Store]. The zero value is fine.
 type Options struct {
 	// MaxConns bounds the connections; a call past it waits for one, within
-	// its time. Default 8.
+	// its time. Default: the URL's pool_max_conns, or 8.
 	MaxConns int32
 	// Timeout bounds each call, waiting for a connection included, besides
 	// the context of its caller. The server is told to stop by itself after
@@ -26,13 +24,24 @@ type Options struct {
 	Timeout time.Duration
 	// Now is the clock that says when a row was written. Default [time.Now].
 	Now func() time.Time
+	// DirectURL reaches the same database without a transaction pooler. If it is set, the store
+	// listens and locks there, and keeps no session state on its other connections.
+	DirectURL string
 }
+
+const (
+	defaultConns   = 8
+	defaultTimeout = 5 * time.Second
+)
 
 // Store is a [store.Store] in a PostgreSQL database. It is safe for
 // concurrent use.
 type Store struct {
 	*tables.Tables
 	pool     *pgxpool.Pool
+	direct   *target // for connections that keep their session
+	begin    pgx.TxOptions
+	place    place
 	secret   secret
 	o        Options
 	listener listener
@@ -49,79 +58,96 @@ func CheckURL(url string) error {
 	return nil
 }
 
-// Open connects to the database and checks its tables. It returns [ErrURL], a
-// [store.SchemaError], or an [Error].
+// Open connects to the primary server and checks its tables. It returns [ErrURL], or an [Error],
+// which may wrap a [store.SchemaError], [ErrTransactionPooler] or [ErrOtherDatabase].
 func Open(ctx context.Context, url string, o Options) (*Store, error) {
-	if o.MaxConns <= 0 {
-		o.MaxConns = 8
-	}
-	if o.Timeout <= 0 {
-		o.Timeout = 5 * time.Second
-	}
+	o.Timeout = cmp.Or(max(o.Timeout, 0), defaultTimeout)
 	if o.Now == nil {
 		o.Now = time.Now
 	}
-	config, err := pgxpool.ParseConfig(url)
+	pooled, err := servingTarget(url, o.Timeout)
 	if err != nil {
-		return nil, ErrURL
+		return nil, err
 	}
+	config := pooled.pool
+	if o.MaxConns <= 0 && pooled.named["pool_max_conns"] != "" {
+		o.MaxConns = config.MaxConns
+	}
+	o.MaxConns = cmp.Or(max(o.MaxConns, 0), defaultConns)
 	config.MaxConns = o.MaxConns
 	config.MinConns = min(config.MinConns, o.MaxConns)
 	config.PingTimeout = o.Timeout
-	c := config.ConnConfig
-	if c.ConnectTimeout <= 0 || c.ConnectTimeout > o.Timeout {
-		c.ConnectTimeout = o.Timeout
-	}
-	setDefault(c.RuntimeParams, "statement_timeout", strconv.FormatInt(o.Timeout.Milliseconds(), 10))
-	// A gateway that freezes inside a transaction must not keep its row locks.
-	setDefault(c.RuntimeParams, "idle_in_transaction_session_timeout", strconv.FormatInt(o.Timeout.Milliseconds(), 10))
-	setDefault(c.RuntimeParams, "application_name", "aether-gateway")
 
-	s := &Store{secret: newSecret(c), o: o}
+	s := &Store{o: o, direct: pooled}
+	if o.DirectURL == "" {
+		config.AfterConnect = pooled.configure
+	} else {
+		if s.direct, err = servingTarget(o.DirectURL, o.Timeout); err != nil {
+			return nil, err
+		}
+		// Prepared statements and settings would stay with a server connection that the next
+		// transaction does not get.
+		if pooled.named["default_query_exec_mode"] == "" {
+			config.ConnConfig.DefaultQueryExecMode = pgx.QueryExecModeCacheDescribe
+		}
+		s.begin.BeginQuery = "begin; " + pooled.setStatement(true)
+	}
+	s.secret = newSecret(config.ConnConfig, s.direct.pool.ConnConfig)
 	s.listener.s = s
 	s.Tables = tables.New(database{s}, tables.Options{Now: o.Now, ForUpdate: " for update", WritableWith: true})
 	if s.pool, err = pgxpool.NewWithConfig(ctx, config); err != nil {
 		return nil, s.secret.wrap("open", err)
 	}
-	err = s.call(ctx, "open", func(ctx context.Context) error {
-		return migrate.Check(ctx, migrate.Postgres, func(ctx context.Context, query string, dest *int64) error {
-			return s.pool.QueryRow(ctx, query).Scan(dest)
-		})
-	})
-	if err != nil {
+	if err = s.call(ctx, "open", s.check); err != nil {
 		s.pool.Close()
 		return nil, err
 	}
 	return s, nil
 }
 
-func setDefault(params map[string]string, name, value string) {
-	if _, ok := params[name]; !ok {
-		params[name] = value
+// servingTarget reads a URL of a gateway that serves.
+func servingTarget(url string, timeout time.Duration) (*target, error) {
+	t, err := parseTarget(url, timeout)
+	if err != nil {
+		return nil, err
 	}
+	limit := strconv.FormatInt(timeout.Milliseconds(), 10)
+	setDefault(t.settings, "statement_timeout", limit)
+	// A gateway that freezes inside a transaction must not keep its row locks.
+	setDefault(t.settings, "idle_in_transaction_session_timeout", limit)
+	setDefault(t.pool.ConnConfig.RuntimeParams, "application_name", "aether-gateway")
+	return t, nil
 }
 
-// WithDB calls fn with a database handle for package migrate, on a connection
-// without a limit of time, and closes it. Errors do not contain the password.
-func WithDB(ctx context.Context, url string, fn func(context.Context, *sql.DB) error) error {
-	config, err := pgx.ParseConfig(url)
+// check finds the tables, and makes sure that both URLs reach them.
+func (s *Store) check(ctx context.Context) error {
+	conn, err := s.direct.connect(ctx, "aether-gateway check")
 	if err != nil {
-		return ErrURL
+		return err
 	}
-	if config.ConnectTimeout <= 0 {
-		config.ConnectTimeout = 5 * time.Second
+	defer conn.Close(ctx)
+	if err := checkSchema(ctx, conn); err != nil {
+		return err
 	}
-	setDefault(config.RuntimeParams, "application_name", "aether-gateway migrate")
-	db := stdlib.OpenDB(*config)
-	err = fn(ctx, db)
-	return newSecret(config).wrap("migrate", errors.Join(err, db.Close()))
+	if s.place, err = locate(ctx, conn); err != nil || s.o.DirectURL == "" {
+		return err
+	}
+	pooled, err := locate(ctx, s.pool)
+	if err != nil {
+		return err
+	}
+	if pooled != s.place {
+		return ErrOtherDatabase
+	}
+	// A pooler in statement mode rejects this.
+	return pgx.BeginTxFunc(ctx, s.pool, s.begin, func(pgx.Tx) error { return nil })
 }
 
 // attempts is how often a call is tried before it fails.
 const attempts = 2
 
 // call runs fn within the time of a call, and again if the connection was
-// lost: after a restart of the database all that the pool holds are dead.
+// lost: after a restart or a failover, all that the pool holds are useless.
 func (s *Store) call(caller context.Context, what string, fn func(context.Context) error) error {
 	ctx, cancel := context.WithTimeout(caller, s.o.Timeout)
 	defer cancel()
@@ -139,8 +165,15 @@ func (s *Store) call(caller context.Context, what string, fn func(context.Contex
 	return s.secret.wrap(what, s.late(caller, ctx, err))
 }
 
-// Ping implements [store.Store].
-func (s *Store) Ping(ctx context.Context) error { return s.call(ctx, "ping", s.pool.Ping) }
+// onConn is call for a function that needs one connection of the pool.
+func (s *Store) onConn(ctx context.Context, what string, fn func(context.Context, *pgx.Conn) error) error {
+	return s.call(ctx, what, func(ctx context.Context) error {
+		return s.pool.AcquireFunc(ctx, func(c *pgxpool.Conn) error { return fn(ctx, c.Conn()) })
+	})
+}
+
+// Ping implements [store.Store]. A server that accepts no writes fails it.
+func (s *Store) Ping(ctx context.Context) error { return s.onConn(ctx, "ping", writable) }
 
 // Close implements [store.Store]. It waits for the calls that run.
 func (s *Store) Close() error {

@@ -62,6 +62,16 @@ func TestConformance(t *testing.T) {
 	}})
 }
 
+// The store sends its statements differently if a transaction pooler may be in between.
+func TestConformanceWithoutPreparedStatements(t *testing.T) {
+	testtier.OnlyLong(t, "TestConformance")
+	t.Parallel()
+	storetest.Run(t, storetest.Engine{New: func(t *testing.T, now func() time.Time) func() store.Store {
+		url := withTables(t).URL()
+		return func() store.Store { return open(t, url, postgres.Options{Now: now, DirectURL: url}) }
+	}})
+}
+
 func TestSchemaVersions(t *testing.T) {
 	t.Parallel()
 	ctx := context.Background()
@@ -406,7 +416,7 @@ func TestExhaustedPool(t *testing.T) {
 			return err
 		}
 		defer func() { _ = tx.Rollback() }()
-		if _, err := tx.ExecContext(ctx, "lock table positions, index_marks, segments, notes, marks, members, settings, stored, stored_upto, workspaces, kv, kv_accounts"); err != nil {
+		if _, err := tx.ExecContext(ctx, "lock table positions, index_marks, segments, notes, marks, members, settings, stored, stored_upto, workspaces, kv, kv_accounts, tasks"); err != nil {
 			return err
 		}
 		for name, err := range everyCall(s) {

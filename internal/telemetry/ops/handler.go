@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"net/http"
 	"runtime/pprof"
+	"slices"
 	"strings"
 )
 
@@ -15,10 +16,13 @@ func Live() http.Handler {
 }
 
 // Readyz answers 200 or 503: one word, or, with reasons, a line for each
-// check.
+// check. With reasons, each parameter exclude=NAME keeps one check from deciding.
 func (h *Health) Readyz(reasons bool) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		ready, results := h.Ready(r.Context())
+		if excluded := r.URL.Query()["exclude"]; reasons && !ready && len(excluded) > 0 {
+			ready = !slices.ContainsFunc(results, func(x Result) bool { return x.Err != nil && !slices.Contains(excluded, x.Name) })
+		}
 		status, word := http.StatusOK, "ready\n"
 		if !ready {
 			status, word = http.StatusServiceUnavailable, "not ready\n"

@@ -1,0 +1,127 @@
+package cli
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+	"sync"
+	"time"
+
+	"github.com/aether-gateway/gateway/internal/config"
+)
+
+// doctorTimeout bounds all checks together.
+const doctorTimeout = time.Minute
+
+type doctorCmd struct {
+	Config  string `placeholder:"FILE" help:"The gateway's YAML file; the environment overrides it."`
+	GRPCURL string `name:"grpc-url" placeholder:"URL" help:"Also check the proxy through which gRPC clients connect: http://HOST:PORT, or https:// for TLS."`
+	HTTPURL string `name:"http-url" placeholder:"URL" help:"Also check the proxy through which browsers connect."`
+	CA      string `name:"ca" placeholder:"FILE" help:"The PEM CA certificates that verify these proxies (default: the system's)."`
+	Output  string `default:"text" enum:"text,json" help:"Output format: text or json."`
+}
+
+// The levels of a finding.
+const (
+	levelOK      = "ok"
+	levelWarning = "warning" // the gateway works, at a risk
+	levelProblem = "problem" // the gateway does not start, or does not do what is configured
+)
+
+// finding is one result of doctor.
+type finding struct {
+	Level   string `json:"level"`
+	Subject string `json:"subject"`
+	Text    string `json:"text"`
+	// Fix says what to change. It is empty if Text does.
+	Fix string `json:"fix,omitempty"`
+}
+
+// report collects the findings about one subject.
+type report struct {
+	subject  string
+	findings []finding
+}
+
+func (r *report) add(level, text, fix string) {
+	r.findings = append(r.findings, finding{Level: level, Subject: r.subject, Text: text, Fix: fix})
+}
+
+func (r *report) ok(format string, args ...any) { r.add(levelOK, fmt.Sprintf(format, args...), "") }
+
+// failed adds a problem if err is not nil, and reports whether it did.
+func (r *report) failed(err error) bool {
+	if err != nil {
+		r.add(levelProblem, strings.TrimPrefix(err.Error(), r.subject+": "), "")
+	}
+	return err != nil
+}
+
+func (c *doctorCmd) Run(p *program) error {
+	cfg, err := config.Load(config.Options{Mode: config.Serve, File: c.Config, Environ: p.environ})
+	var problems config.Problems
+	if err = withURLProblems(cfg, withCredentialProblems(cfg, err)); err != nil && !errors.As(err, &problems) {
+		return err
+	}
+	ctx, cancel := p.untilSignal()
+	defer cancel()
+	ctx, cancel = context.WithTimeout(ctx, doctorTimeout)
+	defer cancel()
+
+	// A subject whose keys have a problem is not checked further.
+	usable := func(section string) bool {
+		return !slices.ContainsFunc(problems, func(x config.Problem) bool { return x.Key == "" || strings.HasPrefix(x.Key, section+".") })
+	}
+	checks := []struct {
+		subject string
+		wanted  bool
+		run     func(*report)
+	}{
+		{"config", true, func(r *report) { examineConfig(r, cfg, problems) }},
+		{"postgres", usable("postgres"), func(r *report) { examinePostgres(ctx, r, cfg) }},
+		{"rabbitmq", usable("rabbitmq") && usable("streams"), func(r *report) { examineRabbitMQ(ctx, r, cfg) }},
+		{"redis", usable("redis"), func(r *report) { examineRedis(ctx, r, cfg) }},
+		{"tracing", usable("tracing"), func(r *report) { examineTracing(ctx, r, cfg, p.getenv) }},
+		{"grpc proxy", c.GRPCURL != "", func(r *report) { examineGRPCProxy(ctx, r, c.GRPCURL, c.CA) }},
+		{"http proxy", c.HTTPURL != "", func(r *report) { examineHTTPProxy(ctx, r, c.HTTPURL, c.CA) }},
+	}
+	reports := make([]report, len(checks))
+	var running sync.WaitGroup
+	for i, check := range checks {
+		if reports[i].subject = check.subject; check.wanted {
+			running.Go(func() { check.run(&reports[i]) })
+		}
+	}
+	running.Wait()
+	var findings []finding
+	for _, r := range reports {
+		findings = append(findings, r.findings...)
+	}
+	return c.print(p, findings)
+}
+
+// print writes the findings, and fails if one is a problem.
+func (c *doctorCmd) print(p *program, findings []finding) (err error) {
+	healthy := !slices.ContainsFunc(findings, func(f finding) bool { return f.Level == levelProblem })
+	if c.Output == "json" {
+		err = writeJSON(p, struct {
+			OK       bool      `json:"ok"`
+			Findings []finding `json:"findings"`
+		}{healthy, findings})
+	} else {
+		var text strings.Builder
+		for _, f := range findings {
+			fmt.Fprintf(&text, "%-8s %s: %s\n", f.Level, f.Subject, lines(f.Text))
+			if f.Fix != "" {
+				fmt.Fprintf(&text, "%-8s fix: %s\n", "", lines(f.Fix))
+			}
+		}
+		_, err = fmt.Fprint(p.stdout, text.String())
+	}
+	if err == nil && !healthy {
+		return silentError{}
+	}
+	return err
+}

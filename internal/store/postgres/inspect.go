@@ -1,0 +1,41 @@
+package postgres
+
+import (
+	"context"
+
+	"github.com/jackc/pgx/v5"
+)
+
+// Facts describe a database server and this store's use of it.
+type Facts struct {
+	Version, Schema string
+	// Pooled is set if the store's queries pass a pooler.
+	Pooled bool
+	// Gateways is how many gateways serve on these tables.
+	Gateways int
+	// Needed is how many connections one gateway opens at most, and Free how many more the server accepts.
+	Needed, Free int
+	// Durable is false if the server may confirm a commit before it is on disk.
+	Durable bool
+}
+
+// ownConnections are those beside the pool: for the lock, and for notifications.
+const ownConnections = 2
+
+// Inspect reads the facts. It changes nothing.
+func (s *Store) Inspect(ctx context.Context) (Facts, error) {
+	const query = `select current_setting('server_version'), pg_backend_pid(),
+		(select count(*) from pg_locks where locktype = 'advisory' and objsubid = 2 and classid::bigint = $1 and objid::bigint = $2
+			and database = (select oid from pg_database where datname = current_database())),
+		current_setting('max_connections')::int - current_setting('superuser_reserved_connections')::int
+			- (select sum(numbackends)::int from pg_stat_database),
+		current_setting('fsync') = 'on' and current_setting('synchronous_commit') <> 'off'`
+	f := Facts{Schema: s.place.schema, Needed: int(s.o.MaxConns) + ownConnections}
+	err := s.onConn(ctx, "inspect", func(ctx context.Context, conn *pgx.Conn) error {
+		var pid uint32
+		err := conn.QueryRow(ctx, query, int64(lockClass), int64(s.place.lockKey())).Scan(&f.Version, &pid, &f.Gateways, &f.Free, &f.Durable)
+		f.Pooled = pid != conn.PgConn().PID()
+		return err
+	})
+	return f, err
+}

@@ -1,0 +1,96 @@
+package postgres_test
+
+import (
+	"context"
+	"database/sql"
+	"errors"
+	"sync"
+	"testing"
+	"time"
+
+	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/store/migrate"
+	"github.com/aether-gateway/gateway/internal/store/postgres"
+	"github.com/aether-gateway/gateway/internal/testutil/testservices"
+	"github.com/aether-gateway/gateway/internal/testutil/testtier"
+)
+
+func execute(t *testing.T, url, statement string) {
+	t.Helper()
+	err := postgres.WithDB(t.Context(), url, func(ctx context.Context, db *sql.DB) error {
+		_, err := db.ExecContext(ctx, statement)
+		return err
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
+}
+
+func beAmong(t *testing.T, url string) *postgres.Right {
+	t.Helper()
+	right, err := open(t, url, postgres.Options{}).BeAmong(t.Context())
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() { _ = right.Close() })
+	return right
+}
+
+func TestMigrationRefusesWhileAGatewayServes(t *testing.T) {
+	t.Parallel()
+	url := withTables(t).URL()
+	right := beAmong(t, url)
+	if err := postgres.Migrate(t.Context(), url); err != nil {
+		t.Fatalf("without a pending migration: %v", err)
+	}
+	if err := postgres.WithDB(t.Context(), url, func(ctx context.Context, db *sql.DB) error { return migrate.Down(ctx, migrate.Postgres, db) }); err != nil {
+		t.Fatal(err)
+	}
+	if err := postgres.Migrate(t.Context(), url); !errors.Is(err, postgres.ErrEarlierRelease) || postgres.Passes(err) {
+		t.Fatalf("beside a gateway: %v", err)
+	}
+	_ = right.Close()
+	var starting sync.WaitGroup
+	for range 3 {
+		starting.Go(func() {
+			if err := postgres.Migrate(t.Context(), url); err != nil {
+				t.Errorf("several at once: %v", err)
+			}
+		})
+	}
+	starting.Wait()
+	beAmong(t, url)
+}
+
+func TestGatewayThatMissedAMigrationLosesItsRight(t *testing.T) {
+	t.Parallel()
+	url := withTables(t).URL()
+	right := beAmong(t, url)
+	execute(t, url, "insert into gateway_schema_version (version_id, is_applied) values (9999, true)")
+	execute(t, url, `select pg_terminate_backend(pid) from pg_locks
+		where locktype = 'advisory' and database = (select oid from pg_database where datname = current_database())`)
+	select {
+	case reason := <-right.Lost():
+		if schema, ok := errors.AsType[*store.SchemaError](reason); !ok || schema.Have != 9999 {
+			t.Errorf("the reason is %v", reason)
+		}
+	case <-time.After(testtier.HangGuard):
+		t.Fatal("the gateway keeps its right")
+	}
+}
+
+func TestSchemasAreSeparateDeployments(t *testing.T) {
+	t.Parallel()
+	url := testservices.Postgres(t).URL()
+	execute(t, url, `create schema "it's"`)
+	for _, url := range []string{url, url + "&pool_max_conns=3&search_path=%22it's%22"} {
+		if err := postgres.Migrate(t.Context(), url); err != nil {
+			t.Fatal(err)
+		}
+		right, err := open(t, url, postgres.Options{}).BeAlone(t.Context())
+		if err != nil {
+			t.Fatal(err)
+		}
+		t.Cleanup(func() { _ = right.Close() })
+	}
+}
