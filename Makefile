@@ -104,6 +104,10 @@ console: ## Build internal/console/assets from web/console and web/sdk (needs No
 console-check: ## Check that the built console matches its sources (needs Node)
 	scripts/console.sh check
 
+.PHONY: compose-check
+compose-check: ## Validate docker-compose.yml with Docker Compose (needs it, or micromamba)
+	scripts/compose-check.sh
+
 .PHONY: tidy-check
 tidy-check:
 	go mod tidy -diff

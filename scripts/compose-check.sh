@@ -1,0 +1,28 @@
+#!/bin/sh
+# Validates docker-compose.yml with Docker Compose, which needs no container engine for that.
+# It uses the installed Compose, or else fetches it from conda-forge if micromamba is installed.
+set -eu
+cd "$(dirname "$0")/.."
+
+fetched=${XDG_CACHE_HOME:-$HOME/.cache}/aether-gateway/compose
+if docker compose version >/dev/null 2>&1; then
+	compose() { docker compose "$@"; }
+else
+	if ! [ -x "$fetched/bin/docker-compose" ]; then
+		if ! command -v micromamba >/dev/null; then
+			echo "scripts/compose-check.sh: install Docker Compose, or micromamba, which can fetch it" >&2
+			exit 1
+		fi
+		micromamba create --quiet --yes --prefix "$fetched" --override-channels --channel conda-forge docker-compose >&2
+	fi
+	compose() { "$fetched/bin/docker-compose" "$@"; }
+fi
+
+compose version
+model=$(compose --file docker-compose.yml config)
+# Compose can fail if several services build the same tag in parallel.
+builders=$(printf '%s\n' "$model" | grep -c '^    build:' || true)
+if [ "$builders" != 1 ]; then
+	echo "scripts/compose-check.sh: $builders services build the image; exactly one must" >&2
+	exit 1
+fi
