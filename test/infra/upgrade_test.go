@@ -1,0 +1,52 @@
+package infra
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/aether-gateway/gateway/internal/testutil/testservices"
+	"github.com/aether-gateway/gateway/internal/testutil/testtier"
+)
+
+func TestRollingRestartLosesNothing(t *testing.T) {
+	testtier.Infra(t)
+	for name, front := range map[string]func(t *testing.T, a, b *gateway) []string{
+		"direct":  func(_ *testing.T, a, b *gateway) []string { return []string{a.grpc, b.grpc} },
+		"HAProxy": func(t *testing.T, a, b *gateway) []string { return []string{haproxy(t, a, b).grpc} },
+		"nginx": func(t *testing.T, a, b *gateway) []string {
+			return []string{nginx(t, shipped(t, "deploy/nginx.conf"), a, b).grpc}
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			d := deploy(t, "AETHER_REDIS_URL="+testservices.Redis(t).URL())
+			a, b := d.pair()
+			traffic := d.startLoad(front(t, a, b)...)
+			for _, g := range []*gateway{a, b, a, b} {
+				g.stop()
+				traffic.advance()
+				g.Start()
+				g.awaitReady()
+				traffic.advance()
+			}
+			traffic.finish()
+		})
+	}
+}
+
+// The record of the newest migration is removed, so that the running gateway looks like an older one.
+func TestNewerGatewayRefusesToStartBesideAnOlderOne(t *testing.T) {
+	begin(t)
+	db := testservices.Postgres(t)
+	d := deploy(t, "AETHER_POSTGRES_URL="+db.URL(), "AETHER_REDIS_URL="+testservices.Redis(t).URL())
+	g := d.serve()
+	execute(t, db, "delete from gateway_schema_version where version_id = (select max(version_id) from gateway_schema_version)")
+	wantText(t, "the error of serve --migrate", d.start().awaitExit(false), "earlier release is running", "stop all gateways")
+	wantText(t, "the error of migrate", d.run(1, "migrate", "up"), "stop all gateways")
+	wantText(t, "the error of serve", d.with("AETHER_POSTGRES_MIGRATE=false").start().awaitExit(false), "gateway migrate up")
+	wantText(t, "the report of doctor", d.run(0, "doctor"), "stop all gateways")
+	exchange(t, d.agent("a", g.grpc), d.agent("b", g.grpc), "the older gateway still serves")
+	if strings.Contains(g.Output(), `"ERROR"`) {
+		t.Errorf("the older gateway was disturbed:\n%s", g.Output())
+	}
+}
