@@ -116,7 +116,7 @@ type Console interface {
 }
 
 // maxConsoleCredential bounds each credential that is kept, in bytes.
-const maxConsoleCredential = 8 << 10
+const maxConsoleCredential = auth.MaxToken
 
 // OpenConsole implements the service.
 func (s *Service) OpenConsole(ctx context.Context, r *adminv1.OpenConsoleRequest) (*adminv1.OpenConsoleResponse, error) {
