@@ -13,6 +13,7 @@ import (
 
 	adminv1 "github.com/aether-gateway/gateway/gen/aether/admin/v1"
 	"github.com/aether-gateway/gateway/internal/audit"
+	"github.com/aether-gateway/gateway/internal/auth"
 	"github.com/aether-gateway/gateway/internal/session"
 )
 

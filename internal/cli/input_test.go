@@ -1,7 +1,9 @@
 package cli
 
 import (
+	"context"
 	"crypto/x509"
+	"database/sql"
 	"os"
 	"path/filepath"
 	"strings"
@@ -11,6 +13,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/auth/tlsfile"
 	"github.com/aether-gateway/gateway/internal/auth/tlsfile/tlstest"
 	"github.com/aether-gateway/gateway/internal/input/inputtest"
+	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 )
 
 func TestTLSFilesAndTokensInAnyForm(t *testing.T) {
@@ -116,5 +119,33 @@ func TestAFlagWithALeadingZeroIsDecimal(t *testing.T) {
 		if _, _, stderr := command(nil, "", args...); !strings.Contains(stderr, "--attempts must be 1 to 100") {
 			t.Errorf("%s: %s", flag, stderr)
 		}
+	}
+}
+
+func TestPeekAfterRetentionHasEmptiedTheLog(t *testing.T) {
+	t.Parallel()
+	testtier.SkipShort(t)
+	dir := t.TempDir()
+	start := func(maxAge string) *process {
+		return launch(t, []string{"AETHER_STREAMS_RETENTION_MAX_AGE=" + maxAge}, "dev", "--data-dir", dir, "--grpc-addr", "127.0.0.1:0", "--http-addr", "127.0.0.1:0")
+	}
+	g := start("1h")
+	succeed(t, nil, "send", "--data-dir", dir, "--as", "us::u::cli", "--to", "ag::w::i::s", "--text", "expires", "--timeout", "60s")
+	g.stop(t)
+	start("1s")
+	db, err := sql.Open("sqlite", "file:"+filepath.Join(dir, devStateFile)+"?mode=ro&_pragma=busy_timeout(60000)")
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer db.Close()
+	ctx, cancel := context.WithTimeout(t.Context(), testtier.HangGuard)
+	defer cancel()
+	for entries := 1; entries > 0; waitFor(ctx, 50*time.Millisecond) {
+		if err := db.QueryRowContext(ctx, "select count(*) from log_entry_0").Scan(&entries); err != nil {
+			t.Fatal(err)
+		}
+	}
+	if out := succeed(t, nil, "mail", "peek", "ag::w::i::s", "--data-dir", dir, "--output", "json", "--timeout", "60s"); strings.TrimSpace(out) != "[]" {
+		t.Errorf("got %s", out)
 	}
 }

@@ -214,7 +214,7 @@ func (t *target) credentialRefused(why string) string {
 		return "an operator just revoked the tokens signed with " + t.keyFrom + " for " + t.who + "; retry in a second to use a new token"
 	case strings.Contains(why, "revoked"):
 		return "an operator revoked the credential from " + t.token + ": `" + t.name + " token create` creates a new one" + t.unset()
-	case t.token != "" && strings.Contains(why, "identity provider"):
+	case t.token != "" && (strings.Contains(why, "identity provider") || strings.Contains(why, "another audience")):
 		return "`" + t.name + " token inspect --config FILE` shows why the gateway's configuration rejects the credential from " + t.token
 	case t.token == certificateFlag:
 		return "the certificate from " + certificateFlag + " is accepted as a credential only if auth.certificates of the gateway at " + t.place() + " has an entry for it"

@@ -180,7 +180,7 @@ func TestOpenConsole(t *testing.T) {
 	if err != nil || r.GetCode() != "code" || r.GetHttpAddr() == "" || !r.GetTls() || k.operator != "a" || k.user != "b" {
 		t.Errorf("%v, %v, kept %+v", r, err, k)
 	}
-	for _, bad := range []*adminv1.OpenConsoleRequest{{}, {UserCredential: strings.Repeat("x", 9<<10)}} {
+	for _, bad := range []*adminv1.OpenConsoleRequest{{}, {UserCredential: strings.Repeat("x", 17<<10)}} {
 		if _, err := op.OpenConsole(within(t, patience), bad); status.Code(err) != codes.InvalidArgument {
 			t.Errorf("%v", err)
 		}

@@ -93,15 +93,23 @@ func (l *Log) fetchEntry(offset uint64) (streams.Entry, error) {
 		return streams.Entry{}, err
 	}
 	defer func() { _ = c.Close() }()
-	select {
-	case e := <-found:
-		if e.Offset != offset {
-			return streams.Entry{}, ErrGone
+	quiet := time.NewTimer(quietTime)
+	defer quiet.Stop()
+	for {
+		select {
+		case e := <-found:
+			if e.Offset != offset {
+				return streams.Entry{}, ErrGone
+			}
+			return e, nil
+		case <-quiet.C:
+			if l.removed(ctx, offset) {
+				return streams.Entry{}, ErrGone
+			}
+		case <-c.Done():
+			return streams.Entry{}, streams.ErrClosed
+		case <-ctx.Done():
+			return streams.Entry{}, ctx.Err()
 		}
-		return e, nil
-	case <-c.Done():
-		return streams.Entry{}, streams.ErrClosed
-	case <-ctx.Done():
-		return streams.Entry{}, ctx.Err()
 	}
 }

@@ -19,6 +19,8 @@ const (
 	maxFetches = 4
 
 	firstTimeout = 5 * time.Second
+	// quietTime is how long a consumer may be silent before its reader asks whether the log is empty.
+	quietTime = 250 * time.Millisecond
 )
 
 // Slots bounds the consumers that the logs of one gateway open.
@@ -88,6 +90,15 @@ func (l *Log) FindFirst(ctx context.Context) (int64, error) {
 	first := int64(streams.At(e.Offset, 0))
 	l.first.Store(first)
 	return first, nil
+}
+
+// removed reports whether retention has removed the entry at an offset. A consumer cannot show
+// that if no later entry exists: it stays silent.
+func (l *Log) removed(ctx context.Context, offset uint64) bool {
+	ctx, cancel := context.WithTimeout(ctx, scanIdle)
+	defer cancel()
+	e, err := l.o.Driver.First(ctx, l.o.Partition)
+	return err == nil && e.Offset > offset
 }
 
 // First returns the last result of [Log.FindFirst], or 0. It takes no lock.

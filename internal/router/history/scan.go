@@ -105,14 +105,21 @@ func (l *Log) scanBroker(ctx context.Context, start streams.Start, from, end int
 		return false, err
 	}
 	defer func() { _ = c.Close() }()
-	idle := time.NewTimer(scanIdle)
+	idle, quiet := time.NewTimer(scanIdle), time.NewTimer(quietTime)
 	defer idle.Stop()
+	defer quiet.Stop()
 	for {
 		select {
 		case complete := <-finished:
 			return complete, nil
 		case <-alive:
 			idle.Reset(scanIdle)
+			quiet.Reset(quietTime)
+		case <-quiet.C:
+			if l.removed(ctx, streams.Position(end).Offset()) {
+				return true, nil
+			}
+			idle.Reset(scanIdle) // entries may have arrived meanwhile
 		case <-c.Done():
 			return false, streams.ErrClosed
 		case <-idle.C:
