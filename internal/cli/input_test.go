@@ -126,25 +126,29 @@ func TestPeekAfterRetentionHasEmptiedTheLog(t *testing.T) {
 	t.Parallel()
 	testtier.SkipShort(t)
 	dir := t.TempDir()
-	start := func(maxAge string) *process {
-		return launch(t, []string{"AETHER_STREAMS_RETENTION_MAX_AGE=" + maxAge}, "dev", "--data-dir", dir, "--grpc-addr", "127.0.0.1:0", "--http-addr", "127.0.0.1:0")
+	start := func() *process {
+		return launch(t, []string{"AETHER_STREAMS_RETENTION_MAX_AGE=1s"}, "dev", "--data-dir", dir, "--grpc-addr", "127.0.0.1:0", "--http-addr", "127.0.0.1:0")
 	}
-	g := start("1h")
-	succeed(t, nil, "send", "--data-dir", dir, "--as", "us::u::cli", "--to", "ag::w::i::s", "--text", "expires", "--timeout", "60s")
-	g.stop(t)
-	start("1s")
-	db, err := sql.Open("sqlite", "file:"+filepath.Join(dir, devStateFile)+"?mode=ro&_pragma=busy_timeout(60000)")
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer db.Close()
-	ctx, cancel := context.WithTimeout(t.Context(), testtier.HangGuard)
-	defer cancel()
-	for entries := 1; entries > 0; waitFor(ctx, 50*time.Millisecond) {
-		if err := db.QueryRowContext(ctx, "select count(*) from log_entry_0").Scan(&entries); err != nil {
+	awaitEmptyLog := func() {
+		db, err := sql.Open("sqlite", "file:"+filepath.Join(dir, devStateFile)+"?mode=ro&_pragma=busy_timeout(60000)")
+		if err != nil {
 			t.Fatal(err)
 		}
+		defer db.Close()
+		ctx, cancel := context.WithTimeout(t.Context(), testtier.HangGuard)
+		defer cancel()
+		for entries := 1; entries > 0; waitFor(ctx, 50*time.Millisecond) {
+			if err := db.QueryRowContext(ctx, "select count(*) from log_entry_0").Scan(&entries); err != nil {
+				t.Fatal(err)
+			}
+		}
 	}
+	g := start()
+	succeed(t, nil, "send", "--data-dir", dir, "--as", "us::u::cli", "--to", "ag::w::i::s", "--text", "expires", "--timeout", "60s")
+	awaitEmptyLog()
+	g.stop(t)
+	start()
+	awaitEmptyLog()
 	if out := succeed(t, nil, "mail", "peek", "ag::w::i::s", "--data-dir", dir, "--output", "json", "--timeout", "60s"); strings.TrimSpace(out) != "[]" {
 		t.Errorf("got %s", out)
 	}

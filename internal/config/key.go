@@ -99,6 +99,11 @@ func (k *Key) example() string {
 	return ""
 }
 
+// hasEntries reports whether the key takes a list of mappings.
+func (k *Key) hasEntries() bool {
+	return k.Type == TypePlacement || k.Type == TypeEntries || k.example() != ""
+}
+
 // hasEffect reports whether setting the key changes anything in a mode.
 func (k *Key) hasEffect(m Mode) bool { return k.Only == "" || k.Only == m }
 

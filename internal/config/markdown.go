@@ -42,7 +42,7 @@ var reading = strings.ReplaceAll(`
 | an unquoted YAML value | Text stays as written: ´007´ is ´007´. A number with a leading zero is decimal: ´010´ is 10. |
 | a boolean | ´true´, ´yes´, ´on´, ´1´, or ´false´, ´no´, ´off´, ´0´ |
 | an environment value | White space and one pair of quotes around it are removed. |
-| ´${NAME}´, ´${NAME:-default}´, a leading ´$NAME/´ | The environment variable. ´${HOSTNAME}´ defaults to the machine's name. Write ´$${´ for a literal ´${´. |
+| ´${NAME}´, ´${NAME:-default}´; outside lists of entries also a leading ´$NAME/´ | The environment variable. ´${HOSTNAME}´ defaults to the machine's name. Write ´$${´ for a literal ´${´. |
 | a path that begins with ´~´ | The home directory. |
 
 A key that the file sets twice, dotted and nested, takes its first value. A reference to an unset variable stays as written. In both cases the gateway

@@ -15,7 +15,7 @@ import (
 // set stores the value of a key. With preferFormer, it stores the former reading
 // if that is valid.
 func (c *Config) set(k *Key, s sourced, env input.Env, preferFormer bool) error {
-	raw, expanded, unset := resolve(s, env)
+	raw, expanded, unset := resolve(k, s, env)
 	err := assign(k, k.field(c), raw)
 	for _, path := range paths(k, c) {
 		*path = env.Home(*path)
@@ -58,7 +58,7 @@ var formerUse = map[string]string{"auth.issuer": tokensStayValid, "auth.audience
 
 // resolve returns a value with its variables expanded. unset is the error for a
 // variable that has no value.
-func resolve(s sourced, env input.Env) (raw any, expanded bool, unset error) {
+func resolve(k *Key, s sourced, env input.Env) (raw any, expanded bool, unset error) {
 	raw = mapScalars(s.value, func(v any) any {
 		text, ok := v.(string)
 		if !ok {
@@ -66,6 +66,9 @@ func resolve(s sourced, env input.Env) (raw any, expanded bool, unset error) {
 		}
 		if s.source.Kind != FromFile {
 			text = input.Unquote(text)
+		}
+		if k.hasEntries() && !strings.Contains(text, "${") {
+			return text // a subject or a name may begin with $
 		}
 		result, err := env.Expand(text)
 		if err != nil && (unset == nil || err.Error() < unset.Error()) { // the same one in any order
@@ -79,8 +82,7 @@ func resolve(s sourced, env input.Env) (raw any, expanded bool, unset error) {
 
 // formerValue returns a value as earlier releases passed it to [assign].
 func formerValue(k *Key, raw any) any {
-	switch k.Type {
-	case TypePlacement, TypeEntries, TypeTopics, TypeRoutes:
+	if k.hasEntries() {
 		if flow, err := flowValue(raw); err == nil {
 			raw = flow
 		}

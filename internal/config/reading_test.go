@@ -69,6 +69,7 @@ func TestValuesAreReadAsWritten(t *testing.T) {
 		{file: "topics: [{prefix: ga, capacity: 010}]", key: "topics", want: "[{prefix: ga, capacity: 10}]", former: "[{prefix: ga, capacity: 8}]"},
 		{env: "AETHER_STREAMS_PLACEMENT=[{prefix: ag, workspace: 007}]", key: "streams.placement", want: `[{prefix: ag, workspace: "007"}]`, former: `[{prefix: ag, workspace: "7"}]`},
 		{file: "instance_id: gw-${HOSTNAME}", key: "instance_id", want: "gw-" + host, former: "gw-${HOSTNAME}"},
+		{file: "topics: [{workspace: $W}, {workspace: '${W}'}]", env: "W=a", key: "topics", want: `[{workspace: "$W"}, {workspace: "a"}]`, former: `[{workspace: "$W"}, {workspace: "${W}"}]`},
 		{file: "rate.messages: ${RATE}", env: "RATE=7", key: "rate.messages", want: "7"},
 		{file: "data_dir: ~/aether", env: "HOME=/home/jo", key: "data_dir", want: "/home/jo/aether"},
 		{file: "jwt.key_file: ['HS256:~/k', $HOME/l.pem]", env: "HOME=/home/jo", key: "jwt.key_file", want: "HS256:/home/jo/k,/home/jo/l.pem"},
