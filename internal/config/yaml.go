@@ -97,18 +97,22 @@ func syntaxError(err error, text string) error {
 	if strings.Contains(err.Error(), "exceeded max depth") {
 		return errTooDeep
 	}
+	from := 1 // the parser does not name the first line
 	if m := errorLine.FindStringSubmatch(err.Error()); m != nil {
-		// The parser may name the line on which the preceding value began.
-		from, _ := strconv.Atoi(m[1])
-		for i, line := range strings.Split(text, "\n") {
-			indentation := line[:len(line)-len(strings.TrimLeft(line, " \t-\u00a0"))]
-			switch {
-			case i+1 < from:
-			case strings.Contains(indentation, "\t") && (i <= from || strings.Contains(err.Error(), " tab ")):
-				return fmt.Errorf("is not valid YAML: line %d is indented with a tab; use spaces", i+1)
-			case strings.Contains(indentation, "\u00a0") && i <= from:
-				return fmt.Errorf("is not valid YAML: line %d is indented with a no-break space; use plain spaces", i+1)
-			}
+		from, _ = strconv.Atoi(m[1])
+	}
+	// The parser may name the line before or after the cause.
+	for i, line := range strings.Split(text, "\n") {
+		indentation := line[:len(line)-len(strings.TrimLeft(line, " \t-"))]
+		content, _, _ := strings.Cut(line, "#")
+		switch n := i + 1; {
+		case strings.Contains(indentation, "\t") && n >= from && (n <= from+1 || strings.Contains(err.Error(), " tab ")):
+			return fmt.Errorf("is not valid YAML: line %d is indented with a tab; use spaces", n)
+		case n < from-1 || n > from+1:
+		case strings.ContainsRune(content, '\u00a0'):
+			return fmt.Errorf("is not valid YAML: line %d contains a no-break space; use plain spaces", n)
+		case strings.HasPrefix(line, "```"):
+			return fmt.Errorf("is not valid YAML: line %d is a Markdown code fence; remove it", n)
 		}
 	}
 	reason, _, cut := strings.Cut(strings.TrimPrefix(err.Error(), "yaml: "), "`")
