@@ -31,6 +31,7 @@ func Stay(ctx context.Context, o Options) error {
 	c, err := client.Connect(ctx, client.Options{
 		Addr: o.Addr, Identity: client.Agent(Workspace, "greeter", "1"), DialOptions: o.DialOptions, Name: "gateway-demo",
 		TokenSource: func(context.Context) (string, error) { return o.AgentToken(Workspace, "greeter", "1") },
+		Card:        &client.Card{Name: "Greeter", Description: "Greets you. Write work, ask or fail to see more."},
 	})
 	if err != nil {
 		return fmt.Errorf("%s could not connect: %w", Greeter, err)

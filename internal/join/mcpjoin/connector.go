@@ -53,7 +53,7 @@ func prepare(ctx context.Context, server *join.Server, next http.Handler, o *cli
 	for _, reason := range omitted {
 		server.Logger().Warn("a list is not stored, so a request for it starts the server", "reason", reason)
 	}
-	o.Card, o.HTTPHandler = cardOf(stored), newHandler(stored, server.Running, next)
+	o.Card, o.HTTPHandler = cardOf(stored), newHandler(stored, server, next)
 	return nil
 }
 

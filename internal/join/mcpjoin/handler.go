@@ -12,6 +12,7 @@ import (
 	"github.com/aether-gateway/gateway/client"
 	"github.com/aether-gateway/gateway/internal/fifo"
 	"github.com/aether-gateway/gateway/internal/httpcall"
+	"github.com/aether-gateway/gateway/internal/join"
 	"github.com/aether-gateway/gateway/internal/mcp/catalog"
 )
 
@@ -25,9 +26,9 @@ const (
 
 // handler answers from the catalog while the server is stopped, and passes other requests on.
 type handler struct {
-	stored  *catalog.Catalog
-	running func() bool
-	next    http.Handler // starts the server
+	stored *catalog.Catalog
+	server *join.Server
+	next   http.Handler // starts the server
 
 	mu       sync.Mutex
 	sessions fifo.Map[sessionKey, *session]
@@ -43,8 +44,8 @@ type session struct {
 	id    string
 }
 
-func newHandler(stored *catalog.Catalog, running func() bool, next http.Handler) *handler {
-	return &handler{stored: stored, running: running, next: next, sessions: fifo.New[sessionKey, *session](maxSessions)}
+func newHandler(stored *catalog.Catalog, server *join.Server, next http.Handler) *handler {
+	return &handler{stored: stored, server: server, next: next, sessions: fifo.New[sessionKey, *session](maxSessions)}
 }
 
 func (h *handler) ServeHTTP(w http.ResponseWriter, r *http.Request) {
@@ -58,7 +59,7 @@ func (h *handler) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		httpcall.Fail(w, httpcall.Errorf(httpcall.TooLarge, "the request is incomplete or has more than %d bytes", maxBody))
 		return
 	}
-	if !h.running() {
+	if !h.server.Running() {
 		h.forgetSessions()
 		if h.stored.Answer(w, r, body) {
 			return
@@ -69,6 +70,15 @@ func (h *handler) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	h.next.ServeHTTP(w, withBody(r, body))
+}
+
+// acquire keeps the server running until release is called. If it does not start, acquire fails the request.
+func acquire(server *join.Server, w http.ResponseWriter, r *http.Request) (release func(), ok bool) {
+	release, err := server.Acquire(r.Context())
+	if err != nil {
+		httpcall.Fail(w, httpcall.Errorf(httpcall.DialFailed, "the server did not start; the connector's log has the reason"))
+	}
+	return release, err == nil
 }
 
 func withBody(r *http.Request, body []byte) *http.Request {
@@ -108,6 +118,12 @@ func (h *handler) serveDeferred(w http.ResponseWriter, r *http.Request, body []b
 		w.WriteHeader(http.StatusAccepted)
 		return
 	}
+	// The server must not stop between the handshake and the request.
+	release, ok := acquire(h.server, w, r)
+	if !ok {
+		return
+	}
+	defer release()
 	s := h.session(r)
 	for _, mayRepeat := range []bool{r.Method == http.MethodPost, false} {
 		id, err := s.begin(r.Context(), func(ctx context.Context) (string, error) { return deferred.Begin(ctx, h.next, identityOf(r)) })

@@ -15,7 +15,6 @@ import (
 	sdk "github.com/modelcontextprotocol/go-sdk/mcp"
 
 	"github.com/aether-gateway/gateway/client"
-	"github.com/aether-gateway/gateway/internal/httpcall"
 	"github.com/aether-gateway/gateway/internal/join"
 	"github.com/aether-gateway/gateway/internal/version"
 )
@@ -79,9 +78,8 @@ func boundDiscovery(next sdk.MethodHandler) sdk.MethodHandler {
 }
 
 func (s *Stdio) serveHTTP(w http.ResponseWriter, r *http.Request) {
-	release, err := s.server.Acquire(r.Context())
-	if err != nil {
-		httpcall.Fail(w, httpcall.Errorf(httpcall.DialFailed, "the server did not start; the connector's log has the reason"))
+	release, ok := acquire(s.server, w, r)
+	if !ok {
 		return
 	}
 	defer release()

@@ -132,7 +132,8 @@ type gateway struct {
 func startGateway(t *testing.T, env ...string) *gateway {
 	t.Helper()
 	web := freeAddr(t)
-	g := &gateway{t: t, grpc: freeAddr(t), url: "http://" + web, keyFile: filepath.Join(t.TempDir(), "key.hs256"), transport: &http.Transport{}}
+	g := &gateway{t: t, grpc: freeAddr(t), url: "http://" + web, keyFile: filepath.Join(t.TempDir(), "key.hs256")}
+	g.transport = &http.Transport{ExpectContinueTimeout: testtier.HangGuard}
 	must(t, os.WriteFile(g.keyFile, []byte("a secret of tests, which protects nothing at all\n"), 0o600))
 	env = append(env, "AETHER_JWT_KEY_FILE="+g.keyFile, "AETHER_OPS_ADDR=off", "AETHER_WORKSPACES_AUTO_CREATE=true")
 	start(t, env, testservices.Gateway(t), "dev", "--data-dir", t.TempDir(), "--grpc-addr", g.grpc, "--http-addr", web)

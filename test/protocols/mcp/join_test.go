@@ -110,28 +110,17 @@ func wantOwnProgress(t *testing.T, hosts ...*host) {
 func TestSleepingServerListsItsToolsAndWakesForACall(t *testing.T) {
 	onEachServer(t, func(t *testing.T, g *gateway, args []string) {
 		url, connector := g.join("files", append([]string{"--idle", "100ms"}, args...)...)
-		// sleeps waits until the server has stopped, and returns the number of its starts.
-		sleeps := func() (starts int) {
-			eventually(t, "the idle stop", func() bool {
-				log := connector.log()
-				starts = strings.Count(log, "server started")
-				return strings.Count(log, "stopping the server") == starts
-			})
-			return starts
-		}
-		before := sleeps()
+		connector.await(t, "stopping the server", 1)
 		hosts := []*host{g.host(url, g.user("ann", "shop"), modern), g.host(url, g.user("ann", "shop"), legacy)}
 		for _, h := range hosts {
 			h.wantTools()
 		}
-		if sleeps() != before {
+		if strings.Count(connector.log(), "server started") != 1 {
 			t.Error("a list started the server")
 		}
-		for _, h := range append(hosts, hosts[1]) { // its session outlasts a stop
+		for i, h := range []*host{hosts[0], hosts[1], hosts[1]} { // its session outlasts a stop
 			h.wantCaller("ann")
-			if before++; sleeps() < before {
-				t.Error("a call did not start the server")
-			}
+			connector.await(t, "stopping the server", 2+i)
 		}
 
 		connector.stop(syscall.SIGTERM)
