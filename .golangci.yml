@@ -597,6 +597,42 @@ linters:
           deny:
             - pkg: github.com/aether-gateway/gateway
               desc: knows keys, not sessions
+        a2a:
+          list-mode: lax
+          files: ["**/internal/a2a/*.go", "!$test"]
+          allow:
+            - github.com/aether-gateway/gateway/internal/a2a/transcript
+            - github.com/aether-gateway/gateway/internal/address
+            - github.com/aether-gateway/gateway/internal/card
+            - github.com/aether-gateway/gateway/internal/front
+            - github.com/aether-gateway/gateway/internal/store$
+            - github.com/aether-gateway/gateway/internal/task$
+            - github.com/aether-gateway/gateway/internal/wireerr
+            - github.com/aether-gateway/gateway/gen
+          deny:
+            - pkg: github.com/aether-gateway/gateway
+              desc: reaches the gateway through the front
+        transcript:
+          list-mode: lax
+          files: ["**/internal/a2a/transcript/*.go", "!$test"]
+          allow:
+            - github.com/aether-gateway/gateway/gen
+          deny:
+            - pkg: github.com/aether-gateway/gateway
+              desc: only maps events
+        a2ajoin:
+          list-mode: lax
+          files: ["**/internal/join/a2ajoin/*.go", "!$test"]
+          allow:
+            - github.com/aether-gateway/gateway/client
+            - github.com/aether-gateway/gateway/internal/a2a/transcript
+            - github.com/aether-gateway/gateway/internal/address
+            - github.com/aether-gateway/gateway/internal/delay
+            - github.com/aether-gateway/gateway/internal/join$
+            - github.com/aether-gateway/gateway/gen
+          deny:
+            - pkg: github.com/aether-gateway/gateway
+              desc: is a client of the Go SDK
         card:
           list-mode: lax
           files: ["**/internal/card/**", "!$test"]

@@ -176,6 +176,8 @@ func (t *callTurn) run(s *callServer) *aetherv1.TaskOperation {
 	<-sent
 
 	op := &aetherv1.TaskOperation{Op: aetherv1.TaskOperation_OP_TYPE_FAIL, Events: rest, Offset: out.offset}
+	final, isFinal := errors.AsType[*finalError](err)
+	op.Final = isFinal
 	switch question, asks := errors.AsType[needsInput](err); {
 	case rejected != nil:
 		op.Reason = rejected.Error()
@@ -183,8 +185,7 @@ func (t *callTurn) run(s *callServer) *aetherv1.TaskOperation {
 		op.Reason = workerStopped
 	case err != nil && !asks:
 		op.Reason = err.Error()
-		final, ok := errors.AsType[*finalError](err)
-		if op.Final = ok; ok && final.rejects {
+		if op.Final && final.rejects {
 			op.Op = aetherv1.TaskOperation_OP_TYPE_REJECT
 		}
 	case incomplete != nil:

@@ -25,7 +25,7 @@ func TestArchitectureListsPackagesAndImports(t *testing.T) {
 		}
 	}
 	listed := map[string]string{}
-	for _, row := range regexp.MustCompile("(?m)^\\| `([a-z/]+)` \\| [^|]+ \\| ([^|]+) \\|$").FindAllStringSubmatch(page, -1) {
+	for _, row := range regexp.MustCompile("(?m)^\\| `([a-z0-9/]+)` \\| [^|]+ \\| ([^|]+) \\|$").FindAllStringSubmatch(page, -1) {
 		listed[row[1]] = row[2]
 	}
 	if len(listed) < 20 {

@@ -30,6 +30,7 @@ look() {
 	/usr/bin/python3 -c "import google.protobuf" 2>/dev/null || packages="$packages python3-protobuf"
 	/usr/bin/python3 -c "import ensurepip" 2>/dev/null || packages="$packages python3-venv"
 	command -v openssl >/dev/null || packages="$packages openssl"
+	command -v curl >/dev/null || packages="$packages curl"
 	command -v protoc >/dev/null || packages="$packages protobuf-compiler"
 	[ -x /usr/bin/grpc_python_plugin ] || packages="$packages protobuf-compiler-grpc"
 	/usr/bin/python3 -c "import grpc" 2>/dev/null || packages="$packages python3-grpcio"

@@ -140,6 +140,7 @@ func TestOperatorCommands(t *testing.T) {
 		t.Errorf("listed: %v", rows)
 	}
 
+	agentCommands(t, dir)
 	deadCommands(t, dir)
 	grantCommands(t, dir)
 	taskCommands(t, dir, g.grpc)

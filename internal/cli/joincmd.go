@@ -16,6 +16,7 @@ import (
 )
 
 type joinCmd struct {
+	A2A      string `name:"a2a" xor:"protocol" placeholder:"URL" help:"Join an A2A server. Its tasks wait while it is offline, and its answers are stored."`
 	HTTP     string `name:"http" xor:"protocol" placeholder:"URL" help:"Join an HTTP server. Callers reach it through the HTTP proxy."`
 	MCP      string `name:"mcp" xor:"protocol" placeholder:"URL" help:"Join an MCP server that speaks HTTP. Hosts reach it at the printed URL."`
 	MCPStdio bool   `name:"mcp-stdio" xor:"protocol" help:"Join an MCP server that speaks on the command's standard input and output."`
@@ -23,6 +24,7 @@ type joinCmd struct {
 	Idle         string   `placeholder:"DURATION" help:"Stop the command after this long without work; 0 keeps it running (default: 5m). A launched connector exits as well."`
 	StartTimeout string   `default:"1m" placeholder:"DURATION" help:"How long the command may take to become ready (default: 1m)."`
 	Command      []string `arg:"" optional:"" help:"After --, the command that starts the server when work arrives."`
+	joinA2AFlags
 	clientFlags
 }
 
@@ -40,6 +42,10 @@ type joinProtocol struct {
 
 func (c *joinCmd) protocol() (joinProtocol, error) {
 	switch {
+	case c.A2A != "":
+		return c.protocolAt(c.A2A)
+	case c.PublicCard || c.A2ATokenFile != "":
+		return joinProtocol{}, usagef("--public-card and --a2a-token-file need --a2a")
 	case c.HTTP != "":
 		kinds := []address.Prefix{address.PrefixService, address.PrefixAgent, address.PrefixUniqueTask}
 		return joinProtocol{flag: "--http", connector: join.HTTP{}, url: c.HTTP, kinds: kinds}, nil

@@ -14,6 +14,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/aether-gateway/gateway/internal/a2a"
 	"github.com/aether-gateway/gateway/internal/auth/tlsfile"
 	"github.com/aether-gateway/gateway/internal/cluster/presence"
 	"github.com/aether-gateway/gateway/internal/config"
@@ -81,7 +82,7 @@ func appear(cfg *config.Config, log *slog.Logger, w *waits, l *listeners, t *tls
 	g.web = webOf(cfg)
 	g.front = frontOf(cfg, g.httpAddr, g.web)
 	g.codes = &console.Codes{}
-	services := map[string]http.Handler{"/": console.New(g.codes)}
+	services := map[string]http.Handler{"/": console.New(g.codes), a2a.Path: a2a.New(g.front, log)}
 	for _, path := range server.WebPaths {
 		services[path] = g.web
 	}

@@ -11,8 +11,11 @@ import (
 	"github.com/aether-gateway/gateway/internal/wireerr"
 )
 
-// storeTimeout bounds one operation on the store.
-const storeTimeout = 10 * time.Second
+// forStore returns the context of one operation on the store. A caller that hangs up does not
+// interrupt it, because that could delay a stored call and would be logged as a failure of the store.
+func forStore(ctx context.Context) (context.Context, context.CancelFunc) {
+	return context.WithTimeout(context.WithoutCancel(ctx), 10*time.Second)
+}
 
 // Call is a call with its output so far.
 type Call = task.Snapshot
@@ -69,8 +72,7 @@ func (c *Caller) Start(ctx context.Context, r Request) (id string, err error) {
 	if n := e.Card.GetMaxAttempts(); n > 0 {
 		create.RetryPolicy = &aetherv1.RetryPolicy{MaxAttempts: int32(n)}
 	}
-	// A caller that hangs up must not interrupt the handover of a stored call.
-	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), storeTimeout)
+	ctx, cancel := forStore(ctx)
 	defer cancel()
 	created, rejected := c.s.Tasks.CreateFor(ctx, c.task, create)
 	return created.GetTaskId(), asError(rejected)
@@ -79,7 +81,7 @@ func (c *Caller) Start(ctx context.Context, r Request) (id string, err error) {
 // Outline returns a call of the route's workspace without its request and events. Another
 // principal's call is ERR_NOT_FOUND.
 func (c *Caller) Outline(ctx context.Context, id string) (*Call, error) {
-	ctx, cancel := context.WithTimeout(ctx, storeTimeout)
+	ctx, cancel := forStore(ctx)
 	defer cancel()
 	call, err := c.s.Tasks.Outline(ctx, c.task, id)
 	if err == nil && call.Task.Workspace != c.workspace {
@@ -90,7 +92,7 @@ func (c *Caller) Outline(ctx context.Context, id string) (*Call, error) {
 
 // Read returns a call with its request and its output so far.
 func (c *Caller) Read(ctx context.Context, id string) (*Call, error) {
-	ctx, cancel := context.WithTimeout(ctx, storeTimeout)
+	ctx, cancel := forStore(ctx)
 	defer cancel()
 	call, err := c.Outline(ctx, id)
 	// A transition during the read would leave the state behind the events, so it is repeated.
@@ -126,7 +128,7 @@ func (c *Caller) operate(ctx context.Context, op *aetherv1.TaskOperation) error 
 	if _, err := c.Outline(ctx, op.GetTaskId()); err != nil {
 		return err
 	}
-	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), storeTimeout)
+	ctx, cancel := forStore(ctx)
 	defer cancel()
 	rejected := c.s.Tasks.Apply(ctx, c.task, op)
 	if rejected != nil && rejected.Code == wireerr.InvalidArgument {
@@ -139,7 +141,7 @@ func (c *Caller) operate(ctx context.Context, op *aetherv1.TaskOperation) error 
 
 // List returns a page of the caller's own calls to a target.
 func (c *Caller) List(ctx context.Context, f task.CallFilter) (*task.CallPage, error) {
-	ctx, cancel := context.WithTimeout(ctx, storeTimeout)
+	ctx, cancel := forStore(ctx)
 	defer cancel()
 	page, err := c.s.Tasks.Calls(ctx, c.task, f)
 	return page, asError(err)

@@ -14,7 +14,7 @@ func (f *Front) PublicCard(ctx context.Context, a address.Address) (card.Entry, 
 	if s == nil || !s.Cards.AllowPublic {
 		return card.Entry{}, false
 	}
-	ctx, cancel := context.WithTimeout(ctx, storeTimeout)
+	ctx, cancel := forStore(ctx)
 	defer cancel()
 	e, err := s.Cards.Lookup(ctx, a)
 	return e, err == nil && s.Cards.Public(&e)
@@ -26,7 +26,7 @@ func (c *Caller) Card(ctx context.Context, a address.Address) (card.Entry, error
 	if d := c.s.Router.Decide(&c.Principal, a); !d.Allowed {
 		return card.Entry{}, c.denied("send", a.String(), wireerr.New(wireerr.PermissionDenied, "%s", d.Message(&c.Principal, a)))
 	}
-	ctx, cancel := context.WithTimeout(ctx, storeTimeout)
+	ctx, cancel := forStore(ctx)
 	defer cancel()
 	return c.s.Cards.Lookup(ctx, a)
 }
@@ -34,7 +34,7 @@ func (c *Caller) Card(ctx context.Context, a address.Address) (card.Entry, error
 // Cards returns the cards of the route's workspace whose targets the caller may send to, without
 // their documents. If the caller may not send to a pool, it gets the agent that announced the card.
 func (c *Caller) Cards(ctx context.Context) ([]card.Entry, error) {
-	ctx, cancel := context.WithTimeout(ctx, storeTimeout)
+	ctx, cancel := forStore(ctx)
 	defer cancel()
 	all, err := c.s.Cards.In(ctx, c.workspace)
 	var visible []card.Entry

@@ -67,7 +67,7 @@ func (c *Caller) follow(ctx context.Context, r *aetherv1.SubscribeTaskEvents) it
 }
 
 func (c *Caller) subscribe(ctx context.Context, r *aetherv1.SubscribeTaskEvents, to sink) error {
-	ctx, cancel := context.WithTimeout(ctx, storeTimeout)
+	ctx, cancel := forStore(ctx)
 	defer cancel()
 	response, err := c.s.Tasks.SubscribeEvents(ctx, c.task, r, to)
 	if t := response.GetTask(); err == nil && (!t.GetCall() || t.GetWorkspace() != c.workspace) {

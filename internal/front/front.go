@@ -152,13 +152,13 @@ type Rejection struct {
 
 var statuses = map[wireerr.Code]int{
 	wireerr.Unauthenticated: http.StatusUnauthorized, wireerr.PermissionDenied: http.StatusForbidden, wireerr.NotFound: http.StatusNotFound,
-	wireerr.PayloadTooLarge: http.StatusRequestEntityTooLarge, wireerr.InvalidArgument: http.StatusBadRequest,
+	wireerr.PayloadTooLarge: http.StatusRequestEntityTooLarge, wireerr.OutputTooLarge: http.StatusRequestEntityTooLarge, wireerr.InvalidArgument: http.StatusBadRequest,
 	wireerr.RateLimited: http.StatusTooManyRequests, wireerr.WorkspaceRateLimited: http.StatusTooManyRequests,
 	wireerr.QuotaExceeded: http.StatusTooManyRequests, wireerr.Unavailable: http.StatusServiceUnavailable,
 }
 
-// Reject answers a request with an error of this package, as [Front.Serve] does.
-func (f *Front) Reject(w http.ResponseWriter, r *http.Request, route Route, err error) {
+// RejectionOf returns an error of this package with its HTTP status.
+func RejectionOf(err error) *Rejection {
 	x := &Rejection{Status: http.StatusInternalServerError, Err: wireerr.From(err)}
 	if status, ok := statuses[x.Err.Code]; ok {
 		x.Status = status
@@ -166,6 +166,19 @@ func (f *Front) Reject(w http.ResponseWriter, r *http.Request, route Route, err 
 	if errors.Is(err, errSlowBody) {
 		x.Status = http.StatusRequestTimeout
 	}
+	return x
+}
+
+// SetRetryAfter sets the header Retry-After, if the error has a delay.
+func (x *Rejection) SetRetryAfter(h http.Header) {
+	if x.Err.RetryAfter > 0 {
+		h.Set("Retry-After", strconv.FormatInt((x.Err.RetryAfterMillis()+999)/1000, 10))
+	}
+}
+
+// Reject answers a request with an error of this package, as [Front.Serve] does.
+func (f *Front) Reject(w http.ResponseWriter, r *http.Request, route Route, err error) {
+	x := RejectionOf(err)
 	if x.Status == http.StatusUnauthorized {
 		challenge := "Bearer"
 		if f.o.Challenge != nil {
@@ -173,9 +186,7 @@ func (f *Front) Reject(w http.ResponseWriter, r *http.Request, route Route, err 
 		}
 		w.Header().Set("WWW-Authenticate", challenge)
 	}
-	if x.Err.RetryAfter > 0 {
-		w.Header().Set("Retry-After", strconv.FormatInt((x.Err.RetryAfterMillis()+999)/1000, 10))
-	}
+	x.SetRetryAfter(w.Header())
 	if route.Reject == nil {
 		http.Error(w, x.Err.Error(), x.Status)
 		return

@@ -226,15 +226,15 @@ func filterOf(p *aetherv1.TaskFilter) (store.TaskFilter, *wireerr.Error) {
 	return f, nil
 }
 
-// shown is visible, but also shows a call to its target while that does not hold it. The target can
-// so learn that a call which waited for input has ended.
+// shown is visible, but also shows a call that has no worker to those who may run its next turn. They
+// can so learn that a call which waited for input has ended.
 func (s *Service) shown(ctx context.Context, c *Caller, id string) (*store.Task, *wireerr.Error) {
 	t, rejected := s.visible(ctx, c, id)
 	if rejected == nil || rejected.Code != wireerr.NotFound || len(id) > maxID {
 		return t, rejected
 	}
 	call, ok, err := s.o.Store.Task(ctx, id)
-	if err == nil && ok && call.IsCall() && call.Mode == store.TaskTargeted && call.Turn > 0 && call.AssignedTo == "" && s.claimable(c, &call) {
+	if err == nil && ok && call.IsCall() && call.Turn > 0 && call.AssignedTo == "" && s.claimable(c, &call) {
 		return &call, nil
 	}
 	return nil, rejected

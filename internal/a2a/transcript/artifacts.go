@@ -1,0 +1,140 @@
+package transcript
+
+import (
+	"reflect"
+	"strings"
+
+	"github.com/a2aproject/a2a-go/v2/a2a"
+
+	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+)
+
+// mainOutput is the artifact id of a call's main output, and begins those of its named outputs.
+const mainOutput = "output"
+
+// Artifacts folds the output of a call. The zero value is empty.
+type Artifacts struct {
+	// List has the artifacts in the order of their first part, with adjacent text joined.
+	List []*a2a.Artifact
+
+	byID    map[a2a.ArtifactID]*folded
+	note    *ArtifactNote // of the following output; nil for an agent that writes no notes
+	hidden  bool          // the following output repeats a message
+	discard bool          // parts are not kept
+}
+
+type folded struct {
+	*a2a.Artifact
+	text strings.Builder // of the last part
+}
+
+// DiscardParts stops the collection of parts, for a reader that needs only the updates.
+func (a *Artifacts) DiscardParts() {
+	a.discard, a.List = true, nil
+	for id := range a.byID {
+		a.byID[id] = &folded{}
+	}
+}
+
+// Reset discards all artifacts.
+func (a *Artifacts) Reset() { *a = Artifacts{discard: a.discard} }
+
+// Note takes a note into account.
+func (a *Artifacts) Note(n *Note) {
+	if n.Link == nil {
+		a.note, a.hidden = n.Artifact, n.Artifact == nil
+	}
+}
+
+// Add folds a text or data event. It returns the update, without the ids of the task, or nil.
+func (a *Artifacts) Add(e *aetherv1.StoredEvent) *a2a.TaskArtifactUpdateEvent {
+	if a.hidden {
+		return nil
+	}
+	part := decode(e.GetMediaType(), e.GetData())
+	if e.GetKind() == aetherv1.StoredEvent_KIND_TEXT {
+		part = &a2a.Part{Content: a2a.Text(e.GetData()), MediaType: e.GetMediaType()}
+	}
+	header := a2a.Artifact{ID: mainOutput, Name: e.GetName()}
+	if e.GetName() != "" {
+		header.ID += a2a.ArtifactID("-" + e.GetName())
+	}
+	update, replace := &a2a.TaskArtifactUpdateEvent{Artifact: &header}, false
+	if n := a.note; n != nil {
+		header, replace, n.Replace = n.Header, n.Replace, false
+		part.Filename, part.MediaType, part.Metadata = n.Filename, n.MediaType, n.Metadata
+		if n.LastChunk != nil {
+			*n.LastChunk -= len(e.GetData())
+			update.LastChunk = *n.LastChunk <= 0
+		}
+	}
+	f, known := a.byID[header.ID]
+	if update.Append = known && !replace; !known {
+		if f = (&folded{}); a.byID == nil {
+			a.byID = map[a2a.ArtifactID]*folded{}
+		}
+		if a.byID[header.ID] = f; !a.discard {
+			f.Artifact = &a2a.Artifact{}
+			a.List = append(a.List, f.Artifact)
+		}
+	}
+	if header.Parts = nil; !a.discard {
+		if !update.Append {
+			*f.Artifact = header
+		}
+		f.add(*part)
+	}
+	header.Parts = a2a.ContentParts{part}
+	return update
+}
+
+func (f *folded) add(part a2a.Part) {
+	if n := len(f.Parts); n == 0 || !continues(f.Parts[n-1], &part) {
+		f.Parts = append(f.Parts, &part)
+		f.text.Reset()
+	}
+	if text, ok := part.Content.(a2a.Text); ok {
+		f.text.WriteString(string(text))
+		f.Parts[len(f.Parts)-1].Content = a2a.Text(f.text.String())
+	}
+}
+
+// continues reports whether two parts are texts with the same attributes.
+func continues(a, b *a2a.Part) bool {
+	_, first := a.Content.(a2a.Text)
+	_, second := b.Content.(a2a.Text)
+	return first && second && sameAttributes(a, b)
+}
+
+func sameAttributes(a, b *a2a.Part) bool {
+	return a.Filename == b.Filename && a.MediaType == b.MediaType && (len(a.Metadata)+len(b.Metadata) == 0 || reflect.DeepEqual(a.Metadata, b.Metadata))
+}
+
+// Missing returns the parts that must be appended to make the folded artifact equal to a whole one.
+// ok is false if appending cannot do that.
+func (a *Artifacts) Missing(whole *a2a.Artifact) (parts []*a2a.Part, ok bool) {
+	f := a.byID[whole.ID]
+	if f == nil {
+		return whole.Parts, true
+	}
+	joined := folded{Artifact: &a2a.Artifact{}}
+	for _, p := range whole.Parts {
+		joined.add(*p)
+	}
+	if len(joined.Parts) < len(f.Parts) {
+		return nil, false
+	}
+	for i, have := range f.Parts {
+		want := joined.Parts[i]
+		if sameAttributes(have, want) && reflect.DeepEqual(have.Content, want.Content) {
+			continue
+		}
+		rest, grown := strings.CutPrefix(want.Text(), have.Text())
+		if i < len(f.Parts)-1 || !continues(have, want) || !grown {
+			return nil, false
+		}
+		want.Content = a2a.Text(rest)
+		return joined.Parts[i:], true
+	}
+	return joined.Parts[len(f.Parts):], true
+}

@@ -1,0 +1,74 @@
+package transcript
+
+import (
+	"encoding/json"
+	"slices"
+
+	"github.com/a2aproject/a2a-go/v2/a2a"
+
+	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+)
+
+// NoteType is the media type of a data event that holds a [Note].
+const NoteType = "application/vnd.aether.a2a+json"
+
+// Note is what a connector stores beside the content of a joined server's answer. The content
+// itself is ordinary output, which every client can read. One field is set.
+type Note struct {
+	// Artifact says where the following output belongs.
+	Artifact *ArtifactNote `json:"artifact,omitempty"`
+	// Status is a status of the server. Message is its whole answer, without a task. Output that
+	// follows either repeats its text for other clients.
+	Status  *a2a.TaskStatus `json:"status,omitempty"`
+	Message *a2a.Message    `json:"message,omitempty"`
+	// Link is the connector's own state.
+	Link *Link `json:"link,omitempty"`
+}
+
+// ArtifactNote describes output.
+type ArtifactNote struct {
+	// Header is the artifact without its parts.
+	Header a2a.Artifact `json:"header"`
+	// Replace discards the artifact's earlier parts.
+	Replace bool `json:"replace,omitempty"`
+	// LastChunk, if set, is the number of bytes after which the artifact is complete.
+	LastChunk *int `json:"lastChunk,omitempty"`
+	// The attributes of the parts.
+	Filename  string         `json:"filename,omitempty"`
+	MediaType string         `json:"mediaType,omitempty"`
+	Metadata  map[string]any `json:"metadata,omitempty"`
+}
+
+// Link connects a call to a task of the server.
+type Link struct {
+	TaskID    a2a.TaskID `json:"taskId,omitempty"`
+	ContextID string     `json:"contextId,omitempty"`
+	// Sent counts the caller's messages that may have reached the server. The request is the first.
+	Sent int `json:"sent,omitempty"`
+	// Mark identifies the note, so that its writer can wait until it is stored.
+	Mark string `json:"mark,omitempty"`
+}
+
+// ParseNote returns the note of an event, or nil.
+func ParseNote(e *aetherv1.StoredEvent) *Note {
+	n := &Note{}
+	if e.GetKind() != aetherv1.StoredEvent_KIND_DATA || e.GetMediaType() != NoteType || json.Unmarshal(e.GetData(), n) != nil {
+		return nil
+	}
+	if n.Status != nil {
+		n.Status.Message = withParts(n.Status.Message)
+	}
+	n.Message = withParts(n.Message)
+	return n
+}
+
+// withParts removes the null parts of a message. It returns nil if none is left.
+func withParts(m *a2a.Message) *a2a.Message {
+	if m == nil {
+		return nil
+	}
+	if m.Parts = slices.DeleteFunc(m.Parts, func(p *a2a.Part) bool { return p == nil }); len(m.Parts) == 0 {
+		return nil
+	}
+	return m
+}

@@ -1,0 +1,34 @@
+package cli
+
+import (
+	"fmt"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+)
+
+// agentCommands is part of TestOperatorCommands.
+func agentCommands(t *testing.T, dir string) {
+	t.Helper()
+	file := filepath.Join(t.TempDir(), "card.json")
+	write := func(text string) {
+		if err := os.WriteFile(file, []byte(text), 0o600); err != nil {
+			t.Fatal(err)
+		}
+	}
+	write(`{"name": "Poet", "skills": [{"id": "poem"}], "inputSchema": {"type": "string"}}`)
+	succeed(t, nil, "impl", "register", "--impl", "poet", "--card", file, "--data-dir", dir)
+	succeed(t, nil, "impl", "register", "--impl", "poet", "--workspace", "demo", "--card", file, "--data-dir", dir)
+	rows := rowsOf(t, dir, "agents", "list")
+	if len(rows) != 2 || rows[1]["address"] != "tb::demo::poet" || !strings.HasSuffix(fmt.Sprint(rows[1]["url"]), "/a2a/tb/demo/poet/") ||
+		!strings.Contains(fmt.Sprint(rows[1]["card"]), `"type"`) {
+		t.Errorf("listed: %v", rows)
+	}
+	succeed(t, nil, "agents", "remove", "tb::demo::poet", "--data-dir", dir)
+	succeed(t, nil, "agents", "remove", "tb::*::poet", "--data-dir", dir)
+	failing(t, 1, "there is no such card", "agents", "remove", "tb::demo::poet", "--data-dir", dir)
+	failing(t, 2, "--profile", "impl", "register", "--impl", "poet", "--data-dir", dir)
+	write(`{"title": "Poet"}`)
+	failing(t, 1, `unknown field "title"`, "impl", "register", "--impl", "poet", "--card", file, "--data-dir", dir)
+}

@@ -1,0 +1,39 @@
+package cli
+
+import (
+	"fmt"
+
+	"github.com/aether-gateway/gateway/client"
+	"github.com/aether-gateway/gateway/internal/address"
+	"github.com/aether-gateway/gateway/internal/card"
+	"github.com/aether-gateway/gateway/internal/config"
+	"github.com/aether-gateway/gateway/internal/input"
+	"github.com/aether-gateway/gateway/internal/join/a2ajoin"
+)
+
+// joinA2AFlags are the flags of gateway join that belong to --a2a.
+type joinA2AFlags struct {
+	PublicCard   bool   `help:"With --a2a: let clients read the card without a credential, if the gateway's http.public_cards allows it."`
+	A2ATimeout   string `name:"a2a-timeout" default:"5m" placeholder:"DURATION" help:"With --a2a: how long the server may take to begin its response (default: 5m)."`
+	A2ATokenFile string `name:"a2a-token-file" placeholder:"FILE" help:"With --a2a: a file with the bearer token that the server requires."`
+}
+
+func (f *joinA2AFlags) protocolAt(url string) (joinProtocol, error) {
+	connector := &a2ajoin.Connector{Public: f.PublicCard}
+	var err error
+	if connector.Timeout, err = config.ParseDuration(f.A2ATimeout); err != nil || connector.Timeout <= 0 {
+		return joinProtocol{}, usagef("--a2a-timeout: %q is not a positive duration", f.A2ATimeout)
+	}
+	if f.A2ATokenFile != "" {
+		if connector.Token, err = input.ReadValue(f.A2ATokenFile, 64<<10); err != nil {
+			return joinProtocol{}, fmt.Errorf("--a2a-token-file: %w", err)
+		}
+	}
+	return joinProtocol{
+		flag: "--a2a", connector: connector, url: url, kinds: []address.Prefix{address.PrefixAgent, address.PrefixUniqueTask},
+		callURL: func(c *client.Client) string {
+			a, _ := address.Parse(c.Address()) // the gateway has accepted it
+			return card.URL(c.Session().PublicURL, "a2a", a)
+		},
+	}, nil
+}

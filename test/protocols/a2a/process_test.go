@@ -1,0 +1,100 @@
+//go:build unix
+
+package a2a
+
+import (
+	"bytes"
+	"context"
+	"fmt"
+	"os"
+	"os/exec"
+	"slices"
+	"strings"
+	"sync"
+	"syscall"
+	"testing"
+	"time"
+
+	"github.com/aether-gateway/gateway/internal/testutil/testservices"
+	"github.com/aether-gateway/gateway/internal/testutil/testtier"
+)
+
+func TestMain(m *testing.M) { os.Exit(testservices.Main(m)) }
+
+func must(t *testing.T, err error) {
+	t.Helper()
+	if err != nil {
+		t.Fatal(err)
+	}
+}
+
+func freeAddr(t *testing.T) string { return fmt.Sprint("127.0.0.1:", testservices.FreePort(t)) }
+
+// command returns a command in a process group of its own, without the harness's variables. The group
+// is killed when ctx ends.
+func command(ctx context.Context, env []string, args ...string) *exec.Cmd {
+	cmd := exec.CommandContext(ctx, args[0], args[1:]...)
+	cmd.Env = append(slices.DeleteFunc(os.Environ(), func(entry string) bool { return strings.HasPrefix(entry, "AETHER_") }), env...)
+	cmd.SysProcAttr = &syscall.SysProcAttr{Setpgid: true}
+	cmd.Cancel = func() error { return syscall.Kill(-cmd.Process.Pid, syscall.SIGKILL) }
+	cmd.WaitDelay = 5 * time.Second
+	return cmd
+}
+
+// run returns the standard output of a command that must succeed.
+func run(t *testing.T, env []string, args ...string) string {
+	t.Helper()
+	ctx, cancel := context.WithTimeout(t.Context(), 2*testtier.HangGuard)
+	defer cancel()
+	var stderr bytes.Buffer
+	cmd := command(ctx, env, args...)
+	cmd.Stderr = &stderr
+	out, err := cmd.Output()
+	if err != nil {
+		t.Fatalf("%s: %v\n%s%s", args[0], err, out, &stderr)
+	}
+	return strings.TrimSpace(string(out))
+}
+
+type output struct {
+	mu   sync.Mutex
+	text bytes.Buffer
+}
+
+func (o *output) Write(p []byte) (int, error) {
+	o.mu.Lock()
+	defer o.mu.Unlock()
+	return o.text.Write(p)
+}
+
+func (o *output) String() string {
+	o.mu.Lock()
+	defer o.mu.Unlock()
+	return o.text.String()
+}
+
+// start runs a command until the test ends, and waits until it has printed a text.
+func start(t *testing.T, ready string, env []string, args ...string) {
+	t.Helper()
+	cmd, out, done := command(t.Context(), env, args...), &output{}, make(chan struct{})
+	cmd.Stdout, cmd.Stderr = out, out
+	must(t, cmd.Start())
+	go func() {
+		defer close(done)
+		_ = cmd.Wait() // it is killed
+	}()
+	t.Cleanup(func() {
+		if <-done; t.Failed() {
+			t.Logf("%s printed:\n%s", args[:2], out)
+		}
+	})
+	for limit := time.After(testtier.HangGuard); !strings.Contains(out.String(), ready); {
+		select {
+		case <-done:
+			t.Fatalf("%s has ended", args[:2])
+		case <-limit:
+			t.Fatalf("%s did not print %q", args[:2], ready)
+		case <-time.After(20 * time.Millisecond):
+		}
+	}
+}
