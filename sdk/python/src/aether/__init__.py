@@ -20,6 +20,7 @@ from ._client import Client, connect
 from ._conversation import CallRecord, ChatMessage
 from ._event import Content, Event, EventKind
 from ._grants import Grant, Grants, GrantTerms
+from ._http import HTTPBody, HTTPOptions, HTTPResponse
 from ._keys import Keys, KeyScope
 from ._message import Drop, Message, MessageType, Principal, RetryAfter
 from ._options import Filter, Options, TokenSource
@@ -35,6 +36,7 @@ from .errors import (
     CallFailed,
     Closed,
     DuplicateIdentity,
+    HTTPFailed,
     InputRequired,
     InvalidArgument,
     NoReply,
@@ -75,6 +77,10 @@ __all__ = [
     "Grant",
     "GrantTerms",
     "Grants",
+    "HTTPBody",
+    "HTTPFailed",
+    "HTTPOptions",
+    "HTTPResponse",
     "InputRequired",
     "InvalidArgument",
     "KeyScope",

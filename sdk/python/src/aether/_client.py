@@ -19,6 +19,7 @@ from ._event import Content
 from ._feeds import Feeds
 from ._follows import Follows
 from ._grants import Grants
+from ._http import HTTPCalls, HTTPOptions, HTTPResponse
 from ._keys import Keys, KeyScope
 from ._link import Link
 from ._message import Message
@@ -69,6 +70,7 @@ class Client:
         self._scope = Scope(connection, receiver)
         self._server = Server(connection)
         self._feeds = Feeds(connection)
+        self._http = HTTPCalls(connection)
         task_notices = TaskNotices(connection, self._server.on_assignment)
         follows = Follows(connection)
         self._shutdown = Shutdown(connection, self._sender, receiver, self._consumer, self._server)
@@ -83,6 +85,7 @@ class Client:
         # The first three write in this order: acks, reply registrations, sends.
         connection.parts += [receiver, self._requests, self._sender, self._consumer, self._scope]
         connection.parts += [self._server, self._feeds, task_notices, follows, Renewal(connection)]
+        connection.parts.append(self._http)
         connection.routes["kv"] = _keys.route_response
         connection.routes["config"] = self._on_config
 
@@ -158,6 +161,17 @@ class Client:
             workspace=check.text("workspace", workspace, check.MAX_ADDRESS),
         )
         return read_conversation(self._connection, request)
+
+    async def http_request(
+        self, to: str, method: str, path: str, **options: Unpack[HTTPOptions]
+    ) -> HTTPResponse:
+        """Makes an HTTP call through the gateway, and returns when the response's head arrives.
+
+        `to` is a service, an agent or a unique task; `sv::IMPLEMENTATION` selects a connected
+        instance. `path` includes the query, and is escaped. The call is never stored or retried: an
+        offline target raises `Unavailable` at once. Cancelling it cancels the call at the target.
+        """
+        return await self._http.request(to, method, path, options)
 
     # Sending
 

@@ -16,7 +16,7 @@ from collections.abc import Callable, Coroutine, Iterator
 from types import TracebackType
 from typing import Any, Self, TypeVar, Unpack, overload
 
-from . import _answer, _checkpoints, _client, _grants, _keys, _tasks
+from . import _answer, _checkpoints, _client, _grants, _http, _keys, _tasks
 from . import _checks as check
 from ._bridge import Bridge, Call, Message, View, iterates, waits
 from ._event import Content, Event
@@ -34,6 +34,7 @@ __all__ = [
     "Checkpoints",
     "Client",
     "Grants",
+    "HTTPResponse",
     "Keys",
     "Message",
     "Tasks",
@@ -66,6 +67,40 @@ class Answer(View[_answer.Answer]):
     text = waits(_answer.Answer.text)
     reply = waits(_answer.Answer.reply)
     cancel = waits(_answer.Answer.cancel)
+
+
+class HTTPResponse(View[_http.HTTPResponse]):
+    """The blocking form of `aether.HTTPResponse`."""
+
+    @property
+    def status(self) -> int:
+        return self._target.status
+
+    @property
+    def headers(self) -> dict[str, str]:
+        return self._target.headers
+
+    @property
+    def cookies(self) -> list[str]:
+        return self._target.cookies
+
+    def __iter__(self) -> Iterator[bytes]:
+        return self._bridge.iterate(self._target)
+
+    read = waits(_http.HTTPResponse.read)
+    close = waits(_http.HTTPResponse.close)
+
+    def __enter__(self) -> Self:
+        return self
+
+    def __exit__(
+        self,
+        kind: type[BaseException] | None,
+        error: BaseException | None,
+        traceback: TracebackType | None,
+    ) -> None:
+        with contextlib.suppress(Closed):  # The call has ended with the client.
+            self.close()
 
 
 class Tasks(View[_tasks.Tasks]):
@@ -173,6 +208,12 @@ class Client(View[_client.Client]):
 
     def attach(self, call_id: str, *, after: int = 0) -> Answer:
         return Answer(self._bridge.wait(self._target.attach(call_id, after=after)), self._bridge)
+
+    def http_request(
+        self, to: str, method: str, path: str, **options: Unpack[_http.HTTPOptions]
+    ) -> HTTPResponse:
+        response = self._bridge.wait(self._target.http_request(to, method, path, **options))
+        return HTTPResponse(response, self._bridge)
 
     def request(self, to: str, payload: check.Payload, **options: Unpack[SendOptions]) -> Message:
         reply = self._bridge.wait(self._target.request(to, payload, **options))

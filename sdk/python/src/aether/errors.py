@@ -170,6 +170,15 @@ class CallCancelled(CallFailed):
     codes = ("CLIENT_CALL_CANCELLED",)
 
 
+class HTTPFailed(AetherError):
+    """An HTTP call timed out, its server was unreachable, or its response broke off.
+
+    `details["kind"]` is TIMEOUT, DIAL_FAILED or UPSTREAM_RESET.
+    """
+
+    codes = ("CLIENT_HTTP_FAILED",)
+
+
 class InputRequired(AetherError):
     """A call waits for `Answer.reply`. `message` is the agent's question."""
 
