@@ -69,7 +69,8 @@ func (s *Server) run(p *process) error {
 	starting, cancel := context.WithTimeoutCause(p.ctx, s.o.StartTimeout, fmt.Errorf("it was not ready within %s", s.o.StartTimeout))
 	defer cancel()
 	if err := awaitReady(starting); err != nil {
-		if starting.Err() != nil {
+		// A broken pipe shows before the exit status, which says more.
+		if !delay.Sleep(starting, time.Second) {
 			return context.Cause(starting)
 		}
 		return err
