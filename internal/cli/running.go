@@ -322,6 +322,9 @@ func (g *running) counts() metrics.Counts {
 		Forwarded: forwarded.Forwarded.Load(), ForwardsRefused: forwarded.Rejected.Load(),
 	}
 	countWaiting(&c, core.Census)
+	proxied := core.Proxy.Stats()
+	c.ProxyCompleted, c.ProxyCancelled, c.ProxyFailed = proxied.Completed.Load(), proxied.Cancelled.Load(), proxied.Failed.Load()
+	c.ProxyCalls, c.ProxyBytes = core.Proxy.Load()
 	if t := core.Tasks; t != nil {
 		x := t.Stats()
 		c.Tasks = loaded(&x.Created, &x.Assigned, &x.Completed, &x.Failed, &x.Cancelled, &x.Rejected, &x.Retried)

@@ -26,6 +26,9 @@ type Counts struct {
 	// and BrowserSendsFailed those that did not reach their session.
 	BrowserStreams                   int
 	BrowserSends, BrowserSendsFailed uint64
+	// The HTTP proxy's calls by outcome, and its open calls and buffered bytes now.
+	ProxyCompleted, ProxyCancelled, ProxyFailed uint64
+	ProxyCalls, ProxyBytes                      int
 	// Up is the health of each dependency in use; its keys are those of [Dependencies].
 	Up map[string]bool
 	// Unwritable and Unreadable count failing partitions of the log.
@@ -117,6 +120,21 @@ var gatewayTable = []metric{
 			Label: "outcome", Values: []string{"accepted", "refused"},
 		},
 		numbers(func(c *Counts) uint64 { return c.Connects }, func(c *Counts) uint64 { return c.Refused }),
+	},
+	{
+		Family{
+			Name: "aether_proxy_calls_total", Type: "counter", Help: "HTTP proxy calls, by outcome. A refused call counts as failed. A call between two gateways counts on both.",
+			Label: "outcome", Values: []string{"completed", "cancelled", "failed"},
+		},
+		numbers(func(c *Counts) uint64 { return c.ProxyCompleted }, func(c *Counts) uint64 { return c.ProxyCancelled }, func(c *Counts) uint64 { return c.ProxyFailed }),
+	},
+	{
+		Family{Name: "aether_proxy_open_calls", Type: "gauge", Help: "Open HTTP proxy calls."},
+		numbers(func(c *Counts) uint64 { return uint64(c.ProxyCalls) }),
+	},
+	{
+		Family{Name: "aether_proxy_buffer_bytes", Type: "gauge", Help: "Memory held by the queued frames of HTTP proxy calls."},
+		numbers(func(c *Counts) uint64 { return uint64(c.ProxyBytes) }),
 	},
 	{
 		Family{Name: "aether_browser_streams", Type: "gauge", Help: "Open browser streams."},
