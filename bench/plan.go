@@ -96,6 +96,7 @@ const (
 	cellAddresses = "addresses"
 	cellGateways  = "gateways"
 	cellSDK       = "sdk"
+	cellHTTP      = "http"
 	// The isolated cells.
 	cellSmall      = "small"
 	cellLarge      = "large"
@@ -117,7 +118,7 @@ var versusNames = []string{cellSmall, cellLarge, cellDialogue, cellFleet, cellRe
 
 // every is all of them.
 var every = slices.Concat(versusNames, []string{cellOffline, cellOffline10x}, usual, []string{
-	cellSDK, cellFast, cellFanout, cellTwo, cellForeign, cellReconnect, cellConnects, cellStopped, cellGateways, cellSessions, cellStrangers, cellProgress, cellGrants, cellTasks, cellCalls, cellAnswers, cellStarts, cellKeys, cellAddresses,
+	cellSDK, cellFast, cellFanout, cellHTTP, cellTwo, cellForeign, cellReconnect, cellConnects, cellStopped, cellGateways, cellSessions, cellStrangers, cellProgress, cellGrants, cellTasks, cellCalls, cellAnswers, cellStarts, cellKeys, cellAddresses,
 }, memoryNames)
 
 // memoryNames are the cells that judge only memory. They run last, because they need no idle
@@ -151,7 +152,7 @@ func plan(o options) []cell {
 		{Name: cellPaced, Title: fmt.Sprintf("1 → 1, %d msg/s", o.rate), Load: paced, Systems: []string{nameRelay, nameRabbitMQ, nameBatches, nameRaw, nameEmbedded}, Aside: embedded},
 		rulesCell(), sdkCell(saturated),
 		{Name: cellFast, Title: fmt.Sprintf("1 → 1, %d msg/s", fastRate), Load: fast, Systems: []string{nameRelay, nameRabbitMQ, nameBatches, nameRaw}},
-		fanoutCell(saturated), twoCell(o, saturated), foreignCell(saturated),
+		fanoutCell(saturated), httpCell(), twoCell(o, saturated), foreignCell(saturated),
 		reconnectCell(o, saturated), connectsCell(saturated), stoppedCell(paced), gatewaysCell(saturated), sessionsCell(o, saturated),
 		strangersCell(o, saturated), progressCell(), grantsCell(),
 		// They leave many rows in the database, which others would meet.
@@ -216,6 +217,8 @@ func (o *outcome) brief() string {
 		return fmt.Sprintf("%.0f ns with %d rules, %.0f ns with %d", o.FewRules, fewRules, o.ManyRules, manyRules)
 	case len(o.Tokens) > 0:
 		return fmt.Sprintf("token p50 %v, p99 %v", micros(percentile(o.Tokens, 0.5)), micros(percentile(o.Tokens, 0.99)))
+	case o.Streamed > 0:
+		return fmt.Sprintf("p50 %v, %.0f MB/s", micros(percentile(o.RoundTrips, 0.5)), o.Streamed/1e6)
 	case o.Tasks > 0:
 		return fmt.Sprintf("%.0f tasks/s", o.Tasks)
 	case o.Reports > 0:

@@ -55,6 +55,7 @@ func (r *report) sections() []section {
 		{"Cost per message", "CPU time and allocations for each message of the saturated pair.", r.costs()},
 		{"Reconnecting", "An offline agent reconnects and receives its backlog. First-time clients connect to a log full of unrelated messages.", append(r.returns(), r.arrivals()...)},
 		{"Sessions", "", slices.Concat(r.memories(), r.stalledMemory(), r.connected(), r.remains())},
+		{"HTTP proxy", "", r.proxied()},
 		{"Rules, keys, progress, grants, tasks, launches", "", slices.Concat(r.decisions(), r.snapshots(), r.reported(), r.onBehalf(), r.tasked(), r.called(), r.begun())},
 		{"Microbenchmarks", "Go benchmarks of single packages. Each ratio compares two benchmarks of the same run. `make model` checks the correctness of the rings, fair queues and trackers.", r.Structures},
 	}

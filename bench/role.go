@@ -20,7 +20,8 @@ const roleRelay = "relay"
 
 // takeRole is a child's main: it serves until SIGTERM.
 func takeRole(role string) error {
-	if role != roleRelay {
+	serve := map[string]func(context.Context, net.Listener) error{roleRelay: serveRelay, roleOrigin: serveOrigin, roleProxy: serveProxy}[role]
+	if serve == nil {
 		return fmt.Errorf("there is no role %q", role)
 	}
 	ctx, cancel := ossignal.NotifyContext(context.Background(), syscall.SIGTERM)
@@ -29,6 +30,10 @@ func takeRole(role string) error {
 	if err != nil {
 		return err
 	}
+	return serve(ctx, l)
+}
+
+func serveRelay(ctx context.Context, l net.Listener) error {
 	s := newRelay()
 	stopped := context.AfterFunc(ctx, s.Stop)
 	defer stopped()

@@ -34,6 +34,7 @@ const (
 var systemNames = []string{
 	nameRelay, nameRaw, nameRabbitMQ, nameBatches, nameSDK, nameEmbedded, nameEmbeddedBatches, nameEmbeddedSDK,
 	namePrepared, nameJetStream, nameJetStreamSync, nameRiver,
+	nameReverseProxy, nameHTTPJoin, nameHTTPTwo, nameHTTPTwoJoin,
 }
 
 // batchedNames are the systems of clients with batches, by gateway.

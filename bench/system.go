@@ -61,6 +61,9 @@ type outcome struct {
 	Repeated float64
 	// FewRules and ManyRules are the time of a decision, in nanoseconds.
 	FewRules, ManyRules float64
+	// RoundTrips are the times of small HTTP calls, and Streamed is the bytes per second of downloads.
+	RoundTrips []time.Duration
+	Streamed   float64
 	// Reports and Broadcasts came in a second.
 	Reports, Broadcasts float64
 	// Granted and Ungranted messages were stored in a second, under a grant and not.
