@@ -15,5 +15,5 @@ labels:
 {{/* The value of a key of the configuration, such as (list . "redis" "url"), whether nested or dotted. */}}
 {{- define "aether.config" -}}
 {{- $config := (first .).Values.config -}}
-{{- dig (index . 1) (index . 2) "" $config | default (get $config (join "." (rest .))) -}}
+{{- get (get $config (index . 1) | default dict) (index . 2) | default (get $config (join "." (rest .))) -}}
 {{- end -}}
