@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"context"
 	"slices"
-	"sync/atomic"
+	"time"
 	"unique"
 
 	"google.golang.org/protobuf/proto"
@@ -17,6 +17,12 @@ import (
 // maxHeld bounds the dead letters that a gateway indexes, at 32 bytes each. Beyond it the oldest
 // are still listed from the oldest on, but are not counted.
 const maxHeld = 1 << 20
+
+// How long a count waits for the first record of the queue, and for each further one.
+const (
+	firstRecordWait = 200 * time.Millisecond
+	nextRecordWait  = 25 * time.Millisecond
+)
 
 // held is what the index knows of a dead letter that has no tombstone.
 type held struct {
@@ -65,23 +71,20 @@ func (l *Log) candidate(h held, f *Filter) bool {
 	return (f.Original == nil || h.original == *f.Original) && !l.deleted(h.workspace.Value(), h.generation)
 }
 
-// Count returns the number of dead letters that [Log.List] returns without a filter. It writes a
-// barrier record only if the queue has changed since its last call.
+// Count returns the number of dead letters that [Log.List] returns without a filter. Every scrape of
+// the metrics counts, so Count writes a barrier record only if the queue has changed.
 func (l *Log) Count(ctx context.Context) (n int, err error) {
 	done, err := l.admit(ctx)
 	if err != nil {
 		return 0, err
 	}
 	defer done()
-	if !l.unchanged() {
-		w, err := l.watch(ctx)
-		if err != nil {
-			return 0, err
-		}
-		if err := l.refresh(ctx); err != nil {
-			w.changed.Store(true)
-			return 0, err
-		}
+	changed, err := l.changed(ctx)
+	if err == nil && changed {
+		err = l.refresh(ctx)
+	}
+	if err != nil {
+		return 0, err
 	}
 	if len(l.index.held) > 0 {
 		first, err := l.o.Driver.First(ctx, l.o.Partition)
@@ -98,52 +101,50 @@ func (l *Log) Count(ctx context.Context) (n int, err error) {
 	return n, nil
 }
 
-// watcher notices new dead letters and tombstones.
-type watcher struct {
-	streams.Consumer
-	changed atomic.Bool
-}
-
-// unchanged reports whether the queue is known to have only barrier records since the last watch.
-func (l *Log) unchanged() bool {
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	if l.watcher == nil {
-		return false
-	}
-	select {
-	case <-l.watcher.Done():
-		return false
-	default:
-		return !l.watcher.changed.Load()
-	}
-}
-
-// watch replaces the watcher with one that begins at the end of the queue.
-func (l *Log) watch(ctx context.Context) (*watcher, error) {
-	w := &watcher{}
-	c, err := l.o.Driver.OpenConsumer(ctx, l.o.Partition, streams.Next(), func(e streams.Entry) {
-		for it := streams.Open(e.Data); !w.changed.Load() && it.Next(); {
+// changed reports whether the queue has records other than barriers that the index lacks. It writes
+// nothing, so it cannot find the end of the queue: it may miss a record that a slow log delivers
+// late, and the next call then finds it.
+func (l *Log) changed(ctx context.Context) (bool, error) {
+	from := l.index.read // a barrier record, or 0
+	// The consumer passes on the position of each barrier, and closes news at any other record.
+	barriers, news, found := make(chan uint64, 1), make(chan struct{}), false
+	c, err := l.o.Driver.OpenConsumer(ctx, l.o.Partition, streams.From(streams.Position(from).Offset()), func(e streams.Entry) {
+		for it := streams.Open(e.Data); !found && it.Next(); {
+			position := uint64(streams.At(e.Offset, it.Index()))
 			var m aetherv1.MessageEnvelope
-			if proto.Unmarshal(it.Bytes(), &m) == nil && len(m.GetMetadata()) > 0 { // a barrier record has none
-				w.changed.Store(true)
+			if position < from || proto.Unmarshal(it.Bytes(), &m) != nil {
+				continue
 			}
+			if found = len(m.GetMetadata()) > 0; found { // a barrier record has none
+				close(news)
+				return
+			}
+			select {
+			case <-barriers:
+			default:
+			}
+			barriers <- position
 		}
 	})
 	if err != nil {
-		return nil, err
+		return false, err
 	}
-	w.Consumer = c
-	l.mu.Lock()
-	unused := w
-	if l.closed {
-		err = streams.ErrClosed
-	} else {
-		unused, l.watcher = l.watcher, w
+	defer func() { _ = c.Close() }()
+	idle := time.NewTimer(firstRecordWait)
+	defer idle.Stop()
+	for vanished := from > 0; ; {
+		select {
+		case l.index.read = <-barriers:
+			vanished = false
+			idle.Reset(nextRecordWait)
+		case <-news:
+			return true, nil
+		case <-idle.C:
+			return vanished, nil // without its barrier, the stream may have been recreated
+		case <-c.Done():
+			return false, streams.ErrClosed
+		case <-ctx.Done():
+			return false, ctx.Err()
+		}
 	}
-	l.mu.Unlock()
-	if unused != nil {
-		_ = unused.Close()
-	}
-	return w, err
 }

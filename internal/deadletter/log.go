@@ -80,11 +80,10 @@ type Log struct {
 	operation chan struct{}
 	index     index
 
-	mu      sync.Mutex
-	seq     uint64
-	writer  *streams.Writer[func(streams.Outcome)] // opened on first use
-	watcher *watcher                               // opened by Count
-	closed  bool
+	mu     sync.Mutex
+	seq    uint64
+	writer *streams.Writer[func(streams.Outcome)] // opened on first use
+	closed bool
 }
 
 // New returns a log. It connects on first use.
@@ -172,11 +171,8 @@ func control(metadata map[string]string) *aetherv1.MessageEnvelope {
 func (l *Log) Close(ctx context.Context) error {
 	l.mu.Lock()
 	l.closed = true
-	w, watcher := l.writer, l.watcher
+	w := l.writer
 	l.mu.Unlock()
-	if watcher != nil {
-		_ = watcher.Close()
-	}
 	if w == nil {
 		return nil
 	}
