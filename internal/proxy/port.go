@@ -34,7 +34,6 @@ type Port struct {
 	Party
 	peer    bool        // the party is another gateway
 	waiting atomic.Bool // the queue is not empty
-	offline atomic.Bool // the last rejected call had an offline target
 
 	closed  bool
 	calling map[string]*call // by the party's id

@@ -174,6 +174,12 @@ func (r *Relay) permit(p *acl.Principal, to address.Address) (needs string, err 
 	return "", errNeedsRule(to.String())
 }
 
+// errOffline is the refusal of a call whose target has not seen it. [Relay.RoundTrip] recognises it by
+// its text, also when it comes from another gateway.
+func errOffline(target string) *httpcall.Error {
+	return httpcall.Errorf(httpcall.Unavailable, "%s is not connected", target)
+}
+
 func errNeedsRule(target string) *httpcall.Error {
 	return httpcall.Errorf(httpcall.Denied, "the caller needs an access rule that allows it to send to %s", target)
 }
@@ -207,8 +213,7 @@ func (r *Relay) deliver(c *call, m *aetherv1.ProxyHttpRequest, needs string) *ht
 	switch target := r.targets[m.GetTargetTopic()]; {
 	case c.ended:
 	case target == nil:
-		err = httpcall.Errorf(httpcall.Unavailable, "%s is not connected", m.GetTargetTopic())
-		err.Offline = true
+		err = errOffline(m.GetTargetTopic())
 	case needs != "" && (!target.Serves || !target.Workspaces.Covers(needs)):
 		err = errNeedsRule(m.GetTargetTopic())
 	case !target.takesCalls():
@@ -237,7 +242,6 @@ func (r *Relay) reject(c *call, err *httpcall.Error) {
 	defer r.unlock()
 	if !c.ended {
 		r.finish(c, &r.stats.Failed)
-		c.caller.offline.Store(err.Offline)
 		c.caller.refuse(c.callerID, err)
 	}
 }

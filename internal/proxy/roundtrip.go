@@ -47,7 +47,7 @@ func (r *Relay) RoundTrip(from Caller, target string, req *http.Request) (*http.
 	if err != nil {
 		finish()
 		if e, ok := errors.AsType[*httpcall.Error](err); ok {
-			e.Offline = port.offline.Load()
+			e.Offline = *e == *errOffline(target)
 		}
 		return nil, err
 	}

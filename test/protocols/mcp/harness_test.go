@@ -10,6 +10,7 @@ import (
 	"os/exec"
 	"path/filepath"
 	"runtime"
+	"slices"
 	"strings"
 	"syscall"
 	"testing"
@@ -122,7 +123,7 @@ func (p *process) stop(s syscall.Signal) {
 	<-p.exited
 }
 
-// gateway is a `gateway dev`.
+// gateway is a running gateway. All have the same signing key.
 type gateway struct {
 	t                  *testing.T
 	grpc, url, keyFile string
@@ -131,12 +132,17 @@ type gateway struct {
 
 func startGateway(t *testing.T, env ...string) *gateway {
 	t.Helper()
+	return runGateway(t, env, "dev", "--data-dir", t.TempDir())
+}
+
+func runGateway(t *testing.T, env []string, args ...string) *gateway {
+	t.Helper()
 	web := freeAddr(t)
 	g := &gateway{t: t, grpc: freeAddr(t), url: "http://" + web, keyFile: filepath.Join(t.TempDir(), "key.hs256")}
 	g.transport = &http.Transport{ExpectContinueTimeout: testtier.HangGuard}
 	must(t, os.WriteFile(g.keyFile, []byte("a secret of tests, which protects nothing at all\n"), 0o600))
 	env = append(env, "AETHER_JWT_KEY_FILE="+g.keyFile, "AETHER_OPS_ADDR=off", "AETHER_WORKSPACES_AUTO_CREATE=true")
-	start(t, env, testservices.Gateway(t), "dev", "--data-dir", t.TempDir(), "--grpc-addr", g.grpc, "--http-addr", web)
+	start(t, env, slices.Concat([]string{testservices.Gateway(t)}, args, []string{"--grpc-addr", g.grpc, "--http-addr", web})...)
 	t.Cleanup(g.transport.CloseIdleConnections)
 	g.awaitURL(g.url + "/readyz")
 	return g

@@ -12,6 +12,7 @@ import (
 	"github.com/aether-gateway/gateway/client"
 	"github.com/aether-gateway/gateway/internal/auth"
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
+	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 )
 
 // serverKinds are the servers that can join. Each returns the arguments of `gateway join`.
@@ -154,8 +155,32 @@ func TestCrashedServerFailsOneCallAndStartsAgain(t *testing.T) {
 
 func TestRequestLaunchesAnOfflineConnector(t *testing.T) {
 	t.Parallel()
-	g, args := startGateway(t, "AETHER_TASKS_START_ATTEMPTS=1"), serverKinds["stdio"](t)
-	url, connector := g.join("files", args...)
+	g := startGateway(t, oneLaunchAttempt)
+	testLaunch(t, g, g)
+}
+
+const oneLaunchAttempt = "AETHER_TASKS_START_ATTEMPTS=1"
+
+func TestTwoGateways(t *testing.T) {
+	t.Parallel()
+	testtier.Infra(t)
+	env := []string{
+		oneLaunchAttempt, "AETHER_STREAMS_PARTITIONS=2", "AETHER_RABBITMQ_STREAM_URL=" + testservices.NewVirtualHost(t).URL(),
+		"AETHER_POSTGRES_URL=" + testservices.Postgres(t).URL(), "AETHER_REDIS_URL=" + testservices.Redis(t).URL(),
+	}
+	a := runGateway(t, append(env, "AETHER_INSTANCE_ID=a"), "serve", "--migrate")
+	b := runGateway(t, append(env, "AETHER_INSTANCE_ID=b"), "serve")
+	serveBilling(a, nil)
+	asked := b.host(b.url+"/mcp/ws/shop", b.user("ann", "shop"), modern).call("ask", arguments{"agent": "billing", "message": "What do I owe?"}).want(t, "input_required", "")
+	a.host(a.url+"/mcp/ws/shop", a.user("ann", "shop"), legacy).
+		call("ask", arguments{"task_id": asked.fields["task_id"], "message": "Savings"}).want(t, "completed", "Savings owes nothing.")
+	testLaunch(t, a, b)
+}
+
+// testLaunch has a host at the gateway g, and the connector at the gateway remote.
+func testLaunch(t *testing.T, g, remote *gateway) {
+	args, url := serverKinds["stdio"](t), g.url+"/mcp/ag/shop/files/1"
+	_, connector := remote.join("files", args...)
 	connector.stop(syscall.SIGTERM)
 	g.operate("impl", "register", "--impl", "files", "--profile", "test")
 	launches := make(chan *client.Assignment, 8)
@@ -191,9 +216,9 @@ func TestRequestLaunchesAnOfflineConnector(t *testing.T) {
 	if err := call(func(a *client.Assignment) { must(t, orchestrator.RejectStart(bounded(t), a, "no room")) }); err == nil || !strings.Contains(err.Error(), "no room") {
 		t.Errorf("a rejected launch: %v", err)
 	}
-	for range 2 {
+	for range 5 {
 		must(t, call(func(a *client.Assignment) {
-			command := append([]string{testservices.Gateway(t), "join", "--addr", g.grpc, "--idle", "1m"}, args...)
+			command := append([]string{testservices.Gateway(t), "join", "--addr", remote.grpc, "--idle", "1m"}, args...)
 			connector = start(t, []string{"AETHER_TASK_TOKEN=" + a.Token, "AETHER_IDENTITY=" + a.Identity}, command...)
 		}))
 		connector.stop(syscall.SIGTERM)
