@@ -104,6 +104,8 @@ scenario('operator: an agent shows its card and its URLs', options, async ({ pag
   await page.reload();
   await c.says('view-agent', `Example: ${markup}`);
   await usable(page);
-  const [url, cardUrl] = await c.get('view-agent').locator('.copyable code').allTextContents();
-  assert.ok(url.includes(`/a2a/tb/${name}/advisor`) && cardUrl.startsWith(url), url);
+  const [url, cardUrl, mcpUrl] = await c.get('view-agent').locator('.copyable code').allTextContents();
+  const card = await (await fetch(cardUrl)).json();
+  assert.deepEqual([card.name, card.supportedInterfaces[0].url], ['Advisor', url]);
+  assert.equal(mcpUrl, new URL(`/mcp/ws/${name}`, url).href);
 });

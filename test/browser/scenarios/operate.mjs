@@ -6,7 +6,7 @@ import { usable } from '../harness/access.mjs';
 import { Agent } from '../harness/agent.mjs';
 import { Console } from '../harness/console.mjs';
 import { createTask, operated, received, say } from '../harness/control.mjs';
-import { scenario } from '../harness/scenario.mjs';
+import { eventually, scenario } from '../harness/scenario.mjs';
 
 const options = { gateways: [operated] };
 const markup = '<img src=x onerror=alert(1)>';
@@ -45,7 +45,7 @@ scenario('operator: the overview has true totals, and leads to the largest backl
 
   await c.row('backlogs', largest).getByRole('cell').last().click();
   await c.says('summary', /Pending\s*1,000/);
-  await c.says('pager', '1–50; more follow');
+  await c.says('pager', '1–50 of 1,000');
   await usable(page);
   await c.rows('pending').nth(2).click();
   await c.view('pending');
@@ -82,8 +82,10 @@ scenario('operator: finds why a message was dead-lettered, and replays it', opti
   // The id in the sender's receipt leads to the same page.
   await c.go('Messages');
   await page.getByLabel('Message id').fill(id);
-  await page.getByRole('button', { name: 'Look up' }).click();
-  await c.says('place', 'dead-lettered');
+  await eventually('the status', async () => {
+    await page.getByRole('button', { name: 'Look up' }).click();
+    return (await c.get('place').getAttribute('data-state')) === 'given_up';
+  });
   await usable(page);
   await page.getByRole('link', { name: 'Open the dead letter' }).click();
   await c.view('dead-letter');

@@ -57,6 +57,12 @@ export function App({ link, parts = { operator } }: { link: SignInLink | undefin
     scrollTo(0, 0);
   }, [view, place, route.query["page"]]);
 
+  useEffect(() => {
+    // In a narrow window the navigation scrolls sideways.
+    const link = document.querySelector<HTMLElement>(".views [aria-current]");
+    link?.parentElement?.scrollTo({ left: link.offsetLeft - innerWidth / 3 });
+  }, [view, exchanging, !ops && !user]);
+
   const admin = useMemo(() => (ops ? parts.operator(ops.token) : undefined), [ops?.token]);
   const talk = useTalkOf(user, parts.connect);
 

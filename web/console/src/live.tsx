@@ -18,6 +18,9 @@ import { queueLayout } from "./views/tasks.tsx";
 /** The rows of a ranking. */
 const top = 5;
 
+/** Within this time the gateway returns the counts that it has, so that a hung dependency does not hide its own status. */
+const totalsTimeout = 4000;
+
 interface Seen {
   overview: OverviewResponse;
   totals: TotalsResponse;
@@ -30,7 +33,7 @@ export function Live({ admin }: ViewProps) {
     async (signal) => {
       const [overview, totals, sessions] = await Promise.all([
         admin.overview({}, { signal }),
-        admin.totals({}, { signal }),
+        admin.totals({}, { signal, timeoutMs: totalsTimeout }),
         admin.listSessions({ pageSize: 100 }, { signal }),
       ]);
       return { overview, totals, sessions };
@@ -49,11 +52,11 @@ export function Live({ admin }: ViewProps) {
       {value ? (
         <>
           <Tiles {...value} found={found} />
-          <div class="columns even">
+          <div class="columns rankings">
             <Backlogs admin={admin} />
             <Queues admin={admin} />
           </div>
-          <div class="columns even">
+          <div class="columns rankings">
             <Gateways overview={value.overview} />
             <div class="stack">
               <Crowd overview={value.overview} />

@@ -16,9 +16,13 @@ export interface Loaded<T> {
   again: () => void;
 }
 
-/** Loads a value, and loads it again when `key` changes and every `every` milliseconds. */
+/**
+ * Loads a value, and loads it again when `key` changes and every `every` milliseconds.
+ * The value stays as it is while a dialog is open, because a refresh could remove the dialog's row.
+ */
 export function useLoad<T>(load: (signal: AbortSignal) => Promise<T>, every: number, key = ""): Loaded<T> {
-  const { value, error, again } = usePoll(async (signal) => {
+  const { value, error, again } = usePoll(async (signal): Promise<{ key: string; data: T }> => {
+    if (value?.key === key && document.querySelector("dialog[open]")) return value;
     try {
       return { key, data: await load(signal) };
     } catch (e) {

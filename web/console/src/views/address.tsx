@@ -1,4 +1,4 @@
-import type { StoredMessage } from "@aether-gateway/sdk/gen/aether/admin/v1/admin_pb";
+import type { StoredMessage, Topic } from "@aether-gateway/sdk/gen/aether/admin/v1/admin_pb";
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
 import { Action } from "../action.tsx";
@@ -64,7 +64,7 @@ export function AddressPage({ admin, route }: ViewProps): JSX.Element {
           ]} />
         </section>
       ) : null}
-      {exclusive.test(address) ? <Pending key={purges} admin={admin} route={route} /> : null}
+      {exclusive.test(address) ? <Pending key={purges} admin={admin} route={route} topic={topic} /> : null}
     </Page>
   );
 }
@@ -74,7 +74,7 @@ function tasksOf(address: string): Record<string, string | undefined> {
   return prefix === "tb" ? { workspace, implementation } : { identity: address };
 }
 
-function Pending({ admin, route }: ViewProps): JSX.Element {
+function Pending({ admin, route, topic }: ViewProps & { topic: Topic | undefined }): JSX.Element {
   const address = route.path[1] ?? "";
   const page = useRows(route, once, async (paging, signal) => {
     const r = await admin.peekMail({ ...paging, address }, { signal });
@@ -89,7 +89,8 @@ function Pending({ admin, route }: ViewProps): JSX.Element {
       { title: "Payload", class: "wide", cell: (m) => text(preview(m)) },
     ],
   };
-  return <List route={route} page={page} layout={layout} empty="No message is pending."><h2>Pending messages, oldest first</h2></List>;
+  const value = page.value && { ...page.value, total: topic?.backlog, atLeast: !topic?.backlogExact };
+  return <List route={route} page={{ ...page, value }} layout={layout} empty="No message is pending."><h2>Pending messages, oldest first</h2></List>;
 }
 
 /** One pending message of an address. */

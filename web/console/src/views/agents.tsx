@@ -66,6 +66,7 @@ export function AgentPage({ admin, route }: ViewProps): JSX.Element {
             <Facts facts={[
               [isMcp(a) ? "MCP URL" : "A2A URL", a.url && <Copyable label="the URL" text={a.url} />],
               ["Card URL", a.url && !isMcp(a) && <Copyable label="the card's URL" text={`${a.url.replace(/\/$/, "")}/.well-known/agent-card.json`} />],
+              ["MCP URL of its workspace", a.url && !isMcp(a) && <Copyable label="the MCP URL" text={a.url.replace(/\/a2a\/(?:ag|tu|tb)\/([^/]+)\/.*$/, "/mcp/ws/$1")} />],
               ["Address", addressLink(a.address)], ["Workspace", itemLink("workspaces", a.workspace) ?? "all"], ["Version", card.version],
               ["Visibility", a.public ? "public: the card can be read without a credential" : "the card needs a credential"],
               ["Input modes", card.inputModes.join(", ")], ["Output modes", card.outputModes.join(", ")], ["Attempts", card.maxAttempts > 0 && String(card.maxAttempts)],

@@ -54,7 +54,8 @@ export function DeadLetters({ admin, route }: ViewProps): JSX.Element {
   const page = useRows(route, once, async (paging, signal) => {
     const [r, totals] = await Promise.all([
       admin.listDeadLetters({ ...paging, newestFirst: true, prefix, source, reason, errorContains, sinceMs: sinceMs(route) }, { signal }),
-      filtered ? undefined : admin.totals({}, { signal }),
+      // The list is useful without its total.
+      filtered ? undefined : admin.totals({}, { signal, timeoutMs: 1000 }).catch(() => undefined),
     ]);
     return { rows: r.deadLetters, next: r.nextPageToken, total: totals?.deadLetters };
   });
