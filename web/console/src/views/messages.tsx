@@ -7,12 +7,12 @@ import { href } from "../route.ts";
 import { Badge, Empty, Field, Time } from "../ui.tsx";
 
 const states: Readonly<Record<string, readonly [label: string, tone: string, meaning: string]>> = {
-  stored: ["stored", "amber", "The log has it. Its consumer has not acknowledged it."],
+  stored: ["stored", "amber", "The log has it. No acknowledgement is recorded."],
   delivered: ["delivered", "blue", "Its consumer has it and has not acknowledged it yet."],
-  acked: ["acknowledged", "green", "Its consumer has processed it."],
+  acked: ["acknowledged", "green", "It is no longer pending."],
   dropped: ["dropped", "grey", "Its consumer nacked it without a requeue."],
   expired: ["expired", "grey", "It expired before it was delivered."],
-  refused: ["rejected", "red", "The gateway did not accept it."],
+  refused: ["refused", "red", "The gateway rejected it, or its dead letter was replayed or purged."],
   skipped: ["skipped", "grey", "An operator skipped it."],
   given_up: ["dead-lettered", "red", "It failed its last attempt."],
 };
