@@ -16,6 +16,9 @@ export const patience = Number(process.env.PATIENCE ?? 60_000);
 export const known = process.env.KNOWN;
 export const foreign = process.env.FOREIGN;
 
+/** The options of a scenario that only the long tier runs. */
+export const long = { test: { skip: process.env.AETHER_TEST_LONG !== '1' } };
+
 let browser;
 let number = 0;
 

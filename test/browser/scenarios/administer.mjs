@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { usable } from '../harness/access.mjs';
 import { Console } from '../harness/console.mjs';
 import { operated, say } from '../harness/control.mjs';
-import { eventually, scenario } from '../harness/scenario.mjs';
+import { eventually, long, scenario } from '../harness/scenario.mjs';
 
 const options = { gateways: [operated] };
 const markup = '<img src=x onerror=alert(1)>';
@@ -61,7 +61,7 @@ scenario('operator: a rule explains a denial', options, async ({ page, name }) =
   });
 });
 
-scenario('operator: creates and removes a workspace, a member and a key, on a phone', { ...options, context: { viewport: { width: 390, height: 800 } } }, async ({ page, name }) => {
+scenario('operator: creates and removes a workspace, a member and a key, on a phone', { ...options, ...long, context: { viewport: { width: 390, height: 800 } } }, async ({ page, name }) => {
   const c = await Console.asOperator(page, 'workspaces', operated);
   await c.act('Create workspace', { Name: name });
   await c.act('Add member', { User: 'alice' });

@@ -6,7 +6,7 @@ import { usable } from '../harness/access.mjs';
 import { Agent } from '../harness/agent.mjs';
 import { Console } from '../harness/console.mjs';
 import { createTask, operated, received, say } from '../harness/control.mjs';
-import { eventually, scenario } from '../harness/scenario.mjs';
+import { eventually, long, scenario } from '../harness/scenario.mjs';
 
 const options = { gateways: [operated] };
 const markup = '<img src=x onerror=alert(1)>';
@@ -103,7 +103,7 @@ scenario('operator: finds why a message was dead-lettered, and replays it', opti
   await c.says('health', 'Healthy');
 });
 
-scenario('operator: filters, replays and purges many dead letters', { ...options, context: { colorScheme: 'dark' } }, async ({ page, name }) => {
+scenario('operator: filters, replays and purges many dead letters', { ...options, ...long, context: { colorScheme: 'dark' } }, async ({ page, name }) => {
   const [sender, clerk] = [await operated.enter(`ag::${name}::sender::1`), await operated.enter(`ag::${name}::clerk::1`, 'fail')];
   await say(sender, clerk, 'apples', { times: 3 });
   await say(sender, clerk, 'pears', { times: 52 });
