@@ -215,6 +215,7 @@ linters:
           files: ["**/internal/store/**", "!$test", "!**/internal/store/cache/**"]
           allow:
             - github.com/aether-gateway/gateway/internal/store
+            - github.com/aether-gateway/gateway/internal/input$
             - github.com/aether-gateway/gateway/internal/sqlitefile
             - github.com/aether-gateway/gateway/migrations
             - github.com/aether-gateway/gateway/internal/testutil/testtier # for the conformance suite

@@ -106,6 +106,9 @@ func openServices(ctx context.Context, cfg *config.Config, log *slog.Logger, w *
 			err = errors.Join(err, b.close())
 		}
 	}()
+	if err := settlePasswords(ctx, cfg, log, w); err != nil {
+		return nil, err
+	}
 	var positions *postgres.Store
 	err = w.until(ctx, onPostgres, func() (err error) {
 		if positions == nil {

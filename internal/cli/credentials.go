@@ -183,6 +183,8 @@ func keyNotes(cfg *config.Config) (notes config.Problems) {
 	return notes
 }
 
+const anyKind = "the issuer behind auth.jwks_url can assert any kind of principal, including operator"
+
 // warnOfOpenDoors warns about insecure settings that may be unintended.
 func warnOfOpenDoors(cfg *config.Config, log *slog.Logger, grpc net.Addr, encrypted bool) {
 	if tcp, ok := grpc.(*net.TCPAddr); ok && !encrypted && !tcp.IP.IsLoopback() {
@@ -190,7 +192,7 @@ func warnOfOpenDoors(cfg *config.Config, log *slog.Logger, grpc net.Addr, encryp
 			"grpc", grpc.String())
 	}
 	if cfg.Auth.JWKSURL != "" && len(cfg.Auth.JWKSKinds) == 0 {
-		log.Warn("the issuer behind auth.jwks_url can assert any kind of principal, including operator; set auth.jwks_kinds")
+		log.Warn(anyKind + "; set auth.jwks_kinds")
 	}
 	if cfg.Auth.Anonymous {
 		log.Warn("auth.anonymous is on: local agents, tasks and users, and all clients of a local proxy, can connect without a credential")

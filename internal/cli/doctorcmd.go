@@ -83,6 +83,7 @@ func (c *doctorCmd) Run(p *program) error {
 		{"postgres", usable("postgres"), func(r *report) { examinePostgres(ctx, r, cfg) }},
 		{"rabbitmq", usable("rabbitmq") && usable("streams"), func(r *report) { examineRabbitMQ(ctx, r, cfg) }},
 		{"redis", usable("redis"), func(r *report) { examineRedis(ctx, r, cfg) }},
+		{"identity", usable("auth"), func(r *report) { examineIdentity(ctx, r, cfg) }},
 		{"tracing", usable("tracing"), func(r *report) { examineTracing(ctx, r, cfg, p.getenv) }},
 		{"grpc proxy", c.GRPCURL != "", func(r *report) { examineGRPCProxy(ctx, r, c.GRPCURL, c.CA) }},
 		{"http proxy", c.HTTPURL != "", func(r *report) { examineHTTPProxy(ctx, r, c.HTTPURL, c.CA) }},

@@ -27,7 +27,7 @@ func examineConfig(r *report, cfg *config.Config, problems config.Problems) {
 		return
 	}
 	r.ok("valid; gRPC listens on %s, HTTP on %s", cfg.GRPCAddr, cfg.HTTPAddr)
-	for _, note := range slices.Concat(cfg.Notes(), exposedPasswords(cfg)) {
+	for _, note := range slices.Concat(cfg.Warnings(), cfg.Notes(), keyNotes(cfg), exposedPasswords(cfg)) {
 		r.add(levelWarning, note.String(), "")
 	}
 	for _, path := range exposed(keyFiles(cfg)) {
@@ -35,7 +35,33 @@ func examineConfig(r *report, cfg *config.Config, problems config.Problems) {
 	}
 }
 
+// examinePassword returns the configuration with the password that the server accepts.
+func examinePassword(ctx context.Context, r *report, cfg *config.Config, l login) *config.Config {
+	own := *cfg                                 // the checks run concurrently
+	if exact, _ := l.settle(ctx, &own); exact { // the check itself reports an outage
+		r.add(levelWarning, exactPassword, "")
+	}
+	return &own
+}
+
+// examineIdentity fetches the keys of each identity provider.
+func examineIdentity(ctx context.Context, r *report, cfg *config.Config) {
+	providers, _ := openProviders(cfg, nil) // examineConfig reports the problems
+	for _, p := range providers {
+		if !r.failed(p.Keys().Fetch(ctx)) {
+			r.ok("fetched the keys of %s", p.Issuer())
+		}
+	}
+	if keys, err := openJWKS(cfg, nil); err == nil && !r.failed(keys.Fetch(ctx)) {
+		r.ok("fetched the keys of auth.jwks_url")
+	}
+	if cfg.Auth.JWKSURL != "" && len(cfg.Auth.JWKSKinds) == 0 {
+		r.add(levelWarning, anyKind, "set auth.jwks_kinds")
+	}
+}
+
 func examinePostgres(ctx context.Context, r *report, cfg *config.Config) {
+	cfg = examinePassword(ctx, r, cfg, postgresLogin)
 	s, err := postgres.Open(ctx, cfg.Postgres.URL, postgresOptions(cfg))
 	if schema, ok := errors.AsType[*store.SchemaError](err); ok && schema.Have < schema.Want {
 		level, fix := levelProblem, "run `gateway migrate up`"
@@ -69,6 +95,7 @@ func examinePostgres(ctx context.Context, r *report, cfg *config.Config) {
 }
 
 func examineRabbitMQ(ctx context.Context, r *report, cfg *config.Config) {
+	cfg = examinePassword(ctx, r, cfg, rabbitLogin)
 	o, err := rabbitOptions(cfg, slog.New(slog.DiscardHandler))
 	if r.failed(err) {
 		return
@@ -98,7 +125,7 @@ func examineRedis(ctx context.Context, r *report, cfg *config.Config) {
 		r.ok("not configured; only one gateway can use the database")
 		return
 	}
-	o, err := redisOptions(cfg, nil)
+	o, err := redisOptions(examinePassword(ctx, r, cfg, redisLogin), nil)
 	if r.failed(err) {
 		return
 	}

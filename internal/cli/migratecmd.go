@@ -40,7 +40,11 @@ func (f *databaseFlags) url(p *program) (string, error) {
 	if len(about) > 0 {
 		return "", about
 	}
-	return sessionURL(cfg), nil
+	exact, err := postgresLogin.settle(noContext, cfg)
+	if exact {
+		fmt.Fprintf(p.stderr, "gateway: warning: %s: %s\n", onPostgres.key, exactPassword)
+	}
+	return sessionURL(cfg), err
 }
 
 func (f *databaseFlags) with(p *program, fn func(context.Context, *sql.DB) error) error {

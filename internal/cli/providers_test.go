@@ -211,6 +211,16 @@ func TestAGuestWithManyGroupsSurvivesAKeyRotation(t *testing.T) {
 	_ = c.Close(ctx)
 }
 
+func TestDoctorFetchesTheKeysOfEachProvider(t *testing.T) {
+	t.Parallel()
+	p := newFakeProvider(t, guestConfig)
+	providers := fmt.Sprintf("AETHER_AUTH_PROVIDERS=[{issuer: '%s', audiences: a}, {issuer: '%[1]s/typo', audiences: a, user_namespace: n}]", p.issuer)
+	_, stdout, _ := command([]string{providers}, "", "doctor")
+	if !strings.Contains(stdout, "identity: fetched the keys of "+p.issuer+"\n") || !strings.Contains(stdout, "discovery: the response is 404") {
+		t.Error(stdout)
+	}
+}
+
 func TestInspectNamesAProvidersFault(t *testing.T) {
 	t.Parallel()
 	p := newFakeProvider(t, guestConfig)

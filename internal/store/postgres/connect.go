@@ -41,13 +41,9 @@ type target struct {
 
 // parseTarget reads a URL. One connection attempt takes at most timeout, over all hosts.
 func parseTarget(url string, timeout time.Duration) (*target, error) {
-	pool, err := pgxpool.ParseConfig(url)
+	pool, plain, err := parseURL(url)
 	if err != nil {
-		return nil, ErrURL
-	}
-	plain, err := pgconn.ParseConfig(url)
-	if err != nil {
-		return nil, ErrURL
+		return nil, err
 	}
 	t := &target{pool: pool, named: plain.RuntimeParams, settings: map[string]string{}, hosts: countHosts(plain)}
 	c := pool.ConnConfig

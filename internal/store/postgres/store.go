@@ -52,10 +52,8 @@ var _ store.Store = (*Store)(nil)
 // CheckURL returns [ErrURL] for a URL that Open would refuse, without
 // connecting.
 func CheckURL(url string) error {
-	if _, err := pgxpool.ParseConfig(url); err != nil {
-		return ErrURL
-	}
-	return nil
+	_, _, err := parseURL(url)
+	return err
 }
 
 // Open connects to the primary server and checks its tables. It returns [ErrURL], or an [Error],

@@ -69,6 +69,12 @@ func (e *Error) Error() string {
 // Unwrap returns kind and cause.
 func (e *Error) Unwrap() []error { return []error{e.Kind, e.Err} }
 
+// Passes reports whether an error is a broker's, and may go away by itself.
+func Passes(err error) bool {
+	_, ours := errors.AsType[*Error](err)
+	return ours && !permanent(err)
+}
+
 // permanent reports whether trying again is no use.
 func permanent(err error) bool {
 	return errors.Is(err, ErrAuthentication) || errors.Is(err, ErrAccess) || errors.Is(err, ErrTLS) || errors.Is(err, ErrConfig)

@@ -87,3 +87,12 @@ func (v *VirtualHost) CreateStream(name string) {
 	v.tb.Helper()
 	v.broker.eval(v.tb, `{ok, _} = rabbit_stream_manager:create(<<%q>>, <<%q>>, #{}, <<"guest">>), ok`, v.name, name)
 }
+
+// UserURL creates a user with all rights on the virtual host, and returns the user's URL without
+// the password.
+func (v *VirtualHost) UserURL(password string) string {
+	v.tb.Helper()
+	v.broker.eval(v.tb, `ok = rabbit_auth_backend_internal:add_user(<<%[1]q>>, binary:decode_hex(<<"%[2]x">>), <<"guest">>),
+		rabbit_auth_backend_internal:set_permissions(<<%[1]q>>, <<%[1]q>>, <<".*">>, <<".*">>, <<".*">>, <<"guest">>)`, v.name, password)
+	return fmt.Sprintf("rabbitmq-stream://%s@%s/%[1]s", v.name, v.Addr())
+}

@@ -21,6 +21,12 @@ type faultError struct {
 
 func (e *faultError) Error() string { return "Redis: " + e.text }
 
+// Passes reports whether an error of [Inspect] may go away by itself.
+func Passes(err error) bool {
+	fault, ok := errors.AsType[*faultError](err)
+	return ok && !fault.refused
+}
+
 // fault makes an error that may be shown of one of the client library.
 func (p *Presence) fault(err error) error {
 	text := err.Error()

@@ -1,0 +1,27 @@
+package postgres
+
+import (
+	"crypto/x509"
+	"testing"
+
+	"github.com/aether-gateway/gateway/internal/auth/tlsfile/tlstest"
+	"github.com/aether-gateway/gateway/internal/input/inputtest"
+)
+
+func TestCertificateFilesInAnyForm(t *testing.T) {
+	t.Parallel()
+	authority := tlstest.New(t, "ca")
+	cert, key := authority.Issue("gateway", x509.ExtKeyUsageClientAuth)
+	inputtest.Each(t, "ca.pem", authority.PEM(), func(t *testing.T, path string) {
+		pool, _, err := parseURL("postgres://u@db.invalid/d?sslmode=verify-full&sslrootcert=" + path)
+		if err != nil || !pool.ConnConfig.TLSConfig.RootCAs.Equal(authority.Pool()) {
+			t.Errorf("the CA: %v", err)
+		}
+	})
+	inputtest.Each(t, "client.pem", key+cert, func(t *testing.T, path string) {
+		_, single, err := parseURL("postgres://u@db.invalid/d?sslkey=" + path + "&sslmode=require&sslcert=" + path)
+		if err != nil || len(single.TLSConfig.Certificates) != 1 {
+			t.Errorf("the client certificate: %v", err)
+		}
+	})
+}
