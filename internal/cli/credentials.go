@@ -171,9 +171,9 @@ func withCredentialProblems(cfg *config.Config, err error) error {
 
 // keyNotes returns what an operator should change in the key files.
 func keyNotes(cfg *config.Config) (notes config.Problems) {
-	keys, err := auth.LoadKeys(keyFiles(cfg)...)
-	if err != nil {
-		return nil // withCredentialProblems reports it
+	keys, _ := auth.LoadKeys(keyFiles(cfg)...) // withCredentialProblems reports the error
+	if keys == nil {
+		return nil
 	}
 	for _, k := range keys.All() {
 		if k.Warning() != "" {

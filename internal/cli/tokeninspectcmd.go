@@ -69,7 +69,7 @@ func (c *tokenInspectCmd) credentials(p *program) (*credentials, error) {
 	switch {
 	case err != nil && (c.KeyFile != "" || c.DataDir != ""):
 		return nil, err
-	case err != nil:
+	case keys == nil:
 		return &credentials{}, nil
 	}
 	v, err := auth.NewVerifier(auth.Options{Keys: keys, Issuer: c.issuer(p), Audience: c.audience(p)})
