@@ -21,6 +21,9 @@ func (codec) Marshal(v any) (mem.BufferSlice, error) {
 	var encoded []byte
 	var err error
 	switch m := v.(type) {
+	case httpFrame:
+		head := httpcall.AppendChunkHead(nil, httpcall.UpChunk, m.GetProxyHttpBodyChunk(), len(*m.buf))
+		return mem.BufferSlice{mem.SliceBuffer(head), mem.NewBuffer(m.buf, bufpool.Frames)}, nil
 	case *aetherv1.UpstreamMessage:
 		buf = bufpool.Frames.Get(frameSize(m))
 		encoded, err = appendFrame((*buf)[:0], m)
@@ -43,18 +46,28 @@ func (codec) Unmarshal(data mem.BufferSlice, v any) error {
 	if !ok {
 		return fmt.Errorf("client: cannot decode into a %T", v)
 	}
+	frame, isFrame := m.(*aetherv1.DownstreamMessage)
+	if isFrame && decodeChunk(data, frame) {
+		return nil
+	}
 	buf := data.MaterializeToBuffer(bufpool.Frames)
 	defer buf.Free()
-	if frame, ok := m.(*aetherv1.DownstreamMessage); ok {
-		if chunk := httpcall.ParseChunk(buf.ReadOnlyData(), httpcall.DownChunk); chunk != nil {
-			chunk.Data = httpcall.Retain(chunk.Data)
-			frame.Reset()
-			frame.Payload = &aetherv1.DownstreamMessage_ProxyHttpBodyChunk{ProxyHttpBodyChunk: chunk}
-			return nil
-		}
-		if decodeFrame(buf.ReadOnlyData(), frame) {
-			return nil
-		}
+	if isFrame && decodeFrame(buf.ReadOnlyData(), frame) {
+		return nil
 	}
 	return proto.Unmarshal(buf.ReadOnlyData(), m)
+}
+
+// decodeChunk decodes a large chunk of an HTTP body with one copy. It reports false if b is anything
+// else.
+func decodeChunk(b mem.BufferSlice, frame *aetherv1.DownstreamMessage) bool {
+	chunk, data := httpcall.SplitChunk(b, httpcall.DownChunk)
+	if chunk == nil {
+		return false
+	}
+	defer data.Free()
+	chunk.Data = httpcall.Retain(data)
+	frame.Reset()
+	frame.Payload = &aetherv1.DownstreamMessage_ProxyHttpBodyChunk{ProxyHttpBodyChunk: chunk}
+	return true
 }

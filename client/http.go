@@ -92,8 +92,8 @@ func (l *link) sendHTTP(ctx context.Context, frame *aetherv1.UpstreamMessage, bu
 
 // httpFrame is a frame of an HTTP call, and the pooled buffer that it points into, if any.
 type httpFrame struct {
-	frame *aetherv1.UpstreamMessage
-	buf   *[]byte
+	*aetherv1.UpstreamMessage
+	buf *[]byte
 }
 
 // drainHTTP refuses further HTTP calls. The channel is closed when the handlers have returned.

@@ -6,6 +6,7 @@ import (
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/bufpool"
+	"github.com/aether-gateway/gateway/internal/httpcall"
 )
 
 // rawFrame is a frame of [Client.SendFrame]; the writer answers once.
@@ -132,7 +133,12 @@ func (l *link) writeRaw(p *packet, f *rawFrame) error {
 }
 
 func (l *link) writeHTTP(f httpFrame) {
-	_ = l.stream.Send(f.frame) // the receive loop learns the reason
+	// The receive loop learns the reason of a failure.
+	if size := len(f.GetProxyHttpBodyChunk().GetData()); f.buf != nil && size == len(*f.buf) && size >= httpcall.MinSplice {
+		_ = l.stream.SendMsg(f) // the codec hands the buffer to gRPC
+		return
+	}
+	_ = l.stream.Send(f.UpstreamMessage)
 	if f.buf != nil {
 		bufpool.Frames.Put(f.buf)
 	}

@@ -1,8 +1,11 @@
 package httpcall
 
 import (
+	"bytes"
+	"slices"
 	"testing"
 
+	"google.golang.org/grpc/mem"
 	"google.golang.org/protobuf/proto"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
@@ -23,25 +26,47 @@ func up(c *aetherv1.ProxyHttpBodyChunk) *aetherv1.UpstreamMessage {
 
 var full = &aetherv1.ProxyHttpBodyChunk{RequestId: "h1", IsRequest: true, Seq: 300, Data: []byte("data"), Fin: true}
 
-func TestChunksNeedNoProtobuf(t *testing.T) {
+func TestAChunkInPartsIsTheSameFrame(t *testing.T) {
 	t.Parallel()
-	down := encoded(t, &aetherv1.DownstreamMessage{Payload: &aetherv1.DownstreamMessage_ProxyHttpBodyChunk{ProxyHttpBodyChunk: full}})
-	if !proto.Equal(ParseChunk(encoded(t, up(full)), UpChunk), full) || !proto.Equal(ParseChunk(down, DownChunk), full) {
-		t.Error("a plain chunk was not parsed")
+	data := bytes.Repeat([]byte("data"), MinSplice)
+	frame := append(AppendChunkHead(nil, DownChunk, full, len(data)), data...)
+	var decoded aetherv1.DownstreamMessage
+	want := proto.CloneOf(full)
+	want.Data = data
+	if err := proto.Unmarshal(frame, &decoded); err != nil || !proto.Equal(decoded.GetProxyHttpBodyChunk(), want) {
+		t.Errorf("protobuf reads another chunk: %v", err)
+	}
+	inPieces := func(size int) (pieces mem.BufferSlice) {
+		for piece := range slices.Chunk(frame, size) {
+			pieces = append(pieces, mem.SliceBuffer(piece))
+		}
+		return pieces
+	}
+	got, rest := SplitChunk(inPieces(16<<10), DownChunk)
+	if got == nil {
+		t.Fatal("the frame was not split")
+	}
+	if got.Data = Retain(rest); !proto.Equal(got, want) {
+		t.Error("the split chunk differs")
+	}
+	if got, _ := SplitChunk(inPieces(100), DownChunk); got != nil {
+		t.Error("many small buffers were kept")
 	}
 }
 
-// ParseChunk accepts only what protobuf accepts, and reads the same.
-func FuzzParseChunk(f *testing.F) {
-	whole := encoded(f, up(full))
-	for _, seed := range [][]byte{whole, whole[:len(whole)-1], append(whole[:len(whole):len(whole)], whole...), encoded(f, up(nil)), {0xaa, 1, 3, 0x0a, 1, 0xff}, {}} {
-		f.Add(seed)
+// ParseChunkHead accepts only what protobuf accepts, and reads the same.
+func FuzzParseChunkHead(f *testing.F) {
+	whole := append(AppendChunkHead(nil, UpChunk, full, len(full.Data)), full.Data...)
+	for _, seed := range [][]byte{whole, whole[:len(whole)-1], slices.Concat(whole, whole), encoded(f, up(full)), {0xaa, 1, 5, 0x0a, 1, 0xff, 0x22, 0}, {}} {
+		f.Add(seed, uint8(0))
+		f.Add(seed, uint8(4))
 	}
-	f.Fuzz(func(t *testing.T, b []byte) {
-		got := ParseChunk(b, UpChunk)
+	f.Fuzz(func(t *testing.T, b []byte, unseen uint8) {
+		got, offset := ParseChunkHead(b[:max(0, len(b)-int(unseen))], len(b), UpChunk)
 		if got == nil {
 			return
 		}
+		got.Data = b[offset:]
 		var want aetherv1.UpstreamMessage
 		if err := proto.Unmarshal(b, &want); err != nil || !proto.Equal(up(got), &want) {
 			t.Errorf("got %v; protobuf reads %v, %v", got, &want, err)

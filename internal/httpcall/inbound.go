@@ -5,6 +5,8 @@ import (
 	"sync"
 	"sync/atomic"
 
+	"google.golang.org/grpc/mem"
+
 	"github.com/aether-gateway/gateway/internal/bufpool"
 )
 
@@ -146,12 +148,11 @@ func (in *inbound) grow() int {
 	return added
 }
 
-// Retain copies the data of a chunk for [Endpoint.Dispatch], which recycles a large copy after use.
-func Retain(data []byte) []byte {
-	if len(data) < smallChunk {
-		return append([]byte(nil), data...)
-	}
-	return append((*bufpool.Frames.Get(len(data)))[:0], data...)
+// Retain copies the data of a chunk for [Endpoint.Dispatch], which recycles the copy after use.
+func Retain(data mem.BufferSlice) []byte {
+	buf := *bufpool.Frames.Get(data.Len())
+	data.CopyTo(buf)
+	return buf
 }
 
 // recycle returns a chunk that has been read to the buffer pool.

@@ -5,8 +5,9 @@ import (
 	"sync/atomic"
 	"time"
 
+	"google.golang.org/grpc/mem"
+
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
-	"github.com/aether-gateway/gateway/internal/bufpool"
 	"github.com/aether-gateway/gateway/internal/httpcall"
 )
 
@@ -130,7 +131,7 @@ func (c *call) stopTarget(err *httpcall.Error) {
 func (p *Port) pushError(id string, err *httpcall.Error) {
 	p.push(queued{buf: encodeResponse(err.Response(id))})
 	if !p.Flow {
-		p.push(queued{buf: encodeChunk(&aetherv1.ProxyHttpBodyChunk{RequestId: id, Fin: true})})
+		p.push(encodeChunk(&aetherv1.ProxyHttpBodyChunk{RequestId: id, Fin: true}, nil, false))
 	}
 }
 
@@ -144,7 +145,7 @@ func (p *Port) refuse(id string, err *httpcall.Error) {
 // the port was not asked to serve.
 func (p *Port) Response(m *aetherv1.ProxyHttpResponse) {
 	r := p.r
-	c := p.find(m.GetRequestId(), false)
+	c, _ := p.find(m.GetRequestId(), false)
 	if c == nil {
 		return
 	}
@@ -164,7 +165,6 @@ func (p *Port) Response(m *aetherv1.ProxyHttpResponse) {
 		return
 	}
 	err := checkResponse(m)
-	m.ProtoReflect().SetUnknown(nil) // the size checks have not seen them
 	buf := encodeResponse(m)
 	r.mu.Lock()
 	defer r.unlock()
@@ -183,9 +183,9 @@ func (r *Relay) toCaller(c *call, q queued, bytes int, last bool, err *httpcall.
 	}
 	switch {
 	case c.ended:
-		bufpool.Frames.Put(q.buf)
+		q.free()
 	case err != nil:
-		bufpool.Frames.Put(q.buf)
+		q.free()
 		r.fail(c, err)
 	default:
 		if last {
@@ -196,26 +196,31 @@ func (r *Relay) toCaller(c *call, q queued, bytes int, last bool, err *httpcall.
 	}
 }
 
-// find returns the open call in which the port's party is the caller or the target, or nil. A frame
-// counts as activity.
-func (p *Port) find(id string, asCaller bool) *call {
+// find returns the open call in which the port's party is the caller or the target, or nil, and the
+// port of its other side, if it has one yet. A frame counts as activity.
+func (p *Port) find(id string, asCaller bool) (c *call, other *Port) {
 	now := p.r.o.Now()
 	p.r.mu.Lock()
 	defer p.r.mu.Unlock()
-	c := p.serving[id]
+	c = p.serving[id]
 	if asCaller {
 		c = p.calling[id]
 	}
-	if c != nil {
-		c.active = now
+	if c == nil {
+		return nil, nil
 	}
-	return c
+	c.active = now
+	if asCaller {
+		return c, c.target
+	}
+	return c, c.caller
 }
 
-// Chunk relays a part of a body. It keeps nothing of m.
-func (p *Port) Chunk(m *aetherv1.ProxyHttpBodyChunk) {
+// Chunk relays a part of a body. If data is not nil, it stands for m.Data, and Chunk may take
+// references to its buffers. It keeps nothing of m.
+func (p *Port) Chunk(m *aetherv1.ProxyHttpBodyChunk, data mem.BufferSlice) {
 	r := p.r
-	c := p.find(m.GetRequestId(), m.GetIsRequest())
+	c, to := p.find(m.GetRequestId(), m.GetIsRequest())
 	if c == nil {
 		// A caller with flow control already has the error or the response that ended the call.
 		if id := m.GetRequestId(); m.GetIsRequest() && !p.Flow && id != "" && len(id) <= maxID {
@@ -229,8 +234,9 @@ func (p *Port) Chunk(m *aetherv1.ProxyHttpBodyChunk) {
 	if m.GetIsRequest() {
 		out.RequestId = c.wireID
 	}
-	q := queued{buf: encodeChunk(out), call: c, data: len(m.GetData())}
-	err := checkBody(m.GetData())
+	q := encodeChunk(out, data, to != nil && to.Splices)
+	q.call = c
+	err := checkBody(q.data)
 	r.mu.Lock()
 	defer r.unlock()
 	if m.GetIsRequest() {
@@ -249,7 +255,7 @@ func (r *Relay) toTarget(c *call, q queued, last bool, err *httpcall.Error) {
 		err = httpcall.Errorf(httpcall.Invalid, "the request has no chunked body, or its last chunk was sent")
 	}
 	if c.ended || err != nil {
-		bufpool.Frames.Put(q.buf)
+		q.free()
 		if !c.ended {
 			r.fail(c, err)
 		}
@@ -270,7 +276,7 @@ func (r *Relay) toTarget(c *call, q queued, last bool, err *httpcall.Error) {
 // Control relays credit, or cancels a call.
 func (p *Port) Control(m *aetherv1.ProxyHttpControl) {
 	r := p.r
-	c := p.find(m.GetRequestId(), m.GetIsRequest())
+	c, _ := p.find(m.GetRequestId(), m.GetIsRequest())
 	if c == nil {
 		return
 	}
@@ -303,20 +309,4 @@ func (r *Relay) grant(c *call, fromCaller bool, credit uint32) {
 		to.push(queued{buf: encodeControl(&aetherv1.ProxyHttpControl{RequestId: id, IsRequest: fromCaller, Credit: credit}), call: c})
 		r.enforceBounds(to)
 	}
-}
-
-func encodeRequest(m *aetherv1.ProxyHttpRequest) *[]byte {
-	return encode(&aetherv1.DownstreamMessage{Payload: &aetherv1.DownstreamMessage_ProxyHttpRequest{ProxyHttpRequest: m}})
-}
-
-func encodeResponse(m *aetherv1.ProxyHttpResponse) *[]byte {
-	return encode(&aetherv1.DownstreamMessage{Payload: &aetherv1.DownstreamMessage_ProxyHttpResponse{ProxyHttpResponse: m}})
-}
-
-func encodeChunk(m *aetherv1.ProxyHttpBodyChunk) *[]byte {
-	return encode(&aetherv1.DownstreamMessage{Payload: &aetherv1.DownstreamMessage_ProxyHttpBodyChunk{ProxyHttpBodyChunk: m}})
-}
-
-func encodeControl(m *aetherv1.ProxyHttpControl) *[]byte {
-	return encode(&aetherv1.DownstreamMessage{Payload: &aetherv1.DownstreamMessage_ProxyHttpControl{ProxyHttpControl: m}})
 }

@@ -45,7 +45,7 @@ func checkRequest(m *aetherv1.ProxyHttpRequest) *httpcall.Error {
 	if name, ok := invalidHeader(m.GetHeaders()); ok {
 		return httpcall.Errorf(httpcall.Invalid, "the header %.128q has an invalid name or value", name)
 	}
-	return checkBody(m.GetBody())
+	return checkBody(len(m.GetBody()))
 }
 
 // checkResponse rejects a response that no HTTP client could be given.
@@ -66,12 +66,12 @@ func checkResponse(m *aetherv1.ProxyHttpResponse) *httpcall.Error {
 	case invalid:
 		return httpcall.Errorf(httpcall.Reset, "the response header %.128q has an invalid name or value", name)
 	}
-	return checkBody(m.GetBody())
+	return checkBody(len(m.GetBody()))
 }
 
-func checkBody(data []byte) *httpcall.Error {
-	if len(data) > maxBody {
-		return httpcall.Errorf(httpcall.TooLarge, "a frame has %d bytes of body; the limit is %d, so send it in chunks", len(data), maxBody)
+func checkBody(size int) *httpcall.Error {
+	if size > maxBody {
+		return httpcall.Errorf(httpcall.TooLarge, "a frame has %d bytes of body; the limit is %d, so send it in chunks", size, maxBody)
 	}
 	return nil
 }
@@ -120,7 +120,6 @@ func stamp(m *aetherv1.ProxyHttpRequest, p *acl.Principal, workspace string, aut
 			h[name] = value
 		}
 	}
-	m.ProtoReflect().SetUnknown(nil) // the size checks have not seen them
 	m.Headers, m.AppWorkspace, m.Authorization = h, workspace, authority
 	set := func(name, value string) {
 		if value != "" {

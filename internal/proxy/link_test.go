@@ -34,7 +34,9 @@ func receive(t *testing.T, stream []byte, size int) (body []byte, ok bool) {
 	}
 	for batch := new(Batch); target.Take(batch); {
 		for _, frame := range batch.Frames {
-			body = append(body, httpcall.ParseChunk(frame, httpcall.DownChunk).GetData()...)
+			if chunk, offset := httpcall.ParseChunkHead(frame, len(frame), httpcall.DownChunk); chunk != nil {
+				body = append(body, frame[offset:]...)
+			}
 		}
 	}
 	target.Close()
@@ -47,7 +49,7 @@ func receive(t *testing.T, stream []byte, size int) (body []byte, ok bool) {
 func upload(parts ...[]byte) (stream []byte) {
 	frames := []*[]byte{encodeRequest(&aetherv1.ProxyHttpRequest{RequestId: "1", TargetTopic: testTarget, BodyChunked: true})}
 	for _, part := range parts {
-		frames = append(frames, encodeChunk(&aetherv1.ProxyHttpBodyChunk{RequestId: "1", IsRequest: true, Data: part}))
+		frames = append(frames, encodeChunk(&aetherv1.ProxyHttpBodyChunk{RequestId: "1", IsRequest: true, Data: part}, nil, false).buf)
 	}
 	for _, frame := range frames {
 		stream = append(binary.AppendUvarint(stream, uint64(len(*frame))), *frame...)

@@ -29,8 +29,9 @@ func (r *Relay) forward(c *call, m *aetherv1.ProxyHttpRequest, needs, gateway st
 // fromPeer handles a frame of another gateway, and keeps nothing of it. It reports false if the frame
 // is malformed.
 func (p *Port) fromPeer(b []byte) bool {
-	if chunk := httpcall.ParseChunk(b, httpcall.DownChunk); chunk != nil {
-		p.Chunk(chunk)
+	if chunk, offset := httpcall.ParseChunkHead(b, len(b), httpcall.DownChunk); chunk != nil {
+		chunk.Data = b[offset:]
+		p.Chunk(chunk, nil)
 		return true
 	}
 	frame := new(aetherv1.DownstreamMessage)
@@ -43,7 +44,7 @@ func (p *Port) fromPeer(b []byte) bool {
 	case *aetherv1.DownstreamMessage_ProxyHttpResponse:
 		p.Response(f.ProxyHttpResponse)
 	case *aetherv1.DownstreamMessage_ProxyHttpBodyChunk:
-		p.Chunk(f.ProxyHttpBodyChunk)
+		p.Chunk(f.ProxyHttpBodyChunk, nil)
 	case *aetherv1.DownstreamMessage_ProxyHttpControl:
 		p.Control(f.ProxyHttpControl)
 	}

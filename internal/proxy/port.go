@@ -4,9 +4,8 @@ import (
 	"slices"
 	"sync/atomic"
 
-	"google.golang.org/protobuf/proto"
+	"google.golang.org/grpc/mem"
 
-	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/acl"
 	"github.com/aether-gateway/gateway/internal/address"
 	"github.com/aether-gateway/gateway/internal/bufpool"
@@ -19,6 +18,8 @@ type Party struct {
 	Address address.Address
 	// Flow and Serves report that the client declared the extensions of package httpcall.
 	Flow, Serves bool
+	// Splices reports that the port's writer handles [Batch.Data].
+	Splices bool
 	// Workspaces are those that a service's credential covers.
 	Workspaces acl.WorkspaceSet
 	// Wake tells the port's writer to call [Port.Take]. It is required, and must not block.
@@ -47,6 +48,21 @@ type queued struct {
 	buf  *[]byte
 	call *call // nil if the frame is an error, which is never dropped
 	data int   // the body bytes of a chunk
+	// spliced holds those bytes if buf has only the chunk's head.
+	spliced mem.BufferSlice
+}
+
+// size returns the memory that the frame holds.
+func (q queued) size() int {
+	if q.spliced != nil {
+		return cap(*q.buf) + q.data
+	}
+	return cap(*q.buf)
+}
+
+func (q queued) free() {
+	bufpool.Frames.Put(q.buf)
+	q.spliced.Free()
 }
 
 // Attach returns the port of a session. The caller must close it.
@@ -111,19 +127,10 @@ func (p *Port) close(reason string) {
 	}
 }
 
-// encode returns a frame in a pooled buffer.
-func encode(frame *aetherv1.DownstreamMessage) *[]byte {
-	buf := bufpool.Frames.Get(proto.Size(frame))
-	if _, err := (proto.MarshalOptions{UseCachedSize: true}).MarshalAppend((*buf)[:0], frame); err != nil {
-		panic("proxy: a frame cannot be encoded: " + err.Error()) // all its texts were decoded or cleaned
-	}
-	return buf
-}
-
 // push queues a frame and takes its buffer over. The lock is held.
 func (p *Port) push(q queued) {
 	if p.closed {
-		bufpool.Frames.Put(q.buf)
+		q.free()
 		return
 	}
 	if len(p.queue) == 0 {
@@ -132,7 +139,7 @@ func (p *Port) push(q queued) {
 		p.r.due = append(p.r.due, p.Wake)
 	}
 	p.queue = append(p.queue, q)
-	p.charge(cap(*q.buf))
+	p.charge(q.size())
 }
 
 func (p *Port) charge(bytes int) {
@@ -152,8 +159,8 @@ func (p *Port) drop(match func(queued) bool) {
 		if !match(q) {
 			return false
 		}
-		freed += cap(*q.buf)
-		bufpool.Frames.Put(q.buf)
+		freed += q.size()
+		q.free()
 		return true
 	})
 	p.charge(-freed)
@@ -184,7 +191,7 @@ func (p *Port) shed() {
 	sizes := map[*call]int{}
 	var largest *call
 	for _, q := range p.queue {
-		if sizes[q.call] += cap(*q.buf); sizes[q.call] > sizes[largest] {
+		if sizes[q.call] += q.size(); sizes[q.call] > sizes[largest] {
 			largest = q.call
 		}
 	}
@@ -209,7 +216,9 @@ func (p *Port) shed() {
 type Batch struct {
 	// Frames are encoded DownstreamMessages. They are valid until the next Take with the batch.
 	Frames [][]byte
-	bufs   []*[]byte
+	// Data is the rest of the last frame, or nil.
+	Data mem.BufferSlice
+	bufs []*[]byte
 }
 
 // batchBytes is the size at which Take stops, so that a session's other frames get their turn.
@@ -221,21 +230,22 @@ func (p *Port) Take(b *Batch) bool {
 	for _, buf := range b.bufs {
 		bufpool.Frames.Put(buf)
 	}
+	b.Data.Free()
 	clear(b.bufs)
 	clear(b.Frames)
-	b.Frames, b.bufs = b.Frames[:0], b.bufs[:0]
+	b.Frames, b.bufs, b.Data = b.Frames[:0], b.bufs[:0], nil
 	if !p.waiting.Load() {
 		return false
 	}
 	p.r.mu.Lock()
 	defer p.r.unlock()
-	for size := 0; len(p.queue) > 0 && size < batchBytes; {
+	for size := 0; len(p.queue) > 0 && size < batchBytes && b.Data == nil; {
 		q := p.queue[0]
 		p.queue[0] = queued{}
 		p.queue = p.queue[1:]
-		p.charge(-cap(*q.buf))
-		size += cap(*q.buf)
-		b.Frames, b.bufs = append(b.Frames, *q.buf), append(b.bufs, q.buf)
+		p.charge(-q.size())
+		size += q.size()
+		b.Frames, b.bufs, b.Data = append(b.Frames, *q.buf), append(b.bufs, q.buf), q.spliced
 		if q.data > 0 && !p.Flow {
 			p.r.creditFor(p, q)
 		}

@@ -64,7 +64,7 @@ func (p *Port) Handle(from Caller, frame *aetherv1.UpstreamMessage) bool {
 	case *aetherv1.UpstreamMessage_ProxyHttpResponse:
 		p.Response(f.ProxyHttpResponse)
 	case *aetherv1.UpstreamMessage_ProxyHttpBodyChunk:
-		p.Chunk(f.ProxyHttpBodyChunk)
+		p.Chunk(f.ProxyHttpBodyChunk, nil)
 	case *aetherv1.UpstreamMessage_ProxyHttpControl:
 		p.Control(f.ProxyHttpControl)
 	default:

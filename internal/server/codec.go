@@ -7,6 +7,7 @@ import (
 	"google.golang.org/protobuf/encoding/protowire"
 
 	"github.com/aether-gateway/gateway/internal/bufpool"
+	"github.com/aether-gateway/gateway/internal/httpcall"
 )
 
 // frame is a message that is encoded already, or, if batch is not nil, several
@@ -57,6 +58,10 @@ func (c codec) Marshal(v any) (mem.BufferSlice, error) {
 	if s, ok := v.(*segment); ok {
 		return s.encoded, nil
 	}
+	if parts, ok := v.(mem.BufferSlice); ok {
+		parts.Ref() // gRPC frees them
+		return parts, nil
+	}
 	f, ok := v.(*frame)
 	if !ok {
 		return c.proto.Marshal(v)
@@ -73,6 +78,9 @@ func (c codec) Unmarshal(data mem.BufferSlice, v any) error {
 	in, ok := v.(*inbound)
 	if !ok {
 		return c.proto.Unmarshal(data, v)
+	}
+	if in.chunk, in.chunkData = httpcall.SplitChunk(data, httpcall.UpChunk); in.chunk != nil {
+		return nil
 	}
 	if len(data) == 1 {
 		data[0].Ref()

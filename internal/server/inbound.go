@@ -8,7 +8,6 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
-	"github.com/aether-gateway/gateway/internal/httpcall"
 	"github.com/aether-gateway/gateway/internal/session"
 )
 
@@ -30,6 +29,10 @@ type inbound struct {
 	one  []byte     // all that has come
 	hot  *hot       // nil until there is something for it: who only listens needs none
 
+	// A large chunk of an HTTP body keeps its data in gRPC's buffers.
+	chunk     *aetherv1.ProxyHttpBodyChunk // nil once it was handed on
+	chunkData mem.BufferSlice
+
 	single bool // nobody has looked at one
 }
 
@@ -41,6 +44,10 @@ func (in *inbound) take(buf mem.Buffer) {
 // next returns the next frame, valid until the call after it; io.EOF if nothing
 // is left.
 func (in *inbound) next() (*aetherv1.UpstreamMessage, error) {
+	if chunk := in.chunk; chunk != nil {
+		in.chunk = nil
+		return &aetherv1.UpstreamMessage{Payload: &aetherv1.UpstreamMessage_ProxyHttpBodyChunk{ProxyHttpBodyChunk: chunk}}, nil
+	}
 	if in.single {
 		in.single = false
 		frame, batch, err := in.parse(in.one)
@@ -75,7 +82,8 @@ func (in *inbound) release() {
 	if in.hot != nil {
 		in.hot.forget()
 	}
-	in.one, in.left = nil, nil
+	in.chunkData.Free()
+	in.one, in.left, in.chunkData = nil, nil, nil
 	if in.buf != nil {
 		in.buf.Free()
 		in.buf = nil
@@ -91,9 +99,6 @@ func (in *inbound) parse(b []byte) (_ *aetherv1.UpstreamMessage, batch bool, _ e
 		if frame := in.hot.parse(b); frame != nil {
 			return frame, false, nil
 		}
-	}
-	if chunk := httpcall.ParseChunk(b, httpcall.UpChunk); chunk != nil {
-		return &aetherv1.UpstreamMessage{Payload: &aetherv1.UpstreamMessage_ProxyHttpBodyChunk{ProxyHttpBodyChunk: chunk}}, false, nil
 	}
 	if holdsBatch(b) {
 		return nil, true, nil

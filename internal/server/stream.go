@@ -1,12 +1,14 @@
 package server
 
 import (
+	"bytes"
 	"context"
 	"errors"
 	"io"
 	"sync/atomic"
 
 	"google.golang.org/grpc"
+	"google.golang.org/grpc/mem"
 	"google.golang.org/grpc/metadata"
 	"google.golang.org/grpc/peer"
 
@@ -27,6 +29,7 @@ type stream struct {
 var (
 	_ session.Batching = (*stream)(nil)
 	_ session.Sharing  = (*stream)(nil)
+	_ session.Splicing = (*stream)(nil)
 )
 
 func newStream(st grpc.BidiStreamingServer[aetherv1.UpstreamMessage, aetherv1.DownstreamMessage], cache *segments) *stream {
@@ -67,6 +70,12 @@ func (s *stream) SendShared(frames [][]byte) error {
 		return s.st.SendMsg(segment)
 	}
 	return s.SendBatch(frames)
+}
+
+func (s *stream) ChunkData() mem.BufferSlice { return s.in.chunkData }
+
+func (s *stream) SendSpliced(head []byte, data mem.BufferSlice) error {
+	return s.st.SendMsg(append(mem.BufferSlice{mem.SliceBuffer(bytes.Clone(head))}, data...))
 }
 
 func (s *stream) Lost() bool {

@@ -45,20 +45,24 @@ var errPutOut = errors.New("session: its credential is no longer valid")
 // the one before waiting gets nothing after the expiry. What is flushed are
 // answers only.
 func (s *Session) deliver(frames [][]byte, shared, flushing bool) error {
+	return s.deliverBy(func() error { return s.sendOut(frames, shared) }, flushing)
+}
+
+func (s *Session) deliverBy(send func() error, flushing bool) error {
 	now := s.m.o.Now()
 	if !flushing && s.expired(now) {
 		return errPutOut
 	}
-	return s.writeAt(frames, shared, now.UnixMilli())
+	return s.writeAt(send, now.UnixMilli())
 }
 
 func (s *Session) write(frame []byte) error {
-	return s.writeAt([][]byte{frame}, false, s.m.o.Now().UnixMilli())
+	return s.writeAt(func() error { return s.st.Send(frame) }, s.m.o.Now().UnixMilli())
 }
 
-func (s *Session) writeAt(frames [][]byte, shared bool, now int64) error {
+func (s *Session) writeAt(send func() error, now int64) error {
 	s.blockedAt.Store(now)
-	if err := s.sendOut(frames, shared); err != nil {
+	if err := send(); err != nil {
 		return err // stays marked as blocked: nothing of it counts as taken
 	}
 	s.blockedAt.Store(0)

@@ -27,7 +27,7 @@ import (
 type Stream interface {
 	Context() context.Context
 	// Recv returns the next frame, which is valid until the next call, as far as
-	// it is a send, an acknowledgement, a heartbeat or an HTTP chunk; a [MalformedError] does not
+	// it is a send, an acknowledgement or a heartbeat; a [MalformedError] does not
 	// end the stream.
 	Recv() (*aetherv1.UpstreamMessage, error)
 	// Send sends an encoded aether.v1.DownstreamMessage, which may be reused

@@ -456,7 +456,7 @@ func (s *Session) pump() {
 				err = s.send(&batch, flushing)
 			}
 			if err == nil {
-				err = s.deliverAll(relayed.Frames, 0, flushing)
+				err = s.sendHTTP(&relayed, flushing)
 			}
 			if errors.Is(err, errPutOut) {
 				continue
