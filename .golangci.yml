@@ -309,6 +309,7 @@ linters:
           files: ["**/internal/cluster/presence/**", "!$test", "!**/internal/cluster/presence/redis/redistest/**"]
           allow:
             - github.com/aether-gateway/gateway/internal/cluster/presence
+            - github.com/aether-gateway/gateway/internal/bufpool
             - github.com/aether-gateway/gateway/internal/testutil/testtier # for the conformance suite
           deny:
             - pkg: github.com/aether-gateway/gateway

@@ -10,7 +10,8 @@ type Notice struct {
 	// From is the sender's [Instance].ID.
 	From string
 	// Kind says who listens.
-	Kind    string
+	Kind string
+	// Payload must not be changed.
 	Payload []byte
 }
 

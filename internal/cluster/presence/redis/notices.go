@@ -4,7 +4,9 @@ import (
 	"context"
 	"strings"
 	"sync"
+	"unsafe"
 
+	"github.com/aether-gateway/gateway/internal/bufpool"
 	"github.com/aether-gateway/gateway/internal/cluster/presence"
 )
 
@@ -19,7 +21,7 @@ func (p *Presence) channel(boot string) string {
 }
 
 func frame(from, kind string, payload []byte) []byte {
-	b := make([]byte, 0, len(from)+len(kind)+len(payload)+16)
+	b := (*bufpool.Frames.Get(len(from) + len(kind) + len(payload) + 16))[:0]
 	return append(appendField(appendField(b, from), kind), payload...)
 }
 
@@ -28,7 +30,8 @@ func parseFrame(message string) (from, kind string, payload []byte, err error) {
 	if err == nil {
 		kind, rest, err = cutField(rest)
 	}
-	return from, kind, []byte(rest), err
+	// Listeners do not change a payload, so a large one needs no copy.
+	return from, kind, unsafe.Slice(unsafe.StringData(rest), len(rest)), err
 }
 
 // sender sends notices one batch after the other, which keeps their order. Its
@@ -121,8 +124,13 @@ func (s *sender) send(batch []outgoing) error {
 	for _, o := range batch {
 		pipe.Publish(ctx, o.channel, o.message)
 	}
-	_, err := pipe.Exec(ctx)
-	return err
+	if _, err := pipe.Exec(ctx); err != nil {
+		return err
+	}
+	for _, o := range batch {
+		bufpool.Frames.Put(&o.message)
+	}
+	return nil
 }
 
 func (s *sender) close() {
