@@ -15,7 +15,7 @@ const (
 	// fixes it.
 	initialWindow = 64 << 10
 	// maxWindow is the window that a fast reader reaches.
-	maxWindow = 2 << 20
+	maxWindow = 1 << 20
 	// maxGrowth bounds the sum by which the windows of an endpoint exceed initialWindow. It keeps the
 	// bytes in flight below the gateway's buffer for the session.
 	maxGrowth = 8 << 20

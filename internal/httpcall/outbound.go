@@ -9,7 +9,7 @@ import (
 )
 
 // maxChunk bounds the data of a chunk that an endpoint sends.
-const maxChunk = 128 << 10
+const maxChunk = 256 << 10
 
 // outbound sends a body in chunks, within the receiver's credit. One goroutine sends.
 type outbound struct {

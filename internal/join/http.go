@@ -108,7 +108,7 @@ func relocate(h http.Header, base *url.URL) {
 type copyBuffers struct{}
 
 // Get implements [httputil.BufferPool].
-func (copyBuffers) Get() []byte { return *bufpool.Frames.Get(128 << 10) }
+func (copyBuffers) Get() []byte { return *bufpool.Frames.Get(256 << 10) }
 
 // Put implements [httputil.BufferPool].
 func (copyBuffers) Put(b []byte) { bufpool.Frames.Put(&b) }

@@ -29,7 +29,7 @@ func random(seed byte, n int) []byte {
 }
 
 // maxInFlight is the largest window of a call, plus the chunks that a handler may have buffered.
-const maxInFlight = 2<<20 + 256<<10
+const maxInFlight = 1<<20 + 256<<10
 
 func TestSmallCall(t *testing.T) {
 	t.Parallel()
@@ -131,7 +131,7 @@ func TestConcurrentBodiesOfEverySize(t *testing.T) {
 		var calls sync.WaitGroup
 		for _, name := range []string{"first", "second"} { // their request ids collide
 			transport := s.agent("shop", name).HTTPTransport("sv::echo::1")
-			for i, size := range []int{0, 1, 4095, 4096, 65_535, 65_536, 65_537, 128 << 10, 128<<10 + 1, 3 << 20} {
+			for i, size := range []int{0, 1, 4095, 4096, 65_535, 65_536, 65_537, 256 << 10, 256<<10 + 1, 3 << 20} {
 				want := random(name[0]+byte(i), size)
 				for _, body := range []io.Reader{bytes.NewReader(want), io.MultiReader(bytes.NewReader(want))} {
 					req := s.request("POST", "/", body)
