@@ -9,6 +9,7 @@ import (
 	"net"
 	"net/http"
 	"strings"
+	"sync"
 	"testing"
 	"time"
 
@@ -237,4 +238,31 @@ func TestOperatorsDecideWhoCalls(t *testing.T) {
 	if agents := a2atest.Must(operator.ListAgents(s.Ctx, &adminv1.ListAgentsRequest{}))(t).GetAgents(); len(agents) > 0 {
 		t.Errorf("the deleted workspace left the cards %v", agents)
 	}
+}
+
+func TestResponseEndsWithItsAPIKey(t *testing.T) {
+	t.Parallel()
+	s := openShop(t)
+	operator := gatewaytest.Operator(t, s.Addr, s.OperatorToken("olga"))
+	key := a2atest.Must(operator.CreateKey(s.Ctx, &adminv1.CreateKeyRequest{Key: &adminv1.Key{
+		Name: "portal", Kind: "service", Workspaces: []string{"shop"}, Implementation: "portal", Specifier: "eu",
+	}}))(t)
+	s.expect("a service's key", request{token: key.GetApiKey()}, 200, "sv::portal::eu")
+	revoke := sync.OnceFunc(func() { a2atest.Must(operator.RevokeKey(s.Ctx, &adminv1.RevokeKeyRequest{Key: "portal"}))(t) })
+	var last error
+	for _, last = range s.Client("HTTP+JSON", a2atest.Path, key.GetApiKey()).SendStreamingMessage(s.Ctx, ask("slow", "")) {
+		revoke()
+	}
+	wantError(t, last, a2a.ErrUnauthenticated)
+	s.expect("a revoked key", request{token: key.GetApiKey()}, 401, "revoked")
+}
+
+func TestAnonymousCallersMustBeLocal(t *testing.T) {
+	t.Parallel()
+	keys := a2atest.Must(auth.NewKeys(a2atest.Must(auth.NewKey("test", []byte(gatewaytest.Secret)))(t)))(t)
+	s := openShop(t, func(o *gateway.Options) {
+		o.Verifier = a2atest.Must(auth.NewVerifier(auth.Options{Keys: keys, Anonymous: true}))(t)
+	})
+	s.expect("local", request{token: noToken}, 200, "us::anonymous::http")
+	s.expect("through a proxy", request{token: noToken, header: map[string]string{"X-Forwarded-For": "192.0.2.1"}}, 401, "UNAUTHENTICATED")
 }

@@ -62,8 +62,11 @@ func TestOfficialClients(t *testing.T) {
 		gateway, "join", "--as", "ag::shop::joined::1", "--a2a", "http://127.0.0.1:"+port, "--public-card", "--", python, "clients/server.py", port)
 
 	for i, client := range [][]string{
-		{"node", "clients/client.mjs", "JSONRPC"}, {"node", "clients/client.mjs", "HTTP+JSON"}, {"node", "clients/client.mjs", "0.3"},
-		{python, "clients/client.py", "JSONRPC"}, {python, "clients/client.py", "HTTP+JSON"},
+		{"node", "clients/client.mjs", "JSONRPC"},
+		{"node", "clients/client.mjs", "HTTP+JSON"},
+		{"node", "clients/client.mjs", "0.3"},
+		{python, "clients/client.py", "JSONRPC"},
+		{python, "clients/client.py", "HTTP+JSON"},
 	} {
 		for _, agent := range []string{"ours", "joined"} {
 			t.Run(fmt.Sprint(filepath.Base(client[0]), " ", client[2], " ", agent), func(t *testing.T) {

@@ -3,8 +3,9 @@
 import asyncio
 import os
 
-import aether
 from script import count
+
+import aether
 
 
 async def main() -> None:
