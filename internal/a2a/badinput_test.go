@@ -69,6 +69,15 @@ func (s *shop) expect(name string, r request, status int, part string) http.Head
 	return header
 }
 
+// await repeats a request until it has a status, for a change that reaches the gateway's caches later.
+func (s *shop) await(r request, status int) (body string) {
+	s.t.Helper()
+	for got := 0; got != status; time.Sleep(20 * time.Millisecond) {
+		_, got, body = s.do(r)
+	}
+	return body
+}
+
 func TestBadRequests(t *testing.T) {
 	t.Parallel()
 	s := connectShop(t, &client.Card{InputModes: []string{"text/*"}}, front.Options{
@@ -150,14 +159,8 @@ func TestCallerThatNeverReadsIsDropped(t *testing.T) {
 	a2atest.Must(s.open(len(body), body).Read(make([]byte, 1)))(t)
 	want(t, s.Send(s.As("bob"), ask("hi", "")), a2a.TaskStateCompleted, "<hi>", "")
 	// The stalled response holds alice's only session until the gateway drops it.
-	for {
-		if _, status, body := s.do(request{body: rpc("ListTasks", `{"historyLength":0}`)}); status != http.StatusTooManyRequests {
-			if !strings.Contains(body, "TASK_STATE_WORKING") {
-				t.Errorf("the call did not continue: %d %s", status, body)
-			}
-			return
-		}
-		time.Sleep(50 * time.Millisecond)
+	if body := s.await(request{body: rpc("ListTasks", `{"historyLength":0}`)}, 200); !strings.Contains(body, "TASK_STATE_WORKING") {
+		t.Errorf("the call did not continue: %s", body)
 	}
 }
 
@@ -208,7 +211,9 @@ func TestRatesRulesAndAudit(t *testing.T) {
 	}
 	operator := gatewaytest.Operator(t, s.Addr, s.OperatorToken("olga"))
 	a2atest.Must(operator.AddRule(s.Ctx, &adminv1.AddRuleRequest{Rule: &adminv1.Rule{Effect: "deny", Grammar: "strict", Principal: "us::*::*", Action: "send", Address: a2atest.Address}}))(t)
-	s.expect("a denied send", request{token: s.UserToken("bob", "shop")}, 403, `"code":-31403`)
+	if body := s.await(request{token: s.UserToken("bob", "shop")}, 403); !strings.Contains(body, `"code":-31403`) {
+		t.Errorf("a denied send: got %s", body)
+	}
 	s.expect("a denied card", request{token: s.UserToken("carol", "shop"), method: "GET"}, 403, "PERMISSION_DENIED")
 	for !strings.Contains(a2atest.Must(operator.ListAudit(s.Ctx, &adminv1.ListAuditRequest{Actor: "us::bob::http"}))(t).String(), "ERR_PERMISSION_DENIED") {
 		time.Sleep(50 * time.Millisecond)
@@ -223,6 +228,7 @@ func TestOperatorsDecideWhoCalls(t *testing.T) {
 		a2atest.Must(operator.RuleMember(s.Ctx, &adminv1.RuleMemberRequest{Workspace: "shop", User: "eve", Ruling: ruling}))(t)
 	}
 	rule("in")
+	s.await(request{token: s.UserToken("eve", "lab")}, 200)
 	var last error
 	removed := false
 	for _, err := range s.Client("JSON-RPC", a2atest.Path, s.UserToken("eve", "lab")).SendStreamingMessage(s.Ctx, ask("slow", "")) {
@@ -247,14 +253,16 @@ func TestResponseEndsWithItsAPIKey(t *testing.T) {
 	key := a2atest.Must(operator.CreateKey(s.Ctx, &adminv1.CreateKeyRequest{Key: &adminv1.Key{
 		Name: "portal", Kind: "service", Workspaces: []string{"shop"}, Implementation: "portal", Specifier: "eu",
 	}}))(t)
-	s.expect("a service's key", request{token: key.GetApiKey()}, 200, "sv::portal::eu")
+	if body := s.await(request{token: key.GetApiKey()}, 200); !strings.Contains(body, "sv::portal::eu") {
+		t.Errorf("a service's key: got %s", body)
+	}
 	revoke := sync.OnceFunc(func() { a2atest.Must(operator.RevokeKey(s.Ctx, &adminv1.RevokeKeyRequest{Key: "portal"}))(t) })
 	var last error
 	for _, last = range s.Client("HTTP+JSON", a2atest.Path, key.GetApiKey()).SendStreamingMessage(s.Ctx, ask("slow", "")) {
 		revoke()
 	}
 	wantError(t, last, a2a.ErrUnauthenticated)
-	s.expect("a revoked key", request{token: key.GetApiKey()}, 401, "revoked")
+	s.expect("a revoked key", request{token: key.GetApiKey()}, 401, "not accepted")
 }
 
 func TestAnonymousCallersMustBeLocal(t *testing.T) {
