@@ -76,7 +76,6 @@ func (s *site) start(address string, env []string, args ...string) *connector {
 	if line != "joined as "+address+"\n" {
 		s.t.Fatalf("the command printed %q, %v", line, err)
 	}
-	s.awaitOnline(address)
 	return c
 }
 
@@ -84,7 +83,9 @@ const joined = "sv::joined::1"
 
 func (s *site) join(env []string, args ...string) *connector {
 	s.t.Helper()
-	return s.start(joined, append(env, "AETHER_TOKEN="+s.serviceToken("joined", "shop")), append([]string{"--as", joined}, args...)...)
+	c := s.start(joined, append(env, "AETHER_TOKEN="+s.serviceToken("joined", "shop")), append([]string{"--as", joined}, args...)...)
+	s.awaitOnline(joined)
+	return c
 }
 
 // onDemand returns the environment and the arguments for a server that the connector starts.
