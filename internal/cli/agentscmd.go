@@ -22,13 +22,14 @@ type agentsCmd struct {
 
 type agentsListCmd struct {
 	Workspace string `placeholder:"W" help:"List only the cards that hold in this workspace."`
+	limitFlag
 	outputFlag
 	adminFlags
 }
 
 func (c *agentsListCmd) Run(p *program) error {
 	return c.with(p, func(ctx context.Context, o *operator) error {
-		all, err := gather(ctx, o, o.ListAgents, &adminv1.ListAgentsRequest{Workspace: c.Workspace}, everything, (*adminv1.ListAgentsResponse).GetAgents)
+		all, err := gather(ctx, o, o.ListAgents, &adminv1.ListAgentsRequest{Workspace: c.Workspace}, c.Limit, (*adminv1.ListAgentsResponse).GetAgents)
 		if err != nil {
 			return err
 		}

@@ -246,7 +246,7 @@ func TestDeletedWorkspaceLeavesNoDeadLettersOrOutput(t *testing.T) {
 	if _, err := w.op.GetDeadLetter(w.ctx, &adminv1.GetDeadLetterRequest{Position: letters.GetDeadLetters()[0].GetPosition()}); status.Code(err) != codes.NotFound {
 		t.Errorf("a dead letter of the deleted workspace: %v", err)
 	}
-	w.Router.Workspaces().Purge(w.ctx) // the gateway does this once a minute
+	w.Router.Workspaces().Purge(w.ctx) // the deletion has started this in the background
 	if _, err := w.op.GetTask(w.ctx, task); status.Code(err) != codes.NotFound {
 		t.Errorf("a task of the deleted workspace: %v", err)
 	}

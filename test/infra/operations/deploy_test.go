@@ -71,11 +71,11 @@ func TestChartStartsAGateway(t *testing.T) {
 	objects := map[string]object{}
 	for d := yaml.NewDecoder(strings.NewReader(rendered)); ; {
 		var o object
-		if err := d.Decode(&o); errors.Is(err, io.EOF) {
+		err := d.Decode(&o)
+		if errors.Is(err, io.EOF) {
 			break
-		} else {
-			check(t, err)
 		}
+		check(t, err)
 		objects[o.Kind] = o
 	}
 	write(t, filepath.Join(s.dir, "etc/aether/gateway.yaml"), objects["ConfigMap"].Data["gateway.yaml"])
