@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"math"
+	"sync"
 	"time"
 
 	"github.com/google/uuid"
@@ -66,18 +67,30 @@ func (x *Inspector) FindStored(ctx context.Context, id string, since time.Time) 
 		}
 		since, until = at.Add(-idSlack), at.Add(2*idSlack).UnixMilli()
 	}
-	complete = true
-	for _, p := range x.o.Partitions {
-		all, err := p.Log.ScanSince(ctx, since, func(v *envelope.View, position int64) bool {
-			list = x.appendMatch(list, id, p, v, position)
-			return len(list) < maxFound && (until == 0 || v.TimestampMS <= until)
+	scans := make([]struct {
+		list     []Found
+		complete bool
+		err      error
+	}, len(x.o.Partitions))
+	var all sync.WaitGroup
+	for i, p := range x.o.Partitions { // the log limits how many scans run at once
+		s := &scans[i]
+		all.Go(func() {
+			s.complete, s.err = p.Log.ScanSince(ctx, since, func(v *envelope.View, position int64) bool {
+				s.list = x.appendMatch(s.list, id, p, v, position)
+				return len(s.list) < maxFound && (until == 0 || v.TimestampMS <= until)
+			})
 		})
-		if err != nil && !errors.Is(err, history.ErrIdle) {
-			return list, false, err
-		}
-		complete = complete && all
 	}
-	return list, complete, nil
+	all.Wait()
+	complete = true
+	for _, s := range scans {
+		if s.err != nil && !errors.Is(s.err, history.ErrIdle) {
+			return nil, false, s.err
+		}
+		list, complete = append(list, s.list...), complete && s.complete
+	}
+	return list[:min(len(list), maxFound)], complete, nil
 }
 
 func (x *Inspector) appendMatch(list []Found, id string, p *Partition, v *envelope.View, position int64) []Found {
