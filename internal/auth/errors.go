@@ -3,7 +3,10 @@ package auth
 import (
 	"errors"
 
+	"google.golang.org/genproto/googleapis/rpc/errdetails"
 	"google.golang.org/grpc/codes"
+	"google.golang.org/grpc/status"
+	"google.golang.org/protobuf/types/known/durationpb"
 )
 
 // refusal is a kind of error: what the sentinels are.
@@ -79,4 +82,16 @@ func Code(err error) codes.Code {
 		return r.code
 	}
 	return codes.Internal
+}
+
+// Status is an error of this package as a gRPC status. That of ErrKeyPending says
+// when to retry, because a client's own backoff could overshoot by seconds.
+func Status(err error) *status.Status {
+	st := status.New(Code(err), err.Error())
+	if errors.Is(err, ErrKeyPending) {
+		if with, err := st.WithDetails(&errdetails.RetryInfo{RetryDelay: durationpb.New(unknownEvery)}); err == nil {
+			return with
+		}
+	}
+	return st
 }

@@ -21,7 +21,7 @@ const (
 
 	// unknownEvery is how often an unknown kid may cause a fetch, and so how long a
 	// token under a new key may have to wait.
-	unknownEvery = 3 * time.Second
+	unknownEvery = 2 * time.Second
 	longestPause = 30 * time.Second // between failed fetches
 	fetchTimeout = 5 * time.Second  // of the whole answer
 	maxJWKS      = 256 << 10        // bytes of it, decompressed
@@ -124,7 +124,7 @@ func setDefault[T any](field *T, value T, unset bool) {
 
 // Lookup implements KeySource. For a kid that it does not know, or without any
 // keys, it fetches them, or waits for a fetch in flight. It starts at most one
-// fetch in three seconds. A kid is finally unknown only after a successful fetch
+// fetch in two seconds. A kid is finally unknown only after a successful fetch
 // of its own; otherwise the error also wraps ErrKeyPending.
 func (j *JWKS) Lookup(ctx context.Context, kid string, named bool) ([]Key, error) {
 	if keys, err := j.known(ctx, kid, named); err == nil {

@@ -25,6 +25,7 @@ import (
 	"testing"
 	"time"
 
+	"google.golang.org/genproto/googleapis/rpc/errdetails"
 	"google.golang.org/grpc/codes"
 )
 
@@ -246,9 +247,11 @@ func TestJWKSNewKeyAfterAStaleKid(t *testing.T) {
 	if got := code("new", fresh); got != codes.Unavailable {
 		t.Errorf("a new kid before the next fetch: %s", got)
 	}
-	p.pass(5 * time.Second)
-	if got := code("new", fresh); got != codes.OK {
-		t.Errorf("a new kid after 5 s: %s", got)
+	_, err := p.v.Verify(context.Background(), p.token(t, "new", fresh))
+	delay := Status(err).Details()[0].(*errdetails.RetryInfo).GetRetryDelay().AsDuration()
+	p.pass(delay)
+	if got := code("new", fresh); got != codes.OK || delay > 5*time.Second {
+		t.Errorf("a new kid after the advised %s: %s", delay, got)
 	}
 	p.pass(5 * time.Second)
 	p.says(func(w http.ResponseWriter, _ *http.Request) { w.WriteHeader(http.StatusBadGateway) })

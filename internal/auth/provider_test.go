@@ -169,8 +169,12 @@ func TestProviderOptionsAreChecked(t *testing.T) {
 	_, err := NewProvider(ProviderOptions{
 		Keys: JWKSOptions{Issuer: "login.example.com"}, Kinds: []string{"admin", KindAgent}, UserNamespace: "a:b", Workspaces: []string{"*"}, Require: Conditions{"tid": nil},
 		Rules: []Rule{
-			{Workspaces: []string{"w"}}, {When: when, Kind: KindOperator}, {When: when, Impl: "i"}, {When: when, Workspaces: []string{"*"}},
-			{When: when, Kind: KindAgent, Workspaces: []string{"*"}}, {When: when, Kind: KindAgent},
+			{Workspaces: []string{"w"}},
+			{When: when, Kind: KindOperator},
+			{When: when, Impl: "i"},
+			{When: when, Workspaces: []string{"*"}},
+			{When: when, Kind: KindAgent, Workspaces: []string{"*"}},
+			{When: when, Kind: KindAgent},
 		},
 	})
 	var got []string

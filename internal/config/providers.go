@@ -68,8 +68,15 @@ type option struct {
 
 func (p *Provider) options() []option {
 	return []option{
-		{"issuer", &p.Issuer}, {"audiences", &p.Audiences}, {"jwks_url", &p.JWKSURL}, {"ca_file", &p.CAFile}, {"token_file", &p.TokenFile},
-		{"kinds", &p.Kinds}, {"workspace_prefix", &p.WorkspacePrefix}, {"workspaces", &p.Workspaces}, {"require", &p.Require},
+		{"issuer", &p.Issuer},
+		{"audiences", &p.Audiences},
+		{"jwks_url", &p.JWKSURL},
+		{"ca_file", &p.CAFile},
+		{"token_file", &p.TokenFile},
+		{"kinds", &p.Kinds},
+		{"workspace_prefix", &p.WorkspacePrefix},
+		{"workspaces", &p.Workspaces},
+		{"require", &p.Require},
 	}
 }
 

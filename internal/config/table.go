@@ -155,7 +155,7 @@ var table = []Key{
 	},
 	{
 		Name: "auth.jwks_refresh", Type: TypeDuration, Default: "5m", Min: seconds(1), Max: int64(day),
-		Doc:   "The refresh interval of the key sets of `auth.providers` and `auth.jwks_url`, and so the longest time that a withdrawn key stays valid. An unknown `kid` triggers an immediate refresh, at most every 3 s.",
+		Doc:   "The refresh interval of the key sets of `auth.providers` and `auth.jwks_url`, and so the longest time that a withdrawn key stays valid. An unknown `kid` triggers an immediate refresh, at most every 2 s.",
 		field: func(c *Config) any { return &c.Auth.JWKSRefresh },
 	},
 	{

@@ -66,7 +66,7 @@ func (m *Manager) refusal(t auth.Transport, err error) error {
 	switch code {
 	case codes.Unauthenticated, codes.PermissionDenied:
 	default: // nothing was tried out
-		return status.Error(code, err.Error())
+		return auth.Status(err).Err()
 	}
 	m.entry.giveBack()
 	wait, begins := m.o.Failures.Failed(t.Peer)
