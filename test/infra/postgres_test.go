@@ -85,6 +85,20 @@ func pgbouncer(t *testing.T, db *testservices.Database, settings string) string 
 	return strings.Replace(urlAt(db, loopback(port)), "postgres@", "postgres:right@", 1)
 }
 
+// fillPool makes a pooler open n connections to its server, and leaves them idle.
+func fillPool(t *testing.T, url string, n int) {
+	t.Helper()
+	conn, err := pgx.Connect(bounded(t), url)
+	must(t, err)
+	defer conn.Close(t.Context())
+	tx, err := conn.Begin(bounded(t))
+	must(t, err)
+	if n > 1 {
+		fillPool(t, url, n-1)
+	}
+	must(t, tx.Commit(bounded(t)))
+}
+
 // wantPromptRevocation revokes an API key at one gateway while its client is at another.
 func wantPromptRevocation(t *testing.T, d *deployment, at, other *gateway) {
 	t.Helper()
@@ -137,8 +151,10 @@ func TestPgBouncerInTransactionMode(t *testing.T) {
 	begin(t)
 	db := testservices.Postgres(t)
 	// Without a direct URL, every way to start fails.
-	for _, settings := range []string{"server_round_robin = 1\nmin_pool_size = 4", "default_pool_size = 1"} {
-		pooled := deploy(t, "AETHER_POSTGRES_URL="+pgbouncer(t, db, "pool_mode = transaction\n"+settings))
+	for _, pool := range []struct{ size, roundRobin int }{{1, 0}, {2, 0}, {2, 1}, {3, 1}} {
+		url := pgbouncer(t, db, fmt.Sprintf("pool_mode = transaction\ndefault_pool_size = %d\nserver_round_robin = %d", pool.size, pool.roundRobin))
+		fillPool(t, url, pool.size)
+		pooled := deploy(t, "AETHER_POSTGRES_URL="+url)
 		pooled.with("AETHER_POSTGRES_MIGRATE=false").wantRefusal("transaction mode", "postgres.direct_url")
 		wantText(t, "the error of migrate", pooled.run(1, "migrate", "up"), "postgres.direct_url")
 	}

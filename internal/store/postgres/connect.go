@@ -138,16 +138,16 @@ func (t *target) requireSession(ctx context.Context, conn *pgx.Conn) error {
 	}
 	defer other.Close(ctx)
 	for range poolerRounds {
-		theirs, err := serverProcess(ctx, other)
-		if err != nil {
-			return err
-		}
-		now, err := serverProcess(ctx, conn)
-		if err != nil {
-			return err
-		}
-		if theirs == own || now != own {
-			return ErrTransactionPooler
+		// A pooler that reuses its last connection gives it to the other client. One that rotates
+		// its connections gives two different ones in a row.
+		for _, asked := range []*pgx.Conn{other, conn, conn} {
+			pid, err := serverProcess(ctx, asked)
+			if err != nil {
+				return err
+			}
+			if (pid == own) != (asked == conn) {
+				return ErrTransactionPooler
+			}
 		}
 	}
 	return nil
