@@ -107,7 +107,7 @@ export function leave(as) {
   return ask('leave', { as });
 }
 
-/** Sends as somebody; options: subject, metadata, times. Returns the (last) id when it is stored. */
+/** Sends as a principal; options: subject, metadata, times. Returns the (last) id when it is stored. */
 export function say(as, to, text, options = {}) {
   return ask('say', { as, to, text, ...options });
 }
