@@ -27,8 +27,9 @@ func parseClaimSet(payload []byte) (claimSet, error) {
 
 // find returns a claim, or nil. Dots in the name lead into objects. A claim's own
 // name may contain dots, as in kubernetes.io.namespace; the longest name wins.
+// The empty name stands for a claim that is not configured.
 func (s claimSet) find(name string) any {
-	if v, ok := s[name]; ok {
+	if v, ok := s[name]; ok && name != "" {
 		return v
 	}
 	for i := strings.LastIndexByte(name, '.'); i > 0; i = strings.LastIndexByte(name[:i], '.') {

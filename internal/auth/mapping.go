@@ -40,7 +40,7 @@ func (p *Provider) Map(payload []byte) (m Mapping, err error) {
 	all := p.applyRules(set, &m)
 	if c.Kind == "" {
 		// Another product's claim of the same name does not make a token invalid.
-		if c.Kind = set.value(p.o.Claims.Kind); p.o.Claims.Kind == "" || !slices.Contains(Kinds(), c.Kind) {
+		if c.Kind = set.value(p.o.Claims.Kind); !slices.Contains(Kinds(), c.Kind) {
 			c.Kind = KindUser
 		}
 	}

@@ -31,9 +31,10 @@ type ProviderOptions struct {
 	Rules   []Rule
 }
 
-// ClaimNames names the claims that hold the parts of an identity. User defaults
-// to sub, and each of the others to its own name in lower case. Kind has no
-// default if a rule sets a kind, so that a token cannot bypass the rules.
+// ClaimNames names the claims that hold the parts of an identity. Workspaces and
+// Roles have no default, because users may control a claim that the operator has
+// not chosen. User defaults to sub, and each of the others to its own name in lower
+// case. Kind has no default if a rule sets a kind, so that a token cannot bypass the rules.
 type ClaimNames struct {
 	User, Workspaces, Roles, Kind, Impl, Spec string
 }
@@ -60,8 +61,7 @@ func NewProvider(o ProviderOptions) (*Provider, error) {
 		o.Kinds = []string{KindUser}
 	}
 	n := &o.Claims
-	n.User, n.Workspaces, n.Roles = cmp.Or(n.User, "sub"), cmp.Or(n.Workspaces, "workspaces"), cmp.Or(n.Roles, "roles")
-	n.Impl, n.Spec = cmp.Or(n.Impl, "impl"), cmp.Or(n.Spec, "spec")
+	n.User, n.Impl, n.Spec = cmp.Or(n.User, "sub"), cmp.Or(n.Impl, "impl"), cmp.Or(n.Spec, "spec")
 	if !slices.ContainsFunc(o.Rules, func(r Rule) bool { return r.Kind != "" }) {
 		n.Kind = cmp.Or(n.Kind, "kind")
 	}
@@ -89,6 +89,9 @@ func NewProvider(o ProviderOptions) (*Provider, error) {
 		add("user_namespace", fmt.Errorf("must have at most %d bytes, without white space or any of %% : * # >", maxNamespace))
 	}
 	add("workspaces", checkWorkspaces(o.Workspaces))
+	if o.WorkspacePrefix != "" && n.Workspaces == "" {
+		add("workspace_prefix", errors.New("needs claims.workspaces, which names the claim with the workspaces"))
+	}
 	add("require", o.Require.check())
 	for i := range o.Rules {
 		add(fmt.Sprintf("rule %d", i+1), o.Rules[i].check(o.Kinds))

@@ -125,7 +125,7 @@ var ruled = ProviderOptions{
 
 func TestMapping(t *testing.T) {
 	t.Parallel()
-	groups := ProviderOptions{Claims: ClaimNames{Workspaces: "groups"}}
+	groups := ProviderOptions{Claims: ClaimNames{Workspaces: "groups", Roles: "roles"}}
 	email := ProviderOptions{Claims: ClaimNames{User: "email"}}
 	for name, tt := range map[string]struct {
 		o       ProviderOptions
@@ -135,6 +135,7 @@ func TestMapping(t *testing.T) {
 	}{
 		"a string for a list":       {o: groups, payload: `"groups": "a", "roles": "r"`, want: "user jo a r"},
 		"groups that are no names":  {o: groups, payload: `"groups": ["Domain Users", "*", "", "a::b", "receiver0", null, {}, "b", 7, "b"]`, want: "user jo 7,b "},
+		"claims that are not named": {o: ProviderOptions{Workspaces: []string{"demo"}}, payload: `"workspaces": ["secret"], "roles": "r", "": "secret"`, want: "user jo demo "},
 		"only a star":               {o: groups, payload: `"groups": "*"`, want: "user jo  "},
 		"a foreign kind claim":      {payload: `"kind": "account#v2", "user": {"a": 1}, "impl": "a b", "roles": null`, want: "user jo  "},
 		"a numeric name":            {payload: `"sub": 12345678901234567890123`, want: "user 12345678901234567890123  "},
@@ -147,7 +148,7 @@ func TestMapping(t *testing.T) {
 		"an unverified address":     {o: email, payload: `"email": "a@b", "email_verified": false`, err: ErrRequirement},
 		"a verified address":        {o: email, payload: `"email": "a@b", "email_verified": true`, want: "user a@b  "},
 		"a missing requirement":     {o: ProviderOptions{Require: Conditions{"tid": {"*"}}}, payload: `"x": 1`, err: ErrRequirement},
-		"an allowed kind claim":     {o: ProviderOptions{Kinds: []string{KindAgent}}, payload: `"kind": "agent", "impl": "i", "spec": "*", "workspaces": "w"`, want: "agent i w "},
+		"an allowed kind claim":     {o: ProviderOptions{Kinds: []string{KindAgent}, Claims: groups.Claims}, payload: `"kind": "agent", "impl": "i", "spec": "*", "groups": "w"`, want: "agent i w "},
 		"no kind and no users":      {o: ProviderOptions{Kinds: []string{KindOperator}}, payload: `"": "operator"`, err: ErrKind},
 		"a kind claim beside rules": {o: ruled, payload: `"kind": "operator", "": "operator"`, want: "user jo all "},
 		"half a condition":          {o: ruled, payload: `"groups": ["admins", "team-a"], "scope": "openid administer"`, want: "user jo all,teams member"},
@@ -168,6 +169,7 @@ func TestProviderOptionsAreChecked(t *testing.T) {
 	when := Conditions{"groups": {"g"}}
 	_, err := NewProvider(ProviderOptions{
 		Keys: JWKSOptions{Issuer: "login.example.com"}, Kinds: []string{"admin", KindAgent}, UserNamespace: "a:b", Workspaces: []string{"*"}, Require: Conditions{"tid": nil},
+		WorkspacePrefix: "/aether/",
 		Rules: []Rule{
 			{Workspaces: []string{"w"}},
 			{When: when, Kind: KindOperator},
@@ -182,7 +184,7 @@ func TestProviderOptionsAreChecked(t *testing.T) {
 		option, _, _ := strings.Cut(line, ":")
 		got = append(got, option)
 	}
-	want := []string{"issuer", "audiences", "kinds", "user_namespace", "workspaces", "require", "rule 1", "rule 2", "rule 3", "rule 4", "rule 5"}
+	want := []string{"issuer", "audiences", "kinds", "user_namespace", "workspaces", "workspace_prefix", "require", "rule 1", "rule 2", "rule 3", "rule 4", "rule 5"}
 	if diff := cmp.Diff(want, got); diff != "" {
 		t.Errorf("%s\n%v", diff, err)
 	}
