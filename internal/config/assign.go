@@ -10,6 +10,7 @@ import (
 	"time"
 	"unicode"
 
+	"github.com/aether-gateway/gateway/internal/input"
 	"github.com/aether-gateway/gateway/internal/topology"
 )
 
@@ -205,7 +206,7 @@ func scalar(raw any) (string, error) {
 	return "", errors.New("takes a scalar value")
 }
 
-// list is a YAML list, or text with commas.
+// list is a YAML list, or text with commas whose items may have quotes.
 func list(raw any) ([]string, error) {
 	if text, ok := raw.(string); ok && strings.HasPrefix(text, "[") {
 		if flow, err := flowValue(text); err == nil {
@@ -230,7 +231,11 @@ func list(raw any) ([]string, error) {
 		if text == "" {
 			return nil, nil
 		}
-		items = strings.Split(text, ",")
+		if items = strings.Split(text, ","); len(items) > 1 { // [resolve] removes the quotes of a single item
+			for i := range items {
+				items[i] = input.Unquote(items[i])
+			}
+		}
 	}
 	for i := range items {
 		if items[i] = strings.TrimSpace(items[i]); items[i] == "" {

@@ -60,8 +60,10 @@ func Load(o Options) (*Config, error) {
 			for _, text := range l[key].warnings {
 				r.warnings = append(r.warnings, Problem{Key: key, Source: l[key].source, Text: text})
 			}
+			if l[key].value != nil {
+				r.settings[key] = l[key]
+			}
 		}
-		maps.Copy(r.settings, l)
 	}
 	c, problems := r.build(func(string) bool { return false })
 	if len(problems) == 0 {
@@ -128,7 +130,7 @@ func oneLine(err error) string { return strings.ReplaceAll(err.Error(), "\n", ";
 type layer map[string]sourced
 
 type sourced struct {
-	value  any
+	value  any // nil if the source only has warnings
 	source Source
 	line   int // in a file
 	// warnings are faults of the source that do not prevent a start.

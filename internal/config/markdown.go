@@ -41,9 +41,9 @@ var reading = strings.ReplaceAll(`
 | a secret, password or token file | White space around the value is not part of it. A binary secret is taken byte for byte, without one final newline. |
 | an unquoted YAML value | Text stays as written: ´007´ is ´007´. A number with a leading zero is decimal: ´010´ is 10. |
 | a boolean | ´true´, ´yes´, ´on´, ´1´, or ´false´, ´no´, ´off´, ´0´ |
-| an environment value | White space and one pair of quotes around it are removed. |
-| ´${NAME}´, ´${NAME:-default}´; outside lists of entries also a leading ´$NAME/´ | The environment variable. ´${HOSTNAME}´ defaults to the machine's name. Write ´$${´ for a literal ´${´. |
-| a path that begins with ´~´ | The home directory. |
+| an environment value | White space and one pair of quotes around it, or around each item of a list, are removed. |
+| ´${NAME}´, ´${NAME:-default}´; outside lists of entries also a leading ´$NAME/´ | The environment variable. ´${HOSTNAME}´ defaults to the machine's name. Write ´$${´ for a literal ´${´. Inside ´{ }´ or ´[ ]´, YAML needs quotes around the value. |
+| a path that begins with ´~´ | The home directory. YAML reads a bare ´~´ as no value, so write ´"~"´; for ´data_dir´, the gateway warns and keeps the default. |
 
 A key that the file sets twice, dotted and nested, takes its first value. A reference to an unset variable stays as written. In both cases the gateway
 warns, and ´gateway config check´ fails. An unset variable in a path is an error.

@@ -168,3 +168,38 @@ func TestDeepNestingFailsAtOnce(t *testing.T) {
 		t.Errorf("allocated %d bytes", used)
 	}
 }
+
+func TestABareReferenceInBracesIsNamed(t *testing.T) {
+	t.Parallel()
+	for file, want := range map[string]string{
+		"retry: {max_attempts: ${N5}}":                                              "line 1 has a ${...} reference",
+		"instance_id: ${A}\nhttp.cors.origins: [\n  '${A}',\n  ${A:-x},\n  ${A}]\n": "line 4 has a ${...} reference",
+		"instance_id: ${A}\nretry: {max_attempts: 5":                                "did not find expected",
+	} {
+		if _, err := Load(Options{Mode: Dev, File: writeFile(t, file)}); err == nil || !strings.Contains(err.Error(), want) {
+			t.Errorf("%q: %v, want %q", file, err, want)
+		}
+	}
+	if c := loadDev(t, `rate: {messages: "${N5}"}`, "N5=5"); c.Rate.Messages != 5 {
+		t.Errorf("in quotes: %d", c.Rate.Messages)
+	}
+}
+
+func TestListItemsInQuotes(t *testing.T) {
+	t.Parallel()
+	c := loadDev(t, "", `AETHER_HTTP_CORS_ORIGINS="https://a.example", 'https://b.example'`)
+	if got := c.text(byName["http.cors.origins"]); !strings.Contains(got, "https://a.example") || !strings.Contains(got, "https://b.example") {
+		t.Errorf("the origins are %s", got)
+	}
+}
+
+func TestABareTildeKeepsTheDataDirectory(t *testing.T) {
+	t.Parallel()
+	c := loadDev(t, "data_dir: ~", "HOME=/home/jo")
+	if w := c.Warnings(); c.DataDir != ".aether" || c.IsSet("data_dir") || len(w) != 1 || !strings.Contains(w[0].Text, `write "~" in quotes`) {
+		t.Errorf("%q, with the warnings %v", c.DataDir, w)
+	}
+	if c = loadDev(t, `data_dir: "~"`, "HOME=/home/jo"); c.DataDir != "/home/jo" || len(c.Warnings()) > 0 {
+		t.Errorf("in quotes: %q, with the warnings %v", c.DataDir, c.Warnings())
+	}
+}

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"io"
 	"regexp"
+	"sort"
 	"strconv"
 	"strings"
 	"unicode/utf8"
@@ -24,6 +25,7 @@ var (
 	errTooDeep  = fmt.Errorf("is nested more than %d levels deep, which is the limit", maxDepth)
 	errTooMany  = fmt.Errorf("has more than %d values after its aliases are expanded", maxNodes)
 	leadingZero = regexp.MustCompile(`^[+-]?0[0-9_]+$`)
+	braced      = regexp.MustCompile(`\$\{\w+(:-[^}\n]*)?\}`)
 	errorLine   = regexp.MustCompile(`^yaml: line (\d+):`)
 )
 
@@ -97,6 +99,9 @@ func syntaxError(err error, text string) error {
 	if strings.Contains(err.Error(), "exceeded max depth") {
 		return errTooDeep
 	}
+	if n := bareReference(text); n > 0 {
+		return fmt.Errorf(`is not valid YAML: line %d has a ${...} reference inside { } or [ ]; put that value in quotes, as in "${NAME}"`, n)
+	}
 	from := 1 // the parser does not name the first line
 	if m := errorLine.FindStringSubmatch(err.Error()); m != nil {
 		from, _ = strconv.Atoi(m[1])
@@ -120,6 +125,27 @@ func syntaxError(err error, text string) error {
 		reason = strings.TrimSpace(reason) + " (value not shown)"
 	}
 	return errors.New("is not valid YAML: " + reason)
+}
+
+// bareReference returns the first line on which the braces of a reference to a
+// variable make a text invalid, or 0 if they are not the cause.
+func bareReference(text string) int {
+	references := braced.FindAllStringIndex(text, -1)
+	failsWith := func(kept int) bool { // the later references become plain text
+		at := len(text)
+		if kept < len(references) {
+			at = references[kept][0]
+		}
+		return yamlv3.Unmarshal([]byte(text[:at]+braced.ReplaceAllString(text[at:], "x")), new(yamlv3.Node)) != nil
+	}
+	if len(references) == 0 || failsWith(0) {
+		return 0
+	}
+	i := sort.Search(len(references), func(i int) bool { return failsWith(i + 1) })
+	if i == len(references) {
+		return 0
+	}
+	return 1 + strings.Count(text[:references[i][0]], "\n")
 }
 
 // checker bounds a document and finds its repeated keys.
