@@ -109,11 +109,11 @@ func partialTime(ctx context.Context, wait time.Duration) (context.Context, cont
 func (s *Service) ReplayDeadLetter(ctx context.Context, r *adminv1.ReplayDeadLetterRequest) (*adminv1.ReplayDeadLetterResponse, error) {
 	within, cancel := partialTime(ctx, deadTimeout)
 	defer cancel()
-	id, err := s.o.DeadLetters.Replay(within, r.GetPosition())
+	id, original, err := s.o.DeadLetters.Replay(within, r.GetPosition())
 	if err != nil {
 		err = s.deadError("replay the dead letter", err)
 	}
-	s.acted(ctx, audit.Operate, "dead-letters replay", strconv.FormatUint(r.GetPosition(), 10), err)
+	s.actedOn(ctx, audit.Operate, "dead-letters replay", strconv.FormatUint(r.GetPosition(), 10), "replayed "+original+" as "+id, err)
 	if err != nil {
 		return nil, err
 	}

@@ -27,28 +27,29 @@ type Republisher func(ctx context.Context, p *acl.Principal, to address.Address,
 //
 // Replay fails with [ErrReplayed], [ErrNotFound], or a [wireerr.Error] if the message was denied or
 // not stored. After any other error, the message may be both sent and still listed.
-func (l *Log) Replay(ctx context.Context, position uint64) (messageID string, err error) {
+// It returns the ids of the replay and of the dead-lettered message.
+func (l *Log) Replay(ctx context.Context, position uint64) (messageID, originalID string, err error) {
 	end, done, err := l.begin(ctx, 0)
 	if err != nil {
-		return "", err
+		return "", "", err
 	}
 	defer done()
 	r, err := l.get(ctx, position, end)
 	if err != nil {
-		return "", err
+		return "", "", err
 	}
 	id := fmt.Sprintf("replay-%d-%s", position, strconv.FormatInt(r.At.UnixMilli(), 36))
 	duplicate, err := l.resend(ctx, r.Message, id)
 	if err != nil {
-		return "", err
+		return "", "", err
 	}
 	if err := l.remove(ctx, span{first: position, last: position, replayed: true}); err != nil {
-		return "", err
+		return "", "", err
 	}
 	if duplicate {
-		return "", ErrReplayed // concurrently, on another gateway
+		return "", "", ErrReplayed // concurrently, on another gateway
 	}
-	return id, nil
+	return id, r.Message.GetMessageId(), nil
 }
 
 // resend republishes a message under a new id. It keeps the subject of a grant without checking

@@ -1,6 +1,7 @@
 package gateway_test
 
 import (
+	"slices"
 	"strings"
 	"testing"
 
@@ -85,6 +86,17 @@ func TestDeadLettersOnTwoGateways(t *testing.T) {
 		t.Errorf("replayed twice: %v", err)
 	}
 	list(opA, 3)
+	// The status of the original leads to the replay.
+	found, err = opB.FindMessage(ctx, &adminv1.FindMessageRequest{MessageId: "m1"})
+	if err != nil || len(found.GetMessages()) != 1 || !strings.Contains(found.GetMessages()[0].GetReason(), "a replay gets a new message id") {
+		t.Errorf("the status after the replay: %v, %v", found, err)
+	}
+	eventually(t, "the audit log has both ids", func() bool {
+		page, err := opB.ListAudit(ctx, &adminv1.ListAuditRequest{Kind: "operator"})
+		return err == nil && slices.ContainsFunc(page.GetRecords(), func(r *adminv1.AuditRecord) bool {
+			return r.GetDetail() == "replayed m1 as "+sent.GetMessageId()
+		})
+	})
 
 	// A rule of today counts, and so does where its sender is now.
 	rule, err := opA.AddRule(ctx, &adminv1.AddRuleRequest{Rule: &adminv1.Rule{

@@ -272,7 +272,8 @@ func (f *Finder) disposition(ctx context.Context, s *Status) {
 	case inspect.Filtered:
 		s.State, s.Reason = inspect.StateStored, "its receiver's filter excluded it: it was not delivered"
 	case inspect.DeadLettered:
-		s.State, s.Reason = inspect.StateRefused, "its last delivery attempt failed: it was dead-lettered"
+		s.State, s.Reason = inspect.StateRefused, "its last delivery attempt failed: it was dead-lettered; "+
+			"a replay gets a new message id, which the audit log records (`gateway audit list --kind operator`)"
 	case inspect.Dropped: // the protocol has no state for it
 		s.Reason = "its receiver nacked it without requeue: it is not redelivered"
 	}

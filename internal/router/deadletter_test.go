@@ -167,10 +167,10 @@ func TestListReplayAndPurgeDeadLetters(t *testing.T) {
 
 	// A replay to an offline address joins its backlog.
 	b.leave()
-	if id, err := w.r.dead.Replay(ctx, all[3].Position); err != nil || id == "" {
+	if id, original, err := w.r.dead.Replay(ctx, all[3].Position); err != nil || id == "" || original != all[3].Message.GetMessageId() {
 		t.Fatal(err)
 	}
-	if _, err := w.r.dead.Replay(ctx, all[3].Position); !errors.Is(err, deadletter.ErrReplayed) {
+	if _, _, err := w.r.dead.Replay(ctx, all[3].Position); !errors.Is(err, deadletter.ErrReplayed) {
 		t.Errorf("replayed twice: %v", err)
 	}
 	b = w.agent("b", client(0))
@@ -189,7 +189,7 @@ func TestListReplayAndPurgeDeadLetters(t *testing.T) {
 	for position, want := range map[uint64]error{
 		all[2].Position: deadletter.ErrNotFound, all[3].Position: deadletter.ErrReplayed, all[6].Position + 1: deadletter.ErrNotFound, 1 << 50: deadletter.ErrNotFound,
 	} {
-		if _, err := w.r.dead.Replay(ctx, position); !errors.Is(err, want) {
+		if _, _, err := w.r.dead.Replay(ctx, position); !errors.Is(err, want) {
 			t.Errorf("replay of %d: %v, want %v", position, err, want)
 		}
 	}
@@ -209,7 +209,7 @@ func TestListReplayAndPurgeDeadLetters(t *testing.T) {
 	if len(again) != 1 || again[0].Message.GetMetadata()[envelope.ReplayOf] != all[3].Message.GetMessageId() {
 		t.Fatalf("replayed and refused: %v", again)
 	}
-	if _, err := w.r.dead.Replay(ctx, again[0].Position); err != nil {
+	if _, _, err := w.r.dead.Replay(ctx, again[0].Position); err != nil {
 		t.Error(err)
 	}
 	if again := b.message(); !bytes.Equal(again.GetPayload(), m.GetPayload()) || again.GetMetadata()[envelope.ReplayOf] != all[3].Message.GetMessageId() {
@@ -259,7 +259,7 @@ func TestReplayOnTwoGateways(t *testing.T) {
 	var both sync.WaitGroup
 	errs := make([]error, 2)
 	for i, r := range []*Router{w.r, other.r} {
-		both.Go(func() { _, errs[i] = r.dead.Replay(ctx, list[0].Position) })
+		both.Go(func() { _, _, errs[i] = r.dead.Replay(ctx, list[0].Position) })
 	}
 	both.Wait()
 	for _, err := range errs {
