@@ -23,10 +23,11 @@ import (
 
 // adminFlags select the gateway and the operator's credential.
 type adminFlags struct {
-	Addr    string `placeholder:"HOST:PORT" help:"gRPC address of any gateway in the deployment, or a comma-separated list to try in order (default: AETHER_ADDR, AETHER_GRPC_ADDR, the data directory's gateway, 127.0.0.1:50051)."`
-	Token   string `placeholder:"JWT" help:"An operator token (default: AETHER_TOKEN, else the token in the data directory)."`
-	DataDir string `placeholder:"DIR" help:"The data directory of gateway dev (default: .aether)."`
-	Timeout string `placeholder:"DURATION" help:"How long to wait for the gateway (default: 5s)."`
+	Addr      string `placeholder:"HOST:PORT" help:"gRPC address of any gateway in the deployment, or a comma-separated list to try in order (default: AETHER_ADDR, AETHER_GRPC_ADDR, the data directory's gateway, 127.0.0.1:50051)."`
+	Token     string `placeholder:"JWT" help:"An operator token (default: AETHER_TOKEN, else the token in the data directory)."`
+	TokenFile string `placeholder:"FILE" help:"Read the credential from this file, which keeps it out of the process list."`
+	DataDir   string `placeholder:"DIR" help:"The data directory of gateway dev (default: .aether)."`
+	Timeout   string `placeholder:"DURATION" help:"How long to wait for the gateway (default: 5s)."`
 	tlsFlags
 }
 
@@ -98,17 +99,16 @@ func waitFor(ctx context.Context, d time.Duration) bool {
 
 // credential returns the operator's token, or "" if a certificate replaces it.
 func (f *adminFlags) credential(p *program, t *target, certificate bool) (string, error) {
-	var token string
-	switch env := p.getenv("AETHER_TOKEN"); {
-	case f.Token != "":
-		token, t.token = f.Token, "--token"
-	case env != "":
-		token, t.token = env, "AETHER_TOKEN"
+	token, from, err := p.givenToken(f.Token, f.TokenFile)
+	switch {
+	case err != nil:
+		return "", err
+	case from != "":
+		t.token = from
 	case certificate:
 		t.token = certificateFlag
 	default:
 		dir := (&keyFlags{DataDir: f.DataDir}).dataDir(p)
-		var err error
 		if token, err = readToken(filepath.Join(dir, devOperatorFile)); err != nil {
 			return "", fmt.Errorf("no operator credential: pass --token, set AETHER_TOKEN, or point --data-dir at the data directory of gateway dev; `%s token "+
 				"create --kind operator` creates one with the gateway's key", t.name)

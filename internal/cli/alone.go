@@ -69,13 +69,21 @@ func settlePlacement(ctx context.Context, cfg *config.Config, log *slog.Logger, 
 	if stored == own {
 		return nil
 	}
-	if old := cfg.Former("streams.partitions", "streams.placement"); old != nil && placement(old).Fingerprint() == stored {
+	if old := formerPlacement(cfg, stored); old != nil {
 		log.Warn("configuration: the stored messages have the placement that earlier releases read, which stays in use: " + describe(stored) +
 			"; write streams.partitions and streams.placement with those values")
 		cfg.Streams.Partitions, cfg.Streams.Placement = old.Streams.Partitions, old.Streams.Placement
 		return nil
 	}
 	return errPlacement(stored, own)
+}
+
+// formerPlacement returns the former reading of the configuration if that has the stored placement, or nil.
+func formerPlacement(cfg *config.Config, stored string) *config.Config {
+	if old := cfg.Former("streams.partitions", "streams.placement"); old != nil && placement(old).Fingerprint() == stored {
+		return old
+	}
+	return nil
 }
 
 func errPlacement(stored, own string) error {

@@ -112,7 +112,7 @@ func openServices(ctx context.Context, cfg *config.Config, log *slog.Logger, w *
 	var positions *postgres.Store
 	err = w.until(ctx, onPostgres, func() (err error) {
 		if positions == nil {
-			if positions, err = openDatabase(ctx, cfg); err != nil {
+			if positions, err = openDatabase(ctx, cfg, b.boot.String()); err != nil {
 				return err
 			}
 			b.store = positions
@@ -164,12 +164,15 @@ func openServices(ctx context.Context, cfg *config.Config, log *slog.Logger, w *
 	return b, nil
 }
 
-// openDatabase opens the database, and migrates it if that is configured.
-func openDatabase(ctx context.Context, cfg *config.Config) (*postgres.Store, error) {
+// openDatabase opens the database, and migrates it if that is configured. process is the
+// gateway's id in Redis.
+func openDatabase(ctx context.Context, cfg *config.Config, process string) (*postgres.Store, error) {
 	if cfg.Postgres.Migrate {
 		if err := postgres.Migrate(ctx, sessionURL(cfg)); err != nil {
 			return nil, err
 		}
 	}
-	return postgres.Open(ctx, cfg.Postgres.URL, postgresOptions(cfg))
+	o := postgresOptions(cfg)
+	o.Process = process
+	return postgres.Open(ctx, cfg.Postgres.URL, o)
 }

@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -24,6 +25,7 @@ type callCmd struct {
 	Conversation string `placeholder:"ID" help:"Add the call to this conversation, whose history the agent can read."`
 	Once         string `placeholder:"KEY" help:"An idempotency key: a repeated command prints the first call's answer."`
 	Attempts     int    `placeholder:"N" help:"The maximum number of attempts (default: that of the agent, usually 1)."`
+	Output       string `default:"text" enum:"text,json" help:"Output format: text (the answer as it arrives), or json (one object at the end)."`
 	clientFlags
 }
 
@@ -84,7 +86,11 @@ func (c *callCmd) Run(p *program) error {
 		return to.explain(err)
 	}
 	fmt.Fprintln(p.stderr, printable(answer.ID))
-	err = printAnswer(ctx, p, answer)
+	if c.Output == "json" {
+		err = printAnswerJSON(ctx, p, answer)
+	} else {
+		err = printAnswer(ctx, p, answer)
+	}
 	e, _ := errors.AsType[*client.Error](err)
 	switch client.CodeOf(err) {
 	case "":
@@ -105,7 +111,7 @@ func (c *callCmd) Run(p *program) error {
 // findWorkspace looks up the workspace of the attached call for a user whose token
 // comes from a data directory, which also has an operator's token for the lookup.
 func (c *callCmd) findWorkspace(p *program) error {
-	if c.Attach == "" || !strings.HasPrefix(c.As, "us::") || len(c.Workspace) > 0 || c.KeyFile != "" || c.Token != "" || p.getenv("AETHER_TOKEN") != "" {
+	if c.Attach == "" || !strings.HasPrefix(c.As, "us::") || len(c.Workspace) > 0 || c.KeyFile != "" || first(c.Token, c.TokenFile, p.getenv("AETHER_TOKEN")) != "" {
 		return nil
 	}
 	admin := adminFlags{Addr: c.Addr, DataDir: c.DataDir, Timeout: c.Timeout, tlsFlags: c.tlsFlags}
@@ -168,6 +174,16 @@ func printAnswer(ctx context.Context, p *program, answer *client.Answer) error {
 		}
 	}
 	return nil
+}
+
+// printAnswerJSON waits for the end of the answer, and prints it also if the call did not complete.
+func printAnswerJSON(ctx context.Context, p *program, answer *client.Answer) error {
+	text, err := answer.Text(ctx)
+	result := map[string]any{"task_id": answer.ID, "status": answer.Status(), "text": text}
+	if err != nil {
+		result["error"] = err.Error()
+	}
+	return cmp.Or(err, writeJSON(p, result))
 }
 
 func isCharDevice(w io.Writer) bool {

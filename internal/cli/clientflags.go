@@ -18,9 +18,10 @@ const defaultAddr = "127.0.0.1:50051"
 
 // clientFlags select the gateway, the identity and the credential.
 type clientFlags struct {
-	Addr  string `placeholder:"HOST:PORT" help:"gRPC address of the gateway, or a comma-separated list to try in order (default: AETHER_ADDR, AETHER_GRPC_ADDR, the data directory's gateway, 127.0.0.1:50051)."`
-	Token string `placeholder:"JWT" help:"The credential (default: AETHER_TOKEN, else a token signed with the data directory's key)."`
-	As    string `placeholder:"ADDRESS" help:"The identity to connect as: ag::w::i::s, tu::w::i::s, tb::w::i (a worker), us::user::window, sv::i::s, br::i::s."`
+	Addr      string `placeholder:"HOST:PORT" help:"gRPC address of the gateway, or a comma-separated list to try in order (default: AETHER_ADDR, AETHER_GRPC_ADDR, the data directory's gateway, 127.0.0.1:50051)."`
+	Token     string `placeholder:"JWT" help:"The credential (default: AETHER_TOKEN, else a token signed with the data directory's key)."`
+	TokenFile string `placeholder:"FILE" help:"Read the credential from this file, which keeps it out of the process list."`
+	As        string `placeholder:"ADDRESS" help:"The identity to connect as: ag::w::i::s, tu::w::i::s, tb::w::i (a worker), us::user::window, sv::i::s, br::i::s."`
 	identityFlags
 	Window  string `placeholder:"WINDOW" help:"For --kind user: the window (default: cli)."`
 	Timeout string `placeholder:"DURATION" help:"How long to wait for the gateway (default: 5s); for send and call, the limit for the whole command (default: 30s more for send, none for call)."`
@@ -47,13 +48,9 @@ func (f *clientFlags) connect(ctx context.Context, p *program, near string, o cl
 	}
 	addrs := strings.Split(t.addr, ",")
 	o.Addr, o.Others = addrs[0], addrs[1:]
-	switch env := p.getenv("AETHER_TOKEN"); {
-	case f.Token != "":
-		o.Token, t.token = f.Token, "--token"
-	case env != "":
-		o.Token, t.token = env, "AETHER_TOKEN"
+	if o.Token, t.token, err = p.givenToken(f.Token, f.TokenFile); err != nil {
+		return nil, nil, err
 	}
-	o.Token = bareToken(o.Token)
 	t.apiKey = strings.HasPrefix(o.Token, auth.APIKeyPrefix)
 	var own bool
 	if o.TLS, own, err = f.transport(p); err != nil {

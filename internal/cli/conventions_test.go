@@ -1,6 +1,8 @@
 package cli
 
 import (
+	"encoding/json"
+	"path/filepath"
 	"regexp"
 	"strings"
 	"testing"
@@ -51,4 +53,48 @@ func TestPeekAndShowPrintWhatWasSent(t *testing.T) {
 	if !regexp.MustCompile(`METADATA +VALUE\ncolour +\\x1b\[31m\nticket +T-7\n`).MatchString(out) {
 		t.Errorf("tasks show printed\n%s", out)
 	}
+}
+
+func TestHelpStatesHiddenDefaults(t *testing.T) {
+	t.Parallel()
+	if help := strings.Join(strings.Fields(succeed(t, nil, "audit", "list", "--help")), " "); !strings.Contains(help, "results (default: 50).") {
+		t.Error(help)
+	}
+}
+
+func TestFormatsTokenFilesAndWrongPorts(t *testing.T) {
+	t.Parallel()
+	dir := t.TempDir()
+	g := launchDev(t, dir)
+	g.stderr.wait(t, "Try these, each in its own terminal")
+	environ := []string{"AETHER_DATA_DIR=" + dir, "AETHER_ADDR=" + g.grpc}
+	token := strings.TrimSpace(succeed(t, environ, "token", "create", "--kind", "user", "--user", "jo", "--workspace", "demo"))
+	utf16 := "\xff\xfe" + strings.Join(strings.Split(token+"\r\n", ""), "\x00") + "\x00"
+	file := write(t, filepath.Join(t.TempDir(), "token.jwt"), utf16)
+	for flag, value := range map[string]string{"--token-file": file, "--token": strings.ReplaceAll(utf16, "\x00", "")} { // a shell drops zero bytes
+		succeed(t, environ, "send", "--to", "ag::demo::echo::1", "--text", "hello", "--timeout", "60s", flag, value)
+	}
+	for _, tt := range []struct {
+		args        []string
+		field, want string
+	}{
+		{[]string{"version"}, "go", "go"},
+		{[]string{"health", "--http-addr", g.http, "--timeout", "60s"}, "text", "ready"},
+		{[]string{"token", "inspect", token}, "verdict", "good"},
+	} {
+		var result map[string]any
+		out := succeed(t, environ, append(tt.args, "-o", "json")...)
+		err := json.Unmarshal([]byte(out), &result)
+		if got, _ := result[tt.field].(string); err != nil || !strings.Contains(got, tt.want) {
+			t.Errorf("%s: %v, want %q in %s: %s", tt.args[0], err, tt.want, tt.field, out)
+		}
+	}
+	if out := succeed(t, environ, "status", "--data-dir", dir, "--timeout", "60s", "-o", "text"); !strings.HasPrefix(out, "WAITING") {
+		t.Errorf("status -o text printed %s", out)
+	}
+	failing(t, exitUsage, "yaml", "status", "-o", "yaml")
+	failing(t, exitUsage, "mutually exclusive", "status", "--token", token, "--token-file", file)
+	failing(t, exitFailed, "kind operator", "status", "--addr", g.grpc, "--token-file", file, "--timeout", "60s")
+	failing(t, exitFailed, "is empty", "status", "--token-file", write(t, file, "\n"))
+	failing(t, exitFailed, "is the gRPC port", "health", "--http-addr", g.grpc, "--timeout", "60s")
 }

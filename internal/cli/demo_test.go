@@ -2,6 +2,7 @@ package cli
 
 import (
 	"context"
+	"encoding/json"
 	"errors"
 	"io"
 	"path/filepath"
@@ -237,6 +238,11 @@ func TestDemoAgentWorks(t *testing.T) {
 	}
 	if out := call("--to", demo.Greeter, "--text", "how are\nyou?"); !strings.Contains(out, "Hello, **bob**! You wrote:\n\n> how are you?\n") {
 		t.Errorf("another call: %q", out)
+	}
+	var result map[string]string
+	out := call("--to", demo.Greeter, "--text", "hi", "-o", "json")
+	if err := json.Unmarshal([]byte(out), &result); err != nil || result["task_id"] == "" || result["status"] != "completed" || !strings.Contains(result["text"], "> hi") {
+		t.Errorf("a call with -o json: %v: %s", err, out)
 	}
 	leave()
 	if err := <-left; err != nil {

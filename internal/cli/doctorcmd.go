@@ -74,6 +74,7 @@ func (c *doctorCmd) Run(p *program) error {
 	usable := func(section string) bool {
 		return !slices.ContainsFunc(problems, func(x config.Problem) bool { return x.Key == "" || strings.HasPrefix(x.Key, section+".") })
 	}
+	var noStreams bool
 	checks := []struct {
 		subject string
 		wanted  bool
@@ -81,7 +82,7 @@ func (c *doctorCmd) Run(p *program) error {
 	}{
 		{"config", true, func(r *report) { examineConfig(r, cfg, problems) }},
 		{"postgres", usable("postgres"), func(r *report) { examinePostgres(ctx, r, cfg) }},
-		{"rabbitmq", usable("rabbitmq") && usable("streams"), func(r *report) { examineRabbitMQ(ctx, r, cfg) }},
+		{"rabbitmq", usable("rabbitmq") && usable("streams"), func(r *report) { noStreams = examineRabbitMQ(ctx, r, cfg) }},
 		{"redis", usable("redis"), func(r *report) { examineRedis(ctx, r, cfg) }},
 		{"identity", usable("auth"), func(r *report) { examineIdentity(ctx, r, cfg) }},
 		{"tracing", usable("tracing"), func(r *report) { examineTracing(ctx, r, cfg, p.getenv) }},
@@ -98,6 +99,14 @@ func (c *doctorCmd) Run(p *program) error {
 	running.Wait()
 	var findings []finding
 	for _, r := range reports {
+		findings = append(findings, r.findings...)
+	}
+	sound := func(subject string) bool {
+		return usable(subject) && !slices.ContainsFunc(findings, func(f finding) bool { return f.Subject == subject && f.Level == levelProblem })
+	}
+	if sound("postgres") {
+		r := report{subject: "deployment"}
+		examineDeployment(ctx, &r, cfg, examined{placement: usable("streams"), redis: sound("redis"), noStreams: noStreams})
 		findings = append(findings, r.findings...)
 	}
 	return c.print(p, findings)

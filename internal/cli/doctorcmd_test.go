@@ -3,6 +3,7 @@ package cli
 import (
 	"encoding/json"
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 
@@ -36,4 +37,38 @@ func TestDoctorReportsEverySubjectAtOnce(t *testing.T) {
 	if !strings.Contains(out, "0 of 5 streams exist") {
 		t.Errorf("doctor has declared streams:\n%s", out)
 	}
+}
+
+func TestDoctorComparesWithTheDeployment(t *testing.T) {
+	t.Parallel()
+	environ := []string{
+		"AETHER_GRPC_ADDR=127.0.0.1:0", "AETHER_HTTP_ADDR=127.0.0.1:0", "AETHER_OPS_ADDR=off", "AETHER_STREAMS_PARTITIONS=2",
+		"AETHER_POSTGRES_URL=" + testservices.Postgres(t).URL(), "AETHER_RABBITMQ_STREAM_URL=" + testservices.NewVirtualHost(t).URL(),
+		"AETHER_REDIS_URL=" + testservices.Redis(t).URL(), "AETHER_JWT_KEY_FILE=" + keyFile(t, "k.hs256"),
+	}
+	with := func(setting string) []string { // an empty value does not override an earlier one
+		name, _, _ := strings.Cut(setting, "=")
+		return append(slices.DeleteFunc(slices.Clone(environ), func(s string) bool { return strings.HasPrefix(s, name+"=") }), setting)
+	}
+	wantProblem := func(setting, want string) {
+		t.Helper()
+		if code, out, _ := command(with(setting), "", "doctor", "-o", "table"); code != 1 || !strings.Contains(out, "problem  deployment: "+want) {
+			t.Errorf("%s: exit %d, want 1 and %q:\n%s", setting, code, want, out)
+		}
+	}
+	g := launch(t, environ, "serve", "--migrate")
+	if out := succeed(t, environ, "doctor"); !strings.Contains(out, "the running gateways use this Redis") {
+		t.Errorf("with the gateway's settings:\n%s", out)
+	}
+	wantProblem("AETHER_STREAMS_PARTITIONS=1", "the messages were stored with 2 partitions")
+	wantProblem("AETHER_STREAMS_PLACEMENT=[{prefix: metric}]", "the messages were stored with 2 partitions and 0 placement rules")
+	wantProblem("AETHER_REDIS_URL=", "the running gateways use Redis")
+	wantProblem("AETHER_REDIS_URL="+testservices.Redis(t).URL(), "1 of 1 running gateways have no heartbeat")
+	wantProblem("AETHER_RABBITMQ_STREAM_URL="+testservices.NewVirtualHost(t).URL(), "gateways run on this database, but")
+	g.stop(t)
+
+	g = launch(t, with("AETHER_REDIS_URL="), "serve")
+	succeed(t, with("AETHER_REDIS_URL="), "doctor")
+	wantProblem("AETHER_LOG_LEVEL=info", "a gateway without Redis")
+	g.stop(t)
 }

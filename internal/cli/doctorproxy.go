@@ -18,9 +18,10 @@ const (
 	// probeBytes exceeds nginx's default limit on a request, and is far below what a session sends.
 	probeBytes = 2 << 20
 	// probeToken is the size of a large token of an identity provider.
-	probeToken   = 16 << 10
-	probeTimeout = 10 * time.Second
-	proxyAdvice  = "; deploy/nginx.conf and deploy/haproxy.cfg have all settings"
+	probeToken     = 16 << 10
+	probeTimeout   = 10 * time.Second
+	grpcHealthPath = "grpc.health.v1.Health/Check"
+	proxyAdvice    = "; deploy/nginx.conf and deploy/haproxy.cfg have all settings"
 )
 
 // prober sends requests without credentials through a proxy.
@@ -89,7 +90,7 @@ func (p *prober) reaches(ctx context.Context, r *report, path, contentType strin
 }
 
 func examineGRPCProxy(ctx context.Context, r *report, text, caFile string) {
-	const path, contentType = "grpc.health.v1.Health/Check", "application/grpc"
+	const path, contentType = grpcHealthPath, "application/grpc"
 	p, err := newProber(text, caFile, true)
 	if r.failed(err) {
 		return

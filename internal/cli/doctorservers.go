@@ -94,15 +94,16 @@ func examinePostgres(ctx context.Context, r *report, cfg *config.Config) {
 	}
 }
 
-func examineRabbitMQ(ctx context.Context, r *report, cfg *config.Config) {
+// examineRabbitMQ reports whether the broker has none of the streams.
+func examineRabbitMQ(ctx context.Context, r *report, cfg *config.Config) (empty bool) {
 	cfg = examinePassword(ctx, r, cfg, rabbitLogin)
 	o, err := rabbitOptions(cfg, slog.New(slog.DiscardHandler))
 	if r.failed(err) {
-		return
+		return false
 	}
 	f, err := rabbitmq.Inspect(ctx, o)
 	if r.failed(err) {
-		return
+		return false
 	}
 	r.ok("logged in; %d of %d streams exist", len(o.Streams)-f.Missing, len(o.Streams))
 	r.failed(f.Unwritable)
@@ -118,6 +119,7 @@ func examineRabbitMQ(ctx context.Context, r *report, cfg *config.Config) {
 		r.add(levelProblem, "streams.retention is not in force: the streams exist with another retention or segment size",
 			"set rabbitmq.retention_by_policy after you run: "+f.PolicyCommand)
 	}
+	return f.Missing == len(o.Streams)
 }
 
 func examineRedis(ctx context.Context, r *report, cfg *config.Config) {

@@ -7,6 +7,7 @@ import (
 	"io"
 	"net"
 	"net/http"
+	"strings"
 
 	"github.com/aether-gateway/gateway/internal/config"
 )
@@ -17,6 +18,7 @@ type healthCmd struct {
 	TLS      bool   `name:"tls" help:"Use TLS (the default if AETHER_TLS_CERT_FILE is set)."`
 	Live     bool   `help:"Check liveness instead of readiness."`
 	Timeout  string `default:"3s" placeholder:"TIME" help:"How long to wait for the response."`
+	Output   string `default:"text" enum:"text,json" help:"Output format: text or json."`
 }
 
 func (c *healthCmd) Run(p *program) error {
@@ -56,14 +58,36 @@ func (c *healthCmd) Run(p *program) error {
 	defer transport.CloseIdleConnections()
 	response, err := transport.RoundTrip(request)
 	if err != nil {
+		if speaksGRPC(ctx, request.URL.Scheme+"://"+request.URL.Host, transport.TLSClientConfig) {
+			return fmt.Errorf("%s is the gRPC port; pass the gateway's http_addr, which has port 8080 by default, with --http-addr", request.URL.Host)
+		}
 		return fmt.Errorf("no gateway responds at %s: %w", net.JoinHostPort(host, port), err)
 	}
 	defer response.Body.Close()
-	if _, err := io.Copy(p.stdout, io.LimitReader(response.Body, 1<<16)); err != nil {
+	body, err := io.ReadAll(io.LimitReader(response.Body, 1<<16))
+	if err != nil {
 		return err
 	}
-	if response.StatusCode != http.StatusOK {
+	healthy := response.StatusCode == http.StatusOK
+	if c.Output == "json" {
+		err = writeJSON(p, map[string]any{"ok": healthy, "status": response.StatusCode, "text": strings.TrimSpace(string(body))})
+	} else {
+		_, err = p.stdout.Write(body)
+	}
+	if err == nil && !healthy {
 		return silentError{}
 	}
-	return nil
+	return err
+}
+
+// speaksGRPC reports whether a gRPC server responds at a URL.
+func speaksGRPC(ctx context.Context, url string, certificates *tls.Config) bool {
+	p, err := newProber(url, "", true)
+	if err != nil {
+		return false
+	}
+	p.transport.TLSClientConfig = certificates.Clone()
+	defer p.transport.CloseIdleConnections()
+	response, err := p.post(ctx, grpcHealthPath, emptyMessage, "Content-Type", "application/grpc") //nolint:bodyclose // post closes it
+	return err == nil && answeredByGateway(response)
 }

@@ -98,7 +98,7 @@ func (c *joinCmd) Run(p *program) error {
 // its workers. It reports whether an orchestrator launched the connector.
 func (c *joinCmd) adoptLaunch(p *program) bool {
 	token := p.getenv("AETHER_TASK_TOKEN")
-	if token == "" || c.Token != "" {
+	if token == "" || c.Token != "" || c.TokenFile != "" {
 		return false
 	}
 	c.Token = token

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"reflect"
 	"strings"
 
 	"github.com/alecthomas/kong"
@@ -108,7 +109,7 @@ func run(args []string, p *program) (code int) {
 		kong.Writers(p.stdout, p.stderr),
 		kong.Exit(func(code int) { panic(exited{code}) }),
 		kong.ConfigureHelp(kong.HelpOptions{Compact: true}),
-		kong.PostBuild(shortOutput),
+		kong.PostBuild(flagConventions),
 	)...)
 	if err != nil {
 		panic("gateway: command table: " + err.Error())
@@ -135,14 +136,33 @@ func run(args []string, p *program) (code int) {
 	return exitOK
 }
 
-// shortOutput gives every --output flag the short form -o.
-func shortOutput(k *kong.Kong) error {
+// flagConventions gives every --output flag the short form -o and both names of the format for
+// people. It also states each default that a placeholder would hide.
+func flagConventions(k *kong.Kong) error {
 	return kong.Visit(k.Model, func(node kong.Visitable, next kong.Next) error {
-		if flag, ok := node.(*kong.Flag); ok && flag.Name == "output" {
-			flag.Short = 'o'
+		flag, ok := node.(*kong.Flag)
+		switch {
+		case !ok:
+		case flag.Name == "output":
+			flag.Short, flag.Mapper = 'o', outputFormat(flag.Default)
+		case flag.Default != "" && flag.PlaceHolder != "" && !strings.Contains(flag.Help, "default"):
+			flag.Help = strings.TrimSuffix(flag.Help, ".") + " (default: " + flag.Default + ")."
 		}
 		return next(nil)
 	})
+}
+
+// outputFormat reads both text and table as the command's own name for that format.
+func outputFormat(own string) kong.MapperFunc {
+	return func(ctx *kong.DecodeContext, target reflect.Value) error {
+		var format string
+		err := ctx.Scan.PopValueInto("format", &format)
+		if format == "text" || format == "table" {
+			format = own
+		}
+		target.SetString(format)
+		return err
+	}
 }
 
 // commandOf returns the command whose arguments failed to parse, or nil.

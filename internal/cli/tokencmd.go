@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 	"time"
+	"unicode/utf8"
 
 	"github.com/aether-gateway/gateway/internal/auth"
 	"github.com/aether-gateway/gateway/internal/config"
@@ -132,8 +133,31 @@ func tokenText(p *program, token string) (string, error) {
 	return token, nil
 }
 
+// givenToken returns the credential from --token, --token-file or AETHER_TOKEN, and the name of
+// that source. Both are "" if there is none.
+func (p *program) givenToken(flag, file string) (token, from string, err error) {
+	switch env := p.getenv("AETHER_TOKEN"); {
+	case flag != "" && file != "":
+		return "", "", usagef("--token and --token-file are mutually exclusive")
+	case flag != "":
+		token, from = flag, "--token"
+	case file != "":
+		if token, err = readToken(p.file(file, "")); err != nil {
+			return "", "", fmt.Errorf("--token-file: %w", err)
+		}
+		if from = "--token-file"; bareToken(token) == "" {
+			return "", "", fmt.Errorf("--token-file: %s is empty", file)
+		}
+	case env != "":
+		token, from = env, "AETHER_TOKEN"
+	}
+	return bareToken(token), from, nil
+}
+
 // bareToken removes what surrounds a token that was pasted or read from a file.
 func bareToken(text string) string {
+	// A shell drops the zero bytes of a UTF-16 file. Its byte order mark remains, and is not UTF-8.
+	text = strings.TrimLeft(text, string(utf8.RuneError))
 	return strings.TrimSpace(strings.TrimPrefix(input.Unquote(text), "Bearer "))
 }
 

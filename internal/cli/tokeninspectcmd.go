@@ -18,6 +18,7 @@ import (
 type tokenInspectCmd struct {
 	Token  string `arg:"" optional:"" help:"The token. Omit it or pass - to read standard input, which keeps it out of the process list."`
 	Config string `placeholder:"FILE" help:"Check the token as a gateway with this YAML file would, with its keys and identity providers."`
+	Output string `default:"text" enum:"text,json" help:"Output format: text or json."`
 	keyFlags
 }
 
@@ -34,25 +35,59 @@ func (c *tokenInspectCmd) Run(p *program) error {
 	if err != nil {
 		return err
 	}
-	fmt.Fprintf(p.stdout, "header:  %s\npayload: %s\n", lines(indent(in.Header)), lines(indent(in.Payload)))
-	printMapping(p, in)
-	if !in.Claims.ExpiresAt.IsZero() {
-		fmt.Fprintf(p.stdout, "expires: %s (%s)\n", in.Claims.ExpiresAt.UTC().Format(time.RFC3339), fromNow(in.Claims.ExpiresAt))
+	verdict, reason := keys.verdict(in)
+	if c.Output == "json" {
+		err = writeJSON(p, inspectionObject(in, verdict, reason))
+	} else {
+		fmt.Fprintf(p.stdout, "header:  %s\npayload: %s\n", lines(indent(in.Header)), lines(indent(in.Payload)))
+		printMapping(p, in)
+		if !in.Claims.ExpiresAt.IsZero() {
+			fmt.Fprintf(p.stdout, "expires: %s (%s)\n", in.Claims.ExpiresAt.UTC().Format(time.RFC3339), fromNow(in.Claims.ExpiresAt))
+		}
+		fmt.Fprintf(p.stdout, "checked: %s%s\n", map[string]string{tokenGood: "good", tokenRefused: "refused: ", tokenUnchecked: "no, "}[verdict], printable(reason))
 	}
-	over := !in.Claims.ExpiresAt.IsZero() && !time.Now().Before(in.Claims.ExpiresAt)
-	switch {
+	if err == nil && verdict == tokenRefused {
+		return silentError{}
+	}
+	return err
+}
+
+// The verdicts on a token.
+const (
+	tokenGood      = "good"
+	tokenRefused   = "refused"
+	tokenUnchecked = "unchecked"
+)
+
+// verdict says whether a gateway accepts the token, and otherwise why not.
+func (c *credentials) verdict(in *auth.Inspection) (verdict, reason string) {
+	switch over := !in.Claims.ExpiresAt.IsZero() && !time.Now().Before(in.Claims.ExpiresAt); {
 	case over && in.Err == nil:
-		fmt.Fprintln(p.stdout, "checked: refused: the token has expired; a gateway accepts it for connecting until auth.leeway (default 10s) has passed, but not for operator calls")
-		return silentError{}
+		return tokenRefused, "the token has expired; a gateway accepts it for connecting until auth.leeway (default 10s) has passed, but not for operator calls"
 	case !in.Checked:
-		fmt.Fprintln(p.stdout, "checked: no, a key is required (--config, --key-file or --data-dir)")
+		return tokenUnchecked, "a key is required (--config, --key-file or --data-dir)"
 	case in.Err != nil:
-		fmt.Fprintf(p.stdout, "checked: refused: %s\n", printable(keys.cause(in).Error()))
-		return silentError{}
-	default:
-		fmt.Fprintln(p.stdout, "checked: good")
+		return tokenRefused, c.cause(in).Error()
 	}
-	return nil
+	return tokenGood, ""
+}
+
+// inspectionObject converts an inspection for JSON output.
+func inspectionObject(in *auth.Inspection, verdict, reason string) map[string]any {
+	o := map[string]any{"header": json.RawMessage(indent(in.Header)), "payload": json.RawMessage(indent(in.Payload)), "verdict": verdict, "reason": reason}
+	c, list := &in.Claims, func(values []string) []string { return append([]string{}, values...) } // never null
+	if in.Provider != nil {
+		o["provider"] = map[string]any{"issuer": in.Provider.Issuer(), "rules": append([]int{}, in.Mapping.Rules...), "ignored": list(in.Mapping.Ignored)}
+	}
+	if in.ClaimsErr != nil {
+		o["claims_error"] = in.ClaimsErr.Error()
+	} else {
+		o["identity"] = map[string]any{"kind": c.Kind, "user": c.User, "impl": c.Impl, "spec": c.Spec, "workspaces": list(c.Workspaces), "roles": list(c.Roles)}
+	}
+	if !c.ExpiresAt.IsZero() {
+		o["expires_at"] = c.ExpiresAt.UTC().Format(time.RFC3339)
+	}
+	return o
 }
 
 // credentials returns what verifies the token. The verifier is nil if there is no

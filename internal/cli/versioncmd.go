@@ -7,9 +7,14 @@ import (
 	"github.com/aether-gateway/gateway/internal/version"
 )
 
-type versionCmd struct{}
+type versionCmd struct {
+	Output string `default:"text" enum:"text,json" help:"Output format: text or json."`
+}
 
-func (versionCmd) Run(p *program) error {
+func (c *versionCmd) Run(p *program) error {
+	if c.Output == "json" {
+		return writeJSON(p, map[string]string{"version": version.String(), "go": runtime.Version(), "os": runtime.GOOS, "arch": runtime.GOARCH})
+	}
 	_, err := fmt.Fprintf(p.stdout, "gateway %s %s %s/%s\n", version.String(), runtime.Version(), runtime.GOOS, runtime.GOARCH)
 	return err
 }

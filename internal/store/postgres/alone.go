@@ -1,6 +1,7 @@
 package postgres
 
 import (
+	"cmp"
 	"context"
 	"crypto/rand"
 	"errors"
@@ -23,6 +24,9 @@ const lockClass = 0x61657468
 
 // lockKey depends on the schema, because advisory locks apply to a whole database.
 func (p place) lockKey() int32 { return int32(crc32.ChecksumIEEE([]byte(p.schema)) >> 1) }
+
+// holderPrefix begins the application name of the connection that holds the lock.
+const holderPrefix = "aether-gateway "
 
 // aloneCheck is how often the lock's connection is looked after.
 const aloneCheck = 2 * time.Second
@@ -52,7 +56,7 @@ func (s *Store) BeAmong(ctx context.Context) (*Right, error) {
 }
 
 func (s *Store) serve(ctx context.Context, try string) (*Right, error) {
-	a := &Right{s: s, name: "aether-gateway " + rand.Text(), try: try, lost: make(chan error, 1)}
+	a := &Right{s: s, name: holderPrefix + cmp.Or(s.o.Process, rand.Text()), try: try, lost: make(chan error, 1)}
 	conn, err := a.take(ctx)
 	if err != nil {
 		return nil, err

@@ -2,6 +2,7 @@ package postgres
 
 import (
 	"context"
+	"strings"
 
 	"github.com/jackc/pgx/v5"
 )
@@ -38,4 +39,31 @@ func (s *Store) Inspect(ctx context.Context) (Facts, error) {
 		return err
 	})
 	return f, err
+}
+
+// Deployment describes the gateways that use these tables.
+type Deployment struct {
+	// Placement is the stored fingerprint, or "" before the first start.
+	Placement string
+	// Alone is set while a gateway without Redis, or a migration, has exclusive use.
+	Alone bool
+	// Sharing lists the [Options.Process] of the running gateways that share leases.
+	Sharing []string
+}
+
+// Deployment reads the state of the deployment. It changes nothing.
+func (s *Store) Deployment(ctx context.Context) (d Deployment, err error) {
+	const query = `select coalesce((select value from settings where name = 'placement'), ''),
+			coalesce(bool_or(l.mode = 'ExclusiveLock'), false),
+			coalesce(array_agg(a.application_name) filter (where l.mode = 'ShareLock'), '{}')
+		from pg_locks l join pg_stat_activity a using (pid)
+		where l.granted and l.locktype = 'advisory' and l.objsubid = 2 and l.classid::bigint = $1 and l.objid::bigint = $2
+			and l.database = (select oid from pg_database where datname = current_database())`
+	err = s.onConn(ctx, "inspect", func(ctx context.Context, conn *pgx.Conn) error {
+		return conn.QueryRow(ctx, query, int64(lockClass), int64(s.place.lockKey())).Scan(&d.Placement, &d.Alone, &d.Sharing)
+	})
+	for i, name := range d.Sharing {
+		d.Sharing[i] = strings.TrimPrefix(name, holderPrefix)
+	}
+	return d, err
 }

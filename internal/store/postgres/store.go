@@ -15,6 +15,8 @@ import (
 
 // Options configure a [Store]. The zero value is fine.
 type Options struct {
+	// Process names the holder of this store's one [Right] in [Deployment]. It must be unique; default: drawn.
+	Process string
 	// MaxConns bounds the connections; a call past it waits for one, within
 	// its time. Default: the URL's pool_max_conns, or 8.
 	MaxConns int32

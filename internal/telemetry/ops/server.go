@@ -62,9 +62,14 @@ const NotGRPC = "this is an HTTP port of the gateway, not its gRPC port"
 // with several addresses tries the next one.
 func withoutGRPC(h http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		if media, _, _ := strings.Cut(r.Header.Get("Content-Type"), "+"); r.ProtoMajor != 2 || media != "application/grpc" || !strings.HasPrefix(r.URL.Path, "/aether.") {
+		if media, _, _ := strings.Cut(r.Header.Get("Content-Type"), "+"); media != "application/grpc" || !strings.HasPrefix(r.URL.Path, "/aether.") {
 			h.ServeHTTP(w, r)
 			return
+		}
+		if r.ProtoMajor == 1 {
+			// A proxy has converted the call. Without this header, the server would hold the
+			// response back until the request ends, and a session's request does not end.
+			w.Header().Set("Connection", "close")
 		}
 		w.Header().Set("Content-Type", "application/grpc")
 		w.Header().Set("Grpc-Status", "14")

@@ -18,6 +18,8 @@ type Facts struct {
 	NeedsReplica bool
 	// Sentinels lists why Sentinels could not carry out a failover now.
 	Sentinels []error
+	// Gateways lists the [Options.ID] of the gateways with a current heartbeat.
+	Gateways []string
 }
 
 // Inspect makes the checks of a starting gateway, and reads the facts. It touches no lease.
@@ -36,6 +38,14 @@ func Inspect(ctx context.Context, o Options) (Facts, error) {
 		NeedsReplica: info.field("min_slaves_good_slaves") != "",
 	}
 	f.Replicas, _ = strconv.Atoi(info.field("connected_slaves")) // 0 if the server does not say
+	now, err := p.client.Time(ctx).Result()
+	if err == nil {
+		since := strconv.FormatInt(now.Add(-p.o.TTL).UnixMilli(), 10)
+		f.Gateways, err = p.client.ZRangeByScore(ctx, p.base+"boots", &goredis.ZRangeBy{Min: since, Max: "+inf"}).Result()
+	}
+	if err != nil {
+		return Facts{}, p.fault(err)
+	}
 	for _, o := range p.server.sentinels {
 		sentinel := goredis.NewSentinelClient(o)
 		if err := sentinel.CkQuorum(ctx, p.server.master).Err(); err != nil {

@@ -1,0 +1,93 @@
+package cli
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/aether-gateway/gateway/internal/cluster/presence/redis"
+	"github.com/aether-gateway/gateway/internal/config"
+	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/store/postgres"
+)
+
+const (
+	// heartbeatPatience is how long doctor waits for a gateway that is starting or stopping.
+	heartbeatPatience = 3 * time.Second
+	heartbeatRetry    = 500 * time.Millisecond
+)
+
+// examined is what the checks of the single subjects have found.
+type examined struct {
+	// placement and redis are set if those settings can be used.
+	placement, redis bool
+	// noStreams is set if the broker has none of the streams.
+	noStreams bool
+}
+
+// examineDeployment compares the configuration with the stored messages and the running gateways.
+func examineDeployment(ctx context.Context, r *report, cfg *config.Config, x examined) {
+	var repeated report // the checks of the servers have reported these findings
+	cfg = examinePassword(ctx, &repeated, cfg, postgresLogin)
+	s, err := postgres.Open(ctx, cfg.Postgres.URL, postgresOptions(cfg))
+	if _, outdated := errors.AsType[*store.SchemaError](err); outdated || r.failed(err) {
+		return
+	}
+	defer s.Close()
+	d, err := s.Deployment(ctx)
+	if r.failed(err) {
+		return
+	}
+	switch own := placement(cfg).Fingerprint(); {
+	case !x.placement || d.Placement == "":
+	case d.Placement == own || formerPlacement(cfg, d.Placement) != nil:
+		r.ok("the placement is that of the stored messages")
+	default:
+		r.failed(errPlacement(d.Placement, own))
+	}
+	if x.noStreams && (d.Alone || len(d.Sharing) > 0) {
+		r.add(levelProblem, "gateways run on this database, but this broker and virtual host have none of their streams",
+			"use the rabbitmq.stream_url of the running gateways")
+	}
+	switch {
+	case !x.redis:
+	case cfg.Redis.URL == "" && len(d.Sharing) > 0:
+		r.add(levelProblem, "the running gateways use Redis, so a gateway without it cannot start", "set the redis.url of the running gateways")
+	case cfg.Redis.URL != "" && d.Alone:
+		r.add(levelProblem, "a gateway without Redis, or a migration, has exclusive use of the database, so a gateway with Redis cannot start",
+			"stop that gateway first, or wait for the migration")
+	case len(d.Sharing) > 0:
+		examineHeartbeats(ctx, r, examinePassword(ctx, &repeated, cfg, redisLogin), s)
+	}
+}
+
+// examineHeartbeats checks that every gateway on the database has a heartbeat in the configured Redis.
+func examineHeartbeats(ctx context.Context, r *report, cfg *config.Config, s *postgres.Store) {
+	o, err := redisOptions(cfg, nil)
+	if r.failed(err) {
+		return
+	}
+	for end := time.Now().Add(heartbeatPatience); ; {
+		d, err := s.Deployment(ctx)
+		if r.failed(err) {
+			return
+		}
+		f, err := redis.Inspect(ctx, o)
+		if r.failed(err) {
+			return
+		}
+		running := len(d.Sharing)
+		absent := len(slices.DeleteFunc(d.Sharing, func(id string) bool { return slices.Contains(f.Gateways, id) }))
+		if absent == 0 {
+			r.ok("the running gateways use this Redis")
+			return
+		}
+		if time.Now().After(end) || !waitFor(ctx, heartbeatRetry) {
+			r.add(levelProblem, fmt.Sprintf("%d of %d running gateways have no heartbeat in this Redis; with separate leases, two sessions can hold one identity", absent, running),
+				"give all gateways the same redis.url, including its database number; if they have it, their logs say what they are waiting for")
+			return
+		}
+	}
+}
