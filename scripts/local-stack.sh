@@ -191,13 +191,18 @@ redis_answers() {
 
 ready_redis() { await redis 20 redis_answers; }
 
-# RabbitMQ needs its name server beside it.
-start_rabbitmq() (
+rabbitmq_server() {
 	server=
 	for file in /usr/lib/rabbitmq/bin/rabbitmq-server /usr/lib/rabbitmq/lib/*/sbin/rabbitmq-server /opt/rabbitmq/sbin/rabbitmq-server; do
 		[ -z "$server" ] && [ -x "$file" ] && server=$file
 	done
 	[ -n "$server" ] || fail "rabbitmq-server is not installed: run scripts/deps.sh"
+	echo "$server"
+}
+
+# RabbitMQ needs its name server beside it.
+start_rabbitmq() (
+	server=$(rabbitmq_server)
 	need epmd
 	home=$dir/rabbitmq
 	mkdir -p "$home/mnesia" "$home/log" "$home/config"
@@ -334,6 +339,31 @@ check_ports() {
 	done
 }
 
+# quoted TEXT prints a text as one word of the shell.
+quoted() { printf "'%s'" "$(printf '%s' "$1" | sed "s/'/'\\\\''/g")"; }
+
+# write_env writes the settings that the client commands, gateway doctor and docs/backup.md need.
+write_env() (
+	umask 077 # they hold passwords
+	configure
+	export AETHER_ADDR="127.0.0.1:$grpc"
+	mkdir -p "$dir/bin"
+	cat >"$dir/bin/rabbitmqctl" <<END
+#!/bin/sh
+exec env -i PATH="\$PATH" LANG=C.UTF-8 HOME=$(quoted "$dir/rabbitmq") ERL_EPMD_PORT=$names ERL_EPMD_ADDRESS=127.0.0.1 \\
+	RABBITMQ_NODENAME=stack$first@localhost RABBITMQ_CONF_ENV_FILE=$(quoted "$dir/rabbitmq/rabbitmq-env.conf") \\
+	RABBITMQ_CTL_ERL_ARGS='-kernel inet_dist_use_interface {127,0,0,1}' $(quoted "$(dirname "$(rabbitmq_server)")/rabbitmqctl") "\$@"
+END
+	chmod +x "$dir/bin/rabbitmqctl"
+	{
+		for name in $(env | sed -n 's/^\(AETHER_[A-Za-z0-9_]*\)=.*/\1/p' | sort -u); do
+			printf 'export %s=%s\n' "$name" "$(quoted "$(printenv "$name")")"
+		done
+		printf 'export %s=%s\n' DATABASE "$(quoted "$AETHER_POSTGRES_URL")" PGPASSWORD "$(quoted "$(cat "$dir/secrets/postgres_password")")" \
+			BROKER_DATA "$(quoted "$dir/rabbitmq/mnesia")" PATH "$(quoted "$dir/bin"):\"\$PATH\""
+	} >"$dir/env"
+)
+
 up() {
 	settings
 	for part in $parts; do
@@ -352,10 +382,11 @@ up() {
 		"ready_$(echo "$part" | tr - _)"
 	done
 	[ "$parts" = "$all" ] || return 0
+	write_env
 	cat <<END
 ready grpc=127.0.0.1:$grpc http=127.0.0.1:$http
-In another terminal, to use it:
-  export AETHER_ADDR=127.0.0.1:$grpc AETHER_JWT_KEY_FILE=$dir/secrets/signing.hs256
+To use it, also with gateway doctor and for backups:
+  . $(quoted "$dir/env")
 The gateways themselves: gRPC 127.0.0.1:$grpc_1 and 127.0.0.1:$grpc_2, metrics http://127.0.0.1:$ops_1/metrics and http://127.0.0.1:$ops_2/metrics
 Logs are in $dir/log.
 END

@@ -135,6 +135,33 @@ func (s *stack) leaves() {
 	s.gateway(s.addr(0), "send", "--as", "us::carol::cli", "--to", "ag::w::echo::1", "--text", "others go on")
 }
 
+// operate runs an operator's commands with the settings that the output of up names.
+func (s *stack) operate(up string) {
+	load := ". '" + filepath.Join(s.dir, "env") + "'"
+	if !strings.Contains(up, load) {
+		s.t.Errorf("up does not say %q:\n%s", load, up)
+	}
+	for _, tt := range []struct {
+		script string
+		code   int
+		want   string
+	}{
+		{`"$0" doctor`, 0, "the running gateways use this Redis"},
+		{`pg_dump --schema-only "$DATABASE" && test -d "$BROKER_DATA" && rabbitmqctl await_startup`, 0, "CREATE TABLE"},
+		{`"$0" health --timeout 30s --http-addr "$AETHER_ADDR"`, 1, "is the gRPC port"},
+		{`"$0" send --as us::u::cli --to gu::w --text x --addr ` + s.addr(1), 1, "is the HTTP port"},
+	} {
+		ctx, cancel := context.WithTimeout(s.t.Context(), 2*time.Minute)
+		cmd := exec.CommandContext(ctx, "sh", "-c", load+" && "+tt.script, s.program)
+		cmd.Env = s.environ()
+		out, err := cmd.CombinedOutput()
+		cancel()
+		if cmd.ProcessState.ExitCode() != tt.code || !bytes.Contains(out, []byte(tt.want)) {
+			s.t.Errorf("%s: %v, want exit %d and %q:\n%s", tt.script, err, tt.code, tt.want, out)
+		}
+	}
+}
+
 func (s *stack) addr(offset int) string { return fmt.Sprintf("127.0.0.1:%d", s.port+offset) }
 
 // pid is what runs as a part.
@@ -198,6 +225,7 @@ func (s *stack) round() {
 	}
 
 	s.leaves()
+	s.operate(out)
 
 	// A gateway that dies is left out, and is not brought back by anybody but up.
 	if err := syscall.Kill(s.pid("gateway-1"), syscall.SIGKILL); err != nil {
