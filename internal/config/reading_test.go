@@ -171,13 +171,13 @@ func TestDeepNestingFailsAtOnce(t *testing.T) {
 
 func TestABareReferenceInBracesIsNamed(t *testing.T) {
 	t.Parallel()
-	for file, want := range map[string]string{
-		"retry: {max_attempts: ${N5}}":                                              "line 1 has a ${...} reference",
-		"instance_id: ${A}\nhttp.cors.origins: [\n  '${A}',\n  ${A:-x},\n  ${A}]\n": "line 4 has a ${...} reference",
-		"instance_id: ${A}\nretry: {max_attempts: 5":                                "did not find expected",
+	for _, tt := range []struct{ file, want string }{
+		{"retry: {max_attempts: ${N5}}", "line 1 has a ${...} reference"},
+		{"instance_id: ${A}\nhttp.cors.origins: [\n  '${A}',\n  ${A:-x},\n  ${A}]\n", "line 4 has a ${...} reference"},
+		{"instance_id: ${A}\nretry: {max_attempts: 5", "did not find expected"},
 	} {
-		if _, err := Load(Options{Mode: Dev, File: writeFile(t, file)}); err == nil || !strings.Contains(err.Error(), want) {
-			t.Errorf("%q: %v, want %q", file, err, want)
+		if _, err := Load(Options{Mode: Dev, File: writeFile(t, tt.file)}); err == nil || !strings.Contains(err.Error(), tt.want) {
+			t.Errorf("%q: %v, want %q", tt.file, err, tt.want)
 		}
 	}
 	if c := loadDev(t, `rate: {messages: "${N5}"}`, "N5=5"); c.Rate.Messages != 5 {

@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"strconv"
+	"time"
 
 	goredis "github.com/redis/go-redis/v9"
 )
@@ -39,12 +40,17 @@ func Inspect(ctx context.Context, o Options) (Facts, error) {
 	}
 	f.Replicas, _ = strconv.Atoi(info.field("connected_slaves")) // 0 if the server does not say
 	now, err := p.client.Time(ctx).Result()
-	if err == nil {
-		since := strconv.FormatInt(now.Add(-p.o.TTL).UnixMilli(), 10)
-		f.Gateways, err = p.client.ZRangeByScore(ctx, p.base+"boots", &goredis.ZRangeBy{Min: since, Max: "+inf"}).Result()
-	}
 	if err != nil {
 		return Facts{}, p.fault(err)
+	}
+	beats, err := p.client.ZRangeWithScores(ctx, p.base+"boots", 0, -1).Result()
+	if err != nil {
+		return Facts{}, p.fault(err)
+	}
+	for _, beat := range beats {
+		if now.Sub(time.UnixMilli(int64(beat.Score))) < p.o.TTL {
+			f.Gateways = append(f.Gateways, fmt.Sprint(beat.Member))
+		}
 	}
 	for _, o := range p.server.sentinels {
 		sentinel := goredis.NewSentinelClient(o)
