@@ -116,9 +116,11 @@ func TestKeysAndCheckpoints(t *testing.T) {
 		t.Errorf("checkpoints %q, %v", list, err)
 	}
 	fine(c.DeleteCheckpoint(ctx, "b"))
-	if _, err := c.LoadCheckpoint(ctx, ""); !errors.As(err, &e) || e.Code != client.CodeInvalidArgument {
-		t.Errorf("no key: %v", err)
+	fine(c.SaveCheckpoint(ctx, "", []byte("unnamed"), time.Hour))
+	if cp, err := c.LoadCheckpoint(ctx, "default"); err != nil || string(cp.Data) != "unnamed" {
+		t.Errorf("the checkpoint without a key is %v, %v", cp, err)
 	}
+	fine(c.DeleteCheckpoint(ctx, ""))
 	if n, err := c.PurgeIdentity(ctx, ""); n != 2 || err != nil {
 		t.Errorf("purged %d, %v", n, err)
 	}

@@ -61,7 +61,7 @@ func Malformed(ws string) (all []string) {
 		for i := 1; i < len(part); i++ {
 			all = append(all, with(i, ""), with(i, "#"), with(i, ">"), with(i, "a*"), with(i, "a b"), with(i, "a\tb"), with(i, "\u0085"), with(i, "\u3000"),
 				with(i, strings.Repeat("x", 129)), with(i, "x::y"))
-			if prefix != "metric" {
+			if prefix != "metric" && prefix != "event" { // a send may name metric::* and event::*
 				all = append(all, with(i, "*"))
 			}
 		}
