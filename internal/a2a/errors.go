@@ -1,9 +1,13 @@
 package a2a
 
 import (
+	"bytes"
 	"encoding/json"
+	"errors"
 	"fmt"
+	"io"
 	"net/http"
+	"unicode"
 
 	"github.com/a2aproject/a2a-go/v2/a2a"
 	"github.com/a2aproject/a2a-go/v2/errordetails"
@@ -75,11 +79,36 @@ func writeError(w http.ResponseWriter, isRPC bool, status int, e *a2a.Error) {
 	body := map[string]any{"jsonrpc": "2.0", "id": nil, "error": map[string]any{"code": rpcCodes[e.Err], "message": e.Message, "data": details}}
 	if !isRPC {
 		name, ok := restStatuses[status]
-		if !ok {
+		if errors.Is(e.Err, a2a.ErrVersionNotSupported) {
+			name = "FAILED_PRECONDITION"
+		} else if !ok {
 			name = "INVALID_ARGUMENT"
 		}
 		body = map[string]any{"error": map[string]any{"code": status, "status": name, "message": e.Message, "details": details}}
 	}
+	writeJSON(w, status, body)
+}
+
+const versionHint = `send the header "A2A-Version: 1.0"`
+
+// rejectNewMethod answers a JSON-RPC request for version 0.3 whose method is named as in version 1.0,
+// with a capital letter. It reports whether it did.
+func rejectNewMethod(w http.ResponseWriter, r *http.Request) bool {
+	body, _ := io.ReadAll(r.Body) // the front has read it into memory
+	r.Body = io.NopCloser(bytes.NewReader(body))
+	var call struct {
+		ID     json.RawMessage `json:"id"`
+		Method string          `json:"method"`
+	}
+	if json.Unmarshal(body, &call) != nil || call.Method == "" || !unicode.IsUpper(rune(call.Method[0])) {
+		return false
+	}
+	text := fmt.Sprintf("version 0.3 has no method %.64q; %s", call.Method, versionHint)
+	writeJSON(w, http.StatusOK, map[string]any{"jsonrpc": "2.0", "id": call.ID, "error": map[string]any{"code": -32601, "message": text}})
+	return true
+}
+
+func writeJSON(w http.ResponseWriter, status int, body map[string]any) {
 	w.Header().Set("Content-Type", "application/json")
 	w.WriteHeader(status)
 	_ = json.NewEncoder(w).Encode(body) // the client may have left

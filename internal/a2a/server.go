@@ -64,6 +64,8 @@ type exchange struct {
 	// failure, if set, replaces the status of a response that is no event stream.
 	failure atomic.Pointer[front.Rejection]
 	started bool
+	// An HTTP+JSON error repeats its status, so the exchange replaces the library's body as well.
+	isREST, replaced bool
 }
 
 type exchangeKey struct{}
@@ -74,14 +76,21 @@ func (x *exchange) WriteHeader(status int) {
 	if failure := x.failure.Load(); failure != nil && x.Header().Get("Content-Type") != "text/event-stream" {
 		status = failure.Status
 		failure.SetRetryAfter(x.Header())
+		x.replaced = x.isREST
 	}
-	x.started = true
+	if x.started = true; x.replaced {
+		writeError(x.ResponseWriter, false, status, errorOf(x.failure.Load().Err))
+		return
+	}
 	x.ResponseWriter.WriteHeader(status)
 }
 
 func (x *exchange) Write(p []byte) (int, error) {
 	if !x.started {
 		x.WriteHeader(http.StatusOK)
+	}
+	if x.replaced {
+		return len(p), nil
 	}
 	return x.ResponseWriter.Write(p)
 }
@@ -114,17 +123,21 @@ func (s *Server) dispatch(w http.ResponseWriter, r *http.Request, target address
 			a2a.NewError(a2a.ErrUnsupportedContentType, fmt.Sprintf("the content type must be application/json, not %.64q", name)))
 		return
 	}
-	x := &exchange{ResponseWriter: w, caller: front.CallerOf(r.Context()), target: target}
+	x := &exchange{ResponseWriter: w, caller: front.CallerOf(r.Context()), target: target, isREST: rest != ""}
 	r = r.WithContext(log.AttachLogger(context.WithValue(r.Context(), exchangeKey{}, x), quiet))
 	version := versionOf(r)
 	r.Header.Set(a2a.SvcParamVersion, string(version))
 	switch {
+	case rest != "" && version != a2a.Version:
+		writeError(w, false, http.StatusBadRequest, a2a.NewError(a2a.ErrVersionNotSupported, fmt.Sprintf("HTTP+JSON is not served in version %.16q; %s", version, versionHint)))
 	case rest != "":
 		path, _ := url.PathUnescape("/" + rest) // the server has parsed it before
 		r.URL = &url.URL{Path: path, RawPath: "/" + rest, RawQuery: r.URL.RawQuery}
 		s.rest.ServeHTTP(x, r)
 	case version == a2av0.Version:
-		s.legacy.ServeHTTP(x, r)
+		if !rejectNewMethod(w, r) {
+			s.legacy.ServeHTTP(x, r)
+		}
 	default:
 		s.rpc.ServeHTTP(x, r)
 	}

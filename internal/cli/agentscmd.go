@@ -8,10 +8,12 @@ import (
 	"strings"
 
 	"google.golang.org/protobuf/encoding/protojson"
+	"google.golang.org/protobuf/proto"
 
 	adminv1 "github.com/aether-gateway/gateway/gen/aether/admin/v1"
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/address"
+	"github.com/aether-gateway/gateway/internal/card"
 	"github.com/aether-gateway/gateway/internal/input"
 )
 
@@ -38,6 +40,9 @@ func (c *agentsListCmd) Run(p *program) error {
 }
 
 func printAgents(p *program, output string, list []*adminv1.Agent) error {
+	if output != "json" {
+		list = withAnnouncers(list)
+	}
 	return table(p, output, list, []string{"ADDRESS", "NAME", "SKILLS", "CARD", "URL"}, func(a *adminv1.Agent) []string {
 		var skills []string
 		for _, skill := range a.GetCard().GetSkills() {
@@ -47,6 +52,9 @@ func printAgents(p *program, output string, list []*adminv1.Agent) error {
 		if a.GetOperator() {
 			source = "operator"
 		}
+		if a.GetUpdatedBy() == a.GetAddress() && a.GetCard().GetProtocol() == aetherv1.AgentCard_PROTOCOL_UNSPECIFIED && !a.GetOperator() {
+			source = "the pool's"
+		}
 		if a.GetPublic() {
 			source += ", public"
 		}
@@ -54,8 +62,22 @@ func printAgents(p *program, output string, list []*adminv1.Agent) error {
 	})
 }
 
+// withAnnouncers adds, after each pool, the agent that announced the pool's card.
+func withAnnouncers(list []*adminv1.Agent) (all []*adminv1.Agent) {
+	for _, a := range list {
+		all = append(all, a)
+		by, err := address.Parse(a.GetUpdatedBy())
+		if i := strings.LastIndex(a.GetUrl(), "/a2a/tb/"); i >= 0 && err == nil && !a.GetOperator() && by.Prefix() != address.PrefixTask && by.String() != a.GetAddress() {
+			agent := proto.CloneOf(a)
+			agent.Address, agent.Url = by.String(), card.URL(a.GetUrl()[:i], "a2a", by)
+			all = append(all, agent)
+		}
+	}
+	return all
+}
+
 type agentsRemoveCmd struct {
-	Address string `arg:"" help:"The address, as 'gateway agents list' shows it."`
+	Address string `arg:"" help:"The address of a pool or a joined server, as 'gateway agents list' shows it."`
 	outputFlag
 	adminFlags
 }
@@ -93,12 +115,12 @@ func readCard(path string) (*aetherv1.AgentCard, error) {
 			fields[name], _ = json.Marshal(schema) // a string always encodes
 		}
 	}
-	card := &aetherv1.AgentCard{}
+	read := &aetherv1.AgentCard{}
 	if text, err = json.Marshal(fields); err == nil {
-		err = protojson.Unmarshal(text, card)
+		err = protojson.Unmarshal(text, read)
 	}
 	if err != nil {
 		return nil, fmt.Errorf("--card: %s: %w", path, err)
 	}
-	return card, nil
+	return read, nil
 }

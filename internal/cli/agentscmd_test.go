@@ -6,7 +6,20 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	adminv1 "github.com/aether-gateway/gateway/gen/aether/admin/v1"
 )
+
+func TestAgentsListShowsTheAnnouncer(t *testing.T) {
+	var out strings.Builder
+	err := printAgents(&program{stdout: &out, stderr: &out}, "table", []*adminv1.Agent{
+		{Address: "tb::demo::mine", Url: "http://host/a2a/tb/demo/mine/", UpdatedBy: "ag::demo::mine::1"},
+		{Address: "ag::demo::poet::1", Url: "http://host/a2a/ag/demo/poet/1/", UpdatedBy: "ag::demo::poet::1"},
+	})
+	if got := out.String(); err != nil || !strings.Contains(got, "http://host/a2a/ag/demo/mine/1/") || strings.Count(got, "ag::demo::") != 2 {
+		t.Errorf("%v:\n%s", err, got)
+	}
+}
 
 // agentCommands is part of TestOperatorCommands.
 func agentCommands(t *testing.T, dir string) {

@@ -8,6 +8,8 @@ import (
 	"strings"
 	"time"
 
+	"github.com/alecthomas/kong"
+
 	"github.com/aether-gateway/gateway/client"
 	"github.com/aether-gateway/gateway/internal/address"
 	"github.com/aether-gateway/gateway/internal/config"
@@ -60,7 +62,11 @@ func (c *joinCmd) protocol() (joinProtocol, error) {
 // defaultIdle is the value of --idle if it is not given.
 const defaultIdle = 5 * time.Minute
 
-func (c *joinCmd) Run(p *program) error {
+func (c *joinCmd) Run(p *program, parsed *kong.Context) error {
+	// Without the --, the connector would take the command's flags for its own.
+	if len(c.Command) > 0 && !slices.Contains(parsed.Args, "--") {
+		return usagef("unexpected argument %q; put -- before the server's command", c.Command[0])
+	}
 	protocol, err := c.protocol()
 	if err != nil {
 		return err

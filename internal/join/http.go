@@ -19,7 +19,10 @@ import (
 type HTTP struct{}
 
 // Prepare implements [Connector].
-func (HTTP) Prepare(_ context.Context, server *Server, o *client.Options) error {
+func (HTTP) Prepare(ctx context.Context, server *Server, o *client.Options) error {
+	if len(server.o.Command) == 0 && !server.listens(ctx) {
+		server.Logger().Warn("nothing listens at the URL, so requests fail; start the server, or give its command after --", "url", Display(server.o.URL))
+	}
 	o.HTTPHandler = Forward(server)
 	return nil
 }

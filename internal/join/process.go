@@ -68,12 +68,17 @@ func (s *Server) run(p *process) error {
 	defer s.terminate(cmd.Process, exited)
 	starting, cancel := context.WithTimeoutCause(p.ctx, s.o.StartTimeout, fmt.Errorf("it was not ready within %s", s.o.StartTimeout))
 	defer cancel()
-	if err := awaitReady(starting); err != nil {
-		// A broken pipe shows before the exit status, which says more.
-		if !delay.Sleep(starting, time.Second) {
+	done := s.Waiting("the command to become ready", s.o.StartTimeout)
+	err = awaitReady(starting)
+	if done(); err != nil {
+		// A broken pipe shows before the exit status, and a failed handshake can cause the exit.
+		switch {
+		case delay.Sleep(starting, time.Second):
+			return err
+		case errors.Is(err, starting.Err()):
 			return context.Cause(starting)
 		}
-		return err
+		return fmt.Errorf("%w; %w", err, context.Cause(starting))
 	}
 	close(p.ready)
 	s.o.Logger.Info("server started", "pid", cmd.Process.Pid, "took", time.Since(began).Round(time.Millisecond))
@@ -122,7 +127,7 @@ func (s *Server) launch(ctx context.Context, cmd *exec.Cmd) (awaitReady func(con
 func (s *Server) awaitPort(ctx context.Context) error {
 	for !s.listens(ctx) {
 		if !delay.Sleep(ctx, probeInterval) {
-			return ctx.Err()
+			return fmt.Errorf("nothing listens at %s", origin(s.o.URL))
 		}
 	}
 	return nil

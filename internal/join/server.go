@@ -72,6 +72,15 @@ func (s *Server) URL() *url.URL {
 // Logger returns the connector's logger.
 func (s *Server) Logger() *slog.Logger { return s.o.Logger }
 
+// quietWait is how long the connector waits for its server before it logs that.
+const quietWait = 2 * time.Second
+
+// Waiting logs what the connector waits for, unless done is called soon.
+func (s *Server) Waiting(what string, limit time.Duration) (done func()) {
+	timer := time.AfterFunc(quietWait, func() { s.o.Logger.Info("waiting for "+what, "limit", limit) })
+	return func() { timer.Stop() }
+}
+
 // Running reports whether the command is running and ready. It is true if there is no command.
 func (s *Server) Running() bool {
 	s.mu.Lock()

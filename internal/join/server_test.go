@@ -44,7 +44,7 @@ func acquire(t *testing.T, s *Server) (func(), error) {
 
 func TestAFailedStartSaysWhy(t *testing.T) {
 	t.Parallel()
-	for script, want := range map[string]string{"exit 3": "exit status 3", "exec sleep 600": "not ready within 50ms"} {
+	for script, want := range map[string]string{"exit 3": "EOF; the command ended (exit status 3)", "exec sleep 600": "not ready within 50ms"} {
 		o := ServerOptions{}
 		if script != "exit 3" {
 			o.StartTimeout = 50 * time.Millisecond

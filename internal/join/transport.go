@@ -27,6 +27,11 @@ func ParseURL(text string) (*url.URL, error) {
 	return u, nil
 }
 
+// Display returns a URL for a log or an error. It omits the query, which may hold a secret.
+func Display(u *url.URL) string {
+	return (&url.URL{Scheme: u.Scheme, Host: u.Host}).String() + "/" + strings.TrimPrefix(u.EscapedPath(), "/")
+}
+
 // origin returns the host and port of a URL.
 func origin(u *url.URL) string {
 	port := "80"

@@ -30,7 +30,7 @@ type Handler struct {
 
 // New returns a handler. It uses connectors only for requests that f has admitted.
 func New(f *front.Front, connectors Connectors) *Handler {
-	return &Handler{front: f, connectors: connectors, tools: newTools()}
+	return &Handler{front: f, connectors: connectors, tools: catalog.JSONErrors(newTools())}
 }
 
 // ServeHTTP implements [http.Handler].

@@ -330,6 +330,9 @@ func TestJoinExplainsBadArguments(t *testing.T) {
 		"--as sv::a::1 --http URL --idle 5m":                 "--idle needs a command",
 		"--as sv::a::1 --http URL --idle soon -- true":       `--idle: "soon" is not a duration`,
 		"--as sv::a::1 --http URL -- no-such-command --flag": "cannot run the command",
+		"--as sv::a::1 --http URL true x":                    "put -- before the server's command",
+		"--as sv::a::1 --http URL true -- x":                 "unexpected argument",
+		"--as ag::shop::web::2 --http URL":                   "nothing listens at the URL",
 		"--as ag::shop::web::1 --http URL":                   "the credential must cover ag::shop::web::1",
 	} {
 		out, err := joinCommand(s.ctx, t, env, strings.Fields(strings.Replace(args, "URL", url, 1))...).CombinedOutput()

@@ -64,7 +64,7 @@ func (c *Connector) Prepare(ctx context.Context, server *join.Server, o *client.
 	defer release()
 	card, err := c.fetchCard(ctx)
 	if err != nil {
-		return fmt.Errorf("cannot read the server's A2A card: %w", err)
+		return err
 	}
 	if c.remote, err = c.dial(ctx, card); err != nil {
 		return fmt.Errorf("the server's card offers no usable interface: %w", err)

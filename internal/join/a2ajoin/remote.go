@@ -21,6 +21,7 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/a2a/transcript"
 	"github.com/aether-gateway/gateway/internal/delay"
+	"github.com/aether-gateway/gateway/internal/join"
 )
 
 const (
@@ -77,11 +78,23 @@ func (c *Connector) fetchCard(ctx context.Context) (*a2a.AgentCard, error) {
 	}
 	ctx, cancel := context.WithTimeout(ctx, maxRecovery)
 	defer cancel()
+	defer c.server.Waiting("the server's A2A card at "+join.Display(at), maxRecovery)()
+	var last error
 	for {
 		card, err := resolver.Resolve(ctx, at.String())
-		if !unreachable(err) || !delay.Sleep(ctx, retryEvery) {
-			return card, err
+		switch {
+		case err == nil:
+			return card, nil
+		case ctx.Err() != nil && last != nil:
+			err = fmt.Errorf("the server accepted no connection within %s; start it, or give its command after --: %w", maxRecovery, last)
+		case ctx.Err() != nil:
+			err = fmt.Errorf("the server did not answer within %s", maxRecovery)
+		case unreachable(err):
+			last, _ = errors.AsType[*net.OpError](err)
+			delay.Sleep(ctx, retryEvery)
+			continue
 		}
+		return nil, fmt.Errorf("cannot read the server's A2A card at %s: %w", join.Display(at), err)
 	}
 }
 

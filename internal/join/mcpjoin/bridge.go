@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"fmt"
 	"maps"
 	"net/http"
 	"strings"
@@ -12,6 +13,8 @@ import (
 	sdk "github.com/modelcontextprotocol/go-sdk/mcp"
 
 	"github.com/aether-gateway/gateway/client"
+	"github.com/aether-gateway/gateway/internal/httpcall"
+	"github.com/aether-gateway/gateway/internal/mcp/catalog"
 )
 
 // callerKey is the member of _meta in which a server on standard input gets the verified caller.
@@ -35,9 +38,9 @@ func newBridge(session *sdk.ClientSession, progress *progressRoutes) http.Handle
 	handler := sdk.NewStreamableHTTPHandler(func(*http.Request) *sdk.Server { return server }, &sdk.StreamableHTTPOptions{
 		Stateless: true, MaxRequestBodyBytes: maxBody, StreamKeepAlive: -1, // a keep-alive would hide a hung server from the proxy's idle timeout
 	})
-	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+	return catalog.JSONErrors(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		handler.ServeHTTP(w, r.WithContext(context.WithValue(r.Context(), requestKey{}, r)))
-	})
+	}))
 }
 
 // bridged returns the capabilities that need no session between the caller and the server.
@@ -125,7 +128,7 @@ func forward[P, R any, PP interface {
 	if rejected, ok := errors.AsType[*jsonrpc.Error](err); ok {
 		return nil, rejected
 	} else if err != nil {
-		return nil, &jsonrpc.Error{Code: jsonrpc.CodeInternalError, Message: "the server did not answer: " + err.Error()}
+		return nil, rpcError(httpcall.Errorf(httpcall.Reset, "the server did not answer: %v", err))
 	}
 	// The session caches results, and the library's server changes them.
 	result := PR(new(*shared))
@@ -134,6 +137,11 @@ func forward[P, R any, PP interface {
 		caching(result).CacheScope = "private"
 	}
 	return result, nil
+}
+
+// rpcError returns a failure of the connector in the form of the gateway's own errors.
+func rpcError(e *httpcall.Error) *jsonrpc.Error {
+	return &jsonrpc.Error{Code: catalog.CodeServer, Message: e.Message, Data: fmt.Appendf(nil, `{"code":%q}`, e.KindName())}
 }
 
 // ownMeta returns a copy of _meta without the members that describe one hop of the protocol.

@@ -4,6 +4,7 @@
 package mcpjoin
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"net/http"
@@ -44,11 +45,16 @@ func prepare(ctx context.Context, server *join.Server, next http.Handler, o *cli
 		return err
 	}
 	defer release()
-	ctx, cancel := context.WithTimeout(ctx, readTimeout)
+	ctx, cancel := context.WithTimeoutCause(ctx, readTimeout, fmt.Errorf("no answer within %s", readTimeout))
 	defer cancel()
+	at := "on standard input"
+	if u := server.URL(); u != nil {
+		at = "at " + join.Display(u)
+	}
+	done := server.Waiting("the handshake and the lists of the MCP server "+at, readTimeout)
 	stored, omitted, err := catalog.Read(ctx, next)
-	if err != nil {
-		return fmt.Errorf("the server does not answer as an MCP server: %w", err)
+	if done(); err != nil {
+		return fmt.Errorf("the server %s does not answer as an MCP server: %w", at, cmp.Or(context.Cause(ctx), err))
 	}
 	for _, reason := range omitted {
 		server.Logger().Warn("a list is not stored, so a request for it starts the server", "reason", reason)

@@ -10,9 +10,10 @@ import (
 
 // JSON-RPC error codes.
 const (
+	codeParse          = -32700
 	codeInvalidRequest = -32600
-	// codeServer is for errors of the gateway and the connector.
-	codeServer = -32000
+	// CodeServer is for errors of the gateway and the connector.
+	CodeServer = -32000
 )
 
 // message is a JSON-RPC message.
@@ -47,7 +48,7 @@ func Failure(request []byte, cause, text string) (response []byte, isCall bool) 
 	if isCall = json.Unmarshal(request, &m) == nil && m.ID != nil && m.Method != ""; !isCall {
 		m.ID = encode(nil)
 	}
-	return encode(message{Version: "2.0", ID: m.ID, Error: &rpcError{Code: codeServer, Message: text, Data: encode(map[string]string{"code": cause})}}), isCall
+	return encode(message{Version: "2.0", ID: m.ID, Error: &rpcError{Code: CodeServer, Message: text, Data: encode(map[string]string{"code": cause})}}), isCall
 }
 
 // Fail writes a [Failure].

@@ -68,7 +68,7 @@ func TestBadRequestsGetJSONRPCErrors(t *testing.T) {
 		for _, rest := range []string{"/other", "/%2E%2E/other", "/..%2Fother"} {
 			want(rest, g.do(ann, g.request(url+rest, list)), http.StatusNotFound, "ERR_NOT_FOUND")
 		}
-		if r := g.do(ann, g.request(url, "{nonsense")); r.status != http.StatusBadRequest {
+		if r := g.do(ann, g.request(url, "{nonsense")); r.status != http.StatusBadRequest || url != joined && r.cause() != "ERR_INVALID_ARGUMENT" {
 			t.Errorf("malformed JSON: %v", r)
 		}
 		want("afterwards", g.do(ann, g.request(url, list)), http.StatusOK, "")
@@ -220,10 +220,11 @@ func TestJoinRejectsAServerThatIsNotMCP(t *testing.T) {
 	server := httptest.NewServer(http.NotFoundHandler())
 	defer server.Close()
 	for want, args := range map[string][]string{
-		"does not answer as an MCP server": {"--as", "ag::shop::files::1", "--mcp", server.URL},
-		"the server did not start":         {"--as", "ag::shop::files::1", "--mcp-stdio", "--", "echo", "nonsense"},
-		"needs a command":                  {"--as", "ag::shop::files::1", "--mcp-stdio"},
-		"kinds of address":                 {"--as", "sv::files::1", "--mcp", server.URL},
+		server.URL + "/ does not answer as an MCP server": {"--as", "ag::shop::files::1", "--mcp", server.URL},
+		"the server did not start":                        {"--as", "ag::shop::files::1", "--mcp-stdio", "--", "echo", "nonsense"},
+		"/wrong/.well-known/agent-card.json":              {"--as", "ag::shop::files::1", "--a2a", server.URL + "/wrong"},
+		"needs a command":                                 {"--as", "ag::shop::files::1", "--mcp-stdio"},
+		"kinds of address":                                {"--as", "sv::files::1", "--mcp", server.URL},
 	} {
 		p := start(t, []string{"AETHER_TOKEN=unused"}, append([]string{testservices.Gateway(t), "join", "--addr", freeAddr(t)}, args...)...)
 		p.await(t, want, 1)

@@ -153,6 +153,17 @@ func TestCrashedServerFailsOneCallAndStartsAgain(t *testing.T) {
 	})
 }
 
+func TestStdioFailuresHaveACode(t *testing.T) {
+	t.Parallel()
+	g := startGateway(t)
+	url, _ := g.join("files", serverKinds["stdio"](t)...)
+	for _, c := range [][2]string{{"{x", `"code":"ERR_INVALID_ARGUMENT"`}, {toolCall("crash"), `"code":"UPSTREAM_RESET"`}} {
+		if r := g.do(g.user("ann", "shop"), g.request(url, c[0])); !strings.Contains(r.body, c[1]) {
+			t.Errorf("%s: %s, want %s", c[0], r.body, c[1])
+		}
+	}
+}
+
 func TestRequestLaunchesAnOfflineConnector(t *testing.T) {
 	t.Parallel()
 	g := startGateway(t, oneLaunchAttempt)
