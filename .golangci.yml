@@ -3,7 +3,7 @@
 version: "2"
 
 run:
-  timeout: 15m
+  timeout: 35m # CI runs it at the lowest priority, beside the tests
 
 linters:
   default: none

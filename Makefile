@@ -74,7 +74,10 @@ vet:
 	scripts/go.sh vet -C bench ./...
 
 .PHONY: lint
-lint: lint-ts ## Run the Go and TypeScript linters (the first build takes some minutes)
+lint: lint-ts lint-go ## Run the Go and TypeScript linters (the first build takes some minutes)
+
+.PHONY: lint-go
+lint-go:
 	$(LINT) run
 	$(LINT_BENCH) run
 
