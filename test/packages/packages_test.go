@@ -146,6 +146,7 @@ func TestInstalledPackagesRunACall(t *testing.T) {
 	agent := filepath.Join(project, "agent")
 
 	t.Run("go install", func(t *testing.T) {
+		testtier.OnlyLong(t, "the subtest make dist") // this one compiles the whole module again
 		bin := t.TempDir()
 		run(t, bin, append(env, "GOBIN="+bin), "go", "install", module+"/cmd/gateway@"+tag)
 		gateway := filepath.Join(bin, "gateway")
