@@ -17,6 +17,7 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/gateway/gatewaytest"
 	"github.com/aether-gateway/gateway/internal/server"
+	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 	"github.com/aether-gateway/gateway/test/grpcweb"
 )
 
@@ -96,12 +97,13 @@ func TestSendAtAnotherGateway(t *testing.T) {
 		t.Errorf("without a credential: %v", err)
 	}
 	here.Cut()
-	for {
+	for began := time.Now(); ; {
 		_, err := upload(there, here.SessionID(), 3, sendUp(send(echo, "late", "r3")))
 		if status.Code(err) == codes.NotFound {
 			break
 		}
-		if err != nil {
+		// While the session ends, its lease and the directory can disagree. That error is retryable.
+		if err != nil && status.Code(err) != codes.Unavailable || time.Since(began) > testtier.HangGuard {
 			t.Fatalf("a session that is over: %v", err)
 		}
 	}
