@@ -62,7 +62,9 @@ const NotGRPC = "this is an HTTP port of the gateway, not its gRPC port"
 // with several addresses tries the next one.
 func withoutGRPC(h http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		if media, _, _ := strings.Cut(r.Header.Get("Content-Type"), "+"); media != "application/grpc" || !strings.HasPrefix(r.URL.Path, "/aether.") {
+		media, _, _ := strings.Cut(r.Header.Get("Content-Type"), "+")
+		// The browser service belongs on this port, and rejects a wrong content type itself.
+		if media != "application/grpc" || !strings.HasPrefix(r.URL.Path, "/aether.") || strings.HasPrefix(r.URL.Path, "/aether.v1.AetherBrowser/") {
 			h.ServeHTTP(w, r)
 			return
 		}
