@@ -20,6 +20,8 @@ type devCmd struct {
 	listenFlags
 	Config string `placeholder:"FILE" help:"An optional YAML configuration file."`
 	Demo   bool   `help:"Run a short demo in this terminal, then keep serving."`
+	// DemoHold is for tests; see [demo.Options.Hold].
+	DemoHold bool `hidden:""`
 }
 
 func (c *devCmd) Run(p *program) error {
@@ -38,7 +40,7 @@ func (c *devCmd) Run(p *program) error {
 		cfg.Log.Level = "warn" // the demo prints its own output
 	}
 	log := newLogger(p.stderr, cfg.Log.Level, cfg.Log.Format)
-	d := &devMode{p: p, cfg: cfg, log: log}
+	d := &devMode{p: p, cfg: cfg, log: log, hold: c.DemoHold}
 	logNotes(log, cfg)
 	limitGarbage()
 	err = p.serve(startup{
@@ -58,6 +60,7 @@ type devMode struct {
 	log      *slog.Logger
 	key      auth.Key
 	operator string // the file with the operator's token
+	hold     bool   // see [demo.Options.Hold]
 }
 
 // open locks the data directory, and then opens its keys.
@@ -143,7 +146,7 @@ func (d *devMode) serving(ctx context.Context, g *running, withDemo bool) {
 
 // cast returns the options of the demo.
 func (d *devMode) cast(addr string) demo.Options {
-	return demo.Options{Addr: addr, Out: d.p.stderr, AgentToken: d.agentToken, UserToken: d.userToken}
+	return demo.Options{Addr: addr, Out: d.p.stderr, AgentToken: d.agentToken, UserToken: d.userToken, Hold: d.hold}
 }
 
 // demo runs the demo. The gateway continues whatever the result.

@@ -52,7 +52,7 @@ func TestScenarios(t *testing.T) {
 	known, foreign := serve(pages), serve(pages)
 
 	alone := newGateway(t, "alone", []string{"AETHER_DATA_DIR=" + t.TempDir()}, "dev")
-	demo := newGateway(t, "demo", []string{"AETHER_DATA_DIR=" + t.TempDir()}, "dev", "--demo")
+	demo := newGateway(t, "demo", []string{"AETHER_DATA_DIR=" + t.TempDir()}, "dev", "--demo", "--demo-hold")
 	operated := newGateway(t, "operated", []string{
 		"AETHER_DATA_DIR=" + cmp.Or(os.Getenv(loadedVariable), t.TempDir()), "AETHER_RETRY_MAX_ATTEMPTS=2", "AETHER_RETRY_INITIAL_DELAY=1ms",
 	}, "dev")

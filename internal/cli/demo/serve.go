@@ -39,6 +39,10 @@ func (g *greeter) serve(ctx context.Context, call *client.Call) error {
 		case "work":
 			return g.count(ctx, call.ID, func(n int) error {
 				_, err := fmt.Fprintf(call, "%d. counted\n", n)
+				if err == nil && g.o.Hold && n == 2 {
+					<-ctx.Done()
+					return ctx.Err()
+				}
 				return err
 			})
 		case "ask":

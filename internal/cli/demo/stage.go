@@ -25,6 +25,9 @@ type Options struct {
 	Timeout time.Duration
 	// Pace is how long a step of the greeter's work takes; default 600 ms.
 	Pace time.Duration
+	// Hold makes a call that works wait for its cancellation after two steps. A test can then stop
+	// the call without racing its end.
+	Hold bool
 	// DialOptions are added to those of the SDK.
 	DialOptions []grpc.DialOption
 }

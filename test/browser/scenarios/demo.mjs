@@ -17,13 +17,13 @@ scenario('console: the link that the demo prints leads to a chat with its agent'
   await c.type('Alice');
   await c.button('Reply').click();
   await c.get('output').filter({ hasText: 'Nice to meet you, Alice!' }).waitFor();
-  // It works when it is asked to, and reports its progress.
+  // It works when it is asked to, and reports its progress. With --demo-hold, only Stop ends this call.
   await c.ask(greeter, 'work');
   await c.get('output').getByRole('listitem').first().waitFor();
   await c.get('call').getByRole('progressbar').waitFor();
   await c.button('Stop').click();
   await page.locator('[data-testid=call][data-status=cancelled]').waitFor();
-  // Plain messages work, too.
+  // Plain messages work, too. The held call stayed below 25 %, and this job's last report stays on the page.
   await c.say(greeter, 'work');
   await c.stored();
   await c.bubble('in', 'Working on it.').waitFor();
