@@ -44,14 +44,10 @@ func (c *control) handler() http.Handler {
 		return map[string]string{"name": g.name, "origin": g.origin(), "grpc": g.grpc}, nil
 	})
 	handle(mux, c, "token", func(_ context.Context, _ *gateway, q struct {
-		Seconds float64        `json:"seconds"`
-		Claims  map[string]any `json:"claims"`
+		Claims map[string]any `json:"claims"`
 	},
 	) (any, error) {
-		if q.Seconds == 0 {
-			q.Seconds = 3600
-		}
-		return mint(time.Duration(q.Seconds*float64(time.Second)), q.Claims)
+		return mint(time.Hour, q.Claims)
 	})
 	handle(mux, c, "run", c.run)
 	handle(mux, c, "sessions", c.sessions)
@@ -148,7 +144,7 @@ func (c *control) run(ctx context.Context, g *gateway, q struct {
 	if err != nil {
 		return nil, err
 	}
-	cmd := exec.CommandContext(ctx, program, append(q.Args, "--addr", g.grpc)...)
+	cmd := exec.CommandContext(ctx, program, append(q.Args, "--addr", g.grpc, "--timeout", patience.String())...)
 	cmd.Env = []string{"PATH=" + os.Getenv("PATH"), "HOME=" + g.dir, "GORACE=atexit_sleep_ms=0", "AETHER_TOKEN=" + token, "AETHER_CA=" + g.ca}
 	var out, said strings.Builder
 	cmd.Stdout, cmd.Stderr = &out, &said

@@ -89,13 +89,13 @@ export const operated = new Gateway('operated');
 export const a = new Gateway('a');
 export const b = new Gateway('b');
 
-/** Makes a token of these claims; it is good for the seconds, an hour without. */
-export function token(claims, seconds = 0) {
-  return ask('token', { claims, seconds });
+/** Makes a token of these claims; it is good for an hour, unless they say otherwise. */
+export function token(claims) {
+  return ask('token', { claims });
 }
 
-export function userToken(user, workspaces, seconds = 0) {
-  return token({ kind: 'user', user, workspaces: [workspaces].flat() }, seconds);
+export function userToken(user, workspaces, claims = {}) {
+  return token({ kind: 'user', user, workspaces: [workspaces].flat(), ...claims });
 }
 
 export function operatorToken() {

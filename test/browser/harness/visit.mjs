@@ -10,13 +10,17 @@ export class Visit {
     this.options = options;
   }
 
-  /** Opens the page; options: user, workspaces, gateways, and whatever the SDK's connect takes. */
-  static async open(page, { user, workspaces, gateways = [alone], life = 0, origin = known, ...rest }) {
+  /**
+   * Opens the page; options: user, workspaces, gateways, and whatever the SDK's connect takes.
+   * `claims` returns further claims for the page's nth token, counted from 0.
+   */
+  static async open(page, { user, workspaces, gateways = [alone], claims = () => ({}), origin = known, ...rest }) {
     const visit = new Visit(page, { user, ...rest });
     visit.tokens = [];
     const mint = (reason) => {
+      const more = claims(visit.tokens.length);
       visit.tokens.push(reason);
-      return userToken(user, workspaces, life);
+      return userToken(user, workspaces, more);
     };
     await page.exposeFunction('freshToken', mint);
     const urls = await Promise.all(gateways.map((g) => g.origin()));

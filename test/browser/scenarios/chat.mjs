@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { a, alone, received, say, says, userToken } from '../harness/control.mjs';
-import { asleep, foreign, patience, scenario } from '../harness/scenario.mjs';
+import { asleep, eventually, foreign, scenario } from '../harness/scenario.mjs';
 import { Visit, numbered, sessionsOf } from '../harness/visit.mjs';
 
 /** A visit, connected, and an agent that answers, or keeps what it gets. */
@@ -144,14 +144,38 @@ scenario('a user goes to another workspace', async ({ page, name }) => {
   assert.deepEqual(await visit.texts(3), ['from here', 'still from here', 'from there']);
 });
 
-scenario('a token expires and is renewed', async ({ page, name }) => {
-  const { agent, visit } = await meet(page, name, { life: 4 });
-  const session = visit.sessionId;
-  await page.waitForFunction(() => globalThis.page.told.credentials.filter((s) => s === 'renewed').length >= 2, null, { timeout: patience });
+/**
+ * Opens a visit whose first token has `left` seconds left, and waits for two renewals and for that token's expiry.
+ * Returns undefined if the first renewal came too late.
+ */
+async function outliveToken(context, name, left) {
+  // The gateway warns after three quarters of a token's life, so an early iat brings the warning forward.
+  const now = () => Math.ceil(Date.now() / 1000);
+  let expiry;
+  const claims = (n) => {
+    if (n > 0) return n === 1 ? { iat: now() - 179, exp: now() + 61 } : {};
+    expiry = now() + left;
+    return { iat: expiry - 3600, exp: expiry };
+  };
+  const expired = () => Date.now() > 1000 * expiry;
+  const visit = await Visit.open(await context.newPage(), { user: `${name}-${left}`, workspaces: name, claims });
+  const renewals = async () => (await visit.told()).credentials.filter((s) => s === 'renewed').length;
+  await visit.connect().catch((e) => assert.ok(expired(), e));
+  await eventually('the first renewal', async () => expired() || (await renewals()) > 0);
+  if (expired()) return undefined;
+  await eventually('the second renewal and the expiry', async () => expired() && (await renewals()) >= 2);
+  return visit;
+}
+
+scenario('a token expires and is renewed', async ({ context, name }) => {
+  const agent = await alone.enter(`ag::${name}::agent::1`);
+  // A stalled machine can miss the short life, but not the long one.
+  const visit = (await outliveToken(context, name, 3)) ?? (await outliveToken(context, name, 30));
+  assert.ok(visit, 'the token was not renewed before it expired');
   await say(agent, visit.address, 'you are still here');
   await visit.texts(1);
   await visit.stored(agent, 'and so am I');
-  assert.equal(await page.evaluate(() => globalThis.page.sessionId()), session);
+  assert.equal(await visit.page.evaluate(() => globalThis.page.sessionId()), visit.sessionId);
   assert.equal(visit.tokens[0], 'connect');
   assert.equal(visit.tokens[1], 'expiring');
   assert.deepEqual((await visit.told()).states.filter((s) => s.state === 'reconnecting'), []);
@@ -167,7 +191,7 @@ scenario('a token is revoked, and a session ended by an operator', async ({ cont
   await alone.run('token', 'revoke', '--user', name);
   await visit.reaches('closed');
   assert.match((await visit.told()).states.at(-1).error, /revoked/);
-  assert.deepEqual(await sessionsOf(name), []);
+  await visit.present(0); // the page can learn of the end before the gateway has removed the session
 });
 
 scenario('a tab that sleeps comes back without loss', async ({ page, name }) => {
