@@ -51,7 +51,7 @@ func joinCommand(ctx context.Context, t *testing.T, env []string, args ...string
 	t.Helper()
 	path, err := testservices.BuildGateway()
 	must(t, err)
-	cmd := exec.CommandContext(ctx, path, append([]string{"join"}, args...)...)
+	cmd := exec.CommandContext(ctx, path, append([]string{"join", "--timeout", "60s"}, args...)...)
 	cmd.Dir, cmd.Env, cmd.WaitDelay = t.TempDir(), append([]string{"PATH=" + os.Getenv("PATH")}, env...), 20*time.Second
 	cmd.Cancel = func() error { return cmd.Process.Signal(syscall.SIGTERM) }
 	return cmd
@@ -201,7 +201,7 @@ func TestJoinCallsOnlyItsURL(t *testing.T) {
 func TestJoinReportsABrokenServer(t *testing.T) {
 	t.Parallel()
 	s := oneGateway(t)
-	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+	server := testservices.HTTPServer(t, http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		conn, _, _ := w.(http.Hijacker).Hijack()
 		defer conn.Close()
 		switch r.URL.Path {

@@ -27,6 +27,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/front"
 	"github.com/aether-gateway/gateway/internal/join"
 	"github.com/aether-gateway/gateway/internal/join/a2ajoin"
+	"github.com/aether-gateway/gateway/internal/testutil/testservices"
 )
 
 func TestMain(m *testing.M) {
@@ -143,7 +144,7 @@ func start(t *testing.T, binding string, streaming bool, timeout time.Duration) 
 		Name: "Billing", IconURL: "urn:icon", SupportedInterfaces: []*a2a.AgentInterface{&endpoint}, Capabilities: a2a.AgentCapabilities{Streaming: streaming, PushNotifications: true},
 		Signatures: []a2a.AgentCardSignature{{Signature: "signed"}},
 	}
-	f.server = httptest.NewServer(f)
+	f.server = testservices.HTTPServer(t, f)
 	t.Cleanup(func() {
 		close(f.proceed)
 		f.server.CloseClientConnections()
