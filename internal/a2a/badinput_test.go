@@ -176,7 +176,9 @@ func TestResponseEndsWithItsCredential(t *testing.T) {
 	var id a2a.TaskID
 	var last error
 	for event, err := range s.Client("JSON-RPC", a2atest.Path, token).SendStreamingMessage(s.Ctx, ask("slow", "")) {
-		if last = err; id == "" && err == nil {
+		// Output shows that the agent has claimed the call. An earlier jump would pass the claim's deadline.
+		_, output := event.(*a2a.TaskArtifactUpdateEvent)
+		if last = err; id == "" && output {
 			id = event.TaskInfo().TaskID
 			clock.Forward(10 * time.Minute)
 		}
