@@ -31,17 +31,17 @@ func agentCommands(t *testing.T, dir string) {
 		}
 	}
 	write(`{"name": "Poet", "skills": [{"id": "poem"}], "inputSchema": {"type": "string"}}`)
-	succeed(t, nil, "impl", "register", "--impl", "poet", "--card", file, "--data-dir", dir)
-	succeed(t, nil, "impl", "register", "--impl", "poet", "--workspace", "demo", "--card", file, "--data-dir", dir)
+	succeed(t, nil, "impl", "register", "--impl", "poet", "--card", file, "--data-dir", dir, "--timeout", "60s")
+	succeed(t, nil, "impl", "register", "--impl", "poet", "--workspace", "demo", "--card", file, "--data-dir", dir, "--timeout", "60s")
 	rows := rowsOf(t, dir, "agents", "list")
 	if len(rows) != 2 || rows[1]["address"] != "tb::demo::poet" || !strings.HasSuffix(fmt.Sprint(rows[1]["url"]), "/a2a/tb/demo/poet/") ||
 		!strings.Contains(fmt.Sprint(rows[1]["card"]), `"type"`) {
 		t.Errorf("listed: %v", rows)
 	}
-	succeed(t, nil, "agents", "remove", "tb::demo::poet", "--data-dir", dir)
-	succeed(t, nil, "agents", "remove", "tb::*::poet", "--data-dir", dir)
-	failing(t, 1, "there is no such card", "agents", "remove", "tb::demo::poet", "--data-dir", dir)
-	failing(t, 2, "--profile", "impl", "register", "--impl", "poet", "--data-dir", dir)
+	succeed(t, nil, "agents", "remove", "tb::demo::poet", "--data-dir", dir, "--timeout", "60s")
+	succeed(t, nil, "agents", "remove", "tb::*::poet", "--data-dir", dir, "--timeout", "60s")
+	failing(t, 1, "there is no such card", "agents", "remove", "tb::demo::poet", "--data-dir", dir, "--timeout", "60s")
+	failing(t, 2, "--profile", "impl", "register", "--impl", "poet", "--data-dir", dir, "--timeout", "60s")
 	write(`{"title": "Poet"}`)
-	failing(t, 1, `unknown field "title"`, "impl", "register", "--impl", "poet", "--card", file, "--data-dir", dir)
+	failing(t, 1, `unknown field "title"`, "impl", "register", "--impl", "poet", "--card", file, "--data-dir", dir, "--timeout", "60s")
 }

@@ -41,11 +41,11 @@ func TestWorkspaceDeleteAsksOnlyOnATerminal(t *testing.T) {
 	launchDev(t, dir).stderr.wait(t, "Try these, each in its own terminal")
 	// create returns the command that deletes the new workspace.
 	create := func(name string) []string {
-		succeed(t, nil, "workspace", "create", name, "--data-dir", dir)
-		return []string{"workspace", "delete", name, "--data-dir", dir}
+		succeed(t, nil, "workspace", "create", name, "--data-dir", dir, "--timeout", "60s")
+		return []string{"workspace", "delete", name, "--data-dir", dir, "--timeout", "60s"}
 	}
 	exists := func(name string) bool {
-		return strings.Contains(succeed(t, nil, "workspace", "list", "--data-dir", dir), name)
+		return strings.Contains(succeed(t, nil, "workspace", "list", "--data-dir", dir, "--timeout", "60s"), name)
 	}
 	for i, tt := range []struct {
 		typed       string

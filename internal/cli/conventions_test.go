@@ -43,13 +43,13 @@ func TestPeekAndShowPrintWhatWasSent(t *testing.T) {
 	dir := t.TempDir()
 	launchDev(t, dir).stderr.wait(t, "Try these, each in its own terminal")
 	const agent, text = "ag::demo::echo::10", "👩\u200d💻\u3000می\u200cروم"
-	succeed(t, nil, "send", "--data-dir", dir, "--as", "us::alice::cli", "--to", agent, "--text", text)
-	if out := succeed(t, nil, "mail", "peek", agent, "--data-dir", dir); !strings.Contains(out, text) {
+	succeed(t, nil, "send", "--data-dir", dir, "--as", "us::alice::cli", "--to", agent, "--text", text, "--timeout", "60s")
+	if out := succeed(t, nil, "mail", "peek", agent, "--data-dir", dir, "--timeout", "60s"); !strings.Contains(out, text) {
 		t.Errorf("peek printed %+q", out)
 	}
 
-	id := succeed(t, nil, "tasks", "create", "--data-dir", dir, "--as", "us::alice::cli", "--for", agent, "--meta", "ticket=T-7", "--meta", "colour=\x1b[31m")
-	out := succeed(t, nil, "tasks", "show", strings.TrimSpace(id), "--data-dir", dir)
+	id := succeed(t, nil, "tasks", "create", "--data-dir", dir, "--as", "us::alice::cli", "--for", agent, "--meta", "ticket=T-7", "--meta", "colour=\x1b[31m", "--timeout", "60s")
+	out := succeed(t, nil, "tasks", "show", strings.TrimSpace(id), "--data-dir", dir, "--timeout", "60s")
 	if !regexp.MustCompile(`METADATA +VALUE\ncolour +\\x1b\[31m\nticket +T-7\n`).MatchString(out) {
 		t.Errorf("tasks show printed\n%s", out)
 	}

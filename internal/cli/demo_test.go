@@ -231,7 +231,7 @@ func TestDemoAgentWorks(t *testing.T) {
 		t.Errorf("%s", out)
 	}
 	call := func(args ...string) string {
-		return succeed(t, nil, append([]string{"call", "--data-dir", dir, "--as", "us::bob::cli"}, args...)...)
+		return succeed(t, nil, append([]string{"call", "--data-dir", dir, "--as", "us::bob::cli", "--timeout", "60s"}, args...)...)
 	}
 	if out := call("--to", demo.Greeter, "--text", "please work"); !strings.HasPrefix(out, "1. counted\n") || !strings.Contains(out, "12. counted\n") {
 		t.Errorf("a call that works: %q", out)

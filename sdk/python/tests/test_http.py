@@ -59,7 +59,7 @@ async def server(world):
     gateway = world.gateway
     connector = await asyncio.create_subprocess_exec(
         *(gateway.program, "join", "--as", server.address, "--workspace", world.name),
-        *("--data-dir", gateway.directory / "data"),
+        *("--data-dir", gateway.directory / "data", "--timeout", "60s"),
         *("--http", f"http://127.0.0.1:{server.server_port}"),
         env=clean_environment(),
         stdout=asyncio.subprocess.PIPE,

@@ -180,7 +180,7 @@ func (g *gateway) agentToken(implementation string) string {
 func (g *gateway) operate(args ...string) {
 	g.t.Helper()
 	token := g.mint(auth.Claims{Kind: auth.KindOperator, Subject: "test"})
-	p := start(g.t, nil, append([]string{testservices.Gateway(g.t)}, append(args, "--addr", g.grpc, "--token", token)...)...)
+	p := start(g.t, nil, append([]string{testservices.Gateway(g.t)}, append(args, "--addr", g.grpc, "--token", token, "--timeout", "60s")...)...)
 	if <-p.exited; !p.ProcessState.Success() {
 		g.t.Fatalf("gateway %s failed", args)
 	}
@@ -209,7 +209,7 @@ func (g *gateway) serve(implementation string, card *client.Card, handle func(co
 // join joins a server as ag::shop::IMPLEMENTATION::1, and returns its URL.
 func (g *gateway) join(implementation string, args ...string) (string, *process) {
 	g.t.Helper()
-	command := []string{testservices.Gateway(g.t), "join", "--addr", g.grpc, "--as", "ag::shop::" + implementation + "::1"}
+	command := []string{testservices.Gateway(g.t), "join", "--addr", g.grpc, "--timeout", "60s", "--as", "ag::shop::" + implementation + "::1"}
 	p := start(g.t, []string{"AETHER_TOKEN=" + g.agentToken(implementation)}, append(command, args...)...)
 	url := g.url + "/mcp/ag/shop/" + implementation + "/1"
 	p.await(g.t, url+"\n", 1)

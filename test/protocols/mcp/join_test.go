@@ -229,7 +229,7 @@ func testLaunch(t *testing.T, g, remote *gateway) {
 	}
 	for range 5 {
 		must(t, call(func(a *client.Assignment) {
-			command := append([]string{testservices.Gateway(t), "join", "--addr", remote.grpc, "--idle", "1m"}, args...)
+			command := append([]string{testservices.Gateway(t), "join", "--addr", remote.grpc, "--timeout", "60s", "--idle", "1m"}, args...)
 			connector = start(t, []string{"AETHER_TASK_TOKEN=" + a.Token, "AETHER_IDENTITY=" + a.Identity}, command...)
 		}))
 		connector.stop(syscall.SIGTERM)
