@@ -5,7 +5,7 @@
 #
 #   scripts/deps.sh [infra]
 #
-# With "infra", it also installs the servers that only `make test-infra` needs.
+# With "infra", it also installs the programs that only `make test-infra` needs.
 set -eu
 tier=${1:-}
 
@@ -40,6 +40,7 @@ look() {
 	[ -x /usr/sbin/pgbouncer ] || packages="$packages pgbouncer"
 	[ -x /usr/sbin/nginx ] || packages="$packages nginx"
 	{ command -v prometheus && command -v promtool; } >/dev/null || packages="$packages prometheus"
+	command -v systemd-analyze >/dev/null || packages="$packages systemd"
 }
 
 refuse() {

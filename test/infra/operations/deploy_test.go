@@ -124,9 +124,6 @@ func TestChartStartsAGateway(t *testing.T) {
 
 func TestSystemdUnit(t *testing.T) {
 	testtier.Infra(t)
-	if _, err := exec.LookPath("systemd-analyze"); err != nil {
-		t.Skip("this platform has no systemd")
-	}
 	unit := strings.ReplaceAll(read(t, "deploy/systemd/aether-gateway.service"), "/usr/local/bin/gateway", testservices.Gateway(t))
 	out, err := exec.Command("systemd-analyze", "verify", write(t, filepath.Join(t.TempDir(), "aether-gateway.service"), unit)).CombinedOutput()
 	if err != nil || strings.Contains(string(out), "aether-gateway") {
