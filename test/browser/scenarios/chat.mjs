@@ -146,23 +146,29 @@ scenario('a user goes to another workspace', async ({ page, name }) => {
 
 /**
  * Opens a visit whose first token has `left` seconds left, and waits for two renewals and for that token's expiry.
- * Returns undefined if the first renewal came too late.
+ * Returns undefined if the first renewal came after that expiry, or after the second token's warning.
  */
 async function outliveToken(context, name, left) {
   // The gateway warns after three quarters of a token's life, so an early iat brings the warning forward.
   const now = () => Math.ceil(Date.now() / 1000);
   let expiry;
+  let secondWarning = Infinity;
   const claims = (n) => {
-    if (n > 0) return n === 1 ? { iat: now() - 179, exp: now() + 61 } : {};
+    if (n > 1) return {};
+    if (n === 1) {
+      secondWarning = now() + Math.floor(left / 2);
+      return { iat: secondWarning - 180, exp: secondWarning + 60 };
+    }
     expiry = now() + left;
     return { iat: expiry - 3600, exp: expiry };
   };
   const expired = () => Date.now() > 1000 * expiry;
+  const late = () => expired() || Date.now() > 1000 * secondWarning;
   const visit = await Visit.open(await context.newPage(), { user: `${name}-${left}`, workspaces: name, claims });
   const renewals = async () => (await visit.told()).credentials.filter((s) => s === 'renewed').length;
   await visit.connect().catch((e) => assert.ok(expired(), e));
-  await eventually('the first renewal', async () => expired() || (await renewals()) > 0);
-  if (expired()) return undefined;
+  await eventually('the first renewal', async () => late() || (await renewals()) > 0);
+  if (late()) return undefined;
   await eventually('the second renewal and the expiry', async () => expired() && (await renewals()) >= 2);
   return visit;
 }
