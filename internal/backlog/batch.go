@@ -28,7 +28,8 @@ type batch struct {
 	allEvents   string // see [Options].AllEvents
 
 	entries  []entry
-	entryMS  int64 // the time of the last entry
+	entryMS  int64  // the time of the last entry
+	ids      []byte // the hashes of the message ids
 	segments []*segment
 	newest   map[string]*segment // by address
 	// damaged are entries that cannot be read. skipped are offsets that the log passed over,
@@ -61,6 +62,7 @@ func (b *batch) skipTo(position int64) {
 func (b *batch) add(e streams.Entry, c *Contents) {
 	b.entries = append(b.entries, entry{e.Offset, checksumOf(e)})
 	b.upTo, b.entryMS, b.bytes = endOf(e.Offset), cmp.Or(c.timeMS, b.entryMS), b.bytes+entryBytes
+	b.ids, b.bytes = append(b.ids, c.ids...), b.bytes+len(c.ids)
 	if c.Damaged {
 		b.damaged = append(b.damaged, store.Range{First: before(e.Offset) + 1, Last: b.upTo})
 	}

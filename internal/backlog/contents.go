@@ -31,6 +31,7 @@ type Contents struct {
 
 	timeMS   int64 // of the last envelope
 	messages []addressed
+	ids      []byte // the hashes of the message ids, also of broadcasts
 }
 
 type addressed struct {
@@ -41,6 +42,9 @@ type addressed struct {
 // Add adds the entry's next envelope.
 func (c *Contents) Add(v *envelope.View, position int64, duplicate bool) {
 	c.timeMS = v.TimestampMS
+	if v.Kind <= envelope.Progress && len(v.MessageID) > 0 {
+		c.ids = appendIDHash(c.ids, v.MessageID)
+	}
 	if v.Kind <= envelope.Progress && !v.NoConsumers && keepsBacklog(v.Topic) {
 		c.messages = append(c.messages, addressed{Message{position, v.TimestampMS, v.ExpiresAtMS, v.Era, duplicate}, v.Topic, v.Workspace})
 	}
@@ -48,7 +52,7 @@ func (c *Contents) Add(v *envelope.View, position int64, duplicate bool) {
 
 func (c *Contents) reset() {
 	clear(c.messages)
-	*c = Contents{messages: c.messages[:0]}
+	*c = Contents{messages: c.messages[:0], ids: c.ids[:0]}
 }
 
 // keepsBacklog reports whether an address is exclusive or a pool. It runs for every message,

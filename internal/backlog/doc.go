@@ -15,5 +15,8 @@
 // before it, the log was recreated or lost its end. The indexer then begins a new generation:
 // it lowers the positions that refer to the lost part, and records a gap.
 //
+// The same transaction stores a hash of each message id, so that a search by id reads only the
+// parts of the log that may hold it.
+//
 // The package delivers nothing and is not on the path of a send.
 package backlog

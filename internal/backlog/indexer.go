@@ -118,7 +118,7 @@ func (x *Index) advance(ctx context.Context, at *verified, upTo int64, standby b
 	if x.rewinds.Load() != at.rewinds {
 		return false, ErrUnverified // the batch may be from either log
 	}
-	stored, err := x.o.Store.AdvanceIndex(ctx, from, to, b.above(from.Position), tail)
+	stored, err := x.o.Store.AdvanceIndex(ctx, from, to, b.above(from.Position), b.ids, tail)
 	if err != nil {
 		return false, err
 	}

@@ -111,7 +111,7 @@ func (x *Index) create(ctx context.Context) (err error) {
 		}
 		mark.Position = min(mark.Position, removed)
 	}
-	_, err = x.o.Store.AdvanceIndex(ctx, store.IndexMark{}, mark, nil, None)
+	_, err = x.o.Store.AdvanceIndex(ctx, store.IndexMark{}, mark, nil, nil, None)
 	return err
 }
 
@@ -199,7 +199,7 @@ func (x *Index) beginReset(ctx context.Context, mark store.IndexMark, valid int6
 	for _, b := range lost {
 		segments = append(segments, b.above(max(valid, mark.Position))...)
 	}
-	_, err := x.o.Store.AdvanceIndex(ctx, mark, to, segments, None)
+	_, err := x.o.Store.AdvanceIndex(ctx, mark, to, segments, nil, None)
 	if err == nil {
 		x.o.Logger.Error("the log was recreated or has lost entries; resetting the backlog index", "valid", valid, "mark", mark.Position)
 	}

@@ -106,7 +106,8 @@ func TestOperatorCommands(t *testing.T) {
 		t.Errorf("backlog: %v", rows)
 	}
 	failing(t, 2, "Try `gateway backlog peek --help`", "mail", "peek")
-	failing(t, 1, "--since", "where", "m-unknown", "--data-dir", dir)
+	failing(t, 1, "the log has no message", "where", "m-unknown", "--data-dir", dir)
+	failing(t, 1, "omit --since", "where", "m-unknown", "--since", "1h", "--data-dir", dir)
 	rows = rowsOf(t, dir, "mail", "peek", "ag::demo::echo::1")
 	if len(rows) != 1 || rows[0]["message_id"] != "m-1" {
 		t.Fatalf("mail: %v", rows)

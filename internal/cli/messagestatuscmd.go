@@ -12,7 +12,7 @@ import (
 
 type whereCmd struct {
 	MessageID string `arg:"" name:"message-id" help:"The message id, from a receipt or a message."`
-	Since     string `placeholder:"DURATION" help:"Search the log this far back. By default the gateway searches its memory and, for an id that it generated, the log around the id's timestamp."`
+	Since     string `placeholder:"DURATION" help:"Search the log this far back, for every message with the id. By default the gateway searches its memory, and then the whole log."`
 	outputFlag
 	adminFlags
 }
@@ -52,9 +52,11 @@ func (c *whereCmd) Run(p *program) error {
 		case err != nil || len(list) > 0:
 			return err
 		case found.GetIncomplete():
-			return fmt.Errorf("no message with this id is in memory; pass --since, such as --since 24h, to search the log")
+			return fmt.Errorf("no message with this id was found, but the search was incomplete; pass --since, such as --since 24h, to scan that part of the log")
+		case since != 0:
+			return fmt.Errorf("no message with this id was found; omit --since to search the whole log")
 		}
-		return fmt.Errorf("no message with this id was found; use --since, such as --since 24h, to search more of the log")
+		return fmt.Errorf("the log has no message with this id")
 	})
 }
 

@@ -72,7 +72,7 @@ func (f forgetful) IndexMark(context.Context, int) (store.IndexMark, error) {
 	return *f.mark.Load(), nil
 }
 
-func (f forgetful) AdvanceIndex(_ context.Context, _, to store.IndexMark, _ []store.Segment, _ int64) ([]string, error) {
+func (f forgetful) AdvanceIndex(_ context.Context, _, to store.IndexMark, _ []store.Segment, _ []byte, _ int64) ([]string, error) {
 	f.mark.Store(&to)
 	return nil, nil
 }

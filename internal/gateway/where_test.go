@@ -111,8 +111,8 @@ func TestWhereIs(t *testing.T) {
 	}
 }
 
-// A message that is in no gateway's memory any more is found in the log: by the
-// time in an id that the gateway drew, and, for another id, from a time on.
+// A message that is in no gateway's memory any more is found in the log, before and after the
+// index has stored its id.
 func TestWhereInTheLog(t *testing.T) {
 	t.Parallel()
 	g := gatewaytest.Start(t, func(o *gateway.Options) { o.CacheBytes = 64 << 10 })
@@ -134,15 +134,24 @@ func TestWhereInTheLog(t *testing.T) {
 		}
 		return found
 	}
-	if found := find(drawn, 0); len(found.GetMessages()) != 1 || found.GetMessages()[0].GetTopic() != echo {
-		t.Errorf("drawn: %v", found)
+	check := func() {
+		t.Helper()
+		for _, id := range []string{drawn, "own"} {
+			for _, since := range []int64{0, time.Now().Add(-time.Hour).UnixMilli()} {
+				if found := find(id, since); len(found.GetMessages()) != 1 || found.GetMessages()[0].GetTopic() != echo || found.GetIncomplete() {
+					t.Errorf("%s since %d: %v", id, since, found)
+				}
+			}
+		}
+		if found := find("unknown", 0); len(found.GetMessages()) != 0 || found.GetIncomplete() {
+			t.Errorf("an unknown id: %v", found)
+		}
 	}
-	if found := find("own", 0); len(found.GetMessages()) != 0 || !found.GetIncomplete() {
-		t.Errorf("without a time: %v", found)
+	check()
+	if err := g.Router.FlushIndex(within(t, patience)); err != nil {
+		t.Fatal(err)
 	}
-	if found := find("own", time.Now().Add(-time.Hour).UnixMilli()); len(found.GetMessages()) != 1 || found.GetIncomplete() {
-		t.Errorf("since an hour: %v", found)
-	}
+	check()
 }
 
 // What its receiver's filter left out is stored, not acknowledged, whichever

@@ -95,8 +95,8 @@ func (f *Finder) Recent(ctx context.Context, id string, wanted func(source, topi
 	return f.describe(ctx, id, f.router.FindRecent(id), wanted)
 }
 
-// Stored is Recent that also reads the log: from a time on, or around the time in a generated id.
-// whole is false if the search was partial, or had no time to begin at.
+// Stored is Recent that also searches the log, from a time on if that is not zero. whole is false if
+// the search was partial.
 func (f *Finder) Stored(ctx context.Context, id string, since time.Time) (list []Status, whole bool, err error) {
 	if id == "" || len(id) > MaxMessageID {
 		return nil, true, nil

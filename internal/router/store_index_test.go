@@ -3,6 +3,7 @@ package router
 import (
 	"context"
 	"maps"
+	"math"
 	"slices"
 	"time"
 
@@ -54,7 +55,7 @@ func (m *memoryStore) IndexMark(context.Context, int) (mark store.IndexMark, err
 	return mark, err
 }
 
-func (m *memoryStore) AdvanceIndex(_ context.Context, from, to store.IndexMark, segments []store.Segment, end int64) (stored []string, err error) {
+func (m *memoryStore) AdvanceIndex(_ context.Context, from, to store.IndexMark, segments []store.Segment, _ []byte, end int64) (stored []string, err error) {
 	err = m.locked(func() error {
 		if m.index.mark != from {
 			return store.ErrMarkMoved
@@ -69,6 +70,12 @@ func (m *memoryStore) AdvanceIndex(_ context.Context, from, to store.IndexMark, 
 	})
 	return stored, err
 }
+
+func (m *memoryStore) FindID(context.Context, int, []byte, time.Time) ([]store.IDRange, error) {
+	return []store.IDRange{{Last: math.MaxInt64, Unknown: true}}, nil
+}
+
+func (m *memoryStore) TrimIDs(context.Context, int, int64) error { return nil }
 
 func (m *memoryStore) ResetIndex(_ context.Context, mark store.IndexMark, owns func(string) bool) error {
 	return m.locked(func() error {

@@ -52,7 +52,10 @@ func (r *Router) runClock(ctx context.Context) {
 func (r *Router) runUpkeep(ctx context.Context) {
 	for n := 1; delay.Sleep(ctx, upkeepInterval); n++ {
 		for _, p := range r.parts {
-			_, _ = p.history.FindFirst(ctx) // for the counts of backlogs; the next round retries
+			// The counts of backlogs need the first position too. The next round retries after an error.
+			if first, err := p.history.FindFirst(ctx); err == nil && first > 0 {
+				_ = r.store.TrimIDs(ctx, p.id, first)
+			}
 		}
 		r.workspaces.Purge(ctx)
 		if n%int(touchInterval/upkeepInterval) == 0 {

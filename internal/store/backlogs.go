@@ -59,6 +59,13 @@ type Range struct {
 	Pointer bool
 }
 
+// IDRange is a part of the log that may hold a message id. Both ends are included.
+type IDRange struct {
+	First, Last int64
+	// Unknown reports that the index does not list the ids of the part.
+	Unknown bool
+}
+
 // Backlog is a part of the index of one address, as of one moment.
 type Backlog struct {
 	Mark IndexMark
@@ -79,10 +86,16 @@ type Backlogs interface {
 	// transaction. It returns [ErrMarkMoved] unless the stored mark has the generation,
 	// position and checksum of from. It omits each segment that is consumed, and returns
 	// the addresses of the others. A consumed position counts only in 1..end: a higher
-	// one may belong to another log, and a reset stores 0 for none.
-	AdvanceIndex(ctx context.Context, from, to IndexMark, segments []Segment, end int64) (stored []string, err error)
+	// one may belong to another log, and a reset stores 0 for none. ids are the
+	// concatenated hashes of the message ids between the marks.
+	AdvanceIndex(ctx context.Context, from, to IndexMark, segments []Segment, ids []byte, end int64) (stored []string, err error)
+	// FindID returns the parts of a partition whose stored ids contain a hash or are unknown, in
+	// no order. It omits the parts that were indexed before a time.
+	FindID(ctx context.Context, partition int, hash []byte, since time.Time) ([]IDRange, error)
+	// TrimIDs removes the ids of the parts that end before the first position of the log.
+	TrimIDs(ctx context.Context, partition int, first int64) error
 	// ResetIndex removes what refers to the positions from mark.Gap.First on, and then
-	// clears Resetting. It drops the partition's segments there, and lowers the committed
+	// clears Resetting. It drops the partition's segments and ids there, and lowers the committed
 	// positions of the addresses for which owns reports true. An exclusive address that loses
 	// a segment and has no position gets position 0, so that it learns of the gap. ResetIndex
 	// works in steps and may be retried. It returns [ErrMarkMoved] unless mark is stored and resetting.

@@ -12,6 +12,7 @@ import (
 
 	"github.com/aether-gateway/gateway/internal/envelope"
 	"github.com/aether-gateway/gateway/internal/router/history"
+	"github.com/aether-gateway/gateway/internal/store"
 )
 
 const (
@@ -56,41 +57,74 @@ func (x *Inspector) FindRecent(id string) (list []Found) {
 	return list
 }
 
-// FindStored searches the log for a message id, from a time on. Without a time, it searches around
-// the time in a generated id. complete is false if there is neither, or if a scan ended early.
+// FindStored searches the log for a message id, from a time on if that is not zero. complete is false
+// if a scan ended early, or if the index lacks the ids of a part and no time limits the scan of that.
 func (x *Inspector) FindStored(ctx context.Context, id string, since time.Time) (list []Found, complete bool, err error) {
-	until := int64(0)
-	if since.IsZero() {
-		at, ok := generatedAt(id)
-		if !ok {
-			return nil, false, nil
-		}
-		since, until = at.Add(-idSlack), at.Add(2*idSlack).UnixMilli()
-	}
-	scans := make([]struct {
-		list     []Found
-		complete bool
-		err      error
-	}, len(x.o.Partitions))
+	searches := make([]search, len(x.o.Partitions))
 	var all sync.WaitGroup
 	for i, p := range x.o.Partitions { // the log limits how many scans run at once
-		s := &scans[i]
-		all.Go(func() {
-			s.complete, s.err = p.Log.ScanSince(ctx, since, func(v *envelope.View, position int64) bool {
-				s.list = x.appendMatch(s.list, id, p, v, position)
-				return len(s.list) < maxFound && (until == 0 || v.TimestampMS <= until)
-			})
-		})
+		searches[i] = search{x: x, p: p, id: id, since: since}
+		all.Go(func() { searches[i].run(ctx) })
 	}
 	all.Wait()
 	complete = true
-	for _, s := range scans {
+	for _, s := range searches {
 		if s.err != nil && !errors.Is(s.err, history.ErrIdle) {
 			return nil, false, s.err
 		}
-		list, complete = append(list, s.list...), complete && s.complete
+		list, complete = append(list, s.found...), complete && s.complete
 	}
 	return list[:min(len(list), maxFound)], complete, nil
+}
+
+// search looks for a message id in one partition.
+type search struct {
+	x     *Inspector
+	p     *Partition
+	id    string
+	since time.Time
+
+	found    []Found
+	complete bool
+	err      error
+}
+
+func (s *search) run(ctx context.Context) {
+	ranges, err := s.p.Index.FindID(ctx, s.id, s.since)
+	if err != nil { // the log can answer without the store
+		ranges = []store.IDRange{{Last: math.MaxInt64, Unknown: true}}
+	}
+	s.complete = true
+	for _, r := range ranges {
+		if s.err == nil && len(s.found) < maxFound {
+			var complete bool
+			complete, s.err = s.scan(ctx, r)
+			s.complete = s.complete && complete
+		}
+	}
+}
+
+// scan reads a range. A range with unknown ids may be the whole log, so scan reads that only from
+// the search's time on, or around the time in a generated id.
+func (s *search) scan(ctx context.Context, r store.IDRange) (complete bool, err error) {
+	since, until := s.since, int64(math.MaxInt64)
+	visit := func(v *envelope.View, position int64) bool {
+		if position >= r.First && position <= r.Last {
+			s.found = s.x.appendMatch(s.found, s.id, s.p, v, position)
+		}
+		return len(s.found) < maxFound && position < r.Last && v.TimestampMS <= until
+	}
+	if !r.Unknown {
+		return s.p.Log.Scan(ctx, r.First, visit)
+	}
+	if since.IsZero() {
+		at, ok := generatedAt(s.id)
+		if !ok {
+			return false, nil
+		}
+		since, until = at.Add(-idSlack), at.Add(2*idSlack).UnixMilli()
+	}
+	return s.p.Log.ScanSince(ctx, since, visit)
 }
 
 func (x *Inspector) appendMatch(list []Found, id string, p *Partition, v *envelope.View, position int64) []Found {

@@ -70,11 +70,11 @@ func TestWaitingIndexerLooksAgain(t *testing.T) {
 	url := withTables(t).URL()
 	s := open(t, url, postgres.Options{})
 	from := store.IndexMark{Generation: 1, Position: 5}
-	if _, err := s.AdvanceIndex(ctx, store.IndexMark{}, from, nil, 0); err != nil {
+	if _, err := s.AdvanceIndex(ctx, store.IndexMark{}, from, nil, nil, 0); err != nil {
 		t.Fatal(err)
 	}
 	interleave(t, url, "update index_marks set position = 7", func() error {
-		_, err := s.AdvanceIndex(ctx, from, store.IndexMark{Generation: 1, Position: 9}, []store.Segment{{Address: "a", First: 6, Last: 9, Data: []byte{1}}}, 9)
+		_, err := s.AdvanceIndex(ctx, from, store.IndexMark{Generation: 1, Position: 9}, []store.Segment{{Address: "a", First: 6, Last: 9, Data: []byte{1}}}, nil, 9)
 		if !errors.Is(err, store.ErrMarkMoved) {
 			t.Errorf("got %v", err)
 		}

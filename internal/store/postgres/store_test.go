@@ -247,7 +247,9 @@ func everyCall(s store.Store) map[string]error {
 	errs["CommitPast"] = s.CommitPast(ctx, store.Commit{Identity: "i", Address: "a", Position: 1}, func(int64) []store.Retry { return nil })
 	_, errs["ExpirePositions"] = s.ExpirePositions(ctx, time.UnixMilli(0))
 	_, errs["IndexMark"] = s.IndexMark(ctx, 0)
-	_, errs["AdvanceIndex"] = s.AdvanceIndex(ctx, store.IndexMark{}, store.IndexMark{Partition: int(time.Now().UnixNano()), Generation: 1}, nil, 0)
+	_, errs["AdvanceIndex"] = s.AdvanceIndex(ctx, store.IndexMark{}, store.IndexMark{Partition: int(time.Now().UnixNano()), Generation: 1}, nil, nil, 0)
+	_, errs["FindID"] = s.FindID(ctx, 0, []byte("hash"), time.Time{})
+	errs["TrimIDs"] = s.TrimIDs(ctx, 0, 1)
 	_, errs["Backlog"] = s.Backlog(ctx, 0, "a", 0, 1)
 	errs["ReplayPosition"] = s.ReplayPosition(ctx, store.Commit{Identity: "i", Address: "a"}, "w")
 	_, errs["PendingSegments"] = s.PendingSegments(ctx, store.PendingSegment{}, 1)
@@ -416,7 +418,7 @@ func TestExhaustedPool(t *testing.T) {
 			return err
 		}
 		defer func() { _ = tx.Rollback() }()
-		if _, err := tx.ExecContext(ctx, "lock table positions, index_marks, segments, notes, marks, members, settings, stored, stored_upto, workspaces, kv, kv_accounts, tasks"); err != nil {
+		if _, err := tx.ExecContext(ctx, "lock table positions, index_marks, message_ids, segments, notes, marks, members, settings, stored, stored_upto, workspaces, kv, kv_accounts, tasks"); err != nil {
 			return err
 		}
 		for name, err := range everyCall(s) {

@@ -25,6 +25,7 @@ var backlogTests = []test{
 	{"CommitOfAnEarlierGeneration", commitOfAnEarlierGeneration},
 	{"BacklogTotals", backlogTotals},
 	{"ExpireBacklogs", expireBacklogs},
+	{"MessageIDs", messageIDs},
 }
 
 // farEnd is a log's end beyond all positions of these tests.
@@ -49,7 +50,7 @@ func (b *bench) index(segments ...store.Segment) []string {
 	from := b.indexMark()
 	to := from
 	to.Generation, to.Position = max(from.Generation, 1), from.Position+1
-	stored, err := b.s.AdvanceIndex(b.t.Context(), from, to, segments, farEnd)
+	stored, err := b.s.AdvanceIndex(b.t.Context(), from, to, segments, nil, farEnd)
 	if err != nil {
 		b.t.Fatal(err)
 	}
@@ -115,11 +116,11 @@ func indexMarkMovesConditionally(t *testing.T, b *bench) {
 		{first, next, nil},
 		{first, first, store.ErrMarkMoved},
 	} {
-		if _, err := b.s.AdvanceIndex(ctx, step.from, step.to, []store.Segment{segment("a", int64(i), int64(i))}, farEnd); !errors.Is(err, step.want) {
+		if _, err := b.s.AdvanceIndex(ctx, step.from, step.to, []store.Segment{segment("a", int64(i), int64(i))}, nil, farEnd); !errors.Is(err, step.want) {
 			t.Errorf("step %d: got %v, want %v", i, err, step.want)
 		}
 	}
-	if _, err := b.s.AdvanceIndex(ctx, next, first, []store.Segment{segment("\xff", 1, 1)}, farEnd); !errors.Is(err, store.ErrText) {
+	if _, err := b.s.AdvanceIndex(ctx, next, first, []store.Segment{segment("\xff", 1, 1)}, nil, farEnd); !errors.Is(err, store.ErrText) {
 		t.Errorf("an address that is no text: %v", err)
 	}
 	if err := b.s.Close(); err != nil {
@@ -143,7 +144,7 @@ func oneIndexerWins(t *testing.T, b *bench) {
 		for i := range indexers {
 			to := store.IndexMark{Generation: 1, Position: from.Position + int64(i) + 1}
 			indexers[i] = func() {
-				_, err := b.s.AdvanceIndex(t.Context(), from, to, []store.Segment{segment("a", from.Position+1, to.Position)}, farEnd)
+				_, err := b.s.AdvanceIndex(t.Context(), from, to, []store.Segment{segment("a", from.Position+1, to.Position)}, nil, farEnd)
 				if err == nil {
 					winner.Store(to.Position)
 					winners.Add(1)
@@ -234,7 +235,7 @@ func resetIndex(t *testing.T, b *bench) {
 	}
 	b.commit(commits...)
 	b.index(segments...)
-	if _, err := b.s.AdvanceIndex(ctx, store.IndexMark{}, store.IndexMark{Partition: 1, Generation: 1}, []store.Segment{segment("foreign", 51, 52)}, farEnd); err != nil {
+	if _, err := b.s.AdvanceIndex(ctx, store.IndexMark{}, store.IndexMark{Partition: 1, Generation: 1}, []store.Segment{segment("foreign", 51, 52)}, nil, farEnd); err != nil {
 		t.Fatal(err)
 	}
 	owns := func(address string) bool { return address != "foreign" }
@@ -242,10 +243,10 @@ func resetIndex(t *testing.T, b *bench) {
 	if err := b.s.ResetIndex(ctx, mark, owns); !errors.Is(err, store.ErrMarkMoved) {
 		t.Errorf("a reset that has not begun: %v", err)
 	}
-	if _, err := b.s.AdvanceIndex(ctx, b.indexMark(), mark, nil, farEnd); err != nil {
+	if _, err := b.s.AdvanceIndex(ctx, b.indexMark(), mark, nil, nil, farEnd); err != nil {
 		t.Fatal(err)
 	}
-	if _, err := b.s.AdvanceIndex(ctx, mark, mark, nil, farEnd); !errors.Is(err, store.ErrMarkMoved) {
+	if _, err := b.s.AdvanceIndex(ctx, mark, mark, nil, nil, farEnd); !errors.Is(err, store.ErrMarkMoved) {
 		t.Errorf("indexing during the reset: %v", err)
 	}
 	if err := b.s.ResetIndex(ctx, mark, owns); err != nil || b.indexMark().Resetting {
@@ -275,7 +276,7 @@ func resetIndex(t *testing.T, b *bench) {
 }
 
 func commitOfAnEarlierGeneration(t *testing.T, b *bench) {
-	if _, err := b.s.AdvanceIndex(t.Context(), store.IndexMark{}, store.IndexMark{Partition: 1, Generation: 2}, nil, farEnd); err != nil {
+	if _, err := b.s.AdvanceIndex(t.Context(), store.IndexMark{}, store.IndexMark{Partition: 1, Generation: 2}, nil, nil, farEnd); err != nil {
 		t.Fatal(err)
 	}
 	under := func(address string, partition int, generation int64) store.Commit {

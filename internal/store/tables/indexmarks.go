@@ -90,7 +90,7 @@ func (t *Tables) IndexMark(ctx context.Context, partition int) (store.IndexMark,
 
 // AdvanceIndex implements [store.Backlogs]. The transaction itself reads the consumed
 // positions, so a database that keeps its result also keeps those positions.
-func (t *Tables) AdvanceIndex(ctx context.Context, from, to store.IndexMark, segments []store.Segment, end int64) (stored []string, err error) {
+func (t *Tables) AdvanceIndex(ctx context.Context, from, to store.IndexMark, segments []store.Segment, ids []byte, end int64) (stored []string, err error) {
 	n := len(segments)
 	addresses, workspaces, data := make([]string, n), make([]string, n), make([][]byte, n)
 	first, last, messages := make([]int64, n), make([]int64, n), make([]int64, n)
@@ -107,10 +107,17 @@ func (t *Tables) AdvanceIndex(ctx context.Context, from, to store.IndexMark, seg
 	var changed int64
 	err = t.db.Transact(ctx, "advance the backlog index", func(w Writer) (err error) {
 		stored = nil
-		if changed, err = w.Exec(query, args...); err != nil || changed == 0 || n == 0 {
+		if changed, err = w.Exec(query, args...); err != nil || changed == 0 {
 			return err
 		}
-		_, err = w.Bulk(insertSegments, n, appendText(&stored), addresses, last, first, workspaces, messages, data, int64(to.Partition), t.now(), end)
+		now := t.now()
+		if len(ids) > 0 {
+			_, err = w.Exec(insertIDs, int64(to.Partition), to.Position, from.Position+1, now, ids)
+		}
+		if err != nil || n == 0 {
+			return err
+		}
+		_, err = w.Bulk(insertSegments, n, appendText(&stored), addresses, last, first, workspaces, messages, data, int64(to.Partition), now, end)
 		return err
 	})
 	if err == nil && changed == 0 {
@@ -126,6 +133,11 @@ func (t *Tables) AdvanceIndex(ctx context.Context, from, to store.IndexMark, seg
 func (t *Tables) ResetIndex(ctx context.Context, mark store.IndexMark, owns func(address string) bool) error {
 	partition, valid := int64(mark.Partition), mark.Gap.First-1
 	err := t.resetStep(ctx, holdReset, mark, func(w Writer) error {
+		for _, query := range []string{dropIDsAbove, cutIDsAbove} {
+			if _, err := w.Exec(query, partition, valid); err != nil {
+				return err
+			}
+		}
 		_, err := w.Exec(rangeStraddlers, partition, valid, t.now())
 		return err
 	})

@@ -1076,8 +1076,8 @@ func (x *Topic) GetOldestUnreadMs() int64 {
 type FindMessageRequest struct {
 	state     protoimpl.MessageState `protogen:"open.v1"`
 	MessageId string                 `protobuf:"bytes,1,opt,name=message_id,json=messageId,proto3" json:"message_id,omitempty"`
-	// Also search the log from this time. With 0 the gateway searches the log only for an id that a
-	// gateway generated, around the id's timestamp.
+	// Search the log from this time. With 0 the gateway searches its memory and, if the id is not
+	// there, the whole log.
 	SinceMs       int64 `protobuf:"varint,2,opt,name=since_ms,json=sinceMs,proto3" json:"since_ms,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -1131,7 +1131,7 @@ func (x *FindMessageRequest) GetSinceMs() int64 {
 type FindMessageResponse struct {
 	state    protoimpl.MessageState `protogen:"open.v1"`
 	Messages []*MessagePlace        `protobuf:"bytes,1,rep,name=messages,proto3" json:"messages,omitempty"`
-	// The search did not cover the requested range, or had no start time.
+	// The search did not cover the requested range.
 	Incomplete    bool `protobuf:"varint,2,opt,name=incomplete,proto3" json:"incomplete,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache

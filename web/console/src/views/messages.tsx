@@ -17,9 +17,6 @@ const states: Readonly<Record<string, readonly [label: string, tone: string, mea
   given_up: ["dead-lettered", "red", "It failed its last attempt."],
 };
 
-/** How far back the log is searched for an id that the sender chose, unless the operator selects a period. */
-const defaultSearchMs = 3_600_000;
-
 function Place({ place: m }: { place: MessagePlace }): JSX.Element {
   const [label, tone, meaning] = states[m.state] ?? [m.state, "grey", ""];
   const links: Link[] = m.state === "given_up" ? [["Open the dead letter", href(["dead-letters", m.deadLetterPosition.toString()])]] : [];
@@ -39,12 +36,7 @@ function Place({ place: m }: { place: MessagePlace }): JSX.Element {
 export function Messages({ admin, route }: ViewProps): JSX.Element {
   const messageId = route.path[1] ?? "";
   const { hours } = route.query;
-  const found = useLoad(async (signal) => {
-    if (messageId === "") return null;
-    // Without a period, the gateway finds recent messages, and ids that it generated.
-    const r = await admin.findMessage({ messageId, sinceMs: sinceMs(route) }, { signal });
-    return hours || r.messages.length > 0 ? r : await admin.findMessage({ messageId, sinceMs: BigInt(Date.now() - defaultSearchMs) }, { signal });
-  }, once, hours);
+  const found = useLoad(async (signal) => (messageId === "" ? null : await admin.findMessage({ messageId, sinceMs: sinceMs(route) }, { signal })), once, hours);
   const submit = (e: JSX.TargetedSubmitEvent<HTMLFormElement>): void => {
     e.preventDefault();
     const id = String(new FormData(e.currentTarget).get("id")).trim();
@@ -56,17 +48,17 @@ export function Messages({ admin, route }: ViewProps): JSX.Element {
     <Page id="messages" title="Messages" about="Find out what happened to a message. Its id is in the sender's receipt.">
       <form class="panel toolbar" onSubmit={submit}>
         <span class="grow"><Field label="Message id" name="id" defaultValue={messageId} required /></span>
-        <Period route={route} label="Search" unset="automatic" />
+        <Period route={route} label="Search" unset="the whole log" />
         <button type="submit" class="primary">Look up</button>
       </form>
       {messageId === "" ? null : <Status of={{ ...found, previous: undefined }} />}
       {result?.messages.map((m) => <Place key={`${m.source} ${m.topic} ${m.position} ${m.timestampMs}`} place={m} />)}
       {result?.messages.length === 0 ? (
         <Empty title="No message with this id was found.">
-          {hours ? null : <p>If the sender chose the id more than an hour ago, select a longer period.</p>}
+          {hours ? <p>Select a longer period to search more of the log.</p> : null}
         </Empty>
       ) : null}
-      {result?.incomplete && (hours || result.messages.length === 0) ? <p class="banner tone-amber">The search did not cover the whole period, so a message may be missing.</p> : null}
+      {result?.incomplete && (hours || result.messages.length === 0) ? <p class="banner tone-amber">The search was incomplete, so a message may be missing. Select a period to scan that part of the log.</p> : null}
     </Page>
   );
 }

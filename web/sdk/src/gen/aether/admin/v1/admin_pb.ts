@@ -614,8 +614,8 @@ export type FindMessageRequest = Message<"aether.admin.v1.FindMessageRequest"> &
   messageId: string;
 
   /**
-   * Also search the log from this time. With 0 the gateway searches the log only for an id that a
-   * gateway generated, around the id's timestamp.
+   * Search the log from this time. With 0 the gateway searches its memory and, if the id is not
+   * there, the whole log.
    *
    * @generated from field: int64 since_ms = 2;
    */
@@ -641,7 +641,7 @@ export type FindMessageResponse = Message<"aether.admin.v1.FindMessageResponse">
   messages: MessagePlace[];
 
   /**
-   * The search did not cover the requested range, or had no start time.
+   * The search did not cover the requested range.
    *
    * @generated from field: bool incomplete = 2;
    */
