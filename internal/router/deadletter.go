@@ -23,8 +23,8 @@ func (r *Router) DeadLetters() *deadletter.Log { return r.dead }
 
 // deadLetter moves an exhausted retry to the dead-letter queue, and calls done once it is stored
 // there (delivery rule S8). It retries on q until that is closed. A message that can never be stored
-// there is only reported. Without a last error, the last attempt was a crash.
-func (p *partition) deadLetter(topic string, row *store.Retry, reason, lastError string, q *delay.Queue, done func()) {
+// there is only reported. Without a last error, the last attempt was a crash. Only q may use fetcher.
+func (p *partition) deadLetter(topic string, row *store.Retry, reason, lastError string, q *delay.Queue, fetcher *history.Fetcher, done func()) {
 	f := deadletter.Failure{Reason: reason, Original: row.Position, Attempts: retry.Failed(row), LastError: lastError, FailedBy: row.Consumer}
 	if lastError == "" {
 		f.Reason = deadletter.Crashed
@@ -33,7 +33,7 @@ func (p *partition) deadLetter(topic string, row *store.Retry, reason, lastError
 	failures := 0
 	var try func() time.Duration
 	try = func() time.Duration {
-		v, err := p.history.Fetch(f.Original)
+		v, err := fetcher.Fetch(topic, f.Original)
 		if err == nil {
 			err = p.r.dead.Append(v.Raw(), f, func(o streams.Outcome) {
 				switch o {

@@ -6,13 +6,16 @@ import (
 	"errors"
 	"fmt"
 	"math"
+	"strings"
 	"sync"
+	"sync/atomic"
 	"testing"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/deadletter"
 	"github.com/aether-gateway/gateway/internal/envelope"
 	"github.com/aether-gateway/gateway/internal/retry"
+	"github.com/aether-gateway/gateway/internal/streams"
 	"github.com/aether-gateway/gateway/internal/streams/streamstest"
 )
 
@@ -289,5 +292,47 @@ func TestNoDeadLetterLog(t *testing.T) {
 	w.eventually(func() bool { _, _, open := b.box.PositionOf(last.GetDeliveryId()); return !open })
 	if _, _, err := w.r.dead.List(context.Background(), 0, 1, deadletter.Filter{}); !errors.Is(err, deadletter.ErrNoQueue) {
 		t.Errorf("got %v", err)
+	}
+}
+
+// countingLog counts the consumers that are opened.
+type countingLog struct {
+	streams.Driver
+	opened atomic.Int64
+}
+
+func (l *countingLog) OpenConsumer(ctx context.Context, p int, from streams.Start, h func(streams.Entry)) (streams.Consumer, error) {
+	l.opened.Add(1)
+	return l.Driver.OpenConsumer(ctx, p, from, h)
+}
+
+// An ending session waits only briefly for its dead letters, so they must not cost a read each.
+func TestDeadLettersOfOneEntryShareItsRead(t *testing.T) {
+	t.Parallel()
+	const n = 200
+	log := new(countingLog)
+	w := withDeadLetters(t, func(o *Options) { log.Driver, o.Driver, o.CacheBytes, o.Retry.MaxAttempts = o.Driver, log, 2000, 1 })
+	a := w.agent("a", client(0))
+	w.log.Stall(true) // the sends gather in few entries
+	for range n {
+		a.send("ag::w::i::b", "bad", "")
+	}
+	w.log.Stall(false)
+	for range 4 { // until they have left the cache
+		a.send("ag::w::i::other", strings.Repeat("x", 1000), "")
+		w.settled()
+	}
+	b := w.agent("b", client(n))
+	var ids []uint64
+	for range n {
+		ids = append(ids, b.message().GetDeliveryId())
+	}
+	before := log.opened.Load()
+	for _, id := range ids {
+		b.nack(id)
+	}
+	w.eventually(func() bool { return w.r.stats.DeadLetters.Load() == n })
+	if opened := log.opened.Load() - before; opened == 0 || opened > n/2 {
+		t.Errorf("%d dead letters opened %d consumers", n, opened)
 	}
 }

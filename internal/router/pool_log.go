@@ -17,13 +17,15 @@ type poolLog struct {
 	address string
 	void    func(*envelope.View) bool // may be nil
 	fetcher history.Fetcher
+	// exhausted reads the jobs that become dead letters. The router's deadJobs queue owns it.
+	exhausted history.Fetcher
 }
 
 var _ pool.Log = (*poolLog)(nil)
 
 func (r *Router) newPoolLog(name string) *poolLog {
 	p := r.partitionOf(name)
-	return &poolLog{p: p, address: name, void: r.workspaces.Obsolete(name), fetcher: p.history.NewFetcher()}
+	return &poolLog{p: p, address: name, void: r.workspaces.Obsolete(name), fetcher: p.history.NewFetcher(), exhausted: p.history.NewFetcher()}
 }
 
 func (l *poolLog) Tail() int64 {
@@ -78,7 +80,7 @@ func (l *poolLog) Discard(v *envelope.View) {
 }
 
 func (l *poolLog) DeadLetter(job store.Retry, lastError string, done func()) {
-	l.p.deadLetter(l.address, &job, deadletter.Unfinished, lastError, l.p.r.deadJobs, done)
+	l.p.deadLetter(l.address, &job, deadletter.Unfinished, lastError, l.p.r.deadJobs, &l.exhausted, done)
 }
 
 // lowerFloors lowers the floors of a partition's pools after its log has changed.

@@ -100,7 +100,7 @@ func (in *inbox) deadLetter(row *store.Retry, lastError string, done func()) {
 		done()
 		in.sub.deadLettering.Add(-1)
 	})
-	in.p.deadLetter(in.topic, row, deadletter.Rejected, lastError, in.sub.retryQueue, finish)
+	in.p.deadLetter(in.topic, row, deadletter.Rejected, lastError, in.sub.retryQueue, &in.fetcher, finish)
 }
 
 // scheduleRetry queues a retry for delivery when it is due.
