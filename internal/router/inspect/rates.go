@@ -1,6 +1,7 @@
 package inspect
 
 import (
+	"slices"
 	"time"
 
 	"github.com/aether-gateway/gateway/internal/envelope"
@@ -31,12 +32,18 @@ func addRates(rates map[string]float64, entries []streams.Entry, now time.Time) 
 	begin := now.Add(-rateWindow).UnixMilli()
 	for _, e := range entries {
 		size += len(e.Data)
+	}
+	for _, e := range slices.Backward(entries) {
+		newest := int64(0)
 		history.ScanEntry(e, 0, func(v *envelope.View, _ int64) bool {
-			if v.TimestampMS >= begin {
+			if newest = max(newest, v.TimestampMS); v.TimestampMS >= begin {
 				counts[string(v.Topic)]++
 			}
 			return true
 		})
+		if newest != 0 && newest < begin-clockSkew.Milliseconds() {
+			break
+		}
 	}
 	span := rateWindow
 	if size >= maxRateBytes {

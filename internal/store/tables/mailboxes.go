@@ -8,19 +8,27 @@ import (
 
 var _ store.Mailboxes = (*Tables)(nil)
 
-const (
-	// firstAddresses ends a select of one table. Its own limit keeps a page from reading
-	// the rest of the table.
-	firstAddresses = ` address > $1 and address >= $2 and (cast($3 as text) = '' or address < $3) order by address limit $4)`
-	notPool        = ` address not like 'tb::%' and`
-	indexed        = `select address from (select distinct address from segments where` + notPool + firstAddresses + ` s
-		union select address from (select address from notes where` + notPool + firstAddresses + ` n`
+const notPool = ` address not like 'tb::%' and`
 
-	selectMailAddresses = indexed + `
-		union select address from (select distinct address from positions where` + firstAddresses + ` p order by address limit $4`
-	selectWaitingAddresses = indexed + `
-		union select address from (select distinct address from retries where` + notPool + firstAddresses + ` r order by address limit $4`
+var (
+	indexed                = firstAddresses("segments", notPool) + ` union ` + firstAddresses("notes", notPool) + ` union `
+	selectMailAddresses    = indexed + firstAddresses("positions", "") + ` order by address limit $4`
+	selectWaitingAddresses = indexed + firstAddresses("retries", notPool) + ` order by address limit $4`
 )
+
+// firstAddresses selects a page of the distinct addresses of a table, with one index lookup for each.
+// For "select distinct", PostgreSQL reads the whole table if that has grown since it was analysed.
+func firstAddresses(table, condition string) string {
+	next := func(after string) string {
+		return `(select address from ` + table + ` where` + condition + after + ` order by address limit 1)`
+	}
+	return `select address from (with recursive page (address, n) as (
+			select ` + next(` address > $1 and address >= $2`) + `, 1
+			union all select ` + next(` address > page.address`) + `, n + 1 from page where n < $4 and ` + inRange + `)
+		select address from page where ` + inRange + `) as ` + table + `_page`
+}
+
+const inRange = `page.address is not null and (cast($3 as text) = '' or page.address < $3)`
 
 // MailAddresses implements [store.Mailboxes].
 func (t *Tables) MailAddresses(ctx context.Context, prefix, after string, limit int) ([]string, error) {
