@@ -9,9 +9,11 @@ import (
 var _ store.Census = (*Tables)(nil)
 
 const (
-	selectPendingSegments = `select address, last_position, data,
-			coalesce((select position from positions p where p.identity = s.address and p.address = s.address), -1)
-		from segments s where (address, last_position) > ($1, $2) order by address, last_position limit $3`
+	selectPendingSegments = `select s.address, s.last_position, s.data, coalesce(p.position, -1) from
+			(select address, last_position, data from segments
+				where (address, last_position) > ($1, $2) order by address, last_position limit $3) s
+		left join positions p on p.identity = s.address and p.address = s.address and p.identity >= $1
+		order by s.address, s.last_position`
 	selectRangeAddresses = `select address from notes where last_position is not null and address >= $1 order by address limit $2`
 	countRetries         = `select address, count(*), min(written_at) from retries r
 		where address >= $1 and address <= $2 and (address like 'tb::%' or exists (select 1 from positions p
