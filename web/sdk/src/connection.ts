@@ -81,6 +81,8 @@ export class Connection {
   #forced: AetherError | undefined;
   #comeBack = 0; // when a gateway that ends wants its clients back, by the clock
   #renewing = false;
+  /** The link of the last expiry warning, until a renewal begins for it. */
+  #warned: Link | undefined;
   readonly #stop = new AbortController();
   #hurry = new AbortController(); // ends the pause before the next attempt
   #next: Deferred<void> = deferred(); // resolves with the next link, or with the end
@@ -354,23 +356,31 @@ export class Connection {
   }
 
   /** Tries until the gateway has taken another token, or the session ends. */
-  private async renew(link: Link): Promise<void> {
+  /** Renews the credential. A warning that arrives during a renewal starts another one after it. */
+  private async renew(warned: Link): Promise<void> {
+    this.#warned = warned;
     if (this.#renewing) return;
     this.#renewing = true;
     const pauses = new Backoff(this.env.clock, 500, 15_000);
-    while (link.alive) {
+    for (let link = this.takeWarning(); link?.alive; link = this.takeWarning()) {
       try {
         const token = await this.credential.fetch("expiring");
         if (token === this.credential.token) throw sameToken();
         this.renewed(token, await link.send(reauthentication(token)));
-        break;
       } catch (e) {
-        if (!link.alive) break;
+        if (!link.alive) continue;
+        this.#warned ??= link;
         this.renewFailed(e);
         await sleep(this.env.clock, pauses.next(), this.#stop.signal);
       }
     }
     this.#renewing = false;
+  }
+
+  private takeWarning(): Link | undefined {
+    const link = this.#warned;
+    this.#warned = undefined;
+    return link;
   }
 
   private renewFailed(e: unknown): void {

@@ -259,6 +259,23 @@ test("a token that expires is renewed in time", async () => {
   await s.close();
 });
 
+test("a warning that arrives during a renewal is not lost", async () => {
+  const b = bench();
+  const warn = () => b.gateway.stream.push({ case: "credentialExpiring", value: { expiresAtMs: 1000n } });
+  let tokens = 0;
+  const s = await b.connect({ tokenProvider: () => `token-${++tokens}` });
+  b.gateway.intercept = () => {
+    b.gateway.intercept = undefined;
+    warn();
+    return new Promise((resolve) => b.clock.after(100, () => resolve(undefined)));
+  };
+  warn();
+  await b.clock.advance(2000);
+  const renewals = b.gateway.stream.frames.map((f) => f?.case === "reauthenticate" && f.value.credentials["authorization"]);
+  assert.deepEqual(renewals, ["Bearer token-2", "Bearer token-3"]);
+  await s.close();
+});
+
 test("a token that has expired meanwhile is replaced: at connect, in a call, at the end of the stream", async () => {
   const b = bench();
   let tokens = 0;
