@@ -2,7 +2,6 @@ package browser
 
 import (
 	"bufio"
-	"cmp"
 	"crypto/tls"
 	"encoding/json"
 	"fmt"
@@ -25,7 +24,7 @@ const (
 	onlyVariable = "BROWSER_ONLY"
 	// picturesVariable is a directory: nothing is tested, pictures are taken.
 	picturesVariable = "BROWSER_PICTURES"
-	// loadedVariable is the data directory of an overloaded gateway. Only scenarios/loaded.mjs runs, on that data.
+	// loadedVariable is dev or serve. Only scenarios/loaded.mjs runs, on an overloaded gateway in that mode.
 	loadedVariable = "BROWSER_LOADED"
 )
 
@@ -54,8 +53,11 @@ func TestScenarios(t *testing.T) {
 	alone := newGateway(t, "alone", []string{"AETHER_DATA_DIR=" + t.TempDir()}, "dev")
 	demo := newGateway(t, "demo", []string{"AETHER_DATA_DIR=" + t.TempDir()}, "dev", "--demo", "--demo-hold")
 	operated := newGateway(t, "operated", []string{
-		"AETHER_DATA_DIR=" + cmp.Or(os.Getenv(loadedVariable), t.TempDir()), "AETHER_RETRY_MAX_ATTEMPTS=2", "AETHER_RETRY_INITIAL_DELAY=1ms",
+		"AETHER_DATA_DIR=" + t.TempDir(), "AETHER_RETRY_MAX_ATTEMPTS=2", "AETHER_RETRY_INITIAL_DELAY=1ms",
 	}, "dev")
+	if mode := os.Getenv(loadedVariable); mode != "" {
+		operated = overloadedGateway(t, mode)
+	}
 	two := prepareTwo(t, authority, "AETHER_HTTP_CORS_ORIGINS="+known)
 	for _, g := range append(two, alone, demo, operated) {
 		c.gateways[g.name] = g

@@ -38,24 +38,33 @@ func prepareTwo(tb testing.TB, authority *tlstest.Authority, env ...string) []*g
 // startTwo starts what they need, and then both.
 func startTwo(tb testing.TB, two []*gateway) {
 	tb.Helper()
-	env := []string{
-		"AETHER_RABBITMQ_STREAM_URL=" + testservices.RabbitMQ(tb).URL(),
-		"AETHER_POSTGRES_URL=" + testservices.Postgres(tb).URL(),
-		"AETHER_REDIS_URL=" + testservices.Redis(tb).URL(),
-	}
+	env := servers(tb)
 	for i, g := range two {
-		g.env = append(g.env, env...)
-		if i == 0 {
-			cmd := exec.Command(program, "migrate", "up")
-			cmd.Env = g.env
-			if out, err := cmd.CombinedOutput(); err != nil {
-				tb.Fatalf("gateway migrate up: %v\n%s", err, out)
-			}
+		if g.env = append(g.env, env...); i == 0 {
+			migrate(tb, g)
 		}
 		tb.Cleanup(g.finish)
 		if err := g.start(); err != nil {
 			tb.Fatal(fmt.Errorf("of two: %w", err))
 		}
 		close(g.begun)
+	}
+}
+
+// servers starts the servers of a deployment, and returns the variables that name them.
+func servers(tb testing.TB) []string {
+	return []string{
+		"AETHER_RABBITMQ_STREAM_URL=" + testservices.RabbitMQ(tb).URL(),
+		"AETHER_POSTGRES_URL=" + testservices.Postgres(tb).URL(),
+		"AETHER_REDIS_URL=" + testservices.Redis(tb).URL(),
+	}
+}
+
+func migrate(tb testing.TB, g *gateway) {
+	tb.Helper()
+	cmd := exec.Command(program, "migrate", "up")
+	cmd.Env = g.env
+	if out, err := cmd.CombinedOutput(); err != nil {
+		tb.Fatalf("gateway migrate up: %v\n%s", err, out)
 	}
 }

@@ -2,7 +2,6 @@ package operations
 
 import (
 	"context"
-	"flag"
 	"fmt"
 	"strings"
 	"syscall"
@@ -18,15 +17,9 @@ import (
 	"github.com/aether-gateway/gateway/test/infra/overload"
 )
 
-var keep = flag.String("keep", "", "an absolute path at which TestOverloadOfDev leaves its data directory")
-
 func TestOverloadOfDev(t *testing.T) {
 	testtier.Infra(t)
-	s := devSite(t)
-	if *keep != "" {
-		s.env = append(s.env, "AETHER_DATA_DIR="+*keep)
-	}
-	overloaded(t, s)
+	overloaded(t, devSite(t))
 }
 
 func TestOverloadOfServe(t *testing.T) {
@@ -46,9 +39,12 @@ func overloaded(t *testing.T, s *site) {
 	op := gatewaytest.Operator(t, s.addr, operator)
 	eventually(t, func() error {
 		r, err := op.Totals(ctx, &adminv1.TotalsRequest{})
+		if err != nil {
+			return err
+		}
 		got := [...]int64{r.GetBacklogMessages(), r.GetBacklogAddresses(), r.GetDeadLetters(), r.GetQueuedTasks()}
 		if want := [...]int64{int64(size.Messages()), int64(size.Addresses), int64(size.DeadLetters), int64(size.Tasks)}; got != want {
-			return fmt.Errorf("the totals are %v, want %v: %w", got, want, err)
+			return fmt.Errorf("the totals are %v, want %v", got, want)
 		}
 		return nil
 	})
