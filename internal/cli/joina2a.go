@@ -14,7 +14,7 @@ import (
 // joinA2AFlags are the flags of gateway join that belong to --a2a.
 type joinA2AFlags struct {
 	PublicCard   bool   `help:"With --a2a: let clients read the card without a credential, if the gateway's http.public_cards allows it."`
-	A2ATimeout   string `name:"a2a-timeout" default:"5m" placeholder:"DURATION" help:"With --a2a: how long the server may take to begin its response (default: 5m)."`
+	A2ATimeout   string `name:"a2a-timeout" default:"5m" placeholder:"DURATION" help:"With --a2a: how long a server that answers probes may take to begin its response (default: 5m)."`
 	A2ATokenFile string `name:"a2a-token-file" placeholder:"FILE" help:"With --a2a: a file with the bearer token that the server requires."`
 }
 

@@ -23,9 +23,10 @@ type joinCmd struct {
 	MCP      string `name:"mcp" xor:"protocol" placeholder:"URL" help:"Join an MCP server that speaks HTTP. Hosts reach it at the printed URL."`
 	MCPStdio bool   `name:"mcp-stdio" xor:"protocol" help:"Join an MCP server that speaks on the command's standard input and output."`
 
-	Idle         string   `placeholder:"DURATION" help:"Stop the command after this long without work; 0 keeps it running (default: 5m). A launched connector exits as well."`
-	StartTimeout string   `default:"1m" placeholder:"DURATION" help:"How long the command may take to become ready (default: 1m)."`
-	Command      []string `arg:"" optional:"" help:"After --, the command that starts the server when work arrives."`
+	Idle            string   `placeholder:"DURATION" help:"Stop the command after this long without work; 0 keeps it running (default: 5m). A launched connector exits as well."`
+	StartTimeout    string   `default:"1m" placeholder:"DURATION" help:"How long the command may take to become ready (default: 1m)."`
+	ResponseTimeout string   `default:"45s" placeholder:"DURATION" help:"Fail a request if the server does not begin its response within this time; 0 means no limit (default: 45s). An MCP or A2A server gets longer while it answers a probe."`
+	Command         []string `arg:"" optional:"" help:"After --, the command that starts the server when work arrives."`
 	joinA2AFlags
 	clientFlags
 }
@@ -94,7 +95,7 @@ func (c *joinCmd) Run(p *program, parsed *kong.Context) error {
 			if protocol.callURL != nil {
 				fmt.Fprintln(p.stdout, printable(protocol.callURL(conn)))
 			} else {
-				fmt.Fprintf(p.stdout, "forwarding to %s\n", printable(protocol.url))
+				fmt.Fprintf(p.stdout, "forwarding to %s\n", printable(strings.TrimSuffix(join.Display(server.URL), "/")))
 			}
 		},
 	})
@@ -149,6 +150,10 @@ func (c *joinCmd) server(p *program, protocol joinProtocol, launched bool) (join
 	if o.StartTimeout, err = config.ParseDuration(c.StartTimeout); err != nil || o.StartTimeout <= 0 {
 		return o, usagef("--start-timeout: %q is not a positive duration", c.StartTimeout)
 	}
+	if o.ResponseTimeout, err = config.ParseDuration(c.ResponseTimeout); err != nil || o.ResponseTimeout < 0 {
+		return o, usagef("--response-timeout: %q is not a duration, such as 45s", c.ResponseTimeout)
+	}
+	o.Probe = c.HTTP == "" // a tool call or an A2A message can be silent until its result
 	if len(c.Command) > 0 {
 		if _, err := exec.LookPath(c.Command[0]); err != nil {
 			return o, fmt.Errorf("cannot run the command: %w", err)

@@ -58,6 +58,10 @@ func Forward(s *Server) http.Handler {
 			if r.Context().Err() == nil {
 				s.Logger().Warn("a request to the server failed", "error", err)
 			}
+			if timeout, ok := errors.AsType[*TimeoutError](err); ok {
+				httpcall.Fail(w, httpcall.Errorf(httpcall.Timeout, "the server sent %v; see the connector's --response-timeout", timeout))
+				return
+			}
 			// The caller does not learn the server's address.
 			if op, ok := errors.AsType[*net.OpError](err); ok && op.Op == "dial" {
 				httpcall.Fail(w, httpcall.Errorf(httpcall.DialFailed, "the connector cannot connect to its server"))
@@ -71,14 +75,22 @@ func Forward(s *Server) http.Handler {
 			http.Error(w, `the path must not contain a ".." segment`, http.StatusBadRequest)
 			return
 		}
-		release, err := s.Acquire(r.Context())
-		if err != nil {
-			httpcall.Fail(w, httpcall.Errorf(httpcall.DialFailed, "the server did not start; the connector's log has the reason"))
+		release, ok := s.AcquireFor(w, r)
+		if !ok {
 			return
 		}
 		defer release()
 		proxy.ServeHTTP(w, r)
 	})
+}
+
+// AcquireFor is [Server.Acquire] for a request, which it fails if the server does not start.
+func (s *Server) AcquireFor(w http.ResponseWriter, r *http.Request) (release func(), ok bool) {
+	release, err := s.Acquire(r.Context())
+	if err != nil {
+		httpcall.Fail(w, httpcall.Errorf(httpcall.DialFailed, "the server did not start; the connector's log has the reason"))
+	}
+	return release, err == nil
 }
 
 // climbs reports whether a decoded path has a segment that some server reads as "..".

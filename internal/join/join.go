@@ -58,6 +58,7 @@ func Run(ctx context.Context, o Options) error {
 	if err := o.Connector.Prepare(ctx, server, &options); err != nil {
 		return unlessEnded(ctx, err)
 	}
+	server.prepared.Store(true)
 	c, err := o.Connect(ctx, options)
 	if err != nil {
 		return unlessEnded(ctx, err)

@@ -9,6 +9,7 @@ import (
 	"net/http"
 	"net/url"
 	"sync"
+	"sync/atomic"
 	"time"
 )
 
@@ -27,6 +28,11 @@ type ServerOptions struct {
 	StartTimeout time.Duration
 	// StopTimeout is the time between SIGTERM and SIGKILL; default 10 seconds.
 	StopTimeout time.Duration
+	// ResponseTimeout is how long the server may take to begin a response; 0 means no limit.
+	ResponseTimeout time.Duration
+	// Probe extends ResponseTimeout while the server answers other requests. It suits a protocol
+	// whose calls are silent until their result.
+	Probe bool
 	// Logger may be nil.
 	Logger *slog.Logger
 }
@@ -43,6 +49,8 @@ type Server struct {
 	o         ServerOptions
 	transport *http.Transport
 	attach    func(context.Context, io.WriteCloser, io.ReadCloser) error // nil: wait for the URL's port
+	// prepared is set after [Connector.Prepare], whose requests have their own time limits.
+	prepared atomic.Bool
 
 	mu      sync.Mutex
 	closed  bool

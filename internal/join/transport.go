@@ -59,7 +59,7 @@ func newTransport() *http.Transport {
 }
 
 // Transport returns a transport that refuses every request outside the origin of the server's URL,
-// including redirects.
+// including redirects. Once the connector has prepared, a server that hangs causes a [*TimeoutError].
 func (s *Server) Transport() http.RoundTripper { return originOnly{s} }
 
 type originOnly struct{ s *Server }
@@ -72,5 +72,12 @@ func (t originOnly) RoundTrip(req *http.Request) (*http.Response, error) {
 		}
 		return nil, fmt.Errorf("%s://%s is not the origin of the joined server", req.URL.Scheme, req.URL.Host)
 	}
-	return t.s.transport.RoundTrip(req)
+	if t.s.o.ResponseTimeout <= 0 || !t.s.prepared.Load() {
+		return t.s.transport.RoundTrip(req)
+	}
+	w := watchdog{next: t.s.transport, limit: t.s.o.ResponseTimeout}
+	if t.s.o.Probe {
+		w.probe = t.s.o.URL
+	}
+	return w.RoundTrip(req)
 }

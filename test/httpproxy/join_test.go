@@ -45,6 +45,7 @@ func runServer() {
 type connector struct {
 	cmd    *exec.Cmd
 	exited chan struct{}
+	second chan string // gets the second line of its output
 }
 
 func joinCommand(ctx context.Context, t *testing.T, env []string, args ...string) *exec.Cmd {
@@ -64,15 +65,20 @@ func (s *site) start(address string, env []string, args ...string) *connector {
 	stdout, writer := io.Pipe()
 	cmd.Stdout, cmd.Stderr = writer, s.t.Output()
 	must(s.t, cmd.Start())
-	c := &connector{cmd: cmd, exited: make(chan struct{})}
+	c := &connector{cmd: cmd, exited: make(chan struct{}), second: make(chan string, 1)}
 	go func() {
 		cmd.Wait()
 		writer.Close()
 		close(c.exited)
 	}()
 	s.t.Cleanup(func() { <-c.exited })
-	line, err := bufio.NewReader(stdout).ReadString('\n')
-	go io.Copy(io.Discard, stdout)
+	lines := bufio.NewReader(stdout)
+	line, err := lines.ReadString('\n')
+	go func() {
+		second, _ := lines.ReadString('\n')
+		c.second <- second
+		io.Copy(io.Discard, lines)
+	}()
 	if line != "joined as "+address+"\n" {
 		s.t.Fatalf("the command printed %q, %v", line, err)
 	}
@@ -230,6 +236,23 @@ func TestJoinReportsABrokenServer(t *testing.T) {
 	wantError(t, err, client.CodeHTTPFailed, "DIAL_FAILED")
 }
 
+func TestJoinFailsACallToAServerThatHangs(t *testing.T) {
+	t.Parallel()
+	s := oneGateway(t)
+	l, err := net.Listen("tcp", "127.0.0.1:0") // the kernel accepts the connections
+	must(t, err)
+	defer l.Close()
+	url := "http://" + l.Addr().String() + "/api"
+	c := s.join(nil, "--http", url+"?key=secret", "--response-timeout", "50ms")
+	_, err = s.get(s.agent("shop", "caller"), joined, "/")
+	if wantError(t, err, client.CodeHTTPFailed, "TIMEOUT"); !strings.Contains(fmt.Sprint(err), "no response within 50ms") {
+		t.Errorf("got %v", err)
+	}
+	if line := await(s, "the second line", c.second); line != "forwarding to "+url+"\n" {
+		t.Errorf("the command printed %q", line)
+	}
+}
+
 func TestJoinStartsAndStopsItsCommand(t *testing.T) {
 	t.Parallel()
 	s := oneGateway(t)
@@ -330,6 +353,7 @@ func TestJoinExplainsBadArguments(t *testing.T) {
 		"--as sv::a::1 --http URL --idle 5m":                 "--idle needs a command",
 		"--as sv::a::1 --http URL --idle soon -- true":       `--idle: "soon" is not a duration`,
 		"--as sv::a::1 --http URL -- no-such-command --flag": "cannot run the command",
+		"--as sv::a::1 --http URL --response-timeout soon":   `--response-timeout: "soon" is not a duration`,
 		"--as sv::a::1 --http URL true x":                    "put -- before the server's command",
 		"--as sv::a::1 --http URL true -- x":                 "unexpected argument",
 		"--as ag::shop::web::2 --http URL":                   "nothing listens at the URL",

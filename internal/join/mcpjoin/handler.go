@@ -72,15 +72,6 @@ func (h *handler) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	h.next.ServeHTTP(w, withBody(r, body))
 }
 
-// acquire keeps the server running until release is called. If it does not start, acquire fails the request.
-func acquire(server *join.Server, w http.ResponseWriter, r *http.Request) (release func(), ok bool) {
-	release, err := server.Acquire(r.Context())
-	if err != nil {
-		httpcall.Fail(w, httpcall.Errorf(httpcall.DialFailed, "the server did not start; the connector's log has the reason"))
-	}
-	return release, err == nil
-}
-
 func withBody(r *http.Request, body []byte) *http.Request {
 	r = r.Clone(r.Context())
 	if r.Body, r.ContentLength = http.NoBody, int64(len(body)); len(body) > 0 {
@@ -119,7 +110,7 @@ func (h *handler) serveDeferred(w http.ResponseWriter, r *http.Request, body []b
 		return
 	}
 	// The server must not stop between the handshake and the request.
-	release, ok := acquire(h.server, w, r)
+	release, ok := h.server.AcquireFor(w, r)
 	if !ok {
 		return
 	}

@@ -61,7 +61,7 @@ func (s *Stdio) Attach(ctx context.Context, stdin io.WriteCloser, stdout io.Read
 }
 
 func (s *Stdio) serveHTTP(w http.ResponseWriter, r *http.Request) {
-	release, ok := acquire(s.server, w, r)
+	release, ok := s.server.AcquireFor(w, r)
 	if !ok {
 		return
 	}
