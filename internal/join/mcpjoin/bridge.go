@@ -71,21 +71,21 @@ func (b *bridge) intercept(next sdk.MethodHandler) sdk.MethodHandler {
 			if params.Arguments != nil {
 				call.Arguments = params.Arguments
 			}
-			return forward(x, s.CallTool, call, nil)
+			return forward(x, s.CallTool, call)
 		case *sdk.GetPromptParams:
-			return forward(x, s.GetPrompt, params, nil)
+			return forward(x, s.GetPrompt, params)
 		case *sdk.CompleteParams:
-			return forward(x, s.Complete, params, nil)
+			return forward(x, s.Complete, params)
 		case *sdk.ReadResourceParams:
-			return forward(x, s.ReadResource, params, func(r *sdk.ReadResourceResult) *sdk.Cacheable { return &r.Cacheable })
+			return forward(x, s.ReadResource, params)
 		case *sdk.ListToolsParams:
-			return forward(x, s.ListTools, params, func(r *sdk.ListToolsResult) *sdk.Cacheable { return &r.Cacheable })
+			return forward(x, s.ListTools, params)
 		case *sdk.ListPromptsParams:
-			return forward(x, s.ListPrompts, params, func(r *sdk.ListPromptsResult) *sdk.Cacheable { return &r.Cacheable })
+			return forward(x, s.ListPrompts, params)
 		case *sdk.ListResourcesParams:
-			return forward(x, s.ListResources, params, func(r *sdk.ListResourcesResult) *sdk.Cacheable { return &r.Cacheable })
+			return forward(x, s.ListResources, params)
 		case *sdk.ListResourceTemplatesParams:
-			return forward(x, s.ListResourceTemplates, params, func(r *sdk.ListResourceTemplatesResult) *sdk.Cacheable { return &r.Cacheable })
+			return forward(x, s.ListResourceTemplates, params)
 		}
 		return next(ctx, method, req)
 	}
@@ -99,15 +99,14 @@ type exchange struct {
 	mcp  sdk.Request
 }
 
-// forward makes a request of the server. params may be nil, and so may caching, which returns the
-// caching hints of a result.
+// forward makes a request of the server. params may be nil.
 func forward[P, R any, PP interface {
 	*P
 	sdk.Params
 }, PR interface {
 	*R
 	sdk.Result
-}](x *exchange, send func(context.Context, PP) (PR, error), params PP, caching func(PR) *sdk.Cacheable) (sdk.Result, error) {
+}](x *exchange, send func(context.Context, PP) (PR, error), params PP) (sdk.Result, error) {
 	if params == nil {
 		params = new(P)
 	}
@@ -124,19 +123,58 @@ func forward[P, R any, PP interface {
 		meta["progressToken"] = own
 	}
 	params.SetMeta(meta)
-	shared, err := send(x.http.Context(), params)
+	var ttl int
+	shared, err := send(context.WithValue(x.http.Context(), ttlKey{}, &ttl), params)
 	if rejected, ok := errors.AsType[*jsonrpc.Error](err); ok {
 		return nil, rejected
 	} else if err != nil {
 		return nil, rpcError(httpcall.Errorf(httpcall.Reset, "the server did not answer: %v", err))
 	}
-	// The session caches results, and the library's server changes them.
+	// The session keeps lists of tools, and the library's server changes them.
 	result := PR(new(*shared))
 	result.SetMeta(ownMeta(result.GetMeta()))
-	if caching != nil {
-		caching(result).CacheScope = "private"
+	if hints := cachingOf(result); hints != nil {
+		*hints = sdk.Cacheable{TTLMs: ttl, CacheScope: "private"}
 	}
 	return result, nil
+}
+
+// ttlKey holds the *int in which [uncached] leaves the lifetime of a result.
+type ttlKey struct{}
+
+// uncached is the session's middleware that removes the lifetime from each result. The library caches
+// by URI or cursor alone, so it would give one caller's result to another.
+func uncached(next sdk.MethodHandler) sdk.MethodHandler {
+	return func(ctx context.Context, method string, req sdk.Request) (sdk.Result, error) {
+		result, err := next(ctx, method, req)
+		if err != nil {
+			return result, err
+		}
+		if hints := cachingOf(result); hints != nil {
+			if ttl, ok := ctx.Value(ttlKey{}).(*int); ok {
+				*ttl = hints.TTLMs
+			}
+			hints.TTLMs = 0
+		}
+		return result, nil
+	}
+}
+
+// cachingOf returns the caching hints of a result, or nil if its type has none.
+func cachingOf(result sdk.Result) *sdk.Cacheable {
+	switch r := result.(type) {
+	case *sdk.ReadResourceResult:
+		return &r.Cacheable
+	case *sdk.ListToolsResult:
+		return &r.Cacheable
+	case *sdk.ListPromptsResult:
+		return &r.Cacheable
+	case *sdk.ListResourcesResult:
+		return &r.Cacheable
+	case *sdk.ListResourceTemplatesResult:
+		return &r.Cacheable
+	}
+	return nil
 }
 
 // rpcError returns a failure of the connector in the form of the gateway's own errors.

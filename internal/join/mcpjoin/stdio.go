@@ -42,7 +42,7 @@ func (s *Stdio) Attach(ctx context.Context, stdin io.WriteCloser, stdout io.Read
 	c := sdk.NewClient(self, &sdk.ClientOptions{
 		Capabilities: &sdk.ClientCapabilities{}, ProgressNotificationHandler: s.progress.deliver,
 	})
-	c.AddSendingMiddleware(handshake(ctx, self, discoverTimeout))
+	c.AddSendingMiddleware(handshake(ctx, self, discoverTimeout), uncached)
 	options := &sdk.ClientSessionOptions{}
 	s.mu.Lock()
 	if s.session != nil {
