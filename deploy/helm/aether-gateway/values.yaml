@@ -15,6 +15,7 @@ strategy: RollingUpdate
 
 # The gateway's configuration file; see docs/configuration.md. Leave the passwords out of the URLs.
 # The chart sets the listen addresses, instance_id, shutdown.timeout and the files of the secrets below.
+# http.public_url defaults to the Service's URL, http://RELEASE.NAMESPACE.svc:8080. Set it behind an Ingress or a load balancer.
 config: {}
 #  postgres: {url: "postgres://aether@postgres:5432/aether"}
 #  rabbitmq: {stream_url: "rabbitmq-stream://aether@rabbitmq:5552/%2f"}
@@ -59,6 +60,10 @@ podMonitor:
 
 resources:
   requests: {cpu: 250m, memory: 512Mi}
+
+# Mount the token and the CA of the namespace's default service account. The gateway needs them only to
+# accept Kubernetes as an identity provider.
+automountServiceAccountToken: false
 
 extraEnv: []
 extraVolumes: []

@@ -36,6 +36,24 @@ func TestChartIsValid(t *testing.T) {
 	}
 }
 
+func TestChartSetsThePublicURLAndTheTokenMount(t *testing.T) {
+	testtier.Infra(t)
+	const variable = "AETHER_HTTP_PUBLIC_URL"
+	for set, c := range map[string]struct{ has, lacks string }{
+		"replicas=2": {variable + `, value: "http://aether.shop.svc:8080"`, "automountServiceAccountToken: true"},
+		"tls.existingSecret=tls,service.httpPort=443":                                {`"https://aether.shop.svc:443"`, "http://aether"},
+		"config.http.public_url=https://agents.example":                              {"https://agents.example", variable},
+		"extraEnv[0].name=" + variable + ",extraEnv[0].value=https://agents.example": {"https://agents.example", "aether.shop.svc"},
+		"automountServiceAccountToken=true":                                          {"automountServiceAccountToken: true", "automountServiceAccountToken: false"},
+	} {
+		cmd := helmTemplate(set)
+		cmd.Args = append(cmd.Args, "--namespace", "shop")
+		if out := output(t, cmd); !strings.Contains(out, c.has) || strings.Contains(out, c.lacks) {
+			t.Errorf("--set %s: want %q and no %q in\n%s", set, c.has, c.lacks, out)
+		}
+	}
+}
+
 type probe struct {
 	HTTPGet struct{ Path, Port string } `yaml:"httpGet"`
 }

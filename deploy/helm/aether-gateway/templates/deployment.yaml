@@ -3,6 +3,8 @@
 {{- fail "more than one gateway needs Redis: set config.redis.url, or replicas=1" }}
 {{- end }}
 {{- $secrets := "/run/secrets/aether" }}
+{{- $publicURL := include "aether.config" (list . "http" "public_url") }}
+{{- range .Values.extraEnv }}{{ if eq .name "AETHER_HTTP_PUBLIC_URL" }}{{ $publicURL = "set" }}{{ end }}{{ end }}
 apiVersion: apps/v1
 kind: Deployment
 metadata:
@@ -28,7 +30,7 @@ spec:
         checksum/config: {{ toJson .Values.config | sha256sum | quote }}
         {{- with .Values.podAnnotations }}{{ toYaml . | nindent 8 }}{{ end }}
     spec:
-      automountServiceAccountToken: false
+      automountServiceAccountToken: {{ .Values.automountServiceAccountToken }}
       # The gateway rejects unknown AETHER_ variables, and the links of Services could add some.
       enableServiceLinks: false
       terminationGracePeriodSeconds: {{ add .Values.drain.delaySeconds .Values.drain.timeoutSeconds 5 }}
@@ -51,6 +53,9 @@ spec:
             - {name: AETHER_HTTP_ADDR, value: ":8080"}
             - {name: AETHER_OPS_ADDR, value: ":9464"}
             - {name: AETHER_SHUTDOWN_TIMEOUT, value: {{ .Values.drain.timeoutSeconds }}s}
+            {{- if not $publicURL }}
+            - {name: AETHER_HTTP_PUBLIC_URL, value: {{ printf "%s://%s.%s.svc:%d" (ternary "http" "https" (empty .Values.tls.existingSecret)) .Release.Name .Release.Namespace (int .Values.service.httpPort) | quote }}}
+            {{- end }}
             {{- with .Values.secrets.signingKeys }}
             - {name: AETHER_JWT_KEY_FILE, value: {{ printf "%s/%s" $secrets (join (printf ",%s/" $secrets) .) | quote }}}
             {{- end }}
