@@ -2,6 +2,7 @@ package postgres
 
 import (
 	"bytes"
+	"errors"
 	"net/url"
 	"os"
 	"regexp"
@@ -21,12 +22,13 @@ var fileParameter = regexp.MustCompile(`([?&](?:sslrootcert|sslcert|sslkey)=)([^
 // The driver reads the URL's PEM files itself while it parses, and understands only
 // plain UTF-8. It gets a temporary, private copy of a file in any other form.
 func parseURL(text string) (*pgxpool.Config, *pgconn.Config, error) {
-	var copies []string
+	var removals []func()
 	defer func() {
-		for _, path := range copies {
-			_ = os.Remove(path)
+		for _, remove := range removals {
+			remove()
 		}
 	}()
+	unusable := ErrURL
 	text = fileParameter.ReplaceAllStringFunc(text, func(parameter string) string {
 		m := fileParameter.FindStringSubmatch(parameter)
 		written, err := url.PathUnescape(m[2])
@@ -34,8 +36,13 @@ func parseURL(text string) (*pgxpool.Config, *pgconn.Config, error) {
 			return parameter
 		}
 		path := input.Path(written)
-		if plain, ok := plainCopy(path); ok {
-			path, copies = plain, append(copies, plain)
+		raw, err := input.ReadFile(path, input.MaxPEM)
+		if plain := input.PEM(raw); err == nil && !bytes.Equal(raw, plain) {
+			if at, remove, err := privateCopy(plain); err != nil {
+				unusable = copyError{err} // the driver may still understand the original
+			} else {
+				path, removals = at, append(removals, remove)
+			}
 		}
 		if path == written {
 			return parameter
@@ -44,31 +51,35 @@ func parseURL(text string) (*pgxpool.Config, *pgconn.Config, error) {
 	})
 	pool, err := pgxpool.ParseConfig(text)
 	if err != nil {
-		return nil, nil, ErrURL
+		return nil, nil, unusable
 	}
 	single, err := pgconn.ParseConfig(text)
 	if err != nil {
-		return nil, nil, ErrURL
+		return nil, nil, unusable
 	}
 	return pool, single, nil
 }
 
-// plainCopy writes the decoded content of a PEM file to a temporary file. It
-// reports false if the file needs no decoding, or if that fails.
-func plainCopy(path string) (string, bool) {
-	raw, err := input.ReadFile(path, input.MaxPEM)
-	text := input.PEM(raw)
-	if err != nil || bytes.Equal(raw, text) {
-		return "", false
-	}
+// copyError is why the driver cannot be given a PEM file. It counts as [ErrURL].
+type copyError struct{ cause error }
+
+func (e copyError) Error() string {
+	return "postgres: a PEM file of the URL is not plain UTF-8, and its decoded copy cannot be written; save it as UTF-8 without a byte order mark: " + e.cause.Error()
+}
+
+func (e copyError) Unwrap() []error { return []error{ErrURL, e.cause} }
+
+// tempCopy writes content to a private temporary file, which remove deletes.
+func tempCopy(content []byte) (path string, remove func(), err error) {
 	f, err := os.CreateTemp("", "aether-pem-*") // mode 0600
 	if err != nil {
-		return "", false
+		return "", nil, err
 	}
-	_, err = f.Write(text)
-	if closeErr := f.Close(); err != nil || closeErr != nil {
-		_ = os.Remove(f.Name())
-		return "", false
+	remove = func() { _ = os.Remove(f.Name()) }
+	_, err = f.Write(content)
+	if err = errors.Join(err, f.Close()); err != nil {
+		remove()
+		return "", nil, err
 	}
-	return f.Name(), true
+	return f.Name(), remove, nil
 }
