@@ -8,10 +8,11 @@ import (
 	"strings"
 )
 
-// confirm asks a question on the terminal and reports whether the answer is yes. Unless standard
-// input and standard error are terminals, it asks nothing and returns true. An interrupt means no.
+// confirm asks a question on the terminal and reports whether the answer is yes. In a script, or
+// unless standard input and standard error are terminals, it asks nothing and returns true. An
+// interrupt means no.
 func (p *program) confirm(ctx context.Context, question string) bool {
-	if in, ok := p.stdin.(io.Writer); !ok || !isTerminal(in) || !isTerminal(p.stderr) {
+	if in, ok := p.stdin.(io.Writer); !ok || !isTerminal(in) || !isTerminal(p.stderr) || inScript() {
 		return true
 	}
 	fmt.Fprintf(p.stderr, "%s [y/N] ", printable(question))

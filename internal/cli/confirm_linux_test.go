@@ -4,14 +4,19 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"os/exec"
 	"strings"
+	"syscall"
 	"testing"
 
 	"golang.org/x/sys/unix"
+
+	"github.com/aether-gateway/gateway/internal/testutil/testservices"
 )
 
 // atTerminal runs the program on a pseudo-terminal at which typed is entered, and returns the screen's content.
-func atTerminal(t *testing.T, typed string, args ...string) (code int, screen string) {
+// Like an interactive shell, it gives the program a process group of its own, unless inScript is set.
+func atTerminal(t *testing.T, typed string, inScript bool, args ...string) (code int, screen string) {
 	t.Helper()
 	must := func(err error) {
 		t.Helper()
@@ -29,7 +34,12 @@ func atTerminal(t *testing.T, typed string, args ...string) (code int, screen st
 	must(err)
 	_, err = keyboard.WriteString(typed)
 	must(err)
-	code = run(args, &program{stdin: terminal, stdout: terminal, stderr: terminal})
+	cmd := exec.CommandContext(t.Context(), testservices.Gateway(t), args...)
+	cmd.Stdin, cmd.Stdout, cmd.Stderr = terminal, terminal, terminal
+	cmd.Env, cmd.SysProcAttr = []string{}, &syscall.SysProcAttr{Setpgid: !inScript}
+	must(cmd.Start())
+	_ = cmd.Wait() // ProcessState has the outcome
+	code = cmd.ProcessState.ExitCode()
 	must(terminal.Close())
 	shown, _ := io.ReadAll(keyboard) // Linux reports the end as EIO
 	return code, string(shown)
@@ -59,10 +69,13 @@ func TestWorkspaceDeleteAsksOnlyOnATerminal(t *testing.T) {
 		{"no\n", []string{"--yes"}, false, false},
 	} {
 		name := fmt.Sprint("team-", i)
-		code, screen := atTerminal(t, tt.typed, append(create(name), tt.flags...)...)
+		code, screen := atTerminal(t, tt.typed, false, append(create(name), tt.flags...)...)
 		if strings.Contains(screen, "[y/N]") != tt.asks || exists(name) != tt.stays || (code != exitOK) != tt.stays {
 			t.Errorf("%q %v: exit %d\n%s", tt.typed, tt.flags, code, screen)
 		}
+	}
+	if code, screen := atTerminal(t, "no\n", true, create("started")...); code != exitOK || strings.Contains(screen, "[y/N]") || exists("started") {
+		t.Errorf("in a script on a terminal: exit %d\n%s", code, screen)
 	}
 	if code, _, stderr := command(nil, "no\n", create("scripted")...); code != exitOK || stderr != "" || exists("scripted") {
 		t.Errorf("in a script: exit %d, %q", code, stderr)
