@@ -5,6 +5,7 @@ import (
 	"context"
 	"encoding/base64"
 	"encoding/json"
+	"errors"
 	"strings"
 	"time"
 
@@ -13,6 +14,7 @@ import (
 
 	adminv1 "github.com/aether-gateway/gateway/gen/aether/admin/v1"
 	"github.com/aether-gateway/gateway/internal/census"
+	"github.com/aether-gateway/gateway/internal/router/inspect"
 	"github.com/aether-gateway/gateway/internal/store"
 )
 
@@ -49,7 +51,9 @@ func (s *Service) ListBacklogs(ctx context.Context, r *adminv1.ListBacklogsReque
 		return nil, status.Errorf(codes.InvalidArgument, "unknown order %.32q; expected size or age", order)
 	}
 	ranking, at, err := s.o.Census.Backlogs(ctx)
-	if err != nil {
+	if errors.Is(err, inspect.ErrIndexIncomplete) {
+		return nil, status.Errorf(codes.FailedPrecondition, "cannot rank the backlogs: %v; the list of addresses still shows their backlogs", err)
+	} else if err != nil {
 		return nil, s.storeAway("count the backlogs", err)
 	}
 	all, compare := ranking.BySize, census.LargestFirst

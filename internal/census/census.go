@@ -18,7 +18,10 @@ import (
 	"github.com/aether-gateway/gateway/internal/store"
 )
 
-var errClosed = errors.New("census: closed")
+var (
+	errClosed   = errors.New("census: closed")
+	errReplayed = errors.New("the replayed messages are too many to count")
+)
 
 // Options configure a [Census]. All are required.
 type Options struct {
@@ -46,8 +49,12 @@ func New(o Options) *Census {
 	c.backlogs.owner, c.queues.owner, c.deadLetters.owner = c, c, c
 	c.backlogs.count = func(ctx context.Context) (*Ranking, error) {
 		r := &Ranking{limit: maxRanked}
-		if err := o.Inspector.Survey(ctx, o.Store, r.add); err != nil {
+		exact, err := o.Inspector.Survey(ctx, o.Store, r.add)
+		if err != nil {
 			return nil, err
+		}
+		if !exact {
+			r.Incomplete, r.uncounted = true, errReplayed
 		}
 		r.sort()
 		return r, nil
@@ -128,7 +135,10 @@ func (c *Census) Totals(ctx context.Context) (t Totals) {
 	var all sync.WaitGroup
 	all.Go(func() {
 		var r *Ranking
-		if r, t.Backlog.At, t.Backlog.Err = c.Backlogs(ctx); t.Backlog.Err == nil {
+		if r, t.Backlog.At, t.Backlog.Err = c.Backlogs(ctx); t.Backlog.Err != nil {
+			return
+		}
+		if t.Backlog.Err = r.uncounted; t.Backlog.Err == nil {
 			t.Backlog.Items, t.Backlog.Queues, t.Backlog.OldestMS = r.Total.Items, r.Total.Queues, r.Total.OldestMS
 		}
 	})

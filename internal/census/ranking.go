@@ -25,11 +25,12 @@ type Backlog struct {
 type Ranking struct {
 	// BySize is in the order of [LargestFirst], ByAge in that of [OldestFirst].
 	BySize, ByAge []*Backlog
-	// Incomplete reports that the lists lack backlogs that Total counts.
+	// Incomplete reports that the lists lack backlogs or messages.
 	Incomplete bool
 	Total      Total
 
-	limit int
+	limit     int
+	uncounted error // why Total is only a lower bound; nil if it is exact
 }
 
 // LargestFirst orders backlogs by their size, and then by address.

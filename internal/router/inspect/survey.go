@@ -2,6 +2,7 @@ package inspect
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"maps"
 	"math"
@@ -18,11 +19,18 @@ import (
 const (
 	// surveyPage is the largest page of segments that a survey reads.
 	surveyPage = 8192
-	// surveySingles bounds the addresses that a survey of the whole deployment counts one by one.
-	surveySingles = 64
+	// A survey of the whole deployment counts some addresses one by one: up to surveyRanges with a
+	// replayed range, and up to surveyUnstored with new messages.
+	surveyRanges, surveyUnstored = 1024, 64
+	// A survey looks indexPolls times, indexPoll apart, whether the index has become complete.
+	indexPolls, indexPoll = 60, 50 * time.Millisecond
 	// lastAddress sorts after every address.
 	lastAddress = "\x7f"
 )
+
+// ErrIndexIncomplete reports that the backlog index lacks a part of the log, so that a survey would
+// count too little.
+var ErrIndexIncomplete = errors.New("the backlog index is being rebuilt")
 
 // Surveyed is a backlog as a survey finds it.
 type Surveyed struct {
@@ -35,40 +43,70 @@ type Surveyed struct {
 
 // Survey passes visit every backlog of an address or a pool that has a message, in no order. It
 // reads the whole stored index. The messages of the last few seconds, which that does not list yet,
-// count only for a limited number of addresses.
-func (x *Inspector) Survey(ctx context.Context, from store.Census, visit func(Surveyed)) error {
-	s := &survey{x: x, from: from, last: lastAddress, page: surveyPage, pools: map[string]*store.PoolState{}, visit: visit}
+// count only for a limited number of addresses. exact is false if older messages are missing as
+// well, because the replayed ranges are too many or too long.
+func (x *Inspector) Survey(ctx context.Context, from store.Census, visit func(Surveyed)) (exact bool, err error) {
+	if err := x.awaitIndex(ctx); err != nil {
+		return false, err
+	}
+	s := &survey{x: x, from: from, last: lastAddress, page: surveyPage, pools: map[string]*store.PoolState{}, singles: map[string]bool{}}
+	s.visit = func(b Surveyed) {
+		exact = exact && b.Exact
+		visit(b)
+	}
 	awaiting, cancel := context.WithTimeout(ctx, awaitTimeout)
 	defer cancel()
 	for _, p := range x.o.Partitions {
 		p.AwaitOwn(awaiting)
 	}
 	unstored := x.Unstored()
-	err := x.o.Pools.Each(ctx, func(state *store.PoolState) error {
+	err = x.o.Pools.Each(ctx, func(state *store.PoolState) error {
 		s.pools[state.Address] = new(*state)
 		return nil
 	})
 	if err != nil {
-		return err
+		return false, err
 	}
-	ranges, err := from.RangeAddresses(ctx, "", surveySingles)
+	ranges, err := from.RangeAddresses(ctx, "", surveyRanges+1)
 	if err != nil {
-		return err
+		return false, err
 	}
-	s.singles = map[string]bool{}
 	for _, key := range slices.Concat(ranges, unstored) {
-		if len(s.singles) < surveySingles {
+		if len(s.singles) < len(ranges)+surveyUnstored {
 			s.singles[key] = true
 		}
 	}
-	return s.run(ctx)
+	exact = len(ranges) <= surveyRanges
+	if err = s.run(ctx); err == nil && !x.indexComplete() {
+		err = ErrIndexIncomplete
+	}
+	return exact, err
+}
+
+func (x *Inspector) indexComplete() bool {
+	return !slices.ContainsFunc(x.o.Partitions, func(p *Partition) bool { return !p.Index.Complete() })
+}
+
+// awaitIndex waits briefly for a complete index, which a gateway lacks for a moment after its start.
+func (x *Inspector) awaitIndex(ctx context.Context) error {
+	for polls := 0; !x.indexComplete(); polls++ {
+		if polls == indexPolls {
+			return ErrIndexIncomplete
+		}
+		select {
+		case <-time.After(indexPoll):
+		case <-ctx.Done():
+			return ctx.Err()
+		}
+	}
+	return nil
 }
 
 // AdjacentBacklogs is [Inspector.Backlogs] for a sorted page of the list of all addresses. It needs
 // a few queries for the page, instead of a few for each address. An empty backlog may be missing.
 func (x *Inspector) AdjacentBacklogs(ctx context.Context, from store.Census, list []address.Address) (map[string]Backlog, error) {
 	x.awaitOwn(ctx, list)
-	if len(list) == 0 || slices.ContainsFunc(x.o.Partitions, func(p *Partition) bool { return !p.Index.Complete() }) {
+	if len(list) == 0 || !x.indexComplete() {
 		return x.Backlogs(ctx, list)
 	}
 	found, asked := map[string]Backlog{}, map[string]bool{}
