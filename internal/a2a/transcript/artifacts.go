@@ -1,6 +1,7 @@
 package transcript
 
 import (
+	"maps"
 	"reflect"
 	"strings"
 
@@ -39,11 +40,15 @@ func (a *Artifacts) DiscardParts() {
 // Reset discards all artifacts.
 func (a *Artifacts) Reset() { *a = Artifacts{discard: a.discard} }
 
-// Note takes a note into account.
-func (a *Artifacts) Note(n *Note) {
-	if n.Link == nil {
-		a.note, a.hidden = n.Artifact, n.Artifact == nil
+// Note takes a note into account. It returns the update of a note that has no output, or nil.
+func (a *Artifacts) Note(n *Note) *a2a.TaskArtifactUpdateEvent {
+	if n.Link != nil {
+		return nil
 	}
+	if a.note, a.hidden = n.Artifact, n.Artifact == nil; a.hidden || !a.note.Empty {
+		return nil
+	}
+	return a.Add(&aetherv1.StoredEvent{Kind: aetherv1.StoredEvent_KIND_TEXT}) // A2A requires a part
 }
 
 // Add folds a text or data event. It returns the update, without the ids of the task, or nil.
@@ -62,6 +67,7 @@ func (a *Artifacts) Add(e *aetherv1.StoredEvent) *a2a.TaskArtifactUpdateEvent {
 	update, replace := &a2a.TaskArtifactUpdateEvent{Artifact: &header}, false
 	if n := a.note; n != nil {
 		header, replace, n.Replace = n.Header, n.Replace, false
+		update.Metadata, n.Update = n.Update, nil
 		part.Filename, part.MediaType, part.Metadata = n.Filename, n.MediaType, n.Metadata
 		if n.LastChunk != nil {
 			*n.LastChunk -= len(e.GetData())
@@ -81,11 +87,23 @@ func (a *Artifacts) Add(e *aetherv1.StoredEvent) *a2a.TaskArtifactUpdateEvent {
 	if header.Parts = nil; !a.discard {
 		if !update.Append {
 			*f.Artifact = header
+			f.Metadata = nil
 		}
-		f.add(*part)
+		if f.Metadata = merged(f.Metadata, header.Metadata); !update.Append || a.note == nil || !a.note.Empty {
+			f.add(*part)
+		}
 	}
 	header.Parts = a2a.ContentParts{part}
 	return update
+}
+
+// merged copies metadata into a map, which it makes if that is nil, and returns the map.
+func merged(into, from map[string]any) map[string]any {
+	if into == nil {
+		return maps.Clone(from)
+	}
+	maps.Copy(into, from)
+	return into
 }
 
 func (f *folded) add(part a2a.Part) {

@@ -21,6 +21,8 @@ type Note struct {
 	// follows either repeats its text for other clients.
 	Status  *a2a.TaskStatus `json:"status,omitempty"`
 	Message *a2a.Message    `json:"message,omitempty"`
+	// Metadata is that of the server's task or of a status update. It extends the task's metadata.
+	Metadata map[string]any `json:"metadata,omitempty"`
 	// Link is the connector's own state.
 	Link *Link `json:"link,omitempty"`
 }
@@ -33,6 +35,10 @@ type ArtifactNote struct {
 	Replace bool `json:"replace,omitempty"`
 	// LastChunk, if set, is the number of bytes after which the artifact is complete.
 	LastChunk *int `json:"lastChunk,omitempty"`
+	// Empty marks an update without content. No output follows it.
+	Empty bool `json:"empty,omitempty"`
+	// Update is the metadata of the update.
+	Update map[string]any `json:"update,omitempty"`
 	// The attributes of the parts.
 	Filename  string         `json:"filename,omitempty"`
 	MediaType string         `json:"mediaType,omitempty"`
@@ -71,4 +77,29 @@ func withParts(m *a2a.Message) *a2a.Message {
 		return nil
 	}
 	return m
+}
+
+// Plain returns events without the notes, and without the output that a later version of its artifact
+// has replaced. It serves readers that do not speak A2A.
+func Plain(events []*aetherv1.StoredEvent) []*aetherv1.StoredEvent {
+	plain := make([]*aetherv1.StoredEvent, 0, len(events))
+	outputs := map[a2a.ArtifactID][]int{} // indexes of plain
+	var current *ArtifactNote
+	for _, e := range events {
+		switch n := ParseNote(e); {
+		case n == nil:
+			if kind := e.GetKind(); current != nil && (kind == aetherv1.StoredEvent_KIND_TEXT || kind == aetherv1.StoredEvent_KIND_DATA) {
+				outputs[current.Header.ID] = append(outputs[current.Header.ID], len(plain))
+			}
+			plain = append(plain, e)
+		case n.Link == nil:
+			if current = n.Artifact; current != nil && current.Replace {
+				for _, i := range outputs[current.Header.ID] {
+					plain[i] = nil
+				}
+				delete(outputs, current.Header.ID)
+			}
+		}
+	}
+	return slices.DeleteFunc(plain, func(e *aetherv1.StoredEvent) bool { return e == nil })
 }

@@ -17,9 +17,12 @@ type Transcript struct {
 	History []*a2a.Message
 	// Answer is the message of a joined server that answered without a task.
 	Answer *a2a.Message
+	// Metadata is that of a joined server's task.
+	Metadata map[string]any
 	// Started reports that the call has run, so that it is no longer submitted when it is queued.
 	Started bool
 
+	changed  map[string]any  // the metadata for the next status update
 	noted    *a2a.TaskStatus // the server's last status in this turn
 	question *a2a.TaskStatus // the last question, until it is answered
 	asked    uint64          // its seq
@@ -47,7 +50,7 @@ func (t *Transcript) Add(e *aetherv1.StoredEvent) a2a.Event {
 	switch e.GetKind() {
 	case aetherv1.StoredEvent_KIND_RESET:
 		t.Artifacts.Reset()
-		t.noted, t.Answer = nil, nil
+		t.noted, t.Answer, t.Metadata, t.changed = nil, nil, nil, nil
 	case aetherv1.StoredEvent_KIND_INPUT:
 		id := e.GetName()
 		if id == "" {
@@ -61,12 +64,18 @@ func (t *Transcript) Add(e *aetherv1.StoredEvent) a2a.Event {
 		if n := ParseNote(e); n != nil {
 			return t.addNote(n, e)
 		}
-		if update := t.Artifacts.Add(e); update != nil {
-			update.TaskID, update.ContextID = t.TaskID, t.ContextID
-			return update
-		}
+		return t.ownUpdate(t.Artifacts.Add(e))
 	}
 	return nil
+}
+
+// ownUpdate gives an update, which may be nil, the ids of the task.
+func (t *Transcript) ownUpdate(update *a2a.TaskArtifactUpdateEvent) a2a.Event {
+	if update == nil {
+		return nil
+	}
+	update.TaskID, update.ContextID = t.TaskID, t.ContextID
+	return update
 }
 
 func (t *Transcript) addStatus(e *aetherv1.StoredEvent) a2a.Event {
@@ -87,8 +96,11 @@ func (t *Transcript) addStatus(e *aetherv1.StoredEvent) a2a.Event {
 }
 
 func (t *Transcript) addNote(n *Note, e *aetherv1.StoredEvent) a2a.Event {
-	t.Artifacts.Note(n)
-	switch {
+	switch update := t.Artifacts.Note(n); {
+	case update != nil:
+		return t.ownUpdate(update)
+	case n.Metadata != nil:
+		t.Metadata, t.changed = merged(t.Metadata, n.Metadata), merged(t.changed, n.Metadata)
 	case n.Message != nil:
 		t.Answer, t.noted = n.Message, &a2a.TaskStatus{State: a2a.TaskStateCompleted, Message: n.Message}
 	case n.Status != nil:
@@ -123,7 +135,9 @@ func (t *Transcript) Status(e *aetherv1.StoredEvent) a2a.TaskStatus {
 }
 
 func (t *Transcript) update(status a2a.TaskStatus) a2a.Event {
-	return &a2a.TaskStatusUpdateEvent{TaskID: t.TaskID, ContextID: t.ContextID, Status: status}
+	update := &a2a.TaskStatusUpdateEvent{TaskID: t.TaskID, ContextID: t.ContextID, Status: status, Metadata: t.changed}
+	t.changed = nil
+	return update
 }
 
 // own returns a copy of a message with the ids of the task.

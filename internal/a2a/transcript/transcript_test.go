@@ -13,7 +13,7 @@ import (
 func FuzzEvents(f *testing.F) {
 	for _, seed := range []string{
 		`{"artifact":{"header":{"artifactId":"a","parts":[null]},"replace":true,"lastChunk":-1}}`, `{"status":{"state":"TASK_STATE_WORKING","message":{"parts":[null]}}}`,
-		`{"message":{"parts":[{"text":"a"}]}}`, `{"message":{"parts":[null]}}`, `{"link":{}}`, `null`, `{`,
+		`{"message":{"parts":[{"text":"a"}]}}`, `{"message":{"parts":[null]}}`, `{"link":{}}`, `{"artifact":{"empty":true,"update":{"k":1}}}`, `{"metadata":{"k":1}}`, `null`, `{`,
 	} {
 		f.Add([]byte(seed))
 	}

@@ -6,6 +6,7 @@
 package a2ajoin
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"sync"
@@ -24,8 +25,8 @@ const (
 	// attempts bounds the restarts of the connector that one call survives. Every other failure is
 	// final.
 	attempts = 20
-	// maxRecovery is the longest that a server may be unreachable while it has a task.
-	maxRecovery = 10 * time.Second
+	// defaultPatience is the default of [Connector.Patience].
+	defaultPatience = 10 * time.Second
 )
 
 // Connector implements [join.Connector]. Timeout is required.
@@ -33,6 +34,9 @@ type Connector struct {
 	// Timeout is how long the server may take to respond, and how long its stream may be silent
 	// before the connector checks the task.
 	Timeout time.Duration
+	// Patience is the longest that the server may be unreachable, at the start or while it has a
+	// task; default 10 seconds.
+	Patience time.Duration
 	// Public marks the card as public.
 	Public bool
 	// Token, if set, is the bearer token for the server.
@@ -52,11 +56,11 @@ type Connector struct {
 var _ join.Connector = (*Connector)(nil)
 
 // recovery is how long the server may be unreachable while it has a task.
-func (c *Connector) recovery() time.Duration { return min(c.Timeout, maxRecovery) }
+func (c *Connector) recovery() time.Duration { return min(c.Timeout, c.Patience) }
 
 // Prepare reads the server's card.
 func (c *Connector) Prepare(ctx context.Context, server *join.Server, o *client.Options) error {
-	c.server, c.parked = server, map[string]context.CancelFunc{}
+	c.server, c.parked, c.Patience = server, map[string]context.CancelFunc{}, cmp.Or(c.Patience, defaultPatience)
 	release, err := server.Acquire(ctx)
 	if err != nil {
 		return err
@@ -127,6 +131,6 @@ func (c *Connector) cancel(ctx context.Context, call *client.Call, id a2a.TaskID
 	ctx, cancel := context.WithTimeout(forCall(context.WithoutCancel(ctx), call), c.recovery())
 	defer cancel()
 	if _, err := c.remote.CancelTask(ctx, &a2a.CancelTaskRequest{ID: id}); err != nil {
-		c.server.Logger().Warn("the server did not cancel its task", "task", call.ID, "error", err)
+		c.server.Logger().Warn("the server did not cancel its task", "task", call.ID, "error", withoutURL(err))
 	}
 }

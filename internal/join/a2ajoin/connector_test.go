@@ -49,6 +49,9 @@ type fixture struct {
 	card    a2a.AgentCard
 	handler atomic.Pointer[http.Handler] // of everything but the card
 	timeout time.Duration
+	// patience and query, if set, configure the next connector.
+	patience time.Duration
+	query    string
 
 	proceed   chan struct{} // lets one slow task continue
 	cancelled chan struct{}
@@ -133,7 +136,7 @@ func (f *fixture) forget(binding string) {
 	}[binding]))
 }
 
-func start(t *testing.T, binding string, streaming bool, timeout time.Duration) *fixture {
+func start(t *testing.T, binding string, streaming bool, timeout time.Duration, options ...func(*fixture)) *fixture {
 	t.Helper()
 	f := &fixture{Gateway: a2atest.Start(t, front.Options{}), t: t, timeout: timeout, proceed: make(chan struct{}, 1), cancelled: make(chan struct{}, 8)}
 	f.forget(binding)
@@ -143,6 +146,9 @@ func start(t *testing.T, binding string, streaming bool, timeout time.Duration) 
 	f.card = a2a.AgentCard{
 		Name: "Billing", IconURL: "urn:icon", SupportedInterfaces: []*a2a.AgentInterface{&endpoint}, Capabilities: a2a.AgentCapabilities{Streaming: streaming, PushNotifications: true},
 		Signatures: []a2a.AgentCardSignature{{Signature: "signed"}},
+	}
+	for _, option := range options {
+		option(f)
 	}
 	f.server = testservices.HTTPServer(t, f)
 	t.Cleanup(func() {
@@ -160,8 +166,8 @@ func (f *fixture) join() {
 	ctx, cancel := context.WithCancel(f.Ctx)
 	ready, done := make(chan *client.Client, 1), make(chan error, 1)
 	o := join.Options{
-		Connector: &a2ajoin.Connector{Timeout: f.timeout, Public: true, Token: "secret"},
-		Server:    join.ServerOptions{URL: a2atest.Must(join.ParseURL(f.server.URL))(f.t), Logger: slog.New(slog.NewTextHandler(f.t.Output(), nil))},
+		Connector: &a2ajoin.Connector{Timeout: f.timeout, Patience: f.patience, Public: true, Token: "secret"},
+		Server:    join.ServerOptions{URL: a2atest.Must(join.ParseURL(f.server.URL + f.query))(f.t), Logger: slog.New(slog.NewTextHandler(f.t.Output(), nil))},
 		Connect: func(_ context.Context, o client.Options) (*client.Client, error) {
 			for { // until the gateway has ended the session of the last connector
 				if c, err := f.Connect(o); client.CodeOf(err) != client.CodeDuplicateIdentity {

@@ -10,8 +10,10 @@ import (
 
 	"github.com/a2aproject/a2a-go/v2/a2a"
 
+	"github.com/aether-gateway/gateway/client"
 	"github.com/aether-gateway/gateway/internal/a2a/transcript"
 	"github.com/aether-gateway/gateway/internal/delay"
+	"github.com/aether-gateway/gateway/internal/join"
 )
 
 // errLost marks the failures after which the server has no task that could be cancelled.
@@ -28,13 +30,32 @@ func once[E a2a.Event](ask func(context.Context) (E, error)) request {
 }
 
 // serverError is a failed request to the server, as opposed to a failure of the call.
-type serverError struct{ error }
+type serverError struct{ cause error }
 
-func (e serverError) Unwrap() error { return e.error }
+// Error returns the text for callers, who must not learn the server's address.
+func (e serverError) Error() string {
+	if own, ok := errors.AsType[*a2a.Error](e.cause); ok {
+		return own.Error()
+	}
+	if timeout, ok := errors.AsType[*join.TimeoutError](e.cause); ok {
+		return timeout.Error()
+	}
+	return "the request failed; the connector's log has the reason"
+}
+
+func (e serverError) Unwrap() error { return e.cause }
+
+// logCause logs what the text of a [serverError] omits.
+func (c *Connector) logCause(call *client.Call, err error) {
+	if e, ok := errors.AsType[serverError](err); ok {
+		c.server.Logger().Warn("a request to the server failed", "task", call.ID, "error", withoutURL(e.cause))
+	}
+}
 
 // drive sends the caller's next message, and follows the server's task to its outcome.
 func (t *turn) drive(ctx context.Context) error {
 	var err error
+	continues := t.link.TaskID != ""
 	if t.link.Sent < len(t.messages) {
 		err = t.send(ctx)
 	}
@@ -45,6 +66,11 @@ func (t *turn) drive(ctx context.Context) error {
 		return fmt.Errorf("%w: %w", errLost, err)
 	case err != nil && !broken, t.outcome != nil:
 		return err
+	case refused && continues && !t.taken:
+		// The task may have moved on without the message, such as after an authorisation elsewhere.
+		t.answered = time.Time{}
+		t.notAccepted(err)
+		return t.follow(ctx)
 	case refused:
 		return fmt.Errorf("the A2A server reported an error: %w", err)
 	case t.link.TaskID != "":
@@ -103,7 +129,7 @@ func (t *turn) awaitServer(ctx context.Context) error {
 func (t *turn) revive(ctx context.Context) error {
 	release, err := t.server.Acquire(ctx)
 	if err != nil {
-		return fmt.Errorf("the A2A server did not start: %w", err)
+		return errNoStart
 	}
 	release()
 	return nil
@@ -188,7 +214,7 @@ func (t *turn) consume(ctx context.Context, open request, timeout time.Duration)
 			}
 			return ctx.Err()
 		case <-silence.C:
-			return serverError{fmt.Errorf("no response within %s", timeout)}
+			return serverError{&join.TimeoutError{Limit: timeout}}
 		case e, ok := <-stored:
 			if t.read(&e); !ok {
 				stored = nil // the call has ended, and ctx follows
@@ -241,11 +267,17 @@ func (t *turn) interject(ctx context.Context) error {
 		sending, cancel := context.WithTimeout(ctx, t.recovery())
 		for _, err := range guarded(once(func(ctx context.Context) (a2a.SendMessageResult, error) { return t.remote.SendMessage(ctx, r) })(sending)) {
 			if err != nil {
-				notice := a2a.NewMessage(a2a.MessageRoleAgent, a2a.NewTextPart("The server did not accept a further message: "+err.Error()))
-				_ = t.takeStatus(a2a.TaskStatus{State: a2a.TaskStateWorking, Message: notice}, false) // the next write fails too
+				t.notAccepted(serverError{err})
 			}
 		}
 		cancel()
 	}
 	return nil
+}
+
+// notAccepted tells the caller that the server's task continues without its message.
+func (t *turn) notAccepted(err error) {
+	t.logCause(t.call, err)
+	notice := a2a.NewMessage(a2a.MessageRoleAgent, a2a.NewTextPart("The server did not accept a further message: "+err.Error()))
+	_ = t.takeStatus(a2a.TaskStatus{State: a2a.TaskStateWorking, Message: notice}, nil, false) // the next write fails too
 }

@@ -26,9 +26,10 @@ type journal struct {
 	// messages are the caller's messages, from the request on. Those of earlier turns may be nil.
 	messages []*a2a.SendMessageRequest
 	// written has the output of this attempt.
-	written transcript.Artifacts
-	current []byte // the note that describes the following output
-	status  []byte // the server's last status, as JSON
+	written  transcript.Artifacts
+	current  []byte         // the note that describes the following output
+	status   []byte         // the server's last status, as JSON
+	metadata map[string]any // of the last snapshot of the server's task
 }
 
 func noteOf(e *client.AnswerEvent) *transcript.Note {
@@ -101,13 +102,22 @@ func (j *journal) note(n *transcript.Note) error {
 		return err
 	}
 	if n.Link == nil {
-		if bytes.Equal(data, j.current) && n.Artifact != nil && !n.Artifact.Replace && n.Artifact.LastChunk == nil {
+		if a := n.Artifact; bytes.Equal(data, j.current) && a != nil && !a.Replace && a.LastChunk == nil && len(a.Update) == 0 {
 			return nil
 		}
 		j.current = data
 		j.written.Note(n)
 	}
-	return j.call.WriteData("", transcript.NoteType, data)
+	return j.write("a message or metadata", transcript.NoteType, data)
+}
+
+// write writes a data event. Unlike text, it cannot be split.
+func (j *journal) write(what, mediaType string, data []byte) error {
+	err := j.call.WriteData("", mediaType, data)
+	if client.CodeOf(err) == client.CodePayloadTooLarge {
+		return fmt.Errorf("the A2A server sent %s above the gateway's max_payload; it must send smaller parts, or a URL: %w", what, err)
+	}
+	return err
 }
 
 // artifact writes an update. A whole artifact that extends the written one adds only the rest.
@@ -122,15 +132,24 @@ func (j *journal) artifact(u *a2a.TaskArtifactUpdateEvent) error {
 			parts, replace = rest, false
 		}
 	}
+	// Empty text makes no event.
+	parts = slices.DeleteFunc(slices.Clone(parts), func(p *a2a.Part) bool { return p.Content == a2a.Text("") })
+	if len(parts) == 0 && (replace || u.LastChunk || len(u.Metadata) > 0) {
+		n := &transcript.ArtifactNote{Header: header, Replace: replace, Empty: true, Update: u.Metadata}
+		if u.LastChunk {
+			n.LastChunk = new(0)
+		}
+		return j.note(&transcript.Note{Artifact: n})
+	}
 	for i, p := range parts {
 		mediaType, data, err := transcript.Encode(p)
 		if err != nil {
 			return err
 		}
-		if mediaType == "" && len(data) == 0 {
-			continue // empty text makes no event
-		}
 		n := &transcript.ArtifactNote{Header: header, Replace: replace, Filename: p.Filename, MediaType: p.MediaType, Metadata: p.Metadata}
+		if i == 0 {
+			n.Update = u.Metadata
+		}
 		if replace = false; u.LastChunk && i == len(parts)-1 {
 			n.LastChunk = new(len(data))
 		}
@@ -151,7 +170,7 @@ func (j *journal) output(mediaType string, data []byte) (err error) {
 		return err
 	}
 	j.written.Add(wire(client.EventData, mediaType, data))
-	return j.call.WriteData("", mediaType, data)
+	return j.write("a file or data part", mediaType, data)
 }
 
 // repeat writes the text of a final message as output, unless the answer has text already. Clients

@@ -52,6 +52,16 @@ func (c *Connector) RoundTrip(r *http.Request) (*http.Response, error) {
 	if c.Token != "" {
 		r.Header.Set("Authorization", "Bearer "+c.Token)
 	}
+	// The configured query goes with every request. The library would drop it from some.
+	if configured := c.server.URL(); configured.RawQuery != "" {
+		own := r.URL.Query()
+		for name := range configured.Query() {
+			own.Del(name)
+		}
+		if r.URL.RawQuery = configured.RawQuery; len(own) > 0 {
+			r.URL.RawQuery += "&" + own.Encode()
+		}
+	}
 	response, err := c.server.Transport().RoundTrip(r)
 	if err == nil {
 		response.Body = http.MaxBytesReader(nil, response.Body, maxResponse)
@@ -69,16 +79,24 @@ func unreachable(err error) bool {
 	return ok && op.Op == "dial"
 }
 
+// withoutURL returns the cause of a failed request without its URL, whose query may hold a secret.
+func withoutURL(err error) error {
+	if e, ok := errors.AsType[*url.Error](err); ok {
+		return e.Err
+	}
+	return err
+}
+
 // fetchCard reads the card of either version. It waits briefly for a server that is still starting.
 func (c *Connector) fetchCard(ctx context.Context) (*a2a.AgentCard, error) {
 	resolver := &agentcard.Resolver{Client: c.httpClient(), CardParser: parseCard}
 	at := c.server.URL()
-	if !strings.HasSuffix(at.Path, ".json") {
+	if at.RawQuery = ""; !strings.HasSuffix(at.Path, ".json") {
 		at = at.JoinPath(".well-known", "agent-card.json")
 	}
-	ctx, cancel := context.WithTimeout(ctx, maxRecovery)
+	ctx, cancel := context.WithTimeout(ctx, c.Patience)
 	defer cancel()
-	defer c.server.Waiting("the server's A2A card at "+join.Display(at), maxRecovery)()
+	defer c.server.Waiting("the server's A2A card at "+join.Display(at), c.Patience)()
 	var last error
 	for {
 		card, err := resolver.Resolve(ctx, at.String())
@@ -86,9 +104,9 @@ func (c *Connector) fetchCard(ctx context.Context) (*a2a.AgentCard, error) {
 		case err == nil:
 			return card, nil
 		case ctx.Err() != nil && last != nil:
-			err = fmt.Errorf("the server accepted no connection within %s; start it, or give its command after --: %w", maxRecovery, last)
+			err = fmt.Errorf("the server accepted no connection within %s; start it, or give its command after --: %w", c.Patience, last)
 		case ctx.Err() != nil:
-			err = fmt.Errorf("the server did not answer within %s", maxRecovery)
+			err = fmt.Errorf("the server did not answer within %s", c.Patience)
 		case unreachable(err):
 			last, _ = errors.AsType[*net.OpError](err)
 			delay.Sleep(ctx, retryEvery)
@@ -108,8 +126,8 @@ func parseCard(body []byte) (*a2a.AgentCard, error) {
 	return card, err
 }
 
-// dial returns a client for the card's best interface. It takes only the path from the card, so a
-// card cannot direct the connector to another host.
+// dial returns a client for the card's best interface. It takes only the path and the query from
+// the card, so a card cannot direct the connector to another host.
 func (c *Connector) dial(ctx context.Context, card *a2a.AgentCard) (*a2aclient.Client, error) {
 	var endpoints []*a2a.AgentInterface
 	for _, offered := range card.SupportedInterfaces {

@@ -8,6 +8,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"reflect"
 	"slices"
 	"sync"
 	"time"
@@ -21,6 +22,7 @@ import (
 
 var (
 	errNonsense   = errors.New("the A2A server sent an invalid response")
+	errNoStart    = errors.New("the A2A server did not start; the connector's log has the reason")
 	errUnreadable = errors.New("the connector cannot read the call")
 )
 
@@ -36,13 +38,15 @@ type turn struct {
 	// answered is when this turn last sent a message. The server may report its previous question
 	// for a moment after that.
 	answered time.Time
+	// taken reports that the server has sent an event in this turn.
+	taken bool
 }
 
 // answer is the [client.CallHandler].
 func (c *Connector) answer(ctx context.Context, call *client.Call) error {
 	release, err := c.server.Acquire(ctx)
 	if c.unpark(call.ID); err != nil {
-		return cmp.Or(ctx.Err(), call.Fail("the A2A server did not start: "+err.Error()))
+		return cmp.Or(ctx.Err(), call.Fail(errNoStart.Error()))
 	}
 	t := &turn{Connector: c, journal: journal{call: call}}
 	err = t.run(forCall(ctx, call))
@@ -80,6 +84,7 @@ func (t *turn) abandon(ctx context.Context, err error) error {
 	if t.link.TaskID != "" && !errors.Is(err, errLost) {
 		t.cancel(ctx, t.call, t.link.TaskID)
 	}
+	t.logCause(t.call, err)
 	return t.call.Fail(err.Error())
 }
 
@@ -171,6 +176,7 @@ func (t *turn) references(ctx context.Context, calls []a2a.TaskID) (ids []a2a.Ta
 
 // take writes an event of the server to the call.
 func (t *turn) take(event a2a.Event) error {
+	t.taken = true
 	if m, ok := event.(*a2a.Message); ok {
 		m.ReferenceTasks, m.TaskID, m.ContextID = nil, "", ""
 		t.outcome = &a2a.TaskStatus{State: a2a.TaskStateCompleted}
@@ -192,20 +198,30 @@ func (t *turn) take(event a2a.Event) error {
 	case *a2a.TaskArtifactUpdateEvent:
 		return t.artifact(e)
 	case *a2a.TaskStatusUpdateEvent:
-		return t.takeStatus(e.Status, false)
+		return t.takeStatus(e.Status, e.Metadata, false)
 	case *a2a.Task:
 		for _, a := range e.Artifacts {
 			if err := t.artifact(&a2a.TaskArtifactUpdateEvent{Artifact: a}); err != nil {
 				return err
 			}
 		}
-		return t.takeStatus(e.Status, true)
+		changed := e.Metadata
+		if reflect.DeepEqual(changed, t.metadata) {
+			changed = nil
+		}
+		t.metadata = e.Metadata
+		return t.takeStatus(e.Status, changed, true)
 	}
 	return nil
 }
 
-// takeStatus writes a status, unless a snapshot only repeats it.
-func (t *turn) takeStatus(status a2a.TaskStatus, snapshot bool) error {
+// takeStatus writes metadata, and a status unless a snapshot only repeats it.
+func (t *turn) takeStatus(status a2a.TaskStatus, metadata map[string]any, snapshot bool) error {
+	if len(metadata) > 0 {
+		if err := t.note(&transcript.Note{Metadata: metadata}); err != nil {
+			return err
+		}
+	}
 	if m := status.Message; m != nil {
 		m.ReferenceTasks, m.TaskID, m.ContextID = nil, "", ""
 		m.Parts = slices.DeleteFunc(m.Parts, func(p *a2a.Part) bool { return p == nil })
@@ -223,7 +239,7 @@ func (t *turn) takeStatus(status a2a.TaskStatus, snapshot bool) error {
 	} else {
 		status.State = a2a.TaskStateWorking
 	}
-	if status.Message == nil && !transcript.Asks(status.State) {
+	if status.Message == nil && !transcript.Asks(status.State) && (settled || len(metadata) == 0) {
 		return nil
 	}
 	if err := t.note(&transcript.Note{Status: &status}); err != nil || status.State != a2a.TaskStateCompleted {
