@@ -650,6 +650,7 @@ linters:
           list-mode: lax
           files: ["**/internal/mcp/*.go", "!$test"]
           allow:
+            - github.com/aether-gateway/gateway/internal/a2a/transcript
             - github.com/aether-gateway/gateway/internal/acl
             - github.com/aether-gateway/gateway/internal/address
             - github.com/aether-gateway/gateway/internal/card
@@ -695,6 +696,7 @@ linters:
             - github.com/aether-gateway/gateway/internal/card
             - github.com/aether-gateway/gateway/internal/limits$
             - github.com/aether-gateway/gateway/internal/router$
+            - github.com/aether-gateway/gateway/internal/store$
             - github.com/aether-gateway/gateway/internal/task$
             - github.com/aether-gateway/gateway/internal/wireerr
             - github.com/aether-gateway/gateway/gen

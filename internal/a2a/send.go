@@ -33,7 +33,7 @@ func (handler) SendMessage(ctx context.Context, r *a2a.SendMessageRequest) (a2a.
 	}
 	config := cmp.Or(r.Config, &a2a.SendMessageConfig{})
 	id := call.Task.ID
-	if config.ReturnImmediately {
+	if x.caller.Release(); config.ReturnImmediately {
 		call, err = x.caller.Read(ctx, id)
 	} else {
 		call, err = x.caller.Wait(ctx, id, 0)

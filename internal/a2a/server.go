@@ -6,6 +6,7 @@
 package a2a
 
 import (
+	"bytes"
 	"cmp"
 	"context"
 	"fmt"
@@ -63,7 +64,9 @@ type exchange struct {
 	target address.Address
 	// failure, if set, replaces the status of a response that is no event stream.
 	failure atomic.Pointer[front.Rejection]
-	started bool
+	// snapshot is set while the task at the start of a stream is not written yet.
+	snapshot atomic.Bool
+	started  bool
 	// An HTTP+JSON error repeats its status, so the exchange replaces the library's body as well.
 	isREST, replaced bool
 }
@@ -75,7 +78,7 @@ func exchangeOf(ctx context.Context) *exchange { return ctx.Value(exchangeKey{})
 func (x *exchange) WriteHeader(status int) {
 	if failure := x.failure.Load(); failure != nil && x.Header().Get("Content-Type") != "text/event-stream" {
 		status = failure.Status
-		failure.SetRetryAfter(x.Header())
+		front.SetRetryAfter(x.Header(), failure.Err.RetryAfter)
 		x.replaced = x.isREST
 	}
 	if x.started = true; x.replaced {
@@ -91,6 +94,10 @@ func (x *exchange) Write(p []byte) (int, error) {
 	}
 	if x.replaced {
 		return len(p), nil
+	}
+	// The library writes the data of an event at once. A stream holds no task after its first event.
+	if bytes.HasPrefix(p, []byte("data:")) && x.snapshot.Swap(false) {
+		defer x.caller.Release()
 	}
 	return x.ResponseWriter.Write(p)
 }

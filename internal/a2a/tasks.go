@@ -120,7 +120,8 @@ func (handler) ListTasks(ctx context.Context, r *a2a.ListTasksRequest) (*a2a.Lis
 	for _, call := range page.Calls {
 		t := viewOf(call).task(r.HistoryLength)
 		if !r.IncludeArtifacts {
-			t.Artifacts, t.Metadata = nil, nil
+			t.Artifacts = nil
+			delete(t.Metadata, seqKey)
 		}
 		response.Tasks = append(response.Tasks, t)
 	}

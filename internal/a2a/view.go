@@ -3,6 +3,7 @@ package a2a
 import (
 	"cmp"
 	"context"
+	"maps"
 	"time"
 
 	"github.com/a2aproject/a2a-go/v2/a2a"
@@ -67,8 +68,11 @@ func (v *view) task(historyLength *int) *a2a.Task {
 	if historyLength != nil {
 		history = history[max(len(history)-*historyLength, 0):]
 	}
+	metadata := map[string]any{}
+	maps.Copy(metadata, v.Metadata)
+	metadata[seqKey] = v.call.LastSeq
 	return &a2a.Task{
-		ID: v.TaskID, ContextID: v.ContextID, Artifacts: v.Artifacts.List, History: history, Metadata: map[string]any{seqKey: v.call.LastSeq},
+		ID: v.TaskID, ContextID: v.ContextID, Artifacts: v.Artifacts.List, History: history, Metadata: metadata,
 		Status: v.Status(&aetherv1.StoredEvent{
 			Seq: v.call.LastSeq, Status: task.Status(t.State), Paused: !t.PausedAt.IsZero(), Data: []byte(reason), AtMs: t.ChangedAt.UnixMilli(),
 		}),
@@ -80,11 +84,11 @@ func (x *exchange) stream(ctx context.Context, call *front.Call, historyLength *
 	v := viewOf(call)
 	first := v.task(historyLength)
 	state := first.Status.State
-	if !yield(first, nil) {
+	if x.snapshot.Store(true); !yield(first, nil) {
 		return
 	}
 	v.Artifacts.DiscardParts()
-	call.Request, call.Events = nil, nil
+	call.Request, call.Events, v.History = nil, nil, nil
 	for u, err := range x.caller.Follow(ctx, call.Task.ID, call.LastSeq) {
 		if err != nil {
 			yield(nil, x.taskFailed(v.TaskID, err))
@@ -94,7 +98,7 @@ func (x *exchange) stream(ctx context.Context, call *front.Call, historyLength *
 		if update, ok := event.(*a2a.TaskStatusUpdateEvent); ok {
 			// A client stops reading at a settled state, so a superseded one is skipped.
 			next := update.Status
-			if !u.Last && (transcript.Settled(next.State) || next.State == state && next.Message == nil) {
+			if !u.Last && (transcript.Settled(next.State) || next.State == state && next.Message == nil && len(update.Metadata) == 0) {
 				continue
 			}
 			state = next.State

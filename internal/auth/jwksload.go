@@ -24,13 +24,14 @@ func parseKeysURL(text string) (*url.URL, error) {
 		return nil, errors.New("it is not a URL such as https://idp.example/keys")
 	case u.User != nil:
 		return nil, errors.New("it must not contain a user or password")
-	case u.Scheme != "https" && !(u.Scheme == "http" && isLoopback(u.Hostname())):
+	case u.Scheme != "https" && !(u.Scheme == "http" && IsLoopback(u.Hostname())):
 		return nil, errors.New("it must begin with https://; http:// is allowed only for loopback, because an attacker who alters the response can forge credentials")
 	}
 	return u, nil
 }
 
-func isLoopback(host string) bool {
+// IsLoopback reports whether a host, without a port, is "localhost" or a loopback address.
+func IsLoopback(host string) bool {
 	ip, err := netip.ParseAddr(host)
 	return host == "localhost" || err == nil && ip.Unmap().IsLoopback()
 }

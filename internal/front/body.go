@@ -15,8 +15,6 @@ import (
 const (
 	// A body may have twice the largest payload, for base64 and escapes, and bodyOverhead more.
 	bodyOverhead = 64 << 10
-	// maxReading bounds the bytes of all bodies that are still arriving; further ones are throttled.
-	maxReading = 64 << 20
 	// maxWrite is the most that one write deadline covers.
 	maxWrite = 64 << 10
 )
@@ -24,7 +22,7 @@ const (
 var errSlowBody = errors.New("front: incomplete body")
 
 // readBody reads a request's whole body within the read timeout.
-func (f *Front) readBody(w *writer, r *http.Request, maxPayload int) ([]byte, error) {
+func (f *Front) readBody(w *writer, r *http.Request, source string, maxPayload int) ([]byte, error) {
 	limit := int64(2*maxPayload + bodyOverhead)
 	tooLarge := func() error {
 		return wireerr.New(wireerr.PayloadTooLarge, "the request body exceeds the limit of %d bytes", limit)
@@ -34,10 +32,11 @@ func (f *Front) readBody(w *writer, r *http.Request, maxPayload int) ([]byte, er
 	}
 	_ = w.control.SetReadDeadline(time.Now().Add(f.o.ReadTimeout))
 	var body bytes.Buffer
-	defer func() { f.reading.Add(-int64(body.Len())) }()
+	arrived := &claim{of: f.arriving, source: source}
+	defer arrived.release()
 	for {
 		n, err := io.CopyN(&body, r.Body, 32<<10)
-		switch total := f.reading.Add(n); {
+		switch {
 		case int64(body.Len()) > limit:
 			return nil, tooLarge()
 		case errors.Is(err, io.EOF):
@@ -46,8 +45,9 @@ func (f *Front) readBody(w *writer, r *http.Request, maxPayload int) ([]byte, er
 			return body.Bytes(), nil
 		case err != nil:
 			return nil, wireerr.New(wireerr.InvalidArgument, "the request body did not arrive within %s", f.o.ReadTimeout).Because(errSlowBody)
-		case total > maxReading:
-			return nil, wireerr.New(wireerr.RateLimited, "too many request bodies are in flight; retry").After(time.Second)
+		}
+		if err := arrived.add(n); err != nil {
+			return nil, err
 		}
 	}
 }

@@ -42,6 +42,7 @@ type Caller struct {
 	task       *task.Caller
 	workspace  string
 	generation uint32
+	unsent     *claim // the calls that the request has read
 
 	ended chan struct{} // closed when the response has to end
 	why   *wireerr.Error

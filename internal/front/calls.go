@@ -5,6 +5,8 @@ import (
 	"maps"
 	"time"
 
+	"google.golang.org/protobuf/proto"
+
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/address"
 	"github.com/aether-gateway/gateway/internal/task"
@@ -90,14 +92,60 @@ func (c *Caller) Outline(ctx context.Context, id string) (*Call, error) {
 	return call, asError(err)
 }
 
-// Read returns a call with its request and its output so far.
+const (
+	// smallCall is the size up to which a call is not charged. The limit on sessions bounds those.
+	smallCall = 64 << 10
+	// listReserve is charged for a page of calls before its size is known.
+	listReserve = 2 << 20
+)
+
+// charge is what calls of a stored size cost in the budget of unsent responses.
+func charge(size int64) int64 {
+	if size <= smallCall {
+		return 0
+	}
+	return size
+}
+
+func sizeOf(calls ...*Call) (size int64) {
+	for _, call := range calls {
+		size += int64(proto.Size(&aetherv1.ConversationEntry{Request: call.Request, Events: call.Events}))
+	}
+	return size
+}
+
+// Release ends the charge for the calls that the request has read, before the request itself ends.
+// The handler must no longer hold their events.
+func (c *Caller) Release() { c.unsent.release() }
+
+// fill adds the request and the events to an outline, and returns their charge. It charges before it
+// loads, so that concurrent requests cannot load more than the budget.
+func (c *Caller) fill(ctx context.Context, call *Call) (int64, error) {
+	last, _, err := c.s.Events.LastTaskEvent(ctx, call.Task.ID, "")
+	if err != nil {
+		return 0, wireerr.New(wireerr.Unavailable, "the task cannot be read now; retry").After(time.Second).Because(err)
+	}
+	reserved := charge(last.Bytes)
+	if err := c.unsent.add(reserved); err != nil {
+		return 0, err
+	}
+	if err := c.s.Tasks.Fill(ctx, call); err != nil {
+		return 0, err
+	}
+	charged := charge(sizeOf(call))
+	return charged, c.unsent.add(charged - reserved)
+}
+
+// Read returns a call with its request and its output so far. It is ERR_RATE_LIMITED while the
+// caller's responses, or those of all callers, hold too many bytes.
 func (c *Caller) Read(ctx context.Context, id string) (*Call, error) {
 	ctx, cancel := forStore(ctx)
 	defer cancel()
 	call, err := c.Outline(ctx, id)
 	// A transition during the read would leave the state behind the events, so it is repeated.
 	for tries := 3; err == nil; tries-- {
-		if err := c.s.Tasks.Fill(ctx, call); err != nil {
+		var charged int64
+		if charged, err = c.fill(ctx, call); err != nil {
 			return nil, err
 		}
 		if call.Task.State.Over() || tries == 1 {
@@ -107,6 +155,7 @@ func (c *Caller) Read(ctx context.Context, id string) (*Call, error) {
 		if call, err = c.Outline(ctx, id); err == nil && call.Task.Rev == before.Task.Rev {
 			return before, nil
 		}
+		_ = c.unsent.add(-charged) // only growth can fail
 	}
 	return nil, err
 }
@@ -139,10 +188,23 @@ func (c *Caller) operate(ctx context.Context, op *aetherv1.TaskOperation) error 
 	return asError(rejected)
 }
 
-// List returns a page of the caller's own calls to a target.
+// List returns a page of the caller's own calls to a target. It is limited like [Caller.Read].
 func (c *Caller) List(ctx context.Context, f task.CallFilter) (*task.CallPage, error) {
 	ctx, cancel := forStore(ctx)
 	defer cancel()
-	page, err := c.s.Tasks.Calls(ctx, c.task, f)
-	return page, asError(err)
+	var reserved int64
+	if f.Events {
+		reserved = listReserve
+	}
+	if err := c.unsent.add(reserved); err != nil {
+		return nil, err
+	}
+	page, rejected := c.s.Tasks.Calls(ctx, c.task, f)
+	if rejected != nil {
+		return nil, rejected
+	}
+	if err := c.unsent.add(charge(sizeOf(page.Calls...)) - reserved); err != nil {
+		return nil, err
+	}
+	return page, nil
 }

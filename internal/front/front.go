@@ -21,6 +21,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/card"
 	"github.com/aether-gateway/gateway/internal/limits"
 	"github.com/aether-gateway/gateway/internal/router"
+	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task"
 	"github.com/aether-gateway/gateway/internal/wireerr"
 )
@@ -52,6 +53,7 @@ type Services struct {
 	Audit    *audit.Recorder
 	Router   *router.Router
 	Tasks    *task.Service
+	Events   store.TaskEvents
 	Cards    *card.Registry
 	Now      func() time.Time
 }
@@ -61,7 +63,8 @@ type Front struct {
 	o        Options
 	host     string // of the public URL
 	services atomic.Pointer[Services]
-	reading  atomic.Int64 // the bytes of all bodies that are being read
+	// arriving has the bodies that are being read, and unsent the calls in unwritten responses.
+	arriving, unsent *budget
 
 	mu      sync.Mutex
 	closing chan struct{} // closed under mu
@@ -78,6 +81,7 @@ func New(o Options) *Front {
 	}
 	o.PublicURL = strings.TrimRight(o.PublicURL, "/")
 	f := &Front{o: o, closing: make(chan struct{})}
+	f.arriving, f.unsent = newBudget(maxArriving, "too many request bodies are in flight"), newBudget(maxUnsent, "too many large responses are unread")
 	if u, err := url.Parse(o.PublicURL); err == nil {
 		f.host = u.Hostname()
 	}
@@ -169,10 +173,10 @@ func RejectionOf(err error) *Rejection {
 	return x
 }
 
-// SetRetryAfter sets the header Retry-After, if the error has a delay.
-func (x *Rejection) SetRetryAfter(h http.Header) {
-	if x.Err.RetryAfter > 0 {
-		h.Set("Retry-After", strconv.FormatInt((x.Err.RetryAfterMillis()+999)/1000, 10))
+// SetRetryAfter sets the header Retry-After to a delay, rounded up to seconds, unless it is 0.
+func SetRetryAfter(h http.Header, delay time.Duration) {
+	if delay > 0 {
+		h.Set("Retry-After", strconv.FormatInt(int64((delay+time.Second-1)/time.Second), 10))
 	}
 }
 
@@ -186,7 +190,7 @@ func (f *Front) Reject(w http.ResponseWriter, r *http.Request, route Route, err 
 		}
 		w.Header().Set("WWW-Authenticate", challenge)
 	}
-	x.SetRetryAfter(w.Header())
+	SetRetryAfter(w.Header(), x.Err.RetryAfter)
 	if route.Reject == nil {
 		http.Error(w, x.Err.Error(), x.Status)
 		return
@@ -229,8 +233,11 @@ func (f *Front) serve(w http.ResponseWriter, r *http.Request, route Route, next 
 		return err
 	}
 	defer c.Account.Close()
+	source := c.credential.Source(&c.Principal)
+	c.unsent = &claim{of: f.unsent, source: source}
+	defer c.Release()
 	out := &writer{ResponseWriter: w, control: http.NewResponseController(w), timeout: f.o.WriteTimeout}
-	body, err := f.readBody(out, r, s.Router.MaxPayload())
+	body, err := f.readBody(out, r, source, s.Router.MaxPayload())
 	if err != nil {
 		return err
 	}

@@ -14,7 +14,7 @@ import (
 func (f *Front) checkSite(w http.ResponseWriter, r *http.Request) (preflight bool, err error) {
 	// A page that rebinds its own name to this address sends that name.
 	host := hostOf(r)
-	if _, notIP := netip.ParseAddr(host); notIP != nil && !isLocal(host) && !strings.EqualFold(host, f.host) {
+	if _, notIP := netip.ParseAddr(host); notIP != nil && !auth.IsLoopback(host) && !strings.EqualFold(host, f.host) {
 		return false, wireerr.New(wireerr.PermissionDenied, "the host %.64q is not that of http.public_url", host)
 	}
 	h := w.Header()
@@ -38,14 +38,9 @@ func (f *Front) checkSite(w http.ResponseWriter, r *http.Request) (preflight boo
 
 func hostOf(r *http.Request) string { return strings.ToLower((&url.URL{Host: r.Host}).Hostname()) }
 
-func isLocal(host string) bool {
-	ip, err := netip.ParseAddr(host)
-	return host == "localhost" || err == nil && ip.Unmap().IsLoopback()
-}
-
 // transportOf describes a request's connection. A request that passed a proxy is not local.
 func transportOf(r *http.Request) auth.Transport {
-	t := auth.Transport{Forwarded: !isLocal(hostOf(r))}
+	t := auth.Transport{Forwarded: !auth.IsLoopback(hostOf(r))}
 	if peer, err := netip.ParseAddrPort(r.RemoteAddr); err == nil {
 		t.Peer = peer.Addr().Unmap()
 	}

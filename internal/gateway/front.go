@@ -15,6 +15,6 @@ func (g *Gateway) startCards(o Options) {
 	g.Cards.BaseURL = g.front.PublicURL()
 	g.behindFront = front.Services{
 		Verifier: o.Verifier, Revocations: g.Trust, Failures: o.Failures, Limits: g.Limits, Audit: g.Audit,
-		Router: g.Router, Tasks: g.Tasks, Cards: g.Cards, Now: o.Now,
+		Router: g.Router, Tasks: g.Tasks, Events: o.Store, Cards: g.Cards, Now: o.Now,
 	}
 }

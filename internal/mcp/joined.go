@@ -7,9 +7,7 @@ import (
 	"io"
 	"net/http"
 	"slices"
-	"strconv"
 	"strings"
-	"time"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/acl"
@@ -119,8 +117,8 @@ func failure(err error) (status int, code, text string) {
 
 // failCall reports that a request got no valid response from the joined server.
 func failCall(w http.ResponseWriter, request []byte, err error) {
-	if e, ok := errors.AsType[*httpcall.Error](err); ok && e.RetryAfter > 0 {
-		w.Header().Set("Retry-After", strconv.Itoa(int((e.RetryAfter+time.Second-1)/time.Second)))
+	if e, ok := errors.AsType[*httpcall.Error](err); ok {
+		front.SetRetryAfter(w.Header(), e.RetryAfter)
 	}
 	status, code, text := failure(err)
 	if _, isCall := catalog.Failure(request, code, text); isCall && status >= http.StatusInternalServerError {

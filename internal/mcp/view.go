@@ -10,14 +10,13 @@ import (
 	sdk "github.com/modelcontextprotocol/go-sdk/mcp"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/a2a/transcript"
 	"github.com/aether-gateway/gateway/internal/front"
 	"github.com/aether-gateway/gateway/internal/store"
 )
 
 const (
 	jsonType = "application/json"
-	// bookkeepingType marks the events that a joined A2A server keeps for A2A clients.
-	bookkeepingType = "application/vnd.aether.a2a+json"
 	// maxOutput bounds the output in one result, in bytes. The rest is omitted, with a notice.
 	maxOutput = 1 << 20
 )
@@ -41,7 +40,7 @@ type taskView struct {
 func show(call *front.Call) (*sdk.CallToolResult, taskView) {
 	t := &call.Task
 	view := taskView{TaskID: t.ID, ContextID: t.ContextID, Agent: call.Target.String(), State: string(t.State)}
-	content := view.addOutput(call.Events)
+	content := view.addOutput(transcript.Plain(call.Events))
 	poll := fmt.Sprintf("Call get_task with task_id %s for the result, or cancel_task to stop it.", t.ID)
 	switch {
 	case call.Phase == store.PhaseSubmitted:
@@ -92,7 +91,7 @@ func (v *taskView) addOutput(events []*aetherv1.StoredEvent) []sdk.Content {
 	texts, room := map[string]*strings.Builder{"": {}}, maxOutput
 	for _, e := range events {
 		data, isText := e.GetData(), e.GetKind() == aetherv1.StoredEvent_KIND_TEXT
-		if !isText && (e.GetKind() != aetherv1.StoredEvent_KIND_DATA || e.GetMediaType() == bookkeepingType) {
+		if !isText && e.GetKind() != aetherv1.StoredEvent_KIND_DATA {
 			continue
 		}
 		if len(data) > room {

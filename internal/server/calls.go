@@ -3,9 +3,10 @@ package server
 import (
 	"context"
 	"net"
-	"net/netip"
 	"strings"
 	"sync"
+
+	"github.com/aether-gateway/gateway/internal/auth"
 )
 
 // call is what the HTTP port knows of a call. Its gRPC side finds it in the
@@ -32,11 +33,7 @@ func localHost(host string) bool {
 		host = name
 	}
 	host = strings.ToLower(strings.Trim(host, "[]"))
-	if host == "localhost" || strings.HasSuffix(host, ".localhost") {
-		return true
-	}
-	ip, err := netip.ParseAddr(host)
-	return err == nil && ip.Unmap().IsLoopback()
+	return auth.IsLoopback(host) || strings.HasSuffix(host, ".localhost")
 }
 
 // calls counts the calls of the HTTP port that are on. The zero value is ready.

@@ -11,6 +11,7 @@ import (
 	"net/http"
 	"net/http/httptest"
 	"strings"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -180,6 +181,33 @@ func TestHangingServerTimesOut(t *testing.T) {
 	if r := g.do(g.user("ann", "shop"), g.request(url, toolCall("hang"))); r.cause() != "TIMEOUT" {
 		t.Errorf("%v", r)
 	}
+}
+
+func TestServerThatAnswersNoProbeTimesOutEarly(t *testing.T) {
+	t.Parallel()
+	var hangs atomic.Bool
+	var probes atomic.Int32
+	regular := httpServer(newServer(false), false)
+	server := testservices.HTTPServer(t, http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if !hangs.Load() {
+			regular.ServeHTTP(w, r)
+			return
+		}
+		_, _ = io.Copy(io.Discard, r.Body) // only then does the context end with the connection
+		if r.Method != http.MethodOptions || probes.Add(1) > 2 {
+			<-r.Context().Done()
+		}
+	}))
+	t.Cleanup(server.Close)
+	g := startGateway(t)
+	url, _ := g.join("files", "--mcp", server.URL+"/mcp", "--response-timeout", "150ms")
+	hangs.Store(true)
+	eventually(t, "a probe", func() bool {
+		if r := g.do(g.user("ann", "shop"), g.request(url, toolCall("echo"))); r.cause() != "TIMEOUT" || !strings.Contains(r.body, "within 150ms") {
+			t.Fatalf("%v", r)
+		}
+		return probes.Load() > 0 // a stalled machine can cut one off
+	})
 }
 
 func TestCallerThatNeverReadsStopsOnlyItsCall(t *testing.T) {
