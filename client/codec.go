@@ -11,19 +11,23 @@ import (
 	"github.com/aether-gateway/gateway/internal/httpcall"
 )
 
-// codec is the protobuf codec of gRPC with the buffers of [bufpool].
-type codec struct{}
+// codec is the protobuf codec of gRPC with the buffers of [bufpool]. Each connection has its own.
+type codec struct {
+	// spliced is the data of the last received frame, if that is a large chunk of an HTTP body. The
+	// chunk then has none, and the receive loop must free it.
+	spliced mem.BufferSlice
+}
 
-func (codec) Name() string { return "proto" }
+func (*codec) Name() string { return "proto" }
 
-func (codec) Marshal(v any) (mem.BufferSlice, error) {
+func (*codec) Marshal(v any) (mem.BufferSlice, error) {
 	var buf *[]byte
 	var encoded []byte
 	var err error
 	switch m := v.(type) {
 	case httpFrame:
-		head := httpcall.AppendChunkHead(nil, httpcall.UpChunk, m.GetProxyHttpBodyChunk(), len(*m.buf))
-		return mem.BufferSlice{mem.SliceBuffer(head), mem.NewBuffer(m.buf, bufpool.Frames)}, nil
+		head := httpcall.AppendChunkHead(nil, httpcall.UpChunk, m.GetProxyHttpBodyChunk(), m.body.Len())
+		return mem.BufferSlice{mem.SliceBuffer(head), m.body}, nil
 	case *aetherv1.UpstreamMessage:
 		buf = bufpool.Frames.Get(frameSize(m))
 		encoded, err = appendFrame((*buf)[:0], m)
@@ -41,13 +45,13 @@ func (codec) Marshal(v any) (mem.BufferSlice, error) {
 	return mem.BufferSlice{mem.NewBuffer(buf, bufpool.Frames)}, nil
 }
 
-func (codec) Unmarshal(data mem.BufferSlice, v any) error {
+func (c *codec) Unmarshal(data mem.BufferSlice, v any) error {
 	m, ok := v.(proto.Message)
 	if !ok {
 		return fmt.Errorf("client: cannot decode into a %T", v)
 	}
 	frame, isFrame := m.(*aetherv1.DownstreamMessage)
-	if isFrame && decodeChunk(data, frame) {
+	if isFrame && c.decodeChunk(data, frame) {
 		return nil
 	}
 	buf := data.MaterializeToBuffer(bufpool.Frames)
@@ -58,15 +62,14 @@ func (codec) Unmarshal(data mem.BufferSlice, v any) error {
 	return proto.Unmarshal(buf.ReadOnlyData(), m)
 }
 
-// decodeChunk decodes a large chunk of an HTTP body with one copy. It reports false if b is anything
+// decodeChunk decodes a large chunk of an HTTP body without a copy. It reports false if b is anything
 // else.
-func decodeChunk(b mem.BufferSlice, frame *aetherv1.DownstreamMessage) bool {
+func (c *codec) decodeChunk(b mem.BufferSlice, frame *aetherv1.DownstreamMessage) bool {
 	chunk, data := httpcall.SplitChunk(b, httpcall.DownChunk)
 	if chunk == nil {
 		return false
 	}
-	defer data.Free()
-	chunk.Data = httpcall.Retain(data)
+	c.spliced = data
 	frame.Reset()
 	frame.Payload = &aetherv1.DownstreamMessage_ProxyHttpBodyChunk{ProxyHttpBodyChunk: chunk}
 	return true

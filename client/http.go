@@ -4,6 +4,8 @@ import (
 	"context"
 	"net/http"
 
+	"google.golang.org/grpc/mem"
+
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/httpcall"
 )
@@ -79,9 +81,9 @@ func (l *link) newHTTP() *httpcall.Endpoint {
 }
 
 // sendHTTP hands a frame to the writer. It does not wait until the frame is written.
-func (l *link) sendHTTP(ctx context.Context, frame *aetherv1.UpstreamMessage, buf *[]byte) error {
+func (l *link) sendHTTP(ctx context.Context, frame *aetherv1.UpstreamMessage, body mem.Buffer) error {
 	select {
-	case l.httpOut <- httpFrame{frame, buf}:
+	case l.httpOut <- httpFrame{frame, body}:
 		return nil
 	case <-l.ctx.Done():
 		return l.failure(l.ctx.Err())
@@ -90,10 +92,10 @@ func (l *link) sendHTTP(ctx context.Context, frame *aetherv1.UpstreamMessage, bu
 	}
 }
 
-// httpFrame is a frame of an HTTP call, and the pooled buffer that it points into, if any.
+// httpFrame is a frame of an HTTP call, and the buffer that holds its body bytes, if any.
 type httpFrame struct {
 	*aetherv1.UpstreamMessage
-	buf *[]byte
+	body mem.Buffer
 }
 
 // drainHTTP refuses further HTTP calls. The channel is closed when the handlers have returned.

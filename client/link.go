@@ -29,6 +29,7 @@ const (
 type link struct {
 	c        *Client
 	conn     *grpc.ClientConn
+	codec    *codec
 	stream   grpc.BidiStreamingClient[aetherv1.UpstreamMessage, aetherv1.DownstreamMessage]
 	ctx      context.Context
 	cancel   context.CancelCauseFunc
@@ -58,11 +59,12 @@ func (c *Client) open(ctx context.Context, resume string) (*link, error) {
 	if err != nil {
 		return nil, err
 	}
-	conn, err := grpc.NewClient(c.addr(), c.opts.dialOptions(c.addr())...)
+	codec := new(codec)
+	conn, err := grpc.NewClient(c.addr(), c.opts.dialOptions(c.addr(), codec)...)
 	if err != nil {
 		return nil, &Error{Code: CodeInvalidArgument, Message: err.Error(), terminal: true, cause: err}
 	}
-	l := &link{c: c, conn: conn, wakeup: make(chan struct{}, 1), raw: make(chan *rawFrame), renewals: newRenewals(credential), switches: newSwitches()}
+	l := &link{c: c, conn: conn, codec: codec, wakeup: make(chan struct{}, 1), raw: make(chan *rawFrame), renewals: newRenewals(credential), switches: newSwitches()}
 	l.heartbeats = make(chan struct{}, 1)
 	l.http, l.httpOut = l.newHTTP(), make(chan httpFrame)
 	l.ctx, l.cancel = context.WithCancelCause(c.ctx)
@@ -269,6 +271,10 @@ func (l *link) dispatch(frame *aetherv1.DownstreamMessage) error {
 		l.answer(f.SubscribeTaskEvents.GetRequestId(), frame)
 	case *aetherv1.DownstreamMessage_Conversation:
 		l.answer(f.Conversation.GetRequestId(), frame)
+	case *aetherv1.DownstreamMessage_ProxyHttpBodyChunk:
+		l.http.Chunk(f.ProxyHttpBodyChunk, l.codec.spliced)
+		l.codec.spliced.Free()
+		l.codec.spliced = nil
 	case *aetherv1.DownstreamMessage_TaskEventBatch:
 		l.eventBatch(f.TaskEventBatch, frame)
 	case *aetherv1.DownstreamMessage_TurnEnded:

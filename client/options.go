@@ -278,12 +278,12 @@ func (o *Options) fill() error {
 func (o *Options) addrs() []string { return append([]string{o.Addr}, o.Others...) }
 
 // dialOptions are those of a connection to addr.
-func (o *Options) dialOptions(addr string) []grpc.DialOption {
+func (o *Options) dialOptions(addr string, c *codec) []grpc.DialOption {
 	own := []grpc.DialOption{
 		grpc.WithTransportCredentials(Transport(addr, o.TLS, o.AllowPlaintext)),
 		grpc.WithUserAgent("aether-go"),
 		grpc.WithDisableServiceConfig(),
-		grpc.WithDefaultCallOptions(grpc.MaxCallRecvMsgSize(maxFrame), grpc.MaxCallSendMsgSize(maxFrame), grpc.ForceCodecV2(codec{})),
+		grpc.WithDefaultCallOptions(grpc.MaxCallRecvMsgSize(maxFrame), grpc.MaxCallSendMsgSize(maxFrame), grpc.ForceCodecV2(c)),
 		experimental.WithBufferPool(bufpool.Frames),
 		grpc.WithWriteBufferSize(ioBuffer),
 		grpc.WithReadBufferSize(ioBuffer),

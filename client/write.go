@@ -5,7 +5,6 @@ import (
 	"time"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
-	"github.com/aether-gateway/gateway/internal/bufpool"
 	"github.com/aether-gateway/gateway/internal/httpcall"
 )
 
@@ -134,13 +133,13 @@ func (l *link) writeRaw(p *packet, f *rawFrame) error {
 
 func (l *link) writeHTTP(f httpFrame) {
 	// The receive loop learns the reason of a failure.
-	if size := len(f.GetProxyHttpBodyChunk().GetData()); f.buf != nil && size == len(*f.buf) && size >= httpcall.MinSplice {
+	if len(f.GetProxyHttpBodyChunk().GetData()) >= httpcall.MinSplice {
 		_ = l.stream.SendMsg(f) // the codec hands the buffer to gRPC
 		return
 	}
 	_ = l.stream.Send(f.UpstreamMessage)
-	if f.buf != nil {
-		bufpool.Frames.Put(f.buf)
+	if f.body != nil {
+		f.body.Free()
 	}
 }
 

@@ -12,6 +12,8 @@ import (
 	"time"
 	"unicode/utf8"
 
+	"google.golang.org/grpc/mem"
+
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 )
 
@@ -173,7 +175,7 @@ func (c *call) onResponse(r *aetherv1.ProxyHttpResponse) {
 		return
 	}
 	c.headed = true
-	if !c.in.put(r.GetBody()) {
+	if !c.in.put(r.GetBody(), nil) {
 		c.overflow()
 		return
 	}
@@ -183,11 +185,11 @@ func (c *call) onResponse(r *aetherv1.ProxyHttpResponse) {
 	}
 }
 
-func (c *call) onChunk(chunk *aetherv1.ProxyHttpBodyChunk) {
+func (c *call) onChunk(chunk *aetherv1.ProxyHttpBodyChunk, spliced mem.BufferSlice) {
 	switch {
 	case !c.headed:
 		c.abandon(c.e.o.Wrap(Errorf(Reset, "the target sent a body before its response")))
-	case !c.in.put(chunk.GetData()):
+	case !c.in.put(chunk.GetData(), spliced):
 		c.overflow()
 	case chunk.GetFin():
 		c.end(io.EOF)

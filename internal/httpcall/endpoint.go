@@ -14,6 +14,8 @@ import (
 	"sync"
 	"sync/atomic"
 
+	"google.golang.org/grpc/mem"
+
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 )
 
@@ -32,9 +34,9 @@ const maxHandlers = 8192
 
 // Options configure an [Endpoint]. Send is required.
 type Options struct {
-	// Send queues a frame, and may block until ctx ends. Frames keep the order of the calls. If buf
-	// is not nil, the frame points into it, and Send returns it to the buffer pool after use.
-	Send func(ctx context.Context, frame *aetherv1.UpstreamMessage, buf *[]byte) error
+	// Send queues a frame, and may block until ctx ends. Frames keep the order of the calls. If body
+	// is not nil, it holds the frame's body bytes, and Send frees it after use.
+	Send func(ctx context.Context, frame *aetherv1.UpstreamMessage, body mem.Buffer) error
 	// Handler serves the incoming calls; nil refuses them.
 	Handler http.Handler
 	// Wrap converts the errors that callers and handlers see; nil keeps them.
@@ -87,13 +89,7 @@ func (e *Endpoint) Dispatch(frame *aetherv1.DownstreamMessage) bool {
 			s.end(e.o.Wrap(errorOf(f.ProxyHttpResponse.GetError())))
 		}
 	case *aetherv1.DownstreamMessage_ProxyHttpBodyChunk:
-		c, s := e.find(f.ProxyHttpBodyChunk.GetRequestId())
-		switch {
-		case c != nil:
-			c.onChunk(f.ProxyHttpBodyChunk)
-		case s != nil:
-			s.onChunk(f.ProxyHttpBodyChunk)
-		}
+		e.Chunk(f.ProxyHttpBodyChunk, nil)
 	case *aetherv1.DownstreamMessage_ProxyHttpControl:
 		c, s := e.find(f.ProxyHttpControl.GetRequestId())
 		switch {
@@ -106,6 +102,17 @@ func (e *Endpoint) Dispatch(frame *aetherv1.DownstreamMessage) bool {
 		return false
 	}
 	return true
+}
+
+// Chunk is [Endpoint.Dispatch] for a chunk. If spliced is not nil, it stands for the chunk's data, and
+// Chunk may take references to its buffers.
+func (e *Endpoint) Chunk(chunk *aetherv1.ProxyHttpBodyChunk, spliced mem.BufferSlice) {
+	switch c, s := e.find(chunk.GetRequestId()); {
+	case c != nil:
+		c.onChunk(chunk, spliced)
+	case s != nil:
+		s.onChunk(chunk, spliced)
+	}
 }
 
 // find returns the outgoing or the incoming call with an id. The gateway's ids never equal ours.

@@ -6,8 +6,6 @@ import (
 	"sync/atomic"
 
 	"google.golang.org/grpc/mem"
-
-	"github.com/aether-gateway/gateway/internal/bufpool"
 )
 
 const (
@@ -30,6 +28,18 @@ const (
 // budget counts the memory of an endpoint's bodies.
 type budget struct{ growth, buffered atomic.Int64 }
 
+// piece is a part of a body. If held is not nil, data points into it.
+type piece struct {
+	data []byte
+	held mem.Buffer
+}
+
+func (p piece) free() {
+	if p.held != nil {
+		p.held.Free()
+	}
+}
+
 // inbound is a body that arrives in chunks. One goroutine reads it.
 type inbound struct {
 	budget *budget
@@ -37,34 +47,41 @@ type inbound struct {
 	wake   chan struct{} // capacity 1
 
 	mu       sync.Mutex
-	chunks   [][]byte
-	offset   int   // in chunks[0]
+	pieces   []piece
 	size     int   // unread bytes
 	window   int   // the sender's credit, plus size and consumed
 	consumed int   // read and not yet granted again
-	err      error // follows the chunks; io.EOF after the last chunk
+	err      error // follows the pieces; io.EOF after the last chunk
 }
 
 func newInbound(b *budget, credit func(n int)) *inbound {
 	return &inbound{budget: b, credit: credit, wake: make(chan struct{}, 1), window: initialWindow}
 }
 
-// put appends a chunk and keeps its bytes. It reports false if the endpoint has no room.
-func (in *inbound) put(data []byte) bool {
+// put appends a chunk, whose bytes are data and spliced. It keeps data, and takes references to
+// spliced. It reports false if the endpoint has no room.
+func (in *inbound) put(data []byte, spliced mem.BufferSlice) bool {
+	size := len(data) + spliced.Len()
 	in.mu.Lock()
 	defer in.mu.Unlock()
-	if in.err != nil || len(data) == 0 {
+	if in.err != nil || size == 0 {
 		return true
 	}
-	if in.size+len(data) > in.window && in.budget.buffered.Load()+int64(len(data)) > maxBuffered {
+	if in.size+size > in.window && in.budget.buffered.Load()+int64(size) > maxBuffered {
 		return false
 	}
-	in.budget.buffered.Add(int64(len(data)))
-	in.size += len(data)
-	if last := len(in.chunks) - 1; last >= 0 && len(in.chunks[last])+len(data) < smallChunk {
-		in.chunks[last] = append(in.chunks[last], data...)
-	} else {
-		in.chunks = append(in.chunks, data)
+	in.budget.buffered.Add(int64(size))
+	in.size += size
+	switch last := len(in.pieces) - 1; {
+	case len(data) == 0:
+	case last >= 0 && in.pieces[last].held == nil && len(in.pieces[last].data)+len(data) < smallChunk:
+		in.pieces[last].data = append(in.pieces[last].data, data...)
+	default:
+		in.pieces = append(in.pieces, piece{data: data})
+	}
+	spliced.Ref()
+	for _, b := range spliced {
+		in.pieces = append(in.pieces, piece{b.ReadOnlyData(), b})
 	}
 	signal(in.wake)
 	return true
@@ -89,7 +106,10 @@ func (in *inbound) discard(err error) {
 	in.end(err)
 	in.mu.Lock()
 	defer in.mu.Unlock()
-	in.chunks, in.offset, in.size, in.err = nil, 0, 0, err
+	for _, p := range in.pieces {
+		p.free()
+	}
+	in.pieces, in.size, in.err = nil, 0, err
 }
 
 // Read implements [io.Reader].
@@ -110,14 +130,13 @@ func (in *inbound) Read(p []byte) (int, error) {
 func (in *inbound) take(p []byte) (n, grant int, err error) {
 	in.mu.Lock()
 	defer in.mu.Unlock()
-	for n < len(p) && len(in.chunks) > 0 {
-		chunk := in.chunks[0]
-		copied := copy(p[n:], chunk[in.offset:])
+	for n < len(p) && len(in.pieces) > 0 {
+		first := &in.pieces[0]
+		copied := copy(p[n:], first.data)
 		n += copied
-		if in.offset += copied; in.offset == len(chunk) {
-			in.chunks[0] = nil
-			in.chunks, in.offset = in.chunks[1:], 0
-			recycle(chunk)
+		if first.data = first.data[copied:]; len(first.data) == 0 {
+			first.free()
+			*first, in.pieces = piece{}, in.pieces[1:]
 		}
 	}
 	in.size -= n
@@ -146,20 +165,6 @@ func (in *inbound) grow() int {
 	}
 	in.window += added
 	return added
-}
-
-// Retain copies the data of a chunk for [Endpoint.Dispatch], which recycles the copy after use.
-func Retain(data mem.BufferSlice) []byte {
-	buf := *bufpool.Frames.Get(data.Len())
-	data.CopyTo(buf)
-	return buf
-}
-
-// recycle returns a chunk that has been read to the buffer pool.
-func recycle(data []byte) {
-	if len(data) >= smallChunk {
-		bufpool.Frames.Put(&data)
-	}
 }
 
 func signal(c chan struct{}) {

@@ -15,7 +15,7 @@ func TestWindowsShareOneBudget(t *testing.T) {
 		in := newInbound(&b, func(n int) { credit += n })
 		buf := make([]byte, maxWindow)
 		for range 10 {
-			in.put(make([]byte, credit))
+			in.put(make([]byte, credit), nil)
 			credit = 0
 			in.Read(buf)
 		}
@@ -28,7 +28,7 @@ func TestWindowsShareOneBudget(t *testing.T) {
 		t.Errorf("the windows add up to %d", inFlight)
 	}
 	for _, in := range bodies {
-		in.put([]byte("unread"))
+		in.put([]byte("unread"), nil)
 		in.end(io.EOF)
 	}
 	if b.growth.Load() != 0 || b.buffered.Load() != 0 {
@@ -41,10 +41,10 @@ func TestOnlyASenderThatIgnoresItsWindowOverflows(t *testing.T) {
 	var b budget
 	flood, polite := newInbound(&b, nil), newInbound(&b, nil)
 	chunk, accepted := make([]byte, 1<<20), 0
-	for accepted <= maxBuffered && flood.put(chunk) {
+	for accepted <= maxBuffered && flood.put(chunk, nil) {
 		accepted += len(chunk)
 	}
-	if accepted != maxBuffered || !polite.put(chunk[:initialWindow]) {
+	if accepted != maxBuffered || !polite.put(chunk[:initialWindow], nil) {
 		t.Errorf("the flood stopped after %d bytes, or it stopped another body", accepted)
 	}
 }

@@ -4,6 +4,8 @@ import (
 	"context"
 	"sync/atomic"
 
+	"google.golang.org/grpc/mem"
+
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/bufpool"
 )
@@ -36,18 +38,19 @@ func (o *outbound) grant(n uint32) {
 // credit until ctx ends.
 func (o *outbound) send(ctx context.Context, buf *[]byte, fin bool) error {
 	if buf == nil {
-		return o.chunk(ctx, nil, nil, fin)
+		return o.chunk(ctx, mem.SliceBuffer(nil), fin)
 	}
-	for data := *buf; ; {
+	whole := mem.NewBuffer(buf, bufpool.Frames)
+	defer whole.Free()
+	for at, size := 0, whole.Len(); ; {
 		switch credit := initialWindow + o.granted.Load() - o.sent; {
-		case credit >= int64(len(data)):
-			return o.chunk(ctx, data, buf, fin)
+		case credit >= int64(size-at):
+			return o.chunk(ctx, whole.Slice(at, size), fin)
 		case credit > 0:
-			// Frames keep their order, so the buffer outlives this one.
-			if err := o.chunk(ctx, data[:credit], nil, false); err != nil {
+			if err := o.chunk(ctx, whole.Slice(at, at+int(credit)), false); err != nil {
 				return err
 			}
-			data = data[credit:]
+			at += int(credit)
 			continue
 		}
 		select {
@@ -58,14 +61,16 @@ func (o *outbound) send(ctx context.Context, buf *[]byte, fin bool) error {
 	}
 }
 
-func (o *outbound) chunk(ctx context.Context, data []byte, buf *[]byte, fin bool) error {
+// chunk sends data and takes it over.
+func (o *outbound) chunk(ctx context.Context, data mem.Buffer, fin bool) error {
 	if ctx.Err() != nil {
+		data.Free()
 		return context.Cause(ctx)
 	}
-	c := &aetherv1.ProxyHttpBodyChunk{RequestId: o.id, IsRequest: o.isRequest, Seq: o.seq, Data: data, Fin: fin}
+	c := &aetherv1.ProxyHttpBodyChunk{RequestId: o.id, IsRequest: o.isRequest, Seq: o.seq, Data: data.ReadOnlyData(), Fin: fin}
 	o.seq++
-	o.sent += int64(len(data))
-	return o.e.o.Send(ctx, &aetherv1.UpstreamMessage{Payload: &aetherv1.UpstreamMessage_ProxyHttpBodyChunk{ProxyHttpBodyChunk: c}}, buf)
+	o.sent += int64(data.Len())
+	return o.e.o.Send(ctx, &aetherv1.UpstreamMessage{Payload: &aetherv1.UpstreamMessage_ProxyHttpBodyChunk{ProxyHttpBodyChunk: c}}, data)
 }
 
 // chunkBuffer returns an empty pooled buffer with room for maxChunk bytes.

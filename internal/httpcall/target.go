@@ -8,6 +8,8 @@ import (
 	"net/url"
 	"runtime/debug"
 
+	"google.golang.org/grpc/mem"
+
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 )
 
@@ -36,7 +38,7 @@ func (e *Endpoint) serve(head *aetherv1.ProxyHttpRequest) {
 	s.out.init(e, s.id, false)
 	if head.GetBodyChunked() {
 		s.in = newInbound(&e.budget, s.credit)
-		s.in.put(head.GetBody())
+		s.in.put(head.GetBody(), nil)
 	}
 	if err := e.admit(s); err != nil {
 		s.cancel(err)
@@ -125,10 +127,10 @@ func (s *served) credit(n int) {
 	_ = s.e.o.Send(s.ctx, controlFrame(&aetherv1.ProxyHttpControl{RequestId: s.id, Credit: uint32(n)}), nil)
 }
 
-func (s *served) onChunk(chunk *aetherv1.ProxyHttpBodyChunk) {
+func (s *served) onChunk(chunk *aetherv1.ProxyHttpBodyChunk, spliced mem.BufferSlice) {
 	switch {
 	case s.in == nil:
-	case !s.in.put(chunk.GetData()):
+	case !s.in.put(chunk.GetData(), spliced):
 		err := Errorf(TooLarge, "more than %d bytes are unread, and the caller has no flow control", maxBuffered)
 		s.end(s.e.o.Wrap(err))
 		s.e.post(responseFrame(err.Response(s.id)))

@@ -4,7 +4,10 @@ import (
 	"context"
 	"net/http"
 
+	"google.golang.org/grpc/mem"
+
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/bufpool"
 )
 
 // responseWriter sends a handler's response. A response of up to initialWindow bytes that the handler
@@ -109,10 +112,11 @@ func (w *responseWriter) send(fin bool) {
 			w.head.Headers["Content-Type"] = http.DetectContentType(*buf)
 		}
 		if fin {
+			var body mem.Buffer
 			if buf != nil {
-				w.head.Body = *buf
+				w.head.Body, body = *buf, mem.NewBuffer(buf, bufpool.Frames)
 			}
-			w.err = w.s.e.o.Send(w.s.ctx, responseFrame(w.head), buf)
+			w.err = w.s.e.o.Send(w.s.ctx, responseFrame(w.head), body)
 			return
 		}
 		w.head.BodyChunked = true

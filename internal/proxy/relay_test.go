@@ -15,7 +15,6 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/acl"
 	"github.com/aether-gateway/gateway/internal/address"
-	"github.com/aether-gateway/gateway/internal/bufpool"
 	"github.com/aether-gateway/gateway/internal/cluster/presence"
 	"github.com/aether-gateway/gateway/internal/cluster/rpc"
 	"github.com/aether-gateway/gateway/internal/httpcall"
@@ -72,12 +71,7 @@ func serveEcho(t *testing.T, r *Relay, a address.Address) {
 	}})
 	go r.pump(t.Context(), port, wake, httpcall.New(httpcall.Options{
 		Handler: http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) { io.Copy(w, r.Body) }),
-		Send: func(_ context.Context, frame *aetherv1.UpstreamMessage, buf *[]byte) error {
-			if port.Handle(Caller{}, frame); buf != nil {
-				bufpool.Frames.Put(buf)
-			}
-			return nil
-		},
+		Send:    port.sender(Caller{}),
 	}))
 }
 

@@ -6,10 +6,10 @@ import (
 	"io"
 	"net/http"
 
+	"google.golang.org/grpc/mem"
 	"google.golang.org/protobuf/proto"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
-	"github.com/aether-gateway/gateway/internal/bufpool"
 	"github.com/aether-gateway/gateway/internal/httpcall"
 )
 
@@ -26,13 +26,7 @@ func (r *Relay) RoundTrip(from Caller, target string, req *http.Request) (*http.
 		default:
 		}
 	}})
-	endpoint := httpcall.New(httpcall.Options{Send: func(_ context.Context, frame *aetherv1.UpstreamMessage, buf *[]byte) error {
-		port.Handle(from, frame)
-		if buf != nil {
-			bufpool.Frames.Put(buf)
-		}
-		return nil
-	}})
+	endpoint := httpcall.New(httpcall.Options{Send: port.sender(from)})
 	ctx, finish := context.WithCancel(req.Context())
 	r.mu.Lock()
 	closed := r.closed
@@ -53,6 +47,16 @@ func (r *Relay) RoundTrip(from Caller, target string, req *http.Request) (*http.
 	}
 	response.Body = &finishingBody{response.Body, finish}
 	return response, nil
+}
+
+// sender returns the Send function of an endpoint that is the port's party.
+func (p *Port) sender(from Caller) func(context.Context, *aetherv1.UpstreamMessage, mem.Buffer) error {
+	return func(_ context.Context, frame *aetherv1.UpstreamMessage, body mem.Buffer) error {
+		if p.Handle(from, frame); body != nil {
+			body.Free()
+		}
+		return nil
+	}
 }
 
 // Handle handles a frame of the port's party if it belongs to an HTTP call, and reports whether it
