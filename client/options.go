@@ -18,6 +18,7 @@ import (
 	"google.golang.org/grpc/experimental"
 
 	"github.com/aether-gateway/gateway/internal/bufpool"
+	"github.com/aether-gateway/gateway/internal/socket"
 )
 
 // The defaults of Options.
@@ -42,8 +43,9 @@ const (
 	// heldFor is how long an identity may stay taken after a break, because the
 	// gateway has not yet noticed that the old connection is dead.
 	heldFor = time.Minute
-	// ioBuffer is the most that one system call reads or writes.
-	ioBuffer = 128 << 10
+	// ioBuffer is the most that one system call reads or writes. It holds a chunk of an HTTP body with
+	// its framing.
+	ioBuffer = 288 << 10
 	// receiveWindow bounds the bytes that the gateway may send ahead of the receive loop. A
 	// fixed window also turns off gRPC's bandwidth probe, which answers each lone frame with
 	// a ping.
@@ -280,7 +282,7 @@ func (o *Options) addrs() []string { return append([]string{o.Addr}, o.Others...
 // dialOptions are those of a connection to addr.
 func (o *Options) dialOptions(addr string, c *codec) []grpc.DialOption {
 	own := []grpc.DialOption{
-		grpc.WithTransportCredentials(Transport(addr, o.TLS, o.AllowPlaintext)),
+		grpc.WithTransportCredentials(onSocket{Transport(addr, o.TLS, o.AllowPlaintext)}),
 		grpc.WithUserAgent("aether-go"),
 		grpc.WithDisableServiceConfig(),
 		grpc.WithDefaultCallOptions(grpc.MaxCallRecvMsgSize(maxFrame), grpc.MaxCallSendMsgSize(maxFrame), grpc.ForceCodecV2(c)),
@@ -291,6 +293,17 @@ func (o *Options) dialOptions(addr string, c *codec) []grpc.DialOption {
 		grpc.WithStaticConnWindowSize(receiveWindow),
 	}
 	return append(own, o.DialOptions...)
+}
+
+// onSocket runs a transport on a connection of package socket. A dialer of our own would turn off
+// gRPC's support for HTTPS_PROXY.
+type onSocket struct {
+	credentials.TransportCredentials
+}
+
+// ClientHandshake implements [credentials.TransportCredentials].
+func (s onSocket) ClientHandshake(ctx context.Context, authority string, raw net.Conn) (net.Conn, credentials.AuthInfo, error) {
+	return s.TransportCredentials.ClientHandshake(ctx, authority, socket.Wrap(raw))
 }
 
 // Transport returns the transport credentials for addr, by the rules of [Options]: TLS

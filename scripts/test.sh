@@ -20,7 +20,7 @@ done
 slow="./test/e2e ./test/packages ./test/browser ./test/conformance ./internal/streams/rabbitmq ./test/work ./internal/cli ./internal/testutil/testservices
 	./test/... ./internal/gateway ./scripts ./internal/store/postgres ./internal/store/sqlite
 	./internal/store/migrate ./internal/store/tables ./internal/store/feed ./internal/cluster/presence/redis
-	./internal/streams/embedded ./internal/limits ./docs"
+	./internal/streams/embedded ./internal/limits ./internal/socket ./docs"
 
 # Prints all other packages.
 quick() {

@@ -3,6 +3,10 @@ package server
 import (
 	"net"
 	"sync/atomic"
+
+	"google.golang.org/grpc/mem"
+
+	"github.com/aether-gateway/gateway/internal/socket"
 )
 
 // listener marks connections, so that a stream can tell a client that
@@ -14,7 +18,11 @@ func (l listener) Accept() (net.Conn, error) {
 	if err != nil {
 		return nil, err
 	}
-	return withPooledReads(&conn{Conn: c, remote: &remote{Addr: c.RemoteAddr()}}), nil
+	marked := &conn{Conn: socket.Wrap(c), remote: &remote{Addr: c.RemoteAddr()}}
+	if ready, ok := marked.Conn.(socket.ReadyReader); ok {
+		return &readyConn{marked, ready}, nil
+	}
+	return marked, nil
 }
 
 // conn notes its own end before the transport can tell the streams of it.
@@ -43,4 +51,19 @@ func (c *conn) Read(b []byte) (int, error) {
 func (c *conn) Close() error {
 	c.remote.gone.Store(true)
 	return c.Conn.Close()
+}
+
+// readyConn is a [conn] that offers gRPC ReadOnReady.
+type readyConn struct {
+	*conn
+	ready socket.ReadyReader
+}
+
+// ReadOnReady implements [socket.ReadyReader].
+func (c *readyConn) ReadOnReady(size int, pool mem.BufferPool) (*[]byte, int, error) {
+	buf, n, err := c.ready.ReadOnReady(size, pool)
+	if err != nil {
+		c.remote.gone.Store(true)
+	}
+	return buf, n, err
 }

@@ -21,6 +21,7 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/bufpool"
 	"github.com/aether-gateway/gateway/internal/session"
+	"github.com/aether-gateway/gateway/internal/socket"
 )
 
 // Sessions serves the streams that the server takes.
@@ -51,8 +52,12 @@ type Options struct {
 // its stream.
 const maxReceive = 4 << 20
 
-// ioBuffer is the most that one system call reads or writes. Connections share these buffers.
-const ioBuffer = 128 << 10
+// The most that one system call reads or writes. Connections share these buffers, but one that does
+// not read keeps its write buffer.
+const (
+	pooledReadBuffer = 288 << 10
+	writeBuffer      = 128 << 10
+)
 
 // keptReadBuffer is the read buffer of a connection that keeps it while idle, as one with TLS
 // does. It holds some twenty small frames, and large ones bypass it.
@@ -108,8 +113,8 @@ func New(o Options) *Server {
 		transport = credentials.NewTLS(o.TLS)
 	}
 	readBuffer := keptReadBuffer
-	if pooledReads && o.TLS == nil {
-		readBuffer = ioBuffer
+	if socket.PooledReads && o.TLS == nil {
+		readBuffer = pooledReadBuffer
 	}
 	s.grpc = grpc.NewServer(
 		grpc.Creds(transport),
@@ -119,7 +124,7 @@ func New(o Options) *Server {
 		grpc.MaxRecvMsgSize(maxReceive),
 		grpc.MaxHeaderListSize(maxHeaders),
 		grpc.ReadBufferSize(readBuffer),
-		grpc.WriteBufferSize(ioBuffer),
+		grpc.WriteBufferSize(writeBuffer),
 		grpc.StaticStreamWindowSize(receiveWindow),
 		grpc.StaticConnWindowSize(receiveWindow),
 		grpc.MaxConcurrentStreams(maxStreams),
