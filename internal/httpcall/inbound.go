@@ -12,8 +12,10 @@ const (
 	// initialWindow is the credit with which the sender of a body starts; aether.v1.ProxyHttpControl
 	// fixes it.
 	initialWindow = 64 << 10
-	// maxWindow is the window that a fast reader reaches.
-	maxWindow = 1 << 20
+	// maxWindow is the window that a fast reader reaches. Beyond commonWindow it grows only within
+	// the first half of maxGrowth, so that it leaves room for other bodies.
+	maxWindow    = 4 << 20
+	commonWindow = 1 << 20
 	// maxGrowth bounds the sum by which the windows of an endpoint exceed initialWindow. It keeps the
 	// bytes in flight below the gateway's buffer for the session.
 	maxGrowth = 8 << 20
@@ -158,8 +160,11 @@ func (in *inbound) grow() int {
 	if in.window >= maxWindow || in.size > in.window/2 {
 		return 0
 	}
-	added := in.window
-	if in.budget.growth.Add(int64(added)) > maxGrowth {
+	added, limit := in.window, int64(maxGrowth)
+	if in.window >= commonWindow {
+		limit /= 2
+	}
+	if in.budget.growth.Add(int64(added)) > limit {
 		in.budget.growth.Add(int64(-added))
 		return 0
 	}

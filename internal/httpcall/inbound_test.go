@@ -19,7 +19,7 @@ func TestWindowsShareOneBudget(t *testing.T) {
 			credit = 0
 			in.Read(buf)
 		}
-		if credit < initialWindow || credit > maxWindow || len(bodies) == 0 && credit != maxWindow {
+		if credit < initialWindow || credit > maxWindow || len(bodies) == 0 && credit != maxWindow || len(bodies) < 5 && credit < commonWindow {
 			t.Errorf("body %d has a window of %d", len(bodies), credit)
 		}
 		bodies, inFlight = append(bodies, in), inFlight+credit

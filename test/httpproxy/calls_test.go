@@ -29,7 +29,7 @@ func random(seed byte, n int) []byte {
 }
 
 // maxInFlight is the largest window of a call, plus the chunks that a handler may have buffered.
-const maxInFlight = 1<<20 + 256<<10
+const maxInFlight = 4<<20 + 256<<10
 
 func TestSmallCall(t *testing.T) {
 	t.Parallel()
