@@ -91,6 +91,7 @@ linters:
             - "**/internal/envelope/*.go"
             - "**/internal/batch/*.go"
             - "**/internal/bufpool/*.go"
+            - "**/internal/socket/*.go"
             - "**/internal/diagnostic/*.go"
             - "**/internal/wireerr/*.go"
             - "**/internal/version/*.go"
@@ -717,6 +718,8 @@ linters:
           list-mode: lax
           files: ["**/internal/proxy/*.go", "!$test"]
           allow:
+            - github.com/aether-gateway/gateway/internal/socket
+            - github.com/aether-gateway/gateway/internal/cluster/direct
             - github.com/aether-gateway/gateway/gen
             - github.com/aether-gateway/gateway/internal/acl
             - github.com/aether-gateway/gateway/internal/address
@@ -777,6 +780,15 @@ linters:
           deny:
             - pkg: github.com/aether-gateway/gateway
               desc: is below the server
+        direct:
+          list-mode: lax
+          files: ["**/internal/cluster/direct/**", "!$test"]
+          allow:
+            - github.com/aether-gateway/gateway/internal/cluster/presence$
+            - github.com/aether-gateway/gateway/internal/socket
+          deny:
+            - pkg: github.com/aether-gateway/gateway
+              desc: opens connections without using them
         rpc:
           list-mode: lax
           files: ["**/internal/cluster/rpc/**", "!$test"]
@@ -820,6 +832,7 @@ linters:
           list-mode: lax
           files: ["**/internal/server/**", "!$test"]
           allow:
+            - github.com/aether-gateway/gateway/internal/socket
             - github.com/aether-gateway/gateway/internal/httpcall
             - github.com/aether-gateway/gateway/internal/bufpool
             - github.com/aether-gateway/gateway/internal/acl
@@ -842,6 +855,7 @@ linters:
           list-mode: lax
           files: ["**/client/**", "!$test"]
           allow:
+            - github.com/aether-gateway/gateway/internal/socket
             - github.com/aether-gateway/gateway/internal/httpcall
             - github.com/aether-gateway/gateway/client
             - github.com/aether-gateway/gateway/gen

@@ -16,6 +16,7 @@ import (
 
 	"github.com/aether-gateway/gateway/internal/a2a"
 	"github.com/aether-gateway/gateway/internal/auth/tlsfile"
+	"github.com/aether-gateway/gateway/internal/cluster/direct"
 	"github.com/aether-gateway/gateway/internal/cluster/presence"
 	"github.com/aether-gateway/gateway/internal/config"
 	"github.com/aether-gateway/gateway/internal/console"
@@ -55,6 +56,7 @@ type running struct {
 	web      *server.Web
 	front    *front.Front
 	codes    *console.Codes
+	direct   *direct.Port // nil: HTTP calls reach other gateways through Redis
 	grpcAddr net.Addr
 	httpAddr net.Addr
 	opsAddr  net.Addr // nil if that port is disabled
@@ -87,6 +89,7 @@ func appear(cfg *config.Config, log *slog.Logger, w *waits, l *listeners, t *tls
 		services[path] = g.web
 	}
 	g.mountMCP(services)
+	g.mountDirect(services)
 	g.serveHTTP(public, ops.Public(g.health, handler, cfg.Mode == config.Dev, services))
 	if l.ops != nil {
 		g.opsAddr = l.ops.Addr()
@@ -117,7 +120,7 @@ func (g *running) start(ctx context.Context, b *backend, lis net.Listener, c *cr
 		StartAttempts: int32(cfg.Tasks.StartAttempts), StartBudgets: orchestrator.Budgets{
 			Sender: int(cfg.Tasks.StartsPerSender), Workspace: int(cfg.Tasks.StartsPerWorkspace), Implementation: int(cfg.Tasks.StartsPerImplementation),
 		},
-		Presence: b.presence, Boot: b.boot, Front: g.front, PublicCards: cfg.HTTP.PublicCards,
+		Presence: b.presence, Direct: g.direct, Boot: b.boot, Front: g.front, PublicCards: cfg.HTTP.PublicCards,
 		State: g.state, Console: &consoleAccess{codes: g.codes, addr: g.httpAddr, tls: g.tls != nil},
 		Name: instanceID(cfg), AuditRetention: cfg.Audit.Retention,
 		MaxPayload: int(cfg.MaxPayload), CacheBytes: int(cfg.Streams.RecentBytes),
@@ -325,6 +328,7 @@ func (g *running) counts() metrics.Counts {
 	proxied := core.Proxy.Stats()
 	c.ProxyCompleted, c.ProxyCancelled, c.ProxyFailed = proxied.Completed.Load(), proxied.Cancelled.Load(), proxied.Failed.Load()
 	c.ProxyCalls, c.ProxyBytes = core.Proxy.Load()
+	c.ProxyConnections = core.Proxy.Connections()
 	if t := core.Tasks; t != nil {
 		x := t.Stats()
 		c.Tasks = loaded(&x.Created, &x.Assigned, &x.Completed, &x.Failed, &x.Cancelled, &x.Rejected, &x.Retried)

@@ -142,6 +142,7 @@ type Config struct {
 		MaxCalls    int64
 		BufferBytes Size
 		IdleTimeout time.Duration
+		Direct      bool
 	}
 
 	Runtime struct {

@@ -399,6 +399,11 @@ var table = []Key{
 		field: func(c *Config) any { return &c.Proxy.IdleTimeout },
 	},
 	{
+		Name: "proxy.direct", Type: TypeBool, Default: "true",
+		Doc:   "Gateways connect to each other's HTTP ports for HTTP proxy calls. With `false`, or if a port is unreachable, the calls pass through Redis.",
+		field: func(c *Config) any { return &c.Proxy.Direct },
+	},
+	{
 		Name: "runtime.max_bytes", Type: TypeSize, Default: "1GiB", Min: 1 * mib, Max: 1 * tib,
 		Doc:   "The total memory for all buffers declared in `topics`. The gateway does not start if they need more.",
 		field: func(c *Config) any { return &c.Runtime.MaxBytes },

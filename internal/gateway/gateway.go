@@ -20,6 +20,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/auth/trust"
 	"github.com/aether-gateway/gateway/internal/card"
 	"github.com/aether-gateway/gateway/internal/census"
+	"github.com/aether-gateway/gateway/internal/cluster/direct"
 	"github.com/aether-gateway/gateway/internal/cluster/presence"
 	"github.com/aether-gateway/gateway/internal/cluster/presence/local"
 	"github.com/aether-gateway/gateway/internal/cluster/rpc"
@@ -117,6 +118,8 @@ type Options struct {
 
 	// Proxy bounds the HTTP calls.
 	Proxy proxy.Limits
+	// Direct carries the HTTP calls between gateways; nil sends them in notices.
+	Direct *direct.Port
 
 	AdmissionRate     int // new sessions per second; 0: no limit
 	InitTimeout       time.Duration
@@ -221,7 +224,7 @@ func New(o Options) *Gateway {
 	g.startCards(o)
 	o.Verifier = o.Verifier.WithTaskTokens(g.Orchestration)
 	g.Proxy = proxy.New(proxy.Options{
-		Limits: o.Proxy, Network: o.Presence, Peers: g.Peers, Rules: g.Router.Rules(), Grants: g.Grants, Audit: g.Audit, Logger: o.Logger, Now: o.Now,
+		Limits: o.Proxy, Network: o.Presence, Peers: g.Peers, Direct: o.Direct, Rules: g.Router.Rules(), Grants: g.Grants, Audit: g.Audit, Logger: o.Logger, Now: o.Now,
 	})
 	g.Sessions = session.NewManager(session.Options{
 		Grants: g.Grants, Tasks: g.Tasks, Workers: o.Workers, Orchestration: g.Orchestration, Cards: g.Cards, Proxy: g.Proxy,

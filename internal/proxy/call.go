@@ -62,6 +62,7 @@ func busy(format string, args ...any) *httpcall.Error {
 	return err
 }
 
+// milliseconds converts a client's duration. It is at most a year, so that sums cannot overflow.
 func milliseconds(ms int64) time.Duration {
 	const year = 365 * 24 * 3600 * 1000
 	return time.Duration(min(max(ms, 0), year)) * time.Millisecond

@@ -1,8 +1,11 @@
 package proxy
 
 import (
+	"bufio"
 	"bytes"
 	"encoding/binary"
+	"errors"
+	"io"
 	"slices"
 	"testing"
 
@@ -15,7 +18,8 @@ import (
 
 const testTarget = "ag::w::i::1"
 
-// receive hands a peer's byte stream to a new relay, in pieces of a size. It returns the chunks' data
+// receive hands a peer's byte stream to a new relay: in notices of a size, or for 0 on a connection.
+// It returns the chunks' data
 // that the relay queues for the target, and whether the stream was well-formed.
 func receive(t *testing.T, stream []byte, size int) (body []byte, ok bool) {
 	network := local.New(nil)
@@ -29,8 +33,16 @@ func receive(t *testing.T, stream []byte, size int) (body []byte, ok bool) {
 	l := r.linkTo("peer")
 	r.unlock()
 	ok = true
-	for piece := range slices.Chunk(stream, size) {
-		ok = ok && l.consume(piece)
+	if size == 0 {
+		var err error
+		for from := bufio.NewReader(bytes.NewReader(stream)); err == nil; {
+			err = l.port.readRecord(from)
+		}
+		ok = errors.Is(err, io.EOF) || errors.Is(err, io.ErrUnexpectedEOF)
+	} else {
+		for piece := range slices.Chunk(stream, size) {
+			ok = ok && l.consume(piece)
+		}
 	}
 	for batch := new(Batch); target.Take(batch); {
 		for _, frame := range batch.Frames {
@@ -61,7 +73,7 @@ func TestRecordsMayBeCutAnywhere(t *testing.T) {
 	t.Parallel()
 	parts := [][]byte{[]byte("first"), bytes.Repeat([]byte("second"), 50), []byte("third")}
 	stream := upload(parts...)
-	for size := 1; size <= len(stream); size++ {
+	for size := 0; size <= len(stream); size++ {
 		if body, ok := receive(t, stream, size); !ok || !bytes.Equal(body, slices.Concat(parts...)) {
 			t.Fatalf("in pieces of %d bytes: %q, %t", size, body, ok)
 		}
@@ -75,6 +87,9 @@ func FuzzLinkStream(f *testing.F) {
 	f.Add([]byte{2, 0xff, 0xff}, uint8(1))
 	f.Fuzz(func(t *testing.T, stream []byte, size uint8) {
 		whole, wholeOK := receive(t, stream, len(stream)+1)
+		if read, _ := receive(t, stream, 0); !bytes.Equal(read, whole) {
+			t.Errorf("in notices: %q; on a connection: %q", whole, read)
+		}
 		if cut, cutOK := receive(t, stream, int(size)+1); cutOK != wholeOK || !bytes.Equal(cut, whole) {
 			t.Errorf("whole: %q, %t; cut: %q, %t", whole, wholeOK, cut, cutOK)
 		}

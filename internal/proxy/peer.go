@@ -22,7 +22,7 @@ func (r *Relay) forward(c *call, m *aetherv1.ProxyHttpRequest, needs, gateway st
 		bufpool.Frames.Put(buf)
 		return nil
 	}
-	r.connect(c, r.linkTo(gateway).port, buf)
+	r.connect(c, r.portTo(gateway), buf)
 	return nil
 }
 

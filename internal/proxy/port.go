@@ -29,6 +29,18 @@ type Party struct {
 	Overflow func()
 }
 
+// waker wakes the writer of a port.
+type waker chan struct{}
+
+func newWaker() waker { return make(waker, 1) }
+
+func (w waker) wake() {
+	select {
+	case w <- struct{}{}:
+	default:
+	}
+}
+
 // Port is one party's side of its calls. The relay's lock guards its state.
 type Port struct {
 	r *Relay

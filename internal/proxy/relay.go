@@ -2,8 +2,8 @@
 //
 // The relay checks permission, stamps the caller's identity, exchanges the request ids and bounds
 // what it buffers. It speaks no HTTP, opens no connection to a server, and never stores or retries a
-// frame. Each side of a call is a [Port]: a session, a caller inside the gateway, or the link to
-// another gateway.
+// frame. Each side of a call is a [Port]: a session, a caller inside the gateway, or a link or a
+// direct connection to another gateway.
 package proxy
 
 import (
@@ -19,6 +19,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/acl"
 	"github.com/aether-gateway/gateway/internal/address"
 	"github.com/aether-gateway/gateway/internal/audit"
+	"github.com/aether-gateway/gateway/internal/cluster/direct"
 	"github.com/aether-gateway/gateway/internal/cluster/presence"
 	"github.com/aether-gateway/gateway/internal/cluster/rpc"
 	"github.com/aether-gateway/gateway/internal/fifo"
@@ -65,10 +66,12 @@ type Options struct {
 	Limits
 	Network Network
 	Peers   *rpc.Peers
-	Rules   acl.Rules
-	Grants  Grants
-	Audit   *audit.Recorder
-	Logger  *slog.Logger
+	// Direct opens connections to other gateways. Without one, frames travel in notices.
+	Direct *direct.Port
+	Rules  acl.Rules
+	Grants Grants
+	Audit  *audit.Recorder
+	Logger *slog.Logger
 	// Now is the clock of the timeouts; default [time.Now].
 	Now func() time.Time
 }
@@ -88,7 +91,7 @@ type Relay struct {
 	ctx      context.Context
 	cancel   context.CancelFunc
 	workers  sync.WaitGroup
-	unlisten func()
+	unlisten []func()
 	remote   remoteServices
 
 	mu        sync.Mutex // release it with unlock
@@ -100,6 +103,7 @@ type Relay struct {
 	targets   map[string]*Port   // by address
 	services  map[string][]*Port // by implementation
 	links     map[string]*link   // by gateway
+	direct    map[string]*Port   // by gateway
 	loaded    map[*Port]struct{} // ports with queued frames
 	buffered  int                // bytes of all queues
 	due       []func()           // wake-ups, for unlock
@@ -115,11 +119,14 @@ func New(o Options) *Relay {
 	r := &Relay{
 		o: o, idPrefix: "_aether/wire/" + rand.Text()[:13] + "-",
 		calls: map[*call]struct{}{}, open: map[string]int{}, targets: map[string]*Port{},
-		services: map[string][]*Port{}, links: map[string]*link{}, loaded: map[*Port]struct{}{},
+		services: map[string][]*Port{}, links: map[string]*link{}, direct: map[string]*Port{}, loaded: map[*Port]struct{}{},
 	}
 	r.remote.lists = fifo.New[instancesQuery, *instanceList](maxRemembered)
 	r.ctx, r.cancel = context.WithCancel(context.Background())
-	r.unlisten = o.Network.Listen(linkKind, r.onPacket)
+	r.unlisten = append(r.unlisten, o.Network.Listen(linkKind, r.onPacket))
+	if o.Direct != nil {
+		r.unlisten = append(r.unlisten, o.Direct.Start(o.Network, r.connected))
+	}
 	o.Peers.Handle(instancesKind, r.listInstances)
 	r.workers.Go(r.watch)
 	return r
@@ -187,7 +194,9 @@ func (r *Relay) Close() {
 		r.fail(c, errShutdown())
 	}
 	r.unlock()
-	r.unlisten()
+	for _, stop := range r.unlisten {
+		stop()
+	}
 	r.cancel()
 	r.workers.Wait()
 }

@@ -62,13 +62,8 @@ func (n *node) start(t *testing.T) *Relay {
 
 // serveEcho attaches a target that returns each request's body.
 func serveEcho(t *testing.T, r *Relay, a address.Address) {
-	wake := make(chan struct{}, 1)
-	port := r.Attach(Party{Address: a, Flow: true, Serves: true, Wake: func() {
-		select {
-		case wake <- struct{}{}:
-		default:
-		}
-	}})
+	wake := newWaker()
+	port := r.Attach(Party{Address: a, Flow: true, Serves: true, Wake: wake.wake})
 	go r.pump(t.Context(), port, wake, httpcall.New(httpcall.Options{
 		Handler: http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) { io.Copy(w, r.Body) }),
 		Send:    port.sender(Caller{}),

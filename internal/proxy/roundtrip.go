@@ -19,13 +19,8 @@ import (
 // of the target are an [*httpcall.Error]. The end of the request's context, or closing the response's
 // body, cancels the call.
 func (r *Relay) RoundTrip(from Caller, target string, req *http.Request) (*http.Response, error) {
-	wake := make(chan struct{}, 1)
-	port := r.Attach(Party{Flow: true, Wake: func() {
-		select {
-		case wake <- struct{}{}:
-		default:
-		}
-	}})
+	wake := newWaker()
+	port := r.Attach(Party{Flow: true, Wake: wake.wake})
 	endpoint := httpcall.New(httpcall.Options{Send: port.sender(from)})
 	ctx, finish := context.WithCancel(req.Context())
 	r.mu.Lock()

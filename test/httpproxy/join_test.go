@@ -115,7 +115,7 @@ func gone(pid int) bool { return errors.Is(syscall.Kill(pid, 0), syscall.ESRCH) 
 
 func TestJoinedServerAcrossTwoGateways(t *testing.T) {
 	t.Parallel()
-	s := twoGateways(t)
+	s := connectedGateways(t)
 	file, ended := random(5, 20_000_000), make(chan struct{}, 1)
 	mux := http.NewServeMux()
 	mux.HandleFunc("/api/who", showHeaders)

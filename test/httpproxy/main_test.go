@@ -60,9 +60,11 @@ func newSite(t *testing.T, near, far *gatewaytest.Gateway) *site {
 	return s
 }
 
-// onBoth runs a test on one gateway and on two.
+// onBoth runs a test on one gateway, and on two with each of their paths.
 func onBoth(t *testing.T, test func(t *testing.T, s *site), options ...gatewaytest.Option) {
-	for name, start := range map[string]func(*testing.T, ...gatewaytest.Option) *site{"one gateway": oneGateway, "two gateways": twoGateways} {
+	for name, start := range map[string]func(*testing.T, ...gatewaytest.Option) *site{
+		"one gateway": oneGateway, "two gateways through Redis": twoGateways, "two connected gateways": connectedGateways,
+	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			test(t, start(t, options...))

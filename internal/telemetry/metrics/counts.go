@@ -28,7 +28,7 @@ type Counts struct {
 	BrowserSends, BrowserSendsFailed uint64
 	// The HTTP proxy's calls by outcome, and its open calls and buffered bytes now.
 	ProxyCompleted, ProxyCancelled, ProxyFailed uint64
-	ProxyCalls, ProxyBytes                      int
+	ProxyCalls, ProxyBytes, ProxyConnections    int
 	// Up is the health of each dependency in use; its keys are those of [Dependencies].
 	Up map[string]bool
 	// Unwritable and Unreadable count failing partitions of the log.
@@ -135,6 +135,10 @@ var gatewayTable = []metric{
 	{
 		Family{Name: "aether_proxy_buffer_bytes", Type: "gauge", Help: "Memory held by the queued frames of HTTP proxy calls."},
 		numbers(func(c *Counts) uint64 { return uint64(c.ProxyBytes) }),
+	},
+	{
+		Family{Name: "aether_proxy_direct_peers", Type: "gauge", Help: "Gateways that HTTP proxy calls reach on a direct connection. Calls to the others pass through Redis."},
+		numbers(func(c *Counts) uint64 { return uint64(c.ProxyConnections) }),
 	},
 	{
 		Family{Name: "aether_browser_streams", Type: "gauge", Help: "Open browser streams."},

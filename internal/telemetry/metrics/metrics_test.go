@@ -30,7 +30,7 @@ func TestHandler(t *testing.T) {
 		Live: 3, Shared: 14, Redelivered: 15, Expired: 16, GivenUp: 1, QueueDropped: 61, Polls: 62, CatchUps: 4, PositionsCommitted: 17, CommitFailures: 18,
 		DamagedEntries: 9, DamagedEnvelopes: 19, Segments: 22, IndexFailures: 23, DeadLetters: 24, IndexLag: 63, BufferBytes: 64, BufferLimit: 65,
 		Refusals: map[string]uint64{"ERR_PERMISSION_DENIED": 25, "us::mallory::1": 1}, ActionsDone: 26, ActionsFailed: 27,
-		ProxyCompleted: 81, ProxyCancelled: 82, ProxyFailed: 83, ProxyCalls: 84, ProxyBytes: 85,
+		ProxyCompleted: 81, ProxyCancelled: 82, ProxyFailed: 83, ProxyCalls: 84, ProxyBytes: 85, ProxyConnections: 185,
 		AuditEvents: 28, AuditOverflowed: 29, AuditFailures: 30,
 		Tasks: []uint64{31, 32, 33, 34, 35, 36, 37}, Starts: []uint64{41, 42, 43, 44, 45, 46, 47}, Keys: []uint64{51, 52, 53, 54, 55, 56, 57},
 		Up: map[string]bool{"log": true, "postgres": false}, Unwritable: 20, Unreadable: 21,

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"net"
 	"net/url"
+	"sync/atomic"
 
 	goredis "github.com/redis/go-redis/v9"
 	"github.com/redis/go-redis/v9/maintnotifications"
@@ -36,8 +37,9 @@ func parseURL(url string) (*goredis.Options, error) {
 // server says how to reach Redis: at one address, or through Sentinels.
 type server struct {
 	options   *goredis.Options
-	master    string             // its name at the Sentinels
-	sentinels []*goredis.Options // empty without Sentinel
+	master    string                      // its name at the Sentinels
+	sentinels []*goredis.Options          // empty without Sentinel
+	local     atomic.Pointer[net.TCPAddr] // of the last connection
 }
 
 func newServer(o Options) (*server, error) {
@@ -88,7 +90,7 @@ func (s *server) client(size, limit int) *goredis.Client {
 	o := *s.options
 	if len(s.sentinels) == 0 {
 		o.PoolSize, o.MaxActiveConns = size, limit
-		return goredis.NewClient(&o)
+		return s.observed(goredis.NewClient(&o))
 	}
 	f := &goredis.FailoverOptions{
 		MasterName: s.master, SentinelUsername: s.sentinels[0].Username, SentinelPassword: s.sentinels[0].Password,
@@ -99,7 +101,44 @@ func (s *server) client(size, limit int) *goredis.Client {
 	for _, sentinel := range s.sentinels {
 		f.SentinelAddrs = append(f.SentinelAddrs, sentinel.Addr)
 	}
-	return goredis.NewFailoverClient(f)
+	return s.observed(goredis.NewFailoverClient(f))
+}
+
+func (s *server) observed(c *goredis.Client) *goredis.Client {
+	c.AddHook(localAddress{s})
+	return c
+}
+
+// localAddress is a hook that records the local address of each connection.
+type localAddress struct{ *server }
+
+// DialHook implements [goredis.Hook].
+func (h localAddress) DialHook(next goredis.DialHook) goredis.DialHook {
+	return func(ctx context.Context, network, addr string) (net.Conn, error) {
+		conn, err := next(ctx, network, addr)
+		if err == nil {
+			local, _ := conn.LocalAddr().(*net.TCPAddr)
+			h.local.Store(local)
+		}
+		return conn, err
+	}
+}
+
+// ProcessHook implements [goredis.Hook].
+func (localAddress) ProcessHook(next goredis.ProcessHook) goredis.ProcessHook { return next }
+
+// ProcessPipelineHook implements [goredis.Hook].
+func (localAddress) ProcessPipelineHook(next goredis.ProcessPipelineHook) goredis.ProcessPipelineHook {
+	return next
+}
+
+// LocalIP returns the address from which this gateway reaches Redis, or nil. Other gateways share
+// that network.
+func (p *Presence) LocalIP() net.IP {
+	if local := p.server.local.Load(); local != nil {
+		return local.IP
+	}
+	return nil
 }
 
 // dial connects to a Sentinel or to the master. It verifies each certificate for the dialled host.
