@@ -6,9 +6,6 @@ import (
 	"iter"
 	"strings"
 
-	"github.com/google/uuid"
-	"google.golang.org/protobuf/proto"
-
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 )
 
@@ -72,10 +69,9 @@ func (c *Client) Call(ctx context.Context, to, text string, opts ...CallOption) 
 	default:
 		return nil, refused(CodeInvalidArgument, "a call goes to an address such as ag::workspace::implementation::specifier or tb::workspace::implementation, not %q", to)
 	}
-	r.IdempotencyKey = cmp.Or(r.GetIdempotencyKey(), uuid.NewString())
+	r.IdempotencyKey = cmp.Or(r.GetIdempotencyKey(), newMessageID()) // rising keys are cheaper to index
 	frame, err := c.persist(ctx, query{
 		frame: func(id string) *aetherv1.UpstreamMessage {
-			r := proto.CloneOf(r)
 			r.RequestId = id
 			return &aetherv1.UpstreamMessage{Payload: &aetherv1.UpstreamMessage_CreateTask{CreateTask: r}}
 		},
@@ -218,10 +214,9 @@ func (a *Answer) Cancel(ctx context.Context) error {
 
 // operateCall applies an operation once. patient is as in [query].
 func (c *Client) operateCall(ctx context.Context, patient bool, op *aetherv1.TaskOperation) error {
-	op.OperationId, op.OmitTask = uuid.NewString(), true
+	op.OperationId, op.OmitTask = newMessageID(), true
 	_, err := c.persist(ctx, query{
 		frame: func(id string) *aetherv1.UpstreamMessage {
-			op := proto.CloneOf(op)
 			op.RequestId = id
 			return &aetherv1.UpstreamMessage{Payload: &aetherv1.UpstreamMessage_TaskOp{TaskOp: op}}
 		},

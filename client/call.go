@@ -113,7 +113,7 @@ func (c *Client) call(ctx context.Context, make func(id string) *aetherv1.Upstre
 	if err != nil {
 		return nil, err
 	}
-	answer, e := l.call(ctx, make, failed)
+	answer, e := l.call(ctx, l.sendFrame, make, failed)
 	if e != nil {
 		return nil, e
 	}
@@ -123,12 +123,12 @@ func (c *Client) call(ctx context.Context, make func(id string) *aetherv1.Upstre
 // call makes a request, whose frame make fills with the id, and waits for its
 // answer. An answer for which failed is true is followed by the error that says
 // why.
-func (l *link) call(ctx context.Context, make func(id string) *aetherv1.UpstreamMessage, failed func(*aetherv1.DownstreamMessage) bool) (*aetherv1.DownstreamMessage, *Error) {
+func (l *link) call(ctx context.Context, send func(context.Context, *aetherv1.UpstreamMessage) error, make func(id string) *aetherv1.UpstreamMessage, failed func(*aetherv1.DownstreamMessage) bool) (*aetherv1.DownstreamMessage, *Error) {
 	c := l.c
 	id := "c" + strconv.FormatUint(c.requestSeq.Add(1), 36)
 	w := c.calls.open(id, l)
 	defer c.calls.close(id)
-	if err := l.sendFrame(ctx, make(id)); err != nil {
+	if err := send(ctx, make(id)); err != nil {
 		if e := asError(err); e.notStored || e.Code == CodeGaveUp {
 			return nil, e
 		}

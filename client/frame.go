@@ -9,14 +9,21 @@ import (
 // checkFrame rejects a frame that gRPC cannot send, because a failed send ends
 // the stream.
 func checkFrame(frame proto.Message) *Error {
+	_, e := encodeChecked(frame)
+	return e
+}
+
+// encodeChecked is [checkFrame], and returns the encoded frame.
+func encodeChecked(frame proto.Message) ([]byte, *Error) {
 	size := proto.Size(frame)
 	if size > maxFrame {
 		e := refused(CodePayloadTooLarge, "the request has %d bytes; the limit is %d", size, maxFrame)
 		e.Details = map[string]string{"size": strconv.Itoa(size), "limit": strconv.Itoa(maxFrame)}
-		return e
+		return nil, e
 	}
-	if _, err := proto.Marshal(frame); err != nil {
-		return refused(CodeInvalidArgument, "the request cannot be encoded: %v", err)
+	encoded, err := proto.MarshalOptions{UseCachedSize: true}.MarshalAppend(make([]byte, 0, size), frame)
+	if err != nil {
+		return nil, refused(CodeInvalidArgument, "the request cannot be encoded: %v", err)
 	}
-	return nil
+	return encoded, nil
 }

@@ -39,6 +39,7 @@ type link struct {
 
 	wakeup     chan struct{} // capacity 1: there may be something to write
 	raw        chan *rawFrame
+	posted     chan []byte   // encoded requests about calls; a full channel blocks their senders
 	heartbeats chan struct{} // capacity 1: the gateway has sent a heartbeat
 	heard      atomic.Int64  // when the last frame came, as a duration since began
 	tasks      sync.WaitGroup
@@ -65,7 +66,7 @@ func (c *Client) open(ctx context.Context, resume string) (*link, error) {
 		return nil, &Error{Code: CodeInvalidArgument, Message: err.Error(), terminal: true, cause: err}
 	}
 	l := &link{c: c, conn: conn, codec: codec, wakeup: make(chan struct{}, 1), raw: make(chan *rawFrame), renewals: newRenewals(credential), switches: newSwitches()}
-	l.heartbeats = make(chan struct{}, 1)
+	l.heartbeats, l.posted = make(chan struct{}, 1), make(chan []byte, batchFrames)
 	l.http, l.httpOut = l.newHTTP(), make(chan httpFrame)
 	l.ctx, l.cancel = context.WithCancelCause(c.ctx)
 	if err := l.handshake(ctx, c.init(credential, resume)); err != nil {

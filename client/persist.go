@@ -58,7 +58,11 @@ func (c *Client) persist(ctx context.Context, q query) (*aetherv1.DownstreamMess
 		if q.trying != nil {
 			q.trying(l)
 		}
-		answer, e := l.call(ctx, q.frame, q.failed)
+		send := l.sendFrame
+		if q.extension == extensionCalls { // the gateway runs these concurrently, so they need no order
+			send = l.postFrame
+		}
+		answer, e := l.call(ctx, send, q.frame, q.failed)
 		if e == nil && q.rejection != nil {
 			e = q.rejection(answer)
 		}

@@ -2,6 +2,7 @@ package client
 
 import (
 	"context"
+	"runtime"
 	"time"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
@@ -61,6 +62,11 @@ func (l *link) write(leave <-chan struct{}) {
 		select {
 		case <-l.wakeup:
 		case <-timer.C:
+		case frame := <-l.posted:
+			runtime.Gosched() // the responses of one batch have woken other senders too
+			if l.writePosted(frame) != nil {
+				return
+			}
 		case f := <-l.raw:
 			f.done <- l.writeRaw(p, f)
 		case f := <-l.httpOut:
@@ -84,6 +90,11 @@ func (l *link) writeAll(p *packet, last bool) (time.Duration, error) {
 		case f := <-l.httpOut:
 			l.writeHTTP(f)
 		default:
+		}
+		if len(l.posted) > 0 {
+			if err := l.writePosted(<-l.posted); err != nil {
+				return 0, err
+			}
 		}
 		wait, err := l.putAcks(p, last)
 		if err != nil {
