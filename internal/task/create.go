@@ -90,10 +90,7 @@ func (s *Service) createFor(ctx context.Context, c *Caller, r *aetherv1.CreateTa
 		}
 	}
 	if created {
-		s.o.Audit.Record(audit.Event{
-			Kind: audit.Task, Actor: c.Identity, Action: "create task", Target: stored.ID, Outcome: audit.OK,
-			Detail: string(stored.Mode) + " " + cmpOr(stored.Target, stored.Implementation),
-		})
+		s.recordStart(c, &stored, to)
 	}
 	if created && !assigned {
 		s.handFirst(ctx, c, r, &stored, answer)
@@ -101,6 +98,18 @@ func (s *Service) createFor(ctx context.Context, c *Caller, r *aetherv1.CreateTa
 	answer.TaskId, answer.AssignedTo, answer.AuthorityGrantId = stored.ID, stored.AssignedTo, stored.Grant.GrantID
 	answer.Status = statusOf(&stored)
 	return nil
+}
+
+// recordStart records a new task in the audit. Calls are as frequent as messages, and a record for
+// each would use up the audit's rate for tasks. A caller's calls to an address thus share one a second.
+func (s *Service) recordStart(c *Caller, t *store.Task, to address.Address) {
+	e := audit.Event{Kind: audit.Task, Actor: c.Identity, Outcome: audit.OK}
+	if t.IsCall() {
+		e.Action, e.Target, e.Detail = "call", to.String(), t.ID
+	} else {
+		e.Action, e.Target, e.Detail = "create task", t.ID, string(t.Mode)+" "+cmpOr(t.Target, t.Implementation)
+	}
+	s.o.Audit.Record(e)
 }
 
 // sameRequest reports whether two tasks have the same idempotency key.

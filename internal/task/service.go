@@ -452,8 +452,11 @@ func (s *Service) fail(t *store.Task, why string) error {
 	return FailOrRetry(t, why, s.o.Now(), rand.Float64())
 }
 
-// recordEnd records in the audit how a task ended that somebody else was to do.
+// recordEnd records in the audit how a task ended.
 func (s *Service) recordEnd(before, after *store.Task) {
+	if after.IsCall() && after.State == store.TaskCompleted {
+		return // see recordStart
+	}
 	s.o.Audit.Record(audit.Event{
 		Kind: audit.Task, Actor: cmpOr(before.AssignedTo, after.Creator), Action: "task " + string(after.State), Target: after.ID,
 		Outcome: audit.OK, Detail: after.Reason,
