@@ -3,6 +3,7 @@ package session
 import (
 	"context"
 
+	"google.golang.org/protobuf/encoding/protowire"
 	"google.golang.org/protobuf/proto"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
@@ -23,8 +24,8 @@ func (s *exchange) call(r callRequest) {
 		return
 	}
 	c := s.taskCaller()
-	do := func(ctx context.Context) {
-		switch answer, err := s.doCall(ctx, c, r); {
+	respond := func(answer *aetherv1.DownstreamMessage, err *wireerr.Error) {
+		switch {
 		case s.over():
 			s.m.o.Tasks.Forget(s.id) // a subscription may have followed the session's end
 		case err != nil:
@@ -33,16 +34,21 @@ func (s *exchange) call(r callRequest) {
 			s.urgent(frame(answer))
 		}
 	}
+	do := func(ctx context.Context) { respond(s.doCall(ctx, c, r)) }
 	var err *wireerr.Error
-	switch r.(type) {
+	switch r := r.(type) {
+	case *aetherv1.SubscribeTaskEvents:
+		if response := s.m.o.Tasks.SubscribeNew(c, r, eventSink{s.Session}); response != nil {
+			respond(&aetherv1.DownstreamMessage{Payload: &aetherv1.DownstreamMessage_SubscribeTaskEvents{SubscribeTaskEvents: response}}, nil)
+		} else {
+			err = s.concurrently(size, true, do)
+		}
 	case *aetherv1.ServeCalls:
 		do(s.st.Context()) // it does not block
 	case *aetherv1.ConversationQuery:
 		err = s.later(size, do) // that queue waits until the client has read large responses
 	case *aetherv1.AppendTaskEvents:
 		err = s.concurrently(size, false, do)
-	default:
-		err = s.concurrently(size, true, do)
 	}
 	if err != nil {
 		s.refuse(id, err)
@@ -120,4 +126,27 @@ func (k eventSink) Ready() bool { return k.s.box.Unread() <= maxUnread/2 }
 
 func (k eventSink) Send(b *aetherv1.TaskEventBatch) {
 	k.s.notify(&aetherv1.DownstreamMessage{Payload: &aetherv1.DownstreamMessage_TaskEventBatch{TaskEventBatch: b}})
+}
+
+// callPayload returns the only field of a frame that every call needs, or nil. Protobuf takes as long
+// for the many members of a frame as for such a payload.
+func callPayload(m *aetherv1.DownstreamMessage) (protowire.Number, proto.Message) {
+	if len(m.GetActiveExtensions())+len(m.GetBatch()) > 0 {
+		return 0, nil
+	}
+	switch p := m.GetPayload().(type) {
+	case *aetherv1.DownstreamMessage_TaskAssignment:
+		return 6, p.TaskAssignment
+	case *aetherv1.DownstreamMessage_TaskOp:
+		return 12, p.TaskOp
+	case *aetherv1.DownstreamMessage_CreateTask:
+		return 22, p.CreateTask
+	case *aetherv1.DownstreamMessage_AppendTaskEvents:
+		return 121, p.AppendTaskEvents
+	case *aetherv1.DownstreamMessage_SubscribeTaskEvents:
+		return 122, p.SubscribeTaskEvents
+	case *aetherv1.DownstreamMessage_TaskEventBatch:
+		return 123, p.TaskEventBatch
+	}
+	return 0, nil
 }

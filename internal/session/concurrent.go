@@ -150,6 +150,11 @@ func (p *permits) acquire(ctx context.Context) bool {
 	for ; p.held < len(p.of); p.held++ {
 		select {
 		case p.of[p.held] <- struct{}{}:
+			continue
+		default:
+		}
+		select {
+		case p.of[p.held] <- struct{}{}:
 		case <-ctx.Done():
 			return false
 		}

@@ -3,6 +3,7 @@ package session
 import (
 	"time"
 
+	"google.golang.org/protobuf/encoding/protowire"
 	"google.golang.org/protobuf/proto"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
@@ -13,7 +14,15 @@ import (
 // frame encodes what the gateway itself says. It cannot fail: all texts in it
 // are valid UTF-8.
 func frame(m *aetherv1.DownstreamMessage) []byte {
-	b, err := proto.Marshal(m)
+	var b []byte
+	var err error
+	if field, payload := callPayload(m); payload != nil {
+		size := proto.Size(payload)
+		b = protowire.AppendTag(make([]byte, 0, size+8), field, protowire.BytesType)
+		b, err = proto.MarshalOptions{UseCachedSize: true}.MarshalAppend(protowire.AppendVarint(b, uint64(size)), payload)
+	} else {
+		b, err = proto.Marshal(m)
+	}
 	if err != nil {
 		panic("session: a frame of the gateway cannot be encoded: " + err.Error())
 	}

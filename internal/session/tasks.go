@@ -26,6 +26,7 @@ type Tasks interface {
 	ServeCalls(c *task.Caller, r *aetherv1.ServeCalls) *wireerr.Error
 	Append(ctx context.Context, c *task.Caller, r *aetherv1.AppendTaskEvents) (uint64, *wireerr.Error)
 	SubscribeEvents(ctx context.Context, c *task.Caller, r *aetherv1.SubscribeTaskEvents, sink taskevent.Sink) (*aetherv1.SubscribeTaskEventsResponse, *wireerr.Error)
+	SubscribeNew(c *task.Caller, r *aetherv1.SubscribeTaskEvents, sink taskevent.Sink) *aetherv1.SubscribeTaskEventsResponse
 	UnsubscribeEvents(session, id string)
 	Conversation(ctx context.Context, c *task.Caller, q *aetherv1.ConversationQuery) (*aetherv1.ConversationResponse, *wireerr.Error)
 	Reported(p *aetherv1.ProgressReport, workspace string)

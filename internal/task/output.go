@@ -104,9 +104,8 @@ func (s *Service) eventsOf(ctx context.Context, c *Caller, op *aetherv1.TaskOper
 // SubscribeEvents streams the stored events of a task that the caller may see,
 // until [Service.UnsubscribeEvents] or [Service.Forget].
 func (s *Service) SubscribeEvents(ctx context.Context, c *Caller, r *aetherv1.SubscribeTaskEvents, sink taskevent.Sink) (*aetherv1.SubscribeTaskEventsResponse, *wireerr.Error) {
-	allowed := func(t *store.Task) bool { return s.roles(c, t) != 0 }
-	if t, last := s.events.SubscribeExpected(c.Session, r, sink, allowed); t != nil {
-		return s.subscribed(r, t, last), nil
+	if response := s.SubscribeNew(c, r, sink); response != nil {
+		return response, nil
 	}
 	t, rejected := s.visible(ctx, c, r.GetTaskId())
 	if rejected != nil {
@@ -116,10 +115,23 @@ func (s *Service) SubscribeEvents(ctx context.Context, c *Caller, r *aetherv1.Su
 	if err != nil {
 		return nil, s.rejection(err)
 	}
-	if err := s.events.Subscribe(c.Session, r, last, sink, allowed); err != nil {
+	if err := s.events.Subscribe(c.Session, r, last, sink, s.readableBy(c)); err != nil {
 		return nil, err
 	}
 	return s.subscribed(r, t, last.Seq), nil
+}
+
+// SubscribeNew is [Service.SubscribeEvents] for a call that the caller's session has just created.
+// It does not block. It returns nil if the subscription needs the store.
+func (s *Service) SubscribeNew(c *Caller, r *aetherv1.SubscribeTaskEvents, sink taskevent.Sink) *aetherv1.SubscribeTaskEventsResponse {
+	if t, last := s.events.SubscribeExpected(c.Session, r, sink, s.readableBy(c)); t != nil {
+		return s.subscribed(r, t, last)
+	}
+	return nil
+}
+
+func (s *Service) readableBy(c *Caller) func(*store.Task) bool {
+	return func(t *store.Task) bool { return s.roles(c, t) != 0 }
 }
 
 func (s *Service) subscribed(r *aetherv1.SubscribeTaskEvents, t *store.Task, last int64) *aetherv1.SubscribeTaskEventsResponse {
