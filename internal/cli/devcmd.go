@@ -42,7 +42,7 @@ func (c *devCmd) Run(p *program) error {
 	log := newLogger(p.stderr, cfg.Log.Level, cfg.Log.Format)
 	d := &devMode{p: p, cfg: cfg, log: log, hold: c.DemoHold}
 	logNotes(log, cfg)
-	limitGarbage()
+	adaptGarbage(garbagePercent)
 	err = p.serve(startup{
 		cfg: cfg, log: log, waits: newWaits(cfg, log), open: d.open, begin: d.begin,
 		serving: func(ctx context.Context, g *running) { d.serving(ctx, g, c.Demo) },

@@ -6,6 +6,7 @@ import (
 	"runtime/debug"
 	"runtime/metrics"
 	"sync"
+	"time"
 )
 
 // Bounds of the garbage that dev allows between two collections.
@@ -14,27 +15,60 @@ const (
 	minGarbagePercent = 25
 )
 
-// garbagePercent returns the GOGC value for a live heap of which scanned bytes hold pointers.
-// A collection costs time only for those bytes, so message buffers need little headroom.
-func garbagePercent(live, scanned uint64) int {
-	return int(min(max(100*max(scanned, minGarbageBytes)/max(live, 1), minGarbagePercent), 100))
+// Under load, serve allows as much garbage as it makes in busyInterval, up to maxBusyBytes.
+const (
+	busyInterval = 500 * time.Millisecond
+	maxBusyBytes = 64 << 20
+)
+
+// heap describes the heap after a collection.
+type heap struct {
+	live, scanned uint64  // scanned bytes hold pointers
+	rate          float64 // bytes allocated per second since the collection before
 }
 
-// limitGarbage applies garbagePercent after each collection, for the life of the process.
-// By default Go doubles the memory of full buffers. A GOGC variable takes precedence.
-var limitGarbage = sync.OnceFunc(func() {
-	if os.Getenv("GOGC") == "" {
-		adaptGarbage(100)
-	}
-})
+// garbagePercent returns the GOGC value of dev. By default Go doubles the memory of full buffers.
+// A collection costs time only for the scanned bytes, so message buffers need little headroom.
+func garbagePercent(h heap) int {
+	return int(min(max(100*max(h.scanned, minGarbageBytes)/max(h.live, 1), minGarbagePercent), 100))
+}
 
-func adaptGarbage(current int) {
-	heap := []metrics.Sample{{Name: "/gc/heap/live:bytes"}, {Name: "/gc/scan/total:bytes"}}
-	metrics.Read(heap)
-	// Each change stops the world, so the value moves in steps.
-	percent := garbagePercent(heap[0].Value.Uint64(), heap[1].Value.Uint64()) / 5 * 5
-	if percent != current {
-		debug.SetGCPercent(percent)
+// busyPercent returns the GOGC value of serve. By default Go collects a small, busy heap many times a
+// second, which takes a sixth of the gateway's CPU time.
+func busyPercent(h heap) int {
+	const leastHeap = 4 << 20 // Go multiplies this by GOGC too
+	garbage := min(h.rate*busyInterval.Seconds(), maxBusyBytes)
+	return max(int(100*garbage/float64(max(h.live, leastHeap))), 100)
+}
+
+var garbageOnce sync.Once
+
+// adaptGarbage sets GOGC after each collection, for the life of the process. A GOGC variable takes
+// precedence.
+func adaptGarbage(percent func(heap) int) {
+	if os.Getenv("GOGC") == "" {
+		garbageOnce.Do(func() { collected(collection{percentOf: percent, percent: 100, at: time.Now()}) })
 	}
-	runtime.AddCleanup(new(*byte), adaptGarbage, percent)
+}
+
+type collection struct {
+	percentOf func(heap) int
+	percent   int
+	at        time.Time
+	allocated uint64
+}
+
+func collected(last collection) {
+	samples := []metrics.Sample{{Name: "/gc/heap/live:bytes"}, {Name: "/gc/scan/total:bytes"}, {Name: "/gc/heap/allocs:bytes"}}
+	metrics.Read(samples)
+	now := collection{percentOf: last.percentOf, at: time.Now(), allocated: samples[2].Value.Uint64()}
+	h := heap{live: samples[0].Value.Uint64(), scanned: samples[1].Value.Uint64()}
+	if last.allocated > 0 {
+		h.rate = float64(now.allocated-last.allocated) / max(now.at.Sub(last.at), time.Millisecond).Seconds()
+	}
+	// Each change stops the world, so the value moves in steps.
+	if now.percent = now.percentOf(h) / 5 * 5; now.percent != last.percent {
+		debug.SetGCPercent(now.percent)
+	}
+	runtime.AddCleanup(new(*byte), collected, now)
 }

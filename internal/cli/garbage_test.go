@@ -14,7 +14,26 @@ func TestBuffersGetLittleGarbageHeadroom(t *testing.T) {
 		"some buffers":                {32, 4, 50},
 		"mostly buffers":              {500, 4, 25},
 	} {
-		if got := garbagePercent(c.liveMiB<<20, c.scannedMiB<<20); got != c.want {
+		if got := garbagePercent(heap{live: c.liveMiB << 20, scanned: c.scannedMiB << 20}); got != c.want {
+			t.Errorf("%s: GOGC is %d, want %d", name, got, c.want)
+		}
+	}
+}
+
+func TestOnlyABusySmallHeapGetsMoreHeadroom(t *testing.T) {
+	t.Parallel()
+	for name, c := range map[string]struct {
+		liveMiB, mibPerSecond uint64
+		want                  int
+	}{
+		"idle":                        {10, 0, 100},
+		"light load":                  {10, 20, 100},
+		"busy":                        {10, 100, 500},
+		"very busy":                   {16, 1000, 400},
+		"a large heap":                {500, 1000, 100},
+		"before the first collection": {0, 1000, 1600},
+	} {
+		if got := busyPercent(heap{live: c.liveMiB << 20, rate: float64(c.mibPerSecond << 20)}); got != c.want {
 			t.Errorf("%s: GOGC is %d, want %d", name, got, c.want)
 		}
 	}

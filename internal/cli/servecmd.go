@@ -44,6 +44,7 @@ func (c *serveCmd) Run(p *program) error {
 	if cfg.Redis.URL == "" {
 		log.Info("redis.url is not set: running as a single gateway with in-memory leases")
 	}
+	adaptGarbage(busyPercent)
 	w := newWaits(cfg, log)
 	return p.serve(startup{
 		cfg: cfg, log: log, waits: w,
