@@ -217,6 +217,7 @@ linters:
           allow:
             - github.com/aether-gateway/gateway/internal/store
             - github.com/aether-gateway/gateway/internal/input$
+            - github.com/aether-gateway/gateway/internal/socket
             - github.com/aether-gateway/gateway/internal/sqlitefile
             - github.com/aether-gateway/gateway/migrations
             - github.com/aether-gateway/gateway/internal/testutil/testtier # for the conformance suite

@@ -300,7 +300,7 @@ type TaskWrite struct {
 	// of a new task exists, also from an earlier try of the same call.
 	Done bool
 	// Events are all events of a new task. After an update they are the last event, if
-	// that is a status event.
+	// that is a status event and the store has it at hand.
 	Events []TaskEvent
 	// Err is [ErrText] or [ErrRange] for an invalid task, which affects no other write.
 	Err error

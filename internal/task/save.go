@@ -7,7 +7,7 @@ import (
 )
 
 // gatherSaves is the group size beyond which a statement's fixed cost matters little.
-const gatherSaves = 12
+const gatherSaves = 16
 
 type yieldKey struct{}
 

@@ -7,6 +7,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/store/tables"
 	"github.com/jackc/pgx/v5"
 	"github.com/jackc/pgx/v5/pgconn"
+	"github.com/jackc/pgx/v5/pgxpool"
 )
 
 // database is the [tables.DB] of a store. Each call has the store's limit of
@@ -98,5 +99,10 @@ func (c conn) Pipeline(steps ...tables.Step) error {
 			b.Queue(s.Bulk.Rows, s.Args...).Query(func(rows pgx.Rows) error { return each(rows, s.Row) })
 		}
 	}
-	return said(c.q.SendBatch(c.ctx, b).Close())
+	err := c.q.SendBatch(c.ctx, b).Close()
+	// A connection to a pooler may outlive a restore, which changes the ids of the record types.
+	if pool, ok := c.q.(*pgxpool.Pool); ok && err != nil && c.ctx.Err() == nil {
+		pool.Reset()
+	}
+	return said(err)
 }

@@ -4,9 +4,11 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"net"
 	"strconv"
 	"time"
 
+	"github.com/aether-gateway/gateway/internal/socket"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/store/tables"
 	"github.com/jackc/pgx/v5"
@@ -79,9 +81,20 @@ func Open(ctx context.Context, url string, o Options) (*Store, error) {
 	config.PingTimeout = o.Timeout
 
 	s := &Store{o: o, direct: pooled}
-	if o.DirectURL == "" {
-		config.AfterConnect = pooled.configure
-	} else {
+	config.AfterConnect = func(ctx context.Context, conn *pgx.Conn) error {
+		if o.DirectURL == "" {
+			if err := pooled.configure(ctx, conn); err != nil {
+				return err
+			}
+		}
+		return registerArrays(ctx, conn)
+	}
+	dial := config.ConnConfig.DialFunc
+	config.ConnConfig.DialFunc = func(ctx context.Context, network, addr string) (net.Conn, error) {
+		conn, err := dial(ctx, network, addr)
+		return socket.Wrap(conn), err
+	}
+	if o.DirectURL != "" {
 		if s.direct, err = servingTarget(o.DirectURL, o.Timeout); err != nil {
 			return nil, err
 		}

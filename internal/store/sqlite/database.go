@@ -139,6 +139,8 @@ func byRow(n int, args []any, run func(values []any) (int64, error)) (int64, err
 				values[k] = column[i]
 			case [][]byte:
 				values[k] = column[i]
+			case tables.Records:
+				values = column[i]
 			default:
 				values[k] = arg
 			}

@@ -24,6 +24,7 @@ var taskEventTests = []test{
 	{"EventsExpireWithTheirTask", eventsExpireWithTheirTask},
 	{"CallKeysCountPerOwner", callKeysCountPerOwner},
 	{"SavedTasksHaveTheirOwnResults", savedTasksHaveTheirOwnResults},
+	{"SavedTransitionsStoreTheSameEvents", savedTransitionsStoreTheSameEvents},
 	{"ConcurrentSavesKeepTheCounts", concurrentSavesKeepTheCounts},
 	{"AwaitedTasks", awaitedTasks},
 }
@@ -183,6 +184,46 @@ func callKeysCountPerOwner(t *testing.T, b *bench) {
 			t.Errorf("creating %s gave %s: %v", c[0], stored.ID, err)
 		}
 	}
+}
+
+// SaveTasks may add status events in another way than UpdateTask does.
+func savedTransitionsStoreTheSameEvents(t *testing.T, b *bench) {
+	ctx := context.Background()
+	changes := map[string]func(*store.Task){
+		"assigned": func(x *store.Task) { x.State = store.TaskAssigned },
+		"running":  func(x *store.Task) { x.State, x.Reason = store.TaskRunning, `bröken\x` },
+		"paused":   func(x *store.Task) { x.PausedAt = sec(1) },
+		"retried":  func(x *store.Task) { x.Attempt = 2 },
+		"charged":  func(x *store.Task) { x.State, x.EndedAt = store.TaskCompleted, sec(1) },
+	}
+	var writes []*store.TaskWrite
+	for name, change := range changes {
+		for _, workspace := range []string{"alone", "together"} {
+			x := task(0, workspace+name)
+			x.Workspace = workspace
+			if b.createTask(x); name == "charged" {
+				b.appendEvents(b.following(x.ID, strings.Repeat("x", 2000)))
+			}
+		}
+		b.change("alone"+name, change)
+		x := b.task("together" + name)
+		change(&x)
+		writes = append(writes, &store.TaskWrite{Task: x})
+	}
+	if err := b.s.SaveTasks(ctx, writes); err != nil || slices.ContainsFunc(writes, func(w *store.TaskWrite) bool { return !w.Done }) {
+		t.Fatalf("the writes are incomplete: %v", err)
+	}
+	for name := range changes {
+		b.wantHistory("together"+name, b.history("alone"+name)...)
+	}
+	alone, err1 := b.s.TaskEventBytes(ctx, "alone")
+	together, err2 := b.s.TaskEventBytes(ctx, "together")
+	if alone < 2000 || together != alone || err1 != nil || err2 != nil {
+		t.Errorf("the workspaces have %d and %d bytes: %v, %v", alone, together, err1, err2)
+	}
+	// The next change by UpdateTask gets its event from the trigger again.
+	b.change("togetherassigned", changes["running"])
+	b.wantHistory("togetherassigned", b.history("alonerunning")...)
 }
 
 func savedTasksHaveTheirOwnResults(t *testing.T, b *bench) {

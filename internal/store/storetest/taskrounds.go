@@ -267,9 +267,15 @@ func taskTexts(t *testing.T, b *bench) {
 			}
 		}
 	}
-	x := task(0, "range")
-	x.MaxAttempts = 0
-	if _, _, err := b.s.CreateTask(ctx, x); !errors.Is(err, store.ErrRange) {
-		t.Error(err)
+	for what, spoil := range map[string]func(*store.Task){
+		"attempts": func(x *store.Task) { x.MaxAttempts = 0 },
+		"state":    func(x *store.Task) { x.State = "unknown" },
+		"mode":     func(x *store.Task) { x.Mode = "unknown" },
+	} {
+		x := task(0, "range")
+		spoil(&x)
+		if _, _, err := b.s.CreateTask(ctx, x); !errors.Is(err, store.ErrRange) {
+			t.Errorf("%s: %v", what, err)
+		}
 	}
 }

@@ -60,6 +60,13 @@ type Bulk struct {
 	Rows string
 }
 
+// Records is the only argument of a [Bulk] that has many columns: the values of each row, which are
+// strings, integers or bytes. For PostgreSQL it is an array of one of [RecordTypes].
+type Records [][]any
+
+// RecordTypes names the composite types of the PostgreSQL schema.
+var RecordTypes = []string{"task_insert", "task_update"}
+
 // Step is the arguments of [Reader.Bulk]. A step without rows is skipped.
 type Step struct {
 	Bulk *Bulk

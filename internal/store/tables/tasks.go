@@ -111,8 +111,16 @@ func readTask(r Reader, query string, args ...any) (t store.Task, ok bool, err e
 	return all[0], true, nil
 }
 
+var (
+	taskModes  = []store.TaskMode{store.TaskSelf, store.TaskTargeted, store.TaskPool, store.TaskStart}
+	taskStates = []store.TaskState{
+		store.TaskQueued, store.TaskAssigned, store.TaskStarting, store.TaskRunning, store.TaskWaitingInput, store.TaskWaitingAuthority,
+		store.TaskWaitingDependency, store.TaskHibernated, store.TaskCompleted, store.TaskFailed, store.TaskCancelled, store.TaskRejected,
+	}
+)
+
 func checkTask(t *store.Task) error {
-	if t.MaxAttempts < 1 || t.Attempt < 0 {
+	if t.MaxAttempts < 1 || t.Attempt < 0 || !slices.Contains(taskModes, t.Mode) || !slices.Contains(taskStates, t.State) {
 		return store.ErrRange
 	}
 	g := &t.Grant

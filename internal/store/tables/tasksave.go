@@ -11,74 +11,53 @@ import (
 	"github.com/google/uuid"
 )
 
-const returningID = ` returning id`
+const noEvent = `0, 0, '', '', '', cast('' as bytea), 0, 0, 0, 0, 0`
 
 var (
 	insertTasks = &Bulk{
-		Row: insertTask + returningID,
-		Rows: insertTaskInto + `select ` + fromArrays(insertTaskValues) + ` from ` + arrays(insertArgs(&store.Task{}, "")) +
-			` on conflict do nothing` + returningID,
+		Row: insertTask + ` returning id`,
+		Rows: insertTaskInto + `select ` + fromRecords(insertTaskValues) + ` from ` + records("task_insert", insertArgs(&store.Task{}, "")) +
+			` on conflict do nothing returning id`,
 	}
+	// updateTasks returns a row for each changed task: its new status event, or its id with noEvent.
 	updateTasks = &Bulk{
-		Row:  updateTask + returningID,
-		Rows: fromArrays(updateTaskSet) + ` from ` + arrays(updateArgs(&store.Task{}, "")) + fromArrays(updateTaskWhere) + returningID,
+		Row: updateTask + ` returning id, ` + noEvent,
+		// A trigger call for each row would cost as much as the update. So one insert adds the status
+		// events of the tasks that keep their attempt, have nothing to charge, and lose their seq to no
+		// concurrent append.
+		Rows: `with changed as (
+				` + fromRecords(strings.Replace(updateTaskSet, "tasks", "tasks t", 1)) + `
+				from (select set_config('aether.adds_events', 'on', true)) as own, ` + records("task_update", updateArgs(&store.Task{}, "")) + `, tasks o
+				where o.id = u.c1 and t.id = o.id and t.rev = o.rev and (t.rev = u.c2 or t.rev = u.c2 + 1 and t.step = u.c26)
+				returning t.id, t.workspace, t.attempt, t.reason, t.changed_at, t.attempt <> o.attempt as restarts,
+					task_status(t.state, t.paused_at) as status, task_status(o.state, o.paused_at) as was
+			), added as (
+				` + insertEvent + `select c.id, e.seq + 1, c.attempt, 'status', c.status, '', convert_to(c.reason, 'UTF8'), c.changed_at,
+					e.turn, e.written, e.bytes + 64 + octet_length(c.reason), e.counted
+				from changed c, lateral (select * from task_events where task_id = c.id order by seq desc limit 1) as e
+				where not c.restarts and c.status <> c.was and e.bytes - e.counted < 1024
+				on conflict do nothing returning ` + eventColumns + `
+			)
+			select * from added union all
+			select id, ` + noEvent + ` from changed where case when id in (select task_id from added) then false
+				when restarts or status <> was then task_transition(id, workspace, restarts, attempt, status, reason, changed_at) else true end`,
 	}
-	lastStatuses = &Bulk{
-		Row: `select * from (` + lastEvent + `) as e where kind = 'status'`,
-		Rows: `select e.* from unnest($1::text[]) as t (id), lateral (
-			select ` + eventColumns + ` from task_events where task_id = t.id order by seq desc limit 1) as e where kind = 'status'`,
-	}
+	// lastStatuses reads the events that the trigger has added, on an engine without WritableWith.
+	lastStatuses = &Bulk{Row: `select * from (` + lastEvent + `) as e where kind = 'status'`}
 )
 
-// fromArrays replaces the parameters of a text with the columns of [arrays].
-func fromArrays(text string) string {
+// fromRecords replaces the parameters of a text with the columns of [records].
+func fromRecords(text string) string {
 	return regexp.MustCompile(`\$(\d+)`).ReplaceAllString(text, "u.c$1")
 }
 
-// arrays is a PostgreSQL table made of the parameters that [transpose] returns for
-// rows like the sample.
-func arrays(sample []any) string {
-	list := make([]string, len(sample))
-	for i, v := range sample {
-		kind := "bigint"
-		switch v.(type) {
-		case string:
-			kind = "text"
-		case []byte:
-			kind = "bytea"
-		}
-		list[i] = fmt.Sprintf("unnest($%d::%s[]) as c%[1]d", i+1, kind)
+// records is a PostgreSQL table made of [Records] like the sample, which have a composite type.
+func records(composite string, sample []any) string {
+	columns := make([]string, len(sample))
+	for i := range sample {
+		columns[i] = fmt.Sprint("c", i+1)
 	}
-	return "(select " + strings.Join(list, ", ") + ") as u"
-}
-
-// transpose turns the arguments of rows into those of a [Bulk].
-func transpose(rows [][]any) []any {
-	if len(rows) == 0 {
-		return nil
-	}
-	args := make([]any, len(rows[0]))
-	for k, v := range rows[0] {
-		switch v.(type) {
-		case string:
-			args[k] = column(rows, k, func(s string) string { return s })
-		case []byte:
-			args[k] = column(rows, k, func(b []byte) []byte { return b })
-		case int32:
-			args[k] = column(rows, k, func(n int32) int64 { return int64(n) })
-		default:
-			args[k] = column(rows, k, func(n int64) int64 { return n })
-		}
-	}
-	return args
-}
-
-func column[From, To any](rows [][]any, k int, convert func(From) To) []To {
-	values := make([]To, len(rows))
-	for i, row := range rows {
-		values[i] = convert(row[k].(From)) //nolint:errcheck // all rows have the types of the first
-	}
-	return values
+	return "unnest($1::" + composite + "[]) as u (" + strings.Join(columns, ", ") + ")"
 }
 
 // SaveTasks implements [store.Tasks].
@@ -86,7 +65,7 @@ func (t *Tables) SaveTasks(ctx context.Context, writes []*store.TaskWrite) error
 	// Concurrent transactions lock in one order.
 	writes = slices.SortedFunc(slices.Values(writes), func(a, b *store.TaskWrite) int { return strings.Compare(a.Task.ID, b.Task.ID) })
 	step, by := uuid.NewString(), make(map[string]*store.TaskWrite, len(writes))
-	var inserts, updates [][]any
+	var inserts, updates Records
 	var updated []string
 	for _, w := range writes {
 		if w.Err = checkTask(&w.Task); w.Err != nil {
@@ -109,6 +88,15 @@ func (t *Tables) SaveTasks(ctx context.Context, writes []*store.TaskWrite) error
 		}
 		return err
 	}
+	changed := func(scan Scan) error {
+		e, err := scanEvent(scan)
+		if err == nil {
+			if by[e.TaskID].Done = true; e.Seq > 0 {
+				by[e.TaskID].Events = []store.TaskEvent{e}
+			}
+		}
+		return err
+	}
 	status := func(scan Scan) error {
 		e, err := scanEvent(scan)
 		if err == nil {
@@ -116,13 +104,16 @@ func (t *Tables) SaveTasks(ctx context.Context, writes []*store.TaskWrite) error
 		}
 		return err
 	}
+	if t.o.WritableWith {
+		updated = nil // updateTasks returns the events
+	}
 	err := t.db.Write(ctx, "save tasks", func(w Writer) error {
 		for _, x := range by {
 			x.Done, x.Events = false, nil
 		}
 		return w.Pipeline(
-			Step{insertTasks, len(inserts), done, transpose(inserts)},
-			Step{updateTasks, len(updates), done, transpose(updates)},
+			Step{insertTasks, len(inserts), done, []any{inserts}},
+			Step{updateTasks, len(updates), changed, []any{updates}},
 			Step{lastStatuses, len(updated), status, []any{updated}})
 	})
 	for _, w := range by {
