@@ -19,8 +19,13 @@ func TestDirectConnectionsAreNeverLessEncryptedThanRedis(t *testing.T) {
 		tls      *tls.Config
 		on, want bool
 	}{
-		{"redis://r", nil, true, true}, {"rediss://r", new(tls.Config), true, true}, {"redis://r", new(tls.Config), true, true},
-		{"rediss://r", nil, true, false}, {"REDISS://r", nil, true, false}, {"redis://r", nil, false, false}, {"", nil, true, false},
+		{"redis://r", nil, true, true},
+		{"rediss://r", new(tls.Config), true, true},
+		{"redis://r", new(tls.Config), true, true},
+		{"rediss://r", nil, true, false},
+		{"REDISS://r", nil, true, false},
+		{"redis://r", nil, false, false},
+		{"", nil, true, false},
 	} {
 		g, services := &running{cfg: new(config.Config), tls: c.tls}, map[string]http.Handler{}
 		g.cfg.Redis.URL, g.cfg.Proxy.Direct = c.url, c.on

@@ -3,6 +3,7 @@
 package socket
 
 import (
+	"errors"
 	"io"
 	"net"
 	"os"
@@ -99,14 +100,14 @@ func (r *reading) attempt(fd uintptr) bool {
 		r.dst = *r.buf
 	}
 	n, err := read(fd, r.dst)
-	for err == syscall.EINTR { //nolint:errorlint // a bare errno
+	for errors.Is(err, syscall.EINTR) {
 		n, err = read(fd, r.dst)
 	}
 	if r.n = max(n, 0); r.n == 0 && r.pool != nil {
 		r.pool.Put(r.buf)
 		r.buf, r.dst = nil, nil
 	}
-	if err == syscall.EAGAIN { //nolint:errorlint // a bare errno
+	if errors.Is(err, syscall.EAGAIN) {
 		return false
 	}
 	r.err = err
@@ -142,11 +143,11 @@ func (c *conn) write(parts [][]byte) (int, error) {
 func (w *writing) attempt(fd uintptr) bool {
 	for n := 0; w.advance(n); {
 		var err error
-		switch n, err = write(fd, w.parts); err { //nolint:errorlint // a bare errno
-		case nil:
-		case syscall.EINTR:
+		switch n, err = write(fd, w.parts); {
+		case err == nil:
+		case errors.Is(err, syscall.EINTR):
 			n = 0
-		case syscall.EAGAIN:
+		case errors.Is(err, syscall.EAGAIN):
 			return false
 		default:
 			w.err = err
