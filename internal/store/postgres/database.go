@@ -2,6 +2,8 @@ package postgres
 
 import (
 	"context"
+	"errors"
+	"slices"
 
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/store/tables"
@@ -101,8 +103,15 @@ func (c conn) Pipeline(steps ...tables.Step) error {
 	}
 	err := c.q.SendBatch(c.ctx, b).Close()
 	// A connection to a pooler may outlive a restore, which changes the ids of the record types.
-	if pool, ok := c.q.(*pgxpool.Pool); ok && err != nil && c.ctx.Err() == nil {
+	if pool, ok := c.q.(*pgxpool.Pool); ok && unknownType(err) {
 		pool.Reset()
 	}
 	return said(err)
+}
+
+// unknownType reports whether the server may have rejected the id of a type.
+func unknownType(err error) bool {
+	const datatypeMismatch, cannotCoerce, undefinedObject, internalError = "42804", "42846", "42704", "XX000"
+	e, ok := errors.AsType[*pgconn.PgError](err)
+	return ok && slices.Contains([]string{datatypeMismatch, cannotCoerce, undefinedObject, internalError}, e.Code)
 }

@@ -105,6 +105,11 @@ func Open(ctx context.Context, url string, o Options) (*Store, error) {
 		}
 		s.begin.BeginQuery = "begin; " + pooled.setStatement(true)
 	}
+	// These modes send no parameter types, which an array of records needs. Their replacement
+	// keeps no state in the server either.
+	if mode := &config.ConnConfig.DefaultQueryExecMode; *mode == pgx.QueryExecModeExec || *mode == pgx.QueryExecModeSimpleProtocol {
+		*mode = pgx.QueryExecModeCacheDescribe
+	}
 	s.secret = newSecret(config.ConnConfig, s.direct.pool.ConnConfig)
 	s.listener.s = s
 	s.Tables = tables.New(database{s}, tables.Options{Now: o.Now, ForUpdate: " for update", WritableWith: true})

@@ -62,6 +62,21 @@ func TestConformance(t *testing.T) {
 	}})
 }
 
+func TestSavingTasksWorksInEveryQueryMode(t *testing.T) {
+	t.Parallel()
+	url := withTables(t).URL()
+	for _, mode := range []string{"cache_statement", "cache_describe", "describe_exec", "exec", "simple_protocol"} {
+		s := open(t, url+"&default_query_exec_mode="+mode, postgres.Options{})
+		w := &store.TaskWrite{Task: store.Task{ID: mode, Mode: store.TaskPool, State: store.TaskQueued, MaxAttempts: 1}, Create: true}
+		for range 2 {
+			if err := s.SaveTasks(t.Context(), []*store.TaskWrite{w}); err != nil || !w.Done {
+				t.Errorf("%s: %+v, %v", mode, w, err)
+			}
+			w.Create, w.Task.State = false, store.TaskRunning
+		}
+	}
+}
+
 // The store sends its statements differently if a transaction pooler may be in between.
 func TestConformanceWithoutPreparedStatements(t *testing.T) {
 	testtier.OnlyLong(t, "TestConformance")

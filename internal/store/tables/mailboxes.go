@@ -1,7 +1,10 @@
 package tables
 
 import (
+	"cmp"
 	"context"
+	"strings"
+	"unicode/utf8"
 
 	"github.com/aether-gateway/gateway/internal/store"
 )
@@ -20,15 +23,13 @@ var (
 // For "select distinct", PostgreSQL reads the whole table if that has grown since it was analysed.
 func firstAddresses(table, condition string) string {
 	next := func(after string) string {
-		return `(select address from ` + table + ` where` + condition + after + ` order by address limit 1)`
+		return `(select address from ` + table + ` where` + condition + after + ` and address < $3 order by address limit 1)`
 	}
 	return `select address from (with recursive page (address, n) as (
 			select ` + next(` address > $1 and address >= $2`) + `, 1
-			union all select ` + next(` address > page.address`) + `, n + 1 from page where n < $4 and ` + inRange + `)
-		select address from page where ` + inRange + `) as ` + table + `_page`
+			union all select ` + next(` address > page.address`) + `, n + 1 from page where n < $4 and page.address is not null)
+		select address from page where address is not null) as ` + table + `_page`
 }
-
-const inRange = `page.address is not null and (cast($3 as text) = '' or page.address < $3)`
 
 // MailAddresses implements [store.Mailboxes].
 func (t *Tables) MailAddresses(ctx context.Context, prefix, after string, limit int) ([]string, error) {
@@ -45,6 +46,7 @@ func (t *Tables) addresses(ctx context.Context, query, prefix, after string, lim
 		return nil, err
 	}
 	end, _ := behind(prefix)
+	end = cmp.Or(end, prefix+strings.Repeat(string(utf8.MaxRune), 2))
 	var all []string
 	err := t.db.Read(ctx, "list mailboxes", func(r Reader) error {
 		all = nil

@@ -107,14 +107,18 @@ func (t *Tables) SaveTasks(ctx context.Context, writes []*store.TaskWrite) error
 	if t.o.WritableWith {
 		updated = nil // updateTasks returns the events
 	}
+	update := Step{updateTasks, len(updates), changed, []any{updates}}
+	tries := 0
 	err := t.db.Write(ctx, "save tasks", func(w Writer) error {
 		for _, x := range by {
 			x.Done, x.Events = false, nil
 		}
-		return w.Pipeline(
-			Step{insertTasks, len(inserts), done, []any{inserts}},
-			Step{updateTasks, len(updates), changed, []any{updates}},
-			Step{lastStatuses, len(updated), status, []any{updated}})
+		err := w.Pipeline(Step{insertTasks, len(inserts), done, []any{inserts}}, update, Step{lastStatuses, len(updated), status, []any{updated}})
+		// A retry that has waited for the commit of the first try sees that only in its next statement.
+		if tries++; err == nil && tries > 1 {
+			err = w.Pipeline(update)
+		}
+		return err
 	})
 	for _, w := range by {
 		switch w.Done = w.Done && err == nil; {
