@@ -27,13 +27,13 @@ func (x *Index) FindID(ctx context.Context, id string, since time.Time) ([]store
 	if err != nil {
 		return nil, err
 	}
+	x.mu.Lock()
+	rebuilding := x.mark.Position < x.after
+	x.mu.Unlock()
 	list, err := x.o.Store.FindID(ctx, x.o.Partition, appendIDHash(nil, []byte(id)), since.Add(-clockSkew))
 	if err != nil {
 		return nil, err
 	}
-	x.mu.Lock()
-	rebuilding := mark.Position < x.after
-	x.mu.Unlock()
 	list = slices.DeleteFunc(list, func(r store.IDRange) bool { return r.First > mark.Position })
 	for i := range list {
 		list[i].Last = min(list[i].Last, mark.Position)
