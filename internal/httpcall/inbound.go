@@ -155,12 +155,12 @@ func (in *inbound) take(p []byte) (n, grant int, err error) {
 	return n, grant, nil
 }
 
-// grow doubles the window of a reader that keeps up, and returns the added bytes. The lock is held.
+// grow quadruples the window of a reader that keeps up, and returns the added bytes. The lock is held.
 func (in *inbound) grow() int {
 	if in.window >= maxWindow || in.size > in.window/2 {
 		return 0
 	}
-	added, limit := in.window, int64(maxGrowth)
+	added, limit := 3*in.window, int64(maxGrowth)
 	if in.window >= commonWindow {
 		limit /= 2
 	}

@@ -76,12 +76,17 @@ func (w *responseWriter) Write(p []byte) (int, error) {
 		}
 		part := p[n:min(len(p), n+maxChunk-len(*w.buf))]
 		*w.buf = append(*w.buf, part...)
-		if n += len(part); len(*w.buf) > initialWindow {
+		if n += len(part); len(*w.buf) > w.sendAbove() {
 			w.send(false)
 		}
 	}
 	w.written += int64(n)
 	return n, w.err
+}
+
+// sendAbove returns how many bytes Write may hold back. A long response gets larger chunks.
+func (w *responseWriter) sendAbove() int {
+	return int(min(max(w.written/8, initialWindow), maxChunk-initialWindow))
 }
 
 func (w *responseWriter) hasBody() bool { return hasBody(w.method, int(w.head.GetStatusCode())) }
