@@ -56,6 +56,7 @@ type collection struct {
 	percent   int
 	at        time.Time
 	allocated uint64
+	release   *time.Timer // nil unless percent is above the default
 }
 
 func collected(last collection) {
@@ -69,6 +70,13 @@ func collected(last collection) {
 	// Each change stops the world, so the value moves in steps.
 	if now.percent = now.percentOf(h) / 5 * 5; now.percent != last.percent {
 		debug.SetGCPercent(now.percent)
+	}
+	// Without this, the garbage of a burst would stay until the runtime's collection after two minutes.
+	if last.release != nil {
+		last.release.Stop()
+	}
+	if now.percent > 100 {
+		now.release = time.AfterFunc(2*busyInterval, debug.FreeOSMemory)
 	}
 	runtime.AddCleanup(new(*byte), collected, now)
 }
