@@ -22,14 +22,21 @@ func appendIDHash(hashes, id []byte) []byte {
 // FindID returns the parts of the log that may hold a message with an id, in order. It may omit
 // those that were stored before since. The last part is the one above the mark, and has no end.
 func (x *Index) FindID(ctx context.Context, id string, since time.Time) ([]store.IDRange, error) {
-	// The mark comes first: it only rises, so the rows cover the log up to it.
-	mark, err := x.Verify(ctx)
+	if _, err := x.Verify(ctx); err != nil {
+		return nil, err
+	}
+	// The indexer raises the stored mark before it drops a batch, and the rows cover the log up to that
+	// mark. The verified mark would be too high after the store has lost commits.
+	x.mu.Lock()
+	after := x.after
+	x.mu.Unlock()
+	mark, err := x.o.Store.IndexMark(ctx, x.o.Partition)
 	if err != nil {
 		return nil, err
 	}
-	x.mu.Lock()
-	rebuilding := x.mark.Position < x.after
-	x.mu.Unlock()
+	if known, ok := x.Mark(); !ok || mark.Generation != known.Generation || mark.Resetting {
+		return nil, ErrUnverified
+	}
 	list, err := x.o.Store.FindID(ctx, x.o.Partition, appendIDHash(nil, []byte(id)), since.Add(-clockSkew))
 	if err != nil {
 		return nil, err
@@ -39,7 +46,7 @@ func (x *Index) FindID(ctx context.Context, id string, since time.Time) ([]store
 		list[i].Last = min(list[i].Last, mark.Position)
 	}
 	slices.SortFunc(list, func(a, b store.IDRange) int { return cmp.Compare(a.First, b.First) })
-	list = append(list, store.IDRange{First: mark.Position + 1, Last: math.MaxInt64, Unknown: rebuilding})
+	list = append(list, store.IDRange{First: mark.Position + 1, Last: math.MaxInt64, Unknown: mark.Position < after})
 	return joinAdjacent(list), nil
 }
 
