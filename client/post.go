@@ -3,6 +3,8 @@ package client
 import (
 	"context"
 
+	"google.golang.org/protobuf/proto"
+
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 )
 
@@ -46,9 +48,12 @@ func (l *link) writePosted(first []byte) error {
 				encoded = appendDelimited(encoded, upBatch, frame)
 			}
 		}
-		// Protobuf writes unknown fields as they are.
+		// Protobuf writes unknown fields as they are, but a program's interceptor must see typed ones.
 		message := new(aetherv1.UpstreamMessage)
-		message.ProtoReflect().SetUnknown(encoded)
+		if len(l.c.opts.DialOptions) == 0 || proto.Unmarshal(encoded, message) != nil {
+			message.Reset()
+			message.ProtoReflect().SetUnknown(encoded)
+		}
 		if err := l.stream.Send(message); err != nil {
 			return err
 		}
