@@ -7,6 +7,7 @@ import (
 	"os"
 	"strconv"
 	"sync"
+	"syscall"
 	"testing"
 )
 
@@ -25,16 +26,23 @@ func reserve(port int) bool {
 	if err != nil {
 		return false
 	}
-	l, err := net.Listen("tcp4", loopback(port))
-	if err != nil {
+	if !unused(port) {
 		claim.Close()
 		return false
 	}
-	l.Close()
 	reservations.Lock()
 	defer reservations.Unlock()
 	reservations.held = append(reservations.held, claim)
 	return true
+}
+
+// unused reports whether a listener can have a port. A child that another test forked meanwhile
+// would keep the trial listener open until its exec, so no fork may overlap the trial.
+func unused(port int) bool {
+	syscall.ForkLock.RLock()
+	defer syscall.ForkLock.RUnlock()
+	l, err := net.Listen("tcp4", loopback(port))
+	return err == nil && l.Close() == nil
 }
 
 // freeRange reserves n consecutive TCP ports of 127.0.0.1 and returns the first.
