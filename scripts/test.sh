@@ -67,6 +67,7 @@ all)
 	scripts/go.sh list -race -test -export -deps $(quick) >/dev/null
 	# The slow suites fill two processors, so the other tests run after them.
 	go_test -count=1 -p 3 $slow || failed=1
+	go_test -count=1 -run 'HoldOnlyTheirCallersShare$' ./internal/a2a || failed=1
 	{ scripts/web.sh && bench_test -count=1; } >"$temp/output" 2>&1 &
 	beside=$!
 	scripts/python.sh test >"$temp/python" 2>&1 &
@@ -84,6 +85,7 @@ long)
 	scripts/python.sh test || failed=1
 	go_test -race -count=1 -p 1 -parallel 4 -timeout 2h $(scripts/go.sh list ./... | grep -v /test/e2e) || failed=1
 	bench_test -race -count=1 || failed=1
+	go_test -count=1 -run 'HoldOnlyTheirCallersShare$' ./internal/a2a || failed=1
 	# The gateway has the race detector; the clients of these tests need none.
 	go_test -count=1 -parallel 4 -timeout 2h ./test/e2e || failed=1
 	;;

@@ -1,3 +1,7 @@
+// The race detector makes these responses ten times slower, so scripts/test.sh runs the tests without it.
+
+//go:build !race
+
 package a2a_test
 
 import (
