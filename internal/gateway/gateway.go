@@ -40,6 +40,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/server"
 	"github.com/aether-gateway/gateway/internal/session"
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/store/cache"
 	"github.com/aether-gateway/gateway/internal/streams"
 	"github.com/aether-gateway/gateway/internal/task"
 	"github.com/aether-gateway/gateway/internal/telemetry/tracing"
@@ -173,6 +174,8 @@ type Gateway struct {
 
 	front       *front.Front
 	behindFront front.Services
+	// announcements coalesces the requests of [Gateway.announceMembers].
+	announcements *cache.Lookups
 }
 
 // New starts a gateway's parts. [Gateway.Serve] then accepts connections.
@@ -211,6 +214,7 @@ func New(o Options) *Gateway {
 	})
 	g.Peers = rpc.NewPeers(o.Presence, o.Logger)
 	g.Router.Outcomes().Connect(g.Peers)
+	g.announceMembers()
 	finder := locate.New(g.Router.Inspector(), o.Presence, g.Peers, audit.Moves{Store: o.Store}, nil)
 	g.startGrants(o)
 	o.Keys.Store, o.Keys.Grants, o.Keys.Logger = o.Store, g.Grants, o.Logger
@@ -355,6 +359,7 @@ func (g *Gateway) Stop(ctx context.Context) error {
 	g.Census.Close()
 	g.Orchestration.Close()
 	g.Tasks.Close()
+	g.announcements.Close()
 	g.Peers.Close()
 	g.Relay.Close()
 	closed := g.Sessions.Close(ctx)

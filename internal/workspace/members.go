@@ -3,6 +3,7 @@ package workspace
 import (
 	"context"
 	"errors"
+	"slices"
 	"sync"
 	"time"
 
@@ -17,10 +18,15 @@ type Members struct {
 	now      func() time.Time
 	store    store.Members // may be nil
 	registry *Registry
+	announce func(context.Context) // may be nil
+
+	refreshing chan struct{} // holds a value during a refresh
 
 	mu     sync.RWMutex
 	users  memberships
 	cursor store.Cursor
+	// joining counts, by user, the calls of Learn whose new memberships are not yet announced.
+	joining map[string]int
 }
 
 var _ acl.Members = (*Members)(nil)
@@ -35,10 +41,19 @@ func (all memberships) set(m store.Membership) {
 	all[m.User][m.Workspace] = m
 }
 
-// Learn records the memberships of a verified token, in the store first.
+// SetAnnouncer sets the function that waits until the other gateways have refreshed their caches.
+// It is called before the first [Members.Learn].
+func (m *Members) SetAnnouncer(announce func(context.Context)) { m.announce = announce }
+
+// Learn records the memberships of a verified token, in the store first. It announces a new
+// membership before it returns, so that no gateway denies the reply to the user's first message.
 func (m *Members) Learn(ctx context.Context, user string, workspaces []string, until time.Time) error {
 	if len(workspaces) == 0 {
 		return nil
+	}
+	joins := m.announce != nil && m.beginJoin(user, workspaces)
+	if joins {
+		defer m.endJoin(user)
 	}
 	if m.store != nil {
 		if err := m.store.LearnMembership(ctx, user, workspaces, until); err != nil {
@@ -46,7 +61,6 @@ func (m *Members) Learn(ctx context.Context, user string, workspaces []string, u
 		}
 	}
 	m.mu.Lock()
-	defer m.mu.Unlock()
 	for _, ws := range workspaces {
 		known := m.users[user][ws]
 		if known.Until.Before(until) {
@@ -54,13 +68,45 @@ func (m *Members) Learn(ctx context.Context, user string, workspaces []string, u
 			m.users.set(known)
 		}
 	}
+	m.mu.Unlock()
+	if joins {
+		m.announce(ctx)
+	}
 	return nil
 }
 
-// Refresh loads the changes from the store. Only one call may run at a time.
+// beginJoin reports whether other gateways may lack one of a user's memberships. If so, the caller
+// must call endJoin.
+func (m *Members) beginJoin(user string, workspaces []string) bool {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	now := m.now()
+	isNew := func(ws string) bool { return !m.users[user][ws].Until.After(now) }
+	if m.joining[user] == 0 && !slices.ContainsFunc(workspaces, isNew) {
+		return false
+	}
+	m.joining[user]++
+	return true
+}
+
+func (m *Members) endJoin(user string) {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	if m.joining[user]--; m.joining[user] == 0 {
+		delete(m.joining, user)
+	}
+}
+
+// Refresh loads the changes from the store. Concurrent calls run one after another.
 func (m *Members) Refresh(ctx context.Context) error {
 	if m.store == nil {
 		return nil
+	}
+	select {
+	case m.refreshing <- struct{}{}:
+		defer func() { <-m.refreshing }()
+	case <-ctx.Done():
+		return ctx.Err()
 	}
 	for {
 		m.mu.RLock()

@@ -70,7 +70,9 @@ func New(o Options) *Registry {
 		store: o.Workspaces, autoCreate: o.AutoCreate, spawn: o.Spawn, known: map[string]state{},
 		log: cmp.Or(o.Logger, slog.New(slog.DiscardHandler)),
 	}
-	r.members = &Members{now: o.Now, store: o.Members, registry: r, users: memberships{}}
+	r.members = &Members{
+		now: o.Now, store: o.Members, registry: r, users: memberships{}, joining: map[string]int{}, refreshing: make(chan struct{}, 1),
+	}
 	if o.Now == nil {
 		r.members.now = time.Now
 	}
