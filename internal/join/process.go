@@ -73,7 +73,7 @@ func (s *Server) run(p *process) error {
 	if done(); err != nil {
 		// A broken pipe shows before the exit status, and a failed handshake can cause the exit.
 		switch {
-		case delay.Sleep(starting, time.Second):
+		case delay.Sleep(starting, s.exitWait):
 			return err
 		case errors.Is(err, starting.Err()):
 			return context.Cause(starting)
@@ -135,7 +135,7 @@ func (s *Server) awaitPort(ctx context.Context) error {
 
 // listens reports whether the server's port accepts a connection.
 func (s *Server) listens(ctx context.Context) bool {
-	conn, err := (&net.Dialer{Timeout: time.Second}).DialContext(ctx, "tcp", origin(s.o.URL))
+	conn, err := (&net.Dialer{Timeout: s.probeTimeout}).DialContext(ctx, "tcp", origin(s.o.URL))
 	if err != nil {
 		return false
 	}

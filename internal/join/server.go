@@ -51,6 +51,9 @@ type Server struct {
 	attach    func(context.Context, io.WriteCloser, io.ReadCloser) error // nil: wait for the URL's port
 	// prepared is set after [Connector.Prepare], whose requests have their own time limits.
 	prepared atomic.Bool
+	// exitWait is how long a failed start waits for the command's exit status, and probeTimeout how
+	// long the server's port may take to accept a connection.
+	exitWait, probeTimeout time.Duration
 
 	mu      sync.Mutex
 	closed  bool
@@ -65,7 +68,7 @@ type Server struct {
 func NewServer(o ServerOptions) *Server {
 	o.Logger = cmp.Or(o.Logger, slog.New(slog.DiscardHandler))
 	o.StartTimeout, o.StopTimeout = cmp.Or(o.StartTimeout, time.Minute), cmp.Or(o.StopTimeout, 10*time.Second)
-	return &Server{o: o, transport: newTransport()}
+	return &Server{o: o, transport: newTransport(), exitWait: time.Second, probeTimeout: time.Second}
 }
 
 // URL returns a copy of the server's URL; nil for a [StdioConnector].

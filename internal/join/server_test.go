@@ -23,8 +23,14 @@ import (
 func shell(t *testing.T, script string, o ServerOptions) (s *Server, pids chan int) {
 	o.Command, o.Env = []string{"sh", "-c", script}, []string{"PATH=" + os.Getenv("PATH")}
 	s, pids = NewServer(o), make(chan int, 8)
+	s.exitWait = testtier.HangGuard
 	s.attach = func(ctx context.Context, _ io.WriteCloser, stdout io.ReadCloser) error {
-		defer context.AfterFunc(ctx, func() { stdout.Close() })()
+		// An exit ends ctx too, but must show as the end of the output.
+		defer context.AfterFunc(ctx, func() {
+			if errors.Is(ctx.Err(), context.DeadlineExceeded) {
+				stdout.Close()
+			}
+		})()
 		var pid int
 		if _, err := fmt.Fscan(bufio.NewReader(stdout), &pid); err != nil {
 			return err
@@ -44,16 +50,24 @@ func acquire(t *testing.T, s *Server) (func(), error) {
 
 func TestAFailedStartSaysWhy(t *testing.T) {
 	t.Parallel()
-	for script, want := range map[string]string{"exit 3": "EOF; the command ended (exit status 3)", "exec sleep 600": "not ready within 50ms"} {
-		o := ServerOptions{}
-		if script != "exit 3" {
-			o.StartTimeout = 50 * time.Millisecond
-		}
-		s, _ := shell(t, script, o)
-		if _, err := acquire(t, s); err == nil || !strings.Contains(err.Error(), want) || s.Running() {
-			t.Errorf("%s: %v; want %q", script, err, want)
+	fails := func(s *Server, want string) {
+		t.Helper()
+		if _, err := acquire(t, s); err == nil || !strings.HasSuffix(err.Error(), want) || s.Running() {
+			t.Errorf("%q: %v; want %q", s.o.Command, err, want)
 		}
 	}
+	s, _ := shell(t, "exec sleep 600", ServerOptions{StartTimeout: 50 * time.Millisecond})
+	fails(s, "not ready within 50ms")
+
+	// The handshake sees either the end of the output or the exit first.
+	s, _ = shell(t, "exit 3", ServerOptions{})
+	fails(s, "start: EOF; the command ended (exit status 3)")
+	s, _ = shell(t, "exit 3", ServerOptions{})
+	s.attach = func(ctx context.Context, _ io.WriteCloser, _ io.ReadCloser) error {
+		<-ctx.Done()
+		return ctx.Err()
+	}
+	fails(s, "start: the command ended (exit status 3)")
 }
 
 func TestACommandIsNotStartedOnAPortInUse(t *testing.T) {
@@ -65,6 +79,7 @@ func TestACommandIsNotStartedOnAPortInUse(t *testing.T) {
 	defer l.Close()
 	s := NewServer(ServerOptions{URL: &url.URL{Scheme: "http", Host: l.Addr().String()}, Command: []string{"true"}})
 	defer s.Close()
+	s.probeTimeout = testtier.HangGuard
 	if _, err := acquire(t, s); err == nil || !strings.Contains(err.Error(), "another process listens") {
 		t.Errorf("got %v", err)
 	}
