@@ -9,6 +9,7 @@ import (
 	"log/slog"
 	"strings"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"github.com/modelcontextprotocol/go-sdk/jsonrpc"
@@ -31,41 +32,43 @@ func TestHandshakeWithASilentServer(t *testing.T) {
 		"rejects both":     {unknown, rejected, "wrong revision"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			ctx, cancel := context.WithTimeout(t.Context(), testtier.HangGuard)
-			defer cancel()
-			requests, stdin := io.Pipe()
-			stdout, responses := io.Pipe()
-			go func() { // answers only after it has both requests
-				answers := map[string]string{"server/discover": c.discover, "initialize": c.initialize}
-				var out strings.Builder
-				for in, n := json.NewDecoder(requests), 1; ; n++ {
-					var r struct {
-						ID     int
-						Method string
+			synctest.Test(t, func(t *testing.T) {
+				ctx, cancel := context.WithTimeout(t.Context(), testtier.HangGuard)
+				defer cancel()
+				requests, stdin := io.Pipe()
+				stdout, responses := io.Pipe()
+				go func() { // answers only after it has both requests
+					answers := map[string]string{"server/discover": c.discover, "initialize": c.initialize}
+					var out strings.Builder
+					for in, n := json.NewDecoder(requests), 1; ; n++ {
+						var r struct {
+							ID     int
+							Method string
+						}
+						if in.Decode(&r) != nil {
+							return
+						}
+						if answer := answers[r.Method]; answer != "" {
+							fmt.Fprintf(&out, `{"jsonrpc":"2.0","id":%d,%s}`+"\n", r.ID, answer)
+						}
+						if n == 2 {
+							fmt.Fprint(responses, out.String())
+						}
 					}
-					if in.Decode(&r) != nil {
-						return
-					}
-					if answer := answers[r.Method]; answer != "" {
-						fmt.Fprintf(&out, `{"jsonrpc":"2.0","id":%d,%s}`+"\n", r.ID, answer)
-					}
-					if n == 2 {
-						fmt.Fprint(responses, out.String())
-					}
+				}()
+				self := &sdk.Implementation{Name: "test"}
+				client := sdk.NewClient(self, nil)
+				client.AddSendingMiddleware(handshake(ctx, self, 100*time.Millisecond))
+				session, err := client.Connect(ctx, &sdk.IOTransport{Reader: stdout, Writer: stdin}, nil)
+				got := fmt.Sprint(err)
+				if err == nil {
+					defer session.Close()
+					got = session.InitializeResult().ProtocolVersion
 				}
-			}()
-			self := &sdk.Implementation{Name: "test"}
-			client := sdk.NewClient(self, nil)
-			client.AddSendingMiddleware(handshake(ctx, self, 100*time.Millisecond))
-			session, err := client.Connect(ctx, &sdk.IOTransport{Reader: stdout, Writer: stdin}, nil)
-			got := fmt.Sprint(err)
-			if err == nil {
-				defer session.Close()
-				got = session.InitializeResult().ProtocolVersion
-			}
-			if !strings.Contains(got, c.want) {
-				t.Errorf("got %s, want %s", got, c.want)
-			}
+				if !strings.Contains(got, c.want) {
+					t.Errorf("got %s, want %s", got, c.want)
+				}
+			})
 		})
 	}
 }
