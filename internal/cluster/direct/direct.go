@@ -69,7 +69,8 @@ type pending struct {
 
 // Port makes and accepts the connections of one gateway. It is safe for concurrent use.
 type Port struct {
-	o Options
+	o        Options
+	lifetime time.Duration // of an offer
 
 	mu        sync.Mutex
 	notices   presence.Notices // nil unless the port runs
@@ -83,7 +84,7 @@ func New(o Options) *Port {
 	if o.Logger == nil {
 		o.Logger = slog.New(slog.DiscardHandler)
 	}
-	return &Port{o: o, offers: map[string]pending{}}
+	return &Port{o: o, lifetime: offerLifetime, offers: map[string]pending{}}
 }
 
 // Start begins to handle offers and requests. connected takes each new connection over, and must not
@@ -102,7 +103,9 @@ func (p *Port) Start(notices presence.Notices, connected func(gateway string, c 
 			return
 		}
 		dials.Go(func() {
-			if c, err := dial(ctx, o); err == nil {
+			limited, cancel := context.WithTimeout(ctx, p.lifetime)
+			defer cancel()
+			if c, err := dial(limited, o); err == nil {
 				connected(n.From, c)
 			} else if ctx.Err() == nil {
 				p.warn(n.From, o.Address, err)
@@ -134,10 +137,10 @@ func (p *Port) warn(gateway, address string, err error) {
 func (p *Port) Offer(gateway string) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	if p.notices == nil || time.Since(p.offers[gateway].at) < offerLifetime {
+	if p.notices == nil || time.Since(p.offers[gateway].at) < p.lifetime {
 		return
 	}
-	maps.DeleteFunc(p.offers, func(_ string, x pending) bool { return time.Since(x.at) >= offerLifetime })
+	maps.DeleteFunc(p.offers, func(_ string, x pending) bool { return time.Since(x.at) >= p.lifetime })
 	o := offer{Address: p.o.Address(), TLS: p.o.TLS, Secret: rand.Text()}
 	p.offers[gateway] = pending{o.Secret, time.Now()}
 	if payload, err := json.Marshal(o); err == nil && o.Address != "" {
@@ -175,7 +178,7 @@ func (p *Port) redeem(r *http.Request) (gateway, secret string, connected func(s
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	for gateway, x := range p.offers {
-		if time.Since(x.at) < offerLifetime && proves(r.Header.Get(proofHeader), x.secret, dialer, r.TLS) {
+		if time.Since(x.at) < p.lifetime && proves(r.Header.Get(proofHeader), x.secret, dialer, r.TLS) {
 			p.offers[gateway] = pending{at: x.at}
 			return gateway, x.secret, p.connected
 		}
@@ -204,10 +207,8 @@ func (p *Port) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	connected(gateway, Conn{conn, bufio.NewReader(conn)})
 }
 
-// dial follows an offer.
+// dial follows an offer. ctx limits only the handshake.
 func dial(ctx context.Context, o offer) (_ Conn, err error) {
-	ctx, cancel := context.WithTimeout(ctx, offerLifetime)
-	defer cancel()
 	raw, err := new(net.Dialer).DialContext(ctx, "tcp", o.Address)
 	if err != nil {
 		return Conn{}, err

@@ -45,6 +45,7 @@ func start(t *testing.T, secure bool) *node {
 	n := &node{sent: make(chan []byte, 8), conns: make(chan Conn, 8)}
 	var address string
 	n.Port = New(Options{TLS: secure, Address: func() string { return address }})
+	n.lifetime = time.Hour
 	address = serve(t, secure, n.Port)
 	t.Cleanup(n.Close)
 	t.Cleanup(n.Start(n, func(gateway string, c Conn) {
@@ -59,9 +60,6 @@ func start(t *testing.T, secure bool) *node {
 func (n *node) invitation(t *testing.T) (o offer) {
 	t.Helper()
 	n.Offer("b")
-	n.mu.Lock()
-	n.offers["b"] = pending{n.offers["b"].secret, time.Now().Add(time.Hour)}
-	n.mu.Unlock()
 	if err := json.Unmarshal(<-n.sent, &o); err != nil {
 		t.Fatal(err)
 	}
@@ -111,7 +109,7 @@ func TestAnExpiredOfferIsRejected(t *testing.T) {
 	a := start(t, false)
 	o := a.invitation(t)
 	a.mu.Lock()
-	a.offers["b"] = pending{o.Secret, time.Now().Add(-offerLifetime)}
+	a.offers["b"] = pending{o.Secret, time.Now().Add(-a.lifetime)}
 	a.mu.Unlock()
 	if _, err := dial(t.Context(), o); err == nil {
 		t.Error("it connected")
