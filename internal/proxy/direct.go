@@ -7,6 +7,7 @@ import (
 	"errors"
 	"io"
 	"net"
+	"sync/atomic"
 	"time"
 
 	"google.golang.org/grpc/mem"
@@ -21,10 +22,13 @@ import (
 // A direct connection carries the same records as a [link]. An empty record is a heartbeat. Each call
 // stays on the link or the connection on which it began, so its frames keep their order.
 
-// maxSilence is the time without a record after which a direct connection is closed.
-const maxSilence = 2 * presence.TTL
+// maxSilentBeats is the number of beats without a record after which a direct connection is closed.
+const maxSilentBeats = int(2 * presence.TTL / presence.Beat)
 
-var errMalformed = errors.New("a frame was malformed")
+var (
+	errMalformed = errors.New("a frame was malformed")
+	errSilent    = errors.New("the gateway does not respond")
+)
 
 // portTo returns the port for a new call to a gateway. Without a direct connection, it asks for one
 // and returns the port of the link. The lock is held.
@@ -59,8 +63,14 @@ func (r *Relay) connected(gateway string, c direct.Conn) {
 	}
 	r.direct[gateway] = p
 	r.workers.Go(func() { cancel(p.writeRecords(ctx, c.Conn, wake)) })
+	var heard atomic.Bool
 	r.workers.Go(func() {
-		cancel(p.readRecords(c))
+		beat := time.NewTicker(presence.Beat)
+		defer beat.Stop()
+		cancel(awaitSilence(ctx, beat.C, &heard))
+	})
+	r.workers.Go(func() {
+		cancel(p.readRecords(c.Reader, &heard))
 		r.mu.Lock()
 		defer r.unlock()
 		if r.direct[gateway] == p {
@@ -113,15 +123,29 @@ func (p *Port) writeRecords(ctx context.Context, conn net.Conn, wake waker) erro
 	}
 }
 
-// readRecords handles the peer's frames until the connection fails.
-func (p *Port) readRecords(c direct.Conn) error {
+// awaitSilence returns errSilent once heard has stayed unset for maxSilentBeats, or nil when
+// ctx ends. It counts beats instead of time, so that a pause of this process is not held against the peer.
+func awaitSilence(ctx context.Context, beats <-chan time.Time, heard *atomic.Bool) error {
+	for silent := 0; silent < maxSilentBeats; {
+		select {
+		case <-beats:
+			if silent++; heard.Swap(false) {
+				silent = 0
+			}
+		case <-ctx.Done():
+			return nil
+		}
+	}
+	return errSilent
+}
+
+// readRecords handles the peer's frames until the connection fails. It sets heard after each record.
+func (p *Port) readRecords(from *bufio.Reader, heard *atomic.Bool) error {
 	for {
-		if err := c.Conn.SetReadDeadline(time.Now().Add(maxSilence)); err != nil {
+		if err := p.readRecord(from); err != nil {
 			return err
 		}
-		if err := p.readRecord(c.Reader); err != nil {
-			return err
-		}
+		heard.Store(true)
 	}
 }
 
