@@ -29,7 +29,8 @@ func withPorts(t *testing.T, prepare func(*faultproxy.Proxy)) gatewaytest.Option
 // connectedGateways is twoGateways with a direct connection.
 func connectedGateways(t *testing.T, options ...gatewaytest.Option) *site {
 	s := twoGateways(t, append([]gatewaytest.Option{withPorts(t, func(*faultproxy.Proxy) {})}, options...)...)
-	target, caller := s.serve("first", say("ok")), s.agent("shop", "first")
+	// Their sessions end only some time after the cut, so no test may use these names.
+	target, caller := s.serve("warm-up", say("ok")), s.agent("shop", "warm-up")
 	s.callUntilConnected(caller, target.Address())
 	cutOff(target)
 	cutOff(caller)

@@ -232,6 +232,14 @@ func TestJoinReportsABrokenServer(t *testing.T) {
 	hurried.send(&request{RequestId: "1", TargetTopic: joined, Method: "GET", Path: "/hang", TimeoutMs: 1})
 	hurried.wantError(t, "1", httpcall.Timeout)
 	server.Close()
+	// A process that another test is starting holds a copy of the listener until its exec.
+	s.eventually("the port to be closed", func() bool {
+		conn, err := net.Dial("tcp", server.Listener.Addr().String())
+		if err == nil {
+			conn.Close()
+		}
+		return errors.Is(err, syscall.ECONNREFUSED)
+	})
 	_, err := s.get(caller, joined, "/")
 	wantError(t, err, client.CodeHTTPFailed, "DIAL_FAILED")
 }

@@ -237,6 +237,7 @@ func TestACallerThatNeverReadsLosesOnlyItsCall(t *testing.T) {
 		caller.send(get("flood", "ag::shop::target::1"))
 		id := target.request().GetRequestId()
 		target.send(&response{RequestId: id, StatusCode: 200, BodyChunked: true})
+		caller.response() // the end of the call would drop a head that is still queued
 		data := make([]byte, 256<<10)
 		s.eventually("the call to end", func() bool {
 			target.send(&chunk{RequestId: id, Data: data})
@@ -250,7 +251,6 @@ func TestACallerThatNeverReadsLosesOnlyItsCall(t *testing.T) {
 		if got, err := s.get(s.agent("shop", "other"), "sv::search::1", "/"); got != "ok" {
 			t.Errorf("another caller: %q, %v", got, err)
 		}
-		caller.response()
 		caller.wantError(t, "flood", httpcall.Unavailable)
 		caller.send(get("next", "sv::search::1"))
 		if r := caller.response(); string(r.GetBody()) != "ok" {
@@ -262,8 +262,9 @@ func TestACallerThatNeverReadsLosesOnlyItsCall(t *testing.T) {
 // The gateway grants credit for a caller of the base protocol only as fast as that reads.
 func TestABaseCallerThatPausesSlowsTheTarget(t *testing.T) {
 	t.Parallel()
+	const limit = maxInFlight + 1<<20 // the other caller's whole window may be queued
 	onBoth(t, func(t *testing.T, s *site) {
-		want := random(4, 8<<20)
+		want := random(4, limit+4<<20)
 		s.serve("files", func(w http.ResponseWriter, _ *http.Request) { io.Copy(w, bytes.NewReader(want)) })
 		caller := s.base(s.near, "caller")
 		caller.send(get("large", "sv::files::1"))
@@ -277,5 +278,5 @@ func TestABaseCallerThatPausesSlowsTheTarget(t *testing.T) {
 		if !bytes.Equal(caller.body(), want) {
 			t.Error("the body differs")
 		}
-	}, func(o *gateway.Options) { o.Proxy = proxy.Limits{BufferBytes: 4 << 20} })
+	}, func(o *gateway.Options) { o.Proxy = proxy.Limits{BufferBytes: limit} })
 }
