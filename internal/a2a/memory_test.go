@@ -24,7 +24,7 @@ import (
 
 func TestUnreadResponsesHoldOnlyTheirCallersShare(t *testing.T) {
 	t.Parallel()
-	s := connectShop(t, &client.Card{}, front.Options{ReadTimeout: testtier.HangGuard, WriteTimeout: 2 * testtier.HangGuard}).serve()
+	s := connectShop(t, &client.Card{}, front.Options{WriteTimeout: 2 * testtier.HangGuard}).serve()
 	var id a2a.TaskID
 	size := 0
 	for event, err := range s.As("alice").SendStreamingMessage(s.Ctx, ask("large", "")) {

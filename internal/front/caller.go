@@ -20,12 +20,8 @@ import (
 	"github.com/aether-gateway/gateway/internal/wireerr"
 )
 
-const (
-	// recheckEvery is how often an open response checks its credential.
-	recheckEvery = time.Second
-	// lastWords is how long a handler may write after its response has to end.
-	lastWords = time.Second
-)
+// recheckEvery is how often an open response checks its credential.
+const recheckEvery = time.Second
 
 // Caller is the authenticated sender of one request. Its methods are safe for concurrent use, and
 // their errors are [wireerr.Error]s.
@@ -169,7 +165,7 @@ func (c *Caller) check() *wireerr.Error {
 
 // watch ends the response when the caller may no longer be served or the gateway stops. The handler
 // has lastWords to report that. stop waits for the watcher.
-func (c *Caller) watch(parent context.Context, closing <-chan struct{}, w *writer) (ctx context.Context, stop func()) {
+func (c *Caller) watch(parent context.Context, closing <-chan struct{}, w *writer, lastWords time.Duration) (ctx context.Context, stop func()) {
 	ctx, cancel := context.WithCancelCause(context.WithValue(parent, callerKey{}, c))
 	var watcher sync.WaitGroup
 	watcher.Go(func() {

@@ -40,6 +40,8 @@ type Options struct {
 	// ReadTimeout is how long a body may take to arrive; default 10 s. WriteTimeout is how long a
 	// client may read nothing; default 60 s.
 	ReadTimeout, WriteTimeout time.Duration
+	// EndTimeout is how long a handler may write after its response has to end; default 1 s.
+	EndTimeout time.Duration
 }
 
 // Services are the parts of the gateway behind a [Front]. Failures, Limits, Audit and Now may be nil.
@@ -78,6 +80,9 @@ func New(o Options) *Front {
 	}
 	if o.WriteTimeout <= 0 {
 		o.WriteTimeout = time.Minute
+	}
+	if o.EndTimeout <= 0 {
+		o.EndTimeout = time.Second
 	}
 	o.PublicURL = strings.TrimRight(o.PublicURL, "/")
 	f := &Front{o: o, closing: make(chan struct{})}
@@ -244,7 +249,7 @@ func (f *Front) serve(w http.ResponseWriter, r *http.Request, route Route, next 
 	if err := router.Throttled(c.Account.Take(route.Workspace, len(body))); err != nil {
 		return c.denied("http request", route.Workspace, err)
 	}
-	ctx, stop := c.watch(r.Context(), f.closing, out)
+	ctx, stop := c.watch(r.Context(), f.closing, out, f.o.EndTimeout)
 	defer stop()
 	next.ServeHTTP(out, admitted(ctx, r, body))
 	return nil

@@ -2,6 +2,7 @@
 package a2atest
 
 import (
+	"cmp"
 	"context"
 	"iter"
 	"log/slog"
@@ -34,9 +35,10 @@ type Gateway struct {
 	tb  testing.TB
 }
 
-// Start starts a gateway that stops with the test.
+// Start starts a gateway that stops with the test. Its short timeouts default to [testtier.HangGuard].
 func Start(tb testing.TB, o front.Options, options ...gatewaytest.Option) *Gateway {
 	tb.Helper()
+	o.ReadTimeout, o.EndTimeout = cmp.Or(o.ReadTimeout, testtier.HangGuard), cmp.Or(o.EndTimeout, testtier.HangGuard)
 	option, url := gatewaytest.WithFront(tb, o, func(f *front.Front) http.Handler {
 		return server.New(f, slog.New(slog.NewTextHandler(tb.Output(), nil)))
 	})
