@@ -1,6 +1,7 @@
 package a2ajoin_test
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"fmt"
@@ -28,6 +29,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/join"
 	"github.com/aether-gateway/gateway/internal/join/a2ajoin"
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
+	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 )
 
 func TestMain(m *testing.M) {
@@ -49,7 +51,7 @@ type fixture struct {
 	card    a2a.AgentCard
 	handler atomic.Pointer[http.Handler] // of everything but the card
 	timeout time.Duration
-	// patience and query, if set, configure the next connector.
+	// patience and query, if set, configure the next connector. patience does not limit its start.
 	patience time.Duration
 	query    string
 
@@ -165,10 +167,12 @@ func (f *fixture) join() {
 	f.t.Helper()
 	ctx, cancel := context.WithCancel(f.Ctx)
 	ready, done := make(chan *client.Client, 1), make(chan error, 1)
+	connector := &a2ajoin.Connector{Timeout: f.timeout, Patience: testtier.HangGuard, Public: true, Token: "secret"}
 	o := join.Options{
-		Connector: &a2ajoin.Connector{Timeout: f.timeout, Patience: f.patience, Public: true, Token: "secret"},
+		Connector: connector,
 		Server:    join.ServerOptions{URL: a2atest.Must(join.ParseURL(f.server.URL + f.query))(f.t), Logger: slog.New(slog.NewTextHandler(f.t.Output(), nil))},
 		Connect: func(_ context.Context, o client.Options) (*client.Client, error) {
+			connector.Patience = cmp.Or(f.patience, connector.Patience)
 			for { // until the gateway has ended the session of the last connector
 				if c, err := f.Connect(o); client.CodeOf(err) != client.CodeDuplicateIdentity {
 					return c, err
@@ -340,7 +344,7 @@ func TestServerForgetsItsTask(t *testing.T) {
 
 func TestServerDiesAndReturns(t *testing.T) {
 	t.Parallel()
-	f := start(t, "JSON-RPC", true, 5*time.Second)
+	f := start(t, "JSON-RPC", true, time.Minute, func(f *fixture) { f.patience = 2 * time.Second })
 	c := f.As("alice")
 	id := f.Await(c, f.Submit(c, "slow").ID, begun).ID
 	addr := f.server.Listener.Addr().String()

@@ -17,8 +17,6 @@ import (
 	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 )
 
-func patient(f *fixture) { f.patience = testtier.HangGuard }
-
 // ids are the members that name the task of a scripted server.
 const ids = `"taskId":"1","contextId":"1"`
 
@@ -29,7 +27,7 @@ func taskJSON(state, members string) string {
 // scripted starts a JSON-RPC server that answers with what script returns for a method. That is an
 // error or a result with its member's name, or the events of a stream.
 func scripted(t *testing.T, script func(method string, request []byte) []string) *fixture {
-	f := start(t, "JSON-RPC", true, testtier.HangGuard, patient)
+	f := start(t, "JSON-RPC", true, testtier.HangGuard)
 	f.handler.Store(new(http.Handler(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		body, _ := io.ReadAll(r.Body)
 		var call struct{ Method string }
@@ -124,7 +122,7 @@ func TestTheServerGetsTheQueryAndCallersNoAddress(t *testing.T) {
 	for _, binding := range []string{"JSON-RPC", "HTTP+JSON"} {
 		t.Run(binding, func(t *testing.T) {
 			t.Parallel()
-			f := start(t, binding, true, testtier.HangGuard, patient, func(f *fixture) { f.query = "?key=secret" })
+			f := start(t, binding, true, testtier.HangGuard, func(f *fixture) { f.query = "?key=secret" })
 			queries := make(chan string, 8)
 			f.handler.Store(new(http.Handler(http.HandlerFunc(func(_ http.ResponseWriter, r *http.Request) {
 				queries <- r.URL.RawQuery
