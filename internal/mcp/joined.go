@@ -12,6 +12,7 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/acl"
 	"github.com/aether-gateway/gateway/internal/address"
+	"github.com/aether-gateway/gateway/internal/delay"
 	"github.com/aether-gateway/gateway/internal/front"
 	"github.com/aether-gateway/gateway/internal/httpcall"
 	"github.com/aether-gateway/gateway/internal/mcp/catalog"
@@ -26,9 +27,8 @@ type Connectors interface {
 	Summon(ctx context.Context, a address.Address, caller string) error
 }
 
-// maxSummons bounds the waits for a connector in one request. The directory can list a connector
-// shortly before it takes calls, and shortly after it has left.
-const maxSummons = 40
+// maxSummons bounds the waits for a connector in one request. With their backoff they span about 30 s.
+const maxSummons = 25
 
 // serveJoined passes a request to a joined server, or answers it from the stored catalog.
 func (h *Handler) serveJoined(w http.ResponseWriter, r *http.Request, to address.Address) {
@@ -48,17 +48,16 @@ func (h *Handler) serveJoined(w http.ResponseWriter, r *http.Request, to address
 		return
 	}
 	response, err := h.send(r, body, to)
-	for summons := 0; offline(err) && summons < maxSummons; summons++ {
-		if summons == 0 {
-			if stored, bad := catalog.Decode(entry.Card.GetDocument()); bad == nil && stored.Answer(w, r, body) {
-				return
-			}
-		}
-		if err := h.connectors.Summon(ctx, to, c.Identity); err != nil {
-			failCall(w, body, err)
+	if offline(err) {
+		if stored, bad := catalog.Decode(entry.Card.GetDocument()); bad == nil && stored.Answer(w, r, body) {
 			return
 		}
-		response, err = h.send(r, body, to) //nolint:bodyclose // closed below
+		err = whenOnline(ctx, func() (err error) {
+			if err = h.connectors.Summon(ctx, to, c.Identity); err == nil {
+				response, err = h.send(r, body, to) //nolint:bodyclose // closed below
+			}
+			return err
+		})
 	}
 	if err != nil {
 		failCall(w, body, cause(ctx, err))
@@ -66,6 +65,16 @@ func (h *Handler) serveJoined(w http.ResponseWriter, r *http.Request, to address
 	}
 	defer response.Body.Close()
 	respond(ctx, w, body, response)
+}
+
+// whenOnline repeats a call while its connector is offline. The directory lists a connector during
+// its handshake, before it takes calls, and shortly after it has left.
+func whenOnline(ctx context.Context, call func() error) error {
+	for n := 0; ; n++ {
+		if err := call(); !offline(err) || n+1 == maxSummons || !delay.Sleep(ctx, delay.Backoff(n)) {
+			return err
+		}
+	}
 }
 
 // offline reports whether a call failed before the connector saw it, so that it may be sent again.
