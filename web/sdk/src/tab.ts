@@ -12,8 +12,16 @@ export const maxTabs = 5;
 /** How long the lock of a page that is being reloaded may outlive it. */
 const lockPatienceMs = 1000;
 
+type Locks = NonNullable<Environment["locks"]>;
+
 /** Holds a lock until it is called; undefined if somebody else holds it. */
-async function hold(locks: NonNullable<Environment["locks"]>, clock: Clock, name: string, patienceMs: number): Promise<(() => void) | undefined> {
+async function hold(locks: Locks, clock: Clock, name: string, patienceMs: number): Promise<(() => void) | undefined> {
+  // The first request has no time limit, so that a busy browser does not make a free lock look held.
+  const free = await request(locks, clock, name, 0);
+  return free || patienceMs === 0 ? free : request(locks, clock, name, patienceMs);
+}
+
+async function request(locks: Locks, clock: Clock, name: string, patienceMs: number): Promise<(() => void) | undefined> {
   const patience = new AbortController();
   let free!: () => void;
   const held = new Promise<void>((resolve) => (free = resolve));

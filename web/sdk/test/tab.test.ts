@@ -155,3 +155,19 @@ test("one tab more than HTTP/1.1 leaves room for is told so, until another one g
   await claimPlace(page, origin);
   assert.equal(clock.waiting, 0);
 });
+
+test("a reload finds its window in a browser that is slow to grant locks", async () => {
+  const clock = new FakeClock();
+  const page = { ...fakePage(clock), storage: new FakeStorage(), locks: new FakeLocks() };
+  const first = await claim(page, clock);
+  first.release();
+  const slow = new FakeLocks();
+  slow.request = async (name, options, callback) => {
+    await new Promise<void>((resolve) => clock.after(5000, resolve));
+    (options as LockOptions).signal?.throwIfAborted();
+    return page.locks.request(name, options, callback);
+  };
+  const reloaded = Tab.claim({ ...page, locks: slow }, origin, "alice", "");
+  await clock.advance(20_000);
+  assert.equal((await reloaded).windowId, first.windowId);
+});
