@@ -42,7 +42,7 @@ const transcript = (messages: ChatMessage[]): string => messages.map((m) => `${m
 describe("calls", { concurrency: 8, timeout: 120_000 }, () => {
   test("an answer is exact across reconnects, a killed gateway and a second reading", async (t) => {
     const own = await Gateway.start();
-    const [near, far] = [await Network.to(own.address), await Network.to(own.address)];
+    const [near, far] = [await Network.to(own), await Network.to(own)];
     t.after(async () => {
       near.close();
       far.close();
@@ -75,7 +75,7 @@ describe("calls", { concurrency: 8, timeout: 120_000 }, () => {
   });
 
   test("cancel from another window aborts the handler, also one that was offline", async (t) => {
-    const network = await Network.to(gateway.address);
+    const network = await Network.to(gateway);
     t.after(() => network.close());
     const slow = await agent("slow", gateway, network.url);
     let aborted: Promise<unknown> = Promise.resolve();

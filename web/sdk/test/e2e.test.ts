@@ -152,7 +152,7 @@ describe("one gateway", { concurrency: 16, timeout: 60_000 }, () => {
   });
 
   test("the network breaks again and again: nothing is lost, nothing comes twice", async () => {
-    const network = await Network.to(gateway.address);
+    const network = await Network.to(gateway);
     const writer = await agent("steady");
     const s = await user("shaken", { url: network.url, minBackoffMs: 20, maxBackoffMs: 200 });
     const got = collect(s);
@@ -187,10 +187,15 @@ describe("one gateway", { concurrency: 16, timeout: 60_000 }, () => {
 
   test("a token is renewed before it expires, and the session does not notice", async () => {
     const asked: string[] = [];
+    let listen!: () => void;
+    const listening = new Promise<void>((resolve) => (listen = resolve));
     const s = await user("renewing", {
-      tokenProvider: ({ reason }) => {
+      tokenProvider: async ({ reason }) => {
         asked.push(reason);
-        return gateway.user("renewing", { seconds: asked.length === 1 ? 12 : 3600 });
+        // The gateway warns after three quarters of a token's life, which this one has behind it.
+        if (asked.length === 1) return gateway.user("renewing", { age: 3000 });
+        await listening;
+        return gateway.user("renewing");
       },
     });
     const session = s.sessionId;
@@ -198,8 +203,9 @@ describe("one gateway", { concurrency: 16, timeout: 60_000 }, () => {
       s.on("credential", (c) => c.state === "renewed" && resolve(c.expiresAt));
       s.on("state", (c) => reject(new Error(`it is ${c.state}`)));
     });
+    listen();
     const expires = await renewed;
-    assert.ok(expires && expires.getTime() > Date.now() + 60_000);
+    assert.ok(expires && expires.getTime() > Date.now() + 1_800_000);
     assert.deepEqual(asked, ["connect", "expiring"]);
     await s.send("ag::demo::nobody::1", "x");
     assert.equal(s.sessionId, session);
@@ -214,7 +220,7 @@ describe("one gateway", { concurrency: 16, timeout: 60_000 }, () => {
   });
 
   test("another workspace: what is said to its users comes, and lasts over a break", async () => {
-    const network = await Network.to(gateway.address);
+    const network = await Network.to(gateway);
     const token = gateway.user("moving", { workspaces: ["demo", "other"] });
     const s = await user("moving", { url: network.url, token, minBackoffMs: 20 });
     const got = collect(s);
@@ -286,9 +292,10 @@ describe("one gateway", { concurrency: 16, timeout: 60_000 }, () => {
 
 test("the gateway is killed and comes back: what was sent meanwhile is stored once, what was stored comes", { timeout: 60_000 }, async () => {
   const own = await Gateway.start();
+  const network = await Network.to(own);
   try {
     const token = own.user("steadfast");
-    const options = { url: own.url, minBackoffMs: 20, maxBackoffMs: 300 };
+    const options = { url: network.url, connectTimeoutMs: 50_000, minBackoffMs: 20, maxBackoffMs: 300 };
     const s = await connect({ ...options, user: "steadfast", token });
     const echo = await connect({
       ...options,
@@ -311,6 +318,7 @@ test("the gateway is killed and comes back: what was sent meanwhile is stored on
     await s.close();
     await echo.close();
   } finally {
+    network.close();
     await own.close();
   }
 });

@@ -59,7 +59,7 @@ describe("flow", { concurrency: 8, timeout: 120_000 }, () => {
   });
 
   test("a reply that was stored during a reconnect passes a user's full window", async (t: TestContext) => {
-    const network: Network = await Network.to(gateway.address);
+    const network: Network = await Network.to(gateway);
     const model: Session = await agent(t, gateway, "slow");
     const ann: Session = await connect({ url: network.url, user: "ann", token: gateway.user("ann"), maxUnacked: 1, connectTimeoutMs: 50_000 });
     t.after(() => ann.close().finally(() => network.close()));

@@ -103,7 +103,7 @@ describe("pool workers", { concurrency: 8, timeout: 120_000 }, () => {
   });
 
   test("a long job survives resets without an attempt, and the worker keeps its address", async (t) => {
-    const network = await Network.to(site.gateway.address);
+    const network = await Network.to(site.gateway);
     t.after(() => network.close());
     const worker = await site.worker("reset", { url: network.url });
     const [runs, connects, gate, { address }] = [new Log<Message>(), new Log<unknown>(), deferred<void>(), worker];

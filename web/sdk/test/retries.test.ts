@@ -67,7 +67,7 @@ describe("retries", { concurrency: 8, timeout: 120_000 }, () => {
     for (const job of jobs) await sender.send("ag::demo::fragile::1", job, { messageId: job });
     const done = new Set<string>();
     while (done.size < jobs.length - 1) {
-      const network: Network = await Network.to(gateway.address);
+      const network: Network = await Network.to(gateway);
       const s: Session = await connect({ url: network.url, token: gateway.agent("fragile"), agent: identity, connectTimeoutMs: 50_000 });
       const over: Deferred<void> = deferred();
       s.on("message", async (m: Message): Promise<void> => {

@@ -36,7 +36,7 @@ export class Gateway {
     private readonly settings: Record<string, string>,
   ) {}
   #process: ChildProcess | undefined;
-  #http = "127.0.0.1:0";
+  #http = "";
 
   static async start(settings: Record<string, string> = {}): Promise<Gateway> {
     const g = new Gateway(await program(), mkdtempSync(join(tmpdir(), "aether-sdk-")), settings);
@@ -52,10 +52,10 @@ export class Gateway {
     return `http://${this.#http}`;
   }
 
-  /** Starts it, again on the port that it had. */
+  /** Starts it on a free port. Clients that must outlast a restart connect through a {@link Network}. */
   async start(): Promise<void> {
     const env = Object.fromEntries(Object.entries(process.env).filter(([name]) => !name.startsWith("AETHER_")));
-    const args = ["dev", "--data-dir", this.dir, "--grpc-addr", "127.0.0.1:0", "--http-addr", this.#http];
+    const args = ["dev", "--data-dir", this.dir, "--grpc-addr", "127.0.0.1:0", "--http-addr", "127.0.0.1:0"];
     const child = spawn(this.binary, args, { env: { ...env, ...this.settings }, stdio: ["ignore", "pipe", "pipe"] });
     this.#process = child;
     let said = "";
@@ -89,12 +89,12 @@ export class Gateway {
   /** Runs a command of the gateway's program on its data. */
   async command(...args: string[]): Promise<string> {
     const env = Object.fromEntries(Object.entries(process.env).filter(([name]) => !name.startsWith("AETHER_")));
-    return (await run(this.binary, [...args, "--data-dir", this.dir], { env })).stdout.trim();
+    return (await run(this.binary, [...args, "--data-dir", this.dir, "--timeout", "60s"], { env })).stdout.trim();
   }
 
   /** A token of a user, of demo if nothing else is said. */
-  user(name: string, o: { workspaces?: string[]; seconds?: number } = {}): string {
-    return this.token({ kind: "user", user: name, workspaces: o.workspaces ?? ["demo"] }, o.seconds);
+  user(name: string, o: { workspaces?: string[]; seconds?: number; age?: number } = {}): string {
+    return this.token({ kind: "user", user: name, workspaces: o.workspaces ?? ["demo"] }, o.seconds, o.age);
   }
 
   /** A token of an agent of demo. */
@@ -113,10 +113,10 @@ export class Gateway {
   }
 
   // As `gateway token create` makes them; that takes a process for each, and these tests need many.
-  private token(claims: Record<string, unknown>, seconds = 3600): string {
-    const now = Math.floor(Date.now() / 1000);
+  private token(claims: Record<string, unknown>, seconds = 3600, age = 0): string {
+    const issued = Math.floor(Date.now() / 1000) - age;
     const part = (o: object) => Buffer.from(JSON.stringify(o)).toString("base64url");
-    const common = { iss: "aether", aud: "aether", sub: "test", jti: randomUUID(), iat: now, exp: now + seconds };
+    const common = { iss: "aether", aud: "aether", sub: "test", jti: randomUUID(), iat: issued, exp: issued + seconds };
     const signed = `${part({ alg: "HS256", typ: "JWT", kid: "aether-dev" })}.${part({ ...common, ...claims })}`;
     const key = readFileSync(join(this.dir, "aether-dev.hs256"), "latin1").replace(/\n$/, "");
     return `${signed}.${createHmac("sha256", key).update(signed).digest("base64url")}`;
@@ -128,7 +128,7 @@ export class Network {
   readonly #sockets = new Set<Socket>();
   readonly #server = createServer((client) => {
     if (this.#down) return client.destroy();
-    const gateway = dial(Number(this.to.split(":")[1]), "127.0.0.1");
+    const gateway = dial(Number(this.to.address.split(":")[1]), "127.0.0.1");
     for (const [a, b] of [
       [client, gateway],
       [gateway, client],
@@ -144,10 +144,10 @@ export class Network {
   });
   #down = false;
 
-  private constructor(private readonly to: string) {}
+  private constructor(private readonly to: Gateway) {}
 
-  static async to(address: string): Promise<Network> {
-    const n = new Network(address);
+  static async to(gateway: Gateway): Promise<Network> {
+    const n = new Network(gateway);
     await new Promise<void>((resolve) => n.#server.listen(0, "127.0.0.1", resolve));
     return n;
   }

@@ -65,7 +65,7 @@ describe("tasks on the gateway's own program", { concurrency: 8, timeout: 120_00
   }
 
   async function peer(t: TestContext, implementation: string, options: Partial<ConnectOptions> = {}): Promise<Peer> {
-    const network: Network = await Network.to(gateway.address);
+    const network: Network = await Network.to(gateway);
     const agent = { workspace: "demo", implementation, specifier: "1" };
     const session: Session = await connect({ url: network.url, token: gateway.agent(implementation), agent, connectTimeoutMs: 50_000, ...options });
     t.after(() => session.close().finally(() => network.close()));
