@@ -54,18 +54,18 @@ class Gateway:
     def command(self, *args):
         """Runs an operator's command, and returns its output."""
         return subprocess.run(
-            [self.program, *args, "--data-dir", self.directory / "data"],
+            [self.program, *args, "--data-dir", self.directory / "data", "--timeout", "60s"],
             env=clean_environment(),
             stdout=subprocess.PIPE,
             text=True,
             check=True,
         ).stdout.strip()
 
-    def token(self, lifetime=3600, **claims):
+    def token(self, lifetime=3600, age=0, **claims):
         """Signs a token as `gateway token create` does, which would cost a process each."""
-        now = int(time.time())
+        issued = int(time.time()) - age
         claims |= {"iss": "aether", "aud": "aether", "sub": "test", "jti": str(uuid.uuid4())}
-        claims |= {"iat": now, "exp": now + lifetime}
+        claims |= {"iat": issued, "exp": issued + lifetime}
         header = {"alg": "HS256", "typ": "JWT", "kid": "aether-dev"}
         signed = ".".join(_base64(json.dumps(part).encode()) for part in (header, claims))
         key = (self.directory / "data/aether-dev.hs256").read_bytes().removesuffix(b"\n")

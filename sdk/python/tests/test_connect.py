@@ -155,15 +155,22 @@ async def test_sends_survive_a_restart_in_order(own_world, how):
 
 
 async def test_token_is_renewed_within_the_session(world):
-    lifetimes = iter([3, 3600, 3600])
-    agent = await world.agent(token=lambda: world.agent_options(lifetime=next(lifetimes))["token"])
+    # The gateway warns after three quarters of a token's life, which the first one has behind it.
+    ages, connected = [3000], asyncio.Event()
+
+    async def token():
+        if not ages:
+            await connected.wait()
+        return world.agent_options(age=ages.pop() if ages else 0)["token"]
+
+    agent = await world.agent(token=token)
     first = agent.session
+    connected.set()
     await notice(agent, notices.CredentialExpiring)
     while agent.session.credential_expires == first.credential_expires:
         await agent.keys().get("each response lets the client check again")
     assert agent.session.credential_expires > first.credential_expires
-    if agent.session.id != first.id:  # A slow machine can miss the window.
-        assert agent.session.resumed
+    assert agent.session.id == first.id
 
 
 async def test_kick_ends_the_client(world):

@@ -24,9 +24,9 @@ class World:
     def pool(self):
         return f"tb::{self.name}::pool"
 
-    def agent_options(self, impl="bot", lifetime=3600):
+    def agent_options(self, impl="bot", age=0):
         token = self.gateway.token(
-            lifetime, kind="agent", workspaces=[self.name], impl=impl, spec="1"
+            age=age, kind="agent", workspaces=[self.name], impl=impl, spec="1"
         )
         return {"agent": f"{self.name}/{impl}/1", "token": token, "addr": self.gateway.addr}
 
