@@ -12,6 +12,17 @@ const markup = '<img src=x onerror=alert(1)>';
 /** Runs an operator's command and returns its rows. */
 const rowsOf = async (...args) => JSON.parse(await operated.run(...args, '-o', 'json'));
 
+/** Opens the newest record of a kind that has a text. A response changes the rows in place, so none may be under way. */
+async function openAuditRecord(c, kind, text) {
+  await eventually('the audit record', async () => (await operated.run('audit', 'list', '--kind', kind)).includes(text));
+  await c.go('Audit');
+  const loaded = c.page.locator('.list[aria-busy=false]');
+  await loaded.waitFor();
+  await c.page.getByLabel('Kind').selectOption(kind);
+  await loaded.locator('tbody tr').filter({ hasText: text }).first().click();
+  await c.view('audit-record');
+}
+
 scenario('operator: kicks a session, and finds that in the audit log', options, async ({ page, name }) => {
   const agent = await operated.enter(`ag::${name}::agent::1`);
   const c = await Console.asOperator(page, 'sessions', operated);
@@ -24,11 +35,7 @@ scenario('operator: kicks a session, and finds that in the audit log', options, 
   await page.getByText('This identity is not connected.').waitFor();
   assert.deepEqual(await operated.sessions(agent), []);
 
-  await c.go('Audit');
-  await page.getByLabel('Kind').selectOption('operator');
-  await c.refreshUntil('audit', 'sessions kick');
-  await c.rows('audit').filter({ hasText: 'sessions kick' }).click();
-  await c.view('audit-record');
+  await openAuditRecord(c, 'operator', 'sessions kick');
   await page.reload();
   await c.says('view-audit-record', `Target${agent}`);
 });
@@ -43,10 +50,7 @@ scenario('operator: a rule explains a denial', options, async ({ page, name }) =
   assert.match(await c.result(), /Added rule \d+/);
   await eventually('the denial', () => say(sender, vault, 'open').then(() => false, (e) => /PERMISSION_DENIED/.test(e.message)));
 
-  await c.go('Audit');
-  await page.getByLabel('Kind').selectOption('refusal');
-  await c.refreshUntil('audit', 'PERMISSION_DENIED');
-  await c.rows('audit').filter({ hasText: 'PERMISSION_DENIED' }).first().click();
+  await openAuditRecord(c, 'refusal', 'PERMISSION_DENIED');
   await page.getByRole('link', { name: 'Explain this send' }).click();
   await c.says('decision', /Decision\s*denied.*Without rules\s*allowed/);
   await usable(page);

@@ -44,7 +44,8 @@ scenario('console: the live view changes when an agent connects', async ({ page,
   assert.equal(await c.row('sessions', agent).count(), 0);
   await alone.enter(agent);
   await c.row('sessions', agent).waitFor();
-  assert.ok(Number(await c.get('tile-sessions').locator('.value').textContent()) >= 1);
+  // The tile and the table come from separate requests.
+  await c.get('tile-sessions').locator('.value').filter({ hasText: /^[1-9]/ }).waitFor();
   await leave(agent);
   await c.row('sessions', agent).waitFor({ state: 'detached' });
 });
