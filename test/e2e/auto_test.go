@@ -1,7 +1,6 @@
 package e2e
 
 import (
-	"slices"
 	"testing"
 	"time"
 
@@ -55,16 +54,14 @@ func testAutoEnds(t *testing.T, g *gateway) {
 		more(t, r)
 		r.cancel() // on a connection that lives on
 		want := numbered("m", 6, 10)
-		if time.Since(begun) > 900*time.Millisecond {
-			// So slow a machine that they may count as done or not.
-			next := reconnect(t, g, r.to, auto)
-			r.sender.stored(r.to.name, "last")
-			if got := texts(next.until("last")); len(got) > len(want) || !slices.Equal(got, want[len(want)-len(got):]) {
-				t.Errorf("after a late cancel %q came", got)
-			}
-			return
+		next := reconnect(t, g, r.to, auto) // the gateway has now seen the cancel
+		late := time.Since(begun) > 900*time.Millisecond
+		r.sender.stored(r.to.name, "last")
+		got := next.until("last")
+		if late { // so slow a machine that they may count as done or not
+			want = want[len(want)-min(len(got), len(want)):]
 		}
-		again(t, r, want)
+		wantTexts(t, got, want)
 	})
 	t.Run("cut", func(t *testing.T) {
 		t.Parallel()

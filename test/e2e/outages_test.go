@@ -124,7 +124,9 @@ func TestBrokerRefusesOnePartition(t *testing.T) {
 	f.proxy.Cut()
 	f.awaitReason(t, "log partition 2: ", "cannot be written: ", patience)
 	f.awaitReason(t, "log partition 2: ", "denied access", patience)
-	f.awaitReason(t, "log partition 1: ", "ok", recovery)
+	for _, other := range []int{0, 1, 3} { // each reconnects by itself
+		f.awaitReason(t, fmt.Sprintf("log partition %d: ", other), "ok", recovery)
+	}
 
 	refused, took := 0, time.Duration(0)
 	for i, r := range readers {

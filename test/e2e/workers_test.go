@@ -56,6 +56,7 @@ func testWorkers(t *testing.T, g *gateway) {
 	one.acks(uint64(half - 5))
 	two.acks(uint64(half))
 	left := slices.Clone(got[0][half-5:])
+	one.synced() // a cut may discard an ack that the gateway has not read
 	one.cut()
 	var again []string
 	for range left {
