@@ -12,21 +12,24 @@ import (
 	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 )
 
-// Tokens of a few seconds, each replaced in place after its warning while a user
+// Tokens near their end, each replaced in place after its warning while a user
 // of the other gateway sends: nothing is lost. A token of another identity is
 // refused, and the session goes on. The last token is not replaced: the stream
 // ends, not before it is over and at most 5 s after.
 func testShortTokens(t *testing.T, d *two) {
-	const life = 10 * time.Second
+	// The warning comes with a quarter of the life left. A token with an early iat thus
+	// brings it within seconds, and still leaves time for the renewal.
+	const life, renewals = 4 * patience, 3
+	const ample, short = life/4 + 3*time.Second, 10 * time.Second
 	ws := workspace(t)
 	to := agent(ws, "i", "s")
-	token := func(impl string) (token string, ends time.Time) {
-		f, now := agentClaims(ws), time.Now()
-		ends = time.Unix(now.Add(life).Unix(), 0)
-		f.claims["impl"], f.claims["iat"], f.claims["exp"] = impl, now.Unix(), ends.Unix()
+	token := func(impl string, left time.Duration) (token string, ends time.Time) {
+		f := agentClaims(ws)
+		ends = time.Unix(time.Now().Add(left).Unix(), 0)
+		f.claims["impl"], f.claims["iat"], f.claims["exp"] = impl, ends.Add(-life).Unix(), ends.Unix()
 		return f.sign(), ends
 	}
-	first, ends := token("i")
+	first, ends := token("i", ample)
 	p := connect(t, d.a, to, client(10_000), credentials(map[string]string{"bearer_token": first}))
 	sender := connect(t, d.b, user(ws, "w", ws))
 
@@ -55,7 +58,7 @@ func testShortTokens(t *testing.T, d *two) {
 			Reauthenticate: &aetherv1.Reauthenticate{Credentials: map[string]string{"bearer_token": token}},
 		}}))
 	}
-	for range 3 {
+	for i := range renewals {
 		warning, err := p.await(func(m *down) bool { return m.GetCredentialExpiring() != nil })
 		check(t, err)
 		if at := warning.GetCredentialExpiring().GetExpiresAtMs(); at != ends.UnixMilli() {
@@ -64,11 +67,15 @@ func testShortTokens(t *testing.T, d *two) {
 		if left := time.Until(ends); left > life/4 {
 			t.Errorf("warned with %v of %v left", left, life)
 		}
-		another, _ := token("other")
+		another, _ := token("other", ample)
 		renew(another)
 		p.errorOf("ERR_PERMISSION_DENIED")
 		var next string
-		next, ends = token("i")
+		if i < renewals-1 {
+			next, ends = token("i", ample)
+		} else {
+			next, ends = token("i", short)
+		}
 		renew(next)
 		answer, err := p.await(func(m *down) bool { return m.GetReauthenticated() != nil })
 		check(t, err)
@@ -99,7 +106,7 @@ func testKeyRevoked(t *testing.T, d *two) {
 	check(t, err)
 	operate := func(g *gateway, args ...string) string {
 		t.Helper()
-		out, stderr, code, err := command([]string{"AETHER_ADDR=" + g.grpc, "AETHER_TOKEN=" + token}, args...)
+		out, stderr, code, err := command([]string{"AETHER_ADDR=" + g.grpc, "AETHER_TOKEN=" + token}, append(args, "--timeout", patience.String())...)
 		if err != nil || code != 0 {
 			t.Fatalf("gateway %v: exit %d, %v\n%s", args, code, err, stderr)
 		}

@@ -266,7 +266,7 @@ func testTwoByHand(t *testing.T, d *two) {
 	ended := make(chan result, 1)
 	go func() {
 		var r result
-		r.out, r.errs, r.code, r.err = command(env, "connect", "--addr", d.a.grpc+","+d.b.grpc, "--as", to.name, "--count", "2")
+		r.out, r.errs, r.code, r.err = command(env, "connect", "--addr", d.a.grpc+","+d.b.grpc, "--as", to.name, "--count", "2", "--timeout", patience.String())
 		ended <- r
 	}()
 	w := connect(t, d.b, user("watcher", "w", ws))
@@ -284,7 +284,7 @@ func testTwoByHand(t *testing.T, d *two) {
 	}
 	send := func(text string) {
 		t.Helper()
-		_, stderr, code, err := command(env, "send", "--addr", d.b.grpc, "--as", "us::alice::cli", "--to", to.name, "--text", text)
+		_, stderr, code, err := command(env, "send", "--addr", d.b.grpc, "--as", "us::alice::cli", "--to", to.name, "--text", text, "--timeout", patience.String())
 		if err != nil || code != 0 {
 			t.Fatalf("send: exit %d, %v\n%s", code, err, stderr)
 		}

@@ -22,25 +22,15 @@ func TestServeWorkspaces(t *testing.T) {
 		return startServe(t, broker, database, redis, "AETHER_INSTANCE_ID="+name, "AETHER_WORKSPACES_AUTO_CREATE=false")
 	}
 	a, b := start("a"), start("b")
-	token, err := createToken("--kind", "operator")
-	check(t, err)
-	run := func(g *gateway, args ...string) string {
-		t.Helper()
-		out, stderr, code, err := command([]string{"AETHER_ADDR=" + g.grpc, "AETHER_TOKEN=" + token}, args...)
-		if err != nil || code != 0 {
-			t.Fatalf("gateway %q: exit %d, %v\n%s", args, code, err, stderr)
-		}
-		return out
-	}
 	const ws = "office"
 	clerk := agent(ws, "clerk", "1")
 
 	// An unknown workspace admits no client, and the error gives advice.
-	_, err = dial(t, b, clerk)
+	_, err := dial(t, b, clerk)
 	if s := statusOf(err); s.Code() != codes.FailedPrecondition || !strings.Contains(s.Message(), "gateway workspace create "+ws) {
 		t.Errorf("an agent in no workspace: %v", err)
 	}
-	run(a, "workspace", "create", ws)
+	a.operate("workspace", "create", ws)
 	begun := time.Now()
 	if !eventually(patience, func() bool {
 		w, err := dial(t, b, clerk)
@@ -56,7 +46,7 @@ func TestServeWorkspaces(t *testing.T) {
 
 	// A user who never connected is written to once an operator has put them in.
 	agents[0].refused("ERR_PERMISSION_DENIED", chat("us::bob::1", "too early"))
-	run(a, "workspace", "members", ws, "--add", "bob")
+	a.operate("workspace", "members", ws, "--add", "bob")
 	if !eventually(patience, func() bool {
 		receipt, _ := agents[0].ask(chat("us::bob::1", "welcome"))
 		return receipt != nil
@@ -74,7 +64,7 @@ func TestServeWorkspaces(t *testing.T) {
 		check(t, err)
 		windows = append(windows, w)
 	}
-	run(a, "workspace", "members", ws, "--remove", "alice")
+	a.operate("workspace", "members", ws, "--remove", "alice")
 	begun = time.Now()
 	for i, w := range windows {
 		s := w.end()
@@ -97,12 +87,12 @@ func TestServeWorkspaces(t *testing.T) {
 			t.Errorf("a removed member connects: %v", err)
 		}
 	}
-	if out := run(b, "workspace", "members", ws); !strings.Contains(out, "alice") || !strings.Contains(out, "out") {
+	if out := b.operate("workspace", "members", ws); !strings.Contains(out, "alice") || !strings.Contains(out, "out") {
 		t.Errorf("the members are\n%s", out)
 	}
 
 	// A workspace that is deleted on one gateway ends on both.
-	run(b, "workspace", "delete", ws)
+	b.operate("workspace", "delete", ws)
 	begun = time.Now()
 	for _, p := range agents {
 		if s := p.end(); s.Code() != codes.PermissionDenied {
@@ -115,7 +105,7 @@ func TestServeWorkspaces(t *testing.T) {
 			t.Errorf("an agent in a deleted workspace: %v", err)
 		}
 	}
-	if out := run(a, "workspace", "list"); strings.Contains(out, ws) {
+	if out := a.operate("workspace", "list"); strings.Contains(out, ws) {
 		t.Errorf("the workspaces are\n%s", out)
 	}
 }

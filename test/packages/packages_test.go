@@ -129,7 +129,7 @@ func runCalls(t *testing.T, gateway, agent string) {
 	if line, err := start(t, dir, append(env, "AETHER_TOKEN="+token), agent).ReadString('\n'); line != "hello, SDK\n" {
 		t.Fatalf("the agent printed %q: %v", line, err)
 	}
-	call := []string{gateway, "call", "--as", "us::alice::cli"}
+	call := []string{gateway, "call", "--as", "us::alice::cli", "--timeout", testtier.HangGuard.String()}
 	answer, id := run(t, dir, env, append(call, "--to", "ag::demo::hello::1", "--text", "CLI")...)
 	if again, _ := run(t, dir, env, append(call, "--attach", id)...); answer != "hello, CLI" || again != answer {
 		t.Errorf("the answer is %q, and the stored one %q", answer, again)
