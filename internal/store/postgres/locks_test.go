@@ -4,11 +4,14 @@ import (
 	"context"
 	"database/sql"
 	"errors"
+	"fmt"
+	"strings"
 	"testing"
 	"time"
 
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/store/postgres"
+	"github.com/aether-gateway/gateway/internal/testutil/faultproxy"
 )
 
 // rival is another gateway's connection, in the middle of a transaction.
@@ -34,7 +37,7 @@ func interleave(t *testing.T, url, statement string, call func() error) {
 		}
 		done := make(chan error, 1)
 		go func() { done <- call() }()
-		if err := r.untilBlocked(ctx, done); err != nil {
+		if err := r.untilBlocked(ctx, 1, done); err != nil {
 			return err
 		}
 		return errors.Join(r.tx.Commit(), <-done)
@@ -44,11 +47,11 @@ func interleave(t *testing.T, url, statement string, call func() error) {
 	}
 }
 
-// untilBlocked asks until somebody waits for a lock in this database.
-func (r *rival) untilBlocked(ctx context.Context, done <-chan error) error {
-	ctx, cancel := context.WithTimeout(ctx, 20*time.Second)
+// untilBlocked asks until n connections wait for a lock in this database.
+func (r *rival) untilBlocked(ctx context.Context, n int, done <-chan error) error {
+	ctx, cancel := context.WithTimeout(ctx, patience)
 	defer cancel()
-	for waiting := 0; waiting == 0; {
+	for waiting := 0; waiting < n; {
 		select {
 		case err := <-done:
 			return errors.Join(errors.New("the call did not wait for the rival"), err)
@@ -190,5 +193,54 @@ func TestChangesBecomeVisibleInOrder(t *testing.T) {
 	list, _, err := s.MembershipChanges(ctx, cursor, 10)
 	if err != nil || len(list) != 2 || list[0].User != "rival" || list[1].User != "late" {
 		t.Errorf("%+v, %v", list, err)
+	}
+}
+
+// A save loses its connection, and its retry waits for the first try, which still commits. The
+// retry must not take that commit for another writer's.
+func TestRetriedSaveRecognisesTheCommitThatItWaitedFor(t *testing.T) {
+	t.Parallel()
+	db := withTables(t)
+	direct := fmt.Sprint("127.0.0.1:", db.Port())
+	proxy := faultproxy.New(t, direct)
+	s := open(t, strings.Replace(db.URL(), direct, proxy.Addr()+","+direct, 1), postgres.Options{})
+	w := &store.TaskWrite{Task: store.Task{ID: "t", Mode: store.TaskPool, State: store.TaskQueued, MaxAttempts: 1}, Create: true}
+	save := func() error { return s.SaveTasks(t.Context(), []*store.TaskWrite{w}) }
+	if err := save(); err != nil {
+		t.Fatal(err)
+	}
+	w.Create, w.Task.State = false, store.TaskRunning
+	want := w.Task.Rev + 1
+
+	err := postgres.WithDB(t.Context(), db.URL(), func(ctx context.Context, db *sql.DB) (err error) {
+		r := &rival{t: t, db: db}
+		if r.tx, err = db.BeginTx(ctx, nil); err != nil {
+			return err
+		}
+		defer func() { _ = r.tx.Rollback() }()
+		if _, err := r.tx.ExecContext(ctx, "select from tasks for update"); err != nil {
+			return err
+		}
+		done := make(chan error, 1)
+		go func() { done <- save() }()
+		if err := r.untilBlocked(ctx, 1, done); err != nil {
+			return err
+		}
+		// The driver's request to cancel the first try is refused, and the retry goes to the second host.
+		proxy.Refuse(true)
+		proxy.Cut()
+		if err := r.untilBlocked(ctx, 2, done); err != nil {
+			return err
+		}
+		return errors.Join(r.tx.Commit(), <-done)
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
+	if !w.Done || w.Task.Rev != want {
+		t.Errorf("done: %v at revision %d, want revision %d", w.Done, w.Task.Rev, want)
+	}
+	if got, _, err := s.Task(t.Context(), "t"); err != nil || got.State != store.TaskRunning || got.Rev != want {
+		t.Errorf("stored: %s at revision %d, %v; want revision %d", got.State, got.Rev, err, want)
 	}
 }
