@@ -1,6 +1,7 @@
 package postgres_test
 
 import (
+	"cmp"
 	"context"
 	"database/sql"
 	"errors"
@@ -44,8 +45,10 @@ func withTables(t *testing.T) *testservices.Database {
 	return testservices.PostgresLike(t, migrateUp)
 }
 
+// open opens a store whose calls outlast a stalled machine, unless o has a timeout.
 func open(t *testing.T, url string, o postgres.Options) *postgres.Store {
 	t.Helper()
+	o.Timeout = cmp.Or(o.Timeout, patience)
 	s, err := postgres.Open(context.Background(), url, o)
 	if err != nil {
 		t.Fatal(err)
