@@ -335,8 +335,11 @@ type ListBacklogsResponse struct {
 	TotalAddresses int64 `protobuf:"varint,3,opt,name=total_addresses,json=totalAddresses,proto3" json:"total_addresses,omitempty"`
 	TotalMessages  int64 `protobuf:"varint,4,opt,name=total_messages,json=totalMessages,proto3" json:"total_messages,omitempty"`
 	CountedAtMs    int64 `protobuf:"varint,5,opt,name=counted_at_ms,json=countedAtMs,proto3" json:"counted_at_ms,omitempty"`
-	// The deployment has more backlogs than a gateway ranks. The pages have only the largest and the
-	// oldest, and the totals for a prefix are lower bounds.
+	// The pages lack backlogs or messages, for one or both of these reasons:
+	//   - The deployment has more backlogs than a gateway ranks. The pages have only the largest and
+	//     the oldest, and the totals for a prefix are lower bounds.
+	//   - The gateway could not count all replayed messages, because too many addresses have some or
+	//     reading them took too long. The sizes and all totals are lower bounds.
 	Incomplete    bool `protobuf:"varint,6,opt,name=incomplete,proto3" json:"incomplete,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache

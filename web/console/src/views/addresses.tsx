@@ -38,7 +38,7 @@ function BacklogList({ admin, route }: ViewProps): JSX.Element {
   const { prefix, order } = route.query;
   const page = useRows(route, live, async (paging, signal) => {
     const r = await admin.listBacklogs({ ...paging, prefix, order }, { signal });
-    const warning = r.incomplete ? "The deployment has more backlogs than a gateway ranks. This list has only the largest and the oldest." : "";
+    const warning = r.incomplete ? "This list is incomplete, because there are too many backlogs or replayed messages. Backlogs may be missing, or larger than shown." : "";
     return { rows: r.backlogs, next: r.nextPageToken, total: r.totalAddresses, warning };
   });
   return (

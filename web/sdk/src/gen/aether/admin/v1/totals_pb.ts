@@ -224,8 +224,11 @@ export type ListBacklogsResponse = Message<"aether.admin.v1.ListBacklogsResponse
   countedAtMs: bigint;
 
   /**
-   * The deployment has more backlogs than a gateway ranks. The pages have only the largest and the
-   * oldest, and the totals for a prefix are lower bounds.
+   * The pages lack backlogs or messages, for one or both of these reasons:
+   *   - The deployment has more backlogs than a gateway ranks. The pages have only the largest and
+   *     the oldest, and the totals for a prefix are lower bounds.
+   *   - The gateway could not count all replayed messages, because too many addresses have some or
+   *     reading them took too long. The sizes and all totals are lower bounds.
    *
    * @generated from field: bool incomplete = 6;
    */
