@@ -143,8 +143,8 @@ func (s *Service) recover(c *connected) {
 			t.HolderSession, t.HolderGateway = c.Session, s.o.Presence.Self().ID
 			return nil
 		})
-		if err == nil {
-			s.starter.note(c, t.ID)
+		if err == nil && !s.starter.note(c, t.ID) { // it has left again, before unjoin could see this launch
+			s.orphans.add(c.Identity, s.o.Now().Add(resumeWait))
 		}
 	}
 }
@@ -155,12 +155,14 @@ var (
 	handedOut = []store.TaskState{store.TaskAssigned, store.TaskStarting}
 )
 
-func (l *starters) note(c *connected, id string) {
+// note records that an orchestrator has a start in hand. It returns false if that has gone.
+func (l *starters) note(c *connected, id string) bool {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	if !c.gone {
 		c.underWay[id] = true
 	}
+	return !c.gone
 }
 
 // settled takes a start off whoever has it in hand here.

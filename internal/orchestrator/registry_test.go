@@ -44,7 +44,7 @@ func TestRegistryFinds(t *testing.T) {
 		for !found() {
 			select {
 			case <-told:
-			case <-time.After(10 * time.Second):
+			case <-time.After(patience):
 				t.Fatal("it is not known elsewhere")
 			}
 		}

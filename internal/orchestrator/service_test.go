@@ -78,6 +78,19 @@ func TestLaunchMovesToAnotherOrchestrator(t *testing.T) {
 	w.state(echo, store.TaskRunning, 2)
 }
 
+// An orchestrator that comes back and leaves again, before its gateway has noted the launches of
+// its earlier session, must not keep them until their deadline.
+func TestOrchestratorLeavesWhileItsLaunchesAreRecovered(t *testing.T) {
+	t.Parallel()
+	w, a, b := pair(t)
+	first, _ := claimed(w, a)
+	w.hold(first.id, false)
+	back := &connected{Orchestrator: Orchestrator{Session: "back", Identity: first.id}, underWay: map[string]bool{}}
+	b.unjoin(back, true)
+	b.recover(back)
+	eventually(t, func() bool { return w.starts(echo)[0].Attempt == 2 }, "the launch is taken back")
+}
+
 // An orchestrator that takes everything and starts
 // nothing has so many attempts, each until the deadline; then the start has
 // failed. Old mail alone does not start it again at once; a new message does.

@@ -17,9 +17,10 @@ import (
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/store/sqlite"
 	"github.com/aether-gateway/gateway/internal/task"
+	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 )
 
-const patience = 20 * time.Second
+const patience = testtier.HangGuard
 
 // world is what services of a test share: a store that can be away, who is
 // connected, whose mail waits.
