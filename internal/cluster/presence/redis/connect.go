@@ -1,12 +1,14 @@
 package redis
 
 import (
+	"cmp"
 	"context"
 	"crypto/tls"
 	"errors"
 	"net"
 	"net/url"
 	"sync/atomic"
+	"time"
 
 	goredis "github.com/redis/go-redis/v9"
 	"github.com/redis/go-redis/v9/maintnotifications"
@@ -37,20 +39,22 @@ func parseURL(url string) (*goredis.Options, error) {
 // server says how to reach Redis: at one address, or through Sentinels.
 type server struct {
 	options   *goredis.Options
+	timeout   time.Duration               // of one call
 	master    string                      // its name at the Sentinels
 	sentinels []*goredis.Options          // empty without Sentinel
 	local     atomic.Pointer[net.TCPAddr] // of the last connection
 }
 
 func newServer(o Options) (*server, error) {
-	options, err := clientOptions(o.URL, o.TLS)
+	timeout := cmp.Or(o.timeout, callTimeout)
+	options, err := clientOptions(o.URL, o.TLS, timeout)
 	if err != nil {
 		return nil, err
 	}
-	s := &server{options: options}
+	s := &server{options: options, timeout: timeout}
 	s.master, _, _ = net.SplitHostPort(options.Addr)
 	for _, text := range o.SentinelURLs {
-		sentinel, err := clientOptions(text, o.TLS)
+		sentinel, err := clientOptions(text, o.TLS, timeout)
 		if err != nil {
 			return nil, err
 		}
@@ -63,7 +67,7 @@ func newServer(o Options) (*server, error) {
 	return s, nil
 }
 
-func clientOptions(url string, certificates *tls.Config) (*goredis.Options, error) {
+func clientOptions(url string, certificates *tls.Config, timeout time.Duration) (*goredis.Options, error) {
 	o, err := parseURL(url)
 	if err != nil {
 		return nil, err
@@ -76,7 +80,7 @@ func clientOptions(url string, certificates *tls.Config) (*goredis.Options, erro
 	// run it again.
 	o.MaxRetries = -1
 	o.DialerRetries = 1
-	o.DialTimeout, o.ReadTimeout, o.WriteTimeout, o.PoolTimeout = callTimeout, callTimeout, callTimeout, callTimeout
+	o.DialTimeout, o.ReadTimeout, o.WriteTimeout, o.PoolTimeout = timeout, timeout, timeout, timeout
 	o.ContextTimeoutEnabled = true
 	o.DisableIdentity = true
 	o.Protocol = 2
@@ -143,7 +147,7 @@ func (p *Presence) LocalIP() net.IP {
 
 // dial connects to a Sentinel or to the master. It verifies each certificate for the dialled host.
 func (s *server) dial(ctx context.Context, network, addr string) (net.Conn, error) {
-	plain := &net.Dialer{Timeout: callTimeout}
+	plain := &net.Dialer{Timeout: s.timeout}
 	if s.options.TLSConfig == nil {
 		return plain.DialContext(ctx, network, addr)
 	}

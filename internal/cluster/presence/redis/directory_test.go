@@ -229,7 +229,7 @@ func TestDirectoryRecoversAfterAReconnect(t *testing.T) {
 	t.Parallel()
 	w := setup(t)
 	proxy := faultproxy.New(t, w.server.Addr())
-	a := w.start("a", through(proxy), func(o *Options) { o.Beat = 100 * time.Millisecond })
+	a := w.start("a", through(proxy), impatient, func(o *Options) { o.Beat = 100 * time.Millisecond })
 	b := w.start("b")
 	w.Advance(presence.TTL + time.Second)
 	sees := func(name, session string) {

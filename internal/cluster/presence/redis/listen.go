@@ -40,7 +40,7 @@ func (p *Presence) subscribe() (served bool) {
 		stop()
 		ps.Close()
 	}()
-	ctx, cancel := context.WithTimeout(p.ctx, callTimeout)
+	ctx, cancel := context.WithTimeout(p.ctx, p.server.timeout)
 	err := ps.Subscribe(ctx, channels...)
 	cancel()
 	if err != nil {

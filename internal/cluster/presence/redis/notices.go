@@ -118,7 +118,7 @@ func (s *sender) send(batch []outgoing) error {
 	if down != nil {
 		return down
 	}
-	ctx, cancel := context.WithTimeout(s.p.ctx, callTimeout)
+	ctx, cancel := context.WithTimeout(s.p.ctx, s.p.server.timeout)
 	defer cancel()
 	pipe := s.p.client.Pipeline()
 	for _, o := range batch {

@@ -21,6 +21,9 @@ func through(p *faultproxy.Proxy) func(*Options) {
 	return func(o *Options) { o.URL = "redis://" + p.Addr() + "/0" }
 }
 
+// impatient gives a gateway the real limit of a call, for a test in which Redis hangs.
+func impatient(o *Options) { o.timeout = callTimeout }
+
 // While Redis is unavailable, leases continue until they could expire and new ones are rejected at
 // once. Everything recovers automatically.
 func TestOutage(t *testing.T) {
@@ -37,7 +40,7 @@ func TestOutage(t *testing.T) {
 			t.Parallel()
 			w := setup(t)
 			proxy := faultproxy.New(t, w.server.Addr())
-			a := w.start("a", through(proxy))
+			a := w.start("a", through(proxy), impatient)
 			w.Advance(presence.TTL + time.Second)
 			x := presencetest.Take(t, a, claim("one", "agent::x")).Lease
 			given := presencetest.Take(t, a, claim("given", "agent::given")).Lease
@@ -141,7 +144,7 @@ func TestLongOutageEndsTheLeases(t *testing.T) {
 // A claim that the caller abandoned and that the server runs late must not hold the name.
 func TestAbandonedClaim(t *testing.T) {
 	t.Parallel()
-	w, m := settled(t, 2)
+	w, m := settled(t, 2, impatient)
 	a, b := m[0], m[1]
 	presencetest.Take(t, a, claim("warm", "agent::warm")) // there are connections
 	presencetest.Take(t, a, claim("old", "agent::old"))
@@ -181,7 +184,7 @@ func TestNothingPilesUp(t *testing.T) {
 	t.Parallel()
 	w := setup(t)
 	proxy := faultproxy.New(t, w.server.Addr())
-	a := w.start("a", through(proxy))
+	a := w.start("a", through(proxy), impatient)
 	w.Advance(presence.TTL + time.Second)
 	proxy.Blackhole(true)
 	for round := range 3 {

@@ -49,6 +49,8 @@ type Options struct {
 	now       func() time.Time
 	serverNow func() int64
 	manual    bool
+	// timeout replaces callTimeout.
+	timeout time.Duration
 }
 
 const (

@@ -55,12 +55,12 @@ func setup(t *testing.T) *world {
 }
 
 // settled returns a world with gateways that hand out leases.
-func settled(t *testing.T, n int) (*world, []*member) {
+func settled(t *testing.T, n int, change ...func(*Options)) (*world, []*member) {
 	t.Helper()
 	w := setup(t)
 	list := make([]*member, n)
 	for i := range list {
-		list[i] = w.start(fmt.Sprint("gw", i))
+		list[i] = w.start(fmt.Sprint("gw", i), change...)
 	}
 	w.Advance(presence.TTL + time.Second)
 	for _, m := range list {
@@ -84,7 +84,7 @@ func (w *world) tryStart(name string, change ...func(*Options)) (*member, error)
 	w.t.Helper()
 	m := &member{}
 	o := Options{
-		URL: w.server.URL(), Instance: name, manual: true, Beat: time.Second,
+		URL: w.server.URL(), Instance: name, manual: true, Beat: time.Second, timeout: testtier.HangGuard,
 		now:       func() time.Time { return w.Now().Add(time.Duration(m.skew.Load())) },
 		serverNow: func() int64 { return w.Now().UnixMilli() },
 	}

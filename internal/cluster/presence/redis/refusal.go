@@ -84,14 +84,14 @@ func (p *Presence) unencrypted(ctx context.Context) bool {
 	if p.server.options.TLSConfig == nil || len(p.server.sentinels) > 0 {
 		return false
 	}
-	ctx, cancel := context.WithTimeout(ctx, callTimeout)
+	ctx, cancel := context.WithTimeout(ctx, p.server.timeout)
 	defer cancel()
 	conn, err := new(net.Dialer).DialContext(ctx, "tcp", p.server.options.Addr)
 	if err != nil {
 		return false
 	}
 	defer conn.Close()
-	if err := conn.SetDeadline(time.Now().Add(callTimeout)); err != nil {
+	if err := conn.SetDeadline(time.Now().Add(p.server.timeout)); err != nil {
 		return false
 	}
 	if _, err := conn.Write([]byte("PING\r\n")); err != nil {

@@ -24,7 +24,7 @@ import (
 // status begins on a URL and returns why leases cannot be had.
 func status(t *testing.T, w *world, url string) *presence.UnavailableError {
 	t.Helper()
-	m := w.start("gw", func(o *Options) { o.URL = url })
+	m := w.start("gw", impatient, func(o *Options) { o.URL = url }) // Redis does not answer a TLS handshake
 	err := m.Status()
 	var away *presence.UnavailableError
 	if !errors.As(err, &away) {

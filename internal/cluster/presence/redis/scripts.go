@@ -96,7 +96,7 @@ func (p *Presence) pulsed(ctx context.Context, s *goredis.Script, incarnation st
 }
 
 func (p *Presence) runOn(ctx context.Context, client *goredis.Client, s *goredis.Script, incarnation string, args ...any) (reply, error) {
-	ctx, cancel := context.WithTimeout(ctx, callTimeout)
+	ctx, cancel := context.WithTimeout(ctx, p.server.timeout)
 	defer cancel()
 	v, err := s.Run(ctx, client, []string{p.base}, p.args(incarnation, args)...).Result()
 	return parseReply(v, err)

@@ -25,7 +25,7 @@ func refusal(format string, args ...any) error {
 // vet checks that the server can hold leases, and that the user has all rights for that. Otherwise
 // the gateway would start and fail later. It returns the server's INFO.
 func (p *Presence) vet(ctx context.Context) (serverInfo, error) {
-	ctx, cancel := context.WithTimeout(ctx, 2*callTimeout)
+	ctx, cancel := context.WithTimeout(ctx, 2*p.server.timeout)
 	defer cancel()
 	text, err := p.pulse.Info(ctx).Result()
 	if err != nil {

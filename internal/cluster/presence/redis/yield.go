@@ -139,7 +139,7 @@ func (p *Presence) answer(from, id, session, resume string) {
 	limited, cancel := context.WithTimeout(p.ctx, presence.HandOver-answerTime)
 	y := p.yield(limited, session, resume)
 	cancel()
-	ctx, cancel := context.WithTimeout(p.ctx, callTimeout)
+	ctx, cancel := context.WithTimeout(p.ctx, p.server.timeout)
 	defer cancel()
 	if y.exact {
 		p.record(ctx, session, y.watermark)
