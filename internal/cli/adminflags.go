@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -56,7 +57,7 @@ func (f *adminFlags) operate(ctx context.Context, p *program) (*operator, error)
 	if t.addr, t.from, err = as.address(p); err != nil {
 		return nil, err
 	}
-	timeout, err := as.timeoutOr(reachTimeout)
+	timeout, err := as.timeoutOr(cmp.Or(p.patience, reachTimeout))
 	if err != nil {
 		return nil, err
 	}

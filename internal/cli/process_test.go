@@ -42,7 +42,7 @@ func begin(t *testing.T, environ []string, args ...string) *process {
 		signals: make(chan os.Signal), stderr: &buffer{}, exit: make(chan int, 1), rest: make(chan string, 1), stdout: bufio.NewReader(r),
 	}
 	go func() {
-		code := run(args, &program{stdin: strings.NewReader(""), stdout: w, stderr: g.stderr, environ: environ, signals: g.signals})
+		code := run(args, &program{stdin: strings.NewReader(""), stdout: w, stderr: g.stderr, environ: environ, signals: g.signals, patience: testtier.HangGuard})
 		_ = w.Close()
 		g.exit <- code
 	}()

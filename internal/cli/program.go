@@ -8,6 +8,7 @@ import (
 	"os"
 	"reflect"
 	"strings"
+	"time"
 
 	"github.com/alecthomas/kong"
 
@@ -30,6 +31,8 @@ type program struct {
 	signals        <-chan os.Signal
 	// path is how the program was called, for hints.
 	path string
+	// patience replaces reachTimeout in tests.
+	patience time.Duration
 }
 
 // name returns the command by which the user calls the program.

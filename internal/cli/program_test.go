@@ -5,12 +5,14 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 )
 
 // command runs the program and returns what it printed.
 func command(environ []string, stdin string, args ...string) (code int, stdout, stderr string) {
 	var out, errs buffer
-	code = run(args, &program{stdin: strings.NewReader(stdin), stdout: &out, stderr: &errs, environ: environ})
+	code = run(args, &program{stdin: strings.NewReader(stdin), stdout: &out, stderr: &errs, environ: environ, patience: testtier.HangGuard})
 	return code, out.String(), errs.String()
 }
 
