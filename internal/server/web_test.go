@@ -333,7 +333,7 @@ func TestSlowClients(t *testing.T) {
 			}
 		}
 	}}
-	url, _ := webOf(t, f, WebOptions{ReadTimeout: 200 * time.Millisecond, WriteTimeout: 300 * time.Millisecond}, nil)
+	url, _ := webOf(t, f, WebOptions{ReadTimeout: 200 * time.Millisecond}, nil)
 	c := client(t, url)
 	reader, writer := io.Pipe()
 	defer writer.Close()
@@ -347,15 +347,17 @@ func TestSlowClients(t *testing.T) {
 			t.Errorf("a request that drips: %d", response.StatusCode)
 		}
 	}
-	st, err := c.Stream(t.Context(), grpcweb.Subscribe, &aetherv1.BrowserSubscribe{Init: &aetherv1.InitConnection{}})
-	if err != nil {
-		t.Fatal(err)
+
+	url, _ = webOf(t, f, WebOptions{WriteTimeout: 300 * time.Millisecond}, nil)
+	// The timeout may cut the stream even before its header.
+	st, err := client(t, url).Stream(t.Context(), grpcweb.Subscribe, &aetherv1.BrowserSubscribe{Init: &aetherv1.InitConnection{}})
+	if err == nil {
+		defer st.Close()
 	}
-	defer st.Close()
 	select {
 	case <-ended:
 	case <-time.After(patience):
-		t.Error("a stream that nobody reads goes on")
+		t.Errorf("a stream that nobody reads did not end; its start: %v", err)
 	}
 }
 
