@@ -93,7 +93,7 @@ func TestFewLoginsAtATime(t *testing.T) {
 	}
 	proxy.Blackhole(true)
 	before := proxy.Accepted()
-	ctx, cancel := context.WithTimeout(context.Background(), 500*time.Millisecond)
+	ctx, cancel := context.WithCancel(context.Background())
 	defer cancel()
 	var opening sync.WaitGroup
 	for range 3 * maxLogins {
@@ -103,10 +103,15 @@ func TestFewLoginsAtATime(t *testing.T) {
 			}
 		})
 	}
-	opening.Wait()
+	for end := time.Now().Add(limit); proxy.Accepted()-before < maxLogins && time.Now().Before(end); {
+		<-time.After(pollInterval)
+	}
+	<-time.After(200 * time.Millisecond) // no further one may come
 	if n := proxy.Accepted() - before; n != maxLogins {
 		t.Errorf("%d connections, want %d", n, maxLogins)
 	}
+	cancel()
+	opening.Wait()
 	proxy.Cut() // before anything gets through: none has come further than its first question
 	settle(t)
 	proxy.Blackhole(false)
