@@ -359,18 +359,32 @@ func TestIdle(t *testing.T) {
 	s := newTarget(t)
 	p := New(t, s.listener.Addr().String())
 	spared, _ := pair(t, p, s)
-	const idle = 500 * time.Millisecond
-	p.Idle(idle)
+	p.Idle(time.Hour)
 	client, server := pair(t, p, s)
-	begun := time.Now()
-	tick := time.NewTicker(idle / 10)
-	defer tick.Stop()
-	for time.Since(begun) < 2*idle {
-		pass(t, client, server, "x")
-		<-tick.C
+	var timers []*time.Timer
+	p.mu.Lock()
+	for l := range p.links {
+		if l.idle != nil {
+			timers = append(timers, l.idle)
+		}
 	}
+	p.mu.Unlock()
+	if len(timers) != 1 {
+		t.Fatalf("%d connections can idle out, want only the later one", len(timers))
+	}
+	timers[0].Stop()
+	for _, ends := range [][2]net.Conn{{client, server}, {server, client}} {
+		pass(t, ends[0], ends[1], "x")
+		if !timers[0].Stop() {
+			t.Error("traffic did not restart the idle time")
+		}
+	}
+	timers[0].Reset(0)
 	expectReset(t, client)
 	expectReset(t, server)
+
+	p.Idle(short)
+	expectRefusal(t, p)
 	expectSilence(t, spared)
 }
 
