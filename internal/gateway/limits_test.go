@@ -70,24 +70,29 @@ func TestLimitOverTwoGateways(t *testing.T) {
 	const sink = "ag::w::sink::1"
 	var senders sync.WaitGroup
 	var mu sync.Mutex
-	stored, steady := 0, 0
-	// What is saved up is spent; then the rate is measured.
-	spent := make(chan struct{}, 2)
-	measure, stop := make(chan struct{}), make(chan struct{})
+	var (
+		stored  int
+		refused [2]time.Time  // when each sender began its last batch that had a refusal
+		stalled time.Duration // in which the senders may have left the rate unused
+	)
+	stop := make(chan struct{})
+	stopSenders := sync.OnceFunc(func() {
+		close(stop)
+		senders.Wait()
+	})
+	defer stopSenders()
 	for i, g := range []*gatewaytest.Gateway{a, b} {
 		window := gatewaytest.MustDial(t, g.Addr, g.UserToken("noisy", "w"), gatewaytest.UserInit("noisy", fmt.Sprint(i)))
 		senders.Go(func() {
-			measuring, told := false, false
 			for {
 				select {
 				case <-stop:
 					return
-				case <-measure:
-					measuring = true
 				default:
 				}
-				ok := 0
-				for _, o := range sendSome(window, sink, 10) {
+				const batch = 10
+				began, ok := time.Now(), 0
+				for _, o := range sendSome(window, sink, batch) {
 					if o.stored {
 						ok++
 						continue
@@ -96,24 +101,36 @@ func TestLimitOverTwoGateways(t *testing.T) {
 						e.GetDetails()["scope"] != "credential" || e.GetDetails()["unit"] != "messages" || e.GetDetails()["limit"] != fmt.Sprint(rate) {
 						t.Errorf("refused with %v", e)
 					}
-					if !told {
-						told = true
-						spent <- struct{}{}
-					}
 				}
 				mu.Lock()
-				stored += ok
-				if measuring {
-					steady += ok
+				if stored += ok; ok < batch {
+					if gap := time.Since(refused[i]); gap > time.Second && !refused[i].IsZero() {
+						stalled += gap
+					}
+					refused[i] = began
 				}
 				mu.Unlock()
 			}
 		})
 	}
-	quiet := gatewaytest.MustDial(t, a.Addr, a.UserToken("quiet", "w"), gatewaytest.UserInit("quiet", "1"))
-	for range 2 {
-		<-spent
+	// spent waits until both senders are refused, so that nothing is saved up when it counts.
+	type reading struct {
+		asked, at time.Time
+		stored    int
+		stalled   time.Duration
 	}
+	spent := func() reading {
+		r := reading{asked: time.Now()}
+		until(t, "a refusal of both senders", func() bool {
+			mu.Lock()
+			defer mu.Unlock()
+			r.at, r.stored, r.stalled = time.Now(), stored, stalled
+			return refused[0].After(r.asked) && refused[1].After(r.asked)
+		})
+		return r
+	}
+	quiet := gatewaytest.MustDial(t, a.Addr, a.UserToken("quiet", "w"), gatewaytest.UserInit("quiet", "1"))
+	spent()
 	// Meanwhile what both have begun with is paid back.
 	settled := time.Now().Add(3 * time.Second)
 	for n := 0; time.Now().Before(settled); n++ {
@@ -127,16 +144,16 @@ func TestLimitOverTwoGateways(t *testing.T) {
 		}
 		quiet.Heartbeat()
 	}
-	close(measure)
-	began := time.Now()
+	from := spent()
 	<-time.After(5 * time.Second)
-	close(stop)
-	senders.Wait()
-	took := time.Since(began).Seconds()
-	if got := float64(steady); got < 0.9*rate*took-20 || got > 1.1*rate*took+20 {
-		t.Errorf("%d messages were stored in %.2f s, at a limit of %d per second", steady, took, rate)
+	to := spent()
+	stopSenders()
+	steady := to.stored - from.stored
+	least, most := (to.asked.Sub(from.at) - (to.stalled - from.stalled)).Seconds(), to.at.Sub(from.asked).Seconds()
+	if got := float64(steady); got < 0.9*rate*least-20 || got > 1.1*rate*most+20 {
+		t.Errorf("%d messages were stored in %.2f to %.2f s, at a limit of %d per second", steady, least, most, rate)
 	}
-	t.Logf("%d messages in %.2f s: %.1f per second, %d in all", steady, took, float64(steady)/took, stored)
+	t.Logf("%d messages in %.2f to %.2f s, %d in all", steady, least, most, stored)
 
 	init := gatewaytest.AgentInit("w", "sink", "1")
 	init.Delivery.MaxUnacked = 10_000
@@ -213,7 +230,7 @@ func TestSessionsOverTwoGateways(t *testing.T) {
 	init.ResumeSessionId = peers[3].SessionID()
 	gatewaytest.MustDial(t, a.Addr, a.UserToken("v", "w"), init)
 	_ = peers[0].Leave()
-	deadline := time.Now().Add(20 * time.Second)
+	deadline := time.Now().Add(patience)
 	for {
 		_, err := gatewaytest.Dial(t, b.Addr, b.UserToken("w", "w"), gatewaytest.UserInit("w", "x"))
 		if err == nil {
