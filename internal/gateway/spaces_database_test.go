@@ -4,6 +4,7 @@ import (
 	"context"
 	"database/sql"
 	"errors"
+	"sync"
 	"testing"
 	"time"
 
@@ -28,7 +29,7 @@ func onPostgres(t *testing.T) func(*gateway.Options, func() time.Time) {
 	t.Helper()
 	url := testservices.PostgresLike(t, migrateUp).URL()
 	return func(o *gateway.Options, now func() time.Time) {
-		s, err := postgres.Open(context.Background(), url, postgres.Options{Now: now})
+		s, err := postgres.Open(context.Background(), url, postgres.Options{Now: now, Timeout: patience})
 		if err != nil {
 			t.Error(err)
 			return
@@ -47,11 +48,7 @@ func TestSessionsSurviveADatabaseOutage(t *testing.T) {
 	db := testservices.NewPostgres(t)
 	check(t, migrateUp(db.URL()))
 	open := func() *postgres.Store {
-		// The timeout is short for the outage, but it also bounds the first login.
-		s, err := postgres.Open(ctx, db.URL(), postgres.Options{Timeout: time.Second})
-		for tries := 1; err != nil && postgres.Passes(err) && tries < 30; tries++ {
-			s, err = postgres.Open(ctx, db.URL(), postgres.Options{Timeout: time.Second})
-		}
+		s, err := postgres.Open(ctx, db.URL(), postgres.Options{})
 		check(t, err)
 		t.Cleanup(func() { _ = s.Close() })
 		return s
@@ -81,19 +78,26 @@ func TestSessionsSurviveADatabaseOutage(t *testing.T) {
 
 	db.Stop()
 	talks("while it hangs")
-	work.refused(t)
 	began := time.Now()
-	_, _, create := g.Router.Workspaces().Create(ctx, "x", "test")
-	for what, err := range map[string]error{
-		"create": create, "delete": g.Router.Workspaces().Delete(ctx, "v"), "rule": g.Router.Workspaces().SetOverride(ctx, "v", "u", store.RuledIn),
+	var calls sync.WaitGroup // each waits for the store's timeout
+	for what, call := range map[string]func() error{
+		"create": func() error { _, _, err := g.Router.Workspaces().Create(ctx, "x", "test"); return err },
+		"delete": func() error { return g.Router.Workspaces().Delete(ctx, "v") },
+		"rule":   func() error { return g.Router.Workspaces().SetOverride(ctx, "v", "u", store.RuledIn) },
 	} {
-		if !errors.Is(err, context.DeadlineExceeded) {
-			t.Errorf("%s: %v", what, err)
+		calls.Go(func() {
+			if err := call(); !errors.Is(err, context.DeadlineExceeded) {
+				t.Errorf("%s: %v", what, err)
+			}
+		})
+	}
+	calls.Go(func() {
+		if _, err := r.user(t, g, "1", "v"); status.Code(err) != codes.Unavailable {
+			t.Errorf("a user connects: %v", err)
 		}
-	}
-	if _, err := r.user(t, g, "1", "v"); status.Code(err) != codes.Unavailable {
-		t.Errorf("a user connects: %v", err)
-	}
+	})
+	calls.Go(func() { work.refused(t) })
+	calls.Wait()
 	if took := time.Since(began); took > testtier.Limit(30*time.Second) {
 		t.Errorf("it took %v", took)
 	}

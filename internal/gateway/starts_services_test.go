@@ -92,7 +92,7 @@ func newSite(t *testing.T) *site {
 
 func (s *site) open(t *testing.T, address string) *postgres.Store {
 	t.Helper()
-	rows, err := postgres.Open(context.Background(), address, postgres.Options{Timeout: 2 * time.Second})
+	rows, err := postgres.Open(context.Background(), address, postgres.Options{})
 	check(t, err)
 	t.Cleanup(func() { _ = rows.Close() })
 	return rows
@@ -111,8 +111,7 @@ func (s *site) gateway(t *testing.T, way func(string) string) []gatewaytest.Opti
 	return []gatewaytest.Option{
 		gatewaytest.WithRedis(t, way(s.redis.URL()), func(*redis.Options) {}),
 		func(o *gateway.Options) {
-			o.Driver, o.Placement, o.PublishTimeout = driver, place, 2*time.Second // the broker dies in the end
-			o.Store = slowTasks{rows, s}
+			o.Driver, o.Placement, o.Store = driver, place, slowTasks{rows, s}
 		},
 	}
 }
