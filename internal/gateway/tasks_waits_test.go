@@ -1,6 +1,7 @@
 package gateway_test
 
 import (
+	"cmp"
 	"strings"
 	"testing"
 
@@ -34,8 +35,14 @@ func TestTaskWaitsForAnother(t *testing.T) {
 	if !sub.GetSuccess() || sub.GetSubscriptionId() == "" || sub.GetClientRequestId() != "s" {
 		t.Fatalf("%v", sub)
 	}
-	done(t, boss.op(opComplete, first), aetherv1.TaskStatus_TASK_STATUS_COMPLETED)
-	e := boss.Until(func(m *aetherv1.DownstreamMessage) bool { return m.GetTaskEvent() != nil }).GetTaskEvent()
+	boss.Up(&aetherv1.UpstreamMessage{Payload: &aetherv1.UpstreamMessage_TaskOp{TaskOp: &aetherv1.TaskOperation{Op: opComplete, TaskId: first, RequestId: boss.next()}}})
+	var completed *aetherv1.TaskOperationResponse
+	var e *aetherv1.TaskEvent
+	boss.Until(func(m *aetherv1.DownstreamMessage) bool { // the event may precede the response
+		completed, e = cmp.Or(completed, m.GetTaskOp()), cmp.Or(e, m.GetTaskEvent())
+		return completed != nil && e != nil
+	})
+	done(t, completed, aetherv1.TaskStatus_TASK_STATUS_COMPLETED)
 	if c := e.GetStatusChanged(); e.GetTaskId() != second || e.GetSubscriptionId() != sub.GetSubscriptionId() ||
 		c.GetFromStatus() != aetherv1.TaskStatus_TASK_STATUS_WAITING_DEPENDENCY || c.GetToStatus() != aetherv1.TaskStatus_TASK_STATUS_RUNNING {
 		t.Errorf("%v", e)
