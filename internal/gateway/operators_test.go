@@ -54,6 +54,7 @@ func TestOperatorsStory(t *testing.T) {
 	}})
 	must(err)
 
+	eventually(t, "the other gateway knows the workspace", func() bool { _, exists := b.Router.Workspaces().Check("team"); return exists })
 	// The key is good at the other gateway; who is in the workspace is known there.
 	agent := gatewaytest.MustDial(t, b.Addr, made.GetApiKey(), gatewaytest.AgentInit("team", "billing", "1"))
 	alice := gatewaytest.MustDial(t, b.Addr, b.UserToken("alice", "team"), gatewaytest.UserInit("alice", "1"))
