@@ -3,6 +3,7 @@ package gatewaytest
 import (
 	"context"
 	"errors"
+	"io"
 	"net/http"
 	"strings"
 	"testing"
@@ -104,10 +105,12 @@ func UserInit(user, window string) *aetherv1.InitConnection {
 	}
 }
 
-// Up sends a frame.
+// Up sends a frame. If the gateway has already ended the stream, the next read reports why.
 func (p *Peer) Up(m *aetherv1.UpstreamMessage) {
 	p.tb.Helper()
-	check(p.tb, p.st.Send(m))
+	if err := p.st.Send(m); !errors.Is(err, io.EOF) {
+		check(p.tb, err)
+	}
 }
 
 // Send sends a message.
