@@ -51,7 +51,7 @@ func TestBatches(t *testing.T) {
 		seen++
 		return m.GetMsg().GetDeliveryId()
 	}
-	deadline := time.Now().Add(20 * time.Second)
+	deadline := time.Now().Add(patience)
 	for sent := 0; batches == 0; {
 		if time.Now().After(deadline) {
 			t.Fatal("no batch has come")

@@ -124,7 +124,7 @@ func sendUp(m *aetherv1.SendMessage) *aetherv1.UpstreamMessage {
 }
 
 func upload(c *grpcweb.Client, session string, sequence uint64, frame *aetherv1.UpstreamMessage) (*aetherv1.BrowserReply, error) {
-	ctx, cancel := context.WithTimeout(context.Background(), 20*time.Second)
+	ctx, cancel := context.WithTimeout(context.Background(), patience)
 	defer cancel()
 	reply := new(aetherv1.BrowserReply)
 	err := c.Unary(ctx, grpcweb.Send, &aetherv1.BrowserSend{SessionId: session, Frame: frame, Sequence: sequence}, reply)

@@ -168,7 +168,7 @@ func TestChurnLeavesNothing(t *testing.T) {
 		},
 	})
 	defer func() {
-		ctx, cancel := context.WithTimeout(context.Background(), 20*time.Second)
+		ctx, cancel := context.WithTimeout(context.Background(), patience)
 		defer cancel()
 		if err := g.Stop(ctx); err != nil {
 			t.Error(err)

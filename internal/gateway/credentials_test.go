@@ -52,7 +52,7 @@ func verifying(t *testing.T, change func(*auth.Options)) gatewaytest.Option {
 // login connects over a connection, says who it is and leaves again. The error is
 // what the gateway answered.
 func login(ctx context.Context, conn *grpc.ClientConn, token string, init *aetherv1.InitConnection) error {
-	ctx, cancel := context.WithTimeout(ctx, 20*time.Second)
+	ctx, cancel := context.WithTimeout(ctx, patience)
 	defer cancel()
 	st, err := aetherv1.NewAetherGatewayClient(conn).Connect(ctx)
 	if err != nil {

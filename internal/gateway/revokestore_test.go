@@ -128,7 +128,7 @@ func notReady(t *testing.T, away *postgres.Store) {
 	if err := g.Trust.Revoked(&auth.Credential{}, ""); !errors.Is(err, auth.ErrKeysAway) {
 		t.Errorf("before it is known what is revoked: %v", err)
 	}
-	stopping, cancel := context.WithTimeout(t.Context(), 20*time.Second)
+	stopping, cancel := context.WithTimeout(t.Context(), patience)
 	defer cancel()
 	if err := g.Stop(stopping); err != nil {
 		t.Error(err)

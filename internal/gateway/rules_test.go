@@ -27,7 +27,7 @@ func until(t *testing.T, what string, yes func() bool) {
 	t.Helper()
 	tick := time.NewTicker(10 * time.Millisecond)
 	defer tick.Stop()
-	for deadline := time.Now().Add(20 * time.Second); !yes(); <-tick.C {
+	for deadline := time.Now().Add(patience); !yes(); <-tick.C {
 		if time.Now().After(deadline) {
 			t.Fatalf("%s does not come", what)
 		}

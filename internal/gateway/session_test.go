@@ -48,7 +48,7 @@ func (p *pair) auto(t *testing.T) *gatewaytest.Peer {
 // retry dials until the identity's lease is free.
 func (p *pair) retry(t *testing.T, init *aetherv1.InitConnection) *gatewaytest.Peer {
 	t.Helper()
-	deadline := time.Now().Add(20 * time.Second)
+	deadline := time.Now().Add(patience)
 	for {
 		peer, err := gatewaytest.Dial(t, p.g.Addr, p.token, init)
 		if err == nil {

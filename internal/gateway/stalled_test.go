@@ -82,7 +82,7 @@ func TestStalledLeavesNoGoroutines(t *testing.T) {
 	p := newPair(t, func(o *gateway.Options) { o.WriteTimeout = time.Second })
 	p.stall(t, gatewaytest.AgentInit("w", "echo", "1"))
 	p.user.Cut()
-	ctx, cancel := context.WithTimeout(context.Background(), 20*time.Second)
+	ctx, cancel := context.WithTimeout(context.Background(), patience)
 	defer cancel()
 	tick := time.NewTicker(10 * time.Millisecond)
 	defer tick.Stop()
