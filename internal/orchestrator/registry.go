@@ -18,6 +18,8 @@ type Registry struct {
 	copy  *cache.Cache
 	known atomic.Pointer[table] // nil until the first copy
 	looks int                   // of the copy's goroutine
+	// loading holds a value during a load, so that a slow one cannot replace a later one.
+	loading chan struct{}
 
 	mu       sync.Mutex
 	onChange func()
@@ -38,7 +40,7 @@ const reloadEvery = 20
 
 // NewRegistry begins to keep the copy. feed may be nil.
 func NewRegistry(s store.Implementations, feed store.Feed, log *slog.Logger) *Registry {
-	r := &Registry{store: s}
+	r := &Registry{store: s, loading: make(chan struct{}, 1)}
 	r.copy = cache.Start(cache.Options{
 		Name: "implementations", Feed: feed, Subjects: []store.Subject{store.SubjectImplementations}, Refresh: r.refresh, Logger: log,
 	})
@@ -72,9 +74,14 @@ func (r *Registry) refresh(ctx context.Context) error {
 	return r.load(ctx)
 }
 
-// load reads the whole registry. Of two that do so at the same time the newer
-// counts.
+// load reads the whole registry. Concurrent calls run one after another.
 func (r *Registry) load(ctx context.Context) error {
+	select {
+	case r.loading <- struct{}{}:
+		defer func() { <-r.loading }()
+	case <-ctx.Done():
+		return ctx.Err()
+	}
 	list, version, err := r.store.Implementations(ctx)
 	if err != nil {
 		return err

@@ -4,7 +4,9 @@ import (
 	"context"
 	"errors"
 	"path/filepath"
+	"sync/atomic"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"go.uber.org/goleak"
@@ -83,4 +85,48 @@ func TestRegistryFinds(t *testing.T) {
 	if list, err := there.List(ctx); err != nil || len(list) != 1 {
 		t.Errorf("%v, %v", list, err)
 	}
+}
+
+type implementations = store.Implementations
+
+// slowFirstRead is a registry's store whose first read returns, with no entries, when a test lets it.
+type slowFirstRead struct {
+	implementations
+	reads  atomic.Int32
+	resume chan struct{}
+	put    store.Implementation
+}
+
+func (s *slowFirstRead) PutImplementation(_ context.Context, i store.Implementation) (store.Implementation, error) {
+	s.put = i
+	return i, nil
+}
+
+func (s *slowFirstRead) Implementations(context.Context) ([]store.Implementation, int64, error) {
+	if s.reads.Add(1) > 1 {
+		return []store.Implementation{s.put}, 2, nil
+	}
+	<-s.resume
+	return nil, 1, nil
+}
+
+func TestASlowRefreshDoesNotUndoAPut(t *testing.T) {
+	t.Parallel()
+	synctest.Test(t, func(t *testing.T) {
+		s := &slowFirstRead{resume: make(chan struct{})}
+		r := NewRegistry(s, nil, nil)
+		defer r.Close()
+		synctest.Wait()
+		go func() {
+			if _, err := r.Put(t.Context(), store.Implementation{Name: "echo", Profile: "local"}); err != nil {
+				t.Error(err)
+			}
+		}()
+		synctest.Wait()
+		close(s.resume)
+		synctest.Wait()
+		if _, ok := r.Find("echo", "w"); !ok {
+			t.Error("the registry has lost the entry")
+		}
+	})
 }
