@@ -260,9 +260,11 @@ scenario('eight tabs over HTTP/2', { gateways: [a] }, async ({ context, page, na
     visits.push(await (await Visit.open(await context.newPage(), { user: name, workspaces: name, gateways: [a] })).connect());
   }
   await visit.present(8, a);
-  // A broadcast would miss the tabs that are reconnecting after a stall of the gateway.
+  // A broadcast misses a tab that is reconnecting, so each tab first receives a stored message.
   for (const v of visits) await say(agent, v.address, `to ${v.address}`);
   for (const v of visits) assert.deepEqual(await v.texts(1), [`to ${v.address}`]);
+  await say(agent, `gu::${name}`, 'to all');
+  for (const v of visits) assert.deepEqual(await v.texts(2), [`to ${v.address}`, 'to all']);
   await Promise.all(visits.map((v) => v.stored(agent, 'from one of them')));
 });
 

@@ -1,7 +1,7 @@
 // Two gateways of one deployment.
 
 import assert from 'node:assert/strict';
-import { a, b, leave, say, says } from '../harness/control.mjs';
+import { a, b, leave, says } from '../harness/control.mjs';
 import { eventually, scenario } from '../harness/scenario.mjs';
 import { Visit, numbered } from '../harness/visit.mjs';
 
@@ -26,12 +26,7 @@ scenario('the gateway dies and the page goes on at another', { gateways: [a, b] 
   const agent = await b.enter(`ag::${name}::agent::1`);
   const visit = await Visit.open(page, { user: name, workspaces: name, gateways: [a, b] });
   await visit.connect();
-  // That the user is in the workspace is known at the other gateway a moment later.
-  await eventually('the first message', async () => {
-    await say(agent, visit.address, 'm1');
-    return true;
-  });
-  await says(agent, visit.address, numbered(2, 10));
+  await says(agent, visit.address, numbered(1, 10));
   await visit.texts(10);
   await a.kill();
   try {
