@@ -31,6 +31,21 @@ async def test_failed_message_is_retried_and_dead_lettered(world):
     assert letter.last_error.endswith("é [truncated]")
 
 
+@pytest.mark.parametrize(
+    ("error", "reason"),
+    [
+        (aether.RetryAfter(1), "KeyError: 'customer'"),
+        (aether.RetryAfter(1, "busy"), "busy"),
+        (aether.Drop(), "KeyError: 'customer'"),
+        (aether.Drop("unwanted"), "unwanted"),
+    ],
+)
+def test_reason_defaults_to_the_cause_with_its_type(error, reason):
+    with pytest.raises(type(error)) as raised:
+        raise error from KeyError("customer")
+    assert str(raised.value) == reason
+
+
 async def test_retry_after_delays_only_its_message(world):
     agent, user = await world.agent(), await world.user()
     await user.send(agent.address, "later")

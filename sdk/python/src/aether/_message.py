@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING, Any, Literal, Protocol, TypeAlias, Unpack, cas
 
 from . import proto as pb
 from ._acks import ACK, Settlement
-from ._checks import Payload
+from ._checks import Payload, describe
 from ._time import from_milliseconds
 
 if TYPE_CHECKING:
@@ -44,11 +44,19 @@ class RetryAfter(Exception):
         self.reason = reason
 
     def __str__(self) -> str:
-        return str(self.reason or self.__cause__ or f"retry after {self.delay:g} s")
+        return str(self.reason or _cause(self) or f"retry after {self.delay:g} s")
 
 
 class Drop(Exception):
     """Raise it in a handler to reject the message without a retry."""
+
+    def __str__(self) -> str:
+        return super().__str__() or _cause(self)
+
+
+def _cause(error: Exception) -> str:
+    """Describes the exception that an error was raised from; empty if there is none."""
+    return "" if error.__cause__ is None else describe(error.__cause__)
 
 
 @dataclass(frozen=True, slots=True)
