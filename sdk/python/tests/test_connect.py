@@ -87,6 +87,12 @@ async def test_permanent_failures_are_typed(world):
         await world.agent()
 
 
+async def test_missing_token_says_how_to_give_one(world, monkeypatch):
+    monkeypatch.delenv("AETHER_TOKEN", raising=False)
+    with pytest.raises(aether.Unauthenticated, match="Set AETHER_TOKEN"):
+        await world.agent(token=None)
+
+
 async def test_unreachable_gateway_is_named(world):
     proxy = await world.proxy()
     proxy.go_offline()

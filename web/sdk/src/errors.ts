@@ -117,7 +117,7 @@ export function statusError(reason: unknown, url = ""): AetherError {
 function hint(text: string, url: string): string {
   const origin = globalThis.location?.origin;
   if (!/fetch|NetworkError|Load failed/i.test(text)) return "";
-  return origin && url !== "" && new URL(url).origin !== origin ? ` (is the gateway running, and is ${origin} in its http.cors.origins?)` : " (is the gateway running?)";
+  return origin && url !== "" && new URL(url).origin !== origin ? ` (is the gateway running, and is ${origin} in its http.cors.origins?)` : " (is the gateway running, and does the URL have its HTTP port, not its gRPC port?)";
 }
 
 /** The delay of a google.rpc.RetryInfo in the status, in milliseconds. */

@@ -119,7 +119,7 @@ test("origins are spoken of only where the page is of another one", () => {
   try {
     const failed = new TypeError("Failed to fetch");
     assert.doesNotMatch(statusError(failed, "http://here:8080").message, /origins/);
-    assert.match(statusError(failed, "http://here:8080/").message, /is the gateway running/);
+    assert.match(statusError(failed, "http://here:8080/").message, /is the gateway running.*not its gRPC port/);
     assert.match(statusError(failed, "http://there:8080").message, /http:\/\/here:8080 in its http\.cors\.origins/);
   } finally {
     if (before) Object.defineProperty(globalThis, "location", before);

@@ -20,7 +20,7 @@ from ._retry import ReconnectPolicy
 from ._session import CALLS, FLOW, JOBS, TASKS, Session
 from ._transport import open_channel
 from ._version import __version__
-from .errors import AetherError, Closed, Unavailable
+from .errors import AetherError, Closed, Unauthenticated, Unavailable
 
 log = logging.getLogger("aether")
 
@@ -198,7 +198,12 @@ class Connection:
         channel = open_channel(
             self._address, options.tls, options.allow_plaintext, options.channel_options
         )
-        link = await Link.open(channel, init, self.identity, options.connect_timeout)
+        try:
+            link = await Link.open(channel, init, self.identity, options.connect_timeout)
+        except Unauthenticated as error:
+            if not credentials:
+                error.add_note("Set AETHER_TOKEN, or pass token= to aether.connect.")
+            raise
         self.presented = credentials
         return link
 
