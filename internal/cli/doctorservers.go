@@ -26,7 +26,7 @@ func examineConfig(r *report, cfg *config.Config, problems config.Problems) {
 	if len(problems) > 0 {
 		return
 	}
-	r.ok("valid; gRPC listens on %s, HTTP on %s", cfg.GRPCAddr, cfg.HTTPAddr)
+	r.ok("valid; serve would listen on %s (gRPC) and %s (HTTP)", cfg.GRPCAddr, cfg.HTTPAddr)
 	for _, note := range slices.Concat(cfg.Warnings(), cfg.Notes(), keyNotes(cfg), exposedPasswords(cfg)) {
 		r.add(levelWarning, note.String(), "")
 	}
