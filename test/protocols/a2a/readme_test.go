@@ -20,7 +20,7 @@ func TestDemonstration(t *testing.T) {
 	testtier.SkipShort(t)
 	readme, err := os.ReadFile("../../../README.md")
 	must(t, err)
-	blocks := regexp.MustCompile("(?s)```sh\ngo build -o bin/ ./cmd/gateway ./examples/a2a-poet\n(.*?)```.*?```text\n(.*?)```").FindStringSubmatch(string(readme))
+	blocks := regexp.MustCompile("(?s)```sh\nmake build && scripts/go.sh build -o bin/ ./examples/a2a-poet\n(.*?)```.*?```text\n(.*?)```").FindStringSubmatch(string(readme))
 	if blocks == nil {
 		t.Fatal("the README has no demonstration")
 	}
