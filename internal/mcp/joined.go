@@ -8,11 +8,11 @@ import (
 	"net/http"
 	"slices"
 	"strings"
+	"time"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/acl"
 	"github.com/aether-gateway/gateway/internal/address"
-	"github.com/aether-gateway/gateway/internal/delay"
 	"github.com/aether-gateway/gateway/internal/front"
 	"github.com/aether-gateway/gateway/internal/httpcall"
 	"github.com/aether-gateway/gateway/internal/mcp/catalog"
@@ -27,8 +27,12 @@ type Connectors interface {
 	Summon(ctx context.Context, a address.Address, caller string) error
 }
 
-// maxSummons bounds the waits for a connector in one request. With their backoff they span about 30 s.
-const maxSummons = 25
+// maxSummons bounds the waits for a connector in one request. The nth is followed by a delay of n²
+// steps, so they span about 30 s.
+const (
+	maxSummons = 25
+	summonStep = 6 * time.Millisecond
+)
 
 // serveJoined passes a request to a joined server, or answers it from the stored catalog.
 func (h *Handler) serveJoined(w http.ResponseWriter, r *http.Request, to address.Address) {
@@ -70,8 +74,14 @@ func (h *Handler) serveJoined(w http.ResponseWriter, r *http.Request, to address
 // whenOnline repeats a call while its connector is offline. The directory lists a connector during
 // its handshake, before it takes calls, and shortly after it has left.
 func whenOnline(ctx context.Context, call func() error) error {
-	for n := 0; ; n++ {
-		if err := call(); !offline(err) || n+1 == maxSummons || !delay.Sleep(ctx, delay.Backoff(n)) {
+	for n := 1; ; n++ {
+		err := call()
+		if !offline(err) || n == maxSummons {
+			return err
+		}
+		select {
+		case <-time.After(time.Duration(n*n) * summonStep):
+		case <-ctx.Done():
 			return err
 		}
 	}
