@@ -24,11 +24,14 @@ const (
 		on conflict (account) do update set keys = kv_accounts.keys + excluded.keys, bytes = kv_accounts.bytes + excluded.bytes
 		returning keys, bytes`
 
-	// Values are read for those keys only that are returned, and one more.
-	listKV = `select k.key, k.form, k.changed_at, k.expires_at, k.value from kv k join (
-			select key, size, cast(sum(size) over (order by key rows between unbounded preceding and current row) as bigint) as upto,
+	// Values are read for those keys only that are returned, and one more. With a join in place of the
+	// subquery, a planner without statistics would compute the sums again for each key.
+	listKV = `select s.key, s.form, s.changed_at, s.expires_at, (select k.value from kv k
+			where k.workspace = $1 and k.scope = $2 and k.implementation = $3 and k.owner = $4 and k.key = s.key)
+		from (
+			select *, cast(sum(size) over (order by key rows between unbounded preceding and current row) as bigint) as upto,
 				row_number() over (order by key) as nth
-			from (select key, size from kv where workspace = $1 and scope = $2 and implementation = $3 and owner = $4
+			from (select key, size, form, changed_at, expires_at from kv where workspace = $1 and scope = $2 and implementation = $3 and owner = $4
 				and (expires_at is null or expires_at > $5) and key > $6 and key >= $7`
 	listKVBelow = ` and key < $10`
 	listKVKeys  = `select key from kv where workspace = $1 and scope = $2 and implementation = $3 and owner = $4
@@ -36,9 +39,7 @@ const (
 	listKVKeysBelow = ` and key < $9`
 	listKVKeysEnd   = ` order by key limit $8`
 	listKVEnd       = ` order by key limit $8) of_all
-		) s on s.key = k.key
-		where k.workspace = $1 and k.scope = $2 and k.implementation = $3 and k.owner = $4 and (s.upto - s.size <= $9 or s.nth = 2)
-		order by k.key`
+		) s where s.upto - s.size <= $9 or s.nth = 2 order by s.key`
 
 	// Small values go along with the sums; of the others only those are read that
 	// are returned.
