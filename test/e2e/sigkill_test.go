@@ -168,6 +168,11 @@ func TestReceiptsSurviveRandomKills(t *testing.T) {
 		t.Fatalf("the last message does not come; the stream: %v", reader.ended())
 	}
 	reader.once(t)
+	onDisk := func(who string, n int) bool {
+		held, err := f.broker.Holds(fmt.Sprintf("id-%s %d", who, n))
+		check(t, err)
+		return held
+	}
 	next, tries, stored := map[string]int{}, 0, 0
 	for _, text := range reader.all() {
 		if text == "last" {
@@ -176,13 +181,16 @@ func TestReceiptsSurviveRandomKills(t *testing.T) {
 		who, n, err := parseNumbered(text)
 		check(t, err)
 		if n != next[who]+1 {
-			t.Errorf("%q came after %s %d", text, who, next[who])
+			t.Errorf("%q came after %s %d; the broker has the next one: %t", text, who, next[who], onDisk(who, next[who]+1))
 		}
 		next[who] = n
 	}
 	for _, s := range senders {
+		if !onDisk(s.name, 1) {
+			t.Errorf("the broker's files lack the first message of %s", s.name)
+		}
 		if next[s.name] < s.stored {
-			t.Errorf("%s has %d receipts, %d messages can be read", s.name, s.stored, next[s.name])
+			t.Errorf("%s has %d receipts, %d messages can be read; the broker has the next one: %t", s.name, s.stored, next[s.name], onDisk(s.name, next[s.name]+1))
 		}
 		tries, stored = tries+s.tries, stored+s.stored
 	}

@@ -146,6 +146,22 @@ func (b *Broker) PID() int {
 	return b.beam.pid
 }
 
+// Holds reports whether a segment file of the node contains a text. It tells a message that the
+// broker has lost from one that a reader has skipped.
+func (b *Broker) Holds(text string) (bool, error) {
+	files, err := filepath.Glob(b.path("mnesia/*/stream/*/*.segment"))
+	if err != nil {
+		return false, err
+	}
+	for _, file := range files {
+		data, err := os.ReadFile(file)
+		if err != nil || bytes.Contains(data, []byte(text)) {
+			return err == nil, err
+		}
+	}
+	return false, nil
+}
+
 // Kill ends the node with SIGKILL and returns when it is gone. Its data stays.
 func (b *Broker) Kill() {
 	b.own().Helper()
