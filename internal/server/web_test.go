@@ -357,7 +357,7 @@ func TestSlowClients(t *testing.T) {
 	select {
 	case <-ended:
 	case <-time.After(patience):
-		t.Errorf("a stream that nobody reads did not end; its start: %v", err)
+		t.Errorf("an unread stream did not end; opening it returned: %v", err)
 	}
 }
 
