@@ -123,10 +123,10 @@ func TestTotalsAndRankings(t *testing.T) {
 		_, err := w.user.CreateTask(w.ctx, spec)
 		w.check(err)
 	}
+	// The total is also 9 before the gateway has stored the retry, so the list shows when it has.
+	const bySize = "ag::w::a::large 5/0, ag::w::b::partly 3/1, ag::w::a::old 1/0"
+	eventually(t, "the list by size is "+bySize, func() bool { return w.backlogs("", "") == bySize })
 	w.awaitTotals([4]int64{9, 3, 3, 0})
-	if got, want := w.backlogs("", ""), "ag::w::a::large 5/0, ag::w::b::partly 3/1, ag::w::a::old 1/0"; got != want {
-		t.Errorf("by size: %s, want %s", got, want)
-	}
 	if got, want := w.backlogs("ag::w::a::", "age"), "ag::w::a::old 1/0, ag::w::a::large 5/0"; got != want {
 		t.Errorf("by age: %s, want %s", got, want)
 	}
