@@ -105,14 +105,18 @@ func TestJoinsWithoutItsPump(t *testing.T) {
 		a.answer()
 	}
 	w.settled() // the tail has evicted the first entries from the cache
+	p := w.r.parts[0]
+	p.mu.Lock()
+	p.offline.Clear()
+	p.mu.Unlock()
 	w.hasPosition("b")
 	b := w.agent("b", client(0))
-	w.worker("1", client(0))
 	b.pump()
-	if b.sub.inboxes[0].Fed() == delivery.FedByPump || w.r.stats.CatchUps.Load() == 0 && b.sub.inboxes[0].Fed() != delivery.FedByReader {
-		t.Fatal("the reader does not serve it: the test shows nothing")
-	}
 	w.eventually(func() bool { return b.sub.inboxes[0].Fed() == delivery.FedByTail })
+	if w.r.stats.CatchUps.Load() == 0 {
+		t.Fatal("the reader did not serve the inbox")
+	}
+	w.worker("1", client(0))
 	w.eventually(func() bool { return w.poolFeeder() == delivery.FedByTail })
 	a.send("ag::w::i::b", "mail", "")
 	b.wants("early", "mail")
