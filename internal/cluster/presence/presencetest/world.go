@@ -83,6 +83,14 @@ func (h *Handler) LostSession(session string) error {
 	return h.lost[session]
 }
 
+// AwaitLost waits until a session is reported lost, and returns why. The report may follow the
+// loss of the lease, from another goroutine.
+func (h *Handler) AwaitLost(t *testing.T, session string) error {
+	t.Helper()
+	Eventually(t, "the loss of "+session, func() bool { return h.LostSession(session) != nil })
+	return h.LostSession(session)
+}
+
 // Asked returns which sessions were asked to yield.
 func (h *Handler) Asked() []string {
 	h.mu.Lock()

@@ -46,10 +46,10 @@ func TestSuspendedGatewayIsFenced(t *testing.T) {
 	old := a.Fence()
 	a.beats(t)
 	<-old.Done()
-	if err := a.LostSession("one"); err == nil { // by the fence, or because of the other holder
-		t.Error("one was not told")
+	if err := a.AwaitLost(t, "one"); !errors.Is(err, presence.ErrFenced) && !errors.Is(err, presence.ErrSuperseded) {
+		t.Errorf("one: %v", err)
 	}
-	if err := a.LostSession("two"); !errors.Is(err, presence.ErrFenced) {
+	if err := a.AwaitLost(t, "two"); !errors.Is(err, presence.ErrFenced) {
 		t.Errorf("two: %v", err)
 	}
 	if !x.Lost() || !y.Lost() {

@@ -90,9 +90,7 @@ func TestInstanceAfterCrash(t *testing.T) {
 		t.Errorf("status %v", err)
 	}
 	unavailable(t, a, "three", "agent::z")
-	if a.LostSession("one") == nil {
-		t.Error("not told")
-	}
+	_ = a.AwaitLost(t, "one")
 	w.Advance(time.Second)
 	if b.Status() != nil {
 		t.Error("the new one suffers")

@@ -115,7 +115,7 @@ func TestLongOutageEndsTheLeases(t *testing.T) {
 		t.Fatal("lost too early")
 	}
 	w.Advance(time.Second)
-	if err := a.LostSession("one"); !errors.Is(err, presence.ErrFenced) || !x.Lost() {
+	if err := a.AwaitLost(t, "one"); !errors.Is(err, presence.ErrFenced) || !x.Lost() {
 		t.Fatalf("%v, lost %v", err, x.Lost())
 	}
 	if _, certain := a.Held("agent::x"); !certain {

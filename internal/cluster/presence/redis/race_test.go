@@ -54,7 +54,7 @@ func TestLostByHeartbeat(t *testing.T) {
 		t.Fatal("a has heard of it")
 	}
 	a.beats(t)
-	if err := a.LostSession("one"); !errors.Is(err, presence.ErrSuperseded) || !x.Lost() {
+	if err := a.AwaitLost(t, "one"); !errors.Is(err, presence.ErrSuperseded) || !x.Lost() {
 		t.Errorf("told %v, lost %v", err, x.Lost())
 	}
 	a.beats(t)
