@@ -65,14 +65,16 @@ func TestPaceGrowsWithTheSizeOfTheLastEntry(t *testing.T) {
 			f.m.HoldConfirms(true)
 			f.append("a")
 			f.wantSends(1)
+			f.append("reply") // two unconfirmed entries make the next one gather
+			f.wantSends(2)
 			f.append(slices.Repeat([]string{"b"}, envelopes)...)
 			f.m.HoldConfirms(false)
-			f.wantSends(2)
+			f.wantSends(3)
 			f.append("c")
 			f.clock.Advance(wait - 1)
-			f.wantSends(2)
-			f.clock.Advance(1)
 			f.wantSends(3)
+			f.clock.Advance(1)
+			f.wantSends(4)
 		})
 	}
 }
