@@ -195,8 +195,10 @@ const superseded = "the session was resumed by another connection"
 // supersede ends the session in favour of one that resumes it (delivery rule
 // L5).
 func (s *Session) supersede() {
-	s.urgent(signalFrame(aetherv1.Signal_SIGNAL_TYPE_FORCE_DISCONNECT, superseded, "SUPERSEDED", 0))
-	s.end(cause{err: status.Error(codes.Aborted, "SUPERSEDED: "+superseded), flush: true, hurry: true})
+	s.end(cause{
+		err: status.Error(codes.Aborted, "SUPERSEDED: "+superseded), flush: true, hurry: true,
+		last: signalFrame(aetherv1.Signal_SIGNAL_TYPE_FORCE_DISCONNECT, superseded, "SUPERSEDED", 0),
+	})
 }
 
 // fencedRetry is what a client of a gateway that has fenced itself is told to

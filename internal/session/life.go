@@ -91,9 +91,10 @@ func (s *Session) putOut(code codes.Code, word, reason string) (first bool) {
 	s.life.barred.Store(true)
 	s.once.Do(func() {
 		first = true
-		// A mailbox that takes no more has a client that reads nothing.
-		s.box.Urgent(signalFrame(aetherv1.Signal_SIGNAL_TYPE_FORCE_DISCONNECT, reason, word, 0))
-		s.stop(cause{err: status.Error(code, reason), flush: true, within: putOutWithin})
+		s.stop(cause{
+			err: status.Error(code, reason), flush: true, within: putOutWithin,
+			last: signalFrame(aetherv1.Signal_SIGNAL_TYPE_FORCE_DISCONNECT, reason, word, 0),
+		})
 	})
 	return first
 }

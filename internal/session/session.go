@@ -108,6 +108,9 @@ type cause struct {
 	// closed says that the client half-closed and reads to the end; cancelled
 	// that it cancelled the stream on a live connection (delivery rule A).
 	closed, cancelled bool
+	// last is a frame that the pump sends after it has flushed. It does not pass through the
+	// mailbox, which drops its frames when the session leaves.
+	last []byte
 	// lost reports that the client disappeared.
 	lost bool
 	// within bounds how long the stream goes on; what is left to do then goes on
@@ -151,6 +154,10 @@ func (s *Session) run() error {
 	s.attend()
 	if s.why.within == 0 {
 		s.leave(s.why)
+		// A successor does not wait for the last frame, but the stream does.
+		if s.why.last != nil {
+			s.flushed(false)
+		}
 		return s.why.err
 	}
 	s.m.wg.Go(func() { s.guard(func() { s.leave(s.why) }) })
@@ -472,6 +479,9 @@ func (s *Session) pump() {
 			continue
 		}
 		if flushing {
+			if s.why.last != nil {
+				_ = s.write(s.why.last) // the stream's status also gives the reason
+			}
 			return
 		}
 		select {
