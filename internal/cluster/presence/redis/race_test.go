@@ -183,12 +183,22 @@ func TestSilentConnection(t *testing.T) {
 		return certain
 	}
 	presencetest.Eventually(t, "certain", certain)
-	if err := w.raw.Incr(t.Context(), "{aether}:0:ver").Err(); err != nil {
+	version, err := w.raw.Incr(t.Context(), "{aether}:0:ver").Uint64()
+	if err != nil {
 		t.Fatal(err)
 	}
+	scanned := func() bool {
+		a.p.dir.mu.RLock()
+		defer a.p.dir.mu.RUnlock()
+		return a.p.dir.applied >= version
+	}
 	w.Advance(presence.Staleness + time.Second)
-	if _, certain := a.Held("agent::x"); certain {
+	// The gateway reconnects and scans by itself, and may have done so already.
+	if _, certain := a.Held("agent::x"); certain && !scanned() {
 		t.Error("certain without the change")
 	}
 	presencetest.Eventually(t, "certain again", certain)
+	if !scanned() {
+		t.Error("certain again without the change")
+	}
 }
