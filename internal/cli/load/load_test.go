@@ -77,7 +77,7 @@ func TestRun(t *testing.T) {
 func TestLimited(t *testing.T) {
 	t.Parallel()
 	g := gatewaytest.Start(t, func(o *gateway.Options) { o.Limits.Identity = limits.Rate{Messages: 20} })
-	ctx, connect := until(t, g, 25) // more than a second's worth, of which a few are let through at once
+	ctx, connect := until(t, g, 60) // more than the burst of two seconds' worth
 	r, err := load.Run(ctx, load.Options{Connect: connect, Duration: time.Hour, Warmup: -1})
 	if err != nil || r.Limited == 0 || r.Faulty() || !strings.Contains(r.Refusal, "ERR_RATE_LIMITED") {
 		t.Errorf("%+v, %v", r, err)
