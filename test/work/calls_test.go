@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"regexp"
 	"slices"
 	"strings"
 	"sync/atomic"
@@ -475,8 +476,7 @@ func TestCallCommandPrintsTheAnswerAndExitsWithItsOutcome(t *testing.T) {
 			if out != stdout || exit != code || !strings.Contains(errs, says) {
 				t.Fatalf("call %q: exit code %d, output %q, errors %q", args, exit, out, errs)
 			}
-			id, _, _ = strings.Cut(errs, "\n")
-			return id
+			return regexp.MustCompile(`(?m)^\S+$`).FindString(errs) // a note about a slow connection may precede it
 		}
 		id := run("hello", 0, "", "--to", agent.Address(), "--text", "hello")
 		run("hello", 0, "", "--attach", id)
