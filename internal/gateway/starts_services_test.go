@@ -112,6 +112,7 @@ func (s *site) gateway(t *testing.T, way func(string) string) []gatewaytest.Opti
 		gatewaytest.WithRedis(t, way(s.redis.URL()), func(*redis.Options) {}),
 		func(o *gateway.Options) {
 			o.Driver, o.Placement, o.Store = driver, place, slowTasks{rows, s}
+			o.PublishTimeout = 0 // the default: a send waits that long for a dead broker
 		},
 	}
 }
@@ -200,6 +201,8 @@ func TestLaunchOnRealServices(t *testing.T) {
 
 	const third = "ag::w::echo::3"
 	s.broker.Kill()
+	// Until then a send would go to the dead connection, and its outcome would be unknown.
+	eventually(t, "the gateway has lost the broker", func() bool { return s.a.Router.Health().Unwritable == s.a.Router.Partitions() })
 	user.Send(send(third, "4", "4"))
 	if refusal := user.Error(); refusal.GetRequestId() != "4" || refusal.GetCode() != "ERR_UNAVAILABLE" || !refusal.GetRetryable() {
 		t.Errorf("with the broker down: %v", refusal)
