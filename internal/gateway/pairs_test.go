@@ -4,10 +4,8 @@ import (
 	"fmt"
 	"sync"
 	"testing"
-	"time"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
-	"github.com/aether-gateway/gateway/internal/gateway"
 	"github.com/aether-gateway/gateway/internal/gateway/gatewaytest"
 	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 )
@@ -16,9 +14,7 @@ import (
 func TestPairs(t *testing.T) {
 	testtier.SkipShort(t)
 	t.Parallel()
-	// It is about order: a machine that is too busy to confirm in time must not
-	// turn it into a test of time-outs.
-	g := gatewaytest.Start(t, func(o *gateway.Options) { o.PublishTimeout = time.Minute })
+	g := gatewaytest.Start(t)
 	const pairs, each, window = 8, 8000, 1000
 	token := g.AgentToken("w", "echo")
 	var wg sync.WaitGroup

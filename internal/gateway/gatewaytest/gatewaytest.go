@@ -103,7 +103,10 @@ func StartIn(tb testing.TB, dir string, options ...Option) *Gateway {
 	check(tb, err)
 	keys, err := auth.NewKeys(key)
 	check(tb, err)
-	o := gateway.Options{Version: "test", AutoCreate: true, Logger: slog.New(slog.NewTextHandler(tb.Output(), nil))}
+	o := gateway.Options{
+		Version: "test", AutoCreate: true, Logger: slog.New(slog.NewTextHandler(tb.Output(), nil)),
+		PublishTimeout: testtier.HangGuard, // a slow machine must not fail a send
+	}
 	for _, option := range options {
 		option(&o)
 	}
