@@ -39,11 +39,11 @@ func TestReaderAheadOfTheTail(t *testing.T) {
 	}
 	b.wants("x")
 	worker.wants("y")
-	b.pump()
-	worker.pump()
-	if at := b.sub.inboxes[0]; at.Fed() != delivery.FedByTail || w.poolFeeder() != delivery.FedByTail {
-		t.Fatal("they have not joined the tail: the test shows nothing")
-	}
+	w.eventually(func() bool {
+		b.pump()
+		worker.pump()
+		return b.sub.inboxes[0].Fed() == delivery.FedByTail && w.poolFeeder() == delivery.FedByTail
+	})
 	b.ack(1)
 	if at := b.sub.inboxes[0].watermark(); at != history.EndOf(ahead[len(ahead)-1].Offset) {
 		t.Fatalf("the watermark is %d before the tail has come so far", at)
