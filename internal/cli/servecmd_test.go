@@ -6,8 +6,10 @@ import (
 	"regexp"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
+	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 )
 
 func TestServe(t *testing.T) {
@@ -69,12 +71,10 @@ func TestServe(t *testing.T) {
 	// Without its database it is alive and not ready; why is for operators.
 	db.Kill()
 	ops = regexp.MustCompile(`"ops":"([^"]+)"`).FindStringSubmatch(g.stderr.String())
+	awaitUnready(t, ops[1], "postgres")
 	g.stderr.wait(t, `"msg":"not ready`)
 	if status, body := get(t, "http://"+g.http+"/readyz"); status != 503 || body != "not ready\n" {
 		t.Errorf("/readyz: %d %q", status, body)
-	}
-	if status, body := get(t, "http://"+ops[1]+"/readyz"); status != 503 || !strings.Contains(body, "\npostgres: ") || !strings.Contains(body, "\nlog partition 1: ok\n") {
-		t.Errorf("/readyz of operators: %d %q", status, body)
 	}
 	if status, body := get(t, "http://"+ops[1]+"/metrics"); status != 200 || !strings.Contains(body, "aether_ready 0") ||
 		!strings.Contains(body, "aether_dependency_up{dependency=\"postgres\"} 0") || !strings.Contains(body, "aether_dependency_up{dependency=\"log\"} 1") {
@@ -134,6 +134,22 @@ func TestServePortsFirst(t *testing.T) {
 	}
 }
 
+// awaitUnready waits until the operators' /readyz blames a dependency, and not the log. The log line
+// "not ready" is no sign of that, because a slow check may have caused it earlier.
+func awaitUnready(t *testing.T, ops, dependency string) {
+	t.Helper()
+	for deadline := time.Now().Add(testtier.HangGuard); ; <-time.After(20 * time.Millisecond) {
+		status, body := get(t, "http://"+ops+"/readyz")
+		blamed := strings.Contains(body, "\n"+dependency+": ") && !strings.Contains(body, "\n"+dependency+": ok\n")
+		if status == 503 && blamed && strings.Contains(body, "\nlog partition 1: ok\n") {
+			return
+		}
+		if time.Now().After(deadline) {
+			t.Fatalf("/readyz of operators: %d %q", status, body)
+		}
+	}
+}
+
 // Two gateways with one Redis serve together: what is sent at one is read at
 // the other. One without Redis is kept out, and one with an instance id that is
 // taken.
@@ -162,10 +178,8 @@ func TestServeTwo(t *testing.T) {
 	// Without Redis no client gets a lease, and operators see why.
 	mem.Kill()
 	ops := regexp.MustCompile(`"ops":"([^"]+)"`).FindStringSubmatch(a.stderr.String())
+	awaitUnready(t, ops[1], "redis")
 	a.stderr.wait(t, `"msg":"not ready`)
-	if status, body := get(t, "http://"+ops[1]+"/readyz"); status != 503 || !strings.Contains(body, "\nredis: ") || !strings.Contains(body, "\nlog partition 1: ok\n") {
-		t.Errorf("/readyz of operators: %d %q", status, body)
-	}
 	mem.Start()
 	a.stop(t)
 	b.stop(t)
