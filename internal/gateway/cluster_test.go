@@ -28,15 +28,10 @@ func newCluster(t *testing.T, changes ...func(*redis.Options)) *cluster {
 	t.Helper()
 	c := &cluster{redis: redistest.Aged(t)}
 	shared := gatewaytest.Shared(t)
-	change := func(i int) func(*redis.Options) {
-		if i < len(changes) {
-			return changes[i]
-		}
-		return nil
-	}
+	change := func(i int) []func(*redis.Options) { return changes[min(i, len(changes)):min(i+1, len(changes))] }
 	var starting sync.WaitGroup
-	starting.Go(func() { c.a = gatewaytest.Start(t, shared, gatewaytest.WithRedis(t, c.redis.URL(), change(0))) })
-	starting.Go(func() { c.b = gatewaytest.Start(t, shared, gatewaytest.WithRedis(t, c.redis.URL(), change(1))) })
+	starting.Go(func() { c.a = gatewaytest.Start(t, shared, gatewaytest.WithRedis(t, c.redis.URL(), change(0)...)) })
+	starting.Go(func() { c.b = gatewaytest.Start(t, shared, gatewaytest.WithRedis(t, c.redis.URL(), change(1)...)) })
 	starting.Wait()
 	if c.a == nil || c.b == nil {
 		t.FailNow()

@@ -165,7 +165,7 @@ func TestKeysAreAtomicOnTwoGateways(t *testing.T) {
 	var starting sync.WaitGroup
 	for i := range gateways {
 		starting.Go(func() {
-			gateways[i] = gatewaytest.Start(t, shared, gatewaytest.WithRedis(t, redis.URL(), nil), pg)
+			gateways[i] = gatewaytest.Start(t, shared, gatewaytest.WithRedis(t, redis.URL()), pg)
 		})
 	}
 	starting.Wait()

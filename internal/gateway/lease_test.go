@@ -49,7 +49,7 @@ func hinted(err error) error {
 // Delivery rule L1.
 func TestLeasesSurviveAnEmptiedRedis(t *testing.T) {
 	t.Parallel()
-	c := newCluster(t)
+	c := newCluster(t, gatewaytest.DefaultTimes, gatewaytest.DefaultTimes)
 	user := c.user(t, c.b)
 	holder := c.agent(t, c.a, nil)
 	c.redis.Kill()
@@ -79,7 +79,8 @@ func TestFenceBeforeTakeover(t *testing.T) {
 	c := newCluster(t, func(o *redis.Options) {
 		proxy = faultproxy.New(t, strings.TrimSuffix(strings.TrimPrefix(o.URL, "redis://"), "/0"))
 		o.URL = "redis://" + proxy.Addr() + "/0"
-	})
+		gatewaytest.DefaultTimes(o)
+	}, gatewaytest.DefaultTimes)
 	user := c.user(t, c.b)
 	holder := c.agent(t, c.a, nil)
 	sendAll(user, 1, 2)

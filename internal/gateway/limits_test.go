@@ -26,8 +26,8 @@ func limitedPair(t *testing.T, o limits.Options) (a, b *gatewaytest.Gateway) {
 	t.Helper()
 	redis, shared := redistest.Aged(t), gatewaytest.Shared(t)
 	var starting sync.WaitGroup
-	starting.Go(func() { a = gatewaytest.Start(t, shared, gatewaytest.WithRedis(t, redis.URL(), nil), limited(o)) })
-	starting.Go(func() { b = gatewaytest.Start(t, shared, gatewaytest.WithRedis(t, redis.URL(), nil), limited(o)) })
+	starting.Go(func() { a = gatewaytest.Start(t, shared, gatewaytest.WithRedis(t, redis.URL()), limited(o)) })
+	starting.Go(func() { b = gatewaytest.Start(t, shared, gatewaytest.WithRedis(t, redis.URL()), limited(o)) })
 	starting.Wait()
 	if a == nil || b == nil {
 		t.FailNow()

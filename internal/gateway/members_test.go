@@ -29,8 +29,8 @@ func (s mutedFeed) Follow(subjects ...store.Subject) (<-chan struct{}, func()) {
 func TestANewMemberIsReachableFromEveryGateway(t *testing.T) {
 	t.Parallel()
 	url, shared := redistest.Aged(t).URL(), gatewaytest.Shared(t)
-	a := gatewaytest.Start(t, shared, gatewaytest.WithRedis(t, url, nil))
-	b := gatewaytest.Start(t, shared, gatewaytest.WithRedis(t, url, nil), func(o *gateway.Options) { o.Store = mutedFeed{o.Store} })
+	a := gatewaytest.Start(t, shared, gatewaytest.WithRedis(t, url))
+	b := gatewaytest.Start(t, shared, gatewaytest.WithRedis(t, url), func(o *gateway.Options) { o.Store = mutedFeed{o.Store} })
 	agent := gatewaytest.MustDial(t, b.Addr, b.AgentToken("w", "echo"), gatewaytest.AgentInit("w", "echo", "1"))
 	ctx, cancel := context.WithTimeout(t.Context(), testtier.HangGuard)
 	defer cancel()

@@ -31,8 +31,8 @@ func TestOperatorsStory(t *testing.T) {
 	closed := func(o *gateway.Options) { o.AutoCreate = false }
 	var a, b *gatewaytest.Gateway
 	var starting sync.WaitGroup
-	starting.Go(func() { a = gatewaytest.Start(t, shared, gatewaytest.WithRedis(t, redis.URL(), nil), closed) })
-	starting.Go(func() { b = gatewaytest.Start(t, shared, gatewaytest.WithRedis(t, redis.URL(), nil), closed) })
+	starting.Go(func() { a = gatewaytest.Start(t, shared, gatewaytest.WithRedis(t, redis.URL()), closed) })
+	starting.Go(func() { b = gatewaytest.Start(t, shared, gatewaytest.WithRedis(t, redis.URL()), closed) })
 	starting.Wait()
 	if a == nil || b == nil {
 		t.FailNow()

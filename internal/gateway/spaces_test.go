@@ -45,8 +45,8 @@ func realmOn(t *testing.T, store func(*gateway.Options, func() time.Time), works
 		store(o, now)
 	}
 	var starting sync.WaitGroup
-	starting.Go(func() { r.a = gatewaytest.Start(t, shared, ruled, gatewaytest.WithRedis(t, redis.URL(), nil)) })
-	starting.Go(func() { r.b = gatewaytest.Start(t, shared, ruled, gatewaytest.WithRedis(t, redis.URL(), nil)) })
+	starting.Go(func() { r.a = gatewaytest.Start(t, shared, ruled, gatewaytest.WithRedis(t, redis.URL())) })
+	starting.Go(func() { r.b = gatewaytest.Start(t, shared, ruled, gatewaytest.WithRedis(t, redis.URL())) })
 	starting.Wait()
 	if r.a == nil || r.b == nil {
 		t.FailNow()

@@ -14,7 +14,6 @@ import (
 	"google.golang.org/grpc/status"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
-	"github.com/aether-gateway/gateway/internal/cluster/presence/redis"
 	"github.com/aether-gateway/gateway/internal/cluster/presence/redis/redistest"
 	"github.com/aether-gateway/gateway/internal/gateway"
 	"github.com/aether-gateway/gateway/internal/gateway/gatewaytest"
@@ -109,7 +108,7 @@ func (s *site) gateway(t *testing.T, way func(string) string) []gatewaytest.Opti
 	t.Cleanup(func() { _ = driver.Close() })
 	rows := s.open(t, way(s.database.URL()))
 	return []gatewaytest.Option{
-		gatewaytest.WithRedis(t, way(s.redis.URL()), func(*redis.Options) {}),
+		gatewaytest.WithRedis(t, way(s.redis.URL()), gatewaytest.DefaultTimes),
 		func(o *gateway.Options) {
 			o.Driver, o.Placement, o.Store = driver, place, slowTasks{rows, s}
 			o.PublishTimeout = 0 // the default: a send waits that long for a dead broker

@@ -12,7 +12,6 @@ import (
 	"github.com/aether-gateway/gateway/client"
 	adminv1 "github.com/aether-gateway/gateway/gen/aether/admin/v1"
 	"github.com/aether-gateway/gateway/internal/auth"
-	"github.com/aether-gateway/gateway/internal/cluster/presence/redis"
 	"github.com/aether-gateway/gateway/internal/cluster/presence/redis/redistest"
 	"github.com/aether-gateway/gateway/internal/gateway/gatewaytest"
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
@@ -41,10 +40,8 @@ func oneGateway(t *testing.T, options ...gatewaytest.Option) *site {
 
 func twoGateways(t *testing.T, options ...gatewaytest.Option) *site {
 	url, shared := redistest.Aged(t).URL(), gatewaytest.Shared(t)
-	// With the usual times, a stall of four seconds would end every session.
-	patient := func(o *redis.Options) { o.FenceAfter, o.TTL = 2*testtier.HangGuard, 3*testtier.HangGuard }
 	start := func() *gatewaytest.Gateway {
-		return gatewaytest.Start(t, append([]gatewaytest.Option{shared, gatewaytest.WithRedis(t, url, patient)}, options...)...)
+		return gatewaytest.Start(t, append([]gatewaytest.Option{shared, gatewaytest.WithRedis(t, url)}, options...)...)
 	}
 	return newSite(t, start(), start())
 }

@@ -40,14 +40,17 @@ const Secret = "a-secret-of-tests-that-protects-nothing"
 // Option changes how a gateway is started.
 type Option func(*gateway.Options)
 
-// WithRedis makes the gateway one of those that share a Redis. change may
-// change the presence's options; nil leaves them.
-func WithRedis(tb testing.TB, url string, change func(*redis.Options)) Option {
+// WithRedis makes the gateway one of those that share a Redis. Its time limits are so long that a
+// stalled machine fails no call and ends no session. changes may alter the presence's options.
+func WithRedis(tb testing.TB, url string, changes ...func(*redis.Options)) Option {
 	return func(o *gateway.Options) {
 		tb.Helper()
 		o.Boot = router.NewBoot()
-		r := redis.Options{URL: url, Instance: o.Boot.String(), ID: o.Boot.String(), Logger: o.Logger}
-		if change != nil {
+		r := redis.Options{
+			URL: url, Instance: o.Boot.String(), ID: o.Boot.String(), Logger: o.Logger,
+			CallTimeout: testtier.HangGuard, FenceAfter: 2 * testtier.HangGuard, TTL: 3 * testtier.HangGuard,
+		}
+		for _, change := range changes {
 			change(&r)
 		}
 		p, err := redis.New(r)
@@ -55,6 +58,10 @@ func WithRedis(tb testing.TB, url string, change func(*redis.Options)) Option {
 		o.Presence = p
 	}
 }
+
+// DefaultTimes is a change for [WithRedis] that restores the default time limits. It suits a test in
+// which Redis or a gateway fails.
+func DefaultTimes(o *redis.Options) { o.CallTimeout, o.FenceAfter, o.TTL = 0, 0, 0 }
 
 // Shared returns an option for each gateway of a deployment: all get the same
 // embedded log and store. They end with the test, after its gateways.

@@ -46,7 +46,7 @@ type server struct {
 }
 
 func newServer(o Options) (*server, error) {
-	timeout := cmp.Or(o.timeout, callTimeout)
+	timeout := cmp.Or(o.CallTimeout, callTimeout)
 	options, err := clientOptions(o.URL, o.TLS, timeout)
 	if err != nil {
 		return nil, err

@@ -22,7 +22,7 @@ func through(p *faultproxy.Proxy) func(*Options) {
 }
 
 // impatient gives a gateway the real limit of a call, for a test in which Redis hangs.
-func impatient(o *Options) { o.timeout = callTimeout }
+func impatient(o *Options) { o.CallTimeout = callTimeout }
 
 // While Redis is unavailable, leases continue until they could expire and new ones are rejected at
 // once. Everything recovers automatically.

@@ -40,6 +40,8 @@ type Options struct {
 	// Beat, FenceAfter and TTL are those of package presence. All gateways
 	// must have the same; only tests change them.
 	Beat, FenceAfter, TTL time.Duration
+	// CallTimeout bounds one call; default 1 s. Only tests change it.
+	CallTimeout time.Duration
 	// ScanInterval is how often the directory is compared with Redis in full,
 	// beside what changes tell; default one minute.
 	ScanInterval time.Duration
@@ -49,8 +51,6 @@ type Options struct {
 	now       func() time.Time
 	serverNow func() int64
 	manual    bool
-	// timeout replaces callTimeout.
-	timeout time.Duration
 }
 
 const (

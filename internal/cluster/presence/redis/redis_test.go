@@ -84,7 +84,7 @@ func (w *world) tryStart(name string, change ...func(*Options)) (*member, error)
 	w.t.Helper()
 	m := &member{}
 	o := Options{
-		URL: w.server.URL(), Instance: name, manual: true, Beat: time.Second, timeout: testtier.HangGuard,
+		URL: w.server.URL(), Instance: name, manual: true, Beat: time.Second, CallTimeout: testtier.HangGuard,
 		now:       func() time.Time { return w.Now().Add(time.Duration(m.skew.Load())) },
 		serverNow: func() int64 { return w.Now().UnixMilli() },
 	}
