@@ -186,7 +186,7 @@ func (l *Log) listed(position uint64, e *aetherv1.MessageEnvelope) bool {
 // Purge removes the dead letters at the positions from to to, inclusive, and returns their number.
 // It never affects later dead letters. Retention frees the space.
 func (l *Log) Purge(ctx context.Context, from, to uint64) (n int, err error) {
-	end, done, err := l.begin(ctx, 0)
+	end, done, err := l.begin(ctx, reread)
 	if err != nil {
 		return 0, err
 	}

@@ -2,6 +2,7 @@ package deadletter
 
 import (
 	"context"
+	"math"
 	"time"
 
 	"google.golang.org/protobuf/proto"
@@ -34,13 +35,18 @@ func (l *Log) admit(ctx context.Context) (done func(), err error) {
 	}
 }
 
-// begin waits for the running operation, updates the index unless it is newer than stale, and
-// returns the end of the queue. Unless it fails, the caller calls done.
+// reread makes [Log.begin] update the index in any case, as an operation that changes the queue must.
+const reread time.Duration = math.MinInt64
+
+// begin waits for the running operation, updates the index unless it was newer than stale at the
+// call, and returns the end of the queue. Callers that wait together therefore share one update.
+// Unless it fails, the caller calls done.
 func (l *Log) begin(ctx context.Context, stale time.Duration) (end uint64, done func(), err error) {
+	called := l.o.Now()
 	if done, err = l.admit(ctx); err != nil {
 		return 0, nil, err
 	}
-	if now := l.o.Now(); now.Sub(l.index.readAt) >= stale {
+	if now := l.o.Now(); called.Sub(l.index.readAt) >= stale {
 		if err := l.refresh(ctx); err != nil {
 			done()
 			return 0, nil, err

@@ -29,7 +29,7 @@ type Republisher func(ctx context.Context, p *acl.Principal, to address.Address,
 // not stored. After any other error, the message may be both sent and still listed.
 // It returns the ids of the replay and of the dead-lettered message.
 func (l *Log) Replay(ctx context.Context, position uint64) (messageID, originalID string, err error) {
-	end, done, err := l.begin(ctx, 0)
+	end, done, err := l.begin(ctx, reread)
 	if err != nil {
 		return "", "", err
 	}

@@ -2,7 +2,9 @@ package router
 
 import (
 	"context"
+	"sync"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"github.com/aether-gateway/gateway/internal/deadletter"
@@ -33,4 +35,28 @@ func TestListingDeadLettersWritesFewBarriers(t *testing.T) {
 	if n := records(); n <= first {
 		t.Error("who wants to know the end does not look for it")
 	}
+}
+
+// Listings take turns, and a barrier record for each would make the last one wait for all of them.
+func TestWaitingListingsShareABarrier(t *testing.T) {
+	t.Parallel()
+	synctest.Test(t, func(t *testing.T) {
+		w := withDeadLetters(t)
+		w.log.Stall(true)
+		var listings sync.WaitGroup
+		for range 20 {
+			listings.Go(func() {
+				if _, _, err := w.r.dead.List(t.Context(), 0, 10, deadletter.Filter{}); err != nil {
+					t.Error(err)
+				}
+			})
+		}
+		time.Sleep(time.Millisecond)
+		w.log.Stall(false)
+		listings.Wait()
+		// The first barrier may precede the other calls, so they need a second.
+		if n := len(w.log.Entries(1)); n != 2 {
+			t.Errorf("20 listings wrote %d records, want 2", n)
+		}
+	})
 }
