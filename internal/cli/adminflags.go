@@ -72,14 +72,20 @@ func (f *adminFlags) operate(ctx context.Context, p *program) (*operator, error)
 	ctx, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()
 	addrs := strings.Split(t.addr, ",")
+	var failure error
 	for i := 0; ; i++ {
 		o := &operator{p: p, to: t, timeout: timeout}
 		err := o.dial(ctx, addrs[i%len(addrs)], token, client.Transport(addrs[i%len(addrs)], config, f.Plaintext), timeout/time.Duration(len(addrs)))
 		if err == nil {
 			return o, nil
 		}
-		if code := status.Code(err); code != codes.Unavailable && code != codes.DeadlineExceeded || !waitFor(ctx, redialPause) {
-			return nil, o.explain(err)
+		// The time limit may cut the last attempt short. An earlier one has then found the cause.
+		code := status.Code(err)
+		if failure == nil || code != codes.DeadlineExceeded {
+			failure = err
+		}
+		if code != codes.Unavailable && code != codes.DeadlineExceeded || !waitFor(ctx, redialPause) {
+			return nil, o.explain(failure)
 		}
 	}
 }

@@ -5,9 +5,18 @@ import (
 	"net"
 	"strconv"
 	"strings"
+	"sync"
 	"testing"
+	"time"
 
+	"google.golang.org/grpc"
+	"google.golang.org/grpc/codes"
+	"google.golang.org/grpc/metadata"
+	"google.golang.org/grpc/status"
+
+	"github.com/aether-gateway/gateway/internal/telemetry/ops"
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
+	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 )
 
 // closedAddr returns an address that is reserved for the test and refuses connections.
@@ -29,6 +38,34 @@ func TestSendPassesAHangingGateway(t *testing.T) {
 	succeed(t, nil, "send", "--data-dir", dir, "--timeout", "20s", "--addr", hangs.Addr().String()+","+g.grpc,
 		"--as", "us::alice::cli", "--to", "ag::w::i::s", "--text", "x")
 	g.stop(t)
+}
+
+func TestATimeoutDoesNotHideAnEarlierCause(t *testing.T) {
+	t.Parallel()
+	l, err := net.Listen("tcp", "127.0.0.1:0")
+	if err != nil {
+		t.Fatal(err)
+	}
+	var answered sync.Map // by token: each run of the command gets one answer
+	server := grpc.NewServer(grpc.UnknownServiceHandler(func(_ any, s grpc.ServerStream) error {
+		if _, again := answered.LoadOrStore(metadata.ValueFromIncomingContext(s.Context(), "authorization")[0], true); again {
+			<-s.Context().Done()
+			return status.FromContextError(s.Context().Err()).Err()
+		}
+		return status.Error(codes.Unavailable, ops.NotGRPC)
+	}))
+	go func() { _ = server.Serve(l) }()
+	defer server.Stop()
+	// A slow machine may need longer for the first attempt.
+	for timeout := time.Second; ; timeout *= 2 {
+		_, _, stderr := command(nil, "", "sessions", "list", "--addr", l.Addr().String(), "--token", timeout.String(), "--timeout", timeout.String())
+		if strings.Contains(stderr, "is the HTTP port") {
+			return
+		}
+		if timeout > testtier.HangGuard/4 {
+			t.Fatal(stderr)
+		}
+	}
 }
 
 // A plaintext client on a busy machine was still writing when the TLS server
