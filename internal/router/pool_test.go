@@ -79,8 +79,9 @@ func TestBacklogOutlivesWorkers(t *testing.T) {
 func TestLeavingWorkerBlocksNoOther(t *testing.T) {
 	t.Parallel()
 	w := setup(t)
-	a, one, two := w.agent("a", client(0)), w.worker("1", client(3)), w.worker("2", client(3))
+	a, one := w.agent("a", client(0)), w.worker("1", client(3))
 	one.box.OnlyAnswers()
+	two := w.worker("2", client(3)) // its join ends any plan that has counted the other's room
 	for _, text := range []string{"1", "2", "3"} {
 		a.send("tb::w::i", text, text)
 	}
