@@ -81,8 +81,8 @@ func TestClearedByMistake(t *testing.T) {
 	a.p.mu.Unlock()
 	a.beats(t)
 	presencetest.Refused(t, b, claim("four", "agent::x"))
-	if x.Lost() || !y.Lost() {
-		t.Errorf("x lost: %v, y lost: %v", x.Lost(), y.Lost())
+	if err := a.AwaitLost(t, "two"); x.Lost() || !y.Lost() {
+		t.Errorf("x lost: %v, y lost: %v (%v)", x.Lost(), y.Lost(), err)
 	}
 }
 
