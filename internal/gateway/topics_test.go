@@ -3,6 +3,7 @@ package gateway_test
 import (
 	"fmt"
 	"testing"
+	"time"
 
 	"google.golang.org/grpc/codes"
 	"google.golang.org/grpc/status"
@@ -88,6 +89,7 @@ func TestListingTopicsStoresNothing(t *testing.T) {
 	op := gatewaytest.Operator(t, g.Addr, g.OperatorToken("ops"))
 	user := gatewaytest.MustDial(t, g.Addr, g.UserToken("u", "w"), gatewaytest.UserInit("u", "1"))
 	const polls = 30
+	began := time.Now()
 	for sent := uint64(1); sent <= polls; sent++ {
 		user.Send(send(echo, "x", fmt.Sprint(sent)))
 		user.Receipt()
@@ -96,7 +98,7 @@ func TestListingTopicsStoresNothing(t *testing.T) {
 			return err == nil && len(page.GetTopics()) == 1 && page.GetTopics()[0].GetBacklog() == sent
 		})
 	}
-	if n := g.Router.Stats().Segments.Load(); n > polls/2 { // the indexer stores one every 2 s
-		t.Errorf("%d listings stored %d segments", polls, n)
+	if n := g.Router.Stats().Segments.Load(); n > 1+uint64(time.Since(began)/(2*time.Second)) { // the indexer stores one every 2 s
+		t.Errorf("%d listings stored %d segments in %v", polls, n, time.Since(began))
 	}
 }
