@@ -103,7 +103,7 @@ func TestPoolLaunchesCountAgainstBudgets(t *testing.T) {
 	w, s, _ := alone(t, func(o *Options) { o.Budgets.Sender = 2 })
 	for n := range 3 {
 		pool := fmt.Sprintf("tb::w%d::echo", n)
-		w.mail(pool, true)
+		w.newMail(pool) // a launch by a backlog scan would have no sender
 		s.Waits(pool, "us::u::1", "")
 		eventually(t, func() bool { return s.stats.Started.Load()+s.stats.OverBudget.Load() > uint64(n) }, "looked at")
 	}

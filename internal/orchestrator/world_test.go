@@ -147,6 +147,13 @@ func (w *world) mail(identity string, waits bool) {
 	}
 }
 
+// newMail gives an identity a backlog that no scan lists.
+func (w *world) newMail(identity string) {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	w.unread[identity] = true
+}
+
 // Unread implements [Mail].
 func (w *world) Unread(_ context.Context, list []string) (unread, unknown map[string]bool, err error) {
 	if w.away.Load() {
