@@ -19,6 +19,7 @@ func (s *Service) ListTopics(ctx context.Context, r *adminv1.ListTopicsRequest) 
 	if r.GetPageSize() > 0 {
 		n = pageSize(r.GetPageSize())
 	}
+	s.o.Inspector.AwaitOwn(ctx) // a receipt may precede the tail
 	// Memory comes first: the indexer may move an address from there to the store meanwhile.
 	rates := s.o.Inspector.Rates()
 	names := slices.DeleteFunc(slices.AppendSeq(s.o.Inspector.Unstored(), maps.Keys(rates)), func(name string) bool {

@@ -1,6 +1,7 @@
 package gateway_test
 
 import (
+	"context"
 	"fmt"
 	"testing"
 	"time"
@@ -12,6 +13,7 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/gateway"
 	"github.com/aether-gateway/gateway/internal/gateway/gatewaytest"
+	"github.com/aether-gateway/gateway/internal/streams"
 )
 
 // An operator sees the size and age of each backlog, and the rate of each address.
@@ -100,5 +102,30 @@ func TestListingTopicsStoresNothing(t *testing.T) {
 	}
 	if n := g.Router.Stats().Segments.Load(); n > 1+uint64(time.Since(began)/(2*time.Second)) { // the indexer stores one every 2 s
 		t.Errorf("%d listings stored %d segments in %v", polls, n, time.Since(began))
+	}
+}
+
+// laggingLog delays every entry on its way to a consumer.
+type laggingLog struct{ streams.Driver }
+
+func (l laggingLog) OpenConsumer(ctx context.Context, partition int, from streams.Start, handle func(streams.Entry)) (streams.Consumer, error) {
+	return l.Driver.OpenConsumer(ctx, partition, from, func(e streams.Entry) {
+		time.Sleep(100 * time.Millisecond)
+		handle(e)
+	})
+}
+
+func TestListingHasAnAddressAfterItsFirstReceipt(t *testing.T) {
+	t.Parallel()
+	g := gatewaytest.Start(t, gatewaytest.Shared(t), func(o *gateway.Options) { o.Driver = laggingLog{o.Driver} })
+	op := gatewaytest.Operator(t, g.Addr, g.OperatorToken("ops"))
+	user := gatewaytest.MustDial(t, g.Addr, g.UserToken("u", "w"), gatewaytest.UserInit("u", "1"))
+	sendAll(user, 1, 1)
+	began := time.Now()
+	page, err := op.ListTopics(within(t, patience), &adminv1.ListTopicsRequest{Prefix: echo})
+	check(t, err)
+	// A listing waits for the tail for at most a second, which a stalled machine may exceed.
+	if len(page.GetTopics()) != 1 && time.Since(began) < time.Second {
+		t.Errorf("got %v", page)
 	}
 }

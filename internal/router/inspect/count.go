@@ -59,6 +59,15 @@ func (x *Inspector) BacklogsUpTo(ctx context.Context, list []address.Address, li
 	return found, nil
 }
 
+// AwaitOwn waits briefly until the tails of all partitions have read this gateway's sends.
+func (x *Inspector) AwaitOwn(ctx context.Context) {
+	ctx, cancel := context.WithTimeout(ctx, awaitTimeout)
+	defer cancel()
+	for _, p := range x.o.Partitions {
+		p.AwaitOwn(ctx)
+	}
+}
+
 // awaitOwn waits briefly until the tails of the addresses' partitions have read this gateway's sends.
 func (x *Inspector) awaitOwn(ctx context.Context, list []address.Address) {
 	ctx, cancel := context.WithTimeout(ctx, awaitTimeout)

@@ -54,11 +54,7 @@ func (x *Inspector) Survey(ctx context.Context, from store.Census, visit func(Su
 		exact = exact && b.Exact
 		visit(b)
 	}
-	awaiting, cancel := context.WithTimeout(ctx, awaitTimeout)
-	defer cancel()
-	for _, p := range x.o.Partitions {
-		p.AwaitOwn(awaiting)
-	}
+	x.AwaitOwn(ctx)
 	unstored := x.Unstored()
 	err = x.o.Pools.Each(ctx, func(state *store.PoolState) error {
 		s.pools[state.Address] = new(*state)
@@ -104,8 +100,8 @@ func (x *Inspector) awaitIndex(ctx context.Context) error {
 
 // AdjacentBacklogs is [Inspector.Backlogs] for a sorted page of the list of all addresses. It needs
 // a few queries for the page, instead of a few for each address. An empty backlog may be missing.
+// The caller has called [Inspector.AwaitOwn] before it made the list.
 func (x *Inspector) AdjacentBacklogs(ctx context.Context, from store.Census, list []address.Address) (map[string]Backlog, error) {
-	x.awaitOwn(ctx, list)
 	if len(list) == 0 || !x.indexComplete() {
 		return x.Backlogs(ctx, list)
 	}
