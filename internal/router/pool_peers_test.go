@@ -17,10 +17,13 @@ func TestOneWorkerOfAllGateways(t *testing.T) {
 	workers := []*labour{a.hire("1", 16, y, nil), a.hire("2", 16, y, nil), b.hire("3", 16, y, nil), b.hire("4", 16, y, nil)}
 	const n = 4000
 	from := [...]*session{a.agent("a", client(0)), b.agent("b", client(0))}
-	for i := range 8 {
-		flood(from[i%2], i*n/8, n/8)
+	// The jobs come in waves. A single flood is over so soon that a short stall of one gateway
+	// would decide the shares.
+	const wave = 100
+	for sent := 0; sent < n; sent += wave {
+		flood(from[sent/wave%2], sent, wave)
+		a.eventually(func() bool { return y.count() == sent+wave })
 	}
-	a.eventually(func() bool { return y.count() == n })
 	a.settled()
 	b.settled()
 	y.mu.Lock()
