@@ -24,6 +24,15 @@ type cluster struct {
 	token string // of every agent that is called echo
 }
 
+// catchUp waits until a gateway has read what the others have stored.
+func catchUp(t *testing.T, g *gatewaytest.Gateway) {
+	t.Helper()
+	for partition := range g.Router.Partitions() {
+		_, err := g.Router.Barrier(within(t, patience), partition)
+		check(t, err)
+	}
+}
+
 func newCluster(t *testing.T, changes ...func(*redis.Options)) *cluster {
 	t.Helper()
 	c := &cluster{redis: redistest.Aged(t)}

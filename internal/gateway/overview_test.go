@@ -30,10 +30,7 @@ func TestOverviewOfAllGateways(t *testing.T) {
 	for range 20 {
 		user.Receipt()
 	}
-	for partition := range c.b.Router.Partitions() { // the rates come from b's tails
-		_, err := c.b.Router.Barrier(within(t, patience), partition)
-		check(t, err)
-	}
+	catchUp(t, c.b)
 	op := gatewaytest.Operator(t, c.b.Addr, c.b.OperatorToken("ops"))
 	o, err := op.Overview(within(t, patience), &adminv1.OverviewRequest{})
 	if err != nil || len(o.GetGateways()) != 2 || len(o.GetUnanswered()) != 0 || o.GetAtMs() == 0 {

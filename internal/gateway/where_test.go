@@ -55,6 +55,7 @@ func TestWhereIs(t *testing.T) {
 	op := gatewaytest.Operator(t, c.b.Addr, c.b.OperatorToken("ops"))
 	operator := func(id, state string) *adminv1.MessagePlace {
 		t.Helper()
+		catchUp(t, c.b)
 		found, err := op.FindMessage(within(t, patience), &adminv1.FindMessageRequest{MessageId: id})
 		if err != nil || len(found.GetMessages()) != 1 || found.GetMessages()[0].GetState() != state {
 			t.Fatalf("%s for the operator: %v, %v; want %s", id, found, err, state)
