@@ -1,6 +1,7 @@
 package orchestrator
 
 import (
+	"bytes"
 	"context"
 	"sync"
 	"sync/atomic"
@@ -36,7 +37,7 @@ type node struct {
 	tasks *task.Service
 	orc   *Service
 
-	listeners sync.Map // by kind
+	inbox presence.Dispatcher
 }
 
 func (c *cluster) start(id string, registry store.Implementations, feed store.Feed, mail Mail) *node {
@@ -65,6 +66,7 @@ func (n *node) close() {
 	n.orc.Close()
 	n.tasks.Close()
 	n.peers.Close()
+	n.inbox.Close()
 	n.orc.o.Registry.Close()
 }
 
@@ -105,24 +107,19 @@ func (n *node) Instances() (list []presence.Instance, certain bool) {
 }
 
 func (n *node) Listen(kind string, f func(presence.Notice)) (stop func()) {
-	n.listeners.Store(kind, f)
-	return func() { n.listeners.Delete(kind) }
+	return n.inbox.Listen(kind, f)
 }
 
 func (n *node) Send(to, kind string, payload []byte) error {
 	if n.dead.Load() || n.c.noticesLost.Load() || n.c.presenceDown.Load() {
 		return nil
 	}
-	var listeners []any
 	n.c.mu.Lock()
+	defer n.c.mu.Unlock()
 	for id, other := range n.c.nodes {
-		if f, ok := other.listeners.Load(kind); ok && (id == to || to == "" && other != n) {
-			listeners = append(listeners, f)
+		if id == to || to == "" && other != n {
+			other.inbox.Put(presence.Notice{From: n.id, Kind: kind, Payload: bytes.Clone(payload)})
 		}
-	}
-	n.c.mu.Unlock()
-	for _, f := range listeners {
-		f.(func(presence.Notice))(presence.Notice{From: n.id, Kind: kind, Payload: payload})
 	}
 	return nil
 }
