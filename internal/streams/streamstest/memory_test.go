@@ -2,6 +2,8 @@ package streamstest_test
 
 import (
 	"testing"
+	"testing/synctest"
+	"time"
 
 	"go.uber.org/goleak"
 
@@ -28,4 +30,33 @@ func TestMemory(t *testing.T) {
 			},
 		}
 	}})
+}
+
+func TestLoseSinceForgetsTheIDsOfLostEntries(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		m := streamstest.NewMemory(1)
+		d := m.Driver()
+		defer func() { _ = d.Close() }()
+		open := func() streams.Producer {
+			p, err := d.OpenProducer(t.Context(), 0, "p", func(uint64) {})
+			if err != nil {
+				t.Fatal(err)
+			}
+			return p
+		}
+		p, began := open(), time.Now()
+		for id, text := range []string{"kept", "lost"} {
+			if err := p.Send(uint64(id+1), []byte(text)); err != nil {
+				t.Fatal(err)
+			}
+			time.Sleep(time.Second)
+		}
+		if lost := m.LoseSince(0, began); len(lost) != 1 || string(lost[0].Data) != "lost" || len(m.Entries(0)) != 1 {
+			t.Errorf("lost %v, kept %v", lost, m.Entries(0))
+		}
+		<-p.Done()
+		if last := open().LastID(); last != 1 {
+			t.Errorf("the producer's last id is %d, want 1", last)
+		}
+	})
 }
