@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"github.com/aether-gateway/gateway/internal/cluster/presence"
@@ -22,6 +23,15 @@ type CountersWorld interface {
 
 // RunCounters runs the suite of counters; each test has a world of its own.
 func RunCounters(t *testing.T, setup func(t *testing.T) CountersWorld) {
+	runCounters(t, inRealTime, setup)
+}
+
+// RunCountersVirtual is [RunCounters] with each test and its world in a bubble of package synctest.
+func RunCountersVirtual(t *testing.T, setup func(t *testing.T) CountersWorld) {
+	runCounters(t, synctest.Test, setup)
+}
+
+func runCounters(t *testing.T, in runner, setup func(t *testing.T) CountersWorld) {
 	for _, c := range []struct {
 		name string
 		test func(t *testing.T, w CountersWorld, a, b presence.Counters)
@@ -36,9 +46,11 @@ func RunCounters(t *testing.T, setup func(t *testing.T) CountersWorld) {
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			t.Parallel()
-			w := setup(t)
-			a, b := w.Counters()
-			c.test(t, w, a, b)
+			in(t, func(t *testing.T) {
+				w := setup(t)
+				a, b := w.Counters()
+				c.test(t, w, a, b)
+			})
 		})
 	}
 }

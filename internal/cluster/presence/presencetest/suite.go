@@ -7,12 +7,23 @@ import (
 	"strings"
 	"sync"
 	"testing"
+	"testing/synctest"
 
 	"github.com/aether-gateway/gateway/internal/cluster/presence"
 )
 
 // Run runs the suite; each test has a world of its own.
-func Run(t *testing.T, setup func(t *testing.T) World) {
+func Run(t *testing.T, setup func(t *testing.T) World) { run(t, inRealTime, setup) }
+
+// RunVirtual is [Run] with each test and its world in a bubble of package synctest.
+func RunVirtual(t *testing.T, setup func(t *testing.T) World) { run(t, synctest.Test, setup) }
+
+// runner runs the body of one test.
+type runner func(*testing.T, func(*testing.T))
+
+func inRealTime(t *testing.T, body func(*testing.T)) { body(t) }
+
+func run(t *testing.T, in runner, setup func(t *testing.T) World) {
 	for _, c := range []struct {
 		name string
 		test func(t *testing.T, w World, a, b *Member)
@@ -41,9 +52,11 @@ func Run(t *testing.T, setup func(t *testing.T) World) {
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			t.Parallel()
-			w := setup(t)
-			a, b := w.Gateways()
-			c.test(t, w, a, b)
+			in(t, func(t *testing.T) {
+				w := setup(t)
+				a, b := w.Gateways()
+				c.test(t, w, a, b)
+			})
 		})
 	}
 }

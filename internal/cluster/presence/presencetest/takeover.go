@@ -186,7 +186,7 @@ func claimBeforeFrame(t *testing.T, w World, a, b *Member) {
 	two := Take(t, b, resuming("one", "two", "agent::x")).Lease
 	b.OnYield("two", func(context.Context) ([]byte, bool) {
 		b.Confirm(two)
-		w.Advance(time.Second)
+		w.Advance(presence.HandOver / 2) // a heartbeat comes first
 		return []byte("mark"), true
 	})
 	if g := Take(t, a, resuming("one", "three", "agent::x")); !g.Exact || string(g.Watermark) != "mark" {

@@ -19,6 +19,7 @@ type World interface {
 	// leases; where only one can be, both are the same.
 	Gateways() (a, b *Member)
 	// Advance moves the clock. Live gateways send the heartbeats that are due.
+	// In a new world, the next heartbeats are due within half of [presence.HandOver].
 	Advance(d time.Duration)
 	Now() time.Time
 }

@@ -40,6 +40,7 @@ func parseURL(url string) (*goredis.Options, error) {
 type server struct {
 	options   *goredis.Options
 	timeout   time.Duration               // of one call
+	tune      func(*goredis.Options)      // may be nil
 	master    string                      // its name at the Sentinels
 	sentinels []*goredis.Options          // empty without Sentinel
 	local     atomic.Pointer[net.TCPAddr] // of the last connection
@@ -51,7 +52,7 @@ func newServer(o Options) (*server, error) {
 	if err != nil {
 		return nil, err
 	}
-	s := &server{options: options, timeout: timeout}
+	s := &server{options: options, timeout: timeout, tune: o.Tune}
 	s.master, _, _ = net.SplitHostPort(options.Addr)
 	for _, text := range o.SentinelURLs {
 		sentinel, err := clientOptions(text, o.TLS, timeout)
@@ -94,6 +95,9 @@ func (s *server) client(size, limit int) *goredis.Client {
 	o := *s.options
 	if len(s.sentinels) == 0 {
 		o.PoolSize, o.MaxActiveConns = size, limit
+		if s.tune != nil {
+			s.tune(&o)
+		}
 		return s.observed(goredis.NewClient(&o))
 	}
 	f := &goredis.FailoverOptions{

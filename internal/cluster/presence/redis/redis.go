@@ -45,6 +45,9 @@ type Options struct {
 	// ScanInterval is how often the directory is compared with Redis in full,
 	// beside what changes tell; default one minute.
 	ScanInterval time.Duration
+	// Tune, if set, adjusts the options of each client without Sentinels. Package memory uses it to
+	// reach its server.
+	Tune func(*goredis.Options)
 
 	// For tests: the clocks of this gateway and of the server, and beats that
 	// come when they are called for.
