@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/aether-gateway/gateway/internal/config"
+	"github.com/aether-gateway/gateway/internal/gateway"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/store/postgres"
 )
@@ -61,7 +62,7 @@ func serveOn(ctx context.Context, log *slog.Logger, s *postgres.Store, shared bo
 // settlePlacement rejects a placement that differs from the one of the stored messages (delivery
 // rule C9). If those depend on the former reading of the configuration, it adopts that.
 func settlePlacement(ctx context.Context, cfg *config.Config, log *slog.Logger, s store.Placement) error {
-	own := placement(cfg).Fingerprint()
+	own := gateway.Placement(cfg).Fingerprint()
 	stored, err := s.SettlePlacement(ctx, own)
 	if err != nil {
 		return err
@@ -80,7 +81,7 @@ func settlePlacement(ctx context.Context, cfg *config.Config, log *slog.Logger, 
 
 // formerPlacement returns the former reading of the configuration if that has the stored placement, or nil.
 func formerPlacement(cfg *config.Config, stored string) *config.Config {
-	if old := cfg.Former("streams.partitions", "streams.placement"); old != nil && placement(old).Fingerprint() == stored {
+	if old := cfg.Former("streams.partitions", "streams.placement"); old != nil && gateway.Placement(old).Fingerprint() == stored {
 		return old
 	}
 	return nil

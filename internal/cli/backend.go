@@ -11,6 +11,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/cluster/presence"
 	"github.com/aether-gateway/gateway/internal/cluster/presence/redis"
 	"github.com/aether-gateway/gateway/internal/config"
+	"github.com/aether-gateway/gateway/internal/gateway"
 	"github.com/aether-gateway/gateway/internal/router"
 	"github.com/aether-gateway/gateway/internal/sqlitefile"
 	"github.com/aether-gateway/gateway/internal/store"
@@ -45,16 +46,6 @@ func (b *backend) close() error {
 	return errors.Join(errs...)
 }
 
-// placement returns the configured placement.
-func placement(cfg *config.Config) streams.Placement {
-	p := streams.Placement{Partitions: int(cfg.Streams.Partitions)}
-	for _, rule := range cfg.Streams.Placement {
-		equals, begins := rule.Match()
-		p.Rules = append(p.Rules, streams.Rule{Equals: equals, HasPrefix: begins})
-	}
-	return p
-}
-
 // openEmbedded opens the data directory of dev.
 func openEmbedded(ctx context.Context, cfg *config.Config, log *slog.Logger) (_ *backend, err error) {
 	b := &backend{}
@@ -87,7 +78,7 @@ func openEmbedded(ctx context.Context, cfg *config.Config, log *slog.Logger) (_ 
 		return nil, err
 	}
 	driver, err := embedded.Open(file, embedded.Options{
-		Partitions: placement(cfg).Count(), Extra: 1, MaxAge: cfg.Streams.Retention.MaxAge, MaxBytes: int64(cfg.Streams.Retention.MaxBytes),
+		Partitions: gateway.Placement(cfg).Count(), Extra: 1, MaxAge: cfg.Streams.Retention.MaxAge, MaxBytes: int64(cfg.Streams.Retention.MaxBytes),
 	})
 	if err != nil {
 		return nil, err

@@ -122,14 +122,6 @@ func openTLS(cfg *config.Config, log *slog.Logger) (*tlsfile.Server, error) {
 	return t, nil
 }
 
-// failures returns the login throttle, or nil if it is disabled.
-func failures(cfg *config.Config) *auth.Failures {
-	if cfg.Auth.FailureRate == 0 {
-		return nil
-	}
-	return auth.NewFailures(auth.FailuresOptions{Rate: float64(cfg.Auth.FailureRate)})
-}
-
 // withCredentialProblems adds the problems of the configured keys, TLS files and certificates.
 func withCredentialProblems(cfg *config.Config, err error) error {
 	var problems config.Problems

@@ -9,6 +9,7 @@ import (
 
 	"github.com/aether-gateway/gateway/internal/cluster/presence/redis"
 	"github.com/aether-gateway/gateway/internal/config"
+	"github.com/aether-gateway/gateway/internal/gateway"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/store/postgres"
 )
@@ -40,7 +41,7 @@ func examineDeployment(ctx context.Context, r *report, cfg *config.Config, x exa
 	if r.failed(err) {
 		return
 	}
-	switch own := placement(cfg).Fingerprint(); {
+	switch own := gateway.Placement(cfg).Fingerprint(); {
 	case !x.placement || d.Placement == "":
 	case d.Placement == own || formerPlacement(cfg, d.Placement) != nil:
 		r.ok("the placement is that of the stored messages")

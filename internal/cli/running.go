@@ -23,14 +23,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/delivery/fairqueue"
 	"github.com/aether-gateway/gateway/internal/front"
 	"github.com/aether-gateway/gateway/internal/gateway"
-	"github.com/aether-gateway/gateway/internal/kv"
-	"github.com/aether-gateway/gateway/internal/limits"
-	"github.com/aether-gateway/gateway/internal/orchestrator"
-	"github.com/aether-gateway/gateway/internal/proxy"
-	"github.com/aether-gateway/gateway/internal/retry"
 	"github.com/aether-gateway/gateway/internal/router"
-	"github.com/aether-gateway/gateway/internal/router/broadcast"
-	"github.com/aether-gateway/gateway/internal/router/outcome"
 	"github.com/aether-gateway/gateway/internal/server"
 	"github.com/aether-gateway/gateway/internal/telemetry/metrics"
 	"github.com/aether-gateway/gateway/internal/telemetry/ops"
@@ -110,44 +103,12 @@ func (g *running) start(ctx context.Context, b *backend, lis net.Listener, c *cr
 		g.health.Register("jwks", c.check)
 	}
 	g.tracer = openTracer(ctx, cfg, log)
-	core := gateway.New(gateway.Options{
-		Driver: b.driver, Placement: placement(cfg), Store: b.store, MaxRules: int(cfg.Rules.Max), Verifier: c.verifier, Failures: failures(cfg), TLS: g.tls, Logger: log, Version: version.Version(),
-		AutoCreate: cfg.Workspaces.AutoCreate,
-		GrantLimits: gateway.GrantLimits{
-			PerSubject: int(cfg.Grants.MaxPerSubject), Lifetime: min(cfg.Grants.Lifetime, cfg.Grants.MaxLifetime), MaxLifetime: cfg.Grants.MaxLifetime,
-		},
-		TaskGrace: graceWindow(cfg), StartDeadline: cfg.Tasks.StartDeadline, TaskRetention: cfg.Tasks.Retention,
-		StartAttempts: int32(cfg.Tasks.StartAttempts), StartBudgets: orchestrator.Budgets{
-			Sender: int(cfg.Tasks.StartsPerSender), Workspace: int(cfg.Tasks.StartsPerWorkspace), Implementation: int(cfg.Tasks.StartsPerImplementation),
-		},
-		Presence: b.presence, Direct: g.direct, Boot: b.boot, Front: g.front, PublicCards: cfg.HTTP.PublicCards,
-		State: g.state, Console: &consoleAccess{codes: g.codes, addr: g.httpAddr, tls: g.tls != nil},
-		Name: instanceID(cfg), AuditRetention: cfg.Audit.Retention,
-		MaxPayload: int(cfg.MaxPayload), CacheBytes: int(cfg.Streams.RecentBytes),
-		Retention: cfg.Streams.Retention.MaxAge, RetentionBytes: int64(cfg.Streams.Retention.MaxBytes),
-		Shared: broadcast.Limits{
-			RingMessages: int(cfg.Runtime.Ring.Messages), RingBytes: int(cfg.Runtime.Ring.Bytes),
-			RouteMessages: int(cfg.Runtime.Route.Messages), RouteBytes: int(cfg.Runtime.Route.Bytes), RoutePrincipals: int(cfg.Runtime.Route.Principals),
-		},
-		Pools: router.PoolOptions{
-			Messages: int(cfg.Runtime.Group.Messages), Bytes: int(cfg.Runtime.Group.Bytes), MaxAttempts: int(cfg.Runtime.Group.MaxAttempts),
-		},
-		Retry: retry.Policy{
-			MaxAttempts: int(cfg.Retry.MaxAttempts), MaxCrashes: int(cfg.Retry.MaxCrashes), InitialDelay: cfg.Retry.InitialDelay, MaxDelay: cfg.Retry.MaxDelay,
-		},
-		Tracked: outcome.Limits{MaxInFlight: int(cfg.Runtime.Tracked.MaxInFlight), Timeout: cfg.Runtime.Tracked.Timeout},
-		Limits:  limitsOf(cfg), ByteQuota: int64(cfg.Limits.StoredBytesPerWorkspace), AddressQuota: int(cfg.Limits.AddressesPerWorkspace),
-		Routes: cfg.Routes, Topics: cfg.Topics, Tracer: g.tracer,
-		Keys: kv.Options{
-			Keys: cfg.Limits.KeysPerWorkspace, Bytes: int64(cfg.Limits.KeyBytesPerWorkspace), CheckpointTTL: cfg.KV.CheckpointTTL,
-		},
-		AdmissionRate: int(cfg.Admission.Rate), InitTimeout: cfg.Session.InitTimeout, WriteTimeout: cfg.Session.WriteTimeout, HeartbeatInterval: cfg.Session.HeartbeatInterval,
-		KeepaliveTime: cfg.Session.KeepaliveTime, KeepaliveTimeout: cfg.Session.KeepaliveTimeout,
-		Proxy:      proxy.Limits{MaxCalls: int(cfg.Proxy.MaxCalls), BufferBytes: int(cfg.Proxy.BufferBytes), IdleTimeout: cfg.Proxy.IdleTimeout},
-		MaxUnacked: int(cfg.Session.MaxUnacked), MaxWindow: int(cfg.Session.MaxUnackedLimit), QueueBytes: int(cfg.Session.QueueBytes),
-		BufferBytes: int64(cfg.Session.BufferBytes),
-		Reflection:  cfg.GRPC.Reflection,
-	})
+	o := gateway.Configured(cfg)
+	o.Driver, o.Store, o.Presence, o.Boot = b.driver, b.store, b.presence, b.boot
+	o.Verifier, o.TLS, o.Direct, o.Front = c.verifier, g.tls, g.direct, g.front
+	o.Name, o.Version, o.Logger, o.Tracer, o.State = instanceID(cfg), version.Version(), log, g.tracer, g.state
+	o.Console = &consoleAccess{codes: g.codes, addr: g.httpAddr, tls: g.tls != nil}
+	core := gateway.New(o)
 	g.core.Store(core)
 	g.health.Unregister(logCheck)
 	for i := range core.Router.Partitions() {
@@ -180,24 +141,6 @@ func webOf(cfg *config.Config) *server.Web {
 		o.Origins = append(o.Origins, string(origin))
 	}
 	return server.NewWeb(o)
-}
-
-// graceWindow returns how long a worker may be disconnected. It is at least 1 ms, because 0 would
-// select the default.
-func graceWindow(cfg *config.Config) time.Duration {
-	return max(cfg.Tasks.GraceWindow, time.Millisecond)
-}
-
-// limitsOf returns the configured limits.
-func limitsOf(cfg *config.Config) limits.Options {
-	rate := func(messages int64, bytes config.Size) limits.Rate {
-		return limits.Rate{Messages: messages, Bytes: int64(bytes)}
-	}
-	user := rate(cfg.UserRate())
-	return limits.Options{
-		Identity: rate(cfg.Rate.Messages, cfg.Rate.Bytes), Source: rate(cfg.CredentialRate()), User: &user, Workspace: rate(cfg.WorkspaceRate()),
-		SourceSessions: int(cfg.Limits.SessionsPerCredential), WorkspaceSessions: int(cfg.Limits.SessionsPerWorkspace),
-	}
 }
 
 // join announces the gateway to its peers.

@@ -9,6 +9,7 @@ import (
 
 	"github.com/aether-gateway/gateway/internal/cluster/presence/redis"
 	"github.com/aether-gateway/gateway/internal/config"
+	"github.com/aether-gateway/gateway/internal/gateway"
 	"github.com/aether-gateway/gateway/internal/input"
 	"github.com/aether-gateway/gateway/internal/store/postgres"
 	"github.com/aether-gateway/gateway/internal/streams"
@@ -28,7 +29,7 @@ func redisOptions(cfg *config.Config, log *slog.Logger) (redis.Options, error) {
 }
 
 func rabbitOptions(cfg *config.Config, log *slog.Logger) (rabbitmq.Options, error) {
-	where := placement(cfg)
+	where := gateway.Placement(cfg)
 	names := make([]string, where.Count())
 	for i := range names {
 		names[i] = where.StreamName(i)

@@ -29,6 +29,7 @@ type Options struct {
 // Store is a [store.Store] in a SQLite file. It is safe for concurrent use.
 type Store struct {
 	*tables.Tables
+	db   database
 	hub  *feed.Hub
 	file *sqlitefile.File
 }
@@ -64,8 +65,12 @@ func Open(ctx context.Context, file *sqlitefile.File, o Options) (*Store, error)
 		return nil, failed("open", errors.New("the file's shared state has an unexpected type"))
 	}
 	db := database{file, hub, newStatements(file.Read())}
-	return &Store{Tables: tables.New(db, tables.Options{Now: o.Now, Batch: batch}), hub: hub, file: file}, nil
+	return &Store{Tables: tables.New(db, tables.Options{Now: o.Now, Batch: batch}), db: db, hub: hub, file: file}, nil
 }
+
+// DB returns the engine below the store's tables. The simulation puts a faulty connection in front
+// of it.
+func (s *Store) DB() tables.DB { return s.db }
 
 // Follow implements [store.Feed]. All that writes is in this process, so that
 // nothing can be missed.
