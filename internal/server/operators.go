@@ -35,6 +35,7 @@ func (s *Server) admit(ctx context.Context) (context.Context, context.CancelFunc
 // unary guards the operators' methods, and keeps a defect in one call from
 // ending the process.
 func (s *Server) unary(ctx context.Context, req any, info *grpc.UnaryServerInfo, next grpc.UnaryHandler) (resp any, err error) {
+	defer markError(ctx, &err)
 	defer s.recovered(info.FullMethod, &err)
 	if strings.HasPrefix(info.FullMethod, operators) {
 		admitted, cancel, err := s.admit(ctx)
@@ -59,6 +60,7 @@ func expired(admitted context.Context, err error) error {
 
 // streaming is unary for streams.
 func (s *Server) streaming(srv any, ss grpc.ServerStream, info *grpc.StreamServerInfo, next grpc.StreamHandler) (err error) {
+	defer markError(ss.Context(), &err)
 	defer s.recovered(info.FullMethod, &err)
 	if strings.HasPrefix(info.FullMethod, operators) {
 		admitted, cancel, err := s.admit(ss.Context())
@@ -69,6 +71,15 @@ func (s *Server) streaming(srv any, ss grpc.ServerStream, info *grpc.StreamServe
 		return expired(admitted, next(srv, guarded{ss, admitted}))
 	}
 	return next(srv, ss)
+}
+
+// errorMark is the trailer by which clients distinguish the gateway's errors from a proxy's.
+const errorMark = "aether-gateway"
+
+func markError(ctx context.Context, err *error) {
+	if *err != nil {
+		_ = grpc.SetTrailer(ctx, metadata.Pairs(errorMark, "1")) // it fails only if the call has ended
+	}
 }
 
 // recovered makes an error of a panic.

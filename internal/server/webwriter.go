@@ -130,7 +130,7 @@ func appendTrailer(b []byte, name, value string) []byte {
 // ASCII without percent signs.
 func (w *webWriter) end(code codes.Code, message string) {
 	b := appendTrailer(nil, "grpc-status", strconv.Itoa(int(code)))
-	w.finish(appendTrailer(b, "grpc-message", message))
+	w.finish(appendTrailer(appendTrailer(b, "grpc-message", message), errorMark, "1"))
 }
 
 func (w *webWriter) finish(trailers []byte) {

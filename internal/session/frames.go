@@ -92,7 +92,7 @@ func (s *Session) greet() error {
 		NegotiatedExtensions: s.extensions, ServerSupportedExtensions: supportedExtensions, InitialConnectionUnixMs: s.since.UnixMilli(),
 		MaxPayloadBytes: uint64(s.m.o.Router.MaxPayload()), HeartbeatIntervalMs: s.m.o.HeartbeatInterval.Milliseconds(),
 		CredentialExpiresAtMs: s.life.held.Load().expiresAtMs(), Epoch: s.lease.Epoch, Batch: s.batches != nil,
-		ResumeSecret: s.started.resumeSecret, PublicUrl: s.publicURL,
+		ResumeSecret: s.started.resumeSecret, PublicUrl: s.publicURL, MarksErrors: true,
 	}
 	if err := s.write(frame(&aetherv1.DownstreamMessage{Payload: &aetherv1.DownstreamMessage_ConnectionAck{ConnectionAck: ack}})); err != nil {
 		return err

@@ -102,12 +102,15 @@ func (s *Service) ServeCalls(c *Caller, r *aetherv1.ServeCalls) *wireerr.Error {
 		return wireerr.New(wireerr.InvalidPrincipal, "only agents and tasks can serve calls")
 	case r.GetConcurrency() > MaxTasks:
 		return wireerr.New(wireerr.InvalidArgument, "concurrency must be 0 to %d", MaxTasks)
+	case r.GetLingering() > MaxTasks:
+		return wireerr.New(wireerr.InvalidArgument, "lingering must be 0 to %d", MaxTasks)
 	case r.GetMaxAttempts() > MaxAttempts:
 		return wireerr.New(wireerr.InvalidArgument, "max_attempts must be 0 to %d", MaxAttempts)
 	}
 	w.callAttempts.Store(int32(r.GetMaxAttempts()))
 	s.workers.mu.Lock()
 	defer s.workers.mu.Unlock()
+	w.calls.lingering = int(r.GetLingering())
 	if w.calls.limit = int(r.GetConcurrency()); w.calls.limit > 0 {
 		w.backlog = true
 		w.serveQueues(w.Principal.Workspace, true)

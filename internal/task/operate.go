@@ -171,7 +171,7 @@ func (s *Service) apply(t *store.Task, op *aetherv1.TaskOperation, has role, c *
 		if op.GetFinal() {
 			return Move(t, Fail, cmpOr(why, "it failed"), now)
 		}
-		return s.fail(t, cmpOr(why, "it failed"))
+		return s.failAfter(t, cmpOr(why, "it failed"), op.GetRetryAfterMs())
 	case aetherv1.TaskOperation_OP_TYPE_PAUSE:
 		if t.Launch != "" && t.State == store.TaskAssigned {
 			return impossible(Pause, t.State) // an orchestrator is at it

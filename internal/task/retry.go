@@ -5,6 +5,7 @@ import (
 	"time"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/wireerr"
 )
 
@@ -17,6 +18,8 @@ const (
 	// maxSchedule bounds the delays of a schedule.
 	maxSchedule = MaxAttempts
 	maxCodes    = 64
+	// maxRetryAfter bounds the delay that a worker can name, as for a message.
+	maxRetryAfter = time.Hour
 
 	// firstDelay and longestDelay are those of a policy that says nothing.
 	firstDelay   = time.Second
@@ -98,6 +101,15 @@ func (r *Policy) Delay(attempt int32, draw float64) time.Duration {
 	delay = min(delay, float64(longest), float64(maxDelay.Milliseconds()))
 	delay *= 1 - r.Jitter*draw
 	return time.Duration(delay) * time.Millisecond
+}
+
+// failAfter fails an attempt. A positive delay replaces that of the policy.
+func (s *Service) failAfter(t *store.Task, why string, delayMS int64) error {
+	err := s.fail(t, why)
+	if err == nil && delayMS > 0 && t.State == store.TaskQueued {
+		t.DueAt = t.ChangedAt.Add(time.Duration(min(delayMS, maxRetryAfter.Milliseconds())) * time.Millisecond)
+	}
+	return err
 }
 
 func known(names map[int32]string, value int32) bool {

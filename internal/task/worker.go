@@ -57,6 +57,7 @@ type Worker struct {
 // and other tasks have separate capacities and queues.
 type capacity struct {
 	used, limit int
+	lingering   int  // ServeCalls.lingering; the limit already excludes them
 	declined    bool // the worker was too full for a task, so the next free slot serves its queues
 }
 
@@ -198,7 +199,8 @@ func (ws *workers) willing(pool store.Pool, calls bool, missed []string) (best *
 
 // rank orders the workers of a pool. The lock is held.
 func (w *Worker) rank(calls bool) int {
-	rank := w.capacity(calls).used * 4
+	c := w.capacity(calls)
+	rank := (c.used + c.lingering) * 4
 	switch w.Principal.Kind {
 	case acl.Task:
 	case acl.Service:

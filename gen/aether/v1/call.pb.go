@@ -44,6 +44,8 @@
 //  6. Cancels the handler at TurnEnded, ERR_TURN_ENDED or ERR_NOT_FOUND, and sends nothing more
 //     for that turn. After a reconnect it sends an AppendTaskEvents for each running turn, empty
 //     if necessary, because the gateway does not store TurnEnded.
+//  7. Sends ServeCalls again whenever the number of cancelled handlers that still run changes. It
+//     returns an assignment for which it has no free handler, after that ServeCalls is confirmed.
 //
 // The gateway sends no TaskProgress notices about calls.
 
@@ -192,7 +194,10 @@ type ServeCalls struct {
 	// running calls continue. A call that waits for input does not count.
 	Concurrency uint32 `protobuf:"varint,2,opt,name=concurrency,proto3" json:"concurrency,omitempty"`
 	// The attempts of a call whose caller set no retry_policy; at most 100. 0 means 1.
-	MaxAttempts   uint32 `protobuf:"varint,3,opt,name=max_attempts,json=maxAttempts,proto3" json:"max_attempts,omitempty"`
+	MaxAttempts uint32 `protobuf:"varint,3,opt,name=max_attempts,json=maxAttempts,proto3" json:"max_attempts,omitempty"`
+	// The handlers that still run although their turns have ended; at most 1,024. The worker has
+	// subtracted them from concurrency. They count as load when a pool selects its least busy worker.
+	Lingering     uint32 `protobuf:"varint,4,opt,name=lingering,proto3" json:"lingering,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -244,6 +249,13 @@ func (x *ServeCalls) GetConcurrency() uint32 {
 func (x *ServeCalls) GetMaxAttempts() uint32 {
 	if x != nil {
 		return x.MaxAttempts
+	}
+	return 0
+}
+
+func (x *ServeCalls) GetLingering() uint32 {
+	if x != nil {
+		return x.Lingering
 	}
 	return 0
 }
@@ -1057,13 +1069,14 @@ var File_aether_v1_call_proto protoreflect.FileDescriptor
 
 const file_aether_v1_call_proto_rawDesc = "" +
 	"\n" +
-	"\x14aether/v1/call.proto\x12\taether.v1\x1a\x14aether/v1/task.proto\"p\n" +
+	"\x14aether/v1/call.proto\x12\taether.v1\x1a\x14aether/v1/task.proto\"\x8e\x01\n" +
 	"\n" +
 	"ServeCalls\x12\x1d\n" +
 	"\n" +
 	"request_id\x18\x01 \x01(\tR\trequestId\x12 \n" +
 	"\vconcurrency\x18\x02 \x01(\rR\vconcurrency\x12!\n" +
-	"\fmax_attempts\x18\x03 \x01(\rR\vmaxAttempts\"3\n" +
+	"\fmax_attempts\x18\x03 \x01(\rR\vmaxAttempts\x12\x1c\n" +
+	"\tlingering\x18\x04 \x01(\rR\tlingering\"3\n" +
 	"\x12ServeCallsResponse\x12\x1d\n" +
 	"\n" +
 	"request_id\x18\x01 \x01(\tR\trequestId\"8\n" +

@@ -1336,7 +1336,10 @@ type ConnectionAck struct {
 	ResumeSecret string `protobuf:"bytes,106,opt,name=resume_secret,json=resumeSecret,proto3" json:"resume_secret,omitempty"`
 	// The base of the gateway's A2A and MCP URLs, without a final slash. Set only if the init frame
 	// has a card.
-	PublicUrl     string `protobuf:"bytes,110,opt,name=public_url,json=publicUrl,proto3" json:"public_url,omitempty"`
+	PublicUrl string `protobuf:"bytes,110,opt,name=public_url,json=publicUrl,proto3" json:"public_url,omitempty"`
+	// The gateway adds the trailer aether-gateway to each error status. A status without that
+	// trailer comes from a proxy, and a client that reconnects retries it.
+	MarksErrors   bool `protobuf:"varint,130,opt,name=marks_errors,json=marksErrors,proto3" json:"marks_errors,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1481,6 +1484,13 @@ func (x *ConnectionAck) GetPublicUrl() string {
 		return x.PublicUrl
 	}
 	return ""
+}
+
+func (x *ConnectionAck) GetMarksErrors() bool {
+	if x != nil {
+		return x.MarksErrors
+	}
+	return false
 }
 
 // ConfigSnapshot is the second frame for agents and tasks. Fields 1 and 4 hold the
@@ -2233,7 +2243,7 @@ const file_aether_v1_connection_proto_rawDesc = "" +
 	"\vTopicFilter\x12!\n" +
 	"\ftopic_prefix\x18\x01 \x01(\tR\vtopicPrefix\x12\x1a\n" +
 	"\bsubjects\x18\x02 \x03(\tR\bsubjects\x12\x12\n" +
-	"\x04fair\x18\x03 \x01(\bR\x04fair\"\xe2\x05\n" +
+	"\x04fair\x18\x03 \x01(\bR\x04fair\"\x86\x06\n" +
 	"\rConnectionAck\x12\x1d\n" +
 	"\n" +
 	"session_id\x18\x01 \x01(\tR\tsessionId\x12\x18\n" +
@@ -2253,7 +2263,8 @@ const file_aether_v1_connection_proto_rawDesc = "" +
 	"\x05batch\x18i \x01(\bR\x05batch\x12#\n" +
 	"\rresume_secret\x18j \x01(\tR\fresumeSecret\x12\x1d\n" +
 	"\n" +
-	"public_url\x18n \x01(\tR\tpublicUrlJ\x04\bh\x10i\"\x8e\x06\n" +
+	"public_url\x18n \x01(\tR\tpublicUrl\x12\"\n" +
+	"\fmarks_errors\x18\x82\x01 \x01(\bR\vmarksErrorsJ\x04\bh\x10i\"\x8e\x06\n" +
 	"\x0eConfigSnapshot\x125\n" +
 	"\x02kv\x18\x01 \x03(\v2!.aether.v1.ConfigSnapshot.KvEntryB\x02\x18\x01R\x02kv\x12H\n" +
 	"\tglobal_kv\x18\x02 \x03(\v2'.aether.v1.ConfigSnapshot.GlobalKvEntryB\x02\x18\x01R\bglobalKv\x12M\n" +

@@ -1994,6 +1994,9 @@ type TaskOperation struct {
 	Interject bool `protobuf:"varint,113,opt,name=interject,proto3" json:"interject,omitempty"`
 	// With FAIL: no further attempt follows. With REJECT: a running call ends as REJECTED.
 	Final bool `protobuf:"varint,120,opt,name=final,proto3" json:"final,omitempty"`
+	// With FAIL: the delay before the next attempt, in place of the retry policy's. It is capped at
+	// one hour, and adds no attempt. 0 or less leaves the delay to the policy.
+	RetryAfterMs int64 `protobuf:"varint,130,opt,name=retry_after_ms,json=retryAfterMs,proto3" json:"retry_after_ms,omitempty"`
 	// A successful response has neither task nor message.
 	OmitTask      bool `protobuf:"varint,114,opt,name=omit_task,json=omitTask,proto3" json:"omit_task,omitempty"`
 	unknownFields protoimpl.UnknownFields
@@ -2112,6 +2115,13 @@ func (x *TaskOperation) GetFinal() bool {
 		return x.Final
 	}
 	return false
+}
+
+func (x *TaskOperation) GetRetryAfterMs() int64 {
+	if x != nil {
+		return x.RetryAfterMs
+	}
+	return 0
 }
 
 func (x *TaskOperation) GetOmitTask() bool {
@@ -3603,7 +3613,7 @@ const file_aether_v1_task_proto_rawDesc = "" +
 	"totalCount\x12\x1d\n" +
 	"\n" +
 	"request_id\x18\x06 \x01(\tR\trequestId\x12&\n" +
-	"\x0fnext_page_token\x18\a \x01(\tR\rnextPageToken\"\xea\x04\n" +
+	"\x0fnext_page_token\x18\a \x01(\tR\rnextPageToken\"\x91\x05\n" +
 	"\rTaskOperation\x12/\n" +
 	"\x02op\x18\x01 \x01(\x0e2\x1f.aether.v1.TaskOperation.OpTypeR\x02op\x12\x17\n" +
 	"\atask_id\x18\x02 \x01(\tR\x06taskId\x12\x16\n" +
@@ -3617,7 +3627,8 @@ const file_aether_v1_task_proto_rawDesc = "" +
 	"\x06events\x18o \x03(\v2\x16.aether.v1.StoredEventR\x06events\x12\x16\n" +
 	"\x06offset\x18p \x01(\x04R\x06offset\x12\x1c\n" +
 	"\tinterject\x18q \x01(\bR\tinterject\x12\x14\n" +
-	"\x05final\x18x \x01(\bR\x05final\x12\x1b\n" +
+	"\x05final\x18x \x01(\bR\x05final\x12%\n" +
+	"\x0eretry_after_ms\x18\x82\x01 \x01(\x03R\fretryAfterMs\x12\x1b\n" +
 	"\tomit_task\x18r \x01(\bR\bomitTask\"\xbb\x01\n" +
 	"\x06OpType\x12\x11\n" +
 	"\rOP_TYPE_RETRY\x10\x00\x12\x12\n" +

@@ -70,14 +70,16 @@ class ConversationResponse(_message.Message):
     def __init__(self, request_id: _Optional[str] = ..., entries: _Optional[_Iterable[_Union[ConversationEntry, _Mapping]]] = ..., next_page_token: _Optional[str] = ...) -> None: ...
 
 class ServeCalls(_message.Message):
-    __slots__ = ["concurrency", "max_attempts", "request_id"]
+    __slots__ = ["concurrency", "lingering", "max_attempts", "request_id"]
     CONCURRENCY_FIELD_NUMBER: _ClassVar[int]
+    LINGERING_FIELD_NUMBER: _ClassVar[int]
     MAX_ATTEMPTS_FIELD_NUMBER: _ClassVar[int]
     REQUEST_ID_FIELD_NUMBER: _ClassVar[int]
     concurrency: int
+    lingering: int
     max_attempts: int
     request_id: str
-    def __init__(self, request_id: _Optional[str] = ..., concurrency: _Optional[int] = ..., max_attempts: _Optional[int] = ...) -> None: ...
+    def __init__(self, request_id: _Optional[str] = ..., concurrency: _Optional[int] = ..., max_attempts: _Optional[int] = ..., lingering: _Optional[int] = ...) -> None: ...
 
 class ServeCallsResponse(_message.Message):
     __slots__ = ["request_id"]

@@ -452,7 +452,7 @@ class TaskInfo(_message.Message):
     def __init__(self, task_id: _Optional[str] = ..., task_type: _Optional[str] = ..., status: _Optional[_Union[TaskStatus, str]] = ..., workspace: _Optional[str] = ..., target_topic: _Optional[str] = ..., assigned_to: _Optional[str] = ..., created_at: _Optional[int] = ..., started_at: _Optional[int] = ..., completed_at: _Optional[int] = ..., attempt: _Optional[int] = ..., max_attempts: _Optional[int] = ..., error: _Optional[str] = ..., metadata: _Optional[_Mapping[str, str]] = ..., authority_mode: _Optional[str] = ..., subject_type: _Optional[str] = ..., subject_id: _Optional[str] = ..., root_subject_type: _Optional[str] = ..., root_subject_id: _Optional[str] = ..., authority_grant_id: _Optional[str] = ..., root_authority_grant_id: _Optional[str] = ..., parent_authority_grant_id: _Optional[str] = ..., creator_actor_id: _Optional[str] = ..., parent_task_id: _Optional[str] = ..., task_class: _Optional[_Union[TaskClass, str]] = ..., disconnected_at: _Optional[int] = ..., grace_window_ms: _Optional[int] = ..., wait_spec: _Optional[_Union[WaitSpec, _Mapping]] = ..., depends_on: _Optional[_Iterable[str]] = ..., context_id: _Optional[str] = ..., paused_at: _Optional[int] = ..., priority: _Optional[_Union[TaskPriority, str]] = ..., correlation_id: _Optional[str] = ..., root_task_id: _Optional[str] = ..., completion_event: _Optional[_Union[TaskCompletionEvent, _Mapping]] = ..., turn: _Optional[int] = ..., call: bool = ...) -> None: ...
 
 class TaskOperation(_message.Message):
-    __slots__ = ["attempt", "events", "final", "interject", "offset", "omit_task", "op", "operation_id", "reason", "request_id", "task_id", "turn", "wait_spec"]
+    __slots__ = ["attempt", "events", "final", "interject", "offset", "omit_task", "op", "operation_id", "reason", "request_id", "retry_after_ms", "task_id", "turn", "wait_spec"]
     class OpType(int, metaclass=_enum_type_wrapper.EnumTypeWrapper):
         __slots__ = []
     ATTEMPT_FIELD_NUMBER: _ClassVar[int]
@@ -474,6 +474,7 @@ class TaskOperation(_message.Message):
     OP_TYPE_WAIT_FOR: TaskOperation.OpType
     REASON_FIELD_NUMBER: _ClassVar[int]
     REQUEST_ID_FIELD_NUMBER: _ClassVar[int]
+    RETRY_AFTER_MS_FIELD_NUMBER: _ClassVar[int]
     TASK_ID_FIELD_NUMBER: _ClassVar[int]
     TURN_FIELD_NUMBER: _ClassVar[int]
     WAIT_SPEC_FIELD_NUMBER: _ClassVar[int]
@@ -487,10 +488,11 @@ class TaskOperation(_message.Message):
     operation_id: str
     reason: str
     request_id: str
+    retry_after_ms: int
     task_id: str
     turn: int
     wait_spec: WaitSpec
-    def __init__(self, op: _Optional[_Union[TaskOperation.OpType, str]] = ..., task_id: _Optional[str] = ..., reason: _Optional[str] = ..., request_id: _Optional[str] = ..., wait_spec: _Optional[_Union[WaitSpec, _Mapping]] = ..., operation_id: _Optional[str] = ..., attempt: _Optional[int] = ..., turn: _Optional[int] = ..., events: _Optional[_Iterable[_Union[StoredEvent, _Mapping]]] = ..., offset: _Optional[int] = ..., interject: bool = ..., final: bool = ..., omit_task: bool = ...) -> None: ...
+    def __init__(self, op: _Optional[_Union[TaskOperation.OpType, str]] = ..., task_id: _Optional[str] = ..., reason: _Optional[str] = ..., request_id: _Optional[str] = ..., wait_spec: _Optional[_Union[WaitSpec, _Mapping]] = ..., operation_id: _Optional[str] = ..., attempt: _Optional[int] = ..., turn: _Optional[int] = ..., events: _Optional[_Iterable[_Union[StoredEvent, _Mapping]]] = ..., offset: _Optional[int] = ..., interject: bool = ..., final: bool = ..., retry_after_ms: _Optional[int] = ..., omit_task: bool = ...) -> None: ...
 
 class TaskOperationResponse(_message.Message):
     __slots__ = ["error", "message", "request_id", "success", "task"]
