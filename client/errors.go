@@ -39,6 +39,7 @@ const (
 	CodeTurnEnded        Code = "ERR_TURN_ENDED"
 	CodeOutputTooLarge   Code = "ERR_OUTPUT_TOO_LARGE"
 	CodeKeyReused        Code = "ERR_KEY_REUSED"
+	CodeStaleQuestion    Code = "ERR_STALE_QUESTION"
 	CodeOutOfRange       Code = "ERR_OUT_OF_RANGE"
 
 	codeKV             Code = "KV_ERROR"

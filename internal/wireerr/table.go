@@ -37,6 +37,7 @@ const (
 	OutputTooLarge        Code = "ERR_OUTPUT_TOO_LARGE"
 	OutOfRange            Code = "ERR_OUT_OF_RANGE"
 	KeyReused             Code = "ERR_KEY_REUSED"
+	StaleQuestion         Code = "ERR_STALE_QUESTION"
 )
 
 // Fault says who has to change something for the request to succeed.
@@ -186,6 +187,10 @@ var table = []Entry{
 	{
 		KeyReused, false, false, Client, codes.AlreadyExists,
 		"The idempotency key of the call was used with another target, payload or conversation.",
+	},
+	{
+		StaleQuestion, false, false, Client, codes.FailedPrecondition,
+		"The reply names a question that is closed, and the call waits at another one. The gateway stored nothing. Read the call, and show the open question.",
 	},
 }
 

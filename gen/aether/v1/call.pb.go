@@ -23,8 +23,8 @@
 //     until one has an end. After a reconnect, END_LIMIT or a retryable error, it subscribes
 //     again with a new subscription_id and the last seq that it received.
 //  3. Discards earlier output at a RESET event.
-//  4. Answers a question (END_WAITING) with TaskOperation RESUME and one INPUT event, and
-//     subscribes again. It stops a call with TaskOperation CANCEL.
+//  4. Answers a question (END_WAITING) with TaskOperation RESUME, one INPUT event and the
+//     question's id, and subscribes again. It stops a call with TaskOperation CANCEL.
 //
 // The worker:
 //
@@ -989,8 +989,8 @@ type ConversationEntry struct {
 	Task  *TaskInfo              `protobuf:"bytes,1,opt,name=task,proto3" json:"task,omitempty"`
 	// The call's payload as an INPUT event with seq 0.
 	Request *StoredEvent `protobuf:"bytes,2,opt,name=request,proto3" json:"request,omitempty"`
-	// The folded events, in order: the output of the current attempt with adjacent TEXT of one name
-	// joined, each question (STATUS with WAITING_INPUT), and each INPUT.
+	// The folded events, in order: the valid output with adjacent TEXT of one name joined, each
+	// question (STATUS with WAITING_INPUT), and each INPUT. Repeated output has its origin_seq as seq.
 	Events []*StoredEvent `protobuf:"bytes,3,rep,name=events,proto3" json:"events,omitempty"`
 	// The seq up to which events are folded. A subscription continues with it as after_seq.
 	LastSeq uint64 `protobuf:"varint,4,opt,name=last_seq,json=lastSeq,proto3" json:"last_seq,omitempty"`

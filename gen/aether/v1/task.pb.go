@@ -395,7 +395,7 @@ type StoredEvent_Kind int32
 const (
 	StoredEvent_KIND_UNSPECIFIED StoredEvent_Kind = 0
 	// By the gateway: the task has a new status. data is the reason, such as the error or the
-	// worker's question.
+	// worker's question. The seq of a question is its id.
 	StoredEvent_KIND_STATUS StoredEvent_Kind = 1
 	// By the worker: data is appended to the output called name. It must be valid UTF-8 by
 	// itself, so a writer holds back the start of a split character.
@@ -404,7 +404,8 @@ const (
 	StoredEvent_KIND_DATA StoredEvent_Kind = 3
 	// By the caller: data answers the worker's question.
 	StoredEvent_KIND_INPUT StoredEvent_Kind = 4
-	// By the gateway: a new attempt began, and all earlier TEXT and DATA events are void.
+	// By the gateway: a new attempt began, and all earlier TEXT and DATA events are void. The
+	// output of a call's finished turns follows again, with origin_seq.
 	StoredEvent_KIND_RESET StoredEvent_Kind = 5
 )
 
@@ -898,8 +899,8 @@ type CallAssignment struct {
 	ContextId string `protobuf:"bytes,2,opt,name=context_id,json=contextId,proto3" json:"context_id,omitempty"`
 	// CallRequest.media_type.
 	MediaType string `protobuf:"bytes,3,opt,name=media_type,json=mediaType,proto3" json:"media_type,omitempty"`
-	// The caller's latest answer; absent if there is none. The handler then works on it instead of
-	// the payload. ConversationQuery with the task_id returns the history.
+	// The reply to the call's last question; absent if that has none. The handler works on it instead
+	// of the payload. ConversationQuery with the task_id returns the history.
 	Input         *StoredEvent `protobuf:"bytes,4,opt,name=input,proto3" json:"input,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -982,7 +983,10 @@ type StoredEvent struct {
 	// Of a STATUS event.
 	Status TaskStatus `protobuf:"varint,8,opt,name=status,proto3,enum=aether.v1.TaskStatus" json:"status,omitempty"`
 	// Of a STATUS event with WAITING_INPUT: the task was paused, and its worker asked nothing.
-	Paused        bool `protobuf:"varint,9,opt,name=paused,proto3" json:"paused,omitempty"`
+	Paused bool `protobuf:"varint,9,opt,name=paused,proto3" json:"paused,omitempty"`
+	// Of a TEXT or DATA event that repeats valid output after a RESET: the seq at which that output
+	// first ended. A reader that shows output between the questions inserts it there.
+	OriginSeq     uint64 `protobuf:"varint,10,opt,name=origin_seq,json=originSeq,proto3" json:"origin_seq,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1078,6 +1082,13 @@ func (x *StoredEvent) GetPaused() bool {
 		return x.Paused
 	}
 	return false
+}
+
+func (x *StoredEvent) GetOriginSeq() uint64 {
+	if x != nil {
+		return x.OriginSeq
+	}
+	return 0
 }
 
 // CreateTaskResponse answers a CreateTaskRequest.
@@ -1981,7 +1992,9 @@ type TaskOperation struct {
 	// turn, or for a task that has ended, with ERR_TURN_ENDED.
 	//
 	// WAIT_FOR ends the turn of a call and releases its worker; RESUME queues the call for a new
-	// turn. A running call cannot be paused.
+	// turn. A running call cannot be paused. RETRY of a call that ended at a question asks it again,
+	// with a new id and turn. RESUME without an INPUT event leaves a call's question open, unless no
+	// earlier question has a reply.
 	Turn uint64 `protobuf:"varint,110,opt,name=turn,proto3" json:"turn,omitempty"`
 	// Stored atomically with the transition, before its STATUS event. COMPLETE, FAIL, REJECT and
 	// WAIT_FOR take the worker's last output and then require turn; the rules and errors are those of
@@ -1998,7 +2011,11 @@ type TaskOperation struct {
 	// one hour, and adds no attempt. 0 or less leaves the delay to the policy.
 	RetryAfterMs int64 `protobuf:"varint,130,opt,name=retry_after_ms,json=retryAfterMs,proto3" json:"retry_after_ms,omitempty"`
 	// A successful response has neither task nor message.
-	OmitTask      bool `protobuf:"varint,114,opt,name=omit_task,json=omitTask,proto3" json:"omit_task,omitempty"`
+	OmitTask bool `protobuf:"varint,114,opt,name=omit_task,json=omitTask,proto3" json:"omit_task,omitempty"`
+	// With RESUME and an INPUT event: the id of the question that it answers; 0 means the open one.
+	// The gateway rejects it with ERR_STALE_QUESTION if another question is open, and with
+	// ERR_INVALID_ARGUMENT if none is.
+	Question      uint64 `protobuf:"varint,115,opt,name=question,proto3" json:"question,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -2129,6 +2146,13 @@ func (x *TaskOperation) GetOmitTask() bool {
 		return x.OmitTask
 	}
 	return false
+}
+
+func (x *TaskOperation) GetQuestion() uint64 {
+	if x != nil {
+		return x.Question
+	}
+	return 0
 }
 
 // TaskOperationResponse answers a TaskOperation.
@@ -3480,7 +3504,7 @@ const file_aether_v1_task_proto_rawDesc = "" +
 	"context_id\x18\x02 \x01(\tR\tcontextId\x12\x1d\n" +
 	"\n" +
 	"media_type\x18\x03 \x01(\tR\tmediaType\x12,\n" +
-	"\x05input\x18\x04 \x01(\v2\x16.aether.v1.StoredEventR\x05input\"\xfa\x02\n" +
+	"\x05input\x18\x04 \x01(\v2\x16.aether.v1.StoredEventR\x05input\"\x99\x03\n" +
 	"\vStoredEvent\x12\x10\n" +
 	"\x03seq\x18\x01 \x01(\x04R\x03seq\x12\x18\n" +
 	"\aattempt\x18\x02 \x01(\x05R\aattempt\x12/\n" +
@@ -3491,7 +3515,10 @@ const file_aether_v1_task_proto_rawDesc = "" +
 	"\x04data\x18\x06 \x01(\fR\x04data\x12\x13\n" +
 	"\x05at_ms\x18\a \x01(\x03R\x04atMs\x12-\n" +
 	"\x06status\x18\b \x01(\x0e2\x15.aether.v1.TaskStatusR\x06status\x12\x16\n" +
-	"\x06paused\x18\t \x01(\bR\x06paused\"k\n" +
+	"\x06paused\x18\t \x01(\bR\x06paused\x12\x1d\n" +
+	"\n" +
+	"origin_seq\x18\n" +
+	" \x01(\x04R\toriginSeq\"k\n" +
 	"\x04Kind\x12\x14\n" +
 	"\x10KIND_UNSPECIFIED\x10\x00\x12\x0f\n" +
 	"\vKIND_STATUS\x10\x01\x12\r\n" +
@@ -3613,7 +3640,7 @@ const file_aether_v1_task_proto_rawDesc = "" +
 	"totalCount\x12\x1d\n" +
 	"\n" +
 	"request_id\x18\x06 \x01(\tR\trequestId\x12&\n" +
-	"\x0fnext_page_token\x18\a \x01(\tR\rnextPageToken\"\x91\x05\n" +
+	"\x0fnext_page_token\x18\a \x01(\tR\rnextPageToken\"\xad\x05\n" +
 	"\rTaskOperation\x12/\n" +
 	"\x02op\x18\x01 \x01(\x0e2\x1f.aether.v1.TaskOperation.OpTypeR\x02op\x12\x17\n" +
 	"\atask_id\x18\x02 \x01(\tR\x06taskId\x12\x16\n" +
@@ -3629,7 +3656,8 @@ const file_aether_v1_task_proto_rawDesc = "" +
 	"\tinterject\x18q \x01(\bR\tinterject\x12\x14\n" +
 	"\x05final\x18x \x01(\bR\x05final\x12%\n" +
 	"\x0eretry_after_ms\x18\x82\x01 \x01(\x03R\fretryAfterMs\x12\x1b\n" +
-	"\tomit_task\x18r \x01(\bR\bomitTask\"\xbb\x01\n" +
+	"\tomit_task\x18r \x01(\bR\bomitTask\x12\x1a\n" +
+	"\bquestion\x18s \x01(\x04R\bquestion\"\xbb\x01\n" +
 	"\x06OpType\x12\x11\n" +
 	"\rOP_TYPE_RETRY\x10\x00\x12\x12\n" +
 	"\x0eOP_TYPE_CANCEL\x10\x01\x12\x14\n" +

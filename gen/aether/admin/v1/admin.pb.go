@@ -4716,7 +4716,7 @@ type ListTasksRequest struct {
 	state     protoimpl.MessageState `protogen:"open.v1"`
 	Workspace string                 `protobuf:"bytes,1,opt,name=workspace,proto3" json:"workspace,omitempty"`
 	Statuses  []string               `protobuf:"bytes,2,rep,name=statuses,proto3" json:"statuses,omitempty"`
-	// The identity of its creator, worker or target.
+	// The identity of its creator, worker or target. us::USER means all windows of the user.
 	Identity string `protobuf:"bytes,3,opt,name=identity,proto3" json:"identity,omitempty"`
 	TaskType string `protobuf:"bytes,4,opt,name=task_type,json=taskType,proto3" json:"task_type,omitempty"`
 	// At most 500, which is also the default.
@@ -5030,6 +5030,7 @@ type StoredEvent struct {
 	MediaType     string `protobuf:"bytes,5,opt,name=media_type,json=mediaType,proto3" json:"media_type,omitempty"`
 	Data          []byte `protobuf:"bytes,6,opt,name=data,proto3" json:"data,omitempty"`
 	AtMs          int64  `protobuf:"varint,7,opt,name=at_ms,json=atMs,proto3" json:"at_ms,omitempty"`
+	OriginSeq     uint64 `protobuf:"varint,8,opt,name=origin_seq,json=originSeq,proto3" json:"origin_seq,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -5109,6 +5110,13 @@ func (x *StoredEvent) GetData() []byte {
 func (x *StoredEvent) GetAtMs() int64 {
 	if x != nil {
 		return x.AtMs
+	}
+	return 0
+}
+
+func (x *StoredEvent) GetOriginSeq() uint64 {
+	if x != nil {
+		return x.OriginSeq
 	}
 	return 0
 }
@@ -5817,7 +5825,7 @@ const file_aether_admin_v1_admin_proto_rawDesc = "" +
 	"\x04task\x18\x01 \x01(\v2\x15.aether.admin.v1.TaskR\x04task\x124\n" +
 	"\x06events\x18\x02 \x03(\v2\x1c.aether.admin.v1.StoredEventR\x06events\x12\x1f\n" +
 	"\vmore_events\x18\x03 \x01(\bR\n" +
-	"moreEvents\"\xa9\x01\n" +
+	"moreEvents\"\xc8\x01\n" +
 	"\vStoredEvent\x12\x10\n" +
 	"\x03seq\x18\x01 \x01(\x04R\x03seq\x12\x18\n" +
 	"\aattempt\x18\x02 \x01(\x05R\aattempt\x12\x12\n" +
@@ -5826,7 +5834,9 @@ const file_aether_admin_v1_admin_proto_rawDesc = "" +
 	"\n" +
 	"media_type\x18\x05 \x01(\tR\tmediaType\x12\x12\n" +
 	"\x04data\x18\x06 \x01(\fR\x04data\x12\x13\n" +
-	"\x05at_ms\x18\a \x01(\x03R\x04atMs\"Z\n" +
+	"\x05at_ms\x18\a \x01(\x03R\x04atMs\x12\x1d\n" +
+	"\n" +
+	"origin_seq\x18\b \x01(\x04R\toriginSeq\"Z\n" +
 	"\x0fMoveTaskRequest\x12\x17\n" +
 	"\atask_id\x18\x01 \x01(\tR\x06taskId\x12\x16\n" +
 	"\x06action\x18\x02 \x01(\tR\x06action\x12\x16\n" +

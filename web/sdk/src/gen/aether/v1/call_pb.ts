@@ -21,8 +21,8 @@
 //     until one has an end. After a reconnect, END_LIMIT or a retryable error, it subscribes
 //     again with a new subscription_id and the last seq that it received.
 //  3. Discards earlier output at a RESET event.
-//  4. Answers a question (END_WAITING) with TaskOperation RESUME and one INPUT event, and
-//     subscribes again. It stops a call with TaskOperation CANCEL.
+//  4. Answers a question (END_WAITING) with TaskOperation RESUME, one INPUT event and the
+//     question's id, and subscribes again. It stops a call with TaskOperation CANCEL.
 //
 // The worker:
 //
@@ -611,8 +611,8 @@ export type ConversationEntry = Message<"aether.v1.ConversationEntry"> & {
   request?: StoredEvent | undefined;
 
   /**
-   * The folded events, in order: the output of the current attempt with adjacent TEXT of one name
-   * joined, each question (STATUS with WAITING_INPUT), and each INPUT.
+   * The folded events, in order: the valid output with adjacent TEXT of one name joined, each
+   * question (STATUS with WAITING_INPUT), and each INPUT. Repeated output has its origin_seq as seq.
    *
    * @generated from field: repeated aether.v1.StoredEvent events = 3;
    */
