@@ -21,7 +21,7 @@ const (
 // book is the copy of the grants that the store keeps: of all that hold, and of
 // those that ended lately. It has no more than the store may have.
 type book struct {
-	refreshing sync.Mutex // held by the one that refreshes
+	refreshing store.Lock // held by the one that refreshes
 
 	mu     sync.RWMutex
 	known  bool
@@ -86,8 +86,10 @@ func (s *Service) find(id string) *held {
 // that they are by it.
 func (s *Service) refresh(ctx context.Context) error {
 	b := &s.book
-	b.refreshing.Lock()
-	defer b.refreshing.Unlock()
+	if err := b.refreshing.Acquire(ctx); err != nil {
+		return err
+	}
+	defer b.refreshing.Release()
 	now := s.o.Now()
 	b.mu.RLock()
 	anew, after := b.known && now.Sub(b.asOf) > startAnewAfter, b.cursor

@@ -14,7 +14,7 @@ import (
 // store with [Set.Save]. The zero value is empty. A Set is safe for concurrent use,
 // and calls nothing while it holds its lock.
 type Set struct {
-	saving  sync.Mutex // orders calls of Save and Commit
+	saving  store.Lock // orders calls of Save and Commit
 	delayed atomic.Int32
 
 	mu      sync.Mutex
@@ -102,8 +102,10 @@ func (s *Set) PassedBy(position int64) bool {
 // Commit stores a position together with the retries that it passes. They were saved before,
 // but the store may have lost its newest commits since.
 func (s *Set) Commit(ctx context.Context, to store.Retries, c store.Commit) error {
-	s.saving.Lock() // a later Save removes what is done meanwhile
-	defer s.saving.Unlock()
+	if err := s.saving.Acquire(ctx); err != nil { // a later Save removes what is done meanwhile
+		return err
+	}
+	defer s.saving.Release()
 	return to.CommitPast(ctx, c, func(stored int64) (list []store.Retry) {
 		s.mu.Lock()
 		defer s.mu.Unlock()
@@ -121,8 +123,10 @@ func (s *Set) Full() bool { return s.delayed.Load() >= MaxPending }
 
 // Save writes the changes to the store. After an error they stay unsaved.
 func (s *Set) Save(ctx context.Context, to store.Retries, address string) error {
-	s.saving.Lock()
-	defer s.saving.Unlock()
+	if err := s.saving.Acquire(ctx); err != nil {
+		return err
+	}
+	defer s.saving.Release()
 	put, remove, waiting := s.takeChanges()
 	if len(put)+len(remove) == 0 {
 		return nil

@@ -38,7 +38,7 @@ type Credentials struct {
 	cancel context.CancelFunc
 	wg     sync.WaitGroup
 
-	refreshing sync.Mutex // held by the one that refreshes
+	refreshing store.Lock // held by the one that refreshes
 
 	mu       sync.RWMutex
 	known    bool
@@ -107,8 +107,10 @@ func (c *Credentials) Close() {
 
 // refresh takes over what has changed in the store.
 func (c *Credentials) refresh(ctx context.Context) error {
-	c.refreshing.Lock()
-	defer c.refreshing.Unlock()
+	if err := c.refreshing.Acquire(ctx); err != nil {
+		return err
+	}
+	defer c.refreshing.Release()
 	changed, err := c.takeOver(ctx)
 	if errors.Is(err, store.ErrCursor) {
 		// Another database, or an older state of it: what was revoked stays so

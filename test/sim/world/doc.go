@@ -15,4 +15,5 @@
 // The virtual clock advances only while every goroutine waits for a channel, a timer or a
 // sync.WaitGroup. A goroutine that waits for a sync.Mutex stops the clock. So a test hangs if the
 // product holds a mutex during a call to a slow backend, and the goroutine dump shows that mutex.
+// store.Lock is the lock for such calls.
 package world

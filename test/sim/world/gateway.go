@@ -99,6 +99,9 @@ func (g *Gateway) Start() {
 	p.presence, err = w.Redis.Gateway(redis.Options{Instance: name, ID: o.Boot.String(), Logger: p.logger})
 	check(w.tb, err)
 	o.Presence = p.presence
+	if w.tune != nil {
+		w.tune(&o)
+	}
 	p.core = gateway.New(o)
 
 	var ctx context.Context

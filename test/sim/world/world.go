@@ -24,6 +24,9 @@ type Options struct {
 	// Settings are configuration keys and their values, such as "tasks.grace_window": "10s". All
 	// other keys have the defaults of gateway serve.
 	Settings map[string]string
+	// Tune changes the options of each gateway process beyond what the configuration allows. It may
+	// be nil.
+	Tune func(*gateway.Options)
 	// Logger receives the logs of gateways and clients. Nil writes warnings to the test's output.
 	Logger *slog.Logger
 }
@@ -40,6 +43,7 @@ type World struct {
 
 	tb     testing.TB
 	logger *slog.Logger
+	tune   func(*gateway.Options)
 	key    auth.Key
 	nodes  atomic.Uint32
 	// ending counts the goroutines of processes that have been killed.
@@ -68,7 +72,7 @@ func New(tb testing.TB, o Options) *World {
 	check(tb, err)
 	w := &World{
 		Config: cfg, Log: streamstest.NewMemory(gateway.Placement(cfg).Count() + 1), Database: newDatabase(tb), Redis: memory.NewServer(),
-		tb: tb, logger: o.Logger, hosts: map[*Host]struct{}{},
+		tb: tb, logger: o.Logger, tune: o.Tune, hosts: map[*Host]struct{}{},
 	}
 	if w.logger == nil {
 		w.logger = slog.New(slog.NewTextHandler(tb.Output(), &slog.HandlerOptions{Level: slog.LevelWarn}))
