@@ -273,7 +273,7 @@ func TestResponseEndsWithItsAPIKey(t *testing.T) {
 
 func TestAnonymousCallersMustBeLocal(t *testing.T) {
 	t.Parallel()
-	keys := a2atest.Must(auth.NewKeys(a2atest.Must(auth.NewKey("test", []byte(gatewaytest.Secret)))(t)))(t)
+	keys := a2atest.Must(auth.NewKeys(gatewaytest.Key(t)))(t)
 	s := openShop(t, func(o *gateway.Options) {
 		o.Verifier = a2atest.Must(auth.NewVerifier(auth.Options{Keys: keys, Anonymous: true}))(t)
 	})

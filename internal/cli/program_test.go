@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/aether-gateway/gateway/internal/testutil/testkey"
 	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 )
 
@@ -29,7 +30,7 @@ func succeed(t *testing.T, environ []string, args ...string) string {
 func keyFile(t *testing.T, name string) string {
 	t.Helper()
 	path := filepath.Join(t.TempDir(), name)
-	if err := os.WriteFile(path, []byte("0123456789abcdef0123456789abcdef\n"), 0o600); err != nil {
+	if err := os.WriteFile(path, []byte(testkey.Of(t)+"\n"), 0o600); err != nil {
 		t.Fatal(err)
 	}
 	return path

@@ -26,6 +26,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/auth"
 	"github.com/aether-gateway/gateway/internal/gateway"
 	"github.com/aether-gateway/gateway/internal/gateway/gatewaytest"
+	"github.com/aether-gateway/gateway/internal/testutil/testkey"
 )
 
 // forged is a token with a header of the attacker's, signed with whatever they
@@ -52,8 +53,7 @@ func TestForgedCredentials(t *testing.T) {
 	g := gatewaytest.Start(t, verifying(t, func(o *auth.Options) {
 		public, err := auth.NewPublicKey("pair", pair.Public())
 		check(t, err)
-		secret, err := auth.NewKey("test", []byte(gatewaytest.Secret))
-		check(t, err)
+		secret := gatewaytest.Key(t)
 		o.Keys, err = auth.NewKeys(secret, public)
 		check(t, err)
 	}), func(o *gateway.Options) { o.Failures = nil })
@@ -68,7 +68,7 @@ func TestForgedCredentials(t *testing.T) {
 		return c
 	}
 	public := pem.EncodeToMemory(&pem.Block{Type: "PUBLIC KEY", Bytes: der})
-	good, secret := claims(nil), []byte(gatewaytest.Secret)
+	good, secret := claims(nil), []byte(testkey.Of(t))
 	segment := func(v any) string {
 		b, err := json.Marshal(v)
 		check(t, err)

@@ -143,10 +143,7 @@ func TestChurnLeavesNothing(t *testing.T) {
 	// Time passes with each visitor, so that what is remembered for a while is not
 	// remembered for the whole test.
 	now := func() time.Time { return began.Add(time.Duration(moved.Load()) * pause) }
-	key, err := auth.NewKey("test", []byte(gatewaytest.Secret))
-	if err != nil {
-		t.Fatal(err)
-	}
+	key := gatewaytest.Key(t)
 	keys, err := auth.NewKeys(key)
 	if err != nil {
 		t.Fatal(err)

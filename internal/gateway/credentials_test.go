@@ -32,10 +32,7 @@ import (
 // verifying starts the gateway with a verifier that is changed by change.
 func verifying(t *testing.T, change func(*auth.Options)) gatewaytest.Option {
 	t.Helper()
-	key, err := auth.NewKey("test", []byte(gatewaytest.Secret))
-	if err != nil {
-		t.Fatal(err)
-	}
+	key := gatewaytest.Key(t)
 	keys, err := auth.NewKeys(key)
 	if err != nil {
 		t.Fatal(err)

@@ -102,10 +102,7 @@ func TestRevocationThroughPostgres(t *testing.T) {
 // notReady expects a gateway that has not loaded the revocations to serve no client.
 func notReady(t *testing.T, away *postgres.Store) {
 	t.Helper()
-	key, err := auth.NewKey("test", []byte(gatewaytest.Secret))
-	if err != nil {
-		t.Fatal(err)
-	}
+	key := gatewaytest.Key(t)
 	keys, err := auth.NewKeys(key)
 	if err != nil {
 		t.Fatal(err)

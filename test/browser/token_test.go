@@ -9,11 +9,12 @@ import (
 	"maps"
 	"sync/atomic"
 	"time"
+
+	"github.com/aether-gateway/gateway/internal/testutil/testkey"
 )
 
-// secret is the bytes of the key file that all gateways here accept. It protects
-// nothing.
-const secret = "a secret of tests, which protects nothing at all"
+// secret signs the tokens of this test binary, which runs one deployment at a time.
+var secret = testkey.New()
 
 var (
 	keyFile string

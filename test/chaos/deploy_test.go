@@ -57,7 +57,7 @@ func deploy(tb testing.TB, rec *recorder, dir string, gateways, brokers int) *de
 	d.redis = testservices.Redis(tb)
 	migrate := exec.Command(program, "migrate", "up")
 	migrate.Env = append([]string{
-		"PATH=" + os.Getenv("PATH"), "AETHER_JWT_KEY_FILE=" + keyFile(), "AETHER_POSTGRES_URL=" + d.database.URL(),
+		"PATH=" + os.Getenv("PATH"), "AETHER_JWT_KEY_FILE=" + keyFile(d.tb), "AETHER_POSTGRES_URL=" + d.database.URL(),
 		"AETHER_RABBITMQ_STREAM_URL=" + urls, "AETHER_REDIS_URL=" + d.redis.URL(),
 	}, settings...)
 	if out, err := migrate.CombinedOutput(); err != nil {
@@ -109,7 +109,7 @@ func (d *deployment) newNode(program string, index int, urls string) *node {
 	n.clients = faultproxy.New(d.tb, local(n.grpc))
 	n.args = []string{"serve", "--grpc-addr", local(n.grpc), "--http-addr", local(n.http)}
 	n.env = append([]string{
-		"AETHER_JWT_KEY_FILE=" + keyFile(), fmt.Sprintf("AETHER_INSTANCE_ID=g%d", index), "AETHER_RABBITMQ_STREAM_URL=" + urls,
+		"AETHER_JWT_KEY_FILE=" + keyFile(d.tb), fmt.Sprintf("AETHER_INSTANCE_ID=g%d", index), "AETHER_RABBITMQ_STREAM_URL=" + urls,
 		"AETHER_POSTGRES_URL=" + strings.Replace(d.database.URL(), local(d.database.Port()), n.links["postgres"].Addr(), 1),
 		"AETHER_REDIS_URL=" + strings.Replace(d.redis.URL(), d.redis.Addr(), n.links["redis"].Addr(), 1),
 	}, settings...)
@@ -123,7 +123,7 @@ func embeddedNode(tb testing.TB, rec *recorder, program, dir string) *node {
 	n.clients = faultproxy.New(tb, local(n.grpc))
 	n.data = tb.TempDir()
 	n.args = []string{"dev", "--data-dir", n.data, "--grpc-addr", local(n.grpc), "--http-addr", local(n.http)}
-	n.env = append([]string{"AETHER_JWT_KEY_FILE=" + keyFile()}, settings...)
+	n.env = append([]string{"AETHER_JWT_KEY_FILE=" + keyFile(tb)}, settings...)
 	return n
 }
 

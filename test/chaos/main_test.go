@@ -2,12 +2,11 @@ package chaos
 
 import (
 	"flag"
-	"fmt"
 	"os"
-	"path/filepath"
 	"testing"
 	"time"
 
+	"github.com/aether-gateway/gateway/internal/testutil/testkey"
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
 )
 
@@ -25,32 +24,10 @@ var (
 // share the machine.
 const patience = 60 * time.Second
 
-// secret signs all tokens. It protects nothing.
-const secret = "a secret of tests, which protects nothing at all"
+func TestMain(m *testing.M) { os.Exit(testservices.Main(m)) }
 
-// work is a directory for the signing key.
-var work string
-
-func TestMain(m *testing.M) {
-	flag.Parse()
-	os.Exit(run(m))
-}
-
-func run(m *testing.M) int {
-	var err error
-	if work, err = os.MkdirTemp("", "aether-chaos-key-"); err != nil {
-		fmt.Fprintln(os.Stderr, "chaos:", err)
-		return 1
-	}
-	defer os.RemoveAll(work)
-	if err := os.WriteFile(keyFile(), []byte(secret+"\n"), 0o600); err != nil {
-		fmt.Fprintln(os.Stderr, "chaos:", err)
-		return 1
-	}
-	return testservices.Main(m)
-}
-
-func keyFile() string { return filepath.Join(work, "key.hs256") }
+// keyFile returns a file with the signing key of a test's gateways.
+func keyFile(tb testing.TB) string { return testkey.File(tb, testkey.Of(tb)) }
 
 func check1[T any](tb testing.TB) func(v T, err error) T {
 	tb.Helper()

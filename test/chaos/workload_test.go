@@ -11,6 +11,7 @@ import (
 	"github.com/aether-gateway/gateway/client"
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/auth"
+	"github.com/aether-gateway/gateway/internal/testutil/testkey"
 	"github.com/aether-gateway/gateway/test/chaos/check"
 )
 
@@ -51,7 +52,7 @@ func newWorkload(tb testing.TB, rec *recorder, nodes []*node, seed uint64, pace 
 	tb.Helper()
 	w := &workload{
 		tb: tb, rec: rec, nodes: nodes, seed: seed, pace: pace,
-		key:    check1[auth.Key](tb)(auth.NewKey("key", []byte(secret))),
+		key:    check1[auth.Key](tb)(auth.NewKey("key", []byte(testkey.Of(tb)))),
 		settle: make(chan struct{}), stop: make(chan struct{}), sent: make(chan struct{}),
 	}
 	w.ctx, w.cancel = context.WithCancel(context.Background())

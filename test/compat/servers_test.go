@@ -1,10 +1,9 @@
 package compat
 
 import (
-	"os"
-	"path/filepath"
 	"testing"
 
+	"github.com/aether-gateway/gateway/internal/testutil/testkey"
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
 )
 
@@ -18,9 +17,8 @@ func newServers(t *testing.T) *servers {
 	t.Helper()
 	s := &servers{
 		rabbitmq: testservices.NewVirtualHost(t).URL(), postgres: testservices.Postgres(t).URL(), redis: testservices.Redis(t).URL(),
-		keyFile: filepath.Join(t.TempDir(), "signing.hs256"),
+		keyFile: testkey.File(t, testkey.New()),
 	}
-	check(t, os.WriteFile(s.keyFile, []byte("a signing key for the compatibility tests"), 0o600))
 	return s
 }
 

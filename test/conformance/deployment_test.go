@@ -3,8 +3,6 @@ package conformance
 import (
 	"fmt"
 	"net/http"
-	"os"
-	"path/filepath"
 	"slices"
 	"strings"
 	"syscall"
@@ -12,6 +10,7 @@ import (
 	"time"
 
 	"github.com/aether-gateway/gateway/internal/auth"
+	"github.com/aether-gateway/gateway/internal/testutil/testkey"
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
 )
 
@@ -29,8 +28,7 @@ type gateway struct {
 }
 
 func newDeployment(t *testing.T, settings ...string) *deployment {
-	d := &deployment{keyFile: filepath.Join(t.TempDir(), "key.hs256")}
-	must(t, os.WriteFile(d.keyFile, []byte("a secret of tests, which protects nothing at all\n"), 0o600))
+	d := &deployment{keyFile: testkey.File(t, testkey.New())}
 	d.env = append([]string{"AETHER_JWT_KEY_FILE=" + d.keyFile, "AETHER_OPS_ADDR=off", "AETHER_LOG_LEVEL=warn", "AETHER_WORKSPACES_AUTO_CREATE=true"}, settings...)
 	return d
 }

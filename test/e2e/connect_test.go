@@ -156,7 +156,7 @@ func wantStatus(t *testing.T, what string, got *status.Status, want ...codes.Cod
 // Streams that do not begin with an init end with the right status.
 func testBadBeginnings(t *testing.T, g *gateway) {
 	ws := workspace(t)
-	good, err := agent(ws, "i", "s").frame()
+	good, err := agent(ws, "i", "s").frame(t)
 	check(t, err)
 	silent := make(chan *status.Status, 1)
 	begun := time.Now()
@@ -178,7 +178,7 @@ func testBadBeginnings(t *testing.T, g *gateway) {
 		"wildcard": agent(ws, "i", "*"), "space": agent(ws, "i", "a b"), "control": agent(ws, "i", "a\x00b"), "long": agent(ws, "i", strings.Repeat("x", 129)),
 		"reserved": agent("receiver0", "i", "s"), "empty window": user(ws, "", ws), "colon": service("a:", "s", ws), "empty instance": engine("", ws),
 	} {
-		init, err := agent(ws, "i", "s").frame()
+		init, err := agent(ws, "i", "s").frame(t)
 		check(t, err)
 		claim := id.init
 		claim.Credentials, claim.Delivery = init.GetCredentials(), init.GetDelivery()
@@ -199,13 +199,13 @@ func testCredentials(t *testing.T, g *gateway) {
 	ws := workspace(t)
 	id := agent(ws, "i", "s")
 	with := func(c map[string]string) *up {
-		init, err := id.frame(credentials(c))
+		init, err := id.frame(t, credentials(c))
 		check(t, err)
 		return initFrame(init)
 	}
 	bearer := func(token string) map[string]string { return map[string]string{"authorization": "Bearer " + token} }
 	forge := func(change func(*forged)) string {
-		f := agentClaims(ws)
+		f := agentClaims(t, ws)
 		change(&f)
 		return f.sign()
 	}
@@ -220,7 +220,7 @@ func testCredentials(t *testing.T, g *gateway) {
 		for k, v := range places[1] {
 			md = append(md, k, v)
 		}
-		init, err := id.frame(credentials(places[0]))
+		init, err := id.frame(t, credentials(places[0]))
 		check(t, err)
 		w := open(t, g.grpc, md...)
 		if err := w.greet(init); err != nil {
@@ -321,7 +321,7 @@ func swapClaims(token, other string) string {
 func testExpiry(t *testing.T, g *gateway) {
 	ws := workspace(t)
 	id := agent(ws, "i", "s")
-	f := agentClaims(ws)
+	f := agentClaims(t, ws)
 	end := time.Now().Add(3 * time.Second)
 	f.claims["exp"] = end.Unix()
 	p := connect(t, g, id, credentials(map[string]string{"bearer_token": f.sign()}))

@@ -83,7 +83,7 @@ func databaseOutage(t *testing.T, f *faults, on, off func(), reason string) {
 	begun := time.Now()
 	for i := range 30 {
 		knocking.Go(func() {
-			init, err := agent(ws, "i", fmt.Sprint("new", i)).frame()
+			init, err := agent(ws, "i", fmt.Sprint("new", i)).frame(t)
 			if err != nil {
 				t.Error(err)
 				return

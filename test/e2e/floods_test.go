@@ -169,7 +169,7 @@ func narrow(t *testing.T, g *gateway, id identity, options ...option) *peer {
 	t.Cleanup(w.cut)
 	w.stream, err = aetherv1.NewAetherGatewayClient(conn).Connect(ctx)
 	check(t, err)
-	init, err := id.frame(options...)
+	init, err := id.frame(t, options...)
 	check(t, err)
 	check(t, w.greet(init))
 	return newPeer(t, w, id)

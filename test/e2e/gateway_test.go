@@ -32,7 +32,7 @@ var common = []string{
 func startDev(tb testing.TB) *gateway {
 	tb.Helper()
 	g := &gateway{
-		mode: "dev", env: append([]string{"AETHER_JWT_KEY_FILE=" + keyFile}, common...),
+		mode: "dev", env: append([]string{"AETHER_JWT_KEY_FILE=" + keyFile(tb)}, common...),
 		args: []string{"dev", "--data-dir", tb.TempDir(), "--grpc-addr", "127.0.0.1:0", "--http-addr", "127.0.0.1:0"},
 	}
 	g.begin(tb)
@@ -50,7 +50,7 @@ func startServe(tb testing.TB, broker, database string, env ...string) *gateway 
 	g := &gateway{
 		mode: "serve",
 		env: append([]string{
-			"AETHER_JWT_KEY_FILE=" + keyFile, "AETHER_RABBITMQ_STREAM_URL=" + broker, "AETHER_POSTGRES_URL=" + database,
+			"AETHER_JWT_KEY_FILE=" + keyFile(tb), "AETHER_RABBITMQ_STREAM_URL=" + broker, "AETHER_POSTGRES_URL=" + database,
 		}, common...),
 		args: []string{"serve", "--grpc-addr", "127.0.0.1:0", "--http-addr", "127.0.0.1:0"},
 	}
@@ -84,6 +84,13 @@ func (g *gateway) restart() {
 	g.tb.Helper()
 	g.past = append(g.past, g.process)
 	g.process = launch(g.tb, g.env, g.args...)
+}
+
+// kill ends the process with SIGKILL. It clears the addresses, because another test's gateway may
+// get the ports.
+func (g *gateway) kill() {
+	g.process.kill()
+	g.grpc, g.http = "", ""
 }
 
 // ready asks /readyz.

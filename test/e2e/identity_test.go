@@ -2,6 +2,7 @@ package e2e
 
 import (
 	"google.golang.org/protobuf/proto"
+	"testing"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 )
@@ -150,14 +151,14 @@ func credentials(c map[string]string) option {
 
 // frame returns the identity's init with a token, in CLIENT mode unless an
 // option says otherwise.
-func (id identity) frame(options ...option) (*aetherv1.InitConnection, error) {
+func (id identity) frame(tb testing.TB, options ...option) (*aetherv1.InitConnection, error) {
 	init := proto.CloneOf(id.init)
 	client(0)(init)
 	for _, o := range options {
 		o(init)
 	}
 	if init.Credentials == nil {
-		token, err := identityToken(id.flags)
+		token, err := identityToken(tb, id.flags)
 		if err != nil {
 			return nil, err
 		}

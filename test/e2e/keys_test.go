@@ -10,12 +10,15 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"github.com/aether-gateway/gateway/internal/testutil/testkey"
 )
 
 // A public key must never become a secret: neither command takes it for one,
 // whatever the file is called.
 func TestPublicKeyIsNoSecret(t *testing.T) {
 	t.Parallel()
+	secret := testkey.New()
 	key, err := ecdsa.GenerateKey(elliptic.P256(), rand.Reader)
 	check(t, err)
 	der, err := x509.MarshalPKIXPublicKey(&key.PublicKey)

@@ -26,7 +26,7 @@ type old struct {
 
 func connectOld(t *testing.T, g *gateway, id legacy.Identity, place string, flags []string) *old {
 	t.Helper()
-	token, err := createToken(flags...)
+	token, err := createToken(t, flags...)
 	check(t, err)
 	conn, err := grpc.NewClient("passthrough:///"+g.grpc, grpc.WithTransportCredentials(insecure.NewCredentials()))
 	check(t, err)

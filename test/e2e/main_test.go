@@ -4,7 +4,6 @@ import (
 	"flag"
 	"fmt"
 	"os"
-	"path/filepath"
 	"testing"
 	"time"
 
@@ -37,13 +36,8 @@ func run(m *testing.M) int {
 		fmt.Println("e2e: skipped, too slow for -short")
 		return 0
 	}
-	dir, err := os.MkdirTemp("", "aether-e2e-")
-	if err != nil {
-		fmt.Fprintln(os.Stderr, "e2e:", err)
-		return 1
-	}
-	defer os.RemoveAll(dir)
-	if err := build(dir); err != nil {
+	var err error
+	if program, err = testservices.BuildGateway(); err != nil {
 		fmt.Fprintln(os.Stderr, "e2e:", err)
 		return 1
 	}
@@ -56,13 +50,4 @@ func alone(t *testing.T) {
 	if !testtier.Bounds() {
 		t.Parallel()
 	}
-}
-
-// build finds or builds the gateway and writes its signing key.
-func build(dir string) (err error) {
-	if program, err = testservices.BuildGateway(); err != nil {
-		return err
-	}
-	keyFile = filepath.Join(dir, "key.hs256")
-	return os.WriteFile(keyFile, []byte(secret+"\n"), 0o600)
 }

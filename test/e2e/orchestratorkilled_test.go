@@ -42,7 +42,7 @@ func (k *killing) orchestrator(mode string) *exec.Cmd {
 	k.t.Helper()
 	k.count++
 	spec := fmt.Sprintf("%s%d", k.name, k.count)
-	token, err := createToken("--kind", "orchestrator", "--impl", "local", "--spec", spec)
+	token, err := createToken(k.t, "--kind", "orchestrator", "--impl", "local", "--spec", spec)
 	check(k.t, err)
 	log, err := os.Create(filepath.Join(k.dir, "orchestrator."+spec))
 	check(k.t, err)

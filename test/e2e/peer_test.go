@@ -100,7 +100,7 @@ func (w *wire) greet(init *aetherv1.InitConnection) error {
 // refused.
 func dial(tb testing.TB, g *gateway, id identity, options ...option) (*wire, error) {
 	tb.Helper()
-	init, err := id.frame(options...)
+	init, err := id.frame(tb, options...)
 	check(tb, err)
 	addr := g.grpc
 	if _, isUser := init.GetIdentity().(*aetherv1.InitConnection_User); isUser && g.browsers != nil && init.GetDelivery().GetAckMode() == aetherv1.AckMode_ACK_MODE_CLIENT {

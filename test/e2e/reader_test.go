@@ -133,7 +133,7 @@ func testAutoReaderKilled(t *testing.T, g *gateway) {
 	const total, read, stuck = 1200, 50, time.Minute
 	ws := workspace(t)
 	to := agent(ws, "i", "s")
-	token, err := createToken(to.flags...)
+	token, err := createToken(t, to.flags...)
 	check(t, err)
 	sender := connect(t, g, user(ws, "w", ws))
 	fill := " " + strings.Repeat("x", 10_000)

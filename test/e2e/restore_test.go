@@ -26,7 +26,7 @@ func bury(sender *peer, ws string) {
 // operate runs an operator's command and returns its output.
 func (g *gateway) operate(args ...string) string {
 	g.tb.Helper()
-	token, err := createToken("--kind", "operator")
+	token, err := createToken(g.tb, "--kind", "operator")
 	check(g.tb, err)
 	out, stderr, code, err := command([]string{"AETHER_ADDR=" + g.grpc, "AETHER_TOKEN=" + token}, append(args, "--timeout", patience.String())...)
 	if err != nil || code != 0 {

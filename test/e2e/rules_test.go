@@ -33,7 +33,7 @@ type ruler struct {
 
 func newRuler(tb testing.TB, gateways ...*gateway) *ruler {
 	tb.Helper()
-	token, err := createToken("--kind", "operator")
+	token, err := createToken(tb, "--kind", "operator")
 	check(tb, err)
 	r := &ruler{tb: tb, token: token}
 	for _, g := range gateways {

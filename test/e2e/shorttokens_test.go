@@ -24,7 +24,7 @@ func testShortTokens(t *testing.T, d *two) {
 	ws := workspace(t)
 	to := agent(ws, "i", "s")
 	token := func(impl string, left time.Duration) (token string, ends time.Time) {
-		f := agentClaims(ws)
+		f := agentClaims(t, ws)
 		ends = time.Unix(time.Now().Add(left).Unix(), 0)
 		f.claims["impl"], f.claims["iat"], f.claims["exp"] = impl, ends.Add(-life).Unix(), ends.Unix()
 		return f.sign(), ends
@@ -102,7 +102,7 @@ func testShortTokens(t *testing.T, d *two) {
 // once, and revokes it: the agent is told and put out within 2 s.
 func testKeyRevoked(t *testing.T, d *two) {
 	ws := workspace(t)
-	token, err := createToken("--kind", "operator")
+	token, err := createToken(t, "--kind", "operator")
 	check(t, err)
 	operate := func(g *gateway, args ...string) string {
 		t.Helper()

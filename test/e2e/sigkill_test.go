@@ -19,7 +19,8 @@ import (
 // its own, until it is stored: over every broken stream and every error that may
 // pass.
 type stubborn struct {
-	addr func() string
+	tb   testing.TB
+	addr func() string // empty while no gateway runs
 	id   identity
 	to   string
 	name string
@@ -87,18 +88,21 @@ func (s *stubborn) try(w *wire, text string) (stored bool, err error) {
 
 // dial connects as soon as a gateway lets it in; nil: it did not before the end.
 func (s *stubborn) dial(ctx context.Context) (*wire, error) {
-	init, err := s.id.frame(client(100))
+	init, err := s.id.frame(s.tb, client(100))
 	if err != nil {
 		return nil, err
 	}
-	for ctx.Err() == nil {
-		if w, err := tryOpen(s.addr()); err == nil {
+	for ; ctx.Err() == nil; <-time.After(50 * time.Millisecond) {
+		addr := s.addr()
+		if addr == "" {
+			continue
+		}
+		if w, err := tryOpen(addr); err == nil {
 			if w.greet(init) == nil {
 				return w, nil
 			}
 			w.cut()
 		}
-		<-time.After(50 * time.Millisecond)
 	}
 	return nil, nil
 }
@@ -117,6 +121,7 @@ func TestReceiptsSurviveRandomKills(t *testing.T) {
 	var mu sync.Mutex
 	addr := f.grpc
 	where := func() string { mu.Lock(); defer mu.Unlock(); return addr }
+	moveTo := func(next string) { mu.Lock(); defer mu.Unlock(); addr = next }
 
 	to := agent(ws, "i", "r")
 	var senders []*stubborn
@@ -124,7 +129,7 @@ func TestReceiptsSurviveRandomKills(t *testing.T) {
 	defer stop()
 	var group errgroup.Group
 	for name, id := range crowd(ws) {
-		s := &stubborn{addr: where, id: id, to: to.name, name: name}
+		s := &stubborn{tb: t, addr: where, id: id, to: to.name, name: name}
 		senders = append(senders, s)
 		group.Go(func() error { return s.run(running) })
 	}
@@ -145,6 +150,7 @@ func TestReceiptsSurviveRandomKills(t *testing.T) {
 			f.broker.Kill()
 		}
 		if kind != 1 {
+			moveTo("") // another test's gateway may get the port
 			f.kill()
 		}
 		if kind != 0 {
@@ -152,9 +158,7 @@ func TestReceiptsSurviveRandomKills(t *testing.T) {
 		}
 		if kind != 1 {
 			f.restart()
-			mu.Lock()
-			addr = f.grpc
-			mu.Unlock()
+			moveTo(f.grpc)
 		}
 	}
 	f.awaitReady(t, true, patience)

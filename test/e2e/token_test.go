@@ -9,14 +9,14 @@ import (
 	"slices"
 	"strings"
 	"sync"
+	"testing"
 	"time"
+
+	"github.com/aether-gateway/gateway/internal/testutil/testkey"
 )
 
-// secret is the bytes of the key file that all gateways here accept. It
-// protects nothing.
-const secret = "a secret of tests, which protects nothing at all"
-
-var keyFile string
+// keyFile returns a file with the signing key of a test's gateways.
+func keyFile(tb testing.TB) string { return testkey.File(tb, testkey.Of(tb)) }
 
 // tokens remembers what `gateway token create` printed.
 var tokens struct {
@@ -26,16 +26,17 @@ var tokens struct {
 
 // createToken returns the token that `gateway token create` makes for flags,
 // which it is asked for once.
-func createToken(flags ...string) (string, error) {
+func createToken(tb testing.TB, flags ...string) (string, error) {
 	name := strings.Join(flags, " ")
+	id := testkey.Of(tb) + name
 	tokens.Lock()
 	if tokens.made == nil {
 		tokens.made = map[string]func() (string, error){}
 	}
-	get := tokens.made[name]
+	get := tokens.made[id]
 	if get == nil {
 		get = sync.OnceValues(func() (string, error) {
-			args := append([]string{"token", "create", "--key-file", keyFile}, flags...)
+			args := append([]string{"token", "create", "--key-file", keyFile(tb)}, flags...)
 			stdout, stderr, code, err := command(nil, args...)
 			if err != nil || code != 0 {
 				return "", fmt.Errorf("gateway token create %s: exit %d, %w\n%s", name, code, err, stderr)
@@ -46,7 +47,7 @@ func createToken(flags ...string) (string, error) {
 			}
 			return token, nil
 		})
-		tokens.made[name] = get
+		tokens.made[id] = get
 	}
 	tokens.Unlock()
 	return get()
@@ -59,10 +60,10 @@ var firstOfKind sync.Map
 // program for every identity would cost more than most scenarios. So the
 // first token of each kind comes from `gateway token create`, and the others are
 // signed here with the same claims.
-func identityToken(flags []string) (string, error) {
+func identityToken(tb testing.TB, flags []string) (string, error) {
 	kind, name := flags[1], strings.Join(flags, " ")
-	if first, _ := firstOfKind.LoadOrStore(kind, name); first == name {
-		return createToken(flags...)
+	if first, _ := firstOfKind.LoadOrStore(kind, testkey.Of(tb)+name); first == testkey.Of(tb)+name {
+		return createToken(tb, flags...)
 	}
 	now := time.Now()
 	claims := map[string]any{
@@ -78,7 +79,7 @@ func identityToken(flags []string) (string, error) {
 		}
 	}
 	claims["sub"], claims["jti"] = strings.Join(subject, "/"), fmt.Sprintf("%x", sha256.Sum256([]byte(name)))[:32]
-	return forged{header: map[string]any{"alg": "HS256", "typ": "JWT"}, claims: claims, key: secret}.sign(), nil
+	return forged{header: map[string]any{"alg": "HS256", "typ": "JWT"}, claims: claims, key: testkey.Of(tb)}.sign(), nil
 }
 
 // forged is a token as an attacker, or a clock, may make it.
@@ -89,7 +90,7 @@ type forged struct {
 }
 
 // agentClaims are those of a good token for ag::{ws}::i::{any}.
-func agentClaims(ws string) forged {
+func agentClaims(tb testing.TB, ws string) forged {
 	now := time.Now()
 	return forged{
 		header: map[string]any{"alg": "HS256", "typ": "JWT"},
@@ -97,7 +98,7 @@ func agentClaims(ws string) forged {
 			"sub": "test", "kind": "agent", "workspaces": []string{ws}, "impl": "i", "spec": "*", "jti": "1",
 			"iss": "aether", "aud": "aether", "iat": now.Unix(), "exp": now.Add(time.Hour).Unix(),
 		},
-		key: secret,
+		key: testkey.Of(tb),
 	}
 }
 

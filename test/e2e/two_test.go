@@ -98,7 +98,7 @@ func testRace(t *testing.T, d *two) {
 	ws := workspace(t)
 	for round := range testtier.Size(10, 50) {
 		id := agent(ws, "i", fmt.Sprint(round))
-		init, err := id.frame()
+		init, err := id.frame(t)
 		check(t, err)
 		wires := make([]*wire, 20)
 		errs := make([]error, 20)
@@ -256,17 +256,17 @@ func testManyTerminated(t *testing.T, d *two) {
 // the other, the first one killed.
 func testTwoByHand(t *testing.T, d *two) {
 	ws := workspace(t)
-	env := []string{"AETHER_JWT_KEY_FILE=" + keyFile}
+	env := []string{"AETHER_JWT_KEY_FILE=" + keyFile(t)}
 	to := agent(ws, "i", "s")
 	type result struct {
 		out, errs string
 		code      int
 		err       error
 	}
-	ended := make(chan result, 1)
+	ended, both := make(chan result, 1), d.a.grpc+","+d.b.grpc
 	go func() {
 		var r result
-		r.out, r.errs, r.code, r.err = command(env, "connect", "--addr", d.a.grpc+","+d.b.grpc, "--as", to.name, "--count", "2", "--timeout", patience.String())
+		r.out, r.errs, r.code, r.err = command(env, "connect", "--addr", both, "--as", to.name, "--count", "2", "--timeout", patience.String())
 		ended <- r
 	}()
 	w := connect(t, d.b, user("watcher", "w", ws))
@@ -338,7 +338,7 @@ func TestIdleStreamOutlivesAMiddleBox(t *testing.T) {
 		[]string{"AETHER_SESSION_HEARTBEAT_INTERVAL=15s"},
 	)
 	g := &gateway{
-		mode: "dev", env: slices.Concat([]string{"AETHER_JWT_KEY_FILE=" + keyFile}, common, intervals),
+		mode: "dev", env: slices.Concat([]string{"AETHER_JWT_KEY_FILE=" + keyFile(t)}, common, intervals),
 		args: []string{"dev", "--data-dir", t.TempDir(), "--grpc-addr", "127.0.0.1:0", "--http-addr", "127.0.0.1:0"},
 	}
 	g.begin(t)

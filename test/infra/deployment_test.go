@@ -16,6 +16,7 @@ import (
 	"github.com/aether-gateway/gateway/client"
 	"github.com/aether-gateway/gateway/internal/auth"
 	"github.com/aether-gateway/gateway/internal/auth/tlsfile/tlstest"
+	"github.com/aether-gateway/gateway/internal/testutil/testkey"
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
 )
 
@@ -31,7 +32,7 @@ type deployment struct {
 // deploy returns a deployment with a database and a virtual host of its own, unless env names others.
 func deploy(t *testing.T, env ...string) *deployment {
 	t.Helper()
-	keyFile := writeFile(t, "key.hs256", "a secret of tests, which protects nothing at all\n")
+	keyFile := testkey.File(t, testkey.Of(t))
 	keys, err := auth.LoadKeyFiles(keyFile)
 	must(t, err)
 	d := &deployment{t: t, key: keys.First(), env: append([]string{

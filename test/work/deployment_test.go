@@ -9,6 +9,7 @@ import (
 	"syscall"
 	"testing"
 
+	"github.com/aether-gateway/gateway/internal/testutil/testkey"
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
 	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 )
@@ -32,6 +33,7 @@ type deployment struct {
 // servers are the processes of a deployment.
 type servers struct {
 	kind     string
+	keyFile  string
 	gateways []*gateway
 	redis    *testservices.RedisServer // nil in dev
 	database *testservices.Database    // nil in dev; the server is shared
@@ -100,8 +102,8 @@ func newDeployment(t *testing.T, s *servers, exclusive bool) *deployment {
 
 func startServers(tb testing.TB, kind string, settings []string) *servers {
 	tb.Helper()
-	s := &servers{kind: kind}
-	env := append([]string{"AETHER_JWT_KEY_FILE=" + keyFile(), "AETHER_OPS_ADDR=off", "AETHER_WORKSPACES_AUTO_CREATE=true"}, settings...)
+	s := &servers{kind: kind, keyFile: testkey.File(tb, testkey.New())}
+	env := append([]string{"AETHER_JWT_KEY_FILE=" + s.keyFile, "AETHER_OPS_ADDR=off", "AETHER_WORKSPACES_AUTO_CREATE=true"}, settings...)
 	if kind == dev {
 		s.gateways = []*gateway{newGateway(tb, env, "dev", "--data-dir", tb.TempDir())}
 	} else {

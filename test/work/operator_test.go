@@ -15,7 +15,7 @@ import (
 )
 
 func (d *deployment) operatorToken() string {
-	return mint(d.t, auth.Claims{Kind: auth.KindOperator, Workspaces: []string{auth.AllWorkspaces}})
+	return d.mint(d.t, auth.Claims{Kind: auth.KindOperator, Workspaces: []string{auth.AllWorkspaces}})
 }
 
 // admin returns an operator's client of the first gateway's admin API.

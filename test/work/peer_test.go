@@ -97,13 +97,13 @@ func (d *deployment) token(id client.Identity) string {
 	default:
 		d.t.Errorf("no token for the kind of %s", id)
 	}
-	return mint(d.t, c)
+	return d.mint(d.t, c)
 }
 
 // mint signs claims with the gateways' key.
-func mint(tb testing.TB, c auth.Claims) string {
+func (s *servers) mint(tb testing.TB, c auth.Claims) string {
 	tb.Helper()
-	keys, err := auth.LoadKeyFiles(keyFile())
+	keys, err := auth.LoadKeyFiles(s.keyFile)
 	must(tb, err)
 	c.ExpiresAt = time.Now().Add(time.Hour)
 	token, err := auth.Mint(keys.First(), c)

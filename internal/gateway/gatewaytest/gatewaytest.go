@@ -18,6 +18,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/store/sqlite"
 	"github.com/aether-gateway/gateway/internal/store/sqlite/sqlitetest"
 	"github.com/aether-gateway/gateway/internal/streams/embedded"
+	"github.com/aether-gateway/gateway/internal/testutil/testkey"
 	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 )
 
@@ -34,8 +35,13 @@ type Gateway struct {
 	stop func()
 }
 
-// Secret signs the tokens of tests. It protects nothing.
-const Secret = "a-secret-of-tests-that-protects-nothing"
+// Key returns the key that signs the tokens of a test's gateways. Other tests have other keys.
+func Key(tb testing.TB) auth.Key {
+	tb.Helper()
+	key, err := auth.NewKey("test", []byte(testkey.Of(tb)))
+	check(tb, err)
+	return key
+}
 
 // Option changes how a gateway is started.
 type Option func(*gateway.Options)
@@ -106,8 +112,7 @@ func Start(tb testing.TB, options ...Option) *Gateway {
 // may have left some.
 func StartIn(tb testing.TB, dir string, options ...Option) *Gateway {
 	tb.Helper()
-	key, err := auth.NewKey("test", []byte(Secret))
-	check(tb, err)
+	key := Key(tb)
 	keys, err := auth.NewKeys(key)
 	check(tb, err)
 	o := gateway.Options{

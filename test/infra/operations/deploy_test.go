@@ -15,6 +15,7 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
+	"github.com/aether-gateway/gateway/internal/testutil/testkey"
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
 	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 )
@@ -97,7 +98,7 @@ func TestChartStartsAGateway(t *testing.T) {
 		objects[o.Kind] = o
 	}
 	write(t, filepath.Join(s.dir, "etc/aether/gateway.yaml"), objects["ConfigMap"].Data["gateway.yaml"])
-	for key, value := range map[string]string{"signing.hs256": strings.Repeat("secret", 8), "postgres-password": "trusted", "rabbitmq-password": password} {
+	for key, value := range map[string]string{"signing.hs256": testkey.Of(t), "postgres-password": "trusted", "rabbitmq-password": password} {
 		write(t, filepath.Join(s.dir, "run/secrets/aether", key), value)
 	}
 	container := objects["Deployment"].Spec.Template.Spec.Containers[0]

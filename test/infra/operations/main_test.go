@@ -14,6 +14,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/aether-gateway/gateway/internal/testutil/testkey"
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
 	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 )
@@ -118,7 +119,7 @@ func devSite(t *testing.T) *site { return newSite(t, "dev") }
 func serveSite(t *testing.T, database, broker string) *site {
 	s := newSite(t, "serve", "--migrate")
 	s.env = append(s.env, "AETHER_POSTGRES_URL="+database, "AETHER_RABBITMQ_STREAM_URL="+broker, "AETHER_REDIS_URL="+testservices.Redis(t).URL(),
-		"AETHER_WORKSPACES_AUTO_CREATE=true", "AETHER_JWT_KEY_FILE="+write(t, filepath.Join(s.dir, "signing.hs256"), strings.Repeat("secret", 8)))
+		"AETHER_WORKSPACES_AUTO_CREATE=true", "AETHER_JWT_KEY_FILE="+write(t, filepath.Join(s.dir, "signing.hs256"), testkey.Of(t)))
 	s.env = append(s.env, "AETHER_TOKEN="+s.gateway("token", "create", "--kind", "operator"))
 	return s
 }

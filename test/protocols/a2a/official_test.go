@@ -11,6 +11,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/aether-gateway/gateway/internal/testutil/testkey"
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
 	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 )
@@ -35,8 +36,7 @@ func TestOfficialClients(t *testing.T) {
 	testtier.Infra(t)
 	t.Parallel()
 	python, gateway := install(t), testservices.Gateway(t)
-	keyFile := filepath.Join(t.TempDir(), "key.hs256")
-	must(t, os.WriteFile(keyFile, []byte("a secret of tests, which protects nothing at all\n"), 0o600))
+	keyFile := testkey.File(t, testkey.New())
 	env := []string{
 		"AETHER_JWT_KEY_FILE=" + keyFile, "AETHER_OPS_ADDR=off", "AETHER_WORKSPACES_AUTO_CREATE=true", "AETHER_HTTP_PUBLIC_CARDS=true", "AETHER_STREAMS_PARTITIONS=2",
 		"AETHER_RABBITMQ_STREAM_URL=" + testservices.NewVirtualHost(t).URL(), "AETHER_POSTGRES_URL=" + testservices.Postgres(t).URL(), "AETHER_REDIS_URL=" + testservices.Redis(t).URL(),

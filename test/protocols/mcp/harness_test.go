@@ -20,6 +20,7 @@ import (
 
 	"github.com/aether-gateway/gateway/client"
 	"github.com/aether-gateway/gateway/internal/auth"
+	"github.com/aether-gateway/gateway/internal/testutil/testkey"
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
 	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 )
@@ -138,9 +139,8 @@ func startGateway(t *testing.T, env ...string) *gateway {
 func runGateway(t *testing.T, env []string, args ...string) *gateway {
 	t.Helper()
 	web := freeAddr(t)
-	g := &gateway{t: t, grpc: freeAddr(t), url: "http://" + web, keyFile: filepath.Join(t.TempDir(), "key.hs256")}
+	g := &gateway{t: t, grpc: freeAddr(t), url: "http://" + web, keyFile: testkey.File(t, testkey.Of(t))}
 	g.transport = &http.Transport{ExpectContinueTimeout: testtier.HangGuard}
-	must(t, os.WriteFile(g.keyFile, []byte("a secret of tests, which protects nothing at all\n"), 0o600))
 	env = append(env, "AETHER_JWT_KEY_FILE="+g.keyFile, "AETHER_OPS_ADDR=off", "AETHER_WORKSPACES_AUTO_CREATE=true")
 	start(t, env, slices.Concat([]string{testservices.Gateway(t)}, args, []string{"--grpc-addr", g.grpc, "--http-addr", web})...)
 	t.Cleanup(g.transport.CloseIdleConnections)
