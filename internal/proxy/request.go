@@ -76,6 +76,14 @@ func (p *Port) Request(from Caller, m *aetherv1.ProxyHttpRequest) {
 	}
 }
 
+// Reject answers a request with an error, in place of [Port.Request].
+func (p *Port) Reject(m *aetherv1.ProxyHttpRequest, err *httpcall.Error) {
+	p.r.mu.Lock()
+	defer p.r.unlock()
+	p.r.stats.Failed.Add(1)
+	p.refuse(diagnostic.Clean(m.GetRequestId(), 4*maxID), err)
+}
+
 // check makes the checks that need no target, and charges the caller's rates.
 func (q *request) check(account *limits.Account) *httpcall.Error {
 	m := q.frame

@@ -15,13 +15,16 @@ type exchange struct {
 	to *answers // nil: on the stream
 }
 
-// take acts on a frame, or refuses one that is malformed. It reports false if the
-// session has ended; nothing is done then.
+// take acts on a frame, or rejects one that is malformed or has an unknown field.
+// It reports false if the session has ended; nothing is done then.
 func (s *exchange) take(frame *aetherv1.UpstreamMessage, bad *MalformedError) bool {
-	switch {
-	case bad != nil:
+	if bad != nil {
 		return s.act(func() { s.refuse(bad.RequestID, bad.refusal()) })
-	case frame.GetSwitchWorkspace() != nil && len(frame.GetBatch()) == 0:
+	}
+	if unknown := unknownIn(frame); unknown != nil {
+		return s.act(func() { s.rejectUnknown(frame, unknown) })
+	}
+	if frame.GetSwitchWorkspace() != nil && len(frame.GetBatch()) == 0 {
 		return s.switchWorkspace(frame.GetSwitchWorkspace())
 	}
 	return s.act(func() { s.handle(frame) })

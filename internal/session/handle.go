@@ -77,10 +77,14 @@ func (s *exchange) handle(frame *aetherv1.UpstreamMessage) {
 		}
 		s.end(cause{err: status.Error(codes.InvalidArgument, "a second init on one stream"), flush: true})
 	case nil:
-		s.refuse("", wireerr.New(wireerr.InvalidArgument, "the frame has no known payload"))
+		s.refuse("", errNoPayload())
 	default:
 		s.unsupported(frame)
 	}
+}
+
+func errNoPayload() *wireerr.Error {
+	return wireerr.New(wireerr.InvalidArgument, "the frame has no known payload")
 }
 
 func (s *exchange) refuse(requestID string, err *wireerr.Error) {
@@ -91,7 +95,7 @@ func (s *exchange) refuse(requestID string, err *wireerr.Error) {
 // member names the oneof member of a frame.
 func member(frame *aetherv1.UpstreamMessage) string {
 	m := frame.ProtoReflect()
-	field := m.WhichOneof(m.Descriptor().Oneofs().ByName("payload"))
+	field := m.WhichOneof(payloadOneof)
 	if field == nil {
 		return "the frame"
 	}
@@ -101,7 +105,7 @@ func member(frame *aetherv1.UpstreamMessage) string {
 // requestID finds the request id of a frame of whatever type.
 func requestID(frame *aetherv1.UpstreamMessage) string {
 	m := frame.ProtoReflect()
-	field := m.WhichOneof(m.Descriptor().Oneofs().ByName("payload"))
+	field := m.WhichOneof(payloadOneof)
 	if field == nil {
 		return ""
 	}

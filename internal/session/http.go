@@ -6,6 +6,7 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/httpcall"
 	"github.com/aether-gateway/gateway/internal/proxy"
+	"github.com/aether-gateway/gateway/internal/wireerr"
 )
 
 // Splicing is a [Stream] that passes the data of large HTTP chunks on without a copy.
@@ -35,6 +36,12 @@ func (s *exchange) relayHTTP(frame *aetherv1.UpstreamMessage) {
 		return
 	}
 	s.http.Handle(proxy.Caller{Principal: &s.principal, Session: s.id, Account: s.account}, frame)
+}
+
+// rejectHTTP answers the request of an HTTP call with an error, without relaying it.
+func (s *exchange) rejectHTTP(m *aetherv1.ProxyHttpRequest, err *wireerr.Error) {
+	s.record("http", m.GetTargetTopic(), err)
+	s.http.Reject(m, httpcall.Errorf(httpcall.Denied, "%v", err))
 }
 
 // sendHTTP writes the frames that the pump has taken from the relay.

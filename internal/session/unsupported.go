@@ -1,6 +1,8 @@
 package session
 
 import (
+	"strings"
+
 	"google.golang.org/protobuf/reflect/protoreflect"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
@@ -22,6 +24,12 @@ var substitutes = map[string]struct {
 	"audit_query":          {"audit_response", "use `gateway audit`"},
 	"submit_audit_event":   {"submit_audit_event_response", "only the gateway writes the audit log, which `gateway audit` reads"},
 	"authority_request_op": {"authority_request_response", "use `gateway grant`"},
+}
+
+// neverServed reports whether [exchange.unsupported] rejects a member of the frame whatever its fields.
+func neverServed(member string) bool {
+	_, management := substitutes[member]
+	return management || strings.HasPrefix(member, "tunnel_") || member == "workflow_response"
 }
 
 // unsupported rejects a frame that the gateway does not serve. Our SDKs wait for an ErrorResponse and

@@ -15,12 +15,12 @@ import (
 // lie is what forged fields say.
 const lie = "ag::forged::by::client"
 
-// foreign appends fields that a message does not have, with the numbers and
-// types of an envelope's: source, timestamp, workspace, origin and all.
+// foreign appends the unknown fields that the gateway ignores, with the numbers and
+// types of the extensions of an envelope. The gateway rejects a lower number.
 func foreign(m proto.Message) {
 	known := m.ProtoReflect().Descriptor().Fields()
 	var raw []byte
-	for n := protowire.Number(1); n < 130; n++ {
+	for n := protowire.Number(50); n < 130; n++ {
 		if known.ByNumber(n) != nil {
 			continue
 		}
