@@ -16,6 +16,7 @@ import (
 	"os"
 	"os/exec"
 	"os/signal"
+	"slices"
 	"strings"
 	"sync"
 	"syscall"
@@ -127,6 +128,14 @@ func (o *orchestrator) reject(a *client.Assignment, reason string) {
 	}
 }
 
+// workerEnv returns the environment without the variables of Aether, which may hold the secrets of the
+// gateway and of this orchestrator. Only the root certificate stays.
+func workerEnv() []string {
+	return slices.DeleteFunc(os.Environ(), func(entry string) bool {
+		return strings.HasPrefix(entry, "AETHER_") && !strings.HasPrefix(entry, "AETHER_CA=")
+	})
+}
+
 // run runs a worker to its end. The token is in its environment, which only this
 // user can read.
 func (o *orchestrator) run(a *client.Assignment, command []string) {
@@ -136,8 +145,8 @@ func (o *orchestrator) run(a *client.Assignment, command []string) {
 	cmd.Cancel = func() error { return syscall.Kill(-cmd.Process.Pid, syscall.SIGINT) }
 	cmd.WaitDelay = stopping
 	cmd.Stdout, cmd.Stderr = os.Stdout, os.Stderr
-	cmd.Env = append(os.Environ(),
-		"AETHER_TOKEN=", "AETHER_ADDR="+o.addr, "AETHER_TASK_TOKEN="+a.Token, "AETHER_IDENTITY="+a.Identity,
+	cmd.Env = append(workerEnv(),
+		"AETHER_ADDR="+o.addr, "AETHER_TASK_TOKEN="+a.Token, "AETHER_IDENTITY="+a.Identity,
 		"AETHER_WORKSPACE="+a.Workspace, "AETHER_IMPLEMENTATION="+a.Implementation, "AETHER_SPECIFIER="+a.Specifier)
 	if !o.claim(a) {
 		log.Printf("the launch of %s was cancelled", a.Identity)

@@ -89,7 +89,7 @@ const joined = "sv::joined::1"
 
 func (s *site) join(env []string, args ...string) *connector {
 	s.t.Helper()
-	c := s.start(joined, append(env, "AETHER_TOKEN="+s.serviceToken("joined", "shop")), append([]string{"--as", joined}, args...)...)
+	c := s.start(joined, append(env, "AETHER_TOKEN="+s.serviceToken("joined", "shop"), "AETHER_JWT_KEY_FILE=/key", "AETHER_POSTGRES_URL=postgres://a:b@db"), append([]string{"--as", joined}, args...)...)
 	s.awaitOnline(joined)
 	return c
 }
@@ -285,7 +285,7 @@ func TestJoinStartsAndStopsItsCommand(t *testing.T) {
 		return
 	}
 	pid := s.pid(caller, joined)
-	if got, _ := s.get(caller, joined, "/env"); !strings.Contains(got, serverVariable) || strings.Contains(got, "AETHER_TOKEN") {
+	if got, _ := s.get(caller, joined, "/env"); !strings.Contains(got, serverVariable) || strings.Contains(got, "AETHER_") {
 		t.Errorf("the server's environment is %s", got)
 	}
 	time.Sleep(400 * time.Millisecond) // longer than --idle
