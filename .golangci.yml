@@ -678,6 +678,7 @@ linters:
           allow:
             - github.com/aether-gateway/gateway/client
             - github.com/aether-gateway/gateway/gen
+            - github.com/aether-gateway/gateway/internal/address
             - github.com/aether-gateway/gateway/internal/diagnostic
             - github.com/aether-gateway/gateway/internal/fifo
             - github.com/aether-gateway/gateway/internal/httpcall

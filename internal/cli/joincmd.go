@@ -26,6 +26,7 @@ type joinCmd struct {
 	Idle            string   `placeholder:"DURATION" help:"Stop the command after this long without work; 0 keeps it running (default: 5m). A launched connector exits as well."`
 	StartTimeout    string   `default:"1m" placeholder:"DURATION" help:"How long the command may take to become ready (default: 1m)."`
 	ResponseTimeout string   `default:"45s" placeholder:"DURATION" help:"Fail a request if the server does not begin its response within this time; 0 means no limit (default: 45s). An MCP or A2A server gets longer while it answers a probe."`
+	PassEnv         []string `placeholder:"NAME" help:"Pass this environment variable to the command, although it may hold a secret of the gateway or the connector. Repeatable."`
 	Command         []string `arg:"" optional:"" help:"After --, the command that starts the server when work arrives."`
 	joinA2AFlags
 	clientFlags
@@ -53,7 +54,7 @@ func (c *joinCmd) protocol() (joinProtocol, error) {
 		kinds := []address.Prefix{address.PrefixService, address.PrefixAgent, address.PrefixUniqueTask}
 		return joinProtocol{flag: "--http", connector: join.HTTP{}, url: c.HTTP, kinds: kinds}, nil
 	case c.MCP != "":
-		return joinMCP("--mcp", mcpjoin.HTTP{}, c.MCP), nil
+		return joinMCP("--mcp", &mcpjoin.HTTP{}, c.MCP), nil
 	case c.MCPStdio:
 		return joinMCP("--mcp-stdio", &mcpjoin.Stdio{}, ""), nil
 	}
@@ -159,10 +160,6 @@ func (c *joinCmd) server(p *program, protocol joinProtocol, launched bool) (join
 			return o, fmt.Errorf("cannot run the command: %w", err)
 		}
 	}
-	// The server does not get the connector's credential. The list is never nil, because that would
-	// select the whole environment.
-	o.Env = slices.DeleteFunc(append([]string{}, p.environ...), func(entry string) bool {
-		return strings.HasPrefix(entry, "AETHER_TOKEN=") || strings.HasPrefix(entry, "AETHER_TASK_TOKEN=")
-	})
+	o.Env = join.CommandEnv(p.environ, c.Token, c.PassEnv)
 	return o, nil
 }

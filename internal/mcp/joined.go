@@ -53,7 +53,7 @@ func (h *Handler) serveJoined(w http.ResponseWriter, r *http.Request, to address
 	}
 	response, err := h.send(r, body, to)
 	if offline(err) {
-		if stored, bad := catalog.Decode(entry.Card.GetDocument()); bad == nil && stored.Answer(w, r, body) {
+		if stored, bad := catalog.Decode(entry.Card.GetDocument()); bad == nil && stored.Answer(w, r, body, address.Owner(c.Identity)) {
 			return
 		}
 		err = whenOnline(ctx, func() (err error) {

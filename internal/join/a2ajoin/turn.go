@@ -132,19 +132,11 @@ func (t *turn) each(ctx context.Context, id string, take func(client.AnswerEvent
 	}
 }
 
-// ownerOf returns a caller without the window of a user.
-func ownerOf(caller string) string {
-	if a, err := address.Parse(caller); err == nil && a.Prefix() == address.PrefixUser {
-		return "us::" + a.UserID()
-	}
-	return caller
-}
-
 // next returns the caller's next message with the server's ids, once the call records it as sent.
 func (t *turn) next(ctx context.Context) (*a2a.SendMessageRequest, error) {
 	r := t.messages[t.link.Sent]
 	// The server sees one client, so each caller gets its own context ids.
-	owner := sha256.Sum256([]byte(ownerOf(t.call.Caller)))
+	owner := sha256.Sum256([]byte(address.Owner(t.call.Caller)))
 	t.link.ContextID = cmp.Or(t.link.ContextID, fmt.Sprintf("%x-%s", owner[:12], cmp.Or(t.call.ContextID, t.call.ID)))
 	r.Tenant, r.Message.TaskID, r.Message.ContextID = "", t.link.TaskID, t.link.ContextID
 	r.Message.ReferenceTasks = t.references(ctx, r.Message.ReferenceTasks)
@@ -158,7 +150,7 @@ func (t *turn) next(ctx context.Context) (*a2a.SendMessageRequest, error) {
 func (t *turn) references(ctx context.Context, calls []a2a.TaskID) (ids []a2a.TaskID) {
 	for _, call := range calls[:min(len(calls), maxReferences)] {
 		info, err := t.gateway.Task(ctx, string(call))
-		if err != nil || !info.Status.Over() || ownerOf(info.Creator) != ownerOf(t.call.Caller) {
+		if err != nil || !info.Status.Over() || address.Owner(info.Creator) != address.Owner(t.call.Caller) {
 			continue
 		}
 		var id a2a.TaskID

@@ -28,14 +28,31 @@ const (
 	maxAbout       = 2048
 )
 
-// HTTP joins a server that speaks MCP over HTTP. It passes each exchange on unchanged.
-type HTTP struct{ join.HTTP }
+// HTTP joins a server that speaks MCP over HTTP. It passes each exchange on, and keeps each caller to
+// its own sessions. The zero value is ready to use.
+type HTTP struct {
+	join.HTTP
 
-var _ join.Connector = HTTP{}
+	server *join.Server
+	owners *owners
+}
+
+var _ join.Connector = (*HTTP)(nil)
 
 // Prepare implements [join.Connector].
-func (HTTP) Prepare(ctx context.Context, server *join.Server, o *client.Options) error {
-	return prepare(ctx, server, join.Forward(server), o)
+func (h *HTTP) Prepare(ctx context.Context, server *join.Server, o *client.Options) error {
+	if err := prepare(ctx, server, join.Forward(server), o); err != nil {
+		return err
+	}
+	h.server, h.owners = server, &owners{next: o.HTTPHandler, ready: make(chan struct{})}
+	o.HTTPHandler = h.owners
+	return nil
+}
+
+// Serve implements [join.Connector].
+func (h *HTTP) Serve(ctx context.Context, c *client.Client, ready func()) error {
+	h.owners.loadKey(ctx, c.Keys(client.KeySpace{}), h.server.Logger())
+	return h.HTTP.Serve(ctx, c, ready)
 }
 
 // prepare reads the catalog of the server behind next, and sets the card and the handler.

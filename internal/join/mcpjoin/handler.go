@@ -9,7 +9,6 @@ import (
 	"strings"
 	"sync"
 
-	"github.com/aether-gateway/gateway/client"
 	"github.com/aether-gateway/gateway/internal/fifo"
 	"github.com/aether-gateway/gateway/internal/httpcall"
 	"github.com/aether-gateway/gateway/internal/join"
@@ -34,7 +33,7 @@ type handler struct {
 	sessions fifo.Map[sessionKey, *session]
 }
 
-// sessionKey is the hash of a caller and a deferred session's id, so that callers share no session.
+// sessionKey is the hash of an owner and a deferred session's id, so that callers share no session.
 type sessionKey [sha256.Size]byte
 
 // session is the server's session for a deferred one.
@@ -59,13 +58,18 @@ func (h *handler) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		httpcall.Fail(w, httpcall.Errorf(httpcall.TooLarge, "the request is incomplete or has more than %d bytes", maxBody))
 		return
 	}
+	deferred, isDeferred := catalog.ParseDeferred(r.Header.Get(catalog.SessionHeader))
+	if isDeferred && !deferred.BelongsTo(ownerOf(r)) {
+		catalog.NoSession(w)
+		return
+	}
 	if !h.server.Running() {
 		h.forgetSessions()
-		if h.stored.Answer(w, r, body) {
+		if h.stored.Answer(w, r, body, ownerOf(r)) {
 			return
 		}
 	}
-	if deferred, ok := catalog.ParseDeferred(r.Header.Get(catalog.SessionHeader)); ok {
+	if isDeferred {
 		h.serveDeferred(w, r, body, deferred)
 		return
 	}
@@ -87,7 +91,7 @@ func (h *handler) forgetSessions() {
 }
 
 func (h *handler) session(r *http.Request) *session {
-	key := sessionKey(sha256.Sum256([]byte(r.Header.Get(client.HTTPCallerHeader) + " " + r.Header.Get(catalog.SessionHeader))))
+	key := sessionKey(sha256.Sum256([]byte(ownerOf(r) + " " + r.Header.Get(catalog.SessionHeader))))
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	s, ok := h.sessions.Get(key)

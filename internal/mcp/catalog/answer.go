@@ -57,8 +57,9 @@ func Fail(w http.ResponseWriter, request []byte, status int, cause, text string)
 	write(w, status, response)
 }
 
-// Answer answers a request that needs no running server, and reports whether it did.
-func (c *Catalog) Answer(w http.ResponseWriter, r *http.Request, body []byte) bool {
+// Answer answers a request that needs no running server, and reports whether it did. A session that it
+// begins belongs to owner.
+func (c *Catalog) Answer(w http.ResponseWriter, r *http.Request, body []byte, owner string) bool {
 	switch r.Method {
 	case http.MethodPost:
 	case http.MethodDelete:
@@ -82,7 +83,7 @@ func (c *Catalog) Answer(w http.ResponseWriter, r *http.Request, body []byte) bo
 	var result object
 	switch version := r.Header.Get(versionHeader); {
 	case version < modern:
-		result = c.legacyResult(w.Header(), &m)
+		result = c.legacyResult(w.Header(), &m, owner)
 	case len(c.Discover) == 0:
 		// Any error that the new revision does not define makes a client fall back to initialize.
 		failure := &rpcError{Code: codeInvalidRequest, Message: "the server needs initialize, of revision " + legacy + " or older"}
@@ -98,6 +99,11 @@ func (c *Catalog) Answer(w http.ResponseWriter, r *http.Request, body []byte) bo
 	return true
 }
 
+// NoSession answers a request whose session is unknown or another caller's. A client then begins a new one.
+func NoSession(w http.ResponseWriter) {
+	Fail(w, nil, http.StatusNotFound, "ERR_NOT_FOUND", "the caller has no such session; send initialize")
+}
+
 // RefuseStream tells a client that there is no stream of notifications.
 func RefuseStream(w http.ResponseWriter) {
 	w.Header().Set("Allow", "POST, DELETE")
@@ -107,7 +113,7 @@ func RefuseStream(w http.ResponseWriter) {
 // olderRevisions are those that a server of a later revision is taken to speak too.
 var olderRevisions = []string{"2024-11-05", "2025-03-26", "2025-06-18"}
 
-func (c *Catalog) legacyResult(h http.Header, m *message) object {
+func (c *Catalog) legacyResult(h http.Header, m *message, owner string) object {
 	switch {
 	case len(c.Initialize) == 0:
 		return nil
@@ -121,7 +127,7 @@ func (c *Catalog) legacyResult(h http.Header, m *message) object {
 		result["protocolVersion"] = encode(asked)
 	}
 	if c.Sessions {
-		h.Set(SessionHeader, deferredSession(m.Params))
+		h.Set(SessionHeader, deferredSession(m.Params, owner))
 	}
 	return result
 }

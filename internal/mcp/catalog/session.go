@@ -3,8 +3,10 @@ package catalog
 import (
 	"context"
 	"crypto/rand"
+	"crypto/sha256"
 	"encoding/base64"
 	"encoding/json"
+	"fmt"
 	"net/http"
 	"strings"
 )
@@ -19,16 +21,30 @@ const (
 	maxDeferredParams = 2 << 10
 )
 
-func deferredSession(params object) string {
+func deferredSession(params object, owner string) string {
 	encoded := encode(params)
 	if len(encoded) > maxDeferredParams {
 		encoded = encode(initializeParams())
 	}
-	return deferredPrefix + rand.Text() + "." + base64.RawURLEncoding.EncodeToString(encoded)
+	nonce := rand.Text()
+	return deferredPrefix + nonce + "-" + ownerTag(nonce, owner) + "." + base64.RawURLEncoding.EncodeToString(encoded)
+}
+
+func ownerTag(nonce, owner string) string {
+	return fmt.Sprintf("%.8x", sha256.Sum256([]byte(nonce+owner)))
 }
 
 // Deferred is a session that the server has not seen yet.
-type Deferred struct{ params object }
+type Deferred struct {
+	params     object
+	nonce, tag string
+}
+
+// BelongsTo reports whether the session was issued to an owner. An id of release 0.2.0 names none. A
+// forged id gains nothing, because the connector begins a separate session for each owner.
+func (d Deferred) BelongsTo(owner string) bool {
+	return d.tag == "" || d.tag == ownerTag(d.nonce, owner)
+}
 
 // ParseDeferred reports whether a session id is one that [Catalog.Answer] issues.
 func ParseDeferred(id string) (Deferred, bool) {
@@ -36,8 +52,9 @@ func ParseDeferred(id string) (Deferred, bool) {
 	if !ok || len(rest) > 2*maxDeferredParams {
 		return Deferred{}, false
 	}
-	_, text, _ := strings.Cut(rest, ".")
+	head, text, _ := strings.Cut(rest, ".")
 	var d Deferred
+	d.nonce, d.tag, _ = strings.Cut(head, "-")
 	encoded, err := base64.RawURLEncoding.DecodeString(text)
 	ok = err == nil && json.Unmarshal(encoded, &d.params) == nil
 	return d, ok

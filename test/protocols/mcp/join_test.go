@@ -186,6 +186,7 @@ func TestTwoGateways(t *testing.T) {
 	a.host(a.url+"/mcp/ws/shop", a.user("ann", "shop"), legacy).
 		call("ask", arguments{"task_id": asked.fields["task_id"], "message": "Savings"}).want(t, "completed", "Savings owes nothing.")
 	testLaunch(t, a, b)
+	testSessionOwner(t, a, b)
 }
 
 // testLaunch has a host at the gateway g, and the connector at the gateway remote.
