@@ -1,17 +1,15 @@
-// Package grants keeps who may act for whom: grants are made of a subject's own
-// session, derived, narrowed, renewed and revoked, and asked for whenever
-// somebody acts in another's name.
+// Package grants lets one principal, the delegate, act on behalf of another, the subject. A
+// subject issues a root grant from its own session. The delegate may derive narrower grants
+// from it. Grants expire, and can be renewed and revoked.
 //
-// What is asked on the way of a message is answered from a copy in memory that
-// follows the store, without a wait: whether a grant holds, whether it covers
-// what is done, and whether its subject may do that itself. It fails closed:
-// what is not known here is refused, after one look into the store for all who
-// wait ([Service.Look]).
+// The send path never waits for the store. An in-memory cache decides whether a grant is
+// valid, whether it covers the operation, and whether the subject may perform that operation
+// itself. The check fails closed: an unknown grant is denied after one refresh, which
+// concurrent callers share ([Service.Look]).
 //
-// A grant opens nothing. Its delegate must be permitted by the matrix, the
-// workspace rule and the policy, as without one, before anybody asks here; and
-// its subject must be, too.
+// A grant adds no permission. The matrix, the workspace rule and the access rules must allow
+// both the delegate and the subject. The caller checks the delegate first.
 //
-// The package knows neither messages nor sessions nor tasks: who uses a grant
-// says what for.
+// The package does not handle messages, sessions or tasks. Its callers describe the operation
+// in a [Use].
 package grants

@@ -12,143 +12,143 @@ import (
 	"github.com/aether-gateway/gateway/internal/store"
 )
 
-// What clients ask for and must not get, with the code of the refusal.
 func TestInvalidGrantRequestsAreRejected(t *testing.T) {
 	t.Parallel()
 	w := newWorld()
 	s, u := w.service(t, nil), w.caller(t, userU, "w", "v")
 	w.out[[2]string{"u", "v"}] = true
 	now := w.clock().Unix()
-	type request = aetherv1.AuthorityGrantExchangeRequest
-	pattern := func(kind string, patterns ...string) func(*request) {
-		return func(r *request) {
+	type wireRequest = aetherv1.AuthorityGrantExchangeRequest
+	pattern := func(kind string, patterns ...string) func(*wireRequest) {
+		return func(r *wireRequest) {
 			r.ResourceScope = []*aetherv1.ACLAuthorityGrantResourceScopeEntry{{ResourceType: kind, Patterns: patterns}}
 		}
 	}
 	for name, c := range map[string]struct {
-		change func(*request)
+		change func(*wireRequest)
 		code   string
 	}{
-		"another client's session":  {func(r *request) { r.SourceSessionId = "session of another" }, "ERR_PERMISSION_DENIED"},
-		"no such workspace":         {func(r *request) { r.WorkspaceScope = []string{"x"} }, "ERR_GRANT_INVALID"},
-		"a workspace that is lost":  {func(r *request) { r.WorkspaceScope = []string{"w", "v"} }, "ERR_GRANT_INVALID"},
-		"all workspaces":            {func(r *request) { r.WorkspaceScope = []string{"*"} }, "ERR_GRANT_INVALID"},
-		"no name of a workspace":    {func(r *request) { r.WorkspaceScope = []string{"a b"} }, "ERR_INVALID_ARGUMENT"},
-		"too many workspaces":       {func(r *request) { r.WorkspaceScope = make([]string, maxWorkspaces+1) }, "ERR_INVALID_ARGUMENT"},
-		"no operation":              {func(r *request) { r.OperationScope = []string{"send", "sned"} }, "ERR_INVALID_ARGUMENT"},
-		"no level":                  {func(r *request) { r.MaxAccessLevel = 25 }, "ERR_INVALID_ARGUMENT"},
-		"a negative level":          {func(r *request) { r.MaxAccessLevel = math.MinInt32 }, "ERR_INVALID_ARGUMENT"},
-		"negative hops":             {func(r *request) { r.RemainingHops = -1 }, "ERR_INVALID_ARGUMENT"},
-		"too many hops":             {func(r *request) { r.RemainingHops = math.MaxInt32 }, "ERR_INVALID_ARGUMENT"},
-		"hops that may not be":      {func(r *request) { r.MayDelegate = false }, "ERR_INVALID_ARGUMENT"},
-		"expired":                   {func(r *request) { r.ExpiresAt = now }, "ERR_INVALID_ARGUMENT"},
-		"before time began":         {func(r *request) { r.ExpiresAt = -1 }, "ERR_INVALID_ARGUMENT"},
-		"for ever":                  {func(r *request) { r.ExpiresAt = math.MaxInt64 }, "ERR_INVALID_ARGUMENT"},
-		"too long":                  {func(r *request) { r.ExpiresAt = now + 31*24*3600 }, "ERR_INVALID_ARGUMENT"},
-		"renewable for too long":    {func(r *request) { r.RenewableUntil = now + 31*24*3600 }, "ERR_INVALID_ARGUMENT"},
-		"renewable into the past":   {func(r *request) { r.RenewableUntil = now + 1 }, "ERR_INVALID_ARGUMENT"},
-		"no audience of its type":   {func(r *request) { r.AudienceType = "everybody" }, "ERR_INVALID_ARGUMENT"},
-		"an audience of another":    {func(r *request) { r.AudienceType = "service" }, "ERR_INVALID_ARGUMENT"},
-		"an audience without name":  {func(r *request) { r.AudienceId = "" }, "ERR_INVALID_ARGUMENT"},
-		"an audience without type":  {func(r *request) { r.AudienceType = "" }, "ERR_INVALID_ARGUMENT"},
-		"a pattern as an audience":  {func(r *request) { r.AudienceId = "ag::w::i::*" }, "ERR_INVALID_ARGUMENT"},
-		"a session that is not":     {func(r *request) { r.AudienceType, r.AudienceId = "session", "none" }, "ERR_GRANT_INVALID"},
-		"a resource of no type":     {pattern("file", "x"), "ERR_INVALID_ARGUMENT"},
+		"another client's session":  {func(r *wireRequest) { r.SourceSessionId = "session of another" }, "ERR_PERMISSION_DENIED"},
+		"uncovered workspace":       {func(r *wireRequest) { r.WorkspaceScope = []string{"x"} }, "ERR_GRANT_INVALID"},
+		"lost membership":           {func(r *wireRequest) { r.WorkspaceScope = []string{"w", "v"} }, "ERR_GRANT_INVALID"},
+		"all workspaces":            {func(r *wireRequest) { r.WorkspaceScope = []string{"*"} }, "ERR_GRANT_INVALID"},
+		"invalid workspace name":    {func(r *wireRequest) { r.WorkspaceScope = []string{"a b"} }, "ERR_INVALID_ARGUMENT"},
+		"too many workspaces":       {func(r *wireRequest) { r.WorkspaceScope = make([]string, maxWorkspaces+1) }, "ERR_INVALID_ARGUMENT"},
+		"unknown operation":         {func(r *wireRequest) { r.OperationScope = []string{"send", "sned"} }, "ERR_INVALID_ARGUMENT"},
+		"unknown level":             {func(r *wireRequest) { r.MaxAccessLevel = 25 }, "ERR_INVALID_ARGUMENT"},
+		"a negative level":          {func(r *wireRequest) { r.MaxAccessLevel = math.MinInt32 }, "ERR_INVALID_ARGUMENT"},
+		"negative hops":             {func(r *wireRequest) { r.RemainingHops = -1 }, "ERR_INVALID_ARGUMENT"},
+		"too many hops":             {func(r *wireRequest) { r.RemainingHops = math.MaxInt32 }, "ERR_INVALID_ARGUMENT"},
+		"hops without may_delegate": {func(r *wireRequest) { r.MayDelegate = false }, "ERR_INVALID_ARGUMENT"},
+		"expired":                   {func(r *wireRequest) { r.ExpiresAt = now }, "ERR_INVALID_ARGUMENT"},
+		"negative expiry":           {func(r *wireRequest) { r.ExpiresAt = -1 }, "ERR_INVALID_ARGUMENT"},
+		"expiry out of range":       {func(r *wireRequest) { r.ExpiresAt = math.MaxInt64 }, "ERR_INVALID_ARGUMENT"},
+		"too long":                  {func(r *wireRequest) { r.ExpiresAt = now + 31*24*3600 }, "ERR_INVALID_ARGUMENT"},
+		"renewable for too long":    {func(r *wireRequest) { r.RenewableUntil = now + 31*24*3600 }, "ERR_INVALID_ARGUMENT"},
+		"renewable into the past":   {func(r *wireRequest) { r.RenewableUntil = now + 1 }, "ERR_INVALID_ARGUMENT"},
+		"unknown audience type":     {func(r *wireRequest) { r.AudienceType = "everybody" }, "ERR_INVALID_ARGUMENT"},
+		"wrong audience type":       {func(r *wireRequest) { r.AudienceType = "service" }, "ERR_INVALID_ARGUMENT"},
+		"an audience without name":  {func(r *wireRequest) { r.AudienceId = "" }, "ERR_INVALID_ARGUMENT"},
+		"an audience without type":  {func(r *wireRequest) { r.AudienceType = "" }, "ERR_INVALID_ARGUMENT"},
+		"a pattern as an audience":  {func(r *wireRequest) { r.AudienceId = "ag::w::i::*" }, "ERR_INVALID_ARGUMENT"},
+		"unknown session":           {func(r *wireRequest) { r.AudienceType, r.AudienceId = "session", "none" }, "ERR_GRANT_INVALID"},
+		"unknown resource type":     {pattern("file", "x"), "ERR_INVALID_ARGUMENT"},
 		"no pattern":                {pattern("address"), "ERR_INVALID_ARGUMENT"},
 		"a wildcard in a segment":   {pattern("address", "ag::w::bot*"), "ERR_INVALID_ARGUMENT"},
 		"an empty pattern":          {pattern("address", ""), "ERR_INVALID_ARGUMENT"},
-		"a long reason":             {func(r *request) { r.Reason = strings.Repeat("x", maxReason+1) }, "ERR_INVALID_ARGUMENT"},
-		"much metadata":             {func(r *request) { r.Metadata = map[string]string{"k": strings.Repeat("x", maxMetaBytes)} }, "ERR_INVALID_ARGUMENT"},
-		"a zero byte":               {func(r *request) { r.Metadata = map[string]string{"k": "\x00"} }, "ERR_INVALID_ARGUMENT"},
-		"an audience that is a tb":  {func(r *request) { r.AudienceType, r.AudienceId = "task", "tb::w::i" }, "ERR_INVALID_ARGUMENT"},
-		"an audience without an id": {func(r *request) { r.AudienceType, r.AudienceId = "task", "" }, "ERR_INVALID_ARGUMENT"},
+		"a long reason":             {func(r *wireRequest) { r.Reason = strings.Repeat("x", maxReason+1) }, "ERR_INVALID_ARGUMENT"},
+		"too much metadata":         {func(r *wireRequest) { r.Metadata = map[string]string{"k": strings.Repeat("x", maxMetaBytes)} }, "ERR_INVALID_ARGUMENT"},
+		"a zero byte":               {func(r *wireRequest) { r.Metadata = map[string]string{"k": "\x00"} }, "ERR_INVALID_ARGUMENT"},
+		"a pool as an audience":     {func(r *wireRequest) { r.AudienceType, r.AudienceId = "task", "tb::w::i" }, "ERR_INVALID_ARGUMENT"},
+		"an audience without an id": {func(r *wireRequest) { r.AudienceType, r.AudienceId = "task", "" }, "ERR_INVALID_ARGUMENT"},
 	} {
-		if answer := s.asks(t, u, exchangeOp(c.change)); answer.GetError() != c.code {
-			t.Errorf("%s: %v, want %s", name, answer, c.code)
+		if response := s.mustOperate(t, u, exchangeOp(c.change)); response.GetError() != c.code {
+			t.Errorf("%s: %v, want %s", name, response, c.code)
 		}
 	}
 	for _, op := range []aetherv1.AuthorityGrantOperation_OpType{0, 1, 3, 7, 8, 9, -1} {
-		if answer := s.asks(t, u, &aetherv1.AuthorityGrantOperation{Op: op}); answer.GetError() != "ERR_INVALID_ARGUMENT" {
-			t.Errorf("op %d without a request: %v", op, answer)
+		if response := s.mustOperate(t, u, &aetherv1.AuthorityGrantOperation{Op: op}); response.GetError() != "ERR_INVALID_ARGUMENT" {
+			t.Errorf("op %d without a request: %v", op, response)
 		}
 	}
-	own := s.asks(t, u, &aetherv1.AuthorityGrantOperation{Op: aetherv1.AuthorityGrantOperation_OP_TYPE_LIST_GRANTS_ON_ME})
+	own := s.mustOperate(t, u, &aetherv1.AuthorityGrantOperation{Op: aetherv1.AuthorityGrantOperation_OP_TYPE_LIST_GRANTS_ON_ME})
 	if own.GetTotal() != 0 {
-		t.Errorf("made all the same: %v", own)
+		t.Errorf("rejected requests created grants: %v", own)
 	}
 }
 
-// A derived grant is never wider than its parent, in no dimension.
 func TestDerivedGrantIsNeverWider(t *testing.T) {
 	t.Parallel()
 	w := newWorld()
 	s, u, a, b := w.service(t, nil), w.caller(t, userU, "w"), w.caller(t, agentA), w.caller(t, agentB)
 	now := w.clock().Unix()
-	parent := s.makes(t, u, exchangeOp(func(r *aetherv1.AuthorityGrantExchangeRequest) {
+	parent := s.mustGrant(t, u, exchangeOp(func(r *aetherv1.AuthorityGrantExchangeRequest) {
 		r.OperationScope, r.MaxAccessLevel, r.ExpiresAt, r.RenewableUntil = []string{"send"}, 20, now+100, now+200
 		r.ResourceScope = []*aetherv1.ACLAuthorityGrantResourceScopeEntry{{ResourceType: "topic", Patterns: []string{"ag::w::i::*", "ga::w"}}}
 	})).GetGrantId()
-	type request = aetherv1.AuthorityGrantDeriveRequest
-	patterns := func(list ...string) func(*request) {
-		return func(r *request) {
+	type wireRequest = aetherv1.AuthorityGrantDeriveRequest
+	patterns := func(list ...string) func(*wireRequest) {
+		return func(r *wireRequest) {
 			r.ResourceScope = []*aetherv1.ACLAuthorityGrantResourceScopeEntry{{ResourceType: "address", Patterns: list}}
 		}
 	}
 	for name, c := range map[string]struct {
 		delegate string
-		change   func(*request)
+		change   func(*wireRequest)
 		code     string
 	}{
-		"a workspace":          {agentB, func(r *request) { r.WorkspaceScope = []string{"v"} }, "ERR_GRANT_INVALID"},
-		"all workspaces":       {agentB, func(r *request) { r.WorkspaceScope = []string{"*"} }, "ERR_GRANT_INVALID"},
-		"an operation":         {agentB, func(r *request) { r.OperationScope = []string{"send", "kv:read"} }, "ERR_GRANT_INVALID"},
-		"all operations":       {agentB, func(r *request) { r.OperationScope = []string{"*"} }, "ERR_GRANT_INVALID"},
-		"the level":            {agentB, func(r *request) { r.MaxAccessLevel = 30 }, "ERR_GRANT_INVALID"},
+		"a workspace":          {agentB, func(r *wireRequest) { r.WorkspaceScope = []string{"v"} }, "ERR_GRANT_INVALID"},
+		"all workspaces":       {agentB, func(r *wireRequest) { r.WorkspaceScope = []string{"*"} }, "ERR_GRANT_INVALID"},
+		"an operation":         {agentB, func(r *wireRequest) { r.OperationScope = []string{"send", "kv:read"} }, "ERR_GRANT_INVALID"},
+		"all operations":       {agentB, func(r *wireRequest) { r.OperationScope = []string{"*"} }, "ERR_GRANT_INVALID"},
+		"the level":            {agentB, func(r *wireRequest) { r.MaxAccessLevel = 30 }, "ERR_GRANT_INVALID"},
 		"all addresses":        {agentB, patterns("*"), "ERR_GRANT_INVALID"},
 		"more addresses":       {agentB, patterns("ag::w::*"), "ERR_GRANT_INVALID"},
 		"another address":      {agentB, patterns("ag::w::i::b", "ga::v"), "ERR_GRANT_INVALID"},
-		"the expiry":           {agentB, func(r *request) { r.ExpiresAt = now + 101 }, "ERR_GRANT_INVALID"},
-		"the renewal":          {agentB, func(r *request) { r.RenewableUntil = now + 201 }, "ERR_GRANT_INVALID"},
-		"the renewal for ever": {agentB, func(r *request) { r.RenewableUntil = math.MaxInt64 }, "ERR_INVALID_ARGUMENT"},
-		"the hops":             {agentB, func(r *request) { r.MayDelegate, r.RemainingHops = true, 3 }, "ERR_GRANT_INVALID"},
-		"the audience":         {agentB, func(r *request) { r.AudienceType, r.AudienceId = "agent", agentC }, "ERR_GRANT_INVALID"},
+		"the expiry":           {agentB, func(r *wireRequest) { r.ExpiresAt = now + 101 }, "ERR_GRANT_INVALID"},
+		"the renewal":          {agentB, func(r *wireRequest) { r.RenewableUntil = now + 201 }, "ERR_GRANT_INVALID"},
+		"renewal out of range": {agentB, func(r *wireRequest) { r.RenewableUntil = math.MaxInt64 }, "ERR_INVALID_ARGUMENT"},
+		"the hops":             {agentB, func(r *wireRequest) { r.MayDelegate, r.RemainingHops = true, 3 }, "ERR_GRANT_INVALID"},
+		"the audience":         {agentB, func(r *wireRequest) { r.AudienceType, r.AudienceId = "agent", agentC }, "ERR_GRANT_INVALID"},
 		"no delegate":          {"", nil, "ERR_INVALID_ARGUMENT"},
 		"no identity":          {"ag::w::i", nil, "ERR_INVALID_ARGUMENT"},
 		"back to itself":       {agentA, nil, "ERR_GRANT_INVALID"},
-		"back to the subject":  {"", func(r *request) { r.Delegate = &aetherv1.PrincipalRef{PrincipalType: "USER", PrincipalId: "u"} }, "ERR_GRANT_INVALID"},
-		"a window of it":       {"", func(r *request) { r.Delegate = &aetherv1.PrincipalRef{PrincipalType: "user", PrincipalId: "us::u::w9"} }, "ERR_GRANT_INVALID"},
+		"back to the subject":  {"", func(r *wireRequest) { r.Delegate = &aetherv1.PrincipalRef{PrincipalType: "USER", PrincipalId: "u"} }, "ERR_GRANT_INVALID"},
+		"the subject's window": {"", func(r *wireRequest) {
+			r.Delegate = &aetherv1.PrincipalRef{PrincipalType: "user", PrincipalId: "us::u::w9"}
+		}, "ERR_GRANT_INVALID"},
 	} {
-		if answer := s.asks(t, a, deriveOp(parent, c.delegate, c.change)); answer.GetError() != c.code {
-			t.Errorf("%s: %v, want %s", name, answer, c.code)
+		if response := s.mustOperate(t, a, deriveOp(parent, c.delegate, c.change)); response.GetError() != c.code {
+			t.Errorf("%s: %v, want %s", name, response, c.code)
 		}
 	}
-	if answer := s.asks(t, b, deriveOp(parent, agentC, nil)); answer.GetError() != "ERR_GRANT_INVALID" || !strings.Contains(answer.GetMessage(), "no such grant") {
-		t.Errorf("of another principal's grant: %v", answer)
+	if response := s.mustOperate(t, b, deriveOp(parent, agentC, nil)); response.GetError() != "ERR_GRANT_INVALID" || !strings.Contains(response.GetMessage(), "no such grant") {
+		t.Errorf("of another principal's grant: %v", response)
 	}
-	// What is as wide is allowed, and what is not said is the parent's.
-	child := s.makes(t, a, deriveOp(parent, agentB, func(r *request) {
+	// A child may be as wide as its parent, and inherits the fields that the request omits.
+	child := s.mustGrant(t, a, deriveOp(parent, agentB, func(r *wireRequest) {
 		r.MayDelegate, r.RemainingHops, r.ExpiresAt, r.RenewableUntil = true, 2, now+100, now+200
 	}))
 	if got := child.GetResourceScope(); len(got) != 1 || len(got[0].GetPatterns()) != 2 || child.GetMaxAccessLevel() != 20 || child.GetOperationScope()[0] != "send" || child.GetWorkspaceScope()[0] != "w" {
 		t.Errorf("derived %v", child)
 	}
-	target := s.makes(t, b, &aetherv1.AuthorityGrantOperation{Op: aetherv1.AuthorityGrantOperation_OP_TYPE_DERIVE_FOR_TARGET, DeriveForTargetRequest: &aetherv1.AuthorityGrantDeriveForTargetRequest{
+	target := s.mustGrant(t, b, &aetherv1.AuthorityGrantOperation{Op: aetherv1.AuthorityGrantOperation_OP_TYPE_DERIVE_FOR_TARGET, DeriveForTargetRequest: &aetherv1.AuthorityGrantDeriveForTargetRequest{
 		ParentGrantId: child.GetGrantId(), Target: &aetherv1.PrincipalRef{PrincipalType: "agent", PrincipalId: agentC},
 	}})
 	c := w.caller(t, agentC)
 	for to, want := range map[string]string{"ag::w::i::x": "", "ga::w": "", "ag::w::other::x": "ERR_GRANT_INVALID", "gu::w": "ERR_GRANT_INVALID"} {
-		if code := s.sends(t, c, target.GetGrantId(), to, "w"); code != want {
+		if code := s.trySend(t, c, target.GetGrantId(), to, "w"); code != want {
 			t.Errorf("to %s: %q, want %q", to, code, want)
 		}
 	}
-	// The chain ends with its first grant.
-	w.forward(100 * time.Second)
-	if code := s.sends(t, c, target.GetGrantId(), "ga::w", "w"); code != "ERR_GRANT_INVALID" {
+	// The whole chain expires with its root.
+	w.advance(100 * time.Second)
+	if code := s.trySend(t, c, target.GetGrantId(), "ga::w", "w"); code != "ERR_GRANT_INVALID" {
 		t.Errorf("expired: %q", code)
 	}
 }
 
-// One subject has so many grants and no more; what others have is theirs.
+// The limit applies to each subject separately.
 func TestGrantsPerSubjectAreBounded(t *testing.T) {
 	t.Parallel()
 	w := newWorld()
@@ -159,66 +159,65 @@ func TestGrantsPerSubjectAreBounded(t *testing.T) {
 		batch.Requests = append(batch.Requests, exchangeOp(nil).GetExchangeRequest())
 	}
 	op := &aetherv1.AuthorityGrantOperation{Op: aetherv1.AuthorityGrantOperation_OP_TYPE_BATCH_EXCHANGE, BatchExchangeRequest: batch}
-	if answer := s.asks(t, u, op); answer.GetError() != "ERR_QUOTA_EXCEEDED" || len(answer.GetGrants()) != 0 {
-		t.Errorf("21 of 20: %v", answer)
+	if response := s.mustOperate(t, u, op); response.GetError() != "ERR_QUOTA_EXCEEDED" || len(response.GetGrants()) != 0 {
+		t.Errorf("21 of 20: %v", response)
 	}
 	batch.Requests = batch.Requests[:20]
-	if answer := s.asks(t, u, op); !answer.GetSuccess() || len(answer.GetGrants()) != 20 || answer.GetTotal() != 20 {
-		t.Errorf("20 of 20: %v", answer.GetMessage())
+	if response := s.mustOperate(t, u, op); !response.GetSuccess() || len(response.GetGrants()) != 20 || response.GetTotal() != 20 {
+		t.Errorf("20 of 20: %v", response.GetMessage())
 	}
-	if answer := s.asks(t, u, exchangeOp(nil)); answer.GetError() != "ERR_QUOTA_EXCEEDED" {
-		t.Errorf("the 21st: %v", answer)
+	if response := s.mustOperate(t, u, exchangeOp(nil)); response.GetError() != "ERR_QUOTA_EXCEEDED" {
+		t.Errorf("the 21st: %v", response)
 	}
-	s.makes(t, v, exchangeOp(nil))
+	s.mustGrant(t, v, exchangeOp(nil))
 	for _, n := range []int{0, maxBatch + 1} {
 		batch.Requests = make([]*aetherv1.AuthorityGrantExchangeRequest, n)
-		if answer := s.asks(t, u, op); answer.GetError() != "ERR_INVALID_ARGUMENT" {
-			t.Errorf("%d: %v", n, answer)
+		if response := s.mustOperate(t, u, op); response.GetError() != "ERR_INVALID_ARGUMENT" {
+			t.Errorf("%d: %v", n, response)
 		}
 	}
 	list := func(limit, offset int32) *aetherv1.AuthorityGrantResponse {
 		t.Helper()
-		return s.asks(t, u, &aetherv1.AuthorityGrantOperation{Op: aetherv1.AuthorityGrantOperation_OP_TYPE_LIST_GRANTS_ON_ME, ListRequest: &aetherv1.AuthorityGrantListRequest{Limit: limit, Offset: offset}})
+		return s.mustOperate(t, u, &aetherv1.AuthorityGrantOperation{Op: aetherv1.AuthorityGrantOperation_OP_TYPE_LIST_GRANTS_ON_ME, ListRequest: &aetherv1.AuthorityGrantListRequest{Limit: limit, Offset: offset}})
 	}
 	if all, page := list(0, 0), list(7, 15); all.GetTotal() != 20 || len(all.GetGrants()) != 20 || len(page.GetGrants()) != 5 {
 		t.Errorf("listed %d of %d, and %d", len(all.GetGrants()), all.GetTotal(), len(page.GetGrants()))
 	}
 	if list(-1, 0).GetError() != "ERR_INVALID_ARGUMENT" || list(0, -1).GetError() != "ERR_INVALID_ARGUMENT" {
-		t.Error("negative numbers are taken")
+		t.Error("negative numbers were accepted")
 	}
 }
 
-// A task that is made for somebody carries a grant of its own, which follows the
-// task: to who does it, and to its end.
+// A task's grant passes to the assigned worker and ends with the task.
 func TestGrantsOfTasks(t *testing.T) {
 	t.Parallel()
 	ctx := context.Background()
 	w := newWorld()
 	s, u, a, b := w.service(t, nil), w.caller(t, userU, "w"), w.caller(t, agentA), w.caller(t, agentB)
-	id := s.makes(t, u, exchangeOp(nil)).GetGrantId()
+	id := s.mustGrant(t, u, exchangeOp(nil)).GetGrantId()
 	under := &aetherv1.AuthorizationContext{GrantId: id, AuthorityMode: "on_behalf_of"}
 	pool, _ := address.Parse("tb::w::i")
 	made, err := s.ForTask(ctx, a, under, Task{ID: "t1", Workspace: "w", To: pool})
 	if err != nil || made.SubjectID != "u" || made.RootGrantID != id || made.ParentGrantID != id {
 		t.Fatalf("%+v, %v", made, err)
 	}
-	if code := s.sends(t, b, made.GrantID, "ga::w", "w"); code != "ERR_GRANT_INVALID" {
+	if code := s.trySend(t, b, made.GrantID, "ga::w", "w"); code != "ERR_GRANT_INVALID" {
 		t.Errorf("before it is assigned: %q", code)
 	}
 	if err := s.AssignTask(ctx, "t1", agentB); err != nil {
 		t.Fatal(err)
 	}
-	if code := s.sends(t, b, made.GrantID, "ga::w", "w"); code != "" {
+	if code := s.trySend(t, b, made.GrantID, "ga::w", "w"); code != "" {
 		t.Errorf("when it is assigned: %q", code)
 	}
 	if err := s.EndTask(ctx, "t1"); err != nil {
 		t.Fatal(err)
 	}
-	if code := s.sends(t, b, made.GrantID, "ga::w", "w"); code != "ERR_GRANT_INVALID" {
+	if code := s.trySend(t, b, made.GrantID, "ga::w", "w"); code != "ERR_GRANT_INVALID" {
 		t.Errorf("when it has ended: %q", code)
 	}
-	// Who may not pass it on may do the task itself, no more.
-	last := s.makes(t, a, deriveOp(id, agentB, nil)).GetGrantId()
+	// A delegate without hops may run the task itself, but not give it to a pool.
+	last := s.mustGrant(t, a, deriveOp(id, agentB, nil)).GetGrantId()
 	under = &aetherv1.AuthorizationContext{GrantId: last}
 	own, _ := address.Parse(agentB)
 	if _, err := s.ForTask(ctx, b, under, Task{ID: "t2", Workspace: "w", To: own, Delegate: agentB}); err != nil {
@@ -235,12 +234,12 @@ func TestGrantsOfTasks(t *testing.T) {
 	}
 }
 
-// Who may act for whom is resolved for those whom it concerns.
+// Only the parties to a grant can resolve it.
 func TestResolveGrants(t *testing.T) {
 	t.Parallel()
 	w := newWorld()
 	s, u, a, b := w.service(t, nil), w.caller(t, userU, "w"), w.caller(t, agentA), w.caller(t, agentB)
-	id := s.makes(t, u, exchangeOp(nil)).GetGrantId()
+	id := s.mustGrant(t, u, exchangeOp(nil)).GetGrantId()
 	ref := func(kind, id string) *aetherv1.PrincipalRef {
 		return &aetherv1.PrincipalRef{PrincipalType: kind, PrincipalId: id}
 	}
@@ -259,20 +258,19 @@ func TestResolveGrants(t *testing.T) {
 		{b, &aetherv1.ResolveAuthorityRequest{GrantId: id, Actor: ref("agent", agentA)}, "ERR_NOT_FOUND"},
 		{b, &aetherv1.ResolveAuthorityRequest{GrantId: "gr_none"}, "ERR_NOT_FOUND"},
 	} {
-		answer, _ := s.Resolve(context.Background(), c.as, c.r)
-		if code, _, _ := strings.Cut(answer.GetError(), ":"); code != c.want || answer.GetOk() != (c.want == "") {
-			t.Errorf("%v: %v", c.r, answer)
+		response, _ := s.Resolve(context.Background(), c.as, c.r)
+		if code, _, _ := strings.Cut(response.GetError(), ":"); code != c.want || response.GetOk() != (c.want == "") {
+			t.Errorf("%v: %v", c.r, response)
 		}
 	}
-	s.asks(t, u, &aetherv1.AuthorityGrantOperation{Op: aetherv1.AuthorityGrantOperation_OP_TYPE_REVOKE, GrantId: id})
-	if answer, _ := s.Resolve(context.Background(), a, &aetherv1.ResolveAuthorityRequest{GrantId: id}); answer.GetOk() {
+	s.mustOperate(t, u, &aetherv1.AuthorityGrantOperation{Op: aetherv1.AuthorityGrantOperation_OP_TYPE_REVOKE, GrantId: id})
+	if response, _ := s.Resolve(context.Background(), a, &aetherv1.ResolveAuthorityRequest{GrantId: id}); response.GetOk() {
 		t.Error("revoked and resolved")
 	}
 }
 
-// Operators issue grants for who need not be there, and never more than those
-// may.
-func TestOperatorsIssue(t *testing.T) {
+// An operator issues grants for offline subjects, within the subject's own permissions.
+func TestOperatorIssuesGrants(t *testing.T) {
 	t.Parallel()
 	ctx := context.Background()
 	w := newWorld()
@@ -284,22 +282,22 @@ func TestOperatorsIssue(t *testing.T) {
 		t.Fatal(g, err)
 	}
 	for to, want := range map[string]string{"ga::w": "", "event::w": "ERR_GRANT_INVALID"} {
-		if code := s.sends(t, a, g.ID, to, "w"); code != want {
+		if code := s.trySend(t, a, g.ID, to, "w"); code != want {
 			t.Errorf("to %s: %q", to, code)
 		}
 	}
 	service := &aetherv1.PrincipalRef{PrincipalType: "service", PrincipalId: "sv::i::s"}
-	if g, err := s.Issue(ctx, "op", service, request); err != nil || s.sends(t, a, g.ID, "gu::w", "w") == "" || s.sends(t, a, g.ID, "ga::w", "w") != "" {
+	if g, err := s.Issue(ctx, "op", service, request); err != nil || s.trySend(t, a, g.ID, "gu::w", "w") == "" || s.trySend(t, a, g.ID, "ga::w", "w") != "" {
 		t.Errorf("of a service: %v, %v", g, err)
 	}
 	for name, c := range map[string]struct {
 		subject *aetherv1.PrincipalRef
 		change  func(*aetherv1.AuthorityGrantExchangeRequest)
 	}{
-		"nowhere":    {u, func(r *aetherv1.AuthorityGrantExchangeRequest) { r.WorkspaceScope = nil }},
-		"to nobody":  {u, func(r *aetherv1.AuthorityGrantExchangeRequest) { r.AudienceType, r.AudienceId = "", "" }},
-		"of nobody":  {nil, nil},
-		"everywhere": {u, func(r *aetherv1.AuthorityGrantExchangeRequest) { r.WorkspaceScope = []string{"*"} }},
+		"no workspace":   {u, func(r *aetherv1.AuthorityGrantExchangeRequest) { r.WorkspaceScope = nil }},
+		"no audience":    {u, func(r *aetherv1.AuthorityGrantExchangeRequest) { r.AudienceType, r.AudienceId = "", "" }},
+		"no subject":     {nil, nil},
+		"all workspaces": {u, func(r *aetherv1.AuthorityGrantExchangeRequest) { r.WorkspaceScope = []string{"*"} }},
 	} {
 		r := exchangeOp(c.change).GetExchangeRequest()
 		if c.change == nil {
@@ -309,14 +307,14 @@ func TestOperatorsIssue(t *testing.T) {
 			t.Errorf("%s: %v", name, g)
 		}
 	}
-	list, total, fault := s.List(ctx, store.GrantFilter{}, 0, 10)
-	if fault != nil || total != 2 || len(list) != 2 {
-		t.Errorf("%d, %v", total, fault)
+	list, total, listErr := s.List(ctx, store.GrantFilter{}, 0, 10)
+	if listErr != nil || total != 2 || len(list) != 2 {
+		t.Errorf("%d, %v", total, listErr)
 	}
 	if _, n, err := s.Revoke(ctx, g.ID, "op", "why"); n != 1 || err != nil {
 		t.Error(n, err)
 	}
 	if _, _, err := s.Revoke(ctx, "gr_none", "op", "why"); err == nil {
-		t.Error("revoked none")
+		t.Error("revoked an unknown grant")
 	}
 }

@@ -8,9 +8,9 @@ import (
 	"github.com/aether-gateway/gateway/internal/store"
 )
 
-// Info is a grant as those whom it concerns are told of it.
+// Info converts a stored grant to its wire form.
 func Info(g *store.Grant) *aetherv1.ACLAuthorityGrantInfo {
-	t, _ := parseTerms(g.Terms) // one that cannot be read allows nothing
+	t, _ := parseTerms(g.Terms) // unreadable terms appear as empty
 	info := &aetherv1.ACLAuthorityGrantInfo{
 		GrantId: g.ID, RootGrantId: g.RootID, ParentGrantId: g.ParentID,
 		Subject: ref{g.SubjectType, g.SubjectID}.wire(), RootSubject: ref{g.SubjectType, g.SubjectID}.wire(),
@@ -27,7 +27,7 @@ func Info(g *store.Grant) *aetherv1.ACLAuthorityGrantInfo {
 	return info
 }
 
-// issuer is the reference to who issued a grant, which may be an operator.
+// issuer returns the reference to a grant's issuer, which is a principal or an operator.
 func issuer(by string) *aetherv1.PrincipalRef {
 	if r, err := parseAny(by); err == nil {
 		return r.wire()
@@ -35,7 +35,7 @@ func issuer(by string) *aetherv1.PrincipalRef {
 	return &aetherv1.PrincipalRef{PrincipalType: "operator", PrincipalId: by}
 }
 
-// unix is in whole seconds, as the protocol has it; 0 for no time.
+// unix returns Unix seconds, or 0 for the zero time.
 func unix(t time.Time) int64 {
 	if t.IsZero() {
 		return 0
@@ -43,4 +43,4 @@ func unix(t time.Time) int64 {
 	return t.Unix()
 }
 
-func isText(err error) bool { return errors.Is(err, store.ErrText) }
+func isInvalidText(err error) bool { return errors.Is(err, store.ErrText) }

@@ -10,16 +10,16 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 )
 
-// Renewals: by those whom the grant concerns, until it may be no longer.
+// The parties to a grant can renew it, up to its renewal limit.
 func TestGrantRenewals(t *testing.T) {
 	t.Parallel()
 	w := newWorld()
 	s, u, a, b := w.service(t, nil), w.caller(t, userU, "w"), w.caller(t, agentA), w.caller(t, agentB)
 	now := w.clock().Unix()
-	id := s.makes(t, u, exchangeOp(func(r *aetherv1.AuthorityGrantExchangeRequest) { r.ExpiresAt, r.RenewableUntil = now+100, now+200 })).GetGrantId()
+	id := s.mustGrant(t, u, exchangeOp(func(r *aetherv1.AuthorityGrantExchangeRequest) { r.ExpiresAt, r.RenewableUntil = now+100, now+200 })).GetGrantId()
 	renew := func(c *Caller, at int64, by int32) *aetherv1.AuthorityGrantResponse {
 		t.Helper()
-		return s.asks(t, c, &aetherv1.AuthorityGrantOperation{Op: aetherv1.AuthorityGrantOperation_OP_TYPE_RENEW, RenewRequest: &aetherv1.ACLRenewAuthorityGrantRequest{GrantId: id, ExpiresAt: at, ExtendSeconds: by}})
+		return s.mustOperate(t, c, &aetherv1.AuthorityGrantOperation{Op: aetherv1.AuthorityGrantOperation_OP_TYPE_RENEW, RenewRequest: &aetherv1.ACLRenewAuthorityGrantRequest{GrantId: id, ExpiresAt: at, ExtendSeconds: by}})
 	}
 	for _, c := range []struct {
 		as   *Caller
@@ -43,26 +43,26 @@ func TestGrantRenewals(t *testing.T) {
 		{u, 0, 50, "", now + 200},
 		{u, 0, 1, "ERR_GRANT_INVALID", 0},
 	} {
-		answer := renew(c.as, c.at, c.by)
-		if answer.GetError() != c.code || c.want != 0 && (answer.GetGrant().GetExpiresAt() != c.want || answer.GetGrant().GetRenewedAt() == 0) {
-			t.Errorf("to %d or by %d: %v", c.at-now, c.by, answer)
+		response := renew(c.as, c.at, c.by)
+		if response.GetError() != c.code || c.want != 0 && (response.GetGrant().GetExpiresAt() != c.want || response.GetGrant().GetRenewedAt() == 0) {
+			t.Errorf("to %d or by %d: %v", c.at-now, c.by, response)
 		}
 	}
-	w.forward(200 * time.Second)
-	if answer := renew(u, now+300, 0); answer.GetError() != "ERR_GRANT_INVALID" {
-		t.Errorf("expired and renewed: %v", answer)
+	w.advance(200 * time.Second)
+	if response := renew(u, now+300, 0); response.GetError() != "ERR_GRANT_INVALID" {
+		t.Errorf("expired and renewed: %v", response)
 	}
 }
 
-// What a grant was made with is revoked: so is the grant, for ever once that is
-// sure, and not merely because something is not known yet.
-func TestProofIsRevoked(t *testing.T) {
+// A revoked credential voids its grants at once. The revocation becomes permanent only after
+// settleAfter.
+func TestRevokedCredentialEndsItsGrants(t *testing.T) {
 	t.Parallel()
 	w := newWorld()
 	s, u, a := w.service(t, nil), w.caller(t, userU, "w"), w.caller(t, agentA)
-	told := make(chan []Revoked, 10)
-	s.OnRevoked(func(list []Revoked) { told <- list })
-	id := s.makes(t, u, exchangeOp(nil)).GetGrantId()
+	notices := make(chan []Revoked, 10)
+	s.OnRevoked(func(list []Revoked) { notices <- list })
+	id := s.mustGrant(t, u, exchangeOp(nil)).GetGrantId()
 	set := func(void bool) {
 		w.mu.Lock()
 		w.void["proof of "+userU] = void
@@ -74,17 +74,17 @@ func TestProofIsRevoked(t *testing.T) {
 		want string
 	}{{true, "ERR_GRANT_INVALID"}, {false, ""}} {
 		set(c.void)
-		if code := s.sends(t, a, id, "ga::w", "w"); code != c.want {
+		if code := s.trySend(t, a, id, "ga::w", "w"); code != c.want {
 			t.Errorf("void %v: %q", c.void, code)
 		}
 	}
-	w.forward(time.Minute)
+	w.advance(time.Minute)
 	set(true)
-	if list := <-told; len(list) != 1 || list[0].ID != id || list[0].Delegate != agentA || list[0].Subject != "u" {
-		t.Errorf("told %+v", list)
+	if list := <-notices; len(list) != 1 || list[0].ID != id || list[0].Delegate != agentA || list[0].Subject != "u" {
+		t.Errorf("notified of %+v", list)
 	}
 	set(false)
-	if code := s.sends(t, a, id, "ga::w", "w"); code != "ERR_GRANT_INVALID" {
+	if code := s.trySend(t, a, id, "ga::w", "w"); code != "ERR_GRANT_INVALID" {
 		t.Errorf("revoked: %q", code)
 	}
 }
@@ -122,33 +122,31 @@ func TestNames(t *testing.T) {
 	}
 }
 
-// While the store is away grants that are known count, others are refused so
-// that they can be tried again, and none is made.
+// During an outage, cached grants stay valid and all other requests fail with a retryable error.
 func TestGrantsDuringAStoreOutage(t *testing.T) {
 	t.Parallel()
 	w := newWorld()
-	away := &awayStore{}
-	s := w.service(t, func(o *Options) { away.inner = o.Store; o.Store = away })
+	failing := &failingStore{}
+	s := w.service(t, func(o *Options) { failing.inner = o.Store; o.Store = failing })
 	u, a := w.caller(t, userU, "w"), w.caller(t, agentA)
-	id := s.makes(t, u, exchangeOp(nil)).GetGrantId()
-	away.away.Store(true)
-	if code := s.sends(t, a, id, "ga::w", "w"); code != "" {
-		t.Errorf("a known one: %q", code)
+	id := s.mustGrant(t, u, exchangeOp(nil)).GetGrantId()
+	failing.down.Store(true)
+	if code := s.trySend(t, a, id, "ga::w", "w"); code != "" {
+		t.Errorf("a cached grant: %q", code)
 	}
 	if err := s.Look(context.Background()); err == nil {
-		t.Error("it was looked up")
+		t.Error("the lookup succeeded")
 	}
 	for name, op := range map[string]*aetherv1.AuthorityGrantOperation{
 		"exchange": exchangeOp(nil), "derive": deriveOp("gr_none", agentB, nil), "get": {Op: aetherv1.AuthorityGrantOperation_OP_TYPE_GET, GrantId: id},
 		"list": {Op: aetherv1.AuthorityGrantOperation_OP_TYPE_LIST_MY_GRANTS},
 	} {
-		if answer := s.asks(t, u, op); answer.GetError() != "ERR_UNAVAILABLE" {
-			t.Errorf("%s: %v", name, answer)
+		if response := s.mustOperate(t, u, op); response.GetError() != "ERR_UNAVAILABLE" {
+			t.Errorf("%s: %v", name, response)
 		}
 	}
 }
 
-// What nobody has told of the end of tasks and sessions is made up for.
 func TestSweepEndsOrphanedGrants(t *testing.T) {
 	t.Parallel()
 	ctx := context.Background()
@@ -158,28 +156,28 @@ func TestSweepEndsOrphanedGrants(t *testing.T) {
 		o.TaskOver = func(_ context.Context, id string) (bool, error) { return over[id], nil }
 	})
 	u, a, b := w.caller(t, userU, "w"), w.caller(t, agentA), w.caller(t, agentB)
-	id := s.makes(t, u, exchangeOp(nil)).GetGrantId()
+	id := s.mustGrant(t, u, exchangeOp(nil)).GetGrantId()
 	task, err := s.ForTask(ctx, a, &aetherv1.AuthorizationContext{GrantId: id}, Task{ID: "t", Workspace: "w", Delegate: agentB})
 	if err != nil {
 		t.Fatal(err)
 	}
-	session := s.makes(t, u, exchangeOp(func(r *aetherv1.AuthorityGrantExchangeRequest) {
+	session := s.mustGrant(t, u, exchangeOp(func(r *aetherv1.AuthorityGrantExchangeRequest) {
 		r.AudienceType, r.AudienceId, r.ValidWhileAudienceActive = "session", b.Session, true
 	})).GetGrantId()
 	for name, c := range map[string]struct {
 		grant string
 		end   func()
 	}{
-		"task":    {task.GrantID, func() { over["t"] = true; w.forward(2 * time.Minute) }},
+		"task":    {task.GrantID, func() { over["t"] = true; w.advance(2 * time.Minute) }},
 		"session": {session, func() { w.mu.Lock(); delete(w.sessions, b.Session); w.mu.Unlock() }},
 	} {
 		s.sweep()
-		if code := s.sends(t, b, c.grant, "ga::w", "w"); code != "" {
+		if code := s.trySend(t, b, c.grant, "ga::w", "w"); code != "" {
 			t.Errorf("%s: %q while it lasts", name, code)
 		}
 		c.end()
 		s.sweep()
-		if code := s.sends(t, b, c.grant, "ga::w", "w"); code != "ERR_GRANT_INVALID" {
+		if code := s.trySend(t, b, c.grant, "ga::w", "w"); code != "ERR_GRANT_INVALID" {
 			t.Errorf("%s: %q when it has ended", name, code)
 		}
 	}

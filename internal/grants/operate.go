@@ -16,60 +16,59 @@ import (
 )
 
 const (
-	// maxBatch bounds what is exchanged in one call.
+	// maxBatch is the maximum number of requests in a batch exchange.
 	maxBatch = 64
-	// listLimit is how many grants are listed if nothing is said, maxList how
-	// many at most, as far as they fit into maxListBytes.
+	// A list returns listLimit grants by default and maxList at most. It ends early at maxListBytes.
 	listLimit, maxList = 100, 1000
 	maxListBytes       = 1 << 20
-	// cacheHint is for how many seconds an answer may be kept: as long as a
-	// revocation may take to be known everywhere.
+	// cacheHint is the number of seconds for which a client may cache a response. A revocation
+	// takes up to that long to reach all gateways.
 	cacheHint = 2
 )
 
-// Operate answers an operation of a client. The error is the one in the answer,
-// for the audit.
+// Operate runs a client's grant operation. The response includes any error, which Operate also
+// returns for the audit log.
 func (s *Service) Operate(ctx context.Context, c *Caller, op *aetherv1.AuthorityGrantOperation) (*aetherv1.AuthorityGrantResponse, *wireerr.Error) {
-	answer, err := s.operate(ctx, c, op)
-	if answer == nil {
-		answer = &aetherv1.AuthorityGrantResponse{}
+	response, err := s.operate(ctx, c, op)
+	if response == nil {
+		response = &aetherv1.AuthorityGrantResponse{}
 	}
-	answer.RequestId, answer.Success = op.GetRequestId(), err == nil
+	response.RequestId, response.Success = op.GetRequestId(), err == nil
 	if err != nil {
-		answer.Error, answer.Message = string(err.Code), err.Message
+		response.Error, response.Message = string(err.Code), err.Message
 	} else {
-		answer.CacheHintTtlSeconds = cacheHint
+		response.CacheHintTtlSeconds = cacheHint
 	}
-	return answer, err
+	return response, err
 }
 
 func (s *Service) operate(ctx context.Context, c *Caller, op *aetherv1.AuthorityGrantOperation) (*aetherv1.AuthorityGrantResponse, *wireerr.Error) {
 	switch op.GetOp() {
 	case aetherv1.AuthorityGrantOperation_OP_TYPE_EXCHANGE:
 		if op.GetExchangeRequest() == nil {
-			return nil, bad("exchange_request is missing")
+			return nil, errArgument("exchange_request is missing")
 		}
 		g, err := s.exchange(ctx, c, op.GetExchangeRequest())
-		return s.made(ctx, "grant exchange", g, err)
+		return s.addAndRespond(ctx, "grant exchange", g, err)
 	case aetherv1.AuthorityGrantOperation_OP_TYPE_BATCH_EXCHANGE:
 		return s.batch(ctx, c, op.GetBatchExchangeRequest())
 	case aetherv1.AuthorityGrantOperation_OP_TYPE_DERIVE:
 		r := op.GetDeriveRequest()
 		if r == nil {
-			return nil, bad("derive_request is missing")
+			return nil, errArgument("derive_request is missing")
 		}
-		g, err := s.derive(ctx, c, r.GetParentGrantId(), deriveAsked(r), r.GetDelegate())
-		return s.made(ctx, "grant derive", g, err)
+		g, err := s.derive(ctx, c, r.GetParentGrantId(), fromDerive(r), r.GetDelegate())
+		return s.addAndRespond(ctx, "grant derive", g, err)
 	case aetherv1.AuthorityGrantOperation_OP_TYPE_DERIVE_FOR_TARGET:
 		r := op.GetDeriveForTargetRequest()
 		if r == nil || r.GetTarget() == nil {
-			return nil, bad("derive_for_target_request with its target is missing")
+			return nil, errArgument("derive_for_target_request with its target is missing")
 		}
-		g, err := s.derive(ctx, c, r.GetParentGrantId(), targetAsked(r), r.GetTarget())
-		return s.made(ctx, "grant derive", g, err)
+		g, err := s.derive(ctx, c, r.GetParentGrantId(), fromDeriveForTarget(r), r.GetTarget())
+		return s.addAndRespond(ctx, "grant derive", g, err)
 	case aetherv1.AuthorityGrantOperation_OP_TYPE_GET:
-		g, err := s.seen(ctx, c, op.GetGrantId())
-		return s.shown(g, err)
+		g, err := s.visible(ctx, c, op.GetGrantId())
+		return s.respond(g, err)
 	case aetherv1.AuthorityGrantOperation_OP_TYPE_RENEW:
 		return s.renew(ctx, c, op.GetRenewRequest())
 	case aetherv1.AuthorityGrantOperation_OP_TYPE_REVOKE:
@@ -84,40 +83,40 @@ func (s *Service) operate(ctx context.Context, c *Caller, op *aetherv1.Authority
 		own := refOf(c.Principal)
 		return s.list(ctx, store.GrantFilter{SubjectType: own.kind, SubjectID: own.id}, op.GetListRequest())
 	}
-	return nil, bad("op %d is unknown", op.GetOp())
+	return nil, errArgument("op %d is unknown", op.GetOp())
 }
 
-func (s *Service) made(ctx context.Context, action string, g store.Grant, err *wireerr.Error) (*aetherv1.AuthorityGrantResponse, *wireerr.Error) {
+func (s *Service) addAndRespond(ctx context.Context, action string, g store.Grant, err *wireerr.Error) (*aetherv1.AuthorityGrantResponse, *wireerr.Error) {
 	if err == nil {
 		err = s.add(ctx, action, g)
 	}
-	return s.shown(&g, err)
+	return s.respond(&g, err)
 }
 
-func (s *Service) shown(g *store.Grant, err *wireerr.Error) (*aetherv1.AuthorityGrantResponse, *wireerr.Error) {
+func (s *Service) respond(g *store.Grant, err *wireerr.Error) (*aetherv1.AuthorityGrantResponse, *wireerr.Error) {
 	if err != nil {
 		return nil, err
 	}
 	return &aetherv1.AuthorityGrantResponse{Grant: Info(g)}, nil
 }
 
-// batch makes several grants. Those that are refused leave the others as they
-// are; if it is to stop at the first, those before it are made.
+// batch exchanges several grants. A rejected request does not affect the others. With
+// stop_on_first_error, batch stores only the grants before the first rejection.
 func (s *Service) batch(ctx context.Context, c *Caller, r *aetherv1.AuthorityGrantBatchExchangeRequest) (*aetherv1.AuthorityGrantResponse, *wireerr.Error) {
 	n := len(r.GetRequests())
 	if n == 0 || n > maxBatch {
-		return nil, bad("batch_exchange_request has %d requests; expected 1 to %d", n, maxBatch)
+		return nil, errArgument("batch_exchange_request has %d requests; expected 1 to %d", n, maxBatch)
 	}
 	var list []store.Grant
 	var first *wireerr.Error
-	var refused []string
+	var rejected []string
 	for i, one := range r.GetRequests() {
 		g, err := s.exchange(ctx, c, one)
 		if err == nil {
 			list = append(list, g)
 			continue
 		}
-		refused = append(refused, fmt.Sprintf("request %d: %s", i+1, err.Message))
+		rejected = append(rejected, fmt.Sprintf("request %d: %s", i+1, err.Message))
 		if first == nil {
 			first = err
 		}
@@ -128,65 +127,63 @@ func (s *Service) batch(ctx context.Context, c *Caller, r *aetherv1.AuthorityGra
 	if err := s.add(ctx, "grant exchange", list...); err != nil {
 		return nil, err
 	}
-	answer := &aetherv1.AuthorityGrantResponse{Total: int32(len(list))}
+	response := &aetherv1.AuthorityGrantResponse{Total: int32(len(list))}
 	for i := range list {
-		answer.Grants = append(answer.Grants, Info(&list[i]))
+		response.Grants = append(response.Grants, Info(&list[i]))
 	}
 	if first != nil {
-		first = wireerr.New(first.Code, "%s", strings.Join(refused, "; "))
+		first = wireerr.New(first.Code, "%s", strings.Join(rejected, "; "))
 	}
-	return answer, first
+	return response, first
 }
 
-// seen returns a grant that the caller has to do with: as its subject or
-// delegate, or that of one from which it derives, or as who issued it. To all
-// others it does not exist.
-func (s *Service) seen(ctx context.Context, c *Caller, id string) (*store.Grant, *wireerr.Error) {
+// visible returns a grant that the caller may see: as its subject, delegate or issuer, or as
+// the delegate of an ancestor. Any other caller gets "not found".
+func (s *Service) visible(ctx context.Context, c *Caller, id string) (*store.Grant, *wireerr.Error) {
 	if id == "" || len(id) > maxID {
-		return nil, errUnknown()
+		return nil, errNotFound()
 	}
 	g, ok, err := s.o.Store.Grant(ctx, id)
 	switch {
-	case err != nil && isText(err):
-		return nil, errUnknown()
+	case err != nil && isInvalidText(err):
+		return nil, errNotFound()
 	case err != nil:
-		return nil, s.away(err)
-	case !ok || !s.concerns(&g, c):
-		return nil, errUnknown()
+		return nil, s.storeFailed(err)
+	case !ok || !s.isPartyTo(&g, c):
+		return nil, errNotFound()
 	}
 	return &g, nil
 }
 
-func errUnknown() *wireerr.Error { return wireerr.New(wireerr.NotFound, "there is no such grant") }
+func errNotFound() *wireerr.Error { return wireerr.New(wireerr.NotFound, "there is no such grant") }
 
-func (s *Service) concerns(g *store.Grant, c *Caller) bool {
+func (s *Service) isPartyTo(g *store.Grant, c *Caller) bool {
 	p := c.Principal
 	if isRef(g.SubjectType, g.SubjectID, p) || isRef(g.DelegateType, g.DelegateID, p) || g.IssuedBy == p.Name() {
 		return true
 	}
-	for h, depth := s.find(g.ParentID), 0; h != nil && depth <= MaxDepth; h, depth = s.find(h.ParentID), depth+1 {
-		if isRef(h.DelegateType, h.DelegateID, p) {
+	for e, depth := s.find(g.ParentID), 0; e != nil && depth <= MaxDepth; e, depth = s.find(e.ParentID), depth+1 {
+		if isRef(e.DelegateType, e.DelegateID, p) {
 			return true
 		}
 	}
 	return false
 }
 
-// renew moves the expiry of a grant: for its subject, its delegate, and who
-// issued it.
+// renew extends the expiry of a grant that is visible to the caller.
 func (s *Service) renew(ctx context.Context, c *Caller, r *aetherv1.ACLRenewAuthorityGrantRequest) (*aetherv1.AuthorityGrantResponse, *wireerr.Error) {
 	switch {
 	case r == nil:
-		return nil, bad("renew_request is missing")
+		return nil, errArgument("renew_request is missing")
 	case r.GetExpiresAt() != 0 && r.GetExtendSeconds() != 0:
-		return nil, bad("renew_request has both expires_at and extend_seconds")
+		return nil, errArgument("renew_request has both expires_at and extend_seconds")
 	case r.GetExpiresAt() == 0 && r.GetExtendSeconds() <= 0:
-		return nil, bad("renew_request needs expires_at or extend_seconds")
+		return nil, errArgument("renew_request needs expires_at or extend_seconds")
 	}
 	if err := checkTime("expires_at", r.GetExpiresAt()); err != nil {
 		return nil, err
 	}
-	g, err := s.seen(ctx, c, r.GetGrantId())
+	g, err := s.visible(ctx, c, r.GetGrantId())
 	if err != nil {
 		return nil, err
 	}
@@ -195,48 +192,48 @@ func (s *Service) renew(ctx context.Context, c *Caller, r *aetherv1.ACLRenewAuth
 		until = g.ExpiresAt.Add(time.Duration(r.GetExtendSeconds()) * time.Second)
 	}
 	if until.After(g.RenewableUntil) && until.Sub(g.RenewableUntil) < time.Second {
-		until = g.RenewableUntil // told in whole seconds
+		until = g.RenewableUntil // clients see whole seconds
 	}
-	renewed, done, fault := s.o.Store.RenewGrant(ctx, g.ID, until)
+	renewed, done, storeErr := s.o.Store.RenewGrant(ctx, g.ID, until)
 	switch {
-	case fault != nil:
-		return nil, s.away(fault)
+	case storeErr != nil:
+		return nil, s.storeFailed(storeErr)
 	case !done:
 		return nil, s.notRenewed(g, until)
 	}
 	s.record(c.Principal.Name(), "grant renew", &renewed)
-	_ = s.refresh(ctx) // else the feed does it
-	return s.shown(&renewed, nil)
+	_ = s.refresh(ctx) // on failure, the change feed refreshes the cache
+	return s.respond(&renewed, nil)
 }
 
-// notRenewed says why a grant could not be renewed.
+// notRenewed explains why the store rejected a renewal.
 func (s *Service) notRenewed(g *store.Grant, until time.Time) *wireerr.Error {
 	switch {
 	case !g.RevokedAt.IsZero():
-		return invalid("the grant was revoked")
+		return errInvalid("the grant was revoked")
 	case !s.o.Now().Before(g.ExpiresAt):
-		return invalid("the grant has expired")
+		return errInvalid("the grant has expired")
 	case until.After(g.RenewableUntil):
-		return invalid("the grant may be renewed until %s at the latest", stamp(g.RenewableUntil))
+		return errInvalid("the grant may be renewed until %s at the latest", formatTime(g.RenewableUntil))
 	case !until.After(g.ExpiresAt):
-		return bad("the grant is already valid until %s", stamp(g.ExpiresAt))
+		return errArgument("the grant is already valid until %s", formatTime(g.ExpiresAt))
 	}
-	return invalid("the grant would outlive its parent, or has just ended")
+	return errInvalid("the grant would outlive its parent, or has just ended")
 }
 
-// revoke ends a grant and all that derive from it. Who may see it may end it:
-// also its delegate, who wants it no longer.
+// revoke ends a grant and its descendants. Any caller that may see the grant may revoke it,
+// including the delegate.
 func (s *Service) revoke(ctx context.Context, c *Caller, id string) (*aetherv1.AuthorityGrantResponse, *wireerr.Error) {
-	g, err := s.seen(ctx, c, id)
+	g, err := s.visible(ctx, c, id)
 	if err != nil {
 		return nil, err
 	}
 	by := c.Principal.Name()
-	n, fault := s.o.Store.RevokeGrants(ctx, []string{g.ID}, by, "revoked by "+by)
-	if fault != nil {
-		return nil, s.away(fault)
+	n, storeErr := s.o.Store.RevokeGrants(ctx, []string{g.ID}, by, "revoked by "+by)
+	if storeErr != nil {
+		return nil, s.storeFailed(storeErr)
 	}
-	_ = s.refresh(ctx) // else the feed does it
+	_ = s.refresh(ctx) // on failure, the change feed refreshes the cache
 	if n > 0 {
 		s.o.Audit.Record(audit.Event{Kind: audit.Grant, Actor: by, Action: "grant revoke", Target: g.ID, Outcome: audit.OK, Detail: fmt.Sprintf("including derived grants: %d", n)})
 	}
@@ -245,34 +242,34 @@ func (s *Service) revoke(ctx context.Context, c *Caller, id string) (*aetherv1.A
 	} else {
 		g.RevokedAt = s.o.Now()
 	}
-	return s.shown(g, nil)
+	return s.respond(g, nil)
 }
 
 func (s *Service) list(ctx context.Context, f store.GrantFilter, r *aetherv1.AuthorityGrantListRequest) (*aetherv1.AuthorityGrantResponse, *wireerr.Error) {
 	limit, offset := int(r.GetLimit()), int(r.GetOffset())
 	switch {
 	case limit < 0 || offset < 0:
-		return nil, bad("limit and offset must not be negative")
+		return nil, errArgument("limit and offset must not be negative")
 	case len(r.GetAudienceType())+len(r.GetAudienceId()) > 2048:
-		return nil, bad("the audience is too long")
+		return nil, errArgument("the audience is too long")
 	case limit == 0:
 		limit = listLimit
 	}
 	f.AudienceType, f.AudienceID, f.Ended = strings.ToLower(r.GetAudienceType()), r.GetAudienceId(), r.GetIncludeRevoked()
 	list, total, err := s.o.Store.Grants(ctx, f, offset, min(limit, maxList))
 	if err != nil {
-		if isText(err) {
-			return nil, bad("a string is not valid UTF-8 or contains a zero byte")
+		if isInvalidText(err) {
+			return nil, errArgument("a string is not valid UTF-8 or contains a zero byte")
 		}
-		return nil, s.away(err)
+		return nil, s.storeFailed(err)
 	}
-	answer, size := &aetherv1.AuthorityGrantResponse{Total: int32(min(total, math.MaxInt32))}, 0
+	response, size := &aetherv1.AuthorityGrantResponse{Total: int32(min(total, math.MaxInt32))}, 0
 	for i := range list {
 		info := Info(&list[i])
 		if size += proto.Size(info); size > maxListBytes {
-			break // the next page begins behind what this one has
+			break // the client reads the rest with a higher offset
 		}
-		answer.Grants = append(answer.Grants, info)
+		response.Grants = append(response.Grants, info)
 	}
-	return answer, nil
+	return response, nil
 }

@@ -11,15 +11,15 @@ import (
 	"github.com/aether-gateway/gateway/internal/wireerr"
 )
 
-// operatorWindow stands for the window of a user for whom an operator issues a
-// grant: rules are over identities, which have one.
+// operatorWindow is the placeholder window of a user for whom an operator issues a grant.
+// Access rules match identities, and a user's identity includes a window.
 const operatorWindow = "operator"
 
-// Issue makes a grant for a subject that need not be connected, for an operator.
-// The source session of the request is not looked at, and its audience has to be
-// named. Rules on issuing are not: they are operators' own.
+// Issue creates a grant for an operator. The subject may be offline. The request must name an
+// audience, and its source session is ignored. Access rules for grant:issue do not apply to
+// operators.
 func (s *Service) Issue(ctx context.Context, by string, subject *aetherv1.PrincipalRef, r *aetherv1.AuthorityGrantExchangeRequest) (store.Grant, *wireerr.Error) {
-	a := exchangeAsked(r)
+	a := fromExchange(r)
 	if err := a.check(); err != nil {
 		return store.Grant{}, err
 	}
@@ -36,9 +36,9 @@ func (s *Service) Issue(ctx context.Context, by string, subject *aetherv1.Princi
 	case err != nil:
 		return store.Grant{}, err
 	case to.delegate.kind == "":
-		return store.Grant{}, bad("audience is missing: it names the principal that may act")
+		return store.Grant{}, errArgument("audience is missing: it names the principal that may act")
 	}
-	g, err := s.first(p, nil, a, to)
+	g, err := s.newRoot(p, nil, a, to)
 	if err != nil {
 		return store.Grant{}, err
 	}
@@ -46,7 +46,7 @@ func (s *Service) Issue(ctx context.Context, by string, subject *aetherv1.Princi
 	return g, s.add(ctx, "grant issue", g)
 }
 
-// subjectOf is a principal for whom an operator issues a grant.
+// subjectOf returns the principal on whose behalf an operator issues a grant.
 func subjectOf(of ref, workspaces []string) (*acl.Principal, *wireerr.Error) {
 	id := of.id
 	if of.kind == acl.User.String() && of.owner() == id {
@@ -54,30 +54,29 @@ func subjectOf(of ref, workspaces []string) (*acl.Principal, *wireerr.Error) {
 	}
 	p, err := policy.PrincipalOf(id)
 	if err != nil {
-		return nil, bad("subject: %v", err)
+		return nil, errArgument("subject: %v", err)
 	}
 	if p.Kind.WorkspaceScoped() && p.Kind != acl.User {
 		return p, nil
 	}
 	if len(workspaces) == 0 {
-		return nil, bad("workspace_scope is missing: it lists the workspaces that the grant covers")
+		return nil, errArgument("workspace_scope is missing: it lists the workspaces that the grant covers")
 	}
 	p.Workspaces = workspaceSet(workspaces)
 	return p, nil
 }
 
-// List returns up to limit grants after the first offset ones, the newest first,
-// and how many there are in all, as the store has them.
+// List reads a page of grants from the store, newest first, and the total number of matches.
 func (s *Service) List(ctx context.Context, f store.GrantFilter, offset, limit int) ([]store.Grant, int, error) {
 	return s.o.Store.Grants(ctx, f, offset, limit)
 }
 
-// Revoke ends a grant and all that derive from it, for an operator, and returns
-// how many held. An error is [store.ErrNotFound] or the store's.
+// Revoke ends a grant and its descendants for an operator, and returns the number of grants
+// that it ended. It returns [store.ErrNotFound] for an unknown grant.
 func (s *Service) Revoke(ctx context.Context, id, by, reason string) (g store.Grant, n int, err error) {
 	g, ok, err := s.o.Store.Grant(ctx, id)
 	switch {
-	case err != nil && !isText(err):
+	case err != nil && !isInvalidText(err):
 		return g, 0, err
 	case err != nil || !ok:
 		return g, 0, store.ErrNotFound
@@ -85,7 +84,7 @@ func (s *Service) Revoke(ctx context.Context, id, by, reason string) (g store.Gr
 	if n, err = s.o.Store.RevokeGrants(ctx, []string{id}, by, reason); err != nil {
 		return g, 0, err
 	}
-	_ = s.refresh(ctx) // else the feed does it
+	_ = s.refresh(ctx) // on failure, the change feed refreshes the cache
 	if now, ok, err := s.o.Store.Grant(ctx, id); err == nil && ok {
 		g = now
 	}

@@ -17,10 +17,9 @@ import (
 	"github.com/aether-gateway/gateway/internal/store"
 )
 
-// reference decides on a message by the words of what was asked for, slowly and
-// without any of the code under test.
+// reference is a slow, independent model of a chain of grants.
 type reference struct {
-	asked   *asked
+	request *request
 	parent  *reference
 	revoked bool
 	expires time.Time
@@ -31,18 +30,18 @@ func (r *reference) allows(to address.Address, workspace string, now time.Time) 
 		return false
 	}
 	in := func(ws string) bool {
-		return ws == "" || len(r.asked.workspaces) == 0 || slices.Contains(r.asked.workspaces, ws)
+		return ws == "" || len(r.request.workspaces) == 0 || slices.Contains(r.request.workspaces, ws)
 	}
 	if !in(workspace) || !in(to.Workspace()) {
 		return false
 	}
-	if ops := r.asked.operations; len(ops) > 0 && !slices.Contains(ops, "send") && !slices.Contains(ops, "*") {
+	if ops := r.request.operations; len(ops) > 0 && !slices.Contains(ops, "send") && !slices.Contains(ops, "*") {
 		return false
 	}
-	if r.asked.level != 0 && r.asked.level < 20 {
+	if r.request.level != 0 && r.request.level < 20 {
 		return false
 	}
-	patterns, _ := r.asked.patterns()
+	patterns, _ := r.request.patterns()
 	if len(patterns) > 0 && !slices.ContainsFunc(patterns, func(p string) bool { return slowMatch(p, to.String()) }) {
 		return false
 	}
@@ -69,8 +68,8 @@ func slowMatch(pattern, s string) bool {
 
 var somePatterns = []string{"*", "ag::w::*", "ag::*::i::*", "ag::w::i::a", "ag::w::i::*", "ga::w", "ga::*", "gu::*", "event::w", "tb::w::i", "*::w", "*::w::i", "us::x::*"}
 
-func drawAsked(t *rapid.T, now time.Time) *asked {
-	a := &asked{
+func drawRequest(t *rapid.T, now time.Time) *request {
+	a := &request{
 		workspaces: rapid.SliceOfNDistinct(rapid.SampledFrom([]string{"w", "v"}), 0, 2, rapid.ID).Draw(t, "workspaces"),
 		operations: rapid.SliceOfNDistinct(rapid.SampledFrom([]string{"send", "kv:read", "*", "task:create"}), 0, 2, rapid.ID).Draw(t, "operations"),
 		level:      rapid.SampledFrom([]int32{0, 10, 20, 30}).Draw(t, "level"),
@@ -84,8 +83,7 @@ func drawAsked(t *rapid.T, now time.Time) *asked {
 	return a
 }
 
-// A derived grant never allows what its parent or its subject does not, whatever
-// is asked for; and what all of them allow is allowed.
+// A send is allowed exactly if the subject and every grant in the chain allow it.
 func TestDerivedGrantNeverAllowsMore(t *testing.T) {
 	t.Parallel()
 	targets := []string{"ag::w::i::a", "ag::w::i::x", "ag::w::j::x", "ag::v::i::x", "ga::w", "ga::v", "gu::w", "event::w", "tb::w::i", "us::x::1", "metric::*", "sv::i::s", "pg::w"}
@@ -98,28 +96,28 @@ func TestDerivedGrantNeverAllowsMore(t *testing.T) {
 		var ids []string
 		delegate := func(i int) string { return fmt.Sprint("ag::w::i::d", i) }
 		for i := range rapid.IntRange(1, 5).Draw(t, "depth") {
-			a := drawAsked(t, now)
+			a := drawRequest(t, now)
 			if err := a.check(); err != nil {
 				t.Fatalf("%v: %v", a, err)
 			}
 			to := audience{delegate: ref{"agent", delegate(i)}}
 			var g store.Grant
-			r := &reference{asked: a}
+			r := &reference{request: a}
 			if i == 0 {
-				made, err := s.first(subject, nil, a, to)
+				made, err := s.newRoot(subject, nil, a, to)
 				if err != nil {
 					return
 				}
 				g = made
 			} else {
-				made, err := s.belowWith(s.find(ids[i-1]), s.find(ids[i-1]).terms.Hops, delegate(i-1), a, to)
+				made, err := s.newChild(s.find(ids[i-1]), s.find(ids[i-1]).terms.Hops, delegate(i-1), a, to)
 				if err != nil {
 					break
 				}
 				g, r.parent = made, chain[i-1]
 			}
 			r.expires = g.ExpiresAt
-			s.adopt([]store.Grant{g}, false)
+			s.apply([]store.Grant{g}, false)
 			chain, ids = append(chain, r), append(ids, g.ID)
 		}
 		last := len(ids) - 1
@@ -127,10 +125,10 @@ func TestDerivedGrantNeverAllowsMore(t *testing.T) {
 			g := s.find(ids[n])
 			gone := g.Grant
 			gone.RevokedAt, gone.Terms = now, g.terms.encode()
-			s.adopt([]store.Grant{gone}, false)
+			s.apply([]store.Grant{gone}, false)
 			chain[n].revoked = true
 		}
-		w.forward(time.Duration(rapid.IntRange(0, 120).Draw(t, "later")) * time.Second)
+		w.advance(time.Duration(rapid.IntRange(0, 120).Draw(t, "later")) * time.Second)
 		out := rapid.Bool().Draw(t, "out")
 		w.out[[2]string{"u", "w"}] = out
 		for _, text := range targets {
@@ -140,22 +138,21 @@ func TestDerivedGrantNeverAllowsMore(t *testing.T) {
 			}
 			for _, workspace := range []string{"w", "v"} {
 				actor, _ := policy.PrincipalOf(delegate(last))
-				_, _, refused := s.Authorize(actor, "", &aetherv1.AuthorizationContext{GrantId: ids[last]}, to, workspace)
+				_, _, denied := s.Authorize(actor, "", &aetherv1.AuthorizationContext{GrantId: ids[last]}, to, workspace)
 				want := chain[last].allows(to, workspace, w.clock()) && subjectAllows(subject, to, workspace, w)
-				// An empty scope of the first grant is the place of the subject.
-				if len(chain[0].asked.workspaces) == 0 && subject.Kind.WorkspaceScoped() {
+				// A root grant without a scope covers the subject's own workspace.
+				if len(chain[0].request.workspaces) == 0 && subject.Kind.WorkspaceScoped() {
 					want = want && workspace == "w" && (to.Workspace() == "" || to.Workspace() == "w")
 				}
-				if got := refused == nil; got != want {
-					t.Fatalf("%s in %s for %s: allowed %v, want %v (%v)", text, workspace, subject.Name(), got, want, refused)
+				if got := denied == nil; got != want {
+					t.Fatalf("%s in %s for %s: allowed %v, want %v (%v)", text, workspace, subject.Name(), got, want, denied)
 				}
 			}
 		}
 	})
 }
 
-// subjectAllows is whether the subject may send there itself, being in a
-// workspace.
+// subjectAllows reports whether the subject itself may send to the address from the workspace.
 func subjectAllows(p *acl.Principal, to address.Address, workspace string, w *world) bool {
 	own := *p
 	if own.Kind == acl.User {
@@ -169,8 +166,7 @@ func subjectAllows(p *acl.Principal, to address.Address, workspace string, w *wo
 	return acl.Decide(&own, to, w).Allowed
 }
 
-// FuzzOperation: no operation makes the service panic, and what it stores it can
-// read.
+// FuzzOperation checks that no request panics, and that every grant built from one compiles.
 func FuzzOperation(f *testing.F) {
 	for _, op := range []*aetherv1.AuthorityGrantOperation{exchangeOp(nil), deriveOp("gr_x", agentB, nil)} {
 		b, err := proto.Marshal(op)
@@ -184,7 +180,7 @@ func FuzzOperation(f *testing.F) {
 	s.o.Lifetime, s.o.MaxLifetime = time.Hour, time.Hour
 	u := w.caller(f, userU, "w")
 	parent, _ := s.exchange(f.Context(), u, exchangeOp(nil).GetExchangeRequest())
-	s.adopt([]store.Grant{parent}, false)
+	s.apply([]store.Grant{parent}, false)
 	a := w.caller(f, agentA)
 	f.Fuzz(func(t *testing.T, b []byte) {
 		var op aetherv1.AuthorityGrantOperation
@@ -193,36 +189,36 @@ func FuzzOperation(f *testing.F) {
 		}
 		if r := op.GetExchangeRequest(); r != nil {
 			if g, err := s.exchange(t.Context(), u, r); err == nil {
-				readable(t, g)
+				assertCompiles(t, g)
 			}
 		}
 		if r := op.GetDeriveRequest(); r != nil {
-			if g, err := s.derive(t.Context(), a, parent.ID, deriveAsked(r), r.GetDelegate()); err == nil {
-				readable(t, g)
+			if g, err := s.derive(t.Context(), a, parent.ID, fromDerive(r), r.GetDelegate()); err == nil {
+				assertCompiles(t, g)
 			}
 		}
 	})
 }
 
-func readable(t *testing.T, g store.Grant) {
+func assertCompiles(t *testing.T, g store.Grant) {
 	t.Helper()
-	if _, err := hold(g); err != nil {
+	if _, err := compile(g); err != nil {
 		t.Errorf("%+v: %v", g, err)
 	}
 }
 
-// FuzzTerms: what is stored is read or refused.
+// FuzzTerms checks that stored terms either compile with a subject or are rejected.
 func FuzzTerms(f *testing.F) {
 	f.Add(`{"workspaces":["w"],"level":20,"as":"us::u::w"}`)
 	f.Add(`{"workspaces":["*"],"patterns":["ag::*"],"operations":["x"],"hops":-1,"as":""}`)
 	f.Fuzz(func(t *testing.T, text string) {
-		if h, err := hold(store.Grant{ID: "g", Terms: text}); err == nil && h.subject.Kind == acl.KindUnknown {
-			t.Errorf("%q is a grant of nobody", text)
+		if e, err := compile(store.Grant{ID: "g", Terms: text}); err == nil && e.subject.Kind == acl.KindUnknown {
+			t.Errorf("%q compiled without a subject", text)
 		}
 	})
 }
 
-// A send under a grant costs no allocation.
+// A send under a grant should not allocate.
 func BenchmarkAuthorize(b *testing.B) {
 	for _, depth := range []int{0, 3} {
 		b.Run(fmt.Sprint("derived ", depth), func(b *testing.B) {
@@ -234,17 +230,17 @@ func BenchmarkAuthorize(b *testing.B) {
 			if err != nil {
 				b.Fatal(err)
 			}
-			s.adopt([]store.Grant{g}, false)
+			s.apply([]store.Grant{g}, false)
 			actor := agentA
 			for i := range depth {
 				c := w.caller(b, actor)
 				actor = fmt.Sprint("ag::w::i::d", i)
-				next, err := s.derive(b.Context(), c, g.ID, &asked{mayDelegate: i < depth-1}, &aetherv1.PrincipalRef{PrincipalType: "agent", PrincipalId: actor})
+				next, err := s.derive(b.Context(), c, g.ID, &request{mayDelegate: i < depth-1}, &aetherv1.PrincipalRef{PrincipalType: "agent", PrincipalId: actor})
 				if err != nil {
 					b.Fatal(err)
 				}
 				g = next
-				s.adopt([]store.Grant{g}, false)
+				s.apply([]store.Grant{g}, false)
 			}
 			p := w.caller(b, actor).Principal
 			to, _ := address.Parse("ga::w")

@@ -11,8 +11,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/wireerr"
 )
 
-// ref points at a principal: a kind's name and an identity string, or, for all
-// windows of a user, the bare id of the user.
+// ref names a principal by its kind and identity. A bare user id names all windows of that user.
 type ref struct{ kind, id string }
 
 func (r ref) wire() *aetherv1.PrincipalRef {
@@ -22,7 +21,7 @@ func (r ref) wire() *aetherv1.PrincipalRef {
 	return &aetherv1.PrincipalRef{PrincipalType: r.kind, PrincipalId: r.id}
 }
 
-// refKinds are the types of a reference, and the kinds of principals they take.
+// refKinds maps each principal type on the wire to the kinds that it accepts.
 var refKinds = map[string][]acl.Kind{
 	"agent":           {acl.Agent},
 	"task":            {acl.UniqueTask, acl.Task},
@@ -36,29 +35,29 @@ var refKinds = map[string][]acl.Kind{
 	"bridge":          {acl.Bridge},
 }
 
-// parseRef reads a reference of a client.
-func parseRef(what, kind, id string) (ref, *wireerr.Error) {
+// parseRef validates a client's reference. field names it in errors.
+func parseRef(field, kind, id string) (ref, *wireerr.Error) {
 	kinds, known := refKinds[strings.ToLower(kind)]
 	switch {
 	case !known:
-		return ref{}, wireerr.New(wireerr.InvalidArgument, "%s: %.32q is not a principal type", what, kind)
+		return ref{}, wireerr.New(wireerr.InvalidArgument, "%s: %.32q is not a principal type", field, kind)
 	case kinds[0] == acl.User && !strings.Contains(id, "::"):
 		if err := address.ValidSegment(id); err != nil {
-			return ref{}, wireerr.New(wireerr.InvalidArgument, "%s: the user id: %v", what, err)
+			return ref{}, wireerr.New(wireerr.InvalidArgument, "%s: the user id: %v", field, err)
 		}
 		return ref{acl.User.String(), id}, nil
 	}
 	p, err := policy.PrincipalOf(id)
 	if err != nil {
-		return ref{}, wireerr.New(wireerr.InvalidArgument, "%s: %v", what, err)
+		return ref{}, wireerr.New(wireerr.InvalidArgument, "%s: %v", field, err)
 	}
 	if !slices.Contains(kinds, p.Kind) {
-		return ref{}, wireerr.New(wireerr.InvalidArgument, "%s: the type %.32q does not match %.64q", what, kind, id)
+		return ref{}, wireerr.New(wireerr.InvalidArgument, "%s: the type %.32q does not match %.64q", field, kind, id)
 	}
 	return ref{p.Kind.String(), id}, nil
 }
 
-// refOf is the reference to a principal: of a user, to all windows.
+// refOf returns the reference to a principal. For a user, it covers all windows.
 func refOf(p *acl.Principal) ref {
 	if p.Kind == acl.User {
 		return ref{p.Kind.String(), p.Address.UserID()}
@@ -66,8 +65,8 @@ func refOf(p *acl.Principal) ref {
 	return ref{p.Kind.String(), p.Name()}
 }
 
-// isRef reports whether a reference points at a principal. Identities have "::"
-// in them and user ids do not, so that neither is taken for the other.
+// isRef reports whether a reference names the principal. Identities contain "::" and user ids
+// do not, so the two cannot collide.
 func isRef(kind, id string, p *acl.Principal) bool {
 	if id == "" || kind != p.Kind.String() {
 		return false
@@ -75,11 +74,10 @@ func isRef(kind, id string, p *acl.Principal) bool {
 	return id == p.Name() || p.Kind == acl.User && id == p.Address.UserID()
 }
 
-// same reports whether two references point at the same principal, or one at a
-// window of the other's user.
+// same reports whether two references name the same principal. All windows of a user count as one.
 func (r ref) same(other ref) bool { return r.kind == other.kind && r.owner() == other.owner() }
 
-// owner is the user of a user's window, or else the identity.
+// owner returns the user id for a user's window, and the identity otherwise.
 func (r ref) owner() string {
 	if r.kind == acl.User.String() {
 		if a, err := address.Parse(r.id); err == nil {
@@ -89,8 +87,8 @@ func (r ref) owner() string {
 	return r.id
 }
 
-// at is an address by which rules can name the principal; zero if there is none.
-func (r ref) at(workspaces acl.WorkspaceSet) address.Address {
+// ruleAddress returns an address by which access rules can match the principal, or zero.
+func (r ref) ruleAddress(workspaces acl.WorkspaceSet) address.Address {
 	if a, err := address.Parse(r.id); err == nil {
 		return a
 	}
@@ -104,7 +102,7 @@ func (r ref) at(workspaces acl.WorkspaceSet) address.Address {
 	return address.Address{}
 }
 
-// workspace is the one in which an identity lives, "" for those in none.
+// workspace returns the workspace in the principal's address, or "".
 func (r ref) workspace() string {
 	if a, err := address.Parse(r.id); err == nil {
 		return a.Workspace()

@@ -9,17 +9,17 @@ import (
 	"github.com/aether-gateway/gateway/internal/wireerr"
 )
 
-// Resolve answers whether an actor may act for a subject by a grant, to those
-// whom the grant concerns. The actor is the caller if none is named.
+// Resolve reports whether a grant lets an actor act for a subject. The grant must be visible
+// to the caller. The actor defaults to the caller.
 func (s *Service) Resolve(ctx context.Context, c *Caller, r *aetherv1.ResolveAuthorityRequest) (*aetherv1.ResolveAuthorityResponse, *wireerr.Error) {
-	answer := &aetherv1.ResolveAuthorityResponse{RequestId: r.GetRequestId()}
+	response := &aetherv1.ResolveAuthorityResponse{RequestId: r.GetRequestId()}
 	authority, err := s.resolve(ctx, c, r)
 	if err != nil {
-		answer.Error = err.Error()
-		return answer, err
+		response.Error = err.Error()
+		return response, err
 	}
-	answer.Ok, answer.Authority = true, authority
-	return answer, nil
+	response.Ok, response.Authority = true, authority
+	return response, nil
 }
 
 func (s *Service) resolve(ctx context.Context, c *Caller, r *aetherv1.ResolveAuthorityRequest) (*aetherv1.ResolvedAuthority, *wireerr.Error) {
@@ -30,44 +30,44 @@ func (s *Service) resolve(ctx context.Context, c *Caller, r *aetherv1.ResolveAut
 			return nil, err
 		}
 	}
-	g, err := s.seen(ctx, c, r.GetGrantId())
+	g, err := s.visible(ctx, c, r.GetGrantId())
 	if err != nil {
 		return nil, err
 	}
-	h := s.find(g.ID)
-	if h == nil || h.ended(s.o.Now()) != "" && g.RevokedAt.IsZero() {
-		if away := s.Look(ctx); away != nil {
-			return nil, unavailable(away)
+	e := s.find(g.ID)
+	if e == nil || e.ended(s.o.Now()) != "" && g.RevokedAt.IsZero() {
+		if lookupErr := s.Look(ctx); lookupErr != nil {
+			return nil, unavailable(lookupErr)
 		}
-		if h = s.find(g.ID); h == nil {
-			return nil, invalid("the grant ended long ago")
+		if e = s.find(g.ID); e == nil {
+			return nil, errInvalid("the grant ended long ago")
 		}
 	}
 	switch {
-	case !isActor(actor, h):
-		return nil, invalid("the actor is not the grant's delegate")
-	case r.GetSubject() != nil && !h.isSubject(r.GetSubject()):
-		return nil, invalid("the subject does not match the grant")
+	case !isActor(actor, e):
+		return nil, errInvalid("the actor is not the grant's delegate")
+	case r.GetSubject() != nil && !e.isSubject(r.GetSubject()):
+		return nil, errInvalid("the subject does not match the grant")
 	case r.GetAudienceType() != "" && r.GetAudienceType() != g.AudienceType, r.GetAudienceId() != "" && r.GetAudienceId() != g.AudienceID:
-		return nil, invalid("the audience does not match the grant")
+		return nil, errInvalid("the audience does not match the grant")
 	}
-	if err := s.chain(h, nil); err != nil {
+	if err := s.checkChain(e, nil); err != nil {
 		return nil, err
 	}
 	return &aetherv1.ResolvedAuthority{
 		Actor: actor.wire(), Subject: ref{g.SubjectType, g.SubjectID}.wire(),
 		Grant: &aetherv1.AuthorityGrantInfo{
 			GrantId: g.ID, SubjectType: g.SubjectType, SubjectId: g.SubjectID, RootSubjectType: g.SubjectType, RootSubjectId: g.SubjectID,
-			AudienceType: g.AudienceType, AudienceId: g.AudienceID, MaxAccessLevel: h.terms.Level, WorkspaceScope: h.terms.Workspaces, ExpiresAt: unix(g.ExpiresAt),
+			AudienceType: g.AudienceType, AudienceId: g.AudienceID, MaxAccessLevel: e.terms.Level, WorkspaceScope: e.terms.Workspaces, ExpiresAt: unix(g.ExpiresAt),
 		},
 	}, nil
 }
 
-// isActor reports whether an actor is the delegate of a grant, at least in one of
-// its windows.
-func isActor(actor ref, h *held) bool {
+// isActor reports whether the actor is the grant's delegate. A bare user id matches any of the
+// user's windows.
+func isActor(actor ref, e *entry) bool {
 	if p, err := policy.PrincipalOf(actor.id); err == nil {
-		return isRef(h.DelegateType, h.DelegateID, p)
+		return isRef(e.DelegateType, e.DelegateID, p)
 	}
-	return actor.kind == acl.User.String() && actor.same(ref{h.DelegateType, h.DelegateID})
+	return actor.kind == acl.User.String() && actor.same(ref{e.DelegateType, e.DelegateID})
 }

@@ -20,13 +20,13 @@ import (
 
 func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
 
-// world is what the service asks of others: members, sessions, time.
+// world fakes the service's dependencies: members, sessions, revocations and the clock.
 type world struct {
 	mu       sync.Mutex
-	out      map[[2]string]bool // users that are in no workspace
+	out      map[[2]string]bool // pairs of user and workspace without membership
 	sessions map[string]string  // identities by session
 	now      time.Time
-	void     map[string]bool // proofs that count no more, by id
+	void     map[string]bool // revoked proofs, by id
 }
 
 func newWorld() *world {
@@ -66,7 +66,7 @@ func (w *world) clock() time.Time {
 	return w.now
 }
 
-func (w *world) forward(d time.Duration) {
+func (w *world) advance(d time.Duration) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	w.now = w.now.Add(d)
@@ -86,7 +86,7 @@ func (w *world) options() Options {
 	return Options{Decide: w.decide, Members: w, Presence: w, Now: w.clock, Revoked: w.revoked}
 }
 
-// service is one on a store of its own. change may be nil.
+// service starts a Service on a new store. change may be nil.
 func (w *world) service(t *testing.T, change func(*Options)) *Service {
 	t.Helper()
 	ctx := context.Background()
@@ -107,7 +107,7 @@ func (w *world) service(t *testing.T, change func(*Options)) *Service {
 	return g
 }
 
-// caller is an identity as it asks, in a session that is called like it.
+// caller connects an identity, in a session named after it.
 func (w *world) caller(t testing.TB, identity string, workspaces ...string) *Caller {
 	t.Helper()
 	p, err := policy.PrincipalOf(identity, workspaces...)
@@ -120,22 +120,22 @@ func (w *world) caller(t testing.TB, identity string, workspaces ...string) *Cal
 	return &Caller{Principal: p, Session: "session of " + identity, Proof: &Proof{ID: "proof of " + identity}}
 }
 
-func (s *Service) asks(t *testing.T, c *Caller, op *aetherv1.AuthorityGrantOperation) *aetherv1.AuthorityGrantResponse {
+func (s *Service) mustOperate(t *testing.T, c *Caller, op *aetherv1.AuthorityGrantOperation) *aetherv1.AuthorityGrantResponse {
 	t.Helper()
-	answer, err := s.Operate(context.Background(), c, op)
-	if (err == nil) != answer.GetSuccess() || err != nil && answer.GetError() != string(err.Code) {
-		t.Fatalf("%v: %v and %v", op, answer, err)
+	response, err := s.Operate(context.Background(), c, op)
+	if (err == nil) != response.GetSuccess() || err != nil && response.GetError() != string(err.Code) {
+		t.Fatalf("%v: %v and %v", op, response, err)
 	}
-	return answer
+	return response
 }
 
-func (s *Service) makes(t *testing.T, c *Caller, op *aetherv1.AuthorityGrantOperation) *aetherv1.ACLAuthorityGrantInfo {
+func (s *Service) mustGrant(t *testing.T, c *Caller, op *aetherv1.AuthorityGrantOperation) *aetherv1.ACLAuthorityGrantInfo {
 	t.Helper()
-	answer := s.asks(t, c, op)
-	if !answer.GetSuccess() {
-		t.Fatalf("%v: %v", op, answer)
+	response := s.mustOperate(t, c, op)
+	if !response.GetSuccess() {
+		t.Fatalf("%v: %v", op, response)
 	}
-	return answer.GetGrant()
+	return response.GetGrant()
 }
 
 func exchangeOp(change func(*aetherv1.AuthorityGrantExchangeRequest)) *aetherv1.AuthorityGrantOperation {
@@ -164,19 +164,19 @@ const (
 	agentC = "ag::w::i::c"
 )
 
-// sends tries to send under a grant and returns the code of the refusal.
-func (s *Service) sends(t *testing.T, c *Caller, grant, to, workspace string) string {
+// trySend authorises a send under a grant and returns the error code, or "".
+func (s *Service) trySend(t *testing.T, c *Caller, grant, to, workspace string) string {
 	t.Helper()
 	a, err := address.Parse(to)
 	if err != nil {
 		t.Fatal(err)
 	}
-	onBehalf, _, refused := s.Authorize(c.Principal, c.Session, &aetherv1.AuthorizationContext{GrantId: grant}, a, workspace)
-	if refused != nil {
-		return string(refused.Code)
+	onBehalf, _, denied := s.Authorize(c.Principal, c.Session, &aetherv1.AuthorizationContext{GrantId: grant}, a, workspace)
+	if denied != nil {
+		return string(denied.Code)
 	}
 	if len(onBehalf) == 0 {
-		t.Errorf("nobody is acted for")
+		t.Errorf("the send has no subject")
 	}
 	return ""
 }

@@ -11,38 +11,36 @@ import (
 	"github.com/aether-gateway/gateway/internal/wireerr"
 )
 
-// Task is a task that somebody creates in another's name.
+// Task describes a task that a principal creates on behalf of another.
 type Task struct {
 	ID, Workspace string
-	// To is the address of who is to do it, or of the workers of whom one is;
-	// zero: who creates it.
+	// To is the address of the task's worker or pool. Zero means the creator.
 	To address.Address
-	// Delegate is the identity of who is to do it; empty: not known yet.
+	// Delegate is the worker's identity, or empty while the task is unassigned.
 	Delegate string
 }
 
-// ForTask decides whether a task may be created under an authorization, and makes
-// the grant that it carries: derived, for whoever does the task, until it ends.
-// The grant is stored before the task is; [Service.EndTask] takes it back if the
-// task comes to nothing. Zero is returned for a task that its creator makes for
-// itself.
+// ForTask checks that the authorization allows creating the task, and derives a grant that the
+// task's worker may use until the task ends. It stores the grant before the task exists, so
+// the caller must call [Service.EndTask] if the creation fails. The result is zero if the
+// creator acts for itself.
 func (s *Service) ForTask(ctx context.Context, c *Caller, under *aetherv1.AuthorizationContext, t Task) (store.TaskGrant, *wireerr.Error) {
 	named, err := Names(c.Principal, under)
 	if err != nil || !named {
 		return store.TaskGrant{}, err
 	}
-	h, err := s.useSure(ctx, &Use{
+	e, err := s.useOrLookup(ctx, &Use{
 		Actor: c.Principal, Session: c.Session, Under: under, Operation: OperationTaskCreate, Level: LevelWrite, Workspace: t.Workspace, To: t.To,
 	})
 	if err != nil {
 		return store.TaskGrant{}, err
 	}
-	if p := h.as(t.Workspace); !t.To.IsZero() && t.To.String() != c.Principal.Name() {
+	if p := e.subjectIn(t.Workspace); !t.To.IsZero() && t.To.String() != c.Principal.Name() {
 		if d := s.o.Decide(p, t.To); !d.Allowed {
-			return store.TaskGrant{}, invalid("the grant's subject lacks permission: %s", d.Message(p, t.To))
+			return store.TaskGrant{}, errInvalid("the grant's subject lacks permission: %s", d.Message(p, t.To))
 		}
 	}
-	g, err := s.forTask(h, c, t)
+	g, err := s.forTask(e, c, t)
 	if err != nil {
 		return store.TaskGrant{}, err
 	}
@@ -55,9 +53,8 @@ func (s *Service) ForTask(ctx context.Context, c *Caller, under *aetherv1.Author
 	}, nil
 }
 
-// forTask derives the grant of a task. Who does the task itself passes nothing
-// on.
-func (s *Service) forTask(parent *held, c *Caller, t Task) (store.Grant, *wireerr.Error) {
+// forTask derives a task's grant. A creator that runs the task itself needs no remaining hop.
+func (s *Service) forTask(parent *entry, c *Caller, t Task) (store.Grant, *wireerr.Error) {
 	to := audience{kind: audienceTask, id: t.ID}
 	if t.Delegate != "" {
 		r, err := parseAny(t.Delegate)
@@ -66,80 +63,79 @@ func (s *Service) forTask(parent *held, c *Caller, t Task) (store.Grant, *wireer
 		}
 		to.delegate = r
 	}
-	a := &asked{workspaces: []string{t.Workspace}, whileActive: true}
+	a := &request{workspaces: []string{t.Workspace}, whileActive: true}
 	if t.Delegate == c.Principal.Name() {
-		return s.belowWith(parent, max(parent.terms.Hops, 1), c.Principal.Name(), a, to)
+		return s.newChild(parent, max(parent.terms.Hops, 1), c.Principal.Name(), a, to)
 	}
-	return s.belowWith(parent, parent.terms.Hops, c.Principal.Name(), a, to)
+	return s.newChild(parent, parent.terms.Hops, c.Principal.Name(), a, to)
 }
 
-// AssignTask gives the grant of a task to who does it from now on.
+// AssignTask makes the identity the delegate of the task's grant.
 func (s *Service) AssignTask(ctx context.Context, taskID, identity string) error {
-	r, refused := parseAny(identity)
-	if refused != nil {
-		return refused
+	r, parseErr := parseAny(identity)
+	if parseErr != nil {
+		return parseErr
 	}
 	if _, err := s.o.Store.DelegateGrants(ctx, audienceTask, taskID, r.kind, r.id); err != nil {
 		return err
 	}
-	_ = s.refresh(ctx) // else the feed does it
+	_ = s.refresh(ctx) // on failure, the change feed refreshes the cache
 	return nil
 }
 
-// EndTask ends the grant of a task, and what derives from it.
+// EndTask revokes the task's grant and its descendants.
 func (s *Service) EndTask(ctx context.Context, taskID string) error {
 	if _, err := s.o.Store.RevokeGrantsOf(ctx, audienceTask, taskID, "", "its task has ended"); err != nil {
 		return err
 	}
-	_ = s.refresh(ctx) // else the feed does it
+	_ = s.refresh(ctx) // on failure, the change feed refreshes the cache
 	return nil
 }
 
 const (
-	// sweptTasks is how many tasks are looked at in one sweep, any of those that
-	// carry grants; settledTask how old a grant is by then: its task may be being
-	// stored.
-	sweptTasks  = 100
-	settledTask = time.Minute
+	// One sweep checks at most tasksPerSweep tasks. It skips grants younger than minTaskGrantAge,
+	// because their tasks may not be stored yet.
+	tasksPerSweep   = 100
+	minTaskGrantAge = time.Minute
 )
 
-// sweepTasks ends grants of tasks whose end nobody has told.
+// sweepTasks revokes the grants of ended tasks for which EndTask was missed.
 func (s *Service) sweepTasks() {
 	if s.o.TaskOver == nil {
 		return
 	}
 	now := s.o.Now()
 	tasks := map[string]struct{}{}
-	s.book.mu.RLock()
-	for _, h := range s.book.grants { // in any order
-		if h.ofTask() && h.terms.WhileActive && h.ended(now) == "" && now.Sub(h.CreatedAt) > settledTask {
-			if tasks[h.AudienceID] = struct{}{}; len(tasks) == sweptTasks {
+	s.cache.mu.RLock()
+	for _, e := range s.cache.grants { // map order makes each sweep a different sample
+		if e.ofTask() && e.terms.WhileActive && e.ended(now) == "" && now.Sub(e.CreatedAt) > minTaskGrantAge {
+			tasks[e.AudienceID] = struct{}{}
+			if len(tasks) == tasksPerSweep {
 				break
 			}
 		}
 	}
-	s.book.mu.RUnlock()
+	s.cache.mu.RUnlock()
 	for id := range tasks {
-		s.bounded(func(ctx context.Context) {
+		s.withTimeout(func(ctx context.Context) {
 			if over, err := s.o.TaskOver(ctx, id); err == nil && over {
-				_ = s.EndTask(ctx, id) // else the next sweep does it
+				_ = s.EndTask(ctx, id) // on failure, a later sweep retries
 			}
 		})
 	}
 }
 
-// May decides whether something else than a message may be done under an
-// authorization, and returns the subject in the workspace, nil if the actor acts
-// for itself. What the subject may do there is the caller's to decide, as it is
-// for the actor.
+// May checks the authorization of an operation other than a send. It returns the subject as a
+// principal in the workspace, or nil if the actor acts for itself. The caller must check the
+// subject's permissions, as it does the actor's.
 func (s *Service) May(ctx context.Context, u *Use) (*acl.Principal, *wireerr.Error) {
 	named, err := Names(u.Actor, u.Under)
 	if err != nil || !named {
 		return nil, err
 	}
-	h, err := s.useSure(ctx, u)
+	e, err := s.useOrLookup(ctx, u)
 	if err != nil {
 		return nil, err
 	}
-	return h.as(u.Workspace), nil
+	return e.subjectIn(u.Workspace), nil
 }

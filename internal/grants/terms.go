@@ -22,14 +22,14 @@ const (
 
 var levelNames = map[int32]string{0: "none", LevelRead: "read", LevelWrite: "read_write", LevelManage: "manage", LevelAdmin: "admin"}
 
-// everything stands for all workspaces, operations or addresses in a scope.
-const everything = "*"
+// wildcard matches all workspaces, operations or addresses in a scope.
+const wildcard = "*"
 
-// OperationTaskCreate is the operation of making a task; the other operations
-// are called as the actions of rules are.
+// OperationTaskCreate is the operation of creating a task. The other operations have the names
+// of the actions in access rules.
 const OperationTaskCreate = "task:create"
 
-// operationNames are what a grant can be limited to.
+// operationNames lists the operations that a scope may name.
 var operationNames = func() (names []string) {
 	for _, a := range acl.Actions() {
 		names = append(names, a.String())
@@ -37,7 +37,7 @@ var operationNames = func() (names []string) {
 	return append(names, OperationTaskCreate)
 }()
 
-// operations is a set of operations, by their place in operationNames.
+// operations is a bit set, indexed like operationNames.
 type operations uint32
 
 const allOperations = ^operations(0)
@@ -55,7 +55,7 @@ func operationsOf(names []string) (set operations, unknown string) {
 	}
 	for _, name := range names {
 		bit := operation(name)
-		if name == everything {
+		if name == wildcard {
 			bit = allOperations
 		}
 		if bit == 0 {
@@ -66,8 +66,8 @@ func operationsOf(names []string) (set operations, unknown string) {
 	return set, ""
 }
 
-// Proof is what the session was connected with of which a grant was made, so that
-// the grant ends when that is revoked. It holds no secret.
+// Proof identifies the credential of the session that issued a grant, so that the grant ends
+// when the credential is revoked. It holds no secret.
 type Proof struct {
 	Type        string `json:"type,omitempty"`
 	KeyID       string `json:"key,omitempty"`
@@ -75,24 +75,23 @@ type Proof struct {
 	Fingerprint string `json:"fingerprint,omitempty"`
 	Subject     string `json:"subject,omitempty"`
 	User        string `json:"user,omitempty"`
-	// IssuedAt is in Unix seconds, 0 for not known.
+	// IssuedAt is in Unix seconds, or 0 if unknown.
 	IssuedAt int64 `json:"issued_at,omitempty"`
 }
 
-// terms are what a grant allows, as they are stored.
+// terms is the stored form of a grant's scope.
 type terms struct {
-	// Workspaces are those in which it may be used; "*" is all that its subject
-	// reaches.
+	// Workspaces lists where the grant is valid. "*" means all of the subject's workspaces.
 	Workspaces []string `json:"workspaces"`
-	// Patterns are the addresses that it reaches; none: all.
+	// Patterns limits the target addresses. Empty means all.
 	Patterns []string `json:"patterns,omitempty"`
-	// Operations are what it is for; none: everything.
+	// Operations limits the operations. Empty means all.
 	Operations  []string `json:"operations,omitempty"`
 	Level       int32    `json:"level"`
 	Hops        int32    `json:"hops,omitempty"`
 	WhileActive bool     `json:"while_active,omitempty"`
-	// As is the identity under which its subject is judged, Scope the workspaces
-	// of the credential that its subject had, for kinds that are not in one.
+	// As is the identity under which the subject's permissions are checked. Scope lists the
+	// workspaces of the subject's credential, for kinds that are not workspace-scoped.
 	As     string            `json:"as"`
 	Scope  []string          `json:"scope,omitempty"`
 	Proof  *Proof            `json:"proof,omitempty"`
@@ -103,13 +102,13 @@ type terms struct {
 func (t *terms) encode() string {
 	text, err := json.Marshal(t)
 	if err != nil {
-		panic("grants: terms cannot be encoded: " + err.Error()) // they are strings and numbers
+		panic("grants: terms cannot be encoded: " + err.Error()) // terms hold only strings and numbers
 	}
 	return string(text)
 }
 
-// parseTerms reads stored terms. What it does not understand, such as the terms
-// of a newer gateway, allows nothing: it is an error.
+// parseTerms decodes stored terms. It rejects unknown fields, because a newer gateway may have
+// used them to restrict the grant.
 func parseTerms(text string) (terms, error) {
 	var t terms
 	d := json.NewDecoder(strings.NewReader(text))
@@ -124,21 +123,21 @@ func parseTerms(text string) (terms, error) {
 }
 
 func workspaceSet(names []string) acl.WorkspaceSet {
-	if slices.Contains(names, everything) {
+	if slices.Contains(names, wildcard) {
 		return acl.All()
 	}
 	return acl.Workspaces(names...)
 }
 
-// setNames is the other way of workspaceSet.
+// setNames is the inverse of workspaceSet.
 func setNames(s acl.WorkspaceSet) []string {
 	if s.IsAll() {
-		return []string{everything}
+		return []string{wildcard}
 	}
 	return s.Names()
 }
 
-// within reports whether every workspace of a is one of b.
+// within reports whether a is a subset of b.
 func within(a, b acl.WorkspaceSet) bool {
 	if b.IsAll() {
 		return true
@@ -154,16 +153,16 @@ func within(a, b acl.WorkspaceSet) bool {
 	return true
 }
 
-// compilePatterns returns nil for all addresses.
+// compilePatterns returns nil if the list matches all addresses.
 func compilePatterns(list []string) ([]*subject.Pattern, error) {
-	if len(list) == 0 || slices.Contains(list, everything) {
+	if len(list) == 0 || slices.Contains(list, wildcard) {
 		return nil, nil
 	}
 	all := make([]*subject.Pattern, len(list))
 	for i, text := range list {
 		p, err := policy.AddressPattern("resource_scope", text)
-		if bad, ok := errors.AsType[*policy.InvalidError](err); ok {
-			return nil, fmt.Errorf("%s %s", bad.Field, bad.Reason)
+		if e, ok := errors.AsType[*policy.InvalidError](err); ok {
+			return nil, fmt.Errorf("%s %s", e.Field, e.Reason)
 		} else if err != nil {
 			return nil, err
 		}

@@ -11,33 +11,32 @@ import (
 	"github.com/aether-gateway/gateway/internal/wireerr"
 )
 
-// Use is something that is done in another's name.
+// Use describes an operation on behalf of another principal.
 type Use struct {
-	// Actor does it, in a session; what it may do itself has been decided.
+	// Actor performs the operation in Session. The caller has checked the actor's own permissions.
 	Actor   *acl.Principal
 	Session string
-	// Under is what the actor's request says of it.
+	// Under is the authorization in the actor's request.
 	Under *aetherv1.AuthorizationContext
-	// Operation is what is done, such as "send", and Level what it takes.
+	// Operation is a name such as "send". Level is the access level that it requires.
 	Operation string
 	Level     int32
-	// Workspace is where; empty: in none. To is the address that it concerns;
-	// zero: none.
+	// Workspace and To are the operation's workspace and target. Either may be zero.
 	Workspace string
 	To        address.Address
 }
 
 const (
-	maxMode     = 64                                 // bytes of an authority_mode, and of a type
-	maxIdentity = 2 * address.MaxRunes * utf8.UTFMax // bytes of an identity; no principal has so many
+	maxMode     = 64                                 // bytes of an authority_mode or a principal type
+	maxIdentity = 2 * address.MaxRunes * utf8.UTFMax // bytes; more than any valid identity has
 )
 
-// Direct is the authority mode of who acts for itself.
+// Direct is the authority mode of a principal that acts for itself.
 const Direct = "direct"
 
-// Names reports whether a request is made in another's name, and so has to be
-// covered by a grant. What cannot be understood is refused: acting for another
-// must never be taken for acting for oneself.
+// Names reports whether a request names a grant, and so acts on behalf of another principal.
+// It rejects an inconsistent authorization, so that a delegated request never runs as the
+// actor's own.
 func Names(actor *acl.Principal, a *aetherv1.AuthorizationContext) (bool, *wireerr.Error) {
 	if a == nil {
 		return false, nil
@@ -45,95 +44,93 @@ func Names(actor *acl.Principal, a *aetherv1.AuthorizationContext) (bool, *wiree
 	mode, sub := a.GetAuthorityMode(), a.GetSubject()
 	switch {
 	case len(mode) > maxMode:
-		return false, bad("authority_mode has more than %d bytes", maxMode)
+		return false, errArgument("authority_mode has more than %d bytes", maxMode)
 	case len(sub.GetPrincipalType()) > maxMode || len(sub.GetPrincipalId()) > maxIdentity:
-		return false, bad("the subject is too long to be a principal")
+		return false, errArgument("the subject is too long to be a principal")
 	case len(a.GetGrantId()) > maxID:
 		return false, errNoGrant()
 	case a.GetGrantId() != "" && mode == Direct:
-		return false, bad("authority_mode is direct, but the request names a grant")
+		return false, errArgument("authority_mode is direct, but the request names a grant")
 	case a.GetGrantId() != "":
 		return true, nil
 	case sub != nil && !isRef(sub.GetPrincipalType(), sub.GetPrincipalId(), actor):
-		return false, invalid("the request is on behalf of another principal but names no grant")
+		return false, errInvalid("the request is on behalf of another principal but names no grant")
 	case sub == nil && mode != "" && mode != Direct:
-		return false, invalid("authority_mode is %.64q, but the request names no grant", mode)
+		return false, errInvalid("authority_mode is %.64q, but the request names no grant", mode)
 	}
 	return false, nil
 }
 
-// errNoGrant says the same of what does not exist and of what is not the
-// asker's.
-func errNoGrant() *wireerr.Error { return invalid("there is no such grant") }
+// errNoGrant is the same for a missing grant and for another delegate's grant.
+func errNoGrant() *wireerr.Error { return errInvalid("there is no such grant") }
 
-// Authorize decides on a message, from memory. onBehalf is the subject, an
-// encoded PrincipalRef that is not to be changed; nil if the sender acts for
-// itself. An error with unknown set may be one only because the copy is not up
-// to date: see [Service.Look].
+// Authorize checks the authorization of a send, from memory. onBehalf is the subject as an
+// encoded PrincipalRef, which the caller must not modify; it is nil if the sender acts for
+// itself. If unknown is set, a stale cache may have caused the error, and the caller should
+// retry after [Service.Look].
 func (s *Service) Authorize(p *acl.Principal, session string, a *aetherv1.AuthorizationContext, to address.Address, workspace string) (onBehalf []byte, unknown bool, err *wireerr.Error) {
 	named, err := Names(p, a)
 	if err != nil || !named {
 		return nil, false, err
 	}
 	u := Use{Actor: p, Session: session, Under: a, Operation: acl.ActionSend.String(), Level: LevelWrite, Workspace: workspace, To: to}
-	h, unknown, err := s.use(&u)
+	e, unknown, err := s.use(&u)
 	if err != nil {
 		return nil, unknown, err
 	}
-	return h.onBehalf, false, nil
+	return e.onBehalf, false, nil
 }
 
-// use finds the grant of a use and decides whether it covers it, from memory.
-func (s *Service) use(u *Use) (h *held, unknown bool, err *wireerr.Error) {
-	h = s.find(u.Under.GetGrantId())
-	if h == nil || !h.isFor(u.Actor, u.Session) {
+// use finds the grant that u names and checks that it covers u, from memory.
+func (s *Service) use(u *Use) (e *entry, unknown bool, err *wireerr.Error) {
+	e = s.find(u.Under.GetGrantId())
+	if e == nil || !e.isFor(u.Actor, u.Session) {
 		return nil, true, errNoGrant()
 	}
-	if sub := u.Under.GetSubject(); sub != nil && !h.isSubject(sub) {
-		return nil, false, invalid("the request's subject does not match the grant")
+	if sub := u.Under.GetSubject(); sub != nil && !e.isSubject(sub) {
+		return nil, false, errInvalid("the request's subject does not match the grant")
 	}
-	if err := s.chain(h, u); err != nil {
+	if err := s.checkChain(e, u); err != nil {
 		return nil, false, err
 	}
-	return h, false, s.subjectMay(h, u)
+	return e, false, s.subjectMay(e, u)
 }
 
-// useSure is use that looks into the store if it must. It is for what is not on
-// the way of messages.
-func (s *Service) useSure(ctx context.Context, u *Use) (*held, *wireerr.Error) {
-	h, unknown, err := s.use(u)
+// useOrLookup is use with one refresh after a cache miss. It may block, so sends do not call it.
+func (s *Service) useOrLookup(ctx context.Context, u *Use) (*entry, *wireerr.Error) {
+	e, unknown, err := s.use(u)
 	if err == nil || !unknown {
-		return h, err
+		return e, err
 	}
-	if away := s.Look(ctx); away != nil {
-		return nil, unavailable(away)
+	if lookupErr := s.Look(ctx); lookupErr != nil {
+		return nil, unavailable(lookupErr)
 	}
-	h, _, err = s.use(u)
-	return h, err
+	e, _, err = s.use(u)
+	return e, err
 }
 
 func unavailable(cause error) *wireerr.Error {
 	return wireerr.New(wireerr.Unavailable, "grant lookup is temporarily unavailable").After(cache.LookupTimeout).Because(cause)
 }
 
-func (h *held) isSubject(r *aetherv1.PrincipalRef) bool {
+func (e *entry) isSubject(r *aetherv1.PrincipalRef) bool {
 	got, err := parseRef("subject", r.GetPrincipalType(), r.GetPrincipalId())
-	return err == nil && got.same(ref{h.SubjectType, h.SubjectID})
+	return err == nil && got.same(ref{e.SubjectType, e.SubjectID})
 }
 
-// chain checks a grant and all from which it derives: each must hold and cover
-// the use. A nil use asks only whether they hold.
-func (s *Service) chain(h *held, u *Use) *wireerr.Error {
+// checkChain checks that a grant and all its ancestors are valid and cover u. If u is nil, it
+// checks only their validity.
+func (s *Service) checkChain(e *entry, u *Use) *wireerr.Error {
 	now := s.o.Now()
-	for depth, g := 0, h; ; depth++ {
+	for depth, g := 0, e; ; depth++ {
 		if why := g.ended(now); why != "" {
-			if g != h {
+			if g != e {
 				why += ", from which this one derives"
 			}
-			return invalid("%s", why)
+			return errInvalid("%s", why)
 		}
-		if g != h && g.terms.WhileActive && !s.active(g) {
-			return invalid("the grant derives from one whose audience is not connected")
+		if g != e && g.terms.WhileActive && !s.active(g) {
+			return errInvalid("the grant derives from one whose audience is not connected")
 		}
 		if u != nil {
 			if err := g.covers(u); err != nil {
@@ -145,78 +142,79 @@ func (s *Service) chain(h *held, u *Use) *wireerr.Error {
 		}
 		parent := s.find(g.ParentID)
 		if parent == nil || depth >= MaxDepth {
-			return invalid("the grant derives from one that no longer exists")
+			return errInvalid("the grant derives from one that no longer exists")
 		}
 		g = parent
 	}
 }
 
-// active reports whether the audience of a grant is there, as far as is known:
-// who uses a grant itself is, by that. Tasks end their grants themselves.
-func (s *Service) active(h *held) bool {
-	if h.ofTask() {
+// active reports whether the audience of an ancestor grant is connected. The grant in use
+// needs no check, because its delegate is making the request. A task's grant counts as active
+// until the task revokes it.
+func (s *Service) active(e *entry) bool {
+	if e.ofTask() {
 		return true
 	}
-	name := h.DelegateID
-	if h.DelegateType == acl.User.String() && h.AudienceType != audienceSession {
-		return true // which of the windows is not said
+	name := e.DelegateID
+	if e.DelegateType == acl.User.String() && e.AudienceType != audienceSession {
+		return true // the directory lists windows, and the grant may name only the user
 	}
 	connected, _ := s.o.Presence.Held(name)
 	return connected
 }
 
-// covers refuses what the terms do not allow.
-func (h *held) covers(u *Use) *wireerr.Error {
+// covers returns an error unless the grant's terms allow u.
+func (e *entry) covers(u *Use) *wireerr.Error {
 	switch {
-	case h.operations&operation(u.Operation) == 0:
-		return invalid("the grant does not cover %s", u.Operation)
-	case h.terms.Level < u.Level:
-		return invalid("the grant has access level %d; the request needs %d", h.terms.Level, u.Level)
-	case u.Workspace != "" && !h.workspaces.Covers(u.Workspace):
-		return invalid("the grant does not cover workspace %.128q", u.Workspace)
-	case u.To.Workspace() != "" && !h.workspaces.Covers(u.To.Workspace()):
-		return invalid("the grant does not cover workspace %.128q", u.To.Workspace())
-	case u.Workspace == "" && u.To.Workspace() == "" && !h.workspaces.IsAll():
-		return invalid("the grant is limited to certain workspaces, but the request has no workspace")
-	case u.To.IsZero() && h.patterns != nil:
-		return invalid("the grant is limited to certain addresses, but the request has no address")
-	case !u.To.IsZero() && !h.takes(u.To.String()):
-		return invalid("the grant does not cover the address")
+	case e.operations&operation(u.Operation) == 0:
+		return errInvalid("the grant does not cover %s", u.Operation)
+	case e.terms.Level < u.Level:
+		return errInvalid("the grant has access level %d; the request needs %d", e.terms.Level, u.Level)
+	case u.Workspace != "" && !e.workspaces.Covers(u.Workspace):
+		return errInvalid("the grant does not cover workspace %.128q", u.Workspace)
+	case u.To.Workspace() != "" && !e.workspaces.Covers(u.To.Workspace()):
+		return errInvalid("the grant does not cover workspace %.128q", u.To.Workspace())
+	case u.Workspace == "" && u.To.Workspace() == "" && !e.workspaces.IsAll():
+		return errInvalid("the grant is limited to certain workspaces, but the request has no workspace")
+	case u.To.IsZero() && e.patterns != nil:
+		return errInvalid("the grant is limited to certain addresses, but the request has no address")
+	case !u.To.IsZero() && !e.matches(u.To.String()):
+		return errInvalid("the grant does not cover the address")
 	}
 	return nil
 }
 
-// subjectMay refuses what the subject may not do itself.
-func (s *Service) subjectMay(h *held, u *Use) *wireerr.Error {
-	p := h.as(u.Workspace)
+// subjectMay returns an error unless the subject itself may perform u.
+func (s *Service) subjectMay(e *entry, u *Use) *wireerr.Error {
+	p := e.subjectIn(u.Workspace)
 	if err := s.subjectIsIn(p, u.Workspace); err != nil {
 		return err
 	}
 	if u.Operation != acl.ActionSend.String() {
-		return nil // who does it decides on the subject as it does on the actor
+		return nil // the caller checks the subject, as it does the actor
 	}
 	if d := s.o.Decide(p, u.To); !d.Allowed {
-		return invalid("the grant's subject lacks permission: %s", d.Message(p, u.To))
+		return errInvalid("the grant's subject lacks permission: %s", d.Message(p, u.To))
 	}
 	if u.To.Prefix() == address.PrefixMetric && u.To.Workspace() == "" && u.Workspace != "" {
 		if d := acl.DecideMetrics(p, u.Workspace, s.o.Rules); !d.Allowed {
-			return invalid("the grant's subject lacks permission: %s", d.Message(p, u.To))
+			return errInvalid("the grant's subject lacks permission: %s", d.Message(p, u.To))
 		}
 	}
 	return nil
 }
 
-// subjectIsIn refuses a workspace that the subject does not reach at present.
+// subjectIsIn returns an error unless the subject currently has access to the workspace.
 func (s *Service) subjectIsIn(p *acl.Principal, workspace string) *wireerr.Error {
 	switch {
 	case p.Kind == acl.User && p.Workspace == "":
-		return invalid("the grant's subject is a user, but the request has no workspace")
+		return errInvalid("the grant's subject is a user, but the request has no workspace")
 	case p.Kind == acl.User:
 		if user := p.Address.UserID(); !s.o.Members.InWorkspace(user, p.Workspace) || s.o.Members.Barred(user, p.Workspace) {
-			return invalid("the grant's subject is not a member of workspace %.128q", p.Workspace)
+			return errInvalid("the grant's subject is not a member of workspace %.128q", p.Workspace)
 		}
 	case workspace != "" && !acl.CoversWorkspace(p, workspace):
-		return invalid("the grant's subject has no access to workspace %.128q", workspace)
+		return errInvalid("the grant's subject has no access to workspace %.128q", workspace)
 	}
 	return nil
 }

@@ -11,15 +11,14 @@ import (
 	"github.com/aether-gateway/gateway/internal/wireerr"
 )
 
-// Bounds of a grant. What is beyond is refused.
+// Limits of a grant. A request that exceeds one is rejected.
 const (
-	// MaxDepth is how long a chain of grants may be, the first not counted: how
-	// many hops there are at most.
+	// MaxDepth is the maximum number of derived grants below a root grant.
 	MaxDepth = 8
 
 	maxWorkspaces = 64
 	maxPatterns   = 64
-	maxPatternLen = 8 << 10 // bytes of all of them
+	maxPatternLen = 8 << 10 // total bytes of all patterns
 	maxOperations = 32
 	maxMeta       = 32
 	maxMetaBytes  = 4096
@@ -27,14 +26,14 @@ const (
 	maxID         = 128
 )
 
-// The audiences.
+// The audience types that are bound to a lifetime.
 const (
 	audienceSession = "session"
 	audienceTask    = "task"
 )
 
-// asked is what a client asks of a grant, exchanged or derived.
-type asked struct {
+// request is the common form of a client's exchange and derive requests.
+type request struct {
 	workspaces                []string
 	resources                 []*aetherv1.ACLAuthorityGrantResourceScopeEntry
 	operations                []string
@@ -48,56 +47,56 @@ type asked struct {
 	meta                      map[string]string
 }
 
-func exchangeAsked(r *aetherv1.AuthorityGrantExchangeRequest) *asked {
-	return &asked{
+func fromExchange(r *aetherv1.AuthorityGrantExchangeRequest) *request {
+	return &request{
 		r.GetWorkspaceScope(), r.GetResourceScope(), r.GetOperationScope(), r.GetMaxAccessLevel(), r.GetAudienceType(), r.GetAudienceId(),
 		r.GetValidWhileAudienceActive(), r.GetExpiresAt(), r.GetRenewableUntil(), r.GetMayDelegate(), r.GetRemainingHops(), r.GetReason(), r.GetMetadata(),
 	}
 }
 
-func deriveAsked(r *aetherv1.AuthorityGrantDeriveRequest) *asked {
-	return &asked{
+func fromDerive(r *aetherv1.AuthorityGrantDeriveRequest) *request {
+	return &request{
 		r.GetWorkspaceScope(), r.GetResourceScope(), r.GetOperationScope(), r.GetMaxAccessLevel(), r.GetAudienceType(), r.GetAudienceId(),
 		r.GetValidWhileAudienceActive(), r.GetExpiresAt(), r.GetRenewableUntil(), r.GetMayDelegate(), r.GetRemainingHops(), r.GetReason(), r.GetMetadata(),
 	}
 }
 
-func targetAsked(r *aetherv1.AuthorityGrantDeriveForTargetRequest) *asked {
-	return &asked{
+func fromDeriveForTarget(r *aetherv1.AuthorityGrantDeriveForTargetRequest) *request {
+	return &request{
 		operations: r.GetOperationScope(), level: r.GetMaxAccessLevel(), audienceType: r.GetAudienceType(), audienceID: r.GetAudienceId(),
 		expiresAt: r.GetExpiresAt(), renewableUntil: r.GetRenewableUntil(), mayDelegate: r.GetMayDelegate(), hops: r.GetRemainingHops(), reason: r.GetReason(),
 	}
 }
 
-func bad(format string, args ...any) *wireerr.Error {
+func errArgument(format string, args ...any) *wireerr.Error {
 	return wireerr.New(wireerr.InvalidArgument, format, args...)
 }
 
-func invalid(format string, args ...any) *wireerr.Error {
+func errInvalid(format string, args ...any) *wireerr.Error {
 	return wireerr.New(wireerr.GrantInvalid, format, args...)
 }
 
-// wider refuses a grant that would be more than its parent.
-func wider(what string) *wireerr.Error {
-	return invalid("%s would be wider than that of the parent grant", what)
+// errWider rejects a grant that would allow more than its parent.
+func errWider(what string) *wireerr.Error {
+	return errInvalid("%s would be wider than that of the parent grant", what)
 }
 
-// check looks at all that can be judged without knowing whose grant it will be,
-// and brings it into one form. Numbers are in range after it.
-func (a *asked) check() *wireerr.Error {
+// check validates the fields that do not depend on the subject, and normalises the audience
+// type. After it, all numbers are in range.
+func (a *request) check() *wireerr.Error {
 	if err := a.checkScopes(); err != nil {
 		return err
 	}
 	if _, known := levelNames[a.level]; !known {
-		return bad("max_access_level is %d; expected 10 (read), 20 (read-write), 30 (manage) or 40 (admin)", a.level)
+		return errArgument("max_access_level is %d; expected 10 (read), 20 (read-write), 30 (manage) or 40 (admin)", a.level)
 	}
 	switch {
 	case a.hops < 0 || a.hops > MaxDepth:
-		return bad("remaining_hops is %d; expected 0 to %d", a.hops, MaxDepth)
+		return errArgument("remaining_hops is %d; expected 0 to %d", a.hops, MaxDepth)
 	case a.hops > 0 && !a.mayDelegate:
-		return bad("remaining_hops is %d, but may_delegate is not set", a.hops)
+		return errArgument("remaining_hops is %d, but may_delegate is not set", a.hops)
 	case len(a.audienceID) > maxIdentity:
-		return bad("audience_id is too long")
+		return errArgument("audience_id is too long")
 	}
 	a.audienceType = strings.ToLower(a.audienceType)
 	for _, t := range [][2]any{{"expires_at", a.expiresAt}, {"renewable_until", a.renewableUntil}} {
@@ -108,113 +107,113 @@ func (a *asked) check() *wireerr.Error {
 	return a.checkTexts()
 }
 
-// checkTime refuses what is no time, so that nothing is computed of it.
+// checkTime rejects a timestamp that could overflow later arithmetic.
 func checkTime(what string, seconds int64) *wireerr.Error {
 	const year9999 = 253402300799
 	if seconds < 0 || seconds > year9999 {
-		return bad("%s is %d, which is not a valid time in Unix seconds", what, seconds)
+		return errArgument("%s is %d, which is not a valid time in Unix seconds", what, seconds)
 	}
 	return nil
 }
 
-func (a *asked) checkScopes() *wireerr.Error {
+func (a *request) checkScopes() *wireerr.Error {
 	if len(a.workspaces) > maxWorkspaces {
-		return bad("workspace_scope has %d workspaces; the limit is %d", len(a.workspaces), maxWorkspaces)
+		return errArgument("workspace_scope has %d workspaces; the limit is %d", len(a.workspaces), maxWorkspaces)
 	}
 	for _, ws := range a.workspaces {
-		if err := address.ValidWorkspace(ws); err != nil && ws != everything {
-			return bad("workspace_scope: %v", err)
+		if err := address.ValidWorkspace(ws); err != nil && ws != wildcard {
+			return errArgument("workspace_scope: %v", err)
 		}
 	}
 	if len(a.operations) > maxOperations {
-		return bad("operation_scope has %d operations; the limit is %d", len(a.operations), maxOperations)
+		return errArgument("operation_scope has %d operations; the limit is %d", len(a.operations), maxOperations)
 	}
 	if _, unknown := operationsOf(a.operations); unknown != "" {
-		return bad("operation_scope: %.64q is unknown; expected %s or *", unknown, strings.Join(operationNames, ", "))
+		return errArgument("operation_scope: %.64q is unknown; expected %s or *", unknown, strings.Join(operationNames, ", "))
 	}
 	patterns, err := a.patterns()
 	if err != nil {
 		return err
 	}
 	if n := len(strings.Join(patterns, "")); n > maxPatternLen {
-		return bad("resource_scope has %d bytes of patterns; the limit is %d", n, maxPatternLen)
+		return errArgument("resource_scope has %d bytes of patterns; the limit is %d", n, maxPatternLen)
 	}
 	if _, err := compilePatterns(patterns); err != nil {
-		return bad("%v", err)
+		return errArgument("%v", err)
 	}
 	return nil
 }
 
-// patterns are those of the addresses; none is all.
-func (a *asked) patterns() (all []string, err *wireerr.Error) {
+// patterns returns the requested address patterns. An empty list means all addresses.
+func (a *request) patterns() (all []string, err *wireerr.Error) {
 	for _, r := range a.resources {
 		switch strings.ToLower(r.GetResourceType()) {
 		case "address", "topic":
 		default:
-			return nil, bad("resource_scope: the resource_type %.32q is unknown; expected address", r.GetResourceType())
+			return nil, errArgument("resource_scope: the resource_type %.32q is unknown; expected address", r.GetResourceType())
 		}
 		if len(r.GetPatterns()) == 0 {
-			return nil, bad("resource_scope: an entry has no patterns")
+			return nil, errArgument("resource_scope: an entry has no patterns")
 		}
 		if all = append(all, r.GetPatterns()...); len(all) > maxPatterns {
-			return nil, bad("resource_scope has more than %d patterns", maxPatterns)
+			return nil, errArgument("resource_scope has more than %d patterns", maxPatterns)
 		}
 	}
 	return all, nil
 }
 
-func (a *asked) checkTexts() *wireerr.Error {
+func (a *request) checkTexts() *wireerr.Error {
 	if len(a.reason) > maxReason || strings.ContainsRune(a.reason, 0) {
-		return bad("reason has more than %d bytes, or a zero byte", maxReason)
+		return errArgument("reason has more than %d bytes, or a zero byte", maxReason)
 	}
 	if len(a.meta) > maxMeta {
-		return bad("metadata has %d keys; the limit is %d", len(a.meta), maxMeta)
+		return errArgument("metadata has %d keys; the limit is %d", len(a.meta), maxMeta)
 	}
 	size := 0
 	for k, v := range a.meta {
 		size += len(k) + len(v)
 		if strings.ContainsRune(k, 0) || strings.ContainsRune(v, 0) {
-			return bad("metadata has a zero byte")
+			return errArgument("metadata has a zero byte")
 		}
 	}
 	if size > maxMetaBytes {
-		return bad("metadata has %d bytes; the limit is %d", size, maxMetaBytes)
+		return errArgument("metadata has %d bytes; the limit is %d", size, maxMetaBytes)
 	}
 	return nil
 }
 
-// lifetime is how long grants are good.
-type lifetime struct{ standard, most time.Duration }
+// lifetime holds the default and the maximum validity of a grant.
+type lifetime struct{ byDefault, limit time.Duration }
 
-// times are when a first grant expires and until when it may be renewed.
-func (a *asked) times(now time.Time, l lifetime) (expires, renewable time.Time, err *wireerr.Error) {
-	expires = now.Add(l.standard)
+// rootTimes returns the expiry and the renewal limit of a root grant.
+func (a *request) rootTimes(now time.Time, l lifetime) (expires, renewable time.Time, err *wireerr.Error) {
+	expires = now.Add(l.byDefault)
 	if a.expiresAt != 0 {
 		expires = time.Unix(a.expiresAt, 0)
 	}
-	return a.renewal(now, expires, now.Add(l.most))
+	return a.renewal(now, expires, now.Add(l.limit))
 }
 
-func (a *asked) renewal(now, expires, latest time.Time) (time.Time, time.Time, *wireerr.Error) {
+func (a *request) renewal(now, expires, latest time.Time) (time.Time, time.Time, *wireerr.Error) {
 	renewable := expires
 	if a.renewableUntil != 0 {
 		renewable = time.Unix(a.renewableUntil, 0)
 	}
 	switch {
 	case !now.Before(expires):
-		return now, now, bad("expires_at is in the past")
+		return now, now, errArgument("expires_at is in the past")
 	case renewable.Before(expires):
-		return now, now, bad("renewable_until is before expires_at")
+		return now, now, errArgument("renewable_until is before expires_at")
 	case renewable.After(latest):
-		return now, now, bad("the grant would last until %s; the limit is %s", stamp(renewable), stamp(latest))
+		return now, now, errArgument("the grant would last until %s; the limit is %s", formatTime(renewable), formatTime(latest))
 	}
 	return expires, renewable, nil
 }
 
-func stamp(t time.Time) string { return t.UTC().Format(time.RFC3339) }
+func formatTime(t time.Time) string { return t.UTC().Format(time.RFC3339) }
 
-// first makes the terms of a grant by a subject itself.
-func (a *asked) first(subject *acl.Principal) (terms, *wireerr.Error) {
+// rootTerms returns the terms of a grant that the subject issues itself.
+func (a *request) rootTerms(subject *acl.Principal) (terms, *wireerr.Error) {
 	t := terms{Operations: a.operations, Level: cmp.Or(a.level, LevelWrite), Hops: a.hops, WhileActive: a.whileActive, As: subject.Name(), Reason: a.reason, Meta: a.meta}
 	t.Patterns, _ = a.patterns()
 	if a.mayDelegate && t.Hops == 0 {
@@ -232,7 +231,7 @@ func (a *asked) first(subject *acl.Principal) (terms, *wireerr.Error) {
 		t.Workspaces = setNames(workspaceSet(a.workspaces))
 	case subject.Kind == acl.User:
 		if subject.Workspace == "" {
-			return terms{}, bad("workspace_scope is missing, and the user has no current workspace")
+			return terms{}, errArgument("workspace_scope is missing, and the user has no current workspace")
 		}
 		t.Workspaces = []string{subject.Workspace}
 	default:
@@ -240,24 +239,24 @@ func (a *asked) first(subject *acl.Principal) (terms, *wireerr.Error) {
 	}
 	switch {
 	case len(t.Workspaces) == 0:
-		return terms{}, invalid("the credential covers no workspace in which the grant could be used")
+		return terms{}, errInvalid("the credential covers no workspace in which the grant could be used")
 	case len(t.Workspaces) > maxWorkspaces:
-		return terms{}, bad("the credential covers %d workspaces; name at most %d in workspace_scope", len(t.Workspaces), maxWorkspaces)
+		return terms{}, errArgument("the credential covers %d workspaces; name at most %d in workspace_scope", len(t.Workspaces), maxWorkspaces)
 	case !within(workspaceSet(t.Workspaces), reach):
-		return terms{}, invalid("workspace_scope has a workspace that the credential does not cover")
+		return terms{}, errInvalid("workspace_scope has a workspace that the credential does not cover")
 	}
 	if !subject.Kind.WorkspaceScoped() {
 		t.Scope = setNames(reach)
 		if len(t.Scope) > maxWorkspaces {
-			t.Scope = t.Workspaces // it reaches no others by this grant
+			t.Scope = t.Workspaces // the grant is not valid in the others anyway
 		}
 	}
 	return t, nil
 }
 
-// below makes the terms and times of a grant that derives from another one, or
-// refuses what would be wider.
-func (a *asked) below(parent *held, hops int32, now time.Time) (t terms, expires, renewable time.Time, err *wireerr.Error) {
+// childTerms returns the terms and times of a grant derived from parent, which has hops left.
+// It rejects a request that is wider than the parent.
+func (a *request) childTerms(parent *entry, hops int32, now time.Time) (t terms, expires, renewable time.Time, err *wireerr.Error) {
 	p := &parent.terms
 	t = terms{
 		Workspaces: p.Workspaces, Patterns: p.Patterns, Operations: p.Operations, Level: cmp.Or(a.level, p.Level), Hops: a.hops,
@@ -265,29 +264,31 @@ func (a *asked) below(parent *held, hops int32, now time.Time) (t terms, expires
 	}
 	switch {
 	case hops < 1:
-		return t, now, now, invalid("the grant may not be delegated")
+		return t, now, now, errInvalid("the grant may not be delegated")
 	case t.Hops > hops-1 || a.mayDelegate && hops == 1:
-		return t, now, now, wider("remaining_hops")
+		return t, now, now, errWider("remaining_hops")
 	case a.mayDelegate && t.Hops == 0:
 		t.Hops = hops - 1
 	}
 	if t.Level > p.Level {
-		return t, now, now, wider("max_access_level")
+		return t, now, now, errWider("max_access_level")
 	}
 	if len(a.workspaces) > 0 {
-		if t.Workspaces = setNames(workspaceSet(a.workspaces)); !within(workspaceSet(a.workspaces), parent.workspaces) {
-			return t, now, now, wider("workspace_scope")
+		t.Workspaces = setNames(workspaceSet(a.workspaces))
+		if !within(workspaceSet(a.workspaces), parent.workspaces) {
+			return t, now, now, errWider("workspace_scope")
 		}
 	}
 	if len(a.operations) > 0 {
 		t.Operations = a.operations
 		if set, _ := operationsOf(a.operations); set&^parent.operations != 0 {
-			return t, now, now, wider("operation_scope")
+			return t, now, now, errWider("operation_scope")
 		}
 	}
 	if patterns, _ := a.patterns(); len(patterns) > 0 {
-		if t.Patterns = patterns; !narrower(patterns, parent) {
-			return t, now, now, wider("resource_scope")
+		t.Patterns = patterns
+		if !narrower(patterns, parent) {
+			return t, now, now, errWider("resource_scope")
 		}
 	}
 	expires = parent.ExpiresAt
@@ -295,14 +296,14 @@ func (a *asked) below(parent *held, hops int32, now time.Time) (t terms, expires
 		expires = time.Unix(a.expiresAt, 0)
 	}
 	if expires.After(parent.ExpiresAt) {
-		return t, now, now, wider("expires_at")
+		return t, now, now, errWider("expires_at")
 	}
 	if a.renewableUntil > ceilUnix(parent.RenewableUntil) {
-		return t, now, now, wider("renewable_until")
+		return t, now, now, errWider("renewable_until")
 	}
 	expires, renewable, err = a.renewal(now, expires, parent.RenewableUntil.Add(time.Second))
 	if renewable.After(parent.RenewableUntil) {
-		renewable = parent.RenewableUntil // by less than a second
+		renewable = parent.RenewableUntil // clients see whole seconds, so the excess is under a second
 	}
 	return t, expires, renewable, err
 }
@@ -315,9 +316,9 @@ func ceilUnix(t time.Time) int64 {
 	return s
 }
 
-// narrower reports whether all that the patterns take is taken by the parent's.
-// What cannot be told is not.
-func narrower(patterns []string, parent *held) bool {
+// narrower reports whether the parent's patterns match every address that patterns match. Each
+// pattern must be covered by a single pattern of the parent.
+func narrower(patterns []string, parent *entry) bool {
 	if parent.patterns == nil {
 		return true
 	}
