@@ -5,35 +5,33 @@ import (
 	"strings"
 )
 
-// APIKeyPrefix begins every API key. No token begins with it.
+// APIKeyPrefix starts every API key, and no other credential.
 const APIKeyPrefix = "ak_"
 
-// maxAPIKey bounds an API key before anything looks for it.
+// maxAPIKey is checked before the key is looked up.
 const maxAPIKey = 256 // bytes
 
-// APIKeys knows the API keys that are valid now. It is safe for concurrent use.
+// APIKeys looks up API keys. It must be safe for concurrent use.
 type APIKeys interface {
-	// Find gives the id of a key and the claims that are bound to it; a zero
-	// ExpiresAt is a key that does not expire. An unknown key, or one that was
-	// revoked or has expired, is an error that wraps ErrAPIKey; that the keys
-	// cannot be had at present one that wraps ErrKeysAway. The time it takes must
-	// not depend on how much of a wrong key is right.
+	// Find returns the id and the claims of a key. A zero ExpiresAt means that the key does
+	// not expire. The error wraps ErrAPIKey for an unknown or revoked key, and ErrKeysAway if
+	// the keys are unavailable. The time that Find takes must not depend on how much of a
+	// wrong key matches.
 	//
-	// The key begins with APIKeyPrefix and has at most 256 bytes. It must be
-	// neither kept nor shown.
+	// The key starts with APIKeyPrefix and has at most 256 bytes. Find must not store or log it.
 	Find(ctx context.Context, key string) (id string, c Claims, err error)
 }
 
-// KeyOver is ErrAPIKey for a key that was good: it was revoked, or has expired.
-// The client is told no more than of any other; the id is for the audit.
+// KeyOver is the ErrAPIKey of a key that was revoked or has expired. The client sees the same
+// text as for an unknown key. The id is for the audit log.
 type KeyOver struct{ ID string }
 
 func (*KeyOver) Error() string { return ErrAPIKey.Error() }
 
-// Unwrap gives ErrAPIKey.
+// Unwrap returns ErrAPIKey.
 func (*KeyOver) Unwrap() error { return ErrAPIKey }
 
-func isAPIKey(shown string) bool { return strings.HasPrefix(shown, APIKeyPrefix) }
+func isAPIKey(text string) bool { return strings.HasPrefix(text, APIKeyPrefix) }
 
 func (v *Verifier) verifyAPIKey(ctx context.Context, key string) (*Credential, error) {
 	if v.apiKeys == nil || len(key) > maxAPIKey {
@@ -43,7 +41,7 @@ func (v *Verifier) verifyAPIKey(ctx context.Context, key string) (*Credential, e
 	if err != nil {
 		return nil, err
 	}
-	// A key has no clock of another machine in it, so it gets no leeway.
+	// A key's expiry does not come from an external issuer's clock, so it gets no leeway.
 	if !claims.ExpiresAt.IsZero() && !v.clock().Before(claims.ExpiresAt) {
 		return nil, &KeyOver{ID: id}
 	}
@@ -55,9 +53,9 @@ func (v *Verifier) verifyAPIKey(ctx context.Context, key string) (*Credential, e
 	return c, nil
 }
 
-// WithAPIKeys is a Verifier like this one that also takes API keys.
+// WithAPIKeys returns a copy of the Verifier that also accepts API keys.
 func (v *Verifier) WithAPIKeys(keys APIKeys) *Verifier {
-	also := *v
-	also.apiKeys = keys
-	return &also
+	clone := *v
+	clone.apiKeys = keys
+	return &clone
 }

@@ -5,7 +5,7 @@ import (
 	"testing"
 )
 
-// BenchmarkVerify is what a connection costs, and what a bad credential costs.
+// BenchmarkVerify measures a valid and an invalid token for each algorithm.
 func BenchmarkVerify(b *testing.B) {
 	keys := []Key{testKey(b, "k", testSecret)}
 	for _, alg := range []string{RS256, ES256, EdDSA} {

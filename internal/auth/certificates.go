@@ -8,46 +8,42 @@ import (
 	"time"
 )
 
-// maxCertificates bounds the table.
+// maxCertificates is the maximum number of entries in the table.
 const maxCertificates = 1000
 
-// CertificateEntry says which identity a client certificate proves. Exactly one
-// of Subject, DNS, URI and Email is set; it is compared byte for byte, without
-// patterns, with what the certificate names.
+// CertificateEntry maps a client certificate to an identity. Exactly one of Subject, DNS, URI
+// and Email is set. It must match the certificate exactly; there are no patterns.
 type CertificateEntry struct {
 	// Subject is the whole distinguished name in the order of RFC 2253, such as
 	// "CN=worker,O=Acme".
 	Subject string
 	// DNS, URI and Email are subject alternative names.
 	DNS, URI, Email string
-	// Claims are what a token would say: Kind, Workspaces, Impl, Spec, User and
-	// Roles; the rest is ignored.
+	// Claims describe the identity. Only Kind, Workspaces, Impl, Spec, User and Roles apply.
 	Claims Claims
 }
 
-// Certificates is the table of client certificates. It is immutable and safe for
-// concurrent use. Nil, or an empty one, accepts none.
+// Certificates is the table of client certificates. It is immutable and safe for concurrent
+// use. A nil or empty table accepts no certificate.
 type Certificates struct {
 	verify func([]*x509.Certificate) error
 	claims []Claims
-	byName map[certificateName]int // into claims
+	byName map[certificateName]int // index into claims
 }
 
-// certificateName is a name of a certificate and what sort it is.
-type certificateName struct{ sort, value string }
+// certificateName is a certificate's subject or one of its alternative names.
+type certificateName struct{ field, value string }
 
 const (
-	sortSubject = "subject"
-	sortDNS     = "dns"
-	sortURI     = "uri"
-	sortEmail   = "email"
+	fieldSubject = "subject"
+	fieldDNS     = "dns"
+	fieldURI     = "uri"
+	fieldEmail   = "email"
 )
 
-// NewCertificates makes the table. verify says whether a certificate, with those
-// that vouch for it, is still good: since the handshake that has verified it, an
-// authority may have been dropped. Nil asks nobody. An entry that makes no
-// identity, or whose name another one has, is an error that wraps
-// ErrCertificates.
+// NewCertificates builds the table. verify, which may be nil, checks a certificate chain
+// against the current CAs, because a CA may have been removed since the handshake. An invalid
+// or duplicate entry returns an error that wraps ErrCertificates.
 func NewCertificates(verify func([]*x509.Certificate) error, entries ...CertificateEntry) (*Certificates, error) {
 	if len(entries) > maxCertificates {
 		return nil, fmt.Errorf("%w: the table holds at most %d entries", ErrCertificates, maxCertificates)
@@ -58,8 +54,8 @@ func NewCertificates(verify func([]*x509.Certificate) error, entries ...Certific
 		if err == nil {
 			err = e.Claims.check()
 		}
-		if _, twice := t.byName[name]; err == nil && twice {
-			err = fmt.Errorf("another entry has the same %s", name.sort)
+		if _, duplicate := t.byName[name]; err == nil && duplicate {
+			err = fmt.Errorf("another entry has the same %s", name.field)
 		}
 		if err != nil {
 			return nil, fmt.Errorf("%w: entry %d: %w", ErrCertificates, i+1, err)
@@ -72,12 +68,12 @@ func NewCertificates(verify func([]*x509.Certificate) error, entries ...Certific
 
 func (e *CertificateEntry) name() (certificateName, error) {
 	var name certificateName
-	for _, n := range []certificateName{{sortSubject, e.Subject}, {sortDNS, e.DNS}, {sortURI, e.URI}, {sortEmail, e.Email}} {
+	for _, n := range []certificateName{{fieldSubject, e.Subject}, {fieldDNS, e.DNS}, {fieldURI, e.URI}, {fieldEmail, e.Email}} {
 		if n.value == "" {
 			continue
 		}
 		if name.value != "" {
-			return name, fmt.Errorf("it identifies a certificate by both %s and %s; set only one", name.sort, n.sort)
+			return name, fmt.Errorf("it identifies a certificate by both %s and %s; set only one", name.field, n.field)
 		}
 		name = n
 	}
@@ -87,32 +83,32 @@ func (e *CertificateEntry) name() (certificateName, error) {
 	return name, nil
 }
 
-// credential is what a verified certificate proves. Of several entries that name
-// it the first counts.
+// credential returns the credential of a verified chain. If several entries match, the first
+// one applies.
 func (t *Certificates) credential(chain []*x509.Certificate, now time.Time) (*Credential, error) {
 	cert := chain[0]
 	found := -1
-	try := func(sort, value string) {
-		if i, ok := t.byName[certificateName{sort, value}]; ok && (found < 0 || i < found) {
+	try := func(field, value string) {
+		if i, ok := t.byName[certificateName{field, value}]; ok && (found < 0 || i < found) {
 			found = i
 		}
 	}
 	if t != nil {
-		try(sortSubject, cert.Subject.String())
+		try(fieldSubject, cert.Subject.String())
 		for _, n := range cert.DNSNames {
-			try(sortDNS, n)
+			try(fieldDNS, n)
 		}
 		for _, u := range cert.URIs {
-			try(sortURI, u.String())
+			try(fieldURI, u.String())
 		}
 		for _, m := range cert.EmailAddresses {
-			try(sortEmail, m)
+			try(fieldEmail, m)
 		}
 	}
 	if found < 0 {
 		return nil, ErrCertificate
 	}
-	// The handshake may have been long ago.
+	// The connection may be much older than this call, so repeat the handshake's checks.
 	switch {
 	case !now.Before(cert.NotAfter):
 		return nil, fmt.Errorf("%w: it has expired", ErrCertificate)
@@ -128,7 +124,7 @@ func (t *Certificates) credential(chain []*x509.Certificate, now time.Time) (*Cr
 	sum := sha256.Sum256(cert.Raw)
 	c.Fingerprint = hex.EncodeToString(sum[:])
 	if t.verify != nil {
-		c.good = func() bool { return t.verify(chain) == nil }
+		c.trusted = func() bool { return t.verify(chain) == nil }
 	}
 	return c, nil
 }

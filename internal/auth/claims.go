@@ -49,43 +49,40 @@ func allowKind(allowed []string, kind string) error {
 }
 
 const (
-	// DefaultIssuer and DefaultAudience are written by Mint and expected by a
-	// Verifier unless it is told otherwise.
+	// DefaultIssuer and DefaultAudience are the default iss and aud claims of Mint and Verifier.
 	DefaultIssuer   = "aether"
 	DefaultAudience = "aether"
 
-	// AllWorkspaces in Claims.Workspaces stands for all of them.
+	// AllWorkspaces is the entry of Claims.Workspaces that covers every workspace.
 	AllWorkspaces = "*"
 )
 
-// Claims is what a token says. It is a plain value; who changes it must not
-// share it.
+// Claims is the content of a token. Copies share the slices.
 type Claims struct {
-	Subject string // sub: whom the token was issued to, for the audit
+	Subject string // sub: the token's holder, for the audit log
 	Kind    string // kind: one of the Kind constants
-	// Workspaces is the claim of that name: where an agent or a task may live,
-	// which workspaces a user is a member of, which ones the others reach;
-	// operators are not limited. The single entry "*" (on the wire also the bare string) is all of them, for
-	// the kinds that are not workspace-scoped.
+	// Workspaces lists where an agent or task may connect, where a user is a member, or what
+	// the other kinds may reach. Operators are not limited. The single entry "*" means all
+	// workspaces, and is valid only for kinds that are not workspace-scoped. A token may write
+	// it as a bare string.
 	Workspaces []string
-	Impl       string // impl: the implementation, exactly
-	// Spec is the specifier, or the instance id of workflow engines and metrics
-	// bridges; `*` in it stands for any run of characters. In the token of a
-	// task it names unique tasks; a task token without it is for non-unique
-	// ones, and the bare "*" covers both.
+	Impl       string // impl: the implementation; not a pattern
+	// Spec is a pattern for the specifier, or for the instance id of a workflow engine or
+	// metrics bridge. `*` matches any text. For the kind task, a Spec covers unique tasks, an
+	// empty one covers non-unique tasks, and a bare "*" covers both.
 	Spec  string
-	User  string   // user: the user id, exactly; any window
-	Roles []string // roles: free for operators' rules
+	User  string   // user: the user id, for all windows; not a pattern
+	Roles []string // roles: free-form names for access rules
 
 	ID        string    // jti
 	Issuer    string    // iss
 	Audience  []string  // aud
-	IssuedAt  time.Time // iat, to the second; zero is absent, for these three
+	IssuedAt  time.Time // iat; the three times are zero if absent
 	NotBefore time.Time // nbf
 	ExpiresAt time.Time // exp; required
 }
 
-// scope is the set of workspaces that the claims name.
+// scope returns the workspaces that the claims cover.
 func (c *Claims) scope() acl.WorkspaceSet {
 	if c.coversAll() {
 		return acl.All()
@@ -97,8 +94,7 @@ func (c *Claims) coversAll() bool {
 	return len(c.Workspaces) == 1 && c.Workspaces[0] == AllWorkspaces
 }
 
-// check says whether the claims make an identity that could connect. Its errors
-// wrap ErrClaims.
+// check returns an error that wraps ErrClaims unless the claims describe a valid identity.
 func (c *Claims) check() error {
 	type needs struct{ workspaced, workspace, impl, spec, user bool }
 	var n needs
@@ -130,7 +126,7 @@ func (c *Claims) check() error {
 	case n.workspaced && c.coversAll():
 		return fmt.Errorf("%w: workspaces: '*' is not allowed for kind %s, which is in one workspace at a time", ErrClaims, c.Kind)
 	case c.Kind == KindOperator && len(c.Workspaces) > 0 && !c.coversAll():
-		// It would be taken for less than it is.
+		// A list would suggest a limit that the gateway does not enforce.
 		return fmt.Errorf("%w: workspaces: an operator has access to all workspaces; omit the claim, or write '*'", ErrClaims)
 	case n.workspace && len(c.Workspaces) == 0:
 		return fmt.Errorf("%w: workspaces is missing", ErrClaims)
@@ -159,12 +155,12 @@ func (c *Claims) check() error {
 	return nil
 }
 
-// maxUnix is the last second of the year 9999, past which a time is a mistake.
+// maxUnix is the last second of the year 9999. Later times are rejected.
 const maxUnix = 253402300799
 
-// parseClaims reads the payload of a token. Names are exact and types are
-// strict, so that nothing in a token means two things; unknown claims are left
-// alone. Its errors wrap ErrClaims and repeat nothing of the payload.
+// parseClaims decodes a token's payload. Names are case-sensitive and types are strict, so
+// that a token is never ambiguous. Unknown claims are ignored. Errors wrap ErrClaims and do
+// not quote the payload.
 func parseClaims(payload []byte) (Claims, error) {
 	var m map[string]json.RawMessage
 	if err := json.Unmarshal(payload, &m); err != nil || m == nil {
@@ -209,7 +205,7 @@ func parseClaims(payload []byte) (Claims, error) {
 		if !ok {
 			continue
 		}
-		// A null would leave the field as if it were absent.
+		// Unmarshal would treat null like an absent claim.
 		if string(raw) == "null" || !f.read(raw) {
 			return Claims{}, fmt.Errorf("%w: %s is not %s", ErrClaims, f.name, f.want)
 		}
@@ -233,7 +229,7 @@ func timeInto(to *time.Time) func(json.RawMessage) bool {
 	}
 }
 
-// encode is the payload of a token with these claims. Absent ones are left out.
+// encode returns the claims as a token's payload, without the empty ones.
 func (c *Claims) encode() ([]byte, error) {
 	m := map[string]any{}
 	put := func(name, value string) {

@@ -9,7 +9,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/acl"
 )
 
-// Type is the sort of a credential.
+// Type is the type of a credential.
 type Type string
 
 // The types of credentials.
@@ -18,46 +18,42 @@ const (
 	TypeAPIKey      Type = "API key"
 	TypeTaskToken   Type = "task token"
 	TypeCertificate Type = "certificate"
-	TypeAnonymous   Type = "anonymous" // nothing was shown, and nothing was asked for
+	TypeAnonymous   Type = "anonymous" // no credential was presented or required
 )
 
-// Credential is a verified credential. It is immutable and safe for concurrent
-// use. It is worth nothing after ExpiresAt, to the instant: the leeway of a
-// Verifier is for connecting only. A zero ExpiresAt, which only an API key may
-// have, and a task token, is never.
+// Credential is a verified credential. It is immutable and safe for concurrent use. It expires
+// exactly at ExpiresAt; the Verifier's leeway applies only when connecting. Only API keys and
+// task tokens may have a zero ExpiresAt, which means no expiry.
 type Credential struct {
 	Claims
 	Type Type
 	// KeyID is the kid of the key that signed a token, or the id of an API key or
 	// of a task token's task.
 	KeyID string
-	// Run is what a task token is for; zero for other credentials.
+	// Run is the attempt that a task token belongs to. It is zero for other credentials.
 	Run TaskRun
-	// Fingerprint is the SHA-256, in hex, of what is unique about the
-	// credential: of a token without its signature, since one text may have
-	// several signatures that hold; of a certificate as a whole. An API key or a
-	// task token has none: its id names it.
+	// Fingerprint is the hex SHA-256 of a certificate, or of a token without its signature,
+	// because one token can have several valid signatures. It is empty for API keys and task
+	// tokens, which KeyID identifies.
 	Fingerprint string
 
 	scope acl.WorkspaceSet
 	// mapped reports that a [Provider] has derived the claims.
 	mapped bool
-	// good says whether what has proved the credential is still a good one; nil
-	// is yes.
-	good func() bool
+	// trusted reports whether the signing key or CA is still accepted. Nil means yes.
+	trusted func() bool
 }
 
-// Withdrawn says whether the key that signed a token, or the authority of a
-// certificate, has been taken away since the credential was verified. It answers
-// from memory.
-func (c *Credential) Withdrawn() bool { return c.good != nil && !c.good() }
+// Withdrawn reports whether the token's signing key or the certificate's CA has been removed
+// since verification. It does not block.
+func (c *Credential) Withdrawn() bool { return c.trusted != nil && !c.trusted() }
 
-// credential is the credential that proves these claims.
+// credential returns a credential of type t with these claims.
 func (c *Claims) credential(t Type) *Credential {
 	return &Credential{Claims: *c, Type: t, scope: c.scope()}
 }
 
-// fingerprint is that of a token whose form has been checked.
+// fingerprint hashes a well-formed token without its signature.
 func fingerprint(token string) string {
 	signed := token[:strings.LastIndexByte(token, '.')]
 	sum := sha256.Sum256([]byte(signed))
@@ -67,21 +63,20 @@ func fingerprint(token string) string {
 // Scope is the set of workspaces that the credential covers.
 func (c *Credential) Scope() acl.WorkspaceSet { return c.scope }
 
-// IsOperator reports whether the credential is one for operator commands.
+// IsOperator reports whether the credential is an operator's.
 func (c *Credential) IsOperator() bool { return c.Kind == KindOperator }
 
-// String names the credential for logs: its kind, subject and id, never the
-// token.
+// String returns the credential's kind, type, subject and id for logs, without the secret.
 func (c *Credential) String() string {
 	return fmt.Sprintf("%s %s of %.64q, id %.64q", c.Kind, c.Type, c.Subject, c.ID)
 }
 
-// Bind says whether the credential proves the whole identity, and gives the
-// principal if it does. An error wraps ErrInvalidIdentity or ErrNotCovered.
+// Bind checks that the credential covers the identity, and returns the principal. Errors wrap
+// ErrInvalidIdentity or ErrNotCovered.
 //
-// The principal of a non-unique task without an id has a zero Address; its
-// owner sets it once the id is assigned. A user starts in the workspace that it
-// asks for, else in the only one of the credential, else in none.
+// A non-unique task without an id gets a zero Address, which the caller sets after assigning
+// the id. A user starts in the requested workspace. Without a request, the user starts in the
+// credential's workspace if it has exactly one, and otherwise in none.
 func (c *Credential) Bind(id Identity) (acl.Principal, error) {
 	if id.Kind == acl.User && id.Workspace == "" {
 		id.Workspace, _ = c.scope.Only()
@@ -103,9 +98,9 @@ func (c *Credential) Bind(id Identity) (acl.Principal, error) {
 	return p, nil
 }
 
-// uncovered names the first part of the identity that the credential does not
-// prove, or "" if it proves all of it. It does not say what would be covered,
-// apart from a mapped user id, which the holder cannot read from the token.
+// uncovered describes the first part of the identity that the credential does not cover, or
+// returns "". It does not reveal what the credential covers, except for a mapped user id,
+// which the holder cannot read from the token.
 func (c *Credential) uncovered(id *Identity) string {
 	const (
 		kind      = "it is for another kind of principal"

@@ -12,7 +12,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/acl"
 )
 
-// verified is the credential of a token that was minted and verified.
+// verified mints a token with the claims and returns its verified credential.
 func verified(t testing.TB, c Claims) *Credential {
 	t.Helper()
 	v, key := setup(t)
@@ -27,18 +27,18 @@ func verified(t testing.TB, c Claims) *Credential {
 func TestBind(t *testing.T) {
 	t.Parallel()
 	var (
-		agent   = Claims{Kind: KindAgent, Workspaces: []string{"w1", "w2"}, Impl: "i", Spec: "s-*"}
-		unique  = Claims{Kind: KindTask, Workspaces: []string{"w1"}, Impl: "i", Spec: "nightly"}
-		plain   = Claims{Kind: KindTask, Workspaces: []string{"w1"}, Impl: "i"}
-		anyTask = Claims{Kind: KindTask, Workspaces: []string{"w1"}, Impl: "i", Spec: "*"}
-		user    = Claims{Kind: KindUser, Workspaces: []string{"w1", "w2"}, User: "u"}
-		single  = Claims{Kind: KindUser, Workspaces: []string{"w1"}, User: "u"}
-		loner   = Claims{Kind: KindUser, User: "u"}
-		engine  = Claims{Kind: KindWorkflowEngine, Workspaces: []string{"*"}, Spec: "e*"}
-		metrics = Claims{Kind: KindMetricsBridge, Workspaces: []string{"*"}, Spec: "m1"}
-		orc     = Claims{Kind: KindOrchestrator, Workspaces: []string{"*"}, Impl: "i", Spec: "*"}
-		service = Claims{Kind: KindService, Workspaces: []string{"w1"}, Impl: "i", Spec: "s"}
-		bridge  = Claims{Kind: KindBridge, Workspaces: []string{"*"}, Impl: "i", Spec: "s"}
+		agent       = Claims{Kind: KindAgent, Workspaces: []string{"w1", "w2"}, Impl: "i", Spec: "s-*"}
+		unique      = Claims{Kind: KindTask, Workspaces: []string{"w1"}, Impl: "i", Spec: "nightly"}
+		plain       = Claims{Kind: KindTask, Workspaces: []string{"w1"}, Impl: "i"}
+		anyTask     = Claims{Kind: KindTask, Workspaces: []string{"w1"}, Impl: "i", Spec: "*"}
+		user        = Claims{Kind: KindUser, Workspaces: []string{"w1", "w2"}, User: "u"}
+		single      = Claims{Kind: KindUser, Workspaces: []string{"w1"}, User: "u"}
+		noWorkspace = Claims{Kind: KindUser, User: "u"}
+		engine      = Claims{Kind: KindWorkflowEngine, Workspaces: []string{"*"}, Spec: "e*"}
+		metrics     = Claims{Kind: KindMetricsBridge, Workspaces: []string{"*"}, Spec: "m1"}
+		orc         = Claims{Kind: KindOrchestrator, Workspaces: []string{"*"}, Impl: "i", Spec: "*"}
+		service     = Claims{Kind: KindService, Workspaces: []string{"w1"}, Impl: "i", Spec: "s"}
+		bridge      = Claims{Kind: KindBridge, Workspaces: []string{"*"}, Impl: "i", Spec: "s"}
 	)
 	id := func(k acl.Kind, workspace, impl, spec string) Identity {
 		return Identity{Kind: k, Workspace: workspace, Implementation: impl, Specifier: spec}
@@ -100,8 +100,8 @@ func TestBind(t *testing.T) {
 			userID(strings.Repeat("u", 126), "win", ""),
 			want{err: ErrInvalidIdentity},
 		},
-		{"user of no workspace", loner, userID("u", "win", ""), want{nil, "us::u::win", ""}},
-		{"user of no workspace asks for one", loner, userID("u", "win", "w1"), want{err: ErrNotCovered}},
+		{"user of no workspace", noWorkspace, userID("u", "win", ""), want{nil, "us::u::win", ""}},
+		{"user of no workspace asks for one", noWorkspace, userID("u", "win", "w1"), want{err: ErrNotCovered}},
 		{"user, other workspace", user, userID("u", "win", "w3"), want{err: ErrNotCovered}},
 		{"user, bad workspace", user, userID("u", "win", "w 3"), want{err: ErrInvalidIdentity}},
 		{"other user", user, userID("v", "win", ""), want{err: ErrNotCovered}},
@@ -150,8 +150,8 @@ func TestBind(t *testing.T) {
 	}
 }
 
-// TestBindGenerated compares Bind with the rule said in other words, over every
-// kind of token and of identity that differ in one part.
+// TestBindGenerated compares Bind with an independent model, for every kind of token and every
+// identity that differs from it in one part.
 func TestBindGenerated(t *testing.T) {
 	t.Parallel()
 	covers := map[string][]acl.Kind{
@@ -168,13 +168,13 @@ func TestBindGenerated(t *testing.T) {
 		"user":      func(id *Identity) { id.UserID = "u2" },
 		"window":    func(id *Identity) { id.Window = "x2" },
 	}
-	// The parts that a kind of identity has; a change to another is no change.
+	// The parts that Bind checks for each kind.
 	parts := map[acl.Kind]string{
 		acl.Agent: "workspace impl spec", acl.UniqueTask: "workspace impl spec", acl.Task: "workspace impl",
 		acl.User: "workspace user", acl.WorkflowEngine: "spec", acl.MetricsBridge: "spec",
 		acl.Orchestrator: "impl spec", acl.Service: "impl spec", acl.Bridge: "impl spec",
 	}
-	for kind, fits := range covers {
+	for kind, supports := range covers {
 		for _, spec := range []string{"s", "*", ""} {
 			claims := Claims{Kind: kind, Workspaces: []string{"w"}, Impl: "i", Spec: spec, User: "u"}
 			if claims.check() != nil {
@@ -187,7 +187,7 @@ func TestBindGenerated(t *testing.T) {
 					id.Kind = k
 					change(&id)
 					want := false
-					for _, f := range fits {
+					for _, f := range supports {
 						want = want || f == k
 					}
 					switch k {

@@ -13,62 +13,58 @@ import (
 	"google.golang.org/protobuf/types/known/durationpb"
 )
 
-// DefaultFailureRate is how many failures per second an address may have.
+// DefaultFailureRate is the number of failures per second that one address is allowed.
 const DefaultFailureRate = 5
 
 const (
-	// failureBurst is how many seconds' worth of failures may come at once.
+	// failureBurst is the allowed burst, in seconds of the failure rate.
 	failureBurst = 20
-	// looksPerSecond is how many connections of an address that only fails are
-	// looked at all the same.
-	looksPerSecond = 10
-	// trustedFor is how long a success speaks for its address.
+	// probesPerSecond is the number of connections from a throttled address that are still verified.
+	probesPerSecond = 10
+	// trustedFor is how long after a success Admit accepts every connection from the address.
 	trustedFor = 10 * time.Minute
-	// maxAddresses bounds the memory; past it the address that was longest
-	// without a failure or a look is forgotten.
+	// maxAddresses bounds the memory. Beyond it, the least recently seen address is evicted.
 	maxAddresses = 1 << 16
-	// maxFailureWait bounds what a client is told to wait.
+	// maxFailureWait is the longest retry delay that a client receives.
 	maxFailureWait = 30 * time.Second
 )
 
 // FailuresOptions configure Failures.
 type FailuresOptions struct {
-	// Rate is how many failures per second an address may have, with twenty
-	// times that at once; 0 means DefaultFailureRate.
+	// Rate is the number of failures per second that one address is allowed, with a burst of
+	// twenty times that. Zero means DefaultFailureRate.
 	Rate float64
-	// Clock tells the time; nil means time.Now.
+	// Clock defaults to time.Now.
 	Clock func() time.Time
 }
 
-// Failures slows addresses from which credentials fail again and again. It is
-// safe for concurrent use; a nil *Failures slows nobody.
+// Failures throttles IP addresses whose credentials keep failing. It is safe for concurrent
+// use. A nil *Failures throttles nothing.
 //
-// A good credential must get in whatever others do, and a load balancer gives
-// all its clients one address. So what is counted is failures, by address, and
-// never by the identity that was claimed; and an address at which somebody
-// succeeded in the last ten minutes is always looked at: there, only what fails
-// is answered by "come back later". An address that does nothing but fail is
-// sent away before it is looked at, except for ten connections a second, among
-// which the first success would be found.
+// A valid credential must get in whatever other clients do, and all clients of a load balancer
+// share one address. So Failures counts by address, never by the claimed identity. If an
+// address had a success in the last ten minutes, all its connections are verified, and only
+// those that fail get a retry delay. Any other throttled address is rejected before
+// verification, except for ten probes a second, which let a first success through.
 type Failures struct {
 	rate  float64
 	clock func() time.Time
 
 	mu   sync.Mutex
-	byIP map[netip.Prefix]*list.Element // of *failing
-	used *list.List                     // the most recent first
+	byIP map[netip.Prefix]*list.Element // of *peerState
+	used *list.List                     // most recently seen first
 }
 
-// failing is an address with failures.
-type failing struct {
-	who    netip.Prefix
-	budget float64 // failures that it may still have; below 0: owed
-	looks  float64 // connections that may be looked at although it owes
-	at     time.Time
-	good   time.Time // its last success; zero: none
+// peerState holds the token buckets of one address.
+type peerState struct {
+	prefix      netip.Prefix
+	budget      float64 // remaining failures; negative while throttled
+	probes      float64 // remaining connections to verify while throttled
+	at          time.Time
+	lastSuccess time.Time // zero if none
 }
 
-// NewFailures makes Failures that know of none.
+// NewFailures returns an empty Failures.
 func NewFailures(o FailuresOptions) *Failures {
 	if o.Rate <= 0 {
 		o.Rate = DefaultFailureRate
@@ -79,8 +75,7 @@ func NewFailures(o FailuresOptions) *Failures {
 	return &Failures{rate: o.Rate, clock: o.Clock, byIP: map[netip.Prefix]*list.Element{}, used: list.New()}
 }
 
-// Admit says whether a connection from the address is looked at: 0 if it is, else
-// how long it is to wait.
+// Admit returns 0 if a connection from the address may be verified, and otherwise its retry delay.
 func (f *Failures) Admit(peer netip.Addr) (wait time.Duration) {
 	if f == nil || !peer.IsValid() {
 		return 0
@@ -89,18 +84,18 @@ func (f *Failures) Admit(peer netip.Addr) (wait time.Duration) {
 	defer f.mu.Unlock()
 	now := f.clock()
 	a := f.find(peer, now)
-	if a == nil || a.budget >= 0 || !a.good.IsZero() && now.Sub(a.good) < trustedFor {
+	if a == nil || a.budget >= 0 || !a.lastSuccess.IsZero() && now.Sub(a.lastSuccess) < trustedFor {
 		return 0
 	}
-	if a.looks >= 1 {
-		a.looks--
+	if a.probes >= 1 {
+		a.probes--
 		return 0
 	}
 	return f.wait(a)
 }
 
-// Failed counts a failure. It returns 0, or how long the client is to wait
-// because there are too many from its address, and whether that begins with it.
+// Failed counts a failure. If the address is throttled, it returns the retry delay, and
+// whether this failure started the throttling.
 func (f *Failures) Failed(peer netip.Addr) (wait time.Duration, begins bool) {
 	if f == nil || !peer.IsValid() {
 		return 0, false
@@ -110,19 +105,20 @@ func (f *Failures) Failed(peer netip.Addr) (wait time.Duration, begins bool) {
 	now := f.clock()
 	a := f.find(peer, now)
 	if a == nil {
-		a = &failing{who: who(peer), budget: f.rate * failureBurst, looks: looksPerSecond, at: now}
+		a = &peerState{prefix: prefixOf(peer), budget: f.rate * failureBurst, probes: probesPerSecond, at: now}
 		f.remember(a)
 	}
-	owed := a.budget < 0
-	if a.budget--; a.budget >= 0 {
+	throttled := a.budget < 0
+	a.budget--
+	if a.budget >= 0 {
 		return 0, false
 	}
-	// What is owed grows up to the longest wait, and not for ever.
+	// Cap the debt, so that it is repaid within the longest delay.
 	a.budget = max(a.budget, -f.rate*maxFailureWait.Seconds())
-	return f.wait(a), !owed
+	return f.wait(a), !throttled
 }
 
-// Succeeded notes that a good credential came from the address.
+// Succeeded records a valid credential from the address.
 func (f *Failures) Succeeded(peer netip.Addr) {
 	if f == nil || !peer.IsValid() {
 		return
@@ -131,15 +127,14 @@ func (f *Failures) Succeeded(peer netip.Addr) {
 	defer f.mu.Unlock()
 	now := f.clock()
 	if a := f.find(peer, now); a != nil {
-		a.good = now
+		a.lastSuccess = now
 		return
 	}
-	f.remember(&failing{who: who(peer), budget: f.rate * failureBurst, looks: looksPerSecond, at: now, good: now})
+	f.remember(&peerState{prefix: prefixOf(peer), budget: f.rate * failureBurst, probes: probesPerSecond, at: now, lastSuccess: now})
 }
 
-// Slowed is what is told to a client that is to wait: RESOURCE_EXHAUSTED, with a
-// RetryInfo of up to half as much again, so that not all come at once. It does
-// not say whether the client's own credential would do.
+// Slowed returns the RESOURCE_EXHAUSTED error for a throttled client. Its RetryInfo adds up to
+// 50% of jitter. The error does not reveal whether the client's own credential is valid.
 func Slowed(wait time.Duration) error {
 	st := status.New(codes.ResourceExhausted, "too many failed authentications from this address; retry later")
 	wait += rand.N(wait/2 + 1)
@@ -149,49 +144,49 @@ func Slowed(wait time.Duration) error {
 	return st.Err()
 }
 
-// Len is how many addresses are remembered.
+// Len returns the number of tracked addresses.
 func (f *Failures) Len() int {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	return len(f.byIP)
 }
 
-// find gives an address as it is now, nil if nothing is known of it.
-func (f *Failures) find(peer netip.Addr, now time.Time) *failing {
-	e := f.byIP[who(peer)]
+// find returns the address's state with its buckets refilled, or nil.
+func (f *Failures) find(peer netip.Addr, now time.Time) *peerState {
+	e := f.byIP[prefixOf(peer)]
 	if e == nil {
 		return nil
 	}
 	f.used.MoveToFront(e)
-	a := e.Value.(*failing)
-	passed := max(0, now.Sub(a.at).Seconds())
+	a := e.Value.(*peerState)
+	elapsed := max(0, now.Sub(a.at).Seconds())
 	a.at = now
-	a.budget = min(f.rate*failureBurst, a.budget+passed*f.rate)
-	a.looks = min(looksPerSecond, a.looks+passed*looksPerSecond)
+	a.budget = min(f.rate*failureBurst, a.budget+elapsed*f.rate)
+	a.probes = min(probesPerSecond, a.probes+elapsed*probesPerSecond)
 	return a
 }
 
-func (f *Failures) remember(a *failing) {
+func (f *Failures) remember(a *peerState) {
 	if f.used.Len() >= maxAddresses {
 		last := f.used.Back()
-		delete(f.byIP, f.used.Remove(last).(*failing).who)
+		delete(f.byIP, f.used.Remove(last).(*peerState).prefix)
 	}
-	f.byIP[a.who] = f.used.PushFront(a)
+	f.byIP[a.prefix] = f.used.PushFront(a)
 }
 
-// wait is until the address may fail once more.
-func (f *Failures) wait(a *failing) time.Duration {
+// wait returns the time until the address is allowed another failure.
+func (f *Failures) wait(a *peerState) time.Duration {
 	return min(time.Duration((1-a.budget)/f.rate*float64(time.Second)), maxFailureWait)
 }
 
-// who is whom an address stands for: of IPv6 a whole network of 64 bits, of which
-// one machine has every address.
-func who(peer netip.Addr) netip.Prefix {
+// prefixOf returns the key of an address. For IPv6 it is the /64 network, because one machine
+// can use all of its addresses.
+func prefixOf(peer netip.Addr) netip.Prefix {
 	peer = peer.Unmap().WithZone("")
 	bits := peer.BitLen()
 	if peer.Is6() {
 		bits = 64
 	}
-	p, _ := peer.Prefix(bits) // the number of bits fits
+	p, _ := peer.Prefix(bits) // bits is always in range
 	return p
 }

@@ -11,22 +11,21 @@ func newFailures(rate float64) (*Failures, func(time.Duration)) {
 	return NewFailures(FailuresOptions{Rate: rate, Clock: func() time.Time { return at }}), func(d time.Duration) { at = at.Add(d) }
 }
 
-// TestFailuresSlow: an address that only fails is slowed and then sent away
-// unseen; others are not touched, and a pause mends it.
-func TestFailuresSlow(t *testing.T) {
+// An address that only fails is throttled until it pauses. Other addresses are unaffected.
+func TestRepeatedFailuresAreThrottled(t *testing.T) {
 	t.Parallel()
-	f, pass := newFailures(1)
+	f, advance := newFailures(1)
 	bad, good := netip.MustParseAddr("192.0.2.1"), netip.MustParseAddr("192.0.2.2")
 	for i := range failureBurst {
 		if f.Admit(bad) != 0 || failed(f, bad) != 0 {
-			t.Fatalf("slowed after %d failures", i)
+			t.Fatalf("throttled after %d failures", i)
 		}
 	}
 	last := time.Duration(0)
 	for range 10 {
 		wait := failed(f, bad)
 		if wait <= last {
-			t.Fatalf("told %s after %s", wait, last)
+			t.Fatalf("the delay is %s after %s", wait, last)
 		}
 		last = wait
 	}
@@ -34,39 +33,38 @@ func TestFailuresSlow(t *testing.T) {
 	for range 10_000 {
 		wait := f.Admit(bad)
 		if wait > maxFailureWait {
-			t.Fatalf("told %s", wait)
+			t.Fatalf("the delay is %s", wait)
 		}
 		if wait == 0 {
 			seen++
 			failed(f, bad)
 		}
 		if f.Admit(good) != 0 {
-			t.Fatal("another address is sent away")
+			t.Fatal("another address is rejected")
 		}
 	}
-	if seen != looksPerSecond {
-		t.Errorf("%d of 10,000 are looked at", seen)
+	if seen != probesPerSecond {
+		t.Errorf("%d of 10,000 were admitted", seen)
 	}
 	if failed(f, good) != 0 {
-		t.Error("the first failure of another address is slowed")
+		t.Error("the first failure of another address is throttled")
 	}
-	pass(maxFailureWait + time.Second)
+	advance(maxFailureWait + time.Second)
 	if f.Admit(bad) != 0 || failed(f, bad) != 0 {
-		t.Error("still slowed after the longest wait")
+		t.Error("still throttled after the longest wait")
 	}
-	pass(time.Hour)
+	advance(time.Hour)
 	for i := range failureBurst {
 		if failed(f, bad) != 0 {
-			t.Fatalf("after an hour slowed at failure %d", i)
+			t.Fatalf("after an hour throttled at failure %d", i)
 		}
 	}
 }
 
-// TestFailuresBehindOneAddress: behind a load balancer all have one address. Who
-// fails there is told to wait, and everybody else is looked at all the same.
+// Clients behind a load balancer share an address. Only the failing ones are throttled.
 func TestFailuresBehindOneAddress(t *testing.T) {
 	t.Parallel()
-	f, pass := newFailures(1)
+	f, advance := newFailures(1)
 	shared := netip.MustParseAddr("10.0.0.1")
 	f.Succeeded(shared)
 	for range 10_000 {
@@ -74,28 +72,28 @@ func TestFailuresBehindOneAddress(t *testing.T) {
 	}
 	for range 1000 {
 		if f.Admit(shared) != 0 {
-			t.Fatal("a client is sent away for another's failures")
+			t.Fatal("a client is rejected for another client's failures")
 		}
 	}
 	if failed(f, shared) == 0 {
-		t.Error("failures are not slowed")
+		t.Error("failures are not throttled")
 	}
-	// Even where nobody has succeeded lately the first one gets through soon.
-	pass(trustedFor + time.Second)
+	// Without a recent success, probes still let a valid client through.
+	advance(trustedFor + time.Second)
 	for range 10_000 {
 		failed(f, shared)
 	}
 	admitted := false
-	for range looksPerSecond {
+	for range probesPerSecond {
 		admitted = f.Admit(shared) == 0
 	}
 	if !admitted || f.Admit(shared) == 0 {
-		t.Error("no sample is looked at, or everything is")
+		t.Error("the number of admitted probes is wrong")
 	}
 	f.Succeeded(shared)
 	for range 1000 {
 		if f.Admit(shared) != 0 {
-			t.Fatal("a success does not speak for its address")
+			t.Fatal("the address is rejected after a success")
 		}
 	}
 }
@@ -109,7 +107,7 @@ func TestFailuresAreBounded(t *testing.T) {
 	if f.Len() != maxAddresses || f.used.Len() != maxAddresses {
 		t.Errorf("%d addresses", f.Len())
 	}
-	// One machine has 2^64 addresses of IPv6.
+	// One machine can use a whole IPv6 /64.
 	g, _ := newFailures(1)
 	for i := range 10_000 {
 		g.Failed(netip.AddrFrom16([16]byte{0x20, 1, 0xd, 0xb8, 14: byte(i >> 8), 15: byte(i)}))
@@ -127,19 +125,19 @@ func TestFailuresAreBounded(t *testing.T) {
 	}
 }
 
-func TestNoFailures(t *testing.T) {
+func TestNilFailuresAndInvalidPeersAreNotThrottled(t *testing.T) {
 	t.Parallel()
 	var none *Failures
 	some, _ := newFailures(0)
 	for range 1000 {
 		if none.Admit(netip.Addr{}) != 0 || failed(none, netip.MustParseAddr("192.0.2.1")) != 0 || failed(some, netip.Addr{}) != 0 || some.Admit(netip.Addr{}) != 0 {
-			t.Fatal("slowed")
+			t.Fatal("throttled")
 		}
 	}
 	none.Succeeded(netip.Addr{})
 	some.Succeeded(netip.Addr{})
 	if some.Len() != 0 {
-		t.Error("remembers what has no address")
+		t.Error("a peer without an address is tracked")
 	}
 }
 

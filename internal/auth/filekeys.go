@@ -13,44 +13,40 @@ import (
 	"time"
 )
 
-// keyFilesEvery is how often key files are looked at: twice, so that a file
-// which is being written can be told from a bad one, takes one second.
-const keyFilesEvery = 500 * time.Millisecond
+// keyFilePollInterval lets two polls fit in one second. It takes two to distinguish a
+// half-written file from an invalid one.
+const keyFilePollInterval = 500 * time.Millisecond
 
-// FileKeys are the keys of files, as the files are now. A file that is changed,
-// added to a directory, or gone, counts within a second, without a restart; with
-// no file left there is no key.
+// FileKeys is a key set that follows its files. A changed, added or removed file takes effect
+// within a second. Without files, the set is empty. It is safe for concurrent use.
 //
-// A file that is gone or holds no usable key keeps its old one for one look more,
-// since it may be being replaced; then that is not accepted any more either. Of
-// files that give one id to two keys neither is accepted.
-//
-// It is safe for concurrent use.
+// A missing or unusable file keeps its old key for one more poll, because it may be in the
+// middle of a replacement. If two files have the same key id, neither key is accepted.
 type FileKeys struct {
 	files   []KeyFile
 	log     *slog.Logger
 	changed func()
 	keys    atomic.Pointer[Keys]
 
-	mu      sync.Mutex // held while looking; Lookup does not take it
+	mu      sync.Mutex // serialises polls; Lookup does not take it
 	loaded  map[string]keyFileState
-	problem string // between files, as it was logged last
+	problem string // the last logged conflict between files
 }
 
-// keyFileState is what a file was when it was last looked at.
+// keyFileState is the result of the last poll of one file.
 type keyFileState struct {
 	file   KeyFile
 	sum    [sha256.Size]byte
 	key    Key
 	usable bool
-	// late says that key is of the content before: there is none now.
-	late bool
+	// stale means that the file is missing or unusable, and key is from the poll before.
+	stale bool
 }
 
 var _ KeySource = (*FileKeys)(nil)
 
-// OpenKeys reads key files as LoadKeys does, with the same errors. [FileKeys.Watch]
-// follows their changes. A nil log tells nobody.
+// OpenKeys reads key files like LoadKeys, with the same errors. [FileKeys.Watch] follows their
+// changes. log may be nil.
 func OpenKeys(log *slog.Logger, files ...KeyFile) (*FileKeys, error) {
 	if log == nil {
 		log = slog.New(slog.DiscardHandler)
@@ -65,11 +61,11 @@ func OpenKeys(log *slog.Logger, files ...KeyFile) (*FileKeys, error) {
 	return f, nil
 }
 
-// Current is the set as it is now.
+// Current returns the current key set.
 func (f *FileKeys) Current() *Keys { return f.keys.Load() }
 
-// OnChange has f called when keys have changed, by who looks. It is set before
-// [FileKeys.Watch].
+// OnChange sets a callback that runs in the polling goroutine after the keys have changed.
+// Call it before [FileKeys.Watch].
 func (f *FileKeys) OnChange(changed func()) { f.changed = changed }
 
 // Holds implements KeySource.
@@ -82,7 +78,7 @@ func (f *FileKeys) Lookup(ctx context.Context, kid string, named bool) ([]Key, e
 
 // Watch follows changes of the files until the context ends.
 func (f *FileKeys) Watch(ctx context.Context) {
-	tick := time.NewTicker(keyFilesEvery)
+	tick := time.NewTicker(keyFilePollInterval)
 	defer tick.Stop()
 	for {
 		select {
@@ -94,15 +90,15 @@ func (f *FileKeys) Watch(ctx context.Context) {
 	}
 }
 
-// Look takes over what has changed in the files since it was last called.
+// Look polls the files once and applies their changes.
 func (f *FileKeys) Look() {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	var keys []Key
-	now := map[string]keyFileState{}
-	take := func(file KeyFile) {
-		if state, there := f.lookAt(file); there {
-			now[file.Path] = state
+	states := map[string]keyFileState{}
+	add := func(file KeyFile) {
+		if state, present := f.poll(file); present {
+			states[file.Path] = state
 			if state.usable {
 				keys = append(keys, state.key)
 			}
@@ -114,22 +110,22 @@ func (f *FileKeys) Look() {
 			f.log.Error("cannot read a key directory; its keys are not accepted", "directory", file.Path, "error", err)
 		}
 		for _, one := range found {
-			take(one)
+			add(one)
 		}
 	}
-	for path, was := range f.loaded {
-		if _, there := now[path]; !there { // gone from a directory
-			take(was.file)
+	for path, previous := range f.loaded {
+		if _, present := states[path]; !present { // removed from a directory
+			add(previous.file)
 		}
 	}
-	f.loaded = now
-	keys, problem := compatible(keys)
+	f.loaded = states
+	keys, problem := withoutConflicts(keys)
 	if problem != f.problem && problem != "" {
 		f.log.Error("the key files conflict: " + problem)
 	}
 	f.problem = problem
 	set, err := newKeys(keys, maxKeys)
-	if err != nil { // cannot be: they are compatible
+	if err != nil { // unreachable after withoutConflicts
 		set = &Keys{}
 	}
 	old := f.keys.Swap(set)
@@ -142,16 +138,16 @@ func (f *FileKeys) Look() {
 	}
 }
 
-// lookAt reads one file. It is not there if its key has been withdrawn.
-func (f *FileKeys) lookAt(file KeyFile) (state keyFileState, there bool) {
-	was, known := f.loaded[file.Path]
+// poll reads one file. present is false if the file is missing and has no key left.
+func (f *FileKeys) poll(file KeyFile) (state keyFileState, present bool) {
+	previous, known := f.loaded[file.Path]
 	content, err := readKeyFile(file.Path)
-	if gone := errors.Is(err, fs.ErrNotExist); gone && (!known || !was.usable || was.late) {
+	if gone := errors.Is(err, fs.ErrNotExist); gone && (!known || !previous.usable || previous.stale) {
 		return keyFileState{}, false
 	}
 	sum := sha256.Sum256(content)
-	if known && err == nil && was.sum == sum && !was.late {
-		return was, true
+	if known && err == nil && previous.sum == sum && !previous.stale {
+		return previous, true
 	}
 	var key Key
 	if err == nil {
@@ -166,17 +162,17 @@ func (f *FileKeys) lookAt(file KeyFile) (state keyFileState, there bool) {
 			f.log.Warn("configuration: "+key.warning, "file", file.Path)
 		}
 		return keyFileState{file: file, sum: sum, key: key, usable: true}, true
-	case known && was.usable && !was.late:
-		return keyFileState{file: file, sum: sum, key: was.key, usable: true, late: true}, true
-	case !known || was.usable:
+	case known && previous.usable && !previous.stale:
+		return keyFileState{file: file, sum: sum, key: previous.key, usable: true, stale: true}, true
+	case !known || previous.usable:
 		f.log.Error("unusable key file; its keys are not accepted", "file", file.Path, "error", err)
 	}
 	return keyFileState{file: file, sum: sum}, true
 }
 
-// compatible leaves the keys that can be in one set, and says what is wrong with
-// the others.
-func compatible(keys []Key) (fit []Key, problem string) {
+// withoutConflicts drops the keys with duplicate ids or beyond the limit, and describes the
+// last such problem.
+func withoutConflicts(keys []Key) (accepted []Key, problem string) {
 	count := map[string]int{}
 	for _, k := range keys {
 		count[k.id]++
@@ -185,11 +181,11 @@ func compatible(keys []Key) (fit []Key, problem string) {
 		switch {
 		case count[k.id] > 1:
 			problem = fmt.Sprintf("several keys have the id %q; none of them is accepted", k.id)
-		case len(fit) == maxKeys:
+		case len(accepted) == maxKeys:
 			problem = fmt.Sprintf("only the first %d are accepted", maxKeys)
 		default:
-			fit = append(fit, k)
+			accepted = append(accepted, k)
 		}
 	}
-	return fit, problem
+	return accepted, problem
 }

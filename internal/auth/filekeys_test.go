@@ -11,8 +11,7 @@ import (
 	"testing"
 )
 
-// files opens the keys of a directory that holds a secret called a and a key
-// pair called b, with the log that they write.
+// openedKeys opens a directory with the secret "a" and the key pair "b", and captures the log.
 func openedKeys(t *testing.T, more ...string) (dir string, keys *FileKeys, log *bytes.Buffer) {
 	t.Helper()
 	dir, log = t.TempDir(), new(bytes.Buffer)
@@ -37,8 +36,7 @@ func has(keys *FileKeys, id string) bool {
 	return err == nil
 }
 
-// TestKeysAreRotated exchanges a key without a restart: the new one beside the
-// old one, then the old one away.
+// A rotation adds the new key and then removes the old one, without a restart.
 func TestKeysAreRotated(t *testing.T) {
 	t.Parallel()
 	dir, keys, log := openedKeys(t)
@@ -55,8 +53,8 @@ func TestKeysAreRotated(t *testing.T) {
 			t.Error(err)
 		}
 	}
-	told := 0
-	keys.OnChange(func() { told++ })
+	changes := 0
+	keys.OnChange(func() { changes++ })
 	used, err := v.Verify(context.Background(), token)
 	if err != nil || used.Withdrawn() {
 		t.Fatal(err)
@@ -65,14 +63,14 @@ func TestKeysAreRotated(t *testing.T) {
 		t.Fatal(err)
 	}
 	keys.Look()
-	if !has(keys, "a") || told != 0 {
+	if !has(keys, "a") || changes != 0 {
 		t.Error("a file that is being replaced has lost its key")
 	}
 	keys.Look()
-	if !used.Withdrawn() || told != 1 {
-		t.Errorf("told %d times", told)
+	if !used.Withdrawn() || changes != 1 {
+		t.Errorf("%d change callbacks", changes)
 	}
-	refused(t, v, "a removed key", token, ErrUnknownKey)
+	assertRejected(t, v, "a removed key", token, ErrUnknownKey)
 	if _, err := v.Verify(context.Background(), mint(t, fresh, agentClaims())); err != nil {
 		t.Error(err)
 	}
@@ -81,13 +79,12 @@ func TestKeysAreRotated(t *testing.T) {
 	}
 }
 
-// A key of a file that is taken away is withdrawn also beside published keys that
-// were never fetched: those said of every key that it may still be good.
-func TestKeyIsWithdrawnBesideKeysThatAreAway(t *testing.T) {
+// A JWKS that has never been fetched must not vouch for the key of a removed file.
+func TestKeyIsWithdrawnBesideAnUnfetchedJWKS(t *testing.T) {
 	t.Parallel()
 	dir, keys, _ := openedKeys(t)
-	away := newPublisher(t)
-	v, _ := setup(t, func(o *Options) { o.Keys = Sources{keys, away.JWKS} })
+	unfetched := newPublisher(t)
+	v, _ := setup(t, func(o *Options) { o.Keys = Sources{keys, unfetched.JWKS} })
 	used, err := v.Verify(context.Background(), mint(t, testKey(t, "a", testSecret), agentClaims()))
 	if err != nil || used.Withdrawn() {
 		t.Fatal(err)
@@ -98,12 +95,11 @@ func TestKeyIsWithdrawnBesideKeysThatAreAway(t *testing.T) {
 	keys.Look()
 	keys.Look()
 	if !used.Withdrawn() {
-		t.Error("the key is taken away, and what it has signed still counts")
+		t.Error("a token of the removed key is not withdrawn")
 	}
 }
 
-// A key that another one replaces under its name is not accepted any more.
-func TestKeyIsReplaced(t *testing.T) {
+func TestReplacedKeyIsRejected(t *testing.T) {
 	t.Parallel()
 	dir, keys, _ := openedKeys(t)
 	v, _ := setup(t, func(o *Options) { o.Keys = keys })
@@ -115,17 +111,16 @@ func TestKeyIsReplaced(t *testing.T) {
 	put(t, dir, "a.hs256", testSecret+"2")
 	keys.Look()
 	if !used.Withdrawn() {
-		t.Error("a key of the same name is taken for the one that it replaces")
+		t.Error("a token of the replaced key is not withdrawn")
 	}
-	refused(t, v, "a replaced key", token, ErrSignature)
+	assertRejected(t, v, "a replaced key", token, ErrSignature)
 	if _, err := v.Verify(context.Background(), mint(t, testKey(t, "a", testSecret+"2"), agentClaims())); err != nil {
 		t.Error(err)
 	}
 }
 
-// A file may be half written when it is looked at. If it is still no key at the
-// next look, its old key is not accepted any more: nobody can say which one is
-// meant, and an operator may have tried to withdraw it.
+// A poll may see a half-written file. If the next poll finds no key either, the old key is
+// dropped, because the operator may have meant to withdraw it.
 func TestUnusableFileLosesItsKey(t *testing.T) {
 	t.Parallel()
 	dir, keys, log := openedKeys(t)
@@ -148,16 +143,16 @@ func TestUnusableFileLosesItsKey(t *testing.T) {
 	}
 	keys.Look()
 	if n := strings.Count(log.String(), "unusable key file"); n != 1 {
-		t.Errorf("told %d times: %s", n, log)
+		t.Errorf("logged %d times: %s", n, log)
 	}
 	put(t, dir, "b.pem", whole)
 	keys.Look()
 	if !has(keys, "b") {
-		t.Error("a mended file has no key")
+		t.Error("a repaired file has no key")
 	}
 }
 
-func TestKeysThatDoNotGoTogether(t *testing.T) {
+func TestConflictingKeyFiles(t *testing.T) {
 	t.Parallel()
 	other := t.TempDir()
 	put(t, other, "x.hs256", testSecret)
@@ -169,7 +164,7 @@ func TestKeysThatDoNotGoTogether(t *testing.T) {
 	}
 	keys.Look()
 	if n := strings.Count(log.String(), "key files conflict"); n != 1 {
-		t.Errorf("told %d times: %s", n, log)
+		t.Errorf("logged %d times: %s", n, log)
 	}
 	for i := range maxKeys + 3 {
 		put(t, other, "many"+string(rune('a'+i))+".hs256", testSecret)
@@ -180,8 +175,7 @@ func TestKeysThatDoNotGoTogether(t *testing.T) {
 	}
 }
 
-// With no file left there is no key, and nobody gets in.
-func TestAllKeysAreGone(t *testing.T) {
+func TestNoTokenIsAcceptedWithoutKeyFiles(t *testing.T) {
 	t.Parallel()
 	dir, keys, _ := openedKeys(t)
 	v, _ := setup(t, func(o *Options) { o.Keys = keys })
@@ -190,11 +184,11 @@ func TestAllKeysAreGone(t *testing.T) {
 	}
 	keys.Look()
 	keys.Look()
-	refused(t, v, "no key is left", mint(t, testKey(t, "a", testSecret), agentClaims()), ErrUnknownKey)
-	refused(t, v, "no key is left, no kid", forge(t, map[string]any{"alg": HS256}, goodPayload(), testSecret), ErrUnknownKey)
+	assertRejected(t, v, "no key is left", mint(t, testKey(t, "a", testSecret), agentClaims()), ErrUnknownKey)
+	assertRejected(t, v, "no key is left, no kid", forge(t, map[string]any{"alg": HS256}, goodPayload(), testSecret), ErrUnknownKey)
 }
 
-func TestOpenKeysRefuses(t *testing.T) {
+func TestOpenKeysRejectsUnusableFiles(t *testing.T) {
 	t.Parallel()
 	for name, path := range map[string]string{"an empty directory": t.TempDir(), "no file": filepath.Join(t.TempDir(), "k.pem"), "no key": write(t, "k.pem", "")} {
 		if keys, err := OpenKeys(nil, KeyFile{Path: path}); !errors.Is(err, ErrKeyFile) || keys != nil {
@@ -203,7 +197,6 @@ func TestOpenKeysRefuses(t *testing.T) {
 	}
 }
 
-// Watch is what does the looking while the gateway runs.
 func TestWatchFollowsTheFiles(t *testing.T) {
 	t.Parallel()
 	dir, keys, _ := openedKeys(t)

@@ -11,7 +11,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/address"
 )
 
-// FuzzVerify gives arbitrary text to the verifier: only what was signed passes.
+// FuzzVerify checks that the verifier accepts only the one signed token.
 func FuzzVerify(f *testing.F) {
 	v, key := setup(f)
 	claims := agentClaims()
@@ -40,8 +40,7 @@ func FuzzVerify(f *testing.F) {
 	})
 }
 
-// FuzzClaims signs arbitrary payloads: whatever is accepted makes an identity
-// that the rest of the program can rely on.
+// FuzzClaims signs arbitrary payloads, and checks that accepted claims describe a valid identity.
 func FuzzClaims(f *testing.F) {
 	v, _ := setup(f)
 	for _, p := range []map[string]any{goodPayload(), {"kind": "user", "user": "u", "exp": now.Unix() + 60}, {"workspaces": "*"}} {

@@ -7,12 +7,12 @@ import (
 	"github.com/aether-gateway/gateway/internal/address"
 )
 
-// matchSpec reports whether a specifier fits the pattern of a `spec` claim. In a
-// pattern `*` stands for any run of characters, also an empty one; every other
-// character stands for itself. It takes at most len(pattern) × len(spec) steps.
+// matchSpec reports whether a specifier matches the pattern of a `spec` claim. `*` matches any
+// text, including none, and every other character matches itself. It takes at most
+// len(pattern) × len(spec) steps.
 func matchSpec(pattern, spec string) bool {
 	p, s := 0, 0
-	star, resume := -1, 0 // the last '*', and where in spec to go on after it
+	star, resume := -1, 0 // the last '*', and the offset in spec to backtrack to
 	for s < len(spec) {
 		switch {
 		case p < len(pattern) && pattern[p] == '*':
@@ -34,8 +34,7 @@ func matchSpec(pattern, spec string) bool {
 	return p == len(pattern)
 }
 
-// checkPattern says whether a pattern could fit any specifier at all: it is one
-// itself once its stars stand for a letter.
+// checkPattern rejects a pattern that is not a valid specifier once each `*` is replaced by a letter.
 func checkPattern(pattern string) error {
 	if len(pattern) > address.MaxSegmentBytes {
 		return fmt.Errorf("more than %d bytes", address.MaxSegmentBytes)

@@ -8,24 +8,24 @@ import (
 	"github.com/aether-gateway/gateway/internal/address"
 )
 
-// Identity is who a connection says it is, before anything is proved. Which
-// fields count depends on the kind; the others are ignored.
+// Identity is the identity that a connection claims, before verification. Fields that do not
+// apply to the kind are ignored.
 type Identity struct {
 	Kind acl.Kind
-	// Workspace is that of an agent or a task, and the one in which a user wants
-	// to start ("" leaves it to the credential).
+	// Workspace is the workspace of an agent or task, or a user's initial workspace. A user
+	// may leave it empty; see [Credential.Bind].
 	Workspace      string
 	Implementation string
-	// Specifier is the id of a non-unique task, where it has one already, and
-	// the instance id of workflow engines and metrics bridges.
+	// Specifier also holds the id of a non-unique task, if assigned, and the instance id of a
+	// workflow engine or metrics bridge.
 	Specifier string
 	UserID    string
 	Window    string
 }
 
-// String is the identity string, by which leases and positions are kept:
-// ag::{workspace}::{implementation}::{specifier} and so on. It is "" for an
-// unknown kind. It does not check the parts.
+// String returns the identity string, such as ag::{workspace}::{implementation}::{specifier},
+// which is the key of leases and positions. It returns "" for an unknown kind, and does not
+// validate the parts.
 func (id Identity) String() string {
 	switch id.Kind {
 	case acl.Agent:
@@ -50,9 +50,8 @@ func (id Identity) String() string {
 	return ""
 }
 
-// address checks the parts of the identity and gives its address, which is zero
-// for the kinds that have none and for a non-unique task without an id. Its
-// errors wrap ErrInvalidIdentity.
+// address validates the identity and returns its address. The address is zero for kinds
+// without one, and for a non-unique task without an id. Errors wrap ErrInvalidIdentity.
 func (id Identity) address() (address.Address, error) {
 	var (
 		a   address.Address
@@ -65,14 +64,14 @@ func (id Identity) address() (address.Address, error) {
 		a, err = address.UniqueTask(id.Workspace, id.Implementation, id.Specifier)
 	case acl.Task:
 		if id.Specifier == "" {
-			// The workers' address has the same parts, all but the id.
+			// The pool's address has the same parts, except for the id.
 			_, err = address.TaskBroadcast(id.Workspace, id.Implementation)
 			break
 		}
 		a, err = address.Task(id.Workspace, id.Implementation, id.Specifier)
 	case acl.User:
 		if a, err = address.User(id.UserID, id.Window); err == nil && id.Workspace != "" {
-			// Also the address of the user in that workspace must fit.
+			// The user's address in that workspace must be valid too.
 			_, err = address.UserWorkspace(id.UserID, id.Workspace)
 		}
 	case acl.Service:

@@ -7,26 +7,24 @@ import (
 	"strings"
 )
 
-// Inspection is what a token says, whether or not it is to be believed.
+// Inspection is the content of a token, which may be invalid.
 type Inspection struct {
-	Header  json.RawMessage // as in the token: a JSON object
-	Payload json.RawMessage // likewise
-	Claims  Claims          // the payload as this package understands it
-	// ClaimsErr says why Claims is empty or makes no identity; nil if it does.
+	Header  json.RawMessage // a JSON object
+	Payload json.RawMessage // a JSON object
+	Claims  Claims          // the decoded payload
+	// ClaimsErr is set if the claims cannot be decoded or describe no valid identity.
 	ClaimsErr error
 	// Provider is the Verifier's provider for the token's issuer, or nil. Claims is
 	// then the result of Mapping, as far as that got.
 	Provider *Provider
 	Mapping  Mapping
-	// Checked tells whether there was a Verifier; Err is its verdict, nil if the
-	// token is good.
+	// Checked reports whether the token was verified. Err is the result.
 	Checked bool
 	Err     error
 }
 
-// Inspect decodes a token without trusting it, and verifies it as well if v is
-// not nil. It fails with ErrTokenTooLarge or ErrMalformedToken if there is
-// nothing to show.
+// Inspect decodes a token without trusting it, and also verifies it if v is not nil. It
+// returns ErrTokenTooLarge or ErrMalformedToken if it cannot decode the token.
 func Inspect(ctx context.Context, token string, v *Verifier) (*Inspection, error) {
 	if err := checkForm(token); err != nil {
 		return nil, err
@@ -50,8 +48,11 @@ func Inspect(ctx context.Context, token string, v *Verifier) (*Inspection, error
 	if in.Provider != nil {
 		in.Mapping, in.ClaimsErr = in.Provider.Map(in.Payload)
 		in.Claims = in.Mapping.Claims
-	} else if in.Claims, in.ClaimsErr = parseClaims(in.Payload); in.ClaimsErr == nil {
-		in.ClaimsErr = in.Claims.check()
+	} else {
+		in.Claims, in.ClaimsErr = parseClaims(in.Payload)
+		if in.ClaimsErr == nil {
+			in.ClaimsErr = in.Claims.check()
+		}
 	}
 	if v != nil {
 		in.Checked = true

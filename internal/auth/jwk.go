@@ -15,8 +15,8 @@ import (
 )
 
 const (
-	maxJWKEntries = 100 // of one document
-	maxJWKSKeys   = 32  // of those, keys that can be used
+	maxJWKEntries = 100 // entries in one document
+	maxJWKSKeys   = 32  // usable keys in one document
 )
 
 // jwk is an entry of a JSON Web Key Set.
@@ -35,12 +35,11 @@ type jwk struct {
 	Private    string   `json:"d"` // of a key pair
 }
 
-// errForeign is an entry that is meant for something else.
+// errForeign marks an entry for another use or algorithm.
 var errForeign = errors.New("it is not for RS256, PS256, ES256 or EdDSA signatures")
 
-// parseJWKS reads a set of public keys. Entries for other purposes are left out
-// silently; problems tells of those that are left out for what is wrong with
-// them. A set in which no usable key is left is an error.
+// parseJWKS reads a set of public keys. It skips foreign entries silently, and lists invalid
+// ones in problems. A set without a usable key is an error.
 func parseJWKS(document []byte) (keys []Key, problems []string, err error) {
 	var set struct {
 		Keys []json.RawMessage `json:"keys"`
@@ -86,8 +85,8 @@ func parseJWKS(document []byte) (keys []Key, problems []string, err error) {
 	return keys, problems, nil
 }
 
-// key makes a key of the entry. Its algorithm follows from its type, and an
-// `alg` that says otherwise makes it a key for something else.
+// key converts the entry. The key type determines the algorithm, and an `alg` that does not
+// fit the type makes the entry foreign.
 func (j *jwk) key() (Key, error) {
 	if j.Type == "oct" || j.Secret != "" || j.Private != "" {
 		return Key{}, errors.New("it is a symmetric secret, which is not accepted from a public key set")
@@ -97,16 +96,16 @@ func (j *jwk) key() (Key, error) {
 	}
 	var (
 		public any
-		print  string
+		thumb  string
 		err    error
 	)
 	switch {
 	case j.Type == "RSA" && (j.Algorithm == "" || j.Algorithm == RS256 || j.Algorithm == PS256):
-		public, print, err = j.rsa()
+		public, thumb, err = j.rsa()
 	case j.Type == "EC" && j.Curve == "P-256" && (j.Algorithm == "" || j.Algorithm == ES256):
-		public, print, err = j.ecdsa()
+		public, thumb, err = j.ecdsa()
 	case j.Type == "OKP" && j.Curve == "Ed25519" && (j.Algorithm == "" || j.Algorithm == EdDSA || j.Algorithm == "Ed25519"):
-		public, print, err = j.ed25519()
+		public, thumb, err = j.ed25519()
 	default:
 		return Key{}, errForeign
 	}
@@ -115,10 +114,11 @@ func (j *jwk) key() (Key, error) {
 	}
 	id := j.ID
 	if id == "" {
-		id = print
+		id = thumb
 	}
 	k, err := NewPublicKey(id, public)
-	if k.anyPadding = k.alg == RS256 && j.Algorithm == ""; err == nil && j.Algorithm == PS256 {
+	k.anyPadding = k.alg == RS256 && j.Algorithm == ""
+	if err == nil && j.Algorithm == PS256 {
 		k.alg = PS256
 	}
 	return k, err
@@ -126,15 +126,15 @@ func (j *jwk) key() (Key, error) {
 
 var errMember = errors.New("its parameters are not valid for its key type")
 
-func member(text string, most int) ([]byte, error) {
+func member(text string, limit int) ([]byte, error) {
 	b, err := base64.RawURLEncoding.Strict().DecodeString(text)
-	if err != nil || len(b) == 0 || len(b) > most {
+	if err != nil || len(b) == 0 || len(b) > limit {
 		return nil, errMember
 	}
 	return b, nil
 }
 
-func (j *jwk) rsa() (public any, print string, err error) {
+func (j *jwk) rsa() (public any, thumb string, err error) {
 	n, err := member(j.N, maxRSA/8+1)
 	if err != nil {
 		return nil, "", err
@@ -151,7 +151,7 @@ func (j *jwk) rsa() (public any, print string, err error) {
 	return p, thumbprint(`{"e":%q,"kty":"RSA","n":%q}`, new(big.Int).SetBytes(e).Bytes(), p.N.Bytes()), nil
 }
 
-func (j *jwk) ecdsa() (public any, print string, err error) {
+func (j *jwk) ecdsa() (public any, thumb string, err error) {
 	const size = 32
 	x, err := member(j.X, size)
 	if err != nil {
@@ -162,13 +162,13 @@ func (j *jwk) ecdsa() (public any, print string, err error) {
 		return nil, "", errMember
 	}
 	p, err := ecdsa.ParseUncompressedPublicKey(elliptic.P256(), append(append([]byte{4}, x...), y...))
-	if err != nil { // not a point of the curve
+	if err != nil { // not on the curve
 		return nil, "", errMember
 	}
 	return p, thumbprint(`{"crv":"P-256","kty":"EC","x":%q,"y":%q}`, x, y), nil
 }
 
-func (j *jwk) ed25519() (public any, print string, err error) {
+func (j *jwk) ed25519() (public any, thumb string, err error) {
 	x, err := member(j.X, ed25519.PublicKeySize)
 	if err != nil || len(x) != ed25519.PublicKeySize {
 		return nil, "", errMember
@@ -176,7 +176,7 @@ func (j *jwk) ed25519() (public any, print string, err error) {
 	return ed25519.PublicKey(x), thumbprint(`{"crv":"Ed25519","kty":"OKP","x":%q}`, x), nil
 }
 
-// thumbprint is the name that RFC 7638 gives to a key that has none.
+// thumbprint returns the RFC 7638 thumbprint, which is the id of a key without a kid.
 func thumbprint(format string, members ...[]byte) string {
 	texts := make([]any, len(members))
 	for i, m := range members {

@@ -16,7 +16,7 @@ func TestJWKSEntries(t *testing.T) {
 	}
 	for name, c := range map[string]struct {
 		entry   map[string]any
-		alg     string // "" is none
+		alg     string // "" if the entry is skipped
 		problem bool
 	}{
 		"alg":               {with(published("k", all[RS256]), "alg", RS256), RS256, false},
@@ -74,8 +74,7 @@ func TestThumbprint(t *testing.T) {
 	}
 }
 
-// FuzzJWKS: whatever a document holds, its keys can be used for one algorithm
-// each, have different ids, and are few.
+// FuzzJWKS checks that parsed keys are public, have distinct ids and respect the limit.
 func FuzzJWKS(f *testing.F) {
 	all := pairs()
 	for _, pair := range all {

@@ -14,69 +14,68 @@ import (
 	"time"
 )
 
-// The defaults of JWKSOptions, and what else bounds the fetching of keys.
+// The defaults of JWKSOptions, and the limits of a fetch.
 const (
 	DefaultJWKSRefresh  = 5 * time.Minute
 	DefaultJWKSMaxStale = time.Hour
 
-	// unknownEvery is how often an unknown kid may cause a fetch, and so how long a
-	// token under a new key may have to wait.
-	unknownEvery = 2 * time.Second
-	longestPause = 30 * time.Second // between failed fetches
-	fetchTimeout = 5 * time.Second  // of the whole answer
-	maxJWKS      = 256 << 10        // bytes of it, decompressed
-	maxPins      = 256              // kids whose algorithm is remembered
+	// missFetchInterval is the minimum time between two fetches for unknown kids. A token
+	// signed with a new key may have to wait that long.
+	missFetchInterval = 2 * time.Second
+	maxBackoff        = 30 * time.Second // between failed fetches
+	fetchTimeout      = 5 * time.Second  // for the whole response
+	maxJWKS           = 256 << 10        // bytes of the decompressed response
+	maxPins           = 256              // kids whose algorithm is remembered
 )
 
 // JWKSOptions configure a JWKS. URL or Discover is required.
 type JWKSOptions struct {
-	// URL is where the keys are; https, or http on this machine.
+	// URL locates the key set. It must be https, or http on loopback.
 	URL string
 	// Discover takes the URL from the OpenID configuration of Issuer, at each fetch.
 	Discover bool
 	// TokenFile holds a bearer token for the requests; "" sends none.
 	TokenFile string
-	// Issuer is the only one whose tokens these keys are good for; "" is the
-	// verifier's.
+	// Issuer is the only issuer for which these keys are valid. "" means the Verifier's.
 	Issuer string
 	// FormerIssuer is accepted as well; see [Options.FormerIssuer].
 	FormerIssuer string
-	// Kinds are those that the tokens may have; empty is all.
+	// Kinds limits the kind claim of the tokens. Empty allows all kinds.
 	Kinds []string
-	// Refresh is how often the keys are fetched; 0 means DefaultJWKSRefresh.
-	// A key that is no longer published is accepted for so long at most.
+	// Refresh is the interval between fetches, and so the longest time for which a removed key
+	// stays valid while fetches succeed. Zero means DefaultJWKSRefresh.
 	Refresh time.Duration
-	// MaxStale is how long keys are accepted when they cannot be fetched any
-	// more; 0 means DefaultJWKSMaxStale.
+	// MaxStale is how long the keys stay valid after the last successful fetch. Zero means
+	// DefaultJWKSMaxStale.
 	MaxStale time.Duration
-	// TLS replaces the system's roots; nil keeps them.
+	// TLS configures the requests. Nil uses the system's roots.
 	TLS *tls.Config
-	// Logger is told of changes and failures; nil tells nobody.
+	// Logger receives key changes and failures. It may be nil.
 	Logger *slog.Logger
-	// Clock tells the time; nil means time.Now.
+	// Clock defaults to time.Now.
 	Clock func() time.Time
 }
 
-// JWKS are the keys that another server publishes as a JSON Web Key Set. It
-// begins without any; [JWKS.Watch] fetches them. It is safe for concurrent use.
+// JWKS caches the JSON Web Key Set of another server. It starts empty, and [JWKS.Watch] keeps
+// it current. It is safe for concurrent use.
 //
-// A kid keeps the algorithm with which it was seen first: a key that comes under
-// it with another one is not accepted. An answer without a usable key, like one
-// that is slow, too large or no answer at all, changes nothing.
+// A kid is pinned to the algorithm with which it first appeared. A key that reuses the kid
+// with another algorithm is rejected. A response that is missing, slow, too large or without a
+// usable key leaves the cache unchanged.
 type JWKS struct {
 	o    JWKSOptions
 	host string // for logs and errors: the rest of the URL may hold a secret
 	http *http.Client
-	// changed is told of other keys; it may be nil.
+	// changed is the OnChange callback, or nil.
 	changed func()
 	set     atomic.Pointer[fetched]
 
-	mu      sync.Mutex
-	flight  chan struct{} // closed when the fetch under way has ended; nil: none is
-	asked   time.Time     // when an unknown kid last caused a fetch
-	err     error         // why the last fetch failed; nil if it did not
-	problem string        // with the published set, as it was logged last
-	pins    map[string]pin
+	mu       sync.Mutex
+	flight   chan struct{} // closed when the fetch in flight ends; nil if there is none
+	lastMiss time.Time     // when an unknown kid last caused a fetch
+	err      error         // the error of the last fetch
+	problem  string        // the last logged problems of the key set
+	pins     map[string]pin
 }
 
 type fetched struct {
@@ -84,7 +83,7 @@ type fetched struct {
 	at   time.Time
 }
 
-// pin is the algorithm of a kid, and when that was last published.
+// pin is the algorithm of a kid, and the time when the kid was last seen.
 type pin struct {
 	alg string
 	at  time.Time
@@ -108,10 +107,10 @@ func NewJWKS(o JWKSOptions) (*JWKS, error) {
 	return &JWKS{o: o, host: u.Host, pins: map[string]pin{}, http: &http.Client{
 		Transport: &http.Transport{
 			Proxy: http.ProxyFromEnvironment, TLSClientConfig: o.TLS, ForceAttemptHTTP2: true,
-			// One fetch in minutes: an idle connection would only grow old.
+			// Fetches are minutes apart, so an idle connection would go stale.
 			DisableKeepAlives: true, MaxResponseHeaderBytes: 64 << 10, TLSHandshakeTimeout: fetchTimeout,
 		},
-		// Where the keys are is the operator's word alone.
+		// Only the operator decides where the keys come from.
 		CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse },
 	}}, nil
 }
@@ -127,11 +126,11 @@ func setDefault[T any](field *T, value T, unset bool) {
 // fetch in two seconds. A kid is finally unknown only after a successful fetch
 // of its own; otherwise the error also wraps ErrKeyPending.
 func (j *JWKS) Lookup(ctx context.Context, kid string, named bool) ([]Key, error) {
-	if keys, err := j.known(ctx, kid, named); err == nil {
+	if keys, err := j.cached(ctx, kid, named); err == nil {
 		return keys, nil
 	}
-	fresh := j.ask(ctx)
-	keys, err := j.known(ctx, kid, named)
+	fresh := j.fetchOnMiss(ctx)
+	keys, err := j.cached(ctx, kid, named)
 	if errors.Is(err, ErrUnknownKey) && !fresh {
 		return nil, errKeyPending
 	}
@@ -140,7 +139,7 @@ func (j *JWKS) Lookup(ctx context.Context, kid string, named bool) ([]Key, error
 
 var errKeyPending = fmt.Errorf("%w: %w", ErrKeyPending, ErrUnknownKey)
 
-func (j *JWKS) known(ctx context.Context, kid string, named bool) ([]Key, error) {
+func (j *JWKS) cached(ctx context.Context, kid string, named bool) ([]Key, error) {
 	set := j.current()
 	if set == nil {
 		return nil, ErrKeysAway
@@ -148,7 +147,7 @@ func (j *JWKS) known(ctx context.Context, kid string, named bool) ([]Key, error)
 	return set.Lookup(ctx, kid, named)
 }
 
-// current is the set, nil if there is none that may still be used.
+// current returns the key set, or nil if there is none or it is older than MaxStale.
 func (j *JWKS) current() *Keys {
 	set := j.set.Load()
 	if set == nil || j.o.Clock().Sub(set.at) >= j.o.MaxStale {
@@ -157,19 +156,18 @@ func (j *JWKS) current() *Keys {
 	return set.keys
 }
 
-// OnChange has f called when the published keys have changed, by who has fetched
-// them. It is set before anything is fetched.
+// OnChange sets a callback that runs in the fetching goroutine, with the lock held, after the
+// keys have changed. Call it before the first fetch.
 func (j *JWKS) OnChange(changed func()) { j.changed = changed }
 
-// Holds implements KeySource. Keys that cannot be fetched any more hold: they
-// have not been withdrawn. Before the first fetch Lookup has given none, so that
-// whatever is asked about is another source's.
+// Holds implements KeySource. It ignores MaxStale, because a failed fetch does not withdraw a
+// key. Before the first fetch it reports false: any key is then another source's.
 func (j *JWKS) Holds(k Key) bool {
 	set := j.set.Load()
 	return set != nil && set.keys.Holds(k)
 }
 
-// Err is why there are no keys at present, nil if there are.
+// Err returns the reason why there are no usable keys, or nil.
 func (j *JWKS) Err() error {
 	if j.current() != nil {
 		return nil
@@ -182,19 +180,19 @@ func (j *JWKS) Err() error {
 	return fmt.Errorf("the keys of %s have not been fetched yet", j.host)
 }
 
-// Watch fetches the keys, again and again, until the context ends: at the
-// refresh interval, and sooner while that fails.
+// Watch fetches the keys at the refresh interval until the context ends. It retries a failed
+// fetch sooner, with exponential backoff.
 func (j *JWKS) Watch(ctx context.Context) {
-	pause := time.Second // after a failure; doubles up to longestPause
+	backoff := time.Second
 	for {
 		wait := j.o.Refresh
 		if err := j.Fetch(ctx); err != nil {
-			wait = min(pause, j.o.Refresh)
-			pause = min(2*pause, longestPause)
+			wait = min(backoff, j.o.Refresh)
+			backoff = min(2*backoff, maxBackoff)
 		} else {
-			pause = time.Second
+			backoff = time.Second
 		}
-		// Gateways that were started together need not fetch together.
+		// Jitter keeps gateways that started together from fetching together.
 		timer := time.NewTimer(wait - rand.N(wait/5+1))
 		select {
 		case <-ctx.Done():
@@ -205,8 +203,8 @@ func (j *JWKS) Watch(ctx context.Context) {
 	}
 }
 
-// Fetch fetches the keys now, or waits for the fetch under way. It takes some
-// seconds at most. On an error the keys stay as they are.
+// Fetch fetches the keys now, or waits for the fetch in flight. It takes five seconds at most.
+// An error leaves the keys unchanged.
 func (j *JWKS) Fetch(ctx context.Context) error {
 	j.mu.Lock()
 	if !j.join(ctx) {
@@ -217,25 +215,25 @@ func (j *JWKS) Fetch(ctx context.Context) error {
 	return j.err
 }
 
-// ask is Fetch for a key that is missing. It reports whether the keys are now
+// fetchOnMiss is a rate-limited Fetch for an unknown kid. It reports whether the keys are now
 // newer than the call. A fetch that was already in flight does not prove that.
-func (j *JWKS) ask(ctx context.Context) (fresh bool) {
+func (j *JWKS) fetchOnMiss(ctx context.Context) (fresh bool) {
 	j.mu.Lock()
 	if j.join(ctx) {
 		return false
 	}
 	now := j.o.Clock()
-	if !j.asked.IsZero() && now.Sub(j.asked) < unknownEvery {
+	if !j.lastMiss.IsZero() && now.Sub(j.lastMiss) < missFetchInterval {
 		j.mu.Unlock()
 		return false
 	}
-	j.asked = now
-	// Others wait for it, too: who has caused it must not end it by leaving.
+	j.lastMiss = now
+	// Other callers wait for this fetch, so this caller's cancellation must not abort it.
 	return j.fetch(context.WithoutCancel(ctx))
 }
 
-// join waits for the fetch under way, if there is one; then it gives back the
-// lock.
+// join is called with mu held. If a fetch is in flight, join releases mu, waits for the fetch
+// and reports true. Otherwise mu stays held.
 func (j *JWKS) join(ctx context.Context) bool {
 	flight := j.flight
 	if flight == nil {
@@ -249,7 +247,7 @@ func (j *JWKS) join(ctx context.Context) bool {
 	return true
 }
 
-// fetch gives back the lock, which it must be called with. It reports success.
+// fetch is called with mu held, and releases it. It reports success.
 func (j *JWKS) fetch(ctx context.Context) bool {
 	flight := make(chan struct{})
 	j.flight = flight
@@ -267,14 +265,14 @@ func (j *JWKS) fetch(ctx context.Context) bool {
 		return false
 	}
 	j.err = nil
-	j.take(keys, problems)
+	j.install(keys, problems)
 	return true
 }
 
-// take makes keys the current ones, as far as they are what they were before.
-func (j *JWKS) take(keys []Key, problems []string) {
+// install replaces the key set, without the keys that violate their pin. The caller holds mu.
+func (j *JWKS) install(keys []Key, problems []string) {
 	now := j.o.Clock()
-	var fit []Key
+	var accepted []Key
 	for _, k := range keys {
 		if p, ok := j.pins[k.id]; ok && p.alg != k.alg {
 			problems = append(problems, fmt.Sprintf("the key %.64q was for %s and is now for %s; it is not accepted", k.id, p.alg, k.alg))
@@ -282,9 +280,9 @@ func (j *JWKS) take(keys []Key, problems []string) {
 		}
 		j.pins[k.id] = pin{k.alg, now}
 		k.issuer, k.formerIssuer, k.kinds = j.o.Issuer, j.o.FormerIssuer, j.o.Kinds
-		fit = append(fit, k)
+		accepted = append(accepted, k)
 	}
-	for len(j.pins) > maxPins { // those that have been away for longest
+	for len(j.pins) > maxPins { // evict the least recently seen
 		oldest := ""
 		for id, p := range j.pins {
 			if oldest == "" || p.at.Before(j.pins[oldest].at) {
@@ -299,13 +297,13 @@ func (j *JWKS) take(keys []Key, problems []string) {
 		}
 		j.problem = text
 	}
-	set, err := newKeys(fit, maxJWKSKeys)
-	if err != nil { // cannot be: parseJWKS has seen to it
+	set, err := newKeys(accepted, maxJWKSKeys)
+	if err != nil { // unreachable after the checks of parseJWKS
 		set = &Keys{}
 	}
 	old := &Keys{}
-	if was := j.set.Swap(&fetched{set, now}); was != nil {
-		old = was.keys
+	if previous := j.set.Swap(&fetched{set, now}); previous != nil {
+		old = previous.keys
 	}
 	if old.same(set) {
 		return

@@ -29,13 +29,13 @@ import (
 	"google.golang.org/grpc/codes"
 )
 
-// eventually waits until something is so.
-func eventually(t *testing.T, what string, is func() bool) {
+// eventually waits up to 30 seconds for a condition.
+func eventually(t *testing.T, what string, condition func() bool) {
 	t.Helper()
 	tick := time.NewTicker(10 * time.Millisecond)
 	defer tick.Stop()
 	limit := time.After(30 * time.Second)
-	for !is() {
+	for !condition() {
 		select {
 		case <-tick.C:
 		case <-limit:
@@ -44,12 +44,12 @@ func eventually(t *testing.T, what string, is func() bool) {
 	}
 }
 
-// publisher is a server of keys, with the JWKS that reads it and a clock.
+// publisher is a key server, with a JWKS that reads it and a fake clock.
 type publisher struct {
 	*JWKS
 	v       *Verifier
 	fetches atomic.Int64
-	answer  atomic.Value // of func(http.ResponseWriter, *http.Request)
+	handler atomic.Value // of func(http.ResponseWriter, *http.Request)
 	log     *syncBuffer
 
 	mu  sync.Mutex
@@ -73,7 +73,7 @@ func (s *syncBuffer) String() string {
 	return s.b.String()
 }
 
-type answer = func(http.ResponseWriter, *http.Request)
+type handler = func(http.ResponseWriter, *http.Request)
 
 func newPublisher(t *testing.T, keys ...map[string]any) *publisher {
 	t.Helper()
@@ -81,7 +81,7 @@ func newPublisher(t *testing.T, keys ...map[string]any) *publisher {
 	p.publish(keys...)
 	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		p.fetches.Add(1)
-		p.answer.Load().(answer)(w, r)
+		p.handler.Load().(handler)(w, r)
 	}))
 	t.Cleanup(server.Close)
 	p.JWKS = must[*JWKS](t)(NewJWKS(JWKSOptions{
@@ -97,13 +97,13 @@ func (p *publisher) clock() time.Time {
 	return p.now
 }
 
-func (p *publisher) pass(d time.Duration) {
+func (p *publisher) advance(d time.Duration) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	p.now = p.now.Add(d)
 }
 
-func (p *publisher) says(a answer) { p.answer.Store(a) }
+func (p *publisher) respond(a handler) { p.handler.Store(a) }
 
 func (p *publisher) publish(keys ...map[string]any) {
 	if keys == nil {
@@ -113,12 +113,12 @@ func (p *publisher) publish(keys ...map[string]any) {
 	if err != nil {
 		panic(err)
 	}
-	p.says(func(w http.ResponseWriter, _ *http.Request) { _, _ = w.Write(document) })
+	p.respond(func(w http.ResponseWriter, _ *http.Request) { _, _ = w.Write(document) })
 }
 
 func b64(b []byte) string { return base64.RawURLEncoding.EncodeToString(b) }
 
-// published is a key pair's public half as a JSON Web Key.
+// published returns the public key of a pair as a JSON Web Key.
 func published(id string, pair crypto.Signer) map[string]any {
 	m := map[string]any{"kid": id, "use": "sig"}
 	switch k := pair.Public().(type) {
@@ -136,7 +136,7 @@ func published(id string, pair crypto.Signer) map[string]any {
 	return m
 }
 
-// token is one that the publisher's owner has issued.
+// token mints a token with the publisher's issuer.
 func (p *publisher) token(t *testing.T, id string, pair crypto.Signer) string {
 	t.Helper()
 	c := agentClaims()
@@ -144,7 +144,7 @@ func (p *publisher) token(t *testing.T, id string, pair crypto.Signer) string {
 	return mint(t, must[Key](t)(NewSigner(id, pair)), c)
 }
 
-func (p *publisher) good(t *testing.T, what, token string) {
+func (p *publisher) accepts(t *testing.T, what, token string) {
 	t.Helper()
 	v, _ := setup(t, func(o *Options) { o.Keys, o.Clock = p.JWKS, p.clock })
 	if _, err := v.Verify(context.Background(), token); err != nil {
@@ -152,10 +152,10 @@ func (p *publisher) good(t *testing.T, what, token string) {
 	}
 }
 
-func (p *publisher) refuses(t *testing.T, what, token string, want error) {
+func (p *publisher) rejects(t *testing.T, what, token string, want error) {
 	t.Helper()
 	v, _ := setup(t, func(o *Options) { o.Keys, o.Clock = p.JWKS, p.clock })
-	refused(t, v, what, token, want)
+	assertRejected(t, v, what, token, want)
 }
 
 func TestJWKS(t *testing.T) {
@@ -163,50 +163,49 @@ func TestJWKS(t *testing.T) {
 	all := pairs()
 	p := newPublisher(t, published("r", all[RS256]), published("e", all[ES256]), published("d", all[EdDSA]))
 	if p.Err() == nil {
-		t.Error("keys are there before anything was fetched")
+		t.Error("Err is nil before the first fetch")
 	}
 	for id, alg := range map[string]string{"r": RS256, "e": ES256, "d": EdDSA} {
-		p.good(t, alg, p.token(t, id, all[alg]))
+		p.accepts(t, alg, p.token(t, id, all[alg]))
 	}
 	if p.fetches.Load() != 1 || p.Err() != nil {
 		t.Errorf("%d fetches, %v", p.fetches.Load(), p.Err())
 	}
-	// A key is good for the tokens of its publisher only.
+	// A key is valid only for its publisher's issuer.
 	c := agentClaims()
-	p.refuses(t, "the gateway's own issuer", mint(t, must[Key](t)(NewSigner("d", all[EdDSA])), c), ErrIssuer)
-	// Who knows the public keys has no secret.
-	p.refuses(t, "HS256", forge(t, map[string]any{"alg": HS256, "kid": "d"}, goodPayload(), string(all[EdDSA].Public().(ed25519.PublicKey))), ErrAlgorithm)
+	p.rejects(t, "the gateway's own issuer", mint(t, must[Key](t)(NewSigner("d", all[EdDSA])), c), ErrIssuer)
+	// A public key must not work as an HMAC secret.
+	p.rejects(t, "HS256", forge(t, map[string]any{"alg": HS256, "kid": "d"}, goodPayload(), string(all[EdDSA].Public().(ed25519.PublicKey))), ErrAlgorithm)
 }
 
-// TestJWKSRotation: a new key counts as soon as a token names it, an old one
-// until the next fetch.
+// A new key is accepted as soon as a token names it. An old key is accepted until the next fetch.
 func TestJWKSRotation(t *testing.T) {
 	t.Parallel()
 	old, fresh := newPair(t, ES256), newPair(t, ES256)
 	p := newPublisher(t, published("old", old))
-	p.good(t, "old", p.token(t, "old", old))
+	p.accepts(t, "old", p.token(t, "old", old))
 	p.publish(published("new", fresh))
-	p.pass(unknownEvery)
+	p.advance(missFetchInterval)
 	v, _ := setup(t, func(o *Options) { o.Keys, o.Clock = p.JWKS, p.clock })
 	used, err := v.Verify(context.Background(), p.token(t, "old", old))
 	if err != nil || used.Withdrawn() {
 		t.Fatal(err)
 	}
-	told := 0
-	p.OnChange(func() { told++ })
-	p.good(t, "new", p.token(t, "new", fresh))
-	p.refuses(t, "withdrawn", p.token(t, "old", old), ErrUnknownKey)
-	if !used.Withdrawn() || told != 1 {
-		t.Errorf("told %d times", told)
+	changes := 0
+	p.OnChange(func() { changes++ })
+	p.accepts(t, "new", p.token(t, "new", fresh))
+	p.rejects(t, "withdrawn", p.token(t, "old", old), ErrUnknownKey)
+	if !used.Withdrawn() || changes != 1 {
+		t.Errorf("%d change callbacks", changes)
 	}
 	used, err = v.Verify(context.Background(), p.token(t, "new", fresh))
-	p.pass(2 * DefaultJWKSMaxStale)
+	p.advance(2 * DefaultJWKSMaxStale)
 	if err != nil || used.Withdrawn() {
-		t.Error("keys that cannot be fetched are taken for withdrawn")
+		t.Error("keys that cannot be fetched count as withdrawn")
 	}
 }
 
-// TestJWKSUnknownKid: tokens with made-up kids cause one fetch per interval.
+// Tokens with made-up kids cause one fetch per interval.
 func TestJWKSUnknownKid(t *testing.T) {
 	t.Parallel()
 	pair := newPair(t, EdDSA)
@@ -214,18 +213,18 @@ func TestJWKSUnknownKid(t *testing.T) {
 	if err := p.Fetch(context.Background()); err != nil {
 		t.Fatal(err)
 	}
-	var crowd sync.WaitGroup
+	var wg sync.WaitGroup
 	for i := range 50 {
 		token := p.token(t, fmt.Sprint("made-up ", i), pair)
-		crowd.Go(func() { p.refuses(t, "made up", token, ErrUnknownKey) })
+		wg.Go(func() { p.rejects(t, "made up", token, ErrUnknownKey) })
 	}
-	crowd.Wait()
+	wg.Wait()
 	if n := p.fetches.Load(); n != 2 {
 		t.Errorf("%d fetches", n)
 	}
-	p.pass(unknownEvery)
-	p.refuses(t, "made up", p.token(t, "x", pair), ErrUnknownKey)
-	p.good(t, "known", p.token(t, "k", pair))
+	p.advance(missFetchInterval)
+	p.rejects(t, "made up", p.token(t, "x", pair), ErrUnknownKey)
+	p.accepts(t, "known", p.token(t, "k", pair))
 	if n := p.fetches.Load(); n != 3 {
 		t.Errorf("%d fetches", n)
 	}
@@ -249,19 +248,19 @@ func TestJWKSNewKeyAfterAStaleKid(t *testing.T) {
 	}
 	_, err := p.v.Verify(context.Background(), p.token(t, "new", fresh))
 	delay := Status(err).Details()[0].(*errdetails.RetryInfo).GetRetryDelay().AsDuration()
-	p.pass(delay)
+	p.advance(delay)
 	if got := code("new", fresh); got != codes.OK || delay > 5*time.Second {
 		t.Errorf("a new kid after the advised %s: %s", delay, got)
 	}
-	p.pass(5 * time.Second)
-	p.says(func(w http.ResponseWriter, _ *http.Request) { w.WriteHeader(http.StatusBadGateway) })
+	p.advance(5 * time.Second)
+	p.respond(func(w http.ResponseWriter, _ *http.Request) { w.WriteHeader(http.StatusBadGateway) })
 	if got := code("newer", fresh); got != codes.Unavailable {
 		t.Errorf("a new kid while fetches fail: %s", got)
 	}
 }
 
-// TestJWKSBadAnswers: what is no set of keys changes nothing, for a while.
-func TestJWKSBadAnswers(t *testing.T) {
+// An invalid response leaves the keys unchanged until MaxStale.
+func TestJWKSInvalidResponses(t *testing.T) {
 	t.Parallel()
 	pair := newPair(t, EdDSA)
 	p := newPublisher(t, published("k", pair))
@@ -276,100 +275,98 @@ func TestJWKSBadAnswers(t *testing.T) {
 	for i := range usable {
 		usable[i] = published(fmt.Sprint(i), pair)
 	}
-	for name, say := range map[string]func(){
-		"empty":            func() { p.says(func(http.ResponseWriter, *http.Request) {}) },
+	for name, configure := range map[string]func(){
+		"empty":            func() { p.respond(func(http.ResponseWriter, *http.Request) {}) },
 		"no keys":          func() { p.publish() },
 		"no usable key":    func() { p.publish(map[string]any{"kty": "oct", "k": "c2VjcmV0", "kid": "k", "alg": HS256}) },
 		"too many entries": func() { p.publish(many...) },
 		"too many keys":    func() { p.publish(usable...) },
 		"an error": func() {
-			p.says(func(w http.ResponseWriter, _ *http.Request) {
+			p.respond(func(w http.ResponseWriter, _ *http.Request) {
 				http.Error(w, `{"keys":[]}`, http.StatusInternalServerError)
 			})
 		},
-		"elsewhere": func() {
-			p.says(func(w http.ResponseWriter, r *http.Request) {
+		"a redirect": func() {
+			p.respond(func(w http.ResponseWriter, r *http.Request) {
 				http.Redirect(w, r, "https://idp.example/", http.StatusFound)
 			})
 		},
-		"no JSON": func() { p.says(func(w http.ResponseWriter, _ *http.Request) { _, _ = io.WriteString(w, "<html>") }) },
+		"no JSON": func() { p.respond(func(w http.ResponseWriter, _ *http.Request) { _, _ = io.WriteString(w, "<html>") }) },
 		"huge": func() {
-			p.says(func(w http.ResponseWriter, _ *http.Request) {
+			p.respond(func(w http.ResponseWriter, _ *http.Request) {
 				_, _ = io.WriteString(w, `{"keys":[`+strings.Repeat(" ", maxJWKS)+`]}`)
 			})
 		},
 		"cut": func() {
-			p.says(func(w http.ResponseWriter, _ *http.Request) {
+			p.respond(func(w http.ResponseWriter, _ *http.Request) {
 				w.Header().Set("Content-Length", "1000")
 				_, _ = io.WriteString(w, `{"keys":[`)
 			})
 		},
 	} {
-		say()
+		configure()
 		err := p.Fetch(context.Background())
 		if err == nil || strings.Contains(err.Error(), "hidden") {
 			t.Errorf("%s: %v", name, err)
 		}
-		p.good(t, name, p.token(t, "k", pair))
+		p.accepts(t, name, p.token(t, "k", pair))
 	}
-	p.pass(DefaultJWKSMaxStale)
-	p.refuses(t, "stale", p.token(t, "k", pair), ErrKeysAway)
+	p.advance(DefaultJWKSMaxStale)
+	p.rejects(t, "stale", p.token(t, "k", pair), ErrKeysAway)
 	if p.Err() == nil {
-		t.Error("stale keys are said to be there")
+		t.Error("Err is nil for stale keys")
 	}
 	p.publish(published("k", pair))
 	if err := p.Fetch(context.Background()); err != nil {
 		t.Fatal(err)
 	}
-	p.good(t, "back", p.token(t, "k", pair))
+	p.accepts(t, "back", p.token(t, "k", pair))
 	if strings.Contains(p.log.String(), "hidden") {
 		t.Error("the log shows the whole URL")
 	}
 }
 
-// TestJWKSSlow: who waits for a slow answer may leave, and what is known is
-// accepted meanwhile.
-func TestJWKSSlow(t *testing.T) {
+// During a slow fetch, cached keys stay valid and a waiting caller can cancel.
+func TestJWKSSlowFetch(t *testing.T) {
 	t.Parallel()
 	pair := newPair(t, EdDSA)
 	p := newPublisher(t, published("k", pair))
 	if err := p.Fetch(context.Background()); err != nil {
 		t.Fatal(err)
 	}
-	asked, release := make(chan struct{}), make(chan struct{})
-	p.says(func(http.ResponseWriter, *http.Request) {
-		close(asked)
+	requested, release := make(chan struct{}), make(chan struct{})
+	p.respond(func(http.ResponseWriter, *http.Request) {
+		close(requested)
 		<-release
 	})
-	stranger := p.token(t, "x", pair)
+	unknown := p.token(t, "x", pair)
 	done := make(chan error, 1)
 	go func() {
-		_, err := p.v.Verify(context.Background(), stranger)
+		_, err := p.v.Verify(context.Background(), unknown)
 		done <- err
 	}()
-	<-asked
-	p.good(t, "known", p.token(t, "k", pair))
+	<-requested
+	p.accepts(t, "known", p.token(t, "k", pair))
 	ctx, cancel := context.WithCancel(context.Background())
 	cancel()
 	if keys, err := p.Lookup(ctx, "x", true); keys != nil || !errors.Is(err, ErrUnknownKey) {
 		t.Errorf("%v, %v", keys, err)
 	}
-	// The one who has caused the fetch is told after fetchTimeout at the latest.
+	// The caller that started the fetch gets its error after fetchTimeout.
 	if err := <-done; !errors.Is(err, ErrUnknownKey) {
 		t.Error(err)
 	}
 	close(release)
 }
 
-// TestJWKSAwayFromTheStart: without any keys the gateway cannot tell, which is
-// not the same as a bad token.
-func TestJWKSAwayFromTheStart(t *testing.T) {
+// Without any keys, the error is "unavailable" and not "invalid token".
+func TestJWKSUnavailableAtStartup(t *testing.T) {
 	t.Parallel()
 	pair := newPair(t, EdDSA)
 	p := newPublisher(t)
-	p.refuses(t, "no keys yet", p.token(t, "k", pair), ErrKeysAway)
+	p.rejects(t, "no keys yet", p.token(t, "k", pair), ErrKeysAway)
 	p.publish(published("k", pair))
-	p.refuses(t, "asked a moment ago", p.token(t, "k", pair), ErrKeysAway)
+	p.rejects(t, "within the fetch interval", p.token(t, "k", pair), ErrKeysAway)
 	ctx, cancel := context.WithCancel(context.Background())
 	done := make(chan struct{})
 	go func() {
@@ -379,12 +376,11 @@ func TestJWKSAwayFromTheStart(t *testing.T) {
 	eventually(t, "the keys are fetched", func() bool { return p.Err() == nil })
 	cancel()
 	<-done
-	p.good(t, "there", p.token(t, "k", pair))
+	p.accepts(t, "there", p.token(t, "k", pair))
 }
 
-// TestJWKSSwaps: a kid keeps its algorithm; who can change the answer cannot make
-// an old kid mean a key of another kind.
-func TestJWKSSwaps(t *testing.T) {
+// A changed key set cannot give an existing kid another algorithm.
+func TestJWKSPinsTheAlgorithmOfAKid(t *testing.T) {
 	t.Parallel()
 	first, second, other := newPair(t, ES256), newPair(t, EdDSA), newPair(t, ES256)
 	p := newPublisher(t, published("k", first), published("l", first))
@@ -397,32 +393,32 @@ func TestJWKSSwaps(t *testing.T) {
 	fetch()
 	p.publish(published("k", second), published("l", first))
 	fetch()
-	p.refuses(t, "swapped", p.token(t, "k", second), ErrUnknownKey)
-	p.refuses(t, "the key from before", p.token(t, "k", first), ErrUnknownKey)
-	p.good(t, "the others", p.token(t, "l", first))
+	p.rejects(t, "swapped", p.token(t, "k", second), ErrUnknownKey)
+	p.rejects(t, "the key from before", p.token(t, "k", first), ErrUnknownKey)
+	p.accepts(t, "the others", p.token(t, "l", first))
 	if !strings.Contains(p.log.String(), "was for ES256 and is now for EdDSA") {
 		t.Error(p.log)
 	}
 	p.publish(published("k", other))
 	fetch()
-	p.good(t, "another key of the same algorithm", p.token(t, "k", other))
-	p.refuses(t, "the key from before", p.token(t, "k", first), ErrSignature)
+	p.accepts(t, "another key of the same algorithm", p.token(t, "k", other))
+	p.rejects(t, "the key from before", p.token(t, "k", first), ErrSignature)
 
-	// Two keys under one kid: nobody can say which is meant.
+	// A kid with two keys is ambiguous, so both are rejected.
 	p.publish(published("k", first), published("k", other), published("l", first))
 	fetch()
-	p.refuses(t, "twice", p.token(t, "k", first), ErrUnknownKey)
-	p.good(t, "the others", p.token(t, "l", first))
+	p.rejects(t, "twice", p.token(t, "k", first), ErrUnknownKey)
+	p.accepts(t, "the others", p.token(t, "l", first))
 }
 
-// Pins are bounded: those that have been away for longest are forgotten.
+// The least recently seen pins are evicted.
 func TestJWKSPinsAreBounded(t *testing.T) {
 	t.Parallel()
 	pair := newPair(t, EdDSA)
 	p := newPublisher(t)
 	for i := range maxPins + 10 {
 		p.publish(published(fmt.Sprint(i), pair), published("always", pair))
-		p.pass(time.Second)
+		p.advance(time.Second)
 		if err := p.Fetch(context.Background()); err != nil {
 			t.Fatal(err)
 		}
@@ -445,7 +441,7 @@ func TestJWKSURL(t *testing.T) {
 	}
 }
 
-// TestJWKSOverTLS: the server of the keys must be who it says it is.
+// The key server's certificate must be trusted.
 func TestJWKSOverTLS(t *testing.T) {
 	t.Parallel()
 	document, _ := json.Marshal(map[string]any{"keys": []any{published("k", pairs()[EdDSA])}})
@@ -453,9 +449,9 @@ func TestJWKSOverTLS(t *testing.T) {
 	server.Config.ErrorLog = log.New(io.Discard, "", 0)
 	server.StartTLS()
 	t.Cleanup(server.Close)
-	stranger := must[*JWKS](t)(NewJWKS(JWKSOptions{URL: server.URL}))
-	if err := stranger.Fetch(context.Background()); err == nil || stranger.Err() == nil {
-		t.Error("keys of a server that nobody vouches for")
+	unknown := must[*JWKS](t)(NewJWKS(JWKSOptions{URL: server.URL}))
+	if err := unknown.Fetch(context.Background()); err == nil || unknown.Err() == nil {
+		t.Error("fetched keys from an untrusted server")
 	}
 	roots := x509.NewCertPool()
 	roots.AddCert(server.Certificate())

@@ -111,7 +111,7 @@ func (j *JWKS) get(ctx context.Context, from string) ([]byte, error) {
 	return input.Text(document), nil
 }
 
-// withoutURL leaves out what may hold a secret.
+// withoutURL removes the URL, which may hold a secret, from an error.
 func withoutURL(err error) error {
 	if e, ok := errors.AsType[*url.Error](err); ok {
 		err = e.Err

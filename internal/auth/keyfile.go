@@ -19,11 +19,11 @@ import (
 // KeyFile names a key file, or a directory of them.
 type KeyFile struct {
 	Path string
-	// ID is the kid; "" takes the file's name without its extension. A directory
-	// has none.
+	// ID is the kid. It defaults to the file name without its extension, and is ignored for a
+	// directory.
 	ID string
-	// Algorithm is what the key must be of, "" for any. HS256 makes a file a
-	// secret whose name does not say so, and PS256 selects an RSA key's padding.
+	// Algorithm is the required algorithm, or "" for any. HS256 marks the file as a secret
+	// whatever its name, and PS256 selects an RSA key's padding.
 	Algorithm string
 }
 
@@ -42,16 +42,14 @@ func LoadKeyFiles(paths ...string) (*Keys, error) {
 	return LoadKeys(files...)
 }
 
-// LoadKeys reads key files into a set, in their order. A file named *.hs256, or
-// with the option HS256, holds a secret of at least 32 bytes; see
-// [input.Secret]. A secret that contains BEGIN, or parses as DER or
-// JSON, is refused: who knows the public key of a pair must never thereby know
-// an HMAC secret. Any other file is PEM with one public or private key, whose
-// type is its algorithm: RSA is RS256, P-256 is ES256, Ed25519 is EdDSA.
+// LoadKeys reads key files into a set, in order. A file named *.hs256, or with the algorithm
+// HS256, holds a secret of at least 32 bytes; see [input.Secret]. A secret that looks like
+// PEM, DER or JSON is rejected, so that a public key never becomes an HMAC secret. Any other
+// file is PEM with one public or private key, whose type determines the algorithm: RSA is
+// RS256, P-256 is ES256, and Ed25519 is EdDSA.
 //
-// Of a directory the files *.hs256 and *.pem are read, by their names' order.
-// All files are read, and all problems reported at once; an error wraps
-// ErrKeyFile or ErrKeyAlgorithm and shows nothing of a file's content.
+// In a directory, LoadKeys reads *.hs256 and *.pem, sorted by name. It reports all problems at
+// once. Errors wrap ErrKeyFile or ErrKeyAlgorithm, and never quote a file's content.
 func LoadKeys(files ...KeyFile) (*Keys, error) {
 	if len(files) == 0 {
 		return nil, fmt.Errorf("%w: no key file is specified", ErrKeyFile)
@@ -83,7 +81,7 @@ func LoadKeys(files ...KeyFile) (*Keys, error) {
 	return NewKeys(keys...)
 }
 
-// expand gives the files of a directory, or the file itself.
+// expand returns the key files in a directory, or f itself if it is not a directory.
 func expand(f KeyFile) ([]KeyFile, error) {
 	if !isDirectory(f.Path) {
 		return []KeyFile{f}, nil
@@ -98,7 +96,7 @@ func expand(f KeyFile) ([]KeyFile, error) {
 		if ext != secretExt && ext != pemExt || strings.HasPrefix(e.Name(), ".") {
 			continue
 		}
-		// One more is enough to find that there are too many.
+		// One file beyond the limit is enough to report the excess.
 		if files = append(files, KeyFile{Path: filepath.Join(f.Path, e.Name()), Algorithm: f.Algorithm}); len(files) > maxKeys {
 			break
 		}
@@ -106,8 +104,7 @@ func expand(f KeyFile) ([]KeyFile, error) {
 	return files, nil
 }
 
-// isDirectory says whether a path is one. What is wrong with a file is found when
-// it is read.
+// isDirectory ignores errors, because reading the path as a file reports them.
 func isDirectory(path string) bool {
 	info, err := os.Stat(path)
 	return err == nil && info.IsDir()
@@ -121,7 +118,7 @@ func loadKey(f KeyFile) (Key, error) {
 	return f.parse(content)
 }
 
-// parse makes a key of the file's content.
+// parse decodes the file's content.
 func (f *KeyFile) parse(content []byte) (Key, error) {
 	id := f.ID
 	if id == "" {
@@ -146,8 +143,8 @@ func (f *KeyFile) parse(content []byte) (Key, error) {
 	return k, err
 }
 
-// secretKey makes a key of a secret's file. Earlier releases took the file's
-// exact bytes, without one final newline. Tokens signed with those stay valid.
+// secretKey decodes a secret's file. Earlier releases used the file's exact bytes, without one
+// final newline. Tokens signed with those bytes stay valid.
 func secretKey(id string, content []byte) (Key, error) {
 	exact := bytes.TrimSuffix(content, []byte("\n"))
 	old, oldErr := NewKey(id, exact)
@@ -174,7 +171,7 @@ func readKeyFile(path string) ([]byte, error) {
 	return content, withoutPath(err)
 }
 
-// withoutPath is for where the path stands before the error already.
+// withoutPath removes the path from an error, for callers that print the path themselves.
 func withoutPath(err error) error {
 	if pe, ok := errors.AsType[*os.PathError](err); ok {
 		return pe.Err
@@ -182,8 +179,7 @@ func withoutPath(err error) error {
 	return err
 }
 
-// checkSecret refuses what is too short for a secret, or looks like a key that
-// others may know.
+// checkSecret rejects a secret that is too short or looks like a public key.
 func checkSecret(secret []byte) error {
 	switch {
 	case len(secret) < minSecret:
@@ -202,9 +198,9 @@ func checkSecret(secret []byte) error {
 	return nil
 }
 
-// isDER reports whether b is one ASN.1 sequence of elements, as keys and
-// certificates are. Of random bytes that is true once in many millions, while
-// the outermost element alone would fit one secret in 256.
+// isDER reports whether b is one ASN.1 sequence of elements, like a key or certificate. It
+// parses the inner elements too: the outer element alone would match one random secret in 256,
+// and the whole matches one in many millions.
 func isDER(b []byte) bool {
 	var outer asn1.RawValue
 	rest, err := asn1.Unmarshal(b, &outer)
@@ -220,8 +216,7 @@ func isDER(b []byte) bool {
 	return true
 }
 
-// isEncodedDER is isDER for the base64 text inside a PEM file whose frame was
-// cut off.
+// isEncodedDER is isDER for base64 text, such as a PEM body without its header and footer.
 func isEncodedDER(b []byte) bool {
 	text := strings.Join(strings.Fields(string(b)), "")
 	for _, encoding := range []*base64.Encoding{base64.StdEncoding, base64.RawStdEncoding, base64.URLEncoding, base64.RawURLEncoding} {
@@ -232,17 +227,15 @@ func isEncodedDER(b []byte) bool {
 	return false
 }
 
-// CreateKeyFile writes a new random secret to a file of mode 0600 that must not
-// exist yet; the name ends in .hs256. The file appears whole or not at all.
-// Where it exists already, the error is one for errors.Is(err, fs.ErrExist) and
-// the file is not touched.
+// CreateKeyFile atomically writes a new random secret to a file with mode 0600. The name must
+// end in .hs256. If the file exists, it stays unchanged and the error wraps fs.ErrExist.
 func CreateKeyFile(path string) (err error) {
 	if filepath.Ext(path) != secretExt {
 		return fmt.Errorf("%w: %s: the file name of a secret must end in %s", ErrKeyFile, path, secretExt)
 	}
 	secret := make([]byte, minSecret)
 	_, _ = rand.Read(secret) // never fails
-	// CreateTemp makes the file with mode 0600.
+	// CreateTemp uses mode 0600.
 	temp, err := os.CreateTemp(filepath.Dir(path), ".key-*")
 	if err != nil {
 		return fmt.Errorf("creating a key file: %w", err)
@@ -256,7 +249,7 @@ func CreateKeyFile(path string) (err error) {
 		err = closeErr
 	}
 	if err == nil {
-		err = os.Link(temp.Name(), path) // unlike a rename, it replaces nothing
+		err = os.Link(temp.Name(), path) // unlike a rename, a link never overwrites
 	}
 	if err != nil {
 		return fmt.Errorf("creating a key file: %w", err)

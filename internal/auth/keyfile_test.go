@@ -117,7 +117,7 @@ func TestSeveralKeyFiles(t *testing.T) {
 	if _, err := LoadKeyFiles(); !errors.Is(err, ErrKeyFile) {
 		t.Errorf("no file: %v", err)
 	}
-	// All problems come at once, and name their files.
+	// The error reports all problems and names their files.
 	_, err = LoadKeyFiles(filepath.Join(t.TempDir(), "missing.hs256"), write(t, "short.hs256", "s"), a)
 	if err == nil || !errors.Is(err, fs.ErrNotExist) || !strings.Contains(err.Error(), "missing.hs256") || !strings.Contains(err.Error(), "short.hs256") {
 		t.Errorf("%v", err)

@@ -65,5 +65,5 @@ func TestAPEMKeyInAnyForm(t *testing.T) {
 	if _, err := verifierOf(t, pss).Verify(t.Context(), mint(t, pss, agentClaims())); err != nil || pss.Algorithm() != PS256 {
 		t.Errorf("%s: %v", pss, err)
 	}
-	refused(t, verifierOf(t, pss), "the other padding", mint(t, want.First(), agentClaims()), ErrAlgorithm)
+	assertRejected(t, verifierOf(t, pss), "the other padding", mint(t, want.First(), agentClaims()), ErrAlgorithm)
 }

@@ -16,7 +16,7 @@ import (
 	"testing"
 )
 
-// pairs are key pairs of every algorithm; making one of RSA takes long.
+// pairs holds one key pair per algorithm. Tests share them, because generating an RSA key is slow.
 var pairs = sync.OnceValue(func() map[string]crypto.Signer {
 	r, err := rsa.GenerateKey(rand.Reader, minRSA)
 	if err != nil {
@@ -55,7 +55,7 @@ func publicPEM(t testing.TB, key crypto.Signer) string {
 	return toPEM("PUBLIC KEY", must[[]byte](t)(x509.MarshalPKIXPublicKey(key.Public())))
 }
 
-// Each algorithm signs with its private key's file and is checked with either.
+// Each algorithm signs with its private key file, and verifies with either file.
 func TestKeyPairs(t *testing.T) {
 	t.Parallel()
 	for alg, pair := range pairs() {
@@ -97,8 +97,7 @@ func TestKeyPairs(t *testing.T) {
 	}
 }
 
-// Every key meets tokens of its own algorithm only, whatever the header says and
-// whether or not it names the key.
+// A key verifies only tokens of its own algorithm, with or without a kid.
 func TestAlgorithmIsPinned(t *testing.T) {
 	t.Parallel()
 	for alg, pair := range pairs() {
@@ -113,18 +112,18 @@ func TestAlgorithmIsPinned(t *testing.T) {
 			}
 			want := ErrAlgorithm
 			for _, h := range []map[string]any{header(other), {"alg": other}} {
-				// Signed by HMAC with what everybody knows of the key …
-				refused(t, v, alg+" as "+other, forge(t, h, goodPayload(), publicPEM(t, pair)), want)
-				// … or with the signature of a good token, or none at all.
+				// The public key used as an HMAC secret.
+				assertRejected(t, v, alg+" as "+other, forge(t, h, goodPayload(), publicPEM(t, pair)), want)
+				// The signature of a valid token, or no signature.
 				changed := strings.Split(forge(t, h, goodPayload(), ""), ".")
-				refused(t, v, alg+" as "+other+", other signature", changed[0]+"."+changed[1]+"."+parts[2], want)
-				refused(t, v, alg+" as "+other+", no signature", changed[0]+"."+changed[1]+".", want)
+				assertRejected(t, v, alg+" as "+other+", other signature", changed[0]+"."+changed[1]+"."+parts[2], want)
+				assertRejected(t, v, alg+" as "+other+", no signature", changed[0]+"."+changed[1]+".", want)
 			}
 		}
-		refused(t, v, alg+" with another payload", parts[0]+"."+strings.Split(forge(t, header(alg), map[string]any{"kind": "operator"}, ""), ".")[1]+"."+parts[2], ErrSignature)
-		stranger := must[Key](t)(NewSigner("k1", newPair(t, alg)))
-		if alg != RS256 { // making another one takes long
-			refused(t, v, alg+" of a stranger", mint(t, stranger, agentClaims()), ErrSignature)
+		assertRejected(t, v, alg+" with another payload", parts[0]+"."+strings.Split(forge(t, header(alg), map[string]any{"kind": "operator"}, ""), ".")[1]+"."+parts[2], ErrSignature)
+		otherKey := must[Key](t)(NewSigner("k1", newPair(t, alg)))
+		if alg != RS256 { // newPair reuses the one RSA key
+			assertRejected(t, v, alg+" with another key", mint(t, otherKey, agentClaims()), ErrSignature)
 		}
 	}
 }
@@ -140,8 +139,7 @@ func newPair(t testing.TB, alg string) crypto.Signer {
 	return pairs()[alg]
 }
 
-// One verifier holds keys of all algorithms; a token finds its own with a kid and
-// without.
+// One verifier holds keys of all algorithms, and finds the right one with or without a kid.
 func TestKeysOfAllAlgorithms(t *testing.T) {
 	t.Parallel()
 	list := []Key{testKey(t, "hs", testSecret)}
@@ -158,7 +156,7 @@ func TestKeysOfAllAlgorithms(t *testing.T) {
 	if _, err := v.Verify(context.Background(), forge(t, map[string]any{"alg": HS256}, goodPayload(), testSecret)); err != nil {
 		t.Errorf("without a kid: %v", err)
 	}
-	refused(t, v, "kid of a key of another algorithm", forge(t, map[string]any{"alg": HS256, "kid": RS256}, goodPayload(), testSecret), ErrAlgorithm)
+	assertRejected(t, v, "kid of a key of another algorithm", forge(t, map[string]any{"alg": HS256, "kid": RS256}, goodPayload(), testSecret), ErrAlgorithm)
 }
 
 func TestUnusableKeyPairs(t *testing.T) {
@@ -202,8 +200,7 @@ var smallRSA = func() crypto.Signer {
 	return k
 }()
 
-// FuzzPEM: whatever a file holds, it is a key of one of the algorithms or an
-// error that shows nothing of it.
+// FuzzPEM checks that any content yields a supported key pair or a typed error.
 func FuzzPEM(f *testing.F) {
 	for _, pair := range pairs() {
 		f.Add(publicPEM(f, pair))

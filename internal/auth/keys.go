@@ -16,8 +16,8 @@ import (
 	"github.com/golang-jwt/jwt/v5"
 )
 
-// The algorithms of keys. HS256 is that of secrets, the others those of key
-// pairs: RSA with either padding, ECDSA on P-256 and Ed25519.
+// The supported algorithms. HS256 uses a secret. The others use key pairs: RSA with either
+// padding, ECDSA on P-256, and Ed25519.
 const (
 	HS256 = "HS256"
 	RS256 = "RS256"
@@ -26,8 +26,7 @@ const (
 	EdDSA = "EdDSA"
 )
 
-// methods are the algorithms with the library's name for each: a token of
-// another one meets no key.
+// methods maps each supported algorithm to its implementation.
 var methods = map[string]jwt.SigningMethod{
 	HS256: jwt.SigningMethodHS256, RS256: jwt.SigningMethodRS256, ES256: jwt.SigningMethodES256, EdDSA: jwt.SigningMethodEdDSA,
 	PS256: jwt.SigningMethodPS256,
@@ -36,19 +35,17 @@ var methods = map[string]jwt.SigningMethod{
 const (
 	minSecret = 32  // bytes
 	maxKeyID  = 128 // bytes of a kid
-	maxKeys   = 16  // of one set: a token without a kid is tried against each
+	maxKeys   = 16  // per set; a token without a kid is tried against each key
 
-	// A larger RSA key makes each token expensive to check, a smaller one can
-	// be broken.
+	// A smaller RSA key is breakable, and a larger one makes verification expensive.
 	minRSA, maxRSA = 2048, 8192 // bits
 )
 
-// Key is one key, pinned to its algorithm. It prints as its id and algorithm,
-// never as its secret. The zero value is no key.
+// Key is a key that is pinned to its algorithm. It prints as its id and algorithm, without the
+// secret. The zero value is invalid.
 type Key struct {
 	id, alg string
-	// issuer is the only one whose tokens the key is good for; "" is the
-	// verifier's.
+	// issuer is the only issuer for which the key is valid. "" means the Verifier's.
 	issuer string
 	// formerIssuer and kinds are those of [JWKSOptions].
 	formerIssuer string
@@ -59,16 +56,15 @@ type Key struct {
 	// differs. warning describes the difference.
 	exact   sealed[any]
 	warning string
-	// check is what a signature is checked with: a secret's bytes or a public
-	// key. sign is nil for a public key.
+	// check verifies signatures, and is a secret's bytes or a public key. sign is nil for a
+	// public key.
 	check, sign sealed[any]
-	// sum is what is the same of two keys if they are.
+	// sum is the hash of the key material, for comparisons.
 	sum sealed[[sha256.Size]byte]
 }
 
-// NewKey makes an HS256 key of a secret, which it copies. The secret has at
-// least 32 bytes and must not look like a key of another kind; see
-// LoadKeyFiles.
+// NewKey returns an HS256 key with a copy of the secret. The secret must have at least 32
+// bytes and must not look like a public key; see [LoadKeys].
 func NewKey(id string, secret []byte) (Key, error) {
 	if err := checkKeyID(id); err != nil {
 		return Key{}, err
@@ -76,12 +72,12 @@ func NewKey(id string, secret []byte) (Key, error) {
 	if err := checkSecret(secret); err != nil {
 		return Key{}, err
 	}
-	held := seal[any](slices.Clone(secret))
-	return Key{id: id, alg: HS256, check: held, sign: held, sum: seal(sha256.Sum256(secret))}, nil
+	material := seal[any](slices.Clone(secret))
+	return Key{id: id, alg: HS256, check: material, sign: material, sum: seal(sha256.Sum256(secret))}, nil
 }
 
-// NewSigner makes a key of a key pair, which also signs. The algorithm follows
-// from its type: see NewPublicKey.
+// NewSigner returns a key that both signs and verifies. Its type determines the algorithm, as
+// in [NewPublicKey].
 func NewSigner(id string, private crypto.Signer) (Key, error) {
 	k, err := NewPublicKey(id, private.Public())
 	if err == nil {
@@ -90,8 +86,8 @@ func NewSigner(id string, private crypto.Signer) (Key, error) {
 	return k, err
 }
 
-// NewPublicKey makes a key that checks signatures: RS256 of an *rsa.PublicKey of
-// 2048 to 8192 bits, ES256 of an *ecdsa.PublicKey on P-256, EdDSA of an
+// NewPublicKey returns a key that only verifies. The algorithm is RS256 for an *rsa.PublicKey
+// of 2048 to 8192 bits, ES256 for an *ecdsa.PublicKey on P-256, and EdDSA for an
 // ed25519.PublicKey.
 func NewPublicKey(id string, public crypto.PublicKey) (Key, error) {
 	if err := checkKeyID(id); err != nil {
@@ -133,25 +129,25 @@ func checkKeyID(id string) error {
 	return nil
 }
 
-// ID is the kid that tokens name the key by.
+// ID returns the key's kid.
 func (k Key) ID() string { return k.id }
 
-// Algorithm is the one algorithm that the key is used with.
+// Algorithm returns the algorithm to which the key is pinned.
 func (k Key) Algorithm() string { return k.alg }
 
-// Warning is what an operator should change in the key's file, or "".
+// Warning describes what an operator should change in the key's file, or is "".
 func (k Key) Warning() string { return k.warning }
 
-// fits reports whether the key is for an algorithm.
-func (k Key) fits(alg string) bool { return alg == k.alg || alg == PS256 && k.anyPadding }
+// supports reports whether the key may verify tokens of the algorithm.
+func (k Key) supports(alg string) bool { return alg == k.alg || alg == PS256 && k.anyPadding }
 
-// verifies reports whether the key has made a signature.
+// verifies reports whether the signature is valid under the key.
 func (k Key) verifies(method jwt.SigningMethod, signed string, signature []byte) bool {
 	return method.Verify(signed, signature, k.check.value()) == nil ||
 		k.exact.value() != nil && method.Verify(signed, signature, k.exact.value()) == nil
 }
 
-// Signs reports whether the key can sign tokens: a public key cannot.
+// Signs reports whether the key can sign tokens. A public key cannot.
 func (k Key) Signs() bool { return k.sign.value() != nil }
 
 // String implements fmt.Stringer without the secret.
@@ -160,15 +156,14 @@ func (k Key) String() string { return fmt.Sprintf("%s key %q", k.alg, k.id) }
 // GoString keeps the secret out of %#v as well.
 func (k Key) GoString() string { return k.String() }
 
-// KeySource gives a Verifier its keys. It is safe for concurrent use.
+// KeySource supplies a Verifier's keys. It must be safe for concurrent use.
 type KeySource interface {
-	// Lookup gives the keys that may have signed a token which names this kid,
-	// or, unnamed, one that names none. No such key is ErrUnknownKey; that the
-	// keys cannot be had at present ErrKeysAway. It may wait for keys, within
-	// bounds of its own and of the context.
+	// Lookup returns the candidate keys for a token. named reports whether the token has a
+	// kid. The error is ErrUnknownKey if no key matches, and ErrKeysAway if the keys are
+	// unavailable. Lookup may wait for a fetch, for a bounded time.
 	Lookup(ctx context.Context, kid string, named bool) ([]Key, error)
-	// Holds says whether a key that Lookup has given is still a good one; a key
-	// of another source is none. It never waits; while nobody can know, it is.
+	// Holds reports whether a key from Lookup is still accepted. It reports false for another
+	// source's key, and true while the source cannot know. It never blocks.
 	Holds(k Key) bool
 }
 
@@ -180,7 +175,7 @@ type Keys struct {
 
 var _ KeySource = (*Keys)(nil)
 
-// NewKeys makes a set of 1 to 16 keys with different ids.
+// NewKeys returns a set of 1 to 16 keys with distinct ids.
 func NewKeys(keys ...Key) (*Keys, error) {
 	if len(keys) == 0 {
 		return nil, fmt.Errorf("%w: a key set holds 1 to %d keys, not 0", ErrKeyFile, maxKeys)
@@ -188,17 +183,17 @@ func NewKeys(keys ...Key) (*Keys, error) {
 	return newKeys(keys, maxKeys)
 }
 
-// newKeys is NewKeys for a set that may also be empty.
-func newKeys(keys []Key, most int) (*Keys, error) {
-	if len(keys) > most {
-		return nil, fmt.Errorf("%w: a key set holds 1 to %d keys, not %d", ErrKeyFile, most, len(keys))
+// newKeys is NewKeys with another limit, and allows an empty set.
+func newKeys(keys []Key, limit int) (*Keys, error) {
+	if len(keys) > limit {
+		return nil, fmt.Errorf("%w: a key set holds 1 to %d keys, not %d", ErrKeyFile, limit, len(keys))
 	}
 	set := &Keys{list: slices.Clone(keys), byID: make(map[string]Key, len(keys))}
 	for _, k := range keys {
 		if k.alg == "" {
 			return nil, fmt.Errorf("%w: a key without an algorithm", ErrKeyFile)
 		}
-		if _, twice := set.byID[k.id]; twice {
+		if _, duplicate := set.byID[k.id]; duplicate {
 			return nil, fmt.Errorf("%w: two keys have the id %q", ErrKeyFile, k.id)
 		}
 		set.byID[k.id] = k
@@ -223,11 +218,11 @@ func (s *Keys) Lookup(_ context.Context, kid string, named bool) ([]Key, error) 
 
 // Holds implements KeySource.
 func (s *Keys) Holds(k Key) bool {
-	is, there := s.byID[k.id]
-	return there && is.alg == k.alg && is.issuer == k.issuer && is.sum.value() == k.sum.value()
+	own, ok := s.byID[k.id]
+	return ok && own.alg == k.alg && own.issuer == k.issuer && own.sum.value() == k.sum.value()
 }
 
-// same says whether two sets hold the same keys.
+// same reports whether two sets hold the same keys.
 func (s *Keys) same(other *Keys) bool {
 	return len(s.list) == len(other.list) && !slices.ContainsFunc(s.list, func(k Key) bool { return !other.Holds(k) })
 }
@@ -235,11 +230,10 @@ func (s *Keys) same(other *Keys) bool {
 // All returns the keys in their order.
 func (s *Keys) All() []Key { return slices.Clone(s.list) }
 
-// First is the key that was given first.
+// First returns the first key of the set.
 func (s *Keys) First() Key { return s.list[0] }
 
-// Signer is the first key that can sign tokens. If none can, all being public,
-// the error wraps ErrCannotSign.
+// Signer returns the first key that can sign tokens, or ErrCannotSign.
 func (s *Keys) Signer() (Key, error) {
 	for _, k := range s.list {
 		if k.Signs() {
@@ -258,14 +252,13 @@ func (s *Keys) GoString() string { return s.String() }
 // Len is the number of keys.
 func (s *Keys) Len() int { return len(s.list) }
 
-// Sources are several sources of keys as one: a kid is looked for in each, in
-// their order.
+// Sources combines key sources, which it searches in order.
 type Sources []KeySource
 
 var _ KeySource = Sources(nil)
 
-// Lookup implements KeySource. A kid belongs to the first source that has it; a
-// token without one may be of any.
+// Lookup implements KeySource. A kid belongs to the first source that has it. For a token
+// without a kid, it returns the keys of all sources.
 func (s Sources) Lookup(ctx context.Context, kid string, named bool) ([]Key, error) {
 	var all []Key
 	err := ErrUnknownKey

@@ -10,7 +10,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/address"
 )
 
-// Mapping is the identity that a provider's token stands for, and how it came about.
+// Mapping is the identity derived from a provider's token, with the details of the derivation.
 type Mapping struct {
 	Claims Claims
 	// Rules are the numbers of the rules that applied, from 1.
@@ -27,7 +27,8 @@ func (p *Provider) Map(payload []byte) (m Mapping, err error) {
 	if err != nil {
 		return m, err
 	}
-	if m.Claims, err = p.registered(set); err != nil {
+	m.Claims, err = p.registered(set)
+	if err != nil {
 		return m, err
 	}
 	c := &m.Claims
@@ -40,7 +41,8 @@ func (p *Provider) Map(payload []byte) (m Mapping, err error) {
 	all := p.applyRules(set, &m)
 	if c.Kind == "" {
 		// Another product's claim of the same name does not make a token invalid.
-		if c.Kind = set.value(p.o.Claims.Kind); !slices.Contains(Kinds(), c.Kind) {
+		c.Kind = set.value(p.o.Claims.Kind)
+		if !slices.Contains(Kinds(), c.Kind) {
 			c.Kind = KindUser
 		}
 	}
@@ -54,7 +56,8 @@ func (p *Provider) Map(payload []byte) (m Mapping, err error) {
 	c.Roles = sortedSet(append(c.Roles, set.values(p.o.Claims.Roles)...))
 	switch c.Kind {
 	case KindUser:
-		if c.User, err = p.user(set); err != nil {
+		c.User, err = p.user(set)
+		if err != nil {
 			return m, err
 		}
 	case KindOperator:

@@ -9,11 +9,10 @@ import (
 	"github.com/google/uuid"
 )
 
-// Mint signs a token with these claims, by the key's algorithm. A public key
-// cannot: ErrCannotSign. ExpiresAt is required; Issuer and
-// Audience default to DefaultIssuer and DefaultAudience, ID to a new one,
-// IssuedAt to now, and Subject to a name for the kind and identity. Claims that
-// Verify would refuse are refused here.
+// Mint signs a token with these claims. It returns ErrCannotSign for a public key, and rejects
+// claims that describe no valid identity. ExpiresAt is required. Issuer and Audience default
+// to DefaultIssuer and DefaultAudience, ID to a new UUID, IssuedAt to now, and Subject to a
+// name built from the kind and identity.
 func Mint(key Key, c Claims) (string, error) {
 	method := methods[key.alg]
 	switch {

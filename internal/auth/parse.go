@@ -7,18 +7,17 @@ import (
 	"github.com/aether-gateway/gateway/internal/address"
 )
 
-// unaddressed are the kinds of principals that nobody can address, by what begins
-// their identity strings.
+// unaddressed lists the kinds that have no address, with the prefixes of their identity strings.
 var unaddressed = []struct {
-	begin string
-	kind  acl.Kind
+	prefix string
+	kind   acl.Kind
 }{{"orc::", acl.Orchestrator}, {"wfe::", acl.WorkflowEngine}, {"metrics::", acl.MetricsBridge}}
 
-// ParseIdentity is the reverse of [Identity.String]; a user's workspace is not in
-// it. ok is false for a text that is no identity string.
+// ParseIdentity is the inverse of [Identity.String], which omits a user's workspace. ok is
+// false if s is not an identity string.
 func ParseIdentity(s string) (id Identity, ok bool) {
 	for _, u := range unaddressed {
-		rest, found := strings.CutPrefix(s, u.begin)
+		rest, found := strings.CutPrefix(s, u.prefix)
 		if !found {
 			continue
 		}

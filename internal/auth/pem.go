@@ -8,9 +8,8 @@ import (
 	"fmt"
 )
 
-// parsePEM makes a key of PEM with one public or private key. What stands around
-// it, and the parameters that some tools write before an elliptic key, is left
-// alone.
+// parsePEM decodes PEM with one public or private key. It ignores surrounding text, and the EC
+// PARAMETERS block that some tools write.
 func parsePEM(id string, content []byte) (Key, error) {
 	var found *pem.Block
 	rest := content
@@ -64,7 +63,7 @@ func publicKey(id string, der []byte, parse func([]byte) (any, error)) (Key, err
 
 func privateKey(id string, der []byte, parse func([]byte) (any, error)) (Key, error) {
 	private, err := parse(der)
-	if err != nil { // the reason may show parts of the key
+	if err != nil { // err may quote parts of the key
 		return Key{}, fmt.Errorf("%w: its private key cannot be parsed", ErrKeyFile)
 	}
 	signer, ok := private.(crypto.Signer)

@@ -5,13 +5,12 @@ import (
 	"strings"
 )
 
-// Presented is the credential that a connection shows, not yet verified. It
-// prints without the token.
+// Presented is a connection's unverified credential. It prints without the token.
 type Presented struct {
 	token sealed[string]
 }
 
-// Token is the JWT, API key or task token, to be given to Verify. It must not be logged.
+// Token returns the JWT, API key or task token for Verify. It must not be logged.
 func (p Presented) Token() string { return p.token.value() }
 
 // String implements fmt.Stringer without the token.
@@ -33,36 +32,37 @@ func (p Presented) GoString() string { return p.String() }
 
 const bearerScheme = "bearer"
 
-// Where the credentials of an init frame are, by their keys.
+// The keys of the credentials in an init frame.
 var (
-	tokenPlaces  = []string{"authorization", "bearer_token"}
-	apiKeyPlaces = []string{"x-api-key", "api_key"}
+	tokenFields  = []string{"authorization", "bearer_token"}
+	apiKeyFields = []string{"x-api-key", "api_key"}
 )
 
-const taskTokenPlace = "token"
+const taskTokenField = "token"
 
-// FromMetadataAndInit finds the one credential of a connection among the values
-// of the `authorization` metadata and the credentials of the init frame: a JWT
-// or an API key under `authorization` (after "Bearer ", which may be left out) or
-// `bearer_token`, a task token under `token`, an API key under `x-api-key` or
-// `api_key`. Empty values and unknown keys are ignored; the same credential in
-// several places is one.
+// FromMetadataAndInit finds a connection's credential in the `authorization` metadata and the
+// init frame's credentials. These keys are read:
 //
-// Several that disagree are ErrConflictingCredentials, none at all
-// ErrNoCredential, what is no API key or task token in the place of one ErrAPIKey or
-// ErrTaskToken; other authorization schemes are ErrUnsupportedCredential.
+//   - `authorization`, `bearer_token`: any credential, with an optional "Bearer " prefix
+//   - `x-api-key`, `api_key`: an API key
+//   - `token`: a task token
+//
+// Empty values and unknown keys are ignored, and the same credential may appear more than
+// once. The error is ErrConflictingCredentials for different credentials, ErrNoCredential for
+// none, ErrAPIKey or ErrTaskToken for a value of the wrong type, and ErrUnsupportedCredential
+// for another authorization scheme.
 func FromMetadataAndInit(md []string, init map[string]string) (Presented, error) {
 	values := append([]string(nil), md...)
-	for _, place := range tokenPlaces {
-		values = append(values, init[place])
+	for _, field := range tokenFields {
+		values = append(values, init[field])
 	}
-	found, refused := "", error(nil)
+	found, firstProblem := "", error(nil)
 	take := func(credential string, problem error) bool {
 		if found != "" && found != credential {
 			return false
 		}
-		if found = credential; refused == nil {
-			refused = problem
+		if found = credential; firstProblem == nil {
+			firstProblem = problem
 		}
 		return true
 	}
@@ -70,7 +70,7 @@ func FromMetadataAndInit(md []string, init map[string]string) (Presented, error)
 		token, scheme := splitScheme(v)
 		switch {
 		case scheme != "" && scheme != bearerScheme:
-			// Not repeated: who forgets the scheme has a secret in its place.
+			// Do not quote the scheme: if the client omitted it, this is part of a secret.
 			if !take(v, fmt.Errorf("%w: authorization schemes other than Bearer", ErrUnsupportedCredential)) {
 				return Presented{}, ErrConflictingCredentials
 			}
@@ -78,8 +78,8 @@ func FromMetadataAndInit(md []string, init map[string]string) (Presented, error)
 			return Presented{}, ErrConflictingCredentials
 		}
 	}
-	for _, place := range apiKeyPlaces {
-		key, problem := strings.TrimSpace(init[place]), error(nil)
+	for _, field := range apiKeyFields {
+		key, problem := strings.TrimSpace(init[field]), error(nil)
 		if key != "" && !isAPIKey(key) {
 			problem = ErrAPIKey
 		}
@@ -87,7 +87,7 @@ func FromMetadataAndInit(md []string, init map[string]string) (Presented, error)
 			return Presented{}, ErrConflictingCredentials
 		}
 	}
-	token, problem := strings.TrimSpace(init[taskTokenPlace]), error(nil)
+	token, problem := strings.TrimSpace(init[taskTokenField]), error(nil)
 	if token != "" && !isTaskToken(token) {
 		problem = ErrTaskToken
 	}
@@ -95,16 +95,15 @@ func FromMetadataAndInit(md []string, init map[string]string) (Presented, error)
 		return Presented{}, ErrConflictingCredentials
 	}
 	switch {
-	case refused != nil:
-		return Presented{}, refused
+	case firstProblem != nil:
+		return Presented{}, firstProblem
 	case found == "":
 		return Presented{}, ErrNoCredential
 	}
 	return Presented{token: seal(found)}, nil
 }
 
-// splitScheme takes an authorization value apart. The scheme is lower case, and
-// "" if there is none.
+// splitScheme splits an authorization value. The scheme is in lower case, or "" if absent.
 func splitScheme(v string) (token, scheme string) {
 	v = strings.TrimSpace(v)
 	if strings.EqualFold(v, bearerScheme) {

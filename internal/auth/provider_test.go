@@ -66,13 +66,13 @@ func TestProvidersHaveTheirOwnKeysAndUsers(t *testing.T) {
 		}
 	}
 	forOwn := jwt.MapClaims{"aud": DefaultAudience, "kind": KindOperator}
-	refused(t, v, "another provider's issuer", signStock(t, ES256, newPair(t, ES256), b, nil), ErrSignature)
-	refused(t, v, "another provider's key", signStock(t, ES256, second, a, nil), ErrAlgorithm)
-	refused(t, v, "the gateway's issuer", signStock(t, RS256, first, DefaultIssuer, forOwn), ErrUnknownKey)
-	refused(t, v, "an operator", signStock(t, RS256, first, a, jwt.MapClaims{"kind": KindOperator}), ErrKind)
-	refused(t, v, "expired", signStock(t, RS256, first, a, jwt.MapClaims{"exp": now.Add(-time.Minute).Unix()}), ErrExpired)
-	refused(t, v, "no expiry", signStock(t, RS256, first, a, jwt.MapClaims{"exp": nil}), ErrNoExpiry)
-	refused(t, v, "early", signStock(t, RS256, first, a, jwt.MapClaims{"nbf": now.Add(time.Minute).Unix()}), ErrNotYetValid)
+	assertRejected(t, v, "another provider's issuer", signStock(t, ES256, newPair(t, ES256), b, nil), ErrSignature)
+	assertRejected(t, v, "another provider's key", signStock(t, ES256, second, a, nil), ErrAlgorithm)
+	assertRejected(t, v, "the gateway's issuer", signStock(t, RS256, first, DefaultIssuer, forOwn), ErrUnknownKey)
+	assertRejected(t, v, "an operator", signStock(t, RS256, first, a, jwt.MapClaims{"kind": KindOperator}), ErrKind)
+	assertRejected(t, v, "expired", signStock(t, RS256, first, a, jwt.MapClaims{"exp": now.Add(-time.Minute).Unix()}), ErrExpired)
+	assertRejected(t, v, "no expiry", signStock(t, RS256, first, a, jwt.MapClaims{"exp": nil}), ErrNoExpiry)
+	assertRejected(t, v, "early", signStock(t, RS256, first, a, jwt.MapClaims{"nbf": now.Add(time.Minute).Unix()}), ErrNotYetValid)
 }
 
 func TestDiscoveryErrorsNameTheCause(t *testing.T) {
@@ -95,7 +95,7 @@ func TestJWKSKinds(t *testing.T) {
 	pair := pairs()[EdDSA]
 	keys := must[*JWKS](t)(NewJWKS(JWKSOptions{URL: serveIssuer(t, published("k", pair), nil), Kinds: []string{KindUser}}))
 	v, own := setup(t, func(o *Options) { o.Keys = Sources{o.Keys, keys} })
-	refused(t, v, "operator", signStock(t, EdDSA, pair, DefaultIssuer, jwt.MapClaims{"aud": DefaultAudience, "kind": KindOperator}), ErrKind)
+	assertRejected(t, v, "operator", signStock(t, EdDSA, pair, DefaultIssuer, jwt.MapClaims{"aud": DefaultAudience, "kind": KindOperator}), ErrKind)
 	user := signStock(t, EdDSA, pair, DefaultIssuer, jwt.MapClaims{"aud": DefaultAudience, "kind": KindUser, "user": "jo"})
 	for _, token := range []string{user, mint(t, own, agentClaims())} {
 		if _, err := v.Verify(t.Context(), token); err != nil {

@@ -21,7 +21,8 @@ func (c *Credential) Identity(workspace string) Identity {
 	case KindAgent:
 		id.Kind = acl.Agent
 	case KindTask:
-		if id.Kind = acl.UniqueTask; c.Spec == "" {
+		id.Kind = acl.UniqueTask
+		if c.Spec == "" {
 			id.Kind = acl.Task
 		}
 	}
@@ -38,8 +39,9 @@ func AnonymousIdentity(workspace string) Identity {
 	return Identity{Kind: acl.User, Workspace: workspace, UserID: "anonymous", Window: httpWindow}
 }
 
-// Source names what is limited as one, whichever identities it covers: a user, or a credential. It
-// is empty for an anonymous agent, which is limited by its identity alone.
+// Source returns the key under which limits count a user or a credential, across all
+// identities that it covers. It is empty for an anonymous agent or task, which is limited by
+// its identity alone.
 func (c *Credential) Source(p *acl.Principal) string {
 	switch {
 	case p.Kind == acl.User:

@@ -26,7 +26,7 @@ func testKey(t testing.TB, id, secret string) Key {
 	return k
 }
 
-// setup is a verifier with one key, "k1", and the clock at now.
+// setup returns a verifier with one key, "k1", and a clock fixed at now.
 func setup(t testing.TB, change ...func(*Options)) (*Verifier, Key) {
 	t.Helper()
 	key := testKey(t, "k1", testSecret)
@@ -61,7 +61,7 @@ func mint(t testing.TB, key Key, c Claims) string {
 	return token
 }
 
-// goodPayload is what a valid token says, to be changed by a test.
+// goodPayload returns a valid payload for a test to modify.
 func goodPayload() map[string]any {
 	return map[string]any{
 		"sub": "s", "kind": "agent", "workspaces": []string{"prod"}, "impl": "coder", "spec": "1",
@@ -69,8 +69,7 @@ func goodPayload() map[string]any {
 	}
 }
 
-// forge makes a token of any header and payload, signed by HMAC-SHA-256,
-// without the code under test.
+// forge signs any header and payload with HMAC-SHA-256, without the code under test.
 func forge(t testing.TB, header, payload any, secret string) string {
 	t.Helper()
 	part := func(v any) string {
@@ -92,9 +91,8 @@ func forge(t testing.TB, header, payload any, secret string) string {
 
 func header(alg string) map[string]any { return map[string]any{"alg": alg, "typ": "JWT", "kid": "k1"} }
 
-// refused checks that a token is refused for that reason, and that the error
-// shows nothing of it.
-func refused(t *testing.T, v *Verifier, name, token string, want error) {
+// assertRejected checks that a token fails with the wanted error, which must not quote the token.
+func assertRejected(t *testing.T, v *Verifier, name, token string, want error) {
 	t.Helper()
 	cred, err := v.Verify(context.Background(), token)
 	if !errors.Is(err, want) || cred != nil {

@@ -9,20 +9,20 @@ import (
 	"strings"
 )
 
-// TaskTokenPrefix begins every task token. No other credential begins with it.
+// TaskTokenPrefix starts every task token, and no other credential.
 const TaskTokenPrefix = "tt_"
 
 var taskTokenEncoding = base32.NewEncoding("abcdefghijklmnopqrstuvwxyz234567").WithPadding(base32.NoPadding)
 
-// taskTokenBytes are drawn, not chosen, so that one round of a fast hash without
-// salt is enough, and its hash can be looked for.
+// taskTokenBytes is the number of random bytes in a token. With that much entropy, a fast
+// unsalted hash is safe, and the store can look the token up by its hash.
 const taskTokenBytes = 32
 
-// maxTaskToken bounds a task token before anything looks for it, in bytes.
+// maxTaskToken is the maximum number of bytes after the prefix.
 const maxTaskToken = 256
 
-// NewTaskToken draws the credential of a worker for one task. Only its hash is
-// kept; the text is for the worker alone.
+// NewTaskToken generates a worker's credential for one task. The gateway stores only the hash,
+// and gives the text to the worker.
 func NewTaskToken() (text, hash string) {
 	b := make([]byte, taskTokenBytes)
 	rand.Read(b) //nolint:errcheck // it never fails
@@ -30,8 +30,8 @@ func NewTaskToken() (text, hash string) {
 	return text, taskTokenHash(text)
 }
 
-// TaskTokenHash is the hash by which a task token is kept; ok is false for what
-// can be none.
+// TaskTokenHash returns the hash under which a task token is stored. ok is false if the token
+// is malformed.
 func TaskTokenHash(text string) (hash string, ok bool) {
 	rest, prefixed := strings.CutPrefix(text, TaskTokenPrefix)
 	if !prefixed || rest == "" || len(rest) > maxTaskToken {
@@ -52,31 +52,28 @@ func taskTokenHash(text string) string {
 	return hex.EncodeToString(sum[:])
 }
 
-func isTaskToken(shown string) bool { return strings.HasPrefix(shown, TaskTokenPrefix) }
+func isTaskToken(text string) bool { return strings.HasPrefix(text, TaskTokenPrefix) }
 
-// TaskRun is a worker's run of a task: one attempt.
+// TaskRun is one attempt of a task.
 type TaskRun struct {
-	// Task is empty for credentials that are no task token.
+	// Task is empty unless the credential is a task token.
 	Task    string
 	Attempt int32
-	// Specifier is the id that a non-unique task has already.
+	// Specifier is the id already assigned to a non-unique task.
 	Specifier string
 }
 
-// TaskTokens knows the task tokens that are valid now. It is safe for concurrent
-// use.
+// TaskTokens looks up task tokens. It must be safe for concurrent use.
 type TaskTokens interface {
-	// Find gives the run that a token with this hash is for, and what it proves,
-	// which is one identity. One that is none, or is for a task or an attempt that
-	// is over, is an error that wraps ErrTaskToken; that the tasks cannot be had at
-	// present one that wraps ErrKeysAway.
+	// Find returns the attempt of the token with this hash, and claims that cover one
+	// identity. The error wraps ErrTaskToken if the token is unknown or its attempt has ended,
+	// and ErrKeysAway if the tasks are unavailable.
 	Find(ctx context.Context, hash string) (TaskRun, Claims, error)
 }
 
-// verifyTaskToken checks a task token. It has no times: it lasts as long as its
-// task.
-func (v *Verifier) verifyTaskToken(ctx context.Context, shown string) (*Credential, error) {
-	hash, ok := TaskTokenHash(shown)
+// verifyTaskToken checks a task token. The token has no expiry; it ends with its attempt.
+func (v *Verifier) verifyTaskToken(ctx context.Context, text string) (*Credential, error) {
+	hash, ok := TaskTokenHash(text)
 	if v.taskTokens == nil || !ok {
 		return nil, ErrTaskToken
 	}
@@ -92,9 +89,9 @@ func (v *Verifier) verifyTaskToken(ctx context.Context, shown string) (*Credenti
 	return c, nil
 }
 
-// WithTaskTokens is a Verifier like this one that also takes task tokens.
+// WithTaskTokens returns a copy of the Verifier that also accepts task tokens.
 func (v *Verifier) WithTaskTokens(tokens TaskTokens) *Verifier {
-	also := *v
-	also.taskTokens = tokens
-	return &also
+	clone := *v
+	clone.taskTokens = tokens
+	return &clone
 }

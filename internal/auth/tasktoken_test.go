@@ -9,7 +9,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/acl"
 )
 
-// oneRun knows one token.
+// oneRun implements TaskTokens for a single token.
 type oneRun struct {
 	hash   string
 	run    TaskRun
@@ -23,12 +23,11 @@ func (o oneRun) Find(_ context.Context, hash string) (TaskRun, Claims, error) {
 	return o.run, o.claims, nil
 }
 
-// A task token proves one identity and no other; without tasks
-// there are none, and no part of one is in what is printed.
+// A task token covers one identity, needs a TaskTokens source, and is never printed.
 func TestTaskTokenProvesOneIdentity(t *testing.T) {
 	text, hash := NewTaskToken()
 	if other, _ := NewTaskToken(); other == text || !strings.HasPrefix(text, TaskTokenPrefix) {
-		t.Fatal("the tokens are not drawn")
+		t.Fatal("the tokens are not random")
 	}
 	tokens := oneRun{hash, TaskRun{Task: "t1", Attempt: 2}, Claims{Kind: KindAgent, Workspaces: []string{"w"}, Impl: "echo", Spec: "1"}}
 	keys, _ := NewKeys()

@@ -13,40 +13,37 @@ import (
 )
 
 const (
-	// MaxToken is the most bytes that a token may have.
+	// MaxToken is the maximum size of a token, in bytes.
 	MaxToken = 16 << 10
 
-	// DefaultLeeway and MaxLeeway bound how far the clocks of issuer and gateway
-	// may differ.
+	// DefaultLeeway and MaxLeeway bound the clock skew between issuer and gateway.
 	DefaultLeeway = 10 * time.Second
 	MaxLeeway     = 30 * time.Second
 )
 
 // Options configure a Verifier.
 type Options struct {
-	// Keys are those that tokens may be signed with. Required.
+	// Keys verify the signatures of tokens. It is required.
 	Keys KeySource
 	// Providers verify the tokens of their issuers, in place of Keys.
 	Providers []*Provider
-	// APIKeys knows the API keys; nil refuses them all.
+	// APIKeys looks up API keys. Nil rejects them all.
 	APIKeys APIKeys
-	// Certificates says which client certificates stand in for a credential;
-	// nil means none.
+	// Certificates lists the client certificates that count as credentials. It may be nil.
 	Certificates *Certificates
 	// Anonymous lets agents, tasks and users on loopback connect without a
 	// credential.
 	Anonymous bool
-	// Issuer and Audience are what the claims iss and aud must be, or hold.
-	// "" means DefaultIssuer and DefaultAudience. Keys may have an issuer of
-	// their own.
+	// Issuer and Audience are the required iss and aud claims. They default to DefaultIssuer
+	// and DefaultAudience. A key may have its own issuer.
 	Issuer, Audience string
 	// FormerIssuer and FormerAudience are accepted as well, unless they are "".
 	// They are what earlier releases read from the same configuration.
 	FormerIssuer, FormerAudience string
-	// Leeway is granted to exp and nbf when connecting; 0 means DefaultLeeway, a
-	// negative value none, and more than MaxLeeway is an error.
+	// Leeway is the tolerance for exp and nbf when connecting. Zero means DefaultLeeway, and a
+	// negative value means none. More than MaxLeeway is an error.
 	Leeway time.Duration
-	// Clock tells the time; nil means time.Now.
+	// Clock defaults to time.Now.
 	Clock func() time.Time
 }
 
@@ -54,7 +51,7 @@ type Options struct {
 type Verifier struct {
 	keys                         KeySource
 	apiKeys                      APIKeys
-	taskTokens                   TaskTokens // nil refuses them all
+	taskTokens                   TaskTokens // nil rejects them all
 	certificates                 *Certificates
 	anonymous                    bool
 	issuer, audience             string
@@ -65,7 +62,7 @@ type Verifier struct {
 	parser                       *jwt.Parser
 }
 
-// NewVerifier checks the options and makes a Verifier of them.
+// NewVerifier checks the options and returns a Verifier.
 func NewVerifier(o Options) (*Verifier, error) {
 	if o.Keys == nil {
 		return nil, errors.New("auth: a verifier needs keys")
@@ -77,7 +74,7 @@ func NewVerifier(o Options) (*Verifier, error) {
 		keys: o.Keys, apiKeys: o.APIKeys, certificates: o.Certificates, anonymous: o.Anonymous,
 		issuer: o.Issuer, audience: o.Audience, leeway: max(o.Leeway, 0), clock: o.Clock,
 		formerIssuer: o.FormerIssuer, formerAudience: o.FormerAudience, providers: map[string]*Provider{},
-		// Claims are validated here, where each failure has an error of its own.
+		// This package validates the claims, so that each failure has its own error.
 		parser: jwt.NewParser(jwt.WithStrictDecoding(), jwt.WithoutClaimsValidation()),
 	}
 	for _, p := range o.Providers {
@@ -98,24 +95,23 @@ func NewVerifier(o Options) (*Verifier, error) {
 	return v, nil
 }
 
-// Verify checks a credential that was shown: an API key if it begins with
-// APIKeyPrefix, a task token if with TaskTokenPrefix, else a token. Of a token it checks the size and form, algorithm
-// and key, signature, times, issuer and audience, and that its claims make an
-// identity, in this order. Before the signature holds, it reads only the issuer, to choose a
-// provider's keys.
+// Verify checks an API key, a task token or a JWT, which it distinguishes by prefix. For a JWT
+// it checks the size and form, then the algorithm, key and signature, and then the claims.
+// Before the signature is verified, it reads only the issuer claim, to choose a provider's
+// keys.
 //
-// It may wait for a key that is looked for elsewhere, some seconds at most.
-func (v *Verifier) Verify(ctx context.Context, shown string) (*Credential, error) {
+// It may wait a few seconds for a remote key set or the store.
+func (v *Verifier) Verify(ctx context.Context, token string) (*Credential, error) {
 	if err := ctx.Err(); err != nil {
 		return nil, err
 	}
-	if isAPIKey(shown) {
-		return v.verifyAPIKey(ctx, shown)
+	if isAPIKey(token) {
+		return v.verifyAPIKey(ctx, token)
 	}
-	if isTaskToken(shown) {
-		return v.verifyTaskToken(ctx, shown)
+	if isTaskToken(token) {
+		return v.verifyTaskToken(ctx, token)
 	}
-	t, err := v.open(ctx, shown)
+	t, err := v.open(ctx, token)
 	if err != nil {
 		return nil, err
 	}
@@ -129,13 +125,13 @@ func (v *Verifier) Verify(ctx context.Context, shown string) (*Credential, error
 		return nil, err
 	}
 	c := claims.credential(TypeToken)
-	c.KeyID, c.Fingerprint, c.mapped = t.key.id, fingerprint(shown), t.provider != nil
+	c.KeyID, c.Fingerprint, c.mapped = t.key.id, fingerprint(token), t.provider != nil
 	key, source := t.key, t.source // the credential must not keep the payload
-	c.good = func() bool { return source.Holds(key) }
+	c.trusted = func() bool { return source.Holds(key) }
 	return c, nil
 }
 
-// signedToken is a token whose signature holds.
+// signedToken is a token with a verified signature.
 type signedToken struct {
 	payload  json.RawMessage
 	key      Key
@@ -151,8 +147,8 @@ func (v *Verifier) open(ctx context.Context, token string) (*signedToken, error)
 	var payload rawClaims
 	t, parts, err := v.parser.ParseUnverified(token, &payload)
 	if err != nil {
-		// The library's texts may repeat parts of the token, so none is passed on.
-		if errors.Is(err, jwt.ErrTokenUnverifiable) { // an algorithm nobody knows
+		// The library's errors may quote the token, so do not wrap them.
+		if errors.Is(err, jwt.ErrTokenUnverifiable) { // an unknown algorithm
 			return nil, ErrAlgorithm
 		}
 		return nil, ErrMalformedToken
@@ -162,7 +158,8 @@ func (v *Verifier) open(ctx context.Context, token string) (*signedToken, error)
 		return nil, ErrMalformedToken
 	}
 	opened := &signedToken{payload: payload.raw, source: v.keys}
-	if opened.provider = v.providerOf(payload.raw); opened.provider != nil {
+	opened.provider = v.providerOf(payload.raw)
+	if opened.provider != nil {
 		opened.source = opened.provider.keys
 	}
 	keys, err := candidates(ctx, opened.source, t)
@@ -197,14 +194,13 @@ func (v *Verifier) providerOf(payload []byte) *Provider {
 	return v.providers[issuer]
 }
 
-// candidates gives the keys that may have signed a token with this header. Each
-// is pinned to its algorithm: a key never meets a token of another one.
+// candidates returns the keys that match the token's kid and are pinned to its algorithm.
 func candidates(ctx context.Context, source KeySource, t *jwt.Token) ([]Key, error) {
 	if _, critical := t.Header["crit"]; critical {
-		// It names header fields that must be understood; none are.
+		// crit lists extensions that a verifier must support, and this one supports none.
 		return nil, ErrMalformedToken
 	}
-	if _, ours := methods[t.Method.Alg()]; !ours {
+	if _, supported := methods[t.Method.Alg()]; !supported {
 		return nil, ErrAlgorithm
 	}
 	value, named := t.Header["kid"]
@@ -219,16 +215,16 @@ func candidates(ctx context.Context, source KeySource, t *jwt.Token) ([]Key, err
 	if err != nil {
 		return nil, err
 	}
-	var fit []Key
+	var matching []Key
 	for _, k := range from {
-		if k.fits(t.Method.Alg()) {
-			fit = append(fit, k)
+		if k.supports(t.Method.Alg()) {
+			matching = append(matching, k)
 		}
 	}
-	if len(fit) == 0 {
+	if len(matching) == 0 {
 		return nil, ErrAlgorithm
 	}
-	return fit, nil
+	return matching, nil
 }
 
 // ownClaims reads and checks a token that has the gateway's own claims.
@@ -277,7 +273,7 @@ func (v *Verifier) checkTimes(c *Claims) error {
 	return nil
 }
 
-// checkForm bounds the token before anything parses it.
+// checkForm checks the token's size and alphabet before any parsing.
 func checkForm(token string) error {
 	if len(token) > MaxToken {
 		return ErrTokenTooLarge
@@ -285,16 +281,15 @@ func checkForm(token string) error {
 	for i := range len(token) {
 		switch c := token[i]; {
 		case 'a' <= c && c <= 'z', 'A' <= c && c <= 'Z', '0' <= c && c <= '9', c == '-', c == '_', c == '.':
-		default: // base64 decoders skip line ends, which would make two texts one token
+		default: // base64 decoders skip line breaks, which would give one token several spellings
 			return ErrMalformedToken
 		}
 	}
 	return nil
 }
 
-// rawClaims keeps the payload as it is, so that nothing reads it before the
-// signature is verified. The embedded claims make it a jwt.Claims and stay
-// empty.
+// rawClaims keeps the payload undecoded until the signature is verified. The embedded claims
+// only make it a jwt.Claims, and stay empty.
 type rawClaims struct {
 	jwt.RegisteredClaims
 	raw json.RawMessage

@@ -22,7 +22,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/acl"
 )
 
-func TestMintedTokenIsGood(t *testing.T) {
+func TestMintedTokenIsValid(t *testing.T) {
 	t.Parallel()
 	v, key := setup(t)
 	c, err := v.Verify(context.Background(), mint(t, key, agentClaims()))
@@ -74,9 +74,8 @@ func TestForeignTokens(t *testing.T) {
 	}
 }
 
-// The last character of a signature has two bits that say nothing. A decoder
-// that ignores them would take four texts for one token, which defeats lists of
-// refused tokens.
+// The last character of a signature has two unused bits. A decoder that ignores them would
+// accept four spellings of one token, which could evade a revocation.
 func TestSignatureHasOneSpelling(t *testing.T) {
 	t.Parallel()
 	const alphabet = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_"
@@ -84,7 +83,7 @@ func TestSignatureHasOneSpelling(t *testing.T) {
 	good := mint(t, key, agentClaims())
 	last := strings.IndexByte(alphabet, good[len(good)-1])
 	for i := 1; i < 4; i++ {
-		refused(t, v, "another spelling", good[:len(good)-1]+alphabet[last+i:last+i+1], ErrMalformedToken)
+		assertRejected(t, v, "another spelling", good[:len(good)-1]+alphabet[last+i:last+i+1], ErrMalformedToken)
 	}
 }
 
@@ -138,15 +137,15 @@ func TestAttacks(t *testing.T) {
 		"payload twice":         {forge(t, header(HS256), "{}{}", testSecret), ErrMalformedToken},
 		"bad claims, wrong key": {forge(t, header(HS256), `{"kind":1}`, "another secret of thirty-two bytes!!"), ErrSignature},
 	} {
-		refused(t, v, name, c.token, c.want)
+		assertRejected(t, v, name, c.token, c.want)
 		if _, err := v.Verify(context.Background(), c.token); Code(err) != codes.Unauthenticated {
 			t.Errorf("%s: status %s", name, Code(err))
 		}
 	}
 }
 
-// TestKeyConfusion plays the whole attack: a gateway that verifies RS256 has its
-// public key in a file, and the attacker signs by HMAC with that file's bytes.
+// In a key confusion attack, the gateway verifies RS256 with a public key file, and the
+// attacker signs with HMAC, using that file as the secret.
 func TestKeyConfusion(t *testing.T) {
 	t.Parallel()
 	private, err := rsa.GenerateKey(rand.Reader, 2048)
@@ -159,7 +158,7 @@ func TestKeyConfusion(t *testing.T) {
 	}
 	public := pem.EncodeToMemory(&pem.Block{Type: "PUBLIC KEY", Bytes: der})
 
-	// The public key is refused as a secret in each of its forms …
+	// No encoding of the public key is accepted as a secret.
 	for name, secret := range map[string][]byte{
 		"PEM": public, "DER": der, "base64 of DER": []byte(base64.StdEncoding.EncodeToString(der)),
 		"PEM without its frame": []byte(strings.Join(strings.Split(string(public), "\n")[1:8], "\n")),
@@ -168,17 +167,16 @@ func TestKeyConfusion(t *testing.T) {
 			t.Errorf("%s: a public key becomes a secret: %v", name, err)
 		}
 	}
-	// … so neither a token signed with it, nor one that the private key signed,
-	// meets a key that takes it.
+	// So the verifier has no key that accepts either token.
 	v, _ := setup(t)
-	refused(t, v, "HS256 with the public key", forge(t, header(HS256), goodPayload(), string(public)), ErrSignature)
+	assertRejected(t, v, "HS256 with the public key", forge(t, header(HS256), goodPayload(), string(public)), ErrSignature)
 	text := strings.Join(strings.Split(forge(t, header("RS256"), goodPayload(), "x"), ".")[:2], ".")
 	digest := sha256.Sum256([]byte(text))
 	signature, err := rsa.SignPKCS1v15(rand.Reader, private, crypto.SHA256, digest[:])
 	if err != nil {
 		t.Fatal(err)
 	}
-	refused(t, v, "RS256", text+"."+base64.RawURLEncoding.EncodeToString(signature), ErrAlgorithm)
+	assertRejected(t, v, "RS256", text+"."+base64.RawURLEncoding.EncodeToString(signature), ErrAlgorithm)
 }
 
 func TestClaimsAreChecked(t *testing.T) {
@@ -235,17 +233,17 @@ func TestClaimsAreChecked(t *testing.T) {
 		} else {
 			p[c.key] = c.value
 		}
-		refused(t, v, name, forge(t, header(HS256), p, testSecret), c.want)
-		// A claim that is there and null is a mistake, not an absent one.
+		assertRejected(t, v, name, forge(t, header(HS256), p, testSecret), c.want)
+		// A null claim is an error, not an absent claim.
 		p[c.key] = nil
-		refused(t, v, name+", null", forge(t, header(HS256), p, testSecret), ErrClaims)
+		assertRejected(t, v, name+", null", forge(t, header(HS256), p, testSecret), ErrClaims)
 	}
 	for _, kind := range []string{"task", "user"} {
 		p := goodPayload()
 		maps.Copy(p, map[string]any{"kind": kind, "workspaces": "*", "user": "u"})
-		refused(t, v, kind+" of all workspaces", forge(t, header(HS256), p, testSecret), ErrClaims)
+		assertRejected(t, v, kind+" of all workspaces", forge(t, header(HS256), p, testSecret), ErrClaims)
 	}
-	// An operator's rights are in all workspaces, whatever its token says of some.
+	// An operator has access to all workspaces, so its token must not list only some.
 	for _, c := range []struct {
 		workspaces any
 		want       error
@@ -262,7 +260,7 @@ func TestClaimsAreChecked(t *testing.T) {
 		for _, claim := range []string{"impl", "spec", "user"} {
 			delete(p, claim)
 		}
-		refused(t, v, kind+" of nobody", forge(t, header(HS256), p, testSecret), ErrClaims)
+		assertRejected(t, v, kind+" without an identity", forge(t, header(HS256), p, testSecret), ErrClaims)
 	}
 }
 
@@ -279,17 +277,16 @@ func TestLeeway(t *testing.T) {
 	wide, _ := setup(t, func(o *Options) { o.Leeway = 30 * time.Second })
 	p := goodPayload()
 	p["exp"] = now.Unix()
-	refused(t, exact, "at the instant of expiry", forge(t, header(HS256), p, testSecret), ErrExpired)
+	assertRejected(t, exact, "at the instant of expiry", forge(t, header(HS256), p, testSecret), ErrExpired)
 	p["exp"] = now.Unix() - 29
 	if _, err := wide.Verify(context.Background(), forge(t, header(HS256), p, testSecret)); err != nil {
 		t.Errorf("29 s after expiry with 30 s of leeway: %v", err)
 	}
 	p["exp"] = now.Unix() - 30
-	refused(t, wide, "30 s after expiry", forge(t, header(HS256), p, testSecret), ErrExpired)
+	assertRejected(t, wide, "30 s after expiry", forge(t, header(HS256), p, testSecret), ErrExpired)
 }
 
-// The gateway's clock is ahead of the issuer's, or behind: within the leeway it
-// does not matter, beyond it the token is refused, and for the right reason.
+// Clock skew within the leeway is tolerated. Beyond it, the error names the right cause.
 func TestClocksAheadAndBehind(t *testing.T) {
 	t.Parallel()
 	for ahead, want := range map[time.Duration]error{
@@ -299,7 +296,7 @@ func TestClocksAheadAndBehind(t *testing.T) {
 		v, key := setup(t, func(o *Options) {
 			o.Leeway, o.Clock = MaxLeeway, func() time.Time { return now.Add(time.Minute + ahead) }
 		})
-		c := agentClaims() // of one minute, as its issuer sees it
+		c := agentClaims() // valid for one minute of the issuer's clock
 		c.IssuedAt, c.NotBefore, c.ExpiresAt = now, now, now.Add(time.Minute)
 		if _, err := v.Verify(context.Background(), mint(t, key, c)); !errors.Is(err, want) {
 			t.Errorf("the gateway is %s ahead: %v, want %v", ahead, err, want)
@@ -310,7 +307,7 @@ func TestClocksAheadAndBehind(t *testing.T) {
 func TestIssuerAndAudienceOptions(t *testing.T) {
 	t.Parallel()
 	v, key := setup(t, func(o *Options) { o.Issuer, o.Audience = "https://id.example", "gw" })
-	refused(t, v, "default token", mint(t, key, agentClaims()), ErrIssuer)
+	assertRejected(t, v, "default token", mint(t, key, agentClaims()), ErrIssuer)
 	c := agentClaims()
 	c.Issuer, c.Audience = "https://id.example", []string{"other", "gw"}
 	if _, err := v.Verify(context.Background(), mint(t, key, c)); err != nil {
@@ -336,8 +333,8 @@ func TestRotation(t *testing.T) {
 			t.Errorf("without a kid: %v", err)
 		}
 	}
-	// Each kid means its own key.
-	refused(t, v, "kid of the other key", forge(t, map[string]any{"alg": HS256, "kid": "new"}, goodPayload(), testSecret), ErrSignature)
+	// A kid selects only its own key.
+	assertRejected(t, v, "kid of the other key", forge(t, map[string]any{"alg": HS256, "kid": "new"}, goodPayload(), testSecret), ErrSignature)
 }
 
 func TestVerifyHonoursContext(t *testing.T) {
@@ -350,7 +347,7 @@ func TestVerifyHonoursContext(t *testing.T) {
 	}
 }
 
-func TestMintRefuses(t *testing.T) {
+func TestMintRejectsInvalidInput(t *testing.T) {
 	t.Parallel()
 	key := testKey(t, "k1", testSecret)
 	noExpiry, badKind, huge := agentClaims(), agentClaims(), agentClaims()

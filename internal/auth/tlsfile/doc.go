@@ -1,8 +1,5 @@
-// Package tlsfile serves TLS with certificates from files, and follows the files
-// when they change, without a restart and without touching connections.
+// Package tlsfile provides a server's TLS configuration from PEM files, and reloads the files
+// when they change. Open connections are not affected.
 //
-// It decides nothing about who connects: which client certificates stand for
-// whom is for package auth.
-//
-// It imports nothing of ours.
+// It verifies client certificates against the configured CAs. Package auth maps them to identities.
 package tlsfile

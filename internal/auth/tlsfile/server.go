@@ -17,45 +17,41 @@ import (
 	"github.com/aether-gateway/gateway/internal/input"
 )
 
-// every is how often the files are looked at.
-const every = time.Second
+const pollInterval = time.Second
 
 // Files name the PEM files of a server. Cert and Key are required.
 type Files struct {
 	Cert, Key string
-	// ClientCA holds the authorities whose client certificates are accepted; ""
-	// asks clients for none.
+	// ClientCA holds the CAs of client certificates. If it is "", the server requests none.
 	ClientCA string
 }
 
-// Server is a server's certificate and the authorities of its clients, as they
-// are in the files now. It is safe for concurrent use.
+// Server holds the current server certificate and client CAs. It is safe for concurrent use.
 type Server struct {
 	files   Files
 	log     *slog.Logger
 	changed func()
-	now     atomic.Pointer[loaded]
+	current atomic.Pointer[loaded]
 
-	mu  sync.Mutex // held while looking at the files
-	bad trouble
+	mu      sync.Mutex // serialises polls
+	failure loadFailure
 }
 
-// trouble is that the files were no good when they were last looked at.
-type trouble struct {
-	is   bool
-	sums [3][sha256.Size]byte
-	told bool // it has been logged
+// loadFailure records that the last poll found invalid files.
+type loadFailure struct {
+	failed bool
+	sums   [3][sha256.Size]byte
+	logged bool
 }
 
-// loaded is what the files held.
+// loaded is the parsed content of the files.
 type loaded struct {
 	sums    [3][sha256.Size]byte
-	config  map[bool]*tls.Config // by whether clients are asked for a certificate
-	clients *x509.CertPool       // nil: they are asked for none
+	config  map[bool]*tls.Config // by whether the server requests a client certificate
+	clients *x509.CertPool       // nil without ClientCA
 }
 
-// Open reads the files. An error names the file that cannot be used and shows nothing of a key. A
-// nil log logs nothing.
+// Open reads the files. An error names the unusable file and never quotes a key. log may be nil.
 func Open(log *slog.Logger, files Files) (*Server, error) {
 	if log == nil {
 		log = slog.New(slog.DiscardHandler)
@@ -69,17 +65,16 @@ func Open(log *slog.Logger, files Files) (*Server, error) {
 	if err != nil {
 		return nil, err
 	}
-	s.now.Store(l)
-	s.warnOfExpiry(l)
+	s.current.Store(l)
+	s.warnIfExpired(l)
 	return s, nil
 }
 
-// Config is for a server whose clients may show a certificate, if there are
-// authorities for those; protocols are offered in that order. Each handshake
-// takes what the files held last.
+// Config returns a configuration that accepts optional client certificates if ClientCA is set.
+// It offers the protocols in order. Each handshake uses the latest valid files.
 func (s *Server) Config(protocols ...string) *tls.Config { return s.configFor(true, protocols) }
 
-// ConfigWithoutClients is Config for a server that asks for no certificates.
+// ConfigWithoutClients is Config for a server that never requests client certificates.
 func (s *Server) ConfigWithoutClients(protocols ...string) *tls.Config {
 	return s.configFor(false, protocols)
 }
@@ -89,39 +84,39 @@ func (s *Server) configFor(clients bool, protocols []string) *tls.Config {
 		MinVersion: tls.VersionTLS12,
 		NextProtos: protocols,
 		GetConfigForClient: func(*tls.ClientHelloInfo) (*tls.Config, error) {
-			c := s.now.Load().config[clients].Clone()
+			c := s.current.Load().config[clients].Clone()
 			c.NextProtos = protocols
 			return c, nil
 		},
-		// What some callers look for to see that there is a certificate.
+		// Some servers check this field to see whether a certificate is configured.
 		GetCertificate: func(*tls.ClientHelloInfo) (*tls.Certificate, error) {
-			return &s.now.Load().config[clients].Certificates[0], nil
+			return &s.current.Load().config[clients].Certificates[0], nil
 		},
 	}
 }
 
-// VerifyClient says whether a client's certificate, first in chain, is vouched
-// for by the authorities as they are now. A connection may be older than they.
+// VerifyClient checks a client's chain, leaf first, against the current CAs. They may have
+// changed since the handshake.
 func (s *Server) VerifyClient(chain []*x509.Certificate) error {
-	roots := s.now.Load().clients
+	roots := s.current.Load().clients
 	if roots == nil || len(chain) == 0 {
 		return errors.New("no client certificates are accepted")
 	}
-	between := x509.NewCertPool()
+	intermediates := x509.NewCertPool()
 	for _, c := range chain[1:] {
-		between.AddCert(c)
+		intermediates.AddCert(c)
 	}
-	_, err := chain[0].Verify(x509.VerifyOptions{Roots: roots, Intermediates: between, KeyUsages: []x509.ExtKeyUsage{x509.ExtKeyUsageClientAuth}})
+	_, err := chain[0].Verify(x509.VerifyOptions{Roots: roots, Intermediates: intermediates, KeyUsages: []x509.ExtKeyUsage{x509.ExtKeyUsageClientAuth}})
 	return err
 }
 
-// OnChange has f called when other files are in use, by who looks. It is set
-// before [Server.Watch].
+// OnChange sets a callback that runs in the polling goroutine after a reload. Call it before
+// [Server.Watch].
 func (s *Server) OnChange(changed func()) { s.changed = changed }
 
 // Watch follows changes of the files until the context ends.
 func (s *Server) Watch(ctx context.Context) {
-	tick := time.NewTicker(every)
+	tick := time.NewTicker(pollInterval)
 	defer tick.Stop()
 	for {
 		select {
@@ -133,16 +128,16 @@ func (s *Server) Watch(ctx context.Context) {
 	}
 }
 
-// Look takes over what has changed in the files. Files that are no good, or do
-// not go together, leave everything as it was; that is logged if they are the
-// same when they are looked at again, since they may be half written.
+// Look polls the files once and reloads them if they have changed. Invalid or mismatched files
+// leave the configuration unchanged. They may be half written, so Look logs the error only
+// when a second poll finds the same content.
 func (s *Server) Look() {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	contents, err := s.read()
 	sums := sumsOf(contents)
-	if err == nil && sums == s.now.Load().sums {
-		s.bad = trouble{}
+	if err == nil && sums == s.current.Load().sums {
+		s.failure = loadFailure{}
 		return
 	}
 	var l *loaded
@@ -150,23 +145,23 @@ func (s *Server) Look() {
 		l, err = s.load(contents)
 	}
 	if err != nil {
-		again := s.bad.is && s.bad.sums == sums
-		if again && !s.bad.told {
+		again := s.failure.failed && s.failure.sums == sums
+		if again && !s.failure.logged {
 			s.log.Error("invalid TLS files; keeping the previous ones", "error", err)
 		}
-		s.bad = trouble{is: true, sums: sums, told: again}
+		s.failure = loadFailure{failed: true, sums: sums, logged: again}
 		return
 	}
-	s.bad = trouble{}
-	s.now.Store(l)
+	s.failure = loadFailure{}
+	s.current.Store(l)
 	s.log.Info("reloaded the TLS files", "certificate", s.files.Cert, "expires", expiry(l))
-	s.warnOfExpiry(l)
+	s.warnIfExpired(l)
 	if s.changed != nil {
 		s.changed()
 	}
 }
 
-// read reads all files. What cannot be read is empty in contents.
+// read returns the certificate, key and CA files. An unreadable file has empty content.
 func (s *Server) read() (contents [3][]byte, err error) {
 	var errs []error
 	for i, path := range []string{s.files.Cert, s.files.Key, s.files.ClientCA} {
@@ -196,7 +191,8 @@ func (s *Server) load(contents [3][]byte) (*loaded, error) {
 	}
 	l := &loaded{sums: sumsOf(contents), config: map[bool]*tls.Config{}}
 	if s.files.ClientCA != "" {
-		if l.clients, err = authorities(contents[2]); err != nil {
+		l.clients, err = authorities(contents[2])
+		if err != nil {
 			return nil, fmt.Errorf("%s: %w", s.files.ClientCA, err)
 		}
 	}
@@ -204,7 +200,7 @@ func (s *Server) load(contents [3][]byte) (*loaded, error) {
 		c := &tls.Config{MinVersion: tls.VersionTLS12, Certificates: []tls.Certificate{pair}}
 		if clients && l.clients != nil {
 			c.ClientAuth, c.ClientCAs = tls.VerifyClientCertIfGiven, l.clients
-			// A resumed session would be as good as its certificate was.
+			// A resumed session would skip verification against the current CAs.
 			c.SessionTicketsDisabled = true
 		}
 		l.config[clients] = c
@@ -212,8 +208,8 @@ func (s *Server) load(contents [3][]byte) (*loaded, error) {
 	return l, nil
 }
 
-// authorities reads a file of certificates, every one of which counts: a damaged
-// one that were passed over would be missed only by its clients.
+// authorities parses a file of CA certificates. An invalid certificate is an error, because
+// skipping it would silently lock out its clients.
 func authorities(content []byte) (*x509.CertPool, error) {
 	pool, n := x509.NewCertPool(), 0
 	rest := content
@@ -245,7 +241,7 @@ func expiry(l *loaded) string {
 	return l.config[false].Certificates[0].Leaf.NotAfter.UTC().Format(time.RFC3339)
 }
 
-func (s *Server) warnOfExpiry(l *loaded) {
+func (s *Server) warnIfExpired(l *loaded) {
 	if leaf := l.config[false].Certificates[0].Leaf; time.Now().After(leaf.NotAfter) {
 		s.log.Warn("the TLS certificate has expired; clients will reject it", "certificate", s.files.Cert, "expired", expiry(l))
 	}

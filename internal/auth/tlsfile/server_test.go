@@ -49,7 +49,7 @@ func (f *fixture) put(t *testing.T, name, content string) {
 	}
 }
 
-// renew puts a new certificate of that name in place.
+// renew writes a new certificate with this name, and its key.
 func (f *fixture) renew(t *testing.T, name string) {
 	t.Helper()
 	cert, key := f.ca.Issue(name, x509.ExtKeyUsageServerAuth)
@@ -89,11 +89,11 @@ func setup(t *testing.T, clients string) *fixture {
 	return f
 }
 
-// dial connects, and checks that the connection carries something.
+// dial connects and checks the echo.
 func (f *fixture) dial(t *testing.T, own ...tls.Certificate) (*tls.Conn, error) {
 	t.Helper()
 	config := &tls.Config{RootCAs: f.ca.Pool(), NextProtos: []string{"echo"}}
-	if len(own) > 0 { // shown also to a server that asks for another authority's
+	if len(own) > 0 { // send it even if the server asks for another CA
 		config.GetClientCertificate = func(*tls.CertificateRequestInfo) (*tls.Certificate, error) { return &own[0], nil }
 	}
 	c, err := tls.Dial("tcp", f.addr, config)
@@ -117,8 +117,7 @@ func serverName(c *tls.Conn) string {
 	return c.ConnectionState().PeerCertificates[0].Subject.CommonName
 }
 
-// TestReload: a new certificate counts for new connections, those that are there
-// go on, and a bad file changes nothing.
+// New connections get the new certificate, open ones continue, and invalid files change nothing.
 func TestReload(t *testing.T) {
 	t.Parallel()
 	f := setup(t, "")
@@ -131,26 +130,26 @@ func TestReload(t *testing.T) {
 	if name := serverName(check[*tls.Conn](t)(f.dial(t))); name != "two" {
 		t.Errorf("the new certificate is not in use: %s", name)
 	}
-	for name, spoil := range map[string]func(){
-		"rubbish":         func() { f.put(t, "cert.pem", "rubbish") },
-		"another's key":   func() { _, key := f.ca.Issue("x", x509.ExtKeyUsageServerAuth); f.put(t, "key.pem", key) },
-		"half":            func() { cert, _ := f.ca.Issue("x", x509.ExtKeyUsageServerAuth); f.put(t, "cert.pem", cert[:100]) },
-		"empty":           func() { f.put(t, "key.pem", "") },
-		"gone":            func() { _ = os.Remove(filepath.Join(f.dir, "key.pem")) },
-		"larger than any": func() { f.put(t, "cert.pem", strings.Repeat("x", input.MaxPEM+1)) },
+	for name, corrupt := range map[string]func(){
+		"rubbish":       func() { f.put(t, "cert.pem", "rubbish") },
+		"another's key": func() { _, key := f.ca.Issue("x", x509.ExtKeyUsageServerAuth); f.put(t, "key.pem", key) },
+		"half":          func() { cert, _ := f.ca.Issue("x", x509.ExtKeyUsageServerAuth); f.put(t, "cert.pem", cert[:100]) },
+		"empty":         func() { f.put(t, "key.pem", "") },
+		"gone":          func() { _ = os.Remove(filepath.Join(f.dir, "key.pem")) },
+		"too large":     func() { f.put(t, "cert.pem", strings.Repeat("x", input.MaxPEM+1)) },
 	} {
 		f.renew(t, "two")
 		f.Look()
 		f.log.Reset()
-		spoil()
+		corrupt()
 		f.Look()
 		if f.log.Len() > 0 {
-			t.Errorf("%s: told before it can be told from a file that is being written: %s", name, f.log)
+			t.Errorf("%s: logged on the first poll: %s", name, f.log)
 		}
 		f.Look()
 		f.Look()
 		if n := strings.Count(f.log.String(), "invalid TLS files"); n != 1 || strings.Contains(f.log.String(), "BEGIN") {
-			t.Errorf("%s: told %d times: %s", name, n, f.log)
+			t.Errorf("%s: logged %d times: %s", name, n, f.log)
 		}
 		if c, err := f.dial(t); err != nil || serverName(c) != "two" {
 			t.Errorf("%s: %v", name, err)
@@ -159,10 +158,10 @@ func TestReload(t *testing.T) {
 	f.renew(t, "three")
 	f.Look()
 	if c, err := f.dial(t); err != nil || serverName(c) != "three" {
-		t.Errorf("the mended files are not in use: %v", err)
+		t.Errorf("the repaired files are not in use: %v", err)
 	}
 	if err := echo(old); err != nil {
-		t.Errorf("the first connection has not lasted: %v", err)
+		t.Errorf("the first connection was broken: %v", err)
 	}
 }
 
@@ -184,7 +183,7 @@ func TestWatch(t *testing.T) {
 		select {
 		case <-tick.C:
 		case <-limit:
-			t.Fatal("the new certificate is not taken over")
+			t.Fatal("the new certificate was not loaded")
 		}
 	}
 	cancel()
@@ -193,7 +192,7 @@ func TestWatch(t *testing.T) {
 
 // A client certificate must come from a trusted authority. A client without one passes the
 // handshake and authenticates later.
-func TestClients(t *testing.T) {
+func TestClientCertificates(t *testing.T) {
 	t.Parallel()
 	good, other := tlstest.New(t, "clients"), tlstest.New(t, "others")
 	f := setup(t, good.PEM())
@@ -230,7 +229,7 @@ func TestClients(t *testing.T) {
 	}
 }
 
-func TestOldVersionsAreRefused(t *testing.T) {
+func TestOldVersionsAreRejected(t *testing.T) {
 	t.Parallel()
 	f := setup(t, "")
 	c, err := tls.Dial("tcp", f.addr, &tls.Config{InsecureSkipVerify: true, MinVersion: tls.VersionTLS10, MaxVersion: tls.VersionTLS11})
@@ -240,7 +239,7 @@ func TestOldVersionsAreRefused(t *testing.T) {
 	}
 }
 
-func TestOpenRefuses(t *testing.T) {
+func TestOpenRejectsUnusableFiles(t *testing.T) {
 	t.Parallel()
 	f := setup(t, "")
 	ca := tlstest.New(t, "clients")
@@ -271,7 +270,7 @@ func TestOpenRefuses(t *testing.T) {
 	}
 }
 
-// FuzzAuthorities: whatever a file holds, it is a pool or an error.
+// FuzzAuthorities checks that any content yields either a pool or an error.
 func FuzzAuthorities(f *testing.F) {
 	f.Add([]byte(tlstest.New(f, "a").PEM()))
 	f.Add([]byte("-----BEGIN CERTIFICATE-----"))

@@ -1,9 +1,7 @@
-// Package trust knows which credentials count at present: it keeps API keys, and
-// what was revoked, as a copy in memory of what the store has.
+// Package trust manages API keys and revocations, and checks credentials against them.
 //
-// It answers from a cache, so that clients can connect while the database is unavailable or slow.
-// It reloads for an unknown key, such as one just created, at most a few times a second.
+// It answers from a cache, so that clients can connect while the database is unavailable or
+// slow. It reloads for an unknown key, such as one just created, at most a few times a second.
 //
-// It fails closed: it admits no client before the first load, and rejects a key that the cache
-// lacks.
+// It fails closed: it admits no client before the first load, and rejects a key that the cache lacks.
 package trust

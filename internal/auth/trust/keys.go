@@ -15,13 +15,13 @@ import (
 	"github.com/aether-gateway/gateway/internal/store"
 )
 
-// key is an API key of the copy.
+// key is a cached API key.
 type key struct {
 	stored store.APIKey
 	claims auth.Claims
 }
 
-func read(k *store.APIKey) (*key, error) {
+func decodeKey(k *store.APIKey) (*key, error) {
 	claims, err := auth.ParseClaims(k.Claims)
 	if err != nil {
 		return nil, err
@@ -30,8 +30,8 @@ func read(k *store.APIKey) (*key, error) {
 	return &key{stored: *k, claims: claims}, nil
 }
 
-// over is when the key became worthless; zero: it has not, as far as it says.
-func (k *key) over() time.Time {
+// endsAt returns the time of the key's revocation or else its expiry. Zero means never.
+func (k *key) endsAt() time.Time {
 	if !k.stored.RevokedAt.IsZero() {
 		return k.stored.RevokedAt
 	}
@@ -49,7 +49,7 @@ func (c *Credentials) Find(ctx context.Context, text string) (id string, claims 
 	}
 	k := c.key(id)
 	if k == nil {
-		if err := c.looks.Lookup(ctx); err != nil {
+		if err := c.lookups.Lookup(ctx); err != nil {
 			return "", claims, auth.ErrKeysAway
 		}
 		k = c.key(id)
@@ -58,13 +58,13 @@ func (c *Credentials) Find(ctx context.Context, text string) (id string, claims 
 	if k != nil {
 		stored = &k.stored
 	}
-	if !fits(stored.Salt, stored.Hash, secret) || k == nil {
+	if !secretMatches(stored.Salt, stored.Hash, secret) || k == nil {
 		return "", claims, auth.ErrAPIKey
 	}
 	if !stored.RevokedAt.IsZero() {
 		return "", claims, &auth.KeyOver{ID: id}
 	}
-	c.uses.note(id, c.o.Now())
+	c.uses.add(id, c.o.Now())
 	return id, k.claims, nil
 }
 
@@ -74,17 +74,16 @@ func (c *Credentials) key(id string) *key {
 	return c.keys[id]
 }
 
-// lookPause is the least between two looks for keys that the copy does not have.
-const lookPause = 250 * time.Millisecond
+// lookupInterval is the minimum time between two refreshes caused by unknown keys.
+const lookupInterval = 250 * time.Millisecond
 
-// uses are keys that were used and when, until they are stored. There are no
-// more than keys.
+// uses buffers the last use of each key until it is stored. It has at most one entry per key.
 type uses struct {
 	mu sync.Mutex
 	at map[string]time.Time
 }
 
-func (u *uses) note(id string, at time.Time) {
+func (u *uses) add(id string, at time.Time) {
 	u.mu.Lock()
 	defer u.mu.Unlock()
 	if u.at == nil {
@@ -93,7 +92,7 @@ func (u *uses) note(id string, at time.Time) {
 	u.at[id] = at
 }
 
-// recordUses stores them. That it fails is no harm: the next use tells more.
+// recordUses stores the buffered uses. It does not retry, because the next use records a newer time.
 func (c *Credentials) recordUses(ctx context.Context) {
 	c.uses.mu.Lock()
 	at := c.uses.at
@@ -111,38 +110,36 @@ func (c *Credentials) recordUses(ctx context.Context) {
 	}
 }
 
-// NewKey is an API key that is to be made.
+// NewKey is a request to create an API key.
 type NewKey struct {
-	// Name is for people: 1 to 128 bytes of printable text.
+	// Name is a label of 1 to 128 bytes of printable text.
 	Name string
-	// Claims are what it proves, as those of a token would. Its ID and times are
-	// not looked at.
+	// Claims describe the identity, as in a token. The ID and the times are ignored.
 	Claims auth.Claims
-	// ExpiresAt is when it expires; zero: never, which is refused for users, whose
-	// memberships last as long as what proves them.
+	// ExpiresAt is the expiry, or zero for none. A user's key must expire, because its
+	// workspace memberships last as long as the key.
 	ExpiresAt time.Time
-	// CreatedBy is who makes it, for the audit.
+	// CreatedBy names the operator, for the audit log.
 	CreatedBy string
 }
 
-// ErrKey is wrapped by the errors of what is wrong with a key that is to be
-// made, ErrAmbiguous by that of a name that several good keys have. Their texts
-// are for operators.
+// ErrKey marks an invalid [NewKey], and ErrAmbiguous a name that several valid keys share. The
+// errors that wrap them are worded for operators.
 var (
 	ErrKey       = errors.New("invalid API key request")
 	ErrAmbiguous = errors.New("several API keys have the name")
 )
 
-// keyError is an error with a text of its own that wraps one of the above.
+// keyError wraps one of these errors, but replaces its text.
 type keyError struct {
-	text string
-	of   error
+	text  string
+	cause error
 }
 
 func (e *keyError) Error() string { return e.text }
-func (e *keyError) Unwrap() error { return e.of }
+func (e *keyError) Unwrap() error { return e.cause }
 
-func unmakeable(format string, args ...any) error {
+func errInvalidKey(format string, args ...any) error {
 	return &keyError{fmt.Sprintf(format, args...), ErrKey}
 }
 
@@ -151,14 +148,14 @@ const maxKeyName = 128 // bytes
 func (n *NewKey) check(now time.Time) error {
 	switch {
 	case n.Name == "" || len(n.Name) > maxKeyName || !printable(n.Name):
-		return unmakeable("the key's name needs 1 to %d bytes of printable text", maxKeyName)
-	case len(n.Name) == idLength && plain(n.Name):
-		// Who revokes it by name could mean the key with that id.
-		return unmakeable("the key's name looks like a key id: it must not be %d characters from a to z and 2 to 7", idLength)
+		return errInvalidKey("the key's name needs 1 to %d bytes of printable text", maxKeyName)
+	case len(n.Name) == idLength && isBase32(n.Name):
+		// RevokeKey could not distinguish such a name from an id.
+		return errInvalidKey("the key's name looks like a key id: it must not be %d characters from a to z and 2 to 7", idLength)
 	case !n.ExpiresAt.IsZero() && !now.Before(n.ExpiresAt):
-		return unmakeable("the key's expiry is in the past")
+		return errInvalidKey("the key's expiry is in the past")
 	case n.ExpiresAt.IsZero() && n.Claims.Kind == auth.KindUser:
-		return unmakeable("a user's key needs an expiry: the memberships that it proves last as long as the key")
+		return errInvalidKey("a user's key needs an expiry: the memberships that it proves last as long as the key")
 	}
 	return nil
 }
@@ -175,17 +172,16 @@ func printable(s string) bool {
 	return true
 }
 
-// Key is what is told of an API key. Its secret is nowhere.
+// Key describes an API key, without its secret.
 type Key struct {
 	ID, Name             string
 	Claims               auth.Claims
 	CreatedBy, RevokedBy string
-	// ExpiresAt is zero for never, RevokedAt and UsedAt for not yet. UsedAt is
-	// stored some seconds after the use.
+	// Each time is zero if it does not apply. UsedAt lags the use by a few seconds.
 	CreatedAt, ExpiresAt, RevokedAt, UsedAt time.Time
 }
 
-func (k *key) told() Key {
+func (k *key) describe() Key {
 	s := &k.stored
 	return Key{
 		ID: s.ID, Name: s.Name, Claims: k.claims, CreatedBy: s.CreatedBy, RevokedBy: s.RevokedBy,
@@ -193,21 +189,20 @@ func (k *key) told() Key {
 	}
 }
 
-// CreateKey makes an API key. Its text is shown this once: nothing that is kept
-// can give it again. Errors wrap [ErrKey], auth.ErrClaims, [store.ErrFull] or a
-// [store.NameError] if a good key has the name, or are the store's, which may be
-// repeated.
+// CreateKey creates an API key. The returned text cannot be recovered later. Errors wrap
+// [ErrKey], auth.ErrClaims, [store.ErrFull], or a [store.NameError] if a valid key has the
+// name. Any other error comes from the store, and the call may be retried.
 func (c *Credentials) CreateKey(ctx context.Context, n NewKey) (text string, made Key, err error) {
 	if err := n.check(c.o.Now()); err != nil {
 		return "", Key{}, err
 	}
-	id, secret := drawn(idBytes), drawn(secretBytes)
+	id, secret := randomText(idBytes), randomText(secretBytes)
 	claims, err := auth.FormatClaims(n.Claims)
 	switch {
 	case err != nil:
 		return "", Key{}, err
 	case len(claims) > auth.MaxToken:
-		return "", Key{}, unmakeable("the key's claims have %d bytes; the limit is %d", len(claims), auth.MaxToken)
+		return "", Key{}, errInvalidKey("the key's claims have %d bytes; the limit is %d", len(claims), auth.MaxToken)
 	}
 	salt := make([]byte, saltBytes)
 	rand.Read(salt) //nolint:errcheck // it never fails
@@ -218,91 +213,89 @@ func (c *Credentials) CreateKey(ctx context.Context, n NewKey) (text string, mad
 	if err := c.o.Store.CreateAPIKey(ctx, stored); err != nil {
 		return "", Key{}, err
 	}
-	c.changed(ctx)
-	k, err := read(&stored)
+	c.refreshAfterWrite(ctx)
+	k, err := decodeKey(&stored)
 	if err != nil {
 		return "", Key{}, err
 	}
-	return keyText(id, secret), k.told(), nil
+	return keyText(id, secret), k.describe(), nil
 }
 
-// changed takes over at once what this gateway has changed. The others, and this
-// one if it fails, learn it by the feed.
-func (c *Credentials) changed(ctx context.Context) { _ = c.refresh(ctx) }
+// refreshAfterWrite applies this gateway's own change at once. If that fails, the change feed
+// applies it, as on the other gateways.
+func (c *Credentials) refreshAfterWrite(ctx context.Context) { _ = c.refresh(ctx) }
 
-// ListKeys returns up to limit keys behind a place, also those that expired or
-// were revoked lately, in the order in which they were made.
+// ListKeys returns up to limit keys after a cursor, in order of creation. It includes recently
+// expired and revoked keys.
 func (c *Credentials) ListKeys(ctx context.Context, after store.KeyPlace, limit int) ([]Key, error) {
 	all, err := c.o.Store.APIKeysAfter(ctx, after, limit)
-	return told(all), err
+	return describeAll(all), err
 }
 
-func told(all []store.APIKey) []Key {
+func describeAll(all []store.APIKey) []Key {
 	list := make([]Key, 0, len(all))
 	for i := range all {
-		k, err := read(&all[i])
+		k, err := decodeKey(&all[i])
 		if err != nil {
 			k = &key{stored: all[i]}
 		}
-		list = append(list, k.told())
+		list = append(list, k.describe())
 	}
 	return list
 }
 
-// RevokeKey makes a key worthless, by its id, or by its name: the good key of that
-// name, or if there is none the last one that was made. On every gateway connections with it
-// end. was is whether it had been revoked before, which changes nothing. An
-// error wraps [store.ErrNotFound] or [ErrAmbiguous], or is the store's, which may
-// be repeated.
-func (c *Credentials) RevokeKey(ctx context.Context, idOrName, by string) (k Key, was bool, err error) {
+// RevokeKey revokes a key and ends its sessions on all gateways. A name selects the valid key
+// with that name, or else the newest one. alreadyRevoked reports that the call changed
+// nothing. Errors wrap [store.ErrNotFound] or [ErrAmbiguous]. Any other error comes from the
+// store, and the call may be retried.
+func (c *Credentials) RevokeKey(ctx context.Context, idOrName, by string) (k Key, alreadyRevoked bool, err error) {
 	all, err := c.o.Store.APIKeys(ctx)
 	if err != nil {
 		return Key{}, false, err
 	}
-	if k, err = choose(told(all), idOrName, c.o.Now()); err != nil {
+	if k, err = choose(describeAll(all), idOrName, c.o.Now()); err != nil {
 		return Key{}, false, err
 	}
-	was = !k.RevokedAt.IsZero()
+	alreadyRevoked = !k.RevokedAt.IsZero()
 	if err := c.o.Store.RevokeAPIKey(ctx, k.ID, by); err != nil {
 		return Key{}, false, err
 	}
-	c.changed(ctx)
-	if !was {
+	c.refreshAfterWrite(ctx)
+	if !alreadyRevoked {
 		k.RevokedBy, k.RevokedAt = by, c.o.Now()
 	}
-	return k, was, nil
+	return k, alreadyRevoked, nil
 }
 
-// choose returns the key that an id or a name means. Keys are in the order in
-// which they were made.
+// choose returns the key that an id or name selects. all must be in order of creation.
 func choose(all []Key, idOrName string, now time.Time) (Key, error) {
 	var last Key
-	var good []string
+	var valid []string
 	for _, k := range all {
 		switch {
 		case k.ID == idOrName:
 			return k, nil
 		case k.Name != idOrName:
 		case k.RevokedAt.IsZero() && (k.ExpiresAt.IsZero() || now.Before(k.ExpiresAt)):
-			good, last = append(good, k.ID), k
-		case len(good) == 0:
+			valid, last = append(valid, k.ID), k
+		case len(valid) == 0:
 			last = k
 		}
 	}
 	switch {
 	case last.ID == "":
 		return Key{}, fmt.Errorf("no API key %.128q: %w", idOrName, store.ErrNotFound)
-	case len(good) > 1:
-		return Key{}, &keyError{fmt.Sprintf("%d valid keys are named %.128q: %s; specify one by its id", len(good), idOrName, some(good)), ErrAmbiguous}
+	case len(valid) > 1:
+		return Key{}, &keyError{fmt.Sprintf("%d valid keys are named %.128q: %s; specify one by its id", len(valid), idOrName, joinIDs(valid)), ErrAmbiguous}
 	}
 	return last, nil
 }
 
-// some lists the first ids of many.
-func some(ids []string) string {
-	const most = 20
-	if len(ids) <= most {
+// joinIDs lists the first 20 ids and counts the rest.
+func joinIDs(ids []string) string {
+	const limit = 20
+	if len(ids) <= limit {
 		return strings.Join(ids, ", ")
 	}
-	return fmt.Sprintf("%s and %d more", strings.Join(ids[:most], ", "), len(ids)-most)
+	return fmt.Sprintf("%s and %d more", strings.Join(ids[:limit], ", "), len(ids)-limit)
 }

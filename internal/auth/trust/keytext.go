@@ -10,8 +10,8 @@ import (
 	"github.com/aether-gateway/gateway/internal/auth"
 )
 
-// The text of a key is ak_<id>_<secret>: both in lower-case base32, so that it
-// survives whatever it is copied through.
+// A key has the form ak_<id>_<secret>. Both parts are lower-case base32, which needs no
+// quoting or escaping.
 var encoding = base32.NewEncoding("abcdefghijklmnopqrstuvwxyz234567").WithPadding(base32.NoPadding)
 
 // Sizes in bytes. A secret is 256 random bits, so one round of a fast hash is enough.
@@ -26,8 +26,8 @@ var (
 	secretLength = encoding.EncodedLen(secretBytes)
 )
 
-// drawn returns random bytes in base32.
-func drawn(n int) string {
+// randomText returns n random bytes in base32.
+func randomText(n int) string {
 	b := make([]byte, n)
 	rand.Read(b) //nolint:errcheck // it never fails
 	return encoding.EncodeToString(b)
@@ -35,18 +35,18 @@ func drawn(n int) string {
 
 func keyText(id, secret string) string { return auth.APIKeyPrefix + id + "_" + secret }
 
-// parseKey takes the text of a key apart.
+// parseKey splits a key into its id and secret.
 func parseKey(text string) (id, secret string, ok bool) {
 	rest, prefixed := strings.CutPrefix(text, auth.APIKeyPrefix)
 	id, secret, both := strings.Cut(rest, "_")
-	ok = prefixed && both && len(id) == idLength && len(secret) == secretLength && plain(id) && plain(secret)
+	ok = prefixed && both && len(id) == idLength && len(secret) == secretLength && isBase32(id) && isBase32(secret)
 	if !ok {
 		return "", "", false
 	}
 	return id, secret, true
 }
 
-func plain(s string) bool {
+func isBase32(s string) bool {
 	for i := range len(s) {
 		if c := s[i]; (c < 'a' || c > 'z') && (c < '2' || c > '7') {
 			return false
@@ -62,7 +62,7 @@ func hashOf(salt []byte, secret string) []byte {
 	return h.Sum(nil)
 }
 
-// fits takes the same time for every secret.
-func fits(salt, hash []byte, secret string) bool {
+// secretMatches compares in constant time.
+func secretMatches(salt, hash []byte, secret string) bool {
 	return subtle.ConstantTimeCompare(hashOf(salt, secret), hash) == 1
 }

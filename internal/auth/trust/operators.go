@@ -6,15 +6,14 @@ import (
 	"github.com/aether-gateway/gateway/internal/auth"
 )
 
-// Operators checks the credentials of those who connect as no principal: as its
-// verifier does, and that they count. It is safe for concurrent use.
+// Operators verifies the credentials of calls that claim no identity, and checks them for
+// revocation. It is safe for concurrent use.
 type Operators struct {
 	Verifier *auth.Verifier
 	Trust    *Credentials
 }
 
-// Shown is that of [auth.Verifier]; [auth.ErrRevoked] and [auth.ErrKeysAway] come
-// besides.
+// Shown is [auth.Verifier.Shown], with the additional errors of [Credentials.Revoked].
 func (o Operators) Shown(ctx context.Context, shown auth.Shown) (*auth.Credential, error) {
 	c, err := o.Verifier.Shown(ctx, shown)
 	if err != nil {

@@ -11,9 +11,8 @@ import (
 	"github.com/aether-gateway/gateway/internal/store"
 )
 
-// Revoked returns nil for a credential that counts, used for an identity (empty:
-// for none, as operators do). [auth.ErrRevoked] says that it does not,
-// [auth.ErrKeysAway] that nothing is known yet.
+// Revoked returns [auth.ErrRevoked] if the credential is revoked for the identity, which is
+// empty for operators. It returns [auth.ErrKeysAway] before the first load.
 func (c *Credentials) Revoked(cr *auth.Credential, identity string) error {
 	c.mu.RLock()
 	defer c.mu.RUnlock()
@@ -25,7 +24,7 @@ func (c *Credentials) Revoked(cr *auth.Credential, identity string) error {
 			return auth.ErrRevoked
 		}
 	}
-	for _, m := range []mark{
+	for _, m := range []revocationKey{
 		{store.RevokedToken, cr.ID},
 		{store.RevokedToken, cr.Fingerprint},
 		{store.RevokedSubject, cr.Subject},
@@ -36,8 +35,8 @@ func (c *Credentials) Revoked(cr *auth.Credential, identity string) error {
 			continue
 		}
 		r, ok := c.revoked[m]
-		// Times of issue are whole seconds, often cut: one of the same second
-		// counts as before. Who does not say when it was issued cannot be after.
+		// Issue times are truncated to seconds, so the second of the revocation counts as
+		// before it. So does a missing issue time.
 		if ok && (m.what == store.RevokedToken || cr.IssuedAt.IsZero() || cr.IssuedAt.Unix() <= r.Before.Unix()) {
 			return auth.ErrRevoked
 		}
@@ -45,16 +44,14 @@ func (c *Credentials) Revoked(cr *auth.Credential, identity string) error {
 	return nil
 }
 
-// ErrRevocation is wrapped by the errors of what is wrong with a revocation. Their
-// texts are for operators.
+// ErrRevocation marks an invalid revocation. The errors that wrap it are worded for operators.
 var ErrRevocation = errors.New("this cannot be revoked")
 
-const maxRevocationText = 1024 // bytes of each text; no credential has a longer one
+const maxRevocationText = 1024 // bytes per string
 
-// Revoke takes credentials back: on every gateway they are refused, and sessions
-// that go on them end. A zero Before, of anything but a token, is now.
-// [ErrRevocation] and [store.ErrFull] refuse it; after another error, which is the
-// store's, it may be repeated.
+// Revoke rejects the matching credentials on all gateways and ends their sessions. A zero
+// Before means now, except for a token. [ErrRevocation] and [store.ErrFull] are final. Any
+// other error comes from the store, and the call may be retried.
 func (c *Credentials) Revoke(ctx context.Context, r store.Revocation) error {
 	switch {
 	case !r.What.Valid():
@@ -70,6 +67,6 @@ func (c *Credentials) Revoke(ctx context.Context, r store.Revocation) error {
 	if err := c.o.Store.Revoke(ctx, r); err != nil {
 		return err
 	}
-	c.changed(ctx)
+	c.refreshAfterWrite(ctx)
 	return nil
 }

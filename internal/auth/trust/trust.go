@@ -21,48 +21,47 @@ type Store interface {
 // Options configure [Keep]. Store is required.
 type Options struct {
 	Store Store
-	// Feed says when the copy is to be refreshed; nil: once a second.
+	// Feed triggers refreshes of the cache. If it is nil, the cache refreshes once a second.
 	Feed   store.Feed
 	Logger *slog.Logger
 	// Now is the clock; default [time.Now].
 	Now func() time.Time
 }
 
-// Credentials are those that count at present. All methods are safe for
-// concurrent use.
+// Credentials caches the API keys and revocations. It is safe for concurrent use.
 type Credentials struct {
-	o    Options
-	copy *cache.Cache
+	o         Options
+	refresher *cache.Cache
 
-	ctx    context.Context // ends with Close
+	ctx    context.Context // cancelled by Close
 	cancel context.CancelFunc
 	wg     sync.WaitGroup
 
-	refreshing store.Lock // held by the one that refreshes
+	refreshing store.Lock // serialises refreshes
 
 	mu       sync.RWMutex
 	known    bool
 	keys     map[string]*key // by id
-	revoked  map[mark]store.Revocation
+	revoked  map[revocationKey]store.Revocation
 	cursors  cursors
 	onChange func()
 
-	looks *cache.Lookups
-	uses  uses
+	lookups *cache.Lookups
+	uses    uses
 }
 
-// cursors say how far the copy has come.
+// cursors are the cache's positions in the store's change lists.
 type cursors struct{ keys, revocations store.Cursor }
 
-// mark is what a revocation is found by.
-type mark struct {
+// revocationKey identifies a revocation in the cache.
+type revocationKey struct {
 	what store.Revoked
 	id   string
 }
 
 var _ auth.APIKeys = (*Credentials)(nil)
 
-// Keep begins to keep the copy. It must be closed.
+// Keep starts loading the cache. The caller must close the result.
 func Keep(o Options) *Credentials {
 	if o.Logger == nil {
 		o.Logger = slog.New(slog.DiscardHandler)
@@ -70,59 +69,59 @@ func Keep(o Options) *Credentials {
 	if o.Now == nil {
 		o.Now = time.Now
 	}
-	c := &Credentials{o: o, keys: map[string]*key{}, revoked: map[mark]store.Revocation{}}
+	c := &Credentials{o: o, keys: map[string]*key{}, revoked: map[revocationKey]store.Revocation{}}
 	c.ctx, c.cancel = context.WithCancel(context.Background())
-	c.looks = cache.NewLookups(lookPause, c.refresh)
-	c.copy = cache.Start(cache.Options{
+	c.lookups = cache.NewLookups(lookupInterval, c.refresh)
+	c.refresher = cache.Start(cache.Options{
 		Name: "API keys and revocations", Feed: o.Feed, Subjects: []store.Subject{store.SubjectKeys}, Refresh: c.refresh, Logger: o.Logger,
 	})
-	c.wg.Go(c.lookAfterStore)
+	c.wg.Go(c.runUpkeep)
 	return c
 }
 
-// Known is closed when the copy has been made for the first time.
-func (c *Credentials) Known() <-chan struct{} { return c.copy.Known() }
+// Known is closed after the first successful load of the cache.
+func (c *Credentials) Known() <-chan struct{} { return c.refresher.Known() }
 
-// OnChange sets what is called, by one goroutine at a time, when something has
-// been revoked or a key has changed.
+// OnChange sets the callback for changes to keys or revocations. Calls do not overlap.
 func (c *Credentials) OnChange(f func()) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	c.onChange = f
 }
 
-// Close ends the upkeep. The store stays its owner's. Of nil it does nothing.
+// Close stops the background work and stores the buffered key uses. It does not close the
+// store. A nil receiver ignores it.
 func (c *Credentials) Close() {
 	if c == nil {
 		return
 	}
-	c.looks.Close()
+	c.lookups.Close()
 	c.cancel()
-	c.copy.Close()
+	c.refresher.Close()
 	c.wg.Wait()
 	ctx, cancel := context.WithTimeout(context.Background(), time.Second)
 	defer cancel()
 	c.recordUses(ctx)
 }
 
-// refresh takes over what has changed in the store.
+// refresh applies the store's changes to the cache.
 func (c *Credentials) refresh(ctx context.Context) error {
 	if err := c.refreshing.Acquire(ctx); err != nil {
 		return err
 	}
 	defer c.refreshing.Release()
-	changed, err := c.takeOver(ctx)
+	changed, err := c.loadChanges(ctx)
 	if errors.Is(err, store.ErrCursor) {
-		// Another database, or an older state of it: what was revoked stays so
-		// until the new copy is complete.
-		changed, err = c.startAnew(ctx)
+		// The database was replaced or restored from a backup. The old revocations apply until
+		// the reload is complete.
+		changed, err = c.reload(ctx)
 	}
 	if err != nil {
 		return err
 	}
 	c.mu.Lock()
 	c.known = true
-	c.forget()
+	c.prune()
 	f := c.onChange
 	c.mu.Unlock()
 	if changed && f != nil {
@@ -131,51 +130,55 @@ func (c *Credentials) refresh(ctx context.Context) error {
 	return nil
 }
 
-// takeOver reads what is new into the copy.
-func (c *Credentials) takeOver(ctx context.Context) (changed bool, err error) {
+// loadChanges applies the changes after the cursors.
+func (c *Credentials) loadChanges(ctx context.Context) (changed bool, err error) {
 	c.mu.RLock()
 	at := c.cursors
 	c.mu.RUnlock()
 	var keys []store.APIKey
 	var revocations []store.Revocation
-	if keys, at.keys, err = cache.Pages(ctx, at.keys, c.o.Store.APIKeyChanges); err != nil {
+	keys, at.keys, err = cache.Pages(ctx, at.keys, c.o.Store.APIKeyChanges)
+	if err != nil {
 		return false, err
 	}
-	if revocations, at.revocations, err = cache.Pages(ctx, at.revocations, c.o.Store.RevocationChanges); err != nil {
+	revocations, at.revocations, err = cache.Pages(ctx, at.revocations, c.o.Store.RevocationChanges)
+	if err != nil {
 		return false, err
 	}
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	c.adopt(keys, revocations)
+	c.apply(keys, revocations)
 	c.cursors = at
 	return len(keys)+len(revocations) > 0, nil
 }
 
-// startAnew makes the copy from its beginning.
-func (c *Credentials) startAnew(ctx context.Context) (changed bool, err error) {
+// reload replaces the whole cache.
+func (c *Credentials) reload(ctx context.Context) (changed bool, err error) {
 	var at cursors
 	var keys []store.APIKey
 	var revocations []store.Revocation
-	if keys, at.keys, err = cache.Pages(ctx, 0, c.o.Store.APIKeyChanges); err != nil {
+	keys, at.keys, err = cache.Pages(ctx, 0, c.o.Store.APIKeyChanges)
+	if err != nil {
 		return false, err
 	}
-	if revocations, at.revocations, err = cache.Pages(ctx, 0, c.o.Store.RevocationChanges); err != nil {
+	revocations, at.revocations, err = cache.Pages(ctx, 0, c.o.Store.RevocationChanges)
+	if err != nil {
 		return false, err
 	}
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	c.keys, c.revoked = map[string]*key{}, map[mark]store.Revocation{}
-	c.adopt(keys, revocations)
+	c.keys, c.revoked = map[string]*key{}, map[revocationKey]store.Revocation{}
+	c.apply(keys, revocations)
 	c.cursors = at
 	return true, nil
 }
 
-// adopt puts changes into the copy. The lock is held.
-func (c *Credentials) adopt(keys []store.APIKey, revocations []store.Revocation) {
+// apply adds changes to the cache. The caller holds mu.
+func (c *Credentials) apply(keys []store.APIKey, revocations []store.Revocation) {
 	for i := range keys {
-		k, err := read(&keys[i])
+		k, err := decodeKey(&keys[i])
 		if err != nil {
-			// It cannot be used, and must not stay as it was.
+			// Fail closed: an older version of the key must not stay valid.
 			c.o.Logger.Error("unreadable API key in the database; rejecting it", "key", keys[i].ID, "error", err)
 			delete(c.keys, keys[i].ID)
 			continue
@@ -183,12 +186,12 @@ func (c *Credentials) adopt(keys []store.APIKey, revocations []store.Revocation)
 		c.keys[k.stored.ID] = k
 	}
 	for _, r := range revocations {
-		c.revoked[mark{r.What, r.ID}] = r
+		c.revoked[revocationKey{r.What, r.ID}] = r
 	}
 }
 
-// forget drops what is over from the copy. The lock is held.
-func (c *Credentials) forget() {
+// prune removes keys and revocations that ended long ago. The caller holds mu.
+func (c *Credentials) prune() {
 	now := c.o.Now()
 	for m, r := range c.revoked {
 		if !r.Until.IsZero() && now.Sub(r.Until) > keepRevocations {
@@ -196,24 +199,24 @@ func (c *Credentials) forget() {
 		}
 	}
 	for id, k := range c.keys {
-		if over := k.over(); !over.IsZero() && now.Sub(over) > keepKeys {
+		if end := k.endsAt(); !end.IsZero() && now.Sub(end) > keepKeys {
 			delete(c.keys, id)
 		}
 	}
 }
 
 const (
-	// upkeepInterval is how long the time of a key's last use waits to be stored,
-	// in one statement for all; expireEvery upkeeps the store is rid of what is over.
+	// The last uses of keys are stored every upkeepInterval, in one statement. Every
+	// expireEvery intervals, old keys and revocations are deleted from the store.
 	upkeepInterval = 5 * time.Second
 	expireEvery    = 720
 	// keepKeys is how long an expired or revoked key is still listed.
 	keepKeys = 30 * 24 * time.Hour
-	// keepRevocations is longer than the clocks of gateways can differ.
+	// keepRevocations exceeds any clock skew between gateways.
 	keepRevocations = time.Hour
 )
 
-func (c *Credentials) lookAfterStore() {
+func (c *Credentials) runUpkeep() {
 	tick := time.NewTicker(upkeepInterval)
 	defer tick.Stop()
 	for n := 1; ; n++ {

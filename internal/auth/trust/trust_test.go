@@ -21,20 +21,19 @@ import (
 
 func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
 
-// faulty is a store that a test can take away, and that counts how often it is
-// asked for changes.
+// faulty is a store that a test can make fail. It counts the queries for changed keys.
 type faulty struct {
 	*sqlite.Store
-	away  atomic.Bool
-	asked atomic.Int64
+	down    atomic.Bool
+	queries atomic.Int64
 }
 
-var errAway = errors.New("the database is away")
+var errDown = errors.New("the database is down")
 
 func (f *faulty) APIKeyChanges(ctx context.Context, after store.Cursor, limit int) ([]store.APIKey, store.Cursor, error) {
-	f.asked.Add(1)
-	if f.away.Load() {
-		return nil, after, errAway
+	f.queries.Add(1)
+	if f.down.Load() {
+		return nil, after, errDown
 	}
 	return f.Store.APIKeyChanges(ctx, after, limit)
 }
@@ -49,7 +48,7 @@ func newStore(t *testing.T) *faulty {
 	return &faulty{Store: s}
 }
 
-// keep is a gateway's copy, known by now.
+// keep returns a gateway's cache after its first load.
 func keep(t *testing.T, s *faulty) *Credentials {
 	t.Helper()
 	c := Keep(Options{Store: s, Feed: s})
@@ -78,7 +77,7 @@ func find(t *testing.T, c *Credentials, text string) (auth.Claims, error) {
 	return claims, err
 }
 
-func TestKeyLife(t *testing.T) {
+func TestKeyLifecycle(t *testing.T) {
 	t.Parallel()
 	ctx := context.Background()
 	s := newStore(t)
@@ -98,13 +97,13 @@ func TestKeyLife(t *testing.T) {
 		"empty": "", "prefix alone": auth.APIKeyPrefix, "a longer secret": text + "a", "a shorter one": text[:len(text)-1],
 		"upper case": strings.ToUpper(text), "another key's secret": text[:len(text)-secretLength] + other[len(other)-secretLength:],
 		"another key's id": other[:len(other)-secretLength] + text[len(text)-secretLength:],
-		"an unknown id":    keyText(drawn(idBytes), drawn(secretBytes)),
+		"an unknown id":    keyText(randomText(idBytes), randomText(secretBytes)),
 	} {
 		if _, err := find(t, c, wrong); !errors.Is(err, auth.ErrAPIKey) {
 			t.Errorf("%s: %v", what, err)
 		}
 	}
-	// Nothing that is kept or shown has the secret.
+	// No stored or returned value contains the secret.
 	secret := text[len(text)-secretLength:]
 	stored, err := s.APIKeys(ctx)
 	check(t, err)
@@ -133,22 +132,22 @@ func TestKeyLife(t *testing.T) {
 		}
 	}
 	if _, _, err := c.RevokeKey(ctx, "never made", "op"); !errors.Is(err, store.ErrNotFound) {
-		t.Errorf("revoked what is not there: %v", err)
+		t.Errorf("revoked an unknown key: %v", err)
 	}
 }
 
-func TestKeysThatCannotBeMade(t *testing.T) {
+func TestInvalidKeyRequestsAreRejected(t *testing.T) {
 	t.Parallel()
 	ctx := context.Background()
 	c := keep(t, newStore(t))
 	for what, change := range map[string]func(*NewKey){
-		"no name":               func(k *NewKey) { k.Name = "" },
-		"a long name":           func(k *NewKey) { k.Name = strings.Repeat("n", maxKeyName+1) },
-		"a name with a control": func(k *NewKey) { k.Name = "a\nb" },
-		"a name like an id":     func(k *NewKey) { k.Name = "hxttsdcgqmlwmac2" },
-		"a name of no text":     func(k *NewKey) { k.Name = "\xff" },
-		"expired":               func(k *NewKey) { k.ExpiresAt = time.Now().Add(-time.Second) },
-		"a user's for ever": func(k *NewKey) {
+		"no name":                 func(k *NewKey) { k.Name = "" },
+		"a long name":             func(k *NewKey) { k.Name = strings.Repeat("n", maxKeyName+1) },
+		"a name with a control":   func(k *NewKey) { k.Name = "a\nb" },
+		"a name like an id":       func(k *NewKey) { k.Name = "hxttsdcgqmlwmac2" },
+		"a name in invalid UTF-8": func(k *NewKey) { k.Name = "\xff" },
+		"expired":                 func(k *NewKey) { k.ExpiresAt = time.Now().Add(-time.Second) },
+		"a user's key without expiry": func(k *NewKey) {
 			k.Claims = auth.Claims{Kind: auth.KindUser, User: "u", Workspaces: []string{"w"}}
 			k.ExpiresAt = time.Time{}
 		},
@@ -167,7 +166,7 @@ func TestKeysThatCannotBeMade(t *testing.T) {
 	k = agentKey("k")
 	k.Claims.Roles = []string{strings.Repeat("r", auth.MaxToken)}
 	if _, _, err := c.CreateKey(ctx, k); !errors.Is(err, ErrKey) {
-		t.Errorf("endless claims: %v", err)
+		t.Errorf("oversized claims: %v", err)
 	}
 	_, made, err := c.CreateKey(ctx, agentKey("twice"))
 	check(t, err)
@@ -183,7 +182,7 @@ func TestKeysThatCannotBeMade(t *testing.T) {
 	}
 }
 
-// Which key a name means, of keys from before names were taken once as well.
+// Old databases can have several valid keys with one name.
 func TestChoose(t *testing.T) {
 	t.Parallel()
 	now := time.Unix(1000, 0)
@@ -215,15 +214,15 @@ func TestChoose(t *testing.T) {
 	}
 }
 
-// A key works on another gateway at once, and is worthless there soon after it
-// was revoked; who keeps its copy for sessions is told.
+// A new key works on another gateway at once. Its revocation arrives there soon, and triggers
+// OnChange.
 func TestKeysOfAnotherGateway(t *testing.T) {
 	t.Parallel()
 	ctx := context.Background()
 	s := newStore(t)
 	here, there := keep(t, s), keep(t, s)
-	told := make(chan struct{}, 10)
-	there.OnChange(func() { told <- struct{}{} })
+	changes := make(chan struct{}, 10)
+	there.OnChange(func() { changes <- struct{}{} })
 	text, _, err := here.CreateKey(ctx, agentKey("k"))
 	check(t, err)
 	if _, err := find(t, there, text); err != nil {
@@ -237,40 +236,39 @@ func TestKeysOfAnotherGateway(t *testing.T) {
 			break
 		}
 		select {
-		case <-told:
+		case <-changes:
 		case <-late:
-			t.Fatal("the key is still good")
+			t.Fatal("the key is still valid")
 		}
 	}
 }
 
-// However many unknown keys are tried, the store is asked a few times a second,
-// and who has a known key does not wait.
-func TestUnknownKeysCostLittle(t *testing.T) {
+// Any number of unknown keys causes only a few store queries a second.
+func TestUnknownKeysCauseFewQueries(t *testing.T) {
 	t.Parallel()
 	s := newStore(t)
 	c := keep(t, s)
-	begun, before := time.Now(), s.asked.Load()
+	begun, before := time.Now(), s.queries.Load()
 	var all sync.WaitGroup
 	for range 50 {
 		all.Go(func() {
 			for range 10 {
-				if _, err := find(t, c, keyText(drawn(idBytes), drawn(secretBytes))); !errors.Is(err, auth.ErrAPIKey) {
+				if _, err := find(t, c, keyText(randomText(idBytes), randomText(secretBytes))); !errors.Is(err, auth.ErrAPIKey) {
 					t.Error(err)
 				}
 			}
 		})
 	}
 	all.Wait()
-	most := int64(time.Since(begun)/lookPause) + 3 + int64(time.Since(begun)/time.Second)
-	if asked := s.asked.Load() - before; asked > most {
-		t.Errorf("500 unknown keys asked the store %d times, want %d at most", asked, most)
+	limit := int64(time.Since(begun)/lookupInterval) + 3 + int64(time.Since(begun)/time.Second)
+	if queries := s.queries.Load() - before; queries > limit {
+		t.Errorf("500 unknown keys asked the store %d times, want %d at most", queries, limit)
 	}
 }
 
 // While the database is unavailable, known credentials stay valid and unknown ones get a retryable
 // error. A gateway that has never loaded its cache admits no client.
-func TestStoreAway(t *testing.T) {
+func TestCredentialsDuringAStoreOutage(t *testing.T) {
 	t.Parallel()
 	ctx := context.Background()
 	s := newStore(t)
@@ -278,29 +276,29 @@ func TestStoreAway(t *testing.T) {
 	text, _, err := c.CreateKey(ctx, agentKey("k"))
 	check(t, err)
 	check(t, c.Revoke(ctx, store.Revocation{What: store.RevokedToken, ID: "lost"}))
-	s.away.Store(true)
+	s.down.Store(true)
 	if _, err := find(t, c, text); err != nil {
 		t.Errorf("a known key: %v", err)
 	}
-	if _, err := find(t, c, keyText(drawn(idBytes), drawn(secretBytes))); !errors.Is(err, auth.ErrKeysAway) {
+	if _, err := find(t, c, keyText(randomText(idBytes), randomText(secretBytes))); !errors.Is(err, auth.ErrKeysAway) {
 		t.Errorf("an unknown key: %v", err)
 	}
 	if err := c.Revoked(&auth.Credential{Claims: auth.Claims{ID: "lost"}}, ""); !errors.Is(err, auth.ErrRevoked) {
 		t.Errorf("a revoked token: %v", err)
 	}
-	new := Keep(Options{Store: s, Feed: s})
-	defer new.Close()
-	if err := new.Revoked(&auth.Credential{}, ""); !errors.Is(err, auth.ErrKeysAway) {
-		t.Errorf("before the first copy: %v", err)
+	fresh := Keep(Options{Store: s, Feed: s})
+	defer fresh.Close()
+	if err := fresh.Revoked(&auth.Credential{}, ""); !errors.Is(err, auth.ErrKeysAway) {
+		t.Errorf("before the first load: %v", err)
 	}
 	select {
-	case <-new.Known():
-		t.Error("known, though the store is away")
+	case <-fresh.Known():
+		t.Error("Known is closed while the store is down")
 	default:
 	}
-	s.away.Store(false)
-	<-new.Known()
-	if err := new.Revoked(&auth.Credential{}, ""); err != nil {
+	s.down.Store(false)
+	<-fresh.Known()
+	if err := fresh.Revoked(&auth.Credential{}, ""); err != nil {
 		t.Error(err)
 	}
 }
@@ -330,7 +328,7 @@ func TestRevoked(t *testing.T) {
 		revoked  bool
 	}{
 		{"another token", auth.Credential{Claims: auth.Claims{ID: "other", Subject: "other", User: "bob"}}, "ag::w::i::other", false},
-		{"nothing is said", auth.Credential{}, "", false},
+		{"no claims", auth.Credential{}, "", false},
 		{"the token", auth.Credential{Claims: issued(auth.Claims{ID: "jti"}, 1000)}, "", true},
 		{"its fingerprint", auth.Credential{Fingerprint: "print"}, "", true},
 		{"a subject called as the token", auth.Credential{Claims: auth.Claims{Subject: "jti"}}, "", false},
@@ -350,14 +348,14 @@ func TestRevoked(t *testing.T) {
 	}
 }
 
-func TestWhatCannotBeRevoked(t *testing.T) {
+func TestInvalidRevocationsAreRejected(t *testing.T) {
 	t.Parallel()
 	c := keep(t, newStore(t))
 	for what, r := range map[string]store.Revocation{
-		"nothing": {}, "no name": {What: store.RevokedToken}, "another sort": {What: "key", ID: "k"},
-		"no text": {What: store.RevokedUser, ID: "\xff"}, "a zero byte": {What: store.RevokedUser, ID: "a\x00"},
-		"endless":          {What: store.RevokedUser, ID: strings.Repeat("u", maxRevocationText+1)},
-		"an endless story": {What: store.RevokedUser, ID: "u", Reason: strings.Repeat("u", maxRevocationText+1)},
+		"nothing": {}, "no name": {What: store.RevokedToken}, "an unknown type": {What: "key", ID: "k"},
+		"invalid UTF-8": {What: store.RevokedUser, ID: "\xff"}, "a zero byte": {What: store.RevokedUser, ID: "a\x00"},
+		"a long id":     {What: store.RevokedUser, ID: strings.Repeat("u", maxRevocationText+1)},
+		"a long reason": {What: store.RevokedUser, ID: "u", Reason: strings.Repeat("u", maxRevocationText+1)},
 	} {
 		if err := c.Revoke(context.Background(), r); !errors.Is(err, ErrRevocation) {
 			t.Errorf("%s: %v", what, err)
@@ -365,7 +363,7 @@ func TestWhatCannotBeRevoked(t *testing.T) {
 	}
 }
 
-// When a key was used is stored, at the latest with the end.
+// Close stores the last use of a key.
 func TestKeyUse(t *testing.T) {
 	t.Parallel()
 	ctx := context.Background()
@@ -384,14 +382,14 @@ func TestKeyUse(t *testing.T) {
 }
 
 func FuzzParseKey(f *testing.F) {
-	f.Add(keyText(drawn(idBytes), drawn(secretBytes)))
+	f.Add(keyText(randomText(idBytes), randomText(secretBytes)))
 	f.Add("ak_")
 	f.Add("ak__")
 	f.Fuzz(func(t *testing.T, text string) {
 		id, secret, ok := parseKey(text)
 		if !ok {
 			if id != "" || secret != "" {
-				t.Error("parts of what is no key")
+				t.Error("a malformed key has parts")
 			}
 			return
 		}

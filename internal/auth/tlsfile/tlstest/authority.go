@@ -51,8 +51,8 @@ func (a *Authority) Pool() *x509.CertPool {
 	return pool
 }
 
-// Issue makes a certificate and its key, both PEM: for a server on 127.0.0.1 or
-// for a client, which has the DNS name name.example as well.
+// Issue returns a certificate and its key as PEM. The certificate is valid for 127.0.0.1 and
+// for name + ".example".
 func (a *Authority) Issue(name string, usage x509.ExtKeyUsage) (cert, key string) {
 	a.tb.Helper()
 	own, err := ecdsa.GenerateKey(elliptic.P256(), rand.Reader)

@@ -18,7 +18,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/acl"
 )
 
-// certificate is one that a handshake has verified; change may change it.
+// certificate returns a chain as if a handshake had verified it. change edits the template.
 func certificate(t *testing.T, change ...func(*x509.Certificate)) []*x509.Certificate {
 	t.Helper()
 	c := &x509.Certificate{
@@ -82,8 +82,7 @@ func TestCertificates(t *testing.T) {
 	}
 }
 
-// A certificate is only a way of connecting if there is no entry for it, or if
-// there is another credential.
+// A certificate is the credential only if it has an entry and no other credential is presented.
 func TestCertificateAlone(t *testing.T) {
 	t.Parallel()
 	entry := CertificateEntry{DNS: "coder.example", Claims: Claims{Kind: KindAgent, Workspaces: []string{"prod"}, Impl: "coder", Spec: "*"}}
@@ -126,7 +125,7 @@ func TestCertificateEntries(t *testing.T) {
 			t.Errorf("%s: %v", name, err)
 		}
 	}
-	// Of two entries for one certificate the first counts.
+	// If two entries match a certificate, the first one applies.
 	first, second := good, good
 	first.Impl, second.Impl = "first", "second"
 	table := must[*Certificates](t)(NewCertificates(nil, CertificateEntry{Email: "coder@example", Claims: first}, CertificateEntry{Subject: "CN=coder,O=Acme", Claims: second}))
@@ -135,8 +134,7 @@ func TestCertificateEntries(t *testing.T) {
 	}
 }
 
-// TestAnonymous: without a credential only those who may, only from this machine,
-// and only if the operator said so.
+// Anonymous access needs the option, a loopback peer and a permitted kind.
 func TestAnonymous(t *testing.T) {
 	t.Parallel()
 	on, key := setup(t, func(o *Options) { o.Anonymous = true })
@@ -169,7 +167,7 @@ func TestAnonymous(t *testing.T) {
 		t.Errorf("a peer without an address: %v", err)
 	}
 	if _, _, err := on.Authenticate(context.Background(), Shown{Authorization: []string{"Bearer x"}, Transport: local}, coder); !errors.Is(err, ErrMalformedToken) {
-		t.Errorf("a bad token is as good as none: %v", err)
+		t.Errorf("a bad token falls back to anonymous access: %v", err)
 	}
 	if _, _, err := on.Authenticate(context.Background(), Shown{Authorization: []string{mint(t, key, agentClaims())}, Transport: local}, Identity{Kind: acl.Agent, Workspace: "other", Implementation: "coder", Specifier: "1"}); !errors.Is(err, ErrNotCovered) {
 		t.Errorf("a token covers more on this machine: %v", err)
@@ -199,7 +197,7 @@ func TestAPIKeys(t *testing.T) {
 	ended := agentClaims()
 	ended.ExpiresAt = now
 	v, _ := setup(t, func(o *Options) {
-		o.APIKeys = knownKeys{"ak_good": agentClaims(), "ak_forever": forever, "ak_ended": ended, "ak_nobody": {Kind: KindAgent}}
+		o.APIKeys = knownKeys{"ak_good": agentClaims(), "ak_forever": forever, "ak_ended": ended, "ak_incomplete": {Kind: KindAgent}}
 	})
 	none, _ := setup(t)
 	show := func(v *Verifier, key string) (*Credential, error) {
@@ -213,7 +211,7 @@ func TestAPIKeys(t *testing.T) {
 	if c, err := show(v, "ak_forever"); err != nil || !c.ExpiresAt.IsZero() {
 		t.Errorf("%+v, %v", c, err)
 	}
-	for key, want := range map[string]error{"ak_ended": ErrAPIKey, "ak_other": ErrAPIKey, "ak_": ErrAPIKey, "ak_nobody": ErrClaims, "ak_" + strings.Repeat("x", maxAPIKey): ErrAPIKey} {
+	for key, want := range map[string]error{"ak_ended": ErrAPIKey, "ak_other": ErrAPIKey, "ak_": ErrAPIKey, "ak_incomplete": ErrClaims, "ak_" + strings.Repeat("x", maxAPIKey): ErrAPIKey} {
 		if _, err := show(v, key); !errors.Is(err, want) {
 			t.Errorf("%.20s: %v, want %v", key, err, want)
 		}
@@ -223,8 +221,7 @@ func TestAPIKeys(t *testing.T) {
 	}
 }
 
-// One text may have several signatures that hold: a list of revoked tokens must
-// not be dodged by another one.
+// A token can have several valid signatures. Swapping them must not evade a revocation.
 func TestFingerprintLeavesOutTheSignature(t *testing.T) {
 	t.Parallel()
 	key := must[Key](t)(NewSigner("k1", pairs()[ES256]))
@@ -233,7 +230,7 @@ func TestFingerprintLeavesOutTheSignature(t *testing.T) {
 	token := mint(t, key, agentClaims())
 	parts := strings.Split(token, ".")
 	signature := must[[]byte](t)(v.parser.DecodeSegment(parts[2]))
-	// (r, n - s) holds if (r, s) does.
+	// If (r, s) is a valid signature, so is (r, n - s).
 	order, _ := new(big.Int).SetString("ffffffff00000000ffffffffffffffffbce6faada7179e84f3b9cac2fc632551", 16)
 	s := new(big.Int).Sub(order, new(big.Int).SetBytes(signature[32:]))
 	s.FillBytes(signature[32:])

@@ -2,10 +2,9 @@ package auth
 
 import "time"
 
-// FormatClaims is the text of claims that are kept with something else than a
-// token, such as an API key: a JSON object. What belongs to a token alone, its
-// id, issuer, audience and times, is left out. Claims that make no identity are
-// refused with ErrClaims.
+// FormatClaims encodes claims as a JSON object, to be stored with a credential such as an API
+// key. It omits the fields that only a token has: id, issuer, audience and times. It returns
+// ErrClaims if the claims describe no valid identity.
 func FormatClaims(c Claims) (string, error) {
 	if err := c.check(); err != nil {
 		return "", err
@@ -19,7 +18,7 @@ func FormatClaims(c Claims) (string, error) {
 	return string(text), err
 }
 
-// ParseClaims reads what FormatClaims has made. Errors wrap ErrClaims.
+// ParseClaims decodes the output of FormatClaims. Errors wrap ErrClaims.
 func ParseClaims(text string) (Claims, error) {
 	c, err := parseClaims([]byte(text))
 	if err == nil {

@@ -10,36 +10,33 @@ import (
 	"github.com/aether-gateway/gateway/internal/acl"
 )
 
-// Transport is what is known of a connection beside what its client says of
-// itself. The zero value is a connection of which nothing is known.
+// Transport holds what the server, not the client, knows about a connection. Any field may be zero.
 type Transport struct {
-	// Peer is the other end; invalid if it has no IP address.
+	// Peer is the remote IP address. It is invalid if the connection has none.
 	Peer netip.Addr
-	// Forwarded says that a proxy names itself, so that Peer is not the client.
+	// Forwarded reports that the request came through a proxy, so Peer is not the client.
 	Forwarded bool
-	// Certificates is the client's certificate, first, and those that vouch for
-	// it, as the handshake has verified them; empty without one.
+	// Certificates is the client's chain as verified by the handshake, leaf first. It is empty
+	// without a client certificate.
 	Certificates []*x509.Certificate
 }
 
-// Shown is everything by which a connection may prove who it is.
+// Shown holds all inputs by which a connection can authenticate.
 type Shown struct {
-	Authorization []string          // the values of the metadata of that name
+	Authorization []string          // the values of the authorization metadata
 	Init          map[string]string // the credentials of the init frame
 	Transport     Transport
 }
 
-// anonymousLife is how long a connection without a credential may last.
-const anonymousLife = 24 * time.Hour
+// anonymousLifetime is the maximum duration of a connection without a credential.
+const anonymousLifetime = 24 * time.Hour
 
-// Authenticate finds the credential of a connection, checks it, and says whether
-// it proves the claimed identity. Its errors are those of FromMetadataAndInit,
-// Verify and Bind, and ErrCertificate.
+// Authenticate finds and verifies a connection's credential, and binds the claimed identity to
+// it. It returns the errors of FromMetadataAndInit, Verify and Bind, and ErrCertificate.
 //
-// A token or an API key goes before a certificate: that is then only the
-// connection's. Without either, the client's certificate stands in if the table
-// has an entry for it; without a certificate, agents, tasks and users on loopback
-// need nothing if Options.Anonymous says so.
+// A token or API key takes precedence over a client certificate. Without either, the
+// certificate is the credential, and needs an entry in the table. If there is no certificate
+// and Options.Anonymous is set, agents, tasks and users on loopback need no credential.
 func (v *Verifier) Authenticate(ctx context.Context, shown Shown, id Identity) (acl.Principal, *Credential, error) {
 	c, err := v.Shown(ctx, shown)
 	if errors.Is(err, ErrNoCredential) && v.allowsAnonymous(shown.Transport, id.Kind) {
@@ -55,8 +52,8 @@ func (v *Verifier) Authenticate(ctx context.Context, shown Shown, id Identity) (
 	return p, c, nil
 }
 
-// Shown finds the credential of a call that claims no identity, such as an
-// operator's, and checks it. It is Authenticate without the last step.
+// Shown finds and verifies the credential of a call that claims no identity, such as an
+// operator's. It never allows anonymous access.
 func (v *Verifier) Shown(ctx context.Context, shown Shown) (*Credential, error) {
 	presented, err := FromMetadataAndInit(shown.Authorization, shown.Init)
 	switch {
@@ -68,8 +65,8 @@ func (v *Verifier) Shown(ctx context.Context, shown Shown) (*Credential, error) 
 	return nil, err
 }
 
-// allowsAnonymous says whether a connection needs no credential. One that a
-// proxy on this machine passes on is not one of this machine.
+// allowsAnonymous reports whether a connection needs no credential. A connection through a
+// local proxy does not count as local.
 func (v *Verifier) allowsAnonymous(t Transport, kind acl.Kind) bool {
 	if !v.anonymous || t.Forwarded || !t.Peer.Unmap().IsLoopback() {
 		return false
@@ -81,10 +78,10 @@ func (v *Verifier) allowsAnonymous(t Transport, kind acl.Kind) bool {
 	return false
 }
 
-// anonymousCredential proves just the identity that is claimed. What Bind would
-// refuse of it, it refuses.
+// anonymousCredential returns a credential for exactly the claimed identity. Bind still
+// rejects a malformed identity.
 func (v *Verifier) anonymousCredential(id Identity) *Credential {
-	c := Claims{Subject: "anonymous", Impl: id.Implementation, Spec: id.Specifier, User: id.UserID, ExpiresAt: v.clock().Add(anonymousLife)}
+	c := Claims{Subject: "anonymous", Impl: id.Implementation, Spec: id.Specifier, User: id.UserID, ExpiresAt: v.clock().Add(anonymousLifetime)}
 	switch id.Kind {
 	case acl.Agent:
 		c.Kind = KindAgent
