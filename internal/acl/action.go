@@ -1,6 +1,6 @@
 package acl
 
-// Action is what a rule is about. The zero value is no action and is denied.
+// Action is the operation that a rule applies to. The zero value is always denied.
 type Action uint8
 
 // The actions.
@@ -37,7 +37,7 @@ func Actions() []Action {
 	return all
 }
 
-// ParseAction finds the action of that exact name.
+// ParseAction returns the action with exactly this name.
 func ParseAction(name string) (Action, bool) {
 	for a := ActionSend; a < actionEnd; a++ {
 		if actionNames[a] == name {
@@ -47,7 +47,7 @@ func ParseAction(name string) (Action, bool) {
 	return ActionUnknown, false
 }
 
-// String is the name of the action in rules, "unknown" for anything else.
+// String returns the action's name in rules, or "unknown".
 func (a Action) String() string {
 	if a >= actionEnd {
 		a = ActionUnknown
@@ -58,17 +58,17 @@ func (a Action) String() string {
 // Known reports whether a is one of the actions.
 func (a Action) Known() bool { return a != ActionUnknown && a < actionEnd }
 
-// Effect is what the rules of an operator say about an action.
+// Effect is the verdict of the access rules on an action.
 type Effect uint8
 
-// The effects. Of rules that contradict each other the denying one counts.
+// The effects. If matching rules conflict, Deny wins.
 const (
 	NoEffect Effect = iota // no rule matches
 	Allow
 	Deny
 )
 
-// String is the name of the effect in rules, "none" for no effect.
+// String returns the effect's name in rules, or "none".
 func (e Effect) String() string {
 	switch e {
 	case Allow:
@@ -79,7 +79,7 @@ func (e Effect) String() string {
 	return "none"
 }
 
-// ParseEffect finds the effect of that exact name.
+// ParseEffect returns the effect with exactly this name.
 func ParseEffect(name string) (Effect, bool) {
 	switch name {
 	case "allow":

@@ -2,28 +2,25 @@ package acl
 
 import "github.com/aether-gateway/gateway/internal/address"
 
-// Principal is an authenticated participant, as far as permission is concerned.
-// The zero value is nobody and is denied everything. Decide only reads it; its
-// owner may change Workspace between decisions, never during one.
+// Principal is an authenticated client, reduced to what permission checks need. The zero value
+// is denied everything. Decide only reads it. Its owner may change Workspace between
+// decisions, but not during one.
 type Principal struct {
 	Kind Kind
-	// Address is where the principal is reached, and the source that is stamped
-	// on what it sends. It is zero for orchestrators, workflow engines and
-	// metrics bridges, which have none.
+	// Address is where the principal receives messages, and the source stamped on its sends.
+	// It is zero for orchestrators, workflow engines and metrics bridges.
 	Address address.Address
-	// Identity is the identity string of those that have no address:
-	// orc::implementation::specifier, wfe::instance, metrics::instance.
+	// Identity is the identity string of a principal without an address:
+	// orc::implementation::specifier, wfe::instance or metrics::instance.
 	Identity string
-	// Workspace is where an agent, a task or a user is now; "" for a user that
-	// has chosen none, and for the kinds that are not workspace-scoped.
+	// Workspace is the current workspace of an agent, task or user. It is "" for a user who
+	// has not chosen one, and for the other kinds.
 	Workspace string
-	// Workspaces are those that the credential covers. For users they are the
-	// ones between which they may switch.
+	// Workspaces are those that the credential covers. A user may switch between them.
 	Workspaces WorkspaceSet
 }
 
-// Name is the principal's identity string, by which rules name it; "" as long
-// as it has none.
+// Name returns the identity string that rules match, or "" if none is assigned yet.
 func (p *Principal) Name() string {
 	if p.Address.IsZero() {
 		return p.Identity
@@ -31,22 +28,21 @@ func (p *Principal) Name() string {
 	return p.Address.String()
 }
 
-// Members knows which users are in which workspaces. Its methods are called on
-// the send path, from many goroutines at once: they answer from memory, without
-// waiting and without allocating, and with false where they do not know.
+// Members reports the workspace memberships of users. The send path calls it concurrently, so
+// its methods must not block or allocate. They report false for an unknown user.
 type Members interface {
 	// InWorkspace reports whether the user is a member of the workspace.
 	InWorkspace(userID, workspace string) bool
-	// InAny reports whether the user is a member of some workspace of the set.
+	// InAny reports whether the user is a member of any workspace in the set.
 	InAny(userID string, set WorkspaceSet) bool
-	// Barred reports whether an operator has put the user out of the workspace.
+	// Barred reports whether an operator has removed the user from the workspace.
 	Barred(userID, workspace string) bool
 }
 
-// Decision is whether a message may be sent. The zero value is a denial.
+// Decision is the result of a permission check. The zero value is a denial.
 type Decision struct {
 	Allowed bool
-	Reason  Reason // why not; ReasonNone if allowed
+	Reason  Reason // ReasonNone if allowed
 }
 
 func allow() Decision        { return Decision{Allowed: true} }
@@ -58,14 +54,14 @@ func allowIf(ok bool, r Reason) Decision {
 	return deny(r)
 }
 
-// Decide says whether p may send to a: by the matrix, then by the workspace
-// rule. A nil Members knows nobody, so that no user's window can be addressed.
-// It is safe for concurrent use, does not wait and does not allocate.
+// Decide checks whether p may send to a, by the matrix and then the workspace rule. With nil
+// Members, no user is a member of any workspace. Decide is safe for concurrent use, and does
+// not block or allocate.
 func Decide(p *Principal, a address.Address, m Members) Decision {
 	return DecideWith(p, a, m, nil)
 }
 
-// DecideWith is Decide, refined by rules. Nil rules refine nothing.
+// DecideWith is Decide with access rules, which may be nil.
 func DecideWith(p *Principal, a address.Address, m Members, rules Rules) Decision {
 	switch {
 	case p == nil || !p.Kind.Known():
@@ -87,9 +83,9 @@ func decide(p *Principal, a address.Address, m Members) Decision {
 	if p.Kind == Bridge {
 		return allow() // exempt from the workspace rule
 	}
-	// The stored form of the metrics address names no workspace, so a message to
-	// it could not be held to one; the others write metric::* or
-	// metric::{workspace}, and the gateway alone turns that into this.
+	// The stored form of the metrics address names no workspace, so the workspace rule could
+	// not apply. Clients send to metric::* or metric::{workspace}, and the gateway rewrites
+	// that.
 	if a.IsMetricReceiver() {
 		return deny(ReasonStoredForm)
 	}
@@ -99,8 +95,8 @@ func decide(p *Principal, a address.Address, m Members) Decision {
 	return inCoveredWorkspaces(p, a, m)
 }
 
-// inOwnWorkspace is the workspace rule of agents, tasks and users: they reach
-// their current workspace and no other.
+// inOwnWorkspace is the workspace rule for agents, tasks and users, which reach only their
+// current workspace.
 func inOwnWorkspace(p *Principal, a address.Address, m Members) Decision {
 	switch {
 	case p.Workspace == "":
@@ -110,13 +106,12 @@ func inOwnWorkspace(p *Principal, a address.Address, m Members) Decision {
 	case a.IsMetricAny():
 		return allow() // the metrics of the sender's own workspace
 	}
-	// Addresses that name no workspace, which the cases above are not, never
-	// equal the sender's.
+	// An address without a workspace fails here, because the sender's is not empty.
 	return allowIf(a.Workspace() == p.Workspace, ReasonWorkspace)
 }
 
-// inCoveredWorkspaces is the workspace rule of services, orchestrators and
-// workflow engines: they reach the workspaces that their credential covers.
+// inCoveredWorkspaces is the workspace rule for services, orchestrators and workflow engines,
+// which reach the workspaces that their credential covers.
 func inCoveredWorkspaces(p *Principal, a address.Address, m Members) Decision {
 	switch {
 	case p.Workspaces.IsEmpty():
@@ -124,16 +119,15 @@ func inCoveredWorkspaces(p *Principal, a address.Address, m Members) Decision {
 	case a.Prefix() == address.PrefixUser:
 		return allowIf(m != nil && m.InAny(a.UserID(), p.Workspaces), ReasonNotMember)
 	case a.IsMetricAny():
-		// Such a sender names the workspace in the message; who reads it there
-		// asks CoversWorkspace.
+		// The message names the workspace, and the caller checks it with CoversWorkspace.
 		return allow()
 	}
 	return allowIf(p.Workspaces.Covers(a.Workspace()), ReasonWorkspace)
 }
 
-// CoversWorkspace reports whether p may act in the workspace that it names: its
-// current one for agents, tasks and users, any covered one for the others, any
-// at all for bridges. Names that no workspace can have are never covered.
+// CoversWorkspace reports whether p may act in a workspace. Agents, tasks and users may act in
+// their current one, bridges in any, and the other kinds in those that their credential
+// covers. An invalid name is never covered.
 func CoversWorkspace(p *Principal, ws string) bool {
 	switch {
 	case p == nil || !p.Kind.Known() || ws == "":

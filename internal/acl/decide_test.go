@@ -12,7 +12,7 @@ func TestDeniedByDefault(t *testing.T) {
 	a := parse(t, "ga::own")
 	for name, d := range map[string]Decision{
 		"zero decision":   {},
-		"nobody":          Decide(nil, a, nil),
+		"nil principal":   Decide(nil, a, nil),
 		"zero principal":  Decide(&Principal{}, a, nil),
 		"unknown kind":    Decide(&Principal{Kind: 99, Workspace: "own", Workspaces: All()}, a, nil),
 		"zero address":    Decide(&Principal{Kind: Bridge}, address.Address{}, nil),
@@ -45,13 +45,12 @@ func TestWorkspaceIsComparedByteForByte(t *testing.T) {
 	}
 	composed, decomposed := "caf\u00e9", "cafe\u0301"
 	if Decide(&Principal{Kind: Agent, Workspace: composed}, parse(t, "ga::"+decomposed), nil).Allowed {
-		t.Error("two spellings of one name are taken for one workspace")
+		t.Error("two spellings of one name count as one workspace")
 	}
 }
 
-// A window's user may have the name of the sender's workspace, and the user of
-// uw the name of another one; neither counts.
-func TestWorkspaceIsReadFromItsOwnPlace(t *testing.T) {
+// A user id that equals a workspace name must not be mistaken for the workspace.
+func TestWorkspaceIsReadFromItsOwnSegment(t *testing.T) {
 	t.Parallel()
 	p := &Principal{Kind: Agent, Workspace: "own"}
 	if Decide(p, parse(t, "us::own::own"), members{}).Allowed {
@@ -61,14 +60,14 @@ func TestWorkspaceIsReadFromItsOwnPlace(t *testing.T) {
 		t.Error("uw of another workspace is reached")
 	}
 	if !Decide(p, parse(t, "uw::other::own"), members{}).Allowed {
-		t.Error("uw of the own workspace is refused")
+		t.Error("uw of the own workspace is denied")
 	}
 }
 
 func TestUserWithoutWorkspace(t *testing.T) {
 	t.Parallel()
-	// A user that has chosen no workspace reaches nobody, whatever its token
-	// covers, not even its own other windows.
+	// A user without a workspace reaches no address, whatever the token covers. That includes
+	// the user's own windows.
 	p := &Principal{Kind: User, Workspaces: Workspaces("a", "b")}
 	for _, s := range []string{"ag::a::i::s", "gu::a", "us::me::w2", "uw::me::a", "metric::*"} {
 		if Decide(p, parse(t, s), members{"me": {"a", "b"}}).Allowed {
@@ -79,20 +78,19 @@ func TestUserWithoutWorkspace(t *testing.T) {
 
 func TestWideCredentials(t *testing.T) {
 	t.Parallel()
-	who := members{"u": {"x"}, "stranger": nil}
+	memberships := members{"u": {"x"}, "stranger": nil}
 	engine := &Principal{Kind: WorkflowEngine, Workspaces: All()}
 	for s, want := range map[string]bool{
 		"ag::anything::i::s": true, "us::u::w": true, "us::stranger::w": false, "us::unknown::w": false,
 		"metric::*": true, "metric::receiver0": false, "sv::i::s": false,
 	} {
-		if got := Decide(engine, parse(t, s), who).Allowed; got != want {
+		if got := Decide(engine, parse(t, s), memberships).Allowed; got != want {
 			t.Errorf("workflow engine → %s: %v", s, got)
 		}
 	}
-	// A `*` credential widens the workspaces of an agent no further than the
-	// one that it is in.
+	// An agent stays in its current workspace, even if its credential covers all.
 	agent := &Principal{Kind: Agent, Workspace: "x", Workspaces: All()}
-	if Decide(agent, parse(t, "ga::y"), who).Allowed {
+	if Decide(agent, parse(t, "ga::y"), memberships).Allowed {
 		t.Error("an agent leaves its workspace")
 	}
 }
@@ -160,14 +158,14 @@ func TestMessages(t *testing.T) {
 		}
 	}
 	for _, p := range address.Prefixes() {
-		if things[p] == "" {
+		if targetNames[p] == "" {
 			t.Errorf("no word for %s", p)
 		}
 	}
 }
 
 func TestDecideAllocatesNothing(t *testing.T) {
-	who := members{"u": {"own"}}
+	memberships := members{"u": {"own"}}
 	agent := &Principal{Kind: Agent, Workspace: "own"}
 	engine := &Principal{Kind: WorkflowEngine, Workspaces: Workspaces("a", "b", "own")}
 	var to []address.Address
@@ -178,7 +176,7 @@ func TestDecideAllocatesNothing(t *testing.T) {
 	if n := testing.AllocsPerRun(200, func() {
 		for _, a := range to {
 			for _, p := range []*Principal{agent, engine} {
-				if Decide(p, a, who).Allowed {
+				if Decide(p, a, memberships).Allowed {
 					allowed++
 				}
 			}
@@ -242,7 +240,7 @@ func BenchmarkDecide(b *testing.B) {
 	b.ReportAllocs()
 	for b.Loop() {
 		if !Decide(p, a, nil).Allowed {
-			b.Fatal("refused")
+			b.Fatal("denied")
 		}
 	}
 }

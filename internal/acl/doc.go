@@ -1,18 +1,14 @@
-// Package acl decides who may send where: the matrix of senders and address
-// kinds, and the workspace rule, both as data and with denial as the default.
+// Package acl decides who may send where. It applies the matrix of sender kinds and address
+// prefixes, and then the workspace rule. The default is to deny.
 //
-// Every path that publishes asks [Decide] before anything is stored. A decision
-// takes no lock, no I/O and no allocation; the only thing that it asks of others
-// is which user is in which workspace, through [Members], which its caller
-// answers from memory. A refusal carries a [Reason]; the sentence for the client
-// is formatted only when somebody wants it.
+// Every path that publishes calls [Decide] or [DecideWith] before it stores anything. A
+// decision needs no lock, I/O or allocation; the caller supplies the memberships from memory,
+// through [Members]. A denial carries a [Reason], and [Decision.Message] formats the client's
+// text on demand.
 //
-// The package imports addresses and nothing else of ours. It refuses to know
-// credentials, which package auth turns into a [Principal]; sessions; and
-// payloads: what an address may carry is checked where messages are stamped.
+// An operator's access rules refine a decision through [Rules]. This package decides what an
+// allow rule can open, and that a deny rule wins. Package policy decides which rules match.
 //
-// Rules that an operator adds on top refine a decision through [Rules], given to
-// [DecideWith]; without them [Decide] is the whole of the policy. What a rule
-// can open, and that a denial wins, is decided here; which rules match, by
-// package policy.
+// The package does not know credentials, sessions or payloads. Package auth turns a credential
+// into a [Principal].
 package acl

@@ -1,7 +1,6 @@
 package acl
 
-// Kind is what sort of participant a principal is. The zero value is no kind
-// and is denied everything.
+// Kind is the type of a principal. The zero value is denied everything.
 type Kind uint8
 
 // The nine kinds.
@@ -33,7 +32,7 @@ var kindNames = [kindEnd]string{
 	Bridge:         "bridge",
 }
 
-// plurals are for sentences.
+// plurals names the kinds in error messages.
 var plurals = [kindEnd]string{
 	KindUnknown:    "unknown principals",
 	Agent:          "agents",
@@ -56,8 +55,7 @@ func Kinds() []Kind {
 	return all
 }
 
-// String is the name of the kind on the wire, in logs and in metrics labels;
-// "unknown" for anything that is not one of the nine.
+// String returns the kind's name on the wire, in logs and in metric labels, or "unknown".
 func (k Kind) String() string {
 	if k >= kindEnd {
 		k = KindUnknown
@@ -68,8 +66,8 @@ func (k Kind) String() string {
 // Known reports whether k is one of the nine kinds.
 func (k Kind) Known() bool { return k != KindUnknown && k < kindEnd }
 
-// WorkspaceScoped reports whether a principal of this kind lives in one
-// workspace at a time and reaches only that one: agents, tasks and users.
+// WorkspaceScoped reports whether the kind is in one workspace at a time and reaches only that
+// one. This holds for agents, tasks and users.
 func (k Kind) WorkspaceScoped() bool {
 	switch k {
 	case Agent, UniqueTask, Task, User:

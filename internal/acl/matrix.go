@@ -21,12 +21,10 @@ var (
 	sinks  = prefixes(address.PrefixEvent, address.PrefixMetric)
 )
 
-// matrix says for each kind of sender what kinds of address it may send to. A
-// kind that is not listed may send nowhere.
+// matrix lists the address prefixes to which each kind may send. A missing kind may not send.
 //
-// pg is in no row but the bridge's: progress is written by the gateway itself,
-// on behalf of those that report it. Nothing addresses an orchestrator, which
-// has no address.
+// Only bridges may send to pg: the gateway publishes progress on behalf of its reporters.
+// Orchestrators have no address, so no row reaches them.
 var matrix = [kindEnd]prefixSet{
 	Agent:          agents | tasks | users | sinks,
 	UniqueTask:     agents | tasks | users | sinks,
@@ -39,8 +37,7 @@ var matrix = [kindEnd]prefixSet{
 	Bridge:         prefixes(address.Prefixes()...),
 }
 
-// inMatrix reports whether a kind may send to a prefix at all. It is false for
-// everything unknown.
+// inMatrix reports whether a kind may send to a prefix. It is false for unknown values.
 func inMatrix(k Kind, p address.Prefix) bool {
 	return k < kindEnd && matrix[k].has(p)
 }

@@ -40,8 +40,8 @@ func parse(t testing.TB, s string) address.Address {
 	return a
 }
 
-// senderIn is a principal of a kind, by the name of the kind, that is in the
-// workspace, or whose credential covers it. "" is none.
+// senderIn returns a principal of the named kind that is in, or covers, the workspace. An
+// empty ws means no workspace.
 func senderIn(t testing.TB, kind, ws string) *Principal {
 	t.Helper()
 	set := Workspaces()
@@ -90,7 +90,7 @@ func TestMatrix(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	who := members{"user-of-own": {"own"}, "user-of-other": {"other"}}
+	memberships := members{"user-of-own": {"own"}, "user-of-other": {"other"}}
 	var (
 		relation string
 		columns  []string
@@ -125,7 +125,7 @@ func TestMatrix(t *testing.T) {
 		}
 		for i, want := range fields[1:] {
 			a := parse(t, strings.ReplaceAll(targets[columns[i]], "WS", theirs))
-			d := Decide(p, a, who)
+			d := Decide(p, a, memberships)
 			got := letters[d.Reason]
 			if d.Allowed != (got == "+") {
 				t.Errorf("%s: allowed %v with reason %q", fields[0], d.Allowed, d.Reason)

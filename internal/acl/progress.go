@@ -2,8 +2,7 @@ package acl
 
 import "github.com/aether-gateway/gateway/internal/address"
 
-// Reports tells whether principals of a kind report progress: agents, tasks and
-// services. Nobody else's reports are published.
+// Reports reports whether the kind may publish progress. Agents, tasks and services may.
 func (k Kind) Reports() bool {
 	switch k {
 	case Agent, UniqueTask, Task, Service:
@@ -12,10 +11,9 @@ func (k Kind) Reports() bool {
 	return false
 }
 
-// DecideProgress says whether p may report progress in a workspace, whose
-// progress address is a: its own, or for a service one that its credential
-// covers. A rule that denies sending there denies it; none opens another
-// workspace. Nil rules refine nothing.
+// DecideProgress checks whether p may publish to the progress address a. The workspace must be
+// p's own, or one that a service's credential covers. A deny rule for sending to a applies,
+// but an allow rule opens no other workspace. rules may be nil.
 func DecideProgress(p *Principal, a address.Address, rules Rules) Decision {
 	switch {
 	case p == nil || !p.Kind.Known():
@@ -32,9 +30,9 @@ func DecideProgress(p *Principal, a address.Address, rules Rules) Decision {
 	return allow()
 }
 
-// DecideRecipient says whether p's report may be addressed to somebody in a
-// workspace, by the address of one, or by uw::{user}::{workspace} of all windows
-// of a user: to whom is in it, unless a rule keeps p from sending there.
+// DecideRecipient checks whether p may address a progress report to one recipient, or with
+// uw::{user}::{workspace} to all windows of a user. The recipient must be in the workspace,
+// and no rule may deny p sending to it.
 func DecideRecipient(p *Principal, to address.Address, workspace string, m Members, rules Rules) Decision {
 	switch to.Prefix() {
 	case address.PrefixAgent, address.PrefixUniqueTask, address.PrefixTask:

@@ -13,7 +13,7 @@ func (d denying) Effect(_ *Principal, action Action, a address.Address) Effect {
 	if action == ActionSend && a.String() == string(d) {
 		return Deny
 	}
-	return Allow // which opens nothing here
+	return Allow // an allow rule opens nothing for progress
 }
 
 type inW struct{}
@@ -56,10 +56,10 @@ func TestDecideProgress(t *testing.T) {
 			t.Errorf("%s: %v", to, d)
 		}
 		if DecideRecipient(p, parse(to), "w", inW{}, denying(to)).Allowed {
-			t.Errorf("%s: the rule does not count", to)
+			t.Errorf("%s: the deny rule is ignored", to)
 		}
 	}
 	if DecideProgress(nil, pg, nil).Allowed || DecideRecipient(p, parse("us::u::1"), "w", nil, nil).Allowed {
-		t.Error("nobody is let in")
+		t.Error("a nil principal or nil members are allowed")
 	}
 }

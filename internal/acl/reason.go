@@ -6,20 +6,20 @@ import (
 	"github.com/aether-gateway/gateway/internal/address"
 )
 
-// Reason says why a message is refused. The zero value is no reason.
+// Reason is the cause of a denial.
 type Reason uint8
 
 // The reasons.
 const (
 	ReasonNone          Reason = iota
-	ReasonUnknownSender        // the sender is of no known kind
+	ReasonUnknownSender        // the sender's kind is unknown
 	ReasonNoAddress            // there is no target address
-	ReasonKind                 // the matrix has no such cell
-	ReasonStoredForm           // metric::receiver0, written by a client
+	ReasonKind                 // the matrix forbids this kind and prefix
+	ReasonStoredForm           // a client sent to metric::receiver0
 	ReasonNoWorkspace          // the sender is in no workspace, or its credential covers none
-	ReasonWorkspace            // the address is in a workspace that the sender does not reach
-	ReasonNotMember            // the addressed user is not where the sender may reach users
-	ReasonRule                 // a rule of the operator says so
+	ReasonWorkspace            // the sender cannot reach the address's workspace
+	ReasonNotMember            // the target user is in no workspace that the sender can reach
+	ReasonRule                 // a deny rule matches
 
 	reasonEnd
 )
@@ -36,7 +36,7 @@ var reasonTexts = [reasonEnd]string{
 	ReasonRule:          "a rule denies it",
 }
 
-// String is a sentence fragment without particulars, fit for logs.
+// String returns a generic description for logs.
 func (r Reason) String() string {
 	if r < reasonEnd {
 		return reasonTexts[r]
@@ -44,8 +44,8 @@ func (r Reason) String() string {
 	return "unknown reason"
 }
 
-// things name what the addresses of a prefix reach.
-var things = map[address.Prefix]string{
+// targetNames describes the receivers of each prefix, for error messages.
+var targetNames = map[address.Prefix]string{
 	address.PrefixAgent:         "agents",
 	address.PrefixUniqueTask:    "unique tasks",
 	address.PrefixTask:          "tasks",
@@ -61,8 +61,7 @@ var things = map[address.Prefix]string{
 	address.PrefixBridge:        "bridges",
 }
 
-// Message is the sentence for the client whose message was refused: what it may
-// not do, and with which names. It is "" if the message is allowed.
+// Message returns the client's error text for a denial, or "" if the decision allows.
 func (d Decision) Message(p *Principal, a address.Address) string {
 	if d.Allowed {
 		return ""
@@ -72,7 +71,7 @@ func (d Decision) Message(p *Principal, a address.Address) string {
 	}
 	switch d.Reason {
 	case ReasonKind:
-		text := fmt.Sprintf("%s may not send to %s (%s)", p.Kind.plural(), things[a.Prefix()], a.Prefix())
+		text := fmt.Sprintf("%s may not send to %s (%s)", p.Kind.plural(), targetNames[a.Prefix()], a.Prefix())
 		if a.Prefix() == address.PrefixProgress {
 			text += "; use a progress report instead"
 		}

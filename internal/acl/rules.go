@@ -2,16 +2,16 @@ package acl
 
 import "github.com/aether-gateway/gateway/internal/address"
 
-// Rules are what an operator has ruled for named principals. An implementation
-// must be as quick as [Members] and safe for concurrent use.
+// Rules are an operator's access rules. An implementation must be safe for concurrent use and,
+// like [Members], must not block.
 type Rules interface {
-	// Effect says what the rules say of p doing something with an address.
-	// What it does not know it denies.
+	// Effect returns the verdict on p performing the action on a. It returns Deny if it cannot
+	// evaluate the rules.
 	Effect(p *Principal, action Action, a address.Address) Effect
 }
 
-// refine applies the rules to a decision of the matrix and the workspace rule:
-// a denial always wins, an allowance opens what may be opened.
+// refine applies the rules to the default decision. A deny rule always wins. An allow rule
+// lifts a denial only if that is openable.
 func refine(p *Principal, a address.Address, d Decision, m Members, rules Rules) Decision {
 	switch rules.Effect(p, ActionSend, a) {
 	case Deny:
@@ -24,10 +24,9 @@ func refine(p *Principal, a address.Address, d Decision, m Members, rules Rules)
 	return d
 }
 
-// openable reports whether an allowing rule may lift a refusal: towards
-// services and bridges, and towards other workspaces, with what the matrix
-// gives to the sender's kind there. Progress, the stored form of metrics, and
-// the metrics of a workspace that is not the sender's stay closed.
+// openable reports whether an allow rule may lift a denial. A rule can open services, bridges,
+// and the prefixes of the sender's matrix row in other workspaces. It cannot open progress,
+// the stored form of metrics, or another workspace's metrics.
 func openable(p *Principal, a address.Address, r Reason, m Members) bool {
 	switch r {
 	case ReasonKind:
@@ -35,13 +34,13 @@ func openable(p *Principal, a address.Address, r Reason, m Members) bool {
 	case ReasonWorkspace:
 		return Openable(a.Prefix())
 	case ReasonNoWorkspace:
-		// A user that has chosen no workspace chooses one first.
+		// A user without a workspace must choose one first.
 		if p.Kind.WorkspaceScoped() || !Openable(a.Prefix()) {
 			return false
 		}
 		return a.Prefix() != address.PrefixUser || memberSomewhere(a.UserID(), m)
 	case ReasonNotMember:
-		// Who was put out of a workspace is out of reach for what is in it.
+		// A user who is barred from the sender's workspace stays unreachable from it.
 		return memberSomewhere(a.UserID(), m) && (p.Workspace == "" || !m.Barred(a.UserID(), p.Workspace))
 	}
 	return false
@@ -49,23 +48,21 @@ func openable(p *Principal, a address.Address, r Reason, m Members) bool {
 
 func memberSomewhere(user string, m Members) bool { return m != nil && m.InAny(user, All()) }
 
-// Openable reports whether an allowing rule can open anything at addresses of
-// a prefix.
+// Openable reports whether an allow rule can open addresses with this prefix.
 func Openable(p address.Prefix) bool {
 	return p != 0 && p != address.PrefixProgress && p != address.PrefixMetric
 }
 
-// CanOpen reports whether an allowing rule can open anything at addresses of a
-// prefix to senders of a kind: services and bridges to everybody, and the other
-// kinds of addresses, in other workspaces, to those who have them in their own.
+// CanOpen reports whether an allow rule can open addresses with this prefix to a kind. It can
+// open services and bridges to any kind, and another workspace's addresses to the kinds that
+// have the prefix in their matrix row.
 func CanOpen(k Kind, p address.Prefix) bool {
 	return p == address.PrefixService || p == address.PrefixBridge || Openable(p) && inMatrix(k, p)
 }
 
-// Permit applies the rules to an action whose usual answer is base, such as
-// whether the principal may send there, or owns what is asked for: a denial
-// always wins, an allowance makes it allowed. Nobody, and an unknown action, is
-// denied. Nil rules change nothing.
+// Permit applies the rules to an action whose default decision is base. A deny rule always
+// wins, and an allow rule allows the action. An unknown principal or action is denied. rules
+// may be nil.
 func Permit(p *Principal, action Action, a address.Address, base Decision, rules Rules) Decision {
 	if p == nil || !p.Kind.Known() || !action.Known() {
 		return deny(ReasonUnknownSender)
@@ -82,9 +79,8 @@ func Permit(p *Principal, action Action, a address.Address, base Decision, rules
 	return base
 }
 
-// DecideMetrics says whether p may write the metrics of a workspace: for
-// senders and forms of address that name the workspace in the message only, of
-// which [DecideWith] cannot know it.
+// DecideMetrics checks the deny rules for a workspace's metrics. Callers use it when only the
+// message names the workspace, so that [DecideWith] cannot see it.
 func DecideMetrics(p *Principal, workspace string, rules Rules) Decision {
 	if rules == nil {
 		return allow()

@@ -6,12 +6,12 @@ import (
 	"github.com/aether-gateway/gateway/internal/address"
 )
 
-// ruled is a rule set with one answer.
-type ruled Effect
+// fixedEffect is a rule set that always has the same effect.
+type fixedEffect Effect
 
-func (r ruled) Effect(*Principal, Action, address.Address) Effect { return Effect(r) }
+func (r fixedEffect) Effect(*Principal, Action, address.Address) Effect { return Effect(r) }
 
-// barring are members of whom one is put out of a workspace.
+// barring is a membership list in which one user is barred from one workspace.
 type barring struct {
 	members
 	user, ws string
@@ -19,15 +19,15 @@ type barring struct {
 
 func (b barring) Barred(user, ws string) bool { return user == b.user && ws == b.ws }
 
-// A denial wins over everything, also over the matrix.
+// A deny rule wins even where the matrix allows the send.
 func TestDenyRuleWins(t *testing.T) {
 	t.Parallel()
-	who := members{"u": {"own"}}
+	memberships := members{"u": {"own"}}
 	for _, p := range []*Principal{
 		{Kind: Agent, Workspace: "own"}, {Kind: Bridge}, {Kind: Service, Workspaces: All()}, {Kind: WorkflowEngine, Workspaces: All()},
 	} {
 		for _, s := range []string{"ga::own", "us::u::w", "metric::*", "br::i::s", "pg::own"} {
-			if d := DecideWith(p, parse(t, s), who, ruled(Deny)); d.Allowed || d.Reason != ReasonRule {
+			if d := DecideWith(p, parse(t, s), memberships, fixedEffect(Deny)); d.Allowed || d.Reason != ReasonRule {
 				t.Errorf("%s to %s: %+v", p.Kind, s, d)
 			}
 		}
@@ -36,10 +36,10 @@ func TestDenyRuleWins(t *testing.T) {
 
 func TestAllowRuleOpens(t *testing.T) {
 	t.Parallel()
-	who := barring{members{"here": {"own"}, "there": {"other"}, "barred": {"other"}}, "barred", "own"}
+	memberships := barring{members{"here": {"own"}, "there": {"other"}, "barred": {"other"}}, "barred", "own"}
 	agent := &Principal{Kind: Agent, Workspace: "own"}
 	user := &Principal{Kind: User, Workspace: "own"}
-	nowhere := &Principal{Kind: User, Workspaces: Workspaces("own")}
+	noWorkspace := &Principal{Kind: User, Workspaces: Workspaces("own")}
 	service := &Principal{Kind: Service, Workspaces: Workspaces("own")}
 	engine := &Principal{Kind: WorkflowEngine, Workspaces: Workspaces("own")}
 	uncovered := &Principal{Kind: WorkflowEngine}
@@ -52,7 +52,7 @@ func TestAllowRuleOpens(t *testing.T) {
 		{agent, "sv::i::s", true},
 		{agent, "br::i::s", true},
 		{user, "br::i::s", true},
-		{nowhere, "sv::i::s", true},
+		{noWorkspace, "sv::i::s", true},
 		{metrics, "sv::i::s", true},
 		{agent, "ag::other::i::s", true},
 		{agent, "ga::other", true},
@@ -63,7 +63,7 @@ func TestAllowRuleOpens(t *testing.T) {
 		{engine, "us::there::w", true},
 		{uncovered, "ga::other", true},
 		{uncovered, "us::there::w", true},
-		// What stays closed.
+		// No rule can open these.
 		{agent, "pg::own", false},
 		{agent, "pg::other", false},
 		{agent, "metric::other", false},
@@ -75,29 +75,29 @@ func TestAllowRuleOpens(t *testing.T) {
 		{uncovered, "us::unknown::w", false},
 		{user, "event::own", false},
 		{user, "event::other", false},
-		{nowhere, "ga::own", false},
-		{nowhere, "us::there::w", false},
+		{noWorkspace, "ga::own", false},
+		{noWorkspace, "us::there::w", false},
 		{service, "us::here::w", false},
 		{service, "gu::own", false},
 		{metrics, "ga::own", false},
-		// And what was open stays so.
+		// These need no rule.
 		{agent, "ga::own", true},
 		{&Principal{Kind: Bridge}, "pg::other", true},
 	}
 	for _, c := range cases {
-		d := DecideWith(c.p, parse(t, c.to), who, ruled(Allow))
+		d := DecideWith(c.p, parse(t, c.to), memberships, fixedEffect(Allow))
 		if d.Allowed != c.want {
 			t.Errorf("%s to %s: %+v", c.p.Kind, c.to, d)
 		}
-		if before := Decide(c.p, parse(t, c.to), who); !c.want && d != before {
-			t.Errorf("%s to %s: the refusal changed from %+v to %+v", c.p.Kind, c.to, before, d)
+		if before := Decide(c.p, parse(t, c.to), memberships); !c.want && d != before {
+			t.Errorf("%s to %s: the denial changed from %+v to %+v", c.p.Kind, c.to, before, d)
 		}
 	}
-	if DecideWith(&Principal{}, parse(t, "ga::own"), who, ruled(Allow)).Allowed ||
-		DecideWith(nil, parse(t, "ga::own"), who, ruled(Allow)).Allowed ||
-		DecideWith(agent, address.Address{}, who, ruled(Allow)).Allowed ||
-		DecideWith(agent, parse(t, "us::there::w"), nil, ruled(Allow)).Allowed {
-		t.Error("a rule let nobody send, or send to nothing, or to nobody known")
+	if DecideWith(&Principal{}, parse(t, "ga::own"), memberships, fixedEffect(Allow)).Allowed ||
+		DecideWith(nil, parse(t, "ga::own"), memberships, fixedEffect(Allow)).Allowed ||
+		DecideWith(agent, address.Address{}, memberships, fixedEffect(Allow)).Allowed ||
+		DecideWith(agent, parse(t, "us::there::w"), nil, fixedEffect(Allow)).Allowed {
+		t.Error("a rule allowed an unknown sender, address or user")
 	}
 }
 
@@ -109,24 +109,24 @@ func TestPermit(t *testing.T) {
 			if d := Permit(agent, action, a, base, nil); d != base {
 				t.Errorf("%s without rules: %+v", action, d)
 			}
-			if d := Permit(agent, action, a, base, ruled(NoEffect)); d != base {
+			if d := Permit(agent, action, a, base, fixedEffect(NoEffect)); d != base {
 				t.Errorf("%s with other rules: %+v", action, d)
 			}
-			if d := Permit(agent, action, a, base, ruled(Deny)); d.Allowed || d.Reason != ReasonRule {
+			if d := Permit(agent, action, a, base, fixedEffect(Deny)); d.Allowed || d.Reason != ReasonRule {
 				t.Errorf("%s denied: %+v", action, d)
 			}
-			if d := Permit(agent, action, a, base, ruled(Allow)); !d.Allowed {
+			if d := Permit(agent, action, a, base, fixedEffect(Allow)); !d.Allowed {
 				t.Errorf("%s allowed: %+v", action, d)
 			}
 		}
 	}
 	for _, p := range []*Principal{nil, {}} {
 		if Permit(p, ActionSend, a, Decision{Allowed: true}, nil).Allowed {
-			t.Error("nobody is permitted something")
+			t.Error("an unknown principal is permitted")
 		}
 	}
 	for _, action := range []Action{ActionUnknown, actionEnd, 255} {
-		if Permit(agent, action, a, Decision{Allowed: true}, ruled(Allow)).Allowed || action.Known() || action.String() != "unknown" {
+		if Permit(agent, action, a, Decision{Allowed: true}, fixedEffect(Allow)).Allowed || action.Known() || action.String() != "unknown" {
 			t.Errorf("action %d is permitted", action)
 		}
 	}
@@ -135,10 +135,10 @@ func TestPermit(t *testing.T) {
 func TestDecideMetrics(t *testing.T) {
 	t.Parallel()
 	bridge := &Principal{Kind: Bridge}
-	if !DecideMetrics(bridge, "w", nil).Allowed || !DecideMetrics(bridge, "w", ruled(Allow)).Allowed || !DecideMetrics(bridge, "w", ruled(NoEffect)).Allowed {
-		t.Error("metrics are refused")
+	if !DecideMetrics(bridge, "w", nil).Allowed || !DecideMetrics(bridge, "w", fixedEffect(Allow)).Allowed || !DecideMetrics(bridge, "w", fixedEffect(NoEffect)).Allowed {
+		t.Error("metrics are denied")
 	}
-	if DecideMetrics(bridge, "w", ruled(Deny)).Allowed || DecideMetrics(bridge, "", ruled(Allow)).Allowed {
+	if DecideMetrics(bridge, "w", fixedEffect(Deny)).Allowed || DecideMetrics(bridge, "", fixedEffect(Allow)).Allowed {
 		t.Error("metrics are allowed")
 	}
 }

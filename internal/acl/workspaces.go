@@ -9,15 +9,14 @@ import (
 // immutable and safe for concurrent use; the zero value is the empty set.
 type WorkspaceSet struct {
 	all   bool
-	names []string // sorted, without repetition
+	names []string // sorted, without duplicates
 }
 
-// All is the set of all workspaces, also of ones that appear later.
+// All returns the set of all workspaces, including future ones.
 func All() WorkspaceSet { return WorkspaceSet{all: true} }
 
-// Workspaces is the set of the named workspaces. It takes the names as they
-// are, byte for byte: "*" is a name that no workspace has, not a wildcard. Empty
-// names are left out.
+// Workspaces returns the set of the named workspaces, without empty names. Names are literal:
+// "*" is not a wildcard.
 func Workspaces(names ...string) WorkspaceSet {
 	own := slices.Clone(names)
 	slices.Sort(own)
@@ -28,7 +27,7 @@ func Workspaces(names ...string) WorkspaceSet {
 	return WorkspaceSet{names: own}
 }
 
-// Covers reports whether ws is in the set. "" never is. It allocates nothing.
+// Covers reports whether ws is in the set. It is false for "". It does not allocate.
 func (s WorkspaceSet) Covers(ws string) bool {
 	if ws == "" {
 		return false
@@ -43,14 +42,13 @@ func (s WorkspaceSet) Covers(ws string) bool {
 // IsAll reports whether the set is All.
 func (s WorkspaceSet) IsAll() bool { return s.all }
 
-// IsEmpty reports whether the set covers nothing.
+// IsEmpty reports whether the set covers no workspace.
 func (s WorkspaceSet) IsEmpty() bool { return !s.all && len(s.names) == 0 }
 
-// Names lists the workspaces of the set, sorted. It is nil for All, which has
-// no list. The caller owns the slice.
+// Names returns the sorted names, or nil for All. The caller owns the slice.
 func (s WorkspaceSet) Names() []string { return slices.Clone(s.names) }
 
-// Only is the one workspace of a set that has exactly one.
+// Only returns the workspace of a set that has exactly one.
 func (s WorkspaceSet) Only() (ws string, ok bool) {
 	if s.all || len(s.names) != 1 {
 		return "", false
@@ -58,8 +56,7 @@ func (s WorkspaceSet) Only() (ws string, ok bool) {
 	return s.names[0], true
 }
 
-// Overlaps reports whether some workspace is in both sets. It allocates
-// nothing.
+// Overlaps reports whether the sets share a workspace. It does not allocate.
 func (s WorkspaceSet) Overlaps(other WorkspaceSet) bool {
 	switch {
 	case s.all:
@@ -75,7 +72,7 @@ func (s WorkspaceSet) Overlaps(other WorkspaceSet) bool {
 	return false
 }
 
-// String is for logs: "*", or the names separated by commas.
+// String returns "*" or the comma-separated names, for logs.
 func (s WorkspaceSet) String() string {
 	if s.all {
 		return "*"
