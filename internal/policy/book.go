@@ -13,26 +13,25 @@ import (
 	"github.com/aether-gateway/gateway/internal/subject"
 )
 
-// Book is a gateway's copy of the rules in the store. It is safe for concurrent
-// use. Until it has been read once, everything is denied.
+// Book is a gateway's cache of the stored rules. It is safe for concurrent use. It denies
+// everything until its first load.
 type Book struct {
-	store store.Rules // nil: there are no rules
+	store store.Rules // nil means no rules
 	limit int
 
 	set atomic.Pointer[Set]
 
-	mu      sync.Mutex // held by the one that reads the store
+	mu      sync.Mutex // serialises loads
 	version int64
-	read    bool
+	loaded  bool
 
-	trouble atomic.Pointer[error] // of the last refresh
+	lastErr atomic.Pointer[error] // the result of the last refresh
 }
 
 var _ acl.Rules = (*Book)(nil)
 
-// NewBook returns a book of the rules in a store, not read yet. Nil is a store
-// without rules, to which none can be added. limit is how many there may be; 0
-// is [DefaultLimit].
+// NewBook returns an unloaded cache. With a nil store, there are no rules and none can be
+// added. limit is the maximum number of rules; 0 means [DefaultLimit].
 func NewBook(s store.Rules, limit int) *Book {
 	if limit <= 0 {
 		limit = DefaultLimit
@@ -44,7 +43,7 @@ func NewBook(s store.Rules, limit int) *Book {
 	return b
 }
 
-// Set returns the rules as they are known now, nil before they have been read.
+// Set returns the current rules, or nil before the first load.
 func (b *Book) Set() *Set { return b.set.Load() }
 
 // Effect implements [acl.Rules].
@@ -56,8 +55,7 @@ func (b *Book) Effect(p *acl.Principal, action acl.Action, a address.Address) ac
 	return s.Effect(p, action, a)
 }
 
-// EffectOn says what the rules say of a principal, by its identity string, doing
-// something with what is no address of messages, such as a key.
+// EffectOn is Effect for an identity string and a target that is not an address, such as a key.
 func (b *Book) EffectOn(principal string, action acl.Action, target string) acl.Effect {
 	s := b.set.Load()
 	if s == nil {
@@ -66,16 +64,14 @@ func (b *Book) EffectOn(principal string, action acl.Action, target string) acl.
 	return s.EffectOn(principal, action, target)
 }
 
-// Allows reports whether the rules let a principal do something with an address
-// that it could not do by itself. Denied is what any rule denies, and what none
-// allows.
+// Allows reports whether an allow rule matches and no deny rule does. It serves the actions
+// that are denied by default.
 func (b *Book) Allows(p *acl.Principal, action acl.Action, a address.Address) bool {
 	return acl.Permit(p, action, a, acl.Decision{}, b).Allowed
 }
 
-// MightAllow reports whether a rule allows a principal something with any of the
-// addresses that a pattern takes. Whether it may at one of them, [Book.Allows]
-// says.
+// MightAllow reports whether an allow rule matches the principal, the action and any address
+// of the pattern. It ignores deny rules; [Book.Allows] decides for each address.
 func (b *Book) MightAllow(p *acl.Principal, action acl.Action, addresses *subject.Pattern) bool {
 	s := b.set.Load()
 	if s == nil {
@@ -90,37 +86,36 @@ func (b *Book) MightAllow(p *acl.Principal, action acl.Action, addresses *subjec
 	return false
 }
 
-// Refresh takes over what has changed in the store. If it fails, what was known
-// before stays in force. A denying rule that cannot be understood, such as one
-// of a newer gateway, makes it fail: it must not be left out.
+// Refresh reloads the rules if their version in the store has changed. On failure, the
+// previous rules stay in force. A deny rule that does not compile, such as one from a newer
+// gateway, is a failure, because skipping it would grant access.
 func (b *Book) Refresh(ctx context.Context) error { return b.refresh(ctx, false) }
 
-// Reload is Refresh that believes no version number: for a store that may be
-// another one than before.
+// Reload is Refresh without the version check, for a store that may have been replaced.
 func (b *Book) Reload(ctx context.Context) error { return b.refresh(ctx, true) }
 
-// Trouble is why the last refresh failed, nil if it did not.
+// Trouble returns the error of the last refresh, or nil.
 func (b *Book) Trouble() error {
-	if err := b.trouble.Load(); err != nil {
+	if err := b.lastErr.Load(); err != nil {
 		return *err
 	}
 	return nil
 }
 
-func (b *Book) refresh(ctx context.Context, all bool) error {
+func (b *Book) refresh(ctx context.Context, force bool) error {
 	if b.store == nil {
 		return nil
 	}
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	err := b.load(ctx, all)
-	b.trouble.Store(&err)
+	err := b.load(ctx, force)
+	b.lastErr.Store(&err)
 	return err
 }
 
-// load reads the store if it must. The lock is held.
-func (b *Book) load(ctx context.Context, all bool) error {
-	if b.read && !all {
+// load reads the rules if force is set or their version has changed. The caller holds mu.
+func (b *Book) load(ctx context.Context, force bool) error {
+	if b.loaded && !force {
 		version, err := b.store.RulesVersion(ctx)
 		if err != nil || version == b.version {
 			return err
@@ -135,12 +130,11 @@ func (b *Book) load(ctx context.Context, all bool) error {
 		return err
 	}
 	b.set.Store(NewSet(rules))
-	b.version, b.read = version, true
+	b.version, b.loaded = version, true
 	return nil
 }
 
-// compileAll compiles stored rules. One that allows and cannot be understood
-// allows nothing.
+// compileAll compiles stored rules. It skips an allow rule that does not compile.
 func compileAll(stored []store.Rule) ([]*Rule, error) {
 	rules := make([]*Rule, 0, len(stored))
 	for _, r := range stored {
@@ -155,22 +149,21 @@ func compileAll(stored []store.Rule) ([]*Rule, error) {
 	return rules, nil
 }
 
-// ErrNoStore is returned for a change where there is no store of rules.
+// ErrNoStore is returned for a change to a Book without a store.
 var ErrNoStore = errors.New("policy: this gateway does not support rules")
 
-// Added is the outcome of adding a rule.
+// Added is the result of adding a rule.
 type Added struct {
 	Rule store.Rule
-	// New is false if there was a rule that says the same.
+	// New is false if an identical rule already existed.
 	New      bool
 	Warnings []Warning
 }
 
-// Add checks a rule, stores it, and takes it over on this gateway; the others
-// follow within two seconds. ID and CreatedAt of r are ignored. The error is an
-// [*InvalidError] for a rule that is refused, [store.ErrFull] if there are too
-// many, or the store's; nothing was done then, unless the answer of the store
-// was lost.
+// Add validates and stores a rule, ignoring its ID and CreatedAt. The rule applies on this
+// gateway at once, and on the others within two seconds. The error is an [*InvalidError],
+// [store.ErrFull] or the store's. After an error the rule is not stored, unless the store's
+// response was lost.
 func (b *Book) Add(ctx context.Context, r store.Rule) (Added, error) {
 	if b.store == nil {
 		return Added{}, ErrNoStore
@@ -186,8 +179,7 @@ func (b *Book) Add(ctx context.Context, r store.Rule) (Added, error) {
 	if err != nil {
 		return Added{}, err
 	}
-	// It is stored: that this gateway cannot read it back now is made up for by
-	// the next refresh.
+	// The rule is stored. If this refresh fails, the next one picks it up.
 	var others []*Rule
 	if err := b.Refresh(ctx); err == nil {
 		others = b.Set().Rules()
@@ -195,21 +187,20 @@ func (b *Book) Add(ctx context.Context, r store.Rule) (Added, error) {
 	return Added{Rule: stored, New: added, Warnings: Warnings(compiled, others)}, nil
 }
 
-// Remove removes a rule and takes that over on this gateway; the others follow
-// within two seconds. found is false if there was no such rule.
+// Remove deletes a rule. The change applies on this gateway at once, and on the others within
+// two seconds. found is false if there was no such rule.
 func (b *Book) Remove(ctx context.Context, id int64) (rule store.Rule, found bool, err error) {
 	if b.store == nil {
 		return store.Rule{}, false, ErrNoStore
 	}
 	rule, found, err = b.store.RemoveRule(ctx, id)
 	if err == nil && found {
-		_ = b.Refresh(ctx) // else the next refresh does it
+		_ = b.Refresh(ctx) // on failure, the next refresh applies it
 	}
 	return rule, found, err
 }
 
-// List returns up to limit rules with ids above after, by id, as the store has
-// them now.
+// List reads up to limit rules with ids above after from the store, ordered by id.
 func (b *Book) List(ctx context.Context, after int64, limit int) ([]store.Rule, error) {
 	if b.store == nil {
 		return nil, nil

@@ -12,7 +12,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/store"
 )
 
-// memory is a store of rules.
+// memory is an in-memory store of rules.
 type memory struct {
 	mu      sync.Mutex
 	rules   []store.Rule
@@ -75,26 +75,26 @@ func (m *memory) fail(err error) {
 
 func TestBookFailsClosed(t *testing.T) {
 	t.Parallel()
-	m := &memory{err: errors.New("away")}
+	m := &memory{err: errors.New("store is down")}
 	b := NewBook(m, 0)
 	bridge, to := principalOf(t, testSenders[10]), parse(t, "ga::own")
 	denied := func() bool { return !acl.DecideWith(bridge, to, nil, b).Allowed }
 	if !denied() || b.Set() != nil {
-		t.Error("rules that are not known yet deny nothing")
+		t.Error("a send is allowed before the first load")
 	}
 	if err := b.Refresh(context.Background()); err == nil || !denied() {
-		t.Error("rules that could not be read deny nothing")
+		t.Error("a send is allowed after a failed first load")
 	}
 	m.fail(nil)
 	if err := b.Refresh(context.Background()); err != nil || denied() {
-		t.Errorf("no rules deny something: %v", err)
+		t.Errorf("an empty rule set denies a send: %v", err)
 	}
 	if NewBook(nil, 0).Set() == nil || NewBook(nil, 0).Refresh(context.Background()) != nil {
-		t.Error("a gateway without rules does not know that")
+		t.Error("a Book without a store is not loaded")
 	}
 }
 
-func TestBookFollows(t *testing.T) {
+func TestBookFollowsTheStore(t *testing.T) {
 	t.Parallel()
 	ctx := context.Background()
 	m := &memory{}
@@ -105,7 +105,7 @@ func TestBookFollows(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	wants := func(what string, b *Book, want bool) {
+	expect := func(what string, b *Book, want bool) {
 		t.Helper()
 		if got := acl.DecideWith(agent, to, nil, b).Allowed; got != want {
 			t.Errorf("%s: %v", what, got)
@@ -115,42 +115,42 @@ func TestBookFollows(t *testing.T) {
 	if err != nil || !added.New || len(added.Warnings) != 2 {
 		t.Fatalf("%+v, %v", added, err)
 	}
-	wants("a strict rule, which reaches nobody", here, true)
+	expect("a strict rule, which matches no principal", here, true)
 	added, err = here.Add(ctx, rule("deny", "ag::own::*", "send", "ga::own", "subtree"))
 	if err != nil || !added.New || len(added.Warnings) != 0 {
 		t.Fatalf("%+v, %v", added, err)
 	}
-	wants("where it was added", here, false)
-	wants("elsewhere, before the notice", there, true)
+	expect("where it was added", here, false)
+	expect("elsewhere, before the notice", there, true)
 	if err := there.Refresh(ctx); err != nil {
 		t.Fatal(err)
 	}
-	wants("elsewhere", there, false)
+	expect("elsewhere", there, false)
 	again, err := there.Add(ctx, rule("deny", "ag::own::*", "send", "ga::own", "subtree"))
 	if err != nil || again.New || again.Rule.ID != added.Rule.ID {
 		t.Errorf("again: %+v, %v", again, err)
 	}
-	// While the store is away what is known stays in force.
-	m.fail(errors.New("away"))
+	// During a store outage, the cached rules stay in force.
+	m.fail(errors.New("store is down"))
 	if err := there.Refresh(ctx); err == nil {
-		t.Error("a store that is away was read")
+		t.Error("the refresh succeeded during the outage")
 	}
-	wants("the store is away", there, false)
+	expect("during the outage", there, false)
 	if _, err := there.Add(ctx, rule("allow", "ag::own::*", "send", "br::*", "subtree")); err == nil {
-		t.Error("a rule was added to a store that is away")
+		t.Error("a rule was added during the outage")
 	}
 	m.fail(nil)
 	if r, found, err := there.Remove(ctx, added.Rule.ID); !found || err != nil || !r.Same(added.Rule) {
 		t.Errorf("%+v, %v, %v", r, found, err)
 	}
-	wants("where it was removed", there, true)
+	expect("where it was removed", there, true)
 	if _, found, err := there.Remove(ctx, added.Rule.ID); found || err != nil {
 		t.Errorf("removed again: %v, %v", found, err)
 	}
 	if err := here.Refresh(ctx); err != nil {
 		t.Fatal(err)
 	}
-	wants("where it was added", here, true)
+	expect("where it was added", here, true)
 }
 
 func TestBookReadsOnlyWhatChanged(t *testing.T) {
@@ -164,18 +164,17 @@ func TestBookReadsOnlyWhatChanged(t *testing.T) {
 		}
 	}
 	if m.reads != 1 {
-		t.Errorf("%d reads of rules that nobody changed", m.reads)
+		t.Errorf("%d reads of unchanged rules", m.reads)
 	}
-	// Another database, of the same version.
+	// A replaced database can have the same version.
 	m.rules = []store.Rule{rule("deny", "*::*", "send", "*::*", "subtree")}
 	if err := b.Reload(ctx); err != nil || len(b.Set().Rules()) != 1 {
 		t.Errorf("%v, %v", b.Set().Rules(), err)
 	}
 }
 
-// What cannot be understood is not allowed; what denies and cannot be
-// understood is not left out.
-func TestBookWithStrangeRules(t *testing.T) {
+// An allow rule that does not compile is skipped. A deny rule that does not compile fails the refresh.
+func TestBookWithRulesThatDoNotCompile(t *testing.T) {
 	t.Parallel()
 	ctx := context.Background()
 	m := &memory{}
@@ -188,7 +187,7 @@ func TestBookWithStrangeRules(t *testing.T) {
 	if err := b.Refresh(ctx); err != nil || len(b.Set().Rules()) != 1 {
 		t.Errorf("%d rules, %v", len(b.Set().Rules()), err)
 	}
-	m.rules = append(m.rules[1:], rule("deny", "*::*", "send", "*::*", "of tomorrow"))
+	m.rules = append(m.rules[1:], rule("deny", "*::*", "send", "*::*", "future grammar"))
 	m.version++
 	if err := b.Refresh(ctx); err == nil || len(b.Set().Rules()) != 1 || !errors.Is(err, b.Trouble()) {
 		t.Errorf("%d rules, %v, %v", len(b.Set().Rules()), err, b.Trouble())
@@ -199,7 +198,7 @@ func TestBookWithStrangeRules(t *testing.T) {
 	}
 }
 
-func TestBookRefuses(t *testing.T) {
+func TestBookRejectsInvalidChanges(t *testing.T) {
 	t.Parallel()
 	ctx := context.Background()
 	m := &memory{}

@@ -1,11 +1,9 @@
-// Package policy is the rules of operators: what they may look like, which of
-// them match, what they contradict, and why something was refused.
+// Package policy validates, matches and explains an operator's access rules.
 //
-// A rule names principals by a pattern over identity strings, an action, and
-// addresses by another pattern. All rules together are compiled to a [Set],
-// which answers without a lock, a wait or an allocation, in a time that hardly
-// depends on how many there are. A [Book] is a gateway's copy of what the store
-// keeps; it implements [acl.Rules], and is what operators' commands use.
+// A rule has an effect, an action, a pattern over identity strings and a pattern over
+// addresses. The rules compile to a [Set], which answers without locks or allocations, in a
+// time that barely depends on their number. A [Book] is a gateway's cache of the stored rules.
+// It implements [acl.Rules] and serves the operator's commands.
 //
-// That a denial wins, and what an allowance can open, is decided by package acl.
+// Package acl decides what an allow rule can open, and that a deny rule wins.
 package policy

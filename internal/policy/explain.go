@@ -8,19 +8,19 @@ import (
 	"github.com/aether-gateway/gateway/internal/address"
 )
 
-// Explanation is why a principal may, or may not, send to an address.
+// Explanation describes why a send is allowed or denied.
 type Explanation struct {
-	// Decision is what a send gets, Text its sentence, "" if it is allowed.
+	// Decision is the result with the rules. Text is its error message, or "".
 	Decision acl.Decision
 	Text     string
-	// Before is what it would get without rules, BeforeText its sentence.
+	// Before and BeforeText are the same without the rules.
 	Before     acl.Decision
 	BeforeText string
-	// Rules are those that match, by id: all, also those that others overrule.
+	// Rules lists all matching rules by id, including overruled ones.
 	Rules []*Rule
 }
 
-// Explain says why p may, or may not, send to a.
+// Explain returns the decision on p sending to a, with the rules involved.
 func (s *Set) Explain(p *acl.Principal, a address.Address, m acl.Members) Explanation {
 	e := Explanation{Decision: acl.DecideWith(p, a, m, s), Before: acl.Decide(p, a, m)}
 	e.Text, e.BeforeText = e.Decision.Message(p, a), e.Before.Message(p, a)
@@ -32,7 +32,7 @@ func (s *Set) Explain(p *acl.Principal, a address.Address, m acl.Members) Explan
 	return e
 }
 
-// Matching lists the rules about a principal, an action and a target, by id.
+// Matching lists the rules that match a principal, an action and a target, by id.
 func (s *Set) Matching(principal string, action acl.Action, target string) (list []*Rule) {
 	for _, r := range s.rules {
 		if r.Matches(principal, action, target) {
@@ -43,10 +43,9 @@ func (s *Set) Matching(principal string, action acl.Action, target string) (list
 	return list
 }
 
-// PrincipalOf makes a principal of an identity string, for questions about it.
-// Workspaces are those that its credential covers; of a user the first is the
-// one it is in. For agents and tasks, who name theirs, they are ignored. Nobody
-// is authenticated by it.
+// PrincipalOf builds a principal from an identity string, without authenticating it.
+// workspaces are those that its credential covers, and a user is in the first one. Agents and
+// tasks ignore them, because their identity names the workspace.
 func PrincipalOf(identity string, workspaces ...string) (*acl.Principal, error) {
 	for _, ws := range workspaces {
 		if err := address.ValidWorkspace(ws); ws != "*" && err != nil {
@@ -57,7 +56,7 @@ func PrincipalOf(identity string, workspaces ...string) (*acl.Principal, error) 
 	if slices.Contains(workspaces, "*") {
 		p.Workspaces = acl.All()
 	}
-	var parts [maxAddress]string
+	var parts [maxSegments]string
 	n := split(identity, &parts)
 	kind, named := unaddressed[parts[0]]
 	if named && n == kind.segments {
@@ -99,7 +98,7 @@ func PrincipalOf(identity string, workspaces ...string) (*acl.Principal, error) 
 	return p, nil
 }
 
-// unaddressed are the identities that are no addresses, by their prefix.
+// unaddressed maps the prefixes of identities without an address to their kinds.
 var unaddressed = map[string]struct {
 	kind     acl.Kind
 	segments int

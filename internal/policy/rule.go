@@ -12,15 +12,15 @@ import (
 )
 
 const (
-	// MaxPattern bounds a pattern, in characters, as an address is bounded.
+	// MaxPattern is the maximum length of a pattern, in characters.
 	MaxPattern = address.MaxRunes
-	// MaxNote bounds a note and who created the rule, in bytes.
+	// MaxNote is the maximum size of a rule's note and creator, in bytes.
 	MaxNote = 256
-	// DefaultLimit is how many rules there may be, if nothing else is said.
+	// DefaultLimit is the default maximum number of rules.
 	DefaultLimit = 10_000
 )
 
-// Rule is a rule that has been checked and compiled. It is immutable.
+// Rule is a validated and compiled rule. It is immutable.
 type Rule struct {
 	store.Rule
 	effect             acl.Effect
@@ -28,12 +28,11 @@ type Rule struct {
 	principal, address *subject.Pattern
 }
 
-// InvalidError says what is wrong with a rule. Nothing was done.
+// InvalidError describes an invalid rule.
 type InvalidError struct {
-	// Field is the part of the rule: effect, principal, action, address,
-	// grammar, created_by or note.
+	// Field is one of effect, principal, action, address, grammar, created_by and note.
 	Field string
-	// Reason is a sentence fragment: what is wrong, and what is accepted.
+	// Reason continues a sentence that starts with the field's name.
 	Reason string
 }
 
@@ -43,14 +42,16 @@ func invalid(field, reason string, args ...any) error {
 	return &InvalidError{field, fmt.Sprintf(reason, args...)}
 }
 
-// Compile checks a rule. The error is an [*InvalidError].
+// Compile validates and compiles a rule. The error is an [*InvalidError].
 func Compile(r store.Rule) (*Rule, error) {
 	c := &Rule{Rule: r}
 	var ok bool
-	if c.effect, ok = acl.ParseEffect(r.Effect); !ok {
+	c.effect, ok = acl.ParseEffect(r.Effect)
+	if !ok {
 		return nil, invalid("effect", "is %.32q; expected allow or deny", r.Effect)
 	}
-	if c.action, ok = acl.ParseAction(r.Action); !ok {
+	c.action, ok = acl.ParseAction(r.Action)
+	if !ok {
 		return nil, invalid("action", "is %.32q; expected one of %s", r.Action, actionList())
 	}
 	g, _ := subject.ParseGrammar(r.Grammar)
@@ -58,14 +59,16 @@ func Compile(r store.Rule) (*Rule, error) {
 		return nil, invalid("grammar", "is %.32q; expected strict or subtree", r.Grammar)
 	}
 	var err error
-	if c.principal, err = pattern("principal", g, r.Principal, identityForms); err != nil {
+	c.principal, err = pattern("principal", g, r.Principal, identityForms)
+	if err != nil {
 		return nil, err
 	}
 	forms := addressForms
 	if !onAddresses(c.action) {
 		forms = nil
 	}
-	if c.address, err = pattern("address", g, r.Address, forms); err != nil {
+	c.address, err = pattern("address", g, r.Address, forms)
+	if err != nil {
 		return nil, err
 	}
 	for field, text := range map[string]string{"note": r.Note, "created_by": r.CreatedBy} {
@@ -79,14 +82,14 @@ func Compile(r store.Rule) (*Rule, error) {
 	return c, nil
 }
 
-// AddressPattern compiles a pattern over addresses by the subtree grammar, as a
-// rule has one. The error is an [*InvalidError] of that field.
+// AddressPattern compiles an address pattern in the subtree grammar. The error is an
+// [*InvalidError] for field.
 func AddressPattern(field, text string) (*subject.Pattern, error) {
 	return pattern(field, subject.Subtree, text, addressForms)
 }
 
-// onAddresses reports whether an action is one on addresses of messages. The
-// others are on names that their own parts define.
+// onAddresses reports whether an action's targets are message addresses. The packages behind
+// the other actions define their own target names.
 func onAddresses(a acl.Action) bool {
 	switch a {
 	case acl.ActionSend, acl.ActionObserve, acl.ActionStatusRead:
@@ -103,8 +106,7 @@ func actionList() string {
 	return strings.Join(names, ", ")
 }
 
-// pattern compiles a pattern. forms are those that the names which it is for
-// can have; nil is any.
+// pattern compiles a pattern for names of the given forms. Nil forms allow any name.
 func pattern(field string, g subject.Grammar, text string, forms []form) (*subject.Pattern, error) {
 	if !utf8.ValidString(text) {
 		return nil, invalid(field, "is not valid UTF-8")
@@ -120,8 +122,8 @@ func pattern(field string, g subject.Grammar, text string, forms []form) (*subje
 		if s.Any {
 			continue
 		}
-		// A wildcard inside a segment would be data that nothing has, and its
-		// author would think that it widens or narrows something.
+		// Reject a wildcard inside a segment: it would be literal text and never match, which
+		// its author would not expect.
 		if err := address.ValidSegment(s.Text); err != nil {
 			return nil, invalid(field, "is %.64q: segment %d is neither * nor a valid name: %v", text, i+1, err)
 		}
@@ -132,11 +134,11 @@ func pattern(field string, g subject.Grammar, text string, forms []form) (*subje
 	return p, nil
 }
 
-// form is what names of one kind look like.
+// form is the shape of one kind of name.
 type form struct {
 	prefix   string
-	segments int      // the prefix included
-	kind     acl.Kind // of an identity
+	segments int      // including the prefix
+	kind     acl.Kind // only for identities
 }
 
 var addressForms = func() (all []form) {
@@ -158,9 +160,9 @@ var identityForms = []form{
 	{"metrics", 2, acl.MetricsBridge},
 }
 
-func anyForm(forms []form, is func(form) bool) bool {
+func anyForm(forms []form, match func(form) bool) bool {
 	for _, f := range forms {
-		if is(f) {
+		if match(f) {
 			return true
 		}
 	}
@@ -184,7 +186,7 @@ func (f form) fits(p *subject.Pattern) bool {
 	return len(s) == 0 || s[0].Any || s[0].Text == f.prefix
 }
 
-// Matches reports whether the rule is about a principal and an address.
+// Matches reports whether the rule applies to a principal, an action and a target.
 func (r *Rule) Matches(principal string, action acl.Action, target string) bool {
 	return r.action == action && r.principal.Match(principal) && r.address.Match(target)
 }

@@ -25,7 +25,7 @@ func compiled(t testing.TB, id int64, r store.Rule) *Rule {
 	return c
 }
 
-func TestCompileRefuses(t *testing.T) {
+func TestCompileRejectsInvalidRules(t *testing.T) {
 	t.Parallel()
 	good := rule("deny", "ag::w::i::s", "send", "ga::w", "strict")
 	if _, err := Compile(good); err != nil {
@@ -73,7 +73,7 @@ func TestCompileRefuses(t *testing.T) {
 		_, err := Compile(r)
 		var bad *InvalidError
 		if !errors.As(err, &bad) || bad.Field != c.field {
-			t.Errorf("%+v: %v, want the %s refused", r, err, c.field)
+			t.Errorf("%+v: %v, want the %s rejected", r, err, c.field)
 			continue
 		}
 		if len(err.Error()) > 400 {
@@ -82,8 +82,8 @@ func TestCompileRefuses(t *testing.T) {
 	}
 }
 
-// Names that look like statements or paths are names.
-func TestCompileTakesOddNames(t *testing.T) {
+// Names that look like SQL or paths are ordinary names.
+func TestCompileAcceptsOddNames(t *testing.T) {
 	t.Parallel()
 	for _, name := range []string{"';drop-table-rules;--", "../../etc/passwd", "$1", "%s", "ünï", "a:b", "-", "receiver"} {
 		r := compiled(t, 1, rule("deny", "ag::w::i::"+name, "send", "ag::w::"+name+"::*", "strict"))
@@ -96,7 +96,7 @@ func TestCompileTakesOddNames(t *testing.T) {
 			}
 		}
 	}
-	// What other parts define the names of may be anything.
+	// Targets that are not addresses may have any prefix.
 	compiled(t, 1, rule("deny", "*::*", "kv:read", "workspace::prod::secrets", "subtree"))
 }
 
@@ -155,7 +155,7 @@ func TestWarnings(t *testing.T) {
 	for id := range int64(50) {
 		many = append(many, compiled(t, id+1, rule("allow", "*::*", "send", "sv::*", "subtree")))
 	}
-	if w := Warnings(compiled(t, 99, rule("deny", "us::u::w", "send", "sv::i::s", "strict")), many); len(w) != 1 || len(w[0].Rules) != manyIDs ||
+	if w := Warnings(compiled(t, 99, rule("deny", "us::u::w", "send", "sv::i::s", "strict")), many); len(w) != 1 || len(w[0].Rules) != maxWarningIDs ||
 		!strings.Contains(w[0].Text, "50 other rules") {
 		t.Errorf("many contradictions: %v", w)
 	}

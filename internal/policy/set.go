@@ -8,14 +8,13 @@ import (
 	"github.com/aether-gateway/gateway/internal/subject"
 )
 
-// Set is rules, compiled. It is immutable and safe for concurrent use. The zero
-// value has no rules.
+// Set is a compiled set of rules. It is immutable and safe for concurrent use. The zero value
+// has no rules.
 //
-// It is a tree for each action: the segments of the address first, then those
-// of the principal. A decision goes down it along the segments at hand and
-// along "*", so that rules which differ in any segment are not looked at one by
-// one: what it takes follows from the length of the two names, not from the
-// number of rules.
+// It holds one trie per action. A path through the trie has two halves: the segments of the
+// address, and then those of the principal. A lookup follows the matching literal and "*" at
+// each level, so its cost depends on the length of the two names and not on the number of
+// rules.
 type Set struct {
 	rules   []*Rule
 	actions [256]*node // by action
@@ -23,7 +22,7 @@ type Set struct {
 
 var _ acl.Rules = (*Set)(nil)
 
-// NewSet compiles rules to a set.
+// NewSet builds a set from compiled rules.
 func NewSet(rules []*Rule) *Set {
 	s := &Set{rules: rules}
 	for _, r := range rules {
@@ -36,10 +35,10 @@ func NewSet(rules []*Rule) *Set {
 	return s
 }
 
-// Rules lists the rules of the set. The caller must not change them.
+// Rules lists the rules of the set. The caller must not modify them.
 func (s *Set) Rules() []*Rule { return s.rules }
 
-// Effect implements [acl.Rules]. It waits for nobody and allocates nothing.
+// Effect implements [acl.Rules]. It does not block or allocate.
 func (s *Set) Effect(p *acl.Principal, action acl.Action, a address.Address) acl.Effect {
 	root := s.actions[action]
 	if root == nil {
@@ -49,30 +48,29 @@ func (s *Set) Effect(p *acl.Principal, action acl.Action, a address.Address) acl
 	if name == "" || a.IsZero() {
 		return acl.Deny
 	}
-	var target [maxAddress]string
+	var target [maxSegments]string
 	n := 1 + a.Segments()
 	target[0] = a.Prefix().String()
 	for i := 1; i < n; i++ {
 		target[i] = a.Segment(i - 1)
 	}
-	// metric::* is the sender's way to write the metrics of its workspace: what
-	// holds for the one form holds for the other.
+	// metric::* means the metrics of the sender's workspace, so the same rules apply to both.
 	if a.IsMetricAny() && p.Workspace != "" {
 		target[1] = p.Workspace
 	}
-	var who [maxAddress]string
-	m := split(name, &who)
+	var identity [maxSegments]string
+	m := split(name, &identity)
 	if m == 0 {
 		return acl.Deny
 	}
-	return root.find(target[:n], who[:m], 0).effect()
+	return root.find(target[:n], identity[:m], 0).effect()
 }
 
-// maxAddress is how many segments an address or identity has at most.
-const maxAddress = 4
+// maxSegments is the maximum number of segments in an address or identity.
+const maxSegments = 4
 
-// split cuts an identity string into segments; 0 says that it has too many.
-func split(name string, into *[maxAddress]string) int {
+// split cuts an identity string into segments and returns their number, or 0 if there are too many.
+func split(name string, into *[maxSegments]string) int {
 	for n := range into {
 		end := strings.Index(name, "::")
 		if end < 0 {
@@ -84,8 +82,7 @@ func split(name string, into *[maxAddress]string) int {
 	return 0
 }
 
-// EffectOn is Effect for names that are not addresses of messages, such as keys
-// of the key-value store.
+// EffectOn is Effect for targets that are not message addresses, such as keys.
 func (s *Set) EffectOn(principal string, action acl.Action, target string) acl.Effect {
 	root := s.actions[action]
 	if root == nil {
@@ -119,16 +116,16 @@ func (e effects) effect() acl.Effect {
 	return acl.NoEffect
 }
 
-// node is a place in the tree.
+// node is a node of the trie.
 type node struct {
-	few  []edge           // literal segments, as long as they are few
-	many map[string]*node // all of them, when they are not
+	few  []edge           // literal children, up to fewEdges
+	many map[string]*node // replaces few beyond that
 	any  *node
-	// What patterns that end here lead to: exactly here, or with one or more
-	// segments to come. In the half of addresses that is a root of the half of
-	// principals, there it is a leaf.
+	// end continues the patterns that match a name that ends here, and tail those that match
+	// one or more further segments. In the address half, each is the root of a principal half.
+	// In the principal half, each is a leaf.
 	end, tail *node
-	// effects are those of all rules that lie here and below.
+	// effects is the union of the effects of all rules in this subtree.
 	effects effects
 }
 
@@ -137,11 +134,10 @@ type edge struct {
 	to      *node
 }
 
-// fewEdges is up to when comparing is as quick as hashing.
+// fewEdges is the size up to which a linear search is as fast as a map.
 const fewEdges = 4
 
-// add puts a rule into the tree. then is the pattern of the other half, nil in
-// the second.
+// add inserts a rule. then is the principal's pattern while p is the address's, and nil after that.
 func (n *node) add(p, then *subject.Pattern, e effects) {
 	n.effects |= e
 	for _, s := range p.Segments() {
@@ -169,7 +165,7 @@ func (n *node) add(p, then *subject.Pattern, e effects) {
 	(*at).add(then, nil, e)
 }
 
-// child finds the place behind a literal segment, or makes it.
+// child returns the child for a literal segment, creating it if needed.
 func (n *node) child(segment string) *node {
 	if to := n.literal(segment); to != nil {
 		return to
@@ -202,8 +198,8 @@ func (n *node) literal(segment string) *node {
 	return nil
 }
 
-// find collects the effects of the rules that match, beside those already
-// found. A denial ends the search, and so does what could find nothing new.
+// find adds the effects of the matching rules to found. It stops at a denial, and skips
+// subtrees that can add no new effect.
 func (n *node) find(segments, then []string, found effects) effects {
 	if n == nil || found&denies != 0 || n.effects&^found == 0 {
 		return found
@@ -216,7 +212,7 @@ func (n *node) find(segments, then []string, found effects) effects {
 	return n.any.find(segments[1:], then, found)
 }
 
-// enter goes over to the half of principals, or collects from a leaf.
+// enter continues into the principal half, or returns the effects of a leaf.
 func (n *node) enter(then []string, found effects) effects {
 	switch {
 	case n == nil:

@@ -20,7 +20,7 @@ func parse(t testing.TB, s string) address.Address {
 	return a
 }
 
-// world answers for a [policytest.World].
+// world implements [acl.Members] for a [policytest.World].
 type world struct{ w policytest.World }
 
 func (w world) InWorkspace(user, ws string) bool {
@@ -43,7 +43,7 @@ var (
 	testWorkspaces = []string{"own", "other"}
 )
 
-// testSenders are all kinds, in a workspace and in none.
+// testSenders covers all kinds, with and without a workspace.
 var testSenders = []policytest.Sender{
 	{Kind: "agent", Identity: "ag::own::impl::1", Workspace: "own"},
 	{Kind: "unique_task", Identity: "tu::own::impl::1", Workspace: "own"},
@@ -90,7 +90,7 @@ func setOf(t testing.TB, rules []policytest.Rule) *Set {
 	return NewSet(list)
 }
 
-// decide is what the router asks on the way of a message.
+// decide makes the same checks as the router's send path.
 func decide(p *acl.Principal, to, app string, m acl.Members, s *Set) string {
 	a, err := address.Parse(to)
 	if err != nil {
@@ -105,13 +105,14 @@ func decide(p *acl.Principal, to, app string, m acl.Members, s *Set) string {
 	return policytest.Stored
 }
 
-// Senders × prefixes × workspaces × malformed × rules, against an oracle.
+// Every sender, prefix, workspace and malformed address is compared with the oracle, under
+// random rules.
 func TestMatrixWithRules(t *testing.T) {
 	t.Parallel()
 	good := policytest.Addresses(testWorkspaces, testUsers)
 	all := append(policytest.Malformed("own"), good...)
 	r := rand.New(rand.NewPCG(1, 2))
-	asked, stored := 0, 0
+	total, stored := 0, 0
 	for round := range 30 {
 		rules := policytest.Rules(r, 4*round, identities(testSenders), good)
 		s := setOf(t, rules)
@@ -122,19 +123,19 @@ func TestMatrixWithRules(t *testing.T) {
 				if got := decide(p, to, sender.App, world{testWorld}, s); got != want {
 					t.Errorf("%s to %q: %s, the oracle says %s, with %+v", sender.Identity, to, got, want, rules)
 				}
-				asked++
+				total++
 				if want == policytest.Stored {
 					stored++
 				}
 			}
 		}
 	}
-	if stored < asked/100 || stored > asked/2 {
-		t.Errorf("%d of %d are allowed", stored, asked)
+	if stored < total/100 || stored > total/2 {
+		t.Errorf("%d of %d are allowed", stored, total)
 	}
 }
 
-// All that is made up as malformed is, for the parser and for the oracle.
+// The parser and the oracle agree on which generated addresses are malformed.
 func TestMalformed(t *testing.T) {
 	t.Parallel()
 	for _, s := range policytest.Malformed("own") {
@@ -149,7 +150,7 @@ func TestMalformed(t *testing.T) {
 	}
 }
 
-// The tree says what the patterns say one by one.
+// The trie gives the same result as matching the rules one by one.
 func TestSetAgainstRules(t *testing.T) {
 	t.Parallel()
 	r := rand.New(rand.NewPCG(3, 4))
@@ -158,17 +159,17 @@ func TestSetAgainstRules(t *testing.T) {
 		rules := policytest.Rules(r, 30, identities(testSenders), good)
 		s := setOf(t, rules)
 		for range 100 {
-			who := identities(testSenders)[r.IntN(len(testSenders))]
+			identity := identities(testSenders)[r.IntN(len(testSenders))]
 			to := good[r.IntN(len(good))]
 			action := []acl.Action{acl.ActionSend, acl.ActionObserve, acl.ActionKVRead}[r.IntN(3)]
 			want := acl.NoEffect
-			for _, m := range s.Matching(who, action, to) {
+			for _, m := range s.Matching(identity, action, to) {
 				if want != acl.Deny {
 					want = m.effect
 				}
 			}
-			if got := s.EffectOn(who, action, to); got != want {
-				t.Fatalf("%s %s %s: %s, want %s of %+v", who, action, to, got, want, rules)
+			if got := s.EffectOn(identity, action, to); got != want {
+				t.Fatalf("%s %s %s: %s, want %s of %+v", identity, action, to, got, want, rules)
 			}
 		}
 	}
@@ -197,7 +198,7 @@ func TestSetFailsClosed(t *testing.T) {
 	}
 }
 
-// The name of a client is never a pattern.
+// A wildcard in a client's name is literal text.
 func TestWildcardsInNames(t *testing.T) {
 	t.Parallel()
 	s := setOf(t, []policytest.Rule{
@@ -253,7 +254,7 @@ func TestExplain(t *testing.T) {
 	}
 }
 
-func TestPrincipalOfRefuses(t *testing.T) {
+func TestPrincipalOfRejectsInvalidInput(t *testing.T) {
 	t.Parallel()
 	for _, c := range []struct {
 		identity   string
@@ -302,9 +303,9 @@ func TestEffectAllocatesNothing(t *testing.T) {
 	}
 }
 
-// manyRules are rules as an organisation would have them: about single agents,
-// about implementations and about workspaces, towards services, bridges, other
-// workspaces and single addresses, in the same proportion whatever their number.
+// manyRules returns n rules in a realistic mix, which does not change with n. They name
+// agents, implementations and workspaces, and target services, bridges, other workspaces and
+// single addresses.
 func manyRules(t testing.TB, n int) []*Rule {
 	t.Helper()
 	shapes := []struct{ effect, principal, address, grammar string }{
@@ -328,8 +329,8 @@ func manyRules(t testing.TB, n int) []*Rule {
 	return list
 }
 
-// Deciding with 10, 100, 1,000 and 10,000 rules: what is asked is the same, and
-// hits rules that all of them have, or none.
+// BenchmarkDecide makes the same decisions with up to 10,000 rules. Each decision matches a
+// rule that all the sets share, or none.
 func BenchmarkDecide(b *testing.B) {
 	agent, err := PrincipalOf("ag::own::impl::0")
 	if err != nil {

@@ -9,38 +9,35 @@ import (
 	"github.com/aether-gateway/gateway/internal/subject"
 )
 
-// Warning is something about a rule that is allowed, but may not be what its
-// author meant.
+// Warning flags a valid rule that may not do what its author meant.
 type Warning struct {
 	// Code is one of the codes below.
 	Code string
 	// Text is a sentence for the operator.
 	Text string
-	// Rules are the ids of the other rules that it is about, the first ten.
+	// Rules holds the ids of the first ten related rules.
 	Rules []int64
 }
 
 // The codes of warnings.
 const (
-	// MeantAsSubtree: a strict pattern that ends with "*" and reaches one level,
-	// although there are names further below.
+	// MeantAsSubtree flags a strict pattern whose final "*" matches one segment, although
+	// deeper names exist.
 	MeantAsSubtree = "meant_as_subtree"
-	// MatchesNothing: no name of any kind has that many segments.
+	// MatchesNothing flags a pattern with a number of segments that no such name has.
 	MatchesNothing = "matches_nothing"
-	// OpensNothing: an allowance for addresses that no rule can open.
+	// OpensNothing flags an allow rule for addresses that no rule can open.
 	OpensNothing = "opens_nothing"
-	// Contradicts: rules of the other effect are about some of the same. Where
-	// both match, the denial counts.
+	// Contradicts flags an overlap with rules of the opposite effect. The deny rule wins there.
 	Contradicts = "contradicts"
-	// Covered: another rule of the same effect says it already.
+	// Covered flags a rule that another rule of the same effect makes redundant.
 	Covered = "covered"
 )
 
-// manyIDs bounds the ids in a warning.
-const manyIDs = 10
+// maxWarningIDs is the maximum number of ids in a warning.
+const maxWarningIDs = 10
 
-// Warnings says what is odd about a rule, by itself and beside others. The rule
-// itself may be among the others.
+// Warnings checks a rule by itself and against others, which may include it.
 func Warnings(r *Rule, others []*Rule) (list []Warning) {
 	forms := addressForms
 	if !onAddresses(r.action) {
@@ -49,15 +46,15 @@ func Warnings(r *Rule, others []*Rule) (list []Warning) {
 	list = append(list, patternWarnings("principal", r.principal, identityForms)...)
 	list = append(list, patternWarnings("address", r.address, forms)...)
 	if r.effect == acl.Allow && r.action == acl.ActionSend {
-		switch senders, some := opens(r.principal, r.address); {
-		case senders || !some:
+		switch opensAny, matchesAny := opens(r.principal, r.address); {
+		case opensAny || !matchesAny:
 		case !openableAtAll(r.address):
 			list = append(list, Warning{Code: OpensNothing, Text: fmt.Sprintf("no rule can allow access to the address %q", r.Address)})
 		default:
 			list = append(list, Warning{Code: OpensNothing, Text: fmt.Sprintf("no rule can allow access to the address %q for senders such as %q", r.Address, r.Principal)})
 		}
 	}
-	var against, covered []int64
+	var conflicting, covered []int64
 	for _, o := range others {
 		if o.ID == r.ID || o.action != r.action {
 			continue
@@ -65,14 +62,14 @@ func Warnings(r *Rule, others []*Rule) (list []Warning) {
 		switch {
 		case o.effect != r.effect:
 			if r.principal.Overlaps(o.principal) && r.address.Overlaps(o.address) {
-				against = append(against, o.ID)
+				conflicting = append(conflicting, o.ID)
 			}
 		case o.principal.Covers(r.principal) && o.address.Covers(r.address):
 			covered = append(covered, o.ID)
 		}
 	}
-	if n := len(against); n > 0 {
-		list = append(list, Warning{Contradicts, contradiction(r.effect, n), firstIDs(against)})
+	if n := len(conflicting); n > 0 {
+		list = append(list, Warning{Contradicts, contradiction(r.effect, n), firstIDs(conflicting)})
 	}
 	if n := len(covered); n > 0 {
 		list = append(list, Warning{Covered, fmt.Sprintf("%s the same effect already, for everything that this rule matches", rulesHave(n)), firstIDs(covered)})
@@ -82,14 +79,14 @@ func Warnings(r *Rule, others []*Rule) (list []Warning) {
 
 func contradiction(e acl.Effect, n int) string {
 	if e == acl.Deny {
-		return fmt.Sprintf("%s some of what this rule denies; where both match, it is denied", theyDo(n, "allows", "allow"))
+		return fmt.Sprintf("%s some of what this rule denies; where both match, it is denied", countRules(n, "allows", "allow"))
 	}
-	return fmt.Sprintf("%s some of what this rule allows; where both match, it is denied", theyDo(n, "denies", "deny"))
+	return fmt.Sprintf("%s some of what this rule allows; where both match, it is denied", countRules(n, "denies", "deny"))
 }
 
-func rulesHave(n int) string { return theyDo(n, "has", "have") }
+func rulesHave(n int) string { return countRules(n, "has", "have") }
 
-func theyDo(n int, one, many string) string {
+func countRules(n int, one, many string) string {
 	if n == 1 {
 		return "another rule " + one
 	}
@@ -98,13 +95,12 @@ func theyDo(n int, one, many string) string {
 
 func firstIDs(ids []int64) []int64 {
 	slices.Sort(ids)
-	return slices.Clip(ids[:min(len(ids), manyIDs)])
+	return slices.Clip(ids[:min(len(ids), maxWarningIDs)])
 }
 
-// patternWarnings are those about one pattern. Without forms nothing is known
-// of the names.
+// patternWarnings checks one pattern. Nil forms allow any name.
 func patternWarnings(field string, p *subject.Pattern, forms []form) (list []Warning) {
-	if p.MeantAsSubtree() && deeper(p, forms) {
+	if p.MeantAsSubtree() && matchesMoreAsSubtree(p, forms) {
 		list = append(list, Warning{Code: MeantAsSubtree, Text: fmt.Sprintf(
 			"the last * of the %s %q is exactly one segment in the strict grammar: use the grammar subtree to match all deeper segments", field, p)})
 	}
@@ -115,9 +111,8 @@ func patternWarnings(field string, p *subject.Pattern, forms []form) (list []War
 	return list
 }
 
-// deeper reports whether the pattern, if it were of the grammar subtree, would
-// take names that it does not take now.
-func deeper(p *subject.Pattern, forms []form) bool {
+// matchesMoreAsSubtree reports whether the pattern would match more names in the subtree grammar.
+func matchesMoreAsSubtree(p *subject.Pattern, forms []form) bool {
 	if forms == nil {
 		return true
 	}
@@ -125,27 +120,26 @@ func deeper(p *subject.Pattern, forms []form) bool {
 	return err == nil && anyForm(forms, func(f form) bool { return f.fits(wide) && !f.fits(p) })
 }
 
-// opens reports whether an allowance can open some addresses of a pattern to some
-// principals of another, and whether there are any such at all.
-func opens(principals, addresses *subject.Pattern) (something, some bool) {
+// opens reports whether an allow rule with these patterns can open any address to any
+// principal, and whether the patterns match any names at all.
+func opens(principals, addresses *subject.Pattern) (opensAny, matchesAny bool) {
 	for _, from := range identityForms {
 		if !from.fits(principals) {
 			continue
 		}
 		for i, prefix := range address.Prefixes() {
 			if addressForms[i].fits(addresses) {
-				some = true
+				matchesAny = true
 				if acl.CanOpen(from.kind, prefix) {
 					return true, true
 				}
 			}
 		}
 	}
-	return false, some
+	return false, matchesAny
 }
 
-// openableAtAll reports whether some addresses of a pattern are of kinds that
-// do not stay closed to everybody.
+// openableAtAll reports whether the pattern matches a prefix that an allow rule can open.
 func openableAtAll(p *subject.Pattern) bool {
 	for i, prefix := range address.Prefixes() {
 		if addressForms[i].fits(p) && acl.Openable(prefix) {

@@ -6,11 +6,10 @@ import (
 	"strings"
 )
 
-// Prefixes are those of addresses.
+// Prefixes lists the address prefixes.
 var Prefixes = []string{"ag", "ga", "tu", "ta", "tb", "us", "uw", "gu", "event", "metric", "pg", "sv", "br"}
 
-// Address is a well-formed address of a prefix, in a workspace where the prefix
-// has one. Its user is called user.
+// Address returns a valid address with the prefix, using ws and user where it needs them.
 func Address(prefix, ws, user string) string {
 	switch prefix {
 	case "ag", "tu", "ta":
@@ -27,8 +26,7 @@ func Address(prefix, ws, user string) string {
 	return prefix + "::" + ws
 }
 
-// Addresses are the well-formed addresses of all prefixes, in all workspaces
-// and of all users, without repetition.
+// Addresses returns the distinct valid addresses for all prefixes, workspaces and users.
 func Addresses(workspaces, users []string) (all []string) {
 	for _, prefix := range Prefixes {
 		for _, ws := range workspaces {
@@ -42,8 +40,7 @@ func Addresses(workspaces, users []string) (all []string) {
 	return append(all, "metric::*", "metric::receiver0")
 }
 
-// Malformed are addresses that are none: well-formed ones, broken in every way
-// that can be sent.
+// Malformed returns invalid addresses, made by breaking valid ones in many ways.
 func Malformed(ws string) (all []string) {
 	for _, prefix := range Prefixes {
 		good := Address(prefix, ws, "u")
@@ -72,9 +69,8 @@ func Malformed(ws string) (all []string) {
 	return append(all, "", "::", "*", "*::*", strings.Repeat("é", 257), "ag::"+strings.Repeat("é", 64)+"::"+strings.Repeat("é", 64)+"::"+strings.Repeat("x", 127))
 }
 
-// Rules makes up n rules that are about the identities and addresses given, in
-// both grammars: as they are, with any segments replaced by wildcards, cut
-// short, or with a segment that nobody has.
+// Rules generates n random rules in both grammars. Their patterns are the given identities and
+// addresses: unchanged, with wildcards, truncated, or with an unknown segment.
 func Rules(r *rand.Rand, n int, identities, addresses []string) (list []Rule) {
 	pattern := func(names []string, grammar string) string {
 		part := strings.Split(names[r.IntN(len(names))], "::")

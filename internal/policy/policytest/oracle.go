@@ -1,10 +1,8 @@
-// Package policytest says once more who may send where, for tests: the matrix,
-// the workspace rule and the rules of operators, written down from their
-// definition and for reading, not for speed. It shares nothing with the code
-// that it is compared with: it cuts texts into segments and compares them.
+// Package policytest is a test oracle for send permissions. It implements the matrix, the
+// workspace rule and access rules from their definitions, for clarity and not for speed. It
+// shares no code with the implementation under test.
 //
-// It also makes up what to ask: senders, addresses good and malformed, and
-// rules.
+// It also generates test input: valid addresses, malformed addresses and rules.
 package policytest
 
 import (
@@ -15,26 +13,24 @@ import (
 	"unicode/utf8"
 )
 
-// Sender is a principal, as texts.
+// Sender describes a principal with plain strings.
 type Sender struct {
 	Kind     string // as on the wire: agent, unique_task, ...
 	Identity string
-	// Workspace is where an agent, task or user is; "" for a user in none.
+	// Workspace is the current workspace of an agent, task or user, or "".
 	Workspace string
-	// Covers are the workspaces of the credential of the others.
+	// Covers lists the workspaces of the credential, for the other kinds.
 	Covers []string
-	// App is what the sender names as app_workspace when it writes metrics; ""
-	// for those that are in a workspace.
+	// App is the app_workspace of the sender's metrics. It is "" for a sender with a Workspace.
 	App string
 }
 
-// Rule is a rule of an operator, as texts.
+// Rule is an access rule in text form.
 type Rule struct{ Effect, Principal, Action, Address, Grammar string }
 
-// World is who is a member where.
+// World holds the workspace memberships.
 type World struct {
-	// Members are the workspaces of each user; Barred those that a user was put
-	// out of.
+	// Members and Barred map each user to workspaces. Barred overrides Members.
 	Members, Barred map[string][]string
 }
 
@@ -45,7 +41,7 @@ const (
 	BadName = "ERR_INVALID_TOPIC"
 )
 
-// Outcome is what becomes of a send.
+// Outcome returns the expected outcome of a send.
 func (w World) Outcome(s Sender, to string, rules []Rule) string {
 	if !Valid(to) {
 		return BadName
@@ -70,7 +66,7 @@ func (w World) Outcome(s Sender, to string, rules []Rule) string {
 			}
 		}
 	}
-	if !denied && (w.byNature(s, to) || allowed && w.openable(s, to)) {
+	if !denied && (w.byDefault(s, to) || allowed && w.openable(s, to)) {
 		return Stored
 	}
 	return Denied
@@ -95,7 +91,7 @@ func scoped(kind string) bool {
 	return slices.Contains([]string{"agent", "unique_task", "non_unique_task", "user"}, kind)
 }
 
-// reach are the workspaces that a sender reaches.
+// reach returns the workspaces that a sender can reach.
 func reach(s Sender) []string {
 	if !scoped(s.Kind) {
 		return s.Covers
@@ -106,8 +102,8 @@ func reach(s Sender) []string {
 	return []string{s.Workspace}
 }
 
-// byNature is the matrix and the workspace rule.
-func (w World) byNature(s Sender, to string) bool {
+// byDefault applies the matrix and the workspace rule.
+func (w World) byDefault(s Sender, to string) bool {
 	part := strings.Split(to, "::")
 	if !hasCell(s.Kind, part[0]) {
 		return false
@@ -130,7 +126,8 @@ func (w World) member(user, ws string) bool {
 	return slices.Contains(w.Members[user], ws) && !slices.Contains(w.Barred[user], ws)
 }
 
-// openable is what a rule can open: services, bridges, and other workspaces.
+// openable reports whether an allow rule can open the address. Rules can open services,
+// bridges and other workspaces.
 func (w World) openable(s Sender, to string) bool {
 	part := strings.Split(to, "::")
 	switch {
@@ -155,7 +152,7 @@ func workspaceOf(address string) string {
 	return part[1]
 }
 
-// Matches says whether a pattern of a rule takes a name.
+// Matches reports whether a rule's pattern matches a name.
 func Matches(grammar, pattern, name string) bool {
 	p, n := strings.Split(pattern, "::"), strings.Split(name, "::")
 	if grammar == "subtree" && len(p) > 1 && p[len(p)-1] == "*" {
@@ -175,14 +172,14 @@ func Matches(grammar, pattern, name string) bool {
 	return true
 }
 
-// depth is how many segments an address of a prefix has.
+// depth is the number of segments for each prefix.
 var depth = map[string]int{
 	"ag": 4, "tu": 4, "ta": 4, "tb": 3, "us": 3, "uw": 3, "ga": 2, "gu": 2, "pg": 2, "event": 2, "metric": 2, "sv": 3, "br": 3,
 }
 
 var reserved = regexp.MustCompile(`^receiver[0-9]+$`)
 
-// Valid says whether a text is an address.
+// Valid reports whether a string is an address.
 func Valid(address string) bool {
 	if address == "metric::*" || address == "metric::receiver0" {
 		return true
@@ -197,6 +194,6 @@ func Valid(address string) bool {
 			return false
 		}
 	}
-	named := !slices.Contains([]string{"us", "sv", "br"}, part[0]) // a workspace
+	named := !slices.Contains([]string{"us", "sv", "br"}, part[0]) // the address names a workspace
 	return !named || !reserved.MatchString(workspaceOf(address))
 }

@@ -8,10 +8,10 @@ import (
 	"github.com/aether-gateway/gateway/internal/subject"
 )
 
-// BenchmarkParseDecideMatch is what is asked about each message: where it goes,
-// whether it may, with rules of operators, and who has asked for its subject.
+// BenchmarkParseDecideMatch measures the checks on each message: parsing the address, deciding
+// with access rules, and matching a subject filter.
 func BenchmarkParseDecideMatch(b *testing.B) {
-	who, err := PrincipalOf("ag::own::impl::0")
+	sender, err := PrincipalOf("ag::own::impl::0")
 	if err != nil {
 		b.Fatal(err)
 	}
@@ -23,8 +23,8 @@ func BenchmarkParseDecideMatch(b *testing.B) {
 	b.ReportAllocs()
 	for b.Loop() {
 		to, err := address.Parse("ag::own::impl::1")
-		if err != nil || !acl.DecideWith(who, to, nil, rules).Allowed || !filter.Match("llm.v1.response.chunk.anthropic.delta") {
-			b.Fatal("refused")
+		if err != nil || !acl.DecideWith(sender, to, nil, rules).Allowed || !filter.Match("llm.v1.response.chunk.anthropic.delta") {
+			b.Fatal("denied")
 		}
 	}
 }
