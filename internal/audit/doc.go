@@ -1,8 +1,6 @@
-// Package audit records what happens in a deployment for those who answer for
-// it: who connected, who was refused and why, what operators did.
+// Package audit writes the audit log: connections, denials, grants, rules, tasks and operator actions.
 //
-// [Recorder] takes events without waiting, whoever floods it, and writes them to
-// the store in batches. It keeps count: every event is in exactly one record,
-// alone, together with its like, or in the number of those that found no room.
-// It decides nothing, and sees no payload and no credential.
+// A [Recorder] never blocks its callers, and writes to the store in batches. Every event is
+// counted in exactly one record: its own, one shared with similar events, or an overflow
+// record. The package makes no decisions, and sees no payloads or credentials.
 package audit

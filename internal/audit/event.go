@@ -5,18 +5,18 @@ import (
 	"unicode/utf8"
 )
 
-// Kind sorts events.
+// Kind is the category of an event.
 type Kind string
 
 // The kinds.
 const (
-	Connect  Kind = "connect"  // sessions that began and ended
-	Refusal  Kind = "refusal"  // of connections and of sends
-	Grant    Kind = "grant"    // authority that was given or taken
-	Rule     Kind = "rule"     // changes of who may do what
-	Operate  Kind = "operator" // what an operator did or looked into
-	Task     Kind = "task"     // tasks that were created and how they ended
-	Overflow Kind = "audit"    // how many events of a kind found no room
+	Connect  Kind = "connect"  // the start or end of a session
+	Refusal  Kind = "refusal"  // a denied connection or request
+	Grant    Kind = "grant"    // a change to a grant
+	Rule     Kind = "rule"     // a change to access rules, workspaces, members or pools
+	Operate  Kind = "operator" // an operator's command or query
+	Task     Kind = "task"     // the creation or end of a task
+	Overflow Kind = "audit"    // the number of events of one kind that got no record
 )
 
 // Kinds lists all kinds.
@@ -29,27 +29,25 @@ const (
 	Failed  = "failed"
 )
 
-// Event is something that happened. No field may hold a payload or a
-// credential.
+// Event is an entry for the audit log. No field may hold a payload or a credential.
 type Event struct {
 	Kind Kind
-	// Actor is who did it: an identity, the subject of an operator's
-	// credential, or, of a connection that proved nothing, its host.
+	// Actor is an identity, the subject of an operator's credential, or the host of an
+	// unauthenticated connection.
 	Actor string
-	// Action is what, in a few fixed words; Target on whom.
+	// Action is a short fixed phrase, and Target is its object.
 	Action, Target string
-	// Outcome is one of [OK], [Refused] and [Failed]; Reason a code, such as
-	// that of an error.
+	// Outcome is [OK], [Refused] or [Failed]. Reason is a code, such as an error code.
 	Outcome, Reason string
-	// Detail is a sentence for people.
+	// Detail is free text for the reader.
 	Detail string
 }
 
-// like is what events must have in common to be counted in one record. Targets
-// and details of refusals are the refused one's choice, who could make a record
-// of each; the first of them stands for all. What operators did differs in its
-// details: where in somebody's mail.
-func (e *Event) like() Event {
+// mergeKey returns the fields that events must share to be counted in one record, which keeps
+// the other fields of the first event. A denied client chooses the target and the detail, and
+// could otherwise force a record per request. Operator events keep their details, which hold
+// log positions.
+func (e *Event) mergeKey() Event {
 	key := *e
 	if e.Kind != Operate {
 		key.Detail = ""
@@ -60,22 +58,22 @@ func (e *Event) like() Event {
 	return key
 }
 
-// maxText bounds each text of a record, in bytes.
+// maxText is the size in bytes at which a record's strings are truncated.
 const maxText = 512
 
-// clean makes a text one that every engine can store.
+// clean truncates a string, and replaces the bytes that a database might reject.
 func clean(s string) string {
 	if len(s) > maxText {
 		s = s[:maxText]
 		for i := len(s) - 1; i >= len(s)-utf8.UTFMax; i-- {
 			if utf8.RuneStart(s[i]) {
 				if !utf8.FullRuneInString(s[i:]) {
-					s = s[:i] // cut in the middle
+					s = s[:i] // drop the incomplete rune
 				}
 				break
 			}
 		}
-		s = strings.Clone(s) // the whole of it would be kept as long as the record
+		s = strings.Clone(s) // a substring would keep the whole original in memory
 	}
 	s = strings.ToValidUTF8(s, "�")
 	return strings.ReplaceAll(s, "\x00", "�")

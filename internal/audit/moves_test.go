@@ -8,7 +8,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/store"
 )
 
-// recordsOf are records, newest first, in pages.
+// recordsOf serves records in pages, newest first.
 type recordsOf struct {
 	store.Audit
 	list []store.AuditRecord
@@ -23,8 +23,7 @@ func (r recordsOf) AuditRecords(_ context.Context, f store.AuditFilter, limit in
 	return page, nil
 }
 
-// What was passed over is found, unless it was replayed since, and not what only
-// looks like it.
+// A skip is found unless a later replay covers it. Similar records do not match.
 func TestMoves(t *testing.T) {
 	t.Parallel()
 	at := time.UnixMilli(10_000_000)
@@ -34,40 +33,40 @@ func TestMoves(t *testing.T) {
 		x := store.AuditRecord{AuditKey: store.AuditKey{At: at.Add(time.Duration(seq) * time.Second), Seq: seq}, Kind: string(Operate), Actor: "ops", Action: action, Target: target, Outcome: outcome, Detail: detail}
 		r.list = append([]store.AuditRecord{x}, r.list...)
 	}
-	passed := func(position uint64, want bool) {
+	expectSkipped := func(position uint64, want bool) {
 		t.Helper()
 		by, when, ok, err := Moves{r}.PassedOver(t.Context(), "ag::w::i::s", position, at)
 		if err != nil || ok != want || ok && (by != "ops" || when.IsZero()) {
 			t.Errorf("%d: %q, %v, %v, %v; want %v", position, by, when, ok, err, want)
 		}
 	}
-	passed(5, false)
+	expectSkipped(5, false)
 	add(MailSkip, "ag::w::i::other", OK, PassedOver(0, 100))
 	add(MailSkip, "ag::w::i::s", Failed, PassedOver(0, 100))
 	add("mail peek", "ag::w::i::s", OK, PassedOver(0, 100))
 	add(MailSkip, "ag::w::i::s", OK, "positions were passed over")
-	passed(5, false)
+	expectSkipped(5, false)
 	add(MailSkip, "ag::w::i::s", OK, PassedOver(3, 7))
-	for range movesPage + 1 { // far back
+	for range movesPage + 1 { // push the skip to the second page
 		add("sessions kick", "x", OK, "")
 	}
 	for position, want := range map[uint64]bool{2: false, 3: true, 7: true, 8: false} {
-		passed(position, want)
+		expectSkipped(position, want)
 	}
 	add(MailReplay, "ag::w::i::s", OK, ReplayedFrom(5))
-	passed(4, true)
-	passed(5, false)
+	expectSkipped(4, true)
+	expectSkipped(5, false)
 	add(MailPurge, "ag::w::i::s", OK, PassedOver(5, 1<<60))
-	passed(5, true)
+	expectSkipped(5, true)
 }
 
-// FuzzMoves: a detail is read as it was written, and nothing else is taken for one.
+// FuzzMoves checks that only exactly formatted details parse.
 func FuzzMoves(f *testing.F) {
 	for _, s := range []string{"", PassedOver(1, 2), ReplayedFrom(1 << 63), "positions 01 to 2 were passed over", "from position -1 on it comes again", PassedOver(1, 2) + "x"} {
 		f.Add(s)
 	}
 	f.Fuzz(func(t *testing.T, s string) {
-		if first, last, ok := parsePassed(s); ok && PassedOver(first, last) != s {
+		if first, last, ok := parseSkipped(s); ok && PassedOver(first, last) != s {
 			t.Errorf("%q is read as %d to %d", s, first, last)
 		}
 		if first, ok := parseReplayed(s); ok && ReplayedFrom(first) != s {
@@ -78,7 +77,7 @@ func FuzzMoves(f *testing.F) {
 
 func TestMoveDetails(t *testing.T) {
 	t.Parallel()
-	if first, last, ok := parsePassed(PassedOver(3, 1<<63)); !ok || first != 3 || last != 1<<63 {
+	if first, last, ok := parseSkipped(PassedOver(3, 1<<63)); !ok || first != 3 || last != 1<<63 {
 		t.Errorf("read as %d to %d, %v", first, last, ok)
 	}
 	if first, ok := parseReplayed(ReplayedFrom(7)); !ok || first != 7 {

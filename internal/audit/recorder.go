@@ -15,10 +15,10 @@ import (
 // Options configure a [Recorder]. Store, Gateway and Origin are required.
 type Options struct {
 	Store store.Audit
-	// Gateway is the configured name of this gateway; Origin identifies its
-	// process among all that ever wrote to the store.
+	// Gateway is this gateway's configured name. Origin is unique to this process, among all
+	// that have ever written to the store.
 	Gateway, Origin string
-	// Retention is how long records are kept; 0 is without end.
+	// Retention is how long records are kept. Zero keeps them forever.
 	Retention time.Duration
 	Logger    *slog.Logger
 	// Now is the wall clock; default [time.Now].
@@ -26,23 +26,19 @@ type Options struct {
 }
 
 const (
-	// window is how long the same event is counted in one record, and how often
-	// records are written.
+	// window is the interval between writes. Similar events within it share a record.
 	window = time.Second
-	// maxWaiting bounds the records that wait for the store. Past it events are
-	// only counted.
-	maxWaiting = 8192
-	// maxBatch is how many records a statement writes, writeTimeout how long it
-	// may take.
+	// maxPending limits the unwritten records. Beyond it, events only count as overflow.
+	maxPending = 8192
+	// maxBatch is the number of records per statement, and writeTimeout its deadline.
 	maxBatch     = 500
 	writeTimeout = 5 * time.Second
-	// expireEvery is how often old records are removed, give or take a tenth.
+	// expireEvery is the interval between deletions of old records, with 10% of jitter.
 	expireEvery = time.Hour
 )
 
-// rates bound how many records a kind may make over time, however many make
-// them, so that no flood fills the disk; what is beyond is only counted. The
-// others are made by operators.
+// rates limits the records per kind, so that a flood of them cannot fill the disk. Events
+// beyond the rate only count as overflow. The other kinds have no rate limit.
 var rates = map[Kind]rate{
 	Refusal: {perSecond: 20, burst: 2000},
 	Connect: {perSecond: 200, burst: 20_000},
@@ -51,7 +47,7 @@ var rates = map[Kind]rate{
 
 type rate struct{ perSecond, burst float64 }
 
-// bucket is how many records a kind may make now.
+// bucket is the token bucket of one kind.
 type bucket struct {
 	tokens float64
 	at     time.Time
@@ -63,21 +59,21 @@ type Recorder struct {
 	o      Options
 	ctx    context.Context
 	cancel context.CancelFunc
-	done   chan struct{} // closed when run has ended
+	done   chan struct{} // closed when run returns
 
 	recorded, overflowed, stored, failures atomic.Uint64
 
-	mu      sync.Mutex
-	closed  bool
-	seq     uint64
-	open    map[Event]*store.AuditRecord // of this window, by what they have in common
-	order   []*store.AuditRecord         // the same in the order of their making
-	waiting []store.AuditRecord          // of earlier windows
-	lost    map[Kind]*store.AuditRecord  // events that found no room; at most one a kind
-	buckets map[Kind]*bucket
+	mu        sync.Mutex
+	closed    bool
+	seq       uint64
+	open      map[Event]*store.AuditRecord // this window's records, by merge key
+	order     []*store.AuditRecord         // the same records, in order of creation
+	pending   []store.AuditRecord          // unwritten records of earlier windows
+	overflows map[Kind]*store.AuditRecord  // the overflow record of each kind
+	buckets   map[Kind]*bucket
 }
 
-// New returns a recorder that writes until it is closed.
+// New starts a recorder, which writes until it is closed.
 func New(o Options) *Recorder {
 	if o.Logger == nil {
 		o.Logger = slog.New(slog.DiscardHandler)
@@ -87,7 +83,7 @@ func New(o Options) *Recorder {
 	}
 	r := &Recorder{
 		o: o, done: make(chan struct{}),
-		open: map[Event]*store.AuditRecord{}, lost: map[Kind]*store.AuditRecord{}, buckets: map[Kind]*bucket{},
+		open: map[Event]*store.AuditRecord{}, overflows: map[Kind]*store.AuditRecord{}, buckets: map[Kind]*bucket{},
 	}
 	for kind, rate := range rates {
 		r.buckets[kind] = &bucket{tokens: rate.burst, at: o.Now()}
@@ -97,8 +93,7 @@ func New(o Options) *Recorder {
 	return r
 }
 
-// Record takes an event. It never waits for the store. A nil recorder records
-// nothing.
+// Record adds an event. It never waits for the store. A nil recorder ignores it.
 func (r *Recorder) Record(e Event) {
 	if r == nil {
 		return
@@ -109,13 +104,13 @@ func (r *Recorder) Record(e Event) {
 		return
 	}
 	r.recorded.Add(1)
-	key := e.like()
+	key := e.mergeKey()
 	if rec := r.open[key]; rec != nil {
 		rec.Count++
 		return
 	}
 	now := r.o.Now()
-	if len(r.waiting)+len(r.order) >= maxWaiting || !r.allowed(e.Kind, now) {
+	if len(r.pending)+len(r.order) >= maxPending || !r.allowed(e.Kind, now) {
 		r.overflow(e.Kind, now)
 		return
 	}
@@ -124,8 +119,7 @@ func (r *Recorder) Record(e Event) {
 	r.order = append(r.order, rec)
 }
 
-// allowed takes a record of what the kind may make. The lock is held, here and
-// below.
+// allowed takes a token from the kind's bucket. Like overflow and record, it requires mu.
 func (r *Recorder) allowed(kind Kind, now time.Time) bool {
 	b := r.buckets[kind]
 	if b == nil {
@@ -143,14 +137,14 @@ func (r *Recorder) allowed(kind Kind, now time.Time) bool {
 
 func (r *Recorder) overflow(kind Kind, now time.Time) {
 	r.overflowed.Add(1)
-	rec := r.lost[kind]
+	rec := r.overflows[kind]
 	if rec == nil {
 		rec = r.record(&Event{
 			Kind: Overflow, Actor: r.o.Gateway, Action: "overflow", Target: string(kind), Outcome: Failed,
 			Detail: "events that were counted but not recorded individually",
 		}, now)
 		rec.Count = 0
-		r.lost[kind] = rec
+		r.overflows[kind] = rec
 	}
 	rec.Count++
 }
@@ -164,46 +158,46 @@ func (r *Recorder) record(e *Event, now time.Time) *store.AuditRecord {
 	}
 }
 
-// turn ends the window: its records wait for the store from now on.
-func (r *Recorder) turn() {
+// endWindow queues the current window's records for writing.
+func (r *Recorder) endWindow() {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	for _, rec := range r.order {
-		r.waiting = append(r.waiting, *rec)
+		r.pending = append(r.pending, *rec)
 	}
 	r.open, r.order = map[Event]*store.AuditRecord{}, nil
-	if len(r.waiting) >= maxWaiting {
-		return // the store is away; they are counted on
+	if len(r.pending) >= maxPending {
+		return // no room: the overflow records keep counting
 	}
-	for kind, rec := range r.lost {
-		r.waiting = append(r.waiting, *rec)
-		delete(r.lost, kind)
+	for kind, rec := range r.overflows {
+		r.pending = append(r.pending, *rec)
+		delete(r.overflows, kind)
 	}
 }
 
-// next returns the batch that is to be written.
-func (r *Recorder) next() []store.AuditRecord {
+// nextBatch returns the oldest unwritten records.
+func (r *Recorder) nextBatch() []store.AuditRecord {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	return r.waiting[:min(len(r.waiting), maxBatch):min(len(r.waiting), maxBatch)]
+	return r.pending[:min(len(r.pending), maxBatch):min(len(r.pending), maxBatch)]
 }
 
-// wrote forgets the first n.
-func (r *Recorder) wrote(n int) {
+// markWritten removes the first n unwritten records.
+func (r *Recorder) markWritten(n int) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	r.stored.Add(uint64(n))
-	r.waiting = r.waiting[n:]
-	if len(r.waiting) == 0 {
-		r.waiting = nil
+	r.pending = r.pending[n:]
+	if len(r.pending) == 0 {
+		r.pending = nil
 	}
 }
 
-// flush writes all that waits. What could not be written goes on waiting.
+// flush writes all pending records. After an error, the rest stay pending.
 func (r *Recorder) flush(ctx context.Context) error {
-	r.turn()
+	r.endWindow()
 	for {
-		batch := r.next()
+		batch := r.nextBatch()
 		if len(batch) == 0 {
 			return nil
 		}
@@ -214,11 +208,11 @@ func (r *Recorder) flush(ctx context.Context) error {
 			r.failures.Add(1)
 			return err
 		}
-		r.wrote(len(batch))
+		r.markWritten(len(batch))
 	}
 }
 
-// run writes once in a window.
+// run flushes once per window, and deletes old records.
 func (r *Recorder) run() {
 	defer close(r.done)
 	tick := time.NewTicker(window)
@@ -256,8 +250,8 @@ func (r *Recorder) expire(before time.Time) {
 	}
 }
 
-// Close takes no more events and writes what waits, until ctx ends. The error
-// says what could not be written.
+// Close stops accepting events and writes the pending records until ctx ends. The error
+// reports how many were lost.
 func (r *Recorder) Close(ctx context.Context) error {
 	if r == nil {
 		return nil
@@ -269,25 +263,25 @@ func (r *Recorder) Close(ctx context.Context) error {
 	<-r.done
 	err := r.flush(ctx)
 	if err == nil {
-		err = r.flush(ctx) // what was over the bound at first
+		err = r.flush(ctx) // overflow records that had no room in the first flush
 	}
 	if err != nil {
 		r.mu.Lock()
-		left := len(r.waiting)
+		left := len(r.pending)
 		r.mu.Unlock()
 		return fmt.Errorf("audit: %d records were lost: %w", left, err)
 	}
 	return nil
 }
 
-// Stats are counts since the start.
+// Stats holds the recorder's counters.
 type Stats struct {
-	// Recorded counts events, Overflowed those that are in no record but of
-	// their number, Stored records, Failures writes that failed.
+	// Recorded counts all events, and Overflowed those that only count as overflow. Stored
+	// counts written records, and Failures failed writes.
 	Recorded, Overflowed, Stored, Failures uint64
 }
 
-// Stats returns the counts.
+// Stats returns the counters.
 func (r *Recorder) Stats() Stats {
 	if r == nil {
 		return Stats{}

@@ -19,20 +19,20 @@ import (
 
 func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
 
-// memory is a store that can be away.
+// memory is an in-memory audit store that can fail.
 type memory struct {
-	mu      sync.Mutex
-	away    bool
-	unsure  bool // does what it is told and says that it failed
-	records map[store.AuditKey]store.AuditRecord
-	expired time.Time
+	mu           sync.Mutex
+	down         bool
+	loseResponse bool // the next write succeeds but returns an error
+	records      map[store.AuditKey]store.AuditRecord
+	expired      time.Time
 }
 
 func (m *memory) RecordAudit(_ context.Context, records []store.AuditRecord) error {
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	if m.away {
-		return errors.New("away")
+	if m.down {
+		return errors.New("store is down")
 	}
 	for _, r := range records {
 		if m.records == nil {
@@ -42,8 +42,8 @@ func (m *memory) RecordAudit(_ context.Context, records []store.AuditRecord) err
 			m.records[r.AuditKey] = r
 		}
 	}
-	if m.unsure {
-		m.unsure = false
+	if m.loseResponse {
+		m.loseResponse = false
 		return errors.New("the answer was lost")
 	}
 	return nil
@@ -66,7 +66,7 @@ func (m *memory) set(change func(*memory)) {
 	change(m)
 }
 
-// counts returns the records, and the events in them, by the kind of the event.
+// counts returns the number of records, and the number of events by kind.
 func (m *memory) counts() (records int, events map[string]int64) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
@@ -85,7 +85,7 @@ func start(m *memory) *Recorder {
 	return New(Options{Store: m, Gateway: "gw", Origin: "boot", Retention: 24 * time.Hour})
 }
 
-func end(t *testing.T, r *Recorder) {
+func closeRecorder(t *testing.T, r *Recorder) {
 	t.Helper()
 	if err := r.Close(context.Background()); err != nil {
 		t.Error(err)
@@ -96,9 +96,8 @@ func refusal(actor, reason, detail string) Event {
 	return Event{Kind: Refusal, Actor: actor, Action: "send", Target: detail, Outcome: Refused, Reason: reason, Detail: detail}
 }
 
-// The same refusal within a second is one record with its count, whatever the
-// refused one varies; others are records of their own.
-func TestLikeIsCounted(t *testing.T) {
+// Denials that differ only in target and detail share one record per second.
+func TestSimilarEventsShareARecord(t *testing.T) {
 	t.Parallel()
 	synctest.Test(t, func(t *testing.T) {
 		m := &memory{}
@@ -111,7 +110,7 @@ func TestLikeIsCounted(t *testing.T) {
 		<-time.After(window + 1)
 		synctest.Wait()
 		r.Record(refusal("b", "ERR_INVALID_TOPIC", ""))
-		end(t, r)
+		closeRecorder(t, r)
 		records, events := m.counts()
 		if records != 4 || events["refusal"] != 1003 {
 			t.Errorf("%d records of %v", records, events)
@@ -119,9 +118,8 @@ func TestLikeIsCounted(t *testing.T) {
 	})
 }
 
-// TestEverythingIsCounted: what goes in comes out, in records or in the number
-// of those that found no room: in a flood of different refusals, while the
-// store is away, and when an answer of the store is lost.
+// Every event is counted once: during a flood of distinct denials, during a store outage, and
+// when a response of the store is lost.
 func TestEverythingIsCounted(t *testing.T) {
 	t.Parallel()
 	synctest.Test(t, func(t *testing.T) {
@@ -133,7 +131,7 @@ func TestEverythingIsCounted(t *testing.T) {
 			r.Record(e)
 		}
 		for round := range 30 {
-			m.set(func(m *memory) { m.away, m.unsure = round >= 10 && round < 20, round%3 == 0 })
+			m.set(func(m *memory) { m.down, m.loseResponse = round >= 10 && round < 20, round%3 == 0 })
 			for i := range 1000 {
 				put(refusal(fmt.Sprint("actor", round, i), "ERR", "x"))
 			}
@@ -144,16 +142,16 @@ func TestEverythingIsCounted(t *testing.T) {
 			<-time.After(window)
 			synctest.Wait()
 		}
-		end(t, r)
+		closeRecorder(t, r)
 		records, out := m.counts()
 		for kind, n := range in {
 			if out[kind] != n {
 				t.Errorf("%s: %d events went in, %d came out", kind, n, out[kind])
 			}
 		}
-		most := int(rates[Refusal].burst+31*rates[Refusal].perSecond) + 30*300 + 30 + 2*31
-		if records > most {
-			t.Errorf("a flood made %d records, at most %d should be", records, most)
+		limit := int(rates[Refusal].burst+31*rates[Refusal].perSecond) + 30*300 + 30 + 2*31
+		if records > limit {
+			t.Errorf("a flood made %d records, at most %d should be", records, limit)
 		}
 		if s := r.Stats(); s.Stored != uint64(records) || s.Recorded != 30*1301 || s.Overflowed == 0 || s.Failures == 0 {
 			t.Errorf("%d records, %+v", records, s)
@@ -161,14 +159,13 @@ func TestEverythingIsCounted(t *testing.T) {
 	})
 }
 
-// What waits for a store that is away is bounded, and operators' records wait
-// behind nobody's flood.
-func TestBounded(t *testing.T) {
+// During a store outage, the pending records are bounded and the rest count as overflow.
+func TestPendingRecordsAreBounded(t *testing.T) {
 	t.Parallel()
 	synctest.Test(t, func(t *testing.T) {
-		m := &memory{away: true}
+		m := &memory{down: true}
 		r := start(m)
-		const events = 3 * maxWaiting
+		const events = 3 * maxPending
 		for i := range events {
 			r.Record(Event{Kind: Operate, Actor: fmt.Sprint(i), Action: "x", Outcome: OK})
 			if i%100 == 0 {
@@ -177,24 +174,23 @@ func TestBounded(t *testing.T) {
 		}
 		synctest.Wait()
 		r.mu.Lock()
-		if n := len(r.waiting) + len(r.order); n != maxWaiting || len(r.lost) != 1 {
-			t.Errorf("%d records wait, %d kinds are lost", n, len(r.lost))
+		if n := len(r.pending) + len(r.order); n != maxPending || len(r.overflows) != 1 {
+			t.Errorf("%d records wait, %d kinds are lost", n, len(r.overflows))
 		}
 		r.mu.Unlock()
-		m.set(func(m *memory) { m.away = false })
-		end(t, r)
+		m.set(func(m *memory) { m.down = false })
+		closeRecorder(t, r)
 		records, out := m.counts()
-		if out[string(Operate)] != events || records != maxWaiting+1 {
+		if out[string(Operate)] != events || records != maxPending+1 {
 			t.Errorf("%v in %d records", out, records)
 		}
 	})
 }
 
-// A store that stays away is said to be the loss that it is; what comes after
-// the end is not taken.
-func TestLostAtTheEnd(t *testing.T) {
+// Close reports the records that it could not write. Later events are ignored.
+func TestCloseReportsLostRecords(t *testing.T) {
 	t.Parallel()
-	m := &memory{away: true}
+	m := &memory{down: true}
 	r := start(m)
 	r.Record(refusal("a", "ERR", ""))
 	if err := r.Close(t.Context()); err == nil || !strings.Contains(err.Error(), "1 records were lost") {
@@ -211,8 +207,7 @@ func TestLostAtTheEnd(t *testing.T) {
 	}
 }
 
-// Old records are removed from time to time.
-func TestExpires(t *testing.T) {
+func TestOldRecordsExpire(t *testing.T) {
 	t.Parallel()
 	synctest.Test(t, func(t *testing.T) {
 		m := &memory{}
@@ -224,7 +219,7 @@ func TestExpires(t *testing.T) {
 				t.Errorf("what is older than %s was removed", age)
 			}
 		})
-		end(t, r)
+		closeRecorder(t, r)
 	})
 }
 
@@ -249,9 +244,9 @@ func FuzzClean(f *testing.F) {
 	})
 }
 
-// A text that is cut does not keep the rest of it: one frame has 4 MiB, and
-// thousands of records may wait for a store that is away.
-func TestCutTextsKeepNothingElse(t *testing.T) {
+// A truncated string must not retain the original. A frame can have 4 MiB, and thousands of
+// records can be pending during an outage.
+func TestTruncatedTextDoesNotRetainTheOriginal(t *testing.T) {
 	t.Parallel()
 	long := strings.Repeat("x", 1<<20)
 	if cut := clean(long); len(cut) != maxText || unsafe.StringData(cut) == unsafe.StringData(long) {
