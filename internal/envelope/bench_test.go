@@ -10,7 +10,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/envelope"
 )
 
-// typical is an envelope as most are: a payload of 256 bytes, no metadata.
+// typical returns an envelope with a payload of 256 bytes and no metadata.
 func typical() envelope.Envelope {
 	return envelope.Envelope{
 		Source: "us::somebody::window-1", Payload: bytes.Repeat([]byte("p"), 256), Type: 1, TimestampMS: 1_760_000_000_000,
@@ -60,8 +60,7 @@ func BenchmarkFrame(b *testing.B) {
 	}
 }
 
-// BenchmarkGenerated is what the generated code needs for the same two steps,
-// for comparison.
+// BenchmarkGenerated encodes and decodes with the generated code, for comparison.
 func BenchmarkGenerated(b *testing.B) {
 	e := typical()
 	stored := generated(&e)

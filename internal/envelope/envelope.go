@@ -1,10 +1,9 @@
-// Package envelope encodes and reads what the log stores of a message,
-// aether.v1.MessageEnvelope, and turns it into the frame that a receiver gets.
+// Package envelope encodes and decodes the stored form of a message,
+// aether.v1.MessageEnvelope, and converts it to the frame for a receiver.
 //
-// It does by hand what the generated code does with more allocations, because
-// every message passes here several times: a tail reads each envelope of its
-// partition, also those that concern nobody on its gateway. Tests compare it
-// with the generated code. It decides nothing.
+// It does so by hand, because the generated code allocates and this path is hot: a tail parses
+// every envelope of its partition, including those for other gateways. Tests compare it with
+// the generated code. The package holds no routing logic.
 package envelope
 
 import (
@@ -16,7 +15,7 @@ import (
 	"google.golang.org/protobuf/encoding/protowire"
 )
 
-// Kind says what an envelope is.
+// Kind is the type of an envelope.
 type Kind uint8
 
 // The kinds of aether.v1.MessageEnvelope.Kind.
@@ -51,18 +50,18 @@ const (
 	fieldNoConsumers = 112
 )
 
-// ReplayOf is the key of the metadata by which an operator's replay of a message
-// is known: its value is the id of the message. Clients cannot set it.
+// ReplayOf is the metadata key that marks an operator's replay. Its value is the id of the
+// original message. Clients cannot set it.
 const ReplayOf = "aether-replay-of"
 
-// replayEntry is how an entry of the metadata with the key ReplayOf begins.
+// replayEntry is the encoded prefix of the metadata entry for ReplayOf.
 const replayEntry = "\x0a\x10" + ReplayOf
 
-// ErrMalformed says that bytes are no envelope.
+// ErrMalformed reports bytes that are not an envelope.
 var ErrMalformed = errors.New("envelope: malformed")
 
-// Envelope is what a gateway writes. Nothing in it that a client must not
-// choose comes from a client.
+// Envelope is a message to be stored. The gateway, never the client, sets the fields that
+// receivers trust, such as Source.
 type Envelope struct {
 	Source      string
 	Payload     []byte
@@ -70,28 +69,26 @@ type Envelope struct {
 	TimestampMS int64
 	Metadata    map[string]string
 	Workspace   string
-	// OnBehalf is for whom the source acts, an encoded PrincipalRef; empty: for
-	// itself.
+	// OnBehalf is the encoded PrincipalRef for which the source acts. It is empty if the
+	// source acts for itself.
 	OnBehalf  []byte
 	MessageID string
 	Subject   string
 	Topic     string
-	// Era is that of the workspace whose mail it is.
+	// Era is the generation of the message's workspace.
 	Era uint32
-	// Origin and Seq recognise a stored copy (delivery rule P3).
+	// Origin and Seq let a gateway recognise its own envelopes in the log (delivery rule P3).
 	Origin, Seq uint64
-	// ExpiresAtMS is 0 for never.
+	// ExpiresAtMS is 0 if the message does not expire.
 	ExpiresAtMS int64
 	Kind        Kind
-	// Drawn says that the message id is the gateway's own, which nobody
-	// repeats.
+	// Drawn means that the gateway generated the message id, so no sender can reuse it.
 	Drawn bool
-	// ByRetention says that ExpiresAtMS is the retention of the address.
+	// ByRetention means that ExpiresAtMS comes from the address's retention.
 	ByRetention bool
 	// NoConsumers marks a message for a pool that had no consumers; workers skip it.
 	NoConsumers bool
-	// Tracking is whose votes the sender waits for, aether.v1.TrackingMode; 0: for
-	// none. UntilMS is for how long.
+	// Tracking is the aether.v1.TrackingMode of a tracked send, or 0. UntilMS is its deadline.
 	Tracking uint8
 	UntilMS  int64
 }
@@ -135,8 +132,7 @@ func (e *Envelope) Append(dst []byte) []byte {
 	return dst
 }
 
-// View is a decoded envelope. Its slices point into the bytes it was read
-// from.
+// View is a decoded envelope. Its slices alias the parsed bytes.
 type View struct {
 	Source, Payload, Workspace, OnBehalf, MessageID, Subject, Topic []byte
 
@@ -149,26 +145,26 @@ type View struct {
 	Drawn       bool
 	ByRetention bool
 	NoConsumers bool
-	// Replayed says that an operator had it sent again: it was delivered before.
+	// Replayed marks an operator's replay of an earlier message.
 	Replayed bool
 	Tracking uint8
 	UntilMS  int64
 
-	raw         []byte
-	metadata    int // bytes that the metadata takes in a frame
-	hasMetadata bool
+	raw          []byte
+	metadataSize int // the size of the metadata in a frame
+	hasMetadata  bool
 }
 
-// Raw returns the encoded envelope, which is not to be changed.
+// Raw returns the encoded envelope. The caller must not modify it.
 func (v *View) Raw() []byte { return v.raw }
 
-// Clone returns a view of a copy of the envelope.
+// Clone returns a view that owns a copy of the bytes.
 func (v *View) Clone() (c View) {
-	_ = c.Parse(bytes.Clone(v.raw)) // it was parsed before
+	_ = c.Parse(bytes.Clone(v.raw)) // these bytes have parsed before
 	return c
 }
 
-// Parse reads an envelope into v, which it overwrites. It allocates nothing.
+// Parse decodes an envelope into v, which it overwrites. It does not allocate.
 func (v *View) Parse(b []byte) error {
 	*v = View{raw: b}
 	for len(b) > 0 {
@@ -221,7 +217,7 @@ func (v *View) setBytes(field uint32, val []byte) {
 		v.Payload = val
 	case fieldMetadata:
 		v.hasMetadata = true
-		v.metadata += sizeTag(frameMetadata) + sizeLength(len(val))
+		v.metadataSize += sizeTag(frameMetadata) + sizeLength(len(val))
 		v.Replayed = v.Replayed || len(val) >= len(replayEntry) && string(val[:len(replayEntry)]) == replayEntry
 	case fieldWorkspace:
 		v.Workspace = val
@@ -263,5 +259,5 @@ func (v *View) setVarint(field uint32, val uint64) {
 	}
 }
 
-// Expired reports whether the message must not be delivered any more.
+// Expired reports whether the message's expiry has passed.
 func (v *View) Expired(nowMS int64) bool { return v.ExpiresAtMS != 0 && nowMS > v.ExpiresAtMS }

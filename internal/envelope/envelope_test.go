@@ -12,7 +12,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/envelope"
 )
 
-func drawn(t *rapid.T) envelope.Envelope {
+func drawEnvelope(t *rapid.T) envelope.Envelope {
 	text := rapid.StringN(0, 20, 60)
 	e := envelope.Envelope{
 		Source: text.Draw(t, "source"), Payload: rapid.SliceOfN(rapid.Byte(), 0, 300).Draw(t, "payload"),
@@ -24,8 +24,8 @@ func drawn(t *rapid.T) envelope.Envelope {
 		Era: rapid.Uint32().Draw(t, "era"), Tracking: rapid.Uint8Range(0, 3).Draw(t, "tracking"), UntilMS: rapid.Int64().Draw(t, "until"),
 		ByRetention: rapid.Bool().Draw(t, "retention"),
 	}
-	if rapid.Bool().Draw(t, "for another") {
-		e.OnBehalf, _ = proto.Marshal(&aetherv1.PrincipalRef{PrincipalType: "user", PrincipalId: text.Draw(t, "for whom")})
+	if rapid.Bool().Draw(t, "on behalf") {
+		e.OnBehalf, _ = proto.Marshal(&aetherv1.PrincipalRef{PrincipalType: "user", PrincipalId: text.Draw(t, "principal")})
 	}
 	if len(e.Payload) == 0 {
 		e.Payload = nil
@@ -54,12 +54,11 @@ func generated(e *envelope.Envelope) *aetherv1.MessageEnvelope {
 	}
 }
 
-// What is appended by hand is what the generated code would have written, and
-// what is read by hand is what it would have read.
+// The hand-written codec agrees with the generated code in both directions.
 func TestSameAsGenerated(t *testing.T) {
 	t.Parallel()
 	rapid.Check(t, func(t *rapid.T) {
-		e := drawn(t)
+		e := drawEnvelope(t)
 		want := generated(&e)
 		var got aetherv1.MessageEnvelope
 		if err := proto.Unmarshal(e.Append(nil), &got); err != nil {
@@ -88,7 +87,7 @@ func TestSameAsGenerated(t *testing.T) {
 func checkFrame(t *rapid.T, v *envelope.View, e *envelope.Envelope, d envelope.Delivery) {
 	frame := v.AppendFrame(nil, d)
 	if n := v.FrameSize(d); n != len(frame) {
-		t.Fatalf("the size is said to be %d and is %d", n, len(frame))
+		t.Fatalf("FrameSize is %d, but the frame has %d bytes", n, len(frame))
 	}
 	want := &aetherv1.IncomingMessage{
 		OnBehalfSubject: onBehalf(e),
@@ -121,8 +120,7 @@ func TestExpired(t *testing.T) {
 	}
 }
 
-// FuzzParse: no bytes make Parse panic, and what it takes makes a frame that
-// the generated code can read.
+// FuzzParse checks that Parse never panics, and that a valid envelope yields a valid frame.
 func FuzzParse(f *testing.F) {
 	e := envelope.Envelope{Source: "ag::w::i::s", Payload: []byte("x"), Type: 1, Metadata: map[string]string{"k": "v"}, Topic: "ag::w::i::t", Origin: 7, Seq: 9}
 	f.Add(e.Append(nil))
@@ -134,7 +132,7 @@ func FuzzParse(f *testing.F) {
 		err := v.Parse(b)
 		var reference aetherv1.MessageEnvelope
 		if proto.Unmarshal(b, &reference) != nil {
-			return // it also refuses text that is no UTF-8
+			return // the generated code also rejects invalid UTF-8
 		}
 		if err != nil {
 			t.Fatalf("the generated code reads it: %v", err)
@@ -150,7 +148,7 @@ func FuzzParse(f *testing.F) {
 			t.Fatalf("the frame cannot be read: %v", err)
 		}
 		if n := v.FrameSize(envelope.Delivery{ID: 1}); n != len(frame) {
-			t.Fatalf("the size is said to be %d and is %d", n, len(frame))
+			t.Fatalf("FrameSize is %d, but the frame has %d bytes", n, len(frame))
 		}
 	})
 }

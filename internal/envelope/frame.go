@@ -22,14 +22,14 @@ const (
 	frameFailed      = 108
 )
 
-// Delivery is what a frame says beside the message itself.
+// Delivery holds the fields of a frame that do not come from the envelope.
 type Delivery struct {
-	// ID is the delivery id, 0 for deliveries that nobody acknowledges.
+	// ID is the delivery id, or 0 if the delivery takes no ack.
 	ID uint64
-	// Position is written only if Known: 0 is a position.
+	// Position is written only if Known is set, because 0 is a valid position.
 	Position    uint64
 	Known       bool
-	Redelivered bool // it is written, too, of what was replayed
+	Redelivered bool // a replayed message gets the flag too
 	// Failed is the number of earlier attempts that failed.
 	Failed uint32
 }
@@ -60,7 +60,7 @@ func (v *View) AppendFrame(dst []byte, d Delivery) []byte {
 	return appendVarint(dst, frameFailed, uint64(d.Failed))
 }
 
-// FrameSize returns how many bytes AppendFrame appends.
+// FrameSize returns the number of bytes that AppendFrame appends.
 func (v *View) FrameSize(d Delivery) int {
 	return sizeTag(frameMessage) + sizeLength(v.messageSize(d))
 }
@@ -77,7 +77,7 @@ func (v *View) messageSize(d Delivery) int {
 		sizeVarint(frameDeliveryID, d.ID) +
 		sizeBytes(frameSubject, v.Subject) +
 		sizeVarint(frameFailed, uint64(d.Failed)) +
-		v.metadata
+		v.metadataSize
 	if d.Redelivered || v.Replayed {
 		n += sizeVarint(frameRedelivered, 1)
 	}
@@ -87,8 +87,8 @@ func (v *View) messageSize(d Delivery) int {
 	return n
 }
 
-// appendMetadata copies the map's entries as they are: both messages encode
-// them alike, under another field number.
+// appendMetadata copies the encoded map entries. The envelope and the frame differ only in the
+// field number.
 func (v *View) appendMetadata(dst []byte) []byte {
 	b := v.raw
 	for len(b) > 0 {

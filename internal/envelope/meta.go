@@ -2,18 +2,18 @@ package envelope
 
 import "google.golang.org/protobuf/encoding/protowire"
 
-// Meta returns one value of the metadata, a part of the envelope's bytes. It
-// walks through all of it: it is for what is rarely asked.
+// Meta returns one metadata value, which aliases the envelope's bytes. It scans the whole
+// envelope, so it is not for hot paths.
 func (v *View) Meta(key string) (value []byte, ok bool) {
 	if !v.hasMetadata {
 		return nil, false
 	}
-	each(v.raw, func(field protowire.Number, entry []byte) {
+	eachBytesField(v.raw, func(field protowire.Number, entry []byte) {
 		if field != fieldMetadata {
 			return
 		}
 		var k, val []byte
-		each(entry, func(part protowire.Number, b []byte) {
+		eachBytesField(entry, func(part protowire.Number, b []byte) {
 			switch part {
 			case 1:
 				k = b
@@ -28,18 +28,18 @@ func (v *View) Meta(key string) (value []byte, ok bool) {
 	return value, ok
 }
 
-// Metadata returns a copy of the metadata, nil if there is none.
+// Metadata returns a copy of the metadata, or nil if there is none.
 func (v *View) Metadata() map[string]string {
 	if !v.hasMetadata {
 		return nil
 	}
 	m := map[string]string{}
-	each(v.raw, func(field protowire.Number, entry []byte) {
+	eachBytesField(v.raw, func(field protowire.Number, entry []byte) {
 		if field != fieldMetadata {
 			return
 		}
 		var k, val string
-		each(entry, func(part protowire.Number, b []byte) {
+		eachBytesField(entry, func(part protowire.Number, b []byte) {
 			switch part {
 			case 1:
 				k = string(b)
@@ -52,8 +52,8 @@ func (v *View) Metadata() map[string]string {
 	return m
 }
 
-// each calls f for every field of bytes in b, as far as b can be read.
-func each(b []byte, f func(protowire.Number, []byte)) {
+// eachBytesField calls f for every length-delimited field of b. It stops at malformed input.
+func eachBytesField(b []byte, f func(protowire.Number, []byte)) {
 	for len(b) > 0 {
 		num, typ, n := protowire.ConsumeTag(b)
 		if n < 0 {

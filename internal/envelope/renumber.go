@@ -2,15 +2,14 @@ package envelope
 
 import "google.golang.org/protobuf/encoding/protowire"
 
-// Renumber appends a frame that [View.AppendFrame] made, with another delivery
-// id: one that is given when the frame goes out. Anything else is appended as it
-// is.
+// Renumber appends a frame from [View.AppendFrame] with another delivery id, for ids that are
+// assigned at write time. It appends any other frame unchanged.
 func Renumber(dst, frame []byte, id uint64) []byte {
-	body, ok := message(frame)
+	body, ok := messageBody(frame)
 	if !ok {
 		return append(dst, frame...)
 	}
-	from, to := len(body), len(body) // where the id stands
+	from, to := len(body), len(body) // the span of the id field
 	for at := 0; at < len(body); {
 		num, typ, n := protowire.ConsumeTag(body[at:])
 		if n < 0 {
@@ -33,8 +32,8 @@ func Renumber(dst, frame []byte, id uint64) []byte {
 	return append(dst, body[to:]...)
 }
 
-// message returns the message in a frame that has nothing else.
-func message(frame []byte) ([]byte, bool) {
+// messageBody returns the message of a frame that has no other field.
+func messageBody(frame []byte) ([]byte, bool) {
 	num, typ, n := protowire.ConsumeTag(frame)
 	if n < 0 || num != frameMessage || typ != protowire.BytesType {
 		return nil, false

@@ -12,11 +12,11 @@ import (
 	"github.com/aether-gateway/gateway/internal/envelope"
 )
 
-// A frame that gets another delivery id is the same otherwise.
+// Renumber changes only the delivery id.
 func TestRenumber(t *testing.T) {
 	t.Parallel()
 	rapid.Check(t, func(t *rapid.T) {
-		e := drawn(t)
+		e := drawEnvelope(t)
 		var v envelope.View
 		if err := v.Parse(e.Append(nil)); err != nil {
 			t.Fatal(err)
@@ -39,17 +39,16 @@ func TestRenumber(t *testing.T) {
 	})
 }
 
-// FuzzRenumber: no bytes make it panic, and what is no message's frame stays as
-// it is.
+// FuzzRenumber checks that Renumber never panics, and keeps a valid frame valid.
 func FuzzRenumber(f *testing.F) {
 	f.Add([]byte{0x0a, 0x02, 0x0a, 0x00}, uint64(3))
 	f.Add([]byte{}, uint64(1))
 	f.Fuzz(func(t *testing.T, frame []byte, id uint64) {
-		var was, is aetherv1.DownstreamMessage
-		if proto.Unmarshal(frame, &was) != nil {
+		var before, after aetherv1.DownstreamMessage
+		if proto.Unmarshal(frame, &before) != nil {
 			return
 		}
-		if err := proto.Unmarshal(envelope.Renumber(nil, frame, id), &is); err != nil {
+		if err := proto.Unmarshal(envelope.Renumber(nil, frame, id), &after); err != nil {
 			t.Fatal(err)
 		}
 	})

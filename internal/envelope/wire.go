@@ -2,19 +2,17 @@ package envelope
 
 import "google.golang.org/protobuf/encoding/protowire"
 
-// What follows is protowire for the common case: tags and lengths of one or two
-// bytes, without a call for each. Everything else is left to it. Appending and
-// reading take half the time this way.
+// This file has fast paths for protowire's common case: tags and lengths of one or two bytes.
+// They halve the time to encode and decode. Other cases go to protowire.
 
-// Wire types, as they stand in a tag.
+// The wire types, as encoded in a tag.
 const (
 	varintType  = uint32(protowire.VarintType)
 	fixed64Type = uint32(protowire.Fixed64Type)
 	bytesType   = uint32(protowire.BytesType)
 )
 
-// uvarint reads a varint and returns how many bytes it takes, less than one if
-// there is none.
+// uvarint reads a varint and returns its size in bytes. A size below 1 means malformed input.
 func uvarint(b []byte) (v uint64, n int) {
 	if len(b) > 0 && b[0] < 0x80 {
 		return uint64(b[0]), 1
@@ -29,7 +27,7 @@ func longUvarint(b []byte) (v uint64, n int) {
 	return protowire.ConsumeVarint(b)
 }
 
-// appendTag appends the tag of a field; its number is below 2048.
+// appendTag appends the tag of a field, whose number must be below 2048.
 func appendTag(dst []byte, field, wireType uint32) []byte {
 	tag := field<<3 | wireType
 	if tag < 0x80 {
@@ -56,7 +54,7 @@ func appendLength(dst []byte, n int) []byte {
 	return protowire.AppendVarint(dst, uint64(n))
 }
 
-// sizeLength returns how many bytes n bytes with their length take.
+// sizeLength returns the size of n bytes with their length prefix.
 func sizeLength(n int) int {
 	switch {
 	case n < 0x80:

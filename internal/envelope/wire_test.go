@@ -10,7 +10,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/envelope"
 )
 
-// TestLengths is at the edges where a length takes one more byte.
+// TestLengths covers the sizes at which a length needs one more byte.
 func TestLengths(t *testing.T) {
 	t.Parallel()
 	for _, n := range []int{1, 0x7f, 0x80, 0x3fff, 0x4000, 0x1fffff, 0x200000} {
@@ -29,16 +29,15 @@ func TestLengths(t *testing.T) {
 		frame := v.AppendFrame(nil, d)
 		var got aetherv1.DownstreamMessage
 		if err := proto.Unmarshal(frame, &got); err != nil || v.FrameSize(d) != len(frame) {
-			t.Fatalf("%d bytes: a frame of %d, said to be %d, %v", n, len(frame), v.FrameSize(d), err)
+			t.Fatalf("%d bytes: a frame of %d, FrameSize %d, %v", n, len(frame), v.FrameSize(d), err)
 		}
 		if m := got.GetMsg(); m.GetSubject() != text || m.GetMetadata()[text] != text || m.GetDeliveryId() != uint64(n) {
-			t.Fatalf("%d bytes: the frame is another", n)
+			t.Fatalf("%d bytes: the frame has the wrong content", n)
 		}
 	}
 }
 
-// TestTruncated: an envelope that ends too early is none, unless what is left
-// happens to be one.
+// Parse rejects a truncated envelope exactly when the generated code does.
 func TestTruncated(t *testing.T) {
 	t.Parallel()
 	e := envelope.Envelope{Source: "s", Payload: make([]byte, 200), Topic: "ag::w::i::s", Origin: 1 << 60, Seq: 1 << 40, Kind: envelope.DeadLetter}

@@ -6,9 +6,9 @@ import (
 	"github.com/aether-gateway/gateway/internal/envelope"
 )
 
-// A length that is encoded in more bytes than it needs was copied as it was,
-// and the frame was longer than announced: all frames behind it were misread.
-func TestLongLengths(t *testing.T) {
+// A length may be encoded in more bytes than it needs. The frame must still match FrameSize,
+// or the receiver would misread all later frames.
+func TestNonMinimalLengthEncoding(t *testing.T) {
 	t.Parallel()
 	raw := []byte{5<<3 | 2, 0x83, 0x80, 0x00, 0x0a, 0x01, 'k'}
 	var v envelope.View
@@ -17,6 +17,6 @@ func TestLongLengths(t *testing.T) {
 	}
 	d := envelope.Delivery{ID: 1}
 	if frame := v.AppendFrame(nil, d); len(frame) != v.FrameSize(d) {
-		t.Fatalf("the frame has %d bytes, announced were %d", len(frame), v.FrameSize(d))
+		t.Fatalf("the frame has %d bytes, FrameSize is %d", len(frame), v.FrameSize(d))
 	}
 }
