@@ -2,16 +2,16 @@ package subject
 
 import "math/bits"
 
-// maxClasses is how many distinct patterns of an address have a bit in the mask.
-// Those beyond are matched for each reader that has them.
+// maxClasses is the number of distinct patterns that get a bit in the mask. Further patterns
+// are matched separately for each reader.
 const maxClasses = 64
 
-// Classes are the distinct patterns of the readers of one address, so that each
-// is matched once for a message, however many readers have it. The zero value is
-// ready. It is not safe for concurrent use: whoever orders the messages of the
-// address locks it. What it holds is bounded by the filters of its readers.
+// Classes holds the distinct patterns of an address's readers, so that each pattern is matched
+// once per message, however many readers share it. The zero value is ready to use. It is not
+// safe for concurrent use; the lock that orders the address's messages guards it. The readers'
+// filters bound its size.
 type Classes struct {
-	used  uint64 // which bits are taken
+	used  uint64 // the bits in use
 	slots []class
 	bits  map[string]int // by the pattern's text
 }
@@ -21,39 +21,38 @@ type class struct {
 	readers int
 }
 
-// Interest is a reader's filter among the classes of an address. The zero value
-// takes nothing.
+// Interest is a reader's filter, expressed in the classes of an address. The zero value
+// matches nothing.
 type Interest struct {
 	everything bool
 	mask       uint64
-	rest       []*Pattern // those without a bit
+	rest       []*Pattern // the patterns without a bit
 }
 
-// Matched is what the classes say of one message. It is valid as long as the
-// message's subject is, and until the classes change.
+// Matched is the result of matching one message against the classes. It aliases the subject,
+// and is valid until the classes change.
 type Matched struct {
 	mask    uint64
 	subject []byte
 }
 
-// Mask returns the bits of the reader's patterns, or that it takes everything.
+// Mask returns the bits of the reader's patterns, and whether the reader matches everything.
 func (i *Interest) Mask() (mask uint64, everything bool) { return i.mask, i.everything }
 
-// Rest returns the reader's patterns that have no bit. The caller must not change
-// them.
+// Rest returns the reader's patterns that have no bit. The caller must not modify them.
 func (i *Interest) Rest() []*Pattern { return i.rest }
 
-// Mask returns the bits of the patterns that take the message.
+// Mask returns the bits of the patterns that match the message.
 func (m Matched) Mask() uint64 { return m.mask }
 
-// Join adds a reader. It is to Leave with the same interest.
+// Join adds a reader. The caller must later pass the result to Leave.
 func (c *Classes) Join(f *Filter) Interest {
 	if f == nil {
 		return Interest{everything: true}
 	}
 	var i Interest
 	for _, p := range f.patterns {
-		if bit, ok := c.enter(p); ok {
+		if bit, ok := c.acquire(p); ok {
 			i.mask |= 1 << bit
 		} else {
 			i.rest = append(i.rest, p)
@@ -62,8 +61,8 @@ func (c *Classes) Join(f *Filter) Interest {
 	return i
 }
 
-// enter counts one more reader of a pattern; false says that no bit is free.
-func (c *Classes) enter(p *Pattern) (bit int, ok bool) {
+// acquire counts another reader of a pattern. ok is false if no bit is free.
+func (c *Classes) acquire(p *Pattern) (bit int, ok bool) {
 	if bit, ok = c.bits[p.text]; ok {
 		c.slots[bit].readers++
 		return bit, true
@@ -83,12 +82,13 @@ func (c *Classes) enter(p *Pattern) (bit int, ok bool) {
 	return bit, true
 }
 
-// Leave takes a reader out.
+// Leave removes a reader.
 func (c *Classes) Leave(i Interest) {
 	for mask := i.mask; mask != 0; mask &= mask - 1 {
 		bit := bits.TrailingZeros64(mask)
 		s := &c.slots[bit]
-		if s.readers--; s.readers == 0 {
+		s.readers--
+		if s.readers == 0 {
 			delete(c.bits, s.pattern.text)
 			c.used &^= 1 << bit
 			s.pattern = nil
@@ -96,8 +96,7 @@ func (c *Classes) Leave(i Interest) {
 	}
 }
 
-// Match matches all classes with a message's subject, empty for one without. It
-// allocates nothing.
+// Match matches all classes against a message's subject, which may be empty. It does not allocate.
 func (c *Classes) Match(s []byte) Matched {
 	m := Matched{subject: s}
 	for used := c.used; used != 0; used &= used - 1 {
@@ -109,7 +108,7 @@ func (c *Classes) Match(s []byte) Matched {
 	return m
 }
 
-// Takes reports whether a reader takes the message. It allocates nothing.
+// Takes reports whether the reader's filter matches the message. It does not allocate.
 func (i *Interest) Takes(m Matched) bool {
 	if i.everything || i.mask&m.mask != 0 {
 		return true

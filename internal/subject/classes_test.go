@@ -21,7 +21,7 @@ func TestFilter(t *testing.T) {
 	t.Parallel()
 	for _, everything := range []*Filter{filter(t), filter(t, ""), filter(t, "a", "#"), nil} {
 		if everything != nil || !everything.Match(nil) || !everything.Match([]byte("a.b")) || everything.Patterns() != nil {
-			t.Errorf("%v does not take everything", everything)
+			t.Errorf("%v does not match everything", everything)
 		}
 	}
 	f := filter(t, "a.*", "b.#", "a.*", "a.*")
@@ -39,8 +39,8 @@ func TestFilter(t *testing.T) {
 	}
 }
 
-// Readers come and go; what a reader takes is what its own filter takes, also
-// when there are more distinct patterns than bits.
+// While readers join and leave, each one matches exactly what its own filter does. This also
+// holds with more distinct patterns than bits.
 func TestClassesAgainstFilters(t *testing.T) {
 	t.Parallel()
 	r := rand.New(rand.NewPCG(1, 2))
@@ -51,7 +51,7 @@ func TestClassesAgainstFilters(t *testing.T) {
 	}
 	var c Classes
 	var readers []reader
-	most := 0
+	peak := 0
 	for range 3000 {
 		if len(readers) > 0 && r.IntN(5) < 2 {
 			n := r.IntN(len(readers))
@@ -82,12 +82,12 @@ func TestClassesAgainstFilters(t *testing.T) {
 				t.Fatalf("%q for %q: %v", s, rd.f.Patterns(), rd.i.Takes(m))
 			}
 		}
-		if most = max(most, len(c.bits)); len(c.bits) > maxClasses || len(c.slots) > maxClasses {
+		if peak = max(peak, len(c.bits)); len(c.bits) > maxClasses || len(c.slots) > maxClasses {
 			t.Fatalf("%d classes", len(c.bits))
 		}
 	}
-	if most < maxClasses {
-		t.Errorf("only %d classes were in use at once", most)
+	if peak < maxClasses {
+		t.Errorf("only %d classes were in use at once", peak)
 	}
 	for _, rd := range readers {
 		c.Leave(rd.i)
@@ -96,7 +96,7 @@ func TestClassesAgainstFilters(t *testing.T) {
 		t.Errorf("%b, %d are left behind", c.used, len(c.bits))
 	}
 	if (&Interest{}).Takes(c.Match(nil)) {
-		t.Error("the zero interest takes something")
+		t.Error("the zero interest matches a message")
 	}
 }
 
@@ -117,7 +117,7 @@ func TestClassesAllocateNothing(t *testing.T) {
 	}
 }
 
-// One message of six segments for 1,000 readers who share eight patterns.
+// BenchmarkClasses matches a subject of six segments for 1,000 readers that share eight patterns.
 func BenchmarkClasses(b *testing.B) {
 	name := []byte("llm.v1.response.chunk.anthropic.delta")
 	var c Classes

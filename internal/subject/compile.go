@@ -2,7 +2,7 @@ package subject
 
 import "strings"
 
-// Tail is what may follow the segments of a pattern.
+// Tail is the number of segments that may follow a pattern's own.
 type Tail uint8
 
 // The tails.
@@ -14,8 +14,8 @@ const (
 
 // Segment is one segment of a compiled pattern.
 type Segment struct {
-	Any  bool   // any segment
-	Text string // if not any
+	Any  bool   // matches any segment
+	Text string // the literal, unless Any is set
 }
 
 // Pattern is a compiled pattern. It is immutable and safe for concurrent use.
@@ -26,13 +26,12 @@ type Pattern struct {
 	separator string
 	segments  []Segment
 	tail      Tail
-	// steps are the segments with neighbouring literals joined: they are
-	// compared at once.
+	// steps is segments with adjacent literals joined, so that one comparison covers them.
 	steps []Segment
-	// Guards. maxBytes and maxSegments are 0 for no bound; whole says that
-	// nothing with an empty segment matches.
+	// Limits on matched names. A zero maxBytes or maxSegments means no limit. noEmpty rejects
+	// names with an empty segment.
 	maxBytes, maxSegments int
-	whole                 bool
+	noEmpty               bool
 }
 
 const (
@@ -40,14 +39,13 @@ const (
 	colons = "::"
 )
 
-// Compile compiles a pattern over subjects, whose segments "." separates. The
-// error is an [*Error].
+// Compile compiles a pattern over subjects, with "." as the separator. The error is an [*Error].
 func Compile(g Grammar, text string) (*Pattern, error) {
 	return compile(g, text, dot, MaxBytes)
 }
 
-// CompileAddress compiles a pattern over addresses or identities, whose
-// segments "::" separates. The error is an [*Error].
+// CompileAddress compiles a pattern over addresses or identities, with "::" as the separator.
+// The error is an [*Error].
 func CompileAddress(g Grammar, text string) (*Pattern, error) {
 	return compile(g, text, colons, MaxAddressBytes)
 }
@@ -57,7 +55,7 @@ func compile(g Grammar, text, separator string, maxBytes int) (*Pattern, error) 
 	switch g {
 	case Segmented:
 	case Subtree, Strict:
-		p.maxBytes, p.maxSegments, p.whole = maxBytes, MaxSegments, true
+		p.maxBytes, p.maxSegments, p.noEmpty = maxBytes, MaxSegments, true
 	default:
 		return nil, &Error{Code: UnknownGrammar}
 	}
@@ -65,13 +63,13 @@ func compile(g Grammar, text, separator string, maxBytes int) (*Pattern, error) 
 		return nil, &Error{Code: TooLong, Limit: maxBytes}
 	}
 	if text == "" {
-		if p.whole {
+		if p.noEmpty {
 			return nil, &Error{Code: Empty}
 		}
 		p.tail = ZeroOrMore
 		return p, nil
 	}
-	// Bounded by maxBytes.
+	// maxBytes bounds the number of parts.
 	parts := strings.Split(text, separator)
 	for i, part := range parts {
 		last := i == len(parts)-1
@@ -89,21 +87,21 @@ func compile(g Grammar, text, separator string, maxBytes int) (*Pattern, error) 
 			p.segments = append(p.segments, Segment{Text: part})
 		}
 	}
-	p.steps = joined(p.segments, separator)
+	p.steps = joinLiterals(p.segments, separator)
 	return p, nil
 }
 
-// check finds the first rule that a segment breaks.
+// check returns the first rule that a segment breaks, or "".
 func (p *Pattern) check(part string, i int, last bool) Code {
 	switch {
 	case p.maxSegments > 0 && i >= p.maxSegments:
 		return TooDeep
-	case p.whole && part == "":
+	case p.noEmpty && part == "":
 		return EmptySegment
 	case p.separator == colons && part != "" && (part[0] == ':' || part[len(part)-1] == ':'):
 		return ColonAtEdge
 	case p.grammar != Segmented:
-		return "" // all else is literal
+		return "" // other characters are literal
 	case part != "*" && strings.Contains(part, "*"):
 		return StarNotAlone
 	case part != "#" && strings.Contains(part, "#"):
@@ -114,7 +112,7 @@ func (p *Pattern) check(part string, i int, last bool) Code {
 	return ""
 }
 
-func joined(segments []Segment, separator string) (steps []Segment) {
+func joinLiterals(segments []Segment, separator string) (steps []Segment) {
 	for _, s := range segments {
 		if n := len(steps); n > 0 && !s.Any && !steps[n-1].Any {
 			steps[n-1].Text += separator + s.Text
@@ -125,7 +123,7 @@ func joined(segments []Segment, separator string) (steps []Segment) {
 	return steps
 }
 
-// String is the pattern as it was written.
+// String returns the pattern's source text.
 func (p *Pattern) String() string {
 	if p == nil {
 		return ""
@@ -133,25 +131,23 @@ func (p *Pattern) String() string {
 	return p.text
 }
 
-// Grammar is the one that the pattern was compiled by.
+// Grammar returns the grammar of the pattern.
 func (p *Pattern) Grammar() Grammar { return p.grammar }
 
-// Segments are the compiled segments, without the tail. The caller must not
-// change them.
+// Segments returns the compiled segments, without the tail. The caller must not modify them.
 func (p *Pattern) Segments() []Segment { return p.segments }
 
-// Tail is what may follow the segments.
+// Tail returns the pattern's tail.
 func (p *Pattern) Tail() Tail { return p.tail }
 
-// MeantAsSubtree reports whether the pattern ends with a "*" that takes one
-// segment only, although whoever wrote it may have meant all that lies below.
-// It is no error: the pattern means what its grammar says.
+// MeantAsSubtree reports whether a strict pattern ends with "*". That matches one segment,
+// although its author may have meant the whole subtree.
 func (p *Pattern) MeantAsSubtree() bool {
 	n := len(p.segments)
 	return p.grammar == Strict && n > 1 && p.segments[n-1].Any
 }
 
-// TakesDepth reports whether something of that many segments can match.
+// TakesDepth reports whether a name with n segments can match.
 func (p *Pattern) TakesDepth(n int) bool {
 	if p.maxSegments > 0 && n > p.maxSegments {
 		return false

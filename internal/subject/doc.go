@@ -1,24 +1,19 @@
-// Package subject is the grammar of patterns: the filters of subscribers and
-// the patterns of policy rules.
+// Package subject compiles and matches patterns: the filters of subscribers and the patterns
+// of access rules.
 //
-// Three grammars become one compiled form, a [Pattern]: segments that are each
-// literal or any, a tail of no, any number of, or at least one further segment,
-// and guards on what is matched at all. Matching is one walk from left to right
-// that allocates nothing.
+// Three grammars compile to one form, a [Pattern]. It has literal and wildcard segments, an
+// optional tail, and limits on the names that it matches. Matching is one pass from left to
+// right, without allocation.
 //
-//   - [Segmented], the public one: "*" is exactly one whole segment, a final "#"
-//     is zero or more, the empty pattern takes everything. Segments may be
-//     empty.
-//   - [Subtree]: "*" is one segment, a trailing ".*" one or more. Empty segments
-//     are refused, and what is deeper than 20 segments matches nothing.
-//   - [Strict]: "*" is one segment, wherever it stands, and as many segments
-//     must be there as the pattern has; else as Subtree.
+//   - [Segmented] is the grammar of filters. "*" matches one segment, a final "#" matches
+//     zero or more, and the empty pattern matches everything. Segments may be empty.
+//   - In [Subtree], "*" matches one segment, and a trailing ".*" one or more. Names with
+//     an empty segment or more than 20 segments never match.
+//   - [Strict] is like Subtree, but a trailing "*" also matches exactly one segment.
 //
-// What is matched is never a pattern: a "*" in it is data. Everything is
-// compared byte for byte.
+// A "*" in a matched name is literal text. All comparisons are byte for byte.
 //
-// Patterns over subjects separate segments by "." ([Compile]), those over
-// addresses and identities by "::" ([CompileAddress]). A [Filter] is several of
-// them, and [Classes] match those of all readers of an address at once. The package knows
-// segments only; what names an address may have is package address's.
+// The separator is "." for subjects ([Compile]), and "::" for addresses and identities
+// ([CompileAddress]). A [Filter] combines several patterns, and [Classes] matches those of all
+// readers of an address at once. Package address decides which names are valid addresses.
 package subject

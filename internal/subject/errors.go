@@ -2,7 +2,7 @@ package subject
 
 import "fmt"
 
-// Code says which rule of its grammar a pattern breaks.
+// Code names the rule of the grammar that a pattern breaks.
 type Code string
 
 // The codes.
@@ -14,8 +14,7 @@ const (
 	StarNotAlone Code = "star_not_alone"
 	HashNotAlone Code = "hash_not_alone"
 	HashNotFinal Code = "hash_not_final"
-	// ColonAtEdge is for patterns over addresses only: ":::" could be read in
-	// two ways.
+	// ColonAtEdge applies only to address patterns, in which ":::" would be ambiguous.
 	ColonAtEdge    Code = "colon_at_edge"
 	UnknownGrammar Code = "unknown_grammar"
 )
@@ -32,14 +31,12 @@ var codeTexts = map[Code]string{
 	UnknownGrammar: "has an unknown grammar",
 }
 
-// Error says why a pattern is refused: the first rule that it breaks, from left
-// to right.
+// Error reports the first rule that a pattern breaks, from left to right.
 type Error struct {
 	Code Code
-	// Segment is the number of the offending segment, counted from 1; 0 if it
-	// is the pattern as a whole.
+	// Segment is the offending segment, counted from 1, or 0 for the whole pattern.
 	Segment int
-	// Limit is how many bytes a pattern may have, for TooLong.
+	// Limit is the maximum size in bytes, for TooLong.
 	Limit int
 }
 

@@ -2,15 +2,14 @@ package subject
 
 import "slices"
 
-// Filter is what a subscriber takes: what any of its patterns takes. Nil takes
-// everything. It is immutable and safe for concurrent use.
+// Filter matches a subject if any of its patterns does. A nil Filter matches everything. It is
+// immutable and safe for concurrent use.
 type Filter struct {
-	patterns []*Pattern // distinct, in the order of their texts
+	patterns []*Pattern // distinct, sorted by text
 }
 
-// NewFilter compiles patterns of the grammar [Segmented]. A repeated one counts
-// once. No pattern at all, and one that takes everything, is the filter that
-// takes everything: nil. The error is an [*Error].
+// NewFilter compiles [Segmented] patterns and drops duplicates. It returns nil if there are no
+// patterns or one matches everything. The error is an [*Error].
 func NewFilter(texts ...string) (*Filter, error) {
 	if len(texts) == 0 {
 		return nil, nil
@@ -34,8 +33,7 @@ func NewFilter(texts ...string) (*Filter, error) {
 	return f, nil
 }
 
-// Patterns are the distinct patterns, none if everything is taken. The caller
-// must not change them.
+// Patterns returns the distinct patterns, or nil for a nil Filter. The caller must not modify them.
 func (f *Filter) Patterns() []*Pattern {
 	if f == nil {
 		return nil
@@ -43,8 +41,7 @@ func (f *Filter) Patterns() []*Pattern {
 	return f.patterns
 }
 
-// Match reports whether the filter takes a message of that subject, "" for one
-// without. It allocates nothing.
+// Match reports whether the filter matches a subject, which may be empty. It does not allocate.
 func (f *Filter) Match(s []byte) bool {
 	if f == nil {
 		return true

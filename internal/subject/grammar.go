@@ -1,6 +1,6 @@
 package subject
 
-// Grammar says what the wildcards of a pattern mean. The zero value is none.
+// Grammar defines the meaning of a pattern's wildcards. The zero value is invalid.
 type Grammar uint8
 
 // The grammars.
@@ -14,8 +14,7 @@ const (
 
 var grammarNames = [grammarEnd]string{Segmented: "segmented", Subtree: "subtree", Strict: "strict"}
 
-// String is the name by which rules and configuration call the grammar, "" for
-// none.
+// String returns the grammar's name in rules and configuration, or "" if it is invalid.
 func (g Grammar) String() string {
 	if g < grammarEnd {
 		return grammarNames[g]
@@ -23,7 +22,7 @@ func (g Grammar) String() string {
 	return ""
 }
 
-// ParseGrammar finds the grammar of that exact name.
+// ParseGrammar returns the grammar with exactly this name.
 func ParseGrammar(name string) (Grammar, bool) {
 	for g := Segmented; g < grammarEnd; g++ {
 		if grammarNames[g] == name {
@@ -34,13 +33,12 @@ func ParseGrammar(name string) (Grammar, bool) {
 }
 
 const (
-	// MaxBytes bounds a pattern over subjects, and what Subtree and Strict take
-	// for a subject.
+	// MaxBytes limits a subject pattern, and the subjects that Subtree and Strict match.
 	MaxBytes = 256
-	// MaxAddressBytes is the same for addresses and identities: 256 characters
-	// of at most four bytes.
+	// MaxAddressBytes is the same limit for addresses and identities: 256 characters of up to
+	// four bytes.
 	MaxAddressBytes = 1024
-	// MaxSegments is the depth of a pattern of Subtree and Strict, and of what
-	// they match. Segmented has no other bound than MaxBytes.
+	// MaxSegments limits the depth of Subtree and Strict patterns, and of the names that they
+	// match. Only MaxBytes limits Segmented patterns.
 	MaxSegments = 20
 )

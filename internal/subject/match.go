@@ -5,13 +5,12 @@ import (
 	"unsafe"
 )
 
-// Match reports whether the pattern takes s. It allocates nothing.
+// Match reports whether the pattern matches s. It does not allocate.
 func (p *Pattern) Match(s string) bool {
 	if p == nil || p.grammar == 0 || p.maxBytes > 0 && len(s) > p.maxBytes {
 		return false
 	}
-	// rest is what is left to read; more says that a segment begins there, which
-	// may be an empty one.
+	// rest is the unread input. more means that another segment, possibly empty, starts there.
 	rest, more := s, true
 	for i := range p.steps {
 		if !more {
@@ -20,7 +19,7 @@ func (p *Pattern) Match(s string) bool {
 		step := &p.steps[i]
 		var end int
 		if step.Any {
-			if end = p.next(rest); end == 0 && p.whole {
+			if end = p.segmentEnd(rest); end == 0 && p.noEmpty {
 				return false
 			}
 		} else {
@@ -33,8 +32,8 @@ func (p *Pattern) Match(s string) bool {
 			more = false
 			continue
 		}
-		if !p.separates(rest[end:]) {
-			return false // the literal is the beginning of a longer segment
+		if !p.startsWithSeparator(rest[end:]) {
+			return false // the literal is only a prefix of the segment
 		}
 		rest = rest[end+len(p.separator):]
 	}
@@ -46,26 +45,25 @@ func (p *Pattern) Match(s string) bool {
 			return false
 		}
 	}
-	return !more || !p.whole || p.guarded(rest)
+	return !more || !p.noEmpty || p.tailWithinLimits(rest)
 }
 
-// MatchBytes is Match for bytes that nobody changes meanwhile.
+// MatchBytes is Match for a slice, which must not change during the call.
 func (p *Pattern) MatchBytes(s []byte) bool {
-	// Match keeps nothing of it, and a conversion would allocate.
+	// A conversion would allocate, and Match does not retain the string.
 	return p.Match(unsafe.String(unsafe.SliceData(s), len(s)))
 }
 
-// separates reports whether s begins with the separator. Compared with constants,
-// that takes no call.
-func (p *Pattern) separates(s string) bool {
+// startsWithSeparator compares with constants, so that the compiler inlines the comparison.
+func (p *Pattern) startsWithSeparator(s string) bool {
 	if len(p.separator) == len(dot) {
 		return strings.HasPrefix(s, dot)
 	}
 	return strings.HasPrefix(s, colons)
 }
 
-// next returns where the first segment of s ends.
-func (p *Pattern) next(s string) int {
+// segmentEnd returns the length of the first segment of s.
+func (p *Pattern) segmentEnd(s string) int {
 	var end int
 	if len(p.separator) == len(dot) {
 		end = strings.IndexByte(s, '.')
@@ -78,10 +76,10 @@ func (p *Pattern) next(s string) int {
 	return end
 }
 
-// guarded reports whether what the tail takes is within the guards.
-func (p *Pattern) guarded(rest string) bool {
+// tailWithinLimits reports whether rest has no empty segment and stays within maxSegments.
+func (p *Pattern) tailWithinLimits(rest string) bool {
 	for n := len(p.segments) + 1; n <= p.maxSegments; n++ {
-		end := p.next(rest)
+		end := p.segmentEnd(rest)
 		if end == 0 {
 			return false
 		}

@@ -10,22 +10,22 @@ func TestPublicGrammar(t *testing.T) {
 	t.Parallel()
 	for _, c := range []struct {
 		pattern string
-		code    Code     // of the refusal, "" if there is none
-		segment int      // the offending one
-		takes   []string // "" stands for a message without a subject
-		leaves  []string
+		code    Code     // "" if the pattern is valid
+		segment int      // the offending segment
+		matches []string // "" is a message without a subject
+		misses  []string
 	}{
-		{pattern: "", takes: []string{"", "a", "a.b"}},
-		{pattern: "#", takes: []string{"", "a", "a.b"}},
-		{pattern: "*", takes: []string{"", "a"}, leaves: []string{"a.b"}},
-		{pattern: "a.#", takes: []string{"a", "a.b", "a.b.c"}, leaves: []string{"", "ab", "b.a"}},
-		{pattern: "*.#", takes: []string{"", "a", "a.b"}},
-		{pattern: "a b", takes: []string{"a b"}, leaves: []string{"a", "b", "a.b"}},
-		{pattern: "A", takes: []string{"A"}, leaves: []string{"a"}},
-		// No subject that is accepted has an empty segment.
-		{pattern: "a..b", leaves: []string{"", "a.b", "a.x.b"}},
-		{pattern: "a.", leaves: []string{"", "a", "a.b"}},
-		{pattern: ".#", takes: []string{""}, leaves: []string{"a", "a.b"}},
+		{pattern: "", matches: []string{"", "a", "a.b"}},
+		{pattern: "#", matches: []string{"", "a", "a.b"}},
+		{pattern: "*", matches: []string{"", "a"}, misses: []string{"a.b"}},
+		{pattern: "a.#", matches: []string{"a", "a.b", "a.b.c"}, misses: []string{"", "ab", "b.a"}},
+		{pattern: "*.#", matches: []string{"", "a", "a.b"}},
+		{pattern: "a b", matches: []string{"a b"}, misses: []string{"a", "b", "a.b"}},
+		{pattern: "A", matches: []string{"A"}, misses: []string{"a"}},
+		// A valid subject has no empty segment.
+		{pattern: "a..b", misses: []string{"", "a.b", "a.x.b"}},
+		{pattern: "a.", misses: []string{"", "a", "a.b"}},
+		{pattern: ".#", matches: []string{""}, misses: []string{"a", "a.b"}},
 		{pattern: "#.a", code: HashNotFinal, segment: 1},
 		{pattern: "a.#.", code: HashNotFinal, segment: 2},
 		{pattern: "a#", code: HashNotAlone, segment: 1},
@@ -33,8 +33,8 @@ func TestPublicGrammar(t *testing.T) {
 	} {
 		f, err := NewFilter(c.pattern)
 		if c.code != "" {
-			var refusal *Error
-			if !errors.As(err, &refusal) || refusal.Code != c.code || refusal.Segment != c.segment {
+			var patternErr *Error
+			if !errors.As(err, &patternErr) || patternErr.Code != c.code || patternErr.Segment != c.segment {
 				t.Errorf("%q: %v, want %s in segment %d", c.pattern, err, c.code, c.segment)
 			}
 			continue
@@ -43,14 +43,14 @@ func TestPublicGrammar(t *testing.T) {
 			t.Errorf("%q: %v", c.pattern, err)
 			continue
 		}
-		for _, s := range c.takes {
+		for _, s := range c.matches {
 			if !f.Match([]byte(s)) {
-				t.Errorf("%q leaves %q out", c.pattern, s)
+				t.Errorf("%q does not match %q", c.pattern, s)
 			}
 		}
-		for _, s := range c.leaves {
+		for _, s := range c.misses {
 			if f.Match([]byte(s)) {
-				t.Errorf("%q takes %q", c.pattern, s)
+				t.Errorf("%q matches %q", c.pattern, s)
 			}
 		}
 	}

@@ -1,21 +1,21 @@
 package subject
 
-// Covers reports whether p takes all that q takes: whether a permission for p
-// is one for q. It is false if it cannot be told.
+// Covers reports whether p matches every name that q matches, so that a permission for p
+// includes q. It is conservative: in doubt, it reports false.
 func (p *Pattern) Covers(q *Pattern) bool {
-	if !sameNames(p, q) || p.whole && !q.whole {
+	if !sameSeparator(p, q) || p.noEmpty && !q.noEmpty {
 		return false
 	}
-	least := q.least()
+	minDepth := q.minDepth()
 	if p.tail == NoTail {
 		if q.tail != NoTail || len(p.segments) != len(q.segments) {
 			return false
 		}
-	} else if least < p.least() {
+	} else if minDepth < p.minDepth() {
 		return false
 	}
 	for i, s := range p.segments {
-		// Behind the segments of q lies its tail, which is anything.
+		// A literal cannot cover a wildcard or the tail of q.
 		if s.Any {
 			continue
 		}
@@ -26,12 +26,12 @@ func (p *Pattern) Covers(q *Pattern) bool {
 	return true
 }
 
-// Overlaps reports whether something is taken by both.
+// Overlaps reports whether some name matches both patterns.
 func (p *Pattern) Overlaps(q *Pattern) bool {
-	if !sameNames(p, q) {
+	if !sameSeparator(p, q) {
 		return false
 	}
-	depth := max(p.least(), q.least())
+	depth := max(p.minDepth(), q.minDepth())
 	if !p.TakesDepth(depth) || !q.TakesDepth(depth) {
 		return false
 	}
@@ -41,12 +41,12 @@ func (p *Pattern) Overlaps(q *Pattern) bool {
 			return false
 		}
 	}
-	return !emptyHidden(p, q) && !emptyHidden(q, p)
+	return !needsEmptySegment(p, q) && !needsEmptySegment(q, p)
 }
 
-// emptyHidden reports whether p has an empty literal where q takes none.
-func emptyHidden(p, q *Pattern) bool {
-	if !q.whole {
+// needsEmptySegment reports whether p has an empty literal, which q cannot match.
+func needsEmptySegment(p, q *Pattern) bool {
+	if !q.noEmpty {
 		return false
 	}
 	for _, s := range p.segments {
@@ -57,16 +57,16 @@ func emptyHidden(p, q *Pattern) bool {
 	return false
 }
 
-// sameNames reports whether two patterns are over the same names.
-func sameNames(p, q *Pattern) bool {
+// sameSeparator reports whether both patterns are valid and have the same separator.
+func sameSeparator(p, q *Pattern) bool {
 	return p != nil && q != nil && p.grammar != 0 && q.grammar != 0 && p.separator == q.separator
 }
 
-// least is the smallest number of segments that the pattern takes.
-func (p *Pattern) least() int {
+// minDepth returns the smallest number of segments that the pattern matches.
+func (p *Pattern) minDepth() int {
 	n := len(p.segments)
 	if p.tail == OneOrMore || n == 0 {
-		n++ // also the empty name has one segment, an empty one
+		n++ // the empty name also has one segment
 	}
 	return n
 }

@@ -26,8 +26,7 @@ func mustAddress(t testing.TB, g Grammar, text string) *Pattern {
 	return p
 }
 
-// naive is what the grammars say, written down a second time: all segments are
-// cut out, then compared from the front.
+// naive is an independent implementation of the grammars, which splits and then compares.
 func naive(g Grammar, pattern, name, separator string) bool {
 	parts := strings.Split(name, separator)
 	if g != Segmented {
@@ -65,15 +64,15 @@ func TestMatchAgainstNaive(t *testing.T) {
 	}
 	rapid.Check(t, func(rt *rapid.T) {
 		g := rapid.SampledFrom([]Grammar{Segmented, Subtree, Strict}).Draw(rt, "grammar")
-		compileIt, separator := Compile, "."
+		compileFunc, separator := Compile, "."
 		if rapid.Bool().Draw(rt, "address") {
-			compileIt, separator = CompileAddress, "::"
+			compileFunc, separator = CompileAddress, "::"
 		}
 		pattern, s := name(rt, "pattern", separator), name(rt, "name", separator)
-		p, err := compileIt(g, pattern)
+		p, err := compileFunc(g, pattern)
 		if err != nil {
 			if p.Match(s) {
-				rt.Fatalf("%q is refused and matches", pattern)
+				rt.Fatalf("%q is invalid but matches", pattern)
 			}
 			return
 		}
@@ -83,8 +82,7 @@ func TestMatchAgainstNaive(t *testing.T) {
 	})
 }
 
-// What one pattern covers the other does not match more than, and what two
-// match they overlap in.
+// Covers and Overlaps are consistent with Match.
 func TestRelationsAgainstMatching(t *testing.T) {
 	t.Parallel()
 	names := []string{"a", "b", "c", "a.a", "a.b", "b.a", "b.c", "a.a.a", "a.b.c", "b.b.a", "c.b.a", "a.a.a.a", "a.b.a.b", "b.a.b.a.c"}
@@ -151,15 +149,14 @@ func TestRelations(t *testing.T) {
 			t.Errorf("%s %q overlaps %s %q: %v", c.g, c.p, c.h, c.q, got)
 		}
 	}
-	var nobody *Pattern
-	if nobody.Covers(must(t, Strict, "a")) || must(t, Strict, "a").Overlaps(nobody) || nobody.Match("a") || nobody.String() != "" ||
+	var none *Pattern
+	if none.Covers(must(t, Strict, "a")) || must(t, Strict, "a").Overlaps(none) || none.Match("a") || none.String() != "" ||
 		new(Pattern).Match("") || mustAddress(t, Strict, "a").Covers(must(t, Strict, "a")) {
-		t.Error("no pattern covers something")
+		t.Error("a nil, zero or unrelated pattern matches")
 	}
 }
 
-// A rule for an address is not one for what lies below it, and a
-// wildcard in what is matched widens nothing.
+// A pattern does not match deeper names by prefix, and a wildcard in a name is literal text.
 func TestAddressPatterns(t *testing.T) {
 	t.Parallel()
 	cases := []struct {
@@ -188,7 +185,7 @@ func TestAddressPatterns(t *testing.T) {
 	}
 }
 
-func TestRefusedPatterns(t *testing.T) {
+func TestInvalidPatterns(t *testing.T) {
 	t.Parallel()
 	deep := strings.Repeat("a::", 20) + "a"
 	cases := []struct {
@@ -224,7 +221,7 @@ func TestMeantAsSubtree(t *testing.T) {
 			t.Errorf("strict %q: %v", text, got)
 		}
 		if must(t, Subtree, text).MeantAsSubtree() {
-			t.Errorf("subtree %q is doubted", text)
+			t.Errorf("subtree %q is flagged", text)
 		}
 	}
 }
@@ -255,11 +252,11 @@ func FuzzMatch(f *testing.F) {
 	f.Add(uint8(Segmented), "px.#", "px", false)
 	f.Fuzz(func(t *testing.T, grammar uint8, pattern, name string, address bool) {
 		g := Grammar(grammar)
-		compileIt, separator := Compile, "."
+		compileFunc, separator := Compile, "."
 		if address {
-			compileIt, separator = CompileAddress, "::"
+			compileFunc, separator = CompileAddress, "::"
 		}
-		p, err := compileIt(g, pattern)
+		p, err := compileFunc(g, pattern)
 		if err != nil {
 			var broken *Error
 			if !errors.As(err, &broken) || p != nil {
@@ -297,7 +294,7 @@ func TestMatchAllocatesNothing(t *testing.T) {
 
 var sink bool
 
-// Six segments, beside the prefix comparison that it is held against.
+// BenchmarkMatch matches six segments, with a prefix comparison as the baseline.
 func BenchmarkMatch(b *testing.B) {
 	const name = "llm.v1.response.chunk.anthropic.delta"
 	for _, c := range []struct {

@@ -8,8 +8,7 @@ import (
 	"testing"
 )
 
-// vectorFile is the file of test data: the one that AETHER_VECTORS names, else
-// the repository's.
+// vectorFile returns the file in AETHER_VECTORS, or else the repository's.
 func vectorFile() string {
 	if f := os.Getenv("AETHER_VECTORS"); f != "" {
 		return f
@@ -37,7 +36,7 @@ func TestVectors(t *testing.T) {
 	for _, v := range file.Matchers {
 		g, ok := ParseGrammar(v.System)
 		if !ok {
-			continue // a validator of names
+			continue // a vector for another package
 		}
 		seen[v.System]++
 		p, err := Compile(g, v.Pattern)
