@@ -6,9 +6,9 @@ import (
 )
 
 const (
-	// MaxRunes is the most code points that an address may have.
+	// MaxRunes is the maximum length of an address, in code points.
 	MaxRunes = 256
-	// MaxSegmentBytes is the most bytes that one segment may have.
+	// MaxSegmentBytes is the maximum size of a segment.
 	MaxSegmentBytes = 128
 
 	separator      = "::"
@@ -17,22 +17,19 @@ const (
 	metricSinkText = "metric::" + metricSinkName
 )
 
-// Address is one parsed address. It is an immutable value: comparable with ==
-// (byte for byte), usable as a map key, safe for concurrent use. The zero value
-// is no address; every other value was made by Parse or one of the builders and
-// is valid.
+// Address is a parsed address. It is immutable, comparable with ==, and usable as a map key.
+// Every value other than the zero value comes from Parse or a builder, and is valid.
 //
-// An Address holds on to the string it was parsed from and copies nothing.
+// An Address shares the memory of the string that it was parsed from.
 type Address struct {
 	text   string
 	prefix Prefix
-	// Where the first and the second segment end in text; segments that the
-	// prefix does not have leave 0. They follow from text, so == stays exact.
+	// The offsets in text at which the first and second segments end, or 0 if absent. They are
+	// a function of text, so == still compares only the text.
 	end1, end2 uint16
 }
 
-// Parse reads an address. It allocates nothing on success. The error is always
-// a *ParseError, at every length and for any bytes.
+// Parse parses an address. It does not allocate on success. The error is always a *ParseError.
 func Parse(s string) (Address, error) {
 	a, reason, at := parse(s)
 	if reason != reasonNone {
@@ -41,13 +38,13 @@ func Parse(s string) (Address, error) {
 	return a, nil
 }
 
-// parse is Parse without the error value. at is the number of the offending
-// segment, counted from 1 after the prefix, or 0 for the address as a whole.
+// parse is Parse without the error value. at is the offending segment, counted from 1 after
+// the prefix, or 0 for the whole address.
 func parse(s string) (a Address, reason Reason, at int) {
 	if s == "" {
 		return Address{}, ReasonEmpty, 0
 	}
-	// Past this many bytes it cannot be valid; counting runes would only cost.
+	// Count runes only if the byte length does not settle the question.
 	if len(s) > MaxRunes && (len(s) > MaxRunes*utf8.UTFMax || utf8.RuneCountInString(s) > MaxRunes) {
 		return Address{}, ReasonTooLong, 0
 	}
@@ -95,25 +92,23 @@ func parse(s string) (a Address, reason Reason, at int) {
 	return a, reasonNone, 0
 }
 
-// String is the address as it was parsed, "" for the zero value.
-// Parse(a.String()) == a for every valid a.
+// String returns the address's text, or "" for the zero value. Parse(a.String()) == a for
+// every valid a.
 func (a Address) String() string { return a.text }
 
-// Prefix is the kind of the address, 0 for the zero value.
+// Prefix returns the address's prefix, or 0 for the zero value.
 func (a Address) Prefix() Prefix { return a.prefix }
 
-// IsZero reports whether a is the zero value, which is no address.
+// IsZero reports whether a is the zero value.
 func (a Address) IsZero() bool { return a.prefix == 0 }
 
-// Mode says how messages to a reach its subscribers.
+// Mode returns the delivery mode of the address.
 func (a Address) Mode() Mode { return a.prefix.Mode() }
 
-// Segments is the number of segments after the prefix, 1 to 3, and 0 for the
-// zero value.
+// Segments returns the number of segments after the prefix: 1 to 3, or 0 for the zero value.
 func (a Address) Segments() int { return a.prefix.shape().segments }
 
-// Segment is the i-th segment after the prefix, counted from 0, and "" where
-// the address has no such segment.
+// Segment returns segment i after the prefix, counted from 0, or "" if there is none.
 func (a Address) Segment(i int) string {
 	sh := a.prefix.shape()
 	if i < 0 || i >= sh.segments {
@@ -131,8 +126,7 @@ func (a Address) Segment(i int) string {
 	return a.text[start:end]
 }
 
-// Workspace is the workspace that the address names. It is "" for us, sv and
-// br, which name none, and for metric::* and metric::receiver0.
+// Workspace returns the address's workspace. It is "" for us, sv, br, metric::* and metric::receiver0.
 func (a Address) Workspace() string {
 	w := a.prefix.shape().workspace
 	if w == noWorkspace || a.IsMetricAny() || a.IsMetricReceiver() {
@@ -141,8 +135,7 @@ func (a Address) Workspace() string {
 	return a.Segment(w)
 }
 
-// Implementation is the implementation that ag, tu, ta, tb, sv and br name, ""
-// for the others.
+// Implementation returns the implementation of ag, tu, ta, tb, sv and br, and otherwise "".
 func (a Address) Implementation() string {
 	switch a.prefix {
 	case PrefixAgent, PrefixUniqueTask, PrefixTask, PrefixTaskBroadcast:
@@ -153,8 +146,7 @@ func (a Address) Implementation() string {
 	return ""
 }
 
-// Specifier is the specifier of ag, tu, sv and br and the task id of ta, "" for
-// the others.
+// Specifier returns the specifier of ag, tu, sv and br, the task id of ta, and otherwise "".
 func (a Address) Specifier() string {
 	switch a.prefix {
 	case PrefixAgent, PrefixUniqueTask, PrefixTask:
@@ -165,7 +157,7 @@ func (a Address) Specifier() string {
 	return ""
 }
 
-// UserID is the user that us and uw name, "" for the others.
+// UserID returns the user of us and uw, and otherwise "".
 func (a Address) UserID() string {
 	if a.prefix == PrefixUser || a.prefix == PrefixUserWorkspace {
 		return a.Segment(0)
@@ -173,7 +165,7 @@ func (a Address) UserID() string {
 	return ""
 }
 
-// Window is the window that us names, "" for the others.
+// Window returns the window of us, and otherwise "".
 func (a Address) Window() string {
 	if a.prefix == PrefixUser {
 		return a.Segment(1)
@@ -181,10 +173,8 @@ func (a Address) Window() string {
 	return ""
 }
 
-// IsMetricAny reports whether a is metric::*, the form in which senders address
-// the metrics of their own workspace.
+// IsMetricAny reports whether a is metric::*, which means the metrics of the sender's workspace.
 func (a Address) IsMetricAny() bool { return a.text == metricAnyText }
 
-// IsMetricReceiver reports whether a is metric::receiver0, the form in which
-// metrics are stored.
+// IsMetricReceiver reports whether a is metric::receiver0, under which all metrics are stored.
 func (a Address) IsMetricReceiver() bool { return a.text == metricSinkText }

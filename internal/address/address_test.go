@@ -12,7 +12,7 @@ import (
 	"unicode/utf8"
 )
 
-// vectorFile is the file that AETHER_VECTORS names, else the repository's own.
+// vectorFile returns the file in AETHER_VECTORS, or else the repository's.
 func vectorFile() string {
 	if f := os.Getenv("AETHER_VECTORS"); f != "" {
 		return f
@@ -261,7 +261,7 @@ func checkError(t *testing.T, in string, err error) {
 		t.Fatalf("%.40q: error of type %T", in, err)
 	}
 	// 64 bytes of input quote to at most four times as many.
-	if text := pe.Error(); len(text) > 4*maxEcho+150 || !utf8.ValidString(text) || strings.ContainsFunc(text, unicode.IsControl) {
+	if text := pe.Error(); len(text) > 4*maxExcerpt+150 || !utf8.ValidString(text) || strings.ContainsFunc(text, unicode.IsControl) {
 		t.Errorf("unfit error text of %d bytes: %q", len(text), text)
 	}
 }

@@ -5,8 +5,8 @@ import (
 	"unicode/utf8"
 )
 
-// The builders make an address of its parts, under the same rules as Parse. The
-// error is a *ParseError whose Segment is the number of the refused part.
+// The builders join parts into an address, under the same rules as Parse. The error is a
+// *ParseError whose Segment is the number of the invalid part.
 
 // Agent is ag::{workspace}::{implementation}::{specifier}.
 func Agent(workspace, implementation, specifier string) (Address, error) {
@@ -50,7 +50,7 @@ func Progress(workspace string) (Address, error) { return build(PrefixProgress, 
 // Event is event::{workspace}.
 func Event(workspace string) (Address, error) { return build(PrefixEvent, workspace) }
 
-// Metric is metric::{workspace}, a form that senders use; it is never stored.
+// Metric is metric::{workspace}. Senders use this form, but it is never stored.
 func Metric(workspace string) (Address, error) { return build(PrefixMetric, workspace) }
 
 // Service is sv::{implementation}::{specifier}.
@@ -63,18 +63,17 @@ func Bridge(implementation, specifier string) (Address, error) {
 	return build(PrefixBridge, implementation, specifier)
 }
 
-// MetricReceiver is metric::receiver0, the form in which metrics are stored.
+// MetricReceiver is metric::receiver0, under which all metrics are stored.
 func MetricReceiver() Address {
 	return Address{text: metricSinkText, prefix: PrefixMetric, end1: uint16(len(metricSinkText))}
 }
 
-// MetricAny is metric::*, the sender's form for the metrics of its workspace.
+// MetricAny is metric::*, which means the metrics of the sender's workspace.
 func MetricAny() Address {
 	return Address{text: metricAnyText, prefix: PrefixMetric, end1: uint16(len(metricAnyText))}
 }
 
-// build checks each part before joining, so that a part which contains "::"
-// can never turn into two segments.
+// build checks each part before joining, so that a part with "::" cannot become two segments.
 func build(p Prefix, parts ...string) (Address, error) {
 	sh := &shapes[p]
 	for i, part := range parts {

@@ -36,7 +36,7 @@ func TestBuilders(t *testing.T) {
 	}
 }
 
-func TestBuildersRefuse(t *testing.T) {
+func TestBuildersRejectInvalidParts(t *testing.T) {
 	t.Parallel()
 	cases := []struct {
 		name    string
@@ -62,7 +62,7 @@ func TestBuildersRefuse(t *testing.T) {
 	}
 }
 
-func TestBuilderTakesTheLongest(t *testing.T) {
+func TestBuilderAcceptsTheMaximumLength(t *testing.T) {
 	t.Parallel()
 	a, err := Agent(strings.Repeat("ü", 64), strings.Repeat("b", 124), strings.Repeat("c", 60))
 	if err != nil || len([]rune(a.String())) != MaxRunes {
@@ -78,7 +78,7 @@ func TestValidNames(t *testing.T) {
 		t.Errorf("receiver0 is a fine segment: %v", err)
 	}
 	if err := ValidWorkspace("receiver0"); err == nil {
-		t.Error("receiver0 is taken for a workspace")
+		t.Error("receiver0 is accepted as a workspace")
 	}
 	for _, bad := range []string{"", "a::b", ":a", "a:", "a b", "*", "\xff", strings.Repeat("x", 129)} {
 		if ValidSegment(bad) == nil || ValidWorkspace(bad) == nil {

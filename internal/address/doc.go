@@ -1,16 +1,14 @@
-// Package address is the grammar of addresses: `prefix::segment::…`, the names
-// of everything that a message can be sent to.
+// Package address parses and builds addresses, the `prefix::segment::…` names to which clients
+// send messages.
 //
-// An address is parsed once, where it enters the process, into the comparable
-// value [Address]. Identities, rule patterns and route sources also use `::`, and
-// their packages parse them. This package imports nothing of ours, performs no I/O
-// and knows neither who may send where (package acl) nor where an address is stored.
+// The gateway parses an address once, on arrival, into the comparable value [Address].
+// Identities, rule patterns and route sources also use `::`, but have their own parsers. This
+// package does no I/O, and knows neither who may send where (package acl) nor where an address
+// is stored.
 //
-// The grammar: 1–256 Unicode code points in all; each segment is valid UTF-8 of
-// 1–128 bytes without white space (Unicode property White_Space), control
-// characters (category Cc), `*`, `#`, `>` or `::`, and neither begins nor ends
-// with a colon. Addresses are compared byte for byte; there is no case folding
-// and no normalisation. `metric::*` is the one address with a wildcard.
-//
-// It refuses patterns: filters and rule patterns have grammars of their own.
+// An address has 1–256 Unicode code points. Each segment is 1–128 bytes of valid UTF-8. It
+// contains no white space (Unicode property White_Space), control characters (category Cc),
+// `*`, `#`, `>` or `::`, and does not begin or end with a colon. Addresses compare byte for
+// byte, without case folding or normalisation. `metric::*` is the only address with a
+// wildcard.
 package address

@@ -6,15 +6,13 @@ import (
 	"unicode/utf8"
 )
 
-// Code is the short name of every refusal of this package, as test data and
-// machine-readable output spell it.
+// Code is the name of every parse error in test vectors and machine-readable output.
 const Code = "invalid_topic"
 
-// Reason is the rule that a refused address breaks.
+// Reason is the rule that an invalid address breaks.
 type Reason uint8
 
-// The reasons. When several rules are broken, the first one found from left to
-// right is reported.
+// The reasons. An error reports the first one, from left to right.
 const (
 	reasonNone Reason = iota
 	ReasonEmpty
@@ -54,7 +52,7 @@ var reasonTexts = [reasonEnd]string{
 	ReasonReservedWorkspace: "workspace names of the form 'receiver' and digits are reserved",
 }
 
-// String is a sentence fragment that says what is wrong.
+// String returns a clause that describes the problem.
 func (r Reason) String() string {
 	if r < reasonEnd && r != reasonNone {
 		return reasonTexts[r]
@@ -62,20 +60,18 @@ func (r Reason) String() string {
 	return "it is not valid"
 }
 
-// maxEcho bounds how many bytes of a refused input an error repeats.
-const maxEcho = 64
+// maxExcerpt is the maximum number of input bytes that an error quotes.
+const maxExcerpt = 64
 
-// ParseError says why an address or a segment was refused. Its text is bounded
-// whatever the input, and safe to log: it repeats at most 64 bytes of the
-// input, quoted.
+// ParseError describes an invalid address or segment. Its text is safe to log, because it
+// quotes at most 64 bytes of the input.
 type ParseError struct {
 	Reason Reason
-	// Segment is the number of the offending segment, counted from 1 after the
-	// prefix; 0 means the address as a whole.
+	// Segment is the offending segment, counted from 1 after the prefix, or 0 for the whole address.
 	Segment int
 
-	excerpt string // quoted
-	wanted  string // how it would be right, "" if that is no help
+	excerpt  string // quoted
+	expected string // the expected form, or ""
 }
 
 func newParseError(r Reason, segment int, input string) *ParseError {
@@ -83,14 +79,14 @@ func newParseError(r Reason, segment int, input string) *ParseError {
 	switch r {
 	case ReasonTooFewSegments, ReasonTooManySegments:
 		name, _, _ := strings.Cut(input, separator)
-		e.wanted = parsePrefix(name).Format()
+		e.expected = parsePrefix(name).Format()
 	case ReasonUnknownPrefix, ReasonNoSeparator, ReasonEmpty:
-		e.wanted = knownPrefixes
+		e.expected = knownPrefixes
 	}
 	return e
 }
 
-// knownPrefixes is what an address may begin with.
+// knownPrefixes lists the valid prefixes, for error messages.
 var knownPrefixes = func() string {
 	var names []string
 	for _, p := range Prefixes() {
@@ -105,23 +101,22 @@ func (e *ParseError) Error() string {
 	if e.Segment > 0 {
 		text += " (segment " + strconv.Itoa(e.Segment) + ")"
 	}
-	if e.wanted != "" {
-		text += "; expected " + e.wanted
+	if e.expected != "" {
+		text += "; expected " + e.expected
 	}
 	return text
 }
 
-// Code is "invalid_topic" for every ParseError.
+// Code returns "invalid_topic".
 func (e *ParseError) Code() string { return Code }
 
-// excerpt quotes the beginning of s. It never cuts a character in two and keeps
-// no reference to s.
+// excerpt quotes the start of s, without splitting a character or retaining s.
 func excerpt(s string) string {
-	if len(s) <= maxEcho {
+	if len(s) <= maxExcerpt {
 		return strconv.Quote(s)
 	}
-	cut := maxEcho
-	for cut > maxEcho-utf8.UTFMax && !utf8.RuneStart(s[cut]) {
+	cut := maxExcerpt
+	for cut > maxExcerpt-utf8.UTFMax && !utf8.RuneStart(s[cut]) {
 		cut--
 	}
 	return strconv.Quote(s[:cut]) + "…"

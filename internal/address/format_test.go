@@ -8,7 +8,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/address"
 )
 
-// What an error shows as right is right.
+// The format that an error suggests is itself valid.
 func TestFormat(t *testing.T) {
 	t.Parallel()
 	placeholder := regexp.MustCompile(`\{\w+\}`)
@@ -18,7 +18,7 @@ func TestFormat(t *testing.T) {
 			t.Errorf("%s: %v", p.Format(), err)
 		}
 		if _, err := address.Parse(p.String() + "::x::x::x::x"); err == nil || !strings.Contains(err.Error(), p.Format()) {
-			t.Errorf("%s: the error does not show how it is written: %v", p, err)
+			t.Errorf("%s: the error does not show the format: %v", p, err)
 		}
 	}
 	if _, err := address.Parse("agent::w::i::s"); err == nil || !strings.Contains(err.Error(), "ag, tu, ta") {

@@ -1,10 +1,10 @@
 package address
 
-// Prefix is the kind of an address: its first segment. The zero value is no
-// prefix and belongs to the zero Address only.
+// Prefix is the kind of an address, named before the first "::". Only the zero Address has the
+// zero Prefix.
 type Prefix uint8
 
-// The thirteen prefixes. The comment gives the form of the address.
+// The thirteen prefixes, with the forms of their addresses.
 const (
 	PrefixAgent         Prefix = iota + 1 // ag::{workspace}::{impl}::{spec}
 	PrefixUniqueTask                      // tu::{workspace}::{impl}::{unique_spec}
@@ -26,7 +26,7 @@ const (
 // noWorkspace marks a prefix whose addresses name no workspace.
 const noWorkspace = -1
 
-// shape is what the parser and the accessors know of a prefix.
+// shape describes the addresses of a prefix.
 type shape struct {
 	name      string
 	segments  int // after the prefix
@@ -52,8 +52,7 @@ var shapes = [prefixEnd]shape{
 	PrefixBridge:        {"br", 2, noWorkspace, Exclusive, "br::{implementation}::{specifier}"},
 }
 
-// Prefixes lists the thirteen prefixes in the order of their declaration. The
-// caller owns the slice.
+// Prefixes lists all prefixes in order of declaration. The caller owns the slice.
 func Prefixes() []Prefix {
 	all := make([]Prefix, 0, prefixEnd-1)
 	for p := PrefixAgent; p < prefixEnd; p++ {
@@ -62,15 +61,13 @@ func Prefixes() []Prefix {
 	return all
 }
 
-// String is the prefix as it stands in an address, "ag" for example, and "" for
-// the zero value and for values that are no prefix.
+// String returns the prefix's text, such as "ag", or "" for an invalid value.
 func (p Prefix) String() string { return p.shape().name }
 
-// Mode says how messages to addresses of this prefix reach their subscribers.
+// Mode returns the delivery mode of the prefix's addresses.
 func (p Prefix) Mode() Mode { return p.shape().mode }
 
-// Format is how an address of this prefix is written, with what stands for each
-// segment in braces: "ga::{workspace}".
+// Format returns the form of the prefix's addresses, such as "ga::{workspace}".
 func (p Prefix) Format() string { return p.shape().format }
 
 func (p Prefix) shape() *shape {
@@ -80,7 +77,7 @@ func (p Prefix) shape() *shape {
 	return &shapes[p]
 }
 
-// parsePrefix finds the prefix of that exact spelling, or 0.
+// parsePrefix returns the prefix with exactly this text, or 0.
 func parsePrefix(s string) Prefix {
 	switch s {
 	case "ag":
@@ -113,18 +110,18 @@ func parsePrefix(s string) Prefix {
 	return 0
 }
 
-// Mode is how messages to an address reach its subscribers. The zero value
-// belongs to the zero Address only.
+// Mode is the way in which an address's messages reach its subscribers. Only the zero Address
+// has the zero Mode.
 type Mode uint8
 
 const (
-	// Exclusive addresses have one subscriber, whose position is tracked: at
-	// least once, kept while it is away (ag, tu, ta, us, sv, br, event).
+	// Exclusive addresses have one subscriber with a stored position. Delivery is at least
+	// once, also after the subscriber was offline (ag, tu, ta, us, sv, br, event).
 	Exclusive Mode = iota + 1
-	// Shared addresses reach everybody who listens now; nothing is tracked or
-	// replayed (ga, gu, uw, pg, metric).
+	// Shared addresses reach all current subscribers, without stored positions or a backlog
+	// (ga, gu, uw, pg, metric).
 	Shared
-	// Workers compete: each message goes to exactly one of them (tb).
+	// Workers addresses have competing consumers, and each message goes to one of them (tb).
 	Workers
 )
 

@@ -6,8 +6,7 @@ import (
 	"unicode/utf8"
 )
 
-// reference is the slow and obvious reading of the grammar, against which the
-// parser is checked.
+// reference is a slow, independent implementation of the grammar.
 func reference(s string) bool {
 	if s == "metric::*" {
 		return true

@@ -6,9 +6,8 @@ import (
 	"unicode/utf8"
 )
 
-// ValidSegment says whether s may stand as one segment of an address: the names
-// of implementations, specifiers, users, windows and tasks. The error is a
-// *ParseError. Workspaces need ValidWorkspace.
+// ValidSegment checks one segment of an address, such as an implementation, specifier, user,
+// window or task id. The error is a *ParseError. For workspaces, use ValidWorkspace.
 func ValidSegment(s string) error {
 	if r := checkSegment(s); r != reasonNone {
 		return newParseError(r, 1, s)
@@ -16,8 +15,7 @@ func ValidSegment(s string) error {
 	return nil
 }
 
-// ValidWorkspace says whether s may name a workspace: a valid segment that is
-// not reserved. The error is a *ParseError.
+// ValidWorkspace checks that s is a valid segment and not reserved. The error is a *ParseError.
 func ValidWorkspace(s string) error {
 	r := checkSegment(s)
 	if r == reasonNone && ReservedWorkspace(s) {
@@ -29,9 +27,8 @@ func ValidWorkspace(s string) error {
 	return nil
 }
 
-// ReservedWorkspace reports whether s is "receiver" followed by decimal digits.
-// Such names are the gateway's own, so that metric::receiver0 cannot be taken
-// for the metrics of a workspace.
+// ReservedWorkspace reports whether s is "receiver" followed by decimal digits. These names
+// are reserved so that metric::receiver0 never names a workspace's metrics.
 func ReservedWorkspace(s string) bool {
 	digits, ok := strings.CutPrefix(s, "receiver")
 	if !ok || digits == "" {
@@ -45,8 +42,8 @@ func ReservedWorkspace(s string) bool {
 	return true
 }
 
-// asciiOK holds the ASCII characters that a segment may contain: all printable
-// ones but space, '*', '#' and '>'. The colon has rules of its own.
+// asciiOK marks the ASCII characters that a segment may contain: all printable ones except
+// space, '*', '#' and '>'. checkSegment has further rules for the colon.
 var asciiOK = func() (ok [utf8.RuneSelf]bool) {
 	for c := '!'; c <= '~'; c++ {
 		ok[c] = c != '*' && c != '#' && c != '>'
@@ -54,7 +51,7 @@ var asciiOK = func() (ok [utf8.RuneSelf]bool) {
 	return ok
 }()
 
-// checkSegment finds the first rule that s breaks. It allocates nothing.
+// checkSegment returns the first rule that s breaks. It does not allocate.
 func checkSegment(s string) Reason {
 	switch {
 	case s == "":

@@ -4,8 +4,8 @@ import "strings"
 
 const userPrefix = "us" + separator
 
-// ParseUser reads us::{user}, which stands for all windows of a user where one
-// recipient may be several; it is no address. It allocates nothing.
+// ParseUser parses us::{user}, which is not an address but names all windows of a user as a
+// recipient. It does not allocate.
 func ParseUser(s string) (user string, ok bool) {
 	user, ok = strings.CutPrefix(s, userPrefix)
 	if !ok || checkSegment(user) != reasonNone {
