@@ -5,14 +5,14 @@ import (
 	"fmt"
 )
 
-// AckError says why an acknowledgement was refused. What stood before the
-// offending id in the same frame has been done.
+// AckError reports a rejected acknowledgement. The ids before the offending one in the same
+// frame have been processed.
 type AckError struct {
 	ID     uint64
 	Reason AckReason
 }
 
-// AckReason is why an acknowledgement was refused.
+// AckReason is the cause of an [AckError].
 type AckReason uint8
 
 // The reasons.
@@ -41,13 +41,13 @@ func (e *AckError) Error() string {
 	return fmt.Sprintf("delivery %d %s", e.ID, e.Reason)
 }
 
-// Ack acknowledges every delivery up to an id but those that were nacked, which
-// come again under another id. Repeating the last call, or falling below it, is
-// an error: it is how a client with mixed-up sessions shows.
+// Ack acknowledges all deliveries up to an id, except nacked ones, which are redelivered under
+// a new id. An id at or below that of the last call is an error, because it shows that the
+// client has mixed up its sessions.
 func (m *Mailbox) Ack(upTo uint64) error {
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	if err := m.ackable(upTo); err != nil {
+	if err := m.checkAckID(upTo); err != nil {
 		return err
 	}
 	if upTo <= m.upTo {
@@ -71,7 +71,7 @@ func (m *Mailbox) Ack(upTo uint64) error {
 func (m *Mailbox) AckOne(id uint64) error {
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	record, shared, err := m.single(id)
+	record, shared, err := m.resolve(id)
 	switch {
 	case err != nil:
 		return err
@@ -90,7 +90,7 @@ func (m *Mailbox) AckOne(id uint64) error {
 // Nacked is a delivery that its client has nacked.
 type Nacked struct {
 	Inbox *Inbox // nil for a broadcast
-	// ID is the mailbox's own, not the one on the wire.
+	// ID is the ledger's id, which may differ from the one on the wire.
 	ID uint64
 	// Position identifies the message after a nack without requeue. For a live delivery that the
 	// tail has not read yet it is [NoPosition], and Seq identifies the message.
@@ -104,7 +104,7 @@ type Nacked struct {
 func (m *Mailbox) Nack(id uint64, requeue bool, reason string) (Nacked, error) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	record, shared, err := m.single(id)
+	record, shared, err := m.resolve(id)
 	if err != nil {
 		return Nacked{}, err
 	}
@@ -124,7 +124,8 @@ func (m *Mailbox) Nack(id uint64, requeue bool, reason string) (Nacked, error) {
 		r.flags |= recordNacked
 		m.unacked--
 	} else {
-		if n.Position = r.position; r.inbox != nil && r.position == none {
+		n.Position = r.position
+		if r.inbox != nil && r.position == none {
 			n.Seq = r.inbox.liveSeq(record)
 		}
 		m.done(record)
@@ -134,7 +135,7 @@ func (m *Mailbox) Nack(id uint64, requeue bool, reason string) (Nacked, error) {
 	return n, nil
 }
 
-func (m *Mailbox) ackable(id uint64) error {
+func (m *Mailbox) checkAckID(id uint64) error {
 	if m.opts.Mode != Client {
 		return &AckError{id, AckInAuto}
 	}
@@ -144,9 +145,9 @@ func (m *Mailbox) ackable(id uint64) error {
 	return nil
 }
 
-// single returns what a single acknowledgement means, unless that is refused.
-func (m *Mailbox) single(id uint64) (record uint64, shared *sharedVote, _ error) {
-	if err := m.ackable(id); err != nil {
+// resolve maps an open wire id to a ledger record or a shared delivery.
+func (m *Mailbox) resolve(id uint64) (record uint64, shared *sharedVote, _ error) {
+	if err := m.checkAckID(id); err != nil {
 		return 0, nil, err
 	}
 	record, shared = m.votes.split(id)
@@ -157,7 +158,7 @@ func (m *Mailbox) single(id uint64) (record uint64, shared *sharedVote, _ error)
 	return record, shared, nil
 }
 
-// done marks one delivery as done. The lock is held.
+// done marks a delivery as done. The caller holds mu.
 func (m *Mailbox) done(id uint64) {
 	r := m.ledger.at(id)
 	if r.flags&recordDone != 0 {
@@ -173,13 +174,13 @@ func (m *Mailbox) done(id uint64) {
 	if r.inbox == nil {
 		return
 	}
-	r.inbox.moved = true
+	r.inbox.commitDue = true
 	if r.flags&(recordReported|recordNacked) == recordReported {
 		r.inbox.Done(uint64(r.position))
 	}
 }
 
-// Finish ends a nacked delivery, or one that will not be made again.
+// Finish marks a nacked or abandoned delivery as done. id is the ledger's.
 func (m *Mailbox) Finish(id uint64) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
@@ -195,7 +196,7 @@ func (m *Mailbox) Finish(id uint64) {
 func (m *Mailbox) Release(id uint64) (position uint64, err error) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	record, shared, err := m.single(id)
+	record, shared, err := m.resolve(id)
 	if err != nil {
 		return 0, err
 	}
@@ -211,8 +212,8 @@ func (m *Mailbox) Release(id uint64) (position uint64, err error) {
 	return position, nil
 }
 
-// PositionOf returns where a delivery that is not done stands in the log;
-// known is false as long as the log has not shown it.
+// PositionOf returns the log position of an open delivery. known is false until the tail has
+// read the message.
 func (m *Mailbox) PositionOf(id uint64) (position uint64, known, open bool) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
@@ -229,10 +230,9 @@ func (m *Mailbox) PositionOf(id uint64) (position uint64, known, open bool) {
 	return uint64(r.position), true, true
 }
 
-// Settle decides for Auto mode which written deliveries are done: those after
-// which the stream took window further bytes, and, if the stream is not
-// blocked, those that were written before. Both are bounds that the caller
-// takes from delivery rule A; before is the gateway's running time in ms.
+// Settle marks written deliveries as done in Auto mode (delivery rule A). A delivery is done
+// if more than window bytes were written after it, or if it was written at or before the time
+// before, in ms of the gateway's uptime. Nothing is done while the stream is blocked.
 func (m *Mailbox) Settle(window uint64, before int64, blocked bool) {
 	m.mu.Lock()
 	defer m.mu.Unlock()

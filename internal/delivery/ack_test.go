@@ -13,7 +13,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/envelope"
 )
 
-// The window holds deliveries back, and acknowledgements let them out.
+// The window holds deliveries back, and acks release them.
 func TestWindow(t *testing.T) {
 	t.Parallel()
 	b := setup(t, delivery.Options{Mode: delivery.Client, MaxUnacked: 2})
@@ -31,8 +31,8 @@ func TestWindow(t *testing.T) {
 	b.want(b.take(), "3 4")
 }
 
-// Delivery rule S6: beyond an open hole delivery goes on for 16 windows only.
-func TestHoleStopsDelivery(t *testing.T) {
+// Delivery rule S6: delivery continues for only 16 windows beyond an open message.
+func TestOpenMessageStopsDelivery(t *testing.T) {
 	t.Parallel()
 	b := setup(t, delivery.Options{Mode: delivery.Client, MaxUnacked: 2})
 	n := 0
@@ -44,7 +44,7 @@ func TestHoleStopsDelivery(t *testing.T) {
 			}
 		}
 		if n > 1000 {
-			t.Fatal("the hole stops nothing")
+			t.Fatal("the open message does not stop delivery")
 		}
 	}
 	if n != 32 {
@@ -54,7 +54,7 @@ func TestHoleStopsDelivery(t *testing.T) {
 		t.Fatal(err)
 	}
 	if !b.stored("m", uint64(n)) {
-		t.Fatal("closing the hole does not let delivery go on")
+		t.Fatal("the ack does not resume delivery")
 	}
 }
 
@@ -117,7 +117,7 @@ func TestNackAndRedeliver(t *testing.T) {
 	b.in.Done = func(position uint64) { done = append(done, position) }
 	b.in.Deliver(v, 5, delivery.History{Failed: 1, Redelivered: true})
 	if !b.box.Take(&b.batch) {
-		t.Fatal("nothing comes again")
+		t.Fatal("there is no redelivery")
 	}
 	var m aetherv1.DownstreamMessage
 	if err := proto.Unmarshal(b.batch.Frames[0], &m); err != nil || !m.GetMsg().GetRedelivered() || m.GetMsg().GetDeliveryId() != 2 || m.GetMsg().GetFailedAttempts() != 1 {
@@ -130,11 +130,11 @@ func TestNackAndRedeliver(t *testing.T) {
 		t.Fatalf("done: %v", done)
 	}
 	if _, err := b.box.Nack(2, false, ""); err == nil {
-		t.Fatal("a nack of what is done is taken")
+		t.Fatal("a nack of a done delivery is accepted")
 	}
 }
 
-// Delivery rule A: what counts as done without acknowledgements.
+// Delivery rule A: in Auto mode, time and later bytes finish a delivery.
 func TestAutoSettle(t *testing.T) {
 	t.Parallel()
 	b := setup(t, delivery.Options{})
@@ -159,14 +159,14 @@ func TestAutoSettle(t *testing.T) {
 	b.watermark(9000, 9000)
 }
 
-// What waits and was not written is not done, whatever the clock says.
+// An unwritten delivery is never done, however much time passes.
 func TestAutoUnwritten(t *testing.T) {
 	t.Parallel()
 	b := setup(t, delivery.Options{})
 	b.stored("m", 4)
 	b.box.Settle(0, math.MaxInt64, false)
 	b.watermark(9, 3)
-	b.box.Take(&b.batch) // taken, and the stream has not had it
+	b.box.Take(&b.batch) // taken but not written
 	b.box.Settle(0, math.MaxInt64, false)
 	b.watermark(9, 3)
 }
@@ -181,7 +181,7 @@ func TestExpiredCountsAsDone(t *testing.T) {
 	var v envelope.View
 	_ = v.Parse(e.Append(nil))
 	if !b.in.Stored(&v, 3, false) {
-		t.Fatal("no room for nothing")
+		t.Fatal("an expired message needs room")
 	}
 	b.want(b.take(), "")
 	b.watermark(5, 5)

@@ -2,12 +2,12 @@ package delivery
 
 import "sort"
 
-// maxAnnounced bounds the repeats that are announced and have not come; what is
-// beyond comes without its flag.
+// maxAnnounced limits the announced redeliveries that have not arrived yet. Further ones
+// arrive without the redelivered flag.
 const maxAnnounced = 4096
 
-// Expects reports whether a message of this gateway was handed over live and
-// has not been seen in the log.
+// Expects reports whether this gateway's message seq was delivered live and has not been read
+// from the log yet.
 func (in *Inbox) Expects(seq uint64) bool {
 	in.box.mu.Lock()
 	defer in.box.mu.Unlock()
@@ -16,8 +16,8 @@ func (in *Inbox) Expects(seq uint64) bool {
 	return i < n && in.expected.at(i).seq == seq && in.expected.at(i).id != 0
 }
 
-// Announce says that a message of this gateway which is about to come repeats
-// one that was handed over live and not stored.
+// Announce flags this gateway's upcoming message seq as a redelivery. It retries a message
+// that was delivered live but never stored.
 func (in *Inbox) Announce(seq uint64) {
 	in.box.mu.Lock()
 	defer in.box.mu.Unlock()
@@ -29,11 +29,9 @@ func (in *Inbox) Announce(seq uint64) {
 	}
 }
 
-// repeats returns 1 for a message that was announced as a repeat, how often it
-// was delivered before. It counts once, unless there is no room for it.
-func (in *Inbox) repeats(seq uint64) uint8 {
-	if _, announced := in.announced[seq]; announced {
-		return 1
-	}
-	return 0
+// isAnnounced reports whether seq was announced as a redelivery. The caller removes the entry
+// once the message is queued.
+func (in *Inbox) isAnnounced(seq uint64) bool {
+	_, announced := in.announced[seq]
+	return announced
 }

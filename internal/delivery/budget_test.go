@@ -8,7 +8,7 @@ import (
 )
 
 // fill stores messages from a position on until the mailbox has no room, and returns how many fit.
-func (b *bench) fill(text string, from uint64) (n uint64) {
+func (b *fixture) fill(text string, from uint64) (n uint64) {
 	for b.stored(text, from+n) {
 		n++
 	}
@@ -19,7 +19,7 @@ func TestStalledReadersShareOneBudget(t *testing.T) {
 	t.Parallel()
 	const limit, readers, each = 8 << 20, 60, 96
 	budget, payload := delivery.NewBudget(limit), strings.Repeat("x", 32<<10)
-	stalled := make([]*bench, readers)
+	stalled := make([]*fixture, readers)
 	for i := range stalled {
 		stalled[i] = setup(t, delivery.Options{Mode: delivery.Client, Budget: budget})
 	}
@@ -67,11 +67,11 @@ func TestReaderMakesProgressOnASpentBudget(t *testing.T) {
 func TestBudgetCountsEachBufferUntilItIsWritten(t *testing.T) {
 	t.Parallel()
 	text := strings.Repeat("x", 50_000)
-	for name, fill := range map[string]func(*bench) bool{
-		"delivery": func(b *bench) bool { return b.stored(text, 0) },
-		"fenced":   func(b *bench) bool { return b.live(text, 2, 1, 0) },
-		"reply":    func(b *bench) bool { return b.box.Reply([]byte(text)) },
-		"urgent":   func(b *bench) bool { return b.box.Urgent([]byte(text)) },
+	for name, fill := range map[string]func(*fixture) bool{
+		"delivery": func(b *fixture) bool { return b.stored(text, 0) },
+		"fenced":   func(b *fixture) bool { return b.live(text, 2, 1, 0) },
+		"reply":    func(b *fixture) bool { return b.box.Reply([]byte(text)) },
+		"urgent":   func(b *fixture) bool { return b.box.Urgent([]byte(text)) },
 	} {
 		budget := delivery.NewBudget(1 << 20)
 		b := setup(t, delivery.Options{Budget: budget})

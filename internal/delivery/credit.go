@@ -5,7 +5,7 @@ package delivery
 func (m *Mailbox) Credit() (load, free int) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	if load = m.load(); m.willing(0) {
+	if load = m.load(); m.acceptsJob(0) {
 		free = min(m.opts.MaxUnacked-load, maxQueueFrames-m.tracked.frames, maxRecords-m.ledger.len())
 	}
 	return load, free

@@ -8,65 +8,62 @@ import (
 	"github.com/aether-gateway/gateway/internal/delivery/ring"
 )
 
-// Shared is an encoded frame on its way to many sessions. It is the same for
-// all, and is never changed.
+// Shared is an encoded frame that many sessions share. It is immutable.
 type Shared struct {
 	Frame []byte
-	// Ballots are the votes of those cursors that have one; nil for a message that
-	// is not tracked.
+	// Ballots holds the ballot of each cursor that takes part in a tracked send. It is nil for
+	// other messages.
 	Ballots map[*Cursor]Ballot
 }
 
 func (s *Shared) gone(c *Cursor) { s.Ballots[c].Cast(VoteGone, reasonLagged) }
 
-// Ring is the frames of one shared address that somebody has yet to take.
+// Ring buffers the frames of one shared address until all its readers have read them.
 type Ring = ring.Ring[Shared]
 
-// NewRing returns a ring; what is tracked and missed is voted on. Zero bounds are
-// the defaults.
+// NewRing returns a ring that votes [VoteGone] for each reader that misses a tracked message.
+// Zero limits select the defaults.
 func NewRing(capacity, bytes int, counters *ring.Counters) *Ring {
 	return ring.New(ring.Options[Shared]{Capacity: capacity, Bytes: bytes, Counters: counters, Missed: func(rd *ring.Reader[Shared], s Shared) {
 		s.gone(rd.Data.(*Cursor))
 	}})
 }
 
-// Cursor is one session's place in a shared address: a reader of its ring, or a
-// route of its own. Nothing of it is acknowledged; who is too slow is told of
-// the loss. Its methods are safe for concurrent use, but [Cursor.Follow] and
-// [Cursor.Queue] are for one caller at a time.
+// Cursor is one session's subscription to a shared address. It reads either the address's ring
+// or its own fair queue. It has no stored position, and a slow reader gets a [Gap]. It is safe
+// for concurrent use, but calls of [Cursor.Follow] and [Cursor.Queue] must not overlap.
 type Cursor struct {
 	name string
 	box  *Mailbox
 
-	// mu lies above the locks of rings and routes, those above the mailbox's.
+	// Lock order: mu, then the lock of the ring or fair queue, then the mailbox's.
 	mu     sync.Mutex
 	reader *ring.Reader[Shared]
-	route  *fairqueue.Queue[Shared]
-	// disconnect says that the route's first loss ends the session.
+	fair   *fairqueue.Queue[Shared]
+	// disconnect means that the fair queue's first eviction ends the session.
 	disconnect bool
-	// What was waiting when the cursor changed; lost came before it. It is
-	// bounded as a ring is.
+	// kept holds the frames that were unread when the source changed, within a ring's default
+	// limits. lost counts the frames dropped before them.
 	kept     queue[Shared]
 	keptSize int
 	lost     Gap
 	left     bool
 
-	ready bool // stands in the mailbox's list; of the mailbox's lock
+	ready bool // listed in the mailbox's ready queue; guarded by the mailbox's lock
 }
 
-// NewCursor returns a cursor that gets nothing yet. name is what gaps of it are
-// told of.
+// NewCursor returns a cursor without a source. name is the topic of its gaps.
 func (m *Mailbox) NewCursor(name string) *Cursor { return &Cursor{name: name, box: m} }
 
-// Name is what gaps of the cursor are told of.
+// Name returns the topic of the cursor's gaps.
 func (c *Cursor) Name() string { return c.name }
 
-// wake has the pump read from the cursor. Locks of a ring or route may be held.
+// wake schedules the cursor for the pump. The caller may hold the lock of a ring or fair queue.
 func (c *Cursor) wake() {
 	m := c.box
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	if c.ready || m.closed || m.deaf {
+	if c.ready || m.closed || m.draining {
 		return
 	}
 	c.ready = true
@@ -74,49 +71,49 @@ func (c *Cursor) wake() {
 	m.signal()
 }
 
-// Follow joins a ring: the cursor gets what is published from now on, after what
-// waits for it.
+// Follow makes a ring the cursor's source. Frames that are still unread come first.
 func (c *Cursor) Follow(r *Ring, j ring.Join) {
 	j.Wake = c.wake
 	if j.Disconnect && c.box.opts.Lagged != nil {
 		j.Lagged = func() { c.box.opts.Lagged(c.name) }
 	}
-	c.change(func() {
+	c.switchSource(func() {
 		c.reader = r.Join(j)
 		c.reader.Data = c
 	})
 }
 
-// Queue gives the cursor a route of its own, behind what waits for it. With
-// disconnect its first loss is told to [Options.Lagged], and it takes no more.
+// Queue makes a new fair queue the cursor's source. Frames that are still unread come first.
+// With disconnect, the first eviction shuts the queue and calls [Options.Lagged].
 func (c *Cursor) Queue(o fairqueue.Options, disconnect bool) {
 	o.Wake = c.wake
-	c.change(func() {
-		c.route = fairqueue.New(o, func(s Shared) { s.gone(c) })
+	c.switchSource(func() {
+		c.fair = fairqueue.New(o, func(s Shared) { s.gone(c) })
 		c.disconnect = disconnect && c.box.opts.Lagged != nil
 	})
 }
 
-// change keeps what waits, and takes up another place.
-func (c *Cursor) change(to func()) {
+// switchSource saves the unread frames, leaves the old source and calls attach.
+func (c *Cursor) switchSource(attach func()) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	if c.left {
 		return
 	}
-	c.keep()
+	c.keepUnread()
 	c.leave()
-	to()
+	attach()
 	if c.kept.len() > 0 || c.lost.Dropped > 0 {
 		c.wake()
 	}
 }
 
-// keep takes over what waits. What was lost lies before all that is kept.
-func (c *Cursor) keep() {
+// keepUnread moves the source's unread frames to kept. A read reports a gap only before its
+// frames, so if the source lost frames, the older kept ones are dropped too.
+func (c *Cursor) keepUnread() {
 	var items []Shared
 	gap := Gap{}
-	if c.reader != nil || c.route != nil {
+	if c.reader != nil || c.fair != nil {
 		items, gap, _ = c.take(nil, math.MaxInt32, math.MaxInt)
 	}
 	for _, s := range items {
@@ -135,33 +132,33 @@ func (c *Cursor) keep() {
 	c.lost.Bytes += gap.Bytes
 }
 
-// Reader is the cursor's reader, nil if it has none.
+// Reader returns the cursor's ring reader, or nil.
 func (c *Cursor) Reader() *ring.Reader[Shared] {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	return c.reader
 }
 
-// Push queues a frame in the cursor's route, in the name of the principal that
-// sent it. It does nothing without one.
+// Push adds a frame from the sender principal to the cursor's fair queue, if it has one.
+// subject is the size of the message's subject.
 func (c *Cursor) Push(principal []byte, subject int, s Shared) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	if c.route == nil {
+	if c.fair == nil {
 		return
 	}
-	res := c.route.Push(principal, fairqueue.Cost(len(s.Frame), subject), s)
+	res := c.fair.Push(principal, fairqueue.Cost(len(s.Frame), subject), s)
 	if res.Reject != fairqueue.Taken {
 		s.gone(c)
 	}
 	if c.disconnect && res.Evicted > 0 {
-		c.route.Shut()
+		c.fair.Shut()
 		c.box.opts.Lagged(c.name)
 	}
 }
 
-// read is what the pump does: n frames at most, and about so many bytes. The gap
-// lies before them. With more the cursor is to have another turn.
+// read gives the pump up to n frames of about bytes in total. The gap precedes them. If more
+// is set, the pump must read the cursor again.
 func (c *Cursor) read(dst []Shared, n, bytes int) (_ []Shared, gap Gap, more bool) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -190,15 +187,15 @@ func (c *Cursor) take(dst []Shared, n, bytes int) (_ []Shared, gap Gap, more boo
 		var lag ring.Lag
 		dst, lag, more, _ = c.reader.Read(dst, n, bytes)
 		gap.Dropped, gap.Bytes = lag.Missed, lag.Bytes
-	case c.route != nil:
-		g := c.route.Gap()
+	case c.fair != nil:
+		g := c.fair.Gap()
 		gap.Dropped, gap.Bytes = g.Count, g.Bytes-fairqueue.Overhead*g.Count
-		dst, more = c.route.Take(dst, n, bytes)
+		dst, more = c.fair.Take(dst, n, bytes)
 	}
 	return dst, gap, more
 }
 
-// Leave ends the cursor: what waits for it is forgotten. It may be repeated.
+// Leave ends the subscription and drops its unread frames. It is idempotent.
 func (c *Cursor) Leave() {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -212,9 +209,9 @@ func (c *Cursor) leave() {
 	if c.reader != nil {
 		c.reader.Leave()
 	}
-	if c.route != nil {
-		c.route.Shut()
-		c.route.Clear()
+	if c.fair != nil {
+		c.fair.Shut()
+		c.fair.Clear()
 	}
-	c.reader, c.route = nil, nil
+	c.reader, c.fair = nil, nil
 }

@@ -4,6 +4,5 @@ package delivery
 
 import "github.com/aether-gateway/gateway/internal/envelope"
 
-// tamper is where builds for the proof of the fault harness spoil deliveries
-// (build tag chaosdefect). In all others it is nothing.
+// tamper does nothing. Builds with the tag chaosdefect replace it to corrupt deliveries.
 func (*Mailbox) tamper(*Inbox, *envelope.View, record) (id uint64, done bool) { return 0, false }

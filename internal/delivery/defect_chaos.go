@@ -11,10 +11,9 @@ import (
 	"github.com/aether-gateway/gateway/internal/envelope"
 )
 
-// defectVariable says what a build with the tag chaosdefect spoils: "lose",
-// "double", "reorder" or "misdeliver", and after a colon one in how many
-// messages. Without it nothing is spoiled. It exists to show that the fault
-// harness sees what a broken gateway does; no other build has it.
+// defectVariable selects the defect of a build with the tag chaosdefect: "lose", "double",
+// "reorder" or "misdeliver". A suffix ":N" applies it to one message in N. Without the
+// variable there is no defect. Such builds prove that the chaos tests detect a broken gateway.
 const defectVariable = "AETHER_CHAOS_DEFECT"
 
 const defectEvery = 10_000
@@ -24,23 +23,23 @@ var defect struct {
 	kind  string
 	every int
 	seen  int
-	due   bool               // the next fitting message is spoiled
+	due   bool               // the next suitable message gets the defect
 	held  map[*Mailbox]stash // reorder
 	boxes map[*Mailbox]bool  // misdeliver
 }
 
-// stash is a message that the next one of its sender overtakes.
+// stash is a message that is held back, so that its sender's next one overtakes it.
 type stash struct {
 	in     *Inbox
 	source string
-	frame  []byte // as if it came first
-	late   []byte // as if it came second
+	frame  []byte // with the earlier delivery id
+	late   []byte // with the later delivery id
 	id     uint64
 }
 
 func init() {
 	value := os.Getenv(defectVariable)
-	_ = os.Unsetenv(defectVariable) // it is no setting
+	_ = os.Unsetenv(defectVariable) // it is not a configuration key
 	kind, every, _ := strings.Cut(value, ":")
 	defect.kind, defect.every = kind, defectEvery
 	if n, err := strconv.Atoi(every); err == nil && n > 0 {
@@ -49,8 +48,8 @@ func init() {
 	defect.held, defect.boxes = map[*Mailbox]stash{}, map[*Mailbox]bool{}
 }
 
-// tamper spoils one tracked delivery in so many. It reports whether it has
-// queued the delivery, or lost it, in its own way. The mailbox's lock is held.
+// tamper applies the defect to one delivery in N. It reports whether it has queued or dropped
+// the delivery itself. The caller holds mu.
 func (m *Mailbox) tamper(in *Inbox, v *envelope.View, r record) (id uint64, done bool) {
 	defect.Lock()
 	defer defect.Unlock()
@@ -74,7 +73,7 @@ func (m *Mailbox) tamper(in *Inbox, v *envelope.View, r record) (id uint64, done
 	switch defect.kind {
 	case "lose":
 		defect.due = false
-		return 0, true // to the log it is as if it was done
+		return 0, true // the watermark passes it as if it were done
 	case "double":
 		defect.due = false
 		m.append(v, r)
@@ -84,7 +83,7 @@ func (m *Mailbox) tamper(in *Inbox, v *envelope.View, r record) (id uint64, done
 			if other != m && !other.closed {
 				defect.due = false
 				frame := v.AppendFrame(nil, envelope.Delivery{Position: d.Position, Known: d.Known})
-				go other.Reply(frame) // not under two mailboxes' locks
+				go other.Reply(frame) // never hold two mailbox locks
 				break
 			}
 		}
@@ -102,8 +101,8 @@ func (m *Mailbox) tamper(in *Inbox, v *envelope.View, r record) (id uint64, done
 	return 0, false
 }
 
-// overtake queues a message and the one that was held before it: in the wrong
-// order if both are of one sender, else in the right one.
+// overtake queues a message and the stashed one. It swaps them only if they have the same
+// sender and address.
 func (m *Mailbox) overtake(s stash, in *Inbox, v *envelope.View, r record) (id uint64, done bool) {
 	delete(defect.held, m)
 	if s.in != in || s.source != string(v.Source)+string(v.Topic) {
@@ -126,7 +125,7 @@ func (m *Mailbox) append(v *envelope.View, r record) uint64 {
 	return m.ledger.add(r)
 }
 
-// describe says how the next delivery is written.
+// describe returns the frame fields of the next delivery.
 func (m *Mailbox) describe(r record) envelope.Delivery {
 	d := envelope.Delivery{ID: m.ledger.next, Redelivered: r.attempts > 0}
 	if r.position != none {

@@ -13,8 +13,8 @@ import (
 	"github.com/aether-gateway/gateway/internal/envelope"
 )
 
-// bench is a mailbox with one inbox, fed by hand.
-type bench struct {
+// fixture is a mailbox with one inbox, which the test feeds.
+type fixture struct {
 	t     *testing.T
 	box   *delivery.Mailbox
 	in    *delivery.Inbox
@@ -22,9 +22,9 @@ type bench struct {
 	now   int64
 }
 
-func setup(t *testing.T, o delivery.Options) *bench {
+func setup(t *testing.T, o delivery.Options) *fixture {
 	t.Helper()
-	b := &bench{t: t, box: delivery.NewMailbox(o)}
+	b := &fixture{t: t, box: delivery.NewMailbox(o)}
 	b.in = b.box.NewInbox("ag::w::i::s", "ag::w::i::s", 0, false)
 	b.in.Now = func() int64 { return b.now }
 	b.in.Feed(delivery.FedByTail)
@@ -41,24 +41,24 @@ func message(text string, seq uint64) (*envelope.View, []byte) {
 	return &v, raw
 }
 
-func (b *bench) stored(text string, position uint64) bool {
+func (b *fixture) stored(text string, position uint64) bool {
 	v, _ := message(text, position)
 	return b.in.Stored(v, position, false)
 }
 
-func (b *bench) live(text string, seq, fence, seen uint64) bool {
+func (b *fixture) live(text string, seq, fence, seen uint64) bool {
 	v, raw := message(text, seq)
 	return b.in.Live(v, raw, fence, seen)
 }
 
-// show is the tail showing an own message.
-func (b *bench) show(text string, seq, position uint64) bool {
+// show simulates the tail reading one of this gateway's messages.
+func (b *fixture) show(text string, seq, position uint64) bool {
 	v, _ := message(text, seq)
 	return b.in.Stored(v, position, true)
 }
 
-// take returns what goes out now: texts of messages, other frames as "#name".
-func (b *bench) take() []string {
+// take empties the mailbox. It returns the payloads of messages, and control frames as "#name".
+func (b *fixture) take() []string {
 	b.t.Helper()
 	var got []string
 	for b.box.Take(&b.batch) {
@@ -95,14 +95,14 @@ func control(code string) []byte {
 	return b
 }
 
-func (b *bench) want(got []string, want string) {
+func (b *fixture) want(got []string, want string) {
 	b.t.Helper()
 	if s := strings.Join(got, " "); s != want {
 		b.t.Fatalf("got %q, want %q", s, want)
 	}
 }
 
-func (b *bench) watermark(at, want int64) {
+func (b *fixture) watermark(at, want int64) {
 	b.t.Helper()
 	if got := b.in.Watermark(at); got != want {
 		b.t.Fatalf("the watermark is %d, want %d", got, want)
@@ -120,9 +120,8 @@ func TestControlGoesFirst(t *testing.T) {
 	b.want(b.take(), "#urgent #reply m s")
 }
 
-// follow has the mailbox follow a ring of so many bytes, and returns what
-// publishes in it.
-func (b *bench) follow(bytes int) (publish func(text string)) {
+// follow subscribes the mailbox to a ring of that size, and returns a function that publishes to it.
+func (b *fixture) follow(bytes int) (publish func(text string)) {
 	r := delivery.NewRing(0, bytes, nil)
 	b.box.NewCursor("ga::w").Follow(r, ring.Join{Class: ring.Every})
 	return func(text string) {
@@ -136,8 +135,7 @@ func sharedFrame(text string) []byte {
 	return v.AppendFrame(nil, envelope.Delivery{})
 }
 
-// Own mail once waited until every broadcast and every answer before it had
-// gone, so that a busy topic kept it back for ever.
+// A busy topic or a flood of replies must not starve the inbox's deliveries.
 func TestNoLaneStarves(t *testing.T) {
 	t.Parallel()
 	b := setup(t, delivery.Options{Mode: delivery.Client})
@@ -162,7 +160,7 @@ func TestControlOverflow(t *testing.T) {
 	b := setup(t, delivery.Options{ControlBytes: 100})
 	for range 5 {
 		if !b.box.Reply(make([]byte, 20)) {
-			t.Fatal("refused too early")
+			t.Fatal("rejected too early")
 		}
 	}
 	if b.box.Urgent(make([]byte, 1)) {

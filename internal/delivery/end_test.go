@@ -7,9 +7,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/delivery"
 )
 
-// The tail went past a message that came between the end of the mailbox and
-// the last commit: the position passed it and it was never delivered.
-// Delivery rule S5.
+// Delivery rule S5: the final commit must not pass a message that arrived after the mailbox closed.
 func TestWatermarkAfterClose(t *testing.T) {
 	t.Parallel()
 	b := setup(t, delivery.Options{Mode: delivery.Client})
@@ -21,10 +19,9 @@ func TestWatermarkAfterClose(t *testing.T) {
 	b.watermark(20, 9)
 }
 
-// A live delivery that the tail showed after the end of the mailbox, not
-// acknowledged, got no position: the watermark passed it.
-// Delivery rule S5.
-func TestLiveShownAfterClose(t *testing.T) {
+// Delivery rule S5: an unacknowledged live delivery holds the watermark back, even if the tail
+// reads it after the mailbox closed.
+func TestLiveDeliveryReadAfterClose(t *testing.T) {
 	t.Parallel()
 	b := setup(t, delivery.Options{Mode: delivery.Client})
 	b.live("m", 5, 0, 4)
@@ -35,23 +32,22 @@ func TestLiveShownAfterClose(t *testing.T) {
 	b.watermark(20, 9)
 }
 
-// Delivery rule S7: a session that ends waits for what the log will show, and
-// for nothing else.
+// Delivery rule S7: an ending session waits only for live deliveries that the log may still contain.
 func TestEndingInboxWaitsOnlyForLiveDeliveries(t *testing.T) {
 	t.Parallel()
 	b := setup(t, delivery.Options{Mode: delivery.Client})
 	b.live("never stored", 5, 0, 4)
 	if !b.in.Expecting(4) || b.in.Expecting(6) {
-		t.Fatal("it waits for what was never stored")
+		t.Fatal("the inbox waits for a message that was never stored")
 	}
 	b.in.Starve(0)
 	if !b.in.Behind() || !b.in.Expecting(6) {
-		t.Fatal("it has fallen back, and nobody knows yet")
+		t.Fatal("an inbox without a feeder stopped expecting its live delivery")
 	}
 }
 
-// What was acknowledged beyond a hole comes again after the session, and was
-// not flagged; nor was anything after a session that read nothing of it.
+// Messages acknowledged beyond an open one are redelivered to the next session, and must be
+// flagged. That also holds after a session that read none of them.
 func TestHanded(t *testing.T) {
 	t.Parallel()
 	b := setup(t, delivery.Options{Mode: delivery.Client})
@@ -81,9 +77,8 @@ func TestHanded(t *testing.T) {
 	}
 }
 
-// A delivery that was acknowledged before the log showed it, behind a hole, was
-// not remembered as handed out once the hole was closed.
-func TestHandedBehindAHole(t *testing.T) {
+// A live delivery that is acknowledged before it has a position still counts as sent.
+func TestHandedBehindAnOpenMessage(t *testing.T) {
 	t.Parallel()
 	b := setup(t, delivery.Options{Mode: delivery.Client})
 	for seq := uint64(1); seq <= 2; seq++ {

@@ -7,11 +7,10 @@ import (
 	"github.com/aether-gateway/gateway/internal/envelope"
 )
 
-// A message is looked at for its age twice: when it is queued, and when its turn
-// has come, since a slow reader keeps it waiting in between. The mailbox's lock is
-// held in all of this file.
+// Expiry is checked twice: when a message is queued, and when the pump takes it, because a
+// slow reader can delay it in between. Callers in this file hold the mailbox's lock.
 
-// expired reports whether a message comes too late to be queued.
+// expired reports whether a message has expired before being queued, and if so reports the loss.
 func (in *Inbox) expired(v *envelope.View) bool {
 	if v.ExpiresAtMS == 0 || in.Now == nil || !v.Expired(in.Now()) {
 		in.inGap = false
@@ -21,27 +20,27 @@ func (in *Inbox) expired(v *envelope.View) bool {
 		in.Expired(v)
 	}
 	if v.ByRetention && (in.unwanted == nil || !in.unwanted(v)) {
-		in.tellAged()
+		in.reportAged()
 	}
 	return true
 }
 
-// tellAged tells the reader that retention has ended a message, once for a run of
-// them. What was for workers was for none of them in particular.
-func (in *Inbox) tellAged() {
+// reportAged queues one gap for a run of messages that retention has ended. A worker gets
+// none, because a pool's jobs belong to no particular worker.
+func (in *Inbox) reportAged() {
 	if in.Worker {
 		return
 	}
-	in.moved = true // or the next session would be told again
+	in.commitDue = true // commit, or the next session would get the gap again
 	m, gap := in.box, Gap{Topic: in.Address, Aged: true}
-	if !in.inGap && !m.deaf && !slices.Contains(m.aged, gap) {
+	if !in.inGap && !m.draining && !slices.Contains(m.aged, gap) {
 		m.aged = append(m.aged, gap)
 		m.signal()
 	}
 	in.inGap = true
 }
 
-// deadline is the end of a message that is queued.
+// deadline is the expiry of a queued message.
 type deadline struct {
 	record      uint64
 	atMS        int64
@@ -49,18 +48,18 @@ type deadline struct {
 	byRetention bool
 }
 
-// watchAge remembers when a message that is queued ends, if it does.
-func (m *Mailbox) watchAge(in *Inbox, v *envelope.View, record uint64) {
+// trackDeadline records the expiry of a queued message, if it has one.
+func (m *Mailbox) trackDeadline(in *Inbox, v *envelope.View, record uint64) {
 	if v.ExpiresAtMS != 0 && in.Now != nil {
 		m.deadlines.push(deadline{record, v.ExpiresAtMS, v.Origin, v.Seq, v.ByRetention})
 	}
 }
 
-// dropExpired ends the deliveries whose turn it is and whose time is over.
+// dropExpired ends the expired deliveries at the front of the tracked lane.
 func (m *Mailbox) dropExpired(b *Batch) {
 	for m.tracked.frames > 0 && m.deadlines.len() > 0 {
 		d := *m.deadlines.at(0)
-		if d.record <= m.highest { // it went out in time
+		if d.record <= m.highest { // already sent
 			m.deadlines.drop(1)
 			continue
 		}
@@ -81,33 +80,33 @@ func (m *Mailbox) dropExpired(b *Batch) {
 			in.Expired(&envelope.View{Origin: d.origin, Seq: d.seq})
 		}
 		if d.byRetention {
-			in.tellAged()
+			in.reportAged()
 		}
 	}
 }
 
-// skips are the records of the ledger that never went out. They take no id on the
-// wire, where ids rise by one.
+// skips lists the ledger records that were never sent. They use no wire id, because wire ids
+// must be consecutive.
 type skips struct {
-	records queue[uint64] // rising; those that the ledger still has
-	passed  uint64        // how many it has forgotten
+	records queue[uint64] // those still in the ledger, ascending
+	trimmed uint64        // the number of those trimmed from the ledger
 }
 
 func (s *skips) add(record uint64) { s.records.push(record) }
 
-func (s *skips) count() uint64 { return s.passed + uint64(s.records.len()) }
+func (s *skips) count() uint64 { return s.trimmed + uint64(s.records.len()) }
 
-// record returns the n-th record that went out; for one that the ledger has
-// forgotten it may return another such.
+// record returns the ledger id of the n-th sent record. If that was trimmed, the result is
+// some trimmed id.
 func (s *skips) record(n uint64) uint64 {
-	n += s.passed
+	n += s.trimmed
 	return n + uint64(sort.Search(s.records.len(), func(i int) bool { return *s.records.at(i) > n+uint64(i) }))
 }
 
-// trim forgets those below the first record of the ledger.
+// trim drops the skips before the ledger's first record.
 func (s *skips) trim(first uint64) {
 	for s.records.len() > 0 && *s.records.at(0) < first {
 		s.records.drop(1)
-		s.passed++
+		s.trimmed++
 	}
 }

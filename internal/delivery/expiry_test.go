@@ -16,7 +16,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/envelope"
 )
 
-func TestExpiresWhileItWaitsForItsTurn(t *testing.T) {
+func TestMessageExpiresInTheQueue(t *testing.T) {
 	t.Parallel()
 	b := setup(t, delivery.Options{Mode: delivery.Auto})
 	b.stored("first", 0)
@@ -36,8 +36,8 @@ func TestExpiresWhileItWaitsForItsTurn(t *testing.T) {
 	b.watermark(3, 3)
 }
 
-// Whatever expires in the queue, and whatever comes between by another lane: ids rise
-// by one, an acknowledgement means the message that had its id, and nothing goes late.
+// Despite expiry in the queue and interleaved broadcasts, wire ids stay consecutive, each ack
+// finishes the right message, and no expired message is sent.
 func TestExpiryKeepsIDsInStep(t *testing.T) {
 	t.Parallel()
 	for seed := range uint64(50) {
@@ -67,12 +67,12 @@ func TestExpiryKeepsIDsInStep(t *testing.T) {
 	}
 }
 
-// expiring is a client that knows what it should see.
+// expiring is a client that checks what it receives.
 type expiring struct {
 	*voting
 	now     int64
-	ends    map[uint64]int64 // of what is queued, by its number
-	open    [][2]uint64      // id and number of what is not acknowledged
+	ends    map[uint64]int64 // the expiry of each queued message, by seq
+	open    [][2]uint64      // the wire id and seq of each unacknowledged delivery
 	lastID  uint64
 	dropped int
 }
@@ -97,7 +97,7 @@ func (s *expiring) broadcast() {
 	v := s.view("ga::w", true)
 	s.ends[v.Seq] = math.MaxInt64
 	s.ring.Publish(ring.Message[delivery.Shared]{Size: 1, Item: delivery.Shared{
-		Frame: v.AppendFrame(nil, envelope.Delivery{}), Ballots: map[*delivery.Cursor]delivery.Ballot{s.topic: {Box: &s.urn, ID: v.Seq}},
+		Frame: v.AppendFrame(nil, envelope.Delivery{}), Ballots: map[*delivery.Cursor]delivery.Ballot{s.topic: {Box: &s.voteLog, ID: v.Seq}},
 	}})
 }
 
@@ -109,14 +109,15 @@ func (s *expiring) receive() {
 				s.t.Fatal(err)
 			}
 			n, _ := strconv.ParseUint(string(m.GetMsg().GetPayload()), 10, 64)
-			if s.lastID++; m.GetMsg().GetDeliveryId() != s.lastID || s.now > s.ends[n] {
+			s.lastID++
+			if m.GetMsg().GetDeliveryId() != s.lastID || s.now > s.ends[n] {
 				s.t.Fatalf("at %d came %v, which ends at %d; want id %d", s.now, &m, s.ends[n], s.lastID)
 			}
 			delete(s.ends, n)
 			s.open = append(s.open, [2]uint64{s.lastID, n})
 		}
 	}
-	for _, vote := range s.urn.votes {
+	for _, vote := range s.voteLog.votes {
 		var n uint64
 		if _, err := fmt.Sscanf(vote, "%d nack expired", &n); err != nil || s.now <= s.ends[n] {
 			s.t.Fatalf("at %d: %s", s.now, vote)
@@ -124,7 +125,7 @@ func (s *expiring) receive() {
 		delete(s.ends, n)
 		s.dropped++
 	}
-	s.urn.votes = nil
+	s.voteLog.votes = nil
 }
 
 func (s *expiring) acknowledge(i int, cumulative bool) {
@@ -141,9 +142,9 @@ func (s *expiring) acknowledge(i int, cumulative bool) {
 	}
 	s.open = slices.Delete(s.open, from, i+1)
 	if s.box.AckOne(id) == nil || s.box.AckOne(s.lastID+1) == nil {
-		s.t.Fatalf("%d is taken twice, or %d before it went out", id, s.lastID+1)
+		s.t.Fatalf("%d was acked twice, or %d before it was sent", id, s.lastID+1)
 	}
 	slices.Sort(want)
-	slices.Sort(s.urn.votes)
-	s.urn.has(s.t, want...)
+	slices.Sort(s.voteLog.votes)
+	s.voteLog.has(s.t, want...)
 }

@@ -35,7 +35,7 @@ func (in *Inbox) Deliver(v *envelope.View, position uint64, h History) bool {
 	if m.closed || m.ledger.len() >= maxRecords {
 		return false
 	}
-	if in.over(v) {
+	if in.obsolete(v) {
 		in.Done(position)
 		return true
 	}
@@ -43,8 +43,8 @@ func (in *Inbox) Deliver(v *envelope.View, position uint64, h History) bool {
 	return ok
 }
 
-// isolating reports whether the next delivery must wait, because it or the previous
-// one goes alone. The lock is held.
+// isolating reports whether the next delivery must wait, because it or the previous one is
+// marked Alone. The caller holds mu.
 func (m *Mailbox) isolating() bool {
 	if m.opts.Mode != Client || m.unacked == 0 {
 		return false

@@ -6,55 +6,52 @@ import (
 	"github.com/aether-gateway/gateway/internal/envelope"
 )
 
-// Feeder says who hands an inbox its messages. There is one at a time.
+// Feeder is the source of an inbox's messages. An inbox has one at a time.
 type Feeder uint8
 
 const (
-	// FedByNobody means that it waits for room; its pump looks after it.
+	// FedByNobody means that the inbox waits for room. The pump then gets it in [Batch.Feed].
 	FedByNobody Feeder = iota
-	// FedByPump means that its session reads recent entries for it.
+	// FedByPump means that the session's pump feeds the inbox from recent entries.
 	FedByPump
-	// FedByReader means that a reader of the log serves it.
+	// FedByReader means that a catch-up reader feeds the inbox from the log.
 	FedByReader
-	// FedByTail means that it has joined the tail.
+	// FedByTail means that the inbox has caught up and joined the tail.
 	FedByTail
 )
 
-// Limits of what waits in an inbox for a fence (delivery rule S2); past them
-// the inbox falls back to reading the log.
+// Limits on the messages that an inbox holds for a fence (delivery rule S2). Beyond them, the
+// inbox falls back to reading the log.
 const (
 	maxHeld      = 512
 	maxHeldBytes = 256 << 10
 )
 
-// Inbox is a session's place in the log of one address that it alone reads
-// (delivery rules S1 to S5). Its methods are called by its feeder, or under
-// the lock of its partition; they lock the mailbox.
+// Inbox is a session's position in the log of one durable address (delivery rules S1 to S5).
+// Its feeder calls its methods, as does the router under the partition's lock. The methods
+// take the mailbox's lock.
 type Inbox struct {
 	// Identity and Address are the key of its committed position.
 	Identity, Address string
-	// Skip reports messages that are done already by another key's position.
-	// It may be nil.
+	// Skip, if set, reports the messages that the position under another key already covers.
 	Skip func(topic []byte, position uint64) bool
 	// Now returns Unix milliseconds.
 	Now func() int64
-	// Expired, if set, is called for each message that came too late, with the
-	// mailbox's lock held. Of one that was queued only Origin and Seq are known.
+	// Expired, if set, is called for each expired message, with the mailbox's lock held. For a
+	// message that expired in the queue, only Origin and Seq are set.
 	Expired func(v *envelope.View)
-	// Void, if set, reports messages that are nothing for the reader any more.
-	// They count as done. The mailbox's lock is held.
+	// Void, if set, reports the messages that must no longer be delivered. They count as done.
+	// The mailbox's lock is held.
 	Void func(*envelope.View) bool
-	// Repeats is the position up to which an earlier session was handed
-	// messages and did not finish them all: what comes up to there is flagged
-	// as a repeat. [NoPosition] for none.
+	// Repeats is the highest position that an earlier session was sent but did not commit, or
+	// [NoPosition]. Messages up to it are flagged as redelivered.
 	Repeats int64
-	// RepeatsSeq is the same for what was handed out live and had no position
-	// yet: the highest seq of this gateway. 0 for none.
+	// RepeatsSeq is the same for live deliveries without a position, as a sequence number of
+	// this gateway, or 0.
 	RepeatsSeq uint64
-	// Ballot, if set, returns the receiver's say in a tracked send. The mailbox's
-	// lock is held.
+	// Ballot, if set, returns the receiver's ballot in a tracked send. The mailbox's lock is held.
 	Ballot func(*envelope.View) Ballot
-	// Owner is whom [Batch.Feed] means.
+	// Owner is the caller's data, by which it recognises the inbox in [Batch.Feed].
 	Owner any
 	// Done, if set, receives the position of each delivery that is done and was not
 	// nacked. It covers the deliveries of [Inbox.Deliver] and those that Earlier
@@ -66,35 +63,36 @@ type Inbox struct {
 	// Paused, if set, reports that the inbox must take no new message now. Call
 	// [Mailbox.Recheck] when that ends. The mailbox's lock is held.
 	Paused func() bool
-	// Worker says that the inbox competes with others for its messages, so
-	// that nothing new may wait in it beyond the window.
+	// Worker marks a pool worker's inbox. It must not queue jobs beyond its window, because
+	// other workers could run them.
 	Worker bool
 
 	box    *Mailbox
 	feeder Feeder
-	// unwanted, if set, reports messages that the reader has not asked for:
-	// nothing of them is delivered, and they count as done.
+	// unwanted, if set, reports the messages that the reader's filter excludes. They count as done.
 	unwanted func(*envelope.View) bool
-	// at is the position up to which everything was handed on before the
-	// inbox joined the tail (S1, S5).
+	// at is the position up to which all messages were offered, until the inbox joins the tail
+	// (S1, S5).
 	at       int64
-	expected queue[expectation] // by rising seq (S3)
-	stopped  bool               // nothing new is taken (S7)
-	cut      bool               // something was left because of that, after cutAt
+	expected queue[expectation] // live deliveries not yet read from the log, by ascending seq (S3)
+	stopped  bool               // accepts no new messages (S7)
+	cut      bool               // the watermark must not pass cutAt
 	cutAt    int64
-	// announced are seqs of messages that are to come and are repeats.
+	// announced holds the seqs from [Inbox.Announce].
 	announced map[uint64]struct{}
-	held      []heldMessage // S2
+	held      []heldMessage // live messages that wait for a fence (S2)
 	heldSize  int
-	inGap     bool  // a gap of retention was told, and nothing has come in time since
-	hungry    bool  // is in the mailbox's list
-	need      int   // the size for which there was no room
-	moved     bool  // something became done since the last commit
-	sent      int64 // the highest position of what was taken to be sent
-	commit    int64 // last handed to the store
-	saved     int64 // last that the store has taken
+	inGap     bool  // a retention gap was reported, and no unexpired message has followed
+	stalled   bool  // listed in the mailbox's stalled inboxes
+	need      int   // the size of the frame that did not fit
+	commitDue bool  // a commit is due
+	sent      int64 // the highest position that the pump has taken
+	commit    int64 // the last position given to the store
+	saved     int64 // the last position that the store has confirmed
 }
 
+// expectation is a live message that the tail has not read yet. id is its ledger id, or 0
+// if the message was filtered out or obsolete.
 type expectation struct {
 	seq uint64
 	id  uint64
@@ -106,8 +104,7 @@ type heldMessage struct {
 	fence    uint64
 }
 
-// NewInbox adds an inbox to a mailbox. It begins behind position; from the
-// start of the log if known is false.
+// NewInbox adds an inbox that starts after position, or at the start of the log if known is false.
 func (m *Mailbox) NewInbox(identity, address string, position uint64, known bool) *Inbox {
 	in := &Inbox{Identity: identity, Address: address, box: m, at: none, commit: none, saved: none, Repeats: none, sent: none}
 	if known {
@@ -119,46 +116,44 @@ func (m *Mailbox) NewInbox(identity, address string, position uint64, known bool
 // Mailbox returns the mailbox that the inbox belongs to.
 func (in *Inbox) Mailbox() *Mailbox { return in.box }
 
-// Narrow says which messages the reader does not want, of those that are handed
-// over from now on; nil: it wants all. What was delivered and comes again comes
-// whatever is wanted by then. unwanted is called with the mailbox's lock held.
+// Narrow sets the filter for later messages; nil accepts all. Redeliveries through
+// [Inbox.Deliver] ignore it. unwanted is called with the mailbox's lock held.
 func (in *Inbox) Narrow(unwanted func(*envelope.View) bool) {
 	in.box.mu.Lock()
 	defer in.box.mu.Unlock()
 	in.unwanted = unwanted
 }
 
-// At returns the position up to which everything was handed on, [NoPosition]
-// at the start of the log.
+// At returns the position up to which all messages were offered, or [NoPosition].
 func (in *Inbox) At() (position int64) {
 	in.box.mu.Lock()
 	defer in.box.mu.Unlock()
 	return in.at
 }
 
-// Advance moves At to a position that the feeder has passed.
+// Advance raises At to a position that the feeder has passed.
 func (in *Inbox) Advance(position int64) {
 	in.box.mu.Lock()
 	in.at = max(in.at, position)
 	in.box.mu.Unlock()
 }
 
-// Jump sets At, also downwards.
+// Jump sets At, even to a lower position.
 func (in *Inbox) Jump(position int64) {
 	in.box.mu.Lock()
 	in.at = position
 	in.box.mu.Unlock()
 }
 
-// Rewind is Jump for an inbox that goes on in another log: what is remembered of
-// positions in the old one is void. What of it is out and not done stays so.
+// Rewind is Jump for a log that was recreated or lost its end. It discards the positions that
+// refer to the old log, and leaves the inbox without a feeder. Open deliveries stay open.
 func (in *Inbox) Rewind(position int64) {
 	in.box.mu.Lock()
 	defer in.box.mu.Unlock()
 	in.at = position
 	in.sent, in.Repeats, in.RepeatsSeq = min(in.sent, position), none, 0
 	in.cut = false
-	in.starve()
+	in.stall()
 }
 
 // Fed returns the feeder.
@@ -168,73 +163,72 @@ func (in *Inbox) Fed() Feeder {
 	return in.feeder
 }
 
-// Feed makes who the feeder, and reports false if the mailbox is closed.
-func (in *Inbox) Feed(who Feeder) bool {
+// Feed sets the feeder. It reports false if the mailbox is closed.
+func (in *Inbox) Feed(f Feeder) bool {
 	in.box.mu.Lock()
 	defer in.box.mu.Unlock()
 	if in.box.closed {
 		return false
 	}
-	in.feeder = who
+	in.feeder = f
 	return true
 }
 
-// StarveFor leaves a worker's inbox without a feeder until it would take a
-// message of this size.
+// StarveFor leaves a worker's inbox without a feeder until it has room for a frame of this size.
 func (in *Inbox) StarveFor(size int) {
 	in.box.mu.Lock()
 	defer in.box.mu.Unlock()
 	in.need = size
-	in.starve()
+	in.stall()
 }
 
-// Starve leaves the inbox behind position without a feeder until there is
-// room; its pump then finds it in a batch. What waited for a fence is in the
-// log.
+// Starve makes the inbox fall behind after position. It has no feeder until there is room, and
+// the pump then gets it in [Batch.Feed]. Messages held for a fence are dropped, because the
+// catch-up reads them from the log.
 func (in *Inbox) Starve(position int64) {
 	in.box.mu.Lock()
 	defer in.box.mu.Unlock()
 	in.at = max(in.at, position)
-	in.starve()
+	in.stall()
 }
 
-func (in *Inbox) starve() {
+func (in *Inbox) stall() {
 	in.feeder = FedByNobody
 	in.held = nil
 	in.addHeld(-in.heldSize)
-	if !in.box.closed && !in.hungry {
-		in.hungry = true
-		in.box.hungry = append(in.box.hungry, in)
+	if !in.box.closed && !in.stalled {
+		in.stalled = true
+		in.box.stalled = append(in.box.stalled, in)
 		in.box.signal()
 	}
 }
 
-// Stored hands over a message that the log showed at position. own says that
-// this gateway wrote it. It reports false if there is no room: the message,
-// and what comes after it, is to be offered again.
+// Stored offers a message that was read from the log at position. own means that this gateway
+// wrote it. If Stored reports false, there is no room, and the caller must offer this and all
+// later messages again.
 func (in *Inbox) Stored(v *envelope.View, position uint64, own bool) bool {
 	m := in.box
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	if own && in.show(v.Seq, int64(position)) {
+	if own && in.matchLive(v.Seq, int64(position)) {
 		return true
 	}
 	if int64(position) <= in.at {
-		return true // a reader that was ahead of the tail has handed it on (S1)
+		return true // a reader ahead of the tail has already offered it (S1)
 	}
 	if in.stopped || m.closed {
-		// What is left here must not be passed by the last commit (S5).
+		// The final commit must not pass this undelivered message (S5).
 		in.cutAfter(int64(position) - 1)
 		return true
 	}
 	if in.Skip != nil && in.Skip(v.Topic, position) {
 		return true
 	}
-	if in.over(v) {
+	if in.obsolete(v) {
 		return true
 	}
 	if in.unwanted != nil && in.unwanted(v) {
-		in.moved = true // so that a later session does not find it, whatever it asks for
+		in.commitDue = true // commit, so that a later session with another filter does not get it
 		return true
 	}
 	var h History
@@ -248,7 +242,7 @@ func (in *Inbox) Stored(v *envelope.View, position uint64, own bool) bool {
 	if h != (History{}) {
 		flags = recordReported
 	}
-	h.Redelivered = h.Redelivered || int64(position) <= in.Repeats || own && (v.Seq <= in.RepeatsSeq || in.repeats(v.Seq) > 0)
+	h.Redelivered = h.Redelivered || int64(position) <= in.Repeats || own && (v.Seq <= in.RepeatsSeq || in.isAnnounced(v.Seq))
 	_, ok := m.offer(in, v, int64(position), h, flags)
 	if ok && own {
 		delete(in.announced, v.Seq)
@@ -256,20 +250,20 @@ func (in *Inbox) Stored(v *envelope.View, position uint64, own bool) bool {
 	return ok
 }
 
-// show gives an expected delivery its position. Expected ones with a lower
-// seq were never stored and are forgotten (S3).
-func (in *Inbox) show(seq uint64, position int64) bool {
+// matchLive gives the live delivery seq its position, and reports whether there was one. Live
+// deliveries with a lower seq were never stored, so it stops expecting them (S3).
+func (in *Inbox) matchLive(seq uint64, position int64) bool {
 	n := 0
 	for n < in.expected.len() && in.expected.at(n).seq < seq {
 		n++
 	}
-	shown := n < in.expected.len() && in.expected.at(n).seq == seq
-	if shown {
+	matched := n < in.expected.len() && in.expected.at(n).seq == seq
+	if matched {
 		in.place(in.expected.at(n).id, position)
 		n++
 	}
 	in.expected.drop(n)
-	return shown
+	return matched
 }
 
 // Locate gives a live delivery the position at which the tail shows it, while another
@@ -288,19 +282,20 @@ func (in *Inbox) Locate(seq uint64, position int64) {
 func (in *Inbox) place(id uint64, position int64) {
 	if id >= in.box.ledger.first {
 		r := in.box.ledger.at(id)
-		if r.position = position; r.flags&recordSent != 0 {
+		r.position = position
+		if r.flags&recordSent != 0 {
 			in.sent = max(in.sent, position)
 		}
 		return
 	}
-	in.moved = true // it was done before it had a position
+	in.commitDue = true // it was done before it had a position, so the watermark can advance now
 	if id != 0 {
 		in.sent = max(in.sent, position)
 	}
 }
 
-// NeverStored reports whether a live delivery was never stored, if the tail
-// has shown what was numbered up to seen (S3).
+// NeverStored reports whether the log has lost a live delivery. seen is the highest seq that
+// the tail has read (S3).
 func (in *Inbox) NeverStored(id, seen uint64) bool {
 	m := in.box
 	m.mu.Lock()
@@ -311,8 +306,8 @@ func (in *Inbox) NeverStored(id, seen uint64) bool {
 	return in.liveSeq(id) <= seen
 }
 
-// liveSeq returns the sequence number of a live delivery that waits for its position, or 0. The
-// lock is held.
+// liveSeq returns the sequence number of a live delivery that waits for its position, or 0.
+// The caller holds the mailbox's lock.
 func (in *Inbox) liveSeq(id uint64) uint64 {
 	for i := range in.expected.len() {
 		if e := in.expected.at(i); e.id == id {
@@ -322,15 +317,14 @@ func (in *Inbox) liveSeq(id uint64) uint64 {
 	return 0
 }
 
-// over reports whether a message is not to be delivered any more: it counts as
-// done.
-func (in *Inbox) over(v *envelope.View) bool {
+// obsolete reports whether a message is void or expired. It then counts as done.
+func (in *Inbox) obsolete(v *envelope.View) bool {
 	return in.Void != nil && in.Void(v) || in.expired(v)
 }
 
-// Live hands over a message before it is stored (S3), or keeps it until the
-// tail has shown fence (S2). seen is what the tail has shown. It reports
-// false if there is no room; the inbox is then to fall back.
+// Live offers a message before it is stored (S3). If fence is above seen, the highest seq that
+// the tail has read, the inbox holds the message until [Inbox.Unfence] (S2). If Live reports
+// false, there is no room, and the inbox must fall back to the log.
 func (in *Inbox) Live(v *envelope.View, raw []byte, fence, seen uint64) bool {
 	m := in.box
 	m.mu.Lock()
@@ -339,7 +333,7 @@ func (in *Inbox) Live(v *envelope.View, raw []byte, fence, seen uint64) bool {
 		return true
 	}
 	if in.stopped {
-		return true // it is in the log, and the tail will show it
+		return true // the tail will read it from the log
 	}
 	if fence > seen {
 		return in.hold(raw, v.Seq, fence)
@@ -348,11 +342,11 @@ func (in *Inbox) Live(v *envelope.View, raw []byte, fence, seen uint64) bool {
 }
 
 func (in *Inbox) live(v *envelope.View) bool {
-	if in.over(v) || in.unwanted != nil && in.unwanted(v) {
+	if in.obsolete(v) || in.unwanted != nil && in.unwanted(v) {
 		in.expect(v.Seq, 0)
 		return true
 	}
-	id, ok := in.box.offer(in, v, none, History{Redelivered: in.repeats(v.Seq) > 0}, 0)
+	id, ok := in.box.offer(in, v, none, History{Redelivered: in.isAnnounced(v.Seq)}, 0)
 	if ok {
 		delete(in.announced, v.Seq)
 		in.expect(v.Seq, id)
@@ -392,8 +386,8 @@ func (in *Inbox) Holding() bool {
 	return len(in.held) > 0
 }
 
-// Unfence hands over what waited for a fence that seen has reached. It
-// reports false if there was no room.
+// Unfence offers the held messages whose fence is at most seen. If it reports false, there is
+// no room, and the inbox must fall back to the log.
 func (in *Inbox) Unfence(seen uint64) bool {
 	m := in.box
 	m.mu.Lock()

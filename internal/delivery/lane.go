@@ -8,18 +8,17 @@ import (
 )
 
 const (
-	// chunkSize is what a lane allocates at once. A larger frame gets a chunk of its own.
+	// chunkSize is a lane's unit of allocation. A larger frame gets its own chunk.
 	chunkSize = 32 << 10
-	// firstChunkSize is what an empty lane allocates for a small frame. Most sessions have one
-	// frame waiting at most.
+	// firstChunkSize is the allocation of an empty lane for a small frame. Most sessions have
+	// at most one frame queued.
 	firstChunkSize = 2 << 10
 )
 
-// chunk holds frames one behind the other, each after its length in four
-// bytes.
+// chunk holds consecutive frames, each prefixed with its length in four bytes.
 type chunk struct {
 	b     []byte
-	r     int     // what has been read of b
+	r     int     // the read offset in b
 	large *[]byte // the buffer behind b, if it is from bufpool
 }
 
@@ -41,8 +40,8 @@ func (c *chunk) release() {
 	}
 }
 
-// lane is a first-in, first-out queue of encoded frames. The mailbox that
-// owns it locks and bounds it. Nothing is allocated per frame.
+// lane is a FIFO queue of encoded frames, without an allocation per frame. Its mailbox locks
+// and bounds it.
 type lane struct {
 	chain    queue[*chunk]
 	frames   int
@@ -50,7 +49,7 @@ type lane struct {
 	capacity int // of the chunks in chain
 }
 
-// push makes room for a frame of size bytes and has write append it.
+// push reserves size bytes and calls write to append the frame.
 func (l *lane) push(size int, write func(dst []byte) []byte) {
 	c := l.room(size)
 	c.b = binary.LittleEndian.AppendUint32(c.b, uint32(size))
@@ -59,7 +58,7 @@ func (l *lane) push(size int, write func(dst []byte) []byte) {
 	l.bytes += size
 }
 
-// pushFrame appends a frame that is encoded already.
+// pushFrame appends an encoded frame.
 func (l *lane) pushFrame(frame []byte) {
 	c := l.room(len(frame))
 	c.b = binary.LittleEndian.AppendUint32(c.b, uint32(len(frame)))
@@ -103,8 +102,7 @@ func (l *lane) pop(retired []*chunk) (frame []byte, _ []*chunk, ok bool) {
 	l.frames--
 	l.bytes -= size
 	if c.r == len(c.b) {
-		// Also the last chunk: a reader may still hold its frames, so that it
-		// cannot be written from the start again.
+		// Retire even the last chunk. The pump may still hold its frames, so it cannot be reused yet.
 		retired = append(retired, c)
 		l.chain.drop(1)
 		l.capacity -= cap(c.b)
@@ -112,6 +110,6 @@ func (l *lane) pop(retired []*chunk) (frame []byte, _ []*chunk, ok bool) {
 	return frame, retired, true
 }
 
-// clear forgets all frames. The chunks are left to the garbage collector,
-// because a reader may hold frames of them.
+// clear drops all frames. It leaves the chunks to the garbage collector, because the pump may
+// still hold their frames.
 func (l *lane) clear() { *l = lane{} }

@@ -1,12 +1,12 @@
 package delivery
 
-// record is one delivery that is to be acknowledged.
+// record is the state of one delivery that takes an ack.
 type record struct {
 	inbox    *Inbox
-	position int64 // none while it has not been seen in the log
-	sentAt   int64 // AUTO: the gateway's running time in ms when it was written
-	sentEnd  uint64
-	ahead    uint32 // by how much its id on the wire was to be, when it was queued
+	position int64  // none until the tail has read the message
+	sentAt   int64  // Auto mode: the gateway's uptime in ms at the write
+	sentEnd  uint64 // Auto mode: the mailbox's written bytes after this frame; 0 before the write
+	ahead    uint32 // wire id minus ledger id, as encoded in the queued frame
 	attempts uint8
 	flags    recordFlags
 }
@@ -16,8 +16,8 @@ type recordFlags uint8
 const (
 	recordSent recordFlags = 1 << iota
 	recordDone
-	recordNacked   // waits to be delivered again, under another id
-	recordVotes    // its receiver has a vote in a tracked send
+	recordNacked   // awaits redelivery under a new id
+	recordVotes    // has a ballot in a tracked send
 	recordReported // [Inbox.Done] receives it
 	recordDetached // it does not hold the watermark back
 	recordAlone    // see [History].Alone
@@ -28,8 +28,8 @@ const NoPosition int64 = -1
 
 const none = NoPosition
 
-// ledger holds the deliveries from the first that is not done to the newest.
-// Ids start at 1 and rise by one.
+// ledger holds the deliveries from the oldest open one to the newest. Ids are consecutive and
+// start at 1.
 type ledger struct {
 	ring  []record // length is a power of two
 	first uint64   // id of the oldest record
@@ -62,7 +62,7 @@ func (l *ledger) grow() {
 // at returns the record of an id that is not below first.
 func (l *ledger) at(id uint64) *record { return &l.ring[id&uint64(len(l.ring)-1)] }
 
-// trim forgets what is done at the old end.
+// trim drops the done records at the front.
 func (l *ledger) trim() {
 	for l.first < l.next && l.at(l.first).flags&recordDone != 0 {
 		*l.at(l.first) = record{}
@@ -70,8 +70,8 @@ func (l *ledger) trim() {
 	}
 }
 
-// lowest returns the lowest known position of an inbox's deliveries that are
-// not done.
+// lowest returns the lowest known position among the open deliveries that hold back the
+// inbox's watermark.
 func (l *ledger) lowest(in *Inbox) (position int64, ok bool) {
 	for id := l.first; id < l.next; id++ {
 		r := l.at(id)

@@ -7,32 +7,32 @@ import (
 	"github.com/aether-gateway/gateway/internal/envelope"
 )
 
-// AckMode says who declares a delivery done.
+// AckMode selects who decides that a delivery is done.
 type AckMode uint8
 
 const (
-	// Auto is for clients that cannot acknowledge: delivery rule A.
+	// Auto lets the gateway decide, for clients that send no acks (delivery rule A).
 	Auto AckMode = iota
 	// Client waits for the client's acknowledgement.
 	Client
 )
 
-// Options bounds a [Mailbox].
+// Options configure a [Mailbox].
 type Options struct {
 	Mode AckMode
-	// MaxUnacked is how many tracked deliveries may be out and not
-	// acknowledged in Client mode; default 256.
+	// MaxUnacked is the window: the maximum number of unacknowledged deliveries in Client
+	// mode. The default is 256.
 	MaxUnacked int
-	// QueueBytes is how much may wait of tracked deliveries; a single larger
-	// frame passes an empty lane. Default 1 MiB.
+	// QueueBytes limits the tracked lane. An empty lane accepts one larger frame. The default
+	// is 1 MiB.
 	QueueBytes int
 	// Budget, if set, is shared with other mailboxes, and lowers QueueBytes as it fills.
 	Budget *Budget
-	// ControlBytes is how much may wait of receipts and errors before the
-	// client counts as one that does not read; default 8 MiB.
+	// ControlBytes limits the queued urgent frames and replies. A client that exceeds it has
+	// stopped reading. The default is 8 MiB.
 	ControlBytes int
-	// Lagged, if set, is told of a topic whose slow readers are to be ended, once
-	// the session is one. It is called with locks held, and must not wait.
+	// Lagged, if set, is called when the session falls behind on a topic that disconnects slow
+	// readers. It runs with locks held and must not block.
 	Lagged func(topic string)
 }
 
@@ -42,11 +42,11 @@ const (
 	defaultControlBytes = 8 << 20
 
 	maxQueueFrames = 4096
-	// openRecords is how far deliveries may run ahead of the first that is not
-	// done, as a multiple of MaxUnacked (delivery rule S6).
+	// openRecords limits how far deliveries may run ahead of the oldest open one, as a
+	// multiple of MaxUnacked (delivery rule S6).
 	openRecords = 16
-	// maxRecords bounds the ledger in Auto mode, where bytes and time move it, and for
-	// deliveries that hold no watermark back.
+	// maxRecords bounds the ledger in Auto mode, and for deliveries that do not hold the
+	// watermark back.
 	maxRecords = 1 << 17
 )
 
@@ -63,34 +63,33 @@ func (o Options) withDefaults() Options {
 	return o
 }
 
-// Mailbox is all that waits for one session. Any goroutine may fill it; one,
-// the pump, empties it.
+// Mailbox holds all outbound frames of one session. Any goroutine may fill it. Only the pump
+// empties it.
 type Mailbox struct {
 	opts Options
-	wake chan struct{} // capacity 1: a wake-up is never lost and never waited for
+	wake chan struct{} // capacity 1, so a wake-up neither blocks nor gets lost
 
-	mu     sync.Mutex
-	closed bool
-	deaf   bool // takes no deliveries any more
-	asleep bool
-	// Urgent frames (errors, signals, heartbeats) go first, then replies
-	// (receipts), then deliveries. The first two end the session when they
-	// overflow; a tracked delivery is left in the log.
+	mu       sync.Mutex
+	closed   bool
+	draining bool // accepts no more deliveries
+	asleep   bool
+	// The lanes, by priority: urgent frames (errors, signals, heartbeats), replies (such as
+	// receipts), and the deliveries of inboxes. An overflow of the first two ends the session.
+	// A delivery that does not fit stays in the log.
 	urgent, replies, tracked lane
-	// ready are the cursors that have something, in the order in which they get
-	// their turn; each stands in it once at most.
+	// ready lists the cursors with unread frames, once each, in round-robin order.
 	ready queue[*Cursor]
 
 	ledger    ledger
 	votes     votes
-	unacked   int             // sent and not done
+	unacked   int             // sent, without an ack or nack
 	alone     bool            // the last delivery that was taken has recordAlone
-	highest   uint64          // the last record of the ledger that was taken
-	upTo      uint64          // the last cumulative acknowledgement, as on the wire
-	upToRec   uint64          // the last record of the ledger that it covers
-	aged      []Gap           // yet to be told; at most one for each inbox
-	deadlines queue[deadline] // of what is in the tracked lane, in its order
-	hungry    []*Inbox        // inboxes that nobody feeds, until there is room
+	highest   uint64          // the ledger id of the last record taken from the lane
+	upTo      uint64          // the last cumulative ack, as a wire id
+	upToRec   uint64          // the last ledger id that it covers
+	aged      []Gap           // unreported retention gaps; at most one per inbox
+	deadlines queue[deadline] // the expiries in the tracked lane, in its order
+	stalled   []*Inbox        // inboxes without a feeder, which wait for room
 
 	written uint64 // bytes given to the stream, for Auto mode
 
@@ -99,11 +98,11 @@ type Mailbox struct {
 	charged int // bytes that the budget counts for this mailbox
 }
 
-// Gap is what a slow reader lost of a shared topic, or a late one of its own.
+// Gap reports lost messages: of a shared address to a slow reader, or of a durable one to retention.
 type Gap struct {
 	Topic          string
 	Dropped, Bytes uint64
-	// Aged says that the retention of the address ended it; that is not counted.
+	// Aged means that retention removed the messages. Dropped and Bytes are then 0.
 	Aged bool
 }
 
@@ -115,7 +114,7 @@ func NewMailbox(o Options) *Mailbox {
 // Mode returns the mailbox's acknowledgement mode.
 func (m *Mailbox) Mode() AckMode { return m.opts.Mode }
 
-// Wake is signalled when there is something to take. It serves the pump.
+// Wake returns the channel on which the pump waits for frames.
 func (m *Mailbox) Wake() <-chan struct{} { return m.wake }
 
 // Nudge wakes the pump for frames that are queued outside the mailbox.
@@ -126,7 +125,7 @@ func (m *Mailbox) Nudge() {
 	}
 }
 
-// signal wakes the pump if it sleeps. The lock is held.
+// signal wakes the pump if it sleeps. The caller holds mu.
 func (m *Mailbox) signal() {
 	if !m.asleep {
 		return
@@ -135,15 +134,14 @@ func (m *Mailbox) signal() {
 	m.Nudge()
 }
 
-// Urgent queues a frame that goes before all others. It reports false if the
-// client reads so little that it must be ended.
+// Urgent queues a frame with the highest priority. It reports false if ControlBytes is
+// exceeded, and the caller must then end the session.
 func (m *Mailbox) Urgent(frame []byte) bool { return m.push(&m.urgent, frame) }
 
-// Reply queues the answer to something that the client asked.
+// Reply queues the response to a client's request. It reports false like Urgent.
 func (m *Mailbox) Reply(frame []byte) bool { return m.push(&m.replies, frame) }
 
-// Unread returns how many bytes of what is urgent and of replies wait to be
-// taken.
+// Unread returns the queued bytes of urgent frames and replies.
 func (m *Mailbox) Unread() int {
 	m.mu.Lock()
 	defer m.mu.Unlock()
@@ -181,14 +179,14 @@ func (m *Mailbox) laneRoom(size int) bool {
 		m.tracked.bytes+size <= m.queueLimit() && m.tracked.frames < maxQueueFrames
 }
 
-// Roomy reports whether there is room for a small delivery at least.
+// Roomy reports whether the tracked lane has room for at least a small delivery.
 func (m *Mailbox) Roomy() bool {
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	return !m.closed && !m.deaf && m.laneRoom(0)
+	return !m.closed && !m.draining && m.laneRoom(0)
 }
 
-// offer queues a tracked delivery. The lock is held.
+// offer queues a delivery if the lane and the ledger have room. The caller holds mu.
 func (m *Mailbox) offer(in *Inbox, v *envelope.View, position int64, h History, flags recordFlags) (id uint64, ok bool) {
 	if !m.room(0) || in.paused() {
 		return 0, false
@@ -199,7 +197,7 @@ func (m *Mailbox) offer(in *Inbox, v *envelope.View, position int64, h History, 
 	return id, ok
 }
 
-// FrameBound returns the size of a message's frame at most.
+// FrameBound returns an upper bound for the size of a message's frame.
 func FrameBound(v *envelope.View) int {
 	return v.FrameSize(envelope.Delivery{ID: math.MaxUint64, Position: math.MaxUint64, Known: true, Redelivered: true, Failed: math.MaxUint32})
 }
@@ -214,7 +212,7 @@ func (m *Mailbox) queue(in *Inbox, v *envelope.View, position int64, h History, 
 		d.Position, d.Known = uint64(position), true
 	}
 	size := v.FrameSize(d)
-	if m.deaf || !m.laneRoom(size) {
+	if m.draining || !m.laneRoom(size) {
 		return 0, false
 	}
 	if h.Alone {
@@ -226,27 +224,26 @@ func (m *Mailbox) queue(in *Inbox, v *envelope.View, position int64, h History, 
 	}
 	id = m.ledger.add(entry)
 	m.register(in, v, id)
-	m.watchAge(in, v, id)
+	m.trackDeadline(in, v, id)
 	m.tracked.push(size, func(dst []byte) []byte { return v.AppendFrame(dst, d) })
 	m.account()
 	m.signal()
 	return id, true
 }
 
-// OnlyAnswers drops the deliveries that wait, tracked ones undone, so that an
-// ending session sends what was asked for and nothing more.
+// OnlyAnswers drops the queued deliveries and accepts no more, so that an ending session sends
+// only urgent frames and replies. The dropped deliveries stay open in the ledger.
 func (m *Mailbox) OnlyAnswers() {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	m.tracked.clear()
 	m.ready.clear()
-	m.hungry = nil
-	m.deaf = true
+	m.stalled = nil
+	m.draining = true
 	m.account()
 }
 
-// Close drops what waits and accepts nothing more. The ledger stays, for the
-// last watermark.
+// Close drops all queued frames and accepts no more. The ledger stays, for the final watermark.
 func (m *Mailbox) Close() {
 	m.mu.Lock()
 	defer m.mu.Unlock()
@@ -255,7 +252,7 @@ func (m *Mailbox) Close() {
 	m.replies.clear()
 	m.tracked.clear()
 	m.ready.clear()
-	m.hungry = nil
+	m.stalled = nil
 	m.account()
 	m.asleep = true
 	m.signal()
@@ -268,6 +265,6 @@ func (m *Mailbox) load() int {
 	return m.tracked.frames
 }
 
-func (m *Mailbox) willing(size int) bool {
-	return !m.closed && !m.deaf && m.load() < m.opts.MaxUnacked && m.laneRoom(size) && m.ledger.len() < maxRecords
+func (m *Mailbox) acceptsJob(size int) bool {
+	return !m.closed && !m.draining && m.load() < m.opts.MaxUnacked && m.laneRoom(size) && m.ledger.len() < maxRecords
 }

@@ -8,9 +8,9 @@ import (
 	"github.com/aether-gateway/gateway/internal/envelope"
 )
 
-// A nacked delivery was the open hole that stops delivery, and its own
-// redelivery was stopped by it: the session stood still for ever (S6, S8).
-func TestRedeliveryClosesTheHole(t *testing.T) {
+// A nacked delivery can be the open message that stops delivery. Its own redelivery must still
+// pass, or the session would deadlock (S6, S8).
+func TestRedeliveryPassesTheOpenMessageLimit(t *testing.T) {
 	t.Parallel()
 	b := setup(t, delivery.Options{Mode: delivery.Client, MaxUnacked: 2})
 	b.stored("0", 0)
@@ -26,7 +26,7 @@ func TestRedeliveryClosesTheHole(t *testing.T) {
 			t.Fatal(err)
 		}
 		if position++; position > 1000 {
-			t.Fatal("the hole stops nothing")
+			t.Fatal("the open message does not stop delivery")
 		}
 	}
 	v, _ := message("0", 1)
@@ -41,13 +41,11 @@ func TestRedeliveryClosesTheHole(t *testing.T) {
 	}
 	b.watermark(int64(position), int64(position))
 	if !b.stored("m", position) {
-		t.Fatal("delivery does not go on")
+		t.Fatal("delivery does not resume")
 	}
 }
 
-// A cumulative acknowledgement passed over a delivery that had been nacked
-// and was to come again: it was taken for done and never came.
-// Delivery rule S8.
+// Delivery rule S8: a cumulative ack must not finish a delivery that awaits redelivery.
 func TestAckLeavesNacked(t *testing.T) {
 	t.Parallel()
 	b := setup(t, delivery.Options{Mode: delivery.Client})
@@ -65,7 +63,7 @@ func TestAckLeavesNacked(t *testing.T) {
 	b.watermark(9, 0)
 	v, _ := message("1", 2)
 	if _, _, open := b.box.PositionOf(n.ID); !open || !b.redeliver(v, 1) {
-		t.Fatal("it does not come again")
+		t.Fatal("the nacked message is not redelivered")
 	}
 	b.want(b.take(), "1")
 	b.box.Finish(n.ID)
@@ -75,7 +73,7 @@ func TestAckLeavesNacked(t *testing.T) {
 	b.watermark(9, 9)
 }
 
-func (b *bench) redeliver(v *envelope.View, position uint64) bool {
+func (b *fixture) redeliver(v *envelope.View, position uint64) bool {
 	b.in.Done = func(uint64) {}
 	return b.in.Deliver(v, position, delivery.History{Redelivered: true})
 }

@@ -1,7 +1,7 @@
 package delivery
 
-// Watermark returns the highest position up to which everything is done, if
-// the log was handed on up to at (S5).
+// Watermark returns the highest position up to which all messages are done (S5). at is the
+// tail's position, which counts only while the tail feeds the inbox.
 func (in *Inbox) Watermark(at int64) (position int64) {
 	m := in.box
 	m.mu.Lock()
@@ -18,18 +18,17 @@ func (in *Inbox) Watermark(at int64) (position int64) {
 	return at
 }
 
-// Due reports whether the inbox has something worth committing: deliveries
-// that became done since the last call.
+// Due reports whether the watermark may have advanced since the last call.
 func (in *Inbox) Due() bool {
 	in.box.mu.Lock()
 	defer in.box.mu.Unlock()
-	due := in.moved
-	in.moved = false
+	due := in.commitDue
+	in.commitDue = false
 	return due
 }
 
-// Committing records what is handed to the store, and reports whether that is
-// more than was handed to it before.
+// Committing records that a commit of position starts. It reports false if an earlier commit
+// covers the position.
 func (in *Inbox) Committing(position int64) bool {
 	in.box.mu.Lock()
 	defer in.box.mu.Unlock()
@@ -40,37 +39,36 @@ func (in *Inbox) Committing(position int64) bool {
 	return true
 }
 
-// Committed records that the store has taken what was handed to it.
+// Committed records that the commit succeeded.
 func (in *Inbox) Committed() {
 	in.box.mu.Lock()
 	defer in.box.mu.Unlock()
 	in.saved = in.commit
 }
 
-// Renew makes the position due although nothing became done.
+// Renew makes a commit due, although no delivery has finished.
 func (in *Inbox) Renew() {
 	in.box.mu.Lock()
 	defer in.box.mu.Unlock()
-	in.moved = true
+	in.commitDue = true
 }
 
-// SetSaved records a position that was stored for the inbox before it was fed.
+// SetSaved records the stored position, before the inbox is fed.
 func (in *Inbox) SetSaved(position int64) {
 	in.box.mu.Lock()
 	defer in.box.mu.Unlock()
 	in.saved, in.commit = position, position
 }
 
-// Uncommitted records that the store has not taken what was handed to it.
+// Uncommitted records that the commit failed, and makes another one due.
 func (in *Inbox) Uncommitted() {
 	in.box.mu.Lock()
 	defer in.box.mu.Unlock()
-	in.commit, in.moved = in.saved, true
+	in.commit, in.commitDue = in.saved, true
 }
 
-// Handed returns the highest position of a delivery that went out, of this
-// session or of those before it, if that is above the watermark: up to there
-// messages will come again. It is [NoPosition] otherwise.
+// Handed returns the highest position sent to this or an earlier session, if it is above the
+// watermark, and otherwise [NoPosition]. Messages up to it will be redeliveries.
 func (in *Inbox) Handed(watermark int64) int64 {
 	in.box.mu.Lock()
 	defer in.box.mu.Unlock()
@@ -80,10 +78,8 @@ func (in *Inbox) Handed(watermark int64) int64 {
 	return none
 }
 
-// HandedLive returns the highest seq of a live delivery, of this session or of
-// those before it, that the log has not shown, so that it has no position: up to
-// there messages of this gateway may come again. seen is what the tail has
-// shown. It is 0 if there is none.
+// HandedLive is Handed for live deliveries without a position. It returns the highest such seq
+// sent to this or an earlier session, or 0. seen is the highest seq that the tail has read.
 func (in *Inbox) HandedLive(seen uint64) uint64 {
 	in.box.mu.Lock()
 	defer in.box.mu.Unlock()
@@ -99,8 +95,7 @@ func (in *Inbox) HandedLive(seen uint64) uint64 {
 	return highest
 }
 
-// Stop makes the inbox take nothing more that is new. Live deliveries are
-// still given their positions (S7).
+// Stop makes the inbox accept no new messages. Live deliveries still get their positions (S7).
 func (in *Inbox) Stop() {
 	in.box.mu.Lock()
 	defer in.box.mu.Unlock()
@@ -123,8 +118,9 @@ func (in *Inbox) cutAfter(position int64) {
 	}
 }
 
-// Expecting reports whether a live delivery has yet to be seen in the log. seen
-// is what the tail has shown: what it has passed over was never stored.
+// Expecting reports whether a live delivery still waits for its position. seen is the highest
+// seq that the tail has read. If the tail feeds the inbox, a seq that it has skipped was never
+// stored.
 func (in *Inbox) Expecting(seen uint64) bool {
 	in.box.mu.Lock()
 	defer in.box.mu.Unlock()
@@ -132,8 +128,7 @@ func (in *Inbox) Expecting(seen uint64) bool {
 	return n > 0 && (in.feeder != FedByTail || in.expected.at(n-1).seq > seen)
 }
 
-// Behind reports whether live deliveries have yet to be seen in the log and
-// nobody reads it for the inbox.
+// Behind reports whether live deliveries wait for their positions while the inbox has no feeder.
 func (in *Inbox) Behind() bool {
 	in.box.mu.Lock()
 	defer in.box.mu.Unlock()

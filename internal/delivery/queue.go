@@ -1,6 +1,6 @@
 package delivery
 
-// queue is a first-in, first-out list that keeps its memory.
+// queue is a FIFO queue that reuses its memory.
 type queue[T any] struct {
 	items []T
 	head  int
@@ -13,7 +13,7 @@ func (q *queue[T]) at(i int) *T { return &q.items[q.head+i] }
 
 func (q *queue[T]) push(item T) {
 	if len(q.items) == cap(q.items) && q.head > len(q.items)/2 {
-		// Move to the front instead of growing; rarely enough to cost nothing.
+		// Compact instead of growing. More than half is free, so the cost is amortised.
 		n := copy(q.items, q.items[q.head:])
 		clear(q.items[n:])
 		q.items, q.head = q.items[:n], 0
@@ -21,7 +21,7 @@ func (q *queue[T]) push(item T) {
 	q.items = append(q.items, item)
 }
 
-// drop forgets the n items at the front.
+// drop removes the first n items.
 func (q *queue[T]) drop(n int) {
 	clear(q.items[q.head : q.head+n])
 	q.head += n
@@ -30,7 +30,7 @@ func (q *queue[T]) drop(n int) {
 	}
 }
 
-// remove forgets the i-th item from the front.
+// remove removes the i-th item from the front.
 func (q *queue[T]) remove(i int) {
 	copy(q.items[q.head+1:q.head+i+1], q.items[q.head:q.head+i])
 	q.drop(1)

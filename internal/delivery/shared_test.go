@@ -8,7 +8,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/delivery/ring"
 )
 
-// A shared topic drops the oldest for a slow reader, who is told how many.
+// A slow reader of a shared topic loses the oldest messages and gets a gap.
 func TestSharedDropsOldest(t *testing.T) {
 	t.Parallel()
 	size := len(sharedFrame("0"))
@@ -22,8 +22,8 @@ func TestSharedDropsOldest(t *testing.T) {
 	b.want(b.take(), "7")
 }
 
-// A topic may end who is too slow for it: the writer says so, once, to a session
-// that has stopped altogether, and nobody else notices.
+// The publisher detects a stalled reader of a topic that disconnects slow readers, and reports
+// it once. Other readers are unaffected.
 func TestSlowReaderIsEnded(t *testing.T) {
 	t.Parallel()
 	var ended []string
@@ -38,15 +38,15 @@ func TestSlowReaderIsEnded(t *testing.T) {
 		other.want(other.take(), fmt.Sprint(i))
 	}
 	if len(ended) != 1 || ended[0] != "ga::w" {
-		t.Errorf("told to end %q", ended)
+		t.Errorf("Lagged was called for %q", ended)
 	}
 }
 
-// What waits in a ring is there once, however many sessions wait for it.
+// A ring holds one copy of a frame for all its sessions.
 func TestSharedFramesAreShared(t *testing.T) {
 	t.Parallel()
 	r := delivery.NewRing(0, 0, nil)
-	var list []*bench
+	var list []*fixture
 	for range 3 {
 		b := setup(t, delivery.Options{})
 		b.box.NewCursor("ga::w").Follow(r, ring.Join{Class: ring.Every})
@@ -60,6 +60,6 @@ func TestSharedFramesAreShared(t *testing.T) {
 		}
 	}
 	if s := r.Stats(); s.Messages != 0 {
-		t.Errorf("what all have taken is kept: %+v", s)
+		t.Errorf("the ring keeps a message that all readers have read: %+v", s)
 	}
 }

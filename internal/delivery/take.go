@@ -1,21 +1,21 @@
 package delivery
 
-// Batch is what a pump took: frames in the order in which they go out. It is
-// reused; its frames are valid until the next Take with it.
+// Batch holds the frames that the pump writes next, in order. The pump reuses it, and its
+// frames are valid until the next Take.
 type Batch struct {
 	Frames [][]byte
-	// Shared is how many of the last frames are the very bytes that other sessions
-	// get. These never change, and stay valid.
+	// Shared is the number of trailing frames whose bytes other sessions share. They are
+	// immutable and stay valid.
 	Shared int
-	// Gaps are losses to tell before the frames.
+	// Gaps are the losses to report before the frames.
 	Gaps []Gap
-	// Feed are inboxes that have room again and are not fed by a tail.
+	// Feed lists the stalled inboxes that have room again and need a feeder.
 	Feed []*Inbox
 
 	bytes   int      // of Frames
-	votes   []Ballot // of shared frames, to be cast when they are written
+	votes   []Ballot // of shared frames in Auto mode; cast after the write
 	retired []*chunk
-	cursors []*Cursor // whose turn it is
+	cursors []*Cursor // the cursors to read for this batch
 	shared  []Shared  // scratch
 	taken   []takenDelivery
 }
@@ -42,8 +42,8 @@ func (b *Batch) reset() {
 	b.votes = b.votes[:0]
 }
 
-// Take fills b with what may go out now and reports whether that is anything.
-// If not, the pump waits for [Mailbox.Wake].
+// Take fills b with the frames that may be written now. If it reports false, b is empty and
+// the pump waits for [Mailbox.Wake].
 func (m *Mailbox) Take(b *Batch) bool {
 	b.reset()
 	for {
@@ -56,7 +56,7 @@ func (m *Mailbox) Take(b *Batch) bool {
 			return took
 		}
 		m.mu.Unlock()
-		// Without the lock: a ring holds its own while it wakes its readers.
+		// Read without mu, because a ring holds its lock while it wakes a cursor, which takes mu.
 		m.takeCursors(b)
 		if len(b.Frames) > 0 || len(b.Gaps) > 0 || len(b.Feed) > 0 {
 			return true
@@ -64,13 +64,10 @@ func (m *Mailbox) Take(b *Batch) bool {
 	}
 }
 
-// takeOwn takes what waits in the mailbox itself, and the cursors that have
-// something: what they are given from here on does not overtake an urgent frame
-// that comes now. The lock is held.
+// takeOwn takes frames from the lanes and picks the ready cursors. The caller holds mu.
 func (m *Mailbox) takeOwn(b *Batch) {
-	// A lane that is always full must not keep the next from its turn: while
-	// others wait, answers get half of the batch, tracked deliveries half of the
-	// rest.
+	// A full lane must not starve the later ones. If they have frames, replies get half of the
+	// batch, and tracked deliveries half of the rest.
 	share := 1
 	if m.tracked.frames > 0 || m.ready.len() > 0 {
 		share = 2
@@ -87,7 +84,7 @@ func (m *Mailbox) takeOwn(b *Batch) {
 		m.writing += cap(c.b)
 	}
 	m.account()
-	m.takeHungry(b)
+	m.takeStalled(b)
 	for m.ready.len() > 0 && len(b.cursors) < batchFrames {
 		c := *m.ready.at(0)
 		m.ready.drop(1)
@@ -96,7 +93,7 @@ func (m *Mailbox) takeOwn(b *Batch) {
 	}
 }
 
-// takeCursors takes from the cursors of b, each an equal share of what is left.
+// takeCursors reads the picked cursors, giving each an equal share of the remaining room.
 func (m *Mailbox) takeCursors(b *Batch) {
 	for i, c := range b.cursors {
 		frames, bytes := b.room(len(b.cursors) - i)
@@ -118,7 +115,7 @@ func (m *Mailbox) takeCursors(b *Batch) {
 	b.cursors, b.shared = b.cursors[:0], b.shared[:0]
 }
 
-// takeShared puts the frames that a cursor gave into the batch.
+// takeShared adds the frames read from a cursor to the batch.
 func (m *Mailbox) takeShared(b *Batch, c *Cursor) {
 	for i := range b.shared {
 		s := &b.shared[i]
@@ -126,7 +123,7 @@ func (m *Mailbox) takeShared(b *Batch, c *Cursor) {
 		b.bytes += len(s.Frame)
 		b.Shared++
 		if ballot := s.Ballots[c]; ballot.Box != nil {
-			b.Shared = 0 // it may get an id of this session's
+			b.Shared = 0 // the frame may be replaced by a copy with this session's delivery id
 			m.mu.Lock()
 			m.takeVoted(b, ballot)
 			m.mu.Unlock()
@@ -134,8 +131,7 @@ func (m *Mailbox) takeShared(b *Batch, c *Cursor) {
 	}
 }
 
-// room says how many frames and bytes make up a share of what is left of the
-// batch.
+// room returns the remaining frames and bytes of the batch, divided by share.
 func (b *Batch) room(share int) (frames, bytes int) {
 	return (batchFrames - len(b.Frames) + share - 1) / share, (batchBytes - b.bytes + share - 1) / share
 }
@@ -154,7 +150,7 @@ func (b *Batch) pop(l *lane) int {
 	return len(frame)
 }
 
-// takeTracked lets tracked deliveries out as far as the window reaches.
+// takeTracked takes deliveries as far as the window allows.
 func (m *Mailbox) takeTracked(b *Batch, share int) {
 	for frames, bytes := b.room(share); m.tracked.frames > 0 && frames > 0 && bytes > 0; frames-- {
 		m.dropExpired(b)
@@ -175,26 +171,26 @@ func (m *Mailbox) takeTracked(b *Batch, share int) {
 	}
 }
 
-// takeHungry hands out the inboxes that wait for room once half of it is free.
-func (m *Mailbox) takeHungry(b *Batch) {
-	if m.deaf || len(m.hungry) == 0 || !m.halfEmpty() {
+// takeStalled moves the stalled inboxes that have room to b.Feed, once the lane is half empty.
+func (m *Mailbox) takeStalled(b *Batch) {
+	if m.draining || len(m.stalled) == 0 || !m.halfEmpty() {
 		return
 	}
-	kept := m.hungry[:0]
-	for _, in := range m.hungry {
-		if in.Worker && !m.willing(in.need) || !in.Worker && (!m.room(in.need) || in.paused()) {
+	kept := m.stalled[:0]
+	for _, in := range m.stalled {
+		if in.Worker && !m.acceptsJob(in.need) || !in.Worker && (!m.room(in.need) || in.paused()) {
 			kept = append(kept, in)
 			continue
 		}
-		in.hungry, in.need = false, 0
+		in.stalled, in.need = false, 0
 		b.Feed = append(b.Feed, in)
 	}
-	clear(m.hungry[len(kept):])
-	m.hungry = kept
+	clear(m.stalled[len(kept):])
+	m.stalled = kept
 }
 
-// halfEmpty reports whether it is worth reading on: for a frame at a time it
-// is only if nothing else is there to send.
+// halfEmpty reports whether there is enough room to resume reading the log. Resuming earlier
+// would read one frame at a time.
 func (m *Mailbox) halfEmpty() bool {
 	if m.tracked.frames == 0 {
 		return true
@@ -205,7 +201,8 @@ func (m *Mailbox) halfEmpty() bool {
 	return m.tracked.bytes <= m.queueLimit()/2 && m.tracked.frames <= maxQueueFrames/2
 }
 
-// Written records that the frames of b were handed to the stream at now, in ms of the gateway's running time. It matters in Auto mode.
+// Written records that the pump wrote b at now, in ms of the gateway's uptime. Only Auto mode
+// needs it.
 func (m *Mailbox) Written(b *Batch, now int64) {
 	if m.opts.Mode != Auto {
 		return

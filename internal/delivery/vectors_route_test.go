@@ -52,7 +52,7 @@ func (m *routes) do(t *testing.T, op string, s step) map[string]any {
 	case "publish":
 		return m.publish(s)
 	case "publish_event":
-		return map[string]any{"matched": 0} // it is no message
+		return map[string]any{"matched": 0} // not a message
 	case "pop":
 		item, ok := r.Pop()
 		if !ok {
@@ -138,7 +138,7 @@ func (m *routes) publish(s step) map[string]any {
 	return res
 }
 
-// waiting is what waits, by principal and age.
+// waiting lists the queued messages, oldest first.
 func (r *openRoute) waiting() (list []routed) {
 	r.Each(func(item routed) { list = append(list, item) })
 	return list

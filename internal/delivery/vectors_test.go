@@ -11,23 +11,22 @@ import (
 	"testing"
 )
 
-// scenario is one list of steps of the file of test data.
+// scenario is a list of steps from the vector file.
 type scenario struct {
 	ID, Group, Why string
 	Config         step
 	Steps          []step
 }
 
-// step is one operation: its arguments by name, and what is expected of it.
+// step is one operation, with its arguments and its expected result.
 type step map[string]any
 
 func (sc *scenario) uses(op string) bool {
 	return slices.ContainsFunc(sc.Steps, func(s step) bool { return s.str("op") == op })
 }
 
-// machine does what steps ask for, on what is tested. The result has the keys
-// that the operation has in the file's description, encoded as JSON would be
-// (numbers as int or float64, lists as []any or []string).
+// machine runs steps against the code under test. A result must be encodable as JSON, and is
+// compared with the step's "expect".
 type machine interface {
 	do(t *testing.T, op string, s step) map[string]any
 }
@@ -36,7 +35,7 @@ func (s step) str(name string) string { v, _ := s[name].(string); return v }
 
 func (s step) flag(name string) bool { v, _ := s[name].(bool); return v }
 
-// num is a number of the step, or what holds without it.
+// num returns a numeric argument, or a default.
 func (s step) num(name string, otherwise int) int {
 	if v, ok := s[name].(float64); ok {
 		return int(v)
@@ -44,8 +43,7 @@ func (s step) num(name string, otherwise int) int {
 	return otherwise
 }
 
-// vectorFile is the file of test data: the one that AETHER_VECTORS names, else
-// the repository's.
+// vectorFile returns the file in AETHER_VECTORS, or else the repository's.
 func vectorFile() string {
 	if f := os.Getenv("AETHER_VECTORS"); f != "" {
 		return f
@@ -53,7 +51,7 @@ func vectorFile() string {
 	return filepath.Join("..", "..", "testdata", "vectors.json")
 }
 
-// runScenarios runs the scenarios of a group, each on a machine of its own.
+// runScenarios runs each scenario of a group on a new machine.
 func runScenarios(t *testing.T, group string, newMachine func(t *testing.T, config step) machine) {
 	t.Helper()
 	raw, err := os.ReadFile(vectorFile())
@@ -67,7 +65,7 @@ func runScenarios(t *testing.T, group string, newMachine func(t *testing.T, conf
 	ran := 0
 	for _, sc := range file.Scenarios {
 		if sc.Group != group || sc.uses("reserve") {
-			continue // slots are reserved where there are several writers: a ring has one
+			continue // reservations need several writers, and a ring has one
 		}
 		ran++
 		t.Run(sc.ID, func(t *testing.T) {
@@ -139,13 +137,13 @@ func (r *runner) one(s step) {
 	r.done++
 	got := r.machine.do(r.t, s.str("op"), s)
 	want, _ := s["expect"].(map[string]any)
-	if !expected(plain(got), want) {
+	if !expected(viaJSON(got), want) {
 		r.t.Fatalf("step %d, %v: got %v (%s)", r.done, map[string]any(s), got, r.why)
 	}
 }
 
-// plain is a value as decoding JSON gives it.
-func plain(v any) any {
+// viaJSON returns v after a round trip through JSON.
+func viaJSON(v any) any {
 	b, err := json.Marshal(v)
 	if err != nil {
 		panic(err)
@@ -157,8 +155,7 @@ func plain(v any) any {
 	return out
 }
 
-// expected compares the named keys only; the outcome {"nack": "*"} takes any
-// reason.
+// expected compares only the keys of want. "*" matches any value that is not nil.
 func expected(got, want any) bool {
 	w, ok := want.(map[string]any)
 	if !ok {
@@ -169,8 +166,8 @@ func expected(got, want any) bool {
 		return len(w) == 0
 	}
 	for k, v := range w {
-		have, there := g[k]
-		if !there || !expected(have, v) {
+		have, found := g[k]
+		if !found || !expected(have, v) {
 			return false
 		}
 	}

@@ -24,17 +24,15 @@ func TestMixedVectors(t *testing.T) {
 	runScenarios(t, "mixed", newTopics)
 }
 
-// votes is what decides the outcome of tracked messages.
+// votes decides the outcomes of tracked messages.
 type votes interface {
-	// join and leave tell of subscribers; why is the reason of the nacks that a
-	// leaver owes.
+	// why is the nack reason for the votes that a leaving subscriber owes.
 	join(sub *subscriber)
 	leave(sub *subscriber, why string)
-	// register begins a tracked message, of whom these are eligible. all says
-	// that all of them must acknowledge.
+	// register starts a tracked message. With all, every eligible subscriber must ack.
 	register(m string, publisher string, timeoutMS int, all bool, eligible []*subscriber)
-	// missed says that a message left the ring before a reader had read it; dead
-	// that it was handed to workers too often.
+	// missed reports that the ring evicted a message before sub read it. dead reports that a
+	// message has used up its attempts.
 	missed(sub *subscriber, m string)
 	dead(m string)
 	vote(sub *subscriber, m string, ack bool, reason string) (result string)
@@ -42,37 +40,37 @@ type votes interface {
 	advance(ms int)
 }
 
-// topics is the structures of package delivery as topics in one process: what
-// a gateway does with them and its log, without the log.
+// topics builds in-process topics from the parts of package delivery, as a gateway does, but
+// without a log.
 type topics struct {
-	byName     map[string]*topicOf
+	byName     map[string]*testTopic
 	subs       map[string]*subscriber
 	publishers map[string]*publisher
 	calls      map[string]*call
-	// waiting are blocked calls, the oldest first.
+	// waiting lists the blocked calls, oldest first.
 	waiting []*call
 	votes   votes
 }
 
-type topicOf struct {
+type testTopic struct {
 	name, mode string
 	s          step
 	ring       *ring.Ring[*published]
-	groups     []*competing
+	groups     []*consumerGroup
 	classes    []*subject.Pattern // by class
 	dropped    int
 	closed     bool
 	members    []*subscriber
 }
 
-// competing is a group of workers; all of them have a message, or none does.
-type competing struct {
+// consumerGroup is a group of competing workers. A message goes to all groups or to none.
+type consumerGroup struct {
 	name string
 	*pool.Queue[*published]
 	returned []held // a gateway keeps these in the store
 }
 
-// held is a message that workers have been given so many times.
+// held is a message with the number of its attempts.
 type held struct {
 	item     *published
 	attempts int
@@ -88,13 +86,13 @@ type published struct {
 
 type subscriber struct {
 	name    string
-	topic   *topicOf
+	topic   *testTopic
 	pattern *subject.Pattern
 	reader  *ring.Reader[*published]
-	group   *competing // of a worker
+	group   *consumerGroup // of a worker
 	holds   []held
-	// pending is what was read with a lag before it, and lag what mode bus has
-	// to tell; closed comes after both.
+	// pending holds the messages read after a lag, and lag is the unreported loss in mode bus.
+	// closed takes effect after both.
 	pending []*published
 	lag     int
 	closed  bool
@@ -109,7 +107,7 @@ type publisher struct {
 
 // call is a publish that may block.
 type call struct {
-	topic     *topicOf
+	topic     *testTopic
 	item      *published
 	publisher *publisher
 	result    string
@@ -117,7 +115,7 @@ type call struct {
 
 func newTopics(*testing.T, step) machine {
 	m := &topics{
-		byName: map[string]*topicOf{}, subs: map[string]*subscriber{}, publishers: map[string]*publisher{},
+		byName: map[string]*testTopic{}, subs: map[string]*subscriber{}, publishers: map[string]*publisher{},
 		calls: map[string]*call{},
 	}
 	m.votes = newVotes(m.decided)
@@ -190,14 +188,14 @@ func (m *topics) do(t *testing.T, op string, s step) map[string]any {
 }
 
 func (m *topics) open(s step) {
-	o := &topicOf{name: s.str("topic"), mode: s.str("mode"), s: s}
+	o := &testTopic{name: s.str("topic"), mode: s.str("mode"), s: s}
 	o.ring = ring.New(ring.Options[*published]{Capacity: s.num("broadcast_capacity", 0), Missed: func(rd *ring.Reader[*published], item *published) {
 		m.votes.missed(rd.Data.(*subscriber), item.m)
 	}})
 	m.byName[o.name] = o
 }
 
-func (m *topics) subscribe(t *testing.T, o *topicOf, s step) string {
+func (m *topics) subscribe(t *testing.T, o *testTopic, s step) string {
 	mode := s.str("mode")
 	switch {
 	case o.closed:
@@ -235,7 +233,7 @@ func (m *topics) subscribe(t *testing.T, o *topicOf, s step) string {
 			t.Fatal(err)
 		}
 		sub.pattern = p
-		if o.mode != "bus" { // there it filters what it has received
+		if o.mode != "bus" { // mode bus filters after receiving
 			class = len(o.classes)
 			o.classes = append(o.classes, p)
 		}
@@ -245,14 +243,14 @@ func (m *topics) subscribe(t *testing.T, o *topicOf, s step) string {
 	return ""
 }
 
-// group returns the group of a name, which begins empty.
-func (o *topicOf) group(name string) *competing {
+// group returns the named group, creating it if needed.
+func (o *testTopic) group(name string) *consumerGroup {
 	for _, g := range o.groups {
 		if g.name == name {
 			return g
 		}
 	}
-	g := &competing{name: name, Queue: pool.NewQueue[*published](o.s.num("balanced_capacity", 0), 0)}
+	g := &consumerGroup{name: name, Queue: pool.NewQueue[*published](o.s.num("balanced_capacity", 0), 0)}
 	o.groups = append(o.groups, g)
 	return g
 }
@@ -274,7 +272,7 @@ func (s *subscriber) take() (item *published, ok bool) {
 	return next.item, true
 }
 
-func (m *topics) publish(o *topicOf, s step) string {
+func (m *topics) publish(o *testTopic, s step) string {
 	c := &call{topic: o, item: &published{s.str("m"), s.str("subject"), s.flag("tracked")}}
 	if s["h"] != nil {
 		m.calls[s.str("h")] = c
@@ -308,13 +306,13 @@ func (m *topics) giveBack(c *call) {
 	}
 }
 
-// admit publishes, if all groups have room, and to the observers after that.
+// admit publishes to the groups and then to the ring, if all groups have room.
 func (m *topics) admit(c *call) bool {
 	o := c.topic
 	if slices.ContainsFunc(m.waiting, func(w *call) bool { return w.topic == o && w != c && w.result == "blocked" }) && c.result == "" {
-		return false // others wait
+		return false // earlier calls are blocked
 	}
-	if slices.ContainsFunc(o.groups, func(g *competing) bool { return g.Free() == 0 }) {
+	if slices.ContainsFunc(o.groups, func(g *consumerGroup) bool { return g.Free() == 0 }) {
 		return false
 	}
 	for _, g := range o.groups {
@@ -334,8 +332,8 @@ func (m *topics) admit(c *call) bool {
 	return true
 }
 
-// eligible are those who vote: on a mixed topic workers only.
-func (o *topicOf) eligible() (list []*subscriber) {
+// eligible lists the subscribers that vote. On a mixed topic, only workers do.
+func (o *testTopic) eligible() (list []*subscriber) {
 	for _, sub := range o.members {
 		if !sub.left && (o.mode != "mixed" || sub.group != nil) {
 			list = append(list, sub)
@@ -344,7 +342,7 @@ func (o *topicOf) eligible() (list []*subscriber) {
 	return list
 }
 
-// unblock admits blocked calls as far as there is room, in their order.
+// unblock admits blocked calls in order, while there is room.
 func (m *topics) unblock() {
 	for len(m.waiting) > 0 && m.admit(m.waiting[0]) {
 		m.waiting = m.waiting[1:]

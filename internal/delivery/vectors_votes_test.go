@@ -2,16 +2,16 @@ package delivery_test
 
 import "github.com/aether-gateway/gateway/internal/delivery/tracker"
 
-// realVotes drives the tracker by names.
-type realVotes struct {
+// trackerVotes implements votes with package tracker.
+type trackerVotes struct {
 	decided func(publisher string)
 	now     int64
-	tracker *tracker.Tracker[*ballotOf]
-	by      map[string]*ballotOf
+	tracker *tracker.Tracker[*trackedSend]
+	by      map[string]*trackedSend
 	members map[*subscriber]tracker.Member
 }
 
-type ballotOf struct {
+type trackedSend struct {
 	publisher string
 	ref       tracker.Ref
 	votes     map[*subscriber]tracker.Vote
@@ -19,12 +19,12 @@ type ballotOf struct {
 }
 
 func newVotes(decided func(publisher string)) votes {
-	v := &realVotes{decided: decided, by: map[string]*ballotOf{}, members: map[*subscriber]tracker.Member{}}
-	v.tracker = tracker.New(1<<20, v.over)
+	v := &trackerVotes{decided: decided, by: map[string]*trackedSend{}, members: map[*subscriber]tracker.Member{}}
+	v.tracker = tracker.New(1<<20, v.onOutcome)
 	return v
 }
 
-func (v *realVotes) over(b *ballotOf, o tracker.Outcome) {
+func (v *trackerVotes) onOutcome(b *trackedSend, o tracker.Outcome) {
 	switch o.State {
 	case tracker.Acked:
 		b.result = "ack"
@@ -36,21 +36,21 @@ func (v *realVotes) over(b *ballotOf, o tracker.Outcome) {
 	v.decided(b.publisher)
 }
 
-func (v *realVotes) join(sub *subscriber) { v.members[sub] = v.tracker.Join() }
+func (v *trackerVotes) join(sub *subscriber) { v.members[sub] = v.tracker.Join() }
 
-func (v *realVotes) leave(sub *subscriber, why string) {
+func (v *trackerVotes) leave(sub *subscriber, why string) {
 	if m, ok := v.members[sub]; ok {
 		delete(v.members, sub)
 		v.tracker.Leave(m, why)
 	}
 }
 
-func (v *realVotes) register(m, publisher string, timeoutMS int, all bool, eligible []*subscriber) {
+func (v *trackerVotes) register(m, publisher string, timeoutMS int, all bool, eligible []*subscriber) {
 	mode := tracker.First
 	if all {
 		mode = tracker.All
 	}
-	b := &ballotOf{publisher: publisher, votes: map[*subscriber]tracker.Vote{}}
+	b := &trackedSend{publisher: publisher, votes: map[*subscriber]tracker.Vote{}}
 	v.by[m] = b
 	b.ref, _ = v.tracker.Register(b, mode, v.now+int64(timeoutMS))
 	members := make([]tracker.Member, len(eligible))
@@ -62,19 +62,19 @@ func (v *realVotes) register(m, publisher string, timeoutMS int, all bool, eligi
 	}
 }
 
-func (v *realVotes) missed(sub *subscriber, m string) {
+func (v *trackerVotes) missed(sub *subscriber, m string) {
 	if b := v.by[m]; b != nil {
 		v.tracker.Gone(b.votes[sub], "lagged")
 	}
 }
 
-func (v *realVotes) dead(m string) {
+func (v *trackerVotes) dead(m string) {
 	if b := v.by[m]; b != nil {
 		v.tracker.Decide(b.ref, tracker.Outcome{State: tracker.Nacked, Reason: "max_attempts"})
 	}
 }
 
-func (v *realVotes) vote(sub *subscriber, m string, ack bool, reason string) string {
+func (v *trackerVotes) vote(sub *subscriber, m string, ack bool, reason string) string {
 	b := v.by[m]
 	if b == nil || b.result != nil {
 		return "error:not_tracked"
@@ -91,14 +91,14 @@ func (v *realVotes) vote(sub *subscriber, m string, ack bool, reason string) str
 	return "ok"
 }
 
-func (v *realVotes) outcome(m string) any {
+func (v *trackerVotes) outcome(m string) any {
 	if r := v.by[m].result; r != nil {
 		return r
 	}
 	return "pending"
 }
 
-func (v *realVotes) advance(ms int) {
+func (v *trackerVotes) advance(ms int) {
 	v.now += int64(ms)
 	v.tracker.Advance(v.now)
 }

@@ -6,31 +6,30 @@ import (
 	"github.com/aether-gateway/gateway/internal/envelope"
 )
 
-// Verdict is a receiver's vote in a tracked send.
+// Verdict is a receiver's vote in a tracked send: an ack, a nack, or the loss of the message.
 type Verdict uint8
 
 // The verdicts.
 const (
 	VoteAck Verdict = iota + 1
 	VoteNack
-	// VoteGone: the receiver will not vote; it has lost the message.
+	// VoteGone means that the receiver can no longer ack or nack the message.
 	VoteGone
 )
 
-// Ballots takes votes. Vote is called with the mailbox's lock held, and must not
-// call back.
+// Ballots collects votes. Vote is called with the mailbox's lock held, and must not call the mailbox.
 type Ballots interface {
 	Vote(id uint64, v Verdict, reason string)
 }
 
-// Ballot is one receiver's say in one tracked send; the zero value is none. What
-// is voted after the first time has no effect.
+// Ballot is the handle by which one receiver votes in one tracked send. Only the first vote
+// counts. The zero value ignores votes.
 type Ballot struct {
 	Box Ballots
 	ID  uint64
 }
 
-// Cast votes, if there is a vote.
+// Cast records the vote.
 func (b Ballot) Cast(v Verdict, reason string) {
 	if b.Box != nil {
 		b.Box.Vote(b.ID, v, reason)
@@ -38,29 +37,28 @@ func (b Ballot) Cast(v Verdict, reason string) {
 }
 
 const (
-	// maxVoted bounds the shared deliveries of a session that may be acknowledged
-	// for a vote and were not. Past it one goes out without an id, and its receiver
-	// counts as gone.
-	maxVoted = 4096
+	// maxSharedVotes limits a session's unacknowledged shared deliveries of tracked sends.
+	// Beyond it, a delivery is sent without an id, and its receiver counts as gone.
+	maxSharedVotes = 4096
 
-	reasonNacked   = "nacked"
-	reasonExpired  = "expired"
-	reasonLagged   = "lagged"
-	reasonUnvoting = "too_many_unacknowledged"
+	reasonNacked         = "nacked"
+	reasonExpired        = "expired"
+	reasonLagged         = "lagged"
+	reasonTooManyUnacked = "too_many_unacknowledged"
 )
 
-// votes are a session's ballots. The zero value has none; nothing of it costs a
-// session that gets no tracked sends.
+// votes holds a session's ballots, and maps wire ids to ledger ids. The zero value is ready,
+// and costs nothing without tracked sends.
 //
-// The ledger numbers what is tracked when it is queued. A shared delivery with a
-// vote gets its id when it goes out, as it may be dropped before that; from then
-// on ids on the wire are ahead of the ledger's by the number of those, and ids
-// rise by one whichever lane a delivery came by.
+// Wire ids are consecutive across all lanes. An inbox's delivery gets its ledger id when it is
+// queued. A shared delivery of a tracked send needs a wire id too, but gets it only when it is
+// sent, because it may be dropped before that. Each one puts the wire ids one further ahead of
+// the ledger's. Each skipped record puts them one further behind.
 type votes struct {
-	byRecord map[uint64]Ballot // of the ledger's records that have recordVotes; as many as those
-	shared   queue[sharedVote] // by rising id; at most maxVoted
-	passed   uint64            // how many have left shared
-	skipped  skips             // by which ids on the wire fall behind
+	byRecord map[uint64]Ballot // the ballots of the records with recordVotes
+	shared   queue[sharedVote] // by ascending id; at most maxSharedVotes
+	trimmed  uint64            // the number of entries trimmed from shared
+	skipped  skips             // the records without a wire id
 }
 
 type sharedVote struct {
@@ -69,47 +67,47 @@ type sharedVote struct {
 	done   bool
 }
 
-// ahead is by how much the next id on the wire is ahead of the ledger's. It wraps
-// around if that is behind.
-func (s *votes) ahead() uint64 { return s.passed + uint64(s.shared.len()) - s.skipped.count() }
+// ahead returns the next wire id minus the next ledger id. It wraps around if negative.
+func (s *votes) ahead() uint64 { return s.trimmed + uint64(s.shared.len()) - s.skipped.count() }
 
-// from returns the index of the first shared vote with at least an id.
+// from returns the index of the first shared vote whose id is at least id.
 func (s *votes) from(id uint64) int {
 	return sort.Search(s.shared.len(), func(i int) bool { return s.shared.at(i).id >= id })
 }
 
-// split returns what an id on the wire means: a shared vote, or else a record of
-// the ledger, 0 if that has long been done.
+// split maps a wire id to a shared vote or else a ledger id. A trimmed delivery maps to an id
+// below the ledger's first.
 func (s *votes) split(id uint64) (record uint64, vote *sharedVote) {
 	i := s.from(id)
 	if i < s.shared.len() && s.shared.at(i).id == id {
 		return 0, s.shared.at(i)
 	}
-	return s.behind(id, s.passed+uint64(i)), nil
+	return s.toLedger(id, s.trimmed+uint64(i)), nil
 }
 
-// upTo returns the last record of the ledger that went out with an id of at most
-// this one, or before the first that is open.
+// upTo returns the ledger id of the last record whose wire id is at most id. If that was
+// trimmed, the result is below the ledger's first id.
 func (s *votes) upTo(id uint64) (record uint64) {
-	return s.behind(id, s.passed+uint64(s.from(id+1)))
+	return s.toLedger(id, s.trimmed+uint64(s.from(id+1)))
 }
 
-// behind returns the record of an id before which so many were shared.
-func (s *votes) behind(id, shared uint64) uint64 {
+// toLedger maps a wire id to a ledger id, given the number of shared votes up to it.
+func (s *votes) toLedger(id, shared uint64) uint64 {
 	if id <= shared {
 		return 0
 	}
 	return s.skipped.record(id - shared)
 }
 
-// takeVoted completes the last frame of a batch, a shared one with a vote.
+// takeVoted registers the ballot of the batch's last frame, which is a shared one. In Client
+// mode it gives the frame a wire id.
 func (m *Mailbox) takeVoted(b *Batch, ballot Ballot) {
 	switch {
 	case ballot.Box == nil:
 	case m.opts.Mode == Auto:
 		b.votes = append(b.votes, ballot)
-	case m.votes.shared.len() >= maxVoted:
-		ballot.Cast(VoteGone, reasonUnvoting)
+	case m.votes.shared.len() >= maxSharedVotes:
+		ballot.Cast(VoteGone, reasonTooManyUnacked)
 	default:
 		id := m.highest + m.votes.ahead() + 1
 		m.votes.shared.push(sharedVote{id: id, ballot: ballot})
@@ -118,8 +116,8 @@ func (m *Mailbox) takeVoted(b *Batch, ballot Ballot) {
 	}
 }
 
-// renumber gives the last frame of a batch, of the record that was sent last, the
-// id that it has on the wire, if another was expected when it was queued.
+// renumber corrects the wire id in the batch's last frame, if the offset has changed since r
+// was queued.
 func (m *Mailbox) renumber(b *Batch, r *record) {
 	if ahead := m.votes.ahead(); r.ahead != uint32(ahead) {
 		last := len(b.Frames) - 1
@@ -127,7 +125,7 @@ func (m *Mailbox) renumber(b *Batch, r *record) {
 	}
 }
 
-// register keeps the vote of a record that is queued.
+// register stores the ballot of a queued record, if its send is tracked.
 func (m *Mailbox) register(in *Inbox, v *envelope.View, id uint64) {
 	if v.Tracking == 0 || in.Ballot == nil {
 		return
@@ -150,7 +148,7 @@ func (m *Mailbox) vote(id uint64, v Verdict, reason string) {
 	}
 }
 
-// ackShared casts the shared votes up to an id that were not cast.
+// ackShared acks the open shared votes up to a wire id.
 func (m *Mailbox) ackShared(upTo uint64) {
 	for i := range m.votes.shared.len() {
 		s := m.votes.shared.at(i)
@@ -164,24 +162,23 @@ func (m *Mailbox) ackShared(upTo uint64) {
 	}
 }
 
-// trim forgets what is done at the old end. What lies between two shared votes
-// must be done before the first can go: it tells how far ahead that is.
+// trim drops the done records and shared votes at the front. A shared vote stays while an
+// earlier record is open, because mapping that record's wire id depends on it.
 func (m *Mailbox) trim() {
 	m.ledger.trim()
 	s := &m.votes
 	s.skipped.trim(m.ledger.first)
 	for s.shared.len() > 0 {
 		front := s.shared.at(0)
-		if !front.done || m.ledger.first <= s.behind(front.id-1, s.passed) {
+		if !front.done || m.ledger.first <= s.toLedger(front.id-1, s.trimmed) {
 			return
 		}
 		s.shared.drop(1)
-		s.passed++
+		s.trimmed++
 	}
 }
 
-// written casts the votes of a session in Auto mode: it is done with what was
-// written to it.
+// castWritten acks the written frames of tracked sends, for a session in Auto mode.
 func (m *Mailbox) castWritten(b *Batch) {
 	for _, ballot := range b.votes {
 		ballot.Cast(VoteAck, "")

@@ -13,14 +13,14 @@ import (
 	"github.com/aether-gateway/gateway/internal/envelope"
 )
 
-// urn takes votes and keeps them as text.
-type urn struct{ votes []string }
+// voteLog records votes as text.
+type voteLog struct{ votes []string }
 
-func (u *urn) Vote(id uint64, v delivery.Verdict, reason string) {
+func (u *voteLog) Vote(id uint64, v delivery.Verdict, reason string) {
 	u.votes = append(u.votes, fmt.Sprint(id, " ", [...]string{"", "ack", "nack", "gone"}[v], " ", reason))
 }
 
-func (u *urn) has(t *testing.T, want ...string) {
+func (u *voteLog) has(t *testing.T, want ...string) {
 	t.Helper()
 	if !slices.Equal(u.votes, want) {
 		t.Fatalf("the votes are %q, want %q", u.votes, want)
@@ -30,14 +30,14 @@ func (u *urn) has(t *testing.T, want ...string) {
 
 // voting is a mailbox with an inbox and a topic.
 type voting struct {
-	t     *testing.T
-	box   *delivery.Mailbox
-	in    *delivery.Inbox
-	ring  *delivery.Ring
-	topic *delivery.Cursor
-	urn   urn
-	next  uint64
-	batch delivery.Batch
+	t       *testing.T
+	box     *delivery.Mailbox
+	in      *delivery.Inbox
+	ring    *delivery.Ring
+	topic   *delivery.Cursor
+	voteLog voteLog
+	next    uint64
+	batch   delivery.Batch
 }
 
 // ringBytes is room for a few frames.
@@ -49,7 +49,7 @@ func newVoting(t *testing.T, o delivery.Options) *voting {
 	v.topic.Follow(v.ring, ring.Join{Class: ring.Every})
 	v.in = v.box.NewInbox("ag::w::i::s", "ag::w::i::s", 0, false)
 	v.in.Feed(delivery.FedByTail)
-	v.in.Ballot = func(m *envelope.View) delivery.Ballot { return delivery.Ballot{Box: &v.urn, ID: m.Seq} }
+	v.in.Ballot = func(m *envelope.View) delivery.Ballot { return delivery.Ballot{Box: &v.voteLog, ID: m.Seq} }
 	return v
 }
 
@@ -66,7 +66,7 @@ func (v *voting) view(topic string, tracked bool) *envelope.View {
 	return &view
 }
 
-// own delivers to the inbox, shared to the topic; both return the vote's id.
+// own delivers to the inbox, and share to the topic. Both return the ballot's id.
 func (v *voting) own(tracked bool) uint64 {
 	m := v.view("ag::w::i::s", tracked)
 	v.in.Stored(m, v.next, false)
@@ -77,13 +77,13 @@ func (v *voting) share(tracked bool) uint64 {
 	m := v.view("ga::w", tracked)
 	shared := delivery.Shared{Frame: m.AppendFrame(nil, envelope.Delivery{})}
 	if tracked {
-		shared.Ballots = map[*delivery.Cursor]delivery.Ballot{v.topic: {Box: &v.urn, ID: v.next}}
+		shared.Ballots = map[*delivery.Cursor]delivery.Ballot{v.topic: {Box: &v.voteLog, ID: v.next}}
 	}
 	v.ring.Publish(ring.Message[delivery.Shared]{Item: shared, Size: len(shared.Frame), Tracked: tracked})
 	return v.next
 }
 
-// take returns payload and delivery id of what goes out.
+// take returns the payload and delivery id of each sent frame.
 func (v *voting) take() (out []string) {
 	v.t.Helper()
 	for v.box.Take(&v.batch) {
@@ -99,9 +99,8 @@ func (v *voting) take() (out []string) {
 	return out
 }
 
-// Ids rise by one over both lanes, also when a shared delivery overtakes one that
-// was queued before it.
-func TestIdsOverBothLanes(t *testing.T) {
+// Wire ids are consecutive across both lanes, even if a shared delivery overtakes a queued one.
+func TestWireIDsAreConsecutiveAcrossLanes(t *testing.T) {
 	t.Parallel()
 	v := newVoting(t, delivery.Options{Mode: delivery.Client})
 	v.own(false)
@@ -119,33 +118,32 @@ func TestIdsOverBothLanes(t *testing.T) {
 	if _, err := v.box.Nack(4, true, "no"); err != nil {
 		t.Fatal(err)
 	}
-	v.urn.has(t, "5 nack no")
+	v.voteLog.has(t, "5 nack no")
 	if err := v.box.Ack(4); err != nil {
 		t.Fatal(err)
 	}
-	v.urn.has(t, "2 ack ", "3 ack ")
+	v.voteLog.has(t, "2 ack ", "3 ack ")
 	if at := v.in.Watermark(10); at != 5 {
 		t.Fatalf("the watermark is %d: only the last is open", at)
 	}
 	for _, bad := range []uint64{0, 6} {
 		if v.box.AckOne(bad) == nil {
-			t.Errorf("delivery %d is taken", bad)
+			t.Errorf("delivery %d was acked", bad)
 		}
 	}
 	for _, twice := range []uint64{1, 2, 3, 4} {
 		if v.box.AckOne(twice) == nil {
-			t.Errorf("delivery %d is taken twice", twice)
+			t.Errorf("delivery %d was acked twice", twice)
 		}
 	}
 	if err := v.box.AckOne(5); err != nil {
 		t.Fatal(err)
 	}
-	v.urn.has(t, "6 ack ")
+	v.voteLog.has(t, "6 ack ")
 }
 
-// However many go by, in whatever order they are acknowledged, each id means what
-// went out with it.
-func TestIdsStayTheirOwn(t *testing.T) {
+// Each wire id maps to its own message, in any order of acks.
+func TestWireIDsMapToTheirMessages(t *testing.T) {
 	t.Parallel()
 	v := newVoting(t, delivery.Options{Mode: delivery.Client, MaxUnacked: 1000})
 	votes := map[uint64]uint64{} // by id on the wire
@@ -167,33 +165,32 @@ func TestIdsStayTheirOwn(t *testing.T) {
 			if err := v.box.AckOne(id); err != nil {
 				t.Fatal(err)
 			}
-			v.urn.has(t, fmt.Sprint(votes[id], " ack "))
+			v.voteLog.has(t, fmt.Sprint(votes[id], " ack "))
 		}
 	}
 }
 
-// A receiver in Auto mode votes when a frame is written, and no sooner; what it
-// loses for being slow is gone.
+// In Auto mode, a receiver acks when the frame is written. A frame lost to lag counts as gone.
 func TestAutoVotesWhenWritten(t *testing.T) {
 	t.Parallel()
 	v := newVoting(t, delivery.Options{QueueBytes: 200})
 	v.share(true)
 	v.own(true)
 	if !v.box.Take(&v.batch) {
-		t.Fatal("nothing goes out")
+		t.Fatal("the batch is empty")
 	}
-	v.urn.has(t)
+	v.voteLog.has(t)
 	v.box.Written(&v.batch, 1)
-	v.urn.has(t, "1 ack ", "2 ack ")
+	v.voteLog.has(t, "1 ack ", "2 ack ")
 	for range 10 {
-		if v.share(true); len(v.urn.votes) > 0 {
+		if v.share(true); len(v.voteLog.votes) > 0 {
 			break
 		}
 	}
-	v.urn.has(t, "3 gone lagged")
+	v.voteLog.has(t, "3 gone lagged")
 }
 
-// A worker's nack with requeue is no vote: another may do the work.
+// A worker's nack with requeue is not a vote, because another worker may finish the job.
 func TestWorkersVote(t *testing.T) {
 	t.Parallel()
 	v := newVoting(t, delivery.Options{Mode: delivery.Client})
@@ -204,9 +201,9 @@ func TestWorkersVote(t *testing.T) {
 	if _, err := v.box.Nack(1, true, "busy"); err != nil {
 		t.Fatal(err)
 	}
-	v.urn.has(t)
+	v.voteLog.has(t)
 	if _, err := v.box.Nack(2, false, ""); err != nil {
 		t.Fatal(err)
 	}
-	v.urn.has(t, "2 nack nacked")
+	v.voteLog.has(t, "2 nack nacked")
 }

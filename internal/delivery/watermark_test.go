@@ -8,8 +8,8 @@ import (
 	"github.com/aether-gateway/gateway/internal/delivery"
 )
 
-// Delivery rule S5: the watermark passes what is done and what is foreign,
-// never an unfinished delivery; position 0 is a position.
+// Delivery rule S5: the watermark passes done deliveries and other receivers' messages, but
+// never an open delivery. 0 is a valid position.
 func TestWatermarkNeverPassesAnOpenDelivery(t *testing.T) {
 	t.Parallel()
 	b := setup(t, delivery.Options{Mode: delivery.Client})
@@ -28,9 +28,8 @@ func TestWatermarkNeverPassesAnOpenDelivery(t *testing.T) {
 	b.watermark(20, 20)
 }
 
-// Deliveries of one session may have positions that do not rise with their
-// ids, because different senders' messages come by different ways.
-// Delivery rule S5.
+// Delivery rule S5: positions need not rise with delivery ids, because different senders'
+// messages take different paths.
 func TestWatermarkOutOfOrder(t *testing.T) {
 	t.Parallel()
 	b := setup(t, delivery.Options{Mode: delivery.Client})
@@ -45,9 +44,8 @@ func TestWatermarkOutOfOrder(t *testing.T) {
 	b.watermark(200, 200)
 }
 
-// Delivery rule S3: a live delivery is recognised in the log, gets its
-// position, and is not delivered again; one that was never stored is
-// forgotten when a later one of the same origin shows.
+// Delivery rule S3: the tail gives a live delivery its position and does not deliver it again.
+// One that was never stored is dropped when the tail reads a later one.
 func TestLiveDeliveryIsRecognisedInTheLog(t *testing.T) {
 	t.Parallel()
 	b := setup(t, delivery.Options{Mode: delivery.Client})
@@ -55,7 +53,7 @@ func TestLiveDeliveryIsRecognisedInTheLog(t *testing.T) {
 		b.live(fmt.Sprint(seq), seq, 0, 0)
 	}
 	b.want(b.take(), "1 2 3")
-	b.watermark(50, 50) // without a position they lie above
+	b.watermark(50, 50) // deliveries without a position lie beyond the tail
 	b.show("1", 1, 60)
 	b.show("3", 3, 61)
 	b.want(b.take(), "")
@@ -67,7 +65,7 @@ func TestLiveDeliveryIsRecognisedInTheLog(t *testing.T) {
 	b.watermark(70, 70)
 }
 
-// Delivery rule S3: the set survives a fall back to reading the log.
+// Delivery rule S3: live deliveries stay expected after a fallback to the log.
 func TestExpectedSurvivesFallBack(t *testing.T) {
 	t.Parallel()
 	b := setup(t, delivery.Options{Mode: delivery.Client})
@@ -79,8 +77,7 @@ func TestExpectedSurvivesFallBack(t *testing.T) {
 	b.want(b.take(), "1 2 feed")
 }
 
-// Delivery rule S2: what is handed over before the fence has shown waits for
-// it, in order.
+// Delivery rule S2: live messages wait, in order, until the tail has read their fence.
 func TestLiveMessagesWaitForOlderOnes(t *testing.T) {
 	t.Parallel()
 	b := setup(t, delivery.Options{Mode: delivery.Client})
@@ -113,12 +110,11 @@ func TestHeldIsBounded(t *testing.T) {
 	}
 	b.in.Starve(7)
 	if b.in.Holding() {
-		t.Fatal("what was held is in the log and must be forgotten")
+		t.Fatal("the inbox still holds messages after the fallback")
 	}
 }
 
-// A full lane leaves the rest in the log; the inbox is fed again when half of
-// it is free.
+// Messages that do not fit stay in the log. The inbox is fed again when the lane is half empty.
 func TestStarveAndFeed(t *testing.T) {
 	t.Parallel()
 	b := setup(t, delivery.Options{Mode: delivery.Client, MaxUnacked: 1, QueueBytes: 400})
@@ -146,8 +142,8 @@ func TestStarveAndFeed(t *testing.T) {
 	}
 }
 
-// Delivery rule S7: an inbox that is stopped takes nothing new, gives live
-// deliveries their positions, and does not pass what it left.
+// Delivery rule S7: a stopped inbox accepts nothing new and still places live deliveries. Its
+// watermark does not pass the messages that it declined.
 func TestStoppedInboxTakesNothingNew(t *testing.T) {
 	t.Parallel()
 	b := setup(t, delivery.Options{Mode: delivery.Client})

@@ -8,8 +8,7 @@ import (
 	"testing"
 )
 
-// modelRuns is how many seeds a model test takes, and how many random steps with
-// each of them.
+// modelRuns returns the number of seeds, and of random steps per seed.
 func modelRuns() (seeds uint64, steps int) {
 	if os.Getenv("AETHER_TEST_LONG") != "" {
 		return 5, 1_000_000
@@ -17,12 +16,11 @@ func modelRuns() (seeds uint64, steps int) {
 	return 12, 5000
 }
 
-// model is the slow and obvious route: a list of messages, and a list of
-// principals in the order of their turns.
+// model is a slow reference queue: a list of messages, and the senders in round-robin order.
 type model struct {
 	opts     Options
-	waiting  []modelMessage // by age
-	turns    []*modelTurn   // the first is visited
+	waiting  []modelMessage // oldest first
+	turns    []*modelTurn   // the first is the current one
 	granted  bool
 	evicted  uint64
 	oversize uint64
@@ -40,7 +38,7 @@ type modelTurn struct {
 	deficit   int
 }
 
-func (m *model) of(principal string) (ids []int) { // indexes
+func (m *model) of(principal string) (ids []int) { // indexes into waiting
 	for i, msg := range m.waiting {
 		if msg.principal == principal {
 			ids = append(ids, i)
@@ -143,8 +141,8 @@ func (m *model) next(limit int) (msg modelMessage, ok bool) {
 	return msg, false
 }
 
-// run drives a route and the model by the same random steps, and returns what
-// differs. corrupt, if set, is called after each step.
+// run drives a queue and the model with the same random steps, and returns the first
+// difference. corrupt, if set, is called after each step.
 func run(seed uint64, steps int, corrupt func(step int, r *Queue[int])) error {
 	rng := rand.New(rand.NewPCG(seed, 5))
 	wakes := 0
@@ -238,13 +236,12 @@ func run(seed uint64, steps int, corrupt func(step int, r *Queue[int])) error {
 	}
 	gap := r.Gap()
 	if delivered+int(gap.Count) != matched || gap.Count != m.evicted+m.oversize || gap.Oversize != m.oversize {
-		return fmt.Errorf("%d delivered, told of %+v, %d matched", delivered, gap, matched)
+		return fmt.Errorf("%d delivered, gap %+v, %d matched", delivered, gap, matched)
 	}
 	return nil
 }
 
-// Whose turn it is, what goes when the route is full, and what is told of it are
-// what the obvious route says.
+// The order of service, the evictions and the gaps match the model.
 func TestModel(t *testing.T) {
 	t.Parallel()
 	seeds, steps := modelRuns()
@@ -255,26 +252,26 @@ func TestModel(t *testing.T) {
 	}
 }
 
-// A defect of any part shows in the model test.
+// The model test detects each injected defect.
 func TestModelFindsDefects(t *testing.T) {
 	t.Parallel()
 	defects := map[string]func(r *Queue[int]) bool{
 		"a bucket saves a byte": func(r *Queue[int]) bool {
 			return r.current != nil && func() bool { r.current.deficit++; return true }()
 		},
-		"a turn is passed over": func(r *Queue[int]) bool {
+		"a bucket is skipped": func(r *Queue[int]) bool {
 			return r.buckets > 1 && func() bool { r.current = r.current.next; return true }()
 		},
 		"a bucket has its quantum twice": func(r *Queue[int]) bool { was := r.granted; r.granted = false; return was },
 		"a byte is not given back":       func(r *Queue[int]) bool { r.bytes++; return true },
-		"a loss is not told": func(r *Queue[int]) bool {
+		"a loss is not reported": func(r *Queue[int]) bool {
 			return r.gap.Count > r.gap.Oversize && func() bool { r.gap.Count--; return true }()
 		},
 		"a wake-up is lost": func(r *Queue[int]) bool { was := r.asleep; r.asleep = false; return was },
 		"an emptied bucket keeps credit": func(r *Queue[int]) bool {
 			return r.current != nil && func() bool { r.current.deficit += 5; return true }()
 		},
-		"two principals are taken for one": func(r *Queue[int]) bool {
+		"a bucket has the wrong name": func(r *Queue[int]) bool {
 			if r.buckets < 2 {
 				return false
 			}

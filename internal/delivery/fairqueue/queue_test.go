@@ -13,8 +13,7 @@ func names(n int) [][]byte {
 	return list
 }
 
-// filled is a route in which each principal has something waiting, and as much
-// as fits in all.
+// filled returns a full queue with the same number of messages from each principal.
 func filled(principals [][]byte, each int) *Queue[int] {
 	r := New[int](Options{Budget: len(principals) * each * 1000, Principals: len(principals)}, nil)
 	for range each {
@@ -25,8 +24,7 @@ func filled(principals [][]byte, each int) *Queue[int] {
 	return r
 }
 
-// Once a route has the memory that it needs, neither what comes, nor what goes,
-// nor what is pushed out takes any more, also if principals come and go.
+// Once a queue has grown, pushes, pops and evictions do not allocate, even as senders come and go.
 func TestAllocatesNothing(t *testing.T) {
 	many := names(5000)
 	for name, r := range map[string]*Queue[int]{"standing": filled(many, 2), "coming and going": filled(many, 1)} {
@@ -40,8 +38,7 @@ func TestAllocatesNothing(t *testing.T) {
 	}
 }
 
-// A hundred principals, half of whom send 64 KiB at a time and half 1 KiB, get
-// the same number of bytes.
+// A hundred senders get equal bytes, although half send 64 KiB messages and half 1 KiB.
 func TestByteFairness(t *testing.T) {
 	t.Parallel()
 	if jain := fairness(); jain < 0.99 {
@@ -49,7 +46,7 @@ func TestByteFairness(t *testing.T) {
 	}
 }
 
-// fairness is the Jain index of what the hundred get.
+// fairness returns the Jain index of the bytes that the hundred senders get.
 func fairness() float64 {
 	principals := names(100)
 	r := New[int](Options{Budget: 1 << 30, PerPrincipal: 1 << 20}, nil)
@@ -75,7 +72,7 @@ func fairness() float64 {
 	return sum * sum / (float64(len(got)) * squares)
 }
 
-// A route can be opened shut, and let messages in from one moment on.
+// A queue that starts shut accepts messages only after Open.
 func TestGate(t *testing.T) {
 	t.Parallel()
 	r := New[string](Options{Shut: true}, nil)
@@ -93,7 +90,7 @@ func TestGate(t *testing.T) {
 	}
 }
 
-// An idle route costs little, also after a burst.
+// An emptied queue releases the memory of a burst.
 func TestIdleIsSmall(t *testing.T) {
 	t.Parallel()
 	r := filled(names(1000), 3)

@@ -1,13 +1,11 @@
-// Package ring is how one message reaches everybody who listens: one ring of
-// messages for an address, and a cursor in it for each reader.
+// Package ring broadcasts the messages of one address. It keeps one ring buffer, with a cursor
+// for each reader.
 //
-// Publishing costs the same however many readers have something to read. A
-// reader that has read everything is parked by its filter class, and a message
-// that its class does not take neither moves nor wakes it. A message leaves the
-// ring when every reader has passed it; when the ring is full the oldest goes,
-// and who had not read it is told how much of what its own filter takes it has
-// missed.
+// The cost of publishing does not depend on the number of readers with unread messages. A
+// reader that has read everything is parked in the list of its filter class, and only a
+// message of that class wakes it. A message leaves the ring when every reader has passed it. A
+// full ring evicts its oldest message. A reader that falls behind learns how many messages of
+// its own filter it has missed.
 //
-// The package knows neither filters nor frames: whoever publishes says which
-// classes take a message.
+// The package knows neither filters nor frames. The publisher says which classes match a message.
 package ring

@@ -8,8 +8,7 @@ import (
 	"testing"
 )
 
-// modelRuns is how many seeds a model test takes, and how many random steps with
-// each of them.
+// modelRuns returns the number of seeds, and of random steps per seed.
 func modelRuns() (seeds uint64, steps int) {
 	if os.Getenv("AETHER_TEST_LONG") != "" {
 		return 5, 1_000_000
@@ -17,8 +16,7 @@ func modelRuns() (seeds uint64, steps int) {
 	return 8, 5000
 }
 
-// model is the slow and obvious ring: all that was ever published, and for each
-// reader how far it is.
+// model is a slow reference ring: all messages ever published, and each reader's position.
 type model struct {
 	capacity, maxBytes int
 	all                []modelMessage
@@ -32,7 +30,7 @@ type modelMessage struct {
 	classes uint64
 	subject byte
 	except  *modelReader
-	only    []*modelReader // nil: for all
+	only    []*modelReader // nil means all readers
 	tracked bool
 }
 
@@ -50,7 +48,7 @@ type modelReader struct {
 	realWakes int
 }
 
-func (rd *modelReader) takes(m modelMessage) bool {
+func (rd *modelReader) wants(m modelMessage) bool {
 	if m.only != nil {
 		return slices.Contains(m.only, rd)
 	}
@@ -73,7 +71,7 @@ func (m *model) publish(msg modelMessage) {
 	}
 	for m.tail < len(m.all) && (len(m.all)-m.tail == m.capacity || m.bytes()+msg.size > m.maxBytes) {
 		for _, rd := range m.readers {
-			if !rd.parked && rd.pos <= m.tail && m.all[m.tail].tracked && rd.takes(m.all[m.tail]) {
+			if !rd.parked && rd.pos <= m.tail && m.all[m.tail].tracked && rd.wants(m.all[m.tail]) {
 				m.missed = append(m.missed, fmt.Sprint(rd.id, m.tail))
 			}
 		}
@@ -81,10 +79,11 @@ func (m *model) publish(msg modelMessage) {
 	}
 	m.all = append(m.all, msg)
 	for _, rd := range m.readers {
-		if !rd.takes(msg) {
+		if !rd.wants(msg) {
 			continue
 		}
-		if rd.matched++; rd.parked {
+		rd.matched++
+		if rd.parked {
 			rd.parked, rd.pos = false, len(m.all)-1
 			rd.wakes++
 		}
@@ -99,8 +98,7 @@ func (m *model) bytes() (n int) {
 	return n
 }
 
-// release forgets what everybody has passed, unless somebody has yet to learn
-// that it fell off.
+// release drops the messages that all readers have passed. A lagging reader prevents that.
 func (m *model) release() {
 	lowest := len(m.all)
 	for _, rd := range m.readers {
@@ -118,7 +116,7 @@ func (m *model) read(rd *modelReader, n, bytes int) (items []int, lag Lag, more,
 	lagged := rd.pos < m.tail
 	for ; rd.pos < m.tail; rd.pos++ {
 		lag.Raw++
-		if rd.takes(m.all[rd.pos]) {
+		if rd.wants(m.all[rd.pos]) {
 			lag.Missed++
 			lag.Bytes += uint64(m.all[rd.pos].size)
 			rd.missed++
@@ -130,7 +128,7 @@ func (m *model) read(rd *modelReader, n, bytes int) (items []int, lag Lag, more,
 	}
 	for size := 0; rd.pos < len(m.all); rd.pos++ {
 		msg := m.all[rd.pos]
-		if !rd.takes(msg) {
+		if !rd.wants(msg) {
 			continue
 		}
 		if len(items) == n || len(items) > 0 && size+msg.size > bytes {
@@ -151,8 +149,8 @@ func (m *model) leave(rd *modelReader) {
 	m.release()
 }
 
-// run drives a ring and the model by the same random steps, and returns what
-// differs. corrupt, if set, is called after each step.
+// run drives a ring and the model with the same random steps, and returns the first
+// difference. corrupt, if set, is called after each step.
 func run(seed uint64, steps int, corrupt func(step int, r *Ring[int])) error {
 	rng := rand.New(rand.NewPCG(seed, 7))
 	capacity := 1 << (1 + rng.IntN(6))
@@ -217,7 +215,7 @@ func run(seed uint64, steps int, corrupt func(step int, r *Ring[int])) error {
 		slices.Sort(missed)
 		slices.Sort(m.missed)
 		if !slices.Equal(missed, m.missed) {
-			return fmt.Errorf("step %d: told of missed %v, want %v", step, missed, m.missed)
+			return fmt.Errorf("step %d: missed %v, want %v", step, missed, m.missed)
 		}
 		missed, m.missed = missed[:0], m.missed[:0]
 	}
@@ -234,8 +232,7 @@ func run(seed uint64, steps int, corrupt func(step int, r *Ring[int])) error {
 	return nil
 }
 
-// What each reader gets, what it is told that it missed, when it is woken, and
-// what the ring keeps are what the obvious ring says.
+// Each reader's messages, losses and wake-ups, and the ring's contents, match the model.
 func TestModel(t *testing.T) {
 	t.Parallel()
 	seeds, steps := modelRuns()
@@ -246,16 +243,16 @@ func TestModel(t *testing.T) {
 	}
 }
 
-// A defect of any part shows in the model test.
+// The model test detects each injected defect.
 func TestModelFindsDefects(t *testing.T) {
 	t.Parallel()
 	anyReader := func(r *Ring[int], of state) (found *Reader[int]) {
 		lists := []*list[int]{&r.lagging}
-		for l := range r.parkingLots {
+		for l := range r.parkedLists {
 			lists = append(lists, l)
 		}
 		for i := r.tail; i < r.head; i++ {
-			lists = append(lists, &r.at(i).here)
+			lists = append(lists, &r.at(i).waiting)
 		}
 		for _, l := range lists {
 			for rd := range l.all {
@@ -267,9 +264,9 @@ func TestModelFindsDefects(t *testing.T) {
 		return found
 	}
 	defects := map[string]func(r *Ring[int]) bool{
-		"a message is counted twice as gone": func(r *Ring[int]) bool { r.every.below.n++; return true },
+		"a message is counted twice as gone": func(r *Ring[int]) bool { r.every.removed.n++; return true },
 		"a class forgets one that is gone": func(r *Ring[int]) bool {
-			return len(r.classes) > 0 && func() bool { r.classes[0].below.n--; return true }()
+			return len(r.classes) > 0 && func() bool { r.classes[0].removed.n--; return true }()
 		},
 		"a reader counts one as passed": func(r *Ring[int]) bool {
 			rd := anyReader(r, lagging)
@@ -279,19 +276,19 @@ func TestModelFindsDefects(t *testing.T) {
 			rd := anyReader(r, parked)
 			return rd != nil && func() bool { rd.unlink(); return true }()
 		},
-		"a standing reader is parked": func(r *Ring[int]) bool {
-			rd := anyReader(r, standing)
+		"an active reader is parked": func(r *Ring[int]) bool {
+			rd := anyReader(r, active)
 			return rd != nil && func() bool { rd.unlink(); rd.park(); return true }()
 		},
-		"a standing reader stands one further on": func(r *Ring[int]) bool {
-			rd := anyReader(r, standing)
+		"an active reader skips a message": func(r *Ring[int]) bool {
+			rd := anyReader(r, active)
 			if rd == nil || rd.at+1 == r.head {
 				return false
 			}
 			rd.unlink()
 			rd.at++
-			rd.state = standing
-			r.at(rd.at).here.push(rd)
+			rd.state = active
+			r.at(rd.at).waiting.push(rd)
 			return true
 		},
 		"two messages change places": func(r *Ring[int]) bool {
@@ -303,7 +300,7 @@ func TestModelFindsDefects(t *testing.T) {
 			return true
 		},
 		"a message goes uncounted": func(r *Ring[int]) bool {
-			if r.tail == r.head || r.at(r.tail).here.first != nil {
+			if r.tail == r.head || r.at(r.tail).waiting.first != nil {
 				return false
 			}
 			r.bytes -= r.at(r.tail).Size

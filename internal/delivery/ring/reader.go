@@ -2,67 +2,65 @@ package ring
 
 import "slices"
 
-// The classes that are no bit of [Message.Classes].
+// The classes without a bit in [Message.Classes].
 const (
-	// Every takes all messages.
+	// Every matches all messages.
 	Every = -1
-	// Own decides by [Join.Match], for filters beyond the 64 classes.
+	// Own uses [Join.Match], for filters beyond the 64 classes.
 	Own = -2
 
 	maxClass = 63
 )
 
-// Join is how a reader joins.
+// Join configures a reader.
 type Join struct {
 	// Class is the filter class: 0 to 63, [Every] or [Own].
 	Class int
-	// Match decides for the class Own by a message's subject. It must always
-	// decide alike, and must not call the ring.
+	// Match is the filter of the class Own. It must be deterministic and must not call the ring.
 	Match func(subject []byte) bool
-	// Disconnect ends the reader when it falls off the tail; otherwise it goes on
-	// with the oldest message kept.
+	// Disconnect closes the reader if it falls behind the ring. Otherwise it continues with
+	// the oldest message.
 	Disconnect bool
-	// Wake is called when there is something to read for a reader that had read
-	// everything, and not again before it has. Lagged is called when it falls off
-	// the tail; it may be nil. Both are called with the ring's lock held, must not
-	// wait, and must not call the ring.
+	// Wake is called once when a message arrives for a reader that had read everything.
+	// Lagged, if set, is called when the reader falls behind the ring. Both run with the
+	// ring's lock held, and must not block or call the ring.
 	Wake, Lagged func()
 }
 
 type state uint8
 
 const (
-	parked state = iota
-	standing
-	lagging
-	gone
+	parked  state = iota // has read everything, and waits in the list of its class
+	active               // is in the list of the slot that it reads next
+	lagging              // its next message was evicted
+	gone                 // is closed
 )
 
 // Reader is one cursor in a ring.
 type Reader[T any] struct {
-	// Data is for whoever joined the reader; the ring leaves it alone.
+	// Data is for the caller. The ring does not use it.
 	Data any
 
 	ring       *Ring[T]
 	join       Join
 	next, prev *Reader[T]
 	state      state
-	since, at  uint64 // the first message after it joined; the next to read, while not parked
-	passed     tally  // of its class, before at
-	lost       tally  // of those for it alone, not told
+	since, at  uint64 // the first message after joining; the next to read, unless parked
+	passed     tally  // the messages of its class before at
+	lost       tally  // unreported evictions of messages that listed it in Only
 	own        counts
 }
 
-// Lag is what a reader has missed.
+// Lag is a reader's loss.
 type Lag struct {
-	// Missed and Bytes are messages that the reader's own filter takes.
+	// Missed and Bytes count the lost messages that match the reader's filter.
 	Missed, Bytes uint64
-	// Raw is how many left the ring unread, whatever they were.
+	// Raw counts all messages that the reader skipped, matching or not.
 	Raw uint64
 }
 
-// Join adds a reader, which gets what is published from now on. It is closed at
-// once if the ring is.
+// Join adds a reader for the messages published from now on. On a closed ring, its first Read
+// reports closed.
 func (r *Ring[T]) Join(j Join) *Reader[T] {
 	if j.Class > maxClass || j.Class < Own || j.Class == Own && j.Match == nil || j.Wake == nil {
 		panic("ring: a reader of no class, or without a wake-up")
@@ -76,16 +74,15 @@ func (r *Ring[T]) Join(j Join) *Reader[T] {
 	r.readers++
 	rd.passed = rd.counts().published
 	if j.Class == Own {
-		r.loose = append(r.loose, rd)
+		r.ownFilters = append(r.ownFilters, rd)
 	}
 	rd.park()
 	return rd
 }
 
-// Read appends to dst what the reader takes next: at most n messages, and no
-// more bytes than a first message and those that fit beside it. A lag lies before
-// them. With more there may be something left; without it the reader is woken
-// when there is. A closed reader gets nothing any more.
+// Read appends up to n messages to dst. They fit in bytes, except that the first may be
+// larger. The lag precedes them. If more is false, Wake is called for the next message. A
+// closed reader gets no further messages.
 func (rd *Reader[T]) Read(dst []T, n, bytes int) (_ []T, lag Lag, more, closed bool) {
 	r := rd.ring
 	r.mu.Lock()
@@ -96,7 +93,7 @@ func (rd *Reader[T]) Read(dst []T, n, bytes int) (_ []T, lag Lag, more, closed b
 	lagged := rd.state == lagging
 	if lagged {
 		lag = rd.catchUp()
-	} else if rd.state == standing {
+	} else if rd.state == active {
 		rd.unlink()
 	}
 	if lagged && rd.join.Disconnect {
@@ -107,7 +104,7 @@ func (rd *Reader[T]) Read(dst []T, n, bytes int) (_ []T, lag Lag, more, closed b
 	first := len(dst)
 	for size := 0; rd.state != parked && rd.at < r.head; rd.at++ {
 		s := r.at(rd.at)
-		if !rd.takes(s) {
+		if !rd.wants(s) {
 			rd.pass(s)
 			continue
 		}
@@ -122,8 +119,8 @@ func (rd *Reader[T]) Read(dst []T, n, bytes int) (_ []T, lag Lag, more, closed b
 	}
 	switch {
 	case full:
-		rd.state = standing
-		r.at(rd.at).here.push(rd)
+		rd.state = active
+		r.at(rd.at).waiting.push(rd)
 	case rd.state != parked:
 		rd.park()
 	}
@@ -136,24 +133,26 @@ func (rd *Reader[T]) Read(dst []T, n, bytes int) (_ []T, lag Lag, more, closed b
 	return dst, lag, full, false
 }
 
-// catchUp puts a reader that fell off to the oldest message.
+// catchUp moves a lagging reader to the oldest message, and returns its loss. The loss is the
+// difference of two running totals of its class: the messages that have left the ring, and
+// those that the reader has passed.
 func (rd *Reader[T]) catchUp() Lag {
-	below := rd.counts().below
-	missed := below.minus(rd.passed)
+	removed := rd.counts().removed
+	missed := removed.minus(rd.passed)
 	lag := Lag{Missed: missed.n + rd.lost.n, Bytes: missed.bytes + rd.lost.bytes, Raw: rd.ring.tail - rd.at}
 	rd.unlink()
-	rd.state, rd.at, rd.passed, rd.lost = standing, rd.ring.tail, below, tally{}
+	rd.state, rd.at, rd.passed, rd.lost = active, rd.ring.tail, removed, tally{}
 	return lag
 }
 
-// pass moves the count of a reader past a message.
+// pass counts a message as passed, if it is in the reader's class.
 func (rd *Reader[T]) pass(s *slot[T]) {
 	if rd.inClass(&s.Message) {
 		rd.passed.add(s.Size)
 	}
 }
 
-// park lets a reader that has read everything wait. It stands in no list.
+// park makes a reader wait for the next message of its class. The reader must not be in a list.
 func (rd *Reader[T]) park() {
 	rd.state = parked
 	switch c := rd.join.Class; c {
@@ -165,15 +164,15 @@ func (rd *Reader[T]) park() {
 	}
 }
 
-// takes reports whether a message is for the reader.
-func (rd *Reader[T]) takes(s *slot[T]) bool {
+// wants reports whether a message is for the reader.
+func (rd *Reader[T]) wants(s *slot[T]) bool {
 	if s.Only != nil {
 		return slices.Contains(s.Only, rd)
 	}
 	return s.Except != rd && rd.inClass(&s.Message)
 }
 
-// inClass reports whether the reader's class takes a message.
+// inClass reports whether a message matches the reader's class.
 func (rd *Reader[T]) inClass(m *Message[T]) bool {
 	if m.Only != nil {
 		return false
@@ -188,20 +187,20 @@ func (rd *Reader[T]) inClass(m *Message[T]) bool {
 	}
 }
 
-type counts struct{ published, below tally }
+type counts struct{ published, removed tally }
 
 func (rd *Reader[T]) counts() counts {
 	switch c := rd.join.Class; c {
 	case Own:
 		return rd.own
 	case Every:
-		return counts{rd.ring.every.published, rd.ring.every.below}
+		return counts{rd.ring.every.published, rd.ring.every.removed}
 	default:
-		return counts{rd.ring.classes[c].published, rd.ring.classes[c].below}
+		return counts{rd.ring.classes[c].published, rd.ring.classes[c].removed}
 	}
 }
 
-// Leave removes the reader. It may be repeated.
+// Leave removes the reader. It is idempotent.
 func (rd *Reader[T]) Leave() {
 	rd.ring.mu.Lock()
 	defer rd.ring.mu.Unlock()
@@ -212,7 +211,7 @@ func (rd *Reader[T]) Leave() {
 	rd.leave()
 }
 
-// leave ends a reader that stands in no list, but may be parked.
+// leave closes a reader that is parked or in no list.
 func (rd *Reader[T]) leave() {
 	r := rd.ring
 	if rd.state == parked {
@@ -220,8 +219,8 @@ func (rd *Reader[T]) leave() {
 	}
 	rd.state = gone
 	if rd.join.Class == Own {
-		i := slices.Index(r.loose, rd)
-		r.loose = slices.Delete(r.loose, i, i+1)
+		i := slices.Index(r.ownFilters, rd)
+		r.ownFilters = slices.Delete(r.ownFilters, i, i+1)
 	}
 	r.readers--
 	r.release()
@@ -231,12 +230,12 @@ func (rd *Reader[T]) leave() {
 	}
 }
 
-// unlink takes the reader out of the list that it stands in.
+// unlink removes the reader from its current list.
 func (rd *Reader[T]) unlink() {
 	var l *list[T]
 	switch rd.state {
-	case standing:
-		l = &rd.ring.at(rd.at).here
+	case active:
+		l = &rd.ring.at(rd.at).waiting
 	case lagging:
 		l = &rd.ring.lagging
 	case parked:
@@ -254,7 +253,7 @@ func (rd *Reader[T]) unlink() {
 	l.remove(rd)
 }
 
-// list is readers in any order.
+// list is an unordered, intrusive list of readers.
 type list[T any] struct{ first *Reader[T] }
 
 func (l *list[T]) push(rd *Reader[T]) {
@@ -277,7 +276,7 @@ func (l *list[T]) remove(rd *Reader[T]) {
 	rd.next, rd.prev = nil, nil
 }
 
-// all goes through the readers; each may be removed meanwhile.
+// all iterates over the readers. yield may remove the current one.
 func (l *list[T]) all(yield func(*Reader[T]) bool) {
 	for rd := l.first; rd != nil; {
 		next := rd.next

@@ -7,98 +7,92 @@ import (
 )
 
 const (
-	// DefaultCapacity and DefaultBytes bound what a ring keeps.
+	// The default limits of a ring.
 	DefaultCapacity = 1024
 	DefaultBytes    = 4 << 20
 
 	minSlots = 8
 )
 
-// Options bounds a ring. The zero value has the defaults.
+// Options configure a ring. Zero values select the defaults.
 type Options[T any] struct {
-	// Capacity is how many messages are kept at most, rounded up to a power of
-	// two; 0 means [DefaultCapacity], and it is at least 2.
+	// Capacity is the maximum number of messages. It is rounded up to a power of two, and is
+	// at least 2.
 	Capacity int
-	// Bytes is how much is kept at most; 0 means [DefaultBytes]. A single larger
-	// message passes an empty ring.
+	// Bytes limits the total size of the messages. An empty ring accepts one larger message.
 	Bytes int
-	// Missed, if set, is told of each tracked message that has left the ring
-	// before a reader who takes it has read it. It is called with the ring's lock
-	// held, and must not call the ring.
+	// Missed, if set, is called for each reader that loses a tracked message. It runs with the
+	// ring's lock held and must not call the ring.
 	Missed func(rd *Reader[T], item T)
-	// Counters, if set, are counted in, beside those of other rings.
+	// Counters, if set, may be shared with other rings.
 	Counters *Counters
 }
 
-// Counters are what several rings have done together, and hold now. The zero
-// value is ready; it must not be copied.
+// Counters are the totals of several rings. The zero value is ready. It must not be copied.
 type Counters struct {
-	// Lagged is how often a reader fell off the tail.
+	// Lagged counts the times that a reader fell behind its ring.
 	Lagged          atomic.Uint64
 	Messages, Bytes atomic.Int64
 }
 
-// Message is what is published.
+// Message is an item to publish, with its audience.
 type Message[T any] struct {
 	Item T
 	Size int // bytes
-	// Classes has bit c set if readers of class c take it. Readers of the class
-	// [Every] do anyway.
+	// Classes has bit c set if the message matches class c. The class [Every] needs no bit.
 	Classes uint64
-	// Subject is for readers of the class [Own]. It is kept as long as the
-	// message, and must not be changed.
+	// Subject is for readers of the class [Own]. The ring retains it, so it must not change.
 	Subject []byte
-	// Except does not get it: its sender. It may be nil.
+	// Except, if set, is a reader that does not get the message, such as its sender.
 	Except *Reader[T]
-	// Only, if not nil, are those who get it, whatever their class.
+	// Only, if not nil, lists the only readers that get the message, whatever their class.
 	Only []*Reader[T]
-	// Tracked says that [Options.Missed] is to be told of it.
+	// Tracked enables [Options.Missed] for the message.
 	Tracked bool
 }
 
-// tally counts messages, and their bytes.
+// tally counts messages and their bytes.
 type tally struct{ n, bytes uint64 }
 
 func (t *tally) add(size int) { t.n++; t.bytes += uint64(size) }
 
 func (t tally) minus(u tally) tally { return tally{t.n - u.n, t.bytes - u.bytes} }
 
-// class is one filter class. How often a bit was set is counted whoever reads:
-// a class number may pass from one filter to another.
+// class is one filter class. Its totals run whether or not it has readers, so its number can
+// pass from one filter to another.
 type class[T any] struct {
-	published tally // ever
-	below     tally // of those that are no more in the ring
+	published tally // all messages of the class
+	removed   tally // those that have left the ring
 	parked    list[T]
 }
 
 type slot[T any] struct {
 	Message[T]
-	here list[T] // whose next message it is
+	waiting list[T] // the readers whose next message this is
 }
 
-// Ring is the messages of one address that somebody has yet to read. All
-// methods, and those of its readers, are safe for concurrent use.
+// Ring holds the unread messages of one address. Its methods, and those of its readers, are
+// safe for concurrent use.
 type Ring[T any] struct {
 	opts Options[T]
 
 	mu    sync.Mutex
 	slots []slot[T] // a power of two, up to the capacity
-	// What is kept are the messages tail..head-1, by their number.
+	// The ring holds the messages numbered tail to head-1.
 	head, tail uint64
 	bytes      int
-	peak       int // the most messages that were kept since the slots were looked at
+	peak       int // the most messages held since the last check for shrinking
 	readers    int
 	closed     bool
 
 	every   class[T]
-	classes []class[T] // up to the highest that was used
-	// loose readers have their own match function; each costs a call for each
-	// message.
-	loose []*Reader[T]
-	// lagging readers stand before the tail.
+	classes []class[T] // up to the highest class ever joined
+	// ownFilters lists the readers of the class Own. Each costs one Match call per message.
+	ownFilters []*Reader[T]
+	// lagging lists the readers whose next message was evicted.
 	lagging list[T]
 	lagged  uint64
-	counted Stats // what Counters know
+	counted Stats // the part of the stats that Counters include
 }
 
 // New returns an empty ring.
@@ -113,27 +107,26 @@ func New[T any](o Options[T]) *Ring[T] {
 	return &Ring[T]{opts: o}
 }
 
-// Capacity is how many messages are kept at most.
+// Capacity returns the maximum number of messages.
 func (r *Ring[T]) Capacity() int { return r.opts.Capacity }
 
-// Stats is what a ring holds, and what it has done.
+// Stats are the contents and the totals of a ring.
 type Stats struct {
 	Messages, Bytes int
 	Readers         int
-	// Lagged is how often a reader fell off the tail.
+	// Lagged counts the times that a reader fell behind the ring.
 	Lagged uint64
 }
 
-// Stats returns what the ring holds now.
+// Stats returns the ring's contents and totals.
 func (r *Ring[T]) Stats() Stats {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	return Stats{int(r.head - r.tail), r.bytes, r.readers, r.lagged}
 }
 
-// Publish gives a message to all who take it and wakes those of them who are
-// parked. It returns the message's number, which rises by one; ok is false if
-// the ring is closed. It never waits.
+// Publish adds a message and wakes the parked readers that want it. It returns the message's
+// consecutive number. ok is false if the ring is closed. Publish never blocks.
 func (r *Ring[T]) Publish(m Message[T]) (number uint64, ok bool) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -162,7 +155,7 @@ func (r *Ring[T]) Publish(m Message[T]) (number uint64, ok bool) {
 	return number, true
 }
 
-// report brings the common counters up to date.
+// report updates the shared counters.
 func (r *Ring[T]) report() {
 	c := r.opts.Counters
 	if c == nil {
@@ -182,8 +175,8 @@ func (r *Ring[T]) report() {
 	}
 }
 
-// count counts a message for its classes. Classes that nobody was ever in need
-// no count; it returns the others.
+// count adds a message to the totals of its classes. It returns the classes without the bits
+// above the highest class ever joined.
 func (r *Ring[T]) count(classes uint64, size int) uint64 {
 	if n := len(r.classes); n < 64 {
 		classes &= 1<<n - 1
@@ -210,7 +203,7 @@ func (r *Ring[T]) write(m Message[T]) *slot[T] {
 
 func (r *Ring[T]) at(number uint64) *slot[T] { return &r.slots[number&uint64(len(r.slots)-1)] }
 
-// resize keeps the messages in another number of slots; 0 is none.
+// resize moves the messages to n slots, at most the capacity.
 func (r *Ring[T]) resize(n int) {
 	n = min(n, r.opts.Capacity)
 	slots := make([]slot[T], n)
@@ -220,7 +213,7 @@ func (r *Ring[T]) resize(n int) {
 	r.slots, r.peak = slots, int(r.head-r.tail)
 }
 
-// wake lets those parked readers stand at a message who take it.
+// wake moves the parked readers that want a message to its slot.
 func (r *Ring[T]) wake(s *slot[T], number uint64) {
 	if s.Only != nil {
 		for _, rd := range s.Only {
@@ -237,7 +230,7 @@ func (r *Ring[T]) wake(s *slot[T], number uint64) {
 	for rest := s.Classes; rest != 0; rest &= rest - 1 {
 		r.wakeAll(&r.classes[bits.TrailingZeros64(rest)].parked, s, number)
 	}
-	for _, rd := range r.loose {
+	for _, rd := range r.ownFilters {
 		if rd.join.Match(s.Subject) {
 			rd.own.published.add(s.Size)
 			if rd.state == parked {
@@ -256,8 +249,7 @@ func (r *Ring[T]) wakeAll(l *list[T], s *slot[T], number uint64) {
 	}
 }
 
-// wakeOne lets a parked reader stand at a message, unless it is its own: then
-// it has passed it.
+// wakeOne unparks a reader at a message. An excepted reader passes the message and stays parked.
 func (r *Ring[T]) wakeOne(rd *Reader[T], s *slot[T], number uint64) {
 	if rd == s.Except {
 		rd.passed.add(s.Size)
@@ -268,16 +260,15 @@ func (r *Ring[T]) wakeOne(rd *Reader[T], s *slot[T], number uint64) {
 
 func (r *Ring[T]) unpark(rd *Reader[T], s *slot[T], number uint64) {
 	rd.unlink()
-	rd.state, rd.at = standing, number
-	s.here.push(rd)
+	rd.state, rd.at = active, number
+	s.waiting.push(rd)
 	rd.join.Wake()
 }
 
-// evict drops the oldest message, although some have not read it: those who
-// stand there fall off.
+// evict drops the oldest message although it is unread. Its readers become lagging.
 func (r *Ring[T]) evict() {
 	s := r.at(r.tail)
-	for rd := range s.here.all {
+	for rd := range s.waiting.all {
 		rd.unlink()
 		rd.state = lagging
 		r.lagging.push(rd)
@@ -288,7 +279,7 @@ func (r *Ring[T]) evict() {
 	}
 	if s.Tracked && r.opts.Missed != nil {
 		for rd := range r.lagging.all {
-			if rd.takes(s) {
+			if rd.wants(s) {
 				r.opts.Missed(rd, s.Item)
 			}
 		}
@@ -304,16 +295,16 @@ func (r *Ring[T]) evict() {
 	r.drop(s)
 }
 
-// drop forgets the oldest message.
+// drop removes the oldest message.
 func (r *Ring[T]) drop(s *slot[T]) {
 	if s.Only == nil {
-		r.every.below.add(s.Size)
+		r.every.removed.add(s.Size)
 		for rest := s.Classes; rest != 0; rest &= rest - 1 {
-			r.classes[bits.TrailingZeros64(rest)].below.add(s.Size)
+			r.classes[bits.TrailingZeros64(rest)].removed.add(s.Size)
 		}
-		for _, rd := range r.loose {
+		for _, rd := range r.ownFilters {
 			if r.tail >= rd.since && rd.join.Match(s.Subject) {
-				rd.own.below.add(s.Size)
+				rd.own.removed.add(s.Size)
 			}
 		}
 	}
@@ -322,14 +313,15 @@ func (r *Ring[T]) drop(s *slot[T]) {
 	r.tail++
 }
 
-// release forgets what every reader has passed.
+// release drops the messages that every reader has passed, and shrinks an empty ring. It drops
+// nothing while a reader lags, because that reader resumes at the tail.
 func (r *Ring[T]) release() {
 	if r.lagging.first != nil {
 		return
 	}
 	for r.tail < r.head {
 		s := r.at(r.tail)
-		if s.here.first != nil {
+		if s.waiting.first != nil {
 			return
 		}
 		r.drop(s)
@@ -340,7 +332,7 @@ func (r *Ring[T]) release() {
 	r.peak = 0
 }
 
-// Close ends the ring: nothing more is published, and readers get what is left.
+// Close stops publishing. Readers still get the remaining messages.
 func (r *Ring[T]) Close() {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -348,20 +340,20 @@ func (r *Ring[T]) Close() {
 		return
 	}
 	r.closed = true
-	for l := range r.parkingLots {
+	for l := range r.parkedLists {
 		for rd := range l.all {
 			rd.join.Wake()
 		}
 	}
-	for _, rd := range r.loose {
+	for _, rd := range r.ownFilters {
 		if rd.state == parked {
 			rd.join.Wake()
 		}
 	}
 }
 
-// parkingLots goes through the lists of parked readers.
-func (r *Ring[T]) parkingLots(yield func(*list[T]) bool) {
+// parkedLists iterates over the lists of parked readers.
+func (r *Ring[T]) parkedLists(yield func(*list[T]) bool) {
 	if !yield(&r.every.parked) {
 		return
 	}

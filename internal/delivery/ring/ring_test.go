@@ -4,8 +4,8 @@ import (
 	"testing"
 )
 
-// crowd is a ring with readers of one class, who count their wake-ups.
-func crowd(n, class int) (r *Ring[[]byte], readers []*Reader[[]byte], wakes *int) {
+// ringWithReaders returns a ring with n readers of one class, and their number of wake-ups.
+func ringWithReaders(n, class int) (r *Ring[[]byte], readers []*Reader[[]byte], wakes *int) {
 	r, wakes = New[[]byte](Options[[]byte]{}), new(int)
 	for range n {
 		readers = append(readers, r.Join(Join{Class: class, Wake: func() { *wakes++ }}))
@@ -13,11 +13,10 @@ func crowd(n, class int) (r *Ring[[]byte], readers []*Reader[[]byte], wakes *int
 	return r, readers, wakes
 }
 
-// A message that matches none of a thousand parked readers wakes none of them,
-// and is not kept.
-func TestParkedReadersSleepOn(t *testing.T) {
+// A message that matches no parked reader wakes none, and is not kept.
+func TestUnmatchedMessageWakesNoReader(t *testing.T) {
 	t.Parallel()
-	r, readers, wakes := crowd(1000, 3)
+	r, readers, wakes := ringWithReaders(1000, 3)
 	for range 5000 {
 		r.Publish(Message[[]byte]{Size: 100, Classes: 1 << 2})
 	}
@@ -35,12 +34,11 @@ func TestParkedReadersSleepOn(t *testing.T) {
 		}
 	}
 	if r.Stats().Messages > 0 {
-		t.Fatalf("what everybody has read is kept: %+v", r.Stats())
+		t.Fatalf("the ring keeps messages that all readers have read: %+v", r.Stats())
 	}
 }
 
-// A reader that has stopped altogether is found by the writer, and told once;
-// nobody else notices.
+// The publisher detects a stalled reader and reports it once. Other readers are unaffected.
 func TestStoppedReaderIsFound(t *testing.T) {
 	t.Parallel()
 	r := New[[]byte](Options[[]byte]{Capacity: 4})
@@ -54,7 +52,7 @@ func TestStoppedReaderIsFound(t *testing.T) {
 		}
 	}
 	if lagged != 1 {
-		t.Fatalf("told %d times", lagged)
+		t.Fatalf("Lagged was called %d times", lagged)
 	}
 	if _, lag, _, closed := slow.Read(nil, 1, 1); !closed || lag != (Lag{Missed: 16, Bytes: 16, Raw: 16}) {
 		t.Fatalf("got %+v, %v", lag, closed)
@@ -64,8 +62,7 @@ func TestStoppedReaderIsFound(t *testing.T) {
 	}
 }
 
-// A message above the ring's bytes reaches those who have read everything, and
-// costs the others what they had not read.
+// A message larger than the ring is still delivered, but evicts all unread ones.
 func TestLargerThanTheRing(t *testing.T) {
 	t.Parallel()
 	r := New[int](Options[int]{Bytes: 100})
@@ -77,10 +74,10 @@ func TestLargerThanTheRing(t *testing.T) {
 	}
 }
 
-// What a ring keeps of its memory does not stay as large as its largest burst.
+// A ring shrinks again after a burst.
 func TestIdleIsSmall(t *testing.T) {
 	t.Parallel()
-	r, readers, _ := crowd(1, Every)
+	r, readers, _ := ringWithReaders(1, Every)
 	for range 1000 {
 		r.Publish(Message[[]byte]{Size: 1})
 	}
@@ -98,7 +95,7 @@ func TestIdleIsSmall(t *testing.T) {
 }
 
 func TestAllocatesNothing(t *testing.T) {
-	r, readers, _ := crowd(100, Every)
+	r, readers, _ := ringWithReaders(100, Every)
 	dst := make([][]byte, 0, 64)
 	for range 2000 {
 		r.Publish(Message[[]byte]{Size: 1})
@@ -113,13 +110,13 @@ func TestAllocatesNothing(t *testing.T) {
 	}
 }
 
-// A thousand readers who have something to read cost a writer nothing. Compared
-// with a channel for each.
+// BenchmarkPublish compares a ring with one channel per reader, for a thousand readers with
+// unread messages.
 func BenchmarkPublish(b *testing.B) {
 	const n = 1000
 	frame := make([]byte, 100)
 	b.Run("ring", func(b *testing.B) {
-		r, _, _ := crowd(n, Every)
+		r, _, _ := ringWithReaders(n, Every)
 		b.ReportAllocs()
 		for b.Loop() {
 			r.Publish(Message[[]byte]{Item: frame, Size: len(frame)})
@@ -138,7 +135,7 @@ func BenchmarkPublish(b *testing.B) {
 						sent = true
 					default:
 						select {
-						case <-c: // the oldest goes
+						case <-c: // drop the oldest
 						default:
 						}
 					}
@@ -146,8 +143,8 @@ func BenchmarkPublish(b *testing.B) {
 			}
 		}
 	})
-	b.Run("read", func(b *testing.B) { // published and read by all
-		r, readers, _ := crowd(n, Every)
+	b.Run("read", func(b *testing.B) { // every reader reads each message
+		r, readers, _ := ringWithReaders(n, Every)
 		dst := make([][]byte, 0, 64)
 		for b.Loop() {
 			r.Publish(Message[[]byte]{Item: frame, Size: len(frame)})

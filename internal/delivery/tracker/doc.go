@@ -1,9 +1,9 @@
-// Package tracker follows sends until their outcome is known: acknowledged,
-// refused, or out of time.
+// Package tracker counts the acks and nacks of tracked sends until each is acknowledged,
+// rejected or timed out.
 //
-// A send is registered with a deadline. Then either anybody decides it
-// ([Tracker.Decide]), or a set of members is elected, each with one vote: in mode
-// [First] the first vote decides, in mode [All] every member must acknowledge.
-// It knows nothing of messages, addresses or gateways, and no clock: time is what
-// [Tracker.Advance] is told.
+// The owner registers a send with a deadline. It then either sets the outcome itself
+// ([Tracker.Decide]) or fixes the set of members that vote ([Tracker.Elect]). In mode [First],
+// the first ack or nack decides. In mode [All], every member must ack. The package knows
+// nothing of messages, addresses or gateways. It has no clock; the owner calls
+// [Tracker.Advance].
 package tracker

@@ -10,7 +10,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/delivery/tracker"
 )
 
-// subject is what the model drives: the tracker, or one with a fault.
+// subject is the tracker under test, possibly with an injected fault.
 type subject interface {
 	Join() tracker.Member
 	Leave(m tracker.Member, reason string)
@@ -26,36 +26,36 @@ type subject interface {
 	Len() int
 }
 
-// plain is a send of the reference: everything is looked for, nothing indexed.
-type plain struct {
-	mode     tracker.Mode
-	deadline int64
-	ref      tracker.Ref
-	elected  bool
-	members  []int // who, by number
-	votes    []tracker.Vote
-	voted    []bool // has voted, or is gone
-	acked    uint32
-	over     bool
-	want     tracker.Outcome
-	none     bool // cancelled
+// modelSend is a send of the reference model, which uses no indexes.
+type modelSend struct {
+	mode      tracker.Mode
+	deadline  int64
+	ref       tracker.Ref
+	elected   bool
+	members   []int // member numbers
+	votes     []tracker.Vote
+	voted     []bool // has voted, or is gone
+	acked     uint32
+	over      bool
+	want      tracker.Outcome
+	cancelled bool // cancelled
 }
 
 type model struct {
 	rng     *rand.Rand
 	s       subject
 	now     int64
-	sends   []*plain // tag = index
+	sends   []*modelSend // tag = index
 	open    []int
-	members []tracker.Member // by seat; 0: has left
-	numbers []int            // of who is, or was, in a seat; never used twice
+	members []tracker.Member // by seat; 0 after leaving
+	numbers []int            // the unique number of each seat's latest member
 	got     map[int]tracker.Outcome
 	limit   int
 }
 
 const modelLimit = 200
 
-// check drives a subject, and returns the first contradiction.
+// check drives a subject and returns its first difference from the model.
 func check(make func(decided func(int, tracker.Outcome)) subject, seed uint64, steps int) error {
 	m := &model{rng: rand.New(rand.NewPCG(seed, 1)), got: map[int]tracker.Outcome{}, limit: modelLimit, now: 1_000_000}
 	var twice error
@@ -84,21 +84,21 @@ func check(make func(decided func(int, tracker.Outcome)) subject, seed uint64, s
 	return nil
 }
 
-// compare wants exactly the outcomes of the reference since the last step.
+// compare checks the outcomes since the last step against the model.
 func (m *model) compare() error {
 	kept := m.open[:0]
 	for _, tag := range m.open {
 		p := m.sends[tag]
 		got, ended := m.got[tag]
 		switch {
-		case p.none && ended:
+		case p.cancelled && ended:
 			return fmt.Errorf("send %d was cancelled and ended with %v", tag, got)
-		case !p.none && p.over != ended:
+		case !p.cancelled && p.over != ended:
 			return fmt.Errorf("send %d: over %v, wanted %v (%v)", tag, ended, p.over, p.want)
 		case ended && got != p.want:
 			return fmt.Errorf("send %d ended with %v, wanted %v", tag, got, p.want)
 		}
-		if !p.over && !p.none {
+		if !p.over && !p.cancelled {
 			kept = append(kept, tag)
 		}
 	}
@@ -115,13 +115,13 @@ func (m *model) compare() error {
 	return nil
 }
 
-func (p *plain) end(o tracker.Outcome) {
+func (p *modelSend) end(o tracker.Outcome) {
 	p.over = true
 	o.Acked, o.Eligible = p.acked, uint32(len(p.members))
 	p.want = o
 }
 
-func (p *plain) owed() (n int) {
+func (p *modelSend) owed() (n int) {
 	for _, voted := range p.voted {
 		if !voted {
 			n++
@@ -130,7 +130,7 @@ func (p *plain) owed() (n int) {
 	return n
 }
 
-func (p *plain) gone(i int, reason string) {
+func (p *modelSend) gone(i int, reason string) {
 	p.voted[i] = true
 	if p.mode == tracker.All || p.owed() == 0 {
 		p.end(tracker.Outcome{State: tracker.Nacked, Reason: reason, Gone: true})
@@ -162,7 +162,7 @@ func (m *model) step() error {
 		if len(m.open) > 0 {
 			p := m.sends[m.open[m.rng.IntN(len(m.open))]]
 			if m.rng.IntN(2) == 0 {
-				p.none = true
+				p.cancelled = true
 				m.s.Cancel(p.ref)
 				return nil
 			}
@@ -171,7 +171,7 @@ func (m *model) step() error {
 			m.s.Decide(p.ref, o)
 		}
 	default:
-		// Now and then to a deadline exactly, or to just before it.
+		// Sometimes advance exactly to a deadline, or to just before it.
 		d := int64(m.rng.IntN(30))
 		if len(m.open) > 0 && m.rng.IntN(3) == 0 {
 			d = max(0, m.sends[m.open[m.rng.IntN(len(m.open))]].deadline-m.now-int64(m.rng.IntN(2)))
@@ -192,7 +192,7 @@ func (m *model) register() error {
 	if m.rng.IntN(2) == 0 {
 		mode = tracker.All
 	}
-	p := &plain{mode: mode, deadline: m.now + 1 + int64(m.rng.IntN(1<<m.rng.IntN(14)))}
+	p := &modelSend{mode: mode, deadline: m.now + 1 + int64(m.rng.IntN(1<<m.rng.IntN(14)))}
 	ref, ok := m.s.Register(len(m.sends), mode, p.deadline)
 	if want := len(m.open) < m.limit; ok != want {
 		return fmt.Errorf("with %d open one more is taken: %v", len(m.open), ok)
@@ -209,7 +209,7 @@ func (m *model) register() error {
 	return nil
 }
 
-func (m *model) elect(p *plain) {
+func (m *model) elect(p *modelSend) {
 	var set []tracker.Member
 	for n, member := range m.members {
 		if member != 0 && m.rng.IntN(3) > 0 {
@@ -225,14 +225,14 @@ func (m *model) elect(p *plain) {
 	p.votes = m.s.Elect(p.ref, set, nil)
 }
 
-// vote is by anybody on any of the last sends, also on those that are over.
+// vote casts a random member's vote on a recent send, which may have ended.
 func (m *model) vote() error {
 	if len(m.sends) == 0 {
 		return nil
 	}
 	p := m.sends[max(0, len(m.sends)-1-m.rng.IntN(40))]
 	if !p.elected {
-		if !p.over && !p.none {
+		if !p.over && !p.cancelled {
 			m.elect(p)
 		}
 		return nil
@@ -242,7 +242,7 @@ func (m *model) vote() error {
 	}
 	i := m.rng.IntN(len(p.votes))
 	want := tracker.OK
-	if p.over || p.none {
+	if p.over || p.cancelled {
 		want = tracker.NotTracked
 	}
 	counts := want == tracker.OK && !p.voted[i]
@@ -275,12 +275,11 @@ func (m *model) vote() error {
 	return nil
 }
 
-func sound(decided func(int, tracker.Outcome)) subject {
+func correct(decided func(int, tracker.Outcome)) subject {
 	return tracker.New(modelLimit, decided)
 }
 
-// Random steps against a reference that looks everything up. With AETHER_TEST_LONG
-// a million of them for each seed.
+// TestModel compares random steps with the reference. AETHER_TEST_LONG runs a million per seed.
 func TestModel(t *testing.T) {
 	t.Parallel()
 	steps := 4000
@@ -288,31 +287,31 @@ func TestModel(t *testing.T) {
 		steps = 1_000_000
 	}
 	for seed := range uint64(5) {
-		if err := check(sound, seed, steps); err != nil {
+		if err := check(correct, seed, steps); err != nil {
 			t.Errorf("seed %d: %v", seed, err)
 		}
 	}
 }
 
-// The faults that the model is there to find.
+// The faults that the model must detect.
 type (
-	forgetful struct{ subject } // who leaves owes nothing
-	hasty     struct{ subject } // times out a millisecond early
-	tardy     struct{ subject } // and late
-	fickle    struct {          // a member may take back what it acknowledged
+	ignoresLeave struct{ subject } // Leave keeps the member's votes open
+	earlyTimeout struct{ subject } // times out a millisecond early
+	lateTimeout  struct{ subject } // times out a millisecond late
+	revocableAck struct {          // a nack overrides the member's ack
 		subject
 		of map[tracker.Vote]tracker.Ref
 	}
-	generous struct{ subject } // an empty set is as good as all
-	sloppy   struct{ subject } // an old vote counts for the send in the same place
-	greedy   struct{ subject } // one member's vote is enough
+	acksEmptySet    struct{ subject } // a send without members is acked
+	staleVotes      struct{ subject } // a stale vote counts for the send that reuses its slot
+	firstMemberOnly struct{ subject } // one member's vote is enough
 )
 
-func (f forgetful) Leave(tracker.Member, string) {}
-func (f hasty) Advance(now int64)                { f.subject.Advance(now + 1) }
-func (f tardy) Advance(now int64)                { f.subject.Advance(now - 1) }
+func (f ignoresLeave) Leave(tracker.Member, string) {}
+func (f earlyTimeout) Advance(now int64)            { f.subject.Advance(now + 1) }
+func (f lateTimeout) Advance(now int64)             { f.subject.Advance(now - 1) }
 
-func (f fickle) Elect(r tracker.Ref, members []tracker.Member, votes []tracker.Vote) []tracker.Vote {
+func (f revocableAck) Elect(r tracker.Ref, members []tracker.Member, votes []tracker.Vote) []tracker.Vote {
 	votes = f.subject.Elect(r, members, votes)
 	for _, v := range votes {
 		f.of[v] = r
@@ -320,11 +319,11 @@ func (f fickle) Elect(r tracker.Ref, members []tracker.Member, votes []tracker.V
 	return votes
 }
 
-func (f fickle) Nack(v tracker.Vote, reason string) tracker.Result {
+func (f revocableAck) Nack(v tracker.Vote, reason string) tracker.Result {
 	return f.Decide(f.of[v], tracker.Outcome{State: tracker.Nacked, Reason: reason})
 }
 
-func (f generous) Elect(r tracker.Ref, members []tracker.Member, votes []tracker.Vote) []tracker.Vote {
+func (f acksEmptySet) Elect(r tracker.Ref, members []tracker.Member, votes []tracker.Vote) []tracker.Vote {
 	if len(members) == 0 {
 		f.Decide(r, tracker.Outcome{State: tracker.Acked})
 		return votes
@@ -332,7 +331,7 @@ func (f generous) Elect(r tracker.Ref, members []tracker.Member, votes []tracker
 	return f.subject.Elect(r, members, votes)
 }
 
-func (f sloppy) Ack(v tracker.Vote) tracker.Result {
+func (f staleVotes) Ack(v tracker.Vote) tracker.Result {
 	for gen := tracker.Vote(0); gen < 300; gen++ {
 		if f.subject.Ack(v&^0xffffffff|gen) == tracker.OK {
 			return tracker.OK
@@ -341,23 +340,23 @@ func (f sloppy) Ack(v tracker.Vote) tracker.Result {
 	return tracker.NotTracked
 }
 
-func (f greedy) Elect(r tracker.Ref, members []tracker.Member, votes []tracker.Vote) []tracker.Vote {
+func (f firstMemberOnly) Elect(r tracker.Ref, members []tracker.Member, votes []tracker.Vote) []tracker.Vote {
 	return f.subject.Elect(r, members[:min(len(members), 1)], votes)
 }
 
 func TestModelFindsFaults(t *testing.T) {
 	t.Parallel()
 	for name, fault := range map[string]func(subject) subject{
-		"who leaves owes nothing":     func(s subject) subject { return forgetful{s} },
-		"a millisecond early":         func(s subject) subject { return hasty{s} },
-		"a millisecond late":          func(s subject) subject { return tardy{s} },
-		"an ack is taken back":        func(s subject) subject { return fickle{s, map[tracker.Vote]tracker.Ref{}} },
-		"an empty set is acked":       func(s subject) subject { return generous{s} },
-		"old votes count":             func(s subject) subject { return sloppy{s} },
-		"the first member is the set": func(s subject) subject { return greedy{s} },
+		"Leave is ignored":            func(s subject) subject { return ignoresLeave{s} },
+		"a millisecond early":         func(s subject) subject { return earlyTimeout{s} },
+		"a millisecond late":          func(s subject) subject { return lateTimeout{s} },
+		"an ack is taken back":        func(s subject) subject { return revocableAck{s, map[tracker.Vote]tracker.Ref{}} },
+		"an empty set is acked":       func(s subject) subject { return acksEmptySet{s} },
+		"old votes count":             func(s subject) subject { return staleVotes{s} },
+		"the first member is the set": func(s subject) subject { return firstMemberOnly{s} },
 	} {
-		made := func(decided func(int, tracker.Outcome)) subject { return fault(sound(decided)) }
-		if err := checked(made); err == nil {
+		made := func(decided func(int, tracker.Outcome)) subject { return fault(correct(decided)) }
+		if err := checkRecovering(made); err == nil {
 			t.Errorf("%s: not found", name)
 		} else {
 			t.Logf("%s: %v", name, err)
@@ -365,8 +364,8 @@ func TestModelFindsFaults(t *testing.T) {
 	}
 }
 
-// checked also takes a panic for a contradiction.
-func checked(made func(func(int, tracker.Outcome)) subject) (err error) {
+// checkRecovering is check with a panic counted as a difference.
+func checkRecovering(made func(func(int, tracker.Outcome)) subject) (err error) {
 	defer func() {
 		if r := recover(); r != nil {
 			err = fmt.Errorf("it panics: %v", r)

@@ -2,8 +2,7 @@ package tracker
 
 import "sync/atomic"
 
-// Permits are how many sends somebody may have open. Safe for concurrent use;
-// the zero value has none.
+// Permits limits a sender's open sends. It is safe for concurrent use. The zero value has no permits.
 type Permits struct{ free atomic.Int64 }
 
 // NewPermits returns n permits.
@@ -26,9 +25,8 @@ func (p *Permits) Take() bool {
 	}
 }
 
-// Return gives a permit back: at the outcome of its send, or when that was
-// refused.
+// Return releases a permit, after its send has ended or was rejected.
 func (p *Permits) Return() { p.free.Add(1) }
 
-// Available returns how many are left.
+// Available returns the number of free permits.
 func (p *Permits) Available() int { return int(p.free.Load()) }

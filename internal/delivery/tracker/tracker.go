@@ -1,17 +1,17 @@
 package tracker
 
-// Mode says whose votes decide.
+// Mode selects the votes that decide a send.
 type Mode uint8
 
 // The modes.
 const (
-	// First: the first vote, whosever it is.
+	// First lets the first ack or nack of any member decide.
 	First Mode = iota + 1
-	// All: each member must acknowledge.
+	// All requires an ack from every member.
 	All
 )
 
-// State is how a send has ended.
+// State is the final state of a send.
 type State uint8
 
 // The states.
@@ -21,54 +21,51 @@ const (
 	TimedOut
 )
 
-// NoEligible is the reason of a send that had nobody who could vote.
+// NoEligible is the nack reason of a send without members.
 const NoEligible = "no_eligible_subscribers"
 
-// Outcome is what became of a send.
+// Outcome is the result of a send.
 type Outcome struct {
 	State State
-	// Reason is why it was refused. Gone says that nobody has: those who could
-	// still vote, or had to, are gone.
+	// Reason explains a nack. Gone means that no member nacked, but the members whose votes
+	// were needed have left or lost the message.
 	Reason string
 	Gone   bool
-	// Acked of Eligible members have acknowledged. Both are 0 if no set was
-	// elected.
+	// Acked counts the acks, and Eligible the members. Both are 0 if the send has no members.
 	Acked, Eligible uint32
 }
 
-// Result says whether a vote counted.
+// Result reports whether a vote found an open send.
 type Result uint8
 
 // The results.
 const (
-	// OK: it counted, or the member has voted before and the send is open.
+	// OK means that the send was open. A member's repeated vote has no effect.
 	OK Result = iota
-	// NotTracked: the send has its outcome, or there was none.
+	// NotTracked means that the send has ended or never existed.
 	NotTracked
 )
 
-// Ref names a send that is open. The zero value names none; one of a send that
-// has ended names none either, for ever.
+// Ref identifies an open send. The zero value is invalid, and a Ref becomes invalid when its
+// send ends.
 type Ref uint64
 
-// Vote is one member's say in one send. It is good until the send has ended,
-// like a [Ref].
+// Vote is one member's handle in one send. Like a [Ref], it is valid until the send ends.
 type Vote uint64
 
-// Member is somebody who may be elected. The zero value is nobody.
+// Member is a receiver that can take part in sends. The zero value is invalid.
 type Member uint32
 
-// Tracker holds the open sends. It is not safe for concurrent use: whoever owns
-// it locks. Memory is reused and never given back; what is open is bounded by
-// its limit, more is refused.
+// Tracker holds the open sends, up to a limit. It is not safe for concurrent use. It reuses
+// its memory and never shrinks.
 type Tracker[T any] struct {
 	limit   int
 	decided func(tag T, o Outcome)
 	open    int
 	sends   []send[T]
-	freed   []int32 // of sends
+	freed   []int32 // free indexes of sends
 	edges   []edge
-	spare   int32 // the first free edge, linked by ofSend; none
+	spare   int32 // the first free edge, linked by ofSend, or none
 	members []member
 	left    []Member // free members
 	wheel   wheel
@@ -86,8 +83,7 @@ type send[T any] struct {
 	eligible uint32
 }
 
-// edge joins a send and a member of its set. As long as the member owes its
-// vote, it is in the member's list.
+// edge links a send to one of its members. It is in the member's list while the member owes its vote.
 type edge struct {
 	gen        uint32
 	send       int32
@@ -104,19 +100,19 @@ type member struct {
 
 const none = int32(-1)
 
-// New returns a tracker of at most limit open sends. decided is called once for
-// each that ends, but not for those that are cancelled; it must not call back.
+// New returns a tracker for at most limit open sends. It calls decided once for each send that
+// ends and was not cancelled. decided must not call the tracker.
 func New[T any](limit int, decided func(tag T, o Outcome)) *Tracker[T] {
 	return &Tracker[T]{limit: limit, decided: decided, spare: none, members: make([]member, 1)}
 }
 
-// Len returns how many sends are open.
+// Len returns the number of open sends.
 func (t *Tracker[T]) Len() int { return t.open }
 
-// Owes returns how many votes a member owes.
+// Owes returns the number of votes that a member owes.
 func (t *Tracker[T]) Owes(m Member) int { return t.members[m].owes }
 
-// Join returns a new member. It is to leave.
+// Join returns a new member. The caller must later pass it to Leave.
 func (t *Tracker[T]) Join() Member {
 	if n := len(t.left); n > 0 {
 		m := t.left[n-1]
@@ -127,8 +123,8 @@ func (t *Tracker[T]) Join() Member {
 	return Member(len(t.members) - 1)
 }
 
-// Leave ends a membership: what the member owes is refused by it (mode All), or
-// is left to the others (First). The member must not be used any more.
+// Leave removes a member, which must not be used again. Its open votes count as gone: a send
+// in mode All fails, and one in mode First fails if no other member can vote.
 func (t *Tracker[T]) Leave(m Member, reason string) {
 	for t.members[m].head != none {
 		t.gone(t.members[m].head, reason)
@@ -136,8 +132,8 @@ func (t *Tracker[T]) Leave(m Member, reason string) {
 	t.left = append(t.left, m)
 }
 
-// Register opens a send that ends at deadline, in milliseconds of the clock that
-// Advance is told. It reports false if too many are open.
+// Register opens a send that times out at deadline, in the milliseconds of Advance. It reports
+// false if the limit is reached.
 func (t *Tracker[T]) Register(tag T, mode Mode, deadline int64) (Ref, bool) {
 	if t.open >= t.limit {
 		return 0, false
@@ -153,12 +149,12 @@ func (t *Tracker[T]) Register(tag T, mode Mode, deadline int64) (Ref, bool) {
 	*s = send[T]{tag: tag, gen: s.gen + 1, mode: mode, open: true, first: none}
 	t.wheel.add(i, deadline)
 	t.open++
-	return Ref(name(i, s.gen)), true
+	return Ref(handle(i, s.gen)), true
 }
 
-// Elect gives a send its set, once: its members at this moment, each at most
-// once. Their votes are appended to votes, in the same order. A send without
-// members is refused at once, in both modes, with [NoEligible].
+// Elect fixes the members of a send, which must be distinct. Only the first call has an
+// effect. It appends their votes to votes, in the same order. A send without members fails at
+// once with [NoEligible].
 func (t *Tracker[T]) Elect(r Ref, members []Member, votes []Vote) []Vote {
 	i, ok := t.find(r)
 	if !ok || t.sends[i].elected {
@@ -176,13 +172,13 @@ func (t *Tracker[T]) Elect(r Ref, members []Member, votes []Vote) []Vote {
 		at.send, at.ofSend, at.member, at.owed = i, s.first, m, true
 		s.first = e
 		t.link(e)
-		votes = append(votes, Vote(name(e, at.gen)))
+		votes = append(votes, Vote(handle(e, at.gen)))
 	}
 	s.owed, s.eligible = uint32(len(members)), uint32(len(members))
 	return votes
 }
 
-// Ack acknowledges.
+// Ack records a member's ack.
 func (t *Tracker[T]) Ack(v Vote) Result {
 	e, ok := t.edge(v)
 	if !ok {
@@ -202,7 +198,7 @@ func (t *Tracker[T]) Ack(v Vote) Result {
 	return OK
 }
 
-// Nack refuses, unless the member has voted.
+// Nack fails the send, unless the member has already voted.
 func (t *Tracker[T]) Nack(v Vote, reason string) Result {
 	e, ok := t.edge(v)
 	if !ok {
@@ -214,7 +210,7 @@ func (t *Tracker[T]) Nack(v Vote, reason string) Result {
 	return OK
 }
 
-// Gone says that a member will not vote on one send: it has fallen behind, say.
+// Gone records that a member will not vote on one send, for example because it lagged.
 func (t *Tracker[T]) Gone(v Vote, reason string) Result {
 	e, ok := t.edge(v)
 	if !ok {
@@ -226,7 +222,7 @@ func (t *Tracker[T]) Gone(v Vote, reason string) Result {
 	return OK
 }
 
-// gone is for a vote that is owed.
+// gone withdraws a vote that is still owed.
 func (t *Tracker[T]) gone(e int32, reason string) {
 	i := t.edges[e].send
 	t.unlink(e)
@@ -237,7 +233,7 @@ func (t *Tracker[T]) gone(e int32, reason string) {
 	}
 }
 
-// Count returns how far the send is in which a vote is, while it is open.
+// Count returns the progress of a vote's send, while it is open.
 func (t *Tracker[T]) Count(v Vote) (tag T, acked, eligible uint32, ok bool) {
 	e, ok := t.edge(v)
 	if !ok {
@@ -247,7 +243,7 @@ func (t *Tracker[T]) Count(v Vote) (tag T, acked, eligible uint32, ok bool) {
 	return s.tag, s.acked, s.eligible, true
 }
 
-// Decide ends a send by whoever has the right to.
+// Decide ends a send with the given outcome, regardless of open votes.
 func (t *Tracker[T]) Decide(r Ref, o Outcome) Result {
 	i, ok := t.find(r)
 	if !ok {
@@ -259,20 +255,20 @@ func (t *Tracker[T]) Decide(r Ref, o Outcome) Result {
 	return OK
 }
 
-// Cancel forgets a send: it has no outcome.
+// Cancel removes a send without an outcome.
 func (t *Tracker[T]) Cancel(r Ref) {
 	if i, ok := t.find(r); ok {
 		t.release(i)
 	}
 }
 
-// Advance tells the time: what has passed its deadline ends.
+// Advance sets the time, and ends the sends whose deadline has come.
 func (t *Tracker[T]) Advance(now int64) {
 	t.wheel.advance(now, func(i int32) { t.end(i, Outcome{State: TimedOut}) })
 }
 
-// Next returns when to call Advance at the latest; ok is false if nothing is
-// open. It may be earlier than the first deadline.
+// Next returns the latest time at which to call Advance, which may be before the first
+// deadline. ok is false if no send is open.
 func (t *Tracker[T]) Next() (at int64, ok bool) {
 	_, _, at, ok = t.wheel.next()
 	return at, ok
@@ -340,8 +336,8 @@ func (t *Tracker[T]) unlink(e int32) {
 	m.owes--
 }
 
-// name makes a name that is not zero of an index and its generation.
-func name(i int32, gen uint32) uint64 { return uint64(i+1)<<32 | uint64(gen) }
+// handle packs an index and its generation into a non-zero value.
+func handle(i int32, gen uint32) uint64 { return uint64(i+1)<<32 | uint64(gen) }
 
 func (t *Tracker[T]) find(r Ref) (int32, bool) {
 	i := int(r>>32) - 1

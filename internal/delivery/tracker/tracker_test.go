@@ -9,8 +9,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 )
 
-// The timeouts of a wheel are exact, from the first millisecond to an hour and
-// across every boundary of its levels.
+// Timeouts are exact from one millisecond to an hour, across all level boundaries.
 func TestDeadlinesAreExact(t *testing.T) {
 	t.Parallel()
 	for _, start := range []int64{0, 1, 63, 64, 4095, 1<<18 - 1, 1<<24 - 5, 1_790_000_000_123} {
@@ -71,8 +70,8 @@ func TestFirstAllocatesNothing(t *testing.T) {
 
 const benchPending = 100_000
 
-// pending is n open sends, of which one member owes a hundredth, and the same
-// without an index: each send has its set of members that owe a vote.
+// pending returns n open sends, of which debtor owes one in a hundred. scan finds debtor's
+// sends in an unindexed copy, as a baseline.
 func pending(n int) (tr *tracker.Tracker[int], debtor tracker.Member, scan func() int) {
 	tr = tracker.New(n, func(int, tracker.Outcome) {})
 	debtor = tr.Join()
@@ -98,8 +97,8 @@ func pending(n int) (tr *tracker.Tracker[int], debtor tracker.Member, scan func(
 	}
 }
 
-// One that leaves costs what it owes, not what is open: at most a twentieth of a
-// look at all 100,000.
+// The cost of Leave depends on the member's own votes. It must be under a twentieth of a scan
+// of all 100,000 sends.
 func TestLeaveIsIndexed(t *testing.T) {
 	best, scanned := time.Hour, time.Hour
 	all, rounds := benchPending, 3
@@ -120,14 +119,14 @@ func TestLeaveIsIndexed(t *testing.T) {
 			t.Fatalf("%d are left", tr.Len())
 		}
 	}
-	t.Logf("leaving %v, looking at all %v: 1/%.0f", best, scanned, float64(scanned)/float64(best))
+	t.Logf("leaving %v, scanning %v: 1/%.0f", best, scanned, float64(scanned)/float64(best))
 	if best*20 > scanned && testtier.Bounds() {
-		t.Errorf("leaving took %v, looking at all %v", best, scanned)
+		t.Errorf("leaving took %v, scanning %v", best, scanned)
 	}
 }
 
-// One leaves who owes 1,000 of 100,000, beside a look at all of them. Each needs
-// them anew, so it is run a few times only, -benchtime 10x, and the best counts.
+// BenchmarkLeave compares Leave of a member that owes 1,000 of 100,000 sends with a scan. Each
+// iteration rebuilds the sends, so use -benchtime 10x. It reports the best time.
 func BenchmarkLeave(b *testing.B) {
 	for name, do := range map[string]func(tr *tracker.Tracker[int], debtor tracker.Member, scan func() int){
 		"leave": func(tr *tracker.Tracker[int], debtor tracker.Member, _ func() int) { tr.Leave(debtor, "left") },

@@ -5,31 +5,29 @@ import "math/bits"
 const (
 	wheelBits   = 6
 	wheelSlots  = 1 << wheelBits
-	wheelLevels = 8 // 2^48 ms from one end to the other
+	wheelLevels = 8 // a range of 2^48 ms
 )
 
-// wheel keeps deadlines in milliseconds, exactly. An item is a small number of
-// its owner's; adding and removing take the same time however many there are.
+// wheel is a hierarchical timing wheel with exact millisecond deadlines. Items are small
+// integers. Adding and removing take constant time.
 //
-// A deadline lies on the level of the highest group of six bits in which it
-// differs from the present, so that everything on a level comes before
-// everything on the next.
+// A deadline's level is the highest group of six bits in which it differs from now. So all
+// deadlines of one level come before those of the next.
 type wheel struct {
-	now   int64 // everything up to here has been handed out
-	heads [wheelLevels][wheelSlots]int32
-	full  [wheelLevels]uint64 // which heads are not empty
-	items []wheelItem
+	now      int64 // all deadlines up to now have fired
+	heads    [wheelLevels][wheelSlots]int32
+	occupied [wheelLevels]uint64 // bitmaps of the non-empty slots
+	items    []wheelItem
 }
 
 type wheelItem struct {
 	at          int64
-	next, prev  int32 // 0: none; else one more than the item
+	next, prev  int32 // item + 1, or 0 for none
 	level, slot int8
 	in          bool
 }
 
-// add puts an item in that is not in. What is due already comes with the next
-// millisecond.
+// add inserts an item that is not in the wheel. A past deadline fires in the next millisecond.
 func (w *wheel) add(item int32, at int64) {
 	for int(item) >= len(w.items) {
 		w.items = append(w.items, wheelItem{})
@@ -46,10 +44,10 @@ func (w *wheel) put(item int32, at int64) {
 		w.items[it.next-1].prev = item + 1
 	}
 	w.heads[level][slot] = item + 1
-	w.full[level] |= 1 << slot
+	w.occupied[level] |= 1 << slot
 }
 
-// remove takes an item out, if it is in.
+// remove removes an item, if it is in the wheel.
 func (w *wheel) remove(item int32) {
 	if int(item) >= len(w.items) || !w.items[item].in {
 		return
@@ -63,20 +61,19 @@ func (w *wheel) remove(item int32) {
 	} else {
 		w.heads[it.level][it.slot] = it.next
 		if it.next == 0 {
-			w.full[it.level] &^= 1 << it.slot
+			w.occupied[it.level] &^= 1 << it.slot
 		}
 	}
 	*it = wheelItem{}
 }
 
-// next returns the first place that holds something and when its time begins:
-// no deadline is earlier.
+// next returns the first non-empty slot and its start time. No deadline is earlier.
 func (w *wheel) next() (level, slot int, at int64, ok bool) {
 	for level = range wheelLevels {
-		if w.full[level] == 0 {
+		if w.occupied[level] == 0 {
 			continue
 		}
-		slot = bits.TrailingZeros64(w.full[level])
+		slot = bits.TrailingZeros64(w.occupied[level])
 		shift := level * wheelBits
 		at = w.now>>(shift+wheelBits)<<(shift+wheelBits) | int64(slot)<<shift
 		return level, slot, at, true
@@ -84,8 +81,8 @@ func (w *wheel) next() (level, slot int, at int64, ok bool) {
 	return 0, 0, 0, false
 }
 
-// advance moves the present and hands out what is due, in the order of the
-// deadlines. due may remove items, and must not add any.
+// advance moves the clock and fires the due items in order of deadline. due may remove items,
+// but must not add any.
 func (w *wheel) advance(now int64, due func(item int32)) {
 	for {
 		level, slot, at, ok := w.next()
@@ -94,7 +91,7 @@ func (w *wheel) advance(now int64, due func(item int32)) {
 			return
 		}
 		w.now = at
-		// Each goes to a lower level, or is due: the place becomes empty.
+		// Each item fires or moves to a lower level, which empties the slot.
 		for w.heads[level][slot] != 0 {
 			item := w.heads[level][slot] - 1
 			deadline := w.items[item].at

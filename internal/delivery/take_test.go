@@ -7,9 +7,9 @@ import (
 	"github.com/aether-gateway/gateway/internal/delivery"
 )
 
-// An inbox that waited for room for a large message was fed again and again
-// while there was only some room: its pump spun until the client acknowledged.
-func TestHungryWaitsForEnoughRoom(t *testing.T) {
+// An inbox that waits to queue a large message is not fed until it fits. Otherwise the pump
+// would spin until the next ack.
+func TestStalledInboxWaitsForEnoughRoom(t *testing.T) {
 	t.Parallel()
 	b := setup(t, delivery.Options{Mode: delivery.Client, MaxUnacked: 1, QueueBytes: 1000})
 	large := strings.Repeat("x", 950)
@@ -17,7 +17,7 @@ func TestHungryWaitsForEnoughRoom(t *testing.T) {
 	b.stored("2", 1)
 	b.want(b.take(), "1")
 	if b.stored(large, 2) {
-		t.Fatal("it fits: the test shows nothing")
+		t.Fatal("the large message fits, so the test proves nothing")
 	}
 	b.in.Starve(1)
 	b.want(b.take(), "")
@@ -30,20 +30,20 @@ func TestHungryWaitsForEnoughRoom(t *testing.T) {
 	}
 }
 
-// A worker whose session sends its last answers takes no more work.
-func TestLeavingWorkerIsNotWilling(t *testing.T) {
+// A worker whose session is ending takes no more jobs.
+func TestLeavingWorkerHasNoCredit(t *testing.T) {
 	t.Parallel()
 	b := setup(t, delivery.Options{Mode: delivery.Client})
 	if _, free := b.box.Credit(); free == 0 {
-		t.Fatal("it is not willing")
+		t.Fatal("an idle worker has no credit")
 	}
 	b.box.OnlyAnswers()
 	if _, free := b.box.Credit(); free > 0 {
-		t.Fatal("it is willing")
+		t.Fatal("a leaving worker has credit")
 	}
 }
 
-// What was never sent to a worker was not delivered to it.
+// An unsent delivery is not an attempt.
 func TestUnfinishedAttempts(t *testing.T) {
 	t.Parallel()
 	b := setup(t, delivery.Options{Mode: delivery.Client, MaxUnacked: 1})

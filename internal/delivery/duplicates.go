@@ -1,9 +1,9 @@
 package delivery
 
-// Twin says that the log shows, at position, another copy of the message that
-// was handed over live as seq, or waits for a fence as such. It reports whether
-// that was delivered: the delivery has its position now, and this copy is not
-// handed over. If it is, the one that waits is not (delivery rules P6, S3).
+// Twin handles a duplicate, read at position, of this gateway's message seq (delivery rules
+// P6, S3). If seq was delivered live, that delivery takes the position and Twin reports true,
+// so the caller skips the duplicate. Otherwise Twin discards seq if it is held for a fence,
+// and the caller delivers the duplicate in its place.
 func (in *Inbox) Twin(seq uint64, position int64) (delivered bool) {
 	in.box.mu.Lock()
 	defer in.box.mu.Unlock()
@@ -24,11 +24,10 @@ func (in *Inbox) Twin(seq uint64, position int64) (delivered bool) {
 	return false
 }
 
-// Again says that the log shows, at position, a second copy of a message, which
-// this gateway numbered seq. It is not handed over; if it was, before the log
-// told them apart, it has its position now.
+// Again handles this gateway's message seq, which the log shows at position to be a duplicate.
+// It delivers nothing. If seq was already delivered live, that delivery takes the position.
 func (in *Inbox) Again(seq uint64, position int64) {
 	in.box.mu.Lock()
 	defer in.box.mu.Unlock()
-	in.show(seq, position)
+	in.matchLive(seq, position)
 }
