@@ -92,7 +92,8 @@ func (m *Members) beginJoin(user string, workspaces []string) bool {
 func (m *Members) endJoin(user string) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	if m.joining[user]--; m.joining[user] == 0 {
+	m.joining[user]--
+	if m.joining[user] == 0 {
 		delete(m.joining, user)
 	}
 }

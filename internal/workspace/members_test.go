@@ -43,10 +43,10 @@ func TestMembers(t *testing.T) {
 	}
 	now = now.Add(2 * time.Second)
 	if !here.InWorkspace("u", "w") || here.InWorkspace("u", "x") || !here.InAny("u", acl.Workspaces("v")) || here.InAny("u", acl.Workspaces("x")) {
-		t.Fatal("the earlier token is forgotten, or more is known than it said")
+		t.Fatal("the memberships differ from those of the first token")
 	}
 	if there.InWorkspace("u", "w") {
-		t.Fatal("known before it was asked for")
+		t.Fatal("known to another gateway before its refresh")
 	}
 	if err := there.Refresh(ctx); err != nil || !there.InWorkspace("u", "w") {
 		t.Fatalf("not known to another gateway: %v", err)
@@ -55,10 +55,10 @@ func TestMembers(t *testing.T) {
 		t.Fatal(err)
 	}
 	if err := there.Refresh(ctx); err != nil || there.InWorkspace("u", "w") {
-		t.Fatalf("a ruling does not beat the token: %v", err)
+		t.Fatalf("an override does not beat the token: %v", err)
 	}
 	if err := there.Learn(ctx, "u", []string{"w"}, now.Add(time.Hour)); err != nil || there.InWorkspace("u", "w") {
-		t.Fatalf("a new token beats the ruling: %v", err)
+		t.Fatalf("a new token beats the override: %v", err)
 	}
 	now = now.Add(time.Hour)
 	if here.InWorkspace("u", "v") {
@@ -67,6 +67,6 @@ func TestMembers(t *testing.T) {
 	here.DropExpired()
 	there.DropExpired()
 	if len(here.users) != 0 || len(there.users["u"]) != 1 {
-		t.Fatalf("left are %v and %v", here.users, there.users)
+		t.Fatalf("remaining: %v and %v", here.users, there.users)
 	}
 }

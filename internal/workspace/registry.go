@@ -193,12 +193,12 @@ func (r *Registry) reload(ctx context.Context) error {
 	r.applying.Lock()
 	defer r.applying.Unlock()
 	var lost []string
-	for name, was := range r.known { // every writer holds applying
-		is, known := fresh[name]
+	for name, before := range r.known { // every writer holds applying
+		after, known := fresh[name]
 		if !known {
-			is.exists = r.autoCreate
+			after.exists = r.autoCreate
 		}
-		if was.exists && is != was {
+		if before.exists && after != before {
 			lost = append(lost, name)
 		}
 	}

@@ -56,7 +56,7 @@ func TestRegistryFollowsTheStore(t *testing.T) {
 	refresh()
 	check(s, "w", 0, true)
 	if s.Deleted([]byte("w"), 0) || s.Deleted([]byte("unknown"), 0) {
-		t.Error("what is, or what is not known, is over")
+		t.Error("an existing or unknown workspace counts as deleted")
 	}
 	if _, err := kept.DeleteWorkspace(ctx, "w"); err != nil {
 		t.Fatal(err)
@@ -65,14 +65,14 @@ func TestRegistryFollowsTheStore(t *testing.T) {
 	check(s, "w", 0, false)
 	check(auto, "w", 0, false) // also with AutoCreate
 	if !s.Deleted([]byte("w"), 0) || s.Deleted([]byte("w"), 1) {
-		t.Error("what was sent to a deleted workspace is not over, or what may come is")
+		t.Error("Deleted is wrong for the deleted generation or the next one")
 	}
 	if want := []string{"lost w false"}; !slices.Equal(*events, want) {
 		t.Errorf("%q, want %q", *events, want)
 	}
 	var rest *store.RestError
 	if err := auto.Ensure(ctx, "w", "o"); !errors.As(err, &rest) {
-		t.Errorf("a name that rests: %v", err)
+		t.Errorf("a recently deleted name: %v", err)
 	}
 }
 
@@ -108,23 +108,23 @@ type (
 
 	listedSpaces struct {
 		spaceStore
-		list  []store.Workspace
-		asked func()
+		list    []store.Workspace
+		onQuery func()
 	}
 	listedMembers struct {
 		memberStore
-		list  []store.Membership
-		asked func()
+		list    []store.Membership
+		onQuery func()
 	}
 )
 
 func (l *listedSpaces) WorkspaceChanges(_ context.Context, cursor store.Cursor, limit int) ([]store.Workspace, store.Cursor, error) {
-	l.asked()
+	l.onQuery()
 	return after(l.list, cursor, limit)
 }
 
 func (l *listedMembers) MembershipChanges(_ context.Context, cursor store.Cursor, limit int) ([]store.Membership, store.Cursor, error) {
-	l.asked()
+	l.onQuery()
 	return after(l.list, cursor, limit)
 }
 
@@ -137,18 +137,18 @@ func after[T any](all []T, cursor store.Cursor, limit int) ([]T, store.Cursor, e
 }
 
 // A replaced or restored database is loaded as a whole. The old cache stays in force meanwhile.
-func TestAnotherDatabase(t *testing.T) {
+func TestReplacedDatabaseIsReloaded(t *testing.T) {
 	t.Parallel()
 	ctx, at := context.Background(), time.UnixMilli(1)
 	for _, auto := range []bool{false, true} {
 		none := func() {}
-		spaces := &listedSpaces{asked: none, list: []store.Workspace{
+		spaces := &listedSpaces{onQuery: none, list: []store.Workspace{
 			{Name: "kept", Era: 1, CreatedAt: at},
 			{Name: "gone", CreatedAt: at},
 			{Name: "older", Era: 2, CreatedAt: at},
 			{Name: "deleted", CreatedAt: at, DeletedAt: at},
 		}}
-		members := &listedMembers{asked: none, list: []store.Membership{
+		members := &listedMembers{onQuery: none, list: []store.Membership{
 			{User: "out", Workspace: "kept", Ruling: store.RuledOut},
 			{User: "in", Workspace: "kept", Ruling: store.RuledIn},
 			{User: "later", Workspace: "kept", Ruling: store.RuledIn},
@@ -165,15 +165,15 @@ func TestAnotherDatabase(t *testing.T) {
 		events := losses(s)
 		spaces.list = []store.Workspace{{Name: "kept", Era: 1, CreatedAt: at}, {Name: "older", Era: 1, CreatedAt: at}}
 		members.list = []store.Membership{{User: "out", Workspace: "kept", Ruling: store.RuledOut}, {User: "later", Workspace: "kept", Ruling: store.RuledOut}}
-		spaces.asked = func() {
+		spaces.onQuery = func() {
 			if generation, exists := s.Check("kept"); generation != 1 || !exists {
 				t.Errorf("meanwhile: generation %d, exists %v", generation, exists)
 			}
 			if !m.Barred("out", "kept") {
-				t.Error("who was put out is let in meanwhile")
+				t.Error("a removed user is admitted during the reload")
 			}
 		}
-		members.asked = spaces.asked
+		members.onQuery = spaces.onQuery
 		refresh()
 		slices.Sort(*events)
 		want := []string{"lost gone false", "lost older true", "out later kept"}
@@ -203,7 +203,7 @@ func TestChecksAllocateNothing(t *testing.T) {
 	name, set := []byte("workspace"), acl.Workspaces("workspace")
 	allocs := testing.AllocsPerRun(100, func() {
 		if _, exists := s.Check("workspace"); !exists || s.Deleted(name, 0) || m.removed("u", name) || !m.InWorkspace("u", "workspace") || !m.InAny("u", set) {
-			t.Error("it is not known")
+			t.Error("the workspace or the member is missing")
 		}
 	})
 	if allocs != 0 {
