@@ -12,18 +12,16 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 )
 
-// Caller is who asks.
+// Caller is the principal that makes a request.
 type Caller struct {
 	Principal acl.Principal
-	// Identity is the identity string, Session the session's id.
+	// Identity is the identity string, and Session the session's id.
 	Identity, Session string
-	// Implementation is that of an agent, a task or a service; it does not count
-	// for other kinds.
+	// Implementation is that of an agent, task or service. It is ignored for other kinds.
 	Implementation string
 }
 
-// The scopes, as the store has them. They are the wire's, and one of
-// checkpoints.
+// The stored scope values. They equal the wire's, with an additional one for checkpoints.
 const (
 	scopeGlobal              = uint8(aetherv1.KVOperation_SCOPE_GLOBAL)
 	scopeWorkspace           = uint8(aetherv1.KVOperation_SCOPE_WORKSPACE)
@@ -37,31 +35,26 @@ const (
 	scopeCheckpoint          = uint8(100)
 )
 
-// place is whose keys a request is about.
+// place is the set of keys that a request addresses.
 type place struct {
 	space store.KVSpace
-	// name is how rules call the keys, without the key; with "::" and the key
-	// behind it, one of them.
+	// name identifies the keyspace in access rules. A single key is name + "::" + key.
 	name string
 	// account is who the keys are counted for.
 	account string
 }
 
-func refusal(code wireerr.Code, format string, args ...any) *wireerr.Error {
-	return wireerr.New(code, format, args...)
-}
-
-// mayKeep refuses the kinds that have no keys.
-func (c *Caller) mayKeep() *wireerr.Error {
+// checkKind rejects the kinds of principal that have no keys.
+func (c *Caller) checkKind() *wireerr.Error {
 	switch c.Principal.Kind {
 	case acl.Agent, acl.UniqueTask, acl.Task, acl.Service, acl.WorkflowEngine, acl.MetricsBridge:
 		return nil
 	}
-	return refusal(wireerr.InvalidPrincipal, "a principal of kind %s has no keys", c.Principal.Kind)
+	return wireerr.New(wireerr.InvalidPrincipal, "a principal of kind %s has no keys", c.Principal.Kind)
 }
 
-// implementation is what the caller's keys are kept by. Kinds without an
-// implementation have a name that no implementation can have.
+// implementation returns the implementation under which the caller's keys are stored. Kinds
+// without one get a name that no implementation can have.
 func (c *Caller) implementation() string {
 	switch c.Principal.Kind {
 	case acl.WorkflowEngine, acl.MetricsBridge:
@@ -70,50 +63,51 @@ func (c *Caller) implementation() string {
 	return c.Implementation
 }
 
-// workspace is the one that a request is about.
+// workspace returns the workspace of a request, if the caller may use it.
 func (s *Service) workspace(c *Caller, named string) (string, *wireerr.Error) {
 	p := &c.Principal
 	if p.Kind.WorkspaceScoped() {
 		if named != "" && named != p.Workspace {
-			return "", refusal(wireerr.PermissionDenied, "the keys of another workspace are not accessible")
+			return "", wireerr.New(wireerr.PermissionDenied, "the keys of another workspace are not accessible")
 		}
 		return p.Workspace, nil
 	}
 	if named == "" {
 		only, ok := p.Workspaces.Only()
 		if !ok {
-			return "", refusal(wireerr.InvalidArgument, "workspace is missing: a principal of kind %s must specify it", p.Kind)
+			return "", wireerr.New(wireerr.InvalidArgument, "workspace is missing: a principal of kind %s must specify it", p.Kind)
 		}
 		named = only
 	}
 	if !acl.CoversWorkspace(p, named) {
-		return "", refusal(wireerr.PermissionDenied, "the credential does not cover this workspace")
+		return "", wireerr.New(wireerr.PermissionDenied, "the credential does not cover this workspace")
 	}
 	if s.o.Spaces != nil {
 		if _, exists := s.o.Spaces.Check(named); !exists {
-			return "", refusal(wireerr.NotFound, "workspace %.64q does not exist", named)
+			return "", wireerr.New(wireerr.NotFound, "workspace %.64q does not exist", named)
 		}
 	}
 	return named, nil
 }
 
-// place says whose keys a scope means.
+// place resolves a scope to the keys that it means for the caller.
 func (s *Service) place(c *Caller, scope aetherv1.KVOperation_Scope, workspace, user string) (pl place, err *wireerr.Error) {
-	if err = c.mayKeep(); err != nil {
+	if err = c.checkKind(); err != nil {
 		return pl, err
 	}
 	if scope == aetherv1.KVOperation_SCOPE_UNSPECIFIED {
 		scope = aetherv1.KVOperation_SCOPE_WORKSPACE
 	}
-	word, known := scopeNames[scope]
+	scopeName, known := scopeNames[scope]
 	if !known {
-		return pl, refusal(wireerr.InvalidArgument, "scope %d is unknown", scope)
+		return pl, wireerr.New(wireerr.InvalidArgument, "scope %d is unknown", scope)
 	}
 	sp := &pl.space
 	sp.Scope = uint8(scope)
 	switch sp.Scope {
 	case scopeWorkspace, scopeUserWorkspace, scopeWorkspaceExclusive, scopeUserWorkspaceShared, scopeWorkspaceShared:
-		if sp.Workspace, err = s.workspace(c, workspace); err != nil {
+		sp.Workspace, err = s.workspace(c, workspace)
+		if err != nil {
 			return place{}, err
 		}
 	}
@@ -126,19 +120,19 @@ func (s *Service) place(c *Caller, scope aetherv1.KVOperation_Scope, workspace, 
 		sp.Owner = c.Identity
 	case scopeUser, scopeUserWorkspace, scopeUserShared, scopeUserWorkspaceShared:
 		if address.ValidSegment(user) != nil {
-			return place{}, refusal(wireerr.InvalidArgument, "user_id must name the user of this scope")
+			return place{}, wireerr.New(wireerr.InvalidArgument, "user_id must name the user of this scope")
 		}
 		sp.Owner = user
 	}
-	if sp.Scope == scopeUserShared && !s.inReach(c, user) {
-		return place{}, refusal(wireerr.PermissionDenied, "the user is not a member of any of the caller's workspaces")
+	if sp.Scope == scopeUserShared && !s.sharesWorkspace(c, user) {
+		return place{}, wireerr.New(wireerr.PermissionDenied, "the user is not a member of any of the caller's workspaces")
 	}
 	if sp.Scope == scopeGlobalExclusive {
-		// They end with the identity's workspace.
+		// Deleting the identity's workspace also deletes these keys.
 		sp.Workspace = c.Principal.Workspace
 	}
 	pl.account = c.account(sp)
-	parts := []string{word, strings.TrimPrefix(sp.Implementation, "#"), sp.Owner}
+	parts := []string{scopeName, strings.TrimPrefix(sp.Implementation, "#"), sp.Owner}
 	if sp.Scope != scopeGlobalExclusive {
 		parts = slices.Insert(parts, 1, sp.Workspace)
 	}
@@ -158,17 +152,17 @@ var scopeNames = map[aetherv1.KVOperation_Scope]string{
 	aetherv1.KVOperation_SCOPE_WORKSPACE_SHARED:      "workspace_shared",
 }
 
-// checkpoints is where a caller's checkpoints are.
+// checkpoints returns the keyspace of the caller's checkpoints.
 func (c *Caller) checkpoints() (place, *wireerr.Error) {
-	if err := c.mayKeep(); err != nil {
+	if err := c.checkKind(); err != nil {
 		return place{}, err
 	}
 	sp := store.KVSpace{Workspace: c.Principal.Workspace, Scope: scopeCheckpoint, Owner: c.Identity}
 	return place{space: sp, name: "checkpoint::" + c.Identity, account: c.account(&sp)}, nil
 }
 
-// account is who a space's keys are counted for: its workspace; where it has
-// none, the caller's, or the implementation that shares them.
+// account returns the quota account of a space. That is its workspace, or else its
+// implementation, the caller's workspace or the caller's implementation, in this order.
 func (c *Caller) account(sp *store.KVSpace) string {
 	switch {
 	case sp.Workspace != "":
@@ -181,10 +175,9 @@ func (c *Caller) account(sp *store.KVSpace) string {
 	return "implementation " + c.implementation()
 }
 
-// inReach reports whether a user is in a workspace of the caller's: what all
-// implementations share of a user is not for those who have nothing to do with
-// the user.
-func (s *Service) inReach(c *Caller, user string) bool {
+// sharesWorkspace reports whether the user is a member of one of the caller's workspaces. All
+// implementations share a user's USER_SHARED keys, so unrelated callers must be kept out.
+func (s *Service) sharesWorkspace(c *Caller, user string) bool {
 	m := s.o.Members
 	switch {
 	case m == nil:
@@ -195,11 +188,11 @@ func (s *Service) inReach(c *Caller, user string) bool {
 	return m.InAny(user, c.Principal.Workspaces)
 }
 
-// permitted refuses what rules deny of keys by that name.
+// permitted returns an error if a rule denies one of the actions on the name.
 func (s *Service) permitted(c *Caller, name string, actions ...acl.Action) *wireerr.Error {
 	for _, action := range actions {
 		if s.denied(c, action, name) {
-			return refusal(wireerr.PermissionDenied, "a rule denies %s of these keys", action)
+			return wireerr.New(wireerr.PermissionDenied, "a rule denies %s of these keys", action)
 		}
 	}
 	return nil

@@ -16,7 +16,7 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 )
 
-func (b *bench) counts(kind aetherv1.KVOperation_OpType, delta, guard, want int64, applied bool) {
+func (b *fixture) expectCounter(kind aetherv1.KVOperation_OpType, delta, guard, want int64, applied bool) {
 	b.t.Helper()
 	r := b.do(a, &aetherv1.KVOperation{Op: kind, Key: "n", DeltaValue: delta, GuardValue: guard})
 	if r.GetCounterValue() != want || r.GetApplied() != applied {
@@ -28,41 +28,41 @@ func TestCounters(t *testing.T) {
 	t.Parallel()
 	const up, down, upIf, downIf = aetherv1.KVOperation_OP_TYPE_INCREMENT, aetherv1.KVOperation_OP_TYPE_DECREMENT,
 		aetherv1.KVOperation_OP_TYPE_INCREMENT_IF, aetherv1.KVOperation_OP_TYPE_DECREMENT_IF
-	b := newBench(t, nil)
-	b.counts(up, 0, 0, 1, true)
-	b.counts(up, 5, 0, 6, true)
-	b.counts(down, 2, 0, 4, true)
-	b.counts(upIf, 1, 5, 5, true)
-	b.counts(upIf, 1, 5, 5, false)
-	b.counts(downIf, 0, 4, 4, true)
-	b.counts(downIf, 1, 4, 4, false)
-	b.counts(down, 10, 0, -6, true)
+	b := newFixture(t, nil)
+	b.expectCounter(up, 0, 0, 1, true)
+	b.expectCounter(up, 5, 0, 6, true)
+	b.expectCounter(down, 2, 0, 4, true)
+	b.expectCounter(upIf, 1, 5, 5, true)
+	b.expectCounter(upIf, 1, 5, 5, false)
+	b.expectCounter(downIf, 0, 4, 4, true)
+	b.expectCounter(downIf, 1, 4, 4, false)
+	b.expectCounter(down, 10, 0, -6, true)
 	b.value(a, "n", "-6")
 	b.do(a, put("n", "41"))
-	b.counts(up, 0, 0, 42, true)
+	b.expectCounter(up, 0, 0, 42, true)
 	if r := b.do(a, &aetherv1.KVOperation{Op: upIf, Key: "none", GuardValue: -1}); r.GetApplied() || r.GetCounterValue() != 0 {
-		t.Errorf("a counter that is not there: %v", r)
+		t.Errorf("a missing counter: %v", r)
 	}
 	b.value(a, "none", "")
-	// The largest numbers are reached and not passed.
+	// A counter reaches the limits of int64, and does not wrap.
 	b.do(a, put("n", fmt.Sprint(int64(math.MaxInt64-1))))
-	b.counts(up, 1, 0, math.MaxInt64, true)
-	b.refused(a, op(up, "n"), wireerr.InvalidArgument, "overflows 64 bits")
-	b.counts(upIf, math.MaxInt64, math.MaxInt64, math.MaxInt64, false)
+	b.expectCounter(up, 1, 0, math.MaxInt64, true)
+	b.rejected(a, op(up, "n"), wireerr.InvalidArgument, "overflows 64 bits")
+	b.expectCounter(upIf, math.MaxInt64, math.MaxInt64, math.MaxInt64, false)
 	b.do(a, put("n", fmt.Sprint(int64(math.MinInt64+1))))
-	b.counts(down, 1, 0, math.MinInt64, true)
-	b.refused(a, &aetherv1.KVOperation{Op: down, Key: "n", DeltaValue: math.MaxInt64}, wireerr.InvalidArgument, "overflows 64 bits")
-	b.counts(downIf, 1, math.MinInt64, math.MinInt64, false)
+	b.expectCounter(down, 1, 0, math.MinInt64, true)
+	b.rejected(a, &aetherv1.KVOperation{Op: down, Key: "n", DeltaValue: math.MaxInt64}, wireerr.InvalidArgument, "overflows 64 bits")
+	b.expectCounter(downIf, 1, math.MinInt64, math.MinInt64, false)
 	for _, text := range []string{"", "x", "1.5", "+1", "007", " 1", "-0", "9223372036854775808", strings.Repeat("1", 100)} {
 		b.do(a, put("n", text))
-		b.refused(a, op(up, "n"), wireerr.InvalidArgument, "does not hold a number")
+		b.rejected(a, op(up, "n"), wireerr.InvalidArgument, "does not hold a number")
 		b.value(a, "n", text)
 	}
 }
 
 func TestCompareAndSwap(t *testing.T) {
 	t.Parallel()
-	b := newBench(t, nil)
+	b := newFixture(t, nil)
 	cas := func(expected, value, stored string, applied bool) {
 		t.Helper()
 		r := b.do(a, &aetherv1.KVOperation{Op: aetherv1.KVOperation_OP_TYPE_COMPARE_AND_SET, Key: "k", ExpectedValue: []byte(expected), Value: []byte(value)})
@@ -98,7 +98,7 @@ func TestCompareAndSwap(t *testing.T) {
 
 func TestSets(t *testing.T) {
 	t.Parallel()
-	b := newBench(t, nil)
+	b := newFixture(t, nil)
 	added := func(member string, card int64, want bool) {
 		t.Helper()
 		r := b.do(a, &aetherv1.KVOperation{Op: aetherv1.KVOperation_OP_TYPE_SET_ADD, Key: "s", Value: []byte(member)})
@@ -121,19 +121,19 @@ func TestSets(t *testing.T) {
 	}
 	added(strings.Repeat("x", MaxValue), 21, true)
 	card("s", 21)
-	// A set is no value and a value no set.
-	b.refused(a, get("s"), wireerr.InvalidArgument, "holds a set")
-	b.refused(a, op(aetherv1.KVOperation_OP_TYPE_INCREMENT, "s"), wireerr.InvalidArgument, "holds a set")
-	b.refused(a, op(aetherv1.KVOperation_OP_TYPE_COMPARE_AND_DELETE, "s"), wireerr.InvalidArgument, "holds a set")
+	// Sets and values are distinct types.
+	b.rejected(a, get("s"), wireerr.InvalidArgument, "holds a set")
+	b.rejected(a, op(aetherv1.KVOperation_OP_TYPE_INCREMENT, "s"), wireerr.InvalidArgument, "holds a set")
+	b.rejected(a, op(aetherv1.KVOperation_OP_TYPE_COMPARE_AND_DELETE, "s"), wireerr.InvalidArgument, "holds a set")
 	b.do(a, put("v", "v"))
-	b.refused(a, op(aetherv1.KVOperation_OP_TYPE_SET_CARD, "v"), wireerr.InvalidArgument, "not a set")
-	b.refused(a, &aetherv1.KVOperation{Op: aetherv1.KVOperation_OP_TYPE_SET_ADD, Key: "v", Value: []byte("x")}, wireerr.InvalidArgument, "not a set")
+	b.rejected(a, op(aetherv1.KVOperation_OP_TYPE_SET_CARD, "v"), wireerr.InvalidArgument, "not a set")
+	b.rejected(a, &aetherv1.KVOperation{Op: aetherv1.KVOperation_OP_TYPE_SET_ADD, Key: "v", Value: []byte("x")}, wireerr.InvalidArgument, "not a set")
 	if r := b.do(a, op(aetherv1.KVOperation_OP_TYPE_LIST, "")); len(r.GetKeys()) != 2 || len(r.GetKvMap()) != 1 {
 		t.Errorf("listed %v", r)
 	}
 	b.do(a, put("s", "now a value"))
 	b.value(a, "s", "now a value")
-	// It is bounded.
+	// A set has a maximum size.
 	full := make([]byte, maxMembers*digestSize)
 	err := b.store.ChangeKV(context.Background(), store.KVSpace{Workspace: "w", Scope: scopeWorkspace, Implementation: "i"}, "s", store.KVAccount{}, func(time.Time, *store.KVRow) (store.KVChange, error) {
 		return store.KVChange{Verb: store.KVPut, Value: full, Form: formSet}, nil
@@ -141,13 +141,13 @@ func TestSets(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	b.refused(a, &aetherv1.KVOperation{Op: aetherv1.KVOperation_OP_TYPE_SET_ADD, Key: "s", Value: []byte("one more")}, wireerr.QuotaExceeded, "10000 members")
+	b.rejected(a, &aetherv1.KVOperation{Op: aetherv1.KVOperation_OP_TYPE_SET_ADD, Key: "s", Value: []byte("one more")}, wireerr.QuotaExceeded, "10000 members")
 	card("s", maxMembers)
 }
 
 func TestPurgeIdentity(t *testing.T) {
 	t.Parallel()
-	b := newBench(t, nil)
+	b := newFixture(t, nil)
 	twin := agent("w", "i", "2")
 	for _, c := range []*Caller{a, twin} {
 		for _, scope := range []aetherv1.KVOperation_Scope{aetherv1.KVOperation_SCOPE_GLOBAL_EXCLUSIVE, aetherv1.KVOperation_SCOPE_WORKSPACE_EXCLUSIVE} {
@@ -159,10 +159,10 @@ func TestPurgeIdentity(t *testing.T) {
 	purge := func(target string) *aetherv1.KVOperation {
 		return &aetherv1.KVOperation{Op: aetherv1.KVOperation_OP_TYPE_PURGE_IDENTITY, TargetIdentity: target}
 	}
-	b.refused(a, purge(twin.Identity), wireerr.PermissionDenied, "another identity")
+	b.rejected(a, purge(twin.Identity), wireerr.PermissionDenied, "another identity")
 	b.rules["kv:write identity::"+twin.Identity] = acl.Allow
 	for _, bad := range []string{"u", strings.Repeat("x::", 400)} {
-		b.refused(a, purge(bad), wireerr.InvalidArgument, "target_identity")
+		b.rejected(a, purge(bad), wireerr.InvalidArgument, "target_identity")
 	}
 	if r := b.do(a, purge("")); r.GetCounterValue() != 3 || !r.GetApplied() {
 		t.Errorf("purged %v", r)
@@ -175,10 +175,10 @@ func TestPurgeIdentity(t *testing.T) {
 		t.Errorf("purged of another %v", r)
 	}
 	b.rules["kv:write identity::"+a.Identity] = acl.Deny
-	b.refused(a, purge(""), wireerr.PermissionDenied, "kv:write")
+	b.rejected(a, purge(""), wireerr.PermissionDenied, "kv:write")
 }
 
-func (b *bench) checkpoint(c *Caller, op *aetherv1.CheckpointOperation) *aetherv1.CheckpointResponse {
+func (b *fixture) checkpoint(c *Caller, op *aetherv1.CheckpointOperation) *aetherv1.CheckpointResponse {
 	b.t.Helper()
 	o, err := b.s.PrepareCheckpoint(c, op)
 	if err != nil {
@@ -191,14 +191,14 @@ func (b *bench) checkpoint(c *Caller, op *aetherv1.CheckpointOperation) *aetherv
 	return r
 }
 
-func (b *bench) save(c *Caller, key, data string, ttl int64) *aetherv1.CheckpointResponse {
+func (b *fixture) save(c *Caller, key, data string, ttl int64) *aetherv1.CheckpointResponse {
 	b.t.Helper()
 	return b.checkpoint(c, &aetherv1.CheckpointOperation{Op: aetherv1.CheckpointOperation_OP_TYPE_SAVE, Key: key, Data: []byte(data), Ttl: ttl})
 }
 
 func TestCheckpoints(t *testing.T) {
 	t.Parallel()
-	b := newBench(t, nil)
+	b := newFixture(t, nil)
 	load := func(c *Caller, key, want string) *aetherv1.CheckpointResponse {
 		t.Helper()
 		r := b.checkpoint(c, &aetherv1.CheckpointOperation{Op: aetherv1.CheckpointOperation_OP_TYPE_LOAD, Key: key})
@@ -243,9 +243,9 @@ func TestCheckpoints(t *testing.T) {
 
 func TestSnapshot(t *testing.T) {
 	t.Parallel()
-	b := newBench(t, nil)
+	b := newFixture(t, nil)
 	if s := b.s.Snapshot(context.Background(), a); s.GetTruncated() || len(s.GetWorkspaceExclusiveKv())+len(s.GetGlobalExclusiveKv()) > 0 {
-		t.Errorf("of nothing: %v", s)
+		t.Errorf("an empty store: %v", s)
 	}
 	b.do(a, put("k", "v"))
 	b.do(a, op(aetherv1.KVOperation_OP_TYPE_INCREMENT, "n"))
@@ -260,14 +260,14 @@ func TestSnapshot(t *testing.T) {
 	}
 	b.do(a, put("big", strings.Repeat("v", maxSnapshot-8)))
 	if s := b.s.Snapshot(context.Background(), a); !s.GetTruncated() || len(s.GetWorkspaceExclusiveKv()) != 3 || len(s.GetGlobalExclusiveKv()) > 0 {
-		t.Errorf("of too much: %d, %d, %v", len(s.GetWorkspaceExclusiveKv()), len(s.GetGlobalExclusiveKv()), s.GetTruncated())
+		t.Errorf("an oversized snapshot: %d, %d, %v", len(s.GetWorkspaceExclusiveKv()), len(s.GetGlobalExclusiveKv()), s.GetTruncated())
 	}
 }
 
-// A store that is away keeps nobody out.
+// A store failure yields a truncated snapshot, so that the client can still connect.
 func TestSnapshotWithoutStore(t *testing.T) {
 	t.Parallel()
-	b := newBench(t, nil)
+	b := newFixture(t, nil)
 	b.do(a, put("k", "v"))
 	ctx, cancel := context.WithCancel(context.Background())
 	cancel()
@@ -278,12 +278,12 @@ func TestSnapshotWithoutStore(t *testing.T) {
 
 func TestKeysAreBounded(t *testing.T) {
 	t.Parallel()
-	b := newBench(t, func(o *Options) { o.Keys, o.Bytes = 3, 1<<20+2<<10 })
+	b := newFixture(t, func(o *Options) { o.Keys, o.Bytes = 3, 1<<20+2<<10 })
 	for i := range 3 {
 		b.do(a, put(fmt.Sprint("k", i), "v"))
 	}
-	b.refused(a, put("k3", "v"), wireerr.QuotaExceeded, "quota of keys")
-	b.refused(agent("w", "j", "1"), put("k", "v"), wireerr.QuotaExceeded, "quota of keys")
+	b.rejected(a, put("k3", "v"), wireerr.QuotaExceeded, "quota of keys")
+	b.rejected(agent("w", "j", "1"), put("k", "v"), wireerr.QuotaExceeded, "quota of keys")
 	if _, err := func() (any, *wireerr.Error) {
 		o, err := b.s.PrepareCheckpoint(a, &aetherv1.CheckpointOperation{Key: "c"})
 		if err != nil {
@@ -291,47 +291,47 @@ func TestKeysAreBounded(t *testing.T) {
 		}
 		return o.Run(context.Background())
 	}(); err == nil || err.Code != wireerr.QuotaExceeded {
-		t.Errorf("a checkpoint beyond: %v", err)
+		t.Errorf("a checkpoint over the quota: %v", err)
 	}
 	b.do(agent("x", "i", "1"), put("k", "v"))
 	b.do(a, put("k0", strings.Repeat("v", 1<<19)))
-	b.refused(a, put("k1", strings.Repeat("v", 1<<20)), wireerr.QuotaExceeded, "bytes")
+	b.rejected(a, put("k1", strings.Repeat("v", 1<<20)), wireerr.QuotaExceeded, "bytes")
 	b.value(a, "k1", "v")
 	b.do(a, op(aetherv1.KVOperation_OP_TYPE_DELETE, "k0"))
 	b.do(a, put("k1", strings.Repeat("v", 1<<20)))
 }
 
-// away is a store that fails.
-type away struct {
+// failingStore returns err from every call.
+type failingStore struct {
 	store.KV
 	err error
 }
 
-func (s away) ChangeKV(context.Context, store.KVSpace, string, store.KVAccount, func(time.Time, *store.KVRow) (store.KVChange, error)) error {
+func (s failingStore) ChangeKV(context.Context, store.KVSpace, string, store.KVAccount, func(time.Time, *store.KVRow) (store.KVChange, error)) error {
 	return s.err
 }
 
-func (s away) GetKV(context.Context, store.KVSpace, string) (store.KVRow, bool, error) {
+func (s failingStore) GetKV(context.Context, store.KVSpace, string) (store.KVRow, bool, error) {
 	return store.KVRow{}, false, s.err
 }
 
-func (s away) ExpireKV(context.Context) (int64, error) { return 0, s.err }
+func (s failingStore) ExpireKV(context.Context) (int64, error) { return 0, s.err }
 
-// What the store cannot do may be tried again; a change of unknown outcome only
-// if making it twice does no harm.
-func TestStoreAway(t *testing.T) {
+// A store failure is retryable. A change with an unknown outcome is retryable only if it is
+// idempotent.
+func TestStoreFailures(t *testing.T) {
 	t.Parallel()
-	gone := newBench(t, func(o *Options) { o.Store = away{err: errors.New("secret of the database")} })
-	unknown := newBench(t, func(o *Options) {
-		o.Store = away{err: errors.Join(store.ErrUncertain, errors.New("secret"))}
+	down := newFixture(t, func(o *Options) { o.Store = failingStore{err: errors.New("secret of the database")} })
+	unknown := newFixture(t, func(o *Options) {
+		o.Store = failingStore{err: errors.Join(store.ErrUncertain, errors.New("secret"))}
 	})
-	for kind := range needs {
+	for kind := range requiredActions {
 		if kind == aetherv1.KVOperation_OP_TYPE_LIST || kind == aetherv1.KVOperation_OP_TYPE_PURGE_IDENTITY {
 			continue
 		}
 		o := op(kind, "k")
 		o.Value = []byte("v")
-		_, err := gone.try(a, o)
+		_, err := down.try(a, o)
 		if err == nil || err.Code != wireerr.Unavailable || !err.Retryable || strings.Contains(err.Error(), "secret") {
 			t.Errorf("%v: %v", kind, err)
 		}

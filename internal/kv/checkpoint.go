@@ -12,25 +12,22 @@ import (
 )
 
 const (
-	// maxCheckpoints is how many keys a list of checkpoints shows: it has no
-	// pages.
+	// maxCheckpoints limits a list of checkpoints, which has no pagination.
 	maxCheckpoints = 10_000
-	// defaultCheckpointTTL says that the gateway decides how long one is kept.
+	// defaultCheckpointTTL is the ttl that selects [Options.CheckpointTTL].
 	defaultCheckpointTTL = -1
-	// defaultCheckpoint is the key of a checkpoint that names none.
+	// defaultCheckpoint is the key for a request without one.
 	defaultCheckpoint = "default"
 )
 
-// CheckpointOperation is a request about checkpoints that has been checked, and
-// not been made yet.
+// CheckpointOperation is a validated checkpoint request that has not run yet.
 type CheckpointOperation struct {
 	s     *Service
 	op    *aetherv1.CheckpointOperation
 	place place
 }
 
-// PrepareCheckpoint checks a request, without waiting for anything. The request
-// is the operation's from then on.
+// PrepareCheckpoint validates a request without blocking. The operation takes ownership of op.
 func (s *Service) PrepareCheckpoint(c *Caller, op *aetherv1.CheckpointOperation) (o *CheckpointOperation, err *wireerr.Error) {
 	if o, err = s.prepareCheckpoint(c, op); err != nil {
 		s.stats.count(nil, err)
@@ -50,7 +47,7 @@ func (s *Service) prepareCheckpoint(c *Caller, op *aetherv1.CheckpointOperation)
 		action = acl.ActionKVWrite
 	case aetherv1.CheckpointOperation_OP_TYPE_LOAD, aetherv1.CheckpointOperation_OP_TYPE_LIST:
 	default:
-		return nil, refusal(wireerr.InvalidArgument, "op %d is unknown", op.GetOp())
+		return nil, wireerr.New(wireerr.InvalidArgument, "op %d is unknown", op.GetOp())
 	}
 	list := op.GetOp() == aetherv1.CheckpointOperation_OP_TYPE_LIST
 	if !list && op.GetKey() == "" {
@@ -66,19 +63,19 @@ func (s *Service) prepareCheckpoint(c *Caller, op *aetherv1.CheckpointOperation)
 	case n > MaxValue:
 		return nil, tooLarge("data", n, MaxValue)
 	case op.GetTtl() < defaultCheckpointTTL:
-		return nil, refusal(wireerr.InvalidArgument, "ttl is negative; -1 selects the gateway's default, 0 means no expiry")
+		return nil, wireerr.New(wireerr.InvalidArgument, "ttl is negative; -1 selects the gateway's default, 0 means no expiry")
 	case op.GetTtl() > maxTTL:
-		return nil, refusal(wireerr.InvalidArgument, "ttl exceeds a hundred years; 0 means no expiry")
+		return nil, wireerr.New(wireerr.InvalidArgument, "ttl exceeds a hundred years; 0 means no expiry")
 	}
 	return o, s.permitted(c, name, action)
 }
 
-// CheckpointSize is what the request holds in memory, in bytes, about.
+// CheckpointSize returns the approximate memory of a request, in bytes.
 func CheckpointSize(op *aetherv1.CheckpointOperation) int {
 	return 256 + len(op.GetKey()) + len(op.GetData())
 }
 
-// Run makes the operation and returns the answer, without a request id.
+// Run executes the operation. The response has no request id.
 func (o *CheckpointOperation) Run(ctx context.Context) (answer *aetherv1.CheckpointResponse, err *wireerr.Error) {
 	answer, err = o.run(ctx)
 	o.s.stats.count(&o.s.stats.Checkpoints, err)
@@ -98,8 +95,9 @@ func (o *CheckpointOperation) run(ctx context.Context) (*aetherv1.CheckpointResp
 		}
 	case aetherv1.CheckpointOperation_OP_TYPE_LIST:
 		var more bool
-		if answer.Keys, more, err = st.ListKVKeys(ctx, sp, o.op.GetKey(), "", maxCheckpoints); more {
-			return nil, refusal(wireerr.QuotaExceeded, "there are more than %d checkpoints; specify a key prefix", maxCheckpoints)
+		answer.Keys, more, err = st.ListKVKeys(ctx, sp, o.op.GetKey(), "", maxCheckpoints)
+		if more {
+			return nil, wireerr.New(wireerr.QuotaExceeded, "there are more than %d checkpoints; specify a key prefix", maxCheckpoints)
 		}
 	default:
 		account := store.KVAccount{Name: o.place.account, Keys: o.s.o.Keys, Bytes: o.s.o.Bytes}
@@ -112,7 +110,7 @@ func (o *CheckpointOperation) run(ctx context.Context) (*aetherv1.CheckpointResp
 		})
 	}
 	if err != nil {
-		return nil, o.s.failed("checkpoint", err, true)
+		return nil, o.s.storeError("checkpoint", err, true)
 	}
 	return answer, nil
 }

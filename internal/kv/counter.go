@@ -11,13 +11,11 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 )
 
-// A counter is a value that is a decimal number, so that PUT and GET work on
-// it.
+// A counter is stored as a decimal value, so PUT and GET work on it too.
 
 func itoa(n int64) string { return strconv.FormatInt(n, 10) }
 
-// parseCounter reads a counter as it is written: no sign but "-", no zeros in
-// front.
+// parseCounter accepts only canonical decimals, without "+" or leading zeros.
 func parseCounter(value []byte) (int64, bool) {
 	if len(value) > len("-9223372036854775808") {
 		return 0, false
@@ -27,7 +25,7 @@ func parseCounter(value []byte) (int64, bool) {
 	return n, err == nil && itoa(n) == text
 }
 
-// add returns a sum; ok is false if it is beyond all numbers.
+// add returns n + delta. ok is false on overflow.
 func add(n, delta int64) (sum int64, ok bool) {
 	if delta > 0 && n > math.MaxInt64-delta || delta < 0 && n < math.MinInt64-delta {
 		return 0, false
@@ -35,20 +33,19 @@ func add(n, delta int64) (sum int64, ok bool) {
 	return n + delta, true
 }
 
-// count makes the four operations on counters. A key that does not exist counts
-// from 0.
+// count runs the four counter operations. A missing key counts as 0.
 func (o *Operation) count(now time.Time, row *store.KVRow, answer *aetherv1.KVResponse) (store.KVChange, *wireerr.Error) {
-	if err := wants(row, false); err != nil {
+	if err := checkForm(row, false); err != nil {
 		return store.KVChange{}, err
 	}
 	n := int64(0)
 	if row != nil {
 		var ok bool
 		if n, ok = parseCounter(row.Value); !ok {
-			return store.KVChange{}, refusal(wireerr.InvalidArgument, "the key does not hold a number")
+			return store.KVChange{}, wireerr.New(wireerr.InvalidArgument, "the key does not hold a number")
 		}
 	}
-	delta := max(o.op.GetDeltaValue(), 1) // 0 means 1; negative ones were refused
+	delta := max(o.op.GetDeltaValue(), 1) // 0 means 1; Prepare has rejected negative values
 	guard, guarded, down := o.op.GetGuardValue(), false, false
 	switch o.op.GetOp() {
 	case aetherv1.KVOperation_OP_TYPE_INCREMENT_IF:
@@ -67,7 +64,7 @@ func (o *Operation) count(now time.Time, row *store.KVRow, answer *aetherv1.KVRe
 		answer.CounterValue = n
 		return store.KVChange{}, nil
 	case !ok:
-		return store.KVChange{}, refusal(wireerr.InvalidArgument, "the counter is at %d: the sum overflows 64 bits", n)
+		return store.KVChange{}, wireerr.New(wireerr.InvalidArgument, "the counter is at %d: the sum overflows 64 bits", n)
 	}
 	answer.CounterValue, answer.Applied = sum, true
 	return o.update(now, row, []byte(itoa(sum))), nil

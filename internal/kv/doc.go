@@ -1,9 +1,7 @@
-// Package kv is what agents, tasks and services keep for themselves: keys with
-// values, counters and sets, checkpoints, and the snapshot of them that an agent
-// or task begins with.
+// Package kv is the key-value store of agents, tasks and services. It has values, counters,
+// sets and checkpoints, and the snapshot that an agent or task gets when it connects.
 //
-// It decides whose keys a request is about, whether the caller may have them,
-// and what becomes of a value; rows, their locks and their accounts are the
-// store's. It refuses to know sessions and streams: who calls is a [Caller], and
-// what a client is told is returned to those who tell it.
+// It resolves a request's scope, checks permissions and computes the new value. The store
+// provides the rows, their locks and the quota accounts. The package does not know sessions or
+// streams. It takes a [Caller] and returns the response for the client.
 package kv

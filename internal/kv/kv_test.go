@@ -23,8 +23,8 @@ import (
 
 func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
 
-// bench is a service on an embedded store with a clock of the test.
-type bench struct {
+// fixture is a service on an embedded store, with a clock that the test can advance.
+type fixture struct {
 	t     *testing.T
 	s     *Service
 	store store.KV
@@ -32,31 +32,31 @@ type bench struct {
 	rules rules
 }
 
-// rules are denials and allowances of names, by action.
+// rules maps "action name" to an effect.
 type rules map[string]acl.Effect
 
 func (r rules) EffectOn(_ string, action acl.Action, name string) acl.Effect {
 	return r[action.String()+" "+name]
 }
 
-// people are users, each in workspace w.
-type people []string
+// memberList lists the users of workspace w.
+type memberList []string
 
-func (p people) InWorkspace(user, ws string) bool { return ws == "w" && slices.Contains(p, user) }
+func (p memberList) InWorkspace(user, ws string) bool { return ws == "w" && slices.Contains(p, user) }
 
-func (p people) InAny(user string, set acl.WorkspaceSet) bool {
+func (p memberList) InAny(user string, set acl.WorkspaceSet) bool {
 	return set.Covers("w") && slices.Contains(p, user)
 }
 
-func (p people) Barred(string, string) bool { return false }
+func (p memberList) Barred(string, string) bool { return false }
 
 type spaces []string
 
 func (s spaces) Check(name string) (uint32, bool) { return 0, slices.Contains(s, name) }
 
-func newBench(t *testing.T, change func(*Options)) *bench {
+func newFixture(t *testing.T, change func(*Options)) *fixture {
 	t.Helper()
-	b := &bench{t: t, rules: rules{}}
+	b := &fixture{t: t, rules: rules{}}
 	file := sqlitetest.Open(t, filepath.Join(t.TempDir(), "aether.db"))
 	now := func() time.Time { return time.Now().Add(time.Duration(b.ahead.Load())) }
 	st, err := sqlite.Open(context.Background(), file, sqlite.Options{Now: now})
@@ -64,7 +64,7 @@ func newBench(t *testing.T, change func(*Options)) *bench {
 		t.Fatal(err)
 	}
 	b.store = st
-	o := Options{Store: st, Rules: b.rules, Members: people{"u"}, Spaces: spaces{"w", "x"}, CheckpointTTL: time.Hour, ExpireEvery: time.Hour}
+	o := Options{Store: st, Rules: b.rules, Members: memberList{"u"}, Spaces: spaces{"w", "x"}, CheckpointTTL: time.Hour, ExpireEvery: time.Hour}
 	if change != nil {
 		change(&o)
 	}
@@ -92,7 +92,7 @@ func service(impl string, covers acl.WorkspaceSet) *Caller {
 	return &Caller{Principal: acl.Principal{Kind: acl.Service, Address: a, Workspaces: covers}, Identity: a.String(), Implementation: impl}
 }
 
-func (b *bench) try(c *Caller, op *aetherv1.KVOperation) (*aetherv1.KVResponse, *wireerr.Error) {
+func (b *fixture) try(c *Caller, op *aetherv1.KVOperation) (*aetherv1.KVResponse, *wireerr.Error) {
 	o, err := b.s.Prepare(c, op)
 	if err != nil {
 		return nil, err
@@ -100,7 +100,7 @@ func (b *bench) try(c *Caller, op *aetherv1.KVOperation) (*aetherv1.KVResponse, 
 	return o.Run(context.Background())
 }
 
-func (b *bench) do(c *Caller, op *aetherv1.KVOperation) *aetherv1.KVResponse {
+func (b *fixture) do(c *Caller, op *aetherv1.KVOperation) *aetherv1.KVResponse {
 	b.t.Helper()
 	r, err := b.try(c, op)
 	if err != nil {
@@ -112,7 +112,7 @@ func (b *bench) do(c *Caller, op *aetherv1.KVOperation) *aetherv1.KVResponse {
 	return r
 }
 
-func (b *bench) refused(c *Caller, op *aetherv1.KVOperation, code wireerr.Code, text string) {
+func (b *fixture) rejected(c *Caller, op *aetherv1.KVOperation, code wireerr.Code, text string) {
 	b.t.Helper()
 	r, err := b.try(c, op)
 	if err == nil || err.Code != code || !strings.Contains(err.Message, text) {
@@ -126,7 +126,7 @@ func put(key, value string) *aetherv1.KVOperation {
 
 func get(key string) *aetherv1.KVOperation { return &aetherv1.KVOperation{Key: key} }
 
-func (b *bench) value(c *Caller, key, want string) {
+func (b *fixture) value(c *Caller, key, want string) {
 	b.t.Helper()
 	if got := b.do(c, get(key)).GetValue(); string(got) != want {
 		b.t.Errorf("%s is %.60q, want %.60q", key, got, want)
@@ -141,7 +141,7 @@ var a = agent("w", "i", "1")
 
 func TestPutGetDelete(t *testing.T) {
 	t.Parallel()
-	b := newBench(t, nil)
+	b := newFixture(t, nil)
 	if r := b.do(a, get("k")); r.GetValue() != nil {
 		t.Errorf("a missing key: %v", r)
 	}
@@ -153,53 +153,53 @@ func TestPutGetDelete(t *testing.T) {
 	b.do(a, put("k", ""))
 	b.value(a, "k", "")
 	if !b.do(a, op(aetherv1.KVOperation_OP_TYPE_DELETE, "k")).GetApplied() || b.do(a, op(aetherv1.KVOperation_OP_TYPE_DELETE, "k")).GetApplied() {
-		t.Error("deleted not once")
+		t.Error("DELETE did not apply exactly once")
 	}
 }
 
-// Who shares what, scope by scope: the same implementation, workspace, user and
-// identity, and nobody else.
+// Each scope is shared by exactly the callers with the same implementation, workspace, user or
+// identity.
 func TestScopes(t *testing.T) {
 	t.Parallel()
-	b := newBench(t, nil)
+	b := newFixture(t, nil)
 	type view struct {
-		who  *Caller
-		user string
-		ws   string
+		caller *Caller
+		user   string
+		ws     string
 	}
 	in := func(c *Caller, user string) view { return view{c, user, ""} }
 	other := agent("w", "j", "1")
 	twin := agent("w", "i", "2")
-	away := agent("x", "i", "1")
+	elsewhere := agent("x", "i", "1")
 	sv := view{service("i", acl.All()), "u", "w"}
 	svx := view{service("i", acl.All()), "u", "x"}
 	for scope, c := range map[aetherv1.KVOperation_Scope]struct{ shares, apart []view }{
-		aetherv1.KVOperation_SCOPE_GLOBAL:                {[]view{in(twin, ""), in(away, ""), sv, svx}, []view{in(other, "")}},
-		aetherv1.KVOperation_SCOPE_WORKSPACE:             {[]view{in(twin, ""), sv}, []view{in(away, ""), in(other, ""), svx}},
-		aetherv1.KVOperation_SCOPE_UNSPECIFIED:           {[]view{in(twin, ""), sv}, []view{in(away, ""), in(other, ""), svx}},
-		aetherv1.KVOperation_SCOPE_USER:                  {[]view{in(twin, "u"), in(away, "u"), sv}, []view{in(twin, "v"), in(other, "u")}},
-		aetherv1.KVOperation_SCOPE_USER_WORKSPACE:        {[]view{in(twin, "u"), sv}, []view{in(twin, "v"), in(other, "u"), in(away, "u"), svx}},
-		aetherv1.KVOperation_SCOPE_GLOBAL_EXCLUSIVE:      {nil, []view{in(twin, ""), in(away, ""), in(other, ""), sv}},
-		aetherv1.KVOperation_SCOPE_WORKSPACE_EXCLUSIVE:   {nil, []view{in(twin, ""), in(away, ""), in(other, ""), sv}},
+		aetherv1.KVOperation_SCOPE_GLOBAL:                {[]view{in(twin, ""), in(elsewhere, ""), sv, svx}, []view{in(other, "")}},
+		aetherv1.KVOperation_SCOPE_WORKSPACE:             {[]view{in(twin, ""), sv}, []view{in(elsewhere, ""), in(other, ""), svx}},
+		aetherv1.KVOperation_SCOPE_UNSPECIFIED:           {[]view{in(twin, ""), sv}, []view{in(elsewhere, ""), in(other, ""), svx}},
+		aetherv1.KVOperation_SCOPE_USER:                  {[]view{in(twin, "u"), in(elsewhere, "u"), sv}, []view{in(twin, "v"), in(other, "u")}},
+		aetherv1.KVOperation_SCOPE_USER_WORKSPACE:        {[]view{in(twin, "u"), sv}, []view{in(twin, "v"), in(other, "u"), in(elsewhere, "u"), svx}},
+		aetherv1.KVOperation_SCOPE_GLOBAL_EXCLUSIVE:      {nil, []view{in(twin, ""), in(elsewhere, ""), in(other, ""), sv}},
+		aetherv1.KVOperation_SCOPE_WORKSPACE_EXCLUSIVE:   {nil, []view{in(twin, ""), in(elsewhere, ""), in(other, ""), sv}},
 		aetherv1.KVOperation_SCOPE_USER_SHARED:           {[]view{in(twin, "u"), in(other, "u"), sv, svx}, nil},
-		aetherv1.KVOperation_SCOPE_USER_WORKSPACE_SHARED: {[]view{in(twin, "u"), in(other, "u"), sv}, []view{in(twin, "v"), in(away, "u"), svx}},
-		aetherv1.KVOperation_SCOPE_WORKSPACE_SHARED:      {[]view{in(twin, ""), in(other, ""), sv}, []view{in(away, ""), svx}},
+		aetherv1.KVOperation_SCOPE_USER_WORKSPACE_SHARED: {[]view{in(twin, "u"), in(other, "u"), sv}, []view{in(twin, "v"), in(elsewhere, "u"), svx}},
+		aetherv1.KVOperation_SCOPE_WORKSPACE_SHARED:      {[]view{in(twin, ""), in(other, ""), sv}, []view{in(elsewhere, ""), svx}},
 	} {
 		ask := func(v view, kind aetherv1.KVOperation_OpType) *aetherv1.KVOperation {
 			return &aetherv1.KVOperation{Op: kind, Scope: scope, Key: "k", UserId: v.user, Workspace: v.ws, Value: []byte("of " + scope.String())}
 		}
 		b.do(a, ask(in(a, "u"), aetherv1.KVOperation_OP_TYPE_PUT))
 		for i, v := range append(c.shares, in(a, "u")) {
-			if got := b.do(v.who, ask(v, aetherv1.KVOperation_OP_TYPE_GET)).GetValue(); string(got) != "of "+scope.String() {
+			if got := b.do(v.caller, ask(v, aetherv1.KVOperation_OP_TYPE_GET)).GetValue(); string(got) != "of "+scope.String() {
 				t.Errorf("%v: %d does not see it: %q", scope, i, got)
 			}
 		}
 		for i, v := range c.apart {
-			if got := b.do(v.who, ask(v, aetherv1.KVOperation_OP_TYPE_GET)).GetValue(); got != nil {
+			if got := b.do(v.caller, ask(v, aetherv1.KVOperation_OP_TYPE_GET)).GetValue(); got != nil {
 				t.Errorf("%v: %d sees %q", scope, i, got)
 			}
 		}
-		// None of the other scopes has it.
+		// No other scope shows the key.
 		b.do(a, ask(in(a, "u"), aetherv1.KVOperation_OP_TYPE_DELETE))
 		for other := range scopeNames {
 			if r := b.do(a, &aetherv1.KVOperation{Op: aetherv1.KVOperation_OP_TYPE_LIST, Scope: other, UserId: "u"}); len(r.GetKeys()) > 0 {
@@ -211,104 +211,104 @@ func TestScopes(t *testing.T) {
 
 func TestKeyPermissions(t *testing.T) {
 	t.Parallel()
-	b := newBench(t, nil)
+	b := newFixture(t, nil)
 	for _, kind := range acl.Kinds() {
 		c := &Caller{Principal: acl.Principal{Kind: kind, Workspace: "w", Workspaces: acl.Workspaces("w")}, Identity: "x::" + kind.String(), Implementation: "i"}
 		switch kind {
 		case acl.User, acl.Orchestrator, acl.Bridge:
-			b.refused(c, get("k"), wireerr.InvalidPrincipal, "no keys")
+			b.rejected(c, get("k"), wireerr.InvalidPrincipal, "no keys")
 			if _, err := b.s.PrepareCheckpoint(c, &aetherv1.CheckpointOperation{Key: "k"}); err == nil || err.Code != wireerr.InvalidPrincipal {
 				t.Errorf("checkpoints of %s: %v", kind, err)
 			}
-			b.refused(c, op(aetherv1.KVOperation_OP_TYPE_PURGE_IDENTITY, ""), wireerr.InvalidPrincipal, "no keys")
+			b.rejected(c, op(aetherv1.KVOperation_OP_TYPE_PURGE_IDENTITY, ""), wireerr.InvalidPrincipal, "no keys")
 		default:
 			b.do(c, put("of "+kind.String(), "v"))
 		}
 	}
-	// Engines and bridges of metrics have keys of their own.
+	// Workflow engines and metrics bridges have their own keys.
 	engine := &Caller{Principal: acl.Principal{Kind: acl.WorkflowEngine, Workspaces: acl.Workspaces("w")}, Identity: "wfe::1", Implementation: "i"}
 	if keys := b.do(engine, op(aetherv1.KVOperation_OP_TYPE_LIST, "")).GetKeys(); len(keys) != 1 || keys[0] != "of workflow_engine" {
 		t.Errorf("an engine sees %q", keys)
 	}
 	named := func(ws string) *aetherv1.KVOperation { return &aetherv1.KVOperation{Key: "k", Workspace: ws} }
 	b.do(a, named("w"))
-	b.refused(a, named("x"), wireerr.PermissionDenied, "another workspace")
-	b.refused(service("i", acl.All()), named(""), wireerr.InvalidArgument, "workspace is missing")
-	b.refused(service("i", acl.Workspaces("w", "x")), named(""), wireerr.InvalidArgument, "workspace is missing")
+	b.rejected(a, named("x"), wireerr.PermissionDenied, "another workspace")
+	b.rejected(service("i", acl.All()), named(""), wireerr.InvalidArgument, "workspace is missing")
+	b.rejected(service("i", acl.Workspaces("w", "x")), named(""), wireerr.InvalidArgument, "workspace is missing")
 	b.do(service("i", acl.Workspaces("w")), named(""))
-	b.refused(service("i", acl.Workspaces("w")), named("x"), wireerr.PermissionDenied, "cover")
-	b.refused(service("i", acl.WorkspaceSet{}), named("w"), wireerr.PermissionDenied, "cover")
-	b.refused(service("i", acl.All()), named("gone"), wireerr.NotFound, "does not exist")
+	b.rejected(service("i", acl.Workspaces("w")), named("x"), wireerr.PermissionDenied, "cover")
+	b.rejected(service("i", acl.WorkspaceSet{}), named("w"), wireerr.PermissionDenied, "cover")
+	b.rejected(service("i", acl.All()), named("gone"), wireerr.NotFound, "does not exist")
 	shared := func(user string) *aetherv1.KVOperation {
 		return &aetherv1.KVOperation{Key: "k", UserId: user, Scope: aetherv1.KVOperation_SCOPE_USER_SHARED}
 	}
 	b.do(a, shared("u"))
-	b.refused(a, shared("stranger"), wireerr.PermissionDenied, "not a member")
-	b.refused(agent("x", "i", "1"), shared("u"), wireerr.PermissionDenied, "not a member")
+	b.rejected(a, shared("stranger"), wireerr.PermissionDenied, "not a member")
+	b.rejected(agent("x", "i", "1"), shared("u"), wireerr.PermissionDenied, "not a member")
 	b.do(service("i", acl.Workspaces("w")), shared("u"))
-	b.refused(service("i", acl.Workspaces("x")), shared("u"), wireerr.PermissionDenied, "not a member")
+	b.rejected(service("i", acl.Workspaces("x")), shared("u"), wireerr.PermissionDenied, "not a member")
 }
 
 func TestBadInput(t *testing.T) {
 	t.Parallel()
-	b := newBench(t, nil)
+	b := newFixture(t, nil)
 	long := strings.Repeat("é", MaxKey/2)
 	b.do(a, put(long, "v"))
-	b.refused(a, put(long+"x", "v"), wireerr.PayloadTooLarge, "513 bytes; the limit is 512")
-	b.refused(a, put("k", strings.Repeat("v", MaxValue+1)), wireerr.PayloadTooLarge, "1048577 bytes")
-	b.refused(a, &aetherv1.KVOperation{Op: aetherv1.KVOperation_OP_TYPE_COMPARE_AND_SET, Key: "k", ExpectedValue: make([]byte, MaxValue+1)}, wireerr.PayloadTooLarge, "expected_value")
-	b.refused(a, put("", "v"), wireerr.InvalidArgument, "key is missing")
-	b.refused(a, put("a\x00b", "v"), wireerr.InvalidArgument, "zero byte")
-	b.refused(a, op(99, "k"), wireerr.InvalidArgument, "op 99")
-	b.refused(a, op(-1, "k"), wireerr.InvalidArgument, "op -1")
+	b.rejected(a, put(long+"x", "v"), wireerr.PayloadTooLarge, "513 bytes; the limit is 512")
+	b.rejected(a, put("k", strings.Repeat("v", MaxValue+1)), wireerr.PayloadTooLarge, "1048577 bytes")
+	b.rejected(a, &aetherv1.KVOperation{Op: aetherv1.KVOperation_OP_TYPE_COMPARE_AND_SET, Key: "k", ExpectedValue: make([]byte, MaxValue+1)}, wireerr.PayloadTooLarge, "expected_value")
+	b.rejected(a, put("", "v"), wireerr.InvalidArgument, "key is missing")
+	b.rejected(a, put("a\x00b", "v"), wireerr.InvalidArgument, "zero byte")
+	b.rejected(a, op(99, "k"), wireerr.InvalidArgument, "op 99")
+	b.rejected(a, op(-1, "k"), wireerr.InvalidArgument, "op -1")
 	for _, scope := range []aetherv1.KVOperation_Scope{9, 100, -1, 258} {
-		b.refused(a, &aetherv1.KVOperation{Key: "k", Scope: scope}, wireerr.InvalidArgument, "is unknown")
+		b.rejected(a, &aetherv1.KVOperation{Key: "k", Scope: scope}, wireerr.InvalidArgument, "is unknown")
 	}
 	for ttl, text := range map[int64]string{-1: "negative", -1 << 63: "negative", maxTTL + 1: "hundred", 1<<63 - 1: "hundred"} {
 		o := put("k", "v")
 		o.Ttl = ttl
-		b.refused(a, o, wireerr.InvalidArgument, text)
+		b.rejected(a, o, wireerr.InvalidArgument, text)
 	}
 	for _, user := range []string{"", "a b", "us::u::1", strings.Repeat("u", 200), "*"} {
-		b.refused(a, &aetherv1.KVOperation{Key: "k", UserId: user, Scope: aetherv1.KVOperation_SCOPE_USER}, wireerr.InvalidArgument, "user_id")
+		b.rejected(a, &aetherv1.KVOperation{Key: "k", UserId: user, Scope: aetherv1.KVOperation_SCOPE_USER}, wireerr.InvalidArgument, "user_id")
 	}
-	b.refused(a, &aetherv1.KVOperation{Op: aetherv1.KVOperation_OP_TYPE_LIST, Limit: -1}, wireerr.InvalidArgument, "limit")
-	b.refused(a, &aetherv1.KVOperation{Op: aetherv1.KVOperation_OP_TYPE_INCREMENT, Key: "n", DeltaValue: -1}, wireerr.InvalidArgument, "delta_value")
-	b.refused(a, op(aetherv1.KVOperation_OP_TYPE_SET_ADD, "s"), wireerr.InvalidArgument, "value is missing")
-	b.refused(a, &aetherv1.KVOperation{Key: "k", TargetIdentity: "ag::w::i::2"}, wireerr.PermissionDenied, "another identity")
-	b.refused(a, &aetherv1.KVOperation{Key: "k", Authorization: &aetherv1.AuthorizationContext{GrantId: "g"}}, wireerr.GrantInvalid, "no such grant")
+	b.rejected(a, &aetherv1.KVOperation{Op: aetherv1.KVOperation_OP_TYPE_LIST, Limit: -1}, wireerr.InvalidArgument, "limit")
+	b.rejected(a, &aetherv1.KVOperation{Op: aetherv1.KVOperation_OP_TYPE_INCREMENT, Key: "n", DeltaValue: -1}, wireerr.InvalidArgument, "delta_value")
+	b.rejected(a, op(aetherv1.KVOperation_OP_TYPE_SET_ADD, "s"), wireerr.InvalidArgument, "value is missing")
+	b.rejected(a, &aetherv1.KVOperation{Key: "k", TargetIdentity: "ag::w::i::2"}, wireerr.PermissionDenied, "another identity")
+	b.rejected(a, &aetherv1.KVOperation{Key: "k", Authorization: &aetherv1.AuthorizationContext{GrantId: "g"}}, wireerr.GrantInvalid, "no such grant")
 	b.value(a, "k", "")
 }
 
 func TestRulesDenyKeys(t *testing.T) {
 	t.Parallel()
-	b := newBench(t, nil)
+	b := newFixture(t, nil)
 	b.do(a, put("k", "v"))
 	b.do(a, put("secret", "s"))
 	b.rules["kv:read workspace::w::i::secret"] = acl.Deny
-	b.refused(a, get("secret"), wireerr.PermissionDenied, "kv:read")
+	b.rejected(a, get("secret"), wireerr.PermissionDenied, "kv:read")
 	if keys, _ := b.list(a, &aetherv1.KVOperation{}); !slices.Equal(keys, []string{"k"}) {
 		t.Errorf("listed %q", keys)
 	}
 	if s := b.s.Snapshot(context.Background(), a); len(s.GetWorkspaceExclusiveKv()) != 1 {
 		t.Errorf("a snapshot has %v", s)
 	}
-	// What would tell the value is denied as well, what only changes it is not.
-	b.refused(a, op(aetherv1.KVOperation_OP_TYPE_COMPARE_AND_SET, "secret"), wireerr.PermissionDenied, "kv:read")
-	b.refused(a, op(aetherv1.KVOperation_OP_TYPE_INCREMENT, "secret"), wireerr.PermissionDenied, "kv:read")
+	// A denied read also blocks the writes that reveal the value, but not a plain PUT.
+	b.rejected(a, op(aetherv1.KVOperation_OP_TYPE_COMPARE_AND_SET, "secret"), wireerr.PermissionDenied, "kv:read")
+	b.rejected(a, op(aetherv1.KVOperation_OP_TYPE_INCREMENT, "secret"), wireerr.PermissionDenied, "kv:read")
 	b.do(a, put("secret", "t"))
 	b.rules["kv:write workspace::w::i::k"] = acl.Deny
-	for kind, actions := range needs {
+	for kind, actions := range requiredActions {
 		if len(actions) == 1 && actions[0] == acl.ActionKVRead || kind == aetherv1.KVOperation_OP_TYPE_PURGE_IDENTITY {
 			continue
 		}
 		o := op(kind, "k")
 		o.Value = []byte("x")
-		b.refused(a, o, wireerr.PermissionDenied, "kv:write")
+		b.rejected(a, o, wireerr.PermissionDenied, "kv:write")
 	}
 	b.value(a, "k", "v")
 	b.rules["kv:read workspace::w::i"] = acl.Deny
-	b.refused(a, &aetherv1.KVOperation{Op: aetherv1.KVOperation_OP_TYPE_LIST}, wireerr.PermissionDenied, "kv:read")
+	b.rejected(a, &aetherv1.KVOperation{Op: aetherv1.KVOperation_OP_TYPE_LIST}, wireerr.PermissionDenied, "kv:read")
 	if s := b.s.Snapshot(context.Background(), a); s.GetWorkspaceExclusiveKv() != nil || s.GetTruncated() {
 		t.Errorf("a snapshot has %v", s)
 	}
@@ -323,7 +323,7 @@ func TestRulesDenyKeys(t *testing.T) {
 		aetherv1.KVOperation_SCOPE_WORKSPACE_SHARED:      "workspace_shared::w::k",
 	} {
 		b.rules["kv:read "+name] = acl.Deny
-		b.refused(a, &aetherv1.KVOperation{Key: "k", UserId: "u", Scope: scope}, wireerr.PermissionDenied, "kv:read")
+		b.rejected(a, &aetherv1.KVOperation{Key: "k", UserId: "u", Scope: scope}, wireerr.PermissionDenied, "kv:read")
 	}
 	b.rules["kv:read checkpoint::ag::w::i::1::k"] = acl.Deny
 	if _, err := b.s.PrepareCheckpoint(a, &aetherv1.CheckpointOperation{Op: aetherv1.CheckpointOperation_OP_TYPE_LOAD, Key: "k"}); err == nil || err.Code != wireerr.PermissionDenied {
@@ -331,13 +331,13 @@ func TestRulesDenyKeys(t *testing.T) {
 	}
 }
 
-func TestFailureTellsWhy(t *testing.T) {
+func TestFailureKeepsTheCause(t *testing.T) {
 	t.Parallel()
-	e := Failure(refusal(wireerr.Unavailable, "away").After(time.Second).With("outcome", "unknown"))
+	e := Failure(wireerr.New(wireerr.Unavailable, "away").After(time.Second).With("outcome", "unknown"))
 	if e.Code != wireerr.KVError || e.Message != "away" || !e.Retryable || e.RetryAfter != time.Second || e.Details["code"] != "ERR_UNAVAILABLE" || e.Details["outcome"] != "unknown" {
 		t.Errorf("%+v", e)
 	}
-	if e := Failure(refusal(wireerr.InvalidArgument, "no")); e.Retryable {
+	if e := Failure(wireerr.New(wireerr.InvalidArgument, "no")); e.Retryable {
 		t.Error("retryable")
 	}
 }

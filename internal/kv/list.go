@@ -13,51 +13,51 @@ import (
 )
 
 const (
-	// defaultPage and maxPage are how many keys a page has, pageBytes how much of
-	// keys and values, unless it is one key alone: a client takes 4 MiB at once.
+	// A page has defaultPage keys by default and maxPage at most. Its keys and values fit in
+	// pageBytes, unless it has only one key, because clients accept frames of up to 4 MiB.
 	defaultPage = 1000
 	maxPage     = 10_000
 	pageBytes   = 1 << 20
 )
 
-// A cursor is the mark of its listing and the last key of its page. The mark
-// keeps clients from mixing up listings; it need not be secret, since what a
-// listing shows is decided anew with each page.
-const markSize = 8
+// A cursor is a hash of the listing's parameters, followed by the last key of the page. The
+// hash keeps clients from mixing up listings. It need not be secret, because each page checks
+// permissions again.
+const listingHashSize = 8
 
-// listing is what the pages of one listing have in common.
+// listing returns the parameters that all pages of a listing share.
 func (o *Operation) listing() string {
 	sp := o.place.space
 	return strings.Join([]string{itoa(int64(sp.Scope)), sp.Workspace, sp.Implementation, sp.Owner, o.op.GetKey()}, "\x00")
 }
 
-func markOf(listing string) []byte {
+func listingHash(listing string) []byte {
 	sum := sha256.Sum256([]byte(listing))
-	return sum[:markSize]
+	return sum[:listingHashSize]
 }
 
 func cursorOf(listing, key string) string {
-	return base64.RawURLEncoding.EncodeToString(append(markOf(listing), key...))
+	return base64.RawURLEncoding.EncodeToString(append(listingHash(listing), key...))
 }
 
-// parseCursor returns the key that a page begins behind.
+// parseCursor returns the key after which the page starts.
 func parseCursor(cursor, listing, prefix string) (after string, _ *wireerr.Error) {
 	if cursor == "" {
 		return "", nil
 	}
-	if len(cursor) <= base64.RawURLEncoding.EncodedLen(markSize+MaxKey) {
+	if len(cursor) <= base64.RawURLEncoding.EncodedLen(listingHashSize+MaxKey) {
 		b, err := base64.RawURLEncoding.Strict().DecodeString(cursor)
-		if err == nil && len(b) > markSize && string(b[:markSize]) == string(markOf(listing)) && strings.HasPrefix(string(b[markSize:]), prefix) {
-			after = string(b[markSize:])
+		if err == nil && len(b) > listingHashSize && string(b[:listingHashSize]) == string(listingHash(listing)) && strings.HasPrefix(string(b[listingHashSize:]), prefix) {
+			after = string(b[listingHashSize:])
 			if checkKey(after, true) == nil && strings.ToValidUTF8(after, "") == after {
 				return after, nil
 			}
 		}
 	}
-	return "", refusal(wireerr.InvalidArgument, "cursor belongs to another listing: use it with the same scope, owner and prefix")
+	return "", wireerr.New(wireerr.InvalidArgument, "cursor belongs to another listing: use it with the same scope, owner and prefix")
 }
 
-// list makes LIST. Keys that a rule denies are left out.
+// list runs LIST. It omits the keys that a rule denies.
 func (o *Operation) list(ctx context.Context) (*aetherv1.KVResponse, *wireerr.Error) {
 	limit := int(min(o.op.GetLimit(), maxPage))
 	if limit == 0 {
@@ -65,7 +65,7 @@ func (o *Operation) list(ctx context.Context) (*aetherv1.KVResponse, *wireerr.Er
 	}
 	rows, more, err := o.s.o.Store.ListKV(ctx, o.place.space, o.op.GetKey(), o.after, limit, pageBytes)
 	if err != nil {
-		return nil, o.s.failed("LIST", err, true)
+		return nil, o.s.storeError("LIST", err, true)
 	}
 	answer := &aetherv1.KVResponse{Success: true, HasMore: more, KvMap: make(map[string][]byte, len(rows))}
 	for i := range rows {

@@ -14,7 +14,7 @@ import (
 
 func TestExpiry(t *testing.T) {
 	t.Parallel()
-	b := newBench(t, nil)
+	b := newFixture(t, nil)
 	o := put("k", "v")
 	o.Ttl = 60
 	b.do(a, o)
@@ -23,11 +23,10 @@ func TestExpiry(t *testing.T) {
 	b.ahead.Store(int64(61 * time.Second))
 	b.value(a, "k", "")
 	if !b.do(a, &aetherv1.KVOperation{Op: aetherv1.KVOperation_OP_TYPE_SET_NX, Key: "k", Value: []byte("new"), Ttl: 60}).GetApplied() {
-		t.Error("an expired key stands in the way")
+		t.Error("an expired key blocks SET_NX")
 	}
 	b.do(a, put("k", "for ever"))
-	// A counter lives as long as it was made for: it is not prolonged by being
-	// counted.
+	// Incrementing a counter does not extend its expiry.
 	for range 3 {
 		b.do(a, &aetherv1.KVOperation{Op: aetherv1.KVOperation_OP_TYPE_INCREMENT, Key: "n", Ttl: 60})
 		b.ahead.Add(int64(25 * time.Second))
@@ -36,11 +35,11 @@ func TestExpiry(t *testing.T) {
 	b.value(a, "k", "for ever")
 	n := b.do(a, &aetherv1.KVOperation{Op: aetherv1.KVOperation_OP_TYPE_INCREMENT, Key: "n", Ttl: maxTTL})
 	if n.GetCounterValue() != 1 {
-		t.Errorf("it goes on at %d", n.GetCounterValue())
+		t.Errorf("the expired counter continued at %d", n.GetCounterValue())
 	}
 }
 
-func (b *bench) list(c *Caller, o *aetherv1.KVOperation) (keys []string, pages int) {
+func (b *fixture) list(c *Caller, o *aetherv1.KVOperation) (keys []string, pages int) {
 	b.t.Helper()
 	o.Op = aetherv1.KVOperation_OP_TYPE_LIST
 	for {
@@ -59,7 +58,7 @@ func (b *bench) list(c *Caller, o *aetherv1.KVOperation) (keys []string, pages i
 
 func TestListPages(t *testing.T) {
 	t.Parallel()
-	b := newBench(t, nil)
+	b := newFixture(t, nil)
 	var want []string
 	for i := range 25 {
 		key := fmt.Sprintf("p/%02d", i)
@@ -82,7 +81,7 @@ func TestListPages(t *testing.T) {
 			t.Errorf("prefix %q: %q", prefix, got)
 		}
 	}
-	// Large values make small pages, which a client can take.
+	// Large values shorten the pages, so that each fits in a frame.
 	for i := range 3 {
 		b.do(a, put(fmt.Sprint("big", i), strings.Repeat("v", MaxValue)))
 	}
@@ -106,7 +105,7 @@ func TestListPages(t *testing.T) {
 			t.Errorf("a cursor %s: %v", what, err)
 		}
 	}
-	b.refused(agent("w", "j", "1"), &aetherv1.KVOperation{Op: aetherv1.KVOperation_OP_TYPE_LIST, Key: "p/", Cursor: first}, wireerr.InvalidArgument, "cursor")
+	b.rejected(agent("w", "j", "1"), &aetherv1.KVOperation{Op: aetherv1.KVOperation_OP_TYPE_LIST, Key: "p/", Cursor: first}, wireerr.InvalidArgument, "cursor")
 }
 
 func FuzzCursor(f *testing.F) {
@@ -124,7 +123,7 @@ func FuzzCursor(f *testing.F) {
 	})
 }
 
-// FuzzCounter: a counter is what is written as one.
+// FuzzCounter checks that only canonical decimals parse.
 func FuzzCounter(f *testing.F) {
 	for _, s := range []string{"", "0", "-0", "01", "+1", "-9223372036854775808", "9223372036854775808", "1e3", " 1"} {
 		f.Add([]byte(s))

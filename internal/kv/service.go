@@ -13,45 +13,44 @@ import (
 	"github.com/aether-gateway/gateway/internal/wireerr"
 )
 
-// Rules are what operators have ruled about keys. Implementations are safe for
-// concurrent use and answer from memory.
+// Rules are the access rules for keys. Implementations must be safe for concurrent use and
+// must not block.
 type Rules interface {
-	// EffectOn says what the rules say of a principal, by its identity string,
-	// doing something with the name of a key. What it does not know it denies.
+	// EffectOn returns the verdict on an identity performing the action on the named key. It
+	// returns Deny if it cannot evaluate the rules.
 	EffectOn(principal string, action acl.Action, name string) acl.Effect
 }
 
-// Spaces knows which workspaces there are, from memory.
+// Spaces looks up workspaces without blocking.
 type Spaces interface {
-	// Check returns the era of a workspace, and whether it exists.
-	Check(name string) (era uint32, exists bool)
+	// Check returns the generation of a workspace, and whether it exists.
+	Check(name string) (generation uint32, exists bool)
 }
 
 // Options configure a [Service]. Store is required.
 type Options struct {
 	Store store.KV
-	// Rules may deny kv:read and kv:write; nil denies nothing.
+	// Rules may deny kv:read and kv:write. Nil denies nothing.
 	Rules Rules
-	// Members knows which users are in which workspaces; nil knows none.
+	// Members reports workspace memberships. Nil means that there are none.
 	Members acl.Members
-	// Grants say who may act for whom; nil: nobody does.
+	// Grants checks requests under a grant. Nil rejects them all.
 	Grants Grants
-	// Spaces are asked about workspaces that services name; nil: all exist.
+	// Spaces checks the workspaces that services name. Nil means that all exist.
 	Spaces Spaces
-	// Keys and Bytes bound what each workspace has, and each implementation
-	// across workspaces; 0 is no limit.
+	// Keys and Bytes are the quotas of each workspace, and of each implementation's keys
+	// outside workspaces. Zero means no limit.
 	Keys, Bytes int64
-	// CheckpointTTL is how long a checkpoint is kept whose owner leaves that to
-	// the gateway; 0 is without end.
+	// CheckpointTTL is the lifetime of a checkpoint that requests the default. Zero means no expiry.
 	CheckpointTTL time.Duration
 	Logger        *slog.Logger
-	// ExpireEvery is how often keys are removed that have expired; default 30 s,
-	// give or take a third.
+	// ExpireEvery is the interval between removals of expired keys, with a third of jitter.
+	// The default is 30 s.
 	ExpireEvery time.Duration
 }
 
-// Service answers requests about keys. It is safe for concurrent use; what it
-// does is as atomic on several gateways as on one.
+// Service runs key-value requests. It is safe for concurrent use, and its operations are
+// atomic across gateways.
 type Service struct {
 	o     Options
 	stats Stats
@@ -73,7 +72,7 @@ func New(o Options) *Service {
 	return s
 }
 
-// Close ends the service and waits for it. Nil has nothing to end.
+// Close stops the background work and waits for it. A nil Service ignores it.
 func (s *Service) Close() {
 	if s == nil {
 		return
@@ -82,9 +81,9 @@ func (s *Service) Close() {
 	s.wg.Wait()
 }
 
-// expire removes what has expired, a bounded part at a time.
+// expire periodically removes a bounded batch of expired keys.
 func (s *Service) expire(ctx context.Context) {
-	failed := false
+	failing := false
 	for {
 		timer := time.NewTimer(s.o.ExpireEvery*2/3 + rand.N(s.o.ExpireEvery*2/3+1))
 		select {
@@ -94,15 +93,14 @@ func (s *Service) expire(ctx context.Context) {
 			return
 		}
 		_, err := s.o.Store.ExpireKV(ctx)
-		if err != nil && !failed && ctx.Err() == nil {
+		if err != nil && !failing && ctx.Err() == nil {
 			s.o.Logger.Warn("removing expired keys failed", "error", err)
 		}
-		failed = err != nil
+		failing = err != nil
 	}
 }
 
-// Failure is what a client is told of a failed request: KV_ERROR, with the code
-// that says why among the details.
+// Failure converts an error to the client's KV_ERROR, with the original code in the details.
 func Failure(err *wireerr.Error) *wireerr.Error {
 	e := wireerr.New(wireerr.KVError, "%s", err.Message).With("code", string(err.Code))
 	e.Retryable, e.RetryAfter = err.Retryable, err.RetryAfter
@@ -112,24 +110,25 @@ func Failure(err *wireerr.Error) *wireerr.Error {
 	return e
 }
 
-// failed says why a call of the store failed. repeatable is a request that has
-// the same effect when it is made twice.
-func (s *Service) failed(what string, err error, repeatable bool) *wireerr.Error {
+// storeError converts an error of the store. If the outcome is unknown, only an idempotent
+// request is retryable.
+func (s *Service) storeError(what string, err error, idempotent bool) *wireerr.Error {
 	if e, ok := errors.AsType[*wireerr.Error](err); ok {
 		return e
 	}
 	switch {
 	case errors.Is(err, store.ErrText):
-		return refusal(wireerr.InvalidArgument, "a string contains a zero byte")
+		return wireerr.New(wireerr.InvalidArgument, "a string contains a zero byte")
 	case errors.Is(err, store.ErrFull):
-		return refusal(wireerr.QuotaExceeded, "the quota of keys or bytes is reached")
+		return wireerr.New(wireerr.QuotaExceeded, "the quota of keys or bytes is reached")
 	}
 	s.o.Logger.Debug("key-value request failed", "what", what, "error", err)
-	e := refusal(wireerr.Unavailable, "the key-value store is temporarily unavailable").After(time.Second)
+	e := wireerr.New(wireerr.Unavailable, "the key-value store is temporarily unavailable").After(time.Second)
 	if errors.Is(err, store.ErrUncertain) {
 		e.Message = "the database response was lost: the change may or may not have taken effect"
 		e = e.With("outcome", "unknown")
-		if e.Retryable = repeatable; !repeatable {
+		e.Retryable = idempotent
+		if !idempotent {
 			e.RetryAfter = 0
 		}
 	}

@@ -12,12 +12,12 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 )
 
-// A set is stored as the sorted digests of its members, one behind the other:
-// its members cannot be read, only be added and counted.
+// A set is stored as the sorted, concatenated digests of its members. Members can be added and
+// counted, but not read.
 
 const (
 	digestSize = 16
-	// maxMembers bounds a set, since it is written as a whole.
+	// maxMembers limits a set, because each change rewrites all of it.
 	maxMembers = 10_000
 )
 
@@ -28,7 +28,7 @@ func digest(member []byte) []byte {
 
 func members(value []byte) int64 { return int64(len(value) / digestSize) }
 
-// withMember returns a set with one more member; added is false if it has it.
+// withMember returns the set with the member. added is false if it was already there.
 func withMember(set, member []byte) (with []byte, added bool) {
 	d := digest(member)
 	n := len(set) / digestSize
@@ -42,9 +42,9 @@ func withMember(set, member []byte) (with []byte, added bool) {
 	return append(with, set[at:]...), true
 }
 
-// addMember makes SET_ADD.
+// addMember runs SET_ADD.
 func (o *Operation) addMember(now time.Time, row *store.KVRow, answer *aetherv1.KVResponse) (store.KVChange, *wireerr.Error) {
-	if err := wants(row, true); err != nil {
+	if err := checkForm(row, true); err != nil {
 		return store.KVChange{}, err
 	}
 	var set []byte
@@ -57,7 +57,7 @@ func (o *Operation) addMember(now time.Time, row *store.KVRow, answer *aetherv1.
 	case !added:
 		return store.KVChange{}, nil
 	case members(with) > maxMembers:
-		return store.KVChange{}, refusal(wireerr.QuotaExceeded, "the set has reached its limit of %d members", maxMembers)
+		return store.KVChange{}, wireerr.New(wireerr.QuotaExceeded, "the set has reached its limit of %d members", maxMembers)
 	}
 	c := o.update(now, row, with)
 	c.Form = formSet

@@ -10,29 +10,29 @@ import (
 )
 
 const (
-	// maxSnapshot is how many bytes of keys and values a snapshot has. Each is in
-	// it twice, for clients that read either pair of fields.
+	// maxSnapshot limits the bytes of keys and values in a snapshot. The frame holds each
+	// twice, because clients read either pair of fields.
 	maxSnapshot = 512 << 10
-	// maxSnapshotKeys bounds, of each of the two spaces, what is looked at.
+	// maxSnapshotKeys limits the keys read from each of the two spaces.
 	maxSnapshotKeys = 20_000
 )
 
-// Snapshot returns what an agent or task begins with: the keys of its
-// implementation, in its workspace and in all. Sets are not among them, nor what
-// a rule denies. If the store does not answer, the snapshot is empty, and
-// truncated as one that has too many keys: what is missing is read by LIST.
+// Snapshot returns the keys that an agent or task gets when it connects: the workspace and
+// global keys of its implementation. It omits sets and the keys that a rule denies. If the
+// store fails, the snapshot is empty and marked as truncated, so the client reads the keys
+// with LIST.
 func (s *Service) Snapshot(ctx context.Context, c *Caller) *aetherv1.ConfigSnapshot {
-	here, refused := s.place(c, aetherv1.KVOperation_SCOPE_WORKSPACE, "", "")
-	everywhere, refused2 := s.place(c, aetherv1.KVOperation_SCOPE_GLOBAL, "", "")
-	if refused != nil || refused2 != nil {
+	local, localErr := s.place(c, aetherv1.KVOperation_SCOPE_WORKSPACE, "", "")
+	shared, sharedErr := s.place(c, aetherv1.KVOperation_SCOPE_GLOBAL, "", "")
+	if localErr != nil || sharedErr != nil {
 		return &aetherv1.ConfigSnapshot{}
 	}
-	rows, cut, err := s.o.Store.SnapshotKV(ctx, here.space, everywhere.space, formValue, maxSnapshotKeys, maxSnapshot)
+	rows, truncated, err := s.o.Store.SnapshotKV(ctx, local.space, shared.space, formValue, maxSnapshotKeys, maxSnapshot)
 	if err != nil {
 		s.o.Logger.Warn("loading an agent's key snapshot failed; continuing without it", "identity", c.Identity, "error", err)
 		return &aetherv1.ConfigSnapshot{Truncated: true}
 	}
-	of := func(pl *place, rows []store.KVRow) map[string][]byte {
+	readable := func(pl *place, rows []store.KVRow) map[string][]byte {
 		if len(rows) == 0 || s.denied(c, acl.ActionKVRead, pl.name) {
 			return nil
 		}
@@ -44,7 +44,7 @@ func (s *Service) Snapshot(ctx context.Context, c *Caller) *aetherv1.ConfigSnaps
 		}
 		return keys
 	}
-	ws, global := of(&here, rows[0]), of(&everywhere, rows[1])
+	ws, global := readable(&local, rows[0]), readable(&shared, rows[1])
 	//nolint:staticcheck // clients read either pair of fields
-	return &aetherv1.ConfigSnapshot{Kv: ws, WorkspaceExclusiveKv: ws, GlobalKv: global, GlobalExclusiveKv: global, Truncated: cut}
+	return &aetherv1.ConfigSnapshot{Kv: ws, WorkspaceExclusiveKv: ws, GlobalKv: global, GlobalExclusiveKv: global, Truncated: truncated}
 }

@@ -7,20 +7,18 @@ import (
 	"github.com/aether-gateway/gateway/internal/wireerr"
 )
 
-// Stats are counters since the process began.
+// Stats holds the service's counters.
 type Stats struct {
-	// Reads, Lists, Changes and Purges are operations on keys that were done,
-	// Checkpoints such ones on checkpoints.
+	// Reads, Lists, Changes, Purges and Checkpoints count the successful operations.
 	Reads, Lists, Changes, Purges, Checkpoints atomic.Uint64
-	// Refused are operations that the caller must not or cannot have done, Failed
-	// those that the store did not do.
+	// Refused counts invalid and denied operations, and Failed those that the store failed.
 	Refused, Failed atomic.Uint64
 }
 
 // Stats returns the counters.
 func (s *Service) Stats() *Stats { return &s.stats }
 
-// count counts an operation, by what became of it.
+// count counts an operation by its result.
 func (c *Stats) count(kind *atomic.Uint64, err *wireerr.Error) {
 	switch {
 	case err == nil:
@@ -32,7 +30,7 @@ func (c *Stats) count(kind *atomic.Uint64, err *wireerr.Error) {
 	}
 }
 
-// of is the counter of a kind of operation.
+// of returns the success counter of an operation type.
 func (c *Stats) of(op aetherv1.KVOperation_OpType) *atomic.Uint64 {
 	switch op {
 	case aetherv1.KVOperation_OP_TYPE_GET, aetherv1.KVOperation_OP_TYPE_SET_CARD:

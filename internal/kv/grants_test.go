@@ -11,18 +11,17 @@ import (
 	"github.com/aether-gateway/gateway/internal/wireerr"
 )
 
-// book has grants by id: the subject, and up to which level.
-type book map[string]struct {
+// fakeGrants maps grant ids to a subject and an access level.
+type fakeGrants map[string]struct {
 	subject acl.Principal
 	level   int32
 }
 
-// May implements [Grants], and notes nothing else of a use than whether it knows
-// the grant.
-func (b book) May(_ context.Context, u *grants.Use) (*acl.Principal, *wireerr.Error) {
+// May implements [Grants]. It accepts only the session "s" and the workspace "w".
+func (b fakeGrants) May(_ context.Context, u *grants.Use) (*acl.Principal, *wireerr.Error) {
 	g, ok := b[u.Under.GetGrantId()]
 	if !ok || g.level < u.Level || u.Session != "s" || u.Workspace != "w" {
-		return nil, refusal(wireerr.GrantInvalid, "no")
+		return nil, wireerr.New(wireerr.GrantInvalid, "no")
 	}
 	return &g.subject, nil
 }
@@ -35,14 +34,14 @@ func userWindow(id string) acl.Principal {
 	return acl.Principal{Kind: acl.User, Address: a, Workspace: "w", Workspaces: acl.Workspaces("w")}
 }
 
-// Under a grant a caller reads and writes what both it and the
-// subject may; whoever names somebody else without one is refused.
+// Under a grant, both the caller and the subject need access to the keys. A request that names
+// another subject without a grant is rejected.
 func TestKeysUnderAGrant(t *testing.T) {
 	t.Parallel()
 	c := agent("w", "i", "1")
 	c.Session = "s"
-	b := newBench(t, func(o *Options) {
-		o.Grants = book{
+	b := newFixture(t, func(o *Options) {
+		o.Grants = fakeGrants{
 			"user":    {userWindow("u"), grants.LevelWrite},
 			"reading": {userWindow("u"), grants.LevelRead},
 			"like":    {agent("w", "i", "2").Principal, grants.LevelWrite},
@@ -52,7 +51,8 @@ func TestKeysUnderAGrant(t *testing.T) {
 	const scopeUserOf, workspaceOf = aetherv1.KVOperation_SCOPE_USER, aetherv1.KVOperation_SCOPE_WORKSPACE
 	under := func(grant string, scope aetherv1.KVOperation_Scope, op *aetherv1.KVOperation) *aetherv1.KVOperation {
 		op.Authorization = &aetherv1.AuthorizationContext{AuthorityMode: "on_behalf_of", GrantId: grant}
-		if op.Scope = scope; scope == scopeUserOf {
+		op.Scope = scope
+		if scope == scopeUserOf {
 			op.UserId = "u"
 		}
 		return op
@@ -74,14 +74,14 @@ func TestKeysUnderAGrant(t *testing.T) {
 			t.Errorf("%s: %v, %v", name, r, err)
 		}
 	}
-	stranger := under("user", scopeUserOf, get("k"))
-	stranger.UserId = "v"
-	b.refused(c, stranger, wireerr.GrantInvalid, "")
+	otherUser := under("user", scopeUserOf, get("k"))
+	otherUser.UserId = "v"
+	b.rejected(c, otherUser, wireerr.GrantInvalid, "")
 	named := get("k")
 	named.Authorization = &aetherv1.AuthorizationContext{Subject: &aetherv1.PrincipalRef{PrincipalType: "user", PrincipalId: "u"}}
-	b.refused(c, named, wireerr.GrantInvalid, "names no grant")
-	b.refused(c, under("user", scopeUserOf, &aetherv1.KVOperation{Op: aetherv1.KVOperation_OP_TYPE_PURGE_IDENTITY}), wireerr.InvalidArgument, "cannot be purged")
+	b.rejected(c, named, wireerr.GrantInvalid, "names no grant")
+	b.rejected(c, under("user", scopeUserOf, &aetherv1.KVOperation{Op: aetherv1.KVOperation_OP_TYPE_PURGE_IDENTITY}), wireerr.InvalidArgument, "cannot be purged")
 	if r := b.do(c, under("user", scopeUserOf, get("k"))); string(r.GetValue()) != "v" {
-		t.Errorf("a refused request left %q", r.GetValue())
+		t.Errorf("a rejected request left %q", r.GetValue())
 	}
 }
