@@ -5,8 +5,8 @@ import "testing"
 // withRoutes declares what testRoutes needs.
 const withRoutes = `AETHER_ROUTES=[{name: orders, from: 'ag::routed::shop::main', to: 'ag::routed::billing::main', principal: 'sv::router::main'}]`
 
-// testRoutes has the gateway killed that forwards, right after messages are
-// stored. All are forwarded, once, in order (runtime 7.1).
+// testRoutes kills the forwarding gateway right after the messages are stored. Each message
+// must still be forwarded once, in order.
 func testRoutes(t *testing.T, a, b *gateway) {
 	t.Helper()
 	const ws, from = "routed", "ag::routed::shop::main"
