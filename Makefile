@@ -44,6 +44,12 @@ test-long: ## Run all tests at full size with the race detector
 test-infra: ## Test against proxies, failover setups and third-party software (installs more): ONLY=regexp
 	@scripts/test.sh infra $(if $(ONLY),-run '$(ONLY)')
 
+.PHONY: sim
+sim: ## Run the simulation with random seeds: MINUTES=1; or repeat one: SEED=n RUNS=10; FAULTS=a,b WORKLOADS=a,b
+	@scripts/go.sh test -vet=off -ldflags=-w -count=1 -timeout 0 -v -run '^TestSimulation$$' ./test/sim \
+		$(if $(SEED),-sim.seed=$(SEED) -sim.runs=$(or $(RUNS),10),-sim.minutes=$(or $(MINUTES),1)) -sim.faults='$(FAULTS)' -sim.workloads='$(WORKLOADS)' \
+		| awk '!/^=== |^ *--- PASS/ { print; fflush() } /^ok/ { ok = 1 } END { exit !ok }'
+
 .PHONY: chaos
 chaos: ## Run the chaos test: MINUTES=1.25 SEED=1 GATEWAYS=2 NODES=1 (3; 0: embedded) ONLY=regexp
 	@MINUTES='$(MINUTES)' SEED='$(SEED)' GATEWAYS='$(GATEWAYS)' NODES='$(NODES)' ONLY='$(ONLY)' scripts/chaos.sh
