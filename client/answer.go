@@ -5,6 +5,7 @@ import (
 	"context"
 	"iter"
 	"strings"
+	"sync/atomic"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 )
@@ -109,17 +110,21 @@ func (c *Client) Attach(ctx context.Context, id string, opts ...AttachOption) (*
 }
 
 // Answer reads the stored output of a call. It holds no resources between reads.
-// Cancel and Reply are safe for concurrent use; the other methods belong to one
-// goroutine at a time.
+// Cancel, Question and the Reply methods are safe for concurrent use; the other
+// methods belong to one goroutine at a time.
 type Answer struct {
 	// ID is the call's task id.
 	ID string
 
-	c      *Client
-	seq    uint64 // of the last event that was yielded
-	status TaskStatus
-	text   strings.Builder
+	c        *Client
+	seq      uint64 // of the last event that was yielded
+	status   TaskStatus
+	text     strings.Builder
+	question atomic.Uint64
 }
+
+// Question returns the id of the last question that was read; 0 before the first.
+func (a *Answer) Question() uint64 { return a.question.Load() }
 
 // Status returns the status as of the last event that was read; "" before the first.
 func (a *Answer) Status() TaskStatus { return a.status }
@@ -145,7 +150,9 @@ func (a *Answer) Events(ctx context.Context) iter.Seq2[AnswerEvent, error] {
 			return
 		}
 		if err == nil {
-			err = outcomeError(newEvent(last))
+			status := newEvent(last)
+			a.noteQuestion(&status) // AfterEvent may have skipped it
+			err = outcomeError(status)
 		}
 		if err != nil {
 			yield(AnswerEvent{}, err)
@@ -159,6 +166,13 @@ func (a *Answer) note(e *AnswerEvent) {
 		a.text.Reset()
 	}
 	a.text.WriteString(e.Text)
+	a.noteQuestion(e)
+}
+
+func (a *Answer) noteQuestion(e *AnswerEvent) {
+	if e.Question != 0 {
+		a.question.Store(e.Question)
+	}
 }
 
 // outcomeError is the error of a call's last status; nil if it completed.
@@ -174,8 +188,8 @@ func outcomeError(last AnswerEvent) error {
 	return &Error{Code: CodeNeedsInput, Message: last.Reason}
 }
 
-// Text reads the remaining events and returns the whole main output of the last
-// attempt. The error is that of [Answer.Events]; the text is then the output so far.
+// Text reads the remaining events and returns the whole valid main output.
+// The error is that of [Answer.Events]; the text is then the output so far.
 func (a *Answer) Text(ctx context.Context) (string, error) {
 	for _, err := range a.Events(ctx) {
 		if err != nil {
@@ -185,19 +199,31 @@ func (a *Answer) Text(ctx context.Context) (string, error) {
 	return a.text.String(), nil
 }
 
-// Reply answers the call's question, and the call continues. CodeInvalidArgument: the
-// call does not wait for input, for example because another window has replied.
+// Reply answers the last question that was read, and the call continues. If none was read,
+// it answers the open one. The errors are those of [Answer.ReplyTo].
 func (a *Answer) Reply(ctx context.Context, text string) error {
-	return a.ReplyData(ctx, "", []byte(text))
+	return a.ReplyTo(ctx, a.Question(), text)
 }
 
 // ReplyData is [Answer.Reply] with data of a media type.
 func (a *Answer) ReplyData(ctx context.Context, mediaType string, data []byte) error {
+	return a.ReplyDataTo(ctx, a.Question(), mediaType, data)
+}
+
+// ReplyTo answers the question with that id; 0 means the open one. If the question is
+// closed, for example because another window has replied, the error is CodeStaleQuestion
+// while the call waits at another question, and CodeInvalidArgument while it waits at none.
+func (a *Answer) ReplyTo(ctx context.Context, question uint64, text string) error {
+	return a.ReplyDataTo(ctx, question, "", []byte(text))
+}
+
+// ReplyDataTo is [Answer.ReplyTo] with data of a media type.
+func (a *Answer) ReplyDataTo(ctx context.Context, question uint64, mediaType string, data []byte) error {
 	if e := a.c.checkContent(mediaType, data); e != nil {
 		return e
 	}
 	return a.c.operateCall(ctx, false, &aetherv1.TaskOperation{
-		Op: aetherv1.TaskOperation_OP_TYPE_RESUME, TaskId: a.ID,
+		Op: aetherv1.TaskOperation_OP_TYPE_RESUME, TaskId: a.ID, Question: question,
 		Events: []*aetherv1.StoredEvent{{Kind: aetherv1.StoredEvent_KIND_INPUT, MediaType: mediaType, Data: data}},
 	})
 }

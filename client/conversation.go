@@ -28,12 +28,14 @@ type ChatMessage struct {
 	Question bool
 	// Parts are the data events and named outputs, or the caller's data.
 	Parts []AnswerEvent
+	// QuestionID is the id of a question, for [Answer.ReplyTo].
+	QuestionID uint64
 }
 
 // CallRecord is one call of a conversation.
 type CallRecord struct {
 	Task *TaskInfo
-	// Messages begin with the request. They have the output of the last attempt only.
+	// Messages begin with the request. They omit the output of a turn that ran again.
 	Messages []ChatMessage
 	// Truncated reports that the call exceeds about 2 MiB. [Client.Attach] reads all of it.
 	Truncated bool
@@ -121,7 +123,7 @@ func newCallRecord(entry *aetherv1.ConversationEntry) CallRecord {
 				m.Parts = []AnswerEvent{e}
 			}
 		case e.Kind == EventStatus:
-			m.Text, m.Question = e.Reason, true
+			m.Text, m.Question, m.QuestionID = e.Reason, true, e.Question
 		default:
 			if n > 0 && r.Messages[n-1].Role == RoleAgent && !r.Messages[n-1].Question {
 				m, r.Messages = r.Messages[n-1], r.Messages[:n-1]

@@ -22,7 +22,8 @@ const (
 	EventStatus EventKind = "status"
 	// EventInput is the caller's reply to a question.
 	EventInput EventKind = "input"
-	// EventReset begins a new attempt. Discard the earlier output.
+	// EventReset begins a new attempt. Discard the earlier output. The output of the
+	// finished turns follows again.
 	EventReset EventKind = "reset"
 )
 
@@ -43,16 +44,24 @@ type AnswerEvent struct {
 	Status TaskStatus
 	Reason string
 	Time   time.Time
+	// Question is the id of the question that a status event asks; otherwise 0.
+	Question uint64
+	// OriginSeq is set for output that follows a reset again. It is the Seq at which that
+	// output first ended.
+	OriginSeq uint64
 }
 
 func newEvent(w *aetherv1.StoredEvent) AnswerEvent {
 	e := AnswerEvent{
 		Seq: w.GetSeq(), Attempt: int(w.GetAttempt()), Kind: EventKind(strings.ToLower(strings.TrimPrefix(w.GetKind().String(), "KIND_"))),
-		Name: w.GetName(), MediaType: w.GetMediaType(), Data: w.GetData(), Time: time.UnixMilli(w.GetAtMs()),
+		Name: w.GetName(), MediaType: w.GetMediaType(), Data: w.GetData(), Time: time.UnixMilli(w.GetAtMs()), OriginSeq: w.GetOriginSeq(),
 	}
 	switch {
 	case e.Kind == EventStatus:
 		e.Status, e.Reason, e.Data = statusOf(w.GetStatus()), string(e.Data), nil
+		if (e.Status == TaskWaitingInput || w.GetStatus() == aetherv1.TaskStatus_TASK_STATUS_WAITING_AUTHORITY) && !w.GetPaused() {
+			e.Question = e.Seq
+		}
 	case e.Kind == EventText && e.Name == "":
 		e.Text = string(e.Data)
 	}
