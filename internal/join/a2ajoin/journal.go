@@ -2,6 +2,7 @@ package a2ajoin
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"crypto/rand"
 	"encoding/json"
@@ -25,6 +26,10 @@ type journal struct {
 	link transcript.Link
 	// messages are the caller's messages, from the request on. Those of earlier turns may be nil.
 	messages []*a2a.SendMessageRequest
+	// reply is the index of the message that answers the last question, or will.
+	reply int
+	// asked is the link at the last question, until a later one is stored.
+	asked transcript.Link
 	// written has the output of this attempt.
 	written  transcript.Artifacts
 	current  []byte         // the note that describes the following output
@@ -60,13 +65,15 @@ func (j *journal) replay(e *client.AnswerEvent) {
 		j.written.Reset()
 	case n != nil:
 		if j.written.Note(n); n.Link != nil && n.Link.ContextID != "" {
-			j.link = *n.Link
+			j.link, j.asked = *n.Link, transcript.Link{}
 		}
 		if n.Status != nil && transcript.Asks(n.Status.State) {
 			j.status, _ = json.Marshal(n.Status) // it was decoded from JSON
 		}
+	case e.Question != 0:
+		j.reply, j.asked = len(j.messages), cmp.Or(j.link, j.asked)
 	case e.Kind == client.EventStatus && e.Status.Over():
-		j.link, j.status = transcript.Link{}, nil // a retry of an ended call begins anew
+		j.link, j.status = transcript.Link{}, nil // the connector has cancelled the server's task, or may still do so
 	case output != nil:
 		j.written.Add(output)
 	default:

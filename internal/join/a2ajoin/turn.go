@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"cmp"
 	"context"
+	"crypto/rand"
 	"crypto/sha256"
 	"encoding/json"
 	"errors"
@@ -113,10 +114,41 @@ func (t *turn) run(ctx context.Context) error {
 			return err
 		}
 	}
-	if t.link.Sent == 0 && t.call.Resumed {
-		t.link.Sent = 1 // the assignment has only the caller's later message
+	if t.call.Resumed && t.link.Sent <= t.reply {
+		if err := t.skipToReply(ctx); err != nil {
+			return err
+		}
 	}
 	return t.drive(ctx)
+}
+
+// skipToReply makes the reply the next message, so that the server takes no older one for it. If the
+// task that asked has ended, a new task gets the request instead, and asks its own questions.
+func (t *turn) skipToReply(ctx context.Context) error {
+	if t.link.TaskID == "" && t.asked.TaskID != "" {
+		checking, cancel := context.WithTimeout(ctx, t.recovery())
+		defer cancel()
+		if task, err := t.remote.GetTask(checking, &a2a.GetTaskRequest{ID: t.asked.TaskID}); err == nil && task != nil && transcript.Asks(task.Status.State) {
+			t.link = t.asked
+			t.status, _ = json.Marshal(task.Status) // it was decoded from JSON
+		}
+	}
+	if t.link.TaskID != "" {
+		t.link.Sent = t.reply
+		return nil
+	}
+	history, err := t.call.History(ctx)
+	first := slices.IndexFunc(history, func(m client.ChatMessage) bool { return m.CallID == t.call.ID })
+	if err != nil || first < 0 {
+		return cmp.Or(ctx.Err(), errUnreadable)
+	}
+	mediaType, data := "", []byte(history[first].Text)
+	if parts := history[first].Parts; len(parts) > 0 {
+		mediaType, data = parts[0].MediaType, parts[0].Data
+	}
+	t.link.Sent, t.status = len(t.messages)-1, nil
+	t.messages[t.link.Sent] = transcript.DecodeRequest(mediaType, data, t.call.ID+"-"+rand.Text())
+	return nil
 }
 
 // each passes on the events of a call until it ends.
