@@ -70,7 +70,7 @@ func (s *Service) ListTasks(ctx context.Context, r *adminv1.ListTasksRequest) (*
 	if err != nil {
 		return nil, err
 	}
-	f := store.TaskFilter{Type: r.GetTaskType(), Around: r.GetIdentity(), ParentID: r.GetParentTaskId(), ContextID: r.GetContextId(), Implementation: r.GetImplementation()}
+	f := store.TaskFilter{Type: r.GetTaskType(), Around: task.AllWindows(r.GetIdentity()), ParentID: r.GetParentTaskId(), ContextID: r.GetContextId(), Implementation: r.GetImplementation()}
 	if r.GetWorkspace() != "" {
 		f.Workspaces = []string{r.GetWorkspace()}
 	}
@@ -120,6 +120,7 @@ func (s *Service) GetTask(ctx context.Context, r *adminv1.GetTaskRequest) (*admi
 	for _, e := range page.Events {
 		answer.Events = append(answer.Events, &adminv1.StoredEvent{
 			Seq: uint64(e.Seq), Attempt: e.Attempt, Kind: string(e.Kind), Name: e.Name, MediaType: e.MediaType, Data: e.Data, AtMs: e.At.UnixMilli(),
+			OriginSeq: uint64(e.Origin()),
 		})
 	}
 	return answer, nil

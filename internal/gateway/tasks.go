@@ -4,9 +4,11 @@ import (
 	"context"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/acl"
 	"github.com/aether-gateway/gateway/internal/address"
 	"github.com/aether-gateway/gateway/internal/auth"
 	"github.com/aether-gateway/gateway/internal/grants"
+	"github.com/aether-gateway/gateway/internal/policy"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task"
 	"github.com/aether-gateway/gateway/internal/wireerr"
@@ -15,11 +17,23 @@ import (
 func (g *Gateway) startTasks(o Options) {
 	g.Tasks = task.New(task.Options{
 		Store: o.Store, Router: g.Router, Rules: g.Router.Rules(), Peers: g.Peers, Presence: o.Presence, Audit: g.Audit, Logger: o.Logger, Now: o.Now,
-		Exists:    g.Router.Workspaces().Exists,
+		Exists: g.Router.Workspaces().Exists, Creator: g.creator,
 		Accepting: g.accepting, StorageLeft: g.Router.StorageLeft, Emit: g.Router.Emit,
 		NewToken: auth.NewTaskToken, Grace: o.TaskGrace, StartDeadline: o.StartDeadline, Retention: o.TaskRetention,
 	})
 	g.Tasks.Use(nil, taskGrants{g.Grants})
+}
+
+// creator implements [task.Options.Creator].
+func (g *Gateway) creator(identity, workspace string) (*acl.Principal, *wireerr.Error) {
+	p, err := policy.PrincipalOf(identity, workspace)
+	switch {
+	case err != nil:
+		return nil, wireerr.New(wireerr.InvalidPrincipal, "the task's creator: %v", err)
+	case p.Kind == acl.User && g.Router.Members().Barred(p.Address.UserID(), workspace):
+		return nil, wireerr.New(wireerr.PermissionDenied, "the task's creator is no longer a member of workspace %q", workspace)
+	}
+	return p, nil
 }
 
 // accepting reports whether a new session could begin now.

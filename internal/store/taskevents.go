@@ -49,6 +49,29 @@ type TaskEvent struct {
 	Bytes, Counted int64
 }
 
+// Repeated returns output as a new attempt repeats it. No worker writes that, so it has no turn, and
+// Written holds its origin.
+func (e *TaskEvent) Repeated() TaskEvent {
+	return TaskEvent{Kind: e.Kind, Name: e.Name, MediaType: e.MediaType, Data: e.Data, At: e.At, Written: e.Seq}
+}
+
+// Origin returns the seq at which repeated output first ended; 0 for other events.
+func (e *TaskEvent) Origin() int64 {
+	if e.Turn != 0 || e.Kind != EventText && e.Kind != EventData {
+		return 0
+	}
+	return e.Written
+}
+
+// TaskRestart is a new attempt of a call. Its history gets Events, a reset, the status "queued" with
+// Reason, Output, and the status of Task unless that is queued.
+type TaskRestart struct {
+	Task   Task
+	Reason string
+	// Events are numbered, and may be empty. Output is from [TaskEvent.Repeated]; the store numbers it.
+	Events, Output []TaskEvent
+}
+
 // TaskCursor names the events of a task after a seq.
 type TaskCursor struct {
 	TaskID string
@@ -75,6 +98,8 @@ type TaskEvents interface {
 	// UpdateTaskWithEvents is [Tasks.UpdateTask], with events stored first in the
 	// same transaction. done is also false if their first seq is taken.
 	UpdateTaskWithEvents(ctx context.Context, t Task, events []TaskEvent) (stored Task, done bool, err error)
+	// RestartTask is UpdateTaskWithEvents for a new attempt that does not start from nothing.
+	RestartTask(ctx context.Context, r TaskRestart) (stored Task, done bool, err error)
 	// LastTaskEvent returns a task's last event of a kind, or of any kind if that is
 	// empty. ok is false if there is none.
 	LastTaskEvent(ctx context.Context, id string, kind TaskEventKind) (e TaskEvent, ok bool, err error)

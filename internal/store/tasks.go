@@ -139,7 +139,7 @@ type TaskFilter struct {
 	SeenBy   []string
 	Subjects [][2]string
 	// Around leaves only tasks that an identity has created, is assigned to, or
-	// is to do.
+	// is to do. Like Creator, it may end in "::".
 	Around string
 
 	IDs            []string

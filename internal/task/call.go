@@ -63,35 +63,11 @@ func (s *Service) callAssignment(ctx context.Context, t *store.Task) (*aetherv1.
 	if t.Turn == 1 {
 		return a, nil
 	}
-	last, ok, err := s.o.Store.LastTaskEvent(ctx, t.ID, store.EventInput)
-	if !ok {
-		return a, err
-	}
-	// The last input is usually the answer. After an interjection, the whole history is searched.
-	if a.Input, err = s.lastAnswer(ctx, t.ID, last.Seq-2, last.Seq); a.Input == nil && err == nil {
-		a.Input, err = s.lastAnswer(ctx, t.ID, 0, last.Seq)
+	reply, err := s.events.Reply(ctx, t.ID)
+	if reply != nil {
+		a.Input = taskevent.Wire(reply)
 	}
 	return a, err
-}
-
-// lastAnswer returns the last input that resumed a waiting call, among the events after one seq and
-// up to another, or nil. Such an input directly follows the waiting status.
-func (s *Service) lastAnswer(ctx context.Context, id string, after, upTo int64) (answer *aetherv1.StoredEvent, err error) {
-	for waited, more := false, true; more && after < upTo; {
-		page, err := s.events.Read(ctx, id, after)
-		if err != nil {
-			return nil, err
-		}
-		for i := range page.Events {
-			e := &page.Events[i]
-			if waited && e.Kind == store.EventInput {
-				answer = taskevent.Wire(e)
-			}
-			after, waited = e.Seq, e.Kind == store.EventStatus && Suspended(store.TaskState(e.Name))
-		}
-		more = page.More
-	}
-	return answer, nil
 }
 
 // ServeCalls sets how many calls a worker takes at once. It does not block.

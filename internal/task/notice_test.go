@@ -4,6 +4,7 @@ import (
 	"context"
 	"path/filepath"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -23,10 +24,11 @@ type slowLog struct {
 	mu     sync.Mutex
 	told   []*aetherv1.ProgressUpdate
 	stored []func()
+	denies atomic.Bool // every send
 }
 
 func (l *slowLog) Decide(*acl.Principal, address.Address) acl.Decision {
-	return acl.Decision{Allowed: true}
+	return acl.Decision{Allowed: !l.denies.Load()}
 }
 func (l *slowLog) MaxPayload() int { return 1 << 20 }
 

@@ -17,19 +17,6 @@ import (
 // retryAfter is when a client may try again what the store could not do.
 const retryAfter = time.Second
 
-// allowedTo are the roles that may do an operation. Whoever has another one is
-// told that it may not, whoever has none that there is no such task.
-var allowedTo = map[aetherv1.TaskOperation_OpType]role{
-	aetherv1.TaskOperation_OP_TYPE_RETRY:    creator | subject | manager,
-	aetherv1.TaskOperation_OP_TYPE_CANCEL:   creator | assignee | subject | manager,
-	aetherv1.TaskOperation_OP_TYPE_COMPLETE: creator | assignee | subject | manager,
-	aetherv1.TaskOperation_OP_TYPE_FAIL:     creator | assignee | subject | manager,
-	aetherv1.TaskOperation_OP_TYPE_PAUSE:    creator | assignee | subject | manager,
-	aetherv1.TaskOperation_OP_TYPE_RESUME:   creator | assignee | subject | manager,
-	aetherv1.TaskOperation_OP_TYPE_WAIT_FOR: assignee | manager,
-	aetherv1.TaskOperation_OP_TYPE_REJECT:   assignee | manager,
-}
-
 // Operate moves a task for a caller.
 func (s *Service) Operate(ctx context.Context, c *Caller, op *aetherv1.TaskOperation) *aetherv1.TaskOperationResponse {
 	answer := &aetherv1.TaskOperationResponse{RequestId: op.GetRequestId()}
@@ -71,6 +58,8 @@ func (s *Service) operate(ctx context.Context, c *Caller, op *aetherv1.TaskOpera
 		return nil, wireerr.New(wireerr.InvalidArgument, "operation_id has %d bytes; the limit is %d", len(op.GetOperationId()), maxID)
 	case op.GetAttempt() < 0:
 		return nil, wireerr.New(wireerr.InvalidArgument, "attempt is negative")
+	case op.GetQuestion() != 0 && (op.GetOp() != aetherv1.TaskOperation_OP_TYPE_RESUME || len(op.GetEvents()) == 0):
+		return nil, wireerr.New(wireerr.InvalidArgument, "only a RESUME with an INPUT event names a question")
 	}
 	op, unread := s.pauseAsWait(ctx, c, op)
 	if unread != nil {
@@ -101,14 +90,14 @@ func (s *Service) operate(ctx context.Context, c *Caller, op *aetherv1.TaskOpera
 	var before store.Task
 	decide := s.once(c, op, func(t *store.Task) error {
 		before = *t
-		has := s.roles(c, t)
-		switch {
-		case has == 0:
-			return noTask()
-		case has&allowedTo[op.GetOp()] == 0:
-			return wireerr.New(wireerr.PermissionDenied, "%s", notAllowed(op.GetOp()))
-		}
-		return s.apply(t, op, has, c, wait)
+		return s.permitted(ctx, c, op.GetOp(), t, func(has role) error {
+			if op.GetOp() == aetherv1.TaskOperation_OP_TYPE_RESUME {
+				if err := s.checkQuestion(ctx, t, op); err != nil {
+					return err
+				}
+			}
+			return s.apply(t, op, has, c, wait)
+		})
 	})
 	after, err := s.changeWith(ctx, op.GetTaskId(), s.workers.row(op.GetTaskId()), decide, func(t *store.Task) ([]store.TaskEvent, error) { return s.eventsOf(ctx, c, op, t) })
 	if errors.Is(err, errFinal) {
@@ -121,15 +110,6 @@ func (s *Service) operate(ctx context.Context, c *Caller, op *aetherv1.TaskOpera
 		s.stopWorker(&before, &after)
 	}
 	return &after, nil
-}
-
-// notAllowed says who may do an operation, to somebody who sees the task and may
-// not.
-func notAllowed(op aetherv1.TaskOperation_OpType) string {
-	if op == aetherv1.TaskOperation_OP_TYPE_RETRY {
-		return "only the task's creator or an operator may retry it"
-	}
-	return "only the task's worker or an operator may do this"
 }
 
 // change is Change with errors for clients.

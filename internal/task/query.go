@@ -168,6 +168,15 @@ func decodePage(token string, key [keyBytes]byte) (store.TaskPage, *wireerr.Erro
 	return store.TaskPage{CreatedAt: time.UnixMilli(int64(ms)), ID: strings.ToValidUTF8(string(b[keyBytes+8:]), "?")}, nil
 }
 
+// AllWindows returns an identity for a [store.TaskFilter], in which us::USER stands for all windows
+// of the user.
+func AllWindows(identity string) string {
+	if user, ok := strings.CutPrefix(identity, "us::"); ok && user != "" && !strings.Contains(user, "::") {
+		return identity + "::"
+	}
+	return identity
+}
+
 // filterOf reads a filter; what is unset does not narrow.
 func filterOf(p *aetherv1.TaskFilter) (store.TaskFilter, *wireerr.Error) {
 	var f store.TaskFilter
@@ -222,7 +231,7 @@ func filterOf(p *aetherv1.TaskFilter) (store.TaskFilter, *wireerr.Error) {
 	f.GrantID, f.RootGrantID, f.ContextID = p.GetAuthorityGrantId(), p.GetRootAuthorityGrantId(), p.GetContextId()
 	f.ParentID, f.Descendants = p.GetParentTaskId(), p.GetIncludeDescendants()
 	f.Class, f.Priority, f.MinPriority = int32(p.GetTaskClass()), int32(p.GetPriority()), int32(p.GetMinPriority())
-	f.Creator, f.CorrelationID, f.RootID = p.GetCreatorActor().GetPrincipalId(), p.GetCorrelationId(), p.GetRootTaskId()
+	f.Creator, f.CorrelationID, f.RootID = AllWindows(p.GetCreatorActor().GetPrincipalId()), p.GetCorrelationId(), p.GetRootTaskId()
 	return f, nil
 }
 

@@ -72,6 +72,9 @@ type Grants interface {
 	// ForTask checks the authority that a request names, and derives that of
 	// the task.
 	ForTask(ctx context.Context, c *Caller, a *aetherv1.AuthorizationContext, t *store.Task, to address.Address) (store.TaskGrant, *wireerr.Error)
+	// CheckTask checks that the grant of a task is still valid, and that its subject may
+	// send to an address, which may be zero.
+	CheckTask(ctx context.Context, grantID, workspace string, to address.Address) *wireerr.Error
 	// AssignTask gives the grant of a task to who works on it from now on;
 	// EndTask takes it back. Both may be repeated.
 	AssignTask(ctx context.Context, task, identity string) error
@@ -87,6 +90,9 @@ type Options struct {
 	Presence Presence
 	// Exists reports whether a workspace exists; nil: all do.
 	Exists func(workspace string) bool
+	// Creator returns the principal in whose name an operator retries a task, or why it may no
+	// longer act in the workspace; nil: an operator's retry is not checked.
+	Creator func(identity, workspace string) (*acl.Principal, *wireerr.Error)
 	// Accepting reports whether the gateway can accept connections; nil: always.
 	// Deadlines do not expire while it cannot. It does not block.
 	Accepting func() bool
@@ -279,7 +285,11 @@ func (s *Service) changeWith(ctx context.Context, id string, cached *store.Task,
 			return *before, err
 		}
 		s.timeouts().secure(&after, s.o.Now())
-		w, err := s.update(ctx, before, after, rows)
+		write := s.update
+		if after.IsCall() && after.Attempt != before.Attempt {
+			write = s.restart
+		}
+		w, err := write(ctx, before, after, rows)
 		if err != nil {
 			return *before, err
 		}
@@ -302,10 +312,7 @@ func (s *Service) update(ctx context.Context, before *store.Task, after store.Ta
 	if relaunch {
 		after.Launch = after.Target
 	}
-	after.Told = before.Told
-	if !worthTelling(before, &after) && s.knows(before) {
-		after.Told = before.Rev + 1
-	}
+	after.Told = s.toldOf(before, &after)
 	if len(events) > 0 {
 		stored, done, err := s.o.Store.UpdateTaskWithEvents(ctx, after, events)
 		return &store.TaskWrite{Task: stored, Done: done}, err
@@ -318,6 +325,14 @@ func (s *Service) update(ctx context.Context, before *store.Task, after store.Ta
 		return nil, err
 	}
 	return s.update(ctx, before, after, nil)
+}
+
+// toldOf returns [store.Task.Told] for a change.
+func (s *Service) toldOf(before, after *store.Task) int64 {
+	if !worthTelling(before, after) && s.knows(before) {
+		return before.Rev + 1
+	}
+	return before.Told
 }
 
 // errBusy is the end of a change that always came second.

@@ -30,11 +30,18 @@ func (s *Service) Steer(ctx context.Context, id string, e Event, reason string) 
 		return nil, noTask()
 	}
 	reason = diagnostic.Clean(reason, diagnostic.MaxReason)
-	t, err := s.change(ctx, id, func(t *store.Task) error {
+	t, err := s.change(ctx, id, func(t *store.Task) (err error) {
 		if e == Retry {
-			return again(t, reason, s.o.Now())
+			err = again(t, reason, s.o.Now())
+		} else {
+			err = Move(t, e, reason, s.o.Now())
 		}
-		return Move(t, e, reason, s.o.Now())
+		if goesOn(t, err) {
+			if denied := s.creatorMaySend(ctx, t); denied != nil {
+				return denied
+			}
+		}
+		return err
 	})
 	if err == errFinal {
 		t, err = s.succeed(ctx, id)

@@ -57,7 +57,7 @@ func (s *Service) prepareWait(ctx context.Context, c *Caller, op *aetherv1.TaskO
 	if err != nil {
 		return nil, err
 	}
-	if s.roles(c, t)&allowedTo[aetherv1.TaskOperation_OP_TYPE_WAIT_FOR] == 0 {
+	if s.roles(c, t)&permissions[aetherv1.TaskOperation_OP_TYPE_WAIT_FOR].roles == 0 {
 		return nil, wireerr.New(wireerr.PermissionDenied, "only the task's worker can make it wait")
 	}
 	for _, id := range w.DependsOn {

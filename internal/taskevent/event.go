@@ -40,6 +40,7 @@ var (
 func Wire(e *store.TaskEvent) *aetherv1.StoredEvent {
 	w := &aetherv1.StoredEvent{
 		Seq: uint64(e.Seq), Attempt: e.Attempt, Kind: wireKinds[e.Kind], Name: e.Name, MediaType: e.MediaType, Data: e.Data, AtMs: e.At.UnixMilli(),
+		OriginSeq: uint64(e.Origin()),
 	}
 	if e.Kind == store.EventStatus {
 		w.Name, w.Status = "", aetherv1.TaskStatus(aetherv1.TaskStatus_value["TASK_STATUS_"+strings.ToUpper(e.Name)])
@@ -52,10 +53,16 @@ func Wire(e *store.TaskEvent) *aetherv1.StoredEvent {
 
 func isOutput(e *store.TaskEvent) bool { return e.Kind == store.EventText || e.Kind == store.EventData }
 
-// asks reports whether an event is the status of a task that waits for its caller.
-func asks(e *store.TaskEvent) bool {
+// Asks reports whether an event is the status of a task that waits for its caller.
+func Asks(e *store.TaskEvent) bool {
 	state := store.TaskState(e.Name)
 	return e.Kind == store.EventStatus && (state == store.TaskWaitingInput || state == store.TaskWaitingAuthority)
+}
+
+// waits reports whether an event is the status of a task whose worker has made it wait.
+func waits(e *store.TaskEvent) bool {
+	state := store.TaskState(e.Name)
+	return Asks(e) || e.Kind == store.EventStatus && (state == store.TaskWaitingDependency || state == store.TaskHibernated)
 }
 
 // ends reports whether an event is the status of a task that has ended.

@@ -1,6 +1,8 @@
 package taskevent
 
 import (
+	"bytes"
+	"cmp"
 	"context"
 	"slices"
 
@@ -10,8 +12,8 @@ import (
 
 // Folded is the history of a task without the detail of its streaming.
 type Folded struct {
-	// Events are the output of the current attempt with adjacent text joined, the
-	// questions and the inputs.
+	// Events are the valid output with adjacent text joined, the questions and the
+	// inputs. Repeated output is in its first place, and a repeated question in its last.
 	Events []*aetherv1.StoredEvent
 	// LastSeq is the last event that was folded.
 	LastSeq int64
@@ -44,7 +46,7 @@ func (l *Log) Fold(ctx context.Context, t *store.Task, maxBytes int) (*Folded, e
 			if e.Attempt > t.Attempt {
 				return f, nil
 			}
-			keep := e.Kind == store.EventInput || asks(e) || isOutput(e) && e.Attempt == t.Attempt
+			keep := e.Kind == store.EventInput || Asks(e) || isOutput(e) && e.Attempt == t.Attempt
 			if f.Truncated = keep && !f.add(e, maxBytes); f.Truncated {
 				return f, nil
 			}
@@ -55,11 +57,17 @@ func (l *Log) Fold(ctx context.Context, t *store.Task, maxBytes int) (*Folded, e
 	return f, nil
 }
 
-// add appends an event or joins it to the previous one, and reports whether it fits.
+// add inserts an event or joins it to the previous one, and reports whether it fits.
 func (f *Folded) add(e *store.TaskEvent, maxBytes int) bool {
+	seq := uint64(cmp.Or(e.Origin(), e.Seq))
+	at, _ := slices.BinarySearchFunc(f.Events, seq, func(x *aetherv1.StoredEvent, seq uint64) int { return cmp.Compare(x.GetSeq(), seq) })
 	var previous *aetherv1.StoredEvent
-	if n := len(f.Events); n > 0 {
-		previous = f.Events[n-1]
+	if at > 0 {
+		previous = f.Events[at-1]
+	}
+	if Asks(e) && previous.GetKind() == aetherv1.StoredEvent_KIND_STATUS && previous.GetAttempt() < e.Attempt && bytes.Equal(previous.GetData(), e.Data) {
+		f.Events[at-1] = Wire(e)
+		return true
 	}
 	joins := e.Kind == store.EventText && previous.GetKind() == aetherv1.StoredEvent_KIND_TEXT &&
 		previous.GetName() == e.Name && previous.GetMediaType() == e.MediaType
@@ -72,10 +80,12 @@ func (f *Folded) add(e *store.TaskEvent, maxBytes int) bool {
 	}
 	f.Bytes += cost
 	if joins {
-		previous.Seq, previous.Data = uint64(e.Seq), append(previous.Data, e.Data...)
-	} else {
-		e.Data = slices.Clip(e.Data)
-		f.Events = append(f.Events, Wire(e))
+		previous.Seq, previous.Data = seq, append(previous.Data, e.Data...)
+		return true
 	}
+	e.Data = slices.Clip(e.Data)
+	w := Wire(e)
+	w.Seq, w.OriginSeq = seq, 0
+	f.Events = slices.Insert(f.Events, at, w)
 	return true
 }

@@ -156,7 +156,7 @@ func (l *Log) deliver(x *subscription, page store.TaskEventPage) {
 	switch {
 	case !page.More && ends(&x.last):
 		b.End, b.Status = aetherv1.TaskEventBatch_END_TERMINAL, Wire(&x.last)
-	case !page.More && asks(&x.last) && r.GetUntil() != aetherv1.SubscribeTaskEvents_UNTIL_UNSPECIFIED:
+	case !page.More && Asks(&x.last) && r.GetUntil() != aetherv1.SubscribeTaskEvents_UNTIL_UNSPECIFIED:
 		b.End, b.Status = aetherv1.TaskEventBatch_END_WAITING, Wire(&x.last)
 	case !page.More && r.GetUntil() == aetherv1.SubscribeTaskEvents_UNTIL_STORED:
 		b.End = aetherv1.TaskEventBatch_END_STORED

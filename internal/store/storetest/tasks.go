@@ -443,6 +443,7 @@ func tasksOfOthers(t *testing.T, b *bench) {
 		{"a subject only", store.TaskFilter{Subjects: [][2]string{{"user", "u"}, {"user", "z"}}}, []string{"behalf"}},
 		{"nobody", store.TaskFilter{SeenBy: []string{"us::"}, Type: "none"}, nil},
 		{"around its creator", store.TaskFilter{Around: "us::u::1"}, []string{"mine"}},
+		{"around all windows", store.TaskFilter{Around: "us::u3::"}, []string{"foreign"}},
 		{"around its worker", store.TaskFilter{Around: "us::u::2"}, []string{"given"}},
 		{"around its target", store.TaskFilter{Around: "us::u3::1"}, []string{"foreign"}},
 	} {

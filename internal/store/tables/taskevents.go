@@ -157,7 +157,63 @@ func (t *Tables) AppendTaskEvents(ctx context.Context, batches [][]store.TaskEve
 
 // UpdateTaskWithEvents implements [store.TaskEvents].
 func (t *Tables) UpdateTaskWithEvents(ctx context.Context, task store.Task, events []store.TaskEvent) (store.Task, bool, error) {
-	if err := errors.Join(checkTask(&task), checkEvents(events)); err != nil {
+	if err := checkEvents(events); err != nil {
+		return store.Task{}, false, err
+	}
+	return t.updateAfter(ctx, task, events, func(w Writer, task store.Task, step string) error {
+		_, err := w.Exec(updateTask, updateArgs(&task, step)...)
+		return err
+	})
+}
+
+// RestartTask implements [store.TaskEvents].
+func (t *Tables) RestartTask(ctx context.Context, r store.TaskRestart) (store.Task, bool, error) {
+	err := checkTexts(r.Reason)
+	if len(r.Events) > 0 {
+		err = errors.Join(err, checkEvents(r.Events))
+	}
+	if err != nil {
+		return store.Task{}, false, err
+	}
+	// The trigger adds the reset and the statuses. The step lets the second update find the row.
+	return t.updateAfter(ctx, r.Task, r.Events, func(w Writer, task store.Task, step string) error {
+		queued := task
+		queued.State, queued.Reason = store.TaskQueued, r.Reason
+		if _, err := w.Exec(updateTask, updateArgs(&queued, step)...); err != nil {
+			return err
+		}
+		if err := repeatOutput(w, task.ID, r.Output); err != nil || task.State == store.TaskQueued {
+			return err
+		}
+		_, err := w.Exec(updateTask, updateArgs(&task, step)...)
+		return err
+	})
+}
+
+// repeatOutput numbers output after a task's last event, which this transaction has added, and stores it.
+func repeatOutput(w Writer, id string, output []store.TaskEvent) error {
+	var last store.TaskEvent
+	err := w.Query(lastEvent, []any{id}, func(scan Scan) (err error) {
+		last, err = scanEvent(scan)
+		return err
+	})
+	if err != nil {
+		return err
+	}
+	rows := make([]store.TaskEvent, len(output))
+	for i, e := range output {
+		e.TaskID, e.Seq, e.Attempt, e.Counted = id, last.Seq+1, last.Attempt, last.Counted
+		e.Bytes = last.Bytes + int64(store.TaskEventOverhead+len(e.Name)+len(e.MediaType)+len(e.Data))
+		rows[i], last = e, e
+	}
+	_, err = insert(w, rows)
+	return err
+}
+
+// updateAfter stores events, which may be empty, and then calls update, all in one transaction. It does
+// neither if the task's revision has changed or the first seq is taken.
+func (t *Tables) updateAfter(ctx context.Context, task store.Task, events []store.TaskEvent, update func(Writer, store.Task, string) error) (store.Task, bool, error) {
+	if err := checkTask(&task); err != nil {
 		return store.Task{}, false, err
 	}
 	task = rounded(task)
@@ -170,12 +226,13 @@ func (t *Tables) UpdateTaskWithEvents(ctx context.Context, task store.Task, even
 		if done = last == step; err != nil || !found || rev != task.Rev {
 			return err
 		}
-		stored, err := insertBatches(w, [][]store.TaskEvent{events})
-		if done = stored[task.ID]; err != nil || !done {
-			return err
+		if len(events) > 0 {
+			if stored, err := insertBatches(w, [][]store.TaskEvent{events}); err != nil || !stored[task.ID] {
+				return err
+			}
 		}
-		_, err = w.Exec(updateTask, updateArgs(&task, step)...)
-		return err
+		done = true
+		return update(w, task, step)
 	})
 	if err != nil || !done {
 		return store.Task{}, false, err

@@ -69,16 +69,20 @@ func (q *taskQuery) modes(modes []store.TaskMode) {
 	among(q, "mode", " in ", modes)
 }
 
+// identity is the condition that a column has an identity, or any that begins with one that ends in "::".
+func (q *taskQuery) identity(column, who string) string {
+	if below, ok := behind(who); ok && strings.HasSuffix(who, "::") {
+		return column + " >= " + q.arg(who) + " and " + column + " < " + q.arg(below)
+	}
+	return column + " = " + q.arg(who)
+}
+
 // seen narrows to what some principals have to do with.
 func (q *taskQuery) seen(f *store.TaskFilter) {
 	var any []string
 	for _, who := range f.SeenBy {
 		for _, column := range []string{"creator", "assigned_to"} {
-			if below, ok := behind(who); ok && strings.HasSuffix(who, "::") {
-				any = append(any, column+" >= "+q.arg(who)+" and "+column+" < "+q.arg(below))
-			} else {
-				any = append(any, column+" = "+q.arg(who))
-			}
+			any = append(any, q.identity(column, who))
 		}
 	}
 	for _, s := range f.Subjects {
@@ -105,8 +109,10 @@ func newTaskQuery(f *store.TaskFilter) (*taskQuery, error) {
 	}
 	q.seen(f)
 	if f.Around != "" {
-		who := q.arg(f.Around)
-		q.where = append(q.where, "(creator = "+who+" or assigned_to = "+who+" or target = "+who+")")
+		q.where = append(q.where, "("+q.identity("creator", f.Around)+" or "+q.identity("assigned_to", f.Around)+" or "+q.identity("target", f.Around)+")")
+	}
+	if f.Creator != "" {
+		q.where = append(q.where, q.identity("creator", f.Creator))
 	}
 	among(q, "id", " in ", f.IDs)
 	among(q, "workspace", " in ", f.Workspaces)
@@ -116,7 +122,6 @@ func newTaskQuery(f *store.TaskFilter) (*taskQuery, error) {
 	among(q, "class", " not in ", f.NotClasses)
 	for _, column := range [...][2]string{ // in one order, so that texts repeat
 		{"task_type", f.Type},
-		{"creator", f.Creator},
 		{"owner", f.Owner},
 		{"target", f.Target},
 		{"assigned_to", f.AssignedTo},

@@ -1,0 +1,115 @@
+package task
+
+import (
+	"context"
+	"testing"
+
+	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/acl"
+	"github.com/aether-gateway/gateway/internal/address"
+	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/wireerr"
+)
+
+// managers lets users manage every task.
+type managers struct{}
+
+func (managers) Effect(p *acl.Principal, action acl.Action, _ address.Address) (e acl.Effect) {
+	if action == acl.ActionTaskManage && p.Kind == acl.User {
+		return acl.Allow
+	}
+	return e
+}
+
+// Every operation of the protocol meets a task in every state. A principal that may not send to the
+// worker can only stop the task, and a stranger can do nothing.
+func TestEveryOperationChecksItsPermission(t *testing.T) {
+	t.Parallel()
+	s, log := still(t)
+	s.o.Rules = managers{}
+	log.denies.Store(true)
+	user, _ := address.Parse("us::manager::1")
+	stranger := &Caller{Identity: "ag::w::stranger::1", Principal: boss.Principal}
+	admin := &Caller{Identity: user.String(), Principal: acl.Principal{Kind: acl.User, Address: user, Workspace: "w"}}
+	values := aetherv1.TaskOperation_OpType(0).Descriptor().Values()
+	for i := range values.Len() {
+		op, denials := aetherv1.TaskOperation_OpType(values.Get(i).Number()), 0
+		if _, declared := permissions[op]; !declared && op != aetherv1.TaskOperation_OP_TYPE_CLAIM {
+			t.Errorf("%s has no entry in permissions", op)
+		}
+		for _, state := range States() {
+			for _, c := range []*Caller{stranger, boss, admin} {
+				before, after, err := attempt(t, s, c, op, state)
+				stopped := after.State.Over() || !after.PausedAt.IsZero()
+				switch {
+				case c == stranger && (err == nil || err.Code != wireerr.NotFound):
+					t.Errorf("%s by a stranger of a task that is %s: %v", op, state, err)
+				case after.Rev != before.Rev && (err != nil || !stopped):
+					t.Errorf("%s by %s, who may not send, leaves a task that was %s %s: %v", op, c.Identity, state, after.State, err)
+				case c == admin && err != nil && err.Code == wireerr.PermissionDenied:
+					denials++
+				}
+			}
+		}
+		if permissions[op].sends != (denials > 0) {
+			t.Errorf("%s was denied as a send %d times, which contradicts its entry", op, denials)
+		}
+	}
+}
+
+// attempt applies an operation to a new call in a state.
+func attempt(t *testing.T, s *Service, c *Caller, op aetherv1.TaskOperation_OpType, state store.TaskState) (before, after store.Task, rejected *wireerr.Error) {
+	t.Helper()
+	ctx := context.Background()
+	before = store.Task{Workspace: "w", Mode: store.TaskTargeted, Target: agent, MaxAttempts: 2, Creator: boss.Identity, Owner: boss.Identity, State: state, Turn: 1}
+	if state == store.TaskAssigned || state == store.TaskRunning {
+		before.AssignedTo = agent
+	}
+	before, _, err := s.Create(ctx, before)
+	if err != nil {
+		t.Fatal(err)
+	}
+	r := &aetherv1.TaskOperation{Op: op, TaskId: before.ID}
+	if op == aetherv1.TaskOperation_OP_TYPE_WAIT_FOR {
+		r.WaitSpec = &aetherv1.WaitSpec{Reason: aetherv1.WaitReason_WAIT_REASON_HIBERNATION}
+	} else if op == aetherv1.TaskOperation_OP_TYPE_REJECT && before.AssignedTo != "" {
+		r.Turn = 1
+	}
+	rejected = s.Apply(ctx, c, r)
+	if after, _, err = s.o.Store.Task(ctx, before.ID); err != nil {
+		t.Fatal(err)
+	}
+	return before, after, rejected
+}
+
+func TestInputIsCheckedAsASend(t *testing.T) {
+	t.Parallel()
+	d := newDialog(t, 1)
+	d.log.denies.Store(true)
+	d.reply(0, "denied", wireerr.PermissionDenied)
+	d.log.denies.Store(false)
+	d.reply(0, "allowed", "")
+	d.run("allowed")
+	d.log.denies.Store(true)
+	interjection := replyOp(d.id, 0, "denied")
+	interjection.Interject = true
+	wantOp(t, d.s.Operate(t.Context(), boss, interjection), wireerr.PermissionDenied)
+	d.ask("next?")
+	d.want("plan", "plan", "team?", "allowed", "next?")
+}
+
+func TestSuccessorIsCheckedAsASend(t *testing.T) {
+	t.Parallel()
+	s, log := still(t)
+	s.o.Creator = func(string, string) (*acl.Principal, *wireerr.Error) { return &boss.Principal, nil }
+	ended, _, err := s.Create(t.Context(), store.Task{
+		Type: TypeA2A, Workspace: "w", Mode: store.TaskTargeted, Target: agent, Creator: boss.Identity, Owner: boss.Identity, State: store.TaskFailed,
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
+	log.denies.Store(true)
+	wantOp(t, s.Operate(t.Context(), boss, &aetherv1.TaskOperation{Op: aetherv1.TaskOperation_OP_TYPE_RETRY, TaskId: ended.ID}), wireerr.PermissionDenied)
+	_, denied := s.Steer(t.Context(), ended.ID, Retry, "")
+	wantError(t, "an operator's retry", denied, wireerr.PermissionDenied)
+}

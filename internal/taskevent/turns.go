@@ -1,0 +1,127 @@
+package taskevent
+
+import (
+	"bytes"
+	"context"
+	"slices"
+
+	"github.com/aether-gateway/gateway/internal/store"
+)
+
+// maxJoined bounds the text that one repeated event joins.
+const maxJoined = 64 << 10
+
+// Turns is what the history of a call says about its next turn.
+type Turns struct {
+	// Question is the status of the question that is open, or was open when the call ended; else nil.
+	Question *store.TaskEvent
+	// Reply is the reply to the last question; nil if that has none.
+	Reply *store.TaskEvent
+	// Output is the valid output of the finished turns, as [store.TaskEvent.Repeated] makes it.
+	Output []store.TaskEvent
+
+	asked   bool              // a question was read
+	waiting bool              // the previous event is the status of a wait
+	running []store.TaskEvent // the output since the last wait
+}
+
+// Turns reads the whole history of a call.
+func (l *Log) Turns(ctx context.Context, id string) (*Turns, error) {
+	t := &Turns{}
+	return t, l.each(ctx, id, 0, func(e *store.TaskEvent) {
+		t.follow(e)
+		t.collect(e)
+	})
+}
+
+// Reply returns [Turns.Reply], and usually reads only the end of the history.
+func (l *Log) Reply(ctx context.Context, id string) (*store.TaskEvent, error) {
+	last, ok, err := l.o.Store.LastTaskEvent(ctx, id, store.EventInput)
+	if !ok {
+		return nil, err
+	}
+	t := &Turns{}
+	if err = l.each(ctx, id, last.Seq-2, t.follow); err == nil && t.Reply == nil && !t.asked {
+		t = &Turns{} // the last input is an interjection
+		err = l.each(ctx, id, 0, t.follow)
+	}
+	return t.Reply, err
+}
+
+// each passes on the events after a seq.
+func (l *Log) each(ctx context.Context, id string, after int64, take func(*store.TaskEvent)) error {
+	for more := true; more; {
+		page, err := l.Read(ctx, id, after)
+		if err != nil {
+			return err
+		}
+		for i := range page.Events {
+			after = page.Events[i].Seq
+			take(&page.Events[i])
+		}
+		more = page.More
+	}
+	return nil
+}
+
+// follow tracks the question and the reply. Only an input that directly follows a wait is a reply.
+func (t *Turns) follow(e *store.TaskEvent) {
+	switch {
+	case Asks(e):
+		t.Question, t.Reply, t.asked = e, nil, true
+	case e.Kind == store.EventInput && t.waiting:
+		t.Question, t.Reply = nil, e
+	case e.Kind == store.EventStatus && !ends(e):
+		t.Question = nil
+	}
+	t.waiting = waits(e)
+}
+
+// collect tracks the output. A wait finishes a turn.
+func (t *Turns) collect(e *store.TaskEvent) {
+	switch n := len(t.running); {
+	case e.Kind == store.EventReset:
+		t.Output, t.running = nil, nil
+	case waits(e):
+		t.Output, t.running = append(t.Output, t.running...), nil
+	case !isOutput(e), isConnectorState(e):
+	case e.Origin() != 0:
+		t.Output = append(t.Output, *e)
+	case n > 0 && t.running[n-1].Origin() == e.Seq-1 && continues(&t.running[n-1], e):
+		e.Data = append(t.running[n-1].Data, e.Data...)
+		t.running[n-1] = e.Repeated()
+	default:
+		e.Data = slices.Clip(e.Data)
+		t.running = append(t.running, e.Repeated())
+	}
+}
+
+func continues(a, b *store.TaskEvent) bool {
+	return a.Kind == store.EventText && b.Kind == store.EventText && a.Name == b.Name && a.MediaType == b.MediaType &&
+		len(a.Data)+len(b.Data) <= maxJoined
+}
+
+// isConnectorState reports whether an event records which messages the connector of an A2A server
+// has sent. Connectors trust the last such event, so a repeated one would make them send a reply twice.
+func isConnectorState(e *store.TaskEvent) bool {
+	return e.MediaType == "application/vnd.aether.a2a+json" && bytes.HasPrefix(e.Data, []byte(`{"link":`))
+}
+
+// Reserve applies the limits to output that a new attempt repeats. The errors are those of [Log.Append].
+func (l *Log) Reserve(ctx context.Context, t *store.Task, output []store.TaskEvent) error {
+	if len(output) == 0 {
+		return nil
+	}
+	last, err := l.Last(ctx, t.ID)
+	if err != nil {
+		return err
+	}
+	var n int64
+	for i := range output {
+		n += int64(size(&output[i]))
+	}
+	if err := fits(last.Bytes + n); err != nil {
+		return err
+	}
+	return l.spend(ctx, t.Workspace, n)
+}
