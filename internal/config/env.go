@@ -8,8 +8,16 @@ import (
 	"github.com/aether-gateway/gateway/internal/input"
 )
 
-// clientEnv are variables of the client commands. They configure no gateway.
-var clientEnv = []string{"AETHER_ADDR", "AETHER_TOKEN", "AETHER_CA", "AETHER_CERT", "AETHER_KEY"}
+// clientEnv are the variables that the client commands, the SDKs, the examples and launchers read
+// or set. They configure no gateway.
+var clientEnv = []string{
+	"AETHER_ADDR", "AETHER_URL", "AETHER_CA", "AETHER_CERT", "AETHER_KEY",
+	"AETHER_TOKEN", "AETHER_TASK_TOKEN", "AETHER_USER_TOKEN", "AETHER_AGENT_TOKEN",
+	"AETHER_IDENTITY", "AETHER_WORKSPACE", "AETHER_IMPLEMENTATION", "AETHER_SPECIFIER",
+}
+
+// toolEnv matches the variables of docker-compose.yml and of the tests.
+var toolEnv = regexp.MustCompile(`^AETHER_(VERSION|VECTORS|TEST_.+)$`)
 
 // clusterEnv matches what Kubernetes sets in every pod for a service that is
 // itself called aether or aether-something.
@@ -28,7 +36,7 @@ func envLayer(o Options) (layer, Problems) {
 			// An empty variable is what scripts pass for "not set".
 		case k != nil:
 			l[k.Name] = sourced{value: value, source: Source{Kind: FromEnvironment, Name: name}}
-		case slices.Contains(clientEnv, name) || clusterEnv.MatchString(name):
+		case slices.Contains(clientEnv, name) || toolEnv.MatchString(name) || clusterEnv.MatchString(name):
 		default:
 			ps = append(ps, unknownEnv(name))
 		}
@@ -52,7 +60,7 @@ func markedNames(environ []string) (warnings Problems) {
 }
 
 func unknownEnv(name string) Problem {
-	all := make([]string, 0, len(table))
+	all := slices.Clone(clientEnv)
 	for i := range table {
 		all = append(all, table[i].Env())
 	}

@@ -18,7 +18,7 @@ func Markdown() string {
 		"Unknown keys and variables are errors, and the gateway reports all problems at once. `gateway config check` validates a configuration\n" +
 		"without starting a gateway. `gateway config print` shows every value and its source, with passwords redacted.\n\n" +
 		"Write durations as `250ms`, `20s`, `1h30m`, `7d`. Write sizes in bytes, or with `KB`, `MB`, `GB` (1000) or `KiB`, `MiB`, `GiB` (1024).\n\n" +
-		"`AETHER_ADDR`, `AETHER_TOKEN`, `AETHER_CA`, `AETHER_CERT` and `AETHER_KEY` configure the client commands (`gateway send`, `gateway connect`), not the gateway.\n\n" +
+		"The gateway ignores the variables of clients and launched agents: `" + strings.Join(clientEnv, "`, `") + "`.\n\n" +
 		"| key | type | default | range | meaning |\n" +
 		"| --- | --- | --- | --- | --- |\n")
 	for i := range table {
