@@ -16,7 +16,7 @@ type deadCmd struct {
 
 // deadFilter selects dead letters; all given flags must match.
 type deadFilter struct {
-	Reason string `placeholder:"REASON" help:"Filter by reason: rejected (nacked by its receiver), unfinished (nacked by workers), crashed (its consumers died), or unclaimed (no worker claimed it)."`
+	Reason string `keyword:"" placeholder:"REASON" help:"Filter by reason: rejected (nacked by its receiver), unfinished (nacked by workers), crashed (its consumers died), or unclaimed (no worker claimed it)."`
 	Source string `placeholder:"PREFIX" help:"Only senders whose address begins with this."`
 	Error  string `placeholder:"TEXT" help:"Only dead letters whose last error contains this text."`
 	Since  string `placeholder:"DURATION" help:"Only messages that were dead-lettered within this time, such as 90m or 2d."`

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	adminv1 "github.com/aether-gateway/gateway/gen/aether/admin/v1"
+	"github.com/aether-gateway/gateway/internal/config"
 )
 
 type grantCmd struct {
@@ -84,15 +85,15 @@ func (c *grantRevokeCmd) Run(p *program) error {
 }
 
 type grantIssueCmd struct {
-	Subject   string         `required:"" placeholder:"WHO" help:"The subject: a user id, or an identity such as ag::W::I::S."`
-	Delegate  string         `required:"" placeholder:"IDENTITY" help:"The delegate: an identity or a user id."`
-	Workspace []string       `sep:"none" placeholder:"W" help:"A workspace that the grant covers; repeatable. Required for users and services."`
-	Address   []string       `sep:"none" placeholder:"PATTERN" help:"An address pattern that the grant covers, such as 'ag::W::*'; repeatable (default: all)."`
-	Operation []string       `sep:"none" placeholder:"OP" help:"An operation that the grant covers: send, task:create, kv:read …; repeatable (default: all)."`
-	Level     int32          `placeholder:"N" help:"The access level: 10 read, 20 read-write, 30 manage, 40 admin (default: 20, which sends and tasks require)."`
-	Hops      int32          `placeholder:"N" help:"Maximum number of further delegations (default: 0)."`
-	TTL       *time.Duration `name:"ttl" placeholder:"DURATION" help:"Lifetime of the grant (default: grants.lifetime)."`
-	Reason    string         `placeholder:"TEXT" help:"Why."`
+	Subject   string   `required:"" placeholder:"WHO" help:"The subject: a user id, or an identity such as ag::W::I::S."`
+	Delegate  string   `required:"" placeholder:"IDENTITY" help:"The delegate: an identity or a user id."`
+	Workspace []string `sep:"none" placeholder:"W" help:"A workspace that the grant covers; repeatable. Required for users and services."`
+	Address   []string `sep:"none" placeholder:"PATTERN" help:"An address pattern that the grant covers, such as 'ag::W::*'; repeatable (default: all)."`
+	Operation []string `keyword:"" sep:"none" placeholder:"OP" help:"An operation that the grant covers: send, task:create, kv:read …; repeatable (default: all)."`
+	Level     int32    `placeholder:"N" help:"The access level: 10 read, 20 read-write, 30 manage, 40 admin (default: 20, which sends and tasks require)."`
+	Hops      int32    `placeholder:"N" help:"Maximum number of further delegations (default: 0)."`
+	TTL       *string  `name:"ttl" placeholder:"DURATION" help:"Lifetime of the grant (default: grants.lifetime)."`
+	Reason    string   `placeholder:"TEXT" help:"Why."`
 	outputFlag
 	adminFlags
 }
@@ -126,16 +127,22 @@ func kindOf(who string) string {
 }
 
 func (c *grantIssueCmd) Run(p *program) error {
-	if c.TTL != nil && *c.TTL <= 0 {
-		return usagef("--ttl must be positive")
+	var ttl time.Duration
+	if c.TTL != nil {
+		var err error
+		if ttl, err = config.ParseDuration(*c.TTL); err != nil {
+			return usagef("--ttl: %v", err)
+		} else if ttl <= 0 {
+			return usagef("--ttl must be positive")
+		}
 	}
 	return c.with(p, func(ctx context.Context, o *operator) error {
 		g := &adminv1.Grant{
 			SubjectType: kindOf(c.Subject), SubjectId: c.Subject, DelegateType: kindOf(c.Delegate), DelegateId: c.Delegate, WorkspaceScope: c.Workspace,
 			Addresses: c.Address, OperationScope: c.Operation, MaxAccessLevel: c.Level, RemainingHops: c.Hops, Reason: c.Reason,
 		}
-		if c.TTL != nil {
-			g.ExpiresAt = time.Now().Add(*c.TTL).Unix()
+		if ttl > 0 {
+			g.ExpiresAt = time.Now().Add(ttl).Unix()
 		}
 		issued, err := once(ctx, o, o.IssueGrant, &adminv1.IssueGrantRequest{Grant: g})
 		if err != nil {

@@ -113,6 +113,7 @@ func run(args []string, p *program) (code int) {
 		kong.Exit(func(code int) { panic(exited{code}) }),
 		kong.ConfigureHelp(kong.HelpOptions{Compact: true}),
 		kong.PostBuild(flagConventions),
+		kong.PostBuild(keywordsInAnyCase),
 	)...)
 	if err != nil {
 		panic("gateway: command table: " + err.Error())

@@ -19,7 +19,7 @@ type ruleAddCmd struct {
 	Effect    string `arg:"" enum:"allow,deny" help:"allow or deny."`
 	Principal string `required:"" placeholder:"PATTERN" help:"A pattern for the identities that the rule applies to, such as 'us::alice::*' or 'ag::w::*::*'."`
 	Address   string `required:"" placeholder:"PATTERN" help:"A pattern for the addresses that the rule applies to, such as 'sv::billing::*'."`
-	Action    string `default:"send" placeholder:"ACTION" help:"send, observe, kv:read, kv:write, task:manage, grant:issue or status:read (default: send)."`
+	Action    string `keyword:"" default:"send" placeholder:"ACTION" help:"send, observe, kv:read, kv:write, task:manage, grant:issue or status:read (default: send)."`
 	Grammar   string `default:"strict" enum:"strict,subtree" help:"Pattern grammar: in strict, '*' is one segment; in subtree, a final '*' is one or more (default: strict)."`
 	Note      string `placeholder:"TEXT" help:"Why."`
 	outputFlag

@@ -19,7 +19,7 @@ type sendCmd struct {
 	To        string `required:"" placeholder:"ADDRESS" help:"The target address."`
 	Text      string `help:"The payload, as text."`
 	Stdin     bool   `help:"Read the payload from standard input."`
-	Type      string `default:"" help:"chat, control, tool_call, event, metric or opaque (default: chat; event or metric for addresses that accept only that type)."`
+	Type      string `keyword:"" default:"" help:"chat, control, tool_call, event, metric or opaque (default: chat; event or metric for addresses that accept only that type)."`
 	MessageID string `placeholder:"ID" help:"The message id; the gateway deduplicates retries with the same id."`
 	Subject   string `placeholder:"SUBJECT" help:"The dotted subject."`
 	Wait      bool   `help:"Wait for the reply and print it. The reply is the message with the same correlation id, as the SDK's Reply sends it."`
@@ -164,7 +164,7 @@ func leaveAlone(context.Context, *client.Message) error { return nil }
 
 func (c *sendCmd) options() ([]client.SendOption, error) {
 	var options []client.SendOption
-	switch t, known := types[strings.ToLower(c.Type)]; {
+	switch t, known := types[c.Type]; {
 	case known:
 		options = append(options, client.WithType(t))
 	case c.Type != "":

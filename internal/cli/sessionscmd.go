@@ -13,7 +13,7 @@ type sessionsCmd struct {
 
 type sessionsListCmd struct {
 	Workspace string `placeholder:"W" help:"Only sessions in this workspace."`
-	Kind      string `placeholder:"KIND" help:"Only sessions of this kind: agent, unique_task, non_unique_task, user, workflow_engine, metrics_bridge, orchestrator, service, bridge."`
+	Kind      string `keyword:"" placeholder:"KIND" help:"Only sessions of this kind: agent, unique_task, non_unique_task, user, workflow_engine, metrics_bridge, orchestrator, service, bridge."`
 	Identity  string `placeholder:"PREFIX" help:"Only identities with this prefix, such as ag::w::."`
 	limitFlag
 	outputFlag

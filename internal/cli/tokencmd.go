@@ -24,7 +24,7 @@ type tokenCmd struct {
 
 // identityFlags name a principal part by part.
 type identityFlags struct {
-	Kind      string   `placeholder:"KIND" help:"agent, task, user, workflow_engine, metrics_bridge, orchestrator, service, bridge or operator."`
+	Kind      string   `keyword:"" placeholder:"KIND" help:"agent, task, user, workflow_engine, metrics_bridge, orchestrator, service, bridge or operator."`
 	Workspace []string `sep:"none" placeholder:"W" help:"The workspace; repeatable if the kind allows several."`
 	Impl      string   `placeholder:"I" help:"The implementation."`
 	Spec      string   `placeholder:"S" help:"The specifier, or the instance of a workflow engine or metrics bridge; '*' is a wildcard."`

@@ -47,7 +47,7 @@ func assign(k *Key, field, raw any) error {
 		return nil
 	case *Names:
 		items, err := list(raw)
-		*to = items
+		*to = keywords(items)
 		return err
 	case *[]Provider:
 		providers, err := parseProviders(raw)
@@ -104,7 +104,7 @@ func assign(k *Key, field, raw any) error {
 		}
 		return err
 	case *int64:
-		if k.Auto && text == auto {
+		if k.Auto && Keyword(text) == auto {
 			*to = -1
 			return nil
 		}
@@ -126,7 +126,7 @@ func assign(k *Key, field, raw any) error {
 		}
 		return err
 	case *Size:
-		if k.Auto && text == auto {
+		if k.Auto && Keyword(text) == auto {
 			*to = -1
 			return nil
 		}
@@ -150,7 +150,7 @@ const auto = "auto"
 
 func parseText(k *Key, text string) (string, error) {
 	switch {
-	case k.Type == TypeListen && k.Name == "ops_addr" && text == Off:
+	case k.Type == TypeListen && k.Name == "ops_addr" && Keyword(text) == Off:
 		return Off, nil
 	case k.Type == TypeListen:
 		return parseListen(text)
@@ -163,7 +163,9 @@ func parseText(k *Key, text string) (string, error) {
 		return "", nil
 	case k.Type == TypeURL:
 		return parseURL(text, k.Schemes)
-	case len(k.Values) > 0 && !slices.Contains(k.Values, text):
+	case slices.Contains(k.Values, Keyword(text)):
+		return Keyword(text), nil
+	case len(k.Values) > 0:
 		return "", fmt.Errorf("%q is not allowed; expected one of %s", text, strings.Join(k.Values, ", "))
 	}
 	if k.Max > 0 && (int64(len(text)) > k.Max || strings.ContainsFunc(text, unicode.IsControl)) {
@@ -254,7 +256,9 @@ func at(i, n int, err error) error {
 }
 
 func parseKeyFile(s string) (KeyFile, error) {
-	if alg, path, ok := strings.Cut(s, ":"); ok && (alg == "HS256" || alg == "PS256") {
+	written, path, ok := strings.Cut(s, ":")
+	// A file whose name begins with "hs256:" stays in use.
+	if alg := strings.ToUpper(Keyword(written)); ok && (alg == "HS256" || alg == "PS256") && (alg == written || !input.Exists(s)) {
 		if path == "" {
 			return KeyFile{}, errors.New(alg + ": names no file")
 		}

@@ -69,6 +69,7 @@ func parseCertificate(fields map[string]any) (CertificateEntry, error) {
 			errs = append(errs, fmt.Errorf("%s: %w", printable(name), err))
 		}
 	}
+	e.Kind = Keyword(e.Kind)
 	named := 0
 	for _, text := range []string{e.Subject, e.DNS, e.URI, e.Email} {
 		if text != "" {

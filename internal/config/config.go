@@ -204,7 +204,7 @@ type Config struct {
 	notes, warnings Problems
 }
 
-// Names is a list of plain words.
+// Names is a list of keywords.
 type Names []string
 
 // KeyFile is one file with a key for credentials.

@@ -150,10 +150,10 @@ func oneOf[T ~string](f *fields, name string, to *T, accepted ...T) {
 	case !ok:
 	case isLiteral:
 		f.fault(name, topology.WrongType, "is %s; expected %s", s, list)
-	case !slices.Contains(accepted, T(s)):
+	case !slices.Contains(accepted, T(Keyword(s))):
 		f.fault(name, topology.UnknownValue, "is %s; expected one of %s", shown(s), list)
 	default:
-		*to = T(s)
+		*to = T(Keyword(s))
 	}
 }
 

@@ -40,6 +40,7 @@ var reading = strings.ReplaceAll(`
 | any text file: YAML, JSON, PEM, secrets, passwords, tokens | UTF-8, UTF-16 or UTF-32, with or without a byte order mark, with any line ends |
 | a secret, password or token file | White space around the value is not part of it. A binary secret is taken byte for byte, without one final newline. |
 | an unquoted YAML value | Text stays as written: ´007´ is ´007´. A number with a leading zero is decimal: ´010´ is 10. |
+| a keyword, such as a log level, a mode, a kind, a boolean or a unit | Any letter case, also in a flag. The duration ´1M´ is rejected, because it may mean a month. Names and addresses are case-sensitive. |
 | a boolean | ´true´, ´yes´, ´on´, ´1´, or ´false´, ´no´, ´off´, ´0´ |
 | an environment value | White space and one pair of quotes around it, or around each item of a list, are removed. |
 | ´${NAME}´, ´${NAME:-default}´; outside lists of entries also a leading ´$NAME/´ | The environment variable. ´${HOSTNAME}´ defaults to the machine's name. Write ´$${´ for a literal ´${´. Inside ´{ }´ or ´[ ]´, YAML needs quotes around the value. |

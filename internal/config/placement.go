@@ -26,8 +26,8 @@ func parseRule(fields map[string]any) (Placement, error) {
 		}
 		switch name {
 		case "prefix":
-			p.Prefix = text
-			if !isPrefix(text) {
+			p.Prefix = Keyword(text)
+			if !isPrefix(p.Prefix) {
 				err = fmt.Errorf("%q is not an address prefix", printable(text))
 			}
 		case "workspace":

@@ -99,6 +99,7 @@ func parseProviders(raw any) ([]Provider, error) {
 
 func parseProvider(f *fields) (p Provider) {
 	f.read(p.options())
+	p.Kinds = keywords(p.Kinds)
 	if f.values["issuer"] == nil {
 		f.fault("issuer", topology.Missing, "is not set; expected the iss claim of the provider's tokens, such as https://login.example.com")
 	}
@@ -116,6 +117,7 @@ func parseProvider(f *fields) (p Provider) {
 	for _, fault := range entries(rules, ruleExample, func(f *fields) {
 		var r ProviderRule
 		f.read(r.options())
+		r.Kind = Keyword(r.Kind)
 		p.Rules = append(p.Rules, r)
 	}) {
 		f.fault("rules"+fault.Path, fault.Code, "%s", fault.Text)

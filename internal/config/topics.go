@@ -74,7 +74,7 @@ func parseScope(f *fields, t *topology.Topic) {
 	}
 	if s, ok := f.text("prefix", prefixList()); ok {
 		for _, p := range address.Prefixes() {
-			if p.String() == s {
+			if p.String() == Keyword(s) {
 				t.Prefix = p
 			}
 		}

@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"net/url"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -18,7 +19,7 @@ const (
 // parseURL checks a service's URL. Its errors never contain the value, not even
 // a part of it that could belong to a password.
 func parseURL(s string, schemes []string) (string, error) {
-	s = strings.TrimSpace(s)
+	s = urlKeywords(strings.TrimSpace(s))
 	accepted := strings.Join(schemes, ":// or ")
 	if _, hosts, _ := cutHosts(s); strings.Contains(hosts, ",") && schemes[0] != schemePostgres {
 		return "", errors.New("has several hosts; specify one, such as a DNS name or load balancer that reaches the active server")
@@ -46,6 +47,17 @@ func parseURL(s string, schemes []string) (string, error) {
 		return "", err
 	}
 	return s, nil
+}
+
+var keywordParameter = regexp.MustCompile(`[?&](sslmode|target_session_attrs|skip_verify)=[A-Za-z-]+`)
+
+// urlKeywords applies [Keyword] to a URL's scheme, and to the parameters that take a keyword.
+func urlKeywords(s string) string {
+	before, hosts, after := cutHosts(s)
+	if scheme, user, ok := strings.Cut(before, "://"); ok {
+		before = Keyword(scheme) + "://" + user
+	}
+	return before + hosts + keywordParameter.ReplaceAllStringFunc(after, Keyword)
 }
 
 // cutHosts splits a URL around its hosts. A comma in a password comes before the last @.

@@ -14,14 +14,18 @@ import (
 const day = 24 * time.Hour
 
 // ParseDuration reads a duration such as 250ms, 20s, 1h30m or 7d. A number
-// without a unit is refused, except 0.
+// without a unit is refused, except 0. Units are read in any letter case, but
+// 1M is refused, because it may mean a month.
 func ParseDuration(s string) (time.Duration, error) {
 	s = strings.TrimSpace(s)
 	if s == "" {
 		return 0, errors.New("is empty; write a duration such as 20s")
 	}
-	rest, days := s, time.Duration(0)
-	if n, after, ok := strings.Cut(s, "d"); ok {
+	if n, ok := strings.CutSuffix(s, "M"); ok && isNumber(n) {
+		return 0, fmt.Errorf("%q may mean minutes or months; write %sm for minutes, or a number of days such as 30d", s, n)
+	}
+	rest, days := Keyword(s), time.Duration(0)
+	if n, after, ok := strings.Cut(rest, "d"); ok {
 		v, err := strconv.ParseUint(n, 10, 32)
 		if err != nil || time.Duration(v) > math.MaxInt64/day {
 			return 0, errNotDuration(s)
@@ -35,12 +39,17 @@ func ParseDuration(s string) (time.Duration, error) {
 	}
 	d, err := time.ParseDuration(rest)
 	if err != nil || d > 0 && days > math.MaxInt64-d {
-		if _, err := strconv.ParseFloat(s, 64); err == nil {
+		if isNumber(s) {
 			return 0, fmt.Errorf("%q has no unit; write %ss for seconds, or ms, m, h, d", s, s)
 		}
 		return 0, errNotDuration(s)
 	}
 	return days + d, nil
+}
+
+func isNumber(s string) bool {
+	_, err := strconv.ParseFloat(s, 64)
+	return err == nil
 }
 
 func errNotDuration(s string) error {
@@ -116,7 +125,7 @@ func (s Size) String() string {
 }
 
 func parseBool(s string) (bool, error) {
-	switch strings.ToLower(strings.TrimSpace(s)) {
+	switch Keyword(s) {
 	case "true", "1", "yes", "on":
 		return true, nil
 	case "false", "0", "no", "off":
