@@ -2,7 +2,6 @@ package client
 
 import (
 	"context"
-	"errors"
 	"iter"
 	"sync"
 	"sync/atomic"
@@ -32,6 +31,10 @@ type Client struct {
 
 	handlerCtx     context.Context // ends with ctx, or earlier when Close cuts handlers off
 	cancelHandlers context.CancelFunc
+
+	// accepted is the last session's ConnectionAck; nil before the first. Only the goroutine that
+	// connects uses it.
+	accepted *aetherv1.ConnectionAck
 
 	requestSeq atomic.Uint64
 	handlers   sync.WaitGroup
@@ -88,7 +91,7 @@ func newClient(opts Options) (*Client, error) {
 		opts:       opts,
 		instance:   uuid.NewString(),
 		workspace:  opts.Workspace,
-		notices:    newNotices(opts.OnNotice),
+		notices:    newNotices(opts.OnNotice, opts.Logger),
 		filters:    newFilterList(opts.Filters),
 		leave:      make(chan struct{}),
 		done:       make(chan struct{}),
@@ -266,5 +269,3 @@ func (c *Client) finishWork(ctx context.Context) error {
 	}
 	return nil
 }
-
-var errHandlerPanic = errors.New("the handler panicked")

@@ -5,9 +5,7 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
-	"fmt"
 	"io"
-	"runtime/debug"
 	"slices"
 	"strings"
 	"sync/atomic"
@@ -17,11 +15,13 @@ import (
 )
 
 // CallHandler answers a call. Returning nil completes the call, and an error or a panic
-// fails the attempt. The caller sees the error's text. To ask a question, return the
-// error of [Call.NeedsInput].
+// fails the attempt. The caller sees the error's text. [RetryAfter] sets the delay before
+// the next attempt, and [Drop] prevents it. To ask a question, return the error of
+// [Call.NeedsInput].
 //
 // ctx ends when the call is cancelled, when this worker loses it, or when its output
-// is rejected. [context.Cause] gives the reason.
+// is rejected. [context.Cause] gives the reason. A handler that runs on still counts
+// against [ServeConcurrency].
 type CallHandler func(ctx context.Context, call *Call) error
 
 // Call is a call as its handler sees it. It is an [io.Writer] for the answer's text.
@@ -163,10 +163,7 @@ func (t *callTurn) run(s *callServer) *aetherv1.TaskOperation {
 			cancel(rejected)
 		}
 	}()
-	err := s.ctx.Err() // Serve may have returned during the claim
-	if err == nil {
-		err = t.handle(ctx, s.handler)
-	}
+	op := t.handle(ctx, s)
 	var closed error = refused(CodeTurnEnded, "the handler has returned")
 	if ctx.Err() != nil { // the handler may have returned before the AfterFunc above has run
 		closed = writeError(context.Cause(ctx))
@@ -175,28 +172,41 @@ func (t *callTurn) run(s *callServer) *aetherv1.TaskOperation {
 	close(t.handled)
 	<-sent
 
-	op := &aetherv1.TaskOperation{Op: aetherv1.TaskOperation_OP_TYPE_FAIL, Events: rest, Offset: out.offset}
-	final, isFinal := errors.AsType[*finalError](err)
-	op.Final = isFinal
-	switch question, asks := errors.AsType[needsInput](err); {
+	switch {
 	case rejected != nil:
-		op.Reason = rejected.Error()
-	case err != nil && !asks && s.ctx.Err() != nil && errors.Is(err, s.ctx.Err()):
+		op = insteadOf(op, rejected)
+	case incomplete != nil && (op.GetOp() == aetherv1.TaskOperation_OP_TYPE_COMPLETE || op.GetOp() == aetherv1.TaskOperation_OP_TYPE_WAIT_FOR):
+		op = insteadOf(op, incomplete)
+	}
+	op.Events, op.Offset = rest, out.offset
+	return op
+}
+
+// outcomeOf translates the result of a handler.
+func (s *callServer) outcomeOf(err error) *aetherv1.TaskOperation {
+	if err == nil {
+		return &aetherv1.TaskOperation{Op: aetherv1.TaskOperation_OP_TYPE_COMPLETE}
+	}
+	if question, asks := errors.AsType[needsInput](err); asks {
+		wait := &aetherv1.WaitSpec{Reason: aetherv1.WaitReason_WAIT_REASON_INPUT}
+		return &aetherv1.TaskOperation{Op: aetherv1.TaskOperation_OP_TYPE_WAIT_FOR, Reason: string(question), WaitSpec: wait}
+	}
+	f := failureOf(err)
+	final, isFinal := errors.AsType[*finalError](err)
+	op := &aetherv1.TaskOperation{Op: aetherv1.TaskOperation_OP_TYPE_FAIL, Reason: f.reason, Final: isFinal || f.verdict == dropped, RetryAfterMs: f.delayMS()}
+	switch {
+	case s.ctx.Err() != nil && errors.Is(err, s.ctx.Err()):
 		op.Reason = workerStopped
-	case err != nil && !asks:
-		op.Reason = err.Error()
-		if op.Final && final.rejects {
-			op.Op = aetherv1.TaskOperation_OP_TYPE_REJECT
-		}
-	case incomplete != nil:
-		op.Reason = incomplete.Error()
-	case asks:
-		op.Op, op.Reason = aetherv1.TaskOperation_OP_TYPE_WAIT_FOR, string(question)
-		op.WaitSpec = &aetherv1.WaitSpec{Reason: aetherv1.WaitReason_WAIT_REASON_INPUT}
-	default:
-		op.Op = aetherv1.TaskOperation_OP_TYPE_COMPLETE
+	case isFinal && final.rejects:
+		op.Op = aetherv1.TaskOperation_OP_TYPE_REJECT
 	}
 	return op
+}
+
+// insteadOf fails the attempt with an error of the SDK. What the handler chose for the next
+// attempt still holds.
+func insteadOf(op *aetherv1.TaskOperation, err error) *aetherv1.TaskOperation {
+	return &aetherv1.TaskOperation{Op: aetherv1.TaskOperation_OP_TYPE_FAIL, Reason: err.Error(), Final: op.GetFinal(), RetryAfterMs: op.GetRetryAfterMs()}
 }
 
 // writeError is the error of a write after the handler's context has ended.
@@ -207,22 +217,30 @@ func writeError(cause error) error {
 	return gaveUp(workerStopped, cause)
 }
 
-// handle calls the handler. A panic's value may hold secrets, so only the log gets it.
-func (t *callTurn) handle(ctx context.Context, handler CallHandler) (err error) {
-	defer func() {
-		if x := recover(); x != nil {
-			err = errHandlerPanic
-			t.call.c.opts.Logger.Error("call handler panicked", "task", t.call.ID, "panic", fmt.Sprint(x), "stack", string(debug.Stack()))
-		}
+// handle calls the handler in a goroutine of its own, which runtime.Goexit may end.
+func (t *callTurn) handle(ctx context.Context, s *callServer) *aetherv1.TaskOperation {
+	if err := s.ctx.Err(); err != nil { // Serve may have returned during the claim
+		return s.outcomeOf(err)
+	}
+	outcome := make(chan *aetherv1.TaskOperation, 1)
+	go func() {
+		var op *aetherv1.TaskOperation
+		defer func() {
+			if op == nil {
+				op = s.outcomeOf(crashed(t.call.c.opts.Logger, recover(), "call handler", "task", t.call.ID))
+			}
+			outcome <- op
+		}()
+		op = s.outcomeOf(s.handler(ctx, t.call))
 	}()
-	return handler(ctx, t.call)
+	return <-outcome
 }
 
 // finish sends the turn's last operation. If the gateway rejects it, the attempt fails.
 func (t *callTurn) finish(op *aetherv1.TaskOperation) {
 	err := t.operate(op)
 	if err != nil && !lostTurn(err) && t.ctx.Err() == nil {
-		op = &aetherv1.TaskOperation{Op: aetherv1.TaskOperation_OP_TYPE_FAIL, Reason: err.Error()}
+		op = insteadOf(op, err)
 		err = t.operate(op)
 	}
 	if t.report("ending a call failed", err); op.GetOp() == aetherv1.TaskOperation_OP_TYPE_FAIL && !lostTurn(err) && CodeOf(err) != CodeGaveUp {

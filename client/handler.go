@@ -2,38 +2,60 @@ package client
 
 import (
 	"context"
+	"errors"
 	"fmt"
+	"log/slog"
 	"runtime/debug"
 )
 
-// serve is one handler goroutine.
+var (
+	errHandlerPanic = errors.New("the handler panicked")
+	errHandlerExit  = errors.New("the handler called runtime.Goexit")
+)
+
+// crashed logs a function of the program that did not return, and gives its error. A deferred
+// function calls it with the result of recover. That value may hold secrets, so only the log gets it.
+func crashed(log *slog.Logger, recovered any, what string, attrs ...any) error {
+	attrs = append(attrs, "stack", string(debug.Stack()))
+	if recovered == nil {
+		log.Error(what+" called runtime.Goexit", attrs...)
+		return errHandlerExit
+	}
+	log.Error(what+" panicked", append(attrs, "panic", fmt.Sprint(recovered))...)
+	return errHandlerPanic
+}
+
+// serve is one handler goroutine. If a handler ends it, it starts its successor.
 func (c *Client) serve() {
+	var running *Message
+	defer func() {
+		if running != nil {
+			err := crashed(c.opts.Logger, recover(), "handler", "source", running.Source, "message_id", running.ID)
+			c.handled(running, failureOf(err), err)
+			c.handlers.Go(c.serve)
+		}
+	}()
 	for {
 		m, err := c.recv.take(context.Background()) // finish ends it
 		if err != nil {
 			return
 		}
 		var s settlement
-		if err := c.handle(m); err != nil {
-			s = failureOf(err)
-			c.opts.Logger.Warn("handler failed", "source", m.Source, "message_id", m.ID, "attempt", m.Attempt, "error", err)
-			c.notices.put(HandlerFailed{Message: m, Err: err})
+		running = m
+		if err = c.opts.Handler(c.handlerCtx, m); err != nil {
+			s = failureOf(err) // it calls the error's methods, which may panic too
 		} else if !c.opts.ExplicitAcks {
 			s.verdict = acked
 		}
-		c.recv.done(m, s)
+		running = nil
+		c.handled(m, s, err)
 	}
 }
 
-// handle calls the handler and turns a panic into an error. The panic value may be sensitive, so it
-// is logged here and not sent to the gateway.
-func (c *Client) handle(m *Message) (err error) {
-	defer func() {
-		if x := recover(); x != nil {
-			err = errHandlerPanic
-			c.opts.Logger.Error("handler panicked", "source", m.Source, "message_id", m.ID,
-				"panic", fmt.Sprint(x), "stack", string(debug.Stack()))
-		}
-	}()
-	return c.opts.Handler(c.handlerCtx, m)
+func (c *Client) handled(m *Message, s settlement, err error) {
+	if err != nil {
+		c.opts.Logger.Warn("handler failed", "source", m.Source, "message_id", m.ID, "attempt", m.Attempt, "error", err)
+		c.notices.put(HandlerFailed{Message: m, Err: err})
+	}
+	c.recv.done(m, s)
 }

@@ -93,11 +93,11 @@ func (l *link) handshake(ctx context.Context, init *aetherv1.InitConnection) err
 		if e.Code == CodeUnavailable { // no gateway can have said so yet
 			e.Code = CodeConnection
 		}
-		return e
+		return l.unlessForeign(e)
 	}
 	err = l.stream.Send(&aetherv1.UpstreamMessage{Payload: &aetherv1.UpstreamMessage_Init{Init: init}})
 	if err != nil && !errors.Is(err, io.EOF) { // after EOF, Recv has the reason
-		return l.failure(err)
+		return l.unlessForeign(l.failure(err))
 	}
 	var told *Error // a rejection frame before the status is more specific
 	for {
@@ -107,7 +107,7 @@ func (l *link) handshake(ctx context.Context, init *aetherv1.InitConnection) err
 			if told != nil && e.RetryAfter == 0 {
 				e.RetryAfter = told.RetryAfter
 			}
-			return e
+			return l.unlessForeign(e)
 		}
 		switch f := frame.GetPayload().(type) {
 		case *aetherv1.DownstreamMessage_Error:
@@ -125,7 +125,7 @@ func (l *link) handshake(ctx context.Context, init *aetherv1.InitConnection) err
 			return nil
 		default:
 			e := broken("the first frame was not a ConnectionAck but %T", f)
-			e.terminal = true
+			e.terminal = l.c.accepted == nil
 			return e
 		}
 	}
@@ -173,7 +173,9 @@ func (l *link) run(leave <-chan struct{}) error {
 	}
 	var end *Error
 	if err != nil && !errors.As(err, &end) {
-		end = l.failure(err)
+		if end = l.failure(err); l.accepted.GetMarksErrors() && l.ctx.Err() == nil {
+			end = l.unlessForeign(end)
+		}
 	}
 	l.cancel(errors.New("the session ended"))
 	l.c.sends.detach(l)

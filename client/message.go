@@ -126,8 +126,8 @@ func (m *Message) settle(s settlement) {
 	}
 }
 
-// Drop wraps a handler's error to reject the message without redelivery. Drop(nil) is
-// nil.
+// Drop wraps a handler's error to reject the message without redelivery, or to fail the
+// call without a further attempt. Drop(nil) is nil.
 func Drop(err error) error {
 	if err == nil {
 		return nil

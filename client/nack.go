@@ -11,10 +11,10 @@ import (
 // maxRetryAfter bounds the delay that a handler can name.
 const maxRetryAfter = time.Hour
 
-// RetryAfter wraps a handler's error to set the delay before the next attempt, for
-// example the Retry-After of an HTTP 429 response. The delay is capped at one hour; 0
-// or less leaves it to the gateway's backoff. The attempt counts as failed, like any
-// other. RetryAfter(nil, d) is nil.
+// RetryAfter wraps the error of a message or call handler to set the delay before the
+// next attempt, for example the Retry-After of an HTTP 429 response. The delay is capped
+// at one hour; 0 or less leaves it to the gateway's backoff. The attempt counts as
+// failed, like any other. RetryAfter(nil, d) is nil.
 func RetryAfter(err error, delay time.Duration) error {
 	if err == nil {
 		return nil
@@ -58,10 +58,11 @@ func failureOf(err error) settlement {
 	return failure(requeued, err.Error(), delay)
 }
 
+// delayMS rounds the delay up, because 0 has another meaning.
+func (s settlement) delayMS() int64 { return (s.delay + time.Millisecond - 1).Milliseconds() }
+
 func (s settlement) nack(id uint64) *aetherv1.Nack {
-	// The delay is rounded up, because 0 has another meaning.
-	ms := (s.delay + time.Millisecond - 1).Milliseconds()
-	return &aetherv1.Nack{DeliveryId: id, Reason: s.reason, Requeue: s.verdict == requeued, RetryAfterMs: ms}
+	return &aetherv1.Nack{DeliveryId: id, Reason: s.reason, Requeue: s.verdict == requeued, RetryAfterMs: s.delayMS()}
 }
 
 // nackLog remembers the latest nacks, because a broken connection may lose them.

@@ -2,6 +2,8 @@ package client
 
 import (
 	"fmt"
+	"log/slog"
+	"slices"
 	"sync"
 	"time"
 
@@ -103,10 +105,16 @@ type notices struct {
 	mu     sync.Mutex
 	queue  []Notice
 	missed int
+
+	log   *slog.Logger
+	taken []Notice // left the queue, and not yet delivered; only run uses it
 }
 
-func newNotices(call func(Notice)) *notices {
-	return &notices{call: call, wake: make(chan struct{}, 1)}
+func newNotices(call func(Notice), log *slog.Logger) *notices {
+	if log.Handler() == slog.DiscardHandler { // only the log shows a panic in OnNotice
+		log = slog.Default()
+	}
+	return &notices{call: call, log: log, wake: make(chan struct{}, 1)}
 }
 
 func (n *notices) put(x Notice) {
@@ -127,33 +135,42 @@ func (n *notices) put(x Notice) {
 	}
 }
 
-// run calls OnNotice until stop is closed and all earlier notices are delivered.
+// run calls OnNotice until stop is closed and all earlier notices are delivered. If OnNotice ends
+// the goroutine, a new one continues with the next notice.
 func (n *notices) run(stop <-chan struct{}) {
-	for {
+	stopped := false
+	defer func() {
+		if !stopped {
+			_ = crashed(n.log, recover(), "notice handler") // a notice has no attempt to fail
+			go n.run(stop)
+		}
+	}()
+	for !stopped {
+		last := isClosed(stop)
+		n.drain()
 		select {
 		case <-n.wake:
-			n.drain()
 		case <-stop:
-			n.drain()
-			return
+			stopped = last
 		}
 	}
 }
 
 func (n *notices) drain() {
-	for {
-		n.mu.Lock()
-		queue, missed := n.queue, n.missed
-		n.queue, n.missed = nil, 0
-		n.mu.Unlock()
-		if len(queue) == 0 {
-			return
-		}
-		if missed > 0 {
-			n.call(Missed{Count: missed})
-		}
-		for _, x := range queue {
-			n.call(x)
-		}
+	for len(n.taken) > 0 || n.take() {
+		x := n.taken[0]
+		n.taken = n.taken[1:]
+		n.call(x)
 	}
+}
+
+// take empties the queue, and reports whether it had notices.
+func (n *notices) take() bool {
+	n.mu.Lock()
+	defer n.mu.Unlock()
+	if n.taken = n.queue; n.missed > 0 {
+		n.taken = slices.Insert(n.taken, 0, Notice(Missed{Count: n.missed}))
+	}
+	n.queue, n.missed = nil, 0
+	return len(n.taken) > 0
 }

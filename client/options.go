@@ -178,7 +178,8 @@ type Options struct {
 	// OnNotice receives events other than messages: connects, disconnects, gaps, rejected
 	// Posts and other frames. One goroutine calls it, in order. It may use the client.
 	// While it runs, the client queues up to 1024 notices, then drops the oldest and
-	// reports [Missed].
+	// reports [Missed]. A panic in it goes to Logger or else to [slog.Default], and the
+	// next notice follows.
 	OnNotice func(Notice)
 	// FailFast makes every throttled send fail at once; see [WithFailFast]. By default
 	// the client waits and retries in order.

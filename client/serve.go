@@ -35,8 +35,10 @@ type callServer struct {
 	handler               CallHandler
 	concurrency, attempts int
 	ctx                   context.Context // the parent of the handlers' contexts
-	slots                 chan struct{}   // a semaphore of concurrency
 	stopped               chan struct{}   // closed when it takes no more calls
+	// busy are the turns that have a slot; the lock of serving guards it. A cancelled
+	// handler keeps its slot until it returns.
+	busy map[*callTurn]bool
 }
 
 // serving is a client's part as a worker for calls.
@@ -76,7 +78,7 @@ func (c *Client) Serve(ctx context.Context, handler CallHandler, opts ...ServeOp
 	s.ctx, cancel = context.WithCancel(ctx)
 	defer cancel()
 	defer context.AfterFunc(c.handlerCtx, cancel)()
-	s.slots = make(chan struct{}, s.concurrency)
+	s.busy = map[*callTurn]bool{}
 	if e := c.serving.start(c, s); e != nil {
 		return e
 	}
@@ -136,7 +138,7 @@ func (c *Client) stopServing(s *callServer) []*callTurn {
 	if sv.server != nil && (s == nil || s == sv.server) {
 		close(sv.server.stopped)
 		sv.server = nil
-		go c.announceCalls(c.ctx) //nolint:errcheck // the next assignment repeats it
+		go c.announceChange()
 	}
 	return slices.Collect(maps.Keys(sv.turns))
 }
@@ -179,7 +181,11 @@ func (c *Client) abandonCalls() {
 	all.Wait()
 }
 
-// announceCalls gives the gateway the current concurrency.
+func (c *Client) announceChange() {
+	_ = c.announceCalls(c.ctx) // it retries until the client ends
+}
+
+// announceCalls gives the gateway the current capacity.
 func (c *Client) announceCalls(ctx context.Context) error {
 	select {
 	case c.serving.announcing <- struct{}{}:
@@ -189,10 +195,8 @@ func (c *Client) announceCalls(ctx context.Context) error {
 	}
 	_, err := c.persist(ctx, query{
 		frame: func(id string) *aetherv1.UpstreamMessage {
-			r := &aetherv1.ServeCalls{RequestId: id}
-			if s := c.serving.current(); s != nil {
-				r.Concurrency, r.MaxAttempts = uint32(s.concurrency), uint32(s.attempts)
-			}
+			r := c.serving.capacity()
+			r.RequestId = id
 			return &aetherv1.UpstreamMessage{Payload: &aetherv1.UpstreamMessage_ServeCalls{ServeCalls: r}}
 		},
 		idempotent: always, patient: true, extension: extensionCalls,
@@ -200,10 +204,25 @@ func (c *Client) announceCalls(ctx context.Context) error {
 	return err
 }
 
-func (sv *serving) current() *callServer {
+func (sv *serving) capacity() *aetherv1.ServeCalls {
 	sv.mu.Lock()
 	defer sv.mu.Unlock()
-	return sv.server
+	s := sv.server
+	if s == nil {
+		return &aetherv1.ServeCalls{}
+	}
+	n := s.lingering()
+	return &aetherv1.ServeCalls{Concurrency: uint32(s.concurrency - n), Lingering: uint32(n), MaxAttempts: uint32(s.attempts)}
+}
+
+// lingering counts the handlers that still run, although the gateway has freed their slots.
+func (s *callServer) lingering() (n int) {
+	for t := range s.busy {
+		if t.ctx.Err() != nil {
+			n++
+		}
+	}
+	return n
 }
 
 // resumeServing continues serving in a new session. A call may have ended meanwhile, so
@@ -262,36 +281,56 @@ func (sv *serving) turnEnded(e *aetherv1.TurnEnded) {
 	}
 }
 
-// serve claims and runs a turn, or returns it to the queue if the server has stopped.
+// serve claims and runs a turn, or returns it to the queue if it gets no slot.
 func (t *callTurn) serve() {
-	s := t.server
-	if s == nil || !s.acquire(t.ctx) {
+	c := t.call.c
+	if !c.serving.acquire(t) {
 		// Without this the gateway could assign the call here again.
-		t.report("stopping calls failed", t.call.c.announceCalls(t.ctx))
-		t.report("returning a call failed", t.operate(&aetherv1.TaskOperation{Op: aetherv1.TaskOperation_OP_TYPE_REJECT}))
-		return
+		t.report("announcing the capacity failed", c.announceCalls(t.ctx))
+		if !c.serving.acquire(t) {
+			t.report("returning a call failed", t.operate(&aetherv1.TaskOperation{Op: aetherv1.TaskOperation_OP_TYPE_REJECT}))
+			return
+		}
 	}
-	release := sync.OnceFunc(func() { <-s.slots })
+	unwatch := context.AfterFunc(t.ctx, c.announceChange)
+	release := sync.OnceFunc(func() {
+		unwatch()
+		if c.serving.release(t); t.ctx.Err() != nil {
+			go c.announceChange()
+		}
+	})
 	defer release()
 	if err := t.operate(&aetherv1.TaskOperation{Op: aetherv1.TaskOperation_OP_TYPE_CLAIM}); err != nil {
 		t.report("claiming a call failed", err)
 		return
 	}
-	op := t.run(s)
+	op := t.run(t.server)
 	release()
 	t.finish(op)
 }
 
-// acquire waits for a slot. The handler of a cancelled call keeps its slot until it returns.
-func (s *callServer) acquire(ctx context.Context) bool {
-	if s.ctx.Err() != nil || isClosed(s.stopped) {
+// acquire gives a turn a slot, if its server runs and has a free one.
+func (sv *serving) acquire(t *callTurn) bool {
+	sv.mu.Lock()
+	defer sv.mu.Unlock()
+	s := t.server
+	if s == nil || s != sv.server || s.ctx.Err() != nil {
 		return false
 	}
-	select {
-	case s.slots <- struct{}{}:
+	if len(s.busy) < s.concurrency {
+		s.busy[t] = true
 		return true
-	case <-s.stopped:
-	case <-ctx.Done():
+	}
+	if s.lingering() == 0 { // the gateway saw a free slot, so a turn may have ended
+		for other := range s.busy {
+			other.call.out.recheck()
+		}
 	}
 	return false
+}
+
+func (sv *serving) release(t *callTurn) {
+	sv.mu.Lock()
+	defer sv.mu.Unlock()
+	delete(t.server.busy, t)
 }

@@ -50,6 +50,7 @@ func (c *Client) begin(l *link) {
 	c.mu.Lock()
 	c.session, c.current = l.session, l
 	c.mu.Unlock()
+	c.accepted = l.accepted
 	c.tasks.setResumeSecret(l.accepted.GetResumeSecret())
 	c.calls.sessionBegan()
 	c.opts.Logger.Info("connected", "addr", c.addr(), "identity", c.opts.Identity.String(),

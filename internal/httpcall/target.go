@@ -77,21 +77,25 @@ func (s *served) run(head *aetherv1.ProxyHttpRequest) {
 	defer s.e.handlerReturned()
 	defer s.end(context.Canceled)
 	w := &responseWriter{s: s, method: head.GetMethod(), header: http.Header{}}
-	defer func() {
-		if r := recover(); r != nil {
-			if r != http.ErrAbortHandler { //nolint:errorlint // net/http compares it like this
-				s.e.o.Logger.Error("an HTTP handler panicked", "panic", r, "stack", string(debug.Stack()))
-			}
-			w.fail(Errorf(Reset, "the target aborted the response"))
-		}
-	}()
 	req, err := s.request(head)
 	if err != nil {
 		w.fail(Errorf(Invalid, "the path is invalid"))
 		return
 	}
+	returned := false
+	defer func() {
+		if returned {
+			return
+		}
+		// The value is nil after runtime.Goexit.
+		if r := recover(); r != http.ErrAbortHandler { //nolint:errorlint // net/http compares it like this
+			s.e.o.Logger.Error("an HTTP handler panicked", "panic", r, "stack", string(debug.Stack()))
+		}
+		w.fail(Errorf(Reset, "the target aborted the response"))
+	}()
 	s.e.o.Handler.ServeHTTP(w, req)
 	w.finish()
+	returned = true
 }
 
 func (s *served) request(head *aetherv1.ProxyHttpRequest) (*http.Request, error) {

@@ -8,6 +8,7 @@ import (
 	"io"
 	"math/rand/v2"
 	"net/http"
+	"runtime"
 	"slices"
 	"strings"
 	"sync"
@@ -187,12 +188,14 @@ func TestABrokenResponseIsNeverComplete(t *testing.T) {
 			switch r.URL.Path {
 			case "/panic":
 				panic("a defect")
+			case "/exit":
+				runtime.Goexit()
 			case "/hang":
 				<-r.Context().Done()
 			}
 		})
 		caller := s.agent("shop", "caller")
-		for _, path := range []string{"/short", "/panic"} {
+		for _, path := range []string{"/short", "/panic", "/exit"} {
 			got, err := s.get(caller, "sv::broken::1", path)
 			if wantError(t, err, client.CodeHTTPFailed, "UPSTREAM_RESET"); got != "half" {
 				t.Errorf("%s: read %q before the error", path, got)
