@@ -4,10 +4,11 @@ import asyncio
 import concurrent.futures
 import contextlib
 import functools
+import os
 from collections.abc import AsyncIterable, Callable, Coroutine, Iterator
 from typing import Any, Concatenate, Generic, ParamSpec, TypeVar
 
-from . import _call, _message
+from . import _call, _fork, _message
 from .errors import Closed
 
 P = ParamSpec("P")
@@ -27,6 +28,12 @@ class Bridge:
     def __init__(self, loop: asyncio.AbstractEventLoop, timeout: float | None = None) -> None:
         self.loop = loop
         self.timeout = timeout
+        self._pid = os.getpid()
+
+    @property
+    def forked(self) -> bool:
+        """The loop runs in the parent of this process."""
+        return _fork.inherited or self._pid != os.getpid()
 
     def wait(self, work: Coroutine[Any, Any, R], *, bounded: bool = True) -> R:
         async def run() -> R:
@@ -70,6 +77,9 @@ class Bridge:
             yield found[0]
 
     def _submit(self, work: Coroutine[Any, Any, R]) -> concurrent.futures.Future[R]:
+        if self.forked:
+            work.close()
+            raise _fork.error()
         try:
             own_thread = asyncio.get_running_loop() is self.loop
         except RuntimeError:

@@ -143,9 +143,16 @@ def choice(name: str, value: str, choices: Mapping[str, T]) -> T:
     return choices[value]
 
 
+def _text_of(value: object) -> str:
+    try:
+        return str(value)
+    except BaseException:  # The program's own __str__ has failed.
+        return ""
+
+
 def diagnostic(value: object, limit: int = MAX_REASON) -> str:
     """Repairs and truncates diagnostic text, which the SDK never rejects."""
-    repaired = _UNSTORABLE.sub("\ufffd", str(value)[: limit + 1])
+    repaired = _UNSTORABLE.sub("\ufffd", _text_of(value)[: limit + 1])
     encoded = repaired.encode()
     if len(encoded) <= limit:
         return repaired
@@ -154,8 +161,5 @@ def diagnostic(value: object, limit: int = MAX_REASON) -> str:
 
 def describe(error: BaseException) -> str:
     """Returns the failure reason for a handler's exception: its type and text, no traceback."""
-    try:
-        detail = str(error)
-    except Exception:
-        detail = ""
+    detail = _text_of(error)
     return diagnostic(f"{type(error).__name__}: {detail}" if detail else type(error).__name__)

@@ -6,7 +6,7 @@ from collections.abc import AsyncIterator, Awaitable, Callable, Generator, Itera
 from types import TracebackType
 from typing import Any, TypeAlias, TypeVar, Unpack, overload
 
-from . import _bridge, _keys, _threads
+from . import _bridge, _fork, _keys, _threads
 from . import _checks as check
 from . import proto as pb
 from ._answer import Answer, CallOptions, create_call
@@ -109,8 +109,8 @@ class Client:
 
     @property
     def closed(self) -> bool:
-        """Whether the client has ended, by `close` or by a permanent failure."""
-        return self._connection.done.is_set()
+        """Whether the client has ended, by `close` or by a permanent failure, such as a fork."""
+        return self._connection.done.is_set() or _fork.inherited
 
     # Calls
 
@@ -124,7 +124,8 @@ class Client:
         """Registers the handler that answers calls to this agent or task, and to its pool.
 
         A returned str is the end of the output. A plain function runs in a thread and gets an
-        `aether.blocking.Call`.
+        `aether.blocking.Call`. Any exception fails the attempt: `RetryAfter` names the delay before
+        the next one, and `Drop` prevents it.
 
         Args:
             concurrency: The number of handlers at once. Further calls stay at the gateway.
@@ -290,6 +291,7 @@ class Client:
 
     def on_notice(self, handler: N) -> N:
         """Registers a function that gets each of `notices`, one at a time."""
+        _fork.check()
         _threads.is_async(handler)
         if self._listener is not None:
             raise InvalidArgument("the client already has a notice handler")
@@ -325,6 +327,7 @@ class Client:
 
     async def config(self) -> Config:
         """Returns the configuration that an agent or a task receives when it connects."""
+        _fork.check()
         connection = self._connection
         if not connection.identity.is_worker:
             raise InvalidArgument(
@@ -347,6 +350,7 @@ class Client:
 
         In the main thread, SIGTERM closes the client unless the program handles that signal.
         """
+        _fork.check()
         with on_sigterm(self._close_soon):
             await self._connection.done.wait()
         if self._connection.error is not None:
@@ -364,6 +368,8 @@ class Client:
         return await self._close(timeout, clean=True)
 
     async def _close(self, timeout: float | None, *, clean: bool) -> bool:
+        if _fork.inherited:  # The session is the parent's.
+            return True
         if timeout is None:
             timeout = self._connection.options.close_timeout
         closing = self._shutdown.begin(timeout, clean=clean)
@@ -395,10 +401,17 @@ class Client:
         return lambda argument: _threads.run_handler(handler, view(argument, bridge))
 
     async def _listen(self, handler: Callable[[Notice], object]) -> None:
-        async for notice in self.notices():
+        task = asyncio.current_task()
+        assert task is not None
+        while True:
             try:
-                await _threads.invoke(handler, notice)
-            except Exception:
+                async for notice in self.notices():
+                    await _threads.invoke(handler, notice)
+                return
+            except BaseException as error:
+                if self._connection.is_interruption(error):
+                    raise
+                task.uncancel()
                 log.exception("the notice handler failed")
 
     def _on_config(self, link: Link, snapshot: pb.ConfigSnapshot) -> None:

@@ -10,7 +10,7 @@ import uuid
 from collections.abc import Callable
 from typing import Any, TypeAlias
 
-from . import _options, _status, notices
+from . import _fork, _options, _status, notices
 from . import proto as pb
 from ._card import encode_card
 from ._credentials import Credentials
@@ -61,7 +61,9 @@ class Connection:
     """The current session, or the last one while the client reconnects."""
 
     def __init__(self, options: _options.Options) -> None:
+        _fork.check()
         _options.validate(options)
+        self.loop = asyncio.get_running_loop()
         self.options = options
         self.identity = _options.resolve_identity(options)
         self.credentials = Credentials(options)
@@ -101,6 +103,7 @@ class Connection:
         except TimeoutError:
             error.message += f" (tried {', '.join(self._addresses)} for {limit:g} s)"
             raise error from None
+        _fork.connections.add(self)
         self._begin(link)
         self._supervisor = asyncio.create_task(self._supervise(link), name="aether-connection")
 
@@ -120,7 +123,20 @@ class Connection:
                 return link
             await self._changed.wait()
 
+    def is_interruption(self, error: BaseException) -> bool:
+        """Whether an exception ends a handler together with the client, and is not its failure.
+
+        A handler can also raise these exceptions by itself, or cancel its own task.
+        """
+        if _fork.inherited or self.loop.is_closed():
+            return True
+        # A loop that shuts down cancels all tasks, and so the supervisor.
+        supervisor = self._supervisor
+        ending = supervisor is None or supervisor.done() or supervisor.cancelling() > 0
+        return ending and isinstance(error, asyncio.CancelledError)
+
     def check_open(self) -> None:
+        _fork.check()
         if self.done.is_set():
             raise self.end_reason()
 
@@ -199,7 +215,7 @@ class Connection:
             self._address, options.tls, options.allow_plaintext, options.channel_options
         )
         try:
-            link = await Link.open(channel, init, self.identity, options.connect_timeout)
+            link = await Link.open(channel, init, self.identity, options.connect_timeout, previous)
         except Unauthenticated as error:
             if not credentials:
                 error.add_note("Set AETHER_TOKEN, or pass token= to aether.connect.")
@@ -269,6 +285,7 @@ class Connection:
                 error = failure
 
     def _finish(self) -> None:
+        _fork.connections.discard(self)
         self._leaving = True
         if self.error is not None:
             log.error("the client %s has ended: %s", self.identity, self.error)

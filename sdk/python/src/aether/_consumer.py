@@ -3,23 +3,20 @@
 import asyncio
 import collections
 import contextvars
-import logging
 import time
 from collections.abc import Awaitable, Callable
 from dataclasses import dataclass, field
 
-from . import _checks as check
-from . import notices
-from ._acks import ACK, Settlement
+from . import _fork, notices
+from ._acks import ACK
 from ._connection import Connection, Part
 from ._delivery import Delivery
-from ._message import Drop, Message, RetryAfter
+from ._failure import settlement_of
+from ._message import Message
 from ._prefetch import Demand
 from ._receiver import Receiver
 from ._threads import handling
 from .errors import AetherError, InvalidArgument
-
-log = logging.getLogger("aether")
 
 _POLL_MEMORY = 60.0
 """How long a cancelled `receive` keeps its prefetch slot.
@@ -53,6 +50,7 @@ class Consumer(Part):
         receiver.consumer = self
 
     def set_handler(self, handler: Handler) -> None:
+        _fork.check()
         if self._handler is not None or self._waiters:
             raise InvalidArgument("the client already has a message handler or calls receive")
         self._handler = handler
@@ -60,6 +58,7 @@ class Consumer(Part):
         self._receiver.adapt()
 
     async def receive(self) -> Message:
+        _fork.check()
         if self._handler is not None:
             raise InvalidArgument("receive and messages are for a client without a handler")
         # The caller takes the message itself, so a cancellation cannot lose one.
@@ -129,10 +128,13 @@ class Consumer(Part):
         handling.set(self._connection)
         try:
             await handler.function(message)
-        except (Exception, asyncio.CancelledError) as error:
-            if task.cancelling() and (self._end or isinstance(error, asyncio.CancelledError)):
-                return  # The client or the event loop is ending. The handler has not failed.
-            self._fail(message, error)
+        except BaseException as error:
+            if self._connection.is_interruption(error):
+                raise
+            if task.cancelling() and self._end:
+                return  # The client has cut the handler off, so it has not failed.
+            self._receiver.settle(message, settlement_of(error, message.attempt, message))
+            self._connection.notifier.put(notices.HandlerFailed(message, error))
         else:
             if not handler.explicit_acks:
                 self._receiver.settle(message, ACK)
@@ -140,14 +142,3 @@ class Consumer(Part):
         self._busy_senders.discard(message.source)
         self.offer()
         self._receiver.adapt()
-
-    def _fail(self, message: Delivery, error: BaseException) -> None:
-        if isinstance(error, Drop):
-            settlement = Settlement.drop(error)
-        elif isinstance(error, RetryAfter):
-            settlement = Settlement.retry(error, error.delay)
-        else:
-            settlement = Settlement.retry(check.describe(error))
-            log.warning("attempt %d at %r failed", message.attempt, message, exc_info=error)
-        self._receiver.settle(message, settlement)
-        self._connection.notifier.put(notices.HandlerFailed(message, error))

@@ -45,7 +45,10 @@ class Credentials:
         try:
             async with asyncio.timeout(self._timeout):
                 return _encode(await invoke(self._source))
-        except Exception as error:
+        except (Exception, asyncio.CancelledError) as error:
+            task = asyncio.current_task()
+            if isinstance(error, asyncio.CancelledError) and task and task.cancelling():
+                raise
             message = f"the token source failed: {check.describe(error)}"
             raise Unauthenticated(message, code="CLIENT_TOKEN_SOURCE", retryable=True) from error
 

@@ -5,7 +5,7 @@ import collections
 import itertools
 from collections.abc import AsyncGenerator
 
-from . import _status
+from . import _fork, _status
 from . import proto as pb
 from ._connection import Connection, Part
 from ._link import Link
@@ -29,6 +29,7 @@ class _Feed:
 
     async def next(self) -> pb.TaskEventBatch | None:
         """Returns the next batch, or None if the session ended before it."""
+        _fork.check()
         while self.open and not self.batches:
             self.changed.clear()
             await self.changed.wait()

@@ -8,6 +8,7 @@ from types import TracebackType
 from typing import Self, TypeAlias, TypedDict
 
 from . import _checks as check
+from . import _fork
 from . import proto as pb
 from ._connection import Connection, Part
 from ._link import Link
@@ -74,6 +75,7 @@ class HTTPResponse:
         return self
 
     async def __anext__(self) -> bytes:
+        _fork.check()
         if data := await self._call.take():
             return data
         raise StopAsyncIteration

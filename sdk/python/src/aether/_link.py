@@ -14,10 +14,11 @@ from typing import Any, Protocol, TypeAlias
 
 import grpc
 
-from . import _batch, _status
+from . import _batch, _fork, _status
 from . import proto as pb
 from ._identity import Identity
 from ._session import Session
+from ._transport import close_channel
 from .errors import AetherError, Closed, Unavailable, UnknownOutcome, Unsupported
 
 log = logging.getLogger("aether")
@@ -56,6 +57,7 @@ class Link:
     ) -> None:
         self.session = Session._decode(identity, ack)
         self.resume_secret = ack.resume_secret
+        self.marks_errors = ack.marks_errors
         self.began = time.monotonic()
         self.draining = False
         """The gateway is shutting down, so new requests wait for the next session."""
@@ -77,18 +79,27 @@ class Link:
 
     @classmethod
     async def open(
-        cls, channel: grpc.aio.Channel, init: pb.InitConnection, identity: Identity, timeout: float
+        cls,
+        channel: grpc.aio.Channel,
+        init: pb.InitConnection,
+        identity: Identity,
+        timeout: float,
+        previous: "Link | None",
     ) -> "Link":
-        """Performs the handshake. The link owns the channel, also if the handshake fails."""
+        """Performs the handshake. The link owns the channel, also if the handshake fails.
+
+        After a `previous` session the address is known to be right, so only an error from the
+        gateway itself is permanent.
+        """
         try:
             first = _batch.encode(pb.UpstreamMessage(init=init))
             method: Callable[[], _Stream] = channel.stream_stream(
                 _METHOD, response_deserializer=pb.DownstreamMessage.FromString
             )
-            stream = method()
+            stream = _fork.track(method())
             frames = aiter(stream)
             # gRPC swallows a cancellation that meets a failed call, so the caller only waits.
-            handshake = asyncio.create_task(_handshake(stream, frames, first))
+            handshake = asyncio.create_task(_handshake(stream, frames, first, previous))
             try:
                 if not (await asyncio.wait([handshake], timeout=timeout))[0]:
                     raise Unavailable(f"no response within {timeout:g} s", retryable=True)
@@ -98,7 +109,7 @@ class Link:
             ack = handshake.result()
             return cls(channel, stream, frames, ack, identity)
         except BaseException:
-            await channel.close()
+            await close_channel(channel)
             raise
 
     def supports(self, extension: str) -> bool:
@@ -118,7 +129,7 @@ class Link:
         """Releases the stream's tasks and its connection."""
         self.fail(Closed("the client is closed"))
         self._stream.cancel()
-        await self._channel.close()
+        await close_channel(self._channel)
         await asyncio.gather(*self._tasks, return_exceptions=True)
 
     def fail(self, error: AetherError) -> None:
@@ -133,14 +144,15 @@ class Link:
                 future.set_exception(_unanswered())
         self._outbox.clear()
 
-    def spawn(self, work: Coroutine[Any, Any, None]) -> None:
+    def spawn(self, work: Coroutine[Any, Any, None]) -> asyncio.Future[Any]:
         """Runs a coroutine until the stream ends. An exception in it ends the stream."""
         if self.ended.done():
             work.close()
-            return
+            return self.ended
         task = asyncio.create_task(work)
         self._tasks.add(task)
         task.add_done_callback(self._reap)
+        return task
 
     def _reap(self, task: asyncio.Task[None]) -> None:
         self._tasks.discard(task)
@@ -248,6 +260,8 @@ class Link:
                 for frame in message.batch or (message,):
                     owner.dispatch(self, frame)
         except grpc.aio.AioRpcError as failure:
+            if self.marks_errors:
+                raise _status.after_a_session(failure, marks_errors=True) from None
             raise _status.from_rpc(failure) from None
         raise Unavailable("the gateway ended the stream", retryable=True)
 
@@ -295,22 +309,28 @@ async def _write(stream: _Stream, message: bytes) -> bool:
 
 
 async def _handshake(
-    stream: _Stream, frames: AsyncIterator[pb.DownstreamMessage], init: bytes
+    stream: _Stream, frames: AsyncIterator[pb.DownstreamMessage], init: bytes, previous: Link | None
 ) -> pb.ConnectionAck:
     await _write(stream, init)
-    hint = 0.0
+    hint, returning = 0.0, previous is not None
     try:
         async for frame in frames:
             if frame.HasField("error"):
                 hint = _status.from_response(frame.error).retry_after
             elif not frame.HasField("connection_ack"):
-                raise Unavailable("the first frame was not a ConnectionAck")
+                raise Unavailable("the first frame was not a ConnectionAck", retryable=returning)
             elif not frame.connection_ack.max_payload_bytes:
-                raise Unsupported("the server has no acknowledgements, receipts or message ids")
+                raise Unsupported(
+                    "the server has no acknowledgements, receipts or message ids",
+                    retryable=returning,
+                )
             else:
                 return frame.connection_ack
     except grpc.aio.AioRpcError as failure:
-        error = _status.from_rpc(failure)
+        if previous is None:
+            error = _status.from_rpc(failure)
+        else:
+            error = _status.after_a_session(failure, marks_errors=previous.marks_errors)
         error.retry_after = error.retry_after or hint
         raise error from None
     raise Unavailable("the gateway ended the stream", retryable=True)

@@ -8,6 +8,7 @@ from dataclasses import dataclass
 from datetime import datetime
 from typing import TYPE_CHECKING, Any, Literal, Protocol, TypeAlias, Unpack, cast
 
+from . import _fork
 from . import proto as pb
 from ._acks import ACK, Settlement
 from ._checks import Payload, describe
@@ -35,7 +36,7 @@ REPLY_TO = "reply-to"
 class RetryAfter(Exception):
     """Raise it in a handler to fail the attempt and name the delay before the next one.
 
-    The delay is in seconds, and is capped at one hour.
+    The delay is in seconds, and is capped at one hour. It adds no attempt.
     """
 
     def __init__(self, delay: float, reason: object = "") -> None:
@@ -48,7 +49,7 @@ class RetryAfter(Exception):
 
 
 class Drop(Exception):
-    """Raise it in a handler to reject the message without a retry."""
+    """Raise it in a handler to reject the message, or fail the call, without a retry."""
 
     def __str__(self) -> str:
         return super().__str__() or _cause(self)
@@ -162,15 +163,19 @@ class Message(MessageFields):
 
     def ack(self) -> None:
         """Acknowledges the message, so that the gateway does not deliver it again."""
-        self._origin.settle(self, ACK)
+        self._settle(ACK)
 
     def nack(self, reason: object = "", *, retry_after: float = 0) -> None:
         """Fails the attempt. The gateway retries after `retry_after` seconds, or with backoff."""
-        self._origin.settle(self, Settlement.retry(reason, retry_after))
+        self._settle(Settlement.retry(reason, retry_after))
 
     def drop(self, reason: object = "") -> None:
         """Rejects the message without a retry."""
-        self._origin.settle(self, Settlement.drop(reason))
+        self._settle(Settlement.drop(reason))
+
+    def _settle(self, settlement: Settlement) -> None:
+        _fork.check()
+        self._origin.settle(self, settlement)
 
     async def reply(self, payload: Payload, **options: Unpack[SendOptions]) -> Receipt:
         """Replies to the address in the `reply-to` metadata, or else to the sender.

@@ -4,7 +4,7 @@ import asyncio
 import collections
 import logging
 
-from . import notices
+from . import _fork, notices
 from .notices import Notice
 
 log = logging.getLogger("aether")
@@ -45,6 +45,7 @@ class Notifier:
 
     async def get(self) -> Notice | None:
         """Returns the next notice, or None after the last one."""
+        _fork.check()
         while not self._queue:
             if self._finished:
                 return None

@@ -6,6 +6,7 @@ import collections
 import contextlib
 import dataclasses
 
+from . import _fork
 from . import proto as pb
 from ._connection import Connection
 from ._query import query
@@ -140,6 +141,7 @@ class Output:
         return self._size >= self._limit or len(self._pieces) >= _MAX_EVENTS
 
     async def _wait_for_room(self) -> None:
+        _fork.check()
         # A handler that never waits would otherwise starve the stream and miss its cancellation.
         await asyncio.sleep(0)
         while self._full and not self._closed:

@@ -5,7 +5,7 @@ import collections
 import itertools
 import time
 
-from . import _batch, notices
+from . import _batch, _fork, notices
 from . import proto as pb
 from ._checks import Payload
 from ._connection import Connection, Part
@@ -53,6 +53,7 @@ class Sender(Part):
     ) -> Outgoing:
         """Queues a send, and waits for room if necessary. Cancelling its result abandons it."""
         try:
+            _fork.check()
             frame = build_send(to, payload, options, self._connection.session.max_payload)
         except AetherError as error:
             error.not_stored = True

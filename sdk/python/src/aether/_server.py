@@ -1,7 +1,6 @@
 """Takes the calls that the gateway assigns to a worker."""
 
 import asyncio
-import contextlib
 import dataclasses
 import logging
 
@@ -30,7 +29,9 @@ class Server(Part):
         self.running: dict[asyncio.Task[None], Turn] = {}
         self._connection = connection
         self._service: Service | None = None
-        self._slots = asyncio.Semaphore(0)
+        self._busy: set[Turn] = set()
+        """The turns that have a slot. A cancelled handler keeps its slot until it returns."""
+        self._announcing = asyncio.Lock()
         self._latest: dict[str, Turn] = {}
         self._stopped = False
         connection.routes["turn_ended"] = self._on_turn_ended
@@ -45,15 +46,13 @@ class Server(Part):
         if self._service is not None:
             raise InvalidArgument("the client already has a call handler")
         self._service = service
-        self._slots = asyncio.Semaphore(service.concurrency)
         if connection.link is not None:
             self.attach(connection.link)
 
     def stop(self) -> None:
         """Takes no more calls. The running ones continue."""
         self._stopped = True
-        if self._connection.link is not None and self._service is not None:
-            self._connection.link.spawn(self._announce(self._connection.link, self._service))
+        self._announce()
 
     async def interrupt(self) -> None:
         """Cancels the handlers and fails their attempts."""
@@ -61,10 +60,8 @@ class Server(Part):
         await asyncio.gather(*(turn.interrupt() for turn in turns), return_exceptions=True)
 
     def attach(self, link: Link) -> None:
-        if self._service is not None and link.supports(CALLS):
-            link.spawn(self._announce(link, self._service))
-        for turn in self.running.values():
-            turn.output.recheck()
+        self._announce()
+        self._recheck()
 
     def finish(self, reason: AetherError) -> None:
         for task, turn in self.running.items():
@@ -76,7 +73,7 @@ class Server(Part):
             if previous.number >= assignment.turn:
                 return
             previous.end()
-        turn = self._latest[assignment.task_id] = Turn(self._connection, assignment)
+        turn = self._latest[assignment.task_id] = Turn(self._connection, assignment, self._on_end)
         task = asyncio.create_task(self._run(turn))
         self.running[task] = turn
         task.add_done_callback(self._forget)
@@ -86,32 +83,66 @@ class Server(Part):
         if turn is not None and turn.number <= frame.turn:
             turn.end()
 
-    async def _announce(self, link: Link, service: Service) -> None:
+    def _on_end(self, turn: Turn) -> None:
+        if turn in self._busy:
+            self._announce()
+
+    def _release(self, turn: Turn) -> None:
+        if turn in self._busy:
+            self._busy.remove(turn)
+            if turn.call.cancelled:
+                self._announce()
+
+    def _recheck(self) -> None:
+        for turn in self._busy:
+            turn.output.recheck()
+
+    def _lingering(self) -> int:
+        """Counts the handlers that still run, although the gateway has freed their slots."""
+        return sum(turn.call.cancelled for turn in self._busy)
+
+    def _has_room(self) -> bool:
+        service = self._service
+        return service is not None and not self._stopped and len(self._busy) < service.concurrency
+
+    def _announce(self) -> asyncio.Future[object] | None:
+        """Sends the current capacity, if there is a session."""
+        link = self._connection.link
+        if link is None or self._service is None or not link.supports(CALLS):
+            return None
+        return link.spawn(self._send_capacity(link, self._service))
+
+    async def _send_capacity(self, link: Link, service: Service) -> None:
         try:
-            while True:
-                stopped = self._stopped
+            async with self._announcing:  # A retry must not overtake a newer announcement.
+                lingering = self._lingering()
                 request = pb.ServeCalls(
-                    concurrency=0 if stopped else service.concurrency, max_attempts=service.attempts
+                    concurrency=0 if self._stopped else service.concurrency - lingering,
+                    max_attempts=service.attempts,
+                    lingering=lingering,
                 )
                 await insist(link, pb.UpstreamMessage(serve_calls=request))
-                if stopped == self._stopped:  # Otherwise a retry may have overtaken the stop.
-                    return
         except AetherError as error:
             self._connection.abort(error)
 
     async def _run(self, turn: Turn) -> None:
         try:
-            with contextlib.ExitStack() as slot:
-                # The handler of a cancelled call keeps its slot until it returns.
-                if self._service is not None and not self._stopped:
-                    await self._slots.acquire()
-                    slot.callback(self._slots.release)
-                if turn.call.cancelled:
-                    return
-                if self._service is None or self._stopped:
-                    await turn.give_back()
-                elif await turn.claim():
-                    await turn.run(self._service.handler, slot.close)
+            # Without the announcement, the gateway would assign a returned call here again.
+            if not self._has_room() and (announced := self._announce()):
+                await asyncio.wait([announced])
+            if turn.call.cancelled:
+                return
+            if self._service is None or not self._has_room():
+                if not self._stopped and not self._lingering():
+                    self._recheck()  # The gateway saw a free slot, so a turn may have ended.
+                await turn.give_back()
+                return
+            self._busy.add(turn)
+            try:
+                if await turn.claim():
+                    await turn.run(self._service.handler, lambda: self._release(turn))
+            finally:
+                self._release(turn)
         except AetherError as error:
             if not self._connection.done.is_set():
                 log.warning("the gateway rejected an operation on %r: %s", turn.call, error)

@@ -2,6 +2,7 @@
 
 import asyncio
 import contextlib
+import os
 import signal
 import threading
 from collections.abc import Awaitable, Callable, Iterator
@@ -20,6 +21,7 @@ _LEAVE_TIMEOUT = 10.0
 """Bounds the wait for the gateway's end of the stream after the client's."""
 
 _on_sigterm: list[Callable[[], None]] = []
+_forking = threading.local()
 
 
 class Shutdown:
@@ -133,3 +135,25 @@ def on_sigterm(callback: Callable[[], None]) -> Iterator[None]:
 def _notify(number: int, frame: object) -> None:
     for callback in list(_on_sigterm):
         callback()
+
+
+def _hold_sigterm() -> None:
+    """Delays SIGTERM during a fork. Python would discard one that a new child gets at once."""
+    _forking.mask = signal.pthread_sigmask(signal.SIG_BLOCK, [signal.SIGTERM])
+
+
+def _release_sigterm() -> None:
+    signal.pthread_sigmask(signal.SIG_SETMASK, _forking.mask)
+
+
+def _reset_sigterm() -> None:
+    """Lets SIGTERM end a forked child, as `multiprocessing` expects."""
+    if signal.getsignal(signal.SIGTERM) is _notify:
+        signal.signal(signal.SIGTERM, signal.SIG_DFL)
+    _release_sigterm()
+
+
+if hasattr(os, "register_at_fork"):
+    os.register_at_fork(
+        before=_hold_sigterm, after_in_parent=_release_sigterm, after_in_child=_reset_sigterm
+    )

@@ -1,5 +1,6 @@
 """Translates the gateway's rejections and gRPC's statuses into exceptions."""
 
+import re
 from collections.abc import Mapping
 
 import grpc
@@ -30,6 +31,11 @@ _TEMPORARY = {
     grpc.StatusCode.ALREADY_EXISTS: "CLIENT_DUPLICATE_IDENTITY",
     grpc.StatusCode.RESOURCE_EXHAUSTED: "ERR_RATE_LIMITED",
 }
+
+_REJECTIONS = _PERMANENT.keys() - {grpc.StatusCode.UNIMPLEMENTED, grpc.StatusCode.NOT_FOUND}
+"""The codes with which a gateway rejects a handshake permanently."""
+_MARK = "aether-gateway"
+_HTTP_STATUS = re.compile(r"http/?2 header with status", re.IGNORECASE)
 
 
 def from_code(
@@ -87,6 +93,29 @@ def from_rpc(failure: grpc.aio.AioRpcError) -> AetherError:
     unavailable = "CLIENT_CONNECTION" if delay is None else "ERR_UNAVAILABLE"
     code = _TEMPORARY.get(status, unavailable)
     return from_code(code, message, retryable=True, retry_after=delay or 0)
+
+
+def after_a_session(failure: grpc.aio.AioRpcError, *, marks_errors: bool) -> AetherError:
+    """Like `from_rpc`, but an error that may come from a proxy is retryable.
+
+    Args:
+        marks_errors: The gateway of the latest session adds a trailer to its errors.
+    """
+    error = from_rpc(failure)
+    if error.retryable or not _is_foreign(failure, marks_errors):
+        return error
+    return errors.Unavailable(f"no gateway responded: {failure.details()}", retryable=True)
+
+
+def _is_foreign(failure: grpc.aio.AioRpcError, marks_errors: bool) -> bool:
+    if any(key == _MARK for key, _ in failure.trailing_metadata() or ()):
+        return False
+    # gRPC turns an HTTP status into a code, and only its text shows that.
+    return (
+        marks_errors
+        or failure.code() not in _REJECTIONS
+        or _HTTP_STATUS.search(failure.details() or "") is not None
+    )
 
 
 def _retry_delay(failure: grpc.aio.AioRpcError) -> float | None:

@@ -5,6 +5,7 @@ from collections.abc import Sequence
 
 import grpc
 
+from . import _fork
 from ._checks import MAX_FRAME
 from ._version import __version__
 from .errors import InvalidArgument
@@ -55,7 +56,13 @@ def open_channel(
         "grpc.primary_user_agent": f"aether-python/{__version__}",
         **dict(extra),
     }
-    if tls is None and (local or allow_plaintext):
-        return grpc.aio.insecure_channel(address, list(options.items()))
-    credentials = tls or grpc.ssl_channel_credentials()
-    return grpc.aio.secure_channel(address, credentials, list(options.items()))
+    with _fork.starting_grpc():
+        if tls is None and (local or allow_plaintext):
+            return _fork.track(grpc.aio.insecure_channel(address, list(options.items())))
+        credentials = tls or grpc.ssl_channel_credentials()
+        return _fork.track(grpc.aio.secure_channel(address, credentials, list(options.items())))
+
+
+async def close_channel(channel: grpc.aio.Channel) -> None:
+    if not _fork.inherited:  # Otherwise the connection is the parent's.
+        await channel.close()

@@ -1,20 +1,20 @@
 """One run of a call's handler, from the claim to the outcome."""
 
 import asyncio
-import logging
+import math
 from collections.abc import Awaitable, Callable
 from typing import TypeAlias
 
 from . import _checks as check
 from . import proto as pb
+from ._acks import Settlement, Verdict
 from ._answer import operate
 from ._call import Call, NeedsInput
 from ._connection import Connection
+from ._failure import leaves, settlement_of
 from ._output import Output
 from ._threads import handling
 from .errors import AetherError, InvalidArgument, NotFound, TurnEnded
-
-log = logging.getLogger("aether")
 
 CallHandler: TypeAlias = Callable[[Call], Awaitable[object]]
 
@@ -22,15 +22,22 @@ _Operation = pb.TaskOperation
 
 
 class Turn:
-    """The worker's side of one assignment."""
+    """The worker's side of one assignment. It calls `on_end` when the worker loses the call."""
 
-    def __init__(self, connection: Connection, assignment: pb.TaskAssignment) -> None:
+    def __init__(
+        self,
+        connection: Connection,
+        assignment: pb.TaskAssignment,
+        on_end: Callable[["Turn"], None],
+    ) -> None:
         self.number: int = assignment.turn
         self.output = Output(connection, assignment.task_id, assignment.turn)
         self.call = Call(assignment, connection, self.output)
         self.claimed = False
         self._connection = connection
         self._handling: asyncio.Task[pb.TaskOperation] | None = None
+        self._on_end = on_end
+        self._rejected = False
 
     def end(self) -> None:
         """Cancels the handler, because this worker no longer holds the call."""
@@ -39,8 +46,10 @@ class Turn:
             self.output.close(
                 TurnEnded("the call was cancelled, or this worker no longer holds it")
             )
-            if self._handling is not None:
+            # A second cancellation would abandon a thread, and free its slot while it runs.
+            if self._handling is not None and not self._rejected:
                 self._handling.cancel()
+            self._on_end(self)
 
     async def claim(self) -> bool:
         self.claimed = await self._operate(_Operation(op=_Operation.OP_TYPE_CLAIM))
@@ -66,10 +75,14 @@ class Turn:
             if self.call.cancelled:
                 return
             rest = await pump
+            if self._handling.cancelled():  # The handler cancelled its own task, and returned.
+                outcome = _failure("CancelledError")
+            else:
+                outcome = self._handling.result()
             if isinstance(rest, AetherError):
-                await self._operate(_failure(rest))
+                await self._operate(_failure(rest, outcome))
             elif not self.call.cancelled:
-                await self._finish(self._handling.result(), rest)
+                await self._finish(outcome, rest)
         finally:
             pump.cancel()
             self._handling.cancel()
@@ -84,7 +97,7 @@ class Turn:
             # The output now has a hole, so the attempt fails even if the handler continues.
             self.output.close(error)
             if self._handling is not None and not self._handling.cancelling():
-                self._handling.cancel(str(error))
+                self._rejected = self._handling.cancel(str(error))
             return error
 
     async def _handle(self, handler: CallHandler) -> pb.TaskOperation:
@@ -92,15 +105,17 @@ class Turn:
         try:
             await self._write_result(await handler(self.call))
             outcome = _Operation(op=_Operation.OP_TYPE_COMPLETE)
-        except (Exception, asyncio.CancelledError) as error:
-            question = _question(error)
-            if question is None:
-                if not self.call.cancelled:
-                    log.warning("%r failed", self.call, exc_info=error)
+        except BaseException as error:
+            if self._connection.is_interruption(error):
+                raise
+            raised = leaves(error)
+            if self.call.cancelled:
                 return _failure(check.describe(error))
+            if not all(isinstance(leaf, NeedsInput) for leaf in raised):
+                return _settled(settlement_of(error, self.call.attempt, self.call))
             outcome = _Operation(
                 op=_Operation.OP_TYPE_WAIT_FOR,
-                reason=check.diagnostic(question),
+                reason=check.diagnostic(raised[0]),
                 wait_spec=pb.WaitSpec(reason=pb.WAIT_REASON_INPUT),
             )
         if self.output.characters.incomplete:
@@ -125,7 +140,7 @@ class Turn:
         try:
             await self._operate(outcome)
         except AetherError as error:
-            await self._operate(_failure(error))
+            await self._operate(_failure(error, outcome))
 
     async def _operate(self, operation: pb.TaskOperation) -> bool:
         """Returns False if the turn has ended."""
@@ -137,13 +152,16 @@ class Turn:
         return True
 
 
-def _failure(reason: object) -> pb.TaskOperation:
-    return _Operation(op=_Operation.OP_TYPE_FAIL, reason=check.diagnostic(reason))
+def _failure(reason: object, replaced: pb.TaskOperation | None = None) -> pb.TaskOperation:
+    """Fails the attempt. What the handler chose for the next attempt in `replaced` still holds."""
+    failure = _Operation(op=_Operation.OP_TYPE_FAIL, reason=check.diagnostic(reason))
+    if replaced is not None:
+        failure.final, failure.retry_after_ms = replaced.final, replaced.retry_after_ms
+    return failure
 
 
-def _question(error: BaseException) -> NeedsInput | None:
-    """Finds the question in an exception, also in one that a task group has wrapped."""
-    if isinstance(error, BaseExceptionGroup):
-        questions = [_question(inner) for inner in error.exceptions]
-        return questions[0] if all(questions) else None
-    return error if isinstance(error, NeedsInput) else None
+def _settled(settlement: Settlement) -> pb.TaskOperation:
+    failure = _failure(settlement.reason)
+    failure.final = settlement.verdict is Verdict.DROPPED
+    failure.retry_after_ms = math.ceil(settlement.delay * 1000)
+    return failure

@@ -16,7 +16,7 @@ from collections.abc import Callable, Coroutine, Iterator
 from types import TracebackType
 from typing import Any, Self, TypeVar, Unpack, overload
 
-from . import _answer, _checkpoints, _client, _grants, _http, _keys, _tasks
+from . import _answer, _checkpoints, _client, _fork, _grants, _http, _keys, _tasks
 from . import _checks as check
 from ._bridge import Bridge, Call, Message, View, iterates, waits
 from ._event import Content, Event
@@ -25,7 +25,7 @@ from ._outgoing import SendOptions
 from ._session import Session
 from ._shutdown import on_sigterm
 from ._taskinfo import TaskStatus
-from .errors import Closed
+from .errors import Closed, Forked
 from .notices import Notice
 
 __all__ = [
@@ -99,7 +99,7 @@ class HTTPResponse(View[_http.HTTPResponse]):
         error: BaseException | None,
         traceback: TracebackType | None,
     ) -> None:
-        with contextlib.suppress(Closed):  # The call has ended with the client.
+        with contextlib.suppress(Closed, Forked):  # The call has ended with the client.
             self.close()
 
 
@@ -285,10 +285,10 @@ class Client(View[_client.Client]):
     def _close(self, closing: Coroutine[Any, Any, bool]) -> bool:
         try:
             return self._bridge.wait(closing, bounded=False)
-        except Closed:
+        except (Closed, Forked):
             return True
         finally:
-            if self._thread is not None and self.closed:
+            if self._thread is not None and self.closed and not self._bridge.forked:
                 self._thread.stop()
 
 
@@ -324,6 +324,7 @@ def connect(*, timeout: float | None = None, **options: Any) -> Client:
     if timeout is not None:
         check.seconds("timeout", timeout)
     settings = Options(**options)
+    _fork.check()
     thread = _LoopThread()
     try:
         client = Client(Bridge(thread.loop).wait(_client.open_client(settings)), timeout)

@@ -134,6 +134,12 @@ class Closed(AetherError):
     codes = ("CLIENT_CLOSED", "CLIENT_DISCONNECTED")
 
 
+class Forked(AetherError):
+    """The process was forked while its parent had a connected client, so it cannot use the SDK."""
+
+    codes = ("CLIENT_FORKED",)
+
+
 class NotSent(AetherError):
     """A send ended before the client wrote it."""
 

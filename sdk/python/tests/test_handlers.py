@@ -1,0 +1,124 @@
+"""Whatever a handler raises ends its own work only; a cancelled one keeps its slot."""
+
+import asyncio
+import threading
+
+import pytest
+
+import aether
+from world import notice, take
+
+
+class Unprintable(BaseException):
+    def __str__(self):
+        raise SystemExit
+
+
+RAISED = {
+    "BaseException": BaseException,
+    "SystemExit": SystemExit,
+    "KeyboardInterrupt": KeyboardInterrupt,
+    "GeneratorExit": GeneratorExit,
+    "CancelledError": asyncio.CancelledError,
+    "BaseExceptionGroup": lambda: BaseExceptionGroup("both", [SystemExit(), ValueError()]),
+    "Unprintable": Unprintable,
+}
+
+
+def plain(work):
+    if work.text in RAISED and work.attempt == 1:
+        raise RAISED[work.text]()
+    return "done"
+
+
+async def coroutine(work):
+    if work.text.startswith("cancels") and work.attempt == 1:
+        asyncio.current_task().cancel()
+        if work.text == "cancels and waits":
+            await asyncio.sleep(0)
+        return None
+    return plain(work)
+
+
+@pytest.mark.parametrize("handler", [plain, coroutine])
+async def test_any_exception_fails_only_its_call(world, handler):
+    agent, user = await world.agent(), await world.user()
+    agent.serve(handler, concurrency=1)
+    reasons = {name: name for name in RAISED}
+    if handler is coroutine:
+        reasons |= dict.fromkeys(["cancels and waits", "cancels and returns"], "CancelledError")
+    for text, reason in reasons.items():
+        with pytest.raises(aether.CallFailed, match=reason):
+            await (await user.call(agent.address, text)).text()
+    assert await (await user.call(agent.address, "")).text() == "done"
+
+
+@pytest.mark.parametrize("handler", [plain, coroutine])
+async def test_any_exception_fails_only_its_job(world, handler):
+    worker, user = await world.worker(), await world.user()
+    worker.on_message(handler)
+    for text in [*RAISED, *(["cancels and waits"] if handler is coroutine else [])]:
+        sending = asyncio.create_task(user.send(world.pool, text, track="first"))
+        failed = await notice(worker, aether.notices.HandlerFailed)
+        assert failed.message.text == text
+        await sending
+    assert (await user.send(world.pool, "", track="first")).outcome == "acked"
+
+
+async def test_any_exception_leaves_the_notice_handler_running(world):
+    agent, user, seen = await world.agent(), await world.user(), asyncio.Queue()
+
+    @agent.on_notice
+    async def handle(task):
+        if isinstance(task, aether.notices.TaskAssigned):
+            seen.put_nowait(task.payload.decode())
+            task = type("Work", (), {"text": task.payload.decode(), "attempt": 1})
+            await coroutine(task)
+
+    for text in [*RAISED, "cancels and waits", "cancels and returns", "last"]:
+        await user.tasks.create(text, target=agent.address)
+        assert await seen.get() == text
+
+
+async def test_drop_in_a_task_group_fails_the_call_for_good(world):
+    agent, user = await world.agent(), await world.user()
+
+    async def fail(error):
+        raise error
+
+    @agent.serve(attempts=3)
+    async def handle(call):
+        async with asyncio.TaskGroup() as group:
+            group.create_task(fail(aether.RetryAfter(0.01)))
+            group.create_task(fail(aether.Drop("no such account")))
+
+    answer = await user.call(agent.address, "")
+    with pytest.raises(aether.CallFailed) as failure:
+        await answer.text()
+    assert failure.value.message == "no such account"
+    assert (await user.tasks.get(answer.id)).attempt == 1
+
+
+async def test_a_cancelled_thread_holds_up_no_call_of_its_pool(world):
+    user, started, release = await world.user(), asyncio.Queue(), threading.Event()
+    loop = asyncio.get_running_loop()
+
+    def stubborn(call):
+        loop.call_soon_threadsafe(started.put_nowait, call.text)
+        release.wait()
+        return "stubborn"
+
+    (await world.worker()).serve(stubborn, concurrency=1)
+    try:
+        cancelled = await user.call(world.pool, "first")
+        await started.get()
+        queued = await user.call(world.pool, "second")
+        await cancelled.cancel()
+        idle = await world.worker()
+        idle.serve(lambda call: "idle")
+        assert await queued.text() == "idle"
+        await idle.close()
+    finally:
+        release.set()
+    assert await (await user.call(world.pool, "third")).text() == "stubborn"
+    assert await take(started, 1) == ["third"]

@@ -1,0 +1,104 @@
+"""Reconnects through a proxy that answers in place of the gateway."""
+
+import asyncio
+import contextlib
+
+import pytest
+
+import aether
+from aether import proto as pb
+from world import notice, reconnected
+
+GRPC = {":status": "200", "content-type": "application/grpc"}
+
+
+def frame(kind, flags, stream, payload=b""):
+    return len(payload).to_bytes(3) + bytes([kind, flags]) + stream.to_bytes(4) + payload
+
+
+def header_frame(stream, headers, *, last):
+    block = b"".join(
+        bytes([0, len(name), *name.encode(), len(value), *value.encode()])
+        for name, value in headers.items()
+    )
+    return frame(1, 5 if last else 4, stream, block)
+
+
+@contextlib.asynccontextmanager
+async def ingress(headers, ack=None):
+    """Ends each HTTP/2 stream with the headers, after `ack` if there is one.
+
+    Yields its address and a list of its hits.
+    """
+    hits, writers = [], []
+
+    def respond(stream):
+        if ack is None:
+            return header_frame(stream, headers, last=True)
+        message = pb.DownstreamMessage(connection_ack=ack).SerializeToString()
+        return (
+            header_frame(stream, GRPC, last=False)
+            + frame(0, 0, stream, len(message).to_bytes(5) + message)
+            + header_frame(stream, headers, last=True)
+        )
+
+    async def serve(reader, writer):
+        writers.append(writer)
+        with contextlib.closing(writer), contextlib.suppress(OSError, EOFError):
+            await reader.readexactly(24)
+            writer.write(frame(4, 0, 0) + frame(4, 1, 0))  # SETTINGS, and its ack
+            while head := await reader.readexactly(9):
+                await reader.readexactly(int.from_bytes(head[:3]))
+                # gRPC reports INTERNAL in place of a status that interrupts its write.
+                if head[3] == 0:  # DATA
+                    hits.append(headers)
+                    writer.write(respond(int.from_bytes(head[5:])))
+
+    async with await asyncio.start_server(serve, "127.0.0.1", 0) as server:
+        yield f"127.0.0.1:{server.sockets[0].getsockname()[1]}", hits
+        for writer in writers:
+            writer.close()
+
+
+def grpc_status(code):
+    return GRPC | {"grpc-status": str(code)}
+
+
+async def cut_off_from_an_older_gateway(world, address):
+    proxy = await world.proxy()
+    client = await world.agent(addr=[proxy.addr, address])
+    client._connection.link.marks_errors = False
+    proxy.cut()
+    return client
+
+
+@pytest.mark.parametrize(
+    "headers", [{":status": status} for status in ("401", "403", "404")] + [grpc_status(12)]
+)
+async def test_a_proxys_error_is_retried_after_a_gateway_that_marks_none(world, headers):
+    async with ingress(headers) as (address, hits):
+        client = await cut_off_from_an_older_gateway(world, address)
+        assert (await reconnected(client)).resumed
+        assert hits
+
+
+async def test_the_rejection_of_a_gateway_that_marks_none_is_final(world):
+    async with ingress(grpc_status(16)) as (address, _):
+        client = await cut_off_from_an_older_gateway(world, address)
+        with pytest.raises(aether.Unauthenticated):
+            await client.run()
+
+
+async def test_a_proxys_error_is_final_before_the_first_session(world):
+    async with ingress({":status": "404"}) as (address, _):
+        with pytest.raises(aether.Unsupported):
+            await world.agent(addr=address)
+
+
+@pytest.mark.parametrize("mark", [{}, {"aether-gateway": "1"}], ids=["proxy", "gateway"])
+async def test_only_a_marked_status_ends_a_session_for_good(world, mark):
+    ack = pb.ConnectionAck(session_id="s", max_payload_bytes=1000, marks_errors=True)
+    async with ingress({"grpc-status": "7"} | mark, ack) as (address, _):
+        client = await world.user(addr=address)
+        assert (await notice(client, aether.notices.Disconnected)).final == bool(mark)
+        await client.close(0)
