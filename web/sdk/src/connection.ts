@@ -9,7 +9,7 @@ import type { Deferred } from "./events.js";
 import { deferred } from "./events.js";
 import { extensions } from "./extensions.js";
 import { wireFilters } from "./filters.js";
-import type { InitConnectionSchema, Signal } from "./gen/aether/v1/connection_pb.js";
+import type { ConnectionAck, InitConnectionSchema, Signal } from "./gen/aether/v1/connection_pb.js";
 import { AckMode, Signal_SignalType } from "./gen/aether/v1/connection_pb.js";
 import type { DownstreamMessage } from "./gen/aether/v1/gateway_pb.js";
 import { randomId } from "./ids.js";
@@ -77,6 +77,7 @@ export class Connection {
   #sessionId: string;
   #assignedId = ""; // of a pool worker
   #resumeSecret = ""; // proves the assigned id at a reconnect
+  #previous: ConnectionAck | undefined; // of the last session
   #place = 0;
   #forced: AetherError | undefined;
   #comeBack = 0; // when a gateway that ends wants its clients back, by the clock
@@ -234,11 +235,13 @@ export class Connection {
   /** Makes the next session; undefined after it has finished, because there will be none. */
   private async reconnect(why: AetherError, lasted: number, pauses: Backoff): Promise<Link | undefined> {
     const refused = { count: 0 };
-    const lost = this.env.clock.now();
+    let heldSince: number | undefined;
     for (let e = why; ; ) {
       if (this.#forced) return this.finish(this.#forced);
       const reason = this.again(e, refused);
-      const held = e.code === "CLIENT_DUPLICATE_IDENTITY" && this.env.clock.now() - lost >= heldForMs;
+      const duplicate = e.code === "CLIENT_DUPLICATE_IDENTITY";
+      if (duplicate) heldSince ??= this.env.clock.now();
+      const held = duplicate && this.env.clock.now() - (heldSince ?? 0) >= heldForMs;
       if (!reason || held) return this.finish(e);
       // A token that has expired is replaced at once: nothing is wrong.
       const renewed = e === why && reason === "refused" && lasted >= renewAfterMs;
@@ -278,6 +281,7 @@ export class Connection {
         clock: this.env.clock,
         token: () => this.credential.token,
         attemptTimeoutMs: this.s.attemptTimeoutMs,
+        previous: this.#previous,
         // A page has six connections over HTTP/1.1: the stream and acknowledgements need theirs.
         sends: this.env.page && url.startsWith("http:") ? 4 : 32,
         events: {
@@ -292,6 +296,7 @@ export class Connection {
 
   private begin(link: Link): void {
     this.link = link;
+    this.#previous = link.ack;
     this.#sessionId = link.ack.sessionId;
     this.#assignedId = link.ack.assignedId;
     this.#resumeSecret = link.ack.resumeSecret;

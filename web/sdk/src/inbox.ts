@@ -9,11 +9,11 @@ import { correlationId, Message, replyTo } from "./message.js";
 import { clampMs, messageOf } from "./errors.js";
 import type { Prefetch } from "./prefetch.js";
 import { Prefetcher } from "./prefetch.js";
-import { delayOf } from "./retry.js";
+import { chosen, nextAttemptOf } from "./retry.js";
 import { diagnostic } from "./text.js";
 import { Turns } from "./turns.js";
 
-/** Processes a message. If it throws, the gateway retries the message with backoff; see {@link retryAfter}. */
+/** Processes a message. If it throws, the gateway retries the message with backoff; see {@link retryAfter} and {@link drop}. */
 export type Handler = (m: Message) => void | Promise<void>;
 
 /** How many shared messages are remembered to recognise a repeat. */
@@ -123,6 +123,11 @@ export class Inbox {
   get prefetch(): Prefetch {
     if (this.#closed || this.#handlers.size === 0) return { jobs: 0, onePerSender: false };
     return this.#prefetcher.wanted(this.#handling, this.parts.concurrency - this.#handling);
+  }
+
+  /** The number of handlers that run. */
+  get running(): number {
+    return this.#handling;
   }
 
   /** A session has begun. */
@@ -301,9 +306,10 @@ export class Inbox {
     this.#handling--;
     this.#busy.delete(message.source);
     this.schedule();
-    if (failure) this.settle(message, "requeued", messageOf(failure.reason), delayOf(failure.reason));
+    const next = nextAttemptOf(failure?.reason);
+    if (failure) this.settle(message, next.dropped ? "dropped" : "requeued", messageOf(failure.reason), next.delayMs);
     else if (!this.parts.manual) this.settle(message, "acked", "");
     if (this.#handling === 0) this.#idle.splice(0).forEach((f) => f());
-    if (failure && delayOf(failure.reason) === 0) this.parts.failed(failure.reason); // a retry that the handler scheduled is no surprise
+    if (failure && !chosen(next)) this.parts.failed(failure.reason);
   }
 }

@@ -8,6 +8,7 @@ import { AetherError, statusError } from "./errors.js";
 import { deferred } from "./events.js";
 import type { Extension } from "./extensions.js";
 import { jobsExtension } from "./extensions.js";
+import { foreignError } from "./foreign.js";
 import type { BrowserReply } from "./gen/aether/v1/browser_pb.js";
 import { AetherBrowser } from "./gen/aether/v1/browser_pb.js";
 import type { ConnectionAck, InitConnectionSchema } from "./gen/aether/v1/connection_pb.js";
@@ -44,6 +45,8 @@ export interface LinkParts {
   token(): string;
   events: LinkEvents;
   attemptTimeoutMs: number;
+  /** The ConnectionAck of the last session; undefined before the first. */
+  previous: ConnectionAck | undefined;
   /** How many sends may be under way at a time; the gateway lets 64 frames be ahead. */
   sends: number;
 }
@@ -223,6 +226,11 @@ export class Link {
       );
     } catch (e) {
       if (!signal.aborted && ConnectError.from(e).code === Code.Unauthenticated) await this.parts.events.refused(this, token);
+      else {
+        // A retry in this session could block all later frames, if a proxy rejects only this one.
+        const foreign = foreignError(e, this.ack.marksErrors);
+        if (foreign) this.close(foreign);
+      }
       throw e;
     }
   }
@@ -252,7 +260,8 @@ export class Link {
       }
       why = new AetherError("CLIENT_CONNECTION", "the gateway has ended the session", { retryable: true });
     } catch (reason) {
-      why = statusError(reason, this.parts.url);
+      const latest = this.ack ?? this.parts.previous;
+      why = (latest && foreignError(reason, latest.marksErrors)) ?? statusError(reason, this.parts.url);
     }
     this.close(why);
   }

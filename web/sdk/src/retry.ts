@@ -1,4 +1,4 @@
-import { messageOf } from "./errors.js";
+import { clampMs, messageOf } from "./errors.js";
 
 class RetryAfterError extends Error {
   override readonly name: string = "RetryAfterError";
@@ -9,6 +9,19 @@ class RetryAfterError extends Error {
   ) {
     super(messageOf(cause), { cause });
   }
+}
+
+class DropError extends Error {
+  override readonly name: string = "DropError";
+
+  constructor(cause: unknown) {
+    super(messageOf(cause), { cause });
+  }
+}
+
+/** Wraps a handler's error to reject the message, or fail the call, without a retry: `throw drop(error)`. */
+export function drop(error: unknown): Error {
+  return new DropError(error);
 }
 
 /**
@@ -23,10 +36,33 @@ export function retryAfter(error: unknown, delayMs: number): Error {
 /** How many causes of an error are searched; a chain of causes may be a cycle. */
 const maxCauses: number = 16;
 
-/** The delay that {@link retryAfter} gave to an error or to one of its causes, or 0. */
-export function delayOf(error: unknown): number {
-  for (let depth: number = 0; error instanceof Error && depth < maxCauses; depth++, error = error.cause) {
-    if (error instanceof RetryAfterError) return error.delayMs;
+/** What a handler has chosen for the next attempt. */
+export interface NextAttempt {
+  /** There is none. */
+  dropped: boolean;
+  /** 0 leaves the delay to the gateway. */
+  delayMs: number;
+}
+
+/** Finds {@link drop} and {@link retryAfter} in a thrown value, its causes and the errors of an AggregateError. */
+export function nextAttemptOf(thrown: unknown): NextAttempt {
+  const next: NextAttempt = { dropped: false, delayMs: 0 };
+  const errors: unknown[] = [thrown];
+  try {
+    for (let i: number = 0; i < errors.length && i < maxCauses; i++) {
+      const error: unknown = errors[i];
+      if (error instanceof DropError) next.dropped = true;
+      if (error instanceof RetryAfterError) next.delayMs ||= Math.ceil(clampMs(error.delayMs));
+      if (error instanceof AggregateError) errors.push(...error.errors.slice(0, maxCauses));
+      if (error instanceof Error) errors.push(error.cause);
+    }
+  } catch {
+    // A getter or a proxy of the program has thrown. The attempt fails like any other.
   }
-  return 0;
+  return next.dropped ? { dropped: true, delayMs: 0 } : next;
+}
+
+/** Whether the handler has chosen anything. Its failure is then no surprise. */
+export function chosen(next: NextAttempt): boolean {
+  return next.dropped || next.delayMs > 0;
 }

@@ -7,21 +7,25 @@ import { TaskOperation_OpType as Op, WaitReason } from "./gen/aether/v1/task_pb.
 import { invalid } from "./options.js";
 import type { Part } from "./output.js";
 import { Output } from "./output.js";
+import type { NextAttempt } from "./retry.js";
+import { chosen, nextAttemptOf } from "./retry.js";
 import type { Operation, Rpc } from "./rpc.js";
-import { Slots } from "./slots.js";
 
 /** How many calls of a conversation a history has. */
 const maxHistory: number = 100;
+/** The reason of a call whose handler was cut off. */
+const workerStopped: string = "the worker stopped";
 
 /**
  * Answers a call. Returning completes the call, and throwing fails the attempt; the caller sees the error's message.
- * To ask a question, throw the result of {@link Call.needsInput}.
+ * `retryAfter` sets the delay before the next attempt, and `drop` prevents it. To ask a question, throw the result of
+ * {@link Call.needsInput}.
  */
 export type CallHandler = (call: Call) => unknown;
 
 /** The options of `serve`. */
 export interface ServeOptions {
-  /** How many handlers run at once; default 16, at most 1024. Further calls stay queued at the gateway. */
+  /** How many handlers run at once, including cancelled ones; default 16, at most 1024. Further calls stay queued at the gateway. */
   concurrency?: number;
   /** The maximum number of attempts of calls whose caller set none; default 1, at most 100. Allow more only if the handler is safe to repeat. */
   attempts?: number;
@@ -121,8 +125,17 @@ function lostTurn(e: unknown): boolean {
   return e instanceof AetherError && (e.code === "ERR_TURN_ENDED" || e.code === "ERR_NOT_FOUND");
 }
 
+/** Like instanceof, which throws for a revoked proxy. */
+function is<T>(value: unknown, type: new (...args: never[]) => T): value is T {
+  try {
+    return value instanceof type;
+  } catch {
+    return false;
+  }
+}
+
 function reasonOf(e: unknown): string {
-  return e instanceof AetherError ? `${e.code}: ${e.message}` : messageOf(e);
+  return is(e, AetherError) ? `${e.code}: ${e.message}` : messageOf(e);
 }
 
 /** One run of a handler. */
@@ -157,8 +170,15 @@ class Turn {
     return this.rpc.operate({ ...operation, taskId, turn }, { patient: true, signal: this.#life.signal });
   }
 
-  /** Claims the turn, runs the handler and reports the outcome. `failed` gets the errors that fail the attempt. */
-  async run(handler: CallHandler, failed: (reason: unknown) => void): Promise<void> {
+  /** Cancels the handler and fails the attempt, so that the caller does not wait for the grace window. */
+  abandon(signal: AbortSignal): Promise<void> {
+    const { taskId, turn } = this.assignment;
+    this.end(new AetherError("CLIENT_CLOSED", workerStopped));
+    return this.rpc.operate({ op: Op.FAIL, reason: workerStopped, taskId, turn }, { patient: true, signal });
+  }
+
+  /** Claims the turn, runs the handler, calls `handled`, and reports the outcome. `failed` gets the unexpected errors. */
+  async run(handler: CallHandler, handled: () => void, failed: (reason: unknown) => void): Promise<void> {
     await this.operate({ op: Op.CLAIM });
     let rejected: { error: unknown } | undefined;
     const sent: Promise<Part[]> = this.output.send(this.#life.signal).catch((error: unknown): Part[] => {
@@ -173,22 +193,25 @@ class Turn {
     } catch (error) {
       thrown = { error };
     }
+    handled();
     this.output.close(new AetherError("ERR_TURN_ENDED", "the handler has returned"));
     const last = { events: await sent, offset: this.output.offset };
     if (this.ended) return;
-    const question: string | undefined = thrown?.error instanceof NeedsInput ? thrown.error.message : undefined;
+    const question: string | undefined = thrown && is(thrown.error, NeedsInput) ? thrown.error.message : undefined;
+    const next: NextAttempt = nextAttemptOf(thrown?.error);
+    const fail: Operation = { op: Op.FAIL, final: next.dropped, retryAfterMs: BigInt(next.delayMs) };
     let failure: { error: unknown } | undefined = rejected ?? (question === undefined ? thrown : undefined);
     if (this.output.incomplete) failure ??= { error: invalid("the output ends inside a surrogate pair") };
     try {
-      if (failure) await this.operate({ ...last, op: Op.FAIL, reason: reasonOf(failure.error) });
+      if (failure) await this.operate({ ...last, ...fail, reason: reasonOf(failure.error) });
       else if (question === undefined) await this.operate({ ...last, op: Op.COMPLETE });
       else await this.operate({ ...last, op: Op.WAIT_FOR, reason: question, waitSpec: { reason: WaitReason.INPUT } });
     } catch (error) {
       if (lostTurn(error) || this.ended) throw error;
       failed(error);
-      await this.operate({ op: Op.FAIL, reason: reasonOf(error) });
+      await this.operate({ ...fail, reason: reasonOf(error) });
     } finally {
-      if (failure) failed(failure.error);
+      if (failure && (rejected || !chosen(next))) failed(failure.error);
     }
   }
 
@@ -203,7 +226,6 @@ interface Server {
   handler: CallHandler;
   concurrency: number;
   maxAttempts: number;
-  slots: Slots;
 }
 
 /** A session's part as a worker for calls. */
@@ -211,6 +233,8 @@ export class Serving {
   #server: Server | undefined;
   readonly #latest = new Map<string, Turn>(); // by task id
   readonly #running = new Set<Promise<void>>();
+  /** The turns that have a slot. A cancelled handler keeps its slot until it returns. */
+  readonly #busy = new Set<Turn>();
   #announcing: Promise<unknown> = Promise.resolve();
 
   constructor(
@@ -223,7 +247,7 @@ export class Serving {
     if (!(Number.isInteger(concurrency) && concurrency >= 1 && concurrency <= 1024)) throw invalid("concurrency must be 1 to 1024");
     if (!(Number.isInteger(attempts) && attempts >= 1 && attempts <= 100)) throw invalid("attempts must be 1 to 100");
     if (this.#server) throw invalid("the session already serves calls");
-    const server: Server = { handler, concurrency, maxAttempts: attempts, slots: new Slots(concurrency) };
+    const server: Server = { handler, concurrency, maxAttempts: attempts };
     this.#server = server;
     try {
       await this.announce();
@@ -237,17 +261,27 @@ export class Serving {
   /** Takes no further calls, and resolves when the running ones have ended. */
   async stop(): Promise<void> {
     if (this.#server) {
-      this.#server.slots.close();
       this.#server = undefined;
       this.announce().catch((): undefined => undefined); // the next assignment repeats it
     }
     await Promise.all(this.#running);
   }
 
+  /** The number of calls whose handlers run. */
+  get running(): number {
+    return this.#busy.size - this.lingering();
+  }
+
+  /** Fails the calls whose handlers run. Resolves when the gateway has confirmed that, or `signal` aborts. */
+  async abandon(signal: AbortSignal): Promise<void> {
+    const held: Turn[] = [...this.#busy].filter((turn: Turn): boolean => !turn.ended);
+    await Promise.allSettled(held.map((turn: Turn): Promise<void> => turn.abandon(signal)));
+  }
+
   /** A session has begun. A call may have ended meanwhile, so each running turn checks itself. */
   begin(): void {
     for (const turn of this.#latest.values()) turn.output.recheck();
-    if (this.#server) this.announce().catch((e: unknown): void => this.report(e));
+    this.announceChange();
   }
 
   /** The client has ended. */
@@ -276,19 +310,45 @@ export class Serving {
     if (held && held.assignment.turn <= turn) held.end(turnEnded());
   }
 
-  /** Runs a turn, or returns it to the queue if the server has stopped. The handler of a cancelled call keeps its slot until it returns. */
+  /** Runs a turn, or returns it to the queue if it gets no slot. */
   private async work(turn: Turn): Promise<void> {
-    const server: Server | undefined = this.#server;
-    if (server && (await server.slots.acquire(turn.signal))) return turn.run(server.handler, this.failed).finally((): void => server.slots.release());
+    if (!this.withRoom()) await this.announce(); // without it the gateway could assign a returned call here again
     if (turn.ended) return;
-    await this.announce(); // without it the gateway could assign the returned call here again
-    await turn.operate({ op: Op.REJECT });
+    const server: Server | undefined = this.withRoom();
+    if (!server) {
+      // The gateway saw a free slot, so a turn may have ended.
+      if (this.#server && this.lingering() === 0) for (const other of this.#busy) other.output.recheck();
+      return turn.operate({ op: Op.REJECT });
+    }
+    const release = (): void => {
+      if (this.#busy.delete(turn) && turn.ended) this.announceChange();
+    };
+    this.#busy.add(turn);
+    turn.signal.addEventListener("abort", (): void => {
+      if (this.#busy.has(turn)) this.announceChange();
+    });
+    return turn.run(server.handler, release, this.failed).finally(release);
   }
 
-  /** Gives the gateway the current concurrency. Announcements run in order, so none overtakes a newer one. */
+  /** The server, if it has a free slot. */
+  private withRoom(): Server | undefined {
+    return this.#busy.size < (this.#server?.concurrency ?? 0) ? this.#server : undefined;
+  }
+
+  /** Counts the handlers that still run, although the gateway has freed their slots. */
+  private lingering(): number {
+    return [...this.#busy].filter((turn: Turn): boolean => turn.ended).length;
+  }
+
+  private announceChange(): void {
+    if (this.#server) this.announce().catch((e: unknown): void => this.report(e));
+  }
+
+  /** Gives the gateway the current capacity. Announcements run in order, so none overtakes a newer one. */
   private announce(): Promise<unknown> {
     const send = (): Promise<unknown> => {
-      const value = { concurrency: this.#server?.concurrency ?? 0, maxAttempts: this.#server?.maxAttempts ?? 0 };
+      const lingering: number = this.lingering();
+      const value = { concurrency: Math.max((this.#server?.concurrency ?? 0) - lingering, 0), lingering, maxAttempts: this.#server?.maxAttempts ?? 0 };
       return this.rpc.request({ case: "serveCalls", value }, "serveCalls", { patient: true });
     };
     this.#announcing = this.#announcing.then(send, send);

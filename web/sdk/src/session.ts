@@ -7,7 +7,7 @@ import { Credential } from "./credential.js";
 import type { Environment } from "./environment.js";
 import { platform } from "./environment.js";
 import { sleep } from "./clock.js";
-import { AetherError } from "./errors.js";
+import { AetherError, messageOf } from "./errors.js";
 import type { Unsubscribe } from "./events.js";
 import { Emitter } from "./events.js";
 import type { Filter } from "./filters.js";
@@ -42,6 +42,7 @@ import { Feeds } from "./feeds.js";
 import { Rpc } from "./rpc.js";
 import type { CallHandler, CallServer, ServeOptions } from "./serve.js";
 import { Serving } from "./serve.js";
+import { onSigterm } from "./sigterm.js";
 import { Checkpoints } from "./checkpoints.js";
 import type { KeySpace } from "./keys.js";
 import { Keys } from "./keys.js";
@@ -74,7 +75,7 @@ const announceMs = 2000;
 
 /** The options of `close`. */
 export interface CloseOptions {
-  /** How long to wait for handlers and pending responses; default 5 s. */
+  /** How long to wait for handlers and pending responses; default 30 s, and 5 s for a user. */
   timeoutMs?: number;
 }
 
@@ -125,7 +126,10 @@ export class Session {
   readonly #serving: Serving;
   readonly #execute: Execute = (frame, options) => this.execute(frame, options);
   #unheard: AssignedTask[] = []; // assigned before the first listener; only held tasks stay
-  #closing = false;
+  readonly #failed: (reason: unknown) => void;
+  #closing: Promise<void> | undefined;
+  readonly #overdue = new AbortController(); // aborts when close stops waiting
+  #ignoreSigterm: (() => void) | undefined;
   #keepalive = false;
   #warnedOfLateReply = false;
 
@@ -139,7 +143,15 @@ export class Session {
   ) {
     this.windowId = tab?.windowId ?? "";
     this.checkpoints = new Checkpoints(this.#execute);
-    const failed = options.onListenerError ?? ((reason: unknown) => console.error("aether: a listener failed:", reason));
+    const log = (reason: unknown) => console.error("aether: a listener failed:", reason);
+    const failed = (reason: unknown) => {
+      try {
+        (options.onListenerError ?? log)(reason);
+      } catch (e) {
+        log(messageOf(e)); // a rejection without a listener would end the process
+      }
+    };
+    this.#failed = failed;
     this.#emitter = new Emitter(failed);
     this.#outbox = new Outbox(env.clock, s.maxPending, s.pendingBytes);
     this.#requests = new Requests(env.clock, (reply) => this.lateReply(reply));
@@ -192,6 +204,8 @@ export class Session {
         this.#serving.close(e);
         void this.#inbox.close();
         ends.forEach((end) => end());
+        this.#ignoreSigterm?.();
+        this.#overdue.abort();
         place();
         over(why);
       },
@@ -245,7 +259,10 @@ export class Session {
   on(name: "message", handler: Handler): Unsubscribe;
   on<K extends keyof SessionEvents>(name: K, listener: (event: SessionEvents[K]) => void): Unsubscribe;
   on(name: string, listener: (event: never) => unknown): Unsubscribe {
-    if (name === "message") return this.#inbox.handle(listener as Handler);
+    if (name === "message") {
+      this.drainOnSigterm();
+      return this.#inbox.handle(listener as Handler);
+    }
     if (name === "task") queueMicrotask(() => this.offerTasks());
     return this.#emitter.on(name as keyof SessionEvents, listener as (event: unknown) => void);
   }
@@ -401,7 +418,12 @@ export class Session {
    */
   async serve(handler: CallHandler, options: ServeOptions = {}): Promise<CallServer> {
     if (this.#closing) throw closed();
+    this.drainOnSigterm();
     return this.#serving.serve(handler, options);
+  }
+
+  private drainOnSigterm(): void {
+    if (!("user" in this.s.identity) && this.state !== "closed") this.#ignoreSigterm ??= onSigterm(() => this.close());
   }
 
   /**
@@ -453,22 +475,37 @@ export class Session {
    * Closes the session gracefully within `timeoutMs`: it starts no further handler, returns unstarted pool jobs, waits
    * for the running handlers and pending sends, and sends the acknowledgements. Do not await it in a handler. An agent or
    * worker then takes up to 2 s to announce the close, so that its unfinished messages lose no attempt and its launch completes.
+   *
+   * After the timeout, running calls fail and their signals abort, and `onListenerError` gets the number of abandoned
+   * handlers. In Node, SIGTERM closes an agent or worker that has a handler, unless the program listens to that signal.
    */
   async close(options: CloseOptions = {}): Promise<void> {
-    if (this.#closing || this.state === "closed") return;
-    this.#closing = true;
-    const late = new AbortController();
-    const cancel = this.env.clock.after(options.timeoutMs ?? 5000, () => late.abort());
-    const patience = sleep(this.env.clock, options.timeoutMs ?? 5000, late.signal);
+    if (this.state === "closed") return;
+    const timeoutMs = options.timeoutMs ?? ("user" in this.s.identity ? 5000 : 30_000);
+    const cancel = this.env.clock.after(timeoutMs, () => this.#overdue.abort());
+    this.#closing ??= this.drain();
+    await this.#closing.finally(cancel);
+  }
+
+  private async drain(): Promise<void> {
+    const overdue = new Promise((resolve) => this.#overdue.signal.addEventListener("abort", resolve));
+    const handled = Promise.all([this.#inbox.close(), this.#serving.stop()]);
+    if (this.#inbox.running + this.#serving.running === 0) this.#outbox.refuse(closed());
+    await Promise.race([handled, overdue]); // handlers may still send
     this.#outbox.refuse(closed());
-    await Promise.race([Promise.all([this.#outbox.drained(), this.#inbox.close(), this.#serving.stop()]), patience]);
-    await Promise.race([this.#connection.link?.flush(), patience]);
-    cancel();
-    late.abort();
-    if (!("user" in this.s.identity)) {
+    await Promise.race([this.#outbox.drained(), overdue]);
+    await Promise.race([this.#connection.link?.flush(), overdue]);
+    const [calls, messages] = [this.#serving.running, this.#inbox.running];
+    if (calls + messages > 0 && this.state !== "closed") {
+      const details = { calls: String(calls), messages: String(messages) };
+      this.#failed(new AetherError("CLIENT_CLOSED", `close timed out, and abandoned running handlers (calls: ${calls}, messages: ${messages})`, { details }));
+    }
+    if (!("user" in this.s.identity) && this.#connection.link) {
       // Also when the time is over: an interrupted handler has not crashed. A user's window never counts as crashed.
       const announced = new AbortController();
-      await Promise.race([this.#connection.link?.announceClose(), sleep(this.env.clock, announceMs, announced.signal)]);
+      const limit = sleep(this.env.clock, announceMs, announced.signal);
+      if (calls > 0) await Promise.race([this.#serving.abandon(announced.signal), limit]);
+      await Promise.race([this.#connection.link?.announceClose(), limit]);
       announced.abort();
     }
     this.#connection.close();

@@ -168,12 +168,12 @@ describe("calls", { concurrency: 8, timeout: 120_000 }, () => {
     await firstText(first);
     await first.cancel();
     const second = await hugo.call(worker.address, "second");
-    while ((await hugo.task(second.id)).assignedTo === "");
-    // This message follows the assignment on the worker's stream, and the query follows a claim.
+    // This message follows any assignment on the worker's stream, and the query follows a claim.
     const heard = new Promise((resolve) => worker.on("message", resolve));
     await hugo.send(worker.address, "");
     await heard;
-    assert.equal((await worker.task(second.id)).status, TaskStatus.QUEUED);
+    await worker.tasks();
+    assert.equal((await hugo.task(second.id)).status, TaskStatus.QUEUED);
     gate.abort();
     assert.equal(await second.text(), "started");
     assert.deepEqual(log, ["first", "ERR_TURN_ENDED", "second"]);

@@ -52,14 +52,14 @@ test("a handler names the retry delay, and may throw anything", async () => {
 test("an agent announces its close, also when it interrupts a handler", async () => {
   const b: Bench = extendedBench();
   const agent = { workspace: "demo", implementation: "slow", specifier: "1" };
-  const s: Session = await connectIn(b.env, { url: "http://gateway.test", token: "token", agent, transport: () => b.gateway.transport });
+  const s: Session = await connectIn(b.env, { url: "http://gateway.test", token: "token", agent, transport: () => b.gateway.transport, onListenerError: (): void => undefined });
   s.on("message", (): Promise<void> => new Promise((): void => undefined));
   b.gateway.stream.message("m");
   await b.clock.advance(1);
   const closed: Promise<void> = s.close();
-  await b.clock.advance(5000);
+  await b.clock.advance(30_000);
   await closed;
-  assert.deepEqual(b.gateway.stream.frames.map((f) => f.case === "ack" && f.value.closing), [true]);
+  assert.deepEqual(b.gateway.stream.frames.filter((f) => f.case !== "heartbeat").map((f) => f.case === "ack" && f.value.closing), [true]);
 });
 
 test("a nack that the connection lost is repeated without running the handler", async () => {
