@@ -44,7 +44,7 @@ type Frame struct {
 	Track       bool   `json:"track,omitempty"`
 	Duplicate   bool   `json:"duplicate,omitempty"`
 	NoConsumers bool   `json:"noConsumers,omitempty"`
-	// Outcome is that of a receipt. In "finish" it is empty, "fail", "drop" or "ask".
+	// Outcome is that of a receipt. In "finish" it is empty, "fail", "drop", "ask", "panic" or "exit".
 	Outcome string `json:"outcome,omitempty"`
 	DelayMs int    `json:"delayMs,omitempty"`
 	// Attempt is the number of an attempt or, in a command, the maximum.

@@ -3,6 +3,7 @@ package main
 import (
 	"context"
 	"errors"
+	"runtime"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -70,6 +71,9 @@ func (p *peer) await(ctx context.Context, r *handlerRun, event frame) (frame, er
 		return end, nil
 	case <-ctx.Done():
 		p.emit(frame{Event: "cancelled", Handle: event.Handle})
+		if event.Text == "stubborn" {
+			return <-r.finish, nil
+		}
 		return frame{}, ctx.Err()
 	}
 }
@@ -80,8 +84,16 @@ func (p *peer) onMessage(ctx context.Context, m *client.Message) error {
 		p.emit(event)
 		return nil
 	}
-	end, err := p.await(ctx, &handlerRun{message: m}, event)
+	return failure(p.await(ctx, &handlerRun{message: m}, event))
+}
+
+// failure ends a handler as its "finish" command says.
+func failure(end frame, err error) error {
 	switch {
+	case end.Outcome == "panic":
+		panic(end.Reason)
+	case end.Outcome == "exit":
+		runtime.Goexit()
 	case end.Outcome == "drop":
 		return client.Drop(errors.New(end.Reason))
 	case end.DelayMs > 0:
@@ -96,13 +108,10 @@ func (p *peer) onCall(ctx context.Context, call *client.Call) error {
 	end, err := p.await(ctx, &handlerRun{call: call}, frame{
 		Event: "call", Task: call.ID, Source: call.Caller, Text: call.Text, Context: call.ContextID, Attempt: call.Attempt, Resumed: call.Resumed,
 	})
-	switch end.Outcome {
-	case "ask":
+	if end.Outcome == "ask" {
 		return call.NeedsInput(end.Text)
-	case "fail":
-		return errors.New(end.Reason)
 	}
-	return err
+	return failure(end, err)
 }
 
 func (p *peer) onNotice(notice client.Notice) {

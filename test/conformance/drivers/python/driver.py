@@ -91,9 +91,11 @@ class Peer:
         run = self.runs[handle] = Run(subject, asyncio.get_running_loop().create_future())
         self.emit(event, handle=handle, **fields)
         try:
-            return await run.finish
+            return await asyncio.shield(run.finish)
         except asyncio.CancelledError:
             self.emit("cancelled", handle=handle)
+            if fields.get("text") == "stubborn":
+                return await run.finish
             raise
 
     async def on_token(self):
@@ -105,13 +107,7 @@ class Peer:
         if not m.text.startswith("hold"):
             self.emit("message", **fields)
             return
-        end = await self.wait(m, "message", **fields)
-        if end.outcome == "drop":
-            raise aether.Drop(end.reason)
-        if end.delayMs:
-            raise aether.RetryAfter(end.delayMs / 1000, end.reason)
-        if end.outcome == "fail":
-            raise RuntimeError(end.reason)
+        fail(await self.wait(m, "message", **fields))
 
     async def on_call(self, call):
         fields = {"task": call.id, "source": call.caller, "text": call.text}
@@ -119,8 +115,7 @@ class Peer:
         end = await self.wait(call, "call", **fields)
         if end.outcome == "ask":
             raise call.needs_input(end.text)
-        if end.outcome == "fail":
-            raise RuntimeError(end.reason)
+        fail(end)
 
     async def on_notice(self, n):
         match n:
@@ -246,6 +241,15 @@ class Peer:
             fields = {"task": answer.id, "number": e.seq, "kind": e.kind, "name": e.name}
             self.emit("output", text=e.text, data="" if e.text else e.data.decode(), **fields)
         return {"text": await answer.text()}
+
+
+def fail(end):
+    """Ends a handler as its `finish` command says."""
+    if end.delayMs:
+        raise aether.RetryAfter(end.delayMs / 1000, end.reason)
+    errors = {"drop": aether.Drop, "fail": RuntimeError, "panic": BaseException, "exit": SystemExit}
+    if end.outcome in errors:
+        raise errors[end.outcome](end.reason)
 
 
 def task_result(info):

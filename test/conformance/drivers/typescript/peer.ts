@@ -1,4 +1,4 @@
-import { connect, retryAfter, TaskStatus } from "@aether-gateway/sdk";
+import { connect, drop, retryAfter, TaskStatus } from "@aether-gateway/sdk";
 import type { Answer, Call, CallRecord, ChatMessage, ConnectOptions, Keys, Message, Receipt, Session, TaskInfo } from "@aether-gateway/sdk";
 import type { Command, Result } from "./frame.js";
 import { emit, given } from "./frame.js";
@@ -31,6 +31,15 @@ function taskResult(info: TaskInfo): Result {
 
 function transcript(messages: ChatMessage[]): Result {
   return { texts: messages.map((m: ChatMessage): string => `${m.role}:${m.text}`) };
+}
+
+/** Ends a handler as its "finish" command says. */
+function fail(end: Command): void {
+  if (end.delayMs) throw retryAfter(new Error(end.reason), end.delayMs);
+  if (end.outcome === "drop") throw drop(new Error(end.reason));
+  if (end.outcome === "fail") throw new Error(end.reason);
+  if (end.outcome === "panic") throw Object.create(null);
+  if (end.outcome === "exit") throw undefined;
 }
 
 /** One client with its handlers. */
@@ -199,7 +208,7 @@ export class Peer {
     return new Promise((resolve: (command: Command) => void, reject: (reason: unknown) => void): void => {
       const cancelled = (): void => {
         this.emit("cancelled", { handle });
-        reject(signal?.reason);
+        if (fields["text"] !== "stubborn") reject(signal?.reason);
       };
       signal?.addEventListener("abort", cancelled);
       run.finish = (command: Command): void => {
@@ -214,16 +223,14 @@ export class Peer {
     const fields: Result = { source: m.source, to: m.topic, key: m.id, text: m.text(), subject: m.subject, metadata: m.metadata, attempt: m.attempt };
     if (!m.text().startsWith("hold")) return this.emit("message", fields);
     const end: Command = await this.wait({ message: m }, "message", fields);
-    if (end.outcome === "drop") return m.nack({ reason: end.reason, requeue: false });
-    if (end.delayMs) throw retryAfter(new Error(end.reason), end.delayMs);
-    if (end.outcome === "fail") throw new Error(end.reason);
+    fail(end);
   }
 
   private async onCall(call: Call): Promise<void> {
     const fields: Result = { task: call.id, source: call.caller, text: call.text, context: call.contextId, attempt: call.attempt, resumed: call.resumed };
     const end: Command = await this.wait({ call }, "call", fields);
     if (end.outcome === "ask") throw call.needsInput(end.text);
-    if (end.outcome === "fail") throw new Error(end.reason);
+    fail(end);
   }
 
   private keep(answer: Answer): Result {
