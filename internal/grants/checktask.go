@@ -10,24 +10,24 @@ import (
 // CheckTask checks that the grant of a task is still valid, and that its subject may still send to
 // the task's worker. to is zero if the creator runs the task.
 func (s *Service) CheckTask(ctx context.Context, grantID, workspace string, to address.Address) *wireerr.Error {
-	h := s.find(grantID)
-	if h == nil {
+	e := s.find(grantID)
+	if e == nil {
 		if err := s.Look(ctx); err != nil {
 			return unavailable(err)
 		}
-		if h = s.find(grantID); h == nil {
+		if e = s.find(grantID); e == nil {
 			return errNoGrant()
 		}
 	}
-	if err := s.chain(h, nil); err != nil {
+	if err := s.checkChain(e, nil); err != nil {
 		return err
 	}
-	p := h.as(workspace)
+	p := e.subjectIn(workspace)
 	if err := s.subjectIsIn(p, workspace); err != nil || to.IsZero() {
 		return err
 	}
 	if d := s.o.Decide(p, to); !d.Allowed {
-		return invalid("the grant's subject lacks permission: %s", d.Message(p, to))
+		return errInvalid("the grant's subject lacks permission: %s", d.Message(p, to))
 	}
 	return nil
 }
