@@ -537,6 +537,7 @@ linters:
           allow:
             - github.com/aether-gateway/gateway/internal/acl
             - github.com/aether-gateway/gateway/internal/address
+            - github.com/aether-gateway/gateway/internal/backlog
             - github.com/aether-gateway/gateway/internal/cluster/presence$
             - github.com/aether-gateway/gateway/internal/delay
             - github.com/aether-gateway/gateway/internal/envelope

@@ -60,7 +60,7 @@ func (b *batch) skipTo(position int64) {
 }
 
 func (b *batch) add(e streams.Entry, c *Contents) {
-	b.entries = append(b.entries, entry{e.Offset, checksumOf(e)})
+	b.entries = append(b.entries, entry{e.Offset, e.Checksum()})
 	b.upTo, b.entryMS, b.bytes = endOf(e.Offset), cmp.Or(c.timeMS, b.entryMS), b.bytes+entryBytes
 	b.ids, b.bytes = append(b.ids, c.ids...), b.bytes+len(c.ids)
 	if c.Damaged {

@@ -2,7 +2,6 @@ package backlog
 
 import (
 	"bytes"
-	"hash/crc32"
 
 	"github.com/aether-gateway/gateway/internal/envelope"
 	"github.com/aether-gateway/gateway/internal/streams"
@@ -16,12 +15,6 @@ func before(offset uint64) int64 { return int64(streams.At(offset, 0)) - 1 }
 func endOf(offset uint64) int64  { return before(offset + 1) }
 
 func offsetOf(position int64) uint64 { return streams.Position(max(position, 0)).Offset() }
-
-// checksumOf identifies an entry; the result is never 0. An entry begins with the checksum
-// of its first envelope, which covers that envelope's origin and sequence number.
-func checksumOf(e streams.Entry) int64 {
-	return int64(len(e.Data)+1)<<32 | int64(crc32.ChecksumIEEE(e.Data[:min(len(e.Data), 64)]))
-}
 
 // Contents collects what the index needs from the envelopes of one entry. The zero value is
 // empty. It refers to the entry's bytes until [Index.Append] has taken it.

@@ -11,9 +11,10 @@
 // The invariant: each message above its address's consumed position and not above the mark
 // is in a segment, in the address's range, or in the mark's gap.
 //
-// The mark carries a checksum of its entry. If the log has another entry there, or ends
-// before it, the log was recreated or lost its end. The indexer then begins a new generation:
-// it lowers the positions that refer to the lost part, and records a gap.
+// The mark carries a checksum of its entry, and every write of a position above it stores a
+// witness, which does the same. If the log lacks one of these entries, it was recreated or lost its
+// end. The indexer then begins a new generation: it lowers the positions that refer to the lost
+// part, and records a gap.
 //
 // The same transaction stores a hash of each message id, so that a search by id reads only the
 // parts of the log that may hold it.

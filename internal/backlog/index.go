@@ -31,14 +31,17 @@ type Options struct {
 	// AllEvents is the key under which the index lists the messages of all event addresses of
 	// the partition a second time.
 	AllEvents string
-	// Owns reports whether a committed position under a key refers to the partition.
+	// Owns reports whether the position, pool or retries under a key refer to the partition.
 	Owns func(key string) bool
 	// End writes a barrier record and returns the tail's position once the tail has shown it.
 	End func(ctx context.Context) (int64, error)
 	// Duplicates returns a function that recognises duplicates in one pass over the log.
 	Duplicates func() func(v *envelope.View, position int64) bool
-	// Reset lowers the floors of the partition's pools to a position. It may be called again.
-	Reset func(ctx context.Context, to int64) error
+	// LowerPool changes a stored pool in a reset.
+	LowerPool func(pool *store.PoolState, to int64) error
+	// Rewound is called when a reset has voided the positions after one, unless [Index.Rewind] has
+	// already reported as much. The new generation is used only after Rewound has returned.
+	Rewound func(to int64)
 	// RolledBack is called when the store may have lost positions that this gateway committed.
 	RolledBack func()
 	// Recovered receives the addresses whose backlog the indexer has read from the log.
@@ -56,15 +59,20 @@ type Index struct {
 	turn    chan struct{} // held while the stored mark is verified or moved
 	wake    chan struct{} // capacity 1
 	rewinds atomic.Int64  // changes under mu
+	// resetAgain reports that a restore has brought back a finished reset. The turn guards it.
+	resetAgain bool
 
 	mu sync.Mutex
 	// batches cover the positions above after, up to tail, without a hole.
 	batches     []*batch
 	after, tail int64
 	bytes       int
+	checksum    int64           // of the entry that ends at tail; 0 if it is unknown
 	reopened    bool            // the next entry is the first of a connection
 	mark        store.IndexMark // the stored mark that was verified last
-	// rewound reports that the log has changed after rewoundTo since then.
+	reader      int64           // see [store.Witness]; it changes with rewinds
+	verified    bool            // mark, and every position in memory, belong to the present log
+	// rewound reports that the log has changed after rewoundTo since mark was verified.
 	rewound   bool
 	rewoundTo int64
 	lost      []*batch // the batches at the time of that change
@@ -73,7 +81,7 @@ type Index struct {
 // New returns an index. The caller passes it every entry of the tail, and calls [Index.Run].
 func New(o Options) *Index {
 	o.Logger = o.Logger.With("partition", o.Partition)
-	return &Index{o: o, turn: make(chan struct{}, 1), wake: make(chan struct{}, 1), after: None, tail: None, reopened: true}
+	return &Index{o: o, turn: make(chan struct{}, 1), wake: make(chan struct{}, 1), after: None, tail: None, reopened: true, reader: NewReader()}
 }
 
 // Append adds the tail's next entry, and empties c. It does no I/O.
@@ -94,7 +102,7 @@ func (x *Index) Append(e streams.Entry, c *Contents) {
 		b.skipTo(before(e.Offset))
 	}
 	b.add(e, c)
-	x.bytes, x.tail, x.reopened = x.bytes+b.bytes, b.upTo, false
+	x.bytes, x.tail, x.checksum, x.reopened = x.bytes+b.bytes, b.upTo, b.entries[len(b.entries)-1].checksum, false
 	for x.bytes > maxBytes {
 		x.drop(x.batches[0].upTo)
 	}
@@ -125,20 +133,29 @@ func (x *Index) Reopened(seek bool) {
 	}
 }
 
-// Rewind reports that the log after a position is not the one that the tail showed. The tail
-// continues from there.
-func (x *Index) Rewind(to int64) {
+// Rewind reports that the log has lost entries after a position, and begins a reset. With reread,
+// the tail continues from that position. Otherwise it has read none of the lost entries.
+func (x *Index) Rewind(to int64, reread bool) {
 	x.mu.Lock()
 	defer x.mu.Unlock()
+	if reread {
+		if x.lost == nil {
+			x.lost = x.batches
+		}
+		x.batches, x.bytes, x.after, x.tail, x.checksum, x.reopened = nil, 0, to, to, 0, true
+	}
 	if x.rewound {
 		to = min(to, x.rewoundTo)
-	} else {
-		x.lost = x.batches
 	}
-	x.batches, x.bytes, x.after, x.tail, x.reopened = nil, 0, to, to, true
 	x.rewound, x.rewoundTo = true, to
-	x.rewinds.Add(1)
+	x.void()
 	x.signal()
+}
+
+// void ends the plans and the [store.LogRef]s that the index has returned. The lock is held.
+func (x *Index) void() {
+	x.verified, x.reader = false, NewReader()
+	x.rewinds.Add(1)
 }
 
 // Mark returns the stored mark that was verified last. ok is false before the first
@@ -146,7 +163,7 @@ func (x *Index) Rewind(to int64) {
 func (x *Index) Mark() (mark store.IndexMark, ok bool) {
 	x.mu.Lock()
 	defer x.mu.Unlock()
-	return x.mark, x.mark.Generation != 0 && !x.rewound
+	return x.mark, x.verified
 }
 
 // Lag returns how many entries of the log lie between the stored mark and the tail. It is 0
@@ -165,7 +182,7 @@ func (x *Index) Lag() uint64 {
 func (x *Index) Complete() bool {
 	x.mu.Lock()
 	defer x.mu.Unlock()
-	return x.mark.Generation != 0 && !x.rewound && x.mark.Position >= x.after &&
+	return x.verified && x.mark.Position >= x.after &&
 		!slices.ContainsFunc(x.batches, func(b *batch) bool { return len(b.damaged)+len(b.skipped) > 0 })
 }
 

@@ -132,7 +132,8 @@ func (x *Index) advance(ctx context.Context, at *verified, upTo int64, standby b
 			x.o.Logger.Info("backlog index rebuilt from the log", "mark", to.Position)
 		}
 	}
-	return true, x.adopt(*at)
+	*at, err = x.adopt(*at)
+	return true, err
 }
 
 // dueBatch closes and returns the oldest batch if it is due. It also returns the bounds of all

@@ -106,7 +106,7 @@ type recent struct {
 func (x *Index) recent(address string, after int64) (recent, error) {
 	x.mu.Lock()
 	defer x.mu.Unlock()
-	if x.mark.Generation == 0 || x.rewound {
+	if !x.verified {
 		return recent{}, ErrUnverified
 	}
 	r := recent{verified: verified{x.mark, x.rewinds.Load()}, after: x.after, upTo: x.tail}

@@ -1,6 +1,7 @@
 package backlog
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"time"
@@ -54,49 +55,90 @@ func (x *Index) verify(ctx context.Context) (verified, error) {
 		known, rewound, rewoundTo, rewinds := x.mark, x.rewound, x.rewoundTo, x.rewinds.Load()
 		x.mu.Unlock()
 		mark, err := x.o.Store.IndexMark(ctx, x.o.Partition)
+		at := verified{mark, rewinds}
+		valid, reset := resetSince(known, mark)
 		matches := false
 		switch {
 		case err != nil:
 		case mark.Generation == 0:
 			err = x.create(ctx)
 		case mark.Resetting:
-			if err = x.o.Reset(ctx, mark.Gap.First-1); err == nil {
-				err = x.o.Store.ResetIndex(ctx, mark, x.o.Owns)
-			}
-		case rewound && mark.Generation == known.Generation:
-			err = x.beginReset(ctx, mark, rewoundTo)
+			x.resetAgain = x.resetAgain || mark.Generation == known.Generation
+			err = x.o.Store.ResetIndex(ctx, mark, x.o.Owns, x.o.LowerPool)
+		case rewound && known.Generation != 0 && (!reset || valid > rewoundTo):
+			err = x.beginReset(ctx, mark, x.validInRestored(known, mark, rewoundTo))
 		case mark == known:
 			matches = true
 		default:
-			matches, err = x.compare(ctx, verified{mark, rewinds}, known.Generation != 0 && known.Generation != mark.Generation)
+			matches, err = x.compare(ctx, at, reset)
+		}
+		if matches {
+			matches, err = x.audit(ctx, at)
+		}
+		if matches && (mark.Generation < known.Generation || x.resetAgain) {
+			// A restore has undone a reset. Sessions may have begun at the restored positions.
+			matches, err = false, x.beginReset(ctx, mark, x.validInRestored(known, mark, mark.Position))
 		}
 		if err != nil && !errors.Is(err, store.ErrMarkMoved) {
 			return verified{}, err
 		}
-		if at := (verified{mark, rewinds}); matches {
-			return at, x.adopt(at)
+		if matches {
+			return x.adopt(at)
 		}
 	}
 }
 
-// adopt makes a mark the known one, and forgets the batches that it covers.
-func (x *Index) adopt(at verified) error {
+// validInRestored lowers the end of the valid positions to that of a known reset which the stored
+// mark may lack.
+func (x *Index) validInRestored(known, mark store.IndexMark, valid int64) int64 {
+	if (mark.Generation < known.Generation || x.resetAgain) && known.Gap.Reason == GapRecreated {
+		return min(valid, known.Gap.First-1)
+	}
+	return valid
+}
+
+// resetSince reports whether a mark follows a reset that a known mark precedes, and up to which
+// position that reset has kept the positions.
+func resetSince(known, mark store.IndexMark) (valid int64, reset bool) {
+	valid, missed := mark.Gap.First-1, mark.Generation-known.Generation
+	switch recorded := mark.Gap.Reason == GapRecreated; {
+	case known.Generation == 0 || missed < 0:
+		return 0, false
+	case missed == 0: // after a restore, another gateway may have used the number again
+		return valid, recorded && mark.Gap.AtMS > known.Gap.AtMS
+	case missed > 1 || !recorded: // the mark has only the last gap
+		return min(valid, known.Position), true
+	}
+	return valid, true
+}
+
+// adopt makes a mark the known one, and forgets the batches that it covers. After a reset, it first
+// has the positions in memory lowered like the stored ones.
+func (x *Index) adopt(at verified) (verified, error) {
 	x.mu.Lock()
+	known := x.mark
+	valid, reset := resetSince(known, at.mark)
+	if reset && x.rewinds.Load() == at.rewinds && (!x.rewound || valid < x.rewoundTo) {
+		x.void()
+		at.rewinds++
+		x.mu.Unlock()
+		x.o.Rewound(valid)
+		x.mu.Lock()
+	}
 	if x.rewinds.Load() != at.rewinds {
 		x.mu.Unlock()
-		return ErrUnverified
+		return at, ErrUnverified
 	}
-	known := x.mark
-	x.mark, x.rewound, x.lost = at.mark, false, nil
+	x.mark, x.verified, x.rewound, x.lost = at.mark, true, false, nil
 	x.drop(at.mark.Position)
 	x.mu.Unlock()
-	if known.Generation == at.mark.Generation && at.mark.Position < known.Position {
+	if !reset && at.mark.Position < known.Position {
 		x.o.Logger.Warn("the store has lost commits; rebuilding the backlog index from the log", "mark", at.mark.Position, "was", known.Position)
 	}
-	if known.Generation != 0 && known.Generation != at.mark.Generation || at.mark.Position < known.Position {
+	if reset || at.mark.Position < known.Position {
 		x.o.RolledBack()
 	}
-	return nil
+	return at, nil
 }
 
 // create stores a mark before the first entry, so that the indexer reads the whole log.
@@ -115,20 +157,10 @@ func (x *Index) create(ctx context.Context) (err error) {
 	return err
 }
 
-// compare reports whether the log has the mark's entry. If not, it begins a reset. With barrier,
-// it first makes sure that the tail reads the present log.
+// compare reports whether the log has the mark's entry. If not, it begins a reset.
 func (x *Index) compare(ctx context.Context, at verified, barrier bool) (matches bool, err error) {
-	if !barrier {
-		if matches, err = x.hasEntry(ctx, at.mark); matches || err != nil {
-			return matches, err
-		}
-	}
-	// This gateway's tail may be behind, or may not have noticed that the log has changed.
-	end, err := x.o.End(ctx)
-	if err != nil {
-		return false, err
-	}
-	if matches, err = x.hasEntry(ctx, at.mark); matches || err != nil {
+	matches, end, err := x.findEntry(ctx, at.mark.Position, at.mark.Checksum, barrier)
+	if matches || err != nil {
 		return matches, err
 	}
 	valid, err := x.commonPrefix(ctx, at.mark, end)
@@ -138,30 +170,49 @@ func (x *Index) compare(ctx context.Context, at verified, barrier bool) (matches
 	return false, x.beginReset(ctx, at.mark, valid)
 }
 
-// hasEntry reports whether the log, as far as the tail has read it, has the mark's entry or
-// had it until retention removed it.
-func (x *Index) hasEntry(ctx context.Context, mark store.IndexMark) (bool, error) {
-	offset, checksum := offsetOf(mark.Position), int64(0)
+// findEntry reports whether the log has the entry that ends at a position. If not, it also returns
+// the end of the log. With barrier, it first makes sure that the tail reads the present log.
+func (x *Index) findEntry(ctx context.Context, position, checksum int64, barrier bool) (found bool, end int64, err error) {
+	if !barrier {
+		if found, err = x.hasEntry(ctx, position, checksum); found || err != nil {
+			return found, 0, err
+		}
+	}
+	// This gateway's tail may be behind, or may not have noticed that the log has changed.
+	if end, err = x.o.End(ctx); err != nil {
+		return false, 0, err
+	}
+	found, err = x.hasEntry(ctx, position, checksum)
+	return found, end, err
+}
+
+// hasEntry reports whether the log, as far as the tail has read it, has an entry or had it until
+// retention removed it.
+func (x *Index) hasEntry(ctx context.Context, position, checksum int64) (bool, error) {
+	offset, read := offsetOf(position), int64(0)
 	x.mu.Lock()
-	after, tail := x.after, x.tail
+	tail := x.tail
 	for _, b := range x.batches {
-		checksum |= b.checksumAt(offset)
+		read |= b.checksumAt(offset)
+	}
+	if position == x.mark.Position && x.verified {
+		read = cmp.Or(read, x.mark.Checksum)
 	}
 	x.mu.Unlock()
 	switch {
-	case mark.Position > tail:
+	case position > tail:
 		return false, nil
-	case mark.Checksum == 0:
+	case checksum == 0:
 		return true, nil
-	case mark.Position > after && checksum != 0:
-		return checksum == mark.Checksum, nil
+	case read != 0:
+		return read == checksum, nil
 	}
 	e, err := x.firstEntry(ctx, streams.From(offset))
 	if err != nil || e.Offset == offset {
-		return checksumOf(e) == mark.Checksum, err
+		return err == nil && e.Checksum() == checksum, err
 	}
 	removed, err := x.removedUpTo(ctx)
-	return mark.Position <= removed, err
+	return err == nil && position <= removed, err
 }
 
 // commonPrefix estimates up to which position a changed log is the one that the mark describes.
@@ -184,23 +235,24 @@ func (x *Index) commonPrefix(ctx context.Context, mark store.IndexMark, end int6
 
 // beginReset starts a new generation, in which only the positions up to valid keep their meaning.
 func (x *Index) beginReset(ctx context.Context, mark store.IndexMark, valid int64) error {
+	x.mu.Lock()
+	known, lost := x.mark, x.lost
+	x.mu.Unlock()
 	to := mark
-	to.Generation, to.Resetting, to.Origin = mark.Generation+1, true, min(mark.Origin, valid)
+	to.Generation, to.Resetting, to.Origin = max(mark.Generation, known.Generation)+1, true, min(mark.Origin, valid)
 	if valid < mark.Position {
 		to.Position, to.Checksum, to.EntryMS = valid, 0, 0
 	}
 	// The gap ends above every position that the reset keeps or lowers.
 	to.Gap = store.IndexGap{Reason: GapRecreated, First: valid + 1, Last: max(valid, 0) + 1, AtMS: x.o.Now().UnixMilli()}
 	// The reset learns from segments which addresses have lost messages.
-	x.mu.Lock()
-	lost := x.lost
-	x.mu.Unlock()
 	var segments []store.Segment
 	for _, b := range lost {
 		segments = append(segments, b.above(max(valid, mark.Position))...)
 	}
 	_, err := x.o.Store.AdvanceIndex(ctx, mark, to, segments, nil, None)
 	if err == nil {
+		x.resetAgain = false
 		x.o.Logger.Error("the log was recreated or has lost entries; resetting the backlog index", "valid", valid, "mark", mark.Position)
 	}
 	return err

@@ -145,15 +145,34 @@ func (in *Inbox) Jump(position int64) {
 	in.box.mu.Unlock()
 }
 
-// Rewind is Jump for a log that was recreated or lost its end. It discards the positions that
-// refer to the old log, and leaves the inbox without a feeder. Open deliveries stay open.
-func (in *Inbox) Rewind(position int64) {
+// Rewind voids the positions after to, which belong to another log, and leaves the inbox without a
+// feeder. tail is the position of the tail before the change. The caller has stopped the feeder.
+func (in *Inbox) Rewind(to, tail int64) {
 	in.box.mu.Lock()
 	defer in.box.mu.Unlock()
-	in.at = position
-	in.sent, in.Repeats, in.RepeatsSeq = min(in.sent, position), none, 0
-	in.cut = false
-	in.stall()
+	if in.feeder == FedByTail {
+		in.at = max(in.at, tail)
+	}
+	in.at, in.cutAt, in.feeder = min(in.at, to), min(in.cutAt, to), FedByNobody
+	in.sent, in.Repeats = min(in.sent, to), min(in.Repeats, to)
+	in.void(to)
+}
+
+// VoidAfter takes their positions from the open deliveries after a position. The client may still
+// acknowledge them, which then has no effect on any position.
+func (in *Inbox) VoidAfter(position int64) {
+	in.box.mu.Lock()
+	defer in.box.mu.Unlock()
+	in.void(position)
+}
+
+func (in *Inbox) void(after int64) {
+	l := &in.box.ledger
+	for id := l.first; id < l.next; id++ {
+		if r := l.at(id); r.inbox == in && r.position > after {
+			r.position, r.flags = none, r.flags&^recordReported
+		}
+	}
 }
 
 // Fed returns the feeder.
@@ -163,11 +182,12 @@ func (in *Inbox) Fed() Feeder {
 	return in.feeder
 }
 
-// Feed sets the feeder. It reports false if the mailbox is closed.
+// Feed sets the feeder. It reports false if the mailbox is closed, or if the pump would be a second
+// feeder.
 func (in *Inbox) Feed(f Feeder) bool {
 	in.box.mu.Lock()
 	defer in.box.mu.Unlock()
-	if in.box.closed {
+	if in.box.closed || f == FedByPump && in.feeder != FedByNobody {
 		return false
 	}
 	in.feeder = f

@@ -39,6 +39,17 @@ func (m *Map[K, V]) Get(key K) (V, bool) {
 	return value, ok
 }
 
+// DeleteFunc removes the keys for which remove reports true.
+func (m *Map[K, V]) DeleteFunc(remove func(K) bool) {
+	kept := New[K, V](m.limit)
+	for i := range m.order {
+		if key := m.order[(m.oldest+i)%len(m.order)]; !remove(key) {
+			kept.Put(key, m.values[key])
+		}
+	}
+	*m = kept
+}
+
 // Len returns the number of keys.
 func (m *Map[K, V]) Len() int { return len(m.values) }
 

@@ -164,11 +164,10 @@ func (f *Forwarder) hold(ctx context.Context, lease presence.Lease) error {
 			r.run(ctx)
 		})
 	}
-	f.commitWhileHeld(ctx, lease, readers, commitDue)
-	cancel(nil)
+	cancel(f.commitWhileHeld(ctx, lease, readers, commitDue))
 	running.Wait()
 	if !lease.Lost() {
-		f.commit(context.WithoutCancel(ctx), lease, readers)
+		_ = f.commit(context.WithoutCancel(ctx), lease, readers)
 	}
 	if err := context.Cause(ctx); !errors.Is(err, context.Canceled) {
 		return err
@@ -176,60 +175,82 @@ func (f *Forwarder) hold(ctx context.Context, lease presence.Lease) error {
 	return nil
 }
 
-// commitWhileHeld commits periodically, and whenever a reader's window is full.
-func (f *Forwarder) commitWhileHeld(ctx context.Context, lease presence.Lease, readers []*reader, due <-chan struct{}) {
+// commitWhileHeld commits periodically, and whenever a reader's window is full. It fails if the
+// log has changed.
+func (f *Forwarder) commitWhileHeld(ctx context.Context, lease presence.Lease, readers []*reader, due <-chan struct{}) error {
 	tick := time.NewTicker(commitInterval)
 	defer tick.Stop()
 	for {
 		select {
 		case <-ctx.Done():
-			return
+			return nil
 		case <-tick.C:
 		case <-due:
 		}
 		if lease.Lost() {
 			f.o.Logger.Warn("forwarding stopped on this gateway", "error", errLeaseLost)
-			return
+			return nil
 		}
-		f.commit(ctx, lease, readers)
+		switch err := f.commit(ctx, lease, readers); {
+		case errors.Is(err, errRewritten):
+			return err
+		case err != nil && ctx.Err() == nil:
+			f.o.Logger.Warn("committing route positions failed; retrying", "error", err)
+		}
 	}
 }
 
 // commit stores the routes' positions. After a failure, the next commit includes them.
-func (f *Forwarder) commit(ctx context.Context, lease presence.Lease, readers []*reader) {
+func (f *Forwarder) commit(ctx context.Context, lease presence.Lease, readers []*reader) (err error) {
+	defer func() {
+		if err != nil {
+			f.stats.CommitFailures.Add(1)
+		}
+	}()
+	ctx, cancel := context.WithTimeout(ctx, storeTimeout)
+	defer cancel()
 	var list []store.Commit
 	done := make([]progress, len(readers))
 	for i, r := range readers {
 		var committed progress
-		if done[i], committed = r.progress(); done[i].position <= committed.position {
-			continue
+		done[i], committed = r.progress()
+		log, err := r.log(ctx)
+		if err != nil {
+			return err
 		}
 		for _, route := range r.routes {
-			if done[i].position >= r.after[route] {
-				list = append(list, store.Commit{Identity: identity, Address: r.key(route), Position: uint64(done[i].position), Epoch: lease.Epoch})
+			if done[i].position > committed.position && done[i].position >= r.after[route] {
+				list = append(list, store.Commit{Identity: identity, Address: r.key(route), Position: uint64(done[i].position), Epoch: lease.Epoch, Log: log})
 			}
 		}
 	}
 	if len(list) == 0 {
-		return
+		return nil
 	}
-	ctx, cancel := context.WithTimeout(ctx, storeTimeout)
-	defer cancel()
 	if err := f.o.Positions.Commit(ctx, list); err != nil {
-		f.stats.CommitFailures.Add(1)
-		if ctx.Err() == nil {
-			f.o.Logger.Warn("committing route positions failed; retrying", "error", err)
-		}
-		return
+		return err
 	}
 	for i, r := range readers {
 		r.setCommitted(done[i])
 	}
+	return nil
 }
 
 // openReaders returns a reader for each partition that holds a route's source. A route without a
 // valid position begins at the end of the log.
 func (f *Forwarder) openReaders(ctx context.Context, lease presence.Lease) ([]*reader, error) {
+	var readers []*reader
+	for partition := range f.o.Placement.Count() {
+		r := f.newReader(partition, lease)
+		if len(r.routes) == 0 {
+			continue
+		}
+		var err error
+		if r.opened, err = f.o.Router.Log(ctx, partition); err != nil { // first: it may lower the positions
+			return nil, err
+		}
+		readers = append(readers, r)
+	}
 	reading, cancel := context.WithTimeout(ctx, storeTimeout)
 	rows, err := f.o.Positions.PositionsOf(reading, identity)
 	cancel()
@@ -240,32 +261,13 @@ func (f *Forwarder) openReaders(ctx context.Context, lease presence.Lease) ([]*r
 	for _, row := range rows {
 		stored[row.Address] = int64(row.Position)
 	}
-	var readers []*reader
 	var initial []store.Commit
-	for partition := range f.o.Placement.Count() {
-		r := f.newReader(partition, lease)
-		if len(r.routes) == 0 {
-			continue
-		}
-		end, err := f.o.Router.Barrier(ctx, partition)
+	for _, r := range readers {
+		commits, err := r.resume(ctx, stored)
 		if err != nil {
 			return nil, err
 		}
-		start := end
-		for _, route := range r.routes {
-			position, ok := stored[r.key(route)]
-			if !ok || position > end {
-				if ok {
-					f.o.Logger.Error("a route's position is beyond the end of the log; resuming at the end", "route", f.o.Routes[route].Name, "partition", partition)
-				}
-				position = end
-				initial = append(initial, store.Commit{Identity: identity, Address: r.key(route), Position: uint64(end), Epoch: lease.Epoch})
-			}
-			r.after[route] = position
-			start = min(start, position)
-		}
-		r.done.position, r.committed.position = start, start
-		readers = append(readers, r)
+		initial = append(initial, commits...)
 	}
 	if len(initial) > 0 {
 		writing, cancel := context.WithTimeout(ctx, storeTimeout)
@@ -275,4 +277,33 @@ func (f *Forwarder) openReaders(ctx context.Context, lease presence.Lease) ([]*r
 		}
 	}
 	return readers, nil
+}
+
+// resume sets a reader to the stored positions of its routes. It returns the commits for the routes
+// that have no valid one.
+func (r *reader) resume(ctx context.Context, stored map[string]int64) (initial []store.Commit, err error) {
+	o := &r.f.o
+	end, err := o.Router.Barrier(ctx, r.partition)
+	if err != nil {
+		return nil, err
+	}
+	log, err := o.Router.Log(ctx, r.partition)
+	if err != nil || log.Reader != r.opened.Reader {
+		return nil, cmp.Or(err, errRewritten)
+	}
+	start := end
+	for _, route := range r.routes {
+		position, ok := stored[r.key(route)]
+		if !ok || position > end {
+			if ok {
+				o.Logger.Error("a route's position is beyond the end of the log; resuming at the end", "route", o.Routes[route].Name, "partition", r.partition)
+			}
+			position = end
+			initial = append(initial, store.Commit{Identity: identity, Address: r.key(route), Position: uint64(end), Epoch: r.lease.Epoch, Log: log})
+		}
+		r.after[route] = position
+		start = min(start, position)
+	}
+	r.done.position, r.committed.position = start, start
+	return initial, nil
 }

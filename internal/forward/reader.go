@@ -3,14 +3,15 @@ package forward
 import (
 	"context"
 	"errors"
-	"strconv"
 	"sync"
 	"sync/atomic"
 
+	"github.com/aether-gateway/gateway/internal/backlog"
 	"github.com/aether-gateway/gateway/internal/cluster/presence"
 	"github.com/aether-gateway/gateway/internal/envelope"
 	"github.com/aether-gateway/gateway/internal/router"
 	"github.com/aether-gateway/gateway/internal/router/history"
+	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/streams"
 )
 
@@ -31,6 +32,7 @@ type reader struct {
 	lease     presence.Lease
 	routes    []int         // indexes of the routes with a source in the partition
 	after     map[int]int64 // by route: the position at which it resumed
+	opened    store.LogRef  // the router's, before these positions were read
 
 	// window bounds the uncommitted messages when a batch begins.
 	batchSize, window int
@@ -50,7 +52,7 @@ type reader struct {
 	mu              sync.Mutex
 	queue           []match
 	bytes           int
-	tailAt          int64
+	last            store.Witness // the last entry that its tail has queued
 	done, committed progress
 }
 
@@ -69,7 +71,7 @@ type progress struct {
 
 func (f *Forwarder) newReader(partition int, lease presence.Lease) *reader {
 	r := &reader{
-		f: f, partition: partition, lease: lease, after: map[int]int64{}, republishers: map[string]*router.Republisher{},
+		f: f, partition: partition, lease: lease, last: store.Witness{Reader: backlog.NewReader()}, after: map[int]int64{}, republishers: map[string]*router.Republisher{},
 		queued: make(chan struct{}, 1), dequeued: make(chan struct{}, 1), windowMoved: make(chan struct{}, 1),
 	}
 	for i := range f.o.Routes {
@@ -82,7 +84,7 @@ func (f *Forwarder) newReader(partition int, lease presence.Lease) *reader {
 
 // key returns the name under which the store keeps a route's position.
 func (r *reader) key(route int) string {
-	return "route::" + strconv.Itoa(r.partition) + "::" + r.f.o.Routes[route].Name
+	return backlog.RouteKey(r.partition, r.f.o.Routes[route].Name)
 }
 
 func (r *reader) openTail(ctx context.Context, fail context.CancelCauseFunc) *streams.Tail {
@@ -100,7 +102,7 @@ func (r *reader) openTail(ctx context.Context, fail context.CancelCauseFunc) *st
 			check = false
 			r.enqueue(ctx, e)
 		},
-		Rewritten: func() { fail(errRewritten) },
+		Rewritten: func(uint64) { fail(errRewritten) },
 	})
 }
 
@@ -133,12 +135,12 @@ func (r *reader) enqueue(ctx context.Context, e streams.Entry) {
 		}
 	}
 	if ctx.Err() != nil {
-		return // and so does every later call: tailAt must not pass a dropped entry
+		return // and so does every later call: last must not pass a dropped entry
 	}
 	r.mu.Lock()
 	r.queue = append(r.queue, found...)
 	r.bytes += size
-	r.tailAt = history.EndOf(e.Offset)
+	r.last.Position, r.last.Checksum = history.EndOf(e.Offset), e.Checksum()
 	r.mu.Unlock()
 	notify(r.queued)
 }
@@ -161,7 +163,7 @@ func (r *reader) dequeue() (list []match, upTo int64) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	n := min(len(r.queue), r.batchSize)
-	list, upTo = r.queue[:n:n], r.tailAt
+	list, upTo = r.queue[:n:n], r.last.Position
 	for i := range list {
 		if i == 0 || list[i].position != list[i-1].position {
 			r.bytes -= len(list[i].view.Raw())
@@ -216,6 +218,20 @@ func (r *reader) progress() (done, committed progress) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	return r.done, r.committed
+}
+
+// log returns the log of the reader's progress so far (delivery rule C11). The reader has a tail of its
+// own, and so a witness of its own. It fails with errRewritten once the router has found a loss.
+func (r *reader) log(ctx context.Context) (store.LogRef, error) {
+	log, err := r.f.o.Router.Log(ctx, r.partition)
+	if err == nil && log.Reader != r.opened.Reader {
+		err = errRewritten
+	}
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	r.last.Base = min(log.Base, r.committed.position)
+	log.Witness = r.last
+	return log, err
 }
 
 func (r *reader) setCommitted(p progress) {

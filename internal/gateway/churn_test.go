@@ -46,11 +46,15 @@ func (forgetful) Position(context.Context, string, string) (uint64, bool, error)
 
 func (forgetful) Retries(context.Context, string) ([]store.Retry, error) { return nil, nil }
 
-func (forgetful) ChangeRetries(context.Context, string, []store.Retry, []uint64) error { return nil }
+func (forgetful) ChangeRetries(context.Context, store.LogRef, string, []store.Retry, []uint64) error {
+	return nil
+}
 
 func (forgetful) CommitPast(context.Context, store.Commit, func(int64) []store.Retry) error {
 	return nil
 }
+
+func (forgetful) Witnesses(context.Context, int) ([]store.Witness, error) { return nil, nil }
 
 func (forgetful) PoolGateways(context.Context) ([]string, error) { return nil, nil }
 

@@ -10,35 +10,19 @@ import (
 
 // The functions in this file move a pool's floor outside of rounds.
 
-// rewindWindow is the time within which all gateways notice the same change of the log.
-const rewindWindow = time.Minute
-
-// Rewind reports that a log differs from the one that the gateway read, after the
-// position to. It lowers the floors of the pools for which inLog reports true.
-func (m *Manager) Rewind(ctx context.Context, inLog func(address string) bool, to int64) error {
-	return m.Each(ctx, func(state *store.PoolState) error {
-		if !inLog(state.Address) {
-			return nil
-		}
-		end, err := m.o.Log(state.Address).End(ctx)
+// read returns a position of a pool's log, with the reference under which it is stored.
+func (m *Manager) read(ctx context.Context, address string, position func(Log, context.Context) (int64, error)) (int64, store.LogRef, error) {
+	log := m.o.Log(address)
+	for {
+		before, err := log.AwaitRef(ctx)
 		if err != nil {
-			return err
+			return 0, before, err
 		}
-		return m.rewind(ctx, state.Address, to, end)
-	})
-}
-
-// rewind lowers a floor and deletes the retries above it. end is the end of the new log.
-func (m *Manager) rewind(ctx context.Context, address string, to, end int64) error {
-	return m.change(ctx, address, nil, func(state *store.PoolState, rows store.PoolRetries) error {
-		now := time.Now().UnixMilli()
-		if state.Floor <= end && now-state.RewoundMS < rewindWindow.Milliseconds() {
-			return nil // another gateway has done it
+		at, err := position(log, ctx)
+		if ref, unknown := log.Ref(); err != nil || unknown == nil && ref.Reader == before.Reader {
+			return at, ref, err
 		}
-		state.Floor, state.RewoundMS = min(state.Floor, to), now
-		state.SkipFrom, state.SkipTo = 0, 0
-		return removeRetries(rows, to)
-	})
+	}
 }
 
 func removeRetries(rows store.PoolRetries, above int64) error {
@@ -58,11 +42,14 @@ func removeRetries(rows store.PoolRetries, above int64) error {
 // Delete drops a pool's backlog and retries, and ends its durability. Jobs in flight and
 // connected workers stay. It returns [store.ErrNotFound] for an unknown pool.
 func (m *Manager) Delete(ctx context.Context, address string) error {
-	end, err := m.o.Log(address).End(ctx)
+	end, ref, err := m.read(ctx, address, Log.End)
 	if err != nil {
 		return err
 	}
 	return m.change(ctx, address, nil, func(state *store.PoolState, rows store.PoolRetries) error {
+		if err := rows.Vouch(ref); err != nil {
+			return err
+		}
 		state.Floor, state.Durable, state.GraceUntilMS = max(state.Floor, end), false, 0
 		state.SkipFrom, state.SkipTo = 0, 0
 		return removeRetries(rows, -1)

@@ -18,6 +18,10 @@ type Log interface {
 	// End returns a position at or after everything that any gateway stored before the
 	// call.
 	End(ctx context.Context) (int64, error)
+	// Ref names the log to which the positions up to Tail belong. It fails while that is unknown,
+	// which AwaitRef waits for.
+	Ref() (store.LogRef, error)
+	AwaitRef(ctx context.Context) (store.LogRef, error)
 	// Start returns the position at which this gateway began to write to the log.
 	Start() int64
 	// FirstFloor returns the floor for a pool that the store does not have. That is the tail,

@@ -41,7 +41,7 @@ type Pool struct {
 	elsewhere atomic.Int32 // workers on other gateways, as of the last round
 	stale     atomic.Bool  // the stored state may have changed
 	woken     atomic.Bool  // something has happened since the last round
-	reread    atomic.Bool  // the reader must start again at the floor
+	rewinds   atomic.Int32 // posted and not yet applied
 
 	mu     sync.Mutex // a leaf: mailboxes post with their lock held
 	events []event    // at most one for each job and two for each worker
@@ -111,12 +111,6 @@ func (p *Pool) Wake() {
 	case p.wake <- struct{}{}:
 	default:
 	}
-}
-
-// Reread reports that the log has changed under the pool's reader.
-func (p *Pool) Reread() {
-	p.reread.Store(true)
-	p.Wake()
 }
 
 func (p *Pool) post(e event) {
@@ -212,6 +206,9 @@ func (p *Pool) deadLetter(j *job, lastError string) {
 	p.dying[j.Position] = j
 	p.log.DeadLetter(j.Retry, lastError, func() {
 		p.post(event{do: func() {
+			if p.dying[j.Position] != j {
+				return // the log has lost it
+			}
 			delete(p.dying, j.Position)
 			p.finish(j)
 			p.changes.urgent = true

@@ -32,6 +32,7 @@ type round struct {
 	plan  *plan
 
 	before    store.PoolState // the state that the round found
+	creates   bool            // before may be the initial state
 	retries   store.RetrySummary
 	reclaimed []*job // evicted jobs whose retries the round took back
 	dead      []*job
@@ -44,12 +45,16 @@ type round struct {
 
 // round records the local changes and claims jobs.
 func (p *Pool) round(ctx context.Context) error {
+	if _, err := p.log.AwaitRef(ctx); err != nil {
+		return err
+	}
 	p.stale.Store(false)
 	p.woken.Store(false)
 	p.applyEvents() // after the flag is cleared, so that no event is missed
 	var r *round
+	creates := false
 	run := func(state *store.PoolState, rows store.PoolRetries) error {
-		r = &round{p: p, now: time.Now(), state: state, rows: rows, before: *state, retries: p.known.retries}
+		r = &round{p: p, now: time.Now(), state: state, rows: rows, before: *state, retries: p.known.retries, creates: creates}
 		r.before.Members = slices.Clone(state.Members)
 		return r.run()
 	}
@@ -57,6 +62,7 @@ func (p *Pool) round(ctx context.Context) error {
 	if errors.Is(err, store.ErrNotFound) && len(p.workers) > 0 {
 		initial := store.PoolState{Workspace: p.settings.Workspace}
 		if initial.Floor, err = p.log.FirstFloor(ctx); err == nil {
+			creates = true
 			err = p.m.o.Store.ChangePool(ctx, p.address, &initial, run)
 		}
 	}
@@ -90,7 +96,7 @@ func (r *round) run() error {
 		}
 	}
 	r.recordClaims()
-	return nil
+	return r.vouch()
 }
 
 // recordOutcomes stores the jobs that left the workers as retries. A job that is done

@@ -42,16 +42,16 @@ func (m *Manager) Status(ctx context.Context, address string) (Status, error) {
 
 // applyDeclaration stores the durability that the configuration declares.
 func (m *Manager) applyDeclaration(ctx context.Context, address string, settings Settings) error {
-	floor, err := m.o.Log(address).FirstFloor(ctx)
+	floor, ref, err := m.read(ctx, address, Log.FirstFloor)
 	if err != nil {
 		return err
 	}
 	made := false
-	err = m.change(ctx, address, &store.PoolState{Workspace: settings.Workspace, Floor: floor}, func(state *store.PoolState, _ store.PoolRetries) error {
+	err = m.change(ctx, address, &store.PoolState{Workspace: settings.Workspace, Floor: floor}, func(state *store.PoolState, rows store.PoolRetries) error {
 		was := state.Durable
 		state.Durable = settings.durable(was)
 		made = state.Durable && !was
-		return nil
+		return rows.Vouch(ref)
 	})
 	if err == nil && made {
 		m.o.MadeDurable(address, "")

@@ -18,7 +18,7 @@ const (
 // step runs a round if one is needed. It returns the time until the next step is due
 // without an event; 0 means at once.
 func (p *Pool) step(ctx context.Context) time.Duration {
-	if p.reread.Swap(false) || len(p.workers) == 0 {
+	if len(p.workers) == 0 {
 		p.stopReading()
 	}
 	pl := p.newPlan()
@@ -72,6 +72,10 @@ func (p *Pool) failed(ctx context.Context, err error) {
 	if ctx.Err() != nil || errors.Is(err, errRewound) {
 		return
 	}
+	if errors.Is(err, store.ErrOtherLog) { // this gateway learns of the reset within seconds
+		sleep(ctx, storeRetry)
+		return
+	}
 	if time.Since(p.warned) > pollInterval {
 		p.warned = time.Now()
 		p.m.o.Logger.Warn("a pool cannot update its state; retrying", "pool", p.address, "error", err)
@@ -108,26 +112,6 @@ func (p *Pool) startReading(ctx context.Context, state *store.PoolState) error {
 	}
 	p.reader = p.log.Read(p, state)
 	return nil
-}
-
-// errRewound ends a round that has lowered the floor.
-var errRewound = errors.New("pool: the log ends below the floor, which was lowered")
-
-// checkFloor lowers a floor that lies beyond the end of the log. Such a floor belongs to
-// a log that was recreated or lost its end.
-func (p *Pool) checkFloor(ctx context.Context, floor int64) error {
-	if floor <= p.log.Tail() {
-		return nil
-	}
-	end, err := p.log.End(ctx)
-	if err != nil || floor <= end {
-		return err
-	}
-	p.stopReading()
-	if err := p.m.rewind(ctx, p.address, p.log.Start(), end); err != nil {
-		return err
-	}
-	return errRewound
 }
 
 func (p *Pool) stopReading() {

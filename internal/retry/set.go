@@ -121,17 +121,25 @@ func (s *Set) Commit(ctx context.Context, to store.Retries, c store.Commit) erro
 // Full reports whether the address has [MaxPending] delayed retries. It takes no lock.
 func (s *Set) Full() bool { return s.delayed.Load() >= MaxPending }
 
-// Save writes the changes to the store. After an error they stay unsaved.
-func (s *Set) Save(ctx context.Context, to store.Retries, address string) error {
+// Save writes the changes to the store. After an error they stay unsaved. log returns the log
+// that their positions belong to.
+func (s *Set) Save(ctx context.Context, to store.Retries, address string, log func() (store.LogRef, error)) error {
 	if err := s.saving.Acquire(ctx); err != nil {
 		return err
 	}
 	defer s.saving.Release()
+	before, _ := log()
 	put, remove, waiting := s.takeChanges()
 	if len(put)+len(remove) == 0 {
 		return nil
 	}
-	err := to.ChangeRetries(ctx, address, put, remove)
+	ref, err := log()
+	if err == nil && ref.Reader != before.Reader {
+		err = store.ErrOtherLog
+	}
+	if err == nil {
+		err = to.ChangeRetries(ctx, ref, address, put, remove)
+	}
 	if err != nil {
 		s.restoreChanges(put, remove, waiting)
 	}

@@ -44,7 +44,7 @@ type follower interface {
 func (r *Router) CatchUp(in *delivery.Inbox) {
 	switch owner := in.Owner.(type) {
 	case *inbox:
-		owner.p.startCatchUp(owner)
+		owner.p.startCatchUp(owner.feed.Load())
 	case *pool.Worker:
 		owner.Wake()
 	}
@@ -62,6 +62,10 @@ func (p *partition) startCatchUp(f follower) {
 func (p *partition) catchUp(f follower) {
 	for {
 		p.mu.Lock()
+		if f.indexed().ended.Load() {
+			p.mu.Unlock()
+			return
+		}
 		at, planned := p.skipAhead(f)
 		if !p.cache.Covers(at) {
 			raw, position, cached := p.offline.Next(f.indexed().key, at, p.r.nowMS())
@@ -165,7 +169,7 @@ func (p *partition) skipDuplicate(f follower, v *envelope.View, position int64, 
 	if seen != nil && seen.Duplicate(v, position) || f.indexed().plan.Load().Duplicate(position) {
 		found.Duplicate = true
 	}
-	in, isInbox := f.(*inbox)
+	in, isInbox := f.(*feed)
 	if !isInbox {
 		return found.Duplicate
 	}
@@ -176,6 +180,8 @@ func (p *partition) skipDuplicate(f follower, v *envelope.View, position int64, 
 type cursor struct {
 	key  string
 	plan atomic.Pointer[backlog.Plan]
+	// ended reports that the follower ignores its feeder. It is set under the partition's lock.
+	ended atomic.Bool
 }
 
 func (c *cursor) indexed() *cursor { return c }
@@ -198,7 +204,7 @@ func (p *partition) replan(ctx context.Context, f follower) {
 	if page, err := p.index.Lookup(ctx, c.key, at); err != nil || page.UpTo <= at {
 		c.plan.Store(p.index.Scan(at))
 	} else {
-		if in, ok := f.(*inbox); ok && page.Gap.Reason != backlog.GapRecreated { // the rewind reports that
+		if in, ok := f.(*feed); ok && page.Gap.Reason != backlog.GapRecreated { // the rewind reports that
 			in.reportGap(&page)
 		}
 		c.plan.Store(page.Plan(p.r.deletedAt(c.key)))

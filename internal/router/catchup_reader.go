@@ -113,6 +113,19 @@ func (r *catchUpReader) remove(f follower) {
 	r.mu.Unlock()
 }
 
+// clear drops the followers and ends the passes, which may be reading another log.
+func (r *catchUpReader) clear() {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	clear(r.followers)
+	r.checked = time.Time{}
+	for _, p := range r.passes {
+		if p != nil {
+			p.end()
+		}
+	}
+}
+
 // run runs passes in slot i while followers wait.
 func (r *catchUpReader) run(ctx context.Context, i int) {
 	failures := 0

@@ -23,6 +23,10 @@ func (r *catchUpReader) checkRetention(ctx context.Context, p *pass) (some bool,
 	}
 	var list []follower
 	r.mu.Lock()
+	if p.isDone() { // first may be that of another log
+		r.mu.Unlock()
+		return false, nil
+	}
 	if !p.unchecked {
 		r.checked = r.p.r.now()
 	}

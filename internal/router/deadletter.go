@@ -30,10 +30,14 @@ func (p *partition) deadLetter(topic string, row *store.Retry, reason, lastError
 		f.Reason = deadletter.Crashed
 	}
 	p.r.stats.Exhausted.Add(1)
-	failures := 0
+	failures, void := 0, p.watch(f.Original)
 	var try func() time.Duration
 	try = func() time.Duration {
 		v, err := fetcher.Fetch(topic, f.Original)
+		if void() { // v may be another message; if the log still has this one, it comes again
+			done()
+			return 0
+		}
 		if err == nil {
 			err = p.r.dead.Append(v.Raw(), f, func(o streams.Outcome) {
 				switch o {

@@ -103,7 +103,8 @@ func TestSessionResumesAtTheInheritedWatermark(t *testing.T) {
 			if err := w.store.Commit(context.Background(), store_); err != nil {
 				t.Fatal(err)
 			}
-			left := addressProgress{position: at[c.left-1], delivered: none}
+			_, log := first.sub.inboxes[0].progress()
+			left := addressProgress{position: at[c.left-1], delivered: none, log: log}
 			if c.handed > 0 {
 				left.delivered = at[c.handed-1]
 			}
@@ -113,7 +114,7 @@ func TestSessionResumesAtTheInheritedWatermark(t *testing.T) {
 			}
 			// Simulate a gateway that never had the session.
 			w.r.redeliveries.set(a, deliveredUpTo{position: none})
-			if err := w.store.ChangeRetries(t.Context(), a, nil, []uint64{uint64(at[len(at)-1])}); err != nil {
+			if err := w.store.ChangeRetries(t.Context(), store.LogRef{}, a, nil, []uint64{uint64(at[len(at)-1])}); err != nil {
 				t.Fatal(err)
 			}
 			second := w.under("a", client(0), Reads{Watermark: b, Exact: c.exact})

@@ -74,6 +74,13 @@ type partition struct {
 	lagAt             int64     // tailAt at the last tick
 	lagMoved          time.Time // when that last changed
 
+	// soundAt is the tail's position when live delivery was last allowed. unread are sequence numbers
+	// of confirmed messages that the tail has yet to read, one per entry, oldest first.
+	soundAt int64
+	unread  []uint64
+	// rewinds are the positions that the partition was moved back to, one per loss of the log.
+	rewinds []int64
+
 	comparing atomic.Bool // checkForRewind is running
 	picking   atomic.Bool // pick is running
 
@@ -88,6 +95,7 @@ type partition struct {
 	deliveredUnstored fifo.Map[dedup.Key, struct{}]
 	queues            sendQueues
 	tailWait          tailWait
+	tailUp            precondition // liveAllowed holds
 	pools             poolStatuses
 	// suspects are the inboxes with a position beyond the tail (delivery rule C2).
 	suspects []suspect
@@ -177,7 +185,7 @@ func (p *partition) locked(f func()) {
 }
 
 func (r *Router) newPartition(id int, name string, slots history.Slots, o Options) *partition {
-	p := &partition{r: r, id: id, tailAt: none, targets: map[string]*target{}, unknown: map[uint64]struct{}{}}
+	p := &partition{r: r, id: id, tailAt: none, soundAt: none, targets: map[string]*target{}, unknown: map[uint64]struct{}{}}
 	p.cache.Limit = o.CacheBytes
 	p.offline = history.NewOffline(history.OfflineOptions{
 		Limit: o.CacheBytes / offlineShare, MaxAge: o.Retention, MaxBytes: o.RetentionBytes, Elsewhere: r.heldElsewhere,

@@ -30,7 +30,9 @@ func (p *partition) onOutcome(items []pending, result streams.Outcome) {
 			retries = append(retries, p.ids.Settle(it.id, it.seq, result)...)
 		}
 	}
-	if result != streams.Stored {
+	if result == streams.Stored {
+		p.expectRead(items)
+	} else {
 		p.failFollowers(items)
 	}
 	var offline []offlineTarget

@@ -10,7 +10,9 @@ import (
 	"github.com/aether-gateway/gateway/internal/address"
 	"github.com/aether-gateway/gateway/internal/backlog"
 	"github.com/aether-gateway/gateway/internal/envelope"
+	"github.com/aether-gateway/gateway/internal/pool"
 	"github.com/aether-gateway/gateway/internal/router/dedup"
+	"github.com/aether-gateway/gateway/internal/store"
 )
 
 // finalFlushTimeout bounds the flush of the backlog index in [Router.Close].
@@ -22,16 +24,15 @@ func (p *partition) openIndex() {
 	p.index = backlog.New(backlog.Options{
 		Driver: r.opts.Driver, Partition: p.id, Store: r.store, AllEvents: backlog.AllEventsKey(p.id), End: p.end,
 		Segments: &r.stats.Segments, Failures: &r.stats.IndexFailures, Now: r.now, Logger: r.log,
-		Owns: func(key string) bool {
-			return key == backlog.AllEventsKey(p.id) || !strings.HasPrefix(key, address.AllEvents) && isExclusive(key) && r.partitionOf(key) == p
-		},
+		Owns: p.owns,
 		Duplicates: func() func(*envelope.View, int64) bool {
 			var seen dedup.Scanner
 			return func(v *envelope.View, position int64) bool {
 				return dedup.Applies(v) && (seen.Duplicate(v, position) || p.verdicts.At(position).Duplicate)
 			}
 		},
-		Reset:      p.lowerFloors,
+		LowerPool:  pool.Lower,
+		Rewound:    func(to int64) { p.locked(func() { p.moveBack(to) }) },
 		RolledBack: p.rolledBack,
 		Recovered: func(addresses []string) {
 			if s := r.activeLauncher(); s != nil {
@@ -41,6 +42,20 @@ func (p *partition) openIndex() {
 			}
 		},
 	})
+}
+
+// owns reports whether the positions that the store keeps under a key refer to the partition.
+func (p *partition) owns(key string) bool {
+	if key == backlog.AllEventsKey(p.id) || strings.HasPrefix(key, backlog.RouteKey(p.id, "")) {
+		return true
+	}
+	return !strings.HasPrefix(key, address.AllEvents) && (isExclusive(key) || address.IsPool(key)) && p.r.partitionOf(key) == p
+}
+
+// Log returns the reference under which the store takes the positions of a partition (delivery rule
+// C11). Its Reader changes whenever positions in that partition become void.
+func (r *Router) Log(ctx context.Context, partition int) (store.LogRef, error) {
+	return r.parts[partition].index.AwaitLog(ctx)
 }
 
 // isExclusive reports whether text is an exclusive address.

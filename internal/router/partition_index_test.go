@@ -150,7 +150,7 @@ func TestSparseBacklogIsReadDirectly(t *testing.T) {
 	a.stores(absent, "3")
 	w.settled()
 	c := w.agent("absent", client(0))
-	rd := &shown{follower: c.sub.inboxes[0]}
+	rd := &shown{follower: c.sub.inboxes[0].feed.Load()}
 	w.r.parts[0].startCatchUp(rd)
 	w.eventually(c.live)
 	if n := rd.entries.Load(); n >= foreign {

@@ -15,7 +15,7 @@ func (p *partition) startTail(o Options) {
 	defer p.mu.Unlock()
 	p.tail = streams.NewTail(streams.TailOptions{
 		Driver: o.Driver, Partition: p.id, Start: p.lookback(), Handle: p.onEntry, Up: p.onTailUp, Down: p.onTailDown, Rewritten: p.onRewritten,
-		Logger: p.r.log,
+		Overtaken: func() { p.locked(func() { p.unread = nil }) }, Logger: p.r.log,
 	})
 }
 
@@ -63,6 +63,10 @@ func (p *partition) onEntry(e streams.Entry) {
 	malformed += it.Skipped()
 	p.r.stats.DamagedEnvelopes.Add(uint64(malformed))
 	p.tailAt = history.EndOf(e.Offset)
+	if p.liveAllowed {
+		p.soundAt = p.tailAt
+		p.satisfy(&p.tailUp)
+	}
 	p.cache.Add(e)
 	p.offline.Grow(len(e.Data))
 	damaged := it.Damaged() || malformed > 0
@@ -75,6 +79,7 @@ func (p *partition) onEntry(e streams.Entry) {
 	}
 	if damaged {
 		p.offline.Clear() // only a read of the log reports the damage
+		p.unread = nil
 		p.reportDamage(e.Offset)
 	}
 }
@@ -92,6 +97,9 @@ func (p *partition) nextEntry() <-chan struct{} {
 // dispatch passes an envelope from the tail to its receivers. The lock is held.
 func (p *partition) dispatch(v *envelope.View, position int64) {
 	own := v.Origin == p.r.origin
+	if own && len(p.unread) > 0 {
+		p.checkRead(v.Seq)
+	}
 	if own && len(p.holding) > 0 {
 		// The tail has read everything before this envelope. Release the live messages that waited
 		// for that, so that this one is recognised as delivered.
@@ -155,6 +163,7 @@ func (p *partition) dispatch(v *envelope.View, position int64) {
 func (p *partition) becomeReady() {
 	if !p.ready {
 		p.ready = true
+		p.tail.Anchor() // a shorter lookback may be about to begin
 		p.r.readiness.done()
 	}
 }

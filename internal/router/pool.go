@@ -6,6 +6,7 @@ import (
 	"fmt"
 
 	"github.com/aether-gateway/gateway/internal/address"
+	"github.com/aether-gateway/gateway/internal/backlog"
 	"github.com/aether-gateway/gateway/internal/cluster/presence"
 	"github.com/aether-gateway/gateway/internal/pool"
 	"github.com/aether-gateway/gateway/internal/retry"
@@ -126,11 +127,27 @@ func (s *Subscription) joinPool(ctx context.Context) error {
 	if s.reads.Prefetch != nil {
 		o.Prefetch = *s.reads.Prefetch
 	}
-	var err error
-	if s.worker, err = r.pools.Join(ctx, name, o); err != nil {
+	err := s.reportLostJobs(ctx, p)
+	if err == nil {
+		s.worker, err = r.pools.Join(ctx, name, o)
+	}
+	if err != nil {
 		return fmt.Errorf("join pool %s: %w", name, err)
 	}
 	return nil
+}
+
+// reportLostJobs reports a loss of the log to the first worker that joins its pool afterwards.
+func (s *Subscription) reportLostJobs(ctx context.Context, p *partition) error {
+	mark, err := p.index.Verify(ctx)
+	if err != nil || mark.Gap.Reason != backlog.GapRecreated {
+		return err
+	}
+	state, found, err := s.r.store.Pool(ctx, s.reads.Workers)
+	if found && state.RewoundMS != 0 && state.Floor < mark.Gap.First {
+		s.gap(recreatedAfter(s.reads.Workers, mark.Gap.First-1))
+	}
+	return err
 }
 
 // checkPoolQuota rejects a new durable pool in a workspace that has reached its quota.

@@ -42,6 +42,10 @@ func (l *poolLog) Start() int64 {
 
 func (l *poolLog) End(ctx context.Context) (int64, error) { return l.p.end(ctx) }
 
+func (l *poolLog) Ref() (store.LogRef, error) { return l.p.index.Log() }
+
+func (l *poolLog) AwaitRef(ctx context.Context) (store.LogRef, error) { return l.p.index.AwaitLog(ctx) }
+
 // FirstFloor ignores the jobs from before the index. The first release did not record whether
 // their pool had consumers.
 func (l *poolLog) FirstFloor(ctx context.Context) (int64, error) {
@@ -81,9 +85,4 @@ func (l *poolLog) Discard(v *envelope.View) {
 
 func (l *poolLog) DeadLetter(job store.Retry, lastError string, done func()) {
 	l.p.deadLetter(l.address, &job, deadletter.Unfinished, lastError, l.p.r.deadJobs, &l.exhausted, done)
-}
-
-// lowerFloors lowers the floors of a partition's pools after its log has changed.
-func (p *partition) lowerFloors(ctx context.Context, to int64) error {
-	return p.r.pools.Rewind(ctx, func(name string) bool { return p.r.partitionOf(name) == p }, to)
 }

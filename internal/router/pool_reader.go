@@ -26,7 +26,6 @@ type poolReader struct {
 	mu       sync.Mutex
 	position int64 // every job up to here has been offered
 	feeder   delivery.Feeder
-	closed   bool
 }
 
 var (
@@ -75,16 +74,8 @@ func (rd *poolReader) Close() {
 func (rd *poolReader) stop() {
 	rd.mu.Lock()
 	defer rd.mu.Unlock()
-	rd.closed, rd.feeder = true, delivery.FedByNobody
-}
-
-// rewind ends the reader, because the log differs from the one that it read.
-func (rd *poolReader) rewind() {
-	rd.stop()
-	rd.mu.Lock()
-	rd.position = none
-	rd.mu.Unlock()
-	rd.pool.Reread()
+	rd.ended.Store(true)
+	rd.feeder = delivery.FedByNobody
 }
 
 // onJob offers a job from the tail. The partition's lock is held.
@@ -107,7 +98,7 @@ func (rd *poolReader) onJob(v *envelope.View, position int64) {
 func (rd *poolReader) take(v *envelope.View, position uint64, _ bool) bool {
 	rd.mu.Lock()
 	defer rd.mu.Unlock()
-	return !rd.closed && rd.offer(v, int64(position))
+	return !rd.ended.Load() && rd.offer(v, int64(position))
 }
 
 // offer reports false if the pool's queue is full. The lock is held, here and in pause
@@ -157,7 +148,7 @@ func (rd *poolReader) fallBehind(position int64) {
 func (rd *poolReader) setFeeder(who delivery.Feeder) bool {
 	rd.mu.Lock()
 	defer rd.mu.Unlock()
-	if rd.closed || who == delivery.FedByPump && rd.feeder != delivery.FedByNobody {
+	if rd.ended.Load() || who == delivery.FedByPump && rd.feeder != delivery.FedByNobody {
 		return false
 	}
 	rd.feeder = who

@@ -3,21 +3,21 @@ package router
 import (
 	"bytes"
 	"context"
+	"math"
 	"slices"
 	"time"
 
 	"github.com/aether-gateway/gateway/internal/delay"
-	"github.com/aether-gateway/gateway/internal/delivery"
 	"github.com/aether-gateway/gateway/internal/envelope"
 	"github.com/aether-gateway/gateway/internal/router/history"
-	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/streams"
 )
 
-// A log that was recreated, or whose broker lost its end, stores new entries at offsets that the
-// tail has passed (delivery rule C2). The router detects this in two ways: the tail finds a
-// different entry where it stopped, or it stalls and a confirmed entry lies below its position. The
-// tail and its followers then continue at the first difference, and the sessions get a gap.
+// A log that was recreated, or whose broker lost its end, stores new entries at offsets that were
+// in use (delivery rule C2). The tail detects this in three ways: it finds different entries where it
+// stopped, it stalls while a confirmed entry lies below its position, or it passes a confirmed
+// message without reading it. It then continues at the first difference. See [partition.moveBack] for
+// all other positions.
 
 const (
 	// probeTime bounds the search for a confirmed entry that the tail has not read.
@@ -26,24 +26,53 @@ const (
 	probeSpan = 30 * time.Second
 	// compareIdle is the silence after which a comparison assumes the end of the log.
 	compareIdle = 3 * time.Second
+	// maxUnread bounds [partition].unread. Beyond it, the newest entry replaces the one before.
+	maxUnread = 1024
 )
 
-// onRewritten is called by the tail when an entry that it had read has changed.
-func (p *partition) onRewritten() { p.checkForRewind(func(context.Context) bool { return true }) }
+// onRewritten is called by the tail when the log has changed at an offset, or before it.
+func (p *partition) onRewritten(offset uint64) {
+	p.checkForRewind(offset, func(context.Context) bool { return true })
+}
 
 // onStall is called when the tail reads nothing although entries are confirmed.
-func (p *partition) onStall() { p.checkForRewind(p.storedBelow) }
+func (p *partition) onStall() { p.checkForRewind(math.MaxUint64, p.storedBelow) }
+
+// expectRead notes a confirmed entry that the tail must read. The lock is held, here and in checkRead.
+func (p *partition) expectRead(items []pending) {
+	for _, it := range slices.Backward(items) {
+		if it.sender != nil && it.seq > p.tailSeq {
+			p.unread = append(p.unread[:min(len(p.unread), maxUnread-1)], it.seq)
+			return
+		}
+	}
+}
+
+// checkRead is called with each own sequence number that the tail reads. If a reopened tail has passed
+// a confirmed message, the log has lost that, although it has all entries that the tail had read.
+func (p *partition) checkRead(seq uint64) {
+	n, read := slices.BinarySearch(p.unread, seq)
+	if n > 0 && !p.liveAllowed {
+		p.r.log.Error("the log lost confirmed entries before this gateway read them", "partition", p.id, "position", p.soundAt+1)
+		p.index.Rewind(p.soundAt, false)
+		p.moveBack(p.soundAt)
+	}
+	if read {
+		n++
+	}
+	p.unread = slices.Delete(p.unread, 0, n)
+}
 
 // checkForRewind rewinds the partition in the background, if differs confirms that the log has
-// changed. One check runs at a time.
-func (p *partition) checkForRewind(differs func(context.Context) bool) {
+// changed. No entry from the offset changed on is kept. One check runs at a time.
+func (p *partition) checkForRewind(changed uint64, differs func(context.Context) bool) {
 	if !p.comparing.CompareAndSwap(false, true) {
 		return
 	}
 	if !p.r.spawn(func(ctx context.Context) {
 		defer p.comparing.Store(false)
 		for differs(ctx) && ctx.Err() == nil {
-			err := p.rewind(ctx)
+			err := p.rewind(ctx, changed)
 			if err == nil {
 				return
 			}
@@ -95,47 +124,37 @@ func (p *partition) storedBelow(ctx context.Context) bool {
 
 // rewind moves the tail and its followers back to the last cached entry that the log still has, or
 // to the beginning of the log.
-func (p *partition) rewind(ctx context.Context) error {
+func (p *partition) rewind(ctx context.Context, changed uint64) error {
 	p.mu.Lock()
-	had := slices.Clone(p.cache.Entries())
+	had, was := slices.Clone(p.cache.Entries()), p.tailAt
 	p.mu.Unlock()
-	same, err := p.commonPrefix(ctx, had)
+	same, err := p.commonPrefix(ctx, slices.DeleteFunc(had, func(e streams.Entry) bool { return e.Offset >= changed }))
 	if err != nil {
 		return err
 	}
-	start, at := streams.First(), none
-	if same > 0 {
-		last := had[same-1].Offset
-		start, at = streams.From(last+1), history.EndOf(last)
-	}
 	p.mu.Lock()
-	if n := len(p.cache.Entries()); n != len(had) || n > 0 && p.cache.Entries()[n-1].Offset != had[n-1].Offset {
+	kept := p.cache.Entries()
+	if p.tailAt != was || same > len(kept) || same > 0 && same == len(kept) {
 		p.mu.Unlock()
-		return nil // the tail has moved: it was only slow
+		return nil // the tail was only slow
 	}
-	if same > 0 && same == len(had) {
-		p.mu.Unlock()
-		return nil // nothing differs
+	start, at := streams.First(), none
+	switch {
+	case !p.ready:
+		start, same = p.lookback(), 0
+	case same > 0:
+		start, at = streams.From(kept[same-1].Offset+1), history.EndOf(kept[same-1].Offset)
 	}
 	p.r.log.Error("the log lost confirmed entries or was recreated; resuming at the first difference",
-		"partition", p.id, "position", at+1, "was", p.tailAt)
+		"partition", p.id, "position", at+1, "was", was)
+	p.index.Rewind(at, true)
+	p.history.Rewind()
+	p.ids.Rewind(at)
 	p.cache.Truncate(same)
 	p.offline.Clear()
-	p.startAt = min(p.startAt, at)
+	p.moveBack(at)
+	p.startAt, p.soundAt, p.unread = min(p.startAt, at), min(p.soundAt, at), nil
 	p.tailAt, p.liveAllowed, p.openingBarrier, p.lagSince = at, false, 0, time.Time{}
-	for _, t := range p.targets {
-		switch {
-		case t.inbox != nil:
-			t.inbox.rewind(at)
-		case t.workers != nil:
-			t.workers.rewind()
-		}
-	}
-	if p.allEvents != nil {
-		p.allEvents.rewind(at)
-	}
-	p.index.Rewind(at)
-	p.history.ForgetFirst()
 	if p.usage != nil {
 		p.usage.Rewind(at)
 	}
@@ -149,23 +168,13 @@ func (p *partition) commonPrefix(ctx context.Context, had []streams.Entry) (same
 	if len(had) == 0 {
 		return 0, nil
 	}
-	type verdict struct{ equal bool }
-	verdicts := make(chan verdict)
-	over := make(chan struct{})
-	defer close(over)
-	next := 0 // owned by the consumer's goroutine
+	verdicts := make(chan bool, len(had)) // it never blocks, because Close waits for the handler
 	opening, cancel := context.WithTimeout(ctx, readerIdle)
+	rest := had // owned by the consumer's goroutine
 	c, err := p.r.opts.Driver.OpenConsumer(opening, p.id, streams.From(had[0].Offset), func(e streams.Entry) {
-		if next == len(had) {
-			return
-		}
-		equal := e.Offset == had[next].Offset && bytes.Equal(e.Data, had[next].Data)
-		if next++; !equal {
-			next = len(had)
-		}
-		select {
-		case verdicts <- verdict{equal}:
-		case <-over:
+		if len(rest) > 0 {
+			verdicts <- e.Offset == rest[0].Offset && bytes.Equal(e.Data, rest[0].Data)
+			rest = rest[1:]
 		}
 	})
 	cancel()
@@ -177,8 +186,8 @@ func (p *partition) commonPrefix(ctx context.Context, had []streams.Entry) (same
 	defer idle.Stop()
 	for same < len(had) {
 		select {
-		case v := <-verdicts:
-			if !v.equal {
+		case equal := <-verdicts:
+			if !equal {
 				return same, nil
 			}
 			same++
@@ -192,74 +201,4 @@ func (p *partition) commonPrefix(ctx context.Context, had []streams.Entry) (same
 		}
 	}
 	return same, nil
-}
-
-// rewind moves an inbox back to a position, unless it has not come that far. The partition's lock
-// is held.
-func (in *inbox) rewind(at int64) {
-	if in.suspected || in.Fed() != delivery.FedByTail && in.At() <= at {
-		return
-	}
-	in.holding = false
-	in.p.forgetHolding(in)
-	in.lower(at)
-	in.sub.gap(Gap{Topic: in.Address, Reason: GapRecreated, FirstMissing: uint64(at + 1), HasFirst: true})
-	in.Rewind(at)
-}
-
-// forgetHolding removes an inbox from p.holding. It will read its held messages from the log.
-func (p *partition) forgetHolding(in *inbox) {
-	p.holding = slices.DeleteFunc(p.holding, func(other *inbox) bool { return other == in })
-}
-
-// lower schedules the lowering of the committed position, which belongs to another log. The
-// partition's lock is held.
-func (in *inbox) lower(at int64) {
-	in.lowered, in.lowerTo = true, max(at, 0)
-	in.dropRetries(at)
-}
-
-// lowering returns the position to which the committed one must be lowered, if any.
-func (in *inbox) lowering() (to int64, ok bool) {
-	in.p.mu.Lock()
-	defer in.p.mu.Unlock()
-	return in.lowerTo, in.lowered
-}
-
-// lowerPositions lowers the committed positions that belong to another log. Their inboxes commit
-// nothing until it succeeds.
-func (r *Router) lowerPositions(ctx context.Context, subs ...*Subscription) {
-	var list []store.Commit
-	var lowered []*inbox
-	for _, s := range subs {
-		if s.reads.Lease.Lost() {
-			continue
-		}
-		for _, in := range s.inboxes {
-			if to, ok := in.lowering(); ok {
-				list = append(list, store.Commit{
-					Identity: in.Identity, Address: in.Address, Position: uint64(to), Epoch: s.reads.Lease.Epoch,
-				})
-				lowered = append(lowered, in)
-			}
-		}
-	}
-	if len(list) == 0 {
-		return
-	}
-	ctx, cancel := context.WithTimeout(ctx, commitTimeout)
-	defer cancel()
-	if err := r.store.RewindPositions(ctx, list); err != nil {
-		r.stats.CommitFailures.Add(1)
-		r.log.Warn("rewinding positions after a log change failed; retrying", "positions", len(list), "error", err)
-		return
-	}
-	for i, in := range lowered {
-		in.p.mu.Lock()
-		if in.lowerTo == int64(list[i].Position) {
-			in.lowered = false
-			in.SetSaved(in.lowerTo)
-		}
-		in.p.mu.Unlock()
-	}
 }

@@ -2,19 +2,23 @@ package router
 
 import (
 	"cmp"
+	"context"
 	"time"
+
+	"github.com/aether-gateway/gateway/internal/store"
 )
 
 // suspect is an inbox whose position is beyond the tail. Either another gateway's tail was further,
 // or the log has changed (delivery rule C2). A barrier record decides which (M1). Until the tail
-// reads it, the inbox has no feeder.
+// reads it, the inbox has no feeder. A reset has usually lowered such a position by then, unless an
+// earlier release has stored it, without a witness.
 type suspect struct {
 	in    *inbox
 	seq   uint64 // of the barrier record; 0: not written yet
 	since time.Time
 }
 
-// addSuspect makes an inbox wait for a barrier record. The lock is held throughout this file.
+// addSuspect makes an inbox wait for a barrier record. The lock is held, here and down to forgetSuspect.
 func (p *partition) addSuspect(in *inbox) {
 	in.suspected = true
 	p.suspects = append(p.suspects, suspect{in: in})
@@ -69,9 +73,8 @@ func (p *partition) startReading(in *inbox) {
 	if in.recreated {
 		// The index has ignored this position, so it lists the backlog in this log.
 		in.recreated = false
-		in.Jump(none)
-		in.lower(none)
-		in.sub.gap(Gap{Topic: in.Address, Reason: GapRecreated, HasFirst: true})
+		in.rewind(none)
+		in.lowered = true
 	}
 	in.Starve(in.At())
 }
@@ -82,5 +85,44 @@ func (p *partition) forgetSuspect(in *inbox) {
 			p.suspects = append(p.suspects[:i], p.suspects[i+1:]...)
 			return
 		}
+	}
+}
+
+// lowering reports whether the committed position must be lowered to the beginning of the log.
+func (in *inbox) lowering() bool {
+	in.p.mu.Lock()
+	defer in.p.mu.Unlock()
+	return in.lowered
+}
+
+// lowerPositions lowers the committed positions that belong to another log. Their inboxes commit
+// nothing until it succeeds.
+func (r *Router) lowerPositions(ctx context.Context, subs ...*Subscription) {
+	var list []store.Commit
+	var lowered []*inbox
+	for _, s := range subs {
+		if s.reads.Lease.Lost() {
+			continue
+		}
+		for _, in := range s.inboxes {
+			if in.lowering() {
+				list = append(list, store.Commit{Identity: in.Identity, Address: in.Address, Epoch: s.reads.Lease.Epoch})
+				lowered = append(lowered, in)
+			}
+		}
+	}
+	if len(list) == 0 {
+		return
+	}
+	ctx, cancel := context.WithTimeout(ctx, commitTimeout)
+	defer cancel()
+	if err := r.store.RewindPositions(ctx, list); err != nil {
+		r.stats.CommitFailures.Add(1)
+		r.log.Warn("rewinding positions after a log change failed; retrying", "positions", len(list), "error", err)
+		return
+	}
+	for _, in := range lowered {
+		in.p.locked(func() { in.lowered = false })
+		in.SetSaved(0)
 	}
 }

@@ -47,6 +47,7 @@ type draft struct {
 	requestID string
 	to        func([]byte)     // receives the receipt; nil: the sender's mailbox
 	byClient  bool             // the client chose the message id
+	retries   bool             // the log may have a message with that id
 	silent    bool             // only a failure is answered
 	id        dedup.Key        // if byClient
 	digest    uint64           // if byClient
@@ -139,6 +140,13 @@ func (p *partition) nextPrecondition(s *Sender, d *draft) *precondition {
 	if d.byClient {
 		if pre := p.tailPrecondition(s); pre != nil {
 			return pre
+		}
+		// Only the tail can show that the log still has the first message with this id.
+		if !p.liveAllowed {
+			if r := p.ids.Find(d.id, p.r.nowMS(), p.tailSeq); r != nil && r.Outcome == streams.Stored {
+				d.retries = true
+				return &p.tailUp
+			}
 		}
 	}
 	if address.IsPool(d.envelope.Topic) {
@@ -246,6 +254,9 @@ func (p *partition) failQueue(q *sendQueue, err *wireerr.Error) {
 }
 
 func (s *Sender) failQueued(d *draft, err *wireerr.Error) {
+	if d.retries && err.Code == wireerr.Unavailable {
+		err = wireerr.New(wireerr.PublishFailed, "the log cannot be read now; retry with the same message_id")
+	}
 	d.span.End(string(err.Code))
 	s.r.stats.Failed.Add(1)
 	s.tracking.Release(d.track)

@@ -61,6 +61,9 @@ func (m *memoryStore) AdvanceIndex(_ context.Context, from, to store.IndexMark, 
 			return store.ErrMarkMoved
 		}
 		m.index.mark = to
+		m.poolMu.Lock()
+		m.generation = to.Generation
+		m.poolMu.Unlock()
 		for _, s := range segments {
 			if done := m.consumed(s.Address); done < max(s.Last, 1) || done > end {
 				m.index.segments, stored = append(m.index.segments, s), append(stored, s.Address)
@@ -77,7 +80,7 @@ func (m *memoryStore) FindID(context.Context, int, []byte, time.Time) ([]store.I
 
 func (m *memoryStore) TrimIDs(context.Context, int, int64) error { return nil }
 
-func (m *memoryStore) ResetIndex(_ context.Context, mark store.IndexMark, owns func(string) bool) error {
+func (m *memoryStore) ResetIndex(_ context.Context, mark store.IndexMark, owns func(string) bool, lower func(*store.PoolState, int64) error) error {
 	return m.locked(func() error {
 		if m.index.mark != mark {
 			return store.ErrMarkMoved
@@ -99,7 +102,7 @@ func (m *memoryStore) ResetIndex(_ context.Context, mark store.IndexMark, owns f
 			}
 		}
 		m.index.mark.Resetting = false
-		return nil
+		return m.reset(valid, lower)
 	})
 }
 
@@ -154,6 +157,7 @@ func (m *memoryStore) backUp() (restore func()) {
 	defer m.poolMu.Unlock()
 	rows, epochs, pools, retries := maps.Clone(m.rows), maps.Clone(m.epochs), maps.Clone(m.pools), maps.Clone(m.retries)
 	index := memoryIndex{m.index.mark, slices.Clone(m.index.segments), maps.Clone(m.index.ranges)}
+	witnesses := maps.Clone(m.witnesses)
 	for address := range retries {
 		retries[address] = maps.Clone(retries[address])
 	}
@@ -163,5 +167,6 @@ func (m *memoryStore) backUp() (restore func()) {
 		m.poolMu.Lock()
 		defer m.poolMu.Unlock()
 		m.rows, m.epochs, m.index, m.pools, m.retries = rows, epochs, index, pools, retries
+		m.generation, m.witnesses = index.mark.Generation, witnesses
 	}
 }

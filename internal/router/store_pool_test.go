@@ -15,6 +15,9 @@ type memoryPools struct {
 	poolMu  sync.Mutex
 	pools   map[string]store.PoolState
 	retries map[string]retryRows
+	// generation and witnesses belong to the index. They are here because this lock comes last.
+	generation int64
+	witnesses  map[int64]store.Witness // the highest of each reader
 	// fault, if set, decides for each change whether it is committed and whether it
 	// reports an error.
 	fault func() (commit, fail bool)
@@ -26,6 +29,64 @@ func (m *memoryPools) setFault(f func() (commit, fail bool)) {
 	m.poolMu.Lock()
 	defer m.poolMu.Unlock()
 	m.fault = f
+}
+
+func (m *memoryPools) admits(log store.LogRef) bool {
+	return log.Generation == 0 || log.Generation >= m.generation
+}
+
+func (m *memoryPools) witness(log store.LogRef) {
+	if m.witnesses == nil {
+		m.witnesses = map[int64]store.Witness{}
+	}
+	if log.Reader != 0 && log.Position >= m.witnesses[log.Reader].Position {
+		m.witnesses[log.Reader] = log.Witness
+	}
+}
+
+// vouch stores a witness, and reports whether its generation is admitted.
+func (m *memoryPools) vouch(log store.LogRef) bool {
+	m.poolMu.Lock()
+	defer m.poolMu.Unlock()
+	if m.admits(log) {
+		m.witness(log)
+	}
+	return m.admits(log)
+}
+
+func (m *memoryPools) Witnesses(context.Context, int) ([]store.Witness, error) {
+	m.poolMu.Lock()
+	defer m.poolMu.Unlock()
+	return slices.Collect(maps.Values(m.witnesses)), nil
+}
+
+func (m *memoryPools) TrimWitnesses(_ context.Context, _ int, upTo []store.Witness) error {
+	m.poolMu.Lock()
+	defer m.poolMu.Unlock()
+	for _, w := range upTo {
+		if m.witnesses[w.Reader].Position <= w.Position {
+			delete(m.witnesses, w.Reader)
+		}
+	}
+	return nil
+}
+
+// reset is the part of ResetIndex for pools, retries and witnesses.
+func (m *memoryPools) reset(to int64, lower func(*store.PoolState, int64) error) error {
+	m.poolMu.Lock()
+	defer m.poolMu.Unlock()
+	clear(m.witnesses)
+	for address, p := range m.pools {
+		p.Members = slices.Clone(p.Members)
+		if err := lower(&p, to); err != nil {
+			return err
+		}
+		m.pools[address] = p
+	}
+	for _, rows := range m.retries {
+		maps.DeleteFunc(rows, func(position uint64, _ store.Retry) bool { return int64(position) > to })
+	}
+	return nil
 }
 
 func unavailableStore() (commit, fail bool) { return false, true }
@@ -104,8 +165,14 @@ func (m *memoryPools) ChangePool(_ context.Context, address string, initial *sto
 	if err := change(&p, tx); err != nil {
 		return err
 	}
+	if !m.admits(tx.log) {
+		return store.ErrOtherLog
+	}
 	p.WrittenMS = time.Now().UnixMilli()
-	return m.commit(func() { m.pools[address], m.retries[address] = p, tx.rows })
+	return m.commit(func() {
+		m.pools[address], m.retries[address] = p, tx.rows
+		m.witness(tx.log)
+	})
 }
 
 func (m *memoryPools) Retries(_ context.Context, address string) ([]store.Retry, error) {
@@ -114,10 +181,14 @@ func (m *memoryPools) Retries(_ context.Context, address string) ([]store.Retry,
 	return m.retries[address].where(func(store.Retry) bool { return true }), nil
 }
 
-func (m *memoryPools) ChangeRetries(_ context.Context, address string, put []store.Retry, remove []uint64) error {
+func (m *memoryPools) ChangeRetries(_ context.Context, log store.LogRef, address string, put []store.Retry, remove []uint64) error {
 	m.poolMu.Lock()
 	defer m.poolMu.Unlock()
+	if !m.admits(log) {
+		return store.ErrOtherLog
+	}
 	return m.commit(func() {
+		m.witness(log)
 		if m.retries[address] == nil {
 			m.retries[address] = retryRows{}
 		}
@@ -150,6 +221,7 @@ type memoryPoolRetries struct {
 	pool    *store.PoolState
 	version int64
 	rows    retryRows
+	log     store.LogRef
 }
 
 func (r *memoryPoolRetries) Due(nowMS int64, limit int) ([]store.Retry, error) {
@@ -177,5 +249,10 @@ func (r *memoryPoolRetries) Change(put []store.Retry, remove []uint64) error {
 		r.pool.Version = r.version + 1
 	}
 	r.rows.change(put, remove)
+	return nil
+}
+
+func (r *memoryPoolRetries) Vouch(log store.LogRef) error {
+	r.log = log
 	return nil
 }

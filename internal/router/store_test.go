@@ -90,7 +90,7 @@ func (m *memoryStore) commit(commits []store.Commit) error {
 	m.n++
 	for _, c := range commits {
 		old, ok := m.rows[c.Address]
-		if ok && c.Epoch < old.Epoch || c.Epoch < m.epochs[c.Address] || c.Generation != 0 && c.Generation < m.index.mark.Generation {
+		if !m.vouch(c.Log) || ok && c.Epoch < old.Epoch || c.Epoch < m.epochs[c.Address] {
 			continue
 		}
 		if !ok || c.Position > old.Position {
@@ -107,10 +107,10 @@ func (m *memoryStore) CommitPast(ctx context.Context, c store.Commit, above func
 		if row, ok := m.rows[c.Address]; ok {
 			stored = int64(row.Position)
 		}
-		if c.Epoch < m.epochs[c.Address] {
+		if c.Epoch < m.epochs[c.Address] || !m.vouch(c.Log) {
 			return nil
 		}
-		if err := m.ChangeRetries(ctx, c.Address, above(stored), nil); err != nil {
+		if err := m.ChangeRetries(ctx, c.Log, c.Address, above(stored), nil); err != nil {
 			return err
 		}
 		return m.commit([]store.Commit{c})

@@ -3,6 +3,7 @@ package router
 import (
 	"context"
 	"errors"
+	"math"
 	"sync/atomic"
 
 	"github.com/aether-gateway/gateway/internal/acl"
@@ -160,8 +161,10 @@ func (s *Subscription) open(ctx context.Context, address string) error {
 }
 
 func (s *Subscription) add(p *partition, topic, key string, o startPoint) *inbox {
-	in := &inbox{Inbox: s.box.NewInbox(key, key, o.position, backlog.ConsumedUpTo(o.position, o.known, o.generation) != none), p: p, sub: s, topic: topic, hash: history.Hash(topic), start: o, savedDelivered: none}
-	in.Owner, in.key = in, key
+	in := &inbox{Inbox: s.box.NewInbox(key, key, o.position, backlog.ConsumedUpTo(o.position, o.known, o.log.Generation) != none), p: p, sub: s, topic: topic, hash: history.Hash(topic), start: o, savedDelivered: none}
+	in.Owner = in
+	in.feed.Store(newFeed(in))
+	in.intact.Store(math.MaxInt64)
 	in.Now, in.Expired = s.r.nowMS, p.expired
 	in.Void = s.r.workspaces.Obsolete(topic)
 	in.Ballot = p.ballot
@@ -215,7 +218,7 @@ func (p *partition) detach(in *inbox) {
 		}
 	}
 	p.mu.Unlock()
-	p.reader.remove(in)
+	p.reader.remove(in.feed.Load())
 }
 
 func (s *Subscription) detach() {

@@ -28,7 +28,7 @@ func TestReaderAheadOfTheTail(t *testing.T) {
 			ahead = append(ahead, e)
 		}
 	}
-	for _, rd := range []follower{b.sub.inboxes[0], w.poolReader()} {
+	for _, rd := range []follower{b.sub.inboxes[0].feed.Load(), w.poolReader()} {
 		rd.setFeeder(delivery.FedByReader)
 		for _, e := range ahead {
 			if _, ok := p.offerEntry(rd, e, nil); !ok {

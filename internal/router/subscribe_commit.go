@@ -80,17 +80,18 @@ func (s *Subscription) commits() []store.Commit {
 	}
 	var list []store.Commit
 	for _, in := range s.inboxes {
-		generation, ok := in.generation()
-		if !ok || !in.Due() {
+		if !in.Due() {
 			continue
 		}
-		position := in.watermark()
+		position, log := in.progress()
 		switch {
+		case log.Generation == 0:
+			in.Renew()
 		case position == none:
 		case in.retries.PassedBy(position):
 			in.commitPastRetries()
 		case in.Committing(position):
-			list = append(list, in.commitOf(position, generation))
+			list = append(list, in.commitOf(position, log))
 		}
 	}
 	return list
@@ -103,17 +104,18 @@ func (in *inbox) watermark() int64 {
 	return in.Watermark(at)
 }
 
-// generation returns the generation of the log under which an inbox commits. ok is false while
-// its position may belong to another log. The caller reads the watermark afterwards.
-func (in *inbox) generation() (generation int64, ok bool) {
-	mark, verified := in.p.index.Mark()
-	_, lowering := in.lowering()
-	return mark.Generation, verified && !lowering
+// progress returns the watermark, and the log that it belongs to (delivery rule C11). While that log
+// is unknown, it returns none and the zero reference.
+func (in *inbox) progress() (position int64, log store.LogRef) {
+	in.p.mu.Lock() // no rewind intervenes
+	defer in.p.mu.Unlock()
+	log, err := in.p.index.Log()
+	if err != nil || in.lowered {
+		return none, store.LogRef{}
+	}
+	return min(in.Watermark(in.p.tailAt), log.Position), log
 }
 
-func (in *inbox) commitOf(position, generation int64) store.Commit {
-	return store.Commit{
-		Identity: in.Identity, Address: in.Address, Position: uint64(position), Epoch: in.sub.reads.Lease.Epoch,
-		Partition: in.p.id, Generation: generation,
-	}
+func (in *inbox) commitOf(position int64, log store.LogRef) store.Commit {
+	return store.Commit{Identity: in.Identity, Address: in.Address, Position: uint64(position), Epoch: in.sub.reads.Lease.Epoch, Log: log}
 }

@@ -16,11 +16,19 @@ func (s *Subscription) openEvents(ctx context.Context) error {
 	if set.IsEmpty() {
 		return nil
 	}
+	readers := map[*partition]int64{}
 	for _, p := range s.r.parts { // first: verifying may lower the positions
-		if _, err := p.index.Verify(ctx); err != nil {
+		log, err := p.index.AwaitLog(ctx)
+		if err != nil {
 			return fmt.Errorf("backlog index of event addresses: %w", err)
 		}
+		readers[p] = log.Reader
 	}
+	defer func(opened int) {
+		for _, in := range s.inboxes[opened:] {
+			in.start.log.Reader = readers[in.p] // a rewind since then voids the rows below, too
+		}
+	}(len(s.inboxes))
 	rows, err := s.r.store.PositionsUnder(ctx, address.EventPrefix)
 	if err != nil {
 		return fmt.Errorf("positions of event addresses: %w", err)
@@ -71,7 +79,7 @@ func (s *Subscription) openAnyEvent(ctx context.Context, p *partition, at map[st
 	in := s.add(p, address.AllEvents, key, o)
 	in.Skip = func(topic []byte, position uint64) bool {
 		done, ok := at[string(topic)]
-		return int64(position) <= backlog.ConsumedUpTo(done, ok, o.generation)
+		return int64(position) <= min(backlog.ConsumedUpTo(done, ok, o.log.Generation), in.intact.Load())
 	}
 	return nil
 }

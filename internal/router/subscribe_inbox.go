@@ -2,6 +2,7 @@ package router
 
 import (
 	"bytes"
+	"sync/atomic"
 
 	"github.com/aether-gateway/gateway/internal/address"
 	"github.com/aether-gateway/gateway/internal/delivery"
@@ -16,7 +17,7 @@ import (
 // addresses of a partition.
 type inbox struct {
 	*delivery.Inbox
-	cursor
+	feed   atomic.Pointer[feed] // changes under the partition's lock
 	p      *partition
 	sub    *Subscription
 	topic  string
@@ -38,13 +39,11 @@ type inbox struct {
 	gap store.IndexGap
 	// An inbox is fed once it has begun and is not suspected (delivery rule C2).
 	begun, suspected, recreated bool
-	// The committed position belongs to another log, and must be lowered to lowerTo. Under the
-	// partition's lock.
+	// lowered reports that the committed position belongs to another log. Under the partition's lock.
 	lowered bool
-	lowerTo int64
+	// intact is the last position that has kept its meaning since start was read.
+	intact atomic.Int64
 }
-
-var _ follower = (*inbox)(nil)
 
 func (in *inbox) at() int64 { return in.At() }
 
@@ -53,19 +52,6 @@ func (in *inbox) wants(topic []byte) bool {
 		return bytes.HasPrefix(topic, eventPrefixBytes)
 	}
 	return string(topic) == in.topic
-}
-
-func (in *inbox) take(v *envelope.View, position uint64, own bool) bool {
-	return in.Stored(v, position, own)
-}
-
-func (in *inbox) advance(position int64)             { in.Advance(position) }
-func (in *inbox) fallBehind(position int64)          { in.Starve(position) }
-func (in *inbox) setFeeder(who delivery.Feeder) bool { return in.Feed(who) }
-
-func (in *inbox) join() {
-	in.liveAfter = in.p.seq
-	in.p.offline.Drop(in.topic)
 }
 
 func (in *inbox) reportDamage(offset uint64) {

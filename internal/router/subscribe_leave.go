@@ -112,7 +112,7 @@ func (s *Subscription) awaitTail(ctx context.Context, hurry bool) {
 	for _, in := range s.inboxes {
 		for {
 			if in.Behind() {
-				in.p.startCatchUp(in)
+				in.p.startCatchUp(in.feed.Load())
 			}
 			entryRead := in.p.nextEntry()
 			if !in.p.expecting(in) && s.deadLettering.Load() == 0 {
@@ -168,13 +168,12 @@ func (s *Subscription) finalCommits(ctx context.Context) (list []store.Commit, a
 		return nil, 0, nil
 	}
 	for _, in := range s.inboxes {
-		generation, ok := in.generation()
-		position := in.watermark()
-		if !ok || position == none {
+		position, log := in.progress()
+		if position == none {
 			continue
 		}
 		s.r.log.Debug("a session stops reading", "address", in.Address, "partition", in.p.id, "done", position, "at", in.At(), "fed", in.Fed(), "epoch", s.reads.Lease.Epoch)
-		if c := in.commitOf(position, generation); in.retries.PassedBy(position) {
+		if c := in.commitOf(position, log); in.retries.PassedBy(position) {
 			apart, err = apart+1, errors.Join(err, in.retries.Commit(ctx, s.r.store, c))
 		} else {
 			list = append(list, c)

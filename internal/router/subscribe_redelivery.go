@@ -43,6 +43,17 @@ func (r *redeliveries) set(address string, h deliveredUpTo) {
 	r.at[address] = h
 }
 
+// lower lowers the positions of the addresses for which owns reports true.
+func (r *redeliveries) lower(owns func(address string) bool, to int64) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	for address, h := range r.at {
+		if h.position > to && owns(address) {
+			r.at[address] = deliveredUpTo{to, h.seq}
+		}
+	}
+}
+
 func (r *redeliveries) get(address string) deliveredUpTo {
 	r.mu.Lock()
 	defer r.mu.Unlock()

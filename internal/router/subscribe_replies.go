@@ -116,7 +116,7 @@ func (w *Replies) Resume(ids []string, ageMS int64) *wireerr.Error {
 	}
 	var first int64
 	if w.in.start.known {
-		first = int64(w.in.start.position) + 1
+		first = min(int64(w.in.start.position), w.in.intact.Load()) + 1
 	}
 	age := time.Duration(min(ageMS, maxRequestAge.Milliseconds())) * time.Millisecond
 	w.since = p.r.now().Add(-age - searchMargin)
@@ -154,6 +154,14 @@ func (w *Replies) offer(v *envelope.View, position int64) {
 	if id, ok := w.match(v); ok && (w.awaited[id] || !w.copy(id, v, position)) {
 		w.awaited[id] = true
 		w.searchFrom(position)
+	}
+}
+
+// rewind makes a running search include the positions after to. w may be nil. The partition's lock is
+// held.
+func (w *Replies) rewind(to int64) {
+	if w != nil && w.searching {
+		w.from = min(w.from, to+1)
 	}
 }
 

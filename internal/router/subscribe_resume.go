@@ -3,7 +3,6 @@ package router
 import (
 	"context"
 
-	"github.com/aether-gateway/gateway/internal/backlog"
 	"github.com/aether-gateway/gateway/internal/cluster/presence"
 	"github.com/aether-gateway/gateway/internal/store"
 )
@@ -29,15 +28,12 @@ func (s *Subscription) inherit() {
 
 // resumePosition returns the position at which the session resumes (delivery rule L4): the
 // inherited one if that is exact, and otherwise the higher of the inherited and the committed one.
-// It commits an inherited position that the store lacks. The session has already begun in the
+// It commits an inherited position that the store lacks, with the predecessor's witness (C11). The session has already begun in the
 // store, which fences the predecessor (C1).
-func (s *Subscription) resumePosition(ctx context.Context, key string, from store.Resumption, index store.IndexMark) (position uint64, known bool, err error) {
+func (s *Subscription) resumePosition(ctx context.Context, key string, from store.Resumption, log store.LogRef) (position uint64, known bool, err error) {
 	position, known = from.Position, from.Known
-	if known && index.Gap.Reason == backlog.GapRecreated && int64(position) < index.Gap.Last {
-		return position, known, nil // the predecessor may have read another log
-	}
 	m, ok := s.inherited[key]
-	if !ok || m.position == none || known && !s.reads.Exact && uint64(m.position) <= position {
+	if !ok || m.position == none || m.log.Generation != log.Generation || known && !s.reads.Exact && uint64(m.position) <= position {
 		return position, known, nil
 	}
 	stored := known && uint64(m.position) <= position
@@ -45,9 +41,8 @@ func (s *Subscription) resumePosition(ctx context.Context, key string, from stor
 	if stored {
 		return position, true, nil
 	}
-	err = s.r.store.Commit(ctx, []store.Commit{{
-		Identity: key, Address: key, Position: position, Epoch: s.reads.Lease.Epoch, Partition: index.Partition, Generation: index.Generation,
-	}})
+	m.log.Partition = log.Partition
+	err = s.r.store.Commit(ctx, []store.Commit{{Identity: key, Address: key, Position: position, Epoch: s.reads.Lease.Epoch, Log: m.log}})
 	return position, true, err
 }
 
@@ -55,7 +50,8 @@ func (s *Subscription) resumePosition(ctx context.Context, key string, from stor
 func (s *Subscription) watermark() watermark {
 	w := make(watermark, len(s.inboxes))
 	for _, in := range s.inboxes {
-		m := addressProgress{position: in.watermark()}
+		var m addressProgress
+		m.position, m.log = in.progress()
 		if in.retries.PassedBy(m.position) {
 			m.position = none // the store may lose the retry while the lease keeps the position
 		}

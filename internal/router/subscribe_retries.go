@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"slices"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -39,7 +40,6 @@ type retries struct {
 	retry.Set
 	saving     atomic.Bool // a save is scheduled
 	committing atomic.Bool // a commit is scheduled
-	outdated   atomic.Bool // the log has changed since the retries were loaded
 	// due are the positions that wait for room in the mailbox. Only the subscription's
 	// queue of retries uses it.
 	due []uint64
@@ -93,10 +93,12 @@ func (in *inbox) nacked(id uint64, nack retry.Nack) time.Duration {
 // deadLetter removes a retry once the dead-letter log has its message. If the session
 // ends first, the next session delivers the message again.
 func (in *inbox) deadLetter(row *store.Retry, lastError string, done func()) {
-	position := row.Position
+	position, void := row.Position, in.p.watch(row.Position)
 	in.sub.deadLettering.Add(1)
 	finish := sync.OnceFunc(func() {
-		in.retryDone(position)
+		if !void() {
+			in.retryDone(position)
+		}
 		done()
 		in.sub.deadLettering.Add(-1)
 	})
@@ -123,10 +125,17 @@ func (in *inbox) deliverDue() time.Duration {
 		if !found {
 			continue
 		}
-		if !in.Mailbox().Roomy() || in.p.beyondTail(int64(position)) {
+		if in.p.beyondTail(int64(position)) { // it must not hold up the others
+			row.DueMS = time.Now().Add(retryPoll).UnixMilli()
+			in.scheduleRetry(&row)
+			continue
+		}
+		if !in.Mailbox().Roomy() {
 			return retryPoll
 		}
+		void := in.p.watch(position)
 		switch v, err := in.fetcher.Fetch(in.topic, position); {
+		case void():
 		case errors.Is(err, history.ErrGone):
 			in.retryDone(position)
 			in.Mailbox().Recheck()
@@ -178,7 +187,7 @@ func (in *inbox) writeRetries(ctx context.Context) error {
 	if in.sub.reads.Lease.Lost() {
 		return nil // the address may have another consumer (delivery rule L2)
 	}
-	return in.retries.Save(ctx, in.p.r.store, in.Address)
+	return in.retries.Save(ctx, in.p.r.store, in.Address, in.p.index.Log)
 }
 
 // commitPastRetries schedules a commit of the watermark, which passes retries. It takes a
@@ -190,15 +199,14 @@ func (in *inbox) commitPastRetries() {
 	r := in.p.r
 	in.sub.saveQueue.Add(0, func() time.Duration {
 		in.retries.committing.Store(false)
-		generation, ok := in.generation()
-		position := in.watermark()
-		if !ok || position == none || in.sub.reads.Lease.Lost() {
+		position, log := in.progress()
+		if position == none || in.sub.reads.Lease.Lost() {
 			in.Renew()
 			return 0
 		}
 		ctx, cancel := context.WithTimeout(r.ctx, commitTimeout)
 		defer cancel()
-		if err := in.retries.Commit(ctx, r.store, in.commitOf(position, generation)); err != nil {
+		if err := in.retries.Commit(ctx, r.store, in.commitOf(position, log)); err != nil {
 			r.stats.CommitFailures.Add(1)
 			r.log.Warn("committing a position failed; retrying", "address", in.Address, "error", err)
 			in.Renew()
@@ -212,7 +220,7 @@ func (in *inbox) commitPastRetries() {
 // resumeRetries continues the retries of earlier sessions. A message that was not nacked
 // and lies ahead in the log comes in its turn. All others come by their due time.
 func (in *inbox) resumeRetries() {
-	rows := in.start.retries
+	rows := slices.DeleteFunc(in.start.retries, func(row store.Retry) bool { return int64(row.Position) > in.intact.Load() })
 	in.start.retries = nil
 	if len(rows) == 0 {
 		return
@@ -242,19 +250,12 @@ func (in *inbox) resumeRetries() {
 	}
 	in.Earlier = func(position uint64) (h delivery.History, skip bool) {
 		turn, listed := inTurn[position]
-		if !listed || in.retries.outdated.Load() {
+		if !listed || int64(position) > in.intact.Load() {
 			return h, false
 		}
 		row, _ := in.retries.Get(position)
 		return historyOf(&row), !turn
 	}
-}
-
-// dropRetries removes the retries that refer to a log that is gone.
-func (in *inbox) dropRetries(above int64) {
-	in.retries.outdated.Store(true)
-	in.retries.RemoveAbove(above)
-	in.saveRetries()
 }
 
 // leaveRetries stores the retries of a session that ends. It adds the unacknowledged

@@ -5,22 +5,33 @@ import (
 	"errors"
 
 	"github.com/aether-gateway/gateway/internal/cluster/presence"
+	"github.com/aether-gateway/gateway/internal/store"
 )
 
 // watermark is a session's progress, by the key of each committed position. A gateway leaves it to
 // the session's successor in the lease (delivery rule L4).
 //
-// Its encoding is a version, and for each address its length, its bytes and two positions. Each
-// position is stored plus one, so 0 means none.
+// Its encoding is a version, and for each address its length, its bytes, two positions and the
+// log's generation, reader, position, checksum and base. Each number is stored plus one, so 0 means
+// none. Version 1 lacks the log, and counts only in the first generation.
 type watermark map[string]addressProgress
 
 // addressProgress is a session's progress in one address.
 type addressProgress struct {
-	position  int64 // every message up to here is done
-	delivered int64 // the last delivery; none if that is done
+	position  int64        // every message up to here is done
+	delivered int64        // the last delivery; none if that is done
+	log       store.LogRef // of position, without its partition
 }
 
-const watermarkVersion = 1
+// numbers returns the fields in the order of their encoding.
+func (m *addressProgress) numbers(version byte) []*int64 {
+	if version == 1 {
+		return []*int64{&m.position, &m.delivered}
+	}
+	return []*int64{&m.position, &m.delivered, &m.log.Generation, &m.log.Reader, &m.log.Position, &m.log.Checksum, &m.log.Base}
+}
+
+const watermarkVersion = 2
 
 var errWatermark = errors.New("router: a watermark is malformed")
 
@@ -31,8 +42,9 @@ func (w watermark) encode() []byte {
 	for key, m := range w {
 		b = binary.AppendUvarint(b, uint64(len(key)))
 		b = append(b, key...)
-		b = binary.AppendUvarint(b, uint64(m.position+1))
-		b = binary.AppendUvarint(b, uint64(m.delivered+1))
+		for _, n := range m.numbers(watermarkVersion) {
+			b = binary.AppendUvarint(b, uint64(*n+1))
+		}
 	}
 	if len(b) > presence.MaxWatermark {
 		return nil
@@ -45,7 +57,8 @@ func parseWatermark(b []byte) (watermark, error) {
 	if len(b) == 0 {
 		return nil, nil
 	}
-	if b[0] != watermarkVersion || len(b) > presence.MaxWatermark {
+	version := b[0]
+	if version < 1 || version > watermarkVersion || len(b) > presence.MaxWatermark {
 		return nil, errWatermark
 	}
 	w := watermark{}
@@ -59,13 +72,12 @@ func parseWatermark(b []byte) (watermark, error) {
 		if _, twice := w[key]; twice {
 			return nil, errWatermark
 		}
-		var m addressProgress
-		var ok bool
-		if m.position, b, ok = cutPosition(b); !ok {
-			return nil, errWatermark
-		}
-		if m.delivered, b, ok = cutPosition(b); !ok {
-			return nil, errWatermark
+		m := addressProgress{log: store.LogRef{Generation: 1}}
+		for _, n := range m.numbers(version) {
+			var ok bool
+			if *n, b, ok = cutPosition(b); !ok {
+				return nil, errWatermark
+			}
 		}
 		w[key] = m
 	}

@@ -94,12 +94,17 @@ type Backlogs interface {
 	FindID(ctx context.Context, partition int, hash []byte, since time.Time) ([]IDRange, error)
 	// TrimIDs removes the ids of the parts that end before the first position of the log.
 	TrimIDs(ctx context.Context, partition int, first int64) error
-	// ResetIndex removes what refers to the positions from mark.Gap.First on, and then
-	// clears Resetting. It drops the partition's segments and ids there, and lowers the committed
-	// positions of the addresses for which owns reports true. An exclusive address that loses
-	// a segment and has no position gets position 0, so that it learns of the gap. ResetIndex
-	// works in steps and may be retried. It returns [ErrMarkMoved] unless mark is stored and resetting.
-	ResetIndex(ctx context.Context, mark IndexMark, owns func(address string) bool) error
+	// Witnesses returns the highest witness of each reader of a partition.
+	Witnesses(ctx context.Context, partition int) ([]Witness, error)
+	// TrimWitnesses removes the witnesses of each listed reader, up to the listed position.
+	TrimWitnesses(ctx context.Context, partition int, upTo []Witness) error
+	// ResetIndex removes what refers to the positions from mark.Gap.First on, and then clears
+	// Resetting. It drops the partition's witnesses, and its segments and ids there. For the addresses
+	// for which owns reports true, it drops the retries there, lowers the committed positions, and
+	// stores each pool as lower leaves it. An exclusive address that loses a segment and has no
+	// position gets position 0, so that it learns of the gap. ResetIndex works in steps and may be
+	// retried. It returns [ErrMarkMoved] unless mark is stored and resetting.
+	ResetIndex(ctx context.Context, mark IndexMark, owns func(address string) bool, lower func(pool *PoolState, to int64) error) error
 	// Backlog returns the partition's mark, the address's range, and its first limit
 	// segments that end after a position.
 	Backlog(ctx context.Context, partition int, address string, after int64, limit int) (Backlog, error)

@@ -55,6 +55,9 @@ type PoolRetries interface {
 	Summary(nowMS int64) (RetrySummary, error)
 	// Change stores put, then deletes remove, and raises the pool's Version.
 	Change(put []Retry, remove []uint64) error
+	// Vouch names the log to which the transaction's floor, claims and retries belong. It may return
+	// [ErrOtherLog].
+	Vouch(log LogRef) error
 }
 
 // Pools keeps worker pools. Implementations are safe for concurrent use.

@@ -35,12 +35,12 @@ type Retries interface {
 	// Retries returns the retries of an address, ordered by position.
 	Retries(ctx context.Context, address string) ([]Retry, error)
 	// ChangeRetries stores put and deletes remove in one transaction. A stored retry
-	// replaces the one at its position. The call may be repeated.
-	ChangeRetries(ctx context.Context, address string, put []Retry, remove []uint64) error
+	// replaces the one at its position. The call may be repeated. It may return [ErrOtherLog].
+	ChangeRetries(ctx context.Context, log LogRef, address string, put []Retry, remove []uint64) error
 	// CommitPast is [Positions.Commit] for a position that passes retries. In the same
 	// transaction it stores the retries that above returns for the stored position, or for -1
 	// without one. So a database that has lost those retries never gets the position without
-	// them. An older epoch changes nothing. above may be called more than once.
+	// them. An older epoch or generation changes nothing. above may be called more than once.
 	CommitPast(ctx context.Context, c Commit, above func(stored int64) []Retry) error
 	// ExpireRetries deletes the retries that were written before a time and returns
 	// their number.

@@ -20,10 +20,9 @@ type Commit struct {
 	Position uint64
 	// Epoch is the fencing number of the lease under which it was reached.
 	Epoch uint64
-	// Generation, unless it is 0, is that of the [IndexMark] of Partition under which the
-	// position was reached. [Positions.Commit] ignores a position of an earlier generation.
-	Partition  int
-	Generation int64
+	// Log is the log that Position belongs to. [Positions.Commit] ignores a position of an earlier
+	// generation.
+	Log LogRef
 }
 
 // Position is a committed position as it is stored.

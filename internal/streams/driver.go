@@ -24,6 +24,9 @@ type Entry struct {
 	Offset uint64
 	// Data is read-only. Whoever received it may keep it.
 	Data []byte
+	// Unused counts the offsets between a consumer's previous entry and this one. A driver sets it
+	// only if it has made sure that the log holds no entry there.
+	Unused uint64
 }
 
 // Start says where a consumer begins. The zero value is [First].

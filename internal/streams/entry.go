@@ -12,6 +12,12 @@ const checksumBytes = 4
 
 var castagnoli = crc32.MakeTable(crc32.Castagnoli)
 
+// Checksum identifies an entry; the result is never 0, and is stored data. An entry begins with the
+// checksum of its first envelope, which covers that envelope's origin and sequence number.
+func (e Entry) Checksum() int64 {
+	return int64(len(e.Data)+1)<<32 | int64(crc32.ChecksumIEEE(e.Data[:min(len(e.Data), 64)]))
+}
+
 // BeginEntry appends the head of an entry to dst. Envelopes follow by
 // [AppendEnvelope].
 //

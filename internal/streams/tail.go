@@ -1,7 +1,6 @@
 package streams
 
 import (
-	"bytes"
 	"context"
 	"errors"
 	"log/slog"
@@ -25,11 +24,13 @@ type TailOptions struct {
 	Up func()
 	// Down is called when an opening has ended, after the last Handle of it.
 	Down func(error)
-	// Rewritten is called when the log turns out to hold something else at the
-	// offset of the last entry handled: it has lost its end, or is another one.
-	// Nothing is handled any more until [Tail.Rewind]. Like Handle it is called
-	// by the tail's goroutines; it must not call the tail.
-	Rewritten func()
+	// Rewritten is called when the log differs from the handled entries, at offset or before it: the
+	// log has lost its end, or was recreated. The tail handles nothing more until [Tail.Rewind].
+	// Like Handle, it must not call the tail.
+	Rewritten func(offset uint64)
+	// Overtaken is called before the next Handle if retention has removed the last handled entry
+	// while the tail was down.
+	Overtaken func()
 	// Logger gets lost and regained connections. Default: none.
 	Logger *slog.Logger
 	// Clock defaults to [RealClock].
@@ -37,8 +38,9 @@ type TailOptions struct {
 }
 
 // Tail reads on at the end of a partition, whatever happens to its
-// connection: it reopens at the last entry that it has handed on, sees whether
-// that is still the same, and goes on behind it.
+// connection: it reopens at the last entries that it has handled, checks that they
+// are unchanged, and continues after them. It also reopens after a jump of offsets that the driver
+// does not explain.
 //
 // A peer that is silent and one that has nothing to say look alike. Who knows
 // that something should have come calls [Tail.Reset].
@@ -51,13 +53,12 @@ type Tail struct {
 
 	// handling is held while a callback runs; it guards what follows.
 	handling sync.Mutex
-	last     uint64 // offset of the last entry handled
-	lastData []byte // its bytes
-	handled  bool   // there is such an entry
-	start    Start  // where to begin while there is none
-	stalled  bool   // Rewritten was called: nothing is handled
-	rewound  bool   // Rewind was called: nothing is handled before the next opening
-	skip     *Start // where the next opening begins; nil: behind last
+	recent   []handled // the last entries, oldest first; at most overlap
+	start    Start     // where to begin while there is none
+	rewound  bool      // Rewind was called: nothing is handled before the next opening
+	skip     *Start    // where the next opening begins; nil: at the recent entries
+
+	anchored atomic.Bool // Restart has no effect
 
 	trouble atomic.Pointer[error] // why there is no connection; nil: there is one
 
@@ -74,6 +75,12 @@ type opening struct {
 	// are dropped.
 	over    chan struct{}
 	skipped bool // it began where Restart said
+
+	// The lock of the callbacks guards the rest.
+	began  bool   // an entry has come
+	next   uint64 // the offset after that entry
+	joined bool   // it has passed the entries that were handled before
+	ended  bool   // its entries are dropped
 }
 
 // NewTail returns a tail and starts it. It connects in the background.
@@ -91,7 +98,10 @@ func NewTail(o TailOptions) *Tail {
 		o.Down = func(error) {}
 	}
 	if o.Rewritten == nil {
-		o.Rewritten = func() {}
+		o.Rewritten = func(uint64) {}
+	}
+	if o.Overtaken == nil {
+		o.Overtaken = func() {}
 	}
 	o.Logger = o.Logger.With("partition", o.Partition)
 	t := &Tail{
@@ -124,6 +134,10 @@ func (t *Tail) Restart(from Start) {
 	t.handling.Unlock()
 	t.Reset()
 }
+
+// Anchor makes every later opening continue at the last handled entry, also if [Tail.Restart] has
+// been called already. Handle may call it.
+func (t *Tail) Anchor() { t.anchored.Store(true) }
 
 // Close stops the tail. When it has returned, nothing is called any more.
 func (t *Tail) Close() {
@@ -167,15 +181,15 @@ func (t *Tail) run() {
 func (t *Tail) from(o *opening) Start {
 	t.handling.Lock()
 	defer t.handling.Unlock()
+	if t.rewound = false; t.anchored.Load() {
+		t.skip = nil
+	}
 	if t.skip != nil {
 		o.skipped = true
 		return *t.skip
 	}
-	if t.rewound {
-		t.rewound, t.stalled = false, false
-	}
-	if t.handled {
-		return From(t.last)
+	if len(t.recent) > 0 {
+		return From(t.recent[0].offset)
 	}
 	return t.start
 }
@@ -238,18 +252,10 @@ func (t *Tail) handle(o *opening, e Entry) {
 		return
 	default:
 	}
-	switch {
-	case t.stalled || t.rewound:
-		return
-	case t.handled && e.Offset == t.last && !bytes.Equal(e.Data, t.lastData):
-		t.stalled = true
-		t.o.Rewritten()
-		return
-	case t.handled && e.Offset <= t.last:
-		return
+	if !t.rewound && t.continues(o, e) {
+		t.remember(e)
+		t.o.Handle(e)
 	}
-	t.last, t.lastData, t.handled = e.Offset, e.Data, true
-	t.o.Handle(e)
 }
 
 // Rewind makes the tail begin anew at start: the log there is not the one that
@@ -257,7 +263,7 @@ func (t *Tail) handle(o *opening, e Entry) {
 // is dropped.
 func (t *Tail) Rewind(start Start) {
 	t.handling.Lock()
-	t.last, t.lastData, t.handled = 0, nil, false
+	t.recent = nil
 	t.start, t.rewound = start, true
 	t.handling.Unlock()
 	t.Reset()

@@ -327,7 +327,7 @@ func (r *repeating) hand(consumer int, offsets ...uint64) {
 	handle := r.handles[consumer]
 	r.mu.Unlock()
 	for _, o := range offsets {
-		handle(streams.Entry{Offset: o, Data: encode(fmt.Sprint(o))})
+		handle(streams.Entry{Offset: o, Data: encode(fmt.Sprint(o)), Unused: o}) // it explains every jump
 	}
 }
 
@@ -378,7 +378,7 @@ func TestTailSeesARewrittenEntry(t *testing.T) {
 		var got []string
 		tail := streams.NewTail(streams.TailOptions{
 			Driver: m.Driver(), Start: streams.First(), Clock: clock,
-			Rewritten: func() { rewritten <- struct{}{} },
+			Rewritten: func(uint64) { rewritten <- struct{}{} },
 			Handle: func(e streams.Entry) {
 				list, _, _ := decode(e.Data)
 				mu.Lock()

@@ -83,8 +83,8 @@ func (t *Table[W]) Find(key Key, nowMS int64, tailSeq uint64) *Record {
 		return nil
 	}
 	r := &t.slots[i]
-	neverStored := r.Outcome == streams.Unknown && tailSeq > r.Seq && r.Position == noPosition
-	if neverStored || nowMS-r.sentMS > Window.Milliseconds() {
+	absent := r.Outcome != 0 && tailSeq > r.Seq && r.Position == noPosition // never stored, or lost
+	if absent || nowMS-r.sentMS > Window.Milliseconds() {
 		return nil
 	}
 	return r
@@ -164,6 +164,22 @@ func (t *Table[W]) remove(i slot) {
 	delete(t.index, r.key)
 	*r = Record{}
 	t.free = append(t.free, i)
+}
+
+// Rewind forgets what the tail has read after a position, because the log has lost it.
+func (t *Table[W]) Rewind(to int64) {
+	for _, i := range t.index {
+		switch r := &t.slots[i]; {
+		case r.Position <= to:
+		case r.Outcome == 0: // the writer resends it
+			r.Position = noPosition
+		default:
+			t.remove(i)
+		}
+	}
+	t.verdicts.mu.Lock()
+	defer t.verdicts.mu.Unlock()
+	t.verdicts.at.DeleteFunc(func(position int64) bool { return position > to })
 }
 
 // Expire removes a batch of the ids that are older than [Window].

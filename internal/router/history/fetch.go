@@ -25,9 +25,10 @@ func (l *Log) Fetch(position uint64) (envelope.View, error) {
 // Fetcher reads single messages. It remembers the last entry that it read from the broker, because
 // retries tend to share entries. It is not safe for concurrent use.
 type Fetcher struct {
-	log    *Log
-	last   weak.Pointer[streams.Entry]
-	readAt time.Time
+	log     *Log
+	last    weak.Pointer[streams.Entry]
+	readAt  time.Time
+	rewinds int64 // of the log, when last was read
 }
 
 // NewFetcher returns a fetcher for the log.
@@ -63,12 +64,13 @@ func (f *Fetcher) entry(offset uint64) (streams.Entry, error) {
 	if ok {
 		return e, nil
 	}
-	if last := f.last.Value(); last != nil && last.Offset == offset && time.Since(f.readAt) < time.Second {
+	rewinds := f.log.rewinds.Load()
+	if last := f.last.Value(); last != nil && last.Offset == offset && f.rewinds == rewinds && time.Since(f.readAt) < time.Second {
 		return *last, nil
 	}
 	read, err := f.log.fetchEntry(offset)
 	if err == nil {
-		f.last, f.readAt = weak.Make(&read), time.Now()
+		f.last, f.readAt, f.rewinds = weak.Make(&read), time.Now(), rewinds
 	}
 	return read, err
 }

@@ -4,6 +4,7 @@ package history
 
 import (
 	"context"
+	"errors"
 	"slices"
 	"sync"
 	"sync/atomic"
@@ -22,6 +23,8 @@ const (
 	// quietTime is how long a consumer may be silent before its reader asks whether the log is empty.
 	quietTime = 250 * time.Millisecond
 )
+
+var errRewound = errors.New("history: the log has changed during the read")
 
 // Slots bounds the consumers that the logs of one gateway open.
 type Slots struct{ scans, fetches chan struct{} }
@@ -45,9 +48,10 @@ type Log struct {
 	// Seek estimates the cost of opening a consumer.
 	Seek SeekCost
 
-	o     Options
-	ctx   context.Context
-	first atomic.Int64
+	o       Options
+	ctx     context.Context
+	first   atomic.Int64
+	rewinds atomic.Int64
 }
 
 // New returns the log of a partition. Its fetches fail when ctx ends.
@@ -83,9 +87,13 @@ func (l *Log) Recent(maxBytes int) []streams.Entry {
 func (l *Log) FindFirst(ctx context.Context) (int64, error) {
 	ctx, cancel := context.WithTimeout(ctx, firstTimeout)
 	defer cancel()
+	rewinds := l.rewinds.Load()
 	e, err := l.o.Driver.First(ctx, l.o.Partition)
 	if err != nil {
 		return 0, err
+	}
+	if l.rewinds.Load() != rewinds {
+		return 0, errRewound
 	}
 	first := int64(streams.At(e.Offset, 0))
 	l.first.Store(first)
@@ -104,8 +112,12 @@ func (l *Log) removed(ctx context.Context, offset uint64) bool {
 // First returns the last result of [Log.FindFirst], or 0. It takes no lock.
 func (l *Log) First() int64 { return l.first.Load() }
 
-// ForgetFirst resets [Log.First] after the log has changed. It takes no lock.
-func (l *Log) ForgetFirst() { l.first.Store(0) }
+// Rewind forgets what the log has read from the broker, because the broker's log has changed. It
+// takes no lock.
+func (l *Log) Rewind() {
+	l.rewinds.Add(1)
+	l.first.Store(0)
+}
 
 // OldestTimestamp returns the lowest timestamp in an entry, in Unix milliseconds, or 0.
 func OldestTimestamp(e streams.Entry) int64 {

@@ -28,9 +28,8 @@ var ErrNoBacklog = errors.New("inspect: the address has no backlog")
 // consumed is where an address's backlog begins, according to the store. A connected session may be
 // a second further.
 type consumed struct {
-	from       int64         // the first position that may be pending
-	generation int64         // of the log
-	retries    []store.Retry // the pending messages before from
+	from    int64         // the first position that may be pending
+	retries []store.Retry // the pending messages before from
 }
 
 func (x *Inspector) consumed(ctx context.Context, a address.Address) (c consumed, err error) {
@@ -46,7 +45,7 @@ func (x *Inspector) consumed(ctx context.Context, a address.Address) (c consumed
 	if err != nil {
 		return c, fmt.Errorf("position of %s: %w", key, err)
 	}
-	c.from, c.generation = backlog.ConsumedUpTo(position, known, mark.Generation)+1, mark.Generation
+	c.from = backlog.ConsumedUpTo(position, known, mark.Generation) + 1
 	if c.retries, err = x.o.Store.Retries(ctx, key); err != nil {
 		return c, fmt.Errorf("retries of %s: %w", key, err)
 	}

@@ -20,7 +20,14 @@ var ErrBeyond = errors.New("inspect: the position is beyond the end of the log")
 func (x *Inspector) Skip(ctx context.Context, a address.Address, lease presence.Lease, to *uint64) (first, last uint64, err error) {
 	key := a.String()
 	p := x.partitionOf(key)
-	if to != nil && *to >= uint64(p.Log.Tail()+1) {
+	if to == nil {
+		p.AwaitOwn(ctx)
+	}
+	log, err := p.Index.AwaitLog(ctx)
+	if err != nil {
+		return 1, 0, err
+	}
+	if to != nil && *to >= uint64(log.Position+1) {
 		return 1, 0, ErrBeyond
 	}
 	c, err := x.consumed(ctx, a)
@@ -30,27 +37,23 @@ func (x *Inspector) Skip(ctx context.Context, a address.Address, lease presence.
 	if err := x.fence(ctx, a, lease); err != nil {
 		return 1, 0, err
 	}
-	if first, err = x.skipRetries(ctx, key, to, uint64(c.from)); err != nil {
+	if first, err = x.skipRetries(ctx, log, key, to, uint64(c.from)); err != nil {
 		return 1, 0, err
 	}
-	if to != nil {
+	switch {
+	case to != nil:
 		last = *to
-	} else {
-		p.AwaitOwn(ctx)
-		tail := p.Log.Tail()
-		if tail == history.None {
-			return 1, 0, nil
-		}
-		last = uint64(tail)
+	case log.Position == history.None:
+		return 1, 0, nil
+	default:
+		last = uint64(log.Position)
 	}
-	return first, last, x.o.Store.Commit(ctx, []store.Commit{{
-		Identity: key, Address: key, Position: last, Epoch: lease.Epoch, Partition: x.o.Placement.Of(key), Generation: c.generation,
-	}})
+	return first, last, x.o.Store.Commit(ctx, []store.Commit{{Identity: key, Address: key, Position: last, Epoch: lease.Epoch, Log: log}})
 }
 
 // skipRetries deletes the retries of an address up to a position, or all of them. It returns the
 // lowest of first and their positions.
-func (x *Inspector) skipRetries(ctx context.Context, key string, to *uint64, first uint64) (uint64, error) {
+func (x *Inspector) skipRetries(ctx context.Context, log store.LogRef, key string, to *uint64, first uint64) (uint64, error) {
 	rows, err := x.o.Store.Retries(ctx, key)
 	var remove []uint64
 	for _, row := range rows {
@@ -61,21 +64,25 @@ func (x *Inspector) skipRetries(ctx context.Context, key string, to *uint64, fir
 	if err != nil || len(remove) == 0 {
 		return first, err
 	}
-	return first, x.o.Store.ChangeRetries(ctx, key, nil, remove)
+	return first, x.o.Store.ChangeRetries(ctx, log, key, nil, remove)
 }
 
 // Replay lowers an address's committed position, so that its next session receives the messages
 // from a position on again. The caller holds a lease on the address.
 func (x *Inspector) Replay(ctx context.Context, a address.Address, lease presence.Lease, from uint64) error {
 	key := a.String()
-	if from > uint64(x.partitionOf(key).Log.Tail()+1) {
+	log, err := x.partitionOf(key).Index.AwaitLog(ctx)
+	if err != nil {
+		return err
+	}
+	if from > uint64(log.Position+1) {
 		return ErrBeyond
 	}
 	if err := x.fence(ctx, a, lease); err != nil {
 		return err
 	}
 	from = max(from, 1) // position 0 holds a barrier record
-	c := store.Commit{Identity: key, Address: key, Position: from - 1, Epoch: lease.Epoch}
+	c := store.Commit{Identity: key, Address: key, Position: from - 1, Epoch: lease.Epoch, Log: log}
 	if err := x.o.Store.ReplayPosition(ctx, c, a.Workspace()); err != nil {
 		return err
 	}

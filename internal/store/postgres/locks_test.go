@@ -126,7 +126,7 @@ func TestResumeSeesTheCommitThatItWaitedFor(t *testing.T) {
 	if err := s.Commit(ctx, []store.Commit{{Identity: "i", Address: "a", Position: 3, Epoch: 1}}); err != nil {
 		t.Fatal(err)
 	}
-	if err := s.ChangeRetries(ctx, "other", []store.Retry{{Position: 5}}, nil); err != nil {
+	if err := s.ChangeRetries(ctx, store.LogRef{}, "other", []store.Retry{{Position: 5}}, nil); err != nil {
 		t.Fatal(err)
 	}
 	interleave(t, url, "with r as (update retries set address = 'a') update positions set position = 9", func() error {

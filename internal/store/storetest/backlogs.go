@@ -23,6 +23,9 @@ var backlogTests = []test{
 	{"ReplayAddsARange", replayAddsARange},
 	{"ResetIndex", resetIndex},
 	{"CommitOfAnEarlierGeneration", commitOfAnEarlierGeneration},
+	{"PositionsStoreTheirWitness", positionsStoreTheirWitness},
+	{"EarlierGenerationChangesNothing", earlierGenerationChangesNothing},
+	{"ResetLowersPoolsAndRetries", resetLowersPoolsAndRetries},
 	{"BacklogTotals", backlogTotals},
 	{"ExpireBacklogs", expireBacklogs},
 	{"MessageIDs", messageIDs},
@@ -240,7 +243,7 @@ func resetIndex(t *testing.T, b *bench) {
 	}
 	owns := func(address string) bool { return address != "foreign" }
 	mark := store.IndexMark{Generation: 2, Resetting: true, Position: 10, Gap: store.IndexGap{Reason: 3, First: 11, Last: 11}}
-	if err := b.s.ResetIndex(ctx, mark, owns); !errors.Is(err, store.ErrMarkMoved) {
+	if err := b.s.ResetIndex(ctx, mark, owns, lowerFloor); !errors.Is(err, store.ErrMarkMoved) {
 		t.Errorf("a reset that has not begun: %v", err)
 	}
 	if _, err := b.s.AdvanceIndex(ctx, b.indexMark(), mark, nil, nil, farEnd); err != nil {
@@ -249,7 +252,7 @@ func resetIndex(t *testing.T, b *bench) {
 	if _, err := b.s.AdvanceIndex(ctx, mark, mark, nil, nil, farEnd); !errors.Is(err, store.ErrMarkMoved) {
 		t.Errorf("indexing during the reset: %v", err)
 	}
-	if err := b.s.ResetIndex(ctx, mark, owns); err != nil || b.indexMark().Resetting {
+	if err := b.s.ResetIndex(ctx, mark, owns, lowerFloor); err != nil || b.indexMark().Resetting {
 		t.Fatalf("the reset left %+v, %v", b.indexMark(), err)
 	}
 	b.want("low", "low", 3, 1)
@@ -269,7 +272,7 @@ func resetIndex(t *testing.T, b *bench) {
 		}
 	}
 	b.commit(at("high0", "high0", 30, 1))
-	if err := b.s.ResetIndex(ctx, mark, owns); !errors.Is(err, store.ErrMarkMoved) {
+	if err := b.s.ResetIndex(ctx, mark, owns, lowerFloor); !errors.Is(err, store.ErrMarkMoved) {
 		t.Errorf("a reset that has ended: %v", err)
 	}
 	b.want("high0", "high0", 30, 1)
@@ -280,7 +283,7 @@ func commitOfAnEarlierGeneration(t *testing.T, b *bench) {
 		t.Fatal(err)
 	}
 	under := func(address string, partition int, generation int64) store.Commit {
-		return store.Commit{Identity: address, Address: address, Position: 5, Epoch: 1, Partition: partition, Generation: generation}
+		return store.Commit{Identity: address, Address: address, Position: 5, Epoch: 1, Log: store.LogRef{Partition: partition, Generation: generation}}
 	}
 	b.commit(under("earlier", 1, 1), under("same", 1, 2), under("later", 1, 3), under("unguarded", 1, 0), under("elsewhere", 0, 1))
 	b.wantNone("earlier", "earlier")

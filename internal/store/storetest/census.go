@@ -48,7 +48,7 @@ func pendingSegments(t *testing.T, b *bench) {
 func countRetries(t *testing.T, b *bench) {
 	b.commit(at("a", "a", 4, 1), at("z", "z", 4, 1))
 	for _, address := range []string{"a", "unread", "tb::w::i", "z"} {
-		if err := b.s.ChangeRetries(t.Context(), address, []store.Retry{{Position: 3}, {Position: 4}, {Position: 5}}, nil); err != nil {
+		if err := b.s.ChangeRetries(t.Context(), store.LogRef{}, address, []store.Retry{{Position: 3}, {Position: 4}, {Position: 5}}, nil); err != nil {
 			t.Fatal(err)
 		}
 	}

@@ -45,7 +45,7 @@ func waitingAddresses(t *testing.T, b *bench) {
 	b.begin("ag::w::i::4", "ag::w::i::4", 1)
 	b.commit(at("ag::w::i::1", "ag::w::i::1", 5, 1), at("ag::w::i::3", "ag::w::i::3", 1, 1))
 	b.replay("ag::w::i::1", 1, 1)
-	if err := b.s.ChangeRetries(ctx, "ag::w::i::5", []store.Retry{{Position: 1}}, nil); err != nil {
+	if err := b.s.ChangeRetries(ctx, store.LogRef{}, "ag::w::i::5", []store.Retry{{Position: 1}}, nil); err != nil {
 		t.Fatal(err)
 	}
 	for _, x := range []struct {

@@ -48,7 +48,7 @@ func messageIDs(t *testing.T, b *bench) {
 
 	reset := store.IndexMark{Generation: 2, Resetting: true, Position: 24, Gap: store.IndexGap{First: 25, Last: 25}}
 	advance(reset, "")
-	must(b.s.ResetIndex(ctx, reset, func(string) bool { return true }))
+	must(b.s.ResetIndex(ctx, reset, func(string) bool { return true }, lowerFloor))
 	advance(store.IndexMark{Generation: 2, Position: 29}, one)
 	want(0, one, always, "[{0 9 false} {25 29 false}]")
 	want(0, two, always, "[{0 9 false} {20 24 false}]")

@@ -128,8 +128,8 @@ func retriesAreKept(t *testing.T, b *bench) {
 	const address = "ag::w::i::a"
 	ctx := t.Context()
 	full := store.Retry{Position: 7, Nacks: 1, Crashes: 2, Suspicion: 2, Loss: 3, Delivered: true, Sender: 1<<32 - 1, DueMS: 9, Holder: "h", Consumer: "c"}
-	succeeds(t, b.s.ChangeRetries(ctx, address, []store.Retry{{Position: 7}, {Position: 8}, {Position: 0}}, nil))
-	succeeds(t, b.s.ChangeRetries(ctx, address, []store.Retry{full}, []uint64{8, 99}))
+	succeeds(t, b.s.ChangeRetries(ctx, store.LogRef{}, address, []store.Retry{{Position: 7}, {Position: 8}, {Position: 0}}, nil))
+	succeeds(t, b.s.ChangeRetries(ctx, store.LogRef{}, address, []store.Retry{full}, []uint64{8, 99}))
 	got, err := b.s.Retries(ctx, address)
 	succeeds(t, err)
 	equals(t, got, []store.Retry{{Position: 0}, full})

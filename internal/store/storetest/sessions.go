@@ -57,7 +57,7 @@ func resumeReturnsTheState(t *testing.T, b *bench) {
 	resumes(3, store.Resumption{Position: 7, Known: true})
 	b.commit(at("i", "a", 9, 2)) // fenced
 	retries := []store.Retry{{Position: 3, Nacks: 1}, {Position: 5, Nacks: 2}}
-	if err := b.s.ChangeRetries(t.Context(), "a", retries, nil); err != nil {
+	if err := b.s.ChangeRetries(t.Context(), store.LogRef{}, "a", retries, nil); err != nil {
 		t.Fatal(err)
 	}
 	resumes(4, store.Resumption{Position: 7, Known: true, Retries: retries})

@@ -2,8 +2,6 @@ package tables
 
 import (
 	"context"
-	"slices"
-	"strings"
 
 	"github.com/aether-gateway/gateway/internal/store"
 )
@@ -24,33 +22,13 @@ const (
 		on conflict (address, last_position) do update set first_position = excluded.first_position,
 			messages = excluded.messages, data = excluded.data, written_at = excluded.written_at
 		returning address`
-
-	// holdReset locks the mark for one step of a reset. endReset is the last step.
-	whileResetting = ` where part = $1 and generation = $2 and resetting = 1`
-	holdReset      = `update index_marks set resetting = 1` + whileResetting
-	endReset       = `update index_marks set resetting = 0` + whileResetting
-	// A segment that is only partly valid becomes a range.
-	rangeStraddlers = insertRange + `select address, min(first_position), cast($2 as bigint), min(workspace), cast($3 as bigint)
-		from segments where part = $1 and first_position <= $2 and last_position > $2 group by address` + widenRange
-	selectSegmentsAbove  = `select distinct address from segments where part = $1 and last_position > $2 and address > $3 order by address limit $4`
-	selectPositionsAbove = `select address from positions where position > $1 and address > $2 order by address limit $3`
 )
 
-var (
-	insertSegments = &Bulk{
-		Row: insertSegment + `select s.a, s.l, $3, $4, $5, $6, $7, $8 from (select $1 as a, $2 as l) s` + unconsumed,
-		Rows: insertSegment + `select s.a, s.l, s.f, s.w, s.n, s.d, $7::bigint, $8::bigint
+var insertSegments = &Bulk{
+	Row: insertSegment + `select s.a, s.l, $3, $4, $5, $6, $7, $8 from (select $1 as a, $2 as l) s` + unconsumed,
+	Rows: insertSegment + `select s.a, s.l, s.f, s.w, s.n, s.d, $7::bigint, $8::bigint
 			from unnest($1::text[], $2::bigint[], $3::bigint[], $4::text[], $5::bigint[], $6::bytea[]) as s (a, l, f, w, n, d)` + unconsumed,
-	}
-	dropSegments = &Bulk{
-		Row:  `delete from segments where address = $1 and last_position > $2`,
-		Rows: `delete from segments where address = any($1::text[]) and last_position > $2`,
-	}
-	lowerPositions = &Bulk{
-		Row:  `update positions set position = $2 where address = $1 and position > $2`,
-		Rows: `update positions set position = $2 where address = any($1::text[]) and position > $2`,
-	}
-)
+}
 
 // markValues is a row of index_marks, in the order of markColumns.
 type markValues [11]int64
@@ -127,81 +105,4 @@ func (t *Tables) AdvanceIndex(ctx context.Context, from, to store.IndexMark, seg
 		return nil, err
 	}
 	return stored, nil
-}
-
-// ResetIndex implements [store.Backlogs].
-func (t *Tables) ResetIndex(ctx context.Context, mark store.IndexMark, owns func(address string) bool) error {
-	partition, valid := int64(mark.Partition), mark.Gap.First-1
-	err := t.resetStep(ctx, holdReset, mark, func(w Writer) error {
-		for _, query := range []string{dropIDsAbove, cutIDsAbove} {
-			if _, err := w.Exec(query, partition, valid); err != nil {
-				return err
-			}
-		}
-		_, err := w.Exec(rangeStraddlers, partition, valid, t.now())
-		return err
-	})
-	if err != nil {
-		return err
-	}
-	err = t.resetPages(ctx, mark, selectSegmentsAbove, []any{partition, valid}, func(w Writer, page []string) error {
-		var losers []store.Commit
-		for _, address := range page {
-			if !strings.HasPrefix(address, "tb::") {
-				losers = append(losers, store.Commit{Identity: address, Address: address})
-			}
-		}
-		if err := t.commit(losers)(w); err != nil { // changes no stored position
-			return err
-		}
-		_, err := w.Bulk(dropSegments, len(page), nil, page, valid)
-		return err
-	})
-	if err != nil {
-		return err
-	}
-	err = t.resetPages(ctx, mark, selectPositionsAbove, []any{max(valid, 0)}, func(w Writer, page []string) error {
-		owned := slices.DeleteFunc(slices.Clone(page), func(address string) bool { return !owns(address) })
-		_, err := w.Bulk(lowerPositions, len(owned), nil, owned, max(valid, 0))
-		return err
-	})
-	if err != nil {
-		return err
-	}
-	return t.resetStep(ctx, endReset, mark, func(Writer) error { return nil })
-}
-
-// resetPages runs a step of a reset for each page of the addresses that query selects. The query
-// takes args, the address after which the page begins, and the size of a page.
-func (t *Tables) resetPages(ctx context.Context, mark store.IndexMark, query string, args []any, step func(w Writer, page []string) error) error {
-	for after := ""; ; {
-		var page []string
-		err := t.resetStep(ctx, holdReset, mark, func(w Writer) error {
-			page = nil
-			if err := w.Query(query, append(slices.Clip(args), after, expireBatch), appendText(&page)); err != nil {
-				return err
-			}
-			return step(w, page)
-		})
-		if err != nil || len(page) < expireBatch {
-			return err
-		}
-		after = page[len(page)-1]
-	}
-}
-
-// resetStep runs step in a transaction that begins with guard, so that a slow gateway
-// changes nothing after another one has finished the reset.
-func (t *Tables) resetStep(ctx context.Context, guard string, mark store.IndexMark, step func(Writer) error) error {
-	var held int64
-	err := t.db.Transact(ctx, "reset the backlog index", func(w Writer) (err error) {
-		if held, err = w.Exec(guard, int64(mark.Partition), mark.Generation); err != nil || held == 0 {
-			return err
-		}
-		return step(w)
-	})
-	if err == nil && held == 0 {
-		return store.ErrMarkMoved
-	}
-	return err
 }

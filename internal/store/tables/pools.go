@@ -142,31 +142,36 @@ func (t *Tables) ChangePool(ctx context.Context, address string, initial *store.
 		return err
 	}
 	var found bool
-	err := t.db.Transact(ctx, "change a pool", func(w Writer) error {
-		before, ok, err := t.lockPool(w, address, initial)
-		if found = ok; err != nil || !found {
-			return err
-		}
-		p, err := before.pool()
-		if err != nil {
-			return err
-		}
-		retries := &poolRetries{w: w, pool: &p, version: p.Version, now: t.now()}
-		if err := change(&p, retries); err != nil {
-			return err
-		}
-		after, err := poolRowOf(address, &p)
-		if err != nil || after == before {
-			return err
-		}
-		after.writtenAt = retries.now
-		_, err = w.Exec(updatePool, after.values()...)
+	err := t.db.Transact(ctx, "change a pool", func(w Writer) (err error) {
+		found, err = t.changePool(w, address, initial, change)
 		return err
 	})
 	if err == nil && !found {
 		return store.ErrNotFound
 	}
 	return err
+}
+
+func (t *Tables) changePool(w Writer, address string, initial *store.PoolState, change func(*store.PoolState, store.PoolRetries) error) (found bool, err error) {
+	before, found, err := t.lockPool(w, address, initial)
+	if err != nil || !found {
+		return found, err
+	}
+	p, err := before.pool()
+	if err != nil {
+		return true, err
+	}
+	retries := &poolRetries{w: w, pool: &p, version: p.Version, now: t.now()}
+	if err := change(&p, retries); err != nil {
+		return true, err
+	}
+	after, err := poolRowOf(address, &p)
+	if err != nil || after == before {
+		return true, err
+	}
+	after.writtenAt = retries.now
+	_, err = w.Exec(updatePool, after.values()...)
+	return true, err
 }
 
 // lockPool reads a pool for update. It first inserts initial if the pool is absent.
@@ -214,3 +219,5 @@ func (r *poolRetries) Change(put []store.Retry, remove []uint64) error {
 	r.pool.Version = r.version + 1
 	return changeRetries(r.w, r.pool.Address, r.now, put, remove)
 }
+
+func (r *poolRetries) Vouch(log store.LogRef) error { return vouch(r.w, log) }

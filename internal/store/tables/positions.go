@@ -43,6 +43,8 @@ var commitPositions = &Bulk{
 		order by c.i collate "C", c.a collate "C"` + guardPosition,
 }
 
+var commitOnePosition = &Bulk{Row: commitPositions.Row, Rows: commitPositions.Row}
+
 // Position implements [store.Positions].
 func (t *Tables) Position(ctx context.Context, identity, address string) (uint64, bool, error) {
 	if err := checkTexts(identity, address); err != nil {
@@ -115,16 +117,16 @@ func (t *Tables) Commit(ctx context.Context, commits []store.Commit) error {
 	return nil
 }
 
+// commit returns the statements that store positions. The witnesses come first, so that a generation
+// which admits a position has also admitted its witness.
 func (t *Tables) commit(batch []store.Commit) func(Writer) error {
 	c, now := columnsOf(batch), t.now()
-	return func(w Writer) error {
-		if len(batch) == 1 { // as at the end of a session; PostgreSQL plans the other text for each call
-			_, err := w.Exec(commitPositions.Row, c.identities[0], c.addresses[0], c.positions[0], c.epochs[0], now, c.partitions[0], c.generations[0])
-			return err
-		}
-		_, err := w.Bulk(commitPositions, len(batch), nil, c.identities, c.addresses, c.positions, c.epochs, now, c.partitions, c.generations)
-		return err
+	step := Step{Bulk: commitPositions, N: len(batch), Args: []any{c.identities, c.addresses, c.positions, c.epochs, now, c.partitions, c.generations}}
+	if len(batch) == 1 { // as at the end of a session; PostgreSQL plans the other text for each call
+		step.Bulk, step.Args = commitOnePosition, []any{c.identities[0], c.addresses[0], c.positions[0], c.epochs[0], now, c.partitions[0], c.generations[0]}
 	}
+	steps := append(witnessSteps(batch), step)
+	return func(w Writer) error { return w.Pipeline(steps...) }
 }
 
 // columns are commits as [Bulk] takes them.
@@ -140,7 +142,7 @@ func columnsOf(commits []store.Commit) columns {
 	for i, commit := range commits {
 		c.identities[i], c.addresses[i] = commit.Identity, commit.Address
 		c.positions[i], c.epochs[i] = int64(commit.Position), int64(commit.Epoch)
-		c.partitions[i], c.generations[i] = int64(commit.Partition), commit.Generation
+		c.partitions[i], c.generations[i] = int64(commit.Log.Partition), commit.Log.Generation
 	}
 	return c
 }

@@ -2,6 +2,7 @@ package tables
 
 import (
 	"context"
+	"errors"
 	"math"
 	"time"
 
@@ -58,12 +59,17 @@ func (t *Tables) Retries(ctx context.Context, address string) (list []store.Retr
 }
 
 // ChangeRetries implements [store.Retries].
-func (t *Tables) ChangeRetries(ctx context.Context, address string, put []store.Retry, remove []uint64) error {
+func (t *Tables) ChangeRetries(ctx context.Context, log store.LogRef, address string, put []store.Retry, remove []uint64) error {
 	if err := checkTexts(address); err != nil {
 		return err
 	}
 	now := t.now()
-	return t.db.Transact(ctx, "change retries", func(w Writer) error { return changeRetries(w, address, now, put, remove) })
+	return t.db.Transact(ctx, "change retries", func(w Writer) error {
+		if err := vouch(w, log); err != nil {
+			return err
+		}
+		return changeRetries(w, address, now, put, remove)
+	})
 }
 
 // CommitPast implements [store.Retries].
@@ -73,10 +79,13 @@ func (t *Tables) CommitPast(ctx context.Context, c store.Commit, above func(stor
 		return err
 	}
 	commit, now := t.commit(commits), t.now()
-	return t.db.Transact(ctx, "commit a position past retries", func(w Writer) error {
+	err := t.db.Transact(ctx, "commit a position past retries", func(w Writer) error {
 		stored, epoch := int64(-1), int64(0)
 		_, err := one(w, selectPositionAndEpoch+t.o.ForUpdate, []any{c.Identity, c.Address}, &stored, &epoch)
 		if err != nil || epoch > int64(c.Epoch) {
+			return err
+		}
+		if err := vouch(w, c.Log); err != nil {
 			return err
 		}
 		if err := changeRetries(w, c.Address, now, above(stored), nil); err != nil {
@@ -84,6 +93,10 @@ func (t *Tables) CommitPast(ctx context.Context, c store.Commit, above func(stor
 		}
 		return commit(w)
 	})
+	if errors.Is(err, store.ErrOtherLog) {
+		return nil
+	}
+	return err
 }
 
 // ExpireRetries implements [store.Retries].

@@ -97,7 +97,7 @@ func (c *consumer) run(position uint64) {
 	defer close(c.done)
 	defer c.leave()
 	batch := make([]streams.Entry, 0, batchEntries)
-	for c.ctx.Err() == nil {
+	for began, next := false, position; c.ctx.Err() == nil; {
 		var end uint64 // everything below it is in batch, trimmed, or handled
 		var err error
 		batch, end, err = c.next(position, batch[:0])
@@ -115,6 +115,10 @@ func (c *consumer) run(position uint64) {
 			if c.ctx.Err() != nil {
 				return
 			}
+			if began {
+				e.Unused = e.Offset - next // retention has removed them
+			}
+			began, next = true, e.Offset+1
 			c.handle(e)
 		}
 		clear(batch)

@@ -47,9 +47,10 @@ type consumer struct {
 	from  uint64      // the first offset that is wanted; 0 if that was not said
 	began atomic.Bool // an entry has come
 
-	quiet atomic.Bool // nothing more is handed on
-	gate  sync.Mutex  // held while handle runs
-	next  uint64      // under gate: the lowest offset to hand on
+	active context.Context // ends when nothing more is handed on
+	quiet  context.CancelFunc
+	gate   sync.Mutex // held while handle runs
+	next   uint64     // under gate: the lowest offset to hand on
 }
 
 // OpenConsumer implements [streams.Driver]. Its errors are of type [Error]
@@ -99,6 +100,7 @@ func (d *Driver) consumerOn(env *environment, part *partition, from streams.Star
 		stop:     make(chan struct{}),
 		released: make(chan struct{}),
 	}
+	c.active, c.quiet = context.WithCancel(context.Background())
 	c.from, _ = from.Offset()
 	c.next = c.from
 	c.gate.Lock()
@@ -230,28 +232,45 @@ func peek[T any](env *environment, part *partition, begin stream.OffsetSpecifica
 func (c *consumer) take(cc stream.ConsumerContext, m *amqp.Message) {
 	c.gate.Lock()
 	defer c.gate.Unlock()
-	if c.quiet.Load() {
+	if c.active.Err() != nil {
 		return
 	}
 	offset := uint64(cc.Consumer.GetOffset())
 	if offset < c.next {
 		return
 	}
+	if offset > c.next && !c.connected(cc.Consumer) {
+		c.part.lost()
+		c.quiet()
+		c.end()
+		return
+	}
+	e := streams.Entry{Offset: offset, Data: m.GetData()}
+	if c.began.Swap(true) {
+		e.Unused = offset - c.next
+	}
 	c.next = offset + 1
-	c.began.Store(true)
 	c.part.saw(c.era, offset)
-	c.handle(streams.Entry{Offset: offset, Data: m.GetData()})
+	c.handle(e)
+}
+
+// connected reports whether the consumer's connection still answers, which proves that a jump of
+// offsets is the log's own. When a connection ends, the library discards the queued chunks while
+// another goroutine may still dispatch a later one.
+func (c *consumer) connected(lib *stream.Consumer) bool {
+	_, err := call(c.active, c.d, "check a consumer of stream "+c.part.name, lib.QueryOffset, nil)
+	return err == nil || errors.Is(err, stream.OffsetNotFoundError)
 }
 
 // abandon gives up a consumer whose gate is still locked: nothing is handed on.
 func (c *consumer) abandon() {
-	c.quiet.Store(true)
+	c.quiet()
 	c.gate.Unlock()
 }
 
 // silence returns when no handle runs and none will.
 func (c *consumer) silence() {
-	c.quiet.Store(true)
+	c.quiet()
 	c.gate.Lock()
 	//lint:ignore SA2001 waits for a running handle
 	c.gate.Unlock()

@@ -1,0 +1,82 @@
+package streams
+
+import (
+	"context"
+	"slices"
+	"time"
+)
+
+const (
+	// overlap is the number of entries that a tail compares after it has reopened. One is too few:
+	// a writer resends its unconfirmed entries, and one may get its old offset again.
+	overlap = 32
+	// firstTimeout bounds the search for the first entry of the log.
+	firstTimeout = 5 * time.Second
+)
+
+// handled identifies an entry that a tail has handled.
+type handled struct {
+	offset   uint64
+	checksum int64
+}
+
+// remember records the entry that is handled next. The lock of the callbacks is held throughout
+// this file.
+func (t *Tail) remember(e Entry) {
+	if len(t.recent) == overlap {
+		t.recent = slices.Delete(t.recent, 0, 1)
+	}
+	t.recent = append(t.recent, handled{e.Offset, e.Checksum()})
+}
+
+// continues reports whether an entry is the successor of the last handled one (delivery rule C2).
+func (t *Tail) continues(o *opening, e Entry) bool {
+	switch {
+	case o.ended || o.began && e.Offset < o.next:
+		return false
+	case o.began && e.Offset-e.Unused > o.next:
+		t.o.Logger.Warn("tail missed entries; reopening it", "expected", o.next, "offset", e.Offset)
+		o.ended = true
+		t.Reset()
+		return false
+	}
+	o.began, o.next = true, e.Offset+1
+	if o.joined || len(t.recent) == 0 {
+		o.joined = true
+		return true
+	}
+	last := t.recent[len(t.recent)-1].offset
+	switch {
+	case e.Offset > last:
+		if o.joined = o.skipped || t.overtaken(o, last); o.joined {
+			t.recent = nil
+		}
+		return o.joined
+	case e.Offset < t.recent[0].offset:
+	case slices.Contains(t.recent, handled{e.Offset, e.Checksum()}):
+		o.joined = e.Offset == last
+	default:
+		o.ended = true
+		t.o.Rewritten(e.Offset)
+	}
+	return false
+}
+
+// overtaken reports whether retention has removed the last handled entry, which the log lacks. If
+// not, it ends the opening.
+func (t *Tail) overtaken(o *opening, last uint64) bool {
+	ctx, cancel := context.WithTimeout(context.Background(), firstTimeout)
+	defer cancel()
+	first, err := t.o.Driver.First(ctx, t.o.Partition)
+	switch {
+	case err == nil && first.Offset > last:
+		t.o.Overtaken()
+		return true
+	case err == nil && first.Data != nil:
+		t.o.Rewritten(last)
+	default:
+		t.Reset()
+	}
+	o.ended = true
+	return false
+}
