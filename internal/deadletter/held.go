@@ -105,9 +105,9 @@ func (l *Log) Count(ctx context.Context) (n int, err error) {
 // nothing, so it cannot find the end of the queue: it may miss a record that a slow log delivers
 // late, and the next call then finds it.
 func (l *Log) changed(ctx context.Context) (bool, error) {
-	from := l.index.read // a barrier record, or 0
-	// The consumer passes on the position of each barrier, and closes news at any other record.
-	barriers, news, found := make(chan uint64, 1), make(chan struct{}), false
+	last, from := l.index.last, l.index.last.position // a barrier record, or 0
+	// The consumer passes on each barrier. It closes news at any other record, and if last is gone.
+	barriers, news, found, checked := make(chan stamp, 1), make(chan struct{}), false, l.index.read == 0
 	c, err := l.o.Driver.OpenConsumer(ctx, l.o.Partition, streams.From(streams.Position(from).Offset()), func(e streams.Entry) {
 		for it := streams.Open(e.Data); !found && it.Next(); {
 			position := uint64(streams.At(e.Offset, it.Index()))
@@ -115,7 +115,8 @@ func (l *Log) changed(ctx context.Context) (bool, error) {
 			if position < from || proto.Unmarshal(it.Bytes(), &m) != nil {
 				continue
 			}
-			if found = len(m.GetMetadata()) > 0; found { // a barrier record has none
+			at := stampOf(position, &m)
+			if found, checked = len(m.GetMetadata()) > 0 || !checked && at != last, true; found { // a barrier record has no metadata
 				close(news)
 				return
 			}
@@ -123,7 +124,7 @@ func (l *Log) changed(ctx context.Context) (bool, error) {
 			case <-barriers:
 			default:
 			}
-			barriers <- position
+			barriers <- at
 		}
 	})
 	if err != nil {
@@ -134,8 +135,8 @@ func (l *Log) changed(ctx context.Context) (bool, error) {
 	defer idle.Stop()
 	for vanished := from > 0; ; {
 		select {
-		case l.index.read = <-barriers:
-			vanished = false
+		case l.index.last = <-barriers:
+			l.index.read, vanished = l.index.last.position, false
 			idle.Reset(nextRecordWait)
 		case <-news:
 			return true, nil

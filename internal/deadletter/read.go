@@ -14,12 +14,22 @@ import (
 
 // index holds the tombstones and the dead letters that this gateway has read.
 type index struct {
-	read    uint64    // every record before this position has been read
-	readAt  time.Time // when that was the end; zero after this gateway wrote a tombstone
+	read   uint64    // every record before this position has been read
+	readAt time.Time // when that was the end; zero after this gateway wrote a tombstone
+	// last is the newest record that has been read. A stream without it has lost its end, or was
+	// recreated (delivery rule C2).
+	last    stamp
 	removed spans
 	// held lists the dead letters from heldFrom on, in order.
 	held     []held
 	heldFrom uint64
+}
+
+// stamp identifies a record.
+type stamp struct{ position, origin, seq uint64 }
+
+func stampOf(position uint64, e *aetherv1.MessageEnvelope) stamp {
+	return stamp{position, e.GetOrigin(), e.GetOriginSeq()}
 }
 
 // admit waits for the running operation. Unless it fails, the caller calls done.
@@ -63,11 +73,21 @@ func (l *Log) refresh(ctx context.Context) error {
 		return err
 	}
 	x := &l.index
-	if end < x.read {
-		*x = index{} // the stream was recreated
+	if x.read > 0 {
+		intact := false
+		err = l.read(ctx, x.last.position, end.position, func(position uint64, e *aetherv1.MessageEnvelope) bool {
+			intact = stampOf(position, e) == x.last
+			return false
+		})
+		if err != nil {
+			return err
+		}
+		if !intact {
+			*x = index{}
+		}
 	}
 	first := x.read == 0
-	err = l.read(ctx, x.read, end, func(position uint64, e *aetherv1.MessageEnvelope) bool {
+	err = l.read(ctx, x.read, end.position, func(position uint64, e *aetherv1.MessageEnvelope) bool {
 		if first {
 			first = false
 			x.removed.forgetBelow(position)
@@ -79,11 +99,11 @@ func (l *Log) refresh(ctx context.Context) error {
 		} else if e.GetKind() == aetherv1.MessageEnvelope_KIND_DEAD_LETTER {
 			x.hold(position, e)
 		}
-		x.read = position + 1
+		x.read, x.last = position+1, stampOf(position, e)
 		return true
 	})
 	if err == nil {
-		x.read = end
+		x.read, x.last = end.position, end
 	}
 	return err
 }
@@ -110,8 +130,8 @@ func (l *Log) remove(ctx context.Context, s span) error {
 	}
 }
 
-// findEnd writes a barrier record and returns its position (delivery rule M1).
-func (l *Log) findEnd(ctx context.Context) (end uint64, err error) {
+// findEnd writes a barrier record and returns it (delivery rule M1).
+func (l *Log) findEnd(ctx context.Context) (end stamp, err error) {
 	written := make(chan uint64, 1)
 	found := make(chan struct{})
 	seq, stopped := uint64(0), false
@@ -126,18 +146,18 @@ func (l *Log) findEnd(ctx context.Context) (end uint64, err error) {
 		var v envelope.View
 		for it := streams.Open(e.Data); !stopped && it.Next(); {
 			if v.Parse(it.Bytes()) == nil && v.Origin == l.o.Origin && v.Seq >= seq {
-				end, stopped = uint64(streams.At(e.Offset, it.Index())), true
+				end, stopped = stamp{uint64(streams.At(e.Offset, it.Index())), v.Origin, v.Seq}, true
 				close(found)
 			}
 		}
 	})
 	if err != nil {
-		return 0, err
+		return stamp{}, err
 	}
 	defer func() { _ = c.Close() }()
 	barrier, outcomes, err := l.writeControl(nil)
 	if err != nil {
-		return 0, err
+		return stamp{}, err
 	}
 	written <- barrier
 	for {
@@ -146,12 +166,12 @@ func (l *Log) findEnd(ctx context.Context) (end uint64, err error) {
 			return end, nil
 		case o := <-outcomes:
 			if o == streams.NotStored {
-				return 0, errUnavailable
+				return stamp{}, errUnavailable
 			}
 		case <-c.Done():
-			return 0, streams.ErrClosed
+			return stamp{}, streams.ErrClosed
 		case <-ctx.Done():
-			return 0, ctx.Err()
+			return stamp{}, ctx.Err()
 		}
 	}
 }
