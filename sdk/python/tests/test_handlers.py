@@ -122,3 +122,19 @@ async def test_a_cancelled_thread_holds_up_no_call_of_its_pool(world):
         release.set()
     assert await (await user.call(world.pool, "third")).text() == "stubborn"
     assert await take(started, 1) == ["third"]
+
+
+async def test_an_exit_in_a_handlers_task_spares_a_blocking_client(world):
+    async def handle(call):
+        return (await asyncio.gather(coroutine(call)))[0]
+
+    user = await world.user()
+    agent = await asyncio.to_thread(aether.blocking.connect, **world.agent_options())
+    try:
+        await asyncio.to_thread(agent.serve, handle)
+        for text in ("SystemExit", "KeyboardInterrupt"):
+            with pytest.raises(aether.CallFailed, match=text):
+                await (await user.call(agent.address, text)).text()
+        assert await (await user.call(agent.address, "")).text() == "done"
+    finally:
+        await asyncio.to_thread(agent.close)

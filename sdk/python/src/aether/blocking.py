@@ -303,9 +303,15 @@ class _LoopThread:
             started.set_result(asyncio.get_running_loop())
             await self._stopping.wait()
 
-        self._thread = threading.Thread(
-            target=asyncio.run, args=(main(),), name="aether", daemon=True
-        )
+        def run() -> None:
+            with asyncio.Runner() as runner:
+                task = runner.get_loop().create_task(main())
+                while not task.done():
+                    # asyncio stops the loop if any task raises these. Its owner gets them too.
+                    with contextlib.suppress(SystemExit, KeyboardInterrupt):
+                        runner.get_loop().run_until_complete(task)
+
+        self._thread = threading.Thread(target=run, name="aether", daemon=True)
         self._thread.start()
         self.loop = started.result()
 
