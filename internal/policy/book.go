@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"sync"
 	"sync/atomic"
 
 	"github.com/aether-gateway/gateway/internal/acl"
@@ -21,7 +20,7 @@ type Book struct {
 
 	set atomic.Pointer[Set]
 
-	mu      sync.Mutex // serialises loads
+	loading store.Lock
 	version int64
 	loaded  bool
 
@@ -106,14 +105,16 @@ func (b *Book) refresh(ctx context.Context, force bool) error {
 	if b.store == nil {
 		return nil
 	}
-	b.mu.Lock()
-	defer b.mu.Unlock()
+	if err := b.loading.Acquire(ctx); err != nil {
+		return err
+	}
+	defer b.loading.Release()
 	err := b.load(ctx, force)
 	b.lastErr.Store(&err)
 	return err
 }
 
-// load reads the rules if force is set or their version has changed. The caller holds mu.
+// load reads the rules if force is set or their version has changed. The caller holds loading.
 func (b *Book) load(ctx context.Context, force bool) error {
 	if b.loaded && !force {
 		version, err := b.store.RulesVersion(ctx)
