@@ -9,6 +9,8 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+	"testing/synctest"
+	"time"
 )
 
 // openedKeys opens a directory with the secret "a" and the key pair "b", and captures the log.
@@ -212,4 +214,22 @@ func TestWatchFollowsTheFiles(t *testing.T) {
 	eventually(t, "the key is gone", func() bool { return !has(keys, "a") })
 	cancel()
 	<-done
+}
+
+func TestRemovedOrCorruptFileLosesItsKeyWithinASecond(t *testing.T) {
+	t.Parallel()
+	dir, keys, _ := openedKeys(t)
+	synctest.Test(t, func(t *testing.T) {
+		go keys.Watch(t.Context())
+		synctest.Wait()
+		put(t, dir, "b.pem", "corrupt")
+		if err := os.Remove(filepath.Join(dir, "a.hs256")); err != nil {
+			t.Fatal(err)
+		}
+		time.Sleep(time.Second)
+		synctest.Wait()
+		if has(keys, "a") || has(keys, "b") {
+			t.Error("a key is still accepted")
+		}
+	})
 }

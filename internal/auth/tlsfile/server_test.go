@@ -13,6 +13,7 @@ import (
 	"strings"
 	"sync"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"go.uber.org/goleak"
@@ -279,4 +280,18 @@ func FuzzAuthorities(f *testing.F) {
 			t.Fatal(err)
 		}
 	})
+}
+
+func TestRenewedCertificateIsInUseWithinASecond(t *testing.T) {
+	t.Parallel()
+	f := setup(t, "")
+	f.renew(t, "two")
+	synctest.Test(t, func(t *testing.T) {
+		go f.Watch(t.Context())
+		time.Sleep(time.Second)
+		synctest.Wait()
+	})
+	if name := serverName(check[*tls.Conn](t)(f.dial(t))); name != "two" {
+		t.Errorf("the certificate %s is in use", name)
+	}
 }

@@ -101,8 +101,8 @@ func (h *Host) MustConnect(o client.Options, gateways ...*Gateway) *client.Clien
 
 // Dial returns a gRPC connection to one gateway, for a client without the SDK. Its calls carry the
 // token, unless that is empty.
-func (h *Host) Dial(g *Gateway, token string) *grpc.ClientConn {
-	options := []grpc.DialOption{grpc.WithTransportCredentials(insecure.NewCredentials()), grpc.WithContextDialer(h.dial)}
+func (h *Host) Dial(g *Gateway, token string, options ...grpc.DialOption) *grpc.ClientConn {
+	options = append(options, grpc.WithTransportCredentials(insecure.NewCredentials()), grpc.WithContextDialer(h.dial))
 	if token != "" {
 		options = append(options, grpc.WithPerRPCCredentials(bearer(token)))
 	}
