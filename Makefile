@@ -29,7 +29,7 @@ dist: ## Build the archives for Linux and macOS, amd64 and arm64, with checksums
 	VERSION='$(VERSION)' LDFLAGS='$(LDFLAGS)' scripts/dist.sh '$(DIST)' $(PLATFORMS)
 
 .PHONY: test
-test: ## Run all tests on real servers (installs what they need)
+test: ## Run the tests, on real servers and in virtual time (installs what they need)
 	@scripts/test.sh
 
 .PHONY: test-short
@@ -37,8 +37,12 @@ test-short: ## Run the quick tests: no RabbitMQ, PostgreSQL or race detector
 	@scripts/test.sh short
 
 .PHONY: test-long
-test-long: ## Run all tests at full size with the race detector
-	@scripts/test.sh long
+test-long: ## Run the slow suites and the tests with a long form at full size, with the race detector: ONLY=stages
+	@scripts/test.sh long '$(ONLY)'
+
+.PHONY: test-setups
+test-setups: ## Test the release archive, the local stack and the failover setups that CI has time for
+	@scripts/test.sh setups
 
 .PHONY: test-infra
 test-infra: ## Test against proxies, failover setups and third-party software (installs more): ONLY=regexp
@@ -63,7 +67,7 @@ test-rabbitmq4: ## Test the RabbitMQ driver against RabbitMQ 4, in a Debian 13 c
 	@scripts/rabbitmq4.sh
 
 .PHONY: check
-check: format-check vet lint python-check generate-check console-check tidy-check test ## Run all checks that a change must pass
+check: format-check vet lint python-check generate-check console-check tidy-check test test-setups ## Run all checks that a change must pass
 
 .PHONY: fmt
 fmt: ## Format the Go files
@@ -137,8 +141,8 @@ bench: ## Write bench/report.md (30 to 60 minutes), then run bench-bounds; QUICK
 	$(if $(QUICK),,@scripts/test.sh bounds)
 
 .PHONY: bench-bounds
-bench-bounds: ## Check the promised time limits, such as recovery after a fault (needs an idle machine)
-	@scripts/test.sh bounds
+bench-bounds: ## Check recovery times and latencies on real servers (needs an idle machine): ONLY=stages
+	@scripts/test.sh bounds '$(ONLY)'
 
 .PHONY: deps
 deps: ## Install the test dependencies: C compiler, RabbitMQ, PostgreSQL, Redis, HAProxy, Python with gRPC, Chromium

@@ -208,9 +208,6 @@ func (s *stack) round() {
 	}
 	took := time.Since(ready)
 	t.Logf("ready after %s, the first message %s later", ready.Sub(began).Round(time.Millisecond), took.Round(time.Millisecond))
-	if took > testtier.Limit(5*time.Second) {
-		t.Errorf("the first message took %s", took)
-	}
 
 	// From each gateway to the other.
 	one, two := s.addr(2), s.addr(5)

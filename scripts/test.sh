@@ -1,8 +1,10 @@
 #!/bin/sh
 # Runs one tier of the tests on real servers; docs/testing.md describes the tiers.
 #
-#   scripts/test.sh [short|long|bounds|infra]
+#   scripts/test.sh [short|setups|infra]
+#   scripts/test.sh long|bounds [STAGES]
 #
+# STAGES is a regular expression that selects stages by name. Each stage prints its time.
 # Other arguments go to `go test -race`:
 #
 #   scripts/test.sh -run Resume ./internal/router
@@ -17,19 +19,32 @@ for name in $(env | sed -n 's/^\(AETHER_[A-Za-z0-9_]*\)=.*/\1/p'); do
 done
 
 # The slow suites, longest first. Only the long tier runs them with the race detector.
-slow="./test/e2e ./test/packages ./test/browser ./test/conformance ./internal/streams/rabbitmq ./test/work ./internal/cli ./internal/testutil/testservices
+slow="./test/e2e ./test/browser ./test/conformance ./internal/streams/rabbitmq ./test/work ./internal/cli ./internal/testutil/testservices
 	./test/... ./internal/gateway ./scripts ./internal/store/postgres ./internal/store/sqlite
 	./internal/store/migrate ./internal/store/tables ./internal/store/feed ./internal/cluster/presence/redis
 	./internal/streams/embedded ./internal/limits ./internal/socket ./docs"
 
+# Prints the slow suites that match a regular expression; with -v, those that do not.
+slow() {
+	# shellcheck disable=SC2086 # a list
+	scripts/go.sh list $slow | grep -E "$@"
+}
+
 # Prints all other packages.
 quick() {
-	# shellcheck disable=SC2086 # a list
-	scripts/go.sh list ./... | grep -vxF "$(scripts/go.sh list $slow)"
+	scripts/go.sh list ./... | grep -vxF "$(slow .)"
 }
 
 # scripts/chaos.sh runs these tests.
-skipped='TestRound|TestDatabaseLosesItsLastSeconds|TestDefects'
+chaos='TestRound|TestDatabaseLosesItsLastSeconds'
+# These tests build a release or a whole installation. The tiers setups and long run them.
+installations='TestLeaderKilled|TestLocalStack|TestInstalledPackagesRunACall'
+skipped="$chaos|TestDefects"
+
+# The tests of test/infra that CI runs. They need no further software.
+setups='TestSentinelFailoverLosesNothing|TestSentinelMistakesAreNamed|TestRedisClusterIsRefused|TestRedisUserWithoutRightsIsRefused'
+setups="$setups|TestSwitchoverBetweenListedHosts|TestBrowsersOutlastADatabaseOutageBehindHAProxy|TestRollingRestartLosesNothing"
+setups="$setups|TestRabbitMQWithTLS|TestBackupOfServe"
 
 # Linking takes half as long without debug information. The linter vets.
 go_test() {
@@ -41,69 +56,111 @@ bench_test() {
 	scripts/go.sh test -C bench -vet=off -ldflags=-w -timeout 20m "$@" ./...
 }
 
+# stage NAME COMMAND... runs a command and prints its time. After a failure, later stages still run.
+stage() {
+	name=$1 began=$(date +%s) result=passed
+	shift
+	echo "$name" | grep -qE -- "$stages" || return 0
+	"$@" || result=FAILED
+	printf '%5d s  %s: %s\n' $(($(date +%s) - began)) "$name" "$result" | tee -a "$temp/stages"
+}
+
 # Builds the gateway once for all suites that start it. Arguments go to `go build`.
 build_gateway() {
-	temp=$(mktemp -d)
-	trap 'rm -rf "$temp"' EXIT
-	trap 'exit 1' HUP INT TERM
 	export AETHER_TEST_GATEWAY="$temp/gateway"
 	scripts/go.sh build -ldflags=-w -o "$AETHER_TEST_GATEWAY" "$@" ./cmd/gateway
 }
 
+# Compiles first, so that the servers of the tests do not compete with the compiler.
+# shellcheck disable=SC2046,SC2086 # lists
+compile() {
+	scripts/python.sh install >/dev/null &&
+		scripts/go.sh list -test -export -deps $slow >/dev/null &&
+		scripts/go.sh list -race -test -export -deps $(quick) >/dev/null
+}
+
+# Prints the quick packages that have tests with a long form.
+sized() {
+	quick | grep -E "/($(git grep -lE 'testtier\.(Size|Long|OnlyLong)\(|AETHER_TEST_LONG' -- '*_test.go' | sed 's|/[^/]*$||' | sort -u | paste -sd '|' -))\$"
+}
+
+# measure NAME PACKAGE TESTS is a stage of the bounds tier. It prints each measurement.
+measure() {
+	stage "$1" go_test -count=1 -v -parallel 2 -run "$3" "$2"
+}
+
+temp=$(mktemp -d)
+trap 'rm -rf "$temp"' EXIT
+trap 'exit 1' HUP INT TERM
+start=$(date +%s) stages=.
+
 # The slow suites run with -count=1, because the cache of results does not know which programs
 # and pages they depend on.
-failed=0
 # shellcheck disable=SC2046,SC2086 # lists
 case "${1:-all}" in
 short)
-	go_test -short -p 4 $slow ./... || failed=1
-	bench_test -short || failed=1
+	stage packages go_test -short -p 4 $slow ./...
+	stage benchmark bench_test -short
 	;;
 all)
-	scripts/python.sh install >/dev/null
+	skipped="$skipped|$installations"
 	build_gateway
-	# Compile first, so that the servers of the tests do not compete with the compiler.
-	scripts/go.sh list -test -export -deps $slow >/dev/null
-	scripts/go.sh list -race -test -export -deps $(quick) >/dev/null
-	# The slow suites fill two processors, so the other tests run after them.
-	go_test -count=1 -p 3 $slow || failed=1
-	go_test -count=1 -run 'HoldOnlyTheirCallersShare$' ./internal/a2a || failed=1
-	{ scripts/web.sh && bench_test -count=1; } >"$temp/output" 2>&1 &
-	beside=$!
-	scripts/python.sh test >"$temp/python" 2>&1 &
-	python=$!
-	go_test -race -p 3 $(quick) || failed=1
-	wait "$beside" || failed=1
-	wait "$python" || failed=1
+	stage compile compile
+	stage "slow suites" go_test -count=1 -p 3 $(slow -v /test/sim)
+	stage memory go_test -count=1 -run 'HoldOnlyTheirCallersShare$' ./internal/a2a
+	# The tests of the SDKs mostly wait, so the tests that only compute run beside them.
+	{ stage TypeScript scripts/web.sh; stage benchmark bench_test -count=1; } >"$temp/output" 2>&1 &
+	stage Python scripts/python.sh test >"$temp/python" 2>&1 &
+	stage "virtual time" go_test -count=1 -p 1 ./test/sim/...
+	stage "race detector" go_test -race -p 3 $(quick)
+	wait
 	cat "$temp/output" "$temp/python"
 	;;
 long)
 	export AETHER_TEST_LONG=1
-	skipped=${skipped%|TestDefects} # it has a long form
+	skipped=$chaos stages=${2:-.}
 	build_gateway -race
-	scripts/web.sh || failed=1
-	scripts/python.sh test || failed=1
-	go_test -race -count=1 -p 1 -parallel 4 -timeout 2h $(scripts/go.sh list ./... | grep -v /test/e2e) || failed=1
-	bench_test -race -count=1 || failed=1
-	go_test -count=1 -run 'HoldOnlyTheirCallersShare$' ./internal/a2a || failed=1
+	stage packages go_test -race -count=1 -p 2 -parallel 4 -timeout 1h $(slow -v '/(test/|scripts$|docs$)') $(sized)
 	# The gateway has the race detector; the clients of these tests need none.
-	go_test -count=1 -parallel 4 -timeout 2h ./test/e2e || failed=1
+	stage e2e go_test -count=1 -parallel 4 -timeout 1h ./test/e2e
+	stage suites go_test -race -count=1 -p 2 -parallel 4 -timeout 1h $(slow /test/ | grep -vE '/test/(e2e|packages|sim)')
+	stage TypeScript scripts/web.sh
+	stage Python scripts/python.sh test
+	stage benchmark bench_test -race -count=1
+	stage release go_test -count=1 -p 1 -timeout 1h ./test/packages ./scripts
 	;;
 bounds)
 	export AETHER_TEST_BOUNDS=1
+	stages=${2:-.}
 	build_gateway
-	go_test -count=1 -p 1 -parallel 2 -timeout 1h \
-		$(git grep -lE 'testtier\.(Bounds|Limit|Within)\(' -- '*_test.go' | sed 's|^|./|; s|/[^/]*$||' | sort -u) || failed=1
+	measure broker ./test/e2e '^(TestBrokerOutages|TestLeaderKilled)$'
+	measure "live delivery" ./test/e2e '^TestServeFaults$/^held_confirms$'
+	measure "slow reader" ./test/e2e '^TestOneSlowReader$'
+	measure driver ./internal/streams/rabbitmq '^(TestBlackHole|TestCutConnections|TestFullConnection)$'
+	measure revocation ./internal/gateway '^TestRevocationThroughPostgres$'
+	measure "token renewal" ./test/conformance '^TestConformance$/^cluster$/^tokenRenewal$'
+	measure tracker ./internal/delivery/tracker '^TestLeaveIsIndexed$'
+	;;
+setups)
+	export AETHER_TEST_INFRA=1
+	build_gateway
+	stage installations go_test -count=1 -p 2 -run "^($installations)\$" ./test/e2e ./test/packages ./scripts
+	stage infra go_test -count=1 -p 1 -parallel 3 -run "^($setups)\$" ./test/infra/...
 	;;
 infra)
 	export AETHER_TEST_INFRA=1
 	shift
 	build_gateway
-	go_test -count=1 -p 1 -parallel 2 -timeout 1h "$@" \
-		$(for suite in test/infra test/protocols; do [ ! -d $suite ] || echo "./$suite/..."; done) || failed=1
+	stage infra go_test -count=1 -p 1 -parallel 2 -timeout 1h "$@" ./test/infra/... ./test/protocols/...
 	;;
 *)
-	scripts/go.sh test -race -p 2 -timeout 20m "$@" || failed=1
+	scripts/go.sh test -race -p 2 -timeout 20m "$@"
+	exit
 	;;
 esac
-exit "$failed"
+
+[ -s "$temp/stages" ] || { echo "no stage matches $stages" >&2; exit 1; }
+echo "==> stages"
+cat "$temp/stages"
+printf '%5d s  in all\n' $(($(date +%s) - start))
+! grep -q FAILED "$temp/stages"

@@ -21,7 +21,6 @@ import (
 
 	"github.com/aether-gateway/gateway/internal/auth/tlsfile/tlstest"
 	"github.com/aether-gateway/gateway/internal/config"
-	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 )
 
 func write(t *testing.T, path, content string) string {
@@ -94,11 +93,7 @@ func TestKeysAreExchanged(t *testing.T) {
 	if err := os.Remove(filepath.Join(public, "first.pem")); err != nil {
 		t.Fatal(err)
 	}
-	removed := time.Now()
 	g.stderr.wait(t, `EdDSA key \"second\"`)
-	if took := time.Since(removed); took > testtier.Limit(10*time.Second) {
-		t.Errorf("the keys were exchanged after %s", took)
-	}
 	select {
 	case stderr := <-connected:
 		if !strings.Contains(stderr, "revoked") {

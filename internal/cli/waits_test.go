@@ -4,13 +4,11 @@ import (
 	"fmt"
 	"strings"
 	"testing"
-	"time"
 
 	goredis "github.com/redis/go-redis/v9"
 
 	"github.com/aether-gateway/gateway/internal/testutil/faultproxy"
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
-	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 )
 
 // A gateway that is started before all that it needs waits for one after the
@@ -116,13 +114,9 @@ func TestServeIsRefusedByADependency(t *testing.T) {
 		{"AETHER_POSTGRES_URL=postgres://nobody:pw-hidden@" + fmt.Sprintf("127.0.0.1:%d", db.Port()) + "/postgres?sslmode=disable", `user "nobody"`},
 	} {
 		name, _, _ := strings.Cut(tt.environ, "=")
-		began := time.Now()
 		code, stdout, stderr := command(append(environ, tt.environ), "", "serve", "--migrate")
 		if code != 1 || stdout != "" || !strings.Contains(stderr, tt.says) || strings.Contains(stderr, "hidden") {
 			t.Errorf("%s: exit %d, want %q\n%s%s", name, code, tt.says, stdout, stderr)
-		}
-		if took := time.Since(began); took > testtier.Limit(20*time.Second) {
-			t.Errorf("%s: it took %s", name, took)
 		}
 	}
 }

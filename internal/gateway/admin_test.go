@@ -15,7 +15,6 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/auth"
 	"github.com/aether-gateway/gateway/internal/gateway/gatewaytest"
-	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 )
 
 // within is a context for what must not hang.
@@ -118,7 +117,6 @@ func TestKickElsewhere(t *testing.T) {
 		func(*gatewaytest.Peer) string { return echo }, (*gatewaytest.Peer).SessionID,
 	} {
 		agent := c.agent(t, c.a, nil)
-		began := time.Now()
 		var done *adminv1.KickSessionResponse
 		var err error
 		eventually(t, "the other gateway knows of the agent", func() bool {
@@ -134,9 +132,6 @@ func TestKickElsewhere(t *testing.T) {
 		}
 		if err := agent.End(); status.Code(err) != codes.Aborted || !strings.Contains(err.Error(), "an operator has ended the session: lunch") {
 			t.Errorf("ended by %v", err)
-		}
-		if took := time.Since(began); took > testtier.Limit(2*time.Second) {
-			t.Errorf("it took %s", took)
 		}
 	}
 	for _, target := range []string{"", "ag::w::echo::none", strings.Repeat("x", 5000)} {

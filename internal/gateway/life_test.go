@@ -15,7 +15,6 @@ import (
 	"github.com/aether-gateway/gateway/internal/gateway"
 	"github.com/aether-gateway/gateway/internal/gateway/gatewaytest"
 	"github.com/aether-gateway/gateway/internal/store"
-	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 )
 
 // mortal is a gateway with a clock of its own.
@@ -82,7 +81,6 @@ func TestTokenWarningAndExpiry(t *testing.T) {
 	wants(t, other, "before")
 
 	m.clock.Forward(life)
-	over := time.Now()
 	agent.Send(send("ag::w::echo::2", "after", "after"))
 	other.Send(send("ag::w::echo::1", "late", "late"))
 	if r := other.Receipt(); r.GetRequestId() != "late" {
@@ -95,9 +93,6 @@ func TestTokenWarningAndExpiry(t *testing.T) {
 	})
 	if status.Code(err) != codes.Unauthenticated {
 		t.Errorf("ended with %v", err)
-	}
-	if took := time.Since(over); took > testtier.Limit(5*time.Second) {
-		t.Errorf("the stream ended %s after the expiry", took)
 	}
 	// The message waits for who comes with a good token; what was sent too late
 	// is not stored.

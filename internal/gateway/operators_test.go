@@ -7,7 +7,6 @@ import (
 	"sync"
 	"sync/atomic"
 	"testing"
-	"time"
 
 	"google.golang.org/grpc/codes"
 	"google.golang.org/grpc/status"
@@ -18,7 +17,6 @@ import (
 	"github.com/aether-gateway/gateway/internal/cluster/presence/redis/redistest"
 	"github.com/aether-gateway/gateway/internal/gateway"
 	"github.com/aether-gateway/gateway/internal/gateway/gatewaytest"
-	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 )
 
 // TestOperatorsStory is a new operator's first hour, on two gateways: a
@@ -81,14 +79,10 @@ func TestOperatorsStory(t *testing.T) {
 		t.Errorf("a second key of one name: %v", err)
 	}
 
-	began := time.Now()
 	_, err = op.RevokeKey(ctx, &adminv1.RevokeKeyRequest{Key: "billing"})
 	must(err)
 	if err := agent.End(); status.Code(err) != codes.Unauthenticated {
 		t.Errorf("the key's session ended with %v", err)
-	}
-	if took := time.Since(began); took > testtier.Limit(2*time.Second) {
-		t.Errorf("the key's session lived on for %s", took)
 	}
 	if _, err := gatewaytest.Dial(t, b.Addr, made.GetApiKey(), gatewaytest.AgentInit("team", "billing", "1")); status.Code(err) != codes.Unauthenticated {
 		t.Errorf("the revoked key: %v", err)

@@ -12,14 +12,10 @@ import (
 	"github.com/aether-gateway/gateway/internal/auth/trust"
 	"github.com/aether-gateway/gateway/internal/gateway/gatewaytest"
 	"github.com/aether-gateway/gateway/internal/store"
-	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 )
 
-// effect is within which a revocation takes effect on every gateway.
-const effect = 2 * time.Second
-
 // revokedSession wants the end of a session whose credential was revoked.
-func revokedSession(t *testing.T, p *gatewaytest.Peer, since time.Time, within time.Duration) {
+func revokedSession(t *testing.T, p *gatewaytest.Peer) {
 	t.Helper()
 	var signal *aetherv1.Signal
 	err := p.Ended(func(f *aetherv1.DownstreamMessage) {
@@ -30,9 +26,6 @@ func revokedSession(t *testing.T, p *gatewaytest.Peer, since time.Time, within t
 			t.Errorf("delivered to a revoked session: %v", f)
 		}
 	})
-	if took := time.Since(since); took > testtier.Limit(within) {
-		t.Errorf("the session ended %s after the revocation", took)
-	}
 	if status.Code(err) != codes.Unauthenticated {
 		t.Errorf("the session ended with %v", err)
 	}
@@ -69,7 +62,7 @@ func TestKeyIsRevokedOnAnotherGateway(t *testing.T) {
 	if _, _, err := c.a.Trust.RevokeKey(t.Context(), "build", "op"); err != nil {
 		t.Fatal(err)
 	}
-	revokedSession(t, agent, time.Now(), effect)
+	revokedSession(t, agent)
 	for _, g := range []*gatewaytest.Gateway{c.a, c.b} {
 		init := gatewaytest.AgentInit("w", "echo", "1")
 		init.Credentials = map[string]string{"x-api-key": text}
@@ -114,9 +107,8 @@ func TestTokensAreRevoked(t *testing.T) {
 		if err := c.a.Trust.Revoke(t.Context(), r.revocation); err != nil {
 			t.Fatal(err)
 		}
-		begun := time.Now()
 		for _, p := range r.ended {
-			revokedSession(t, p, begun, effect)
+			revokedSession(t, p)
 		}
 	}
 	other.Heartbeat()

@@ -71,7 +71,9 @@ func TestRevocationThroughPostgres(t *testing.T) {
 	first, second := key("k"), key("k2")
 	session := must(connect(b, "1", first))
 	stays := must(connect(b, "2", second))
-	revokedSession(t, session, revoke(first), effect)
+	revoked := revoke(first)
+	revokedSession(t, session)
+	testtier.Measure(t, "the revocation", time.Since(revoked), 2*time.Second)
 	if _, err := connect(b, "1", first); status.Code(err) != codes.Unauthenticated {
 		t.Errorf("a revoked key: %v", err)
 	}
@@ -92,11 +94,11 @@ func TestRevocationThroughPostgres(t *testing.T) {
 	for { // the first call after a restart may meet dead connections
 		if _, _, err := a.Trust.RevokeKey(ctx, second[len(auth.APIKeyPrefix):][:16], "op"); err == nil {
 			break
-		} else if time.Since(begun) > testtier.Limit(20*time.Second) {
+		} else if time.Since(begun) > patience {
 			t.Fatal(err)
 		}
 	}
-	revokedSession(t, stays, time.Now(), 20*time.Second)
+	revokedSession(t, stays)
 }
 
 // notReady expects a gateway that has not loaded the revocations to serve no client.

@@ -17,7 +17,6 @@ import (
 	"github.com/aether-gateway/gateway/internal/store/migrate"
 	"github.com/aether-gateway/gateway/internal/store/postgres"
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
-	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 )
 
 func migrateUp(url string) error {
@@ -78,7 +77,6 @@ func TestSessionsSurviveADatabaseOutage(t *testing.T) {
 
 	db.Stop()
 	talks("while it hangs")
-	began := time.Now()
 	var calls sync.WaitGroup // each waits for the store's timeout
 	for what, call := range map[string]func() error{
 		"create": func() error { _, _, err := g.Router.Workspaces().Create(ctx, "x", "test"); return err },
@@ -98,9 +96,6 @@ func TestSessionsSurviveADatabaseOutage(t *testing.T) {
 	})
 	calls.Go(func() { work.refused(t) })
 	calls.Wait()
-	if took := time.Since(began); took > testtier.Limit(30*time.Second) {
-		t.Errorf("it took %v", took)
-	}
 	talks("still")
 	db.Cont()
 

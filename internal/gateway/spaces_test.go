@@ -18,7 +18,6 @@ import (
 	"github.com/aether-gateway/gateway/internal/gateway"
 	"github.com/aether-gateway/gateway/internal/gateway/gatewaytest"
 	"github.com/aether-gateway/gateway/internal/store"
-	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 )
 
 // realm is two gateways in which an operator creates workspaces.
@@ -190,13 +189,9 @@ func removeMember(t *testing.T, r *realm) {
 		return answers(agent, send("us::u::4", "canary", fmt.Sprint("w", time.Now().UnixNano()))) == ""
 	})
 
-	began := time.Now()
 	check(t, r.a.Router.Workspaces().SetOverride(ctx, "w", "u", store.RuledOut))
 	ended(t, here, "MEMBERSHIP_REVOKED")
 	ended(t, there, "MEMBERSHIP_REVOKED")
-	if took := time.Since(began); took > testtier.Limit(2*time.Second) {
-		t.Errorf("the sessions ended after %v", took)
-	}
 	eventually(t, "the agent may not write to the user", func() bool {
 		return answers(agent, send("us::u::3", "", fmt.Sprint("x", time.Now().UnixNano()))) == "ERR_PERMISSION_DENIED"
 	})
@@ -264,13 +259,9 @@ func deleteWorkspace(t *testing.T, r *realm) {
 		}
 	}
 
-	began := time.Now()
 	check(t, r.b.Router.Workspaces().Delete(ctx, "w"))
 	for _, peer := range []*gatewaytest.Peer{here, there, user} {
 		ended(t, peer, "WORKSPACE_DELETED")
-	}
-	if took := time.Since(began); took > testtier.Limit(2*time.Second) {
-		t.Errorf("the sessions ended after %v", took)
 	}
 	if code := answers(service, send("ag::w::echo::1", "late", "late")); code != "ERR_NOT_FOUND" {
 		t.Errorf("a send to a deleted workspace: %q", code)

@@ -17,7 +17,6 @@ import (
 	"github.com/aether-gateway/gateway/internal/auth"
 	"github.com/aether-gateway/gateway/internal/gateway"
 	"github.com/aether-gateway/gateway/internal/gateway/gatewaytest"
-	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 )
 
 // stall connects an agent that reads nothing and has more waiting for it than
@@ -39,24 +38,6 @@ func (p *pair) stall(t *testing.T, init *aetherv1.InitConnection) *gatewaytest.P
 func number(m *aetherv1.IncomingMessage) string {
 	n, _, _ := strings.Cut(string(m.GetPayload()), " ")
 	return n
-}
-
-// A session that resumes one that reads nothing waited for more than two
-// seconds until that had been flushed.
-func TestResumeOfStalled(t *testing.T) {
-	t.Parallel()
-	p := newPair(t)
-	stuck := p.stall(t, gatewaytest.AgentInit("w", "echo", "1"))
-	init := gatewaytest.AgentInit("w", "echo", "1")
-	init.ResumeSessionId = stuck.Ack.GetSessionId()
-	began := time.Now()
-	agent := gatewaytest.MustDial(t, p.g.Addr, p.token, init)
-	if took := time.Since(began); took > testtier.Limit(1500*time.Millisecond) {
-		t.Errorf("it took %v", took)
-	}
-	if got := number(agent.Message()); got != "0" {
-		t.Fatalf("it begins at %s", got)
-	}
 }
 
 // Delivery rule A: who half-closes and then does not read to the end has not
@@ -95,19 +76,6 @@ func TestStalledLeavesNoGoroutines(t *testing.T) {
 	}
 	if err := p.g.Sessions.Close(ctx); err != nil { // waits for them
 		t.Fatalf("the session's goroutines do not end: %v", err)
-	}
-}
-
-// A client that read nothing kept the gateway from stopping for three quarters
-// of its time.
-func TestStopBesideStalled(t *testing.T) {
-	t.Parallel()
-	p := newPair(t)
-	p.stall(t, gatewaytest.AgentInit("w", "echo", "1"))
-	began := time.Now()
-	p.g.Stop()
-	if took := time.Since(began); took > testtier.Limit(9*time.Second) {
-		t.Errorf("it took %v", took)
 	}
 }
 
@@ -230,13 +198,11 @@ func TestEndWhileBusy(t *testing.T) {
 		user.Send(send("ga::w", "x", fmt.Sprint(i)))
 	}
 	user.Until(func(m *aetherv1.DownstreamMessage) bool { return m.GetReceipt().GetRequestId() == "1999" })
-	began := time.Now()
 	close(closing)
 	if err := <-served; err != nil {
 		t.Fatal(err)
 	}
-	testtier.Within(t, 1500*time.Millisecond, began, "the end of a busy session")
-	if most := 1500 / 2; sent > most { // what fits into that time on any machine
+	if most := 1500 / 2; sent > most { // what fits into 1.5 s on any machine
 		t.Errorf("the session sent %d more frames, want at most %d", sent, most)
 	}
 }

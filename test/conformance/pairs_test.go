@@ -38,11 +38,8 @@ func cancelReachesTheHandler(w *world, callers *driver) {
 	agent.do("write", Frame{Handle: run.Handle, Text: "so far"})
 	caller.awaitText()
 
-	began := time.Now()
 	cancelled := caller.submit("cancelCall", call)
 	equal(w.T, "the cancelled handler", agent.next("cancelled").Handle, run.Handle)
-	testtier.Within(w, time.Second, began, "the cancellation")
-	w.Logf("the cancellation took %v", time.Since(began).Round(time.Millisecond))
 
 	caller.check("cancelCall", caller.wait(cancelled))
 	equal(w.T, "the outcome", caller.wait(answer).Code, "CLIENT_CALL_CANCELLED")

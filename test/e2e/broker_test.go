@@ -2,7 +2,6 @@ package e2e
 
 import (
 	"fmt"
-	"slices"
 	"sync"
 	"testing"
 	"time"
@@ -143,58 +142,6 @@ func testHeldConfirms(t *testing.T, f *faults) {
 	}
 }
 
-// A broker that is killed under load and comes back: sends fail fast
-// meanwhile, delivery goes on soon after, everything with a receipt arrives.
-func testBrokerKilled(t *testing.T, f *faults) {
-	ws := workspace(t)
-	to := user(ws, "w", ws)
-	receiver := take(connect(t, f.gateway, to, client(2000)))
-	crier, listener := connect(t, f.gateway, agent(ws, "i", "crier")), connect(t, f.gateway, agent(ws, "i", "listener"), auto)
-	l := newLoad(t, f.gateway, to.name, 5*time.Millisecond, crowd(ws))
-	// arrives says whether something has come that was sent since.
-	arrives := func(since time.Time) bool {
-		return slices.ContainsFunc(receiver.all(), func(text string) bool { return l.sentAt(text).After(since) })
-	}
-
-	if !eventually(patience, func() bool { return receiver.count() > 500 }) {
-		t.Fatal("nothing arrives")
-	}
-	f.broker.Kill()
-	before := l.failed()
-	f.awaitReady(t, false, 10*time.Second)
-	if !eventually(patience, func() bool { return l.failed() > before+100 }) {
-		t.Fatal("sends do not fail while the broker is away")
-	}
-	back := f.revive()
-	if !eventually(patience, func() bool { return arrives(back) }) {
-		t.Fatalf("nothing that was sent after the broker's return arrives; the stream: %v", receiver.ended())
-	}
-	testtier.Within(t, recovery, back, "the first delivery after the broker's return")
-	f.awaitReady(t, true, recovery)
-	crier.stored("ga::"+ws, "back again")
-	wantTexts(t, listener.until("back again"), nil)
-	more := receiver.count()
-	if !eventually(patience, func() bool { return receiver.count() > more+500 }) {
-		t.Error("delivery does not go on")
-	}
-	check(t, l.end())
-	crier.stored(to.name, "last")
-	if !eventually(patience, func() bool { return receiver.has("last") }) {
-		t.Fatal("the last message does not come")
-	}
-	got := slices.DeleteFunc(receiver.all(), func(text string) bool { return text == "last" })
-	l.verify(t, got)
-	if l.slowest > testtier.Limit(6*time.Second) {
-		t.Errorf("the slowest answer took %v, want less than 6 s", l.slowest)
-	}
-	for code := range l.errors {
-		if code != "ERR_UNAVAILABLE" && code != "ERR_PUBLISH_FAILED" {
-			t.Errorf("sends failed with %s", code)
-		}
-	}
-	t.Logf("%d stored, %v failed, the slowest answer after %v, %d delivered", l.storedCount(), l.errors, l.slowest, len(got))
-}
-
 // The gateway reopens broker connections that break under load, with the same guarantees as after a
 // restart.
 func testBrokerCut(t *testing.T, f *faults) {
@@ -224,7 +171,6 @@ func testBrokerCut(t *testing.T, f *faults) {
 				break
 			}
 		}
-		testtier.Within(t, atOnce, cut, "delivery after a cut")
 	}
 	take(100)
 	check(t, l.end())
@@ -232,8 +178,5 @@ func testBrokerCut(t *testing.T, f *faults) {
 	last.stored(to.name, "last")
 	got = append(got, texts(receiver.until("last"))...)
 	l.verify(t, got)
-	if l.slowest > testtier.Limit(6*time.Second) {
-		t.Errorf("the slowest answer took %v, want less than 6 s", l.slowest)
-	}
 	t.Logf("%d stored, %v failed, the slowest answer after %v", l.storedCount(), l.errors, l.slowest)
 }

@@ -9,7 +9,6 @@ import (
 	"google.golang.org/grpc/status"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
-	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 )
 
 // One identity has one session; the second claimant is told, and the first
@@ -65,9 +64,7 @@ func testResume(t *testing.T, g *gateway) {
 	}
 	old.acks(4)
 	old.synced()
-	begun := time.Now()
 	next := connect(t, g, to, func(i *aetherv1.InitConnection) { i.ResumeSessionId = old.ack.GetSessionId() })
-	testtier.Within(t, atOnce, begun, "taking over a session")
 	if !next.ack.GetResumed() || next.ack.GetSessionId() == old.ack.GetSessionId() {
 		t.Errorf("the acknowledgement is %v", next.ack)
 	}
@@ -158,10 +155,6 @@ func testBadBeginnings(t *testing.T, g *gateway) {
 	ws := workspace(t)
 	good, err := agent(ws, "i", "s").frame(t)
 	check(t, err)
-	silent := make(chan *status.Status, 1)
-	begun := time.Now()
-	w := open(t, g.grpc)
-	go func() { silent <- w.end() }()
 
 	send := &up{Payload: &aetherv1.UpstreamMessage_Send{Send: chat("ga::"+ws, "first")}}
 	wantStatus(t, "a send first", refusal(t, g, nil, send), codes.InvalidArgument)
@@ -183,13 +176,6 @@ func testBadBeginnings(t *testing.T, g *gateway) {
 		claim := id.init
 		claim.Credentials, claim.Delivery = init.GetCredentials(), init.GetDelivery()
 		wantStatus(t, name, refusal(t, g, nil, initFrame(claim)), codes.InvalidArgument, codes.PermissionDenied)
-	}
-
-	if s := <-silent; s.Code() != codes.DeadlineExceeded {
-		t.Errorf("without init the stream ended with %v, want DEADLINE_EXCEEDED", s)
-	}
-	if took := time.Since(begun); took < 8*time.Second || took > testtier.Limit(10*time.Second+atOnce) {
-		t.Errorf("without init the stream ended after %v, want about 10 s", took)
 	}
 }
 
@@ -315,20 +301,4 @@ func testCredentials(t *testing.T, g *gateway) {
 func swapClaims(token, other string) string {
 	a, b := strings.Split(token, "."), strings.Split(other, ".")
 	return a[0] + "." + b[1] + "." + a[2]
-}
-
-// A session never outlives its credential.
-func testExpiry(t *testing.T, g *gateway) {
-	ws := workspace(t)
-	id := agent(ws, "i", "s")
-	f := agentClaims(t, ws)
-	end := time.Now().Add(3 * time.Second)
-	f.claims["exp"] = end.Unix()
-	p := connect(t, g, id, credentials(map[string]string{"bearer_token": f.sign()}))
-	s := p.end()
-	wantStatus(t, "an expired session", s, codes.Unauthenticated)
-	if early := time.Until(time.Unix(end.Unix(), 0)); early > 0 {
-		t.Errorf("the session ended %v before its credential", early)
-	}
-	testtier.Within(t, 5*time.Second+atOnce, end, "the end of an expired session")
 }

@@ -3,7 +3,6 @@ package e2e
 import (
 	"fmt"
 	"testing"
-	"time"
 
 	"github.com/aether-gateway/gateway/internal/streams"
 	"github.com/aether-gateway/gateway/internal/testutil/faultproxy"
@@ -32,9 +31,8 @@ func TestServeFaults(t *testing.T) {
 	f.play(t)
 }
 
-// revive starts the killed broker and returns the moment since which it serves
-// the gateway's streams: from then on the gateway's own recovery counts.
-func (f *faults) revive() time.Time {
+// revive starts the killed broker and waits until it serves the gateway's streams.
+func (f *faults) revive() {
 	f.broker.Start()
 	placement := streams.Placement{Partitions: 4} // the default, which all gateways here have
 	names := []string{streams.DeadLetterStream}
@@ -42,7 +40,6 @@ func (f *faults) revive() time.Time {
 		names = append(names, placement.StreamName(i))
 	}
 	f.broker.AwaitStreams(names...)
-	return time.Now()
 }
 
 func (f *faults) play(t *testing.T) {
@@ -62,5 +59,4 @@ func (f *faults) play(t *testing.T) {
 	}
 	t.Run("held confirms", func(t *testing.T) { testHeldConfirms(t, f) })
 	t.Run("broker connections cut", func(t *testing.T) { testBrokerCut(t, f) })
-	t.Run("broker killed", func(t *testing.T) { testBrokerKilled(t, f) })
 }

@@ -5,8 +5,6 @@ import (
 	"sync"
 	"testing"
 	"time"
-
-	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 )
 
 // gateway is a deployment: a gateway and what it keeps its data in. Its
@@ -71,7 +69,7 @@ func (g *gateway) begin(tb testing.TB) {
 	g.process = launch(tb, g.env, g.args...)
 	tb.Cleanup(func() {
 		g.terminate()
-		g.awaitExit(25 * time.Second)
+		g.awaitExit()
 		for _, p := range append(g.past, g.process) {
 			p.finish()
 		}
@@ -105,11 +103,10 @@ func (g *gateway) ready() bool {
 }
 
 // awaitReady waits until /readyz says so, or not.
-func (g *gateway) awaitReady(tb testing.TB, ready bool, promised time.Duration) {
+func (g *gateway) awaitReady(tb testing.TB, ready bool) {
 	tb.Helper()
-	within := testtier.Limit(promised)
-	if !eventually(within, func() bool { return g.ready() == ready }) {
-		tb.Fatalf("readiness is still %v after %v", !ready, within)
+	if !eventually(patience, func() bool { return g.ready() == ready }) {
+		tb.Fatalf("readiness is still %v after %v", !ready, patience)
 	}
 }
 
@@ -117,7 +114,7 @@ func (g *gateway) awaitReady(tb testing.TB, ready bool, promised time.Duration) 
 func eventually(within time.Duration, yes func() bool) bool {
 	tick := time.NewTicker(20 * time.Millisecond)
 	defer tick.Stop()
-	for deadline := time.Now().Add(within); !yes(); <-tick.C {
+	for deadline := time.Now().Add(patience); !yes(); <-tick.C {
 		if time.Now().After(deadline) {
 			return false
 		}

@@ -19,7 +19,7 @@ func TestServeLimits(t *testing.T) {
 	start := func(name string) *gateway {
 		g := startServe(t, broker.URL(), database.URL(), "AETHER_REDIS_URL="+redis.URL(), "AETHER_INSTANCE_ID="+name,
 			fmt.Sprint("AETHER_RATE_MESSAGES=", rate), "AETHER_RATE_BYTES=16MiB", "AETHER_LIMITS_STORED_BYTES_PER_WORKSPACE=300KB")
-		g.awaitReady(t, true, patience)
+		g.awaitReady(t, true)
 		return g
 	}
 	a, b := start("a"), start("b")
@@ -79,9 +79,9 @@ func TestServeLimits(t *testing.T) {
 	connect(t, b, agent("elsewhere", "i", "s")).stored("ag::elsewhere::i::s", text) // others have their own
 	for _, g := range []*gateway{a, b} {
 		g.terminate()
-		g.awaitExit(25 * time.Second)
+		g.awaitExit()
 	}
 	b.restart()
-	b.awaitReady(t, true, patience)
+	b.awaitReady(t, true)
 	connect(t, b, agent(ws, "i", "writer")).refused("ERR_QUOTA_EXCEEDED", chat(sink.name, text))
 }

@@ -163,9 +163,7 @@ func (l *load) settle(t *testing.T, sentinel *peer, to string, receiver *taker) 
 	}
 	got := receiver.all()
 	l.verify(t, got[:len(got)-1])
-	if l.slowest > testtier.Limit(6*time.Second) {
-		t.Errorf("the slowest answer took %v, want less than 6 s", l.slowest)
-	}
+	testtier.Measure(t, "the slowest answer", l.slowest, 6*time.Second)
 }
 
 // verify compares what was received with what has a receipt: all of that came,

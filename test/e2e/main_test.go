@@ -5,27 +5,18 @@ import (
 	"fmt"
 	"os"
 	"testing"
-	"time"
 
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
 	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 )
 
-const (
-	// patience is how long a test waits for what must come. It is far more than
-	// a gateway needs: the race detector and all other tests share the machine.
-	patience = testtier.HangGuard
-	// atOnce is the bound where the contract gives none but "at once".
-	atOnce = 15 * time.Second
-)
+// patience is how long a test waits for an event that must happen.
+const patience = testtier.HangGuard
 
 // program is the path of the built gateway.
 var program string
 
 func TestMain(m *testing.M) {
-	if os.Getenv(readerVariable) != "" {
-		os.Exit(readerMain())
-	}
 	testtier.Parallel(8)
 	flag.Parse()
 	os.Exit(run(m))
@@ -45,7 +36,7 @@ func run(m *testing.M) int {
 }
 
 // alone replaces Parallel in tests that measure recovery after a fault. They run
-// one at a time when time limits are enforced, which holds only for an idle machine.
+// one at a time under make bench-bounds, which needs an idle machine.
 func alone(t *testing.T) {
 	if !testtier.Bounds() {
 		t.Parallel()

@@ -9,11 +9,9 @@ import (
 	"regexp"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/aether-gateway/gateway/internal/testutil/faultproxy"
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
-	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 )
 
 // withOps opens the operators' port.
@@ -47,11 +45,10 @@ func (g *gateway) reasons(tb testing.TB) string {
 
 // awaitReason waits until /readyz tells operators a line that begins and goes
 // on like this.
-func (g *gateway) awaitReason(tb testing.TB, begins, text string, promised time.Duration) {
+func (g *gateway) awaitReason(tb testing.TB, begins, text string) {
 	tb.Helper()
-	within := testtier.Limit(promised)
 	var said string
-	if !eventually(within, func() bool {
+	if !eventually(patience, func() bool {
 		said = g.reasons(tb)
 		for line := range strings.Lines(said) {
 			if strings.HasPrefix(line, begins) && strings.Contains(line, text) {
@@ -60,7 +57,7 @@ func (g *gateway) awaitReason(tb testing.TB, begins, text string, promised time.
 		}
 		return false
 	}) {
-		tb.Fatalf("/readyz does not say %q with %q within %v, but\n%s", begins, text, within, said)
+		tb.Fatalf("/readyz does not say %q with %q within %v, but\n%s", begins, text, patience, said)
 	}
 }
 

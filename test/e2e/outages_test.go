@@ -21,9 +21,9 @@ type outage struct {
 
 var outages = []outage{
 	{
-		"black hole",
-		func(f *faults) { f.proxy.Blackhole(true) }, func(f *faults) { f.proxy.Blackhole(false) },
-		12 * time.Second, false,
+		"killed",
+		func(f *faults) { f.broker.Kill() }, (*faults).revive,
+		0, false,
 	},
 	{
 		"stopped",
@@ -37,7 +37,7 @@ var outages = []outage{
 	},
 }
 
-// A broker that hangs, is cut off without a word, or takes no more because its
+// A broker that is killed, hangs, or takes no more because its
 // disk is full: sends fail fast and can be repeated, readiness says which
 // partition and why, sessions stay; soon after the end of it everything works
 // again, once, and nothing has piled up.
@@ -52,7 +52,7 @@ func TestBrokerOutages(t *testing.T) {
 func (o outage) play(t *testing.T, f *faults) {
 	ws := workspace(t)
 	subs := subscribe(t, f.gateway, ws)
-	subs.probe("before", time.Now(), patience)
+	subs.probe("before")
 	to := user(ws+"-r", "w", ws)
 	receiver := take(connect(t, f.gateway, to, client(5000)))
 	sentinel := connect(t, f.gateway, user(ws, "sentinel", ws))
@@ -72,8 +72,8 @@ func (o outage) play(t *testing.T, f *faults) {
 		}
 	}
 	defer heal() // the broker must be able to end
-	f.awaitReady(t, false, 15*time.Second)
-	f.awaitReason(t, "log partition ", "cannot be written: ", 15*time.Second)
+	f.awaitReady(t, false)
+	f.awaitReason(t, "log partition ", "cannot be written: ")
 	if !eventually(patience, func() bool { return l.failed() > before+50 }) {
 		t.Error("sends do not fail")
 	}
@@ -95,8 +95,8 @@ func (o outage) play(t *testing.T, f *faults) {
 
 	heal()
 	back := time.Now()
-	subs.probe("after", back, recovery)
-	f.awaitReady(t, true, recovery)
+	testtier.Measure(t, "the recovery", subs.probe("after").Sub(back), recovery)
+	f.awaitReady(t, true)
 	l.settle(t, sentinel, to.name, receiver)
 	subs.once()
 	for code := range l.errors {
@@ -122,17 +122,15 @@ func TestBrokerRefusesOnePartition(t *testing.T) {
 	was := f.footprint(t)
 	host.Permit(`^(?!aether\.p0002$).*`)
 	f.proxy.Cut()
-	f.awaitReason(t, "log partition 2: ", "cannot be written: ", patience)
-	f.awaitReason(t, "log partition 2: ", "denied access", patience)
+	f.awaitReason(t, "log partition 2: ", "cannot be written: ")
+	f.awaitReason(t, "log partition 2: ", "denied access")
 	for _, other := range []int{0, 1, 3} { // each reconnects by itself
-		f.awaitReason(t, fmt.Sprintf("log partition %d: ", other), "ok", recovery)
+		f.awaitReason(t, fmt.Sprintf("log partition %d: ", other), "ok")
 	}
 
-	refused, took := 0, time.Duration(0)
+	refused := 0
 	for i, r := range readers {
-		begun := time.Now()
 		receipt, refusal := sender.ask(chat(r.name(), fmt.Sprint("m ", i)))
-		took = max(took, time.Since(begun))
 		if receipt == nil {
 			refused++
 			if !refusal.GetRetryable() || refusal.GetCode() != "ERR_UNAVAILABLE" && refusal.GetCode() != "ERR_PUBLISH_FAILED" {
@@ -147,9 +145,6 @@ func TestBrokerRefusesOnePartition(t *testing.T) {
 	if refused == 0 || refused == len(readers) {
 		t.Errorf("%d of %d sends were refused", refused, len(readers))
 	}
-	if took > testtier.Limit(6*time.Second) {
-		t.Errorf("an answer took %v", took)
-	}
 	said := f.reasons(t)
 	if strings.Count(said, ": ok\n") != 4 || strings.Contains(said, "guest:guest") {
 		t.Errorf("three partitions and the database work, but\n%s", said)
@@ -162,7 +157,7 @@ func TestBrokerRefusesOnePartition(t *testing.T) {
 	}
 
 	host.Permit(".*")
-	f.awaitReady(t, true, recovery)
+	f.awaitReady(t, true)
 	for i, r := range readers {
 		sender.stored(r.name(), fmt.Sprint("again ", i))
 		if m := r.read(); string(m.GetPayload()) != fmt.Sprint("again ", i) {
@@ -192,12 +187,12 @@ func TestStreamRecreated(t *testing.T) {
 	was := f.footprint(t)
 
 	host.DeleteStream(stream)
-	f.awaitReason(t, "log partition 0: ", "cannot be written: ", patience)
-	f.awaitReason(t, "log partition 0: ", "is not available", patience)
-	f.awaitReady(t, false, patience)
+	f.awaitReason(t, "log partition 0: ", "cannot be written: ")
+	f.awaitReason(t, "log partition 0: ", "is not available")
+	f.awaitReady(t, false)
 	host.CreateStream(stream)
 	sender.insist(chat(to.name, "first"))
-	f.awaitReady(t, true, patience)
+	f.awaitReady(t, true)
 	sender.stored(to.name, "second")
 	if !eventually(patience, func() bool { return receiver.has("second") }) {
 		t.Fatalf("what is stored in the new stream does not come; the stream: %v", receiver.ended())

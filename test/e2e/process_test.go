@@ -15,8 +15,6 @@ import (
 	"syscall"
 	"testing"
 	"time"
-
-	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 )
 
 // logsVariable names a directory in which the logs of all gateways are left.
@@ -143,16 +141,15 @@ func (p *process) terminate() {
 }
 
 // awaitExit waits for the end of a terminated process, which must be clean.
-func (p *process) awaitExit(promised time.Duration) {
+func (p *process) awaitExit() {
 	p.tb.Helper()
-	within := testtier.Limit(promised)
 	select {
 	case <-p.done:
 		if code := p.state.ExitCode(); code != 0 {
 			p.tb.Errorf("the gateway exited with %d after SIGTERM, want 0", code)
 		}
-	case <-time.After(within):
-		p.tb.Errorf("the gateway still runs %v after SIGTERM", within)
+	case <-time.After(patience):
+		p.tb.Errorf("the gateway still runs %v after SIGTERM", patience)
 		p.kill()
 	}
 }

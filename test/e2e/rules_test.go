@@ -19,7 +19,6 @@ import (
 	adminv1 "github.com/aether-gateway/gateway/gen/aether/admin/v1"
 	"github.com/aether-gateway/gateway/internal/policy/policytest"
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
-	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 )
 
 // ruler rules as an operator does, on one gateway after the other.
@@ -187,7 +186,6 @@ func TestServeRules(t *testing.T) {
 			}
 		}
 		t.Logf("round %d: %d rules were everywhere after %v", round, len(made), time.Since(begun))
-		testtier.Within(t, atOnce, begun, "a change of rules")
 
 		to := good
 		if round == 0 {
@@ -244,12 +242,10 @@ func TestServeRulesWithoutDatabase(t *testing.T) {
 	becomes("br::x::1", "")
 
 	database.Kill()
-	g.awaitReady(t, false, atOnce)
-	begun := time.Now()
+	g.awaitReady(t, false)
 	if _, err := rules.tryAdd(deny("gu::wd")); statusOf(err).Code() != codes.Unavailable {
 		t.Errorf("a rule without a database: %v, want UNAVAILABLE", err)
 	}
-	testtier.Within(t, atOnce, begun, "the refusal of a rule")
 	for range 3 {
 		sender.beats(1)
 		for to, want := range map[string]string{"ga::wd": policytest.Denied, "br::x::1": "", "gu::wd": "", "sv::x::1": policytest.Denied} {
@@ -260,7 +256,7 @@ func TestServeRulesWithoutDatabase(t *testing.T) {
 	}
 
 	database.Start()
-	g.awaitReady(t, true, recovery)
+	g.awaitReady(t, true)
 	if got := outcome("gu::wd"); got != "" {
 		t.Errorf("the rule whose addition failed is in force: %q", got)
 	}

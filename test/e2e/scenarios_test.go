@@ -14,9 +14,6 @@ var scenarios = []struct {
 	name string
 	run  func(*testing.T, *gateway)
 }{
-	// The longest first: a minute of waiting, beside all others.
-	{"AUTO reader killed", testAutoReaderKilled},
-	{"AUTO reader gone", testAutoEnds},
 	{"never connected", testNeverConnected},
 	{"idle reconnects", testIdleReconnects},
 	{"slow reader of its own mail", testSlowReader},
@@ -47,7 +44,6 @@ var scenarios = []struct {
 	{"resume", testResume},
 	{"bad beginnings", testBadBeginnings},
 	{"credentials", testCredentials},
-	{"expiry", testExpiry},
 	{"bad sends", testBadSends},
 	{"bad frames", testBadFrames},
 	{"not UTF-8", testNotUTF8},
@@ -93,7 +89,7 @@ func TestDevBrowsers(t *testing.T) {
 // withoutBrowsers are the scenarios that have no user in CLIENT mode.
 var withoutBrowsers = map[string]bool{
 	"source claims": true, "events": true, "metrics": true, "workers": true, "worker window": true, "filters": true, "bad beginnings": true, "credentials": true,
-	"expiry": true, "bad sends": true, "bad frames": true, "not UTF-8": true, "legacy": true, "legacy keys": true, "legacy tasks": true,
+	"bad sends": true, "bad frames": true, "not UTF-8": true, "legacy": true, "legacy keys": true, "legacy tasks": true,
 }
 
 func TestServe(t *testing.T) {

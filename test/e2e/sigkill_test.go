@@ -12,7 +12,6 @@ import (
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
-	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 )
 
 // stubborn sends numbered texts, one after the other, each under a message id of
@@ -107,12 +106,11 @@ func (s *stubborn) dial(ctx context.Context) (*wire, error) {
 	return nil, nil
 }
 
-// Gateway and broker are killed at random under load: everything that
+// The gateway is killed under load, alone and with the broker: everything that
 // has a receipt can be read afterwards, once, although most of it was sent
 // several times.
 func TestReceiptsSurviveRandomKills(t *testing.T) {
 	t.Parallel()
-	rounds := testtier.Size(2, 20)
 	seed := uint64(time.Now().UnixNano())
 	t.Logf("the seed is %d", seed)
 	dice := rand.New(rand.NewPCG(seed, 0))
@@ -133,35 +131,25 @@ func TestReceiptsSurviveRandomKills(t *testing.T) {
 		senders = append(senders, s)
 		group.Go(func() error { return s.run(running) })
 	}
-	for round := range rounds {
+	for round, withBroker := range []bool{false, true} {
 		// Some load, with a gateway that answers.
-		f.awaitReady(t, true, patience)
+		f.awaitReady(t, true)
 		probe := connect(t, f.gateway, user(ws, fmt.Sprint("probe", round), ws))
 		for i := range 50 + dice.IntN(100) {
 			probe.stored("ga::"+ws, fmt.Sprint(i))
 		}
-		// 0 kills the gateway, 1 the broker, 2 both. The first two rounds are
-		// fixed, so that every run has the kinds that other tests lack.
-		kind := dice.IntN(3)
-		if round < 2 {
-			kind = 2 * round
-		}
-		if kind != 0 {
+		if withBroker {
 			f.broker.Kill()
 		}
-		if kind != 1 {
-			moveTo("") // another test's gateway may get the port
-			f.kill()
-		}
-		if kind != 0 {
+		moveTo("") // another test's gateway may get the port
+		f.kill()
+		if withBroker {
 			f.broker.Start()
 		}
-		if kind != 1 {
-			f.restart()
-			moveTo(f.grpc)
-		}
+		f.restart()
+		moveTo(f.grpc)
 	}
-	f.awaitReady(t, true, patience)
+	f.awaitReady(t, true)
 	stop()
 	check(t, group.Wait())
 

@@ -20,10 +20,10 @@ func TestOneSlowReader(t *testing.T) {
 		ws   = "row8"
 		pace = 2 * time.Millisecond // 500 in a second
 	)
-	readers, count := 5, testtier.Size(2000, 30_000)
-	if testtier.Long() || testtier.Bounds() {
-		readers = 50
+	if !testtier.Bounds() {
+		testtier.OnlyLong(t, "test/sim/limits.TestBlockedSubscriberDelaysNoOther")
 	}
+	readers, count := 50, testtier.Size(2000, 30_000)
 	g := startServe(t, testservices.NewVirtualHost(t).URL(), testservices.Postgres(t).URL())
 	sender := connect(t, g, user(ws, "w", ws))
 	// So much that what a stopped reader does not take fills all buffers.
@@ -78,12 +78,7 @@ func TestOneSlowReader(t *testing.T) {
 	without := run("without", all)
 	// The first reads no more from here on; 4 MB or more wait for it.
 	with := run("with", all[1:])
-	t.Logf("99 of 100 came within %v, beside a reader that stopped within %v", without, with)
-	// Other tests run beside this one: what is looked for is a reader that
-	// waits for another, for seconds.
-	if with > testtier.Limit(10*without+time.Second) {
-		t.Errorf("99 of 100 came within %v, beside a reader that stopped within %v", without, with)
-	}
+	testtier.Measure(t, "99% of the deliveries beside a blocked reader", with, 10*without+time.Second)
 	for _, p := range all[1:] {
 		for _, m := range p.kept {
 			if m.GetGap() != nil {

@@ -5,7 +5,6 @@ import (
 	"time"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
-	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 )
 
 // tracked is a message whose outcome decides, as ALL or FIRST.
@@ -78,9 +77,7 @@ func testTracked(t *testing.T, d *two) {
 
 	one.leaves()
 	two.leaves()
-	begun := time.Now()
 	wantOutcome(t, sender.asks(tracked(to, "none present", all))(), aetherv1.SendReceipt_STATUS_NACKED, "no_eligible_subscribers", 0, 0)
-	testtier.Within(t, time.Second, begun, "the outcome of an empty set")
 
 	outcome = sender.asks(tracked(two.name(), "later", first))
 	two = connect(t, d.b, two.id, client(100))

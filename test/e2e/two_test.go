@@ -1,7 +1,6 @@
 package e2e
 
 import (
-	"context"
 	"fmt"
 	"slices"
 	"strings"
@@ -10,11 +9,7 @@ import (
 	"testing"
 	"time"
 
-	"google.golang.org/grpc"
 	"google.golang.org/grpc/codes"
-	"google.golang.org/grpc/connectivity"
-	"google.golang.org/grpc/credentials/insecure"
-	"google.golang.org/grpc/keepalive"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/testutil/faultproxy"
@@ -51,11 +46,9 @@ func TestTwoGateways(t *testing.T) {
 		{"race over gateways", testRace},
 		{"tracked sends", testTracked},
 		{"floods", testFloods},
-		{"short tokens", testShortTokens},
 		{"key revoked", testKeyRevoked},
 		{"stopped gateway", testStoppedGateway},
 		{"holder killed", testHolderKilled},
-		{"many streams terminated", testManyTerminated},
 		{"command line", testTwoByHand},
 	} {
 		t.Run(c.name, func(t *testing.T) { c.run(t, d) })
@@ -78,11 +71,8 @@ func testResumeElsewhere(t *testing.T, d *two) {
 	old.acks(500)
 	old.synced()
 	proxy.Blackhole(true)
-	begun := time.Now()
 	next := connect(t, d.b, to, client(10_000), resumes(old))
 	first := next.read()
-	t.Logf("the first message came after %v", time.Since(begun))
-	testtier.Within(t, atOnce, begun, "the first message on the other gateway")
 	if string(first.GetPayload()) != numbered("m", 501, 501)[0] || !first.GetRedelivered() || !next.ack.GetResumed() {
 		t.Errorf("it goes on with %v", first)
 	}
@@ -166,7 +156,7 @@ func testStoppedGateway(t *testing.T, d *two) {
 		t.Errorf("after what was acknowledged too late it goes on with %v", m)
 	}
 	next.cut()
-	d.a.awaitReady(t, true, atOnce)
+	d.a.awaitReady(t, true)
 }
 
 // The gateway that holds an identity is killed: it is accepted on the other
@@ -186,11 +176,8 @@ func testHolderKilled(t *testing.T, d *two) {
 	outcome := connect(t, d.b, agent(ws, "i", "tracker")).asks(tracked("ga::"+ws, "to all", aetherv1.TrackingMode_TRACKING_MODE_ALL))
 	old.until("to all")
 	d.a.kill()
-	begun := time.Now()
 	sender.stored(to.name, numbered("m", 101, 200)...)
 	next := reconnect(t, d.b, to, client(1000))
-	t.Logf("the identity was free after %v", time.Since(begun))
-	testtier.Within(t, atOnce, begun, "the identity of a killed gateway")
 	sender.stored(to.name, "last")
 	wantTexts(t, next.until("last"), numbered("m", 61, 200))
 	next.acks(141)
@@ -198,57 +185,6 @@ func testHolderKilled(t *testing.T, d *two) {
 	next.leaves()
 	r := outcome()
 	wantOutcome(t, r, aetherv1.SendReceipt_STATUS_NACKED, "gateway_lost", 0, r.GetEligible()) // a dead gateway is a nack of its subscribers
-	d.a.restart()
-}
-
-// A gateway with many streams under traffic is told to end: all are told so, it
-// ends in time, nothing with a receipt is lost, and the clients go on at the
-// other gateway.
-func testManyTerminated(t *testing.T, d *two) {
-	ws := workspace(t)
-	streams := testtier.Size(100, 1000)
-	peers := make([]*peer, streams)
-	for i := range peers {
-		peers[i] = connect(t, d.a, agent(ws, "i", fmt.Sprint(i)), client(1000))
-	}
-	l := newLoad(t, d.b, peers[0].name(), time.Millisecond, crowd(ws))
-	sender := connect(t, d.b, user(ws+"-s", "w", ws))
-	for i, p := range peers[1:] {
-		sender.stored(p.name(), fmt.Sprint("before ", i+1))
-	}
-	begun := time.Now()
-	d.a.terminate()
-	hints := map[int64]bool{}
-	for _, p := range peers {
-		m, err := p.await(func(m *down) bool { return m.GetSignal() != nil })
-		check(t, err)
-		s := m.GetSignal()
-		if s.GetType() != aetherv1.Signal_SIGNAL_TYPE_GRACEFUL_DISCONNECT {
-			t.Fatalf("got %v", s)
-		}
-		hints[s.GetReconnectAfterMs()] = true
-	}
-	t.Logf("all were told after %v, %d different times to come back", time.Since(begun), len(hints))
-	testtier.Within(t, atOnce, begun, "the notice to all")
-	if len(hints) < streams/4 {
-		t.Errorf("%d clients were given %d different times to come back", streams, len(hints))
-	}
-	d.a.awaitExit(25 * time.Second)
-	for i, p := range peers {
-		sender.stored(p.name(), "after")
-		next := reconnect(t, d.b, p.id, client(1000), resumes(p))
-		if i == 0 {
-			check(t, l.end())
-			sender.stored(p.name(), "last")
-			next.acked = 1
-			got := slices.DeleteFunc(texts(next.until("last")), func(text string) bool { return text == "after" })
-			l.verify(t, got)
-			continue
-		}
-		wantTexts(t, []*aetherv1.IncomingMessage{next.read(), next.read()}, []string{fmt.Sprint("before ", i), "after"})
-		next.cut()
-		p.cut()
-	}
 	d.a.restart()
 }
 
@@ -299,34 +235,6 @@ func testTwoByHand(t *testing.T, d *two) {
 	d.a.restart()
 }
 
-// A client may ping every ten seconds, with a stream and without one.
-func TestClientPings(t *testing.T) {
-	t.Parallel()
-	g := startDev(t)
-	for _, every := range []time.Duration{10 * time.Second, 20 * time.Second, 30 * time.Second} {
-		t.Run(every.String(), func(t *testing.T) {
-			t.Parallel()
-			conn, err := grpc.NewClient("passthrough:///"+g.grpc, grpc.WithTransportCredentials(insecure.NewCredentials()),
-				grpc.WithKeepaliveParams(keepalive.ClientParameters{Time: every, Timeout: patience, PermitWithoutStream: true}))
-			check(t, err)
-			defer conn.Close()
-			conn.Connect()
-			ctx, cancel := context.WithTimeout(context.Background(), patience)
-			defer cancel()
-			for s := conn.GetState(); s != connectivity.Ready; s = conn.GetState() {
-				if !conn.WaitForStateChange(ctx, s) {
-					t.Fatalf("the connection is %v", s)
-				}
-			}
-			pinging, cancel := context.WithTimeout(context.Background(), max(35*time.Second, 5*every/2))
-			defer cancel()
-			if conn.WaitForStateChange(pinging, connectivity.Ready) {
-				t.Errorf("a client that pings every %v was thrown out: %v", every, conn.GetState())
-			}
-		})
-	}
-}
-
 // Heartbeats and keepalive pings keep an idle stream open through a proxy that closes idle
 // connections, also for a client that does not know heartbeats. The long tier uses the default
 // intervals; the others use shorter ones.
@@ -356,19 +264,4 @@ func TestIdleStreamOutlivesAMiddleBox(t *testing.T) {
 	if n := proxy.Accepted(); n != len(readers) {
 		t.Errorf("%d connections were made for %d streams", n, len(readers))
 	}
-}
-
-// The gateway detects a silent peer within half a minute.
-func TestSilentPeer(t *testing.T) {
-	t.Parallel()
-	g := startDev(t)
-	proxy := faultproxy.New(t, g.grpc)
-	id := agent("silent-peer", "i", "s")
-	connect(t, &gateway{process: &process{grpc: proxy.Addr()}}, id)
-	proxy.Blackhole(true)
-	begun := time.Now()
-	next := reconnect(t, g, id)
-	t.Logf("it was found after %v", time.Since(begun))
-	testtier.Within(t, 30*time.Second+atOnce, begun, "the discovery of a silent peer")
-	next.leaves()
 }

@@ -20,7 +20,7 @@ func TestServeWorkersOfTwoGateways(t *testing.T) {
 	broker, database, redis := testservices.NewVirtualHost(t), testservices.Postgres(t), testservices.Redis(t)
 	start := func(name string) *gateway {
 		g := startServe(t, broker.URL(), database.URL(), "AETHER_REDIS_URL="+redis.URL(), "AETHER_INSTANCE_ID="+name, withOps, withRoutes)
-		g.awaitReady(t, true, patience)
+		g.awaitReady(t, true)
 		return g
 	}
 	a, b := start("a"), start("b")
@@ -53,7 +53,7 @@ func TestServeWorkersOfTwoGateways(t *testing.T) {
 	a.restart()
 	sender.stored(to, numbered("n", 1, 10)...)
 	rest := texts(holds(two, 10))
-	a.awaitReady(t, true, patience)
+	a.awaitReady(t, true)
 	three := connect(t, a, task(ws, "w"), client(half))
 	two.leaves()
 	wantAgain(t, holds(three, 10), rest)

@@ -3,12 +3,10 @@ package e2e
 import (
 	"strings"
 	"testing"
-	"time"
 
 	"google.golang.org/grpc/codes"
 
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
-	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 )
 
 // TestServeWorkspaces: an operator lets people and agents in and out of
@@ -31,7 +29,6 @@ func TestServeWorkspaces(t *testing.T) {
 		t.Errorf("an agent in no workspace: %v", err)
 	}
 	a.operate("workspace", "create", ws)
-	begun := time.Now()
 	if !eventually(patience, func() bool {
 		w, err := dial(t, b, clerk)
 		if err == nil {
@@ -41,7 +38,6 @@ func TestServeWorkspaces(t *testing.T) {
 	}) {
 		t.Fatal("the workspace is not known on the other gateway")
 	}
-	testtier.Within(t, 2*time.Second, begun, "the news of a workspace")
 	agents := []*peer{reconnect(t, b, clerk), connect(t, a, agent(ws, "clerk", "2"))}
 
 	// A user who never connected is written to once an operator has put them in.
@@ -65,7 +61,6 @@ func TestServeWorkspaces(t *testing.T) {
 		windows = append(windows, w)
 	}
 	a.operate("workspace", "members", ws, "--remove", "alice")
-	begun = time.Now()
 	for i, w := range windows {
 		s := w.end()
 		if s.Code() != codes.PermissionDenied {
@@ -77,7 +72,6 @@ func TestServeWorkspaces(t *testing.T) {
 			}
 		}
 	}
-	testtier.Within(t, 2*time.Second, begun, "the end of a removed member's sessions")
 	for _, p := range agents {
 		p.accepted(chat("gu::"+ws, "canary"))
 		p.refused("ERR_PERMISSION_DENIED", chat("us::alice::1", "canary"))
@@ -93,13 +87,11 @@ func TestServeWorkspaces(t *testing.T) {
 
 	// A workspace that is deleted on one gateway ends on both.
 	b.operate("workspace", "delete", ws)
-	begun = time.Now()
 	for _, p := range agents {
 		if s := p.end(); s.Code() != codes.PermissionDenied {
 			t.Errorf("a session in a deleted workspace ended with %v", s)
 		}
 	}
-	testtier.Within(t, 2*time.Second, begun, "the end of a deleted workspace's sessions")
 	for _, g := range []*gateway{a, b} {
 		if _, err := dial(t, g, clerk); statusOf(err).Code() != codes.FailedPrecondition {
 			t.Errorf("an agent in a deleted workspace: %v", err)

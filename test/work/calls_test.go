@@ -11,10 +11,8 @@ import (
 	"sync/atomic"
 	"syscall"
 	"testing"
-	"time"
 
 	"github.com/aether-gateway/gateway/client"
-	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 )
 
 // serve runs Serve until the client ends.
@@ -163,13 +161,9 @@ func TestCancelReachesTheHandlerAndKeepsTheOutput(t *testing.T) {
 			if offline {
 				agent.offline()
 			}
-			began := time.Now()
 			must(t, answer.Cancel(bounded(t)))
 			agent.online()
 			wantCode(t, "the handler's cause", await(t, "the cancellation", causes), client.CodeTurnEnded)
-			if !offline {
-				testtier.Within(t, time.Second, began, "the cancellation")
-			}
 			wantAnswer(t, answer, "so far", client.CodeCallCancelled, "the call was cancelled")
 			must(t, answer.Cancel(bounded(t)))
 		}

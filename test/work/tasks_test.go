@@ -8,7 +8,6 @@ import (
 	"time"
 
 	"github.com/aether-gateway/gateway/client"
-	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 )
 
 func createTask(t *testing.T, creator *peer, spec client.TaskSpec) string {
@@ -245,39 +244,6 @@ func TestNewProcessGetsANoticeOfEachInheritedTask(t *testing.T) {
 			t.Errorf("the new process got %+v", got)
 		}
 	})
-}
-
-func TestRunningTasksOutlastARedisOutage(t *testing.T) {
-	grace := testtier.Size(10*time.Second, 30*time.Second) // the default in the long tier
-	onOwnCluster(t, func(t *testing.T, d *deployment) {
-		boss := d.connect(client.Options{Identity: d.agent("boss"), MaxBackoff: time.Second})
-		worker := d.connect(client.Options{Identity: d.worker(), MaxBackoff: grace / 10})
-		id := startTask(t, boss, worker, client.TaskSpec{Pool: "worker"})
-		d.redis.Kill()
-		time.Sleep(grace + 10*time.Second) // longer than a lease and the grace window together
-		d.redis.Start()
-		wantTask(t, worker, id, client.TaskRunning, 1)
-		completeTask(t, worker, id)
-		wantTask(t, boss, id, client.TaskCompleted, 1)
-	}, "AETHER_TASKS_GRACE_WINDOW="+grace.String())
-}
-
-func TestGraceWindowDoesNotRunWhileAllGatewaysAreDown(t *testing.T) {
-	const grace = 10 * time.Second
-	onOwn(t, func(t *testing.T, d *deployment) {
-		boss := d.connect(client.Options{Identity: d.agent("boss"), MaxBackoff: time.Second})
-		returns, dies := d.connect(client.Options{Identity: d.agent("returns"), MaxBackoff: time.Second}), d.connect(client.Options{Identity: d.agent("dies")})
-		kept, lost := startTask(t, boss, returns, client.TaskSpec{For: returns.Address()}), startTask(t, boss, dies, client.TaskSpec{For: dies.Address()})
-		goOffline(t, returns)
-		dies.crash()
-		d.stop(syscall.SIGTERM)
-		time.Sleep(grace)
-		d.start()
-		time.Sleep(2 * time.Second) // the sweep sees both tasks
-		returns.online()
-		awaitTaskNotice(t, boss, lost, client.TaskFailed)
-		wantTask(t, boss, kept, client.TaskRunning, 1)
-	}, "AETHER_TASKS_GRACE_WINDOW="+grace.String())
 }
 
 func TestDiagnosticTextIsRepairedAndTruncated(t *testing.T) {

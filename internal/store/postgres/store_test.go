@@ -347,10 +347,9 @@ func TestHangingDatabase(t *testing.T) {
 			t.Errorf("%s: %v", name, err)
 		}
 	}
-	start := time.Now()
 	_, err := postgres.Open(context.Background(), db.URL(), postgres.Options{Timeout: 300 * time.Millisecond})
-	if err == nil || time.Since(start) > testtier.Limit(10*time.Second) {
-		t.Errorf("Open: %v after %v", err, time.Since(start))
+	if err == nil {
+		t.Error("Open succeeded")
 	}
 	db.Cont()
 	eventually(t, s)

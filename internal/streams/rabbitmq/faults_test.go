@@ -160,9 +160,7 @@ func hanging(t *testing.T, d *Driver, p streams.Producer, c streams.Consumer) {
 	if _, err := d.OpenConsumer(ctx, 0, streams.From(1), nil); !errors.Is(err, context.DeadlineExceeded) {
 		t.Errorf("open consumer: %v", err)
 	}
-	if d := time.Since(began); d > testtier.Limit(time.Second) {
-		t.Errorf("calls with 500 ms took %v", d)
-	}
+	testtier.Measure(t, "calls with a deadline of 500 ms", time.Since(began), time.Second)
 }
 
 func throughProxy(t *testing.T) (*faultproxy.Proxy, *Driver) {
@@ -280,18 +278,14 @@ func TestFullConnection(t *testing.T) {
 	}
 	began := time.Now()
 	closing.Close()
-	if d := time.Since(began); d > testtier.Limit(time.Second) {
-		t.Errorf("close took %v", d)
-	}
+	testtier.Measure(t, "closing the producer", time.Since(began), time.Second)
 	waitClosed(t, p.Done(), stallLimit+2*time.Second, "done")
 	if err := p.Send(41, large); !errors.Is(err, streams.ErrClosed) {
 		t.Errorf("send: %v", err)
 	}
 	began = time.Now()
 	d.Close()
-	if d := time.Since(began); d > testtier.Limit(driverCloseLimit+2*time.Second) {
-		t.Errorf("driver's close took %v", d)
-	}
+	testtier.Measure(t, "closing the driver", time.Since(began), driverCloseLimit+2*time.Second)
 	if _, err := d.OpenProducer(testContext(t), 0, "c", nil); !errors.Is(err, streams.ErrClosed) {
 		t.Errorf("open on a closed driver: %v", err)
 	}

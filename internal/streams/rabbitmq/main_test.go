@@ -162,13 +162,15 @@ func (r *record[T]) wait(t testing.TB, n int) []T {
 	}
 }
 
-func waitClosed(t testing.TB, c <-chan struct{}, promised time.Duration, what string) {
+// waitClosed waits until c is closed, and measures that against the expected time.
+func waitClosed(t testing.TB, c <-chan struct{}, expected time.Duration, what string) {
 	t.Helper()
-	within := testtier.Limit(promised)
+	began := time.Now()
 	select {
 	case <-c:
-	case <-time.After(within):
-		t.Fatalf("%s: not within %v", what, within)
+		testtier.Measure(t, what, time.Since(began), expected)
+	case <-time.After(limit):
+		t.Fatalf("%s: not within %v", what, limit)
 	}
 }
 

@@ -109,15 +109,11 @@ func callsEnd(t *testing.T, d streams.Driver, p streams.Producer, r streams.Cons
 		ctx, cancel := context.WithTimeout(context.Background(), time.Second)
 		defer cancel()
 		done := make(chan struct{})
-		begin := time.Now()
 		go func() {
 			defer close(done)
 			call(ctx)
 		}()
 		await(t, done, what)
-		if took := time.Since(begin); took > testtier.Limit(5*time.Second) {
-			t.Errorf("%s took %v with a context of 1s", what, took)
-		}
 	}
 	ends("opening a producer", func(ctx context.Context) {
 		if opened, err := d.OpenProducer(ctx, 0, newName(), func(uint64) {}); err == nil {

@@ -299,15 +299,14 @@ func (f *flow) awaitTrouble() {
 
 // awaitRecovery waits until every sender has had a send stored, and read, that
 // it made after the call.
-func (f *flow) awaitRecovery(promised time.Duration) {
+func (f *flow) awaitRecovery(expected time.Duration) {
 	f.t.Helper()
-	limit := testtier.Limit(promised)
 	f.mu.Lock()
 	before := append([]int(nil), f.sent...)
 	f.mu.Unlock()
 	begin := time.Now()
 	for sender, n := range before {
-		f.await(fmt.Sprintf("sender %d to go on", sender), max(limit-time.Since(begin), time.Second), func() bool {
+		f.await(fmt.Sprintf("sender %d to go on", sender), expected+testtier.HangGuard, func() bool {
 			for i := f.sent[sender]; i > n; i-- {
 				if it := (item{sender, i}); f.told[it] == streams.Stored && f.reads[it] > 0 {
 					return true
@@ -316,7 +315,7 @@ func (f *flow) awaitRecovery(promised time.Duration) {
 			return false
 		})
 	}
-	f.t.Logf("everybody went on after %v", time.Since(begin).Round(time.Millisecond))
+	testtier.Measure(f.t, "the recovery", time.Since(begin), expected)
 }
 
 // finish ends the senders, closes the writers and checks the promises: what is

@@ -65,23 +65,19 @@ func Size[T any](normal, long T) T {
 	return normal
 }
 
-// Bounds reports whether tests enforce promised time limits
-// (AETHER_TEST_BOUNDS=1). That needs an otherwise idle machine.
+// Bounds reports whether make bench-bounds runs the test (AETHER_TEST_BOUNDS=1). The machine is
+// then otherwise idle.
 func Bounds() bool { return os.Getenv(boundsVariable) != "" }
 
-// Limit returns how long an operation with a promised time limit may take: the
-// promise itself if [Bounds] is set, and [HangGuard] more otherwise.
-func Limit(promised time.Duration) time.Duration {
-	if Bounds() {
-		return promised
-	}
-	return promised + HangGuard
-}
-
-// Within fails the test if more than Limit(promised) has passed since start.
-func Within(tb testing.TB, promised time.Duration, start time.Time, what string) {
+// Measure logs a duration that depends on real servers or on the machine. It is a benchmark: only
+// make bench-bounds enforces the limit, and scripts/test.sh must name the test for that. The
+// gateway's own time limits belong in test/sim/limits.
+func Measure(tb testing.TB, what string, took, limit time.Duration) {
 	tb.Helper()
-	if took, limit := time.Since(start), Limit(promised); took > limit {
-		tb.Errorf("%s took %v, want at most %v", what, took.Round(time.Millisecond), limit)
+	took = took.Round(time.Millisecond)
+	if Bounds() && took > limit {
+		tb.Errorf("%s took %v, want at most %v", what, took, limit)
+		return
 	}
+	tb.Logf("%s took %v", what, took)
 }

@@ -22,21 +22,19 @@ type recorder struct {
 
 func (r *recorder) Errorf(string, ...any) { r.failed = true }
 
-func TestWithinEnforcesPromisesOnlyUnderBounds(t *testing.T) {
-	const promised = time.Hour
+func TestMeasureEnforcesItsLimitOnlyUnderBounds(t *testing.T) {
 	for _, c := range []struct {
 		bounds string
 		took   time.Duration
 		fails  bool
 	}{
-		{"1", promised / 2, false},
-		{"1", promised + time.Second, true},
-		{"", promised + time.Second, false},
-		{"", promised + HangGuard + time.Second, true},
+		{"1", time.Second, false},
+		{"1", 2 * time.Second, true},
+		{"", time.Hour, false},
 	} {
 		t.Setenv(boundsVariable, c.bounds)
 		r := &recorder{TB: t}
-		Within(r, promised, time.Now().Add(-c.took), "the operation")
+		Measure(r, "the operation", c.took, time.Second)
 		if r.failed != c.fails {
 			t.Errorf("%s=%q, %v elapsed: failed is %v, want %v", boundsVariable, c.bounds, c.took, r.failed, c.fails)
 		}

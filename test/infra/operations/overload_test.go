@@ -68,10 +68,7 @@ func timed[Q, R any](t *testing.T, call func(context.Context, Q, ...grpc.CallOpt
 
 func inTime(t *testing.T, what string, took time.Duration) {
 	t.Helper()
-	t.Logf("%4d ms  %s", took.Milliseconds(), what)
-	if took > testtier.Limit(time.Second) {
-		t.Errorf("%s took %v", what, took)
-	}
+	testtier.Measure(t, what, took, time.Second)
 }
 
 func checkLists(t *testing.T, op adminv1.AdminClient) {

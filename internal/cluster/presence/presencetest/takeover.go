@@ -12,7 +12,6 @@ import (
 	"time"
 
 	"github.com/aether-gateway/gateway/internal/cluster/presence"
-	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 )
 
 // handOver: the old session stops and hands over its exact watermark.
@@ -60,15 +59,11 @@ func recordedWatermark(t *testing.T, w World, a, b *Member) {
 		}
 	}
 	w.Advance(time.Second)
-	began := time.Now()
 	a.OnYield("one", func(ctx context.Context) ([]byte, bool) {
 		<-ctx.Done()
 		return []byte("too late"), false
 	})
 	g := Take(t, b, resuming("one", "two", "agent::x"))
-	if took := time.Since(began); took > testtier.Limit(5*time.Second) {
-		t.Errorf("the takeover took %v", took)
-	}
 	if !g.Resumed || g.Exact || string(g.Watermark) != "mark 2" {
 		t.Fatalf("got %+v with watermark %q", g, g.Watermark)
 	}

@@ -13,7 +13,6 @@ import (
 	"github.com/aether-gateway/gateway/internal/cluster/presence"
 	"github.com/aether-gateway/gateway/internal/cluster/presence/presencetest"
 	"github.com/aether-gateway/gateway/internal/testutil/faultproxy"
-	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 )
 
 // through lets a gateway reach Redis through a proxy.
@@ -46,17 +45,9 @@ func TestOutage(t *testing.T) {
 			given := presencetest.Take(t, a, claim("given", "agent::given")).Lease
 
 			fault.begin(w, proxy)
-			began := time.Now()
 			unavailable(t, a, "two", "agent::y")
-			if took := time.Since(began); took > testtier.Limit(3*time.Second) {
-				t.Errorf("refused after %v", took)
-			}
-			began = time.Now()
 			for i := range 1000 {
 				unavailable(t, a, fmt.Sprint("more", i), "agent::y")
-			}
-			if took := time.Since(began); took > testtier.Limit(time.Second) {
-				t.Errorf("1000 refusals took %v", took)
 			}
 			if _, err := a.Find(t.Context(), "one"); !errors.Is(err, presence.ErrUnavailable) {
 				t.Errorf("find: %v", err)

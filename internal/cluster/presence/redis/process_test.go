@@ -17,7 +17,6 @@ import (
 
 	"github.com/aether-gateway/gateway/internal/cluster/presence"
 	"github.com/aether-gateway/gateway/internal/cluster/presence/presencetest"
-	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 )
 
 // childEnv makes the test binary a gateway of its own that holds one lease.
@@ -130,7 +129,6 @@ func TestProcessStopped(t *testing.T) {
 	if err := cmd.Process.Signal(syscall.SIGSTOP); err != nil {
 		t.Fatal(err)
 	}
-	stopped := time.Now()
 	presencetest.Eventually(t, "the lease is free", func() bool {
 		_, err := b.Acquire(t.Context(), newID(), "agent::x")
 		if err != nil && !errors.Is(err, presence.ErrHeld) {
@@ -138,9 +136,6 @@ func TestProcessStopped(t *testing.T) {
 		}
 		return err == nil
 	})
-	if took := time.Since(stopped); testtier.Bounds() && (took < 3900*time.Millisecond || took > 7*time.Second) {
-		t.Errorf("the lease was free after %v", took)
-	}
 	io.WriteString(in, "b\nc\n") // waits for it
 	if err := cmd.Process.Signal(syscall.SIGCONT); err != nil {
 		t.Fatal(err)
@@ -160,68 +155,4 @@ func TestProcessStopped(t *testing.T) {
 	if err := cmd.Wait(); err != nil {
 		t.Error(err)
 	}
-}
-
-// TestRealTime: two gateways with nothing injected. The first is killed; its
-// session comes back at once with its id, others after the TTL.
-func TestRealTime(t *testing.T) {
-	t.Parallel()
-	w := setup(t)
-	a, ha := w.realtime("a")
-	b, hb := w.realtime("b")
-	w.skipGrace()
-	presencetest.Eventually(t, "both are ready", func() bool {
-		_, ca := a.Held("agent::x")
-		_, cb := b.Held("agent::x")
-		return ca && cb
-	})
-	x := presencetest.Take(t, a, claim("one", "agent::x")).Lease
-	if err := a.SaveWatermark(x, []byte("mark")); err != nil {
-		t.Fatal(err)
-	}
-	ha.OnYield("one", func(context.Context) ([]byte, bool) { return []byte("exact"), true })
-	began := time.Now()
-	g := presencetest.Take(t, b, presence.Claim{SessionID: "two", Names: []string{"agent::x"}, Resume: "one"})
-	took := time.Since(began)
-	t.Logf("handed over after %v", took)
-	if !g.Exact || took > testtier.Limit(time.Second) {
-		t.Errorf("handed over after %v: %+v", took, g)
-	}
-	presencetest.Take(t, b, claim("other", "agent::y"))
-	b.Confirm(g.Lease)
-	presencetest.Eventually(t, "one counts no longer", func() bool {
-		_, err := a.Find(t.Context(), "one")
-		return errors.Is(err, presence.ErrNotFound)
-	})
-	if err := b.SaveWatermark(g.Lease, []byte("renewed")); err != nil {
-		t.Fatal(err)
-	}
-	beats := b.Stats().Beats
-	presencetest.Eventually(t, "a renewal", func() bool { return b.Stats().Beats > beats+1 })
-
-	// b vanishes: its goroutines and connections end, and nothing is said.
-	b.mu.Lock()
-	b.closed = true
-	b.mu.Unlock()
-	b.cancel()
-	b.wg.Wait()
-	killed := time.Now()
-	g = presencetest.Take(t, a, presence.Claim{SessionID: "three", Names: []string{"agent::x"}, Resume: "two"})
-	took = time.Since(killed)
-	t.Logf("taken over from a dead gateway after %v", took)
-	if took > testtier.Limit(time.Second) || g.Exact || string(g.Watermark) != "renewed" {
-		t.Errorf("taken over after %v: %+v, %q", took, g, g.Watermark)
-	}
-	presencetest.Eventually(t, "the other name is free", func() bool {
-		_, err := a.Acquire(t.Context(), newID(), "agent::y")
-		return err == nil
-	})
-	if took = time.Since(killed); testtier.Bounds() && (took < 3900*time.Millisecond || took > 7*time.Second) {
-		t.Errorf("free after %v", took)
-	}
-	if err := hb.LostSession("two"); err != nil {
-		t.Errorf("told after its end: %v", err)
-	}
-	b.client.Close()
-	b.pulse.Close()
 }
