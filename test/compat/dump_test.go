@@ -44,7 +44,7 @@ func saveDirectory(t *testing.T, path, dir string) {
 	check(t, file.Close())
 }
 
-func restoreDirectory(t *testing.T, path string, by shift) (dir string) {
+func restoreDirectory(t *testing.T, r *release, path string, by shift) (dir string) {
 	t.Helper()
 	archive := try(zip.OpenReader(path)).or(t)
 	defer archive.Close()
@@ -58,19 +58,13 @@ func restoreDirectory(t *testing.T, path string, by shift) (dir string) {
 	by.tables(t, db, `select t.name, c.name from sqlite_schema t, pragma_table_info(t.name) c
 		where t.type = 'table' and lower(c.type) in ('integer', 'bigint')`)
 	for _, table := range []string{"log_entry_0", "log_entry_1"} { // the messages and the dead letters
-		entries := map[int64][]byte{}
-		rows := try(db.Query("select entry_offset, data from " + table)).or(t)
-		for rows.Next() {
-			var offset int64
-			var data []byte
-			check(t, rows.Scan(&offset, &data))
-			entries[offset] = data
-		}
-		check(t, rows.Err())
-		for offset, data := range entries {
+		for offset, data := range pairs[int64, []byte](t, db, "select entry_offset, data from "+table) {
 			by.entry(t, data)
 			try(db.Exec("update "+table+" set data = $1 where entry_offset = $2", data, offset)).or(t)
 		}
+	}
+	if r.has(storedPools) {
+		by.index(t, db)
 	}
 	return dir
 }
@@ -94,16 +88,20 @@ func (s *servers) dumpPostgres(t *testing.T, options ...string) string {
 	return kept.String()
 }
 
-func (s *servers) restorePostgres(t *testing.T, dump string, by shift) {
+// restorePostgres follows restoreStreams, because the backlog index refers to the log.
+func (s *servers) restorePostgres(t *testing.T, r *release, dump string, by shift) {
 	t.Helper()
 	db := try(sql.Open("pgx", s.postgres)).or(t)
 	defer db.Close()
 	try(db.Exec(dump + "RESET search_path;")).or(t)
 	by.tables(t, db, `select table_name, column_name from information_schema.columns
 		where table_schema = 'public' and data_type = 'bigint'`)
+	if r.has(storedPools) {
+		by.index(t, db)
+	}
 }
 
-// streamNames are the streams of the first release with default settings.
+// streamNames are the streams of a release with default settings.
 var streamNames = []string{"aether.p0000", "aether.p0001", "aether.p0002", "aether.p0003", "aether.dead"}
 
 type broker struct{ *stream.Environment }

@@ -4,9 +4,11 @@ import (
 	"fmt"
 	"os"
 	"reflect"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/aether-gateway/gateway/client"
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
@@ -14,50 +16,54 @@ import (
 
 func TestReleasedDevDirectoryOpensWhole(t *testing.T) {
 	slow(t)
-	const fixture = "testdata/dev"
-	if *update {
-		recordDev(t, fixture)
-	}
 	program := testservices.Gateway(t)
-	m := readJSON[manifest](t, fixture+"/manifest.json")
-	by := newShift(m.Written)
-	o := &opened{startDev(t, program, restoreDirectory(t, fixture+"/data.zip", by)), m, by}
-	o.expectWhole(t)
-	t.Run("pools", func(t *testing.T) {
-		// In `dev` the release kept pool state in memory only. The jobs are still in
-		// the log, but nothing records which are done, so none is delivered.
-		o.expectJobs(t, "render")
-		o.expectJobs(t, "idle")
+	eachRelease(t, 0, func(t *testing.T, r *release) {
+		if *update && r == newest() && !t.Run("record", func(t *testing.T) { recordDev(t, r) }) {
+			return
+		}
+		m := readJSON[manifest](t, r.file("dev/manifest.json"))
+		by := newShift(m.Written)
+		o := &opened{startDev(t, program, restoreDirectory(t, r, r.file("dev/data.zip"), by)), r, m, by}
+		o.expectWhole(t)
+		t.Run("pools", func(t *testing.T) {
+			if r.has(storedPools) {
+				o.expectPools(t)
+				return
+			}
+			// The release kept pool state in memory only. The jobs are still in the log, but
+			// nothing records which are done, so none is delivered.
+			o.expectJobs(t, "render")
+			o.expectJobs(t, "idle")
+		})
+		o.terminate(t)
 	})
-	o.terminate(t)
 }
 
 func TestReleasedDeploymentOpensWhole(t *testing.T) {
 	slow(t)
-	const fixture = "testdata/serve"
-	if *update && !t.Run("record", func(t *testing.T) { recordServe(t, fixture) }) {
-		return
-	}
 	program := testservices.Gateway(t)
-	s := newServers(t)
-	m := readJSON[manifest](t, fixture+"/manifest.json")
-	by := newShift(m.Written)
-	s.restorePostgres(t, string(try(os.ReadFile(fixture+"/postgres.sql")).or(t)), by)
-	s.restoreStreams(t, readJSON[map[string][][]byte](t, fixture+"/streams.json"), by)
-	s.restoreRedis(t, string(try(os.ReadFile(fixture+"/redis.txt")).or(t)), by)
-	o := &opened{s.serve(t, program), m, by}
-	o.expectWhole(t)
-	t.Run("pools", func(t *testing.T) {
-		o.expectJobs(t, "render", "job-1", "job-3", "job-4", "job-5", "job-6", "job-7", "job-8", "job-9")
-		o.expectJobs(t, "idle")
+	eachRelease(t, 0, func(t *testing.T, r *release) {
+		if *update && r == newest() && !t.Run("record", func(t *testing.T) { recordServe(t, r) }) {
+			return
+		}
+		s := newServers(t)
+		m := readJSON[manifest](t, r.file("serve/manifest.json"))
+		by := newShift(m.Written)
+		s.restoreStreams(t, readJSON[map[string][][]byte](t, r.file("serve/streams.json")), by)
+		s.restorePostgres(t, r, string(try(os.ReadFile(r.file("serve/postgres.sql"))).or(t)), by)
+		s.restoreRedis(t, string(try(os.ReadFile(r.file("serve/redis.txt"))).or(t)), by)
+		o := &opened{s.serve(t, program), r, m, by}
+		o.expectWhole(t)
+		t.Run("pools", o.expectPools)
+		o.terminate(t)
 	})
-	o.terminate(t)
 }
 
 // opened is a current gateway on a restored fixture. record_test.go and
-// testdata/oldclient/populate.go wrote what its methods expect.
+// testdata/oldclient wrote what its methods expect.
 type opened struct {
 	*gateway
+	release *release
 	manifest
 	by shift
 }
@@ -73,12 +79,22 @@ func (o *opened) expectWhole(t *testing.T) {
 	t.Run("tasks", o.expectTasks)
 	t.Run("launch", o.expectLaunch)
 	t.Run("dead letters", o.expectDeadLetters)
+	if o.release.has(calls) {
+		t.Run("cards and A2A tasks", o.expectDocuments)
+		t.Run("stored answers", o.expectAnswers)
+		t.Run("conversation", o.expectConversation)
+		t.Run("open calls", o.expectOpenCalls)
+		t.Run("joined servers", o.expectJoined)
+	}
+	if o.release.has(storedPools) {
+		t.Run("durable pool and retries", o.expectRetries)
+	}
 }
 
 // expectListings checks that operator commands print each row that the release
 // printed, with all of its fields.
 func (o *opened) expectListings(t *testing.T) {
-	for _, line := range listings {
+	for line := range o.Listings {
 		got := o.list(t, line)
 		if len(got) != len(o.Listings[line]) {
 			t.Errorf("`gateway %s` lists %d rows, the release listed %d", line, len(got), len(o.Listings[line]))
@@ -101,8 +117,10 @@ func (o *opened) expectListings(t *testing.T) {
 	}
 }
 
-// differences compares decoded JSON. got may have more fields than want, and its
-// times, in seconds or milliseconds, must be shifted.
+var ownURL = regexp.MustCompile(`^http://127\.0\.0\.1:\d+`)
+
+// differences compares decoded JSON. got may have more fields than want. Its times, in
+// seconds, milliseconds or RFC 3339, must be shifted, and its URLs have the new port.
 func (o *opened) differences(path string, got, want any) (list []string) {
 	switch want := want.(type) {
 	case map[string]any:
@@ -111,6 +129,22 @@ func (o *opened) differences(path string, got, want any) (list []string) {
 				list = append(list, o.differences(path+"."+field, got[field], want[field])...)
 			}
 			return list
+		}
+	case []any:
+		if got, ok := got.([]any); ok && len(got) == len(want) {
+			for i := range want {
+				list = append(list, o.differences(fmt.Sprintf("%s[%d]", path, i), got[i], want[i])...)
+			}
+			return list
+		}
+	case string:
+		if at, err := time.Parse(time.RFC3339, want); err == nil {
+			if got, err := time.Parse(time.RFC3339, fmt.Sprint(got)); err == nil && got.UnixMilli() == o.by.number(at.UnixMilli()) {
+				return nil
+			}
+		}
+		if ownURL.ReplaceAllLiteralString(want, "http://"+o.http) == got {
+			return nil
 		}
 	case float64:
 		if strings.HasSuffix(path, ".given_up_at_ms") {
@@ -282,4 +316,33 @@ func (o *opened) expectDeadLetters(t *testing.T) {
 	}
 	equal(t, "replayed message", string(picky.next(t).Payload), "bad message")
 	equal(t, "replayed job", string(w.next(t).Payload), "bad job")
+}
+
+func (o *opened) expectPools(t *testing.T) {
+	o.expectJobs(t, "render", "job-1", "job-3", "job-4", "job-5", "job-6", "job-7", "job-8", "job-9")
+	o.expectJobs(t, "idle")
+}
+
+// expectRetries checks that an agent and a pool get the retry that is due, and not the one
+// that is due in an hour. The pool has stayed durable.
+func (o *opened) expectRetries(t *testing.T) {
+	const pool = "tb::acme::nightly"
+	boss := o.agent(t, "boss")
+	equal(t, "no consumers of the durable pool", try(boss.Send(boss.ctx, pool, []byte("after the upgrade"))).or(t).NoConsumers, false)
+	for address, c := range map[string]struct {
+		consumer *peer
+		attempts map[string]int
+	}{
+		agentAddress("patient"): {o.agent(t, "patient"), map[string]int{"due": 2}},
+		pool:                    {o.worker(t, "nightly"), map[string]int{"due": 2, "sent to no worker": 1, "after the upgrade": 1}},
+	} {
+		attempts := map[string]int{}
+		for range c.attempts {
+			m := c.consumer.next(t)
+			attempts[string(m.Payload)] = m.Attempt
+		}
+		equal(t, "attempts at "+address, attempts, c.attempts)
+		equal(t, "further messages of "+address, c.consumer.backlog(t, boss, address), nil)
+	}
+	eventually(t, "the pool has only its later retry", func() bool { return o.list(t, "pools list "+pool)[0]["retrying"] == 1.0 })
 }

@@ -16,25 +16,20 @@ const module = "github.com/aether-gateway/gateway"
 // interface. Adding an RPC always causes it, and callers are not affected.
 var newRPC = regexp.MustCompile(`^- \./gen/\S+\.\w+Client\.\w+: added$`)
 
-var (
-	apidiff = sync.OnceValues(func() (string, error) {
-		path, err := output(root, "go", "tool", "-modfile=tools/compat.mod", "-n", "apidiff")
-		return strings.TrimSpace(path), err
-	})
-	// releasedGoAPI is a file with the export data of the release.
-	releasedGoAPI = sync.OnceValues(func() (string, error) {
-		tree, err := releaseTree()
-		if err != nil {
-			return "", err
-		}
-		dir, file := filepath.Join(scratch, "public"), filepath.Join(scratch, "public.export")
-		if err := copyPublicGo(dir, tree); err != nil {
-			return "", err
-		}
-		_, err = runAPIDiff(dir, "-w", file)
-		return file, err
-	})
-)
+var apidiff = sync.OnceValues(func() (string, error) {
+	path, err := output(root, "go", "tool", "-modfile=tools/compat.mod", "-n", "apidiff")
+	return strings.TrimSpace(path), err
+})
+
+// exportGoAPI copies the public packages of a tree to dir, and returns a file with their export data.
+func exportGoAPI(tree, dir string) (string, error) {
+	if err := copyPublicGo(dir, tree); err != nil {
+		return "", err
+	}
+	file := filepath.Join(dir, "export")
+	_, err := runAPIDiff(dir, "-w", file, module)
+	return file, err
+}
 
 // copyPublicGo makes a module of the public packages and the internal ones that
 // they import. apidiff compares whole modules and ignores internal packages.
@@ -52,13 +47,13 @@ func runAPIDiff(dir string, args ...string) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	return output(dir, tool, slices.Concat([]string{"-m"}, args, []string{module})...)
+	return output(dir, tool, append([]string{"-m"}, args...)...)
 }
 
-// goBreaks lists the incompatible changes from the release to a module in dir.
-func goBreaks(t *testing.T, dir string) (breaks []string) {
+// goBreaks lists the incompatible changes from a release to the module in dir.
+func goBreaks(t *testing.T, r *release, dir string) (breaks []string) {
 	t.Helper()
-	for line := range strings.Lines(try(runAPIDiff(dir, "-incompatible", try(releasedGoAPI()).or(t))).or(t)) {
+	for line := range strings.Lines(try(runAPIDiff(dir, "-incompatible", try(r.goAPI()).or(t), module)).or(t)) {
 		if line = strings.TrimSpace(line); !newRPC.MatchString(line) {
 			breaks = append(breaks, line)
 		}
@@ -80,18 +75,18 @@ func TestGoAPIIsCompatible(t *testing.T) {
 	slow(t)
 	dir := t.TempDir()
 	check(t, copyPublicGo(dir, root))
-	equal(t, "incompatible changes", goBreaks(t, dir), nil)
+	eachRelease(t, 0, func(t *testing.T, r *release) { equal(t, "incompatible changes", goBreaks(t, r, dir), nil) })
 }
 
 func TestGoAPIGuardReportsBreaks(t *testing.T) {
 	slow(t)
-	dir := t.TempDir()
-	check(t, copyPublicGo(dir, try(releaseTree()).or(t)))
+	r, dir := releases[0], t.TempDir()
+	check(t, copyPublicGo(dir, try(r.tree()).or(t)))
 	replaceInFile(t, filepath.Join(dir, "client/tasks.go"), ") PauseTask(", ") SuspendTask(")
 	stubs := filepath.Join(dir, "gen/aether/admin/v1/admin_grpc.pb.go")
 	replaceInFile(t, stubs, "func NewAdminClient(", "func (*adminClient) Added() {}\n\nfunc MakeAdminClient(")
 	replaceInFile(t, stubs, "type AdminClient interface {", "type AdminClient interface {\nAdded()")
-	equal(t, "incompatible changes", goBreaks(t, dir), []string{
+	equal(t, "incompatible changes", goBreaks(t, r, dir), []string{
 		"- ./client.(*Client).PauseTask: removed",
 		"- ./gen/aether/admin/v1.NewAdminClient: removed",
 	})

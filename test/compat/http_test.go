@@ -2,27 +2,22 @@ package compat
 
 import (
 	"bytes"
-	"encoding/binary"
+	"encoding/json"
 	"fmt"
 	"io"
 	"net/http"
-	"os"
-	"path/filepath"
 	"regexp"
 	"strings"
 	"testing"
-
-	"google.golang.org/protobuf/proto"
-	"google.golang.org/protobuf/types/descriptorpb"
 
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
 )
 
 // startWithOpsPort starts `dev` and returns the addresses of its HTTP ports by name.
-func startWithOpsPort(t *testing.T, v version) (*gateway, map[string]string) {
+func startWithOpsPort(t *testing.T, v version, env ...string) (*gateway, map[string]string) {
 	t.Helper()
 	ops := fmt.Sprintf("127.0.0.1:%d", testservices.FreePort(t))
-	g := startDev(t, try(v.gateway()).or(t), t.TempDir(), "AETHER_OPS_ADDR="+ops)
+	g := startDev(t, try(v.gateway()).or(t), t.TempDir(), append(env, "AETHER_OPS_ADDR="+ops)...)
 	return g, map[string]string{"http": g.http, "ops": ops}
 }
 
@@ -33,6 +28,39 @@ func request(t *testing.T, method, url string, header http.Header, body []byte) 
 	response := try((&http.Client{Timeout: timeout}).Do(r)).or(t)
 	t.Cleanup(func() { response.Body.Close() })
 	return response
+}
+
+// asCaller makes a request with JSON as the user erin, and returns the status and the body.
+// Of an event stream it returns the first event.
+func (g *gateway) asCaller(t *testing.T, method, path, a2aVersion, body string) (int, []byte) {
+	t.Helper()
+	response := request(t, method, g.http+path, http.Header{
+		"Authorization": {"Bearer " + g.token(t, userClaims(caller))}, "A2a-Version": {a2aVersion},
+		"Content-Type": {"application/json"}, "Accept": {"application/json, text/event-stream"},
+	}, []byte(body))
+	defer response.Body.Close()
+	data := try(io.ReadAll(response.Body)).or(t)
+	if event := eventData.FindSubmatch(data); event != nil {
+		data = event[1]
+	}
+	return response.StatusCode, data
+}
+
+var eventData = regexp.MustCompile(`(?m)^data: (.*)$`)
+
+func rpcRequest(method, params string) string {
+	return fmt.Sprintf(`{"jsonrpc": "2.0", "id": 1, "method": %q, "params": %s}`, method, params)
+}
+
+// rpc calls a method of A2A 1.0 or MCP, which must succeed, and decodes its result.
+func rpc[T any](t *testing.T, g *gateway, path, method, params string) T {
+	t.Helper()
+	_, body := g.asCaller(t, "POST", path, "1.0", rpcRequest(method, params))
+	var response struct{ Result *T }
+	if err := json.Unmarshal(body, &response); err != nil || response.Result == nil {
+		t.Fatalf("%s at %s returned %s", method, path, body)
+	}
+	return *response.Result
 }
 
 var (
@@ -53,73 +81,4 @@ func metrics(t *testing.T, v version, _ []string) (names []string) {
 		}
 	}
 	return names
-}
-
-// releasedRoutes lists the plain routes and the gRPC-Web methods of the release.
-func releasedRoutes(t *testing.T) []string {
-	t.Helper()
-	names := []string{
-		"http GET /", "http GET /healthz", "http GET /readyz", "http GET /metrics", "http POST /console/exchange",
-		"ops GET /healthz", "ops GET /readyz", "ops GET /metrics",
-		"ops GET /debug/goroutines", "ops GET /debug/cpu?seconds=1", "ops GET /debug/heap",
-	}
-	var set descriptorpb.FileDescriptorSet
-	check(t, proto.Unmarshal(try(os.ReadFile(filepath.Join(try(releaseTree()).or(t), "proto/baseline.binpb"))).or(t), &set))
-	for _, file := range set.GetFile() {
-		for _, service := range file.GetService() {
-			for _, method := range service.GetMethod() {
-				if !method.GetClientStreaming() {
-					names = append(names, fmt.Sprintf("http RPC /%s.%s/%s", file.GetPackage(), service.GetName(), method.GetName()))
-				}
-			}
-		}
-	}
-	return names
-}
-
-// routes returns those "PORT METHOD PATH" that the gateway serves. The method RPC
-// stands for gRPC-Web.
-func routes(t *testing.T, v version, wanted []string) (names []string) {
-	if wanted == nil {
-		wanted = releasedRoutes(t)
-	}
-	g, ports := startWithOpsPort(t, v)
-	for _, name := range wanted {
-		words := strings.Fields(name)
-		method, url := words[1], ports[words[0]]+words[2]
-		var served bool
-		if method == "RPC" {
-			served = g.implements(t, url)
-		} else {
-			status := request(t, method, url, http.Header{}, nil).StatusCode
-			served = status != http.StatusNotFound && status != http.StatusMethodNotAllowed
-		}
-		if served {
-			names = append(names, name)
-		}
-	}
-	return names
-}
-
-var unimplemented = regexp.MustCompile(`(?i)grpc-status: ?12\r`)
-
-// implements calls a gRPC-Web method with an empty request. Any answer but
-// UNIMPLEMENTED counts.
-func (g *gateway) implements(t *testing.T, url string) bool {
-	t.Helper()
-	header := http.Header{"Content-Type": {"application/grpc-web+proto"}, "Authorization": {"Bearer " + g.token(t, claims{"kind": "operator"})}}
-	response := request(t, "POST", url, header, make([]byte, 5))
-	defer response.Body.Close()
-	if response.StatusCode != http.StatusOK {
-		return false
-	}
-	if status := response.Header.Get("Grpc-Status"); status != "" {
-		return status != "12"
-	}
-	// The first frame is a message or the trailers.
-	var head [5]byte
-	try(io.ReadFull(response.Body, head[:])).or(t)
-	frame := make([]byte, binary.BigEndian.Uint32(head[1:]))
-	try(io.ReadFull(response.Body, frame)).or(t)
-	return head[0] == 0 || !unimplemented.Match(frame)
 }

@@ -13,7 +13,7 @@ import (
 // timeout bounds each wait for something that must happen.
 const timeout = testtier.HangGuard
 
-var update = flag.Bool("update", false, "rewrite the files in testdata from the first release")
+var update = flag.Bool("update", false, "record the newest release's files in testdata from its source")
 
 // scratch holds the sources and programs that the tests share.
 var scratch string

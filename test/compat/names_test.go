@@ -13,23 +13,12 @@ import (
 	"testing"
 
 	"github.com/aether-gateway/gateway/internal/auth/tlsfile/tlstest"
-	"github.com/aether-gateway/gateway/internal/testutil/testservices"
 )
 
-// version is what names are read from: the release or the working tree.
-type version struct {
-	tree, gateway func() (string, error)
-}
-
-var (
-	released = version{releaseTree, oldGateway}
-	current  = version{func() (string, error) { return root, nil }, testservices.BuildGateway}
-
-	nodeModules = sync.OnceValue(func() error {
-		_, err := output(root, "scripts/npm.sh")
-		return err
-	})
-)
+var nodeModules = sync.OnceValue(func() error {
+	_, err := output(root, "scripts/npm.sh")
+	return err
+})
 
 // A reader returns the names that a version has. Where names cannot be listed,
 // it tries those of wanted.
@@ -39,45 +28,61 @@ func missing(wanted, have []string) []string {
 	return slices.DeleteFunc(slices.Clone(wanted), func(name string) bool { return slices.Contains(have, name) })
 }
 
-// Each list of the release's names is extended by names that never existed. The
+// Each list of a release's names is extended by names that never existed. The
 // test must report those and no others, which also shows that it can fail.
 func TestReleasedNamesRemain(t *testing.T) {
 	slow(t)
 	for list, c := range map[string]struct {
 		read     reader
+		needs    feature
 		invented []string
 	}{
-		"commands":   {commands, []string{"tasks vanish", "vanish", "send --vanished=", "version <1>", "dev --demo="}},
-		"config":     {configKeys, []string{"streams.vanished"}},
-		"metrics":    {metrics, []string{"aether_ready counter", `aether_sends_total{outcome="vanished"}`}},
-		"routes":     {routes, []string{"http GET /vanished", "ops POST /metrics", "http RPC /aether.admin.v1.Admin/Vanish"}},
-		"typescript": {typeScriptExports, []string{"index.ts Receipt (value)", "index.ts Session.vanish"}},
+		"commands":   {commands, 0, []string{"tasks vanish", "vanish", "send --vanished=", "send -z", "version <1>", "dev --demo="}},
+		"config":     {configKeys, 0, []string{"streams.vanished"}},
+		"metrics":    {metrics, 0, []string{"aether_ready counter", `aether_sends_total{outcome="vanished"}`}},
+		"python":     {pythonNames, pythonSDK, []string{"aether.Client.vanish", "aether.Client.send keyword vanished"}},
+		"routes":     {routes, 0, inventedRoutes},
+		"typescript": {typeScriptExports, 0, []string{"index.ts Receipt (value)", "index.ts Session.vanish"}},
 	} {
 		t.Run(list, func(t *testing.T) {
 			t.Parallel()
-			file := "testdata/interfaces/" + list + ".txt"
-			if *update {
-				names := c.read(t, released, nil)
-				slices.Sort(names)
-				check(t, os.WriteFile(file, []byte(strings.Join(slices.Compact(names), "\n")+"\n"), 0o644))
+			all, wanted := slices.Clone(c.invented), map[*release][]string{}
+			for _, r := range releases {
+				if !r.has(c.needs) {
+					continue
+				}
+				if *update && r == newest() {
+					check(t, os.WriteFile(r.file("interfaces/"+list+".txt"), []byte(strings.Join(distinct(c.read(t, r.version, nil)), "\n")+"\n"), 0o644))
+				}
+				wanted[r] = append(r.names(t, list), c.invented...)
+				all = append(all, wanted[r]...)
 			}
-			wanted := append(lines(string(try(os.ReadFile(file)).or(t))), c.invented...)
-			equal(t, "missing names", missing(wanted, c.read(t, current, wanted)), c.invented)
+			have := c.read(t, current, distinct(all))
+			for r := range wanted {
+				equal(t, "missing names of "+r.name, missing(wanted[r], have), c.invented)
+			}
 		})
 	}
 }
 
+func (r *release) names(t *testing.T, list string) []string {
+	t.Helper()
+	return lines(string(try(os.ReadFile(r.file("interfaces/" + list + ".txt"))).or(t)))
+}
+
+func distinct(names []string) []string { return slices.Compact(slices.Sorted(slices.Values(names))) }
+
 func lines(text string) []string { return strings.Split(strings.TrimSpace(text), "\n") }
 
 var (
-	helpCommand  = regexp.MustCompile(`(?m)^  ([a-z-]+(?: [a-z-]+)*)  `)
-	helpFlag     = regexp.MustCompile(`(?m)^  (?:-\w, |    )(--[a-z-]+=?)`)
+	helpCommand  = regexp.MustCompile(`(?m)^  ([a-z-]+)(?: \(([a-z-]+)\))?((?: [a-z-]+)*)  `)
+	helpFlag     = regexp.MustCompile(`(?m)^  (?:(-\w), |    )(--[a-z0-9-]+=?)`)
 	helpArgument = regexp.MustCompile(`(?m)^  \[?<`)
 	commandWords = regexp.MustCompile(`^[a-z-]+( [a-z][a-z-]*)*$`)
 )
 
-// commands returns "COMMAND", "COMMAND --flag", "COMMAND --flag=" for a flag with
-// a value, and "COMMAND <N>" for the Nth argument.
+// commands returns "COMMAND", "COMMAND -f", "COMMAND --flag", "COMMAND --flag=" for a
+// flag with a value, and "COMMAND <N>" for the Nth argument.
 func commands(t *testing.T, v version, wanted []string) (names []string) {
 	program := try(v.gateway()).or(t)
 	help := func(words string) (string, error) {
@@ -85,7 +90,9 @@ func commands(t *testing.T, v version, wanted []string) (names []string) {
 	}
 	if wanted == nil {
 		for _, m := range helpCommand.FindAllStringSubmatch(try(help("")).or(t), -1) {
-			wanted = append(wanted, m[1])
+			if wanted = append(wanted, m[1]+m[3]); m[2] != "" {
+				wanted = append(wanted, m[2]+m[3]) // an alias
+			}
 		}
 	}
 	for _, name := range wanted {
@@ -98,7 +105,9 @@ func commands(t *testing.T, v version, wanted []string) (names []string) {
 		}
 		names = append(names, name)
 		for _, m := range helpFlag.FindAllStringSubmatch(text, -1) {
-			names = append(names, name+" "+m[1])
+			if names = append(names, name+" "+m[2]); m[1] != "" {
+				names = append(names, name+" "+m[1])
+			}
 		}
 		for i := range helpArgument.FindAllString(text, -1) {
 			names = append(names, fmt.Sprintf("%s <%d>", name, i+1))
@@ -140,26 +149,30 @@ func typeScriptExports(t *testing.T, v version, _ []string) []string {
 
 func TestReleasedConfigurationFileIsAccepted(t *testing.T) {
 	slow(t)
-	program := testservices.Gateway(t)
 	// auth.certificates needs TLS.
 	authority := tlstest.New(t, "authority")
 	cert, key := authority.Issue("gateway", x509.ExtKeyUsageServerAuth)
 	var env []string
-	for name, content := range map[string]string{"CERT_FILE": cert, "KEY_FILE": key, "CLIENT_CA": authority.PEM()} {
+	for name, content := range map[string]string{
+		"AETHER_TLS_CERT_FILE": cert, "AETHER_TLS_KEY_FILE": key, "AETHER_TLS_CLIENT_CA": authority.PEM(), "COMPAT_TOKEN_FILE": "token",
+	} {
 		path := filepath.Join(t.TempDir(), name)
 		check(t, os.WriteFile(path, []byte(content), 0o600))
-		env = append(env, "AETHER_TLS_"+name+"="+path)
+		env = append(env, name+"="+path)
 	}
-	accepts := func(file string) error {
-		_, err := command(t, program, env, "config", "check", "--mode", "dev", file)
+	accepts := func(t *testing.T, v version, file string) error {
+		_, err := command(t, try(v.gateway()).or(t), env, "config", "check", "--mode", "dev", file)
 		return err
 	}
-	file := filepath.Join(t.TempDir(), "config.yaml")
-	check(t, copyFile(file, "testdata/interfaces/config.yaml"))
-	check(t, accepts(file))
+	eachRelease(t, 0, func(t *testing.T, r *release) {
+		file := filepath.Join(t.TempDir(), "config.yaml")
+		check(t, copyFile(file, r.file("interfaces/config.yaml")))
+		check(t, accepts(t, r.version, file))
+		check(t, accepts(t, current, file))
 
-	replaceInFile(t, file, "on_lag:", "vanished:")
-	if err := accepts(file); err == nil || !strings.Contains(err.Error(), "vanished") {
-		t.Errorf("with an unknown field: got %v, want an error that names it", err)
-	}
+		replaceInFile(t, file, "{address:", "{vanished:")
+		if err := accepts(t, current, file); err == nil || !strings.Contains(err.Error(), "vanished") {
+			t.Errorf("with an unknown field: got %v, want an error that names it", err)
+		}
+	})
 }

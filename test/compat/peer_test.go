@@ -16,13 +16,21 @@ import (
 	"github.com/aether-gateway/gateway/client"
 )
 
-// workspace is the one that testdata/oldclient uses.
-const workspace = "acme"
+// testdata/oldclient uses this workspace, and makes its calls as this user.
+const workspace, caller = "acme", "erin"
 
 type claims = jwt.MapClaims
 
 func agentClaims(impl string) claims {
 	return claims{"kind": "agent", "workspaces": []string{workspace}, "impl": impl, "spec": "*"}
+}
+
+func userClaims(name string) claims {
+	return claims{"kind": "user", "user": name, "workspaces": []string{workspace}}
+}
+
+func workerClaims(impl string) claims {
+	return claims{"kind": "task", "workspaces": []string{workspace}, "impl": impl}
 }
 
 func agentAddress(impl string) string { return client.Agent(workspace, impl, "1").Address() }
@@ -65,13 +73,13 @@ func (g *gateway) agent(t *testing.T, impl string) *peer {
 
 func (g *gateway) worker(t *testing.T, impl string) *peer {
 	t.Helper()
-	token := g.token(t, claims{"kind": "task", "workspaces": []string{workspace}, "impl": impl})
+	token := g.token(t, workerClaims(impl))
 	return try(g.connect(t, client.Options{Identity: client.Task(workspace, impl), Token: token})).or(t)
 }
 
 func (g *gateway) user(t *testing.T, name string) (*peer, error) {
 	t.Helper()
-	token := g.token(t, claims{"kind": "user", "user": name, "workspaces": []string{workspace}})
+	token := g.token(t, userClaims(name))
 	return g.connect(t, client.Options{Identity: client.User(name, "main"), Workspace: workspace, Token: token})
 }
 

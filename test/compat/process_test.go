@@ -91,7 +91,7 @@ func command(t *testing.T, program string, env []string, args ...string) (string
 	return run(cmd)
 }
 
-// gateway is a running gateway of either version.
+// gateway is a running gateway of any version.
 type gateway struct {
 	*process
 	program    string
@@ -139,9 +139,9 @@ func (g *gateway) list(t *testing.T, line string) (rows []map[string]any) {
 
 // startOldClient runs a command of testdata/oldclient that keeps its sessions
 // open, and decodes its report.
-func (g *gateway) startOldClient(t *testing.T, report any, name string, args ...string) *process {
+func (g *gateway) startOldClient(t *testing.T, r *release, report any, name string, args ...string) *process {
 	t.Helper()
-	p := start(t, try(oldClient()).or(t), nil, append([]string{name, g.grpc, g.keyFile}, args...)...)
+	p := start(t, try(r.client()).or(t), nil, append([]string{name, g.grpc, g.keyFile}, args...)...)
 	check(t, json.Unmarshal([]byte(p.first), report))
 	return p
 }

@@ -6,6 +6,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"github.com/aether-gateway/gateway/client"
 )
 
 // manifest describes a fixture.
@@ -15,6 +17,12 @@ type manifest struct {
 	IDs map[string]string
 	// Listings are the rows that the release's operator commands printed.
 	Listings map[string][]map[string]any
+	// Answers are the events of each call, and Conversation the messages of one
+	// conversation, as the release's SDK read them.
+	Answers      map[string][]client.AnswerEvent `json:",omitempty"`
+	Conversation []client.ChatMessage            `json:",omitempty"`
+	// Documents are the cards and tasks that the release served over A2A, by path.
+	Documents map[string]any `json:",omitempty"`
 }
 
 const revokedTokenID = "revoked-token"
@@ -22,11 +30,14 @@ const revokedTokenID = "revoked-token"
 var listings = []string{
 	"workspace list", "workspace members acme", "key list", "rule list", "impl list", "grant list --ended",
 	"dead-letters list", "tasks list", "audit list --kind rule",
-	"mail peek ag::acme::newcomer::1", "mail peek ag::acme::reader::1", "mail peek us::alice::main",
+	"mail peek ag::acme::newcomer::1", "mail peek ag::acme::reader::1", "mail peek us::alice::main", "agents list",
 }
 
-// populate fills a gateway of the release. Its client stays connected.
-func populate(t *testing.T, g *gateway) (manifest, *process) {
+// fewAttempts are the defaults of 0.1.0, with which a message is dead-lettered within seconds.
+var fewAttempts = []string{"AETHER_RETRY_MAX_ATTEMPTS=5", "AETHER_RUNTIME_GROUP_MAX_ATTEMPTS=3"}
+
+// populate fills a gateway of the release. Its clients stay connected until the test ends.
+func populate(t *testing.T, r *release, g *gateway) manifest {
 	t.Helper()
 	for _, line := range []string{
 		"workspace create acme",
@@ -34,12 +45,15 @@ func populate(t *testing.T, g *gateway) (manifest, *process) {
 		"rule add deny --principal ag::acme::boss::* --address ag::acme::vault::* --note sealed",
 		"rule add allow --principal ag::acme::boss::* --address sv::billing::*",
 		"impl register --impl lazy --profile process --param image=lazy:1 --overridable image",
+		"impl register --impl dormant --profile vm",
 		"token revoke " + revokedTokenID + " --reason leaked",
 	} {
 		g.operate(t, line)
 	}
-	m := manifest{Listings: map[string][]map[string]any{}}
-	p := g.startOldClient(t, &m.IDs, "populate")
+	m := manifest{IDs: map[string]string{}, Listings: map[string][]map[string]any{}}
+	g.registerCard(t)
+	m.recordJoined(t, g)
+	g.startOldClient(t, r, &m, "populate")
 	for _, name := range []string{"valid", "revoked"} {
 		m.IDs[name+" key"] = strings.TrimSpace(g.operate(t, "key create --kind agent --workspace acme --impl billing --spec * --name "+name))
 	}
@@ -50,31 +64,30 @@ func populate(t *testing.T, g *gateway) (manifest, *process) {
 			t.Fatalf("`gateway %s` lists nothing", line)
 		}
 	}
+	m.recordDocuments(t, g)
 	m.Written = time.Now().UTC().Truncate(time.Second)
-	return m, p
+	return m
 }
 
 // recordDev writes the fixture of a `dev` directory after SIGTERM.
-func recordDev(t *testing.T, fixture string) {
+func recordDev(t *testing.T, r *release) {
 	t.Helper()
-	dir := t.TempDir()
-	g := startDev(t, try(oldGateway()).or(t), dir)
-	m, p := populate(t, g)
+	dir, fixture := t.TempDir(), r.file("dev")
+	g := startDev(t, try(r.gateway()).or(t), dir, fewAttempts...)
+	m := populate(t, r, g)
 	g.terminate(t)
-	p.kill()
 	check(t, os.MkdirAll(fixture, 0o755))
 	writeJSON(t, filepath.Join(fixture, "manifest.json"), m)
 	saveDirectory(t, filepath.Join(fixture, "data.zip"), dir)
 }
 
 // recordServe writes the fixture of a `serve` deployment after SIGKILL.
-func recordServe(t *testing.T, fixture string) {
+func recordServe(t *testing.T, r *release) {
 	t.Helper()
-	s := newServers(t)
-	g := s.serve(t, try(oldGateway()).or(t))
-	m, p := populate(t, g)
+	s, fixture := newServers(t), r.file("serve")
+	g := s.serve(t, try(r.gateway()).or(t), fewAttempts...)
+	m := populate(t, r, g)
 	g.kill()
-	p.kill()
 	check(t, os.MkdirAll(fixture, 0o755))
 	writeJSON(t, filepath.Join(fixture, "manifest.json"), m)
 	check(t, os.WriteFile(filepath.Join(fixture, "redis.txt"), []byte(s.dumpRedis(t)), 0o644))

@@ -30,7 +30,7 @@ func (s *servers) env() []string {
 }
 
 // serve migrates the database and starts a gateway.
-func (s *servers) serve(t *testing.T, program string) *gateway {
+func (s *servers) serve(t *testing.T, program string, env ...string) *gateway {
 	t.Helper()
-	return startGateway(t, program, s.keyFile, s.env(), "serve", "--migrate")
+	return startGateway(t, program, s.keyFile, append(s.env(), env...), "serve", "--migrate")
 }

@@ -14,15 +14,19 @@ import (
 // shift moves the timestamps of a fixture, as if the release had stopped
 // a minute ago. Retention, expiry and deadlines then act the same on any date.
 //
-// The release stores all times as Unix milliseconds. A number counts as one if it
+// A release stores all times as Unix milliseconds. A number counts as one if it
 // lies in the year that begins a day before the fixture was written. Lease epochs
 // derive from the clock, so they move too.
-type shift struct{ from, to, by int64 }
+type shift struct {
+	from, to, by int64
+	// checksums maps the backlog index's checksum of each log entry to that of the shifted entry.
+	checksums map[int64]int64
+}
 
 func newShift(written time.Time) shift {
 	return shift{
 		from: written.AddDate(0, 0, -1).UnixMilli(), to: written.AddDate(1, 0, -1).UnixMilli(),
-		by: (time.Since(written) - time.Minute).Truncate(time.Second).Milliseconds(),
+		by: (time.Since(written) - time.Minute).Truncate(time.Second).Milliseconds(), checksums: map[int64]int64{},
 	}
 }
 
@@ -48,12 +52,13 @@ func (s shift) tables(t *testing.T, db *sql.DB, columns string) {
 	try(db.Exec(updates)).or(t)
 }
 
-// entry shifts the envelopes of a log entry in place. It reads the release's
+// entry shifts the envelopes of a log entry in place. It reads the releases'
 // format itself, so that a change to the gateway's codec cannot go unnoticed: a
 // version byte, then for each envelope a length, a CRC-32C and a protobuf message.
 func (s shift) entry(t *testing.T, entry []byte) {
 	t.Helper()
-	table := crc32.MakeTable(crc32.Castagnoli)
+	checksum := func() int64 { return int64(len(entry)+1)<<32 | int64(crc32.ChecksumIEEE(entry[:min(len(entry), 64)])) }
+	before, table := checksum(), crc32.MakeTable(crc32.Castagnoli)
 	for rest := entry[1:]; len(rest) > 0; {
 		length, n := binary.Uvarint(rest)
 		if rest = rest[n:]; length == 0 {
@@ -76,4 +81,40 @@ func (s shift) entry(t *testing.T, entry []byte) {
 		binary.BigEndian.PutUint32(sum, crc32.Checksum(envelope, table))
 		rest = rest[4+length:]
 	}
+	s.checksums[s.number(before)] = checksum() // A stored checksum may look like a time.
+}
+
+// index shifts the backlog index, after the tables and the log. A segment begins with
+// the position and the time of its first message, and later times are differences.
+func (s shift) index(t *testing.T, db *sql.DB) {
+	t.Helper()
+	for part, stored := range pairs[int64, int64](t, db, "select part, checksum from index_marks where checksum <> 0") {
+		checksum, ok := s.checksums[stored]
+		if !ok {
+			t.Fatalf("the fixture's log lacks the entry at the index mark of partition %d", part)
+		}
+		try(db.Exec("update index_marks set checksum = $1 where part = $2", checksum, part)).or(t)
+	}
+	for _, data := range pairs[string, []byte](t, db, "select address || last_position, data from segments") {
+		position, n := binary.Varint(data)
+		at, m := binary.Varint(data[n:])
+		shifted := append(binary.AppendVarint(binary.AppendVarint(nil, position), s.number(at)), data[n+m:]...)
+		try(db.Exec("update segments set data = $1 where data = $2", shifted, data)).or(t)
+	}
+}
+
+// pairs returns the rows of a query with two columns.
+func pairs[K comparable, V any](t *testing.T, db *sql.DB, query string) map[K]V {
+	t.Helper()
+	rows := try(db.Query(query)).or(t)
+	defer rows.Close()
+	all := map[K]V{}
+	for rows.Next() {
+		var key K
+		var value V
+		check(t, rows.Scan(&key, &value))
+		all[key] = value
+	}
+	check(t, rows.Err())
+	return all
 }

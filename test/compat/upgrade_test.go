@@ -9,11 +9,11 @@ import (
 
 // expectMigrationRefused checks that both ways to migrate fail with an explanation
 // and leave the database's schema and version as they are.
-func (s *servers) expectMigrationRefused(t *testing.T) {
+func (s *servers) expectMigrationRefused(t *testing.T, r *release) {
 	t.Helper()
 	program, env := testservices.Gateway(t), s.env()
 	state := func() string {
-		return s.dumpPostgres(t, "--schema-only") + try(command(t, try(oldGateway()).or(t), env, "migrate", "status")).or(t)
+		return s.dumpPostgres(t, "--schema-only") + try(command(t, try(r.gateway()).or(t), env, "migrate", "status")).or(t)
 	}
 	before := state()
 	for _, args := range [][]string{{"migrate", "up"}, append([]string{"serve", "--migrate"}, anyPorts...)} {
@@ -29,17 +29,18 @@ func (s *servers) expectMigrationRefused(t *testing.T) {
 // flight and queued.
 func TestUpgradeKeepsPendingJobs(t *testing.T) {
 	slow(t)
-	program, old := testservices.Gateway(t), try(oldGateway()).or(t)
+	r := releases[0]
+	program, old := testservices.Gateway(t), try(r.gateway()).or(t)
 	s := newServers(t)
 	drained, killed := s.serve(t, old), s.serve(t, old)
 	var ofDrained, ofKilled []string
-	worker := drained.startOldClient(t, &ofDrained, "pool", "drained")
+	worker := drained.startOldClient(t, r, &ofDrained, "pool", "drained")
 	drained.terminate(t)
 	worker.kill()
 
 	// The remaining gateway blocks the migration and keeps serving.
-	s.expectMigrationRefused(t)
-	worker = killed.startOldClient(t, &ofKilled, "pool", "killed")
+	s.expectMigrationRefused(t, r)
+	worker = killed.startOldClient(t, r, &ofKilled, "pool", "killed")
 	killed.kill()
 	worker.kill()
 
@@ -65,10 +66,11 @@ func TestUpgradeKeepsPendingJobs(t *testing.T) {
 
 func TestUpgradeWithoutRedis(t *testing.T) {
 	slow(t)
+	r := releases[0]
 	s := newServers(t)
 	s.redis = ""
-	old := s.serve(t, try(oldGateway()).or(t))
-	s.expectMigrationRefused(t)
+	old := s.serve(t, try(r.gateway()).or(t))
+	s.expectMigrationRefused(t, r)
 	old.operate(t, "workspace create kept")
 	old.terminate(t)
 

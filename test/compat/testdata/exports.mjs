@@ -1,11 +1,11 @@
 // Prints the exports of the TypeScript SDK in the directory of the first argument,
-// one a line, with the public members of the package's main module.
+// one a line, with the public members of the hand-written types.
 import { readdirSync } from "node:fs";
 import { join, resolve } from "node:path";
 import ts from "typescript";
 
 const src = resolve(process.argv[2], "src");
-const modules = ["index.ts", ...readdirSync(src, { recursive: true }).filter((f) => /^gen\/.*\.ts$/.test(f))];
+const modules = readdirSync(src, { recursive: true }).filter((f) => /^(index|ai\/index|gen\/.*)\.ts$/.test(f));
 const program = ts.createProgram(
   modules.map((m) => join(src, m)),
   { module: ts.ModuleKind.NodeNext, noLib: true, types: [] },

@@ -1,4 +1,4 @@
-"""Checks what docs/python.md says about a gateway of the first release."""
+"""Checks what docs/python.md says about a gateway of release 0.1.0."""
 
 import asyncio
 import sys
@@ -18,8 +18,8 @@ async def unsupported(operation):
 
 async def main():
     async with (
-        aether.connect(agent="py/boss/1", token=agent_token) as agent,
-        aether.connect(worker="py/pool", token=worker_token, durable=True) as worker,
+        aether.connect(agent="acme/py-boss/1", token=agent_token) as agent,
+        aether.connect(worker="acme/py-pool", token=worker_token, durable=True) as worker,
     ):
         attempts = []
 
@@ -30,10 +30,10 @@ async def main():
                 raise aether.RetryAfter(3600)
             await job.reply(job.text.upper())
 
-        assert (await agent.request("tb::py::pool", "job")).text == "JOB"
+        assert (await agent.request("tb::acme::py-pool", "job")).text == "JOB"
         assert attempts == [1, 1], attempts
 
-        task = await agent.tasks.create(pool="pool")
+        task = await agent.tasks.create(pool="py-pool")
         async for notice in worker.notices():
             if isinstance(notice, aether.notices.TaskAssigned):
                 break
@@ -48,7 +48,7 @@ async def main():
             worker.serve(handle)
 
         assert await unsupported(serve)
-        assert await unsupported(lambda: agent.call("tb::py::pool", "hello"))
+        assert await unsupported(lambda: agent.call("tb::acme::py-pool", "hello"))
     print("ok")
 
 

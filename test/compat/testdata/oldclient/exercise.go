@@ -19,6 +19,9 @@ func exercise() {
 	pools(sender)
 	tasks(sender)
 	keys(sender)
+	for _, step := range exercises {
+		step(sender)
+	}
 	check(sender.Close(ctx))
 	fmt.Println("ok")
 }

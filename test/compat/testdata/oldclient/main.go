@@ -1,6 +1,6 @@
-// Oldclient is a program written against the Go SDK of the first release. The
-// tests copy it into that release's source tree and build it there, so it must
-// use nothing newer.
+// Oldclient is a program written against the released Go SDKs. The tests copy it
+// into each release's source tree and build it there. A file that needs more than
+// the first release has a build tag, and adds its steps in an init function.
 //
 //	oldclient exercise ADDR KEYFILE       use each part of the SDK and check the results
 //	oldclient populate ADDR KEYFILE       write the state that the fixtures hold
@@ -32,6 +32,11 @@ var (
 	ctx    context.Context
 	addr   string
 	secret []byte
+
+	// exercises and writers are the further steps of exercise and populate. A writer may
+	// add to the report.
+	exercises []func(sender *peer)
+	writers   []func(boss *peer, ids map[string]string, report map[string]any)
 )
 
 func main() {

@@ -12,10 +12,10 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 )
 
-// populate writes the state of the fixtures and returns the ids that the
-// gateway chose, by name.
-func populate() map[string]string {
+// populate writes the state of the fixtures and returns fields of their manifest.
+func populate() map[string]any {
 	ids := map[string]string{}
+	report := map[string]any{"IDs": ids}
 	boss := agent("boss", client.Options{})
 	writeDeadLetters(boss)
 	writeBacklog(boss)
@@ -33,7 +33,10 @@ func populate() map[string]string {
 	boss.send(poolAddress("idle"), "sent to no worker")
 
 	leaveJobs("render")
-	return ids
+	for _, write := range writers {
+		write(boss, ids, report)
+	}
+	return report
 }
 
 func jobs(n int) []string {

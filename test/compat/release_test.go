@@ -1,0 +1,140 @@
+package compat
+
+import (
+	"fmt"
+	"os"
+	"path/filepath"
+	"strings"
+	"sync"
+	"testing"
+
+	"github.com/aether-gateway/gateway/internal/testutil/testservices"
+)
+
+// feature is something that not every release has.
+type feature int
+
+const (
+	// storedPools: pools, retries and the backlog index are in the store, in `dev` too.
+	storedPools feature = 1 << iota
+	// calls: calls, cards, A2A, MCP, the HTTP proxy and `gateway join`.
+	calls
+	pythonSDK
+)
+
+// releases lists every release, oldest first.
+var releases = []*release{
+	newRelease("0.1.0", "3a30d863f73b7a0d89fbf1764e8cb13aa6f04b3d", 0),
+	newRelease("0.2.0", "c7019b13bb2a80251cd54798af2eb3a1c8a937d7", storedPools|calls|pythonSDK),
+}
+
+// newest is the release whose files -update records. Those of the others never change.
+func newest() *release { return releases[len(releases)-1] }
+
+// releaseVariable names a directory that has each release's source in a subdirectory
+// such as 0.1.0, for checkouts without history.
+const releaseVariable = "COMPAT_RELEASE_DIR"
+
+// version is a release or the working tree. Its functions return the paths of its
+// source and of its gateway.
+type version struct {
+	tree, gateway func() (string, error)
+}
+
+var current = version{func() (string, error) { return root, nil }, testservices.BuildGateway}
+
+type release struct {
+	version
+	name, commit string
+	features     feature
+	// client returns the path of oldclient, built with the release's Go SDK.
+	client func() (string, error)
+	// goAPI returns the path of the release's export data for apidiff.
+	goAPI func() (string, error)
+}
+
+func newRelease(name, commit string, features feature) *release {
+	r := &release{name: name, commit: commit, features: features}
+	r.tree = sync.OnceValues(r.extract)
+	inTree := func(do func(tree string) (string, error)) func() (string, error) {
+		return sync.OnceValues(func() (string, error) {
+			tree, err := r.tree()
+			if err != nil {
+				return "", err
+			}
+			return do(tree)
+		})
+	}
+	r.gateway = inTree(func(tree string) (string, error) { return build(tree, "./cmd/gateway", "gateway-"+name) })
+	r.client = inTree(r.buildClient)
+	r.goAPI = inTree(func(tree string) (string, error) { return exportGoAPI(tree, filepath.Join(scratch, "public-"+name)) })
+	return r
+}
+
+func (r *release) has(f feature) bool { return r.features&f == f }
+
+// file returns the path of one of the release's files in testdata.
+func (r *release) file(name string) string { return filepath.Join("testdata", r.name, name) }
+
+// eachRelease runs a parallel subtest for each release that has the features.
+func eachRelease(t *testing.T, with feature, test func(t *testing.T, r *release)) {
+	t.Helper()
+	for _, r := range releases {
+		if r.has(with) {
+			t.Run(r.name, func(t *testing.T) {
+				t.Parallel()
+				test(t, r)
+			})
+		}
+	}
+}
+
+func (r *release) extract() (string, error) {
+	dir := filepath.Join(scratch, r.name)
+	paths := []string{"go.mod", "go.sum", "client", "cmd", "gen", "internal", "migrations", "proto", "web/sdk"}
+	if r.has(pythonSDK) {
+		paths = append(paths, pythonSource)
+	}
+	if source := os.Getenv(releaseVariable); source != "" {
+		return dir, copyPaths(dir, filepath.Join(source, r.name), paths...)
+	}
+	return dir, r.export(dir, root, paths...)
+}
+
+// export extracts paths of the release from a repository's history into dir.
+func (r *release) export(dir, repository string, paths ...string) error {
+	if err := os.MkdirAll(dir, 0o700); err != nil {
+		return err
+	}
+	archive := filepath.Join(dir, "source.tar")
+	if _, err := output(repository, "git", append([]string{"archive", "--output", archive, r.commit}, paths...)...); err != nil {
+		return fmt.Errorf("this test needs the source of release %[1]s, commit %[2]s: in a shallow clone run "+
+			"`git fetch --unshallow`; without git history set %[3]s to a directory that has that source in %[1]s/\n%[4]w", r.name, r.commit, releaseVariable, err)
+	}
+	_, err := output(dir, "tar", "-xf", archive)
+	return err
+}
+
+func (r *release) buildClient(tree string) (string, error) {
+	if err := copyPaths(tree, "testdata", "oldclient"); err != nil {
+		return "", err
+	}
+	var tags string
+	if r.has(storedPools) {
+		tags += "storedpools,"
+	}
+	if r.has(calls) {
+		tags += "calls,"
+	}
+	return build(tree, "./oldclient", "client-"+r.name, "-tags="+tags)
+}
+
+func TestMissingHistoryIsExplained(t *testing.T) {
+	t.Parallel()
+	empty := t.TempDir()
+	try(output(empty, "git", "init", "--quiet")).or(t)
+	err := releases[0].export(t.TempDir(), empty, "go.mod")
+	if err == nil || !strings.Contains(err.Error(), "git fetch --unshallow") || !strings.Contains(err.Error(), releaseVariable) {
+		t.Errorf("got %v, want an error that names both remedies", err)
+	}
+}
