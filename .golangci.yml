@@ -104,6 +104,14 @@ linters:
           deny:
             - pkg: github.com/aether-gateway/gateway
               desc: imports nothing of ours
+        budget:
+          list-mode: lax
+          files: ["**/internal/budget/*.go", "!$test"]
+          allow:
+            - github.com/aether-gateway/gateway/internal/wireerr
+          deny:
+            - pkg: github.com/aether-gateway/gateway
+              desc: counts bytes, and knows no protocol
         tlsfile:
           list-mode: lax
           files: ["**/internal/auth/tlsfile/*.go", "!$test"]
@@ -606,6 +614,7 @@ linters:
           list-mode: lax
           files: ["**/internal/a2a/*.go", "!$test"]
           allow:
+            - github.com/aether-gateway/gateway/internal/budget
             - github.com/aether-gateway/gateway/internal/a2a/transcript
             - github.com/aether-gateway/gateway/internal/address
             - github.com/aether-gateway/gateway/internal/card
@@ -621,6 +630,7 @@ linters:
           list-mode: lax
           files: ["**/internal/a2a/transcript/*.go", "!$test"]
           allow:
+            - github.com/aether-gateway/gateway/internal/budget
             - github.com/aether-gateway/gateway/gen
           deny:
             - pkg: github.com/aether-gateway/gateway
@@ -653,6 +663,7 @@ linters:
           list-mode: lax
           files: ["**/internal/mcp/*.go", "!$test"]
           allow:
+            - github.com/aether-gateway/gateway/internal/budget
             - github.com/aether-gateway/gateway/internal/a2a/transcript
             - github.com/aether-gateway/gateway/internal/acl
             - github.com/aether-gateway/gateway/internal/address
@@ -677,6 +688,8 @@ linters:
           list-mode: lax
           files: ["**/internal/join/mcpjoin/**", "!$test"]
           allow:
+            - github.com/aether-gateway/gateway/internal/budget
+            - github.com/aether-gateway/gateway/internal/wireerr
             - github.com/aether-gateway/gateway/client
             - github.com/aether-gateway/gateway/gen
             - github.com/aether-gateway/gateway/internal/address
@@ -693,6 +706,7 @@ linters:
           list-mode: lax
           files: ["**/internal/front/**", "!$test"]
           allow:
+            - github.com/aether-gateway/gateway/internal/budget
             - github.com/aether-gateway/gateway/internal/acl
             - github.com/aether-gateway/gateway/internal/address
             - github.com/aether-gateway/gateway/internal/audit
@@ -753,6 +767,7 @@ linters:
           list-mode: lax
           files: ["**/internal/session/**", "!$test"]
           allow:
+            - github.com/aether-gateway/gateway/internal/budget
             - github.com/aether-gateway/gateway/internal/httpcall
             - github.com/aether-gateway/gateway/internal/proxy
             - github.com/aether-gateway/gateway/internal/card
@@ -835,6 +850,7 @@ linters:
           list-mode: lax
           files: ["**/internal/server/**", "!$test"]
           allow:
+            - github.com/aether-gateway/gateway/internal/budget
             - github.com/aether-gateway/gateway/internal/socket
             - github.com/aether-gateway/gateway/internal/httpcall
             - github.com/aether-gateway/gateway/internal/bufpool
