@@ -41,7 +41,7 @@ var _ join.Connector = (*HTTP)(nil)
 
 // Prepare implements [join.Connector].
 func (h *HTTP) Prepare(ctx context.Context, server *join.Server, o *client.Options) error {
-	if err := prepare(ctx, server, join.Forward(server), o); err != nil {
+	if err := prepare(ctx, server, join.Forward(server), forwardCost, o); err != nil {
 		return err
 	}
 	h.server, h.owners = server, &owners{next: o.HTTPHandler, ready: make(chan struct{})}
@@ -56,7 +56,7 @@ func (h *HTTP) Serve(ctx context.Context, c *client.Client, ready func()) error 
 }
 
 // prepare reads the catalog of the server behind next, and sets the card and the handler.
-func prepare(ctx context.Context, server *join.Server, next http.Handler, o *client.Options) error {
+func prepare(ctx context.Context, server *join.Server, next http.Handler, cost func([]byte) int64, o *client.Options) error {
 	release, err := server.Acquire(ctx)
 	if err != nil {
 		return err
@@ -76,7 +76,7 @@ func prepare(ctx context.Context, server *join.Server, next http.Handler, o *cli
 	for _, reason := range omitted {
 		server.Logger().Warn("a list is not stored, so a request for it starts the server", "reason", reason)
 	}
-	o.Card, o.HTTPHandler = cardOf(stored), newHandler(stored, server, next)
+	o.Card, o.HTTPHandler = cardOf(stored), newHandler(stored, server, next, cost)
 	return nil
 }
 

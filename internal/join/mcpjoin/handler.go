@@ -9,6 +9,9 @@ import (
 	"strings"
 	"sync"
 
+	"github.com/aether-gateway/gateway/client"
+	"github.com/aether-gateway/gateway/internal/address"
+	"github.com/aether-gateway/gateway/internal/budget"
 	"github.com/aether-gateway/gateway/internal/fifo"
 	"github.com/aether-gateway/gateway/internal/httpcall"
 	"github.com/aether-gateway/gateway/internal/join"
@@ -27,7 +30,9 @@ const (
 type handler struct {
 	stored *catalog.Catalog
 	server *join.Server
-	next   http.Handler // starts the server
+	next   http.Handler            // starts the server
+	cost   func(body []byte) int64 // the memory that next needs for a request
+	memory *budget.Budget
 
 	mu       sync.Mutex
 	sessions fifo.Map[sessionKey, *session]
@@ -43,8 +48,8 @@ type session struct {
 	id    string
 }
 
-func newHandler(stored *catalog.Catalog, server *join.Server, next http.Handler) *handler {
-	return &handler{stored: stored, server: server, next: next, sessions: fifo.New[sessionKey, *session](maxSessions)}
+func newHandler(stored *catalog.Catalog, server *join.Server, next http.Handler, cost func([]byte) int64) *handler {
+	return &handler{stored: stored, server: server, next: next, cost: cost, memory: budget.New(0), sessions: fifo.New[sessionKey, *session](maxSessions)}
 }
 
 func (h *handler) ServeHTTP(w http.ResponseWriter, r *http.Request) {
@@ -53,11 +58,13 @@ func (h *handler) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		httpcall.Fail(w, httpcall.Errorf(httpcall.Denied, "an MCP connector serves only the path /"))
 		return
 	}
-	body, err := io.ReadAll(io.LimitReader(r.Body, maxBody+1))
-	if err != nil || len(body) > maxBody {
-		httpcall.Fail(w, httpcall.Errorf(httpcall.TooLarge, "the request is incomplete or has more than %d bytes", maxBody))
+	claim := h.memory.Claim(address.Owner(r.Header.Get(client.HTTPCallerHeader)))
+	defer claim.Release()
+	body, ok := h.admit(w, r, claim)
+	if !ok {
 		return
 	}
+	w = chargingWriter{w, claim}
 	deferred, isDeferred := catalog.ParseDeferred(r.Header.Get(catalog.SessionHeader))
 	if isDeferred && !deferred.BelongsTo(ownerOf(r)) {
 		catalog.NoSession(w)

@@ -33,7 +33,7 @@ var _ join.StdioConnector = (*Stdio)(nil)
 // Prepare implements [join.Connector].
 func (s *Stdio) Prepare(ctx context.Context, server *join.Server, o *client.Options) error {
 	s.server = server
-	return prepare(ctx, server, http.HandlerFunc(s.serveHTTP), o)
+	return prepare(ctx, server, http.HandlerFunc(s.serveHTTP), bridgeCost, o)
 }
 
 // Attach implements [join.StdioConnector]. The session ends with the process's output.

@@ -16,6 +16,9 @@ const (
 	CodeServer = -32000
 )
 
+// Depth is the level to which this package decodes a request.
+const Depth = 2
+
 // message is a JSON-RPC message.
 type message struct {
 	Version string          `json:"jsonrpc"`
