@@ -13,9 +13,11 @@ import (
 
 	"github.com/a2aproject/a2a-go/v2/a2a"
 	"github.com/a2aproject/a2a-go/v2/a2acompat/a2av0"
+	"google.golang.org/protobuf/proto"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/address"
+	"github.com/aether-gateway/gateway/internal/budget"
 	"github.com/aether-gateway/gateway/internal/card"
 	"github.com/aether-gateway/gateway/internal/front"
 	"github.com/aether-gateway/gateway/internal/wireerr"
@@ -26,6 +28,13 @@ const schemaExtension = "urn:aether:input-schema"
 
 // bearer names the only security scheme.
 const bearer = "bearer"
+
+const (
+	// cardCopies is the memory of a response with a card, as a multiple of the card's size.
+	cardCopies = 16
+	// maxIndent is the depth up to which a card is indented.
+	maxIndent = 12
+)
 
 // agentOf returns the card of an address that the caller may call by A2A.
 func agentOf(ctx context.Context, c *front.Caller, target address.Address) (card.Entry, error) {
@@ -48,6 +57,9 @@ func (s *Server) serveCard(w http.ResponseWriter, r *http.Request, route front.R
 		if !route.Public {
 			scope = "private"
 			e, err = agentOf(r.Context(), front.CallerOf(r.Context()), target)
+		}
+		if err == nil {
+			err = front.Hold(r.Context(), cardCopies*int64(proto.Size(e.Card))+budget.JSON(e.Card.GetDocument(), budget.AllLevels).Overhead)
 		}
 		if err == nil {
 			body, err = encodeCard(r, cardOf(&e, card.URL(s.front.PublicURL(), "a2a", target)))
@@ -79,13 +91,24 @@ type dualCard struct {
 // encodeCard returns a card that clients of both versions can read, unless the request asks for 1.0.
 func encodeCard(r *http.Request, c *a2a.AgentCard) ([]byte, error) {
 	if versionOf(r) == a2a.Version {
-		return json.MarshalIndent(c, "", "  ")
+		return readable(c)
 	}
-	return json.MarshalIndent(dualCard{
+	return readable(dualCard{
 		AgentCard: c, URL: c.SupportedInterfaces[0].URL, PreferredTransport: a2a.TransportProtocolJSONRPC, ProtocolVersion: "0.3.0",
 		Security:        []map[string][]string{{bearer: {}}},
 		SecuritySchemes: map[string]any{bearer: map[string]any{"type": "http", "scheme": bearer, "httpAuthSecurityScheme": c.SecuritySchemes[bearer]}},
-	}, "", "  ")
+	})
+}
+
+// readable returns indented JSON, unless the indentation would multiply its size.
+func readable(v any) ([]byte, error) {
+	compact, err := json.Marshal(v)
+	if err != nil || budget.JSON(compact, 0).Depth > maxIndent {
+		return compact, err
+	}
+	var indented bytes.Buffer
+	err = json.Indent(&indented, compact, "", "  ")
+	return indented.Bytes(), err
 }
 
 // cardOf returns the A2A card of an agent at a URL.

@@ -6,9 +6,12 @@ package a2a_test
 
 import (
 	"bufio"
+	"context"
 	"fmt"
 	"io"
 	"net"
+	"regexp"
+	"runtime"
 	"strings"
 	"sync"
 	"testing"
@@ -19,6 +22,7 @@ import (
 	"github.com/aether-gateway/gateway/client"
 	"github.com/aether-gateway/gateway/internal/a2a/a2atest"
 	"github.com/aether-gateway/gateway/internal/front"
+	"github.com/aether-gateway/gateway/internal/session"
 	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 )
 
@@ -67,7 +71,7 @@ func TestUnreadResponsesHoldOnlyTheirCallersShare(t *testing.T) {
 func TestStalledUploadsHoldOnlyTheirCallersShare(t *testing.T) {
 	t.Parallel()
 	s := connectShop(t, &client.Card{}, front.Options{ReadTimeout: 2 * testtier.HangGuard}).serve()
-	const uploads, size = 9, 2_000_000
+	const uploads, size = 16, 2_000_000
 	part, ended := strings.Repeat(" ", size), make(chan string, uploads)
 	var all sync.WaitGroup
 	t.Cleanup(all.Wait)
@@ -84,3 +88,105 @@ func TestStalledUploadsHoldOnlyTheirCallersShare(t *testing.T) {
 	}
 	s.expect("another caller", request{token: s.UserToken("bob", "shop"), body: rpc("ListTasks", "{}") + part}, 200, `"tasks"`)
 }
+
+// objects is a JSON array of 240 kB that takes 10 MB once it is decoded.
+var objects = "[" + strings.Repeat(`{"a":1},`, 30_000) + "1]"
+
+func liveHeap() int64 {
+	var m runtime.MemStats
+	runtime.GC()
+	runtime.GC() // the second empties the pools
+	runtime.ReadMemStats(&m)
+	return int64(m.HeapAlloc)
+}
+
+// The test measures the heap, so it is not parallel.
+func TestWaitingRequestHoldsNoMoreThanItsCharge(t *testing.T) {
+	s := connectShop(t, &client.Card{}, front.Options{})
+	parts := `"parts":[{"kind":"text","text":"t"},{"kind":"data","data":{"list":` + objects + `}}]`
+	current := func(id string) string {
+		return `{"message":{"messageId":"` + id + `","role":"ROLE_USER",` + parts + `}}`
+	}
+	old := func(id string) string { return `{"message":{"messageId":"` + id + `","role":"user",` + parts + `}}` }
+	for i, c := range [][3]string{
+		{"", "1.0", rpc("SendMessage", current("1"))}, {"", "1.0", rpc("SendStreamingMessage", current("2"))},
+		{"message:send", "1.0", current("3")}, {"message:stream", "1.0", current("4")},
+		{"", "0.3", rpc("message/send", old("5"))}, {"", "0.3", rpc("message/stream", old("6"))},
+	} {
+		before := liveHeap()
+		conn := a2atest.Must(net.Dial("tcp", strings.TrimPrefix(s.URL, "http://")))(t)
+		t.Cleanup(func() { conn.Close() })
+		fmt.Fprintf(conn, "POST %s HTTP/1.1\r\nHost: localhost\r\nContent-Type: application/json\r\nA2A-Version: %s\r\nAuthorization: Bearer %s\r\nContent-Length: %d\r\n\r\n%s",
+			a2atest.Path+c[0], c[1], s.UserToken("alice", "shop"), len(c[2]), c[2])
+		go func() { _, _ = io.Copy(io.Discard, conn) }() // it ends with the connection
+		for stored := fmt.Sprintf(`"totalSize":%d`, i+1); !strings.Contains(s.await(request{body: rpc("ListTasks", `{"historyLength":0}`)}, 200), stored); {
+			time.Sleep(10 * time.Millisecond)
+		}
+		// The charge is three times the body. The rest allows for the gateway's caches.
+		for held := liveHeap() - before; held > int64(5*len(c[2])); held = liveHeap() - before {
+			if time.Sleep(50 * time.Millisecond); s.Ctx.Err() != nil {
+				t.Fatalf("%.70s holds %d bytes", c, held)
+			}
+		}
+	}
+}
+
+func TestLongHistoryOfDataIsReadable(t *testing.T) {
+	t.Parallel()
+	s := connectShop(t, &client.Card{}, front.Options{})
+	id := s.Submit(s.As("alice"), "first").ID
+	const messages = 14 // decoded, they would exceed the limit of a request
+	for i := range messages {
+		parts := `{"data":` + objects + `}` + strings.Repeat(`,{"text":"t"}`, i%2)
+		s.expect("a further message", request{body: rpc("SendMessage", fmt.Sprintf(
+			`{"configuration":{"returnImmediately":true,"historyLength":0},"message":{"messageId":"%d","taskId":%q,"role":"ROLE_USER","parts":[%s]}}`, i, id, parts))}, 200, "SUBMITTED")
+	}
+	for version, method := range map[string]string{"1.0": "GetTask", "0.3": "tasks/get"} {
+		_, status, body := s.do(request{body: rpc(method, fmt.Sprintf(`{"id":%q}`, id)), header: map[string]string{"A2A-Version": version}})
+		if got := strings.Count(body, objects); got != messages {
+			t.Errorf("%s: status %d with %d messages: %.200s", method, status, got, body)
+		}
+	}
+}
+
+func TestDeepCardIsNotIndented(t *testing.T) {
+	t.Parallel()
+	schema := `{"enum":` + strings.Repeat("[", 2000) + strings.Repeat("]", 2000) + "}"
+	s := connectShop(t, &client.Card{InputSchema: schema}, front.Options{})
+	s.expect("the card", request{method: "GET"}, 200, schema)
+}
+
+func TestStreamContinuesWhenItsCallerHasMemoryAgain(t *testing.T) {
+	t.Parallel()
+	s := connectShop(t, &client.Card{}, front.Options{})
+	// Beside this claim, only alice's small requests fit.
+	other := s.Sessions.Claim(s.Ctx, session.Call{Authorization: []string{"Bearer " + s.UserToken("alice", "shop")}})
+	other.Adjust(100 << 20)
+	answer := strings.Repeat("a", 200_000) + strings.Repeat("b", 200_000)
+	var all sync.WaitGroup
+	t.Cleanup(all.Wait)
+	all.Go(func() {
+		_ = s.agent.Serve(s.Ctx, func(_ context.Context, call *client.Call) error {
+			_, err := call.WriteString(answer)
+			return err
+		})
+	})
+	streamed := make(chan string, 1)
+	all.Go(func() {
+		_, _, body := s.do(request{body: rpc("SendStreamingMessage", message("write"))})
+		streamed <- body
+	})
+	for !strings.Contains(s.await(request{body: rpc("ListTasks", `{"historyLength":0}`)}, 200), "COMPLETED") {
+		time.Sleep(10 * time.Millisecond)
+	}
+	if len(streamed) > 0 {
+		t.Fatalf("the stream did not pause: %.300s", <-streamed)
+	}
+	other.Release()
+	body := <-streamed
+	if got := strings.Join(pieces.FindAllString(body, -1), ""); got != answer || !strings.Contains(body, "COMPLETED") {
+		t.Errorf("got %d bytes of the answer in %.300s", len(got), body)
+	}
+}
+
+var pieces = regexp.MustCompile(`[ab]{40,}`)

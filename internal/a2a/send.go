@@ -31,8 +31,8 @@ func (handler) SendMessage(ctx context.Context, r *a2a.SendMessageRequest) (a2a.
 	if err != nil {
 		return nil, err
 	}
-	config := cmp.Or(r.Config, &a2a.SendMessageConfig{})
-	id := call.Task.ID
+	id, isNew := call.Task.ID, r.Message.TaskID == ""
+	config := discard(r)
 	if x.caller.Release(); config.ReturnImmediately {
 		call, err = x.caller.Read(ctx, id)
 	} else {
@@ -43,7 +43,7 @@ func (handler) SendMessage(ctx context.Context, r *a2a.SendMessageRequest) (a2a.
 	}
 	v := viewOf(call)
 	t := v.task(config.HistoryLength)
-	if v.Answer != nil && t.Status.State == a2a.TaskStateCompleted && r.Message.TaskID == "" {
+	if v.Answer != nil && t.Status.State == a2a.TaskStateCompleted && isNew {
 		v.Answer.TaskID, v.Answer.ContextID = "", t.ContextID
 		return v.Answer, nil
 	}
@@ -57,9 +57,19 @@ func (handler) SendStreamingMessage(ctx context.Context, r *a2a.SendMessageReque
 		if before, err := x.send(ctx, r); err != nil {
 			yield(nil, err)
 		} else {
-			x.stream(ctx, before, cmp.Or(r.Config, &a2a.SendMessageConfig{}).HistoryLength, yield)
+			x.stream(ctx, before, discard(r).HistoryLength, yield)
 		}
 	}
+}
+
+// discard empties a request that has been sent, and returns the options for its response. The library
+// references the request until the response ends, and its decoded form can be large.
+func discard(r *a2a.SendMessageRequest) a2a.SendMessageConfig {
+	config := cmp.Or(r.Config, &a2a.SendMessageConfig{})
+	kept := a2a.SendMessageConfig{ReturnImmediately: config.ReturnImmediately, HistoryLength: config.HistoryLength}
+	*config, *r.Message = a2a.SendMessageConfig{}, a2a.Message{}
+	*r = a2a.SendMessageRequest{}
+	return kept
 }
 
 // send makes a call, or gives the message to the one that it names. It returns the call as it was

@@ -22,6 +22,7 @@ import (
 	"github.com/a2aproject/a2a-go/v2/a2asrv"
 	"github.com/a2aproject/a2a-go/v2/log"
 
+	"github.com/aether-gateway/gateway/internal/a2a/transcript"
 	"github.com/aether-gateway/gateway/internal/address"
 	"github.com/aether-gateway/gateway/internal/card"
 	"github.com/aether-gateway/gateway/internal/front"
@@ -110,7 +111,7 @@ func (s *Server) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	target, rest, err := card.ParsePath(strings.TrimPrefix(r.URL.EscapedPath(), Path))
 	reads := r.Method == http.MethodGet || r.Method == http.MethodHead
 	isRPC := rest == "" && !reads
-	route := front.Route{Workspace: target.Workspace(), Reject: func(w http.ResponseWriter, _ *http.Request, x *front.Rejection) {
+	route := front.Route{Workspace: target.Workspace(), Decoded: transcript.Cost, Reject: func(w http.ResponseWriter, _ *http.Request, x *front.Rejection) {
 		writeError(w, isRPC, x.Status, errorOf(x.Err))
 	}}
 	switch {

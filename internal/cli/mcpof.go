@@ -41,8 +41,8 @@ func joinMCP(flag string, connector join.Connector, url string) joinProtocol {
 type connectors struct{ g *running }
 
 // RoundTrip implements [mcp.Connectors]. It charges no account, because the front has done so.
-func (c connectors) RoundTrip(from *acl.Principal, to address.Address, r *http.Request) (*http.Response, error) {
-	return c.g.core.Load().Proxy.RoundTrip(proxy.Caller{Principal: from}, to.String(), r)
+func (c connectors) RoundTrip(from *acl.Principal, to address.Address, r *http.Request, mayGrow func(int) bool) (*http.Response, error) {
+	return c.g.core.Load().Proxy.RoundTrip(proxy.Caller{Principal: from, MayGrow: mayGrow}, to.String(), r)
 }
 
 // Summon implements [mcp.Connectors].

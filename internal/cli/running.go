@@ -74,21 +74,26 @@ func appear(cfg *config.Config, log *slog.Logger, w *waits, l *listeners, t *tls
 	g.health.Hide(secrets(cfg)...)
 	w.show(g.health)
 	handler := metrics.Handler(version.Version(), g.counts)
-	g.web = webOf(cfg)
-	g.front = frontOf(cfg, g.httpAddr, g.web)
-	g.codes = &console.Codes{}
-	services := map[string]http.Handler{"/": console.New(g.codes), a2a.Path: a2a.New(g.front, log)}
-	for _, path := range server.WebPaths {
-		services[path] = g.web
-	}
-	g.mountMCP(services)
-	g.mountDirect(services)
-	g.serveHTTP(public, ops.Public(g.health, handler, cfg.Mode == config.Dev, services))
+	g.serveHTTP(public, ops.Public(g.health, handler, cfg.Mode == config.Dev, g.routes()))
 	if l.ops != nil {
 		g.opsAddr = l.ops.Addr()
 		g.serveHTTP(l.ops, ops.Operators(g.health, handler))
 	}
 	return g
+}
+
+// routes makes the services of the HTTP port, by path. TestEveryRouteIsGuarded checks each.
+func (g *running) routes() map[string]http.Handler {
+	g.web = webOf(g.cfg)
+	g.front = frontOf(g.cfg, g.httpAddr, g.web)
+	g.codes = &console.Codes{}
+	services := map[string]http.Handler{"/": console.New(g.codes), a2a.Path: a2a.New(g.front, g.log)}
+	for _, path := range server.WebPaths {
+		services[path] = g.web
+	}
+	g.mountMCP(services)
+	g.mountDirect(services)
+	return services
 }
 
 // start builds a gateway on its backend and waits until it can serve. Earlier clients get a

@@ -105,6 +105,7 @@ type Config struct {
 		// KeysPerWorkspace and KeyBytesPerWorkspace are 0 for no limit.
 		KeysPerWorkspace     int64
 		KeyBytesPerWorkspace Size
+		RequestBytes         Size
 	}
 	KV struct {
 		// CheckpointTTL is 0 for checkpoints without an end.

@@ -259,6 +259,11 @@ var table = []Key{
 		field: func(c *Config) any { return &c.Rate.Workspace.Bytes },
 	},
 	{
+		Name: "limits.request_bytes", Type: TypeSize, Default: "256MiB", Min: 64 * mib, Max: 1 * tib,
+		Doc:   "The memory that the open requests of all callers may hold in one gateway. One caller gets at most about half. Below the default, the largest tasks cannot be read over A2A or MCP.",
+		field: func(c *Config) any { return &c.Limits.RequestBytes },
+	},
+	{
 		Name: "limits.sessions_per_workspace", Type: TypeInt, Default: "50000", Min: 0, Max: 10_000_000,
 		Doc:   "The maximum number of agent, task and user sessions per workspace, across all gateways. 0 is no limit.",
 		field: func(c *Config) any { return &c.Limits.SessionsPerWorkspace },

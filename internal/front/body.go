@@ -22,34 +22,30 @@ const (
 var errSlowBody = errors.New("front: incomplete body")
 
 // readBody reads a request's whole body within the read timeout.
-func (f *Front) readBody(w *writer, r *http.Request, source string, maxPayload int) ([]byte, error) {
+func (f *Front) readBody(w *writer, r *http.Request, maxPayload int) ([]byte, *wireerr.Error) {
 	limit := int64(2*maxPayload + bodyOverhead)
-	tooLarge := func() error {
+	tooLarge := func() *wireerr.Error {
 		return wireerr.New(wireerr.PayloadTooLarge, "the request body exceeds the limit of %d bytes", limit)
 	}
 	if r.ContentLength > limit {
 		return nil, tooLarge()
 	}
-	_ = w.control.SetReadDeadline(time.Now().Add(f.o.ReadTimeout))
-	var body bytes.Buffer
-	arrived := &claim{of: f.arriving, source: source}
-	defer arrived.release()
-	for {
-		n, err := io.CopyN(&body, r.Body, 32<<10)
-		switch {
-		case int64(body.Len()) > limit:
-			return nil, tooLarge()
-		case errors.Is(err, io.EOF):
-			_ = w.control.SetReadDeadline(time.Time{})
-			_ = w.control.SetWriteDeadline(time.Time{})
-			return body.Bytes(), nil
-		case err != nil:
-			return nil, wireerr.New(wireerr.InvalidArgument, "the request body did not arrive within %s", f.o.ReadTimeout).Because(errSlowBody)
-		}
-		if err := arrived.add(n); err != nil {
-			return nil, err
-		}
+	if err := w.charge.claim.Grow(headCost(r)); err != nil {
+		return nil, err
 	}
+	_ = w.control.SetReadDeadline(time.Now().Add(f.o.ReadTimeout))
+	body, err := w.charge.claim.ReadAll(io.LimitReader(r.Body, limit+1))
+	switch full, isFull := errors.AsType[*wireerr.Error](err); {
+	case isFull:
+		return nil, full
+	case err != nil:
+		return nil, wireerr.New(wireerr.InvalidArgument, "the request body did not arrive within %s", f.o.ReadTimeout).Because(errSlowBody)
+	case int64(len(body)) > limit:
+		return nil, tooLarge()
+	}
+	_ = w.control.SetReadDeadline(time.Time{})
+	_ = w.control.SetWriteDeadline(time.Time{})
+	return body, nil
 }
 
 // admitted returns the request that a protocol's handler gets.
@@ -65,11 +61,13 @@ func admitted(ctx context.Context, r *http.Request, body []byte) *http.Request {
 	return r
 }
 
-// writer gives each write of a response its own deadline, and sets none between writes.
+// writer gives each write of a response its own deadline, and sets none between writes. It charges
+// a write that the handler's charge does not cover.
 type writer struct {
 	http.ResponseWriter
 	control *http.ResponseController
 	timeout time.Duration
+	charge  *charge
 
 	mu    sync.Mutex
 	ended bool // the deadline is final
@@ -91,6 +89,10 @@ func (w *writer) limit(d time.Duration, final bool) {
 
 func (w *writer) Write(p []byte) (written int, err error) {
 	defer w.limit(0, false)
+	if uncovered := int64(len(p)) - w.charge.handler.Load(); uncovered > operationCost {
+		w.charge.claim.Adjust(responseCopies * uncovered)
+		defer w.charge.claim.Adjust(-responseCopies * uncovered)
+	}
 	for first := true; err == nil && (first || written < len(p)); first = false {
 		w.limit(w.timeout, false)
 		var n int

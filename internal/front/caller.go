@@ -15,7 +15,9 @@ import (
 	"github.com/aether-gateway/gateway/internal/acl"
 	"github.com/aether-gateway/gateway/internal/audit"
 	"github.com/aether-gateway/gateway/internal/auth"
+	"github.com/aether-gateway/gateway/internal/budget"
 	"github.com/aether-gateway/gateway/internal/limits"
+	"github.com/aether-gateway/gateway/internal/router"
 	"github.com/aether-gateway/gateway/internal/task"
 	"github.com/aether-gateway/gateway/internal/wireerr"
 )
@@ -30,15 +32,14 @@ type Caller struct {
 	Principal acl.Principal
 	// Trace has the request's valid traceparent and tracestate.
 	Trace map[string]string
-	// Account is open for the request, which it has been charged for. It may be nil.
-	Account *limits.Account
 
 	s          *Services
 	credential *auth.Credential
 	task       *task.Caller
 	workspace  string
 	generation uint32
-	unsent     *claim // the calls that the request has read
+	accounts   []*limits.Account // one for each operation
+	charge     *charge
 
 	ended chan struct{} // closed when the response has to end
 	why   *wireerr.Error
@@ -64,20 +65,53 @@ func (s *Services) admit(r *http.Request, workspace string) (*Caller, error) {
 	if err := c.check(); err != nil {
 		return nil, c.denied("http request", workspace, err)
 	}
-	var err error
-	c.Account, err = s.Limits.Open(r.Context(), limits.Party{
-		Identity: c.Identity, Source: c.credential.Source(&c.Principal), Workspace: c.Principal.Workspace, User: c.Principal.Kind == acl.User,
-	})
-	if crowd, ok := errors.AsType[*limits.SessionsError](err); ok {
-		return nil, c.denied("http request", workspace, wireerr.New(wireerr.RateLimited, "%v; an open request counts as a session", crowd).After(time.Second))
-	} else if err != nil {
-		return nil, wireerr.New(wireerr.Unavailable, "cannot check the limits shared with other gateways; retry").After(time.Second)
+	if err := c.openAccount(r.Context()); err != nil {
+		return nil, c.denied("http request", workspace, err)
 	}
 	trace := propagation.MapCarrier{}
 	propagation.TraceContext{}.Inject(propagation.TraceContext{}.Extract(context.Background(), propagation.HeaderCarrier(r.Header)), trace)
 	c.Trace = trace
 	c.task = &task.Caller{Identity: c.Identity, Session: uuid.NewString(), Principal: c.Principal, Implementation: c.credential.Impl}
 	return c, nil
+}
+
+// openAccount counts one more operation as a session.
+func (c *Caller) openAccount(ctx context.Context) *wireerr.Error {
+	account, err := c.s.Limits.Open(ctx, limits.Party{
+		Identity: c.Identity, Source: c.credential.Source(&c.Principal), Workspace: c.Principal.Workspace, User: c.Principal.Kind == acl.User,
+	})
+	if crowd, ok := errors.AsType[*limits.SessionsError](err); ok {
+		return wireerr.New(wireerr.RateLimited, "%v; an open request counts as a session", crowd).After(time.Second)
+	} else if err != nil {
+		return wireerr.New(wireerr.Unavailable, "cannot check the limits shared with other gateways; retry").After(time.Second)
+	}
+	c.accounts = append(c.accounts, account)
+	return nil
+}
+
+func (c *Caller) closeAccounts() {
+	for _, account := range c.accounts {
+		account.Close()
+	}
+}
+
+// account counts each operation of a body as a message and as a session, and charges their memory.
+func (c *Caller) account(ctx context.Context, body []byte, opaque bool) *wireerr.Error {
+	shape := budget.JSON(body, budget.AllLevels)
+	operations, err := shape.Operations()
+	if err == nil {
+		err = c.charge.claim.Grow(int64(operations-1) * operationCost)
+	}
+	if err == nil && !opaque {
+		err = c.charge.hold(decodedCopies*int64(len(body)) + shape.Overhead)
+	}
+	for err == nil && len(c.accounts) < operations {
+		err = c.openAccount(ctx)
+	}
+	for i := 0; err == nil && i < operations; i++ {
+		err = router.Throttled(c.accounts[i].Take(c.workspace, len(body)/operations))
+	}
+	return err
 }
 
 // login verifies the credential and binds the identity. Failures count against the network address.

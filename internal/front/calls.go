@@ -5,8 +5,6 @@ import (
 	"maps"
 	"time"
 
-	"google.golang.org/protobuf/proto"
-
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/address"
 	"github.com/aether-gateway/gateway/internal/task"
@@ -92,31 +90,8 @@ func (c *Caller) Outline(ctx context.Context, id string) (*Call, error) {
 	return call, asError(err)
 }
 
-const (
-	// smallCall is the size up to which a call is not charged. The limit on sessions bounds those.
-	smallCall = 64 << 10
-	// listReserve is charged for a page of calls before its size is known.
-	listReserve = 2 << 20
-)
-
-// charge is what calls of a stored size cost in the budget of unsent responses.
-func charge(size int64) int64 {
-	if size <= smallCall {
-		return 0
-	}
-	return size
-}
-
-func sizeOf(calls ...*Call) (size int64) {
-	for _, call := range calls {
-		size += int64(proto.Size(&aetherv1.ConversationEntry{Request: call.Request, Events: call.Events}))
-	}
-	return size
-}
-
-// Release ends the charge for the calls that the request has read, before the request itself ends.
-// The handler must no longer hold their events.
-func (c *Caller) Release() { c.unsent.release() }
+// listReserve is charged for a page of calls before its size is known, in bytes.
+const listReserve = responseCopies * 2 << 20
 
 // fill adds the request and the events to an outline, and returns their charge. It charges before it
 // loads, so that concurrent requests cannot load more than the budget.
@@ -125,19 +100,19 @@ func (c *Caller) fill(ctx context.Context, call *Call) (int64, error) {
 	if err != nil {
 		return 0, wireerr.New(wireerr.Unavailable, "the task cannot be read now; retry").After(time.Second).Because(err)
 	}
-	reserved := charge(last.Bytes)
-	if err := c.unsent.add(reserved); err != nil {
+	reserved := responseCopies * last.Bytes
+	if err := c.charge.hold(reserved); err != nil {
 		return 0, err
 	}
 	if err := c.s.Tasks.Fill(ctx, call); err != nil {
 		return 0, err
 	}
-	charged := charge(sizeOf(call))
-	return charged, c.unsent.add(charged - reserved)
+	charged := c.charge.costOfCalls(call)
+	return charged, asError(c.charge.hold(charged - reserved))
 }
 
 // Read returns a call with its request and its output so far. It is ERR_RATE_LIMITED while the
-// caller's responses, or those of all callers, hold too many bytes.
+// caller's requests hold its share of the memory.
 func (c *Caller) Read(ctx context.Context, id string) (*Call, error) {
 	ctx, cancel := forStore(ctx)
 	defer cancel()
@@ -155,7 +130,7 @@ func (c *Caller) Read(ctx context.Context, id string) (*Call, error) {
 		if call, err = c.Outline(ctx, id); err == nil && call.Task.Rev == before.Task.Rev {
 			return before, nil
 		}
-		_ = c.unsent.add(-charged) // only growth can fail
+		_ = c.charge.hold(-charged) // only growth can fail
 	}
 	return nil, err
 }
@@ -196,14 +171,14 @@ func (c *Caller) List(ctx context.Context, f task.CallFilter) (*task.CallPage, e
 	if f.Events {
 		reserved = listReserve
 	}
-	if err := c.unsent.add(reserved); err != nil {
+	if err := c.charge.hold(reserved); err != nil {
 		return nil, err
 	}
 	page, rejected := c.s.Tasks.Calls(ctx, c.task, f)
 	if rejected != nil {
 		return nil, rejected
 	}
-	if err := c.unsent.add(charge(sizeOf(page.Calls...)) - reserved); err != nil {
+	if err := c.charge.hold(c.charge.costOfCalls(page.Calls...) - reserved); err != nil {
 		return nil, err
 	}
 	return page, nil

@@ -3,6 +3,8 @@ package front
 import (
 	"context"
 
+	"google.golang.org/protobuf/proto"
+
 	"github.com/aether-gateway/gateway/internal/address"
 	"github.com/aether-gateway/gateway/internal/card"
 	"github.com/aether-gateway/gateway/internal/wireerr"
@@ -28,11 +30,16 @@ func (c *Caller) Card(ctx context.Context, a address.Address) (card.Entry, error
 	}
 	ctx, cancel := forStore(ctx)
 	defer cancel()
-	return c.s.Cards.Lookup(ctx, a)
+	e, err := c.s.Cards.Lookup(ctx, a)
+	if err != nil {
+		return e, err
+	}
+	return e, asError(c.charge.hold(int64(proto.Size(e.Card))))
 }
 
 // Cards returns the cards of the route's workspace whose targets the caller may send to, without
 // their documents. If the caller may not send to a pool, it gets the agent that announced the card.
+// A handler that keeps the result must charge it with [Hold].
 func (c *Caller) Cards(ctx context.Context) ([]card.Entry, error) {
 	ctx, cancel := forStore(ctx)
 	defer cancel()

@@ -16,8 +16,10 @@ import (
 	"sync/atomic"
 	"time"
 
+	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/audit"
 	"github.com/aether-gateway/gateway/internal/auth"
+	"github.com/aether-gateway/gateway/internal/budget"
 	"github.com/aether-gateway/gateway/internal/card"
 	"github.com/aether-gateway/gateway/internal/limits"
 	"github.com/aether-gateway/gateway/internal/router"
@@ -44,7 +46,7 @@ type Options struct {
 	EndTimeout time.Duration
 }
 
-// Services are the parts of the gateway behind a [Front]. Failures, Limits, Audit and Now may be nil.
+// Services are the parts of the gateway behind a [Front]. Failures, Limits, Memory, Audit and Now may be nil.
 type Services struct {
 	Verifier    *auth.Verifier
 	Revocations interface {
@@ -52,6 +54,7 @@ type Services struct {
 	}
 	Failures *auth.Failures
 	Limits   *limits.Limiter
+	Memory   *budget.Budget
 	Audit    *audit.Recorder
 	Router   *router.Router
 	Tasks    *task.Service
@@ -65,8 +68,6 @@ type Front struct {
 	o        Options
 	host     string // of the public URL
 	services atomic.Pointer[Services]
-	// arriving has the bodies that are being read, and unsent the calls in unwritten responses.
-	arriving, unsent *budget
 
 	mu      sync.Mutex
 	closing chan struct{} // closed under mu
@@ -86,7 +87,6 @@ func New(o Options) *Front {
 	}
 	o.PublicURL = strings.TrimRight(o.PublicURL, "/")
 	f := &Front{o: o, closing: make(chan struct{})}
-	f.arriving, f.unsent = newBudget(maxArriving, "too many request bodies are in flight"), newBudget(maxUnsent, "too many large responses are unread")
 	if u, err := url.Parse(o.PublicURL); err == nil {
 		f.host = u.Hostname()
 	}
@@ -149,6 +149,11 @@ type Route struct {
 	Workspace string
 	// Public admits the request without a credential. It then has no [Caller].
 	Public bool
+	// Opaque reports that the handler does not decode the body, or charges that itself with [Hold].
+	Opaque bool
+	// Decoded returns the memory that the handler needs for a stored event, beyond copies of its data. It
+	// may be nil.
+	Decoded func(*aetherv1.StoredEvent) int64
 	// Reject writes the status and the body of a rejection; nil writes plain text.
 	Reject func(http.ResponseWriter, *http.Request, *Rejection)
 }
@@ -208,6 +213,9 @@ func (f *Front) Reject(w http.ResponseWriter, r *http.Request, route Route, err 
 // The request of next has its whole body in memory, no Authorization or Cookie header, and a
 // [Caller] in its context. That context ends shortly after the credential does, and when the
 // gateway stops. The response has no time limit as long as the client reads.
+//
+// The request is charged for its body and for the decoded form of that, for each operation of a batch,
+// for the calls and cards that the handler reads, and for a write that the client has not read.
 func (f *Front) Serve(w http.ResponseWriter, r *http.Request, route Route, next http.Handler) {
 	if err := f.serve(w, r, route, next); err != nil {
 		if r.ProtoMajor == 1 && r.ContentLength != 0 {
@@ -229,7 +237,14 @@ func (f *Front) serve(w http.ResponseWriter, r *http.Request, route Route, next 
 		return errStopping()
 	}
 	defer f.open.Done()
+	held := &charge{decoded: route.Decoded}
+	r = r.WithContext(context.WithValue(r.Context(), chargeKey{}, held))
 	if route.Public {
+		held.claim = s.Memory.Claim("")
+		defer held.claim.Release()
+		if err := held.claim.Grow(headCost(r)); err != nil {
+			return err
+		}
 		next.ServeHTTP(w, admitted(r.Context(), r, nil))
 		return nil
 	}
@@ -237,16 +252,15 @@ func (f *Front) serve(w http.ResponseWriter, r *http.Request, route Route, next 
 	if err != nil {
 		return err
 	}
-	defer c.Account.Close()
-	source := c.credential.Source(&c.Principal)
-	c.unsent = &claim{of: f.unsent, source: source}
-	defer c.Release()
-	out := &writer{ResponseWriter: w, control: http.NewResponseController(w), timeout: f.o.WriteTimeout}
-	body, err := f.readBody(out, r, source, s.Router.MaxPayload())
-	if err != nil {
-		return err
+	defer c.closeAccounts()
+	c.charge, held.claim = held, s.Memory.Claim(c.credential.Source(&c.Principal))
+	defer held.claim.Release()
+	out := &writer{ResponseWriter: w, control: http.NewResponseController(w), timeout: f.o.WriteTimeout, charge: held}
+	body, rejected := f.readBody(out, r, s.Router.MaxPayload())
+	if rejected != nil {
+		return rejected
 	}
-	if err := router.Throttled(c.Account.Take(route.Workspace, len(body))); err != nil {
+	if err := c.account(r.Context(), body, route.Opaque); err != nil {
 		return c.denied("http request", route.Workspace, err)
 	}
 	ctx, stop := c.watch(r.Context(), f.closing, out, f.o.EndTimeout)

@@ -52,8 +52,8 @@ func Configured(cfg *config.Config) Options {
 		KeepaliveTime: cfg.Session.KeepaliveTime, KeepaliveTimeout: cfg.Session.KeepaliveTimeout,
 		Proxy:      proxy.Limits{MaxCalls: int(cfg.Proxy.MaxCalls), BufferBytes: int(cfg.Proxy.BufferBytes), IdleTimeout: cfg.Proxy.IdleTimeout},
 		MaxUnacked: int(cfg.Session.MaxUnacked), MaxWindow: int(cfg.Session.MaxUnackedLimit), QueueBytes: int(cfg.Session.QueueBytes),
-		BufferBytes: int64(cfg.Session.BufferBytes),
-		Reflection:  cfg.GRPC.Reflection,
+		BufferBytes: int64(cfg.Session.BufferBytes), RequestBytes: int64(cfg.Limits.RequestBytes),
+		Reflection: cfg.GRPC.Reflection,
 	}
 }
 

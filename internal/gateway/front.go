@@ -14,7 +14,7 @@ func (g *Gateway) startCards(o Options) {
 	}
 	g.Cards.BaseURL = g.front.PublicURL()
 	g.behindFront = front.Services{
-		Verifier: o.Verifier, Revocations: g.Trust, Failures: o.Failures, Limits: g.Limits, Audit: g.Audit,
+		Verifier: o.Verifier, Revocations: g.Trust, Failures: o.Failures, Limits: g.Limits, Memory: g.memory, Audit: g.Audit,
 		Router: g.Router, Tasks: g.Tasks, Events: o.Store, Cards: g.Cards, Now: o.Now,
 	}
 }

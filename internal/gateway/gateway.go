@@ -18,6 +18,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/audit"
 	"github.com/aether-gateway/gateway/internal/auth"
 	"github.com/aether-gateway/gateway/internal/auth/trust"
+	"github.com/aether-gateway/gateway/internal/budget"
 	"github.com/aether-gateway/gateway/internal/card"
 	"github.com/aether-gateway/gateway/internal/census"
 	"github.com/aether-gateway/gateway/internal/cluster/direct"
@@ -132,6 +133,7 @@ type Options struct {
 	MaxWindow         int
 	QueueBytes        int
 	BufferBytes       int64 // of all sessions together; 0 is no limit
+	RequestBytes      int64 // the memory of all open requests; 0 is budget.Default
 
 	// Workers, if set, replaces the task service as the source of task assignments.
 	Workers session.Workers
@@ -173,6 +175,7 @@ type Gateway struct {
 	Cards         *card.Registry
 
 	front       *front.Front
+	memory      *budget.Budget
 	behindFront front.Services
 	// announcements coalesces the requests of [Gateway.announceMembers].
 	announcements *cache.Lookups
@@ -189,7 +192,7 @@ func New(o Options) *Gateway {
 	if o.KeepaliveTimeout <= 0 {
 		o.KeepaliveTimeout = defaultKeepalive
 	}
-	g := &Gateway{Presence: o.Presence, Limits: limits.New(withPeers(o)), Buffers: delivery.NewBudget(o.BufferBytes)}
+	g := &Gateway{Presence: o.Presence, Limits: limits.New(withPeers(o)), Buffers: delivery.NewBudget(o.BufferBytes), memory: budget.New(o.RequestBytes)}
 	if o.Name == "" {
 		o.Name = o.Presence.Self().Name
 	}
@@ -235,7 +238,7 @@ func New(o Options) *Gateway {
 		Router: g.Router, Presence: o.Presence, Verifier: o.Verifier, Revocations: g.Trust, Failures: o.Failures, Limits: g.Limits, Logger: o.Logger, Version: o.Version, Now: o.Now,
 		AdmissionRate: o.AdmissionRate, InitTimeout: o.InitTimeout, WriteTimeout: o.WriteTimeout, HeartbeatInterval: o.HeartbeatInterval,
 		Keepalive: o.KeepaliveTime + o.KeepaliveTimeout, MaxUnacked: o.MaxUnacked, MaxWindow: o.MaxWindow,
-		QueueBytes: o.QueueBytes, Budget: g.Buffers, Relay: g.relayed(o), Tracer: o.Tracer, Audit: g.Audit, Finder: finder, KV: g.KV,
+		QueueBytes: o.QueueBytes, Budget: g.Buffers, Memory: g.memory, Relay: g.relayed(o), Tracer: o.Tracer, Audit: g.Audit, Finder: finder, KV: g.KV,
 	})
 	g.Census = census.New(census.Options{Store: o.Store, Inspector: g.Router.Inspector(), DeadLetters: g.Router.DeadLetters()})
 	g.Admin = admin.New(admin.Options{
@@ -252,7 +255,7 @@ func New(o Options) *Gateway {
 	})
 	g.Server = server.New(server.Options{
 		Sessions: g.Sessions, Logger: o.Logger, KeepaliveTime: o.KeepaliveTime, KeepaliveTimeout: o.KeepaliveTimeout,
-		Reflection: o.Reflection, TLS: o.TLS, Admin: g.Admin,
+		Reflection: o.Reflection, TLS: o.TLS, Admin: g.Admin, Claim: g.Sessions.Claim,
 		Gate: &admin.Gate{Verifier: operators, Failures: o.Failures, Refused: g.Audit},
 	})
 	return g

@@ -41,6 +41,9 @@ type Options struct {
 	Handler http.Handler
 	// Wrap converts the errors that callers and handlers see; nil keeps them.
 	Wrap func(*Error) error
+	// MayGrow reports whether the window of an incoming body may grow by so many bytes; nil allows it.
+	// It must not block.
+	MayGrow func(bytes int) bool
 	// Logger receives the panics of handlers; it may be nil.
 	Logger *slog.Logger
 }
@@ -70,6 +73,7 @@ func New(o Options) *Endpoint {
 		o.Logger = slog.New(slog.DiscardHandler)
 	}
 	e := &Endpoint{o: o, calls: map[string]*call{}, served: map[string]*served{}}
+	e.budget.mayGrow = o.MayGrow
 	e.ctx, e.cancel = context.WithCancel(context.Background())
 	return e
 }

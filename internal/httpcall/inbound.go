@@ -28,7 +28,10 @@ const (
 )
 
 // budget counts the memory of an endpoint's bodies.
-type budget struct{ growth, buffered atomic.Int64 }
+type budget struct {
+	growth, buffered atomic.Int64
+	mayGrow          func(bytes int) bool // may be nil
+}
 
 // piece is a part of a body. If held is not nil, data points into it.
 type piece struct {
@@ -164,7 +167,7 @@ func (in *inbound) grow() int {
 	if in.window >= commonWindow {
 		limit /= 2
 	}
-	if in.budget.growth.Add(int64(added)) > limit {
+	if in.budget.growth.Add(int64(added)) > limit || in.budget.mayGrow != nil && !in.budget.mayGrow(added) {
 		in.budget.growth.Add(int64(-added))
 		return 0
 	}

@@ -8,13 +8,18 @@ import (
 	"strings"
 
 	sdk "github.com/modelcontextprotocol/go-sdk/mcp"
+	"google.golang.org/protobuf/proto"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/address"
+	"github.com/aether-gateway/gateway/internal/budget"
 	"github.com/aether-gateway/gateway/internal/card"
 	"github.com/aether-gateway/gateway/internal/front"
 	"github.com/aether-gateway/gateway/internal/wireerr"
 )
+
+// listCopies is the memory of a list of agents, as a multiple of the size of their cards.
+const listCopies = 6
 
 // agentList is the result of list_agents.
 type agentList struct {
@@ -45,6 +50,10 @@ func listAgents(ctx context.Context, c *front.Caller, _ struct{}) (*sdk.CallTool
 	cards, err := askable(ctx, c)
 	list := agentList{Agents: []agentView{}}
 	for _, e := range cards {
+		// The library decodes the result once more, to validate it.
+		if err := front.Hold(ctx, listCopies*int64(proto.Size(e.Card))+budget.JSON([]byte(e.Card.GetInputSchema()), budget.AllLevels).Overhead); err != nil {
+			return nil, agentList{}, err
+		}
 		agent := agentView{Address: e.Address.String(), Name: e.Card.GetName(), Description: e.Card.GetDescription()}
 		if schema := e.Card.GetInputSchema(); schema != "" {
 			agent.InputSchema = json.RawMessage(schema)

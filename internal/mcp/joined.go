@@ -13,6 +13,7 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/acl"
 	"github.com/aether-gateway/gateway/internal/address"
+	"github.com/aether-gateway/gateway/internal/budget"
 	"github.com/aether-gateway/gateway/internal/front"
 	"github.com/aether-gateway/gateway/internal/httpcall"
 	"github.com/aether-gateway/gateway/internal/mcp/catalog"
@@ -22,7 +23,8 @@ import (
 // Connectors reaches the connectors of joined servers. It is safe for concurrent use.
 type Connectors interface {
 	// RoundTrip makes one call over the HTTP proxy. Its own errors are [*httpcall.Error]s.
-	RoundTrip(from *acl.Principal, to address.Address, r *http.Request) (*http.Response, error)
+	// mayGrow is [httpcall.Options.MayGrow].
+	RoundTrip(from *acl.Principal, to address.Address, r *http.Request, mayGrow func(int) bool) (*http.Response, error)
 	// Summon launches a connector if it is offline, and waits until it has connected.
 	Summon(ctx context.Context, a address.Address, caller string) error
 }
@@ -32,6 +34,15 @@ type Connectors interface {
 const (
 	maxSummons = 25
 	summonStep = 6 * time.Millisecond
+)
+
+const (
+	// callCost covers the first window of a joined server's response and the buffer that copies it, in bytes.
+	callCost = 96 << 10
+	// maxWindowGrowth bounds the further bytes that the server may send ahead of the client.
+	maxWindowGrowth = 1 << 20
+	// catalogCopies is the memory of an answer from a catalog, as a multiple of the catalog's size.
+	catalogCopies = 4
 )
 
 // serveJoined passes a request to a joined server, or answers it from the stored catalog.
@@ -47,15 +58,23 @@ func (h *Handler) serveJoined(w http.ResponseWriter, r *http.Request, to address
 	if err == nil && entry.Card.GetProtocol() != aetherv1.AgentCard_PROTOCOL_MCP {
 		err = wireerr.New(wireerr.NotFound, "%s is not an MCP server; the tool ask at %sws/%s calls it", to, Path, to.Workspace())
 	}
+	if err == nil {
+		err = front.Keep(ctx, callCost)
+	}
 	if err != nil {
 		h.front.Reject(w, r, front.Route{Reject: rejectFor(body)}, err)
 		return
 	}
 	response, err := h.send(r, body, to)
 	if offline(err) {
+		if err := front.Hold(ctx, catalogCopies*int64(len(entry.Card.GetDocument()))+budget.JSON(body, catalog.Depth).Overhead); err != nil {
+			h.front.Reject(w, r, front.Route{Reject: rejectFor(body)}, err)
+			return
+		}
 		if stored, bad := catalog.Decode(entry.Card.GetDocument()); bad == nil && stored.Answer(w, r, body, address.Owner(c.Identity)) {
 			return
 		}
+		c.Release()
 		err = whenOnline(ctx, func() (err error) {
 			if err = h.connectors.Summon(ctx, to, c.Identity); err == nil {
 				response, err = h.send(r, body, to) //nolint:bodyclose // closed below
@@ -68,6 +87,7 @@ func (h *Handler) serveJoined(w http.ResponseWriter, r *http.Request, to address
 		return
 	}
 	defer response.Body.Close()
+	c.Release()
 	respond(ctx, w, body, response)
 }
 
@@ -105,7 +125,14 @@ func (h *Handler) send(r *http.Request, body []byte, to address.Address) (*http.
 	for name, value := range c.Trace {
 		out.Header.Set(name, value)
 	}
-	return h.connectors.RoundTrip(&c.Principal, to, out)
+	grown := 0
+	return h.connectors.RoundTrip(&c.Principal, to, out, func(bytes int) bool {
+		if grown+bytes > maxWindowGrowth || front.Keep(out.Context(), int64(bytes)) != nil {
+			return false
+		}
+		grown += bytes
+		return true
+	})
 }
 
 // copyHeaders copies the Mcp-* headers and the named ones.

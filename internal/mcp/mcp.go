@@ -11,6 +11,7 @@ import (
 	"net/url"
 	"strings"
 
+	"github.com/aether-gateway/gateway/internal/a2a/transcript"
 	"github.com/aether-gateway/gateway/internal/address"
 	"github.com/aether-gateway/gateway/internal/card"
 	"github.com/aether-gateway/gateway/internal/front"
@@ -36,7 +37,7 @@ func New(f *front.Front, connectors Connectors) *Handler {
 // ServeHTTP implements [http.Handler].
 func (h *Handler) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	workspace, joined, err := parsePath(r.URL.EscapedPath())
-	route := front.Route{Workspace: workspace, Reject: rejectFor(nil)}
+	route := front.Route{Workspace: workspace, Opaque: !joined.IsZero(), Decoded: transcript.Cost, Reject: rejectFor(nil)}
 	switch {
 	case err != nil:
 		h.front.Reject(w, r, route, err)

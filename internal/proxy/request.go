@@ -23,6 +23,8 @@ type Caller struct {
 	Session string
 	// Account is charged one message per call; nil charges nothing.
 	Account *limits.Account
+	// MayGrow is [httpcall.Options.MayGrow] for [Relay.RoundTrip].
+	MayGrow func(bytes int) bool
 }
 
 // lookupTimeout bounds the wait for a grant and for other gateways' instances of a service.

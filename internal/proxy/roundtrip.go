@@ -21,7 +21,7 @@ import (
 func (r *Relay) RoundTrip(from Caller, target string, req *http.Request) (*http.Response, error) {
 	wake := newWaker()
 	port := r.Attach(Party{Flow: true, Wake: wake.wake})
-	endpoint := httpcall.New(httpcall.Options{Send: port.sender(from)})
+	endpoint := httpcall.New(httpcall.Options{Send: port.sender(from), MayGrow: from.MayGrow})
 	ctx, finish := context.WithCancel(req.Context())
 	r.mu.Lock()
 	closed := r.closed

@@ -11,11 +11,11 @@ import (
 	"google.golang.org/grpc/metadata"
 	"google.golang.org/grpc/status"
 	"google.golang.org/protobuf/encoding/protowire"
-	"google.golang.org/protobuf/proto"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/acl"
 	"github.com/aether-gateway/gateway/internal/auth"
+	"github.com/aether-gateway/gateway/internal/budget"
 	"github.com/aether-gateway/gateway/internal/session"
 )
 
@@ -24,13 +24,12 @@ import (
 var browserService = grpc.ServiceDesc{
 	ServiceName: aetherv1.AetherBrowser_ServiceDesc.ServiceName,
 	HandlerType: (*any)(nil),
-	Methods: []grpc.MethodDesc{{MethodName: "Send", Handler: func(srv any, ctx context.Context, dec func(any) error, through grpc.UnaryServerInterceptor) (any, error) {
+	Methods: []grpc.MethodDesc{{MethodName: "Send", Handler: func(srv any, ctx context.Context, dec func(any) error, _ grpc.UnaryServerInterceptor) (any, error) {
 		in := new(upload)
 		if err := dec(in); err != nil {
 			return nil, err
 		}
-		info := &grpc.UnaryServerInfo{Server: srv, FullMethod: aetherv1.AetherBrowser_Send_FullMethodName}
-		return through(ctx, in, info, func(ctx context.Context, in any) (any, error) { return srv.(*Server).upload(ctx, in.(*upload)) })
+		return srv.(*Server).upload(ctx, in)
 	}}},
 	Streams: []grpc.StreamDesc{{StreamName: "Subscribe", ServerStreams: true, Handler: func(srv any, st grpc.ServerStream) error {
 		return srv.(*Server).subscribe(st)
@@ -90,7 +89,8 @@ type subscription struct {
 }
 
 func (s *subscription) decode(data mem.BufferSlice) error {
-	s.bad = proto.Unmarshal(data.Materialize(), &s.BrowserSubscribe) != nil
+	_, err := unmarshal(data.Materialize(), &s.BrowserSubscribe, maxFirstOverhead)
+	s.bad = err != nil
 	return nil
 }
 
@@ -137,12 +137,16 @@ type downlink struct {
 	st      grpc.ServerStream
 	init    *aetherv1.InitConnection // nil once it has been received
 	begun   bool
+	size    int   // the memory of the last decoded frame
 	out     frame // of the pump
 	streams *streams
 	places  []place
 }
 
-var _ session.Downlink = (*downlink)(nil)
+var (
+	_ session.Downlink  = (*downlink)(nil)
+	_ session.Measuring = (*downlink)(nil)
+)
 
 func (d *downlink) Context() context.Context { return d.st.Context() }
 
@@ -178,11 +182,17 @@ func (d *downlink) Peer() string { return peerOf(d.Context()) }
 
 func (d *downlink) Decode(b []byte) (*aetherv1.UpstreamMessage, error) {
 	f := new(aetherv1.UpstreamMessage)
-	if proto.Unmarshal(b, f) != nil {
-		return nil, malformed(b)
+	var err error
+	if d.size, err = unmarshal(b, f, maxOverhead); err != nil {
+		return nil, malformed(b, err)
 	}
 	return f, nil
 }
+
+func (d *downlink) FrameSize() int { return d.size }
+
+// ChargeTo has no use for the claim, because each upload is a call of its own.
+func (d *downlink) ChargeTo(*budget.Claim) {}
 
 func (d *downlink) Enter(id auth.Identity) error {
 	if id.Kind == acl.Task {

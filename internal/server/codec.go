@@ -1,10 +1,13 @@
 package server
 
 import (
+	"fmt"
+
 	"google.golang.org/grpc/encoding"
 	"google.golang.org/grpc/encoding/proto"
 	"google.golang.org/grpc/mem"
 	"google.golang.org/protobuf/encoding/protowire"
+	protobuf "google.golang.org/protobuf/proto"
 
 	"github.com/aether-gateway/gateway/internal/bufpool"
 	"github.com/aether-gateway/gateway/internal/httpcall"
@@ -77,7 +80,12 @@ func (c codec) Unmarshal(data mem.BufferSlice, v any) error {
 	}
 	in, ok := v.(*inbound)
 	if !ok {
-		return c.proto.Unmarshal(data, v)
+		m, ok := v.(protobuf.Message)
+		if !ok {
+			return fmt.Errorf("%T is no protobuf message", v)
+		}
+		_, err := unmarshal(data.Materialize(), m, maxOverhead)
+		return err
 	}
 	if in.chunk, in.chunkData = httpcall.SplitChunk(data, httpcall.UpChunk); in.chunk != nil {
 		return nil

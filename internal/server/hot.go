@@ -232,6 +232,9 @@ func same(last *string, b []byte) string {
 	return text
 }
 
+// maxHotEntries bounds the metadata that is decoded without a measure of its memory.
+const maxHotEntries = 1024
+
 // metadata takes an entry of a map of texts.
 func (h *hot) metadata(b []byte) bool {
 	var key, value []byte
@@ -248,6 +251,9 @@ func (h *hot) metadata(b []byte) bool {
 			return false
 		}
 		b = b[n:]
+	}
+	if len(h.send.Metadata) == maxHotEntries {
+		return false
 	}
 	if h.send.Metadata == nil {
 		h.send.Metadata = map[string]string{}

@@ -5,7 +5,6 @@ import (
 
 	"google.golang.org/grpc/mem"
 	"google.golang.org/protobuf/encoding/protowire"
-	"google.golang.org/protobuf/proto"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/session"
@@ -23,6 +22,8 @@ const (
 // value is empty.
 type inbound struct {
 	batches bool // they were agreed on
+	first   bool // the next frame is the first of its stream
+	size    int  // the memory of the last frame that protobuf decoded
 
 	buf  mem.Buffer // what the frames are parts of; nil: none is out
 	left []byte     // of a batch, the fields that come next
@@ -104,8 +105,13 @@ func (in *inbound) parse(b []byte) (_ *aetherv1.UpstreamMessage, batch bool, _ e
 		return nil, true, nil
 	}
 	frame := new(aetherv1.UpstreamMessage)
-	if proto.Unmarshal(b, frame) != nil {
-		return nil, false, malformed(b)
+	limit := int64(maxOverhead)
+	if in.first {
+		limit = maxFirstOverhead
+	}
+	var err error
+	if in.size, err = unmarshal(b, frame, limit); err != nil {
+		return nil, false, malformed(b, err)
 	}
 	return frame, false, nil
 }

@@ -1,6 +1,7 @@
 package server
 
 import (
+	"errors"
 	"unicode/utf8"
 
 	"google.golang.org/protobuf/encoding/protowire"
@@ -10,17 +11,23 @@ import (
 
 // malformed says what is known of bytes that are no upstream frame. Mostly a
 // text in it is no UTF-8, which leaves the rest readable.
-func malformed(b []byte) *session.MalformedError {
-	e := &session.MalformedError{}
-	send, ok := field(b, upSend)
-	if !ok {
+func malformed(b []byte, cause error) *session.MalformedError {
+	e := &session.MalformedError{TooLarge: errors.Is(cause, errTooManyElements)}
+	number, _, _ := protowire.ConsumeTag(b)
+	if _, isSend := field(b, upSend); isSend {
+		number = upSend
+	}
+	request, ok := field(b, number)
+	if !ok || !isPayload(number) {
 		return e
 	}
-	if target, ok := field(send, sendTarget); ok && !utf8.Valid(target) {
+	if target, ok := field(request, sendTarget); ok && number == upSend && !utf8.Valid(target) {
 		e.Topic = true
 	}
-	if id, ok := field(send, sendRequestID); ok && utf8.Valid(id) {
-		e.RequestID = string(id)
+	if f := upstream.Fields().ByNumber(number).Message().Fields().ByName("request_id"); f != nil {
+		if id, ok := field(request, f.Number()); ok && utf8.Valid(id) {
+			e.RequestID = string(id)
+		}
 	}
 	return e
 }

@@ -3,6 +3,8 @@ package server
 import (
 	"context"
 	"errors"
+	"io"
+	"slices"
 	"strings"
 
 	"google.golang.org/grpc"
@@ -10,7 +12,7 @@ import (
 	"google.golang.org/grpc/metadata"
 	"google.golang.org/grpc/status"
 
-	adminv1 "github.com/aether-gateway/gateway/gen/aether/admin/v1"
+	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/auth"
 )
 
@@ -21,8 +23,39 @@ type Gate interface {
 	Open(ctx context.Context, shown auth.Shown) (context.Context, context.CancelFunc, error)
 }
 
-// operators begins the methods that are for operators only.
-var operators = "/" + adminv1.Admin_ServiceDesc.ServiceName + "/"
+// forParticipants are the methods that need no operator. The first three authenticate their callers
+// themselves, and the others are public. Any other method needs an operator, so a new one fails closed.
+var forParticipants = []string{
+	aetherv1.AetherGateway_Connect_FullMethodName, aetherv1.AetherBrowser_Subscribe_FullMethodName, aetherv1.AetherBrowser_Send_FullMethodName,
+	"/grpc.health.v1.Health/", "/grpc.reflection.",
+}
+
+func needsOperator(method string) bool {
+	return !slices.ContainsFunc(forParticipants, func(open string) bool {
+		return method == open || strings.HasPrefix(open, "/grpc.") && strings.HasPrefix(method, open)
+	})
+}
+
+// registrar registers each unary method as a server stream, which is the same on the wire. Every call thus passes
+// [Server.guard] before its request is read.
+type registrar struct{ grpc *grpc.Server }
+
+func (r registrar) RegisterService(d *grpc.ServiceDesc, impl any) {
+	service := *d
+	service.Methods, service.Streams = nil, slices.Clone(d.Streams)
+	for _, method := range d.Methods {
+		service.Streams = append(service.Streams, grpc.StreamDesc{StreamName: method.MethodName, ServerStreams: true, Handler: func(srv any, ss grpc.ServerStream) error {
+			response, err := method.Handler(srv, ss.Context(), ss.RecvMsg, nil)
+			if errors.Is(err, io.EOF) {
+				return status.Error(codes.Internal, "the call has no request")
+			} else if err != nil {
+				return err
+			}
+			return ss.SendMsg(response)
+		}})
+	}
+	r.grpc.RegisterService(&service, impl)
+}
 
 // admit opens the gate for a call to an operators' method.
 func (s *Server) admit(ctx context.Context) (context.Context, context.CancelFunc, error) {
@@ -30,23 +63,6 @@ func (s *Server) admit(ctx context.Context) (context.Context, context.CancelFunc
 		return nil, nil, status.Error(codes.PermissionDenied, "this gateway has no admin API")
 	}
 	return s.o.Gate.Open(ctx, auth.Shown{Authorization: metadata.ValueFromIncomingContext(ctx, "authorization"), Transport: transportOf(ctx)})
-}
-
-// unary guards the operators' methods, and keeps a defect in one call from
-// ending the process.
-func (s *Server) unary(ctx context.Context, req any, info *grpc.UnaryServerInfo, next grpc.UnaryHandler) (resp any, err error) {
-	defer markError(ctx, &err)
-	defer s.recovered(info.FullMethod, &err)
-	if strings.HasPrefix(info.FullMethod, operators) {
-		admitted, cancel, err := s.admit(ctx)
-		if err != nil {
-			return nil, err
-		}
-		defer cancel()
-		resp, err = next(admitted, req)
-		return resp, expired(admitted, err)
-	}
-	return next(ctx, req)
 }
 
 // expired is the status of an operator's call that failed: that the credential
@@ -58,19 +74,20 @@ func expired(admitted context.Context, err error) error {
 	return status.Error(codes.Unauthenticated, "the credential expired during the call")
 }
 
-// streaming is unary for streams.
-func (s *Server) streaming(srv any, ss grpc.ServerStream, info *grpc.StreamServerInfo, next grpc.StreamHandler) (err error) {
+// guard admits the operators' methods, charges the frames of every call, and keeps a defect in one call
+// from ending the process.
+func (s *Server) guard(srv any, ss grpc.ServerStream, info *grpc.StreamServerInfo, next grpc.StreamHandler) (err error) {
 	defer markError(ss.Context(), &err)
 	defer s.recovered(info.FullMethod, &err)
-	if strings.HasPrefix(info.FullMethod, operators) {
+	if needsOperator(info.FullMethod) {
 		admitted, cancel, err := s.admit(ss.Context())
 		if err != nil {
 			return err
 		}
 		defer cancel()
-		return expired(admitted, next(srv, guarded{ss, admitted}))
+		return expired(admitted, next(srv, s.meter(admitted, ss, info)))
 	}
-	return next(srv, ss)
+	return next(srv, s.meter(ss.Context(), ss, info))
 }
 
 // errorMark is the trailer by which clients distinguish the gateway's errors from a proxy's.
@@ -89,11 +106,3 @@ func (s *Server) recovered(method string, err *error) {
 		*err = status.Error(codes.Internal, "internal error")
 	}
 }
-
-// guarded is a stream with the context of the gate.
-type guarded struct {
-	grpc.ServerStream
-	ctx context.Context
-}
-
-func (g guarded) Context() context.Context { return g.ctx }

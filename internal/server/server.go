@@ -19,6 +19,7 @@ import (
 
 	adminv1 "github.com/aether-gateway/gateway/gen/aether/admin/v1"
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/budget"
 	"github.com/aether-gateway/gateway/internal/bufpool"
 	"github.com/aether-gateway/gateway/internal/session"
 	"github.com/aether-gateway/gateway/internal/socket"
@@ -44,6 +45,8 @@ type Options struct {
 	// gate nobody is let in.
 	Admin adminv1.AdminServer
 	Gate  Gate
+	// Claim returns the claim that holds the large requests of a call; nil sets no limit.
+	Claim func(context.Context, session.Call) *budget.Claim
 	// TLS encrypts connections; nil serves in plain text.
 	TLS *tls.Config
 }
@@ -130,15 +133,15 @@ func New(o Options) *Server {
 		grpc.MaxConcurrentStreams(maxStreams),
 		grpc.KeepaliveParams(keepalive.ServerParameters{Time: o.KeepaliveTime, Timeout: o.KeepaliveTimeout}),
 		grpc.KeepaliveEnforcementPolicy(keepalive.EnforcementPolicy{MinTime: minPing, PermitWithoutStream: true}),
-		grpc.UnaryInterceptor(s.unary),
-		grpc.StreamInterceptor(s.streaming),
+		grpc.StreamInterceptor(s.guard),
 	)
-	aetherv1.RegisterAetherGatewayServer(s.grpc, s)
-	s.grpc.RegisterService(&browserService, s)
+	services := registrar{s.grpc}
+	aetherv1.RegisterAetherGatewayServer(services, s)
+	services.RegisterService(&browserService, s)
 	if o.Admin != nil {
-		adminv1.RegisterAdminServer(s.grpc, o.Admin)
+		adminv1.RegisterAdminServer(services, o.Admin)
 	}
-	healthpb.RegisterHealthServer(s.grpc, s.health)
+	healthpb.RegisterHealthServer(services, s.health)
 	s.SetServing(false)
 	if o.Reflection {
 		reflection.Register(s.grpc)

@@ -14,6 +14,7 @@ import (
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/auth"
+	"github.com/aether-gateway/gateway/internal/budget"
 	"github.com/aether-gateway/gateway/internal/session"
 )
 
@@ -27,13 +28,14 @@ type stream struct {
 }
 
 var (
-	_ session.Batching = (*stream)(nil)
-	_ session.Sharing  = (*stream)(nil)
-	_ session.Splicing = (*stream)(nil)
+	_ session.Batching  = (*stream)(nil)
+	_ session.Measuring = (*stream)(nil)
+	_ session.Sharing   = (*stream)(nil)
+	_ session.Splicing  = (*stream)(nil)
 )
 
 func newStream(st grpc.BidiStreamingServer[aetherv1.UpstreamMessage, aetherv1.DownstreamMessage], cache *segments) *stream {
-	return &stream{st: st, segments: cache}
+	return &stream{st: st, segments: cache, in: inbound{first: true}}
 }
 
 func (s *stream) Context() context.Context { return s.st.Context() }
@@ -44,12 +46,21 @@ func (s *stream) Recv() (*aetherv1.UpstreamMessage, error) {
 	for {
 		frame, err := s.in.next()
 		if !errors.Is(err, io.EOF) {
+			s.in.first = false
 			return frame, err
 		}
 		s.in.batches = s.batches.Load()
 		if err := s.st.RecvMsg(&s.in); err != nil {
 			return nil, err
 		}
+	}
+}
+
+func (s *stream) FrameSize() int { return s.in.size }
+
+func (s *stream) ChargeTo(claim *budget.Claim) {
+	if m, ok := s.Context().Value(meteredKey{}).(*metered); ok {
+		m.chargeTo(claim)
 	}
 }
 

@@ -8,6 +8,7 @@ import (
 	"io"
 	"mime"
 	"net/http"
+	"net/netip"
 	"strings"
 	"sync/atomic"
 	"time"
@@ -16,6 +17,10 @@ import (
 
 	adminv1 "github.com/aether-gateway/gateway/gen/aether/admin/v1"
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/auth"
+	"github.com/aether-gateway/gateway/internal/budget"
+	"github.com/aether-gateway/gateway/internal/session"
+	"github.com/aether-gateway/gateway/internal/wireerr"
 )
 
 // WebPaths begin the paths of the services that a [Web] serves.
@@ -38,11 +43,10 @@ type WebOptions struct {
 }
 
 const (
-	// maxReading bounds the requests that are being read, all together, in bytes:
-	// what has come of them, so that who sends slowly takes nothing from others.
-	maxReading = 64 << 20
-	frameHead  = 5 // bytes before a message: flags and its length
-	maxBody    = frameHead + maxReceive
+	// smallBody is the size up to which a body is not charged, which saves a check of its credential.
+	smallBody = 16 << 10
+	frameHead = 5 // bytes before a message: flags and its length
+	maxBody   = frameHead + maxReceive
 )
 
 // Web serves the browser's and the operators' service by gRPC-Web, which it
@@ -53,7 +57,6 @@ type Web struct {
 	o       WebOptions
 	origins map[string]bool
 	server  atomic.Pointer[Server]
-	reading atomic.Int64
 }
 
 // NewWeb returns a Web that has no server yet.
@@ -90,7 +93,14 @@ func (w *Web) ServeHTTP(rw http.ResponseWriter, r *http.Request) {
 		return
 	}
 	out := &webWriter{rw: rw, control: http.NewResponseController(rw), text: text, timeout: w.o.WriteTimeout, header: http.Header{}}
-	body, code, why := w.read(rw, r, out, text)
+	s, call := w.server.Load(), translated(r)
+	if s == nil {
+		out.end(codes.Unavailable, "the gateway is starting; retry in a moment")
+		return
+	}
+	claim := s.claim(call)
+	defer claim.Release()
+	body, code, why := w.read(rw, r, out, text, claim)
 	switch {
 	case code == codes.Canceled:
 		return // nobody is there to be answered
@@ -98,17 +108,13 @@ func (w *Web) ServeHTTP(rw http.ResponseWriter, r *http.Request) {
 		out.end(code, why)
 		return
 	}
-	s := w.server.Load()
-	if s == nil {
-		out.end(codes.Unavailable, "the gateway is starting; retry in a moment")
-		return
-	}
 	if !s.calls.begin() {
 		out.end(codes.Unavailable, "the gateway is shutting down; retry")
 		return
 	}
 	defer s.calls.end()
-	s.grpc.ServeHTTP(out, translated(r, body))
+	call.Body, call.ContentLength = io.NopCloser(newBody(body)), int64(len(body))
+	s.grpc.ServeHTTP(out, call)
 	out.trailers()
 }
 
@@ -130,7 +136,7 @@ func webType(contentType string) (text, ok bool) {
 
 // read reads the one message of a request, with the head before it. A code other
 // than OK says why there is none.
-func (w *Web) read(rw http.ResponseWriter, r *http.Request, out *webWriter, text bool) (body []byte, code codes.Code, why string) {
+func (w *Web) read(rw http.ResponseWriter, r *http.Request, out *webWriter, text bool, claim *budget.Claim) (body []byte, code codes.Code, why string) {
 	limit := int64(maxBody)
 	if text {
 		limit = int64(base64.StdEncoding.EncodedLen(maxBody))
@@ -140,15 +146,14 @@ func (w *Web) read(rw http.ResponseWriter, r *http.Request, out *webWriter, text
 		return nil, codes.ResourceExhausted, tooLarge
 	}
 	_ = out.control.SetReadDeadline(time.Now().Add(w.o.ReadTimeout))
-	reader := &countingReader{r: http.MaxBytesReader(rw, r.Body, limit), total: &w.reading}
-	defer reader.done()
-	body, err := io.ReadAll(reader)
+	body, err := claim.ReadAll(http.MaxBytesReader(rw, r.Body, limit))
+	full, isFull := errors.AsType[*wireerr.Error](err)
 	large := new(http.MaxBytesError)
 	switch {
 	case errors.As(err, &large):
 		return nil, codes.ResourceExhausted, tooLarge
-	case errors.Is(err, errReading):
-		return nil, codes.ResourceExhausted, "too many requests in flight; retry"
+	case isFull:
+		return nil, codes.ResourceExhausted, full.Message
 	case err != nil:
 		// Slow, or gone: the connection is not good for another request.
 		rw.Header().Set("Connection", "close")
@@ -209,31 +214,23 @@ func validTimeout(t string) bool {
 	return strings.Trim(t[:n], "0123456789") == ""
 }
 
-var errReading = errors.New("server: too many request bytes in flight")
-
-// countingReader counts what it has read, with others.
-type countingReader struct {
-	r     io.Reader
-	total *atomic.Int64
-	n     int64
-}
-
-func (c *countingReader) Read(b []byte) (int, error) {
-	n, err := c.r.Read(b)
-	c.n += int64(n)
-	if c.total.Add(int64(n)) > maxReading {
-		return n, errReading
+// claim returns the claim for the body of a translated request, or nil for a small one.
+func (s *Server) claim(r *http.Request) *budget.Claim {
+	if s.o.Claim == nil || 0 <= r.ContentLength && r.ContentLength <= smallBody {
+		return nil
 	}
-	return n, err
+	transport := auth.Transport{}
+	if peer, err := netip.ParseAddrPort(r.RemoteAddr); err == nil {
+		transport.Peer = peer.Addr().Unmap()
+	}
+	return s.o.Claim(r.Context(), session.Call{Authorization: r.Header.Values("Authorization"), Transport: transport})
 }
-
-func (c *countingReader) done() { c.total.Add(-c.n) }
 
 // passed are the headers that go on to the gRPC side. Cookies do not.
 var passed = []string{"Authorization", "Grpc-Timeout", "X-Forwarded-For", "Forwarded", "X-Real-Ip"}
 
 // translated is a request as the gRPC server takes it.
-func translated(r *http.Request, body []byte) *http.Request {
+func translated(r *http.Request) *http.Request {
 	c := &call{http1: r.ProtoMajor < 2, localHost: localHost(r.Host)}
 	header := http.Header{"Content-Type": {"application/grpc+proto"}, "Te": {"trailers"}}
 	for _, key := range passed {
@@ -246,6 +243,5 @@ func translated(r *http.Request, body []byte) *http.Request {
 	}
 	t := r.WithContext(context.WithValue(r.Context(), callKey{}, c))
 	t.Header, t.ProtoMajor, t.ProtoMinor = header, 2, 0
-	t.Body, t.ContentLength = io.NopCloser(newBody(body)), int64(len(body))
 	return t
 }

@@ -85,12 +85,18 @@ func (c *concurrent) end() <-chan struct{} {
 // statement instead.
 func (s *exchange) concurrently(size int, isJob bool, do func(context.Context)) *wireerr.Error {
 	c := &s.concurrent
+	size, err := s.hold(size)
+	if err != nil {
+		return err
+	}
 	if !c.enter(s.st.Context(), size) {
+		s.free(size)
 		return wireerr.New(wireerr.RateLimited, "too many requests in flight; the limit is %d requests and %d bytes", maxConcurrent, maxConcurrentBytes).After(jobRetry)
 	}
 	s.to.hold()
 	s.m.spawn(func() {
 		defer c.leave(size)
+		defer s.free(size)
 		defer s.to.release()
 		if !isJob {
 			ctx, cancel := context.WithTimeout(c.ctx, jobTimeout)

@@ -44,19 +44,24 @@ func (s *exchange) orderly(frame []byte) {
 	}
 }
 
-// later is [Session.later], after which the exchange is not over before the job
-// is.
+// later is [Session.later] for the current frame, which it charges. The exchange
+// is not over before the job is.
 func (s *exchange) later(size int, do func(context.Context)) *wireerr.Error {
-	if s.to == nil {
-		return s.Session.later(size, do)
+	size, err := s.hold(size)
+	if err != nil {
+		return err
 	}
 	s.to.hold()
-	err := s.Session.later(size, func(ctx context.Context) {
-		defer s.to.release()
+	done := func() {
+		s.free(size)
+		s.to.release()
+	}
+	err = s.Session.later(size, func(ctx context.Context) {
+		defer done()
 		do(ctx)
 	})
 	if err != nil {
-		s.to.release()
+		done()
 	}
 	return err
 }

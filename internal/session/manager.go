@@ -11,6 +11,7 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/audit"
 	"github.com/aether-gateway/gateway/internal/auth"
+	"github.com/aether-gateway/gateway/internal/budget"
 	"github.com/aether-gateway/gateway/internal/card"
 	"github.com/aether-gateway/gateway/internal/cluster/presence"
 	"github.com/aether-gateway/gateway/internal/delivery"
@@ -123,6 +124,8 @@ type Options struct {
 	QueueBytes int
 	// Budget is the memory that the queues of all sessions share; nil is no limit.
 	Budget *delivery.Budget
+	// Memory is the budget for requests; nil is no limit.
+	Memory *budget.Budget
 }
 
 func (o Options) withDefaults() Options {

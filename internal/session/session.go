@@ -16,6 +16,7 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/acl"
 	"github.com/aether-gateway/gateway/internal/auth"
+	"github.com/aether-gateway/gateway/internal/budget"
 	"github.com/aether-gateway/gateway/internal/cluster/presence"
 	"github.com/aether-gateway/gateway/internal/delivery"
 	"github.com/aether-gateway/gateway/internal/limits"
@@ -69,6 +70,7 @@ type Session struct {
 	box     *delivery.Mailbox
 	sender  *router.Sender
 	account *limits.Account // nil: nothing is limited
+	memory  *budget.Claim   // of the requests beside the receive loop
 	worker  *task.Worker    // nil: no tasks are handed to it
 	sub     *router.Subscription
 	http    *proxy.Port

@@ -220,6 +220,7 @@ func (m *Manager) runJob(ctx context.Context, do func(context.Context)) {
 // what is under way: nothing of it may take effect when another session has
 // the identity.
 func (s *Session) endWork(limit time.Duration) {
+	defer s.memory.Release()
 	timeout := time.NewTimer(limit)
 	defer timeout.Stop()
 	for _, ended := range []<-chan struct{}{s.work.end(), s.concurrent.end()} {

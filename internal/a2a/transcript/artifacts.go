@@ -144,7 +144,7 @@ func (a *Artifacts) Missing(whole *a2a.Artifact) (parts []*a2a.Part, ok bool) {
 	}
 	for i, have := range f.Parts {
 		want := joined.Parts[i]
-		if sameAttributes(have, want) && reflect.DeepEqual(have.Content, want.Content) {
+		if sameAttributes(have, want) && sameContent(have, want) {
 			continue
 		}
 		rest, grown := strings.CutPrefix(want.Text(), have.Text())

@@ -59,14 +59,15 @@ func Encode(p *a2a.Part) (mediaType string, data []byte, err error) {
 
 // decode returns the part for stored content.
 func decode(mediaType string, data []byte) *a2a.Part {
-	var value any
 	switch name := essence(mediaType); {
 	case mediaType == "":
 		return a2a.NewTextPart(string(data))
 	case name == urlType && len(data) > 0:
 		return a2a.NewFileURLPart(a2a.URL(data), "")
-	case name == jsonType && json.Unmarshal(data, &value) == nil && value != nil:
-		return a2a.NewDataPart(value)
+	case name == jsonType:
+		if value := shallow(data); value != nil {
+			return a2a.NewDataPart(value)
+		}
 	}
 	return &a2a.Part{Content: a2a.Raw(append([]byte{}, data...)), MediaType: mediaType}
 }
@@ -106,8 +107,11 @@ func EncodeRequest(r *a2a.SendMessageRequest, whole bool) (mediaType string, dat
 
 // DecodeRequest returns the request for any payload. Its message gets the id if it has none.
 func DecodeRequest(mediaType string, data []byte, id string) *a2a.SendMessageRequest {
-	r := &a2a.SendMessageRequest{}
-	if mediaType != RequestType || json.Unmarshal(data, r) != nil || r.Message == nil || slices.Contains(r.Message.Parts, nil) {
+	var r *a2a.SendMessageRequest
+	if mediaType == RequestType {
+		r = parseRequest(data)
+	}
+	if r == nil {
 		r = &a2a.SendMessageRequest{Message: &a2a.Message{Parts: a2a.ContentParts{decode(mediaType, data)}}}
 	}
 	r.Message.ID, r.Message.Role = cmp.Or(r.Message.ID, id), a2a.MessageRoleUser

@@ -129,6 +129,7 @@ type gateway struct {
 	t                  *testing.T
 	grpc, url, keyFile string
 	transport          *http.Transport
+	process            *process
 }
 
 func startGateway(t *testing.T, env ...string) *gateway {
@@ -142,7 +143,7 @@ func runGateway(t *testing.T, env []string, args ...string) *gateway {
 	g := &gateway{t: t, grpc: freeAddr(t), url: "http://" + web, keyFile: testkey.File(t, testkey.Of(t))}
 	g.transport = &http.Transport{ExpectContinueTimeout: testtier.HangGuard}
 	env = append(env, "AETHER_JWT_KEY_FILE="+g.keyFile, "AETHER_OPS_ADDR=off", "AETHER_WORKSPACES_AUTO_CREATE=true")
-	start(t, env, slices.Concat([]string{testservices.Gateway(t)}, args, []string{"--grpc-addr", g.grpc, "--http-addr", web})...)
+	g.process = start(t, env, slices.Concat([]string{testservices.Gateway(t)}, args, []string{"--grpc-addr", g.grpc, "--http-addr", web})...)
 	t.Cleanup(g.transport.CloseIdleConnections)
 	g.awaitURL(g.url + "/readyz")
 	return g

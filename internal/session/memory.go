@@ -1,0 +1,44 @@
+package session
+
+import (
+	"context"
+
+	"github.com/aether-gateway/gateway/internal/auth"
+	"github.com/aether-gateway/gateway/internal/budget"
+	"github.com/aether-gateway/gateway/internal/wireerr"
+)
+
+// Measuring is a [Stream] that knows the memory of a decoded frame, which can far exceed its encoded size.
+type Measuring interface {
+	Stream
+	// FrameSize returns the bytes that the last frame holds, unless that was a send, an ack or a heartbeat.
+	FrameSize() int
+	// ChargeTo sets the claim for the frames after the first, which the stream releases. No Recv is running.
+	ChargeTo(*budget.Claim)
+}
+
+// hold charges the caller for the current frame, which waits beside the receive loop and has at least
+// size bytes. It returns the charged size, for [Session.free]. The end of the session frees the rest.
+func (s *exchange) hold(size int) (int, *wireerr.Error) {
+	if st, ok := s.st.(Measuring); ok {
+		size = max(size, st.FrameSize())
+	}
+	return size, s.memory.Grow(int64(size))
+}
+
+func (s *Session) free(size int) { s.memory.Adjust(-int64(size)) }
+
+// Claim returns an empty claim on the memory of a call's sender. The senders without a valid credential
+// share one name.
+func (m *Manager) Claim(ctx context.Context, c Call) *budget.Claim {
+	if m.o.Failures.Admit(c.Transport.Peer) > 0 {
+		return m.o.Memory.Claim("")
+	}
+	credential, err := m.o.Verifier.Shown(ctx, auth.Shown{Authorization: c.Authorization, Transport: c.Transport})
+	if err != nil {
+		return m.o.Memory.Claim("")
+	}
+	// Only a user's principal affects the source, and an operator has none.
+	principal, _ := credential.Bind(credential.Identity(""))
+	return m.o.Memory.Claim(credential.Source(&principal))
+}
