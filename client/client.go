@@ -201,6 +201,8 @@ func (c *Client) SendFrame(ctx context.Context, frame *aetherv1.UpstreamMessage)
 	switch frame.GetPayload().(type) {
 	case nil, *aetherv1.UpstreamMessage_Init, *aetherv1.UpstreamMessage_Send, *aetherv1.UpstreamMessage_Ack:
 		return &Error{Code: CodeInvalidArgument, Message: "SendFrame does not accept this kind of frame"}
+	case *aetherv1.UpstreamMessage_TaskOp:
+		c.tasks.bypassed()
 	}
 	if len(frame.GetBatch()) > 0 {
 		return &Error{Code: CodeInvalidArgument, Message: "SendFrame does not accept a batch"}

@@ -282,6 +282,8 @@ func (l *link) dispatch(frame *aetherv1.DownstreamMessage) error {
 		l.eventBatch(f.TaskEventBatch, frame)
 	case *aetherv1.DownstreamMessage_TurnEnded:
 		c.serving.turnEnded(f.TurnEnded)
+	case *aetherv1.DownstreamMessage_RunningTasks:
+		l.failUnknown(f.RunningTasks)
 	case *aetherv1.DownstreamMessage_TaskEvent:
 		l.taskEvent(f.TaskEvent, frame)
 	case *aetherv1.DownstreamMessage_TaskAssignment:

@@ -35,6 +35,20 @@ func (l *link) progressUpdate(u *aetherv1.ProgressUpdate) {
 	}
 }
 
+// failUnknown fails the attempts that the gateway lists as running here, but that this client does
+// not have. The gateway lists a task again if the operation is lost.
+func (l *link) failUnknown(running *aetherv1.RunningTasks) {
+	c, unknown := l.c, running.GetTurns()
+	maps.DeleteFunc(unknown, func(id string, _ uint64) bool { return c.serving.has(id) || c.tasks.mayHold(id) })
+	l.tasks.Go(func() {
+		for id, turn := range unknown {
+			_ = c.operateCall(l.ctx, false, &aetherv1.TaskOperation{
+				Op: aetherv1.TaskOperation_OP_TYPE_FAIL, TaskId: id, Turn: turn, Reason: "its worker no longer runs it",
+			})
+		}
+	})
+}
+
 // reconcileTasks gives the program the notices about its tasks that it missed
 // while it was offline. It runs until the session ends.
 func (l *link) reconcileTasks() {

@@ -273,6 +273,12 @@ func (sv *serving) finished(t *callTurn) {
 	close(t.done)
 }
 
+func (sv *serving) has(id string) bool {
+	sv.mu.Lock()
+	defer sv.mu.Unlock()
+	return sv.latest[id] != nil
+}
+
 func (sv *serving) turnEnded(e *aetherv1.TurnEnded) {
 	sv.mu.Lock()
 	defer sv.mu.Unlock()

@@ -361,4 +361,5 @@ func (c *Client) moveTask(ctx context.Context, op aetherv1.TaskOperation_OpType,
 // announceTasks adds the worker's task settings to the first frame of a stream.
 func (c *Client) announceTasks(init *aetherv1.InitConnection) {
 	init.MaxTasks, init.ResumeSecret = uint32(c.opts.MaxTasks), c.tasks.resumeSecret()
+	init.RunningTasks = true
 }

@@ -27,6 +27,7 @@ type taskTracker struct {
 	clock         uint64
 	ended         map[string]outcomeOfTask
 	endedOrder    []string // the keys of ended, the oldest first
+	incomplete    bool     // the program may hold tasks that are not tracked
 }
 
 // trackedTask is the state of a task that the program last learned.
@@ -73,6 +74,7 @@ func (tr *taskTracker) put(tasks trackedTasks, id, workspace string, attempt int
 				break
 			}
 			delete(tasks, other)
+			tr.incomplete = true
 		}
 		t = &trackedTask{attempt: attempt}
 		tasks[id] = t
@@ -126,6 +128,20 @@ func (tr *taskTracker) hold(info *aetherv1.TaskInfo) {
 	tr.mu.Lock()
 	defer tr.mu.Unlock()
 	tr.put(tr.held, info.GetTaskId(), info.GetWorkspace(), info.GetAttempt(), statusOf(info.GetStatus()))
+}
+
+// mayHold reports whether the program may be working on a task.
+func (tr *taskTracker) mayHold(id string) bool {
+	tr.mu.Lock()
+	defer tr.mu.Unlock()
+	return tr.incomplete || tr.held[id] != nil
+}
+
+// bypassed records that the program operates on tasks with raw frames.
+func (tr *taskTracker) bypassed() {
+	tr.mu.Lock()
+	defer tr.mu.Unlock()
+	tr.incomplete = true
 }
 
 // ending is called before an operation that ends the program's attempt. It

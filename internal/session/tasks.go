@@ -44,6 +44,7 @@ func (s *Session) joinTasks(init *aetherv1.InitConnection) {
 	w := &task.Worker{Identity: s.identity, Session: s.id, Principal: s.principal, Instance: s.taskInstance(), Deliver: s.handed, Notify: s.notify}
 	if s.negotiated(extensionTasks) {
 		w.MaxTasks = int(min(cmp.Or(init.GetMaxTasks(), task.DefaultMaxTasks), task.MaxTasks))
+		w.WantsRunning = init.GetRunningTasks()
 	}
 	switch s.kind {
 	case acl.Agent, acl.UniqueTask, acl.Task:

@@ -201,6 +201,8 @@ type Pool struct{ Workspace, Implementation string }
 type TaskHold struct {
 	ID, Session string
 	Rev         int64
+	// RunningTurn is the turn of a running pool or targeted task that is not a launch, and otherwise 0.
+	RunningTurn int64
 }
 
 // TaskBeat is a sign of life of a task.

@@ -183,6 +183,7 @@ func (s *Service) reconcile(ctx context.Context) {
 		return
 	}
 	adopt, unknown := s.workers.compare(holds, asOf)
+	s.workers.listRunning(holds)
 	for id, w := range adopt {
 		if !s.adopt(ctx, id, w) {
 			return

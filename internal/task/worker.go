@@ -35,6 +35,8 @@ type Worker struct {
 	Instance string
 	// MaxTasks is the number of tasks that the worker takes at once.
 	MaxTasks int
+	// WantsRunning reports that the client has asked for [aetherv1.RunningTasks]. It needs Notify.
+	WantsRunning bool
 	// Deliver gives the session a frame, unless too much waits for it or it is
 	// about to end. It does not block. Nil: the session gets no assignments.
 	Deliver func(*aetherv1.DownstreamMessage) bool
@@ -77,11 +79,12 @@ type slot struct {
 	row           *store.Task // of a call: the last revision seen, without payload; read-only
 	unstored      *unstored   // of a call that is delivered but not yet stored
 	sent          time.Time   // when the worker got the call's assignment
-	call          bool        // the task is a call
-	reporting     bool        // the worker is ending its turn, so the response replaces TurnEnded
-	counts        bool        // against the worker's limit
-	busy          bool        // a goroutine is assigning or adopting the task
-	announced     bool        // the session got the assignment, or needs none
+	quiet         quiet
+	call          bool // the task is a call
+	reporting     bool // the worker is ending its turn, so the response replaces TurnEnded
+	counts        bool // against the worker's limit
+	busy          bool // a goroutine is assigning or adopting the task
+	announced     bool // the session got the assignment, or needs none
 }
 
 // workers are those of this gateway. Only the locks of the chores and of a

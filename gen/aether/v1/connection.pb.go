@@ -173,6 +173,8 @@ type InitConnection struct {
 	// Extension urn:aether:tasks. The number of tasks that the worker takes at once;
 	// 0 means the default.
 	MaxTasks uint32 `protobuf:"varint,104,opt,name=max_tasks,json=maxTasks,proto3" json:"max_tasks,omitempty"`
+	// Extension urn:aether:tasks. The client asks for RunningTasks frames.
+	RunningTasks bool `protobuf:"varint,105,opt,name=running_tasks,json=runningTasks,proto3" json:"running_tasks,omitempty"`
 	// The card of an agent or a task. The gateway stores it before it confirms the connection, and
 	// keeps it when the session ends. Without a card, a stored one stays as it is.
 	Card          *AgentCard `protobuf:"bytes,110,opt,name=card,proto3" json:"card,omitempty"`
@@ -364,6 +366,13 @@ func (x *InitConnection) GetMaxTasks() uint32 {
 		return x.MaxTasks
 	}
 	return 0
+}
+
+func (x *InitConnection) GetRunningTasks() bool {
+	if x != nil {
+		return x.RunningTasks
+	}
+	return false
 }
 
 func (x *InitConnection) GetCard() *AgentCard {
@@ -2153,7 +2162,7 @@ var File_aether_v1_connection_proto protoreflect.FileDescriptor
 
 const file_aether_v1_connection_proto_rawDesc = "" +
 	"\n" +
-	"\x1aaether/v1/connection.proto\x12\taether.v1\x1a\x19aether/v1/authority.proto\x1a\x14aether/v1/card.proto\"\xe7\b\n" +
+	"\x1aaether/v1/connection.proto\x12\taether.v1\x1a\x19aether/v1/authority.proto\x1a\x14aether/v1/card.proto\"\x8c\t\n" +
 	"\x0eInitConnection\x120\n" +
 	"\x05agent\x18\x01 \x01(\v2\x18.aether.v1.AgentIdentityH\x00R\x05agent\x12-\n" +
 	"\x04task\x18\x02 \x01(\v2\x17.aether.v1.TaskIdentityH\x00R\x04task\x12-\n" +
@@ -2177,7 +2186,8 @@ const file_aether_v1_connection_proto_rawDesc = "" +
 	"\tworkspace\x18e \x01(\tR\tworkspace\x12'\n" +
 	"\x0fclient_instance\x18f \x01(\tR\x0eclientInstance\x12#\n" +
 	"\rresume_secret\x18g \x01(\tR\fresumeSecret\x12\x1b\n" +
-	"\tmax_tasks\x18h \x01(\rR\bmaxTasks\x12(\n" +
+	"\tmax_tasks\x18h \x01(\rR\bmaxTasks\x12#\n" +
+	"\rrunning_tasks\x18i \x01(\bR\frunningTasks\x12(\n" +
 	"\x04card\x18n \x01(\v2\x14.aether.v1.AgentCardR\x04card\x1a>\n" +
 	"\x10CredentialsEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +

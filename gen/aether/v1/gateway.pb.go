@@ -961,6 +961,7 @@ type DownstreamMessage struct {
 	//	*DownstreamMessage_Reauthenticated
 	//	*DownstreamMessage_DeadLetter
 	//	*DownstreamMessage_Reply
+	//	*DownstreamMessage_RunningTasks
 	//	*DownstreamMessage_ServeCalls
 	//	*DownstreamMessage_AppendTaskEvents
 	//	*DownstreamMessage_SubscribeTaskEvents
@@ -1427,6 +1428,15 @@ func (x *DownstreamMessage) GetReply() *IncomingMessage {
 	return nil
 }
 
+func (x *DownstreamMessage) GetRunningTasks() *RunningTasks {
+	if x != nil {
+		if x, ok := x.Payload.(*DownstreamMessage_RunningTasks); ok {
+			return x.RunningTasks
+		}
+	}
+	return nil
+}
+
 func (x *DownstreamMessage) GetServeCalls() *ServeCallsResponse {
 	if x != nil {
 		if x, ok := x.Payload.(*DownstreamMessage_ServeCalls); ok {
@@ -1696,6 +1706,11 @@ type DownstreamMessage_Reply struct {
 	Reply *IncomingMessage `protobuf:"bytes,108,opt,name=reply,proto3,oneof"`
 }
 
+type DownstreamMessage_RunningTasks struct {
+	// Only to sessions with InitConnection.running_tasks.
+	RunningTasks *RunningTasks `protobuf:"bytes,109,opt,name=running_tasks,json=runningTasks,proto3,oneof"`
+}
+
 type DownstreamMessage_ServeCalls struct {
 	// Extension urn:aether:calls.
 	ServeCalls *ServeCallsResponse `protobuf:"bytes,120,opt,name=serve_calls,json=serveCalls,proto3,oneof"`
@@ -1817,6 +1832,8 @@ func (*DownstreamMessage_Reauthenticated) isDownstreamMessage_Payload() {}
 func (*DownstreamMessage_DeadLetter) isDownstreamMessage_Payload() {}
 
 func (*DownstreamMessage_Reply) isDownstreamMessage_Payload() {}
+
+func (*DownstreamMessage_RunningTasks) isDownstreamMessage_Payload() {}
 
 func (*DownstreamMessage_ServeCalls) isDownstreamMessage_Payload() {}
 
@@ -2573,7 +2590,7 @@ const file_aether_v1_gateway_proto_rawDesc = "" +
 	"\x12proxy_http_control\x18\x8c\x01 \x01(\v2\x1b.aether.v1.ProxyHttpControlH\x00R\x10proxyHttpControl\x12+\n" +
 	"\x11active_extensions\x18  \x03(\tR\x10activeExtensions\x120\n" +
 	"\x05batch\x18n \x03(\v2\x1a.aether.v1.UpstreamMessageR\x05batchB\t\n" +
-	"\apayload\"\xd5\x1d\n" +
+	"\apayload\"\x95\x1e\n" +
 	"\x11DownstreamMessage\x12.\n" +
 	"\x03msg\x18\x01 \x01(\v2\x1a.aether.v1.IncomingMessageH\x00R\x03msg\x123\n" +
 	"\x06config\x18\x02 \x01(\v2\x19.aether.v1.ConfigSnapshotH\x00R\x06config\x12+\n" +
@@ -2630,7 +2647,8 @@ const file_aether_v1_gateway_proto_rawDesc = "" +
 	"\x0freauthenticated\x18j \x01(\v2\x1a.aether.v1.ReauthenticatedH\x00R\x0freauthenticated\x12>\n" +
 	"\vdead_letter\x18k \x01(\v2\x1b.aether.v1.DeadLetterNoticeH\x00R\n" +
 	"deadLetter\x122\n" +
-	"\x05reply\x18l \x01(\v2\x1a.aether.v1.IncomingMessageH\x00R\x05reply\x12@\n" +
+	"\x05reply\x18l \x01(\v2\x1a.aether.v1.IncomingMessageH\x00R\x05reply\x12>\n" +
+	"\rrunning_tasks\x18m \x01(\v2\x17.aether.v1.RunningTasksH\x00R\frunningTasks\x12@\n" +
 	"\vserve_calls\x18x \x01(\v2\x1d.aether.v1.ServeCallsResponseH\x00R\n" +
 	"serveCalls\x12S\n" +
 	"\x12append_task_events\x18y \x01(\v2#.aether.v1.AppendTaskEventsResponseH\x00R\x10appendTaskEvents\x12\\\n" +
@@ -2825,13 +2843,14 @@ var file_aether_v1_gateway_proto_goTypes = []any{
 	(*MessageStatus)(nil),                     // 83: aether.v1.MessageStatus
 	(*Reauthenticated)(nil),                   // 84: aether.v1.Reauthenticated
 	(*DeadLetterNotice)(nil),                  // 85: aether.v1.DeadLetterNotice
-	(*ServeCallsResponse)(nil),                // 86: aether.v1.ServeCallsResponse
-	(*AppendTaskEventsResponse)(nil),          // 87: aether.v1.AppendTaskEventsResponse
-	(*SubscribeTaskEventsResponse)(nil),       // 88: aether.v1.SubscribeTaskEventsResponse
-	(*TaskEventBatch)(nil),                    // 89: aether.v1.TaskEventBatch
-	(*ConversationResponse)(nil),              // 90: aether.v1.ConversationResponse
-	(*TurnEnded)(nil),                         // 91: aether.v1.TurnEnded
-	(*AuthorizationContext)(nil),              // 92: aether.v1.AuthorizationContext
+	(*RunningTasks)(nil),                      // 86: aether.v1.RunningTasks
+	(*ServeCallsResponse)(nil),                // 87: aether.v1.ServeCallsResponse
+	(*AppendTaskEventsResponse)(nil),          // 88: aether.v1.AppendTaskEventsResponse
+	(*SubscribeTaskEventsResponse)(nil),       // 89: aether.v1.SubscribeTaskEventsResponse
+	(*TaskEventBatch)(nil),                    // 90: aether.v1.TaskEventBatch
+	(*ConversationResponse)(nil),              // 91: aether.v1.ConversationResponse
+	(*TurnEnded)(nil),                         // 92: aether.v1.TurnEnded
+	(*AuthorizationContext)(nil),              // 93: aether.v1.AuthorizationContext
 }
 var file_aether_v1_gateway_proto_depIdxs = []int32{
 	15,  // 0: aether.v1.UpstreamMessage.init:type_name -> aether.v1.InitConnection
@@ -2924,27 +2943,28 @@ var file_aether_v1_gateway_proto_depIdxs = []int32{
 	84,  // 87: aether.v1.DownstreamMessage.reauthenticated:type_name -> aether.v1.Reauthenticated
 	85,  // 88: aether.v1.DownstreamMessage.dead_letter:type_name -> aether.v1.DeadLetterNotice
 	50,  // 89: aether.v1.DownstreamMessage.reply:type_name -> aether.v1.IncomingMessage
-	86,  // 90: aether.v1.DownstreamMessage.serve_calls:type_name -> aether.v1.ServeCallsResponse
-	87,  // 91: aether.v1.DownstreamMessage.append_task_events:type_name -> aether.v1.AppendTaskEventsResponse
-	88,  // 92: aether.v1.DownstreamMessage.subscribe_task_events:type_name -> aether.v1.SubscribeTaskEventsResponse
-	89,  // 93: aether.v1.DownstreamMessage.task_event_batch:type_name -> aether.v1.TaskEventBatch
-	90,  // 94: aether.v1.DownstreamMessage.conversation:type_name -> aether.v1.ConversationResponse
-	91,  // 95: aether.v1.DownstreamMessage.turn_ended:type_name -> aether.v1.TurnEnded
-	8,   // 96: aether.v1.DownstreamMessage.proxy_http_control:type_name -> aether.v1.ProxyHttpControl
-	3,   // 97: aether.v1.DownstreamMessage.batch:type_name -> aether.v1.DownstreamMessage
-	13,  // 98: aether.v1.ProxyHttpRequest.headers:type_name -> aether.v1.ProxyHttpRequest.HeadersEntry
-	92,  // 99: aether.v1.ProxyHttpRequest.authorization:type_name -> aether.v1.AuthorizationContext
-	14,  // 100: aether.v1.ProxyHttpResponse.headers:type_name -> aether.v1.ProxyHttpResponse.HeadersEntry
-	7,   // 101: aether.v1.ProxyHttpResponse.error:type_name -> aether.v1.ProxyError
-	0,   // 102: aether.v1.ProxyError.kind:type_name -> aether.v1.ProxyError.Kind
-	1,   // 103: aether.v1.TunnelClose.reason:type_name -> aether.v1.TunnelClose.Reason
-	2,   // 104: aether.v1.AetherGateway.Connect:input_type -> aether.v1.UpstreamMessage
-	3,   // 105: aether.v1.AetherGateway.Connect:output_type -> aether.v1.DownstreamMessage
-	105, // [105:106] is the sub-list for method output_type
-	104, // [104:105] is the sub-list for method input_type
-	104, // [104:104] is the sub-list for extension type_name
-	104, // [104:104] is the sub-list for extension extendee
-	0,   // [0:104] is the sub-list for field type_name
+	86,  // 90: aether.v1.DownstreamMessage.running_tasks:type_name -> aether.v1.RunningTasks
+	87,  // 91: aether.v1.DownstreamMessage.serve_calls:type_name -> aether.v1.ServeCallsResponse
+	88,  // 92: aether.v1.DownstreamMessage.append_task_events:type_name -> aether.v1.AppendTaskEventsResponse
+	89,  // 93: aether.v1.DownstreamMessage.subscribe_task_events:type_name -> aether.v1.SubscribeTaskEventsResponse
+	90,  // 94: aether.v1.DownstreamMessage.task_event_batch:type_name -> aether.v1.TaskEventBatch
+	91,  // 95: aether.v1.DownstreamMessage.conversation:type_name -> aether.v1.ConversationResponse
+	92,  // 96: aether.v1.DownstreamMessage.turn_ended:type_name -> aether.v1.TurnEnded
+	8,   // 97: aether.v1.DownstreamMessage.proxy_http_control:type_name -> aether.v1.ProxyHttpControl
+	3,   // 98: aether.v1.DownstreamMessage.batch:type_name -> aether.v1.DownstreamMessage
+	13,  // 99: aether.v1.ProxyHttpRequest.headers:type_name -> aether.v1.ProxyHttpRequest.HeadersEntry
+	93,  // 100: aether.v1.ProxyHttpRequest.authorization:type_name -> aether.v1.AuthorizationContext
+	14,  // 101: aether.v1.ProxyHttpResponse.headers:type_name -> aether.v1.ProxyHttpResponse.HeadersEntry
+	7,   // 102: aether.v1.ProxyHttpResponse.error:type_name -> aether.v1.ProxyError
+	0,   // 103: aether.v1.ProxyError.kind:type_name -> aether.v1.ProxyError.Kind
+	1,   // 104: aether.v1.TunnelClose.reason:type_name -> aether.v1.TunnelClose.Reason
+	2,   // 105: aether.v1.AetherGateway.Connect:input_type -> aether.v1.UpstreamMessage
+	3,   // 106: aether.v1.AetherGateway.Connect:output_type -> aether.v1.DownstreamMessage
+	106, // [106:107] is the sub-list for method output_type
+	105, // [105:106] is the sub-list for method input_type
+	105, // [105:105] is the sub-list for extension type_name
+	105, // [105:105] is the sub-list for extension extendee
+	0,   // [0:105] is the sub-list for field type_name
 }
 
 func init() { file_aether_v1_gateway_proto_init() }
@@ -3052,6 +3072,7 @@ func file_aether_v1_gateway_proto_init() {
 		(*DownstreamMessage_Reauthenticated)(nil),
 		(*DownstreamMessage_DeadLetter)(nil),
 		(*DownstreamMessage_Reply)(nil),
+		(*DownstreamMessage_RunningTasks)(nil),
 		(*DownstreamMessage_ServeCalls)(nil),
 		(*DownstreamMessage_AppendTaskEvents)(nil),
 		(*DownstreamMessage_SubscribeTaskEvents)(nil),

@@ -3350,6 +3350,55 @@ func (x *TaskAuthorityRequestEventRelay) GetEvent() *AuthorityRequestEvent {
 	return nil
 }
 
+// RunningTasks lists tasks that have been running at this worker without a change for about 30 s.
+// The worker sends FAIL with the turn for each task that it does not work on. This ends a task that
+// a restore of the database has returned to a worker that had finished it. Launches and a
+// creator's own tasks are not listed.
+type RunningTasks struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// The turn of each task, by task id.
+	Turns         map[string]uint64 `protobuf:"bytes,1,rep,name=turns,proto3" json:"turns,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"varint,2,opt,name=value"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *RunningTasks) Reset() {
+	*x = RunningTasks{}
+	mi := &file_aether_v1_task_proto_msgTypes[24]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *RunningTasks) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*RunningTasks) ProtoMessage() {}
+
+func (x *RunningTasks) ProtoReflect() protoreflect.Message {
+	mi := &file_aether_v1_task_proto_msgTypes[24]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use RunningTasks.ProtoReflect.Descriptor instead.
+func (*RunningTasks) Descriptor() ([]byte, []int) {
+	return file_aether_v1_task_proto_rawDescGZIP(), []int{24}
+}
+
+func (x *RunningTasks) GetTurns() map[string]uint64 {
+	if x != nil {
+		return x.Turns
+	}
+	return nil
+}
+
 // WorkflowOperation is not supported: the gateway rejects it with ERR_NOT_IMPLEMENTED and a failed
 // response. Its other fields are kept as unknown fields.
 type WorkflowOperation struct {
@@ -3361,7 +3410,7 @@ type WorkflowOperation struct {
 
 func (x *WorkflowOperation) Reset() {
 	*x = WorkflowOperation{}
-	mi := &file_aether_v1_task_proto_msgTypes[24]
+	mi := &file_aether_v1_task_proto_msgTypes[25]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3373,7 +3422,7 @@ func (x *WorkflowOperation) String() string {
 func (*WorkflowOperation) ProtoMessage() {}
 
 func (x *WorkflowOperation) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_task_proto_msgTypes[24]
+	mi := &file_aether_v1_task_proto_msgTypes[25]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3386,7 +3435,7 @@ func (x *WorkflowOperation) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WorkflowOperation.ProtoReflect.Descriptor instead.
 func (*WorkflowOperation) Descriptor() ([]byte, []int) {
-	return file_aether_v1_task_proto_rawDescGZIP(), []int{24}
+	return file_aether_v1_task_proto_rawDescGZIP(), []int{25}
 }
 
 func (x *WorkflowOperation) GetRequestId() string {
@@ -3408,7 +3457,7 @@ type WorkflowResponse struct {
 
 func (x *WorkflowResponse) Reset() {
 	*x = WorkflowResponse{}
-	mi := &file_aether_v1_task_proto_msgTypes[25]
+	mi := &file_aether_v1_task_proto_msgTypes[26]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3420,7 +3469,7 @@ func (x *WorkflowResponse) String() string {
 func (*WorkflowResponse) ProtoMessage() {}
 
 func (x *WorkflowResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_task_proto_msgTypes[25]
+	mi := &file_aether_v1_task_proto_msgTypes[26]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3433,7 +3482,7 @@ func (x *WorkflowResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WorkflowResponse.ProtoReflect.Descriptor instead.
 func (*WorkflowResponse) Descriptor() ([]byte, []int) {
-	return file_aether_v1_task_proto_rawDescGZIP(), []int{25}
+	return file_aether_v1_task_proto_rawDescGZIP(), []int{26}
 }
 
 func (x *WorkflowResponse) GetSuccess() bool {
@@ -3797,7 +3846,13 @@ const file_aether_v1_task_proto_rawDesc = "" +
 	"\fchild_status\x18\x02 \x01(\x0e2\x15.aether.v1.TaskStatusR\vchildStatus\x12\x1c\n" +
 	"\tlifecycle\x18\x03 \x01(\tR\tlifecycle\"X\n" +
 	"\x1eTaskAuthorityRequestEventRelay\x126\n" +
-	"\x05event\x18\x01 \x01(\v2 .aether.v1.AuthorityRequestEventR\x05event\"2\n" +
+	"\x05event\x18\x01 \x01(\v2 .aether.v1.AuthorityRequestEventR\x05event\"\x82\x01\n" +
+	"\fRunningTasks\x128\n" +
+	"\x05turns\x18\x01 \x03(\v2\".aether.v1.RunningTasks.TurnsEntryR\x05turns\x1a8\n" +
+	"\n" +
+	"TurnsEntry\x12\x10\n" +
+	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
+	"\x05value\x18\x02 \x01(\x04R\x05value:\x028\x01\"2\n" +
 	"\x11WorkflowOperation\x12\x1d\n" +
 	"\n" +
 	"request_id\x18\x06 \x01(\tR\trequestId\"a\n" +
@@ -3863,7 +3918,7 @@ func file_aether_v1_task_proto_rawDescGZIP() []byte {
 }
 
 var file_aether_v1_task_proto_enumTypes = make([]protoimpl.EnumInfo, 10)
-var file_aether_v1_task_proto_msgTypes = make([]protoimpl.MessageInfo, 33)
+var file_aether_v1_task_proto_msgTypes = make([]protoimpl.MessageInfo, 35)
 var file_aether_v1_task_proto_goTypes = []any{
 	(TaskAssignmentMode)(0),                   // 0: aether.v1.TaskAssignmentMode
 	(TaskClass)(0),                            // 1: aether.v1.TaskClass
@@ -3899,24 +3954,26 @@ var file_aether_v1_task_proto_goTypes = []any{
 	(*TaskProgressEvent)(nil),                 // 31: aether.v1.TaskProgressEvent
 	(*TaskChildLifecycleEvent)(nil),           // 32: aether.v1.TaskChildLifecycleEvent
 	(*TaskAuthorityRequestEventRelay)(nil),    // 33: aether.v1.TaskAuthorityRequestEventRelay
-	(*WorkflowOperation)(nil),                 // 34: aether.v1.WorkflowOperation
-	(*WorkflowResponse)(nil),                  // 35: aether.v1.WorkflowResponse
-	nil,                                       // 36: aether.v1.CreateTaskRequest.LaunchParamOverridesEntry
-	nil,                                       // 37: aether.v1.CreateTaskRequest.MetadataEntry
-	nil,                                       // 38: aether.v1.TaskAssignment.MetadataEntry
-	nil,                                       // 39: aether.v1.TaskAssignment.LaunchParamsEntry
-	nil,                                       // 40: aether.v1.TaskInfo.MetadataEntry
-	nil,                                       // 41: aether.v1.WaitSpec.InputMatchEntry
-	nil,                                       // 42: aether.v1.TaskProgressEvent.MetadataEntry
-	(*AuthorizationContext)(nil),              // 43: aether.v1.AuthorizationContext
-	(*PrincipalRef)(nil),                      // 44: aether.v1.PrincipalRef
-	(*AuthorityRequestEvent)(nil),             // 45: aether.v1.AuthorityRequestEvent
+	(*RunningTasks)(nil),                      // 34: aether.v1.RunningTasks
+	(*WorkflowOperation)(nil),                 // 35: aether.v1.WorkflowOperation
+	(*WorkflowResponse)(nil),                  // 36: aether.v1.WorkflowResponse
+	nil,                                       // 37: aether.v1.CreateTaskRequest.LaunchParamOverridesEntry
+	nil,                                       // 38: aether.v1.CreateTaskRequest.MetadataEntry
+	nil,                                       // 39: aether.v1.TaskAssignment.MetadataEntry
+	nil,                                       // 40: aether.v1.TaskAssignment.LaunchParamsEntry
+	nil,                                       // 41: aether.v1.TaskInfo.MetadataEntry
+	nil,                                       // 42: aether.v1.WaitSpec.InputMatchEntry
+	nil,                                       // 43: aether.v1.TaskProgressEvent.MetadataEntry
+	nil,                                       // 44: aether.v1.RunningTasks.TurnsEntry
+	(*AuthorizationContext)(nil),              // 45: aether.v1.AuthorizationContext
+	(*PrincipalRef)(nil),                      // 46: aether.v1.PrincipalRef
+	(*AuthorityRequestEvent)(nil),             // 47: aether.v1.AuthorityRequestEvent
 }
 var file_aether_v1_task_proto_depIdxs = []int32{
 	0,  // 0: aether.v1.CreateTaskRequest.assignment_mode:type_name -> aether.v1.TaskAssignmentMode
-	36, // 1: aether.v1.CreateTaskRequest.launch_param_overrides:type_name -> aether.v1.CreateTaskRequest.LaunchParamOverridesEntry
-	37, // 2: aether.v1.CreateTaskRequest.metadata:type_name -> aether.v1.CreateTaskRequest.MetadataEntry
-	43, // 3: aether.v1.CreateTaskRequest.authorization:type_name -> aether.v1.AuthorizationContext
+	37, // 1: aether.v1.CreateTaskRequest.launch_param_overrides:type_name -> aether.v1.CreateTaskRequest.LaunchParamOverridesEntry
+	38, // 2: aether.v1.CreateTaskRequest.metadata:type_name -> aether.v1.CreateTaskRequest.MetadataEntry
+	45, // 3: aether.v1.CreateTaskRequest.authorization:type_name -> aether.v1.AuthorizationContext
 	1,  // 4: aether.v1.CreateTaskRequest.task_class:type_name -> aether.v1.TaskClass
 	15, // 5: aether.v1.CreateTaskRequest.retry_policy:type_name -> aether.v1.RetryPolicy
 	2,  // 6: aether.v1.CreateTaskRequest.priority:type_name -> aether.v1.TaskPriority
@@ -3927,8 +3984,8 @@ var file_aether_v1_task_proto_depIdxs = []int32{
 	3,  // 11: aether.v1.StoredEvent.status:type_name -> aether.v1.TaskStatus
 	4,  // 12: aether.v1.RetryPolicy.backoff:type_name -> aether.v1.BackoffStrategy
 	3,  // 13: aether.v1.TaskCompletionEvent.on_statuses:type_name -> aether.v1.TaskStatus
-	38, // 14: aether.v1.TaskAssignment.metadata:type_name -> aether.v1.TaskAssignment.MetadataEntry
-	39, // 15: aether.v1.TaskAssignment.launch_params:type_name -> aether.v1.TaskAssignment.LaunchParamsEntry
+	39, // 14: aether.v1.TaskAssignment.metadata:type_name -> aether.v1.TaskAssignment.MetadataEntry
+	40, // 15: aether.v1.TaskAssignment.launch_params:type_name -> aether.v1.TaskAssignment.LaunchParamsEntry
 	1,  // 16: aether.v1.TaskAssignment.task_class:type_name -> aether.v1.TaskClass
 	3,  // 17: aether.v1.TaskAssignment.status:type_name -> aether.v1.TaskStatus
 	12, // 18: aether.v1.TaskAssignment.call:type_name -> aether.v1.CallAssignment
@@ -3939,7 +3996,7 @@ var file_aether_v1_task_proto_depIdxs = []int32{
 	1,  // 23: aether.v1.TaskFilter.task_class:type_name -> aether.v1.TaskClass
 	1,  // 24: aether.v1.TaskFilter.exclude_task_classes:type_name -> aether.v1.TaskClass
 	3,  // 25: aether.v1.TaskFilter.exclude_statuses:type_name -> aether.v1.TaskStatus
-	44, // 26: aether.v1.TaskFilter.creator_actor:type_name -> aether.v1.PrincipalRef
+	46, // 26: aether.v1.TaskFilter.creator_actor:type_name -> aether.v1.PrincipalRef
 	2,  // 27: aether.v1.TaskFilter.priority:type_name -> aether.v1.TaskPriority
 	2,  // 28: aether.v1.TaskFilter.min_priority:type_name -> aether.v1.TaskPriority
 	23, // 29: aether.v1.TaskQueryResponse.task:type_name -> aether.v1.TaskInfo
@@ -3949,13 +4006,13 @@ var file_aether_v1_task_proto_depIdxs = []int32{
 	13, // 33: aether.v1.TaskOperation.events:type_name -> aether.v1.StoredEvent
 	23, // 34: aether.v1.TaskOperationResponse.task:type_name -> aether.v1.TaskInfo
 	3,  // 35: aether.v1.TaskInfo.status:type_name -> aether.v1.TaskStatus
-	40, // 36: aether.v1.TaskInfo.metadata:type_name -> aether.v1.TaskInfo.MetadataEntry
+	41, // 36: aether.v1.TaskInfo.metadata:type_name -> aether.v1.TaskInfo.MetadataEntry
 	1,  // 37: aether.v1.TaskInfo.task_class:type_name -> aether.v1.TaskClass
 	24, // 38: aether.v1.TaskInfo.wait_spec:type_name -> aether.v1.WaitSpec
 	2,  // 39: aether.v1.TaskInfo.priority:type_name -> aether.v1.TaskPriority
 	16, // 40: aether.v1.TaskInfo.completion_event:type_name -> aether.v1.TaskCompletionEvent
 	5,  // 41: aether.v1.WaitSpec.reason:type_name -> aether.v1.WaitReason
-	41, // 42: aether.v1.WaitSpec.input_match:type_name -> aether.v1.WaitSpec.InputMatchEntry
+	42, // 42: aether.v1.WaitSpec.input_match:type_name -> aether.v1.WaitSpec.InputMatchEntry
 	25, // 43: aether.v1.WaitSpec.hibernation:type_name -> aether.v1.HibernationDescriptor
 	25, // 44: aether.v1.TaskHibernated.descriptor:type_name -> aether.v1.HibernationDescriptor
 	9,  // 45: aether.v1.TaskSubscriptionOperation.op:type_name -> aether.v1.TaskSubscriptionOperation.OpType
@@ -3965,14 +4022,15 @@ var file_aether_v1_task_proto_depIdxs = []int32{
 	33, // 49: aether.v1.TaskEvent.authority_request:type_name -> aether.v1.TaskAuthorityRequestEventRelay
 	3,  // 50: aether.v1.TaskStatusChangedEvent.from_status:type_name -> aether.v1.TaskStatus
 	3,  // 51: aether.v1.TaskStatusChangedEvent.to_status:type_name -> aether.v1.TaskStatus
-	42, // 52: aether.v1.TaskProgressEvent.metadata:type_name -> aether.v1.TaskProgressEvent.MetadataEntry
+	43, // 52: aether.v1.TaskProgressEvent.metadata:type_name -> aether.v1.TaskProgressEvent.MetadataEntry
 	3,  // 53: aether.v1.TaskChildLifecycleEvent.child_status:type_name -> aether.v1.TaskStatus
-	45, // 54: aether.v1.TaskAuthorityRequestEventRelay.event:type_name -> aether.v1.AuthorityRequestEvent
-	55, // [55:55] is the sub-list for method output_type
-	55, // [55:55] is the sub-list for method input_type
-	55, // [55:55] is the sub-list for extension type_name
-	55, // [55:55] is the sub-list for extension extendee
-	0,  // [0:55] is the sub-list for field type_name
+	47, // 54: aether.v1.TaskAuthorityRequestEventRelay.event:type_name -> aether.v1.AuthorityRequestEvent
+	44, // 55: aether.v1.RunningTasks.turns:type_name -> aether.v1.RunningTasks.TurnsEntry
+	56, // [56:56] is the sub-list for method output_type
+	56, // [56:56] is the sub-list for method input_type
+	56, // [56:56] is the sub-list for extension type_name
+	56, // [56:56] is the sub-list for extension extendee
+	0,  // [0:56] is the sub-list for field type_name
 }
 
 func init() { file_aether_v1_task_proto_init() }
@@ -3993,7 +4051,7 @@ func file_aether_v1_task_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_aether_v1_task_proto_rawDesc), len(file_aether_v1_task_proto_rawDesc)),
 			NumEnums:      10,
-			NumMessages:   33,
+			NumMessages:   35,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

@@ -33,7 +33,7 @@ func queuedTasks(t *testing.T, b *bench) {
 		x.Mode, x.Target = store.TaskTargeted, target
 		b.createTask(x)
 	}
-	b.change("targeted3", func(x *store.Task) { x.State, x.HolderGateway = store.TaskRunning, "g" })
+	b.change("targeted3", func(x *store.Task) { x.State, x.HolderGateway, x.Turn = store.TaskRunning, "g", 3 })
 	targets, err := b.s.QueuedTargets(context.Background(), "", 10)
 	if diff := cmp.Diff([]string{"a", "c"}, targets); diff != "" || err != nil {
 		t.Error(diff, err)
@@ -49,7 +49,7 @@ func queuedTasks(t *testing.T, b *bench) {
 	if targets, err = b.s.TargetsWithQueue(context.Background(), []string{"z", "a", "c", "none"}); !slices.Equal(targets, []string{"a"}) || err != nil {
 		t.Error(targets, err)
 	}
-	if holds, err := b.s.TaskHolds(context.Background(), "g"); !slices.Equal(holds, []store.TaskHold{{ID: "targeted3", Rev: 2}}) || err != nil {
+	if holds, err := b.s.TaskHolds(context.Background(), "g"); !slices.Equal(holds, []store.TaskHold{{ID: "targeted3", Rev: 2, RunningTurn: 3}}) || err != nil {
 		t.Error(holds, err)
 	}
 	all, err = b.s.TasksQueuedBefore(context.Background(), young.ChangedAt, 10)

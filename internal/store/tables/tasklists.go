@@ -286,7 +286,7 @@ func (t *Tables) TaskHolds(ctx context.Context, gateway string) ([]store.TaskHol
 		all = nil
 		return r.Query(taskHolds, []any{gateway}, func(scan Scan) error {
 			var h store.TaskHold
-			err := scan(&h.ID, &h.Session, &h.Rev)
+			err := scan(&h.ID, &h.Session, &h.Rev, &h.RunningTurn)
 			all = append(all, h)
 			return err
 		})
@@ -358,7 +358,8 @@ const (
 		where (select 1 from tasks where ` + inTargetQueue + ` and target = name order by priority desc limit 1) is not null`
 	// No other query has the condition changed_at > 0, so none takes this one's index.
 	queuedBefore = selectTasks + `where state = 'queued' and changed_at > 0 and changed_at < $1 order by changed_at limit $2`
-	taskHolds    = `select id, holder_session, rev from tasks
+	taskHolds    = `select id, holder_session, rev,
+			case when state = 'running' and mode in ('pool', 'targeted') and launch = '' then turn else 0 end from tasks
 		where ended_at = 0 and holder_gateway <> '' and holder_gateway = $1 and holder = assigned_to`
 	openTasks    = `select cast(coalesce(sum(tasks), 0) as bigint) from task_counts where workspace = $1`
 	taskGateways = `select distinct holder_gateway from tasks where ended_at = 0 and holder_gateway <> ''`

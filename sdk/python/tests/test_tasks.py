@@ -6,6 +6,7 @@ import pytest
 
 import aether
 from aether import notices
+from aether import proto as pb
 from world import notice, reconnected, task_state, texts
 
 
@@ -24,6 +25,32 @@ async def test_task_fails_once_and_completes(world):
     await task_state(user, task_id, "completed")
     info = await user.tasks.get(task_id)
     assert (info.terminal, info.attempt, info.worker) == (True, 2, worker.address)
+
+
+async def test_worker_fails_only_the_listed_attempts_that_it_does_not_have(world):
+    worker, user = await world.agent(), await world.user()
+    started, release = asyncio.Event(), asyncio.Event()
+
+    @worker.serve
+    async def handle(call):
+        started.set()
+        await release.wait()
+
+    answer = await user.call(worker.address, "hello")
+    await started.wait()
+    held, finished = [await user.tasks.create(target=worker.address) for _ in range(2)]
+    for _ in range(2):
+        await worker.tasks.claim((await notice(worker, notices.TaskAssigned)).id)
+    with worker._tracker.ending(finished):
+        pass  # The database has lost this task's completion.
+
+    listed = pb.RunningTasks(turns={answer.id: 1, held: 1, finished: 1})
+    connection = worker._connection
+    connection.dispatch(connection.link, pb.DownstreamMessage(running_tasks=listed))
+    await task_state(user, finished, "failed")
+    await worker.tasks.complete(held)
+    release.set()
+    await answer.text()
 
 
 async def test_creator_controls_its_task(world):

@@ -323,6 +323,7 @@ export class Connection {
       clientInstance: this.#instance,
       extensions: extensions.map((uri) => ({ uri })),
       maxTasks: this.s.maxTasks,
+      runningTasks: true,
       card: encodeCard(this.s.card),
       clientSdk: "aether-ts",
       clientVersion: this.s.name ? `${version} ${this.s.name}` : version,

@@ -2,7 +2,7 @@ import type { ChatMessage, CallRecord } from "./answer.js";
 import { encodeContent, readConversation, textOf } from "./answer.js";
 import { AetherError, messageOf } from "./errors.js";
 import type { TurnEnded } from "./gen/aether/v1/call_pb.js";
-import type { TaskAssignment } from "./gen/aether/v1/task_pb.js";
+import type { RunningTasks, TaskAssignment } from "./gen/aether/v1/task_pb.js";
 import { TaskOperation_OpType as Op, WaitReason } from "./gen/aether/v1/task_pb.js";
 import { invalid } from "./options.js";
 import type { Part } from "./output.js";
@@ -303,6 +303,14 @@ export class Serving {
         if (this.#latest.get(a.taskId) === turn) this.#latest.delete(a.taskId);
       });
     this.#running.add(running);
+  }
+
+  /** Fails the listed attempts that are neither a turn here nor among the program's tasks. The gateway lists a lost one again. */
+  async failUnknown({ turns }: RunningTasks, mayHold: (taskId: string) => boolean): Promise<void> {
+    const unknown: [string, bigint][] = Object.entries(turns).filter(([id]: [string, bigint]): boolean => !this.#latest.has(id) && !mayHold(id));
+    for (const [taskId, turn] of unknown) {
+      await this.rpc.operate({ op: Op.FAIL, taskId, turn, reason: "its worker no longer runs it" }, {}).catch((): undefined => undefined);
+    }
   }
 
   turnEnded({ taskId, turn }: TurnEnded): void {

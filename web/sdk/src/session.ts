@@ -532,6 +532,8 @@ export class Session {
         return this.#emitter.emit("frame", frame);
       case "turnEnded":
         return this.#serving.turnEnded(payload.value);
+      case "runningTasks":
+        return void this.#serving.failUnknown(payload.value, (id: string): boolean => this.#tasks.mayHold(id));
       case "taskEventBatch":
         if (!this.#feeds.deliver(link, payload.value)) this.#emitter.emit("frame", frame);
         return;

@@ -52,6 +52,7 @@ export class TaskTracker {
   readonly #reported: Remembered = new Remembered(maxEnded); // the ended attempts that a reconciliation found
   readonly #operating = new Set<{ taskId: string }>(); // operations in flight
   #link: Link | undefined;
+  #incomplete: boolean = false; // the tracker has forgotten an open task
 
   constructor(private readonly parts: TaskParts) {}
 
@@ -74,6 +75,11 @@ export class TaskTracker {
   holds(id: string, attempt: number): boolean {
     const known: Known | undefined = this.#open.get(id);
     return known?.held === true && known.attempt === attempt;
+  }
+
+  /** Whether the program may be working on a task. */
+  mayHold(id: string): boolean {
+    return this.#incomplete || this.#open.get(id)?.held === true;
   }
 
   /** Records the gateway's notice about a task; false if a reconciliation has reported it. */
@@ -135,7 +141,9 @@ export class TaskTracker {
     if (finalStates.includes(state) || (!next.held && !next.created)) return void this.#open.delete(id);
     this.#open.set(id, next);
     const [oldest] = this.#open.keys();
-    if (oldest !== undefined && this.#open.size > maxTracked) this.#open.delete(oldest);
+    if (oldest === undefined || this.#open.size <= maxTracked) return;
+    this.#open.delete(oldest);
+    this.#incomplete = true;
   }
 
   /** Compares tasks with the gateway. It retries until the session ends; the next one starts again. */

@@ -35,6 +35,18 @@ test("an unanswered call is repeated in the next session only if it is idempoten
   await s.close();
 });
 
+test("a worker fails only the listed attempts that it does not have", async () => {
+  const b: Bench = extendedBench();
+  const s: Session = await b.connect();
+  b.gateway.answer = () => [{ case: "taskOp", value: { success: true } }];
+  b.gateway.stream.push({ case: "taskAssignment", value: { taskId: "held", attempt: 1, status: TaskStatus.QUEUED } });
+  b.gateway.stream.push({ case: "runningTasks", value: { turns: { held: 1n, finished: 3n } } });
+  await b.clock.advance(1);
+  const operations = b.gateway.stream.frames.flatMap((f) => (f.case === "taskOp" ? [[f.value.op, f.value.taskId, f.value.turn]] : []));
+  assert.deepEqual(operations, [[Op.FAIL, "finished", 3n]]);
+  await s.close();
+});
+
 test("many task operations wait out an outage of the store and throttling", async () => {
   const b: Bench = extendedBench();
   const s: Session = await b.connect();

@@ -71,7 +71,8 @@ class Client:
         self._server = Server(connection)
         self._feeds = Feeds(connection)
         self._http = HTTPCalls(connection)
-        task_notices = TaskNotices(connection, self._server.on_assignment)
+        task_notices = TaskNotices(connection, self._server)
+        self._tracker = task_notices.tracker
         follows = Follows(connection)
         self._shutdown = Shutdown(connection, self._sender, receiver, self._consumer, self._server)
         self._config: Config | None = None
@@ -220,6 +221,7 @@ class Client:
             or frame.batch
         ):
             raise InvalidArgument("send_frame does not accept this kind of frame")
+        self._tracker.incomplete |= frame.HasField("task_op")
         await self._connection.connected().write(frame)
 
     # Receiving

@@ -203,6 +203,7 @@ class Connection:
             client_instance=self._instance,
             extensions=[pb.ExtensionDeclaration(uri=uri) for uri in (JOBS, FLOW, TASKS, CALLS)],
             max_tasks=options.max_tasks,
+            running_tasks=True,
             card=encode_card(options.card),
         )
         if previous is not None:

@@ -68,6 +68,9 @@ class Server(Part):
             turn.end()
             task.cancel()
 
+    def has(self, call_id: str) -> bool:
+        return call_id in self._latest
+
     def on_assignment(self, link: Link, assignment: pb.TaskAssignment) -> None:
         if previous := self._latest.get(assignment.task_id):
             if previous.number >= assignment.turn:

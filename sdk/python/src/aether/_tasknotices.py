@@ -1,13 +1,15 @@
 """Turns assignments and updates into notices, and recovers those that a client missed offline."""
 
 import asyncio
+import contextlib
 
 from . import notices
 from . import proto as pb
-from ._connection import Connection, Part, Route
+from ._connection import Connection, Part
 from ._link import Link
 from ._progress import Progress
 from ._query import ask
+from ._server import Server
 from ._session import TASKS
 from ._taskinfo import status_of
 from ._tracker import TaskTracker
@@ -21,13 +23,14 @@ _TOKEN_PARAM = "auth_token"
 class TaskNotices(Part):
     """The gateway stores no notices, so each new session compares the client's open tasks."""
 
-    def __init__(self, connection: Connection, on_call: Route) -> None:
+    def __init__(self, connection: Connection, server: Server) -> None:
         self.tracker = TaskTracker()
         self._connection = connection
-        self._on_call = on_call
+        self._server = server
         self._stale = asyncio.Event()
         connection.routes["task_assignment"] = self._on_assignment
         connection.routes["progress_update"] = self._on_progress
+        connection.routes["running_tasks"] = self._on_running
 
     def attach(self, link: Link) -> None:
         if link.supports(TASKS):
@@ -43,7 +46,7 @@ class TaskNotices(Part):
         if self._connection.identity.kind == "orc":
             put(_launch(assignment))
         elif assignment.HasField("call"):
-            self._on_call(link, assignment)
+            self._server.on_assignment(link, assignment)
         elif self.tracker.assigned(assignment):
             task = notices.TaskAssigned(
                 id=assignment.task_id,
@@ -59,6 +62,14 @@ class TaskNotices(Part):
     def _on_progress(self, link: Link, update: pb.ProgressUpdate) -> None:
         if self.tracker.heard(update):
             self._connection.notifier.put(notices.Progressed(Progress._decode(update)))
+
+    def _on_running(self, link: Link, running: pb.RunningTasks) -> None:
+        unknown = {
+            task_id: turn
+            for task_id, turn in running.turns.items()
+            if not (self._server.has(task_id) or self.tracker.may_hold(task_id))
+        }
+        link.spawn(_fail_unknown(link, unknown))
 
     async def _reconcile(self, link: Link) -> None:
         while True:
@@ -88,6 +99,19 @@ class TaskNotices(Part):
             missed = self.tracker.compare(task_id, found.get(task_id), link.session.address, as_of)
             if missed is not None:
                 self._connection.notifier.put(notices.Progressed(missed))
+
+
+async def _fail_unknown(link: Link, turns: dict[str, int]) -> None:
+    """Fails attempts that this client does not have. The gateway lists a lost one again."""
+    for task_id, turn in turns.items():
+        failure = pb.TaskOperation(
+            op=pb.TaskOperation.OP_TYPE_FAIL,
+            task_id=task_id,
+            turn=turn,
+            reason="its worker no longer runs it",
+        )
+        with contextlib.suppress(AetherError):
+            await ask(link, pb.UpstreamMessage(task_op=failure))
 
 
 def _launch(assignment: pb.TaskAssignment) -> notices.LaunchAssigned:

@@ -40,12 +40,17 @@ class TaskTracker:
     def __init__(self) -> None:
         self.clock = 0
         """Rises with each update."""
+        self.incomplete = False
+        """The program may hold tasks that are not tracked."""
         self._held: dict[str, _Task] = {}
         self._created: dict[str, _Task] = {}
         self._ended: collections.OrderedDict[str, _Outcome] = collections.OrderedDict()
 
     def open_ids(self) -> list[str]:
         return list(self._held | self._created)
+
+    def may_hold(self, task_id: str) -> bool:
+        return self.incomplete or task_id in self._held
 
     def assigned(self, assignment: pb.TaskAssignment) -> bool:
         """Records an assignment, and returns whether it is new to the program."""
@@ -152,6 +157,7 @@ class TaskTracker:
             return
         if task is None and len(tasks) >= _MAX_TRACKED:
             del tasks[next(iter(tasks))]
+            self.incomplete = True
         if task is None or task.attempt != attempt:
             task = tasks[task_id] = _Task(attempt)
         self.clock += 1

@@ -218,7 +218,7 @@ class Heartbeat(_message.Message):
     def __init__(self, sent_at_ms: _Optional[int] = ...) -> None: ...
 
 class InitConnection(_message.Message):
-    __slots__ = ["agent", "bridge", "card", "client_build_info", "client_instance", "client_sdk", "client_version", "credentials", "delivery", "extensions", "max_tasks", "metrics_bridge", "orchestrator", "resume_secret", "resume_session_id", "service", "task", "user", "workflow_engine", "workspace"]
+    __slots__ = ["agent", "bridge", "card", "client_build_info", "client_instance", "client_sdk", "client_version", "credentials", "delivery", "extensions", "max_tasks", "metrics_bridge", "orchestrator", "resume_secret", "resume_session_id", "running_tasks", "service", "task", "user", "workflow_engine", "workspace"]
     class CredentialsEntry(_message.Message):
         __slots__ = ["key", "value"]
         KEY_FIELD_NUMBER: _ClassVar[int]
@@ -241,6 +241,7 @@ class InitConnection(_message.Message):
     ORCHESTRATOR_FIELD_NUMBER: _ClassVar[int]
     RESUME_SECRET_FIELD_NUMBER: _ClassVar[int]
     RESUME_SESSION_ID_FIELD_NUMBER: _ClassVar[int]
+    RUNNING_TASKS_FIELD_NUMBER: _ClassVar[int]
     SERVICE_FIELD_NUMBER: _ClassVar[int]
     TASK_FIELD_NUMBER: _ClassVar[int]
     USER_FIELD_NUMBER: _ClassVar[int]
@@ -261,12 +262,13 @@ class InitConnection(_message.Message):
     orchestrator: OrchestratorIdentity
     resume_secret: str
     resume_session_id: str
+    running_tasks: bool
     service: ServiceIdentity
     task: TaskIdentity
     user: UserIdentity
     workflow_engine: WorkflowEngineIdentity
     workspace: str
-    def __init__(self, agent: _Optional[_Union[AgentIdentity, _Mapping]] = ..., task: _Optional[_Union[TaskIdentity, _Mapping]] = ..., user: _Optional[_Union[UserIdentity, _Mapping]] = ..., orchestrator: _Optional[_Union[OrchestratorIdentity, _Mapping]] = ..., workflow_engine: _Optional[_Union[WorkflowEngineIdentity, _Mapping]] = ..., metrics_bridge: _Optional[_Union[MetricsBridgeIdentity, _Mapping]] = ..., bridge: _Optional[_Union[BridgeIdentity, _Mapping]] = ..., service: _Optional[_Union[ServiceIdentity, _Mapping]] = ..., credentials: _Optional[_Mapping[str, str]] = ..., resume_session_id: _Optional[str] = ..., extensions: _Optional[_Iterable[_Union[ExtensionDeclaration, _Mapping]]] = ..., client_version: _Optional[str] = ..., client_sdk: _Optional[str] = ..., client_build_info: _Optional[_Union[BuildInfo, _Mapping]] = ..., delivery: _Optional[_Union[DeliveryOptions, _Mapping]] = ..., workspace: _Optional[str] = ..., client_instance: _Optional[str] = ..., resume_secret: _Optional[str] = ..., max_tasks: _Optional[int] = ..., card: _Optional[_Union[_card_pb2.AgentCard, _Mapping]] = ...) -> None: ...
+    def __init__(self, agent: _Optional[_Union[AgentIdentity, _Mapping]] = ..., task: _Optional[_Union[TaskIdentity, _Mapping]] = ..., user: _Optional[_Union[UserIdentity, _Mapping]] = ..., orchestrator: _Optional[_Union[OrchestratorIdentity, _Mapping]] = ..., workflow_engine: _Optional[_Union[WorkflowEngineIdentity, _Mapping]] = ..., metrics_bridge: _Optional[_Union[MetricsBridgeIdentity, _Mapping]] = ..., bridge: _Optional[_Union[BridgeIdentity, _Mapping]] = ..., service: _Optional[_Union[ServiceIdentity, _Mapping]] = ..., credentials: _Optional[_Mapping[str, str]] = ..., resume_session_id: _Optional[str] = ..., extensions: _Optional[_Iterable[_Union[ExtensionDeclaration, _Mapping]]] = ..., client_version: _Optional[str] = ..., client_sdk: _Optional[str] = ..., client_build_info: _Optional[_Union[BuildInfo, _Mapping]] = ..., delivery: _Optional[_Union[DeliveryOptions, _Mapping]] = ..., workspace: _Optional[str] = ..., client_instance: _Optional[str] = ..., resume_secret: _Optional[str] = ..., max_tasks: _Optional[int] = ..., running_tasks: bool = ..., card: _Optional[_Union[_card_pb2.AgentCard, _Mapping]] = ...) -> None: ...
 
 class MetricsBridgeIdentity(_message.Message):
     __slots__ = ["instance_id"]

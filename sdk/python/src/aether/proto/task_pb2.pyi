@@ -172,6 +172,19 @@ class RetryPolicy(_message.Message):
     schedule_ms: _containers.RepeatedScalarFieldContainer[int]
     def __init__(self, max_attempts: _Optional[int] = ..., backoff: _Optional[_Union[BackoffStrategy, str]] = ..., initial_delay_ms: _Optional[int] = ..., max_delay_ms: _Optional[int] = ..., jitter_factor: _Optional[float] = ..., schedule_ms: _Optional[_Iterable[int]] = ..., retryable_status_codes: _Optional[_Iterable[int]] = ..., honor_retry_after: bool = ...) -> None: ...
 
+class RunningTasks(_message.Message):
+    __slots__ = ["turns"]
+    class TurnsEntry(_message.Message):
+        __slots__ = ["key", "value"]
+        KEY_FIELD_NUMBER: _ClassVar[int]
+        VALUE_FIELD_NUMBER: _ClassVar[int]
+        key: str
+        value: int
+        def __init__(self, key: _Optional[str] = ..., value: _Optional[int] = ...) -> None: ...
+    TURNS_FIELD_NUMBER: _ClassVar[int]
+    turns: _containers.ScalarMap[str, int]
+    def __init__(self, turns: _Optional[_Mapping[str, int]] = ...) -> None: ...
+
 class StoredEvent(_message.Message):
     __slots__ = ["at_ms", "attempt", "data", "kind", "media_type", "name", "origin_seq", "paused", "seq", "status"]
     class Kind(int, metaclass=_enum_type_wrapper.EnumTypeWrapper):

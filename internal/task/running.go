@@ -1,0 +1,51 @@
+package task
+
+import (
+	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/store"
+)
+
+// Only a worker knows whether it still works on a task. The store disagrees with it after a restore
+// has undone the task's end, and no timeout applies while the worker is connected. So the gateway
+// lists long-running tasks to their workers, which fail those that they do not have.
+
+const (
+	// quietRounds is the number of reconciliations after which an unchanged task is listed. They
+	// count only while the store works, so a worker has had the time to repeat a lost claim.
+	quietRounds = 10
+	// maxListed bounds one frame. The other tasks follow in the next round.
+	maxListed = 1024
+)
+
+// quiet counts the reconciliations that have found a running task at one revision.
+type quiet struct {
+	rev    int64
+	rounds int
+}
+
+// listRunning sends each worker its tasks that have been quiet for quietRounds.
+func (ws *workers) listRunning(holds []store.TaskHold) {
+	ws.mu.Lock()
+	defer ws.mu.Unlock()
+	lists := map[*Worker]map[string]uint64{}
+	for _, h := range holds {
+		w := ws.sessions[h.Session]
+		if h.RunningTurn == 0 || w == nil || !w.WantsRunning || w.slots[h.ID] == nil {
+			continue
+		}
+		q := &w.slots[h.ID].quiet
+		if q.rev != h.Rev {
+			*q = quiet{rev: h.Rev}
+		}
+		if q.rounds++; q.rounds < quietRounds || len(lists[w]) == maxListed {
+			continue
+		}
+		if lists[w] == nil {
+			lists[w] = map[string]uint64{}
+		}
+		lists[w][h.ID], q.rounds = uint64(h.RunningTurn), 0
+	}
+	for w, turns := range lists {
+		w.Notify(&aetherv1.DownstreamMessage{Payload: &aetherv1.DownstreamMessage_RunningTasks{RunningTasks: &aetherv1.RunningTasks{Turns: turns}}})
+	}
+}

@@ -1,0 +1,44 @@
+package task
+
+import (
+	"context"
+	"maps"
+	"testing"
+
+	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+)
+
+func TestQuietRunningTasksAreListedOnlyToAWorkerThatAsks(t *testing.T) {
+	t.Parallel()
+	s, _ := still(t)
+	running, paused := queueFor(t, s, 1, Spec{}), queueFor(t, s, 1, Spec{})
+	queueFor(t, s, 1, Spec{}) // stays assigned
+	worker := join(s, "s1", "process 1")
+	var lists []map[string]uint64
+	worker.Worker.Notify = func(m *aetherv1.DownstreamMessage) {
+		if list := m.GetRunningTasks(); list != nil {
+			lists = append(lists, list.GetTurns())
+		}
+	}
+	worker.do(&aetherv1.TaskOperation{Op: aetherv1.TaskOperation_OP_TYPE_CLAIM, TaskId: running})
+	worker.do(&aetherv1.TaskOperation{Op: aetherv1.TaskOperation_OP_TYPE_CLAIM, TaskId: paused})
+	worker.do(&aetherv1.TaskOperation{Op: aetherv1.TaskOperation_OP_TYPE_PAUSE, TaskId: paused})
+	after := func(rounds, want int) {
+		t.Helper()
+		for range rounds {
+			s.reconcile(context.Background())
+		}
+		if len(lists) != want {
+			t.Fatalf("got the lists %v, want %d", lists, want)
+		}
+	}
+
+	after(quietRounds, 0)
+	worker.Worker.WantsRunning = true
+	after(quietRounds-1, 0)
+	after(1, 1)
+	after(quietRounds, 2)
+	if want := map[string]uint64{running: 1}; !maps.Equal(lists[0], want) {
+		t.Errorf("got %v, want %v", lists[0], want)
+	}
+}
