@@ -114,9 +114,14 @@ async def calls(agent: aether.Client, worker: aether.Client) -> None:
     history = "ask|plan;|Which?|this|Sure?|yes|done"
     assert await (await agent.call(POOL, "history", context_id="chat")).text() == history
     records = [record async for record in agent.conversation("chat")]
-    assert ["|".join(m.text for m in r.messages) for r in records] == [f"history|{history}", history]
+    assert ["|".join(m.text for m in r.messages) for r in records] == [
+        f"history|{history}",
+        history,
+    ]
 
-    assert "model is down" in await raised(aether.CallFailed, (await agent.call(POOL, "retry")).text())
+    assert "model is down" in await raised(
+        aether.CallFailed, (await agent.call(POOL, "retry")).text()
+    )
     assert await (await agent.call(POOL, "retry", attempts=2)).text() == "done"
     answer = await agent.call(POOL, "hang")
     await answer.cancel()
@@ -133,7 +138,9 @@ async def main() -> None:
     card = aether.Card(description="Follows a script.", skills=[aether.Skill("script")])
     async with (
         aether.connect(agent="acme/py-boss/1", token=agent_token) as agent,
-        aether.connect(worker="acme/py-pool", token=worker_token, durable=True, card=card) as worker,
+        aether.connect(
+            worker="acme/py-pool", token=worker_token, durable=True, card=card
+        ) as worker,
     ):
         await messages(agent)
         await pools(agent, worker)

@@ -73,7 +73,9 @@ def members(name: str, cls: type, public: dict[object, str]) -> Iterator[str]:
     for base in own:
         attributes = set(vars(base)) | set(vars(base).get("__annotations__", ()))
         if (init := vars(base).get("__init__")) and not is_dataclass(base):
-            attributes |= set(re.findall(r"\bself\.(\w+)(?:: [^=\n]+)? = ", inspect.getsource(init)))
+            attributes |= set(
+                re.findall(r"\bself\.(\w+)(?:: [^=\n]+)? = ", inspect.getsource(init))
+            )
         for member in filter(is_public, attributes):
             yield f"{name}.{member}"
             if inspect.isfunction(value := inspect.getattr_static(cls, member, None)):
