@@ -1,6 +1,8 @@
 package compat
 
 import (
+	"os"
+	"path/filepath"
 	"strings"
 	"testing"
 
@@ -25,11 +27,22 @@ func (s *servers) expectMigrationRefused(t *testing.T, r *release) {
 	equal(t, "database after the refusals", state(), before)
 }
 
-// One gateway of the release gets SIGTERM and the other SIGKILL, each with jobs in
-// flight and queued.
 func TestUpgradeKeepsPendingJobs(t *testing.T) {
 	slow(t)
-	r := releases[0]
+	migrations := func(t *testing.T, v version) int {
+		return len(try(os.ReadDir(filepath.Join(try(v.tree()).or(t), "migrations/postgres"))).or(t))
+	}
+	eachRelease(t, 0, func(t *testing.T, r *release) {
+		if migrations(t, r.version) == migrations(t, current) {
+			t.Skip("the release has the current schema, so its upgrade is a rolling restart")
+		}
+		upgradeWithPendingJobs(t, r)
+	})
+}
+
+// upgradeWithPendingJobs sends one gateway of the release SIGTERM and the other SIGKILL, each
+// with jobs in flight and queued.
+func upgradeWithPendingJobs(t *testing.T, r *release) {
 	program, old := testservices.Gateway(t), try(r.gateway()).or(t)
 	s := newServers(t)
 	drained, killed := s.serve(t, old), s.serve(t, old)
@@ -57,7 +70,7 @@ func TestUpgradeKeepsPendingJobs(t *testing.T) {
 	g.expectJobs(t, "killed", ofKilled...)
 	g.terminate(t)
 
-	// A later start keeps the imported jobs and does not import the done ones again.
+	// A later start keeps the pending jobs and does not deliver the done ones again.
 	g = s.serve(t, program)
 	g.expectJobs(t, "drained", ofDrained...)
 	g.expectJobs(t, "killed")
