@@ -15,7 +15,7 @@ const (
 	// serveEvery, gatewaysEvery and expireEvery are in sweeps.
 	serveEvery    = 3
 	gatewaysEvery = 3
-	expireEvery   = 600
+	expireEvery   = 60
 	// untoldAfter is when a creator is told once more whose notice is not known to
 	// have been stored.
 	untoldAfter = 15 * time.Second
