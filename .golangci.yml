@@ -340,6 +340,17 @@ linters:
           deny:
             - pkg: github.com/aether-gateway/gateway
               desc: counts bytes
+        quota:
+          list-mode: lax
+          files: ["**/internal/limits/quota/**", "!$test"]
+          allow:
+            - github.com/aether-gateway/gateway/internal/delay
+            - github.com/aether-gateway/gateway/internal/diagnostic
+            - github.com/aether-gateway/gateway/internal/store$
+            - github.com/aether-gateway/gateway/internal/wireerr
+          deny:
+            - pkg: github.com/aether-gateway/gateway
+              desc: admits writes by their size
         delivery:
           list-mode: lax
           files: ["**/internal/delivery/**", "!$test"]
@@ -843,6 +854,7 @@ linters:
             - github.com/aether-gateway/gateway/internal/deadletter
             - github.com/aether-gateway/gateway/internal/workspace
             - github.com/aether-gateway/gateway/internal/census
+            - github.com/aether-gateway/gateway/internal/limits/quota
           deny:
             - pkg: github.com/aether-gateway/gateway
               desc: keeps no state of its own

@@ -54,6 +54,7 @@ func (r *Registry) URL(e *Entry) string {
 func (r *Registry) Public(e *Entry) bool { return r.AllowPublic && e.Card.GetPublic() }
 
 // Announce stores the card with which an identity connects. An unchanged card causes no write.
+// Announce logs and drops a card for which the storage quota has no room.
 func (r *Registry) Announce(ctx context.Context, by address.Address, c *aetherv1.AgentCard) error {
 	summary, rejected := encode(c)
 	switch p := by.Prefix(); {
@@ -84,6 +85,13 @@ func (r *Registry) Announce(ctx context.Context, by address.Address, c *aetherv1
 	}
 	if !slices.ContainsFunc(stored, unchanged) {
 		_, err = r.Store.PutCard(ctx, next)
+	}
+	// The agent must be able to connect and finish the work of a full workspace.
+	if err != nil && wireerr.From(err).Code == wireerr.QuotaExceeded {
+		if r.Logger != nil {
+			r.Logger.Warn("the card exceeds the workspace's storage quota and is not stored", "identity", by.String())
+		}
+		return nil
 	}
 	return r.failed(err)
 }

@@ -275,8 +275,8 @@ var table = []Key{
 	},
 	{
 		Name: "limits.stored_bytes_per_workspace", Type: TypeSize, Default: "8GiB", DevDefault: "0", Min: 0, Max: 1024 * tib,
-		Doc: "Storage quota per workspace in the log. Above it, the gateway rejects the workspace's sends until retention frees space. " +
-			"It rejects task output when messages and task events together exceed the quota. " +
+		Doc: "The [storage quota](guarantees.md#storage-quota) of each workspace: its messages, dead letters, tasks, calls, task events, keys, cards and grants together. " +
+			"The gateway rejects a write that does not fit. " +
 			"Keep it well below `streams.retention.max_bytes`, so that one workspace cannot evict another's backlog. 0 is no limit.",
 		field: func(c *Config) any { return &c.Limits.StoredBytesPerWorkspace },
 	},
@@ -294,7 +294,7 @@ var table = []Key{
 	},
 	{
 		Name: "limits.key_bytes_per_workspace", Type: TypeSize, Default: "1GiB", Min: 0, Max: 1024 * tib,
-		Doc:   "The same quota in bytes of keys and values, each counted in steps of 1 KiB. 0 is no limit.",
+		Doc:   "The same limit in bytes of keys and values, each counted in steps of 1 KiB. They also count against the storage quota. 0 is no limit.",
 		field: func(c *Config) any { return &c.Limits.KeyBytesPerWorkspace },
 	},
 	{

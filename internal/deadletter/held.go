@@ -74,9 +74,26 @@ func (l *Log) candidate(h held, f *Filter) bool {
 // Count returns the number of dead letters that [Log.List] returns without a filter. Every scrape of
 // the metrics counts, so Count writes a barrier record only if the queue has changed.
 func (l *Log) Count(ctx context.Context) (n int, err error) {
+	err = l.eachHeld(ctx, func(held) { n++ })
+	return n, err
+}
+
+// Bytes returns the size of the dead letters that [Log.Count] counts, by workspace.
+func (l *Log) Bytes(ctx context.Context) (map[string]int64, error) {
+	bytes := map[string]int64{}
+	if !l.exists() {
+		return bytes, nil
+	}
+	err := l.eachHeld(ctx, func(h held) { bytes[h.workspace.Value()] += int64(h.size) })
+	delete(bytes, "")
+	return bytes, err
+}
+
+// eachHeld updates the index and calls visit for each dead letter, unless it fails.
+func (l *Log) eachHeld(ctx context.Context, visit func(held)) error {
 	done, err := l.admit(ctx)
 	if err != nil {
-		return 0, err
+		return err
 	}
 	defer done()
 	changed, err := l.changed(ctx)
@@ -84,21 +101,21 @@ func (l *Log) Count(ctx context.Context) (n int, err error) {
 		err = l.refresh(ctx)
 	}
 	if err != nil {
-		return 0, err
+		return err
 	}
 	if len(l.index.held) > 0 {
 		first, err := l.o.Driver.First(ctx, l.o.Partition)
 		if err != nil {
-			return 0, err
+			return err
 		}
 		l.index.release(0, uint64(streams.At(first.Offset, 0))) // retention
 	}
 	for _, h := range l.index.held {
 		if l.candidate(h, &Filter{}) {
-			n++
+			visit(h)
 		}
 	}
-	return n, nil
+	return nil
 }
 
 // changed reports whether the queue has records other than barriers that the index lacks. It writes

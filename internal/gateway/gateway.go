@@ -31,6 +31,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/grants"
 	"github.com/aether-gateway/gateway/internal/kv"
 	"github.com/aether-gateway/gateway/internal/limits"
+	"github.com/aether-gateway/gateway/internal/limits/quota"
 	"github.com/aether-gateway/gateway/internal/locate"
 	"github.com/aether-gateway/gateway/internal/orchestrator"
 	"github.com/aether-gateway/gateway/internal/proxy"
@@ -164,7 +165,8 @@ type Gateway struct {
 	Census    *census.Census
 	Audit     *audit.Recorder
 	Tasks     *task.Service
-	Limits    *limits.Limiter  // nil: nothing is limited
+	Limits    *limits.Limiter // nil: nothing is limited
+	Quota     *quota.Meter
 	Buffers   *delivery.Budget // of all sessions; nil: no limit
 	// Registry holds the implementations that Orchestration launches.
 	Registry      *orchestrator.Registry
@@ -199,6 +201,8 @@ func New(o Options) *Gateway {
 	if o.Boot == 0 {
 		o.Boot = router.NewBoot()
 	}
+	g.Quota = quota.New(quota.Options{Limit: o.ByteQuota, Store: o.Store, Gateways: gateways(o.Presence), Logger: o.Logger})
+	o.Store = g.Quota.Guard(o.Store) // every part writes through it
 	g.Audit = audit.New(audit.Options{Store: o.Store, Gateway: o.Name, Origin: o.Boot.String(), Retention: o.AuditRetention, Logger: o.Logger})
 	g.Trust = trust.Keep(trust.Options{Store: o.Store, Feed: o.Store, Logger: o.Logger, Now: o.Now})
 	o.Verifier = o.Verifier.WithAPIKeys(g.Trust)
@@ -210,8 +214,9 @@ func New(o Options) *Gateway {
 		Presence: o.Presence, Boot: o.Boot,
 		MaxPayload: o.MaxPayload, CacheBytes: o.CacheBytes, Shared: o.Shared, Pools: o.Pools, Tracked: o.Tracked, PublishTimeout: o.PublishTimeout,
 		Retention: o.Retention, RetentionBytes: o.RetentionBytes, ByteQuota: o.ByteQuota, AddressQuota: o.AddressQuota, Stored: o.Store,
-		Tracer: o.Tracer, Topics: topology.NewTable(o.Topics), Retry: o.Retry, OnDurable: g.poolMadeDurable,
+		Tracer: o.Tracer, Topics: topology.NewTable(o.Topics), Retry: o.Retry, OnDurable: g.poolMadeDurable, BesideMessages: g.Quota.BesideMessages,
 	})
+	g.Quota.Start(g.Router)
 	g.Forwarder = forward.Start(forward.Options{
 		Routes: o.Routes, Router: g.Router, Driver: o.Driver, Placement: o.Placement, Positions: o.Store, Leases: o.Presence, Logger: o.Logger,
 	})
@@ -275,11 +280,16 @@ func withPeers(o Options) limits.Options {
 	if c, ok := o.Presence.(presence.Counters); ok && l.Counters == nil {
 		l.Counters = c
 	}
-	l.Gateways = func() int {
-		list, _ := o.Presence.Instances()
+	l.Gateways = gateways(o.Presence)
+	return l
+}
+
+// gateways returns a function that counts the running gateways.
+func gateways(p presence.Directory) func() int {
+	return func() int {
+		list, _ := p.Instances()
 		return len(list)
 	}
-	return l
 }
 
 // relayed starts the relay that carries browsers' frames between gateways.
@@ -371,6 +381,7 @@ func (g *Gateway) Stop(ctx context.Context) error {
 	g.Trust.Close()
 	g.Grants.Close()
 	g.Registry.Close()
+	g.Quota.Close()
 	g.Forwarder.Stop(ctx)
 	return errors.Join(drained, closed, g.Router.Close(ctx), g.Presence.Close(ctx), g.Audit.Close(ctx))
 }

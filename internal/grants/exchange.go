@@ -275,6 +275,8 @@ func (s *Service) add(ctx context.Context, action string, list ...store.Grant) *
 	switch {
 	case errors.Is(err, store.ErrFull):
 		return wireerr.New(wireerr.QuotaExceeded, "too many grants, in total or for this subject (limit %d per subject); revoke some", s.o.MaxPerSubject).After(time.Minute)
+	case err != nil && wireerr.From(err).Code == wireerr.QuotaExceeded:
+		return wireerr.From(err)
 	case errors.Is(err, store.ErrNotFound):
 		return errInvalid("the parent grant is no longer valid")
 	case errors.Is(err, store.ErrText):

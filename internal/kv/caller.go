@@ -41,7 +41,7 @@ type place struct {
 	// name identifies the keyspace in access rules. A single key is name + "::" + key.
 	name string
 	// account is who the keys are counted for.
-	account string
+	account store.KVAccount
 }
 
 // checkKind rejects the kinds of principal that have no keys.
@@ -131,7 +131,7 @@ func (s *Service) place(c *Caller, scope aetherv1.KVOperation_Scope, workspace, 
 		// Deleting the identity's workspace also deletes these keys.
 		sp.Workspace = c.Principal.Workspace
 	}
-	pl.account = c.account(sp)
+	pl.account = store.KVAccount{Name: c.account(sp), Writer: c.Principal.Workspace}
 	parts := []string{scopeName, strings.TrimPrefix(sp.Implementation, "#"), sp.Owner}
 	if sp.Scope != scopeGlobalExclusive {
 		parts = slices.Insert(parts, 1, sp.Workspace)
@@ -158,7 +158,7 @@ func (c *Caller) checkpoints() (place, *wireerr.Error) {
 		return place{}, err
 	}
 	sp := store.KVSpace{Workspace: c.Principal.Workspace, Scope: scopeCheckpoint, Owner: c.Identity}
-	return place{space: sp, name: "checkpoint::" + c.Identity, account: c.account(&sp)}, nil
+	return place{space: sp, name: "checkpoint::" + c.Identity, account: store.KVAccount{Name: c.account(&sp)}}, nil
 }
 
 // account returns the quota account of a space. That is its workspace, or else its
@@ -166,11 +166,11 @@ func (c *Caller) checkpoints() (place, *wireerr.Error) {
 func (c *Caller) account(sp *store.KVSpace) string {
 	switch {
 	case sp.Workspace != "":
-		return "workspace " + sp.Workspace
+		return store.KVWorkspaceAccount + sp.Workspace
 	case sp.Implementation != "":
 		return "implementation " + sp.Implementation
 	case c.Principal.Workspace != "":
-		return "workspace " + c.Principal.Workspace
+		return store.KVWorkspaceAccount + c.Principal.Workspace
 	}
 	return "implementation " + c.implementation()
 }

@@ -100,7 +100,8 @@ func (o *CheckpointOperation) run(ctx context.Context) (*aetherv1.CheckpointResp
 			return nil, wireerr.New(wireerr.QuotaExceeded, "there are more than %d checkpoints; specify a key prefix", maxCheckpoints)
 		}
 	default:
-		account := store.KVAccount{Name: o.place.account, Keys: o.s.o.Keys, Bytes: o.s.o.Bytes}
+		account := o.place.account
+		account.Keys, account.Bytes = o.s.o.Keys, o.s.o.Bytes
 		err = st.ChangeKV(ctx, sp, o.op.GetKey(), account, func(now time.Time, _ *store.KVRow) (store.KVChange, error) {
 			if o.op.GetOp() == aetherv1.CheckpointOperation_OP_TYPE_DELETE {
 				return store.KVChange{Verb: store.KVDelete}, nil

@@ -176,7 +176,8 @@ func (o *Operation) run(ctx context.Context) (*aetherv1.KVResponse, *wireerr.Err
 		return o.purge(ctx)
 	}
 	var answer *aetherv1.KVResponse
-	account := store.KVAccount{Name: o.place.account, Keys: o.s.o.Keys, Bytes: o.s.o.Bytes}
+	account := o.place.account
+	account.Keys, account.Bytes = o.s.o.Keys, o.s.o.Bytes
 	err := o.s.o.Store.ChangeKV(ctx, o.place.space, o.op.GetKey(), account, func(now time.Time, row *store.KVRow) (store.KVChange, error) {
 		answer = &aetherv1.KVResponse{Success: true}
 		c, rejected := o.change(now, row, answer)

@@ -66,6 +66,9 @@ type Options struct {
 	// 0 means no limit.
 	ByteQuota    int64
 	AddressQuota int
+	// BesideMessages returns the other bytes that count against a workspace's ByteQuota. It does not
+	// block, and may be nil.
+	BesideMessages func(workspace string) int64
 	// Tracer traces messages. It may be nil.
 	Tracer *tracing.Tracer
 	// Topics holds the declared topics. It may be nil.

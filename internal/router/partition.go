@@ -108,7 +108,7 @@ type partition struct {
 	index    *backlog.Index
 	contents backlog.Contents // of the tail's current entry
 
-	usage *usage.Partition // nil: no byte quota
+	usage *usage.Partition // nil: bytes are not counted
 
 	scratch  []byte
 	tailView envelope.View // owned by the tail's goroutine

@@ -105,6 +105,9 @@ func (p *partition) dispatch(v *envelope.View, position int64) {
 		// for that, so that this one is recognised as delivered.
 		p.releaseHeld(v.Seq-1, position-1)
 	}
+	if own && p.r.opts.ByteQuota > 0 {
+		p.usage.Arrived(v.Seq)
+	}
 	var found dedup.Verdict
 	switch v.Kind {
 	case envelope.Marker:

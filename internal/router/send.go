@@ -138,6 +138,12 @@ func (p *partition) accept(s *Sender, d *draft) *wireerr.Error {
 	if s.lease.Lost() {
 		return errLeaseLost()
 	}
+	// A queued send may find its workspace full by now, and the retry of a stored one needs no room.
+	if e.Kind == envelope.Message {
+		if err := p.r.checkQuota(e.Workspace, d.size()); err != nil {
+			return err
+		}
+	}
 	if d.noConsumers {
 		// The id stays unused, so that the sender can send the job again.
 		e.NoConsumers, e.Drawn, d.byClient = true, true, false
@@ -165,6 +171,9 @@ func (p *partition) accept(s *Sender, d *draft) *wireerr.Error {
 	}
 	if d.byClient {
 		p.ids.Add(d.id, d.digest, e.TimestampMS, e.Seq)
+	}
+	if p.r.opts.ByteQuota > 0 {
+		p.usage.Sent(e.Workspace, e.Seq, len(p.scratch))
 	}
 	s.unanswered.Add(1)
 	p.seq = e.Seq

@@ -46,11 +46,6 @@ func (s *Sender) admit(to address.Address, e *envelope.Envelope, msg *aetherv1.S
 		if grant, err = s.checkFrame(to, e, msg); err != nil {
 			return nil, err
 		}
-	}
-	if err := s.r.checkQuota(e.Workspace); err != nil {
-		return nil, err
-	}
-	if msg != nil {
 		if err := s.checkRates(e); err != nil {
 			return nil, err
 		}

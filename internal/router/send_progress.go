@@ -54,7 +54,7 @@ func (s *Sender) report(p *aetherv1.ProgressReport, workspace string) *wireerr.E
 	if err != nil {
 		return err
 	}
-	if err := s.r.checkQuota(workspace); err != nil {
+	if err := s.r.checkQuota(workspace, len(e.Payload)); err != nil {
 		return err
 	}
 	if err := s.checkRates(e); err != nil {

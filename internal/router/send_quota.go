@@ -17,7 +17,7 @@ const recountInterval = 30 * time.Second
 // quotas bound a workspace's bytes in the log and its addresses in the store. A client can invent
 // any number of addresses.
 type quotas struct {
-	usage     *usage.Usage // nil: no byte quota
+	usage     *usage.Usage // nil: bytes are not counted
 	addresses int          // backlogs, sessions and durable pools of a workspace; 0: no limit
 	// full holds the workspaces that have reached their address quota.
 	full atomic.Pointer[map[string]struct{}]
@@ -35,11 +35,11 @@ func (q *quotas) isFull(workspace string) bool {
 // openQuotas loads the stored byte counts.
 func (r *Router) openQuotas(o Options) {
 	r.quotas.addresses = o.AddressQuota
-	if o.ByteQuota <= 0 {
+	if o.ByteQuota <= 0 && o.Stored == nil {
 		return
 	}
 	r.quotas.usage = usage.New(usage.Options{
-		Partitions: o.Placement.Count(), Quota: o.ByteQuota, Keep: o.Retention, Store: o.Stored, Logger: r.log, Now: r.now,
+		Partitions: o.Placement.Count(), Keep: o.Retention, Store: o.Stored, Logger: r.log, Now: r.now,
 		First: func(ctx context.Context, partition int) (uint64, error) {
 			e, err := r.opts.Driver.First(ctx, partition)
 			return e.Offset, err
@@ -50,24 +50,33 @@ func (r *Router) openQuotas(o Options) {
 	}
 }
 
-// checkQuota rejects a send of a workspace that has reached its byte quota.
-func (r *Router) checkQuota(workspace string) *wireerr.Error {
-	u := r.quotas.usage
-	if u == nil || workspace == "" || !u.Over(workspace) {
+// checkQuota rejects a send of a size for which its workspace's storage quota has no room.
+func (r *Router) checkQuota(workspace string, size int) *wireerr.Error {
+	limit := r.opts.ByteQuota
+	if limit <= 0 || workspace == "" {
 		return nil
 	}
-	return wireerr.New(wireerr.QuotaExceeded, "the workspace has reached its storage quota; the message is not stored").
-		With("limit", strconv.FormatInt(u.Quota(), 10)).With("unit", "bytes")
+	bytes := r.MessageBytes(workspace) + int64(size)
+	if r.opts.BesideMessages != nil {
+		bytes += r.opts.BesideMessages(workspace)
+	}
+	if bytes <= limit {
+		return nil
+	}
+	return wireerr.New(wireerr.QuotaExceeded, "the workspace %s has no room for the message in its storage quota of %d bytes; the message is not stored", workspace, limit).
+		With("limit", strconv.FormatInt(limit, 10)).With("unit", "bytes")
 }
 
-// StorageLeft returns how many bytes of a workspace's storage quota its messages
-// leave. limited is false if there is no quota.
-func (r *Router) StorageLeft(workspace string) (left int64, limited bool) {
-	u := r.quotas.usage
-	if u == nil {
-		return 0, false
-	}
-	return u.Quota() - u.Of(workspace), true
+// MessageBytes returns the size of a workspace's messages in the log. The router counts them if it
+// has [Options.ByteQuota] or [Options.Stored].
+func (r *Router) MessageBytes(workspace string) int64 { return r.quotas.usage.Of(workspace) }
+
+// AllMessageBytes is [Router.MessageBytes] for all workspaces.
+func (r *Router) AllMessageBytes() map[string]int64 { return r.quotas.usage.All() }
+
+// DeadLetterBytes returns the size of each workspace's dead letters.
+func (r *Router) DeadLetterBytes(ctx context.Context) (map[string]int64, error) {
+	return r.dead.Bytes(ctx)
 }
 
 // checkAddressQuota rejects a send to an offline address if the workspace has reached its address

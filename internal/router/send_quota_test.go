@@ -38,7 +38,7 @@ func TestByteQuota(t *testing.T) {
 		if stored > 10 {
 			t.Fatal("more is stored than may be")
 		}
-		if w.r.quotas.usage.Over("w") {
+		if w.r.MessageBytes("w")+queuedSendOverhead+1000 > 10_000 {
 			break
 		}
 		a.send(b.name, text, "r")
@@ -62,6 +62,32 @@ func TestByteQuota(t *testing.T) {
 	w.log.Trim(0, entries[len(entries)-2].Offset)
 	w.r.quotas.usage.Trim(t.Context())
 	a.send(b.name, "again", "r")
+}
+
+// Sends in flight and the other kinds of data count, and the retry of a stored send needs no room.
+func TestByteQuotaHoldsInABurst(t *testing.T) {
+	t.Parallel()
+	w := setup(t, func(o *Options) { o.ByteQuota, o.BesideMessages = 100_000, func(string) int64 { return 45_000 } })
+	a, text := w.agent("a", client(0)), strings.Repeat("x", 10_000)
+	first := &aetherv1.SendMessage{TargetTopic: absent, Payload: []byte(text), MessageId: "first", RequestId: "first"}
+	if err := a.sender.Send(first); err != nil {
+		t.Fatal(err)
+	}
+	a.answer()
+	w.settled()
+	w.log.Stall(true)
+	for range 4 {
+		a.send(absent, text, "")
+	}
+	a.refused(absent, text, wireerr.QuotaExceeded)
+	w.log.Stall(false)
+	w.settled()
+	if got := w.r.MessageBytes("w"); got < 50_000 || got > 52_000 {
+		t.Errorf("five messages count as %d bytes", got)
+	}
+	if err := a.sender.Send(first); err != nil {
+		t.Errorf("the retry of a stored send: %v", err)
+	}
 }
 
 // A workspace at its address quota can send only to connected addresses.

@@ -54,7 +54,13 @@ type KVAccount struct {
 	// change that makes no more of them is never refused. Bytes are counted in
 	// steps of [KVStep].
 	Keys, Bytes int64
+	// Writer is the workspace whose storage quota counts a key of an account that is not a
+	// workspace's. A put moves the key to it. Empty means none.
+	Writer string
 }
+
+// KVWorkspaceAccount begins the name of a workspace's account. The workspace follows.
+const KVWorkspaceAccount = "workspace "
 
 // KVStep is in what steps the bytes of a key and its value are counted: most
 // changes of a value then change no count.

@@ -82,6 +82,7 @@ type Store interface {
 	Mailboxes
 	Census
 	Stored
+	Usage
 	Tasks
 	KV
 	// Ping reports whether the engine answers.

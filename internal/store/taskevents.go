@@ -49,6 +49,11 @@ type TaskEvent struct {
 	Bytes, Counted int64
 }
 
+// Size returns what an event adds to [TaskEvent.Bytes].
+func (e *TaskEvent) Size() int64 {
+	return int64(TaskEventOverhead + len(e.Name) + len(e.MediaType) + len(e.Data))
+}
+
 // Repeated returns output as a new attempt repeats it. No worker writes that, so it has no turn, and
 // Written holds its origin.
 func (e *TaskEvent) Repeated() TaskEvent {
@@ -106,9 +111,6 @@ type TaskEvents interface {
 	// ReadTaskEvents returns one page for each cursor. A page has up to limit events,
 	// and those after its first one have less than maxBytes.
 	ReadTaskEvents(ctx context.Context, cursors []TaskCursor, limit, maxBytes int) ([]TaskEventPage, error)
-	// TaskEventBytes returns the size of a workspace's events. It omits up to 1 KiB
-	// and the last status event of each task that is not running.
-	TaskEventBytes(ctx context.Context, workspace string) (int64, error)
 	// PurgeTaskEvents deletes events of deleted tasks until none is left or it has
 	// deleted at least most, and returns their number.
 	PurgeTaskEvents(ctx context.Context, most int64) (int64, error)

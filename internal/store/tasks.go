@@ -299,7 +299,8 @@ type TaskWrite struct {
 	Create bool
 
 	// Done is false if the revision has changed, or if the id or the idempotency key
-	// of a new task exists, also from an earlier try of the same call.
+	// of a new task exists, also from an earlier try of the same call. It is also false
+	// for a new task that the storage quota leaves to CreateTask.
 	Done bool
 	// Events are all events of a new task. After an update they are the last event, if
 	// that is a status event and the store has it at hand.

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/wireerr"
 )
 
 // A call to a worker of this gateway needs one write to start instead of three.
@@ -45,7 +46,7 @@ func (s *Service) createAssigned(ctx context.Context, t *store.Task) (stored sto
 		created, delivered, err = s.storeAssigned(ctx, &stored, w, x)
 	}
 	s.workers.finish(w, x, delivered)
-	if err == nil && !created {
+	if !created && (err == nil || wireerr.From(err).Code == wireerr.QuotaExceeded) {
 		s.workers.unused(w, x)
 	}
 	return stored, created, true, err

@@ -168,6 +168,9 @@ func (s *Service) visible(ctx context.Context, c *Caller, id string) (*store.Tas
 
 // away is the refusal for a store that does not answer.
 func (s *Service) away(err error) *wireerr.Error {
+	if full, ok := errors.AsType[*wireerr.Error](err); ok && full.Code == wireerr.QuotaExceeded {
+		return full
+	}
 	if errors.Is(err, store.ErrText) {
 		return wireerr.New(wireerr.InvalidArgument, "a string is not valid UTF-8 or contains a zero byte")
 	}

@@ -3,7 +3,10 @@ package task
 import (
 	"context"
 
+	"google.golang.org/protobuf/proto"
+
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/diagnostic"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/taskevent"
 	"github.com/aether-gateway/gateway/internal/wireerr"
@@ -87,6 +90,9 @@ func (s *Service) eventsOf(ctx context.Context, c *Caller, op *aetherv1.TaskOper
 		// A client can repeat only these without limit, and each adds a status event.
 		if kind != aetherv1.TaskOperation_OP_TYPE_RETRY && kind != aetherv1.TaskOperation_OP_TYPE_PAUSE && kind != aetherv1.TaskOperation_OP_TYPE_WAIT_FOR {
 			return nil, nil
+		}
+		if kind == aetherv1.TaskOperation_OP_TYPE_WAIT_FOR { // the quota cuts any reason but a question
+			w.Transition = proto.Size(op.GetWaitSpec()) + min(len(op.GetReason()), diagnostic.MaxReason)
 		}
 	case kind == aetherv1.TaskOperation_OP_TYPE_RESUME:
 		if s.roles(c, t)&(creator|subject) == 0 {

@@ -96,8 +96,8 @@ type Options struct {
 	// Accepting reports whether the gateway can accept connections; nil: always.
 	// Deadlines do not expire while it cannot. It does not block.
 	Accepting func() bool
-	// StorageLeft is [taskevent.Options.StorageLeft].
-	StorageLeft func(workspace string) (left int64, limited bool)
+	// Reserve is [taskevent.Options.Reserve].
+	Reserve taskevent.Reserve
 	// Starter starts who is not connected; nil: nobody is started.
 	Starter Starter
 	// Grants checks authority; nil: nobody acts for another.
@@ -182,7 +182,7 @@ func New(o Options) *Service {
 	s.ctx, s.cancel = context.WithCancel(context.Background())
 	s.parts.Store(&parts{s.o.Starter, s.o.Grants})
 	s.uptime.since = s.o.Now()
-	s.events = taskevent.New(taskevent.Options{Store: o.Store, Presence: o.Presence, StorageLeft: o.StorageLeft, Logger: s.o.Logger, Now: s.o.Now})
+	s.events = taskevent.New(taskevent.Options{Store: o.Store, Presence: o.Presence, Reserve: o.Reserve, Logger: s.o.Logger, Now: s.o.Now})
 	s.creates.Flush, s.creates.Gather = s.flushSaves, gatherSaves
 	s.updates.Flush, s.updates.Gather = s.flushSaves, gatherSaves
 	s.workers.init()

@@ -18,6 +18,8 @@ type Write struct {
 	// turn. Both are 0 for a caller's input.
 	Turn, Offset uint64
 	Events       []*aetherv1.StoredEvent
+	// Transition is the size of what an operation without events stores, in bytes.
+	Transition int
 }
 
 const (
@@ -105,14 +107,20 @@ func (l *Log) Append(ctx context.Context, id, session string, w Write, holds fun
 			}
 		}
 		t.session = ""
-		events, err := l.number(ctx, &t.task, &t.last, w)
+		events, err := l.number(&t.task, &t.last, w)
 		switch {
 		case cached && len(events) == 0:
 			continue // only a write proves that the cache is current
 		case err != nil:
 			return 0, err
 		case len(events) > 0:
+			total := events[len(events)-1].Bytes
+			done, err := l.o.Reserve(ctx, t.task.Workspace, total-t.last.Bytes, total)
+			if err != nil {
+				return 0, err
+			}
 			stored, err := l.commit(ctx, events)
+			done()
 			if err != nil {
 				return 0, err
 			}
@@ -160,21 +168,33 @@ func (l *Log) Last(ctx context.Context, id string) (store.TaskEvent, error) {
 }
 
 // Prepare returns the rows of w for [store.TaskEvents.UpdateTaskWithEvents],
-// without those that are already stored. It fails if the task's history is full,
-// even if w has no events. The errors are those of [Log.Append].
+// without those that are already stored. It fails if the task's history is full, even if w
+// has no events; without events, also if the storage quota has no room. The errors are those of [Log.Append].
 func (l *Log) Prepare(ctx context.Context, t *store.Task, w Write) ([]store.TaskEvent, error) {
 	last, err := l.Last(ctx, t.ID)
 	if err != nil {
 		return nil, err
 	}
-	if len(w.Events) == 0 {
-		return nil, fits(last.Bytes)
+	if len(w.Events) > 0 {
+		return l.number(t, &last, w)
 	}
-	return l.number(ctx, t, &last, w)
+	if err := fits(last.Bytes); err != nil {
+		return nil, err
+	}
+	return nil, l.checkQuota(ctx, t, &last, int64(store.TaskEventOverhead+w.Transition))
+}
+
+// checkQuota fails if the storage quota has no room for bytes after a task's last event.
+func (l *Log) checkQuota(ctx context.Context, t *store.Task, last *store.TaskEvent, bytes int64) error {
+	done, err := l.o.Reserve(ctx, t.Workspace, bytes, last.Bytes+bytes)
+	if err == nil {
+		done()
+	}
+	return err
 }
 
 // number makes the rows that follow last, and applies the limits.
-func (l *Log) number(ctx context.Context, t *store.Task, last *store.TaskEvent, w Write) ([]store.TaskEvent, error) {
+func (l *Log) number(t *store.Task, last *store.TaskEvent, w Write) ([]store.TaskEvent, error) {
 	next, events := *last, w.Events
 	if w.Turn != 0 {
 		if uint64(next.Turn) != w.Turn {
@@ -193,16 +213,13 @@ func (l *Log) number(ctx context.Context, t *store.Task, last *store.TaskEvent, 
 	for i, e := range events {
 		next.Kind, next.Name, next.MediaType, next.Data = writableKinds[e.GetKind()], e.GetName(), e.GetMediaType(), e.GetData()
 		next.Seq++
-		next.Bytes += int64(size(&next))
+		next.Bytes += next.Size()
 		if w.Turn != 0 {
 			next.Written++
 		}
 		rows[i] = next
 	}
 	if err := fits(next.Bytes); err != nil {
-		return nil, err
-	}
-	if err := l.spend(ctx, t.Workspace, next.Bytes-last.Bytes); err != nil {
 		return nil, err
 	}
 	return rows, nil

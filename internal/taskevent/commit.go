@@ -18,7 +18,7 @@ type pending struct {
 func (l *Log) commit(ctx context.Context, events []store.TaskEvent) (bool, error) {
 	p, bytes := &pending{events: events}, 0
 	for i := range events {
-		bytes += size(&events[i])
+		bytes += int(events[i].Size())
 	}
 	if err := l.commits.Do(ctx, events[0].TaskID, bytes, p); err != nil {
 		return false, err

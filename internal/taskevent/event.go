@@ -70,10 +70,6 @@ func ends(e *store.TaskEvent) bool {
 	return e.Kind == store.EventStatus && store.TaskState(e.Name).Over()
 }
 
-func size(e *store.TaskEvent) int {
-	return store.TaskEventOverhead + len(e.Name) + len(e.MediaType) + len(e.Data)
-}
-
 // CheckOutput validates the events of a worker.
 func CheckOutput(events []*aetherv1.StoredEvent, maxPayload int) *wireerr.Error {
 	if len(events) > maxBatch {

@@ -71,7 +71,7 @@ func (f *Folded) add(e *store.TaskEvent, maxBytes int) bool {
 	}
 	joins := e.Kind == store.EventText && previous.GetKind() == aetherv1.StoredEvent_KIND_TEXT &&
 		previous.GetName() == e.Name && previous.GetMediaType() == e.MediaType
-	cost := size(e)
+	cost := int(e.Size())
 	if joins {
 		cost = len(e.Data)
 	}

@@ -24,15 +24,18 @@ type Presence interface {
 	presence.Notices
 }
 
-// Options configure a [Log]. All but StorageLeft are required.
+// Reserve admits bytes of events, which bring a task's history to a total, against the workspace's
+// storage quota. Unless it fails, the caller calls done when the store has answered.
+type Reserve func(ctx context.Context, workspace string, bytes, total int64) (done func(), err error)
+
+// Options configure a [Log]. All but Reserve are required.
 type Options struct {
 	Store    store.Tasks
 	Presence Presence
-	// StorageLeft returns how many bytes a workspace's events may have. If it is nil
-	// or limited is false, there is no quota.
-	StorageLeft func(workspace string) (left int64, limited bool)
-	Logger      *slog.Logger
-	Now         func() time.Time
+	// Reserve is nil if there is no quota.
+	Reserve Reserve
+	Logger  *slog.Logger
+	Now     func() time.Time
 }
 
 // Log is the task events of one gateway. Its methods are safe for concurrent use.
@@ -46,7 +49,6 @@ type Log struct {
 
 	tails   tails
 	commits batch.Queue[*pending]
-	quota   quota
 	hub     hub
 }
 
@@ -63,6 +65,9 @@ const (
 
 // New returns a log that runs until it is closed.
 func New(o Options) *Log {
+	if o.Reserve == nil {
+		o.Reserve = func(context.Context, string, int64, int64) (func(), error) { return func() {}, nil }
+	}
 	l := &Log{o: o}
 	l.ctx, l.cancel = context.WithCancel(context.Background())
 	l.commits.Flush = l.flush

@@ -140,7 +140,7 @@ func (l *Log) deliver(x *subscription, page store.TaskEventPage) {
 	full := func() bool { return r.GetMaxBytes() > 0 && x.sent >= r.GetMaxBytes() }
 	for i, bytes := 0, 0; i < len(page.Events); i++ {
 		e := &page.Events[i]
-		if full() || i > 0 && bytes+size(e) > pageBytes {
+		if full() || i > 0 && bytes+int(e.Size()) > pageBytes {
 			page.More = true
 			break
 		}
@@ -149,8 +149,8 @@ func (l *Log) deliver(x *subscription, page store.TaskEventPage) {
 		}
 		if !r.GetSkipOutput() || !isOutput(e) {
 			b.Events = append(b.Events, Wire(e))
-			bytes += size(e)
-			x.sent += uint64(size(e))
+			bytes += int(e.Size())
+			x.sent += uint64(e.Size())
 		}
 	}
 	switch {

@@ -118,10 +118,10 @@ func (l *Log) Reserve(ctx context.Context, t *store.Task, output []store.TaskEve
 	}
 	var n int64
 	for i := range output {
-		n += int64(size(&output[i]))
+		n += output[i].Size()
 	}
 	if err := fits(last.Bytes + n); err != nil {
 		return err
 	}
-	return l.spend(ctx, t.Workspace, n)
+	return l.checkQuota(ctx, t, &last, n)
 }

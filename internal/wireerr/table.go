@@ -106,7 +106,7 @@ var table = []Entry{
 	},
 	{
 		QuotaExceeded, false, false, Policy, codes.ResourceExhausted,
-		"The workspace reached its storage quota. Sends succeed again when retention removes old messages or an operator raises the quota.",
+		"The workspace has reached a quota, and nothing was stored. The SDKs do not retry. The request succeeds again when deletion, expiry or retention frees space, or an operator raises the quota.",
 	},
 	{
 		PublishFailed, true, false, Server, codes.Unavailable,

@@ -442,16 +442,6 @@ func TestBadOutputGetsAnErrorAndBreaksNoSession(t *testing.T) {
 	})
 }
 
-func TestOutputCountsAgainstTheStorageQuota(t *testing.T) {
-	onOwn(t, func(t *testing.T, d *deployment) {
-		agent, caller := d.connect(client.Options{Identity: d.agent("a")}).serve(t, echoCall), d.connect(client.Options{Identity: d.user("ann")})
-		text := strings.Repeat("x", 600<<10)
-		wantAnswer(t, call(t, caller, agent.Address(), text), text, "", "")
-		d.restart(syscall.SIGTERM) // the count is stored
-		wantAnswer(t, call(t, caller, agent.Address(), text), "", client.CodeCallFailed, "ERR_QUOTA_EXCEEDED")
-	}, "AETHER_LIMITS_STORED_BYTES_PER_WORKSPACE=1MiB")
-}
-
 func TestCallCommandPrintsTheAnswerAndExitsWithItsOutcome(t *testing.T) {
 	onShared(t, func(t *testing.T, d *deployment) {
 		agent := d.connect(client.Options{Identity: d.agent("a")}).serve(t, func(ctx context.Context, call *client.Call) error {

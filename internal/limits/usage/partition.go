@@ -26,6 +26,8 @@ type Partition struct {
 	slots  []*slot // in the order of their numbers; at most slots + 2, then the oldest are one
 	cells  int
 	reset  bool // the log was recreated, and the store does not know
+
+	inFlight inFlight
 }
 
 // slot is what was sent within a stretch of time.

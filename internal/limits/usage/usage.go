@@ -41,8 +41,6 @@ const together = "all others"
 // Options configure a [Usage]. Partitions and First are required.
 type Options struct {
 	Partitions int
-	// Quota is how many bytes a workspace may have; 0 is no limit.
-	Quota int64
 	// Keep is how long the log keeps what is stored; 0 is without end.
 	Keep time.Duration
 	// First returns the offset of the first entry that a partition still has.
@@ -94,7 +92,7 @@ func New(o Options) *Usage {
 // Partition returns the counts of one partition.
 func (u *Usage) Partition(i int) *Partition { return u.parts[i] }
 
-// Of returns how many bytes a workspace has, as far as the log has shown.
+// Of returns how many bytes a workspace has in the log, or in flight from this gateway.
 func (u *Usage) Of(workspace string) int64 {
 	u.mu.RLock()
 	defer u.mu.RUnlock()
@@ -108,11 +106,16 @@ func (u *Usage) Of(workspace string) int64 {
 	return t.bytes.Load()
 }
 
-// Over reports whether a workspace has as much as it may have.
-func (u *Usage) Over(workspace string) bool { return u.o.Quota > 0 && u.Of(workspace) >= u.o.Quota }
-
-// Quota is how many bytes a workspace may have.
-func (u *Usage) Quota() int64 { return u.o.Quota }
+// All returns the bytes of each workspace.
+func (u *Usage) All() map[string]int64 {
+	u.mu.RLock()
+	defer u.mu.RUnlock()
+	all := make(map[string]int64, len(u.totals))
+	for workspace, t := range u.totals {
+		all[workspace] = t.bytes.Load()
+	}
+	return all
+}
 
 // hold returns the total to which a workspace counts, for one cell more. coarse
 // asks for the one that many share.
@@ -171,6 +174,9 @@ func (u *Usage) Run(ctx context.Context) {
 		case <-ctx.Done():
 			return
 		case <-tick.C:
+		}
+		for _, p := range u.parts {
+			p.expireSends()
 		}
 		if now := u.o.Now(); now.Sub(trimmed) >= trimEvery {
 			trimmed = now

@@ -92,7 +92,7 @@ func setup(t *testing.T) *world {
 func (w *world) gateway() *Usage {
 	w.t.Helper()
 	u := New(Options{
-		Partitions: 1, Quota: 1000, Keep: 64 * time.Hour, Store: w.store, Now: func() time.Time { return w.now },
+		Partitions: 1, Keep: 64 * time.Hour, Store: w.store, Now: func() time.Time { return w.now },
 		First: func(context.Context, int) (uint64, error) { return w.first, nil },
 	})
 	if err := u.Load(w.t.Context()); err != nil {
@@ -133,14 +133,35 @@ func TestCounts(t *testing.T) {
 	u := w.gateway()
 	w.add("a", 600, u)
 	w.add("b", 10, u)
-	if u.Over("a") || u.Over("b") || u.Over("nobody") {
-		t.Error("over the quota below it")
-	}
+	w.want(u, "a", 600)
+	w.want(u, "nobody", 0)
 	w.add("a", 400, u)
 	w.show(u, "a", 400, w.last, false) // repeated by a reopened tail
 	w.want(u, "a", 1000)
-	if !u.Over("a") || u.Over("b") {
-		t.Error("only the workspace at its quota must be over it")
+	w.want(u, "b", 10)
+}
+
+func TestSendsInFlightCountUntilTheyArriveOrExpire(t *testing.T) {
+	t.Parallel()
+	w := setup(t)
+	u := w.gateway()
+	p := u.Partition(0)
+	for seq := range uint64(3) {
+		p.Sent("a", seq+1, 100)
+	}
+	w.want(u, "a", 300)
+	p.Arrived(2) // the first has failed
+	w.add("a", 100, u)
+	w.want(u, "a", 200)
+	p.expireSends()
+	p.Sent("b", 4, 10)
+	w.want(u, "a", 200)
+	p.expireSends()
+	w.want(u, "a", 100)
+	w.want(u, "b", 10)
+	p.expireSends()
+	if all := u.All(); len(all) != 1 {
+		t.Errorf("the workspaces are %v", all)
 	}
 }
 
@@ -355,14 +376,14 @@ func TestAddDoesNotAllocate(t *testing.T) {
 	if n := testing.AllocsPerRun(1000, func() {
 		position++
 		u.Partition(0).Add(name, w.now.UnixMilli(), position, 100, false)
-		u.Over("workspace")
+		u.Of("workspace")
 	}); n != 0 {
 		t.Errorf("%v allocations per message", n)
 	}
 }
 
 func BenchmarkAdd(b *testing.B) {
-	u := New(Options{Partitions: 1, Quota: 1 << 40})
+	u := New(Options{Partitions: 1})
 	name, now := []byte("workspace"), time.Now().UnixMilli()
 	position := int64(0)
 	b.ReportAllocs()

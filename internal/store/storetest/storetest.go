@@ -33,7 +33,7 @@ type test struct {
 
 // Run runs the suite.
 func Run(t *testing.T, e Engine) {
-	for _, test := range slices.Concat(positionTests, backlogTests, censusTests, sessionTests, memberTests, keyTests, revocationTests, ruleTests, implementationTests, cardTests, grantTests, placementTests, feedTests, auditTests, storedTests, kvTests, workspaceTests, mailboxTests, poolTests, taskTests, taskEventTests) {
+	for _, test := range slices.Concat(positionTests, backlogTests, censusTests, sessionTests, memberTests, keyTests, revocationTests, ruleTests, implementationTests, cardTests, grantTests, placementTests, feedTests, auditTests, storedTests, kvTests, workspaceTests, mailboxTests, poolTests, taskTests, taskEventTests, usageTests) {
 		t.Run(test.name, func(t *testing.T) {
 			t.Parallel()
 			b := &bench{t: t}

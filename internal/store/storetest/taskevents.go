@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 	"testing"
@@ -155,8 +156,8 @@ func eventsExpireWithTheirTask(t *testing.T, b *bench) {
 	ctx := context.Background()
 	wantBytes := func(least, most int64) {
 		t.Helper()
-		if n, err := b.s.TaskEventBytes(ctx, "w"); n < least || n > most || err != nil {
-			t.Errorf("the workspace has %d bytes, want %d to %d: %v", n, least, most, err)
+		if n := b.usage("w")[store.UsageTaskEvents]; n < least || n > most {
+			t.Errorf("the workspace has %d bytes, want %d to %d", n, least, most)
 		}
 	}
 	b.createTask(task(0, "a"), task(1, "b"))
@@ -216,10 +217,8 @@ func savedTransitionsStoreTheSameEvents(t *testing.T, b *bench) {
 	for name := range changes {
 		b.wantHistory("together"+name, b.history("alone"+name)...)
 	}
-	alone, err1 := b.s.TaskEventBytes(ctx, "alone")
-	together, err2 := b.s.TaskEventBytes(ctx, "together")
-	if alone < 2000 || together != alone || err1 != nil || err2 != nil {
-		t.Errorf("the workspaces have %d and %d bytes: %v, %v", alone, together, err1, err2)
+	if alone, together := b.usage("alone"), b.usage("together"); alone[store.UsageTaskEvents] < 2000 || !maps.Equal(alone, together) {
+		t.Errorf("the workspaces have %v and %v bytes", alone, together)
 	}
 	// The next change by UpdateTask gets its event from the trigger again.
 	b.change("togetherassigned", changes["running"])

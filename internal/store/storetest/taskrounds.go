@@ -231,8 +231,8 @@ func purgeTasks(t *testing.T, b *bench) {
 	if n, err := b.s.OpenTasks(ctx, "w"); n != 0 || err != nil {
 		t.Errorf("%d open tasks in the purged workspace, %v", n, err)
 	}
-	if n, err := b.s.TaskEventBytes(ctx, "w"); n != 0 || err != nil {
-		t.Errorf("%d bytes of events in the purged workspace, %v", n, err)
+	if usage := b.usage("w"); len(usage) > 0 {
+		t.Errorf("the purged workspace has %v bytes", usage)
 	}
 	b.wantHistory("a")
 	b.wantHistory("other", "1 status queued")

@@ -3,6 +3,7 @@ package tables
 import (
 	"context"
 	"errors"
+	"strings"
 	"time"
 
 	"github.com/aether-gateway/gateway/internal/store"
@@ -14,9 +15,9 @@ const (
 	kvKey     = `workspace = $1 and scope = $2 and implementation = $3 and owner = $4 and key = $5`
 	kvColumns = `workspace, scope, implementation, owner, key`
 	selectKV  = `select account, size, form, changed_at, expires_at, value from kv where ` + kvKey
-	insertKV  = `insert into kv (` + kvColumns + `, account, size, form, changed_at, expires_at, value)
-		values ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11) on conflict (` + kvColumns + `) do nothing`
-	updateKV = `update kv set size = $6, form = $7, changed_at = $8, expires_at = $9, value = $10 where ` + kvKey
+	insertKV  = `insert into kv (` + kvColumns + `, account, size, form, changed_at, expires_at, value, charged_to)
+		values ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12) on conflict (` + kvColumns + `) do nothing`
+	updateKV = `update kv set size = $6, form = $7, changed_at = $8, expires_at = $9, value = $10, charged_to = $11 where ` + kvKey
 	deleteKV = `delete from kv where ` + kvKey
 
 	countKV   = `select keys, bytes from kv_accounts where account = $1`
@@ -65,8 +66,13 @@ const kvAttempts = 20
 
 func kvSize(key string, value []byte) int64 { return int64(len(key) + len(value)) }
 
-// kvCharge is what a size counts.
-func kvCharge(size int64) int64 { return (size + store.KVStep - 1) / store.KVStep * store.KVStep }
+// chargedTo returns the workspace that counts a key of an account, unless the account itself does.
+func chargedTo(account, writer string) string {
+	if strings.HasPrefix(account, store.KVWorkspaceAccount) {
+		return ""
+	}
+	return writer
+}
 
 func checkKV(space store.KVSpace, more ...string) error {
 	return checkTexts(append(more, space.Workspace, space.Implementation, space.Owner)...)
@@ -136,7 +142,7 @@ func (t *Tables) GetKV(ctx context.Context, space store.KVSpace, key string) (st
 func (t *Tables) ChangeKV(ctx context.Context, space store.KVSpace, key string, account store.KVAccount,
 	change func(time.Time, *store.KVRow) (store.KVChange, error),
 ) error {
-	if err := checkKV(space, key, account.Name); err != nil {
+	if err := checkKV(space, key, account.Name, account.Writer); err != nil {
 		return err
 	}
 	for range kvAttempts {
@@ -191,25 +197,25 @@ func (t *Tables) changeKV(w Writer, space store.KVSpace, key string, account sto
 	switch {
 	case c.Verb == store.KVPut && !found:
 		size := kvSize(key, c.Value)
-		changed, err := w.Exec(insertKV, append(pk, account.Name, size, int64(c.Form), now.UnixMilli(), millisOrNull(c.ExpiresAt), c.Value)...)
+		changed, err := w.Exec(insertKV, append(pk, account.Name, size, int64(c.Form), now.UnixMilli(), millisOrNull(c.ExpiresAt), c.Value, chargedTo(account.Name, account.Writer))...)
 		if err != nil {
 			return err
 		}
 		if changed == 0 {
 			return errPresent
 		}
-		return count(w, account.Name, account, 1, kvCharge(size))
+		return count(w, account.Name, account, 1, store.KVCharge(size))
 	case c.Verb == store.KVPut:
 		size := kvSize(key, c.Value)
-		if _, err := w.Exec(updateKV, append(pk, size, int64(c.Form), now.UnixMilli(), millisOrNull(c.ExpiresAt), c.Value)...); err != nil {
+		if _, err := w.Exec(updateKV, append(pk, size, int64(c.Form), now.UnixMilli(), millisOrNull(c.ExpiresAt), c.Value, chargedTo(row.account, account.Writer))...); err != nil {
 			return err
 		}
-		return count(w, row.account, account, 0, kvCharge(size)-kvCharge(row.size))
+		return count(w, row.account, account, 0, store.KVCharge(size)-store.KVCharge(row.size))
 	case c.Verb == store.KVDelete && found:
 		if _, err := w.Exec(deleteKV, pk...); err != nil {
 			return err
 		}
-		return count(w, row.account, account, -1, -kvCharge(row.size))
+		return count(w, row.account, account, -1, -store.KVCharge(row.size))
 	}
 	return errUnchanged
 }

@@ -3,6 +3,8 @@ package tables
 import (
 	"context"
 	"slices"
+
+	"github.com/aether-gateway/gateway/internal/store"
 )
 
 const (
@@ -34,7 +36,7 @@ func (t *Tables) removeKV(ctx context.Context, what, query string, arg any) (rem
 			var expires *int64
 			err := scan(&account, &size, &expires)
 			had := accounts[account]
-			accounts[account] = sum{had.keys - 1, had.bytes - kvCharge(size)}
+			accounts[account] = sum{had.keys - 1, had.bytes - store.KVCharge(size)}
 			removed++
 			if expires == nil || *expires > now {
 				live++

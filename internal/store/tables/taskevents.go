@@ -17,12 +17,7 @@ const (
 
 	lastEvent       = `select ` + eventColumns + ` from task_events where task_id = $1 order by seq desc limit 1`
 	lastEventOfKind = `select ` + eventColumns + ` from task_events where task_id = $1 and kind = $2 order by seq desc limit 1`
-	lockTask        = `select rev, step from tasks where id = $1`
-
-	// The concatenation keeps the engines from reading all tasks of the workspace.
-	eventBytes = `select cast((select coalesce(sum(event_bytes), 0) from task_counts where workspace = $1)
-		+ (select coalesce(sum((select bytes - counted from task_events where task_id = t.id order by seq desc limit 1)), 0)
-			from tasks t where ended_at = 0 and state <> 'queued' and state = 'running' and workspace || '' = $1) as bigint)`
+	lockTask        = `select rev, step, state from tasks where id = $1`
 
 	trashHead   = `select task_id from task_event_trash order by task_id limit $1`
 	purgeEvents = `delete from task_events where (task_id, seq) in
@@ -182,7 +177,7 @@ func (t *Tables) RestartTask(ctx context.Context, r store.TaskRestart) (store.Ta
 		if _, err := w.Exec(updateTask, updateArgs(&queued, step)...); err != nil {
 			return err
 		}
-		if err := repeatOutput(w, task.ID, r.Output); err != nil || task.State == store.TaskQueued {
+		if err := repeatOutput(w, &task, r.Output); err != nil || task.State == store.TaskQueued {
 			return err
 		}
 		_, err := w.Exec(updateTask, updateArgs(&task, step)...)
@@ -191,9 +186,13 @@ func (t *Tables) RestartTask(ctx context.Context, r store.TaskRestart) (store.Ta
 }
 
 // repeatOutput numbers output after a task's last event, which this transaction has added, and stores it.
-func repeatOutput(w Writer, id string, output []store.TaskEvent) error {
+// It charges the output, because the task may stay queued.
+func repeatOutput(w Writer, task *store.Task, output []store.TaskEvent) error {
+	if len(output) == 0 {
+		return nil
+	}
 	var last store.TaskEvent
-	err := w.Query(lastEvent, []any{id}, func(scan Scan) (err error) {
+	err := w.Query(lastEvent, []any{task.ID}, func(scan Scan) (err error) {
 		last, err = scanEvent(scan)
 		return err
 	})
@@ -202,12 +201,15 @@ func repeatOutput(w Writer, id string, output []store.TaskEvent) error {
 	}
 	rows := make([]store.TaskEvent, len(output))
 	for i, e := range output {
-		e.TaskID, e.Seq, e.Attempt, e.Counted = id, last.Seq+1, last.Attempt, last.Counted
-		e.Bytes = last.Bytes + int64(store.TaskEventOverhead+len(e.Name)+len(e.MediaType)+len(e.Data))
+		e.TaskID, e.Seq, e.Attempt, e.Counted = task.ID, last.Seq+1, last.Attempt, last.Counted
+		e.Bytes = last.Bytes + e.Size()
 		rows[i], last = e, e
 	}
-	_, err = insert(w, rows)
-	return err
+	rows, charge := counted(rows)
+	if _, err := insert(w, rows); err != nil {
+		return err
+	}
+	return chargeEvents(w, task.Workspace, charge)
 }
 
 // updateAfter stores events, which may be empty, and then calls update, all in one transaction. It does
@@ -221,13 +223,21 @@ func (t *Tables) updateAfter(ctx context.Context, task store.Task, events []stor
 	err := t.db.Transact(ctx, "change a task", func(w Writer) error {
 		// The task is locked before its events, as by the trigger of a transition.
 		var rev int64
-		var last string
-		found, err := one(w, lockTask+t.o.ForUpdate, []any{task.ID}, &rev, &last)
+		var last, state string
+		found, err := one(w, lockTask+t.o.ForUpdate, []any{task.ID}, &rev, &last, &state)
 		if done = last == step; err != nil || !found || rev != task.Rev {
 			return err
 		}
 		if len(events) > 0 {
-			if stored, err := insertBatches(w, [][]store.TaskEvent{events}); err != nil || !stored[task.ID] {
+			// Without a transition, no trigger charges the events.
+			rows, charge := events, int64(0)
+			if state == string(task.State) {
+				rows, charge = counted(events)
+			}
+			if stored, err := insertBatches(w, [][]store.TaskEvent{rows}); err != nil || !stored[task.ID] {
+				return err
+			}
+			if err := chargeEvents(w, task.Workspace, charge); err != nil {
 				return err
 			}
 		}
@@ -285,18 +295,6 @@ func (t *Tables) ReadTaskEvents(ctx context.Context, cursors []store.TaskCursor,
 		return nil, err
 	}
 	return pages, nil
-}
-
-// TaskEventBytes implements [store.TaskEvents].
-func (t *Tables) TaskEventBytes(ctx context.Context, workspace string) (n int64, err error) {
-	if err := checkTexts(workspace); err != nil {
-		return 0, err
-	}
-	err = t.db.Read(ctx, "count the bytes of task events", func(r Reader) error {
-		_, err := one(r, eventBytes, []any{workspace}, &n)
-		return err
-	})
-	return n, err
 }
 
 // PurgeTaskEvents implements [store.TaskEvents].

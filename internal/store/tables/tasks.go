@@ -197,7 +197,7 @@ func (t *Tables) CreateTask(ctx context.Context, task store.Task) (stored store.
 			return task, true, nil
 		}
 		var found bool
-		if stored, found, err = t.standsFor(ctx, &task); err != nil || found {
+		if stored, found, err = t.ExistingTask(ctx, &task); err != nil || found {
 			// An insertion whose answer was lost finds itself.
 			return stored, found && stored.ID == task.ID, err
 		}
@@ -205,8 +205,8 @@ func (t *Tables) CreateTask(ctx context.Context, task store.Task) (stored store.
 	return store.Task{}, false, store.ErrActive
 }
 
-// standsFor finds the task that keeps another one from being created.
-func (t *Tables) standsFor(ctx context.Context, task *store.Task) (found store.Task, ok bool, err error) {
+// ExistingTask implements [store.Usage].
+func (t *Tables) ExistingTask(ctx context.Context, task *store.Task) (found store.Task, ok bool, err error) {
 	err = t.db.Read(ctx, "read a task", func(r Reader) (err error) {
 		if found, ok, err = readTask(r, selectTask, task.ID); err != nil || ok {
 			return err
