@@ -17,6 +17,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/cluster/presence"
 	"github.com/aether-gateway/gateway/internal/cluster/rpc"
 	"github.com/aether-gateway/gateway/internal/deadletter"
+	"github.com/aether-gateway/gateway/internal/limits/quota"
 	"github.com/aether-gateway/gateway/internal/locate"
 	"github.com/aether-gateway/gateway/internal/router"
 	"github.com/aether-gateway/gateway/internal/router/inspect"
@@ -54,7 +55,7 @@ type Mailboxes interface {
 	store.Census
 }
 
-// Options configure a [Service]. Sessions, Router, Leases, Mailboxes, Census, Rules, Spaces, Members,
+// Options configure a [Service]. Sessions, Router, Leases, Mailboxes, Census, Storage, Rules, Spaces, Members,
 // Finder and Peers are required.
 type Options struct {
 	Sessions    Sessions
@@ -64,6 +65,7 @@ type Options struct {
 	Leases      Leases
 	Mailboxes   Mailboxes
 	Census      *census.Census
+	Storage     *quota.Meter
 	Rules       Rules
 	Spaces      Spaces
 	// Tasks are those of all clients; nil: there are none.

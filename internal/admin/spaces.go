@@ -15,6 +15,7 @@ import (
 	adminv1 "github.com/aether-gateway/gateway/gen/aether/admin/v1"
 	"github.com/aether-gateway/gateway/internal/address"
 	"github.com/aether-gateway/gateway/internal/audit"
+	"github.com/aether-gateway/gateway/internal/limits/quota"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/workspace"
 )
@@ -75,7 +76,24 @@ func (s *Service) ListWorkspaces(ctx context.Context, r *adminv1.ListWorkspacesR
 		}
 		page.Workspaces = append(page.Workspaces, workspaceOf(w))
 	}
+	if !r.GetWithStorage() {
+		return page, nil
+	}
+	usage, err := s.o.Storage.Report(ctx)
+	if err != nil {
+		return nil, s.spaceError("read the storage usage", err)
+	}
+	for _, w := range page.Workspaces {
+		w.Storage = storageOf(usage[w.GetName()], s.o.Storage.Limit())
+	}
 	return page, nil
+}
+
+func storageOf(u store.WorkspaceUsage, limit int64) *adminv1.WorkspaceStorage {
+	return &adminv1.WorkspaceStorage{
+		Quota: limit, Total: u.Total(), Messages: u[quota.Messages], DeadLetters: u[quota.DeadLetters],
+		Tasks: u[store.UsageTasks], TaskEvents: u[store.UsageTaskEvents], Keys: u[store.UsageKeys], Cards: u[store.UsageCards], Grants: u[store.UsageGrants],
+	}
 }
 
 // DeleteWorkspace implements the service.

@@ -28,6 +28,8 @@ type Options struct {
 	Store       store.Census
 	Inspector   *inspect.Inspector
 	DeadLetters *deadletter.Log
+	// Storage returns what each workspace stores.
+	Storage func(context.Context) (map[string]store.WorkspaceUsage, error)
 }
 
 // Census is safe for concurrent use, and must be closed. Callers must not change its results.
@@ -35,6 +37,7 @@ type Census struct {
 	backlogs    reused[*Ranking]
 	queues      reused[[]store.TaskQueue]
 	deadLetters reused[int]
+	storage     reused[map[string]store.WorkspaceUsage]
 
 	mu      sync.Mutex // orders start and Close
 	closing context.Context
@@ -47,6 +50,7 @@ func New(o Options) *Census {
 	c := &Census{}
 	c.closing, c.close = context.WithCancel(context.Background())
 	c.backlogs.owner, c.queues.owner, c.deadLetters.owner = c, c, c
+	c.storage.owner, c.storage.count = c, o.Storage
 	c.backlogs.count = func(ctx context.Context) (*Ranking, error) {
 		r := &Ranking{limit: maxRanked}
 		exact, err := o.Inspector.Survey(ctx, o.Store, r.add)
@@ -101,6 +105,11 @@ func (c *Census) Backlogs(ctx context.Context) (*Ranking, time.Time, error) {
 // TaskQueues returns the task queues in the order of [LongestFirst], and when they were counted.
 func (c *Census) TaskQueues(ctx context.Context) ([]store.TaskQueue, time.Time, error) {
 	return c.queues.get(ctx)
+}
+
+// Storage returns what each workspace stores, and when that was counted.
+func (c *Census) Storage(ctx context.Context) (map[string]store.WorkspaceUsage, time.Time, error) {
+	return c.storage.get(ctx)
 }
 
 // LongestFirst orders task queues by their length, and then by their names.

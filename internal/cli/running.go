@@ -272,7 +272,7 @@ func (g *running) counts() metrics.Counts {
 		IndexLag: core.Router.Inspector().IndexLag(), BufferBytes: core.Buffers.Used(), BufferLimit: core.Buffers.Limit(),
 		Forwarded: forwarded.Forwarded.Load(), ForwardsRefused: forwarded.Rejected.Load(),
 	}
-	countWaiting(&c, core.Census)
+	countDeployment(&c, core.Census, core.Quota.Limit())
 	proxied := core.Proxy.Stats()
 	c.ProxyCompleted, c.ProxyCancelled, c.ProxyFailed = proxied.Completed.Load(), proxied.Cancelled.Load(), proxied.Failed.Load()
 	c.ProxyCalls, c.ProxyBytes = core.Proxy.Load()

@@ -2,6 +2,7 @@ package cli
 
 import (
 	"context"
+	"sync"
 	"time"
 
 	adminv1 "github.com/aether-gateway/gateway/gen/aether/admin/v1"
@@ -26,8 +27,8 @@ func (g *running) state() (ready bool, parts []*adminv1.Dependency) {
 // serves the next scrape.
 const scrapePatience = 2 * time.Second
 
-// countWaiting sets the gauges of the whole deployment.
-func countWaiting(c *metrics.Counts, from *census.Census) {
+// countDeployment sets the gauges of the whole deployment.
+func countDeployment(c *metrics.Counts, from *census.Census, quota int64) {
 	ctx, cancel := context.WithTimeout(context.Background(), scrapePatience)
 	defer cancel()
 	waiting := func(t census.Total) *metrics.Waiting {
@@ -40,6 +41,29 @@ func countWaiting(c *metrics.Counts, from *census.Census) {
 		}
 		return w
 	}
+	var counts sync.WaitGroup
+	defer counts.Wait()
+	counts.Go(func() { c.Storage = countStorage(ctx, from, quota) })
 	t := from.Totals(ctx)
 	c.Backlog, c.QueuedTasks, c.HeldDeadLetters = waiting(t.Backlog), waiting(t.Tasks), waiting(t.DeadLetters)
+}
+
+// countStorage returns nil if the count fails.
+func countStorage(ctx context.Context, from *census.Census, quota int64) *metrics.Storage {
+	all, _, err := from.Storage(ctx)
+	if err != nil {
+		return nil
+	}
+	s, most := &metrics.Storage{Quota: quota, All: map[string]int64{}}, int64(0)
+	for _, usage := range all {
+		byKind := map[string]int64{}
+		for kind, bytes := range usage {
+			byKind[string(kind)] = bytes
+			s.All[string(kind)] += bytes
+		}
+		if total := usage.Total(); total > most {
+			s.Fullest, most = byKind, total
+		}
+	}
+	return s
 }

@@ -1,9 +1,11 @@
 package cli
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 
@@ -13,6 +15,7 @@ import (
 type workspaceCmd struct {
 	Create  workspaceCreateCmd  `cmd:"" help:"Create a workspace."`
 	List    workspaceListCmd    `cmd:"" help:"List the workspaces."`
+	Usage   workspaceUsageCmd   `cmd:"" help:"Show what workspaces store by kind, beside their storage quota."`
 	Delete  workspaceDeleteCmd  `cmd:"" help:"Delete a workspace. This ends its sessions, removes its members, revokes API keys scoped only to it, and discards its pending messages."`
 	Members workspaceMembersCmd `cmd:"" help:"List, add or remove the members of a workspace."`
 }
@@ -56,6 +59,53 @@ func (c *workspaceListCmd) Run(p *program) error {
 		}
 		return printWorkspaces(p, c.Output, all)
 	})
+}
+
+type workspaceUsageCmd struct {
+	Name string `arg:"" optional:"" help:"The workspace name. Default: all workspaces, the fullest first."`
+	outputFlag
+	adminFlags
+}
+
+func (c *workspaceUsageCmd) Run(p *program) error {
+	return c.with(p, func(ctx context.Context, o *operator) error {
+		all, err := gather(ctx, o, o.ListWorkspaces, &adminv1.ListWorkspacesRequest{WithStorage: true}, everything, (*adminv1.ListWorkspacesResponse).GetWorkspaces)
+		if err != nil {
+			return err
+		}
+		if c.Name != "" {
+			if all = slices.DeleteFunc(all, func(w *adminv1.Workspace) bool { return w.GetName() != c.Name }); len(all) == 0 {
+				return fmt.Errorf("the workspace %q does not exist", c.Name)
+			}
+		}
+		if len(all) > 0 && all[0].GetStorage() == nil {
+			return errors.New("the gateway is of an earlier release, which does not report storage usage")
+		}
+		slices.SortStableFunc(all, func(a, b *adminv1.Workspace) int {
+			return cmp.Compare(b.GetStorage().GetTotal(), a.GetStorage().GetTotal())
+		})
+		header := []string{"WORKSPACE", "STORED", "QUOTA", "MESSAGES", "DEAD LETTERS", "TASKS", "TASK EVENTS", "KEYS", "CARDS", "GRANTS"}
+		return table(p, c.Output, all, header, func(w *adminv1.Workspace) []string {
+			s := w.GetStorage()
+			row := []string{w.GetName(), byteSize(s.GetTotal()), "none"}
+			if s.GetQuota() > 0 {
+				row[2] = byteSize(s.GetQuota())
+			}
+			for _, bytes := range []int64{s.GetMessages(), s.GetDeadLetters(), s.GetTasks(), s.GetTaskEvents(), s.GetKeys(), s.GetCards(), s.GetGrants()} {
+				row = append(row, byteSize(bytes))
+			}
+			return row
+		})
+	})
+}
+
+// byteSize formats bytes for a table, such as 1.5MiB.
+func byteSize(bytes int64) string {
+	size, units := float64(bytes), []string{"B", "KiB", "MiB", "GiB", "TiB"}
+	for size >= 1024 && len(units) > 1 {
+		size, units = size/1024, units[1:]
+	}
+	return strings.TrimSuffix(fmt.Sprintf("%.1f", size), ".0") + units[0]
 }
 
 type workspaceDeleteCmd struct {

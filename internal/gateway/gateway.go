@@ -245,9 +245,9 @@ func New(o Options) *Gateway {
 		Keepalive: o.KeepaliveTime + o.KeepaliveTimeout, MaxUnacked: o.MaxUnacked, MaxWindow: o.MaxWindow,
 		QueueBytes: o.QueueBytes, Budget: g.Buffers, Memory: g.memory, Relay: g.relayed(o), Tracer: o.Tracer, Audit: g.Audit, Finder: finder, KV: g.KV,
 	})
-	g.Census = census.New(census.Options{Store: o.Store, Inspector: g.Router.Inspector(), DeadLetters: g.Router.DeadLetters()})
+	g.Census = census.New(census.Options{Store: o.Store, Inspector: g.Router.Inspector(), DeadLetters: g.Router.DeadLetters(), Storage: g.Quota.Report})
 	g.Admin = admin.New(admin.Options{
-		Grants: g.Grants, Tasks: g.Tasks, Mailboxes: o.Store, Census: g.Census, Implementations: g.Registry, Cards: g.Cards,
+		Grants: g.Grants, Tasks: g.Tasks, Mailboxes: o.Store, Census: g.Census, Storage: g.Quota, Implementations: g.Registry, Cards: g.Cards,
 		Credentials: g.Trust, Revoked: func(c *auth.Credential) error { return g.Trust.Revoked(c, "") },
 		Sessions: g.Sessions, Router: g.Router, Inspector: g.Router.Inspector(), DeadLetters: g.Router.DeadLetters(), Name: o.Name, Peers: g.Peers, Logger: o.Logger, Version: o.Version,
 		Audit: g.Audit, Records: o.Store, Finder: finder, Leases: o.Presence, Rules: g.Router.Rules(), Spaces: g.Router.Workspaces(), Members: g.Router.Members(),

@@ -64,6 +64,8 @@ type Counts struct {
 
 	// Backlog, QueuedTasks and HeldDeadLetters describe the whole deployment; nil if the count failed.
 	Backlog, QueuedTasks, HeldDeadLetters *Waiting
+	// Storage describes the whole deployment; nil if the count failed.
+	Storage *Storage
 
 	// Tasks, Starts and Keys count task events, launch events and key-value outcomes, in the order of
 	// [TaskEvents], [StartEvents] and [KeyOutcomes]; nil if the gateway lacks that part.

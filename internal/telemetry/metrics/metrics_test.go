@@ -35,6 +35,8 @@ func TestHandler(t *testing.T) {
 		Tasks: []uint64{31, 32, 33, 34, 35, 36, 37}, Starts: []uint64{41, 42, 43, 44, 45, 46, 47}, Keys: []uint64{51, 52, 53, 54, 55, 56, 57},
 		Up: map[string]bool{"log": true, "postgres": false}, Unwritable: 20, Unreadable: 21,
 		Backlog: &Waiting{Items: 70, Queues: 71, Age: 72 * time.Second}, QueuedTasks: &Waiting{Items: 73, Age: 74 * time.Second}, HeldDeadLetters: &Waiting{Items: 75},
+
+		Storage: &Storage{Quota: 76, All: map[string]int64{"tasks": 77}, Fullest: map[string]int64{"keys": 78}},
 	})
 	for line := range strings.Lines(`aether_ready 1
 aether_dependency_up{dependency="log"} 1
@@ -77,6 +79,9 @@ aether_proxy_calls_total{outcome="failed"} 83
 aether_proxy_open_calls 84
 aether_proxy_buffer_bytes 85
 aether_dead_letters_total 24
+aether_storage_quota_bytes 76
+aether_storage_bytes{kind="tasks"} 77
+aether_storage_fullest_workspace_bytes{kind="keys"} 78
 aether_damaged_total{what="entry"} 9
 aether_damaged_total{what="envelope"} 19
 aether_refusals_total{code="ERR_PERMISSION_DENIED"} 25

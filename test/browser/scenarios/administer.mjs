@@ -87,6 +87,7 @@ scenario('operator: creates and removes a workspace, a member and a key, on a ph
 
   await c.go('Workspaces');
   await c.row('workspaces', name).getByRole('link').click();
+  assert.match(await page.getByRole('region', { name: 'Storage' }).innerText(), /Messages\s+[1-9][\d.]* (B|KiB)/);
   await page.getByRole('button', { name: 'Delete workspace' }).click();
   await page.getByLabel('Type its name').fill(`${name}x`);
   assert.ok(await c.get('confirm').isDisabled());

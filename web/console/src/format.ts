@@ -12,6 +12,13 @@ export function count(n: number | bigint): string {
 /** A count with all its digits. */
 export const exact = (n: number | bigint): string => whole.format(n);
 
+/** A size in bytes: 512 B or 1.5 MiB. */
+export function size(bytes: number | bigint): string {
+  const units = ["B", "KiB", "MiB", "GiB", "TiB"];
+  const step = Math.min(Math.floor(Math.log2(Math.max(Number(bytes), 1)) / 10), units.length - 1);
+  return `${Number((Number(bytes) / 1024 ** step).toFixed(1))} ${units[step]}`;
+}
+
 /** A count with its noun: 1 task, 1,200 tasks. */
 export const counted = (n: number | bigint, one: string, many = `${one}s`): string => `${exact(n)} ${Number(n) === 1 ? one : many}`;
 

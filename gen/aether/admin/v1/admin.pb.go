@@ -2918,10 +2918,12 @@ func (*RevokeResponse) Descriptor() ([]byte, []int) {
 
 // Workspace describes an existing workspace.
 type Workspace struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	Name          string                 `protobuf:"bytes,1,opt,name=name,proto3" json:"name,omitempty"`
-	CreatedAt     int64                  `protobuf:"varint,2,opt,name=created_at,json=createdAt,proto3" json:"created_at,omitempty"`
-	CreatedBy     string                 `protobuf:"bytes,3,opt,name=created_by,json=createdBy,proto3" json:"created_by,omitempty"`
+	state     protoimpl.MessageState `protogen:"open.v1"`
+	Name      string                 `protobuf:"bytes,1,opt,name=name,proto3" json:"name,omitempty"`
+	CreatedAt int64                  `protobuf:"varint,2,opt,name=created_at,json=createdAt,proto3" json:"created_at,omitempty"`
+	CreatedBy string                 `protobuf:"bytes,3,opt,name=created_by,json=createdBy,proto3" json:"created_by,omitempty"`
+	// Only ListWorkspaces sets it, if the request asks for it.
+	Storage       *WorkspaceStorage `protobuf:"bytes,4,opt,name=storage,proto3" json:"storage,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -2977,6 +2979,128 @@ func (x *Workspace) GetCreatedBy() string {
 	return ""
 }
 
+func (x *Workspace) GetStorage() *WorkspaceStorage {
+	if x != nil {
+		return x.Storage
+	}
+	return nil
+}
+
+// WorkspaceStorage is what a workspace stores, in bytes.
+type WorkspaceStorage struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// The storage quota; 0 is no limit.
+	Quota int64 `protobuf:"varint,1,opt,name=quota,proto3" json:"quota,omitempty"`
+	// The sum of the kinds below.
+	Total int64 `protobuf:"varint,2,opt,name=total,proto3" json:"total,omitempty"`
+	// Messages and progress reports in the log, also consumed ones.
+	Messages    int64 `protobuf:"varint,3,opt,name=messages,proto3" json:"messages,omitempty"`
+	DeadLetters int64 `protobuf:"varint,4,opt,name=dead_letters,json=deadLetters,proto3" json:"dead_letters,omitempty"`
+	// Tasks and calls, with their payloads, metadata and reasons.
+	Tasks int64 `protobuf:"varint,5,opt,name=tasks,proto3" json:"tasks,omitempty"`
+	// The output, inputs and status events of tasks and calls.
+	TaskEvents int64 `protobuf:"varint,6,opt,name=task_events,json=taskEvents,proto3" json:"task_events,omitempty"`
+	// Keys, sets, counters and checkpoints.
+	Keys          int64 `protobuf:"varint,7,opt,name=keys,proto3" json:"keys,omitempty"`
+	Cards         int64 `protobuf:"varint,8,opt,name=cards,proto3" json:"cards,omitempty"`
+	Grants        int64 `protobuf:"varint,9,opt,name=grants,proto3" json:"grants,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *WorkspaceStorage) Reset() {
+	*x = WorkspaceStorage{}
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[42]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *WorkspaceStorage) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*WorkspaceStorage) ProtoMessage() {}
+
+func (x *WorkspaceStorage) ProtoReflect() protoreflect.Message {
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[42]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use WorkspaceStorage.ProtoReflect.Descriptor instead.
+func (*WorkspaceStorage) Descriptor() ([]byte, []int) {
+	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{42}
+}
+
+func (x *WorkspaceStorage) GetQuota() int64 {
+	if x != nil {
+		return x.Quota
+	}
+	return 0
+}
+
+func (x *WorkspaceStorage) GetTotal() int64 {
+	if x != nil {
+		return x.Total
+	}
+	return 0
+}
+
+func (x *WorkspaceStorage) GetMessages() int64 {
+	if x != nil {
+		return x.Messages
+	}
+	return 0
+}
+
+func (x *WorkspaceStorage) GetDeadLetters() int64 {
+	if x != nil {
+		return x.DeadLetters
+	}
+	return 0
+}
+
+func (x *WorkspaceStorage) GetTasks() int64 {
+	if x != nil {
+		return x.Tasks
+	}
+	return 0
+}
+
+func (x *WorkspaceStorage) GetTaskEvents() int64 {
+	if x != nil {
+		return x.TaskEvents
+	}
+	return 0
+}
+
+func (x *WorkspaceStorage) GetKeys() int64 {
+	if x != nil {
+		return x.Keys
+	}
+	return 0
+}
+
+func (x *WorkspaceStorage) GetCards() int64 {
+	if x != nil {
+		return x.Cards
+	}
+	return 0
+}
+
+func (x *WorkspaceStorage) GetGrants() int64 {
+	if x != nil {
+		return x.Grants
+	}
+	return 0
+}
+
 // CreateWorkspaceRequest names a new workspace.
 type CreateWorkspaceRequest struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -2987,7 +3111,7 @@ type CreateWorkspaceRequest struct {
 
 func (x *CreateWorkspaceRequest) Reset() {
 	*x = CreateWorkspaceRequest{}
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[42]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[43]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2999,7 +3123,7 @@ func (x *CreateWorkspaceRequest) String() string {
 func (*CreateWorkspaceRequest) ProtoMessage() {}
 
 func (x *CreateWorkspaceRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[42]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[43]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3012,7 +3136,7 @@ func (x *CreateWorkspaceRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CreateWorkspaceRequest.ProtoReflect.Descriptor instead.
 func (*CreateWorkspaceRequest) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{42}
+	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{43}
 }
 
 func (x *CreateWorkspaceRequest) GetName() string {
@@ -3034,7 +3158,7 @@ type CreateWorkspaceResponse struct {
 
 func (x *CreateWorkspaceResponse) Reset() {
 	*x = CreateWorkspaceResponse{}
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[43]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[44]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3046,7 +3170,7 @@ func (x *CreateWorkspaceResponse) String() string {
 func (*CreateWorkspaceResponse) ProtoMessage() {}
 
 func (x *CreateWorkspaceResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[43]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[44]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3059,7 +3183,7 @@ func (x *CreateWorkspaceResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CreateWorkspaceResponse.ProtoReflect.Descriptor instead.
 func (*CreateWorkspaceResponse) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{43}
+	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{44}
 }
 
 func (x *CreateWorkspaceResponse) GetWorkspace() *Workspace {
@@ -3080,15 +3204,17 @@ func (x *CreateWorkspaceResponse) GetCreated() bool {
 type ListWorkspacesRequest struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// At most 500, which is also the default.
-	PageSize      int32  `protobuf:"varint,1,opt,name=page_size,json=pageSize,proto3" json:"page_size,omitempty"`
-	PageToken     string `protobuf:"bytes,2,opt,name=page_token,json=pageToken,proto3" json:"page_token,omitempty"`
+	PageSize  int32  `protobuf:"varint,1,opt,name=page_size,json=pageSize,proto3" json:"page_size,omitempty"`
+	PageToken string `protobuf:"bytes,2,opt,name=page_token,json=pageToken,proto3" json:"page_token,omitempty"`
+	// Also report what each workspace stores.
+	WithStorage   bool `protobuf:"varint,3,opt,name=with_storage,json=withStorage,proto3" json:"with_storage,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *ListWorkspacesRequest) Reset() {
 	*x = ListWorkspacesRequest{}
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[44]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[45]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3100,7 +3226,7 @@ func (x *ListWorkspacesRequest) String() string {
 func (*ListWorkspacesRequest) ProtoMessage() {}
 
 func (x *ListWorkspacesRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[44]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[45]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3113,7 +3239,7 @@ func (x *ListWorkspacesRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListWorkspacesRequest.ProtoReflect.Descriptor instead.
 func (*ListWorkspacesRequest) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{44}
+	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{45}
 }
 
 func (x *ListWorkspacesRequest) GetPageSize() int32 {
@@ -3130,6 +3256,13 @@ func (x *ListWorkspacesRequest) GetPageToken() string {
 	return ""
 }
 
+func (x *ListWorkspacesRequest) GetWithStorage() bool {
+	if x != nil {
+		return x.WithStorage
+	}
+	return false
+}
+
 // ListWorkspacesResponse is a page of the workspaces.
 type ListWorkspacesResponse struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -3141,7 +3274,7 @@ type ListWorkspacesResponse struct {
 
 func (x *ListWorkspacesResponse) Reset() {
 	*x = ListWorkspacesResponse{}
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[45]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[46]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3153,7 +3286,7 @@ func (x *ListWorkspacesResponse) String() string {
 func (*ListWorkspacesResponse) ProtoMessage() {}
 
 func (x *ListWorkspacesResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[45]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[46]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3166,7 +3299,7 @@ func (x *ListWorkspacesResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListWorkspacesResponse.ProtoReflect.Descriptor instead.
 func (*ListWorkspacesResponse) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{45}
+	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{46}
 }
 
 func (x *ListWorkspacesResponse) GetWorkspaces() []*Workspace {
@@ -3193,7 +3326,7 @@ type DeleteWorkspaceRequest struct {
 
 func (x *DeleteWorkspaceRequest) Reset() {
 	*x = DeleteWorkspaceRequest{}
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[46]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[47]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3205,7 +3338,7 @@ func (x *DeleteWorkspaceRequest) String() string {
 func (*DeleteWorkspaceRequest) ProtoMessage() {}
 
 func (x *DeleteWorkspaceRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[46]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[47]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3218,7 +3351,7 @@ func (x *DeleteWorkspaceRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DeleteWorkspaceRequest.ProtoReflect.Descriptor instead.
 func (*DeleteWorkspaceRequest) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{46}
+	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{47}
 }
 
 func (x *DeleteWorkspaceRequest) GetName() string {
@@ -3241,7 +3374,7 @@ type DeleteWorkspaceResponse struct {
 
 func (x *DeleteWorkspaceResponse) Reset() {
 	*x = DeleteWorkspaceResponse{}
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[47]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[48]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3253,7 +3386,7 @@ func (x *DeleteWorkspaceResponse) String() string {
 func (*DeleteWorkspaceResponse) ProtoMessage() {}
 
 func (x *DeleteWorkspaceResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[47]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[48]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3266,7 +3399,7 @@ func (x *DeleteWorkspaceResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DeleteWorkspaceResponse.ProtoReflect.Descriptor instead.
 func (*DeleteWorkspaceResponse) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{47}
+	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{48}
 }
 
 func (x *DeleteWorkspaceResponse) GetRevokedKeys() []string {
@@ -3300,7 +3433,7 @@ type Member struct {
 
 func (x *Member) Reset() {
 	*x = Member{}
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[48]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[49]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3312,7 +3445,7 @@ func (x *Member) String() string {
 func (*Member) ProtoMessage() {}
 
 func (x *Member) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[48]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[49]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3325,7 +3458,7 @@ func (x *Member) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Member.ProtoReflect.Descriptor instead.
 func (*Member) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{48}
+	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{49}
 }
 
 func (x *Member) GetWorkspace() string {
@@ -3376,7 +3509,7 @@ type ListMembersRequest struct {
 
 func (x *ListMembersRequest) Reset() {
 	*x = ListMembersRequest{}
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[49]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[50]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3388,7 +3521,7 @@ func (x *ListMembersRequest) String() string {
 func (*ListMembersRequest) ProtoMessage() {}
 
 func (x *ListMembersRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[49]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[50]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3401,7 +3534,7 @@ func (x *ListMembersRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListMembersRequest.ProtoReflect.Descriptor instead.
 func (*ListMembersRequest) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{49}
+	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{50}
 }
 
 func (x *ListMembersRequest) GetWorkspace() string {
@@ -3436,7 +3569,7 @@ type ListMembersResponse struct {
 
 func (x *ListMembersResponse) Reset() {
 	*x = ListMembersResponse{}
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[50]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[51]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3448,7 +3581,7 @@ func (x *ListMembersResponse) String() string {
 func (*ListMembersResponse) ProtoMessage() {}
 
 func (x *ListMembersResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[50]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[51]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3461,7 +3594,7 @@ func (x *ListMembersResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListMembersResponse.ProtoReflect.Descriptor instead.
 func (*ListMembersResponse) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{50}
+	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{51}
 }
 
 func (x *ListMembersResponse) GetMembers() []*Member {
@@ -3491,7 +3624,7 @@ type RuleMemberRequest struct {
 
 func (x *RuleMemberRequest) Reset() {
 	*x = RuleMemberRequest{}
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[51]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[52]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3503,7 +3636,7 @@ func (x *RuleMemberRequest) String() string {
 func (*RuleMemberRequest) ProtoMessage() {}
 
 func (x *RuleMemberRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[51]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[52]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3516,7 +3649,7 @@ func (x *RuleMemberRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RuleMemberRequest.ProtoReflect.Descriptor instead.
 func (*RuleMemberRequest) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{51}
+	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{52}
 }
 
 func (x *RuleMemberRequest) GetWorkspace() string {
@@ -3551,7 +3684,7 @@ type RuleMemberResponse struct {
 
 func (x *RuleMemberResponse) Reset() {
 	*x = RuleMemberResponse{}
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[52]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[53]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3563,7 +3696,7 @@ func (x *RuleMemberResponse) String() string {
 func (*RuleMemberResponse) ProtoMessage() {}
 
 func (x *RuleMemberResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[52]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[53]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3576,7 +3709,7 @@ func (x *RuleMemberResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RuleMemberResponse.ProtoReflect.Descriptor instead.
 func (*RuleMemberResponse) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{52}
+	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{53}
 }
 
 func (x *RuleMemberResponse) GetWasMember() bool {
@@ -3609,7 +3742,7 @@ type Rule struct {
 
 func (x *Rule) Reset() {
 	*x = Rule{}
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[53]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[54]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3621,7 +3754,7 @@ func (x *Rule) String() string {
 func (*Rule) ProtoMessage() {}
 
 func (x *Rule) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[53]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[54]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3634,7 +3767,7 @@ func (x *Rule) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Rule.ProtoReflect.Descriptor instead.
 func (*Rule) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{53}
+	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{54}
 }
 
 func (x *Rule) GetId() int64 {
@@ -3710,7 +3843,7 @@ type AddRuleRequest struct {
 
 func (x *AddRuleRequest) Reset() {
 	*x = AddRuleRequest{}
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[54]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[55]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3722,7 +3855,7 @@ func (x *AddRuleRequest) String() string {
 func (*AddRuleRequest) ProtoMessage() {}
 
 func (x *AddRuleRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[54]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[55]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3735,7 +3868,7 @@ func (x *AddRuleRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AddRuleRequest.ProtoReflect.Descriptor instead.
 func (*AddRuleRequest) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{54}
+	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{55}
 }
 
 func (x *AddRuleRequest) GetRule() *Rule {
@@ -3758,7 +3891,7 @@ type AddRuleResponse struct {
 
 func (x *AddRuleResponse) Reset() {
 	*x = AddRuleResponse{}
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[55]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[56]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3770,7 +3903,7 @@ func (x *AddRuleResponse) String() string {
 func (*AddRuleResponse) ProtoMessage() {}
 
 func (x *AddRuleResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[55]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[56]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3783,7 +3916,7 @@ func (x *AddRuleResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AddRuleResponse.ProtoReflect.Descriptor instead.
 func (*AddRuleResponse) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{55}
+	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{56}
 }
 
 func (x *AddRuleResponse) GetRule() *Rule {
@@ -3821,7 +3954,7 @@ type RuleWarning struct {
 
 func (x *RuleWarning) Reset() {
 	*x = RuleWarning{}
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[56]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[57]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3833,7 +3966,7 @@ func (x *RuleWarning) String() string {
 func (*RuleWarning) ProtoMessage() {}
 
 func (x *RuleWarning) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[56]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[57]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3846,7 +3979,7 @@ func (x *RuleWarning) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RuleWarning.ProtoReflect.Descriptor instead.
 func (*RuleWarning) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{56}
+	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{57}
 }
 
 func (x *RuleWarning) GetCode() string {
@@ -3882,7 +4015,7 @@ type ListRulesRequest struct {
 
 func (x *ListRulesRequest) Reset() {
 	*x = ListRulesRequest{}
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[57]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[58]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3894,7 +4027,7 @@ func (x *ListRulesRequest) String() string {
 func (*ListRulesRequest) ProtoMessage() {}
 
 func (x *ListRulesRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[57]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[58]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3907,7 +4040,7 @@ func (x *ListRulesRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListRulesRequest.ProtoReflect.Descriptor instead.
 func (*ListRulesRequest) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{57}
+	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{58}
 }
 
 func (x *ListRulesRequest) GetPageSize() int32 {
@@ -3935,7 +4068,7 @@ type ListRulesResponse struct {
 
 func (x *ListRulesResponse) Reset() {
 	*x = ListRulesResponse{}
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[58]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[59]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3947,7 +4080,7 @@ func (x *ListRulesResponse) String() string {
 func (*ListRulesResponse) ProtoMessage() {}
 
 func (x *ListRulesResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[58]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[59]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3960,7 +4093,7 @@ func (x *ListRulesResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListRulesResponse.ProtoReflect.Descriptor instead.
 func (*ListRulesResponse) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{58}
+	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{59}
 }
 
 func (x *ListRulesResponse) GetRules() []*Rule {
@@ -3987,7 +4120,7 @@ type RemoveRuleRequest struct {
 
 func (x *RemoveRuleRequest) Reset() {
 	*x = RemoveRuleRequest{}
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[59]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[60]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3999,7 +4132,7 @@ func (x *RemoveRuleRequest) String() string {
 func (*RemoveRuleRequest) ProtoMessage() {}
 
 func (x *RemoveRuleRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[59]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[60]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4012,7 +4145,7 @@ func (x *RemoveRuleRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RemoveRuleRequest.ProtoReflect.Descriptor instead.
 func (*RemoveRuleRequest) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{59}
+	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{60}
 }
 
 func (x *RemoveRuleRequest) GetId() int64 {
@@ -4032,7 +4165,7 @@ type RemoveRuleResponse struct {
 
 func (x *RemoveRuleResponse) Reset() {
 	*x = RemoveRuleResponse{}
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[60]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[61]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4044,7 +4177,7 @@ func (x *RemoveRuleResponse) String() string {
 func (*RemoveRuleResponse) ProtoMessage() {}
 
 func (x *RemoveRuleResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[60]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[61]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4057,7 +4190,7 @@ func (x *RemoveRuleResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RemoveRuleResponse.ProtoReflect.Descriptor instead.
 func (*RemoveRuleResponse) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{60}
+	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{61}
 }
 
 func (x *RemoveRuleResponse) GetRule() *Rule {
@@ -4082,7 +4215,7 @@ type ExplainSendRequest struct {
 
 func (x *ExplainSendRequest) Reset() {
 	*x = ExplainSendRequest{}
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[61]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[62]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4094,7 +4227,7 @@ func (x *ExplainSendRequest) String() string {
 func (*ExplainSendRequest) ProtoMessage() {}
 
 func (x *ExplainSendRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[61]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[62]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4107,7 +4240,7 @@ func (x *ExplainSendRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ExplainSendRequest.ProtoReflect.Descriptor instead.
 func (*ExplainSendRequest) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{61}
+	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{62}
 }
 
 func (x *ExplainSendRequest) GetIdentity() string {
@@ -4153,7 +4286,7 @@ type ExplainSendResponse struct {
 
 func (x *ExplainSendResponse) Reset() {
 	*x = ExplainSendResponse{}
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[62]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[63]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4165,7 +4298,7 @@ func (x *ExplainSendResponse) String() string {
 func (*ExplainSendResponse) ProtoMessage() {}
 
 func (x *ExplainSendResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[62]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[63]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4178,7 +4311,7 @@ func (x *ExplainSendResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ExplainSendResponse.ProtoReflect.Descriptor instead.
 func (*ExplainSendResponse) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{62}
+	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{63}
 }
 
 func (x *ExplainSendResponse) GetAllowed() bool {
@@ -4248,7 +4381,7 @@ type ListAuditRequest struct {
 
 func (x *ListAuditRequest) Reset() {
 	*x = ListAuditRequest{}
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[63]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[64]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4260,7 +4393,7 @@ func (x *ListAuditRequest) String() string {
 func (*ListAuditRequest) ProtoMessage() {}
 
 func (x *ListAuditRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[63]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[64]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4273,7 +4406,7 @@ func (x *ListAuditRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListAuditRequest.ProtoReflect.Descriptor instead.
 func (*ListAuditRequest) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{63}
+	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{64}
 }
 
 func (x *ListAuditRequest) GetKind() string {
@@ -4322,7 +4455,7 @@ type ListAuditResponse struct {
 
 func (x *ListAuditResponse) Reset() {
 	*x = ListAuditResponse{}
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[64]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[65]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4334,7 +4467,7 @@ func (x *ListAuditResponse) String() string {
 func (*ListAuditResponse) ProtoMessage() {}
 
 func (x *ListAuditResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[64]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[65]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4347,7 +4480,7 @@ func (x *ListAuditResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListAuditResponse.ProtoReflect.Descriptor instead.
 func (*ListAuditResponse) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{64}
+	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{65}
 }
 
 func (x *ListAuditResponse) GetRecords() []*AuditRecord {
@@ -4389,7 +4522,7 @@ type AuditRecord struct {
 
 func (x *AuditRecord) Reset() {
 	*x = AuditRecord{}
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[65]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[66]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4401,7 +4534,7 @@ func (x *AuditRecord) String() string {
 func (*AuditRecord) ProtoMessage() {}
 
 func (x *AuditRecord) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[65]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[66]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4414,7 +4547,7 @@ func (x *AuditRecord) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AuditRecord.ProtoReflect.Descriptor instead.
 func (*AuditRecord) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{65}
+	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{66}
 }
 
 func (x *AuditRecord) GetAtMs() int64 {
@@ -4522,7 +4655,7 @@ type Task struct {
 
 func (x *Task) Reset() {
 	*x = Task{}
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[66]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[67]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4534,7 +4667,7 @@ func (x *Task) String() string {
 func (*Task) ProtoMessage() {}
 
 func (x *Task) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[66]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[67]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4547,7 +4680,7 @@ func (x *Task) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Task.ProtoReflect.Descriptor instead.
 func (*Task) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{66}
+	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{67}
 }
 
 func (x *Task) GetTaskId() string {
@@ -4733,7 +4866,7 @@ type ListTasksRequest struct {
 
 func (x *ListTasksRequest) Reset() {
 	*x = ListTasksRequest{}
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[67]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[68]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4745,7 +4878,7 @@ func (x *ListTasksRequest) String() string {
 func (*ListTasksRequest) ProtoMessage() {}
 
 func (x *ListTasksRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[67]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[68]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4758,7 +4891,7 @@ func (x *ListTasksRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListTasksRequest.ProtoReflect.Descriptor instead.
 func (*ListTasksRequest) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{67}
+	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{68}
 }
 
 func (x *ListTasksRequest) GetWorkspace() string {
@@ -4838,7 +4971,7 @@ type ListTasksResponse struct {
 
 func (x *ListTasksResponse) Reset() {
 	*x = ListTasksResponse{}
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[68]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[69]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4850,7 +4983,7 @@ func (x *ListTasksResponse) String() string {
 func (*ListTasksResponse) ProtoMessage() {}
 
 func (x *ListTasksResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[68]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[69]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4863,7 +4996,7 @@ func (x *ListTasksResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListTasksResponse.ProtoReflect.Descriptor instead.
 func (*ListTasksResponse) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{68}
+	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{69}
 }
 
 func (x *ListTasksResponse) GetTasks() []*Task {
@@ -4907,7 +5040,7 @@ type GetTaskRequest struct {
 
 func (x *GetTaskRequest) Reset() {
 	*x = GetTaskRequest{}
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[69]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[70]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4919,7 +5052,7 @@ func (x *GetTaskRequest) String() string {
 func (*GetTaskRequest) ProtoMessage() {}
 
 func (x *GetTaskRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[69]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[70]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4932,7 +5065,7 @@ func (x *GetTaskRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GetTaskRequest.ProtoReflect.Descriptor instead.
 func (*GetTaskRequest) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{69}
+	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{70}
 }
 
 func (x *GetTaskRequest) GetTaskId() string {
@@ -4969,7 +5102,7 @@ type GetTaskResponse struct {
 
 func (x *GetTaskResponse) Reset() {
 	*x = GetTaskResponse{}
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[70]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[71]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4981,7 +5114,7 @@ func (x *GetTaskResponse) String() string {
 func (*GetTaskResponse) ProtoMessage() {}
 
 func (x *GetTaskResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[70]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[71]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4994,7 +5127,7 @@ func (x *GetTaskResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GetTaskResponse.ProtoReflect.Descriptor instead.
 func (*GetTaskResponse) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{70}
+	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{71}
 }
 
 func (x *GetTaskResponse) GetTask() *Task {
@@ -5037,7 +5170,7 @@ type StoredEvent struct {
 
 func (x *StoredEvent) Reset() {
 	*x = StoredEvent{}
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[71]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[72]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5049,7 +5182,7 @@ func (x *StoredEvent) String() string {
 func (*StoredEvent) ProtoMessage() {}
 
 func (x *StoredEvent) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[71]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[72]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5062,7 +5195,7 @@ func (x *StoredEvent) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StoredEvent.ProtoReflect.Descriptor instead.
 func (*StoredEvent) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{71}
+	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{72}
 }
 
 func (x *StoredEvent) GetSeq() uint64 {
@@ -5134,7 +5267,7 @@ type MoveTaskRequest struct {
 
 func (x *MoveTaskRequest) Reset() {
 	*x = MoveTaskRequest{}
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[72]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[73]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5146,7 +5279,7 @@ func (x *MoveTaskRequest) String() string {
 func (*MoveTaskRequest) ProtoMessage() {}
 
 func (x *MoveTaskRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[72]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[73]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5159,7 +5292,7 @@ func (x *MoveTaskRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MoveTaskRequest.ProtoReflect.Descriptor instead.
 func (*MoveTaskRequest) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{72}
+	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{73}
 }
 
 func (x *MoveTaskRequest) GetTaskId() string {
@@ -5193,7 +5326,7 @@ type MoveTaskResponse struct {
 
 func (x *MoveTaskResponse) Reset() {
 	*x = MoveTaskResponse{}
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[73]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[74]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5205,7 +5338,7 @@ func (x *MoveTaskResponse) String() string {
 func (*MoveTaskResponse) ProtoMessage() {}
 
 func (x *MoveTaskResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[73]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[74]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5218,7 +5351,7 @@ func (x *MoveTaskResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MoveTaskResponse.ProtoReflect.Descriptor instead.
 func (*MoveTaskResponse) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{73}
+	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{74}
 }
 
 func (x *MoveTaskResponse) GetTask() *Task {
@@ -5238,7 +5371,7 @@ type WatchTaskRequest struct {
 
 func (x *WatchTaskRequest) Reset() {
 	*x = WatchTaskRequest{}
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[74]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[75]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5250,7 +5383,7 @@ func (x *WatchTaskRequest) String() string {
 func (*WatchTaskRequest) ProtoMessage() {}
 
 func (x *WatchTaskRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[74]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[75]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5263,7 +5396,7 @@ func (x *WatchTaskRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WatchTaskRequest.ProtoReflect.Descriptor instead.
 func (*WatchTaskRequest) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{74}
+	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{75}
 }
 
 func (x *WatchTaskRequest) GetTaskId() string {
@@ -5284,7 +5417,7 @@ type WatchTaskResponse struct {
 
 func (x *WatchTaskResponse) Reset() {
 	*x = WatchTaskResponse{}
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[75]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[76]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5296,7 +5429,7 @@ func (x *WatchTaskResponse) String() string {
 func (*WatchTaskResponse) ProtoMessage() {}
 
 func (x *WatchTaskResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[75]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[76]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5309,7 +5442,7 @@ func (x *WatchTaskResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WatchTaskResponse.ProtoReflect.Descriptor instead.
 func (*WatchTaskResponse) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{75}
+	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{76}
 }
 
 func (x *WatchTaskResponse) GetTask() *Task {
@@ -5342,7 +5475,7 @@ type TaskProgress struct {
 
 func (x *TaskProgress) Reset() {
 	*x = TaskProgress{}
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[76]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[77]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5354,7 +5487,7 @@ func (x *TaskProgress) String() string {
 func (*TaskProgress) ProtoMessage() {}
 
 func (x *TaskProgress) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_admin_proto_msgTypes[76]
+	mi := &file_aether_admin_v1_admin_proto_msgTypes[77]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5367,7 +5500,7 @@ func (x *TaskProgress) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TaskProgress.ProtoReflect.Descriptor instead.
 func (*TaskProgress) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{76}
+	return file_aether_admin_v1_admin_proto_rawDescGZIP(), []int{77}
 }
 
 func (x *TaskProgress) GetSource() string {
@@ -5649,22 +5782,35 @@ const file_aether_admin_v1_admin_proto_rawDesc = "" +
 	"\x02id\x18\x02 \x01(\tR\x02id\x12\x14\n" +
 	"\x05until\x18\x03 \x01(\x03R\x05until\x12\x16\n" +
 	"\x06reason\x18\x04 \x01(\tR\x06reason\"\x10\n" +
-	"\x0eRevokeResponse\"]\n" +
+	"\x0eRevokeResponse\"\x9a\x01\n" +
 	"\tWorkspace\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12\x1d\n" +
 	"\n" +
 	"created_at\x18\x02 \x01(\x03R\tcreatedAt\x12\x1d\n" +
 	"\n" +
-	"created_by\x18\x03 \x01(\tR\tcreatedBy\",\n" +
+	"created_by\x18\x03 \x01(\tR\tcreatedBy\x12;\n" +
+	"\astorage\x18\x04 \x01(\v2!.aether.admin.v1.WorkspaceStorageR\astorage\"\xf6\x01\n" +
+	"\x10WorkspaceStorage\x12\x14\n" +
+	"\x05quota\x18\x01 \x01(\x03R\x05quota\x12\x14\n" +
+	"\x05total\x18\x02 \x01(\x03R\x05total\x12\x1a\n" +
+	"\bmessages\x18\x03 \x01(\x03R\bmessages\x12!\n" +
+	"\fdead_letters\x18\x04 \x01(\x03R\vdeadLetters\x12\x14\n" +
+	"\x05tasks\x18\x05 \x01(\x03R\x05tasks\x12\x1f\n" +
+	"\vtask_events\x18\x06 \x01(\x03R\n" +
+	"taskEvents\x12\x12\n" +
+	"\x04keys\x18\a \x01(\x03R\x04keys\x12\x14\n" +
+	"\x05cards\x18\b \x01(\x03R\x05cards\x12\x16\n" +
+	"\x06grants\x18\t \x01(\x03R\x06grants\",\n" +
 	"\x16CreateWorkspaceRequest\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\"m\n" +
 	"\x17CreateWorkspaceResponse\x128\n" +
 	"\tworkspace\x18\x01 \x01(\v2\x1a.aether.admin.v1.WorkspaceR\tworkspace\x12\x18\n" +
-	"\acreated\x18\x02 \x01(\bR\acreated\"S\n" +
+	"\acreated\x18\x02 \x01(\bR\acreated\"v\n" +
 	"\x15ListWorkspacesRequest\x12\x1b\n" +
 	"\tpage_size\x18\x01 \x01(\x05R\bpageSize\x12\x1d\n" +
 	"\n" +
-	"page_token\x18\x02 \x01(\tR\tpageToken\"|\n" +
+	"page_token\x18\x02 \x01(\tR\tpageToken\x12!\n" +
+	"\fwith_storage\x18\x03 \x01(\bR\vwithStorage\"|\n" +
 	"\x16ListWorkspacesResponse\x12:\n" +
 	"\n" +
 	"workspaces\x18\x01 \x03(\v2\x1a.aether.admin.v1.WorkspaceR\n" +
@@ -5928,7 +6074,7 @@ func file_aether_admin_v1_admin_proto_rawDescGZIP() []byte {
 	return file_aether_admin_v1_admin_proto_rawDescData
 }
 
-var file_aether_admin_v1_admin_proto_msgTypes = make([]protoimpl.MessageInfo, 79)
+var file_aether_admin_v1_admin_proto_msgTypes = make([]protoimpl.MessageInfo, 80)
 var file_aether_admin_v1_admin_proto_goTypes = []any{
 	(*ServerInfoRequest)(nil),              // 0: aether.admin.v1.ServerInfoRequest
 	(*ServerInfoResponse)(nil),             // 1: aether.admin.v1.ServerInfoResponse
@@ -5972,81 +6118,82 @@ var file_aether_admin_v1_admin_proto_goTypes = []any{
 	(*RevokeRequest)(nil),                  // 39: aether.admin.v1.RevokeRequest
 	(*RevokeResponse)(nil),                 // 40: aether.admin.v1.RevokeResponse
 	(*Workspace)(nil),                      // 41: aether.admin.v1.Workspace
-	(*CreateWorkspaceRequest)(nil),         // 42: aether.admin.v1.CreateWorkspaceRequest
-	(*CreateWorkspaceResponse)(nil),        // 43: aether.admin.v1.CreateWorkspaceResponse
-	(*ListWorkspacesRequest)(nil),          // 44: aether.admin.v1.ListWorkspacesRequest
-	(*ListWorkspacesResponse)(nil),         // 45: aether.admin.v1.ListWorkspacesResponse
-	(*DeleteWorkspaceRequest)(nil),         // 46: aether.admin.v1.DeleteWorkspaceRequest
-	(*DeleteWorkspaceResponse)(nil),        // 47: aether.admin.v1.DeleteWorkspaceResponse
-	(*Member)(nil),                         // 48: aether.admin.v1.Member
-	(*ListMembersRequest)(nil),             // 49: aether.admin.v1.ListMembersRequest
-	(*ListMembersResponse)(nil),            // 50: aether.admin.v1.ListMembersResponse
-	(*RuleMemberRequest)(nil),              // 51: aether.admin.v1.RuleMemberRequest
-	(*RuleMemberResponse)(nil),             // 52: aether.admin.v1.RuleMemberResponse
-	(*Rule)(nil),                           // 53: aether.admin.v1.Rule
-	(*AddRuleRequest)(nil),                 // 54: aether.admin.v1.AddRuleRequest
-	(*AddRuleResponse)(nil),                // 55: aether.admin.v1.AddRuleResponse
-	(*RuleWarning)(nil),                    // 56: aether.admin.v1.RuleWarning
-	(*ListRulesRequest)(nil),               // 57: aether.admin.v1.ListRulesRequest
-	(*ListRulesResponse)(nil),              // 58: aether.admin.v1.ListRulesResponse
-	(*RemoveRuleRequest)(nil),              // 59: aether.admin.v1.RemoveRuleRequest
-	(*RemoveRuleResponse)(nil),             // 60: aether.admin.v1.RemoveRuleResponse
-	(*ExplainSendRequest)(nil),             // 61: aether.admin.v1.ExplainSendRequest
-	(*ExplainSendResponse)(nil),            // 62: aether.admin.v1.ExplainSendResponse
-	(*ListAuditRequest)(nil),               // 63: aether.admin.v1.ListAuditRequest
-	(*ListAuditResponse)(nil),              // 64: aether.admin.v1.ListAuditResponse
-	(*AuditRecord)(nil),                    // 65: aether.admin.v1.AuditRecord
-	(*Task)(nil),                           // 66: aether.admin.v1.Task
-	(*ListTasksRequest)(nil),               // 67: aether.admin.v1.ListTasksRequest
-	(*ListTasksResponse)(nil),              // 68: aether.admin.v1.ListTasksResponse
-	(*GetTaskRequest)(nil),                 // 69: aether.admin.v1.GetTaskRequest
-	(*GetTaskResponse)(nil),                // 70: aether.admin.v1.GetTaskResponse
-	(*StoredEvent)(nil),                    // 71: aether.admin.v1.StoredEvent
-	(*MoveTaskRequest)(nil),                // 72: aether.admin.v1.MoveTaskRequest
-	(*MoveTaskResponse)(nil),               // 73: aether.admin.v1.MoveTaskResponse
-	(*WatchTaskRequest)(nil),               // 74: aether.admin.v1.WatchTaskRequest
-	(*WatchTaskResponse)(nil),              // 75: aether.admin.v1.WatchTaskResponse
-	(*TaskProgress)(nil),                   // 76: aether.admin.v1.TaskProgress
-	nil,                                    // 77: aether.admin.v1.StoredMessage.MetadataEntry
-	nil,                                    // 78: aether.admin.v1.Task.MetadataEntry
-	(*ListBacklogsRequest)(nil),            // 79: aether.admin.v1.ListBacklogsRequest
-	(*TotalsRequest)(nil),                  // 80: aether.admin.v1.TotalsRequest
-	(*ListPoolsRequest)(nil),               // 81: aether.admin.v1.ListPoolsRequest
-	(*DeletePoolRequest)(nil),              // 82: aether.admin.v1.DeletePoolRequest
-	(*RegisterImplementationRequest)(nil),  // 83: aether.admin.v1.RegisterImplementationRequest
-	(*ListImplementationsRequest)(nil),     // 84: aether.admin.v1.ListImplementationsRequest
-	(*RemoveImplementationRequest)(nil),    // 85: aether.admin.v1.RemoveImplementationRequest
-	(*ListAgentsRequest)(nil),              // 86: aether.admin.v1.ListAgentsRequest
-	(*PutCardRequest)(nil),                 // 87: aether.admin.v1.PutCardRequest
-	(*RemoveCardRequest)(nil),              // 88: aether.admin.v1.RemoveCardRequest
-	(*ListGrantsRequest)(nil),              // 89: aether.admin.v1.ListGrantsRequest
-	(*RevokeGrantRequest)(nil),             // 90: aether.admin.v1.RevokeGrantRequest
-	(*IssueGrantRequest)(nil),              // 91: aether.admin.v1.IssueGrantRequest
-	(*ListTaskQueuesRequest)(nil),          // 92: aether.admin.v1.ListTaskQueuesRequest
-	(*OverviewRequest)(nil),                // 93: aether.admin.v1.OverviewRequest
-	(*OpenConsoleRequest)(nil),             // 94: aether.admin.v1.OpenConsoleRequest
-	(*ListBacklogsResponse)(nil),           // 95: aether.admin.v1.ListBacklogsResponse
-	(*TotalsResponse)(nil),                 // 96: aether.admin.v1.TotalsResponse
-	(*ListPoolsResponse)(nil),              // 97: aether.admin.v1.ListPoolsResponse
-	(*DeletePoolResponse)(nil),             // 98: aether.admin.v1.DeletePoolResponse
-	(*RegisterImplementationResponse)(nil), // 99: aether.admin.v1.RegisterImplementationResponse
-	(*ListImplementationsResponse)(nil),    // 100: aether.admin.v1.ListImplementationsResponse
-	(*RemoveImplementationResponse)(nil),   // 101: aether.admin.v1.RemoveImplementationResponse
-	(*ListAgentsResponse)(nil),             // 102: aether.admin.v1.ListAgentsResponse
-	(*PutCardResponse)(nil),                // 103: aether.admin.v1.PutCardResponse
-	(*RemoveCardResponse)(nil),             // 104: aether.admin.v1.RemoveCardResponse
-	(*ListGrantsResponse)(nil),             // 105: aether.admin.v1.ListGrantsResponse
-	(*RevokeGrantResponse)(nil),            // 106: aether.admin.v1.RevokeGrantResponse
-	(*IssueGrantResponse)(nil),             // 107: aether.admin.v1.IssueGrantResponse
-	(*ListTaskQueuesResponse)(nil),         // 108: aether.admin.v1.ListTaskQueuesResponse
-	(*OverviewResponse)(nil),               // 109: aether.admin.v1.OverviewResponse
-	(*OpenConsoleResponse)(nil),            // 110: aether.admin.v1.OpenConsoleResponse
+	(*WorkspaceStorage)(nil),               // 42: aether.admin.v1.WorkspaceStorage
+	(*CreateWorkspaceRequest)(nil),         // 43: aether.admin.v1.CreateWorkspaceRequest
+	(*CreateWorkspaceResponse)(nil),        // 44: aether.admin.v1.CreateWorkspaceResponse
+	(*ListWorkspacesRequest)(nil),          // 45: aether.admin.v1.ListWorkspacesRequest
+	(*ListWorkspacesResponse)(nil),         // 46: aether.admin.v1.ListWorkspacesResponse
+	(*DeleteWorkspaceRequest)(nil),         // 47: aether.admin.v1.DeleteWorkspaceRequest
+	(*DeleteWorkspaceResponse)(nil),        // 48: aether.admin.v1.DeleteWorkspaceResponse
+	(*Member)(nil),                         // 49: aether.admin.v1.Member
+	(*ListMembersRequest)(nil),             // 50: aether.admin.v1.ListMembersRequest
+	(*ListMembersResponse)(nil),            // 51: aether.admin.v1.ListMembersResponse
+	(*RuleMemberRequest)(nil),              // 52: aether.admin.v1.RuleMemberRequest
+	(*RuleMemberResponse)(nil),             // 53: aether.admin.v1.RuleMemberResponse
+	(*Rule)(nil),                           // 54: aether.admin.v1.Rule
+	(*AddRuleRequest)(nil),                 // 55: aether.admin.v1.AddRuleRequest
+	(*AddRuleResponse)(nil),                // 56: aether.admin.v1.AddRuleResponse
+	(*RuleWarning)(nil),                    // 57: aether.admin.v1.RuleWarning
+	(*ListRulesRequest)(nil),               // 58: aether.admin.v1.ListRulesRequest
+	(*ListRulesResponse)(nil),              // 59: aether.admin.v1.ListRulesResponse
+	(*RemoveRuleRequest)(nil),              // 60: aether.admin.v1.RemoveRuleRequest
+	(*RemoveRuleResponse)(nil),             // 61: aether.admin.v1.RemoveRuleResponse
+	(*ExplainSendRequest)(nil),             // 62: aether.admin.v1.ExplainSendRequest
+	(*ExplainSendResponse)(nil),            // 63: aether.admin.v1.ExplainSendResponse
+	(*ListAuditRequest)(nil),               // 64: aether.admin.v1.ListAuditRequest
+	(*ListAuditResponse)(nil),              // 65: aether.admin.v1.ListAuditResponse
+	(*AuditRecord)(nil),                    // 66: aether.admin.v1.AuditRecord
+	(*Task)(nil),                           // 67: aether.admin.v1.Task
+	(*ListTasksRequest)(nil),               // 68: aether.admin.v1.ListTasksRequest
+	(*ListTasksResponse)(nil),              // 69: aether.admin.v1.ListTasksResponse
+	(*GetTaskRequest)(nil),                 // 70: aether.admin.v1.GetTaskRequest
+	(*GetTaskResponse)(nil),                // 71: aether.admin.v1.GetTaskResponse
+	(*StoredEvent)(nil),                    // 72: aether.admin.v1.StoredEvent
+	(*MoveTaskRequest)(nil),                // 73: aether.admin.v1.MoveTaskRequest
+	(*MoveTaskResponse)(nil),               // 74: aether.admin.v1.MoveTaskResponse
+	(*WatchTaskRequest)(nil),               // 75: aether.admin.v1.WatchTaskRequest
+	(*WatchTaskResponse)(nil),              // 76: aether.admin.v1.WatchTaskResponse
+	(*TaskProgress)(nil),                   // 77: aether.admin.v1.TaskProgress
+	nil,                                    // 78: aether.admin.v1.StoredMessage.MetadataEntry
+	nil,                                    // 79: aether.admin.v1.Task.MetadataEntry
+	(*ListBacklogsRequest)(nil),            // 80: aether.admin.v1.ListBacklogsRequest
+	(*TotalsRequest)(nil),                  // 81: aether.admin.v1.TotalsRequest
+	(*ListPoolsRequest)(nil),               // 82: aether.admin.v1.ListPoolsRequest
+	(*DeletePoolRequest)(nil),              // 83: aether.admin.v1.DeletePoolRequest
+	(*RegisterImplementationRequest)(nil),  // 84: aether.admin.v1.RegisterImplementationRequest
+	(*ListImplementationsRequest)(nil),     // 85: aether.admin.v1.ListImplementationsRequest
+	(*RemoveImplementationRequest)(nil),    // 86: aether.admin.v1.RemoveImplementationRequest
+	(*ListAgentsRequest)(nil),              // 87: aether.admin.v1.ListAgentsRequest
+	(*PutCardRequest)(nil),                 // 88: aether.admin.v1.PutCardRequest
+	(*RemoveCardRequest)(nil),              // 89: aether.admin.v1.RemoveCardRequest
+	(*ListGrantsRequest)(nil),              // 90: aether.admin.v1.ListGrantsRequest
+	(*RevokeGrantRequest)(nil),             // 91: aether.admin.v1.RevokeGrantRequest
+	(*IssueGrantRequest)(nil),              // 92: aether.admin.v1.IssueGrantRequest
+	(*ListTaskQueuesRequest)(nil),          // 93: aether.admin.v1.ListTaskQueuesRequest
+	(*OverviewRequest)(nil),                // 94: aether.admin.v1.OverviewRequest
+	(*OpenConsoleRequest)(nil),             // 95: aether.admin.v1.OpenConsoleRequest
+	(*ListBacklogsResponse)(nil),           // 96: aether.admin.v1.ListBacklogsResponse
+	(*TotalsResponse)(nil),                 // 97: aether.admin.v1.TotalsResponse
+	(*ListPoolsResponse)(nil),              // 98: aether.admin.v1.ListPoolsResponse
+	(*DeletePoolResponse)(nil),             // 99: aether.admin.v1.DeletePoolResponse
+	(*RegisterImplementationResponse)(nil), // 100: aether.admin.v1.RegisterImplementationResponse
+	(*ListImplementationsResponse)(nil),    // 101: aether.admin.v1.ListImplementationsResponse
+	(*RemoveImplementationResponse)(nil),   // 102: aether.admin.v1.RemoveImplementationResponse
+	(*ListAgentsResponse)(nil),             // 103: aether.admin.v1.ListAgentsResponse
+	(*PutCardResponse)(nil),                // 104: aether.admin.v1.PutCardResponse
+	(*RemoveCardResponse)(nil),             // 105: aether.admin.v1.RemoveCardResponse
+	(*ListGrantsResponse)(nil),             // 106: aether.admin.v1.ListGrantsResponse
+	(*RevokeGrantResponse)(nil),            // 107: aether.admin.v1.RevokeGrantResponse
+	(*IssueGrantResponse)(nil),             // 108: aether.admin.v1.IssueGrantResponse
+	(*ListTaskQueuesResponse)(nil),         // 109: aether.admin.v1.ListTaskQueuesResponse
+	(*OverviewResponse)(nil),               // 110: aether.admin.v1.OverviewResponse
+	(*OpenConsoleResponse)(nil),            // 111: aether.admin.v1.OpenConsoleResponse
 }
 var file_aether_admin_v1_admin_proto_depIdxs = []int32{
 	2,   // 0: aether.admin.v1.ListSessionsResponse.sessions:type_name -> aether.admin.v1.Session
 	2,   // 1: aether.admin.v1.KickSessionResponse.sessions:type_name -> aether.admin.v1.Session
 	9,   // 2: aether.admin.v1.TailResponse.message:type_name -> aether.admin.v1.StoredMessage
-	77,  // 3: aether.admin.v1.StoredMessage.metadata:type_name -> aether.admin.v1.StoredMessage.MetadataEntry
+	78,  // 3: aether.admin.v1.StoredMessage.metadata:type_name -> aether.admin.v1.StoredMessage.MetadataEntry
 	10,  // 4: aether.admin.v1.StoredMessage.progress:type_name -> aether.admin.v1.StoredProgress
 	13,  // 5: aether.admin.v1.ListTopicsResponse.topics:type_name -> aether.admin.v1.Topic
 	16,  // 6: aether.admin.v1.FindMessageResponse.messages:type_name -> aether.admin.v1.MessagePlace
@@ -6058,122 +6205,123 @@ var file_aether_admin_v1_admin_proto_depIdxs = []int32{
 	32,  // 12: aether.admin.v1.CreateKeyResponse.key:type_name -> aether.admin.v1.Key
 	32,  // 13: aether.admin.v1.ListKeysResponse.keys:type_name -> aether.admin.v1.Key
 	32,  // 14: aether.admin.v1.RevokeKeyResponse.key:type_name -> aether.admin.v1.Key
-	41,  // 15: aether.admin.v1.CreateWorkspaceResponse.workspace:type_name -> aether.admin.v1.Workspace
-	41,  // 16: aether.admin.v1.ListWorkspacesResponse.workspaces:type_name -> aether.admin.v1.Workspace
-	48,  // 17: aether.admin.v1.ListMembersResponse.members:type_name -> aether.admin.v1.Member
-	53,  // 18: aether.admin.v1.AddRuleRequest.rule:type_name -> aether.admin.v1.Rule
-	53,  // 19: aether.admin.v1.AddRuleResponse.rule:type_name -> aether.admin.v1.Rule
-	56,  // 20: aether.admin.v1.AddRuleResponse.warnings:type_name -> aether.admin.v1.RuleWarning
-	53,  // 21: aether.admin.v1.ListRulesResponse.rules:type_name -> aether.admin.v1.Rule
-	53,  // 22: aether.admin.v1.RemoveRuleResponse.rule:type_name -> aether.admin.v1.Rule
-	53,  // 23: aether.admin.v1.ExplainSendResponse.rules:type_name -> aether.admin.v1.Rule
-	65,  // 24: aether.admin.v1.ListAuditResponse.records:type_name -> aether.admin.v1.AuditRecord
-	78,  // 25: aether.admin.v1.Task.metadata:type_name -> aether.admin.v1.Task.MetadataEntry
-	66,  // 26: aether.admin.v1.ListTasksResponse.tasks:type_name -> aether.admin.v1.Task
-	66,  // 27: aether.admin.v1.GetTaskResponse.task:type_name -> aether.admin.v1.Task
-	71,  // 28: aether.admin.v1.GetTaskResponse.events:type_name -> aether.admin.v1.StoredEvent
-	66,  // 29: aether.admin.v1.MoveTaskResponse.task:type_name -> aether.admin.v1.Task
-	66,  // 30: aether.admin.v1.WatchTaskResponse.task:type_name -> aether.admin.v1.Task
-	76,  // 31: aether.admin.v1.WatchTaskResponse.progress:type_name -> aether.admin.v1.TaskProgress
-	0,   // 32: aether.admin.v1.Admin.ServerInfo:input_type -> aether.admin.v1.ServerInfoRequest
-	3,   // 33: aether.admin.v1.Admin.ListSessions:input_type -> aether.admin.v1.ListSessionsRequest
-	5,   // 34: aether.admin.v1.Admin.KickSession:input_type -> aether.admin.v1.KickSessionRequest
-	7,   // 35: aether.admin.v1.Admin.Tail:input_type -> aether.admin.v1.TailRequest
-	11,  // 36: aether.admin.v1.Admin.ListTopics:input_type -> aether.admin.v1.ListTopicsRequest
-	79,  // 37: aether.admin.v1.Admin.ListBacklogs:input_type -> aether.admin.v1.ListBacklogsRequest
-	80,  // 38: aether.admin.v1.Admin.Totals:input_type -> aether.admin.v1.TotalsRequest
-	14,  // 39: aether.admin.v1.Admin.FindMessage:input_type -> aether.admin.v1.FindMessageRequest
-	17,  // 40: aether.admin.v1.Admin.PeekMail:input_type -> aether.admin.v1.PeekMailRequest
-	19,  // 41: aether.admin.v1.Admin.SkipMail:input_type -> aether.admin.v1.SkipMailRequest
-	21,  // 42: aether.admin.v1.Admin.ReplayMail:input_type -> aether.admin.v1.ReplayMailRequest
-	24,  // 43: aether.admin.v1.Admin.ListDeadLetters:input_type -> aether.admin.v1.ListDeadLettersRequest
-	26,  // 44: aether.admin.v1.Admin.GetDeadLetter:input_type -> aether.admin.v1.GetDeadLetterRequest
-	28,  // 45: aether.admin.v1.Admin.ReplayDeadLetter:input_type -> aether.admin.v1.ReplayDeadLetterRequest
-	30,  // 46: aether.admin.v1.Admin.PurgeDeadLetters:input_type -> aether.admin.v1.PurgeDeadLettersRequest
-	81,  // 47: aether.admin.v1.Admin.ListPools:input_type -> aether.admin.v1.ListPoolsRequest
-	82,  // 48: aether.admin.v1.Admin.DeletePool:input_type -> aether.admin.v1.DeletePoolRequest
-	33,  // 49: aether.admin.v1.Admin.CreateKey:input_type -> aether.admin.v1.CreateKeyRequest
-	35,  // 50: aether.admin.v1.Admin.ListKeys:input_type -> aether.admin.v1.ListKeysRequest
-	37,  // 51: aether.admin.v1.Admin.RevokeKey:input_type -> aether.admin.v1.RevokeKeyRequest
-	39,  // 52: aether.admin.v1.Admin.Revoke:input_type -> aether.admin.v1.RevokeRequest
-	42,  // 53: aether.admin.v1.Admin.CreateWorkspace:input_type -> aether.admin.v1.CreateWorkspaceRequest
-	44,  // 54: aether.admin.v1.Admin.ListWorkspaces:input_type -> aether.admin.v1.ListWorkspacesRequest
-	46,  // 55: aether.admin.v1.Admin.DeleteWorkspace:input_type -> aether.admin.v1.DeleteWorkspaceRequest
-	49,  // 56: aether.admin.v1.Admin.ListMembers:input_type -> aether.admin.v1.ListMembersRequest
-	51,  // 57: aether.admin.v1.Admin.RuleMember:input_type -> aether.admin.v1.RuleMemberRequest
-	54,  // 58: aether.admin.v1.Admin.AddRule:input_type -> aether.admin.v1.AddRuleRequest
-	57,  // 59: aether.admin.v1.Admin.ListRules:input_type -> aether.admin.v1.ListRulesRequest
-	59,  // 60: aether.admin.v1.Admin.RemoveRule:input_type -> aether.admin.v1.RemoveRuleRequest
-	61,  // 61: aether.admin.v1.Admin.ExplainSend:input_type -> aether.admin.v1.ExplainSendRequest
-	83,  // 62: aether.admin.v1.Admin.RegisterImplementation:input_type -> aether.admin.v1.RegisterImplementationRequest
-	84,  // 63: aether.admin.v1.Admin.ListImplementations:input_type -> aether.admin.v1.ListImplementationsRequest
-	85,  // 64: aether.admin.v1.Admin.RemoveImplementation:input_type -> aether.admin.v1.RemoveImplementationRequest
-	86,  // 65: aether.admin.v1.Admin.ListAgents:input_type -> aether.admin.v1.ListAgentsRequest
-	87,  // 66: aether.admin.v1.Admin.PutCard:input_type -> aether.admin.v1.PutCardRequest
-	88,  // 67: aether.admin.v1.Admin.RemoveCard:input_type -> aether.admin.v1.RemoveCardRequest
-	63,  // 68: aether.admin.v1.Admin.ListAudit:input_type -> aether.admin.v1.ListAuditRequest
-	89,  // 69: aether.admin.v1.Admin.ListGrants:input_type -> aether.admin.v1.ListGrantsRequest
-	90,  // 70: aether.admin.v1.Admin.RevokeGrant:input_type -> aether.admin.v1.RevokeGrantRequest
-	91,  // 71: aether.admin.v1.Admin.IssueGrant:input_type -> aether.admin.v1.IssueGrantRequest
-	67,  // 72: aether.admin.v1.Admin.ListTasks:input_type -> aether.admin.v1.ListTasksRequest
-	92,  // 73: aether.admin.v1.Admin.ListTaskQueues:input_type -> aether.admin.v1.ListTaskQueuesRequest
-	69,  // 74: aether.admin.v1.Admin.GetTask:input_type -> aether.admin.v1.GetTaskRequest
-	72,  // 75: aether.admin.v1.Admin.MoveTask:input_type -> aether.admin.v1.MoveTaskRequest
-	74,  // 76: aether.admin.v1.Admin.WatchTask:input_type -> aether.admin.v1.WatchTaskRequest
-	93,  // 77: aether.admin.v1.Admin.Overview:input_type -> aether.admin.v1.OverviewRequest
-	94,  // 78: aether.admin.v1.Admin.OpenConsole:input_type -> aether.admin.v1.OpenConsoleRequest
-	1,   // 79: aether.admin.v1.Admin.ServerInfo:output_type -> aether.admin.v1.ServerInfoResponse
-	4,   // 80: aether.admin.v1.Admin.ListSessions:output_type -> aether.admin.v1.ListSessionsResponse
-	6,   // 81: aether.admin.v1.Admin.KickSession:output_type -> aether.admin.v1.KickSessionResponse
-	8,   // 82: aether.admin.v1.Admin.Tail:output_type -> aether.admin.v1.TailResponse
-	12,  // 83: aether.admin.v1.Admin.ListTopics:output_type -> aether.admin.v1.ListTopicsResponse
-	95,  // 84: aether.admin.v1.Admin.ListBacklogs:output_type -> aether.admin.v1.ListBacklogsResponse
-	96,  // 85: aether.admin.v1.Admin.Totals:output_type -> aether.admin.v1.TotalsResponse
-	15,  // 86: aether.admin.v1.Admin.FindMessage:output_type -> aether.admin.v1.FindMessageResponse
-	18,  // 87: aether.admin.v1.Admin.PeekMail:output_type -> aether.admin.v1.PeekMailResponse
-	20,  // 88: aether.admin.v1.Admin.SkipMail:output_type -> aether.admin.v1.SkipMailResponse
-	22,  // 89: aether.admin.v1.Admin.ReplayMail:output_type -> aether.admin.v1.ReplayMailResponse
-	25,  // 90: aether.admin.v1.Admin.ListDeadLetters:output_type -> aether.admin.v1.ListDeadLettersResponse
-	27,  // 91: aether.admin.v1.Admin.GetDeadLetter:output_type -> aether.admin.v1.GetDeadLetterResponse
-	29,  // 92: aether.admin.v1.Admin.ReplayDeadLetter:output_type -> aether.admin.v1.ReplayDeadLetterResponse
-	31,  // 93: aether.admin.v1.Admin.PurgeDeadLetters:output_type -> aether.admin.v1.PurgeDeadLettersResponse
-	97,  // 94: aether.admin.v1.Admin.ListPools:output_type -> aether.admin.v1.ListPoolsResponse
-	98,  // 95: aether.admin.v1.Admin.DeletePool:output_type -> aether.admin.v1.DeletePoolResponse
-	34,  // 96: aether.admin.v1.Admin.CreateKey:output_type -> aether.admin.v1.CreateKeyResponse
-	36,  // 97: aether.admin.v1.Admin.ListKeys:output_type -> aether.admin.v1.ListKeysResponse
-	38,  // 98: aether.admin.v1.Admin.RevokeKey:output_type -> aether.admin.v1.RevokeKeyResponse
-	40,  // 99: aether.admin.v1.Admin.Revoke:output_type -> aether.admin.v1.RevokeResponse
-	43,  // 100: aether.admin.v1.Admin.CreateWorkspace:output_type -> aether.admin.v1.CreateWorkspaceResponse
-	45,  // 101: aether.admin.v1.Admin.ListWorkspaces:output_type -> aether.admin.v1.ListWorkspacesResponse
-	47,  // 102: aether.admin.v1.Admin.DeleteWorkspace:output_type -> aether.admin.v1.DeleteWorkspaceResponse
-	50,  // 103: aether.admin.v1.Admin.ListMembers:output_type -> aether.admin.v1.ListMembersResponse
-	52,  // 104: aether.admin.v1.Admin.RuleMember:output_type -> aether.admin.v1.RuleMemberResponse
-	55,  // 105: aether.admin.v1.Admin.AddRule:output_type -> aether.admin.v1.AddRuleResponse
-	58,  // 106: aether.admin.v1.Admin.ListRules:output_type -> aether.admin.v1.ListRulesResponse
-	60,  // 107: aether.admin.v1.Admin.RemoveRule:output_type -> aether.admin.v1.RemoveRuleResponse
-	62,  // 108: aether.admin.v1.Admin.ExplainSend:output_type -> aether.admin.v1.ExplainSendResponse
-	99,  // 109: aether.admin.v1.Admin.RegisterImplementation:output_type -> aether.admin.v1.RegisterImplementationResponse
-	100, // 110: aether.admin.v1.Admin.ListImplementations:output_type -> aether.admin.v1.ListImplementationsResponse
-	101, // 111: aether.admin.v1.Admin.RemoveImplementation:output_type -> aether.admin.v1.RemoveImplementationResponse
-	102, // 112: aether.admin.v1.Admin.ListAgents:output_type -> aether.admin.v1.ListAgentsResponse
-	103, // 113: aether.admin.v1.Admin.PutCard:output_type -> aether.admin.v1.PutCardResponse
-	104, // 114: aether.admin.v1.Admin.RemoveCard:output_type -> aether.admin.v1.RemoveCardResponse
-	64,  // 115: aether.admin.v1.Admin.ListAudit:output_type -> aether.admin.v1.ListAuditResponse
-	105, // 116: aether.admin.v1.Admin.ListGrants:output_type -> aether.admin.v1.ListGrantsResponse
-	106, // 117: aether.admin.v1.Admin.RevokeGrant:output_type -> aether.admin.v1.RevokeGrantResponse
-	107, // 118: aether.admin.v1.Admin.IssueGrant:output_type -> aether.admin.v1.IssueGrantResponse
-	68,  // 119: aether.admin.v1.Admin.ListTasks:output_type -> aether.admin.v1.ListTasksResponse
-	108, // 120: aether.admin.v1.Admin.ListTaskQueues:output_type -> aether.admin.v1.ListTaskQueuesResponse
-	70,  // 121: aether.admin.v1.Admin.GetTask:output_type -> aether.admin.v1.GetTaskResponse
-	73,  // 122: aether.admin.v1.Admin.MoveTask:output_type -> aether.admin.v1.MoveTaskResponse
-	75,  // 123: aether.admin.v1.Admin.WatchTask:output_type -> aether.admin.v1.WatchTaskResponse
-	109, // 124: aether.admin.v1.Admin.Overview:output_type -> aether.admin.v1.OverviewResponse
-	110, // 125: aether.admin.v1.Admin.OpenConsole:output_type -> aether.admin.v1.OpenConsoleResponse
-	79,  // [79:126] is the sub-list for method output_type
-	32,  // [32:79] is the sub-list for method input_type
-	32,  // [32:32] is the sub-list for extension type_name
-	32,  // [32:32] is the sub-list for extension extendee
-	0,   // [0:32] is the sub-list for field type_name
+	42,  // 15: aether.admin.v1.Workspace.storage:type_name -> aether.admin.v1.WorkspaceStorage
+	41,  // 16: aether.admin.v1.CreateWorkspaceResponse.workspace:type_name -> aether.admin.v1.Workspace
+	41,  // 17: aether.admin.v1.ListWorkspacesResponse.workspaces:type_name -> aether.admin.v1.Workspace
+	49,  // 18: aether.admin.v1.ListMembersResponse.members:type_name -> aether.admin.v1.Member
+	54,  // 19: aether.admin.v1.AddRuleRequest.rule:type_name -> aether.admin.v1.Rule
+	54,  // 20: aether.admin.v1.AddRuleResponse.rule:type_name -> aether.admin.v1.Rule
+	57,  // 21: aether.admin.v1.AddRuleResponse.warnings:type_name -> aether.admin.v1.RuleWarning
+	54,  // 22: aether.admin.v1.ListRulesResponse.rules:type_name -> aether.admin.v1.Rule
+	54,  // 23: aether.admin.v1.RemoveRuleResponse.rule:type_name -> aether.admin.v1.Rule
+	54,  // 24: aether.admin.v1.ExplainSendResponse.rules:type_name -> aether.admin.v1.Rule
+	66,  // 25: aether.admin.v1.ListAuditResponse.records:type_name -> aether.admin.v1.AuditRecord
+	79,  // 26: aether.admin.v1.Task.metadata:type_name -> aether.admin.v1.Task.MetadataEntry
+	67,  // 27: aether.admin.v1.ListTasksResponse.tasks:type_name -> aether.admin.v1.Task
+	67,  // 28: aether.admin.v1.GetTaskResponse.task:type_name -> aether.admin.v1.Task
+	72,  // 29: aether.admin.v1.GetTaskResponse.events:type_name -> aether.admin.v1.StoredEvent
+	67,  // 30: aether.admin.v1.MoveTaskResponse.task:type_name -> aether.admin.v1.Task
+	67,  // 31: aether.admin.v1.WatchTaskResponse.task:type_name -> aether.admin.v1.Task
+	77,  // 32: aether.admin.v1.WatchTaskResponse.progress:type_name -> aether.admin.v1.TaskProgress
+	0,   // 33: aether.admin.v1.Admin.ServerInfo:input_type -> aether.admin.v1.ServerInfoRequest
+	3,   // 34: aether.admin.v1.Admin.ListSessions:input_type -> aether.admin.v1.ListSessionsRequest
+	5,   // 35: aether.admin.v1.Admin.KickSession:input_type -> aether.admin.v1.KickSessionRequest
+	7,   // 36: aether.admin.v1.Admin.Tail:input_type -> aether.admin.v1.TailRequest
+	11,  // 37: aether.admin.v1.Admin.ListTopics:input_type -> aether.admin.v1.ListTopicsRequest
+	80,  // 38: aether.admin.v1.Admin.ListBacklogs:input_type -> aether.admin.v1.ListBacklogsRequest
+	81,  // 39: aether.admin.v1.Admin.Totals:input_type -> aether.admin.v1.TotalsRequest
+	14,  // 40: aether.admin.v1.Admin.FindMessage:input_type -> aether.admin.v1.FindMessageRequest
+	17,  // 41: aether.admin.v1.Admin.PeekMail:input_type -> aether.admin.v1.PeekMailRequest
+	19,  // 42: aether.admin.v1.Admin.SkipMail:input_type -> aether.admin.v1.SkipMailRequest
+	21,  // 43: aether.admin.v1.Admin.ReplayMail:input_type -> aether.admin.v1.ReplayMailRequest
+	24,  // 44: aether.admin.v1.Admin.ListDeadLetters:input_type -> aether.admin.v1.ListDeadLettersRequest
+	26,  // 45: aether.admin.v1.Admin.GetDeadLetter:input_type -> aether.admin.v1.GetDeadLetterRequest
+	28,  // 46: aether.admin.v1.Admin.ReplayDeadLetter:input_type -> aether.admin.v1.ReplayDeadLetterRequest
+	30,  // 47: aether.admin.v1.Admin.PurgeDeadLetters:input_type -> aether.admin.v1.PurgeDeadLettersRequest
+	82,  // 48: aether.admin.v1.Admin.ListPools:input_type -> aether.admin.v1.ListPoolsRequest
+	83,  // 49: aether.admin.v1.Admin.DeletePool:input_type -> aether.admin.v1.DeletePoolRequest
+	33,  // 50: aether.admin.v1.Admin.CreateKey:input_type -> aether.admin.v1.CreateKeyRequest
+	35,  // 51: aether.admin.v1.Admin.ListKeys:input_type -> aether.admin.v1.ListKeysRequest
+	37,  // 52: aether.admin.v1.Admin.RevokeKey:input_type -> aether.admin.v1.RevokeKeyRequest
+	39,  // 53: aether.admin.v1.Admin.Revoke:input_type -> aether.admin.v1.RevokeRequest
+	43,  // 54: aether.admin.v1.Admin.CreateWorkspace:input_type -> aether.admin.v1.CreateWorkspaceRequest
+	45,  // 55: aether.admin.v1.Admin.ListWorkspaces:input_type -> aether.admin.v1.ListWorkspacesRequest
+	47,  // 56: aether.admin.v1.Admin.DeleteWorkspace:input_type -> aether.admin.v1.DeleteWorkspaceRequest
+	50,  // 57: aether.admin.v1.Admin.ListMembers:input_type -> aether.admin.v1.ListMembersRequest
+	52,  // 58: aether.admin.v1.Admin.RuleMember:input_type -> aether.admin.v1.RuleMemberRequest
+	55,  // 59: aether.admin.v1.Admin.AddRule:input_type -> aether.admin.v1.AddRuleRequest
+	58,  // 60: aether.admin.v1.Admin.ListRules:input_type -> aether.admin.v1.ListRulesRequest
+	60,  // 61: aether.admin.v1.Admin.RemoveRule:input_type -> aether.admin.v1.RemoveRuleRequest
+	62,  // 62: aether.admin.v1.Admin.ExplainSend:input_type -> aether.admin.v1.ExplainSendRequest
+	84,  // 63: aether.admin.v1.Admin.RegisterImplementation:input_type -> aether.admin.v1.RegisterImplementationRequest
+	85,  // 64: aether.admin.v1.Admin.ListImplementations:input_type -> aether.admin.v1.ListImplementationsRequest
+	86,  // 65: aether.admin.v1.Admin.RemoveImplementation:input_type -> aether.admin.v1.RemoveImplementationRequest
+	87,  // 66: aether.admin.v1.Admin.ListAgents:input_type -> aether.admin.v1.ListAgentsRequest
+	88,  // 67: aether.admin.v1.Admin.PutCard:input_type -> aether.admin.v1.PutCardRequest
+	89,  // 68: aether.admin.v1.Admin.RemoveCard:input_type -> aether.admin.v1.RemoveCardRequest
+	64,  // 69: aether.admin.v1.Admin.ListAudit:input_type -> aether.admin.v1.ListAuditRequest
+	90,  // 70: aether.admin.v1.Admin.ListGrants:input_type -> aether.admin.v1.ListGrantsRequest
+	91,  // 71: aether.admin.v1.Admin.RevokeGrant:input_type -> aether.admin.v1.RevokeGrantRequest
+	92,  // 72: aether.admin.v1.Admin.IssueGrant:input_type -> aether.admin.v1.IssueGrantRequest
+	68,  // 73: aether.admin.v1.Admin.ListTasks:input_type -> aether.admin.v1.ListTasksRequest
+	93,  // 74: aether.admin.v1.Admin.ListTaskQueues:input_type -> aether.admin.v1.ListTaskQueuesRequest
+	70,  // 75: aether.admin.v1.Admin.GetTask:input_type -> aether.admin.v1.GetTaskRequest
+	73,  // 76: aether.admin.v1.Admin.MoveTask:input_type -> aether.admin.v1.MoveTaskRequest
+	75,  // 77: aether.admin.v1.Admin.WatchTask:input_type -> aether.admin.v1.WatchTaskRequest
+	94,  // 78: aether.admin.v1.Admin.Overview:input_type -> aether.admin.v1.OverviewRequest
+	95,  // 79: aether.admin.v1.Admin.OpenConsole:input_type -> aether.admin.v1.OpenConsoleRequest
+	1,   // 80: aether.admin.v1.Admin.ServerInfo:output_type -> aether.admin.v1.ServerInfoResponse
+	4,   // 81: aether.admin.v1.Admin.ListSessions:output_type -> aether.admin.v1.ListSessionsResponse
+	6,   // 82: aether.admin.v1.Admin.KickSession:output_type -> aether.admin.v1.KickSessionResponse
+	8,   // 83: aether.admin.v1.Admin.Tail:output_type -> aether.admin.v1.TailResponse
+	12,  // 84: aether.admin.v1.Admin.ListTopics:output_type -> aether.admin.v1.ListTopicsResponse
+	96,  // 85: aether.admin.v1.Admin.ListBacklogs:output_type -> aether.admin.v1.ListBacklogsResponse
+	97,  // 86: aether.admin.v1.Admin.Totals:output_type -> aether.admin.v1.TotalsResponse
+	15,  // 87: aether.admin.v1.Admin.FindMessage:output_type -> aether.admin.v1.FindMessageResponse
+	18,  // 88: aether.admin.v1.Admin.PeekMail:output_type -> aether.admin.v1.PeekMailResponse
+	20,  // 89: aether.admin.v1.Admin.SkipMail:output_type -> aether.admin.v1.SkipMailResponse
+	22,  // 90: aether.admin.v1.Admin.ReplayMail:output_type -> aether.admin.v1.ReplayMailResponse
+	25,  // 91: aether.admin.v1.Admin.ListDeadLetters:output_type -> aether.admin.v1.ListDeadLettersResponse
+	27,  // 92: aether.admin.v1.Admin.GetDeadLetter:output_type -> aether.admin.v1.GetDeadLetterResponse
+	29,  // 93: aether.admin.v1.Admin.ReplayDeadLetter:output_type -> aether.admin.v1.ReplayDeadLetterResponse
+	31,  // 94: aether.admin.v1.Admin.PurgeDeadLetters:output_type -> aether.admin.v1.PurgeDeadLettersResponse
+	98,  // 95: aether.admin.v1.Admin.ListPools:output_type -> aether.admin.v1.ListPoolsResponse
+	99,  // 96: aether.admin.v1.Admin.DeletePool:output_type -> aether.admin.v1.DeletePoolResponse
+	34,  // 97: aether.admin.v1.Admin.CreateKey:output_type -> aether.admin.v1.CreateKeyResponse
+	36,  // 98: aether.admin.v1.Admin.ListKeys:output_type -> aether.admin.v1.ListKeysResponse
+	38,  // 99: aether.admin.v1.Admin.RevokeKey:output_type -> aether.admin.v1.RevokeKeyResponse
+	40,  // 100: aether.admin.v1.Admin.Revoke:output_type -> aether.admin.v1.RevokeResponse
+	44,  // 101: aether.admin.v1.Admin.CreateWorkspace:output_type -> aether.admin.v1.CreateWorkspaceResponse
+	46,  // 102: aether.admin.v1.Admin.ListWorkspaces:output_type -> aether.admin.v1.ListWorkspacesResponse
+	48,  // 103: aether.admin.v1.Admin.DeleteWorkspace:output_type -> aether.admin.v1.DeleteWorkspaceResponse
+	51,  // 104: aether.admin.v1.Admin.ListMembers:output_type -> aether.admin.v1.ListMembersResponse
+	53,  // 105: aether.admin.v1.Admin.RuleMember:output_type -> aether.admin.v1.RuleMemberResponse
+	56,  // 106: aether.admin.v1.Admin.AddRule:output_type -> aether.admin.v1.AddRuleResponse
+	59,  // 107: aether.admin.v1.Admin.ListRules:output_type -> aether.admin.v1.ListRulesResponse
+	61,  // 108: aether.admin.v1.Admin.RemoveRule:output_type -> aether.admin.v1.RemoveRuleResponse
+	63,  // 109: aether.admin.v1.Admin.ExplainSend:output_type -> aether.admin.v1.ExplainSendResponse
+	100, // 110: aether.admin.v1.Admin.RegisterImplementation:output_type -> aether.admin.v1.RegisterImplementationResponse
+	101, // 111: aether.admin.v1.Admin.ListImplementations:output_type -> aether.admin.v1.ListImplementationsResponse
+	102, // 112: aether.admin.v1.Admin.RemoveImplementation:output_type -> aether.admin.v1.RemoveImplementationResponse
+	103, // 113: aether.admin.v1.Admin.ListAgents:output_type -> aether.admin.v1.ListAgentsResponse
+	104, // 114: aether.admin.v1.Admin.PutCard:output_type -> aether.admin.v1.PutCardResponse
+	105, // 115: aether.admin.v1.Admin.RemoveCard:output_type -> aether.admin.v1.RemoveCardResponse
+	65,  // 116: aether.admin.v1.Admin.ListAudit:output_type -> aether.admin.v1.ListAuditResponse
+	106, // 117: aether.admin.v1.Admin.ListGrants:output_type -> aether.admin.v1.ListGrantsResponse
+	107, // 118: aether.admin.v1.Admin.RevokeGrant:output_type -> aether.admin.v1.RevokeGrantResponse
+	108, // 119: aether.admin.v1.Admin.IssueGrant:output_type -> aether.admin.v1.IssueGrantResponse
+	69,  // 120: aether.admin.v1.Admin.ListTasks:output_type -> aether.admin.v1.ListTasksResponse
+	109, // 121: aether.admin.v1.Admin.ListTaskQueues:output_type -> aether.admin.v1.ListTaskQueuesResponse
+	71,  // 122: aether.admin.v1.Admin.GetTask:output_type -> aether.admin.v1.GetTaskResponse
+	74,  // 123: aether.admin.v1.Admin.MoveTask:output_type -> aether.admin.v1.MoveTaskResponse
+	76,  // 124: aether.admin.v1.Admin.WatchTask:output_type -> aether.admin.v1.WatchTaskResponse
+	110, // 125: aether.admin.v1.Admin.Overview:output_type -> aether.admin.v1.OverviewResponse
+	111, // 126: aether.admin.v1.Admin.OpenConsole:output_type -> aether.admin.v1.OpenConsoleResponse
+	80,  // [80:127] is the sub-list for method output_type
+	33,  // [33:80] is the sub-list for method input_type
+	33,  // [33:33] is the sub-list for extension type_name
+	33,  // [33:33] is the sub-list for extension extendee
+	0,   // [0:33] is the sub-list for field type_name
 }
 
 func init() { file_aether_admin_v1_admin_proto_init() }
@@ -6207,7 +6355,7 @@ func file_aether_admin_v1_admin_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_aether_admin_v1_admin_proto_rawDesc), len(file_aether_admin_v1_admin_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   79,
+			NumMessages:   80,
 			NumExtensions: 0,
 			NumServices:   1,
 		},

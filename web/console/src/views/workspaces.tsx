@@ -1,7 +1,7 @@
-import type { Member, Workspace } from "@aether-gateway/sdk/gen/aether/admin/v1/admin_pb";
+import type { Member, Workspace, WorkspaceStorage } from "@aether-gateway/sdk/gen/aether/admin/v1/admin_pb";
 import type { JSX } from "preact";
 import { Action, Result } from "../action.tsx";
-import { counted } from "../format.ts";
+import { counted, size } from "../format.ts";
 import { List, useRows } from "../list.tsx";
 import { find, once, useLoad } from "../load.ts";
 import { Facts, none, Page, Related, Status, text, type ViewProps, when } from "../page.tsx";
@@ -41,11 +41,11 @@ export function Workspaces({ admin, route }: ViewProps): JSX.Element {
   );
 }
 
-/** A workspace with its members. */
+/** A workspace with its storage and its members. */
 export function WorkspacePage({ admin, route }: ViewProps): JSX.Element {
   const name = route.path[1] ?? "";
   const loaded = useLoad(
-    (signal) => find(`The workspace ${name}`, (pageToken) => admin.listWorkspaces({ pageToken }, { signal }), (r) => r.workspaces.find((w) => w.name === name)), once,
+    (signal) => find(`The workspace ${name}`, (pageToken) => admin.listWorkspaces({ pageToken, withStorage: true }, { signal }), (r) => r.workspaces.find((w) => w.name === name)), once,
   );
   const w = loaded.value;
   const remove = w && (
@@ -71,10 +71,23 @@ export function WorkspacePage({ admin, route }: ViewProps): JSX.Element {
               ["Agents' backlogs", href(["addresses"], { prefix: `ag::${name}::` })], ["Watch new messages", href(["tail"], { target: name })],
             ]} />
           </section>
+          {w.storage ? <Storage of={w.storage} /> : null}
           <Members admin={admin} route={route} />
         </>
       ) : null}
     </Page>
+  );
+}
+
+function Storage({ of: s }: { of: WorkspaceStorage }): JSX.Element {
+  return (
+    <section class="panel" aria-label="Storage">
+      <h2>Storage</h2>
+      <Facts facts={[
+        ["Stored", size(s.total)], ["Quota", s.quota > 0n ? size(s.quota) : "no limit"], ["Messages", size(s.messages)], ["Dead letters", size(s.deadLetters)],
+        ["Tasks and calls", size(s.tasks)], ["Task events", size(s.taskEvents)], ["Keys", size(s.keys)], ["Cards", size(s.cards)], ["Grants", size(s.grants)],
+      ]} />
+    </section>
   );
 }
 
