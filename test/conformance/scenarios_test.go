@@ -68,6 +68,7 @@ var scenarios = []scenario{
 	{run: badArguments, shows: "Invalid or oversized arguments get typed errors, and the session survives"},
 	{run: badOutput, shows: "Split characters are joined; invalid or oversized output gets typed errors"},
 	{run: lateOutput, shows: "Output for a call that the worker has lost gets a typed error"},
+	{run: fullWorkspace, shows: "A full workspace gets typed errors, and its calls end", own: true, settings: []string{"AETHER_LIMITS_STORED_BYTES_PER_WORKSPACE=1MB"}},
 }
 
 func (s scenario) name() string {
