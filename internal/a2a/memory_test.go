@@ -109,9 +109,12 @@ func TestWaitingRequestHoldsNoMoreThanItsCharge(t *testing.T) {
 	}
 	old := func(id string) string { return `{"message":{"messageId":"` + id + `","role":"user",` + parts + `}}` }
 	for i, c := range [][3]string{
-		{"", "1.0", rpc("SendMessage", current("1"))}, {"", "1.0", rpc("SendStreamingMessage", current("2"))},
-		{"message:send", "1.0", current("3")}, {"message:stream", "1.0", current("4")},
-		{"", "0.3", rpc("message/send", old("5"))}, {"", "0.3", rpc("message/stream", old("6"))},
+		{"", "1.0", rpc("SendMessage", current("1"))},
+		{"", "1.0", rpc("SendStreamingMessage", current("2"))},
+		{"message:send", "1.0", current("3")},
+		{"message:stream", "1.0", current("4")},
+		{"", "0.3", rpc("message/send", old("5"))},
+		{"", "0.3", rpc("message/stream", old("6"))},
 	} {
 		before := liveHeap()
 		conn := a2atest.Must(net.Dial("tcp", strings.TrimPrefix(s.URL, "http://")))(t)

@@ -136,8 +136,10 @@ var zeros = make([]byte, 4_000_000)
 func TestArrivingFramesHoldOnlyTheirCallersShare(t *testing.T) {
 	t.Parallel()
 	for _, c := range []struct{ method, user string }{
-		{aetherv1.AetherGateway_Connect_FullMethodName, "ann"}, {aetherv1.AetherBrowser_Subscribe_FullMethodName, "ann"},
-		{aetherv1.AetherBrowser_Send_FullMethodName, ""}, {"/grpc.health.v1.Health/Check", ""},
+		{aetherv1.AetherGateway_Connect_FullMethodName, "ann"},
+		{aetherv1.AetherBrowser_Subscribe_FullMethodName, "ann"},
+		{aetherv1.AetherBrowser_Send_FullMethodName, ""},
+		{"/grpc.health.v1.Health/Check", ""},
 	} {
 		t.Run(c.method, func(t *testing.T) {
 			t.Parallel()
