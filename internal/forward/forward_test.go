@@ -6,6 +6,8 @@ import (
 	"fmt"
 	"maps"
 	"testing"
+	"testing/synctest"
+	"time"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/address"
@@ -228,6 +230,34 @@ func TestNextForwarderResumesWithoutDuplicates(t *testing.T) {
 	if at := w1.position(route); at <= before {
 		t.Errorf("the position is %d at the end", at)
 	}
+}
+
+// The log is recreated while no gateway forwards, and outgrows the route's position (delivery rule C11).
+func TestRouteSkipsNothingInARecreatedLog(t *testing.T) {
+	t.Parallel()
+	synctest.Test(t, func(t *testing.T) {
+		route := path(t, "r", "ag::w::i::in", "", "ag::w::i::out")
+		store := func(w *world, prefix string, n int) (texts []string) {
+			a := w.agent("a")
+			defer a.leave()
+			for i := range n {
+				texts = append(texts, fmt.Sprint(prefix, i))
+				a.send("ag::w::i::in", texts[i], "r")
+				a.receipts(1)
+			}
+			return texts
+		}
+		w := setup(t, route)
+		store(w, "old", 10)
+		w.count(&w.f.stats.Forwarded, 10)
+		w.f.Stop(t.Context())
+		must(t, w.r.Close(t.Context()))
+		w.log.Lose(0, 0)
+		time.Sleep(time.Minute)
+
+		want := store(w.second(), "new", 50)
+		w.second(route).agent("out").wants(want...)
+	})
 }
 
 // While commits fail, a route forwards at most one window.

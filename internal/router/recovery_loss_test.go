@@ -376,16 +376,39 @@ func TestStoreRestoredToBeforeALossSkipsNothing(t *testing.T) {
 	}
 }
 
-// The log goes on after the first difference, and closing a consumer waits for its handler.
-func TestComparisonEndsAtTheFirstDifference(t *testing.T) {
-	inVirtualTime(t, func(t *testing.T, w *world) {
-		w.agent("a", client(0)).stores(absent, series("new", 300)...)
-		had := w.log.Entries(0)
-		had[2].Data = []byte("another entry")
-		if same, err := w.r.parts[0].commonPrefix(t.Context(), had); same != 2 || err != nil {
-			t.Errorf("got %d, %v; want 2", same, err)
+// tardy is a driver whose consumers hold each entry for longer than a comparison waits, while its
+// switch is on.
+type tardy struct {
+	streams.Driver
+	on *atomic.Bool
+}
+
+func (d tardy) OpenConsumer(ctx context.Context, partition int, from streams.Start, handle func(streams.Entry)) (streams.Consumer, error) {
+	return d.Driver.OpenConsumer(ctx, partition, from, func(e streams.Entry) {
+		if d.on.Load() {
+			time.Sleep(compareIdle + time.Second)
 		}
+		handle(e)
 	})
+}
+
+// The comparison closes its consumer, which waits for the handler of a late entry.
+func TestComparisonEndsDespiteALateEntry(t *testing.T) {
+	var lag atomic.Bool
+	inVirtualTime(t, func(t *testing.T, w *world) {
+		w.agent("a", client(0)).stores(absent, "1", "2")
+		w.settled()
+		lag.Store(true)
+		defer lag.Store(false)
+		ended := make(chan error, 1)
+		go func() {
+			_, err := w.r.parts[0].commonPrefix(t.Context(), w.log.Entries(0))
+			ended <- err
+		}()
+		if time.Sleep(time.Minute); len(ended) == 0 || <-ended != nil {
+			t.Error("the comparison hangs or has failed")
+		}
+	}, func(o *Options) { o.Driver = tardy{o.Driver, &lag} })
 }
 
 // skipping is a driver whose consumer drops the next entry once its switch is on, as RabbitMQ's client
@@ -458,6 +481,7 @@ func TestDeadLettersInARecreatedQueueAreListed(t *testing.T) {
 		if n, err := w.r.dead.Purge(t.Context(), 0, math.MaxUint64); n != 3 || err != nil {
 			t.Fatalf("purged %d, %v", n, err)
 		}
+		w.deadLetters(0, 100) // the gateway reads the tombstone
 		w.log.Lose(1, 0)
 		time.Sleep(10 * time.Second)
 		reject(series("new", 20))

@@ -3,10 +3,12 @@ package rabbitmq
 import (
 	"fmt"
 	"slices"
+	"sync/atomic"
 	"testing"
 	"time"
 
 	"github.com/aether-gateway/gateway/internal/streams"
+	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 )
 
 // The entries are stored in a burst, so that the offset lies inside a chunk:
@@ -182,5 +184,46 @@ func TestDataMayBeKept(t *testing.T) {
 		if s != fmt.Sprint(i+1) {
 			t.Fatalf("entry %d holds %q", i, s)
 		}
+	}
+}
+
+// The library can drop a chunk while its connection ends, and still dispatch a later one. The test
+// makes the consumer forget its first entry, so that the second looks like such a jump.
+func TestJumpCountsOnlyOnALiveConnection(t *testing.T) {
+	t.Parallel()
+	for _, cut := range []bool{false, true} {
+		t.Run(fmt.Sprint("cut=", cut), func(t *testing.T) {
+			t.Parallel()
+			proxy, d := throughProxy(t)
+			const n = 100
+			store(t, d, n)
+			opened, entries := make(chan *consumer, 1), newRecord[streams.Entry]()
+			var handled atomic.Int64
+			c, err := d.OpenConsumer(testContext(t), 0, streams.First(), func(e streams.Entry) {
+				entries.add(e)
+				if handled.Add(1) > 1 {
+					return
+				}
+				(<-opened).next = e.Offset
+				if cut {
+					proxy.Cut()
+				}
+			})
+			if err != nil {
+				t.Fatal(err)
+			}
+			defer func() { _ = c.Close() }()
+			opened <- c.(*consumer)
+			if !cut {
+				if got := entries.wait(t, n); got[1].Unused != 1 || got[2].Unused != 0 {
+					t.Errorf("the entries after the jump are %+v", got[1:3])
+				}
+				return
+			}
+			waitClosed(t, c.Done(), testtier.HangGuard, "the end of the consumer")
+			if handled.Load() != 1 {
+				t.Errorf("%d entries were handled after the jump", handled.Load()-1)
+			}
+		})
 	}
 }
