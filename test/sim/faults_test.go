@@ -6,6 +6,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/aether-gateway/gateway/internal/streams"
 	"github.com/aether-gateway/gateway/test/sim/world"
 )
 
@@ -192,14 +193,12 @@ func (f *fault) loseLogEnd(gatewaysToo bool) {
 	defer f.w.Log.Refuse(false)
 	f.w.Log.Drop()
 	cached := oneOf(f.dice, 2*time.Second, 12*time.Second, 12*time.Second, 40*time.Second)
-	var lost [][]byte
+	var lost [][]streams.Entry
 	for partition := range f.plan.partitions + 1 {
 		since := time.Now().Add(-upTo(f.dice, cached))
 		entries := f.w.Log.LoseSince(partition, since)
 		f.trace.note("partition %d loses %d entries since %s", partition, len(entries), clock(since))
-		for _, e := range entries {
-			lost = append(lost, e.Data)
-		}
+		lost = append(lost, entries)
 	}
 	f.timeline.logLost(time.Now().Add(-cached), lost)
 	time.Sleep(10*time.Second + upTo(f.dice, 15*time.Second)) // the machine boots

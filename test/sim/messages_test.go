@@ -4,12 +4,14 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"maps"
 	"regexp"
 	"slices"
 	"sync"
 	"time"
 
 	"github.com/aether-gateway/gateway/client"
+	"github.com/aether-gateway/gateway/internal/streams"
 	"github.com/aether-gateway/gateway/test/sim/world"
 )
 
@@ -40,7 +42,7 @@ type message struct {
 	failed         time.Time // the first error
 	confirmed      bool      // its last send has a final answer
 	receipts       []time.Time
-	// cuts are the times at which the log lost a copy, or the message's dead letter.
+	// cuts are the times at which the log lost a copy.
 	cuts       []time.Time
 	deliveries []*delivery
 }
@@ -73,10 +75,15 @@ type messages struct {
 	// known is the first connection of each address, and gaps the times of its gap notices.
 	known map[string]time.Time
 	gaps  map[string][]time.Time
+	// lostDeadLetters were lost with the end of the dead-letter stream.
+	lostDeadLetters map[*message]bool
 }
 
 func newMessages(r *run) workload {
-	return &messages{run: r, byID: map[string]*message{}, arrivals: map[string][]*message{}, known: map[string]time.Time{}, gaps: map[string][]time.Time{}}
+	return &messages{
+		run: r, byID: map[string]*message{}, arrivals: map[string][]*message{},
+		known: map[string]time.Time{}, gaps: map[string][]time.Time{}, lostDeadLetters: map[*message]bool{},
+	}
 }
 
 func (l *messages) start() {
@@ -278,19 +285,23 @@ func (l *messages) transmit(p *process, m *message) (wait func() (final bool)) {
 	}
 }
 
-func (l *messages) logLost(entries [][]byte) {
+func (l *messages) logLost(partition int, entries []streams.Entry) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	for m := range l.within(entries) {
-		m.cuts = append(m.cuts, time.Now())
+		if partition == l.plan.partitions {
+			l.lostDeadLetters[m] = true
+		} else {
+			m.cuts = append(m.cuts, time.Now())
+		}
 	}
 }
 
 // within returns the messages that entries of the log contain. The caller holds mu.
-func (l *messages) within(entries [][]byte) map[*message]bool {
+func (l *messages) within(entries []streams.Entry) map[*message]bool {
 	found := map[*message]bool{}
 	for _, e := range entries {
-		for _, match := range messageID.FindAllSubmatch(e, -1) {
+		for _, match := range messageID.FindAllSubmatch(e.Data, -1) {
 			found[l.byID[string(match[1])]] = true
 		}
 	}
@@ -299,15 +310,16 @@ func (l *messages) within(entries [][]byte) map[*message]bool {
 
 // stored returns the messages in the partitions from first to last. The caller holds mu.
 func (l *messages) stored(first, last int) map[*message]bool {
-	var entries [][]byte
+	var entries []streams.Entry
 	for partition := first; partition <= last; partition++ {
-		for _, e := range l.w.Log.Entries(partition) {
-			entries = append(entries, e.Data)
-		}
+		entries = append(entries, l.w.Log.Entries(partition)...)
 	}
 	return l.within(entries)
 }
 
+// deadLetters returns the messages that were dead-lettered. The caller holds mu.
 func (l *messages) deadLetters() map[*message]bool {
-	return l.stored(l.plan.partitions, l.plan.partitions)
+	dead := l.stored(l.plan.partitions, l.plan.partitions)
+	maps.Copy(dead, l.lostDeadLetters)
+	return dead
 }

@@ -4,6 +4,8 @@ import (
 	"slices"
 	"sync"
 	"time"
+
+	"github.com/aether-gateway/gateway/internal/streams"
 )
 
 // The scopes of disturbances, besides the names of clients and pools.
@@ -34,7 +36,7 @@ type timeline struct {
 	disturbances []*disturbance
 	restores     []dataLoss
 	logLosses    []dataLoss
-	onLogLoss    []func(lost [][]byte)
+	onLogLoss    []func(partition int, lost []streams.Entry)
 }
 
 // disturb begins a disturbance. end ends its fault; the disturbance lasts for the recovery time more.
@@ -92,20 +94,23 @@ func (l *timeline) rolledBack(from, to time.Time) bool {
 	return slices.ContainsFunc(l.restores, func(x dataLoss) bool { return !x.from.After(to) && !x.at.Before(from) })
 }
 
-// watchLog has f called with the entries of each loss of the log.
-func (l *timeline) watchLog(f func(lost [][]byte)) {
+// watchLog has f called with the entries that a partition loses.
+func (l *timeline) watchLog(f func(partition int, lost []streams.Entry)) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	l.onLogLoss = append(l.onLogLoss, f)
 }
 
-func (l *timeline) logLost(from time.Time, lost [][]byte) {
+// logLost records a loss of the log. lost has the entries of each partition.
+func (l *timeline) logLost(from time.Time, lost [][]streams.Entry) {
 	l.mu.Lock()
 	l.logLosses = append(l.logLosses, dataLoss{from, time.Now()})
 	watchers := l.onLogLoss
 	l.mu.Unlock()
 	for _, f := range watchers {
-		f(lost)
+		for partition, entries := range lost {
+			f(partition, entries)
+		}
 	}
 }
 
