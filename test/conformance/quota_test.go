@@ -4,7 +4,8 @@ const quotaExceeded = "ERR_QUOTA_EXCEEDED"
 
 // fullWorkspace needs a storage quota of 1 MB.
 func fullWorkspace(w *world) {
-	caller, agent := w.connect(w.user("ann", "tab")), w.connect(w.agent("a")).serve()
+	caller, agent := w.connect(w.user("ann", "tab")), w.connect(w.agent("a"))
+	agent.do("serve", Frame{Concurrency: 3})
 	begin := func() (call Frame, handle int) {
 		return caller.do("call", Frame{To: agent.address}), agent.next("call").Handle
 	}
