@@ -13,8 +13,7 @@ from ._event import Content, Event, encode_content
 from ._feeds import Feeds
 from ._query import query
 from ._session import CALLS
-from ._taskinfo import TaskStatus
-from ._tasks import MAX_ATTEMPTS
+from ._taskinfo import MAX_ATTEMPTS, TaskStatus
 from .errors import CallCancelled, CallFailed, InputRequired, InvalidArgument
 
 

@@ -34,8 +34,9 @@ from ._sender import Sender
 from ._server import Server, Service
 from ._session import Config, Session
 from ._shutdown import Shutdown, on_sigterm
+from ._taskinfo import MAX_ATTEMPTS
 from ._tasknotices import TaskNotices
-from ._tasks import MAX_ATTEMPTS, Tasks
+from ._tasks import Tasks
 from .errors import Closed, InvalidArgument
 from .notices import Notice
 

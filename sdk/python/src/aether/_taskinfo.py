@@ -36,6 +36,8 @@ STATUSES: dict[str, pb.TaskStatus] = {
 }
 _NAMES = {number: cast(TaskStatus, name) for name, number in STATUSES.items()}
 
+MAX_ATTEMPTS = 100
+
 TERMINAL = frozenset({"completed", "failed", "cancelled", "rejected"})
 WAITING = frozenset({"waiting_input", "waiting_authority", "waiting_dependency", "hibernated"})
 

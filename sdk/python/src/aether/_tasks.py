@@ -9,13 +9,11 @@ from ._connection import Connection
 from ._follows import Follows
 from ._query import query
 from ._session import TASKS
-from ._taskinfo import STATUSES, TERMINAL, TaskInfo, TaskStatus
+from ._taskinfo import MAX_ATTEMPTS, STATUSES, TERMINAL, TaskInfo, TaskStatus
 from ._tasknotices import TaskNotices
 from .errors import InvalidArgument
 
 _Operation = pb.TaskOperation
-
-MAX_ATTEMPTS = 100
 
 
 class Tasks:
