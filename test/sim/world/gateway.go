@@ -13,6 +13,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/cluster/presence/redis"
 	"github.com/aether-gateway/gateway/internal/gateway"
 	"github.com/aether-gateway/gateway/internal/router"
+	"github.com/aether-gateway/gateway/internal/store"
 )
 
 // Gateway is the address of one gateway, at which one process runs after another. Its faults apply
@@ -24,9 +25,12 @@ type Gateway struct {
 	// latency is the time of one trip to the log or the database, or back.
 	latency atomic.Int64
 
+	// building is held while Start builds a process, which reads the store. It guards started.
+	building store.Lock
+	started  int
+
 	mu      sync.Mutex
 	current *process // nil while no process runs
-	started int
 }
 
 // process is one run of a gateway.
@@ -78,9 +82,9 @@ func (g *Gateway) Core() *gateway.Gateway {
 
 // Start starts a process unless one runs. It does not wait for readiness.
 func (g *Gateway) Start() {
-	g.mu.Lock()
-	defer g.mu.Unlock()
-	if g.current != nil {
+	_ = g.building.Acquire(context.Background()) // only the context fails it
+	defer g.building.Release()
+	if g.Running() {
 		return
 	}
 	g.started++
@@ -119,7 +123,16 @@ func (g *Gateway) Start() {
 			w.tb.Errorf("%s failed to start: %v", name, err)
 		}
 	})
+	g.mu.Lock()
+	defer g.mu.Unlock()
 	g.current = p
+}
+
+// built is process after a concurrent Start has returned.
+func (g *Gateway) built() *process {
+	_ = g.building.Acquire(context.Background()) // only the context fails it
+	defer g.building.Release()
+	return g.process()
 }
 
 // AwaitReady reports whether the current process has finished its start within the limit.
@@ -139,7 +152,7 @@ func (g *Gateway) AwaitReady(limit time.Duration) bool {
 
 // Stop ends the process as SIGTERM does, and returns when it has exited.
 func (g *Gateway) Stop() error {
-	p := g.process()
+	p := g.built()
 	if p == nil {
 		return nil
 	}
@@ -152,7 +165,7 @@ func (g *Gateway) Stop() error {
 
 // Kill ends the process as SIGKILL does. It has no effect on anything afterwards.
 func (g *Gateway) Kill() {
-	if p := g.process(); p != nil {
+	if p := g.built(); p != nil {
 		g.end(p)
 	}
 }
