@@ -285,7 +285,7 @@ func TestJoinStartsAndStopsItsCommand(t *testing.T) {
 		return
 	}
 	pid := s.pid(caller, joined)
-	if got, _ := s.get(caller, joined, "/env"); !strings.Contains(got, serverVariable) || strings.Contains(got, "AETHER_") {
+	if got, _ := s.get(caller, joined, "/env"); !strings.Contains(got, serverVariable) || !strings.Contains(got, "AETHER_ADDR=") || strings.Count(got, "AETHER_") != 1 {
 		t.Errorf("the server's environment is %s", got)
 	}
 	time.Sleep(400 * time.Millisecond) // longer than --idle
