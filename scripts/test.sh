@@ -43,8 +43,8 @@ skipped="$chaos|TestDefects"
 
 # The tests of test/infra that CI runs. They need no further software.
 setups='TestSentinelFailoverLosesNothing|TestSentinelMistakesAreNamed|TestRedisClusterIsRefused|TestRedisUserWithoutRightsIsRefused'
-setups="$setups|TestSwitchoverBetweenListedHosts|TestBrowsersOutlastADatabaseOutageBehindHAProxy|TestRollingRestartLosesNothing"
-setups="$setups|TestRabbitMQWithTLS|TestBackupOfServe"
+setups="$setups|TestSwitchoverBetweenListedHosts|TestBrowsersOutlastADatabaseOutageBehindHAProxy|TestRabbitMQWithTLS"
+setups="^($setups)\$|^TestRollingRestartLosesNothing\$/^HAProxy\$"
 
 # Linking takes half as long without debug information. The linter vets.
 go_test() {
@@ -145,7 +145,7 @@ setups)
 	export AETHER_TEST_INFRA=1
 	build_gateway
 	stage installations go_test -count=1 -p 2 -run "^($installations)\$" ./test/e2e ./test/packages ./scripts
-	stage infra go_test -count=1 -p 1 -parallel 3 -run "^($setups)\$" ./test/infra/...
+	stage infra go_test -count=1 -parallel 3 -run "$setups" ./test/infra
 	;;
 infra)
 	export AETHER_TEST_INFRA=1

@@ -30,7 +30,8 @@ func hire(w *world.World, g *world.Gateway, jobTime time.Duration) *worker {
 	return k
 }
 
-// Every worker has room for every job, so only the gateway's choice spreads them (delivery rule T1).
+// The first worker always has room when the workers are idle, so only the gateway's choice spreads
+// the jobs (delivery rule T1).
 func TestEveryWorkerGetsAShareOfTheJobs(t *testing.T) {
 	t.Parallel()
 	const workers, jobs = 4, 120
