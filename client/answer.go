@@ -92,8 +92,9 @@ func (c *Client) Call(ctx context.Context, to, text string, opts ...CallOption) 
 type AttachOption func(*Answer)
 
 // AfterEvent skips the events up to that [AnswerEvent.Seq], also for [Answer.Text].
-// If the call has no such event, reading fails with CodeOutOfRange.
-func AfterEvent(seq uint64) AttachOption { return func(a *Answer) { a.seq = seq } }
+// If the call has no such event, reading fails with CodeOutOfRange. If that event is a
+// question, [Answer.Reply] counts it as read.
+func AfterEvent(seq uint64) AttachOption { return func(a *Answer) { a.seq, a.after = seq, seq } }
 
 // Attach returns the answer of an earlier call, from its first event. It works in any
 // process and at any gateway, until the task expires. CodeNotFound: the call does not
@@ -117,6 +118,7 @@ type Answer struct {
 	ID string
 
 	c        *Client
+	after    uint64 // the seq of AfterEvent
 	seq      uint64 // of the last event that was yielded
 	status   TaskStatus
 	text     strings.Builder
@@ -202,12 +204,22 @@ func (a *Answer) Text(ctx context.Context) (string, error) {
 // Reply answers the last question that was read, and the call continues. If none was read,
 // it answers the open one. The errors are those of [Answer.ReplyTo].
 func (a *Answer) Reply(ctx context.Context, text string) error {
-	return a.ReplyTo(ctx, a.Question(), text)
+	return a.ReplyData(ctx, "", []byte(text))
 }
 
 // ReplyData is [Answer.Reply] with data of a media type.
 func (a *Answer) ReplyData(ctx context.Context, mediaType string, data []byte) error {
-	return a.ReplyDataTo(ctx, a.Question(), mediaType, data)
+	question := a.Question()
+	if question == 0 && a.after > 0 {
+		_, err := a.c.readEvents(ctx, a.ID, a.after-1, func(e AnswerEvent) bool {
+			question = e.Question
+			return false
+		})
+		if err != nil {
+			return err
+		}
+	}
+	return a.ReplyDataTo(ctx, question, mediaType, data)
 }
 
 // ReplyTo answers the question with that id; 0 means the open one. If the question is

@@ -42,6 +42,41 @@ def test_script_calls_a_blocking_agent(gateway):
         user.send(agent.address, "late")
 
 
+def test_reply_answers_the_question_that_the_script_saw(gateway):
+    world = World(gateway)
+    with (
+        blocking.connect(**world.agent_options()) as agent,
+        blocking.connect(**world.user_options()) as user,
+    ):
+
+        @agent.serve
+        def approve(call):
+            if call.text != "no":
+                raise call.needs_input("Drop it?" if call.resumed else "Read it?")
+            call.write("kept")
+
+        def question(answer):
+            with pytest.raises(aether.InputRequired) as asked:
+                answer.text()
+            return asked.value.id
+
+        tab = user.call(agent.address, "go", context_id="c")
+        first = question(tab)
+        tab.reply("yes")
+        second = question(tab)
+        phone = user.attach(tab.id)
+        assert next(event.question for event in phone if event.question) == phone.question == first
+        with pytest.raises(aether.StaleQuestion) as stale:
+            phone.reply("yes")
+        assert isinstance(stale.value, aether.InvalidArgument)
+        with pytest.raises(aether.InvalidArgument, match="question"):
+            phone.reply("yes", question=-1)
+        (record,) = user.conversation("c")
+        assert [m.question_id for m in record.messages if m.question] == [first, second]
+        phone.reply("no", question=second)
+        assert tab.text() == "kept"
+
+
 def test_timeout_and_errors_reach_the_script(gateway):
     world = World(gateway)
     with pytest.raises(aether.Unauthenticated):

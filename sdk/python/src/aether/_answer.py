@@ -88,14 +88,16 @@ class Answer:
     Attributes:
         id: The call's task id, for `Client.attach`.
         status: The status as of the last event that was read; None before the first.
+        question: The id of the last question that was read; 0 before the first.
     """
 
     def __init__(self, connection: Connection, feeds: Feeds, call_id: str, after: int = 0) -> None:
         self.id = call_id
         self.status: TaskStatus | None = None
+        self.question = 0
         self._connection = connection
         self._feeds = feeds
-        self._seq = after
+        self._after = self._seq = after
         self._text = io.StringIO(newline="")
 
     def __repr__(self) -> str:
@@ -114,29 +116,42 @@ class Answer:
         if last.status in ("failed", "rejected"):
             raise CallFailed(last.reason)
         if last.status != "completed":
-            raise InputRequired(last.reason)
+            self.question = last.question or self.question
+            asked = InputRequired(last.reason)
+            asked.id = last.question
+            raise asked
 
     @property
     def partial_text(self) -> str:
-        """The main output of the current attempt, as far as it was read."""
+        """The valid main output, as far as it was read."""
         return self._text.getvalue()
 
     async def text(self) -> str:
-        """Reads the remaining events, and returns the whole main output of the last attempt."""
+        """Reads the remaining events, and returns the whole valid main output."""
         async for _ in self:
             pass
         return self.partial_text
 
-    async def reply(self, content: Content, *, media_type: str = "") -> None:
+    async def reply(
+        self, content: Content, *, media_type: str = "", question: int | None = None
+    ) -> None:
         """Answers the agent's question, and the call continues.
 
+        Args:
+            question: The question's id, such as `InputRequired.id`; 0 means the open question. The
+                default is the last one that was read, or the open one if none was.
+
         Raises:
+            StaleQuestion: That question is closed, and the call waits at another one.
             InvalidArgument: The call does not wait, for example because another window has replied.
         """
+        if question is None:
+            question = self.question or await self._skipped_question()
+        check.integer("question", question, 0, check.MAX_INT64)
         media_type, data = encode_content(content, media_type, self._connection.session.max_payload)
         event = pb.StoredEvent(kind=pb.StoredEvent.KIND_INPUT, media_type=media_type, data=data)
         resume = pb.TaskOperation(
-            op=pb.TaskOperation.OP_TYPE_RESUME, task_id=self.id, events=[event]
+            op=pb.TaskOperation.OP_TYPE_RESUME, task_id=self.id, events=[event], question=question
         )
         await operate(self._connection, resume)
 
@@ -148,9 +163,19 @@ class Answer:
         with contextlib.suppress(InvalidArgument):  # Only an ended task cannot be cancelled.
             await operate(self._connection, cancel)
 
+    async def _skipped_question(self) -> int:
+        """Returns the id of the event after which this reader attached, if that is a question."""
+        if self._after:
+            async with contextlib.aclosing(self._feeds.read(self.id, self._after - 1)) as batches:
+                async for batch in batches:
+                    if batch.events:
+                        return Event._decode(batch.events[0]).question
+        return 0
+
     def _take(self, event: Event) -> Event:
         self._seq = event.seq
         self.status = event.status or self.status
+        self.question = event.question or self.question
         if event.kind == "reset":
             self._text = io.StringIO(newline="")
         self._text.write(event.text)

@@ -22,6 +22,7 @@ class ChatMessage:
     Attributes:
         question: The text is a question from `Call.needs_input`.
         parts: The data events and named outputs of the agent, or the caller's data.
+        question_id: The id of a question, for `Answer.reply`.
     """
 
     call_id: str
@@ -29,6 +30,7 @@ class ChatMessage:
     text: str = ""
     question: bool = False
     parts: tuple[Event, ...] = ()
+    question_id: int = 0
 
 
 @dataclasses.dataclass(frozen=True, slots=True)
@@ -36,7 +38,7 @@ class CallRecord:
     """One call of a conversation.
 
     Attributes:
-        messages: They begin with the request, and have the output of the last attempt only.
+        messages: They begin with the request, and omit the output of a turn that ran again.
         truncated: The call exceeds about 2 MiB. `Client.attach` reads all of it.
     """
 
@@ -54,7 +56,9 @@ class CallRecord:
                 parts = (event,) if event.media_type else ()
                 messages.append(ChatMessage(call_id, "caller", text, parts=parts))
             elif event.kind == "status":
-                messages.append(ChatMessage(call_id, "agent", event.reason, question=True))
+                messages.append(
+                    ChatMessage(call_id, "agent", event.reason, True, question_id=event.question)
+                )
             else:
                 continues = messages[-1].role == "agent" and not messages[-1].question
                 output = messages.pop() if continues else ChatMessage(call_id, "agent")

@@ -17,6 +17,7 @@ Content: TypeAlias = check.Payload | dict[str, Any] | list[Any]
 """Text, bytes, or a dict or list that the SDK encodes as JSON."""
 
 _JSON = "application/json"
+_ASKING = (pb.TASK_STATUS_WAITING_INPUT, pb.TASK_STATUS_WAITING_AUTHORITY)
 _KINDS: dict[int, EventKind] = {
     pb.StoredEvent.KIND_TEXT: "text",
     pb.StoredEvent.KIND_DATA: "data",
@@ -32,12 +33,15 @@ class Event:
 
     Attributes:
         seq: Counts from 1, without holes.
-        kind: `reset` begins a new attempt, and voids the earlier output.
+        kind: `reset` begins a new attempt, and voids the earlier output. The output of the finished
+            turns follows again.
         text: The next piece of the main output. It is empty for all other events.
         name: The output that the event belongs to; empty for the main output.
         data: The content of a `text`, `data` or `input` event.
         status: The new status, in a `status` event.
         reason: The error or the question, in a `status` event.
+        question: The id of the question that a `status` event asks; otherwise 0.
+        origin_seq: For output that follows a `reset` again, the `seq` at which it first ended.
     """
 
     seq: int
@@ -50,6 +54,8 @@ class Event:
     status: TaskStatus | None
     reason: str
     time: datetime | None
+    question: int = 0
+    origin_seq: int = 0
 
     def json(self) -> Any:
         """Parses `data` as JSON."""
@@ -70,6 +76,8 @@ class Event:
             status=status_of(event.status) if is_status else None,
             reason=data.decode(errors="replace") if is_status else "",
             time=from_milliseconds(event.at_ms),
+            question=event.seq if event.status in _ASKING and not event.paused else 0,
+            origin_seq=event.origin_seq,
         )
 
 

@@ -58,6 +58,10 @@ class Answer(View[_answer.Answer]):
         return self._target.status
 
     @property
+    def question(self) -> int:
+        return self._target.question
+
+    @property
     def partial_text(self) -> str:
         return self._target.partial_text
 

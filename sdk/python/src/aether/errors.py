@@ -61,7 +61,7 @@ class AetherError(Exception):
 class InvalidArgument(AetherError, ValueError):
     """An argument is invalid, or this kind of principal cannot make the request."""
 
-    codes = (
+    codes: ClassVar[tuple[str, ...]] = (
         "ERR_INVALID_ARGUMENT",
         "ERR_INVALID_TOPIC",
         "ERR_INVALID_FILTER",
@@ -186,6 +186,17 @@ class HTTPFailed(AetherError):
 
 
 class InputRequired(AetherError):
-    """A call waits for `Answer.reply`. `message` is the agent's question."""
+    """A call waits for `Answer.reply`. `message` is the agent's question.
+
+    Attributes:
+        id: The question's id; 0 if the call is only paused.
+    """
 
     codes = ("CLIENT_NEEDS_INPUT",)
+    id: int = 0
+
+
+class StaleQuestion(InvalidArgument):
+    """A reply names a closed question, and the call waits at another one. Read the call again."""
+
+    codes = ("ERR_STALE_QUESTION",)
