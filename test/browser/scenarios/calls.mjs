@@ -122,6 +122,30 @@ scenario('calls: a question is answered from another tab, and a new conversation
   await first.shows(call, 'completed', [...asked, 'Savings', 'Nothing.']);
 });
 
+scenario('calls: a reply that was typed for one question does not answer the next', async ({ context, page, name }) => {
+  const agent = await Agent.enter(name, 'serve twice');
+  const first = await Console.asUser(page, name, name);
+  await first.ask(agent.address, 'Clean up');
+  const call = await agent.turn();
+  await call.write('A plan.');
+  await call.ask('Read the logs?');
+  const shown = ['Clean up', 'A plan.', 'Read the logs?'];
+  const second = await Console.asUser(await context.newPage(), name, name);
+  for (const tab of [first, second]) {
+    await tab.shows(call, 'waiting_input', shown);
+    await tab.type('yes');
+  }
+  await first.button('Reply').click();
+  await (await agent.turn()).fail('the model is overloaded');
+  await (await agent.turn()).ask('Drop the database?');
+  await second.shows(call, 'waiting_input', [...shown, 'yes', 'Drop the database?']);
+  await second.button('Reply').click();
+  await second.page.getByText('the agent now asks another question').waitFor();
+  await second.type('no');
+  await second.button('Reply').click();
+  assert.equal((await agent.turn()).text, 'no');
+});
+
 scenario('calls: an offline agent, a new attempt, a failure and a denial are shown', async ({ page, name }) => {
   const c = await Console.asUser(page, name, name);
   await c.ask(`ag::${name}::agent::1`, 'Are you there?');

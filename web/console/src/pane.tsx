@@ -6,7 +6,7 @@ import { line, time } from "./format.ts";
 import { MessageLog } from "./messagelog.tsx";
 import { useScroll } from "./scroll.ts";
 import type { Talk } from "./talk.ts";
-import type { FollowedCall } from "./thread.ts";
+import type { FollowedCall, Question } from "./thread.ts";
 import { Empty, Field, Name, Trouble } from "./ui.tsx";
 import { useThread } from "./usecalls.ts";
 
@@ -53,6 +53,8 @@ export function Pane({ talk, directory, announce, to, setTo, suggestions }: Prop
 
   const [text, setText] = useState("");
   const box = useRef<HTMLTextAreaElement>(null);
+  /** The question that was shown when the user began to type. */
+  const draftFor = useRef<Question>();
   const log = useScroll(`${calls} ${contextId}`, thread?.calls[0]?.id);
 
   useEffect(() => {
@@ -63,7 +65,7 @@ export function Pane({ talk, directory, announce, to, setTo, suggestions }: Prop
   const closed = talk.link.state === "closed";
   const canSend = address !== "" && text.trim() !== "" && !closed && (!calls || thread !== undefined);
   const canStop = !closed && (thread?.open.length ?? 0) > 0;
-  const question = thread?.asking?.transcript.question;
+  const question = thread?.question;
 
   const send = async () => {
     if (!canSend) return;
@@ -75,8 +77,11 @@ export function Pane({ talk, directory, announce, to, setTo, suggestions }: Prop
       await talk.send(address, text);
       return;
     }
+    const begun = draftFor.current;
+    draftFor.current = undefined;
+    const answered = begun && thread.calls.includes(begun.call) ? begun : question;
     // The text returns to the form after a failure, for a correction or a retry.
-    if (!(await thread.send(text))) setText((typed) => (typed === "" ? text : `${text}\n${typed}`));
+    if (!(await thread.send(text, answered))) setText((typed) => (typed === "" ? text : `${text}\n${typed}`));
     announce();
   };
   const stop = async () => {
@@ -133,14 +138,17 @@ export function Pane({ talk, directory, announce, to, setTo, suggestions }: Prop
           </div>
         </div>
         <Trouble text={thread?.error ?? ""} id="call-error" />
-        {question === undefined ? null : <p class="replying" id="replying">Replying to: <Name text={line(question)} /></p>}
+        {question === undefined ? null : <p class="replying" id="replying">Replying to: <Name text={line(question.text)} /></p>}
         <div class="compose-text">
           <label class="field grow">
             <span class="label">Message</span>
             <textarea
               ref={box} rows={2} value={text} aria-describedby={question === undefined ? undefined : "replying"}
               placeholder={canStop ? "Enter to send, Esc to stop" : "Enter to send, Shift+Enter for a new line"}
-              onInput={(e) => setText(e.currentTarget.value)}
+              onInput={(e) => {
+                if (text === "") draftFor.current = question;
+                setText(e.currentTarget.value);
+              }}
               onKeyDown={(e) => {
                 if (e.isComposing) return;
                 if (e.key === "Escape" && canStop) void stop();

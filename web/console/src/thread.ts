@@ -15,6 +15,7 @@ const versionOf = (t: TaskInfo): string => `${t.status}/${t.attempt}/${t.turn}`;
 function describe(action: string, e: unknown): string {
   if (!(e instanceof AetherError)) return `${action}: ${String(e)}`;
   if (e.code === "CLIENT_UNKNOWN_OUTCOME") return `${action}: the gateway did not respond. Try again.`;
+  if (e.code === "ERR_STALE_QUESTION") return `${action}: the agent now asks another question (${e.code}). Read it before you reply.`;
   return `${action}: ${e.message} (${e.code}). ${hintOf(e.code, e.retryable, e.retryAfterMs)}`.trim();
 }
 
@@ -87,6 +88,13 @@ export class FollowedCall {
   }
 }
 
+/** A question of a call. */
+export interface Question {
+  call: FollowedCall;
+  id: number;
+  text: string;
+}
+
 /** The loaded part of one stored conversation. Its methods do not throw; they set {@link Thread.error}. */
 export class Thread {
   /** Oldest first. Only the user's actions add to them. */
@@ -120,9 +128,11 @@ export class Thread {
     return this.calls.filter((c) => !c.transcript.ended);
   }
 
-  /** The newest call that waits for a reply. */
-  get asking(): FollowedCall | undefined {
-    return this.calls.findLast((c) => c.transcript.question !== undefined);
+  /** The question of the newest call that waits for a reply. */
+  get question(): Question | undefined {
+    const call = this.calls.findLast((c) => c.transcript.question !== undefined);
+    const asked = call?.transcript.question;
+    return call && asked && { call, id: asked.seq, text: asked.text };
   }
 
   /** Loads the newest page. It keeps the earlier pages if they join it without a gap. */
@@ -166,17 +176,16 @@ export class Thread {
     this.changed();
   }
 
-  /** Replies to the open question if there is one, and makes a call otherwise. It returns whether the gateway stored the text. */
-  async send(text: string): Promise<boolean> {
-    const { asking } = this;
+  /** Replies to the question that the user saw, or makes a call if there was none. It returns whether the gateway stored the text. */
+  async send(text: string, question: Question | undefined): Promise<boolean> {
     const request = this.#failed?.text === text ? this.#failed : { key: randomId(), text };
     this.#failed = undefined;
     this.error = "";
     this.sending = [...this.sending, request];
     this.changed();
-    const ok = await this.#enqueue(asking ? "The reply failed" : "The call failed", async () => {
+    const ok = await this.#enqueue(question ? "The reply failed" : "The call failed", async () => {
       try {
-        await (asking ? this.#reply(asking, text) : this.#call(request.key, text));
+        await (question ? this.#reply(question, text) : this.#call(request.key, text));
       } finally {
         this.sending = this.sending.filter((r) => r !== request);
       }
@@ -210,9 +219,9 @@ export class Thread {
     void call.follow();
   }
 
-  async #reply(call: FollowedCall, text: string): Promise<void> {
+  async #reply({ call, id }: Question, text: string): Promise<void> {
     try {
-      await (await call.answer()).reply(text);
+      await (await call.answer()).reply(text, { question: id });
     } finally {
       // After a rejection this shows the reply of the window that was faster.
       void call.follow();

@@ -18,6 +18,8 @@ export interface Passage {
   attachments: Attachment[];
   /** The number of attachment events beyond {@link maxAttachments}, which are dropped. */
   omitted: number;
+  /** The seq of a question, which is its id, or of a reply that was read as an event; otherwise 0. */
+  seq: number;
 }
 
 export const maxAttachments = 50;
@@ -25,7 +27,7 @@ export const maxAttachments = 50;
 const endedStatuses: ReadonlySet<string> = new Set(["completed", "failed", "cancelled", "rejected"]);
 const decoder = new TextDecoder();
 
-const passage = (kind: Passage["kind"], text: string): Passage => ({ kind, text, attachments: [], omitted: 0 });
+const passage = (kind: Passage["kind"], text: string, seq = 0): Passage => ({ kind, text, attachments: [], omitted: 0, seq });
 
 function attach(to: Passage, e: AnswerEvent): void {
   const named = e.kind === "text" ? to.attachments.find((a) => a.mediaType === "" && a.name === e.name) : undefined;
@@ -43,7 +45,7 @@ function attach(to: Passage, e: AnswerEvent): void {
 
 function passageOf(m: ChatMessage): Passage {
   const output = m.question ? "question" : "output";
-  const p = passage(m.role === "caller" ? "input" : output, m.text);
+  const p = passage(m.role === "caller" ? "input" : output, m.text, m.questionId);
   for (const part of m.parts) attach(p, part);
   return p;
 }
@@ -80,9 +82,9 @@ export class Transcript {
   }
 
   /** The question that waits for a reply. A paused call has the same status, but no question. */
-  get question(): string | undefined {
+  get question(): Passage | undefined {
     const last = this.passages.at(-1);
-    return this.status === "waiting_input" && last?.kind === "question" ? last.text : undefined;
+    return this.status === "waiting_input" && last?.kind === "question" ? last : undefined;
   }
 
   /** Returns an empty transcript of the same request, to which all events can be applied. */
@@ -97,8 +99,11 @@ export class Transcript {
     this.attempt = Math.max(this.attempt, e.attempt);
     switch (e.kind) {
       case "status":
-        // Only a running call asks; any other is being paused.
-        if (e.status === "waiting_input" && this.status === "running") this.passages.push(passage("question", e.reason));
+        if (e.status === "waiting_input" && e.question !== undefined) {
+          // A retry asks the open question again, with a new id.
+          if (this.status === "queued" && this.passages.at(-1)?.kind === "question") this.passages.pop();
+          this.passages.push(passage("question", e.reason, e.question));
+        }
         this.status = e.status;
         this.reason = e.reason;
         break;
@@ -106,25 +111,28 @@ export class Transcript {
         this.passages = this.passages.filter((p) => p.kind !== "output");
         break;
       case "input": {
-        const reply = passage("input", e.mediaType === "" ? decoder.decode(e.data) : "");
+        const reply = passage("input", e.mediaType === "" ? decoder.decode(e.data) : "", e.seq);
         if (e.mediaType !== "") attach(reply, e);
         this.passages.push(reply);
         break;
       }
       case "text":
       case "data":
-        if (e.kind === "text" && e.name === "") this.#output().text += e.text;
-        else attach(this.#output(), e);
+        if (e.kind === "text" && e.name === "") this.#output(e).text += e.text;
+        else attach(this.#output(e), e);
         break;
       default:
     }
   }
 
-  #output(): Passage {
-    const last = this.passages.at(-1);
-    if (last?.kind === "output") return last;
+  /** Returns the passage for an output event. Repeated output returns to its first place. */
+  #output({ originSeq }: AnswerEvent): Passage {
+    const later = originSeq === undefined ? -1 : this.passages.findIndex((p) => p.seq > originSeq);
+    const at = later < 0 ? this.passages.length : later;
+    const previous = this.passages[at - 1];
+    if (previous?.kind === "output") return previous;
     const next = passage("output", "");
-    this.passages.push(next);
+    this.passages.splice(at, 0, next);
     return next;
   }
 }

@@ -13,19 +13,28 @@ function transcriptOf(...events: Partial<AnswerEvent>[]): Transcript {
 }
 
 const status = (name: string, reason = ""): Partial<AnswerEvent> => ({ kind: "status", status: name, reason });
+const asks = (reason: string, question: number): Partial<AnswerEvent> => ({ ...status("waiting_input", reason), question });
 const bytes = (text: string): Uint8Array => new TextEncoder().encode(text);
 
-test("a reset discards the output, and keeps questions and replies", () => {
+test("a reset discards the output, and repeated output returns to its place", () => {
   const t = transcriptOf(
-    status("running"), { text: "a" }, status("waiting_input", "which?"), { kind: "input", data: bytes("this") }, status("running"), { text: "b" },
-    { kind: "reset", attempt: 2 }, { kind: "unknown", attempt: 2 }, { text: "c", attempt: 2 }, { text: "d", attempt: 2 },
+    status("running"), { text: "a" }, asks("which?", 3), { kind: "input", data: bytes("this") }, status("running"), { text: "b" },
+    { kind: "reset", attempt: 2 }, { kind: "unknown", attempt: 2 }, { text: "a", attempt: 2, originSeq: 2 }, { text: "c", attempt: 2 }, { text: "d", attempt: 2 },
   );
-  assert.deepEqual(t.passages.map((p) => `${p.kind} ${p.text}`), ["input request", "question which?", "input this", "output cd"]);
+  assert.deepEqual(t.passages.map((p) => `${p.kind} ${p.text}`), ["input request", "output a", "question which?", "input this", "output cd"]);
   assert.equal(t.attempt, 2);
 });
 
+test("a retry at a question shows it once, with its new id", () => {
+  const t = transcriptOf(
+    status("running"), { text: "a" }, asks("which?", 3), status("cancelled"), { kind: "reset" }, status("queued"), { text: "a", originSeq: 2 }, asks("which?", 8),
+  );
+  assert.deepEqual(t.passages.map((p) => p.text), ["request", "a", "which?"]);
+  assert.equal(t.question?.seq, 8);
+});
+
 test("a paused call has no question", () => {
-  assert.equal(transcriptOf(status("running"), status("waiting_input", "which?")).question, "which?");
+  assert.equal(transcriptOf(status("running"), asks("which?", 2)).question?.text, "which?");
   assert.equal(transcriptOf(status("queued"), status("waiting_input", "maintenance")).question, undefined);
 });
 

@@ -15,7 +15,7 @@ export interface AnswerEvent {
   /** Counts from 1, without holes. */
   readonly seq: number;
   readonly attempt: number;
-  /** After "reset" a new attempt begins: discard the earlier output. A later gateway may add kinds. */
+  /** After "reset" a new attempt begins: discard the earlier output. That of the finished turns follows again. A later gateway may add kinds. */
   readonly kind: "text" | "data" | "status" | "input" | "reset" | (string & {});
   /** The next piece of the main output; "" for all other events. */
   readonly text: string;
@@ -29,6 +29,10 @@ export interface AnswerEvent {
   /** Of a status event: the error or the question. */
   readonly reason: string;
   readonly timestamp: Date;
+  /** Of a status event that asks a question: the question's id. */
+  readonly question?: number;
+  /** Of output that follows a reset again: the `seq` at which it first ended. */
+  readonly originSeq?: number;
 }
 
 /** Text, or bytes of a media type. */
@@ -52,6 +56,8 @@ export interface ChatMessage {
   text: string;
   /** The text is a question from `needsInput`. */
   question: boolean;
+  /** The id of a question, for {@link Answer.reply}. */
+  questionId?: number;
   /** The data events and named outputs, or the caller's data. */
   parts: AnswerEvent[];
 }
@@ -59,7 +65,7 @@ export interface ChatMessage {
 /** One call of a conversation. */
 export interface CallRecord {
   task: TaskInfo;
-  /** They begin with the request, and have the output of the last attempt only. */
+  /** They begin with the request, and omit the output of a turn that ran again. */
   messages: ChatMessage[];
   /** The call exceeds about 2 MiB; `attach` reads all of it. */
   truncated: boolean;
@@ -77,6 +83,7 @@ const decoder: TextDecoder = new TextDecoder("utf-8", { ignoreBOM: true });
 
 function eventOf(e: StoredEvent): AnswerEvent {
   const status: boolean = e.kind === Kind.STATUS;
+  const asks: boolean = (e.status === TaskStatus.WAITING_INPUT || e.status === TaskStatus.WAITING_AUTHORITY) && !e.paused;
   return {
     seq: Number(e.seq),
     attempt: e.attempt,
@@ -88,6 +95,8 @@ function eventOf(e: StoredEvent): AnswerEvent {
     status: status ? (TaskStatus[e.status] ?? "").toLowerCase() : "",
     reason: status ? decoder.decode(e.data) : "",
     timestamp: new Date(Number(e.atMs)),
+    ...(asks && { question: Number(e.seq) }),
+    ...(e.originSeq > 0n && { originSeq: Number(e.originSeq) }),
   };
 }
 
@@ -135,6 +144,7 @@ export class Answer implements AsyncIterable<AnswerEvent> {
   #seq: bigint;
   #status: string = "";
   #text: string = "";
+  #question: number = 0;
 
   /** @internal */
   constructor(
@@ -142,7 +152,7 @@ export class Answer implements AsyncIterable<AnswerEvent> {
     readonly id: string,
     private readonly rpc: Rpc,
     private readonly feeds: Feeds,
-    afterSeq: number = 0,
+    private readonly afterSeq: number = 0,
   ) {
     if (!(Number.isSafeInteger(afterSeq) && afterSeq >= 0)) throw invalid(`afterSeq is ${afterSeq}`);
     this.#seq = BigInt(afterSeq);
@@ -151,6 +161,11 @@ export class Answer implements AsyncIterable<AnswerEvent> {
   /** The status as of the last event that was read; "" before the first. */
   get status(): string {
     return this.#status;
+  }
+
+  /** The id of the last question that was read; 0 before the first. */
+  get question(): number {
+    return this.#question;
   }
 
   [Symbol.asyncIterator](): AsyncIterator<AnswerEvent> {
@@ -171,27 +186,55 @@ export class Answer implements AsyncIterable<AnswerEvent> {
         this.#seq = stored.seq;
         this.#status = e.status || this.#status;
         this.#text = e.kind === "reset" ? "" : this.#text + e.text;
+        this.#question = e.question ?? this.#question;
         yield e;
       }
       if (!batch.status) continue;
-      const { status, reason } = eventOf(batch.status);
+      const { status, reason, question = this.#question } = eventOf(batch.status);
       this.#status = status;
+      this.#question = question;
       if (status === "completed") return;
       if (status === "cancelled") throw new AetherError("CLIENT_CALL_CANCELLED", reason || "the call was cancelled");
       throw new AetherError(status.startsWith("waiting") ? "CLIENT_NEEDS_INPUT" : "CLIENT_CALL_FAILED", reason);
     }
   }
 
-  /** Reads the remaining events, and returns the whole main output of the last attempt. It throws as {@link events}. */
+  /** Reads the remaining events, and returns the whole valid main output. It throws as {@link events}. */
   async text(options: { signal?: AbortSignal } = {}): Promise<string> {
     const events: AsyncGenerator<AnswerEvent, void> = this.events(options);
     while (!(await events.next()).done);
     return this.#text;
   }
 
-  /** Answers the call's question. ERR_INVALID_ARGUMENT: the call does not wait for input, for example because another window has replied. */
-  async reply(content: Content, options: CallOptions = {}): Promise<void> {
-    await this.rpc.operate({ op: Op.RESUME, taskId: this.id, events: [{ kind: Kind.INPUT, ...encodeContent(content, this.rpc.maxPayload) }] }, options);
+  /**
+   * Answers the question whose id is `question`; 0 means the open one. The default is the last question that was read,
+   * or the open one if none was. If that question is closed, for example because another window has replied, it throws
+   * ERR_STALE_QUESTION while the call waits at another question, and ERR_INVALID_ARGUMENT while it waits at none.
+   */
+  async reply(content: Content, options: CallOptions & { question?: number | undefined } = {}): Promise<void> {
+    const input = { kind: Kind.INPUT, ...encodeContent(content, this.rpc.maxPayload) };
+    const question: number = options.question ?? (this.#question || (await this.#skippedQuestion(options)));
+    if (!(Number.isSafeInteger(question) && question >= 0)) throw invalid(`question is ${question}`);
+    await this.rpc.operate({ op: Op.RESUME, taskId: this.id, question: BigInt(question), events: [input] }, options);
+  }
+
+  /** Returns the id of the event after which this reader attached, if that is a question; otherwise 0. */
+  async #skippedQuestion({ signal, timeoutMs = 30_000 }: CallOptions): Promise<number> {
+    if (this.afterSeq === 0) return 0;
+    const reading: AbortController = new AbortController();
+    const abort = (): void => reading.abort(signal?.aborted ? signal.reason : new AetherError("CLIENT_NOT_SENT", "the reply was not sent in time", { retryable: true }));
+    const timer: ReturnType<typeof setTimeout> = setTimeout(abort, Math.min(timeoutMs, 2 ** 31 - 1));
+    signal?.addEventListener("abort", abort);
+    try {
+      signal?.throwIfAborted();
+      for await (const batch of this.feeds.read(this.id, (): bigint => BigInt(this.afterSeq - 1), reading.signal)) {
+        if (batch.events[0]) return eventOf(batch.events[0]).question ?? 0;
+      }
+      return 0;
+    } finally {
+      clearTimeout(timer);
+      signal?.removeEventListener("abort", abort);
+    }
   }
 
   /** Cancels the call and aborts its handler's signal. The output so far stays readable. Cancelling a call that has ended has no effect. */
@@ -228,7 +271,7 @@ function recordOf(entry: ConversationEntry): CallRecord {
       const m: ChatMessage = add("caller", textOf(e.mediaType, e.data), false);
       if (e.mediaType !== "") m.parts.push(e);
     } else if (e.kind === "status") {
-      add("agent", e.reason, true);
+      add("agent", e.reason, true).questionId = e.seq;
     } else {
       const last: ChatMessage | undefined = messages.at(-1);
       const m: ChatMessage = last?.role === "agent" && !last.question ? last : add("agent", "", false);

@@ -130,6 +130,28 @@ describe("the AI SDK's chat", { concurrency: 8, timeout: 120_000 }, () => {
     assert.deepEqual(chat.lines.slice(4), ["again", "Hm.|Which? (waiting_input)", "new", "Hm.|Which? (waiting_input)"]);
   });
 
+  test("a reply from a window that shows an earlier question fails, and a retry repeats no earlier turn", async () => {
+    const open = await serve("dora", async (call) => {
+      await call.write(`[${call.text}]`);
+      if (call.text !== "no") throw call.needsInput(call.resumed ? "Drop?" : "Read?");
+      if (call.attempt === 1) throw new Error("again");
+    });
+    const streamed = await open();
+    await streamed.sendMessage({ text: "go" });
+    const [chat, loaded, late] = [await open(), await open(), await open()];
+    await chat.sendMessage({ text: "yes" });
+    for (const c of [streamed, loaded]) {
+      await c.sendMessage({ text: "yes" });
+      assert.equal((c.error as AetherError).code, "ERR_STALE_QUESTION");
+    }
+    await chat.sendMessage({ text: "no" });
+    await late.sendMessage({ text: "yes" });
+    assert.equal((late.error as AetherError).code, "ERR_INVALID_ARGUMENT");
+    for (const c of [chat, await open()]) {
+      assert.deepEqual(c.lines, ["go", "[go]|Read? (waiting_input)", "yes", "[yes]|Drop? (waiting_input)", "no", "[no] (completed)"]);
+    }
+  });
+
   test("named output and data become the same parts in the stream and in the history", async () => {
     const open = await serve("eve", async (call) => {
       await call.write("thinking", { name: "reasoning" });

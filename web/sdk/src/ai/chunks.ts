@@ -49,15 +49,20 @@ const outcomes: readonly string[] = ["CLIENT_CALL_FAILED", "CLIENT_CALL_CANCELLE
 /** Yields a turn from its start. If another window has begun a later turn, that one replaces it. */
 async function* chunksOf(turn: Promise<Turn>, signal: AbortSignal): AsyncGenerator<UIMessageChunk, void> {
   const { answer, index } = await turn;
-  const metadata = (status: string): CallMetadata => ({ callId: answer.id, status });
+  const metadata = (status: string): CallMetadata => ({ callId: answer.id, status, ...(status === "waiting_input" && { questionId: answer.question }) });
   yield { type: "start", messageId: messageId(answer.id, index), messageMetadata: metadata("running") };
   let writer: PartWriter = new PartWriter();
   let replies: number = 0;
+  let replied: number = 0; // the seq of the last reply
   let reason: string = "";
   try {
     for await (const e of answer.events({ signal })) {
-      if (e.kind === "input") replies++;
-      if (replies < index) continue;
+      if (e.kind === "input") {
+        replies++;
+        replied = e.seq;
+      }
+      // Repeated output from before the reply belongs to an earlier message.
+      if (replies < index || (e.originSeq ?? e.seq) < replied) continue;
       if (e.kind === "reset" || e.kind === "input") {
         writer = new PartWriter();
         yield { type: "reset-step" };

@@ -12,6 +12,8 @@ export interface CallMetadata {
    * "running" before that.
    */
   status: string;
+  /** With "waiting_input": the id of the question, which the next user message answers. */
+  questionId?: number;
 }
 
 /** A chat message with the metadata that the transport sets. */
@@ -69,7 +71,9 @@ export function messagesOf(call: CallRecord): CallMessage[] {
   const messages: CallMessage[] = [];
   for (const message of call.messages) {
     if (message.role === "agent") {
-      messages.at(-1)?.parts.push(...partsOf(message));
+      const answer: CallMessage | undefined = messages.at(-1);
+      answer?.parts.push(...partsOf(message));
+      if (answer?.metadata && message.questionId) answer.metadata.questionId = message.questionId;
       continue;
     }
     const turn: number = messages.length / 2;

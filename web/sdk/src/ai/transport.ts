@@ -19,6 +19,9 @@ export interface ChatTransportOptions<M extends UIMessage = CallMessage> extends
   content?: (message: M) => Content;
 }
 
+/** The statuses of a call after which a message begins a new one, although it follows a question. */
+const stopped: readonly TaskStatus[] = [TaskStatus.CANCELLED, TaskStatus.FAILED, TaskStatus.REJECTED];
+
 function plainText({ parts }: UIMessage): string {
   const texts: string[] = parts.map((part: UIMessage["parts"][number]): string => {
     if (part.type !== "text") throw invalid(`a call cannot carry a ${part.type} part; set the transport's content option`);
@@ -37,7 +40,10 @@ export class AetherChatTransport<M extends UIMessage = CallMessage> implements C
 
   constructor(private readonly options: ChatTransportOptions<M>) {}
 
-  /** Makes a call, or replies if the previous message is a question that is still open. The chat's `stop()` ends only the reading. */
+  /**
+   * Makes a call, or replies if the previous message is a question. The reply fails as in `Answer.reply` if another
+   * window has answered that question. The chat's `stop()` ends only the reading.
+   */
   async sendMessages({ chatId, messages, abortSignal }: Parameters<ChatTransport<M>["sendMessages"]>[0]): Promise<ReadableStream<UIMessageChunk>> {
     const last: M | undefined = messages.at(-1);
     if (last?.role !== "user") throw invalid("the last message is not a user message");
@@ -73,9 +79,9 @@ export class AetherChatTransport<M extends UIMessage = CallMessage> implements C
   private async send(chatId: string, content: Content, previous: CallMetadata | undefined): Promise<Turn> {
     const { session, to, attempts, metadata = {} } = this.options;
     const [call] = previous?.status === "waiting_input" ? await this.calls(chatId, 1, {}) : [];
-    if (call && call.task.taskId === previous?.callId && call.task.status === TaskStatus.WAITING_INPUT) {
+    if (call && call.task.taskId === previous?.callId && !stopped.includes(call.task.status)) {
       const answer = await session.attach(previous.callId);
-      await answer.reply(content);
+      await answer.reply(content, { question: previous.questionId });
       return { answer, index: lastTurn(call) + 1 };
     }
     return { answer: await session.call(to, content, { contextId: chatId, metadata, ...(attempts !== undefined && { attempts }) }), index: 0 };
