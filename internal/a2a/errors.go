@@ -19,7 +19,7 @@ import (
 // kinds are the A2A errors for the gateway's codes. Any other code is a server error.
 var kinds = map[wireerr.Code]error{
 	wireerr.Unauthenticated: a2a.ErrUnauthenticated, wireerr.PermissionDenied: a2a.ErrUnauthorized,
-	wireerr.InvalidArgument: a2a.ErrInvalidParams, wireerr.KeyReused: a2a.ErrInvalidParams,
+	wireerr.InvalidArgument: a2a.ErrInvalidParams, wireerr.KeyReused: a2a.ErrInvalidParams, wireerr.StaleQuestion: a2a.ErrInvalidParams,
 	wireerr.NotFound: a2a.ErrInvalidRequest, wireerr.PayloadTooLarge: a2a.ErrInvalidRequest, wireerr.OutputTooLarge: a2a.ErrInvalidRequest,
 	wireerr.TurnEnded: a2a.ErrUnsupportedOperation, wireerr.Internal: a2a.ErrInternalError,
 }
@@ -55,7 +55,7 @@ func invalid(format string, args ...any) error {
 // sets the HTTP status.
 func (x *exchange) failed(err error) error {
 	rejection := front.RejectionOf(err)
-	if code := rejection.Err.Code; code != wireerr.InvalidArgument && code != wireerr.KeyReused && code != wireerr.TurnEnded {
+	if code := rejection.Err.Code; !errors.Is(kinds[code], a2a.ErrInvalidParams) && code != wireerr.TurnEnded {
 		x.failure.Store(rejection)
 	}
 	return errorOf(rejection.Err)

@@ -51,6 +51,12 @@ func (s *shop) serve() *shop {
 
 func (s *shop) answer(ctx context.Context, call *client.Call) (err error) {
 	switch {
+	case call.Text == "plan":
+		_, _ = fmt.Fprint(call, "Planned. ")
+		err = call.NeedsInput("Go on?")
+	case call.Resumed && call.Text == "flaky" && call.Attempt == 1:
+		_, _ = call.WriteString("void")
+		err = errors.New("try again")
 	case call.Resumed:
 		_, err = fmt.Fprintf(call, "%s owes nothing.", call.Text)
 	case call.Text == "ask":

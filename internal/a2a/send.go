@@ -87,12 +87,18 @@ func (x *exchange) send(ctx context.Context, r *a2a.SendMessageRequest) (*front.
 		return nil, err
 	}
 	in := front.Input{Name: r.Message.ID, Interject: true}
+	if in.Question, err = takeQuestion(r.Message); err != nil {
+		return nil, err
+	}
 	if in.MediaType, in.Data, err = transcript.EncodeRequest(r, joined); err != nil {
 		return nil, invalid("the message cannot be stored: %v", err)
 	}
 	// Some clients reuse a message id, so only the same content counts as a retry.
 	digest := sha256.Sum256(fmt.Appendf(nil, "%q %q %q %q %s", x.target, r.Message.ID, r.Message.ContextID, in.MediaType, in.Data))
 	in.Key = fmt.Sprintf("a2a:%x", digest)
+	if in.Question != 0 {
+		in.Key += fmt.Sprint(":", in.Question)
+	}
 	if r.Message.TaskID == "" {
 		return x.start(ctx, r, in)
 	}

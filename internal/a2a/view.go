@@ -71,6 +71,10 @@ func (v *view) task(historyLength *int) *a2a.Task {
 	metadata := map[string]any{}
 	maps.Copy(metadata, v.Metadata)
 	metadata[seqKey] = v.call.LastSeq
+	delete(metadata, questionKey) // that of a joined server
+	if question := v.call.Question(); question != nil {
+		metadata[questionKey] = question.GetSeq()
+	}
 	return &a2a.Task{
 		ID: v.TaskID, ContextID: v.ContextID, Artifacts: v.Artifacts.List, History: history, Metadata: metadata,
 		Status: v.Status(&aetherv1.StoredEvent{
@@ -101,7 +105,9 @@ func (x *exchange) stream(ctx context.Context, call *front.Call, historyLength *
 			if !u.Last && (transcript.Settled(next.State) || next.State == state && next.Message == nil && len(update.Metadata) == 0) {
 				continue
 			}
-			state = next.State
+			if state = next.State; transcript.Asks(state) {
+				update.SetMeta(questionKey, u.Event.GetSeq())
+			}
 		}
 		if event == nil {
 			continue

@@ -20,6 +20,7 @@ import (
 type callCmd struct {
 	To           string `placeholder:"ADDRESS" help:"The agent (ag), unique task (tu) or pool (tb) to call."`
 	Attach       string `placeholder:"TASK" help:"Print the answer of an earlier call instead. With --text or --stdin, first reply to its question."`
+	Question     uint64 `placeholder:"ID" help:"The id of the question that the reply answers. The reply fails if that question is closed (default: the open question)."`
 	Text         string `help:"The request, as text."`
 	Stdin        bool   `help:"Read the request from standard input."`
 	Conversation string `placeholder:"ID" help:"Add the call to this conversation, whose history the agent can read."`
@@ -37,6 +38,8 @@ func (c *callCmd) check() error {
 		return usagef("specify exactly one of --text TEXT and --stdin")
 	case c.Attach != "" && (c.Conversation != "" || c.Once != "" || c.Attempts != 0):
 		return usagef("--conversation, --once and --attempts require --to")
+	case c.Question != 0 && (c.Attach == "" || !given):
+		return usagef("--question requires --attach, and --text or --stdin")
 	case c.Attempts < 0 || c.Attempts > 100:
 		return usagef("--attempts must be 1 to 100")
 	}
@@ -100,7 +103,8 @@ func (c *callCmd) Run(p *program) error {
 	case client.CodeCallCancelled:
 		return errors.New("the call was cancelled")
 	case client.CodeNeedsInput:
-		return fmt.Errorf("the agent asks: %s\nreply with `%s call --as %s --attach %s --text REPLY`", printable(e.Message), to.name, to.who, answer.ID)
+		return fmt.Errorf("the agent asks: %s\nreply with `%s call --as %s --attach %s --question %d --text REPLY`",
+			printable(e.Message), to.name, to.who, answer.ID, answer.Question())
 	}
 	if ctx.Err() != nil {
 		return fmt.Errorf("stopped reading; the call continues, and `%s call --as %s --attach %s` prints its answer", to.name, to.who, answer.ID)
@@ -126,7 +130,7 @@ func (c *callCmd) begin(ctx context.Context, conn *client.Client) (*client.Answe
 	if c.Attach != "" {
 		answer, err := conn.Attach(ctx, c.Attach)
 		if err == nil && (c.Text != "" || c.Stdin) {
-			err = answer.Reply(ctx, c.Text)
+			err = answer.ReplyTo(ctx, c.Question, c.Text)
 		}
 		return answer, err
 	}
@@ -182,6 +186,9 @@ func printAnswerJSON(ctx context.Context, p *program, answer *client.Answer) err
 	result := map[string]any{"task_id": answer.ID, "status": answer.Status(), "text": text}
 	if err != nil {
 		result["error"] = err.Error()
+	}
+	if client.CodeOf(err) == client.CodeNeedsInput {
+		result["question_id"] = answer.Question()
 	}
 	return cmp.Or(err, writeJSON(p, result))
 }

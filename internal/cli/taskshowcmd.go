@@ -19,7 +19,7 @@ type tasksShowCmd struct {
 	adminFlags
 }
 
-// Run prints a task with its metadata, its attempts and the output of the last one.
+// Run prints a task with its metadata, its attempts and its valid output.
 func (c *tasksShowCmd) Run(p *program) error {
 	return c.with(p, func(ctx context.Context, o *operator) error {
 		var h taskHistory
@@ -55,7 +55,11 @@ type taskHistory struct {
 }
 
 func (h *taskHistory) add(e *adminv1.StoredEvent) {
-	switch n := len(h.parts); {
+	n := len(h.parts) // the place of a part; repeated output precedes the later inputs
+	for e.GetOriginSeq() != 0 && n > 0 && h.parts[n-1].GetKind() == "input" && h.parts[n-1].GetSeq() > e.GetOriginSeq() {
+		n--
+	}
+	switch {
 	case e.GetKind() == "status":
 		h.status(e)
 	case e.GetKind() == "reset":
@@ -63,7 +67,7 @@ func (h *taskHistory) add(e *adminv1.StoredEvent) {
 	case e.GetKind() == "text" && n > 0 && h.parts[n-1].GetKind() == "text" && h.parts[n-1].GetName() == e.GetName():
 		h.parts[n-1].Data = append(h.parts[n-1].Data, e.GetData()...)
 	default:
-		h.parts = append(h.parts, e)
+		h.parts = slices.Insert(h.parts, n, e)
 	}
 }
 

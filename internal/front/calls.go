@@ -39,6 +39,8 @@ type Input struct {
 	Data            []byte
 	// Interject also accepts the input while the call is queued or running.
 	Interject bool
+	// Question is the id of the question that the input answers; 0 means the open one.
+	Question uint64
 }
 
 // asError keeps a nil error nil.
@@ -138,7 +140,7 @@ func (c *Caller) Read(ctx context.Context, id string) (*Call, error) {
 // Reply answers a call's question. It is ERR_TURN_ENDED if the call has ended.
 func (c *Caller) Reply(ctx context.Context, id string, in Input) error {
 	return c.operate(ctx, &aetherv1.TaskOperation{
-		Op: aetherv1.TaskOperation_OP_TYPE_RESUME, TaskId: id, OperationId: in.Key, Interject: in.Interject,
+		Op: aetherv1.TaskOperation_OP_TYPE_RESUME, TaskId: id, OperationId: in.Key, Interject: in.Interject, Question: in.Question,
 		Events: []*aetherv1.StoredEvent{{Kind: aetherv1.StoredEvent_KIND_INPUT, Name: in.Name, MediaType: in.MediaType, Data: in.Data}},
 	})
 }

@@ -34,6 +34,7 @@ type askInput struct {
 	Message     string   `json:"message" jsonschema:"The request, or the answer to the agent's question. JSON text for an agent that has an input_schema."`
 	ContextID   string   `json:"context_id,omitempty" jsonschema:"The context_id of an earlier result, to continue that conversation."`
 	TaskID      string   `json:"task_id,omitempty" jsonschema:"The task whose question this message answers."`
+	QuestionID  uint64   `json:"question_id,omitempty" jsonschema:"The question_id of the question that this message answers. Always pass it with task_id."`
 	WaitSeconds *float64 `json:"wait_seconds,omitempty" jsonschema:"How long to wait for the result: 0 to 25 seconds, by default 25."`
 }
 
@@ -59,7 +60,7 @@ func newTools() http.Handler {
 	addTool(server, ask, &sdk.Tool{
 		Name: "ask", Title: "Ask an agent",
 		Description: "Send a request to an agent and wait for its answer, for up to 25 seconds. If the agent needs longer, the result has the output so far " +
-			"and a task_id for get_task. If the agent asks a question, call ask again with that task_id and the answer.",
+			"and a task_id for get_task. If the agent asks a question, call ask again with that task_id, the question_id and the answer.",
 	})
 	addTool(server, getTask, &sdk.Tool{
 		Name: "get_task", Title: "Get a task", Annotations: reads,
@@ -100,7 +101,12 @@ func ask(ctx context.Context, c *front.Caller, in askInput) (*sdk.CallToolResult
 	case in.Message == "":
 		err = wireerr.New(wireerr.InvalidArgument, "message is empty")
 	case id != "":
-		err = c.Reply(ctx, id, front.Input{Data: []byte(in.Message)})
+		err = c.Reply(ctx, id, front.Input{Data: []byte(in.Message), Question: in.QuestionID})
+		if err != nil && wireerr.From(err).Code == wireerr.StaleQuestion {
+			err = fmt.Errorf("%w; call get_task to read that question, and do not reuse this answer for it", err)
+		}
+	case in.QuestionID != 0:
+		err = wireerr.New(wireerr.InvalidArgument, "question_id requires task_id")
 	default:
 		id, err = start(ctx, c, in)
 	}

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"math"
+	"slices"
 	"strings"
 	"time"
 
@@ -34,6 +35,20 @@ type Snapshot struct {
 // Settled reports whether the call has ended or waits for its caller.
 func (s *Snapshot) Settled() bool {
 	return s.Phase != store.PhaseSubmitted && s.Phase != store.PhaseWorking
+}
+
+// Question returns the status event of the question at which the call waits, or nil. Its seq is the
+// question's id. The result is also nil for an outline.
+func (s *Snapshot) Question() *aetherv1.StoredEvent {
+	if s.Phase != store.PhaseAsking && s.Task.State != store.TaskWaitingAuthority {
+		return nil
+	}
+	for _, e := range slices.Backward(s.Events) {
+		if e.GetKind() == aetherv1.StoredEvent_KIND_STATUS {
+			return e
+		}
+	}
+	return nil
 }
 
 // Text returns the main output.

@@ -170,6 +170,8 @@ func TestToolsRejectBadArguments(t *testing.T) {
 		{"ask", arguments{"agent": "tb::bank::billing", "message": "hi"}, "ERR_PERMISSION_DENIED"},
 		{"ask", arguments{"agent": "ag::shop::cardless::1", "message": "hi"}, "no card"},
 		{"ask", arguments{"agent": "ga::shop", "message": "hi"}, "not an agent"},
+		{"ask", arguments{"agent": "billing", "message": "yes", "question_id": 3}, "requires task_id"},
+		{"ask", arguments{"task_id": bobs, "message": "yes", "question_id": -1}, "question_id"},
 		{"ask", arguments{"task_id": ended, "message": "more"}, "has ended"},
 		{"ask", arguments{"task_id": bobs, "message": "mine"}, "ERR_NOT_FOUND"},
 		{"get_task", arguments{"task_id": bobs}, "ERR_NOT_FOUND"},
@@ -181,4 +183,32 @@ func TestToolsRejectBadArguments(t *testing.T) {
 		}
 	}
 	bob.call("get_task", arguments{"task_id": bobs}).want(t, "input_required", "")
+}
+
+func TestAnswerNamesItsQuestionAndARetryKeepsEarlierTurns(t *testing.T) {
+	t.Parallel()
+	g := startGateway(t)
+	g.serve("ops", &client.Card{MaxAttempts: 2}, func(_ context.Context, call *client.Call) error {
+		fmt.Fprintf(call, "[%s]", call.Text)
+		switch {
+		case call.Text != "no":
+			return call.NeedsInput("Go on?")
+		case call.Attempt == 1:
+			return errors.New("try again")
+		}
+		return nil
+	})
+	h := g.host(g.url+"/mcp/ws/shop", g.user("ann", "shop"), "")
+	answer := func(asked result, message string) result {
+		if !strings.Contains(asked.text, fmt.Sprint("question_id ", asked.fields["question_id"])) {
+			t.Errorf("the next step lacks the question's id: %s", asked.text)
+		}
+		return h.call("ask", arguments{"task_id": asked.fields["task_id"], "question_id": asked.fields["question_id"], "message": message})
+	}
+	first := h.call("ask", arguments{"agent": "ops", "message": "go"}).want(t, "input_required", "[go]")
+	second := answer(first, "yes").want(t, "input_required", "[go][yes]")
+	if r := answer(first, "yes"); !r.IsError || !strings.Contains(r.text, "ERR_STALE_QUESTION") {
+		t.Errorf("a stale answer: %s", r.text)
+	}
+	answer(second, "no").want(t, "completed", "[go][yes][no]")
 }

@@ -1,0 +1,54 @@
+package a2a_test
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/a2aproject/a2a-go/v2/a2a"
+
+	"github.com/aether-gateway/gateway/client"
+	"github.com/aether-gateway/gateway/internal/a2a/a2atest"
+	"github.com/aether-gateway/gateway/internal/front"
+)
+
+const questionKey = "aether.question"
+
+func replyTo(task *a2a.Task, question any, text string) *a2a.SendMessageRequest {
+	r := ask(text, task.ID)
+	r.Message.Metadata = map[string]any{questionKey: question}
+	return r
+}
+
+func TestReplyNamesItsQuestion(t *testing.T) {
+	t.Parallel()
+	s := openShop(t)
+	for binding := range a2atest.Bindings {
+		t.Log(binding)
+		c := s.Client(binding, a2atest.Path, s.UserToken("ann", "shop"))
+		task := s.Send(c, ask("plan", ""))
+		first := task.Metadata[questionKey]
+		var second any
+		for event, err := range c.SendStreamingMessage(s.Ctx, replyTo(task, first, "plan")) {
+			second = a2atest.Must(event, err)(t).Meta()[questionKey]
+		}
+		for question, says := range map[any]string{first: "ERR_STALE_QUESTION", "one": questionKey, -1: questionKey, 1.5: questionKey} {
+			_, err := c.SendMessage(s.Ctx, replyTo(task, question, "yes"))
+			if wantError(t, err, a2a.ErrInvalidParams); err != nil && !strings.Contains(err.Error(), says) {
+				t.Errorf("a reply to question %v: %v", question, err)
+			}
+		}
+		if open := a2atest.Must(c.GetTask(s.Ctx, &a2a.GetTaskRequest{ID: task.ID}))(t).Metadata[questionKey]; open == nil || open != second {
+			t.Errorf("the task has question %v, and its last update %v", open, second)
+		}
+		want(t, s.Send(c, replyTo(task, second, "Ann")), a2a.TaskStateCompleted, "Planned. Planned. Ann owes nothing.", "")
+	}
+}
+
+func TestNewAttemptKeepsTheFinishedTurns(t *testing.T) {
+	t.Parallel()
+	s := connectShop(t, &client.Card{MaxAttempts: 2}, front.Options{}).serve()
+	c := s.As("ann")
+	id := s.Send(c, ask("plan", "")).ID
+	want(t, a2atest.Read(t, c.SendStreamingMessage(s.Ctx, ask("flaky", id)), nil), a2a.TaskStateCompleted, "Planned. flaky owes nothing.", "")
+	want(t, s.Await(c, id, a2atest.Ended), a2a.TaskStateCompleted, "Planned. flaky owes nothing.", "")
+}
