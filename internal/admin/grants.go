@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"strconv"
+	"strings"
 
 	"google.golang.org/grpc/codes"
 	"google.golang.org/grpc/status"
@@ -13,6 +14,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/audit"
 	"github.com/aether-gateway/gateway/internal/grants"
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task"
 	"github.com/aether-gateway/gateway/internal/wireerr"
 )
 
@@ -60,9 +62,9 @@ func (s *Service) ListGrants(ctx context.Context, r *adminv1.ListGrantsRequest) 
 			return nil, status.Error(codes.InvalidArgument, "invalid page_token")
 		}
 	}
-	f := store.GrantFilter{SubjectID: r.GetSubjectId(), Ended: r.GetIncludeEnded()}
+	f := store.GrantFilter{SubjectID: grantParty(r.GetSubjectId()), Ended: r.GetIncludeEnded()}
 	if r.GetDelegateId() != "" {
-		f.Delegates = []string{r.GetDelegateId()}
+		f.Delegates = []string{grantParty(r.GetDelegateId())}
 	}
 	list, total, err := g.List(ctx, f, from, pageSize(r.GetPageSize()))
 	if err != nil {
@@ -96,6 +98,14 @@ func (s *Service) RevokeGrant(ctx context.Context, r *adminv1.RevokeGrantRequest
 		return nil, err
 	}
 	return &adminv1.RevokeGrantResponse{Grant: grantMessage(&g), Revoked: int32(n)}, nil
+}
+
+// grantParty returns the id under which grants name a principal. That of us::USER is the user id.
+func grantParty(who string) string {
+	if task.AllWindows(who) != who {
+		return strings.TrimPrefix(who, "us::")
+	}
+	return who
 }
 
 // IssueGrant implements the service.

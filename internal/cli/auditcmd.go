@@ -13,7 +13,7 @@ type auditCmd struct {
 
 type auditListCmd struct {
 	Kind  string `keyword:"" placeholder:"KIND" help:"Filter by kind: connect, refusal, grant (keys, revocations, grants), rule (rules, workspaces, members), operator (other operator actions), task, or audit (counts of unrecorded events)."`
-	Actor string `placeholder:"WHO" help:"Filter by actor: an identity such as us::alice::cli, the subject of an operator credential, or the host of a rejected connection."`
+	Actor string `placeholder:"WHO" help:"Filter by actor: an identity such as us::alice::cli, us::alice for all her windows, the subject of an operator credential, or the host of a rejected connection."`
 	Since string `placeholder:"DURATION" help:"Only records newer than this duration, such as 10m."`
 	Limit int    `default:"50" placeholder:"N" help:"Maximum number of results."`
 	outputFlag

@@ -144,7 +144,7 @@ type tokenRevokeCmd struct {
 	ID       string `arg:"" optional:"" name:"token-id" help:"A token id (jti) from token inspect, the token itself, or - to read the token from standard input."`
 	Subject  string `placeholder:"SUB" help:"Revoke all credentials issued so far to this subject."`
 	User     string `placeholder:"USER" help:"Revoke all credentials issued so far to this user."`
-	Identity string `placeholder:"IDENTITY" help:"Revoke all credentials issued so far, for use as this identity only."`
+	Identity string `placeholder:"IDENTITY" help:"Revoke all credentials issued so far, for use as this identity only; us::USER means all windows of the user."`
 	Reason   string `placeholder:"TEXT" help:"The reason, for the audit log."`
 	adminFlags
 }

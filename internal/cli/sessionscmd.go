@@ -45,7 +45,7 @@ func printSessions(p *program, output string, all []*adminv1.Session) error {
 }
 
 type sessionsKickCmd struct {
-	Target string `arg:"" name:"session-or-identity" help:"A session id, or an identity such as ag::w::i::s."`
+	Target string `arg:"" name:"session-or-identity" help:"A session id, an identity such as ag::w::i::s, or us::USER for all windows of the user."`
 	Reason string `placeholder:"TEXT" help:"The reason, which the client receives."`
 	outputFlag
 	adminFlags

@@ -25,7 +25,7 @@ type tasksCmd struct {
 type tasksListCmd struct {
 	Workspace string   `placeholder:"W" help:"Only tasks in this workspace."`
 	Status    []string `keyword:"" placeholder:"S" help:"Only tasks with this status, such as queued, running or failed; repeatable."`
-	Identity  string   `placeholder:"WHO" help:"Only tasks whose creator, worker or target is this identity."`
+	Identity  string   `placeholder:"WHO" help:"Only tasks whose creator, worker or target is this identity; us::USER means all windows of the user."`
 	Type      string   `placeholder:"T" help:"Only tasks of this type."`
 	Limit     int      `default:"100" placeholder:"N" help:"Maximum number of results; 0 means all."`
 	outputFlag

@@ -9,6 +9,7 @@ import (
 	"google.golang.org/grpc/codes"
 
 	"github.com/aether-gateway/gateway/internal/acl"
+	"github.com/aether-gateway/gateway/internal/task"
 )
 
 // Info describes a live session.
@@ -100,8 +101,9 @@ func (s *Session) over() bool {
 // them; their clients are told not to come back by themselves.
 func (m *Manager) Kick(target, reason string) []Info {
 	var kicked []Info
+	windows := task.AllWindows(target)
 	for _, s := range m.all() {
-		if (s.id == target || s.identity == target) && s.kick(reason) {
+		if (s.id == target || s.identity == target || windows != target && strings.HasPrefix(s.identity, windows)) && s.kick(reason) {
 			kicked = append(kicked, s.info())
 		}
 	}

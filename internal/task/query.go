@@ -168,8 +168,8 @@ func decodePage(token string, key [keyBytes]byte) (store.TaskPage, *wireerr.Erro
 	return store.TaskPage{CreatedAt: time.UnixMilli(int64(ms)), ID: strings.ToValidUTF8(string(b[keyBytes+8:]), "?")}, nil
 }
 
-// AllWindows returns an identity for a [store.TaskFilter], in which us::USER stands for all windows
-// of the user.
+// AllWindows returns an identity for a filter. It turns us::USER into the prefix of all the user's
+// windows, which ends in "::".
 func AllWindows(identity string) string {
 	if user, ok := strings.CutPrefix(identity, "us::"); ok && user != "" && !strings.Contains(user, "::") {
 		return identity + "::"

@@ -24,12 +24,17 @@ func (c *Credentials) Revoked(cr *auth.Credential, identity string) error {
 			return auth.ErrRevoked
 		}
 	}
+	windows := "" // us::USER, which names all windows of a user
+	if strings.HasPrefix(identity, "us::") {
+		windows = identity[:strings.LastIndex(identity, "::")]
+	}
 	for _, m := range []revocationKey{
 		{store.RevokedToken, cr.ID},
 		{store.RevokedToken, cr.Fingerprint},
 		{store.RevokedSubject, cr.Subject},
 		{store.RevokedUser, cr.User},
 		{store.RevokedIdentity, identity},
+		{store.RevokedIdentity, windows},
 	} {
 		if m.id == "" {
 			continue

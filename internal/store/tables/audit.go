@@ -16,7 +16,8 @@ const (
 	// selectAudit goes down the index of times, or that of actors.
 	selectAudit = `select ` + auditColumns + ` from audit
 		where at >= $1 and (at, origin, seq) < ($2, $3, $4)
-			and (cast($5 as text) = '' or kind = $5) and (cast($6 as text) = '' or actor = $6)
+			and (cast($5 as text) = '' or kind = $5) and (cast($6 as text) = '' or actor = $6
+				or $6 like '%::' and substr(actor, 1, length($6)) = $6)
 		order by at desc, origin desc, seq desc limit $7`
 	expireAudit = `delete from audit where at < $1 and (origin, seq) in
 		(select origin, seq from audit where at < $1 limit $2)`
@@ -62,7 +63,7 @@ func (t *Tables) RecordAudit(ctx context.Context, records []store.AuditRecord) e
 	return nil
 }
 
-// AuditRecords implements [store.Audit].
+// AuditRecords implements [store.Audit]. An actor that ends in "::" is a prefix.
 func (t *Tables) AuditRecords(ctx context.Context, f store.AuditFilter, limit int) ([]store.AuditRecord, error) {
 	before := store.AuditKey{At: time.UnixMilli(math.MaxInt64)}
 	if f.Before != nil {
