@@ -59,7 +59,8 @@ type Frame struct {
 	// effect, or that a checkpoint exists.
 	Old     string `json:"old,omitempty"`
 	Applied bool   `json:"applied,omitempty"`
-	// Number is a counter, its change, or the seq of a call's event.
+	// Number is a counter, its change, or the seq of a call's event: the last that "read" takes, or
+	// the question that "answer" names.
 	Number int64 `json:"number,omitempty"`
 
 	Context string `json:"context,omitempty"`

@@ -64,6 +64,11 @@ var scenarios = []scenario{
 	{run: lingeringHandler, shows: "No call waits behind a cancelled handler that runs on"},
 	{run: lingeringIsLoad, shows: "A pool counts such a handler as load"},
 	{run: cursor, shows: "Attaching after a given event; a cursor beyond the end is an error"},
+	{run: staleReplies, shows: "A reply answers only the question that its reader saw"},
+	{run: replyAcrossABreak, shows: "A reply that is resent after a reconnect answers no later question"},
+	{run: retryAtAQuestion, shows: "A retry of a call that was stopped at a question asks it again"},
+	{run: retriedTurn, shows: "A retry keeps the output of the finished turns"},
+	{run: deniedReply, shows: "A deny rule stops replies"},
 
 	{run: badArguments, shows: "Invalid or oversized arguments get typed errors, and the session survives"},
 	{run: badOutput, shows: "Split characters are joined; invalid or oversized output gets typed errors"},

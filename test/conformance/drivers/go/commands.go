@@ -68,8 +68,11 @@ func (p *peer) execute(ctx context.Context, f frame) (frame, error) {
 	case "attach":
 		return p.keep(p.Attach(ctx, f.Task, client.AfterEvent(uint64(f.Number))))
 	case "read":
-		return p.read(ctx, p.answer(f))
+		return p.read(ctx, p.answer(f), f.Number)
 	case "answer":
+		if f.Number != 0 {
+			return frame{}, p.answer(f).ReplyTo(ctx, uint64(f.Number), f.Text)
+		}
 		return frame{}, p.answer(f).Reply(ctx, f.Text)
 	case "cancelCall":
 		return frame{}, p.answer(f).Cancel(ctx)
@@ -206,7 +209,7 @@ func (p *peer) answer(f frame) *client.Answer {
 	return a.(*client.Answer)
 }
 
-func (p *peer) read(ctx context.Context, a *client.Answer) (frame, error) {
+func (p *peer) read(ctx context.Context, a *client.Answer, until int64) (frame, error) {
 	for e, err := range a.Events(ctx) {
 		if err != nil {
 			return frame{}, err
@@ -215,7 +218,9 @@ func (p *peer) read(ctx context.Context, a *client.Answer) (frame, error) {
 		if e.Text == "" {
 			event.Data = string(e.Data)
 		}
-		p.emit(event)
+		if p.emit(event); event.Number == until {
+			return frame{}, nil
+		}
 	}
 	text, err := a.Text(ctx)
 	return frame{Text: text}, err

@@ -190,9 +190,9 @@ class Peer:
             case "attach":
                 return self.keep(await client.attach(f.task, **f.options(after="number")))
             case "read":
-                return await self.read(self.answers[f.task])
+                return await self.read(self.answers[f.task], f.number)
             case "answer":
-                await self.answers[f.task].reply(f.text)
+                await self.answers[f.task].reply(f.text, **f.options(question="number"))
             case "cancelCall":
                 await self.answers[f.task].cancel()
             case "conversation":
@@ -236,10 +236,12 @@ class Peer:
         self.answers[answer.id] = answer
         return {"task": answer.id}
 
-    async def read(self, answer):
+    async def read(self, answer, until):
         async for e in answer:
             fields = {"task": answer.id, "number": e.seq, "kind": e.kind, "name": e.name}
             self.emit("output", text=e.text, data="" if e.text else e.data.decode(), **fields)
+            if e.seq == until:
+                return None
         return {"text": await answer.text()}
 
 

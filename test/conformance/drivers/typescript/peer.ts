@@ -101,9 +101,9 @@ export class Peer {
       case "attach":
         return this.keep(await session.attach(c.task, given({ afterSeq: c.number })));
       case "read":
-        return this.read(answer);
+        return this.read(answer, c.number);
       case "answer":
-        return answer.reply(c.text);
+        return answer.reply(c.text, given({ question: c.number }));
       case "cancelCall":
         return answer.cancel();
       case "conversation":
@@ -238,9 +238,10 @@ export class Peer {
     return { task: answer.id };
   }
 
-  private async read(answer: Answer): Promise<Result> {
+  private async read(answer: Answer, until: number): Promise<Result> {
     for await (const e of answer) {
       this.emit("output", { task: answer.id, number: e.seq, kind: e.kind, name: e.name, text: e.text, data: e.text ? "" : decode(e.data) });
+      if (e.seq === until) return {};
     }
     return { text: await answer.text() };
   }
