@@ -15,9 +15,8 @@ from .errors import AetherError
 TRANSIENT = frozenset({"ERR_UNAVAILABLE", "ERR_RATE_LIMITED", "ERR_WORKSPACE_RATE_LIMITED"})
 """The codes of rejections that had no effect and pass by themselves."""
 
-_CLASSES = {
-    code: cls for cls in (*AetherError.__subclasses__(), errors.StaleQuestion) for code in cls.codes
-}
+_CLASSES = {code: cls for cls in AetherError.__subclasses__() for code in cls.codes}
+_CLASSES["ERR_STALE_QUESTION"] = errors.StaleQuestion
 
 _PERMANENT = {
     grpc.StatusCode.UNAUTHENTICATED: "ERR_UNAUTHENTICATED",
