@@ -73,10 +73,10 @@ func TestOperatorNamesAllWindowsOfAUser(t *testing.T) {
 		want([]string{"tasks", "list", "--identity", "us::" + ann}, calls...)
 		want([]string{"sessions", "kick", "us::" + ann}, names...)
 		eventually(t, "the audit records of both windows", func() bool {
-			out := d.cli("audit", "--actor", "us::"+ann)
+			out := d.cli("audit", "list", "--actor", "us::"+ann)
 			return strings.Contains(out, names[0]) && strings.Contains(out, names[1])
 		})
-		want([]string{"audit", "--actor", "us::" + ann}, names...)
+		want([]string{"audit", "list", "--actor", "us::" + ann}, names...)
 
 		d.cli("grant", "issue", "--subject", ann, "--delegate", agent.Address(), "--workspace", d.ws, "--operation", "send")
 		if out := d.cli("grant", "list", "--subject", "us::"+ann); !strings.Contains(out, agent.Address()) {
