@@ -63,12 +63,15 @@ func (t *Tail) continues(o *opening, e Entry) bool {
 }
 
 // overtaken reports whether retention has removed the last handled entry, which the log lacks. If
-// not, it ends the opening.
+// not, it ends the opening. It releases the lock while it asks the driver.
 func (t *Tail) overtaken(o *opening, last uint64) bool {
 	ctx, cancel := context.WithTimeout(context.Background(), firstTimeout)
 	defer cancel()
+	t.handling.Unlock()
 	first, err := t.o.Driver.First(ctx, t.o.Partition)
+	t.handling.Lock()
 	switch {
+	case o.isOver() || t.rewound:
 	case err == nil && first.Offset > last:
 		t.o.Overtaken()
 		return true

@@ -83,6 +83,15 @@ type opening struct {
 	ended  bool   // its entries are dropped
 }
 
+func (o *opening) isOver() bool {
+	select {
+	case <-o.over:
+		return true
+	default:
+		return false
+	}
+}
+
 // NewTail returns a tail and starts it. It connects in the background.
 func NewTail(o TailOptions) *Tail {
 	if o.Logger == nil {
@@ -247,12 +256,7 @@ func (t *Tail) handle(o *opening, e Entry) {
 	}
 	t.handling.Lock()
 	defer t.handling.Unlock()
-	select {
-	case <-o.over:
-		return
-	default:
-	}
-	if !t.rewound && t.continues(o, e) {
+	if !o.isOver() && !t.rewound && t.continues(o, e) {
 		t.remember(e)
 		t.o.Handle(e)
 	}

@@ -421,3 +421,34 @@ func TestTailSeesARewrittenEntry(t *testing.T) {
 		handled("0:1", "0:2", "0:3", "0:4", "0:x", "0:y", "0:z")
 	})
 }
+
+// slowFirst is a driver that takes a second to find the first entry.
+type slowFirst struct{ streams.Driver }
+
+func (d slowFirst) First(ctx context.Context, partition int) (streams.Entry, error) {
+	time.Sleep(time.Second)
+	return d.Driver.First(ctx, partition)
+}
+
+// Retention has removed the last handled entry. The connection ends while the tail verifies that.
+func TestTailIsResetWhileItChecksRetention(t *testing.T) {
+	t.Parallel()
+	synctest.Test(t, func(t *testing.T) {
+		f := setupTail(t, streams.First(), func(d streams.Driver) streams.Driver { return slowFirst{d} })
+		f.store("1")
+		f.check("up", "0:1")
+		f.drop()
+		f.check(downLost)
+		f.store("2")
+		f.m.Trim(0, f.m.Entries(0)[1].Offset)
+		f.pause()
+		f.check("up")
+		synctest.Wait()
+		f.Reset()
+		f.check(downReset)
+		time.Sleep(2 * time.Second)
+		f.pause()
+		time.Sleep(2 * time.Second)
+		f.check("up", "0:2")
+	})
+}
