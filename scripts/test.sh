@@ -79,6 +79,13 @@ compile() {
 		scripts/go.sh list -race -test -export -deps $(quick) >/dev/null
 }
 
+# Runs the tests of the files that the race detector's build leaves out.
+# shellcheck disable=SC2046,SC2086 # lists
+without_detector() {
+	files=$(git grep -l '^//go:build !race' -- '*_test.go')
+	go_test -count=1 -run "^($(sed -n 's/^func \(Test[A-Za-z0-9_]*\)(.*/\1/p' $files | paste -sd '|' -))\$" $(dirname $files | sort -u | sed 's|^|./|')
+}
+
 # Prints the quick packages that have tests with a long form.
 sized() {
 	quick | grep -E "/($(git grep -lE 'testtier\.(Size|Long|OnlyLong)\(|AETHER_TEST_LONG' -- '*_test.go' | sed 's|/[^/]*$||' | sort -u | paste -sd '|' -))\$"
@@ -107,7 +114,7 @@ all)
 	build_gateway
 	stage compile compile
 	stage "slow suites" go_test -count=1 -p 3 $(slow -v /test/sim)
-	stage memory go_test -count=1 -run 'HoldOnlyTheirCallersShare$' ./internal/a2a
+	stage memory without_detector
 	# The tests of the SDKs mostly wait, so the tests that only compute run beside them.
 	{ stage TypeScript scripts/web.sh; stage benchmark bench_test -count=1; } >"$temp/output" 2>&1 &
 	stage Python scripts/python.sh test >"$temp/python" 2>&1 &
