@@ -45,7 +45,7 @@ func TestPowerFailureLosesNoLaterMessage(t *testing.T) {
 	powerFails()
 	f.broker.Start()
 	f.restart()
-	f.awaitReady(t, true, patience)
+	f.awaitReady(t, true)
 
 	sender = connect(t, f.gateway, user(ws, "again", ws))
 	want := numbered("new", 1, 100)
