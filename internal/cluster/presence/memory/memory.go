@@ -127,6 +127,18 @@ func (g *Gateway) Kill() {
 	}
 }
 
+// Close ends the connections of a gateway that is cut off before it closes the driver. The Redis
+// client holds a mutex while it connects, and a wait for that mutex would stop a virtual clock.
+func (g *Gateway) Close(ctx context.Context) error {
+	g.server.mu.Lock()
+	cut := g.cut
+	g.server.mu.Unlock()
+	if cut {
+		g.Kill()
+	}
+	return g.Presence.Close(ctx)
+}
+
 // LoseNotices sets whether the notices to this gateway are lost, including requests to hand a
 // session over. Heartbeats and changes of the directory still pass.
 func (g *Gateway) LoseNotices(lose bool) {
