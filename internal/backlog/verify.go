@@ -118,7 +118,9 @@ func (x *Index) adopt(at verified) (verified, error) {
 	x.mu.Lock()
 	known := x.mark
 	valid, reset := resetSince(known, at.mark)
-	if reset && x.rewinds.Load() == at.rewinds && (!x.rewound || valid < x.rewoundTo) {
+	// A rewind of the tail accounts for one reset. Another one may be a second loss.
+	reported := x.rewound && valid >= x.rewoundTo && at.mark.Generation <= known.Generation+1
+	if reset && !reported && x.rewinds.Load() == at.rewinds {
 		x.void()
 		at.rewinds++
 		x.mu.Unlock()

@@ -279,6 +279,36 @@ func TestGatewayThatNoticesALossLateSkipsNothing(t *testing.T) {
 	}
 }
 
+// The late gateway reads nothing between two losses, so only the store shows it the second.
+func TestSecondLossAtTheSamePositionIsReported(t *testing.T) {
+	inVirtualTime(t, func(t *testing.T, w *world) {
+		var behind atomic.Bool
+		late := &world{t: t, log: w.log, store: w.store}
+		late.start(defaultPolicy, unreadableWhile(&behind))
+		a, c := w.agent("a", client(0)), late.agent("c", client(0))
+		a.stores(bystander, series("old", 30)...)
+		time.Sleep(10 * time.Second)
+		w.log.Lose(0, 0)
+		c.send(bystander, "probe", "")
+		for len(c.reportedGaps()) == 0 {
+			time.Sleep(time.Millisecond)
+		}
+		behind.Store(true)
+		a.send(bystander, "probe", "")
+		time.Sleep(30 * time.Second)
+
+		a.stores(c.name, series("lost", 30)...)
+		w.log.Lose(0, 0)
+		a.send(bystander, "probe", "")
+		time.Sleep(30 * time.Second)
+		before := len(c.reportedGaps())
+		behind.Store(false)
+		if time.Sleep(30 * time.Second); len(c.reportedGaps()) == before {
+			t.Error("the second loss was not reported")
+		}
+	})
+}
+
 // The log has every entry that the tail has read, so only the confirmations show the loss.
 func TestLossOfUnreadEntriesIsReported(t *testing.T) {
 	var behind atomic.Bool
