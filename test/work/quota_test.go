@@ -184,7 +184,8 @@ func everyEntryPoint(t *testing.T, d *deployment) {
 	message := `{"message": {"messageId": "1", "role": "ROLE_USER", "parts": [{"text": "` + text + `"}]}}`
 	url := "/a2a/ag/" + d.ws + "/agent/a/"
 	for _, request := range [][2]string{
-		{url + "message:send", message}, {url + "message:stream", message},
+		{url + "message:send", message},
+		{url + "message:stream", message},
 		{url, `{"jsonrpc": "2.0", "id": 1, "method": "SendMessage", "params": ` + message + `}`},
 	} {
 		status, header, body := d.http(token, request[0], request[1])
