@@ -2,23 +2,10 @@ package e2e
 
 import (
 	"fmt"
-	"strings"
 	"testing"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 )
-
-// forgetful makes a gateway keep so little of the log in memory that a backlog comes from the
-// index and the broker.
-var forgetful = []string{withOps, "AETHER_STREAMS_PARTITIONS=1", "AETHER_STREAMS_RECENT_BYTES=1MiB"}
-
-// bury sends more foreign traffic than the gateway keeps in memory.
-func bury(sender *peer, ws string) {
-	sender.tb.Helper()
-	for range 20 {
-		sender.stored("gu::"+ws, strings.Repeat("x", 60_000))
-	}
-}
 
 // operate runs an operator's command and returns its output.
 func (g *gateway) operate(args ...string) string {

@@ -59,12 +59,6 @@ func onOwn(t *testing.T, body func(*testing.T, *deployment), env ...string) {
 	own(t, cluster, body, env)
 }
 
-// onOwnCluster is onOwn for a test that has no meaning in dev.
-func onOwnCluster(t *testing.T, body func(*testing.T, *deployment), env ...string) {
-	t.Parallel()
-	own(t, cluster, body, env)
-}
-
 // clusterSlots bounds the private clusters, and so the connections to the shared
 // PostgreSQL server.
 var clusterSlots = make(chan struct{}, 5)

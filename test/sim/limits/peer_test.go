@@ -148,13 +148,11 @@ func (p *peer) write(frame *up) { _ = p.stream.Send(frame) }
 // endedWith returns the condition that the stream has ended. Another code fails the test.
 func (p *peer) endedWith(want codes.Code) func() bool {
 	return func() bool {
-		for _, err := range p.end.all() {
-			if status.Code(err) != want {
-				p.t.Fatalf("the stream of %s ended with %v, want %v", p.address, err, want)
-			}
-			return true
+		ends := p.end.all()
+		if len(ends) > 0 && status.Code(ends[0]) != want {
+			p.t.Fatalf("the stream of %s ended with %v, want %v", p.address, ends[0], want)
 		}
-		return false
+		return len(ends) > 0
 	}
 }
 
