@@ -134,10 +134,11 @@ func (x *Index) adopt(at verified) (verified, error) {
 	x.mark, x.verified, x.rewound, x.lost = at.mark, true, false, nil
 	x.drop(at.mark.Position)
 	x.mu.Unlock()
-	if !reset && at.mark.Position < known.Position {
+	lowered := known.Generation != 0 && at.mark.Position < known.Position
+	if lowered && !reset {
 		x.o.Logger.Warn("the store has lost commits; rebuilding the backlog index from the log", "mark", at.mark.Position, "was", known.Position)
 	}
-	if reset || at.mark.Position < known.Position {
+	if reset || lowered {
 		x.o.RolledBack()
 	}
 	return at, nil
