@@ -41,6 +41,9 @@ func (s *Subscription) Leave(ctx context.Context, how Leaving) {
 	s.SetPrefetch(pool.Prefetch{})
 	if !s.reads.Lease.Lost() {
 		s.awaitTail(ctx, how.Hurry)
+		for _, in := range s.inboxes {
+			in.applyEarlyNacks()
+		}
 		s.awaitIndex(ctx)
 	}
 	s.box.Close()

@@ -43,6 +43,8 @@ type retries struct {
 	// due are the positions that wait for room in the mailbox. Only the subscription's
 	// queue of retries uses it.
 	due []uint64
+	// early holds the nacks of live deliveries without a position, by delivery id.
+	early sync.Map
 }
 
 // Nacked handles a nack that asks for a redelivery.
@@ -57,7 +59,28 @@ func (r *Router) Nacked(n delivery.Nacked, nack retry.Nack) {
 		}
 	case *inbox:
 		if after := owner.nacked(n.ID, nack); after > 0 {
-			owner.sub.retryQueue.Add(after, func() time.Duration { return owner.nacked(n.ID, nack) })
+			owner.retries.early.Store(n.ID, nack)
+			owner.sub.retryQueue.Add(after, func() time.Duration { return owner.applyEarlyNack(n.ID) })
+		}
+	}
+}
+
+// applyEarlyNack is [inbox.nacked] for a nack that waits for its position. It applies it only once.
+func (in *inbox) applyEarlyNack(id uint64) (after time.Duration) {
+	held, _ := in.retries.early.LoadAndDelete(id)
+	if nack, ok := held.(retry.Nack); ok {
+		if after = in.nacked(id, nack); after > 0 {
+			in.retries.early.Store(id, nack)
+		}
+	}
+	return after
+}
+
+// applyEarlyNacks applies the waiting nacks of a session that ends.
+func (in *inbox) applyEarlyNacks() {
+	for key := range in.retries.early.Range {
+		if id, ok := key.(uint64); ok {
+			in.applyEarlyNack(id)
 		}
 	}
 }

@@ -113,3 +113,21 @@ func TestUnknownOutcomesAreForgotten(t *testing.T) {
 		})
 	})
 }
+
+// The message was delivered live, so the nack comes before its position is known.
+func TestNackBeforeThePositionOutlivesItsSession(t *testing.T) {
+	inVirtualTime(t, func(_ *testing.T, w *world) {
+		a, c := w.agent("a", client(0)), w.consumer(consumerAgent, "c")
+		w.warm(a, c)
+		c.ack(1)
+		w.log.Stall(true)
+		a.send(c.name, "later", "")
+		c.nackWith(c.gets(0, "later")[0], retry.Nack{After: time.Hour})
+		w.log.Stall(false)
+		c.end(retry.Closed)
+
+		c = w.consumer(consumerAgent, "c")
+		c.gets(59 * time.Minute)
+		c.gets(2*time.Minute, "later")
+	})
+}
