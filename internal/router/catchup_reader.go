@@ -253,11 +253,22 @@ func (r *catchUpReader) read(ctx context.Context, p *pass) error {
 		close(left)
 		return cmp.Or(err, checkErr)
 	}
-	close(known)
+	// The broker may have lost the end of the log while it was away. The followers' positions apply
+	// only when the tail has ruled that out (delivery rule C11).
+	joined := r.p.tail.Joined()
+	defer func() {
+		if joined != nil {
+			close(left)
+		}
+	}()
 	idle := time.NewTimer(readerIdle)
 	defer idle.Stop()
 	for {
 		select {
+		case <-joined:
+			joined = nil
+			close(known)
+			idle.Reset(readerIdle)
 		case <-p.done:
 			return nil
 		case <-alive:

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"math"
 	"slices"
+	"strings"
 	"sync/atomic"
 	"testing"
 	"testing/synctest"
@@ -519,4 +520,30 @@ func TestDeadLettersInARecreatedQueueAreListed(t *testing.T) {
 			t.Errorf("%d of 20 dead letters are listed", len(list))
 		}
 	})
+}
+
+func TestCatchUpWaitsUntilTheTailHasComparedTheLog(t *testing.T) {
+	inVirtualTime(t, func(t *testing.T, w *world) {
+		a := w.agent("a", client(0))
+		a.stores(bystander, series("old", 30)...)
+		a.stores(absent, series("lost", 20)...)
+		a.stores(bystander, series("old", 100)...)
+		time.Sleep(10 * time.Second)
+		w.log.Lose(0, 0)
+		a.stores(absent, series("new", 60)...) // also at the positions of the lost messages
+
+		c := w.agent("absent", client(0))
+		var got []string
+		for range 30 {
+			for _, m := range c.arrived(time.Second) {
+				if text := string(m.GetPayload()); strings.HasPrefix(text, "new") {
+					got = append(got, text)
+				}
+				c.ack(m.GetDeliveryId())
+			}
+		}
+		if !slices.Equal(got, series("new", 60)) {
+			t.Errorf("got %q, want the new messages once and in order", got)
+		}
+	}, smallRing)
 }

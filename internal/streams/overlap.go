@@ -42,24 +42,38 @@ func (t *Tail) continues(o *opening, e Entry) bool {
 	}
 	o.began, o.next = true, e.Offset+1
 	if o.joined || len(t.recent) == 0 {
-		o.joined = true
+		t.join(o)
 		return true
 	}
 	last := t.recent[len(t.recent)-1].offset
 	switch {
 	case e.Offset > last:
-		if o.joined = o.skipped || t.overtaken(o, last); o.joined {
+		if o.skipped || t.overtaken(o, last) {
+			t.join(o)
 			t.recent = nil
 		}
 		return o.joined
 	case e.Offset < t.recent[0].offset:
 	case slices.Contains(t.recent, handled{e.Offset, e.Checksum()}):
-		o.joined = e.Offset == last
+		if e.Offset == last {
+			t.join(o)
+		}
 	default:
 		o.ended = true
 		t.o.Rewritten(e.Offset)
 	}
 	return false
+}
+
+// Joined returns a channel that is closed once the tail is connected, and has found that the log
+// continues the entries that it has handled. Until then, an offset may name another entry.
+func (t *Tail) Joined() <-chan struct{} { return *t.joined.Load() }
+
+func (t *Tail) join(o *opening) {
+	if !o.joined {
+		o.joined = true
+		close(*t.joined.Load())
+	}
 }
 
 // overtaken reports whether retention has removed the last handled entry, which the log lacks. If

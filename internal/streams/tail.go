@@ -62,6 +62,8 @@ type Tail struct {
 
 	trouble atomic.Pointer[error] // why there is no connection; nil: there is one
 
+	joined atomic.Pointer[chan struct{}] // see Joined; replaced and closed under handling
+
 	reset    chan struct{} // buffered
 	stop     chan struct{}
 	stopOnce sync.Once
@@ -121,6 +123,7 @@ func NewTail(o TailOptions) *Tail {
 		stop:    make(chan struct{}),
 		stopped: make(chan struct{}),
 	}
+	t.joined.Store(new(make(chan struct{})))
 	t.inTrouble(errConnecting)
 	go t.run()
 	return t
@@ -217,6 +220,9 @@ func (t *Tail) serve(o *opening, c Consumer) error {
 		t.Reset() // asked for while this was being opened
 	}
 	t.o.Up()
+	if len(t.recent) == 0 {
+		t.join(o)
+	}
 	if t.rewound { // since this opening began
 		t.Reset()
 	}
@@ -236,6 +242,9 @@ func (t *Tail) serve(o *opening, c Consumer) error {
 	// that a consumer that has much to hand on cannot go on for long.
 	close(o.over)
 	t.handling.Lock()
+	if o.joined {
+		t.joined.Store(new(make(chan struct{})))
+	}
 	t.o.Down(err)
 	t.handling.Unlock()
 	if !errors.Is(err, errStopped) {
