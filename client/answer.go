@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"iter"
+	"math"
 	"strings"
 	"sync/atomic"
 
@@ -219,10 +220,10 @@ func (a *Answer) ReplyData(ctx context.Context, mediaType string, data []byte) e
 			return err
 		}
 	}
-	return a.ReplyDataTo(ctx, question, mediaType, data)
+	return a.reply(ctx, question, mediaType, data)
 }
 
-// ReplyTo answers the question with that id; 0 means the open one. If the question is
+// ReplyTo answers the question with that id; 0 is CodeInvalidArgument. If the question is
 // closed, for example because another window has replied, the error is CodeStaleQuestion
 // while the call waits at another question, and CodeInvalidArgument while it waits at none.
 func (a *Answer) ReplyTo(ctx context.Context, question uint64, text string) error {
@@ -231,6 +232,14 @@ func (a *Answer) ReplyTo(ctx context.Context, question uint64, text string) erro
 
 // ReplyDataTo is [Answer.ReplyTo] with data of a media type.
 func (a *Answer) ReplyDataTo(ctx context.Context, question uint64, mediaType string, data []byte) error {
+	if question == 0 || question > math.MaxInt64 {
+		return refused(CodeInvalidArgument, "%d is not the id of a question", question)
+	}
+	return a.reply(ctx, question, mediaType, data)
+}
+
+// reply answers a question; 0 means the open one.
+func (a *Answer) reply(ctx context.Context, question uint64, mediaType string, data []byte) error {
 	if e := a.c.checkContent(mediaType, data); e != nil {
 		return e
 	}

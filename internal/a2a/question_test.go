@@ -31,16 +31,25 @@ func TestReplyNamesItsQuestion(t *testing.T) {
 		for event, err := range c.SendStreamingMessage(s.Ctx, replyTo(task, first, "plan")) {
 			second = a2atest.Must(event, err)(t).Meta()[questionKey]
 		}
-		for question, says := range map[any]string{first: "ERR_STALE_QUESTION", "one": questionKey, -1: questionKey, 1.5: questionKey} {
-			_, err := c.SendMessage(s.Ctx, replyTo(task, question, "yes"))
-			if wantError(t, err, a2a.ErrInvalidParams); err != nil && !strings.Contains(err.Error(), says) {
-				t.Errorf("a reply to question %v: %v", question, err)
+		for question, says := range map[any]string{first: "ERR_STALE_QUESTION", "one": questionKey, 0: questionKey, nil: questionKey, -1: questionKey, 1.5: questionKey} {
+			inRequest := ask("yes", task.ID)
+			inRequest.Metadata = map[string]any{questionKey: question}
+			for _, r := range []*a2a.SendMessageRequest{replyTo(task, question, "yes"), inRequest} {
+				_, err := c.SendMessage(s.Ctx, r)
+				if wantError(t, err, a2a.ErrInvalidParams); err != nil && !strings.Contains(err.Error(), says) {
+					t.Errorf("a reply to question %v: %v", question, err)
+				}
 			}
 		}
+		both := replyTo(task, second, "Ann")
+		both.Metadata = map[string]any{questionKey: first}
+		_, err := c.SendMessage(s.Ctx, both)
+		wantError(t, err, a2a.ErrInvalidParams)
+		both.Metadata[questionKey] = second
 		if open := a2atest.Must(c.GetTask(s.Ctx, &a2a.GetTaskRequest{ID: task.ID}))(t).Metadata[questionKey]; open == nil || open != second {
 			t.Errorf("the task has question %v, and its last update %v", open, second)
 		}
-		want(t, s.Send(c, replyTo(task, second, "Ann")), a2a.TaskStateCompleted, "Planned. Planned. Ann owes nothing.", "")
+		want(t, s.Send(c, both), a2a.TaskStateCompleted, "Planned. Planned. Ann owes nothing.", "")
 	}
 }
 

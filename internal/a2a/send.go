@@ -87,7 +87,7 @@ func (x *exchange) send(ctx context.Context, r *a2a.SendMessageRequest) (*front.
 		return nil, err
 	}
 	in := front.Input{Name: r.Message.ID, Interject: true}
-	if in.Question, err = takeQuestion(r.Message); err != nil {
+	if in.Question, err = takeQuestion(r); err != nil {
 		return nil, err
 	}
 	if in.MediaType, in.Data, err = transcript.EncodeRequest(r, joined); err != nil {

@@ -18,15 +18,15 @@ import (
 )
 
 type callCmd struct {
-	To           string `placeholder:"ADDRESS" help:"The agent (ag), unique task (tu) or pool (tb) to call."`
-	Attach       string `placeholder:"TASK" help:"Print the answer of an earlier call instead. With --text or --stdin, first reply to its question."`
-	Question     uint64 `placeholder:"ID" help:"The id of the question that the reply answers. The reply fails if that question is closed (default: the open question)."`
-	Text         string `help:"The request, as text."`
-	Stdin        bool   `help:"Read the request from standard input."`
-	Conversation string `placeholder:"ID" help:"Add the call to this conversation, whose history the agent can read."`
-	Once         string `placeholder:"KEY" help:"An idempotency key: a repeated command prints the first call's answer."`
-	Attempts     int    `placeholder:"N" help:"The maximum number of attempts (default: that of the agent, usually 1)."`
-	Output       string `default:"text" enum:"text,json" help:"Output format: text (the answer as it arrives), or json (one object at the end)."`
+	To           string  `placeholder:"ADDRESS" help:"The agent (ag), unique task (tu) or pool (tb) to call."`
+	Attach       string  `placeholder:"TASK" help:"Print the answer of an earlier call instead. With --text or --stdin, first reply to its question."`
+	Question     *uint64 `placeholder:"ID" help:"The id of the question that the reply answers. The reply fails if that question is closed (default: the open question)."`
+	Text         string  `help:"The request, as text."`
+	Stdin        bool    `help:"Read the request from standard input."`
+	Conversation string  `placeholder:"ID" help:"Add the call to this conversation, whose history the agent can read."`
+	Once         string  `placeholder:"KEY" help:"An idempotency key: a repeated command prints the first call's answer."`
+	Attempts     int     `placeholder:"N" help:"The maximum number of attempts (default: that of the agent, usually 1)."`
+	Output       string  `default:"text" enum:"text,json" help:"Output format: text (the answer as it arrives), or json (one object at the end)."`
 	clientFlags
 }
 
@@ -38,8 +38,10 @@ func (c *callCmd) check() error {
 		return usagef("specify exactly one of --text TEXT and --stdin")
 	case c.Attach != "" && (c.Conversation != "" || c.Once != "" || c.Attempts != 0):
 		return usagef("--conversation, --once and --attempts require --to")
-	case c.Question != 0 && (c.Attach == "" || !given):
+	case c.Question != nil && (c.Attach == "" || !given):
 		return usagef("--question requires --attach, and --text or --stdin")
+	case c.Question != nil && *c.Question == 0:
+		return usagef("--question: 0 is not the id of a question")
 	case c.Attempts < 0 || c.Attempts > 100:
 		return usagef("--attempts must be 1 to 100")
 	}
@@ -85,6 +87,9 @@ func (c *callCmd) Run(p *program) error {
 		_ = conn.Close(closing)
 	}()
 	answer, err := c.begin(ctx, conn)
+	if client.CodeOf(err) == client.CodeStaleQuestion {
+		return fmt.Errorf("%w\n`%s call --as %s --attach %s` prints the open question", err, to.name, to.who, c.Attach)
+	}
 	if err != nil {
 		return to.explain(err)
 	}
@@ -103,8 +108,12 @@ func (c *callCmd) Run(p *program) error {
 	case client.CodeCallCancelled:
 		return errors.New("the call was cancelled")
 	case client.CodeNeedsInput:
-		return fmt.Errorf("the agent asks: %s\nreply with `%s call --as %s --attach %s --question %d --text REPLY`",
-			printable(e.Message), to.name, to.who, answer.ID, answer.Question())
+		question := ""
+		if id := answer.Question(); id != 0 { // a pause has none
+			question = fmt.Sprint(" --question ", id)
+		}
+		return fmt.Errorf("the agent asks: %s\nreply with `%s call --as %s --attach %s%s --text REPLY`",
+			printable(e.Message), to.name, to.who, answer.ID, question)
 	}
 	if ctx.Err() != nil {
 		return fmt.Errorf("stopped reading; the call continues, and `%s call --as %s --attach %s` prints its answer", to.name, to.who, answer.ID)
@@ -129,8 +138,12 @@ func (c *callCmd) findWorkspace(p *program) error {
 func (c *callCmd) begin(ctx context.Context, conn *client.Client) (*client.Answer, error) {
 	if c.Attach != "" {
 		answer, err := conn.Attach(ctx, c.Attach)
-		if err == nil && (c.Text != "" || c.Stdin) {
-			err = answer.ReplyTo(ctx, c.Question, c.Text)
+		switch {
+		case err != nil:
+		case c.Question != nil:
+			err = answer.ReplyTo(ctx, *c.Question, c.Text)
+		case c.Text != "" || c.Stdin:
+			err = answer.Reply(ctx, c.Text)
 		}
 		return answer, err
 	}

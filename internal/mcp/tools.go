@@ -6,6 +6,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"math"
 	"net/http"
 	"slices"
 	"strings"
@@ -34,7 +35,7 @@ type askInput struct {
 	Message     string   `json:"message" jsonschema:"The request, or the answer to the agent's question. JSON text for an agent that has an input_schema."`
 	ContextID   string   `json:"context_id,omitempty" jsonschema:"The context_id of an earlier result, to continue that conversation."`
 	TaskID      string   `json:"task_id,omitempty" jsonschema:"The task whose question this message answers."`
-	QuestionID  uint64   `json:"question_id,omitempty" jsonschema:"The question_id of the question that this message answers. Always pass it with task_id."`
+	QuestionID  *uint64  `json:"question_id,omitempty" jsonschema:"The question_id of the question that this message answers. Always pass it with task_id."`
 	WaitSeconds *float64 `json:"wait_seconds,omitempty" jsonschema:"How long to wait for the result: 0 to 25 seconds, by default 25."`
 }
 
@@ -100,12 +101,18 @@ func ask(ctx context.Context, c *front.Caller, in askInput) (*sdk.CallToolResult
 	case err != nil:
 	case in.Message == "":
 		err = wireerr.New(wireerr.InvalidArgument, "message is empty")
+	case in.QuestionID != nil && (*in.QuestionID == 0 || *in.QuestionID > math.MaxInt64):
+		err = wireerr.New(wireerr.InvalidArgument, "question_id %d is not the id of a question; copy it from the result that asks, or omit it for a new request", *in.QuestionID)
 	case id != "":
-		err = c.Reply(ctx, id, front.Input{Data: []byte(in.Message), Question: in.QuestionID})
+		reply := front.Input{Data: []byte(in.Message)}
+		if in.QuestionID != nil {
+			reply.Question = *in.QuestionID
+		}
+		err = c.Reply(ctx, id, reply)
 		if err != nil && wireerr.From(err).Code == wireerr.StaleQuestion {
 			err = fmt.Errorf("%w; call get_task to read that question, and do not reuse this answer for it", err)
 		}
-	case in.QuestionID != 0:
+	case in.QuestionID != nil:
 		err = wireerr.New(wireerr.InvalidArgument, "question_id requires task_id")
 	default:
 		id, err = start(ctx, c, in)

@@ -41,6 +41,10 @@ func TestCallCommandNamesItsQuestion(t *testing.T) {
 		id := first[1]
 		second := run("Drop the database?", append(first, "read")...)
 		run("ERR_STALE_QUESTION", append(first, "yes")...)
+		run("--attach "+id+"` prints the open question", append(first, "yes")...)
+		for _, bad := range []string{"0", "-1", "one", ""} {
+			run("--question: ", "--attach", id, "--question="+bad, "--text", "yes")
+		}
 		run("--question requires", "--attach", id, "--question", "3")
 		run("no luck", append(second, "keep")...)
 

@@ -69,8 +69,9 @@ def test_reply_answers_the_question_that_the_script_saw(gateway):
         with pytest.raises(aether.StaleQuestion) as stale:
             phone.reply("yes")
         assert isinstance(stale.value, aether.InvalidArgument)
-        with pytest.raises(aether.InvalidArgument, match="question"):
-            phone.reply("yes", question=-1)
+        for bad in (0, -1, False, "", 1.5):
+            with pytest.raises(aether.InvalidArgument, match="question must be"):
+                phone.reply("yes", question=bad)
         (record,) = user.conversation("c")
         assert [m.question_id for m in record.messages if m.question] == [first, second]
         phone.reply("no", question=second)

@@ -172,6 +172,7 @@ func TestToolsRejectBadArguments(t *testing.T) {
 		{"ask", arguments{"agent": "ga::shop", "message": "hi"}, "not an agent"},
 		{"ask", arguments{"agent": "billing", "message": "yes", "question_id": 3}, "requires task_id"},
 		{"ask", arguments{"task_id": bobs, "message": "yes", "question_id": -1}, "question_id"},
+		{"ask", arguments{"task_id": bobs, "message": "yes", "question_id": 0}, "ERR_INVALID_ARGUMENT"},
 		{"ask", arguments{"task_id": ended, "message": "more"}, "has ended"},
 		{"ask", arguments{"task_id": bobs, "message": "mine"}, "ERR_NOT_FOUND"},
 		{"get_task", arguments{"task_id": bobs}, "ERR_NOT_FOUND"},

@@ -207,14 +207,15 @@ export class Answer implements AsyncIterable<AnswerEvent> {
   }
 
   /**
-   * Answers the question whose id is `question`; 0 means the open one. The default is the last question that was read,
+   * Answers the question whose id is `question`; 0 is ERR_INVALID_ARGUMENT. The default is the last question that was read,
    * or the open one if none was. If that question is closed, for example because another window has replied, it throws
    * ERR_STALE_QUESTION while the call waits at another question, and ERR_INVALID_ARGUMENT while it waits at none.
    */
   async reply(content: Content, options: CallOptions & { question?: number | undefined } = {}): Promise<void> {
     const input = { kind: Kind.INPUT, ...encodeContent(content, this.rpc.maxPayload) };
-    const question: number = options.question ?? (this.#question || (await this.#skippedQuestion(options)));
-    if (!(Number.isSafeInteger(question) && question >= 0)) throw invalid(`question is ${question}`);
+    const named: number | undefined = options.question;
+    if (named !== undefined && !(Number.isSafeInteger(named) && named > 0)) throw invalid(`${named} is not the id of a question`);
+    const question: number = named ?? (this.#question || (await this.#skippedQuestion(options)));
     await this.rpc.operate({ op: Op.RESUME, taskId: this.id, question: BigInt(question), events: [input] }, options);
   }
 

@@ -109,6 +109,7 @@ describe("calls", { concurrency: 8, timeout: 120_000 }, () => {
     const answer = await carol.call(old.address, "ask", { contextId: "chat" });
     await assert.rejects(answer.text(), { code: "CLIENT_NEEDS_INPUT", message: "Which?" });
     await old.close();
+    for (const question of [0, -1, 1.5, Number.NaN]) await assert.rejects(answer.reply("yes", { question }), { code: "ERR_INVALID_ARGUMENT" });
     await answer.reply("this");
     await (await agent("asker")).serve(handler);
     assert.equal(await answer.text(), "this after [caller:a|agent:a after []|caller:ask|agent:Which?]");

@@ -138,16 +138,18 @@ class Answer:
         """Answers the agent's question, and the call continues.
 
         Args:
-            question: The question's id, such as `InputRequired.id`; 0 means the open question. The
-                default is the last one that was read, or the open one if none was.
+            question: The question's id, such as `InputRequired.id`. The default is the last
+                question that was read, or the open one if none was.
 
         Raises:
             StaleQuestion: That question is closed, and the call waits at another one.
             InvalidArgument: The call does not wait, for example because another window has replied.
+                Or `question` is no id, such as 0.
         """
         if question is None:
             question = self.question or await self._skipped_question()
-        check.integer("question", question, 0, check.MAX_INT64)
+        else:
+            check.integer("question", question, 1, check.MAX_INT64)
         media_type, data = encode_content(content, media_type, self._connection.session.max_payload)
         event = pb.StoredEvent(kind=pb.StoredEvent.KIND_INPUT, media_type=media_type, data=data)
         resume = pb.TaskOperation(

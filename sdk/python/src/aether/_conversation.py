@@ -22,7 +22,7 @@ class ChatMessage:
     Attributes:
         question: The text is a question from `Call.needs_input`.
         parts: The data events and named outputs of the agent, or the caller's data.
-        question_id: The id of a question, for `Answer.reply`.
+        question_id: The id of a question, for `Answer.reply`; 0 for any other message.
     """
 
     call_id: str

@@ -81,7 +81,9 @@ export class AetherChatTransport<M extends UIMessage = CallMessage> implements C
     const [call] = previous?.status === "waiting_input" ? await this.calls(chatId, 1, {}) : [];
     if (call && call.task.taskId === previous?.callId && !stopped.includes(call.task.status)) {
       const answer = await session.attach(previous.callId);
-      await answer.reply(content, { question: previous.questionId });
+      // A pause has no id. Its reply must not answer a question that the call has asked since.
+      const paused: boolean = previous.questionId === 0 && !call.messages.at(-1)?.question;
+      await answer.reply(content, { question: paused ? undefined : previous.questionId });
       return { answer, index: lastTurn(call) + 1 };
     }
     return { answer: await session.call(to, content, { contextId: chatId, metadata, ...(attempts !== undefined && { attempts }) }), index: 0 };
