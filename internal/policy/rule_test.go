@@ -100,6 +100,35 @@ func TestCompileAcceptsOddNames(t *testing.T) {
 	compiled(t, 1, rule("deny", "*::*", "kv:read", "workspace::prod::secrets", "subtree"))
 }
 
+func TestDenyRuleWarnsOfAnOpenPool(t *testing.T) {
+	t.Parallel()
+	others := []*Rule{
+		compiled(t, 1, rule("deny", "us::*::*", "send", "tb::closed::*", "strict")),
+		compiled(t, 2, rule("deny", "us::dave::tab", "send", "tb::w::*", "strict")),
+		compiled(t, 3, rule("deny", "us::dave::*", "observe", "tb::w::*", "strict")),
+		compiled(t, 4, rule("allow", "us::dave::*", "send", "tb::w::*", "strict")),
+	}
+	for _, c := range []struct{ address, grammar, want string }{
+		{"ag::w::*::*", "strict", "'tb::w::*'"},
+		{"tu::w::ops::1", "strict", "'tb::w::ops'"},
+		{"*::w::ops::*", "strict", "'tb::w::ops'"},
+		{"ta::*", "subtree", "'tb::*::*' --grammar subtree"},
+		{"*::w::*", "subtree", ""},
+		{"ag::closed::ops::*", "strict", ""},
+		{"sv::w::*", "subtree", ""},
+	} {
+		var got string
+		for _, w := range Warnings(compiled(t, 99, rule("deny", "us::dave::*", "send", c.address, c.grammar)), others) {
+			if w.Code == PoolOpen {
+				got = w.Text
+			}
+		}
+		if (got == "") != (c.want == "") || got != "" && !strings.HasSuffix(got, "rule add deny --principal 'us::dave::*' --address "+c.want+"`") {
+			t.Errorf("%s: the warning is %q, want the address %s", c.address, got, c.want)
+		}
+	}
+}
+
 func TestWarnings(t *testing.T) {
 	t.Parallel()
 	others := []*Rule{
@@ -132,7 +161,7 @@ func TestWarnings(t *testing.T) {
 		{rule("allow", "metrics::1", "send", "sv::i::s", "strict"), nil, nil},
 		{rule("allow", "ag::w::i::1", "send", "ag::w::i::s", "strict"), []string{Contradicts}, []int64{1}},
 		{rule("deny", "ag::w::i::1", "send", "br::slack::1", "strict"), []string{Contradicts}, []int64{2}},
-		{rule("deny", "ag::w::i::1", "send", "ag::w::i::s", "strict"), []string{Covered}, []int64{1}},
+		{rule("deny", "ag::w::i::1", "send", "ag::w::i::s", "strict"), []string{Covered, PoolOpen}, []int64{1}},
 		{rule("deny", "ag::w::i::1", "observe", "br::slack::1", "strict"), []string{Covered}, []int64{3}},
 	}
 	for _, c := range cases {
@@ -148,7 +177,7 @@ func TestWarnings(t *testing.T) {
 			t.Errorf("%+v: %v about %v, want %v about %v", c.r, codes, about, c.codes, c.about)
 		}
 	}
-	if w := Warnings(others[0], others); len(w) != 0 {
+	if w := Warnings(others[2], others); len(w) != 0 {
 		t.Errorf("a rule beside itself: %v", w)
 	}
 	var many []*Rule

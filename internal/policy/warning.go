@@ -3,6 +3,7 @@ package policy
 import (
 	"fmt"
 	"slices"
+	"strings"
 
 	"github.com/aether-gateway/gateway/internal/acl"
 	"github.com/aether-gateway/gateway/internal/address"
@@ -32,6 +33,8 @@ const (
 	Contradicts = "contradicts"
 	// Covered flags a rule that another rule of the same effect makes redundant.
 	Covered = "covered"
+	// PoolOpen flags a deny rule for agents or tasks whose pool no deny rule covers.
+	PoolOpen = "pool_open"
 )
 
 // maxWarningIDs is the maximum number of ids in a warning.
@@ -74,8 +77,34 @@ func Warnings(r *Rule, others []*Rule) (list []Warning) {
 	if n := len(covered); n > 0 {
 		list = append(list, Warning{Covered, fmt.Sprintf("%s the same effect already, for everything that this rule matches", rulesHave(n)), firstIDs(covered)})
 	}
-	return list
+	return append(list, poolWarnings(r, others)...)
 }
+
+// poolWarnings checks that a rule which denies sends to agents or tasks leaves no way through their pool.
+func poolWarnings(r *Rule, others []*Rule) []Warning {
+	deniesSend := func(x *Rule) bool { return x.effect == acl.Deny && x.action == acl.ActionSend }
+	isWorker := func(f form) bool {
+		return (f.kind == acl.Agent || f.kind == acl.UniqueTask || f.kind == acl.Task) && f.fits(r.address)
+	}
+	if !deniesSend(r) || !anyForm(identityForms, isWorker) {
+		return nil
+	}
+	segments := append(strings.Split(r.Address, "::"), "*", "*") // a final * can stand for several
+	text := "tb::" + segments[1] + "::" + segments[2]
+	pool, err := subject.CompileAddress(subject.Strict, text)
+	closes := func(x *Rule) bool { return deniesSend(x) && x.principal.Covers(r.principal) && x.address.Covers(pool) }
+	if err != nil || closes(r) || slices.ContainsFunc(others, closes) {
+		return nil
+	}
+	command := "gateway rule add deny --principal " + shellQuote(r.Principal) + " --address " + shellQuote(text)
+	if r.Grammar != "strict" {
+		command += " --grammar " + r.Grammar
+	}
+	return []Warning{{Code: PoolOpen, Text: fmt.Sprintf(
+		"this rule does not cover the pool address %s, which reaches the same agents or tasks; to deny it too, run `%s`", text, command)}}
+}
+
+func shellQuote(s string) string { return "'" + strings.ReplaceAll(s, "'", `'\''`) + "'" }
 
 func contradiction(e acl.Effect, n int) string {
 	if e == acl.Deny {
