@@ -46,6 +46,9 @@ func (s *Service) ListAudit(ctx context.Context, r *adminv1.ListAuditRequest) (*
 	if err != nil {
 		return nil, s.storeAway("read the audit log", err)
 	}
+	if err := checkNameFilter(r.GetActor()); len(list) == 0 && f.Before == nil && err != nil {
+		return nil, err
+	}
 	page := &adminv1.ListAuditResponse{}
 	if len(list) > n {
 		list = list[:n]

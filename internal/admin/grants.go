@@ -1,6 +1,7 @@
 package admin
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"strconv"
@@ -70,6 +71,9 @@ func (s *Service) ListGrants(ctx context.Context, r *adminv1.ListGrantsRequest) 
 	if err != nil {
 		return nil, s.grantError("list the grants", err)
 	}
+	if err := cmp.Or(checkNameFilter(r.GetSubjectId()), checkNameFilter(r.GetDelegateId())); total == 0 && err != nil {
+		return nil, err
+	}
 	page := &adminv1.ListGrantsResponse{}
 	for i := range list {
 		page.Grants = append(page.Grants, grantMessage(&list[i]))
@@ -102,8 +106,8 @@ func (s *Service) RevokeGrant(ctx context.Context, r *adminv1.RevokeGrantRequest
 
 // grantParty returns the id under which grants name a principal. That of us::USER is the user id.
 func grantParty(who string) string {
-	if task.AllWindows(who) != who {
-		return strings.TrimPrefix(who, "us::")
+	if windows := task.AllWindows(who); windows != who {
+		return strings.TrimSuffix(strings.TrimPrefix(windows, "us::"), "::")
 	}
 	return who
 }

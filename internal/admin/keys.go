@@ -242,6 +242,11 @@ func (s *Service) Revoke(ctx context.Context, r *adminv1.RevokeRequest) (*adminv
 	if x.Until, err = instant("until", r.GetUntil()); err != nil {
 		return nil, err
 	}
+	if what == store.RevokedIdentity {
+		if x.ID, err = revokedIdentity(x.ID); err != nil {
+			return nil, err
+		}
+	}
 	if err = c.Revoke(ctx, x); err != nil {
 		err = s.keyError("record the revocation", err)
 	}

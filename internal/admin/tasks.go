@@ -91,6 +91,9 @@ func (s *Service) ListTasks(ctx context.Context, r *adminv1.ListTasksRequest) (*
 	if refusal != nil {
 		return nil, refusedTask(refusal)
 	}
+	if err := checkIdentityFilter(r.GetIdentity()); page.Total == 0 && len(page.Tasks) == 0 && err != nil {
+		return nil, err
+	}
 	answer := &adminv1.ListTasksResponse{NextPageToken: page.Next, Total: int64(page.Total), TotalExact: page.Total < task.MaxTotal}
 	for _, i := range page.Tasks {
 		answer.Tasks = append(answer.Tasks, taskMessage(i))

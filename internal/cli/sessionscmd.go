@@ -2,8 +2,10 @@ package cli
 
 import (
 	"context"
+	"strings"
 
 	adminv1 "github.com/aether-gateway/gateway/gen/aether/admin/v1"
+	"github.com/aether-gateway/gateway/internal/address"
 )
 
 type sessionsCmd struct {
@@ -20,7 +22,25 @@ type sessionsListCmd struct {
 	adminFlags
 }
 
+// beginsIdentity reports whether an identity can have a prefix.
+func beginsIdentity(prefix string) bool {
+	begins := func(kind string) bool {
+		return strings.HasPrefix(kind+"::", prefix) || strings.HasPrefix(prefix, kind+"::") && !strings.Contains(prefix, "*")
+	}
+	for kind := range identityTypes {
+		if begins(kind) {
+			return true
+		}
+	}
+	return begins("metrics")
+}
+
 func (c *sessionsListCmd) Run(p *program) error {
+	if user, ok := strings.CutSuffix(c.Identity, "::*"); ok {
+		if _, ok := address.ParseUser(user); ok {
+			c.Identity = user + "::"
+		}
+	}
 	return c.with(p, func(ctx context.Context, o *operator) error {
 		request := &adminv1.ListSessionsRequest{Workspace: c.Workspace, Kind: c.Kind, IdentityPrefix: c.Identity}
 		var unanswered []string
@@ -30,6 +50,9 @@ func (c *sessionsListCmd) Run(p *program) error {
 		})
 		if err != nil {
 			return err
+		}
+		if len(all) == 0 && !beginsIdentity(c.Identity) {
+			return usagef("--identity: %q is not the beginning of an identity, such as us::alice:: or ag::w::", c.Identity)
 		}
 		if err := printSessions(p, c.Output, all); err != nil {
 			return err

@@ -13,6 +13,7 @@ import (
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/acl"
+	"github.com/aether-gateway/gateway/internal/address"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/wireerr"
 )
@@ -168,11 +169,11 @@ func decodePage(token string, key [keyBytes]byte) (store.TaskPage, *wireerr.Erro
 	return store.TaskPage{CreatedAt: time.UnixMilli(int64(ms)), ID: strings.ToValidUTF8(string(b[keyBytes+8:]), "?")}, nil
 }
 
-// AllWindows returns an identity for a filter. It turns us::USER into the prefix of all the user's
-// windows, which ends in "::".
+// AllWindows returns an identity for a filter. It turns us::USER and us::USER::* into the prefix of
+// all the user's windows, which ends in "::".
 func AllWindows(identity string) string {
-	if user, ok := strings.CutPrefix(identity, "us::"); ok && user != "" && !strings.Contains(user, "::") {
-		return identity + "::"
+	if user, ok := address.ParseUser(strings.TrimSuffix(identity, "::*")); ok {
+		return "us::" + user + "::"
 	}
 	return identity
 }

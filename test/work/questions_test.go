@@ -75,6 +75,18 @@ func TestOperatorNamesAllWindowsOfAUser(t *testing.T) {
 			calls, names, tokens = append(calls, call(t, p, agent.Address(), "hi").ID), append(names, id.String()), append(tokens, d.token(id))
 		}
 		want([]string{"tasks", "list", "--identity", "us::" + ann}, calls...)
+		want([]string{"tasks", "list", "--identity", "us::" + ann + "::*"}, calls...)
+		want([]string{"sessions", "list", "--identity", "us::" + ann + "::*"}, names...)
+		for _, args := range [][]string{
+			{"tasks", "list", "--identity", ann}, {"tasks", "list", "--identity", "us::*"}, {"tasks", "list", "--identity", "ag::w::*::*"},
+			{"sessions", "list", "--identity", ann}, {"sessions", "list", "--identity", "ag::w::*"},
+			{"audit", "list", "--actor", "ag::w::*::*"}, {"grant", "list", "--delegate", "ag::w"},
+			{"token", "revoke", "--identity", ann}, {"token", "revoke", "--identity", "ag::w::*::*"},
+		} {
+			if _, errs, exit := d.cliAs(d.operatorToken(), args...); exit == 0 || !strings.Contains(errs, "an identity") {
+				t.Errorf("%q: exit code %d, errors %q", args, exit, errs)
+			}
+		}
 		want([]string{"sessions", "kick", "us::" + ann}, names...)
 		eventually(t, "the audit records of both windows", func() bool {
 			out := d.cli("audit", "list", "--actor", "us::"+ann)
@@ -83,11 +95,11 @@ func TestOperatorNamesAllWindowsOfAUser(t *testing.T) {
 		want([]string{"audit", "list", "--actor", "us::" + ann}, names...)
 
 		d.cli("grant", "issue", "--subject", ann, "--delegate", agent.Address(), "--workspace", d.ws, "--operation", "send")
-		if out := d.cli("grant", "list", "--subject", "us::"+ann); !strings.Contains(out, agent.Address()) {
+		if out := d.cli("grant", "list", "--subject", "us::"+ann+"::*"); !strings.Contains(out, agent.Address()) {
 			t.Errorf("grant list prints:\n%s", out)
 		}
 
-		d.cli("token", "revoke", "--identity", "us::"+ann)
+		d.cli("token", "revoke", "--identity", "us::"+ann+"::*")
 		for i, revoked := range []bool{true, false} {
 			_, errs, _ := d.cliAs(tokens[2*i], "call", "--as", names[2*i]+"2", "--attach", calls[2*i])
 			if strings.Contains(errs, "revoked") != revoked {
