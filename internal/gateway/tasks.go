@@ -31,7 +31,7 @@ func (g *Gateway) creator(identity, workspace string) (*acl.Principal, *wireerr.
 	case err != nil:
 		return nil, wireerr.New(wireerr.InvalidPrincipal, "the task's creator: %v", err)
 	case p.Kind == acl.User && g.Router.Members().Barred(p.Address.UserID(), workspace):
-		return nil, wireerr.New(wireerr.PermissionDenied, "the task's creator is no longer a member of workspace %q", workspace)
+		return nil, wireerr.New(wireerr.PermissionDenied, "the task's creator %s is no longer a member of workspace %q", identity, workspace)
 	}
 	return p, nil
 }

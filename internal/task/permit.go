@@ -91,5 +91,9 @@ func (s *Service) creatorMaySend(ctx context.Context, t *store.Task) *wireerr.Er
 	if err != nil {
 		return err
 	}
-	return s.maySend(ctx, p, true, t)
+	err = s.maySend(ctx, p, true, t)
+	if err != nil && err.Code == wireerr.PermissionDenied {
+		return wireerr.New(err.Code, "the task runs in the name of its creator %s, who is denied: %s", t.Creator, err.Message)
+	}
+	return err
 }
