@@ -30,7 +30,13 @@ func Of(tb testing.TB) string {
 // File writes a secret to a key file that lasts until the test ends, and returns its path.
 func File(tb testing.TB, secret string) string {
 	tb.Helper()
-	path := filepath.Join(tb.TempDir(), "key.hs256")
+	// The name of tb.TempDir may have a comma, which separates the key files in a setting.
+	dir, err := os.MkdirTemp("", "aether-key-")
+	if err != nil {
+		tb.Fatal(err)
+	}
+	tb.Cleanup(func() { _ = os.RemoveAll(dir) })
+	path := filepath.Join(dir, "key.hs256")
 	if err := os.WriteFile(path, []byte(secret+"\n"), 0o600); err != nil {
 		tb.Fatal(err)
 	}
