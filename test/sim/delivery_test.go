@@ -13,6 +13,8 @@ const (
 	deliveryLimit = 10 * time.Second
 	// commitLimit is the calm time after which an ack is stored: the gateway commits about once a second.
 	commitLimit = 3 * time.Second
+	// indexLimit is the calm time after which the backlog index has an entry.
+	indexLimit = 5 * time.Second
 	// maxCrashes is the default of retry.max_crashes.
 	maxCrashes = 3
 )
@@ -23,8 +25,8 @@ func (l *messages) mayBeLost(m *message) bool {
 	if len(m.cuts) == 0 {
 		return false
 	}
-	cut, receipt := m.cuts[len(m.cuts)-1], m.receipts[len(m.receipts)-1]
-	return receipt.Before(cut.Add(time.Second)) || l.timeline.count(receipt, receipt, stalls, m.sender) > 0 && l.timeline.count(cut, cut, stalls, m.sender) > 0
+	lost, receipt := m.cuts[len(m.cuts)-1].at, m.receipts[len(m.receipts)-1]
+	return receipt.Before(lost.Add(time.Second)) || l.timeline.count(receipt, receipt, stalls, m.sender) > 0 && l.timeline.count(lost, lost, stalls, m.sender) > 0
 }
 
 // owed reports whether the gateway must still deliver a message. The caller holds mu.
@@ -81,11 +83,16 @@ func (l *messages) check() {
 // checkGap checks the notice for a message that was lost with the end of the log.
 func (l *messages) checkGap(m *message) {
 	l.tally.add("messages lost with the log's end", 1)
-	if known := l.known[m.to]; known.IsZero() || known.After(m.cuts[0]) {
+	c, known := m.cuts[0], l.known[m.to]
+	unindexed := l.timeline.deadline(c.from, indexLimit).After(c.at) || l.timeline.rolledBack(c.from, c.at)
+	switch {
+	case slices.ContainsFunc(l.gaps[m.to], c.at.Before):
+		l.tally.add("messages lost with the log's end: reported as a gap", 1)
+	case known.IsZero() || known.After(c.at):
 		l.tally.add("messages lost with the log's end: the receiver had never connected", 1)
-		return
-	}
-	if !slices.ContainsFunc(l.gaps[m.to], m.cuts[0].Before) {
+	case unindexed && !c.survived.Load():
+		l.tally.add("messages lost with the log's end: unindexed, and all gateways failed", 1)
+	default:
 		l.violate("a lost message is reported as a gap", "%v", m)
 	}
 }
@@ -145,8 +152,8 @@ func (m *message) String() string {
 	for _, t := range m.receipts {
 		fmt.Fprint(&b, ", receipt ", clock(t))
 	}
-	for _, t := range m.cuts {
-		fmt.Fprint(&b, ", cut ", clock(t))
+	for _, c := range m.cuts {
+		fmt.Fprint(&b, ", cut ", clock(c.at))
 	}
 	for _, d := range m.deliveries[max(0, len(m.deliveries)-4):] {
 		fmt.Fprintf(&b, ", at %s %s (acked %t)", d.by, clock(d.began), d.acked)

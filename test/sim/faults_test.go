@@ -6,7 +6,6 @@ import (
 	"sync"
 	"time"
 
-	"github.com/aether-gateway/gateway/internal/streams"
 	"github.com/aether-gateway/gateway/test/sim/world"
 )
 
@@ -193,15 +192,27 @@ func (f *fault) loseLogEnd(gatewaysToo bool) {
 	defer f.w.Log.Refuse(false)
 	f.w.Log.Drop()
 	cached := oneOf(f.dice, 2*time.Second, 12*time.Second, 12*time.Second, 40*time.Second)
-	var lost [][]streams.Entry
+	var cuts []*cut
 	for partition := range f.plan.partitions + 1 {
 		since := time.Now().Add(-upTo(f.dice, cached))
 		entries := f.w.Log.LoseSince(partition, since)
 		f.trace.note("partition %d loses %d entries since %s", partition, len(entries), clock(since))
-		lost = append(lost, entries)
+		cuts = append(cuts, &cut{dataLoss: dataLoss{since, time.Now()}, partition: partition, entries: entries})
 	}
-	f.timeline.logLost(time.Now().Add(-cached), lost)
-	time.Sleep(10*time.Second + upTo(f.dice, 15*time.Second)) // the machine boots
+	f.timeline.logLost(time.Now().Add(-cached), cuts)
+	boot := 10*time.Second + upTo(f.dice, 15*time.Second)
+	for _, g := range f.w.Gateways {
+		if process := g.Core(); process != nil {
+			f.clients.Go(func() {
+				if world.Sleep(f.ctx, boot+brokerRecovery) && g.Core() == process {
+					for _, c := range cuts {
+						c.survived.Store(true)
+					}
+				}
+			})
+		}
+	}
+	time.Sleep(boot)
 }
 
 func (f *fault) failStore(how world.StoreFault) {

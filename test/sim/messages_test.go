@@ -42,8 +42,8 @@ type message struct {
 	failed         time.Time // the first error
 	confirmed      bool      // its last send has a final answer
 	receipts       []time.Time
-	// cuts are the times at which the log lost a copy.
-	cuts       []time.Time
+	// cuts are the losses of a copy.
+	cuts       []*cut
 	deliveries []*delivery
 }
 
@@ -285,14 +285,14 @@ func (l *messages) transmit(p *process, m *message) (wait func() (final bool)) {
 	}
 }
 
-func (l *messages) logLost(partition int, entries []streams.Entry) {
+func (l *messages) logLost(c *cut) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	for m := range l.within(entries) {
-		if partition == l.plan.partitions {
+	for m := range l.within(c.entries) {
+		if c.partition == l.plan.partitions {
 			l.lostDeadLetters[m] = true
 		} else {
-			m.cuts = append(m.cuts, time.Now())
+			m.cuts = append(m.cuts, c)
 		}
 	}
 }

@@ -3,6 +3,7 @@ package sim
 import (
 	"slices"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/aether-gateway/gateway/internal/streams"
@@ -30,13 +31,22 @@ type disturbance struct {
 // the log's end.
 type dataLoss struct{ from, at time.Time }
 
+// cut is the loss of one partition's end.
+type cut struct {
+	dataLoss
+	partition int
+	entries   []streams.Entry
+	// survived reports that a gateway outlived the outage. It is set after the recovery.
+	survived atomic.Bool
+}
+
 // timeline records when the promises of a run are suspended. It is safe for concurrent use.
 type timeline struct {
 	mu           sync.Mutex
 	disturbances []*disturbance
 	restores     []dataLoss
 	logLosses    []dataLoss
-	onLogLoss    []func(partition int, lost []streams.Entry)
+	onLogLoss    []func(*cut)
 }
 
 // disturb begins a disturbance. end ends its fault; the disturbance lasts for the recovery time more.
@@ -94,22 +104,21 @@ func (l *timeline) rolledBack(from, to time.Time) bool {
 	return slices.ContainsFunc(l.restores, func(x dataLoss) bool { return !x.from.After(to) && !x.at.Before(from) })
 }
 
-// watchLog has f called with the entries that a partition loses.
-func (l *timeline) watchLog(f func(partition int, lost []streams.Entry)) {
+// watchLog has f called with each cut.
+func (l *timeline) watchLog(f func(*cut)) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	l.onLogLoss = append(l.onLogLoss, f)
 }
 
-// logLost records a loss of the log. lost has the entries of each partition.
-func (l *timeline) logLost(from time.Time, lost [][]streams.Entry) {
+func (l *timeline) logLost(from time.Time, cuts []*cut) {
 	l.mu.Lock()
 	l.logLosses = append(l.logLosses, dataLoss{from, time.Now()})
 	watchers := l.onLogLoss
 	l.mu.Unlock()
 	for _, f := range watchers {
-		for partition, entries := range lost {
-			f(partition, entries)
+		for _, c := range cuts {
+			f(c)
 		}
 	}
 }
