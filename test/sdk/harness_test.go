@@ -24,6 +24,8 @@ type exampleTB struct {
 	cleanups []func()
 }
 
+func (*exampleTB) Name() string { return "Example" }
+
 func (*exampleTB) Helper()           {}
 func (*exampleTB) Output() io.Writer { return io.Discard }
 func (tb *exampleTB) Cleanup(f func()) {
