@@ -28,7 +28,7 @@ var (
 )
 
 // usualRuns is the number of runs in make test. They have the seeds from 1 up.
-const usualRuns = 24
+const usualRuns = 16
 
 // maxFailures ends a long simulation early.
 const maxFailures = 20

@@ -78,10 +78,15 @@ func TestOperatorNamesAllWindowsOfAUser(t *testing.T) {
 		want([]string{"tasks", "list", "--identity", "us::" + ann + "::*"}, calls...)
 		want([]string{"sessions", "list", "--identity", "us::" + ann + "::*"}, names...)
 		for _, args := range [][]string{
-			{"tasks", "list", "--identity", ann}, {"tasks", "list", "--identity", "us::*"}, {"tasks", "list", "--identity", "ag::w::*::*"},
-			{"sessions", "list", "--identity", ann}, {"sessions", "list", "--identity", "ag::w::*"},
-			{"audit", "list", "--actor", "ag::w::*::*"}, {"grant", "list", "--delegate", "ag::w"},
-			{"token", "revoke", "--identity", ann}, {"token", "revoke", "--identity", "ag::w::*::*"},
+			{"tasks", "list", "--identity", ann},
+			{"tasks", "list", "--identity", "us::*"},
+			{"tasks", "list", "--identity", "ag::w::*::*"},
+			{"sessions", "list", "--identity", ann},
+			{"sessions", "list", "--identity", "ag::w::*"},
+			{"audit", "list", "--actor", "ag::w::*::*"},
+			{"grant", "list", "--delegate", "ag::w"},
+			{"token", "revoke", "--identity", ann},
+			{"token", "revoke", "--identity", "ag::w::*::*"},
 		} {
 			if _, errs, exit := d.cliAs(d.operatorToken(), args...); exit == 0 || !strings.Contains(errs, "an identity") {
 				t.Errorf("%q: exit code %d, errors %q", args, exit, errs)

@@ -30,8 +30,7 @@ func Of(tb testing.TB) string {
 // File writes a secret to a key file that lasts until the test ends, and returns its path.
 func File(tb testing.TB, secret string) string {
 	tb.Helper()
-	// The name of tb.TempDir may have a comma, which separates the key files in a setting.
-	dir, err := os.MkdirTemp("", "aether-key-")
+	dir, err := os.MkdirTemp("", "aether-key-") //nolint:usetesting // a test's name may have a comma, which separates key files
 	if err != nil {
 		tb.Fatal(err)
 	}
