@@ -98,7 +98,7 @@ type TaskEventPage struct {
 type TaskEvents interface {
 	// AppendTaskEvents stores batches of consecutive events, each all or nothing.
 	// The batches are not empty and belong to different tasks. stored is false for
-	// a batch whose first seq is taken, also by an earlier try of the same call.
+	// a batch whose first seq is not the next, also after an earlier try of the same call.
 	AppendTaskEvents(ctx context.Context, batches [][]TaskEvent) (stored []bool, err error)
 	// UpdateTaskWithEvents is [Tasks.UpdateTask], with events stored first in the
 	// same transaction. done is also false if their first seq is taken.

@@ -243,3 +243,22 @@ func TestPollReplacesALostNotice(t *testing.T) {
 	x.s.events.Poll()
 	k.want(t, aetherv1.TaskEventBatch_END_TERMINAL, "CANCELLED")
 }
+
+func TestPollEndsAReaderOfEventsThatTheDatabaseHasLost(t *testing.T) {
+	t.Parallel()
+	x, id := runningCall(t)
+	k := subscribe(t, x.s, &sink{}, &aetherv1.SubscribeTaskEvents{TaskId: id})
+	stored := (<-k.batches).GetEvents()
+	task := wantState(t, x.s, id, store.TaskRunning, 1)
+	x.s.events.Changed(&task, []store.TaskEvent{{TaskID: id, Seq: int64(len(stored)) + 1, Kind: store.EventText, Data: []byte("lost")}})
+	<-k.batches
+	task.State = store.TaskCancelled // its event takes the lost seq
+	if _, _, err := x.s.o.Store.UpdateTask(context.Background(), task); err != nil {
+		t.Fatal(err)
+	}
+	x.s.events.Poll()
+	x.s.events.Poll()
+	if b := <-k.batches; b.GetErrorCode() != string(wireerr.OutOfRange) {
+		t.Errorf("got %v, want %s", b, wireerr.OutOfRange)
+	}
+}

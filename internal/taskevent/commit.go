@@ -14,7 +14,7 @@ type pending struct {
 }
 
 // commit stores a batch together with those of other tasks, and reports false if
-// its first seq is taken.
+// its first seq is not the next.
 func (l *Log) commit(ctx context.Context, events []store.TaskEvent) (bool, error) {
 	p, bytes := &pending{events: events}, 0
 	for i := range events {

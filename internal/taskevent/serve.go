@@ -2,7 +2,6 @@ package taskevent
 
 import (
 	"context"
-	"maps"
 	"slices"
 	"time"
 
@@ -21,15 +20,13 @@ const (
 	// storeBackoff how long after a failed read.
 	sinkBackoff  = 10 * time.Millisecond
 	storeBackoff = 500 * time.Millisecond
-	// maxAuthorised is how many tasks one statement of the poll reads.
-	maxAuthorised = 200
 )
 
 // job is what a subscription had to do when it left the queue.
 type job struct {
 	*subscription
 	events []store.TaskEvent // nil: read the store
-	deny   bool
+	fail   *wireerr.Error
 }
 
 // serve is the one goroutine that moves cursors and calls sinks.
@@ -59,7 +56,7 @@ func (h *hub) take() []job {
 	jobs := make([]job, 0, len(h.queue))
 	for _, x := range h.queue {
 		if !x.removed {
-			jobs = append(jobs, job{x, x.fresh, x.denied})
+			jobs = append(jobs, job{x, x.fresh, x.failure})
 		}
 		x.queued, x.stale, x.fresh, x.idle = false, false, nil, false
 	}
@@ -94,9 +91,9 @@ func (l *Log) round(jobs []job) (later []*subscription, backoff time.Duration) {
 	for _, j := range jobs {
 		x := j.subscription
 		switch {
-		case j.deny:
+		case j.fail != nil:
 			l.finish(x, &aetherv1.TaskEventBatch{
-				End: aetherv1.TaskEventBatch_END_ERROR, ErrorCode: string(wireerr.NotFound), ErrorMessage: "there is no such task",
+				End: aetherv1.TaskEventBatch_END_ERROR, ErrorCode: string(j.fail.Code), ErrorMessage: j.fail.Message,
 			})
 		case !x.sink.Ready():
 			later = append(later, x)
@@ -153,6 +150,7 @@ func (l *Log) deliver(x *subscription, page store.TaskEventPage) {
 			x.sent += uint64(e.Size())
 		}
 	}
+	x.cursor.Store(cursorAt(&x.last))
 	switch {
 	case !page.More && ends(&x.last):
 		b.End, b.Status = aetherv1.TaskEventBatch_END_TERMINAL, Wire(&x.last)
@@ -185,38 +183,4 @@ func (l *Log) finish(x *subscription, b *aetherv1.TaskEventBatch) {
 func (x *subscription) send(b *aetherv1.TaskEventBatch) {
 	b.SubscriptionId, b.TaskId = x.request.GetSubscriptionId(), x.request.GetTaskId()
 	x.sink.Send(b)
-}
-
-// Poll authorises all subscriptions again, and makes those that were idle since
-// the last poll read the store. The log calls it periodically.
-func (l *Log) Poll() {
-	l.hub.mu.Lock()
-	clear(l.hub.expected)
-	l.hub.mu.Unlock()
-	all := l.hub.subscribers()
-	for ids := range slices.Chunk(slices.Collect(maps.Keys(all)), maxAuthorised) {
-		ctx, cancel := context.WithTimeout(l.ctx, storeTimeout)
-		tasks, err := l.o.Store.Tasks(ctx, store.TaskFilter{IDs: ids}, store.TaskPage{}, len(ids))
-		cancel()
-		if err != nil {
-			l.warn("reading subscribed tasks failed; retrying", err)
-			return
-		}
-		allowed := map[*subscription]bool{}
-		for i := range tasks {
-			for _, x := range all[tasks[i].ID] {
-				allowed[x] = x.allowed(&tasks[i])
-			}
-		}
-		l.hub.mu.Lock()
-		for _, id := range ids {
-			for _, x := range all[id] {
-				if x.denied = !allowed[x]; x.denied || x.idle {
-					l.hub.wake(x)
-				}
-				x.idle = true
-			}
-		}
-		l.hub.mu.Unlock()
-	}
 }

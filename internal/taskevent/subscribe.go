@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strconv"
 	"sync"
+	"sync/atomic"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/store"
@@ -38,11 +39,14 @@ type subscription struct {
 	last store.TaskEvent // the event at the cursor; only its Seq if it was not read
 	sent uint64          // bytes
 
+	cursor  atomic.Pointer[cursor] // of last, for the poll
+	checked atomic.Int64           // the task's ChangedAt when the poll last compared the cursor with the store
+
 	// The hub's lock guards these.
 	queued  bool              // it is in hub.queue
 	stale   bool              // the store may have events beyond fresh
 	fresh   []store.TaskEvent // consecutive events that this gateway has just stored
-	denied  bool              // the task is gone, or no longer visible
+	failure *wireerr.Error    // ends the subscription
 	idle    bool              // it was not served since the last poll
 	removed bool
 }
@@ -102,6 +106,7 @@ func (h *hub) add(x *subscription) *wireerr.Error {
 	if h.tasks[r.GetTaskId()] == nil {
 		h.tasks[r.GetTaskId()] = map[*subscription]struct{}{}
 	}
+	x.cursor.Store(cursorAt(&x.last))
 	h.sessions[session][id], h.tasks[r.GetTaskId()][x] = x, struct{}{}
 	return nil
 }

@@ -56,17 +56,9 @@ func isClosed(c <-chan struct{}) bool {
 
 // follow reads a call and replies to its questions. It reports whether it has read to the end.
 func (l *calls) follow(p *process, c *call, id string) bool {
-	began, d := time.Now(), l.dice(p.Name+c.key)
+	d := l.dice(p.Name + c.key)
 	ctx, cancel := context.WithCancel(p.Context())
 	defer cancel()
-	// A restore invalidates what a reader has read, so the user opens the call again.
-	p.spawn(func() {
-		for world.Sleep(ctx, 5*time.Second) {
-			if l.timeline.rolledBack(began, time.Now()) {
-				cancel()
-			}
-		}
-	})
 	answer, err := p.client.Attach(ctx, id)
 	if err == nil && c.stopAfter > 0 {
 		p.spawn(func() {

@@ -742,7 +742,8 @@ type TaskEventBatch struct {
 	// With END_TERMINAL and END_WAITING: the task's last event, which is a STATUS. It is set even
 	// if the subscriber already has that event.
 	Status *StoredEvent `protobuf:"bytes,5,opt,name=status,proto3" json:"status,omitempty"`
-	// With END_ERROR: ERR_NOT_FOUND if the task has expired or the subscriber may no longer see it.
+	// With END_ERROR: ERR_NOT_FOUND if the task has expired or the subscriber may no longer see it;
+	// ERR_OUT_OF_RANGE if a restore of the database has removed the last event that it got.
 	ErrorCode     string `protobuf:"bytes,6,opt,name=error_code,json=errorCode,proto3" json:"error_code,omitempty"`
 	ErrorMessage  string `protobuf:"bytes,7,opt,name=error_message,json=errorMessage,proto3" json:"error_message,omitempty"`
 	unknownFields protoimpl.UnknownFields

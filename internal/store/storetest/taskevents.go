@@ -96,6 +96,9 @@ func appendFollowsTheLastEvent(t *testing.T, b *bench) {
 	if stored := b.appendEvents(fresh); !slices.Equal(stored, []bool{false}) {
 		t.Errorf("stored again: %v", stored)
 	}
+	if stored := b.appendEvents(b.following("a", "lost", "y", "z")[1:]); !slices.Equal(stored, []bool{false}) {
+		t.Errorf("stored after a hole: %v", stored)
+	}
 	b.wantHistory("a", "1 status queued", "1 text x", "1 text \x00")
 	b.wantHistory("b", "1 status queued", "1 status cancelled")
 }

@@ -14,6 +14,8 @@ const (
 	eventColumns = `task_id, seq, attempt, kind, name, media_type, data, at, turn, written, bytes, counted`
 	insertEvent  = `insert into task_events (` + eventColumns + `) `
 	unlessTaken  = ` on conflict do nothing returning task_id`
+	eventArrays  = `unnest($1::text[], $2::bigint[], $3::bigint[], $4::text[], $5::text[], $6::text[],
+		$7::bytea[], $8::bigint[], $9::bigint[], $10::bigint[], $11::bigint[], $12::bigint[])`
 
 	lastEvent       = `select ` + eventColumns + ` from task_events where task_id = $1 order by seq desc limit 1`
 	lastEventOfKind = `select ` + eventColumns + ` from task_events where task_id = $1 and kind = $2 order by seq desc limit 1`
@@ -27,9 +29,17 @@ const (
 )
 
 var insertEvents = &Bulk{
-	Row: insertEvent + `values ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12)` + unlessTaken,
-	Rows: insertEvent + `select * from unnest($1::text[], $2::bigint[], $3::bigint[], $4::text[], $5::text[], $6::text[],
-		$7::bytea[], $8::bigint[], $9::bigint[], $10::bigint[], $11::bigint[], $12::bigint[])` + unlessTaken,
+	Row:  insertEvent + `values ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12)` + unlessTaken,
+	Rows: insertEvent + `select * from ` + eventArrays + unlessTaken,
+}
+
+// insertSuccessors is insertEvents for events whose predecessor is stored. A writer's cached seq is
+// too high after a restore of the database, and a reader cannot pass a hole.
+var insertSuccessors = &Bulk{
+	Row: insertEvent + `select $1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12
+		where exists (select 1 from task_events where task_id = $1 and seq = $2 - 1)` + unlessTaken,
+	Rows: insertEvent + `select * from ` + eventArrays + ` as e (` + eventColumns + `)
+		where (select true from task_events p where p.task_id = e.task_id and p.seq = e.seq - 1)` + unlessTaken,
 }
 
 // selectEvents returns the cursor's index, the task's last seq, and an event.
@@ -71,7 +81,7 @@ func checkEvents(events []store.TaskEvent) error {
 }
 
 // insert stores the events whose seq is free, and returns their tasks.
-func insert(w Writer, events []store.TaskEvent) (map[string]bool, error) {
+func insert(w Writer, statement *Bulk, events []store.TaskEvent) (map[string]bool, error) {
 	n := len(events)
 	if n == 0 {
 		return nil, nil
@@ -92,7 +102,7 @@ func insert(w Writer, events []store.TaskEvent) (map[string]bool, error) {
 		}
 	}
 	stored := make(map[string]bool, n)
-	_, err := w.Bulk(insertEvents, n, func(scan Scan) error {
+	_, err := w.Bulk(statement, n, func(scan Scan) error {
 		var id string
 		err := scan(&id)
 		stored[id] = true
@@ -102,7 +112,7 @@ func insert(w Writer, events []store.TaskEvent) (map[string]bool, error) {
 }
 
 // insertBatches stores the first event of each batch, and the rest of those whose
-// first seq was free. No other writer can reach the later seqs before the commit.
+// first seq was the next. No other writer can reach the later seqs before the commit.
 func insertBatches(w Writer, batches [][]store.TaskEvent) (map[string]bool, error) {
 	first := make([]store.TaskEvent, len(batches))
 	for i, b := range batches {
@@ -110,7 +120,7 @@ func insertBatches(w Writer, batches [][]store.TaskEvent) (map[string]bool, erro
 	}
 	// Concurrent statements lock in one order.
 	slices.SortFunc(first, func(a, b store.TaskEvent) int { return strings.Compare(a.TaskID, b.TaskID) })
-	stored, err := insert(w, first)
+	stored, err := insert(w, insertSuccessors, first)
 	if err != nil {
 		return nil, err
 	}
@@ -120,7 +130,7 @@ func insertBatches(w Writer, batches [][]store.TaskEvent) (map[string]bool, erro
 			rest = append(rest, b[1:]...)
 		}
 	}
-	_, err = insert(w, rest)
+	_, err = insert(w, insertEvents, rest)
 	return stored, err
 }
 
@@ -206,7 +216,7 @@ func repeatOutput(w Writer, task *store.Task, output []store.TaskEvent) error {
 		rows[i], last = e, e
 	}
 	rows, charge := counted(rows)
-	if _, err := insert(w, rows); err != nil {
+	if _, err := insert(w, insertEvents, rows); err != nil {
 		return err
 	}
 	return chargeEvents(w, task.Workspace, charge)

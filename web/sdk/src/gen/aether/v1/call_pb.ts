@@ -429,7 +429,8 @@ export type TaskEventBatch = Message<"aether.v1.TaskEventBatch"> & {
   status?: StoredEvent | undefined;
 
   /**
-   * With END_ERROR: ERR_NOT_FOUND if the task has expired or the subscriber may no longer see it.
+   * With END_ERROR: ERR_NOT_FOUND if the task has expired or the subscriber may no longer see it;
+   * ERR_OUT_OF_RANGE if a restore of the database has removed the last event that it got.
    *
    * @generated from field: string error_code = 6;
    */

@@ -1,0 +1,98 @@
+package taskevent
+
+import (
+	"context"
+	"maps"
+	"slices"
+
+	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/wireerr"
+)
+
+// maxAuthorised is how many tasks one statement of the poll reads.
+const maxAuthorised = 200
+
+// Poll authorises all subscriptions again, and makes those that were idle since
+// the last poll read the store. The log calls it periodically.
+func (l *Log) Poll() {
+	l.hub.mu.Lock()
+	clear(l.hub.expected)
+	l.hub.mu.Unlock()
+	all := l.hub.subscribers()
+	for ids := range slices.Chunk(slices.Collect(maps.Keys(all)), maxAuthorised) {
+		if err := l.poll(ids, all); err != nil {
+			l.warn("reading subscribed tasks failed; retrying", err)
+			return
+		}
+	}
+}
+
+// poll is Poll for the subscriptions of some tasks.
+func (l *Log) poll(ids []string, all map[string][]*subscription) error {
+	ctx, cancel := context.WithTimeout(l.ctx, storeTimeout)
+	defer cancel()
+	tasks, err := l.o.Store.Tasks(ctx, store.TaskFilter{IDs: ids}, store.TaskPage{}, len(ids))
+	if err != nil {
+		return err
+	}
+	visible := map[*subscription]int64{} // the ChangedAt of its task
+	for i := range tasks {
+		for _, x := range all[tasks[i].ID] {
+			if x.allowed(&tasks[i]) {
+				visible[x] = tasks[i].ChangedAt.UnixMilli()
+			}
+		}
+	}
+	var idle []*subscription
+	l.hub.mu.Lock()
+	for _, id := range ids {
+		for _, x := range all[id] {
+			if _, ok := visible[x]; !ok {
+				l.hub.fail(x, wireerr.New(wireerr.NotFound, "there is no such task"))
+			} else if x.idle {
+				l.hub.wake(x)
+				idle = append(idle, x)
+			}
+			x.idle = true
+		}
+	}
+	l.hub.mu.Unlock()
+	for _, x := range idle {
+		if ctx.Err() == nil && x.checked.Load() != visible[x] && l.checkCursor(ctx, x) {
+			x.checked.Store(visible[x])
+		}
+	}
+	return nil
+}
+
+// cursor identifies the last event that a subscription has passed.
+type cursor struct {
+	seq    int64
+	status string // empty for other kinds of event
+}
+
+func cursorAt(e *store.TaskEvent) *cursor {
+	if e.Kind != store.EventStatus {
+		return &cursor{seq: e.Seq}
+	}
+	return &cursor{e.Seq, e.Name}
+}
+
+// checkCursor ends a subscription that has read events which a restore of the database has removed.
+// It would otherwise miss the task's end. It reports false if the store failed.
+func (l *Log) checkCursor(ctx context.Context, x *subscription) bool {
+	at := x.cursor.Load()
+	last, err := l.Last(ctx, x.request.GetTaskId())
+	if err == nil && at.seq >= last.Seq && *at != *cursorAt(&last) {
+		l.hub.mu.Lock()
+		defer l.hub.mu.Unlock()
+		l.hub.fail(x, wireerr.New(wireerr.OutOfRange, "the database has lost event %d; read the task's events from the start", at.seq))
+	}
+	return err == nil
+}
+
+// fail ends a subscription with an error. The lock is held.
+func (h *hub) fail(x *subscription, err *wireerr.Error) {
+	x.failure = err
+	h.wake(x)
+}
