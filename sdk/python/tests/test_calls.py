@@ -251,9 +251,10 @@ async def test_cancelled_thread_keeps_its_slot_until_it_returns(world):
     await first_text(first)
     await first.cancel()
     second = await user.call(agent.address, "second")
-    while not (await user.tasks.get(second.id)).worker:
-        pass
-    await agent.send(agent.address, "a round trip after the assignment")
+    # The gateway assigns the call only if it has not yet learned that the slot is taken.
+    while not agent._server._lingering():
+        await agent.send(agent.address, "a round trip")
+    await agent.send(agent.address, "a round trip after any assignment")
     assert (await user.tasks.get(second.id)).status == "queued"
     proceed.set()
     await second.text()
