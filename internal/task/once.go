@@ -38,6 +38,11 @@ func claimHolds(c *Caller, t *store.Task) bool {
 	return c.is(t.AssignedTo)
 }
 
+// runs reports whether a task is running in the caller's process.
+func runs(c *Caller, t *store.Task) bool {
+	return t.State == store.TaskRunning && t.AssignedTo == c.Identity && t.HolderInstance != "" && t.HolderInstance == c.instance()
+}
+
 // once makes the change of an operation idempotent: a retry changes nothing, and
 // an operation for another attempt is rejected. A successful claim starts the
 // caller's work, so the retry of a claim that has lapsed is a new claim.
@@ -50,6 +55,7 @@ func (s *Service) once(c *Caller, op *aetherv1.TaskOperation, decide func(*store
 		case !inTurn(t, op):
 			return s.turnEnded(c, t, op.GetTurn())
 		case op.GetAttempt() == 0 || op.GetAttempt() == t.Attempt:
+		case op.GetAttempt() > t.Attempt && runs(c, t): // a restore of the database has undone the attempt's start
 		case s.roles(c, t) == 0:
 			return noTask()
 		default:

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/store"
 )
 
 func TestQuietRunningTasksAreListedOnlyToAWorkerThatAsks(t *testing.T) {
@@ -41,4 +42,14 @@ func TestQuietRunningTasksAreListedOnlyToAWorkerThatAsks(t *testing.T) {
 	if want := map[string]uint64{running: 1}; !maps.Equal(lists[0], want) {
 		t.Errorf("got %v, want %v", lists[0], want)
 	}
+}
+
+func TestWorkerEndsItsAttemptAfterARestoreToAnEarlierOne(t *testing.T) {
+	t.Parallel()
+	s, _ := still(t)
+	id := queueFor(t, s, 2, Spec{})
+	worker := join(s, "s1", "process 1")
+	worker.do(&aetherv1.TaskOperation{Op: aetherv1.TaskOperation_OP_TYPE_CLAIM, TaskId: id})
+	worker.do(&aetherv1.TaskOperation{Op: aetherv1.TaskOperation_OP_TYPE_COMPLETE, TaskId: id, Attempt: 2})
+	wantState(t, s, id, store.TaskCompleted, 1)
 }
