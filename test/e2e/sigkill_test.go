@@ -12,6 +12,7 @@ import (
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
+	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 )
 
 // stubborn sends numbered texts, one after the other, each under a message id of
@@ -110,6 +111,7 @@ func (s *stubborn) dial(ctx context.Context) (*wire, error) {
 // has a receipt can be read afterwards, once, although most of it was sent
 // several times.
 func TestReceiptsSurviveRandomKills(t *testing.T) {
+	testtier.OnlyLong(t, "test/sim, and TestBrokerOutages for the driver")
 	t.Parallel()
 	seed := uint64(time.Now().UnixNano())
 	t.Logf("the seed is %d", seed)
