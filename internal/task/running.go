@@ -17,33 +17,41 @@ const (
 	maxListed = 1024
 )
 
-// quiet counts the reconciliations that have found a running task at one revision.
+// quiet counts the reconciliations that have found a task at one revision.
 type quiet struct {
 	rev    int64
 	rounds int
 }
 
-// listRunning sends each worker its tasks that have been quiet for quietRounds.
+// listRunning sends each worker its tasks that have been quiet for quietRounds. It has the next
+// reconciliation repeat an assignment that a restore has brought back.
 func (ws *workers) listRunning(holds []store.TaskHold) {
 	ws.mu.Lock()
 	defer ws.mu.Unlock()
 	lists := map[*Worker]map[string]uint64{}
 	for _, h := range holds {
 		w := ws.sessions[h.Session]
-		if h.RunningTurn == 0 || w == nil || !w.WantsRunning || w.slots[h.ID] == nil {
+		if w == nil || w.slots[h.ID] == nil {
 			continue
 		}
-		q := &w.slots[h.ID].quiet
+		x := w.slots[h.ID]
+		q := &x.quiet
 		if q.rev != h.Rev {
 			*q = quiet{rev: h.Rev}
 		}
 		if q.rounds++; q.rounds < quietRounds || len(lists[w]) == maxListed {
 			continue
 		}
+		if q.rounds = 0; h.Rev < x.rev {
+			x.announced = false // the store has gone back, perhaps to an assignment
+		}
+		if h.RunningTurn == 0 || !w.WantsRunning {
+			continue
+		}
 		if lists[w] == nil {
 			lists[w] = map[string]uint64{}
 		}
-		lists[w][h.ID], q.rounds = uint64(h.RunningTurn), 0
+		lists[w][h.ID] = uint64(h.RunningTurn)
 	}
 	for w, turns := range lists {
 		w.Notify(&aetherv1.DownstreamMessage{Payload: &aetherv1.DownstreamMessage_RunningTasks{RunningTasks: &aetherv1.RunningTasks{Turns: turns}}})

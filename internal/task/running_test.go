@@ -53,3 +53,20 @@ func TestWorkerEndsItsAttemptAfterARestoreToAnEarlierOne(t *testing.T) {
 	worker.do(&aetherv1.TaskOperation{Op: aetherv1.TaskOperation_OP_TYPE_COMPLETE, TaskId: id, Attempt: 2})
 	wantState(t, s, id, store.TaskCompleted, 1)
 }
+
+func TestAssignmentThatARestoreBringsBackIsRepeated(t *testing.T) {
+	t.Parallel()
+	s, _ := still(t)
+	id := queueFor(t, s, 1, Spec{})
+	worker := join(s, "s1", "process 1")
+	<-worker.got
+	lost := wantState(t, s, id, store.TaskAssigned, 1)
+	lost.Rev++
+	s.workers.observe(&lost)
+	for range quietRounds + 1 {
+		s.reconcile(context.Background())
+	}
+	if n := len(worker.got); n != 1 {
+		t.Errorf("the worker got %d assignments", n)
+	}
+}
