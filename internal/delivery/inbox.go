@@ -315,7 +315,7 @@ func (in *Inbox) place(id uint64, position int64) {
 }
 
 // NeverStored reports whether the log has lost a live delivery. seen is the highest seq that
-// the tail has read (S3).
+// the tail has read (S3). The inbox then stops expecting it, so that a resend is not skipped as its twin.
 func (in *Inbox) NeverStored(id, seen uint64) bool {
 	m := in.box
 	m.mu.Lock()
@@ -323,7 +323,16 @@ func (in *Inbox) NeverStored(id, seen uint64) bool {
 	if id < m.ledger.first || m.ledger.at(id).position != none {
 		return false
 	}
-	return in.liveSeq(id) <= seen
+	if in.liveSeq(id) > seen {
+		return false
+	}
+	for i := range in.expected.len() {
+		if in.expected.at(i).id == id {
+			in.expected.remove(i)
+			break
+		}
+	}
+	return true
 }
 
 // liveSeq returns the sequence number of a live delivery that waits for its position, or 0.

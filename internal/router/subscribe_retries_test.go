@@ -131,3 +131,25 @@ func TestNackBeforeThePositionOutlivesItsSession(t *testing.T) {
 		c.gets(2*time.Minute, "later")
 	})
 }
+
+func TestResendOfANackedMessageThatWasNeverStoredIsDelivered(t *testing.T) {
+	inVirtualTime(t, func(t *testing.T, w *world) {
+		a, c := w.agent("a", client(0)), w.consumer(consumerAgent, "c")
+		a.storesWithID(c.name, "first")
+		c.consumes("first")
+		w.log.Stall(true)
+		a.sendsWithID(c.name, "again")
+		c.nackWith(c.gets(0, "again")[0], retry.Nack{})
+		time.Sleep(6 * time.Second)
+		if e := a.answer().GetError(); e.GetCode() != "ERR_PUBLISH_FAILED" {
+			t.Fatalf("got %v: the test shows nothing", e)
+		}
+		a.sender.Drop() // so the writer does not resend it
+		w.log.Drop()
+		w.log.Stall(false)
+		c.gets(30 * time.Second)
+
+		w.second().agent("a", client(0)).storesWithID(c.name, "again")
+		c.gets(time.Minute, "again")
+	})
+}
