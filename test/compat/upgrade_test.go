@@ -1,8 +1,6 @@
 package compat
 
 import (
-	"os"
-	"path/filepath"
 	"strings"
 	"testing"
 
@@ -29,15 +27,7 @@ func (s *servers) expectMigrationRefused(t *testing.T, r *release) {
 
 func TestUpgradeKeepsPendingJobs(t *testing.T) {
 	slow(t)
-	migrations := func(t *testing.T, v version) int {
-		return len(try(os.ReadDir(filepath.Join(try(v.tree()).or(t), "migrations/postgres"))).or(t))
-	}
-	eachRelease(t, 0, func(t *testing.T, r *release) {
-		if migrations(t, r.version) == migrations(t, current) {
-			t.Skip("the release has the current schema, so its upgrade is a rolling restart")
-		}
-		upgradeWithPendingJobs(t, r)
-	})
+	eachRelease(t, 0, upgradeWithPendingJobs)
 }
 
 // upgradeWithPendingJobs sends one gateway of the release SIGTERM and the other SIGKILL, each

@@ -134,7 +134,7 @@ func TestCounts(t *testing.T) {
 	w.add("a", 600, u)
 	w.add("b", 10, u)
 	w.want(u, "a", 600)
-	w.want(u, "nobody", 0)
+	w.want(u, "unknown", 0)
 	w.add("a", 400, u)
 	w.show(u, "a", 400, w.last, false) // repeated by a reopened tail
 	w.want(u, "a", 1000)
