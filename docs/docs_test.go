@@ -31,7 +31,7 @@ var (
 func TestNamedTestsExist(t *testing.T) {
 	t.Parallel()
 	s := newSources("..")
-	for _, file := range []string{"testing.md", "chaos.md", "guarantees.md"} {
+	for _, file := range []string{"internals/testing.md", "internals/chaos.md", "guarantees.md"} {
 		for line := range strings.Lines(read(t, file)) {
 			_, problems := check(line, s) // A single line is no table, so it need not name a test.
 			for _, p := range problems {
@@ -39,7 +39,7 @@ func TestNamedTestsExist(t *testing.T) {
 			}
 		}
 	}
-	_, promises, _ := strings.Cut(read(t, "testing.md"), "\n## Promises and their tests\n")
+	_, promises, _ := strings.Cut(read(t, "internals/testing.md"), "\n## Promises and their tests\n")
 	promises, _, _ = strings.Cut(promises, "\n## ")
 	named, problems := check(promises, s)
 	for _, p := range problems {
@@ -62,7 +62,7 @@ func read(t *testing.T, file string) string {
 // The page of errors has every code of the SDK.
 func TestErrorsPageHasTheSDKsCodes(t *testing.T) {
 	t.Parallel()
-	page, err := os.ReadFile("errors.md")
+	page, err := os.ReadFile("reference/errors.md")
 	if err != nil {
 		t.Fatal(err)
 	}

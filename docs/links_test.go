@@ -19,7 +19,7 @@ var (
 // Every relative link of the manual leads to a file, and to a heading if it names one.
 func TestLinksResolve(t *testing.T) {
 	t.Parallel()
-	for _, page := range glob(t, "../*.md", "*.md", "../web/sdk/*.md", "../testdata/*.md") {
+	for _, page := range glob(t, "../*.md", "*.md", "*/*.md", "../web/sdk/*.md", "../testdata/*.md") {
 		for _, target := range danglingLinks(t, page) {
 			t.Errorf("%s: dangling link to %s", page, target)
 		}
@@ -42,7 +42,7 @@ func TestDanglingLinksAreReported(t *testing.T) {
 func TestReadmeListsEveryPage(t *testing.T) {
 	t.Parallel()
 	readme := read(t, "../README.md")
-	for _, page := range glob(t, "*.md") {
+	for _, page := range glob(t, "*.md", "*/*.md") {
 		if !strings.Contains(readme, "](docs/"+page+")") {
 			t.Errorf("README.md does not link to docs/%s", page)
 		}

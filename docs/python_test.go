@@ -43,7 +43,7 @@ func TestPythonQuickStart(t *testing.T) {
 		t.Fatalf("the stubs could not be made (scripts/deps.sh installs what that needs): %v\n%s", err, out)
 	}
 	program := filepath.Join(dir, "hello.py")
-	if err := os.WriteFile(program, []byte(block(t, "protocol-example.md", "python")), 0o600); err != nil {
+	if err := os.WriteFile(program, []byte(block(t, "integrate/protocol-example.md", "python")), 0o600); err != nil {
 		t.Fatal(err)
 	}
 	g := gatewaytest.Start(t)

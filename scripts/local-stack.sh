@@ -342,7 +342,7 @@ check_ports() {
 # quoted TEXT prints a text as one word of the shell.
 quoted() { printf "'%s'" "$(printf '%s' "$1" | sed "s/'/'\\\\''/g")"; }
 
-# write_env writes the settings that the client commands, gateway doctor and docs/backup.md need.
+# write_env writes the settings that the client commands, gateway doctor and docs/operate/backup.md need.
 write_env() (
 	umask 077 # they hold passwords
 	configure

@@ -1,5 +1,5 @@
 #!/bin/sh
-# Runs one tier of the tests on real servers; docs/testing.md describes the tiers.
+# Runs one tier of the tests on real servers; docs/internals/testing.md describes the tiers.
 #
 #   scripts/test.sh [short|setups|infra]
 #   scripts/test.sh long|bounds [STAGES]

@@ -1,4 +1,4 @@
-# Prometheus alert rules for Aether Gateway. docs/monitoring.md says what to do about each alert.
+# Prometheus alert rules for Aether Gateway. docs/operate/monitoring.md says what to do about each alert.
 # A deployment is the gateways that share the labels job and namespace. Adjust the thresholds to your traffic.
 groups:
   - name: aether-gateways

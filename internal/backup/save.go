@@ -33,7 +33,7 @@ type Directory struct {
 func (d Directory) Save(ctx context.Context, file string) (size int64, err error) {
 	database := filepath.Join(d.Path, d.Database)
 	if _, err := os.Stat(database); errors.Is(err, fs.ErrNotExist) {
-		return 0, fmt.Errorf("%s is not a data directory of gateway dev: it has no %s; choose one with --data-dir, or follow docs/backup.md for gateway serve", d.Path, d.Database)
+		return 0, fmt.Errorf("%s is not a data directory of gateway dev: it has no %s; choose one with --data-dir, or follow docs/operate/backup.md for gateway serve", d.Path, d.Database)
 	}
 	if _, err := os.Lstat(file); err == nil {
 		return 0, fmt.Errorf("%s exists: choose another name, or remove it", file)

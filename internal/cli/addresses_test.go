@@ -29,7 +29,7 @@ func example(t *testing.T, p address.Prefix) address.Address {
 // The page of addresses says what the gateway does.
 func TestAddressesPage(t *testing.T) {
 	t.Parallel()
-	page, err := os.ReadFile("../../docs/addresses.md")
+	page, err := os.ReadFile("../../docs/build/addresses.md")
 	if err != nil {
 		t.Fatal(err)
 	}

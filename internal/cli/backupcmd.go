@@ -25,7 +25,7 @@ type backupCmd struct {
 // Help says what a backup holds.
 func (*backupCmd) Help() string {
 	return "The backup holds every message, task and setting that was confirmed before the command began. It also holds the signing key: " +
-		"keep it secret. For gateway serve, follow docs/backup.md."
+		"keep it secret. For gateway serve, follow docs/operate/backup.md."
 }
 
 func (c *backupCmd) Run(p *program) error {

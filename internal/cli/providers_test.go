@@ -99,7 +99,7 @@ func (p *fakeProvider) sign(t *testing.T, kid string, objects ...string) string 
 // documented returns the first configuration after a heading of the manual.
 func documented(t *testing.T, heading string) string {
 	t.Helper()
-	page, err := os.ReadFile("../../docs/identity-providers.md")
+	page, err := os.ReadFile("../../docs/operate/identity-providers.md")
 	if err != nil {
 		t.Fatal(err)
 	}

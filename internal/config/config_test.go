@@ -365,7 +365,7 @@ func TestTable(t *testing.T) {
 }
 
 func TestDocumentation(t *testing.T) {
-	const page = "../../docs/configuration.md"
+	const page = "../../docs/reference/configuration.md"
 	if *update {
 		if err := os.WriteFile(page, []byte(Markdown()), 0o644); err != nil {
 			t.Fatal(err)
@@ -376,7 +376,7 @@ func TestDocumentation(t *testing.T) {
 		t.Fatal(err)
 	}
 	if diff := cmp.Diff(Markdown(), string(got)); diff != "" {
-		t.Errorf("docs/configuration.md is out of date; run: go test ./internal/config -run TestDocumentation -update\n%s", diff)
+		t.Errorf("docs/reference/configuration.md is out of date; run: go test ./internal/config -run TestDocumentation -update\n%s", diff)
 	}
 	if got := problemsOf(t, Options{Mode: Serve, File: writeFile(t, Example)}); got != nil {
 		t.Errorf("the documented example: %v", got)

@@ -134,7 +134,7 @@ var table = []Key{
 	{
 		Name: "auth.providers", Type: TypeProviders,
 		Doc: "OpenID Connect providers whose tokens the gateway accepts: a list of `{issuer: …, audiences: […]}`, with options that map claims " +
-			"and groups to users, workspaces and roles. See [identity-providers.md](identity-providers.md).",
+			"and groups to users, workspaces and roles. See [identity-providers.md](../operate/identity-providers.md).",
 		field: func(c *Config) any { return &c.Auth.Providers },
 	},
 	{
@@ -275,7 +275,7 @@ var table = []Key{
 	},
 	{
 		Name: "limits.stored_bytes_per_workspace", Type: TypeSize, Default: "8GiB", DevDefault: "0", Min: 0, Max: 1024 * tib,
-		Doc: "The [storage quota](guarantees.md#storage-quota) of each workspace: its messages, dead letters, tasks, calls, task events, keys, cards and grants together. " +
+		Doc: "The [storage quota](../guarantees.md#storage-quota) of each workspace: its messages, dead letters, tasks, calls, task events, keys, cards and grants together. " +
 			"The gateway rejects a write that does not fit. " +
 			"Keep it well below `streams.retention.max_bytes`, so that one workspace cannot evict another's backlog. 0 is no limit.",
 		field: func(c *Config) any { return &c.Limits.StoredBytesPerWorkspace },
@@ -501,7 +501,7 @@ var table = []Key{
 			"address, or `ag`, `tu`, `ta` or `tb` with a workspace (`ag::acme`). `filter` is a subject pattern in `grammar` (`strict`, " +
 			"`subtree` or `segmented`); without it the route forwards every message. `to` is an address. `principal` is the service " +
 			"(`sv::…`) whose permissions apply, within `workspaces` (default: those of `from` and `to`). All gateways of a deployment " +
-			"should have the same routes; one gateway at a time forwards for all. See [delivery.md](delivery.md).",
+			"should have the same routes; one gateway at a time forwards for all. See [delivery.md](../build/delivery.md).",
 		field: func(c *Config) any { return &c.Routes },
 	},
 	{

@@ -1,6 +1,6 @@
 // Package wireerr is the one table of the errors that clients see: for each
 // code whether a retry may help, whether the session ends, whose fault it is and
-// what to do. The page docs/errors.md is made from it.
+// what to do. The page docs/reference/errors.md is made from it.
 //
 // An [Error] is what every package that refuses a client's frame returns; the
 // session turns it into an ErrorResponse. The package knows neither protocol

@@ -188,7 +188,7 @@ func testHolderKilled(t *testing.T, d *two) {
 	d.a.restart()
 }
 
-// What docs/deployment.md tells a new user to try: the agent on one gateway, the user on
+// What docs/operate/deployment.md tells a new user to try: the agent on one gateway, the user on
 // the other, the first one killed.
 func testTwoByHand(t *testing.T, d *two) {
 	ws := workspace(t)

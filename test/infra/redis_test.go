@@ -41,9 +41,9 @@ func (n *redisNode) do(t *testing.T, password string, command ...any) (any, erro
 
 // documentedUser returns the line of redis.conf that the manual gives for the gateway's user.
 func documentedUser(t *testing.T) string {
-	line := regexp.MustCompile(`(?m)^user aether on >secret .*$`).FindString(shipped(t, "docs/servers.md"))
+	line := regexp.MustCompile(`(?m)^user aether on >secret .*$`).FindString(shipped(t, "docs/operate/servers.md"))
 	if !strings.HasSuffix(line, " "+redis.ACL) {
-		t.Fatalf("docs/servers.md has %q; want the rules %s", line, redis.ACL)
+		t.Fatalf("docs/operate/servers.md has %q; want the rules %s", line, redis.ACL)
 	}
 	return line
 }

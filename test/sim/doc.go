@@ -8,5 +8,5 @@
 //	make sim MINUTES=20
 //	make sim SEED=1234 RUNS=30
 //
-// docs/simulation.md describes the faults and the checks. Package world is the deployment.
+// docs/internals/simulation.md describes the faults and the checks. Package world is the deployment.
 package sim

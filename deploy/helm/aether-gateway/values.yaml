@@ -1,4 +1,4 @@
-# docs/kubernetes.md has the installation steps.
+# docs/operate/kubernetes.md has the installation steps.
 
 # Required. Build the repository's Dockerfile and push it to your registry.
 image:
@@ -13,7 +13,7 @@ replicas: 2
 # RollingUpdate, or Recreate for a release with database migrations. Without Redis, the chart uses Recreate.
 strategy: RollingUpdate
 
-# The gateway's configuration file; see docs/configuration.md. Leave the passwords out of the URLs.
+# The gateway's configuration file; see docs/reference/configuration.md. Leave the passwords out of the URLs.
 # The chart sets the listen addresses, instance_id, shutdown.timeout and the files of the secrets below.
 # http.public_url defaults to the Service's URL, http://RELEASE.NAMESPACE.svc:8080. Set it behind an Ingress or a load balancer.
 config: {}

@@ -135,7 +135,7 @@ func TestTable(t *testing.T) {
 }
 
 func TestDocumentation(t *testing.T) {
-	const page = "../../../docs/metrics.md"
+	const page = "../../../docs/reference/metrics.md"
 	if *update {
 		if err := os.WriteFile(page, []byte(Markdown()), 0o644); err != nil {
 			t.Fatal(err)
@@ -146,6 +146,6 @@ func TestDocumentation(t *testing.T) {
 		t.Fatal(err)
 	}
 	if diff := cmp.Diff(Markdown(), string(got)); diff != "" {
-		t.Errorf("docs/metrics.md is out of date; run: go test ./internal/telemetry/metrics -run TestDocumentation -update\n%s", diff)
+		t.Errorf("docs/reference/metrics.md is out of date; run: go test ./internal/telemetry/metrics -run TestDocumentation -update\n%s", diff)
 	}
 }

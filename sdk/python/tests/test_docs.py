@@ -1,4 +1,4 @@
-"""The snippets of docs/python.md, run as printed."""
+"""The snippets of docs/build/python.md, run as printed."""
 
 import ast
 import asyncio
@@ -11,7 +11,7 @@ import aether
 from gateway import ROOT
 from world import task_state, texts
 
-PAGE = (ROOT / "docs/python.md").read_text()
+PAGE = (ROOT / "docs/build/python.md").read_text()
 SNIPPETS = {
     section.partition("\n")[0]: snippets
     for section in PAGE.split("\n## ")
@@ -23,7 +23,7 @@ BILLING = "ag::shop::billing::1"
 async def run(snippet, names):
     """Runs a snippet with `names` as its variables."""
     names["aether"] = aether
-    result = eval(compile(snippet, "docs/python.md", "exec", ast.PyCF_ALLOW_TOP_LEVEL_AWAIT), names)
+    result = eval(compile(snippet, "docs/build/python.md", "exec", ast.PyCF_ALLOW_TOP_LEVEL_AWAIT), names)
     if inspect.iscoroutine(result):
         await result
 

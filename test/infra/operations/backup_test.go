@@ -18,14 +18,14 @@ import (
 	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 )
 
-// follow runs the commands under a heading of docs/backup.md.
+// follow runs the commands under a heading of docs/operate/backup.md.
 func (s *site) follow(heading string, env ...string) {
 	s.t.Helper()
-	_, section, _ := strings.Cut(read(s.t, "docs/backup.md"), "### "+heading+"\n")
+	_, section, _ := strings.Cut(read(s.t, "docs/operate/backup.md"), "### "+heading+"\n")
 	section, _, _ = strings.Cut(section, "\n#")
 	_, script, found := strings.Cut(section, "```sh\n")
 	if !found {
-		s.t.Fatalf("docs/backup.md has no commands under %q", heading)
+		s.t.Fatalf("docs/operate/backup.md has no commands under %q", heading)
 	}
 	script, _, _ = strings.Cut(script, "```")
 	cmd := s.command("sh", "-euc", script)

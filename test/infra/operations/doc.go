@@ -1,3 +1,3 @@
 // Package operations tests what an operator relies on, with the built gateway: lists and alerts
-// under overload, the backup procedures of docs/backup.md, and the files in deploy.
+// under overload, the backup procedures of docs/operate/backup.md, and the files in deploy.
 package operations

@@ -37,7 +37,7 @@ func TestMonitoringFilesAgree(t *testing.T) {
 		}
 	}
 	for _, alert := range alertName.FindAllStringSubmatch(read(t, alertsFile), -1) {
-		for _, file := range []string{"deploy/prometheus/alerts_test.yml", "docs/monitoring.md"} {
+		for _, file := range []string{"deploy/prometheus/alerts_test.yml", "docs/operate/monitoring.md"} {
 			if !strings.Contains(read(t, file), alert[1]) {
 				t.Errorf("%s lacks %s", file, alert[1])
 			}

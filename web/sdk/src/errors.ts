@@ -2,7 +2,7 @@ import { BinaryReader } from "@bufbuild/protobuf/wire";
 import { Code, ConnectError } from "@connectrpc/connect";
 import type { ErrorResponse } from "./gen/aether/v1/connection_pb.js";
 
-/** The client-side error codes. The gateway's codes begin with `ERR_` and are listed in docs/errors.md. */
+/** The client-side error codes. The gateway's codes begin with `ERR_` and are listed in docs/reference/errors.md. */
 export type ClientCode =
   /** The connection broke or could not be made. */
   | "CLIENT_CONNECTION"
