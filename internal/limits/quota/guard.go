@@ -130,7 +130,7 @@ func (g guarded) reserveChange(ctx context.Context, t *store.Task, events []stor
 // fitReason cuts a task's reason if necessary. It never cuts a question, because a user must see what a
 // reply approves. The question was admitted with its wait.
 func (g guarded) fitReason(t *store.Task) {
-	if t.State != store.TaskWaitingInput && t.State != store.TaskWaitingAuthority {
+	if t.Phase() != store.PhaseAsking && t.State != store.TaskWaitingAuthority {
 		t.Reason = g.fitted(t.Workspace, t.Reason)
 	}
 }

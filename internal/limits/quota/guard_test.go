@@ -105,7 +105,12 @@ func TestAcceptedTasksCanEnd(t *testing.T) {
 	if task, _, err = s.UpdateTask(ctx, task); err != nil || len(task.Reason) != 16_000 {
 		t.Fatalf("the question has %d bytes: %v", len(task.Reason), err)
 	}
-	task.State = store.TaskFailed
+	task.PausedAt = time.Now()
+	if got, _, err := s.UpdateTask(ctx, task); err != nil || len(got.Reason) > shortReason {
+		t.Fatalf("the reason of a pause has %d bytes: %v", len(got.Reason), err)
+	}
+	task.Rev++
+	task.State, task.PausedAt = store.TaskFailed, time.Time{}
 	if got, done, err := s.UpdateTask(ctx, task); !done || err != nil || len(got.Reason) == 0 || len(got.Reason) > shortReason {
 		t.Errorf("ended: %v, with a reason of %d bytes: %v", done, len(got.Reason), err)
 	}
