@@ -100,7 +100,7 @@ func TestCompileAcceptsOddNames(t *testing.T) {
 	compiled(t, 1, rule("deny", "*::*", "kv:read", "workspace::prod::secrets", "subtree"))
 }
 
-func TestDenyRuleWarnsOfAnOpenPool(t *testing.T) {
+func TestDenyRuleWarnsOfABypass(t *testing.T) {
 	t.Parallel()
 	others := []*Rule{
 		compiled(t, 1, rule("deny", "us::*::*", "send", "tb::closed::*", "strict")),
@@ -116,16 +116,22 @@ func TestDenyRuleWarnsOfAnOpenPool(t *testing.T) {
 		{"*::w::*", "subtree", ""},
 		{"ag::closed::ops::*", "strict", ""},
 		{"sv::w::*", "subtree", ""},
+		{"tb::w::ops", "strict", "'ag::w::ops::*'"},
+		{"tb::*", "subtree", "'ag::*::*::*' --grammar subtree"},
 	} {
 		var got string
 		for _, w := range Warnings(compiled(t, 99, rule("deny", "us::dave::*", "send", c.address, c.grammar)), others) {
-			if w.Code == PoolOpen {
+			if w.Code == Bypass {
 				got = w.Text
 			}
 		}
 		if (got == "") != (c.want == "") || got != "" && !strings.HasSuffix(got, "rule add deny --principal 'us::dave::*' --address "+c.want+"`") {
 			t.Errorf("%s: the warning is %q, want the address %s", c.address, got, c.want)
 		}
+	}
+	w := Warnings(compiled(t, 99, rule("deny", "us::dave::tab", "send", "sv::i::*", "strict")), others)
+	if len(w) != 1 || !strings.HasSuffix(w[0].Text, "--principal 'us::dave::*' --address 'sv::i::*'`") {
+		t.Errorf("a rule for one window: %v", w)
 	}
 }
 
@@ -147,7 +153,7 @@ func TestWarnings(t *testing.T) {
 		{rule("deny", "*::*", "send", "*::*", "subtree"), []string{Contradicts}, []int64{2, 4}},
 		{rule("deny", "ag::w::*", "send", "ga::w", "strict"), []string{MeantAsSubtree, MatchesNothing}, nil},
 		{rule("deny", "wfe::*", "send", "ag::w::*", "strict"), []string{MeantAsSubtree, MatchesNothing}, nil},
-		{rule("deny", "wfe::*", "send", "*::w::*", "strict"), []string{MeantAsSubtree}, nil},
+		{rule("deny", "wfe::*", "send", "*::w::*", "strict"), []string{MeantAsSubtree, Bypass}, nil},
 		{rule("deny", "*", "send", "ga::w", "strict"), []string{MatchesNothing}, nil},
 		{rule("deny", "*", "send", "ga::w", "subtree"), []string{MatchesNothing}, nil},
 		{rule("deny", "wfe::*", "send", "ga", "subtree"), []string{MatchesNothing}, nil},
@@ -161,7 +167,7 @@ func TestWarnings(t *testing.T) {
 		{rule("allow", "metrics::1", "send", "sv::i::s", "strict"), nil, nil},
 		{rule("allow", "ag::w::i::1", "send", "ag::w::i::s", "strict"), []string{Contradicts}, []int64{1}},
 		{rule("deny", "ag::w::i::1", "send", "br::slack::1", "strict"), []string{Contradicts}, []int64{2}},
-		{rule("deny", "ag::w::i::1", "send", "ag::w::i::s", "strict"), []string{Covered, PoolOpen}, []int64{1}},
+		{rule("deny", "ag::w::i::1", "send", "ag::w::i::s", "strict"), []string{Covered, Bypass}, []int64{1}},
 		{rule("deny", "ag::w::i::1", "observe", "br::slack::1", "strict"), []string{Covered}, []int64{3}},
 	}
 	for _, c := range cases {
@@ -184,7 +190,7 @@ func TestWarnings(t *testing.T) {
 	for id := range int64(50) {
 		many = append(many, compiled(t, id+1, rule("allow", "*::*", "send", "sv::*", "subtree")))
 	}
-	if w := Warnings(compiled(t, 99, rule("deny", "us::u::w", "send", "sv::i::s", "strict")), many); len(w) != 1 || len(w[0].Rules) != maxWarningIDs ||
+	if w := Warnings(compiled(t, 99, rule("deny", "us::u::*", "send", "sv::i::s", "strict")), many); len(w) != 1 || len(w[0].Rules) != maxWarningIDs ||
 		!strings.Contains(w[0].Text, "50 other rules") {
 		t.Errorf("many contradictions: %v", w)
 	}

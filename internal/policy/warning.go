@@ -33,8 +33,8 @@ const (
 	Contradicts = "contradicts"
 	// Covered flags a rule that another rule of the same effect makes redundant.
 	Covered = "covered"
-	// PoolOpen flags a deny rule for agents or tasks whose pool no deny rule covers.
-	PoolOpen = "pool_open"
+	// Bypass flags a deny rule that leaves open a pool, a pool's agents, or a user's other windows.
+	Bypass = "bypass"
 )
 
 // maxWarningIDs is the maximum number of ids in a warning.
@@ -77,31 +77,44 @@ func Warnings(r *Rule, others []*Rule) (list []Warning) {
 	if n := len(covered); n > 0 {
 		list = append(list, Warning{Covered, fmt.Sprintf("%s the same effect already, for everything that this rule matches", rulesHave(n)), firstIDs(covered)})
 	}
-	return append(list, poolWarnings(r, others)...)
+	return append(list, bypassWarnings(r, others)...)
 }
 
-// poolWarnings checks that a rule which denies sends to agents or tasks leaves no way through their pool.
-func poolWarnings(r *Rule, others []*Rule) []Warning {
+// bypassWarnings checks that a deny rule for sends leaves no other way from the same sender to the same
+// workers. Each way is also a valid setup, such as agents that take calls only through their pool.
+func bypassWarnings(r *Rule, others []*Rule) (list []Warning) {
 	deniesSend := func(x *Rule) bool { return x.effect == acl.Deny && x.action == acl.ActionSend }
-	isWorker := func(f form) bool {
-		return (f.kind == acl.Agent || f.kind == acl.UniqueTask || f.kind == acl.Task) && f.fits(r.address)
-	}
-	if !deniesSend(r) || !anyForm(identityForms, isWorker) {
+	if !deniesSend(r) {
 		return nil
+	}
+	check := func(way, principal, target string) {
+		from, badPrincipal := subject.CompileAddress(r.principal.Grammar(), principal)
+		to, badTarget := subject.CompileAddress(r.address.Grammar(), target)
+		closes := func(x *Rule) bool { return deniesSend(x) && x.principal.Covers(from) && x.address.Covers(to) }
+		if badPrincipal != nil || badTarget != nil || closes(r) || slices.ContainsFunc(others, closes) {
+			return
+		}
+		command := "gateway rule add deny --principal " + shellQuote(principal) + " --address " + shellQuote(target)
+		if r.Grammar != "strict" {
+			command += " --grammar " + r.Grammar
+		}
+		list = append(list, Warning{Code: Bypass, Text: fmt.Sprintf("this rule does not cover %s; to deny that too, run `%s`", way, command)})
+	}
+	matches := func(prefixes ...string) bool {
+		return anyForm(addressForms, func(f form) bool { return slices.Contains(prefixes, f.prefix) && f.fits(r.address) })
 	}
 	segments := append(strings.Split(r.Address, "::"), "*", "*") // a final * can stand for several
-	text := "tb::" + segments[1] + "::" + segments[2]
-	pool, err := subject.CompileAddress(subject.Strict, text)
-	closes := func(x *Rule) bool { return deniesSend(x) && x.principal.Covers(r.principal) && x.address.Covers(pool) }
-	if err != nil || closes(r) || slices.ContainsFunc(others, closes) {
-		return nil
+	implementation := segments[1] + "::" + segments[2]
+	if matches("ag", "tu", "ta") {
+		check("the pool, which reaches the same agents or tasks", r.Principal, "tb::"+implementation)
 	}
-	command := "gateway rule add deny --principal " + shellQuote(r.Principal) + " --address " + shellQuote(text)
-	if r.Grammar != "strict" {
-		command += " --grammar " + r.Grammar
+	if matches("tb") {
+		check("the own addresses of the pool's agents", r.Principal, "ag::"+implementation+"::*")
 	}
-	return []Warning{{Code: PoolOpen, Text: fmt.Sprintf(
-		"this rule does not cover the pool address %s, which reaches the same agents or tasks; to deny it too, run `%s`", text, command)}}
+	if who := strings.Split(r.Principal, "::"); len(who) == 3 && who[0] == "us" {
+		check("the user's other windows", "us::"+who[1]+"::*", r.Address)
+	}
+	return list
 }
 
 func shellQuote(s string) string { return "'" + strings.ReplaceAll(s, "'", `'\''`) + "'" }
