@@ -12,7 +12,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/wireerr"
 )
 
-// The bounds of a card; a larger one is rejected.
+// Limits of a card. A card beyond them is rejected.
 const (
 	maxSummary  = 64 << 10
 	maxDocument = 256 << 10
@@ -23,7 +23,7 @@ func invalid(format string, args ...any) *wireerr.Error {
 	return wireerr.New(wireerr.InvalidArgument, "card: "+format, args...)
 }
 
-// encode checks a card, and returns it without its document.
+// encode validates a card, and returns its encoding without the document.
 func encode(c *aetherv1.AgentCard) ([]byte, *wireerr.Error) {
 	if c == nil {
 		return nil, invalid("it is missing")

@@ -28,11 +28,11 @@ type Entry struct {
 	UpdatedAt time.Time
 }
 
-// Registry keeps the cards in the store, without a cache. It is safe for concurrent use. Its errors
-// are [wireerr.Error]s.
+// Registry reads and writes cards in the store, without a cache. It is safe for concurrent use.
+// Its errors are of type [*wireerr.Error].
 type Registry struct {
 	Store store.Cards
-	// BaseURL begins the URLs of agents. It has no final slash.
+	// BaseURL is the prefix of the agents' URLs. It has no final slash.
 	BaseURL string
 	// AllowPublic permits public cards.
 	AllowPublic bool
@@ -72,12 +72,12 @@ func (r *Registry) Announce(ctx context.Context, by address.Address, c *aetherv1
 	}
 	stored, err := r.Store.CardsOf(ctx, own.Workspace, own.Implementation, own.Specifier)
 	if err != nil {
-		return r.failed(err)
+		return r.storeError(err)
 	}
 	// An agent that replaces a joined server at its address must not keep that server's card.
 	if !joined(c) && slices.ContainsFunc(stored, func(s store.Card) bool { return s.CardKey == own && s.UpdatedBy == by.String() }) {
 		if _, err := r.Store.RemoveCards(ctx, own); err != nil {
-			return r.failed(err)
+			return r.storeError(err)
 		}
 	}
 	unchanged := func(s store.Card) bool {
@@ -93,7 +93,7 @@ func (r *Registry) Announce(ctx context.Context, by address.Address, c *aetherv1
 		}
 		return nil
 	}
-	return r.failed(err)
+	return r.storeError(err)
 }
 
 // Put stores an operator's card for an implementation. An empty workspace means all.
@@ -111,7 +111,7 @@ func (r *Registry) Put(ctx context.Context, workspace, implementation, by string
 	key := store.CardKey{Workspace: workspace, Implementation: implementation, Operator: true}
 	stored, err := r.Store.PutCard(ctx, store.Card{CardKey: key, Summary: summary, UpdatedBy: by})
 	if err != nil {
-		return Entry{}, r.failed(err)
+		return Entry{}, r.storeError(err)
 	}
 	return r.decode(&stored)
 }
@@ -125,10 +125,10 @@ func (r *Registry) Remove(ctx context.Context, workspace, implementation, specif
 	if err == nil && n == 0 {
 		return wireerr.New(wireerr.NotFound, "there is no such card; `gateway agents list` shows the cards")
 	}
-	return r.failed(err)
+	return r.storeError(err)
 }
 
-// Lookup returns the card that holds for an address, or ERR_NOT_FOUND.
+// Lookup returns the card that applies to an address, or ERR_NOT_FOUND.
 func (r *Registry) Lookup(ctx context.Context, a address.Address) (Entry, error) {
 	entries, err := r.decodeAll(r.Store.CardsOf(ctx, a.Workspace(), a.Implementation(), a.Specifier()))
 	if err != nil {
@@ -147,8 +147,8 @@ func (r *Registry) Page(ctx context.Context, workspace string, after store.CardK
 	return r.decodeAll(r.Store.Cards(ctx, workspace, after, limit))
 }
 
-// In returns the cards that hold in a workspace, without their documents: one for each pool and
-// each joined server.
+// In returns the cards that apply in a workspace, without their documents: one for each pool
+// and each joined server.
 func (r *Registry) In(ctx context.Context, workspace string) ([]Entry, error) {
 	entries, err := r.Page(ctx, workspace, store.CardKey{}, 2*store.MaxCards)
 	if err != nil {
@@ -203,7 +203,7 @@ func resolve(entries []Entry, a address.Address) (Entry, bool) {
 
 func (r *Registry) decodeAll(stored []store.Card, err error) ([]Entry, error) {
 	if err != nil {
-		return nil, r.failed(err)
+		return nil, r.storeError(err)
 	}
 	entries := make([]Entry, len(stored))
 	for i := range stored {
@@ -225,11 +225,11 @@ func (r *Registry) decode(s *store.Card) (Entry, error) {
 	case s.Workspace != "":
 		e.Address, err = address.TaskBroadcast(s.Workspace, s.Implementation)
 	}
-	return e, r.failed(err)
+	return e, r.storeError(err)
 }
 
-// failed returns the client's error for an error of the store; nil stays nil.
-func (r *Registry) failed(err error) error {
+// storeError converts a store error into an error for the client. It returns nil for nil.
+func (r *Registry) storeError(err error) error {
 	switch {
 	case err == nil:
 		return nil

@@ -15,135 +15,131 @@ import (
 	"github.com/aether-gateway/gateway/internal/task"
 )
 
-// Bounds of what orchestrators announce and get.
+// Limits and intervals of launch assignment.
 const (
-	// MaxProfiles is how many profiles an orchestrator may announce, MaxProfile
-	// how long one is, in bytes.
+	// MaxProfiles is the number of profiles that an orchestrator may announce. MaxProfile is
+	// the maximum length of one, in bytes.
 	MaxProfiles = 64
 	MaxProfile  = 128
-	// maxUnderWay is how many starts one orchestrator has in hand; the others wait,
-	// or go to another one.
-	maxUnderWay = 256
-	// claimPage is how many queued starts are looked at together.
+	// maxInFlight is the number of launches that one orchestrator may hold. Further launches go
+	// to another orchestrator or stay queued.
+	maxInFlight = 256
+	// claimPage is the number of queued launches that one query reads.
 	claimPage = 256
-	// claimInterval is how often it is looked for starts that nobody told of.
+	// claimInterval is the time between two polls of the queue. The poll covers lost notices.
 	claimInterval = time.Second
-	// missedPause is how long a start waits for another orchestrator than the one
-	// that had it in vain.
+	// missedPause is how long a requeued launch avoids the orchestrators that have failed it.
 	missedPause = 2 * time.Second
-	// tellPause is for how long other gateways are not told again that starts wait.
-	tellPause = 50 * time.Millisecond
-	// maxMissed is how many that had a start in vain are remembered.
+	// notifyPause is the minimum time between two kindQueued notices.
+	notifyPause = 50 * time.Millisecond
+	// maxMissed bounds the orchestrators in [store.Task.Missed]. The oldest is dropped.
 	maxMissed = 8
 )
 
-// kindQueued tells other gateways that starts wait for orchestrators.
+// kindQueued notifies other gateways that launches are queued.
 const kindQueued = "orchestrator.queued"
 
-// Orchestrator is one that is connected here.
+// Orchestrator is an orchestrator's session on this gateway.
 type Orchestrator struct {
-	// Session and Identity are its; Profiles what it can start, [AnyProfile] is
-	// everything.
 	Session, Identity string
-	Profiles          []string
+	// Profiles are the profiles that it can launch. [AnyProfile] matches all.
+	Profiles []string
 	// Covers reports whether its credential covers a workspace.
 	Covers func(workspace string) bool
-	// Assign hands it an assignment, which holds a secret. It must not block; it
-	// reports false if the session is over.
+	// Assign sends it an assignment, which contains the worker's token. It must not block. It
+	// returns false if the session has ended.
 	Assign func(*aetherv1.TaskAssignment) bool
 }
 
-// announces reports whether it starts a profile.
 func (o *Orchestrator) announces(profile string) bool {
 	return slices.Contains(o.Profiles, AnyProfile) || slices.Contains(o.Profiles, profile)
 }
 
-// starters are the orchestrators that are connected here.
-type starters struct {
+// orchestrators are the orchestrators that are connected to this gateway.
+type orchestrators struct {
 	wake chan struct{}
 
 	mu   sync.Mutex
 	list []*connected
-	// fresh says that this gateway has queued something that other gateways may
-	// not know of; told is when they were told last.
-	fresh bool
-	told  time.Time
+	// unannounced is set if this gateway has queued a launch since its last kindQueued notice,
+	// which it sent at announcedAt.
+	unannounced bool
+	announcedAt time.Time
 }
 
-// connected is an orchestrator with what it has in hand.
+// connected is an orchestrator with its launches. orchestrators.mu guards inFlight and gone.
 type connected struct {
 	Orchestrator
-	underWay map[string]bool // starts whose workers have not come
+	inFlight map[string]bool // ids of the launches whose workers have not connected yet
 	gone     bool
 }
 
-func (l *starters) signal() { nudge(l.wake) }
+func (l *orchestrators) signal() { signal(l.wake) }
 
-// queued says that a start was queued here.
-func (l *starters) queued() {
+// queued wakes the assignment loop for a launch that this gateway has queued.
+func (l *orchestrators) queued() {
 	l.mu.Lock()
-	l.fresh = true
+	l.unannounced = true
 	l.mu.Unlock()
 	l.signal()
 }
 
-func (l *starters) empty() bool {
+func (l *orchestrators) empty() bool {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	return len(l.list) == 0
 }
 
-// Join makes an orchestrator known. It is called before its session begins; leave
-// is called when it has ended and its lease is free: for good, or so that it may
-// resume.
-func (s *Service) Join(o Orchestrator) (leave func(forGood bool)) {
-	c := &connected{Orchestrator: o, underWay: map[string]bool{}}
-	l := &s.starter
+// Join registers an orchestrator before its session begins. The caller calls leave after the
+// session has ended and its lease is free. final is false if the orchestrator may resume.
+func (s *Service) Join(o Orchestrator) (leave func(final bool)) {
+	c := &connected{Orchestrator: o, inFlight: map[string]bool{}}
+	l := &s.orchestrators
 	l.mu.Lock()
 	l.list = append(l.list, c)
 	l.mu.Unlock()
-	s.spawn(func() { s.recover(c) })
+	s.spawn(func() { s.adoptLaunches(c) })
 	l.signal()
-	return func(forGood bool) { s.unjoin(c, forGood) }
+	return func(final bool) { s.remove(c, final) }
 }
 
-// unjoin takes an orchestrator away, and gives what it had in hand to another one
-// unless it comes back at once.
-func (s *Service) unjoin(c *connected, forGood bool) {
-	l := &s.starter
+// remove unregisters an orchestrator. Its launches are reassigned, after resumeWait if it may
+// resume.
+func (s *Service) remove(c *connected, final bool) {
+	l := &s.orchestrators
 	l.mu.Lock()
 	c.gone = true
 	l.list = slices.DeleteFunc(l.list, func(x *connected) bool { return x == c })
-	had := len(c.underWay) > 0
+	had := len(c.inFlight) > 0
 	l.mu.Unlock()
 	if had {
 		due := s.o.Now()
-		if !forGood {
+		if !final {
 			due = due.Add(resumeWait)
 		}
 		s.orphans.add(c.Identity, due)
 	}
 }
 
-// recover takes over what an orchestrator that has come back has in hand.
-func (s *Service) recover(c *connected) {
-	ctx, cancel := s.call()
+// adoptLaunches moves the launches of a reconnected orchestrator to its new session.
+func (s *Service) adoptLaunches(c *connected) {
+	ctx, cancel := s.storeContext()
 	defer cancel()
 	list, err := s.o.Rows.Tasks(ctx, store.TaskFilter{
-		Holder: c.Identity, Launches: true, States: handedOut, Active: true,
-	}, store.TaskPage{}, maxUnderWay)
+		Holder: c.Identity, Launches: true, States: assignedStates, Active: true,
+	}, store.TaskPage{}, maxInFlight)
 	if err != nil {
-		return // the deadline finds out
+		return // the start deadline recovers the launches
 	}
 	for _, t := range list {
 		_, err := s.o.Tasks.Change(ctx, t.ID, func(t *store.Task) error {
-			if t.Holder != c.Identity || !slices.Contains(handedOut, t.State) || t.HolderSession == c.Session {
+			if t.Holder != c.Identity || !slices.Contains(assignedStates, t.State) || t.HolderSession == c.Session {
 				return task.ErrUnchanged
 			}
 			t.HolderSession, t.HolderGateway = c.Session, s.o.Presence.Self().ID
 			return nil
 		})
-		if err == nil && !s.starter.note(c, t.ID) { // it has left again, before unjoin could see this launch
+		if err == nil && !s.orchestrators.track(c, t.ID) { // it has left again, before remove could see this launch
 			s.orphans.add(c.Identity, s.o.Now().Add(resumeWait))
 		}
 	}
@@ -151,101 +147,104 @@ func (s *Service) recover(c *connected) {
 
 var (
 	queuedOnly = []store.TaskState{store.TaskQueued}
-	// handedOut are the states of a start that an orchestrator has.
-	handedOut = []store.TaskState{store.TaskAssigned, store.TaskStarting}
+	// assignedStates are the states of a launch that an orchestrator holds.
+	assignedStates = []store.TaskState{store.TaskAssigned, store.TaskStarting}
 )
 
-// note records that an orchestrator has a start in hand. It returns false if that has gone.
-func (l *starters) note(c *connected, id string) bool {
+// track counts a launch against an orchestrator. It returns false if the orchestrator has left.
+func (l *orchestrators) track(c *connected, id string) bool {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	if !c.gone {
-		c.underWay[id] = true
+		c.inFlight[id] = true
 	}
 	return !c.gone
 }
 
-// settled takes a start off whoever has it in hand here.
-func (l *starters) settled(id string) {
+// untrack frees the slot of a launch, and wakes the assignment loop if its orchestrator was
+// full.
+func (l *orchestrators) untrack(id string) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	for _, c := range l.list {
-		if c.underWay[id] {
-			delete(c.underWay, id)
-			if len(c.underWay) == maxUnderWay-1 {
+		if c.inFlight[id] {
+			delete(c.inFlight, id)
+			if len(c.inFlight) == maxInFlight-1 {
 				l.signal()
 			}
 		}
 	}
 }
 
-// choose returns the orchestrator that gets a start: the one that has least in
-// hand, rather one that has not had it in vain. waits says that there is only
-// such a one, and another one is waited for.
-func (l *starters) choose(t *store.Task, profile string, now time.Time) (best *connected, waits bool) {
+// choose returns the orchestrator with the fewest launches in flight, or nil. It prefers those
+// that have not failed this launch, and skips the others during missedPause. waits reports that
+// it returns nil only because of that pause.
+func (l *orchestrators) choose(t *store.Task, profile string, now time.Time) (best *connected, waits bool) {
 	missed := strings.Fields(t.Missed)
-	patient := now.Sub(t.ChangedAt) < missedPause
+	paused := now.Sub(t.ChangedAt) < missedPause
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	bestMissed := false
 	for _, c := range l.list {
-		if !c.announces(profile) || !c.Covers(t.Workspace) || len(c.underWay) >= maxUnderWay {
+		if !c.announces(profile) || !c.Covers(t.Workspace) || len(c.inFlight) >= maxInFlight {
 			continue
 		}
 		m := slices.Contains(missed, c.Identity)
-		if m && patient {
+		if m && paused {
 			waits = true
 			continue
 		}
-		if best == nil || bestMissed && !m || m == bestMissed && len(c.underWay) < len(best.underWay) {
+		if best == nil || bestMissed && !m || m == bestMissed && len(c.inFlight) < len(best.inFlight) {
 			best, bestMissed = c, m
 		}
 	}
 	return best, waits && best == nil
 }
 
-// runStarts hands queued starts to orchestrators here.
-func (s *Service) runStarts() {
-	s.every(claimInterval, s.starter.wake, func() {
-		for s.ctx.Err() == nil && s.handOut() {
+// runAssignments assigns queued launches to this gateway's orchestrators until the service
+// closes.
+func (s *Service) runAssignments() {
+	s.every(claimInterval, s.orchestrators.wake, func() {
+		for s.ctx.Err() == nil && s.assignQueued() {
 		}
 	})
 }
 
-// handOut looks at queued starts; it reports true if there may be more to do.
-func (s *Service) handOut() (more bool) {
+// assignQueued assigns one page of queued launches. It reports whether another page may follow.
+func (s *Service) assignQueued() (more bool) {
 	if !s.Armed() {
 		return false
 	}
-	if s.starter.empty() {
-		s.tellOthers()
+	if s.orchestrators.empty() {
+		s.notifyPeers()
 		return false
 	}
-	ctx, cancel := s.call()
+	ctx, cancel := s.storeContext()
 	defer cancel()
 	list, err := s.o.Rows.QueuedTasks(ctx, store.TaskFilter{Launches: true, States: queuedOnly}, claimPage)
 	if err != nil {
-		return false // the next tick
+		return false // the next tick retries
 	}
-	count, left := s.handOutThese(ctx, list)
+	count, left := s.assignList(ctx, list)
 	if count == 0 && len(list) == claimPage {
-		// Starts that nobody here may have stand before those that somebody may.
-		count, _ = s.handOutOthers(ctx)
+		// The page is full of launches that no local orchestrator can take. They must not block
+		// the launches behind them.
+		count, _ = s.assignByImplementation(ctx)
 		left = true
 	}
 	if left {
-		s.tellOthers()
+		s.notifyPeers()
 	}
 	return count > 0 && len(list) == claimPage
 }
 
-// handOutOthers looks at the starts of those implementations that an orchestrator
-// here can start.
-func (s *Service) handOutOthers(ctx context.Context) (count int, left bool) {
-	t := s.o.Registry.known.Load()
+// assignByImplementation reads the queue separately for each implementation that a local
+// orchestrator can launch. Its results are those of assignList.
+func (s *Service) assignByImplementation(ctx context.Context) (count int, left bool) {
+	t := s.o.Registry.current.Load()
 	for i := range t.list {
 		e := &t.list[i]
-		if !s.starter.any(e.Profile) {
+		if !s.orchestrators.canLaunch(e.Profile) {
 			continue
 		}
 		f := store.TaskFilter{Launches: true, States: queuedOnly, Implementation: e.Name}
@@ -256,48 +255,49 @@ func (s *Service) handOutOthers(ctx context.Context) (count int, left bool) {
 		if err != nil {
 			return count, left
 		}
-		n, l := s.handOutThese(ctx, list)
+		n, l := s.assignList(ctx, list)
 		count, left = count+n, left || l
 	}
 	return count, left
 }
 
-func (l *starters) any(profile string) bool {
+func (l *orchestrators) canLaunch(profile string) bool {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	return slices.ContainsFunc(l.list, func(c *connected) bool { return c.announces(profile) && len(c.underWay) < maxUnderWay })
+	return slices.ContainsFunc(l.list, func(c *connected) bool { return c.announces(profile) && len(c.inFlight) < maxInFlight })
 }
 
-// handOutThese hands out what it can of a list, some at a time.
-func (s *Service) handOutThese(ctx context.Context, list []store.Task) (count int, left bool) {
+// assignList assigns launches concurrently. It returns how many it assigned, and whether any
+// found no local orchestrator.
+func (s *Service) assignList(ctx context.Context, list []store.Task) (count int, left bool) {
 	var mu sync.Mutex
 	var all sync.WaitGroup
-	places := make(chan struct{}, lookers)
+	slots := make(chan struct{}, parallelism)
 	for i := range list {
 		t := &list[i]
 		now := s.o.Now()
 		if !t.DueAt.IsZero() && now.Before(t.DueAt) {
-			continue // it waits for its next attempt
+			continue // its backoff has not ended
 		}
 		i, ok := s.o.Registry.Find(t.Implementation, t.Workspace)
 		if !ok {
-			continue // it was taken out of the registry, and waits
+			continue // it stays queued until its implementation is registered again
 		}
-		c, _ := s.starter.choose(t, i.Profile, now)
+		c, _ := s.orchestrators.choose(t, i.Profile, now)
 		if c == nil {
 			left = true
 			continue
 		}
-		s.starter.note(c, t.ID)
-		places <- struct{}{}
+		s.orchestrators.track(c, t.ID)
+		slots <- struct{}{}
 		all.Go(func() {
-			defer func() { <-places }()
-			if s.handTo(ctx, c, t.ID, i) {
+			defer func() { <-slots }()
+			if s.assignTo(ctx, c, t.ID, i) {
 				mu.Lock()
 				count++
 				mu.Unlock()
 			} else {
-				s.starter.settled(t.ID)
+				s.orchestrators.untrack(t.ID)
 			}
 		})
 	}
@@ -305,13 +305,14 @@ func (s *Service) handOutThese(ctx context.Context, list []store.Task) (count in
 	return count, left
 }
 
-// handTo gives a start to an orchestrator, if nobody else was first.
-func (s *Service) handTo(ctx context.Context, c *connected, id string, i *store.Implementation) bool {
+// assignTo assigns a launch to an orchestrator, with a new token for the worker. It returns
+// false if another gateway was faster, the store failed or the orchestrator has left.
+func (s *Service) assignTo(ctx context.Context, c *connected, id string, i *store.Implementation) bool {
 	token, hash := auth.NewTaskToken()
 	now := s.o.Now()
 	t, err := s.o.Tasks.Change(ctx, id, func(t *store.Task) error {
 		if t.State != store.TaskQueued || t.Launch == "" || !t.DueAt.IsZero() && now.Before(t.DueAt) {
-			return errOver
+			return errStale
 		}
 		if err := task.Move(t, task.Assign, "", now); err != nil {
 			return err
@@ -327,14 +328,14 @@ func (s *Service) handTo(ctx context.Context, c *connected, id string, i *store.
 	var payload []byte
 	if t.Mode != store.TaskStart {
 		if payload, err = s.o.Rows.TaskPayload(ctx, id); err != nil {
-			payload = nil // its worker asks again
+			payload = nil // the worker gets the payload when it connects
 		}
 	}
-	if !c.Assign(assignment(&t, i, token, payload)) {
-		// It has gone with nothing: no attempt is spent.
+	if !c.Assign(launchAssignment(&t, i, token, payload)) {
+		// The orchestrator never saw the launch, so the requeue does not use up an attempt.
 		_, _ = s.o.Tasks.Change(ctx, id, func(t *store.Task) error {
 			if t.TokenHash != hash {
-				return errOver
+				return errStale
 			}
 			return task.Move(t, task.Back, "its orchestrator disconnected", s.o.Now())
 		})
@@ -345,17 +346,17 @@ func (s *Service) handTo(ctx context.Context, c *connected, id string, i *store.
 	return true
 }
 
-// assignment is what an orchestrator is told. It holds the worker's secret.
-func assignment(t *store.Task, i *store.Implementation, token string, payload []byte) *aetherv1.TaskAssignment {
-	x := handed(t, payload)
-	x.LaunchParams = params(t, i)
+// launchAssignment builds the orchestrator's assignment. It contains the worker's token.
+func launchAssignment(t *store.Task, i *store.Implementation, token string, payload []byte) *aetherv1.TaskAssignment {
+	x := baseAssignment(t, payload)
+	x.LaunchParams = launchParams(t, i)
 	x.LaunchParams[AuthToken] = token
 	return x
 }
 
-// params are the launch parameters of a start: those of the registry, and what
-// its creator has set otherwise.
-func params(t *store.Task, i *store.Implementation) map[string]string {
+// launchParams merges the registry's launch parameters with the creator's overrides. i may be
+// nil.
+func launchParams(t *store.Task, i *store.Implementation) map[string]string {
 	all := map[string]string{}
 	if i != nil {
 		maps.Copy(all, i.Params)
@@ -367,8 +368,8 @@ func params(t *store.Task, i *store.Implementation) map[string]string {
 	return all
 }
 
-// handed is what anybody is told who is handed a task.
-func handed(t *store.Task, payload []byte) *aetherv1.TaskAssignment {
+// baseAssignment builds the part of an assignment that orchestrators and workers both get.
+func baseAssignment(t *store.Task, payload []byte) *aetherv1.TaskAssignment {
 	x := &aetherv1.TaskAssignment{
 		TaskId: t.ID, TaskType: t.Type, AssignedTo: t.AssignedTo, AssignedAt: t.ChangedAt.Unix(), Profile: t.Profile,
 		TargetImplementation: t.Implementation, Workspace: t.Workspace, TaskClass: aetherv1.TaskClass(t.Class),
@@ -383,17 +384,18 @@ func handed(t *store.Task, payload []byte) *aetherv1.TaskAssignment {
 	return x
 }
 
-// tellOthers tells other gateways that starts wait that were queued here.
-func (s *Service) tellOthers() {
-	l := &s.starter
+// notifyPeers notifies the other gateways of launches that this gateway queued but cannot
+// assign.
+func (s *Service) notifyPeers() {
+	l := &s.orchestrators
 	now := time.Now()
 	l.mu.Lock()
-	tell := l.fresh && now.Sub(l.told) >= tellPause
-	if tell {
-		l.told, l.fresh = now, false
+	notify := l.unannounced && now.Sub(l.announcedAt) >= notifyPause
+	if notify {
+		l.announcedAt, l.unannounced = now, false
 	}
 	l.mu.Unlock()
-	if tell {
-		_ = s.o.Presence.Send("", kindQueued, nil) // they look by themselves, too
+	if notify {
+		_ = s.o.Presence.Send("", kindQueued, nil) // their poll covers a lost notice
 	}
 }

@@ -7,12 +7,12 @@ import (
 	"github.com/aether-gateway/gateway/internal/task"
 )
 
-// errOver says that a task has gone on without whoever asks: it has ended, is at
-// another attempt, or is somebody else's now.
-var errOver = errors.New("orchestrator: the task has changed state")
+// errStale rejects a change of a task that has ended, is at another attempt or has another
+// holder.
+var errStale = errors.New("orchestrator: the task has changed state")
 
-// goneOn reports whether a change was not made because there is nothing to
-// change any more.
-func goneOn(err error) bool {
-	return errors.Is(err, errOver) || errors.Is(err, store.ErrNotFound) || errors.Is(err, task.ErrImpossible)
+// isStale reports whether a change failed because it no longer applies. Such a change is not
+// retried.
+func isStale(err error) bool {
+	return errors.Is(err, errStale) || errors.Is(err, store.ErrNotFound) || errors.Is(err, task.ErrImpossible)
 }

@@ -15,21 +15,21 @@ import (
 )
 
 const (
-	// orphansInterval is how late it is noticed that an orchestrator stays away.
+	// orphansInterval is the time between two checks for disconnected orchestrators.
 	orphansInterval = 100 * time.Millisecond
-	// leastGrace is the time between two looks whether somebody is still there.
-	leastGrace = 250 * time.Millisecond
-	// duePage is how many are looked at together.
+	// minGrace is the minimum time between two presence checks of a worker.
+	minGrace = 250 * time.Millisecond
+	// duePage is the number of launches that one query reads.
 	duePage = 256
-	// resumeWait is how long an orchestrator whose connection was lost may take to
-	// come back before others get what it had in hand.
+	// resumeWait is how long an orchestrator may take to reconnect before its launches are
+	// reassigned.
 	resumeWait = time.Second
 )
 
-// orphans are orchestrators that have gone with starts in hand, by identity.
+// orphans are the orchestrators that disconnected with launches in flight.
 type orphans struct {
 	mu sync.Mutex
-	by map[string]time.Time // when it is looked after what they had
+	by map[string]time.Time // by identity: when to reassign its launches
 }
 
 func (o *orphans) add(identity string, due time.Time) {
@@ -41,7 +41,7 @@ func (o *orphans) add(identity string, due time.Time) {
 	o.by[identity] = due
 }
 
-// take returns those that are due.
+// take removes and returns the identities that are due.
 func (o *orphans) take(now time.Time) (list []string) {
 	o.mu.Lock()
 	defer o.mu.Unlock()
@@ -54,20 +54,20 @@ func (o *orphans) take(now time.Time) (list []string) {
 	return list
 }
 
-// runOrphans looks after what orchestrators had in hand that stay away.
+// runOrphans reassigns the launches of orchestrators that have not reconnected.
 func (s *Service) runOrphans() {
 	s.every(orphansInterval, nil, func() {
 		for _, identity := range s.orphans.take(s.o.Now()) {
-			if err := s.bereave(identity); err != nil {
+			if err := s.reassign(identity); err != nil {
 				s.orphans.add(identity, s.o.Now().Add(firstRetry))
 			}
 		}
 	})
 }
 
-// bereave gives what an orchestrator had in hand to another one, unless it is
-// there again.
-func (s *Service) bereave(identity string) error {
+// reassign requeues the launches of an orchestrator, unless it has reconnected to any gateway.
+// After an error the caller must try again.
+func (s *Service) reassign(identity string) error {
 	held, certain := s.o.Presence.Held(identity)
 	switch {
 	case held && certain:
@@ -75,9 +75,9 @@ func (s *Service) bereave(identity string) error {
 	case !certain:
 		return errors.New("presence is unavailable")
 	}
-	ctx, cancel := s.call()
+	ctx, cancel := s.storeContext()
 	defer cancel()
-	list, err := s.o.Rows.Tasks(ctx, store.TaskFilter{Holder: identity, Launches: true, States: handedOut, Active: true}, store.TaskPage{}, duePage)
+	list, err := s.o.Rows.Tasks(ctx, store.TaskFilter{Holder: identity, Launches: true, States: assignedStates, Active: true}, store.TaskPage{}, duePage)
 	if err != nil {
 		return err
 	}
@@ -85,7 +85,7 @@ func (s *Service) bereave(identity string) error {
 		if s.o.Interrupted(list[i].ChangedAt) {
 			return errors.New("the orchestrator has not had time to reconnect")
 		}
-		if err := s.takeBack(ctx, list[i].ID, identity, "the orchestrator disconnected"); err != nil {
+		if err := s.requeue(ctx, list[i].ID, identity, "the orchestrator disconnected"); err != nil {
 			return err
 		}
 	}
@@ -95,13 +95,14 @@ func (s *Service) bereave(identity string) error {
 	return nil
 }
 
-// takeBack makes a start that an orchestrator has a new attempt, at once.
-func (s *Service) takeBack(ctx context.Context, id, holder, why string) error {
+// requeue fails the attempt that holder has. The next attempt needs no backoff, because the
+// worker was not at fault.
+func (s *Service) requeue(ctx context.Context, id, holder, why string) error {
 	_, err := s.o.Tasks.Change(ctx, id, func(t *store.Task) error {
-		if t.Holder != holder || !slices.Contains(handedOut, t.State) {
+		if t.Holder != holder || !slices.Contains(assignedStates, t.State) {
 			return task.ErrUnchanged
 		}
-		missed := miss(t)
+		missed := addMissed(t)
 		if err := task.FailOrRetry(t, why, s.o.Now(), 0); err != nil {
 			return err
 		}
@@ -110,20 +111,22 @@ func (s *Service) takeBack(ctx context.Context, id, holder, why string) error {
 		}
 		return nil
 	})
-	return s.tookBack(id, err)
+	return s.afterRequeue(id, err)
 }
 
-func (s *Service) tookBack(id string, err error) error {
-	s.starter.settled(id)
-	s.starter.queued()
-	if goneOn(err) {
+// afterRequeue frees the launch's slot and wakes the assignment loop. It returns the error of
+// the change, unless the change was stale.
+func (s *Service) afterRequeue(id string, err error) error {
+	s.orchestrators.untrack(id)
+	s.orchestrators.queued()
+	if isStale(err) {
 		return nil
 	}
 	return err
 }
 
-// miss adds the one that has a start to those who had it in vain.
-func miss(t *store.Task) string {
+// addMissed returns [store.Task.Missed] with the current holder added.
+func addMissed(t *store.Task) string {
 	list := strings.Fields(t.Missed)
 	if t.Holder != "" && !slices.Contains(list, t.Holder) && !strings.Contains(t.Holder, " ") {
 		list = append(list, t.Holder)
@@ -134,10 +137,10 @@ func miss(t *store.Task) string {
 	return strings.Join(list, " ")
 }
 
-// Due handles a start whose time is over: a worker that has not come by the
-// deadline, or not come back within its grace, ends the attempt; a queued start
-// is to be tried again. It implements [task.Starter], and so is called again
-// if it fails.
+// Due handles a launch whose deadline has passed. A queued launch has finished its backoff and
+// can be assigned again. Otherwise the attempt fails, unless presence shows that the worker is
+// connected. It implements [task.Launcher], whose sweep repeats the call while the launch is
+// due.
 func (s *Service) Due(ctx context.Context, due store.Task) {
 	t, err := s.o.Tasks.Change(ctx, due.ID, func(t *store.Task) error {
 		now := s.o.Now()
@@ -150,20 +153,20 @@ func (s *Service) Due(ctx context.Context, due store.Task) {
 			t.DueAt = time.Time{}
 			return nil
 		case !certain:
-			return task.ErrUnchanged // a later tick
+			return task.ErrUnchanged // a later sweep decides
 		case held:
-			return s.come(t, now)
+			return s.runUnconfirmed(t, now)
 		case t.State == store.TaskRunning && t.DisconnectedAt.IsZero():
 			t.DueAt = time.Time{}
 			return nil
 		case t.State == store.TaskRunning && t.HolderSession == "":
-			return task.Move(t, task.Complete, "", now) // nobody knows how it ended
+			return task.Move(t, task.Complete, "", now) // only presence saw this worker (runUnconfirmed), so assume a clean end
 		}
 		why := "the worker did not connect in time"
 		if t.State == store.TaskRunning {
 			why = "the worker disconnected and did not reconnect"
 		}
-		missed := miss(t)
+		missed := addMissed(t)
 		if err := task.FailOrRetry(t, why, now, rand.Float64()); err != nil {
 			return err
 		}
@@ -181,29 +184,30 @@ func (s *Service) Due(ctx context.Context, due store.Task) {
 			s.stats.Retried.Add(1)
 		}
 	}
-	_ = s.tookBack(due.ID, err)
+	_ = s.afterRequeue(due.ID, err)
 }
 
-// come is for a start whose identity is there, although nobody has said that it
-// is the worker that was started: it lasts as long as it is seen there.
-func (s *Service) come(t *store.Task, now time.Time) error {
+// runUnconfirmed marks a launch as running because its identity is online, although no session
+// has claimed the launch. No session will report the end either, so the deadline makes
+// [Service.Due] poll presence until the identity is offline.
+func (s *Service) runUnconfirmed(t *store.Task, now time.Time) error {
 	if t.State != store.TaskRunning {
 		if err := task.Move(t, task.Run, "", now); err != nil {
 			return err
 		}
 	}
 	t.AssignedTo, t.Holder, t.HolderSession, t.HolderGateway = workerOf(t), workerOf(t), "", ""
-	t.DisconnectedAt, t.DueAt = now, now.Add(max(s.o.GraceWindow, leastGrace))
+	t.DisconnectedAt, t.DueAt = now, now.Add(max(s.o.GraceWindow, minGrace))
 	return nil
 }
 
-// Lost looks after a start that a gateway had that lives no longer: the
-// orchestrator may have gone with it, or the worker. It implements
-// [task.Starter].
+// Lost handles a launch whose holder's session or gateway ended without releasing it. The
+// holder is the orchestrator before the worker connects, and the worker afterwards. It
+// implements [task.Launcher].
 func (s *Service) Lost(ctx context.Context, lost store.Task) {
-	if slices.Contains(handedOut, lost.State) {
+	if slices.Contains(assignedStates, lost.State) {
 		if held, certain := s.o.Presence.Held(lost.Holder); certain && !held {
-			_ = s.takeBack(ctx, lost.ID, lost.Holder, "the orchestrator's gateway is down")
+			_ = s.requeue(ctx, lost.ID, lost.Holder, "the orchestrator's gateway is down")
 		}
 		return
 	}
@@ -211,23 +215,22 @@ func (s *Service) Lost(ctx context.Context, lost store.Task) {
 		if t.HolderGateway != lost.HolderGateway || t.HolderSession != lost.HolderSession {
 			return task.ErrUnchanged
 		}
-		return s.vanish(t, false, s.o.Now())
+		return s.abandon(t, false, s.o.Now())
 	})
 }
 
-// Launch says that a task is queued that is to start its identity. It implements
-// [task.Starter].
-func (s *Service) Launch(store.Task) { s.starter.queued() }
+// Launch wakes the assignment loop for a queued launch. It implements [task.Launcher].
+func (s *Service) Launch(store.Task) { s.orchestrators.queued() }
 
-// Launchable reports whether workers of an implementation can be started in a
-// workspace. It implements [task.Starter].
+// Launchable reports whether an implementation is registered for a workspace. It implements
+// [task.Launcher].
 func (s *Service) Launchable(workspace, implementation string) bool {
 	_, ok := s.o.Registry.Find(implementation, workspace)
 	return ok
 }
 
-// CheckOverrides refuses launch parameters that nobody may set. It implements
-// [task.Starter].
+// CheckOverrides rejects launch parameters that are not overridable. It implements
+// [task.Launcher].
 func (s *Service) CheckOverrides(workspace, implementation string, overrides map[string]string) error {
 	i, ok := s.o.Registry.Find(implementation, workspace)
 	if !ok {

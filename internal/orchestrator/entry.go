@@ -12,27 +12,25 @@ import (
 	"github.com/aether-gateway/gateway/internal/store"
 )
 
-// AuthToken is the launch parameter by which the worker gets its credential.
-// Nobody else may set it.
+// AuthToken is the launch parameter that carries the worker's credential. Only the gateway sets
+// it.
 const AuthToken = "auth_token"
 
-// AnyProfile is what an orchestrator announces that starts everything.
+// AnyProfile is announced by an orchestrator that can launch every profile.
 const AnyProfile = "*"
 
-// Bounds of an entry. All launch parameters of a start are one frame's.
+// Limits of a registry entry. All parameters of a launch must fit into one frame.
 const (
 	maxParams     = 64
 	maxParamName  = 128      // bytes
 	maxParamValue = 4 << 10  // bytes
-	maxParamBytes = 16 << 10 // of all
+	maxParamBytes = 16 << 10 // bytes of all names and values
 )
 
-// ErrEntry is wrapped by the errors of what is wrong with an entry of the
-// registry, or with what somebody wants to be started otherwise. Their texts are
-// for those.
+// ErrEntry is wrapped by the errors for an invalid registry entry or invalid overrides. Their
+// texts may be shown to clients.
 var ErrEntry = errors.New("invalid launch configuration")
 
-// checkEntry says what is wrong with an entry.
 func checkEntry(i *store.Implementation) error {
 	if err := address.ValidSegment(i.Name); err != nil {
 		return fmt.Errorf("%w: implementation: %w", ErrEntry, err)
@@ -86,8 +84,7 @@ func checkParamName(name string) error {
 	return nil
 }
 
-// CheckOverrides says whether a start may set these launch parameters. An error
-// wraps [ErrEntry].
+// CheckOverrides checks that a launch may set these parameters. An error wraps [ErrEntry].
 func CheckOverrides(i *store.Implementation, overrides map[string]string) error {
 	if err := checkParams(overrides); err != nil {
 		return err
@@ -100,25 +97,24 @@ func CheckOverrides(i *store.Implementation, overrides map[string]string) error 
 	return nil
 }
 
-// hidden is shown in place of a secret.
 const hidden = "(hidden)"
 
-// secretWords make the value of a launch parameter a secret.
+// secretWords mark a launch parameter as secret if its name contains one.
 var secretWords = []string{"token", "secret", "password", "passwd", "credential", "apikey", "api_key", "api-key", "private_key", "private-key"}
 
-// Shown returns launch parameters as they may be shown to people: without the
-// values of those that are secrets by their name.
+// RedactParams returns a copy of launch parameters for display. It hides the values whose names
+// suggest a secret.
 func Shown(params map[string]string) map[string]string {
 	if len(params) == 0 {
 		return nil
 	}
-	shown := make(map[string]string, len(params))
+	redacted := make(map[string]string, len(params))
 	for name, value := range params {
 		lower := strings.ToLower(name)
 		if slices.ContainsFunc(secretWords, func(w string) bool { return strings.Contains(lower, w) }) {
 			value = hidden
 		}
-		shown[name] = value
+		redacted[name] = value
 	}
-	return shown
+	return redacted
 }

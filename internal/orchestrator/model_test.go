@@ -76,7 +76,7 @@ type modelSession struct {
 	caller   task.Caller
 	token    string
 	launched Worker
-	leave    func(forGood bool) // of the orchestrator
+	leave    func(final bool) // of the orchestrator
 	revoked  atomic.Bool
 	assigned []string
 }

@@ -41,7 +41,7 @@ func TestDurablePoolLaunchesOneWorker(t *testing.T) {
 	}
 	w.state(echoPool, store.TaskRunning, 1)
 	// A check that began before the launch existed may launch again once it has ended.
-	eventually(t, func() bool { return a.looks.size()+b.looks.size() == 0 }, "both gateways have checked the pools")
+	eventually(t, func() bool { return a.checks.size()+b.checks.size() == 0 }, "both gateways have checked the pools")
 	w.mail(echoPool, false)
 	w.disconnect(a, worker, true)
 	w.state(echoPool, store.TaskCompleted, 1)
@@ -55,8 +55,8 @@ func TestLaunchInProgressIsNotAttemptedAgain(t *testing.T) {
 	w.mail(echoPool, true)
 	s.Waits(echoPool, "us::u::1", "w")
 	orc.next()
-	backlog := found{asOf: time.Now(), unread: map[string]bool{echoPool: true}}
-	if later := s.consider(look{identity: echoPool, sender: "us::u::1"}, backlog); later != 0 || s.stats.OverBudget.Load() != 0 {
+	backlog := backlogs{asOf: time.Now(), unread: map[string]bool{echoPool: true}}
+	if later := s.runCheck(check{identity: echoPool, sender: "us::u::1"}, backlog); later != 0 || s.stats.OverBudget.Load() != 0 {
 		t.Errorf("a second launch was attempted, and put off by %v", later)
 	}
 }
@@ -78,9 +78,9 @@ func TestPoolHasACooldownOnlyWithoutProgress(t *testing.T) {
 	w, s, orc := alone(t, nil)
 	// scan reports the pool as a scan does, and returns when it is looked at again.
 	scan := func() time.Duration {
-		return s.consider(look{identity: echoPool}, found{asOf: time.Now().Add(time.Second), unread: map[string]bool{echoPool: true}})
+		return s.runCheck(check{identity: echoPool}, backlogs{asOf: time.Now().Add(time.Second), unread: map[string]bool{echoPool: true}})
 	}
-	for n := range 5 + restStarts {
+	for n := range 5 + cooldownLaunches {
 		if later := scan(); later != 0 {
 			t.Fatalf("launch %d is put off by %v", n, later)
 		}
@@ -90,8 +90,8 @@ func TestPoolHasACooldownOnlyWithoutProgress(t *testing.T) {
 			w.read[echoPool] = uint64(min(n, 4))
 		})
 	}
-	if later := scan(); later < restAfter/2 {
-		t.Fatalf("after %d launches without progress the next is put off by %v", restStarts, later)
+	if later := scan(); later < cooldownPeriod/2 {
+		t.Fatalf("after %d launches without progress the next is put off by %v", cooldownLaunches, later)
 	}
 	w.mail(echoPool, true)
 	s.Waits(echoPool, "us::u::1", "w") // a new job ends the cooldown
@@ -123,11 +123,11 @@ func TestSeparateLaunchHasOverridesAndACooldown(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	for range restStarts {
+	for range cooldownLaunches {
 		launch()
 		launchAndClose(t, w, s, orc, launch)
 	}
-	if launch(); len(w.starts(echo)) != restStarts {
+	if launch(); len(w.starts(echo)) != cooldownLaunches {
 		t.Fatalf("%d launches for an attempt that never began", len(w.starts(echo)))
 	}
 	queued.Attempt++

@@ -11,13 +11,13 @@ import (
 	"github.com/aether-gateway/gateway/internal/store/cache"
 )
 
-// Registry knows which implementations can be started: a copy in memory of what
-// the store keeps. It is safe for concurrent use, and must be closed.
+// Registry caches the implementations that can be launched. It is safe for concurrent use, and
+// must be closed.
 type Registry struct {
-	store store.Implementations
-	copy  *cache.Cache
-	known atomic.Pointer[table] // nil until the first copy
-	looks int                   // of the copy's goroutine
+	store     store.Implementations
+	cache     *cache.Cache
+	current   atomic.Pointer[snapshot] // nil until the first load
+	refreshes int                      // only the cache's goroutine uses it
 	// loading holds a value during a load, so that a slow one cannot replace a later one.
 	loading chan struct{}
 
@@ -25,8 +25,8 @@ type Registry struct {
 	onChange func()
 }
 
-// table is a version of the registry. It is not changed any more.
-type table struct {
+// snapshot is an immutable snapshot of the registry.
+type snapshot struct {
 	version int64
 	list    []store.Implementation
 	by      map[entryKey]*store.Implementation
@@ -34,28 +34,28 @@ type table struct {
 
 type entryKey struct{ name, workspace string }
 
-// reloadEvery is after how many looks the registry is read anew whatever its
-// version: a restored database may have another past.
+// reloadEvery is the number of refreshes after which the registry is reloaded even if its
+// version is unchanged. A restored database can have the same version with other content.
 const reloadEvery = 20
 
-// NewRegistry begins to keep the copy. feed may be nil.
+// NewRegistry starts the cache. feed may be nil.
 func NewRegistry(s store.Implementations, feed store.Feed, log *slog.Logger) *Registry {
 	r := &Registry{store: s, loading: make(chan struct{}, 1)}
-	r.copy = cache.Start(cache.Options{
+	r.cache = cache.Start(cache.Options{
 		Name: "implementations", Feed: feed, Subjects: []store.Subject{store.SubjectImplementations}, Refresh: r.refresh, Logger: log,
 	})
 	return r
 }
 
-// Close ends the upkeep. Of nil it does nothing.
+// Close stops the refreshes. It does nothing on a nil Registry.
 func (r *Registry) Close() {
 	if r != nil {
-		r.copy.Close()
+		r.cache.Close()
 	}
 }
 
-// OnChange sets what is called when the registry has changed, also for the first
-// time, by one goroutine at a time.
+// OnChange sets the function that is called after the first load and after each change. Its
+// calls do not overlap.
 func (r *Registry) OnChange(f func()) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -63,9 +63,9 @@ func (r *Registry) OnChange(f func()) {
 }
 
 func (r *Registry) refresh(ctx context.Context) error {
-	r.looks++
-	was := r.known.Load()
-	if was != nil && r.looks%reloadEvery != 0 {
+	r.refreshes++
+	was := r.current.Load()
+	if was != nil && r.refreshes%reloadEvery != 0 {
 		version, err := r.store.ImplementationsVersion(ctx)
 		if err != nil || version == was.version {
 			return err
@@ -86,11 +86,11 @@ func (r *Registry) load(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	t := &table{version: version, list: list, by: make(map[entryKey]*store.Implementation, len(list))}
+	t := &snapshot{version: version, list: list, by: make(map[entryKey]*store.Implementation, len(list))}
 	for i := range list {
 		t.by[entryKey{list[i].Name, list[i].Workspace}] = &list[i]
 	}
-	was := r.known.Swap(t)
+	was := r.current.Swap(t)
 	r.mu.Lock()
 	f := r.onChange
 	r.mu.Unlock()
@@ -100,17 +100,16 @@ func (r *Registry) load(ctx context.Context) error {
 	return nil
 }
 
-// Empty reports whether nothing can be started, as far as is known. It costs
-// nothing.
+// Empty reports whether the cache has no entry. It takes no lock.
 func (r *Registry) Empty() bool {
-	t := r.known.Load()
+	t := r.current.Load()
 	return t == nil || len(t.list) == 0
 }
 
-// Find returns how an implementation is started in a workspace: by the entry for
-// it, or by the one for all workspaces. It must not be changed.
+// Find returns the entry of an implementation for a workspace, or else its entry for all
+// workspaces. The caller must not modify it.
 func (r *Registry) Find(name, workspace string) (*store.Implementation, bool) {
-	t := r.known.Load()
+	t := r.current.Load()
 	if t == nil {
 		return nil, false
 	}
@@ -121,9 +120,8 @@ func (r *Registry) Find(name, workspace string) (*store.Implementation, bool) {
 	return i, i != nil
 }
 
-// Put registers an implementation, in place of an entry of the same name and
-// workspace. An error wraps [ErrEntry] or [store.ErrFull], or is the store's,
-// which may be repeated.
+// Put registers an implementation, and replaces an entry with the same name and workspace. An
+// error wraps [ErrEntry] or [store.ErrFull], or is a store error that is safe to retry.
 func (r *Registry) Put(ctx context.Context, i store.Implementation) (store.Implementation, error) {
 	i.Overridable = slices.Compact(slices.Sorted(slices.Values(i.Overridable)))
 	if err := checkEntry(&i); err != nil {
@@ -133,12 +131,12 @@ func (r *Registry) Put(ctx context.Context, i store.Implementation) (store.Imple
 	if err != nil {
 		return store.Implementation{}, err
 	}
-	_ = r.load(ctx) // the others, and this one if it fails, learn it by the feed
+	_ = r.load(ctx) // if this fails, the feed refreshes the cache, as on the other gateways
 	return i, nil
 }
 
-// Remove takes an entry away. An error wraps [store.ErrNotFound], or is the
-// store's, which may be repeated.
+// Remove deletes an entry. An error wraps [store.ErrNotFound], or is a store error that is safe
+// to retry.
 func (r *Registry) Remove(ctx context.Context, name, workspace string) (store.Implementation, error) {
 	i, err := r.store.RemoveImplementation(ctx, name, workspace)
 	if err != nil {
@@ -148,7 +146,7 @@ func (r *Registry) Remove(ctx context.Context, name, workspace string) (store.Im
 	return i, nil
 }
 
-// List returns all entries, by name and workspace.
+// List reads all entries from the store, ordered by name and workspace.
 func (r *Registry) List(ctx context.Context) ([]store.Implementation, error) {
 	list, _, err := r.store.Implementations(ctx)
 	return list, err

@@ -11,11 +11,11 @@ import (
 	"github.com/aether-gateway/gateway/internal/task"
 )
 
-// LaunchFor launches the target of a queued task with a task of its own. It
-// implements [task.Starter], whose sweep calls it again while the task is queued.
+// LaunchFor creates a separate launch for the target of a queued task. It implements
+// [task.Launcher], whose sweep calls it again while the task is queued.
 //
-// A target that was launched three times for one attempt and never began it has
-// the usual cooldown.
+// The cooldown applies to a target that was launched cooldownLaunches times for one attempt and
+// never began it.
 func (s *Service) LaunchFor(ctx context.Context, t store.Task) error {
 	a, err := address.Parse(t.Target)
 	if err != nil {
@@ -30,7 +30,7 @@ func (s *Service) LaunchFor(ctx context.Context, t store.Task) error {
 		return err
 	}
 	spec := task.Spec{For: fmt.Sprintf("%s/%d", t.ID, t.Attempt)}
-	if t.StartedAt.IsZero() && len(recent) == restStarts && !slices.ContainsFunc(recent, func(launch store.Task) bool {
+	if t.StartedAt.IsZero() && len(recent) == cooldownLaunches && !slices.ContainsFunc(recent, func(launch store.Task) bool {
 		other, err := task.DecodeSpec(launch.Spec)
 		return err != nil || other.For != spec.For
 	}) {
@@ -42,7 +42,7 @@ func (s *Service) LaunchFor(ctx context.Context, t store.Task) error {
 	if spec.ReadAt, err = s.readAt(ctx, t.Target); err != nil {
 		return err
 	}
-	if _, err = s.start(ctx, a, t.Creator, spec); errors.Is(err, errBudget) {
+	if _, err = s.createLaunch(ctx, a, t.Creator, spec); errors.Is(err, errBudget) {
 		s.stats.OverBudget.Add(1)
 		return nil
 	}

@@ -12,7 +12,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/store"
 )
 
-// Rows is what this package reads of the tasks.
+// TaskReader is the part of [store.Tasks] that this package reads.
 type Rows interface {
 	Task(ctx context.Context, id string) (t store.Task, ok bool, err error)
 	TaskPayload(ctx context.Context, id string) ([]byte, error)
@@ -22,14 +22,14 @@ type Rows interface {
 	CountTasks(ctx context.Context, f store.TaskFilter, most int) (int, error)
 }
 
-// Tasks makes tasks and changes them, and what follows from that: it is a
-// [task.Service].
+// Tasks creates and changes tasks, with all their side effects. [task.Service] implements it.
 type Tasks interface {
 	Create(ctx context.Context, t store.Task) (stored store.Task, created bool, err error)
 	Change(ctx context.Context, id string, decide func(t *store.Task) error) (store.Task, error)
 }
 
-// Presence is what it needs to know of who is where.
+// Presence reports the online identities and live gateways, and carries notices between
+// gateways.
 type Presence interface {
 	Held(name string) (held, certain bool)
 	Self() presence.Instance
@@ -38,74 +38,72 @@ type Presence interface {
 	Listen(kind string, f func(presence.Notice)) (stop func())
 }
 
-// Mail says whose mail waits.
+// Backlog reports the pending messages of addresses.
 type Mail interface {
-	// Unread reports for which of these addresses mail surely waits, and for
-	// which it is not known; of the others there is none. An error says that it
-	// is known of none.
+	// Unread returns the addresses that certainly have a backlog, and those for which that is
+	// unknown. The others have none. After an error all are unknown.
 	Unread(ctx context.Context, addresses []string) (unread, unknown map[string]bool, err error)
-	// Waiting returns up to limit addresses behind one, in their order, whose
-	// mail may wait without anybody there to read it.
+	// Waiting returns up to limit addresses that have the prefix and may have a backlog. They
+	// are sorted, and follow after.
 	Waiting(ctx context.Context, prefix, after string, limit int) ([]string, error)
 	// ReadAt returns a number that changes when the consumers of an address settle or
 	// fail messages; ok is false if they never have.
 	ReadAt(ctx context.Context, identity string) (position uint64, ok bool, err error)
 }
 
-// Budgets are how many starts there may be within a minute; 0 is no limit.
+// Budgets limit the launches per minute. 0 means no limit.
 type Budgets struct {
-	// Sender is for what one identity has caused, Workspace for a workspace, and
-	// Implementation for an implementation in a workspace.
+	// Sender applies to the launches that one identity causes, Workspace to those in one
+	// workspace, and Implementation to those of one implementation in one workspace.
 	Sender, Workspace, Implementation int
 }
 
-// Options configure a [Service]. Rows, Tasks, Registry, Presence and Mail are
-// required.
+// Options configure a [Service]. Store, Tasks, Registry, Presence and Backlog are required.
 type Options struct {
 	Rows     Rows
 	Tasks    Tasks
 	Registry *Registry
 	Presence Presence
 	Mail     Mail
-	// Interrupted is [task.Service.Interrupted]; nil: never.
+	// Interrupted is [task.Service.Interrupted]. The default always returns false.
 	Interrupted func(after time.Time) bool
-	// StartDeadline is how long a worker may take to connect, default 60 s;
-	// GraceWindow how long it may be gone, default 30 s.
+	// StartDeadline is how long a worker may take to connect; default 60 s. GraceWindow is how
+	// long it may take to reconnect; default 30 s.
 	StartDeadline, GraceWindow time.Duration
-	// MaxAttempts is how often a start is tried, default 3.
+	// MaxAttempts is the number of attempts of a launch; default 3.
 	MaxAttempts int32
 	Budgets     Budgets
 	Logger      *slog.Logger
 	Now         func() time.Time
 }
 
-// Service is the orchestration on one gateway. All methods are safe for
-// concurrent use. It must be closed.
+// Service launches offline identities through the orchestrators on one gateway. It is safe for
+// concurrent use, and must be closed.
 type Service struct {
 	o     Options
 	stats Stats
 	stops []func()
 
-	ctx    context.Context
-	cancel context.CancelFunc
-	wg     sync.WaitGroup
-	ending sync.RWMutex // held while the service is closed
-	closed bool
+	ctx     context.Context
+	cancel  context.CancelFunc
+	wg      sync.WaitGroup
+	closeMu sync.RWMutex // guards closed, so that spawn adds no goroutine while Close waits
+	closed  bool
 
-	looks   looks
-	sweeps  sweeps
-	starter starters
-	workers workers
-	orphans orphans
+	checks        checkQueue
+	sweeps        sweeps
+	orchestrators orchestrators
+	workers       workers
+	orphans       orphans
 }
 
-// Stats are counters since the process began.
+// Stats are the counters of a [Service].
 type Stats struct {
-	// Triggered counts mail that was to start somebody, Started the starts that
-	// were made of it, OverBudget those that were put off.
+	// Triggered counts the messages for launchable identities, Started the launches that were
+	// created, and OverBudget those that a budget deferred.
 	Triggered, Started, OverBudget atomic.Uint64
-	// Assigned counts assignments to orchestrators here; Arrived workers that
-	// have come; Retried and Failed attempts that came to nothing.
+	// Assigned counts the assignments to local orchestrators, and Arrived the workers that
+	// connected. Retried and Failed count the launches that were requeued or failed when due.
 	Assigned, Arrived, Retried, Failed atomic.Uint64
 }
 
@@ -113,11 +111,11 @@ const (
 	defaultDeadline = time.Minute
 	defaultGrace    = 30 * time.Second
 	defaultAttempts = 3
-	// callTimeout bounds a call of the store.
+	// callTimeout bounds one store operation.
 	callTimeout = 5 * time.Second
 )
 
-// New begins to work. What is missed before it is made up for by [Service.Sweep].
+// New starts a service. Its first sweep finds the backlogs that arose earlier.
 func New(o Options) *Service {
 	if o.Logger == nil {
 		o.Logger = slog.New(slog.DiscardHandler)
@@ -133,25 +131,25 @@ func New(o Options) *Service {
 	o.MaxAttempts = cmp.Or(o.MaxAttempts, defaultAttempts)
 	s := &Service{o: o}
 	s.ctx, s.cancel = context.WithCancel(context.Background())
-	s.looks.init()
+	s.checks.init()
 	s.sweeps.wake = make(chan struct{}, 1)
-	s.starter.wake = make(chan struct{}, 1)
+	s.orchestrators.wake = make(chan struct{}, 1)
 	s.workers.wake = make(chan struct{}, 1)
-	s.stops = []func(){o.Presence.Listen(kindQueued, func(presence.Notice) { s.starter.signal() })}
+	s.stops = []func(){o.Presence.Listen(kindQueued, func(presence.Notice) { s.orchestrators.signal() })}
 	o.Registry.OnChange(func() { s.Sweep() })
-	s.wg.Go(s.runLooks)
+	s.wg.Go(s.runChecks)
 	s.wg.Go(s.runSweeps)
-	s.wg.Go(s.runStarts)
+	s.wg.Go(s.runAssignments)
 	s.wg.Go(s.runOrphans)
 	s.wg.Go(s.runWorkers)
-	s.wg.Go(s.runUntaken)
+	s.wg.Go(s.runUnclaimed)
 	return s
 }
 
 // Stats returns the counters.
 func (s *Service) Stats() *Stats { return &s.stats }
 
-// Close ends the work. All sessions must have ended. Of nil it does nothing.
+// Close stops the service. All sessions must have ended. It does nothing on a nil Service.
 func (s *Service) Close() {
 	if s == nil {
 		return
@@ -161,23 +159,23 @@ func (s *Service) Close() {
 	}
 	s.o.Registry.OnChange(nil)
 	s.storeEnds()
-	s.ending.Lock()
+	s.closeMu.Lock()
 	s.closed = true
-	s.ending.Unlock()
+	s.closeMu.Unlock()
 	s.cancel()
 	s.wg.Wait()
 }
 
-// spawn runs f in a goroutine that Close waits for, unless that is over.
+// spawn runs f in a goroutine that Close waits for. It does nothing after Close.
 func (s *Service) spawn(f func()) {
-	s.ending.RLock()
-	defer s.ending.RUnlock()
+	s.closeMu.RLock()
+	defer s.closeMu.RUnlock()
 	if !s.closed {
 		s.wg.Go(f)
 	}
 }
 
-// every calls f again and again, and when wake says so, until the service ends.
+// every calls f at each interval and at each signal on wake, until the service closes.
 func (s *Service) every(interval time.Duration, wake <-chan struct{}, f func()) {
 	tick := time.NewTicker(interval)
 	defer tick.Stop()
@@ -192,13 +190,13 @@ func (s *Service) every(interval time.Duration, wake <-chan struct{}, f func()) 
 	}
 }
 
-// call is a context for one call of the store.
-func (s *Service) call() (context.Context, context.CancelFunc) {
+func (s *Service) storeContext() (context.Context, context.CancelFunc) {
 	return context.WithTimeout(s.ctx, callTimeout)
 }
 
-// elected reports whether this gateway does what one of them has to do. For a
-// moment two may: what they do is guarded.
+// elected reports whether this gateway has the lowest id, and so runs the cluster-wide jobs. It
+// is false while presence is uncertain. Two gateways may briefly both be elected, which is safe
+// because the store guards every change.
 func (s *Service) elected() bool {
 	list, certain := s.o.Presence.Instances()
 	if !certain {
@@ -213,7 +211,7 @@ func (s *Service) elected() bool {
 	return true
 }
 
-func nudge(wake chan struct{}) {
+func signal(wake chan struct{}) {
 	select {
 	case wake <- struct{}{}:
 	default:

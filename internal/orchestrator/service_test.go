@@ -85,9 +85,9 @@ func TestOrchestratorLeavesWhileItsLaunchesAreRecovered(t *testing.T) {
 	w, a, b := pair(t)
 	first, _ := claimed(w, a)
 	w.hold(first.id, false)
-	back := &connected{Orchestrator: Orchestrator{Session: "back", Identity: first.id}, underWay: map[string]bool{}}
-	b.unjoin(back, true)
-	b.recover(back)
+	back := &connected{Orchestrator: Orchestrator{Session: "back", Identity: first.id}, inFlight: map[string]bool{}}
+	b.remove(back, true)
+	b.adoptLaunches(back)
 	eventually(t, func() bool { return w.starts(echo)[0].Attempt == 2 }, "the launch is taken back")
 }
 
@@ -350,7 +350,7 @@ func TestArrivesByItself(t *testing.T) {
 // not rest with it.
 func TestAskedForWhileInHand(t *testing.T) {
 	t.Parallel()
-	var l looks
+	var l checkQueue
 	l.init()
 	now := time.Unix(1_700_000_000, 0)
 	l.add(echo, "", "", now, time.Time{})
@@ -371,27 +371,27 @@ func TestAskedForWhileInHand(t *testing.T) {
 // looked for before it came.
 func TestReadWhileInHand(t *testing.T) {
 	t.Parallel()
-	var l looks
+	var l checkQueue
 	l.init()
 	now := time.Unix(1_700_000_000, 0)
 	l.add(echo, "us::u::1", "w", now, time.Time{})
 	list, _ := l.take(now)
-	if len(list) != 1 || !list[0].waits {
+	if len(list) != 1 || !list[0].fresh {
 		t.Fatalf("%+v", list)
 	}
-	l.add(echo, "", "", now, now.Add(settles))
+	l.add(echo, "", "", now, now.Add(settleDelay))
 	l.done(echo, now, 0)
-	if list, _ := l.take(now.Add(firstRetry)); len(list) != 1 || list[0].waits {
+	if list, _ := l.take(now.Add(firstRetry)); len(list) != 1 || list[0].fresh {
 		t.Errorf("%+v", list)
 	}
 	l.add(echo, "us::u::1", "w", now, time.Time{}) // a new message
 	l.done(echo, now, 0)
-	if list, _ := l.take(now.Add(firstRetry)); len(list) != 1 || !list[0].waits {
+	if list, _ := l.take(now.Add(firstRetry)); len(list) != 1 || !list[0].fresh {
 		t.Errorf("%+v", list)
 	}
 
 	w, s, o := alone(t, nil)
-	before := found{asOf: time.Now(), unread: map[string]bool{echo: true}}
+	before := backlogs{asOf: time.Now(), unread: map[string]bool{echo: true}}
 	s.Waits(echo, "us::u::1", "w")
 	x, _, err := w.connect(s, o.next(), "s1")
 	if err != nil {
@@ -399,11 +399,11 @@ func TestReadWhileInHand(t *testing.T) {
 	}
 	w.disconnect(s, x, true)
 	w.state(echo, store.TaskCompleted, 1)
-	for _, k := range []look{{identity: echo}, {identity: echo, sender: "us::u::1", tries: 1}} {
-		if later := s.consider(k, before); later != firstRetry {
+	for _, k := range []check{{identity: echo}, {identity: echo, sender: "us::u::1", tries: 1}} {
+		if later := s.runCheck(k, before); later != firstRetry {
 			t.Errorf("%+v: later %v", k, later)
 		}
-		if later := s.consider(k, found{asOf: time.Now()}); later != 0 {
+		if later := s.runCheck(k, backlogs{asOf: time.Now()}); later != 0 {
 			t.Errorf("%+v, nothing waits: later %v", k, later)
 		}
 	}
@@ -414,10 +414,10 @@ func TestReadWhileInHand(t *testing.T) {
 
 // More than there is room for is found by a sweep.
 func TestLooksOverflow(t *testing.T) {
-	var l looks
+	var l checkQueue
 	l.init()
 	now := time.Now()
-	for i := range maxLooks {
+	for i := range maxChecks {
 		if !l.add(fmt.Sprint(i), "s", "w", now, time.Time{}) {
 			t.Fatal("no room")
 		}
@@ -428,7 +428,7 @@ func TestLooksOverflow(t *testing.T) {
 	if !l.add("1", "s", "w", now, time.Time{}) {
 		t.Error("what is there already found no room")
 	}
-	for l.size() > maxLooks/2 {
+	for l.size() > maxChecks/2 {
 		list, _ := l.take(now)
 		for _, k := range list {
 			l.done(k.identity, now, 0)

@@ -7,36 +7,35 @@ import (
 )
 
 const (
-	// sweepInterval is how often it is looked for mail that waits although
-	// nothing has said so: a net below the others.
+	// sweepInterval is the time between two periodic sweeps, which cover any missed trigger.
 	sweepInterval = 5 * time.Minute
-	// sweepRetry is when a sweep that did not come to its end goes on.
+	// sweepRetry is the delay before an incomplete sweep is repeated.
 	sweepRetry = 2 * time.Second
-	// sweepPage is how many addresses are read at once.
+	// sweepPage is the number of addresses that one query reads.
 	sweepPage = 500
 )
 
-// sweeps look for mail that waits for somebody who is not there and has not been
-// started: because the store was away, because the gateway that knew it is dead,
-// because too much happened at once, or because nothing could be started then.
+// sweeps schedules the scans for offline identities that have a backlog but no launch. A
+// trigger is missed if the store is unavailable, its gateway dies, the check queue overflows,
+// or the implementation is not registered yet.
 type sweeps struct {
 	wake chan struct{}
 
 	mu   sync.Mutex
-	due  []time.Time // when some are asked for
+	due  []time.Time // the times of the requested sweeps
 	last time.Time
 
-	lived map[string]bool // the gateways that were there; of the goroutine
+	live map[string]bool // the live gateways at the last tick; only runSweeps uses it
 }
 
-// swept are the prefixes of those who can be started.
-var swept = [...]string{"ag::", "tu::"}
+// sweptPrefixes are the address prefixes that a sweep scans.
+var sweptPrefixes = [...]string{"ag::", "tu::"}
 
-// Sweep looks for mail that waits, soon, and on this gateway.
+// Sweep requests a backlog scan on this gateway. It does not block.
 func (s *Service) Sweep() { s.sweepIn(0) }
 
-// maxSweeps bounds the sweeps that are asked for; one more is none, as the next
-// one finds the same.
+// maxSweeps bounds the requested sweeps. Further requests are dropped, because a pending sweep
+// finds the same backlogs.
 const maxSweeps = 8
 
 func (s *Service) sweepIn(after time.Duration) {
@@ -46,19 +45,18 @@ func (s *Service) sweepIn(after time.Duration) {
 	if len(w.due) < maxSweeps {
 		w.due = append(w.due, s.o.Now().Add(after))
 	}
-	nudge(w.wake)
+	signal(w.wake)
 }
 
 func (s *Service) runSweeps() {
 	s.sweepIn(sweepRetry)
-	s.every(time.Second, s.sweeps.wake, s.maySweep)
+	s.every(time.Second, s.sweeps.wake, s.sweepIfDue)
 }
 
-// gatewaysGone notices gateways that live no longer: what their sessions had not
-// read waits, and what they had yet to look at is not looked at by them. One of
-// those that live looks after it: at once, and when what they sent last is
-// stored.
-func (s *Service) gatewaysGone() {
+// detectDeadGateways requests sweeps after a gateway has died, because its sessions may have
+// left backlogs and its pending checks are lost. The elected gateway sweeps at once, and again
+// when the last messages for those sessions have been stored.
+func (s *Service) detectDeadGateways() {
 	list, certain := s.o.Presence.Instances()
 	if !certain {
 		return
@@ -67,19 +65,19 @@ func (s *Service) gatewaysGone() {
 	for _, i := range list {
 		live[i.ID] = true
 	}
-	for id := range s.sweeps.lived {
+	for id := range s.sweeps.live {
 		if !live[id] && s.elected() {
 			s.sweepIn(0)
-			s.sweepIn(settles)
+			s.sweepIn(settleDelay)
 			break
 		}
 	}
-	s.sweeps.lived = live
+	s.sweeps.live = live
 }
 
-// maySweep sweeps if it is time. The regular sweep is one gateway's.
-func (s *Service) maySweep() {
-	s.gatewaysGone()
+// sweepIfDue runs a requested sweep, or the periodic one if this gateway is elected.
+func (s *Service) sweepIfDue() {
+	s.detectDeadGateways()
 	w, now := &s.sweeps, s.o.Now()
 	w.mu.Lock()
 	before := len(w.due)
@@ -98,15 +96,15 @@ func (s *Service) maySweep() {
 	}
 }
 
-// sweep has everybody looked at for whom mail may wait; it reports false if it
-// did not come to its end.
+// sweep queues a check for every offline, launchable identity that may have a backlog. It
+// returns false if it did not finish.
 func (s *Service) sweep() bool {
-	for _, prefix := range swept {
+	for _, prefix := range sweptPrefixes {
 		for after := ""; ; {
-			if s.ctx.Err() != nil || !s.looks.room() {
+			if s.ctx.Err() != nil || !s.checks.hasRoom() {
 				return false
 			}
-			ctx, cancel := s.call()
+			ctx, cancel := s.storeContext()
 			list, err := s.o.Mail.Waiting(ctx, prefix, after, sweepPage)
 			cancel()
 			if err != nil {
@@ -117,13 +115,13 @@ func (s *Service) sweep() bool {
 			}
 			now := s.o.Now()
 			for _, identity := range list {
-				if _, _, ok := s.startable(identity); !ok {
+				if _, _, ok := s.launchable(identity); !ok {
 					continue
 				}
 				if held, certain := s.o.Presence.Held(identity); held && certain {
 					continue
 				}
-				s.looks.add(identity, "", "", now, time.Time{})
+				s.checks.add(identity, "", "", now, time.Time{})
 			}
 			if len(list) < sweepPage {
 				break

@@ -14,62 +14,60 @@ import (
 	"github.com/aether-gateway/gateway/internal/task"
 )
 
-// TaskType is the type of tasks that start somebody.
+// TaskType is the type of the tasks that only launch an identity.
 const TaskType = task.TypeStart
 
 const (
-	// firstRetry is after how long something is tried again that could not be
-	// found out or stored, maxRetry after how long at most; each pause is twice
-	// the last.
+	// firstRetry and maxRetry bound the exponential backoff after a failed lookup or write.
 	firstRetry = time.Second
 	maxRetry   = 30 * time.Second
-	// budgetRetry is when a start that was beyond a budget is tried again.
+	// budgetRetry is the delay before a launch that exceeded a budget is tried again.
 	budgetRetry = 10 * time.Second
-	// maxUnknown is how often it is looked for mail that was not found in time,
-	// before it is taken for there.
+	// maxUnknown is the number of inconclusive backlog lookups after which a check assumes that
+	// there is a backlog.
 	maxUnknown = 3
-	// restAfter is for how long an identity whose start has failed, or that keeps
-	// leaving its mail, is not started again for old mail; a new message starts it
-	// at once.
-	restAfter = 10 * time.Minute
-	// restStarts is after how many starts within that time that have not moved its
-	// read position: who reads its mail and leaves is healthy.
-	restStarts = 3
-	// leftDelay lets the directory learn that a session has ended.
-	leftDelay = 50 * time.Millisecond
-	// settles is when the last message may be stored that was sent while the
-	// directory of some gateway still had the receiver as held.
-	settles = presence.Staleness + 6*time.Second
+	// cooldownPeriod is how long an old backlog does not launch an identity whose launches fail
+	// or consume nothing. A new message launches it at once.
+	cooldownPeriod = 10 * time.Minute
+	// cooldownLaunches is the number of launches without progress, within cooldownPeriod, that
+	// begin a cooldown. A worker that consumes messages and exits is healthy.
+	cooldownLaunches = 3
+	// endDelay lets the directory learn that a session has ended.
+	endDelay = 50 * time.Millisecond
+	// settleDelay is how long after a session's end a message can still be stored by a gateway
+	// whose directory showed the receiver as online.
+	settleDelay = presence.Staleness + 6*time.Second
 )
 
-// Armed reports whether anything can be started at all. It costs nothing.
+// Enabled reports whether any implementation is registered. It takes no lock.
 func (s *Service) Armed() bool { return !s.o.Registry.Empty() }
 
-// Waits says that a message for an address has been stored, and that nobody
-// here reads it. For a durable pool it says that the pool has no worker and may
-// have a backlog. An empty sender means that no new message has come. It does not
-// block.
+// Trigger reports that a message was stored for an address that has no receiver on this
+// gateway. For a durable pool it reports that the pool has no worker and may have a backlog. An
+// empty sender means that there is no new message. It does not block.
 func (s *Service) Waits(to, sender, workspace string) {
-	if _, _, ok := s.startable(to); !ok {
+	if _, _, ok := s.launchable(to); !ok {
 		return
 	}
 	s.stats.Triggered.Add(1)
-	s.looks.add(to, sender, workspace, s.o.Now(), time.Time{})
+	s.checks.add(to, sender, workspace, s.o.Now(), time.Time{})
 }
 
-// Left says that the session of an identity has ended and its lease is free. A
-// message may have been stored while it was still taken for there (delivery rule
-// L6): by this gateway, or, for a while longer, by another one.
+// SessionEnded reports that an identity's session has ended and its lease is free. Messages may
+// have been stored while the identity still counted as online (delivery rule L6). It therefore
+// checks twice: at once for this gateway's messages, and after settleDelay for those of other
+// gateways.
 func (s *Service) Left(identity string) {
-	if _, _, ok := s.startable(identity); !ok {
+	if _, _, ok := s.launchable(identity); !ok {
 		return
 	}
 	now := s.o.Now()
-	s.looks.add(identity, "", "", now.Add(leftDelay), now.Add(settles))
+	s.checks.add(identity, "", "", now.Add(endDelay), now.Add(settleDelay))
 }
 
-// startable returns an identity that can be started, and how.
-func (s *Service) startable(identity string) (a address.Address, i *store.Implementation, ok bool) {
+// launchable parses an identity and returns its registry entry. ok is false if it cannot be
+// launched.
+func (s *Service) launchable(identity string) (a address.Address, i *store.Implementation, ok bool) {
 	if !s.Armed() {
 		return a, nil, false
 	}
@@ -81,8 +79,8 @@ func (s *Service) startable(identity string) (a address.Address, i *store.Implem
 	return a, i, ok
 }
 
-// runLooks looks at whoever is due.
-func (s *Service) runLooks() {
+// runChecks runs the due checks until the service closes.
+func (s *Service) runChecks() {
 	timer := time.NewTimer(0)
 	defer timer.Stop()
 	for {
@@ -90,60 +88,60 @@ func (s *Service) runLooks() {
 		case <-s.ctx.Done():
 			return
 		case <-timer.C:
-		case <-s.looks.wake:
+		case <-s.checks.wake:
 		}
 		for {
-			list, after := s.looks.take(s.o.Now())
+			list, after := s.checks.take(s.o.Now())
 			if len(list) == 0 {
 				timer.Reset(min(max(after, 5*time.Millisecond), time.Second))
 				break
 			}
-			s.lookAt(list)
+			s.runBatch(list)
 			if s.ctx.Err() != nil {
 				return
 			}
 		}
-		if s.looks.overflowed() {
+		if s.checks.overflowed() {
 			s.Sweep()
 		}
 	}
 }
 
-// lookAt looks at some.
-func (s *Service) lookAt(list []look) {
+// runBatch runs checks concurrently, after one backlog lookup for all of them.
+func (s *Service) runBatch(list []check) {
 	for i := range list {
 		// Only Unread knows whether a pool has a worker on any gateway.
-		list[i].waits = list[i].waits && !isPool(list[i].identity)
+		list[i].fresh = list[i].fresh && !isPool(list[i].identity)
 	}
-	mail := s.mailOf(list)
-	next := make(chan look, len(list))
+	found := s.lookUpBacklogs(list)
+	next := make(chan check, len(list))
 	for _, k := range list {
 		next <- k
 	}
 	close(next)
 	var all sync.WaitGroup
-	for range min(lookers, len(list)) {
+	for range min(parallelism, len(list)) {
 		all.Go(func() {
 			for k := range next {
-				s.looks.done(k.identity, s.o.Now(), s.consider(k, mail))
+				s.checks.done(k.identity, s.o.Now(), s.runCheck(k, found))
 			}
 		})
 	}
 	all.Wait()
 }
 
-// found is what is known of mail.
-type found struct {
+// backlogs is the result of [Backlog.Unread], which was called at asOf.
+type backlogs struct {
 	asOf            time.Time
 	unread, unknown map[string]bool
 	err             error
 }
 
-// mailOf finds out whose mail waits, of those of whom that is not known.
-func (s *Service) mailOf(list []look) (f found) {
+// lookUpBacklogs looks up the identities that may be offline and have no fresh message.
+func (s *Service) lookUpBacklogs(list []check) (f backlogs) {
 	var ask []string
 	for _, k := range list {
-		if k.waits {
+		if k.fresh {
 			continue
 		}
 		if held, certain := s.o.Presence.Held(k.identity); !held || !certain {
@@ -151,54 +149,54 @@ func (s *Service) mailOf(list []look) (f found) {
 		}
 	}
 	if len(ask) == 0 {
-		return found{}
+		return backlogs{}
 	}
-	ctx, cancel := s.call()
+	ctx, cancel := s.storeContext()
 	defer cancel()
 	f.asOf = s.o.Now()
 	f.unread, f.unknown, f.err = s.o.Mail.Unread(ctx, ask)
 	return f
 }
 
-// consider starts an identity if it has to be, and returns after how long it is
-// to be looked at again; 0: it is not.
-func (s *Service) consider(k look, mail found) time.Duration {
-	a, _, ok := s.startable(k.identity)
+// runCheck launches an identity if it is offline and has a backlog. It returns the delay before
+// the check must be repeated, or 0 if it is finished.
+func (s *Service) runCheck(k check, found backlogs) time.Duration {
+	a, _, ok := s.launchable(k.identity)
 	if !ok {
 		return 0
 	}
 	held, certain := s.o.Presence.Held(k.identity)
 	switch {
 	case held && certain:
-		return 0 // the end of its session is looked at
+		return 0 // the end of its session triggers another check
 	case !certain:
 		return backoff(k.tries)
 	}
-	ctx, cancel := s.call()
+	ctx, cancel := s.storeContext()
 	defer cancel()
 	read, err := s.readAt(ctx, k.identity)
 	if err != nil {
 		return backoff(k.tries)
 	}
-	if !k.waits {
+	if !k.fresh {
 		switch {
-		case mail.err != nil:
+		case found.err != nil:
 			return backoff(k.tries)
-		case mail.unknown[k.identity] && k.tries < maxUnknown:
+		case found.unknown[k.identity] && k.tries < maxUnknown:
 			return budgetRetry
-		case !mail.unread[k.identity] && !mail.unknown[k.identity]:
+		case !found.unread[k.identity] && !found.unknown[k.identity]:
 			return 0
 		}
-		switch rest, err := s.rest(ctx, k, read, mail.asOf); {
+		switch remaining, err := s.cooldown(ctx, k, read, found.asOf); {
 		case errors.Is(err, errLaunched):
 			return 0
 		case err != nil:
 			return backoff(k.tries)
-		case rest > 0:
-			return rest
+		case remaining > 0:
+			return remaining
 		}
 	}
-	_, err = s.start(ctx, a, k.sender, task.Spec{ReadAt: read})
+	_, err = s.createLaunch(ctx, a, k.sender, task.Spec{ReadAt: read})
 	switch {
 	case err == nil:
 		return 0
@@ -215,7 +213,7 @@ func backoff(tries int) time.Duration {
 	return min(firstRetry<<min(tries, 10), maxRetry)
 }
 
-// readAt is up to where an identity has read its mail, nil if nowhere.
+// readAt is [Backlog.ReadAt], with nil for an identity that has never consumed a message.
 func (s *Service) readAt(ctx context.Context, identity string) (*uint64, error) {
 	position, ok, err := s.o.Mail.ReadAt(ctx, identity)
 	if err != nil || !ok {
@@ -228,9 +226,9 @@ func (s *Service) readAt(ctx context.Context, identity string) (*uint64, error) 
 // first may consume the backlog and end before the second is stored.
 var errLaunched = errors.New("orchestrator: a launch is in progress")
 
-// rest is how long an identity that has read so far, and whose mail was looked
-// for at a time, is not yet started for old mail.
-func (s *Service) rest(ctx context.Context, k look, read *uint64, asOf time.Time) (time.Duration, error) {
+// cooldown returns how long a backlog must not launch an identity. read is the identity's
+// progress, and asOf is the time of the lookup that found the backlog.
+func (s *Service) cooldown(ctx context.Context, k check, read *uint64, asOf time.Time) (time.Duration, error) {
 	now := s.o.Now()
 	list, err := s.recentLaunches(ctx, k.identity, now)
 	if err != nil || len(list) == 0 {
@@ -242,27 +240,28 @@ func (s *Service) rest(ctx context.Context, k look, read *uint64, asOf time.Time
 		return 0, errLaunched
 	case !last.State.Over():
 		return 0, nil
-	case !last.ChangedAt.Before(asOf.Truncate(time.Millisecond)): // as the store keeps times
-		return firstRetry, nil // it may have read meanwhile what was found
+	case !last.ChangedAt.Before(asOf.Truncate(time.Millisecond)): // the store keeps milliseconds
+		return firstRetry, nil // that launch may have consumed the backlog after the lookup
 	case k.sender != "":
 		return 0, nil
 	}
 	// A poison message fails launches too, and needs more of them to be dead-lettered.
-	if n := inVain(list, read); n == 0 || last.State != store.TaskFailed && n < restStarts {
+	if n := withoutProgress(list, read); n == 0 || last.State != store.TaskFailed && n < cooldownLaunches {
 		return 0, nil
 	}
-	return list[0].ChangedAt.Add(restAfter).Sub(now), nil
+	return list[0].ChangedAt.Add(cooldownPeriod).Sub(now), nil
 }
 
 // recentLaunches returns the launches of an address that decide its cooldown, the
 // newest first.
 func (s *Service) recentLaunches(ctx context.Context, target string, now time.Time) ([]store.Task, error) {
-	f := store.TaskFilter{Target: target, Modes: []store.TaskMode{store.TaskStart}, ChangedAfter: now.Add(-restAfter)}
-	return s.o.Rows.Tasks(ctx, f, store.TaskPage{}, restStarts)
+	f := store.TaskFilter{Target: target, Modes: []store.TaskMode{store.TaskStart}, ChangedAfter: now.Add(-cooldownPeriod)}
+	return s.o.Rows.Tasks(ctx, f, store.TaskPage{}, cooldownLaunches)
 }
 
-// inVain counts the newest starts since which nothing was read.
-func inVain(list []store.Task, read *uint64) (n int) {
+// withoutProgress counts the newest launches since whose creation the identity has consumed
+// nothing.
+func withoutProgress(list []store.Task, read *uint64) (n int) {
 	for i := range list {
 		spec, err := task.DecodeSpec(list[i].Spec)
 		if err == nil && (spec.ReadAt == nil) != (read == nil) || err == nil && read != nil && *spec.ReadAt != *read {
@@ -273,10 +272,10 @@ func inVain(list []store.Task, read *uint64) (n int) {
 	return n
 }
 
-// start makes the task of a start, if there is none that has not ended. The one
-// who has sent the message is its creator: who is told what becomes of it.
-func (s *Service) start(ctx context.Context, a address.Address, sender string, spec task.Spec) (created bool, err error) {
-	if err := s.within(ctx, a, sender); err != nil {
+// createLaunch stores a launch unless the identity has an active one. The sender becomes its
+// creator, and so gets its status notices.
+func (s *Service) createLaunch(ctx context.Context, a address.Address, sender string, spec task.Spec) (created bool, err error) {
+	if err := s.checkBudgets(ctx, a, sender); err != nil {
 		return false, err
 	}
 	id, err := uuid.NewV7()
@@ -293,18 +292,18 @@ func (s *Service) start(ctx context.Context, a address.Address, sender string, s
 	_, created, err = s.o.Tasks.Create(ctx, t)
 	if created {
 		s.stats.Started.Add(1)
-		s.starter.queued()
+		s.orchestrators.queued()
 	}
 	return created, err
 }
 
-// errBudget says that there were enough starts for now.
 var errBudget = errors.New("orchestrator: launch rate limit reached")
 
 const budgetWindow = time.Minute
 
-// within returns errBudget if a start is beyond a budget.
-func (s *Service) within(ctx context.Context, a address.Address, creator string) error {
+// checkBudgets returns errBudget if another launch would exceed a budget. It counts in the
+// store, so the budgets cover all gateways.
+func (s *Service) checkBudgets(ctx context.Context, a address.Address, creator string) error {
 	since := s.o.Now().Add(-budgetWindow)
 	for _, b := range []struct {
 		limit int

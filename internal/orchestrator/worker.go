@@ -15,42 +15,42 @@ import (
 )
 
 const (
-	// checkInterval is how often it is looked whether the tasks of the workers
-	// that are connected here go on: how late they may learn that they are over.
+	// checkInterval is the time between two checks of the local workers' tasks. A worker's
+	// session outlives its task by at most about that long.
 	checkInterval = time.Second
-	// checkPage is how many are looked at together.
+	// checkPage is the number of tasks that one query reads.
 	checkPage = 500
-	// maxEnded bounds the ends of workers' sessions that are yet to be stored;
-	// past it one is found out about when its gateway is looked after.
+	// maxEnded bounds the session ends that wait to be stored. Further ones are dropped, and
+	// package task reports them through [Service.Lost].
 	maxEnded = 1 << 14
 	// closeTimeout bounds how long a clean close waits for the store.
 	closeTimeout = 2 * time.Second
 )
 
-// Worker is a session of an identity that may have been started.
+// WorkerSession is a session of an identity that may have been launched.
 type Worker struct {
 	Session, Identity string
 	// Instance is that of [task.Worker].
 	Instance string
-	// Run is what its task token is for; zero: it has another credential.
+	// Run is the attempt that its task token is valid for. It is zero for another credential.
 	Run auth.TaskRun
-	// Deliver gives it a task that it was started for. It does not block; nil: it
-	// takes none.
+	// Deliver sends it the task that it was launched for. It must not block. It is nil if the
+	// session takes no tasks.
 	Deliver func(*aetherv1.TaskAssignment) bool
-	// End ends the session because its task is over. It does not block.
+	// End closes the session because its task has ended. It must not block.
 	End func(reason string)
 }
 
-// workers are the sessions here whose tasks must go on, and the ends of sessions
-// that are yet to be stored.
+// workers holds the local sessions that belong to a launch, and the session ends that are not
+// stored yet.
 type workers struct {
 	mu    sync.Mutex
-	by    map[string]*Worker // by session
-	ended map[string]ended   // by session; at most maxEnded
+	by    map[string]*Worker    // by session
+	ended map[string]sessionEnd // by session; at most maxEnded
 	wake  chan struct{}
 }
 
-type ended struct {
+type sessionEnd struct {
 	worker Worker
 	clean  bool
 	tries  int
@@ -90,7 +90,7 @@ func (s *Service) Find(ctx context.Context, hash string) (auth.TaskRun, auth.Cla
 	return run, claims, nil
 }
 
-// workerOf is the identity that a task's token is for.
+// workerOf returns the identity that a task's token is valid for.
 func workerOf(t *store.Task) string {
 	if t.Mode == store.TaskStart && isPool(t.Target) {
 		return poolWorker(t)
@@ -104,14 +104,14 @@ func workerOf(t *store.Task) string {
 	return t.AssignedTo
 }
 
-// Came says that a session has begun. With a task token its run must go on, else
-// the error wraps [auth.ErrTaskToken], or is the store's. Without one, a start of
-// the identity has been done by somebody else: that is found out in the
+// Connected reports a new session. If the session has a task token, Connected marks the launch
+// as running. The error is then [auth.ErrTaskToken] if the token's attempt has ended, or a
+// store error. A session with another credential takes over its identity's active launch in the
 // background.
 func (s *Service) Came(ctx context.Context, w Worker) error {
 	if w.Run.Task == "" {
-		if _, _, ok := s.startable(w.Identity); ok {
-			s.spawn(func() { s.arrived(w) })
+		if _, _, ok := s.launchable(w.Identity); ok {
+			s.spawn(func() { s.adoptWorker(w) })
 		}
 		return nil
 	}
@@ -119,25 +119,25 @@ func (s *Service) Came(ctx context.Context, w Worker) error {
 	defer cancel()
 	t, err := s.o.Tasks.Change(ctx, w.Run.Task, func(t *store.Task) error {
 		if t.Attempt != w.Run.Attempt || t.TokenHash == "" || workerOf(t) != w.Identity {
-			return errOver
+			return errStale
 		}
-		return s.run(t, &w)
+		return s.markRunning(t, &w)
 	})
 	switch {
-	case goneOn(err):
+	case isStale(err):
 		return auth.ErrTaskToken
 	case err != nil:
 		return err
 	}
 	s.stats.Arrived.Add(1)
-	s.starter.settled(w.Run.Task)
+	s.orchestrators.untrack(w.Run.Task)
 	s.workers.add(w)
-	s.handOver(ctx, &t, &w)
+	s.deliverTask(ctx, &t, &w)
 	return nil
 }
 
-// handOver gives a worker that has come the task that is more than its start.
-func (s *Service) handOver(ctx context.Context, t *store.Task, w *Worker) {
+// deliverTask sends a worker the task that launched it, unless the task is only a launch.
+func (s *Service) deliverTask(ctx context.Context, t *store.Task, w *Worker) {
 	if t.Mode == store.TaskStart || t.Launch == "" || w.Deliver == nil {
 		return
 	}
@@ -145,11 +145,11 @@ func (s *Service) handOver(ctx context.Context, t *store.Task, w *Worker) {
 	if err != nil {
 		s.o.Logger.Warn("reading a task payload failed; assigning the task without it", "task", t.ID, "error", err)
 	}
-	w.Deliver(handed(t, payload))
+	w.Deliver(baseAssignment(t, payload))
 }
 
-// run makes a task a worker's that has come.
-func (s *Service) run(t *store.Task, w *Worker) error {
+// markRunning is the change that makes a connected worker the holder of its launch.
+func (s *Service) markRunning(t *store.Task, w *Worker) error {
 	now := s.o.Now()
 	switch t.State {
 	case store.TaskAssigned, store.TaskStarting:
@@ -158,10 +158,10 @@ func (s *Service) run(t *store.Task, w *Worker) error {
 		}
 		t.HolderInstance = w.Instance
 	case store.TaskQueued:
-		return errOver
+		return errStale
 	default:
 		if t.State.Over() {
-			return errOver
+			return errStale
 		}
 	}
 	t.AssignedTo, t.Missed = w.Identity, ""
@@ -169,33 +169,32 @@ func (s *Service) run(t *store.Task, w *Worker) error {
 	return nil
 }
 
-// arrived makes the start of an identity run that has come with a credential of
-// its own.
-func (s *Service) arrived(w Worker) {
-	ctx, cancel := s.call()
+// adoptWorker gives an identity's active launch to a session that has its own credential.
+func (s *Service) adoptWorker(w Worker) {
+	ctx, cancel := s.storeContext()
 	defer cancel()
 	list, err := s.o.Rows.Tasks(ctx, store.TaskFilter{Launch: w.Identity, Active: true}, store.TaskPage{}, 1)
 	if err != nil || len(list) == 0 {
-		return // its deadline finds out
+		return // after an error, Due finds the worker through presence
 	}
 	t, err := s.o.Tasks.Change(ctx, list[0].ID, func(t *store.Task) error {
-		if t.State == store.TaskQueued { // nobody had to start it
+		if t.State == store.TaskQueued { // the worker connected without an orchestrator
 			if err := task.Move(t, task.Assign, "", s.o.Now()); err != nil {
 				return err
 			}
 		}
-		return s.run(t, &w)
+		return s.markRunning(t, &w)
 	})
 	if err != nil {
 		return
 	}
 	s.stats.Arrived.Add(1)
-	s.starter.settled(t.ID)
+	s.orchestrators.untrack(t.ID)
 	w.Run = auth.TaskRun{Task: t.ID, Attempt: t.Attempt}
-	// Its own credential goes on when the task is over.
+	// Its own credential stays valid after the task has ended.
 	w.End = nil
 	s.workers.add(w)
-	s.handOver(ctx, &t, &w)
+	s.deliverTask(ctx, &t, &w)
 }
 
 func (l *workers) add(w Worker) {
@@ -205,15 +204,15 @@ func (l *workers) add(w Worker) {
 		l.by = map[string]*Worker{}
 	}
 	if l.ended[w.Session].worker.Session != "" {
-		return // it has left already
+		return // the session has already ended
 	}
 	l.by[w.Session] = &w
 }
 
-// Went says that a session that was given to Came has ended and its lease is
-// free. Clean is an end that the worker wanted: it has done its work. Went
-// tries to store a clean end before it returns, so that the client's next step
-// sees the result.
+// Disconnected reports that a session that was passed to [Service.Connected] has ended and its
+// lease is free. clean means that the worker closed the session itself, which completes its
+// task. Disconnected tries to store a clean end before it returns, so that the client's next
+// step sees the result.
 func (s *Service) Went(w Worker, clean bool) {
 	l := &s.workers
 	l.mu.Lock()
@@ -222,22 +221,22 @@ func (s *Service) Went(w Worker, clean bool) {
 	}
 	delete(l.by, w.Session)
 	l.mu.Unlock()
-	e := ended{worker: w, clean: clean, due: s.o.Now()}
+	e := sessionEnd{worker: w, clean: clean, due: s.o.Now()}
 	if w.Run.Task != "" && (!clean || s.storeEnd(&e, closeTimeout) != nil) {
 		l.mu.Lock()
 		if l.ended == nil {
-			l.ended = map[string]ended{}
+			l.ended = map[string]sessionEnd{}
 		}
 		if len(l.ended) < maxEnded {
 			l.ended[w.Session] = e
 		}
 		l.mu.Unlock()
-		nudge(l.wake)
+		signal(l.wake)
 	}
 	s.Left(w.Identity)
 }
 
-// runWorkers stores the ends of sessions, and ends sessions whose tasks are over.
+// runWorkers stores the ends of sessions, and closes the sessions whose tasks have ended.
 func (s *Service) runWorkers() {
 	last := time.Now()
 	s.every(checkInterval, s.workers.wake, func() {
@@ -249,18 +248,18 @@ func (s *Service) runWorkers() {
 	})
 }
 
-// storeEnds stores what is due of the ends of sessions.
+// storeEnds stores the session ends that are due, oldest first. It stops at the first failure.
 func (s *Service) storeEnds() {
 	l, now := &s.workers, s.o.Now()
 	l.mu.Lock()
-	var due []ended
+	var due []sessionEnd
 	for _, e := range l.ended {
 		if !now.Before(e.due) {
 			due = append(due, e)
 		}
 	}
 	l.mu.Unlock()
-	slices.SortFunc(due, func(a, b ended) int { return a.due.Compare(b.due) })
+	slices.SortFunc(due, func(a, b sessionEnd) int { return a.due.Compare(b.due) })
 	for _, e := range due {
 		err := s.storeEnd(&e, callTimeout)
 		l.mu.Lock()
@@ -273,14 +272,14 @@ func (s *Service) storeEnds() {
 		}
 		l.mu.Unlock()
 		if err != nil {
-			return // the store is away
+			return // the store is unavailable
 		}
 	}
 }
 
-// storeEnd makes of the end of a worker's session the end of its task, or the
-// beginning of its grace. What has gone on meanwhile is left as it is.
-func (s *Service) storeEnd(e *ended, timeout time.Duration) error {
+// storeEnd completes a worker's task after a clean close, and otherwise begins its grace
+// window. It does nothing if the session no longer holds that attempt.
+func (s *Service) storeEnd(e *sessionEnd, timeout time.Duration) error {
 	ctx, cancel := context.WithTimeout(s.ctx, timeout)
 	defer cancel()
 	_, err := s.o.Tasks.Change(ctx, e.worker.Run.Task, func(t *store.Task) error {
@@ -291,21 +290,21 @@ func (s *Service) storeEnd(e *ended, timeout time.Duration) error {
 		if e.clean && !task.Suspended(t.State) {
 			return task.Move(t, task.Complete, "", now)
 		}
-		return s.vanish(t, e.clean, now)
+		return s.abandon(t, e.clean, now)
 	})
-	if goneOn(err) {
+	if isStale(err) {
 		return nil
 	}
 	return err
 }
 
-// vanish records that the session of a launched worker has ended.
-func (s *Service) vanish(t *store.Task, clean bool, now time.Time) error {
+// abandon records that the session of a launched worker has ended.
+func (s *Service) abandon(t *store.Task, clean bool, now time.Time) error {
 	return task.Timeouts{Grace: max(s.o.GraceWindow, time.Millisecond)}.Abandon(t, clean, now)
 }
 
-// checkWorkers ends the sessions whose tasks are over, or at another attempt:
-// their tokens are worth nothing.
+// checkWorkers closes the sessions whose tokens are no longer valid, because their tasks have
+// ended or moved to another attempt.
 func (s *Service) checkWorkers() {
 	l := &s.workers
 	byTask := map[string]*Worker{}
@@ -319,21 +318,21 @@ func (s *Service) checkWorkers() {
 		ids = append(ids, id)
 	}
 	for page := range slices.Chunk(ids, checkPage) {
-		ctx, cancel := s.call()
+		ctx, cancel := s.storeContext()
 		list, err := s.o.Rows.Tasks(ctx, store.TaskFilter{IDs: page}, store.TaskPage{}, checkPage)
 		cancel()
 		if err != nil {
-			return // the next round
+			return // the next check retries
 		}
-		goesOn := make(map[string]bool, len(list))
+		valid := make(map[string]bool, len(list))
 		for i := range list {
 			t := &list[i]
 			w := byTask[t.ID]
-			// A worker with a credential of its own may have come before any token was drawn.
-			goesOn[t.ID] = !t.State.Over() && t.Attempt == w.Run.Attempt && (t.TokenHash != "" || t.HolderSession == w.Session)
+			// A worker with its own credential may have connected before a token was issued.
+			valid[t.ID] = !t.State.Over() && t.Attempt == w.Run.Attempt && (t.TokenHash != "" || t.HolderSession == w.Session)
 		}
 		for _, id := range page {
-			if goesOn[id] {
+			if valid[id] {
 				continue
 			}
 			w := byTask[id]
@@ -349,8 +348,8 @@ func (s *Service) checkWorkers() {
 	}
 }
 
-// Context is what a worker that was started is told of its task, by the keys of
-// ConfigSnapshot.task_context. It is empty for sessions without a task token.
+// Context returns ConfigSnapshot.task_context for a launched worker. It is empty for a session
+// without a task token.
 func (s *Service) Context(ctx context.Context, run auth.TaskRun) (map[string]string, error) {
 	if run.Task == "" {
 		return nil, nil
@@ -374,7 +373,7 @@ func contextOf(t *store.Task, i *store.Implementation) map[string]string {
 	for k, v := range spec.Metadata {
 		c[k] = v
 	}
-	for k, v := range params(t, i) {
+	for k, v := range launchParams(t, i) {
 		c["lp."+k] = v
 	}
 	c["task_id"], c["workspace"], c["implementation"], c["profile"] = t.ID, t.Workspace, t.Implementation, t.Profile

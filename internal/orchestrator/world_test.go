@@ -338,9 +338,9 @@ func (w *world) orchestratorThat(s *Service, name string, assign func(*aetherv1.
 }
 
 // gone ends the orchestrator's session.
-func (o *orc) gone(forGood bool) {
+func (o *orc) gone(final bool) {
 	o.w.hold(o.id, false)
-	o.leave(forGood)
+	o.leave(final)
 }
 
 func (o *orc) next() *aetherv1.TaskAssignment {

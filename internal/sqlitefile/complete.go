@@ -10,7 +10,7 @@ import (
 )
 
 // While a file is open, and after a crash, its newest commits are only in the write-ahead log.
-// The file's user version says so, so that a copy without that log is recognised.
+// The file's user version marks that state, so that Open can recognise a copy without the log.
 const (
 	openVersion = 1
 	markOpen    = "pragma user_version = 1"
@@ -47,18 +47,19 @@ func checkComplete(path string) error {
 	return nil
 }
 
-// markOpened marks the file itself as open. A full disk must not keep the gateway from starting,
-// because retention may free space, so a failure only costs the mark.
+// markOpened sets the open mark and checkpoints it into the file itself. It ignores failures: a
+// full disk must not keep the gateway from starting, because retention may free space.
 func (f *File) markOpened(tx *Tx) {
 	f.marked = true
 	if tx.run(markOpen) == nil {
-		var busy, logged, folded int64
-		_ = tx.Get("pragma wal_checkpoint(passive)", nil, &busy, &logged, &folded)
+		var busy, logged, checkpointed int64
+		_ = tx.Get("pragma wal_checkpoint(passive)", nil, &busy, &logged, &checkpointed)
 	}
 }
 
-// closeWriter removes the mark and closes the last connection, which folds the write-ahead log in
-// and deletes it. If the mark stays, an empty log shows that nothing is missing.
+// closeWriter removes the mark and closes the last connection, which checkpoints the
+// write-ahead log and deletes it. If the mark cannot be removed, an empty log shows that
+// nothing is missing.
 func (f *File) closeWriter() error {
 	if !f.marked {
 		return f.write.Close()

@@ -16,8 +16,8 @@ import (
 // busyTimeout is how long a connection waits for a lock, in milliseconds.
 const busyTimeout = "5000"
 
-// settings are given to every connection and read back from it. A build or a
-// file that silently ignores one of them would lose what was confirmed.
+// settings are applied to every connection and read back from it. A build or a file that
+// silently ignores one of them could lose confirmed writes.
 var settings = []struct{ key, pragma, set, want string }{
 	{"_busy_timeout", "busy_timeout", busyTimeout, busyTimeout},
 	{"_foreign_keys", "foreign_keys", "1", "1"},
@@ -25,7 +25,7 @@ var settings = []struct{ key, pragma, set, want string }{
 	{"_synchronous", "synchronous", "FULL", "2"},
 }
 
-// connector opens connections with the settings and asserts them.
+// connector opens connections and verifies their settings.
 type connector struct{ driver.Connector }
 
 func newPool(path string, readOnly bool, conns int) (*sql.DB, error) {
@@ -33,21 +33,22 @@ func newPool(path string, readOnly bool, conns int) (*sql.DB, error) {
 	for _, s := range settings {
 		query.Set(s.key, s.set)
 	}
-	query.Set("_dqs", "0")       // a misspelled column is an error, not a text
+	query.Set("_dqs", "0")       // a misspelled column is an error, not a string
 	query.Set("_defensive", "1") // no statement may corrupt the file
 	query.Set("_error_rc", "1")
 	if readOnly {
 		query.Set("mode", "ro")
 		query.Set("_query_only", "1")
 	} else {
-		// Measured with entries of 100 KB and of 300 B: larger pages make the
-		// former twice as fast, and cost the latter nothing. They are fixed
-		// when the file is created. The write-ahead log is folded into the
-		// file at 4 MB, which stalls writes only briefly. The writer's cache holds a few transactions: the log
-		// never reads its pages again, and the driver maps 64 KiB for each.
+		// Pages of 16 KiB write entries of 100 KB twice as fast as the default, and cost
+		// entries of 300 B nothing. The page size is fixed when the file is created. A
+		// checkpoint every 256 pages (4 MiB) stalls writes only briefly. The writer's cache
+		// holds only a few transactions, because the log never reads its pages again and the
+		// driver maps 64 KiB for each.
 		layout := "page_size(16384)"
 		if info, err := os.Stat(path); err == nil && info.Size() == 0 {
-			// For [File.Shrink]. It fixes the page size, so it must follow that; the driver sorts separate pragmas.
+			// [File.Shrink] needs auto_vacuum. That pragma fixes the page size, so it must come
+			// second. They share one parameter because the driver sorts separate ones.
 			layout += "; pragma auto_vacuum(incremental)"
 		}
 		query.Add("_pragma", layout)

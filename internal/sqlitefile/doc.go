@@ -1,13 +1,11 @@
-// Package sqlitefile owns the one SQLite file of an embedded gateway: its
-// handle, its only writer and its readers.
+// Package sqlitefile owns the SQLite file that the embedded log and the embedded store share.
+// It knows no tables.
 //
-// The embedded log and the embedded store share a file through it. Writes of
-// all of them are jobs for one goroutine, which takes every job that waits,
-// runs them in one transaction and pays for one sync of the disk (group
-// commit). Reads go to a pool of read-only connections and never wait for the
-// writer.
+// Every write is a job for one writer goroutine. The writer takes all queued jobs and runs them
+// in one transaction, with one sync of the disk (group commit). Each job has a savepoint, so
+// its failure does not affect the others. Reads use a pool of read-only connections and never
+// wait for the writer.
 //
-// The package refuses to open a file that another process has open, and one
-// whose durability it cannot assert (write-ahead log, synchronous=FULL). It
-// knows nothing of tables; those belong to its users.
+// [Open] fails if another process has the file open, or if it cannot verify the durability
+// settings (write-ahead log, synchronous=FULL).
 package sqlitefile

@@ -5,7 +5,7 @@ import "context"
 // SetFoldStep makes the writer fold at other sizes, for the tests.
 func (f *File) SetFoldStep(step int64) error {
 	return f.Write(context.Background(), func(*Tx) error {
-		f.foldAt, f.foldStep = step, step
+		f.checkpointAt, f.checkpointStep = step, step
 		return nil
 	})
 }

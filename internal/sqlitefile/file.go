@@ -10,23 +10,22 @@ import (
 	"sync/atomic"
 )
 
-// readers is the size of the read pool. More would not read faster on the
-// cores that an embedded gateway has; a read past it waits for its turn.
+// readers is the size of the read pool. Further reads wait. More connections would not be
+// faster on the few cores of an embedded gateway.
 const readers = 4
 
 // File is an open SQLite file. It is safe for concurrent use.
 type File struct {
 	path  string
 	lock  *os.File
-	write *sql.DB // one connection, the writer goroutine's
+	write *sql.DB // one connection, which only the writer goroutine uses
 	read  *sql.DB
 	// marked reports that the file may carry the mark of an open file.
 	marked bool
 	// rewritten reports that [File.Shrink] has tried to rewrite the file.
 	rewritten atomic.Bool
 
-	// queue holds the jobs that wait, [queueLen] at most; a Submit past that
-	// blocks until the writer has taken some.
+	// queue holds up to queueLen jobs. Submit blocks while it is full.
 	queue   chan *job
 	closing chan struct{} // closed first: no new jobs
 	stopped chan struct{} // closed by the writer when the last job is done
@@ -34,35 +33,34 @@ type File struct {
 	mu     sync.RWMutex // held for reading while a job is enqueued
 	closed bool
 
-	// foldAt is the size of the write-ahead log, in bytes, at which the writer
-	// insists on folding it in; foldStep is how much it grows before the next
-	// attempt. Of the writer's goroutine.
-	foldAt, foldStep int64
+	// checkpointAt is the size of the write-ahead log, in bytes, at which the writer forces a
+	// checkpoint. After a failed one it rises by checkpointStep. Only the writer goroutine uses
+	// them.
+	checkpointAt, checkpointStep int64
 
-	errMu  sync.Mutex
+	errMu  sync.Mutex // guards broken, and serialises shut and release
 	broken error
 
 	sharedMu sync.Mutex
 	shared   map[string]any // a few constant keys
 }
 
-// Open opens the SQLite file at path, and creates it and its directory
-// (readable by the owner only) if missing. It returns [ErrInUse] while someone
-// else has it open, a [PragmaError] if the file cannot be made durable, and an
-// [IncompleteError] if it was copied without its write-ahead log.
+// Open opens the SQLite file at path. It creates a missing file and directory, readable only by
+// the owner. It returns [ErrInUse] if the file is already open, a [PragmaError] if it cannot be
+// made durable, and an [IncompleteError] if it was copied without its write-ahead log.
 func Open(path string) (*File, error) {
 	abs, err := filepath.Abs(path)
 	if err != nil {
 		return nil, fmt.Errorf("sqlitefile: %w", err)
 	}
 	f := &File{
-		path:     abs,
-		queue:    make(chan *job, queueLen),
-		closing:  make(chan struct{}),
-		stopped:  make(chan struct{}),
-		foldAt:   foldStep,
-		foldStep: foldStep,
-		shared:   map[string]any{},
+		path:           abs,
+		queue:          make(chan *job, queueLen),
+		closing:        make(chan struct{}),
+		stopped:        make(chan struct{}),
+		checkpointAt:   checkpointStep,
+		checkpointStep: checkpointStep,
+		shared:         map[string]any{},
 	}
 	tx, err := f.open()
 	if err != nil {
@@ -79,7 +77,8 @@ func (f *File) open() (*Tx, error) {
 		return nil, err
 	}
 	var err error
-	if f.lock, err = lockFile(f.path + ".lock"); err != nil {
+	f.lock, err = lockFile(f.path + ".lock")
+	if err != nil {
 		return nil, err
 	}
 	// SQLite gives its other files the permissions of this one.
@@ -93,7 +92,8 @@ func (f *File) open() (*Tx, error) {
 	if err := checkComplete(f.path); err != nil {
 		return nil, err
 	}
-	if f.write, err = newPool(f.path, false, 1); err != nil {
+	f.write, err = newPool(f.path, false, 1)
+	if err != nil {
 		return nil, err
 	}
 	tx, err := newTx(context.Background(), f.write)
@@ -101,11 +101,12 @@ func (f *File) open() (*Tx, error) {
 		return nil, err
 	}
 	f.markOpened(tx)
-	if f.read, err = newPool(f.path, true, readers); err == nil {
+	f.read, err = newPool(f.path, true, readers)
+	if err == nil {
 		err = f.read.Ping()
 	}
 	if err == nil {
-		err = SyncDir(dir) // the names of the files are durable too
+		err = SyncDir(dir) // makes the file names durable
 	}
 	if err != nil {
 		tx.close()
@@ -117,13 +118,12 @@ func (f *File) open() (*Tx, error) {
 // Path returns the absolute path of the file.
 func (f *File) Path() string { return f.path }
 
-// Read returns the pool of read-only connections. A read sees what was
-// committed when it began. Its users close their rows, and do not close it.
+// Read returns the pool of read-only connections. A read sees the commits that precede its
+// start. Callers close their rows, but not the pool.
 func (f *File) Read() *sql.DB { return f.read }
 
-// Shared returns what the users of this file share under a key. If there is
-// nothing yet, it calls create and keeps what that returns without an error.
-// It lives as long as the File.
+// Shared returns the value that the file's users share under a key. If there is none, it calls
+// create and keeps a successful result for the life of the File.
 func (f *File) Shared(key string, create func() (any, error)) (any, error) {
 	f.sharedMu.Lock()
 	defer f.sharedMu.Unlock()
@@ -137,15 +137,15 @@ func (f *File) Shared(key string, create func() (any, error)) (any, error) {
 	return v, err
 }
 
-// Err returns why the file takes no more writes: [ErrBroken] or [ErrClosed],
-// wrapped; nil while it does.
+// Err returns nil while the file accepts writes. Otherwise the error wraps [ErrBroken] or
+// [ErrClosed].
 func (f *File) Err() error {
 	select {
 	case <-f.closing:
 		return ErrClosed
 	default:
 	}
-	return f.brokenBy()
+	return f.brokenErr()
 }
 
 // Close finishes the jobs that were submitted and closes the file. It must
@@ -161,13 +161,13 @@ func (f *File) Close() error {
 	return f.release()
 }
 
-// shut ends the queue, once.
+// shut closes the queue. It is idempotent.
 func (f *File) shut() {
 	f.errMu.Lock()
 	select {
 	case <-f.closing:
 	default:
-		close(f.closing) // wakes those who wait for room and hold mu
+		close(f.closing) // wakes the callers that hold mu while they wait for room
 	}
 	f.errMu.Unlock()
 
@@ -179,8 +179,8 @@ func (f *File) shut() {
 	}
 }
 
-// release closes what is open. Readers go first, so that the writer's
-// connection is the last one and folds the write-ahead log into the file.
+// release closes the connections and the lock. It closes the readers first, so that the
+// writer's connection is the last one and checkpoints the write-ahead log.
 func (f *File) release() error {
 	f.errMu.Lock()
 	defer f.errMu.Unlock()
@@ -203,13 +203,13 @@ func (f *File) release() error {
 	return first
 }
 
-func (f *File) brokenBy() error {
+func (f *File) brokenErr() error {
 	f.errMu.Lock()
 	defer f.errMu.Unlock()
 	return f.broken
 }
 
-func (f *File) breakBy(err error) {
+func (f *File) markBroken(err error) {
 	f.errMu.Lock()
 	defer f.errMu.Unlock()
 	if f.broken == nil {

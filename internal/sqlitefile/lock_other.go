@@ -7,7 +7,7 @@ import (
 	"os"
 )
 
-// lockFile fails: without a lock two gateways could write one log.
+// lockFile always fails, because without a lock two gateways could write one log.
 func lockFile(string) (*os.File, error) {
 	return nil, errors.New("sqlitefile: file locks are not supported on this system")
 }

@@ -12,10 +12,9 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// lockFile takes the exclusive lock of path for as long as the returned file
-// is open; the kernel releases it with the process, however that ends. The
-// lock file stays behind: removing it would let two processes lock two files
-// of one name.
+// lockFile locks path exclusively while the returned file is open. The kernel releases the lock
+// when the process ends. The lock file is never removed, because two processes could then lock
+// two files of the same name.
 func lockFile(path string) (*os.File, error) {
 	f, err := os.OpenFile(path, os.O_RDWR|os.O_CREATE, 0o600)
 	if err != nil {
@@ -44,8 +43,8 @@ func lockFile(path string) (*os.File, error) {
 	return f, nil
 }
 
-// unlockFile gives the lock up. Closing alone might leave it for a moment to a
-// child process that was forked meanwhile and has yet to start its program.
+// unlockFile releases the lock explicitly. After a mere close, a child process between fork and
+// exec could still hold it.
 func unlockFile(f *os.File) error {
 	err := unix.Flock(int(f.Fd()), unix.LOCK_UN)
 	return errors.Join(err, f.Close())

@@ -58,9 +58,9 @@ func (f *File) Shrink(ctx context.Context) error {
 			return err
 		}
 	}
-	// The file gets shorter when the write-ahead log is folded in, which follows this job.
+	// The file gets shorter at a checkpoint. This job forces one.
 	return f.Write(ctx, func(*Tx) error {
-		f.foldAt = 0
+		f.checkpointAt = 0
 		return nil
 	})
 }

@@ -18,14 +18,14 @@ func Snapshot(ctx context.Context, path, to string) error {
 	if err := checkComplete(path); err != nil {
 		return err
 	}
-	err := visit(ctx, path, "ro", func(c *sql.Conn) error {
+	err := withConn(ctx, path, "ro", func(c *sql.Conn) error {
 		// This only sets the mode of the copy. It fails, harmlessly, if the file has the mode.
 		_, _ = c.ExecContext(ctx, "pragma auto_vacuum = incremental")
 		_, err := c.ExecContext(ctx, "vacuum into $1", to)
 		return err
 	})
 	if err == nil {
-		err = visit(ctx, to, "rw", func(c *sql.Conn) error {
+		err = withConn(ctx, to, "rw", func(c *sql.Conn) error {
 			_, err := c.ExecContext(ctx, markClosed)
 			return err
 		})
@@ -41,7 +41,7 @@ func Verify(ctx context.Context, path string) error {
 	if err := checkComplete(path); err != nil {
 		return err
 	}
-	return visit(ctx, path, "rw", func(c *sql.Conn) error {
+	return withConn(ctx, path, "rw", func(c *sql.Conn) error {
 		var verdict string
 		var tables int
 		err := c.QueryRowContext(ctx, "select (select quick_check from pragma_quick_check limit 1), count(*) from sqlite_schema").Scan(&verdict, &tables)
@@ -57,8 +57,8 @@ func Verify(ctx context.Context, path string) error {
 	})
 }
 
-// visit runs fn on a connection of its own, which leaves the settings of the file as they are.
-func visit(ctx context.Context, path, mode string, fn func(*sql.Conn) error) error {
+// withConn runs fn on a separate connection, which does not change the file's settings.
+func withConn(ctx context.Context, path, mode string, fn func(*sql.Conn) error) error {
 	abs, err := filepath.Abs(path)
 	if err != nil {
 		return err

@@ -5,15 +5,15 @@ import (
 	"database/sql"
 )
 
-// maxStatements bounds the prepared statements of the writer. Its users run a
-// few dozen constant texts; past the bound all are dropped and prepared anew.
+// maxStatements bounds the writer's prepared statements. Its users have a few dozen constant
+// queries. At the limit the cache is cleared.
 const maxStatements = 128
 
-// Tx is the transaction of a job. It is used by the job's function only, and
-// only until that returns. Rows are closed before the next call.
+// Tx is the transaction of a job. It is valid only until the job's function returns. Rows must
+// be closed before the next call.
 //
-// Its calls take no context: a statement that is interrupted makes SQLite
-// undo the whole transaction, the neighbours' jobs included.
+// Its methods take no context, because SQLite rolls back the whole transaction, with the other
+// jobs in it, when a statement is interrupted.
 type Tx struct {
 	conn  *sql.Conn
 	stmts map[string]*sql.Stmt
@@ -60,7 +60,7 @@ func (tx *Tx) prepare(query string) (*sql.Stmt, error) {
 		return s, nil
 	}
 	if len(tx.stmts) >= maxStatements {
-		tx.forget()
+		tx.closeStatements()
 	}
 	s, err := tx.conn.PrepareContext(context.Background(), query)
 	if err != nil {
@@ -70,7 +70,7 @@ func (tx *Tx) prepare(query string) (*sql.Stmt, error) {
 	return s, nil
 }
 
-func (tx *Tx) forget() {
+func (tx *Tx) closeStatements() {
 	for _, s := range tx.stmts {
 		_ = s.Close()
 	}
@@ -78,7 +78,7 @@ func (tx *Tx) forget() {
 }
 
 func (tx *Tx) close() {
-	tx.forget()
+	tx.closeStatements()
 	_ = tx.conn.Close()
 }
 

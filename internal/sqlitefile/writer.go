@@ -8,38 +8,35 @@ import (
 )
 
 const (
-	// queueLen bounds the jobs that wait for the writer.
+	// queueLen bounds the queued jobs.
 	queueLen = 1024
-	// maxBatch bounds the jobs of one transaction, so that the first of a
-	// crowd does not wait for all of it.
+	// maxBatch bounds the jobs of one transaction, and so the latency of its first job.
 	maxBatch = 256
 )
 
-// job is one user's part of a transaction.
+// job is one caller's part of a transaction.
 type job struct {
-	fn     func(*Tx) error
-	alone  func(*sql.DB) error // instead of fn: outside of any transaction
-	done   func(error)
-	state  atomic.Int32
-	result error
+	fn        func(*Tx) error
+	exclusive func(*sql.DB) error // set instead of fn; runs outside a transaction
+	done      func(error)
+	state     atomic.Int32
+	result    error
 }
 
 const (
-	jobWaits int32 = iota
-	jobRuns
+	jobQueued int32 = iota
+	jobRunning
 	jobCancelled
 )
 
-// Submit hands fn over to the writer, which runs it in a transaction together
-// with other jobs and then calls done with the outcome: nil when what fn wrote
-// is on the disk, else the error and nothing was written. An error of fn undoes
-// its own writes only. Jobs run in the order of submission, and done functions
-// are called in that order too, exactly once each.
+// Submit queues fn for the writer, which runs it in a transaction with other jobs and then
+// calls done. done gets nil when the writes of fn are on disk, or an error if nothing was
+// written. An error of fn rolls back only its own writes. Jobs run in the order of submission,
+// and each done is called exactly once, in the same order.
 //
-// fn and done run in the writer's goroutine: they hold up all writes, and must
-// not call a method of this File that writes or closes. Submit blocks while
-// the queue is full. It returns [ErrClosed] after Close, and does not call done
-// then.
+// fn and done run on the writer's goroutine. They delay all writes, and must not call a method
+// that writes to or closes this File. Submit blocks while the queue is full. After Close it
+// returns [ErrClosed] and does not call done.
 func (f *File) Submit(fn func(*Tx) error, done func(error)) error {
 	return f.enqueue(context.Background(), &job{fn: fn, done: done})
 }
@@ -51,11 +48,10 @@ func (f *File) Write(ctx context.Context, fn func(*Tx) error) error {
 	return f.wait(ctx, &job{fn: fn})
 }
 
-// Exclusive runs fn with a pool of one connection for writing while no other
-// job runs, and outside of a transaction: for migrations. fn leaves no
-// connection and no transaction open.
+// Exclusive runs fn on the writer's pool of one connection, outside a transaction and while no
+// other job runs. Migrations use it. fn must leave no connection or transaction open.
 func (f *File) Exclusive(ctx context.Context, fn func(*sql.DB) error) error {
-	return f.wait(ctx, &job{alone: fn})
+	return f.wait(ctx, &job{exclusive: fn})
 }
 
 func (f *File) wait(ctx context.Context, j *job) error {
@@ -68,7 +64,7 @@ func (f *File) wait(ctx context.Context, j *job) error {
 	case err := <-outcome:
 		return err
 	case <-ctx.Done():
-		if j.state.CompareAndSwap(jobWaits, jobCancelled) {
+		if j.state.CompareAndSwap(jobQueued, jobCancelled) {
 			return ctx.Err()
 		}
 		return <-outcome
@@ -114,7 +110,7 @@ func (f *File) run(tx *Tx) {
 	}
 }
 
-// gather appends what waits, without waiting.
+// gather appends the queued jobs to batch. It does not block.
 func (f *File) gather(batch []*job) []*job {
 	for len(batch) < maxBatch {
 		select {
@@ -130,12 +126,11 @@ func (f *File) gather(batch []*job) []*job {
 	return batch
 }
 
-// process runs a batch in its order and returns the writer's connection, nil
-// if it has none.
+// process runs a batch in order. It returns the writer's connection, or nil if that was lost.
 func (f *File) process(tx *Tx, batch []*job) *Tx {
 	for len(batch) > 0 {
 		n := 0
-		for n < len(batch) && batch[n].alone == nil {
+		for n < len(batch) && batch[n].exclusive == nil {
 			n++
 		}
 		if n > 0 {
@@ -143,42 +138,42 @@ func (f *File) process(tx *Tx, batch []*job) *Tx {
 			batch = batch[n:]
 			continue
 		}
-		tx = f.runAlone(tx, batch[0])
+		tx = f.runExclusive(tx, batch[0])
 		batch = batch[1:]
 	}
 	return tx
 }
 
-func (f *File) runAlone(tx *Tx, j *job) *Tx {
-	if !j.state.CompareAndSwap(jobWaits, jobRuns) {
+func (f *File) runExclusive(tx *Tx, j *job) *Tx {
+	if !j.state.CompareAndSwap(jobQueued, jobRunning) {
 		return tx
 	}
-	if err := f.brokenBy(); err != nil {
+	if err := f.brokenErr(); err != nil {
 		j.done(err)
 		return tx
 	}
 	if tx != nil {
 		tx.close()
 	}
-	err := j.alone(f.write)
+	err := j.exclusive(f.write)
 	// A failure leaves the writer without a connection; commit tries again.
 	next, _ := newTx(context.Background(), f.write)
 	j.done(err)
 	return next
 }
 
-// commit runs jobs in one transaction and tells each its outcome.
+// commit runs jobs in one transaction and calls their done functions.
 func (f *File) commit(tx *Tx, jobs []*job) *Tx {
 	live := jobs[:0]
 	for _, j := range jobs {
-		if j.state.CompareAndSwap(jobWaits, jobRuns) {
+		if j.state.CompareAndSwap(jobQueued, jobRunning) {
 			live = append(live, j)
 		}
 	}
 	if len(live) == 0 {
 		return tx
 	}
-	err := f.brokenBy()
+	err := f.brokenErr()
 	if err == nil && tx == nil {
 		tx, err = newTx(context.Background(), f.write)
 	}
@@ -192,13 +187,13 @@ func (f *File) commit(tx *Tx, jobs []*job) *Tx {
 		j.done(j.result)
 	}
 	if tx != nil && err == nil {
-		f.fold(tx)
+		f.checkpoint(tx)
 	}
 	return tx
 }
 
-// transact commits jobs. The results of those that failed by themselves are in
-// the jobs; an error is that of all others.
+// transact commits jobs. A job that fails has its error in its result. The returned error
+// applies to all other jobs.
 func (f *File) transact(tx *Tx, jobs []*job) error {
 	err := tx.run("begin immediate")
 	if err == nil {
@@ -213,15 +208,15 @@ func (f *File) transact(tx *Tx, jobs []*job) error {
 	if err == nil {
 		return nil
 	}
-	if breaks(err) {
-		f.breakBy(err)
-		return f.brokenBy()
+	if isFatal(err) {
+		f.markBroken(err)
+		return f.brokenErr()
 	}
 	return fmt.Errorf("sqlitefile: %w", err)
 }
 
-// runJobs runs the functions, each behind a savepoint if it has neighbours. An
-// error means that the transaction is lost.
+// runJobs runs the jobs' functions, each in a savepoint if there are several. After an error
+// the transaction must be rolled back.
 func runJobs(tx *Tx, jobs []*job) error {
 	if len(jobs) == 1 {
 		jobs[0].result = jobs[0].fn(tx)
@@ -231,9 +226,10 @@ func runJobs(tx *Tx, jobs []*job) error {
 		if err := tx.run("savepoint job"); err != nil {
 			return err
 		}
-		if j.result = j.fn(tx); j.result != nil {
-			// A full or failing disk makes SQLite undo everything; then the
-			// savepoint is gone and this fails.
+		j.result = j.fn(tx)
+		if j.result != nil {
+			// A full or failing disk makes SQLite roll back the whole transaction. The
+			// savepoint is then gone, and this fails.
 			if err := tx.run("rollback to job"); err != nil {
 				return fmt.Errorf("%w (rolled back with another write in its batch: %w)", err, j.result)
 			}

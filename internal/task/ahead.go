@@ -17,7 +17,7 @@ import (
 
 // unstored is a call whose assignment went ahead of its first write.
 type unstored struct {
-	answered atomic.Bool                  // claims has got its one value
+	answered atomic.Bool                  // a value has been sent on claims
 	claims   chan func(*store.Task) error // capacity 1; nil only ends the wait
 	done     chan struct{}                // closed after the write
 	// running is the stored call, if it includes the claim. It is set before done is closed.
@@ -35,7 +35,8 @@ func (s *Service) createAssigned(ctx context.Context, t *store.Task) (stored sto
 	if x == nil {
 		return stored, false, false, nil
 	}
-	if stored = *t; stored.Payload == nil {
+	stored = *t
+	if stored.Payload == nil {
 		stored.Payload = []byte{} // deliver would read it from the store
 	}
 	var delivered bool
@@ -64,7 +65,8 @@ func (s *Service) storeAssigned(ctx context.Context, t *store.Task, w *Worker, x
 			s.awaitClaim(ctx, t, w, u)
 		}
 	}
-	if *t, created, err = s.Create(ctx, *t); !created {
+	*t, created, err = s.Create(ctx, *t)
+	if !created {
 		return false, false, err
 	}
 	s.stats.Assigned.Add(1)
@@ -131,8 +133,8 @@ func (ws *workers) setUnstored(x *slot, u *unstored) {
 	x.unstored = u
 }
 
-// sending notes the time of a call's assignment.
-func (ws *workers) sending(w *Worker, id string) {
+// markSent records the time of a call's assignment.
+func (ws *workers) markSent(w *Worker, id string) {
 	ws.mu.Lock()
 	defer ws.mu.Unlock()
 	if x := w.slots[id]; x != nil && x.call {

@@ -12,7 +12,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/wireerr"
 )
 
-// owner is the caller's [store.Task.Owner].
+// owner returns the caller's [store.Task.Owner].
 func (c *Caller) owner() string { return c.seenBy()[0] }
 
 // draftCall makes a drafted task a call, if the request asks for that.
@@ -34,7 +34,7 @@ func (s *Service) draftCall(c *Caller, r *aetherv1.CreateTaskRequest, t *store.T
 func (s *Service) sameCall(ctx context.Context, first, t *store.Task) *wireerr.Error {
 	payload, err := s.o.Store.TaskPayload(ctx, first.ID)
 	if err != nil {
-		return s.away(err)
+		return s.storeError(err)
 	}
 	if !first.IsCall() || first.Target != t.Target || first.Implementation != t.Implementation || first.ContextID != t.ContextID ||
 		specOf(first).MediaType != specOf(t).MediaType || !bytes.Equal(payload, t.Payload) {
@@ -87,7 +87,8 @@ func (s *Service) ServeCalls(c *Caller, r *aetherv1.ServeCalls) *wireerr.Error {
 	s.workers.mu.Lock()
 	defer s.workers.mu.Unlock()
 	w.calls.lingering = int(r.GetLingering())
-	if w.calls.limit = int(r.GetConcurrency()); w.calls.limit > 0 {
+	w.calls.limit = int(r.GetConcurrency())
+	if w.calls.limit > 0 {
 		w.backlog = true
 		w.serveQueues(w.Principal.Workspace, true)
 	}
@@ -101,16 +102,16 @@ func (w *Worker) allowAttempts(t *store.Task) {
 	}
 }
 
-// endTurn notifies the worker that has a call's slot, if the call has left it at a
-// revision. The lock is held.
+// endTurn notifies the worker that has a call's slot that its turn ended at revision rev. The
+// caller holds ws.mu.
 func (ws *workers) endTurn(id string, rev int64) {
 	if w := ws.holders[id]; w != nil && !w.left && w.slots[id].rev <= rev && w.slots[id].call && !w.slots[id].reporting {
 		w.turnEnded(id, w.slots[id].row.Turn)
 	}
 }
 
-// report marks a worker's slot while the worker itself ends the call's turn.
-func (ws *workers) report(w *Worker, id string, reporting bool) {
+// setReporting marks a worker's slot while the worker itself ends the call's turn.
+func (ws *workers) setReporting(w *Worker, id string, reporting bool) {
 	ws.mu.Lock()
 	defer ws.mu.Unlock()
 	if x := w.slots[id]; x != nil {
@@ -130,7 +131,7 @@ func (w *Worker) turnEnded(id string, turn int64) {
 // notice of another gateway.
 func (s *Service) checkTurn(ctx context.Context, w *Worker, id string, turn int64) {
 	t, ok, err := s.o.Store.Task(ctx, id)
-	s.troubled("reading a call failed", err)
+	s.logFailure("reading a call failed", err)
 	if err == nil && (!ok || t.Turn != turn || !assignedTo(&t, w)) {
 		w.turnEnded(id, turn)
 	}
@@ -138,24 +139,24 @@ func (s *Service) checkTurn(ctx context.Context, w *Worker, id string, turn int6
 
 // launchPool launches a worker for a pool that has none and has queued calls.
 func (s *Service) launchPool(ctx context.Context, pool store.Pool) {
-	if s.starter() == nil || !s.starter().Launchable(pool.Workspace, pool.Implementation) {
+	if s.launcher() == nil || !s.launcher().Launchable(pool.Workspace, pool.Implementation) {
 		return
 	}
 	calls, err := s.o.Store.QueuedTasks(ctx, poolQueue(pool, true), 1)
 	if err == nil && len(calls) > 0 {
-		calls[0].Target = pooled(&calls[0])
-		err = s.starter().LaunchFor(ctx, calls[0])
+		calls[0].Target = poolAddress(&calls[0])
+		err = s.launcher().LaunchFor(ctx, calls[0])
 	}
-	s.troubled("launching a worker for a pool failed; retrying", err)
+	s.logFailure("launching a worker for a pool failed; retrying", err)
 }
 
 // launchPools repeats the launches of pools with queued calls.
 func (s *Service) launchPools(ctx context.Context) {
-	if s.starter() == nil {
+	if s.launcher() == nil {
 		return
 	}
 	s.eachQueuedPool(ctx, func(p store.Pool) {
-		if s.starter().Launchable(p.Workspace, p.Implementation) {
+		if s.launcher().Launchable(p.Workspace, p.Implementation) {
 			s.chores.add(chore{kind: chorePool, pool: p, calls: true})
 		}
 	})

@@ -11,20 +11,19 @@ import (
 	"github.com/aether-gateway/gateway/internal/wireerr"
 )
 
-// Caller is who asks for something to be done: a session's principal as it is
-// at that moment.
+// Caller is the principal that makes a request, as it is at the time of the request.
 type Caller struct {
 	Identity, Session string
 	Principal         acl.Principal
-	// Implementation is that of the principal; empty: it has none.
+	// Implementation is the principal's implementation, or empty.
 	Implementation string
-	// Task is the task that the session's credential was made for, if it was one.
+	// Task is the task that the session's token was issued for, or empty.
 	Task string
-	// Worker is the session as a worker; nil for one that is none.
+	// Worker is nil if the session cannot hold tasks.
 	Worker *Worker
 }
 
-// instance is the caller's [Worker.Instance].
+// instance returns the caller's [Worker.Instance].
 func (c *Caller) instance() string {
 	if c.Worker == nil {
 		return ""
@@ -32,18 +31,18 @@ func (c *Caller) instance() string {
 	return c.Worker.Instance
 }
 
-// role is what somebody has to do with a task.
+// role is a set of relations between a caller and a task.
 type role uint8
 
 const (
 	creator role = 1 << iota
 	assignee
 	subject
-	manager // by a rule
+	manager // an access rule allows task:manage
 )
 
-// seenBy are the identities as which a caller sees tasks: all windows of a user
-// are one.
+// seenBy returns the caller's [store.TaskFilter.SeenBy]. All windows of a user share one
+// prefix.
 func (c *Caller) seenBy() []string {
 	if c.Principal.Kind == acl.User {
 		return []string{"us::" + c.Principal.Address.UserID() + "::"}
@@ -51,7 +50,7 @@ func (c *Caller) seenBy() []string {
 	return []string{c.Identity}
 }
 
-// is reports whether an identity is the caller's.
+// is reports whether an identity is the caller, or another window of the same user.
 func (c *Caller) is(identity string) bool {
 	if identity == "" {
 		return false
@@ -62,7 +61,7 @@ func (c *Caller) is(identity string) bool {
 	return identity == c.Identity
 }
 
-// subjects are the types and ids under which a grant names the caller.
+// subjects returns the pairs of type and id by which a grant can name the caller.
 func (c *Caller) subjects() [][2]string {
 	id := c.Identity
 	types := []string{c.Principal.Kind.String()}
@@ -79,15 +78,13 @@ func (c *Caller) subjects() [][2]string {
 	return all
 }
 
-// inside reports whether a caller may have to do with tasks of a workspace.
-func (c *Caller) inside(workspace string) bool { return acl.CoversWorkspace(&c.Principal, workspace) }
+func (c *Caller) covers(workspace string) bool { return acl.CoversWorkspace(&c.Principal, workspace) }
 
-// roles are what the caller has to do with a task; none: it does not exist for
-// it. A rule that denies task:manage takes them, one that allows it gives the
-// manager's.
+// roles returns the caller's roles in a task. A task is invisible to a caller without a role. A
+// rule that denies task:manage removes all roles, and one that allows it adds manager.
 func (s *Service) roles(c *Caller, t *store.Task) role {
 	var r role
-	if c.inside(t.Workspace) {
+	if c.covers(t.Workspace) {
 		if c.is(t.Creator) {
 			r |= creator
 		}
@@ -100,11 +97,11 @@ func (s *Service) roles(c *Caller, t *store.Task) role {
 			}
 		}
 	}
-	at, ok := s.at(t)
+	at, ok := s.workerAddress(t)
 	if !ok || s.o.Rules == nil {
 		return r
 	}
-	// Which rule there is can only be seen from both sides.
+	// Permit returns the default if no rule matches, so each default reveals one kind of rule.
 	if !acl.Permit(&c.Principal, acl.ActionTaskManage, at, acl.Decision{Allowed: true}, s.o.Rules).Allowed {
 		return 0
 	}
@@ -114,8 +111,9 @@ func (s *Service) roles(c *Caller, t *store.Task) role {
 	return r
 }
 
-// at is the address by which rules name a task: that of the one who is to do it.
-func (s *Service) at(t *store.Task) (address.Address, bool) {
+// workerAddress returns the address of a task's worker or pool. Access rules match this
+// address.
+func (s *Service) workerAddress(t *store.Task) (address.Address, bool) {
 	switch t.Mode {
 	case store.TaskPool:
 		a, err := address.TaskBroadcast(t.Workspace, t.Implementation)
@@ -126,8 +124,8 @@ func (s *Service) at(t *store.Task) (address.Address, bool) {
 	return addressOf(t.Target)
 }
 
-// pooled is the address of a pool.
-func pooled(t *store.Task) string {
+// poolAddress returns the address of a task's pool, or "" if it is invalid.
+func poolAddress(t *store.Task) string {
 	a, err := address.TaskBroadcast(t.Workspace, t.Implementation)
 	if err != nil {
 		return ""
@@ -140,13 +138,13 @@ func addressOf(text string) (address.Address, bool) {
 	return a, err == nil
 }
 
-// noTask is the refusal of a task that does not exist, and of one that is none
-// of the caller's business: the two are not to be told apart.
+// noTask is the error for a task that does not exist or is invisible. A caller must not be able
+// to distinguish the two.
 func noTask() *wireerr.Error { return wireerr.New(wireerr.NotFound, "there is no such task") }
 
 const maxID = 128
 
-// visible reads a task that the caller has to do with.
+// visible reads a task in which the caller has a role.
 func (s *Service) visible(ctx context.Context, c *Caller, id string) (*store.Task, *wireerr.Error) {
 	if id == "" {
 		return nil, wireerr.New(wireerr.InvalidArgument, "task_id is empty")
@@ -159,15 +157,16 @@ func (s *Service) visible(ctx context.Context, c *Caller, id string) (*store.Tas
 	case errors.Is(err, store.ErrText):
 		return nil, noTask()
 	case err != nil:
-		return nil, s.away(err)
+		return nil, s.storeError(err)
 	case !ok || s.roles(c, &t) == 0:
 		return nil, noTask()
 	}
 	return &t, nil
 }
 
-// away is the refusal for a store that does not answer.
-func (s *Service) away(err error) *wireerr.Error {
+// storeError converts a store error into an error for the client. Anything but a full quota or
+// invalid text is logged and returned as Unavailable.
+func (s *Service) storeError(err error) *wireerr.Error {
 	if full, ok := errors.AsType[*wireerr.Error](err); ok && full.Code == wireerr.QuotaExceeded {
 		return full
 	}

@@ -7,71 +7,70 @@ import (
 	"github.com/aether-gateway/gateway/internal/store"
 )
 
-// choreKind is what is to be done beside requests.
+// choreKind is a kind of background job.
 type choreKind uint8
 
 const (
-	chorePool     choreKind = iota + 1 // hand queued tasks of a pool out
-	choreTarget                        // hand queued tasks of an identity out
-	choreSelf                          // give a task back to its creator
-	choreWake                          // a task has ended: look after those that wait for it
-	choreEnded                         // look up which ended tasks have dependents
-	choreCheck                         // look whether what a task waits for has ended
-	choreStranded                      // an identity could not be started: its tasks fail
-	choreHello                         // workers have come: give them what is theirs
-	choreLeft                          // the session that held a task has ended
-	choreGrant                         // the grant of a task is for another one, or for nobody
-	choreTurn                          // a worker's turn of a call may have ended
+	chorePool       choreKind = iota + 1 // assign the queued tasks of a pool
+	choreTarget                          // assign the queued tasks of an identity
+	choreSelf                            // return a task to its creator
+	choreWake                            // check the dependents of an ended task
+	choreEnded                           // look up which ended tasks have dependents
+	choreCheck                           // check whether a task's dependencies have ended
+	choreFailQueued                      // fail the queued tasks of an identity whose launch failed
+	choreAdopt                           // give new sessions the tasks of their identities
+	choreRelease                         // release a task of an ended session
+	choreGrant                           // transfer or revoke a task's grant
+	choreTurn                            // check whether a worker's turn of a call has ended
 )
 
-// chore is one thing to do. Equal ones that wait are done once.
+// chore is one background job. Equal chores that are queued together run once.
 type chore struct {
 	kind   choreKind
 	id     string
 	pool   store.Pool
 	worker *Worker
 	why    string
-	calls  bool // of chorePool and choreTarget: the queue of calls, not that of other tasks
+	calls  bool // for chorePool and choreTarget: the queue of calls, not that of other tasks
 	turn   int64
 }
 
 const (
-	// maxChores bounds what waits; what is beyond is left to the next sweep.
+	// maxChores bounds the queue. Further chores are dropped and left to the next sweep.
 	maxChores = 100_000
-	// maxChoring is how many are done at a time: fewer than a store has
-	// connections.
-	maxChoring = 3
+	// maxRunningChores is below the size of the store's connection pool, so that requests still
+	// get a connection.
+	maxRunningChores = 3
 )
 
-// chores are done in the background, in order, by goroutines that are there only
-// while there is something to do.
+// chores is a FIFO queue of background jobs. Its goroutines exist only while it has work.
 type chores struct {
 	s *Service
 
 	mu      sync.Mutex
-	waiting []chore // at most maxChores
-	there   map[chore]struct{}
+	queue   []chore // at most maxChores
+	queued  map[chore]struct{}
 	running int
 	closed  bool
 	wg      sync.WaitGroup
 }
 
-func (c *chores) init(s *Service) { c.s, c.there = s, map[chore]struct{}{} }
+func (c *chores) init(s *Service) { c.s, c.queued = s, map[chore]struct{}{} }
 
-// add has something done soon, and reports false if it was dropped. It does not block.
+// add queues a chore, and returns false if it was dropped. It does not block.
 func (c *chores) add(x chore) bool {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	if _, waits := c.there[x]; waits || c.closed {
+	if _, waits := c.queued[x]; waits || c.closed {
 		return waits
 	}
-	if len(c.waiting) >= maxChores {
+	if len(c.queue) >= maxChores {
 		c.s.stats.Dropped.Add(1)
 		return false
 	}
-	c.there[x] = struct{}{}
-	c.waiting = append(c.waiting, x)
-	if c.running < maxChoring {
+	c.queued[x] = struct{}{}
+	c.queue = append(c.queue, x)
+	if c.running < maxRunningChores {
 		c.running++
 		c.wg.Go(c.work)
 	}
@@ -88,15 +87,15 @@ func (c *chores) addQueues(x chore) {
 func (c *chores) next() (chore, bool) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	if len(c.waiting) == 0 || c.closed {
+	if len(c.queue) == 0 || c.closed {
 		c.running--
-		c.waiting = nil
+		c.queue = nil
 		return chore{}, false
 	}
-	x := c.waiting[0]
-	c.waiting[0] = chore{}
-	c.waiting = c.waiting[1:]
-	delete(c.there, x)
+	x := c.queue[0]
+	c.queue[0] = chore{}
+	c.queue = c.queue[1:]
+	delete(c.queued, x)
 	return x, true
 }
 
@@ -107,7 +106,7 @@ func (c *chores) work() {
 			return
 		}
 		ctx, cancel := context.WithTimeout(c.s.ctx, storeTimeout)
-		c.s.do(ctx, x)
+		c.s.runChore(ctx, x)
 		cancel()
 	}
 }
@@ -119,30 +118,29 @@ func (c *chores) close() {
 	c.wg.Wait()
 }
 
-// do does one chore.
-func (s *Service) do(ctx context.Context, x chore) {
+func (s *Service) runChore(ctx context.Context, x chore) {
 	switch x.kind {
 	case chorePool:
 		s.servePool(ctx, x.pool, x.calls)
 	case choreTarget:
 		s.serveTarget(ctx, x.id, x.calls)
 	case choreSelf:
-		s.takeSelf(ctx, x.id)
+		s.assignToCreator(ctx, x.id)
 	case choreWake:
 		s.wakeWaiters(ctx, x.id)
 	case choreEnded:
 		s.findAwaited(ctx)
 	case choreCheck:
 		s.checkWait(ctx, x.id)
-	case choreStranded:
-		s.strand(ctx, x.id, x.why)
-	case choreHello:
-		s.welcome(ctx)
+	case choreFailQueued:
+		s.failQueued(ctx, x.id, x.why)
+	case choreAdopt:
+		s.adoptNew(ctx)
 	case choreGrant:
 		s.moveGrant(ctx, x.id)
 	case choreTurn:
 		s.checkTurn(ctx, x.worker, x.id, x.turn)
-	case choreLeft:
+	case choreRelease:
 		s.release(ctx, x.id, x.worker.Session, false)
 	}
 }

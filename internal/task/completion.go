@@ -13,8 +13,8 @@ import (
 	"github.com/aether-gateway/gateway/internal/wireerr"
 )
 
-// doneOf checks the request for a completion event. It returns nil if none is wanted.
-func (s *Service) doneOf(c *Caller, e *aetherv1.TaskCompletionEvent, workspace string) (*Done, *wireerr.Error) {
+// completionOf checks the request for a completion event. It returns nil if none is wanted.
+func (s *Service) completionOf(c *Caller, e *aetherv1.TaskCompletionEvent, workspace string) (*Done, *wireerr.Error) {
 	switch {
 	case !e.GetEnabled():
 		return nil, nil
@@ -60,9 +60,9 @@ type completionData struct {
 	Metadata      map[string]string `json:"metadata"`
 }
 
-// emitDone sends the completion event of a task that has just ended, if its creator asked for one.
+// emitCompletion sends the completion event of a task that has just ended, if its creator asked for one.
 // The event is lost if the gateway dies before the log has it.
-func (s *Service) emitDone(t *store.Task) {
+func (s *Service) emitCompletion(t *store.Task) {
 	if s.o.Emit == nil || !strings.Contains(t.Spec, `"done":`) { // spares most tasks the decoding
 		return
 	}
@@ -84,7 +84,7 @@ func (s *Service) emitDone(t *store.Task) {
 		})
 	}
 	if err != nil {
-		s.troubled("encoding a completion event failed", err)
+		s.logFailure("encoding a completion event failed", err)
 		return
 	}
 	s.o.Emit(to, t.Creator, payload)

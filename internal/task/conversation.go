@@ -21,7 +21,7 @@ func (s *Service) Conversation(ctx context.Context, c *Caller, q *aetherv1.Conve
 	if rejected != nil {
 		return nil, rejected
 	}
-	key := listing(&f)
+	key := filterKey(&f)
 	after, rejected := decodePage(q.GetPageToken(), key)
 	if rejected != nil {
 		return nil, rejected
@@ -36,9 +36,9 @@ func (s *Service) Conversation(ctx context.Context, c *Caller, q *aetherv1.Conve
 	limit := int(min(cmp.Or(q.GetLimit(), defaultCalls), maxCalls))
 	calls, err := s.o.Store.Tasks(ctx, f, after, limit+1)
 	if err != nil {
-		return nil, s.away(err)
+		return nil, s.storeError(err)
 	}
-	page, room := &aetherv1.ConversationResponse{RequestId: q.GetRequestId()}, maxAnswer
+	page, room := &aetherv1.ConversationResponse{RequestId: q.GetRequestId()}, maxPageBytes
 	for i := range calls {
 		t := &calls[i]
 		var entry *aetherv1.ConversationEntry
@@ -47,7 +47,7 @@ func (s *Service) Conversation(ctx context.Context, c *Caller, q *aetherv1.Conve
 				continue // a rule hides it
 			}
 			if entry, err = s.entry(ctx, t, room); err != nil {
-				return nil, s.away(err)
+				return nil, s.storeError(err)
 			}
 			room -= proto.Size(entry)
 		}

@@ -14,7 +14,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/wireerr"
 )
 
-// Bounds of what a client says of a task.
+// Limits of a request's fields.
 const (
 	maxText      = 256
 	maxMapKeys   = 64
@@ -24,11 +24,10 @@ const (
 	tokenParam = "auth_token"
 )
 
-// TypeStart is the type of the tasks by which the gateway starts somebody; a
-// client creates none of it.
+// TypeStart is the type of the tasks that only launch an identity. Clients cannot create them.
 const TypeStart = "start"
 
-// What CreateTaskResponse.status says, besides the states of a task.
+// The values of CreateTaskResponse.status, in addition to the task states.
 const (
 	statusAssigned  = "assigned"
 	statusTriggered = "orchestration_triggered"
@@ -37,31 +36,32 @@ const (
 
 // CreateFor creates a task for a caller.
 func (s *Service) CreateFor(ctx context.Context, c *Caller, r *aetherv1.CreateTaskRequest) (*aetherv1.CreateTaskResponse, *wireerr.Error) {
-	answer := &aetherv1.CreateTaskResponse{RequestId: r.GetRequestId()}
-	if err := s.createFor(ctx, c, r, answer); err != nil {
-		s.refused(c, "create task", cmpOr(r.GetTargetAgentId(), r.GetTargetImplementation()), err)
+	response := &aetherv1.CreateTaskResponse{RequestId: r.GetRequestId()}
+	if err := s.createFor(ctx, c, r, response); err != nil {
+		s.recordRejection(c, "create task", cmpOr(r.GetTargetAgentId(), r.GetTargetImplementation()), err)
 		return &aetherv1.CreateTaskResponse{RequestId: r.GetRequestId(), ErrorCode: string(err.Code), ErrorMessage: err.Message}, err
 	}
-	answer.Success = true
-	return answer, nil
+	response.Success = true
+	return response, nil
 }
 
-func (s *Service) createFor(ctx context.Context, c *Caller, r *aetherv1.CreateTaskRequest, answer *aetherv1.CreateTaskResponse) *wireerr.Error {
+func (s *Service) createFor(ctx context.Context, c *Caller, r *aetherv1.CreateTaskRequest, response *aetherv1.CreateTaskResponse) *wireerr.Error {
 	t, to, err := s.draft(c, r)
 	if err != nil {
 		return err
 	}
-	if err := s.relate(ctx, c, r, t); err != nil {
+	if err := s.setParent(ctx, c, r, t); err != nil {
 		return err
 	}
-	if err := s.room(ctx, t.Workspace); err != nil {
+	if err := s.checkOpenLimit(ctx, t.Workspace); err != nil {
 		return err
 	}
 	if r.GetAuthorization() != nil {
 		if s.grants() == nil {
 			return wireerr.New(wireerr.GrantInvalid, "authorization: there is no such grant")
 		}
-		if t.Grant, err = s.grants().ForTask(ctx, c, r.GetAuthorization(), t, to); err != nil {
+		t.Grant, err = s.grants().ForTask(ctx, c, r.GetAuthorization(), t, to)
+		if err != nil {
 			return err
 		}
 	}
@@ -74,15 +74,15 @@ func (s *Service) createFor(ctx context.Context, c *Caller, r *aetherv1.CreateTa
 		stored, created, failed = s.Create(ctx, *t)
 	}
 	if failed == nil && !created && t.Launch != "" && !sameRequest(&stored, t) || errors.Is(failed, store.ErrActive) {
-		// Its identity is being started: it waits until that has come.
+		// The identity already has a launch, so the task waits in its queue.
 		t.Launch = ""
 		stored, created, failed = s.Create(ctx, *t)
 	}
 	if t.Grant.GrantID != "" && (failed != nil || !created) {
-		s.troubled("revoking the grant of a task that was not created failed", s.grants().EndTask(ctx, t.ID))
+		s.logFailure("revoking the grant of a task that was not created failed", s.grants().EndTask(ctx, t.ID))
 	}
 	if failed != nil {
-		return s.away(failed)
+		return s.storeError(failed)
 	}
 	if !created && t.IsCall() {
 		if err := s.sameCall(ctx, &stored, t); err != nil {
@@ -93,10 +93,10 @@ func (s *Service) createFor(ctx context.Context, c *Caller, r *aetherv1.CreateTa
 		s.recordStart(c, &stored, to)
 	}
 	if created && !assigned {
-		s.handFirst(ctx, c, r, &stored, answer)
+		s.dispatchNew(ctx, c, r, &stored, response)
 	}
-	answer.TaskId, answer.AssignedTo, answer.AuthorityGrantId = stored.ID, stored.AssignedTo, stored.Grant.GrantID
-	answer.Status = statusOf(&stored)
+	response.TaskId, response.AssignedTo, response.AuthorityGrantId = stored.ID, stored.AssignedTo, stored.Grant.GrantID
+	response.Status = statusOf(&stored)
 	return nil
 }
 
@@ -117,7 +117,7 @@ func sameRequest(a, b *store.Task) bool {
 	return a.IdempotencyKey != "" && a.IdempotencyKey == b.IdempotencyKey && a.Creator == b.Creator
 }
 
-// statusOf is how a task that was created stands.
+// statusOf returns CreateTaskResponse.status for a new task.
 func statusOf(t *store.Task) string {
 	switch {
 	case t.State == store.TaskQueued && t.Mode == store.TaskPool:
@@ -131,7 +131,8 @@ func statusOf(t *store.Task) string {
 	return string(t.State)
 }
 
-// place says where a new task begins.
+// place sets the initial state of a new task. A creator's own task is assigned at once. A task
+// for an offline, launchable identity becomes its launch.
 func (s *Service) place(c *Caller, t *store.Task) {
 	switch t.Mode {
 	case store.TaskSelf:
@@ -139,39 +140,40 @@ func (s *Service) place(c *Caller, t *store.Task) {
 		s.hold(t, c)
 	case store.TaskTargeted:
 		held, certain := s.o.Presence.Held(t.Target)
-		if !held && certain && s.starter() != nil && s.starter().Launchable(t.Workspace, t.Implementation) && !launchesSeparately(t) {
+		if !held && certain && s.launcher() != nil && s.launcher().Launchable(t.Workspace, t.Implementation) && !launchesSeparately(t) {
 			t.Launch = t.Target
 		}
 	}
 }
 
-// handFirst does what follows the creation of a task.
-func (s *Service) handFirst(ctx context.Context, c *Caller, r *aetherv1.CreateTaskRequest, t *store.Task, answer *aetherv1.CreateTaskResponse) {
+// dispatchNew issues the token of a new task, or else starts its launch or assignment.
+func (s *Service) dispatchNew(ctx context.Context, c *Caller, r *aetherv1.CreateTaskRequest, t *store.Task, response *aetherv1.CreateTaskResponse) {
 	if r.GetTargetIdentity() != "" {
-		s.issue(ctx, c, tokenIdentity(r), t, answer)
+		s.issueToken(ctx, c, tokenIdentity(r), t, response)
 		return
 	}
 	switch {
 	case t.Launch != "":
-		s.starter().Launch(*t)
+		s.launcher().Launch(*t)
 	case t.Mode == store.TaskTargeted:
 		first := offerOf(t)
 		first.New = true
-		switch handed, held := s.handTarget(ctx, t.Target, first); {
-		case handed:
+		switch assigned, held := s.assignTarget(ctx, t.Target, first); {
+		case assigned:
 			if now, ok, err := s.o.Store.Task(ctx, t.ID); err == nil && ok {
 				*t = now
 			}
 		case !held && launchesSeparately(t):
-			s.queue(t)
+			s.dispatch(t)
 		}
 	case t.Mode == store.TaskPool:
-		s.queue(t)
+		s.dispatch(t)
 	}
 }
 
-// issue makes the token of a task whose worker its creator starts itself.
-func (s *Service) issue(ctx context.Context, c *Caller, identity string, t *store.Task, answer *aetherv1.CreateTaskResponse) {
+// issueToken issues the token for a task whose creator starts the worker itself. The creator
+// holds the task as an orchestrator would.
+func (s *Service) issueToken(ctx context.Context, c *Caller, identity string, t *store.Task, response *aetherv1.CreateTaskResponse) {
 	token, hash := s.o.NewToken()
 	stored, err := s.Change(ctx, t.ID, func(t *store.Task) error {
 		if t.State == store.TaskQueued {
@@ -180,7 +182,7 @@ func (s *Service) issue(ctx context.Context, c *Caller, identity string, t *stor
 			}
 		}
 		if t.State != store.TaskAssigned {
-			return impossible(Assign, t.State)
+			return invalidTransition(Assign, t.State)
 		}
 		t.Launch, t.AssignedTo, t.TokenHash = identity, identity, hash
 		t.Holder, t.HolderSession, t.HolderGateway = c.Identity, c.Session, s.o.Presence.Self().ID
@@ -188,14 +190,14 @@ func (s *Service) issue(ctx context.Context, c *Caller, identity string, t *stor
 		return nil
 	})
 	if err != nil {
-		s.troubled("the token of a task could not be stored", err)
-		return // the task waits; it is answered without a token
+		s.logFailure("storing a task's token failed", err)
+		return // the task stays queued, and the response has no token
 	}
-	*t, answer.TaskToken = stored, token
+	*t, response.TaskToken = stored, token
 }
 
-// draft checks a request and makes the task of it. to is the address of who is
-// to do it; zero for the creator.
+// draft validates a request and builds its task. It also returns the worker's address, which is
+// zero if the creator runs the task.
 func (s *Service) draft(c *Caller, r *aetherv1.CreateTaskRequest) (*store.Task, address.Address, *wireerr.Error) {
 	bad := func(format string, args ...any) (*store.Task, address.Address, *wireerr.Error) {
 		return nil, address.Address{}, wireerr.New(wireerr.InvalidArgument, format, args...)
@@ -238,7 +240,7 @@ func (s *Service) draft(c *Caller, r *aetherv1.CreateTaskRequest) (*store.Task, 
 	if r.GetTaskType() == TypeStart {
 		return bad("task_type %s is reserved for the gateway", TypeStart)
 	}
-	retry, attempts, err := retryOf(r.GetRetryPolicy())
+	policy, attempts, err := retryOf(r.GetRetryPolicy())
 	if err != nil {
 		return nil, address.Address{}, err
 	}
@@ -254,7 +256,7 @@ func (s *Service) draft(c *Caller, r *aetherv1.CreateTaskRequest) (*store.Task, 
 	if t.Priority == 0 {
 		t.Priority = int32(aetherv1.TaskPriority_TASK_PRIORITY_NORMAL)
 	}
-	to, err := s.address(c, r, t)
+	to, err := s.resolveTarget(c, r, t)
 	if err != nil {
 		return nil, address.Address{}, err
 	}
@@ -264,20 +266,20 @@ func (s *Service) draft(c *Caller, r *aetherv1.CreateTaskRequest) (*store.Task, 
 	if err := s.draftCall(c, r, t, to); err != nil {
 		return nil, address.Address{}, err
 	}
-	done, err := s.doneOf(c, r.GetCompletionEvent(), t.Workspace)
+	done, err := s.completionOf(c, r.GetCompletionEvent(), t.Workspace)
 	if err != nil {
 		return nil, address.Address{}, err
 	}
 	t.Spec = (&Spec{
-		Metadata: r.GetMetadata(), Overrides: r.GetLaunchParamOverrides(), Retry: retry, TokenFor: tokenIdentity(r), Done: done,
+		Metadata: r.GetMetadata(), Overrides: r.GetLaunchParamOverrides(), Retry: policy, TokenFor: tokenIdentity(r), Done: done,
 		SeparateLaunch: r.GetSeparateLaunch(), MediaType: r.GetCall().GetMediaType(),
 	}).Encode()
 	return t, to, nil
 }
 
-// address finds who is to do the task and in which workspace, and whether the
-// caller may have it done.
-func (s *Service) address(c *Caller, r *aetherv1.CreateTaskRequest, t *store.Task) (to address.Address, err *wireerr.Error) {
+// resolveTarget sets a task's mode, target and workspace, and checks that the caller may send
+// to the target.
+func (s *Service) resolveTarget(c *Caller, r *aetherv1.CreateTaskRequest, t *store.Task) (to address.Address, err *wireerr.Error) {
 	var bad error
 	switch r.GetAssignmentMode() {
 	case aetherv1.TaskAssignmentMode_TASK_ASSIGNMENT_MODE_SELF_ASSIGN:
@@ -296,7 +298,8 @@ func (s *Service) address(c *Caller, r *aetherv1.CreateTaskRequest, t *store.Tas
 	case aetherv1.TaskAssignmentMode_TASK_ASSIGNMENT_MODE_POOL:
 		t.Mode, t.Implementation = store.TaskPool, r.GetTargetImplementation()
 	}
-	if t.Workspace, err = s.workspace(c, r.GetWorkspace(), to); err != nil {
+	t.Workspace, err = s.workspace(c, r.GetWorkspace(), to)
+	if err != nil {
 		return to, err
 	}
 	if t.Mode == store.TaskPool {
@@ -328,7 +331,8 @@ func tokenIdentity(r *aetherv1.CreateTaskRequest) string {
 	return identity
 }
 
-// mayIssue refuses a token for an identity that the caller does not manage.
+// mayIssue denies a token for an identity that the caller does not manage. Otherwise it makes
+// that identity the task's target.
 func (s *Service) mayIssue(c *Caller, r *aetherv1.CreateTaskRequest, t *store.Task) *wireerr.Error {
 	if r.GetTargetIdentity() == "" {
 		return nil
@@ -355,7 +359,8 @@ func (s *Service) mayIssue(c *Caller, r *aetherv1.CreateTaskRequest, t *store.Ta
 	return nil
 }
 
-// workspace is where a task is.
+// workspace resolves and checks a task's workspace: the named one, or else the caller's, the
+// target's, or the only one of the credential.
 func (s *Service) workspace(c *Caller, named string, to address.Address) (string, *wireerr.Error) {
 	p := &c.Principal
 	ws := named
@@ -387,28 +392,28 @@ func (s *Service) checkOverrides(t *store.Task, overrides map[string]string) *wi
 	if len(overrides) == 0 {
 		return nil
 	}
-	if s.starter() == nil || t.Mode != store.TaskTargeted {
+	if s.launcher() == nil || t.Mode != store.TaskTargeted {
 		return wireerr.New(wireerr.InvalidArgument, "launch_param_overrides: this task launches no worker")
 	}
-	if err := s.starter().CheckOverrides(t.Workspace, t.Implementation, overrides); err != nil {
-		if refusal, ok := errors.AsType[*wireerr.Error](err); ok {
-			return refusal
+	if err := s.launcher().CheckOverrides(t.Workspace, t.Implementation, overrides); err != nil {
+		if rejected, ok := errors.AsType[*wireerr.Error](err); ok {
+			return rejected
 		}
 		return wireerr.New(wireerr.InvalidArgument, "launch_param_overrides: %v", err)
 	}
 	return nil
 }
 
-// relate finds the task's parent and root.
-func (s *Service) relate(ctx context.Context, c *Caller, r *aetherv1.CreateTaskRequest, t *store.Task) *wireerr.Error {
-	within, bad := s.workedOn(ctx, c)
+// setParent sets the task's parent and root.
+func (s *Service) setParent(ctx context.Context, c *Caller, r *aetherv1.CreateTaskRequest, t *store.Task) *wireerr.Error {
+	within, bad := s.currentTask(ctx, c)
 	if bad != nil {
-		return s.away(bad)
+		return s.storeError(bad)
 	}
 	if within != "" {
 		parent, ok, err := s.o.Store.Task(ctx, within)
 		if err != nil {
-			return s.away(err)
+			return s.storeError(err)
 		}
 		if ok && parent.Workspace == t.Workspace {
 			t.ParentID, t.RootID = parent.ID, parent.RootID
@@ -430,13 +435,13 @@ func (s *Service) relate(ctx context.Context, c *Caller, r *aetherv1.CreateTaskR
 	return nil
 }
 
-// room refuses a task of a workspace that has too many open ones.
-func (s *Service) room(ctx context.Context, workspace string) *wireerr.Error {
+// checkOpenLimit rejects a new task if its workspace has MaxOpen open tasks.
+func (s *Service) checkOpenLimit(ctx context.Context, workspace string) *wireerr.Error {
 	n, known := s.open.known(workspace, s.o.Now())
 	if !known {
 		var err error
 		if n, err = s.o.Store.OpenTasks(ctx, workspace); err != nil {
-			return s.away(err)
+			return s.storeError(err)
 		}
 		s.open.set(workspace, n, s.o.Now())
 	}
@@ -446,7 +451,7 @@ func (s *Service) room(ctx context.Context, workspace string) *wireerr.Error {
 	return nil
 }
 
-// checkMap bounds a map of texts.
+// checkMap limits the number of keys and the total size of a map.
 func checkMap(name string, m map[string]string) *wireerr.Error {
 	if len(m) > maxMapKeys {
 		return wireerr.New(wireerr.InvalidArgument, "%s has %d keys; the limit is %d", name, len(m), maxMapKeys)
@@ -461,7 +466,8 @@ func checkMap(name string, m map[string]string) *wireerr.Error {
 	return nil
 }
 
-// moveGrant gives the grant of a task to who works on it now, or takes it back.
+// moveGrant transfers a task's grant to its current worker, or revokes it if the task has
+// ended.
 func (s *Service) moveGrant(ctx context.Context, id string) {
 	t, ok, err := s.o.Store.Task(ctx, id)
 	if err == nil && ok && s.grants() != nil {
@@ -471,5 +477,5 @@ func (s *Service) moveGrant(ctx context.Context, id string) {
 			err = s.grants().AssignTask(ctx, id, t.AssignedTo)
 		}
 	}
-	s.troubled("transferring a task's grant failed", err)
+	s.logFailure("transferring a task's grant failed", err)
 }

@@ -13,11 +13,11 @@ const (
 	endedEvery = 25 * time.Millisecond
 )
 
-// ended are the tasks whose dependents are yet to be looked up. Few tasks have
-// any, so one statement covers many.
+// ended holds the ended tasks whose dependents are not looked up yet. Few tasks have
+// dependents, so one statement covers many.
 type ended struct {
 	mu        sync.Mutex
-	ids       []string // at most maxChores, with the policy of chores
+	ids       []string // at most maxChores; further ones are dropped and left to the recheck of the waiting task
 	scheduled bool     // a choreEnded is queued or running
 }
 
@@ -30,7 +30,8 @@ func (s *Service) noteEnded(id string) {
 		s.stats.Dropped.Add(1)
 		return
 	}
-	if e.ids = append(e.ids, id); !e.scheduled {
+	e.ids = append(e.ids, id)
+	if !e.scheduled {
 		e.scheduled = s.chores.add(chore{kind: choreEnded})
 	}
 }
@@ -43,7 +44,7 @@ func (s *Service) findAwaited(ctx context.Context) {
 	e.ids = e.ids[n:]
 	e.mu.Unlock()
 	awaited, err := s.o.Store.AwaitedTasks(ctx, ids)
-	s.troubled("reading the dependents of ended tasks failed", err)
+	s.logFailure("reading the dependents of ended tasks failed", err)
 	for _, id := range awaited {
 		s.chores.add(chore{kind: choreWake, id: id})
 	}

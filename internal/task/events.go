@@ -10,8 +10,8 @@ import (
 // kindChanged is the notice of a change, for other gateways.
 const kindChanged = "task.changed"
 
-// Event of a task, as gateways tell each other: lossy, so that who must not miss
-// one also asks the store.
+// change is the notice of a transition. It can be lost, so a reader that must not miss one also
+// polls the store.
 type change struct {
 	ID        string          `json:"id"`
 	Workspace string          `json:"ws"`
@@ -25,7 +25,8 @@ type change struct {
 	Reason    string          `json:"reason,omitempty"`
 }
 
-// publish tells this gateway's subscribers of a change, and other gateways.
+// publish notifies local subscribers and other gateways of a transition. before is nil for a
+// new task.
 func (s *Service) publish(before *store.Task, w *store.TaskWrite) {
 	after := &w.Task
 	c := change{
@@ -51,15 +52,14 @@ func (s *Service) publish(before *store.Task, w *store.TaskWrite) {
 	if list, certain := s.o.Presence.Instances(); certain && len(list) < 2 {
 		return
 	}
-	// A lost one is made up for by a question to the store.
+	// Their polls cover a lost notice.
 	_ = s.o.Presence.Send("", kindChanged, encode(c))
 }
 
-// heard takes the notice of another gateway.
-func (s *Service) heard(n presence.Notice) {
+func (s *Service) onChangeNotice(n presence.Notice) {
 	var c change
 	if json.Unmarshal(n.Payload, &c) == nil && c.ID != "" {
-		s.workers.heard(&c)
+		s.workers.observeRemote(&c)
 		s.subs.dispatch(&c)
 		if c.storesEvent() {
 			s.events.Wake(c.ID)

@@ -7,25 +7,26 @@ import (
 	"github.com/aether-gateway/gateway/internal/store"
 )
 
-// passTimeout bounds how long a change of a task waits for its grant to follow.
-const passTimeout = 2 * time.Second
+// grantTimeout bounds how long a change waits for the transfer of the task's grant.
+const grantTimeout = 2 * time.Second
 
-// passGrant has the grant of a task follow it: to who works on it from now on,
-// before that one is told, who may use it at once; and to its end.
-func (s *Service) passGrant(before, after *store.Task) {
+// transferGrant makes a task's grant follow a change. The transfer to a new worker happens
+// before the worker is notified, because it may use the grant at once. A failed transfer, and
+// the revocation at the task's end, run in the background.
+func (s *Service) transferGrant(before, after *store.Task) {
 	if after.Grant.GrantID == "" || s.grants() == nil {
 		return
 	}
-	passed := false
+	transferred := false
 	if !after.State.Over() {
 		if after.AssignedTo == "" || after.AssignedTo == before.AssignedTo {
 			return
 		}
-		ctx, cancel := context.WithTimeout(s.ctx, passTimeout)
+		ctx, cancel := context.WithTimeout(s.ctx, grantTimeout)
 		defer cancel()
-		passed = s.grants().AssignTask(ctx, after.ID, after.AssignedTo) == nil
+		transferred = s.grants().AssignTask(ctx, after.ID, after.AssignedTo) == nil
 	}
-	if !passed {
+	if !transferred {
 		s.chores.add(chore{kind: choreGrant, id: after.ID})
 	}
 }

@@ -7,16 +7,15 @@ import (
 	"github.com/aether-gateway/gateway/internal/store"
 )
 
-// maxWelcomed is the number of workers that one query of the store covers.
-const maxWelcomed = 200
+// adoptBatch is the number of new workers that one query covers.
+const adoptBatch = 200
 
-// welcome gives new sessions the tasks of their identities, and serves their
-// queues.
-func (s *Service) welcome(ctx context.Context) {
+// adoptNew gives new sessions the tasks of their identities, and serves their queues.
+func (s *Service) adoptNew(ctx context.Context) {
 	ws := &s.workers
 	ws.mu.Lock()
 	ws.fresh = slices.DeleteFunc(ws.fresh, func(w *Worker) bool { return w.left })
-	n := min(len(ws.fresh), maxWelcomed)
+	n := min(len(ws.fresh), adoptBatch)
 	fresh := slices.Clone(ws.fresh[:n])
 	ws.fresh = slices.Delete(ws.fresh, 0, n)
 	more := len(ws.fresh) > 0
@@ -31,10 +30,10 @@ func (s *Service) welcome(ctx context.Context) {
 		return
 	}
 	if more {
-		s.chores.add(chore{kind: choreHello})
+		s.chores.add(chore{kind: choreAdopt})
 	}
 	targets, err := s.o.Store.TargetsWithQueue(ctx, identitiesOf(fresh))
-	s.troubled("reading the queues of new workers failed", err)
+	s.logFailure("reading the queues of new workers failed", err)
 	for _, target := range targets {
 		s.chores.addQueues(chore{kind: choreTarget, id: target})
 	}
@@ -58,7 +57,7 @@ func identitiesOf(list []*Worker) []string {
 func (s *Service) adoptAll(ctx context.Context, list []*Worker) bool {
 	tasks, err := s.o.Store.AssignedTasks(ctx, identitiesOf(list), s.o.MaxOpen)
 	if err != nil {
-		s.troubled("reading the tasks of new workers failed", err)
+		s.logFailure("reading the tasks of new workers failed", err)
 		return false
 	}
 	by := make(map[string]*Worker, len(list))
@@ -90,16 +89,16 @@ func (s *Service) adopt(ctx context.Context, id string, w *Worker) bool {
 	defer func() { s.workers.finish(w, x, announced) }()
 	t, err := s.Change(ctx, id, func(t *store.Task) error { return s.takeOver(t, w) })
 	if err != nil {
-		s.troubled("returning a task to its worker failed", err)
-		return overtaken(err)
+		s.logFailure("returning a task to its worker failed", err)
+		return lostRace(err)
 	}
 	if !assignedTo(&t, w) {
 		return true
 	}
-	s.workers.count(w, &t)
+	s.workers.addHeld(w, &t)
 	switch {
 	case t.Launch != "", t.Mode == store.TaskStart, w.Deliver == nil:
-		announced = true // the starter delivers a task that launched its worker
+		announced = true // the launcher delivers a task that launched its worker
 	case t.State == store.TaskAssigned && t.Mode != store.TaskSelf:
 		announced = s.deliver(ctx, &t, w, false)
 	case w.Instance != "" && w.Instance != t.HolderInstance:
@@ -137,23 +136,23 @@ func (s *Service) takeOver(t *store.Task, w *Worker) error {
 // reconcile does it later.
 func (s *Service) release(ctx context.Context, id, session string, clean bool) {
 	_, err := s.Change(ctx, id, func(t *store.Task) error {
-		if t.HolderSession != session || t.Launch != "" { // the starter releases a launch
+		if t.HolderSession != session || t.Launch != "" { // the launcher releases a launch
 			return ErrUnchanged
 		}
 		return s.timeouts().Abandon(t, clean, s.o.Now())
 	})
-	s.troubled("releasing a task of an ended session failed", err)
+	s.logFailure("releasing a task of an ended session failed", err)
 }
 
-// orphan takes a task from a holder that ended without releasing it.
-func (s *Service) orphan(ctx context.Context, t *store.Task) {
+// releaseOrphan releases a task whose holder ended without doing so.
+func (s *Service) releaseOrphan(ctx context.Context, t *store.Task) {
 	if t.Launch == "" {
 		s.release(ctx, t.ID, t.HolderSession, false)
 		return
 	}
 	launching := t.State == store.TaskAssigned || t.State == store.TaskStarting
-	if s.starter() != nil && (!launching || !s.Interrupted(t.ChangedAt)) {
-		s.starter().Lost(ctx, *t)
+	if s.launcher() != nil && (!launching || !s.Interrupted(t.ChangedAt)) {
+		s.launcher().Lost(ctx, *t)
 	}
 }
 
@@ -168,8 +167,8 @@ func (s *Service) recall(ctx context.Context, t *store.Task) bool {
 	if !ok || entry.Instance == s.o.Presence.Self().ID {
 		return false
 	}
-	answer, err := s.o.Peers.Call(ctx, entry.Instance, kindRecall, encode(handQuestion{offer{ID: t.ID}, t.AssignedTo}))
-	return err == nil && len(answer) > 0
+	response, err := s.o.Peers.Call(ctx, entry.Instance, kindRecall, encode(assignRequest{offer{ID: t.ID}, t.AssignedTo}))
+	return err == nil && len(response) > 0
 }
 
 // reconcile compares this gateway's workers with the store. It repairs the
@@ -179,7 +178,7 @@ func (s *Service) reconcile(ctx context.Context) {
 	holds, err := s.o.Store.TaskHolds(ctx, s.o.Presence.Self().ID)
 	if err != nil {
 		s.uptime.interrupt(s.o.Now())
-		s.troubled("reading the tasks of this gateway failed", err)
+		s.logFailure("reading the tasks of this gateway failed", err)
 		return
 	}
 	adopt, unknown := s.workers.compare(holds, asOf)
@@ -194,11 +193,12 @@ func (s *Service) reconcile(ctx context.Context) {
 	before := s.unknown
 	s.unknown = make(map[store.TaskHold]bool, len(unknown))
 	for _, h := range unknown {
-		if s.unknown[h] = true; !before[h] || ctx.Err() != nil {
+		s.unknown[h] = true
+		if !before[h] || ctx.Err() != nil {
 			continue
 		}
 		if t, ok, err := s.o.Store.Task(ctx, h.ID); err == nil && ok && t.Rev == h.Rev {
-			s.orphan(ctx, &t)
+			s.releaseOrphan(ctx, &t)
 		}
 	}
 }

@@ -7,7 +7,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/store"
 )
 
-// statuses are the states as they are on the wire.
+// statuses maps the stored states to those of the protocol.
 var statuses = map[store.TaskState]aetherv1.TaskStatus{
 	store.TaskQueued:            aetherv1.TaskStatus_TASK_STATUS_QUEUED,
 	store.TaskAssigned:          aetherv1.TaskStatus_TASK_STATUS_QUEUED,
@@ -23,10 +23,10 @@ var statuses = map[store.TaskState]aetherv1.TaskStatus{
 	store.TaskRejected:          aetherv1.TaskStatus_TASK_STATUS_REJECTED,
 }
 
-// Status is a state as it is on the wire.
+// Status returns the protocol's status for a stored state.
 func Status(s store.TaskState) aetherv1.TaskStatus { return statuses[s] }
 
-// statesOf are the states that a status stands for.
+// statesOf returns the stored states that map to a status.
 func statesOf(status aetherv1.TaskStatus) (states []store.TaskState) {
 	for _, s := range States() {
 		if statuses[s] == status {
@@ -36,7 +36,7 @@ func statesOf(status aetherv1.TaskStatus) (states []store.TaskState) {
 	return states
 }
 
-// Info is a task as it is shown. Tokens, payloads and launch parameters are not.
+// Info returns a task as clients see it, without its token, payload and launch parameters.
 func (s *Service) Info(t *store.Task) *aetherv1.TaskInfo {
 	g := &t.Grant
 	info := &aetherv1.TaskInfo{
@@ -51,7 +51,7 @@ func (s *Service) Info(t *store.Task) *aetherv1.TaskInfo {
 		Turn: uint64(t.Turn), Call: t.IsCall(),
 	}
 	if t.Mode == store.TaskPool {
-		info.TargetTopic = pooled(t)
+		info.TargetTopic = poolAddress(t)
 	}
 	if spec, err := DecodeSpec(t.Spec); err == nil {
 		info.Metadata = spec.Metadata
@@ -73,7 +73,7 @@ func (d *Done) wire() *aetherv1.TaskCompletionEvent {
 	return e
 }
 
-// seconds is a time on the wire; 0 is none.
+// seconds returns Unix seconds, or 0 for the zero time.
 func seconds(at time.Time) int64 {
 	if at.IsZero() {
 		return 0

@@ -8,37 +8,36 @@ import (
 	"github.com/aether-gateway/gateway/internal/store"
 )
 
-// Event is what happens to a task.
+// Event is an input of the state machine.
 type Event uint8
 
 // The events.
 const (
-	// Assign hands the task to a worker or an orchestrator.
+	// Assign gives the task to a worker or an orchestrator.
 	Assign Event = iota + 1
-	// Launch says that an orchestrator, by claiming what it was assigned, is
-	// starting the worker.
+	// Launch means that an orchestrator has claimed the task and is starting the worker.
 	Launch
-	// Run says that the worker is at work.
+	// Run means that the worker has begun.
 	Run
 	// Complete, Fail, Cancel and Reject end the task.
 	Complete
 	Fail
 	Cancel
 	Reject
-	// Back puts a task back that nobody has begun to work on, Again one that
-	// was begun: a new attempt.
+	// Requeue returns a task that has not begun to the queue. NextAttempt does the same for any
+	// open task, and begins a new attempt.
 	Back
 	Again
 	// Pause stops the work until Resume.
 	Pause
-	// AwaitInput, AwaitAuthority, AwaitDependency and Hibernate are said by the
-	// worker: it can go on only after Resume.
+	// AwaitInput, AwaitAuthority, AwaitDependency and Hibernate come from the worker. They
+	// suspend the task until Resume.
 	AwaitInput
 	AwaitAuthority
 	AwaitDependency
 	Hibernate
 	Resume
-	// Retry brings a task back that has ended, as a new attempt.
+	// Retry begins a new attempt of a task that has ended.
 	Retry
 
 	eventEnd
@@ -49,7 +48,7 @@ var eventNames = [eventEnd]string{
 	"paused", "made to wait for input", "made to wait for authority", "made to wait for other tasks", "hibernated", "resumed", "retried",
 }
 
-// String is a word for sentences: what cannot be done to a task.
+// String returns the participle that completes the error text "cannot be ...".
 func (e Event) String() string {
 	if e >= eventEnd {
 		e = 0
@@ -57,13 +56,12 @@ func (e Event) String() string {
 	return eventNames[e]
 }
 
-// resumed stands for the state that a task goes back to, or for the queue if its
-// holder is absent.
+// resumed is a placeholder for the task's ResumeTo state, or for the queue if its holder is
+// absent.
 const resumed store.TaskState = "(resumed)"
 
-// table has for each event the states in which it may happen, and what follows.
-// What is not in it is impossible.
-var table = map[Event]map[store.TaskState]store.TaskState{
+// transitions maps an event and a state to the next state. Any other combination is invalid.
+var transitions = map[Event]map[store.TaskState]store.TaskState{
 	Assign: {store.TaskQueued: store.TaskAssigned},
 	Launch: {store.TaskAssigned: store.TaskStarting},
 	Run:    {store.TaskAssigned: store.TaskRunning, store.TaskStarting: store.TaskRunning},
@@ -86,7 +84,7 @@ var table = map[Event]map[store.TaskState]store.TaskState{
 	Hibernate:       awaits(store.TaskHibernated),
 	Resume: {
 		store.TaskWaitingInput: resumed, store.TaskWaitingAuthority: resumed, store.TaskWaitingDependency: resumed,
-		// Its worker may have gone: it is handed out again.
+		// Its worker may have exited, so the task is assigned again.
 		store.TaskHibernated: store.TaskQueued,
 	},
 	Retry: {
@@ -95,7 +93,7 @@ var table = map[Event]map[store.TaskState]store.TaskState{
 	},
 }
 
-// States lists all states, in the order of a task's life.
+// States returns all states in lifecycle order.
 func States() []store.TaskState {
 	return []store.TaskState{
 		store.TaskQueued, store.TaskAssigned, store.TaskStarting, store.TaskRunning,
@@ -119,22 +117,22 @@ func awaits(to store.TaskState) map[store.TaskState]store.TaskState {
 }
 
 var (
-	// ErrImpossible refuses a transition that is not in the table.
+	// ErrInvalidTransition is wrapped by the error for an event that the task's state does not
+	// allow.
 	ErrImpossible = errors.New("task: invalid state transition")
-	// ErrUnchanged leaves a task as it is, see [Service.Change].
+	// ErrUnchanged makes [Service.Change] succeed without a write.
 	ErrUnchanged = errors.New("task: nothing to change")
 )
 
-// impossible says what cannot be done, and in which state.
-func impossible(e Event, s store.TaskState) error {
+func invalidTransition(e Event, s store.TaskState) error {
 	if s.Over() {
-		return fmt.Errorf("%w: the task is %s: it has already ended", ErrImpossible, words(s))
+		return fmt.Errorf("%w: the task is %s: it has already ended", ErrImpossible, stateText(s))
 	}
-	return fmt.Errorf("%w: a task that is %s cannot be %s", ErrImpossible, words(s), e)
+	return fmt.Errorf("%w: a task that is %s cannot be %s", ErrImpossible, stateText(s), e)
 }
 
-// words is a state in a sentence.
-func words(s store.TaskState) string {
+// stateText returns a state as it is written in messages.
+func stateText(s store.TaskState) string {
 	switch s {
 	case store.TaskWaitingInput:
 		return "waiting for input"
@@ -146,14 +144,15 @@ func words(s store.TaskState) string {
 	return string(s)
 }
 
-// Move makes the transition of an event in t, with all that belongs to it, or
-// returns an error that wraps [ErrImpossible] and leaves t as it is. Why is kept
-// as the reason. Who works on the task, and when it is due next, is the caller's
-// to set after Assign; a task that is put back or has ended is nobody's.
+// Move applies an event to t, and stores why as its reason. If the state does not allow the
+// event, it leaves t unchanged and returns an error that wraps [ErrInvalidTransition].
+//
+// Move clears the deadline, and the holder of a task that is requeued or has ended. After
+// Assign the caller sets the worker, the holder and the deadline.
 func Move(t *store.Task, e Event, why string, now time.Time) error {
-	to, ok := table[e][t.State]
+	to, ok := transitions[e][t.State]
 	if !ok {
-		return impossible(e, t.State)
+		return invalidTransition(e, t.State)
 	}
 	from := t.State
 	if to == resumed {
@@ -171,9 +170,9 @@ func Move(t *store.Task, e Event, why string, now time.Time) error {
 		t.ResumeTo, t.PausedAt = from, now
 	case AwaitInput, AwaitAuthority, AwaitDependency, Hibernate:
 		t.ResumeTo = store.TaskRunning
-		begin(t, now)
+		markStarted(t, now)
 		if t.IsCall() { // any process may run its next turn
-			letGo(t)
+			clearHolder(t)
 			t.AssignedTo, t.ResumeTo = "", store.TaskQueued
 		}
 	case Resume:
@@ -181,41 +180,40 @@ func Move(t *store.Task, e Event, why string, now time.Time) error {
 	case Again, Retry:
 		t.Attempt++
 		if e == Retry {
-			t.MaxAttempts = max(t.MaxAttempts, t.Attempt) // who asks for one more gets it
+			t.MaxAttempts = max(t.MaxAttempts, t.Attempt) // an explicit retry may exceed the limit
 		}
 		t.StartedAt, t.EndedAt = time.Time{}, time.Time{}
 	}
 	switch {
 	case to == store.TaskRunning, to == store.TaskCompleted:
-		begin(t, now)
+		markStarted(t, now)
 	case to == store.TaskQueued:
-		letGo(t)
+		clearHolder(t)
 		t.AssignedTo = ""
 		t.ResumeTo, t.PausedAt, t.Wait = "", time.Time{}, ""
 	}
 	if to.Over() {
-		letGo(t)
+		clearHolder(t)
 		t.EndedAt, t.ResumeTo, t.PausedAt, t.Wait, t.Missed = now, "", time.Time{}, "", ""
 	}
 	return nil
 }
 
-// begin notes when the attempt began to run.
-func begin(t *store.Task, now time.Time) {
+// markStarted records when the attempt began to run.
+func markStarted(t *store.Task, now time.Time) {
 	if t.StartedAt.IsZero() {
 		t.StartedAt = now
 	}
 }
 
-// letGo takes the task from who was handed it, and makes the token worthless.
-func letGo(t *store.Task) {
+// clearHolder takes a task from its holder and invalidates its token.
+func clearHolder(t *store.Task) {
 	t.Holder, t.HolderSession, t.HolderGateway, t.TokenHash, t.DisconnectedAt = "", "", "", "", time.Time{}
 	t.HolderInstance = ""
 }
 
-// FailOrRetry ends an attempt that has failed: by a new attempt after a while,
-// if the task has some left and its policy allows it, else by the failure of the
-// task. draw is a number of [0, 1) for the jitter.
+// FailOrRetry ends a failed attempt. If attempts remain, it queues the next one after the
+// policy's backoff. Otherwise the task fails. draw is a random number in [0, 1) for the jitter.
 func FailOrRetry(t *store.Task, why string, now time.Time, draw float64) error {
 	if t.Attempt >= t.MaxAttempts {
 		return Move(t, Fail, why, now)

@@ -10,10 +10,10 @@ import (
 	"github.com/aether-gateway/gateway/internal/store"
 )
 
-// transitions is the life of a task as it was thought out: a row for each event,
+// wantTransitions is the life of a task as it was thought out: a row for each event,
 // a column for each state in the order of [States]. A dash is impossible; the
 // others are what follows, by its first letters.
-const transitions = `
+const wantTransitions = `
 event      queued assigned starting running w_input w_auth w_dep hibern compl failed canc rejec
 assigned   assig  -        -        -       -       -      -     -      -     -      -    -
 started    -      start    -        -       -       -      -     -      -     -      -    -
@@ -36,7 +36,7 @@ retried    -      -        -        -       -       -      -     -      queue qu
 // Every event in every state does what the table above says, and nothing else.
 func TestEveryEventInEveryState(t *testing.T) {
 	t.Parallel()
-	rows := strings.Split(strings.TrimSpace(transitions), "\n")[1:]
+	rows := strings.Split(strings.TrimSpace(wantTransitions), "\n")[1:]
 	if len(rows) != int(eventEnd)-1 {
 		t.Fatalf("%d rows for %d events", len(rows), eventEnd-1)
 	}

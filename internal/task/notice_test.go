@@ -102,7 +102,7 @@ func TestNoticeCountsOnceStored(t *testing.T) {
 	}
 	untold := func() int {
 		t.Helper()
-		s.writeTold(ctx)
+		s.writeNotified(ctx)
 		list, err := s.o.Store.UntoldTasks(ctx, time.Now().Add(time.Hour), 10)
 		if err != nil {
 			t.Fatal(err)
@@ -126,7 +126,7 @@ func TestNoticeCountsOnceStored(t *testing.T) {
 	if untold() != 1 {
 		t.Error("a change that is not worth telling hides one that was not told")
 	}
-	s.makeUp(ctx) // too early: it is 15 s until it is told once more
+	s.sweepQueues(ctx) // too early: it is 15 s until it is told once more
 	if len(log.told) != 1 {
 		t.Errorf("told %d times", len(log.told))
 	}

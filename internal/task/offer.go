@@ -14,18 +14,18 @@ import (
 	"github.com/aether-gateway/gateway/internal/store"
 )
 
-// What gateways ask each other.
+// The RPCs between gateways.
 const (
-	kindWilling = "task.willing" // whom of a pool would take a task
-	kindHand    = "task.hand"    // hand a task to a worker of yours
-	kindRecall  = "task.recall"  // return a task to its worker, which is connected to you
+	kindCandidate = "task.willing" // return your best worker of a pool
+	kindAssign    = "task.hand"    // assign a task to one of your workers
+	kindRecall    = "task.recall"  // return a task to its worker, which is connected to you
 )
 
 const (
-	// maxServed is how many queued tasks are handed out at a time; more follow.
-	maxServed = 64
-	// maxHanding is how many of them are handed to one worker concurrently.
-	maxHanding = 8
+	// assignPage is the number of queued tasks that one chore reads. Another chore continues.
+	assignPage = 64
+	// maxConcurrentAssigns bounds the concurrent assignments to one worker.
+	maxConcurrentAssigns = 8
 )
 
 // offer is a queued task, as far as a worker's capacity depends on it.
@@ -47,47 +47,47 @@ func poolQueue(pool store.Pool, calls bool) store.TaskFilter {
 	}
 }
 
-// hand gives a queued task to a worker of this gateway, and reports whether it
-// has it: of several who do so at once one wins.
-func (s *Service) hand(ctx context.Context, t offer, w *Worker) bool {
+// assignLocal assigns a queued task to a worker of this gateway and delivers it. It returns
+// false if the worker is full, another assignment wins, or a step fails.
+func (s *Service) assignLocal(ctx context.Context, t offer, w *Worker) bool {
 	// The limit includes the tasks of the identity's earlier sessions.
 	if !s.workers.adopted(w) && !s.adoptAll(ctx, []*Worker{w}) {
 		return false
 	}
 	x := s.workers.reserve(w, t)
-	if x == nil && t.New && t.Call { // it takes its turn in the queue
+	if x == nil && t.New && t.Call { // the call waits in the queue, behind the older ones
 		s.chores.add(chore{kind: choreTarget, id: w.Identity, calls: true})
 	}
-	return x != nil && s.handReserved(ctx, t, w, x)
+	return x != nil && s.assignReserved(ctx, t, w, x)
 }
 
-// handCalls gives a worker as many of its queued calls as it has room for. They
-// share a statement. all means that the queue has no others. It reports whether it
-// handed out any.
-func (s *Service) handCalls(ctx context.Context, calls []store.Task, w *Worker, all bool) bool {
-	var handed atomic.Bool
+// assignCalls gives a worker as many of its queued calls as it has room for. The assignments
+// run concurrently, so that they share a statement. all means that the queue has no other
+// calls. It reports whether it assigned any.
+func (s *Service) assignCalls(ctx context.Context, calls []store.Task, w *Worker, all bool) bool {
+	var assigned atomic.Bool
 	var group errgroup.Group
-	group.SetLimit(maxHanding)
+	group.SetLimit(maxConcurrentAssigns)
 	for i, x := range s.workers.reserveCalls(w, calls, all) {
 		if x != nil {
 			group.Go(func() error {
-				if s.handReserved(ctx, offerOf(&calls[i]), w, x) {
-					handed.Store(true)
+				if s.assignReserved(ctx, offerOf(&calls[i]), w, x) {
+					assigned.Store(true)
 				}
 				return nil
 			})
 		}
 	}
 	_ = group.Wait()
-	return handed.Load()
+	return assigned.Load()
 }
 
-func (s *Service) handReserved(ctx context.Context, t offer, w *Worker, x *slot) bool {
+func (s *Service) assignReserved(ctx context.Context, t offer, w *Worker, x *slot) bool {
 	stored, err := s.changeWith(ctx, t.ID, t.row, func(t *store.Task) error { return s.assign(t, w) }, nil)
-	s.troubled("assigning a task failed", err)
+	s.logFailure("assigning a task failed", err)
 	delivered := err == nil && s.deliverOrRequeue(ctx, &stored, w)
 	s.workers.finish(w, x, delivered)
-	if overtaken(err) {
+	if lostRace(err) {
 		s.workers.unused(w, x)
 	}
 	return delivered
@@ -96,7 +96,7 @@ func (s *Service) handReserved(ctx context.Context, t offer, w *Worker, x *slot)
 // assign is the change that gives a queued task to a worker.
 func (s *Service) assign(t *store.Task, w *Worker) error {
 	if t.State != store.TaskQueued || !t.DueAt.IsZero() || t.Mode == store.TaskStart {
-		return impossible(Assign, t.State)
+		return invalidTransition(Assign, t.State)
 	}
 	if err := Move(t, Assign, "", s.o.Now()); err != nil {
 		return err
@@ -118,7 +118,7 @@ func (s *Service) deliverOrRequeue(ctx context.Context, t *store.Task, w *Worker
 		}
 		return Move(t, Back, "its worker could not be reached", s.o.Now())
 	})
-	s.troubled("requeuing a task failed", err)
+	s.logFailure("requeuing a task failed", err)
 	return false
 }
 
@@ -127,22 +127,23 @@ func (s *Service) deliver(ctx context.Context, t *store.Task, w *Worker, inherit
 	a := Assignment(t, t.Payload)
 	var err error
 	if t.Payload == nil { // only a task that was just created has it
-		if a.Payload, err = s.o.Store.TaskPayload(ctx, t.ID); err != nil {
-			s.troubled("the payload of a task could not be read", err)
+		a.Payload, err = s.o.Store.TaskPayload(ctx, t.ID)
+		if err != nil {
+			s.logFailure("reading a task's payload failed", err)
 			return false
 		}
 	}
 	a.Inherited = inherited
-	if a.Call, err = s.callAssignment(ctx, t); err != nil {
-		s.troubled("reading the input of a call failed", err)
+	a.Call, err = s.callAssignment(ctx, t)
+	if err != nil {
+		s.logFailure("reading the input of a call failed", err)
 		return false
 	}
-	s.workers.sending(w, t.ID)
+	s.workers.markSent(w, t.ID)
 	return w.Deliver != nil && w.Deliver(&aetherv1.DownstreamMessage{Payload: &aetherv1.DownstreamMessage_TaskAssignment{TaskAssignment: a}})
 }
 
-// Assignment is a task as its worker gets it. The token of a worker that is to
-// be started is not in it.
+// Assignment returns a task as its worker gets it. It contains no token.
 func Assignment(t *store.Task, payload []byte) *aetherv1.TaskAssignment {
 	a := &aetherv1.TaskAssignment{
 		TaskId: t.ID, TaskType: t.Type, AssignedTo: t.AssignedTo, AssignedAt: seconds(t.ChangedAt), Profile: t.Profile,
@@ -152,7 +153,7 @@ func Assignment(t *store.Task, payload []byte) *aetherv1.TaskAssignment {
 	if spec, err := DecodeSpec(t.Spec); err == nil {
 		a.Metadata = spec.Metadata
 	}
-	if w := decodeWait(t.Wait); w != nil { // it comes out of hibernation
+	if w := decodeWait(t.Wait); w != nil { // the task resumes from hibernation
 		a.CheckpointKey, a.ResumeSessionId = w.CheckpointBy, w.Session
 	}
 	if to, ok := addressOf(t.Target); ok {
@@ -161,21 +162,21 @@ func Assignment(t *store.Task, payload []byte) *aetherv1.TaskAssignment {
 	return a
 }
 
-// candidate is who of a gateway would take a task of a pool. Identity is empty if
-// the gateway has workers of the pool, but none with room.
+// candidate is a gateway's best worker for a pool task. Identity is empty if the gateway has
+// workers of the pool, but none with room.
 type candidate struct {
 	Identity string `json:"identity"`
 	Rank     int    `json:"rank"`
 	instance string
 }
 
-type poolQuestion struct {
+type candidateRequest struct {
 	Pool   store.Pool `json:"pool"`
 	Missed []string   `json:"missed,omitempty"`
 	Calls  bool       `json:"calls,omitempty"`
 }
 
-type handQuestion struct {
+type assignRequest struct {
 	offer
 	Identity string `json:"identity"`
 }
@@ -188,13 +189,14 @@ func encode(v any) []byte {
 	return b
 }
 
-// answerWilling tells another gateway whom of a pool this one has.
-func (s *Service) answerWilling(_ context.Context, question []byte) []byte {
-	var q poolQuestion
-	if json.Unmarshal(question, &q) != nil {
+// handleCandidate returns this gateway's candidate. The response is empty if the pool has no
+// worker here.
+func (s *Service) handleCandidate(_ context.Context, request []byte) []byte {
+	var q candidateRequest
+	if json.Unmarshal(request, &q) != nil {
 		return nil
 	}
-	switch w, rank, present := s.workers.willing(q.Pool, q.Calls, q.Missed); {
+	switch w, rank, present := s.workers.bestOfPool(q.Pool, q.Calls, q.Missed); {
 	case w != nil:
 		return encode(candidate{Identity: w.Identity, Rank: rank})
 	case present:
@@ -203,22 +205,22 @@ func (s *Service) answerWilling(_ context.Context, question []byte) []byte {
 	return nil
 }
 
-// answerHand hands a task to a worker for another gateway.
-func (s *Service) answerHand(ctx context.Context, question []byte) []byte {
-	var q handQuestion
-	if json.Unmarshal(question, &q) != nil {
+// handleAssign assigns a task to a local worker for another gateway.
+func (s *Service) handleAssign(ctx context.Context, request []byte) []byte {
+	var q assignRequest
+	if json.Unmarshal(request, &q) != nil {
 		return nil
 	}
-	if w := s.workers.find(q.Identity); w != nil && s.hand(ctx, q.offer, w) {
+	if w := s.workers.find(q.Identity); w != nil && s.assignLocal(ctx, q.offer, w) {
 		return []byte("ok")
 	}
 	return nil
 }
 
-// answerRecall returns a task to its worker for another gateway.
-func (s *Service) answerRecall(ctx context.Context, question []byte) []byte {
-	var q handQuestion
-	if json.Unmarshal(question, &q) != nil {
+// handleRecall returns a task to its local worker for another gateway.
+func (s *Service) handleRecall(ctx context.Context, request []byte) []byte {
+	var q assignRequest
+	if json.Unmarshal(request, &q) != nil {
 		return nil
 	}
 	w := s.workers.find(q.Identity)
@@ -229,21 +231,21 @@ func (s *Service) answerRecall(ctx context.Context, question []byte) []byte {
 	return []byte("ok")
 }
 
-// candidates are the best of each gateway, the best of all first. absent reports
-// that the pool certainly has no worker.
+// candidates returns each gateway's candidate, best first. absent reports that the pool
+// certainly has no worker.
 func (s *Service) candidates(ctx context.Context, pool store.Pool, calls bool, missed []string) (all []candidate, absent bool) {
 	self := s.o.Presence.Self().ID
-	w, rank, present := s.workers.willing(pool, calls, missed)
+	w, rank, present := s.workers.bestOfPool(pool, calls, missed)
 	if w != nil {
-		if rank == 0 { // nobody can be better
+		if rank == 0 { // no other gateway can have a better one
 			return []candidate{{w.Identity, rank, self}}, false
 		}
 		all = append(all, candidate{w.Identity, rank, self})
 	}
 	list, certain := s.o.Presence.Instances()
 	if len(list) > 1 {
-		answers, _ := s.o.Peers.CallAll(ctx, kindWilling, encode(poolQuestion{pool, missed, calls}))
-		for _, a := range answers {
+		responses, _ := s.o.Peers.CallAll(ctx, kindCandidate, encode(candidateRequest{pool, missed, calls}))
+		for _, a := range responses {
 			var c candidate
 			present = present || a.Err != nil || len(a.Payload) > 0
 			if a.Err == nil && a.From.ID != self && len(a.Payload) > 0 && json.Unmarshal(a.Payload, &c) == nil && c.Identity != "" {
@@ -261,7 +263,8 @@ func (s *Service) candidates(ctx context.Context, pool store.Pool, calls bool, m
 	return all, certain && !present
 }
 
-// servePool hands queued tasks of a pool to workers, as long as there are both.
+// servePool assigns a pool's queued tasks while its workers have room. For queued calls it
+// launches a worker if the pool has none.
 func (s *Service) servePool(ctx context.Context, pool store.Pool, calls bool) {
 	all, absent := s.candidates(ctx, pool, calls, nil)
 	if absent && calls {
@@ -270,12 +273,12 @@ func (s *Service) servePool(ctx context.Context, pool store.Pool, calls bool) {
 	if len(all) == 0 {
 		return // no worker has room, so the queue is not read
 	}
-	tasks, err := s.o.Store.QueuedTasks(ctx, poolQueue(pool, calls), maxServed)
+	tasks, err := s.o.Store.QueuedTasks(ctx, poolQueue(pool, calls), assignPage)
 	if err != nil {
-		s.troubled("the queue of a pool could not be read", err)
+		s.logFailure("reading a pool's queue failed", err)
 		return
 	}
-	handed := 0
+	assigned := 0
 	for i := range tasks {
 		t := &tasks[i]
 		missed := strings.Fields(t.Missed)
@@ -283,34 +286,34 @@ func (s *Service) servePool(ctx context.Context, pool store.Pool, calls bool) {
 			all, _ = s.candidates(ctx, pool, calls, missed)
 		}
 		if len(all) == 0 && len(missed) == 0 {
-			return // nobody has room
+			return // no worker has room
 		}
 		for _, c := range all {
-			if s.handTo(ctx, offerOf(t), c) {
-				handed++
+			if s.assignTo(ctx, offerOf(t), c) {
+				assigned++
 				break
 			}
 		}
 	}
-	if len(tasks) == maxServed && handed > 0 {
+	if len(tasks) == assignPage && assigned > 0 {
 		s.chores.add(chore{kind: chorePool, pool: pool, calls: calls})
 	}
 }
 
-// handTo hands a task to a worker at whatever gateway.
-func (s *Service) handTo(ctx context.Context, t offer, c candidate) bool {
+// assignTo assigns a task to a worker on any gateway.
+func (s *Service) assignTo(ctx context.Context, t offer, c candidate) bool {
 	if c.instance == s.o.Presence.Self().ID {
 		w := s.workers.find(c.Identity)
-		return w != nil && s.hand(ctx, t, w)
+		return w != nil && s.assignLocal(ctx, t, w)
 	}
-	answer, err := s.o.Peers.Call(ctx, c.instance, kindHand, encode(handQuestion{t, c.Identity}))
-	return err == nil && len(answer) > 0
+	response, err := s.o.Peers.Call(ctx, c.instance, kindAssign, encode(assignRequest{t, c.Identity}))
+	return err == nil && len(response) > 0
 }
 
-// serveTarget hands queued tasks to the identity that they are for, or has it
-// started.
+// serveTarget assigns the queued tasks of an identity, or launches the identity if it is
+// offline.
 func (s *Service) serveTarget(ctx context.Context, identity string, calls bool) {
-	limit, w := maxServed, s.workers.find(identity)
+	limit, w := assignPage, s.workers.find(identity)
 	if w != nil {
 		if limit = s.workers.wanted(w, calls); limit == 0 {
 			return
@@ -320,25 +323,25 @@ func (s *Service) serveTarget(ctx context.Context, identity string, calls bool) 
 	}
 	tasks, err := s.o.Store.QueuedTasks(ctx, store.TaskFilter{Target: identity, Modes: []store.TaskMode{store.TaskTargeted}, Calls: calls, NoCalls: !calls}, limit)
 	if err != nil {
-		s.troubled("the queue of an identity could not be read", err)
+		s.logFailure("reading an identity's queue failed", err)
 		return
 	}
 	var progress bool
 	if w != nil && calls && (s.workers.adopted(w) || s.adoptAll(ctx, []*Worker{w})) {
-		progress = s.handCalls(ctx, tasks, w, len(tasks) < limit)
+		progress = s.assignCalls(ctx, tasks, w, len(tasks) < limit)
 	} else {
-		progress = s.handInOrder(ctx, tasks)
+		progress = s.assignInOrder(ctx, tasks)
 	}
 	if progress && len(tasks) == limit {
 		s.chores.add(chore{kind: choreTarget, id: identity, calls: calls})
 	}
 }
 
-// handInOrder hands out the tasks of one target. It reports false if the target has
-// no room or must be launched first.
-func (s *Service) handInOrder(ctx context.Context, tasks []store.Task) bool {
+// assignInOrder assigns the tasks of one target. It returns false if the target has no room or
+// must be launched first.
+func (s *Service) assignInOrder(ctx context.Context, tasks []store.Task) bool {
 	for i := range tasks {
-		if handed, held := s.handTarget(ctx, tasks[i].Target, offerOf(&tasks[i])); !handed {
+		if assigned, held := s.assignTarget(ctx, tasks[i].Target, offerOf(&tasks[i])); !assigned {
 			if !held {
 				s.launch(ctx, &tasks[i])
 			}
@@ -348,11 +351,10 @@ func (s *Service) handInOrder(ctx context.Context, tasks []store.Task) bool {
 	return true
 }
 
-// handTarget hands a task to its identity; held says that it is connected, or
-// may be.
-func (s *Service) handTarget(ctx context.Context, target string, t offer) (handed, held bool) {
+// assignTarget assigns a task to its target. held reports that the target is or may be online.
+func (s *Service) assignTarget(ctx context.Context, target string, t offer) (assigned, held bool) {
 	if w := s.workers.find(target); w != nil {
-		return s.hand(ctx, t, w), true
+		return s.assignLocal(ctx, t, w), true
 	}
 	held, certain := s.o.Presence.Held(target)
 	if !held {
@@ -360,23 +362,23 @@ func (s *Service) handTarget(ctx context.Context, target string, t offer) (hande
 	}
 	entry, ok := s.o.Presence.Lookup(target)
 	if !ok || entry.Instance == s.o.Presence.Self().ID {
-		return false, true // it has just come: it will be welcomed
+		return false, true // it is just connecting, and adoptNew will serve its queue
 	}
-	return s.handTo(ctx, t, candidate{Identity: target, instance: entry.Instance}), true
+	return s.assignTo(ctx, t, candidate{Identity: target, instance: entry.Instance}), true
 }
 
 // launch launches the target of a queued task, if it is registered and no launch
 // is active. The task itself becomes the launch unless it asks for a separate one.
 func (s *Service) launch(ctx context.Context, t *store.Task) {
-	if s.starter() == nil || !s.starter().Launchable(t.Workspace, t.Implementation) {
+	if s.launcher() == nil || !s.launcher().Launchable(t.Workspace, t.Implementation) {
 		return
 	}
 	if t.Launch != "" {
-		s.starter().Launch(*t)
+		s.launcher().Launch(*t)
 		return
 	}
 	if launchesSeparately(t) {
-		s.troubled("launching the target of a task failed; retrying", s.starter().LaunchFor(ctx, *t))
+		s.logFailure("launching the target of a task failed; retrying", s.launcher().LaunchFor(ctx, *t))
 		return
 	}
 	stored, err := s.Change(ctx, t.ID, func(t *store.Task) error {
@@ -387,12 +389,13 @@ func (s *Service) launch(ctx context.Context, t *store.Task) {
 		return nil
 	})
 	if err == nil && stored.Launch != "" && stored.State == store.TaskQueued {
-		s.starter().Launch(stored)
+		s.launcher().Launch(stored)
 	}
 }
 
-// strand fails the tasks that wait for an identity that cannot be started.
-func (s *Service) strand(ctx context.Context, identity, why string) {
+// failQueued fails the queued tasks of an identity whose launch has failed. For a pool it fails
+// the queued calls, unless the pool has a worker.
+func (s *Service) failQueued(ctx context.Context, identity, why string) {
 	queue := store.TaskFilter{Target: identity, Modes: []store.TaskMode{store.TaskTargeted}}
 	if to, ok := addressOf(identity); ok && to.Prefix() == address.PrefixTaskBroadcast {
 		pool := store.Pool{Workspace: to.Workspace(), Implementation: to.Implementation()}
@@ -401,8 +404,8 @@ func (s *Service) strand(ctx context.Context, identity, why string) {
 		}
 		queue = poolQueue(pool, true)
 	}
-	tasks, err := s.o.Store.QueuedTasks(ctx, queue, maxServed)
-	s.troubled("the queue of an identity could not be read", err)
+	tasks, err := s.o.Store.QueuedTasks(ctx, queue, assignPage)
+	s.logFailure("reading an identity's queue failed", err)
 	for i := range tasks {
 		_, err := s.Change(ctx, tasks[i].ID, func(t *store.Task) error {
 			if t.State != store.TaskQueued {
@@ -410,9 +413,9 @@ func (s *Service) strand(ctx context.Context, identity, why string) {
 			}
 			return Move(t, Fail, cmpOr(why, "its worker could not be launched"), s.o.Now())
 		})
-		s.troubled("marking an unlaunchable task as failed did not succeed", err)
+		s.logFailure("ending a task whose target cannot be launched failed", err)
 	}
-	if len(tasks) == maxServed {
-		s.chores.add(chore{kind: choreStranded, id: identity, why: why})
+	if len(tasks) == assignPage {
+		s.chores.add(chore{kind: choreFailQueued, id: identity, why: why})
 	}
 }

@@ -14,30 +14,31 @@ import (
 	"github.com/aether-gateway/gateway/internal/wireerr"
 )
 
-// retryAfter is when a client may try again what the store could not do.
+// retryAfter is the delay that a client is advised to wait after a store error.
 const retryAfter = time.Second
 
-// Operate moves a task for a caller.
+// Operate applies a caller's operation to a task. The response contains any error.
 func (s *Service) Operate(ctx context.Context, c *Caller, op *aetherv1.TaskOperation) *aetherv1.TaskOperationResponse {
-	answer := &aetherv1.TaskOperationResponse{RequestId: op.GetRequestId()}
+	response := &aetherv1.TaskOperationResponse{RequestId: op.GetRequestId()}
 	t, err := s.operate(ctx, c, op)
 	if err != nil {
-		answer.Error, answer.Message = err.Error(), err.Message
-		s.refused(c, "task "+opName(op.GetOp()), op.GetTaskId(), err)
-		return answer
+		response.Error, response.Message = err.Error(), err.Message
+		s.recordRejection(c, "task "+opName(op.GetOp()), op.GetTaskId(), err)
+		return response
 	}
-	if answer.Success = true; !op.GetOmitTask() {
-		answer.Task, answer.Message = s.Info(t), "the task is "+words(t.State)
+	response.Success = true
+	if !op.GetOmitTask() {
+		response.Task, response.Message = s.Info(t), "the task is "+stateText(t.State)
 	}
-	return answer
+	return response
 }
 
 func opName(op aetherv1.TaskOperation_OpType) string {
 	return strings.ToLower(strings.TrimPrefix(op.String(), "OP_TYPE_"))
 }
 
-// refused records a refusal in the audit.
-func (s *Service) refused(c *Caller, action, target string, err *wireerr.Error) {
+// recordRejection records a rejected request in the audit log, unless the server is at fault.
+func (s *Service) recordRejection(c *Caller, action, target string, err *wireerr.Error) {
 	if entry, ok := wireerr.Lookup(err.Code); ok && entry.Fault == wireerr.Server {
 		return
 	}
@@ -61,9 +62,9 @@ func (s *Service) operate(ctx context.Context, c *Caller, op *aetherv1.TaskOpera
 	case op.GetQuestion() != 0 && (op.GetOp() != aetherv1.TaskOperation_OP_TYPE_RESUME || len(op.GetEvents()) == 0):
 		return nil, wireerr.New(wireerr.InvalidArgument, "only a RESUME with an INPUT event names a question")
 	}
-	op, unread := s.pauseAsWait(ctx, c, op)
-	if unread != nil {
-		return nil, unread
+	op, readErr := s.pauseAsWait(ctx, c, op)
+	if readErr != nil {
+		return nil, readErr
 	}
 	if err := s.checkEvents(op); err != nil {
 		return nil, err
@@ -73,8 +74,8 @@ func (s *Service) operate(ctx context.Context, c *Caller, op *aetherv1.TaskOpera
 	}
 	s.awaitStored(ctx, c, op.GetTaskId(), nil)
 	if c.Worker != nil && op.GetTurn() != 0 && op.GetOp() == aetherv1.TaskOperation_OP_TYPE_COMPLETE {
-		s.workers.report(c.Worker, op.GetTaskId(), true)
-		defer s.workers.report(c.Worker, op.GetTaskId(), false)
+		s.workers.setReporting(c.Worker, op.GetTaskId(), true)
+		defer s.workers.setReporting(c.Worker, op.GetTaskId(), false)
 	}
 	var wait *Wait
 	if op.GetOp() == aetherv1.TaskOperation_OP_TYPE_WAIT_FOR {
@@ -101,7 +102,7 @@ func (s *Service) operate(ctx context.Context, c *Caller, op *aetherv1.TaskOpera
 	})
 	after, err := s.changeWith(ctx, op.GetTaskId(), s.workers.row(op.GetTaskId()), decide, func(t *store.Task) ([]store.TaskEvent, error) { return s.eventsOf(ctx, c, op, t) })
 	if errors.Is(err, errFinal) {
-		return s.succeed(ctx, op.GetTaskId())
+		return s.createSuccessor(ctx, op.GetTaskId())
 	}
 	if err != nil {
 		return nil, s.rejection(err)
@@ -121,12 +122,13 @@ func (s *Service) change(ctx context.Context, id string, decide func(*store.Task
 	return &t, nil
 }
 
-// rejection is the error that a client gets; nil stays nil.
+// rejection converts the error of a change into an error for the client. It returns nil for
+// nil.
 func (s *Service) rejection(err error) *wireerr.Error {
-	refusal, refused := errors.AsType[*wireerr.Error](err)
+	rejected, isWire := errors.AsType[*wireerr.Error](err)
 	switch {
-	case err == nil, refused:
-		return refusal
+	case err == nil, isWire:
+		return rejected
 	case errors.Is(err, store.ErrNotFound):
 		return noTask()
 	case errors.Is(err, ErrImpossible):
@@ -134,7 +136,7 @@ func (s *Service) rejection(err error) *wireerr.Error {
 	case errors.Is(err, store.ErrActive):
 		return wireerr.New(wireerr.InvalidArgument, "another launch of the identity is active")
 	}
-	return s.away(err)
+	return s.storeError(err)
 }
 
 // apply makes the transition of an operation.
@@ -142,7 +144,7 @@ func (s *Service) apply(t *store.Task, op *aetherv1.TaskOperation, has role, c *
 	now, why := s.o.Now(), diagnostic.Clean(op.GetReason(), diagnostic.MaxReason)
 	switch op.GetOp() {
 	case aetherv1.TaskOperation_OP_TYPE_RETRY:
-		return again(t, why, now)
+		return retry(t, why, now)
 	case aetherv1.TaskOperation_OP_TYPE_CANCEL:
 		return Move(t, Cancel, why, now)
 	case aetherv1.TaskOperation_OP_TYPE_COMPLETE:
@@ -154,7 +156,7 @@ func (s *Service) apply(t *store.Task, op *aetherv1.TaskOperation, has role, c *
 		return s.failAfter(t, cmpOr(why, "it failed"), op.GetRetryAfterMs())
 	case aetherv1.TaskOperation_OP_TYPE_PAUSE:
 		if t.Launch != "" && t.State == store.TaskAssigned {
-			return impossible(Pause, t.State) // an orchestrator is at it
+			return invalidTransition(Pause, t.State) // an orchestrator is launching its worker
 		}
 		if t.IsCall() && t.AssignedTo != "" && !t.State.Over() {
 			return wireerr.New(wireerr.InvalidArgument, "a call that has a worker cannot be paused")
@@ -178,11 +180,12 @@ func (s *Service) apply(t *store.Task, op *aetherv1.TaskOperation, has role, c *
 		}
 		return s.reject(t, has, c, why, now)
 	}
-	return impossible(0, t.State)
+	return invalidTransition(0, t.State)
 }
 
-// again tries a task once more that has ended.
-func again(t *store.Task, why string, now time.Time) error {
+// retry begins a new attempt of an ended task. It returns errFinal if the task needs a
+// successor instead.
+func retry(t *store.Task, why string, now time.Time) error {
 	if t.State.Over() && t.Grant.GrantID != "" {
 		return wireerr.New(wireerr.GrantInvalid, "the task ran under a grant that ended with it: create a new task under a grant")
 	}
@@ -194,11 +197,12 @@ func again(t *store.Task, why string, now time.Time) error {
 	return errFinal
 }
 
-// resume lets a task go on. It queues a task whose holder is absent.
+// resume continues a suspended task. It queues a task whose holder is absent.
 func resume(t *store.Task, why string, now time.Time) error { return Move(t, Resume, why, now) }
 
-// reject is the refusal of a worker: a task of a pool goes to another one, and
-// what an orchestrator cannot start is tried again.
+// reject handles REJECT. A launch that its orchestrator declines is retried, and a pool task
+// goes to another worker. Any other task ends as rejected, as does every task that a manager
+// rejects.
 func (s *Service) reject(t *store.Task, has role, c *Caller, why string, now time.Time) error {
 	switch {
 	case has&manager == 0 && t.Launch != "" && !c.is(t.Target):
@@ -207,17 +211,17 @@ func (s *Service) reject(t *store.Task, has role, c *Caller, why string, now tim
 		if err := Move(t, Back, why, now); err != nil {
 			return err
 		}
-		t.Missed = missed(t.Missed, c.Identity)
+		t.Missed = addMissed(t.Missed, c.Identity)
 		return nil
 	}
 	return Move(t, Reject, why, now)
 }
 
-// maxMissed is how many workers a task remembers that refused it; the oldest
-// are asked again.
+// maxMissed bounds the workers in [store.Task.Missed]. The oldest is dropped, and may get the
+// task again.
 const maxMissed = 32
 
-func missed(list, identity string) string {
+func addMissed(list, identity string) string {
 	all := append(strings.Fields(list), identity)
 	if len(all) > maxMissed {
 		all = all[len(all)-maxMissed:]
@@ -225,8 +229,8 @@ func missed(list, identity string) string {
 	return strings.Join(all, " ")
 }
 
-// claim lets a worker take a task: one that waits in its pool or for it, or says
-// that it is at work on one that it was handed. Of several one wins.
+// claim handles CLAIM. A worker takes a task that is queued for it or its pool, or begins one
+// that it was assigned. An orchestrator confirms a launch. Of concurrent claims one wins.
 func (s *Service) claim(ctx context.Context, c *Caller, op *aetherv1.TaskOperation) (*store.Task, *wireerr.Error) {
 	decide := s.once(c, op, func(t *store.Task) error {
 		if s.roles(c, t) == 0 && !s.claimable(c, t) {
@@ -235,7 +239,7 @@ func (s *Service) claim(ctx context.Context, c *Caller, op *aetherv1.TaskOperati
 		now := s.o.Now()
 		switch {
 		case t.Launch != "" && c.is(t.Holder) && (t.State == store.TaskAssigned || t.State == store.TaskStarting):
-			return starts(t, now)
+			return markStarting(t, now)
 		case t.State == store.TaskQueued && s.claimable(c, t):
 			if err := Move(t, Assign, "", now); err != nil {
 				return err
@@ -243,7 +247,7 @@ func (s *Service) claim(ctx context.Context, c *Caller, op *aetherv1.TaskOperati
 			t.Launch = ""
 		case t.State == store.TaskAssigned && c.is(t.AssignedTo):
 			if t.Launch != "" {
-				return impossible(Run, t.State) // it says so by connecting
+				return invalidTransition(Run, t.State) // a launched worker begins by connecting
 			}
 		case t.State == store.TaskRunning && !t.IsCall() && t.AssignedTo == c.Identity && c.instance() != "" && (t.Launch != "" || t.HolderInstance != c.instance()):
 			// The task launched the caller, or the caller inherited it.
@@ -272,9 +276,8 @@ func (s *Service) hold(t *store.Task, c *Caller) {
 	t.HolderInstance = c.instance()
 }
 
-// starts notes that who has a start in hand is at it: its worker is to come before
-// the deadline all the same.
-func starts(t *store.Task, now time.Time) error {
+// markStarting records that the orchestrator has claimed a launch. The start deadline stays.
+func markStarting(t *store.Task, now time.Time) error {
 	if t.State == store.TaskStarting {
 		return ErrUnchanged
 	}
@@ -286,10 +289,10 @@ func starts(t *store.Task, now time.Time) error {
 	return nil
 }
 
-// claimable reports whether a caller may take a task that waits for a worker: it
-// is of the pool, or the one that the task is for.
+// claimable reports whether the caller may take a queued task: it is the target, a worker of
+// the pool, or the creator of a self-assigned task.
 func (s *Service) claimable(c *Caller, t *store.Task) bool {
-	if !c.inside(t.Workspace) {
+	if !c.covers(t.Workspace) {
 		return false
 	}
 	switch t.Mode {

@@ -41,7 +41,7 @@ func (s *Service) turnEnded(c *Caller, t *store.Task, turn uint64) error {
 	if s.roles(c, t) == 0 && !s.claimable(c, t) {
 		return noTask()
 	}
-	return wireerr.New(wireerr.TurnEnded, "the sender does not hold turn %d: the task is %s in turn %d", turn, words(t.State), t.Turn)
+	return wireerr.New(wireerr.TurnEnded, "the sender does not hold turn %d: the task is %s in turn %d", turn, stateText(t.State), t.Turn)
 }
 
 // inTurn reports whether a task is in the turn that an operation names.

@@ -6,10 +6,10 @@ import (
 	"github.com/aether-gateway/gateway/internal/acl"
 )
 
-// workedOn is the task in which a caller works: that of its credential, or else
-// the one that a task is assigned, if it is exactly one. Agents and others do
-// much beside a task.
-func (s *Service) workedOn(ctx context.Context, c *Caller) (string, error) {
+// currentTask returns the parent for a caller's new tasks: the task of its token, or else the
+// only task that is assigned to a task principal. Other principals get none, because they also
+// do work outside their tasks.
+func (s *Service) currentTask(ctx context.Context, c *Caller) (string, error) {
 	if c.Task != "" || c.Principal.Kind != acl.Task && c.Principal.Kind != acl.UniqueTask {
 		return c.Task, nil
 	}

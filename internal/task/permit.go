@@ -47,7 +47,7 @@ func (s *Service) permitted(ctx context.Context, c *Caller, op aetherv1.TaskOper
 	}
 	works := has&assignee != 0 && !t.State.Over() // a worker sends nothing to itself
 	err := apply(has)
-	if needs.sends && !works && goesOn(t, err) {
+	if needs.sends && !works && staysOpen(t, err) {
 		if denied := s.maySend(ctx, &c.Principal, has&creator != 0, t); denied != nil {
 			return denied
 		}
@@ -55,15 +55,15 @@ func (s *Service) permitted(ctx context.Context, c *Caller, op aetherv1.TaskOper
 	return err
 }
 
-// goesOn reports whether a task, or its successor, is open after a change with that result.
-func goesOn(t *store.Task, err error) bool {
+// staysOpen reports whether a task, or its successor, is open after a change that returned err.
+func staysOpen(t *store.Task, err error) bool {
 	return errors.Is(err, errFinal) || err == nil && !t.State.Over()
 }
 
 // maySend checks that a principal may send to the worker of a task, with the rules and memberships of
 // this moment. A creator that acts under a grant also needs that grant.
 func (s *Service) maySend(ctx context.Context, p *acl.Principal, isCreator bool, t *store.Task) *wireerr.Error {
-	worker, addressed := s.at(t)
+	worker, addressed := s.workerAddress(t)
 	to, d := worker, s.o.Router.Decide(p, worker)
 	if t.Mode == store.TaskSelf || t.Target == t.Creator || specOf(t).TokenFor != "" {
 		// The creator runs the task itself, so only a rule can deny this.

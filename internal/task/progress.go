@@ -11,10 +11,10 @@ import (
 	"github.com/aether-gateway/gateway/internal/diagnostic"
 )
 
-// kindReported is the notice of a report, for other gateways. It may be lost.
+// kindReported is the notice of a progress report, for other gateways. It may be lost.
 const kindReported = "task.reported"
 
-// report is what those who follow a task are told of its progress.
+// report is a progress report for a task's subscribers.
 type report struct {
 	ID        string `json:"id"`
 	Workspace string `json:"ws"`
@@ -22,22 +22,22 @@ type report struct {
 	Event     []byte `json:"event"` // a TaskProgressEvent
 }
 
-// reports are the newest of each task, told once a second.
+// reports buffers the newest report of each task until the next tick.
 type reports struct {
 	mu sync.Mutex
-	by map[string]report // at most maxReports; what is beyond is dropped, as the next one follows
+	by map[string]report // at most maxReports; further ones are dropped, because a newer one follows
 }
 
 const (
 	maxReports = 4096
-	// maxReport is how large an event may be, in bytes. Of one that is larger the
-	// metadata is left out; if that does not help, nobody is told.
+	// maxReport bounds an encoded event, in bytes. A larger event loses its metadata, and is
+	// dropped if it is still too large.
 	maxReport = 8 << 10
 )
 
-// Reported has those who follow a task told of a report of its worker: of the
-// newest one, once a second. What is for one recipient is told to nobody else.
-// It does not wait.
+// Reported passes a worker's progress report to the task's subscribers. They get the newest
+// report at each tick. A report with a recipient is private and is not passed on. It does not
+// block.
 func (s *Service) Reported(p *aetherv1.ProgressReport, workspace string) {
 	if p.GetTaskId() == "" || p.GetRecipient() != "" {
 		return
@@ -61,8 +61,8 @@ func (s *Service) Reported(p *aetherv1.ProgressReport, workspace string) {
 	}
 }
 
-// tellReported tells of what was reported since it was last called.
-func (s *Service) tellReported() {
+// publishReports sends the buffered reports to local subscribers and other gateways.
+func (s *Service) publishReports() {
 	s.reports.mu.Lock()
 	by := s.reports.by
 	s.reports.by = nil
@@ -75,21 +75,19 @@ func (s *Service) tellReported() {
 	for _, r := range by {
 		s.subs.reported(&r)
 		if !alone {
-			_ = s.o.Presence.Send("", kindReported, encode(r)) // the next one makes up for it
+			_ = s.o.Presence.Send("", kindReported, encode(r)) // the next report replaces a lost one
 		}
 	}
 }
 
-// heardReport takes the notice of another gateway.
-func (s *Service) heardReport(n presence.Notice) {
+func (s *Service) onReportNotice(n presence.Notice) {
 	var r report
 	if json.Unmarshal(n.Payload, &r) == nil && r.ID != "" {
 		s.subs.reported(&r)
 	}
 }
 
-// reported gives a report to those who follow the task; none comes after the end
-// of a task.
+// reported sends a report to the task's subscribers, unless they have seen the task end.
 func (l *subscriptions) reported(r *report) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -107,6 +105,6 @@ func (l *subscriptions) reported(r *report) {
 		}
 		e := x.event(&change{ID: r.ID, Workspace: r.Workspace, AtMS: r.AtMS})
 		e.Event = &aetherv1.TaskEvent_Progress{Progress: p}
-		x.give(e)
+		x.send(e)
 	}
 }

@@ -19,40 +19,40 @@ import (
 )
 
 const (
-	// DefaultPage is how many tasks a page has that names no limit, MaxPage the
-	// most.
+	// DefaultPage and MaxPage are the default and the maximum number of tasks in a page.
 	DefaultPage, MaxPage = 50, 500
-	// maxOffset bounds offset, for which all before it is read.
+	// maxOffset bounds the offset, because all skipped tasks are read.
 	maxOffset = 10_000
-	// MaxTotal is up to where the tasks that match are counted.
+	// MaxTotal is the number at which the count of matching tasks stops.
 	MaxTotal = 10_000
-	// maxAnswer bounds a page in bytes, below what clients take at once.
-	maxAnswer = 2 << 20
-	maxFilter = 64 // entries of a list of a filter
+	// maxPageBytes keeps a page below the clients' message size limit.
+	maxPageBytes = 2 << 20
+	maxFilter    = 64 // entries of each list in a filter
 )
 
-// Query reads one task, or lists those that the caller has to do with.
+// Query reads one task, or lists the tasks in which the caller has a role.
 func (s *Service) Query(ctx context.Context, c *Caller, q *aetherv1.TaskQuery) *aetherv1.TaskQueryResponse {
-	answer := &aetherv1.TaskQueryResponse{RequestId: q.GetRequestId()}
+	response := &aetherv1.TaskQueryResponse{RequestId: q.GetRequestId()}
 	var err *wireerr.Error
 	switch q.GetOp() {
 	case aetherv1.TaskQuery_OP_TYPE_GET:
 		var t *store.Task
-		if t, err = s.shown(ctx, c, q.GetTaskId()); err == nil {
-			answer.Task = s.Info(t)
+		if t, err = s.readable(ctx, c, q.GetTaskId()); err == nil {
+			response.Task = s.Info(t)
 		}
 	case aetherv1.TaskQuery_OP_TYPE_LIST:
-		err = s.list(ctx, c, q.GetFilter(), answer)
+		err = s.list(ctx, c, q.GetFilter(), response)
 	default:
 		err = wireerr.New(wireerr.InvalidArgument, "op %d of a query is unknown", q.GetOp())
 	}
-	if answer.Success = err == nil; err != nil {
-		answer.Error = err.Error()
+	response.Success = err == nil
+	if err != nil {
+		response.Error = err.Error()
 	}
-	return answer
+	return response
 }
 
-func (s *Service) list(ctx context.Context, c *Caller, p *aetherv1.TaskFilter, answer *aetherv1.TaskQueryResponse) *wireerr.Error {
+func (s *Service) list(ctx context.Context, c *Caller, p *aetherv1.TaskFilter, response *aetherv1.TaskQueryResponse) *wireerr.Error {
 	f, err := filterOf(p)
 	if err != nil {
 		return err
@@ -61,15 +61,16 @@ func (s *Service) list(ctx context.Context, c *Caller, p *aetherv1.TaskFilter, a
 	switch kind := c.Principal.Kind; {
 	case kind.WorkspaceScoped():
 		if c.Principal.Workspace == "" || len(f.Workspaces) > 0 && f.Workspaces[0] != c.Principal.Workspace {
-			return nil // nothing of theirs is to be seen there
+			return nil // the caller sees no tasks in other workspaces
 		}
 		f.Workspaces = []string{c.Principal.Workspace}
 	case len(f.Workspaces) > 0:
-		if !c.inside(f.Workspaces[0]) {
+		if !c.covers(f.Workspaces[0]) {
 			return nil
 		}
 	case kind != acl.Bridge && !c.Principal.Workspaces.IsAll():
-		if f.Workspaces = c.Principal.Workspaces.Names(); len(f.Workspaces) == 0 {
+		f.Workspaces = c.Principal.Workspaces.Names()
+		if len(f.Workspaces) == 0 {
 			return nil
 		}
 	}
@@ -77,20 +78,20 @@ func (s *Service) list(ctx context.Context, c *Caller, p *aetherv1.TaskFilter, a
 	if err != nil {
 		return err
 	}
-	answer.Tasks, answer.NextPageToken, answer.TotalCount = page.Tasks, page.Next, page.Total
+	response.Tasks, response.NextPageToken, response.TotalCount = page.Tasks, page.Next, page.Total
 	return nil
 }
 
-// Page is one of a list of tasks.
+// Page is a page of a task list.
 type Page struct {
 	Tasks []*aetherv1.TaskInfo
-	// Next is the token of the following page; empty: this is the last.
+	// Next is the token of the next page; empty on the last one.
 	Next string
-	// Total is how many there are, counted up to a bound.
+	// Total counts the tasks of all pages, up to [MaxTotal].
 	Total int32
 }
 
-// Page reads a page of the tasks of a filter. limit 0 is the default.
+// Page reads a page of the tasks that match a filter. A limit of 0 means [DefaultPage].
 func (s *Service) Page(ctx context.Context, f store.TaskFilter, token string, offset, limit int) (*Page, *wireerr.Error) {
 	switch {
 	case limit < 0 || offset < 0:
@@ -101,25 +102,25 @@ func (s *Service) Page(ctx context.Context, f store.TaskFilter, token string, of
 		limit = DefaultPage
 	}
 	limit = min(limit, MaxPage)
-	key := listing(&f)
+	key := filterKey(&f)
 	after, err := decodePage(token, key)
 	if err != nil {
 		return nil, err
 	}
 	all, failed := s.o.Store.Tasks(ctx, f, after, offset+limit+1)
 	if failed != nil {
-		return nil, s.unread(failed)
+		return nil, s.filterError(failed)
 	}
 	total, failed := s.o.Store.CountTasks(ctx, f, MaxTotal)
 	if failed != nil {
-		return nil, s.unread(failed)
+		return nil, s.filterError(failed)
 	}
 	all = all[min(offset, len(all)):]
 	page := &Page{Total: int32(total)}
 	size := 0
 	for i := range all {
 		info := s.Info(&all[i])
-		if size += proto.Size(info); i == limit || i > 0 && size > maxAnswer {
+		if size += proto.Size(info); i == limit || i > 0 && size > maxPageBytes {
 			last := &all[i-1]
 			page.Next = encodePage(store.TaskPage{CreatedAt: last.CreatedAt, ID: last.ID}, key)
 			break
@@ -129,18 +130,18 @@ func (s *Service) Page(ctx context.Context, f store.TaskFilter, token string, of
 	return page, nil
 }
 
-func (s *Service) unread(err error) *wireerr.Error {
+func (s *Service) filterError(err error) *wireerr.Error {
 	if errors.Is(err, store.ErrText) {
 		return wireerr.New(wireerr.InvalidArgument, "filter: a string is not valid UTF-8 or contains a zero byte")
 	}
-	return s.away(err)
+	return s.storeError(err)
 }
 
-// keyBytes is how much of a listing's hash is in its page tokens.
+// keyBytes is the length of the filter's hash in a page token.
 const keyBytes = 8
 
-// listing tells lists apart: a page of one is none of another.
-func listing(f *store.TaskFilter) [keyBytes]byte {
+// filterKey hashes a filter, so that a page token is valid only for the list that it came from.
+func filterKey(f *store.TaskFilter) [keyBytes]byte {
 	sum := sha256.Sum256(encode(f))
 	return [keyBytes]byte(sum[:keyBytes])
 }
@@ -150,7 +151,7 @@ func encodePage(p store.TaskPage, key [keyBytes]byte) string {
 	return base64.RawURLEncoding.EncodeToString(append(b, p.ID...))
 }
 
-// decodePage reads a page token of a listing; empty is the beginning.
+// decodePage parses a page token. An empty token means the first page.
 func decodePage(token string, key [keyBytes]byte) (store.TaskPage, *wireerr.Error) {
 	if token == "" {
 		return store.TaskPage{}, nil
@@ -178,7 +179,7 @@ func AllWindows(identity string) string {
 	return identity
 }
 
-// filterOf reads a filter; what is unset does not narrow.
+// filterOf validates and converts a filter. An unset field matches all tasks.
 func filterOf(p *aetherv1.TaskFilter) (store.TaskFilter, *wireerr.Error) {
 	var f store.TaskFilter
 	bad := func(format string, args ...any) (store.TaskFilter, *wireerr.Error) {
@@ -187,7 +188,8 @@ func filterOf(p *aetherv1.TaskFilter) (store.TaskFilter, *wireerr.Error) {
 	if len(p.GetStatuses()) > maxFilter || len(p.GetExcludeStatuses()) > maxFilter || len(p.GetExcludeTaskClasses()) > maxFilter {
 		return bad("a list has more than %d entries", maxFilter)
 	}
-	if f.IDs = p.GetTaskIds(); len(f.IDs) > MaxPage {
+	f.IDs = p.GetTaskIds()
+	if len(f.IDs) > MaxPage {
 		return bad("task_ids has %d entries; the limit is %d", len(f.IDs), MaxPage)
 	}
 	statuses := p.GetStatuses()
@@ -236,9 +238,9 @@ func filterOf(p *aetherv1.TaskFilter) (store.TaskFilter, *wireerr.Error) {
 	return f, nil
 }
 
-// shown is visible, but also shows a call that has no worker to those who may run its next turn. They
-// can so learn that a call which waited for input has ended.
-func (s *Service) shown(ctx context.Context, c *Caller, id string) (*store.Task, *wireerr.Error) {
+// readable is like visible, but also shows a call without a worker to the workers that may run
+// its next turn. They learn in this way that a call has ended while it waited for input.
+func (s *Service) readable(ctx context.Context, c *Caller, id string) (*store.Task, *wireerr.Error) {
 	t, rejected := s.visible(ctx, c, id)
 	if rejected == nil || rejected.Code != wireerr.NotFound || len(id) > maxID {
 		return t, rejected

@@ -10,7 +10,7 @@ import (
 // A page token is read as it was written, for its own list only, and nothing
 // else is taken for one.
 func FuzzDecodePage(f *testing.F) {
-	mine, other := listing(&store.TaskFilter{Type: "a"}), listing(&store.TaskFilter{Type: "b"})
+	mine, other := filterKey(&store.TaskFilter{Type: "a"}), filterKey(&store.TaskFilter{Type: "b"})
 	page := store.TaskPage{CreatedAt: time.UnixMilli(1_800_000_000_000), ID: "id"}
 	token := encodePage(page, mine)
 	for _, seed := range []string{"", token, encodePage(page, other), "AAAA", "%", token + "A"} {

@@ -29,7 +29,7 @@ func (s *Service) checkQuestion(ctx context.Context, t *store.Task, op *aetherv1
 	case err != nil:
 		return err
 	case !taskevent.Asks(&open):
-		return wireerr.New(wireerr.InvalidArgument, "question %d is not open: the task is %s", op.GetQuestion(), words(t.State))
+		return wireerr.New(wireerr.InvalidArgument, "question %d is not open: the task is %s", op.GetQuestion(), stateText(t.State))
 	case uint64(open.Seq) != op.GetQuestion():
 		return wireerr.New(wireerr.StaleQuestion, "question %d is not open: the call waits at another question", op.GetQuestion())
 	}
@@ -63,7 +63,7 @@ func (s *Service) restart(ctx context.Context, before *store.Task, after store.T
 	if turns.Question != nil {
 		askAgain(&r.Task, turns.Question, decodeWait(before.Wait))
 	}
-	r.Task.Told = s.toldOf(before, &r.Task)
+	r.Task.Told = s.notifiedRev(before, &r.Task)
 	stored, done, err := s.o.Store.RestartTask(ctx, r)
 	return &store.TaskWrite{Task: stored, Done: done}, err
 }
@@ -82,5 +82,5 @@ func askAgain(t *store.Task, question *store.TaskEvent, w *Wait) {
 	t.Wait = w.encode()
 	t.DueAt = wakeAt(t, t.ChangedAt)
 	t.Turn++
-	begin(t, t.ChangedAt)
+	markStarted(t, t.ChangedAt)
 }

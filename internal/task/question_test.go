@@ -101,7 +101,7 @@ func (d *dialog) expire() {
 		d.t.Fatal(err)
 	}
 	if row := d.row(); row.State == store.TaskQueued && row.DueAt.IsZero() {
-		d.s.queue(&row)
+		d.s.dispatch(&row)
 	}
 }
 

@@ -9,37 +9,38 @@ import (
 	"github.com/aether-gateway/gateway/internal/wireerr"
 )
 
-// Bounds of a retry policy.
+// Limits of a retry policy.
 const (
-	// MaxAttempts is the most that a policy may ask for.
+	// MaxAttempts is the highest max_attempts of a policy.
 	MaxAttempts = 100
 	// maxDelay bounds the time between two attempts.
 	maxDelay = 7 * 24 * time.Hour
-	// maxSchedule bounds the delays of a schedule.
+	// maxSchedule bounds the number of delays in a schedule.
 	maxSchedule = MaxAttempts
 	maxCodes    = 64
 	// maxRetryAfter bounds the delay that a worker can name, as for a message.
 	maxRetryAfter = time.Hour
 
-	// firstDelay and longestDelay are those of a policy that says nothing.
-	firstDelay   = time.Second
-	longestDelay = time.Minute
+	// defaultInitialDelay and defaultMaxDelay apply if a policy leaves them unset.
+	defaultInitialDelay = time.Second
+	defaultMaxDelay     = time.Minute
 )
 
-// Policy is when a failed attempt is followed by another one. The zero value
-// waits with the default backoff.
+// Policy sets the delay between the attempts of a task. The zero value is the default
+// exponential backoff.
 type Policy struct {
 	Backoff    int32   `json:"backoff,omitempty"` // aetherv1.BackoffStrategy
 	InitialMS  int64   `json:"initial_ms,omitempty"`
 	MaxMS      int64   `json:"max_ms,omitempty"`
 	Jitter     float64 `json:"jitter,omitempty"`
 	ScheduleMS []int64 `json:"schedule_ms,omitempty"`
-	// Codes and Honor are kept for clients; attempts end without a code here.
+	// Codes and Honor are only stored. The gateway has no status code for a failed attempt.
 	Codes []int32 `json:"codes,omitempty"`
 	Honor bool    `json:"honor,omitempty"`
 }
 
-// retryOf reads a policy, which may be nil, and how many attempts there are.
+// retryOf validates and converts a policy, which may be nil. It also returns the number of
+// attempts.
 func retryOf(p *aetherv1.RetryPolicy) (*Policy, int32, *wireerr.Error) {
 	if p == nil {
 		return nil, 1, nil
@@ -73,25 +74,25 @@ func retryOf(p *aetherv1.RetryPolicy) (*Policy, int32, *wireerr.Error) {
 	}, max(p.GetMaxAttempts(), 1), nil
 }
 
-// Delay is how long to wait after an attempt, counted from 1, has failed. draw
-// is a number of [0, 1). A nil Policy is the zero value.
+// Delay returns the backoff after a failed attempt, counted from 1. draw is a random number in
+// [0, 1). A nil Policy acts as the zero value.
 func (r *Policy) Delay(attempt int32, draw float64) time.Duration {
 	if r == nil {
 		r = &Policy{}
 	}
 	first, longest := r.InitialMS, r.MaxMS
 	if first == 0 {
-		first = firstDelay.Milliseconds()
+		first = defaultInitialDelay.Milliseconds()
 	}
 	if longest == 0 {
-		longest = max(longestDelay.Milliseconds(), first)
+		longest = max(defaultMaxDelay.Milliseconds(), first)
 	}
 	attempt = max(attempt, 1)
 	delay := float64(first)
 	switch aetherv1.BackoffStrategy(r.Backoff) {
 	case aetherv1.BackoffStrategy_BACKOFF_STRATEGY_FIXED:
 	case aetherv1.BackoffStrategy_BACKOFF_STRATEGY_EXPLICIT_SCHEDULE:
-		if n := len(r.ScheduleMS); n > 0 { // the last one goes on
+		if n := len(r.ScheduleMS); n > 0 { // the last delay repeats
 			delay = float64(r.ScheduleMS[min(int(attempt), n)-1])
 			longest = maxDelay.Milliseconds()
 		}

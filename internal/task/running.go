@@ -23,8 +23,8 @@ type quiet struct {
 	rounds int
 }
 
-// listRunning sends each worker its tasks that have been quiet for quietRounds. It has the next
-// reconciliation repeat an assignment that a restore has brought back.
+// listRunning sends each worker its tasks that have been quiet for quietRounds. If a restore
+// has brought an assignment back, it makes the next reconciliation send that assignment again.
 func (ws *workers) listRunning(holds []store.TaskHold) {
 	ws.mu.Lock()
 	defer ws.mu.Unlock()
@@ -39,10 +39,12 @@ func (ws *workers) listRunning(holds []store.TaskHold) {
 		if q.rev != h.Rev {
 			*q = quiet{rev: h.Rev}
 		}
-		if q.rounds++; q.rounds < quietRounds || len(lists[w]) == maxListed {
+		q.rounds++
+		if q.rounds < quietRounds || len(lists[w]) == maxListed {
 			continue
 		}
-		if q.rounds = 0; h.Rev < x.rev {
+		q.rounds = 0
+		if h.Rev < x.rev {
 			x.announced = false // the store has gone back, perhaps to an assignment
 		}
 		if h.RunningTurn == 0 || !w.WantsRunning {

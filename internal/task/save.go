@@ -18,7 +18,7 @@ func WithYield(ctx context.Context, yield func() (resume func())) context.Contex
 	return context.WithValue(ctx, yieldKey{}, yield)
 }
 
-// yield gives up the permit of a context from [WithYield], if it has one.
+// yield releases the permit of a context from [WithYield], if it has one.
 func yield(ctx context.Context) (resume func()) {
 	if release, ok := ctx.Value(yieldKey{}).(func() func()); ok {
 		return release()

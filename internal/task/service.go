@@ -23,60 +23,56 @@ import (
 	"github.com/aether-gateway/gateway/internal/wireerr"
 )
 
-// Router is what tasks need of the message path.
+// Router is the part of the message path that tasks use.
 type Router interface {
-	// Decide says whether a principal may send to an address.
+	// Decide checks whether a principal may send to an address.
 	Decide(p *acl.Principal, to address.Address) acl.Decision
-	// Notify publishes progress that the gateway itself makes. stored, if it is not
-	// nil, is called when the log has it, which it may never; it does not block.
+	// Notify publishes a progress update of the gateway itself. It does not block. stored,
+	// which may be nil, is called if and when the log confirms the update.
 	Notify(u *aetherv1.ProgressUpdate, stored func()) error
 	MaxPayload() int
 }
 
-// Peers asks other gateways.
+// Peers makes RPCs to other gateways.
 type Peers interface {
 	Handle(kind string, f rpc.Handler)
-	Call(ctx context.Context, to, kind string, question []byte) ([]byte, error)
-	CallAll(ctx context.Context, kind string, question []byte) (answers []rpc.Response, certain bool)
+	Call(ctx context.Context, to, kind string, request []byte) ([]byte, error)
+	CallAll(ctx context.Context, kind string, request []byte) (responses []rpc.Response, certain bool)
 }
 
-// Presence says who is connected where, and tells other gateways.
+// Presence locates identities and carries notices between gateways.
 type Presence interface {
 	presence.Directory
 	presence.Notices
 }
 
-// Starter starts identities that are not connected. Its methods without a context
-// do not block.
-// Tasks with Launch set are its own: from queued on it moves them, by
-// [Service.Change].
+// Launcher launches offline identities. From the queue on, it drives the tasks that have Launch
+// set, through [Service.Change]. Its methods without a context must not block.
 type Starter interface {
-	// Launchable reports whether there is a way to start workers of an
-	// implementation in a workspace.
+	// Launchable reports whether an implementation is registered for a workspace.
 	Launchable(workspace, implementation string) bool
-	// CheckOverrides refuses launch parameters that nobody may set.
+	// CheckOverrides rejects launch parameters that are not overridable.
 	CheckOverrides(workspace, implementation string, overrides map[string]string) error
-	// Launch says that a task is queued that is to start its identity.
+	// Launch reports that a task with Launch set is queued.
 	Launch(t store.Task)
-	// LaunchFor launches the target of a queued task with a task of its own,
-	// unless a launch is active or a budget or the cooldown forbids it.
+	// LaunchFor creates a separate launch for the target of a queued task, unless a launch is
+	// active or a budget or the cooldown forbids it.
 	LaunchFor(ctx context.Context, t store.Task) error
-	// Due says that a task with Launch set is due; Lost that its holder's session
-	// or gateway has ended. Both may be repeated.
+	// Due reports that the deadline of a task with Launch set has passed. Lost reports that its
+	// holder's session or gateway has ended. Both must be idempotent.
 	Due(ctx context.Context, t store.Task)
 	Lost(ctx context.Context, t store.Task)
 }
 
-// Grants says on whose behalf somebody creates a task.
+// Grants manages the authority of tasks that run on behalf of another principal.
 type Grants interface {
-	// ForTask checks the authority that a request names, and derives that of
-	// the task.
+	// ForTask checks the grant that a request names, and derives the task's grant from it.
 	ForTask(ctx context.Context, c *Caller, a *aetherv1.AuthorizationContext, t *store.Task, to address.Address) (store.TaskGrant, *wireerr.Error)
 	// CheckTask checks that the grant of a task is still valid, and that its subject may
 	// send to an address, which may be zero.
 	CheckTask(ctx context.Context, grantID, workspace string, to address.Address) *wireerr.Error
-	// AssignTask gives the grant of a task to who works on it from now on;
-	// EndTask takes it back. Both may be repeated.
+	// AssignTask transfers a task's grant to its new worker. EndTask revokes the grant. Both
+	// must be idempotent.
 	AssignTask(ctx context.Context, task, identity string) error
 	EndTask(ctx context.Context, task string) error
 }
@@ -85,10 +81,10 @@ type Grants interface {
 type Options struct {
 	Store    store.Tasks
 	Router   Router
-	Rules    acl.Rules // nil: there are none
+	Rules    acl.Rules // nil: no access rules
 	Peers    Peers
 	Presence Presence
-	// Exists reports whether a workspace exists; nil: all do.
+	// Exists reports whether a workspace exists; nil: every workspace exists.
 	Exists func(workspace string) bool
 	// Creator returns the principal in whose name an operator retries a task, or why it may no
 	// longer act in the workspace; nil: an operator's retry is not checked.
@@ -98,32 +94,29 @@ type Options struct {
 	Accepting func() bool
 	// Reserve is [taskevent.Options.Reserve].
 	Reserve taskevent.Reserve
-	// Starter starts who is not connected; nil: nobody is started.
+	// Launcher launches offline identities; nil: no on-demand launch.
 	Starter Starter
-	// Grants checks authority; nil: nobody acts for another.
+	// Grants checks authority; nil: requests that name a grant are rejected.
 	Grants Grants
 	// Emit sends an event to a workspace's workflow engine, in the name of source. It does not
 	// block. nil: tasks cannot ask for a completion event.
 	Emit func(to address.Address, source string, payload []byte)
-	// NewToken draws a task token and its hash; nil: there are none.
+	// NewToken generates a task token and its hash; nil: task tokens are not supported.
 	NewToken func() (token, hash string)
 	Audit    *audit.Recorder // nil records nothing
 	Logger   *slog.Logger
 	Now      func() time.Time
 
-	// Grace is how long a worker whose session has ended may take to come back;
-	// default 30 s.
+	// Grace is how long a worker may take to reconnect; default 30 s.
 	Grace time.Duration
-	// StartDeadline is how long the worker of a token may take to connect;
-	// default 60 s.
+	// StartDeadline is how long the worker of a task token may take to connect; default 60 s.
 	StartDeadline time.Duration
-	// Retention is how long tasks that have ended are kept, and how long one
-	// waits for a worker before it fails; default 7 days.
+	// Retention is how long an ended task is kept, and how long a queued task waits for a
+	// worker before it fails; default 7 days.
 	Retention time.Duration
-	// MaxOpen is how many tasks of a workspace there may be that have not ended;
-	// default 100,000.
+	// MaxOpen limits the tasks of a workspace that have not ended; default 100,000.
 	MaxOpen int
-	// Sweep is how often one gateway looks for what is due; default 1 s.
+	// Sweep is the time between two ticks of the background work; default 1 s.
 	Sweep time.Duration
 	// ClaimWait is how long a new call waits for the claim of a prompt worker, so that
 	// one write stores both; default 20 ms.
@@ -150,8 +143,7 @@ func setDefault[T any](field *T, value T, unset bool) {
 	}
 }
 
-// Service is the tasks of a gateway. All methods are safe for concurrent use. It
-// must be closed.
+// Service manages tasks on one gateway. It is safe for concurrent use, and must be closed.
 type Service struct {
 	o      Options
 	stats  Stats
@@ -161,19 +153,19 @@ type Service struct {
 	stops  []func()
 	parts  atomic.Pointer[parts]
 
-	events  *taskevent.Log
-	creates batch.Queue[*store.TaskWrite]
-	updates batch.Queue[*store.TaskWrite]
-	ended   ended
-	workers workers
-	chores  chores
-	beats   beats
-	reports reports
-	told    told
-	open    openTasks
-	subs    subscriptions
-	uptime  uptime
-	unknown map[store.TaskHold]bool // of the last reconcile; only the tick uses it
+	events     *taskevent.Log
+	creates    batch.Queue[*store.TaskWrite]
+	updates    batch.Queue[*store.TaskWrite]
+	ended      ended
+	workers    workers
+	chores     chores
+	heartbeats heartbeats
+	reports    reports
+	notified   notifiedRevs
+	open       openTasks
+	subs       subscriptions
+	uptime     uptime
+	unknown    map[store.TaskHold]bool // the last reconcile's holds without a session; only tick uses it
 }
 
 // New returns a service that runs until it is closed.
@@ -188,28 +180,27 @@ func New(o Options) *Service {
 	s.workers.init()
 	s.chores.init(s)
 	s.subs.init()
-	s.o.Peers.Handle(kindWilling, s.answerWilling)
-	s.o.Peers.Handle(kindHand, s.answerHand)
-	s.o.Peers.Handle(kindRecall, s.answerRecall)
-	s.stops = append(s.stops, s.o.Presence.Listen(kindChanged, s.heard), s.o.Presence.Listen(kindReported, s.heardReport))
+	s.o.Peers.Handle(kindCandidate, s.handleCandidate)
+	s.o.Peers.Handle(kindAssign, s.handleAssign)
+	s.o.Peers.Handle(kindRecall, s.handleRecall)
+	s.stops = append(s.stops, s.o.Presence.Listen(kindChanged, s.onChangeNotice), s.o.Presence.Listen(kindReported, s.onReportNotice))
 	s.wg.Go(s.tick)
 	return s
 }
 
-// parts are what may come after the service itself.
+// parts are the dependencies that [Service.Use] can set after New.
 type parts struct {
-	starter Starter
-	grants  Grants
+	launcher Starter
+	grants   Grants
 }
 
-// Use sets who starts identities and who checks authority, where they need the
-// service themselves; nil leaves what is there. What is under way meanwhile sees
-// both or neither.
-func (s *Service) Use(starter Starter, grants Grants) {
+// Use sets the launcher and the grants, which need the service for their own construction. A
+// nil argument keeps the current value. Both are replaced atomically.
+func (s *Service) Use(launcher Starter, grants Grants) {
 	for {
 		old := s.parts.Load()
 		next := *old
-		setDefault(&next.starter, starter, starter != nil)
+		setDefault(&next.launcher, launcher, launcher != nil)
 		setDefault(&next.grants, grants, grants != nil)
 		if s.parts.CompareAndSwap(old, &next) {
 			return
@@ -217,11 +208,11 @@ func (s *Service) Use(starter Starter, grants Grants) {
 	}
 }
 
-// starter is nil if nobody is started, grants if nobody acts for another.
-func (s *Service) starter() Starter { return s.parts.Load().starter }
-func (s *Service) grants() Grants   { return s.parts.Load().grants }
+// launcher and grants return nil if the dependency is not set.
+func (s *Service) launcher() Starter { return s.parts.Load().launcher }
+func (s *Service) grants() Grants    { return s.parts.Load().grants }
 
-// Close stops the service, and waits for what it does. Sessions have ended.
+// Close stops the service and waits for its goroutines. All sessions must have ended.
 func (s *Service) Close() {
 	for _, stop := range s.stops {
 		stop()
@@ -234,21 +225,23 @@ func (s *Service) Close() {
 	s.updates.Wait()
 	ctx, cancel := context.WithTimeout(context.Background(), storeTimeout)
 	defer cancel()
-	s.writeBeats(ctx)
-	s.writeTold(ctx)
+	s.writeHeartbeats(ctx)
+	s.writeNotified(ctx)
 }
 
-// storeTimeout bounds what is done outside of a request.
+// storeTimeout bounds the store operations of background work.
 const storeTimeout = 5 * time.Second
 
-// maxRaces is how often a change is decided anew because another one was first.
+// maxRaces is the number of revision conflicts after which a change fails with errBusy.
 const maxRaces = 12
 
-// Change moves a task: decide changes what it is given, as [Move] does, and is
-// called again with what is there then if another change was first. Its error is
-// returned as it is, and nothing changes; [ErrUnchanged] is no error. When the
-// change is stored, its creator is told, subscribers are, and what waits for the
-// task goes on. [store.ErrNotFound]: there is no such task.
+// Change updates a task with optimistic concurrency. decide modifies a copy of the task,
+// usually through [Move]. After a revision conflict it is called again with the current task.
+// If decide fails, nothing is stored and Change returns its error, or nil for [ErrUnchanged]. A
+// missing task is [store.ErrNotFound].
+//
+// After the write, Change notifies the creator and the subscribers, wakes the task's dependents
+// if it has ended, and dispatches it if it is queued.
 func (s *Service) Change(ctx context.Context, id string, decide func(t *store.Task) error) (store.Task, error) {
 	return s.changeWith(ctx, id, s.workers.row(id), decide, nil)
 }
@@ -284,7 +277,7 @@ func (s *Service) changeWith(ctx context.Context, id string, cached *store.Task,
 		case err != nil:
 			return *before, err
 		}
-		s.timeouts().secure(&after, s.o.Now())
+		s.timeouts().ensureDeadline(&after, s.o.Now())
 		write := s.update
 		if after.IsCall() && after.Attempt != before.Attempt {
 			write = s.restart
@@ -297,7 +290,7 @@ func (s *Service) changeWith(ctx context.Context, id string, cached *store.Task,
 			if len(rows) > 0 && before.State == w.Task.State {
 				s.events.Announce(id)
 			}
-			s.changed(before, w)
+			s.afterChange(before, w)
 			return w.Task, nil
 		}
 		s.stats.Races.Add(1)
@@ -305,14 +298,14 @@ func (s *Service) changeWith(ctx context.Context, id string, cached *store.Task,
 	return store.Task{}, errBusy
 }
 
-// update stores a change. A launch that gave up its identity while it waited
-// takes it again when it is queued, unless another launch has replaced it.
+// update stores a change. A launch that released its identity while it waited takes it again
+// when it is queued, unless another launch has replaced it.
 func (s *Service) update(ctx context.Context, before *store.Task, after store.Task, events []store.TaskEvent) (*store.TaskWrite, error) {
 	relaunch := after.Mode == store.TaskStart && after.State == store.TaskQueued && after.Launch == ""
 	if relaunch {
 		after.Launch = after.Target
 	}
-	after.Told = s.toldOf(before, &after)
+	after.Told = s.notifiedRev(before, &after)
 	if len(events) > 0 {
 		stored, done, err := s.o.Store.UpdateTaskWithEvents(ctx, after, events)
 		return &store.TaskWrite{Task: stored, Done: done}, err
@@ -327,15 +320,15 @@ func (s *Service) update(ctx context.Context, before *store.Task, after store.Ta
 	return s.update(ctx, before, after, nil)
 }
 
-// toldOf returns [store.Task.Told] for a change.
-func (s *Service) toldOf(before, after *store.Task) int64 {
-	if !worthTelling(before, after) && s.knows(before) {
+// notifiedRev returns [store.Task.NotifiedRev] for a change. A change that needs no notice
+// counts as notified, unless an earlier notice is still pending.
+func (s *Service) notifiedRev(before, after *store.Task) int64 {
+	if !needsNotice(before, after) && s.isNotified(before) {
 		return before.Rev + 1
 	}
 	return before.Told
 }
 
-// errBusy is the end of a change that always came second.
 var errBusy = errors.New("task: too many concurrent updates")
 
 // initialise gives a new task its id, times and defaults.
@@ -359,12 +352,12 @@ func (s *Service) initialise(t *store.Task) error {
 		t.RootID = t.ID
 	}
 	t.MaxAttempts, t.Attempt = max(t.MaxAttempts, 1), max(t.Attempt, 1)
-	t.Told = 1 // a creator knows of the creation
+	t.Told = 1 // the response notifies the creator of the first revision
 	return nil
 }
 
-// Create stores a task, with its id and times; of an idempotent one, or a launch
-// that is active, the one that is there is returned.
+// Create stores a task, and fills in its id, times and defaults. If its idempotency key is
+// known or its identity has an active launch, Create returns the existing task and false.
 func (s *Service) Create(ctx context.Context, t store.Task) (store.Task, bool, error) {
 	if err := s.initialise(&t); err != nil {
 		return store.Task{}, false, err
@@ -379,16 +372,17 @@ func (s *Service) Create(ctx context.Context, t store.Task) (store.Task, bool, e
 	return w.Task, w.Done, err
 }
 
-// changed does what follows a stored change. It does not block.
-func (s *Service) changed(before *store.Task, w *store.TaskWrite) {
+// afterChange runs the side effects of a stored change. It blocks only for the transfer of a
+// grant.
+func (s *Service) afterChange(before *store.Task, w *store.TaskWrite) {
 	after := &w.Task
 	s.stats.count(before, after)
 	s.workers.observe(after)
-	s.passGrant(before, after)
-	if worthTelling(before, after) {
-		s.tell(before, after)
+	s.transferGrant(before, after)
+	if needsNotice(before, after) {
+		s.notifyCreator(before, after)
 	}
-	s.tellWorker(before, after)
+	s.notifyWorker(before, after)
 	s.publish(before, w)
 	if before.State == after.State && before.Attempt == after.Attempt {
 		return
@@ -396,29 +390,29 @@ func (s *Service) changed(before *store.Task, w *store.TaskWrite) {
 	switch {
 	case after.State.Over():
 		s.recordEnd(before, after)
-		s.emitDone(after)
+		s.emitCompletion(after)
 		if after.State == store.TaskFailed && before.Launch != "" && (after.Mode == store.TaskStart || before.State != store.TaskRunning) {
 			s.o.Logger.Warn("launch failed", "task", after.ID, "identity", before.Launch, "attempts", after.Attempt, "reason", after.Reason)
 		}
 		s.open.drop(after.Workspace)
 		s.noteEnded(after.ID)
 		if after.Mode == store.TaskStart && after.State == store.TaskFailed {
-			s.chores.add(chore{kind: choreStranded, id: after.Target, why: after.Reason})
+			s.chores.add(chore{kind: choreFailQueued, id: after.Target, why: after.Reason})
 		}
-		if after.Launch != "" { // others of the identity may have waited for it
+		if after.Launch != "" { // other tasks of the identity may have waited for this launch
 			s.chores.addQueues(chore{kind: choreTarget, id: after.Target})
 		}
 	case after.State == store.TaskQueued && after.DueAt.IsZero():
-		s.queue(after)
+		s.dispatch(after)
 	}
 }
 
-// queue sees to it that a task that waits for a worker is handed out.
-func (s *Service) queue(t *store.Task) {
+// dispatch schedules the launch or assignment of a queued task.
+func (s *Service) dispatch(t *store.Task) {
 	switch {
 	case t.Launch != "":
-		if s.starter() != nil {
-			s.starter().Launch(*t)
+		if s.launcher() != nil {
+			s.launcher().Launch(*t)
 		}
 	case t.Mode == store.TaskPool:
 		s.chores.add(chore{kind: chorePool, pool: store.Pool{Workspace: t.Workspace, Implementation: t.Implementation}, calls: t.IsCall()})
@@ -429,8 +423,8 @@ func (s *Service) queue(t *store.Task) {
 	}
 }
 
-// takeSelf gives a task back to its creator, whose work it is.
-func (s *Service) takeSelf(ctx context.Context, id string) {
+// assignToCreator returns a requeued self-assigned task to its creator.
+func (s *Service) assignToCreator(ctx context.Context, id string) {
 	t, err := s.Change(ctx, id, func(t *store.Task) error {
 		if t.Mode != store.TaskSelf || t.State != store.TaskQueued || !t.DueAt.IsZero() {
 			return ErrUnchanged
@@ -441,15 +435,16 @@ func (s *Service) takeSelf(ctx context.Context, id string) {
 		t.AssignedTo = t.Creator
 		return nil
 	})
-	s.troubled("returning a task to its creator failed", err)
+	s.logFailure("returning a task to its creator failed", err)
 	if err == nil && t.State == store.TaskAssigned {
 		s.recall(ctx, &t)
 	}
 }
 
-// troubled logs what could not be done and is tried again by a sweep.
-func (s *Service) troubled(what string, err error) {
-	if err == nil || overtaken(err) {
+// logFailure logs an error of background work that a sweep will repeat. It ignores nil, lost
+// races and errors during shutdown.
+func (s *Service) logFailure(what string, err error) {
+	if err == nil || lostRace(err) {
 		return
 	}
 	if s.ctx.Err() == nil {
@@ -457,17 +452,17 @@ func (s *Service) troubled(what string, err error) {
 	}
 }
 
-// overtaken reports whether a change failed because another one came first.
-func overtaken(err error) bool {
+// lostRace reports whether a change failed because another one came first.
+func lostRace(err error) bool {
 	return errors.Is(err, ErrImpossible) || errors.Is(err, store.ErrNotFound) || errors.Is(err, store.ErrActive)
 }
 
-// fail ends an attempt, see [FailOrRetry].
+// fail ends a failed attempt; see [FailOrRetry].
 func (s *Service) fail(t *store.Task, why string) error {
 	return FailOrRetry(t, why, s.o.Now(), rand.Float64())
 }
 
-// recordEnd records in the audit how a task ended.
+// recordEnd records a task's end in the audit log.
 func (s *Service) recordEnd(before, after *store.Task) {
 	if after.IsCall() && after.State == store.TaskCompleted {
 		return // see recordStart

@@ -84,8 +84,8 @@ func (ws *workers) observe(t *store.Task) {
 	ws.vacate(t.ID, t.Rev)
 }
 
-// count gives a worker a slot for a task that its session is about to hold.
-func (ws *workers) count(w *Worker, t *store.Task) {
+// addHeld gives a worker a slot for a task that its session is about to hold.
+func (ws *workers) addHeld(w *Worker, t *store.Task) {
 	ws.mu.Lock()
 	defer ws.mu.Unlock()
 	if !w.left {
@@ -93,8 +93,8 @@ func (ws *workers) count(w *Worker, t *store.Task) {
 	}
 }
 
-// heard updates the slots after a change that another gateway stored.
-func (ws *workers) heard(c *change) {
+// observeRemote updates the slots after a change that another gateway stored.
+func (ws *workers) observeRemote(c *change) {
 	ws.mu.Lock()
 	defer ws.mu.Unlock()
 	if c.To.Over() || c.To == store.TaskQueued {
@@ -103,7 +103,8 @@ func (ws *workers) heard(c *change) {
 	}
 }
 
-// confirm records that a worker holds a task. The lock is held, here and below.
+// confirm records that a worker holds a task. The caller holds ws.mu, as for the following
+// methods up to serveQueues.
 func (ws *workers) confirm(w *Worker, t *store.Task) {
 	if old := ws.holders[t.ID]; old != nil && old.slots[t.ID].rev > t.Rev {
 		return
@@ -129,7 +130,8 @@ func (ws *workers) confirm(w *Worker, t *store.Task) {
 		w.refill(x)
 		w.capacity(x.call).used--
 	}
-	if x.counts, x.call = counts, t.IsCall(); counts {
+	x.counts, x.call = counts, t.IsCall()
+	if counts {
 		w.capacity(x.call).used++
 	}
 }
@@ -186,9 +188,10 @@ func (ws *workers) now() uint64 {
 	return ws.clock
 }
 
-// compare takes the holds that the store had after the clock showed asOf. It
-// frees older slots that are not among them. It returns the holds that live
-// workers have yet to adopt, and those of unknown sessions.
+// compare matches the slots against holds, which were read after the clock showed asOf. It
+// frees the slots that are missing from holds, except those confirmed after asOf, which the
+// read may have missed. It returns the holds that live workers have yet to adopt, and those of
+// unknown sessions.
 func (ws *workers) compare(holds []store.TaskHold, asOf uint64) (adopt map[string]*Worker, unknown []store.TaskHold) {
 	ws.mu.Lock()
 	defer ws.mu.Unlock()

@@ -76,11 +76,11 @@ func (s *Service) Outline(ctx context.Context, c *Caller, id string) (*Snapshot,
 
 func (s *Service) outline(t *store.Task) *Snapshot {
 	x := &Snapshot{Task: *t, Phase: t.Phase(), Metadata: specOf(t).Metadata}
-	x.Target, _ = s.at(t)
+	x.Target, _ = s.workerAddress(t)
 	if t.State == store.TaskQueued && t.Mode == store.TaskTargeted {
 		held, certain := s.o.Presence.Held(t.Target)
 		x.Offline = certain && !held
-		x.Launchable = s.starter() != nil && s.starter().Launchable(t.Workspace, t.Implementation)
+		x.Launchable = s.launcher() != nil && s.launcher().Launchable(t.Workspace, t.Implementation)
 	}
 	return x
 }
@@ -89,7 +89,7 @@ func (s *Service) outline(t *store.Task) *Snapshot {
 func (s *Service) Fill(ctx context.Context, x *Snapshot) *wireerr.Error {
 	entry, err := s.entry(ctx, &x.Task, math.MaxInt) // the events of a task are bounded
 	if err != nil {
-		return s.away(err)
+		return s.storeError(err)
 	}
 	x.Request, x.Events, x.LastSeq = entry.GetRequest(), entry.GetEvents(), entry.GetLastSeq()
 	return nil
@@ -130,24 +130,25 @@ func (s *Service) Calls(ctx context.Context, c *Caller, q CallFilter) (*CallPage
 	if q.State != "" {
 		f.States = []store.TaskState{q.State}
 	}
-	key, limit := listing(&f), min(cmp.Or(q.Limit, DefaultPage), MaxPage)
+	key, limit := filterKey(&f), min(cmp.Or(q.Limit, DefaultPage), MaxPage)
 	after, rejected := decodePage(q.PageToken, key)
 	if rejected != nil {
 		return nil, rejected
 	}
 	tasks, err := s.o.Store.Tasks(ctx, f, after, limit+1)
 	if err != nil {
-		return nil, s.unread(err)
+		return nil, s.filterError(err)
 	}
 	page, size := &CallPage{}, 0
 	if len(tasks) > 0 && s.roles(c, &tasks[0]) == 0 {
 		return page, nil // a rule hides the target's tasks
 	}
-	if page.Total, err = s.o.Store.CountTasks(ctx, f, MaxTotal); err != nil {
-		return nil, s.unread(err)
+	page.Total, err = s.o.Store.CountTasks(ctx, f, MaxTotal)
+	if err != nil {
+		return nil, s.filterError(err)
 	}
 	for i := range tasks {
-		if i == limit || size > maxAnswer {
+		if i == limit || size > maxPageBytes {
 			page.Next = encodePage(store.TaskPage{CreatedAt: tasks[i-1].ChangedAt, ID: tasks[i-1].ID}, key)
 			break
 		}
@@ -167,7 +168,7 @@ func (s *Service) Calls(ctx context.Context, c *Caller, q CallFilter) (*CallPage
 func (s *Service) Apply(ctx context.Context, c *Caller, op *aetherv1.TaskOperation) *wireerr.Error {
 	_, err := s.operate(ctx, c, op)
 	if err != nil {
-		s.refused(c, "task "+opName(op.GetOp()), op.GetTaskId(), err)
+		s.recordRejection(c, "task "+opName(op.GetOp()), op.GetTaskId(), err)
 	}
 	return err
 }

@@ -8,20 +8,20 @@ import (
 	"github.com/aether-gateway/gateway/internal/store"
 )
 
-// Spec is what of a task is neither searched nor changed.
+// Spec holds the immutable fields of a task that no query searches. It is stored as JSON.
 type Spec struct {
 	Metadata map[string]string `json:"metadata,omitempty"`
-	// Overrides are the launch parameters that the creator has set; Params those
-	// with which it is launched. They may hold secrets, and are not shown.
+	// Overrides are the launch parameters that the creator has set. They may contain secrets,
+	// and are never shown. Params is not used.
 	Overrides map[string]string `json:"overrides,omitempty"`
 	Params    map[string]string `json:"params,omitempty"`
 	Retry     *Policy           `json:"retry,omitempty"`
-	// Done is the event that its creator wants when it ends.
+	// Done is the completion event that the creator has asked for, or nil.
 	Done *Done `json:"done,omitempty"`
-	// TokenFor is the identity that the creator got a token for.
+	// TokenFor is the identity for which the creator got a token.
 	TokenFor string `json:"token_for,omitempty"`
-	// ReadAt is up to where somebody had read their mail when a start was made for
-	// them; nil: it is not known, or nowhere yet.
+	// ReadAt is the target's consumption progress when the launch was created. It is nil if the
+	// target had consumed nothing. The cooldown compares it.
 	ReadAt *uint64 `json:"read_at,omitempty"`
 	// SeparateLaunch keeps the task from being the launch of its target.
 	SeparateLaunch bool `json:"separate_launch,omitempty"`
@@ -31,22 +31,22 @@ type Spec struct {
 	For string `json:"for,omitempty"`
 }
 
-// Done asks for an event at the end of a task.
+// CompletionEvent is the request for an event at the end of a task.
 type Done struct {
 	Name string  `json:"name"`
-	On   []int32 `json:"on,omitempty"` // aetherv1.TaskStatus; none: all
+	On   []int32 `json:"on,omitempty"` // aetherv1.TaskStatus; empty: every final status
 }
 
-// Encode is the form in which a Spec is stored.
+// Encode returns the stored form.
 func (s *Spec) Encode() string {
 	b, err := json.Marshal(s)
 	if err != nil {
-		panic("task: a spec cannot be encoded: " + err.Error()) // it has texts and finite numbers only
+		panic("task: a spec cannot be encoded: " + err.Error()) // unreachable: it has only strings and finite numbers
 	}
 	return string(b)
 }
 
-// DecodeSpec reads what Encode has written.
+// DecodeSpec parses the result of [Spec.Encode].
 func DecodeSpec(text string) (*Spec, error) {
 	s := &Spec{}
 	if text == "" || text == "{}" {
@@ -71,7 +71,7 @@ func launchesSeparately(t *store.Task) bool {
 	return t.IsCall() || specOf(t).SeparateLaunch
 }
 
-// Wait is what a task waits for.
+// Wait is the condition that a suspended task waits for. It is stored as JSON.
 type Wait struct {
 	Reason       int32             `json:"reason"`
 	Expected     string            `json:"expected,omitempty"`
@@ -85,7 +85,7 @@ type Wait struct {
 	Session      string            `json:"session,omitempty"`
 	Wakers       []string          `json:"wakers,omitempty"`
 	Escalation   string            `json:"escalation,omitempty"`
-	Timeout      int64             `json:"timeout,omitempty"` // as it was asked for
+	Timeout      int64             `json:"timeout,omitempty"` // the requested duration in ms
 }
 
 func (w *Wait) woken(now time.Time) bool { return w.WakeMS > 0 && w.WakeMS <= now.UnixMilli() }
@@ -100,7 +100,7 @@ func (w *Wait) encode() string {
 	return string(b)
 }
 
-// decodeWait reads what encode has written; nil if there is nothing.
+// decodeWait parses the result of encode. It returns nil for an empty or invalid text.
 func decodeWait(text string) *Wait {
 	if text == "" {
 		return nil
@@ -112,7 +112,6 @@ func decodeWait(text string) *Wait {
 	return w
 }
 
-// wire is the wait as it is shown.
 func (w *Wait) wire() *aetherv1.WaitSpec {
 	if w == nil {
 		return nil

@@ -11,9 +11,9 @@ import (
 // Stats are the counters of a service since it started.
 type Stats struct {
 	Created, Assigned, Completed, Failed, Cancelled, Rejected, Retried atomic.Uint64
-	// Races counts changes that were decided anew because another one was first.
+	// Races counts the revision conflicts of changes.
 	Races atomic.Uint64
-	// Dropped counts chores that found no room and were left to a sweep.
+	// Dropped counts the chores that overflowed their queue and were left to a sweep.
 	Dropped atomic.Uint64
 }
 
@@ -41,12 +41,12 @@ func (c *Stats) count(before, after *store.Task) {
 	}
 }
 
-// openTasks is how many tasks of workspaces have not ended, as this gateway
-// counts them between two questions to the store. The bound that it guards is so
-// kept within what all gateways create in countEvery.
+// openTasks caches each workspace's number of open tasks, and adjusts it for local changes. The
+// count is read again after countEvery. A workspace can therefore exceed MaxOpen by what the
+// other gateways create in that time.
 type openTasks struct {
 	mu sync.Mutex
-	by map[string]*openCount // at most maxCounted; past it all are counted anew
+	by map[string]*openCount // at most maxCounted; a full map is cleared
 }
 
 type openCount struct {

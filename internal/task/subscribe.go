@@ -15,31 +15,31 @@ import (
 )
 
 const (
-	// maxSubscribed is how many subscriptions a session may have, maxFollowed of
-	// how many tasks one is told.
+	// maxSubscribed bounds the subscriptions of a session, and maxFollowed the tasks of one
+	// subscription.
 	maxSubscribed = 64
 	maxFollowed   = 1000
-	// pollEvery is how often the store is asked for what was not heard.
+	// pollEvery is the time between two polls of the store, which cover lost notices.
 	pollEvery = 2 * time.Second
 )
 
-// subscriptions are those of this gateway's sessions and operators. Its lock is
-// a leaf but for what events are given to.
+// subscriptions holds this gateway's status subscriptions. Only the locks of the send callbacks
+// are taken below its lock.
 type subscriptions struct {
 	mu     sync.Mutex
-	by     map[string]*Subscription              // id
-	of     map[string]map[*Subscription]struct{} // task → who follows it
+	by     map[string]*Subscription              // by owner and id
+	of     map[string]map[*Subscription]struct{} // by task id
 	onAll  []func(change)
 	lastAt time.Time // of the last poll
 }
 
-// Subscription is told of the changes of a task, and of its descendants if it is
-// recursive.
+// Subscription receives the changes of a task. A recursive one also receives those of the
+// task's descendants.
 type Subscription struct {
 	ID, Task, owner string
 	recursive       bool
-	give            func(*aetherv1.TaskEvent)
-	seen            map[string]int64 // revision told of, of each task that is followed; at most maxFollowed
+	send            func(*aetherv1.TaskEvent)
+	seen            map[string]int64 // the last revision sent, for each followed task; at most maxFollowed
 	state           map[string]store.TaskState
 }
 
@@ -47,7 +47,8 @@ func (l *subscriptions) init() {
 	l.by, l.of = map[string]*Subscription{}, map[string]map[*Subscription]struct{}{}
 }
 
-// follow makes a task one of those of a subscription. The lock is held.
+// follow adds a task to a subscription, and returns false if that is full. The caller holds
+// l.mu.
 func (l *subscriptions) follow(x *Subscription, task string) bool {
 	if _, ok := x.seen[task]; ok {
 		return true
@@ -63,7 +64,7 @@ func (l *subscriptions) follow(x *Subscription, task string) bool {
 	return true
 }
 
-// dispatch gives a change to those who follow the task, or its parent.
+// dispatch sends a change to the subscribers of the task and of its parent.
 func (l *subscriptions) dispatch(c *change) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -85,28 +86,28 @@ func (l *subscriptions) dispatch(c *change) {
 	}
 }
 
-// changed tells of a change that is newer than what was told.
+// changed sends a change, unless the subscriber has already seen its revision.
 func (x *Subscription) changed(c *change) {
 	if c.Rev <= x.seen[c.ID] {
 		return
 	}
 	from := c.From
 	if known := x.state[c.ID]; known != "" {
-		from = known // also if something between was not heard
+		from = known // keeps the sequence consistent if a notice was lost
 	}
 	x.seen[c.ID], x.state[c.ID] = c.Rev, c.To
 	e := x.event(c)
 	e.Event = &aetherv1.TaskEvent_StatusChanged{StatusChanged: &aetherv1.TaskStatusChangedEvent{
 		FromStatus: Status(from), ToStatus: Status(c.To), Reason: c.Reason,
 	}}
-	x.give(e)
+	x.send(e)
 }
 
 func (x *Subscription) event(c *change) *aetherv1.TaskEvent {
 	return &aetherv1.TaskEvent{TaskId: c.ID, EmittedAtUnixMs: c.AtMS, Workspace: c.Workspace, ParentTaskId: c.Parent, SubscriptionId: x.ID}
 }
 
-// child tells of a change of a child of the task.
+// child sends the change of a child as a lifecycle event of its parent.
 func (x *Subscription) child(c *change) {
 	lifecycle := string(c.To)
 	if c.From == "" {
@@ -117,32 +118,33 @@ func (x *Subscription) child(c *change) {
 	e.Event = &aetherv1.TaskEvent_ChildLifecycle{ChildLifecycle: &aetherv1.TaskChildLifecycleEvent{
 		ChildTaskId: c.ID, ChildStatus: Status(c.To), Lifecycle: lifecycle,
 	}}
-	x.give(e)
+	x.send(e)
 }
 
-// Subscribe has events of a task given to a session until it ends the
-// subscription. What has changed after a time is told at once, as far as it is
-// the last change. give does not block.
-func (s *Service) Subscribe(ctx context.Context, c *Caller, op *aetherv1.TaskSubscriptionOperation, give func(*aetherv1.TaskEvent)) *aetherv1.TaskSubscriptionOperationResponse {
-	answer := &aetherv1.TaskSubscriptionOperationResponse{
+// Subscribe starts or ends a subscription to a task's status. If the task last changed after
+// the requested start time, the subscriber gets that change at once; earlier changes are not
+// replayed. send must not block.
+func (s *Service) Subscribe(ctx context.Context, c *Caller, op *aetherv1.TaskSubscriptionOperation, send func(*aetherv1.TaskEvent)) *aetherv1.TaskSubscriptionOperationResponse {
+	response := &aetherv1.TaskSubscriptionOperationResponse{
 		ClientRequestId: op.GetClientRequestId(), TaskId: op.GetTaskId(), SubscriptionId: op.GetSubscriptionId(),
 	}
 	var err *wireerr.Error
 	switch op.GetOp() {
 	case aetherv1.TaskSubscriptionOperation_OP_TYPE_SUBSCRIBE:
-		answer.SubscriptionId, err = s.subscribe(ctx, c, op, give)
+		response.SubscriptionId, err = s.subscribe(ctx, c, op, send)
 	case aetherv1.TaskSubscriptionOperation_OP_TYPE_UNSUBSCRIBE:
 		err = s.unsubscribe(c, op)
 	default:
 		err = wireerr.New(wireerr.InvalidArgument, "op %d of a subscription is unknown", op.GetOp())
 	}
-	if answer.Success = err == nil; err != nil {
-		answer.Error = err.Error()
+	response.Success = err == nil
+	if err != nil {
+		response.Error = err.Error()
 	}
-	return answer
+	return response
 }
 
-func (s *Service) subscribe(ctx context.Context, c *Caller, op *aetherv1.TaskSubscriptionOperation, give func(*aetherv1.TaskEvent)) (string, *wireerr.Error) {
+func (s *Service) subscribe(ctx context.Context, c *Caller, op *aetherv1.TaskSubscriptionOperation, send func(*aetherv1.TaskEvent)) (string, *wireerr.Error) {
 	if op.GetStartTimestampUnixMs() < 0 {
 		return "", wireerr.New(wireerr.InvalidArgument, "start_timestamp_unix_ms is negative")
 	}
@@ -150,7 +152,7 @@ func (s *Service) subscribe(ctx context.Context, c *Caller, op *aetherv1.TaskSub
 	if err != nil {
 		return "", err
 	}
-	x, err := s.follow(ctx, t, c.Session, op.GetSubscriptionId(), op.GetRecursive(), give)
+	x, err := s.follow(ctx, t, c.Session, op.GetSubscriptionId(), op.GetRecursive(), send)
 	if err != nil {
 		return "", err
 	}
@@ -160,19 +162,19 @@ func (s *Service) subscribe(ctx context.Context, c *Caller, op *aetherv1.TaskSub
 		if x.seen[t.ID] <= t.Rev {
 			e := x.event(&change{ID: t.ID, Workspace: t.Workspace, Parent: t.ParentID, AtMS: t.ChangedAt.UnixMilli()})
 			e.Event = &aetherv1.TaskEvent_StatusChanged{StatusChanged: &aetherv1.TaskStatusChangedEvent{ToStatus: Status(t.State), Reason: t.Reason}}
-			x.give(e)
+			x.send(e)
 		}
 	}
 	return x.ID, nil
 }
 
-// follow makes a subscription of an owner: a session, or an operator's stream.
-func (s *Service) follow(ctx context.Context, t *store.Task, owner, id string, recursive bool, give func(*aetherv1.TaskEvent)) (*Subscription, *wireerr.Error) {
+// follow creates a subscription. owner is the id of the session.
+func (s *Service) follow(ctx context.Context, t *store.Task, owner, id string, recursive bool, send func(*aetherv1.TaskEvent)) (*Subscription, *wireerr.Error) {
 	var below []store.Task
 	if recursive {
 		var err error
 		if below, err = s.o.Store.Tasks(ctx, store.TaskFilter{ParentID: t.ID, Descendants: true}, store.TaskPage{}, maxFollowed); err != nil {
-			return nil, s.away(err)
+			return nil, s.storeError(err)
 		}
 	}
 	if len(id) > maxID {
@@ -197,7 +199,7 @@ func (s *Service) follow(ctx context.Context, t *store.Task, owner, id string, r
 	case n >= maxSubscribed:
 		return nil, wireerr.New(wireerr.RateLimited, "a session may have %d subscriptions", maxSubscribed)
 	}
-	x := &Subscription{ID: id, Task: t.ID, owner: owner, recursive: recursive, give: give, seen: map[string]int64{}, state: map[string]store.TaskState{}}
+	x := &Subscription{ID: id, Task: t.ID, owner: owner, recursive: recursive, send: send, seen: map[string]int64{}, state: map[string]store.TaskState{}}
 	l.by[key] = x
 	for _, each := range append([]store.Task{*t}, below...) {
 		if l.follow(x, each.ID) {
@@ -224,7 +226,7 @@ func (s *Service) unsubscribe(c *Caller, op *aetherv1.TaskSubscriptionOperation)
 	return nil
 }
 
-// remove ends a subscription. The lock is held.
+// remove ends a subscription. The caller holds l.mu.
 func (l *subscriptions) remove(key string, x *Subscription) {
 	delete(l.by, key)
 	for task := range x.seen {
@@ -248,15 +250,16 @@ func (s *Service) Forget(session string) {
 	}
 }
 
-// OnChange has f called for every change that this gateway hears of: its own,
-// and, best effort, those of others. f does not block.
+// OnChange registers f for all transitions: reliably for those of this gateway, and best effort
+// for those of others. f must not block.
 func (s *Service) OnChange(f func(id string, state store.TaskState, attempt int32)) {
 	s.subs.mu.Lock()
 	defer s.subs.mu.Unlock()
 	s.subs.onAll = append(s.subs.onAll, func(c change) { f(c.ID, c.To, c.Attempt) })
 }
 
-// pollSubscribed asks the store for what subscribers have not heard.
+// pollSubscribed reads the followed tasks from the store, and sends the changes whose notices
+// were lost.
 func (s *Service) pollSubscribed(ctx context.Context) {
 	l := &s.subs
 	now := s.o.Now()
@@ -275,7 +278,7 @@ func (s *Service) pollSubscribed(ctx context.Context) {
 	for part := range slices.Chunk(ids, maxDue) {
 		tasks, err := s.o.Store.Tasks(ctx, store.TaskFilter{IDs: part}, store.TaskPage{}, len(part))
 		if err != nil {
-			s.troubled("reading subscribed tasks failed", err)
+			s.logFailure("reading subscribed tasks failed", err)
 			return
 		}
 		slices.SortFunc(tasks, func(a, b store.Task) int { return cmp.Compare(a.ChangedAt.UnixMilli(), b.ChangedAt.UnixMilli()) })
@@ -285,7 +288,7 @@ func (s *Service) pollSubscribed(ctx context.Context) {
 			l.mu.Lock()
 			for x := range l.of[t.ID] {
 				if x.state[t.ID] == t.State {
-					x.seen[t.ID] = max(x.seen[t.ID], t.Rev) // nothing that is told
+					x.seen[t.ID] = max(x.seen[t.ID], t.Rev) // the state is unchanged, so there is no event
 				} else {
 					x.changed(&c)
 				}

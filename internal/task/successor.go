@@ -14,9 +14,9 @@ const TypeA2A = "a2a"
 // errFinal ends the change of a retry that must create a successor.
 var errFinal = wireerr.New(wireerr.InvalidArgument, "the end of an A2A task is final")
 
-// succeed creates a new call with the request of an ended one. A call has at most one successor, so
-// a repeated retry returns the same one.
-func (s *Service) succeed(ctx context.Context, id string) (*store.Task, *wireerr.Error) {
+// createSuccessor creates a new call with the request of an ended one. A call has at most one
+// successor, so a repeated retry returns the same one.
+func (s *Service) createSuccessor(ctx context.Context, id string) (*store.Task, *wireerr.Error) {
 	t, ok, err := s.o.Store.Task(ctx, id)
 	if err == nil && !ok {
 		return nil, noTask()
@@ -25,9 +25,9 @@ func (s *Service) succeed(ctx context.Context, id string) (*store.Task, *wireerr
 		t.Payload, err = s.o.Store.TaskPayload(ctx, id)
 	}
 	if err != nil {
-		return nil, s.away(err)
+		return nil, s.storeError(err)
 	}
-	if err := s.room(ctx, t.Workspace); err != nil {
+	if err := s.checkOpenLimit(ctx, t.Workspace); err != nil {
 		return nil, err
 	}
 	next, created, err := s.Create(ctx, store.Task{
@@ -36,10 +36,10 @@ func (s *Service) succeed(ctx context.Context, id string) (*store.Task, *wireerr
 		Class: t.Class, Priority: t.Priority, Spec: t.Spec, Payload: t.Payload, MaxAttempts: t.MaxAttempts,
 	})
 	if err != nil {
-		return nil, s.away(err)
+		return nil, s.storeError(err)
 	}
 	if created {
-		s.queue(&next)
+		s.dispatch(&next)
 	}
 	return &next, nil
 }

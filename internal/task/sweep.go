@@ -12,19 +12,18 @@ const (
 	maxDue = 200
 	// maxPurged is how many events of expired tasks one round deletes.
 	maxPurged = 30_000
-	// serveEvery, gatewaysEvery and expireEvery are in sweeps.
+	// serveEvery, gatewaysEvery and expireEvery count ticks.
 	serveEvery    = 3
 	gatewaysEvery = 3
 	expireEvery   = 60
-	// untoldAfter is when a creator is told once more whose notice is not known to
-	// have been stored.
-	untoldAfter = 15 * time.Second
+	// renotifyAfter is the delay before an unconfirmed notice to a creator is repeated.
+	renotifyAfter = 15 * time.Second
 	// overdueAfter is when every gateway handles a due task, because the elected
 	// one may be unable to accept connections.
 	overdueAfter = 10 * time.Second
 )
 
-// tick looks after what is due, until the service ends.
+// tick runs the periodic work until the service closes.
 func (s *Service) tick() {
 	tick := time.NewTicker(s.o.Sweep)
 	defer tick.Stop()
@@ -47,14 +46,14 @@ func (s *Service) round(n int) {
 	ctx, cancel := context.WithTimeout(s.ctx, storeTimeout)
 	defer cancel()
 	s.accepting()
-	s.writeBeats(ctx)
-	s.writeTold(ctx)
-	s.tellReported()
-	s.chores.add(chore{kind: choreHello})
+	s.writeHeartbeats(ctx)
+	s.writeNotified(ctx)
+	s.publishReports()
+	s.chores.add(chore{kind: choreAdopt})
 	s.pollSubscribed(ctx)
 	if n%serveEvery == 0 {
 		s.reconcile(ctx)
-		s.serve(ctx)
+		s.servePools(ctx)
 	}
 	switch {
 	case s.elected():
@@ -64,9 +63,9 @@ func (s *Service) round(n int) {
 	}
 }
 
-// elected reports whether this is the gateway that sweeps: of those that live
-// the one with the lowest id. While that is not certain there may be several, or
-// none for a moment; transitions are guarded all the same.
+// elected reports whether this gateway has the lowest id, and so sweeps for the cluster. It is
+// true while presence is uncertain. Several gateways may then sweep, which is safe because
+// revisions guard every change.
 func (s *Service) elected() bool {
 	self := s.o.Presence.Self().ID
 	list, certain := s.o.Presence.Instances()
@@ -81,28 +80,28 @@ func (s *Service) elected() bool {
 	return true
 }
 
-// sweep is what one gateway does for all.
+// sweep is the elected gateway's part of the nth tick.
 func (s *Service) sweep(ctx context.Context, n int) {
 	if !s.sweepDue(ctx, 0) {
 		return
 	}
 	if n%gatewaysEvery == 0 {
-		s.orphans(ctx)
+		s.releaseOrphans(ctx)
 	}
 	if n%serveEvery == 0 {
-		s.makeUp(ctx)
+		s.sweepQueues(ctx)
 		s.launchPools(ctx)
 		_, err := s.o.Store.PurgeTaskEvents(ctx, maxPurged)
-		s.troubled("deleting the events of expired tasks failed", err)
+		s.logFailure("deleting the events of expired tasks failed", err)
 	}
 	if n%expireEvery == 1 {
 		_, err := s.o.Store.ExpireTasks(ctx, s.o.Now().Add(-s.o.Retention))
-		s.troubled("old tasks could not be removed", err)
+		s.logFailure("deleting expired tasks failed", err)
 	}
 }
 
-// sweepDue handles the tasks that have been due for some time. It reports false
-// if the store failed.
+// sweepDue handles the tasks whose deadline passed at least overdue ago. It returns false if
+// the store failed.
 func (s *Service) sweepDue(ctx context.Context, overdue time.Duration) bool {
 	for ctx.Err() == nil {
 		since, ok := s.accepting()
@@ -112,7 +111,7 @@ func (s *Service) sweepDue(ctx context.Context, overdue time.Duration) bool {
 		due, err := s.o.Store.DueTasks(ctx, s.o.Now().Add(-overdue), maxDue)
 		if err != nil {
 			s.uptime.interrupt(s.o.Now())
-			s.troubled("due tasks could not be read", err)
+			s.logFailure("reading due tasks failed", err)
 			return false
 		}
 		for i := range due {
@@ -125,13 +124,13 @@ func (s *Service) sweepDue(ctx context.Context, overdue time.Duration) bool {
 	return true
 }
 
-// due handles a task whose time has come. The gateway has accepted connections
-// since the given time.
+// due handles a task whose deadline has passed. The gateway has accepted connections since the
+// given time.
 func (s *Service) due(ctx context.Context, due *store.Task, since time.Time) {
 	until := s.extension(due, since, s.o.Now())
 	if until.IsZero() && !Suspended(due.State) {
-		if due.Launch != "" && s.starter() != nil {
-			s.starter().Due(ctx, *due)
+		if due.Launch != "" && s.launcher() != nil {
+			s.launcher().Due(ctx, *due)
 			return
 		}
 		if due.Launch == "" && !due.DisconnectedAt.IsZero() && s.recall(ctx, due) {
@@ -148,9 +147,9 @@ func (s *Service) due(ctx context.Context, due *store.Task, since time.Time) {
 		}
 		return s.expire(t, s.o.Now())
 	})
-	s.troubled("advancing a due task failed", err)
+	s.logFailure("advancing a due task failed", err)
 	if err == nil && due.State == store.TaskQueued && stored.State == store.TaskQueued && stored.DueAt.IsZero() {
-		s.queue(&stored)
+		s.dispatch(&stored)
 	}
 }
 
@@ -164,18 +163,18 @@ func (s *Service) expire(t *store.Task, now time.Time) error {
 		if !t.DisconnectedAt.IsZero() {
 			t.Launch = ""
 		}
-		return s.awaited(t, now)
+		return s.expireWait(t, now)
 	case t.State == store.TaskAssigned && t.Mode != store.TaskSelf && t.Launch == "":
 		return Move(t, Back, "its worker disconnected", now)
 	}
 	return s.fail(t, "its worker did not reconnect in time")
 }
 
-// orphans looks after tasks that gateways held which live no longer.
-func (s *Service) orphans(ctx context.Context) {
+// releaseOrphans releases the tasks that dead gateways held.
+func (s *Service) releaseOrphans(ctx context.Context) {
 	held, err := s.o.Store.TaskGateways(ctx)
 	if err != nil {
-		s.troubled("gateways that hold tasks could not be read", err)
+		s.logFailure("reading the gateways that hold tasks failed", err)
 		return
 	}
 	list, certain := s.o.Presence.Instances()
@@ -188,23 +187,23 @@ func (s *Service) orphans(ctx context.Context) {
 	}
 	for _, gateway := range held {
 		if !live[gateway] {
-			s.orphansOf(ctx, gateway)
+			s.releaseOrphansOf(ctx, gateway)
 		}
 	}
 }
 
-func (s *Service) orphansOf(ctx context.Context, gateway string) {
+func (s *Service) releaseOrphansOf(ctx context.Context, gateway string) {
 	var page store.TaskPage
 	for {
 		tasks, err := s.o.Store.Tasks(ctx, store.TaskFilter{HolderGateway: gateway, Active: true}, page, maxDue)
 		if err != nil {
-			s.troubled("reading the tasks of a dead gateway failed", err)
+			s.logFailure("reading the tasks of a dead gateway failed", err)
 			return
 		}
 		for i := range tasks {
 			t := &tasks[i]
 			page = store.TaskPage{CreatedAt: t.CreatedAt, ID: t.ID}
-			s.orphan(ctx, t)
+			s.releaseOrphan(ctx, t)
 		}
 		if len(tasks) < maxDue || ctx.Err() != nil {
 			return
@@ -212,9 +211,9 @@ func (s *Service) orphansOf(ctx context.Context, gateway string) {
 	}
 }
 
-// serve hands out what waits for workers of this gateway and was not handed out
-// when it came, because a notice was lost or something was away.
-func (s *Service) serve(ctx context.Context) {
+// servePools assigns the queued tasks of the pools that have a local worker with room. It
+// covers lost notices and failed assignments.
+func (s *Service) servePools(ctx context.Context) {
 	s.workers.mu.Lock()
 	idle := len(s.workers.pools) == 0
 	s.workers.mu.Unlock()
@@ -223,7 +222,7 @@ func (s *Service) serve(ctx context.Context) {
 	}
 	s.eachQueuedPool(ctx, func(p store.Pool) {
 		for _, calls := range []bool{false, true} {
-			if w, _, _ := s.workers.willing(p, calls, nil); w != nil {
+			if w, _, _ := s.workers.bestOfPool(p, calls, nil); w != nil {
 				s.chores.add(chore{kind: chorePool, pool: p, calls: calls})
 			}
 		}
@@ -233,10 +232,10 @@ func (s *Service) serve(ctx context.Context) {
 // eachQueuedPool calls f for the pools that have queued tasks.
 func (s *Service) eachQueuedPool(ctx context.Context, f func(store.Pool)) {
 	var after store.Pool
-	for range maxRounds {
+	for range maxPages {
 		pools, err := s.o.Store.QueuedPools(ctx, after, maxDue)
 		if err != nil {
-			s.troubled("queues of pools could not be read", err)
+			s.logFailure("reading the pools with queued tasks failed", err)
 			return
 		}
 		for _, p := range pools {
@@ -249,24 +248,24 @@ func (s *Service) eachQueuedPool(ctx context.Context, f func(store.Pool)) {
 	}
 }
 
-// maxRounds bounds how many pages of queues one sweep reads.
-const maxRounds = 20
+// maxPages bounds the pages of queues that one sweep reads.
+const maxPages = 20
 
-// makeUp hands out, or has started, what is queued for identities, tells
-// creators who may not have been told, and ends what has waited too long.
-func (s *Service) makeUp(ctx context.Context) {
+// sweepQueues dispatches the tasks that are queued for identities, repeats unconfirmed notices
+// to creators, and fails the tasks that have been queued for longer than Retention.
+func (s *Service) sweepQueues(ctx context.Context) {
 	after := ""
-	for range maxRounds {
+	for range maxPages {
 		targets, err := s.o.Store.QueuedTargets(ctx, after, maxDue)
 		if err != nil {
-			s.troubled("queues of identities could not be read", err)
+			s.logFailure("reading the identities with queued tasks failed", err)
 			return
 		}
 		for _, target := range targets {
 			after = target
 			held, certain := s.o.Presence.Held(target)
 			to, ok := addressOf(target)
-			if held || ok && certain && s.starter() != nil && s.starter().Launchable(to.Workspace(), to.Implementation()) {
+			if held || ok && certain && s.launcher() != nil && s.launcher().Launchable(to.Workspace(), to.Implementation()) {
 				s.chores.addQueues(chore{kind: choreTarget, id: target})
 			}
 		}
@@ -275,21 +274,21 @@ func (s *Service) makeUp(ctx context.Context) {
 		}
 	}
 	own, err := s.o.Store.QueuedTasks(ctx, store.TaskFilter{Modes: []store.TaskMode{store.TaskSelf}}, maxDue)
-	s.troubled("reading the queued tasks of creators failed", err)
+	s.logFailure("reading the queued tasks of creators failed", err)
 	for i := range own {
-		s.queue(&own[i])
+		s.dispatch(&own[i])
 	}
-	untold, err := s.o.Store.UntoldTasks(ctx, s.o.Now().Add(-untoldAfter), maxDue)
-	s.troubled("reading pending creator notifications failed", err)
-	for i := range untold {
-		s.tellAgain(&untold[i])
+	unnotified, err := s.o.Store.UntoldTasks(ctx, s.o.Now().Add(-renotifyAfter), maxDue)
+	s.logFailure("reading pending creator notifications failed", err)
+	for i := range unnotified {
+		s.renotify(&unnotified[i])
 	}
 	expired := s.o.Now().Add(-s.o.Retention)
 	if s.Interrupted(expired) {
 		return
 	}
 	old, err := s.o.Store.TasksQueuedBefore(ctx, expired, maxDue)
-	s.troubled("reading overdue queued tasks failed", err)
+	s.logFailure("reading overdue queued tasks failed", err)
 	for i := range old {
 		_, err := s.Change(ctx, old[i].ID, func(t *store.Task) error {
 			if t.State != store.TaskQueued || !t.DueAt.IsZero() || s.o.Now().Sub(t.ChangedAt) < s.o.Retention {
@@ -297,6 +296,6 @@ func (s *Service) makeUp(ctx context.Context) {
 			}
 			return Move(t, Fail, "no worker claimed it in time", s.o.Now())
 		})
-		s.troubled("failing an overdue queued task did not succeed", err)
+		s.logFailure("ending an overdue queued task failed", err)
 	}
 }

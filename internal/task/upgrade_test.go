@@ -57,7 +57,7 @@ func TestUpgradeRecoversStrandedTasksAndCountsOpenOnes(t *testing.T) {
 	defer net.Close()
 	s := New(Options{Store: db, Router: &slowLog{}, Peers: net, Presence: leases})
 	defer s.Close()
-	s.orphans(ctx)
+	s.releaseOrphans(ctx)
 	if found, err := FindStranded(ctx, db, func(store.Task) bool { return false }); len(found) > 0 || err != nil {
 		t.Errorf("stranded: %v, %v", found, err)
 	}

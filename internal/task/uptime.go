@@ -22,7 +22,7 @@ func (u *uptime) interrupt(now time.Time) {
 	u.since = now
 }
 
-// Drain says that the gateway accepts no more connections.
+// Drain records that the gateway accepts no more connections.
 func (s *Service) Drain() {
 	s.uptime.mu.Lock()
 	defer s.uptime.mu.Unlock()

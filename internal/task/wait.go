@@ -12,16 +12,16 @@ import (
 	"github.com/aether-gateway/gateway/internal/wireerr"
 )
 
-// Bounds of a wait.
+// Limits of a wait.
 const (
 	maxDependsOn = 64
 	maxWait      = 30 * 24 * time.Hour
-	// maxCircle bounds how many tasks are looked at for a circle of waits.
-	maxCircle = 1000
+	// maxCycleSearch bounds the tasks that the search for a dependency cycle reads.
+	maxCycleSearch = 1000
 )
 
-// waits are the events of the reasons to wait.
-var waits = map[aetherv1.WaitReason]Event{
+// waitEvents maps each reason to wait to its event.
+var waitEvents = map[aetherv1.WaitReason]Event{
 	aetherv1.WaitReason_WAIT_REASON_INPUT:       AwaitInput,
 	aetherv1.WaitReason_WAIT_REASON_AUTHORITY:   AwaitAuthority,
 	aetherv1.WaitReason_WAIT_REASON_DEPENDENCY:  AwaitDependency,
@@ -36,7 +36,7 @@ func (s *Service) pauseAsWait(ctx context.Context, c *Caller, op *aetherv1.TaskO
 	}
 	t, ok, err := s.o.Store.Task(ctx, op.GetTaskId())
 	if err != nil {
-		return nil, s.away(err)
+		return nil, s.storeError(err)
 	}
 	wait := proto.CloneOf(op)
 	wait.Op = aetherv1.TaskOperation_OP_TYPE_WAIT_FOR
@@ -47,7 +47,7 @@ func (s *Service) pauseAsWait(ctx context.Context, c *Caller, op *aetherv1.TaskO
 	return op, nil
 }
 
-// prepareWait reads what a task is to wait for, and records for which others.
+// prepareWait validates a WAIT_FOR, and stores the task's dependencies.
 func (s *Service) prepareWait(ctx context.Context, c *Caller, op *aetherv1.TaskOperation) (*Wait, *wireerr.Error) {
 	w, err := waitOf(op.GetWaitSpec(), s.o.Now())
 	if err != nil {
@@ -68,24 +68,24 @@ func (s *Service) prepareWait(ctx context.Context, c *Caller, op *aetherv1.TaskO
 			return nil, err
 		}
 	}
-	if err := s.checkCircle(ctx, t.ID, w.DependsOn); err != nil {
+	if err := s.checkCycle(ctx, t.ID, w.DependsOn); err != nil {
 		return nil, err
 	}
 	if len(w.DependsOn) > 0 {
-		// Before the task waits, so that no end is missed.
+		// The dependencies are stored before the transition, so that no end of one is missed.
 		if err := s.o.Store.WaitTask(ctx, t.ID, w.DependsOn); err != nil {
-			return nil, s.away(err)
+			return nil, s.storeError(err)
 		}
 	}
 	return w, nil
 }
 
-// waitOf checks a WaitSpec.
+// waitOf validates and converts a WaitSpec.
 func waitOf(p *aetherv1.WaitSpec, now time.Time) (*Wait, *wireerr.Error) {
 	bad := func(format string, args ...any) (*Wait, *wireerr.Error) {
 		return nil, wireerr.New(wireerr.InvalidArgument, "wait_spec: "+format, args...)
 	}
-	if _, ok := waits[p.GetReason()]; !ok {
+	if _, ok := waitEvents[p.GetReason()]; !ok {
 		return bad("reason is unknown")
 	}
 	h := p.GetHibernation()
@@ -118,9 +118,9 @@ func waitOf(p *aetherv1.WaitSpec, now time.Time) (*Wait, *wireerr.Error) {
 	}, nil
 }
 
-// checkCircle refuses a wait that could never end, because those waited for
-// wait for the task.
-func (s *Service) checkCircle(ctx context.Context, id string, on []string) *wireerr.Error {
+// checkCycle rejects a wait whose dependencies wait for the task itself, directly or
+// indirectly.
+func (s *Service) checkCycle(ctx context.Context, id string, on []string) *wireerr.Error {
 	seen := map[string]bool{}
 	for next := on; len(next) > 0; {
 		var level []string
@@ -129,12 +129,12 @@ func (s *Service) checkCircle(ctx context.Context, id string, on []string) *wire
 				continue
 			}
 			seen[other] = true
-			if len(seen) > maxCircle {
+			if len(seen) > maxCycleSearch {
 				return wireerr.New(wireerr.InvalidArgument, "too many tasks wait for each other")
 			}
 			t, ok, err := s.o.Store.Task(ctx, other)
 			if err != nil {
-				return s.away(err)
+				return s.storeError(err)
 			}
 			w := decodeWait(t.Wait)
 			if !ok || w == nil || t.State != store.TaskWaitingDependency {
@@ -152,25 +152,25 @@ func (s *Service) checkCircle(ctx context.Context, id string, on []string) *wire
 	return nil
 }
 
-// await makes a task wait.
+// await suspends a task until w is met.
 func (s *Service) await(t *store.Task, w *Wait, why string, now time.Time) error {
-	if err := Move(t, waits[aetherv1.WaitReason(w.Reason)], why, now); err != nil {
+	if err := Move(t, waitEvents[aetherv1.WaitReason(w.Reason)], why, now); err != nil {
 		return err
 	}
 	t.Wait = w.encode()
 	t.DueAt = wakeAt(t, now)
 	if len(w.DependsOn) > 0 {
-		s.chores.add(chore{kind: choreCheck, id: t.ID}) // some may have ended before
+		s.chores.add(chore{kind: choreCheck, id: t.ID}) // a dependency may have ended already
 	}
 	return nil
 }
 
-// recheckEvery is how often it is looked after a task that waits for others, as
-// their ends may have been missed.
+// recheckEvery is the time between two checks of a task's dependencies. They cover a missed
+// end.
 const recheckEvery = time.Minute
 
-// wakeAt is when a waiting task is looked at; zero: not before something
-// happens.
+// wakeAt returns the next deadline of a waiting task: its timeout, its wake time or the next
+// recheck. It returns zero if there is none.
 func wakeAt(t *store.Task, now time.Time) time.Time {
 	w := decodeWait(t.Wait)
 	if w == nil || t.State == store.TaskQueued {
@@ -188,7 +188,7 @@ func wakeAt(t *store.Task, now time.Time) time.Time {
 	return first
 }
 
-// timeoutAt is when a wait of that length ends, in Unix ms; 0: never.
+// timeoutAt returns the end of a wait of ms milliseconds, in Unix ms. 0 means no timeout.
 func timeoutAt(ms int64, now time.Time) int64 {
 	if ms == 0 {
 		return 0
@@ -196,8 +196,9 @@ func timeoutAt(ms int64, now time.Time) int64 {
 	return now.UnixMilli() + ms
 }
 
-// awaited moves a task whose wait is over: it goes on, or has waited in vain.
-func (s *Service) awaited(t *store.Task, now time.Time) error {
+// expireWait is the change of a waiting task that is due. The task resumes at its wake time,
+// and its attempt fails at its timeout. Otherwise its dependencies are checked.
+func (s *Service) expireWait(t *store.Task, now time.Time) error {
 	w := decodeWait(t.Wait)
 	switch {
 	case t.State == store.TaskQueued || t.State.Over() || w == nil:
@@ -213,16 +214,16 @@ func (s *Service) awaited(t *store.Task, now time.Time) error {
 	return nil
 }
 
-// maxWaiters is how many waiting tasks are looked at at a time.
+// maxWaiters is the number of dependents that one query reads.
 const maxWaiters = 200
 
-// wakeWaiters looks after the tasks that wait for one that has ended.
+// wakeWaiters checks the dependents of a task that has ended.
 func (s *Service) wakeWaiters(ctx context.Context, id string) {
 	after := ""
 	for {
 		waiters, err := s.o.Store.TaskWaiters(ctx, id, after, maxWaiters)
 		if err != nil {
-			s.troubled("reading a task's dependents failed", err)
+			s.logFailure("reading a task's dependents failed", err)
 			return
 		}
 		for _, waiter := range waiters {
@@ -235,11 +236,11 @@ func (s *Service) wakeWaiters(ctx context.Context, id string) {
 	}
 }
 
-// checkWait lets a task go on if those that it waits for have ended.
+// checkWait resumes a task if its dependencies have ended: all of them, or one with [Wait.Any].
 func (s *Service) checkWait(ctx context.Context, id string) {
 	t, ok, err := s.o.Store.Task(ctx, id)
 	if err != nil || !ok || !waiting(&t) {
-		s.troubled("reading a waiting task failed", err)
+		s.logFailure("reading a waiting task failed", err)
 		return
 	}
 	w := decodeWait(t.Wait)
@@ -248,10 +249,10 @@ func (s *Service) checkWait(ctx context.Context, id string) {
 	}
 	awaited, err := s.o.Store.Tasks(ctx, store.TaskFilter{IDs: w.DependsOn, Active: true}, store.TaskPage{}, len(w.DependsOn))
 	if err != nil {
-		s.troubled("reading a task's dependencies failed", err)
+		s.logFailure("reading a task's dependencies failed", err)
 		return
 	}
-	// What does not exist any more has ended long ago.
+	// A dependency that no longer exists has ended and expired.
 	if len(awaited) > 0 && (!w.Any || len(awaited) == len(w.DependsOn)) {
 		return
 	}
@@ -262,7 +263,7 @@ func (s *Service) checkWait(ctx context.Context, id string) {
 		}
 		return resume(t, "its dependencies have ended", s.o.Now())
 	})
-	s.troubled("resuming a waiting task failed", err)
+	s.logFailure("resuming a waiting task failed", err)
 }
 
 func waiting(t *store.Task) bool {

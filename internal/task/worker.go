@@ -17,10 +17,10 @@ const (
 	// DefaultMaxTasks and MaxTasks are the default and the upper bound of
 	// [Worker.MaxTasks] for a client that negotiated the tasks extension.
 	DefaultMaxTasks, MaxTasks = 16, 1024
-	// Any other client gets pool tasks while it holds fewer than maxPooled tasks,
-	// and targeted ones while it holds fewer than maxHanded.
-	maxPooled = 16
-	maxHanded = 128
+	// Any other client gets pool tasks while it holds fewer than maxPooled tasks, and targeted
+	// ones while it holds fewer than maxTargeted.
+	maxPooled   = 16
+	maxTargeted = 128
 )
 
 // Worker is a session that can hold tasks. Its exported fields do not change
@@ -28,7 +28,7 @@ const (
 type Worker struct {
 	Identity, Session string
 	Principal         acl.Principal
-	// Implementation is whose pool it works in; empty: in none.
+	// Implementation names the worker's pool. It is empty if the worker is in none.
 	Implementation string
 	// Instance identifies the client process across its sessions. It is empty,
 	// and MaxTasks is 0, unless the client negotiated the tasks extension.
@@ -37,16 +37,17 @@ type Worker struct {
 	MaxTasks int
 	// WantsRunning reports that the client has asked for [aetherv1.RunningTasks]. It needs Notify.
 	WantsRunning bool
-	// Deliver gives the session a frame, unless too much waits for it or it is
-	// about to end. It does not block. Nil: the session gets no assignments.
+	// Deliver queues a frame for the session. It returns false if the session's queue is full
+	// or the session is ending. It must not block. It is nil if the session takes no
+	// assignments.
 	Deliver func(*aetherv1.DownstreamMessage) bool
-	// Notify gives the session a small frame. It does not block, and may be nil.
+	// Notify queues a small frame for the session. It must not block, and may be nil.
 	Notify func(*aetherv1.DownstreamMessage)
 
 	s            *Service
 	callAttempts atomic.Int32 // ServeCalls.max_attempts
 	prompt       atomic.Bool  // its last claim of a call arrived within ClaimWait
-	// The workers' lock guards the rest.
+	// workers.mu guards the remaining fields.
 	slots   map[string]*slot // by task id; bounded by the open tasks of workspaces
 	tasks   capacity         // its limit is MaxTasks
 	calls   capacity         // its limit is ServeCalls.concurrency
@@ -87,16 +88,16 @@ type slot struct {
 	announced     bool // the session got the assignment, or needs none
 }
 
-// workers are those of this gateway. Only the locks of the chores and of a
-// session's mailbox are taken below its lock.
+// workers indexes this gateway's workers. Only the locks of the chores and of a session's
+// mailbox are taken below its lock.
 type workers struct {
 	mu       sync.Mutex
 	by       map[string]*Worker              // by identity, until Leave
 	sessions map[string]*Worker              // by session, until their tasks are released
 	pools    map[string]map[*Worker]struct{} // by implementation
 	holders  map[string]*Worker              // by task id, for stored slots
-	fresh    []*Worker                       // to be welcomed; at most one for each session
-	clock    uint64
+	fresh    []*Worker                       // waiting for adoptNew; at most one for each session
+	clock    uint64                          // counts confirmations of slots; see compare
 }
 
 func (ws *workers) init() {
@@ -104,7 +105,7 @@ func (ws *workers) init() {
 	ws.pools = map[string]map[*Worker]struct{}{}
 }
 
-// Join makes a worker known. It is called when its session can take frames.
+// Join registers a worker. Its session must be ready to take frames.
 func (s *Service) Join(w *Worker) {
 	w.s, w.slots, w.tasks.limit = s, map[string]*slot{}, w.MaxTasks
 	s.workers.mu.Lock()
@@ -119,7 +120,7 @@ func (s *Service) Join(w *Worker) {
 	}
 	s.workers.fresh = append(s.workers.fresh, w)
 	s.workers.mu.Unlock()
-	s.chores.add(chore{kind: choreHello})
+	s.chores.add(chore{kind: choreAdopt})
 }
 
 // Leave stops the assignment of tasks to the worker. It does not block.
@@ -162,7 +163,7 @@ func (w *Worker) Release(clean bool) {
 	s.workers.mu.Unlock()
 	if !clean {
 		for _, id := range ids {
-			s.chores.add(chore{kind: choreLeft, id: id, worker: w})
+			s.chores.add(chore{kind: choreRelease, id: id, worker: w})
 		}
 		return
 	}
@@ -173,17 +174,16 @@ func (w *Worker) Release(clean bool) {
 	}
 }
 
-// find returns the worker of an identity, nil if it is not at this gateway.
+// find returns the local worker of an identity, or nil.
 func (ws *workers) find(identity string) *Worker {
 	ws.mu.Lock()
 	defer ws.mu.Unlock()
 	return ws.by[identity]
 }
 
-// willing returns the worker of a pool that has the least to do; nil if there is
-// none. Those whose id is their own come first: to be handed work is all they
-// are for. present reports whether the pool has any worker here, with room or not.
-func (ws *workers) willing(pool store.Pool, calls bool, missed []string) (best *Worker, rank int, present bool) {
+// bestOfPool returns the local worker of a pool that has room and the lowest rank, or nil.
+// present reports whether the pool has any local worker, with room or not.
+func (ws *workers) bestOfPool(pool store.Pool, calls bool, missed []string) (best *Worker, rank int, present bool) {
 	ws.mu.Lock()
 	defer ws.mu.Unlock()
 	for c := range ws.pools[pool.Implementation] {
@@ -200,7 +200,8 @@ func (ws *workers) willing(pool store.Pool, calls bool, missed []string) (best *
 	return best, rank, present
 }
 
-// rank orders the workers of a pool. The lock is held.
+// rank orders the workers of a pool by load. At equal load a non-unique task comes first,
+// because it exists only to take pool work. The caller holds workers.mu.
 func (w *Worker) rank(calls bool) int {
 	c := w.capacity(calls)
 	rank := (c.used + c.lingering) * 4
@@ -216,7 +217,7 @@ func (w *Worker) rank(calls bool) int {
 	return rank
 }
 
-// room is how many further tasks of a mode the worker takes. The lock is held.
+// room returns how many further tasks of a mode the worker takes. The caller holds workers.mu.
 func (w *Worker) room(mode store.TaskMode, calls bool) int {
 	c := w.capacity(calls)
 	switch {
@@ -225,11 +226,11 @@ func (w *Worker) room(mode store.TaskMode, calls bool) int {
 	case mode == store.TaskPool:
 		return maxPooled - c.used
 	}
-	return maxHanded - c.used
+	return maxTargeted - c.used
 }
 
-// declines reports whether the worker has no room for a task that may be queued,
-// and remembers that. The lock is held.
+// declines reports whether the worker has no room for a task that may be queued. It records a
+// refusal, so that the next free slot serves the queues. The caller holds workers.mu.
 func (w *Worker) declines(mode store.TaskMode, calls bool) bool {
 	if w.room(mode, calls) > 0 {
 		return false
@@ -246,8 +247,8 @@ func (ws *workers) adopted(w *Worker) bool {
 	return w.adopted
 }
 
-// wanted is how many tasks of its identity's queue to read for a worker; 0 if it is
-// full. It includes those being assigned, and one more to find the end of the queue.
+// wanted returns how many tasks to read from the queue of a worker's identity, or 0 if the
+// worker is full. It includes those being assigned, and one more to find the end of the queue.
 func (ws *workers) wanted(w *Worker, calls bool) int {
 	ws.mu.Lock()
 	defer ws.mu.Unlock()
@@ -260,5 +261,5 @@ func (ws *workers) wanted(w *Worker, calls bool) int {
 			n++
 		}
 	}
-	return min(n, maxServed)
+	return min(n, assignPage)
 }

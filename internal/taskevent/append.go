@@ -23,9 +23,9 @@ type Write struct {
 }
 
 const (
-	// maxRaces is how often an append is numbered again because its seq was taken.
+	// maxRaces bounds how often an append is renumbered because another write took its seq.
 	maxRaces = 12
-	// maxLoading is how many appends read the store at once.
+	// maxLoading bounds the appends that read the store concurrently.
 	maxLoading = 2
 )
 
@@ -44,7 +44,7 @@ type tail struct {
 	used  bool // since the last eviction; guarded by tails.mu
 }
 
-// tails are those of recent appends. The request rates bound their number.
+// tails holds the tails of recent appends. The request rate limits bound their number.
 type tails struct {
 	mu      sync.Mutex
 	by      map[string]*tail
@@ -145,11 +145,13 @@ func (l *Log) load(ctx context.Context, t *tail, id string, holds func(*store.Ta
 		return ctx.Err()
 	}
 	t.session = ""
-	if t.last, err = l.Last(ctx, id); err != nil {
+	t.last, err = l.Last(ctx, id)
+	if err != nil {
 		return err
 	}
 	var found bool
-	if t.task, found, err = l.o.Store.Task(ctx, id); err != nil {
+	t.task, found, err = l.o.Store.Task(ctx, id)
+	if err != nil {
 		return err
 	}
 	if !found {
@@ -167,9 +169,10 @@ func (l *Log) Last(ctx context.Context, id string) (store.TaskEvent, error) {
 	return e, err
 }
 
-// Prepare returns the rows of w for [store.TaskEvents.UpdateTaskWithEvents],
-// without those that are already stored. It fails if the task's history is full, even if w
-// has no events; without events, also if the storage quota has no room. The errors are those of [Log.Append].
+// Prepare returns the rows of w for [store.TaskEvents.UpdateTaskWithEvents], without those that
+// are already stored. It fails if the task's history is full, even if w has no events. Without
+// events it also fails if the storage quota has no room. The errors are those of
+// [Service.Append].
 func (l *Log) Prepare(ctx context.Context, t *store.Task, w Write) ([]store.TaskEvent, error) {
 	last, err := l.Last(ctx, t.ID)
 	if err != nil {
@@ -193,7 +196,8 @@ func (l *Log) checkQuota(ctx context.Context, t *store.Task, last *store.TaskEve
 	return err
 }
 
-// number makes the rows that follow last, and applies the limits.
+// number builds the rows that follow last, and applies the size limit. It skips the events that
+// an earlier request of the turn has stored, so a retry is idempotent.
 func (l *Log) number(t *store.Task, last *store.TaskEvent, w Write) ([]store.TaskEvent, error) {
 	next, events := *last, w.Events
 	if w.Turn != 0 {

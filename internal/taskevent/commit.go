@@ -38,7 +38,8 @@ func (l *Log) flush(group []*pending) {
 	ids := make([]string, len(group))
 	for i, p := range group {
 		ids[i] = p.events[0].TaskID
-		if p.stored, p.err = err == nil && stored[i], err; p.stored {
+		p.stored, p.err = err == nil && stored[i], err
+		if p.stored {
 			l.hub.offer(p.events)
 		} else {
 			l.Wake(ids[i]) // an earlier try of the statement may have stored it

@@ -36,7 +36,7 @@ var (
 	}
 )
 
-// Wire returns an event as clients get it. It shares the data.
+// Wire converts an event to its protocol message. The result shares e.Data.
 func Wire(e *store.TaskEvent) *aetherv1.StoredEvent {
 	w := &aetherv1.StoredEvent{
 		Seq: uint64(e.Seq), Attempt: e.Attempt, Kind: wireKinds[e.Kind], Name: e.Name, MediaType: e.MediaType, Data: e.Data, AtMs: e.At.UnixMilli(),

@@ -47,7 +47,8 @@ func (l *Log) Fold(ctx context.Context, t *store.Task, maxBytes int) (*Folded, e
 				return f, nil
 			}
 			keep := e.Kind == store.EventInput || Asks(e) || isOutput(e) && e.Attempt == t.Attempt
-			if f.Truncated = keep && !f.add(e, maxBytes); f.Truncated {
+			f.Truncated = keep && !f.add(e, maxBytes)
+			if f.Truncated {
 				return f, nil
 			}
 			f.LastSeq = e.Seq

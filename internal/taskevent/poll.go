@@ -9,17 +9,17 @@ import (
 	"github.com/aether-gateway/gateway/internal/wireerr"
 )
 
-// maxAuthorised is how many tasks one statement of the poll reads.
-const maxAuthorised = 200
+// pollPage is the number of tasks that one statement of the poll reads.
+const pollPage = 200
 
-// Poll authorises all subscriptions again, and makes those that were idle since
-// the last poll read the store. The log calls it periodically.
+// Poll authorises all subscriptions again, and makes those that were idle since the last poll
+// read the store. The service calls it every pollEvery.
 func (l *Log) Poll() {
 	l.hub.mu.Lock()
 	clear(l.hub.expected)
 	l.hub.mu.Unlock()
 	all := l.hub.subscribers()
-	for ids := range slices.Chunk(slices.Collect(maps.Keys(all)), maxAuthorised) {
+	for ids := range slices.Chunk(slices.Collect(maps.Keys(all)), pollPage) {
 		if err := l.poll(ids, all); err != nil {
 			l.warn("reading subscribed tasks failed; retrying", err)
 			return
@@ -91,7 +91,7 @@ func (l *Log) checkCursor(ctx context.Context, x *subscription) bool {
 	return err == nil
 }
 
-// fail ends a subscription with an error. The lock is held.
+// fail ends a subscription with an error. The caller holds h.mu.
 func (h *hub) fail(x *subscription, err *wireerr.Error) {
 	x.failure = err
 	h.wake(x)

@@ -22,7 +22,7 @@ const (
 	storeBackoff = 500 * time.Millisecond
 )
 
-// job is what a subscription had to do when it left the queue.
+// job is a subscription's pending work at the time it left the queue.
 type job struct {
 	*subscription
 	events []store.TaskEvent // nil: read the store
@@ -70,7 +70,8 @@ func (h *hub) suspend(subs []*subscription) (suspended []*subscription) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	for _, x := range subs {
-		if x.stale, x.fresh = true, nil; !x.queued {
+		x.stale, x.fresh = true, nil
+		if !x.queued {
 			x.queued = true
 			suspended = append(suspended, x)
 		}
@@ -101,7 +102,8 @@ func (l *Log) round(jobs []job) (later []*subscription, backoff time.Duration) {
 			l.deliver(x, store.TaskEventPage{Events: j.events})
 		default:
 			c := store.TaskCursor{TaskID: x.request.GetTaskId(), After: x.last.Seq}
-			if readers[c] = append(readers[c], x); len(readers[c]) == 1 {
+			readers[c] = append(readers[c], x)
+			if len(readers[c]) == 1 {
 				cursors = append(cursors, c)
 			}
 		}
@@ -141,7 +143,8 @@ func (l *Log) deliver(x *subscription, page store.TaskEventPage) {
 			page.More = true
 			break
 		}
-		if x.last = *e; e.Kind != store.EventStatus {
+		x.last = *e
+		if e.Kind != store.EventStatus {
 			x.last.Data = nil
 		}
 		if !r.GetSkipOutput() || !isOutput(e) {
@@ -172,7 +175,8 @@ func (l *Log) deliver(x *subscription, page store.TaskEventPage) {
 	}
 }
 
-// finish sends the last batch. The subscription's id is free before the client has it.
+// finish sends the last batch. It first removes the subscription, so that the client can reuse
+// the id at once.
 func (l *Log) finish(x *subscription, b *aetherv1.TaskEventBatch) {
 	l.hub.mu.Lock()
 	l.hub.remove(x)

@@ -20,7 +20,7 @@ const (
 	maxFresh = 8
 )
 
-// Sink takes the batches of a session. Its methods do not block.
+// Sink takes the batches of a session. Its methods must not block.
 type Sink interface {
 	// Ready reports whether the sink has room for a batch. While it has none, the
 	// events stay in the store.
@@ -42,7 +42,7 @@ type subscription struct {
 	cursor  atomic.Pointer[cursor] // of last, for the poll
 	checked atomic.Int64           // the task's ChangedAt when the poll last compared the cursor with the store
 
-	// The hub's lock guards these.
+	// hub.mu guards these.
 	queued  bool              // it is in hub.queue
 	stale   bool              // the store may have events beyond fresh
 	fresh   []store.TaskEvent // consecutive events that this gateway has just stored
@@ -86,7 +86,7 @@ func (l *Log) Subscribe(session string, r *aetherv1.SubscribeTaskEvents, last st
 	return err
 }
 
-// add checks and registers a subscription. The lock is held.
+// add validates and registers a subscription. The caller holds h.mu.
 func (h *hub) add(x *subscription) *wireerr.Error {
 	session, r := x.session, x.request
 	id := r.GetSubscriptionId()
@@ -152,7 +152,7 @@ func (h *hub) offer(events []store.TaskEvent) {
 	h.pass(events)
 }
 
-// pass is offer with the lock held, as it is below.
+// pass is offer for a caller that holds h.mu, which wake, enqueue and remove also require.
 func (h *hub) pass(events []store.TaskEvent) {
 	for x := range h.tasks[events[0].TaskID] {
 		switch n := len(x.fresh); {

@@ -11,7 +11,7 @@ import (
 // maxJoined bounds the text that one repeated event joins.
 const maxJoined = 64 << 10
 
-// Turns is what the history of a call says about its next turn.
+// Turns is the state of a call's conversation, derived from its events.
 type Turns struct {
 	// Question is the status of the question that is open, or was open when the call ended; else nil.
 	Question *store.TaskEvent
@@ -48,7 +48,7 @@ func (l *Log) Reply(ctx context.Context, id string) (*store.TaskEvent, error) {
 	return t.Reply, err
 }
 
-// each passes on the events after a seq.
+// each calls take for every event after a seq.
 func (l *Log) each(ctx context.Context, id string, after int64, take func(*store.TaskEvent)) error {
 	for more := true; more; {
 		page, err := l.Read(ctx, id, after)

@@ -11,10 +11,10 @@ import (
 	"github.com/aether-gateway/gateway/internal/wireerr"
 )
 
-// maxOperations is the number of operation ids that a task remembers.
+// maxOperations is the number of operation ids that a task keeps.
 const maxOperations = 32
 
-// digestOf is the stored form of a caller's operation id; empty if it has none.
+// digestOf returns the stored form of a caller's operation id, or "" if the operation has none.
 func digestOf(c *Caller, op *aetherv1.TaskOperation) string {
 	if op.GetOperationId() == "" {
 		return ""

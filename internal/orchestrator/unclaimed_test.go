@@ -26,13 +26,13 @@ func TestUntaken(t *testing.T) {
 	if queued.Reason != "" {
 		t.Errorf("it waits because of %q before it has waited", queued.Reason)
 	}
-	ahead.Store(int64(untakenAfter + time.Second))
-	s.noteUntaken()
+	ahead.Store(int64(unclaimedAfter + time.Second))
+	s.reportUnclaimed()
 	waits := w.state(echo, store.TaskQueued, 1)
 	if !strings.Contains(waits.Reason, "profile process") {
 		t.Errorf("it waits because of %q", waits.Reason)
 	}
-	s.noteUntaken()
+	s.reportUnclaimed()
 	if again := w.state(echo, store.TaskQueued, 1); again.Rev != waits.Rev {
 		t.Error("it is said once more")
 	}
@@ -41,7 +41,7 @@ func TestUntaken(t *testing.T) {
 	}
 	w.register(s, "other") // while nothing is registered, nothing is looked at
 	eventually(t, func() bool { _, ok := s.o.Registry.Find("echo", "w"); return !ok }, "removed")
-	s.noteUntaken()
+	s.reportUnclaimed()
 	if x := w.state(echo, store.TaskQueued, 1); !strings.Contains(x.Reason, "no longer registered") {
 		t.Errorf("it waits because of %q", x.Reason)
 	}

@@ -10,8 +10,8 @@ import (
 // worker's reconnect before it returns to the queue.
 const reconnectHold = 5 * time.Second
 
-// Timeouts say how long a task waits for an absent holder. A holder is absent
-// while the task's HolderGateway is empty.
+// Timeouts limit how long a task waits for an absent holder. A holder is absent while the
+// task's HolderGateway is empty.
 type Timeouts struct {
 	// Grace is for a task that has begun.
 	Grace time.Duration
@@ -32,16 +32,16 @@ func (o Timeouts) Abandon(t *store.Task, clean bool, now time.Time) error {
 		t.Launch = ""
 	}
 	t.HolderGateway = ""
-	o.secure(t, now)
+	o.ensureDeadline(t, now)
 	return nil
 }
 
-// secure gives a deadline to a task whose holder is absent. [Service.Change]
-// applies it to every change, so no transition can strand a task.
+// ensureDeadline gives a deadline to a task whose holder is absent. [Service.Change] applies it
+// to every change, so no transition can strand a task.
 //
-// A waiting task needs no deadline, because [Resume] queues it. It only gives up
-// its launch, which would block every other launch of the identity.
-func (o Timeouts) secure(t *store.Task, now time.Time) {
+// A waiting task needs no deadline, because [Resume] queues it. It only releases its launch,
+// which would block every other launch of the identity.
+func (o Timeouts) ensureDeadline(t *store.Task, now time.Time) {
 	if t.State.Over() || t.State == store.TaskQueued || t.HolderGateway != "" {
 		return
 	}
@@ -77,6 +77,6 @@ func Adopt(t *store.Task, identity, session, gateway string, now time.Time) {
 
 // Suspended reports whether a task in the state waits for [Resume].
 func Suspended(s store.TaskState) bool {
-	_, ok := table[Resume][s]
+	_, ok := transitions[Resume][s]
 	return ok
 }

@@ -12,18 +12,18 @@ import (
 )
 
 const (
-	// arrivalPoll is how often Summon reads the directory, which is in memory.
+	// arrivalPoll is how often LaunchAndWait reads the directory, which is in memory.
 	arrivalPoll = 25 * time.Millisecond
 	// launchPoll is how often it reads the launch from the store.
 	launchPoll = time.Second
 )
 
-// Summon launches an offline identity for a request that is not stored, and waits until it is
+// LaunchAndWait launches an offline identity for a request that is not stored, and waits until it is
 // connected, for at most the start deadline. The caller has checked the permission to send. Like a
 // new message, it ignores the cooldown. The launch continues after ctx has ended. An error that is
 // meant for the caller is a [*wireerr.Error].
 func (s *Service) Summon(ctx context.Context, a address.Address, caller string) error {
-	if _, _, ok := s.startable(a.String()); !ok {
+	if _, _, ok := s.launchable(a.String()); !ok {
 		return wireerr.New(wireerr.Unavailable, "%s is offline, and its implementation is not registered for on-demand launch", a)
 	}
 	late := wireerr.New(wireerr.Unavailable, "%s was not launched within %s; `gateway tasks list` shows the launch", a, s.o.StartDeadline)
@@ -47,14 +47,16 @@ func (s *Service) Summon(ctx context.Context, a address.Address, caller string) 
 		}
 		checked = time.Now()
 		var err error
-		if started, err = s.keepLaunching(ctx, a, caller, started); err != nil && ctx.Err() == nil {
+		if started, err = s.ensureLaunch(ctx, a, caller, started); err != nil && ctx.Err() == nil {
 			return err
 		}
 	}
 }
 
-// keepLaunching starts a launch unless one is active, but only once. It reports whether it has started one.
-func (s *Service) keepLaunching(ctx context.Context, a address.Address, caller string, started bool) (bool, error) {
+// ensureLaunch creates a launch unless one is active. started reports whether the caller has
+// already created one; if that one has ended, the result is an error. The first result is the
+// new value of started.
+func (s *Service) ensureLaunch(ctx context.Context, a address.Address, caller string, started bool) (bool, error) {
 	active, err := s.o.Rows.Tasks(ctx, store.TaskFilter{Launch: a.String(), Active: true}, store.TaskPage{}, 1)
 	if err != nil || len(active) > 0 {
 		return started, err
@@ -74,7 +76,7 @@ func (s *Service) keepLaunching(ctx context.Context, a address.Address, caller s
 	if err != nil {
 		return false, err
 	}
-	if _, err = s.start(ctx, a, caller, task.Spec{ReadAt: read}); errors.Is(err, errBudget) {
+	if _, err = s.createLaunch(ctx, a, caller, task.Spec{ReadAt: read}); errors.Is(err, errBudget) {
 		s.stats.OverBudget.Add(1)
 		return false, wireerr.New(wireerr.RateLimited, "%s is offline, and the rate limit of launches is reached", a)
 	}

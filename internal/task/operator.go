@@ -9,7 +9,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/wireerr"
 )
 
-// Find shows a task to an operator.
+// Find returns any task, for an operator.
 func (s *Service) Find(ctx context.Context, id string) (*aetherv1.TaskInfo, *wireerr.Error) {
 	if id == "" || len(id) > maxID {
 		return nil, noTask()
@@ -17,14 +17,15 @@ func (s *Service) Find(ctx context.Context, id string) (*aetherv1.TaskInfo, *wir
 	t, ok, err := s.o.Store.Task(ctx, id)
 	switch {
 	case err != nil:
-		return nil, s.away(err)
+		return nil, s.storeError(err)
 	case !ok:
 		return nil, noTask()
 	}
 	return s.Info(&t), nil
 }
 
-// Steer moves a task for an operator, who may move all.
+// OperatorMove applies an event to any task, for an operator. If the task stays open, its
+// creator must still be allowed to send to the worker.
 func (s *Service) Steer(ctx context.Context, id string, e Event, reason string) (*aetherv1.TaskInfo, *wireerr.Error) {
 	if id == "" || len(id) > maxID {
 		return nil, noTask()
@@ -32,11 +33,11 @@ func (s *Service) Steer(ctx context.Context, id string, e Event, reason string) 
 	reason = diagnostic.Clean(reason, diagnostic.MaxReason)
 	t, err := s.change(ctx, id, func(t *store.Task) (err error) {
 		if e == Retry {
-			err = again(t, reason, s.o.Now())
+			err = retry(t, reason, s.o.Now())
 		} else {
 			err = Move(t, e, reason, s.o.Now())
 		}
-		if goesOn(t, err) {
+		if staysOpen(t, err) {
 			if denied := s.creatorMaySend(ctx, t); denied != nil {
 				return denied
 			}
@@ -44,7 +45,7 @@ func (s *Service) Steer(ctx context.Context, id string, e Event, reason string) 
 		return err
 	})
 	if err == errFinal {
-		t, err = s.succeed(ctx, id)
+		t, err = s.createSuccessor(ctx, id)
 	}
 	if err != nil {
 		return nil, err

@@ -1,9 +1,14 @@
-// Package taskevent writes the stored events of tasks and streams them to
-// subscribers on any gateway.
+// Package taskevent writes the stored events of tasks and streams them to subscribers on any
+// gateway. It decides neither permissions nor transitions; package task does.
 //
-// The stored rows are the truth. Notices between gateways only wake subscribers,
-// and a poll replaces the lost ones. The package decides neither permissions nor
-// transitions; package task does.
+// A task's events have consecutive sequence numbers (seq). [Service.Append] numbers a worker's
+// output from a cached end of the history, and stores it in a group commit. Every transition
+// also takes the next seq. The store therefore rejects the append of a worker whose turn has
+// ended, without a read before each write.
+//
+// A subscription is a cursor into the stored events. One goroutine serves all subscriptions
+// (serve.go): from memory if this gateway has just stored the next events, and otherwise from
+// the store. Notices between gateways only wake subscribers, and a poll covers lost ones.
 package taskevent
 
 import (
@@ -18,7 +23,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/store"
 )
 
-// Presence reaches the other gateways.
+// Presence lists the other gateways and sends them notices.
 type Presence interface {
 	presence.Directory
 	presence.Notices
@@ -38,8 +43,8 @@ type Options struct {
 	Now     func() time.Time
 }
 
-// Log is the task events of one gateway. Its methods are safe for concurrent use.
-// It must be closed.
+// Service writes and streams task events on one gateway. It is safe for concurrent use, and
+// must be closed.
 type Log struct {
 	o      Options
 	ctx    context.Context
@@ -63,7 +68,7 @@ const (
 	pollEvery = 2 * time.Second
 )
 
-// New returns a log that runs until it is closed.
+// New returns a service that runs until it is closed.
 func New(o Options) *Log {
 	if o.Reserve == nil {
 		o.Reserve = func(context.Context, string, int64, int64) (func(), error) { return func() {}, nil }
@@ -79,7 +84,7 @@ func New(o Options) *Log {
 	return l
 }
 
-// Close stops the log and waits for its goroutines. Requests have ended.
+// Close stops the service and waits for its goroutines. All requests must have ended.
 func (l *Log) Close() {
 	l.stop()
 	l.cancel()

@@ -1,0 +1,69 @@
+package task
+
+import (
+	"context"
+	"sync"
+	"time"
+
+	"github.com/aether-gateway/gateway/internal/store"
+)
+
+// heartbeats buffers the last sign of life of each task until the next tick writes it.
+type heartbeats struct {
+	mu sync.Mutex
+	at map[string]time.Time // at most maxHeartbeats; further ones are dropped, because they repeat
+}
+
+const maxHeartbeats = 100_000
+
+// Beat records that a task's worker is alive. It does not block. Each tick writes at most one
+// heartbeat per task.
+func (s *Service) Beat(task, _ string) {
+	now := s.o.Now()
+	s.heartbeats.mu.Lock()
+	defer s.heartbeats.mu.Unlock()
+	if s.heartbeats.at == nil {
+		s.heartbeats.at = map[string]time.Time{}
+	}
+	if len(s.heartbeats.at) < maxHeartbeats {
+		s.heartbeats.at[task] = now
+	}
+}
+
+func (s *Service) writeHeartbeats(ctx context.Context) {
+	s.heartbeats.mu.Lock()
+	at := s.heartbeats.at
+	s.heartbeats.at = nil
+	s.heartbeats.mu.Unlock()
+	if len(at) == 0 {
+		return
+	}
+	list := make([]store.TaskBeat, 0, len(at))
+	for id, when := range at {
+		list = append(list, store.TaskBeat{ID: id, At: when})
+	}
+	s.logFailure("writing task heartbeats failed", s.o.Store.BeatTasks(ctx, list))
+}
+
+// Owned returns the workspace of a task that is assigned to an identity. ok is false if the
+// task does not exist, has ended or has another worker. It is called for progress reports, so
+// it also marks an assigned task as running.
+func (s *Service) Owned(ctx context.Context, task, identity string) (workspace string, ok bool, err error) {
+	if task == "" || len(task) > maxID {
+		return "", false, nil
+	}
+	t, found, err := s.o.Store.Task(ctx, task)
+	if err != nil || !found || t.AssignedTo != identity || t.State.Over() || t.State == store.TaskQueued {
+		return "", false, err
+	}
+	if t.State == store.TaskAssigned && t.Launch == "" {
+		_, err := s.Change(ctx, task, func(t *store.Task) error {
+			if t.AssignedTo != identity || t.State != store.TaskAssigned {
+				return ErrUnchanged
+			}
+			return Move(t, Run, "", s.o.Now())
+		})
+		s.logFailure("marking a task as running failed", err)
+	}
+	return t.Workspace, true, nil
+}
