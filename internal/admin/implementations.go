@@ -27,7 +27,7 @@ type Implementations interface {
 
 func implementationOf(i store.Implementation) *adminv1.Implementation {
 	return &adminv1.Implementation{
-		Implementation: i.Name, Workspace: i.Workspace, Profile: i.Profile, LaunchParams: orchestrator.Shown(i.Params), Overridable: i.Overridable,
+		Implementation: i.Name, Workspace: i.Workspace, Profile: i.Profile, LaunchParams: orchestrator.RedactParams(i.Params), Overridable: i.Overridable,
 		CreatedBy: i.CreatedBy, CreatedAt: i.CreatedAt.Unix(),
 	}
 }

@@ -27,7 +27,7 @@ type Tasks interface {
 	Page(ctx context.Context, f store.TaskFilter, token string, offset, limit int) (*task.Page, *wireerr.Error)
 	Find(ctx context.Context, id string) (*aetherv1.TaskInfo, *wireerr.Error)
 	Events(ctx context.Context, id string, after uint64) (store.TaskEventPage, *wireerr.Error)
-	Steer(ctx context.Context, id string, e task.Event, reason string) (*aetherv1.TaskInfo, *wireerr.Error)
+	OperatorMove(ctx context.Context, id string, e task.Event, reason string) (*aetherv1.TaskInfo, *wireerr.Error)
 }
 
 // statusName is a status as operators write it.
@@ -58,7 +58,7 @@ func refusedTask(err *wireerr.Error) error {
 	if err == nil {
 		return nil
 	}
-	if errors.Is(err, task.ErrImpossible) { // the request is right, the task's state is not
+	if errors.Is(err, task.ErrInvalidTransition) { // the request is right, the task's state is not
 		return status.Error(codes.FailedPrecondition, err.Message)
 	}
 	return status.Error(err.GRPC(), err.Message)
@@ -144,7 +144,7 @@ func (s *Service) MoveTask(ctx context.Context, r *adminv1.MoveTaskRequest) (*ad
 	default:
 		return nil, status.Errorf(codes.InvalidArgument, "unknown action %.64q; expected retry or cancel", r.GetAction())
 	}
-	info, refusal := t.Steer(ctx, r.GetTaskId(), e, r.GetReason())
+	info, refusal := t.OperatorMove(ctx, r.GetTaskId(), e, r.GetReason())
 	err = refusedTask(refusal)
 	s.acted(ctx, audit.Operate, "task "+r.GetAction(), r.GetTaskId(), err)
 	if err != nil {

@@ -45,7 +45,7 @@ func (c connectors) RoundTrip(from *acl.Principal, to address.Address, r *http.R
 	return c.g.core.Load().Proxy.RoundTrip(proxy.Caller{Principal: from, MayGrow: mayGrow}, to.String(), r)
 }
 
-// Summon implements [mcp.Connectors].
-func (c connectors) Summon(ctx context.Context, a address.Address, caller string) error {
-	return c.g.core.Load().Orchestration.Summon(ctx, a, caller)
+// LaunchAndWait implements [mcp.Connectors].
+func (c connectors) LaunchAndWait(ctx context.Context, a address.Address, caller string) error {
+	return c.g.core.Load().Orchestration.LaunchAndWait(ctx, a, caller)
 }

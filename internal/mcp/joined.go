@@ -25,8 +25,8 @@ type Connectors interface {
 	// RoundTrip makes one call over the HTTP proxy. Its own errors are [*httpcall.Error]s.
 	// mayGrow is [httpcall.Options.MayGrow].
 	RoundTrip(from *acl.Principal, to address.Address, r *http.Request, mayGrow func(int) bool) (*http.Response, error)
-	// Summon launches a connector if it is offline, and waits until it has connected.
-	Summon(ctx context.Context, a address.Address, caller string) error
+	// LaunchAndWait launches a connector if it is offline, and waits until it has connected.
+	LaunchAndWait(ctx context.Context, a address.Address, caller string) error
 }
 
 // maxSummons bounds the waits for a connector in one request. The nth is followed by a delay of n²
@@ -76,7 +76,7 @@ func (h *Handler) serveJoined(w http.ResponseWriter, r *http.Request, to address
 		}
 		c.Release()
 		err = whenOnline(ctx, func() (err error) {
-			if err = h.connectors.Summon(ctx, to, c.Identity); err == nil {
+			if err = h.connectors.LaunchAndWait(ctx, to, c.Identity); err == nil {
 				response, err = h.send(r, body, to) //nolint:bodyclose // closed below
 			}
 			return err

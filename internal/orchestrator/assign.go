@@ -125,7 +125,7 @@ func (s *Service) remove(c *connected, final bool) {
 func (s *Service) adoptLaunches(c *connected) {
 	ctx, cancel := s.storeContext()
 	defer cancel()
-	list, err := s.o.Rows.Tasks(ctx, store.TaskFilter{
+	list, err := s.o.Store.Tasks(ctx, store.TaskFilter{
 		Holder: c.Identity, Launches: true, States: assignedStates, Active: true,
 	}, store.TaskPage{}, maxInFlight)
 	if err != nil {
@@ -212,7 +212,7 @@ func (s *Service) runAssignments() {
 
 // assignQueued assigns one page of queued launches. It reports whether another page may follow.
 func (s *Service) assignQueued() (more bool) {
-	if !s.Armed() {
+	if !s.Enabled() {
 		return false
 	}
 	if s.orchestrators.empty() {
@@ -221,7 +221,7 @@ func (s *Service) assignQueued() (more bool) {
 	}
 	ctx, cancel := s.storeContext()
 	defer cancel()
-	list, err := s.o.Rows.QueuedTasks(ctx, store.TaskFilter{Launches: true, States: queuedOnly}, claimPage)
+	list, err := s.o.Store.QueuedTasks(ctx, store.TaskFilter{Launches: true, States: queuedOnly}, claimPage)
 	if err != nil {
 		return false // the next tick retries
 	}
@@ -251,7 +251,7 @@ func (s *Service) assignByImplementation(ctx context.Context) (count int, left b
 		if e.Workspace != "" {
 			f.Workspaces = []string{e.Workspace}
 		}
-		list, err := s.o.Rows.QueuedTasks(ctx, f, claimPage)
+		list, err := s.o.Store.QueuedTasks(ctx, f, claimPage)
 		if err != nil {
 			return count, left
 		}
@@ -327,7 +327,7 @@ func (s *Service) assignTo(ctx context.Context, c *connected, id string, i *stor
 	}
 	var payload []byte
 	if t.Mode != store.TaskStart {
-		if payload, err = s.o.Rows.TaskPayload(ctx, id); err != nil {
+		if payload, err = s.o.Store.TaskPayload(ctx, id); err != nil {
 			payload = nil // the worker gets the payload when it connects
 		}
 	}
@@ -337,7 +337,7 @@ func (s *Service) assignTo(ctx context.Context, c *connected, id string, i *stor
 			if t.TokenHash != hash {
 				return errStale
 			}
-			return task.Move(t, task.Back, "its orchestrator disconnected", s.o.Now())
+			return task.Move(t, task.Requeue, "its orchestrator disconnected", s.o.Now())
 		})
 		return false
 	}

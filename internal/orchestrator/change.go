@@ -14,5 +14,5 @@ var errStale = errors.New("orchestrator: the task has changed state")
 // isStale reports whether a change failed because it no longer applies. Such a change is not
 // retried.
 func isStale(err error) bool {
-	return errors.Is(err, errStale) || errors.Is(err, store.ErrNotFound) || errors.Is(err, task.ErrImpossible)
+	return errors.Is(err, errStale) || errors.Is(err, store.ErrNotFound) || errors.Is(err, task.ErrInvalidTransition)
 }

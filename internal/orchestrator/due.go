@@ -77,7 +77,7 @@ func (s *Service) reassign(identity string) error {
 	}
 	ctx, cancel := s.storeContext()
 	defer cancel()
-	list, err := s.o.Rows.Tasks(ctx, store.TaskFilter{Holder: identity, Launches: true, States: assignedStates, Active: true}, store.TaskPage{}, duePage)
+	list, err := s.o.Store.Tasks(ctx, store.TaskFilter{Holder: identity, Launches: true, States: assignedStates, Active: true}, store.TaskPage{}, duePage)
 	if err != nil {
 		return err
 	}
@@ -179,7 +179,7 @@ func (s *Service) Due(ctx context.Context, due store.Task) {
 		switch t.State {
 		case store.TaskFailed:
 			s.stats.Failed.Add(1)
-			s.Left(t.Launch)
+			s.SessionEnded(t.Launch)
 		case store.TaskQueued:
 			s.stats.Retried.Add(1)
 		}
@@ -242,4 +242,4 @@ func (s *Service) CheckOverrides(workspace, implementation string, overrides map
 	return CheckOverrides(i, overrides)
 }
 
-var _ task.Starter = (*Service)(nil)
+var _ task.Launcher = (*Service)(nil)

@@ -104,7 +104,7 @@ var secretWords = []string{"token", "secret", "password", "passwd", "credential"
 
 // RedactParams returns a copy of launch parameters for display. It hides the values whose names
 // suggest a secret.
-func Shown(params map[string]string) map[string]string {
+func RedactParams(params map[string]string) map[string]string {
 	if len(params) == 0 {
 		return nil
 	}

@@ -42,7 +42,7 @@ func TestOrchestratorKilledAtEachStep(t *testing.T) {
 		t.Parallel()
 		w, a, b := pair(t)
 		w.orchestrator(a, "1", "process").gone(false)
-		a.Waits(echo, "us::u::1", "w")
+		a.Trigger(echo, "us::u::1", "w")
 		w.state(echo, store.TaskQueued, 1)
 		second(t, w, b, nil, 1)
 	})
@@ -57,7 +57,7 @@ func TestOrchestratorKilledAtEachStep(t *testing.T) {
 			close(dead)
 			return false
 		})
-		a.Waits(echo, "us::u::1", "w")
+		a.Trigger(echo, "us::u::1", "w")
 		<-dead
 		w.state(echo, store.TaskQueued, 1)
 		second(t, w, b, nil, 1)

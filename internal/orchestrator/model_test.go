@@ -75,7 +75,7 @@ type modelSession struct {
 	n        *node
 	caller   task.Caller
 	token    string
-	launched Worker
+	launched WorkerSession
 	leave    func(final bool) // of the orchestrator
 	revoked  atomic.Bool
 	assigned []string
@@ -113,7 +113,7 @@ func (m *model) step() {
 	case n < 17:
 		m.fault()
 	case n < 20:
-		m.gateways[0].orc.Waits(identity, "us::u::1", "w")
+		m.gateways[0].orc.Trigger(identity, "us::u::1", "w")
 	case n < 30:
 		m.orchestrate()
 	case s == nil:
@@ -198,12 +198,12 @@ func (m *model) connect(identity, instance, token string) {
 		return true
 	}
 	c := &s.caller
-	s.token, s.launched = token, Worker{Session: c.Session, Identity: identity, Instance: instance, Deliver: deliver, End: func(string) { s.revoked.Store(true) }}
+	s.token, s.launched = token, WorkerSession{Session: c.Session, Identity: identity, Instance: instance, Deliver: deliver, End: func(string) { s.revoked.Store(true) }}
 	var err error
 	if hash, ok := auth.TaskTokenHash(token); ok {
 		s.launched.Run, _, err = s.n.orc.Find(context.Background(), hash)
 	}
-	if err != nil || s.n.orc.Came(context.Background(), s.launched) != nil {
+	if err != nil || s.n.orc.Connected(context.Background(), s.launched) != nil {
 		m.exit(identity)
 		return
 	}
@@ -229,7 +229,7 @@ func (m *model) disconnect(identity string, clean bool) {
 		return
 	}
 	s.caller.Worker.Release(clean)
-	s.n.orc.Went(s.launched, clean)
+	s.n.orc.Disconnected(s.launched, clean)
 }
 
 // disconnectAll breaks the sessions of one gateway, or of all.
@@ -336,9 +336,9 @@ func (m *model) drain() {
 		for _, t := range open {
 			switch {
 			case task.Suspended(t.State):
-				_, _ = m.gateways[0].tasks.Steer(ctx, t.ID, task.Resume, "") // a timer may have been first
+				_, _ = m.gateways[0].tasks.OperatorMove(ctx, t.ID, task.Resume, "") // a timer may have been first
 			case strings.Contains(t.Missed, "ag::") && t.State == store.TaskQueued: // its pool rejected it
-				_, _ = m.gateways[0].tasks.Steer(ctx, t.ID, task.Cancel, "")
+				_, _ = m.gateways[0].tasks.OperatorMove(ctx, t.ID, task.Cancel, "")
 			}
 		}
 		for _, identity := range modelAgents {

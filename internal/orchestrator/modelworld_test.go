@@ -40,7 +40,7 @@ type node struct {
 	inbox presence.Dispatcher
 }
 
-func (c *cluster) start(id string, registry store.Implementations, feed store.Feed, mail Mail) *node {
+func (c *cluster) start(id string, registry store.Implementations, feed store.Feed, mail Backlog) *node {
 	n := &node{c: c, id: id}
 	c.mu.Lock()
 	c.nodes[id] = n
@@ -52,7 +52,7 @@ func (c *cluster) start(id string, registry store.Implementations, feed store.Fe
 		Accepting: func() bool { return !c.presenceDown.Load() }, Grace: modelGrace, StartDeadline: modelGrace,
 	})
 	n.orc = New(Options{
-		Rows: rows, Tasks: n.tasks, Registry: NewRegistry(registry, feed, nil), Presence: n, Mail: mail,
+		Store: rows, Tasks: n.tasks, Registry: NewRegistry(registry, feed, nil), Presence: n, Backlog: mail,
 		Interrupted: n.tasks.Interrupted, GraceWindow: modelGrace, StartDeadline: modelGrace,
 	})
 	n.tasks.Use(n.orc, nil)

@@ -22,8 +22,8 @@ func TestDurablePoolLaunchesOneWorker(t *testing.T) {
 	w.mail("tb::w::unregistered", true)
 	for range 20 {
 		for _, pool := range []string{echoPool, "tb::w::unregistered", "tb::served::echo"} {
-			a.Waits(pool, "us::u::1", "w")
-			b.Waits(pool, "", "w")
+			a.Trigger(pool, "us::u::1", "w")
+			b.Trigger(pool, "", "w")
 		}
 	}
 	got := orc.next()
@@ -53,7 +53,7 @@ func TestLaunchInProgressIsNotAttemptedAgain(t *testing.T) {
 	t.Parallel()
 	w, s, orc := alone(t, func(o *Options) { o.Budgets.Sender = 1 })
 	w.mail(echoPool, true)
-	s.Waits(echoPool, "us::u::1", "w")
+	s.Trigger(echoPool, "us::u::1", "w")
 	orc.next()
 	backlog := backlogs{asOf: time.Now(), unread: map[string]bool{echoPool: true}}
 	if later := s.runCheck(check{identity: echoPool, sender: "us::u::1"}, backlog); later != 0 || s.stats.OverBudget.Load() != 0 {
@@ -94,7 +94,7 @@ func TestPoolHasACooldownOnlyWithoutProgress(t *testing.T) {
 		t.Fatalf("after %d launches without progress the next is put off by %v", cooldownLaunches, later)
 	}
 	w.mail(echoPool, true)
-	s.Waits(echoPool, "us::u::1", "w") // a new job ends the cooldown
+	s.Trigger(echoPool, "us::u::1", "w") // a new job ends the cooldown
 	orc.next()
 }
 
@@ -104,7 +104,7 @@ func TestPoolLaunchesCountAgainstBudgets(t *testing.T) {
 	for n := range 3 {
 		pool := fmt.Sprintf("tb::w%d::echo", n)
 		w.newMail(pool) // a launch by a backlog scan would have no sender
-		s.Waits(pool, "us::u::1", "")
+		s.Trigger(pool, "us::u::1", "")
 		eventually(t, func() bool { return s.stats.Started.Load()+s.stats.OverBudget.Load() > uint64(n) }, "looked at")
 	}
 	if n := s.stats.Started.Load(); n != 2 {

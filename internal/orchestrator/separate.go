@@ -21,7 +21,7 @@ func (s *Service) LaunchFor(ctx context.Context, t store.Task) error {
 	if err != nil {
 		return err
 	}
-	active, err := s.o.Rows.Tasks(ctx, store.TaskFilter{Launch: t.Target, Active: true}, store.TaskPage{}, 1)
+	active, err := s.o.Store.Tasks(ctx, store.TaskFilter{Launch: t.Target, Active: true}, store.TaskPage{}, 1)
 	if err != nil || len(active) > 0 {
 		return err
 	}

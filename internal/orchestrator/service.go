@@ -13,7 +13,7 @@ import (
 )
 
 // TaskReader is the part of [store.Tasks] that this package reads.
-type Rows interface {
+type TaskReader interface {
 	Task(ctx context.Context, id string) (t store.Task, ok bool, err error)
 	TaskPayload(ctx context.Context, id string) ([]byte, error)
 	TaskByToken(ctx context.Context, hash string) (t store.Task, ok bool, err error)
@@ -39,7 +39,7 @@ type Presence interface {
 }
 
 // Backlog reports the pending messages of addresses.
-type Mail interface {
+type Backlog interface {
 	// Unread returns the addresses that certainly have a backlog, and those for which that is
 	// unknown. The others have none. After an error all are unknown.
 	Unread(ctx context.Context, addresses []string) (unread, unknown map[string]bool, err error)
@@ -60,11 +60,11 @@ type Budgets struct {
 
 // Options configure a [Service]. Store, Tasks, Registry, Presence and Backlog are required.
 type Options struct {
-	Rows     Rows
+	Store    TaskReader
 	Tasks    Tasks
 	Registry *Registry
 	Presence Presence
-	Mail     Mail
+	Backlog  Backlog
 	// Interrupted is [task.Service.Interrupted]. The default always returns false.
 	Interrupted func(after time.Time) bool
 	// StartDeadline is how long a worker may take to connect; default 60 s. GraceWindow is how

@@ -24,7 +24,7 @@ func TestConcurrentTriggersCauseOneLaunch(t *testing.T) {
 	for i := range 200 {
 		all.Go(func() {
 			for _, to := range []string{echo, "ag::w::echo::there", "ag::w::other::1", "us::u::1", "ga::w", "tu::w::echo::x", "nonsense"} {
-				[]*Service{a, b}[i%2].Waits(to, fmt.Sprintf("us::u%d::1", i), "w")
+				[]*Service{a, b}[i%2].Trigger(to, fmt.Sprintf("us::u%d::1", i), "w")
 			}
 		})
 	}
@@ -50,7 +50,7 @@ func TestLaunchMovesToAnotherOrchestrator(t *testing.T) {
 	t.Parallel()
 	w, a, b := pair(t)
 	first := w.orchestrator(a, "1", "process")
-	a.Waits(echo, "us::u::1", "w")
+	a.Trigger(echo, "us::u::1", "w")
 	one := first.next()
 	w.orchestrator(b, "of another profile", "other")
 
@@ -97,7 +97,7 @@ func TestOrchestratorLeavesWhileItsLaunchesAreRecovered(t *testing.T) {
 func TestIdleOrchestratorExhaustsTheAttempts(t *testing.T) {
 	t.Parallel()
 	w, s, orc := alone(t, func(o *Options) { o.StartDeadline, o.MaxAttempts = 20*time.Millisecond, 2 })
-	s.Waits(echo, "us::u::1", "w")
+	s.Trigger(echo, "us::u::1", "w")
 	one, two := orc.next(), orc.next()
 	if one.GetTaskId() != two.GetTaskId() || one.GetLaunchParams()[AuthToken] == two.GetLaunchParams()[AuthToken] {
 		t.Error("the second attempt is not one of the same task with another token")
@@ -107,10 +107,10 @@ func TestIdleOrchestratorExhaustsTheAttempts(t *testing.T) {
 		t.Errorf("%+v", failed)
 	}
 	w.mail(echo, true)
-	s.Left(echo)
+	s.SessionEnded(echo)
 	s.Sweep()
 	orc.nothing(300 * time.Millisecond)
-	s.Waits(echo, "us::v::1", "w")
+	s.Trigger(echo, "us::v::1", "w")
 	if x := orc.next(); x.GetTaskId() == one.GetTaskId() {
 		t.Error("the failed start was revived")
 	}
@@ -140,9 +140,9 @@ func TestFruitlessLaunchesCauseACooldown(t *testing.T) {
 			done, ok, err := w.s.Task(context.Background(), a.GetTaskId())
 			return err == nil && ok && done.State == store.TaskCompleted
 		}, "over")
-		s.Left(echo)
+		s.SessionEnded(echo)
 	}
-	s.Left(echo)
+	s.SessionEnded(echo)
 	for n := range 5 {
 		session(n, true)
 	}
@@ -159,7 +159,7 @@ func TestFruitlessLaunchesCauseACooldown(t *testing.T) {
 	}
 	s.Sweep()
 	orc.nothing(300 * time.Millisecond)
-	s.Waits(echo, "us::v::1", "w")
+	s.Trigger(echo, "us::v::1", "w")
 	session(20, true)
 	session(21, true)
 }
@@ -170,7 +170,7 @@ func TestFruitlessLaunchesCauseACooldown(t *testing.T) {
 func TestWorkerReconnectsWithinTheGraceWindow(t *testing.T) {
 	t.Parallel()
 	w, s, orc := alone(t, nil)
-	s.Waits(echo, "us::u::1", "w")
+	s.Trigger(echo, "us::u::1", "w")
 	a := orc.next()
 	worker, _, err := w.connect(s, a, "s1")
 	if err != nil {
@@ -197,7 +197,7 @@ func TestWorkerReconnectsWithinTheGraceWindow(t *testing.T) {
 func TestWorkerIsRelaunchedAfterTheGraceWindow(t *testing.T) {
 	t.Parallel()
 	w, s, orc := alone(t, func(o *Options) { o.GraceWindow = 100 * time.Millisecond })
-	s.Waits(echo, "us::u::1", "w")
+	s.Trigger(echo, "us::u::1", "w")
 	b := orc.next()
 	worker, _, err := w.connect(s, b, "s4")
 	if err != nil {
@@ -219,7 +219,7 @@ func TestWorkerIsRelaunchedAfterTheGraceWindow(t *testing.T) {
 func TestCancelledEndsItsWorker(t *testing.T) {
 	t.Parallel()
 	w, s, orc := alone(t, nil)
-	s.Waits(echo, "us::u::1", "w")
+	s.Trigger(echo, "us::u::1", "w")
 	a := orc.next()
 	_, ended, err := w.connect(s, a, "s1")
 	if err != nil {
@@ -245,12 +245,12 @@ func TestBacklogOfAnEndedSessionLaunches(t *testing.T) {
 	t.Parallel()
 	w, s, orc := alone(t, nil)
 	w.hold(echo, true)
-	s.Waits(echo, "us::u::1", "w")
-	s.Left("ag::w::echo::without")
+	s.Trigger(echo, "us::u::1", "w")
+	s.SessionEnded("ag::w::echo::without")
 	orc.nothing(200 * time.Millisecond)
 	w.mail(echo, true)
 	w.hold(echo, false)
-	s.Left(echo)
+	s.SessionEnded(echo)
 	if a := orc.next(); a.GetAssignedTo() != echo {
 		t.Errorf("started %s", a.GetAssignedTo())
 	}
@@ -288,7 +288,7 @@ func TestStoreAwayIsMadeUpFor(t *testing.T) {
 	w, s, orc := alone(t, nil)
 	w.away.Store(true)
 	w.mail(echo, true)
-	s.Waits(echo, "us::u::1", "w")
+	s.Trigger(echo, "us::u::1", "w")
 	orc.nothing(100 * time.Millisecond)
 	w.away.Store(false)
 	a := orc.next()
@@ -315,9 +315,9 @@ func TestLaunchesBeyondABudgetWait(t *testing.T) {
 		if i == 0 {
 			w.register(s, "echo")
 		}
-		eventually(t, s.Armed, "known")
+		eventually(t, s.Enabled, "known")
 		for n := range 6 {
-			s.Waits(fmt.Sprintf("ag::w%d::echo::%d", i, n), fmt.Sprintf("us::u%d::1", i), "")
+			s.Trigger(fmt.Sprintf("ag::w%d::echo::%d", i, n), fmt.Sprintf("us::u%d::1", i), "")
 			eventually(t, func() bool { return s.stats.Started.Load()+s.stats.OverBudget.Load() == uint64(n+1) }, "looked at")
 		}
 		if n := s.stats.Started.Load(); n != 3 {
@@ -333,11 +333,11 @@ func TestArrivesByItself(t *testing.T) {
 	w := newWorld(t)
 	s := w.gateway("a", nil)
 	w.register(s, "echo")
-	s.Waits(echo, "us::u::1", "w")
+	s.Trigger(echo, "us::u::1", "w")
 	w.state(echo, store.TaskQueued, 1)
-	x := Worker{Session: "s1", Identity: echo}
+	x := WorkerSession{Session: "s1", Identity: echo}
 	w.hold(echo, true)
-	if err := s.Came(context.Background(), x); err != nil {
+	if err := s.Connected(context.Background(), x); err != nil {
 		t.Fatal(err)
 	}
 	w.state(echo, store.TaskRunning, 1)
@@ -392,7 +392,7 @@ func TestReadWhileInHand(t *testing.T) {
 
 	w, s, o := alone(t, nil)
 	before := backlogs{asOf: time.Now(), unread: map[string]bool{echo: true}}
-	s.Waits(echo, "us::u::1", "w")
+	s.Trigger(echo, "us::u::1", "w")
 	x, _, err := w.connect(s, o.next(), "s1")
 	if err != nil {
 		t.Fatal(err)

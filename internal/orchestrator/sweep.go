@@ -85,7 +85,7 @@ func (s *Service) sweepIfDue() {
 	asked := len(w.due) < before
 	regular := now.Sub(w.last) >= sweepInterval
 	w.mu.Unlock()
-	if !s.Armed() || !asked && !(regular && s.elected()) {
+	if !s.Enabled() || !asked && !(regular && s.elected()) {
 		return
 	}
 	w.mu.Lock()
@@ -105,7 +105,7 @@ func (s *Service) sweep() bool {
 				return false
 			}
 			ctx, cancel := s.storeContext()
-			list, err := s.o.Mail.Waiting(ctx, prefix, after, sweepPage)
+			list, err := s.o.Backlog.Waiting(ctx, prefix, after, sweepPage)
 			cancel()
 			if err != nil {
 				if s.ctx.Err() == nil {

@@ -40,12 +40,12 @@ const (
 )
 
 // Enabled reports whether any implementation is registered. It takes no lock.
-func (s *Service) Armed() bool { return !s.o.Registry.Empty() }
+func (s *Service) Enabled() bool { return !s.o.Registry.Empty() }
 
 // Trigger reports that a message was stored for an address that has no receiver on this
 // gateway. For a durable pool it reports that the pool has no worker and may have a backlog. An
 // empty sender means that there is no new message. It does not block.
-func (s *Service) Waits(to, sender, workspace string) {
+func (s *Service) Trigger(to, sender, workspace string) {
 	if _, _, ok := s.launchable(to); !ok {
 		return
 	}
@@ -57,7 +57,7 @@ func (s *Service) Waits(to, sender, workspace string) {
 // have been stored while the identity still counted as online (delivery rule L6). It therefore
 // checks twice: at once for this gateway's messages, and after settleDelay for those of other
 // gateways.
-func (s *Service) Left(identity string) {
+func (s *Service) SessionEnded(identity string) {
 	if _, _, ok := s.launchable(identity); !ok {
 		return
 	}
@@ -68,7 +68,7 @@ func (s *Service) Left(identity string) {
 // launchable parses an identity and returns its registry entry. ok is false if it cannot be
 // launched.
 func (s *Service) launchable(identity string) (a address.Address, i *store.Implementation, ok bool) {
-	if !s.Armed() {
+	if !s.Enabled() {
 		return a, nil, false
 	}
 	a, err := address.Parse(identity)
@@ -154,7 +154,7 @@ func (s *Service) lookUpBacklogs(list []check) (f backlogs) {
 	ctx, cancel := s.storeContext()
 	defer cancel()
 	f.asOf = s.o.Now()
-	f.unread, f.unknown, f.err = s.o.Mail.Unread(ctx, ask)
+	f.unread, f.unknown, f.err = s.o.Backlog.Unread(ctx, ask)
 	return f
 }
 
@@ -215,7 +215,7 @@ func backoff(tries int) time.Duration {
 
 // readAt is [Backlog.ReadAt], with nil for an identity that has never consumed a message.
 func (s *Service) readAt(ctx context.Context, identity string) (*uint64, error) {
-	position, ok, err := s.o.Mail.ReadAt(ctx, identity)
+	position, ok, err := s.o.Backlog.ReadAt(ctx, identity)
 	if err != nil || !ok {
 		return nil, err
 	}
@@ -256,7 +256,7 @@ func (s *Service) cooldown(ctx context.Context, k check, read *uint64, asOf time
 // newest first.
 func (s *Service) recentLaunches(ctx context.Context, target string, now time.Time) ([]store.Task, error) {
 	f := store.TaskFilter{Target: target, Modes: []store.TaskMode{store.TaskStart}, ChangedAfter: now.Add(-cooldownPeriod)}
-	return s.o.Rows.Tasks(ctx, f, store.TaskPage{}, cooldownLaunches)
+	return s.o.Store.Tasks(ctx, f, store.TaskPage{}, cooldownLaunches)
 }
 
 // withoutProgress counts the newest launches since whose creation the identity has consumed
@@ -317,7 +317,7 @@ func (s *Service) checkBudgets(ctx context.Context, a address.Address, creator s
 			continue
 		}
 		b.f.Modes, b.f.CreatedAfter = []store.TaskMode{store.TaskStart}, since
-		n, err := s.o.Rows.CountTasks(ctx, b.f, b.limit)
+		n, err := s.o.Store.CountTasks(ctx, b.f, b.limit)
 		if err != nil {
 			return err
 		}

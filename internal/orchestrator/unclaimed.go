@@ -14,7 +14,7 @@ const unclaimedAfter = 5 * time.Second
 
 func (s *Service) runUnclaimed() {
 	s.every(unclaimedAfter, nil, func() {
-		if s.Armed() && s.elected() {
+		if s.Enabled() && s.elected() {
 			s.reportUnclaimed()
 		}
 	})
@@ -26,7 +26,7 @@ func (s *Service) runUnclaimed() {
 func (s *Service) reportUnclaimed() {
 	ctx, cancel := s.storeContext()
 	defer cancel()
-	list, err := s.o.Rows.QueuedTasks(ctx, store.TaskFilter{Launches: true, States: queuedOnly}, claimPage)
+	list, err := s.o.Store.QueuedTasks(ctx, store.TaskFilter{Launches: true, States: queuedOnly}, claimPage)
 	if err != nil {
 		return // the next scan retries
 	}

@@ -21,7 +21,7 @@ func TestUntaken(t *testing.T) {
 	})
 	w.register(s, "echo")
 	w.orchestrator(s, "of another profile", "other")
-	s.Waits(echo, "us::u::1", "w")
+	s.Trigger(echo, "us::u::1", "w")
 	queued := w.state(echo, store.TaskQueued, 1)
 	if queued.Reason != "" {
 		t.Errorf("it waits because of %q before it has waited", queued.Reason)

@@ -22,7 +22,7 @@ const (
 // connected, for at most the start deadline. The caller has checked the permission to send. Like a
 // new message, it ignores the cooldown. The launch continues after ctx has ended. An error that is
 // meant for the caller is a [*wireerr.Error].
-func (s *Service) Summon(ctx context.Context, a address.Address, caller string) error {
+func (s *Service) LaunchAndWait(ctx context.Context, a address.Address, caller string) error {
 	if _, _, ok := s.launchable(a.String()); !ok {
 		return wireerr.New(wireerr.Unavailable, "%s is offline, and its implementation is not registered for on-demand launch", a)
 	}
@@ -57,7 +57,7 @@ func (s *Service) Summon(ctx context.Context, a address.Address, caller string) 
 // already created one; if that one has ended, the result is an error. The first result is the
 // new value of started.
 func (s *Service) ensureLaunch(ctx context.Context, a address.Address, caller string, started bool) (bool, error) {
-	active, err := s.o.Rows.Tasks(ctx, store.TaskFilter{Launch: a.String(), Active: true}, store.TaskPage{}, 1)
+	active, err := s.o.Store.Tasks(ctx, store.TaskFilter{Launch: a.String(), Active: true}, store.TaskPage{}, 1)
 	if err != nil || len(active) > 0 {
 		return started, err
 	}

@@ -28,7 +28,7 @@ const (
 )
 
 // WorkerSession is a session of an identity that may have been launched.
-type Worker struct {
+type WorkerSession struct {
 	Session, Identity string
 	// Instance is that of [task.Worker].
 	Instance string
@@ -45,13 +45,13 @@ type Worker struct {
 // stored yet.
 type workers struct {
 	mu    sync.Mutex
-	by    map[string]*Worker    // by session
-	ended map[string]sessionEnd // by session; at most maxEnded
+	by    map[string]*WorkerSession // by session
+	ended map[string]sessionEnd     // by session; at most maxEnded
 	wake  chan struct{}
 }
 
 type sessionEnd struct {
-	worker Worker
+	worker WorkerSession
 	clean  bool
 	tries  int
 	due    time.Time
@@ -61,7 +61,7 @@ type sessionEnd struct {
 func (s *Service) Find(ctx context.Context, hash string) (auth.TaskRun, auth.Claims, error) {
 	ctx, cancel := context.WithTimeout(ctx, callTimeout)
 	defer cancel()
-	t, ok, err := s.o.Rows.TaskByToken(ctx, hash)
+	t, ok, err := s.o.Store.TaskByToken(ctx, hash)
 	switch {
 	case err != nil:
 		return auth.TaskRun{}, auth.Claims{}, fmt.Errorf("%w: %w", auth.ErrKeysAway, err)
@@ -108,7 +108,7 @@ func workerOf(t *store.Task) string {
 // as running. The error is then [auth.ErrTaskToken] if the token's attempt has ended, or a
 // store error. A session with another credential takes over its identity's active launch in the
 // background.
-func (s *Service) Came(ctx context.Context, w Worker) error {
+func (s *Service) Connected(ctx context.Context, w WorkerSession) error {
 	if w.Run.Task == "" {
 		if _, _, ok := s.launchable(w.Identity); ok {
 			s.spawn(func() { s.adoptWorker(w) })
@@ -137,11 +137,11 @@ func (s *Service) Came(ctx context.Context, w Worker) error {
 }
 
 // deliverTask sends a worker the task that launched it, unless the task is only a launch.
-func (s *Service) deliverTask(ctx context.Context, t *store.Task, w *Worker) {
+func (s *Service) deliverTask(ctx context.Context, t *store.Task, w *WorkerSession) {
 	if t.Mode == store.TaskStart || t.Launch == "" || w.Deliver == nil {
 		return
 	}
-	payload, err := s.o.Rows.TaskPayload(ctx, t.ID)
+	payload, err := s.o.Store.TaskPayload(ctx, t.ID)
 	if err != nil {
 		s.o.Logger.Warn("reading a task payload failed; assigning the task without it", "task", t.ID, "error", err)
 	}
@@ -149,7 +149,7 @@ func (s *Service) deliverTask(ctx context.Context, t *store.Task, w *Worker) {
 }
 
 // markRunning is the change that makes a connected worker the holder of its launch.
-func (s *Service) markRunning(t *store.Task, w *Worker) error {
+func (s *Service) markRunning(t *store.Task, w *WorkerSession) error {
 	now := s.o.Now()
 	switch t.State {
 	case store.TaskAssigned, store.TaskStarting:
@@ -170,10 +170,10 @@ func (s *Service) markRunning(t *store.Task, w *Worker) error {
 }
 
 // adoptWorker gives an identity's active launch to a session that has its own credential.
-func (s *Service) adoptWorker(w Worker) {
+func (s *Service) adoptWorker(w WorkerSession) {
 	ctx, cancel := s.storeContext()
 	defer cancel()
-	list, err := s.o.Rows.Tasks(ctx, store.TaskFilter{Launch: w.Identity, Active: true}, store.TaskPage{}, 1)
+	list, err := s.o.Store.Tasks(ctx, store.TaskFilter{Launch: w.Identity, Active: true}, store.TaskPage{}, 1)
 	if err != nil || len(list) == 0 {
 		return // after an error, Due finds the worker through presence
 	}
@@ -197,11 +197,11 @@ func (s *Service) adoptWorker(w Worker) {
 	s.deliverTask(ctx, &t, &w)
 }
 
-func (l *workers) add(w Worker) {
+func (l *workers) add(w WorkerSession) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	if l.by == nil {
-		l.by = map[string]*Worker{}
+		l.by = map[string]*WorkerSession{}
 	}
 	if l.ended[w.Session].worker.Session != "" {
 		return // the session has already ended
@@ -213,7 +213,7 @@ func (l *workers) add(w Worker) {
 // lease is free. clean means that the worker closed the session itself, which completes its
 // task. Disconnected tries to store a clean end before it returns, so that the client's next
 // step sees the result.
-func (s *Service) Went(w Worker, clean bool) {
+func (s *Service) Disconnected(w WorkerSession, clean bool) {
 	l := &s.workers
 	l.mu.Lock()
 	if known := l.by[w.Session]; known != nil {
@@ -233,7 +233,7 @@ func (s *Service) Went(w Worker, clean bool) {
 		l.mu.Unlock()
 		signal(l.wake)
 	}
-	s.Left(w.Identity)
+	s.SessionEnded(w.Identity)
 }
 
 // runWorkers stores the ends of sessions, and closes the sessions whose tasks have ended.
@@ -307,7 +307,7 @@ func (s *Service) abandon(t *store.Task, clean bool, now time.Time) error {
 // ended or moved to another attempt.
 func (s *Service) checkWorkers() {
 	l := &s.workers
-	byTask := map[string]*Worker{}
+	byTask := map[string]*WorkerSession{}
 	l.mu.Lock()
 	for _, w := range l.by {
 		byTask[w.Run.Task] = w
@@ -319,7 +319,7 @@ func (s *Service) checkWorkers() {
 	}
 	for page := range slices.Chunk(ids, checkPage) {
 		ctx, cancel := s.storeContext()
-		list, err := s.o.Rows.Tasks(ctx, store.TaskFilter{IDs: page}, store.TaskPage{}, checkPage)
+		list, err := s.o.Store.Tasks(ctx, store.TaskFilter{IDs: page}, store.TaskPage{}, checkPage)
 		cancel()
 		if err != nil {
 			return // the next check retries
@@ -356,7 +356,7 @@ func (s *Service) Context(ctx context.Context, run auth.TaskRun) (map[string]str
 	}
 	ctx, cancel := context.WithTimeout(ctx, callTimeout)
 	defer cancel()
-	t, ok, err := s.o.Rows.Task(ctx, run.Task)
+	t, ok, err := s.o.Store.Task(ctx, run.Task)
 	if err != nil || !ok {
 		return nil, err
 	}

@@ -69,7 +69,7 @@ func pair(t *testing.T) (w *world, a, b *Service) {
 func claimed(w *world, s *Service) (o *orc, got *aetherv1.TaskAssignment) {
 	w.t.Helper()
 	o = w.orchestrator(s, "1", "process")
-	s.Waits(echo, "us::u::1", "w")
+	s.Trigger(echo, "us::u::1", "w")
 	return o, o.next()
 }
 
@@ -81,7 +81,7 @@ func (w *world) gateway(id string, change func(*Options)) *Service {
 	w.mu.Unlock()
 	r := NewRegistry(w.s, w.s, nil)
 	o := Options{
-		Rows: rows{w.s, w}, Tasks: changes{w}, Registry: r, Presence: place{w, id}, Mail: w,
+		Store: rows{w.s, w}, Tasks: changes{w}, Registry: r, Presence: place{w, id}, Backlog: w,
 		StartDeadline: time.Hour, GraceWindow: time.Hour,
 	}
 	if change != nil {
@@ -364,7 +364,7 @@ func (o *orc) nothing(d time.Duration) {
 }
 
 // connect begins a worker's session with the token of an assignment.
-func (w *world) connect(s *Service, a *aetherv1.TaskAssignment, session string) (*Worker, chan string, error) {
+func (w *world) connect(s *Service, a *aetherv1.TaskAssignment, session string) (*WorkerSession, chan string, error) {
 	w.t.Helper()
 	hash, ok := auth.TaskTokenHash(a.GetLaunchParams()[AuthToken])
 	if !ok {
@@ -375,17 +375,17 @@ func (w *world) connect(s *Service, a *aetherv1.TaskAssignment, session string) 
 		return nil, nil, err
 	}
 	ended := make(chan string, 1)
-	x := Worker{Session: session, Identity: a.GetAssignedTo(), Run: run, End: func(why string) { ended <- why }}
-	if err := s.Came(context.Background(), x); err != nil {
+	x := WorkerSession{Session: session, Identity: a.GetAssignedTo(), Run: run, End: func(why string) { ended <- why }}
+	if err := s.Connected(context.Background(), x); err != nil {
 		return nil, nil, err
 	}
 	w.hold(x.Identity, true)
 	return &x, ended, nil
 }
 
-func (w *world) disconnect(s *Service, x *Worker, clean bool) {
+func (w *world) disconnect(s *Service, x *WorkerSession, clean bool) {
 	w.hold(x.Identity, false)
-	s.Went(*x, clean)
+	s.Disconnected(*x, clean)
 }
 
 func eventually(t *testing.T, is func() bool, what string) {

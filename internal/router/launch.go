@@ -29,12 +29,12 @@ type launchState struct {
 // Launcher hears of the messages that are stored for offline addresses, so that it can launch their
 // consumers. It is safe for concurrent use, and does not block.
 type Launcher interface {
-	// Armed reports whether any implementation is registered. It is called for every confirmed
+	// Enabled reports whether any implementation is registered. It is called for every confirmed
 	// batch.
-	Armed() bool
-	// Waits reports a stored message for an address that has no session here. For a durable pool
+	Enabled() bool
+	// Trigger reports a stored message for an address that has no session here. For a durable pool
 	// without workers it is also called periodically, with an empty sender.
-	Waits(to, sender, workspace string)
+	Trigger(to, sender, workspace string)
 }
 
 // SetLauncher sets the launcher. It is called before the first session.
@@ -65,7 +65,7 @@ func (p *partition) offlineTargets(items []pending) (list []offlineTarget) {
 
 // activeLauncher returns the launcher, or nil if nothing can be launched.
 func (r *Router) activeLauncher() Launcher {
-	if s := r.launches.launcher.Load(); s != nil && (*s).Armed() {
+	if s := r.launches.launcher.Load(); s != nil && (*s).Enabled() {
 		return *s
 	}
 	return nil
@@ -80,7 +80,7 @@ func (r *Router) notifyLauncher(s Launcher, list []offlineTarget) {
 		if a, err := address.Parse(w.to); err == nil {
 			workspace = a.Workspace()
 		}
-		s.Waits(w.to, w.sender, workspace)
+		s.Trigger(w.to, w.sender, workspace)
 	}
 }
 

@@ -14,9 +14,9 @@ type asked struct {
 	who []string
 }
 
-func (*asked) Armed() bool { return true }
+func (*asked) Enabled() bool { return true }
 
-func (a *asked) Waits(to, sender, workspace string) {
+func (a *asked) Trigger(to, sender, workspace string) {
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	a.who = append(a.who, to+" "+sender+" "+workspace)

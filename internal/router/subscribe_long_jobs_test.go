@@ -468,8 +468,8 @@ func TestRetryLaunchesItsConsumerOnlyWhenItIsNearlyDue(t *testing.T) {
 
 type launchReports struct{ atomic.Int32 }
 
-func (*launchReports) Armed() bool            { return true }
-func (l *launchReports) Waits(_, _, _ string) { l.Add(1) }
+func (*launchReports) Enabled() bool            { return true }
+func (l *launchReports) Trigger(_, _, _ string) { l.Add(1) }
 
 func TestSuspectDoesNotIdleAWorkerWithALongJob(t *testing.T) {
 	inVirtualTime(t, func(t *testing.T, w *world) {

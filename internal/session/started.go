@@ -19,15 +19,15 @@ import (
 // It is an [orchestrator.Service].
 type Orchestration interface {
 	Join(o orchestrator.Orchestrator) (leave func(forGood bool))
-	Came(ctx context.Context, w orchestrator.Worker) error
-	Went(w orchestrator.Worker, clean bool)
+	Connected(ctx context.Context, w orchestrator.WorkerSession) error
+	Disconnected(w orchestrator.WorkerSession, clean bool)
 	Context(ctx context.Context, run auth.TaskRun) (map[string]string, error)
 }
 
 // started is what a session has to do with starts.
 type started struct {
-	leave  func(forGood bool)   // of an orchestrator
-	worker *orchestrator.Worker // of one who may have been started
+	leave  func(forGood bool)          // of an orchestrator
+	worker *orchestrator.WorkerSession // of one who may have been started
 	// context is what it is told of its task.
 	context map[string]string
 	// resumeSecret proves the id of a non-unique task; it may be empty.
@@ -70,8 +70,8 @@ func (m *Manager) enlist(ctx context.Context, s *Session, init *aetherv1.InitCon
 			Assign: s.assignTo,
 		})
 	case acl.Agent, acl.UniqueTask, acl.Task:
-		w := orchestrator.Worker{Session: s.id, Identity: s.identity, Instance: s.taskInstance(), Run: c.Run, Deliver: s.assignTo, End: s.taskOver}
-		if err := o.Came(ctx, w); err != nil {
+		w := orchestrator.WorkerSession{Session: s.id, Identity: s.identity, Instance: s.taskInstance(), Run: c.Run, Deliver: s.assignTo, End: s.taskOver}
+		if err := o.Connected(ctx, w); err != nil {
 			return m.notCome(s, err)
 		}
 		s.started.worker = &w
@@ -139,6 +139,6 @@ func (s *Session) finished(why cause) {
 	case s.started.leave != nil:
 		s.started.leave(clean)
 	case s.started.worker != nil:
-		s.m.o.Orchestration.Went(*s.started.worker, clean)
+		s.m.o.Orchestration.Disconnected(*s.started.worker, clean)
 	}
 }

@@ -27,7 +27,7 @@ func (o Timeouts) Abandon(t *store.Task, clean bool, now time.Time) error {
 	case t.State.Over(), t.State == store.TaskQueued, t.HolderGateway == "":
 		return ErrUnchanged
 	case t.State == store.TaskAssigned && t.Mode != store.TaskSelf && (clean || t.HolderInstance == ""):
-		return Move(t, Back, "its worker disconnected", now)
+		return Move(t, Requeue, "its worker disconnected", now)
 	case clean && Suspended(t.State):
 		t.Launch = ""
 	}

@@ -122,7 +122,7 @@ func (s *Service) takeOver(t *store.Task, w *Worker) error {
 	case t.IsCall() && t.HolderInstance != w.Instance && t.State == store.TaskRunning:
 		return s.fail(t, "a new process took over the worker's identity")
 	case t.IsCall() && t.HolderInstance != w.Instance: // the new process may not serve calls
-		return Move(t, Back, "its worker disconnected", s.o.Now())
+		return Move(t, Requeue, "its worker disconnected", s.o.Now())
 	case t.HolderSession == w.Session && t.HolderGateway != "":
 		return ErrUnchanged
 	case t.State == store.TaskAssigned && t.Mode != store.TaskSelf:

@@ -134,8 +134,8 @@ func TestRetriedClaimSucceedsOnlyIfTheCallerHoldsTheTask(t *testing.T) {
 		{meanwhile: "nothing", want: store.TaskRunning},
 		{meanwhile: "paused", events: []Event{Pause}, want: store.TaskWaitingInput},
 		{meanwhile: "cancelled", events: []Event{Cancel}},
-		{meanwhile: "queued again", events: []Event{Again}, want: store.TaskRunning},
-		{meanwhile: "run by another worker", events: []Event{Again, Assign, Run}, other: true},
+		{meanwhile: "queued again", events: []Event{NextAttempt}, want: store.TaskRunning},
+		{meanwhile: "run by another worker", events: []Event{NextAttempt, Assign, Run}, other: true},
 	} {
 		t.Run(c.meanwhile, func(t *testing.T) {
 			t.Parallel()
@@ -210,7 +210,7 @@ func TestTasksWithoutAKeyAreDistinctDuringALaunch(t *testing.T) {
 }
 
 // idleStarter accepts every launch and has no orchestrator.
-type idleStarter struct{ Starter }
+type idleStarter struct{ Launcher }
 
 func (idleStarter) Launchable(string, string) bool { return true }
 func (idleStarter) Launch(store.Task)              {}

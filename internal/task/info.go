@@ -65,7 +65,7 @@ func (s *Service) Info(t *store.Task) *aetherv1.TaskInfo {
 	return info
 }
 
-func (d *Done) wire() *aetherv1.TaskCompletionEvent {
+func (d *CompletionEvent) wire() *aetherv1.TaskCompletionEvent {
 	e := &aetherv1.TaskCompletionEvent{Enabled: true, EventName: d.Name}
 	for _, on := range d.On {
 		e.OnStatuses = append(e.OnStatuses, aetherv1.TaskStatus(on))

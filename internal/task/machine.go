@@ -26,8 +26,8 @@ const (
 	Reject
 	// Requeue returns a task that has not begun to the queue. NextAttempt does the same for any
 	// open task, and begins a new attempt.
-	Back
-	Again
+	Requeue
+	NextAttempt
 	// Pause stops the work until Resume.
 	Pause
 	// AwaitInput, AwaitAuthority, AwaitDependency and Hibernate come from the worker. They
@@ -73,8 +73,8 @@ var transitions = map[Event]map[store.TaskState]store.TaskState{
 	Reject: {
 		store.TaskQueued: store.TaskRejected, store.TaskAssigned: store.TaskRejected, store.TaskStarting: store.TaskRejected,
 	},
-	Back:  {store.TaskAssigned: store.TaskQueued, store.TaskStarting: store.TaskQueued},
-	Again: allActive(store.TaskQueued),
+	Requeue:     {store.TaskAssigned: store.TaskQueued, store.TaskStarting: store.TaskQueued},
+	NextAttempt: allActive(store.TaskQueued),
 	Pause: {
 		store.TaskQueued: store.TaskWaitingInput, store.TaskAssigned: store.TaskWaitingInput, store.TaskRunning: store.TaskWaitingInput,
 	},
@@ -119,16 +119,16 @@ func awaits(to store.TaskState) map[store.TaskState]store.TaskState {
 var (
 	// ErrInvalidTransition is wrapped by the error for an event that the task's state does not
 	// allow.
-	ErrImpossible = errors.New("task: invalid state transition")
+	ErrInvalidTransition = errors.New("task: invalid state transition")
 	// ErrUnchanged makes [Service.Change] succeed without a write.
 	ErrUnchanged = errors.New("task: nothing to change")
 )
 
 func invalidTransition(e Event, s store.TaskState) error {
 	if s.Over() {
-		return fmt.Errorf("%w: the task is %s: it has already ended", ErrImpossible, stateText(s))
+		return fmt.Errorf("%w: the task is %s: it has already ended", ErrInvalidTransition, stateText(s))
 	}
-	return fmt.Errorf("%w: a task that is %s cannot be %s", ErrImpossible, stateText(s), e)
+	return fmt.Errorf("%w: a task that is %s cannot be %s", ErrInvalidTransition, stateText(s), e)
 }
 
 // stateText returns a state as it is written in messages.
@@ -177,7 +177,7 @@ func Move(t *store.Task, e Event, why string, now time.Time) error {
 		}
 	case Resume:
 		t.ResumeTo, t.PausedAt, t.Wait = "", time.Time{}, ""
-	case Again, Retry:
+	case NextAttempt, Retry:
 		t.Attempt++
 		if e == Retry {
 			t.MaxAttempts = max(t.MaxAttempts, t.Attempt) // an explicit retry may exceed the limit
@@ -223,7 +223,7 @@ func FailOrRetry(t *store.Task, why string, now time.Time, draw float64) error {
 		return Move(t, Fail, why, now)
 	}
 	failed := t.Attempt
-	if err := Move(t, Again, why, now); err != nil {
+	if err := Move(t, NextAttempt, why, now); err != nil {
 		return err
 	}
 	if after := spec.Retry.Delay(failed, draw); after > 0 {

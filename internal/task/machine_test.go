@@ -52,7 +52,7 @@ func TestEveryEventInEveryState(t *testing.T) {
 			after := before
 			err := Move(&after, e, "why", now)
 			if want := cells[j]; want == "-" {
-				if !errors.Is(err, ErrImpossible) || fmt.Sprint(after) != fmt.Sprint(before) {
+				if !errors.Is(err, ErrInvalidTransition) || fmt.Sprint(after) != fmt.Sprint(before) {
 					t.Errorf("%s of a task that is %s: %v, %+v", e, from, err, after)
 				}
 				continue
@@ -80,7 +80,7 @@ func check(t *testing.T, e Event, before, after *store.Task, now time.Time) {
 		t.Errorf("%s: it is queued, and %s's", e, after.AssignedTo)
 	}
 	more := int32(0)
-	if e == Again || e == Retry {
+	if e == NextAttempt || e == Retry {
 		more = 1
 	}
 	if after.Attempt != before.Attempt+more {
@@ -129,7 +129,7 @@ func TestFailOrRetry(t *testing.T) {
 			x.State = store.TaskRunning
 		}
 	}
-	if err := FailOrRetry(&x, "why", now, 0); !errors.Is(err, ErrImpossible) {
+	if err := FailOrRetry(&x, "why", now, 0); !errors.Is(err, ErrInvalidTransition) {
 		t.Error(err)
 	}
 }

@@ -116,7 +116,7 @@ func (s *Service) deliverOrRequeue(ctx context.Context, t *store.Task, w *Worker
 		if t.HolderSession != w.Session || t.State != store.TaskAssigned {
 			return ErrUnchanged
 		}
-		return Move(t, Back, "its worker could not be reached", s.o.Now())
+		return Move(t, Requeue, "its worker could not be reached", s.o.Now())
 	})
 	s.logFailure("requeuing a task failed", err)
 	return false

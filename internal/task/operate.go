@@ -131,8 +131,8 @@ func (s *Service) rejection(err error) *wireerr.Error {
 		return rejected
 	case errors.Is(err, store.ErrNotFound):
 		return noTask()
-	case errors.Is(err, ErrImpossible):
-		return wireerr.New(wireerr.InvalidArgument, "%s", strings.TrimPrefix(err.Error(), ErrImpossible.Error()+": ")).Because(err)
+	case errors.Is(err, ErrInvalidTransition):
+		return wireerr.New(wireerr.InvalidArgument, "%s", strings.TrimPrefix(err.Error(), ErrInvalidTransition.Error()+": ")).Because(err)
 	case errors.Is(err, store.ErrActive):
 		return wireerr.New(wireerr.InvalidArgument, "another launch of the identity is active")
 	}
@@ -176,7 +176,7 @@ func (s *Service) apply(t *store.Task, op *aetherv1.TaskOperation, has role, c *
 			return err
 		}
 		if t.IsCall() && op.GetTurn() != 0 {
-			return Move(t, Back, why, now)
+			return Move(t, Requeue, why, now)
 		}
 		return s.reject(t, has, c, why, now)
 	}
@@ -208,7 +208,7 @@ func (s *Service) reject(t *store.Task, has role, c *Caller, why string, now tim
 	case has&manager == 0 && t.Launch != "" && !c.is(t.Target):
 		return s.fail(t, cmpOr(why, "the orchestrator declined to launch it"))
 	case has&manager == 0 && t.Mode == store.TaskPool:
-		if err := Move(t, Back, why, now); err != nil {
+		if err := Move(t, Requeue, why, now); err != nil {
 			return err
 		}
 		t.Missed = addMissed(t.Missed, c.Identity)

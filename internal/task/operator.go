@@ -26,7 +26,7 @@ func (s *Service) Find(ctx context.Context, id string) (*aetherv1.TaskInfo, *wir
 
 // OperatorMove applies an event to any task, for an operator. If the task stays open, its
 // creator must still be allowed to send to the worker.
-func (s *Service) Steer(ctx context.Context, id string, e Event, reason string) (*aetherv1.TaskInfo, *wireerr.Error) {
+func (s *Service) OperatorMove(ctx context.Context, id string, e Event, reason string) (*aetherv1.TaskInfo, *wireerr.Error) {
 	if id == "" || len(id) > maxID {
 		return nil, noTask()
 	}

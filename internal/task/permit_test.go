@@ -111,7 +111,7 @@ func TestSuccessorIsCheckedAsASend(t *testing.T) {
 	}
 	log.denies.Store(true)
 	wantOp(t, s.Operate(t.Context(), boss, &aetherv1.TaskOperation{Op: aetherv1.TaskOperation_OP_TYPE_RETRY, TaskId: ended.ID}), wireerr.PermissionDenied)
-	_, denied := s.Steer(t.Context(), ended.ID, Retry, "")
+	_, denied := s.OperatorMove(t.Context(), ended.ID, Retry, "")
 	wantError(t, "an operator's retry", denied, wireerr.PermissionDenied)
 	if !strings.Contains(denied.Message, "creator "+boss.Identity) {
 		t.Errorf("the denial does not name the creator: %v", denied)

@@ -172,7 +172,7 @@ func TestCallThatEndedAtAQuestionAsksItAgain(t *testing.T) {
 		"twice":     {1, func(d *dialog) { d.do(cancel, ""); d.do(retry, ""); d.do(fail, ""); d.do(retry, "") }},
 		"by an operator": {1, func(d *dialog) {
 			d.do(cancel, "")
-			_, err := d.s.Steer(context.Background(), d.id, Retry, "")
+			_, err := d.s.OperatorMove(context.Background(), d.id, Retry, "")
 			wantError(d.t, "the retry", err, "")
 		}},
 		"failed with attempts left": {2, func(d *dialog) { d.do(fail, "") }},

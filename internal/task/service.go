@@ -48,7 +48,7 @@ type Presence interface {
 
 // Launcher launches offline identities. From the queue on, it drives the tasks that have Launch
 // set, through [Service.Change]. Its methods without a context must not block.
-type Starter interface {
+type Launcher interface {
 	// Launchable reports whether an implementation is registered for a workspace.
 	Launchable(workspace, implementation string) bool
 	// CheckOverrides rejects launch parameters that are not overridable.
@@ -95,7 +95,7 @@ type Options struct {
 	// Reserve is [taskevent.Options.Reserve].
 	Reserve taskevent.Reserve
 	// Launcher launches offline identities; nil: no on-demand launch.
-	Starter Starter
+	Launcher Launcher
 	// Grants checks authority; nil: requests that name a grant are rejected.
 	Grants Grants
 	// Emit sends an event to a workspace's workflow engine, in the name of source. It does not
@@ -153,7 +153,7 @@ type Service struct {
 	stops  []func()
 	parts  atomic.Pointer[parts]
 
-	events     *taskevent.Log
+	events     *taskevent.Service
 	creates    batch.Queue[*store.TaskWrite]
 	updates    batch.Queue[*store.TaskWrite]
 	ended      ended
@@ -172,7 +172,7 @@ type Service struct {
 func New(o Options) *Service {
 	s := &Service{o: o.withDefaults()}
 	s.ctx, s.cancel = context.WithCancel(context.Background())
-	s.parts.Store(&parts{s.o.Starter, s.o.Grants})
+	s.parts.Store(&parts{s.o.Launcher, s.o.Grants})
 	s.uptime.since = s.o.Now()
 	s.events = taskevent.New(taskevent.Options{Store: o.Store, Presence: o.Presence, Reserve: o.Reserve, Logger: s.o.Logger, Now: s.o.Now})
 	s.creates.Flush, s.creates.Gather = s.flushSaves, gatherSaves
@@ -190,13 +190,13 @@ func New(o Options) *Service {
 
 // parts are the dependencies that [Service.Use] can set after New.
 type parts struct {
-	launcher Starter
+	launcher Launcher
 	grants   Grants
 }
 
 // Use sets the launcher and the grants, which need the service for their own construction. A
 // nil argument keeps the current value. Both are replaced atomically.
-func (s *Service) Use(launcher Starter, grants Grants) {
+func (s *Service) Use(launcher Launcher, grants Grants) {
 	for {
 		old := s.parts.Load()
 		next := *old
@@ -209,8 +209,8 @@ func (s *Service) Use(launcher Starter, grants Grants) {
 }
 
 // launcher and grants return nil if the dependency is not set.
-func (s *Service) launcher() Starter { return s.parts.Load().launcher }
-func (s *Service) grants() Grants    { return s.parts.Load().grants }
+func (s *Service) launcher() Launcher { return s.parts.Load().launcher }
+func (s *Service) grants() Grants     { return s.parts.Load().grants }
 
 // Close stops the service and waits for its goroutines. All sessions must have ended.
 func (s *Service) Close() {
@@ -454,7 +454,7 @@ func (s *Service) logFailure(what string, err error) {
 
 // lostRace reports whether a change failed because another one came first.
 func lostRace(err error) bool {
-	return errors.Is(err, ErrImpossible) || errors.Is(err, store.ErrNotFound) || errors.Is(err, store.ErrActive)
+	return errors.Is(err, ErrInvalidTransition) || errors.Is(err, store.ErrNotFound) || errors.Is(err, store.ErrActive)
 }
 
 // fail ends a failed attempt; see [FailOrRetry].

@@ -17,7 +17,7 @@ type Spec struct {
 	Params    map[string]string `json:"params,omitempty"`
 	Retry     *Policy           `json:"retry,omitempty"`
 	// Done is the completion event that the creator has asked for, or nil.
-	Done *Done `json:"done,omitempty"`
+	Done *CompletionEvent `json:"done,omitempty"`
 	// TokenFor is the identity for which the creator got a token.
 	TokenFor string `json:"token_for,omitempty"`
 	// ReadAt is the target's consumption progress when the launch was created. It is nil if the
@@ -32,7 +32,7 @@ type Spec struct {
 }
 
 // CompletionEvent is the request for an event at the end of a task.
-type Done struct {
+type CompletionEvent struct {
 	Name string  `json:"name"`
 	On   []int32 `json:"on,omitempty"` // aetherv1.TaskStatus; empty: every final status
 }

@@ -165,7 +165,7 @@ func (s *Service) expire(t *store.Task, now time.Time) error {
 		}
 		return s.expireWait(t, now)
 	case t.State == store.TaskAssigned && t.Mode != store.TaskSelf && t.Launch == "":
-		return Move(t, Back, "its worker disconnected", now)
+		return Move(t, Requeue, "its worker disconnected", now)
 	}
 	return s.fail(t, "its worker did not reconnect in time")
 }

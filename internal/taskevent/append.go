@@ -90,9 +90,9 @@ func (ts *tails) evict() {
 //
 // The error is one of holds, a [*wireerr.Error], [store.ErrNotFound], or a failure
 // of the store that leaves the outcome open.
-func (l *Log) Append(ctx context.Context, id, session string, w Write, holds func(*store.Task) error) (int64, error) {
-	t := l.tails.acquire(id)
-	defer l.tails.release(t)
+func (s *Service) Append(ctx context.Context, id, session string, w Write, holds func(*store.Task) error) (int64, error) {
+	t := s.tails.acquire(id)
+	defer s.tails.release(t)
 	select {
 	case t.lock <- struct{}{}:
 		defer func() { <-t.lock }()
@@ -102,12 +102,12 @@ func (l *Log) Append(ctx context.Context, id, session string, w Write, holds fun
 	for range maxRaces {
 		cached := t.session == session && uint64(t.task.Turn) == w.Turn
 		if !cached {
-			if err := l.load(ctx, t, id, holds); err != nil {
+			if err := s.load(ctx, t, id, holds); err != nil {
 				return 0, err
 			}
 		}
 		t.session = ""
-		events, err := l.number(&t.task, &t.last, w)
+		events, err := s.number(&t.task, &t.last, w)
 		switch {
 		case cached && len(events) == 0:
 			continue // only a write proves that the cache is current
@@ -115,11 +115,11 @@ func (l *Log) Append(ctx context.Context, id, session string, w Write, holds fun
 			return 0, err
 		case len(events) > 0:
 			total := events[len(events)-1].Bytes
-			done, err := l.o.Reserve(ctx, t.task.Workspace, total-t.last.Bytes, total)
+			done, err := s.o.Reserve(ctx, t.task.Workspace, total-t.last.Bytes, total)
 			if err != nil {
 				return 0, err
 			}
-			stored, err := l.commit(ctx, events)
+			stored, err := s.commit(ctx, events)
 			done()
 			if err != nil {
 				return 0, err
@@ -137,20 +137,20 @@ func (l *Log) Append(ctx context.Context, id, session string, w Write, holds fun
 
 // load fills a tail. It reads the task after the event, so a transition that the
 // task does not show takes the seq after that event.
-func (l *Log) load(ctx context.Context, t *tail, id string, holds func(*store.Task) error) (err error) {
+func (s *Service) load(ctx context.Context, t *tail, id string, holds func(*store.Task) error) (err error) {
 	select {
-	case l.tails.loading <- struct{}{}:
-		defer func() { <-l.tails.loading }()
+	case s.tails.loading <- struct{}{}:
+		defer func() { <-s.tails.loading }()
 	case <-ctx.Done():
 		return ctx.Err()
 	}
 	t.session = ""
-	t.last, err = l.Last(ctx, id)
+	t.last, err = s.Last(ctx, id)
 	if err != nil {
 		return err
 	}
 	var found bool
-	t.task, found, err = l.o.Store.Task(ctx, id)
+	t.task, found, err = s.o.Store.Task(ctx, id)
 	if err != nil {
 		return err
 	}
@@ -161,8 +161,8 @@ func (l *Log) load(ctx context.Context, t *tail, id string, holds func(*store.Ta
 }
 
 // Last returns a task's last event, or [store.ErrNotFound].
-func (l *Log) Last(ctx context.Context, id string) (store.TaskEvent, error) {
-	e, found, err := l.o.Store.LastTaskEvent(ctx, id, "")
+func (s *Service) Last(ctx context.Context, id string) (store.TaskEvent, error) {
+	e, found, err := s.o.Store.LastTaskEvent(ctx, id, "")
 	if err == nil && !found || errors.Is(err, store.ErrText) {
 		err = store.ErrNotFound
 	}
@@ -173,23 +173,23 @@ func (l *Log) Last(ctx context.Context, id string) (store.TaskEvent, error) {
 // are already stored. It fails if the task's history is full, even if w has no events. Without
 // events it also fails if the storage quota has no room. The errors are those of
 // [Service.Append].
-func (l *Log) Prepare(ctx context.Context, t *store.Task, w Write) ([]store.TaskEvent, error) {
-	last, err := l.Last(ctx, t.ID)
+func (s *Service) Prepare(ctx context.Context, t *store.Task, w Write) ([]store.TaskEvent, error) {
+	last, err := s.Last(ctx, t.ID)
 	if err != nil {
 		return nil, err
 	}
 	if len(w.Events) > 0 {
-		return l.number(t, &last, w)
+		return s.number(t, &last, w)
 	}
 	if err := fits(last.Bytes); err != nil {
 		return nil, err
 	}
-	return nil, l.checkQuota(ctx, t, &last, int64(store.TaskEventOverhead+w.Transition))
+	return nil, s.checkQuota(ctx, t, &last, int64(store.TaskEventOverhead+w.Transition))
 }
 
 // checkQuota fails if the storage quota has no room for bytes after a task's last event.
-func (l *Log) checkQuota(ctx context.Context, t *store.Task, last *store.TaskEvent, bytes int64) error {
-	done, err := l.o.Reserve(ctx, t.Workspace, bytes, last.Bytes+bytes)
+func (s *Service) checkQuota(ctx context.Context, t *store.Task, last *store.TaskEvent, bytes int64) error {
+	done, err := s.o.Reserve(ctx, t.Workspace, bytes, last.Bytes+bytes)
 	if err == nil {
 		done()
 	}
@@ -198,7 +198,7 @@ func (l *Log) checkQuota(ctx context.Context, t *store.Task, last *store.TaskEve
 
 // number builds the rows that follow last, and applies the size limit. It skips the events that
 // an earlier request of the turn has stored, so a retry is idempotent.
-func (l *Log) number(t *store.Task, last *store.TaskEvent, w Write) ([]store.TaskEvent, error) {
+func (s *Service) number(t *store.Task, last *store.TaskEvent, w Write) ([]store.TaskEvent, error) {
 	next, events := *last, w.Events
 	if w.Turn != 0 {
 		if uint64(next.Turn) != w.Turn {
@@ -212,7 +212,7 @@ func (l *Log) number(t *store.Task, last *store.TaskEvent, w Write) ([]store.Tas
 	if len(events) == 0 {
 		return nil, nil
 	}
-	next.Attempt, next.At = t.Attempt, l.o.Now()
+	next.Attempt, next.At = t.Attempt, s.o.Now()
 	rows := make([]store.TaskEvent, len(events))
 	for i, e := range events {
 		next.Kind, next.Name, next.MediaType, next.Data = writableKinds[e.GetKind()], e.GetName(), e.GetMediaType(), e.GetData()

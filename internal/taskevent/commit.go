@@ -15,35 +15,35 @@ type pending struct {
 
 // commit stores a batch together with those of other tasks, and reports false if
 // its first seq is not the next.
-func (l *Log) commit(ctx context.Context, events []store.TaskEvent) (bool, error) {
+func (s *Service) commit(ctx context.Context, events []store.TaskEvent) (bool, error) {
 	p, bytes := &pending{events: events}, 0
 	for i := range events {
 		bytes += int(events[i].Size())
 	}
-	if err := l.commits.Do(ctx, events[0].TaskID, bytes, p); err != nil {
+	if err := s.commits.Do(ctx, events[0].TaskID, bytes, p); err != nil {
 		return false, err
 	}
 	return p.stored, p.err
 }
 
 // flush stores a group in one statement. The ids of a group fit into a notice.
-func (l *Log) flush(group []*pending) {
+func (s *Service) flush(group []*pending) {
 	batches := make([][]store.TaskEvent, len(group))
 	for i, p := range group {
 		batches[i] = p.events
 	}
-	ctx, cancel := context.WithTimeout(l.ctx, storeTimeout)
+	ctx, cancel := context.WithTimeout(s.ctx, storeTimeout)
 	defer cancel()
-	stored, err := l.o.Store.AppendTaskEvents(ctx, batches)
+	stored, err := s.o.Store.AppendTaskEvents(ctx, batches)
 	ids := make([]string, len(group))
 	for i, p := range group {
 		ids[i] = p.events[0].TaskID
 		p.stored, p.err = err == nil && stored[i], err
 		if p.stored {
-			l.hub.offer(p.events)
+			s.hub.offer(p.events)
 		} else {
-			l.Wake(ids[i]) // an earlier try of the statement may have stored it
+			s.Wake(ids[i]) // an earlier try of the statement may have stored it
 		}
 	}
-	l.notify(ids)
+	s.notify(ids)
 }

@@ -20,8 +20,8 @@ type expected struct {
 
 // Expect collects the status events of a call that a session is about to create,
 // so that the session's first subscription needs no read.
-func (l *Log) Expect(session, id string) {
-	h := &l.hub
+func (s *Service) Expect(session, id string) {
+	h := &s.hub
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	if len(h.expected) < maxExpected {
@@ -31,8 +31,8 @@ func (l *Log) Expect(session, id string) {
 
 // Changed passes the status events of a change that this gateway has stored to the
 // task's subscribers. It keeps t, which has no payload. It does not block.
-func (l *Log) Changed(t *store.Task, events []store.TaskEvent) {
-	h := &l.hub
+func (s *Service) Changed(t *store.Task, events []store.TaskEvent) {
+	h := &s.hub
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	if e := h.expected[t.ID]; e != nil && events[0].Seq == int64(len(e.events))+1 && len(e.events)+len(events) <= maxFresh {
@@ -43,11 +43,11 @@ func (l *Log) Changed(t *store.Task, events []store.TaskEvent) {
 	h.pass(events)
 }
 
-// SubscribeExpected is [Log.Subscribe] for the first subscription to a call that
+// SubscribeExpected is [Service.Subscribe] for the first subscription to a call that
 // the session has just created. It returns the task and its last seq, or nil if the
 // caller must read them and use Subscribe.
-func (l *Log) SubscribeExpected(session string, r *aetherv1.SubscribeTaskEvents, sink Sink, allowed func(*store.Task) bool) (*store.Task, int64) {
-	h, id := &l.hub, r.GetTaskId()
+func (s *Service) SubscribeExpected(session string, r *aetherv1.SubscribeTaskEvents, sink Sink, allowed func(*store.Task) bool) (*store.Task, int64) {
+	h, id := &s.hub, r.GetTaskId()
 	var t *store.Task
 	h.mu.Lock()
 	e := h.expected[id]

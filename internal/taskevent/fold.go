@@ -24,8 +24,8 @@ type Folded struct {
 }
 
 // Read returns the page of a task's events that follows a seq.
-func (l *Log) Read(ctx context.Context, id string, after int64) (store.TaskEventPage, error) {
-	pages, err := l.o.Store.ReadTaskEvents(ctx, []store.TaskCursor{{TaskID: id, After: after}}, pageEvents, pageBytes)
+func (s *Service) Read(ctx context.Context, id string, after int64) (store.TaskEventPage, error) {
+	pages, err := s.o.Store.ReadTaskEvents(ctx, []store.TaskCursor{{TaskID: id, After: after}}, pageEvents, pageBytes)
 	if err != nil {
 		return store.TaskEventPage{}, err
 	}
@@ -34,10 +34,10 @@ func (l *Log) Read(ctx context.Context, id string, after int64) (store.TaskEvent
 
 // Fold folds the events of a task into at most maxBytes. It omits the output of
 // attempts before t.Attempt, and stops before a later attempt.
-func (l *Log) Fold(ctx context.Context, t *store.Task, maxBytes int) (*Folded, error) {
+func (s *Service) Fold(ctx context.Context, t *store.Task, maxBytes int) (*Folded, error) {
 	f := &Folded{}
 	for more := true; more; {
-		page, err := l.Read(ctx, t.ID, f.LastSeq)
+		page, err := s.Read(ctx, t.ID, f.LastSeq)
 		if err != nil {
 			return nil, err
 		}

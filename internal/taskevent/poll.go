@@ -14,24 +14,24 @@ const pollPage = 200
 
 // Poll authorises all subscriptions again, and makes those that were idle since the last poll
 // read the store. The service calls it every pollEvery.
-func (l *Log) Poll() {
-	l.hub.mu.Lock()
-	clear(l.hub.expected)
-	l.hub.mu.Unlock()
-	all := l.hub.subscribers()
+func (s *Service) Poll() {
+	s.hub.mu.Lock()
+	clear(s.hub.expected)
+	s.hub.mu.Unlock()
+	all := s.hub.subscribers()
 	for ids := range slices.Chunk(slices.Collect(maps.Keys(all)), pollPage) {
-		if err := l.poll(ids, all); err != nil {
-			l.warn("reading subscribed tasks failed; retrying", err)
+		if err := s.poll(ids, all); err != nil {
+			s.warn("reading subscribed tasks failed; retrying", err)
 			return
 		}
 	}
 }
 
 // poll is Poll for the subscriptions of some tasks.
-func (l *Log) poll(ids []string, all map[string][]*subscription) error {
-	ctx, cancel := context.WithTimeout(l.ctx, storeTimeout)
+func (s *Service) poll(ids []string, all map[string][]*subscription) error {
+	ctx, cancel := context.WithTimeout(s.ctx, storeTimeout)
 	defer cancel()
-	tasks, err := l.o.Store.Tasks(ctx, store.TaskFilter{IDs: ids}, store.TaskPage{}, len(ids))
+	tasks, err := s.o.Store.Tasks(ctx, store.TaskFilter{IDs: ids}, store.TaskPage{}, len(ids))
 	if err != nil {
 		return err
 	}
@@ -44,21 +44,21 @@ func (l *Log) poll(ids []string, all map[string][]*subscription) error {
 		}
 	}
 	var idle []*subscription
-	l.hub.mu.Lock()
+	s.hub.mu.Lock()
 	for _, id := range ids {
 		for _, x := range all[id] {
 			if _, ok := visible[x]; !ok {
-				l.hub.fail(x, wireerr.New(wireerr.NotFound, "there is no such task"))
+				s.hub.fail(x, wireerr.New(wireerr.NotFound, "there is no such task"))
 			} else if x.idle {
-				l.hub.wake(x)
+				s.hub.wake(x)
 				idle = append(idle, x)
 			}
 			x.idle = true
 		}
 	}
-	l.hub.mu.Unlock()
+	s.hub.mu.Unlock()
 	for _, x := range idle {
-		if ctx.Err() == nil && x.checked.Load() != visible[x] && l.checkCursor(ctx, x) {
+		if ctx.Err() == nil && x.checked.Load() != visible[x] && s.checkCursor(ctx, x) {
 			x.checked.Store(visible[x])
 		}
 	}
@@ -80,13 +80,13 @@ func cursorAt(e *store.TaskEvent) *cursor {
 
 // checkCursor ends a subscription that has read events which a restore of the database has removed.
 // It would otherwise miss the task's end. It reports false if the store failed.
-func (l *Log) checkCursor(ctx context.Context, x *subscription) bool {
+func (s *Service) checkCursor(ctx context.Context, x *subscription) bool {
 	at := x.cursor.Load()
-	last, err := l.Last(ctx, x.request.GetTaskId())
+	last, err := s.Last(ctx, x.request.GetTaskId())
 	if err == nil && at.seq >= last.Seq && *at != *cursorAt(&last) {
-		l.hub.mu.Lock()
-		defer l.hub.mu.Unlock()
-		l.hub.fail(x, wireerr.New(wireerr.OutOfRange, "the database has lost event %d; read the task's events from the start", at.seq))
+		s.hub.mu.Lock()
+		defer s.hub.mu.Unlock()
+		s.hub.fail(x, wireerr.New(wireerr.OutOfRange, "the database has lost event %d; read the task's events from the start", at.seq))
 	}
 	return err == nil
 }

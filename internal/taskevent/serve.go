@@ -30,20 +30,20 @@ type job struct {
 }
 
 // serve is the one goroutine that moves cursors and calls sinks.
-func (l *Log) serve() {
+func (s *Service) serve() {
 	var delayed []*subscription // each at most once, because it stays marked as queued
 	var retry <-chan time.Time
 	for {
 		select {
-		case <-l.ctx.Done():
+		case <-s.ctx.Done():
 			return
-		case <-l.hub.work:
+		case <-s.hub.work:
 		case <-retry:
-			l.hub.resume(delayed)
+			s.hub.resume(delayed)
 			delayed, retry = nil, nil
 		}
-		later, backoff := l.round(l.hub.take())
-		if delayed = append(delayed, l.hub.suspend(later)...); len(delayed) > 0 && retry == nil {
+		later, backoff := s.round(s.hub.take())
+		if delayed = append(delayed, s.hub.suspend(later)...); len(delayed) > 0 && retry == nil {
 			retry = time.After(backoff)
 		}
 	}
@@ -86,20 +86,20 @@ func (h *hub) resume(subs []*subscription) {
 }
 
 // round serves each job once. It returns the subscriptions to retry after a backoff.
-func (l *Log) round(jobs []job) (later []*subscription, backoff time.Duration) {
+func (s *Service) round(jobs []job) (later []*subscription, backoff time.Duration) {
 	var cursors []store.TaskCursor
 	readers := map[store.TaskCursor][]*subscription{}
 	for _, j := range jobs {
 		x := j.subscription
 		switch {
 		case j.fail != nil:
-			l.finish(x, &aetherv1.TaskEventBatch{
+			s.finish(x, &aetherv1.TaskEventBatch{
 				End: aetherv1.TaskEventBatch_END_ERROR, ErrorCode: string(j.fail.Code), ErrorMessage: j.fail.Message,
 			})
 		case !x.sink.Ready():
 			later = append(later, x)
 		case j.events != nil && j.events[0].Seq == x.last.Seq+1:
-			l.deliver(x, store.TaskEventPage{Events: j.events})
+			s.deliver(x, store.TaskEventPage{Events: j.events})
 		default:
 			c := store.TaskCursor{TaskID: x.request.GetTaskId(), After: x.last.Seq}
 			readers[c] = append(readers[c], x)
@@ -112,14 +112,14 @@ func (l *Log) round(jobs []job) (later []*subscription, backoff time.Duration) {
 	for part := range slices.Chunk(cursors, maxCursors) {
 		var pages []store.TaskEventPage
 		if err == nil {
-			ctx, cancel := context.WithTimeout(l.ctx, storeTimeout)
-			pages, err = l.o.Store.ReadTaskEvents(ctx, part, pageEvents, pageBytes)
+			ctx, cancel := context.WithTimeout(s.ctx, storeTimeout)
+			pages, err = s.o.Store.ReadTaskEvents(ctx, part, pageEvents, pageBytes)
 			cancel()
 		}
 		for i, c := range part {
 			for _, x := range readers[c] {
 				if err == nil && x.sink.Ready() {
-					l.deliver(x, pages[i])
+					s.deliver(x, pages[i])
 				} else {
 					later = append(later, x)
 				}
@@ -127,14 +127,14 @@ func (l *Log) round(jobs []job) (later []*subscription, backoff time.Duration) {
 		}
 	}
 	if err != nil {
-		l.warn("reading task events failed; retrying", err)
+		s.warn("reading task events failed; retrying", err)
 		return later, storeBackoff
 	}
 	return later, sinkBackoff
 }
 
 // deliver sends the page that follows a subscription's cursor.
-func (l *Log) deliver(x *subscription, page store.TaskEventPage) {
+func (s *Service) deliver(x *subscription, page store.TaskEventPage) {
 	r, b := x.request, &aetherv1.TaskEventBatch{}
 	full := func() bool { return r.GetMaxBytes() > 0 && x.sent >= r.GetMaxBytes() }
 	for i, bytes := 0, 0; i < len(page.Events); i++ {
@@ -164,12 +164,12 @@ func (l *Log) deliver(x *subscription, page store.TaskEventPage) {
 	case full():
 		b.End = aetherv1.TaskEventBatch_END_LIMIT
 	case page.More:
-		l.hub.mu.Lock()
-		l.hub.wake(x)
-		l.hub.mu.Unlock()
+		s.hub.mu.Lock()
+		s.hub.wake(x)
+		s.hub.mu.Unlock()
 	}
 	if b.GetEnd() != aetherv1.TaskEventBatch_END_UNSPECIFIED {
-		l.finish(x, b)
+		s.finish(x, b)
 	} else if len(b.GetEvents()) > 0 {
 		x.send(b)
 	}
@@ -177,10 +177,10 @@ func (l *Log) deliver(x *subscription, page store.TaskEventPage) {
 
 // finish sends the last batch. It first removes the subscription, so that the client can reuse
 // the id at once.
-func (l *Log) finish(x *subscription, b *aetherv1.TaskEventBatch) {
-	l.hub.mu.Lock()
-	l.hub.remove(x)
-	l.hub.mu.Unlock()
+func (s *Service) finish(x *subscription, b *aetherv1.TaskEventBatch) {
+	s.hub.mu.Lock()
+	s.hub.remove(x)
+	s.hub.mu.Unlock()
 	x.send(b)
 }
 

@@ -33,7 +33,7 @@ type Presence interface {
 // storage quota. Unless it fails, the caller calls done when the store has answered.
 type Reserve func(ctx context.Context, workspace string, bytes, total int64) (done func(), err error)
 
-// Options configure a [Log]. All but Reserve are required.
+// Options configure a [Service]. All but Reserve are required.
 type Options struct {
 	Store    store.Tasks
 	Presence Presence
@@ -45,7 +45,7 @@ type Options struct {
 
 // Service writes and streams task events on one gateway. It is safe for concurrent use, and
 // must be closed.
-type Log struct {
+type Service struct {
 	o      Options
 	ctx    context.Context
 	cancel context.CancelFunc
@@ -69,58 +69,58 @@ const (
 )
 
 // New returns a service that runs until it is closed.
-func New(o Options) *Log {
+func New(o Options) *Service {
 	if o.Reserve == nil {
 		o.Reserve = func(context.Context, string, int64, int64) (func(), error) { return func() {}, nil }
 	}
-	l := &Log{o: o}
-	l.ctx, l.cancel = context.WithCancel(context.Background())
-	l.commits.Flush = l.flush
-	l.tails.init()
-	l.hub.init()
-	l.stop = o.Presence.Listen(kindAppended, func(n presence.Notice) { l.Wake(strings.Fields(string(n.Payload))...) })
-	l.wg.Go(l.serve)
-	l.wg.Go(l.tick)
-	return l
+	s := &Service{o: o}
+	s.ctx, s.cancel = context.WithCancel(context.Background())
+	s.commits.Flush = s.flush
+	s.tails.init()
+	s.hub.init()
+	s.stop = o.Presence.Listen(kindAppended, func(n presence.Notice) { s.Wake(strings.Fields(string(n.Payload))...) })
+	s.wg.Go(s.serve)
+	s.wg.Go(s.tick)
+	return s
 }
 
 // Close stops the service and waits for its goroutines. All requests must have ended.
-func (l *Log) Close() {
-	l.stop()
-	l.cancel()
-	l.commits.Wait()
-	l.wg.Wait()
+func (s *Service) Close() {
+	s.stop()
+	s.cancel()
+	s.commits.Wait()
+	s.wg.Wait()
 }
 
-func (l *Log) tick() {
+func (s *Service) tick() {
 	tick := time.NewTicker(pollEvery)
 	defer tick.Stop()
 	for {
 		select {
-		case <-l.ctx.Done():
+		case <-s.ctx.Done():
 			return
 		case <-tick.C:
-			l.tails.evict()
-			l.Poll()
+			s.tails.evict()
+			s.Poll()
 		}
 	}
 }
 
 // Announce wakes a task's subscribers on all gateways. It does not block.
-func (l *Log) Announce(id string) {
-	l.Wake(id)
-	l.notify([]string{id})
+func (s *Service) Announce(id string) {
+	s.Wake(id)
+	s.notify([]string{id})
 }
 
 // notify wakes subscribers on the other gateways. The poll replaces a lost notice.
-func (l *Log) notify(ids []string) {
-	if list, certain := l.o.Presence.Instances(); len(ids) > 0 && (!certain || len(list) > 1) {
-		_ = l.o.Presence.Send("", kindAppended, []byte(strings.Join(ids, " ")))
+func (s *Service) notify(ids []string) {
+	if list, certain := s.o.Presence.Instances(); len(ids) > 0 && (!certain || len(list) > 1) {
+		_ = s.o.Presence.Send("", kindAppended, []byte(strings.Join(ids, " ")))
 	}
 }
 
-func (l *Log) warn(what string, err error) {
-	if l.ctx.Err() == nil {
-		l.o.Logger.Warn(what, "error", err)
+func (s *Service) warn(what string, err error) {
+	if s.ctx.Err() == nil {
+		s.o.Logger.Warn(what, "error", err)
 	}
 }

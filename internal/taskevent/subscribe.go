@@ -66,9 +66,9 @@ func (h *hub) init() {
 	h.expected, h.work = map[string]*expected{}, make(chan struct{}, 1)
 }
 
-// Subscribe streams a task's events to a sink. last is an event from [Log.Last].
+// Subscribe streams a task's events to a sink. last is an event from [Service.Last].
 // allowed reports whether the session may still read the task; the poll calls it.
-func (l *Log) Subscribe(session string, r *aetherv1.SubscribeTaskEvents, last store.TaskEvent, sink Sink, allowed func(*store.Task) bool) *wireerr.Error {
+func (s *Service) Subscribe(session string, r *aetherv1.SubscribeTaskEvents, last store.TaskEvent, sink Sink, allowed func(*store.Task) bool) *wireerr.Error {
 	switch {
 	case r.GetAfterSeq() > uint64(last.Seq):
 		return wireerr.New(wireerr.OutOfRange, "after_seq is %d, but the task's last event is %d", r.GetAfterSeq(), last.Seq).
@@ -76,7 +76,7 @@ func (l *Log) Subscribe(session string, r *aetherv1.SubscribeTaskEvents, last st
 	case r.GetAfterSeq() < uint64(last.Seq) || last.Kind != store.EventStatus:
 		last = store.TaskEvent{Seq: int64(r.GetAfterSeq())}
 	}
-	x, h := &subscription{session: session, request: r, sink: sink, allowed: allowed, last: last}, &l.hub
+	x, h := &subscription{session: session, request: r, sink: sink, allowed: allowed, last: last}, &s.hub
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	err := h.add(x)
@@ -112,8 +112,8 @@ func (h *hub) add(x *subscription) *wireerr.Error {
 }
 
 // Unsubscribe ends a subscription, if it exists.
-func (l *Log) Unsubscribe(session, id string) {
-	h := &l.hub
+func (s *Service) Unsubscribe(session, id string) {
+	h := &s.hub
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	if x := h.sessions[session][id]; x != nil {
@@ -122,8 +122,8 @@ func (l *Log) Unsubscribe(session, id string) {
 }
 
 // Forget ends the subscriptions of a session.
-func (l *Log) Forget(session string) {
-	h := &l.hub
+func (s *Service) Forget(session string) {
+	h := &s.hub
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	for _, x := range h.sessions[session] {
@@ -132,8 +132,8 @@ func (l *Log) Forget(session string) {
 }
 
 // Wake makes this gateway's subscribers of some tasks read the store. It does not block.
-func (l *Log) Wake(ids ...string) {
-	h := &l.hub
+func (s *Service) Wake(ids ...string) {
+	h := &s.hub
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	for _, id := range ids {

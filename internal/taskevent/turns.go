@@ -26,32 +26,32 @@ type Turns struct {
 }
 
 // Turns reads the whole history of a call.
-func (l *Log) Turns(ctx context.Context, id string) (*Turns, error) {
+func (s *Service) Turns(ctx context.Context, id string) (*Turns, error) {
 	t := &Turns{}
-	return t, l.each(ctx, id, 0, func(e *store.TaskEvent) {
+	return t, s.each(ctx, id, 0, func(e *store.TaskEvent) {
 		t.follow(e)
 		t.collect(e)
 	})
 }
 
 // Reply returns [Turns.Reply], and usually reads only the end of the history.
-func (l *Log) Reply(ctx context.Context, id string) (*store.TaskEvent, error) {
-	last, ok, err := l.o.Store.LastTaskEvent(ctx, id, store.EventInput)
+func (s *Service) Reply(ctx context.Context, id string) (*store.TaskEvent, error) {
+	last, ok, err := s.o.Store.LastTaskEvent(ctx, id, store.EventInput)
 	if !ok {
 		return nil, err
 	}
 	t := &Turns{}
-	if err = l.each(ctx, id, last.Seq-2, t.follow); err == nil && t.Reply == nil && !t.asked {
+	if err = s.each(ctx, id, last.Seq-2, t.follow); err == nil && t.Reply == nil && !t.asked {
 		t = &Turns{} // the last input is an interjection
-		err = l.each(ctx, id, 0, t.follow)
+		err = s.each(ctx, id, 0, t.follow)
 	}
 	return t.Reply, err
 }
 
 // each calls take for every event after a seq.
-func (l *Log) each(ctx context.Context, id string, after int64, take func(*store.TaskEvent)) error {
+func (s *Service) each(ctx context.Context, id string, after int64, take func(*store.TaskEvent)) error {
 	for more := true; more; {
-		page, err := l.Read(ctx, id, after)
+		page, err := s.Read(ctx, id, after)
 		if err != nil {
 			return err
 		}
@@ -107,12 +107,12 @@ func isConnectorState(e *store.TaskEvent) bool {
 	return e.MediaType == "application/vnd.aether.a2a+json" && bytes.HasPrefix(e.Data, []byte(`{"link":`))
 }
 
-// Reserve applies the limits to output that a new attempt repeats. The errors are those of [Log.Append].
-func (l *Log) Reserve(ctx context.Context, t *store.Task, output []store.TaskEvent) error {
+// Reserve applies the limits to output that a new attempt repeats. The errors are those of [Service.Append].
+func (s *Service) Reserve(ctx context.Context, t *store.Task, output []store.TaskEvent) error {
 	if len(output) == 0 {
 		return nil
 	}
-	last, err := l.Last(ctx, t.ID)
+	last, err := s.Last(ctx, t.ID)
 	if err != nil {
 		return err
 	}
@@ -123,5 +123,5 @@ func (l *Log) Reserve(ctx context.Context, t *store.Task, output []store.TaskEve
 	if err := fits(last.Bytes + n); err != nil {
 		return err
 	}
-	return l.checkQuota(ctx, t, &last, n)
+	return s.checkQuota(ctx, t, &last, n)
 }
