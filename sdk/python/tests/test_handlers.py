@@ -1,6 +1,7 @@
 """Whatever a handler raises ends its own work only; a cancelled one keeps its slot."""
 
 import asyncio
+import signal
 import threading
 
 import pytest
@@ -138,3 +139,68 @@ async def test_an_exit_in_a_handlers_task_spares_a_blocking_client(world):
         assert await (await user.call(agent.address, "")).text() == "done"
     finally:
         await asyncio.to_thread(agent.close)
+
+
+EXITING = """
+import asyncio, os, signal, sys, time
+import aether
+
+async def tool(text):
+    if text == "exit":
+        sys.exit(2)
+    if text == "wait":
+        print("waiting", flush=True)
+        time.sleep(60)
+    return "done"
+
+async def later():
+    await asyncio.sleep(0)
+    sys.exit(4)
+
+async def handle(call, background=[]):
+    if call.text == "leave":
+        return background.append(asyncio.create_task(later()))
+    if call.text == "wait here":
+        return await tool("wait")
+    return (await asyncio.gather(tool(call.text)))[0]
+
+async def main():
+    client = await aether.connect(agent=os.environ["AGENT"])
+    client.serve(handle)
+    await client.run()
+
+signal.signal(signal.SIGTERM, lambda *_: sys.exit(3))
+signal.signal(signal.SIGINT, signal.default_int_handler)
+try:
+    asyncio.new_event_loop().run_until_complete(main())
+except SystemExit as error:
+    os._exit(error.code)
+except KeyboardInterrupt:
+    os._exit(5)
+"""
+
+
+async def start_exiting(world):
+    options = world.agent_options()
+    return await world.python("-c", EXITING, AGENT=options["agent"], AETHER_TOKEN=options["token"])
+
+
+async def test_an_exit_in_a_task_fails_the_call_while_its_handler_runs(world):
+    process, user = await start_exiting(world), await world.user()
+    answer = await user.call(world.agent_address(), "exit")
+    with pytest.raises(aether.CallFailed, match="SystemExit: 2"):
+        await answer.text()
+    assert await (await user.call(world.agent_address(), "")).text() == "done"
+    await user.call(world.agent_address(), "leave")
+    assert await process.wait() == 4
+
+
+@pytest.mark.parametrize(
+    ("text", "number", "code"), [("wait here", signal.SIGTERM, 3), ("wait", signal.SIGINT, 5)]
+)
+async def test_a_signal_that_interrupts_a_handler_ends_the_program(world, text, number, code):
+    process, user = await start_exiting(world), await world.user()
+    await user.call(world.agent_address(), text)
+    await process.stdout.readline()
+    process.send_signal(number)
+    assert await process.wait() == code

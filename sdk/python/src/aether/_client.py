@@ -6,7 +6,7 @@ from collections.abc import AsyncIterator, Awaitable, Callable, Generator, Itera
 from types import TracebackType
 from typing import Any, TypeAlias, TypeVar, Unpack, overload
 
-from . import _bridge, _fork, _keys, _threads
+from . import _bridge, _exits, _fork, _keys, _threads
 from . import _checks as check
 from . import proto as pb
 from ._answer import Answer, CallOptions, create_call
@@ -409,7 +409,8 @@ class Client:
         while True:
             try:
                 async for notice in self.notices():
-                    await _threads.invoke(handler, notice)
+                    with _exits.Containment():
+                        await _threads.invoke(handler, notice)
                 return
             except BaseException as error:
                 if self._connection.is_interruption(error):

@@ -10,7 +10,7 @@ import uuid
 from collections.abc import Callable
 from typing import Any, TypeAlias
 
-from . import _fork, _options, _status, notices
+from . import _exits, _fork, _options, _status, notices
 from . import proto as pb
 from ._card import encode_card
 from ._credentials import Credentials
@@ -128,7 +128,7 @@ class Connection:
 
         A handler can also raise these exceptions by itself, or cancel its own task.
         """
-        if _fork.inherited or self.loop.is_closed():
+        if _fork.inherited or self.loop.is_closed() or _exits.is_signal(error):
             return True
         # A loop that shuts down cancels all tasks, and so the supervisor.
         supervisor = self._supervisor

@@ -11,6 +11,7 @@ from . import _fork, notices
 from ._acks import ACK
 from ._connection import Connection, Part
 from ._delivery import Delivery
+from ._exits import Containment
 from ._failure import settlement_of
 from ._message import Message
 from ._prefetch import Demand
@@ -127,7 +128,8 @@ class Consumer(Part):
         assert task is not None
         handling.set(self._connection)
         try:
-            await handler.function(message)
+            with Containment():
+                await handler.function(message)
         except BaseException as error:
             if self._connection.is_interruption(error):
                 raise

@@ -11,6 +11,7 @@ from ._acks import Settlement, Verdict
 from ._answer import operate
 from ._call import Call, NeedsInput
 from ._connection import Connection
+from ._exits import Containment
 from ._failure import leaves, settlement_of
 from ._output import Output
 from ._threads import handling
@@ -103,7 +104,9 @@ class Turn:
     async def _handle(self, handler: CallHandler) -> pb.TaskOperation:
         handling.set(self._connection)
         try:
-            await self._write_result(await handler(self.call))
+            with Containment():
+                result = await handler(self.call)
+            await self._write_result(result)
             outcome = _Operation(op=_Operation.OP_TYPE_COMPLETE)
         except BaseException as error:
             if self._connection.is_interruption(error):
