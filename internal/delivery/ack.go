@@ -55,6 +55,7 @@ func (m *Mailbox) Ack(upTo uint64) error {
 	}
 	m.ackShared(upTo)
 	last := m.votes.upTo(upTo)
+	m.deliveryArrived(last)
 	for id := max(m.ledger.first, m.upToRec+1); id <= last; id++ {
 		if m.ledger.at(id).flags&recordNacked == 0 {
 			m.vote(id, VoteAck, "")
@@ -145,7 +146,7 @@ func (m *Mailbox) checkAckID(id uint64) error {
 	return nil
 }
 
-// resolve maps an open wire id to a ledger record or a shared delivery.
+// resolve maps an open wire id, which the client has named, to a ledger record or a shared delivery.
 func (m *Mailbox) resolve(id uint64) (record uint64, shared *sharedVote, _ error) {
 	if err := m.checkAckID(id); err != nil {
 		return 0, nil, err
@@ -154,6 +155,9 @@ func (m *Mailbox) resolve(id uint64) (record uint64, shared *sharedVote, _ error
 	if shared != nil && shared.done ||
 		shared == nil && (record < m.ledger.first || m.ledger.at(record).flags&(recordDone|recordNacked) != 0) {
 		return 0, nil, &AckError{id, AckTwice}
+	}
+	if shared == nil {
+		m.deliveryArrived(record)
 	}
 	return record, shared, nil
 }
@@ -232,11 +236,16 @@ func (m *Mailbox) PositionOf(id uint64) (position uint64, known, open bool) {
 
 // Settle marks written deliveries as done in Auto mode (delivery rule A). A delivery is done
 // if more than window bytes were written after it, or if it was written at or before the time
-// before, in ms of the gateway's uptime. Nothing is done while the stream is blocked.
+// before, in ms of the gateway's uptime. That time also ends gap notices, in both modes.
+// Nothing is done while the stream is blocked.
 func (m *Mailbox) Settle(window uint64, before int64, blocked bool) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	if m.opts.Mode != Auto || blocked {
+	if blocked {
+		return
+	}
+	m.endNotices(func(n *notice) bool { return n.written && n.sentAt <= before })
+	if m.opts.Mode != Auto {
 		return
 	}
 	for id := m.ledger.first; id <= m.highest; id++ {
@@ -250,6 +259,7 @@ func (m *Mailbox) Settle(window uint64, before int64, blocked bool) {
 		if m.written-r.sentEnd <= window && r.sentAt > before {
 			break
 		}
+		m.deliveryArrived(id)
 		m.done(id)
 	}
 	m.trim()

@@ -1,7 +1,6 @@
 package delivery
 
 import (
-	"slices"
 	"sort"
 
 	"github.com/aether-gateway/gateway/internal/envelope"
@@ -11,7 +10,7 @@ import (
 // slow reader can delay it in between. Callers in this file hold the mailbox's lock.
 
 // expired reports whether a message has expired before being queued, and if so reports the loss.
-func (in *Inbox) expired(v *envelope.View) bool {
+func (in *Inbox) expired(v *envelope.View, position int64) bool {
 	if v.ExpiresAtMS == 0 || in.Now == nil || !v.Expired(in.Now()) {
 		in.inGap = false
 		return false
@@ -20,22 +19,20 @@ func (in *Inbox) expired(v *envelope.View) bool {
 		in.Expired(v)
 	}
 	if v.ByRetention && (in.unwanted == nil || !in.unwanted(v)) {
-		in.reportAged()
+		in.reportAged(position)
 	}
 	return true
 }
 
 // reportAged queues one gap for a run of messages that retention has ended. A worker gets
 // none, because a pool's jobs belong to no particular worker.
-func (in *Inbox) reportAged() {
+func (in *Inbox) reportAged(position int64) {
 	if in.Worker {
 		return
 	}
 	in.commitDue = true // commit, or the next session would get the gap again
-	m, gap := in.box, Gap{Topic: in.Address, Aged: true}
-	if !in.inGap && !m.draining && !slices.Contains(m.aged, gap) {
-		m.aged = append(m.aged, gap)
-		m.signal()
+	if !in.inGap {
+		in.reportGap(GapRetention, position)
 	}
 	in.inGap = true
 }
@@ -66,7 +63,7 @@ func (m *Mailbox) dropExpired(b *Batch) {
 		if d.record > m.highest+1 {
 			return
 		}
-		in := m.ledger.at(d.record).inbox
+		in, position := m.ledger.at(d.record).inbox, m.ledger.at(d.record).position
 		if in == nil || in.Now() <= d.atMS {
 			return
 		}
@@ -80,7 +77,7 @@ func (m *Mailbox) dropExpired(b *Batch) {
 			in.Expired(&envelope.View{Origin: d.origin, Seq: d.seq})
 		}
 		if d.byRetention {
-			in.reportAged()
+			in.reportAged(position)
 		}
 	}
 }

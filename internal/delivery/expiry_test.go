@@ -28,7 +28,7 @@ func TestMessageExpiresInTheQueue(t *testing.T) {
 	b.stored("last", 3)
 	b.now = 11
 	b.box.Take(&b.batch)
-	if len(b.batch.Frames) != 2 || read(t, b.batch.Frames[1]) != "last" || len(b.batch.Gaps) != 1 || !b.batch.Gaps[0].Aged {
+	if len(b.batch.Frames) != 2 || read(t, b.batch.Frames[1]) != "last" || len(b.batch.Gaps) != 1 || b.batch.Gaps[0].Reason != delivery.GapRetention {
 		t.Fatalf("took %q and %v", b.batch.Frames, b.batch.Gaps)
 	}
 	b.box.Written(&b.batch, 1)

@@ -35,7 +35,7 @@ func (in *Inbox) Deliver(v *envelope.View, position uint64, h History) bool {
 	if m.closed || m.ledger.len() >= maxRecords {
 		return false
 	}
-	if in.obsolete(v) {
+	if in.obsolete(v, int64(position)) {
 		in.Done(position)
 		return true
 	}

@@ -82,13 +82,15 @@ type Inbox struct {
 	announced map[uint64]struct{}
 	held      []heldMessage // live messages that wait for a fence (S2)
 	heldSize  int
-	inGap     bool  // a retention gap was reported, and no unexpired message has followed
-	stalled   bool  // listed in the mailbox's stalled inboxes
-	need      int   // the size of the frame that did not fit
-	commitDue bool  // a commit is due
-	sent      int64 // the highest position that the pump has taken
-	commit    int64 // the last position given to the store
-	saved     int64 // the last position that the store has confirmed
+	notice    *notice // nil if all gap notices have arrived
+	notified  bool    // it has had a gap notice
+	inGap     bool    // a retention gap was reported, and no unexpired message has followed
+	stalled   bool    // listed in the mailbox's stalled inboxes
+	need      int     // the size of the frame that did not fit
+	commitDue bool    // a commit is due
+	sent      int64   // the highest position that the pump has taken
+	commit    int64   // the last position given to the store
+	saved     int64   // the last position that the store has confirmed
 }
 
 // expectation is a live message that the tail has not read yet. id is its ledger id, or 0
@@ -155,6 +157,7 @@ func (in *Inbox) Rewind(to, tail int64) {
 	}
 	in.at, in.cutAt, in.feeder = min(in.at, to), min(in.cutAt, to), FedByNobody
 	in.sent, in.Repeats = min(in.sent, to), min(in.Repeats, to)
+	in.commit, in.saved = min(in.commit, to), min(in.saved, to) // the reset lowers the stored position
 	in.void(to)
 }
 
@@ -244,7 +247,7 @@ func (in *Inbox) Stored(v *envelope.View, position uint64, own bool) bool {
 	if in.Skip != nil && in.Skip(v.Topic, position) {
 		return true
 	}
-	if in.obsolete(v) {
+	if in.obsolete(v, int64(position)) {
 		return true
 	}
 	if in.unwanted != nil && in.unwanted(v) {
@@ -347,8 +350,8 @@ func (in *Inbox) liveSeq(id uint64) uint64 {
 }
 
 // obsolete reports whether a message is void or expired. It then counts as done.
-func (in *Inbox) obsolete(v *envelope.View) bool {
-	return in.Void != nil && in.Void(v) || in.expired(v)
+func (in *Inbox) obsolete(v *envelope.View, position int64) bool {
+	return in.Void != nil && in.Void(v) || in.expired(v, position)
 }
 
 // Live offers a message before it is stored (S3). If fence is above seen, the highest seq that
@@ -371,7 +374,7 @@ func (in *Inbox) Live(v *envelope.View, raw []byte, fence, seen uint64) bool {
 }
 
 func (in *Inbox) live(v *envelope.View) bool {
-	if in.obsolete(v) || in.unwanted != nil && in.unwanted(v) {
+	if in.obsolete(v, none) || in.unwanted != nil && in.unwanted(v) {
 		in.expect(v.Seq, 0)
 		return true
 	}

@@ -87,7 +87,7 @@ type Mailbox struct {
 	highest   uint64          // the ledger id of the last record taken from the lane
 	upTo      uint64          // the last cumulative ack, as a wire id
 	upToRec   uint64          // the last ledger id that it covers
-	aged      []Gap           // unreported retention gaps; at most one per inbox
+	notices   []*notice       // at most one per inbox
 	deadlines queue[deadline] // the expiries in the tracked lane, in its order
 	stalled   []*Inbox        // inboxes without a feeder, which wait for room
 
@@ -96,14 +96,6 @@ type Mailbox struct {
 	writing int // capacity of the chunks that the pump's batch holds
 	fenced  int // bytes that the inboxes hold for a fence
 	charged int // bytes that the budget counts for this mailbox
-}
-
-// Gap reports lost messages: of a shared address to a slow reader, or of a durable one to retention.
-type Gap struct {
-	Topic          string
-	Dropped, Bytes uint64
-	// Aged means that retention removed the messages. Dropped and Bytes are then 0.
-	Aged bool
 }
 
 // NewMailbox returns an empty mailbox.

@@ -12,6 +12,9 @@ func (in *Inbox) Watermark(at int64) (position int64) {
 	if in.cut {
 		at = min(at, in.cutAt)
 	}
+	if in.notice != nil {
+		at = min(at, in.notice.hold)
+	}
 	if lowest, ok := m.ledger.lowest(in); ok && lowest-1 < at {
 		return lowest - 1
 	}

@@ -77,8 +77,9 @@ func (m *Mailbox) takeOwn(b *Batch) {
 	if share = 1; m.ready.len() > 0 {
 		share = 2
 	}
+	before := m.highest
 	m.takeTracked(b, share)
-	b.Gaps, m.aged = append(b.Gaps, m.aged...), nil
+	m.takeGaps(b, before)
 	m.writing = 0
 	for _, c := range b.retired {
 		m.writing += cap(c.b)
@@ -102,6 +103,7 @@ func (m *Mailbox) takeCursors(b *Batch) {
 			var gap Gap
 			b.shared, gap, more = c.read(b.shared[:0], frames, bytes)
 			if gap.Dropped > 0 {
+				gap.Reason, gap.First = GapLagged, none
 				b.Gaps = append(b.Gaps, gap)
 			}
 			m.takeShared(b, c)
@@ -201,14 +203,17 @@ func (m *Mailbox) halfEmpty() bool {
 	return m.tracked.bytes <= m.queueLimit()/2 && m.tracked.frames <= maxQueueFrames/2
 }
 
-// Written records that the pump wrote b at now, in ms of the gateway's uptime. Only Auto mode
-// needs it.
+// Written records that the pump wrote b at now, in ms of the gateway's uptime.
 func (m *Mailbox) Written(b *Batch, now int64) {
-	if m.opts.Mode != Auto {
+	if m.opts.Mode != Auto && len(b.Gaps) == 0 {
 		return
 	}
 	m.mu.Lock()
 	defer m.mu.Unlock()
+	m.gapsWritten(now)
+	if m.opts.Mode != Auto {
+		return
+	}
 	next := 0
 	for i, frame := range b.Frames {
 		m.written += uint64(len(frame))

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/aether-gateway/gateway/internal/delivery"
 	"github.com/aether-gateway/gateway/internal/store"
 )
 
@@ -39,8 +40,9 @@ func Lower(state *store.PoolState, to int64) error {
 	return nil
 }
 
-// Rewind makes the running pools for which inLog reports true forget the jobs after the position to.
-// It does not block. [Log.Ref] must fail or name the old log until Rewind has returned.
+// Rewind makes the running pools for which inLog reports true forget the jobs after the position to,
+// and gives their workers a gap notice. It does not block.
+// [Log.Ref] must fail or name the old log until Rewind has returned.
 func (m *Manager) Rewind(inLog func(address string) bool, to int64) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
@@ -59,6 +61,7 @@ func (p *Pool) rewind(to int64) {
 	voidJob := func(position uint64, _ *job) bool { return void(position) }
 	for _, w := range p.workers {
 		w.o.Inbox.VoidAfter(to)
+		w.o.Inbox.ReportGap(delivery.GapRecreated, to+1)
 		maps.DeleteFunc(w.jobs, voidJob)
 		w.unsent = slices.DeleteFunc(w.unsent, func(j *job) bool { return void(j.Position) })
 	}
@@ -69,14 +72,23 @@ func (p *Pool) rewind(to int64) {
 	c.compare, c.urgent = true, true
 }
 
-// vouch names the log of a round that changes a position.
+// recordNotice ends the pool's pending gap notice once it has reached a worker (delivery rule C12).
+func (r *round) recordNotice() {
+	arrived := func(w *Worker) bool { return w.o.Inbox.GapArrived() }
+	if r.state.RewoundMS != 0 && (slices.ContainsFunc(r.p.workers, arrived) || slices.ContainsFunc(r.p.changes.left, arrived)) {
+		r.state.RewoundMS = 0
+	}
+}
+
+// vouch names the log of a round that changes a position or ends a gap notice.
 func (r *round) vouch() error {
 	log, err := r.p.log.Ref()
 	if err != nil || r.p.rewinds.Load() > 0 {
 		return errRewound
 	}
 	gateway := r.p.m.o.Gateway
-	if !r.creates && r.state.Floor == r.before.Floor && r.state.Version == r.before.Version && slices.Equal(r.claims, memberOf(&r.before, gateway).Claims) {
+	if !r.creates && r.state.Floor == r.before.Floor && r.state.Version == r.before.Version && r.state.RewoundMS == r.before.RewoundMS &&
+		slices.Equal(r.claims, memberOf(&r.before, gateway).Claims) {
 		return nil
 	}
 	return r.rows.Vouch(log)

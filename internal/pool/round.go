@@ -83,6 +83,7 @@ func (r *round) run() error {
 		return err
 	}
 	r.recordWorkers()
+	r.recordNotice()
 	r.plan = p.newPlan()
 	if err := r.claimRetries(); err != nil {
 		return err

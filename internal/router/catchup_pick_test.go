@@ -7,6 +7,7 @@ import (
 	"sync/atomic"
 	"testing"
 
+	"github.com/aether-gateway/gateway/internal/delivery"
 	"github.com/aether-gateway/gateway/internal/streams"
 )
 
@@ -119,6 +120,6 @@ func TestSparseBacklogReportsRetention(t *testing.T) {
 		}
 		c := w.agent("absent", client(0))
 		c.wants(texts[2:]...)
-		c.toldOnce(GapRetention, absent)
+		c.toldOnce(delivery.GapRetention, absent)
 	}
 }

@@ -69,8 +69,7 @@ func (r *catchUpReader) mayHaveGap(p *pass, e streams.Entry) bool {
 // inbox stands just before a position that its plan needs, so an old position alone causes no gap.
 func (in *inbox) skipRemoved(first int64) {
 	if at := in.At(); at+1 < first {
-		in.sub.gap(Gap{Topic: in.Address, Reason: GapRetention, FirstMissing: uint64(at + 1), HasFirst: true})
+		in.ReportGap(delivery.GapRetention, at+1)
 		in.Advance(first - 1)
-		in.Renew()
 	}
 }

@@ -5,6 +5,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/aether-gateway/gateway/internal/delivery"
 	"github.com/aether-gateway/gateway/internal/streams"
 )
 
@@ -13,7 +14,7 @@ func (w *world) trimTo(position uint64) {
 	w.log.Trim(0, streams.Position(position).Offset())
 }
 
-func (s *session) toldOnce(reason GapReason, topic string) {
+func (s *session) toldOnce(reason delivery.GapReason, topic string) {
 	s.w.t.Helper()
 	if told := s.reportedGaps(); len(told) != 1 || told[0].Reason != reason || told[0].Topic != topic {
 		s.w.t.Fatalf("%s was told %v", s.name, told)
@@ -33,7 +34,7 @@ func TestRetentionGapIsReported(t *testing.T) {
 	w.trimTo(w.inLog(absent)[2])
 	c := w.agent("absent", client(0))
 	c.wants("kept")
-	c.toldOnce(GapRetention, absent)
+	c.toldOnce(delivery.GapRetention, absent)
 	c.ack(1)
 	w.settled()
 	c.leave()
@@ -58,7 +59,7 @@ func TestGapCoversTheWholeBacklog(t *testing.T) {
 	w.log.Trim(0, entries[len(entries)-1].Offset)
 	c := w.agent("absent", client(0))
 	w.eventually(func() bool { c.pump(); return c.live() })
-	c.toldOnce(GapRetention, absent)
+	c.toldOnce(delivery.GapRetention, absent)
 	a.send(absent, "new", "")
 	c.wants("new")
 }
@@ -80,7 +81,7 @@ func TestGapCoversAnUnfinishedMessage(t *testing.T) {
 	w.log.Trim(0, entries[len(entries)-1].Offset)
 	c = w.agent("absent", client(0))
 	w.eventually(func() bool { c.pump(); return c.live() })
-	c.toldOnce(GapRetention, absent)
+	c.toldOnce(delivery.GapRetention, absent)
 }
 
 // An identity that missed nothing gets no gap, whether it was offline or its gateway died (delivery

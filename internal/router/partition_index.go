@@ -9,6 +9,7 @@ import (
 
 	"github.com/aether-gateway/gateway/internal/address"
 	"github.com/aether-gateway/gateway/internal/backlog"
+	"github.com/aether-gateway/gateway/internal/delivery"
 	"github.com/aether-gateway/gateway/internal/envelope"
 	"github.com/aether-gateway/gateway/internal/pool"
 	"github.com/aether-gateway/gateway/internal/router/dedup"
@@ -123,7 +124,6 @@ func (in *inbox) reportGap(page *backlog.Page) bool {
 		return false
 	}
 	in.gap = gap
-	in.sub.gap(Gap{Topic: in.Address, Reason: GapReason(gap.Reason), FirstMissing: uint64(max(gap.First, page.After+1)), HasFirst: true})
-	in.Renew()
+	in.ReportGap(delivery.GapReason(gap.Reason), max(gap.First, page.After+1))
 	return true
 }

@@ -417,8 +417,8 @@ func TestStreamRecreatedWhileOffline(t *testing.T) {
 			for spec, texts := range map[string][]string{"absent": {"kept"}, "new": nil, "unindexed": nil} {
 				c = w.agent(spec, client(0))
 				c.catchesUp(texts...)
-				c.toldOnce(GapRecreated, c.name)
-				c.leave()
+				c.toldOnce(delivery.GapRecreated, c.name)
+				c.readToTheEnd()
 				c = w.agent(spec, client(0))
 				c.catchesUp()
 				c.toldNothing()
@@ -454,7 +454,7 @@ func TestLostEndKeepsEarlierPositions(t *testing.T) {
 	w.start(smallRing, ticking)
 	c = w.agent("absent", client(0))
 	c.catchesUp("new", "new", "new", "new", "new")
-	c.toldOnce(GapRecreated, absent)
+	c.toldOnce(delivery.GapRecreated, absent)
 }
 
 func TestRetentionOvertakesTheMark(t *testing.T) {
@@ -471,8 +471,8 @@ func TestRetentionOvertakesTheMark(t *testing.T) {
 	for spec, texts := range map[string][]string{"absent": {"kept"}, "known": nil} {
 		c := w.agent(spec, client(0))
 		c.catchesUp(texts...)
-		c.toldOnce(GapRetention, c.name)
-		c.leave()
+		c.toldOnce(delivery.GapRetention, c.name)
+		c.readToTheEnd()
 		c = w.agent(spec, client(0))
 		c.catchesUp()
 		c.toldNothing()
@@ -493,7 +493,7 @@ func TestDamageConcernsOnlyAddressesThatWereInUse(t *testing.T) {
 	for spec, texts := range map[string][]string{"absent": {"kept"}, "known": nil} {
 		c := w.agent(spec, client(0))
 		c.catchesUp(texts...)
-		if told := c.reportedGaps(); len(told) == 0 || told[0].Reason != GapDamaged {
+		if told := c.reportedGaps(); len(told) == 0 || told[0].Reason != delivery.GapDamaged {
 			t.Errorf("%s got the gaps %v", spec, told)
 		}
 	}
@@ -538,7 +538,7 @@ func TestPointerOfTheFirstRelease(t *testing.T) {
 	w.flush()
 	c, whole, idle := w.agent("absent", client(0)), w.agent("whole", client(0)), w.agent("idle", client(0))
 	c.catchesUp("kept")
-	c.toldOnce(GapRetention, absent)
+	c.toldOnce(delivery.GapRetention, absent)
 	whole.catchesUp("kept")
 	whole.toldNothing()
 	idle.catchesUp()

@@ -8,6 +8,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/address"
 	"github.com/aether-gateway/gateway/internal/backlog"
 	"github.com/aether-gateway/gateway/internal/cluster/presence"
+	"github.com/aether-gateway/gateway/internal/delivery"
 	"github.com/aether-gateway/gateway/internal/pool"
 	"github.com/aether-gateway/gateway/internal/retry"
 	"github.com/aether-gateway/gateway/internal/store"
@@ -137,15 +138,20 @@ func (s *Subscription) joinPool(ctx context.Context) error {
 	return nil
 }
 
-// reportLostJobs reports a loss of the log to the first worker that joins its pool afterwards.
+// reportLostJobs reports a loss of the log to a joining worker, unless an earlier worker has received
+// the notice (delivery rule C12).
 func (s *Subscription) reportLostJobs(ctx context.Context, p *partition) error {
 	mark, err := p.index.Verify(ctx)
-	if err != nil || mark.Gap.Reason != backlog.GapRecreated {
+	if err != nil || mark.Generation == 1 {
 		return err
 	}
 	state, found, err := s.r.store.Pool(ctx, s.reads.Workers)
-	if found && state.RewoundMS != 0 && state.Floor < mark.Gap.First {
-		s.gap(recreatedAfter(s.reads.Workers, mark.Gap.First-1))
+	if found && state.RewoundMS != 0 {
+		first := none
+		if mark.Gap.Reason == backlog.GapRecreated {
+			first = mark.Gap.First
+		}
+		s.jobs.ReportGap(delivery.GapRecreated, first)
 	}
 	return err
 }

@@ -13,6 +13,7 @@ import (
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/cluster/presence"
+	"github.com/aether-gateway/gateway/internal/delivery"
 	"github.com/aether-gateway/gateway/internal/envelope"
 	"github.com/aether-gateway/gateway/internal/retry"
 	"github.com/aether-gateway/gateway/internal/streams"
@@ -49,7 +50,7 @@ func (s *session) consumes(texts ...string) {
 func (s *session) gotGap(topic string) {
 	s.w.t.Helper()
 	gaps := s.reportedGaps()
-	if !slices.ContainsFunc(gaps, func(g Gap) bool { return g.Reason == GapRecreated && g.Topic == topic }) {
+	if !slices.ContainsFunc(gaps, func(g delivery.Gap) bool { return g.Reason == delivery.GapRecreated && g.Topic == topic }) {
 		s.w.t.Errorf("%s got the gaps %v, want one for %s", s.name, gaps, topic)
 	}
 }

@@ -1,6 +1,10 @@
 package router
 
-import "slices"
+import (
+	"slices"
+
+	"github.com/aether-gateway/gateway/internal/delivery"
+)
 
 // moveBack voids every position after to that this gateway's sessions and pools hold, because it may
 // belong to another log (delivery rule C11). They read the log again from there, and get a gap. The
@@ -31,15 +35,6 @@ func (p *partition) moveBack(to int64) {
 	if p.allEvents != nil {
 		moveInbox(p.allEvents)
 	}
-	for _, s := range p.r.subs.list() {
-		if s.reads.Workers != "" && inPartition(s.reads.Workers) {
-			s.gap(recreatedAfter(s.reads.Workers, to))
-		}
-	}
-}
-
-func recreatedAfter(topic string, position int64) Gap {
-	return Gap{Topic: topic, Reason: GapRecreated, FirstMissing: uint64(position + 1), HasFirst: true}
 }
 
 // watch returns a function that reports whether a position has become void since the call. Both
@@ -65,5 +60,5 @@ func (in *inbox) rewind(to int64) {
 	in.retries.RemoveAbove(to)
 	in.saveRetries()
 	in.replies.rewind(to)
-	in.sub.gap(recreatedAfter(in.Address, to))
+	in.ReportGap(delivery.GapRecreated, to+1)
 }

@@ -5,6 +5,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/aether-gateway/gateway/internal/delivery"
 	"github.com/aether-gateway/gateway/internal/streams"
 )
 
@@ -20,7 +21,7 @@ func (s *session) recreated() {
 		again := make(chan struct{})
 		time.AfterFunc(10*time.Millisecond, func() { close(again) })
 		for _, g := range s.reportedGaps() {
-			if g.Reason == GapRecreated {
+			if g.Reason == delivery.GapRecreated {
 				return true, again
 			}
 		}

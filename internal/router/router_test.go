@@ -3,8 +3,8 @@ package router
 import (
 	"context"
 	"log/slog"
+	"math"
 	"slices"
-	"sync"
 	"sync/atomic"
 	"testing"
 	"time"
@@ -97,14 +97,13 @@ type session struct {
 	batch  delivery.Batch
 	queue  []*aetherv1.DownstreamMessage
 	left   bool
-
-	mu   sync.Mutex
-	gaps []Gap
+	gaps   []delivery.Gap
 }
 
-func (s *session) reportedGaps() []Gap {
-	s.mu.Lock()
-	defer s.mu.Unlock()
+// reportedGaps returns the gap notices for durable addresses so far.
+func (s *session) reportedGaps() []delivery.Gap {
+	for s.pump() {
+	}
 	return slices.Clone(s.gaps)
 }
 
@@ -139,11 +138,6 @@ func (w *world) join(p *acl.Principal, name string, o delivery.Options, reads Re
 	s := &session{w: w, name: name, box: delivery.NewMailbox(o)}
 	s.sender = w.r.NewSender(p, name, reads.Lease, s.box, func() { w.t.Errorf("%s overflowed", name) })
 	reads.Identity, reads.Lease.Epoch, reads.Workspace = name, w.epoch.Add(1), "w"
-	reads.Gap = func(g Gap) {
-		s.mu.Lock()
-		defer s.mu.Unlock()
-		s.gaps = append(s.gaps, g)
-	}
 	sub, err := w.r.Subscribe(context.Background(), s.box, reads)
 	if err != nil {
 		w.t.Fatal(err)
@@ -154,6 +148,12 @@ func (w *world) join(p *acl.Principal, name string, o delivery.Options, reads Re
 }
 
 func (s *session) leave() { s.end(retry.Interrupted) }
+
+// readToTheEnd ends the session of a client that has received all written frames.
+func (s *session) readToTheEnd() {
+	s.box.Settle(0, math.MaxInt64, false)
+	s.end(retry.Closed)
+}
 
 func (s *session) end(how retry.End) {
 	if !s.left {
@@ -175,10 +175,8 @@ func (s *session) pump() bool {
 		return false
 	}
 	for _, g := range s.batch.Gaps {
-		if g.Aged {
-			s.mu.Lock()
-			s.gaps = append(s.gaps, Gap{Topic: g.Topic, Reason: GapRetention})
-			s.mu.Unlock()
+		if g.Reason != delivery.GapLagged {
+			s.gaps = append(s.gaps, g)
 		}
 	}
 	for _, f := range s.batch.Frames {

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/aether-gateway/gateway/internal/address"
+	"github.com/aether-gateway/gateway/internal/delivery"
 	"github.com/aether-gateway/gateway/internal/topology"
 )
 
@@ -37,7 +38,7 @@ func TestRetentionOfATopic(t *testing.T) {
 	}
 	b := w.agent("absent", client(0))
 	b.wants("kept")
-	b.toldOnce(GapRetention, absent)
+	b.toldOnce(delivery.GapRetention, absent)
 }
 
 // An expired backlog launches no consumer.
@@ -65,7 +66,7 @@ func TestTopicRetentionIsReportedOnce(t *testing.T) {
 	c.add(2 * time.Hour)
 	b := w.agent("absent", client(0))
 	w.eventually(func() bool { b.pump(); return len(b.reportedGaps()) > 0 })
-	b.leave()
+	b.readToTheEnd()
 	a.sendFor(absent, "ends by its sender's will", time.Minute)
 	a.sendFor(absent, "kept", 0)
 	a.receipts(2)

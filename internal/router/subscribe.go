@@ -18,25 +18,6 @@ import (
 	"github.com/aether-gateway/gateway/internal/router/history"
 )
 
-// GapReason says why messages may be missing.
-type GapReason uint8
-
-// The reasons, as in aether.v1.HistoryGap.
-const (
-	GapRetention GapReason = 1
-	GapLagged    GapReason = 2
-	GapRecreated GapReason = 3
-	GapDamaged   GapReason = 4
-)
-
-// Gap reports that a session may have missed messages of an address.
-type Gap struct {
-	Topic        string
-	Reason       GapReason
-	FirstMissing uint64
-	HasFirst     bool
-}
-
 // Reads describes what a session subscribes to.
 type Reads struct {
 	// Exclusive addresses belong to this session alone. Each has a committed position.
@@ -76,8 +57,6 @@ type Reads struct {
 	// the predecessor had stopped when it was saved (delivery rule L4).
 	Watermark []byte
 	Exact     bool
-	// Gap receives the gaps. It must not block.
-	Gap func(Gap)
 }
 
 // Subscription is the receiving half of a session.
@@ -224,11 +203,5 @@ func (p *partition) detach(in *inbox) {
 func (s *Subscription) detach() {
 	for _, in := range s.inboxes {
 		in.p.detach(in)
-	}
-}
-
-func (s *Subscription) gap(g Gap) {
-	if s.reads.Gap != nil {
-		s.reads.Gap(g)
 	}
 }

@@ -55,7 +55,7 @@ func (in *inbox) wants(topic []byte) bool {
 }
 
 func (in *inbox) reportDamage(offset uint64) {
-	in.sub.gap(Gap{Topic: in.Address, Reason: GapDamaged, FirstMissing: uint64(streams.At(offset, 0)), HasFirst: true})
+	in.ReportGap(delivery.GapDamaged, int64(streams.At(offset, 0)))
 }
 
 // applyVerdict reports whether the inbox skips a message as a duplicate or as the twin of a live

@@ -162,7 +162,7 @@ func (in *inbox) deliverDue() time.Duration {
 		case errors.Is(err, history.ErrGone):
 			in.retryDone(position)
 			in.Mailbox().Recheck()
-			in.sub.gap(Gap{Topic: in.Address, Reason: GapRetention, FirstMissing: position, HasFirst: true})
+			in.ReportGap(delivery.GapRetention, int64(position))
 		case err != nil:
 			return fetchRetry
 		case !in.Deliver(&v, position, historyOf(&row)):

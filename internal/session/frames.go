@@ -8,7 +8,6 @@ import (
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/delivery"
-	"github.com/aether-gateway/gateway/internal/router"
 )
 
 // frame encodes what the gateway itself says. It cannot fail: all texts in it
@@ -59,29 +58,12 @@ func switchedFrame(workspace string) []byte {
 	}})
 }
 
-func gapFrame(g *aetherv1.HistoryGap) []byte {
-	return frame(&aetherv1.DownstreamMessage{Payload: &aetherv1.DownstreamMessage_Gap{Gap: g}})
-}
-
-func lossFrame(g delivery.Gap) []byte {
-	if g.Aged {
-		return gapFrame(&aetherv1.HistoryGap{Topic: g.Topic, Reason: aetherv1.HistoryGap_REASON_RETENTION})
+func gapFrame(g delivery.Gap) []byte {
+	gap := &aetherv1.HistoryGap{Topic: g.Topic, Reason: aetherv1.HistoryGap_Reason(g.Reason), Dropped: g.Dropped, DroppedBytes: g.Bytes}
+	if g.First != delivery.NoPosition {
+		gap.FirstMissing = new(uint64(g.First))
 	}
-	return gapFrame(&aetherv1.HistoryGap{
-		Topic: g.Topic, Reason: aetherv1.HistoryGap_REASON_LAGGED, Dropped: g.Dropped, DroppedBytes: g.Bytes,
-	})
-}
-
-// gap tells the client of missing messages, if it can be told.
-func (s *Session) gap(g router.Gap) {
-	if !s.extended {
-		return
-	}
-	gap := &aetherv1.HistoryGap{Topic: g.Topic, Reason: aetherv1.HistoryGap_Reason(g.Reason)}
-	if g.HasFirst {
-		gap.FirstMissing = &g.FirstMissing
-	}
-	s.urgent(gapFrame(gap))
+	return frame(&aetherv1.DownstreamMessage{Payload: &aetherv1.DownstreamMessage_Gap{Gap: gap}})
 }
 
 // greet sends the ConnectionAck, and the ConfigSnapshot to those who get one,

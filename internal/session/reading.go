@@ -30,7 +30,7 @@ func (m *Manager) startReading(ctx context.Context, s *Session, init *aetherv1.I
 		s.hears = append(s.hears, reads.Workers)
 	}
 	s.events = reads.Events
-	reads.Identity, reads.Lease, reads.Echo, reads.Gap = s.identity, s.lease, init.GetDelivery().GetEcho(), s.gap
+	reads.Identity, reads.Lease, reads.Echo = s.identity, s.lease, init.GetDelivery().GetEcho()
 	reads.Filters, reads.Observer = filters, s.principal
 	reads.Workspace = s.principal.Workspace
 	reads.Anywhere = !s.kind.WorkspaceScoped()

@@ -139,7 +139,9 @@ func (s *Session) slow() {
 // readers are not to be let off with a loss. It does not wait.
 func (s *Session) lagged(topic string) {
 	s.m.stats.SlowReaders.Add(1)
-	s.gap(router.Gap{Topic: topic, Reason: router.GapLagged})
+	if s.extended {
+		s.urgent(gapFrame(delivery.Gap{Topic: topic, Reason: delivery.GapLagged, First: delivery.NoPosition}))
+	}
 	s.end(cause{err: status.Errorf(codes.ResourceExhausted, "the client is too slow for %s", topic), flush: true})
 }
 
@@ -501,7 +503,7 @@ func (s *Session) pump() {
 func (s *Session) send(b *delivery.Batch, flushing bool) error {
 	for _, g := range b.Gaps {
 		if s.extended {
-			if err := s.deliver([][]byte{lossFrame(g)}, false, flushing); err != nil {
+			if err := s.deliver([][]byte{gapFrame(g)}, false, flushing); err != nil {
 				return err
 			}
 		}

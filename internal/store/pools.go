@@ -16,8 +16,8 @@ type PoolState struct {
 	// first release has such a range; later jobs record that they had no consumers.
 	SkipFrom, SkipTo int64
 	// GraceUntilMS is the time until which a disconnected worker counts as a
-	// consumer, RewoundMS the time at which the floor last fell. Both are Unix
-	// milliseconds, and 0 means never.
+	// consumer. RewoundMS is the time at which the floor last fell, until a worker has
+	// received the gap notice. Both are Unix milliseconds, and 0 means none.
 	GraceUntilMS, RewoundMS int64
 	// Members are the gateways that have workers or claims.
 	Members []PoolMember
